@@ -63,37 +63,50 @@ func TestTheDiagramByKeyboard(t *testing.T) {
 		`document.activeElement.matches('.diagram .on') && document.querySelector('#why h4')`)
 }
 
+// loadedDiagram opens the diagram at the end of a run with many times as many messages as it holds.
+func loadedDiagram(t *testing.T) scope {
+	t.Helper()
+	s := open(t, three+"&a=570000+load+400/s&t=1200000&panel=diagram", drive.Setting{})
+	s.See(".diagram .now", "1.200 s")
+	s.Gone(".diagram .msg", "vote for me")
+	return s
+}
+
 // TestTheDiagramGoesOnAsItIsScrolled scrolls from the end of a run to its beginning: only some of it is there at a
 // time, and what is in sight stays where it is when more comes.
 func TestTheDiagramGoesOnAsItIsScrolled(t *testing.T) {
 	t.Parallel()
-	s := led(t, three)
-	s.command("load 400/s")
-	s.play()
-	s.Wait("many messages", `+document.getElementById('seek').value > 1.5e6`)
-	s.pause()
-	s.panel("diagram")
-	s.Gone(".diagram .msg", "vote for me")
-	leaps := drive.Eval[[]float64](s.Page, `new Promise((done) => {
-		const panel = document.getElementById('panel'), leaps = [];
-		let steps = 0;
-		const top = (el) => el.getBoundingClientRect().top;
-		const next = () => {
-			const seen = [...panel.querySelectorAll('.msg')].find((el) => top(el) > top(panel) + 40), was = top(seen);
-			panel.scrollTop -= 100;
-			requestAnimationFrame(() => requestAnimationFrame(() => {
-				const by = top(seen) - was; // less than 100 where more is awaited, more where room is made for a message
-				if (seen.isConnected && (by < -100 || by > 250)) leaps.push(by);
-				steps++ < 3000 && (panel.scrollTop > 0 || panel.querySelector('[data-earlier]')) ? next() : done(leaps);
-			}));
-		};
-		next();
-	})`)
+	s := loadedDiagram(t)
+	s.Wait("the beginning", `(() => {
+		const panel = document.getElementById('panel'), top = (el) => el.getBoundingClientRect().top;
+		const again = window.seen && panel.querySelector('[data-a="' + seen.name + '"]');
+		window.leaps ??= [];
+		if (again) leaps.push(top(again) - seen.top);
+		panel.scrollTop -= 100;
+		const next = [...panel.querySelectorAll('.msg')].find((el) => top(el) > top(panel) + 140);
+		window.seen = { name: next.dataset.a, top: top(next) };
+		return !panel.querySelector('[data-earlier]');
+	})()`)
 	s.See(".diagram .msg", "vote for me")
-	if len(leaps) > 0 {
-		t.Errorf("what was in sight moved by %.0f px, scrolled by 100", leaps)
+	// Room may be made for some messages; a whole part that has come is more than 500 px high.
+	if leaps := drive.Eval[[]float64](s.Page, `leaps.filter((by) => Math.abs(by) > 200)`); len(leaps) > 0 {
+		t.Errorf("what was in sight moved by %.0f px", leaps)
 	}
 	if n := drive.Eval[int](s.Page, `document.querySelectorAll('.diagram .msg').length`); n > 400 {
 		t.Errorf("%d messages are there at a time", n)
 	}
+}
+
+// TestTheDiagramGoesOnAfterATurn scrolls down and, before the engine can answer, up again.
+func TestTheDiagramGoesOnAfterATurn(t *testing.T) {
+	t.Parallel()
+	s := loadedDiagram(t)
+	const up = `(document.getElementById('panel').scrollTop = 0, `
+	s.Wait("the middle of the run", up+`document.querySelector('[data-later]'))`)
+	drive.Eval[bool](s.Page, `((panel) => [1e6, 0].every((to) => {
+		panel.scrollTop = to;
+		return panel.dispatchEvent(new Event('scroll'));
+	}))(document.getElementById('panel'))`)
+	s.Wait("the beginning", up+`!document.querySelector('[data-earlier]'))`)
+	s.See(".diagram .msg", "vote for me")
 }

@@ -1,8 +1,8 @@
 package page
 
 import (
+	"sort"
 	"strconv"
-	"strings"
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -15,8 +15,6 @@ type diagram struct {
 	look  wire.Look
 	now   int64   // the moment that it showed last
 	above float64 // how far it was scrolled
-	side  string  // "earlier" or "later": more of it was asked for; "": nothing was
-	end   string  // what it ended with there: a message, and when it was sent
 }
 
 func (d *diagram) listen() {
@@ -40,36 +38,52 @@ func (d *diagram) top(el js.Value) float64 {
 	return top(el) - top(d.raw("panel"))
 }
 
-func (d *diagram) scroll(by float64) {
-	if by != 0 {
-		d.raw("panel").Set("scrollTop", d.raw("panel").Get("scrollTop").Float()+by)
-	}
-	d.above = d.raw("panel").Get("scrollTop").Float()
-}
-
-// scrolled asks for more if the end that a person scrolls to is near.
-func (d *diagram) scrolled() {
+// extent returns how far the panel is scrolled, how far it can be, and how high it is: 0 if it is not open.
+func (d *diagram) extent() (above, most, high float64) {
 	panel := d.raw("panel")
-	above, high := panel.Get("scrollTop").Float(), panel.Get("clientHeight").Float()
-	side, far := "earlier", above
-	if above > d.above {
-		side, far = "later", panel.Get("scrollHeight").Float()-above-high
+	high = panel.Get("clientHeight").Float()
+	return panel.Get("scrollTop").Float(), panel.Get("scrollHeight").Float() - high, high
+}
+
+// goesOn reports whether there is more than is drawn on a side: "earlier" or "later".
+func (d *diagram) goesOn(side string) bool { return d.part(".diagram[data-" + side + "]").Truthy() }
+
+// scroll never stops at the very end of a side that goes on: the browser would not report that a person scrolls further.
+func (d *diagram) scroll(by float64) {
+	const spare = 2 // px; heights are rounded
+	above, most, _ := d.extent()
+	to := above + by
+	if d.goesOn("later") {
+		to = min(to, most-spare)
 	}
-	moved := above != d.above
-	d.above = above
-	if end := d.endAt(side); moved && d.side == "" && far < high && end != "" {
-		d.side, d.end = side, end
-		_, at, _ := strings.Cut(end, " ")
-		d.perform("around " + at)
+	if d.goesOn("earlier") {
+		to = max(to, spare)
+	}
+	if to != above {
+		d.raw("panel").Set("scrollTop", to)
+		d.above, _, _ = d.extent()
 	}
 }
 
-// endAt is the message with which a side ends, and when it was sent; "" if there is no more.
-func (d *diagram) endAt(side string) string {
-	if el := d.part(".diagram"); el.Truthy() && el.Get("dataset").Get(side).Truthy() {
-		return el.Get("dataset").Get(side).String()
+// scrolled asks for what is around a message in sight, if a person has come near an end. It waits for no answer and
+// knows no direction, so the order of scrolling and answers does not matter.
+func (d *diagram) scrolled() {
+	above, most, high := d.extent()
+	if above == d.above { // by the page itself
+		return
 	}
-	return ""
+	d.above = above
+	if near := min(high, most/4); above < near && d.goesOn("earlier") || most-above < near && d.goesOn("later") {
+		if m := d.messageAt(high * above / most); m.Truthy() {
+			d.perform("around " + m.Get("dataset").Get("sent").String())
+		}
+	}
+}
+
+// messageAt is the first message that begins so far below the edge of the panel, or the last; null: there is none.
+func (d *diagram) messageAt(y float64) js.Value {
+	list := d.raw("panel").Call("querySelectorAll", ".msg")
+	return list.Call("item", sort.Search(list.Length()-1, func(i int) bool { return d.top(list.Index(i)) >= y }))
 }
 
 // readAt is how far below the edge of the panel, px, a message stands at least that keeps its place: around it room may
@@ -79,29 +93,28 @@ const readAt = 140
 // paint has the panel painted. What is in sight stays in its place when more comes before it; when time has moved its
 // line is kept in sight.
 func (d *diagram) paint(f *wire.Frame, paint func()) {
+	if f.Panel != diagramPanel { // to read a size makes the browser lay out the page
+		d.now = -1
+		paint()
+		return
+	}
 	d.look.Room = d.raw("panel").Get("clientWidth").Float()
 	f.Look = d.look
-	held, was := js.Null(), -1.0
-	if d.side != "" {
-		list := d.raw("panel").Call("querySelectorAll", ".msg")
-		for i := 0; i < list.Length() && was < readAt; i++ {
-			held = list.Index(i)
-			was = d.top(held)
-		}
+	held, was := "", 0.0 // a selector: the element may stand for another message afterwards
+	if m := d.messageAt(readAt); m.Truthy() {
+		held = "[data-sent='" + m.Get("dataset").Get("sent").String() + "']"
+		was = d.top(d.part(held))
 	}
 	paint()
-	if d.side != "" && d.endAt(d.side) != d.end {
-		if held.Truthy() && held.Get("isConnected").Bool() {
-			d.scroll(d.top(held) - was)
-		}
-		d.side, d.end = "", ""
-	}
-	high := d.raw("panel").Get("clientHeight").Float() // 0: it is not open
-	if line := d.part(".now"); line.Truthy() && high > 0 && d.now != f.Playback.Now {
+	by := 0.0
+	if _, _, high := d.extent(); high > 0 && d.now != f.Playback.Now && d.part(".now").Truthy() {
 		d.now = f.Playback.Now
-		at := d.top(line)
-		d.scroll(at - min(max(at, 0.3*high), 0.7*high))
+		at := d.top(d.part(".now"))
+		by = at - min(max(at, 0.3*high), 0.7*high)
+	} else if held != "" && d.part(held).Truthy() {
+		by = d.top(d.part(held)) - was
 	}
+	d.scroll(by)
 }
 
 // fold makes a lane narrow, or wide again.

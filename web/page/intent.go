@@ -40,7 +40,7 @@ func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 		return []wire.Action{{Kind: wire.Pause}, {Kind: wire.Seek, N: n}, {Kind: wire.Select, Text: id}}, true
 	case "trace": // in the diagram
 		n, _ := strconv.ParseInt(arg, 10, 64) // the page wrote it
-		return append(one(wire.Trace, "", n), wire.Action{Kind: wire.Panel, Text: "diagram"}), true
+		return append(one(wire.Trace, "", n), wire.Action{Kind: wire.Panel, Text: diagramPanel}), true
 	case "around":
 		n, _ := strconv.ParseInt(arg, 10, 64) // likewise
 		return one(wire.Around, "", n), true

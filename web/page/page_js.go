@@ -266,7 +266,7 @@ func (p *Page) carriedOut(intent string) {
 	case "panel":
 		p.panels.choose(arg)
 	case "trace":
-		p.panels.choose("diagram")
+		p.panels.choose(diagramPanel)
 	case "export":
 		p.raw("dlg-share").Call("close") // it would cover what is said if there is no file
 	case "guide":

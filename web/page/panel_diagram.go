@@ -9,6 +9,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+// diagramPanel is its ID.
+const diagramPanel = "diagram"
+
 // DiagramPanel is the messages as lines from lane to lane, with what happened at machines.
 func DiagramPanel(d *wire.Diagram, f *wire.Frame) []Node {
 	if len(d.Arrows)+len(d.Signs) == 0 {
@@ -20,13 +23,8 @@ func DiagramPanel(d *wire.Diagram, f *wire.Frame) []Node {
 	if d.Only != "" {
 		head.with(h("p", "Only what led to: "+d.Only+" ", button("trace 0", class("link"), "Show all")))
 	}
-	drawing := h("div", key("diagram"), class("diagram"), c.svg(c.high, c.body()))
-	if n := len(d.Arrows); n > 0 { // from the messages at the ends it goes on when they come near
-		edge := func(a *wire.Arrow) string { return messageID(&a.Message) + " " + text.Decimal(a.Sent) }
-		drawing.with(when(d.Earlier, attr("data-earlier", edge(&d.Arrows[0]))),
-			when(d.Later, attr("data-later", edge(&d.Arrows[n-1]))))
-	}
-	return []Node{head, drawing}
+	return []Node{head, h("div", key("diagram"), class("diagram"), when(d.Earlier, attr("data-earlier", "")),
+		when(d.Later, attr("data-later", "")), c.svg(c.high, c.body()))}
 }
 
 func (c *diagramLayout) svg(high float64, parts []Node) Node {
@@ -181,7 +179,7 @@ func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) Node {
 	head := move("M", toX-9*dx+4*dy, toY-9*dy-4*dx) + move("L", toX, toY) + move("L", toX-9*dx-4*dy, toY-9*dy+4*dx)
 	g := visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+a.Text, "msg "+a.Fate.String(),
 		a.Chosen, stop)
-	g.add(lineAt("touch", x, y, toX, toY))
+	g.with(attr("data-sent", text.Decimal(a.Sent)), lineAt("touch", x, y, toX, toY))
 	g.add(h("path", attr("d", move("M", x, y)+move("L", toX, toY)+head)))
 	half := float64(len(name)) * textWide / 2
 	midX := c.x[k] - side*gap/2
