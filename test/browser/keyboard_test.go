@@ -205,14 +205,16 @@ func TestTabStopsAreFew(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.writes("put a 1", "put b 2")
-	drive.Eval[bool](s.Page, "document.activeElement.blur() || true")
-	stops := 0
+	s.fromTheTop()
+	stops := 1
 	for s.Press(kb.Tab); !drive.Eval[bool](s.Page, "document.activeElement === document.body"); s.Press(kb.Tab) {
 		if stops++; stops > mostStops {
 			t.Fatalf("more than %d stops of the Tab key", mostStops)
 		}
 	}
+	t.Logf("%d stops", stops)
 	for _, way := range []struct{ from, key, to string }{
+		{"[data-a=fresh]", kb.ArrowRight, "Share"}, {".zoom button", kb.ArrowRight, "+"},
 		{"#health button", kb.ArrowRight, "Leader"}, {"#tools button", kb.ArrowRight, "Read"},
 		{"#panel .cell[tabindex='0']", kb.ArrowLeft, "a = 1"}, {"#events button[tabindex='0']", kb.ArrowUp, ""},
 	} {
@@ -227,4 +229,4 @@ func TestTabStopsAreFew(t *testing.T) {
 }
 
 // mostStops is how often the Tab key may stop on its way round the page.
-const mostStops = 36
+const mostStops = 33

@@ -330,3 +330,45 @@ func TestKubectl(t *testing.T) {
 		r.Advance(r.World().Now()+5*sim.Second, 1<<24)
 	}
 }
+
+// What holds a write up does not hold up the picture: a paused member, a message that is held, an alarm.
+func TestObstacles(t *testing.T) {
+	judge := func(name string, s *seen) {
+		t.Helper()
+		t.Logf("%s: %v, %d followed, shortest %v, pause %v", name, s.wall, s.followed, s.shortest, s.pause)
+		if s.followed == 0 || s.shortest < 600*time.Millisecond || s.pause > 1500*time.Millisecond {
+			t.Errorf("%s: not shown as promised", name)
+		}
+	}
+	for _, preset := range config.Presets {
+		cfg := config.Default()
+		cfg.Preset, cfg.Quota = preset.Name, 1<<16
+		for _, who := range []string{"leader", "another"} {
+			judge(preset.Name+", paused "+who, show(t, cfg, time.Millisecond, "pause "+who, "put a 1"))
+		}
+		for name, obstruct := range map[string]func(*run.Run){
+			"held": func(r *run.Run) {
+				do(t, r, "put a 1")
+				for _, p := range r.World().InFlight() {
+					do(t, r, fmt.Sprintf("hold m%d", p.Packet.ID))
+				}
+			},
+			"alarm": func(r *run.Run) {
+				do(t, r, "load --clients 1 --val-size 20000 --client c2")
+				for len(r.World().Members()[0].Alarms()) == 0 {
+					r.Step()
+				}
+				do(t, r, "load off --client c2")
+			},
+		} {
+			r := started(t, cfg)
+			var p pace.Player
+			p.Begin(r.World())
+			obstruct(r)
+			do(t, r, "put b 1 --client c2")
+			s := &seen{shortest: time.Hour, kinds: map[pace.Kind]int{}}
+			s.look(t, r, &p, time.Millisecond)
+			judge(preset.Name+", "+name, s)
+		}
+	}
+}

@@ -56,6 +56,8 @@ func captionNodes(f *wire.Frame, hint string) []Node {
 		if f.Lesson.ID != "" { // whose panel says it, too, where it is seen
 			say.add(h("p", class("next beside-lesson"), c.Next))
 		}
+	case c.Play != "" && c.Why.Of != wire.Nothing && !f.Playback.Playing:
+		say.add(h("p", class("next"), h("b", "Time is paused."), " "+c.Next))
 	case c.Next != "":
 		say.add(h("p", class("next"), c.Next))
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // roving is where the arrows move from button to button, so that the Tab key need not stop at each.
-const roving = ".tools, .health, .log, .event-tools, .events, .diagram"
+const roving = ".pages, .zoom, .tools, .health, .log, .event-tools, .events, .diagram"
 
 // pressable is what the arrows move to: buttons, also those of a drawing.
 const pressable = "button, [role=button]"

@@ -34,6 +34,26 @@ const planned = "#plan=size=medium"
 
 func showPlan(p *drive.Page) { p.See("#plan-result table", "") }
 
+var embedded = drive.Setting{Size: drive.Size{W: 800, H: 560}}
+
+func present(p *drive.Page) {
+	p.Click("[data-a=class]")
+	p.ClickText("dialog[open] button", "Present on a projector")
+}
+
+// ask puts a question to a class, on the projector.
+func ask(p *drive.Page) {
+	p.Expect("/api/classes") // this server knows none
+	p.Click("[data-a=class]")
+	p.ClickText("dialog[open] button", "Open a class")
+	p.ClickText("dialog[open] button", "Done")
+	p.ClickText(".class button", "Ask a question")
+	p.Type("dialog[open] [name=text]", "Is the write safe now?\tYes")
+	p.Type("dialog[open] .row:nth-of-type(2) [name=option]", "Not yet\r")
+	p.See(".class .options", "")
+	present(p)
+}
+
 // state is one picture: a link, and what a person does then.
 type state struct {
 	link    string
@@ -41,13 +61,14 @@ type state struct {
 	do      func(p *drive.Page)
 }
 
-func states() map[string]state {
-	tab := func(id string) func(*drive.Page) {
-		return func(p *drive.Page) {
-			p.Click("#tab-" + id)
-			p.See("#tab-"+id+"[aria-selected=true]", "")
-		}
+func tab(id string) func(*drive.Page) {
+	return func(p *drive.Page) {
+		p.Click("#tab-" + id)
+		p.See("#tab-"+id+"[aria-selected=true]", "")
 	}
+}
+
+func states() map[string]state {
 	desk := map[string]state{
 		"first":    {},
 		"write":    {link: three + "&t=277000&panel=log"},
@@ -61,6 +82,11 @@ func states() map[string]state {
 			p.See("#lines", "")
 		}},
 		"plan":      {link: planned, do: showPlan},
+		"lesson":    {link: "#lesson/S4", do: func(p *drive.Page) { p.See(".lesson .options", "") }},
+		"embed":     {link: "embed.html?controls=basic" + three + "&t=277000", setting: embedded},
+		"message":   {link: three + "&t=277000&panel=log", do: func(p *drive.Page) { p.Click("#scene .msg") }},
+		"present":   {link: three + "&t=277000", do: present},
+		"question":  {link: three + "&t=277000", do: ask},
 		"members-5": {link: "#v=1&members=5" + written + "&t=277000&panel=log"},
 		"members-9": {link: "#v=1&members=9" + written + "&t=277000&panel=log"},
 	}
