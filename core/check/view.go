@@ -58,6 +58,13 @@ func (s *Store) Followed(program uint64, changes []Seen, rev int64) *Violation {
 		return nil
 	}
 	v.at = max(v.at, s.history.First())
+	if bad := s.eachChange(v, changes); bad != nil {
+		return bad
+	}
+	return s.bookmarkReached(v, rev)
+}
+
+func (s *Store) eachChange(v *view, changes []Seen) *Violation {
 	for i := range changes {
 		c := &changes[i]
 		next := s.nextFor(v)
@@ -65,12 +72,18 @@ func (s *Store) Followed(program uint64, changes []Seen, rev int64) *Violation {
 			continue
 		}
 		if next == nil || !c.shows(next) {
-			return s.misled(program, c.Revision, "it learned of "+c.String()+", and next comes "+name(next))
+			return broken(rule.ViewHasEachChange, 0, "Program ", v.program, " received ", c.String(), ", but next comes ",
+				name(next), ".")
 		}
 		v.at++
 	}
+	return nil
+}
+
+func (s *Store) bookmarkReached(v *view, rev int64) *Violation {
 	if next := s.nextFor(v); next != nil && next.ModRevision <= rev {
-		return s.misled(program, rev, "it was to know everything, and did not receive "+name(next))
+		return broken(rule.BookmarkIsReached, 0, "Program ", v.program, " was to know everything up to revision ", rev,
+			", and has not received ", name(next), ".")
 	}
 	return nil
 }

@@ -53,12 +53,17 @@ func TestViews(t *testing.T) {
 		}
 		for i, x := range c.reports {
 			var bad *check.Violation
+			breaks := rule.ViewHasEachChange
+			if x.objects == nil {
+				breaks = rule.BookmarkIsReached
+			}
 			if x.state {
+				breaks = rule.ViewIsHistory
 				bad = s.Viewed(1, "/r/", "/r0", x.rev, x.objects)
 			} else {
 				bad = s.Followed(1, x.objects, x.rev)
 			}
-			if want := c.wrong && i == len(c.reports)-1; (bad != nil) != want || want && bad.Rule != rule.ViewIsHistory {
+			if want := c.wrong && i == len(c.reports)-1; (bad != nil) != want || want && bad.Rule != breaks {
 				t.Errorf("%s, step %d: %v", c.name, i+1, bad)
 			}
 		}

@@ -94,6 +94,8 @@ const (
 	ViewIsHistory       ID = 81
 	ListSeesWrites      ID = 82
 	UpdateOfNewest      ID = 83
+	ViewHasEachChange   ID = 84
+	BookmarkIsReached   ID = 85
 )
 
 var texts = [...]Text{
@@ -308,9 +310,15 @@ var texts = [...]Text{
 		"A client gets all objects as the first events of its watch; a bookmark says where they end.",
 		"Kubernetes KEP-3157"},
 	ViewIsHistory: {"view-is-history",
-		"What a program knows of a resource is what etcd had at some revision: no change is left out and none comes twice, " +
-			"whatever streams, caches and servers lie between.",
+		"What a program knows of a resource is what etcd had at some revision.",
 		"Kubernetes API concepts: efficient detection of changes; client-go tools/cache/reflector.go"},
+	ViewHasEachChange: {"view-has-each-change",
+		"A program that follows a resource receives each change once and in order, whatever streams, caches and servers " +
+			"lie between.",
+		"Kubernetes API concepts: efficient detection of changes"},
+	BookmarkIsReached: {"bookmark-is-reached",
+		"A bookmark never runs ahead: all changes up to its resourceVersion have been delivered before it.",
+		"Kubernetes API concepts: watch bookmarks; KEP-956"},
 	ListSeesWrites: {"list-sees-writes",
 		"A list for which no resourceVersion was given shows everything that was written before it was asked for.",
 		"Kubernetes API concepts: resource versions; KEP 2340"},

@@ -49,20 +49,19 @@ func captionNodes(f *wire.Frame, hint string) []Node {
 		}
 		say.add(steps)
 	}
-	say.add(h("p", c.Text))
+	waits := c.Play != "" && !f.Playback.Playing
+	say.add(h("p", c.Text, when(waits && c.Why.Of != wire.Nothing, h("b", " Time is paused."))))
 	switch {
 	case c.Guide.Task != "":
 		say.add(h("p", class("next guide"), inline(c.Guide.Task)))
 		if f.Lesson.ID != "" { // whose panel says it, too, where it is seen
 			say.add(h("p", class("next beside-lesson"), c.Next))
 		}
-	case c.Play != "" && c.Why.Of != wire.Nothing && !f.Playback.Playing:
-		say.add(h("p", class("next"), h("b", "Time is paused."), " "+c.Next))
 	case c.Next != "":
 		say.add(h("p", class("next"), c.Next))
 	}
 	out := []Node{say}
-	if c.Play != "" && !f.Playback.Playing {
+	if waits {
 		cls := "primary offer"
 		if c.Why.Of != wire.Nothing {
 			cls = "then"

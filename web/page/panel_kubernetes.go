@@ -53,7 +53,17 @@ func KubernetesPanel(k *wire.Kubernetes, f *wire.Frame) []Node {
 	for i := range k.Ways {
 		out = append(out, latencyNode(&k.Ways[i]))
 	}
-	return out
+	return append(out, metricsButtons(f))
+}
+
+// metricsButtons print the metrics of API servers in the console.
+func metricsButtons(f *wire.Frame) Node {
+	n := h("div", key("metrics"), class("facts"))
+	for i := range f.Servers {
+		name := f.Servers[i].Name
+		n.add(button("do metrics "+name, "Metrics of "+name))
+	}
+	return n
 }
 
 // How wide the scale of versions is drawn, without its ends.

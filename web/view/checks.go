@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
@@ -19,13 +20,31 @@ var liveRules = []rule.ID{
 	rule.WatchPrevKV, rule.WatchIsCreate,
 }
 
+// kubernetesRules are judged likewise, once there is an API server.
+var kubernetesRules = []rule.ID{
+	rule.ViewIsHistory, rule.ViewHasEachChange, rule.BookmarkIsReached, rule.ListSeesWrites, rule.UpdateOfNewest,
+}
+
+// listedRules are those that are judged in a world, and whichever has stopped it.
+func listedRules(w *world.World) []rule.ID {
+	list := slices.Clone(liveRules)
+	if _, err := w.Host("a1"); err == nil {
+		list = append(list, kubernetesRules...)
+	}
+	if b := w.Broken(); b != nil && !slices.Contains(list, b.Rule) {
+		list = append(list, b.Rule)
+	}
+	return list
+}
+
 // Checks lists the rules and whether they hold.
 func Checks(run *run.Run, lens Lens) *wire.Checks { return checks(run.World(), lens.Linear) }
 
 func checks(w *world.World, linear Linear) *wire.Checks {
-	v := &wire.Checks{Good: true, Summary: fmt.Sprintf("%d rules hold", len(liveRules))}
+	rules := listedRules(w)
+	v := &wire.Checks{Good: true, Summary: fmt.Sprintf("%d rules hold", len(rules))}
 	broken := w.Broken()
-	for _, id := range liveRules {
+	for _, id := range rules {
 		c := check(id, wire.Holds, "checked after each of "+text.Grouped(int64(w.Turn()))+" events")
 		if broken != nil && broken.Rule == id {
 			c.State, c.Detail = wire.Broken, broken.Text

@@ -70,6 +70,9 @@ func TestWhoIsLeftBehindWouldGet410(t *testing.T) {
 			t.Errorf("%q is missing:\n%s", want, got)
 		}
 	}
+	if c := Checks(r, Lens{}); !strings.Contains(fmt.Sprint(c.Rows), "bookmark-is-reached") {
+		t.Errorf("the rules of Kubernetes are not among the checks: %s", c.Summary)
+	}
 	if h := Project(r, Lens{}).Health; h[len(h)-1].Value != "1,000 too old" {
 		t.Errorf("the sixth fact is %+v", h[len(h)-1])
 	}
