@@ -77,7 +77,13 @@ edge: node ## the worker for Cloudflare, with what serves shared runs: build/edg
 	cd wasm/edge && $(JS) $(EXPERIMENT) $(GO) build -trimpath -ldflags='-s -w' \
 		-gcflags='all=-l -d=variablemakethreshold=0' -o ../../build/edge.wasm .
 	cd internal/wasmstrip && $(GO) run . -o ../../build/edge/app.wasm ../../build/edge.wasm
-	@gzip -9 -c build/edge/app.wasm | wc -c | xargs printf 'edge: %s bytes of gzip, 3,000,000 are allowed\n'
+	@gzip -9 -c build/edge/app.wasm | wc -c | \
+		awk '{ print "edge: " $$1 " bytes of gzip, 3,000,000 are allowed"; exit $$1 > 3000000 }'
+
+.PHONY: deploy
+deploy: edge dist ## publish page and worker with your account at Cloudflare: docs/deploy.md says what to do first
+	cd wasm/edge && npx --yes wrangler@4 d1 migrations apply etcdscope --remote
+	cd wasm/edge && npx --yes wrangler@4 deploy
 
 .PHONY: edge-dev
 edge-dev: edge dist ## run that worker on this machine, at http://127.0.0.1:8790 (Node 22; downloads wrangler)
@@ -86,7 +92,8 @@ edge-dev: edge dist ## run that worker on this machine, at http://127.0.0.1:8790
 
 .PHONY: test-edge
 test-edge: edge ## the same questions to that worker as to the development server, in workerd (downloads it)
-	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) vet ./... && $(GO) test -count=1 ./...
+	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) vet ./... && \
+		$(GO) test -count=1 -bench . -benchtime 200x ./...
 
 .PHONY: exports
 exports: node ## exported runs at the parsers of those who read them: Mermaid, EDN (npm has them)

@@ -40,6 +40,7 @@ function fail(root, what, todo) {
   part(root, 'loading').hidden = true;
   part(root, 'fatal-text').textContent = what + ' ' + todo;
   part(root, 'fatal').hidden = false;
+  root.dispatchEvent(new CustomEvent('etcdscope:failed', { detail: what }));
 }
 const failAll = (what, todo) => [...pages.keys()].forEach(root => fail(root, what, todo));
 
@@ -116,6 +117,23 @@ function sketch(drawings) {
   }
   file.style.background = getComputedStyle(drawings[0].closest('.card')).backgroundColor;
   return new XMLSerializer().serializeToString(file);
+}
+
+// Offers a file to be saved.
+function save(file, name) {
+  const href = URL.createObjectURL(file);
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}
+
+// Has the server keep a run. Resolves to its short address, or to why there is none.
+async function shorten(run) {
+  try {
+    const { url, error } = await (await fetch(at('api/runs'), { method: 'POST', body: run })).json();
+    return { run, url: url || '', why: url ? '' : error.message };
+  } catch {
+    return { run, url: '', why: 'No server that keeps runs answers here. The link above holds the whole run.' };
+  }
 }
 
 function script(src) {
@@ -210,7 +228,7 @@ async function start() {
         return res.text();
       })),
       classroom: async () => (await attend(host)).open(),
-      fail: (what, todo) => fail(root, what, todo), sketch,
+      fail: (what, todo) => fail(root, what, todo), sketch, save, shorten,
     };
     const unmount = window.etcdscope.mount(host); // and it gives host what the document can ask of the page
     if (host.storage) {

@@ -1,71 +1,246 @@
-// What the document around embed.html can say to it, and hears from it. The address carries how the page looks; then a
+// What the document around embed.html can ask of it, and receives from it. The address carries the attributes; then a
 // port goes to the document, over which it asks for things (docs/embedding.md has the list). Whatever it asks for, a
 // person could do here by hand, and there is nothing to steal: this page keeps nothing in the browser.
 'use strict';
 (() => {
-  const root = document.body, options = new URLSearchParams(location.search);
-  if (['light', 'dark', 'projector'].includes(options.get('theme'))) {
-    root.dataset.theme = document.documentElement.dataset.theme = options.get('theme');
-  }
-  if (['none', 'basic'].includes(options.get('controls'))) root.dataset.controls = options.get('controls');
-  const number = (value, least) => {
-    if (!Number.isFinite(value) || value < least) throw new Error(`a number from ${least} on is wanted`);
-    return Math.round(value);
+  const root = document.body, options = new URLSearchParams(location.search), linked = location.hash;
+  let page = null, port = null; // what boot.js made of the body, and the way to the document
+  const notify = (kind, more) => port?.postMessage({ type: 'notice', value: { kind, ...more } });
+
+  // --- values from outside
+
+  const number = (value, least, most = Infinity) => {
+    if (Number.isFinite(value) && value >= least && value <= most) return value;
+    throw new Error(`a number from ${least} ${most < Infinity ? 'to ' + most : 'on'} is wanted`);
   };
   const text = value => {
     if (typeof value !== 'string' || value.length > 1e6) throw new Error('a text is wanted');
     return value;
   };
-  let page = null, port = null; // what boot.js made of the body, and the way to the document
-  const requests = {
-    play: () => page.perform('play'),
-    pause: () => page.perform('pause'),
-    step: n => page.perform('step ' + (n < 0 ? -1 : 1)),
-    seek: ms => page.perform('seek ' + number(ms * 1000, 0)),
-    do: command => page.perform('typed ' + text(command)),
-    open: run => page.perform('open ' + text(run)),
-    state: () => page.state(),
-    link: () => location.origin + location.pathname + location.hash,
+  const choice = (value, list) => {
+    if (!list.includes(value)) throw new Error(`one of ${list.join(', ')} is wanted`);
+    return value;
   };
-  function answer({ data }) {
+  const words = list => text(list).split(/[\s,]+/).filter(Boolean);
+
+  // --- what a reader may do
+
+  // Each kind of action: its commands, and the other intents that lead to them.
+  const actions = {
+    write: ['put del txn lease compaction compact load', 'loader'], crash: ['crash restart'], pause: ['pause resume'],
+    partition: ['split cut mend heal latency', 'splitter'], clock: ['timeout drift'], disk: ['disk wipe corrupt'],
+    message: ['drop delay hold deliver duplicate', 'flight'], member: ['member move-leader apiserver', 'adder'],
+  };
+  let forbidden = [], trusted = false; // commands; the document itself may give all
+  const hidden = new CSSStyleSheet();
+  document.adoptedStyleSheets = [hidden];
+
+  function allow(kinds) {
+    kinds.forEach(kind => choice(kind, Object.keys(actions)));
+    const others = Object.keys(actions).filter(kind => !kinds.includes(kind)).map(kind => actions[kind]);
+    forbidden = others.flatMap(([commands]) => words(commands));
+    const intents = ['do', 'op', 'target', 'member', 'message'].flatMap(how => forbidden.map(verb => `${how} ${verb}`));
+    for (const intent of [...intents, ...others.flatMap(([, ...more]) => more)])
+      hidden.insertRule(`[data-a^="${intent}"]{display:none!important}`);
+  }
+  const forbids = line => !trusted &&
+    line.split(/[\n;]|&&/).some(part => forbidden.includes(words(part).find(word => !/^(etcdctl$|-)/.test(word))));
+
+  // --- requests
+
+  let waiting = null, refusal = ''; // who waits for the engine, and what that has objected meanwhile
+  let span = { from: 0, to: 0 }; // of the run that was opened, ms
+
+  // Carries out intents, and resolves when the engine is done with them.
+  const perform = (...intents) => new Promise((resolve, reject) => {
+    waiting = () => refusal ? reject(new Error(refusal)) : resolve();
+    refusal = '';
+    trusted = true;
+    [...intents, 'ask'].forEach(intent => page.perform(intent));
+    trusted = false;
+  });
+  const seeking = ms => 'seek ' + Math.round(ms * 1000);
+  const steps = n => Array(Math.abs(Math.round(number(n, -1000, 1000)))).fill('step ' + Math.sign(n));
+
+  // Goes to a moment: ms, or "1200ms", "1.2s", "step:42", "mark:split".
+  function seek(to) {
+    const [, kind, name] = /^(step|mark):(.+)/.exec(to) || [];
+    if (kind === 'step') return perform(seeking(0)).then(() => perform(...steps(+name)));
+    const mark = kind && page.state().marks.find(m => m.text.includes(name));
+    if (kind && !mark) throw new Error('this run has no mark ' + name.slice(0, 40));
+    return perform(seeking(mark ? mark.at : number(parseFloat(to) * (/\ds$/.test(to) ? 1000 : 1), 0)));
+  }
+
+  async function scenario(name) {
+    const res = await fetch('scenarios.json'), runs = res.ok ? await res.json() : {};
+    if (!Object.hasOwn(runs, name)) throw new Error(`there is no scenario ${name.slice(0, 40)}: the gallery has them`);
+    return runs[name].replace(/&play=\d+/, '');
+  }
+
+  // The run that the attributes ask for; with other settings it is not the one whose state the link names.
+  async function asked(seed = options.get('seed')) {
+    let run = options.has('scenario') ? await scenario(options.get('scenario')) : linked || '#v=1';
+    for (const [key, value] of [['seed', seed], ['members', options.get('nodes')]]) {
+      if (value === null) continue;
+      run = run.replace(RegExp(`&(${key}|h)=[^&]*`, 'g'), '') + `&${key}=${encodeURIComponent(value)}`;
+    }
+    return run;
+  }
+
+  // Takes a run that has been opened to where the attributes want it.
+  async function begin() {
+    const plays = options.has('autoplay') && !linked.startsWith('#lesson/');
+    const to = /&(t|z)=/.test(linked) || options.has('scenario') ? page.state().end : 0;
+    if (options.has('at')) await seek(options.get('at'));
+    else if (to && (plays || options.has('scenario'))) await seek(0);
+    span = { from: page.state().at < to ? page.state().at : 0, to };
+    if (options.has('speed')) await requests.speed(+options.get('speed'));
+    if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches) await perform('play');
+  }
+
+  // Resolves to the file that an intent would save.
+  function file(intent) {
+    const save = page.save;
+    return new Promise((resolve, reject) => {
+      page.save = resolve;
+      perform(intent).catch(reject);
+    }).finally(() => { page.save = save; });
+  }
+
+  const requests = {
+    play: () => perform('play'),
+    pause: () => perform('pause'),
+    step: n => perform(...steps(n)),
+    seek,
+    speed: times => perform(times === 'adaptive' ? times : 'rate ' + Math.round(1e6 * number(times, 0.0001, 100000))),
+    do: command => perform('typed ' + text(command)),
+    open: run => perform('open ' + text(run)).then(() => { span = { from: 0, to: page.state().end }; }),
+    reset: async seed => perform('open ' + await asked(seed)).then(begin),
+    trace: async () => (await file('export trace 0')).text(),
+    image: kind => file(choice(kind, ['svg', 'png']) === 'svg' ? 'still' : 'pixels'),
+    theme: name => page.theme(choice(name, ['auto', 'light', 'dark', 'projector']).replace('auto', '')),
+    panels: list => {
+      const names = words(list).map(name => choice(name, [...page.panels, 'events', 'timeline', 'console']));
+      root.dataset.shows = [...names, ...names.some(name => page.panels.includes(name)) ? ['panels'] : []].join(' ');
+      return perform('only ' + names.join(' '));
+    },
+  };
+  // These are answered at once, the others one after the other.
+  const questions = {
+    state: () => page.state(),
+    link: () => location.origin + location.pathname + (page.state()?.link || linked),
+  };
+
+  let queue = Promise.resolve();
+  const inTurn = work => new Promise((resolve, reject) => { queue = queue.then(work).then(resolve, reject); });
+
+  async function answer({ data }) {
     const { id, type, value } = data || {};
     try {
+      if (Object.hasOwn(questions, type)) return port.postMessage({ id, ok: true, value: questions[type]() });
       if (!Object.hasOwn(requests, type)) throw new Error('there is no request ' + String(type).slice(0, 40));
-      port.postMessage({ id, ok: true, value: requests[type](value) ?? null });
+      port.postMessage({ id, ok: true, value: await inTurn(() => requests[type](value)) ?? null });
     } catch (e) {
       port.postMessage({ id, ok: false, error: e.message });
     }
   }
+
+  // --- events
+
+  let was = { playing: false, selected: '' }, reported = { at: -1, when: 0 };
+
+  // The engine has answered; busy: it has more to do.
+  function answered(busy, error) {
+    if (error && waiting) refusal = error;
+    else if (error) notify('error', { text: error });
+    const now = page.state(), { at } = now;
+    if (busy) return;
+    if (now.playing !== was.playing) notify(now.playing ? 'play' : 'pause', { at });
+    if (now.selected !== was.selected) notify('select', { at, text: now.selected });
+    if (now.link !== was.link) notify('linkchange', { at, text: now.link });
+    if (at !== reported.at && (!now.playing || performance.now() - reported.when > 100)) {
+      reported = { at, when: performance.now() };
+      notify('time', { at });
+    }
+    const passed = moment => was.playing && !waiting && was.at < moment && moment <= at;
+    const mark = options.has('pause-on-markers') && now.marks.find(m => passed(m.at));
+    if (mark) ['pause', seeking(mark.at)].forEach(intent => page.perform(intent));
+    else if (passed(span.to)) {
+      notify('ended', { at });
+      if (options.has('loop')) page.perform(seeking(span.from));
+    }
+    was = now;
+    waiting?.();
+    waiting = null;
+    rest();
+  }
+
+  // Out of sight time stands still, and goes on when the frame is seen again.
+  let inSight = true, stopped = false;
+  function rest() {
+    const seen = inSight && !document.hidden;
+    if (seen ? stopped : was.playing) {
+      stopped = !seen;
+      page.perform(seen ? 'play' : 'pause');
+    }
+  }
+  new IntersectionObserver(list => { inSight = list.at(-1).isIntersecting; rest(); }).observe(root);
+  document.addEventListener('visibilitychange', rest);
+
+  // A frame that is out of sight gets no animation frames, and still has to pause and to answer.
+  const animate = requestAnimationFrame;
+  window.requestAnimationFrame = work => {
+    const late = setTimeout(() => { cancelAnimationFrame(id); work(performance.now()); }, 250);
+    const id = animate(at => { clearTimeout(late); work(at); });
+    return id;
+  };
+
+  // The page fills any frame. This is how high it should be; etcd-scope.js keeps the same free beforehand.
+  const narrow = matchMedia('(width < 600px)');
+  const resized = () => notify('resize', { height: narrow.matches ? 640 : 560 });
+  narrow.addEventListener('change', resized);
+
+  // --- the start
+
   function greet() {
     const channel = new MessageChannel();
     port = channel.port1;
     port.onmessage = answer;
     parent.postMessage({ 'etcd-scope': 1, type: 'ready', value: { version: 1 } }, '*', [channel.port2]);
+    resized();
   }
+
+  async function start() {
+    await perform();
+    if (options.has('actions')) allow(words(options.get('actions')));
+    await (['scenario', 'seed', 'nodes'].some(name => options.has(name)) ? requests.reset() : begin());
+    if (options.has('panels')) await requests.panels(options.get('panels'));
+  }
+
+  if (['light', 'dark', 'projector'].includes(options.get('theme'))) {
+    root.dataset.theme = document.documentElement.dataset.theme = options.get('theme');
+  }
+  if (['none', 'basic'].includes(options.get('controls'))) root.dataset.controls = options.get('controls');
+  if (options.get('allow-links') === 'false') hidden.insertRule('a[href]:not(.skip){display:none!important}');
   root.addEventListener('etcdscope:ready', e => {
-    page = e.detail;
+    page = Object.assign(e.detail, { answered, forbids });
     greet();
-    const scenario = options.get('scenario'); // one of the gallery's
-    if (scenario) fetch('scenarios.json').then(r => r.json()).then(runs => page.perform('open ' + runs[scenario]));
-  });
-  root.addEventListener('etcdscope:notice', e => port?.postMessage({ type: 'notice', value: e.detail }));
-  if (root.dataset.controls) { // nothing else here leads to the whole page
-    const whole = document.createElement('a');
+    inTurn(start).catch(({ message }) => {
+      notify('error', { text: message });
+      if (!refusal) page.perform(`warn This simulator is not embedded as it was meant: ${message}.`);
+    });
+    if (!root.dataset.controls) return;
+    const whole = document.createElement('a'); // nothing else here leads to the whole page
     Object.assign(whole, { className: 'way-out', textContent: 'etcdscope ↗', title: 'Open this run in the whole page',
       target: '_blank', href: './' });
-    whole.addEventListener('click', () => { whole.href = './' + location.hash; });
-    root.addEventListener('etcdscope:ready', () => root.append(whole));
-  }
+    whole.addEventListener('click', () => { whole.href = './' + page.state().link; });
+    root.append(whole);
+  });
+  root.addEventListener('etcdscope:notice', e => notify(e.detail.kind, e.detail));
+  root.addEventListener('etcdscope:failed', e =>
+    parent.postMessage({ 'etcd-scope': 1, type: 'error', value: { text: e.detail } }, '*'));
   // A document that began to listen later says so.
   addEventListener('message', e => {
     if (e.source === parent && page && e.data?.['etcd-scope'] === 1 && e.data.type === 'hello') greet();
   });
-  // Out of sight time stands still, and goes on when the frame is seen again.
-  let stopped = false;
-  new IntersectionObserver(([entry]) => {
-    const playing = page?.state()?.playing;
-    if (!entry.isIntersecting && playing) page.perform('pause');
-    if (entry.isIntersecting && stopped && page) page.perform('play');
-    stopped = !entry.isIntersecting && Boolean(playing);
-  }).observe(root);
 })();

@@ -23,11 +23,14 @@
   // Frames that are not in sight wait: the simulator is loaded when it is about to be seen.
   const seen = new IntersectionObserver(list => list.forEach(e => e.isIntersecting && e.target.begin()),
     { rootMargin: '200px' });
+  // The attributes that the frame reads in its address.
+  const passed = ['scenario', 'seed', 'nodes', 'at', 'speed', 'autoplay', 'loop', 'pause-on-markers', 'controls',
+    'panels', 'actions', 'theme', 'lang', 'allow-links'];
   const answers = new Map(); // by the number of the request
   let requests = 0;
 
   class EtcdScope extends HTMLElement {
-    static observedAttributes = ['run', 'lesson', 'scenario', 'height'];
+    static observedAttributes = ['run', 'lesson', 'height', ...passed];
 
     connectedCallback() {
       if (!this.shadowRoot) {
@@ -68,12 +71,11 @@
 
     address() {
       const url = new URL('embed.html', home);
-      for (const name of ['scenario', 'controls', 'theme']) {
+      for (const name of passed) {
         if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name));
       }
       const lesson = this.getAttribute('lesson');
       url.hash = lesson ? 'lesson/' + lesson : this.getAttribute('run') || '';
-      if (this.hasAttribute('autoplay') && !lesson && url.hash && !/&play=/.test(url.hash)) url.hash += '&play=0';
       return url.href;
     }
 
@@ -88,7 +90,8 @@
       frame.referrerPolicy = 'no-referrer';
       // In a frame of the document's own site these two permissions would cancel the sandbox.
       if (new URL(home).origin !== location.origin)
-        frame.sandbox = 'allow-scripts allow-same-origin allow-popups allow-downloads';
+        frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-popups allow-downloads';
+      if (!this.innerHTML.trim()) frame.dataset.ready = ''; // no poster: the frame shows how far it is
       frame.src = this.address();
       this.shadowRoot.append(frame);
     }
@@ -97,6 +100,7 @@
     greeted(port, value) {
       this.port = port;
       port.onmessage = ({ data }) => {
+        if (data.value?.kind === 'resize') this.measure();
         if (data.type === 'notice') return this.tell(data.value.kind, data.value);
         const answer = answers.get(data.id);
         answers.delete(data.id);
@@ -122,17 +126,25 @@
     play() { return this.ask('play'); }
     pause() { return this.ask('pause'); }
     step(n = 1) { return this.ask('step', n); }
-    seek(ms) { return this.ask('seek', ms); }
+    seek(to) { return this.ask('seek', to); }
+    speed(times) { return this.ask('speed', times); }
+    reset(seed) { return this.ask('reset', seed); }
     do(command) { return this.ask('do', command); }
     open(run) { return this.ask('open', run); }
     getState() { return this.ask('state'); }
     getLink() { return this.ask('link'); }
+    getTrace() { return this.ask('trace'); }
+    exportImage(kind = 'svg') { return this.ask('image', kind); }
+    setTheme(name) { return this.ask('theme', name); }
+    setPanels(list) { return this.ask('panels', list); }
   }
 
   addEventListener('message', e => {
-    if (e.data?.['etcd-scope'] !== 1 || e.data.type !== 'ready' || e.origin !== new URL(home).origin) return;
+    if (e.data?.['etcd-scope'] !== 1 || e.origin !== new URL(home).origin) return;
     for (const el of document.querySelectorAll('etcd-scope')) {
-      if (el.frame?.contentWindow === e.source) el.greeted(e.ports[0], e.data.value);
+      if (el.frame?.contentWindow !== e.source) continue;
+      if (e.data.type === 'ready') el.greeted(e.ports[0], e.data.value);
+      if (e.data.type === 'error') el.tell('error', e.data.value);
     }
   });
   customElements.define('etcd-scope', EtcdScope);

@@ -94,3 +94,37 @@ func TestFullDatabase(t *testing.T) {
 func BenchmarkPictures(b *testing.B) {
 	sitetest.Pictures(b, start(b, filepath.Join(b.TempDir(), "runs.db"), 0))
 }
+
+// FuzzRequest: whatever is asked, the answer is no failure of the server, and a refusal has a code.
+func FuzzRequest(f *testing.F) {
+	db, err := openDatabase(f.Context(), filepath.Join(f.TempDir(), "runs.db"))
+	if err != nil {
+		f.Fatal(err)
+	}
+	defer db.Close()
+	h := site.New(site.Config{DB: db, Home: "http://host/", Now: time.Now,
+		Still: still.Budget{Turns: 500, Bytes: 2 << 30}})
+	f.Add("#v=1&members=3&a=1000+put+a+1&t=2000", "/r/ID.svg?t=1500")
+	f.Add(`{"run":"#v=1&seed=2"}`, "/oembed?url=http://host/r/ID&maxwidth=300")
+	f.Add("#v=1&select=%3Cscript%3E", "/r/ID")
+	f.Fuzz(func(t *testing.T, run, target string) {
+		ask := func(method, target string) http.Header {
+			r, err := http.NewRequest(method, "http://host"+target, strings.NewReader(run))
+			if err != nil {
+				return nil
+			}
+			if strings.HasPrefix(run, "{") {
+				r.Header.Set("Content-Type", "application/json")
+			}
+			w := httptest.NewRecorder()
+			h.ServeHTTP(w, r)
+			body := w.Body.String()
+			if w.Code >= 500 || w.Code == 400 && !strings.Contains(body, `"code"`) || strings.Contains(body, "<script") {
+				t.Fatalf("%s %s: %d %s", method, target, w.Code, body)
+			}
+			return w.Header()
+		}
+		id := strings.TrimPrefix(ask("POST", "/api/runs").Get("Location"), "http://host/r/")
+		ask("GET", strings.ReplaceAll(target, "ID", id))
+	})
+}

@@ -89,8 +89,18 @@ func gallery(folder, beside string) ([]byte, error) {
 	last := len(list) - 1
 	list = append([]chapter{list[last]}, list[:last]...) // etcd itself comes first
 	var out bytes.Buffer
-	err = page.Execute(&out, list)
+	err = page.Execute(&out, map[string]any{"Chapters": list, "Lessons": lessonsIn(beside)})
 	return out.Bytes(), err
+}
+
+// lessonsIn returns the names and titles of the lessons that are published in a folder; it may have none.
+func lessonsIn(dir string) (list []scenario) {
+	index, _ := os.ReadFile(filepath.Join(dir, "lessons", "en", "index.txt"))
+	for line := range strings.Lines(string(index)) {
+		words := strings.SplitN(strings.TrimSpace(line), " ", 5)
+		list = append(list, scenario{Name: words[0], Title: words[len(words)-1]})
+	}
+	return list
 }
 
 // picture is the size that stills are drawn for, and settled how long after a command they show what it does.
@@ -169,13 +179,21 @@ var page = template.Must(template.New("gallery").Parse(`<!doctype html>
 <body>
 <header><a href="./">etcdscope</a><h1>Gallery</h1>
 <p>Each of these is a run of the simulator: play it, stop it, change it. The lines below it put it into your own page.</p>
-<nav aria-label="Chapters">{{range $i, $c := .}}<a href="#chapter-{{$i}}">{{$c.Title}}</a>{{end}}</nav></header>
-<main>{{range $i, $c := .}}
+<nav aria-label="Chapters">{{range $i, $c := .Chapters}}<a href="#chapter-{{$i}}">{{$c.Title}}</a>{{end}}
+{{if .Lessons}}<a href="#lessons">Lessons</a>{{end}}</nav></header>
+<main>{{range $i, $c := .Chapters}}
 <section aria-labelledby="chapter-{{$i}}"><h2 id="chapter-{{$i}}">{{$c.Title}}</h2>{{range $c.Scenarios}}
 <article id="{{.Name}}"><h3><a href="#{{.Name}}">{{.Title}}</a></h3><p>{{.About}}</p>
 <etcd-scope run="{{.Run}}" title="{{.Title}}" controls="basic" load="click" label="Play: {{.Title}}"><a
  href="./{{.Run}}"><img src="{{.Still}}" alt="Open “{{.Title}}” in etcdscope" width="860" height="430" loading="lazy"></a></etcd-scope>
 <details><summary>Put it into your page</summary><pre tabindex="0">&lt;etcd-scope run="{{.Run}}" controls="basic" title="{{.Title}}"&gt;&lt;/etcd-scope&gt;
+&lt;script src="https://YOUR-HOST/etcd-scope.js" defer&gt;&lt;/script&gt;</pre></details></article>{{end}}
+</section>{{end}}{{with .Lessons}}
+<section aria-labelledby="lessons"><h2 id="lessons">Lessons</h2>
+<p>Each asks a question that its run decides. Your page receives an event when a reader has reached the goal.</p>{{range .}}
+<article id="{{.Name}}"><h3><a href="./#lesson/{{.Name}}">{{.Name}}: {{.Title}}</a></h3>
+<etcd-scope lesson="{{.Name}}" title="{{.Title}}" height="720" load="click" label="Take {{.Name}} here"></etcd-scope>
+<details><summary>Put it into your page</summary><pre tabindex="0">&lt;etcd-scope lesson="{{.Name}}" height="720" title="{{.Title}}"&gt;&lt;/etcd-scope&gt;
 &lt;script src="https://YOUR-HOST/etcd-scope.js" defer&gt;&lt;/script&gt;</pre></details></article>{{end}}
 </section>{{end}}</main>
 </body>

@@ -16,12 +16,15 @@ func TestGallery(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(scripts, "kube-first-write.etcd"), []byte(script), 0o644); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.CopyFS(filepath.Join(out, "lessons"), os.DirFS("../../lessons")); err != nil {
+		t.Fatal(err)
+	}
 	page, err := gallery(scripts, out)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"First write</a>", "<p>One &lt;b&gt;write&lt;/b&gt;.</p>", "put&#43;a&#43;",
-		"&amp;play=0", `src="still-kube-first-write.svg"`, "&lt;etcd-scope run="} {
+		"&amp;play=0", `src="still-kube-first-write.svg"`, "&lt;etcd-scope run=", `lesson="S4" title="Split the network"`} {
 		if !strings.Contains(string(page), want) {
 			t.Errorf("the page lacks %q", want)
 		}

@@ -105,6 +105,9 @@ func TestAxeGuests(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS("../../static")); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS("../../lessons")); err != nil {
+		t.Fatal(err)
+	}
 	poster := exec.Command("go", "run", "./cmd/poster", "-scripts", "test/scripts", filepath.Join(dir, "gallery.html"))
 	poster.Dir = "../.."
 	if text, err := poster.CombinedOutput(); err != nil {

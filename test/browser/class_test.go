@@ -217,6 +217,11 @@ func TestAClassThroughAServer(t *testing.T) {
 
 	teacher := scope{chromium.Open(t, front.URL+"/"+three, drive.Setting{}), t}
 	teacher.awaitCluster()
+	teacher.Click("[data-a=share]") // the same server keeps runs
+	teacher.ClickText("#dlg-share summary", "Short link")
+	teacher.Click("[data-a=shorten]")
+	teacher.Wait("a short link", `/\/r\/[\w-]{16}$/.test(document.getElementById('share-short')?.value)`)
+	teacher.Press(kb.Escape)
 	teacher.Click("[data-a=class]")
 	teacher.ClickText("dialog[open] button", "Open a class")
 	teacher.See("dialog[open] svg.qr", "")

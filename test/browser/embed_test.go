@@ -23,14 +23,36 @@ href="#one">Three members</a></etcd-scope><p id="between">Text between them.</p>
 // openArticle serves the document from another origin than the simulator, and waits for the first one.
 func openArticle(t *testing.T) *drive.Page {
 	t.Helper()
+	return openDocument(t, fmt.Sprintf(article, strings.Repeat("much text\n", 120), site.URL))
+}
+
+// openEmbed opens a document with one simulator that has these attributes. Its events are in events, by their kinds.
+func openEmbed(t *testing.T, attributes string) *drive.Page {
+	t.Helper()
+	p := openDocument(t, `<!doctype html><link rel="icon" href="data:,"><etcd-scope id="one" `+attributes+
+		`></etcd-scope><pre>`+strings.Repeat("much text\n", 200)+`</pre><script src="`+site.URL+`etcd-scope.js"></script>`)
+	p.WaitInFrame("the page to work", working)
+	return p
+}
+
+const working = "document.querySelector('#app[data-state=ready]')"
+
+const listening = `window.events = {};
+	for (const kind of ['play', 'pause', 'time', 'ended', 'error', 'resize', 'select', 'linkchange', 'ready']) {
+		events[kind] = [];
+		addEventListener('etcdscope:' + kind, (e) => events[kind].push(e.detail));
+	}`
+
+func openDocument(t *testing.T, document string) *drive.Page {
+	t.Helper()
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
 		w.Header().Set("Content-Security-Policy",
 			"default-src 'none'; img-src data:; script-src "+site.URL+"; frame-src "+site.URL)
-		fmt.Fprintf(w, article, strings.Repeat("much text\n", 120), site.URL)
+		fmt.Fprint(w, document)
 	}))
 	t.Cleanup(host.Close)
-	p := chromium.Open(t, host.URL, drive.Setting{})
+	p := chromium.Open(t, host.URL, drive.Setting{Before: "if (window === top) {" + listening + "}"})
 	p.Wait("the first simulator", "document.querySelector('#one').port")
 	return p
 }
@@ -82,4 +104,60 @@ func TestEmbedsAnswerTheDocument(t *testing.T) {
 	}
 	drive.Eval[bool](p, "(window.old = one, old.remove(), true)") // the site goes on to its next page
 	p.Wait("its frame to be gone", "!old.shadowRoot.querySelector('iframe')")
+}
+
+// TestEmbedsTakeRequests asks for each thing, and looks at what has come of it when the answer is there.
+func TestEmbedsTakeRequests(t *testing.T) {
+	t.Parallel()
+	p := openEmbed(t, `run="`+eventful+`" nodes="5" at="mark:crash" actions="write" panels="keys console"`)
+	const then = ".then(() => one.getState()).then((s) => "
+	for _, c := range [][2]string{
+		{"pause()" + then + "[s.members.length, s.at])", "5,900"}, {"seek('1.2s')" + then + "s.at)", "1200"},
+		{"step(-40)" + then + "s.at < 1150)", "true"}, {"do('crash n3')" + then + "s.members[2].up)", "false"},
+		{"do('crash n9')", "n9"}, {"seek('mark:none')", "no mark none"}, {"setPanels('lock')", "one of start"},
+		{"reset(9).then(() => one.getLink())", "seed=9"}, {"getTrace()", `"format":"etcdscope journal"`},
+		{"exportImage('svg').then((b) => b.text())", "<svg"}, {"exportImage('png').then((b) => b.type)", "image/png"},
+		{"setTheme('dark')", "null"},
+	} {
+		if got := drive.Eval[string](p, "one."+c[0]+".then(String, String)"); !strings.Contains(got, c[1]) {
+			t.Errorf("%s: %.200s, want %s", c[0], got, c[1])
+		}
+	}
+	p.WaitInFrame("the theme, one tab, and no button to crash", `document.body.dataset.theme === 'dark' &&
+		document.querySelectorAll('[role=tab]').length === 1 &&
+		!document.querySelector('[data-a="target crash"]').checkVisibility()`)
+	for line, said := range map[string]string{"crash n1": "switched off", "put /reader 1": "put /reader 1"} {
+		p.WaitInFrame("a line", fmt.Sprintf(`((input) => { input.value = %q; input.form.requestSubmit(); return true })(
+			document.getElementById('input'))`, line)) // a sandbox may forbid forms
+		p.WaitInFrame(said, fmt.Sprintf("document.body.textContent.includes(%q)", said))
+	}
+	p.Wait("the new link", "events.linkchange.at(-1).text.includes('/reader')")
+	drive.Eval[bool](p, "(one.style.width = '400px', true)")
+	p.Wait("a narrow one to be higher", "events.resize.at(-1).height === 640 && one.offsetHeight === 640")
+
+	// A port from anybody else is not taken.
+	if drive.Eval[bool](p, `new Promise((done) => { const port = one.port;
+		addEventListener('message', () => done(one.port !== port));
+		dispatchEvent(new MessageEvent('message', { data: { 'etcd-scope': 1, type: 'ready' }, origin: 'https://evil.test',
+			source: one.frame.contentWindow, ports: [new MessageChannel().port1] })); })`) {
+		t.Error("a message from another origin was believed")
+	}
+}
+
+// TestEmbedsPlayByThemselves over and over, or from mark to mark, and not out of sight.
+func TestEmbedsPlayByThemselves(t *testing.T) {
+	t.Parallel()
+	p := openEmbed(t, `run="`+eventful+`" autoplay loop speed="4" controls="none"`)
+	p.Wait("the second end", "events.ended.length >= 2 && events.time.length > 2")
+	drive.Eval[bool](p, "(scrollTo(0, 2000), true)")
+	p.Wait("a pause", "events.pause.length === events.play.length")
+	drive.Eval[bool](p, "(scrollTo(0, 0), true)")
+	p.Wait("it to go on", "events.pause.length < events.play.length")
+
+	p = openEmbed(t, `run="`+eventful+`" autoplay at="800ms" pause-on-markers speed="1"`)
+	p.Wait("a pause at the crash", "events.pause.at(-1)?.at === 900")
+
+	p = openEmbed(t, `speed="fast"`)
+	p.Wait("what is wrong", "events.error[0]?.text.includes('a number from')")
+	p.WaitInFrame("the same for the reader", "document.getElementById('banner').textContent.includes('a number from')")
 }

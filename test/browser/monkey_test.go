@@ -32,7 +32,7 @@ func TestMonkey(t *testing.T) {
 			t.Run(fmt.Sprintf("%s %d", name, n+1), func(t *testing.T) {
 				t.Parallel()
 				m := monkey{scope: open(t, "", setting), rand: rand.New(rand.NewPCG(*monkeySeed, n))}
-				m.Expect("/api/classes") // it opens classes, of which this server knows nothing
+				m.Expect("/api/") // it opens classes and shares runs, of which this server knows nothing
 				m.size = drive.Eval[drive.Point](m.Page, "({ X: innerWidth, Y: innerHeight })")
 				m.play(*monkeyInputs/2/pages, setting.Phone)
 				m.kept()

@@ -7,11 +7,14 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/chromedp/chromedp/kb"
 
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
@@ -119,4 +122,42 @@ func TestRecipesAreAsWritten(t *testing.T) {
 			t.Errorf("docs/embedding.md does not speak of test/recipes/%s", e.Name())
 		}
 	}
+}
+
+// TestRecipeOfSlides presses the same key for the deck and for the simulator. npm has reveal.js.
+func TestRecipeOfSlides(t *testing.T) {
+	if out, err := exec.Command(filepath.Join(recipes, "build.sh"), "revealjs").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	p := openRecipe(t, filepath.Join("..", "..", "build", "recipes", "revealjs"))
+	slide := func(want int) {
+		t.Helper()
+		p.Wait(fmt.Sprint("slide ", want), fmt.Sprint("Reveal.isReady() && "+
+			"!document.querySelector('section.present').getAnimations().length && Reveal.getIndices().h === ", want))
+	}
+	at := func() float64 { // a request is answered when all before it is done
+		return drive.Eval[float64](p, `((e) => e.pause().then(() => e.getState()))(document.querySelector('etcd-scope'))
+			.then((s) => s.at)`)
+	}
+	slide(0)
+	p.Press(kb.ArrowRight)
+	p.Wait("the simulator", simulator)
+	slide(1)
+	before := at()
+	p.Press(kb.ArrowRight)
+	slide(2)
+	p.Press(kb.ArrowLeft)
+	slide(1)
+	if now := at(); now != before {
+		t.Errorf("the deck's keys moved the simulator from %v to %v ms", before, now)
+	}
+	p.WaitInFrame("the page to work", working)
+	p.Click("etcd-scope")
+	p.WaitInFrame("the focus", "document.hasFocus()")
+	p.Press(kb.ArrowRight)
+	p.WaitInFrame("the simulator's key to move it", "+document.getElementById('seek').value === 10000")
+	slide(1)
+	p.ClickAt(drive.Point{X: 5, Y: 5})
+	p.Press(kb.ArrowRight)
+	slide(2)
 }

@@ -7,36 +7,19 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
-
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
 // openBuilt opens the site that a tool has made of its recipe. Where RECIPES is, make says.
 func openBuilt(t *testing.T, tool string) *drive.Page {
 	t.Helper()
-	dir := filepath.Join(os.Getenv("RECIPES"), tool)
-	if tool != "revealjs" {
-		dir = filepath.Join(dir, "site")
-	}
-	return openRecipe(t, dir)
+	return openRecipe(t, filepath.Join(os.Getenv("RECIPES"), tool, "site"))
 }
 
 // TestRecipesWithPages opens sites that show one page after the other.
 func TestRecipesWithPages(t *testing.T) {
 	for _, tool := range []string{"hugo", "mdbook"} {
 		t.Run(tool, func(t *testing.T) { appears(t, openBuilt(t, tool), "Three members") })
-	}
-}
-
-// appears waits for the simulator, and for a while in which nothing may move any more.
-func appears(t *testing.T, p *drive.Page, title string) {
-	t.Helper()
-	p.Wait("the simulator", simulator+" && document.querySelector('etcd-scope').title === '"+title+"'")
-	drive.Eval[bool](p, "(window.before = shifts, setTimeout(() => { window.later = true; }, 500), true)")
-	p.Wait("half a second", "window.later")
-	if moved := drive.Eval[float64](p, "shifts - before"); moved != 0 {
-		t.Errorf("the page moved by %v after the simulator had appeared", moved)
 	}
 }
 
@@ -66,47 +49,21 @@ func TestRecipesWithoutReload(t *testing.T) {
 	}
 }
 
-// TestRecipeOfSlides presses the same key for the deck and for the simulator.
-func TestRecipeOfSlides(t *testing.T) {
-	p := openBuilt(t, "revealjs")
-	p.Press(kb.ArrowRight)
-	appears(t, p, "Three members")
-	at := func() float64 {
-		drive.Eval[bool](p, simulator+` && (window.state = null,
-			document.querySelector('etcd-scope').getState().then(s => { window.state = s; }), true)`)
-		p.Wait("the state", "window.state")
-		return drive.Eval[float64](p, "state.at")
-	}
-	slide := func(want int) {
-		t.Helper()
-		if got := drive.Eval[int](p, "Reveal.getIndices().h"); got != want {
-			t.Errorf("slide %d is shown, want %d", got, want)
-		}
-	}
-	slide(1)
-	before := at()
-	p.Press(kb.ArrowRight)
-	slide(2)
-	p.Press(kb.ArrowLeft)
-	slide(1)
-	if now := at(); now != before {
-		t.Errorf("the deck's keys moved the simulator from %v to %v ms", before, now)
-	}
-	p.Click("etcd-scope")
-	p.Press(kb.ArrowRight)
-	slide(1)
-	if now := at(); now != before+10 {
-		t.Errorf("the simulator's key moved it from %v to %v ms", before, now)
-	}
-	p.ClickAt(drive.Point{X: 5, Y: 5})
-	p.Press(kb.ArrowRight)
-	slide(2)
-}
-
 // TestRecipeOfAReadme looks at what is left where there are no scripts: a picture that leads to the run.
 func TestRecipeOfAReadme(t *testing.T) {
 	p := openBuilt(t, "readme")
 	p.Wait("the picture", "document.querySelector('img').naturalWidth > 0")
 	p.Click("img")
 	p.See("#transport [data-a=toggle]", "Pause")
+}
+
+// appears waits for the simulator, and for a while in which nothing may move any more.
+func appears(t *testing.T, p *drive.Page, title string) {
+	t.Helper()
+	p.Wait("the simulator", simulator+" && document.querySelector('etcd-scope').title === '"+title+"'")
+	drive.Eval[bool](p, "(window.before = shifts, setTimeout(() => { window.later = true; }, 500), true)")
+	p.Wait("half a second", "window.later")
+	if moved := drive.Eval[float64](p, "shifts - before"); moved != 0 {
+		t.Errorf("the page moved by %v after the simulator had appeared", moved)
+	}
 }

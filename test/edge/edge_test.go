@@ -5,12 +5,15 @@ package edge
 import (
 	"bufio"
 	"flag"
+	"io"
 	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -20,6 +23,13 @@ import (
 
 // start runs the worker, and returns its address.
 func start(t testing.TB) string {
+	t.Helper()
+	home, _ := launch(t, "migrate")
+	return home
+}
+
+// launch runs the worker with what else worker.js takes. stop ends it, and returns the processor time that it has had.
+func launch(t testing.TB, more ...string) (home string, stop func() time.Duration) {
 	t.Helper()
 	dir, err := filepath.Abs("../../build/edge")
 	if err != nil {
@@ -31,7 +41,7 @@ func start(t testing.TB) string {
 	}
 	port := strconv.Itoa(l.Addr().(*net.TCPAddr).Port)
 	l.Close()
-	cmd := exec.Command("node", "worker.js", dir, port)
+	cmd := exec.Command("node", append([]string{"worker.js", dir, port}, more...)...)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -44,14 +54,19 @@ func start(t testing.TB) string {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { in.Close(); cmd.Wait() })
+	stop = sync.OnceValue(func() time.Duration {
+		in.Close()
+		cmd.Wait()
+		return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	})
+	t.Cleanup(func() { stop() })
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		if strings.TrimSpace(lines.Text()) == "ready" {
-			return "http://127.0.0.1:" + port + "/"
+			return "http://127.0.0.1:" + port + "/", stop
 		}
 	}
 	t.Fatal("the worker did not start")
-	return ""
+	return "", nil
 }
 
 func TestEdge(t *testing.T) { sitetest.Suite(t, start(t)) }
@@ -67,4 +82,26 @@ func TestLoad(t *testing.T) { t.Log(classtest.Load(t, start(t), *students, 3*tim
 // TestIdleClass waits for longer than workerd keeps an object for which there is nothing to do: 10 s.
 func TestIdleClass(t *testing.T) { classtest.Idle(t, start(t), 15*time.Second) }
 
-func BenchmarkPictures(b *testing.B) { sitetest.Pictures(b, start(b)) }
+// TestDatabaseRefuses has a database without tables, as after a deployment without its migrations.
+func TestDatabaseRefuses(t *testing.T) {
+	home, _ := launch(t)
+	res, err := http.Post(home+"api/runs", "text/plain", strings.NewReader("#v=1&members=3"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer res.Body.Close()
+	body, err := io.ReadAll(res.Body)
+	if res.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(body), `"code":"storage"`) {
+		t.Errorf("status %d, %s, %v", res.StatusCode, body, err)
+	}
+}
+
+// BenchmarkPictures also reports the processor time of a request: all that the runtime takes, less its start.
+func BenchmarkPictures(b *testing.B) {
+	_, stop := launch(b, "migrate")
+	idle := stop()
+	home, stop := launch(b, "migrate")
+	sitetest.Pictures(b, home)
+	b.StopTimer()
+	b.ReportMetric(float64((stop()-idle).Milliseconds())/float64(b.N), "CPU-ms/request")
+}

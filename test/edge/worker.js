@@ -1,9 +1,9 @@
-// worker.js DIR PORT: runs the worker that lies in DIR, with an empty database, at http://127.0.0.1:PORT/. It says
-// "ready", and ends when its input does.
+// worker.js DIR PORT [migrate]: runs the worker that lies in DIR at http://127.0.0.1:PORT/, with an empty database that
+// has its tables if migrate is given. It says "ready", and ends when its input does.
 import { Miniflare } from 'miniflare';
 import { readFile, readdir } from 'node:fs/promises';
 
-const [dir, port] = process.argv.slice(2);
+const [dir, port, migrate] = process.argv.slice(2);
 const migrations = new URL('../../web/site/migrations/', import.meta.url);
 const mf = new Miniflare({
   host: '127.0.0.1', port: Number(port), cf: false, telemetry: { enabled: false },
@@ -18,7 +18,7 @@ const mf = new Miniflare({
 });
 await mf.ready;
 const db = await mf.getD1Database('DB');
-for (const name of (await readdir(migrations)).sort()) {
+for (const name of migrate ? (await readdir(migrations)).sort() : []) {
   const text = (await readFile(new URL(name, migrations), 'utf8')).replace(/--.*$/gm, '').replace(/\s+/g, ' ');
   for (const statement of text.split(';').filter(s => s.trim())) await db.exec(statement.trim());
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# build.sh [TOOL…] builds the sites of these recipes, or of all, into build/recipes/, with tools installed there, too:
-# those from conda-forge in one environment, those from npm each beside its site.
+# build.sh [TOOL…] builds the sites of these recipes, or the heavy ones, into build/recipes/, with tools installed
+# there, too: those from conda-forge in one environment, those from npm each beside its site.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 out=$PWD/build/recipes
@@ -16,7 +16,7 @@ conda() {
 	"$out/tools/bin/$1" "${@:2}"
 }
 
-[ $# -gt 0 ] || set -- hugo mdbook mkdocs readme revealjs vitepress docusaurus
+[ $# -gt 0 ] || set -- hugo mdbook mkdocs readme vitepress docusaurus
 for tool in "$@"; do
 	echo "recipe: $tool"
 	mkdir -p "$out/$tool"
@@ -30,7 +30,7 @@ for tool in "$@"; do
 		mkdir -p site && cp still.svg site
 		conda python3 -m markdown -f site/index.html README.md ;;
 	*)
-		npm install --no-package-lock --no-fund --no-audit --loglevel=error
+		npm install --prefer-offline --no-package-lock --no-fund --no-audit --loglevel=error
 		npm run --if-present build
 		;;
 	esac

@@ -24,6 +24,7 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 		if p := e.paste; p != nil {
 			e.input(p.Text(a.Text), true)
 		}
+	case wire.Refresh: // every action leads to a frame
 	case wire.Undo:
 		e.undo()
 	case wire.Fresh:

@@ -24,6 +24,7 @@ import (
 //	list FILTER, find TEXT, earlier: the events
 //	guide N              from a step of the first minute on
 //	lesson choose N, on, back, hint, again, leave, show: in the lesson that is taken; take ID[/STEP]: another
+//	rate N               simulated µs a second           ask              for a frame, and nothing else
 //	export FORMAT N      the run as a file, from N µs on
 func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 	verb, arg, _ := strings.Cut(intent, " ")
@@ -78,6 +79,8 @@ func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 		return one(wire.Play, "", 0), true
 	case "pause":
 		return one(wire.Pause, "", 0), true
+	case "ask":
+		return one(wire.Refresh, "", 0), true
 	}
 	if f == nil {
 		return nil, false
@@ -137,6 +140,8 @@ func moveOf(verb, arg string, f *wire.Frame) ([]wire.Action, bool) {
 		return one(wire.Goto, "", n), true
 	case "speed":
 		return one(wire.Speed, "", speedAt(int(n))), true
+	case "rate":
+		return one(wire.Speed, "", n), true
 	case "adaptive":
 		return one(wire.Speed, "", wire.Adaptive), true
 	case "fixed":

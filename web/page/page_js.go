@@ -2,6 +2,7 @@ package page
 
 import (
 	"runtime/debug"
+	"slices"
 	"strings"
 	"syscall/js"
 
@@ -50,6 +51,11 @@ func Serve(panels []Panel) {
 		p.callbacks = append(p.callbacks, unmount, perform, state)
 		host.Set("perform", perform)
 		host.Set("state", state)
+		var ids []any
+		for i := range panels {
+			ids = append(ids, panels[i].ID)
+		}
+		host.Set("panels", ids)
 		return unmount
 	}))
 	select {}
@@ -64,6 +70,10 @@ func Mount(host js.Value, list []Panel, o Options) *Page {
 		p.lettersOff = v == "off"
 	}
 	n.perform, n.ask = p.carryOut, func(acts ...wire.Action) {
+		if slices.ContainsFunc(acts, p.forbidden) {
+			p.head.banner("That is switched off in this document. The whole page lets you do it.", false)
+			return
+		}
 		p.class.asks(acts)
 		p.loop.ask(acts...)
 	}
@@ -72,7 +82,8 @@ func Mount(host js.Value, list []Panel, o Options) *Page {
 	p.stage = newStage(n, p.sheets.prepareSplit, p.offer)
 	p.menu = menu{instance: n, stage: &p.stage}
 	p.sheets = sheets{instance: n, stage: &p.stage, op: firstOperation}
-	p.panels = panels{instance: n, list: list, chosen: list[0].ID, diagram: diagram{instance: n, look: wire.Look{Zoom: 1}}}
+	p.panels = panels{instance: n, all: list, list: list, chosen: list[0].ID,
+		diagram: diagram{instance: n, look: wire.Look{Zoom: 1}}}
 	p.transport = transport{instance: n}
 	p.timeline = timeline{instance: n}
 	p.console = console{instance: n}
@@ -157,6 +168,19 @@ func (p *Page) take(r *wire.Reply, motion js.Value) {
 		p.dialogs.planned(r.Planned)
 	}
 	p.refused(r)
+	if r.Frame != nil && p.host.Get("answered").Truthy() {
+		p.host.Call("answered", len(p.loop.queue) > 0 || p.frame.Playback.Working != "", lastError(r))
+	}
+}
+
+// lastError is the last error among the new lines of the console; "": there is none.
+func lastError(r *wire.Reply) (text string) {
+	for _, l := range r.Lines {
+		if l.Kind == wire.LineErr {
+			text = l.Text
+		}
+	}
+	return text
 }
 
 // refused shows why no run was begun or shared, if the lines of the console say so.
@@ -165,12 +189,7 @@ func (p *Page) refused(r *wire.Reply) {
 	if !begun && !p.loop.asked(wire.Share) && !p.loop.asked(wire.Follow) {
 		return
 	}
-	text := ""
-	for _, l := range r.Lines {
-		if l.Kind == wire.LineErr {
-			text = l.Text
-		}
-	}
+	text := lastError(r)
 	if p.loop.asked(wire.Fresh) && p.dialogs.answered(text == "", r.Refused) {
 		p.keeper.stay()
 		return
@@ -318,6 +337,9 @@ func init() {
 		"unforget":   func(p *Page, _ string) { p.keeper.unforget() },
 		"reseed":     func(p *Page, _ string) { p.dialogs.reseed() },
 		"share":      func(p *Page, _ string) { p.ask(wire.Action{Kind: wire.Share}) },
+		"shorten":    func(p *Page, _ string) { p.sharing.shorten() },
+		"warn":       func(p *Page, arg string) { p.head.banner(arg, true) },
+		"only":       func(p *Page, arg string) { p.panels.only(strings.Fields(arg)) },
 		"copy":       func(p *Page, arg string) { p.sharing.copy(arg) },
 		"save":       func(p *Page, _ string) { p.sharing.save(p.sharing.address(), "text/plain", ".txt") },
 		"still":      func(p *Page, _ string) { p.sharing.save(p.stage.svg(), "image/svg+xml", ".svg") },

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -48,13 +49,17 @@ func tabOf(panels []Panel, id string) Tab {
 	return 0
 }
 
+func hasTab(panels []Panel, t Tab) bool {
+	return slices.ContainsFunc(panels, func(p Panel) bool { return p.Tab == t })
+}
+
 // tabs are the tabs; chosen is the panel that was asked for, which may not have arrived yet.
 func tabs(panels []Panel, f *wire.Frame, chosen string) []Node {
 	var out []Node
 	at := tabOf(panels, chosen)
 	for t := range tabCount {
-		if panels[0].Tab > t {
-			continue // the start is closed
+		if !hasTab(panels, t) {
+			continue
 		}
 		label := tabTexts[t].title
 		if t == TabChecks {

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"slices"
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -10,8 +11,8 @@ import (
 // panels is the part beside the picture: the tabs with their panels, the card that explains, the events.
 type panels struct {
 	*instance
-	list     []Panel
-	start    []Panel          // list as it was before the start was closed; nil: it is open
+	all      []Panel
+	list     []Panel          // those that are offered
 	chosen   string           // the panel that was asked for
 	last     [tabCount]string // the panel that was shown last under each tab
 	shown    string           // the panel that was painted last
@@ -24,7 +25,7 @@ type panels struct {
 // On a narrow page, where it covers the stage, it closes the tab that is open.
 func (p *panels) open(id string) {
 	for t := range tabCount {
-		if tabTexts[t].id != id && text.Decimal(int64(t)) != id {
+		if tabTexts[t].id != id && text.Decimal(int64(t)) != id || !hasTab(p.list, t) {
 			continue
 		}
 		if p.isNarrow() && p.explains { // the card has the place of the panel
@@ -77,8 +78,8 @@ func (p *panels) paintTabs(f *wire.Frame) {
 }
 
 func (p *panels) paint(f *wire.Frame) {
-	p.reveal(f.Panel)
 	if f.Panel != p.shown { // asked for by a click, or by a link
+		p.reveal(f.Panel)
 		p.shown, p.chosen = f.Panel, f.Panel
 		tab := tabOf(p.list, f.Panel)
 		p.last[tab] = f.Panel
@@ -146,23 +147,33 @@ func beside(list []Node, key string, by int) string {
 	return key
 }
 
+// offer lets those panels stand under the tabs for which a function says so.
+func (p *panels) offer(wanted func(Panel) bool) {
+	if list := slices.DeleteFunc(slices.Clone(p.all), func(x Panel) bool { return !wanted(x) }); len(list) > 0 {
+		p.list = list
+	}
+}
+
+func (p *panels) offers(id string) bool {
+	return slices.ContainsFunc(p.list, func(x Panel) bool { return x.ID == id })
+}
+
+// only offers no other panels than these, and shows the first.
+func (p *panels) only(ids []string) {
+	p.offer(func(x Panel) bool { return slices.Contains(ids, x.ID) })
+	p.last = [tabCount]string{}
+	p.ask(wire.Action{Kind: wire.Panel, Text: p.list[0].ID})
+}
+
 // hideStart takes the start and the lessons away; the panel after them is the first then.
 func (p *panels) hideStart() {
-	if p.list[0].Tab != TabStart {
-		return
-	}
-	p.start = p.list
-	for p.list[0].Tab == TabStart {
-		p.list = p.list[1:]
-	}
+	p.offer(func(x Panel) bool { return p.offers(x.ID) && x.Tab != TabStart })
 	p.chosen = p.list[0].ID
 }
 
-// reveal gives the tab back under which the lessons are, if one is to be seen.
+// reveal offers a panel that is to be seen.
 func (p *panels) reveal(id string) {
-	if id == lessonsPanel && p.start != nil {
-		p.list, p.start = p.start, nil
-	}
+	p.offer(func(x Panel) bool { return p.offers(x.ID) || x.ID == id })
 }
 
 // closeStart takes the start away for good, until a person wants it back.
@@ -175,10 +186,7 @@ func (p *panels) closeStart() {
 
 // openStart shows the start, also when it was closed.
 func (p *panels) openStart() {
-	if p.start != nil {
-		p.list, p.start = p.start, nil
-		p.remember(startName, "")
-	}
-	p.perform("panel " + p.list[0].ID)
+	p.remember(startName, "")
+	p.perform("panel " + p.all[0].ID)
 	p.el(p.regions["tabs"].find(tabTexts[p.list[0].Tab].id)).Call("focus")
 }

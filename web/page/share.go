@@ -30,7 +30,7 @@ func playsFrom(moment, from string) string {
 }
 
 // shareForm shows a link, and what can be made of it. from is one of momentsToShare.
-func shareForm(o *Options, link, from string, f *wire.Frame) []Node {
+func shareForm(o *Options, link, from string, short shortLink, f *wire.Frame) []Node {
 	address := o.Home + link
 	size := strconv.Itoa(len(address)) + " characters"
 	branch := when(len(f.Branches) > 1, linkBranch)
@@ -40,7 +40,8 @@ func shareForm(o *Options, link, from string, f *wire.Frame) []Node {
 	files := otherFiles(f, from)
 	if len(address) > linkMost {
 		save.with(class("primary"), attr("autofocus", ""))
-		return []Node{h("p", class("warn"), linkTooLong+size+".", branch), opens, files, h("div", class("foot"), save, done)}
+		return []Node{h("p", class("warn"), linkTooLong+size+".", branch), opens, short.node(), files,
+			h("div", class("foot"), save, done)}
 	}
 	element := `<script src="` + scene.Escape(o.Home) + `etcd-scope.js" defer></script><etcd-scope run="` +
 		scene.Escape(link) + `"><a href="` + scene.Escape(address) + `">A simulated etcd cluster</a></etcd-scope>`
@@ -50,10 +51,20 @@ func shareForm(o *Options, link, from string, f *wire.Frame) []Node {
 		copied("share-link", "Link", address, class("primary"), attr("autofocus", "")),
 		h("p", class("note"), size+". ", when(len(address) > linkShort, linkLong),
 			h("span", attr("id", "copied"), attr("role", "status"))),
-		h("details", h("summary", "QR code"), drawnLink(address)),
+		short.node(), h("details", h("summary", "QR code"), drawnLink(address)),
 		h("details", h("summary", "Embed in a page"), copied("share-element", "HTML", element),
 			h("p", class("note"), "Where a site takes no scripts, a frame:"), copied("share-embed", "frame", frame)), files,
 		h("div", class("foot"), done, save)}
+}
+
+// shortLink is the address under which a server keeps a run, or else why there is none.
+type shortLink struct{ address, note string }
+
+func (s shortLink) node() Node {
+	return h("details", h("summary", "Short link, with a preview"),
+		h("p", class("note"), "The run is sent to this site, which keeps it for anybody who has the link."),
+		h("p", button("shorten", "Make a short link")), h("div", attr("role", "status"), h("p", class("note"), s.note),
+			when(s.address != "", copied("share-short", "short link", s.address))))
 }
 
 // diagramSpan is how much a diagram shows if a person has chosen no start: a write or two.
@@ -67,7 +78,7 @@ func otherFiles(f *wire.Frame, from string) Node {
 	}
 	return h("details", h("summary", "Pictures, and files for other programs"), h("div", class("files"),
 		button("still", "Picture (SVG)"), button("pixels", "Picture (PNG)"),
-		when(f.Panel == "diagram", button("sketch", "The diagram as you see it (SVG)")),
+		when(f.Panel == diagramPanel, button("sketch", "The diagram as you see it (SVG)")),
 		button("export mermaid "+strconv.FormatInt(begin, 10), "Diagram from "+text.Clock(begin)+" on (Mermaid)"),
 		button("export trace 0", "All that happened (JSON lines)")))
 }

@@ -18,6 +18,7 @@ type sharing struct {
 
 	copied, selected, got, lost js.Func // what a copied text and a file that is read lead to
 	loaded, encoded             js.Func // what a picture leads to that becomes pixels
+	shortened                   js.Func
 }
 
 // offer shows the link of a moment.
@@ -32,8 +33,24 @@ func (p *sharing) offer(fragment string) {
 // choose lets the link play from an instant on.
 func (p *sharing) choose(from string) {
 	p.from = from
-	p.regions["share-body"].paint(shareForm(&p.options, playsFrom(p.moment, from), from, p.frame))
+	p.paint(shortLink{})
 	p.find("share-from").Set("value", from)
+}
+
+func (p *sharing) paint(short shortLink) {
+	p.regions["share-body"].paint(shareForm(&p.options, playsFrom(p.moment, p.from), p.from, short, p.frame))
+}
+
+// shorten has the server keep the run.
+func (p *sharing) shorten() {
+	p.paint(shortLink{note: "Asking the server …"})
+	p.host.Call("shorten", playsFrom(p.moment, p.from)).Call("then", p.shortened)
+}
+
+func (p *sharing) showShort(answer js.Value) {
+	if answer.Get("run").String() == playsFrom(p.moment, p.from) { // else another has been chosen meanwhile
+		p.paint(shortLink{answer.Get("url").String(), answer.Get("why").String()})
+	}
 }
 
 func (p *sharing) address() string { return p.options.Home + playsFrom(p.moment, p.from) }
@@ -67,12 +84,7 @@ func (p *sharing) sketch() {
 }
 
 func (p *sharing) download(file js.Value, ending string) {
-	url := js.Global().Get("URL").Call("createObjectURL", file)
-	a := document().Call("createElement", "a")
-	a.Set("href", url)
-	a.Set("download", "etcdscope-"+strconv.FormatInt(p.frame.Playback.Now, 10)+ending)
-	a.Call("click")
-	js.Global().Get("URL").Call("revokeObjectURL", url)
+	p.host.Call("save", file, "etcdscope-"+strconv.FormatInt(p.frame.Playback.Now, 10)+ending)
 }
 
 func blob(text, kind string) js.Value {
@@ -102,7 +114,7 @@ func (p *sharing) draw(loaded js.Value) {
 // listen opens the run of a file that is dropped on the page.
 func (p *sharing) listen() {
 	p.copied, p.selected = p.reportCopy("Copied."), p.reportCopy("It is selected: copy it with Ctrl+C.")
-	p.got = p.callback(p.openText)
+	p.got, p.shortened = p.callback(p.openText), p.callback(p.showShort)
 	p.loaded, p.encoded = p.callback(p.draw), p.callback(func(file js.Value) { p.download(file, ".png") })
 	p.lost = p.callback(func(js.Value) { p.refuse(fileLost) })
 	p.on(p.root, "dragover", func(e js.Value) { e.Call("preventDefault") })

@@ -31,7 +31,7 @@ func TestWhatIsOfferedOfALink(t *testing.T) {
 	f := three()
 	f.Playback.Now = 3 * second
 	f.Timeline.Marks = []wire.Mark{{At: second, Kind: mark.Election, Text: "n1 leads"}, {At: 4 * second, Text: "n2 leads"}}
-	if page := html(shareForm(&Options{}, "#v=1", "", f)); strings.Contains(page, linkBranch) {
+	if page := html(shareForm(&Options{}, "#v=1", "", shortLink{}, f)); strings.Contains(page, linkBranch) {
 		t.Error("a run without branches is said to have some")
 	}
 	f.Branches = make([]wire.Branch, 2)
@@ -51,7 +51,7 @@ func TestWhatIsOfferedOfALink(t *testing.T) {
 		o := Options{Home: "https://x.example/", Embed: "https://x.example/embed.html"}
 		link := "#v=1&seed=1"
 		link += strings.Repeat("0", c.length-len(o.Home+link))
-		page := html(shareForm(&o, link, "", f))
+		page := html(shareForm(&o, link, "", shortLink{}, f))
 		for _, text := range c.said {
 			if !strings.Contains(page, text) {
 				t.Errorf("%d characters: %q is missing in\n%.3000s", c.length, text, page)

@@ -54,6 +54,7 @@ const (
 	Learned    // Text: the lessons whose goals were reached in another session: "S4 D3"
 	Follow     // Moment: where the run is that this one follows, the first one whole; nil: it goes its own way again
 	Plan       // Text: a plan to be simulated, as core/plan writes it; "": goes on with the one that is
+	Refresh    // nothing but a Frame
 )
 
 // Speeds that are no rate.
