@@ -310,7 +310,7 @@ bench: ## events per second natively and in Chromium, seeking, frames; our Raft,
 
 .PHONY: lessons
 lessons: ## take all lessons, with their solutions and doing nothing; write their index and docs/coverage.md
-	@$(GO) test -count=1 ./internal/lessons -run TestWritten -args -rewrite
+	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
 .PHONY: article

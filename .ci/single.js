@@ -14,6 +14,7 @@ const files = {
     .replace("importScripts('wasm_exec.js');", ''),
   'wasm_exec.js': read('wasm_exec.js'), 'motion.js': read('motion.js'), 'paint.js': read('paint.js'),
   'class.js': read('class.js'), 'present.js': read('present.js'),
+  'nodes.js': read('nodes.js'), 'learn.js': read('learn.js'), 'editor.js': read('editor.js'),
   'app.wasm': read('app.wasm'),
 };
 // Lessons are short: each is its own address.

@@ -223,10 +223,16 @@ async function start() {
       embed: at('embed.html'), single: Boolean(files['app.wasm']),
       theme: theme => dress(root, theme),
       read: names => Promise.all(names.map(async name => {
+        if (name.includes('/own-')) return (await editor(host)).read(name);
         const res = await fetch(at(name));
         if (!res.ok) throw new Error(res.status);
         return res.text();
       })),
+      extra: (...args) => extra(host, ...args),
+      file: intent => new Promise(got => { // that an intent would save
+        host.save = file => { host.save = save; got(file); };
+        host.perform(intent);
+      }),
       classroom: async () => (await attend(host)).open(),
       fail: (what, todo) => fail(root, what, todo), sketch, save, shorten,
     };
@@ -246,9 +252,22 @@ async function start() {
   if (offline) navigator.serviceWorker?.register(at(offline)).catch(() => {}); // a private window forbids it
 }
 
+// Loads scripts that few people need, each once. One that did not come is asked for again the next time.
+const loaded = {};
+const once = name => loaded[name] ||= script(name).catch(e => { delete loaded[name]; throw e; });
+const later = (...names) => once('nodes.js').then(() => Promise.all(names.map(once)));
+const learn = host => later('learn.js').then(() => host.learn ||= window.Learn(host, id => part(host.root, id)));
+const editor = host => later('editor.js').then(() => host.editor ||= window.Editor(host, id => part(host.root, id)));
+
+// Opens what these scripts have: quiz, results, transcript; edit, own.
+const extra = (host, what, ...args) => (['edit', 'own'].includes(what) ? editor : learn)(host)
+  .then(script => script[what](...args))
+  .catch(({ message }) => host.perform('warn ' + (message.endsWith('.') ? message
+    : `That has not come (${message}). Check the connection, then try again.`)));
+
 // What a class needs comes when there is one.
 const inClass = () => { try { return sessionStorage.getItem('etcdscope.class'); } catch { return null; } };
-const attend = host => host.attends ||= Promise.all([script('class.js'), script('present.js')]).then(() => {
+const attend = host => host.attends ||= later('class.js', 'present.js').then(() => {
   const find = id => part(host.root, id);
   return window.Classroom(host, find, window.Presenter(host, find));
 });

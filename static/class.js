@@ -73,26 +73,7 @@
 
   // --- nodes
 
-  function el(tag, set, ...kids) {
-    const e = document.createElement(tag);
-    for (const [key, value] of Object.entries(set || {})) {
-      if (key.startsWith('on')) e[key] = value;
-      else if (value != null && value !== false) e.setAttribute(key, value === true ? '' : value);
-    }
-    e.append(...kids.flat(9).filter(kid => kid || kid === 0));
-    return e;
-  }
-  const button = (text, onclick, set) => el('button', { type: 'button', onclick, ...set }, text);
-  const main = { class: 'primary' };
-  const field = (label, set) => el('label', { class: 'field' }, label, el('input', { type: 'text', ...set }));
-  const foot = (...buttons) => el('div', { class: 'foot' }, buttons);
-  const note = text => el('p', { class: 'note' }, text);
-
-  // A form that hands over what was written in it.
-  const form = (done, ...kids) => el('form', { onsubmit: e => {
-    e.preventDefault();
-    done(new FormData(e.target));
-  } }, kids);
+  const { el, button, main, field, foot, note, form, linkbox, Dialog } = window.Nodes;
 
   // Shows other nodes in a box, if they differ. The focus stays where it was.
   function fill(box, ...nodes) {
@@ -225,6 +206,8 @@
       show();
     }
     host.explores = () => explore(true); // the person has done something to the run
+    host.attending = () => me && !me.teacher;
+    host.send = (name, link) => say('send', { name, link }); // a run, or results
     host.moment = data => line?.send(data);
 
     // --- what is seen: a line, and the question below it
@@ -233,7 +216,7 @@
     const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
     const bar = el('section', { class: 'class', 'aria-label': 'Class' },
       el('div', { class: 'row' }, state, doing), asked, spoken);
-    part('banner').after(bar);
+    part('bars').append(bar);
 
     function show() {
       const runs = seen.runs.length;
@@ -270,13 +253,7 @@
 
     // --- dialogs: one, with what it is for at the moment
 
-    const front = el('dialog', { 'aria-labelledby': 'h-class' });
-    part('app').firstElementChild.append(front);
-    function dialog(title, ...nodes) {
-      front.replaceChildren(el('h2', { id: 'h-class' }, title), ...nodes.flat(9).filter(Boolean));
-      if (!front.open) front.showModal();
-    }
-    const close = () => front.close();
+    const { dialog, close } = Dialog(part, 'class');
     const done = () => button('Done', close, { ...main, autofocus: true });
     const projector = () => [button('Present on a projector', () => { close(); presenter.present(true); }),
       button('Notes', () => { close(); presenter.notes(counts); })];
@@ -300,13 +277,8 @@
     function invitation() {
       const link = me.url || host.home + '#class=' + me.code, drawn = el('div', { class: 'drawn' });
       if (!me.local) drawn.innerHTML = wants.drawn(link); // the page writes it
-      const copy = button('Copy', async () => {
-        await navigator.clipboard.writeText(link);
-        copy.textContent = 'Copied';
-      });
       return [me.teacher ? 'Your class' : 'The class', el('p', { class: 'code' }, me.code), drawn,
-        el('div', { class: 'linkbox' },
-          el('input', { type: 'text', readonly: true, value: link, 'aria-label': 'Link' }), copy),
+        linkbox(link),
         note(me.local ? 'No server here knows classes: this one is for other tabs and windows of this browser. It ' +
           'lasts as long as this page is open.' : 'Students open the link, or type the code under Class.'),
         foot(done(), me.teacher && projector(), me.teacher ? button('End the class', () => { close(); say('close'); })
@@ -325,21 +297,23 @@
         const given = all.filter(Boolean);
         say('ask', { question: { text: data.get('text'), options: given, right: given.indexOf(right) } });
         close();
-      }, field('Question', { name: 'text', maxlength: 200, required: true, value: lesson('.question')[0] }),
+      }, field('Question', { name: 'text', maxlength: 200, required: true, autofocus: true,
+        value: lesson('.question')[0] }),
       [0, 1, 2, 3, 4].map(answer),
       note('Nobody sees what is right, or what the others say, until you show the answers.'),
       foot(el('button', main, 'Ask everybody'), button('Cancel', close)))];
     }
 
     const sending = () => ['Send my run', form(data => {
-      say('send', { name: data.get('name'), link: wants.link() });
+      host.send(data.get('name'), wants.link());
       close();
-    }, field('Your name, if you like', { name: 'name', maxlength: 30, autocomplete: 'off' }),
+    }, field('Your name, if you like', { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true }),
     note('The teacher gets your run as it is now, with all that you did.'),
     foot(el('button', main, 'Send my run'), button('Cancel', close)))];
 
     function sentRuns() {
-      const names = seen.runs.map((run, i) => run.name || `Run ${i + 1}`);
+      const names = seen.runs.map((run, i) => (run.name || `Run ${i + 1}`) +
+        (run.link.startsWith('#results=') ? ' · results' : ''));
       const list = seen.runs.map((run, i) => el('li', null,
         el('label', null, el('input', { type: 'checkbox', name: 'pair', value: i }), names[i]),
         button('Open', () => { close(); host.perform('open ' + run.link); }, { 'aria-label': 'Open: ' + names[i] })));

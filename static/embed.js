@@ -98,13 +98,10 @@
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches) await perform('play');
   }
 
-  // Resolves to the file that an intent would save.
+  // Resolves to the file that an intent would save, unless the engine refuses.
   function file(intent) {
     const save = page.save;
-    return new Promise((resolve, reject) => {
-      page.save = resolve;
-      perform(intent).catch(reject);
-    }).finally(() => { page.save = save; });
+    return Promise.all([page.file(intent), perform()]).then(([made]) => made).finally(() => { page.save = save; });
   }
 
   const requests = {

@@ -163,6 +163,7 @@ var etcdctlRest = [...]Command{
 			{Name: "lease", Kind: String, Default: "0",
 				Usage: "lease ID (in hexadecimal) to attach to the key"},
 			{Name: "prev-kv", Kind: Bool, Usage: "return the previous key-value pair before modification"},
+			{Name: "size", Kind: Number, Own: true},
 		},
 	},
 	{

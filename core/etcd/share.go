@@ -27,3 +27,24 @@ func Borrow(a, b *Member) {
 	raft.Borrow(a.process.loop.node, b.process.loop.node, &b.storage.wal.entries, &b.storage.wal.next)
 	chunk.Borrow(&a.storage.wal.older, &b.storage.wal.older, log.Same)
 }
+
+// WithLongest does something to each member and the one that has the longest log. Of several that is the leader: if it
+// were another one each time, keyframes would hold the end of each.
+func WithLongest(members []*Member, do func(a, b *Member)) {
+	longest, length := members[0], 0
+	for _, m := range members {
+		if !m.Up() {
+			continue
+		}
+		n := 2 * int(m.Node().LastIndex())
+		if m.Node().Role() == raft.Leader {
+			n++
+		}
+		if n > length {
+			longest, length = m, n
+		}
+	}
+	for _, m := range members {
+		do(longest, m)
+	}
+}

@@ -3,6 +3,7 @@ package executor
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/fact"
@@ -49,6 +50,9 @@ type Executor struct {
 	late      bool             // that instant has been reached
 	lines     uint64           // the command whose lines a shell carries out; 0: none
 	meant     bool             // the script expects the rule to be broken that was broken
+	held      Held             // of what the statement awaits
+	marks     int              // that the timeline had when the statement began
+	client    script.Name      // that was given a command last
 }
 
 // New returns an executor that has carried out nothing yet.
@@ -63,6 +67,7 @@ func (x *Executor) check(c Check) { x.checks = append(x.checks, c) }
 func (x *Executor) Begin(s script.Statement) {
 	now := x.run.World().Now()
 	x.statement, x.end, x.late, x.lines = s, now, true, 0
+	x.held, x.marks = Held{}, x.run.World().Observer().Timeline().Marks().Len()
 	switch s := s.(type) {
 	case script.Config: // it made the run
 	case script.Do:
@@ -74,7 +79,13 @@ func (x *Executor) Begin(s script.Statement) {
 	case script.RunUntil:
 		x.end, x.late = now+span(s), false
 	case script.Expect:
-		x.expect(s)
+		x.end, x.late = now+s.For, s.For == 0
+	case script.ExpectError:
+		err, seen := x.run.Do(s.Command), "it was carried out"
+		if err != nil {
+			seen = err.Error()
+		}
+		x.check(Check{s.Pos, s.String(), err != nil && strings.Contains(seen, s.Text), seen})
 	}
 }
 
@@ -103,8 +114,12 @@ func (x *Executor) Continue(turns int) (ended bool) {
 func (x *Executor) concluded() bool {
 	w := x.run.World()
 	over := x.late || w.Broken() != nil
+	if s, ok := x.statement.(script.Expect); ok && (over || !s.Expr.Holds(x.run.Fact)) {
+		x.expect(s)
+		return true
+	}
 	if s, ok := x.statement.(script.RunUntil); ok {
-		if s.Goal == script.UntilExpr && !over && !s.Expr.Holds(x.run.Fact) {
+		if s.Goal == script.UntilExpr && !over && !x.held.For(s.For, s.Expr, x.run) {
 			return false
 		}
 		reached, seen := x.Reached(s)
@@ -150,6 +165,9 @@ func (x *Executor) typed(s script.Do) {
 
 // command carries out a command now, and reports whether it could be.
 func (x *Executor) command(s script.Statement, c script.Command) bool {
+	if f, is := x.run.World().Console().Takes(c); is {
+		x.client = f.Client
+	}
 	err := x.run.Do(c)
 	if err != nil {
 		x.check(Check{Pos: s.Where(), Text: c.String(), Seen: err.Error()})

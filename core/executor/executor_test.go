@@ -212,3 +212,40 @@ run 1s
 		}
 	}
 }
+
+// TestWhatLastsAndWhatIsRefused: each of these lines can fail.
+func TestWhatLastsAndWhatIsRefused(t *testing.T) {
+	for line, holds := range map[string]bool{
+		"expect n1.up for 900ms": true, "expect n1.up for 3s": false,
+		"run until n1.up for 1500ms within 3s": false, "run until n1.up for 1500ms within 4s": true,
+		"run until mark fault within 2s": true, "run until mark fault within 900ms": false,
+		"put a 1 --client c2\nrun until done": true, "watch a\nrun until done within 1s": false,
+		"expect error running from restart n1": true, "expect error down from restart n1": false,
+		"expect error out from heal": false, "expect violation log-matching": false,
+		"expect alert etcdNoLeader == inactive": true, "expect alert misspelt == inactive": false,
+	} {
+		x, came := play(t, "at 1s crash n1\nat 2s restart n1\n"+line, 1<<10)
+		if x.Checks()[0].Holds != holds {
+			t.Errorf("%s: want %v, %s", line, holds, came)
+		}
+	}
+}
+
+// TestAPausedClientGoesOn with whatever it did, however long it stood still.
+func TestAPausedClientGoesOn(t *testing.T) {
+	for does, then := range map[string]string{
+		"load 50/s": "c2.acknowledged > 150", "load --clients 2": "c2.acknowledged > 150",
+		"compactor start --interval 1s": "n1.compact > 5", "check perf": "c2.acknowledged > 400 or c2.exit != none",
+		"requests add list pods 20/s": "c2.answered > 60", "informer add configmaps": "c2.objects configmaps == 1",
+		"controller add scheduler": "c2.working == 1", "watch /registry/configmaps --prefix": "c2.events == 1",
+	} {
+		for _, span := range []string{"300ms", "70s"} {
+			x, came := play(t, "config preset=etcd\nrun 3s\napiserver add\nrun 2s\n"+does+" --client c2\nrun 100ms\n"+
+				"pause c2\nkubectl create configmap x\nrun "+span+"\nresume c2\n"+
+				"run until "+then+" within 60s", 1<<10)
+			if len(x.Checks()) != 1 || !x.Checks()[0].Holds {
+				t.Errorf("%s, paused for %s: %s", does, span, came)
+			}
+		}
+	}
+}

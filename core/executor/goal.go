@@ -1,8 +1,11 @@
 package executor
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
+	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -26,8 +29,41 @@ func (x *Executor) Reached(s script.RunUntil) (reached bool, seen string) {
 			return true, "nothing waits"
 		}
 		return false, fmt.Sprintf("%d requests and %d commands wait", open, len(x.later))
+	case script.UntilDone:
+		if code, ended := x.run.Fact(script.Fact{Of: cmp.Or(x.client, "c1"), Name: "exit"}); ended {
+			return true, "exit code " + code
+		}
+		return false, "no command has ended"
+	case script.UntilMark:
+		class, marks := mark.Class(slices.Index(script.MarkClasses[:], s.Mark)), w.Observer().Timeline().Marks()
+		for i := x.marks; i < marks.Len(); i++ {
+			if m := marks.Ref(i); class.Has(m.Kind) {
+				return true, m.Text
+			}
+		}
+		return false, "there is no such mark"
 	}
-	return s.Expr.Eval(x.run.Fact)
+	holds, seen := s.Expr.Eval(x.run.Fact)
+	if holds && !x.held.For(s.For, s.Expr, x.run) {
+		return false, fmt.Sprintf("%s, but only since %v", seen, x.held.since)
+	}
+	return holds, seen
+}
+
+// Held knows since when an expression holds. It wants to be asked after every turn.
+type Held struct {
+	holds bool
+	since sim.Time
+}
+
+// For reports whether an expression holds now, and has held for a span. Who goes back in time waits anew.
+func (h *Held) For(span sim.Time, e script.Expr, r Run) bool {
+	now := r.World().Now()
+	if !h.holds || now < h.since {
+		h.since = now
+	}
+	h.holds = e.Holds(r.Fact)
+	return h.holds && now-h.since >= span
 }
 
 // span returns how long a goal is awaited.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -28,10 +29,48 @@ func Of(w *world.World, f script.Fact) (string, bool) {
 	case h.IsServer():
 		return ofServer(w, h, f)
 	}
-	if f.Name == "rate" {
+	m := w.Members()[h.Number()-1]
+	switch f.Name {
+	case "rate":
 		return strconv.FormatInt(w.Observer().Monitor().Rate(h, etcd.Puts), 10), true
+	case "match", "next":
+		return progress(w.Leader(), m.ID(), f.Name)
+	case "sending":
+		other := func(x world.Flight) bool { return x.From != h || x.Kind() != f.Key }
+		return strconv.Itoa(len(slices.DeleteFunc(w.InFlight(), other))), true
 	}
-	return ofMember(w.Members()[h.Number()-1], f)
+	return ofMember(m, f)
+}
+
+// progress is what a leader, if there is one, knows of a member's log.
+func progress(leader *etcd.Member, of raft.ID, name string) (string, bool) {
+	if leader == nil {
+		return "", false
+	}
+	p, known := leader.Node().ProgressOf(of)
+	if name == "next" {
+		return strconv.FormatUint(uint64(p.Next), 10), known
+	}
+	return strconv.FormatUint(uint64(p.Match), 10), known
+}
+
+func alert(w *world.World, name string) string {
+	state := "inactive"
+	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
+		if a.Name == name && a.Firing {
+			return "firing"
+		} else if a.Name == name {
+			state = "pending"
+		}
+	}
+	return state
+}
+
+func nameOf(id raft.ID) (string, bool) {
+	if id == raft.None {
+		return "", false
+	}
+	return sim.Member(id.Machine()).String(), true
 }
 
 func ofAll(w *world.World, f script.Fact) (string, bool) {
@@ -55,6 +94,8 @@ func ofAll(w *world.World, f script.Fact) (string, bool) {
 		return strconv.FormatUint(uint64(MaxTerm(w)), 10), true
 	case "leaderless":
 		return millis(w.Observer().Timeline().Leaderless(w.Now())), true
+	case "alert":
+		return alert(w, f.Key), slices.ContainsFunc(monitor.Alerts[:], func(a monitor.Alert) bool { return a.Name == f.Key })
 	case "written":
 		return strconv.FormatInt(w.Observer().Written(), 10), true
 	case "branches":
@@ -115,6 +156,12 @@ func ofMember(m *etcd.Member, f script.Fact) (string, bool) {
 		return strconv.FormatUint(uint64(m.Applied()), 10), true
 	case "last":
 		return strconv.FormatUint(uint64(n.LastIndex()), 10), true
+	case "first":
+		return strconv.FormatUint(uint64(n.FirstIndex()), 10), true
+	case "leader":
+		return nameOf(n.Lead())
+	case "vote":
+		return nameOf(n.Vote())
 	case "compact":
 		return strconv.FormatInt(m.Store().CompactRevision(), 10), true
 	case "rows":
@@ -146,17 +193,22 @@ func ofClient(w *world.World, h sim.Host, f script.Fact) (string, bool) {
 	case "working":
 		return ofControllers(w.Console().Controllers(h)), true
 	case "answered", "failed", "took":
-		if list := w.Console().Requests(h); len(list) > 0 || name != "took" {
+		if list := w.Console().Requests(h); len(list) > 0 || name == "answered" {
 			return ofRequests(list, name)
 		}
 	case "synced", "objects", "rv", "states", "requests":
 		return ofInformers(w.Console().Informers(h), f)
 	case "watching", "events", "seen":
 		return ofWatches(w, h, name), true
+	case "paused":
+		return strconv.FormatBool(w.Paused(h)), true
 	case "output":
 		return w.Console().Output(h)
 	case "exit":
 		return w.Console().Exit(h)
+	}
+	if i := slices.Index(outcomeNames[:], name); i >= 0 {
+		return strconv.Itoa(w.Observer().OutcomesOf(h)[i]), true
 	}
 	op := lastOf(w, h)
 	switch {

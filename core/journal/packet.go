@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -110,4 +111,40 @@ func (p *Packet) Bytes() int { return sim.Frame + p.Payload.Bytes() }
 // noticed.
 func (p *Packet) Once() bool {
 	return p.ServerMessage() == nil && (p.Raft() == nil || p.Raft().Type == raft.MsgProp)
+}
+
+// A snapshot shares a machine's network with the rest, at the 100 MB/s at which it is read from disk (hardware.md).
+const (
+	snapshotRate  = 100
+	snapshotStart = 20 * sim.Millisecond
+)
+
+// Copying is how long a snapshot takes beside its way: the database file is opened, and read from disk.
+func (p *Packet) Copying() sim.Time { return snapshotStart + sim.Time(p.Bytes()/snapshotRate) }
+
+// CutRule is the rule that a packet which a cut swallows is sent again by.
+func (p *Packet) CutRule() rule.ID {
+	if p.ClientMessage() != nil || p.ServerMessage() != nil {
+		return rule.WatchReliable
+	}
+	return rule.LinkCut
+}
+
+var raftKinds = map[raft.MessageType]string{
+	raft.MsgApp: "append", raft.MsgAppResp: "append-answer", raft.MsgHeartbeat: "heartbeat",
+	raft.MsgHeartbeatResp: "heartbeat-answer", raft.MsgPreVote: "pre-vote", raft.MsgPreVoteResp: "pre-vote-answer",
+	raft.MsgVote: "vote", raft.MsgVoteResp: "vote-answer", raft.MsgSnap: "snapshot", raft.MsgProp: "proposal",
+}
+
+// Kind returns the one of script.MessageKinds that the packet is of.
+func (p *Packet) Kind() string {
+	switch m := p.Raft(); {
+	case m != nil && raftKinds[m.Type] != "":
+		return raftKinds[m.Type]
+	case p.Request() != nil:
+		return "request"
+	case p.Response() != nil:
+		return "answer"
+	}
+	return "other"
 }

@@ -4,30 +4,34 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/rule"
 )
 
 // Track is a list of lessons that belong together.
 type Track string
 
-// The tracks; all but the first are named after the goals of the article.
+// The tracks; those in the middle are named after the goals of the article.
 const (
 	Start   Track = "start"
 	Debug   Track = "debug"
 	Predict Track = "predict"
 	Tune    Track = "tune"
 	Plan    Track = "plan"
+	Golf    Track = "golf"
 )
 
 // Tracks are all of them, in the order in which they are taken.
-var Tracks = [...]Track{Start, Debug, Predict, Tune, Plan}
+var Tracks = [...]Track{Start, Debug, Predict, Tune, Plan, Golf}
 
 // About is where a lesson belongs. Those who take it need not know: the page has a list of all lessons.
 type About struct {
 	Track          Track
 	Minutes        int
-	Rows           []string // of the article's claims: "A21"
-	Misconceptions []string // their numbers
-	Deeper         bool     // not one of the track's core
+	Rows           []string  // of the article's claims: "A21"
+	Misconceptions []string  // their numbers
+	Rules          []rule.ID // that it explains, though no event of its run names them
+	Deeper         bool      // not one of the track's core
 }
 
 // ParseAbout reads what stands before the first part of a lesson: a word and its values a line. Its error is that of
@@ -44,7 +48,7 @@ func ParseAbout(text string) (a About, err error) {
 		switch words[0] {
 		case "track":
 			if a.Track = Track(values); !slices.Contains(Tracks[:], a.Track) {
-				p.fail(number, "there is no such track", "want start, debug, predict, tune or plan")
+				p.fail(number, "there is no such track", "want start, debug, predict, tune, plan or golf")
 			}
 		case "minutes":
 			if a.Minutes, _ = strconv.Atoi(values); a.Minutes < 1 {
@@ -54,10 +58,18 @@ func ParseAbout(text string) (a About, err error) {
 			a.Rows = words[1:]
 		case "misconceptions":
 			a.Misconceptions = words[1:]
+		case "rules":
+			for _, name := range words[1:] {
+				id, known := rule.ByName(name)
+				if a.Rules = append(a.Rules, id); !known {
+					p.fail(number, "there is no rule "+strconv.Quote(name), "want a name such as pre-vote")
+				}
+			}
 		case "deeper":
 			a.Deeper = true
 		default:
-			p.fail(number, "unknown word "+strconv.Quote(words[0]), "want track, minutes, rows, misconceptions or deeper")
+			p.fail(number, "unknown word "+strconv.Quote(words[0]),
+				"want track, minutes, rows, rules, misconceptions or deeper")
 		}
 	}
 	if p.errs == nil && (a.Track == "" || a.Minutes == 0) {

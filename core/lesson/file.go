@@ -15,6 +15,7 @@ type File struct {
 	// Options are the answers to the question: A, B, C. One is right if what it claims holds at any moment from the start
 	// until the goal is reached.
 	Options  []script.Expect
+	Golf     []string        // of a level of golf, which has no options: the verbs that are allowed, or "any"
 	Stops    []script.Expect // the run pauses when the next of them holds
 	Goal     script.RunUntil
 	Solution []script.Statement   // does what the person is asked to do, until the goal is reached
@@ -36,7 +37,8 @@ func Parse(id, text string) (*File, error) {
 		p.part(part)
 	}
 	f := &p.file
-	if p.errs == nil && (f.Start == nil || len(f.Options) < 2 || f.Goal.Expr == nil || f.Solution == nil) {
+	asks := len(f.Options) >= 2 || f.Golf != nil
+	if p.errs == nil && (f.Start == nil || !asks || f.Goal.Expr == nil || f.Solution == nil) {
 		p.fail(1, "a part is missing", "want start, at least two options, goal and solution")
 	}
 	if p.errs != nil {
@@ -93,6 +95,10 @@ func (p *parser) part(s part) {
 	case "options":
 		p.letters(s)
 		f.Options = p.claims(s, len("A "))
+	case "golf":
+		if f.Golf = strings.Fields(s.text); len(f.Golf) == 0 {
+			p.fail(s.line, "no command is allowed", "want verbs such as cut, or "+anyVerb)
+		}
 	case "stops":
 		f.Stops = p.claims(s, 0)
 	case "goal":
@@ -100,7 +106,7 @@ func (p *parser) part(s part) {
 			f.Goal = line.(script.RunUntil)
 		}
 	default:
-		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name), "want start, options, stops, goal, solution or vary")
+		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name), "want start, options, golf, stops, goal, solution or vary")
 	}
 }
 
@@ -130,7 +136,11 @@ func isBlank(line string) bool {
 // claims reads an expression a line; options have their letter before it.
 func (p *parser) claims(s part, letter int) (list []script.Expect) {
 	for _, line := range p.script(s, "expect ", letter) {
-		list = append(list, line.(script.Expect))
+		if claim, is := line.(script.Expect); is {
+			list = append(list, claim)
+		} else {
+			p.fail(line.Where().Line, "this is no claim", "want an expression such as leader == n1")
+		}
 	}
 	return list
 }

@@ -9,10 +9,20 @@ type Taking struct {
 	stops  int
 	held   uint // a bit for each option whose claim has held
 	done   bool
+	score  Score
+	since  []executor.Held // of each option, of each stop, of the goal
 }
 
 // Take begins a lesson, on a run on which its start has been carried out.
-func Take(f *File) *Taking { return &Taking{file: f, chosen: -1} }
+func Take(f *File) *Taking {
+	return &Taking{file: f, chosen: -1, since: make([]executor.Held, len(f.Options)+len(f.Stops)+1)}
+}
+
+// Score returns how a level of golf has been played: up to its goal, or so far.
+func (t *Taking) Score() Score { return t.score }
+
+// Waits reports whether a question is still to be answered. A level of golf has none.
+func (t *Taking) Waits() bool { return t.chosen < 0 && t.file.Golf == nil }
 
 // File returns the lesson that is taken.
 func (t *Taking) File() *File { return t.file }
@@ -38,15 +48,22 @@ func (t *Taking) Watch(r executor.Run) (paused bool) {
 	if t.done {
 		return false
 	}
-	for i, claim := range t.file.Options {
-		if !t.Held(i) && claim.Expr.Holds(r.Fact) {
+	f := t.file
+	for i, claim := range f.Options {
+		if !t.Held(i) && t.since[i].For(claim.For, claim.Expr, r) {
 			t.held |= 1 << i
 		}
 	}
-	if t.stops < len(t.file.Stops) && t.file.Stops[t.stops].Expr.Holds(r.Fact) {
+	if n := t.stops; n < len(f.Stops) && t.since[len(f.Options)+n].For(f.Stops[n].For, f.Stops[n].Expr, r) {
 		t.stops++
 		paused = true
 	}
-	t.done = t.file.Goal.Expr.Holds(r.Fact)
+	if t.score = (Score{}); f.Golf != nil {
+		given := r.World().Commanded()
+		for _, c := range given[min(len(commands(f.Start)), len(given)):] {
+			t.score.add(c.Command, f.Golf)
+		}
+	}
+	t.done = t.since[len(t.since)-1].For(f.Goal.For, f.Goal.Expr, r) && t.score.Forbidden == ""
 	return paused || t.done
 }

@@ -11,9 +11,10 @@ import (
 type history struct {
 	chunk.List[client.Operation]
 	outcomes [client.Outcomes]int // of all, those that were dropped included
-	recent   []client.Operation   // of a keyframe: the newest, which the list holds no more
-	newest   [sim.Hosts]place     // by client, of what somebody has asked for
-	written  int64                // the revision of the last answered write that a person gave
+	byClient [sim.MaxClients][client.Outcomes]int
+	recent   []client.Operation // of a keyframe: the newest, which the list holds no more
+	newest   [sim.Hosts]place   // by client, of what somebody has asked for
+	written  int64              // the revision of the last answered write that a person gave
 }
 
 // place is where the operation with an ID is; ID 0: nowhere.
@@ -38,6 +39,14 @@ func (h *history) add(op *client.Operation, keep int) {
 	h.Append(*op)
 	h.cut(keep)
 	h.outcomes[op.Outcome]++
+	if c := op.Request.Client; c.IsClient() && !op.Purpose.Routine() {
+		h.byClient[c.Number()-1][op.Outcome]++
+	}
+}
+
+// OutcomesOf counts the operations of a client that have an outcome and are not a matter of routine.
+func (o *Observer) OutcomesOf(h sim.Host) [client.Outcomes]int {
+	return o.history.byClient[h.Number()-1]
 }
 
 // NewestOf returns the newest operation of a client that has an outcome and is not a matter of routine; nil if there is

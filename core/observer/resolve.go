@@ -14,7 +14,7 @@ import (
 func (o *Observer) Resolve(members []*etcd.Member, c script.Call) (api.Call, uint64) {
 	machine, ok := api.Subject(c.Call)
 	if !ok {
-		return c.Call, c.ID
+		return c.Whole(), c.ID
 	}
 	var roster []api.MemberInfo
 	if newest := o.Newest(members); newest != nil {

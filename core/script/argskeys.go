@@ -14,6 +14,7 @@ func (v *invocation) keys() Command {
 	switch v.Name {
 	case "put":
 		c.Call, err = v.put()
+		c.Size = int(v.Number("size"))
 	case "get":
 		c.Call, err = rangeCall(v.Parsed)
 		c.ValueOnly = v.Bool("print-value-only")
@@ -46,6 +47,12 @@ func (v *invocation) keys() Command {
 
 // put reads a put, whose value may come from standard input.
 func (v *invocation) put() (api.Call, *UsageError) {
+	if n := v.Number("size"); v.Changed("size") {
+		if n < 1 || n > LoadValSizeMax || len(v.Args) != 1 || v.Bool("ignore-value") {
+			return api.Put{}, badArgs("--size wants a key, no value, and from 1 to " + strconv.Itoa(LoadValSizeMax) + " bytes")
+		}
+		v.Args = append(v.Args[:1:1], "")
+	}
 	if len(v.Args) == 1 && !v.Bool("ignore-value") {
 		if v.line.Stdin != "" {
 			v.Args = append(v.Args[:1:1], v.line.Stdin)

@@ -148,6 +148,7 @@ func offer(k kind, names Names) []string {
 		for _, id := range names.Messages {
 			out = append(out, message(id))
 		}
+		out = append(out, MessageKinds[:]...)
 	case aRate:
 		return []string{"100/s", "1000/s", "off"}
 	case aTime:

@@ -16,7 +16,7 @@
 //   - words.go cuts a line into words, quote.go is its inverse, reader.go takes them one by one; error.go, limit.go and
 //     name.go are for all;
 //   - command.go and etcdctl.go are the commands, with those about one topic in load.go, setting.go, disaster.go,
-//     compactor.go, kubernetes.go and shell.go;
+//     compactor.go, described.go, kubernetes.go and shell.go;
 //   - verb.go and flag.go are the tables that parsing, help and completion share: parse.go, complete.go, suggest.go;
 //   - args.go reads a line as etcdctl does (args*.go by command), txn.go a transaction;
 //   - statement.go, expr.go and fact.go build scripts on them.

@@ -47,7 +47,17 @@ type Call struct {
 	Prompted  bool   // txn: the questions that -i asks are printed
 	ID        uint64 // member …, move-leader: of the member that is meant, if the line does not name it
 	Name      string // member add: of the new member, if it is not one such as n4
+	Size      int    // put: the value is so many bytes long, and only Whole makes it; 0: it stands in Call
 	Flags
+}
+
+// Whole returns the call as it is sent.
+func (c Call) Whole() api.Call {
+	if put, is := c.Call.(api.Put); is && c.Size > 0 {
+		put.Value = strings.Repeat("x", c.Size)
+		return put
+	}
+	return c.Call
 }
 
 // Health is etcdctl's endpoint health: a linearizable read of the key "health", then the list of alarms.
@@ -208,6 +218,8 @@ func (c Call) String() string {
 		args[0] = strconv.FormatUint(c.ID, 16)
 	case c.Name != "":
 		args[0] = c.Name
+	case c.Size > 0:
+		args, flags = args[:1], flags+loadFlag("size", c.Size, "")
 	case c.EndShown:
 		d := c.Call.(api.DeleteRange)
 		args, flags = []string{d.Key, d.End}, flagIf("prev-kv", d.PrevKV)

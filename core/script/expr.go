@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -218,11 +219,14 @@ func (r *reader) condition() Condition {
 	if c.Fact, d = r.fact(); r.err != nil {
 		return c
 	}
-	if d.Kind == FlagFact && (r.peek("and") || r.peek("or") || r.peek("within") || len(r.words) == 0) {
+	if d.Kind == FlagFact && (r.peek("and") || r.peek("or") || r.peek("for") || r.peek("within") || len(r.words) == 0) {
 		c.Op, c.Literal = Equal, "true" // "expect n1.up" says it all
 		return c
 	}
-	c.Op = r.op(d)
+	c.Op = Equal // "violation log-matching" needs no sign
+	if d.Name != "violation" || slices.ContainsFunc(ops[:], func(op Op) bool { return r.peek(string(op)) }) {
+		c.Op = r.op(d)
+	}
 	r.literal(&c, d)
 	return c
 }
@@ -240,6 +244,8 @@ func (r *reader) fact() (Fact, FactDoc) {
 	d, ok := findFact(f)
 	if !ok {
 		r.failFact(w, f)
+	} else if d.Name == "sending" {
+		f.Key = r.oneOf("a kind of message", MessageKinds[:])
 	} else if d.Keyed {
 		f.Key = r.text("a key")
 	}

@@ -42,6 +42,8 @@ var facts = [...]FactDoc{
 	{Name: "violation", Kind: TextFact,
 		Help: "The rule that was broken, which ended the run; none as long as all hold. A script that expects one passes."},
 	{Name: "violations", Kind: NumberFact, Help: "How many times a checker found a rule broken."},
+	{Name: "alert", Kind: ChoiceFact, Keyed: true, Values: []string{"inactive", "pending", "firing"},
+		Help: "The state of an alert by its name, such as etcdNoLeader, at the member where it is worst."},
 
 	{Of: "n", Name: "role", Kind: ChoiceFact, Help: "The member's role in its term.",
 		Values: []string{"follower", "pre-candidate", "candidate", "leader", "learner"}},
@@ -49,6 +51,13 @@ var facts = [...]FactDoc{
 	{Of: "n", Name: "commit", Kind: NumberFact, Help: "The last log index that the member knows to be committed."},
 	{Of: "n", Name: "applied", Kind: NumberFact, Help: "The last log index that the member has applied."},
 	{Of: "n", Name: "last", Kind: NumberFact, Help: "The last log index that the member holds."},
+	{Of: "n", Name: "first", Kind: NumberFact, Help: "The first log index that the member holds."},
+	{Of: "n", Name: "leader", Kind: MemberFact, Help: "Who the member believes to lead."},
+	{Of: "n", Name: "vote", Kind: MemberFact, Help: "Whom the member has voted for in its term."},
+	{Of: "n", Name: "match", Kind: NumberFact, Help: "The last log index that the leader knows the member to hold."},
+	{Of: "n", Name: "next", Kind: NumberFact, Help: "The log index that the leader sends the member next."},
+	{Of: "n", Name: "sending", Kind: NumberFact, Keyed: true,
+		Help: "How many of the member's messages of a kind, such as append or snapshot, are on their way or held."},
 	{Of: "n", Name: "revision", Kind: NumberFact, Help: "The revision of the member's own key-value store."},
 	{Of: "n", Name: "value", Kind: TextFact, Keyed: true, Help: "The value of a key in the member's own key-value store."},
 	{Of: "n", Name: "up", Kind: FlagFact, Help: "Whether the member's process runs; a paused one does."},
@@ -67,6 +76,9 @@ var facts = [...]FactDoc{
 
 	{Of: "c", Name: "last", Kind: ChoiceFact, Help: "What became of the client's last request; none before the first.",
 		Values: []string{"acknowledged", "failed", "indeterminate", "waiting"}},
+	{Of: "c", Name: "acknowledged", Kind: NumberFact, Help: "How many of the client's requests to etcd went well."},
+	{Of: "c", Name: "indeterminate", Kind: NumberFact, Help: "Of how many of them it cannot know what became."},
+	{Of: "c", Name: "paused", Kind: FlagFact, Help: "Whether the client is paused."},
 	{Of: "c", Name: "error", Kind: TextFact,
 		Help: "The error that the client's last request ended with; none if it went well."},
 	{Of: "c", Name: "output", Kind: TextFact,
@@ -89,7 +101,8 @@ var facts = [...]FactDoc{
 		Help: "How many lists and watches the client's informer of a resource has asked for."},
 	{Of: "c", Name: "answered", Kind: NumberFact,
 		Help: "How many of the requests of the client's requests add have been answered."},
-	{Of: "c", Name: "failed", Kind: NumberFact, Help: "How many of them have failed."},
+	{Of: "c", Name: "failed", Kind: NumberFact,
+		Help: "How many of them have failed; without requests add, of its requests to etcd."},
 	{Of: "c", Name: "took", Kind: NumberFact,
 		Help: "How many milliseconds the newest of them took; without requests add, the client's last request. None while " +
 			"it waits."},
@@ -129,7 +142,9 @@ func keyed(name string) string {
 	switch name {
 	case "value":
 		return " KEY"
-	case "metric":
+	case "sending":
+		return " KIND"
+	case "metric", "alert":
 		return " NAME"
 	}
 	return " RESOURCE"

@@ -67,3 +67,17 @@ func (n Name) place() bool {
 	_, server := n.Server()
 	return member || client || server
 }
+
+// PausedClient returns the client that a command pauses, or else resumes; "": it does neither.
+func PausedClient(c Command) (name Name, pauses bool) {
+	switch c := c.(type) {
+	case Pause:
+		name, pauses = c.Member, true
+	case Resume:
+		name = c.Member
+	}
+	if _, is := name.Client(); !is {
+		return "", false
+	}
+	return name, pauses
+}

@@ -162,9 +162,9 @@ func (r *reader) build(verb string, o options) Command {
 	case "crash":
 		return Crash{Member: r.running(), Torn: o.has("--torn")}
 	case "pause":
-		return Pause{r.running()}
+		return Pause{r.clientOr(r.running)}
 	case "resume":
-		return Resume{r.process()}
+		return Resume{r.clientOr(r.process)}
 	case "timeout":
 		return Campaign{r.member()}
 	case "disk":
@@ -181,16 +181,8 @@ func (r *reader) build(verb string, o options) Command {
 		return r.latency()
 	case "heal":
 		return Heal{}
-	case "drop":
-		return Drop{r.message()}
-	case "delay":
-		return Delay{Message: r.message(), By: r.time()}
-	case "duplicate":
-		return Duplicate{r.message()}
-	case "deliver":
-		return Deliver{r.message()}
-	case "hold":
-		return Hold{r.message()}
+	case "drop", "delay", "duplicate", "deliver", "hold":
+		return r.toMessage(verb)
 	case "load":
 		return r.load(o)
 	case "compactor start":
@@ -211,4 +203,14 @@ func (r *reader) build(verb string, o options) Command {
 		return Progress{id, Name(o.text("--client"))}
 	}
 	return Unwatch{id, Name(o.text("--client"))} // the table has no other
+}
+
+// clientOr reads the name of a client, or else what another function reads.
+func (r *reader) clientOr(other func() Name) Name {
+	if len(r.words) > 0 {
+		if _, is := Name(r.words[0].text).Client(); is {
+			return r.place()
+		}
+	}
+	return other()
 }

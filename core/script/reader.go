@@ -163,7 +163,8 @@ func (r *reader) message() uint64 {
 	digits, is := strings.CutPrefix(w.text, "m")
 	id, err := strconv.ParseUint(digits, 10, 64)
 	if !is || err != nil || message(id) != w.text {
-		r.fail(w.col, strconv.Quote(w.text)+" is no message", "want m and a number, such as m17")
+		r.fail(w.col, strconv.Quote(w.text)+" is no message", "want m and a number, such as m17, or a kind and a way, "+
+			"such as append n1 > n2")
 	}
 	return id
 }

@@ -46,20 +46,35 @@ const (
 	UntilExpr   Goal = iota // RunUntil.Expr holds
 	UntilLeader             // some member leads
 	UntilQuiet              // no request waits and no command is left to carry out
+	UntilDone               // the command that a client was given last has ended
+	UntilMark               // the timeline has one more mark of the class RunUntil.Mark
 )
+
+// MarkClasses are the words for the classes of core/mark, in their order.
+var MarkClasses = [...]string{"any", "election", "violation", "command", "fault"}
 
 // RunUntil lets time pass until the goal is reached, and fails if it is not within the span.
 type RunUntil struct {
 	Pos
 	Goal   Goal
 	Expr   Expr     // Invariant: empty unless Goal is UntilExpr
+	For    sim.Time // how long Expr must have held without a break
+	Mark   string   // one of MarkClasses
 	Within sim.Time // 0: the line does not say, WithinDefault holds. Invariant: not 0 if Goal is UntilExpr
 }
 
-// Expect fails the script unless the expression holds now.
+// Expect fails the script unless the expression holds now, and while a span passes.
 type Expect struct {
 	Pos
 	Expr Expr
+	For  sim.Time
+}
+
+// ExpectError gives a command, and fails the script unless that is refused with a text in the reason.
+type ExpectError struct {
+	Pos
+	Text    string
+	Command Command
 }
 
 // At carries out a command at an instant of the run.
@@ -75,12 +90,13 @@ type Do struct {
 	Command Command
 }
 
-func (Config) statement()   {}
-func (Run) statement()      {}
-func (RunUntil) statement() {}
-func (Expect) statement()   {}
-func (At) statement()       {}
-func (Do) statement()       {}
+func (Config) statement()      {}
+func (Run) statement()         {}
+func (RunUntil) statement()    {}
+func (Expect) statement()      {}
+func (ExpectError) statement() {}
+func (At) statement()          {}
+func (Do) statement()          {}
 
 func (s Config) String() string {
 	text := "config"
@@ -102,8 +118,12 @@ func (s RunUntil) String() string {
 		text += "leader"
 	case UntilQuiet:
 		text += "quiet"
+	case UntilDone:
+		text += "done"
+	case UntilMark:
+		text += "mark " + s.Mark
 	default:
-		text += s.Expr.String()
+		text += s.Expr.String() + lasting(s.For)
 	}
 	if s.Within != 0 {
 		text += " within " + s.Within.String()
@@ -111,7 +131,18 @@ func (s RunUntil) String() string {
 	return text
 }
 
-func (s Expect) String() string { return "expect " + s.Expr.String() }
+func lasting(span sim.Time) string {
+	if span == 0 {
+		return ""
+	}
+	return " for " + span.String()
+}
+
+func (s ExpectError) String() string {
+	return "expect error " + quote(s.Text) + " from " + s.Command.String()
+}
+
+func (s Expect) String() string { return "expect " + s.Expr.String() + lasting(s.For) }
 func (s At) String() string     { return "at " + s.At.String() + " " + s.Command.String() }
 func (s Do) String() string     { return s.Command.String() }
 
@@ -179,7 +210,12 @@ func (r *reader) statement(first bool) Statement {
 		}
 		return Run{p, r.time()}
 	case r.take("expect"):
-		return Expect{p, r.expr()}
+		if r.take("error") {
+			text := r.text("a part of the error")
+			r.mark("from", "from and a command")
+			return ExpectError{p, text, r.command()}
+		}
+		return Expect{p, r.expr(), r.lasting()}
 	case r.take("at"):
 		return At{p, r.time(), r.command()}
 	default:
@@ -204,8 +240,12 @@ func (r *reader) until(p Pos) Statement {
 		s.Goal = UntilLeader
 	case r.goal("quiet"):
 		s.Goal = UntilQuiet
+	case r.goal("done"):
+		s.Goal = UntilDone
+	case r.take("mark"):
+		s.Goal, s.Mark = UntilMark, r.oneOf("a kind of mark", MarkClasses[:])
 	default:
-		s.Expr = r.expr()
+		s.Expr, s.For = r.expr(), r.lasting()
 	}
 	if s.Goal != UntilExpr && r.err == nil && len(r.words) == 0 {
 		return s
@@ -217,6 +257,14 @@ func (r *reader) until(p Pos) Statement {
 		r.fail(col, "the span is empty", "want a time above 0")
 	}
 	return s
+}
+
+// lasting reads "for" and a time, if that follows.
+func (r *reader) lasting() sim.Time {
+	if !r.take("for") {
+		return 0
+	}
+	return r.time()
 }
 
 // goal takes the word if it stands alone: "leader" may also begin an expression, "leader == n2".

@@ -84,11 +84,11 @@ func (v *Verb) allFlags() []string {
 var verbs = [...]Verb{
 	{
 		Name: "put", Category: Data,
-		Usage: "put KEY VALUE [--lease ID] [--prev-kv] [--ignore-value] [--ignore-lease]" + commonUsage,
+		Usage: "put KEY VALUE|--size N [--lease ID] [--prev-kv] [--ignore-value] [--ignore-lease]" + commonUsage,
 		Help:  "Writes a value.",
 		Examples: []string{"put /pods/pod1 data1", `put greeting "hello world" --endpoint n2`,
-			"put a 1 --lease 694d9c3b2f1a0c05 --prev-kv"},
-		args: []kind{aKey, aText}, flags: []string{"--lease", "--prev-kv", "--ignore-value", "--ignore-lease"},
+			"put a 1 --lease 694d9c3b2f1a0c05 --prev-kv", "put big --size 1400000"},
+		args: []kind{aKey, aText}, flags: []string{"--lease", "--prev-kv", "--ignore-value", "--ignore-lease", "--size"},
 		etcdctl: true,
 	}, {
 		Name: "get", Category: Data,
@@ -293,13 +293,13 @@ var verbs = [...]Verb{
 			"snapshot save has written.",
 		Examples: []string{"corrupt n2 /pods/pod1 damaged", "corrupt backup.db"}, args: []kind{aMember, aKey, aText},
 	}, {
-		Name: "pause", Category: Processes, Usage: "pause MEMBER",
-		Help:     "Freezes a member: it handles nothing, and what reaches it waits.",
-		Examples: []string{"pause n2", "pause leader"}, args: []kind{aProcess},
+		Name: "pause", Category: Processes, Usage: "pause MEMBER|CLIENT",
+		Help:     "Freezes a member or a client: it handles nothing, and what reaches it waits.",
+		Examples: []string{"pause n2", "pause leader", "pause c1"}, args: []kind{aPlace},
 	}, {
-		Name: "resume", Category: Processes, Usage: "resume MEMBER",
-		Help:     "Lets a paused member go on.",
-		Examples: []string{"resume n2"}, args: []kind{aProcess},
+		Name: "resume", Category: Processes, Usage: "resume MEMBER|CLIENT",
+		Help:     "Lets a paused member or client go on.",
+		Examples: []string{"resume n2"}, args: []kind{aPlace},
 	}, {
 		Name: "timeout", Category: Processes, Usage: "timeout MEMBER",
 		Help:     "Lets a member's election timer run out now.",
@@ -337,11 +337,11 @@ var verbs = [...]Verb{
 	}, {
 		Name: "drop", Category: Messages, Usage: "drop MESSAGE",
 		Help:     "Loses a message that is on its way.",
-		Examples: []string{"drop m17"}, args: []kind{aMessage},
+		Examples: []string{"drop m17", "drop append-answer n2 > n1"}, args: []kind{aMessage},
 	}, {
 		Name: "delay", Category: Messages, Usage: "delay MESSAGE TIME",
 		Help:     "Makes a message that is on its way arrive later.",
-		Examples: []string{"delay m17 50ms"}, args: []kind{aMessage, aText},
+		Examples: []string{"delay m17 50ms", "delay vote n1 > n3 1s"}, args: []kind{aMessage, aText},
 	}, {
 		Name: "duplicate", Category: Messages, Usage: "duplicate MESSAGE",
 		Help:     "Makes a message that is on its way arrive twice.",
@@ -353,7 +353,7 @@ var verbs = [...]Verb{
 	}, {
 		Name: "hold", Category: Messages, Usage: "hold MESSAGE",
 		Help:     "Keeps a message on its way until it is delivered or dropped by hand.",
-		Examples: []string{"hold m17"}, args: []kind{aMessage},
+		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
@@ -446,14 +446,17 @@ var verbs = [...]Verb{
 		Help:     "Says what the run is made of; only as the first line.",
 		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
 	}, {
-		Name: "run", Category: Scripting, Usage: "run TIME, or run until leader|quiet|EXPR [within TIME]",
-		Help:     "Lets time pass, for a span or until something holds.",
-		Examples: []string{"run 300ms", "run until leader within 5s", "run until n2.commit == 4 within 2s"},
+		Name: "run", Category: Scripting,
+		Usage: "run TIME, or run until leader|quiet|done|mark KIND|EXPR [for TIME] [within TIME]",
+		Help:  "Lets time pass, for a span or until something holds.",
+		Examples: []string{"run 300ms", "run until leader within 5s", "run until n2.commit == 4 within 2s",
+			"run until done", "run until mark election", "run until leaders == 0 for 20s within 60s"},
 	}, {
-		Name: "expect", Category: Scripting, Usage: "expect EXPR",
+		Name: "expect", Category: Scripting, Usage: "expect EXPR [for TIME], or expect error TEXT from COMMAND",
 		Help: "Checks facts of the world; the script fails if one does not hold.",
 		Examples: []string{"expect leaders == 1 and term >= 2", "expect value /pods/pod1 == data1",
-			`expect c1.output contains "is healthy"`, "expect leader == n2 or not n1.value a == n2.value a"},
+			`expect c1.output contains "is healthy"`, "expect leader == n2 or not n1.value a == n2.value a",
+			"expect leader == n1 for 20s", `expect error "is running" from restart n1`},
 	}, {
 		Name: "at", Category: Scripting, Usage: "at TIME COMMAND",
 		Help:     "Carries out a command at an instant of the run.",

@@ -11,5 +11,5 @@
 // So a cut or a lost packet never changes how fast the rest of the network is.
 //
 // Reading order: time.go, queue.go, quantiles.go, host.go, payload.go, signal.go, machine.go, output.go, network.go,
-// line.go, processor.go, disk.go.
+// line.go, processor.go, disk.go, paused.go.
 package sim

@@ -11,7 +11,17 @@ func (w *World) command(c script.Command) error {
 	if script.ServerOf(c) != "" {
 		return w.commandClient(c)
 	}
+	if name, pauses := script.PausedClient(c); name != "" {
+		return w.commandPause(c, name, pauses)
+	}
 	switch c := c.(type) {
+	case script.Described:
+		for _, f := range w.InFlight() {
+			if f.Kind() == c.Kind && f.From.String() == string(c.From) && f.To.String() == string(c.To) {
+				return w.command(c.Numbered(f.ID))
+			}
+		}
+		return refuse("no %s is on its way from %s to %s", c.Kind, c.From, c.To)
 	case script.ServerAdd:
 		return w.commandServer(c)
 	case script.Call:
@@ -73,4 +83,22 @@ func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
 		w.enlist()
 	}
 	return w.commandClient(c)
+}
+
+// Paused reports whether a client is paused.
+func (s *state) Paused(h sim.Host) bool { return s.paused.Has(h) }
+
+func (s *state) commandPause(c script.Command, name script.Name, pauses bool) error {
+	switch h, err := s.Host(name); {
+	case err != nil:
+		return err
+	case s.Paused(h) == pauses:
+		return refuse("%v is %s", h, map[bool]string{true: "paused already", false: "not paused"}[pauses])
+	case pauses:
+		s.paused.Pause(h)
+	default:
+		s.paused.Resume(h, &s.queue, s.now)
+	}
+	s.given(c)
+	return nil
 }

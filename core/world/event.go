@@ -46,8 +46,22 @@ type event struct {
 	cause  uint64
 }
 
+// receiver returns the host that an event is an input for.
+func (e *event) receiver() sim.Host {
+	if e.kind == evDeliver {
+		return e.packet.To
+	} else if e.kind == evSignal && !e.ok {
+		return e.signal.to
+	}
+	return e.host
+}
+
 // happen carries out one event of the queue.
 func (w *World) happen(e *event) {
+	if w.paused.Any() && w.paused.Has(e.receiver()) {
+		w.paused.Keep(e.receiver(), *e)
+		return
+	}
 	switch e.kind {
 	case evTick:
 		w.tick(e)

@@ -24,7 +24,7 @@ func (w *World) Hash() uint64 {
 	for _, until := range w.net.lines {
 		h = rng.Fold(h, uint64(until))
 	}
-	h = w.net.ports.Fold(h)
+	h = w.paused.Fold(w.net.ports.Fold(h), event.hash)
 	for i := range w.causes {
 		h = w.causes[i].Fold(h)
 	}

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -14,13 +15,14 @@ type Keyframe struct {
 
 // Keyframe returns the state of the world. What the world's members have in common is then held once by both.
 func (w *World) Keyframe() *Keyframe {
-	w.unify()
+	etcd.WithLongest(w.members, etcd.Unify)
+	w.observer.Unify()
 	f := w.cloneState()
 	if w.turn == 0 {
 		f.journal = w.journal.Clone()
 	}
 	f.observer.Pack()
-	f.borrow()
+	etcd.WithLongest(f.members, etcd.Borrow) // they hold once even what is not full yet
 	f.causes = nil
 	return &Keyframe{f, journal.PackCauses(w.causes)}
 }

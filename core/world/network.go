@@ -20,15 +20,6 @@ type network struct {
 	ports   port.Ports
 }
 
-// A snapshot shares a machine's network with the rest, at the 100 MB/s at which it is read from disk (hardware.md).
-const (
-	snapshotRate  = 100
-	snapshotStart = 20 * sim.Millisecond
-)
-
-// copying is how long a snapshot takes beside its way: the database file is opened, and read from disk.
-func copying(p *journal.Packet) sim.Time { return snapshotStart + sim.Time(p.Bytes()/snapshotRate) }
-
 // send puts a packet on the network.
 func (n *network) send(s *state, p journal.Packet) {
 	if wake, waits := n.ports.Yields(s.now, s.cause, &p); waits {
@@ -45,7 +36,7 @@ func (n *network) send(s *state, p journal.Packet) {
 	}
 	fate, due := n.Route(leaves, p.From, p.To)
 	if p.Database() != nil {
-		due += copying(&p)
+		due += p.Copying()
 	}
 	cause := s.cause
 	s.record(journal.Record{Kind: journal.Sent, Where: p.From, Packet: &p, Until: due})
@@ -75,16 +66,8 @@ func (n *network) sendNowhere(s *state, p journal.Packet) {
 // lose is what a cut does to a packet.
 func (n *network) lose(s *state, p *journal.Packet) {
 	r, _ := n.CutBy(p.From, p.To)
-	s.record(journal.Record{Kind: journal.Lost, Rule: ruleOf(p), Packet: p, Text: r.Name})
+	s.record(journal.Record{Kind: journal.Lost, Rule: p.CutRule(), Packet: p, Text: r.Name})
 	n.reportCut(s, p)
-}
-
-// ruleOf is the rule that a packet which a cut swallows is sent again by.
-func ruleOf(p *journal.Packet) rule.ID {
-	if p.ClientMessage() != nil || p.ServerMessage() != nil {
-		return rule.WatchReliable
-	}
-	return rule.LinkCut
 }
 
 // report reports to a member what became of a message that it sent: of a snapshot in any case, of others if no process

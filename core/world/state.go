@@ -13,9 +13,10 @@ import (
 
 // state is what every part of a world works with: the instant, what waits for its own, what happened, and the machines.
 type state struct {
-	now   sim.Time
-	turn  uint64
-	queue sim.Queue[event]
+	now    sim.Time
+	turn   uint64
+	queue  sim.Queue[event]
+	paused sim.Paused[event] // clients; members and API servers keep what waits themselves
 
 	observer observer.Observer
 	broken   *check.Violation // the rule that ended the run; nil while all hold

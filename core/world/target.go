@@ -30,6 +30,8 @@ func (w *cluster) asks(f script.Flags) (from sim.Host, to []client.Endpoint, err
 	}
 	if from.IsMember() {
 		return 0, nil, refuse("%v is not a client", from)
+	} else if w.Paused(from) {
+		return 0, nil, refuse("%v is paused", from)
 	}
 	to, err = w.endpoints(from, f)
 	return from, to, err

@@ -107,7 +107,7 @@ func (w *cluster) carryOut(h sim.Host, out *sim.Output) {
 	for _, k := range out.Wakes {
 		e := event{kind: evWake, host: h, wake: k}
 		if !h.IsMember() {
-			e = event{kind: evClient, host: h} // it has one kind of wake
+			e, k.At = event{kind: evClient, host: h}, max(k.At, w.now) // it has one kind of wake, overdue after a pause
 		}
 		w.queue.Push(k.At, e)
 	}

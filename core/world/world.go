@@ -10,7 +10,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/port"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -145,33 +144,6 @@ func (w *cluster) share() {
 	w.twins = new(etcd.Twins)
 	for _, m := range w.members {
 		m.Share(w.twins)
-	}
-}
-
-// unify lets the members share what they have in common already: before a keyframe is taken, which then keeps it once.
-func (w *cluster) unify() { w.withLongest(etcd.Unify); w.observer.Unify() }
-
-// borrow lets the members of a keyframe hold once even what is not full yet.
-func (w *cluster) borrow() { w.withLongest(etcd.Borrow) }
-
-// withLongest does something to each member and the one that has the longest log. Of several that is the leader: if it
-// were another one each time, keyframes would hold the end of each.
-func (w *cluster) withLongest(do func(a, b *etcd.Member)) {
-	longest, length := w.members[0], 0
-	for _, m := range w.members {
-		if !m.Up() {
-			continue
-		}
-		n := 2 * int(m.Node().LastIndex())
-		if m.Node().Role() == raft.Leader {
-			n++
-		}
-		if n > length {
-			longest, length = m, n
-		}
-	}
-	for _, m := range w.members {
-		do(longest, m)
 	}
 }
 

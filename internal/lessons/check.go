@@ -51,7 +51,7 @@ func (l *Lesson) Check() (r Result) {
 			r.Right += string(rune('A' + i))
 		}
 	}
-	if len(r.Right) != 1 {
+	if len(r.Right) != 1 && l.Golf == nil {
 		l.fault(l.Path, l.Options[0].Pos, "the run proves the options %q, want one", r.Right)
 	}
 	l.vary(p)
@@ -77,6 +77,7 @@ type player struct {
 	run      executor.Run
 	executor *executor.Executor
 	taking   *lesson.Taking // that watches; nil: nobody does
+	read     uint64         // the records before it have been looked at for their rules
 }
 
 // begin makes a run as the first line of a script says, and for which the script makes sense.
@@ -111,13 +112,21 @@ func (p *player) play(list []script.Statement) {
 		p.executor.Begin(s)
 		for ended := false; !ended; {
 			ended = p.executor.Continue(turns)
-			if p.taking == nil {
+			if p.noteRules(); p.taking == nil {
 				continue
 			}
 			if p.taking.Watch(p.run); p.taking.Done() {
 				return
 			}
 		}
+	}
+}
+
+// noteRules notes the rules that the new records follow from.
+func (p *player) noteRules() {
+	j := p.run.World().Journal()
+	for p.read = max(p.read, j.First(), 1); p.read < j.Next(); p.read++ {
+		p.lesson.AtWork[j.At(p.read).Rule] = true
 	}
 }
 

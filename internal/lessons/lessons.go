@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -18,12 +19,13 @@ type Lesson struct {
 	lesson.About
 	Path   string
 	Prose  map[string]*lesson.Prose // by their files, such as lessons/en/S4.txt
+	AtWork map[rule.ID]bool         // that something in its runs follows from; Check finds them
 	Faults []string                 // file:line:column: what is wrong
 }
 
 // Read reads a lesson, and its texts from the directories beside it. What cannot be read is a fault.
 func Read(path string) *Lesson {
-	l := &Lesson{File: &lesson.File{}, Path: path, Prose: map[string]*lesson.Prose{}}
+	l := &Lesson{File: &lesson.File{}, Path: path, Prose: map[string]*lesson.Prose{}, AtWork: map[rule.ID]bool{}}
 	dir, name := filepath.Split(path)
 	id := strings.TrimSuffix(name, ".txt")
 	if text, fine := l.read(path); fine {

@@ -10,12 +10,12 @@ import (
 // TestLessons takes every lesson: its solution reaches the goal and each stop, doing nothing does not, and the run
 // decides between the options.
 func TestLessons(t *testing.T) {
-	files, err := filepath.Glob("../../lessons/*.txt")
-	if err != nil || len(files) == 0 {
-		t.Fatal(files, err)
+	list, err := All(dir)
+	if err != nil || len(list) == 0 {
+		t.Fatal(list, err)
 	}
-	for _, file := range files {
-		l := Read(file)
+	t.Cleanup(func() { written(t, list) }) // when all have been taken
+	for _, l := range list {
 		t.Run(l.ID, func(t *testing.T) {
 			t.Parallel()
 			l.Check()

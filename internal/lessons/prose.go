@@ -24,7 +24,7 @@ func (l *Lesson) checkProse() {
 		say := func(format string, args ...any) { l.fault(path, script.Pos{Line: 1, Col: 1}, format, args...) }
 		for _, c := range [...]struct{ name, text string }{{"title", p.Title}, {"observe", p.Observe},
 			{"question", p.Question}, {"act", p.Act}, {"explain", p.Explain}, {"source", p.Source}, {"vary", p.Vary}} {
-			if c.text == "" {
+			if c.text == "" && (l.Golf == nil || c.name != "question" && c.name != "vary") {
 				say("the text %s is missing", c.name)
 			}
 		}
@@ -62,6 +62,6 @@ func isCommand(code string) bool {
 
 // texts are those that come in lists.
 func texts(p *lesson.Prose) []string {
-	all := append([]string{p.Observe, p.Question, p.Act, p.Vary}, p.Options...)
-	return append(append(all, p.Stops...), p.Hints...)
+	single := slices.DeleteFunc([]string{p.Observe, p.Question, p.Act, p.Vary}, func(s string) bool { return s == "" })
+	return slices.Concat(single, p.Options, p.Stops, p.Hints)
 }

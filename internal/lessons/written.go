@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/rule"
 )
 
 // All reads all lessons of a directory, in the order in which they are taken.
@@ -39,7 +40,8 @@ func Index(list []*Lesson, language string) string {
 	return b.String()
 }
 
-// Table is a document with the claims of the article and the lessons that are about them.
+// Table is a document with the claims of the article and the lessons that are about them, and likewise the rules.
+// The lessons must have been checked.
 func Table(list []*Lesson) string {
 	var b strings.Builder
 	b.WriteString("# Which lessons are about which claim of the article\n\n" +
@@ -47,5 +49,42 @@ func Table(list []*Lesson) string {
 	for i, ids := range Covered(list) {
 		fmt.Fprintf(&b, "| A%d | %s | %s |\n", i+1, Claims[i], strings.Join(ids, ", "))
 	}
+	b.WriteString("\n## In which lessons each rule is at work\n\n" +
+		"An event of the lesson's run gives the rule as its reason, or the lesson explains it.\n\n" +
+		"| rule | lessons |\n|---|---|\n")
+	for _, id := range rule.All() {
+		fmt.Fprintf(&b, "| %s | %s |\n", id, atWork(list, id))
+	}
 	return b.String()
+}
+
+// namedMost is how many lessons are named for a rule.
+const namedMost = 8
+
+// atWork names the lessons in whose runs something follows from a rule.
+func atWork(list []*Lesson, id rule.ID) string {
+	var ids []string
+	for _, l := range list {
+		if l.AtWork[id] || slices.Contains(l.Rules, id) {
+			ids = append(ids, l.ID)
+		}
+	}
+	if len(ids) > namedMost {
+		return fmt.Sprintf("%s and %d more", strings.Join(ids[:namedMost], ", "), len(ids)-namedMost)
+	}
+	if ids == nil && slices.Contains(judged, id) {
+		return "judged in every lesson where it applies; none is about it"
+	}
+	return cmp.Or(strings.Join(ids, ", "), unreachable[id])
+}
+
+// judged are rules of checkers: they leave a record only when they are broken.
+var judged = []rule.ID{rule.LogMatching, rule.StateMachineSafety, rule.WatchFilter, rule.WatchUnique, rule.WatchPrevKV,
+	rule.WatchIsCreate, rule.OneHistory, rule.AnswerAtRevision, rule.LeaseKept, rule.LeaseTakesKeys, rule.ViewIsHistory,
+	rule.ViewHasEachChange, rule.BookmarkIsReached, rule.ListSeesWrites, rule.UpdateOfNewest}
+
+// unreachable are the rules that no command leads to.
+var unreachable = map[rule.ID]string{
+	rule.JointConsensus:   "none can be: etcd changes one member at a time",
+	rule.LeaseCheckpoints: "none can be: the feature gate is off, as by default in etcd",
 }

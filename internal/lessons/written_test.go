@@ -2,23 +2,33 @@ package lessons
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/core/rule"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the files that are made of the lessons")
 
-// TestWritten holds the files that are made of the lessons to the lessons.
-func TestWritten(t *testing.T) {
-	const dir = "../../lessons"
-	list, err := All(dir)
-	if err != nil {
-		t.Fatal(err)
+const dir = "../../lessons"
+
+// written holds the files that are made of the lessons to the lessons, unless only some were taken.
+func written(t *testing.T, list []*Lesson) {
+	if slices.ContainsFunc(list, func(l *Lesson) bool { return len(l.AtWork) == 0 }) {
+		return
 	}
 	for i, ids := range Covered(list) {
 		if len(ids) == 0 {
 			t.Errorf("no lesson is about A%d: %s", i+1, Claims[i])
+		}
+	}
+	for _, id := range rule.All() {
+		if atWork(list, id) == "" {
+			t.Errorf("no lesson has the rule %s", id)
 		}
 	}
 	files := map[string]string{"../../docs/coverage.md": Table(list)}
@@ -34,6 +44,35 @@ func TestWritten(t *testing.T) {
 			}
 		} else if got, err := os.ReadFile(name); err != nil || string(got) != want {
 			t.Errorf("%s is not what the lessons make it: run `make lessons`, and read the diff", name)
+		}
+	}
+}
+
+// TestQuiz: each question has one right answer; each other one has a text, a misconception and a lesson.
+func TestQuiz(t *testing.T) {
+	read := func(name string) string {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	key := slices.DeleteFunc(slices.Collect(strings.Lines(read("quiz/key.txt"))),
+		func(line string) bool { return line[0] == '#' })
+	for _, language := range []string{"en", "vi"} {
+		texts := read(language + "/quiz.txt")
+		for i, line := range key {
+			_, question, _ := strings.Cut(texts, fmt.Sprintf("-- question %d --\n", i+1))
+			question, _, _ = strings.Cut(question, "\n-- ")
+			if strings.Count(question, "\n") != len(strings.Fields(line)) || strings.Count(line, "right") != 1 {
+				t.Errorf("%s: %q does not fit the key %q", language, question, line)
+			}
+			for option := range strings.FieldsSeq(strings.Replace(line, "right", "", 1)) {
+				number, id, _ := strings.Cut(option, ":")
+				if read(id + ".txt"); !strings.Contains(texts, "-- misconception "+number+" --") {
+					t.Errorf("%s has no misconception %s", language, number)
+				}
+			}
 		}
 	}
 }

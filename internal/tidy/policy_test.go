@@ -22,7 +22,7 @@ core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi
 # What marks are of: the observer makes them, the page draws them (docs/adr/0012).
-core/mark < core/observer, web/engine, web/wire, web/page
+core/mark < core/observer, core/executor, web/engine, web/wire, web/page
 core/version < cmd/etcdscope/..., internal/swarm, internal/tidy, web/engine, web/site
 
 # The machines of the protocol and of the store know neither each other nor the simulation.
@@ -66,7 +66,7 @@ core/shell  < core/console, web/engine
 
 # The monitor keeps what members have counted and how long operations took; it knows no world.
 core/raft/..., core/sim, core/etcd, core/client < core/monitor
-core/monitor                                    < core/observer, cmd/etcdscope/...
+core/monitor                                    < core/observer, core/fact, cmd/etcdscope/...
 
 # What works beside a client takes inputs and returns outputs.
 core/api, core/mvcc, core/compact, core/sim, core/etcd, core/client, core/script, core/ctl < core/workload
@@ -123,6 +123,10 @@ core/export                                             < web/engine
 # What a cluster must be like for what is expected of it: simulations of a store and of a world (docs/adr/0026).
 core/mvcc, core/config, core/script, core/sim, core/world < core/plan
 core/plan                                                 < web/engine
+
+# Runs that differ in one thing (docs/adr/0027).
+core/config, core/journal, core/client, core/script, core/sim, core/world, core/run < core/compare
+core/compare                                                                        < web/view, web/engine
 
 # The web: page - wire - engine - view - core in one direction, scene beside it without a browser.
 core/...                                                               < web/view

@@ -9,8 +9,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -43,7 +45,9 @@ var opened = []struct{ intent, seen string }{
 	{"op compaction", "#op"}, {"splitter", "#splitter"}, {"loader", "#loader"}, {"adder", "#adder"},
 	{"flight", "#flight"}, {"target crash", "#caption .hint"},
 	{"runs", "#dlg-runs[open]"}, {"fresh", "#dlg-fresh[open]"}, {"share", "#dlg-share[open]"}, {"help", "#dlg-help[open]"},
-	{"class", "dialog[open] form"},
+	{"class", "dialog[open] form"}, {"plan", "#dlg-plan[open] table"}, {"extra quiz", "dialog[open] .asks"},
+	{"open #results=000000000000/111111111111/S1,G1:2", "dialog[open] .answers"},
+	{"extra transcript S4", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .both"},
 }
 
 // views are the views of the panels, by the ends of their ids.
@@ -87,6 +91,11 @@ func TestAxe(t *testing.T) {
 				s.Press(kb.Escape)
 				s.Gone(o.seen, "")
 			}
+			s.wants("compare")
+			s.Type("#compare-typed", "members=5\r")
+			s.See(".three", "")
+			s.judged("a comparison", "#dlg-compare")
+			s.Press(kb.Escape)
 			s.command("help")
 			s.wants("lines")
 			s.See("#lines", "")
@@ -134,13 +143,6 @@ func TestAxeGuests(t *testing.T) {
 const worked = three + "&a=200000+apiserver+add;250000+put+/pods/pod1+nginx;300000+watch+/pods+--prefix;" +
 	"350000+lease+grant+60;400000+put+/pods/pod2+nginx;500000+crash+n3;600000+cut+n1+%3E+n3&t=700000"
 
-// wants does what a button with an intent does.
-func (s scope) wants(intent string) {
-	s.t.Helper()
-	drive.Eval[bool](s.Page, fmt.Sprintf(`(() => { const b = document.createElement('button'); b.dataset.a = %q;
-		document.getElementById('app').append(b); b.click(); b.remove(); return true })()`, intent))
-}
-
 // judged fails for each rule that a part of the page breaks, and for each that is left to a person and not in reviewed.
 func (s scope) judged(what, part string) {
 	s.t.Helper()
@@ -170,4 +172,38 @@ func TestAxeOfAClass(t *testing.T) {
 	teacher.ClickText(".class button", "Show the answers")
 	student.See(".share", "")
 	student.judged("the answers", ".class")
+}
+
+// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at each of its steps. It also reports
+// how long they take to open.
+func TestAxeOfLessons(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, _ := filepath.Glob("../../lessons/*.txt")
+	s := open(t, "", drive.Setting{})
+	drive.Eval[bool](s.Page, string(axe)+"\n;true")
+	var opens []time.Duration
+	for _, file := range files {
+		id, began := strings.TrimSuffix(filepath.Base(file), ".txt"), time.Now()
+		s.wants("take " + id)
+		s.See(".lesson [data-a='extra transcript "+id+"']", "")
+		opens = append(opens, time.Since(began))
+		s.judged(id, ".panels")
+		s.wants("lesson choose 1")
+		s.wants("lesson show")
+		s.WaitFor(10*time.Minute, "the goal of "+id, `document.querySelector('.lesson .good') || (
+			document.querySelector('.lesson [data-a="lesson hint"]') && !document.querySelector('#transport .pills .pill') &&
+			['rate 0', 'play'].forEach((intent) => { const b = document.createElement('button'); b.dataset.a = intent;
+				document.getElementById('app').append(b); b.click(); b.remove() }))`)
+		s.wants("pause")
+		s.judged(id+" at its goal", ".panels")
+		s.wants("lesson on")
+		s.See(".lesson [aria-current=step]", "Explain")
+		s.judged(id+" explained", ".panels")
+		t.Logf("%s opens in %v, and is done in %v", id, opens[len(opens)-1], time.Since(began))
+	}
+	slices.Sort(opens)
+	t.Logf("%d lessons open in %v (median), %v at most", len(opens), opens[len(opens)/2], opens[len(opens)-1])
 }

@@ -301,3 +301,10 @@ func eventWith(verb, text string) string {
 	return fmt.Sprintf(`[...document.querySelectorAll('#events button.ev')].findLast((e) =>
 		e.querySelector('b').textContent === %s && e.textContent.includes(%s))`, strconv.Quote(verb), strconv.Quote(text))
 }
+
+// wants does what a button with an intent does.
+func (s scope) wants(intent string) {
+	s.t.Helper()
+	drive.Eval[bool](s.Page, fmt.Sprintf(`(() => { const b = document.createElement('button'); b.dataset.a = %q;
+		document.getElementById('app').append(b); b.click(); b.remove(); return true })()`, intent))
+}

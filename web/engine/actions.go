@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -25,6 +24,8 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 			e.input(p.Text(a.Text), true)
 		}
 	case wire.Refresh: // every action leads to a frame
+	case wire.Changes, wire.Compare:
+		e.beside.act(e, &a, r)
 	case wire.Undo:
 		e.undo()
 	case wire.Fresh:
@@ -82,8 +83,12 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		err = e.begin(cfg, nil)
 	}
 	if err != nil {
-		e.printf(wire.LineErr, "Lesson %s cannot be taken, and the run that you see is as it was: %s. Reload the page: it "+
-			"may be older than the lesson.", clip(asked.ID), sentence(err))
+		name, todo := "Lesson "+clip(asked.ID), " Reload the page: it may be older than the lesson."
+		if strings.HasPrefix(asked.ID, "own-") { // somebody has written it on the page
+			name, todo = "This lesson", ""
+		}
+		e.printf(wire.LineErr, "%s cannot be taken, and the run that you see is as it was: %s.%s", name,
+			strings.TrimSuffix(sentence(err), "."), todo)
 		return
 	}
 	e.learns.begin(next, e.run)
@@ -208,17 +213,3 @@ func pairs(text string) []config.Pair {
 	}
 	return list
 }
-
-// sentence writes an error for a person: without the prefixes that programs need.
-func sentence(err error) string {
-	text := err.Error()
-	for _, prefix := range []error{config.ErrInvalid, world.ErrCommand} {
-		if errors.Is(err, prefix) {
-			text = strings.TrimPrefix(text, prefix.Error()+": ")
-		}
-	}
-	return text
-}
-
-// clip bounds what comes from outside.
-func clip(s string) string { return s[:min(len(s), 4096)] }

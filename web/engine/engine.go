@@ -7,7 +7,8 @@
 //
 // Reading order: engine.go, playback.go, actions.go, console.go, engine_commands.go, console_lines.go, prompt.go,
 // metrics.go, share.go, export.go, keep.go, class.go, lesson.go, linearizable.go, measure.go, memory.go; sessions.go
-// for several engines in one worker, planner.go for what somebody plans.
+// for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
+// convert.go is for all.
 package engine
 
 import (
@@ -39,20 +40,26 @@ type Engine struct {
 	link   replay
 	lin    linear
 
-	lines   []wire.Line  // console lines for the next reply
-	awaited []uint64     // commands from the console that are not over: what they print is shown there
-	printed int          // position in what was printed up to which that has been done
-	more    string       // the beginning of a text for a shell that goes on in the next line; "": there is none
-	paste   *shell.Paste // what the last line wants the text of a file for; nil: nothing
-	prompt  *prompt      // a transaction that is being typed; nil: none
-	dirty   bool         // something changed since the last frame
-	made    making       // the last frame
-	now     func() time.Time
+	lines   []wire.Line // console lines for the next reply
+	awaited []uint64    // commands from the console that are not over: what they print is shown there
+	printed int         // position in what was printed up to which that has been done
+	typing
+	dirty bool   // something changed since the last frame
+	made  making // the last frame
+	now   func() time.Time
 
 	memory memory
 	kept   keeping
 	learns learning
+	beside comparer
 	inClass
+}
+
+// typing is input of the console that is not complete.
+type typing struct {
+	more   string       // the beginning of a text for a shell that goes on in the next line; "": there is none
+	paste  *shell.Paste // what the last line wants the text of a file for; nil: nothing
+	prompt *prompt      // a transaction that is being typed; nil: none
 }
 
 // making is what was made last.
@@ -98,10 +105,9 @@ func (e *Engine) begin(cfg config.Config, tape []world.Timed) error {
 	e.learns.Taken = nil
 	e.play = playback{speed: e.play.speed, playing: true, left: true}
 	e.link, e.lin, e.kept = replay{}, linear{}, keeping{begun: true}
-	e.awaited, e.printed, e.prompt = nil, 0, nil
+	e.awaited, e.printed, e.typing = nil, 0, typing{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()
-	e.more, e.paste = "", nil
 	e.dirty = true
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/export"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -16,6 +17,9 @@ const exportTurns = 50_000
 
 // exported returns the run that a world has had so far as a file for another program.
 func exported(w *world.World, format string, from sim.Time) (wire.File, error) {
+	if format == "script" {
+		return wire.File{Ending: ".etcd", Text: scriptOf(w)}, nil
+	}
 	write, ending := export.Trace, ".jsonl"
 	if format == "mermaid" {
 		write, ending = export.Mermaid, ".mmd"
@@ -32,4 +36,17 @@ func exported(w *world.World, format string, from sim.Time) (wire.File, error) {
 		return wire.File{}, err
 	}
 	return wire.File{Ending: ending, Text: b.String()}, nil
+}
+
+// scriptOf returns the settings of a world and the commands that it has had, a line each.
+func scriptOf(w *world.World) string {
+	var settings script.Config
+	for _, p := range linkOf(w.Config(), nil).Config {
+		settings.Pairs = append(settings.Pairs, script.Pair{Key: p.Key, Value: p.Value})
+	}
+	lines := []string{settings.String()}
+	for _, t := range w.Commanded() {
+		lines = append(lines, script.At{At: t.At, Command: t.Command}.String())
+	}
+	return strings.Join(lines, "\n")
 }

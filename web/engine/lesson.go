@@ -2,6 +2,7 @@ package engine
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -40,14 +41,14 @@ type learning struct {
 func preparation(asked *wire.Lesson, shown bool) (l learning, cfg config.Config, err error) {
 	f, err := lesson.Parse(asked.ID, asked.Logic)
 	if err != nil {
-		return l, cfg, err
+		return l, cfg, fmt.Errorf("in its run, %w", err)
 	}
 	p, err := lesson.ParseProse(asked.Prose)
 	if err != nil {
-		return l, cfg, err
+		return l, cfg, fmt.Errorf("in its texts, %w", err)
 	}
 	if len(p.Options) != len(f.Options) || len(p.Stops) != len(f.Stops) {
-		return l, cfg, errors.New("its texts belong to another version of it")
+		return l, cfg, errors.New("its texts have other options or stops than its run")
 	}
 	cfg, errs := executor.Config(f.Start)
 	if errs != nil {
@@ -60,7 +61,7 @@ func preparation(asked *wire.Lesson, shown bool) (l learning, cfg config.Config,
 	}
 	l = learning{asked: *asked, next: t, script: f.Start}
 	if shown {
-		t.Step, l.asked.Run, l.rest = wire.Act, "", len(f.Solution)+1
+		t.Step, t.Shown, l.asked.Run, l.rest = wire.Act, true, "", len(f.Solution)+1
 		l.script = slices.Concat(f.Start, f.Solution, []script.Statement{f.Goal})
 	}
 	return l, cfg, nil

@@ -46,7 +46,7 @@ func (l *learner) plays() {
 
 func (l *learner) card() *wire.LessonCard { return view.Lessons(l.engine.run, l.engine.lens).Card }
 
-func lessonS4(t *testing.T) *wire.Lesson {
+func lessonOf(t *testing.T, id string) *wire.Lesson {
 	t.Helper()
 	read := func(name string) string {
 		text, err := os.ReadFile("../../lessons/" + name)
@@ -55,7 +55,7 @@ func lessonS4(t *testing.T) *wire.Lesson {
 		}
 		return string(text)
 	}
-	return &wire.Lesson{ID: "S4", Logic: read("S4.txt"), Prose: read("en/S4.txt"), Chosen: -1}
+	return &wire.Lesson{ID: id, Logic: read(id + ".txt"), Prose: read("en/" + id + ".txt"), Chosen: -1}
 }
 
 func takes(t *testing.T, asked *wire.Lesson) *learner {
@@ -70,7 +70,7 @@ func takes(t *testing.T, asked *wire.Lesson) *learner {
 
 // TestLesson takes a lesson with a wrong prediction, to its goal; leaves it in its middle, and comes back.
 func TestLesson(t *testing.T) {
-	asked := lessonS4(t)
+	asked := lessonOf(t, "S4")
 	l := takes(t, asked)
 	began := l.now()
 	l.do("crash n1")
@@ -138,7 +138,7 @@ func (l *learner) pausedExactly(stop int) {
 
 // TestLessonShown: who asks for the solution sees it happen, with its pauses.
 func TestLessonShown(t *testing.T) {
-	l := takes(t, lessonS4(t))
+	l := takes(t, lessonOf(t, "S4"))
 	began := l.now()
 	l.says("choose", 3)
 	l.arrives(wire.Action{Kind: wire.InLesson, Text: "show"})
@@ -157,7 +157,7 @@ func TestLessonShown(t *testing.T) {
 func TestLessonBroken(t *testing.T) {
 	for old, with := range map[string]string{"leader == n1": "leeder == n1", "members=3": "members=0",
 		"C n1.commit > 9 and value x == right\n": ""} {
-		asked := lessonS4(t)
+		asked := lessonOf(t, "S4")
 		asked.Logic = strings.Replace(asked.Logic, old, with, 1)
 		p := newPlayer(t)
 		before := p.engine.run
@@ -165,5 +165,29 @@ func TestLessonBroken(t *testing.T) {
 		if !strings.HasPrefix(said, "Lesson S4 cannot") || !strings.Contains(said, "Reload") || p.engine.run != before {
 			t.Errorf("%s: %s", with, said)
 		}
+	}
+}
+
+// TestGolf counts faults and no writes; neither a command that is not allowed nor the level's own solution scores.
+func TestGolf(t *testing.T) {
+	l := takes(t, lessonOf(t, "G2"))
+	after := func(span sim.Time) wire.Taken {
+		l.arrives(wire.Action{Kind: wire.Seek, N: int64(l.now() + span)})
+		return l.says("hint", 0)
+	}
+	l.do("split n1 | n2 | n3")
+	if got := after(30 * sim.Second); got.Done || l.card().Golf.Forbidden != "split" {
+		t.Errorf("with a split: %+v, %+v", got, l.card().Golf)
+	}
+	l.arrives(wire.Action{Kind: wire.Undo})
+	for _, line := range []string{"put a 1", "cut n1 > n2", "cut n2 > n1", "cut n2 > n3", "cut n3 > n1"} {
+		l.do(line)
+	}
+	if early, got := after(15*sim.Second), after(15*sim.Second); early.Done || got.Faults != 4 || l.card().Golf.Best != 3 {
+		t.Errorf("%+v, then %+v, %+v", early, got, l.card().Golf)
+	}
+	l.arrives(wire.Action{Kind: wire.InLesson, Text: "show"})
+	if l.plays(); !l.card().Done || after(0).Faults != 0 {
+		t.Errorf("the solution has scored: %+v", after(0))
 	}
 }

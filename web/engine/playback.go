@@ -70,7 +70,7 @@ const (
 func (e *Engine) pass(elapsed time.Duration) {
 	p := &e.play
 	switch {
-	case (p.playing || p.work.kind == toInstant || p.work.kind == toMark) && !e.hasMemory():
+	case (p.playing || p.work.kind != noWork && p.work.kind != toPast) && !e.hasMemory():
 	case p.work.kind != noWork:
 		e.carryOn()
 	case p.playing && e.follows.on:

@@ -83,7 +83,7 @@ func (e *Engine) beginLink(fragment string) (link.Run, error) {
 	return l, e.begin(cfg, tape)
 }
 
-// noScenario knows no scenario: there are no lessons yet.
+// noScenario knows no scenario: a link holds its whole run.
 func noScenario(string) bool { return false }
 
 // arrive compares the state at a link's moment with the one that it was made at.
@@ -133,19 +133,11 @@ func (e *Engine) share(a wire.Action, r *wire.Reply) {
 
 // here is the branch that is shown, and its moment, as a link holds them.
 func (e *Engine) here() link.Run {
-	l := link.Run{Model: version.Current, At: e.run.World().Now(),
-		UI: link.Lens{Panel: e.lens.Panel, Select: e.lens.Select.String()}}
+	tape, _ := e.run.Tape()
+	l := linkOf(e.run.Config(), tape)
+	l.At, l.UI = e.run.World().Now(), link.Lens{Panel: e.lens.Panel, Select: e.lens.Select.String()}
 	if e.learns.Taken != nil && l.UI.Panel == lessonsPanel { // the run is for others, too
 		l.UI.Panel = logPanel
-	}
-	cfg := e.run.Config()
-	cfg.Memory = 0 // another machine has another
-	for _, p := range cfg.Pairs() {
-		l.Config = append(l.Config, link.Pair(p))
-	}
-	tape, _ := e.run.Tape()
-	for _, t := range tape {
-		l.Tape = append(l.Tape, link.Timed(t))
 	}
 	return l
 }

@@ -48,7 +48,7 @@ func (d *diagram) extent() (above, most, high float64) {
 // goesOn reports whether there is more than is drawn on a side: "earlier" or "later".
 func (d *diagram) goesOn(side string) bool { return d.part(".diagram[data-" + side + "]").Truthy() }
 
-// scroll never stops at the very end of a side that goes on: the browser would not report that a person scrolls further.
+// scroll never stops at the very end of a side that goes on: the browser would not report further scrolling.
 func (d *diagram) scroll(by float64) {
 	const spare = 2 // px; heights are rounded
 	above, most, _ := d.extent()

@@ -18,6 +18,7 @@ const (
 	rowLeast   = 6.0  // from one thing that happened to the next, however soon
 	rowMost    = 46.0 // and however late: what lasts longer is folded
 	idleHops   = 50   // so many times as long as a message takes must nothing happen to be called idle
+	namesHigh  = 26.0
 	textHigh   = 12.0
 	textWide   = 6.2 // of a letter, about
 	boldWide   = 7.0
@@ -28,6 +29,7 @@ const (
 type diagramLayout struct {
 	*wire.Diagram
 	look  wire.Look
+	still bool      // a picture: it has no moment that is now, and nothing in it can be pressed
 	x     []float64 // of the lanes
 	wide  float64
 	at    []int64   // the instants at which something happens
@@ -36,12 +38,16 @@ type diagramLayout struct {
 	texts []scene.Rect // where some stand
 }
 
-func layDiagram(d *wire.Diagram, look wire.Look) *diagramLayout {
-	c := &diagramLayout{Diagram: d, look: look, high: rowMost / 2, wide: timesWide}
+func layDiagram(d *wire.Diagram, look wire.Look, still bool) *diagramLayout {
+	c := &diagramLayout{Diagram: d, look: look, still: still, wide: timesWide}
 	if c.look.Zoom == 0 {
 		c.look.Zoom = 1
 	}
-	open, room := 0, look.Room-timesWide-textsWide
+	least, beside := laneLeast, textsWide
+	if still { // all lanes are to be seen at once
+		least, beside = laneFolded, 0
+	}
+	open, room := 0, look.Room-timesWide-beside
 	for i := range d.Lanes {
 		if look.Folded[d.Lanes[i].Name] {
 			room -= laneFolded
@@ -50,14 +56,14 @@ func layDiagram(d *wire.Diagram, look wire.Look) *diagramLayout {
 		}
 	}
 	for i := range d.Lanes {
-		wide := max(laneLeast, room/float64(max(open, 1)))
+		wide := max(least, room/float64(max(open, 1)))
 		if look.Folded[d.Lanes[i].Name] {
 			wide = laneFolded
 		}
 		c.x = append(c.x, c.wide+wide/2)
 		c.wide += wide
 	}
-	c.wide += textsWide
+	c.wide += beside
 	c.rows()
 	return c
 }
@@ -75,7 +81,7 @@ func (c *diagramLayout) rows() {
 		}
 	}
 	slices.Sort(c.at)
-	c.at = slices.Compact(c.at)
+	c.at, c.y, c.high = slices.Compact(c.at), nil, rowMost/2
 	for i, at := range c.at {
 		if i > 0 {
 			c.high += min(max(c.natural(at-c.at[i-1]), rowLeast*min(c.look.Zoom, 1)), rowMost*max(c.look.Zoom, 1))
@@ -104,6 +110,8 @@ func (c *diagramLayout) lane(name string) int {
 func (c *diagramLayout) place(at int64) float64 {
 	i := sort.Search(len(c.at), func(i int) bool { return c.at[i] >= at })
 	switch {
+	case i < len(c.at) && c.at[i] == at:
+		return c.y[i]
 	case i == 0:
 		return 0
 	case i == len(c.at):

@@ -5,7 +5,8 @@
 // or "step 1" (intent.go), whether it comes from a button's data-a attribute, from the table of keys (keys.go) or from
 // a menu (menu*.go). Every region of the page is a function from a Frame to Nodes (node.go): stage.go, caption.go,
 // tools.go, transport.go, timeline*.go, events.go, panel*.go (diagram_layout.go is for one), why_card.go, dialogs.go,
-// operation.go, share.go, plan.go, keep.go, first_frame.go; with words from text.go, glossary.go and announce.go. A
+// operation.go, share.go, plan.go, compare.go, keep.go, first_frame.go;
+// with words from text.go, glossary.go and announce.go. A
 // diff (diff.go) writes down what has to change to make the page so, and a script carries it out in one call. The files
 // *_js.go are the thin rest that needs a browser; console_history.go is what the console has without one. Page
 // (page_js.go) is composed of parts, each with a state of its own: loop, which asks the engine once per animation

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"strings"
 	"syscall/js"
 
 	"honnef.co/go/js/dom/v2"
@@ -25,8 +24,8 @@ type instance struct {
 	reduced   bool              // the system asks for less motion
 	perform   func(intent string)
 	ask       func(...wire.Action)
-	take      func(lesson string) // takes a lesson: ID or ID/STEP
-	listening js.Value            // an AbortController: ends all listeners
+	take      func(link string) bool // follows a link, if it is one to a lesson or to results
+	listening js.Value               // an AbortController: ends all listeners
 	callbacks []js.Func
 }
 
@@ -39,6 +38,7 @@ var ids = []string{
 	"version", "live", "alert", "dlg-fresh", "fresh-form", "fresh-body", "dlg-share", "share-body", "dlg-paste", "paste",
 	"h-paste", "dlg-plan", "plan-form", "plan-result", "plan-save", "dlg-help", "help-body",
 	"dlg-runs", "runs-body", "fatal-fresh",
+	"dlg-compare", "compare-form", "compare-change", "compare-typed", "compare-result",
 }
 
 func newInstance(host js.Value, o Options) *instance {
@@ -55,7 +55,8 @@ func newInstance(host js.Value, o Options) *instance {
 	}
 	for _, id := range []string{"run-pills", "banner", "summary", "health", "caption", "views", "overlay", "menu", "op",
 		"splitter", "loader", "adder", "flight", "tools", "tabs", "panel", "why", "events", "event-tools", "transport",
-		"fresh-body", "share-body", "help-body", "runs-body", "plan-form", "plan-result"} {
+		"fresh-body", "share-body", "help-body", "runs-body", "plan-form", "plan-result",
+		"compare-change", "compare-result"} {
 		n.regions[id] = n.newRegion(n.raw(id), false)
 	}
 	for _, id := range []string{"tl-spans", "tl-ticks", "tl-marks", "tl-branches", "tl-head"} {
@@ -108,8 +109,7 @@ func (n *instance) isNarrow() bool { return n.raw("app").Get("clientWidth").Int(
 // open opens the run of a link, or takes the lesson that it names. A run that plays does not do so by itself for who
 // wants less motion.
 func (n *instance) open(link string) {
-	if lesson, ok := strings.CutPrefix(link, lessonPrefix); ok {
-		n.take(lesson)
+	if n.take(link) {
 		return
 	}
 	a := wire.Action{Kind: wire.Open, Text: link}

@@ -25,6 +25,7 @@ import (
 //	guide N              from a step of the first minute on
 //	lesson choose N, on, back, hint, again, leave, show: in the lesson that is taken; take ID[/STEP]: another
 //	rate N               simulated µs a second           ask              for a frame, and nothing else
+//	compare              offers changes                  align T          compared runs from T µs on
 //	export FORMAT N      the run as a file, from N µs on
 func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 	verb, arg, _ := strings.Cut(intent, " ")
@@ -140,6 +141,10 @@ func moveOf(verb, arg string, f *wire.Frame) ([]wire.Action, bool) {
 		return one(wire.Goto, "", n), true
 	case "speed":
 		return one(wire.Speed, "", speedAt(int(n))), true
+	case "compare":
+		return []wire.Action{{Kind: wire.Pause}, {Kind: wire.Changes}}, true
+	case "align":
+		return one(wire.Compare, "", n), true
 	case "rate":
 		return one(wire.Speed, "", n), true
 	case "adaptive":

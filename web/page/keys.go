@@ -53,6 +53,8 @@ var lessonKeys = []Binding{
 	{[]string{"n", "N"}, "onward", false, true, "N", "on"},
 	{[]string{"b", "B"}, "lesson back", false, true, "B", "back"},
 	{[]string{"h", "H"}, "lesson hint", false, true, "H", "hint"},
+	{[]string{"PageDown"}, "onward", false, false, "Page Down", "on"}, // what a clicker sends
+	{[]string{"PageUp"}, "lesson back", false, false, "Page Up", "back"},
 }
 
 // Press is a key that went down.
@@ -78,7 +80,7 @@ func IntentOf(p Press) string {
 		return ""
 	}
 	for i, b := range lessonKeys {
-		if p.Lesson && !p.LettersOff && (i > 0 || p.Question) && b.has(p) {
+		if p.Lesson && !(b.Letter && p.LettersOff) && (i > 0 || p.Question) && b.has(p) {
 			return strings.Replace(b.Intent, "#", p.Key, 1)
 		}
 	}

@@ -21,6 +21,7 @@ type course struct {
 	spoken   string // of the panel
 
 	wanted  string // the lesson that is being fetched, as ID or ID/STEP; "": none is
+	linked  string // what extra is to open once the page has its first frame; "": nothing
 	listed  bool   // the list of lessons was asked for
 	shown   wire.Taken
 	kept    string
@@ -33,6 +34,7 @@ type course struct {
 const (
 	learnedName  = "learned"
 	languageName = "language"
+	golfName     = "golf."
 	lessonName   = "lesson."
 )
 
@@ -75,6 +77,25 @@ func (c *course) list() {
 
 func (c *course) read(got js.Func, names ...any) {
 	c.host.Call("read", names).Call("then", got, c.lost)
+}
+
+// follow reports whether a link is one to a lesson or to results, and opens that.
+func (c *course) follow(link string) bool {
+	kind, _, _ := strings.Cut(link, "=")
+	if lesson, is := strings.CutPrefix(link, lessonPrefix); is {
+		c.take(lesson)
+	} else if kind != "#own" && kind != "#results" {
+		return false
+	} else if c.linked = kind[1:] + " " + link; c.frame != nil {
+		c.paint(c.frame)
+	}
+	return true
+}
+
+// extra opens what static/learn.js and static/editor.js have: a word, and perhaps what of.
+func (c *course) extra(what string) {
+	word, of, _ := strings.Cut(what, " ")
+	c.host.Call("extra", word, c.language, of)
 }
 
 // take fetches a lesson; the address may name a step.
@@ -125,6 +146,10 @@ func (c *course) fail(err js.Value) {
 
 // paint shows on the page what a lesson allows, and fetches the list when it is to be seen.
 func (c *course) paint(f *wire.Frame) {
+	if c.linked != "" {
+		c.extra(c.linked)
+		c.linked = ""
+	}
 	if f.Panel == lessonsPanel && !c.listed {
 		c.list()
 	}
@@ -148,6 +173,9 @@ func (c *course) paint(f *wire.Frame) {
 		c.learned = l.Learned
 		c.remember(learnedName, l.Learned)
 	}
+	if best, err := strconv.Atoi(c.remembered(golfName + l.ID)); l.Faults > 0 && (err != nil || l.Faults < best) {
+		c.remember(golfName+l.ID, strconv.Itoa(l.Faults))
+	}
 	if l.ID == was.ID && l.Step == was.Step {
 		if l.Done && !was.Done { // it may be covered
 			c.perform("panel " + lessonsPanel)
@@ -160,7 +188,7 @@ func (c *course) paint(f *wire.Frame) {
 		}
 		c.keeper.mark(false)
 	}
-	if l.ID != was.ID && l.Locked { // a link may lead here while the panel is covered, and nothing works before an answer
+	if l.ID != was.ID && (l.Locked || l.Golf) { // a link may lead here while the panel is covered
 		c.perform("panel " + lessonsPanel)
 	}
 	if title := c.find(lessonTitle); title.Truthy() {
@@ -171,7 +199,7 @@ func (c *course) paint(f *wire.Frame) {
 // keep remembers how far the person is.
 func (c *course) keep() {
 	l := &c.frame.Lesson
-	if l.ID == "" || c.frame.Playback.Working != "" {
+	if l.ID == "" || l.Shown || c.frame.Playback.Working != "" {
 		return
 	}
 	if state := fmt.Sprintf("%d %d %d %s", l.Step, l.Chosen, l.Hints, c.keeper.run.Link); state != c.kept {

@@ -38,6 +38,7 @@ func (p *Page) listen() {
 	p.timeline.listen()
 	p.panels.diagram.listen()
 	p.on(p.raw("dlg-paste"), "close", p.dialogs.pasted)
+	p.on(p.raw("dlg-compare"), "close", func(js.Value) { p.ask(wire.Action{Kind: wire.Compare, Text: wire.CompareEnd}) })
 	p.raw("fatal-fresh").Set("hidden", true)
 }
 
@@ -167,6 +168,9 @@ func (p *Page) submitted(e js.Value) {
 		p.sheets.submitOp(form.Get("dataset").Get("verb").String())
 	case "plan-form":
 		e.Call("preventDefault")
+	case "compare-form":
+		e.Call("preventDefault")
+		p.dialogs.compare(p.raw("compare-typed").Get("value").String())
 	case "split-form":
 		e.Call("preventDefault")
 		p.sheets.split()
@@ -187,6 +191,10 @@ func (p *Page) changed(target js.Value) {
 			p.sharing.read(files.Index(0))
 			target.Set("value", "") // so that the same can be chosen again
 		}
+	case "compare-change":
+		p.dialogs.compare(target.Get("value").String())
+	case "compare-at":
+		p.perform("align " + target.Get("value").String())
 	case "key-from":
 		p.perform("look from " + target.Get("value").String())
 	}

@@ -83,7 +83,7 @@ func transportMenu(f *wire.Frame) []Node {
 		}
 	}
 	return append(menuTitle("Time"), itemNodes(append(items, Item{"Plan a cluster", "plan", "", false},
-		Item{"Class", "class", "", false}))...)
+		Item{"Compare two runs", "compare", "", false}, Item{"Class", "class", "", false}))...)
 }
 
 func memberMenu(f *wire.Frame, m *wire.Member) []Node {
@@ -197,6 +197,10 @@ func clientMenu(f *wire.Frame, c *wire.Client) []Node {
 	if cut(f, c.Name, c.Endpoint) != wire.NotCut {
 		off = Item{"Mend the way to " + c.Endpoint, "do mend " + way, "", false}
 	}
+	freeze := Item{"Freeze it", "do pause " + c.Name, "", true}
+	if c.Paused {
+		freeze = Item{"Let it go on", "do resume " + c.Name, "", false}
+	}
 	items := []Item{
 		{"Explain", "select " + c.Name, "", false},
 		{"Write…", "op put . " + c.Name, "", false},
@@ -205,7 +209,7 @@ func clientMenu(f *wire.Frame, c *wire.Client) []Node {
 		{"Watch…", "op watch . " + c.Name, "", false},
 		{"Transaction…", "op txn . " + c.Name, "", false},
 		{"Grant a lease…", "op lease . " + c.Name, "", false},
-		off,
+		off, freeze,
 	}
 	return append(menuHead(c.Name+" → "+c.Endpoint, strings.TrimSpace(c.Activity+" "+c.Note)), itemNodes(items)...)
 }

@@ -95,7 +95,7 @@ func Mount(host js.Value, list []Panel, o Options) *Page {
 	p.class = attendance{instance: n, link: func() string { return p.keeper.run.Link }}
 	p.course = course{instance: n, keeper: &p.keeper, panels: &p.panels,
 		warn: func(text string) { p.head.banner(text, true) }}
-	n.take = p.course.take
+	n.take = p.course.follow
 	p.schedule = schedule{instance: n, parts: [...]func(*wire.Frame){
 		partPicture: p.stage.paint, partTransport: p.paintTime, partPanel: p.panels.paint, partEvents: p.panels.paintEvents,
 		partWhy: p.paintWhy, partHead: p.head.paint, partTimeline: p.timeline.paint}, blank: allParts,
@@ -167,6 +167,12 @@ func (p *Page) take(r *wire.Reply, motion js.Value) {
 	if r.Planned != nil {
 		p.dialogs.planned(r.Planned)
 	}
+	if p.loop.asked(wire.Changes) {
+		p.dialogs.offerChanges(r.Changes)
+	}
+	if r.Compared != nil {
+		p.dialogs.compared(r.Compared)
+	}
 	p.refused(r)
 	if r.Frame != nil && p.host.Get("answered").Truthy() {
 		p.host.Call("answered", len(p.loop.queue) > 0 || p.frame.Playback.Working != "", lastError(r))
@@ -190,6 +196,9 @@ func (p *Page) refused(r *wire.Reply) {
 		return
 	}
 	text := lastError(r)
+	if p.loop.asked(wire.Learn) && p.host.Get("begun").Truthy() { // the editor waits
+		p.host.Call("begun", text)
+	}
 	if p.loop.asked(wire.Fresh) && p.dialogs.answered(text == "", r.Refused) {
 		p.keeper.stay()
 		return
@@ -296,7 +305,7 @@ func (p *Page) carriedOut(intent string) {
 		} else {
 			p.panels.choose(lessonsPanel)
 		}
-	case "jump", "live", "goto", "undo", "adaptive", "fixed":
+	case "jump", "live", "goto", "undo", "adaptive", "fixed", "compare":
 		p.menu.close() // on a phone it covers what the caption says then
 	case "do", "member", "message", "link":
 		p.console.typed = false
@@ -351,9 +360,12 @@ func init() {
 		"leave":      func(p *Page, _ string) { p.panels.closeStart() },
 		"take":       func(p *Page, arg string) { p.keeper.push = true; p.course.take(arg) },
 		"language":   func(p *Page, arg string) { p.course.speak(arg) },
+		"extra":      func(p *Page, arg string) { p.course.extra(arg) },
 		"onward":     (*Page).onward,
 		"class":      func(p *Page, _ string) { p.host.Call("classroom") },
 		"plan":       func(p *Page, arg string) { p.menu.close(); p.dialogs.openPlan(arg) },
+		"change":     func(p *Page, arg string) { p.dialogs.compare(arg) },
+		"compared":   func(p *Page, arg string) { p.dialogs.openCompared(arg) },
 		"csv":        func(p *Page, _ string) { p.sharing.save(p.dialogs.plan.CSV, "text/csv", ".csv") },
 		"theme":      func(p *Page, _ string) { p.theme() },
 		"console":    func(p *Page, _ string) { p.raw("input").Call("focus") },
@@ -405,6 +417,8 @@ func (p *Page) offer(name string) {
 func (p *Page) onward(string) {
 	if next := p.raw("panel").Call("querySelector", ".lesson .primary"); next.Truthy() {
 		next.Call("click")
+	} else if l := &p.frame.Lesson; l.Step == wire.Act && !l.Done {
+		p.perform("toggle") // to the next stop
 	} else {
 		p.perform("panel " + lessonsPanel)
 	}

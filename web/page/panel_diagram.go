@@ -17,9 +17,9 @@ func DiagramPanel(d *wire.Diagram, f *wire.Frame) []Node {
 	if len(d.Arrows)+len(d.Signs) == 0 {
 		return empty(emptyDiagram)
 	}
-	c := layDiagram(d, f.Look)
+	c := layDiagram(d, f.Look, false)
 	head := h("div", key("lanes"), class("lanes"), button("scale 150", attr("aria-label", "Larger"), "+"),
-		button("scale 67", attr("aria-label", "Smaller"), "−"), c.svg(26, c.names()))
+		button("scale 67", attr("aria-label", "Smaller"), "−"), c.svg(namesHigh, c.names()))
 	if d.Only != "" {
 		head.with(h("p", "Only what led to: "+d.Only+" ", button("trace 0", class("link"), "Show all")))
 	}
@@ -36,6 +36,10 @@ func (c *diagramLayout) svg(high float64, parts []Node) Node {
 func (c *diagramLayout) names() (list []Node) {
 	for i := range c.Lanes {
 		name := c.Lanes[i].Name
+		if c.still {
+			list = append(list, textAt("middle strong", c.x[i], 17, name))
+			continue
+		}
 		list = append(list, h("g", key(name), act("fold "+name), attr("role", "button"), attr("tabindex", "0"),
 			attr("aria-label", "Lane of "+name), attr("aria-expanded", flag(!c.look.Folded[name])),
 			boxAt("touch", c.x[i]-12, 0, 24, 24), textAt("middle strong", c.x[i], 17, name)))
@@ -57,7 +61,9 @@ func (c *diagramLayout) body() []Node {
 	}
 	var signs []Node // they choose first where their texts stand
 	for i := range c.Signs {
-		if s := &c.Signs[i]; !c.look.Folded[s.Where] {
+		if s := &c.Signs[i]; !c.look.Folded[s.Where] && s.Until > 0 {
+			out = append(out, c.sign(s)) // an fsync would cover a glyph
+		} else if !c.look.Folded[s.Where] {
 			signs = append(signs, c.sign(s))
 		}
 	}
@@ -65,6 +71,9 @@ func (c *diagramLayout) body() []Node {
 		if a := &c.Arrows[i]; c.seen(a) {
 			out = append(out, c.arrow(a, i == stop))
 		}
+	}
+	if c.still {
+		return append(out[1:], signs...) // without the tint
 	}
 	y, clock := c.place(c.Now), text.Clock(c.Now)
 	return append(append(out, signs...), h("g", key("now"), class("now"), lineAt("", 0, y, c.wide, y),
@@ -124,7 +133,10 @@ func (c *diagramLayout) strip(i int) []Node {
 
 // visited is a part of the diagram that leads to its moment and explains itself. Its title begins with the text that is
 // seen, so that it can be asked for by voice.
-func visited(id string, at int64, title, cls string, chosen, stop bool) Node {
+func (c *diagramLayout) visited(id string, at int64, title, cls string, chosen, stop bool) Node {
+	if c.still {
+		return h("g", class(cls), h("title", title))
+	}
 	if chosen {
 		cls += " on"
 	}
@@ -142,7 +154,7 @@ func (c *diagramLayout) sign(s *wire.Sign) Node {
 	if s.Glyph != "" {
 		title = s.Glyph + s.Text + ": " + title
 	}
-	g := visited(s.Select.String(), s.At, title, "sign "+s.Tone.String(), s.Chosen, false)
+	g := c.visited(s.Select.String(), s.At, title, "sign "+s.Tone.String(), s.Chosen, false)
 	if s.Until > 0 {
 		g.add(boxAt("", x-5, y, 10, c.place(s.Until)-y))
 		return g
@@ -177,7 +189,7 @@ func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) Node {
 	long := math.Hypot(toX-x, toY-y)
 	dx, dy := (toX-x)/long, (toY-y)/long
 	head := move("M", toX-9*dx+4*dy, toY-9*dy-4*dx) + move("L", toX, toY) + move("L", toX-9*dx-4*dy, toY-9*dy+4*dx)
-	g := visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+a.Text, "msg "+a.Fate.String(),
+	g := c.visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+a.Text, "msg "+a.Fate.String(),
 		a.Chosen, stop)
 	g.with(attr("data-sent", text.Decimal(a.Sent)), lineAt("touch", x, y, toX, toY))
 	g.add(h("path", attr("d", move("M", x, y)+move("L", toX, toY)+head)))
@@ -187,7 +199,7 @@ func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) Node {
 	if 2*half < gap-14 && c.free(midX-half, midY, 2*half) {
 		t, turn := textAt("middle", 0, -4, name), "matrix(" // along the line, and never upside down
 		for _, v := range [...]float64{side * dx, side * dy, -side * dy, side * dx, midX, midY} {
-			turn += strconv.FormatFloat(v, 'f', 3, 64) + " "
+			turn += scene.Fixed(v, 3) + " "
 		}
 		t.with(attr("transform", turn+")"))
 		g.add(t)

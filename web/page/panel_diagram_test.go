@@ -29,7 +29,7 @@ func wide(room float64) *wire.Frame {
 }
 
 func TestTheDiagramFoldsIdleTimeAndKeepsTheOrder(t *testing.T) {
-	c := layDiagram(met(), wire.Look{Room: 500})
+	c := layDiagram(met(), wire.Look{Room: 500}, false)
 	if !slices.IsSorted(c.y) || c.high > 250 {
 		t.Errorf("0.8 s are %.0f px high: %v", c.high, c.y)
 	}

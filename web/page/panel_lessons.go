@@ -22,6 +22,8 @@ func LessonsPanel(l *wire.Lessons, _ *wire.Frame) []Node {
 	for i := range l.Tracks {
 		n.add(track(&l.Tracks[i], l.Next.ID))
 	}
+	n.add(h("div", class("row"), button("extra quiz", "Quiz: 12 questions"), button("extra results", "My results"),
+		button("extra edit", "Write a lesson")))
 	n.add(h("div", class("row"), button("start", class("quiet"), "Your first minute"),
 		h("span", class("grow")), button("language en", class("quiet"), attr("lang", "en"), "English"),
 		button("language vi", class("quiet"), attr("lang", "vi"), "Tiếng Việt")))
@@ -57,6 +59,8 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 	for s, name := range stepNames {
 		state := wire.ToCome
 		switch s := wire.LessonStep(s); {
+		case l.Golf != nil && (s == wire.Predict || s == wire.Vary):
+			continue
 		case s == l.Step:
 			state = wire.Current
 		case s < l.Step:
@@ -66,6 +70,7 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 	}
 	n := h("div", key(l.ID), class("start lesson"),
 		h("div", key("head"), class("row"), steps, h("span", class("grow")),
+			button("extra transcript "+l.ID, class("quiet"), attr("title", "The whole lesson, with its solution"), "As text"),
 			button("lesson leave", class("quiet"), "All lessons")),
 		h("h3", key("title"), attr("id", lessonTitle), attr("tabindex", "-1"), l.Title))
 	switch l.Step {
@@ -74,7 +79,7 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 		n.add(h("p", key("question"), class("question"), inline(l.Question)))
 		n.add(lessonOptions(l))
 	case wire.Act:
-		n.add(marked("act", l.Act))
+		n.with(when(l.Golf != nil, marked("observe", l.Observe)), marked("act", l.Act), golfScore(l.Golf))
 		stops := h("ol", key("stops"), class("stops"))
 		for _, text := range l.Stops {
 			stops.add(h("li", inline(text)))
@@ -85,8 +90,7 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 		}
 		n.add(hints(l))
 	case wire.Explain:
-		n.add(marked("question", l.Question))
-		n.add(lessonOptions(l))
+		n.with(when(l.Golf == nil, []Node{marked("question", l.Question), lessonOptions(l)}), golfScore(l.Golf))
 		n.add(marked("explain", l.Explain))
 		n.add(h("p", key("source"), class("note"), l.Source))
 	case wire.Vary:
@@ -94,6 +98,22 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 	}
 	n.add(lessonFoot(l, next))
 	return n
+}
+
+// golfScore is how a level of golf is played; of another lesson nothing.
+func golfScore(g *wire.Golf) []Node {
+	if g == nil {
+		return nil
+	}
+	return []Node{h("div", key("score"), attr("role", "status"),
+		h("p", class("question"), "Your faults: "+strconv.Itoa(g.Faults)+". Best known: "+strconv.Itoa(g.Best)+"."),
+		h("p", class("note"), "Each command counts, but for reads, writes, watches and loads."),
+		when(g.Forbidden != "", h("p", class("warn"), "Not allowed here: "+g.Forbidden+". Undo it, or begin again.")))}
+}
+
+// hasBack reports whether there is a step before the one that is shown.
+func hasBack(l *wire.LessonCard) bool {
+	return l.Step > wire.Act || l.Step == wire.Act && l.Golf == nil
 }
 
 // lessonTitle is the id of the heading of a lesson, which gets the focus when a step begins.
@@ -131,7 +151,7 @@ func hints(l *wire.LessonCard) Node {
 // lessonFoot has what leads on, and back.
 func lessonFoot(l *wire.LessonCard, next *wire.LessonLine) Node {
 	n := h("div", key("foot"), class("row lesson-foot"))
-	if l.Step > wire.Predict {
+	if hasBack(l) {
 		n.add(button("lesson back", key("back"), "Back"))
 	}
 	if l.Step == wire.Act {
@@ -168,8 +188,8 @@ func lessonFoot(l *wire.LessonCard, next *wire.LessonLine) Node {
 // keysNow are the keys that mean something at this step.
 func keysNow(l *wire.LessonCard) Node {
 	n := h("p", key("keys"), class("keys-now"), attr("aria-hidden", "true"))
-	works := [...]bool{l.Step == wire.Predict, l.Step != wire.Act || l.Done, l.Step != wire.Predict, l.Step == wire.Act}
-	for i, b := range lessonKeys {
+	works := [...]bool{l.Step == wire.Predict, l.Step != wire.Act || l.Done, hasBack(l), l.Step == wire.Act}
+	for i, b := range lessonKeys[:len(works)] {
 		if works[i] {
 			n.add(h("span", h("kbd", b.Show), " "+b.Text))
 		}

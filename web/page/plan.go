@@ -26,8 +26,7 @@ func lower(word string) string { return string(word[0]|0x20) + word[1:] }
 // planResult is what the plan comes to, or how far its simulation is.
 func planResult(r *wire.Planned, address string) []Node {
 	if r.Percent < 100 {
-		return []Node{h("p", attr("role", "status"), "Simulating …"), h("progress", attr("max", "100"),
-			attr("value", strconv.Itoa(r.Percent)), attr("aria-label", "Simulated"))}
+		return simulating(r.Percent)
 	}
 	var rows, growth, advice []Node
 	for _, x := range r.Rows {
@@ -51,6 +50,11 @@ func planResult(r *wire.Planned, address string) []Node {
 		h("details", h("summary", "The database over time"), table("The database over time",
 			[]string{"after", "#file", "#in use"}, growth)),
 		copied("plan-link", "Link to this plan", address+"#"+planMark+r.Text)}
+}
+
+func simulating(percent int) []Node {
+	return []Node{h("p", attr("role", "status"), "Simulating …"), h("progress", attr("max", "100"),
+		attr("value", strconv.Itoa(percent)), attr("aria-label", "Simulated"))}
 }
 
 // tight is from which percentage on a limit is near.

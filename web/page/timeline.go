@@ -155,7 +155,7 @@ func rect(x, w float64, pairs ...string) Node {
 	return n
 }
 
-func px(v float64) string { return strconv.FormatFloat(v, 'f', 1, 64) }
+func px(v float64) string { return scene.Fixed(v, 1) }
 
 // glyphs are how marks look: a path around (0, 7), and whether it is filled.
 var glyphs = [...]struct {

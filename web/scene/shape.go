@@ -3,7 +3,7 @@ package scene
 import (
 	"math"
 	"slices"
-	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -136,12 +136,25 @@ func label(x, y float64, text string, pairs ...string) El {
 }
 
 // num prints a coordinate with at most one decimal: enough for the eye, and short.
-func num(v float64) string {
-	v = math.Round(v*10) / 10
-	if v == 0 {
-		v = 0 // no "-0"
+func num(v float64) string { return strings.TrimSuffix(Fixed(v, 1), ".0") }
+
+// Fixed writes a number with so many decimals, at least one. A picture has thousands, and strconv multiplies numbers of
+// 128 bits for each, which WebAssembly has no instruction for.
+func Fixed(v float64, decimals int) string {
+	var digits [24]byte
+	whole := int64(math.Abs(v)*math.Pow10(decimals) + 0.5)
+	i := len(digits)
+	for n, place := whole, 0; n > 0 || place <= decimals; n, place = n/10, place+1 {
+		if i--; place == decimals {
+			digits[i], i = '.', i-1
+		}
+		digits[i] = byte('0' + n%10)
 	}
-	return strconv.FormatFloat(v, 'f', -1, 64)
+	if v < 0 && whole != 0 {
+		i--
+		digits[i] = '-'
+	}
+	return string(digits[i:])
 }
 
 func between(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y + (b.Y-a.Y)*t} }

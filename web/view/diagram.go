@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -38,17 +39,36 @@ func Diagram(run *run.Run, lens Lens) *wire.Diagram {
 	if j.At(w.Journal().Next()-1) == nil { // it no longer goes back so far
 		j = w.Journal()
 	}
-	d := diagram{journal: j, chosen: lens.Select, sent: map[uint64]int{}, Diagram: &wire.Diagram{
-		Now: int64(w.Now()), End: int64(run.Head().Now()), Hop: int64(w.Preset().Peer[1].At)}}
-	for i := range w.Members() {
-		d.Lanes = append(d.Lanes, wire.Lane{Name: sim.Member(i + 1).String()})
-	}
+	d := newDiagram(w, j)
+	d.chosen, d.End = lens.Select, int64(run.Head().Now())
+	d.addMembers(run.Head()) // one may be added ahead
 	if lens.Trace != 0 {
 		d.trace(run, lens.Trace)
 	} else {
 		d.around(cmp.Or(lens.Around, w.Now()))
 	}
-	for i, m := range w.Members() { // who has been the same for longer than the journal goes back
+	d.assume(w)
+	d.order()
+	return d.Diagram
+}
+
+func newDiagram(w *world.World, j *journal.Journal) *diagram {
+	d := &diagram{journal: j, sent: map[uint64]int{},
+		Diagram: &wire.Diagram{Now: int64(w.Now()), Hop: int64(w.Preset().Peer[1].At)}}
+	d.addMembers(w)
+	return d
+}
+
+// addMembers gives a lane to each member of a world that has none.
+func (d *diagram) addMembers(w *world.World) {
+	for i := len(d.Lanes); i < len(w.Members()); i++ {
+		d.Lanes = append(d.Lanes, wire.Lane{Name: sim.Member(i + 1).String()})
+	}
+}
+
+// assume takes from a world what the members are that have been the same for longer than the journal goes back.
+func (d *diagram) assume(w *world.World) {
+	for i, m := range w.Members() {
 		if l := &d.Lanes[i]; len(l.States) == 0 && m.Up() {
 			s := wire.LaneState{Role: wire.RoleFollower, Term: uint64(m.Node().Term())}
 			if w.Leader() == m {
@@ -57,8 +77,6 @@ func Diagram(run *run.Run, lens Lens) *wire.Diagram {
 			l.States = []wire.LaneState{s}
 		}
 	}
-	d.order()
-	return d.Diagram
 }
 
 // around takes in what happened around an instant.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -64,4 +65,26 @@ func BenchmarkDiagram(b *testing.B) {
 		Diagram(run, Lens{Around: 3 * sim.Second})
 	}
 	b.ReportMetric(float64(sent), "messages")
+}
+
+// TestDiagramsOfAMemberThatIsAddedLater: it has a lane before it is there, on the page and in a comparison.
+func TestDiagramsOfAMemberThatIsAddedLater(t *testing.T) {
+	base := compare.Variant{Config: config.Default()}
+	added, _ := base.With("at 6s member add n4")
+	added, _ = added.With("at 7s restart n4")
+	c, err := compare.New(added.Settled(), base, added)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !c.Step() {
+	}
+	v := Compared(c, -1) // it takes the runs back to where they part
+	if v.Parts != 6e6 || v.Sides[0].First != "" || !strings.Contains(v.Sides[1].First, "member add") {
+		t.Errorf("they part at %d: %+v", v.Parts, v.Sides)
+	}
+	for _, d := range []*wire.Diagram{&v.Diagrams[1], Diagram(c.Sides[1].Run, Lens{})} {
+		if last := d.Lanes[len(d.Lanes)-1]; last.Name != "n4" || len(last.States) == 0 {
+			t.Errorf("the last lane is %+v", last)
+		}
+	}
 }

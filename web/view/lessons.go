@@ -28,11 +28,13 @@ type Taken struct {
 	Step      wire.LessonStep // that the person wants to see: see At
 	Hints     int
 	Committed bool // the answer can no longer be changed
+	Shown     bool // the solution plays, not the person
 }
 
 // trackTitles are how people call the tracks.
 var trackTitles = map[lesson.Track]string{lesson.Start: "Start here", lesson.Debug: "Debug inconsistencies",
-	lesson.Predict: "Predict failure modes", lesson.Tune: "Tune performance", lesson.Plan: "Plan capacity"}
+	lesson.Predict: "Predict failure modes", lesson.Tune: "Tune performance", lesson.Plan: "Plan capacity",
+	lesson.Golf: "Golf: the fewest faults"}
 
 // List takes the list of lessons, as lessons/en/index.txt has it: "S4 start 2 core Split the network".
 func (c *Course) List(index string) {
@@ -69,7 +71,7 @@ func (c *Course) has(id string) bool {
 // Furthest is the last step that the person may look at.
 func (t *Taken) Furthest() wire.LessonStep {
 	switch {
-	case t.Chosen() < 0:
+	case t.Waits():
 		return wire.Predict
 	case !t.Done():
 		return wire.Act
@@ -80,7 +82,12 @@ func (t *Taken) Furthest() wire.LessonStep {
 }
 
 // At is the step that is shown: the one that was asked for, or the furthest.
-func (t *Taken) At() wire.LessonStep { return min(t.Step, t.Furthest()) }
+func (t *Taken) At() wire.LessonStep {
+	if t.File().Golf != nil && t.Step == wire.Predict {
+		return wire.Act
+	}
+	return min(t.Step, t.Furthest())
+}
 
 // state is what the page has to know of the lesson that is taken.
 func (c *Course) state() (v wire.Taken) {
@@ -90,7 +97,11 @@ func (c *Course) state() (v wire.Taken) {
 	v.Learned = strings.Join(c.learned, " ")
 	if t := c.Taken; t != nil {
 		v.ID, v.Step, v.Chosen, v.Hints, v.Done = t.File().ID, t.At(), t.Chosen(), t.Hints, t.Done()
-		v.Locked = t.Chosen() < 0
+		if v.Locked = t.Waits(); t.Done() && !t.Shown {
+			v.Faults = t.Score().Faults
+		}
+		v.Golf = t.File().Golf != nil
+		v.Shown = t.Shown && v.Golf
 	}
 	return v
 }
@@ -98,7 +109,7 @@ func (c *Course) state() (v wire.Taken) {
 // task says what is to be done now.
 func (t *Taken) task() string {
 	switch {
-	case t.Chosen() < 0:
+	case t.Waits():
 		return "First choose an answer in the lesson. Then time can pass, and you can act."
 	case t.At() == wire.Act && t.Done():
 		return "The goal is reached. Go on in the lesson."
@@ -145,6 +156,9 @@ func (t *Taken) card() *wire.LessonCard {
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.At(), Observe: p.Observe, Question: p.Question,
 		Committed: t.Committed, Act: p.Act, Stops: p.Stops[:t.Stops()], StopsAll: len(p.Stops), Hints: p.Hints[:t.Hints],
 		HintsAll: len(p.Hints), Done: t.Done()}
+	if s := t.Score(); t.File().Golf != nil {
+		v.Golf = &wire.Golf{Faults: s.Faults, Best: t.File().Best(), Forbidden: s.Forbidden}
+	}
 	for i, text := range p.Options {
 		o := wire.LessonOption{Text: text, Chosen: i == t.Chosen()}
 		o.Held = t.Done() && t.Held(i)

@@ -215,6 +215,10 @@ func clients(w *world.World) []wire.Client {
 
 func clientOf(w *world.World, c *client.Client) wire.Client {
 	v := wire.Client{Name: c.Host.String(), Endpoint: c.Endpoint().String(), Activity: "idle", Since: -1}
+	if v.Paused = w.Paused(c.Host); v.Paused {
+		v.Activity, v.Note, v.Tone = "paused", "what reaches it waits", wire.Bad
+		return v
+	}
 	open := c.Open()
 	if len(open) > 0 {
 		op := &open[0]

@@ -201,6 +201,7 @@ type Client struct {
 	Name     string
 	Endpoint string // the member or the API server that it talks to
 	Many     bool   // it stands for many programs that are alike
+	Paused   bool
 	Activity string // "put /pods/pod1", or "idle"
 	Note     string // "waiting 1.9 s", "acknowledged: revision 12", "indeterminate: …"
 	Tone     Tone

@@ -32,6 +32,9 @@ type Taken struct {
 	Hints   int
 	Locked  bool   // nothing happens to the run before an answer is chosen
 	Done    bool   // its goal is reached
+	Golf    bool   // it is a level of golf
+	Shown   bool   // the solution of a level of golf plays: the run is not kept as the person's
+	Faults  int    // with which the person has reached the goal of a level of golf; else 0
 	Learned string // the lessons whose goals were reached: "S4 D3"
 }
 
@@ -71,6 +74,13 @@ type LessonCard struct {
 	Done              bool // the goal is reached
 	Explain, Source   string
 	Vary              string
+	Golf              *Golf // nil: it is no level of golf
+}
+
+// Golf is how a level of golf is played.
+type Golf struct {
+	Faults, Best int
+	Forbidden    string // a verb that was used and is not allowed; "": none
 }
 
 // LessonOption is an answer that a person may choose.

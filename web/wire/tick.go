@@ -55,6 +55,16 @@ const (
 	Follow     // Moment: where the run is that this one follows, the first one whole; nil: it goes its own way again
 	Plan       // Text: a plan to be simulated, as core/plan writes it; "": goes on with the one that is
 	Refresh    // nothing but a Frame
+	Changes    // the Reply has the commands that a comparison can leave out
+	// Text: a change as core/compare reads it, or CompareSizes: begins a comparison. "": goes on with it, and in the end
+	// shows it from N µs on; -1: from where the runs part
+	Compare
+)
+
+// What can be asked for instead of a change.
+const (
+	CompareSizes = "sizes" // the article's clusters of 1, 3, 5 and 7 members
+	CompareEnd   = "end"   // nothing any more: the runs give their memory back
 )
 
 // Speeds that are no rate.
@@ -77,19 +87,21 @@ type Action struct {
 type Reply struct {
 	Version     int
 	Seq         uint64
-	Frame       *Frame   // nil: nothing to redraw
-	Catalog     *Catalog // the first time
-	Lines       []Line   // new console lines
-	Link        string   // answer to Share: "#v=1&…"
-	File        File     // likewise, if it asked for one
-	Moment      *Moment  // for those who follow the run; nil: as the last one said
-	Kept        *Kept    // the run as it is to be kept; nil: as the last one said
-	Refused     Refusal  // why a Fresh has begun no run, if a setting is the reason
-	Completions []string // answer to Complete
-	Paste       string   // a line of the console wants the text of this file: the answer is a Paste
-	Planned     *Planned // answer to Plan
-	Notices     []Notice // if the Tick asked for them, what has happened since the last one
-	Fatal       string   // the engine cannot go on: why, and what to do
+	Frame       *Frame    // nil: nothing to redraw
+	Catalog     *Catalog  // the first time
+	Lines       []Line    // new console lines
+	Link        string    // answer to Share: "#v=1&…"
+	File        File      // likewise, if it asked for one
+	Moment      *Moment   // for those who follow the run; nil: as the last one said
+	Kept        *Kept     // the run as it is to be kept; nil: as the last one said
+	Refused     Refusal   // why a Fresh has begun no run, if a setting is the reason
+	Completions []string  // answer to Complete
+	Paste       string    // a line of the console wants the text of this file: the answer is a Paste
+	Planned     *Planned  // answer to Plan
+	Changes     []Choice  // answer to Changes
+	Compared    *Compared // answer to Compare
+	Notices     []Notice  // if the Tick asked for them, what has happened since the last one
+	Fatal       string    // the engine cannot go on: why, and what to do
 }
 
 // File is to be saved by the person.

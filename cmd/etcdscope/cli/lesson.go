@@ -19,7 +19,11 @@ func lessonCheck(args []string, s Streams) int {
 		l := lessons.Read(path)
 		r := l.Check()
 		list, results = append(list, l), append(results, r)
-		fmt.Fprintf(s.Out, "%s: the run proves %s\n", path, r.Right)
+		if l.Golf != nil {
+			fmt.Fprintf(s.Out, "%s: faults of its solution: %d\n", path, l.Best())
+		} else {
+			fmt.Fprintf(s.Out, "%s: the run proves %s\n", path, r.Right)
+		}
 		for _, fault := range l.Faults {
 			fmt.Fprintln(s.Err, fault)
 			code = bad

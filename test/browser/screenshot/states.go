@@ -36,6 +36,12 @@ func showPlan(p *drive.Page) { p.See("#plan-result table", "") }
 
 var embedded = drive.Setting{Size: drive.Size{W: 800, H: 560}}
 
+func compare(p *drive.Page) {
+	p.Click("[data-a=compare]")
+	p.Type("#compare-typed", "without 2\r")
+	p.See(".three", "")
+}
+
 func present(p *drive.Page) {
 	p.Click("[data-a=class]")
 	p.ClickText("dialog[open] button", "Present on a projector")
@@ -87,6 +93,7 @@ func states() map[string]state {
 		"message":   {link: three + "&t=277000&panel=log", do: func(p *drive.Page) { p.Click("#scene .msg") }},
 		"present":   {link: three + "&t=277000", do: present},
 		"question":  {link: three + "&t=277000", do: ask},
+		"compare":   {link: replaced, do: compare},
 		"members-5": {link: "#v=1&members=5" + written + "&t=277000&panel=log"},
 		"members-9": {link: "#v=1&members=9" + written + "&t=277000&panel=log"},
 	}

@@ -1,0 +1,80 @@
+package compare
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+)
+
+// Variant is a run as a value, and what is special about it.
+type Variant struct {
+	Name   string // "members=5"
+	Config config.Config
+	Tape   []world.Timed
+}
+
+// ErrChange is the error of a text that is no change.
+var ErrChange = errors.New("want a setting such as members=5, or a command with its time such as at 1s crash n1")
+
+// With returns the same run with one change: a setting ("members=5", "off=pre-vote"; "off=" takes it away), one more
+// command ("at 1.2s crash n1"), or one less ("without 2", counted from 1).
+func (v Variant) With(change string) (Variant, error) {
+	v.Name = strings.TrimSpace(change)
+	word, rest, _ := strings.Cut(v.Name, " ")
+	key, value, sets := strings.Cut(word, "=")
+	n, _ := strconv.Atoi(rest)
+	switch {
+	case sets && rest == "":
+		pairs := slices.DeleteFunc(v.Config.Pairs(), func(p config.Pair) bool { return p.Key == key })
+		if value != "" {
+			pairs = append(pairs, config.Pair{Key: key, Value: value})
+		}
+		cfg, err := config.Parse(pairs)
+		v.Config = cfg
+		return v, err
+	case word == "without" && n >= 1 && n <= len(v.Tape):
+		v.Name, v.Tape = "without "+v.Tape[n-1].Command.String(), slices.Concat(v.Tape[:n-1], v.Tape[n:])
+		return v, nil
+	case word == "at":
+		list, err := script.ParseScript(v.Name)
+		if err != nil {
+			return v, err
+		}
+		at, i := list[0].(script.At), 0
+		for i < len(v.Tape) && v.Tape[i].At <= at.At {
+			i++
+		}
+		v.Tape = slices.Concat(v.Tape[:i], []world.Timed{{At: at.At, Command: at.Command}}, v.Tape[i:])
+		return v, nil
+	}
+	return v, ErrChange
+}
+
+// settle is how long it takes until a command has had its outcome: etcdctl gives up after five seconds.
+const settle = 6 * sim.Second
+
+// Settled returns the instant by which the last command has had its outcome.
+func (v Variant) Settled() sim.Time {
+	if len(v.Tape) == 0 {
+		return settle
+	}
+	return v.Tape[len(v.Tape)-1].At + settle
+}
+
+// Sizes returns the article's clusters of 1, 3, 5 and 7 members under the same load.
+func Sizes(seed uint64) (list []Variant) {
+	for members := 1; members <= 7; members += 2 {
+		cfg := config.Default()
+		cfg.Members, cfg.Seed = members, seed
+		list = append(list, Variant{"members=" + strconv.Itoa(members), cfg,
+			[]world.Timed{{Command: script.Campaign{Member: "n1"}}, // in all of them the client is at the leader
+				{At: sim.Second, Command: script.Load{PerSecond: 100, Endpoint: "n1"}}}})
+	}
+	return list
+}

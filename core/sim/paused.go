@@ -1,0 +1,54 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/rng"
+)
+
+// Paused is hosts that take nothing for a while, and what waits for them. A copy is a clone.
+type Paused[T any] struct {
+	hosts   Set
+	waiting []waitingAt[T] // replaced, never written in place
+}
+
+type waitingAt[T any] struct {
+	host Host
+	what T
+}
+
+// Pause pauses a host.
+func (p *Paused[T]) Pause(h Host) { p.hosts |= h.Bit() }
+
+// Has reports whether a host is paused, Any whether one is.
+func (p *Paused[T]) Has(h Host) bool { return p.hosts&h.Bit() != 0 }
+func (p *Paused[T]) Any() bool       { return p.hosts != 0 }
+
+// Keep lets something wait for a host that is paused.
+func (p *Paused[T]) Keep(h Host, what T) {
+	p.waiting = append(slices.Clip(p.waiting), waitingAt[T]{h, what})
+}
+
+// Resume lets a host go on: what has waited for it is due now, in the order in which it came.
+func (p *Paused[T]) Resume(h Host, q *Queue[T], now Time) {
+	all := p.waiting
+	p.hosts, p.waiting = p.hosts&^h.Bit(), nil
+	for _, w := range all {
+		if w.host == h {
+			q.Push(now, w.what)
+		} else {
+			p.waiting = append(p.waiting, w)
+		}
+	}
+}
+
+// Fold goes on with a digest. While nobody is paused it adds nothing, so that the digests in older links stay true.
+func (p *Paused[T]) Fold(h uint64, of func(T) uint64) uint64 {
+	if !p.Any() {
+		return h
+	}
+	for _, w := range p.waiting {
+		h = rng.Fold(h, of(w.what))
+	}
+	return rng.Fold(h, uint64(p.hosts))
+}

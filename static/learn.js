@@ -1,0 +1,107 @@
+// What stands beside lessons: the quiz, a person's results, and a lesson as one text. It comes when somebody asks for
+// one of them. Questions and texts are files under lessons/; results stay in the browser until their owner sends them.
+'use strict';
+window.Learn = (host, part) => {
+  const { el, button, main, field, foot, note, form, linkbox, parts } = window.Nodes;
+  const { dialog, close } = window.Nodes.Dialog(part, 'learn'), { remembered, remember } = window.Nodes.Storage(host);
+  const lines = text => text.split('\n').filter(line => line.trim() && line[0] !== '#');
+  const inline = text => text.split('`').map((piece, i) => i % 2 ? el('code', null, piece) : piece);
+  const done = () => button('Close', close);
+
+  // The questions, each with its options; a wrong one has the belief behind it, and the lesson against that.
+  async function questions(language) {
+    const [key, texts] = await host.read(['lessons/quiz/key.txt', `lessons/${language}/quiz.txt`]);
+    const prose = parts(texts);
+    return lines(key).map((line, i) => {
+      const [text, ...options] = lines(prose.get('question ' + (i + 1)));
+      return { text, options: line.split(' ').map((word, k) => {
+        const [belief, lesson] = word.split(':');
+        return { text: options[k], right: word === 'right', belief: prose.get('misconception ' + belief), lesson };
+      }) };
+    });
+  }
+
+  // --- the quiz: answers are a digit a question, and "-" where none is given yet
+
+  const whole = (answers, list) => answers.length === list.length && list.every((q, i) => q.options[answers[i]]);
+  const shuffled = list => [...list.keys()].map(i => [Math.random(), i]).sort((a, b) => a[0] - b[0]).map(([, i]) => i);
+
+  async function quiz(language) {
+    const list = await questions(language), round = whole(remembered('quiz.before'), list) ? 'after' : 'before';
+    const answers = [...remembered('quiz.begun').padEnd(list.length, '-')];
+    const order = round === 'after' ? shuffled(list) : [...list.keys()];
+    order.sort((a, b) => (answers[a] === '-') - (answers[b] === '-')); // who comes back goes on
+    const places = list.map(q => shuffled(q.options));
+    function ask(n) {
+      const i = order[n], q = list[i];
+      const option = k => el('label', { class: 'choice' },
+        el('input', { type: 'radio', name: 'answer', value: k, required: true, checked: answers[i] === String(k) }),
+        el('div', null, inline(q.options[k].text)));
+      dialog(round === 'before' ? 'Quiz, before the lessons' : 'Quiz, after the lessons', form(data => {
+        answers[i] = data.get('answer');
+        const last = n + 1 === list.length;
+        remember('quiz.begun', last ? '' : answers.join(''));
+        if (!last) return ask(n + 1);
+        remember('quiz.' + round, answers.join(''));
+        show(list, mine(), language, true);
+      }, note(`Question ${n + 1} of ${list.length}`),
+      el('fieldset', { class: 'asks' }, el('legend', null, inline(q.text)),
+        el('div', { class: 'choices' }, places[i].map(option))),
+      foot(el('button', main, 'Next'), n > 0 && button('Back', () => ask(n - 1)), button('Go on later', close))));
+    }
+    ask(Math.max(0, order.findIndex(i => answers[i] === '-')));
+  }
+
+  // --- results: "#results=BEFORE/AFTER/S1,S2,G1:3", the number of faults behind a level of golf
+
+  function mine() {
+    const lessons = remembered('learned').split(' ').filter(id => /^[A-Z]\d+$/.test(id))
+      .map(id => [id, remembered('golf.' + id)].filter(Boolean).join(':'));
+    return `#results=${remembered('quiz.before')}/${remembered('quiz.after')}/${lessons.join()}`;
+  }
+
+  function show(list, link, language, own) {
+    const [, before, after, lessons] = /^#results=(\d*)\/(\d*)\/((?:[A-Z]\d+(?::\d+)?,?){0,200})$/.exec(link) || [];
+    if (lessons === undefined || [before, after].some(answers => answers && !whole(answers, list)))
+      throw new Error('This link to results is damaged, or of another version of the quiz. Ask for it again.');
+    const points = answers => answers ? `${list.filter((q, i) => q.options[answers[i]].right).length} of ${list.length}`
+      : 'not taken';
+    const answer = (when, o) => o && el('p', null, el('b', { class: o.right ? 'good' : 'wrong' }, o.right ? '✓ ' : '✕ ',
+      when), ' ', inline(o.text), !o.right && el('small', null, 'A common mistake:', ` “${o.belief}” `,
+      button('Lesson ' + o.lesson, () => { close(); host.perform('take ' + o.lesson); }, { class: 'link' })));
+    const all = lessons.split(',').filter(Boolean), golf = all.filter(id => id.includes(':'));
+    const fact = (name, value) => el('div', null, el('dt', null, name), el('dd', null, value || 'none'));
+    dialog(own ? 'My results' : 'Results that were sent to you',
+      el('dl', { class: 'scores' }, fact('Quiz before', points(before)), fact('Quiz after', points(after)),
+        fact('Lessons done', all.filter(id => !golf.includes(id)).join(', ')),
+        fact('Golf, faults', golf.join(', ').replaceAll(':', ': '))),
+      own && [note('They stay in this browser. Whoever you give this link sees them, too.'), linkbox(host.home + link)],
+      own && host.attending?.() && sending(link),
+      before && el('ol', { class: 'answers' }, list.map((q, i) => el('li', null, el('b', null, inline(q.text)),
+        answer('Before:', q.options[before[i]]), answer('After:', q.options[after[i]])))),
+      foot(done(),
+        own && button(before ? 'Take the quiz again' : 'Take the quiz', () => host.extra('quiz', language))));
+  }
+
+  const sending = link => form(data => { host.send(data.get('name'), link); close(); }, el('div', { class: 'row' },
+    field('Your name, if you like', { name: 'name', maxlength: 30 }), el('button', null, 'Send to the teacher')));
+
+  const results = async (language, link) => show(await questions(language), link || mine(), language, !link);
+
+  // --- a lesson from its beginning to its end, for paper and for screen readers
+
+  async function transcript(language, id) {
+    const [logic, prose] = (await host.read([`lessons/${id}.txt`, `lessons/${language}/${id}.txt`])).map(parts);
+    const texts = pattern => [...prose].filter(([name]) => pattern.test(name)).map(([, text]) => inline(text));
+    const section = (title, pattern, list) => texts(pattern).length > 0 && [title && el('h3', null, title),
+      list ? el('ol', null, texts(pattern).map(text => el('li', null, text)))
+        : texts(pattern).map(text => el('p', null, text))];
+    dialog(prose.get(''), el('div', { class: 'transcript' },
+      section('Predict', /^(observe|question)$/), section('', /^[A-Z]$/, true), section('Do', /^act$/),
+      section('Hints', /^hint /, true), el('h3', null, 'A solution'), el('pre', null, logic.get('solution')),
+      section('What you see', /^stop /, true), section('Explain', /^(explain|source)$/), section('Vary', /^vary$/)),
+    foot(done(), button('Print', () => print())));
+  }
+
+  return { quiz, results, transcript };
+};

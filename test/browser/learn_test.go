@@ -1,0 +1,114 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// TestCompare leaves a crash out of a run, and opens the run without it.
+func TestCompare(t *testing.T) {
+	t.Parallel()
+	s := open(t, eventful, drive.Setting{})
+	s.See("#transport .time", "2.000")
+	s.Click("[data-a=compare]")
+	s.Type("#compare-typed", "members=99\r")
+	s.See(".compared [role=alert]", "members")
+	s.Press(kb.Tab, kb.ModifierShift)
+	s.Press("0.9") // a list goes to what begins so
+	s.See(".between h3", "from 0.900 s on")
+	s.See(".side", "without crash n2")
+	s.See(".between tr", "Leaders elected21 better")
+	s.Wait("the second write at one height in both", `(([a, b]) => b && a === b)([...document.querySelectorAll(
+		'.side .sign')].filter((e) => e.textContent.includes('put /a 2')).map((e) => e.getBoundingClientRect().top))`)
+	s.ClickText(".side button", "Open: without crash n2")
+	s.becomes("n2", "leader")
+}
+
+// shownLink is the link in the dialog that is open.
+func (s scope) shownLink() string {
+	s.t.Helper()
+	s.See("dialog[open] .linkbox input", "")
+	return drive.Eval[string](s.Page, `document.querySelector('dialog[open] .linkbox input').value`)
+}
+
+// TestQuizAndGolf has a student take both; the results go to the teacher through the class, and as a link.
+func TestQuizAndGolf(t *testing.T) {
+	t.Parallel()
+	teacher, address := openClass(t)
+	s := teacher.joins(address, drive.Setting{})
+	s.Click("header [data-a='panel lessons']")
+	s.ClickText("#panel summary", "Golf")
+	s.ClickText("#panel button", "Quiz")
+	for n := 1; n <= 12; n++ {
+		s.See("dialog[open] .note", fmt.Sprintf("Question %d of 12", n))
+		s.Click(".asks [value='1']")
+		s.Press(kb.Enter)
+	}
+	s.See(".scores", "Quiz before7 of 12")
+	s.See(".answers li", "A new leader carries out the writes that were pending")
+	s.Press(kb.Escape)
+
+	s.Click("[data-a='take G1']")
+	s.See(".lesson", "Your faults: 0")
+	s.ClickText(".lesson button", "As text")
+	s.See(".transcript pre", "pause n1")
+	s.Press(kb.Escape)
+	s.command("drift n3 +10%")
+	s.command("pause n1")
+	s.speed("real time")
+	s.Press(kb.PageDown) // a clicker plays
+	s.See(".lesson .good", "")
+	s.ClickText(".lesson button", "All lessons")
+	s.ClickText("#panel button", "My results")
+	link := s.shownLink()
+	s.ClickText("dialog[open] button", "Send to the teacher")
+	teacher.ClickText(".class button", "runs (1)")
+	teacher.ClickText(".sent button", "Open")
+	teacher.See(".scores", "G1: 2")
+
+	other := chromium.Open(t, link, drive.Setting{})
+	other.See(".scores", "7 of 12")
+	drive.Eval[bool](other, "(location.hash = 'results=9//', true)")
+	other.See("#banner", "damaged")
+}
+
+// TestWriteALesson records one, mends a mistake in it, and has somebody else take it from its link.
+func TestWriteALesson(t *testing.T) {
+	t.Parallel()
+	s := open(t, three+"&t=1000000&panel=lessons", drive.Setting{})
+	s.See("#transport .time", "1.000")
+	s.See("#panel .map", "")
+	s.ClickText("#panel button", "Write a lesson")
+	s.ClickText("dialog[open] button", "Record what I do")
+	s.ClickText(".class button", "It begins here")
+	s.See(".class p", "what learners are to do")
+	s.command("crash n2")
+	s.ClickText(".class button", "Pause learners here")
+	s.See(".class p", "Stop 1")
+	s.wants("seek 2000000")
+	s.See("#transport .time", "2.000")
+	s.ClickText(".class button", "This is the goal")
+	s.Type("[name=title]", "<b>Mine\tCalm\tWho?\tn1\tleader == n1\tn3\tleader == n\t\t\tCrash\t\tGone\t\tVotes\r")
+	s.ClickText("dialog[open] button", "Try it")
+	s.See("dialog[open] [role=alert]", "in its run, line 8, column 13")
+	s.Press(kb.Escape)
+	s.ClickText(".class button", "Write the texts")
+	s.Type("[placeholder='value a == 1']", "leader == n3\r")
+	s.ClickText("dialog[open] button", "Make a link")
+
+	other := scope{chromium.Open(t, s.shownLink(), drive.Setting{}), t}
+	other.See(".lesson h3", "<b>Mine")
+	other.ClickText(".lesson .options button", "n1")
+	other.ClickText(".lesson button", "Find out")
+	other.command("crash leader")
+	other.See(".lesson .stops", "Gone")
+	other.wants("seek 2000000")
+	other.ClickText(".lesson button", "What the run says")
+	other.See(".lesson .options button:nth-child(2)", "it was so")
+	drive.Eval[bool](other.Page, "(location.hash = 'own=eJzL', true)")
+	other.See("#banner", "cut off")
+}

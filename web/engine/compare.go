@@ -1,0 +1,69 @@
+package engine
+
+import (
+	"github.com/etcdscope/etcdscope/core/compare"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/link"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// comparer carries out runs beside the person's, which it leaves as it is.
+type comparer struct {
+	comparison *compare.Comparison // nil: there is none
+	done       bool
+}
+
+// act answers an action that is about a comparison.
+func (c *comparer) act(e *Engine, a *wire.Action, r *wire.Reply) {
+	switch {
+	case a.Kind == wire.Changes:
+		r.Changes = view.Omissions(e.run)
+	case a.Text == wire.CompareEnd:
+		*c = comparer{}
+	case a.Text != "":
+		r.Compared = &wire.Compared{}
+		if err := c.begin(e, clip(a.Text)); err != nil {
+			r.Compared.Refused = sentence(err)
+		}
+	case c.comparison != nil:
+		r.Compared = c.goOn(e, sim.Time(a.N))
+	}
+}
+
+func (c *comparer) begin(e *Engine, change string) (err error) {
+	*c = comparer{}
+	if list := compare.Sizes(e.run.Config().Seed); change == wire.CompareSizes {
+		c.comparison, err = compare.New(list[0].Settled(), list...)
+		return err
+	}
+	base := compare.Variant{Name: "your run", Config: e.run.Config()}
+	base.Tape, _ = e.run.Tape()
+	other, err := base.With(change)
+	if err == nil {
+		until := min(max(e.run.Head().Now(), base.Settled(), other.Settled()), script.TimeMax)
+		c.comparison, err = compare.New(until, base, other)
+	}
+	return err
+}
+
+// goOn works for a while. At the end it shows the runs from an instant on.
+func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
+	// It ends before the person's run would have to drop its history.
+	if m := &e.memory; !c.done && m.read().live > e.budget()*3/4 && m.collect().live > e.budget()/2 {
+		c.comparison.Stop()
+	}
+	for end := e.now().Add(workBudget); !c.done; c.done = c.comparison.Step() {
+		if !e.now().Before(end) {
+			return &wire.Compared{Percent: min(c.comparison.Percent(), 99)}
+		}
+	}
+	v := view.Compared(c.comparison, min(at, c.comparison.Until))
+	for i, s := range c.comparison.Sides {
+		l := linkOf(s.Config, s.Tape)
+		l.At, l.UI.Panel = c.comparison.Until, "diagram"
+		v.Sides[i].Link, _ = link.Encode(l) // a run that is too long for a link is not offered
+	}
+	return v
+}
