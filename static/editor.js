@@ -5,6 +5,7 @@ window.Editor = (host, part) => {
   const { el, button, main, field, foot, note, form, linkbox } = window.Nodes;
   const { dialog, close } = window.Nodes.Dialog(part, 'editor'), { remembered, remember } = window.Nodes.Storage(host);
   const bytesMost = 1 << 15; // of both files: twice what core/lesson reads of one
+  const keptMost = 10; // lessons that were tried or opened, for a reload
 
   const state = el('p', { role: 'status' }), doing = el('div', { class: 'row' });
   const bar = el('section', { class: 'class', 'aria-label': 'Writing a lesson', hidden: true },
@@ -41,7 +42,7 @@ window.Editor = (host, part) => {
   function record() {
     close();
     host.perform('lesson leave');
-    host.perform('panel log');
+    host.perform('tab start'); // on a small screen that uncovers the cluster
     say('Bring the cluster into the state in which the lesson begins.', button('It begins here', async () => {
       solve('Now do what learners are to do.', [await moment()]);
     }, main));
@@ -57,20 +58,25 @@ window.Editor = (host, part) => {
       button('This is the goal', marking(ask), main));
   }
 
+  const list = part('app').id + '-claims', examples = ['leader == n1', 'leader == none for 5s', 'leaders == 2',
+    'not n2.up', 'value a == 1', 'n3.value a == none', 'c1.last == acknowledged', 'c1.last == indeterminate'];
+
   // Asks for the texts. What was typed is still there if the person closes the dialog and comes back.
   function ask(moments) {
     const text = (label, name, set) => field(label, { name, required: true, autocomplete: 'off', ...set });
-    const holds = (label, name, value, set) => text(label, name, { value, spellcheck: 'false', ...set });
+    const holds = (label, name, value, set) => text(label, name, { value, list, spellcheck: 'false', ...set });
     const row = (...fields) => el('div', { class: 'row' }, fields);
     const stops = moments.slice(1, -1).map((m, i) => row(text(`What is seen at stop ${i + 1}`, 'stop'),
       holds('It is reached when', 'reached', difference(moments[i], m))));
     const answers = ['leader == n1', 'value a == 1', 'c1.last == failed'].map((placeholder, i) => row(
       text(`Answer ${i + 1}`, 'option', { required: i < 2 }),
       holds('It is right if at some moment', 'claim', '', { required: i < 2, placeholder })));
-    const asked = form(data => { remember('draft', JSON.stringify(written(moments, data))); edit(); },
+    const asked = form(data => replace(JSON.stringify(written(moments, data))),
       text('Title', 'title', { maxlength: 40 }), text('How things stand', 'observe'), text('Question', 'question'),
       answers,
-      note('You do not say which answer is right: the run decides. In the console, help expect lists the facts.'),
+      el('datalist', { id: list }, examples.map(claim => el('option', { value: claim }))),
+      note('You do not say which answer is right: the run decides. Exactly one condition should come true.'),
+      el('p', { class: 'note' }, 'For example:', examples.map(claim => [' ', el('code', { class: 'pill' }, claim)])),
       row(text('What learners are to do', 'act'),
         holds('The goal is reached when', 'goal', difference(moments[0], moments.at(-1)))),
       stops, text('Why it is so', 'explain'), foot(el('button', main, 'Make the lesson'), button('Close', close)));
@@ -99,6 +105,13 @@ window.Editor = (host, part) => {
 
   // --- the files
 
+  // Puts other files in the place of the draft, which can be had back.
+  function replace(draft) {
+    remember('draft.before', remembered('draft'));
+    remember('draft', draft);
+    edit();
+  }
+
   function edit() {
     const draft = JSON.parse(remembered('draft') || '["", ""]'), shared = el('div');
     const wrong = el('p', { class: 'wrong', role: 'alert' });
@@ -123,25 +136,34 @@ window.Editor = (host, part) => {
       close();
       say('You are trying your lesson.', button('Edit it', edit));
     }
+    async function share() { // only what the engine takes is worth a link
+      wrong.textContent = await take(files());
+      if (!wrong.textContent) shared.replaceChildren(linkbox(host.home + '#own=' + await pack(files())));
+    }
     const side = (label, i) => el('div', null, el('label', { class: 'field' }, label, areas[i]),
       button('Save as a file', () => host.save(new Blob([areas[i].value]), ['lesson.txt', 'lesson-texts.txt'][i])));
     dialog('Write a lesson',
-      note('Record what you do on the page, or write the two files here. They stay in this browser.'),
+      note(draft[0] ? 'These two files are your lesson. Try it: at its end the run shows which answers were right.'
+        : 'Record what you do on the page, or write the two files here. They stay in this browser.'),
       el('p', { class: 'row' }, button(draft[0] ? 'Record anew' : 'Record what I do', record, draft[0] ? null : main),
-        button('Open files', () => chooser.click()), chooser),
-      el('div', { class: 'both' }, ['The run', 'The texts'].map(side)), wrong, shared,
-      foot(button('Try it', attempt, draft[0] ? main : null),
-        button('Make a link', async () => shared.replaceChildren(linkbox(host.home + '#own=' + await pack(files())))),
-        button('Close', close)));
+        button('Open files', () => chooser.click()), chooser,
+        remembered('draft.before') && button('Back to the draft before', () => replace(remembered('draft.before'))),
+        bar.hidden && state.textContent && button('Go on where I stopped', () => { bar.hidden = false; close(); })),
+      el('div', { class: 'both' }, ['The run', 'The texts'].map(side)),
+      el('div', { class: 'at-hand' }, wrong, shared,
+        foot(button('Try it', attempt, draft[0] ? main : null), button('Make a link', share), button('Close', close))));
   }
 
   // Takes a lesson under a name that follows from its texts. Resolves to what the engine objects to; "": nothing.
   function take(files) {
     const text = JSON.stringify(files), id = 'own-' + [...text].reduce((h, c) => h * 31 + c.codePointAt() >>> 0, 0);
+    if (text.length > bytesMost) return Promise.resolve('This lesson is too long.');
+    const all = [...new Set([id, ...remembered('own').split(' ')])];
+    all.splice(keptMost).forEach(old => [old, 'lesson.' + old].forEach(name => remember(name, '')));
+    remember('own', all.join(' '));
     remember(id, text);
     return new Promise(resolve => {
       host.begun = error => {
-        if (error) remember(id, '');
         host.begun = null;
         resolve(error);
       };
@@ -174,7 +196,8 @@ window.Editor = (host, part) => {
   async function own(_, link) {
     const files = await unpack(link.slice('#own='.length)).catch(() => []);
     if (files.length !== 2) throw new Error('This link to a lesson is cut off or too long. Ask for it again.');
-    await take(files);
+    const error = await take(files);
+    if (error) throw new Error(error);
   }
 
   return { edit, own, read };

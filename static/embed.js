@@ -49,23 +49,32 @@
   // --- requests
 
   let waiting = null, refusal = ''; // who waits for the engine, and what that has objected meanwhile
+  let failure = ''; // why the simulator has stopped for good
+  let leaps = false; // a request takes the run elsewhere: what lies between has not been played
   let span = { from: 0, to: 0 }; // of the run that was opened, ms
 
   // Carries out intents, and resolves when the engine is done with them.
   const perform = (...intents) => new Promise((resolve, reject) => {
+    if (failure) throw new Error(failure);
     waiting = () => refusal ? reject(new Error(refusal)) : resolve();
     refusal = '';
+    leaps = intents.some(intent => /^(seek|step|open) /.test(intent));
+    stopped &&= !intents.some(intent => /^(pause|step|open)/.test(intent));
     trusted = true;
     [...intents, 'ask'].forEach(intent => page.perform(intent));
     trusted = false;
   });
   const seeking = ms => 'seek ' + Math.round(ms * 1000);
-  const steps = n => Array(Math.abs(Math.round(number(n, -1000, 1000)))).fill('step ' + Math.sign(n));
+
+  async function step(n) {
+    if (number(n, -1000, 1000) > 0) return perform(...Array(Math.round(n)).fill('step 1'));
+    for (; n < 0; n++) await perform('step -1'); // each has to arrive before the next
+  }
 
   // Goes to a moment: ms, or "1200ms", "1.2s", "step:42", "mark:split".
   function seek(to) {
     const [, kind, name] = /^(step|mark):(.+)/.exec(to) || [];
-    if (kind === 'step') return perform(seeking(0)).then(() => perform(...steps(+name)));
+    if (kind === 'step') return perform(seeking(0)).then(() => step(+name));
     const mark = kind && page.state().marks.find(m => m.text.includes(name));
     if (kind && !mark) throw new Error('this run has no mark ' + name.slice(0, 40));
     return perform(seeking(mark ? mark.at : number(parseFloat(to) * (/\ds$/.test(to) ? 1000 : 1), 0)));
@@ -82,6 +91,7 @@
     let run = options.has('scenario') ? await scenario(options.get('scenario')) : linked || '#v=1';
     for (const [key, value] of [['seed', seed], ['members', options.get('nodes')]]) {
       if (value === null) continue;
+      if (!run.startsWith('#v=')) throw new Error('a lesson has its own seed and members');
       run = run.replace(RegExp(`&(${key}|h)=[^&]*`, 'g'), '') + `&${key}=${encodeURIComponent(value)}`;
     }
     return run;
@@ -107,7 +117,7 @@
   const requests = {
     play: () => perform('play'),
     pause: () => perform('pause'),
-    step: n => perform(...steps(n)),
+    step,
     seek,
     speed: times => perform(times === 'adaptive' ? times : 'rate ' + Math.round(1e6 * number(times, 0.0001, 100000))),
     do: command => perform('typed ' + text(command)),
@@ -159,7 +169,7 @@
       reported = { at, when: performance.now() };
       notify('time', { at });
     }
-    const passed = moment => was.playing && !waiting && was.at < moment && moment <= at;
+    const passed = moment => was.playing && !leaps && was.at < moment && moment <= at;
     const mark = options.has('pause-on-markers') && now.marks.find(m => passed(m.at));
     if (mark) ['pause', seeking(mark.at)].forEach(intent => page.perform(intent));
     else if (passed(span.to)) {
@@ -169,6 +179,7 @@
     was = now;
     waiting?.();
     waiting = null;
+    leaps = false;
     rest();
   }
 
@@ -234,8 +245,11 @@
     root.append(whole);
   });
   root.addEventListener('etcdscope:notice', e => notify(e.detail.kind, e.detail));
-  root.addEventListener('etcdscope:failed', e =>
-    parent.postMessage({ 'etcd-scope': 1, type: 'error', value: { text: e.detail } }, '*'));
+  root.addEventListener('etcdscope:failed', e => {
+    parent.postMessage({ 'etcd-scope': 1, type: 'error', value: { text: e.detail } }, '*');
+    failure = refusal = e.detail;
+    waiting?.();
+  });
   // A document that began to listen later says so.
   addEventListener('message', e => {
     if (e.source === parent && page && e.data?.['etcd-scope'] === 1 && e.data.type === 'hello') greet();

@@ -54,15 +54,19 @@ func (x *Executor) Reached(s script.RunUntil) (reached bool, seen string) {
 type Held struct {
 	holds bool
 	since sim.Time
+	turn  uint64 // at which it was asked last
 }
 
-// For reports whether an expression holds now, and has held for a span. Who goes back in time waits anew.
+// unseenMost is how many turns may pass between two questions: a step or a command takes several.
+const unseenMost = 64
+
+// For reports whether an expression holds now, and has held for a span. Who leaps in time waits anew.
 func (h *Held) For(span sim.Time, e script.Expr, r Run) bool {
-	now := r.World().Now()
-	if !h.holds || now < h.since {
+	now, turn := r.World().Now(), r.World().Turn()
+	if !h.holds || now < h.since || turn > h.turn+unseenMost {
 		h.since = now
 	}
-	h.holds = e.Holds(r.Fact)
+	h.holds, h.turn = e.Holds(r.Fact), turn
 	return h.holds && now-h.since >= span
 }
 

@@ -1,6 +1,9 @@
 package lesson
 
-import "github.com/etcdscope/etcdscope/core/executor"
+import (
+	"github.com/etcdscope/etcdscope/core/executor"
+	"github.com/etcdscope/etcdscope/core/world"
+)
 
 // Taking is how far a person is who takes a lesson.
 type Taking struct {
@@ -11,6 +14,8 @@ type Taking struct {
 	done   bool
 	score  Score
 	since  []executor.Held // of each option, of each stop, of the goal
+
+	turn, next uint64 // the turn that was watched last, and the number of the record behind it
 }
 
 // Take begins a lesson, on a run on which its start has been carried out.
@@ -45,7 +50,7 @@ func (t *Taking) Done() bool { return t.done }
 // Watch looks at the moment that a run shows, and reports whether the run should pause there: the next stop or the goal
 // has been reached. It wants to be asked after each turn, or after few.
 func (t *Taking) Watch(r executor.Run) (paused bool) {
-	if t.done {
+	if t.done || t.routine(r.World()) {
 		return false
 	}
 	f := t.file
@@ -59,11 +64,28 @@ func (t *Taking) Watch(r executor.Run) (paused bool) {
 		paused = true
 	}
 	if t.score = (Score{}); f.Golf != nil {
-		given := r.World().Commanded()
-		for _, c := range given[min(len(commands(f.Start)), len(given)):] {
-			t.score.add(c.Command, f.Golf)
+		start := commands(f.Start)
+		for i, c := range r.World().Commanded() {
+			if i >= len(start) || c.Command.String() != start[i].String() { // one of the start may have been taken back
+				t.score.add(c.Command, f.Golf)
+			}
 		}
 	}
 	t.done = t.since[len(t.since)-1].For(f.Goal.For, f.Goal.Expr, r) && t.score.Forbidden == ""
 	return paused || t.done
+}
+
+// routineEvery is after how many turns of routine the facts are looked up all the same: time changes some.
+const routineEvery = 32
+
+// routine reports whether the one turn since the last was nothing but ticks and heartbeats. Hours consist of such
+// turns, and to look up facts takes many times as long as one.
+func (t *Taking) routine(w *world.World) bool {
+	j, is := w.Journal(), w.Turn() == t.turn+1 && w.Turn()%routineEvery != 0
+	for seq := t.next; is && seq < j.Next(); seq++ {
+		r := j.At(seq)
+		is = r != nil && r.Routine()
+	}
+	t.turn, t.next = w.Turn(), j.Next()
+	return is
 }

@@ -9,12 +9,13 @@ import (
 // Paused is hosts that take nothing for a while, and what waits for them. A copy is a clone.
 type Paused[T any] struct {
 	hosts   Set
-	waiting []waitingAt[T] // replaced, never written in place
+	waiting *waitingAt[T] // the newest; never written in place
 }
 
 type waitingAt[T any] struct {
-	host Host
-	what T
+	host   Host
+	what   T
+	before *waitingAt[T]
 }
 
 // Pause pauses a host.
@@ -26,18 +27,21 @@ func (p *Paused[T]) Any() bool       { return p.hosts != 0 }
 
 // Keep lets something wait for a host that is paused.
 func (p *Paused[T]) Keep(h Host, what T) {
-	p.waiting = append(slices.Clip(p.waiting), waitingAt[T]{h, what})
+	p.waiting = &waitingAt[T]{h, what, p.waiting}
 }
 
 // Resume lets a host go on: what has waited for it is due now, in the order in which it came.
 func (p *Paused[T]) Resume(h Host, q *Queue[T], now Time) {
-	all := p.waiting
+	var all []*waitingAt[T]
+	for w := p.waiting; w != nil; w = w.before {
+		all = append(all, w)
+	}
 	p.hosts, p.waiting = p.hosts&^h.Bit(), nil
-	for _, w := range all {
+	for _, w := range slices.Backward(all) {
 		if w.host == h {
 			q.Push(now, w.what)
 		} else {
-			p.waiting = append(p.waiting, w)
+			p.Keep(w.host, w.what)
 		}
 	}
 }
@@ -47,7 +51,7 @@ func (p *Paused[T]) Fold(h uint64, of func(T) uint64) uint64 {
 	if !p.Any() {
 		return h
 	}
-	for _, w := range p.waiting {
+	for w := p.waiting; w != nil; w = w.before {
 		h = rng.Fold(h, of(w.what))
 	}
 	return rng.Fold(h, uint64(p.hosts))

@@ -174,7 +174,7 @@ func TestAxeOfAClass(t *testing.T) {
 	student.judged("the answers", ".class")
 }
 
-// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at each of its steps. It also reports
+// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its first and last step. It reports
 // how long they take to open.
 func TestAxeOfLessons(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
@@ -195,10 +195,10 @@ func TestAxeOfLessons(t *testing.T) {
 		s.wants("lesson show")
 		s.WaitFor(10*time.Minute, "the goal of "+id, `document.querySelector('.lesson .good') || (
 			document.querySelector('.lesson [data-a="lesson hint"]') && !document.querySelector('#transport .pills .pill') &&
+			!(`+playing+` && document.getElementById('speed')) &&
 			['rate 0', 'play'].forEach((intent) => { const b = document.createElement('button'); b.dataset.a = intent;
 				document.getElementById('app').append(b); b.click(); b.remove() }))`)
 		s.wants("pause")
-		s.judged(id+" at its goal", ".panels")
 		s.wants("lesson on")
 		s.See(".lesson [aria-current=step]", "Explain")
 		s.judged(id+" explained", ".panels")

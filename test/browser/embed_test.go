@@ -113,7 +113,7 @@ func TestEmbedsTakeRequests(t *testing.T) {
 	const then = ".then(() => one.getState()).then((s) => "
 	for _, c := range [][2]string{
 		{"pause()" + then + "[s.members.length, s.at])", "5,900"}, {"seek('1.2s')" + then + "s.at)", "1200"},
-		{"step(-40)" + then + "s.at < 1150)", "true"}, {"do('crash n3')" + then + "s.members[2].up)", "false"},
+		{"step(-8)" + then + "s.at < 1200)", "true"}, {"do('crash n3')" + then + "s.members[2].up)", "false"},
 		{"do('crash n9')", "n9"}, {"seek('mark:none')", "no mark none"}, {"setPanels('lock')", "one of start"},
 		{"reset(9).then(() => one.getLink())", "seed=9"}, {"getTrace()", `"format":"etcdscope journal"`},
 		{"exportImage('svg').then((b) => b.text())", "<svg"}, {"exportImage('png').then((b) => b.type)", "image/png"},

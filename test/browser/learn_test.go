@@ -18,7 +18,7 @@ func TestCompare(t *testing.T) {
 	s.Type("#compare-typed", "members=99\r")
 	s.See(".compared [role=alert]", "members")
 	s.Press(kb.Tab, kb.ModifierShift)
-	s.Press("0.9") // a list goes to what begins so
+	s.Press(kb.Home + kb.ArrowDown + kb.ArrowDown)
 	s.See(".between h3", "from 0.900 s on")
 	s.See(".side", "without crash n2")
 	s.See(".between tr", "Leaders elected21 better")
@@ -41,7 +41,7 @@ func TestQuizAndGolf(t *testing.T) {
 	teacher, address := openClass(t)
 	s := teacher.joins(address, drive.Setting{})
 	s.Click("header [data-a='panel lessons']")
-	s.ClickText("#panel summary", "Golf")
+	s.See("#panel .map", "")
 	s.ClickText("#panel button", "Quiz")
 	for n := 1; n <= 12; n++ {
 		s.See("dialog[open] .note", fmt.Sprintf("Question %d of 12", n))
@@ -52,8 +52,9 @@ func TestQuizAndGolf(t *testing.T) {
 	s.See(".answers li", "A new leader carries out the writes that were pending")
 	s.Press(kb.Escape)
 
+	s.ClickText("#panel summary", "Golf")
 	s.Click("[data-a='take G1']")
-	s.See(".lesson", "Your faults: 0")
+	s.See(".lesson:has(h3:focus)", "Your faults: 0")
 	s.ClickText(".lesson button", "As text")
 	s.See(".transcript pre", "pause n1")
 	s.Press(kb.Escape)
@@ -104,6 +105,7 @@ func TestWriteALesson(t *testing.T) {
 	other.See(".lesson h3", "<b>Mine")
 	other.ClickText(".lesson .options button", "n1")
 	other.ClickText(".lesson button", "Find out")
+	other.See(".lesson button", "Hint") // the step has taken the focus
 	other.command("crash leader")
 	other.See(".lesson .stops", "Gone")
 	other.wants("seek 2000000")

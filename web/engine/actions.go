@@ -123,6 +123,9 @@ func numbers(text string) (list []int) {
 func (e *Engine) move(a wire.Action) {
 	p := &e.play
 	if a.Kind != wire.Speed {
+		if p.work.kind == toLesson { // it would be lost
+			return
+		}
 		p.work, e.lens.Around = work{}, 0
 	}
 	if a.Kind > wire.Speed && (a.Kind != wire.Step || a.N < 0) {

@@ -136,8 +136,8 @@ func (e *Engine) advance(to sim.Time, budget time.Duration) bool {
 	if e.learns.Taken != nil {
 		turns = 1 // it may pause the run after any
 	}
-	for !e.run.Advance(to, turns) {
-		if pauses(e) || e.run.World().Broken() != nil || !e.now().Before(end) {
+	for taken := turns; !e.run.Advance(to, turns); taken += turns { // to read the clock takes as long as a turn
+		if pauses(e) || e.run.World().Broken() != nil || taken%portion == 0 && !e.now().Before(end) {
 			return false
 		}
 	}

@@ -62,7 +62,9 @@ func comparison(c *wire.Compared, room float64) []Node {
 	if !slices.ContainsFunc(moments, func(m wire.Choice) bool { return m.Value == at }) {
 		moments = append(moments, wire.Choice{Value: at, Text: text.Clock(c.At)})
 	}
-	middle := h("div", class("between"), h("h3", attr("role", "status"), verdict), figuresTable(c),
+	middle := h("div", class("between"), h("h3", attr("role", "status"), verdict),
+		when(len(c.Sides) == 2, h("p", h("span", "A: "+c.Sides[0].Name), " · ", h("span", "B: "+c.Sides[1].Name))),
+		figuresTable(c),
 		h("p", class("note"), c.Note),
 		h("label", class("field"), "The diagrams begin at", h("select", attr("id", "compare-at"), optionsOf(moments, at))),
 		when(c.Next > 0, button("align "+text.Decimal(c.Next), "What comes next")))

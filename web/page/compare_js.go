@@ -20,20 +20,22 @@ func (p *dialogs) compare(change string) {
 	p.ask(wire.Action{Kind: wire.Compare, Text: change})
 }
 
-// How much of a comparison's width is not for its diagrams, and from which width on the figures stand between them, px,
-// as in the style sheet.
+// The widths of a comparison, px, as in the style sheet.
 const (
+	twoWide     = 620  // from it on the diagrams stand side by side
+	threeWide   = 1000 // and the figures between them
 	betweenWide = 400
-	threeWide   = 1000
 )
 
 // compared shows what has been found out, and asks on.
 func (p *dialogs) compared(c *wire.Compared) {
 	room := p.raw("compare-result").Get("clientWidth").Float()
 	if room >= threeWide {
-		room -= betweenWide
+		room = (room - betweenWide) / 2
+	} else if room >= twoWide {
+		room /= 2
 	}
-	p.regions["compare-result"].paint(comparison(c, room/2-8))
+	p.regions["compare-result"].paint(comparison(c, room-8))
 	if c.Percent < 100 && c.Refused == "" && p.raw("dlg-compare").Get("open").Bool() {
 		p.perform("align -1")
 	}

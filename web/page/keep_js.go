@@ -59,15 +59,13 @@ func (k *keeper) listen() {
 	k.on(js.Global(), "popstate", func(js.Value) {
 		if link := k.inHistory(); link != "" {
 			k.open(link)
+		} else if hash := runInAddress(); hash != "" { // not at hashchange: a timer may write the entry before it
+			k.open(hash)
 		}
 	})
 	k.on(js.Global(), "hashchange", func(js.Value) {
-		if js.Global().Get("history").Get("state").Truthy() {
-			return // popstate has seen to it
-		}
-		if hash := runInAddress(); hash != "" {
-			k.open(hash)
-		} else {
+		hash := js.Global().Get("location").Get("hash").String()
+		if !js.Global().Get("history").Get("state").Truthy() && runInAddress() == "" && !strings.HasPrefix(hash, "#class=") {
 			k.mark(false) // a place on the page: the run goes on
 		}
 	})

@@ -128,6 +128,8 @@ func (c *course) fail(err js.Value) {
 		text = "The list of lessons"
 	}
 	switch {
+	case strings.HasPrefix(id, "own-"):
+		text = "This lesson is not in this browser. Ask its author for the link that Make a link gives."
 	case !list && err.Get("message").String() == "404":
 		text = "There is no lesson " + id + ": choose another one."
 		c.ask(wire.Action{Kind: wire.Panel, Text: lessonsPanel})
@@ -142,6 +144,9 @@ func (c *course) fail(err js.Value) {
 	c.wanted, c.keeper.lesson = "", ""
 	c.keeper.stay()
 	c.warn(text)
+	if c.host.Get("answered").Truthy() && c.frame != nil {
+		c.host.Call("answered", false, text)
+	}
 }
 
 // paint shows on the page what a lesson allows, and fetches the list when it is to be seen.
@@ -178,6 +183,8 @@ func (c *course) paint(f *wire.Frame) {
 	}
 	if l.ID == was.ID && l.Step == was.Step {
 		if l.Done && !was.Done { // it may be covered
+			c.perform("select ")
+			c.raw("panel").Set("scrollTop", 0)
 			c.perform("panel " + lessonsPanel)
 		}
 		return

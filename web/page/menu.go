@@ -82,7 +82,7 @@ func transportMenu(f *wire.Frame) []Node {
 			items = append(items, Item{text, "goto " + strconv.Itoa(i), "", false})
 		}
 	}
-	return append(menuTitle("Time"), itemNodes(append(items, Item{"Plan a cluster", "plan", "", false},
+	return append(menuTitle("More"), itemNodes(append(items, Item{"Plan a cluster", "plan", "", false},
 		Item{"Compare two runs", "compare", "", false}, Item{"Class", "class", "", false}))...)
 }
 

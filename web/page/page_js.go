@@ -175,7 +175,8 @@ func (p *Page) take(r *wire.Reply, motion js.Value) {
 	}
 	p.refused(r)
 	if r.Frame != nil && p.host.Get("answered").Truthy() {
-		p.host.Call("answered", len(p.loop.queue) > 0 || p.frame.Playback.Working != "", lastError(r))
+		busy := len(p.loop.queue) > 0 || p.frame.Playback.Working != "" || p.course.wanted != ""
+		p.host.Call("answered", busy, lastError(r))
 	}
 }
 

@@ -19,11 +19,11 @@ func LessonsPanel(l *wire.Lessons, _ *wire.Frame) []Node {
 	if l.Next.ID != "" {
 		n.add(h("div", class("row"), button("take "+l.Next.ID, key("next"), class("primary"), "Take: "+l.Next.Title)))
 	}
+	n.add(h("div", key("more"), class("row"), button("extra quiz", "Quiz: 12 questions"),
+		button("extra results", "My results"), button("extra edit", "Write a lesson")))
 	for i := range l.Tracks {
 		n.add(track(&l.Tracks[i], l.Next.ID))
 	}
-	n.add(h("div", class("row"), button("extra quiz", "Quiz: 12 questions"), button("extra results", "My results"),
-		button("extra edit", "Write a lesson")))
 	n.add(h("div", class("row"), button("start", class("quiet"), "Your first minute"),
 		h("span", class("grow")), button("language en", class("quiet"), attr("lang", "en"), "English"),
 		button("language vi", class("quiet"), attr("lang", "vi"), "Tiếng Việt")))
@@ -79,15 +79,14 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 		n.add(h("p", key("question"), class("question"), inline(l.Question)))
 		n.add(lessonOptions(l))
 	case wire.Act:
-		n.with(when(l.Golf != nil, marked("observe", l.Observe)), marked("act", l.Act), golfScore(l.Golf))
+		n.with(when(l.Done, h("p", key("done"), class("good"), "✓ "+goalReached)),
+			when(l.Golf != nil && !l.Done, marked("observe", l.Observe)),
+			when(l.Golf == nil || !l.Done, marked("act", l.Act)), golfScore(l.Golf))
 		stops := h("ol", key("stops"), class("stops"))
 		for _, text := range l.Stops {
 			stops.add(h("li", inline(text)))
 		}
 		n.add(stops)
-		if l.Done {
-			n.add(h("p", key("done"), class("good"), "✓ "+goalReached))
-		}
 		n.add(hints(l))
 	case wire.Explain:
 		n.with(when(l.Golf == nil, []Node{marked("question", l.Question), lessonOptions(l)}), golfScore(l.Golf))

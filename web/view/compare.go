@@ -25,7 +25,7 @@ const (
 // part. It moves the runs.
 func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	v := &wire.Compared{Percent: 100, Parts: -1, Figures: comparedFigures(c),
-		Note: "Over " + text.Span(c.Until) + ", with the same chance number."}
+		Note: "Over " + text.Span(c.Until) + ", with the same chance number. Small differences may be luck."}
 	if c.Cut {
 		v.Note += " More would take too much time or memory."
 	}
@@ -34,13 +34,19 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	}
 	parts, differs := c.Differs()
 	if at < 0 {
-		at = parts
+		// Another setting makes a difference from the start on; what the person did is of more interest.
+		tape := c.Sides[0].Tape
+		if at = parts; len(tape) > 0 && c.Sides[0].Config != c.Sides[1].Config {
+			at = min(max(at, tape[0].At), c.Until)
+		}
 	}
 	v.At, v.Moments = int64(at), moments(c)
 	to := c.Until
 	for i, side := range [...]int{0, len(c.Sides) - 1} {
 		if r := c.Parted[i]; differs && r != nil && r.At == parts {
-			v.Parts, v.Sides[side].First = int64(parts), recordTitle(r)
+			if v.Parts = int64(parts); at == parts {
+				v.Sides[side].First = recordTitle(r)
+			}
 		}
 		d, end := diagramFrom(c.Sides[side].Run, at, c.Until)
 		v.Diagrams, to = append(v.Diagrams, *d), min(to, end)
