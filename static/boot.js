@@ -35,6 +35,33 @@ function dress(root, theme) {
   }
 }
 
+// The languages beside English, each with its catalog. Nothing of them is fetched for a page in English.
+const catalogs = { vi: 'language-vi.txt' }, translators = new WeakMap();
+
+// The language that a page begins in: that of data-language, the one that was chosen, or the browser's.
+function preferred(root) {
+  let { language, name, storage } = root.dataset;
+  try {
+    language ||= storage !== undefined && localStorage[['etcdscope', name, 'language'].filter(Boolean).join('.')];
+  } catch { /* storage is forbidden */ }
+  language = (language || navigator.language).toLowerCase().split('-')[0];
+  return Object.hasOwn(catalogs, language) ? language : 'en';
+}
+
+// Shows a page in a language. Of two that are asked for the later one holds, whichever arrives first.
+async function speak(host, language) {
+  const { root } = host;
+  host.language = language;
+  if (!Object.hasOwn(catalogs, language)) return translators.get(root)?.use('');
+  try {
+    const [[text]] = await Promise.all([host.read([catalogs[language]]), window.Translator || script('language.js')]);
+    if (!translators.has(root)) translators.set(root, new window.Translator(root));
+    if (host.language === language) translators.get(root).use(text);
+  } catch {
+    host.perform('warn The translation has not come. Check the connection, then choose the language again under Help.');
+  }
+}
+
 function fail(root, what, todo) {
   part(root, 'app').dataset.state = 'failed';
   part(root, 'loading').hidden = true;
@@ -222,6 +249,7 @@ async function start() {
       home: own('address') ? (location.origin + location.pathname).replace(/embed\.html$/, '') : home,
       embed: at('embed.html'), single: Boolean(files['app.wasm']),
       theme: theme => dress(root, theme),
+      language: preferred(root), speak: language => { host.spoken = speak(host, language); },
       read: names => Promise.all(names.map(async name => {
         if (name.includes('/own-')) return (await editor(host)).read(name);
         const res = await fetch(at(name));
@@ -237,6 +265,7 @@ async function start() {
       fail: (what, todo) => fail(root, what, todo), sketch, save, shorten,
     };
     const unmount = window.etcdscope.mount(host); // and it gives host what the document can ask of the page
+    host.speak(host.language);
     if (host.storage) {
       const come = () => (location.hash.startsWith('#class=') || inClass()) && attend(host);
       addEventListener('hashchange', come);

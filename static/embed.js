@@ -126,6 +126,7 @@
     trace: async () => (await file('export trace 0')).text(),
     image: kind => file(choice(kind, ['svg', 'png']) === 'svg' ? 'still' : 'pixels'),
     theme: name => page.theme(choice(name, ['auto', 'light', 'dark', 'projector']).replace('auto', '')),
+    lang: name => perform('language ' + choice(name, ['en', ...Object.keys(catalogs)])).then(() => page.spoken),
     panels: list => {
       const names = words(list).map(name => choice(name, [...page.panels, 'events', 'timeline', 'console']));
       root.dataset.shows = [...names, ...names.some(name => page.panels.includes(name)) ? ['panels'] : []].join(' ');
@@ -228,6 +229,7 @@
   if (['light', 'dark', 'projector'].includes(options.get('theme'))) {
     root.dataset.theme = document.documentElement.dataset.theme = options.get('theme');
   }
+  if (options.has('lang')) root.dataset.language = options.get('lang');
   if (['none', 'basic'].includes(options.get('controls'))) root.dataset.controls = options.get('controls');
   if (options.get('allow-links') === 'false') hidden.insertRule('a[href]:not(.skip){display:none!important}');
   root.addEventListener('etcdscope:ready', e => {

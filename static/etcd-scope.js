@@ -135,6 +135,7 @@
     getLink() { return this.ask('link'); }
     getTrace() { return this.ask('trace'); }
     exportImage(kind = 'svg') { return this.ask('image', kind); }
+    setLang(name) { return this.ask('lang', name); }
     setTheme(name) { return this.ask('theme', name); }
     setPanels(list) { return this.ask('panels', list); }
   }

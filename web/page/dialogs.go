@@ -133,8 +133,8 @@ func freshText(members, clients, preset, seed, snapshots string, off []string) s
 
 // helpPage is what the keys and the shapes mean.
 func helpPage(lettersOff bool) []Node {
-	page := []Node{h("p", button("start", "Start: your first minute")), h("h3", "How to read the picture"),
-		h("div", class("shapes"), legend()),
+	page := []Node{h("p", button("start", "Start: your first minute"), languages()),
+		h("h3", "How to read the picture"), h("div", class("shapes"), legend()),
 		h("p", class("note"),
 			"The number in a member is its term; the colour goes with it. The ring around a member is its election timer: "+
 				"when it is full, the member asks for votes. "+
@@ -143,7 +143,7 @@ func helpPage(lettersOff bool) []Node {
 	for _, part := range []struct {
 		title  string
 		member bool
-	}{{"Keys", false}, {"Keys while a member has the focus", true}} {
+	}{{"Keys to press", false}, {"Keys while a member has the focus", true}} {
 		list := h("ul", class("keys"))
 		for _, b := range Bindings {
 			if b.Member == part.member {
@@ -158,6 +158,14 @@ func helpPage(lettersOff bool) []Node {
 		h("p", class("note"),
 			"The console at the bottom takes the same commands as the buttons; type help there, or Tab for what fits."),
 		h("div", class("foot"), h("button", attr("value", "ok"), class("primary"), "Close")))
+}
+
+// languages are the buttons that choose one; static/boot.js knows their catalogs.
+func languages() (list []Node) {
+	for _, l := range [...][2]string{{"en", "English"}, {"vi", "Tiếng Việt"}} {
+		list = append(list, button("language "+l[0], class("quiet"), attr("lang", l[0]), l[1]))
+	}
+	return list
 }
 
 // legend draws one member of each kind, with the drawing of the stage.

@@ -18,7 +18,6 @@ type course struct {
 	warn   func(text string)
 
 	language string // of the texts: a directory of lessons/
-	spoken   string // of the panel
 
 	wanted  string // the lesson that is being fetched, as ID or ID/STEP; "": none is
 	linked  string // what extra is to open once the page has its first frame; "": nothing
@@ -51,23 +50,22 @@ func (c *course) listen() {
 
 // restore returns what the engine has to know from the start.
 func (c *course) restore() []wire.Action {
-	if c.language = c.remembered(languageName); c.language == "" {
-		c.language = "en"
-		if strings.HasPrefix(js.Global().Get("navigator").Get("language").String(), "vi") {
-			c.language = "vi"
-		}
-	}
+	c.language = c.host.Get("language").String()
 	if c.learned = c.remembered(learnedName); c.learned == "" {
 		return nil
 	}
 	return one(wire.Learned, c.learned, 0)
 }
 
-// speak changes the language of the texts.
+// speak changes the language of the page and of lessons; one that is being taken goes on in it.
 func (c *course) speak(language string) {
 	c.language = language
 	c.remember(languageName, language)
+	c.host.Call("speak", language)
 	c.list()
+	if c.shown.ID != "" {
+		c.take(c.shown.ID)
+	}
 }
 
 func (c *course) list() {
@@ -109,7 +107,11 @@ func (c *course) take(address string) {
 func (c *course) begin(logic, prose string) {
 	id, step, _ := strings.Cut(c.wanted, "/")
 	l := &wire.Lesson{ID: id, Logic: logic, Prose: prose, Chosen: -1}
-	if left := strings.Fields(c.remembered(lessonName + id)); len(left) == 4 {
+	state := c.kept // a page without storage has this, too
+	if id != c.shown.ID {
+		state = c.remembered(lessonName + id)
+	}
+	if left := strings.Fields(state); len(left) == 4 {
 		number := func(i int) int { n, _ := strconv.Atoi(left[i]); return n } // keep has written it
 		l.Step, l.Chosen, l.Hints, l.Run = wire.LessonStep(number(0)), number(1), number(2), left[3]
 	}
@@ -157,14 +159,6 @@ func (c *course) paint(f *wire.Frame) {
 	}
 	if f.Panel == lessonsPanel && !c.listed {
 		c.list()
-	}
-	spoken := "en" // as the rest of the page
-	if f.Panel == lessonsPanel {
-		spoken = c.language
-	}
-	if spoken != c.spoken {
-		c.spoken = spoken
-		c.raw("panel").Set("lang", spoken)
 	}
 	was, l := c.shown, f.Lesson
 	if c.shown = l; l == was {

@@ -25,8 +25,7 @@ func LessonsPanel(l *wire.Lessons, _ *wire.Frame) []Node {
 		n.add(track(&l.Tracks[i], l.Next.ID))
 	}
 	n.add(h("div", class("row"), button("start", class("quiet"), "Your first minute"),
-		h("span", class("grow")), button("language en", class("quiet"), attr("lang", "en"), "English"),
-		button("language vi", class("quiet"), attr("lang", "vi"), "Tiếng Việt")))
+		h("span", class("grow")), languages()))
 	return []Node{n}
 }
 

@@ -13,7 +13,7 @@ func whyCard(w *wire.Why, m *wire.Member) []Node {
 		return []Node{h("p", key("empty"), emptyWhy)}
 	}
 	out := []Node{button("select ", key("close"), class("quiet square close"), attr("aria-label", "Close the card"),
-		icon("close")), h("h4", key("title"), w.Title)}
+		icon("close")), h("h4", key("title"), when(w.Subject.Of == wire.SelectKey, attr("translate", "no")), w.Title)}
 	for i, t := range w.Text {
 		out = append(out, h("p", key("p"+strconv.Itoa(i)), explained(t)))
 	}
@@ -60,7 +60,7 @@ func folded(name, label string, parts []Node) Node {
 func factList(list []wire.Fact) Node {
 	facts := h("dl", key("facts"))
 	for _, f := range list {
-		facts.add(h("div", h("dt", f.Label), h("dd", f.Value)))
+		facts.add(h("div", h("dt", f.Label), h("dd", when(f.Label == "value", attr("translate", "no")), f.Value)))
 	}
 	return facts
 }

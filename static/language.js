@@ -1,0 +1,218 @@
+// Shows a page in another language than English (docs/adr/0028). The page goes on painting English; each text is looked
+// up in a catalog as it comes, before the browser draws it. Only the values of text nodes and of a few attributes are
+// written: no node is made or replaced, so a catalog cannot bring markup, and paint.js finds its nodes again.
+'use strict';
+(() => {
+  // --- from text to text; internal/tidy/phrase_test.go cuts the source's texts in the same way
+
+  const between = /(\s*[·\n]\s*|\. +(?=[A-Z\d]|[nca]\d|etcd ))/, signs = ' .,:;…✓✕‖★';
+  const joints = ['; ', ': ', ', ', ' '];
+  const word = /(?:^|[ (])(?!(?:ms|rv|fsync|etcd)\b)[A-Za-z][a-z]+(?![\w/=])/g; // not n1, /pods, 5 ms, MiB, NOSPACE
+  const words = text => text.match(word)?.length ?? 0;
+  const longest = 300, memoMost = 5000; // characters of a sentence; sentences
+
+  // The entries of a catalog: for each English text its translations, by plural category.
+  function parse(source) {
+    const entries = new Map();
+    let english;
+    for (const line of source.split(/\r?\n/)) {
+      const [, category = 'other', text] = /^ {2}(?:\[(\w+)\] )?(.*)/.exec(line) || [];
+      if (text) entries.set(english, { ...entries.get(english), [category]: text }); else english = line;
+    }
+    return entries;
+  }
+
+  // What stands in a text between the fixed parts of a pattern; null if they are not all there.
+  function captures(parts, text) {
+    if (!text.startsWith(parts[0]) || !text.endsWith(parts.at(-1))) return null;
+    const list = [];
+    for (let i = 1, from = parts[0].length; i < parts.length; i++) {
+      const to = i === parts.length - 1 ? text.length - parts[i].length : text.indexOf(parts[i], from);
+      if (to < from) return null;
+      list.push(text.slice(from, to));
+      from = to + parts[i].length;
+    }
+    return list;
+  }
+
+  class Catalog {
+    memo = new Map();
+
+    constructor(source) {
+      this.entries = parse(source);
+      this.language = this.entries.get('@language').other;
+      this.direction = this.entries.get('@direction').other;
+      this.plurals = new Intl.PluralRules(this.language);
+      // A pattern that is sure says enough to be believed even if what stands in its holes is unknown.
+      this.patterns = [...this.entries].filter(([english]) => english.includes('{}')).map(([english, forms]) => ({
+        parts: english.split('{}'), forms, size: english.replaceAll('{}', '').length,
+        sure: words(english) > 2 || /^\w.*: \{\}/.test(english),
+      })).sort((a, b) => b.size - a.size);
+    }
+
+    // A text, sentence by sentence; one that is unknown stays English.
+    translate(text) {
+      if (!words(text)) return text;
+      if (this.memo.size > memoMost) this.memo.clear();
+      return text.split(between).map((part, i) => i % 2 ? part : this.known(part) ?? part).join('');
+    }
+
+    // A sentence or a part of one, with the signs around it; null if it is unknown.
+    known(text) {
+      if (text.length > longest) return null;
+      if (!this.memo.has(text)) {
+        let from = 0, to = text.length;
+        while (from < to && signs.includes(text[from])) from++;
+        while (from < to && signs.includes(text[to - 1])) to--;
+        const bare = text.slice(from, to);
+        const found = words(bare) ? this.exact(bare) ?? this.matched(bare) ?? this.jointed(bare) : bare;
+        this.memo.set(text, found === null ? null : text.slice(0, from) + found + text.slice(to));
+      }
+      return this.memo.get(text);
+    }
+
+    // The page begins some texts with a capital in one place and without in another.
+    exact(text) {
+      if (this.entries.has(text)) return this.entries.get(text).other;
+      const upper = s => s[0].toUpperCase() + s.slice(1), lower = s => s[0].toLowerCase() + s.slice(1);
+      const [there, back] = text === upper(text) ? [lower, upper] : [upper, lower];
+      const found = this.entries.get(there(text));
+      return found ? back(found.other) : null;
+    }
+
+    // A caption begins with who did it, and the same sentence in the list of events does not.
+    matched(text) {
+      const who = /^([nca]\d+ )?/.exec(text)[0], rest = text.slice(who.length), whole = who && this.exact(rest);
+      if (whole) return who + whole;
+      for (const pattern of this.patterns) {
+        const fixed = pattern.parts[0], values = captures(pattern.parts, fixed ? rest : text);
+        const found = values && this.filled(pattern, values);
+        if (found) return fixed ? who + found : found;
+      }
+      return null;
+    }
+
+    filled({ parts, forms, sure }, values) {
+      const count = values.find(value => /^\d[\d,]*$/.test(value))?.replaceAll(',', '');
+      let unknown = false;
+      const text = (forms[this.plurals.select(+count)] ?? forms.other).replace(/\{(=?)(\d)\}/g, (_, literal, n) => {
+        const value = values[n - 1] ?? '', found = literal ? value : this.known(value);
+        unknown ||= found === null || literal && n === '1' && !parts[0] && value.includes(' ');
+        return found ?? value;
+      });
+      return unknown && !sure ? null : text;
+    }
+
+    // Known parts in a row. At a mere space one of the two has to be a name or a number: words do not keep their order.
+    jointed(text) {
+      for (const joint of joints) {
+        for (const at of [text.indexOf(joint), text.lastIndexOf(joint)].filter(at => at > 0)) {
+          const halves = [text.slice(0, at), text.slice(at + joint.length)];
+          if (joint === ' ' && halves.every(words)) continue;
+          if (halves.every(half => this.known(half) !== null)) return halves.map(half => this.known(half)).join(joint);
+        }
+      }
+      return null;
+    }
+  }
+
+  // --- the page
+
+  const attributes = ['title', 'aria-label', 'placeholder', 'aria-valuetext'];
+  // What people wrote, what programs print, and events in the words of the protocol.
+  const literalTitle = '[translate=no], .revs tbody th, [data-a^="do "]:not(.sheet *, .tools *)';
+  const literalText = '[translate=no], script, style, noscript, textarea, code, pre, bdi, kbd, .m, .lines, .last, ' +
+    '.revs th small:not(.quiet-text), :is(.ev, .causes) span:has(> b), .options span:not(.share), .question';
+  const ruler = document.createElement('canvas').getContext('2d');
+
+  window.Translator = class {
+    catalog = null;
+    written = new WeakMap(); // of each text node and attribute that is not English now: its English
+    observer = new MutationObserver(changes => this.follow(changes));
+
+    constructor(root) { this.root = root; }
+
+    // Shows the page by a catalog, or in English without one.
+    use(source) {
+      this.follow(this.observer.takeRecords());
+      this.observer.disconnect();
+      this.catalog = source ? new Catalog(source) : null;
+      Object.assign(this.root === document.body ? document.documentElement : this.root,
+        { lang: this.catalog?.language ?? 'en', dir: this.catalog?.direction ?? 'ltr' });
+      this.visit(this.root);
+      const all = { subtree: true, childList: true, characterData: true, attributeFilter: attributes };
+      if (source) this.observer.observe(this.root, all);
+    }
+
+    follow(changes) {
+      const come = new Set();
+      for (const { type, target, attributeName, addedNodes } of changes) {
+        if (type === 'childList') {
+          (target.localName === 'p' ? [target] : addedNodes).forEach(node => come.add(node));
+          continue;
+        }
+        const node = attributeName ? target.getAttributeNode(attributeName) : target;
+        this.written.delete(node);
+        if (node) come.add(node.parentElement?.closest('.why p') ?? node);
+      }
+      come.forEach(node => this.visit(node));
+      this.observer.takeRecords(); // what was written here is no news
+    }
+
+    english(node) { return this.written.get(node) ?? node.nodeValue; }
+
+    translate(text) { return this.catalog?.translate(text) ?? text; }
+
+    write(node, text) {
+      if (text === node.nodeValue) return;
+      this.written.set(node, this.english(node));
+      node.nodeValue = text;
+    }
+
+    visit(node) {
+      if (node.nodeType !== Node.ELEMENT_NODE) return this.show(node);
+      attributes.filter(name => node.hasAttribute(name)).forEach(name => this.show(node.getAttributeNode(name)));
+      node.childNodes.forEach(kid => this.visit(kid));
+      if (node.firstElementChild?.className === 'meant') this.explained(node);
+    }
+
+    show(node) {
+      const el = node.ownerElement ?? node.parentElement, english = this.english(node);
+      if (!el) return;
+      let text = this.translate(english);
+      if (text !== english && (node.name ? node.name === 'title' && el.matches(literalTitle) : el.closest(literalText)))
+        text = english;
+      this.write(node, text);
+      if (el.localName === 'text') this.fit(el, english, text);
+    }
+
+    // A paragraph that web/page/glossary.go has cut at the words which it explains is translated as a whole, and cut
+    // again where those stand now. A word that is not there any more goes unexplained.
+    explained(p) {
+      const nodes = [...p.childNodes].map(kid => kid.firstChild ?? kid), english = nodes.map(n => this.english(n));
+      const meant = i => nodes[i]?.parentNode.className === 'meant';
+      let rest = this.translate(english.join(''));
+      const same = rest === english.join('');
+      nodes.forEach((node, i) => {
+        const wanted = this.translate(english[meant(i) ? i : i + 1] ?? '');
+        let length = meant(i) ? rest.startsWith(wanted) * wanted.length : Math.max(0, rest.indexOf(wanted));
+        if (same) length = english[i].length; else if (i === nodes.length - 1) length = rest.length;
+        this.write(node, rest.slice(0, length));
+        rest = rest.slice(length);
+        if (meant(i)) node.parentNode.hidden = !length;
+      });
+    }
+
+    // The stage has made room for the English, with some to spare: what needs more is set narrower.
+    fit(el, english, text) {
+      el.removeAttribute('textLength');
+      if (text === english || !el.hasAttribute('font-size')) return;
+      this.family ??= getComputedStyle(this.root).fontFamily;
+      ruler.font = `${el.getAttribute('font-weight') ?? 400} ${el.getAttribute('font-size')}px ${this.family}`;
+      const room = ruler.measureText(english).width + 16;
+      if (ruler.measureText(text).width <= room) return;
+      el.setAttribute('textLength', room);
+      el.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+    }
+  };
+})();
