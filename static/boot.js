@@ -36,7 +36,7 @@ function dress(root, theme) {
 }
 
 // The languages beside English, each with its catalog. Nothing of them is fetched for a page in English.
-const catalogs = { vi: 'language-vi.txt' }, translators = new WeakMap();
+const catalogs = { vi: 'language-vi.txt' }, translations = new WeakMap();
 
 // The language that a page begins in: that of data-language, the one that was chosen, or the browser's.
 function preferred(root) {
@@ -52,13 +52,14 @@ function preferred(root) {
 async function speak(host, language) {
   const { root } = host;
   host.language = language;
-  if (!Object.hasOwn(catalogs, language)) return translators.get(root)?.use('');
+  if (!Object.hasOwn(catalogs, language)) return translations.get(root)?.use('');
   try {
-    const [[text]] = await Promise.all([host.read([catalogs[language]]), window.Translator || script('language.js')]);
-    if (!translators.has(root)) translators.set(root, new window.Translator(root));
-    if (host.language === language) translators.get(root).use(text);
+    const [[text]] = await Promise.all([host.read([catalogs[language]]), window.Translation || script('language.js')]);
+    if (!translations.has(root)) translations.set(root, new window.Translation(root));
+    if (host.language === language) translations.get(root).use(text);
   } catch {
-    host.perform('warn The translation has not come. Check the connection, then choose the language again under Help.');
+    const why = 'The translation has not come. Check the connection, then choose the language again under Help.';
+    host.perform('warn ' + why);
   }
 }
 

@@ -5,7 +5,7 @@
 (() => {
   // --- from text to text; internal/tidy/phrase_test.go cuts the source's texts in the same way
 
-  const between = /(\s*[·\n]\s*|\. +(?=[A-Z\d]|[nca]\d|etcd ))/, signs = ' .,:;…✓✕‖★';
+  const between = /( ?· ?|\. +(?=[A-Z\d]|[nca]\d|etcd\b))/, signs = ' .,:;…✓✕‖★■○';
   const joints = ['; ', ': ', ', ', ' '];
   const word = /(?:^|[ (])(?!(?:ms|rv|fsync|etcd)\b)[A-Za-z][a-z]+(?![\w/=])/g; // not n1, /pods, 5 ms, MiB, NOSPACE
   const words = text => text.match(word)?.length ?? 0;
@@ -54,21 +54,25 @@
     translate(text) {
       if (!words(text)) return text;
       if (this.memo.size > memoMost) this.memo.clear();
-      return text.split(between).map((part, i) => i % 2 ? part : this.known(part) ?? part).join('');
+      return text.replace(/\n +/g, ' ').split(between)
+        .map((part, i) => i % 2 ? part : this.known(part) ?? this.known(part, true) ?? part).join('');
     }
 
-    // A sentence or a part of one, with the signs around it; null if it is unknown.
-    known(text) {
+    // A sentence or a part of one, with the signs around it; null if it is unknown. Partly known is one that fits a
+    // sure pattern.
+    known(text, partly = false) {
       if (text.length > longest) return null;
-      if (!this.memo.has(text)) {
+      const key = +partly + text;
+      if (!this.memo.has(key)) {
+        this.memo.set(key, null); // a pattern that is nothing but a hole would ask for ever
         let from = 0, to = text.length;
         while (from < to && signs.includes(text[from])) from++;
         while (from < to && signs.includes(text[to - 1])) to--;
         const bare = text.slice(from, to);
-        const found = words(bare) ? this.exact(bare) ?? this.matched(bare) ?? this.jointed(bare) : bare;
-        this.memo.set(text, found === null ? null : text.slice(0, from) + found + text.slice(to));
+        const found = words(bare) ? this.exact(bare) ?? this.matched(bare, partly) ?? this.jointed(bare) : bare;
+        this.memo.set(key, found === null ? null : text.slice(0, from) + found + text.slice(to));
       }
-      return this.memo.get(text);
+      return this.memo.get(key);
     }
 
     // The page begins some texts with a capital in one place and without in another.
@@ -81,18 +85,18 @@
     }
 
     // A caption begins with who did it, and the same sentence in the list of events does not.
-    matched(text) {
+    matched(text, partly) {
       const who = /^([nca]\d+ )?/.exec(text)[0], rest = text.slice(who.length), whole = who && this.exact(rest);
       if (whole) return who + whole;
       for (const pattern of this.patterns) {
         const fixed = pattern.parts[0], values = captures(pattern.parts, fixed ? rest : text);
-        const found = values && this.filled(pattern, values);
+        const found = values && this.filled(pattern, values, partly && pattern.sure);
         if (found) return fixed ? who + found : found;
       }
       return null;
     }
 
-    filled({ parts, forms, sure }, values) {
+    filled({ parts, forms }, values, partly) {
       const count = values.find(value => /^\d[\d,]*$/.test(value))?.replaceAll(',', '');
       let unknown = false;
       const text = (forms[this.plurals.select(+count)] ?? forms.other).replace(/\{(=?)(\d)\}/g, (_, literal, n) => {
@@ -100,7 +104,7 @@
         unknown ||= found === null || literal && n === '1' && !parts[0] && value.includes(' ');
         return found ?? value;
       });
-      return unknown && !sure ? null : text;
+      return unknown && !partly ? null : text;
     }
 
     // Known parts in a row. At a mere space one of the two has to be a name or a number: words do not keep their order.
@@ -125,7 +129,7 @@
     '.revs th small:not(.quiet-text), :is(.ev, .causes) span:has(> b), .options span:not(.share), .question';
   const ruler = document.createElement('canvas').getContext('2d');
 
-  window.Translator = class {
+  window.Translation = class {
     catalog = null;
     written = new WeakMap(); // of each text node and attribute that is not English now: its English
     observer = new MutationObserver(changes => this.follow(changes));

@@ -15,7 +15,7 @@ const hole = "{}"
 var (
 	formatVerb = regexp.MustCompile(`%[-+#0-9.]*(\[\d\])?[a-z]|\$[a-z]+`)
 	holes      = regexp.MustCompile(`(\{\})+`)
-	fullStop   = regexp.MustCompile(`\. +([A-Z{\d]|[nca]\d|etcd )`)
+	fullStop   = regexp.MustCompile(`\. +([A-Z{\d]|[nca]\d|etcd\b)`)
 	scriptHole = regexp.MustCompile(`\$\{[^}]*\}`)
 	scriptText = regexp.MustCompile("(?m)(?:^|\\s)// .*|'((?:[^'\\\\\n]|\\\\.)*)'|`([^`]*)`")
 	scriptJoin = regexp.MustCompile(`' \+\s+'`)
@@ -96,7 +96,7 @@ func sentences(text string) []string {
 	text = holes.ReplaceAllString(strings.Join(strings.Fields(text), " "), hole)
 	list := strings.Split(fullStop.ReplaceAllString(text, "·$1"), "·")
 	for i := range list {
-		list[i] = strings.Trim(list[i], " .,:;…✓✕‖★#")
+		list[i] = strings.Trim(list[i], " .,:;…✓✕‖★■○#")
 	}
 	return slices.DeleteFunc(list, func(s string) bool { return s == "" })
 }

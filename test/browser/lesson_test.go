@@ -31,7 +31,7 @@ func TestLesson(t *testing.T) {
 	n.press("#panel button", "Tiếng Việt")
 	n.press("#panel button", "Ai làm leader, và vì sao?")
 	n.See("#panel .stops", "")
-	n.press("#panel button", "All lessons")
+	n.press("#panel button", "Mọi bài học")
 	n.press("#panel button", "English")
 	n.press("#panel button", "Lose a member")
 	n.See("#panel .question", "How many")
