@@ -123,10 +123,11 @@
   // --- the page
 
   const attributes = ['title', 'aria-label', 'placeholder', 'aria-valuetext'];
-  // What people wrote, what programs print, and events in the words of the protocol.
+  // What people wrote, and what programs print.
   const literalTitle = '[translate=no], .revs tbody th, [data-a^="do "]:not(.sheet *, .tools *)';
   const literalText = '[translate=no], script, style, noscript, textarea, code, pre, bdi, kbd, .m, .lines, .last, ' +
-    '.revs th small:not(.quiet-text), :is(.ev, .causes) span:has(> b), .options span:not(.share), .question';
+    '.revs th small:not(.quiet-text), .options span:not(.share), .question';
+  const eventText = ':is(.ev, .causes) span';
   const ruler = document.createElement('canvas').getContext('2d');
 
   window.Translation = class {
@@ -152,12 +153,12 @@
       const come = new Set();
       for (const { type, target, attributeName, addedNodes } of changes) {
         if (type === 'childList') {
-          (target.localName === 'p' ? [target] : addedNodes).forEach(node => come.add(node));
+          (target.matches('p, span') ? [target] : addedNodes).forEach(node => come.add(node));
           continue;
         }
         const node = attributeName ? target.getAttributeNode(attributeName) : target;
         this.written.delete(node);
-        if (node) come.add(node.parentElement?.closest('.why p') ?? node);
+        if (node) come.add(node.parentElement?.closest('.why p, ' + eventText) ?? node);
       }
       come.forEach(node => this.visit(node));
       this.observer.takeRecords(); // what was written here is no news
@@ -176,6 +177,7 @@
     visit(node) {
       if (node.nodeType !== Node.ELEMENT_NODE) return this.show(node);
       attributes.filter(name => node.hasAttribute(name)).forEach(name => this.show(node.getAttributeNode(name)));
+      if (node.firstChild?.localName === 'b' && node.matches(eventText)) return this.event(node);
       node.childNodes.forEach(kid => this.visit(kid));
       if (node.firstElementChild?.className === 'meant') this.explained(node);
     }
@@ -188,6 +190,14 @@
         text = english;
       this.write(node, text);
       if (el.localName === 'text') this.fit(el, english, text);
+    }
+
+    // An event is a verb in bold and the rest: it is translated as a whole.
+    event({ firstChild: { firstChild: verb }, lastChild: rest }) {
+      const whole = this.translate(this.english(verb) + this.english(rest));
+      const bold = [this.translate(this.english(verb)), this.english(verb), ''].find(text => whole.startsWith(text));
+      this.write(verb, bold);
+      this.write(rest, whole.slice(bold.length));
     }
 
     // A paragraph that web/page/glossary.go has cut at the words which it explains is translated as a whole, and cut
@@ -207,12 +217,12 @@
       });
     }
 
-    // The stage has made room for the English, with some to spare: what needs more is set narrower.
+    // A drawing has made room for the English, with some to spare: what needs more is set narrower.
     fit(el, english, text) {
       el.removeAttribute('textLength');
-      if (text === english || !el.hasAttribute('font-size')) return;
+      if (text === english) return;
       this.family ??= getComputedStyle(this.root).fontFamily;
-      ruler.font = `${el.getAttribute('font-weight') ?? 400} ${el.getAttribute('font-size')}px ${this.family}`;
+      ruler.font = `${el.getAttribute('font-weight') ?? 400} ${el.getAttribute('font-size') ?? 12}px ${this.family}`;
       const room = ruler.measureText(english).width + 16;
       if (ruler.measureText(text).width <= room) return;
       el.setAttribute('textLength', room);
