@@ -35,7 +35,7 @@ function dress(root, theme) {
   }
 }
 
-// The languages beside English, each with its catalog. Nothing of them is fetched for a page in English.
+// The languages beside English, each with its catalog. A page in English loads none of this.
 const catalogs = { vi: 'language-vi.txt' }, translations = new WeakMap();
 
 // The language that a page begins in: that of data-language, the one that was chosen, or the browser's.

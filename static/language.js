@@ -126,7 +126,7 @@
   // What people wrote, and what programs print.
   const literalTitle = '[translate=no], .revs tbody th, [data-a^="do "]:not(.sheet *, .tools *)';
   const literalText = '[translate=no], script, style, noscript, textarea, code, pre, bdi, kbd, .m, .lines, .last, ' +
-    '.revs th small:not(.quiet-text), .options span:not(.share), .question';
+    '.revs th small:not(.quiet-text), .options span:not(.share)';
   const eventText = ':is(.ev, .causes) span';
   const ruler = document.createElement('canvas').getContext('2d');
 
@@ -222,8 +222,9 @@
       el.removeAttribute('textLength');
       if (text === english) return;
       this.family ??= getComputedStyle(this.root).fontFamily;
-      ruler.font = `${el.getAttribute('font-weight') ?? 400} ${el.getAttribute('font-size') ?? 12}px ${this.family}`;
-      const room = ruler.measureText(english).width + 16;
+      const weight = el.getAttribute('font-weight') ?? (el.closest('.scene') ? 400 : 600);
+      ruler.font = `${weight} ${el.getAttribute('font-size') ?? 12}px ${this.family}`;
+      const room = ruler.measureText(english).width + (el.closest('.scene') ? 16 : 6);
       if (ruler.measureText(text).width <= room) return;
       el.setAttribute('textLength', room);
       el.setAttribute('lengthAdjust', 'spacingAndGlyphs');
