@@ -8,6 +8,7 @@ func (p *dialogs) offerChanges(omissions []wire.Choice) {
 	p.raw("compare-form").Call("reset")
 	p.regions["compare-result"].paint(comparison(nil, 0))
 	p.raw("dlg-compare").Call("showModal")
+	focus(p.raw("compare-change")) // a frame of another site may have no autofocus
 }
 
 // compare begins to compare the run with one that has a change; both fields show which.

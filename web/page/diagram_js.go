@@ -15,6 +15,7 @@ type diagram struct {
 	look  wire.Look
 	now   int64   // the moment that it showed last
 	above float64 // how far it was scrolled
+	asked bool    // for more, since it was painted last
 }
 
 func (d *diagram) listen() {
@@ -65,8 +66,8 @@ func (d *diagram) scroll(by float64) {
 	}
 }
 
-// scrolled asks for what is around a message in sight, if a person has come near an end. It waits for no answer and
-// knows no direction, so the order of scrolling and answers does not matter.
+// scrolled asks for what is around a message in sight, if a person has come near an end. It knows no direction, and
+// any answer will do, so the order of scrolling and answers does not matter.
 func (d *diagram) scrolled() {
 	above, most, high := d.extent()
 	if above == d.above { // by the page itself
@@ -74,7 +75,8 @@ func (d *diagram) scrolled() {
 	}
 	d.above = above
 	if near := min(high, most/4); above < near && d.goesOn("earlier") || most-above < near && d.goesOn("later") {
-		if m := d.messageAt(high * above / most); m.Truthy() {
+		if m := d.messageAt(high * above / most); m.Truthy() && !d.asked {
+			d.asked = true
 			d.perform("around " + m.Get("dataset").Get("sent").String())
 		}
 	}
@@ -93,7 +95,7 @@ const readAt = 140
 // paint has the panel painted. What is in sight stays in its place when more comes before it; when time has moved its
 // line is kept in sight.
 func (d *diagram) paint(f *wire.Frame, paint func()) {
-	if f.Panel != diagramPanel { // to read a size makes the browser lay out the page
+	if d.asked = false; f.Panel != diagramPanel { // to read a size makes the browser lay out the page
 		d.now = -1
 		paint()
 		return

@@ -29,6 +29,9 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	if c.Cut {
 		v.Note += " More would take too much time or memory."
 	}
+	if len(c.Sides[0].Tape) > 0 && firstLeader(c.Sides[0]) != firstLeader(c.Sides[1]) {
+		v.Note += " Another member leads in each: a fault may hit the leader in one and a follower in the other."
+	}
 	for _, s := range c.Sides {
 		v.Sides = append(v.Sides, wire.ComparedSide{Name: s.Name})
 	}
@@ -36,8 +39,9 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	if at < 0 {
 		// Another setting makes a difference from the start on; what the person did is of more interest.
 		tape := c.Sides[0].Tape
-		if at = parts; len(tape) > 0 && c.Sides[0].Config != c.Sides[1].Config {
-			at = min(max(at, tape[0].At), c.Until)
+		i := slices.IndexFunc(tape, func(t world.Timed) bool { return t.At > 0 })
+		if at = parts; i >= 0 && c.Sides[0].Config != c.Sides[1].Config {
+			at = min(max(at, tape[i].At), c.Until)
 		}
 	}
 	v.At, v.Moments = int64(at), moments(c)
@@ -60,6 +64,16 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 		v.Next = int64(to) + 1
 	}
 	return v
+}
+
+func firstLeader(s *compare.Side) sim.Host {
+	w := s.Run.Head()
+	for _, span := range w.Observer().Timeline().Spans(w.Now()) {
+		if span.Leader != 0 {
+			return span.Leader
+		}
+	}
+	return 0
 }
 
 // diagramFrom returns a diagram that begins at an instant, and up to which instant it has everything.
