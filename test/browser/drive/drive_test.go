@@ -169,3 +169,12 @@ func (p *Page) complains(text string) {
 		Eval[bool](p, "new Promise((done) => setTimeout(done, 10, true))")
 	}
 }
+
+// TestWaitAwaitsAPromise: that there is a promise does not mean that it holds.
+func TestWaitAwaitsAPromise(t *testing.T) {
+	p := browser.Open(t, serveBody(t, "<p>"), Setting{})
+	p.Wait("the third answer", "Promise.resolve((window.asked = (window.asked ?? 0) + 1) === 3)")
+	if n := Eval[int](p, "asked"); n != 3 {
+		t.Errorf("it has asked %d times", n)
+	}
+}

@@ -33,15 +33,16 @@ func eval[T any](p *Page, limit time.Duration, script string) (value T, err erro
 // waited for.
 const waiting = `new Promise((done) => {
 	const end = performance.now() + %d;
-	const look = () => {
+	const late = new Promise((ok) => setTimeout(ok, end - performance.now() + 1, false));
+	const look = async () => {
 		let held = false;
-		try { held = Boolean(%s); } catch (e) { }
+		try { held = Boolean(await Promise.race([(%s), late])); } catch (e) { }
 		if (held) done(true); else if (performance.now() > end) done(false); else setTimeout(look, 10);
 	};
 	look();
 })`
 
-// Wait waits until the script's value is true; what says in words what was waited for.
+// Wait waits until the script's value, or what it promises, is true; what says in words what was waited for.
 func (p *Page) Wait(what, script string) {
 	p.t.Helper()
 	p.WaitFor(patience, what, script)
