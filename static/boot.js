@@ -54,13 +54,23 @@ async function speak(host, language) {
   host.language = language;
   if (!Object.hasOwn(catalogs, language)) return translations.get(root)?.use('');
   try {
-    const [[text]] = await Promise.all([host.read([catalogs[language]]), window.Translation || script('language.js')]);
+    const [[text]] = await Promise.all([host.read([catalogs[language]]), once('language.js')]);
     if (!translations.has(root)) translations.set(root, new window.Translation(root));
     if (host.language === language) translations.get(root).use(text);
   } catch {
     const why = 'The translation has not come. Check the connection, then choose the language again under Help.';
     host.perform('warn ' + why);
   }
+}
+
+// Translates what a page says while the simulator is on its way, or does not come. Once it is mounted, speak decides.
+async function greet(root) {
+  files = await window.etcdscopeFiles || files;
+  const catalog = catalogs[preferred(root)];
+  if (!catalog) return;
+  const [res] = await Promise.all([fetch(at(catalog)), once('language.js')]), text = await res.text();
+  if (!res.ok || pages.get(root) || translations.has(root)) return;
+  translations.set(root, new window.Translation(root)).get(root).use(text);
 }
 
 function fail(root, what, todo) {
@@ -80,7 +90,7 @@ function adopt(root) {
     history.replaceState(null, '', location.pathname);
     location.reload();
   });
-  if (mount) pages.set(root, mount(root));
+  if (mount) pages.set(root, mount(root)); else greet(root).catch(() => {}); // speak tries again, and says so
 }
 
 // Makes pages of roots; those that are empty have to wait for the markup of index.html.
@@ -218,7 +228,10 @@ const run = (worker, what) => new Promise((ok, no) => {
 async function start() {
   const welcomed = welcome([...document.querySelectorAll('.etcdscope')]);
   welcomed.catch(() => {});
-  if (!window.WebAssembly || !window.Worker) throw new Error('This browser cannot run WebAssembly in a worker');
+  if (!window.WebAssembly || !window.Worker) {
+    await welcomed; // an empty root has no place to say it yet
+    throw new Error('This browser cannot run WebAssembly in a worker');
+  }
   files = await window.etcdscopeFiles || files;
   const worker = new Worker(at('worker.js'));
   // The worker fetches it, unless it came with the document: that may have no address at which a worker could.
@@ -251,6 +264,7 @@ async function start() {
       embed: at('embed.html'), single: Boolean(files['app.wasm']),
       theme: theme => dress(root, theme),
       language: preferred(root), speak: language => { host.spoken = speak(host, language); },
+      translate: text => translations.get(root)?.translate(text) ?? text,
       read: names => Promise.all(names.map(async name => {
         if (name.includes('/own-')) return (await editor(host)).read(name);
         const res = await fetch(at(name));

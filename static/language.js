@@ -5,7 +5,8 @@
 (() => {
   // --- from text to text; internal/tidy/phrase_test.go cuts the source's texts in the same way
 
-  const between = /( ?· ?|\. +(?=[A-Z\d]|[nca]\d|etcd\b))/, signs = ' .,:;…✓✕‖★■○';
+  const between = /( ?· ?|\. +(?=[A-Z\d]|[nca]\d|etcd\b)|; (?=want |did you mean )| (?=Type help ))/;
+  const signs = ' .,:;…✓✕‖★■○';
   const joints = ['; ', ': ', ', ', ' '];
   const word = /(?:^|[ (])(?!(?:ms|rv|fsync|etcd)\b)[A-Za-z][a-z]+(?![\w/=])/g; // not n1, /pods, 5 ms, MiB, NOSPACE
   const words = text => text.match(word)?.length ?? 0;
@@ -58,6 +59,42 @@
         .map((part, i) => i % 2 ? part : this.known(part) ?? this.known(part, true) ?? part).join('');
     }
 
+    // A line of the console, by its class. Only the simulator's own words are translated, which are told by their form.
+    line(kind, text) {
+      if (/^(error|warning|usage|sh|jq)\b/i.test(text)) return text; // a program's
+      if (kind === 'err') return text.split('\n').map(line => this.mistake(line)).join('\n');
+      if (/\n| …$/.test(text)) return text; // what Tab offers
+      return kind === 'info' ? this.note(text) : kind === 'text' ? this.help(text) : text;
+    }
+
+    // Before an answer stands "c1 · get a · acknowledged: 1, revision 7 · exit code 1", with a command and a value.
+    note(text) {
+      if (!/^c\d+ · /.test(text)) return this.translate(text);
+      return text.replace(/(?<= · )((acknowledged|failed|indeterminate)(?=$|: | · )|exit code \d+$)/g,
+        part => this.translate(part));
+    }
+
+    // Sentences, branches and the heading of a list of commands; not usage, examples or metrics.
+    help(text) {
+      return text.replace(/^[A-Z].*\.$|^[a-z, ]+(?=: )|^branch \d.*?(?=$| \(shown\)$)|(?<=^branch .*\()shown(?=\)$)/g,
+        part => this.translate(part));
+    }
+
+    // What a program writes to standard error has the same class as a mistake or a refusal ("crash n1: n1 is down.").
+    mistake(text) {
+      if (/^(line \d+, column|(measure|metrics) takes|This link) | Type help for /.test(text))
+        return this.translate(text);
+      if (!/^\S.*\.$/.test(text) || words(text) < 3) return text;
+      const [command] = /^(?!in |\S+: want )[a-z](?:"(?:\\.|[^"\\])*"|[^"])*?: |/.exec(text);
+      return command + this.translate(text.slice(command.length));
+    }
+
+    // An event is translated as a whole, or else its verb and the rest each for itself.
+    event(verb, rest) {
+      const whole = this.translate(verb + rest);
+      return whole !== verb + rest ? whole : this.translate(verb) + (this.known(rest) ?? rest);
+    }
+
     // A sentence or a part of one, with the signs around it; null if it is unknown. Partly known is one that fits a
     // sure pattern.
     known(text, partly = false) {
@@ -101,7 +138,7 @@
       let unknown = false;
       const text = (forms[this.plurals.select(+count)] ?? forms.other).replace(/\{(=?)(\d)\}/g, (_, literal, n) => {
         const value = values[n - 1] ?? '', found = literal ? value : this.known(value);
-        unknown ||= found === null || literal && n === '1' && !parts[0] && value.includes(' ');
+        unknown ||= found === null || literal && n === '1' && !parts[0] && /^(?!".*"$).* /.test(value);
         return found ?? value;
       });
       return unknown && !partly ? null : text;
@@ -125,7 +162,7 @@
   const attributes = ['title', 'aria-label', 'placeholder', 'aria-valuetext'];
   // What people wrote, and what programs print.
   const literalTitle = '[translate=no], .revs tbody th, [data-a^="do "]:not(.sheet *, .tools *)';
-  const literalText = '[translate=no], script, style, noscript, textarea, code, pre, bdi, kbd, .m, .lines, .last, ' +
+  const literalText = '[translate=no], script, style, noscript, textarea, code, pre, bdi, kbd, .m, ' +
     '.revs th small:not(.quiet-text), .options span:not(.share)';
   const eventText = ':is(.ev, .causes) span';
   const ruler = document.createElement('canvas').getContext('2d');
@@ -145,6 +182,7 @@
       Object.assign(this.root === document.body ? document.documentElement : this.root,
         { lang: this.catalog?.language ?? 'en', dir: this.catalog?.direction ?? 'ltr' });
       this.visit(this.root);
+      if (this.root === document.body) document.querySelectorAll('head title').forEach(title => this.visit(title));
       const all = { subtree: true, childList: true, characterData: true, attributeFilter: attributes };
       if (source) this.observer.observe(this.root, all);
     }
@@ -185,6 +223,8 @@
     show(node) {
       const el = node.ownerElement ?? node.parentElement, english = this.english(node);
       if (!el) return;
+      const kind = !node.name && this.kindOfLine(el, english);
+      if (kind) return this.write(node, this.catalog?.line(kind, english) ?? english);
       let text = this.translate(english);
       if (text !== english && (node.name ? node.name === 'title' && el.matches(literalTitle) : el.closest(literalText)))
         text = english;
@@ -192,9 +232,17 @@
       if (el.localName === 'text') this.fit(el, english, text);
     }
 
-    // An event is a verb in bold and the rest: it is translated as a whole.
+    // The class of the console's line that an element shows, or repeats for a screen reader.
+    kindOfLine(el, english) {
+      if (el.matches('.lines div, .last')) return el.classList[el.classList.length - 1];
+      return /(^|-)live$/.test(el.id) && [...this.root.querySelectorAll('.lines :is(.out, .err)')]
+        .findLast(line => line.firstChild && this.english(line.firstChild) === english)?.className;
+    }
+
+    // An event is a verb in bold and the rest.
     event({ firstChild: { firstChild: verb }, lastChild: rest }) {
-      const whole = this.translate(this.english(verb) + this.english(rest));
+      const english = [this.english(verb), this.english(rest)];
+      const whole = this.catalog?.event(...english) ?? english.join('');
       const bold = [this.translate(this.english(verb)), this.english(verb), ''].find(text => whole.startsWith(text));
       this.write(verb, bold);
       this.write(rest, whole.slice(bold.length));

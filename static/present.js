@@ -36,12 +36,12 @@ window.Presenter = (host, part) => {
     const w = window.open('', 'etcdscope-notes', 'popup,width=480,height=640');
     if (!w) return; // the browser says that it has kept a window from opening
     const now = make('p'), also = make('p');
-    const text = make('textarea', { ariaLabel: 'Notes', value: remembered('notes') || '',
-      placeholder: 'What you want to say. Only you see this window.' });
+    const text = make('textarea', { ariaLabel: host.translate('Notes'), value: remembered('notes') || '',
+      placeholder: host.translate('What you want to say. Only you see this window.') });
     text.oninput = () => {
       try { localStorage.setItem('etcdscope.notes', text.value); } catch { /* they last as long as the window */ }
     };
-    w.document.title = 'Notes · etcdscope';
+    w.document.title = host.translate('Notes · etcdscope');
     w.document.head.replaceChildren(...[...document.querySelectorAll('link[rel=stylesheet],style')].map(e => {
       const copy = e.cloneNode(true);
       if (e.href) copy.href = e.href; // with the address: the window has none

@@ -13,10 +13,11 @@ import (
 )
 
 var (
-	// interfaceFile has texts that must be translated; consoleFile is among those, and prints to the console.
-	interfaceFile = regexp.MustCompile(`^(static/|web/(page|panels|view|scene|engine|class|pace)/|` +
-		`core/(rule|plan|monitor|compare)/|core/lesson/(first_minute|golf))`)
-	consoleFile = regexp.MustCompile(`^web/engine/(console|engine_commands|measure|metrics|prompt)|` +
+	// interfaceFile has texts that must be translated; englishFile is among those, and is let off.
+	interfaceFile = regexp.MustCompile(`^(static/|web/(page|panels|view|scene|engine|class|pace|link)/|` +
+		`core/(rule|plan|monitor|compare|config|console|world|lesson)/|core/(watch|kube)/words|` +
+		`core/script/(described|flag|load|parse|reader|statement|suggest|words)\.go)`)
+	englishFile = regexp.MustCompile(`^web/engine/measure|^core/console/(exec|kubectl)|` +
 		`^static/(embed|etcd-scope|worker|offline|paint|motion|language)\.js`)
 	// readable is a word with a capital or two words in a row; one small word cannot be told from a name.
 	readable = regexp.MustCompile(`^[A-Z][a-z]+\b|\b[a-z]{2,} (\{\} )?[a-z]{2,}\b`)
@@ -64,9 +65,10 @@ func contentOf(t *testing.T, name string) string {
 func sourcePhrases(t *testing.T) (all, wanted map[string]string) {
 	all, wanted = map[string]string{}, map[string]string{}
 	add := func(name string, phrases []string) {
-		shown := interfaceFile.MatchString(name) && !consoleFile.MatchString(name)
+		shown := interfaceFile.MatchString(name) && !englishFile.MatchString(name)
 		for _, p := range phrases {
-			if all[p] = name; shown && readable.MatchString(p) && !technical.MatchString(p) {
+			help := name == "core/script/verb.go" && p[0] >= 'A' && p[0] <= 'Z' // not usage or an example
+			if all[p] = name; (shown || help) && readable.MatchString(p) && !technical.MatchString(p) {
 				wanted[p] = name
 			}
 		}

@@ -16,6 +16,7 @@ var (
 	formatVerb = regexp.MustCompile(`%[-+#0-9.]*(\[\d\])?[a-z]|\$[a-z]+`)
 	holes      = regexp.MustCompile(`(\{\})+`)
 	fullStop   = regexp.MustCompile(`\. +([A-Z{\d]|[nca]\d|etcd\b)`)
+	advice     = regexp.MustCompile(`; (want |did you mean )| (Type help )`)
 	scriptHole = regexp.MustCompile(`\$\{[^}]*\}`)
 	scriptText = regexp.MustCompile("(?m)(?:^|\\s)// .*|'((?:[^'\\\\\n]|\\\\.)*)'|`([^`]*)`")
 	scriptJoin = regexp.MustCompile(`' \+\s+'`)
@@ -94,6 +95,7 @@ func staticPhrases(name, source string) (list []string) {
 // around them.
 func sentences(text string) []string {
 	text = holes.ReplaceAllString(strings.Join(strings.Fields(text), " "), hole)
+	text = advice.ReplaceAllString(text, "·$1$2")
 	list := strings.Split(fullStop.ReplaceAllString(text, "·$1"), "·")
 	for i := range list {
 		list[i] = strings.Trim(list[i], " .,:;…✓✕‖★■○#")

@@ -38,6 +38,18 @@ func TestVietnamese(t *testing.T) {
 	s.See("#tools", "Crash")
 	s.See("#why p", "have a member")
 
+	s.speak("vi", "vi")
+	s.Wait("the window's title", `document.title.includes('một cụm etcd')`)
+	s.enter("crush n1")
+	s.See("#last", "ý bạn là crash? Gõ help")
+	s.enter("help crash")
+	s.See("#lines .text", "Đánh sập một thành viên")
+	s.See("#lines .text", "crash leader")
+	s.enter("restart n1")
+	s.See("#lines .err", "restart n1: n1 đang chạy.")
+	s.speak("en", "en")
+	s.See("#lines .err", "restart n1: n1 is running.")
+
 	s.Go(site.URL + "embed.html?lang=vi#lesson/S2")
 	s.See("#panel h3", "Ai làm leader")
 	s.ClickText("#panel .options button", "n3")
@@ -46,6 +58,10 @@ func TestVietnamese(t *testing.T) {
 	s.speak("en", "en")
 	s.See("#panel h3", "Who leads")
 	s.See("#panel button", "Hint")
+
+	p := chromium.Blank(t, drive.Setting{Before: "delete window.WebAssembly"})
+	p.Go(site.URL + "embed.html?lang=vi")
+	p.See("#fatal-text", "Hãy mở bằng Firefox")
 }
 
 // pseudo makes other catalogs of the Vietnamese one, by window.locale: each has its change and its own entries.
