@@ -62,7 +62,7 @@ func comparison(c *wire.Compared, room float64) []Node {
 	if !slices.ContainsFunc(moments, func(m wire.Choice) bool { return m.Value == at }) {
 		moments = append(moments, wire.Choice{Value: at, Text: text.Clock(c.At)})
 	}
-	middle := h("div", class("between"), h("h3", attr("role", "status"), verdict),
+	middle := h("div", class("between"), announced(verdict),
 		when(len(c.Sides) == 2, h("p", h("span", "A: "+c.Sides[0].Name), " · ", h("span", "B: "+c.Sides[1].Name))),
 		figuresTable(c),
 		h("p", class("note"), c.Note),

@@ -44,13 +44,16 @@ func planResult(r *wire.Planned, address string) []Node {
 	for _, a := range r.Advice {
 		advice = append(advice, h("li", a))
 	}
-	return []Node{h("h3", attr("role", "status"), r.Verdict),
+	return []Node{announced(r.Verdict),
 		table("What the plan comes to", []string{"What", "#at your plan", "#limit", "used", "If it is exceeded"}, rows),
 		h("h3", "What etcd advises"), h("ul", advice),
 		h("details", h("summary", "The database over time"), table("The database over time",
 			[]string{"after", "#file", "#in use"}, growth)),
 		copied("plan-link", "Link to this plan", address+"#"+planMark+r.Text)}
 }
+
+// announced is a heading that screen readers speak when it comes.
+func announced(text string) Node { return h("div", attr("role", "status"), h("h3", text)) }
 
 func simulating(percent int) []Node {
 	return []Node{h("p", attr("role", "status"), "Simulating …"), h("progress", attr("max", "100"),
