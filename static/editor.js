@@ -187,10 +187,14 @@ window.Editor = (host, part) => {
   }
 
   async function unpack(code) {
-    if (code.length > bytesMost) return []; // deflate makes a thousand times as much of it at most
     const bytes = Uint8Array.from(atob(code.replaceAll('-', '+').replaceAll('_', '/')), c => c.charCodeAt());
-    const text = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).text();
-    return text.length > bytesMost ? [] : text.split('\0');
+    const reader = new Blob([bytes.slice(0, bytesMost)]).stream().pipeThrough(new DecompressionStream('deflate'))
+      .pipeThrough(new TextDecoderStream()).getReader();
+    let text = '';
+    for (let read; !(read = await reader.read()).done;) {
+      if ((text += read.value).length > bytesMost) return [];
+    }
+    return text.split('\0');
   }
 
   async function own(_, link) {
