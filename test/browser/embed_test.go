@@ -138,8 +138,9 @@ func TestEmbedsTakeRequests(t *testing.T) {
 	// A port from anybody else is not taken.
 	if drive.Eval[bool](p, `new Promise((done) => { const port = one.port;
 		addEventListener('message', () => done(one.port !== port));
-		dispatchEvent(new MessageEvent('message', { data: { 'etcd-scope': 1, type: 'ready' }, origin: 'https://evil.test',
-			source: one.frame.contentWindow, ports: [new MessageChannel().port1] })); })`) {
+		const e = new MessageEvent('message', { data: { 'etcd-scope': 1, type: 'ready' }, origin: 'https://evil.test',
+			ports: [new MessageChannel().port1] });
+		dispatchEvent(Object.defineProperty(e, 'source', { value: one.frame.contentWindow })); })`) {
 		t.Error("a message from another origin was believed")
 	}
 }

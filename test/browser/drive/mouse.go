@@ -13,7 +13,9 @@ type Point struct{ X, Y float64 }
 const place = `(() => {
 	const e = %s;
 	if (!e) return null;
-	e.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
+	// Firefox takes a group of a drawing to stand at the drawing's corner.
+	(e.localName === 'g' && e.querySelector('path, rect') || e)
+		.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
 	const r = e.getBoundingClientRect();
 	for (const [fx, fy] of [[.5, .5], [.5, .25], [.5, .75], [.25, .5], [.75, .5], [.1, .5], [.9, .5], [.5, .1],
 		[.5, .9]]) {
