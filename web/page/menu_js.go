@@ -4,6 +4,8 @@ import (
 	"math"
 	"strings"
 	"syscall/js"
+
+	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 // menu is the menu of a member, a client or a message, beside it.
@@ -70,10 +72,33 @@ func (p *menu) place(el js.Value) {
 		if off < 0 || x+w > width-6 {
 			x = at.X - math.Abs(off) - w
 		}
+		// A message travels between its neighbours.
+		if pill := p.raw("scene").Call("querySelector", ".msg[data-id='"+id+"']"); pill.Truthy() {
+			_, level := middle(pill)
+			at.Y = level - top
+			const clear = 28 // px from the middle of its pill
+			for _, to := range [...]scene.Point{{X: x, Y: y}, {X: at.X - w/2, Y: at.Y + clear},
+				{X: at.X - w/2, Y: at.Y - clear - h}, {X: at.X - math.Abs(off) - w, Y: y}} {
+				if to.Y >= 0 && to.Y+h <= height && !p.covers(scene.Rect{X: left + to.X, Y: top + to.Y, W: w, H: h}) {
+					x, y = to.X, to.Y
+					break
+				}
+			}
+		}
 	}
 	style := el.Get("style")
 	style.Set("left", px(max(6, min(width-w-6, x)))+"px")
 	style.Set("top", px(max(6, min(height-h-6, y)))+"px")
+}
+
+// covers reports whether the middle of a member or a client lies in a part of the window.
+func (p *menu) covers(r scene.Rect) bool {
+	for list, i := p.raw("overlay").Call("querySelectorAll", "[data-m]"), 0; i < list.Length(); i++ {
+		if x, y := middle(list.Index(i)); r.Overlaps(scene.Rect{X: x, Y: y, W: 1, H: 1}) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *menu) close() {

@@ -109,7 +109,7 @@ func compare(t *testing.T, want string, theirs func() string) {
 		got = theirs()
 	}
 	if got != want {
-		t.Errorf("the real client is events %q, ours %q", got, want)
+		t.Errorf("the real client gets %q, ours %q", got, want)
 	}
 }
 
