@@ -190,10 +190,12 @@ var page = template.Must(template.New("gallery").Parse(`<!doctype html>
 &lt;script src="https://YOUR-HOST/etcd-scope.js" defer&gt;&lt;/script&gt;</pre></details></article>{{end}}
 </section>{{end}}{{with .Lessons}}
 <section aria-labelledby="lessons"><h2 id="lessons">Lessons</h2>
-<p>Each asks a question that its run decides. Your page receives an event when a reader has reached the goal.</p>{{range .}}
+<p>Each asks a question that its run decides.
+Your page receives an event when a reader has reached the goal.</p>{{range .}}
 <article id="{{.Name}}"><h3><a href="./#lesson/{{.Name}}">{{.Name}}: {{.Title}}</a></h3>
 <etcd-scope lesson="{{.Name}}" title="{{.Title}}" height="720" load="click" label="Take {{.Name}} here"></etcd-scope>
-<details><summary>Put it into your page</summary><pre tabindex="0">&lt;etcd-scope lesson="{{.Name}}" height="720" title="{{.Title}}"&gt;&lt;/etcd-scope&gt;
+<details><summary>Put it into your page</summary>
+<pre tabindex="0">&lt;etcd-scope lesson="{{.Name}}" height="720" title="{{.Title}}"&gt;&lt;/etcd-scope&gt;
 &lt;script src="https://YOUR-HOST/etcd-scope.js" defer&gt;&lt;/script&gt;</pre></details></article>{{end}}
 </section>{{end}}</main>
 </body>

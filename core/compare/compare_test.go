@@ -62,6 +62,10 @@ func TestWhereRunsPart(t *testing.T) {
 			t.Errorf("%s: they part at %v (%v), want %v", change, at, does, want)
 		}
 	}
+	// These have equally many records.
+	if at, _ := finished(with(base, "at 500ms put b 1"), with(base, "at 500ms put b 2")).Differs(); at != 500_000 {
+		t.Errorf("with another value they differ from %v on", at)
+	}
 	if got := figure(finished(base, with(base, "members=1")), "Commands without effect"); got[0] != 0 || got[1] != 2 {
 		t.Errorf("crashes of members that are not there: %v", got)
 	}
