@@ -27,7 +27,7 @@ TIMEOUT ?= 60m
 ROUNDS ?= 20
 LOOPS ?= 4
 # In bytes of brotli: stripped, and joined only, as a Go that wasmstrip does not know gets it.
-BUDGET ?= 1690000
+BUDGET ?= 1660000
 BUDGET_JOINED ?= 2000000
 PKG ?= ./...
 
@@ -364,7 +364,7 @@ load-class: ## a class on the development server: how long a command takes to al
 		-students $(STUDENTS) -lasts $(LASTS) -slowest 250ms
 
 .PHONY: size
-size: strip node ## size of the stripped browser binary against its budget (BUDGET=1690000 bytes of brotli)
+size: strip node ## size of the stripped browser binary against its budget (BUDGET=1660000 bytes of brotli)
 	@node .ci/size.js build/app.stripped.wasm \
 		$(if $(findstring go1.26,$(shell $(GO) env GOVERSION)),$(BUDGET),$(BUDGET_JOINED))
 

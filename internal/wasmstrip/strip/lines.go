@@ -3,12 +3,13 @@ package strip
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // What only tracebacks read: pc tables by their place in function.pcs, funcdata by their number.
 var (
 	droppedPCs  = []int{1, 2, pcDataFirst + pcUnsafePoint, pcDataFirst + pcArgLive, pcDataFirst + pcInline}
-	droppedData = []int{dataArgs, dataArgLive, dataInline}
+	droppedData = []int{dataArgs, dataArgLive, dataInline, dataWrapped}
 )
 
 // dropLines takes away what only tracebacks read: files, lines, where inlined calls came from, how to print arguments.
@@ -111,7 +112,7 @@ func (t *tables) packNames() error {
 		return off
 	}
 	for _, f := range t.funcs {
-		t.mem.put32(f.at+funcName, add(t.nameAt(f.name)))
+		t.mem.put32(f.at+funcName, add(t.shortNameOf(f)))
 	}
 	seen := map[int]bool{}
 	for _, f := range t.funcs {
@@ -124,7 +125,7 @@ func (t *tables) packNames() error {
 				return fmt.Errorf("%w: two functions share the inline tree at %#x", ErrTables, at)
 			}
 			seen[at] = true
-			name := t.nameAt(t.mem.u32(at + inlineName))
+			name := shortName(t.nameAt(t.mem.u32(at + inlineName)))
 			off, ok := place[name]
 			if !ok {
 				off = add(name)
@@ -133,6 +134,31 @@ func (t *tables) packNames() error {
 		}
 	}
 	return t.refill(t.names, packed)
+}
+
+// shortNameOf is the name that a function keeps. Tracebacks leave out the wrappers that the compiler makes, so those
+// share one, of the form that runtime.panicwrap takes apart.
+func (t *tables) shortNameOf(f function) string {
+	name := t.nameAt(f.name)
+	if f.id == idWrapper && !strings.HasPrefix(name, "runtime.") && !strings.HasPrefix(name, "reflect.") {
+		return "generated.(*T).wrapper"
+	}
+	return shortName(name)
+}
+
+// shortName is a function's name without what a traceback does not print, or does without: arguments of types, the
+// site and repository of a module, and which type a generated function compares.
+func shortName(name string) string {
+	if strings.HasPrefix(name, "type:.") {
+		return "type:.generated"
+	}
+	if from, to := strings.IndexByte(name, '['), strings.LastIndexByte(name, ']'); 0 <= from && from < to {
+		name = name[:from] + "[...]" + name[to+1:]
+	}
+	if parts := strings.SplitN(name, "/", 4); len(parts) == 4 && parts[0] == "github.com" {
+		return parts[3]
+	}
+	return name
 }
 
 // inlined lists the addresses of the records of a function's inline tree: as many as its pc table numbers.

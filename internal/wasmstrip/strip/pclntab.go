@@ -37,7 +37,7 @@ const (
 	modulePCMax    = 21
 	moduleText     = 22
 	moduleFuncData = 40
-	moduleWords    = 41
+	moduleWords    = 51
 )
 
 // The fields of runtime._func, by their place in it. Behind them stand the offsets of the pcdata tables and of the
@@ -70,6 +70,7 @@ const (
 	dataInline  = 3
 	dataArgs    = 5 // how a traceback prints arguments
 	dataArgLive = 6
+	dataWrapped = 7 // which function a wrapper calls, for runtime/trace
 
 	noData    = 1<<32 - 1
 	dataAlign = 4
@@ -104,6 +105,10 @@ type tables struct {
 	count, first             int   // how many functions, and the entry of the first
 	funcs                    []function
 	starts                   []int // offsets of all funcdata, sorted: each lasts until the next
+
+	types            int // their address
+	typeLinks, itabs block
+	hashes           []block // of types, that were dropped
 }
 
 // u32 reads 4 bytes. The address must have been checked.
@@ -147,12 +152,13 @@ func findTables(m image) (*tables, error) {
 			(pcs+subbucketPCs-1)/subbucketPCs},
 		count: m.word(header, headerFuncs),
 		first: m.word(module, modulePCMin) >> 16,
+		types: m.word(module, moduleTypes), typeLinks: slice(moduleTypeLinks, 4), itabs: slice(moduleItabs, 8),
 	}
 	if t.count <= 0 || m.word(module, moduleFuncTab+1) != t.count+1 || m.word(module, moduleText) != 0 ||
 		8*t.count > t.functab.size {
 		return nil, fmt.Errorf("%w: %d functions", ErrTables, t.count)
 	}
-	for _, b := range []block{t.names, t.units, t.files, t.pcs, t.functab, t.data, t.find} {
+	for _, b := range []block{t.names, t.units, t.files, t.pcs, t.functab, t.data, t.find, t.typeLinks, t.itabs} {
 		if !m.holds(b) {
 			return nil, fmt.Errorf("%w: %d bytes at %#x are outside of memory", ErrTables, b.size, b.at)
 		}

@@ -1,4 +1,4 @@
-// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does seven
+// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does eight
 // things:
 //
 //   - It forgets files, line numbers and most inlined calls, which only the text of a panic shows (lines.go).
@@ -7,6 +7,7 @@
 //   - It lets jumps go straight to where they go, if that is further down in the function (jumps.go).
 //   - It writes calls and addresses on the stack so that most are alike (locals.go, calls.go, places.go, addresses.go).
 //   - It empties functions that Go links and no browser calls (unused.go).
+//   - It clears the hashes of types that no type switch asks for (types.go).
 //   - It writes memory as a few long data segments: Go's linker writes tens of thousands of short ones (data.go).
 //
 // The last of these holds for every compiler, and Join does it alone. For the others Strip must know the tables of the
@@ -89,6 +90,7 @@ func strip(file []byte) (*tables, []byte, error) {
 		return nil, nil, err
 	}
 	before.funcs = t.funcs // they know the new numbers of their places
+	before.hashes = t.hashes
 	return &before, m.encode(), nil
 }
 
@@ -112,6 +114,9 @@ func (m module) tables() (*tables, error) {
 func (m *module) strip(t *tables) error {
 	recovers, err := m.recovers(t)
 	if err != nil {
+		return err
+	}
+	if err := m.dropHashes(t); err != nil {
 		return err
 	}
 	if err := m.shortenFunctions(t, recovers); err != nil {

@@ -356,3 +356,15 @@ func TestUnused(t *testing.T) {
 		t.Error("runtime.schedtrace is not empty")
 	}
 }
+
+func TestShortName(t *testing.T) {
+	for name, want := range map[string]string{
+		"runtime.gopanic": "runtime.gopanic", "internal/runtime/gc/scan.F": "internal/runtime/gc/scan.F",
+		"github.com/a/b/core/chunk.(*List[go.shape.[]x/y.T]).Len": "core/chunk.(*List[...]).Len",
+		"github.com/a/b.F": "github.com/a/b.F", "type:.eq.[2]string": "type:.generated",
+	} {
+		if got := shortName(name); got != want {
+			t.Errorf("%s is %s, want %s", name, got, want)
+		}
+	}
+}

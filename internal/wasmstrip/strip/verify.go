@@ -36,7 +36,8 @@ func verify(before *tables, file []byte) error {
 func sameOutside(before, after *tables) error {
 	a, b := bytes.Clone(before.mem), bytes.Clone(after.mem)
 	for _, m := range []image{a, b} {
-		for _, skip := range []block{before.names, before.units, before.files, before.pcs, before.functab, before.data} {
+		for _, skip := range append([]block{before.names, before.units, before.files, before.pcs, before.functab,
+			before.data}, before.hashes...) {
 			clear(m.slice(skip))
 		}
 	}
@@ -50,7 +51,7 @@ func sameOutside(before, after *tables) error {
 // sameFunction compares what the runtime knows about a function.
 func sameFunction(before, after *tables, f, g function) error {
 	if f.at != g.at || len(f.pcs) != len(g.pcs) || len(f.data) != len(g.data) ||
-		before.nameAt(f.name) != after.nameAt(g.name) {
+		before.shortNameOf(f) != after.nameAt(g.name) {
 		return fmt.Errorf("%w: another function", ErrTables)
 	}
 	if deferred := after.mem.u32(g.at + funcDefer); f.placeWas(deferred) != before.mem.u32(f.at+funcDefer) {
@@ -122,7 +123,7 @@ func sameInlined(before, after *tables, f, g function) error {
 		clear(x[inlineName : inlineName+4])
 		clear(y[inlineName : inlineName+4])
 		return bytes.Equal(x, y) &&
-			before.nameAt(before.mem.u32(at+inlineName)) == after.nameAt(after.mem.u32(other+inlineName))
+			shortName(before.nameAt(before.mem.u32(at+inlineName))) == after.nameAt(after.mem.u32(other+inlineName))
 	}
 	if !slices.EqualFunc(a, b, same) {
 		return fmt.Errorf("%w: the inline tree changed", ErrTables)

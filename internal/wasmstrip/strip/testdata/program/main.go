@@ -32,6 +32,8 @@ func main() {
 	recoverInInlined()
 	recoverDeferred()
 	callers()
+	switches()
+	fmt.Println((*red)(nil)) // its wrapper panics, and fmt recovers
 	if len(os.Args) > 1 {
 		var err error = fmt.Errorf("fatal %d", sum)
 		panic(err)
@@ -133,6 +135,37 @@ func callers() {
 		f, more = frames.Next()
 		if strings.HasPrefix(f.Function, "main.") {
 			fmt.Println("called by", f.Function)
+		}
+	}
+}
+
+type (
+	red   int
+	green int
+	blue  int
+)
+
+func (red) Error() string   { return "red" }
+func (green) Error() string { return "green" }
+func (blue) Error() string  { return "blue" }
+
+var (
+	values  = []any{[]red{}, []green{}, []blue{}, new(red), new(green), new(blue), red(1), green(1), blue(1), [2]red{}}
+	colours = []error{red(1), green(1), blue(1)}
+)
+
+// switches needs the hashes of types, and those in itabs.
+func switches() {
+	for _, v := range values {
+		switch v.(type) {
+		case []red, []green, []blue, *red, *green, *blue, red, green, blue: // enough for a jump table
+			fmt.Printf("a case: %T\n", v)
+		}
+	}
+	for _, c := range colours {
+		switch c.(type) {
+		case red, green:
+			fmt.Println("a case:", c)
 		}
 	}
 }
