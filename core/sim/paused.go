@@ -10,6 +10,7 @@ import (
 type Paused[T any] struct {
 	hosts   Set
 	waiting *waitingAt[T] // the newest; never written in place
+	resumed Time          // when one went on last
 }
 
 type waitingAt[T any] struct {
@@ -36,7 +37,7 @@ func (p *Paused[T]) Resume(h Host, q *Queue[T], now Time) {
 	for w := p.waiting; w != nil; w = w.before {
 		all = append(all, w)
 	}
-	p.hosts, p.waiting = p.hosts&^h.Bit(), nil
+	p.hosts, p.waiting, p.resumed = p.hosts&^h.Bit(), nil, now
 	for _, w := range slices.Backward(all) {
 		if w.host == h {
 			q.Push(now, w.what)
@@ -44,6 +45,15 @@ func (p *Paused[T]) Resume(h Host, q *Queue[T], now Time) {
 			p.Keep(w.host, w.what)
 		}
 	}
+}
+
+// Due returns when a wake is due. At the end of a pause one may be overdue; at any other time that is a fault, which
+// the queue is left to find.
+func (p *Paused[T]) Due(at, now Time) Time {
+	if now == p.resumed {
+		return max(at, now)
+	}
+	return at
 }
 
 // Fold goes on with a digest. While nobody is paused it adds nothing, so that the digests in older links stay true.

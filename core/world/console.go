@@ -90,7 +90,7 @@ func (w *World) carryOutConsole(h sim.Host, out *console.Output) {
 			if e.wake.Incarnation = s.Owner; s.Caused {
 				e.cause = w.cause
 			}
-			w.queue.Push(max(s.At, w.now), e) // it is overdue after a pause
+			w.queue.Push(w.paused.Due(s.At, w.now), e)
 		case *console.Ask:
 			w.carry(h, client.Ask(*s))
 		case console.Learned:

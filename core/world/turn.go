@@ -107,7 +107,7 @@ func (w *cluster) carryOut(h sim.Host, out *sim.Output) {
 	for _, k := range out.Wakes {
 		e := event{kind: evWake, host: h, wake: k}
 		if !h.IsMember() {
-			e, k.At = event{kind: evClient, host: h}, max(k.At, w.now) // it has one kind of wake, overdue after a pause
+			e, k.At = event{kind: evClient, host: h}, w.paused.Due(k.At, w.now) // it has one kind of wake
 		}
 		w.queue.Push(k.At, e)
 	}

@@ -141,6 +141,7 @@ func throughVoter(w *world.World) script.Flags {
 // repair undoes every fault. A command that does not apply is not needed.
 func repair(w *world.World) {
 	for i := range w.Clients() {
+		_ = w.Do(script.Resume{Member: script.ClientName(i + 1)})
 		_ = w.Do(script.Load{Client: script.ClientName(i + 1)})
 		_ = w.Do(script.CompactorStop{Client: script.ClientName(i + 1)})
 	}

@@ -206,6 +206,11 @@ func (g *mixer) process(k kind) script.Command {
 			fit = append(fit, script.MemberName(i+1))
 		}
 	}
+	for i := range g.world.Clients() {
+		if paused := g.world.Paused(sim.Client(i + 1)); k == doPause && i > 0 && !paused || k == doResume && paused {
+			fit = append(fit, script.ClientName(i+1)) // never c1: somebody has to go on asking
+		}
+	}
 	if len(fit) == 0 {
 		return nil
 	}
