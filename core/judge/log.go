@@ -107,9 +107,14 @@ func (j *Judge) Removed(h sim.Host) {
 
 // digest is of what makes entries differ: type and data.
 func digest(e *raft.Entry) uint64 {
-	h := uint64(e.Type) + 1
-	for _, b := range e.Data {
-		h = (h ^ uint64(b)) * 0x100000001b3
+	const prime, word = 0x100000001b3, 8 // FNV's; a word at a time, since values may be long
+	h, data := uint64(e.Type)+1, e.Data
+	for ; len(data) >= word; data = data[word:] {
+		h = (h ^ h>>32 ^ (uint64(data[0]) | uint64(data[1])<<8 | uint64(data[2])<<16 | uint64(data[3])<<24 |
+			uint64(data[4])<<32 | uint64(data[5])<<40 | uint64(data[6])<<48 | uint64(data[7])<<56)) * prime
+	}
+	for _, b := range data {
+		h = (h ^ uint64(b)) * prime
 	}
 	return rng.Mix(h, uint64(len(e.Data)))
 }
