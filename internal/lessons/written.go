@@ -72,16 +72,8 @@ func atWork(list []*Lesson, id rule.ID) string {
 	if len(ids) > namedMost {
 		return fmt.Sprintf("%s and %d more", strings.Join(ids[:namedMost], ", "), len(ids)-namedMost)
 	}
-	if ids == nil && slices.Contains(judged, id) {
-		return "judged in every lesson where it applies; none is about it"
-	}
 	return cmp.Or(strings.Join(ids, ", "), unreachable[id])
 }
-
-// judged are rules of checkers: they leave a record only when they are broken.
-var judged = []rule.ID{rule.LogMatching, rule.StateMachineSafety, rule.WatchFilter, rule.WatchUnique, rule.WatchPrevKV,
-	rule.WatchIsCreate, rule.OneHistory, rule.AnswerAtRevision, rule.LeaseKept, rule.LeaseTakesKeys, rule.ViewIsHistory,
-	rule.ViewHasEachChange, rule.BookmarkIsReached, rule.ListSeesWrites, rule.UpdateOfNewest}
 
 // unreachable are the rules that no command leads to.
 var unreachable = map[rule.ID]string{
