@@ -144,7 +144,7 @@ function sketch(drawings) {
     copy.querySelectorAll('*').forEach((el, i) => {
       const style = getComputedStyle(seen[i]);
       for (const name of ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'paint-order', 'font', 'text-anchor',
-        'rx'])
+        'rx', 'fill-opacity'])
         el.style.setProperty(name, style.getPropertyValue(name));
     });
     copy.setAttribute('y', y);

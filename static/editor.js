@@ -77,6 +77,7 @@ window.Editor = (host, part) => {
       el('datalist', { id: list }, examples.map(claim => el('option', { value: claim }))),
       note('You do not say which answer is right: the run decides. Exactly one condition should come true.'),
       el('p', { class: 'note' }, 'For example:', examples.map(claim => [' ', el('code', { class: 'pill' }, claim)])),
+      note('In the console, help facts lists all that a condition can name.'),
       row(text('What learners are to do', 'act'),
         holds('The goal is reached when', 'goal', difference(moments[0], moments.at(-1)))),
       stops, text('Why it is so', 'explain'), foot(el('button', main, 'Make the lesson'), button('Close', close)));

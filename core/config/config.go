@@ -54,6 +54,7 @@ type Preset struct {
 	ApplyCost     sim.Time
 	WriteCost     sim.Time // of the disk, for each entry of a batch
 	DiskRate      int      // bytes per microsecond that it writes
+	IOPS          int      // fsyncs a second that it allows; 0: any number
 	Costs         Costs
 	Peer, Client  []sim.Quantile // one-way latency
 	Fsync         []sim.Quantile
@@ -186,7 +187,7 @@ func (c Config) Member(p *Preset) *etcd.Config {
 	key, value := c.MostBytes()
 	return &etcd.Config{
 		Members: c.Members, Tick: p.Tick, ElectionTicks: p.ElectionTicks, ApplyCost: p.ApplyCost, WriteCost: p.WriteCost,
-		DiskRate: p.DiskRate, Seed: c.Seed, Off: c.Off,
+		DiskRate: p.DiskRate, IOPS: p.IOPS, Seed: c.Seed, Off: c.Off,
 		SnapshotCount: raft.Index(cmp.Or(c.SnapshotCount, etcd.DefaultSnapshotCount)),
 		CatchUp:       raft.Index(cmp.Or(c.CatchUp, etcd.DefaultCatchUp)),
 		Quota:         c.Quota, AutoCompaction: c.AutoCompaction, ProgressNotify: c.ProgressNotify, MaxKeyBytes: key,

@@ -99,9 +99,9 @@ func New(cfg *Config, host sim.Host, fsync *sim.Quantiles) *Member {
 // Join returns a machine for a member that is to be added to a cluster that exists: its disk is empty, and it learns
 // everything from the leader.
 func Join(cfg *Config, host sim.Host, fsync *sim.Quantiles) *Member {
-	return &Member{
-		self: processIdentity{cfg: cfg, host: host}, storage: storage{EmptyData(), sim.NewDisk(cfg.Seed, host, fsync)},
-	}
+	disk := sim.NewDisk(cfg.Seed, host, fsync)
+	disk.IOPS = cfg.IOPS
+	return &Member{self: processIdentity{cfg: cfg, host: host}, storage: storage{EmptyData(), disk}}
 }
 
 // Swap puts another directory in the place of this one, from which no process runs, and returns the old one.

@@ -15,6 +15,7 @@ type Config struct {
 	ApplyCost     sim.Time   // service time of applying one entry
 	WriteCost     sim.Time   // of the log's device for one entry
 	DiskRate      int        // bytes per microsecond that it takes; 0: any number
+	IOPS          int        // fsyncs a second that it allows; 0: any number
 	SnapshotCount raft.Index // entries between two snapshots on disk (--snapshot-count)
 	CatchUp       raft.Index // entries kept in memory behind a snapshot, for slow followers (--snapshot-catchup-entries)
 	Seed          uint64

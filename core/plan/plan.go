@@ -11,19 +11,43 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 )
 
-// Plan is what somebody expects of a Kubernetes cluster, and the machines that its etcd is to have.
+// Plan is what somebody expects of an etcd cluster, and the machines that it is to have.
 type Plan struct {
+	Kubernetes
+	Keys
+	Maintenance
+	Machines
+}
+
+// Kubernetes is the cluster that keeps its state in etcd. All zero: there is none.
+type Kubernetes struct {
 	Nodes, Pods int64
 	Changes     int64 // how often a pod is written, a second
 	PodBytes    int64
 	Events      sim.Time // how long they are kept (kube-apiserver --event-ttl)
-	Watchers    int64    // clients that watch all pods
-	Compaction  sim.Time // how often the API server has history compacted (--etcd-compaction-interval); 0: never
+}
 
-	Members          int64
-	Fsync50, Fsync99 sim.Time
-	Network          sim.Time // one way
-	Quota            int64
+// Keys is what is stored and asked beside that, in etcd's own words.
+type Keys struct {
+	Objects, ObjectBytes int64
+	Puts, Reads          int64 // a second
+	Watchers             int64 // clients that watch all pods and objects
+}
+
+// Maintenance is what keeps the database small.
+type Maintenance struct {
+	Compaction sim.Time // how often history is compacted (kube-apiserver --etcd-compaction-interval); 0: never
+	Retention  sim.Time // how much of it stays at least (--auto-compaction-retention)
+	Defrag     sim.Time // how often the file is defragmented; 0: never
+	Quota      int64
+}
+
+// Machines are those of the members.
+type Machines struct {
+	Members, Processors, Memory int64
+	Fsync50, Fsync99            sim.Time
+	IOPS, DiskRate              int64    // fsyncs and MB a second
+	Network                     sim.Time // one way
 }
 
 // Default is a cluster of the middle size: what a form begins with.
@@ -35,19 +59,26 @@ type Size struct {
 	Plan
 }
 
-// Sizes are the plans to start from. The disk is that of preset etcd, an SSD.
+// Sizes are the plans to start from. The disk is that of preset etcd, an SSD; processors, memory and IOPS are those
+// of the examples on etcd's hardware page.
 var Sizes = [...]Size{
-	{"small", of(50, 1000, 4, 50, 2<<30)}, {"medium", of(500, 10_000, 40, 200, 8<<30)},
-	{"large", of(3000, 90_000, 300, 300, 8<<30)},
+	{"small", of(Kubernetes{Nodes: 50, Pods: 1000, Changes: 4}, Keys{Reads: 20, Watchers: 50}, 2<<30, 2, 1500)},
+	{"medium", of(Kubernetes{Nodes: 500, Pods: 10_000, Changes: 40}, Keys{Reads: 200, Watchers: 200}, 8<<30, 8, 7500)},
+	{"large", of(Kubernetes{Nodes: 3000, Pods: 90_000, Changes: 300}, Keys{Reads: 1000, Watchers: 300}, 8<<30, 16,
+		15_000)},
+	{"etcd", of(Kubernetes{}, Keys{Objects: 100_000, Puts: 200, Reads: 500, Watchers: 10}, 2<<30, 4, 4500)},
 }
 
-func of(nodes, pods, changes, watchers, quota int64) Plan {
-	return Plan{Nodes: nodes, Pods: pods, Changes: changes, PodBytes: 6000, Events: sim.Hour, Watchers: watchers,
-		Compaction: 5 * sim.Minute, Members: 3, Fsync50: 650, Fsync99: 4000, Network: 120, Quota: quota}
+func of(k Kubernetes, keys Keys, quota, processors, iops int64) Plan {
+	k.PodBytes, k.Events, keys.ObjectBytes = 6000, sim.Hour, 1000
+	return Plan{k, keys, Maintenance{Compaction: 5 * sim.Minute, Retention: 5 * sim.Minute, Quota: quota},
+		Machines{Members: 3, Processors: processors, Memory: processors * (4 << 30), Fsync50: 650, Fsync99: 4000,
+			IOPS: iops, DiskRate: 125, Network: 120}}
 }
 
 // Field is one figure of a plan, as a form asks for it.
 type Field struct {
+	Heading          string // of the group that begins with it
 	Key, Label, Note string
 	Least, Most      int64
 	unit             unit
@@ -61,52 +92,86 @@ const (
 	number unit = iota
 	size
 	duration
+	period // a duration, or never: 0
 )
 
+const never = "never"
+
 func (u unit) print(n int64) string {
-	switch u {
-	case size:
+	switch {
+	case u == number:
+		return text.Decimal(n)
+	case u == size && n%1000 == 0 && n < 1<<20:
+		return text.Decimal(n/1000) + "kB"
+	case u == size:
 		return config.Size(n)
-	case duration:
-		return config.Duration(sim.Time(n))
+	case u == period && n == 0:
+		return never
 	}
-	return text.Decimal(n)
+	return config.Duration(sim.Time(n))
 }
 
+// read takes numbers also as results have them: 10,000.
 func (u unit) read(s string) (int64, error) {
-	switch u {
-	case size:
+	switch {
+	case u == number:
+		n, err := strconv.ParseInt(strings.ReplaceAll(s, ",", ""), 10, 64)
+		if err == nil && s == text.Grouped(n) {
+			return n, nil
+		}
+		return strconv.ParseInt(s, 10, 64)
+	case u == size:
 		return config.ParseSize(config.Pair{Value: s})
-	case duration:
-		t, err := sim.ParseTime(s)
-		return int64(t), err
+	case u == period && (s == never || s == "0"):
+		return 0, nil
 	}
-	return strconv.ParseInt(s, 10, 64)
+	t, err := sim.ParseTime(s)
+	return int64(t), err
 }
+
+const minute, day = int64(sim.Minute), 24 * int64(sim.Hour)
 
 // Fields are the figures of a plan, in the order of the form.
 var Fields = [...]Field{
-	{"nodes", "Nodes", "", 1, 10_000, number, func(p *Plan) *int64 { return &p.Nodes }},
-	{"pods", "Pods", "", 1, 500_000, number, func(p *Plan) *int64 { return &p.Pods }},
-	{"changes", "Pods that change a second", "rollouts, restarts and reports: writes of a pod", 0, 5000, number,
+	{"Kubernetes", "nodes", "Nodes", "", 0, 10_000, number, func(p *Plan) *int64 { return &p.Nodes }},
+	{"", "pods", "Pods", "", 0, 500_000, number, func(p *Plan) *int64 { return &p.Pods }},
+	{"", "changes", "Pods that change a second", "rollouts, restarts and reports: writes of a pod", 0, 5000, number,
 		func(p *Plan) *int64 { return &p.Changes }},
-	{"pod-size", "Size of one pod", "as stored: about half of kubectl get pod -o json", 100, 1_000_000, size,
+	{"", "pod-size", "Size of one pod", "as stored: about half of kubectl get pod -o json", 100, 1_000_000, size,
 		func(p *Plan) *int64 { return &p.PodBytes }},
-	{"events", "Events kept", "one for each write of a pod", int64(sim.Minute), 24 * int64(sim.Hour), duration,
+	{"", "events", "Events kept", "one for each write of a pod", minute, day, duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Events) }},
-	{"watchers", "Watching clients", "those that watch all pods", 0, 100_000, number,
+
+	{"Other objects, reads and watches", "objects", "Other objects", "custom resources, or keys of any program", 0,
+		10_000_000, number, func(p *Plan) *int64 { return &p.Objects }},
+	{"", "object-size", "Size of one", "", 1, 1_000_000, size, func(p *Plan) *int64 { return &p.ObjectBytes }},
+	{"", "writes", "Writes of them a second", "", 0, 50_000, number, func(p *Plan) *int64 { return &p.Puts }},
+	{"", "reads", "Reads a second", "linearizable, of one key, at the leader", 0, 100_000, number,
+		func(p *Plan) *int64 { return &p.Reads }},
+	{"", "watchers", "Watching clients", "each watches all pods and other objects", 0, 100_000, number,
 		func(p *Plan) *int64 { return &p.Watchers }},
-	{"compaction", "History compacted every", "by the API server; 0h: never", 0, 24 * int64(sim.Hour), duration,
+
+	{"Maintenance", "compaction", "History compacted every", "a time, or: never", minute, day, period,
 		func(p *Plan) *int64 { return (*int64)(&p.Compaction) }},
-	{"members", "Members", "", 1, 9, number, func(p *Plan) *int64 { return &p.Members }},
-	{"fsync-p50", "Disk: one fsync takes", "half of them are faster", 10, int64(sim.Second), duration,
-		func(p *Plan) *int64 { return (*int64)(&p.Fsync50) }},
-	{"fsync-p99", "and 99 of 100 at most", "", 10, 2 * int64(sim.Second), duration,
-		func(p *Plan) *int64 { return (*int64)(&p.Fsync99) }},
-	{"network", "Network between members", "one way", 50, 200 * int64(sim.Millisecond), duration,
-		func(p *Plan) *int64 { return (*int64)(&p.Network) }},
-	{"quota", "Quota", "the database may not grow beyond it", 64 << 20, 100 << 30, size,
+	{"", "retention", "History kept", "at least", minute, day, duration,
+		func(p *Plan) *int64 { return (*int64)(&p.Retention) }},
+	{"", "defrag", "Defragmented every", "a time, or: never", 10 * minute, 30 * day, period,
+		func(p *Plan) *int64 { return (*int64)(&p.Defrag) }},
+	{"", "quota", "Quota", "the database may not grow beyond it", 64 << 20, 100 << 30, size,
 		func(p *Plan) *int64 { return &p.Quota }},
+
+	{"Machines", "members", "Members", "", 1, 9, number, func(p *Plan) *int64 { return &p.Members }},
+	{"", "cpu", "Processors of each", "", 1, 64, number, func(p *Plan) *int64 { return &p.Processors }},
+	{"", "memory", "Memory of each", "", 256 << 20, 1 << 40, size, func(p *Plan) *int64 { return &p.Memory }},
+	{"", "fsync-p50", "Disk: one fsync takes", "half of them are faster", 10, int64(sim.Second), duration,
+		func(p *Plan) *int64 { return (*int64)(&p.Fsync50) }},
+	{"", "fsync-p99", "and 99 of 100 at most", "", 10, 2 * int64(sim.Second), duration,
+		func(p *Plan) *int64 { return (*int64)(&p.Fsync99) }},
+	{"", "iops", "Disk: IOPS", "left for the log: each fsync takes one", 10, 1_000_000, number,
+		func(p *Plan) *int64 { return &p.IOPS }},
+	{"", "disk-rate", "Disk: MB a second", "", 1, 10_000, number, func(p *Plan) *int64 { return &p.DiskRate }},
+	{"", "network", "Network between members", "one way", 50, 200 * int64(sim.Millisecond), duration,
+		func(p *Plan) *int64 { return (*int64)(&p.Network) }},
 }
 
 // ErrInvalid is what errors about a plan wrap.
@@ -134,7 +199,7 @@ func (f *Field) Set(p *Plan, s string) error {
 }
 
 func (f *Field) check(p *Plan) error {
-	if n := *f.in(p); n < f.Least || n > f.Most {
+	if n := *f.in(p); (n < f.Least || n > f.Most) && (f.unit != period || n != 0) {
 		return f.wants(f.unit.print(n))
 	}
 	return nil
@@ -151,7 +216,12 @@ func (p Plan) Validate() error {
 			return err
 		}
 	}
-	if p.Fsync99 < p.Fsync50 {
+	switch {
+	case p.Changes > 0 && p.Pods == 0:
+		return &Error{"changes", "0 while there are no pods", text.Decimal(p.Changes)}
+	case p.Puts > 0 && p.Objects == 0:
+		return &Error{"objects", "at least 1 while they are written", "0"}
+	case p.Fsync99 < p.Fsync50:
 		return &Error{"fsync-p99", "at least that of fsync-p50, " + duration.print(int64(p.Fsync50)),
 			duration.print(int64(p.Fsync99))}
 	}
@@ -182,7 +252,7 @@ func Parse(text string) (Plan, error) {
 				return p, err
 			}
 		case word != "":
-			return p, &Error{"plan", "size=small, medium or large, or one of its figures", strconv.Quote(word)}
+			return p, &Error{"plan", "size=small, medium, large or etcd, or one of its figures", strconv.Quote(word)}
 		}
 	}
 	return p, p.Validate()

@@ -9,7 +9,7 @@ import (
 )
 
 // run carries out a simulation to its end.
-func run(t *testing.T, p Plan) *Simulation {
+func run(t testing.TB, p Plan) *Simulation {
 	t.Helper()
 	s, err := New(p)
 	if err != nil {
@@ -25,22 +25,40 @@ func run(t *testing.T, p Plan) *Simulation {
 
 // TestLimits makes one thing scarce at a time: that is the limit which is named.
 func TestLimits(t *testing.T) {
-	small := Sizes[0].Plan
-	for _, c := range []struct {
-		first string
-		alter func(*Plan)
-	}{
-		{"Time to write, 99 of 100", func(p *Plan) { p.Fsync50, p.Fsync99 = 50_000, 300_000 }},
-		{"Database file", func(p *Plan) { p.Quota = 64 << 20 }},
+	for text, want := range map[string]string{
+		"fsync-p50=50ms&fsync-p99=300ms&reads=0":       "Time to write, 99 of 100",
+		"iops=10&reads=0":                              "Time to write, 99 of 100",
+		"compaction=never":                             "Database file",
+		"retention=4h&quota=256MiB":                    "Database file",
+		"defrag=24h&disk-rate=5":                       "Pause for a defragmentation",
+		"cpu=1&reads=30,000":                           "Reads",
+		"objects=1000&object-size=300kB&memory=256MiB": "Memory of a member",
+		// Values of which a thousand at a time would not fit into a browser.
+		"objects=1&object-size=1000kB&writes=500&watchers=0&quota=100GiB&memory=1024GiB": "Writes",
 	} {
-		p := small
-		c.alter(&p)
-		rows := run(t, p).Rows()
-		for _, r := range rows {
-			if (r.Used() >= 70) != (r.What == c.first) {
-				t.Errorf("%s is scarce, and of %s %d %% are used", c.first, r.What, r.Used())
-			}
+		p, err := Parse("size=small&events=1m&" + text)
+		if err != nil {
+			t.Fatal(err)
 		}
+		if r := First(run(t, p).Rows()); r.What != want || r.Used() < Tight {
+			t.Errorf("%s: %s %d %%; want %s", text, r.Verdict(), r.Used(), want)
+		}
+	}
+}
+
+// TestFewObjects: who has fewer objects than one in so many has as many bytes as they take, and they do not multiply.
+func TestFewObjects(t *testing.T) {
+	p, _ := Parse("size=etcd&objects=10&object-size=100kB&writes=1")
+	f := NewFilling(p, NewStore(30), 30)
+	f.Begin()
+	if _, used := f.Sizes(); used < 1_000_000 || used > 2_000_000 {
+		t.Errorf("1 MB take %d bytes", used)
+	}
+	for f.Now < sim.Hour {
+		f.Step()
+	}
+	if _, used := f.Sizes(); used > 70_000_000 {
+		t.Errorf("at most ten minutes of 100 kB a second take %d bytes", used)
 	}
 }
 
@@ -109,12 +127,19 @@ func TestText(t *testing.T) {
 			t.Errorf("%s is %v, %v", z.Name, again, err)
 		}
 	}
-	for text, key := range map[string]string{"nodes=0": "nodes", "nodes=": "nodes", "nodes=1&pods=x": "pods",
+	for text, key := range map[string]string{"nodes=1,5": "nodes", "nodes=": "nodes", "nodes=1&pods=x": "pods",
 		"pods=-1": "pods", "quota=1": "quota", "network=5": "network", "fsync-p50=1s": "fsync-p99", "size=huge": "plan",
-		"weight=1": "plan", "events=99999999h": "events"} {
+		"weight=1": "plan", "events=99999999h": "events", "pods=0": "changes", "writes=1": "objects",
+		"compaction=1s": "compaction", "retention=never": "retention"} {
 		var wrong *Error
 		if _, err := Parse(text); !errors.As(err, &wrong) || wrong.Key != key || !errors.Is(err, ErrInvalid) {
 			t.Errorf("%s: %v, want it to be about %s", text, err, key)
 		}
+	}
+}
+
+func BenchmarkMedium(b *testing.B) {
+	for b.Loop() {
+		run(b, Default())
 	}
 }

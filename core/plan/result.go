@@ -13,6 +13,7 @@ type Unit string
 // The units.
 const (
 	Bytes          Unit = "bytes"
+	Percent        Unit = "%"
 	Micros         Unit = "µs"
 	PerSecond      Unit = "a second"
 	BytesPerSecond Unit = "bytes a second"
@@ -42,6 +43,8 @@ func (u Unit) Text(n int64) string {
 		return text.Size(n)
 	case BytesPerSecond:
 		return text.Size(n) + "/s"
+	case Percent:
+		return text.Grouped(n) + " %"
 	case Micros:
 		return text.Span(sim.Time(n))
 	}
@@ -50,56 +53,81 @@ func (u Unit) Text(n int64) string {
 
 // What results go by beside the simulation.
 const (
-	slowRequest  = 100 * sim.Millisecond // etcd logs a warning (--warning-apply-duration)
-	slowSnapshot = 30 * sim.Second       // likewise, when one is sent
-	diskRate     = 125                   // bytes a microsecond, as in preset etcd
-	memory       = 8_000_000_000         // of a typical member (op-guide/hardware.md)
-	process      = 48_000_000            // what a member takes that holds nearly nothing (op-guide/performance.md)
-	keyBytes     = 300                   // of memory, beside the value (docs/figures.md, the store beside etcd's)
-	logEntries   = 5000                  // kept in memory (--snapshot-catchup-entries)
-	perGB        = 15 * sim.Second       // to recover from a disk of 100 MB/s (op-guide/hardware.md)
-	gigabyte     = 1_000_000_000
-	simulatedNow = "simulated"
+	slowRequest = 100 * sim.Millisecond // etcd logs a warning (--warning-apply-duration)
+	timeout     = 7 * sim.Second        // of a request: 5 s and two election timeouts (config.go, ReqTimeout)
+	process     = 48_000_000            // what a member takes that holds nearly nothing (op-guide/performance.md)
+	keyBytes    = 300                   // of memory, beside the value (docs/figures.md, the store beside etcd's)
+	logEntries  = 5000                  // kept in memory (--snapshot-catchup-entries)
+	gigabyte    = 1_000_000_000
 )
 
 // Rows returns the results of a simulation that is done.
-func (s *Simulation) Rows() []Row {
-	p := &s.plan
-	planned, highest := s.trial.Rates[0], s.trial.Rates[1]
-	perHour, mean := p.Writes()
-	last := s.Samples[len(s.Samples)-1]
-	sizes := simulatedNow
-	if s.filling.Share > 1 {
-		n := text.Decimal(s.filling.Share)
-		sizes = "simulated with one object and write in " + n + ", sizes × " + n
+func (s *Simulation) Rows() []Row { return append(s.requests(), s.database()...) }
+
+// requests is how many writes and reads there may be, and how long they take.
+func (s *Simulation) requests() (rows []Row) {
+	p, most := &s.Plan, s.trials[mostWrites].Writes
+	if _, mean := p.Writes(); most.PerSecond*mean > p.DiskRate*int64(sim.Second)*2/3 {
+		most.Binds = "disk's rate" // whichever stage waits for it
 	}
-	keys := p.Pods + 2*p.Nodes + p.Changes*int64(p.Events/sim.Second)
-	rows := []Row{
-		{"Writes", PerSecond, perHour / int64(sim.Hour/sim.Second), highest.PerSecond,
-			"writes queue, then time out",
-			simulatedNow + ": " + text.Grouped(callers) + " callers, bound by " + binds(highest.Binds)},
-		{"Time to write, 50 of 100", Micros, int64(planned.P50), 0, "", simulatedNow},
-		{"Time to write, 99 of 100", Micros, int64(planned.P99), int64(slowRequest), "etcd logs slow requests",
-			simulatedNow},
-		{"Database file", Bytes, last.File, p.Quota, "NOSPACE alarm: no more writes", sizes},
-		{"Database in use", Bytes, last.InUse, 0, "", sizes},
-		{"Memory of a member", Bytes, last.InUse + keys*keyBytes + logEntries*mean + process, memory,
-			"the system ends the process", "calculated: database in use, index, log"},
-		{"Fan-out to watching clients", BytesPerSecond, p.Changes * p.PodBytes * p.Watchers, sim.LineRate * int64(sim.Second),
-			"clients fall behind, then 410 Gone", "calculated: each change to each client, 10 Gbit/s"},
-		{"Start after a crash", Micros, last.InUse * int64(perGB) / gigabyte, 0, "",
-			"calculated: 15 s a GB, etcd's hardware page"},
-		{"Snapshot to another member", Micros, last.File / diskRate, int64(slowSnapshot), "etcd logs slow snapshots",
-			"calculated: 125 MB/s"},
-	}
-	if at := s.Reached(); at > 0 {
-		how := sizes
-		if s.Full == 0 {
-			how = "continued in a straight line"
+	for _, c := range [...]struct {
+		what, p50, p99 string
+		perSecond      int64
+		got, most      Rate
+	}{
+		{"Writes", "Time to write, 50 of 100", "Time to write, 99 of 100", p.rate(), s.trials[planned].Writes, most},
+		{"Reads", "Time to read, 50 of 100", "Time to read, 99 of 100", p.Reads, s.trials[planned].Reads,
+			s.trials[mostReads].Reads},
+	} {
+		known := "simulated: " + text.Grouped(int64(s.callers)) + " callers, bound by " + binds(c.most.Binds)
+		if c.most.Count == 0 {
+			known = "simulated: none was answered in time"
 		}
-		rows = append(rows, Row{"Quota reached after", Micros, int64(at), 0, "", how})
+		rows = append(rows, Row{c.what, PerSecond, c.perSecond, about(c.most.PerSecond), "they queue, then time out", known})
+		if c.perSecond > 0 && c.got.Count > 0 {
+			known = "simulated: " + text.Grouped(c.got.Count) + " of them"
+			rows = append(rows, Row{c.p50, Micros, int64(c.got.P50), 0, "", known},
+				Row{c.p99, Micros, int64(c.got.P99), int64(slowRequest), "etcd logs slow requests", known})
+		}
 	}
-	return rows
+	costs := p.times().Costs
+	busy := sim.Time(p.rate())*costs.Write + sim.Time(p.Reads)*costs.Read
+	return append(rows,
+		Row{"Processors of the leader", Percent, int64((100*busy + sim.Second - 1) / sim.Second), 100,
+			"requests queue, then time out", "calculated: writes and reads together"},
+		Row{"Fan-out to watching clients", BytesPerSecond, (p.Changes*p.PodBytes + p.Puts*p.ObjectBytes) * p.Watchers,
+			sim.LineRate * int64(sim.Second), "clients fall behind, then 410 Gone",
+			"calculated: each change to each client, 10 Gbit/s"})
+}
+
+// database is how large that gets, and what follows from its size.
+func (s *Simulation) database() []Row {
+	p, most, known := &s.Plan, s.Most, "simulated"
+	if n := text.Grouped(s.filling.Share); s.filling.Share > 1 {
+		known = "simulated at a scale of 1 to " + n
+	}
+	reached := s.Reached()
+	if reached > s.Full {
+		most.File, most.InUse, known = p.Quota, p.Quota, "continued in a straight line"
+	}
+	rows := []Row{{"Database file", Bytes, most.File, p.Quota, "NOSPACE alarm: no more writes", known},
+		{"Database in use", Bytes, most.InUse, 0, "", known}}
+	if reached > 0 {
+		rows = append(rows, Row{"Quota reached after", Micros, int64(reached), 0, "", known})
+	}
+	const byDisk = "calculated: the size at the disk's rate"
+	if copied := s.filling.Defragmented; copied > 0 {
+		rows = append(rows, Row{"Pause for a defragmentation", Micros, copied / p.DiskRate, int64(timeout),
+			"requests at that member time out", byDisk})
+	}
+	_, mean := p.Writes()
+	keys := p.Pods + 2*p.Nodes + p.Objects + p.Changes*int64(p.Events/sim.Second)
+	return append(rows,
+		Row{"Memory of a member", Bytes, most.InUse + keys*keyBytes + logEntries*mean + process, p.Memory,
+			"the system ends the process", "calculated: database in use, index, log"},
+		// 1 GB in 15 s at 100 MB/s (op-guide/hardware.md).
+		Row{"Start after a crash", Micros, most.InUse * 3 / 2 / p.DiskRate, 0, "", "calculated: by etcd's hardware page"},
+		Row{"Snapshot to another member", Micros, most.File / min(p.DiskRate, sim.LineRate), 0, "", byDisk})
 }
 
 // CSV returns the results as comma-separated values, in plain numbers, and behind them the sizes over time.
@@ -114,19 +142,24 @@ func (s *Simulation) CSV() string {
 		line(r.What, r.Value, r.Limit, r.Unit, r.Known)
 	}
 	for _, x := range s.Samples {
-		line("Database file after "+x.At.String(), x.File, s.plan.Quota, Bytes, "")
+		line("Database file after "+x.At.String(), x.File, s.Plan.Quota, Bytes, "")
 		line("Database in use after "+x.At.String(), x.InUse, 0, Bytes, "")
 	}
 	return b.String()
 }
 
-// binds says what holds writes up.
+// about keeps two digits of a highest rate: a trial is too short for more. It is never 0, which means no limit.
+func about(n int64) int64 {
+	if n < 100 {
+		return max(n, 1)
+	}
+	return 10 * about((n+5)/10)
+}
+
+// binds says what holds requests up. Entries wait to be applied while the next ones are synced.
 func binds(stage string) string {
-	switch stage {
-	case "disk":
+	if stage == "disk" || stage == "apply" {
 		return "fsync"
-	case "quorum":
-		return "the quorum"
 	}
 	return "the " + stage
 }
@@ -140,68 +173,61 @@ func (s *Simulation) Reached() sim.Time {
 	n := len(s.Samples)
 	before, last := s.Samples[n*3/4], s.Samples[n-1]
 	grown := last.InUse - before.InUse
-	const noise = 50 // compactions make it go up and down by less than one in so many
-	if s.plan.Compaction > 0 || grown < last.InUse/noise {
+	if s.Plan.Compaction > 0 || grown <= 0 {
 		return 0
 	}
 	seconds := int64((last.At - before.At) / sim.Second)
-	return last.At + sim.Time((s.plan.Quota-last.File)/max(grown/seconds, 1))*sim.Second
+	return last.At + sim.Time((s.Plan.Quota-last.File)/max(grown/seconds, 1))*sim.Second
 }
 
-// Verdict says whether the plan fits, and what its first limit is.
-func Verdict(rows []Row) string {
-	const tight = 70
-	first := 0
+// First returns the row whose limit is the nearest.
+func First(rows []Row) *Row {
+	first := &rows[0]
 	for i := range rows {
-		if rows[i].Used() > rows[first].Used() {
-			first = i
+		if rows[i].Used() > first.Used() {
+			first = &rows[i]
 		}
 	}
-	r := &rows[first]
+	return first
+}
+
+// Tight is from which percentage on a limit is near.
+const Tight = 70
+
+// Verdict says whether a plan fits whose first limit is that of a row.
+func (r *Row) Verdict() string {
 	says := "It fits."
 	switch used := r.Used(); {
 	case used >= 100:
 		says = "It does not fit."
-	case used >= tight:
+	case used >= Tight:
 		says = "It is tight."
 	}
-	used := text.Decimal(int64(r.Used())) + " % of " + r.Unit.Text(r.Limit)
-	return says + " The first limit: " + r.What + ", " + used + "."
-}
-
-// Growth returns some of the samples, as many as can be read.
-func (s *Simulation) Growth() (list []Sample) {
-	const lines = 8
-	for i, x := range s.Samples {
-		if (i+1)*lines/len(s.Samples) != i*lines/len(s.Samples) {
-			list = append(list, x)
-		}
-	}
-	return list
+	return says + " The first limit: " + r.What + "."
 }
 
 // Advice is what etcd's documents and the article say of such a plan.
 func (s *Simulation) Advice() []string {
 	const fsync = 10 * sim.Millisecond
-	last := s.Samples[len(s.Samples)-1]
 	quota := "within etcd's advice: 2 GiB by default, 8 GiB at the most"
-	if s.plan.Quota > 8<<30 {
+	if s.Plan.Quota > 8<<30 {
 		quota = "above etcd's advice of at most 8 GiB"
 	}
 	disk := "as etcd advises: below 10 ms"
-	if s.plan.Fsync99 >= fsync {
+	if s.Plan.Fsync99 >= fsync {
 		disk = "slower than etcd advises: below 10 ms"
 	}
 	return []string{
 		"Quota: " + quota + ".", "Disk, 99 of 100 fsyncs: " + disk + ".",
-		"Machines: " + machines(s.rate(), last.InUse) + ".", "Database: " + band(last.File) + ".",
+		"IOPS: etcd asks for 50 at least, and for 500 under heavy load.",
+		"Machines: " + machines(s.Plan.rate()+s.Plan.Reads, s.Most.InUse) + ".", "Database: " + band(s.Most.File) + ".",
 	}
 }
 
 // machines is what etcd's hardware page recommends (op-guide/hardware.md, example configurations).
-func machines(perSecond int, bytes int64) string {
+func machines(perSecond, bytes int64) string {
 	for _, c := range [...]struct {
-		perSecond int
+		perSecond int64
 		bytes     int64
 		text      string
 	}{

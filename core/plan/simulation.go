@@ -7,9 +7,11 @@ import (
 )
 
 const (
-	fillWrites  = 40_000 // that a store is filled with, so that it takes no more than a second
-	samplesMost = 48
-	callers     = 1000 // who write at a time when the highest rate is looked for, as in etcd's own table
+	fillWrites      = 20_000 // that a store is filled with, so that it takes no more than a second
+	compactionsMany = 100    // each reads the whole store, which is to be smaller then
+	samplesMost     = 240
+	callersMost     = 1000 // who ask at a time, as in etcd's own table
+	hosts           = 4    // that they are on: so all have begun sooner
 )
 
 // Sample is how long the database file was at an instant, and how much of it was in use.
@@ -18,38 +20,70 @@ type Sample struct {
 	File, InUse int64
 }
 
-// Simulation finds out what a plan comes to: it fills a store as long as it takes until the file grows no more, and
-// lets a cluster have the plan's writes, and then as many as it takes.
+// Simulation finds out what a plan comes to: it fills a store until the file grows no more, and lets clusters have
+// the plan's writes and reads, and as many of each as they take.
 type Simulation struct {
+	Plan    Plan
 	Samples []Sample
+	Most    Sample   // the largest sizes that there were
 	Full    sim.Time // when the quota is reached; 0: not within the samples
 
-	plan    Plan
 	filling *Filling
 	span    sim.Time // that it lasts
 	filled  bool
-	trial   *Trial
+	callers int
+	trials  [3]*Trial
 }
+
+// The trials.
+const (
+	planned = iota
+	mostWrites
+	mostReads
+)
 
 // New returns the simulation of a plan, before its first step.
 func New(p Plan) (*Simulation, error) {
 	if err := p.Validate(); err != nil {
 		return nil, err
 	}
-	s := &Simulation{plan: p, span: p.Events + 4*max(p.Compaction, 15*sim.Minute)}
-	share := p.Share(s.span, fillWrites)
+	_, mean := p.Writes()
+	s := &Simulation{Plan: p, span: p.settled() + 2*max(p.Compaction, 15*sim.Minute),
+		callers: min(callersMost, bytesMost/4/int(mean)) / hosts * hosts} // each is to have several turns
+	writes := int64(fillWrites)
+	if p.Compaction > 0 && s.span/p.Compaction > compactionsMany {
+		writes /= 3
+	}
+	share := p.Share(s.span, writes)
 	s.filling = NewFilling(p, NewStore(share), share)
 	s.filling.Begin()
+	s.sample()
+
+	// One key, so that every read finds a value.
+	load := func(host, callers int, perSecond int64, reads int) script.Load {
+		return script.Load{Client: script.ClientName(host), Clients: callers, PerSecond: int(perSecond), Reads: reads,
+			ValSize: int(mean), KeySpace: 1}
+	}
+	const soon = 100 // writes a second: the first is there when reads are measured
+	all := [len(s.trials)][]script.Load{
+		planned:   {load(1, s.callers, max(p.rate(), 1), 0), load(2, s.callers, max(p.Reads, 1), 100)},
+		mostReads: {load(1, s.callers/2, 0, 100), load(2, s.callers/2, 0, 100), load(3, 1, soon, 0)},
+	}
+	for host := 1; host <= hosts; host++ {
+		all[mostWrites] = append(all[mostWrites], load(host, s.callers/hosts, 0, 0))
+	}
 	c := config.Default()
-	c.Members, c.Own = int(p.Members), p.times()
-	_, mean := p.Writes()
-	var err error
-	s.trial, err = NewTrial(c, []script.Load{{PerSecond: s.rate(), ValSize: int(mean)}},
-		[]script.Load{{Clients: callers, ValSize: int(mean)}})
-	return s, err
+	c.Members, c.Clients, c.Own = int(p.Members), hosts, p.times()
+	for i, loads := range all {
+		var err error
+		if s.trials[i], err = NewTrial(c, loads...); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
 }
 
-// times are those of preset etcd with the plan's disk and network; timers follow the network as etcd advises: a
+// times are those of preset etcd with the plan's machines; timers follow the network as etcd advises: a
 // heartbeat in a round trip at the least (tuning.md).
 func (p *Plan) times() *config.Preset {
 	c := config.Config{Preset: "etcd"}
@@ -64,42 +98,56 @@ func (p *Plan) times() *config.Preset {
 	t.Fsync = []sim.Quantile{{PPM: 0, At: p.Fsync50 * 2 / 5}, {PPM: 500_000, At: p.Fsync50},
 		{PPM: 900_000, At: min(p.Fsync50*3/2, p.Fsync99)}, {PPM: 990_000, At: p.Fsync99},
 		{PPM: 1_000_000, At: p.Fsync99 * 5 / 2}}
+	t.IOPS, t.DiskRate = int(p.IOPS), int(p.DiskRate)
+	k, n := t.Costs, p.Processors
+	t.Costs = config.Costs{Write: shared(k.Write, n), Read: shared(k.Read, n), Forward: shared(k.Forward, n),
+		Flush: shared(k.Flush, n), Message: shared(k.Message, n), Byte: shared(k.Byte, n)}
 	return &t
 }
 
+// shared returns a cost of preset etcd for a machine with so many processors. It is Amdahl's law through two known
+// points: eight processors take that cost, and one takes three times as long (docs/figures.md, what things cost).
+func shared[T int | sim.Time](cost T, processors int64) T {
+	n := T(processors)
+	return cost * (5*n + 16) / (7 * n)
+}
+
 // rate returns the plan's writes a second.
-func (s *Simulation) rate() int {
-	perHour, _ := s.plan.Writes()
-	return int(max(perHour/int64(sim.Hour/sim.Second), 1))
+func (p *Plan) rate() int64 {
+	const hour = int64(sim.Hour / sim.Second)
+	perHour, _ := p.Writes()
+	return (perHour + hour/2) / hour
 }
 
 // Step goes on for some milliseconds of computing. It returns how many percent are done; at 100 there is nothing more
 // to do. Where the steps end makes no difference to the results.
 func (s *Simulation) Step() (percent int, err error) {
-	const batches, half = 50, 50
-	for range batches {
-		if s.filled {
-			if !s.trial.Done() {
-				err = s.trial.Step()
-			}
-			return half + s.trial.progress()/2, err
+	const batches, part = 50, 100 / (1 + len(s.trials))
+	if !s.filled {
+		for i := 0; i < batches && !s.filled; i++ {
+			s.filling.Step()
+			s.sample()
 		}
-		s.fill()
+		return int(sim.Time(part) * min(s.filling.Now, s.span) / s.span), nil
 	}
-	return int(half * min(s.filling.Now, s.span) / s.span), nil
+	for i, t := range s.trials {
+		if !t.Done() {
+			return part * (1 + i), t.Step()
+		}
+	}
+	return 100, nil
 }
 
-// fill lets a batch be written, and ends when the time is over or the quota is reached.
-func (s *Simulation) fill() {
-	s.filling.Step()
+// sample notes the sizes, and ends the filling when the time is over or the quota is reached.
+func (s *Simulation) sample() {
 	now := s.filling.Now
 	file, used := s.filling.Sizes()
-	full := file >= s.plan.Quota
-	if n := sim.Time(len(s.Samples)); full || now >= s.span*(n+1)/samplesMost {
+	s.Most = Sample{now, max(s.Most.File, file), max(s.Most.InUse, used)}
+	if file >= s.Plan.Quota {
+		s.Full = now // at the start that is 0: one more step is taken
+	}
+	s.filled = s.Full > 0 || now >= s.span
+	if n := len(s.Samples); s.filled || now >= s.span*sim.Time(n)/samplesMost || file < s.Samples[n-1].File {
 		s.Samples = append(s.Samples, Sample{now, file, used})
 	}
-	if full {
-		s.Full = now
-	}
-	s.filled = full || now >= s.span
 }

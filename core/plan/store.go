@@ -10,7 +10,8 @@ type Simulated struct {
 
 // NewStore returns the store of a filling that has one object in so many, and so of a compaction's batch, too.
 func NewStore(share int64) Simulated {
-	return Simulated{mvcc.New(), max(mvcc.CompactionBatch/int(share), 1)}
+	const least = 10 // a commit for each row would take most of the time
+	return Simulated{mvcc.New(), max(mvcc.CompactionBatch/int(share), least)}
 }
 
 func (s Simulated) Put(key string, size int) {

@@ -12,31 +12,32 @@ import (
 
 // How much of a load is simulated, so that an answer takes a few seconds.
 const (
-	enough   = 5000                  // operations that a latency and a rate are taken from
-	warmUp   = 150 * sim.Millisecond // behind the start of a load: callers begin one after the other
-	spanMost = 10 * sim.Second       // of each load
-	slice    = 50 * sim.Millisecond  // after which it is seen whether there are enough
+	enough    = 3000                 // operations that latencies and rates are taken from
+	bytesMost = 32 << 20             // of all their values
+	warmUp    = 30 * sim.Millisecond // behind the start of the last caller
+	spanMost  = 30 * sim.Second      // of the load, and of the wait for a leader
+	slice     = 20 * sim.Millisecond // after which it is seen whether there are enough
 )
 
-// Rate is what a load got.
+// Rate is what the writes or the reads of a load got.
 type Rate struct {
-	PerSecond      int64
-	Mean, P50, P99 sim.Time
-	Binds          string // what its operations spent most of their time on
+	Count, PerSecond int64 // that were acknowledged
+	Mean, P50, P99   sim.Time
+	Binds            string // what they spent most of their time on
 }
 
-// Trial lets a cluster have loads, one after the other, and measures what each gets.
+// Trial lets a new cluster have loads, all at once, and measures what they get.
 type Trial struct {
-	Rates []Rate // of the loads that are over
+	Writes, Reads Rate // when it is done; zero if the cluster found no leader
 
-	world *world.World
-	loads [][]script.Load
-	from  sim.Time // of the load under way; 0: the cluster has no leader yet
+	world  *world.World // nil: it is done
+	loads  []script.Load
+	from   sim.Time // when the measure begins; 0: the cluster has no leader yet
+	before int      // operations that were acknowledged until then
 }
 
-// NewTrial returns a trial of some loads, each of which may be of several clients. One without an endpoint goes to the
-// leader.
-func NewTrial(c config.Config, loads ...[]script.Load) (*Trial, error) {
+// NewTrial returns a trial. A load without an endpoint goes to the leader.
+func NewTrial(c config.Config, loads ...script.Load) (*Trial, error) {
 	w, err := world.New(c, nil)
 	return &Trial{world: w, loads: loads}, err
 }
@@ -44,26 +45,25 @@ func NewTrial(c config.Config, loads ...[]script.Load) (*Trial, error) {
 // ErrBroken is what Step wraps when the simulated cluster fails.
 var ErrBroken = errors.New("plan: the simulation broke off")
 
-// Done reports whether all loads are over.
-func (t *Trial) Done() bool { return len(t.Rates) == len(t.loads) }
+// Done reports whether the results are there.
+func (t *Trial) Done() bool { return t.world == nil }
 
 // Step goes on for some milliseconds of computing.
 func (t *Trial) Step() error {
 	const turns = 5000
 	there := t.world.Advance((t.world.Now()/slice+1)*slice, turns)
-	if b := t.world.Broken(); b != nil {
+	switch b := t.world.Broken(); {
+	case b != nil:
 		return fmt.Errorf("%w: %s", ErrBroken, b.Text)
+	case !there:
+	case t.from > 0:
+		t.look()
+	case t.serves():
+		return t.begin()
+	case t.world.Now() > spanMost:
+		t.world = nil
 	}
-	if !there {
-		return nil
-	}
-	if t.from == 0 {
-		if t.serves() {
-			return t.begin()
-		}
-		return nil
-	}
-	return t.look()
+	return nil
 }
 
 // serves reports whether there is a leader and all members answer.
@@ -76,10 +76,11 @@ func (t *Trial) serves() bool {
 	return t.world.Leader() != nil
 }
 
-// begin begins the next load.
+// begin begins the loads.
 func (t *Trial) begin() error {
-	t.from = t.world.Now()
-	for _, l := range t.loads[len(t.Rates)] {
+	t.from = t.world.Now() + sim.Time(t.loads[0].Clients)*script.LoadClientGap + warmUp +
+		4*t.world.Preset().Peer[1].At
+	for _, l := range t.loads {
 		for i, m := range t.world.Members() {
 			if l.Endpoint == "" && m == t.world.Leader() {
 				l.Endpoint = script.MemberName(i + 1)
@@ -92,34 +93,23 @@ func (t *Trial) begin() error {
 	return nil
 }
 
-// look ends a load when enough of its operations have been measured.
-func (t *Trial) look() error {
-	now, from := t.world.Now(), t.from+warmUp+4*t.world.Preset().Peer[1].At
-	reads := t.loads[len(t.Rates)][0].Reads > 0
-	w := t.world.Observer().Monitor().Latency().Window(from, now, reads)
-	if now <= from || (w.Count < enough && now < from+spanMost) {
-		return nil
+// look ends the trial when enough operations have been measured.
+func (t *Trial) look() {
+	now, latency := t.world.Now(), t.world.Observer().Monitor().Latency()
+	if now <= t.from {
+		t.before = latency.Breakdowns().Len()
 	}
-	sum := sim.Time(0)
-	for _, d := range w.Sum {
-		sum += d
+	n := latency.Breakdowns().Len() - t.before
+	if n < enough && n*t.loads[0].ValSize < bytesMost && now < t.from+spanMost {
+		return
 	}
-	t.Rates = append(t.Rates, Rate{int64(w.PerSecond()), sum / sim.Time(max(w.Count, 1)), w.Percentile(50),
-		w.Percentile(99), w.Bottleneck()})
-	if t.Done() {
-		return nil
+	for _, r := range [...]*Rate{&t.Writes, &t.Reads} {
+		w, sum := latency.Window(t.from, now, r == &t.Reads), sim.Time(0)
+		for _, d := range w.Sum {
+			sum += d
+		}
+		*r = Rate{int64(w.Count), int64(w.PerSecond()), sum / sim.Time(max(w.Count, 1)), w.Percentile(50), w.Percentile(99),
+			w.Bottleneck()}
 	}
-	return t.begin()
-}
-
-// progress returns how many percent are over.
-func (t *Trial) progress() int {
-	if t.Done() {
-		return 100
-	}
-	part := 0
-	if t.from > 0 {
-		part = int(99 * min(t.world.Now()-t.from, spanMost) / spanMost)
-	}
-	return (100*len(t.Rates) + part) / len(t.loads)
+	t.world = nil
 }

@@ -121,20 +121,22 @@ var facts = [...]FactDoc{
 	{Of: "a", Name: "watches", Kind: NumberFact, Help: "How many watches of clients the API server has."},
 }
 
-// factHelp lists every fact as it is written in an expression, with its sentence.
-func factHelp(b *strings.Builder) {
-	owners := map[string]string{"n": "n1.", "c": "c1.", "a": "a1."}
+// Facts lists every fact as it is written in an expression, with its sentences.
+func Facts() (list [][2]string) {
 	for _, d := range facts {
-		name := owners[d.Of] + d.Name
+		name, help := d.Name, d.Help
+		if d.Of != "" {
+			name = d.Of + "1." + name
+		}
 		if d.Keyed {
 			name += keyed(d.Name)
 		}
-		b.WriteString("  " + name + "\n      " + d.Help)
 		if len(d.Values) > 0 {
-			b.WriteString(" One of: " + strings.Join(d.Values, ", ") + ".")
+			help += " One of: " + strings.Join(d.Values, ", ") + "."
 		}
-		b.WriteString("\n")
+		list = append(list, [2]string{name, help})
 	}
+	return list
 }
 
 // keyed is what follows a fact.

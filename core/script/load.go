@@ -27,6 +27,9 @@ type Load struct {
 // LoadKeySpace is how many keys a load has that does not say.
 const LoadKeySpace = 1000
 
+// LoadClientGap is how far apart the clients of a closed loop begin.
+const LoadClientGap = 100 * sim.Microsecond
+
 func (Load) command() {}
 
 // Off reports whether the command ends a load.

@@ -539,6 +539,8 @@ func Help() string {
 		}
 	}
 	b.WriteString("\nWhat an EXPR can name\n")
-	factHelp(&b)
+	for _, f := range Facts() {
+		b.WriteString("  " + f[0] + "\n      " + f[1] + "\n")
+	}
 	return b.String()
 }

@@ -13,6 +13,8 @@ type Disk struct {
 	noise rng.Noise
 	busy  Time // until when
 
+	IOPS int // how many fsyncs may begin in a second, as a cloud limits a volume; 0: any number
+
 	Slow    int  // every fsync takes this many times as long; 0 and 1: as the table says
 	Stalled bool // no fsync ends
 	Full    bool // nothing can be written
@@ -30,8 +32,11 @@ func (d *Disk) Sync(now, transfer Time) (Time, bool) {
 		return 0, false
 	}
 	start := max(now, d.busy)
-	d.busy = start + (d.fsync.table[d.noise.At(int64(start), buckets)]+transfer)*Time(max(d.Slow, 1))
-	return d.busy, true
+	done := start + (d.fsync.table[d.noise.At(int64(start), buckets)]+transfer)*Time(max(d.Slow, 1))
+	if d.busy = done; d.IOPS > 0 {
+		d.busy = max(done, start+Second/Time(d.IOPS))
+	}
+	return done, true
 }
 
 // Text describes the faults of the disk.

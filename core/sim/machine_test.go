@@ -37,3 +37,14 @@ func TestLine(t *testing.T) {
 		}
 	}
 }
+
+// TestIOPS holds that a limited disk is as fast as ever for a lone fsync, and lets the next one wait.
+func TestIOPS(t *testing.T) {
+	d := NewDisk(1, Member(1), Constant(Millisecond))
+	d.IOPS = 100
+	for _, c := range [][2]Time{{0, 1}, {1, 11}, {11, 21}, {50, 51}} {
+		if got, _ := d.Sync(c[0]*Millisecond, 0); got != c[1]*Millisecond {
+			t.Errorf("an fsync at %d ms is done at %v, want %d ms", c[0], got, c[1])
+		}
+	}
+}

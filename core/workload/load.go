@@ -34,9 +34,6 @@ type load struct {
 // loadPrefix is where the keys of a load stand.
 const loadPrefix = "/load/"
 
-// clientGap is how far apart the clients of a closed loop begin.
-const clientGap = 100 * sim.Microsecond
-
 // Takes is a load or a check perf.
 func (g *generator) Takes(c script.Command) (script.Flags, bool) {
 	switch c := c.(type) {
@@ -75,7 +72,7 @@ func (g *generator) set(in In, l load, out *Output) {
 	default:
 		g.load.under = l.Clients
 		for i := range l.Clients {
-			next.At = in.Now + clientGap*sim.Time(i)
+			next.At = in.Now + script.LoadClientGap*sim.Time(i)
 			out.Wakes = append(out.Wakes, next)
 		}
 	}

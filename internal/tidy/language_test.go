@@ -16,7 +16,7 @@ var (
 	// interfaceFile has texts that must be translated; englishFile is among those, and is let off.
 	interfaceFile = regexp.MustCompile(`^(static/|web/(page|panels|view|scene|engine|class|pace|link)/|` +
 		`core/(rule|plan|monitor|compare|config|console|world|lesson)/|core/(watch|kube)/words|` +
-		`core/script/(described|flag|load|parse|reader|statement|suggest|words)\.go)`)
+		`core/script/(described|fact|flag|load|parse|reader|statement|suggest|words)\.go)`)
 	englishFile = regexp.MustCompile(`^web/engine/measure|^core/console/(exec|kubectl)|` +
 		`^static/(embed|etcd-scope|worker|offline|paint|motion|language)\.js`)
 	// readable is a word with a capital or two words in a row; one small word cannot be told from a name.

@@ -175,15 +175,25 @@ func TestAxeOfAClass(t *testing.T) {
 }
 
 // TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its first and last step. It reports
-// how long they take to open.
+// how long they take to open. In English on a desktop, and in Vietnamese on a dark phone.
 func TestAxeOfLessons(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
 	if err != nil {
 		t.Fatal(err)
 	}
+	for language, setting := range map[string]drive.Setting{"en": {}, "vi": {Phone: true, Dark: true}} {
+		t.Run(language, func(t *testing.T) {
+			s := open(t, "", setting)
+			drive.Eval[bool](s.Page, string(axe)+"\n;true")
+			s.wants("language " + language)
+			s.Wait(language, "document.documentElement.lang === '"+language+"'")
+			s.takeAll()
+		})
+	}
+}
+
+func (s scope) takeAll() {
 	files, _ := filepath.Glob("../../lessons/*.txt")
-	s := open(t, "", drive.Setting{})
-	drive.Eval[bool](s.Page, string(axe)+"\n;true")
 	var opens []time.Duration
 	for _, file := range files {
 		id, began := strings.TrimSuffix(filepath.Base(file), ".txt"), time.Now()
@@ -200,10 +210,10 @@ func TestAxeOfLessons(t *testing.T) {
 				document.getElementById('app').append(b); b.click(); b.remove() }))`)
 		s.wants("pause")
 		s.wants("lesson on")
-		s.See(".lesson [aria-current=step]", "Explain")
+		s.See("#app[data-lesson=explain] .lesson", "")
 		s.judged(id+" explained", ".panels")
-		t.Logf("%s opens in %v, and is done in %v", id, opens[len(opens)-1], time.Since(began))
+		s.t.Logf("%s opens in %v, and is done in %v", id, opens[len(opens)-1], time.Since(began))
 	}
 	slices.Sort(opens)
-	t.Logf("%d lessons open in %v (median), %v at most", len(opens), opens[len(opens)/2], opens[len(opens)-1])
+	s.t.Logf("%d lessons open in %v (median), %v at most", len(opens), opens[len(opens)/2], opens[len(opens)-1])
 }

@@ -34,16 +34,15 @@ func TestTheDiagramOfOneWrite(t *testing.T) {
 	s := led(t, three)
 	s.writes("put /a one")
 	s.panel("diagram")
-	s.See(".diagram .msg", "vote for me")
 	s.ClickText(".diagram .msg", "OK, revision 2")
 	s.See("#why h4", "OK, revision 2")
 	s.unfold()
 	s.ClickText("#why button", "draw it")
 	s.See(".lanes p", "Only what led to")
-	s.Gone(".diagram .msg", "vote for me")
-	s.See(".diagram .msg", "append 9")
+	const appends = `document.querySelectorAll('.diagram .msg[aria-label^="append 9"]').length`
+	s.Wait("the one copy that made the majority", appends+" === 1")
 	s.ClickText(".lanes button", "Show all")
-	s.See(".diagram .msg", "vote for me")
+	s.Wait("both copies", appends+" === 2")
 
 	s.ClickText(".lanes [role=button]", "Lane of c1")
 	s.Gone(".diagram .msg", "OK, revision 2")
@@ -84,15 +83,16 @@ func TestTheDiagramGoesOnAsItIsScrolled(t *testing.T) {
 		if (again) leaps.push(top(again) - seen.top);
 		panel.scrollTop -= 100;
 		const next = [...panel.querySelectorAll('.msg')].find((el) => top(el) > top(panel) + 140);
-		window.seen = { name: next.dataset.a, top: top(next) };
-		return !panel.querySelector('[data-earlier]');
+		window.seen = next && { name: next.dataset.a, top: top(next) };
+		window.most = Math.max(window.most ?? 0, panel.querySelectorAll('.msg').length);
+		return panel.scrollTop === 0 && !panel.querySelector('[data-earlier]');
 	})()`)
 	s.See(".diagram .msg", "vote for me")
 	// Room may be made for some messages; a whole part that has come is more than 500 px high.
 	if leaps := drive.Eval[[]float64](s.Page, `leaps.filter((by) => Math.abs(by) > 200)`); len(leaps) > 0 {
 		t.Errorf("what was in sight moved by %.0f px", leaps)
 	}
-	if n := drive.Eval[int](s.Page, `document.querySelectorAll('.diagram .msg').length`); n > 400 {
+	if n := drive.Eval[int](s.Page, `most`); n > 200 {
 		t.Errorf("%d messages are there at a time", n)
 	}
 }
@@ -109,4 +109,17 @@ func TestTheDiagramGoesOnAfterATurn(t *testing.T) {
 	}))(document.getElementById('panel'))`)
 	s.Wait("the beginning", up+`!document.querySelector('[data-earlier]'))`)
 	s.See(".diagram .msg", "vote for me")
+}
+
+// TestTheDiagramIsSavedWhole: the file has what is out of sight, too.
+func TestTheDiagramIsSavedWhole(t *testing.T) {
+	t.Parallel()
+	s := loadedDiagram(t)
+	near := drive.Eval[int](s.Page, `(URL.createObjectURL = (file) => (window.saved = file, 'data:,'),
+		HTMLAnchorElement.prototype.click = () => {}, document.querySelectorAll('.diagram .msg').length)`)
+	s.wants("sketch")
+	if all := drive.Eval[int](s.Page, `saved.text().then((text) =>
+		new DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('.msg').length)`); all <= near {
+		t.Errorf("%d messages are saved, and %d are in sight or near", all, near)
+	}
 }

@@ -87,22 +87,35 @@ func TestMeasureDiagram(t *testing.T) {
 	s.until(4*time.Second, 5*time.Minute)
 	s.panel("diagram")
 	s.See(".diagram .msg", "")
-	drive.Eval[bool](s.Page, "(probe.frames.length = 0, true)")
-	gaps := drive.Eval[[]float64](s.Page, `new Promise((done) => {
-		const panel = document.getElementById('panel'), gaps = [];
-		let last = performance.now();
-		const next = () => {
-			gaps.push(performance.now() - last);
-			last = performance.now();
-			panel.scrollTop -= 100;
-			gaps.length < 900 ? requestAnimationFrame(next) : done(gaps);
-		};
-		requestAnimationFrame(next);
-	})`)
-	t.Logf("measure: %d messages are there at a time",
-		drive.Eval[int](s.Page, `document.querySelectorAll('.diagram .msg').length`))
-	judge(t, "own work per frame while the diagram is scrolled", drive.Eval[[]float64](s.Page, "probe.frames"), 16)
-	judge(t, "from frame to frame while the diagram is scrolled", gaps, 17)
+	for _, by := range []int{-30, -100, 100, 30} { // px a frame
+		gaps := drive.Eval[[]float64](s.Page, fmt.Sprintf(`new Promise((done) => {
+			const panel = document.getElementById('panel'), times = [];
+			const next = (at) => {
+				panel.scrollTop += %d;
+				if (times.push(at) <= 240) requestAnimationFrame(next); else done(times.slice(1).map((at, i) => at - times[i]));
+			};
+			requestAnimationFrame(next);
+		})`, by))
+		all := 0.0
+		for _, gap := range gaps {
+			all += gap
+		}
+		judge(t, fmt.Sprintf("scrolled by %d px, %.0f frames/s, from frame to frame", by, 1000*float64(len(gaps))/all),
+			gaps, 17)
+	}
+}
+
+// TestMeasurePlan times the planner's answers, the first in a page that has just come.
+func TestMeasurePlan(t *testing.T) {
+	s := open(t, three, drive.Setting{})
+	for _, plan := range []string{"size=medium", "size=small", "size=large", "size=etcd", "members=9",
+		"size=large&events=24h&quota=100GiB", "changes=5000&pod-size=1000kB"} {
+		began := time.Now()
+		s.wants("plan " + plan)
+		s.See("#plan-verdict progress", "")
+		s.See("#plan-verdict h3", "")
+		t.Logf("measure: %s is answered in %.1f s (5)", plan, time.Since(began).Seconds())
+	}
 }
 
 // seekOnce moves the slider to a place and resolves to the time until the moment shown is another one.

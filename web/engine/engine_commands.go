@@ -62,6 +62,13 @@ func (e *Engine) help(verb string) {
 		e.printf(wire.LinePage, "  kubectl get pods -w")
 		return
 	}
+	if verb == "facts" {
+		for _, f := range script.Facts() {
+			e.printf(wire.LinePage, "  %s", f[0])
+			e.printf(wire.LinePage, "%s", f[1])
+		}
+		return
+	}
 	found := false
 	for _, v := range script.Verbs() {
 		if v.Name != verb && !strings.HasPrefix(v.Name, verb+" ") {

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"errors"
+	"strconv"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/plan"
@@ -14,7 +15,7 @@ type planner struct {
 }
 
 // planSlice is how long a tick simulates for a plan.
-const planSlice = 60 * time.Millisecond
+const planSlice = 200 * time.Millisecond
 
 // begin begins with another plan.
 func (p *planner) begin(from string) *wire.Planned {
@@ -33,7 +34,8 @@ func (p *planner) begin(from string) *wire.Planned {
 	r.Text = of.String()
 	for i := range plan.Fields {
 		f := &plan.Fields[i]
-		r.Fields = append(r.Fields, wire.PlanField{Key: f.Key, Label: f.Label, Note: f.Note, Value: f.Text(of)})
+		r.Fields = append(r.Fields,
+			wire.PlanField{Heading: f.Heading, Key: f.Key, Label: f.Label, Note: f.Note, Value: f.Text(of)})
 	}
 	return r
 }
@@ -58,19 +60,42 @@ func (p *planner) goOn() *wire.Planned {
 func (p *planner) tell(r *wire.Planned) {
 	s := p.simulation
 	rows := s.Rows()
-	r.Verdict, r.Advice, r.CSV = plan.Verdict(rows), s.Advice(), s.CSV()
+	first := plan.First(rows)
+	r.Verdict, r.Growth, r.Advice, r.CSV = first.Verdict(), growth(s), s.Advice(), s.CSV()
 	for i := range rows {
 		x := &rows[i]
-		row := wire.PlanRow{What: x.What, Value: x.Unit.Text(x.Value), Used: x.Used(), Beyond: x.Beyond, Known: x.Known}
+		row := wire.PlanRow{What: x.What, Value: x.Unit.Text(x.Value), Used: x.Used(), Beyond: x.Beyond, Known: x.Known,
+			First: x == first, Tight: x.Used() >= plan.Tight}
 		if x.Limit > 0 {
 			row.Limit = x.Unit.Text(x.Limit)
 		}
 		r.Rows = append(r.Rows, row)
 	}
-	for _, x := range s.Growth() {
-		r.Growth = append(r.Growth, [3]string{plan.Micros.Text(int64(x.At)), plan.Bytes.Text(x.File),
-			plan.Bytes.Text(x.InUse)})
+}
+
+// growth draws the sizes of the database. The quota is in the picture unless it would make them too flat to read.
+func growth(s *plan.Simulation) (c wire.PlanChart) {
+	const flattest = 4
+	top, end := s.Most.File, int64(s.Most.At)
+	near := s.Plan.Quota <= flattest*top
+	if near {
+		top = max(top, s.Plan.Quota)
 	}
+	top += top / 10
+	point := func(at, size int64) string {
+		y := 100 - 100*float64(size)/float64(top)
+		return " " + strconv.Itoa(int(1000*at/end)) + " " + strconv.FormatFloat(y, 'f', 1, 64)
+	}
+	if c.File, c.InUse = "M", "M"; near {
+		c.Quota = "M" + point(0, s.Plan.Quota) + point(end, s.Plan.Quota)
+	}
+	for _, x := range s.Samples {
+		c.File += point(int64(x.At), x.File)
+		c.InUse += point(int64(x.At), x.InUse)
+	}
+	c.Sizes = [...]string{plan.Bytes.Text(top), plan.Bytes.Text(top / 2), "0"}
+	c.Times = [...]string{"0", plan.Micros.Text(end / 2), plan.Micros.Text(end)}
+	return c
 }
 
 // planned answers the plans among some actions, and returns the others.

@@ -29,7 +29,7 @@ func TestPlan(t *testing.T) {
 			t.Fatalf("%d %% after %d %%", r.Percent, last)
 		}
 	}
-	if len(r.Rows) == 0 || len(r.Growth) == 0 || len(r.Advice) == 0 || r.CSV == "" || r.Verdict == "" {
+	if len(r.Rows) == 0 || r.Growth.Quota == "" || len(r.Advice) == 0 || r.CSV == "" || r.Verdict == "" {
 		t.Errorf("results: %+v", r)
 	}
 	if n := len(s.Of(1).run.World().Tape()); n > 0 {

@@ -90,7 +90,7 @@ func alignedDiagrams(c *wire.Compared, room float64) (a, b *diagramLayout) {
 func sideLetter(i int) string { return string(rune('A' + i)) }
 
 func comparedSide(c *wire.Compared, i int, d *diagramLayout) Node {
-	s, parts := &c.Sides[i], d.body()
+	s, parts := &c.Sides[i], d.within(0, d.high)
 	if c.Parts >= c.At && (c.Next == 0 || c.Parts < c.Next) {
 		y := d.place(c.Parts)
 		parts = append([]Node{h("g", class("parts"), lineAt("", 0, y, d.wide, y),

@@ -1,42 +1,38 @@
 package page
 
 import (
-	"sort"
+	"math"
 	"strconv"
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// diagram is how a person looks at the panel of that name: the browser scrolls it, and what comes into sight is asked
-// for.
+// diagram is how a person looks at the panel of that name. The browser scrolls it; the engine has sent a part of the
+// run, and of that only what is in sight or near is in the document.
 type diagram struct {
 	*instance
-	look  wire.Look
-	now   int64   // the moment that it showed last
-	above float64 // how far it was scrolled
-	asked bool    // for more, since it was painted last
+	look   wire.Look
+	layout *diagramLayout // nil: another panel is shown
+	now    int64          // the moment that it showed last
+	above  float64        // how far it was scrolled
+	drawn  float64        // and how far when it was drawn
+	asked  bool           // for another part, since one came last
 }
 
 func (d *diagram) listen() {
 	d.on(d.raw("panel"), "scroll", func(js.Value) { d.scrolled() })
+	d.on(js.Global(), "beforeprint", func(js.Value) {
+		if c := d.layout; c != nil {
+			d.regions["panel"].paint(c.panel(0, c.high))
+		}
+	})
 	d.on(d.raw("panel"), "wheel", func(e js.Value) {
-		if e.Get("ctrlKey").Bool() && d.part(".diagram").Truthy() {
+		if e.Get("ctrlKey").Bool() && d.layout != nil {
 			e.Call("preventDefault")
 			d.perform("scale " + strconv.Itoa(100-int(max(-50, min(e.Get("deltaY").Float()/3, 50)))))
 		}
 	})
-}
-
-// part is an element of the panel, or null.
-func (d *diagram) part(selector string) js.Value {
-	return d.raw("panel").Call("querySelector", selector)
-}
-
-// top is how far below the edge of the panel an element stands.
-func (d *diagram) top(el js.Value) float64 {
-	top := func(el js.Value) float64 { return el.Call("getBoundingClientRect").Get("top").Float() }
-	return top(el) - top(d.raw("panel"))
 }
 
 // extent returns how far the panel is scrolled, how far it can be, and how high it is: 0 if it is not open.
@@ -46,77 +42,89 @@ func (d *diagram) extent() (above, most, high float64) {
 	return panel.Get("scrollTop").Float(), panel.Get("scrollHeight").Float() - high, high
 }
 
-// goesOn reports whether there is more than is drawn on a side: "earlier" or "later".
-func (d *diagram) goesOn(side string) bool { return d.part(".diagram[data-" + side + "]").Truthy() }
+// So much is drawn above what is in sight, px, and again when it was scrolled by so much. The browser scrolls
+// without waiting for that.
+const (
+	diagramMargin = 400.0
+	diagramStep   = 50.0
+)
+
+// draw paints what is in sight at a place, however high the panel becomes.
+func (d *diagram) draw(above float64) {
+	d.drawn = above
+	had := focused().Call("closest", ".diagram").Truthy()
+	d.regions["panel"].paint(d.layout.panel(above-diagramMargin, above+js.Global().Get("innerHeight").Float()))
+	if had && !focused().Call("closest", ".diagram").Truthy() { // keys are to go on scrolling
+		d.raw("panel").Call("focus")
+	}
+}
+
+// scrolled draws what comes into sight, and asks for what is around it if a person has come near an end. It knows no
+// direction, and any answer will do, so the order of scrolling and answers does not matter.
+func (d *diagram) scrolled() {
+	c := d.layout
+	if c == nil {
+		return
+	}
+	above, most, high := d.extent()
+	if above == d.above { // by the page itself
+		return
+	}
+	if d.above = above; math.Abs(above-d.drawn) >= diagramStep {
+		d.draw(above)
+	}
+	if near := min(high, most/4); !d.asked && (above < near && c.Earlier || most-above < near && c.Later) {
+		d.asked = true
+		d.ask(wire.Action{Kind: wire.Around, N: max(c.instant(above+high*above/most), 1)})
+	}
+}
+
+// readAt is how far below the edge of the panel, px, the instant stands that keeps its place: around it room may be
+// made for messages that were sent before and arrive here.
+const readAt = 140
+
+// paint shows the part that a frame has, and reports whether it has one. What is in sight stays in its place when more
+// comes before it; when time has moved its line is kept in sight.
+func (d *diagram) paint(f *wire.Frame) bool {
+	was, shown := d.layout, &wire.Diagram{}
+	if d.asked = false; f.Panel != diagramPanel || f.Content == nil || wire.Decode(f.Content.Data, shown) != nil {
+		d.now, d.layout = -1, nil
+		return false
+	}
+	d.look.Room = d.raw("panel").Get("clientWidth").Float()
+	c := layDiagram(shown, d.look, false)
+	to, _, _ := d.extent()
+	if d.layout = c; was == nil || was.Only != c.Only {
+		d.now = -1
+		d.draw(0) // the panel gets its height from it
+	} else {
+		at := was.instant(to + readAt)
+		to += c.place(at) - (was.place(at) - was.top)
+		c.continues(was, at)
+	}
+	_, _, high := d.extent()
+	if line := c.place(c.Now) - c.top + namesHigh; high > 0 && d.now != f.Playback.Now {
+		d.now, to = f.Playback.Now, min(max(to, line-0.7*high), line-0.3*high)
+	}
+	d.draw(max(min(to, c.high-high), 0))
+	d.scroll(to)
+	return true
+}
 
 // scroll never stops at the very end of a side that goes on: the browser would not report further scrolling.
-func (d *diagram) scroll(by float64) {
+func (d *diagram) scroll(to float64) {
 	const spare = 2 // px; heights are rounded
 	above, most, _ := d.extent()
-	to := above + by
-	if d.goesOn("later") {
+	if d.layout.Later {
 		to = min(to, most-spare)
 	}
-	if d.goesOn("earlier") {
+	if d.layout.Earlier {
 		to = max(to, spare)
 	}
 	if to != above {
 		d.raw("panel").Set("scrollTop", to)
 		d.above, _, _ = d.extent()
 	}
-}
-
-// scrolled asks for what is around a message in sight, if a person has come near an end. It knows no direction, and
-// any answer will do, so the order of scrolling and answers does not matter.
-func (d *diagram) scrolled() {
-	above, most, high := d.extent()
-	if above == d.above { // by the page itself
-		return
-	}
-	d.above = above
-	if near := min(high, most/4); above < near && d.goesOn("earlier") || most-above < near && d.goesOn("later") {
-		if m := d.messageAt(high * above / most); m.Truthy() && !d.asked {
-			d.asked = true
-			d.perform("around " + m.Get("dataset").Get("sent").String())
-		}
-	}
-}
-
-// messageAt is the first message that begins so far below the edge of the panel, or the last; null: there is none.
-func (d *diagram) messageAt(y float64) js.Value {
-	list := d.raw("panel").Call("querySelectorAll", ".msg")
-	return list.Call("item", sort.Search(list.Length()-1, func(i int) bool { return d.top(list.Index(i)) >= y }))
-}
-
-// readAt is how far below the edge of the panel, px, a message stands at least that keeps its place: around it room may
-// be made for others that were sent before and arrive here.
-const readAt = 140
-
-// paint has the panel painted. What is in sight stays in its place when more comes before it; when time has moved its
-// line is kept in sight.
-func (d *diagram) paint(f *wire.Frame, paint func()) {
-	if d.asked = false; f.Panel != diagramPanel { // to read a size makes the browser lay out the page
-		d.now = -1
-		paint()
-		return
-	}
-	d.look.Room = d.raw("panel").Get("clientWidth").Float()
-	f.Look = d.look
-	held, was := "", 0.0 // a selector: the element may stand for another message afterwards
-	if m := d.messageAt(readAt); m.Truthy() {
-		held = "[data-sent='" + m.Get("dataset").Get("sent").String() + "']"
-		was = d.top(d.part(held))
-	}
-	paint()
-	by := 0.0
-	if _, _, high := d.extent(); high > 0 && d.now != f.Playback.Now && d.part(".now").Truthy() {
-		d.now = f.Playback.Now
-		at := d.top(d.part(".now"))
-		by = at - min(max(at, 0.3*high), 0.7*high)
-	} else if held != "" && d.part(held).Truthy() {
-		by = d.top(d.part(held)) - was
-	}
-	d.scroll(by)
 }
 
 // fold makes a lane narrow, or wide again.

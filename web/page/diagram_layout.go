@@ -1,6 +1,7 @@
 package page
 
 import (
+	"math"
 	"slices"
 	"sort"
 
@@ -28,14 +29,48 @@ const (
 // folded.
 type diagramLayout struct {
 	*wire.Diagram
-	look  wire.Look
-	still bool      // a picture: it has no moment that is now, and nothing in it can be pressed
-	x     []float64 // of the lanes
-	wide  float64
-	at    []int64   // the instants at which something happens
-	y     []float64 // where they are
-	high  float64
-	texts []scene.Rect // where some stand
+	look      wire.Look
+	still     bool      // a picture: it has no moment that is now, and nothing in it can be pressed
+	x         []float64 // of the lanes
+	wide      float64
+	at        []int64      // the instants at which something happens
+	y         []float64    // where they are
+	top, high float64      // of the whole
+	texts     []scene.Rect // where some stand
+	pieces    []piece
+}
+
+// piece is a part of the drawing between two heights. Its node is made when it is first needed.
+type piece struct {
+	top, bottom float64
+	draw        func() Node
+	node        Node
+}
+
+func (c *diagramLayout) add(top, bottom float64, draw func() Node) {
+	c.pieces = append(c.pieces, piece{top: top, bottom: bottom, draw: draw})
+}
+
+// always adds what is there wherever the diagram is scrolled to.
+func (c *diagramLayout) always(n Node) {
+	c.pieces = append(c.pieces, piece{c.top, c.top + c.high, nil, n})
+}
+
+// within is the drawing between two distances from its top.
+func (c *diagramLayout) within(top, bottom float64) []Node {
+	if c.pieces == nil {
+		c.body()
+	}
+	out := make([]Node, 0, len(c.pieces))
+	for i := range c.pieces {
+		if p := &c.pieces[i]; p.bottom >= c.top+top && p.top <= c.top+bottom {
+			if p.node.Tag == "" {
+				p.node = p.draw()
+			}
+			out = append(out, p.node)
+		}
+	}
+	return out
 }
 
 func layDiagram(d *wire.Diagram, look wire.Look, still bool) *diagramLayout {
@@ -84,11 +119,24 @@ func (c *diagramLayout) rows() {
 	c.at, c.y, c.high = slices.Compact(c.at), nil, rowMost/2
 	for i, at := range c.at {
 		if i > 0 {
-			c.high += min(max(c.natural(at-c.at[i-1]), rowLeast*min(c.look.Zoom, 1)), rowMost*max(c.look.Zoom, 1))
+			row := min(max(c.natural(at-c.at[i-1]), rowLeast*min(c.look.Zoom, 1)), rowMost*max(c.look.Zoom, 1))
+			c.high += math.Round(row)
 		}
 		c.y = append(c.y, c.high)
 	}
 	c.high += rowMost
+}
+
+// continues moves the drawing so that an instant is where it was in another: then what both have is not painted again.
+// Far from 0 a browser's numbers are too coarse, and it begins anew.
+func (c *diagramLayout) continues(was *diagramLayout, at int64) {
+	const far = 1e5
+	if by := math.Round(was.place(at) - c.place(at)); math.Abs(by) < far {
+		c.top = by
+		for i := range c.y {
+			c.y[i] += by
+		}
+	}
 }
 
 // seen reports whether both ends of a message are open lanes.
@@ -113,12 +161,20 @@ func (c *diagramLayout) place(at int64) float64 {
 	case i < len(c.at) && c.at[i] == at:
 		return c.y[i]
 	case i == 0:
-		return 0
+		return c.top
 	case i == len(c.at):
 		return c.y[i-1] + min(c.natural(at-c.at[i-1]), rowMost/2)
 	}
 	share := float64(at-c.at[i-1]) / float64(c.at[i]-c.at[i-1])
 	return c.y[i-1] + share*(c.y[i]-c.y[i-1])
+}
+
+// instant is the first at which something happens at a distance from the top or below, or the last.
+func (c *diagramLayout) instant(y float64) int64 {
+	if len(c.at) == 0 {
+		return c.Now
+	}
+	return c.at[sort.Search(len(c.y)-1, func(i int) bool { return c.y[i] >= c.top+y })]
 }
 
 // free takes room for a text if none stands there.

@@ -36,7 +36,7 @@ var ids = []string{
 	"tools", "tabs", "panel", "why", "events", "event-tools", "transport", "timeline", "tl", "tl-spans", "tl-ticks",
 	"tl-marks", "tl-branches", "tl-head", "seek", "tl-tip", "tip", "lines", "grip", "wider", "prompt", "input", "last",
 	"version", "live", "alert", "dlg-fresh", "fresh-form", "fresh-body", "dlg-share", "share-body", "dlg-paste", "paste",
-	"h-paste", "dlg-plan", "plan-form", "plan-result", "plan-save", "dlg-help", "help-body",
+	"h-paste", "dlg-plan", "plan-form", "plan-verdict", "plan-result", "plan-save", "dlg-help", "help-body",
 	"dlg-runs", "runs-body", "fatal-fresh",
 	"dlg-compare", "compare-form", "compare-change", "compare-typed", "compare-result",
 }
@@ -55,7 +55,7 @@ func newInstance(host js.Value, o Options) *instance {
 	}
 	for _, id := range []string{"run-pills", "banner", "summary", "health", "caption", "views", "overlay", "menu", "op",
 		"splitter", "loader", "adder", "flight", "tools", "tabs", "panel", "why", "events", "event-tools", "transport",
-		"fresh-body", "share-body", "help-body", "runs-body", "plan-form", "plan-result",
+		"fresh-body", "share-body", "help-body", "runs-body", "plan-form", "plan-verdict", "plan-result",
 		"compare-change", "compare-result"} {
 		n.regions[id] = n.newRegion(n.raw(id), false)
 	}

@@ -19,7 +19,7 @@ import (
 //	link FROM TO       cut or mend one direction         seek T, nudge D, tenth N, live
 //	message VERB ID    drop, delay, hold, duplicate      speed I, faster, slower, adaptive, fixed
 //	undo, select ID, panel NAME, goto N             visit ID T: selects it at its time
-//	trace N, around T: the diagram
+//	trace N: the diagram
 //	look rev N, look from KEY: the keys
 //	list FILTER, find TEXT, earlier: the events
 //	guide N              from a step of the first minute on
@@ -43,9 +43,6 @@ func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 	case "trace": // in the diagram
 		n, _ := strconv.ParseInt(arg, 10, 64) // the page wrote it
 		return append(one(wire.Trace, "", n), wire.Action{Kind: wire.Panel, Text: diagramPanel}), true
-	case "around":
-		n, _ := strconv.ParseInt(arg, 10, 64) // likewise
-		return one(wire.Around, "", n), true
 	case "panel":
 		return one(wire.Panel, arg, 0), true
 	case "look":

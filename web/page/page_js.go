@@ -236,6 +236,10 @@ func (p *Page) paint(f *wire.Frame) {
 		f.Events = p.frame.Events
 	}
 	p.frame = f
+	if len(p.loop.sent) == 1 && p.loop.asked(wire.Around) { // a person scrolls: the rest can wait
+		p.schedule.begin([]int{partPanel}, false)
+		return
+	}
 	var wanted []int
 	if p.loop.asked(wire.Panel) {
 		wanted = append(wanted, partPanel)
@@ -377,7 +381,7 @@ func init() {
 		"fullscreen": func(p *Page, _ string) { p.fullscreen() },
 		"fold":       func(p *Page, arg string) { p.panels.diagram.fold(arg); p.panels.repaint() },
 		"scale":      func(p *Page, arg string) { p.panels.diagram.scale(arg); p.panels.repaint() },
-		"sketch":     func(p *Page, _ string) { p.sharing.sketch() },
+		"sketch":     func(p *Page, _ string) { p.panels.paintWhole(p.frame); p.sharing.sketch() },
 		"unzoom":     func(p *Page, _ string) { p.stage.unzoom() },
 	}
 }

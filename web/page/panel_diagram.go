@@ -14,17 +14,25 @@ const diagramPanel = "diagram"
 
 // DiagramPanel is the messages as lines from lane to lane, with what happened at machines.
 func DiagramPanel(d *wire.Diagram, f *wire.Frame) []Node {
+	c := layDiagram(d, f.Look, false)
+	return c.panel(0, c.high)
+}
+
+// panel is the panel with what stands between two distances from its top.
+func (c *diagramLayout) panel(top, bottom float64) []Node {
+	d := c.Diagram
 	if len(d.Arrows)+len(d.Signs) == 0 {
 		return empty(emptyDiagram)
 	}
-	c := layDiagram(d, f.Look, false)
 	head := h("div", key("lanes"), class("lanes"), button("scale 150", attr("aria-label", "Larger"), "+"),
 		button("scale 67", attr("aria-label", "Smaller"), "−"), c.svg(namesHigh, c.names()))
 	if d.Only != "" {
 		head.with(h("p", "Only what led to: "+d.Only+" ", button("trace 0", class("link"), "Show all")))
 	}
+	body := c.svg(c.high, c.within(top, bottom))
+	body.with(attr("viewBox", move("0 ", c.top, c.wide)+" "+px(c.high)))
 	return []Node{head, h("div", key("diagram"), class("diagram"), when(d.Earlier, attr("data-earlier", "")),
-		when(d.Later, attr("data-later", "")), c.svg(c.high, c.body()))}
+		when(d.Later, attr("data-later", "")), body)}
 }
 
 func (c *diagramLayout) svg(high float64, parts []Node) Node {
@@ -47,37 +55,36 @@ func (c *diagramLayout) names() (list []Node) {
 	return list
 }
 
-// body is all below the names: lanes, messages, and upon them what happened at machines.
-func (c *diagramLayout) body() []Node {
+// body adds all below the names: lanes, messages, and upon them what happened at machines.
+func (c *diagramLayout) body() {
 	stop := 0 // the Tab key stops at one message: what is selected, or the newest
 	for i := range c.Arrows {
 		if a := &c.Arrows[i]; a.Chosen || !c.Arrows[stop].Chosen && a.Sent <= c.Now && c.seen(a) {
 			stop = i
 		}
 	}
-	out := c.ground()
+	c.ground()
 	for i := range c.Lanes {
-		out = append(out, c.strip(i)...)
+		c.strip(i)
 	}
-	var signs []Node // they choose first where their texts stand
+	var signs []piece // they choose first where their texts stand
 	for i := range c.Signs {
 		if s := &c.Signs[i]; !c.look.Folded[s.Where] && s.Until > 0 {
-			out = append(out, c.sign(s)) // an fsync would cover a glyph
+			c.pieces = append(c.pieces, c.sign(s)) // an fsync would cover a glyph
 		} else if !c.look.Folded[s.Where] {
 			signs = append(signs, c.sign(s))
 		}
 	}
 	for i := range c.Arrows {
 		if a := &c.Arrows[i]; c.seen(a) {
-			out = append(out, c.arrow(a, i == stop))
+			c.arrow(a, i == stop)
 		}
 	}
-	if c.still {
-		return append(out[1:], signs...) // without the tint
+	if c.pieces = append(c.pieces, signs...); !c.still {
+		y, clock := c.place(c.Now), text.Clock(c.Now)
+		c.always(h("g", key("now"), class("now"), lineAt("", 0, y, c.wide, y),
+			boxAt("", 0, y-10, float64(len(clock))*boldWide+16, 20), textAt("strong", 8, y+4, clock)))
 	}
-	y, clock := c.place(c.Now), text.Clock(c.Now)
-	return append(append(out, signs...), h("g", key("now"), class("now"), lineAt("", 0, y, c.wide, y),
-		boxAt("", 0, y-10, float64(len(clock))*boldWide+16, 20), textAt("strong", 8, y+4, clock)))
 }
 
 func boxAt(cls string, x, y, wide, high float64) Node {
@@ -95,40 +102,43 @@ func lineAt(cls string, x, y, toX, toY float64) Node {
 
 func move(how string, x, y float64) string { return how + px(x) + " " + px(y) }
 
-// ground is the times, what is folded, and a tint upon what lies ahead.
-func (c *diagramLayout) ground() []Node {
-	now := c.place(c.Now)
-	out := []Node{boxAt("ground", 0, now, c.wide, c.high-now)}
-	last := -rowMost
+// ground adds the times, what is folded, and a tint upon what lies ahead.
+func (c *diagramLayout) ground() {
+	if now := c.place(c.Now); !c.still {
+		c.always(boxAt("ground", 0, now, c.wide, c.top+c.high-now))
+	}
+	last := c.top - rowMost
 	for i, at := range c.at {
 		y := c.y[i]
 		if i > 0 && at-c.at[i-1] > idleHops*c.Hop {
 			last = (y + c.y[i-1]) / 2
-			out = append(out, boxAt("ground", 0, last-11, c.wide, 22),
-				textAt("", 8, last+4, "idle "+text.Span(at-c.at[i-1])))
+			c.always(boxAt("ground", 0, last-11, c.wide, 22))
+			c.always(textAt("", 8, last+4, "idle "+text.Span(at-c.at[i-1])))
 		}
 		if y-last > 1.8*textHigh {
 			last = y
-			out = append(out, textAt("", 8, y+4, tick(at)))
+			c.add(y, y, func() Node {
+				t := textAt("", 8, y+4, tick(at))
+				t.Key = text.Decimal(at)
+				return t
+			})
 		}
 	}
-	return out
 }
 
-// strip is the line of a machine; of a member in the colour of its term, and thick while it leads.
-func (c *diagramLayout) strip(i int) []Node {
+// strip adds the line of a machine; of a member in the colour of its term, and thick while it leads.
+func (c *diagramLayout) strip(i int) {
 	x, states := c.x[i], c.Lanes[i].States
-	out := []Node{lineAt("", x, 0, x, c.high)}
+	c.always(lineAt("", x, c.top, x, c.top+c.high))
 	for k := range states {
-		s, to := &states[k], c.high
+		s, to := &states[k], c.top+c.high
 		if k+1 < len(states) {
 			to = c.place(states[k+1].From)
 		}
 		if from := c.place(s.From); to > from {
-			out = append(out, lineAt("lane t"+strconv.Itoa(scene.TermSlot(s.Term))+" "+s.Role.String(), x, from, x, to))
+			c.always(lineAt("lane t"+strconv.Itoa(scene.TermSlot(s.Term))+" "+s.Role.String(), x, from, x, to))
 		}
 	}
-	return out
 }
 
 // visited is a part of the diagram that leads to its moment and explains itself. Its title begins with the text that is
@@ -145,33 +155,36 @@ func (c *diagramLayout) visited(id string, at int64, title, cls string, chosen, 
 }
 
 // sign is what happened at a machine: a box for as long as an fsync takes, else a glyph.
-func (c *diagramLayout) sign(s *wire.Sign) Node {
+func (c *diagramLayout) sign(s *wire.Sign) piece {
 	x, y := timesWide+8, c.place(s.At) // what the person did stands beside the times
 	if i := c.lane(s.Where); i >= 0 {
 		x = c.x[i]
 	}
-	title := s.Title
-	if s.Glyph != "" {
-		title = s.Glyph + s.Text + ": " + title
+	end, wide := c.place(max(s.At, s.Until)), float64(len(s.Text))*boldWide
+	textX, named := x+11, s.Until == 0
+	if named && (textX+wide >= c.wide || !c.free(textX, y+4, wide)) {
+		textX = x - 13 - wide
+		named = c.free(textX, y+4, wide)
 	}
-	g := c.visited(s.Select.String(), s.At, title, "sign "+s.Tone.String(), s.Chosen, false)
-	if s.Until > 0 {
-		g.add(boxAt("", x-5, y, 10, c.place(s.Until)-y))
+	return piece{top: y, bottom: end, draw: func() Node {
+		title := s.Title
+		if s.Glyph != "" {
+			title = s.Glyph + s.Text + ": " + title
+		}
+		g := c.visited(s.Select.String(), s.At, title, "sign "+s.Tone.String(), s.Chosen, false)
+		if s.Until > 0 {
+			g.add(boxAt("", x-5, y, 10, end-y))
+		} else {
+			g.with(boxAt("glyph", x-7, y-7, 14, 14), textAt("middle", x, y+4, s.Glyph),
+				when(named, textAt("strong", textX, y+4, s.Text)))
+		}
 		return g
-	}
-	g.add(boxAt("glyph", x-7, y-7, 14, 14))
-	g.add(textAt("middle", x, y+4, s.Glyph))
-	if wide := float64(len(s.Text)) * boldWide; x+11+wide < c.wide && c.free(x+11, y+4, wide) {
-		g.add(textAt("strong", x+11, y+4, s.Text))
-	} else if c.free(x-13-wide, y+4, wide) {
-		g.add(textAt("strong", x-13-wide, y+4, s.Text))
-	}
-	return g
+	}}
 }
 
-// arrow is a message. Its name stands beside the lane of who receives it: those of messages that leave together are
+// arrow adds a message. Its name stands beside the lane of who receives it: those of messages that leave together are
 // apart there.
-func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) Node {
+func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) {
 	i, k, way := c.lane(a.From), c.lane(a.To), 1
 	if k < i {
 		way = -1
@@ -182,27 +195,40 @@ func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) Node {
 	if a.Fate == wire.Lost {
 		toX, toY = toX-side*gap/4, max(toY, y+rowLeast)
 	}
-	name := a.Label
+	more, sentence := "", a.Text
+	if n := strconv.Itoa(a.More); a.More > 0 {
+		more = " +" + n
+		sentence += " More like it go with it: " + n + "."
+	}
+	name := a.Label + more
 	if float64(len(name))*textWide > gap-14 {
-		name = a.Short
+		name = a.Short + more
 	}
 	long := math.Hypot(toX-x, toY-y)
 	dx, dy := (toX-x)/long, (toY-y)/long
-	head := move("M", toX-9*dx+4*dy, toY-9*dy-4*dx) + move("L", toX, toY) + move("L", toX-9*dx-4*dy, toY-9*dy+4*dx)
-	g := c.visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+a.Text, "msg "+a.Fate.String(),
-		a.Chosen, stop)
-	g.with(attr("data-sent", text.Decimal(a.Sent)), lineAt("touch", x, y, toX, toY))
-	g.add(h("path", attr("d", move("M", x, y)+move("L", toX, toY)+head)))
 	half := float64(len(name)) * textWide / 2
 	midX := c.x[k] - side*gap/2
 	midY := y + (midX-x)*dy/dx
-	if 2*half < gap-14 && c.free(midX-half, midY, 2*half) {
-		t, turn := textAt("middle", 0, -4, name), "matrix(" // along the line, and never upside down
-		for _, v := range [...]float64{side * dx, side * dy, -side * dy, side * dx, midX, midY} {
-			turn += scene.Fixed(v, 3) + " "
+	named := 2*half < gap-14 && c.free(midX-half, midY, 2*half)
+	draw := func() Node {
+		line := move("M", x, y) + move("L", toX, toY)
+		head := move("M", toX-9*dx+4*dy, toY-9*dy-4*dx) + move("L", toX, toY) + move("L", toX-9*dx-4*dy, toY-9*dy+4*dx)
+		g := c.visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+sentence, "msg "+a.Fate.String(),
+			a.Chosen, stop)
+		g.with(h("path", class("touch"), attr("d", line)), h("path", attr("d", line+head)))
+		if named {
+			t, turn := textAt("middle", 0, -4, name), "matrix(" // along the line, and never upside down
+			for _, v := range [...]float64{side * dx, side * dy, -side * dy, side * dx, midX, midY} {
+				turn += scene.Fixed(v, 3) + " "
+			}
+			t.with(attr("transform", turn+")"))
+			g.add(t)
 		}
-		t.with(attr("transform", turn+")"))
-		g.add(t)
+		return g
 	}
-	return g
+	if stop {
+		c.always(draw())
+	} else {
+		c.add(y, toY, draw)
+	}
 }

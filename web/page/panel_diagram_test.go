@@ -43,6 +43,23 @@ func TestTheDiagramFoldsIdleTimeAndKeepsTheOrder(t *testing.T) {
 	}
 }
 
+// TestOnlyWhatIsNearIsDrawn, and it is drawn the same when more has come before it.
+func TestOnlyWhatIsNearIsDrawn(t *testing.T) {
+	later := met()
+	later.Arrows = later.Arrows[1:]
+	was, c := layDiagram(later, wire.Look{Room: 500}, false), layDiagram(met(), wire.Look{Room: 500}, false)
+	c.continues(was, 3000)
+	if page := html(c.within(0, 30)); strings.Contains(page, "crashed") || !strings.Contains(page, "visit m1 ") {
+		t.Errorf("at the top stands %s", page)
+	}
+	page := html(c.within(0, c.high))
+	for _, n := range was.within(0, was.high) {
+		if one := html([]Node{n}); n.Tag == "g" && !strings.Contains(page, one) {
+			t.Errorf("this has moved: %s", one)
+		}
+	}
+}
+
 func TestNamesOfMessagesFitBetweenLanes(t *testing.T) {
 	for _, c := range []struct {
 		room float64

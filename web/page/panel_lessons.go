@@ -88,7 +88,7 @@ func lessonCard(l *wire.LessonCard, next *wire.LessonLine) Node {
 		n.add(stops)
 		n.add(hints(l))
 	case wire.Explain:
-		n.with(when(l.Golf == nil, []Node{marked("question", l.Question), lessonOptions(l)}), golfScore(l.Golf))
+		n.with(when(l.Golf == nil, []Node{marked("question", l.Question), lessonOptions(l), undecided(l)}), golfScore(l.Golf))
 		n.add(marked("explain", l.Explain))
 		n.add(h("p", key("source"), class("note"), l.Source))
 	case wire.Vary:
@@ -135,6 +135,22 @@ func lessonOptions(l *wire.LessonCard) Node {
 		list.add(b)
 	}
 	return list
+}
+
+// undecided says so if the run has not proved exactly one answer: who writes a lesson has to know, and who went another
+// way than it meant.
+func undecided(l *wire.LessonCard) Node {
+	held := 0
+	for _, o := range l.Options {
+		if o.Held {
+			held++
+		}
+	}
+	if held == 1 {
+		return Node{}
+	}
+	return h("p", key("undecided"), class("warn"),
+		"This run does not decide the question: "+strconv.Itoa(held)+" answers came true.")
 }
 
 // hints are the hints that were asked for, and the way to the next.

@@ -89,10 +89,16 @@ func (p *panels) paint(f *wire.Frame) {
 		p.raw("app").Get("dataset").Set("view", f.Panel)
 	}
 	p.paintTabs(f)
-	if f.Content != p.content { // what stays is painted already
-		p.diagram.paint(f, func() { p.regions["panel"].paint(content(p.list, f)) })
+	if f.Content != p.content && !p.diagram.paint(f) { // what stays is painted already
+		p.paintWhole(f)
 	}
 	p.content = f.Content
+}
+
+// paintWhole paints the panel, also what is out of sight.
+func (p *panels) paintWhole(f *wire.Frame) {
+	f.Look = p.diagram.look
+	p.regions["panel"].paint(content(p.list, f))
 }
 
 // repaint shows what is there already in another way.

@@ -38,18 +38,24 @@ func (p *dialogs) planned(r *wire.Planned) {
 		p.object("plan-form", r.Refused.Setting, "want "+r.Refused.Want)
 		return
 	}
-	text := p.plan.Text
 	if len(r.Fields) > 0 {
-		text = r.Text
+		p.plan.Text = r.Text
 		p.regions["plan-form"].paint(planForm(r.Fields))
 		p.object("plan-form", "", "")
 		for _, f := range r.Fields {
-			p.find("plan-"+f.Key).Set("value", f.Value)
+			if el := p.find("plan-" + f.Key); !el.Call("matches", ":focus").Bool() { // who types on is not disturbed
+				el.Set("value", f.Value)
+			}
 		}
 	}
-	p.plan = *r
-	p.plan.Text = text
-	p.regions["plan-result"].paint(planResult(&p.plan, p.options.Home))
+	p.plan.Percent = r.Percent
+	p.regions["plan-verdict"].paint(planVerdict(r))
+	p.raw("plan-result").Set("inert", r.Percent < 100) // it is of the plan before
+	if r.Percent == 100 {
+		r.Text = p.plan.Text
+		p.regions["plan-result"].paint(planResult(r, p.plan.Rows, p.options.Home))
+		p.plan = *r
+	}
 	p.raw("plan-save").Set("disabled", r.CSV == "")
 	if r.Percent < 100 && p.raw("dlg-plan").Get("open").Bool() {
 		p.ask(wire.Action{Kind: wire.Plan})

@@ -97,6 +97,7 @@ func diagramFrom(r *run.Run, at, until sim.Time) (*wire.Diagram, sim.Time) {
 		}
 	}
 	d.order()
+	d.bundle()
 	return d.Diagram, until
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -17,10 +18,11 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// How many messages the diagram holds on each side of its middle: more than are in sight, so that there is something to
-// scroll to. It begins at a record whose number is a multiple of diagramGrid, so that it seldom moves as time passes.
+// At how many instants messages leave on each side of the diagram's middle: more than are in sight, so that there is
+// something to scroll to. Instants take room, messages do not: hundreds may leave at one. It begins at a record whose
+// number is a multiple of diagramGrid, so that it seldom moves as time passes.
 const (
-	diagramSide = 120
+	diagramSide = 80
 	diagramGrid = 256
 )
 
@@ -49,6 +51,7 @@ func Diagram(run *run.Run, lens Lens) *wire.Diagram {
 	}
 	d.assume(w)
 	d.order()
+	d.bundle()
 	return d.Diagram
 }
 
@@ -84,18 +87,17 @@ func (d *diagram) around(at sim.Time) {
 	j := d.journal
 	first, next := max(j.First(), 1), j.Next()
 	middle := first + uint64(sort.Search(int(next-first), func(i int) bool { return j.At(first+uint64(i)).At > at }))
-	from, to := middle, middle
-	for n := 0; from > first && n < diagramSide; from-- {
-		if begins(j.At(from - 1)) {
-			n++
+	side := func(seq uint64, way int) uint64 { // the first record beyond it
+		for n, last := 0, at; first <= seq && seq < next; seq += uint64(way) {
+			if r := j.At(seq); r.At != last && begins(r) {
+				if n, last = n+1, r.At; n > diagramSide {
+					break
+				}
+			}
 		}
+		return seq
 	}
-	from = max(first, from/diagramGrid*diagramGrid)
-	for n := 0; to < next && n < diagramSide; to++ {
-		if begins(j.At(to)) {
-			n++
-		}
-	}
+	from, to := max(first, side(middle-1, -1)/diagramGrid*diagramGrid), side(middle, 1)
 	d.Earlier, d.Later = from > first, to < next
 	d.states(from)
 	for seq := from; seq < to; seq++ {
@@ -286,4 +288,27 @@ func (d *diagram) order() {
 		}
 	}
 	d.Lanes = append(others, d.Lanes...)
+}
+
+// bundle makes one arrow of messages of a kind that would lie upon each other, as those of a batch do.
+func (d *diagram) bundle() {
+	kind := func(a *wire.Arrow) string {
+		word, _, _ := strings.Cut(a.Label, " ")
+		return word
+	}
+	kept, since := d.Arrows[:0], 0 // from where on those that are kept left at the same instant
+	for _, a := range d.Arrows {
+		if since < len(kept) && kept[since].Sent != a.Sent {
+			since = len(kept)
+		}
+		if i := slices.IndexFunc(kept[since:], func(b wire.Arrow) bool {
+			return a.From == b.From && a.To == b.To && a.Fate == b.Fate && a.Chosen == b.Chosen && kind(&a) == kind(&b) &&
+				a.Negative == b.Negative && max(a.Due-b.Due, b.Due-a.Due) <= d.Hop/4
+		}); i >= 0 {
+			kept[since+i].More++
+		} else {
+			kept = append(kept, a)
+		}
+	}
+	d.Arrows = kept
 }

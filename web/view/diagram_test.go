@@ -28,7 +28,7 @@ func diagramText(b *strings.Builder, d *wire.Diagram) {
 	for i := range d.Arrows {
 		a := &d.Arrows[i]
 		fmt.Fprintf(b, "%s %s > %s %s %s: %s%s\n", text.Clock(a.Sent), a.From, a.To, text.Clock(a.Due), a.Fate, a.Label,
-			on[a.Chosen])
+			strings.Repeat(" +", a.More)+on[a.Chosen])
 	}
 	for i := range d.Signs {
 		s := &d.Signs[i]
@@ -40,27 +40,56 @@ func diagramText(b *strings.Builder, d *wire.Diagram) {
 	fmt.Fprintf(b, "earlier %v, later %v\n", d.Earlier, d.Later)
 }
 
-// BenchmarkDiagram is the diagram in the middle of a run with more than 10,000 messages.
-func BenchmarkDiagram(b *testing.B) {
+// busy returns a run with a load, and how many messages its journal has.
+func busy(b testing.TB, line string, until sim.Time) (*run.Run, int) {
 	run, err := run.New(config.Default(), nil)
 	if err != nil {
 		b.Fatal(err)
 	}
 	run.Advance(sim.Second, 1<<20)
-	load, err := script.Parse("load 500/s")
+	load, err := script.Parse(line)
 	if err == nil {
 		err = run.Do(load)
 	}
 	if err != nil {
 		b.Fatal(err)
 	}
-	run.Advance(4*sim.Second, 1<<22)
+	run.Advance(until, 1<<22)
 	sent := 0
 	for j, seq := run.World().Journal(), run.World().Journal().First(); seq < j.Next(); seq++ {
 		if r := j.At(seq); r != nil && begins(r) {
 			sent++
 		}
 	}
+	return run, sent
+}
+
+// TestTheDiagramGetsPastABatch goes back from part to part as a person scrolls, through instants at which hundreds of
+// messages leave. Each message is counted in an arrow, and there are far fewer of those.
+func TestTheDiagramGetsPastABatch(t *testing.T) {
+	run, sent := busy(t, "load --clients 500", 1300*sim.Millisecond)
+	messages, arrows, seen := 0, 0, int64(sim.Hour)
+	for at, more := sim.Time(0), true; more; at = sim.Time(seen) {
+		d := Diagram(run, Lens{Around: at})
+		first := d.Arrows[0].Sent // of which it may have some only
+		if more = d.Earlier; first >= seen {
+			t.Fatalf("it does not get before %v", at)
+		}
+		for _, a := range d.Arrows {
+			if a.Sent <= seen && (a.Sent > first || !more) {
+				messages, arrows = messages+1+a.More, arrows+1
+			}
+		}
+		seen = first
+	}
+	if messages != sent || arrows > sent/2 {
+		t.Errorf("%d arrows stand for %d messages, and %d were sent", arrows, messages, sent)
+	}
+}
+
+// BenchmarkDiagram is the diagram in the middle of a run with more than 10,000 messages.
+func BenchmarkDiagram(b *testing.B) {
+	run, sent := busy(b, "load 500/s", 4*sim.Second)
 	for b.Loop() {
 		Diagram(run, Lens{Around: 3 * sim.Second})
 	}

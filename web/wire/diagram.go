@@ -28,6 +28,7 @@ type LaneState struct {
 type Arrow struct {
 	Message
 	Chosen bool // it belongs to what is selected
+	More   int  // messages like it that go with it
 }
 
 // Sign is something that happened at one machine.

@@ -10,17 +10,24 @@ type Planned struct {
 
 	Verdict string
 	Rows    []PlanRow
-	Growth  [][3]string // of the database: after how long, its file, what of it is in use
+	Growth  PlanChart
 	Advice  []string
 	CSV     string
 }
 
-// PlanField is a figure that the form asks for.
-type PlanField struct{ Key, Label, Note, Value string }
+// PlanField is a figure that the form asks for. One with a heading begins a group.
+type PlanField struct{ Heading, Key, Label, Note, Value string }
 
 // PlanRow is a result.
 type PlanRow struct {
 	What, Value, Limit string
-	Used               int // percent of the limit; -1: there is none
+	Used               int  // percent of the limit; -1: there is none
+	First, Tight       bool // its limit is the nearest of all; it is near
 	Beyond, Known      string
+}
+
+// PlanChart is the database over time.
+type PlanChart struct {
+	File, InUse, Quota string    // SVG paths in a box of 1000 by 100; no quota if it is far above
+	Sizes, Times       [3]string // at the axes: from the top, from the left
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"text/tabwriter"
 
@@ -13,7 +14,7 @@ import (
 // planCluster simulates what a Kubernetes cluster makes of its etcd, and prints the results as a table or as CSV.
 func planCluster(args []string, s Streams) int {
 	f := flags("plan", s)
-	size := f.String("size", "medium", "the plan to start from: small, medium or large")
+	size := f.String("size", "medium", "the plan to start from: small, medium, large, or etcd without Kubernetes")
 	asCSV := f.Bool("csv", false, "print comma-separated values, in plain numbers")
 	given := map[string]*string{}
 	for i := range plan.Fields {
@@ -64,7 +65,8 @@ func printPlan(out io.Writer, p plan.Plan, s *plan.Simulation) {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", f.Label, f.Text(p), f.Note)
 	}
 	rows := s.Rows()
-	fmt.Fprintf(w, "\n%s\n\nwhat\tat your plan\tlimit\tused\tbeyond it\tknown by\n", plan.Verdict(rows))
+	fmt.Fprintf(w, "\n%s\n\nwhat\tat your plan\tlimit\tused\tbeyond it\tknown by\n",
+		plan.First(rows).Verdict())
 	for _, r := range rows {
 		limit, used := "", ""
 		if r.Limit > 0 {
@@ -73,7 +75,9 @@ func printPlan(out io.Writer, p plan.Plan, s *plan.Simulation) {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", r.What, r.Unit.Text(r.Value), limit, used, r.Beyond, r.Known)
 	}
 	fmt.Fprint(w, "\nafter\tdatabase file\tin use\n")
-	for _, x := range s.Growth() {
+	const lines = 8
+	for some := range slices.Chunk(s.Samples, len(s.Samples)/lines+1) {
+		x := some[len(some)-1]
 		fmt.Fprintf(w, "%s\t%s\t%s\n", text.Span(x.At), text.Size(x.File), text.Size(x.InUse))
 	}
 	_ = w.Flush()

@@ -27,6 +27,10 @@ func main() {
 		{"medium", 100, func(p *plan.Plan) { *p = plan.Default() }},
 		{"small, pods of 100 kB", 10, func(p *plan.Plan) { p.PodBytes = 100_000 }},
 		{"small, never compacted", 10, func(p *plan.Plan) { p.Compaction = 0 }},
+		{"small, defragmented every 15 minutes", 10, func(p *plan.Plan) { p.Defrag = 15 * sim.Minute }},
+		{"no Kubernetes, history of 15 minutes", 50, func(p *plan.Plan) {
+			*p, _ = plan.Parse("size=etcd&retention=15m&defrag=30m")
+		}},
 	} {
 		p := plan.Sizes[0].Plan
 		c.alter(&p)
@@ -110,7 +114,7 @@ func throughputs() {
 				loads = append(loads, l)
 			}
 		}
-		t, err := plan.NewTrial(c, loads)
+		t, err := plan.NewTrial(c, loads...)
 		for err == nil && !t.Done() {
 			err = t.Step()
 		}
@@ -118,7 +122,10 @@ func throughputs() {
 			fmt.Println(row.text, err)
 			os.Exit(1)
 		}
-		r := t.Rates[0]
+		r := t.Writes
+		if row.reads > 0 {
+			r = t.Reads
+		}
 		fmt.Printf("%-33s %7d/s, published %7d %+4.0f %%   mean %6v, published %6v %+4.0f %%\n", row.text, r.PerSecond,
 			row.perSecond, percent(r.PerSecond, row.perSecond), r.Mean, row.mean, percent(int64(r.Mean), int64(row.mean)))
 	}

@@ -74,5 +74,11 @@ func (r *real) Compact(rev int64) {
 	}
 }
 
+func (r *real) Defragment() {
+	if err := r.file.Defrag(); err != nil {
+		panic(err)
+	}
+}
+
 func (r *real) Revision() int64           { return r.kv.Rev() }
 func (r *real) Size() (file, inUse int64) { return r.file.Size(), r.file.SizeInUse() }
