@@ -144,9 +144,10 @@ func joined(list []*Command) string {
 }
 
 // local returns the flags that belong to the command itself, in alphabetical order, with the one that cobra adds.
-func (c path) local() []Flag {
-	help := Flag{Name: "help", Short: "h", Usage: "help for " + c.last().Name()}
-	return byName(append(c.declared(), help))
+func (c path) local() []Flag { return byName(append(c.declared(), c.helpFlag())) }
+
+func (c path) helpFlag() Flag {
+	return Flag{Name: "help", Short: "h", Usage: "help for " + c.last().Name()}
 }
 
 // declared returns the flags that belong to the command itself, without that one.
@@ -168,7 +169,11 @@ func byName(list []Flag) []Flag {
 
 // flag returns the flag of a name, or of one letter; nil if the command has none.
 func (c path) flag(name, short string) *Flag {
-	for _, list := range [][]Flag{c.local(), c.inherited()} {
+	lists := [][]Flag{c.last().Inherited, c.last().Flags, {c.helpFlag()}} // not sorted: a line asks for many flags
+	for _, above := range c[:len(c)-1] {
+		lists = append(lists, above.Inherited)
+	}
+	for _, list := range lists {
 		for i := range list {
 			if f := &list[i]; (name != "" && f.Name == name) || (short != "" && f.Short == short) {
 				return f
