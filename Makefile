@@ -120,10 +120,12 @@ pictures: chromium ## take a picture of each state of the page into build/ui/: l
 
 # --- test it
 
+# Much of its time is the compiler's, and a third of that its collector's. go vet runs by itself, not again in go test.
 .PHONY: test
+test: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB'
 test: fmt-check vet ## before each push
 	@.ci/beside.sh unit judges
-	@.ci/beside.sh "unit-node swarm lockstep oracle robustness" test-browser
+	@.ci/beside.sh "golden-node swarm lockstep oracle robustness" test-browser
 	@echo "test: all passed"
 
 # What takes long in a second look: whole runs, links, builds, lessons, the article. `make test` has them.
@@ -150,7 +152,7 @@ cover: ## which share of the statements the tests of each package reach
 
 .PHONY: nightly
 nightly: ## what is too long for each push: lint, race, coverage, Firefox, fuzzing, faults, long swarms and judges
-	$(MAKE) --no-print-directory lint race cover slow axe test-firefox monkey recipes test-edge exports
+	$(MAKE) --no-print-directory lint race cover unit-node slow axe test-firefox monkey recipes test-edge exports
 	$(MAKE) --no-print-directory swarm RUNS=10000
 	$(MAKE) --no-print-directory robustness RUNS=1000
 	$(MAKE) --no-print-directory lockstep STEPS=5000000
@@ -170,7 +172,7 @@ fmt-check:
 .PHONY: vet
 vet:
 	$(GO) vet ./...
-	$(JS) $(GO) vet ./...
+	$(JS) $(GO) vet ./wasm $(addprefix ./,$(sort $(dir $(wildcard */*/*_js.go))))
 
 .PHONY: unit
 unit:
@@ -187,8 +189,11 @@ unit-node: node ## the core's tests, compiled for the browser and run in Node
 	$(JS) $(GO) test -timeout $(TIMEOUT) -exec "'$(NODE_EXEC)'" -skip '$(NATIVE)' ./core/...
 
 .PHONY: determinism
-determinism: node ## only this of unit and unit-node: the same runs give the same hashes, natively and in Node
+determinism: golden-node ## the same runs give the same hashes, natively and in Node
 	$(GO) test -timeout $(TIMEOUT) -count=1 -run 'TestGolden|TestDeterminism' ./core/world
+
+.PHONY: golden-node
+golden-node: node
 	$(JS) $(GO) test -timeout $(TIMEOUT) -count=1 -exec "'$(NODE_EXEC)'" -run TestGolden ./core/world
 
 .PHONY: swarm

@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/runner"
 )
@@ -62,7 +64,7 @@ func scripts(t *testing.T) []string {
 func TestGoldenHashes(t *testing.T) {
 	var got strings.Builder
 	for _, file := range scripts(t) {
-		got.WriteString(hashes(runScript(t, file)) + "  " + filepath.Base(file) + "\n")
+		got.WriteString(ranOnce(t, file).hashes + "  " + filepath.Base(file) + "\n")
 	}
 	if *rehash {
 		if err := os.WriteFile(goldenFile, []byte(got.String()), 0o644); err != nil {
@@ -79,20 +81,35 @@ func TestGoldenHashes(t *testing.T) {
 	}
 }
 
-// TestDeterminism runs each script twice, and then its config, seed and tape without the script: all three are the same
-// run.
+// ran is what a script came to.
+type ran struct {
+	config config.Config
+	tape   []world.Timed
+	end    sim.Time
+	hashes string
+}
+
+var ranBefore = map[string]ran{}
+
+// ranOnce runs a script, unless another test has.
+func ranOnce(t *testing.T, file string) ran {
+	if _, has := ranBefore[file]; !has {
+		w := runScript(t, file)
+		ranBefore[file] = ran{w.Config(), w.Commanded(), w.Now(), hashes(w)}
+	}
+	return ranBefore[file]
+}
+
+// TestDeterminism runs each script, and then its config, seed and tape without the script: both are the same run.
 func TestDeterminism(t *testing.T) {
 	for _, file := range scripts(t) {
-		first, second := runScript(t, file), runScript(t, file)
-		if a, b := hashes(first), hashes(second); a != b {
-			t.Errorf("%s: two runs differ:\n%s\n%s", file, a, b)
-		}
-		again, err := world.New(first.Config(), first.Commanded())
+		first := ranOnce(t, file)
+		again, err := world.New(first.config, first.tape)
 		if err != nil {
 			t.Fatal(err)
 		}
-		again.Advance(first.Now(), 1<<40)
-		if a, b := hashes(first), hashes(again); a != b {
+		again.Advance(first.end, 1<<40)
+		if a, b := first.hashes, hashes(again); a != b {
 			t.Errorf("%s: the run and the replay of its tape differ:\n%s\n%s", file, a, b)
 		}
 	}

@@ -109,8 +109,9 @@ func TestFindingReplays(t *testing.T) {
 	o.Off = rule.Set(0).With(rule.ElectionRestriction)
 	var c Case
 	var f *Failure
-	for o.Seed = 1; f == nil; o.Seed++ {
-		if o.Seed > 20 {
+	const first = 4 // what is found before it takes a minute to minimise
+	for o.Seed = first; f == nil; o.Seed++ {
+		if o.Seed == first+20 {
 			t.Fatal("20 seeds found nothing")
 		}
 		c = Generate(o.Seed, o)

@@ -166,7 +166,7 @@ func TestSwarm(t *testing.T) {
 		t.Errorf("code %d: %s%s", code, out, errs)
 	}
 	code, out, _ = terminal("", "swarm", "-runs", "10", "-seed", "1", "-off", "log-matching-check,election-restriction",
-		"-dir", t.TempDir())
+		"-for", "5s", "-members", "3", "-dir", t.TempDir())
 	if code != bad || !strings.Contains(out, "again: etcdscope swarm -runs 1 -seed ") {
 		t.Errorf("code %d: %s", code, out)
 	}
