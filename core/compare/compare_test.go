@@ -105,3 +105,12 @@ func TestWhatIsNoChange(t *testing.T) {
 		}
 	}
 }
+
+// TestWhatIsLost: a write at a leader that is cut off is overwritten.
+func TestWhatIsLost(t *testing.T) {
+	base := with(compare.Variant{Config: config.Default()}, "at 1001ms put a 1 --endpoint n3")
+	c := finished(base, with(base, "at 1s split n3,c1 | n1,n2,c2", "at 3s heal"))
+	if got := figure(c, "Log entries overwritten"); got[0] != 0 || got[1] != 1 {
+		t.Errorf("overwritten: %v, want 0 and 1", got)
+	}
+}

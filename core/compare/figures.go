@@ -11,6 +11,7 @@ import (
 type counts struct {
 	read                    uint64
 	sent, lost, ineffective int64
+	overwritten             int64    // entries of logs, at all members
 	waited, longest         sim.Time // all requests that were acknowledged, and one
 }
 
@@ -24,6 +25,8 @@ func (s *Side) count() {
 			s.lost++
 		case journal.Ineffective:
 			s.ineffective++
+		case journal.AtMember:
+			s.overwritten += r.Overwritten()
 		case journal.AtClient:
 			if op := &r.Client.Operation; r.Client.Kind == client.Returned && op.Outcome == client.Acknowledged {
 				s.longest = max(s.longest, op.Return-op.Call)
@@ -64,6 +67,7 @@ func (s *Side) Figures() []Figure {
 		{"Latency, worst", int64(s.longest), true, -1},
 		{"Messages sent", s.sent, false, -1},
 		{"Messages lost", s.lost, false, -1},
+		{"Log entries overwritten", s.overwritten, false, -1},
 		{"Commands without effect", s.ineffective, false, -1},
 		{"Rules broken", int64(rng.Bit(w.Broken() != nil)), false, -1},
 	}

@@ -1,6 +1,7 @@
 package fact
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -172,6 +173,10 @@ func ofMember(m *etcd.Member, f script.Fact) (string, bool) {
 		return strconv.Itoa(m.Hub().Counts().Watchers), true
 	case "alarms":
 		return strconv.Itoa(len(m.Alarms())), true
+	case "snapshot":
+		const name = "etcd_network_snapshot_receive_success"
+		n, _ := metric(m.Exposition(name), name)
+		return cmp.Or(n, "0"), true
 	case "metric":
 		return metric(m.Exposition(f.Key), f.Key)
 	}

@@ -3,6 +3,7 @@ package journal
 import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -70,4 +71,12 @@ func (r *Record) fold(h uint64) uint64 {
 		return rng.Mix(h, rng.Name(r.Command.String()))
 	}
 	return h
+}
+
+// Overwritten returns how many entries a member has taken out of its log, because they contradict the leader's.
+func (r *Record) Overwritten() int64 {
+	if e := &r.Member.Raft; r.Member.Kind == etcd.RaftEvent && e.Kind == raft.Truncated {
+		return int64(e.Last - e.Index + 1)
+	}
+	return 0
 }

@@ -34,7 +34,7 @@ func TestLimits(t *testing.T) {
 		"cpu=1&reads=30,000":                           "Reads",
 		"objects=1000&object-size=300kB&memory=256MiB": "Memory of a member",
 		// Values of which a thousand at a time would not fit into a browser.
-		"objects=1&object-size=1000kB&writes=500&watchers=0&quota=100GiB&memory=1024GiB": "Writes",
+		"objects=1&object-size=1000kB&writes=500&watchers=0&quota=100GiB&memory=1024GiB&disk-rate=20": "Writes",
 	} {
 		p, err := Parse("size=small&events=1m&" + text)
 		if err != nil {
@@ -59,6 +59,15 @@ func TestFewObjects(t *testing.T) {
 	}
 	if _, used := f.Sizes(); used > 70_000_000 {
 		t.Errorf("at most ten minutes of 100 kB a second take %d bytes", used)
+	}
+}
+
+// TestWhatIsRare: few writes among many reads are timed, and slow growth of a large database is noticed.
+func TestWhatIsRare(t *testing.T) {
+	p, _ := Parse("size=etcd&objects=5000000&object-size=100&writes=1&reads=5000&compaction=never")
+	s := run(t, p)
+	if n, days := s.trials[timeWrites].Writes.Count, s.Reached()/sim.Hour/24; n < 20 || days < 50 || days > 90 {
+		t.Errorf("%d writes were timed; the quota is reached after %d days, want about 70", n, days)
 	}
 }
 

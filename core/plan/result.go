@@ -75,8 +75,8 @@ func (s *Simulation) requests() (rows []Row) {
 		perSecond      int64
 		got, most      Rate
 	}{
-		{"Writes", "Time to write, 50 of 100", "Time to write, 99 of 100", p.rate(), s.trials[planned].Writes, most},
-		{"Reads", "Time to read, 50 of 100", "Time to read, 99 of 100", p.Reads, s.trials[planned].Reads,
+		{"Writes", "Time to write, 50 of 100", "Time to write, 99 of 100", p.rate(), s.trials[timeWrites].Writes, most},
+		{"Reads", "Time to read, 50 of 100", "Time to read, 99 of 100", p.Reads, s.trials[timeReads].Reads,
 			s.trials[mostReads].Reads},
 	} {
 		known := "simulated: " + text.Grouped(int64(s.callers)) + " callers, bound by " + binds(c.most.Binds)
@@ -116,8 +116,8 @@ func (s *Simulation) database() []Row {
 		rows = append(rows, Row{"Quota reached after", Micros, int64(reached), 0, "", known})
 	}
 	const byDisk = "calculated: the size at the disk's rate"
-	if copied := s.filling.Defragmented; copied > 0 {
-		rows = append(rows, Row{"Pause for a defragmentation", Micros, copied / p.DiskRate, int64(timeout),
+	if p.Defrag > 0 {
+		rows = append(rows, Row{"Pause for a defragmentation", Micros, most.InUse / p.DiskRate, int64(timeout),
 			"requests at that member time out", byDisk})
 	}
 	_, mean := p.Writes()
@@ -167,17 +167,18 @@ func binds(stage string) string {
 // Reached returns when the database reaches its quota, 0 for never. Without compaction more and more of it is in use:
 // that is taken to go on.
 func (s *Simulation) Reached() sim.Time {
-	if s.Full > 0 {
+	perHour, mean := s.Plan.Writes()
+	if s.Full > 0 || s.Plan.Compaction > 0 || perHour == 0 {
 		return s.Full
 	}
 	n := len(s.Samples)
 	before, last := s.Samples[n*3/4], s.Samples[n-1]
-	grown := last.InUse - before.InUse
-	if s.Plan.Compaction > 0 || grown <= 0 {
-		return 0
+	grown, span := last.InUse-before.InUse, last.At-before.At
+	const fewPages, row = 10 * 4096, 90   // bytes; of a row beside its value: key, revisions, bbolt's header
+	if grown < fewPages*s.filling.Share { // too little to be told from whole pages
+		grown, span = perHour*(mean+row), sim.Hour
 	}
-	seconds := int64((last.At - before.At) / sim.Second)
-	return last.At + sim.Time((s.Plan.Quota-last.File)/max(grown/seconds, 1))*sim.Second
+	return last.At + sim.Time((s.Plan.Quota-last.File)/max(grown/int64(span/sim.Second), 1))*sim.Second
 }
 
 // First returns the row whose limit is the nearest.

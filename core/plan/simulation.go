@@ -32,12 +32,13 @@ type Simulation struct {
 	span    sim.Time // that it lasts
 	filled  bool
 	callers int
-	trials  [3]*Trial
+	trials  [4]*Trial
 }
 
 // The trials.
 const (
-	planned = iota
+	timeWrites = iota
+	timeReads
 	mostWrites
 	mostReads
 )
@@ -64,10 +65,13 @@ func New(p Plan) (*Simulation, error) {
 		return script.Load{Client: script.ClientName(host), Clients: callers, PerSecond: int(perSecond), Reads: reads,
 			ValSize: int(mean), KeySpace: 1}
 	}
-	const soon = 100 // writes a second: the first is there when reads are measured
+	const soon = 100  // writes a second: the first is there when reads are measured
+	const rarest = 10 // what is timed is one request in so many at least, so that a trial has enough of it
+	puts, gets := max(p.rate(), 1), max(p.Reads, 1)
 	all := [len(s.trials)][]script.Load{
-		planned:   {load(1, s.callers, max(p.rate(), 1), 0), load(2, s.callers, max(p.Reads, 1), 100)},
-		mostReads: {load(1, s.callers/2, 0, 100), load(2, s.callers/2, 0, 100), load(3, 1, soon, 0)},
+		timeWrites: {load(1, s.callers, puts, 0), load(2, s.callers, min(gets, puts*rarest), 100)},
+		timeReads:  {load(1, s.callers, puts, 0), load(2, s.callers, max(gets, puts/rarest), 100)},
+		mostReads:  {load(1, s.callers/2, 0, 100), load(2, s.callers/2, 0, 100), load(3, 1, soon, 0)},
 	}
 	for host := 1; host <= hosts; host++ {
 		all[mostWrites] = append(all[mostWrites], load(host, s.callers/hosts, 0, 0))
@@ -79,6 +83,9 @@ func New(p Plan) (*Simulation, error) {
 		if s.trials[i], err = NewTrial(c, loads...); err != nil {
 			return nil, err
 		}
+	}
+	if all[timeReads][1] == all[timeWrites][1] {
+		s.trials[timeReads] = s.trials[timeWrites]
 	}
 	return s, nil
 }
@@ -138,15 +145,16 @@ func (s *Simulation) Step() (percent int, err error) {
 	return 100, nil
 }
 
-// sample notes the sizes, and ends the filling when the time is over or the quota is reached.
+// sample notes the sizes, and ends the filling when the time is over. It goes on beyond the quota, to find
+// out how large that would have to be.
 func (s *Simulation) sample() {
 	now := s.filling.Now
 	file, used := s.filling.Sizes()
 	s.Most = Sample{now, max(s.Most.File, file), max(s.Most.InUse, used)}
-	if file >= s.Plan.Quota {
-		s.Full = now // at the start that is 0: one more step is taken
+	if file >= s.Plan.Quota && s.Full == 0 {
+		s.Full = now
 	}
-	s.filled = s.Full > 0 || now >= s.span
+	s.filled = now >= s.span
 	if n := len(s.Samples); s.filled || now >= s.span*sim.Time(n)/samplesMost || file < s.Samples[n-1].File {
 		s.Samples = append(s.Samples, Sample{now, file, used})
 	}

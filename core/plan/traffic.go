@@ -74,9 +74,6 @@ type Filling struct {
 	Share int64
 	Now   sim.Time
 
-	// Defragmented is how much was in use at the last defragmentation: what had to be copied. 0: there was none.
-	Defragmented int64
-
 	plan            Plan
 	store           Store
 	noise           rng.Noise
@@ -167,7 +164,6 @@ func (f *Filling) maintain() {
 		f.compact += p.Compaction
 	}
 	if p.Defrag > 0 && f.Now >= f.defrag {
-		_, f.Defragmented = f.Sizes()
 		f.store.Defragment()
 		f.defrag += p.Defrag
 	}

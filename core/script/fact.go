@@ -52,6 +52,7 @@ var facts = [...]FactDoc{
 	{Of: "n", Name: "applied", Kind: NumberFact, Help: "The last log index that the member has applied."},
 	{Of: "n", Name: "last", Kind: NumberFact, Help: "The last log index that the member holds."},
 	{Of: "n", Name: "first", Kind: NumberFact, Help: "The first log index that the member holds."},
+	{Of: "n", Name: "snapshot", Kind: NumberFact, Help: "How many snapshots the member has received since its start."},
 	{Of: "n", Name: "leader", Kind: MemberFact, Help: "Who the member believes to lead."},
 	{Of: "n", Name: "vote", Kind: MemberFact, Help: "Whom the member has voted for in its term."},
 	{Of: "n", Name: "match", Kind: NumberFact, Help: "The last log index that the leader knows the member to hold."},

@@ -123,3 +123,16 @@ func TestTheDiagramIsSavedWhole(t *testing.T) {
 		t.Errorf("%d messages are saved, and %d are in sight or near", all, near)
 	}
 }
+
+// TestArrowsScrollTheDiagram goes up by keys, beyond what was drawn.
+func TestArrowsScrollTheDiagram(t *testing.T) {
+	t.Parallel()
+	s := loadedDiagram(t)
+	s.tabTo(".diagram [role=button]")
+	for range 40 {
+		s.Press(kb.ArrowUp)
+	}
+	s.Wait("the focus in sight, and now out of it", `((box) => document.activeElement.closest('.diagram') &&
+		box(':focus').bottom > box('#panel').top && box('.diagram .now').top > box('#panel').bottom)(
+		(selector) => document.querySelector(selector).getBoundingClientRect())`)
+}

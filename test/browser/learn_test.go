@@ -111,6 +111,7 @@ func TestWriteALesson(t *testing.T) {
 	other.wants("seek 2000000")
 	other.ClickText(".lesson button", "What the run says")
 	other.See(".lesson .options button:nth-child(2)", "it was so")
+	other.Gone(".lesson .warn", "")
 	drive.Eval[bool](other.Page, "(location.hash = 'own=eJzL', true)")
 	other.See("#banner", "cut off")
 }

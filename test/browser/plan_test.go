@@ -30,4 +30,7 @@ func TestPlan(t *testing.T) {
 	if got := drive.Eval[string](other.Page, `document.getElementById('plan-quota').value`); got != "64MiB" {
 		t.Errorf("the link leads to a quota of %s", got)
 	}
+	other = open(t, "#plan=nodes=x", drive.Setting{})
+	other.See("#plan-verdict", "nodes: want from 0")
+	other.See("#plan-form button", "Small")
 }

@@ -138,6 +138,9 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		return r, wire.Motion{}
 	}
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
+	if e.play.playing { // the diagram follows time again
+		e.lens.Around = 0
+	}
 	for _, a := range t.Actions {
 		e.dirty = true
 		if e.learns.refuses(&a, e.run) {

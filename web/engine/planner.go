@@ -29,6 +29,7 @@ func (p *planner) begin(from string) *wire.Planned {
 		if errors.As(err, &wrong) {
 			r.Refused = wire.Refusal{Setting: wrong.Key, Want: wrong.Want}
 		}
+		r.Verdict = err.Error()
 		return r
 	}
 	r.Text = of.String()
@@ -98,17 +99,21 @@ func growth(s *plan.Simulation) (c wire.PlanChart) {
 	return c
 }
 
-// planned answers the plans among some actions, and returns the others.
+// planned answers the plans among some actions, and returns the others. A tick has one answer: that to the newest plan,
+// which goes before the wish to go on with an older one.
 func (p *planner) planned(actions []wire.Action) (others []wire.Action, r *wire.Planned) {
+	newest := ""
 	for _, a := range actions {
-		switch {
-		case a.Kind != wire.Plan:
+		if a.Kind != wire.Plan {
 			others = append(others, a)
-		case a.Text != "":
-			r = p.begin(a.Text)
-		default:
-			r = p.goOn()
+		} else if a.Text != "" {
+			newest = a.Text
 		}
+	}
+	if newest != "" {
+		r = p.begin(newest)
+	} else if len(others) < len(actions) {
+		r = p.goOn()
 	}
 	return others, r
 }

@@ -11,7 +11,8 @@ import (
 func TestPlan(t *testing.T) {
 	s := NewSessions(panels.Views())
 	ask := func(text string) *wire.Planned {
-		r, _ := s.Tick(1, wire.Tick{Version: wire.Version, Actions: []wire.Action{{Kind: wire.Plan, Text: text}}})
+		r, _ := s.Tick(1, wire.Tick{Version: wire.Version, // while it still asks on for the plan before
+			Actions: []wire.Action{{Kind: wire.Plan, Text: text}, {Kind: wire.Plan}}})
 		if r.Planned == nil {
 			t.Fatalf("%q: no answer", text)
 		}

@@ -18,6 +18,7 @@ type diagram struct {
 	above  float64        // how far it was scrolled
 	drawn  float64        // and how far when it was drawn
 	asked  bool           // for another part, since one came last
+	around int64          // the instant in sight when it asked last
 }
 
 func (d *diagram) listen() {
@@ -74,8 +75,14 @@ func (d *diagram) scrolled() {
 		d.draw(above)
 	}
 	if near := min(high, most/4); !d.asked && (above < near && c.Earlier || most-above < near && c.Later) {
+		at := c.instant(above + high*above/most)
+		if n := len(c.Arrows); at != d.around || n == 0 {
+			d.around = at
+		} else if at = c.Arrows[n-1].Sent; above < near { // it has led nowhere: what comes next is in folded lanes
+			at = c.Arrows[0].Sent
+		}
 		d.asked = true
-		d.ask(wire.Action{Kind: wire.Around, N: max(c.instant(above+high*above/most), 1)})
+		d.ask(wire.Action{Kind: wire.Around, N: max(at, 1)})
 	}
 }
 
@@ -84,9 +91,9 @@ func (d *diagram) scrolled() {
 const readAt = 140
 
 // paint shows the part that a frame has, and reports whether it has one. What is in sight stays in its place when more
-// comes before it; when time has moved its line is kept in sight.
+// comes before it; when time has moved its line comes into sight, and so does what has been selected.
 func (d *diagram) paint(f *wire.Frame) bool {
-	was, shown := d.layout, &wire.Diagram{}
+	was, scrolled, shown := d.layout, d.asked, &wire.Diagram{}
 	if d.asked = false; f.Panel != diagramPanel || f.Content == nil || wire.Decode(f.Content.Data, shown) != nil {
 		d.now, d.layout = -1, nil
 		return false
@@ -103,8 +110,15 @@ func (d *diagram) paint(f *wire.Frame) bool {
 		c.continues(was, at)
 	}
 	_, _, high := d.extent()
-	if line := c.place(c.Now) - c.top + namesHigh; high > 0 && d.now != f.Playback.Now {
-		d.now, to = f.Playback.Now, min(max(to, line-0.7*high), line-0.3*high)
+	show := func(at int64) {
+		y := c.place(at) - c.top + namesHigh
+		to = min(max(to, y-0.7*high), y-0.3*high)
+	}
+	if high > 0 && d.now != f.Playback.Now {
+		d.now, d.around = f.Playback.Now, 0
+		show(c.Now)
+	} else if at := c.chosen(); at >= 0 && !scrolled && was != nil && at != was.chosen() {
+		show(at)
 	}
 	d.draw(max(min(to, c.high-high), 0))
 	d.scroll(to)

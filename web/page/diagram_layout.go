@@ -177,6 +177,16 @@ func (c *diagramLayout) instant(y float64) int64 {
 	return c.at[sort.Search(len(c.y)-1, func(i int) bool { return c.y[i] >= c.top+y })]
 }
 
+// chosen is when the first message of what is selected leaves; -1: there is none.
+func (c *diagramLayout) chosen() int64 {
+	for i := range c.Arrows {
+		if a := &c.Arrows[i]; a.Chosen {
+			return a.Sent
+		}
+	}
+	return -1
+}
+
 // free takes room for a text if none stands there.
 func (c *diagramLayout) free(x, y, wide float64) bool {
 	r := scene.Rect{X: x, Y: y - textHigh, W: wide, H: textHigh}

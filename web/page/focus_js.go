@@ -36,7 +36,9 @@ func rove(e, target js.Value) bool {
 		}
 	}
 	if best.Truthy() {
-		focus(best)
+		if focus(best); group.Call("matches", ".diagram").Bool() {
+			intoSight(best)
+		}
 	}
 	e.Call("preventDefault")
 	return true
@@ -46,4 +48,12 @@ func rove(e, target js.Value) bool {
 func middle(el js.Value) (x, y float64) {
 	r := el.Call("getBoundingClientRect")
 	return r.Get("x").Float() + r.Get("width").Float()/2, r.Get("y").Float() + r.Get("height").Float()/2
+}
+
+// intoSight scrolls to an element, as little as it takes.
+func intoSight(el js.Value) {
+	if el.Get("tagName").String() == "g" { // Firefox takes a group to stand at the corner of its drawing
+		el = el.Call("querySelector", "path, rect")
+	}
+	el.Call("scrollIntoView", js.ValueOf(map[string]any{"block": "nearest"}))
 }

@@ -262,6 +262,9 @@ func (p *Page) resized() {
 		p.timeline.paint(p.frame)
 		p.motion.Call("again")
 	}
+	if p.panels.diagram.layout != nil {
+		p.panels.repaint()
+	}
 }
 
 func (p *Page) paintTime(f *wire.Frame) {

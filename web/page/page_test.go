@@ -562,3 +562,13 @@ func TestTimesDoNotOverlap(t *testing.T) {
 		}
 	}
 }
+
+func TestAQuestionThatTheRunDoesNotDecide(t *testing.T) {
+	card := &wire.LessonCard{Step: wire.Explain, Options: make([]wire.LessonOption, 3)}
+	for held := range card.Options {
+		if page := html(LessonsPanel(&wire.Lessons{Card: card}, nil)); strings.Contains(page, "not decide") == (held == 1) {
+			t.Errorf("%d answers came true: %s", held, page)
+		}
+		card.Options[held].Held = true
+	}
+}

@@ -57,9 +57,9 @@ func (c *diagramLayout) names() (list []Node) {
 
 // body adds all below the names: lanes, messages, and upon them what happened at machines.
 func (c *diagramLayout) body() {
-	stop := 0 // the Tab key stops at one message: what is selected, or the newest
+	stop := -1 // the Tab key stops at one message: what is selected, or the newest
 	for i := range c.Arrows {
-		if a := &c.Arrows[i]; a.Chosen || !c.Arrows[stop].Chosen && a.Sent <= c.Now && c.seen(a) {
+		if a := &c.Arrows[i]; c.seen(a) && (stop < 0 || a.Chosen || !c.Arrows[stop].Chosen && a.Sent <= c.Now) {
 			stop = i
 		}
 	}

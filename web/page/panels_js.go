@@ -119,10 +119,7 @@ func (p *panels) paintWhy(f *wire.Frame) {
 		p.raw("why").Get("classList").Call("toggle", "told", p.explains)
 		// the card has taken some of the panel's room
 		if at := focused(); p.raw("panel").Call("contains", at).Bool() {
-			if at.Get("tagName").String() == "g" { // Firefox takes a group to stand at the corner of its drawing
-				at = at.Call("querySelector", "path, rect")
-			}
-			at.Call("scrollIntoView", js.ValueOf(map[string]any{"block": "nearest"}))
+			intoSight(at)
 		}
 	}
 }

@@ -35,7 +35,12 @@ func (p *dialogs) replan() {
 // planned shows what has been found out, and asks on.
 func (p *dialogs) planned(r *wire.Planned) {
 	if r.Refused.Setting != "" {
+		if p.plan.Text == "" { // of a link: there is no form yet
+			p.regions["plan-form"].paint(planForm(nil))
+		}
 		p.object("plan-form", r.Refused.Setting, "want "+r.Refused.Want)
+		p.regions["plan-verdict"].paint([]Node{announced(r.Verdict)})
+		p.raw("plan-result").Set("inert", true)
 		return
 	}
 	if len(r.Fields) > 0 {

@@ -80,7 +80,9 @@ func (p *sharing) save(text, kind, ending string) { p.download(blob(text, kind),
 
 // sketch saves the diagram as it stands: the document knows how that looks.
 func (p *sharing) sketch() {
-	p.save(p.host.Call("sketch", p.raw("panel").Call("querySelectorAll", ".spacetime")).String(), "image/svg+xml", ".svg")
+	if drawings := p.raw("panel").Call("querySelectorAll", ".spacetime"); drawings.Length() > 0 {
+		p.save(p.host.Call("sketch", drawings).String(), "image/svg+xml", ".svg")
+	}
 }
 
 func (p *sharing) download(file js.Value, ending string) {
