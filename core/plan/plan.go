@@ -125,6 +125,9 @@ func (u unit) read(s string) (int64, error) {
 	case u == period && (s == never || s == "0"):
 		return 0, nil
 	}
+	if n, err := strconv.ParseInt(strings.TrimSuffix(s, "d"), 10, 16); err == nil && strings.HasSuffix(s, "d") {
+		return n * day, nil
+	}
 	t, err := sim.ParseTime(s)
 	return int64(t), err
 }

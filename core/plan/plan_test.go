@@ -30,7 +30,7 @@ func TestLimits(t *testing.T) {
 		"iops=10&reads=0":                              "Time to write, 99 of 100",
 		"compaction=never":                             "Database file",
 		"retention=4h&quota=256MiB":                    "Database file",
-		"defrag=24h&disk-rate=5":                       "Pause for a defragmentation",
+		"defrag=1d&disk-rate=5":                        "Pause for a defragmentation",
 		"cpu=1&reads=30,000":                           "Reads",
 		"objects=1000&object-size=300kB&memory=256MiB": "Memory of a member",
 		// Values of which a thousand at a time would not fit into a browser.

@@ -93,6 +93,8 @@ func (s *Simulation) requests() (rows []Row) {
 	costs := p.times().Costs
 	busy := sim.Time(p.rate())*costs.Write + sim.Time(p.Reads)*costs.Read
 	return append(rows,
+		Row{"IOPS that the log can use", PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
+			"with fewer, writes wait for a common fsync", "calculated: one for each write"},
 		Row{"Processors of the leader", Percent, int64((100*busy + sim.Second - 1) / sim.Second), 100,
 			"requests queue, then time out", "calculated: writes and reads together"},
 		Row{"Fan-out to watching clients", BytesPerSecond, (p.Changes*p.PodBytes + p.Puts*p.ObjectBytes) * p.Watchers,
@@ -116,7 +118,7 @@ func (s *Simulation) database() []Row {
 		rows = append(rows, Row{"Quota reached after", Micros, int64(reached), 0, "", known})
 	}
 	const byDisk = "calculated: the size at the disk's rate"
-	if p.Defrag > 0 {
+	if p.Defrag > 0 && (reached == 0 || reached > p.Defrag) { // else the quota comes first
 		rows = append(rows, Row{"Pause for a defragmentation", Micros, most.InUse / p.DiskRate, int64(timeout),
 			"requests at that member time out", byDisk})
 	}

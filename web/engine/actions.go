@@ -63,6 +63,9 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	case wire.Learned:
 		e.learns.Learn(strings.Fields(clip(a.Text))...)
 	case wire.InLesson:
+		if t := e.learns.Taken; t != nil && !t.Committed && e.run.World().Now() < e.learns.began {
+			e.move(wire.Action{Kind: wire.Seek, N: int64(e.learns.began)}) // the question is about that moment
+		}
 		if next, shown := e.learns.do(a.Text, int(a.N)); next != nil {
 			takeLesson(e, next, shown)
 		}

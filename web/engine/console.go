@@ -134,17 +134,17 @@ func (e *Engine) do(c script.Command) {
 // printOutcomes prints in the console what etcdctl prints for the commands that came from it.
 func (e *Engine) printOutcomes() {
 	all := e.run.World().Console().Printed()
-	if len(e.awaited) == 0 {
+	if len(e.awaited) == 0 && e.learns.Taken == nil {
 		e.printed = all.Len()
 		return
 	}
 	for e.printed = max(e.printed, all.First()); e.printed < all.Len(); e.printed++ {
 		p := all.Ref(e.printed)
 		i := slices.Index(e.awaited, p.ID)
-		if i < 0 {
+		if i < 0 && (e.play.work.kind != noWork || !e.learns.shows(p.ID, p.At)) {
 			continue
 		}
-		if _, more := e.run.World().Console().ShellRuns(p.ID); p.Done && !more {
+		if _, more := e.run.World().Console().ShellRuns(p.ID); i >= 0 && p.Done && !more {
 			e.awaited = slices.Delete(e.awaited, i, i+1)
 		}
 		e.printOne(p)

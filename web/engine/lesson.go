@@ -35,6 +35,7 @@ type learning struct {
 	script   []script.Statement // that is still to be carried out for that
 	rest     int                // how much of it lies behind the lesson's start
 	began    sim.Time           // when the start was over
+	commands uint64             // the number of its last command
 }
 
 // preparation is a lesson that has been read. shown lets its own solution be seen.
@@ -80,7 +81,7 @@ func (l *learning) prepare(r *run.Run) bool {
 		return false
 	}
 	if len(l.script) == l.rest {
-		l.began = r.World().Now()
+		l.began, l.commands = r.World().Now(), r.World().Console().Commands()
 	}
 	if len(l.script) == 0 {
 		l.Taken, l.next, l.executor = l.next, nil, nil
@@ -123,6 +124,11 @@ func (l *learning) watch(r *run.Run) bool {
 		l.Learn(t.File().ID)
 	}
 	return true
+}
+
+// shows reports whether something was printed during the lesson by a command of its start, such as a watch.
+func (l *learning) shows(command uint64, at sim.Time) bool {
+	return l.Taken != nil && command <= l.commands && at > l.began
 }
 
 // attended is a run that is played while a lesson looks on: after each turn.

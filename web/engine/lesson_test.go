@@ -191,3 +191,24 @@ func TestGolf(t *testing.T) {
 		t.Errorf("the solution has scored: %+v", after(0))
 	}
 }
+
+// TestALessonGoesOnFromItsStart: who has gone back before it is there again with the answer, and sees what a watch
+// prints that the start has left running.
+func TestALessonGoesOnFromItsStart(t *testing.T) {
+	l := takes(t, lessonOf(t, "D17"))
+	began := l.now()
+	l.tick(0, wire.Action{Kind: wire.Seek, N: 1000})
+	if l.says("choose", 1); l.now() != began {
+		t.Fatalf("the lesson goes on at %v, and began at %v", l.now(), began)
+	}
+	l.do("put a other")
+	printed := ""
+	for i := 0; !strings.Contains(printed, `"PrevValue" : "two"`); i++ {
+		for _, line := range l.tick(50*time.Millisecond, wire.Action{Kind: wire.Play}).Lines {
+			printed += line.Text
+		}
+		if i == 1000 {
+			t.Fatalf("the console has %s", printed)
+		}
+	}
+}

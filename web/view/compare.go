@@ -128,10 +128,12 @@ func comparedFigures(c *compare.Comparison) []wire.ComparedFigure {
 	first := c.Sides[0].Figures()
 	rows := make([]wire.ComparedFigure, len(first))
 	for _, s := range c.Sides {
+		// A run that broke a rule is shorter: only that, the last figure, is better or worse.
+		whole := s.Run.Head().Broken() == nil && c.Sides[0].Run.Head().Broken() == nil
 		for i, f := range s.Figures() {
 			cell := wire.Pill{Value: figureText(f)}
 			if less, more := min(f.Value, first[i].Value), max(f.Value, first[i].Value); more-less > more/alikeWithin &&
-				(!f.Span || less > 0) {
+				(!f.Span || less > 0) && (whole || i == len(first)-1) {
 				if cell.Tone = wire.Bad; cmp.Compare(f.Value, first[i].Value) == f.Better {
 					cell.Tone = wire.Good
 				}

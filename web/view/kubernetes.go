@@ -168,7 +168,7 @@ func servers(w *world.World) (list []wire.Server) {
 		h := sim.Server(i + 1)
 		s, paused := w.Console().Server(h)
 		v := wire.Server{Name: h.String(), Up: s.Running(), Paused: paused, Endpoint: c.Endpoint().String()}
-		r := mostFollowed(all, h)
+		r := mostFollowed(w, all, h)
 		v.Resource = r.Names().Plural
 		if !v.Up {
 			v.Note = wire.Note{Text: "down: its caches are gone", Brief: "down", Tone: wire.Bad}
@@ -185,10 +185,16 @@ func servers(w *world.World) (list []wire.Server) {
 	return list
 }
 
-// mostFollowed is the resource that most programs follow at an API server; pods if nobody follows any.
-func mostFollowed(all []follower, server sim.Host) kubeapi.Resource {
+// mostFollowed is the resource that most programs follow at an API server. If nobody follows any it is pods, unless
+// there are ConfigMaps and no pods.
+func mostFollowed(w *world.World, all []follower, server sim.Host) kubeapi.Resource {
 	var counts [kubeapi.Namespaces + 1]int
 	best := kubeapi.Pods
+	if s, _ := w.Console().Server(server); s.Running() {
+		if pods, maps := s.Cache(best).Objects(), s.Cache(kubeapi.ConfigMaps).Objects(); pods.Len() == 0 && maps.Len() > 0 {
+			best = kubeapi.ConfigMaps
+		}
+	}
 	for i := range all {
 		if f := &all[i]; f.server == server {
 			if counts[f.Resource] += f.count; counts[f.Resource] > counts[best] {

@@ -93,7 +93,7 @@ func cacheRows(w *world.World, v *wire.Kubernetes, h sim.Host, all []follower, n
 		for i := range all {
 			followed = followed || all[i].server == h && all[i].Resource == r
 		}
-		if !followed && (shown || r != mostFollowed(all, h)) {
+		if !followed && (shown || r != mostFollowed(w, all, h)) {
 			continue
 		}
 		shown = true

@@ -146,6 +146,9 @@ func watcherOf(w *world.World, x *client.Watch) (info watch.WatcherInfo, found b
 		case n.Slow > 0:
 			info.Group = watch.Unsynced
 		}
+		if info.Group != watch.Synced {
+			info.Behind = max(m.Store().Revision()+1-x.Next, 0)
+		}
 		return info, x.Created
 	}
 	for _, i := range m.Hub().Watchers(x.Stream, m.Store()) {

@@ -33,6 +33,10 @@ var unused = [...]string{
 	// Tests of the collector, and of programs on a clock of their own.
 	"runtime.startCheckmarks", "runtime.endCheckmarks", "runtime.setCheckmark", "runtime.runCheckmark",
 	"runtime.(*synctestBubble).",
+	// More threads or fewer: there is one.
+	"runtime.mexit", "runtime.(*p).destroy",
+	// Compression at the level BestSpeed: links are to be short.
+	"compress/flate.(*deflateFast).", "compress/flate.(*compressor).encSpeed",
 	// The types of several modules: there are no plugins.
 	"runtime.typesEqual",
 }
