@@ -68,7 +68,7 @@ func TestAxe(t *testing.T) {
 			t.Parallel()
 			s := open(t, worked, setting)
 			s.pause()
-			drive.Eval[bool](s.Page, string(axe)+"\n;true")
+			s.include(axe)
 			s.judged("the page", "html")
 			for _, id := range views {
 				s.wants("panel " + id)
@@ -132,7 +132,7 @@ func TestAxeGuests(t *testing.T) {
 				if what == "embed" {
 					s.awaitCluster()
 				}
-				drive.Eval[bool](s.Page, string(axe)+"\n;true")
+				s.include(axe)
 				s.judged(what, "html")
 			})
 		}
@@ -142,6 +142,11 @@ func TestAxeGuests(t *testing.T) {
 // worked is a run in which something has happened: keys, a watch, a lease, an API server, a member that is down, a cut.
 const worked = three + "&a=200000+apiserver+add;250000+put+/pods/pod1+nginx;300000+watch+/pods+--prefix;" +
 	"350000+lease+grant+60;400000+put+/pods/pod2+nginx;500000+crash+n3;600000+cut+n1+%3E+n3&t=700000"
+
+// include runs a script in the page. Firefox takes nothing but an expression.
+func (s scope) include(script []byte) {
+	drive.Eval[bool](s.Page, "(() => {"+string(script)+"\n;return true})()")
+}
 
 // judged fails for each rule that a part of the page breaks, and for each that is left to a person and not in reviewed.
 func (s scope) judged(what, part string) {
@@ -166,7 +171,7 @@ func TestAxeOfAClass(t *testing.T) {
 	teacher.asks("Which side can write?", "left", "right")
 	student.See(".options button", "left")
 	for _, s := range []scope{teacher, student} {
-		drive.Eval[bool](s.Page, string(axe)+"\n;true")
+		s.include(axe)
 		s.judged("a question", ".class")
 	}
 	teacher.ClickText(".class button", "Show the answers")
@@ -184,7 +189,7 @@ func TestAxeOfLessons(t *testing.T) {
 	for language, setting := range map[string]drive.Setting{"en": {}, "vi": {Phone: true, Dark: true}} {
 		t.Run(language, func(t *testing.T) {
 			s := open(t, "", setting)
-			drive.Eval[bool](s.Page, string(axe)+"\n;true")
+			s.include(axe)
 			s.wants("language " + language)
 			s.Wait(language, "document.documentElement.lang === '"+language+"'")
 			s.takeAll()
