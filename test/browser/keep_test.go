@@ -122,19 +122,55 @@ func TestEarlierRunsAreTakenOver(t *testing.T) {
 	s.See("#dlg-runs", "There is none yet")
 }
 
-// TestClosingKeepsTheRun leaves the page before it writes by itself, with localStorage full: the run is in the list.
+// loseWrites has the page's transactions lost from now on, without an event. Chromium does that to some of those that
+// are under way when a page is left.
+func (s scope) loseWrites() {
+	drive.Eval[bool](s.Page, `!!(IDBTransaction.prototype.commit = function () { this.onabort = null; this.abort() })`)
+}
+
+// TestClosingKeepsTheRun leaves the page before it writes by itself, with localStorage full, and the browser loses the
+// transaction: the run is in the list. Deleted in the same way, it is gone.
 func TestClosingKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{Before: `
 		window.setTimeout = ((wait) => (f, ms, ...args) => ms === 500 ? 0 : wait(f, ms, ...args))(setTimeout);
-		for (let size = 1 << 20; size; size >>= 1) {
+		for (let size = 1 << 23; size; size >>= 1) {
 			try { localStorage.setItem('full' + size, 'x'.repeat(size)) } catch {}
 		}`})
 	s.command("put /mine 1")
+	s.loseWrites()
 	s.Go(site.URL)
 	s.awaitCluster()
 	s.Click("header [data-a=runs]")
 	s.See("#dlg-runs li", "3 members, 1 command")
+
+	s.loseWrites()
+	s.ClickText("#dlg-runs button", "Delete")
+	s.See("#dlg-runs", "There is none yet")
+	s.Reload()
+	s.awaitCluster()
+	s.Click("header [data-a=runs]")
+	s.See("#dlg-runs", "There is none yet")
+}
+
+// TestAnotherTabFindsALostWrite loses the transactions of two versions of a run: another tab lists the newer one alone,
+// and leaves nothing of them in localStorage.
+func TestAnotherTabFindsALostWrite(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.loseWrites()
+	for _, key := range []string{"/first", "/second"} {
+		s.command("put " + key + " 1")
+		s.pause()
+		s.Wait("the address to follow", fmt.Sprintf("location.hash.includes(%q)", key))
+	}
+	other := open(t, "", drive.Setting{Beside: s.Page})
+	other.Click("header [data-a=runs]")
+	other.See("#dlg-runs li", "3 members, 2 commands")
+	if other.Sees("#dlg-runs li", "1 command") {
+		t.Error("the version that was replaced is listed")
+	}
+	other.Wait("localStorage to be free", `!Object.keys(localStorage).some((name) => name.includes('.run.'))`)
 }
 
 // TestRunsWithoutADatabase uses a browser that keeps nothing: the page says so, and a reload still finds the run.

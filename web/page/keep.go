@@ -34,11 +34,12 @@ func parseKept(kept string) (k keptRun, ok bool) {
 	return keptRun{ID: f[0], At: at, Name: f[2], About: f[3], Link: f[4]}, err == nil
 }
 
-// earlierPrefix begins the names under which earlier versions kept runs in localStorage.
-const earlierPrefix = "run."
+// pendingPrefix begins the names of runs that wait in localStorage or sessionStorage to be written to the database.
+// Earlier versions kept all runs under such names.
+const pendingPrefix = "run."
 
-// earlierKept reads one of those, whose first line was something else.
-func earlierKept(id, kept string) (keptRun, bool) {
+// pendingKept reads one of those. Its ID is in its name: earlier versions had something else in the first line.
+func pendingKept(id, kept string) (keptRun, bool) {
 	_, rest, _ := strings.Cut(kept, "\n")
 	return parseKept(id + "\n" + rest)
 }

@@ -13,7 +13,7 @@ func TestAKeptRunIsReadAsItWasWritten(t *testing.T) {
 		t.Errorf("%+v was read as %+v, %v", run, got, ok)
 	}
 	earlier := "tab1\n1700000000000\ntwo leaders?\n3 members, 1 command, 1.204 s\n#v=1&members=3"
-	if got, ok := earlierKept("r1", earlier); !ok || got != run {
+	if got, ok := pendingKept("r1", earlier); !ok || got != run {
 		t.Errorf("what an earlier version kept was read as %+v, %v", got, ok)
 	}
 	for _, text := range []string{"", "light", "a\nb\nc\nd\ne", "#v=1&members=3"} {
