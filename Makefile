@@ -112,7 +112,7 @@ release: dist ## dist/ as an archive with its checksum, named by the version: bu
 .PHONY: screenshot
 screenshot: pictures ## take the pictures of README from the running page
 	cd test/browser && $(GO) run ./screenshot -o ../../docs/screenshot.png
-	cp build/ui/first.png build/ui/kubectl.png build/ui/phone.png docs/
+	cp build/ui/first.png build/ui/kubectl.png build/ui/phone.png build/ui/lesson.png docs/
 
 .PHONY: pictures
 pictures: chromium ## take a picture of each state of the page into build/ui/: look at them (ONLY=kube: of some)

@@ -287,7 +287,7 @@
 
     function asking() {
       // The question of the lesson that the teacher takes stands there already.
-      const lesson = what => [...part('panel').querySelectorAll('.lesson ' + what)].map(e => e.textContent);
+      const lesson = what => [...part('drawer').querySelectorAll(what)].map(e => e.textContent);
       const options = lesson('.options span');
       const answer = i => el('div', { class: 'row' },
         field(`Answer ${i + 1}`, { name: 'option', maxlength: 120, required: i < 2, value: options[i] }),

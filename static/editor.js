@@ -41,8 +41,7 @@ window.Editor = (host, part) => {
 
   function record() {
     close();
-    host.perform('lesson leave');
-    host.perform('tab start'); // on a small screen that uncovers the cluster
+    host.perform('drawer close');
     say('Bring the cluster into the state in which the lesson begins.', button('It begins here', async () => {
       solve('Now do what learners are to do.', [await moment()]);
     }, main));

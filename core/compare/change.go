@@ -35,6 +35,9 @@ func (v Variant) With(change string) (Variant, error) {
 		if value != "" {
 			pairs = append(pairs, config.Pair{Key: key, Value: value})
 		}
+		if v.Name == "off=" {
+			v.Name = "with all rules"
+		}
 		cfg, err := config.Parse(pairs)
 		v.Config = cfg
 		return v, err

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -20,6 +21,33 @@ type File struct {
 	Goal     script.RunUntil
 	Solution []script.Statement   // does what the person is asked to do, until the goal is reached
 	Vary     [][]script.Statement // what to change then; one that begins with a config line is a run of its own
+	Beside
+}
+
+// Beside is what the page shows beside a lesson.
+type Beside struct {
+	Panel   string          // that is opened when the lesson begins: "keys"; "": the log
+	Change  string          // with which the person's run is compared at the end, as core/compare reads it; "": none
+	Changed []script.Expect // what holds at some moment of the run with that change, and never without it
+}
+
+// Tried reports whether a text is a command of the solution or of a variation.
+func (f *File) Tried(text string) bool {
+	return slices.ContainsFunc(commands(slices.Concat(f.Solution, slices.Concat(f.Vary...))), Says(text))
+}
+
+// Says returns what reports whether who types a text gives a command. The text may leave out that the client is c1,
+// and the "|| true" with which a script lets a line of a shell fail.
+func Says(text string) func(script.Command) bool {
+	list, _ := script.ParseScript(text) // what cannot be read is no command
+	typed := commands(list)
+	plain := func(c script.Command) string { return strings.Replace(c.String(), " --client c1", "", 1) }
+	return func(c script.Command) bool {
+		if line, is := c.(script.Shell); is {
+			return strings.TrimSuffix(line.Text, " || true") == text
+		}
+		return len(typed) == 1 && plain(typed[0]) == plain(c)
+	}
 }
 
 // bytesMost is how long the file of a lesson may be: several times what people write.
@@ -105,8 +133,17 @@ func (p *parser) part(s part) {
 		for _, line := range p.script(s, "run until ", 0) {
 			f.Goal = line.(script.RunUntil)
 		}
+	case "panel":
+		f.Panel = strings.TrimSpace(s.text)
+	case "compare":
+		f.Change, s.text, _ = strings.Cut(s.text, "\n")
+		s.line++
+		if f.Change, f.Changed = strings.TrimSpace(f.Change), p.claims(s, 0); f.Change == "" || isBlank(s.text) {
+			p.fail(s.line-1, "there is nothing to compare", "want a change such as off=pre-vote, and below it what it leads to")
+		}
 	default:
-		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name), "want start, options, golf, stops, goal, solution or vary")
+		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name),
+			"want start, panel, options, golf, stops, goal, solution, vary or compare")
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -17,7 +18,8 @@ type Result struct {
 	Right  string // the letters of the options that came true
 }
 
-// Check takes a lesson: with its solution, and doing nothing. What is wrong with it is added to its faults.
+// Check takes a lesson: with its solution, doing nothing, and as people do. What is wrong with it is added to its
+// faults.
 func (l *Lesson) Check() (r Result) {
 	if len(l.Faults) > 0 {
 		return r
@@ -35,27 +37,33 @@ func (l *Lesson) Check() (r Result) {
 	if r.Idle = p.idle(); r.Idle {
 		l.fault(l.Path, l.Goal.Pos, "who does nothing reaches the goal, too")
 	}
-	t := lesson.Take(l.File)
-	p.taking = t
-	p.play(l.Solution)
-	p.play([]script.Statement{script.Run{For: l.Goal.Within}})
-	p.taking = nil
+	start := p.run.World().Clone()
+	t := p.take(l.Solution)
 	if r.Solved = t.Done(); !r.Solved {
 		_, seen := l.Goal.Expr.Eval(p.run.Fact)
 		l.fault(l.Path, l.Goal.Pos, "the solution does not reach the goal: %s", seen)
 	} else if n := t.Stops(); n < len(l.Stops) {
 		l.fault(l.Path, l.Stops[n].Pos, "the solution does not come to this stop")
 	}
-	for i := range l.Options {
-		if t.Held(i) {
-			r.Right += string(rune('A' + i))
-		}
-	}
-	if len(r.Right) != 1 && l.Golf == nil {
+	if r.Right = proved(t); len(r.Right) != 1 && l.Golf == nil {
 		l.fault(l.Path, l.Options[0].Pos, "the run proves the options %q, want one", r.Right)
+	}
+	if len(l.Faults) == 0 {
+		l.checkLearners(start, t)
+		l.checkChange(p.run.World())
 	}
 	l.vary(p)
 	return r
+}
+
+// proved returns the letters of the options that have come true.
+func proved(t *lesson.Taking) (letters string) {
+	for i := range t.File().Options {
+		if t.Held(i) {
+			letters += string(rune('A' + i))
+		}
+	}
+	return letters
 }
 
 // vary carries out the variations: on the run of the solution, or on runs of their own.
@@ -76,8 +84,9 @@ type player struct {
 	lesson   *Lesson
 	run      executor.Run
 	executor *executor.Executor
-	taking   *lesson.Taking // that watches; nil: nobody does
-	read     uint64         // the records before it have been looked at for their rules
+	atWork   map[rule.ID]bool
+	read     uint64   // the records before it have been looked at for their rules
+	late     sim.Time // how long it takes to give a command while the run plays
 }
 
 // begin makes a run as the first line of a script says, and for which the script makes sense.
@@ -92,41 +101,60 @@ func (l *Lesson) begin(list []script.Statement) *player {
 		l.fault(l.Path, list[0].Where(), "%v", err)
 		return nil
 	}
+	return l.playOn(w, l.AtWork)
+}
+
+func (l *Lesson) playOn(w *world.World, atWork map[rule.ID]bool) *player {
 	run := executor.OnWorld(w)
-	return &player{lesson: l, run: run, executor: executor.New(run)}
+	return &player{lesson: l, run: run, executor: executor.New(run), atWork: atWork}
 }
 
 // portion is how many turns are taken at a time while nobody watches.
 const portion = 1024
 
-// play carries out a script, as far as that a person who takes the lesson is done.
+// play carries out a script that nobody watches.
 func (p *player) play(list []script.Statement) {
 	for _, s := range list {
 		if _, looks := s.(script.Expect); p.run.World().Broken() != nil && !looks {
 			continue // nothing happens any more
 		}
-		turns := portion
-		if p.taking != nil {
-			turns = 1
-		}
 		p.executor.Begin(s)
-		for ended := false; !ended; {
-			ended = p.executor.Continue(turns)
-			if p.noteRules(); p.taking == nil {
-				continue
-			}
-			if p.taking.Watch(p.run); p.taking.Done() {
-				return
-			}
+		for ended := false; !ended; p.noteRules() {
+			ended = p.executor.Continue(portion)
 		}
 	}
+}
+
+// take takes the lesson by a script, and then waits for the goal for as long as that allows.
+func (p *player) take(list []script.Statement) *lesson.Taking {
+	t, playing := lesson.Take(p.lesson.File), false
+	watched := func(s script.Statement, toStop bool) {
+		if t.Done() {
+			return
+		}
+		p.executor.Begin(s)
+		for ended := false; !ended && !t.Done() && (playing || !toStop); p.noteRules() {
+			turn := p.run.World().Turn()
+			ended = p.executor.Continue(1)
+			_, typed := s.(script.Do)
+			playing = !t.Watch(p.run) && (playing || !typed && p.run.World().Turn() > turn)
+		}
+	}
+	for _, s := range list {
+		if _, typed := s.(script.Do); typed && playing && p.late > 0 {
+			watched(script.Run{For: p.late}, true)
+		}
+		watched(s, false)
+	}
+	watched(script.Run{For: p.lesson.Goal.Within}, false)
+	return t
 }
 
 // noteRules notes the rules that the new records follow from.
 func (p *player) noteRules() {
 	j := p.run.World().Journal()
 	for p.read = max(p.read, j.First(), 1); p.read < j.Next(); p.read++ {
-		p.lesson.AtWork[j.At(p.read).Rule] = true
+		p.atWork[j.At(p.read).Rule] = true
 	}
 }
 

@@ -91,6 +91,10 @@ func TestAxe(t *testing.T) {
 				s.Press(kb.Escape)
 				s.Gone(o.seen, "")
 			}
+			s.wants("drawer")
+			s.See("#drawer .map", "")
+			s.judged("the map of lessons", "html")
+			s.wants("drawer close")
 			s.wants("compare")
 			s.Type("#compare-typed", "members=5\r")
 			s.See(".three", "")
@@ -179,7 +183,7 @@ func TestAxeOfAClass(t *testing.T) {
 	student.judged("the answers", ".class")
 }
 
-// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its first and last step. It reports
+// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its steps. It reports
 // how long they take to open. In English on a desktop, and in Vietnamese on a dark phone.
 func TestAxeOfLessons(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
@@ -205,18 +209,24 @@ func (s scope) takeAll() {
 		s.wants("take " + id)
 		s.See(".lesson [data-a='extra transcript "+id+"']", "")
 		opens = append(opens, time.Since(began))
-		s.judged(id, ".panels")
+		s.judged(id, "main")
 		s.wants("lesson choose 1")
+		s.wants("lesson on")
+		for range 4 {
+			s.wants("lesson hint")
+		}
+		s.See(".lesson .command, .lesson .hints code", "")
+		s.judged(id+" with its hints", "#drawer")
 		s.wants("lesson show")
 		s.WaitFor(10*time.Minute, "the goal of "+id, `document.querySelector('.lesson .good') || (
-			document.querySelector('.lesson [data-a="lesson hint"]') && !document.querySelector('#transport .pills .pill') &&
+			document.querySelector('.lesson [data-a="lesson show"]') && !document.querySelector('#transport .pills .pill') &&
 			!(`+playing+` && document.getElementById('speed')) &&
 			['rate 0', 'play'].forEach((intent) => { const b = document.createElement('button'); b.dataset.a = intent;
 				document.getElementById('app').append(b); b.click(); b.remove() }))`)
 		s.wants("pause")
 		s.wants("lesson on")
 		s.See("#app[data-lesson=explain] .lesson", "")
-		s.judged(id+" explained", ".panels")
+		s.judged(id+" explained", "main")
 		s.t.Logf("%s opens in %v, and is done in %v", id, opens[len(opens)-1], time.Since(began))
 	}
 	slices.Sort(opens)

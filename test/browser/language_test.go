@@ -51,13 +51,13 @@ func TestVietnamese(t *testing.T) {
 	s.See("#lines .err", "restart n1: n1 is running.")
 
 	s.Go(site.URL + "embed.html?lang=vi#lesson/S2")
-	s.See("#panel h3", "Ai làm leader")
-	s.ClickText("#panel .options button", "n3")
-	s.ClickText("#panel button:not([aria-disabled])", "Kiểm chứng")
-	s.See("#panel button", "Gợi ý")
+	s.See("#drawer h2", "Ai làm leader")
+	s.ClickText("#drawer .options button", "n3")
+	s.ClickText("#drawer button:not([aria-disabled])", "Kiểm chứng")
+	s.See("#drawer button", "Gợi ý")
 	s.speak("en", "en")
-	s.See("#panel h3", "Who leads")
-	s.See("#panel button", "Hint")
+	s.See("#drawer h2", "Who leads")
+	s.See("#drawer button", "Hint")
 
 	p := chromium.Blank(t, drive.Setting{Before: "delete window.WebAssembly"})
 	p.Go(site.URL + "embed.html?lang=vi")
@@ -82,9 +82,9 @@ const pseudo = `{
 }`
 
 // outOfReach names the main controls that a pointer cannot get at.
-const outOfReach = `[...document.querySelectorAll(':is(header, #tools, #tabs, #transport) button')].filter(b => {
+const outOfReach = `[...document.querySelectorAll(':is(header, #tools, .tabs, #transport) button')].filter(b => {
 	if (!b.checkVisibility({ visibilityProperty: true })) return false;
-	if (getComputedStyle(b.closest('header, #tools, #tabs, #transport')).overflowX === 'auto')
+	if (getComputedStyle(b.closest('header, #tools, .tabs, #transport')).overflowX === 'auto')
 		b.scrollIntoView({ block: 'nearest', inline: 'center' });
 	const { x, y, width, height } = b.getBoundingClientRect();
 	return !b.contains(document.elementFromPoint(x + width / 2, y + height / 2));

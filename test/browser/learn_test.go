@@ -40,9 +40,9 @@ func TestQuizAndGolf(t *testing.T) {
 	t.Parallel()
 	teacher, address := openClass(t)
 	s := teacher.joins(address, drive.Setting{})
-	s.Click("header [data-a='panel lessons']")
-	s.See("#panel .map", "")
-	s.ClickText("#panel button", "Quiz")
+	s.Click("header [data-a=drawer]")
+	s.See("#drawer .map", "")
+	s.ClickText("#drawer button", "Quiz")
 	for n := 1; n <= 12; n++ {
 		s.See("dialog[open] .note", fmt.Sprintf("Question %d of 12", n))
 		s.Click(".asks [value='1']")
@@ -52,9 +52,9 @@ func TestQuizAndGolf(t *testing.T) {
 	s.See(".answers li", "A new leader carries out the writes that were pending")
 	s.Press(kb.Escape)
 
-	s.ClickText("#panel summary", "Golf")
+	s.ClickText("#drawer summary", "Golf")
 	s.Click("[data-a='take G1']")
-	s.See(".lesson:has(h3:focus)", "Your faults: 0")
+	s.See(".lesson:has(h2:focus)", "Your faults: 0")
 	s.ClickText(".lesson button", "As text")
 	s.See(".transcript pre", "pause n1")
 	s.Press(kb.Escape)
@@ -64,7 +64,7 @@ func TestQuizAndGolf(t *testing.T) {
 	s.Press(kb.PageDown) // a clicker plays
 	s.See(".lesson .good", "")
 	s.ClickText(".lesson button", "All lessons")
-	s.ClickText("#panel button", "My results")
+	s.ClickText("#drawer button", "My results")
 	link := s.shownLink()
 	s.ClickText("dialog[open] button", "Send to the teacher")
 	teacher.ClickText(".class button", "runs (1)")
@@ -80,10 +80,11 @@ func TestQuizAndGolf(t *testing.T) {
 // TestWriteALesson records one, mends a mistake in it, and has somebody else take it from its link.
 func TestWriteALesson(t *testing.T) {
 	t.Parallel()
-	s := open(t, three+"&t=1000000&panel=lessons", drive.Setting{})
+	s := open(t, three+"&t=1000000", drive.Setting{})
 	s.See("#transport .time", "1.000")
-	s.See("#panel .map", "")
-	s.ClickText("#panel button", "Write a lesson")
+	s.Click("header [data-a=drawer]")
+	s.See("#drawer .map", "")
+	s.ClickText("#drawer button", "Write a lesson")
 	s.ClickText("dialog[open] button", "Record what I do")
 	s.ClickText(".class button", "It begins here")
 	s.See(".class p", "what learners are to do")
@@ -102,7 +103,7 @@ func TestWriteALesson(t *testing.T) {
 	s.ClickText("dialog[open] button", "Make a link")
 
 	other := scope{chromium.Open(t, s.shownLink(), drive.Setting{}), t}
-	other.See(".lesson h3", "<b>Mine")
+	other.See(".lesson h2", "<b>Mine")
 	other.ClickText(".lesson .options button", "n1")
 	other.ClickText(".lesson button", "Find out")
 	other.See(".lesson button", "Hint") // the step has taken the focus

@@ -14,60 +14,60 @@ func TestLesson(t *testing.T) {
 	t.Parallel()
 	n := newcomer{open(t, "", drive.Setting{})}
 	n.press("#panel button", "Lessons")
-	n.press("#panel button", "Who leads, and why?")
-	n.See("#panel .question", "Who")
+	n.press("#drawer button", "Who leads, and why?")
+	n.See("#drawer .question", "Who")
 	n.Wait("the cluster to be locked", `document.querySelector('#tools').inert && document.querySelector('#prompt').inert`)
-	n.press("#panel .options button", "n3")
+	n.press("#drawer .options button", "n3")
 	n.Wait("the tools", `!document.querySelector('#tools').inert`)
-	n.press("#panel button", "Find out")
+	n.press("#drawer button", "Find out")
 	n.press(".hit-m", "n2")
 	n.press("#menu [role=menuitem]", "Time out now")
 	n.play()
-	n.See("#panel .stops", "")
+	n.See("#drawer .stops", "")
 	n.Wait("the run to pause by itself", "!"+playing)
 	at := n.now()
 
-	n.press("#panel button", "All lessons")
-	n.press("#panel button", "Tiếng Việt")
-	n.press("#panel button", "Ai làm leader, và vì sao?")
-	n.See("#panel .stops", "")
-	n.press("#panel button", "Mọi bài học")
-	n.press("#panel button", "English")
-	n.press("#panel button", "Lose a member")
-	n.See("#panel .question", "How many")
-	n.press("#panel button", "All lessons")
-	n.press("#panel button", "Who leads, and why?")
-	n.See("#panel .stops", "")
+	n.press("#drawer button", "All lessons")
+	n.press("#drawer button", "Tiếng Việt")
+	n.press("#drawer button", "Ai làm leader, và vì sao?")
+	n.See("#drawer .stops", "")
+	n.press("#drawer button", "Mọi bài học")
+	n.press("#drawer button", "English")
+	n.press("#drawer button", "Lose a member")
+	n.See("#drawer .question", "How many")
+	n.press("#drawer button", "All lessons")
+	n.press("#drawer button", "Who leads, and why?")
+	n.See("#drawer .stops", "")
 	if now := n.now(); now != at {
 		t.Errorf("who comes back is at %d ms, and left at %d ms", now, at)
 	}
 	n.Reload()
 	n.awaitCluster()
-	n.See("#panel .stops", "")
-	for !n.Sees("#panel button", "What the run says") {
+	n.See("#drawer .stops", "")
+	for !n.Sees("#drawer button", "What the run says") {
 		n.play()
 		n.Wait("the run to pause by itself", "!"+playing)
 	}
-	n.press("#panel button", "What the run says")
-	n.See("#panel .options button:nth-child(2)", "it was so")
-	n.See("#panel .options [aria-pressed=true]", "not in this run")
-	n.press("#panel button", "All lessons")
-	n.See("#panel .map .done", "Who leads, and why?")
+	n.press("#drawer button", "What the run says")
+	n.See("#drawer .options button:nth-child(2)", "it was so")
+	n.See("#drawer .options [aria-pressed=true]", "not in this run")
+	n.press("#drawer button", "All lessons")
+	n.See("#drawer .map .done", "Who leads, and why?")
 	n.Reload()
 	n.awaitCluster()
-	n.Click("header [data-a='panel lessons']")
-	n.See("#panel .map .done", "Who leads, and why?")
+	n.Click("header [data-a=drawer]")
+	n.See("#drawer .map .done", "Who leads, and why?")
 }
 
 // TestLessonByKeyboard takes a lesson that the address names, with keys alone.
 func TestLessonByKeyboard(t *testing.T) {
 	t.Parallel()
 	n := newcomer{open(t, "#lesson/S4", drive.Setting{})}
-	n.See("#panel .question", "Which side")
+	n.See("#drawer .question", "Which side")
 	n.Press(" ")
 	n.asked("First choose an answer")
 	n.Press("1")
-	n.See("#panel .options [aria-pressed=true]", "two of the three")
+	n.See("#drawer .options [aria-pressed=true]", "two of the three")
 	n.Press("n")
 	n.asked("Split the network")
 	typed := func(text string) {
@@ -77,7 +77,7 @@ func TestLessonByKeyboard(t *testing.T) {
 		n.Press(kb.Escape)
 	}
 	n.Press("h")
-	n.See("#panel .hints", "Hint 1")
+	n.See("#drawer .hints", "Hint 1")
 	typed("split n1,c1 | n2,n3,c2")
 	typed("put x left --client c1 --endpoint n1")
 	n.Press(" ")
@@ -88,11 +88,11 @@ func TestLessonByKeyboard(t *testing.T) {
 	n.Press(" ")
 	n.asked("The goal is reached")
 	n.Press("n")
-	n.See("#panel .options button:nth-child(1)", "it was so")
+	n.See("#drawer .options button:nth-child(1)", "it was so")
 	n.Press("n")
-	n.See("#panel", "Heal the network")
+	n.See("#drawer", "Heal the network")
 	n.Press("n")
-	n.See("#panel h3", "A watch sees everything")
+	n.See("#drawer h2", "A watch sees everything")
 	n.Wait("the address to say so", `location.hash === '#lesson/S5/1'`)
 }
 
@@ -102,7 +102,7 @@ func TestLessonThatIsNotThere(t *testing.T) {
 	s := scope{chromium.Open(t, site.URL+"#lesson/S99", drive.Setting{}), t}
 	s.Expect("404")
 	s.See("#banner", "There is no lesson S99")
-	s.See("#panel .map", "Split the network")
+	s.See("#drawer .map", "Split the network")
 }
 
 // TestLessonTellsItsGoal: the document around an embedded lesson hears that its goal was reached.
@@ -112,11 +112,71 @@ func TestLessonTellsItsGoal(t *testing.T) {
 	n.awaitCluster()
 	drive.Eval[bool](n.Page, `(window.told = [], document.body.addEventListener('etcdscope:notice',
 		e => told.push(e.detail.kind + ' ' + e.detail.text)), true)`)
-	n.press("#panel .options button", "n2")
+	n.press("#drawer .options button", "n2")
 	n.command("timeout n2")
-	for !n.Sees("#panel button", "What the run says") {
+	for !n.Sees("#drawer button", "What the run says") {
 		n.play()
 		n.Wait("the run to pause by itself", "!"+playing)
 	}
 	n.Wait("the goal", `told.includes('goal S2')`)
+}
+
+// untilGoal lets time pass, from stop to stop, until the goal of the lesson is reached.
+func (s scope) untilGoal() {
+	s.t.Helper()
+	for drive.Eval[bool](s.Page, `!document.querySelector('.lesson .good')`) {
+		s.wants("nudge 100000")
+		if s.now() > 60_000 {
+			s.t.Fatal("the goal is not reached within a minute of the run")
+		}
+	}
+	s.See(".lesson .good", "")
+}
+
+// TestLessonByItsHints presses the commands of the hints, with the panel of the lesson in sight beside them. The goal
+// says what it lacks, and in the end the run is compared with the one that the lesson names.
+func TestLessonByItsHints(t *testing.T) {
+	t.Parallel()
+	n := newcomer{open(t, "#lesson/F6", drive.Setting{})}
+	n.See(".diagram .now", "")
+	n.ClickText(".options button", "")
+	n.ClickText(".lesson button", "Find out")
+	n.ClickText(".lesson summary", "What the goal asks for")
+	n.See(".goal li:not(.met)", "value b == 2")
+	for _, hint := range []string{"Hint 1", "Hint 2"} {
+		n.ClickText(".lesson-foot button", "Hint")
+		n.See(".hints", hint)
+	}
+	n.ClickText(".hints button", "put b 2")
+	n.ClickText(".hints button", "heal")
+	n.untilGoal()
+	n.ClickText(".lesson button", "What the run says")
+	n.See(".lesson .question", "Your answer was")
+	n.ClickText(".lesson button", "Change something")
+	n.ClickText(".lesson button", "side by side")
+	n.See(".between tr", "Leaders elected12 worse")
+	n.ClickText(".side button", "Open: off=pre-vote")
+	n.Gone("#drawer", "")
+}
+
+// TestLessonOnAPhone: the drawer makes way for the tools and for a panel, and comes back.
+func TestLessonOnAPhone(t *testing.T) {
+	t.Parallel()
+	s := open(t, "#lesson/S2", drive.Setting{Phone: true})
+	s.Tap(".options button", "n2")
+	s.Tap(".lesson button:not([aria-disabled])", "Find out")
+	s.Gone("#drawer", "")
+	s.See("#tools button", "Faults")
+	s.See("#caption", "let n2 time out")
+	s.Tap("#tabs button", "Log")
+	s.See("#panel .log", "")
+	s.Tap(".tabs button", "Lesson")
+	s.Gone("#panel .log", "")
+	s.Tap(".lesson button", "To the cluster")
+	s.Gone("#drawer", "")
+	s.command("timeout n2")
+	s.untilGoal() // which brings it
+	s.Tap(".lesson button", "Close the lessons")
+	s.Gone("#drawer", "")
+	s.Gone(".tabs button", "Lesson")
 }

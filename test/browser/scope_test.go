@@ -95,7 +95,8 @@ func led(t *testing.T, fragment string) scope {
 func (s scope) awaitCluster() {
 	s.t.Helper()
 	s.Wait("the members on the stage", `document.querySelector('[data-m=n1]')`)
-	s.Wait("the page to work", `!document.querySelector('[inert]')`) // its first picture comes without the simulator
+	// Its first picture comes without the simulator.
+	s.Wait("the page to work", `!document.querySelector('.app:not([data-state=ready])')`)
 }
 
 // untilLed plays until some member leads. A phone has no room for speeds: it stays at the adaptive pace.

@@ -21,6 +21,7 @@ func TestEverySize(t *testing.T) {
 		{drive.Size{W: 768, H: 1024}, true},
 		{drive.Size{W: 1024, H: 768}, false},
 		{drive.Size{W: 1280, H: 720}, false},
+		{drive.Size{W: 1440, H: 900}, false},
 		{drive.Size{W: 1920, H: 1080}, false},
 		{drive.Size{W: 2560, H: 1440}, false},
 		{drive.Size{W: 720, H: 450, Zoom: 2}, false}, // 1440×900 at 200 %
@@ -38,6 +39,13 @@ func TestEverySize(t *testing.T) {
 				s.See("#panel .log", "")
 				s.fits(c.size, "with the log")
 			}
+			s.wants("take S1")
+			s.See(".lesson .options", "")
+			for _, intent := range []string{"lesson choose 1", "do cut n1 > n3", "lesson hint", "lesson hint"} {
+				s.wants(intent)
+			}
+			s.See(".lesson .command", "")
+			s.fits(c.size, "in a lesson")
 		})
 	}
 }

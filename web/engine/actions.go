@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"strings"
@@ -58,8 +59,6 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 		e.leads = leading{on: a.N == 1}
 	case wire.Follow:
 		e.attend(a.Moment)
-	case wire.LessonList:
-		e.learns.List(a.Text)
 	case wire.Learned:
 		e.learns.Learn(strings.Fields(clip(a.Text))...)
 	case wire.InLesson:
@@ -95,7 +94,7 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		return
 	}
 	e.learns.begin(next, e.run)
-	e.lens.Panel = lessonsPanel
+	e.lens.Panel = cmp.Or(next.next.File().Panel, logPanel)
 	e.lens.Lesson.Guide(-1)
 	e.play.playing, e.play.speed, e.play.work = false, wire.Adaptive, work{kind: toLesson, opens: true}
 }

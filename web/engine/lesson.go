@@ -20,11 +20,8 @@ import (
 // A lesson begins behind its start, a script that is carried out before anything is shown. What a person has done in it
 // is their run alone: who comes back has it replayed, and the lesson looks on as it did then.
 
-// The IDs of panels that the engine opens by itself.
-const (
-	logPanel     = "log"
-	lessonsPanel = "lessons"
-)
+// logPanel is the ID of the panel that the engine opens unless a link or a lesson names another.
+const logPanel = "log"
 
 // learning is the lessons, and how the one that is taken comes to where it is shown.
 type learning struct {
@@ -55,7 +52,8 @@ func preparation(asked *wire.Lesson, shown bool) (l learning, cfg config.Config,
 	if errs != nil {
 		return l, cfg, errs
 	}
-	t := &view.Taken{Taking: lesson.Take(f), Prose: p, Step: asked.Step, Hints: min(max(asked.Hints, 0), len(p.Hints))}
+	t := view.Take(f, p)
+	t.Step, t.Hints = asked.Step, min(max(asked.Hints, 0), len(p.Hints))
 	if asked.Chosen >= 0 && asked.Chosen < len(f.Options) {
 		t.Choose(asked.Chosen)
 		t.Committed = true

@@ -2,11 +2,14 @@ package engine
 
 import (
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/executor"
+	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -44,7 +47,7 @@ func (l *learner) plays() {
 	}
 }
 
-func (l *learner) card() *wire.LessonCard { return view.Lessons(l.engine.run, l.engine.lens).Card }
+func (l *learner) card() *wire.LessonCard { return view.Project(l.engine.run, l.engine.lens).Card }
 
 func lessonOf(t *testing.T, id string) *wire.Lesson {
 	t.Helper()
@@ -209,6 +212,35 @@ func TestALessonGoesOnFromItsStart(t *testing.T) {
 		}
 		if i == 1000 {
 			t.Fatalf("the console has %s", printed)
+		}
+	}
+}
+
+// TestWhatALessonOffers: its panel, the commands that its solution has, and what its goal still lacks.
+func TestWhatALessonOffers(t *testing.T) {
+	l := takes(t, lessonOf(t, "D8"))
+	l.says("choose", 1)
+	l.do("compaction 5")
+	l.arrives(wire.Action{Kind: wire.Seek, N: int64(l.now() + sim.Second)})
+	c := l.card()
+	if l.engine.lens.Panel != "watches" || !slices.Contains(c.Commands, "compaction 5 --client c1") ||
+		slices.Contains(c.Commands, "compaction") {
+		t.Errorf("panel %s, commands %q", l.engine.lens.Panel, c.Commands)
+	}
+	if len(c.Goal) < 2 || !c.Goal[0].Met || c.Goal[len(c.Goal)-1].Met {
+		t.Errorf("the goal: %+v", c.Goal)
+	}
+}
+
+// TestLessonsNamePanels holds that there is each panel that a lesson opens.
+func TestLessonsNamePanels(t *testing.T) {
+	files, _ := filepath.Glob("../../lessons/*.txt") // the pattern is sound
+	all := newPlayer(t).engine.panels
+	for _, file := range files {
+		id := strings.TrimSuffix(filepath.Base(file), ".txt")
+		f, err := lesson.Parse(id, lessonOf(t, id).Logic)
+		if err != nil || f.Panel != "" && !slices.ContainsFunc(all, func(p view.Panel) bool { return p.ID == f.Panel }) {
+			t.Errorf("%s opens a panel that there is not, or cannot be read: %v", id, err)
 		}
 	}
 }

@@ -93,7 +93,9 @@ func (e *Engine) pass(elapsed time.Duration) {
 		if !e.advance(to, tickBudget) {
 			p.carry = 0
 		}
-		p.measureLag(to-from, e.run.World().Now()-from)
+		if p.playing { // a lesson that pauses the run has not made it slow
+			p.measureLag(to-from, e.run.World().Now()-from)
+		}
 	}
 	if b := e.run.World().Broken(); b != nil && p.playing {
 		p.playing = false

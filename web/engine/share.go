@@ -46,7 +46,7 @@ func (e *Engine) open(fragment string, still bool) {
 	switch {
 	case l.UI.Panel != "":
 		e.lens.Panel = clip(l.UI.Panel)
-	case e.lens.Panel == e.panels[0].ID, e.lens.Panel == lessonsPanel: // who opens a run wants to see it
+	case e.lens.Panel == e.panels[0].ID: // who opens a run wants to see it
 		e.lens.Panel = logPanel
 	}
 	e.play.playing = false
@@ -136,9 +136,6 @@ func (e *Engine) here() link.Run {
 	tape, _ := e.run.Tape()
 	l := linkOf(e.run.Config(), tape)
 	l.At, l.UI = e.run.World().Now(), link.Lens{Panel: e.lens.Panel, Select: e.lens.Select.String()}
-	if e.learns.Taken != nil && l.UI.Panel == lessonsPanel { // the run is for others, too
-		l.UI.Panel = logPanel
-	}
 	return l
 }
 

@@ -54,7 +54,7 @@ func captionNodes(f *wire.Frame, hint string) []Node {
 	switch {
 	case c.Guide.Task != "":
 		say.add(h("p", class("next guide"), inline(c.Guide.Task)))
-		if f.Lesson.ID != "" { // whose panel says it, too, where it is seen
+		if f.Lesson.ID != "" { // whose drawer says it, too, where it is seen
 			say.add(h("p", class("next beside-lesson"), c.Next))
 		}
 	case c.Next != "":

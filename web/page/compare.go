@@ -67,7 +67,7 @@ func comparison(c *wire.Compared, room float64) []Node {
 		figuresTable(c),
 		h("p", class("note"), c.Note),
 		h("label", class("field"), "The diagrams begin at", h("select", attr("id", "compare-at"), optionsOf(moments, at))),
-		when(c.Next > 0, button("align "+text.Decimal(c.Next), "What comes next")))
+		when(c.Next > 0, button("align "+text.Decimal(c.Next), "What comes next")), diagramLegend())
 	a, b := alignedDiagrams(c, room)
 	return []Node{h("div", key("sides"), class("three"), middle,
 		comparedSide(c, 0, a), comparedSide(c, len(c.Sides)-1, b))}

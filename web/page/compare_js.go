@@ -9,6 +9,7 @@ func (p *dialogs) offerChanges(omissions []wire.Choice) {
 	p.regions["compare-result"].paint(comparison(nil, 0))
 	p.raw("dlg-compare").Call("showModal")
 	focus(p.raw("compare-change")) // a frame of another site may have no autofocus
+	p.compare(p.wanted)
 }
 
 // compare begins to compare the run with one that has a change; both fields show which.

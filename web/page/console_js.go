@@ -26,11 +26,16 @@ func (p *console) enter() {
 		p.clear()
 		return
 	}
+	input.Set("value", "")
+	p.fit()
+	p.send(text)
+}
+
+// send carries a line out as if it had been typed.
+func (p *console) send(text string) {
 	if text != "" {
 		p.history.Add(text)
 	}
-	input.Set("value", "")
-	p.fit()
 	p.typed = true
 	p.perform("typed " + text) // an empty line ends a list of a transaction that is being typed
 }

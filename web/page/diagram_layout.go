@@ -22,7 +22,7 @@ const (
 	namesHigh  = 26.0
 	textHigh   = 12.0
 	textWide   = 6.2 // of a letter, about
-	boldWide   = 7.0
+	boldWide   = 7.6
 )
 
 // diagramLayout is the diagram as it is laid out for a width. Time runs down; stretches in which nothing happens are

@@ -13,6 +13,7 @@ type dialogs struct {
 	*instance
 	catalog wire.Catalog
 	plan    wire.Planned // that is shown, as far as it is known
+	wanted  string       // the change that the next comparison begins with; "": the person chooses
 	began   func()       // a person has begun another run
 }
 

@@ -5,13 +5,13 @@
 // or "step 1" (intent.go), whether it comes from a button's data-a attribute, from the table of keys (keys.go) or from
 // a menu (menu*.go). Every region of the page is a function from a Frame to Nodes (node.go): stage.go, caption.go,
 // tools.go, transport.go, timeline*.go, events.go, panel*.go (diagram_layout.go is for one), why_card.go, dialogs.go,
-// operation.go, share.go, plan.go, compare.go, keep.go, first_frame.go; with words from text.go, glossary.go and
-// announce.go. A diff (diff.go) writes down what has to change to make the page so, and a script carries it out in one
-// call. The files *_js.go are the thin rest that needs a browser; console_history.go is what the console has without
-// one. Page (page_js.go) is composed of parts, each with a state of its own: loop, which asks the engine once per
-// animation frame; schedule, which paints the parts in between; head, stage, menu, sheets, panels, transport, timeline,
-// console, dialogs, sharing, keeper, guide, course, attendance; panels has diagram. What a part wants from another is
-// an intent.
+// operation.go, share.go, plan.go, compare.go, lesson_map.go, lesson_card.go, keep.go, first_frame.go; with words from
+// text.go, glossary.go and announce.go. A diff (diff.go) writes down what has to change to make the page so, and a
+// script carries it out in one call. The files *_js.go are the thin rest that needs a browser; console_history.go is
+// what the console has without one. Page (page_js.go) is composed of parts, each with a state of its own: loop, which
+// asks the engine once per animation frame; schedule, which paints the parts in between; head, stage, menu, sheets,
+// panels, transport, timeline, console, dialogs, sharing, keeper, guide, course, attendance; panels has diagram, and
+// course has drawer. What a part wants from another is an intent.
 //
 // A document may have several pages. Mount makes one in an element that holds the markup (static/boot.js sees to that),
 // Unmount stops it when the element has left the document, and Options (instance.go) say what of the document is its

@@ -46,7 +46,7 @@ func (g *guide) paint(f *wire.Frame) {
 	}
 	if use != g.use {
 		g.use = use
-		g.raw("app").Get("dataset").Set("use", use) // the style sheet knows what it means
+		g.mark("use", use)
 	}
 	if done := strings.Trim(fmt.Sprint(f.Caption.Guide.Done), "[]"); done != g.done {
 		g.done = done

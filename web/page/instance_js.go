@@ -37,7 +37,7 @@ var ids = []string{
 	"tl-marks", "tl-branches", "tl-head", "seek", "tl-tip", "tip", "lines", "grip", "wider", "prompt", "input", "last",
 	"version", "live", "alert", "dlg-fresh", "fresh-form", "fresh-body", "dlg-share", "share-body", "dlg-paste", "paste",
 	"h-paste", "dlg-plan", "plan-form", "plan-verdict", "plan-result", "plan-save", "dlg-help", "help-body",
-	"dlg-runs", "runs-body", "fatal-fresh",
+	"dlg-runs", "runs-body", "fatal-fresh", "drawer", "to-lesson",
 	"dlg-compare", "compare-form", "compare-change", "compare-typed", "compare-result",
 }
 
@@ -56,7 +56,7 @@ func newInstance(host js.Value, o Options) *instance {
 	for _, id := range []string{"run-pills", "banner", "summary", "health", "caption", "views", "overlay", "menu", "op",
 		"splitter", "loader", "adder", "flight", "tools", "tabs", "panel", "why", "events", "event-tools", "transport",
 		"fresh-body", "share-body", "help-body", "runs-body", "plan-form", "plan-verdict", "plan-result",
-		"compare-change", "compare-result"} {
+		"compare-change", "compare-result", "drawer"} {
 		n.regions[id] = n.newRegion(n.raw(id), false)
 	}
 	for _, id := range []string{"tl-spans", "tl-ticks", "tl-marks", "tl-branches", "tl-head"} {
@@ -85,6 +85,15 @@ func (n *instance) element(id string) *dom.BasicHTMLElement {
 func (n *instance) raw(id string) js.Value { return n.els[id].Underlying() }
 
 func (n *instance) show(id string, on bool) { n.raw(id).Set("hidden", !on) }
+
+// mark tells the style sheet a state of the page; "": it has none of that name.
+func (n *instance) mark(name, value string) {
+	if value == "" {
+		n.raw("app").Call("removeAttribute", "data-"+name)
+	} else {
+		n.raw("app").Call("setAttribute", "data-"+name, value)
+	}
+}
 
 func (n *instance) setText(id, text string) {
 	if n.texts[id] != text {

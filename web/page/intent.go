@@ -24,8 +24,9 @@ import (
 //	list FILTER, find TEXT, earlier: the events
 //	guide N              from a step of the first minute on
 //	lesson choose N, on, back, hint, again, leave, show: in the lesson that is taken; take ID[/STEP]: another
+//	drawer [close|back]  with the lessons
 //	rate N               simulated µs a second           ask              for a frame, and nothing else
-//	compare              offers changes                  align T          compared runs from T µs on
+//	compare [CHANGE]     offers changes                  align T          compared runs from T µs on
 //	export FORMAT N      the run as a file, from N µs on
 func Actions(intent string, f *wire.Frame) (acts []wire.Action, ok bool) {
 	verb, arg, _ := strings.Cut(intent, " ")

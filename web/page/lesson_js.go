@@ -14,7 +14,7 @@ import (
 type course struct {
 	*instance
 	keeper *keeper
-	panels *panels
+	drawer drawer
 	warn   func(text string)
 
 	language string // of the texts: a directory of lessons/
@@ -42,7 +42,8 @@ const lessonPrefix = "#lesson/"
 
 func (c *course) listen() {
 	c.gotList = c.callback(func(texts js.Value) {
-		c.ask(wire.Action{Kind: wire.LessonList, Text: texts.Index(0).String()})
+		c.drawer.list.read(texts.Index(0).String())
+		c.drawer.fill()
 	})
 	c.got = c.callback(func(texts js.Value) { c.begin(texts.Index(0).String(), texts.Index(1).String()) })
 	c.lost = c.callback(c.fail)
@@ -71,6 +72,20 @@ func (c *course) speak(language string) {
 func (c *course) list() {
 	c.listed = true
 	c.read(c.gotList, "lessons/"+c.language+"/index.txt")
+}
+
+// arrange opens the drawer, closes it, or puts it back.
+func (c *course) arrange(how string) {
+	switch how {
+	case "close":
+		c.drawer.close()
+	case "back":
+		c.drawer.back()
+	default:
+		if c.drawer.open(); !c.listed {
+			c.list()
+		}
+	}
 }
 
 func (c *course) read(got js.Func, names ...any) {
@@ -134,7 +149,7 @@ func (c *course) fail(err js.Value) {
 		text = "This lesson is not in this browser. Ask its author for the link that Make a link gives."
 	case !list && err.Get("message").String() == "404":
 		text = "There is no lesson " + id + ": choose another one."
-		c.ask(wire.Action{Kind: wire.Panel, Text: lessonsPanel})
+		c.arrange("")
 	case !js.Global().Get("navigator").Get("onLine").Bool():
 		text += " cannot come, because you are offline. Connect, then open it again."
 	default:
@@ -151,23 +166,26 @@ func (c *course) fail(err js.Value) {
 	}
 }
 
-// paint shows on the page what a lesson allows, and fetches the list when it is to be seen.
+// paint shows on the page what a lesson allows, and keeps what was reached.
 func (c *course) paint(f *wire.Frame) {
 	if c.linked != "" {
 		c.extra(c.linked)
 		c.linked = ""
 	}
-	if f.Panel == lessonsPanel && !c.listed {
-		c.list()
-	}
+	c.drawer.paint(f)
 	was, l := c.shown, f.Lesson
 	if c.shown = l; l == was {
 		return
 	}
-	for _, id := range []string{"tools", "prompt"} {
-		c.raw(id).Set("inert", l.Locked)
+	if l.ID != was.ID && !c.listed { // it has the lesson that is next
+		c.list()
 	}
-	c.raw("app").Get("dataset").Set("lesson", l.Step.String())
+	c.lock()
+	step := ""
+	if l.ID != "" {
+		step = l.Step.String()
+	}
+	c.mark("lesson", step)
 	if l.Learned != c.learned {
 		c.learned = l.Learned
 		c.remember(learnedName, l.Learned)
@@ -175,25 +193,18 @@ func (c *course) paint(f *wire.Frame) {
 	if best, err := strconv.Atoi(c.remembered(golfName + l.ID)); l.Faults > 0 && (err != nil || l.Faults < best) {
 		c.remember(golfName+l.ID, strconv.Itoa(l.Faults))
 	}
-	if l.ID == was.ID && l.Step == was.Step {
-		if l.Done && !was.Done { // it may be covered
-			c.perform("select ")
-			c.raw("panel").Set("scrollTop", 0)
-			c.perform("panel " + lessonsPanel)
-		}
-		return
-	}
-	if c.wanted == "" {
+	if (l.ID != was.ID || l.Step != was.Step) && c.wanted == "" {
 		if c.keeper.lesson = ""; l.ID != "" {
 			c.keeper.lesson = lessonPrefix + l.ID + "/" + string(rune('1'+l.Step))
 		}
 		c.keeper.mark(false)
 	}
-	if l.ID != was.ID && (l.Locked || l.Golf) { // a link may lead here while the panel is covered
-		c.perform("panel " + lessonsPanel)
-	}
-	if title := c.find(lessonTitle); title.Truthy() {
-		focus(title)
+}
+
+// lock takes away what acts on the run for as long as a question waits for its answer.
+func (c *course) lock() {
+	for _, id := range []string{"tools", "prompt"} {
+		c.raw(id).Set("inert", c.shown.Locked)
 	}
 }
 

@@ -82,8 +82,9 @@ func transportMenu(f *wire.Frame) []Node {
 			items = append(items, Item{text, "goto " + strconv.Itoa(i), "", false})
 		}
 	}
-	return append(menuTitle("More"), itemNodes(append(items, Item{"Plan a cluster", "plan", "", false},
-		Item{"Compare two runs", "compare", "", false}, Item{"Class", "class", "", false}))...)
+	return append(menuTitle("More"), itemNodes(append(items, Item{"Lessons", "drawer", "", false},
+		Item{"Plan a cluster", "plan", "", false}, Item{"Compare two runs", "compare", "", false},
+		Item{"Class", "class", "", false}))...)
 }
 
 func memberMenu(f *wire.Frame, m *wire.Member) []Node {

@@ -93,7 +93,7 @@ func Mount(host js.Value, list []Panel, o Options) *Page {
 	p.keeper = newKeeper(n, func(text string) { p.head.banner(text, false) })
 	p.guide = guide{instance: n}
 	p.class = attendance{instance: n, link: func() string { return p.keeper.run.Link }}
-	p.course = course{instance: n, keeper: &p.keeper, panels: &p.panels,
+	p.course = course{instance: n, keeper: &p.keeper, drawer: drawer{instance: n, panels: &p.panels},
 		warn: func(text string) { p.head.banner(text, true) }}
 	n.take = p.course.follow
 	p.schedule = schedule{instance: n, parts: [...]func(*wire.Frame){
@@ -219,10 +219,11 @@ func (p *Page) refused(r *wire.Reply) {
 // open lets a person use the page: all of it stands.
 func (p *Page) open() {
 	p.show("loading", false)
-	p.raw("app").Get("dataset").Set("state", "ready")
+	p.mark("state", "ready")
 	for list, i := p.raw("app").Call("querySelectorAll", "[inert]"), 0; i < list.Length(); i++ {
 		list.Index(i).Call("removeAttribute", "inert")
 	}
+	p.course.lock() // a lesson may have come before the last part stood
 }
 
 // paint shows a frame: all at once if nothing plays, else the picture if there is still time, and what was asked for.
@@ -308,12 +309,11 @@ func (p *Page) carriedOut(intent string) {
 	case "guide":
 		p.panels.cover(false) // where the panels cover the stage
 	case "lesson":
-		if p.frame.Lesson.Step == wire.Predict && arg == "on" {
-			p.panels.cover(false) // what is to be done is done on the stage
-		} else {
-			p.panels.choose(lessonsPanel)
-		}
-	case "jump", "live", "goto", "undo", "adaptive", "fixed", "compare":
+		p.course.drawer.acted(arg)
+	case "compare":
+		p.menu.close()
+		p.dialogs.wanted = arg
+	case "jump", "live", "goto", "undo", "adaptive", "fixed":
 		p.menu.close() // on a phone it covers what the caption says then
 	case "do", "member", "message", "link":
 		p.console.typed = false
@@ -369,6 +369,7 @@ func init() {
 		"take":       func(p *Page, arg string) { p.keeper.push = true; p.course.take(arg) },
 		"language":   func(p *Page, arg string) { p.course.speak(arg) },
 		"extra":      func(p *Page, arg string) { p.course.extra(arg) },
+		"drawer":     func(p *Page, arg string) { p.menu.close(); p.course.arrange(arg) },
 		"onward":     (*Page).onward,
 		"class":      func(p *Page, _ string) { p.host.Call("classroom") },
 		"plan":       func(p *Page, arg string) { p.menu.close(); p.dialogs.openPlan(arg) },
@@ -377,6 +378,7 @@ func init() {
 		"csv":        func(p *Page, _ string) { p.sharing.save(p.dialogs.plan.CSV, "text/csv", ".csv") },
 		"theme":      func(p *Page, _ string) { p.theme() },
 		"console":    func(p *Page, _ string) { p.raw("input").Call("focus") },
+		"enter":      func(p *Page, arg string) { p.console.send(arg) },
 		"wider":      func(p *Page, _ string) { p.console.wider() },
 		"lines":      func(p *Page, _ string) { p.console.toggle() },
 		"dismiss":    func(p *Page, _ string) { p.show("banner", false) },
@@ -423,12 +425,12 @@ func (p *Page) offer(name string) {
 
 // onward presses what leads on in a lesson.
 func (p *Page) onward(string) {
-	if next := p.raw("panel").Call("querySelector", ".lesson .primary"); next.Truthy() {
+	if next := p.raw("drawer").Call("querySelector", ".primary"); next.Truthy() {
 		next.Call("click")
 	} else if l := &p.frame.Lesson; l.Step == wire.Act && !l.Done {
 		p.perform("toggle") // to the next stop
 	} else {
-		p.perform("panel " + lessonsPanel)
+		p.perform("drawer")
 	}
 }
 

@@ -566,9 +566,24 @@ func TestTimesDoNotOverlap(t *testing.T) {
 func TestAQuestionThatTheRunDoesNotDecide(t *testing.T) {
 	card := &wire.LessonCard{Step: wire.Explain, Options: make([]wire.LessonOption, 3)}
 	for held := range card.Options {
-		if page := html(LessonsPanel(&wire.Lessons{Card: card}, nil)); strings.Contains(page, "not decide") == (held == 1) {
+		if page := html(lessonCard(card, nil)); strings.Contains(page, "not decide") == (held == 1) {
 			t.Errorf("%d answers came true: %s", held, page)
 		}
 		card.Options[held].Held = true
+	}
+}
+
+// TestTheMapOfLessons offers the first lesson that is not done, and a lesson the first such behind itself.
+func TestTheMapOfLessons(t *testing.T) {
+	list := lessonList{learned: []string{"S1", "D1"}}
+	list.read("S1 start 2 core One\nS2 start 2 core Two words\nD1 debug 3 deeper Three\nD2 debug 3 core Four\n")
+	page := html(lessonMap(&list))
+	for _, want := range []string{"Take: Two words", "Start here</b> 1 of 2 done", "deeper · 3 min"} {
+		if !strings.Contains(page, want) {
+			t.Errorf("no %q in %s", want, page)
+		}
+	}
+	if next := list.behind("S2"); next.id != "D2" || list.behind("D2") != nil {
+		t.Errorf("behind S2 comes %+v", next)
 	}
 }

@@ -58,7 +58,7 @@ func tabs(panels []Panel, f *wire.Frame, chosen string) []Node {
 	var out []Node
 	at := tabOf(panels, chosen)
 	for t := range tabCount {
-		if !hasTab(panels, t) {
+		if !hasTab(panels, t) || t == TabStart && t != at && f.Lesson.ID != "" { // a lesson needs its room
 			continue
 		}
 		label := tabTexts[t].title
@@ -78,7 +78,7 @@ func views(panels []Panel, chosen string) []Node {
 	var out []Node
 	at := tabOf(panels, chosen)
 	for i := range panels {
-		if p := &panels[i]; p.Tab == at && at != TabStart { // it leads to the lessons itself
+		if p := &panels[i]; p.Tab == at {
 			out = append(out, button("panel "+p.ID, key(p.ID), attr("id", "view-"+p.ID),
 				attr("aria-pressed", flag(p.ID == chosen)), attr("tabindex", tabindex(p.ID == chosen)), p.Title))
 		}

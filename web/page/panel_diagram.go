@@ -32,7 +32,17 @@ func (c *diagramLayout) panel(top, bottom float64) []Node {
 	body := c.svg(c.high, c.within(top, bottom))
 	body.with(attr("viewBox", move("0 ", c.top, c.wide)+" "+px(c.high)))
 	return []Node{head, h("div", key("diagram"), class("diagram"), when(d.Earlier, attr("data-earlier", "")),
-		when(d.Later, attr("data-later", "")), body)}
+		when(d.Later, attr("data-later", "")), body), diagramLegend()}
+}
+
+// diagramLegend says how a diagram is read.
+func diagramLegend() Node {
+	n := h("p", key("legend"), class("legend of-diagram"), h("span", "Time runs down."))
+	for _, e := range [...][2]string{{"sent", "message"}, {"lost", "lost"}, {"sync", "writes to disk"},
+		{"leads", "leads; a colour is a term"}} {
+		n.add(h("span", h("i", class(e[0])), e[1]))
+	}
+	return n
 }
 
 func (c *diagramLayout) svg(high float64, parts []Node) Node {
@@ -156,7 +166,7 @@ func (c *diagramLayout) visited(id string, at int64, title, cls string, chosen, 
 
 // sign is what happened at a machine: a box for as long as an fsync takes, else a glyph.
 func (c *diagramLayout) sign(s *wire.Sign) piece {
-	x, y := timesWide+8, c.place(s.At) // what the person did stands beside the times
+	x, y := timesWide+13, c.place(s.At) // what the person did stands beside the times
 	if i := c.lane(s.Where); i >= 0 {
 		x = c.x[i]
 	}
@@ -215,7 +225,11 @@ func (c *diagramLayout) arrow(a *wire.Arrow, stop bool) {
 		head := move("M", toX-9*dx+4*dy, toY-9*dy-4*dx) + move("L", toX, toY) + move("L", toX-9*dx-4*dy, toY-9*dy+4*dx)
 		g := c.visited(messageID(&a.Message), min((a.Sent+a.Due)/2, c.End), name+": "+sentence, "msg "+a.Fate.String(),
 			a.Chosen, stop)
-		g.with(h("path", class("touch"), attr("d", line)), h("path", attr("d", line+head)))
+		if g.add(h("path", class("touch"), attr("d", line))); a.Fate == wire.Lost { // a cross stands for its head
+			g.add(h("path", class("dashed"), attr("d", line)))
+			line, head = "", move("M", toX-4, toY-4)+"l8 8m0-8l-8 8"
+		}
+		g.add(h("path", attr("d", line+head)))
 		if named {
 			t, turn := textAt("middle", 0, -4, name), "matrix(" // along the line, and never upside down
 			for _, v := range [...]float64{side * dx, side * dy, -side * dy, side * dx, midX, midY} {

@@ -13,7 +13,7 @@ func StartPanel(s *wire.Start, _ *wire.Frame) []Node {
 		list.add(startStep(i, &s.Steps[i]))
 	}
 	return []Node{h("div", key("start"), class("start"), h("h3", "Take an etcd cluster apart."), h("p", whatThisIs), list,
-		h("div", class("row"), button("panel lessons", class("invitation"), "Lessons: predict, then find out")),
+		h("div", class("row"), button("drawer", class("invitation"), "Lessons: predict, then find out")),
 		topics(), modelled(),
 		h("div", class("row"), button("help", "Keys and words"), button("leave", class("quiet"), "Close this tab")))}
 }

@@ -45,15 +45,9 @@ func (p *panels) open(id string) {
 }
 
 // covers reports whether the panels are open; that matters only where they have no room of their own.
-func (p *panels) covers() bool { return p.raw("app").Get("dataset").Get("panels").Truthy() }
+func (p *panels) covers() bool { return p.raw("app").Call("hasAttribute", "data-panels").Bool() }
 
-func (p *panels) cover(open bool) {
-	if open {
-		p.raw("app").Get("dataset").Set("panels", "open")
-	} else {
-		p.raw("app").Call("removeAttribute", "data-panels")
-	}
-}
+func (p *panels) cover(open bool) { p.raw("app").Call("toggleAttribute", "data-panels", open) }
 
 // explain makes room for the card that explains what was selected, where the panels have none of their own.
 func (p *panels) explain() {
@@ -85,8 +79,8 @@ func (p *panels) paint(f *wire.Frame) {
 		p.last[tab] = f.Panel
 		p.raw("panel").Set("scrollTop", 0)
 		p.raw("panel").Call("setAttribute", "aria-labelledby", p.options.id("tab-"+tabTexts[tab].id))
-		p.raw("app").Get("dataset").Set("tab", tabTexts[tab].id)
-		p.raw("app").Get("dataset").Set("view", f.Panel)
+		p.mark("tab", tabTexts[tab].id)
+		p.mark("view", f.Panel)
 	}
 	p.paintTabs(f)
 	if f.Content != p.content && !p.diagram.paint(f) { // what stays is painted already
@@ -127,7 +121,7 @@ func (p *panels) paintWhy(f *wire.Frame) {
 // key moves between tabs, and between the panels of one, with the arrows.
 func (p *panels) key(e, target js.Value) bool {
 	by := map[string]int{"ArrowRight": 1, "ArrowLeft": -1}[e.Get("key").String()]
-	switch bar := target.Call("closest", ".tabs, .views"); {
+	switch bar := target.Call("closest", "[role=tablist], .views"); {
 	case by == 0 || !bar.Truthy():
 		return false
 	case bar.Equal(p.raw("tabs")):
@@ -171,7 +165,7 @@ func (p *panels) only(ids []string) {
 	p.ask(wire.Action{Kind: wire.Panel, Text: p.list[0].ID})
 }
 
-// hideStart takes the start and the lessons away; the panel after them is the first then.
+// hideStart takes the start away; the panel after it is the first then.
 func (p *panels) hideStart() {
 	p.offer(func(x Panel) bool { return p.offers(x.ID) && x.Tab != TabStart })
 	p.chosen = p.list[0].ID

@@ -15,7 +15,6 @@ import (
 // All is the panels in the order in which they stand under their tabs. The first is shown at the beginning.
 var All = []Panel{
 	entry(page.TabStart, "start", "Start", view.Start, page.StartPanel),
-	entry(page.TabStart, "lessons", "Lessons", view.Lessons, page.LessonsPanel),
 	entry(page.TabLog, "log", "Log", view.Log, page.LogPanel),
 	entry(page.TabData, "keys", "Keys", view.Keys, page.KeysPanel),
 	entry(page.TabData, "watches", "Watches", view.Watches, page.WatchesPanel),

@@ -1,24 +1,19 @@
 package view
 
 import (
-	"strconv"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Course is what a person learns: which lessons there are, which were done, and the one that is taken.
+// Course is what a person learns: which lessons were done, and the one that is taken.
 type Course struct {
-	list    []inTrack
 	learned []string
 	Taken   *Taken // nil: none is
-}
-
-type inTrack struct {
-	track lesson.Track
-	wire.LessonLine
 }
 
 // Taken is the lesson that is taken.
@@ -29,43 +24,27 @@ type Taken struct {
 	Hints     int
 	Committed bool // the answer can no longer be changed
 	Shown     bool // the solution plays, not the person
+	commands  []string
 }
 
-// trackTitles are how people call the tracks.
-var trackTitles = map[lesson.Track]string{lesson.Start: "Start here", lesson.Debug: "Debug inconsistencies",
-	lesson.Predict: "Predict failure modes", lesson.Tune: "Tune performance", lesson.Plan: "Plan capacity",
-	lesson.Golf: "Golf: the fewest faults"}
-
-// List takes the list of lessons, as lessons/en/index.txt has it: "S4 start 2 core Split the network".
-func (c *Course) List(index string) {
-	c.list = nil
-	for line := range strings.Lines(index) {
-		words := strings.SplitN(strings.TrimSpace(line), " ", 5)
-		if len(words) < 5 {
-			continue
+// Take begins a lesson.
+func Take(f *lesson.File, p *lesson.Prose) *Taken {
+	t := &Taken{Taking: lesson.Take(f), Prose: p}
+	for i, code := range strings.Split(strings.Join(p.Hints, "")+p.Act+p.Vary, "`") {
+		if i%2 == 1 && f.Tried(code) {
+			t.commands = append(t.commands, code)
 		}
-		minutes, _ := strconv.Atoi(words[2]) // it is only shown
-		c.list = append(c.list, inTrack{lesson.Track(words[1]), wire.LessonLine{ID: words[0], Title: words[4],
-			Minutes: minutes, Deeper: words[3] == "deeper"}})
 	}
+	return t
 }
 
 // Learn takes in that the goals of lessons were reached.
 func (c *Course) Learn(ids ...string) {
 	for _, id := range ids {
-		if !c.has(id) {
+		if !slices.Contains(c.learned, id) {
 			c.learned = append(c.learned, id)
 		}
 	}
-}
-
-func (c *Course) has(id string) bool {
-	for _, known := range c.learned {
-		if known == id {
-			return true
-		}
-	}
-	return false
 }
 
 // Furthest is the last step that the person may look at.
@@ -100,7 +79,7 @@ func (c *Course) state() (v wire.Taken) {
 		if v.Locked = t.Waits(); t.Done() && !t.Shown {
 			v.Faults = t.Score().Faults
 		}
-		v.Golf = t.File().Golf != nil
+		v.Stops, v.Golf = t.Stops(), t.File().Golf != nil
 		v.Shown = t.Shown && v.Golf
 	}
 	return v
@@ -121,41 +100,14 @@ func (t *Taken) task() string {
 	return ""
 }
 
-// Lessons shows the lesson that is taken, and which there are.
-func Lessons(_ *run.Run, lens Lens) *wire.Lessons {
-	c, v := lens.Course, &wire.Lessons{}
-	if c == nil {
-		return v
-	}
-	behind := c.Taken == nil
-	for _, track := range lesson.Tracks {
-		t := wire.Track{Title: trackTitles[track]}
-		for _, l := range c.list {
-			if l.track != track {
-				continue
-			}
-			l.Done = c.has(l.ID)
-			t.Lessons = append(t.Lessons, l.LessonLine)
-			if behind && !l.Done && v.Next.ID == "" {
-				v.Next = l.LessonLine
-			}
-			behind = behind || l.ID == c.Taken.File().ID
-		}
-		if t.Lessons != nil {
-			v.Tracks = append(v.Tracks, t)
-		}
-	}
-	if c.Taken != nil {
-		v.Card = c.Taken.card()
-	}
-	return v
-}
-
-func (t *Taken) card() *wire.LessonCard {
+func (t *Taken) card(run *run.Run) *wire.LessonCard {
 	p := t.Prose
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.At(), Observe: p.Observe, Question: p.Question,
 		Committed: t.Committed, Act: p.Act, Stops: p.Stops[:t.Stops()], StopsAll: len(p.Stops), Hints: p.Hints[:t.Hints],
-		HintsAll: len(p.Hints), Done: t.Done()}
+		HintsAll: len(p.Hints), Commands: t.commands, Done: t.Done()}
+	if v.Step == wire.Act && !v.Done {
+		v.Goal = conditions(&t.File().Goal, run)
+	}
 	if s := t.Score(); t.File().Golf != nil {
 		v.Golf = &wire.Golf{Faults: s.Faults, Best: t.File().Best(), Forbidden: s.Forbidden}
 	}
@@ -165,7 +117,22 @@ func (t *Taken) card() *wire.LessonCard {
 		v.Options = append(v.Options, o)
 	}
 	if t.Done() {
-		v.Explain, v.Source, v.Vary = p.Explain, p.Source, p.Vary
+		v.Explain, v.Source, v.Vary, v.Change = p.Explain, p.Source, p.Vary, t.File().Change
 	}
 	return v
+}
+
+// conditions are the parts of a goal, each as the run has it now.
+func conditions(goal *script.RunUntil, run *run.Run) (list []wire.Condition) {
+	for _, c := range goal.Expr {
+		text := c.String()
+		if c.Or {
+			text, c.Or = "or "+text, false
+		}
+		list = append(list, wire.Condition{Text: text, Met: script.Expr{c}.Holds(run.Fact)})
+	}
+	if goal.For > 0 {
+		list = append(list, wire.Condition{Text: "for " + goal.For.String()})
+	}
+	return list
 }

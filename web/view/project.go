@@ -68,8 +68,9 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 	}
 	f.Caption.Guide = guide(run, lens.Lesson)
 	if f.Lesson = lens.Course.state(); f.Lesson.ID != "" {
+		f.Card = lens.Course.Taken.card(run)
 		f.Caption.Guide.Task, f.Caption.Guide.Result = lens.Course.Taken.task(), ""
-		if f.Lesson.Locked {
+		if f.Lesson.Locked || f.Caption.Why.Of == wire.Nothing { // the lesson says what comes first
 			f.Caption.Play = ""
 		}
 	}

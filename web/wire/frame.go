@@ -27,7 +27,7 @@ type Frame struct {
 	Changed  TimelineDelta // of Timeline, since the frame before
 
 	BranchList
-	Lesson  Taken
+	Learning
 	Verdict Pill // what the checks say, whatever the panel: "18 rules hold · linearizable"
 }
 

@@ -24,39 +24,25 @@ const (
 
 func (s LessonStep) String() string { return word(s, "predict", "do", "explain", "vary") }
 
-// Taken is the lesson that is taken, as far as the page has to know it whatever the panel.
+// Learning is what a Frame has of the lesson that is taken.
+type Learning struct {
+	Lesson Taken
+	Card   *LessonCard // nil: none is taken
+}
+
+// Taken is the lesson that is taken, as far as the page acts on it.
 type Taken struct {
 	ID      string // "": none is
 	Step    LessonStep
 	Chosen  int
 	Hints   int
+	Stops   int
 	Locked  bool   // nothing happens to the run before an answer is chosen
 	Done    bool   // its goal is reached
 	Golf    bool   // it is a level of golf
 	Shown   bool   // the solution of a level of golf plays: the run is not kept as the person's
 	Faults  int    // with which the person has reached the goal of a level of golf; else 0
 	Learned string // the lessons whose goals were reached: "S4 D3"
-}
-
-// Lessons are what there is to learn.
-type Lessons struct {
-	Tracks []Track
-	Next   LessonLine  // the first that was not done, behind the one that is taken; ID "": there is none
-	Card   *LessonCard // the lesson that is taken; nil: none is
-}
-
-// Track is lessons that belong together.
-type Track struct {
-	Title   string
-	Lessons []LessonLine
-}
-
-// LessonLine is a lesson in the list of all.
-type LessonLine struct {
-	ID, Title string
-	Minutes   int
-	Deeper    bool // not one of the track's core
-	Done      bool
 }
 
 // LessonCard is the lesson that is taken, as far as the person has come.
@@ -71,10 +57,19 @@ type LessonCard struct {
 	StopsAll          int
 	Hints             []string // that were asked for
 	HintsAll          int
+	Commands          []string // what of the texts' code can be typed as it stands
+	Goal              []Condition
 	Done              bool // the goal is reached
 	Explain, Source   string
 	Vary              string
-	Golf              *Golf // nil: it is no level of golf
+	Change            string // with which the run is worth comparing; "": none
+	Golf              *Golf  // nil: it is no level of golf
+}
+
+// Condition is a part of a goal, as a script writes it.
+type Condition struct {
+	Text string
+	Met  bool // at the moment that is shown
 }
 
 // Golf is how a level of golf is played.

@@ -50,12 +50,11 @@ const (
 	// Text: what is done in the lesson: "choose" option N (from 1), "on" or "back" a step, "hint", "again", "leave", or
 	// "show" its solution
 	InLesson
-	LessonList // Text: which lessons there are, as lessons/en/index.txt has them
-	Learned    // Text: the lessons whose goals were reached in another session: "S4 D3"
-	Follow     // Moment: where the run is that this one follows, the first one whole; nil: it goes its own way again
-	Plan       // Text: a plan to be simulated, as core/plan writes it; "": goes on with the one that is
-	Refresh    // nothing but a Frame
-	Changes    // the Reply has the commands that a comparison can leave out
+	Learned // Text: the lessons whose goals were reached in another session: "S4 D3"
+	Follow  // Moment: where the run is that this one follows, the first one whole; nil: it goes its own way again
+	Plan    // Text: a plan to be simulated, as core/plan writes it; "": goes on with the one that is
+	Refresh // nothing but a Frame
+	Changes // the Reply has the commands that a comparison can leave out
 	// Text: a change as core/compare reads it, or CompareSizes: begins a comparison. "": goes on with it, and in the end
 	// shows it from N µs on; -1: from where the runs part
 	Compare

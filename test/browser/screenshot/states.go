@@ -88,7 +88,7 @@ func states() map[string]state {
 			p.See("#lines", "")
 		}},
 		"plan":      {link: planned, do: showPlan},
-		"lesson":    {link: "#lesson/S4", do: func(p *drive.Page) { p.See(".lesson .options", "") }},
+		"lesson":    {link: "#lesson/S1", do: toFirstStop},
 		"embed":     {link: "embed.html?controls=basic" + three + "&t=277000", setting: embedded},
 		"message":   {link: three + "&t=277000&panel=log", do: func(p *drive.Page) { p.Click("#scene .msg") }},
 		"present":   {link: three + "&t=277000", do: present},
@@ -138,6 +138,20 @@ func states() map[string]state {
 		p.See(".lanes p", "")
 	}}
 	return all
+}
+
+// toFirstStop takes a lesson by its hints until the run pauses itself.
+func toFirstStop(p *drive.Page) {
+	p.ClickText(".options button", "two of the three")
+	p.ClickText(".lesson button:not([aria-disabled])", "Find out")
+	for _, hint := range []string{"Hint 1", "Hint 2"} {
+		p.ClickText(".lesson-foot button", "Hint")
+		p.See(".hints", hint)
+	}
+	p.ClickText(".command", "cut")
+	p.ClickText(".command", "put")
+	p.Click("#transport .play")
+	p.See(".stops li", "")
 }
 
 // takeAll takes a picture of each state.
