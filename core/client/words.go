@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -120,7 +121,7 @@ func (op *Operation) Result() string {
 		case b.Count == 0:
 			return fmt.Sprintf("no such key, revision %d", resp.Header.Revision)
 		case b.Count == 1 && len(b.KVs) == 1:
-			return fmt.Sprintf("%s, revision %d", api.Shorten(b.KVs[0].Value), resp.Header.Revision)
+			return fmt.Sprintf("%s, revision %d", cmp.Or(api.Shorten(b.KVs[0].Value), `""`), resp.Header.Revision)
 		}
 		return fmt.Sprintf("%s, revision %d", api.Count(b.Count, "key"), resp.Header.Revision)
 	case api.TxnReply:

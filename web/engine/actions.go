@@ -150,7 +150,11 @@ func (e *Engine) move(a wire.Action) {
 	case wire.Jump:
 		e.jump(a.N, a.Marks)
 	case wire.Live:
-		e.run.GoLive()
+		if e.learns.unseen() {
+			e.seek(e.run.Head().Now())
+		} else {
+			e.run.GoLive()
+		}
 	case wire.Goto:
 		e.goTo(int(a.N))
 	}

@@ -141,7 +141,7 @@ func (e *Engine) printOutcomes() {
 	for e.printed = max(e.printed, all.First()); e.printed < all.Len(); e.printed++ {
 		p := all.Ref(e.printed)
 		i := slices.Index(e.awaited, p.ID)
-		if i < 0 && (e.play.work.kind != noWork || !e.learns.shows(p.ID, p.At)) {
+		if i < 0 && (e.play.work.opens || !e.learns.shows(p.ID, p.At)) {
 			continue
 		}
 		if _, more := e.run.World().Console().ShellRuns(p.ID); i >= 0 && p.Done && !more {

@@ -124,10 +124,15 @@ func (l *learning) watch(r *run.Run) bool {
 	return true
 }
 
-// shows reports whether something was printed during the lesson by a command of its start, such as a watch.
+// shows reports whether something was printed during the lesson by a command of its start, such as a watch, or
+// of its solution.
 func (l *learning) shows(command uint64, at sim.Time) bool {
-	return l.Taken != nil && command <= l.commands && at > l.began
+	return l.Taken != nil && (command <= l.commands || l.Taken.Shown) && at > l.began
 }
+
+// unseen reports whether the run has a future that the lesson has not looked at: its solution. A leap into that would
+// miss stops, and what the answers claim.
+func (l *learning) unseen() bool { return l.Taken != nil && l.Taken.Shown && !l.Taken.Done() }
 
 // attended is a run that is played while a lesson looks on: after each turn.
 type attended struct {

@@ -156,6 +156,23 @@ func TestLessonShown(t *testing.T) {
 	}
 }
 
+// TestASolutionIsNotLeaptOver: who goes to its end at once comes to each stop, and sees what its commands print.
+func TestASolutionIsNotLeaptOver(t *testing.T) {
+	l := takes(t, lessonOf(t, "S3"))
+	l.says("choose", 1)
+	l.arrives(wire.Action{Kind: wire.InLesson, Text: "show"})
+	printed := ""
+	for stops := 1; stops <= 3; stops++ {
+		said, _ := l.arrives(wire.Action{Kind: wire.Live})
+		if printed += said; len(l.card().Stops) != stops {
+			t.Fatalf("at stop %d: %+v", stops, l.card())
+		}
+	}
+	if !strings.Contains(printed, "put b 2") {
+		t.Errorf("the console has %q", printed)
+	}
+}
+
 // TestLessonBroken: what cannot be read says why, and leaves the run alone.
 func TestLessonBroken(t *testing.T) {
 	for old, with := range map[string]string{"leader == n1": "leeder == n1", "members=3": "members=0",

@@ -280,6 +280,10 @@ func (e *Engine) goAlong(elapsed time.Duration) {
 func (e *Engine) seek(to sim.Time) {
 	to = min(max(to, 0), horizon)
 	e.play.carry = 0
+	if now := e.run.World().Now(); to > now && e.learns.unseen() {
+		e.play.work = work{kind: toInstant, until: to, from: now}
+		return
+	}
 	if to <= e.run.Head().Now() {
 		e.travel(e.run.Seek(to, 0))
 		return
@@ -350,7 +354,7 @@ func (w *work) text(r *run.Run) string {
 	case w.kind == toLesson:
 		return "preparing the lesson"
 	case w.kind == toInstant && w.until > w.from:
-		return fmt.Sprintf("computing %d %%", 100*(now-w.from)/(w.until-w.from))
+		return fmt.Sprintf("computing %d %%", 100*(r.World().Now()-w.from)/(w.until-w.from))
 	}
 	return fmt.Sprintf("looking ahead: %d s", now/sim.Second)
 }

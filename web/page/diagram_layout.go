@@ -11,9 +11,10 @@ import (
 
 // The measures of the diagram, px.
 const (
-	timesWide  = 54.0 // the times at the left
-	textsWide  = 40.0 // what stands beside the last lane
-	laneLeast  = 62.0 // from lane to lane; more lanes than fit are scrolled to
+	timesWide  = 54.0  // the times at the left
+	textsWide  = 40.0  // what stands beside the last lane
+	laneLeast  = 62.0  // from lane to lane; more lanes than fit are scrolled to
+	laneRoomy  = 100.0 // with less, the names of messages need all the room that there is
 	laneFolded = 24.0
 	hopHigh    = 34.0 // what a message between members takes
 	rowLeast   = 6.0  // from one thing that happened to the next, however soon
@@ -81,6 +82,8 @@ func layDiagram(d *wire.Diagram, look wire.Look, still bool) *diagramLayout {
 	least, beside := laneLeast, textsWide
 	if still { // all lanes are to be seen at once
 		least, beside = laneFolded, 0
+	} else if look.Room < timesWide+beside+float64(len(d.Lanes))*laneRoomy {
+		beside = 0
 	}
 	open, room := 0, look.Room-timesWide-beside
 	for i := range d.Lanes {

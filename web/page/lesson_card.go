@@ -19,7 +19,7 @@ func lessonCard(l *wire.LessonCard, next *listedLesson) []Node {
 		n.with(marked("observe", l.Observe), h("p", key("question"), class("question"), inline(l.Question)), lessonOptions(l))
 	case wire.Act:
 		n.with(when(l.Golf != nil, marked("observe", l.Observe)),
-			h("p", key("act"), class("task"), inline(l.Act, l.Commands...)), golfScore(l.Golf), lessonStops(l),
+			h("p", key("act"), class("task"), inline(l.Act)), golfScore(l.Golf), lessonStops(l),
 			when(!l.Done, hints(l)), when(l.Goal != nil, lessonGoal(l.Goal)))
 	case wire.Explain:
 		n.with(when(l.Golf == nil, []Node{lessonOutcome(l), marked("question", l.Question), lessonOptions(l)}),
@@ -176,7 +176,8 @@ func lessonFoot(l *wire.LessonCard, next *listedLesson) Node {
 // keysNow are the keys that mean something at this step.
 func keysNow(l *wire.LessonCard) Node {
 	n := h("p", key("keys"), class("keys-now"), attr("aria-hidden", "true"))
-	works := [...]bool{l.Step == wire.Predict, l.Step != wire.Act || l.Done, hasBack(l), l.Step == wire.Act}
+	works := [...]bool{l.Step == wire.Predict, l.Step != wire.Act || l.Done, hasBack(l),
+		l.Step == wire.Act && !l.Done && len(l.Hints) < l.HintsAll}
 	for i, b := range lessonKeys[:len(works)] {
 		if works[i] {
 			n.add(h("span", h("kbd", b.Show), " "+b.Text))

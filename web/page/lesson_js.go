@@ -177,8 +177,10 @@ func (c *course) paint(f *wire.Frame) {
 	if c.shown = l; l == was {
 		return
 	}
-	if l.ID != was.ID && !c.listed { // it has the lesson that is next
-		c.list()
+	if l.ID != was.ID && l.ID != "" {
+		if c.setText("last", ""); !c.listed { // that line is of another run; the list has the lesson that is next
+			c.list()
+		}
 	}
 	c.lock()
 	step := ""

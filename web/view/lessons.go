@@ -30,7 +30,7 @@ type Taken struct {
 // Take begins a lesson.
 func Take(f *lesson.File, p *lesson.Prose) *Taken {
 	t := &Taken{Taking: lesson.Take(f), Prose: p}
-	for i, code := range strings.Split(strings.Join(p.Hints, "")+p.Act+p.Vary, "`") {
+	for i, code := range strings.Split(strings.Join(p.Hints, "")+p.Vary, "`") {
 		if i%2 == 1 && f.Tried(code) {
 			t.commands = append(t.commands, code)
 		}

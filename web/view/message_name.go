@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -65,7 +66,7 @@ func answerName(r *etcd.Response) (whole, short string) {
 		case b.Count == 0:
 			what = "no such key"
 		case b.Count == 1 && len(b.KVs) == 1:
-			what = api.Shorten(b.KVs[0].Value)
+			what = cmp.Or(api.Shorten(b.KVs[0].Value), `""`)
 		default:
 			what = api.Count(b.Count, "key")
 		}
