@@ -92,14 +92,14 @@ window.Editor = (host, part) => {
     const file = (head, list) => head +
       list.map(([name, ...text]) => `\n-- ${name} --\n${text.join('\n')}`).join('') + '\n';
     const given = name => data.getAll(name).filter(Boolean), one = name => [name, data.get(name)];
-    const typed = commands.map(line => '`' + line.replace(/^at \S+ /, '') + '`');
+    const typed = commands.map(line => line.replace(/^at (\S+) (.*)/, '$1: `$2`')); // the moments matter, too
     return [
       file('track start\nminutes 3', [['start', ...first.lines, run(first.at)],
         ['options', ...given('claim').map((claim, i) => `${letter(i)} ${claim}`)], ['stops', ...given('reached')],
         ['goal', `${data.get('goal')} within 60s`], ['solution', ...commands, run(last.at - first.at)]]),
       file(data.get('title'), [one('observe'), one('question'), ...given('option').map((text, i) => [letter(i), text]),
         one('act'), ...given('stop').map((text, i) => [`stop ${i + 1}`, text]),
-        ...typed.length ? [['hint 1', typed.join(', ')]] : [], one('explain')]),
+        ...typed.length ? [['hint 1', typed.join('; ')]] : [], one('explain')]),
     ];
   }
 

@@ -36,6 +36,26 @@ func (f *File) Tried(text string) bool {
 	return slices.ContainsFunc(commands(slices.Concat(f.Solution, slices.Concat(f.Vary...))), Says(text))
 }
 
+// Awaits reports whether the solution lets time pass after a command, wherever it has one like it: with the same verb
+// and the same first argument. Who gives the next command before that comes to another end.
+func (f *File) Awaits(c script.Command) (awaits bool) {
+	begin := func(c script.Command) []string {
+		words := strings.Fields(c.String())
+		return words[:min(len(words), 2)]
+	}
+	for i, s := range f.Solution {
+		if do, is := s.(script.Do); !is || !slices.Equal(begin(do.Command), begin(c)) {
+			continue
+		}
+		if awaits = true; i+1 < len(f.Solution) {
+			if _, more := f.Solution[i+1].(script.Do); more {
+				return false
+			}
+		}
+	}
+	return awaits && f.Golf == nil
+}
+
 // Says returns what reports whether who types a text gives a command. The text may leave out that the client is c1,
 // and the "|| true" with which a script lets a line of a shell fail.
 func Says(text string) func(script.Command) bool {

@@ -31,7 +31,8 @@ func TestFaults(t *testing.T) {
 	const logic, prose = "S4.txt", "en/S4.txt"
 	for _, c := range []struct{ file, old, with, want string }{
 		{logic, "", "", ""},
-		{logic, "value x == right and n1.value x == before and n1.role != leader", "value x == before",
+		{logic, "value x == right and n1.value x == before and n1.role != leader and c2.last == acknowledged",
+			"value x == before",
 			"S4.txt:20:1: who does nothing reaches the goal, too"},
 		{logic, "put x right", "put y right", "S4.txt:20:1: the solution does not reach the goal: value x is before"},
 		{logic, "leader != n1 and leader != none\n-- goal", "leader == n1 and term == 9\n-- goal",

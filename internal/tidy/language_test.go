@@ -23,7 +23,7 @@ var (
 	readable = regexp.MustCompile(`^[A-Z][a-z]+\b|\b[a-z]{2,} (\{\} )?[a-z]{2,}\b`)
 	// technical is markup, an intent, a command or a source.
 	technical = regexp.MustCompile(`[<=§\[]|^(Alt|Shift)\b|--|\.(go|md)\b|` +
-		`^(do|op|panel|drawer|zoom|member|message|lesson|target|menu|pill|controller|use) |` +
+		`^(do|op|panel|drawer|onward|zoom|member|message|lesson|target|menu|pill|controller|use) |` +
 		`^(etcd|Kubernetes) (API|KEP)|^(etcd|kubernetes) .*/`)
 	filling = regexp.MustCompile(`\{=?(\d*)\}`)
 )

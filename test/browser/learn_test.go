@@ -54,7 +54,7 @@ func TestQuizAndGolf(t *testing.T) {
 
 	s.ClickText("#drawer summary", "Golf")
 	s.Click("[data-a='take G1']")
-	s.See(".lesson:has(h2:focus)", "Your faults: 0")
+	s.See(".lesson .drawer-body:focus", "Your faults: 0")
 	s.ClickText(".lesson button", "As text")
 	s.See(".transcript pre", "pause n1")
 	s.Press(kb.Escape)

@@ -21,8 +21,7 @@ func TestLesson(t *testing.T) {
 	n.Wait("the tools", `!document.querySelector('#tools').inert`)
 	n.press("#drawer button", "Find out")
 	n.press(".hit-m", "n2")
-	n.press("#menu [role=menuitem]", "Time out now")
-	n.play()
+	n.press("#menu [role=menuitem]", "Time out now") // time goes on by itself
 	n.See("#drawer .stops", "")
 	n.Wait("the run to pause by itself", "!"+playing)
 	at := n.now()
@@ -80,12 +79,10 @@ func TestLessonByKeyboard(t *testing.T) {
 	n.See("#drawer .hints", "Hint 1")
 	typed("split n1,c1 | n2,n3,c2")
 	typed("put x left --client c1 --endpoint n1")
-	n.Press(" ")
 	n.asked("n1 has the new entry")
 	n.Press(" ")
 	n.asked("The other side")
 	typed("put x right --client c2")
-	n.Press(" ")
 	n.asked("The goal is reached")
 	n.Press("n")
 	n.See("#drawer .options button:nth-child(1)", "it was so")
@@ -94,6 +91,19 @@ func TestLessonByKeyboard(t *testing.T) {
 	n.Press("n")
 	n.See("#drawer h2", "A watch sees everything")
 	n.Wait("the address to say so", `location.hash === '#lesson/S5/1'`)
+}
+
+// TestAClickerShowsAllOfAnExplanation: on a low screen Page Down scrolls before it leads on.
+func TestAClickerShowsAllOfAnExplanation(t *testing.T) {
+	t.Parallel()
+	s := open(t, "#lesson/S2", drive.Setting{Size: drive.Size{W: 1280, H: 600}})
+	s.ClickText(".options button", "n2")
+	s.command("timeout n2")
+	s.untilGoal()
+	s.ClickText(".lesson button", "What the run says")
+	s.See("#app[data-lesson=explain] .drawer-body:focus", "")
+	s.Press(kb.PageDown)
+	s.Wait("more of it", `document.querySelector('#app[data-lesson=explain] .drawer-body').scrollTop > 0`)
 }
 
 // TestLessonThatIsNotThere says what to do.
@@ -114,10 +124,7 @@ func TestLessonTellsItsGoal(t *testing.T) {
 		e => told.push(e.detail.kind + ' ' + e.detail.text)), true)`)
 	n.press("#drawer .options button", "n2")
 	n.command("timeout n2")
-	for !n.Sees("#drawer button", "What the run says") {
-		n.play()
-		n.Wait("the run to pause by itself", "!"+playing)
-	}
+	n.untilGoal()
 	n.Wait("the goal", `told.includes('goal S2')`)
 }
 
@@ -148,6 +155,7 @@ func TestLessonByItsHints(t *testing.T) {
 		n.See(".hints", hint)
 	}
 	n.ClickText(".hints button", "put b 2")
+	n.See(".stops li", "Play lets time go on")
 	n.ClickText(".hints button", "heal")
 	n.untilGoal()
 	n.ClickText(".lesson button", "What the run says")

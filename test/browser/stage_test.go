@@ -40,7 +40,7 @@ func TestSplitByFinger(t *testing.T) {
 	s.untilLed()
 	s.pause()
 	s.Tap("#tools button", "Faults")
-	s.Tap("#menu [role=menuitem]", "Part the network")
+	s.Tap("#menu [role=menuitem]", "Split the network")
 	s.Swipe(s.lineAround("n3")...)
 	s.said("split n1,n2 | n3")
 }

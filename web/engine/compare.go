@@ -13,6 +13,7 @@ import (
 type comparer struct {
 	comparison *compare.Comparison // nil: there is none
 	done       bool
+	lesson     sim.Time // where the lesson begins whose change it has: nobody has seen what lies before. 0: of none
 }
 
 // act answers an action that is about a comparison.
@@ -38,6 +39,9 @@ func (c *comparer) begin(e *Engine, change string) (err error) {
 		c.comparison, err = compare.New(list[0].Settled(), list...)
 		return err
 	}
+	if t := e.learns.Taken; t != nil && t.File().Change == change {
+		c.lesson = e.learns.began
+	}
 	base := compare.Variant{Name: "your run", Config: e.run.Config()}
 	base.Tape, _ = e.run.Tape()
 	other, err := base.With(change)
@@ -58,6 +62,9 @@ func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
 		if !e.now().Before(end) {
 			return &wire.Compared{Percent: min(c.comparison.Percent(), 99)}
 		}
+	}
+	if at < 0 && c.lesson > 0 {
+		at = c.lesson
 	}
 	v := view.Compared(c.comparison, min(at, c.comparison.Until))
 	for i, s := range c.comparison.Sides {

@@ -119,6 +119,9 @@ func (e *Engine) do(c script.Command) {
 	}
 	e.link.leave()
 	e.play.work = work{}
+	if t := e.learns.Taken; t != nil && !t.Done() && t.File().Awaits(c) {
+		e.play.playing = true
+	}
 	if now, _ := e.run.Forks(); len(now) > len(branches) {
 		if of := e.lens.Select.Of; of == wire.SelectMessage || of == wire.SelectRecord {
 			e.lens.Select = wire.Selection{} // the new branch will have others with these numbers

@@ -173,6 +173,17 @@ func TestASolutionIsNotLeaptOver(t *testing.T) {
 	}
 }
 
+// TestTimeGoesOnWhereALessonWaits: after the write, whose answer the next step needs, and not after the crash.
+func TestTimeGoesOnWhereALessonWaits(t *testing.T) {
+	l := takes(t, lessonOf(t, "S3"))
+	l.says("choose", 2)
+	for _, line := range []string{"crash n3", "get a", "put b 2 --endpoint n2"} {
+		if l.do(line); l.engine.play.playing != strings.HasPrefix(line, "put") {
+			t.Errorf("after %s it plays: %v", line, l.engine.play.playing)
+		}
+	}
+}
+
 // TestLessonBroken: what cannot be read says why, and leaves the run alone.
 func TestLessonBroken(t *testing.T) {
 	for old, with := range map[string]string{"leader == n1": "leeder == n1", "members=3": "members=0",

@@ -48,7 +48,7 @@ func (d *drawer) back() {
 func (d *drawer) open() {
 	d.front()
 	d.fill()
-	focus(d.find(drawerTitle))
+	focus(d.body())
 }
 
 // close leaves the lesson that is taken, too: nothing would say any more why the run pauses.
@@ -68,6 +68,23 @@ func (d *drawer) acted(how string) {
 	}
 }
 
+func (d *drawer) body() js.Value { return d.find("drawer-body") }
+
+// turn scrolls on by a page if there is more to read, and reports whether there was.
+func (d *drawer) turn() bool {
+	const buttons = 48 // px at the end, which are no text
+	b := d.body()
+	if !b.Truthy() || d.shown.Step == wire.Act {
+		return false
+	}
+	above, high := b.Get("scrollTop").Int(), b.Get("clientHeight").Int()
+	more := b.Get("scrollHeight").Int()-above-high > buttons
+	if more {
+		b.Set("scrollTop", above+high-buttons)
+	}
+	return more
+}
+
 func (d *drawer) fill() {
 	if d.place == "" {
 		return
@@ -77,7 +94,7 @@ func (d *drawer) fill() {
 		card = d.frame.Card
 	}
 	if d.raw("drawer").Get("classList").Call("toggle", "lesson", card != nil); card != nil {
-		d.regions["drawer"].paint(lessonCard(card, d.list.behind(card.ID)))
+		d.regions["drawer"].paint(lessonCard(card, d.list.behind(card.ID), d.frame.Playback.Playing))
 	} else {
 		d.regions["drawer"].paint(lessonMap(&d.list))
 	}
@@ -91,7 +108,7 @@ func (d *drawer) paint(f *wire.Frame) {
 	}
 	d.shown, d.list.learned = l, strings.Fields(l.Learned)
 	switch {
-	case l.ID != "" && (l.ID != was.ID || l.Done && !was.Done):
+	case l.ID != "" && (l.ID != was.ID || l.Stops > was.Stops || l.Done && !was.Done):
 		d.front()
 	case l.ID == "" && was.ID != "" && !d.toMap: // another run was opened
 		d.move("")
@@ -106,8 +123,8 @@ func (d *drawer) paint(f *wire.Frame) {
 	news := ""
 	switch {
 	case l.ID != was.ID || l.Step != was.Step:
-		first(".drawer-body").Set("scrollTop", 0)
-		focus(d.find(drawerTitle))
+		d.body().Set("scrollTop", 0)
+		focus(d.body())
 	case l.Hints > was.Hints:
 		news = ".hints>:last-child"
 	case l.Stops > was.Stops || l.Done && !was.Done:

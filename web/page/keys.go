@@ -53,7 +53,7 @@ var lessonKeys = []Binding{
 	{[]string{"n", "N"}, "onward", false, true, "N", "on"},
 	{[]string{"b", "B"}, "lesson back", false, true, "B", "back"},
 	{[]string{"h", "H"}, "lesson hint", false, true, "H", "hint"},
-	{[]string{"PageDown"}, "onward", false, false, "Page Down", "on"}, // what a clicker sends
+	{[]string{"PageDown"}, "onward page", false, false, "Page Down", "on"}, // what a clicker sends
 	{[]string{"PageUp"}, "lesson back", false, false, "Page Up", "back"},
 }
 

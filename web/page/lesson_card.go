@@ -12,14 +12,14 @@ import (
 var stepNames = [...]string{wire.Predict: "Predict", wire.Act: "Do", wire.Explain: "Explain", wire.Vary: "Vary"}
 
 // lessonCard is the lesson that is taken, at the step that the person looks at.
-func lessonCard(l *wire.LessonCard, next *listedLesson) []Node {
-	n := h("div", key(l.ID), class("drawer-body"))
+func lessonCard(l *wire.LessonCard, next *listedLesson, playing bool) []Node {
+	n := drawerBody(l.ID)
 	switch l.Step {
 	case wire.Predict:
 		n.with(marked("observe", l.Observe), h("p", key("question"), class("question"), inline(l.Question)), lessonOptions(l))
 	case wire.Act:
 		n.with(when(l.Golf != nil, marked("observe", l.Observe)),
-			h("p", key("act"), class("task"), inline(l.Act)), golfScore(l.Golf), lessonStops(l),
+			h("p", key("act"), class("task"), inline(l.Act)), golfScore(l.Golf), lessonStops(l, playing),
 			when(!l.Done, hints(l)), when(l.Goal != nil, lessonGoal(l.Goal)))
 	case wire.Explain:
 		n.with(when(l.Golf == nil, []Node{lessonOutcome(l), marked("question", l.Question), lessonOptions(l)}),
@@ -53,10 +53,12 @@ func lessonSteps(l *wire.LessonCard) Node {
 }
 
 // lessonStops is what was seen where the run has paused, and in the end that the goal is reached.
-func lessonStops(l *wire.LessonCard) Node {
-	list := h("ol", key("stops"), class("stops"), attr("aria-live", "polite"))
+func lessonStops(l *wire.LessonCard, playing bool) Node {
+	list := h("ol", key("stops"), class("stops"))
 	for i, text := range l.Stops {
-		list.add(h("li", h("small", "Pause "+strconv.Itoa(i+1)+" of "+strconv.Itoa(l.StopsAll)), inline(text)))
+		waits := i == len(l.Stops)-1 && !playing && !l.Done
+		list.add(h("li", h("small", "Pause "+strconv.Itoa(i+1)+" of "+strconv.Itoa(l.StopsAll),
+			when(waits, " · Play lets time go on")), inline(text)))
 	}
 	list.with(when(l.Done, h("li", class("good"), "✓ "+goalReached)))
 	return list
@@ -100,7 +102,7 @@ func lessonOptions(l *wire.LessonCard) Node {
 			when(l.Committed, attr("aria-disabled", "true")),
 			h("kbd", attr("aria-hidden", "true"), n), h("span", inline(o.Text)))
 		switch {
-		case l.Step != wire.Explain:
+		case l.Step != wire.Explain || !decided(l):
 		case o.Held:
 			b.add(h("b", class("right"), "✓ it was so"))
 		default:
@@ -111,21 +113,26 @@ func lessonOptions(l *wire.LessonCard) Node {
 	return list
 }
 
-// lessonOutcome says whether the person was right, or that the run has not proved exactly one answer: who writes a
-// lesson has to know, and who went another way than it meant.
-func lessonOutcome(l *wire.LessonCard) Node {
-	held, says := 0, "Your answer was not right."
+// decided reports whether the run has proved exactly one answer, on the way that the lesson means. On another a claim
+// can come true for another reason than its text gives.
+func decided(l *wire.LessonCard) bool {
+	held := 0
 	for _, o := range l.Options {
 		if o.Held {
 			held++
 		}
-		if o.Held && o.Chosen {
-			says = "Your answer was right."
-		}
 	}
-	if held != 1 {
-		return h("p", key("outcome"), class("warn"),
-			"This run does not decide the question: "+strconv.Itoa(held)+" answers came true.")
+	return held == 1 && len(l.Stops) == l.StopsAll
+}
+
+// lessonOutcome says whether the person was right.
+func lessonOutcome(l *wire.LessonCard) Node {
+	says := "Your answer was not right."
+	switch {
+	case !decided(l):
+		return h("div", key("outcome"), class("warn"), h("p", undecided), button("lesson show", "Show me"))
+	case slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen && o.Held }):
+		says = "Your answer was right."
 	}
 	return h("p", key("outcome"), class("question"), says)
 }
@@ -145,7 +152,7 @@ func lessonFoot(l *wire.LessonCard, next *listedLesson) Node {
 	if hasBack(l) {
 		n.add(button("lesson back", key("back"), "Back"))
 	}
-	if l.Step == wire.Act {
+	if l.Step == wire.Act && !l.Done || l.Step == wire.Vary {
 		n.add(button("drawer back", key("stage"), class("to-stage"), "To the cluster")) // whose tools the drawer covers
 	}
 	on := func(intent, text string, ready bool) {
@@ -179,6 +186,9 @@ func keysNow(l *wire.LessonCard) Node {
 	works := [...]bool{l.Step == wire.Predict, l.Step != wire.Act || l.Done, hasBack(l),
 		l.Step == wire.Act && !l.Done && len(l.Hints) < l.HintsAll}
 	for i, b := range lessonKeys[:len(works)] {
+		if i == 0 {
+			b.Show = "1 … " + strconv.Itoa(len(l.Options))
+		}
 		if works[i] {
 			n.add(h("span", h("kbd", b.Show), " "+b.Text))
 		}
@@ -207,7 +217,8 @@ func inline(text string, commands ...string) (list []Node) {
 
 // code is what is typed. A line is not broken within a flag.
 func code(text string) Node {
-	n := h("code")
+	const short = 16 // characters that stay in one line
+	n := h("code", when(len(text) <= short, class("nowrap")))
 	for word := range strings.SplitAfterSeq(text, " ") {
 		if flag, _, _ := strings.Cut(word, " "); strings.HasPrefix(flag, "-") {
 			n.with(h("span", class("nowrap"), flag), word[len(flag):])

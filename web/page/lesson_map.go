@@ -45,7 +45,8 @@ func (c *lessonList) behind(id string) *listedLesson {
 
 // lessonMap shows all lessons by their tracks: what is done, and what is next.
 func lessonMap(c *lessonList) []Node {
-	n, next := h("div", key("map"), class("drawer-body"), h("p", aboutLessons)), c.behind("")
+	n, next := drawerBody("map"), c.behind("")
+	n.add(h("p", aboutLessons))
 	if next != nil {
 		n.add(h("div", key("next"), class("row"), button("take "+next.id, class("primary"), "Take: "+next.title)))
 	}
@@ -82,11 +83,14 @@ func track(lessons []listedLesson, learned []string, next *listedLesson) Node {
 		h("summary", h("b", trackTitles[name]), " "+strconv.Itoa(count)+" of "+strconv.Itoa(len(lessons))+" done"), list)
 }
 
-// drawerTitle is the id of the drawer's heading, which gets the focus when something else stands below it.
-const drawerTitle = "drawer-title"
+// drawerBody is what scrolls below the heading. It gets the focus when it begins anew, so that keys scroll it.
+func drawerBody(name string) Node {
+	return h("div", key(name), attr("id", "drawer-body"), class("drawer-body"), attr("tabindex", "0"),
+		attr("role", "group"), attr("aria-labelledby", "drawer-title"))
+}
 
 // drawerHead is a heading with the button that closes the drawer, and what stands below them.
 func drawerHead(title string, below []Node) Node {
-	return h("div", key("head"), class("drawer-head"), h("h2", attr("id", drawerTitle), attr("tabindex", "-1"), title),
+	return h("div", key("head"), class("drawer-head"), h("h2", attr("id", "drawer-title"), title),
 		button("drawer close", class("quiet square"), attr("aria-label", "Close the lessons"), icon("close")), below)
 }

@@ -423,8 +423,11 @@ func (p *Page) offer(name string) {
 	p.menu.openFor(name)
 }
 
-// onward presses what leads on in a lesson.
-func (p *Page) onward(string) {
+// onward presses what leads on in a lesson; by the page, it shows first what is left to read.
+func (p *Page) onward(by string) {
+	if by == "page" && p.course.drawer.turn() {
+		return
+	}
 	if next := p.raw("drawer").Call("querySelector", ".primary"); next.Truthy() {
 		next.Call("click")
 	} else if l := &p.frame.Lesson; l.Step == wire.Act && !l.Done {

@@ -566,10 +566,14 @@ func TestTimesDoNotOverlap(t *testing.T) {
 func TestAQuestionThatTheRunDoesNotDecide(t *testing.T) {
 	card := &wire.LessonCard{Step: wire.Explain, Options: make([]wire.LessonOption, 3)}
 	for held := range card.Options {
-		if page := html(lessonCard(card, nil)); strings.Contains(page, "not decide") == (held == 1) {
+		if page := html(lessonCard(card, nil, false)); strings.Contains(page, "not decide") == (held == 1) {
 			t.Errorf("%d answers came true: %s", held, page)
 		}
 		card.Options[held].Held = true
+	}
+	card.Options, card.StopsAll = card.Options[:1], 1
+	if page := html(lessonCard(card, nil, false)); strings.Contains(page, "it was so") {
+		t.Errorf("a run that has missed a stop decides: %s", page)
 	}
 }
 

@@ -39,7 +39,7 @@ func (c *diagramLayout) panel(top, bottom float64) []Node {
 func diagramLegend() Node {
 	n := h("p", key("legend"), class("legend of-diagram"), h("span", "Time runs down."))
 	for _, e := range [...][2]string{{"sent", "message"}, {"lost", "lost"}, {"sync", "writes to disk"},
-		{"leads", "leads; a colour is a term"}} {
+		{"leads", "thick: leads"}, {"stands", "down"}} {
 		n.add(h("span", h("i", class(e[0])), e[1]))
 	}
 	return n
@@ -117,7 +117,7 @@ func (c *diagramLayout) ground() {
 	if now := c.place(c.Now); !c.still {
 		c.always(boxAt("ground", 0, now, c.wide, c.top+c.high-now))
 	}
-	last := c.top - rowMost
+	last, said := c.top-rowMost, ""
 	for i, at := range c.at {
 		y := c.y[i]
 		if i > 0 && at-c.at[i-1] > idleHops*c.Hop {
@@ -125,8 +125,8 @@ func (c *diagramLayout) ground() {
 			c.always(boxAt("ground", 0, last-11, c.wide, 22))
 			c.always(textAt("", 8, last+4, "idle "+text.Span(at-c.at[i-1])))
 		}
-		if y-last > 1.8*textHigh {
-			last = y
+		if y-last > 1.8*textHigh && tick(at) != said {
+			last, said = y, tick(at)
 			c.add(y, y, func() Node {
 				t := textAt("", 8, y+4, tick(at))
 				t.Key = text.Decimal(at)
@@ -136,7 +136,8 @@ func (c *diagramLayout) ground() {
 	}
 }
 
-// strip adds the line of a machine; of a member in the colour of its term, and thick while it leads.
+// strip adds the line of a machine; of a member in the colour of its term, and thick while it leads. Colours
+// repeat, so each term is named where it begins.
 func (c *diagramLayout) strip(i int) {
 	x, states := c.x[i], c.Lanes[i].States
 	c.always(lineAt("", x, c.top, x, c.top+c.high))
@@ -147,6 +148,15 @@ func (c *diagramLayout) strip(i int) {
 		}
 		if from := c.place(s.From); to > from {
 			c.always(lineAt("lane t"+strconv.Itoa(scene.TermSlot(s.Term))+" "+s.Role.String(), x, from, x, to))
+		}
+		if k > 0 && s.Term == states[k-1].Term || s.Term == 0 || c.look.Folded[c.Lanes[i].Name] {
+			continue
+		}
+		name, y := "term "+strconv.FormatUint(s.Term, 10), c.place(s.From)+textHigh
+		if wide := float64(len(name)) * textWide; x+9+wide < c.wide && c.free(x+9, y, wide) {
+			c.always(textAt("", x+9, y, name))
+		} else if c.free(x-9-wide, y, wide) {
+			c.always(textAt("", x-9-wide, y, name))
 		}
 	}
 }

@@ -158,7 +158,11 @@ func (p *sheets) split() {
 // farSide reads the check boxes of the split.
 func (p *sheets) farSide() [][]string {
 	groups := make([][]string, 2)
-	boxes := p.raw("splitter").Call("querySelectorAll", "[name=far]")
+	which := "[name=far]"
+	if !p.raw("splitter").Call("querySelector", "[value^=c]:checked").Truthy() { // clients reach both sides then
+		which += "[value^=n]"
+	}
+	boxes := p.raw("splitter").Call("querySelectorAll", which)
 	for i := range boxes.Length() {
 		side := 0
 		if boxes.Index(i).Get("checked").Bool() {

@@ -145,7 +145,7 @@ func runPills(r *wire.Run) []Node {
 	out := []Node{pill("pill", "", presetName(r.Preset), "Network, disks and timeouts of this run"),
 		pill("pill", "chance number ", strconv.FormatUint(r.Seed, 10), "The same number and settings give the same run")}
 	if len(r.Modified) > 0 {
-		out = append(out, pill("pill bad", "modified etcd: ", strings.Join(r.Modified, ", "),
+		out = append(out, pill("pill bad", "modified etcd, without ", strings.Join(r.Modified, ", "),
 			"Rules that this run does without"))
 	}
 	return out

@@ -19,6 +19,7 @@ const (
 	emptyDiagram = "No messages yet. Press Play: what machines send each other becomes lines between them."
 	emptyTape    = "Nothing was done to this run yet. Whatever you do is written here and travels in the link."
 
+	undecided    = "This run does not decide the question: it has missed a pause, or not exactly one answer came true."
 	aboutLessons = "Each asks what will happen. You answer, then find out with a cluster. Leave one whenever you like: " +
 		"what you did is kept in this browser."
 	goalReached = "The goal is reached."

@@ -34,7 +34,7 @@ var toolGroups = []struct {
 	}},
 	{"faults", "Faults", "crash", []tool{
 		{"crash", "Crash", "target crash", "Crash or restart a member", "crash", "Restart"},
-		{"split", "Split", "splitter", "Part the network into sides", "", ""},
+		{"split", "Split", "splitter", "Split the network into sides", "", ""},
 	}, []Item{
 		{"Freeze a member…", "target pause", "", false},
 		{"Heal the network", "do heal", "", false},
@@ -134,10 +134,13 @@ func splitSheet(f *wire.Frame, groups [][]string) []Node {
 			far[n] = i > 0
 		}
 	}
-	boxes := h("div", class("fields"), attr("role", "group"), attr("aria-label", "Members on the other side"),
+	boxes := h("div", class("fields"), attr("role", "group"), attr("aria-label", "On the other side"),
 		h("span", class("note"), "On the other side:"))
-	for i := range f.Members {
-		n := f.Members[i].Name
+	names := othersThan(f, "")
+	for i := range f.Clients {
+		names = append(names, f.Clients[i].Name)
+	}
+	for _, n := range names {
 		boxes.add(h("label", class("check"), h("input", attr("type", "checkbox"), attr("name", "far"), attr("value", n),
 			when(far[n], attr("checked", ""))), n))
 	}

@@ -114,6 +114,9 @@ func raftName(m *raft.Message) (whole, short string) {
 		if m.Reject {
 			return fmt.Sprintf("no, I lack entry %d", m.Index), "no"
 		}
+		if m.Index == 0 { // to a leader of an earlier term
+			return fmt.Sprintf("my term is %d", m.Term), fmt.Sprintf("term %d", m.Term)
+		}
 		return fmt.Sprintf("has entry %d", m.Index), fmt.Sprintf("has %d", m.Index)
 	case raft.MsgSnap:
 		return fmt.Sprintf("snapshot up to entry %d", m.Snapshot.Index), "snapshot"

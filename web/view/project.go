@@ -71,7 +71,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		f.Card = lens.Course.Taken.card(run)
 		f.Caption.Guide.Task, f.Caption.Guide.Result = lens.Course.Taken.task(), ""
 		if f.Lesson.Locked || f.Caption.Why.Of == wire.Nothing { // the lesson says what comes first
-			f.Caption.Play = ""
+			f.Caption.Play, f.Caption.Next = "", ""
 		}
 	}
 	f.Summary = summary(w, f)

@@ -148,9 +148,8 @@ func toFirstStop(p *drive.Page) {
 		p.ClickText(".lesson-foot button", "Hint")
 		p.See(".hints", hint)
 	}
-	p.ClickText(".command", "cut")
+	p.ClickText(".command", "split")
 	p.ClickText(".command", "put")
-	p.Click("#transport .play")
 	p.See(".stops li", "")
 }
 
