@@ -236,6 +236,9 @@ func raftSentence(m *raft.Message) string {
 		if m.Reject {
 			return fmt.Sprintf("no: I do not have entry %d as you say. Our logs may agree at %d.", m.Index, m.RejectHint)
 		}
+		if m.Index == 0 {
+			return fmt.Sprintf("my term is %d, which is later than yours.", m.Term)
+		}
 		return fmt.Sprintf("I hold everything up to entry %d on disk.", m.Index)
 	case raft.MsgVote:
 		return fmt.Sprintf("vote for me in term %d? My log ends at entry %d of term %d.", m.Term, m.Index, m.LogTerm)

@@ -205,6 +205,9 @@ func messageRules(m *raft.Message) []rule.ID {
 		if m.Reject {
 			return []rule.ID{rule.LogMatchingCheck, rule.ConflictHint}
 		}
+		if m.Index == 0 {
+			return []rule.ID{rule.TermStepDown}
+		}
 		return []rule.ID{rule.SyncBeforeAck}
 	case raft.MsgHeartbeat, raft.MsgHeartbeatResp:
 		return []rule.ID{rule.HeartbeatsKeepLeadership}
