@@ -3,17 +3,24 @@ package plan
 import (
 	"errors"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/watch"
 )
 
-// run carries out a simulation to its end.
-func run(t testing.TB, p Plan) *Simulation {
+// run carries out a simulation to its end, without some trials.
+func run(t testing.TB, p Plan, without ...int) *Simulation {
 	t.Helper()
 	s, err := New(p)
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, i := range without {
+		s.trials[i].world = nil
 	}
 	for percent, last := 0, 0; percent < 100; last = percent {
 		if percent, err = s.Step(); err != nil || percent < last {
@@ -43,6 +50,90 @@ func TestLimits(t *testing.T) {
 		if r := First(run(t, p).Rows()); r.What != want || r.Used() < Tight {
 			t.Errorf("%s: %s %d %%; want %s", text, r.Verdict(), r.Used(), want)
 		}
+	}
+}
+
+// simulated returns the rows of a small plan with some changes, by their names. Of the trials that take long it has
+// only those that are named.
+func simulated(t *testing.T, changes string, with ...int) map[string]Row {
+	t.Helper()
+	p, err := Parse("size=small&events=1m&" + changes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := map[string]Row{}
+	without := slices.DeleteFunc([]int{timeWrites, timeReads, mostWrites, mostReads},
+		func(i int) bool { return slices.Contains(with, i) })
+	for _, r := range run(t, p, without...).Rows() {
+		rows[r.What] = r
+	}
+	return rows
+}
+
+// TestBinds makes one thing slow at a time: that is what the highest rate of writes is said to be bound by.
+func TestBinds(t *testing.T) {
+	for changes, want := range map[string]string{
+		"fsync-p50=50ms&fsync-p99=100ms":                 "fsync",
+		"cpu=16&disk-rate=2000&members=5&pod-size=100kB": "the network",
+		"cpu=1":        "the processor",
+		"network=50ms": "the quorum",
+		"disk-rate=5":  "the disk's rate",
+	} {
+		if got := simulated(t, changes, mostWrites)["Writes"].Known; !strings.HasSuffix(got, "bound by "+want) {
+			t.Errorf("%s: %s; want %s", changes, got, want)
+		}
+	}
+}
+
+// TestStall: writes go on one to two election timeouts after the leader's crash, if the others are a majority.
+func TestStall(t *testing.T) {
+	for changes, election := range map[string]sim.Time{"": sim.Second, "network=200ms": 4 * sim.Second, "members=2": 0} {
+		r, there := simulated(t, changes)["No writes after the leader's crash"]
+		if got := sim.Time(r.Value); there != (election > 0) || got < election || got > 2*election {
+			t.Errorf("%q: %v, with an election timeout of %v", changes, got, election)
+		}
+	}
+}
+
+// TestMeasured keeps the rules at what a real member took (docs/figures.md). These plans are among those that the
+// constants were fitted to, so it confirms nothing: make planner-check has others.
+func TestMeasured(t *testing.T) {
+	const memory, start, snapshot, pause = "Memory of a member", "Start after a crash", "Snapshot to another member",
+		"Pause for a defragmentation"
+	const mb, ms = 1_000_000, int64(sim.Millisecond)
+	for changes, measured := range map[string]map[string]int64{
+		"objects=300000&object-size=100&writes=5":          {memory: 266 * mb, snapshot: 1400 * ms},
+		"objects=2000&object-size=50kB&writes=3":           {memory: 909 * mb, start: 2100 * ms, snapshot: 821 * ms},
+		"objects=2000&object-size=50kB&writes=3&defrag=1d": {memory: 1239 * mb, pause: 1540 * ms},
+	} {
+		rows := simulated(t, "size=etcd&disk-rate=365&"+changes)
+		for what, want := range measured {
+			got := rows[what].Value
+			if what == memory && off(got, want) > 15 || got > 2*want || want > 2*got {
+				t.Errorf("%s: %s: %d, measured %d", changes, what, got, want)
+			}
+		}
+	}
+}
+
+// TestContinued: a database that grows to its quota has an index that grows with it.
+func TestContinued(t *testing.T) {
+	const changes, what = "size=etcd&object-size=10&writes=20&compaction=never&quota=", "Memory of a member"
+	more := simulated(t, changes+"2GiB")[what].Value - simulated(t, changes+"1GiB")[what].Value
+	if more < 1<<30*5/4 {
+		t.Errorf("1 GiB more of small revisions takes %d bytes more", more)
+	}
+}
+
+// TestEventBytes holds fan-out against what core/watch says that etcd marshals.
+func TestEventBytes(t *testing.T) {
+	const frames, revision = 5 + 9, 1_000_000 // of gRPC and of HTTP/2
+	m := watch.Message{Revision: revision, Events: []*mvcc.Change{{KV: mvcc.KeyValue{Key: strings.Repeat("k", 40),
+		Value: strings.Repeat("v", 200), CreateRevision: revision, ModRevision: revision, Version: 2}}}}
+	want := int64(m.Size(watch.Header{ClusterID: 1 << 63, MemberID: 1 << 63, Term: 2}) + frames)
+	rows := simulated(t, "changes=1&pod-size=200&objects=1&object-size=200&writes=2&watchers=10")
+	if got := rows["Fan-out to watching clients"].Value; got != 3*10*want {
+		t.Errorf("3 events of %d bytes to 10 clients: %d", want, got)
 	}
 }
 

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -56,13 +57,34 @@ const (
 	slowRequest = 100 * sim.Millisecond // etcd logs a warning (--warning-apply-duration)
 	timeout     = 7 * sim.Second        // of a request: 5 s and two election timeouts (config.go, ReqTimeout)
 	process     = 48_000_000            // what a member takes that holds nearly nothing (op-guide/performance.md)
-	keyBytes    = 300                   // of memory, beside the value (docs/figures.md, the store beside etcd's)
-	logEntries  = 5000                  // kept in memory (--snapshot-catchup-entries)
+	kilobyte    = 1000
 	gigabyte    = 1_000_000_000
+	unanswered  = "simulated: none was answered in time"
+)
+
+// What a member keeps, by etcd's source.
+const (
+	logEntries    = 5000           // in memory (--snapshot-catchup-entries)
+	snapshotCount = 10_000         // entries from one snapshot to the next, whose files stay (--snapshot-count)
+	logFiles      = 5 * 64_000_000 // bytes of the log that stay anyhow; a start reads them all (--max-wals, wal.go)
+	defragRows    = 10_000         // revisions that a defragmentation has in memory (backend.go, defragLimit)
+	revisionBytes = 16             // of each in the index (mvcc/revision.go)
+	collector     = 2              // Go lets the heap grow to twice what is live (GOGC)
+
+	// Of a watch event beside its value: a key of 40 bytes, revisions and header (TestEventBytes), and the frames of gRPC
+	// and HTTP/2. The headers of packets are left out.
+	eventBytes = 91 + 5 + 9
+)
+
+// Fitted to a real member, on the plans that docs/figures.md names.
+const (
+	keyBytes     = 240 // of a key in the index
+	revisionTime = 3   // µs that a processor takes to put a revision into the index, or into another file
+	copyRate     = 500 // MB a second that it maps, checks and copies
 )
 
 // Rows returns the results of a simulation that is done.
-func (s *Simulation) Rows() []Row { return append(s.requests(), s.database()...) }
+func (s *Simulation) Rows() []Row { return append(append(s.requests(), s.database()...), s.stall()...) }
 
 // requests is how many writes and reads there may be, and how long they take.
 func (s *Simulation) requests() (rows []Row) {
@@ -81,7 +103,7 @@ func (s *Simulation) requests() (rows []Row) {
 	} {
 		known := "simulated: " + text.Grouped(int64(s.callers)) + " callers, bound by " + binds(c.most.Binds)
 		if c.most.Count == 0 {
-			known = "simulated: none was answered in time"
+			known = unanswered
 		}
 		rows = append(rows, Row{c.what, PerSecond, c.perSecond, about(c.most.PerSecond), "they queue, then time out", known})
 		if c.perSecond > 0 && c.got.Count > 0 {
@@ -92,14 +114,14 @@ func (s *Simulation) requests() (rows []Row) {
 	}
 	costs := p.times().Costs
 	busy := sim.Time(p.rate())*costs.Write + sim.Time(p.Reads)*costs.Read
+	watched := p.Changes*(p.PodBytes+eventBytes) + p.Puts*(p.ObjectBytes+eventBytes)
 	return append(rows,
 		Row{"IOPS that the log can use", PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
 			"with fewer, writes wait for a common fsync", "calculated: one for each write"},
 		Row{"Processors of the leader", Percent, int64((100*busy + sim.Second - 1) / sim.Second), 100,
 			"requests queue, then time out", "calculated: writes and reads together"},
-		Row{"Fan-out to watching clients", BytesPerSecond, (p.Changes*p.PodBytes + p.Puts*p.ObjectBytes) * p.Watchers,
-			sim.LineRate * int64(sim.Second), "clients fall behind, then 410 Gone",
-			"calculated: each change to each client, 10 Gbit/s"})
+		Row{"Fan-out to watching clients", BytesPerSecond, watched * p.Watchers, sim.LineRate * int64(sim.Second),
+			"clients fall behind, then 410 Gone", "calculated: each change to each client, 10 Gbit/s"})
 }
 
 // database is how large that gets, and what follows from its size.
@@ -108,8 +130,9 @@ func (s *Simulation) database() []Row {
 	if n := text.Grouped(s.filling.Share); s.filling.Share > 1 {
 		known = "simulated at a scale of 1 to " + n
 	}
-	reached := s.Reached()
+	reached, revisions := s.Reached(), s.revisions
 	if reached > s.Full {
+		revisions = revisions * (p.Quota / kilobyte) / (most.InUse / kilobyte)
 		most.File, most.InUse, known = p.Quota, p.Quota, "continued in a straight line"
 	}
 	rows := []Row{{"Database file", Bytes, most.File, p.Quota, "NOSPACE alarm: no more writes", known},
@@ -117,19 +140,40 @@ func (s *Simulation) database() []Row {
 	if reached > 0 {
 		rows = append(rows, Row{"Quota reached after", Micros, int64(reached), 0, "", known})
 	}
-	const byDisk = "calculated: the size at the disk's rate"
-	if p.Defrag > 0 && (reached == 0 || reached > p.Defrag) { // else the quota comes first
-		rows = append(rows, Row{"Pause for a defragmentation", Micros, most.InUse / p.DiskRate, int64(timeout),
-			"requests at that member time out", byDisk})
-	}
+	// How long it takes to go through so many bytes, and through all revisions.
+	pass := func(bytes, rate int64) int64 { return bytes/rate + bytes/copyRate + revisions*revisionTime }
 	_, mean := p.Writes()
-	keys := p.Pods + 2*p.Nodes + p.Objects + p.Changes*int64(p.Events/sim.Second)
+	mapped, heap := most.File, s.keys*keyBytes+revisions*revisionBytes+logEntries*mean
+	if p.Defrag > 0 && (reached == 0 || reached > p.Defrag) { // else the quota comes first
+		rows = append(rows, Row{"Pause for a defragmentation", Micros, pass(most.InUse, p.DiskRate), int64(timeout),
+			"requests at that member time out", "calculated: what is in use is written anew"})
+		mapped += most.InUse // the new file beside the old one
+		heap += most.InUse / max(revisions, defragRows) * defragRows
+	}
 	return append(rows,
-		Row{"Memory of a member", Bytes, most.InUse + keys*keyBytes + logEntries*mean + process, p.Memory,
-			"the system ends the process", "calculated: database in use, index, log"},
-		// 1 GB in 15 s at 100 MB/s (op-guide/hardware.md).
-		Row{"Start after a crash", Micros, most.InUse * 3 / 2 / p.DiskRate, 0, "", "calculated: by etcd's hardware page"},
-		Row{"Snapshot to another member", Micros, most.File / min(p.DiskRate, sim.LineRate), 0, "", byDisk})
+		Row{"Memory of a member", Bytes, process + mapped + collector*heap, p.Memory,
+			"the file is read from disk, then the system ends the process", "calculated: database file, index, log"},
+		Row{"Start after a crash", Micros, pass(most.File+max(logFiles, snapshotCount*mean), p.DiskRate), 0, "",
+			"calculated: file and log are read, the index is built"},
+		Row{"Snapshot to another member", Micros, pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
+			"calculated: the file is copied, the index is built"})
+}
+
+// stall is how long no write is answered when the leader crashes.
+func (s *Simulation) stall() []Row {
+	var times []sim.Time
+	for _, t := range s.trials[firstCrash:] {
+		times = append(times, t.stall)
+	}
+	if times == nil {
+		return nil
+	}
+	slices.Sort(times)
+	median, known := times[crashes/2], "simulated: the median of "+text.Decimal(crashes)+" crashes"
+	if median == spanMost {
+		known = unanswered
+	}
+	return []Row{{"No writes after the leader's crash", Micros, int64(median), 0, "", known}}
 }
 
 // CSV returns the results as comma-separated values, in plain numbers, and behind them the sizes over time.

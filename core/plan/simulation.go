@@ -12,6 +12,7 @@ const (
 	samplesMost     = 240
 	callersMost     = 1000 // who ask at a time, as in etcd's own table
 	hosts           = 4    // that they are on: so all have begun sooner
+	crashes         = 9    // of a leader, each with another seed: election timeouts are drawn by chance
 )
 
 // Sample is how long the database file was at an instant, and how much of it was in use.
@@ -21,18 +22,20 @@ type Sample struct {
 }
 
 // Simulation finds out what a plan comes to: it fills a store until the file grows no more, and lets clusters have
-// the plan's writes and reads, and as many of each as they take.
+// the plan's writes and reads, and as many of each as they take. Of others it crashes the leader.
 type Simulation struct {
 	Plan    Plan
 	Samples []Sample
 	Most    Sample   // the largest sizes that there were
 	Full    sim.Time // when the quota is reached; 0: not within the samples
 
-	filling *Filling
-	span    sim.Time // that it lasts
-	filled  bool
-	callers int
-	trials  [4]*Trial
+	filling         *Filling
+	store           Simulated
+	keys, revisions int64    // the most that the store had, scaled up
+	span            sim.Time // that the filling lasts
+	filled          bool
+	callers         int
+	trials          []*Trial
 }
 
 // The trials.
@@ -41,6 +44,7 @@ const (
 	timeReads
 	mostWrites
 	mostReads
+	firstCrash // there is none if the others are no majority
 )
 
 // New returns the simulation of a plan, before its first step.
@@ -56,7 +60,8 @@ func New(p Plan) (*Simulation, error) {
 		writes /= 3
 	}
 	share := p.Share(s.span, writes)
-	s.filling = NewFilling(p, NewStore(share), share)
+	s.store = NewStore(share)
+	s.filling = NewFilling(p, s.store, share)
 	s.filling.Begin()
 	s.sample()
 
@@ -68,7 +73,7 @@ func New(p Plan) (*Simulation, error) {
 	const soon = 100  // writes a second: the first is there when reads are measured
 	const rarest = 10 // what is timed is one request in so many at least, so that a trial has enough of it
 	puts, gets := max(p.rate(), 1), max(p.Reads, 1)
-	all := [len(s.trials)][]script.Load{
+	all := [][]script.Load{
 		timeWrites: {load(1, s.callers, puts, 0), load(2, s.callers, min(gets, puts*rarest), 100)},
 		timeReads:  {load(1, s.callers, puts, 0), load(2, s.callers, max(gets, puts/rarest), 100)},
 		mostReads:  {load(1, s.callers/2, 0, 100), load(2, s.callers/2, 0, 100), load(3, 1, soon, 0)},
@@ -76,12 +81,20 @@ func New(p Plan) (*Simulation, error) {
 	for host := 1; host <= hosts; host++ {
 		all[mostWrites] = append(all[mostWrites], load(host, s.callers/hosts, 0, 0))
 	}
+	const probes = 20 // writes a second that find out when there is a leader again
+	for i := 0; i < crashes && p.Members > 2; i++ {
+		all = append(all, []script.Load{load(1, 0, probes, 0)})
+	}
 	c := config.Default()
 	c.Members, c.Clients, c.Own = int(p.Members), hosts, p.times()
 	for i, loads := range all {
-		var err error
-		if s.trials[i], err = NewTrial(c, loads...); err != nil {
+		t, err := NewTrial(c, loads...)
+		if err != nil {
 			return nil, err
+		}
+		if s.trials = append(s.trials, t); i >= firstCrash {
+			t.stall = spanMost
+			c.Seed++
 		}
 	}
 	if all[timeReads][1] == all[timeWrites][1] {
@@ -129,7 +142,7 @@ func (p *Plan) rate() int64 {
 // Step goes on for some milliseconds of computing. It returns how many percent are done; at 100 there is nothing more
 // to do. Where the steps end makes no difference to the results.
 func (s *Simulation) Step() (percent int, err error) {
-	const batches, part = 50, 100 / (1 + len(s.trials))
+	const batches, part = 50, 100 / (1 + firstCrash)
 	if !s.filled {
 		for i := 0; i < batches && !s.filled; i++ {
 			s.filling.Step()
@@ -139,7 +152,7 @@ func (s *Simulation) Step() (percent int, err error) {
 	}
 	for i, t := range s.trials {
 		if !t.Done() {
-			return part * (1 + i), t.Step()
+			return min(part*(1+i), 99), t.Step() // the crashes take next to no computing
 		}
 	}
 	return 100, nil
@@ -151,6 +164,8 @@ func (s *Simulation) sample() {
 	now := s.filling.Now
 	file, used := s.filling.Sizes()
 	s.Most = Sample{now, max(s.Most.File, file), max(s.Most.InUse, used)}
+	s.keys = max(s.keys, int64(s.store.Len())*s.filling.Share)
+	s.revisions = max(s.revisions, int64(s.store.Rows())*s.filling.Share)
 	if file >= s.Plan.Quota && s.Full == 0 {
 		s.Full = now
 	}

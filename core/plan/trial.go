@@ -3,6 +3,7 @@ package plan
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -29,6 +30,10 @@ type Rate struct {
 // Trial lets a new cluster have loads, all at once, and measures what they get.
 type Trial struct {
 	Writes, Reads Rate // when it is done; zero if the cluster found no leader
+
+	// stall is 0, or the leader crashes as the loads begin. Then they go to a follower, and it is how long the first
+	// answer took; spanMost if none came.
+	stall sim.Time
 
 	world  *world.World // nil: it is done
 	loads  []script.Load
@@ -80,11 +85,17 @@ func (t *Trial) serves() bool {
 func (t *Trial) begin() error {
 	t.from = t.world.Now() + sim.Time(t.loads[0].Clients)*script.LoadClientGap + warmUp +
 		4*t.world.Preset().Peer[1].At
+	members := t.world.Members()
+	to := slices.Index(members, t.world.Leader())
+	if t.stall > 0 {
+		if err := t.world.Do(script.Crash{Member: script.MemberName(to + 1)}); err != nil {
+			return err
+		}
+		t.from, to = t.world.Now(), (to+1)%len(members)
+	}
 	for _, l := range t.loads {
-		for i, m := range t.world.Members() {
-			if l.Endpoint == "" && m == t.world.Leader() {
-				l.Endpoint = script.MemberName(i + 1)
-			}
+		if l.Endpoint == "" {
+			l.Endpoint = script.MemberName(to + 1)
 		}
 		if err := t.world.Do(l); err != nil {
 			return err
@@ -96,6 +107,10 @@ func (t *Trial) begin() error {
 // look ends the trial when enough operations have been measured.
 func (t *Trial) look() {
 	now, latency := t.world.Now(), t.world.Observer().Monitor().Latency()
+	if t.stall > 0 && latency.Breakdowns().Len() > 0 {
+		t.stall, t.world = latency.Breakdowns().Ref(0).At-t.from, nil
+		return
+	}
 	if now <= t.from {
 		t.before = latency.Breakdowns().Len()
 	}
