@@ -323,7 +323,7 @@ article: ## what the article claims, where, and what the simulator measures; the
 	$(GO) run ./cmd/etcdscope article
 
 .PHONY: planner-check
-planner-check: ## core/plan: database sizes beside etcd's own store, throughputs beside etcd's published table (a minute)
+planner-check: ## core/plan: sizes, memory and times beside a real etcd, throughputs beside etcd's table (4 minutes)
 	cd test/oracle && $(GO) run ./planner
 
 .PHONY: bench-go

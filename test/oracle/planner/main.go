@@ -1,10 +1,17 @@
-// The program planner checks what core/plan says: sizes of the database beside etcd's own store, filled with the same
-// writes, and throughputs beside those that etcd has published. The last line is the verdict.
+// The program planner checks what core/plan says: sizes of the database beside etcd's own store and beside a real
+// member, filled with the same writes; memory, times and bytes of a watch event beside that member's; throughputs
+// beside those that etcd has published. The last line is the verdict. Only sizes decide it: the rest depends on the
+// machine.
+//
+//	go run ./planner                                  # all of it
+//	go run ./planner 'size=small&events=10m' PLAN...  # only a real member, with these plans
 package main
 
 import (
 	"fmt"
+	"math"
 	"os"
+	"runtime"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/mvcc"
@@ -16,8 +23,45 @@ import (
 // allowed is how many percent a size may be off.
 const allowed = 10
 
+// served are the plans that a real member gets. No constant of core/plan was fitted to them: keep it so.
+var served = []string{
+	"size=small&nodes=20&pods=5000&changes=2&pod-size=12kB&events=5m",
+	"size=etcd&objects=40000&object-size=2kB&writes=3&defrag=30m",
+	"size=etcd&objects=20000&object-size=20kB&writes=4",
+}
+
 func main() {
-	checked, bad, worst := 0, 0, 0.0
+	plans := os.Args[1:]
+	if len(plans) == 2 && plans[0] == "member" {
+		serve(plans[1])
+	}
+	var off []float64
+	if len(plans) == 0 {
+		plans, off = served, compareStores()
+		throughputs()
+		compareStall()
+	}
+	diskRate := measureDisk()
+	fmt.Printf("this machine has %d processors, and its disk writes %d MB/s\n", runtime.NumCPU(), diskRate)
+	for _, text := range plans {
+		off = append(off, compareServer(text, diskRate)...)
+	}
+	bad, worst := 0, 0.0
+	for _, x := range off {
+		worst = max(worst, math.Abs(x))
+		if math.Abs(x) > allowed {
+			bad++
+		}
+	}
+	fmt.Printf("planner-check: %d sizes beside etcd's, %d more than %d %% off, at the most %.1f %%\n", len(off), bad,
+		allowed, worst)
+	if bad > 0 {
+		os.Exit(1)
+	}
+}
+
+// compareStores returns how many percent the sizes of core/mvcc are off those of etcd's store, for several plans.
+func compareStores() (off []float64) {
 	for _, c := range []struct {
 		name  string
 		share int64 // one object and write in so many, so that real files are not too large
@@ -35,20 +79,9 @@ func main() {
 		p := plan.Sizes[0].Plan
 		c.alter(&p)
 		p.Events = 20 * sim.Minute // so that they begin to go
-		for _, off := range compareSizes(c.name, p, c.share) {
-			checked++
-			worst = max(worst, off, -off)
-			if max(off, -off) > allowed {
-				bad++
-			}
-		}
+		off = append(off, compareSizes(c.name, p, c.share)...)
 	}
-	throughputs()
-	fmt.Printf("planner-check: %d sizes beside etcd's, %d more than %d %% off, at the most %.1f %%\n", checked, bad,
-		allowed, worst)
-	if bad > 0 {
-		os.Exit(1)
-	}
+	return off
 }
 
 // compareSizes fills both stores for 40 minutes, and returns how many percent ours is off every five.
