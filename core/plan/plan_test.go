@@ -95,18 +95,20 @@ func TestStall(t *testing.T) {
 	}
 }
 
-// TestMeasured keeps the rules at what a real member took (docs/figures.md). These plans are among those that the
-// constants were fitted to, so it confirms nothing: make planner-check has others.
+// TestMeasured keeps the rules at what a real member took (docs/figures.md). These are the plans that the rules
+// were fitted to, so it confirms nothing: make planner-check has others.
 func TestMeasured(t *testing.T) {
 	const memory, start, snapshot, pause = "Memory of a member", "Start after a crash", "Snapshot to another member",
 		"Pause for a defragmentation"
 	const mb, ms = 1_000_000, int64(sim.Millisecond)
 	for changes, measured := range map[string]map[string]int64{
-		"objects=300000&object-size=100&writes=5":          {memory: 266 * mb, snapshot: 1400 * ms},
-		"objects=2000&object-size=50kB&writes=3":           {memory: 909 * mb, start: 2100 * ms, snapshot: 821 * ms},
-		"objects=2000&object-size=50kB&writes=3&defrag=1d": {memory: 1239 * mb, pause: 1540 * ms},
+		"events=10m": {memory: 112 * mb, start: 1700 * ms},
+		"size=etcd&objects=300000&object-size=100&writes=5":           {memory: 266 * mb, snapshot: 1400 * ms},
+		"size=etcd&objects=2000&object-size=50kB&writes=3":            {memory: 909 * mb, snapshot: 821 * ms},
+		"size=etcd&objects=2000&object-size=50kB&writes=3&defrag=1d":  {memory: 1239 * mb, pause: 1540 * ms},
+		"size=etcd&objects=60000&object-size=500&writes=3&defrag=30m": {memory: 206 * mb},
 	} {
-		rows := simulated(t, "size=etcd&disk-rate=365&"+changes)
+		rows := simulated(t, changes+"&disk-rate=365")
 		for what, want := range measured {
 			got := rows[what].Value
 			if what == memory && off(got, want) > 15 || got > 2*want || want > 2*got {

@@ -22,7 +22,7 @@ type Sample struct {
 }
 
 // Simulation finds out what a plan comes to: it fills a store until the file grows no more, and lets clusters have
-// the plan's writes and reads, and as many of each as they take. Of others it crashes the leader.
+// the plan's writes and reads, and as many of each as they take. Other clusters lose their leader.
 type Simulation struct {
 	Plan    Plan
 	Samples []Sample
