@@ -37,7 +37,7 @@ const (
 // With values of 1 MiB, one to a commit, a leaf of four takes 1,025 pages, and when it is split as many are pending:
 // nine of them make a file of 16.8 MB, 13.7 MB in use.
 //
-// Which of several longer spans bbolt takes is chance (freelist/hashmap.go, Allocate); here it is the longest. Not
+// Which of several longer spans bbolt takes is chance (freelist/hashmap.go, Allocate); here space.take decides. Not
 // modelled: buckets for leases, members, authorization (a few pages), and slow readers, which keep pages pending for
 // longer. Beside etcd's own store and backend both figures are right within a tenth (test/oracle/store, TestFileSize).
 type file struct {

@@ -1,6 +1,10 @@
 package mvcc
 
-import "sort"
+import (
+	"sort"
+
+	"github.com/etcdscope/etcdscope/core/rng"
+)
 
 // span is some pages in a row.
 type span struct{ at, n int32 }
@@ -28,23 +32,32 @@ type space struct {
 	longest int32 // no span is longer; 0: not known
 }
 
-// take returns the first of some pages in a row: of a span that is just as long, or else of the longest
-// (freelist/hashmap.go, Allocate).
+// fewSpans is up to how many the longest is taken, as bbolt often does then. Among more, always to cut up the longest
+// lets the file grow where bbolt's does not.
+const fewSpans = 16
+
+// take returns the first of some pages in a row: of a span that is just as long, or else of a longer one, chosen by a
+// digest where bbolt goes by the order of a map (freelist/hashmap.go, Allocate).
 func (s *space) take(pages int) int32 {
 	n := int32(pages)
 	if s.longest != 0 && n > s.longest {
 		return s.grow(n)
 	}
-	best, longest := -1, int32(1)
+	best, longest, least := -1, int32(1), ^uint64(0)
 	for i := range s.free {
 		have := s.free[i].n
 		if have == n {
 			best, longest = i, n
 			break
 		}
-		if have > longest {
-			best, longest = i, have
+		lot := ^uint64(have)
+		if len(s.free) > fewSpans {
+			lot = rng.Mix(uint64(s.free[i].at), uint64(have))
 		}
+		if have > n && lot < least {
+			best, least = i, lot
+		}
+		longest = max(longest, have)
 	}
 	if longest < n || best < 0 {
 		s.longest = longest

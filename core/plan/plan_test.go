@@ -118,6 +118,14 @@ func TestMeasured(t *testing.T) {
 	}
 }
 
+// TestLargeValuesAmongSmall: free pages are used again as in a real member, whose file had 95 and 98 MB in two runs.
+func TestLargeValuesAmongSmall(t *testing.T) {
+	got := simulated(t, "nodes=20&pods=5000&changes=2&pod-size=12kB&events=5m")["Database file"].Value
+	if off(got, 96_000_000) > 10 {
+		t.Errorf("the file has %d bytes", got)
+	}
+}
+
 // TestContinued: a database that grows to its quota has an index that grows with it.
 func TestContinued(t *testing.T) {
 	const changes, what = "size=etcd&object-size=10&writes=20&compaction=never&quota=", "Memory of a member"
