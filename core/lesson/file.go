@@ -36,21 +36,26 @@ func (f *File) Tried(text string) bool {
 	return slices.ContainsFunc(commands(slices.Concat(f.Solution, slices.Concat(f.Vary...))), Says(text))
 }
 
-// Awaits reports whether the solution lets time pass after a command, wherever it has one like it: with the same verb
-// and the same first argument. Who gives the next command before that comes to another end.
+// Awaits reports whether the solution lets time pass after a command, wherever it has the one that is most like it:
+// with the same verb and first argument at least. Who gives the next command before that comes to another end.
 func (f *File) Awaits(c script.Command) (awaits bool) {
-	begin := func(c script.Command) []string {
-		words := strings.Fields(c.String())
-		return words[:min(len(words), 2)]
-	}
+	words := strings.Fields(c.String())
+	most, found := min(len(words), 2), false
 	for i, s := range f.Solution {
-		if do, is := s.(script.Do); !is || !slices.Equal(begin(do.Command), begin(c)) {
+		do, is := s.(script.Do)
+		if !is {
 			continue
 		}
-		if awaits = true; i+1 < len(f.Solution) {
-			if _, more := f.Solution[i+1].(script.Do); more {
-				return false
-			}
+		other, same := strings.Fields(do.Command.String()), 0
+		for same < min(len(words), len(other)) && words[same] == other[same] {
+			same++
+		}
+		more := false
+		if i+1 < len(f.Solution) {
+			_, more = f.Solution[i+1].(script.Do)
+		}
+		if same >= most {
+			awaits, most, found = !more && (awaits || same > most || !found), same, true
 		}
 	}
 	return awaits && f.Golf == nil
@@ -158,7 +163,8 @@ func (p *parser) part(s part) {
 	case "compare":
 		f.Change, s.text, _ = strings.Cut(s.text, "\n")
 		s.line++
-		if f.Change, f.Changed = strings.TrimSpace(f.Change), p.claims(s, 0); f.Change == "" || isBlank(s.text) {
+		f.Change, f.Changed = strings.TrimSpace(f.Change), p.claims(s, 0)
+		if f.Change == "" || f.Changed == nil && p.errs == nil {
 			p.fail(s.line-1, "there is nothing to compare", "want a change such as off=pre-vote, and below it what it leads to")
 		}
 	default:

@@ -56,7 +56,7 @@ func TestMistakes(t *testing.T) {
 		{"B n1.commit > 9\n", "B n1.comit > 9\n", `line 14, column 3: unknown fact "n1.comit"`},
 		{"A value", "D value", "line 13, column 1: this option has another letter"},
 		{"leader != n1 and leader", "leader != n1 nor leader", `line 18, column 14: unexpected "nor"`},
-		{" within 8s", "", "line 20, column 65: the line ends too early"},
+		{" within 8s", "", "line 20, column 93: the line ends too early"},
 		{"-- goal --", "-- gaol --", `line 19, column 1: unknown part "gaol"`},
 		{"minutes 2", "", "line 1, column 1: the lesson does not say where it belongs"},
 		{"-- solution --", "-- vary --", "line 1, column 1: a part is missing"},

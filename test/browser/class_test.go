@@ -77,6 +77,10 @@ func TestAClass(t *testing.T) {
 	teacher.happened("acknowledged")
 	teacher.pause()
 	student.same(teacher)
+	student.Click("header [data-a=drawer]") // a look at the lessons is no act of their own
+	student.ClickText("#drawer button", "Close the lessons")
+	student.Gone("#drawer", "")
+	student.See(".class p", "Following the teacher")
 
 	teacher.asks("Which side can write?", "left", "right")
 	student.See(".class h2", "Which side can write?")

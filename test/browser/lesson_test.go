@@ -22,27 +22,27 @@ func TestLesson(t *testing.T) {
 	n.press("#drawer button", "Find out")
 	n.press(".hit-m", "n2")
 	n.press("#menu [role=menuitem]", "Time out now") // time goes on by itself
-	n.See("#drawer .stops", "")
+	n.See("#drawer .stops li", "")
 	n.Wait("the run to pause by itself", "!"+playing)
 	at := n.now()
 
 	n.press("#drawer button", "All lessons")
 	n.press("#drawer button", "Tiếng Việt")
 	n.press("#drawer button", "Ai làm leader, và vì sao?")
-	n.See("#drawer .stops", "")
+	n.See("#drawer .stops li", "")
 	n.press("#drawer button", "Mọi bài học")
 	n.press("#drawer button", "English")
 	n.press("#drawer button", "Lose a member")
 	n.See("#drawer .question", "How many")
 	n.press("#drawer button", "All lessons")
 	n.press("#drawer button", "Who leads, and why?")
-	n.See("#drawer .stops", "")
+	n.See("#drawer .stops li", "")
 	if now := n.now(); now != at {
 		t.Errorf("who comes back is at %d ms, and left at %d ms", now, at)
 	}
 	n.Reload()
 	n.awaitCluster()
-	n.See("#drawer .stops", "")
+	n.See("#drawer .stops li", "")
 	for !n.Sees("#drawer button", "What the run says") {
 		n.play()
 		n.Wait("the run to pause by itself", "!"+playing)
@@ -104,6 +104,20 @@ func TestAClickerShowsAllOfAnExplanation(t *testing.T) {
 	s.See("#app[data-lesson=explain] .drawer-body:focus", "")
 	s.Press(kb.PageDown)
 	s.Wait("more of it", `document.querySelector('#app[data-lesson=explain] .drawer-body').scrollTop > 0`)
+}
+
+// TestLessonInANarrowEmbed has no tabs that could bring the lesson back: it stays, with the tools.
+func TestLessonInANarrowEmbed(t *testing.T) {
+	t.Parallel()
+	s := scope{chromium.Open(t, site.URL+"embed.html?controls=basic#lesson/S1",
+		drive.Setting{Size: drive.Size{W: 700, H: 720}}), t}
+	s.awaitCluster()
+	s.ClickText(".options button", "all three")
+	s.ClickText(".lesson button:not([aria-disabled])", "Find out")
+	s.wants("select n1")
+	s.See("#tools button", "Faults")
+	s.Gone(".lesson button", "To the cluster")
+	s.See(".lesson button", "Hint")
 }
 
 // TestLessonThatIsNotThere says what to do.

@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -80,6 +81,13 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 // takeLesson begins a lesson, or goes on with it where the person has left it. shown lets its own solution be seen.
 func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 	next, cfg, err := preparation(asked, shown)
+	panel := logPanel
+	if err == nil {
+		panel = cmp.Or(next.next.File().Panel, panel)
+		if !slices.ContainsFunc(e.panels, func(p view.Panel) bool { return p.ID == panel }) {
+			err = errors.New("there is no panel " + strconv.Quote(clip(panel)))
+		}
+	}
 	if err == nil {
 		cfg.Memory = e.run.Config().Memory // it is a matter of this machine
 		err = e.begin(cfg, nil)
@@ -94,7 +102,7 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		return
 	}
 	e.learns.begin(next, e.run)
-	e.lens.Panel = cmp.Or(next.next.File().Panel, logPanel)
+	e.lens.Panel = panel
 	e.lens.Lesson.Guide(-1)
 	e.play.playing, e.play.speed, e.play.work = false, wire.Adaptive, work{kind: toLesson, opens: true}
 }

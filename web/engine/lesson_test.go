@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -163,7 +164,11 @@ func TestASolutionIsNotLeaptOver(t *testing.T) {
 	l.arrives(wire.Action{Kind: wire.InLesson, Text: "show"})
 	printed := ""
 	for stops := 1; stops <= 3; stops++ {
-		said, _ := l.arrives(wire.Action{Kind: wire.Live})
+		leap := wire.Action{Kind: wire.Live}
+		if stops == 2 { // to a mark of which there is none
+			leap = wire.Action{Kind: wire.Jump, N: 1, Marks: mark.Violations}
+		}
+		said, _ := l.arrives(leap)
 		if printed += said; len(l.card().Stops) != stops {
 			t.Fatalf("at stop %d: %+v", stops, l.card())
 		}
@@ -182,12 +187,19 @@ func TestTimeGoesOnWhereALessonWaits(t *testing.T) {
 			t.Errorf("after %s it plays: %v", line, l.engine.play.playing)
 		}
 	}
+	l = takes(t, lessonOf(t, "C2"))
+	l.says("choose", 2)
+	for _, line := range []string{"get a --rev 5", "get a --rev 4 --client c2"} {
+		if l.do(line); l.engine.play.playing != strings.HasSuffix(line, "c2") {
+			t.Errorf("after %s it plays: %v", line, l.engine.play.playing)
+		}
+	}
 }
 
 // TestLessonBroken: what cannot be read says why, and leaves the run alone.
 func TestLessonBroken(t *testing.T) {
 	for old, with := range map[string]string{"leader == n1": "leeder == n1", "members=3": "members=0",
-		"C n1.commit > 9 and value x == right\n": ""} {
+		"C n1.commit > 9 and value x == right\n": "", "-- goal --": "-- panel --\nthe keys\n-- goal --"} {
 		asked := lessonOf(t, "S4")
 		asked.Logic = strings.Replace(asked.Logic, old, with, 1)
 		p := newPlayer(t)

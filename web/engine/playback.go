@@ -313,6 +313,10 @@ func (e *Engine) jump(dir int64, class mark.Class) {
 			return
 		}
 	}
+	if end := e.run.Head().Now(); now < end && e.learns.unseen() {
+		e.seek(end)
+		return
+	}
 	if e.run.GoLive(); now < e.run.World().Now() {
 		e.printf(wire.LineNote, "This is the end of the run. To look for the next mark ahead, do the same again.")
 		return

@@ -53,15 +53,16 @@ func (d *drawer) open() {
 
 // close leaves the lesson that is taken, too: nothing would say any more why the run pauses.
 func (d *drawer) close() {
-	d.move("")
-	d.perform("lesson leave")
+	if d.move(""); d.shown.ID != "" { // else it is no act of a person who follows a class
+		d.perform("lesson leave")
+	}
 	focus(d.find("stage"))
 }
 
 // acted follows what a person has done in the lesson.
 func (d *drawer) acted(how string) {
 	switch d.toMap = how == "leave"; {
-	case how == "on" && d.shown.Step == wire.Predict:
+	case how == "on" && d.shown.Step == wire.Predict && !d.shown.Locked:
 		d.back() // what is to be done is done on the stage
 	case d.place != "":
 		d.front()

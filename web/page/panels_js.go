@@ -47,7 +47,11 @@ func (p *panels) open(id string) {
 // covers reports whether the panels are open; that matters only where they have no room of their own.
 func (p *panels) covers() bool { return p.raw("app").Call("hasAttribute", "data-panels").Bool() }
 
-func (p *panels) cover(open bool) { p.raw("app").Call("toggleAttribute", "data-panels", open) }
+// cover opens the panels, or closes them. In an embed that has none, nothing makes way for them.
+func (p *panels) cover(open bool) {
+	open = open && p.raw("tabs").Get("parentElement").Get("offsetParent").Truthy()
+	p.raw("app").Call("toggleAttribute", "data-panels", open)
+}
 
 // explain makes room for the card that explains what was selected, where the panels have none of their own.
 func (p *panels) explain() {
