@@ -63,6 +63,9 @@ func (t *tables) countPlaces(f *function, code []byte) ([]byte, error) {
 	if err != nil || !ok {
 		return code, err
 	}
+	if old, err = numberBlocks(code, old); err != nil {
+		return nil, err
+	}
 	slices.Sort(old)
 	f.places = slices.Compact(old)
 	if deferred > 0 {

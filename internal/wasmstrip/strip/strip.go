@@ -161,39 +161,50 @@ func (m module) shortenFunctions(t *tables, recovers []bool) error {
 		if err != nil || i >= t.count { // the functions of addJumps have no number
 			return body, err
 		}
-		f := &t.funcs[i]
-		frames, err := t.pcTable(t.mem.u32(f.at + funcSP))
-		if err != nil {
-			return nil, err
-		}
-		head, code, err := addLocals(body)
-		if err != nil || code == nil {
-			return head, err
-		}
-		c := &caller{r: &reader{b: code}, number: (t.first + i) << 16, frames: frames, jumps: jumps}
-		if code, err = c.shorten(); err != nil {
-			return nil, err
-		}
-		if !f.keepsInlined(recovers[i]) { // its tree names places
-			if code, err = t.countPlaces(f, code); err != nil {
-				return nil, err
-			}
-		}
-		if code, err = followCalls(code); err != nil {
-			return nil, err
-		}
-		size := valueAt(frames, 1) // at 0 it is made
-		code, framed, err := shortenAddresses(code, size)
-		if c.found {
-			head = append(appendInt(append(head, opI32Const), int(int32(c.number))), opLocalTee, localNumber)
-			head = append(head, opLocalGet, 0, opOr, opLocalSet, localReturn)
-		}
-		if framed {
-			head = append(appendInt(append(head, opI32Const), size), opLocalTee, localSize)
-			head = append(head, opLocalGet, localSP, opAdd, opLocalSet, localTop)
-		}
-		return append(head, code...), err
+		return t.shortenFunction(i, body, jumps, recovers[i])
 	})
+}
+
+// shortenFunction rewrites the body of the i-th function, whose jumps are short already.
+func (t *tables) shortenFunction(i int, body []byte, jumps []jump, recovers bool) ([]byte, error) {
+	f := &t.funcs[i]
+	frames, err := t.pcTable(t.mem.u32(f.at + funcSP))
+	if err != nil {
+		return nil, err
+	}
+	head, code, err := addLocals(body)
+	if err != nil || code == nil {
+		return head, err
+	}
+	c := &caller{r: &reader{b: code}, number: (t.first + i) << 16, frames: frames, jumps: jumps}
+	if code, err = c.shorten(); err != nil {
+		return nil, err
+	}
+	if !f.keepsInlined(recovers) { // its tree names places
+		if code, err = t.countPlaces(f, code); err != nil {
+			return nil, err
+		}
+	}
+	if code, err = dropBlocks(code); err != nil {
+		return nil, err
+	}
+	if code, err = followCalls(code); err != nil {
+		return nil, err
+	}
+	size := valueAt(frames, 1) // at 0 it is made
+	code, framed, err := shortenAddresses(code, size)
+	if err != nil {
+		return nil, err
+	}
+	if c.found {
+		head = append(appendInt(append(head, opI32Const), int(int32(c.number))), opLocalTee, localNumber)
+		head = append(head, opLocalGet, 0, opOr, opLocalSet, localReturn)
+	}
+	if framed {
+		head = append(appendInt(append(head, opI32Const), size), opLocalTee, localSize)
+		head = append(head, opLocalGet, localSP, opAdd, opLocalSet, localTop)
+	}
+	return append(head, code...), nil
 }
 
 // recovers reports for each function whether it calls runtime.gorecover.
