@@ -204,7 +204,8 @@ func (t *tables) shortenFunction(i int, body []byte, jumps []jump, recovers bool
 		head = append(appendInt(append(head, opI32Const), size), opLocalTee, localSize)
 		head = append(head, opLocalGet, localSP, opAdd, opLocalSet, localTop)
 	}
-	return append(head, code...), nil
+	code, err = simplify(code)
+	return append(head, code...), err
 }
 
 // recovers reports for each function whether it calls runtime.gorecover.
