@@ -18,14 +18,18 @@ import (
 //
 //	local.get 1  i64.load 216
 //	local.get 4  i64.load 8
+//
+// The check whether the stack has room for a large frame takes its size from a local variable, too.
 
 const (
 	opWrap    = 0xa7
 	opExtend  = 0xad
 	opAdd64   = 0x7c
 	opStore64 = 0x37
+	opAtMost  = 0x4d // i32.le_u
 
-	callSize = 8 // a return address
+	callSize   = 8   // a return address
+	stackSmall = 128 // abi.StackSmall: so much of a frame may lie below the limit of the stack
 )
 
 // access is a load or store that adds to the address it gets.
@@ -67,7 +71,7 @@ func moveSP(op byte, size int) []byte {
 	return append(appendInt([]byte{opLocalGet, localSP, opI32Const}, size), op, opLocalTee, localSP, opGlobalSet, 0)
 }
 
-// frame rewrites what makes a frame, leaves it, and reads the stack pointer anew.
+// frame rewrites what looks for room for a frame, makes it, leaves it, and reads the stack pointer anew.
 func (a *addresser) frame() bool {
 	switch {
 	case a.size == 0:
@@ -76,6 +80,9 @@ func (a *addresser) frame() bool {
 		a.entered = true
 		a.out = append(a.out, opLocalGet, localSP, opLocalTee, localTop, opLocalGet, localSize, opSub)
 		a.out = append(a.out, opLocalTee, localSP, opGlobalSet, 0)
+	case !a.entered && a.r.skip(append(appendInt([]byte{opI32Const}, a.size-stackSmall), opAdd, opAtMost)...):
+		a.out = appendInt(append(a.out, opLocalGet, localSize, opI32Const), stackSmall)
+		a.out = append(a.out, opSub, opAdd, opAtMost)
 	case a.r.skip(moveSP(opAdd, a.size)...):
 		a.out = append(a.out, opLocalGet, localTop)
 		if a.r.skip(moveSP(opAdd, callSize)...) {

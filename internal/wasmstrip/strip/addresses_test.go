@@ -8,6 +8,7 @@ import (
 // TestAddresses has a function's code before and after. Its frame has 32 bytes.
 func TestAddresses(t *testing.T) {
 	address := func(offset byte) []byte { return []byte{opLocalGet, 1, opExtend, opI64Const, offset, opAdd64, opWrap} }
+	room := func(size int) []byte { return append(appendInt([]byte{opI32Const}, size-stackSmall), opAdd, opAtMost) }
 	enter, leave, call := moveSP(opSub, 32), moveSP(opAdd, 32), moveSP(opSub, 8)
 	entered := []byte{opLocalGet, 1, opLocalTee, 4, opLocalGet, 3, opSub, opLocalTee, 1, opGlobalSet, 0}
 	for _, c := range []struct {
@@ -46,6 +47,9 @@ func TestAddresses(t *testing.T) {
 			[][]byte{entered, {opLocalGet, 4, opI32Const, 8, opAdd, opLocalTee, 1, opGlobalSet, 0}}},
 		{"calling last", [][]byte{enter, leave, {opCall, 7}},
 			[][]byte{entered, {opLocalGet, 4, opLocalTee, 1, opGlobalSet, 0, opCall, 7}}},
+		{"room for it", [][]byte{room(32), enter},
+			[][]byte{{opLocalGet, 3, opI32Const, 0x80, 1, opSub, opAdd, opAtMost}, entered}},
+		{"room for something else", [][]byte{room(40), enter}, [][]byte{room(40), entered}},
 		{"the stack pointer changes otherwise", [][]byte{enter, moveSP(opSub, 16)},
 			[][]byte{enter, moveSP(opSub, 16)}},
 	} {
