@@ -31,60 +31,68 @@ var (
 )
 
 // noReturn lists the functions that do not return, with the place that their callers are given.
-var noReturn = []struct {
-	name  string
-	place int
-}{{"runtime.morestack", 0}, {"runtime.morestack_noctxt", 0}, {"runtime.sigpanic", 1}}
+var noReturn = map[string]int{"runtime.morestack": 0, "runtime.morestack_noctxt": 0, "runtime.sigpanic": 1}
 
 // jump is a function of our own that calls one which does not return.
 type jump struct{ callee, index, place int }
 
 // caller rewrites the calls in one function's code.
 type caller struct {
-	r      *reader
-	out    []byte
-	number int    // of the function, in the upper half
-	frames []byte // pc table: the size of the frame
-	jumps  []jump
-	found  bool // there are calls
+	r         *reader
+	out       []byte
+	number    int    // of the function, in the upper half
+	frames    []byte // pc table: the size of the frame
+	stackMaps []byte // pc table: which of the maps of pointers holds
+	jumps     []jump
+	panics    []jump // see panics.go
+	found     bool   // there are calls
+
+	panicPlace int // of the first call of one of panics that was rewritten; 0: none
 }
 
-// addJumps adds the functions that call those which do not return.
-func (m module) addJumps(t *tables) ([]jump, error) {
+// addJumps adds the functions that call those which do not return: those of noReturn, and those that panic.
+func (m module) addJumps(t *tables) (jumps, panics []jump, err error) {
+	for i, f := range t.funcs {
+		name := t.nameAt(f.name)
+		list, place := &panics, 1
+		if p, ok := noReturn[name]; ok {
+			list, place = &jumps, p
+		} else if !isPanicking(name) {
+			continue
+		}
+		j, err := m.addJump(i, place)
+		if err != nil {
+			return nil, nil, err
+		}
+		*list = append(*list, j)
+	}
+	return jumps, panics, nil
+}
+
+// addJump adds a function that calls the i-th. Its parameter and the place make the return address.
+func (m module) addJump(i, place int) (jump, error) {
 	imports, _, err := m.list(sectionImport)
 	if err != nil {
-		return nil, err
+		return jump{}, err
 	}
 	kind, err := m.typeOf(typeInt32, typeInt32)
 	if err != nil {
-		return nil, err
+		return jump{}, err
 	}
-	var list []jump
-	for i, f := range t.funcs {
-		for _, n := range noReturn {
-			if t.nameAt(f.name) != n.name {
-				continue
-			}
-			c := code{0} // no local variables but the parameter
-			c.op(opGlobalGet, 0, opI32Const, 8, opSub, opGlobalSet, 0)
-			c.op(opGlobalGet, 0, opLocalGet, 0, opI32Const, byte(n.place), opOr, opExtend)
-			c.op(storeCall...)
-			c = binary.AppendUvarint(c, uint64(imports+i))
-			c.op(opEnd)
-			index, err := m.addFunction(kind, c)
-			if err != nil {
-				return nil, err
-			}
-			list = append(list, jump{imports + i, index, n.place})
-		}
-	}
-	return list, nil
+	c := code{0} // no local variables but the parameter
+	c.op(opGlobalGet, 0, opI32Const, 8, opSub, opGlobalSet, 0)
+	c.op(opGlobalGet, 0, opLocalGet, 0, opI32Const, byte(place), opOr, opExtend)
+	c.op(storeCall...)
+	c = binary.AppendUvarint(c, uint64(imports+i))
+	c.op(opEnd)
+	index, err := m.addFunction(kind, c)
+	return jump{imports + i, index, place}, err
 }
 
 // shorten returns the code with other calls.
 func (c *caller) shorten() ([]byte, error) {
 	for len(c.r.b) > 0 && c.r.err == nil {
-		if !c.jump() && !c.address() {
+		if !c.jump() && !c.panic() && !c.address() {
 			c.out = append(c.out, c.r.instruction()...)
 		}
 	}
@@ -94,22 +102,34 @@ func (c *caller) shorten() ([]byte, error) {
 // jump rewrites the call of a function that does not return, if that comes next.
 func (c *caller) jump() bool {
 	before := *c.r
-	if c.r.skip(opIf, blockNoType) && c.r.skip(pushReturn...) {
-		address := c.r.int()
-		if c.r.skip(storeCall...) {
-			callee := c.r.uint()
-			i := slices.IndexFunc(c.jumps, func(j jump) bool { return j.callee == callee })
-			if i >= 0 && c.r.skip(reloadSP...) && c.r.skip(returnOne...) && c.r.skip(opEnd) &&
-				valueAt(c.frames, address-c.number) == valueAt(c.frames, c.jumps[i].place) {
-				c.out = append(c.out, opIf, blockNoType, opLocalGet, localNumber, opCall)
-				c.out = append(binary.AppendUvarint(c.out, uint64(c.jumps[i].index)), opReturn, opEnd)
-				c.found = true
-				return true
-			}
+	if c.r.skip(opIf, blockNoType) {
+		place, j, ok := c.callOf(c.jumps)
+		if ok && c.r.skip(opEnd) && valueAt(c.frames, place) == valueAt(c.frames, j.place) {
+			c.out = append(c.out, opIf, blockNoType, opLocalGet, localNumber, opCall)
+			c.out = append(binary.AppendUvarint(c.out, uint64(j.index)), opReturn, opEnd)
+			c.found = true
+			return true
 		}
 	}
 	*c.r = before
 	return false
+}
+
+// callOf reads a call, and reports whether it is one of a function in the list. place is that of its return address.
+func (c *caller) callOf(list []jump) (place int, j jump, ok bool) {
+	if !c.r.skip(pushReturn...) {
+		return 0, j, false
+	}
+	place = c.r.int() - c.number
+	if !c.r.skip(storeCall...) {
+		return 0, j, false
+	}
+	callee := c.r.uint()
+	i := slices.IndexFunc(list, func(j jump) bool { return j.callee == callee })
+	if i < 0 {
+		return 0, j, false
+	}
+	return place, list[i], c.r.skip(reloadSP...) && c.r.skip(returnOne...)
 }
 
 // address rewrites a return address, if that comes next.

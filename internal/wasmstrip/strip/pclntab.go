@@ -64,6 +64,7 @@ const (
 	pcDataFirst = 3 // place in function.pcs of the first pcdata
 
 	pcUnsafePoint = 0 // where a signal may interrupt: there are no signals in WebAssembly
+	pcStackMap    = 1 // which words of the frame and of the arguments are pointers
 	pcInline      = 2 // which call of the inline tree
 	pcArgLive     = 3 // which arguments a traceback may print
 
@@ -305,4 +306,13 @@ func (t *tables) pcTable(off int) ([]byte, error) {
 		return nil, fmt.Errorf("%w: a pc table at %#x has no end", ErrTables, off)
 	}
 	return slices.Clone(all[:len(all)-len(r.b)]), nil
+}
+
+// pcTableOf returns the k-th pc table of a function; nil if it has none.
+func (t *tables) pcTableOf(f function, k int) []byte {
+	if k >= len(f.pcs) {
+		return nil
+	}
+	table, _ := t.pcTable(t.mem.u32(f.pcs[k])) // readFunction checked it
+	return table
 }

@@ -2,13 +2,14 @@ package strip
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 )
 
 // The places where a function can be resumed have numbers, and there are many more numbers than places: one for each
 // check for nil, for each change of the stack pointer, for each inlined call. Those that nothing stores are left out,
-// and the others are counted anew. So most calls store one more than the call before, br_table is a list of one place
-// after the other, and the pc tables are shorter.
+// but for one where a branch goes (blocks.go), and the others are counted anew. So most calls store one more than the
+// call before, br_table is a list of one place after the other, and the pc tables are shorter.
 //
 // The runtime stores two numbers itself, 0 for the beginning and 1 for what is behind it. From a function's table it
 // takes that of the place where deferred calls run.
@@ -49,8 +50,9 @@ func changePlaces(code []byte, change func(int) int, all func([]int) []int) (out
 	return out, ok, err
 }
 
-// countPlaces counts the places of a function anew, and returns its code with the new numbers.
-func (t *tables) countPlaces(f *function, code []byte) ([]byte, error) {
+// countPlaces counts the places of a function anew, and returns its code with the new numbers. If panicPlace is
+// not 0, the pc tables get at 1 what they had there (panics.go).
+func (t *tables) countPlaces(f *function, code []byte, panicPlace int) ([]byte, error) {
 	old := []int{0, 1}
 	deferred := t.mem.u32(f.at + funcDefer)
 	if deferred > 0 {
@@ -60,8 +62,14 @@ func (t *tables) countPlaces(f *function, code []byte) ([]byte, error) {
 		old = append(old, n)
 		return n
 	}, func(list []int) []int { return list })
+	if err == nil && !ok && panicPlace != 0 {
+		err = fmt.Errorf("%w: a function panics, and uses the number of its place in an unknown way", ErrModule)
+	}
 	if err != nil || !ok {
 		return code, err
+	}
+	if code, err = moveExits(code, old); err != nil {
+		return nil, err
 	}
 	if old, err = numberBlocks(code, old); err != nil {
 		return nil, err
@@ -78,6 +86,9 @@ func (t *tables) countPlaces(f *function, code []byte) ([]byte, error) {
 		}
 		return short
 	})
+	if panicPlace != 0 {
+		f.places[1] = panicPlace
+	}
 	return code, err
 }
 

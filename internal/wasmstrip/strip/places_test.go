@@ -2,6 +2,7 @@ package strip
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 	"testing"
 )
@@ -16,7 +17,7 @@ func TestPlaces(t *testing.T) {
 	tab := &tables{mem: make(image, funcSize)}
 	tab.mem.put32(funcDefer, 6)
 	f := &function{}
-	if got, err := tab.countPlaces(f, before); err != nil || !bytes.Equal(got, after) {
+	if got, err := tab.countPlaces(f, before, 0); err != nil || !bytes.Equal(got, after) {
 		t.Errorf("% x, %v\nwant % x", got, err, after)
 	}
 	if !slices.Equal(f.places, []int{0, 1, 4, 6}) || tab.mem.u32(funcDefer) != 3 {
@@ -39,8 +40,11 @@ func TestPlaces(t *testing.T) {
 
 	other := append(before, opLocalGet, 0, opDrop)
 	f = &function{}
-	if got, err := tab.countPlaces(f, other); err != nil || !bytes.Equal(got, other) || f.places != nil {
+	if got, err := tab.countPlaces(f, other, 0); err != nil || !bytes.Equal(got, other) || f.places != nil {
 		t.Errorf("numbers that are used otherwise: % x, %v, %v", got, f.places, err)
+	}
+	if _, err := tab.countPlaces(f, other, 5); !errors.Is(err, ErrModule) {
+		t.Errorf("the same in a function that panics: %v", err)
 	}
 }
 

@@ -1,4 +1,4 @@
-// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does eight
+// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does ten
 // things:
 //
 //   - It forgets files, line numbers and most inlined calls, which only the text of a panic shows (lines.go).
@@ -6,6 +6,8 @@
 //   - It leaves out numbers that follow from others; a start function computes them in the browser (start.go).
 //   - It lets jumps go straight to where they go, if that is further down in the function (jumps.go).
 //   - It writes calls and addresses on the stack so that most are alike (locals.go, calls.go, places.go, addresses.go).
+//   - It drops blocks that nothing leaves, and moves panics to where they are decided (blocks.go, panics.go).
+//   - It drops instructions that undo each other, and hints of alignment (peephole.go).
 //   - It empties functions that Go links and no browser calls (unused.go).
 //   - It clears the hashes of types that no type switch asks for (types.go).
 //   - It writes memory as a few long data segments: Go's linker writes tens of thousands of short ones (data.go).
@@ -148,7 +150,7 @@ func (m *module) strip(t *tables) error {
 
 // shortenFunctions rewrites jumps, calls and addresses.
 func (m module) shortenFunctions(t *tables, recovers []bool) error {
-	jumps, err := m.addJumps(t)
+	jumps, panics, err := m.addJumps(t)
 	if err != nil {
 		return err
 	}
@@ -161,27 +163,28 @@ func (m module) shortenFunctions(t *tables, recovers []bool) error {
 		if err != nil || i >= t.count { // the functions of addJumps have no number
 			return body, err
 		}
-		return t.shortenFunction(i, body, jumps, recovers[i])
+		return t.shortenFunction(i, body, jumps, panics, recovers[i])
 	})
 }
 
 // shortenFunction rewrites the body of the i-th function, whose jumps are short already.
-func (t *tables) shortenFunction(i int, body []byte, jumps []jump, recovers bool) ([]byte, error) {
+func (t *tables) shortenFunction(i int, body []byte, jumps, panics []jump, recovers bool) ([]byte, error) {
 	f := &t.funcs[i]
-	frames, err := t.pcTable(t.mem.u32(f.at + funcSP))
-	if err != nil {
-		return nil, err
-	}
+	frames := t.pcTableOf(*f, 0)
 	head, code, err := addLocals(body)
 	if err != nil || code == nil {
 		return head, err
 	}
 	c := &caller{r: &reader{b: code}, number: (t.first + i) << 16, frames: frames, jumps: jumps}
+	counted := !f.keepsInlined(recovers) // its tree names places
+	if counted {
+		c.panics, c.stackMaps = panics, t.pcTableOf(*f, pcDataFirst+pcStackMap)
+	}
 	if code, err = c.shorten(); err != nil {
 		return nil, err
 	}
-	if !f.keepsInlined(recovers) { // its tree names places
-		if code, err = t.countPlaces(f, code); err != nil {
+	if counted {
+		if code, err = t.countPlaces(f, code, c.panicPlace); err != nil {
 			return nil, err
 		}
 	}

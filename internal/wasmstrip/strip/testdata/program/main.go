@@ -28,6 +28,10 @@ func main() {
 	}
 	fmt.Println("goroutines", sum)
 	runtimePanics()
+	for i := range 3 {
+		go func() { answers <- movedInPanic(make([]int, i), make([]int, 1)) }()
+		fmt.Println("moved in a panic", <-answers)
+	}
 	recoverInMethod()
 	recoverInInlined()
 	recoverDeferred()
@@ -93,6 +97,20 @@ func try(f func()) (err error) {
 	defer func() { err = fmt.Errorf("recovered: %v", recover()) }()
 	f()
 	return nil
+}
+
+// movedInPanic has an index out of range, in one of two places. While the last of its deferred calls runs, the stack
+// moves and garbage is collected; the others need the pointers in its frame after that.
+//
+//go:noinline
+func movedInPanic(first, second []int) (n int) {
+	leaves := grow(3)
+	defer func() { n += leaves.size() }()
+	defer func() { n += len(fmt.Sprint(recover())) }()
+	defer func() { n += deep(2000, new(int)) }()
+	n += first[0]
+	defer func() { n += deep(5000, new(int)) }()
+	return second[len(first)-1]
 }
 
 type recoverer struct{ name string }
