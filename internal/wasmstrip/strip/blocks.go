@@ -3,15 +3,8 @@ package strip
 import "slices"
 
 // Go's compiler ends a block behind each call and behind each piece of straight code, whether anything goes there or
-// not. So the distance of a branch counts blocks that make no difference, and br_table, which names only those where
-// the function can be resumed, is another list in each function:
-//
-//	br_table 0 0 1 4 5 9 12
-//
-// Blocks that nothing leaves are taken out, and each of the others gets a number (places.go). Then two functions with
-// as many blocks begin alike:
-//
-//	br_table 0 0 1 2 3 4 5 6 7 8
+// not. So the distances of branches and the list of br_table count blocks that make no difference. Those that nothing
+// leaves are taken out: the numbers get smaller, and more of them are alike.
 //
 // Blocks are counted as br_table counts them: 0 is the innermost, which ends first.
 
@@ -100,21 +93,6 @@ func (b *blocks) named(numbers []int) []bool {
 		list[b.table[min(n, len(b.table)-1)]] = true
 	}
 	return list
-}
-
-// numberBlocks adds to the numbers that are in use one for each block that has none of them, if a branch leaves it.
-func numberBlocks(code []byte, numbers []int) ([]int, error) {
-	b, err := readBlocks(code)
-	if b == nil || err != nil {
-		return numbers, err
-	}
-	branches, named := b.branches(), b.named(numbers)
-	for n, block := range b.table {
-		if branches[block] > 0 && !named[block] {
-			numbers, named[block] = append(numbers, n), true
-		}
-	}
-	return numbers, nil
 }
 
 // dropBlocks returns the code without the blocks that neither a branch nor br_table leaves.

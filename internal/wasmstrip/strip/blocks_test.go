@@ -48,11 +48,3 @@ func TestDropBlocks(t *testing.T) {
 		t.Errorf("a second br_table: %v", err)
 	}
 }
-
-// TestNumberBlocks: branches leave the blocks 1 and 3, of which 1 has a number in use. 3 gets the first of its two.
-func TestNumberBlocks(t *testing.T) {
-	code := inBlocks(4, []byte{0, 1, 1, 2, 3, 3}, []byte{opBrIf, 0, opBrIf, 2, opEnd, opEnd, opEnd})
-	if got, err := numberBlocks(code, []int{0, 2}); err != nil || !slices.Equal(got, []int{0, 2, 4}) {
-		t.Errorf("%v, %v", got, err)
-	}
-}

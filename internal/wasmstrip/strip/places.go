@@ -8,8 +8,8 @@ import (
 
 // The places where a function can be resumed have numbers, and there are many more numbers than places: one for each
 // check for nil, for each change of the stack pointer, for each inlined call. Those that nothing stores are left out,
-// but for one where a branch goes (blocks.go), and the others are counted anew. So most calls store one more than the
-// call before, br_table is a list of one place after the other, and the pc tables are shorter.
+// and the others are counted anew. So most calls store one more than the call before, br_table is a list of one place
+// after the other, and the pc tables are shorter.
 //
 // The runtime stores two numbers itself, 0 for the beginning and 1 for what is behind it. From a function's table it
 // takes that of the place where deferred calls run.
@@ -69,9 +69,6 @@ func (t *tables) countPlaces(f *function, code []byte, panicPlace int) ([]byte, 
 		return code, err
 	}
 	if code, err = moveExits(code, old); err != nil {
-		return nil, err
-	}
-	if old, err = numberBlocks(code, old); err != nil {
 		return nil, err
 	}
 	slices.Sort(old)
