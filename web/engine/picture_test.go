@@ -228,3 +228,22 @@ func judgePills(t *testing.T, run, commands string, nameless int) {
 			sizes[i], s.pictures, s.pills, s.nameless, s.leaps, s.farthest)
 	}
 }
+
+// TestLargeValuesStayInTheEngine: a frame has what can be read of a key or a value, whatever the panel.
+func TestLargeValuesStayInTheEngine(t *testing.T) {
+	p := newPlayer(t)
+	for i, line := range []string{"watch / --prefix", "load 2/s --key-size 200000 --val-size 1000000 --client c2"} {
+		p.tick(0, wire.Action{Kind: wire.Do, Text: line})
+		p.arrives(wire.Action{Kind: wire.Seek, N: int64(i+1) * int64(sim.Second)})
+	}
+	for _, panel := range p.engine.panels {
+		r := p.tick(0, wire.Action{Kind: wire.Panel, Text: panel.ID}, wire.Action{Kind: wire.Select, Text: "l1.9"})
+		most := 50_000 // bytes
+		if panel.ID == "keys" {
+			most += 200_000 // the key, by which its row is selected
+		}
+		if data, _ := wire.Encode(r.Frame); len(data) > most {
+			t.Errorf("with the panel %s a frame has %d bytes", panel.ID, len(data))
+		}
+	}
+}

@@ -24,10 +24,10 @@ func entryWords(e *raft.Entry) (does, brief string) {
 	}
 	switch c := call.(type) {
 	case api.Put:
-		text := c.Key + " = " + c.Value
-		return "puts " + text, cellText(c.Key, c.Value)
+		value := legible(c.Value)
+		return "puts " + legible(c.Key) + " = " + value, cellText(c.Key, value)
 	case api.DeleteRange:
-		return "deletes " + c.Key, "delete " + lastPart(c.Key, cellMost-len("delete "))
+		return "deletes " + legible(c.Key), "delete " + lastPart(c.Key, cellMost-len("delete "))
 	case api.Txn:
 		return "is a transaction", "transaction"
 	case api.Compaction:
@@ -61,6 +61,15 @@ func changeWords(e *raft.Entry) (does, brief string) {
 
 // cellMost is how many characters of an entry a cell has room for.
 const cellMost = 22
+
+// legible is a key or a value as a sentence has it: whole, unless nobody would read that.
+func legible(s string) string {
+	const most = 200 // bytes
+	if len(s) > most {
+		return api.Shorten(s)
+	}
+	return s
+}
 
 // cellText writes key and value so that they fit a cell: the beginning of the key goes first, then the end of the
 // value.

@@ -186,9 +186,9 @@ var fateText = [...]string{
 func (g *grid) version(c *mvcc.Change) wire.KeyVersion {
 	v := wire.KeyVersion{Revision: c.Revision.Main, Number: c.KV.Version}
 	if c.Deleted {
-		v.Title = fmt.Sprintf("revision %d: %s deleted", v.Revision, c.KV.Key)
+		v.Title = fmt.Sprintf("revision %d: %s deleted", v.Revision, legible(c.KV.Key))
 	} else {
-		v.Title = fmt.Sprintf("revision %d: %s = %s, version %d", v.Revision, c.KV.Key, clip(c.KV.Value), v.Number)
+		v.Title = fmt.Sprintf("revision %d: %s = %s, version %d", v.Revision, legible(c.KV.Key), clip(c.KV.Value), v.Number)
 	}
 	at := g.Compacted
 	switch {

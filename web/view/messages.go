@@ -216,9 +216,9 @@ func serverMessageText(d *etcd.ServerMessage) string {
 	case len(m.Events) == 1:
 		e := m.Events[0]
 		if e.Deleted {
-			return fmt.Sprintf("%s was deleted at revision %d", e.KV.Key, e.Revision.Main)
+			return fmt.Sprintf("%s was deleted at revision %d", legible(e.KV.Key), e.Revision.Main)
 		}
-		return fmt.Sprintf("%s = %s at revision %d", e.KV.Key, clip(e.KV.Value), e.Revision.Main)
+		return fmt.Sprintf("%s = %s at revision %d", legible(e.KV.Key), clip(e.KV.Value), e.Revision.Main)
 	}
 	return fmt.Sprintf("%s up to revision %d", api.Count(len(m.Events), "change"),
 		m.Events[len(m.Events)-1].Revision.Main)

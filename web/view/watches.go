@@ -179,9 +179,11 @@ func notification(r *client.Received) wire.Notification {
 		Canceled: m.Canceled, Reason: m.Reason}
 	for i, c := range m.Events {
 		e := ctl.Event{Deleted: c.Deleted, KV: c.KV}
-		e.KV.Value = clip(e.KV.Value)
+		e.KV.Key, e.KV.Value = legible(e.KV.Key), clip(e.KV.Value)
 		if m.Prev != nil && m.Prev[i].Version > 0 {
-			e.Prev = &m.Prev[i]
+			prev := m.Prev[i]
+			prev.Key, prev.Value = e.KV.Key, clip(prev.Value)
+			e.Prev = &prev
 		}
 		if a.Events = append(a.Events, e); i == notificationsMost {
 			break
