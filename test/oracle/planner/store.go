@@ -1,8 +1,10 @@
 package main
 
 import (
+	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"go.etcd.io/etcd/pkg/v3/traceutil"
@@ -11,6 +13,7 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"go.etcd.io/etcd/server/v3/storage/schema"
 	"go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
 )
 
 // real is etcd's store on its backend, a file of bbolt. A batch is committed when the filling says so.
@@ -29,7 +32,7 @@ func newReal(batch int) *real {
 		panic(err)
 	}
 	r := &real{dir: dir, batch: batch, file: backend.New(backend.BackendConfig{
-		Path: filepath.Join(dir, "db"), BatchInterval: 1 << 40, BatchLimit: 10_000, MmapSize: 4 << 30, Logger: zap.NewNop(),
+		Path: filepath.Join(dir, "db"), BatchInterval: 1 << 40, BatchLimit: 10_000, MmapSize: 4 << 30, Logger: yielding(),
 	})}
 	tx := r.file.BatchTx()
 	tx.LockOutsideApply()
@@ -42,6 +45,17 @@ func newReal(batch int) *real {
 		mvcc.StoreConfig{CompactionBatchLimit: batch, CompactionSleepInterval: 1})
 	r.Commit()
 	return r
+}
+
+// yielding is a logger that lets other goroutines run. At a commit the backend ends its read transaction in one
+// (batch_tx.go, unsafeCommit). If the next write transaction begins first, freed pages stay pending and count as in
+// use: up to 45 % more where an fsync takes no time. bbolt logs in between, and with one processor that settles it.
+func yielding() *zap.Logger {
+	core := zapcore.NewCore(zapcore.NewJSONEncoder(zapcore.EncoderConfig{}), zapcore.AddSync(io.Discard), zap.DebugLevel)
+	return zap.New(core, zap.Hooks(func(zapcore.Entry) error {
+		runtime.Gosched()
+		return nil
+	}))
 }
 
 func (r *real) close() {
