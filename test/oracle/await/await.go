@@ -2,12 +2,16 @@ package await
 
 import (
 	"fmt"
+	"io"
 	"reflect"
+	"runtime"
 	"sync"
 	"time"
 	"unsafe"
 
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
+	"go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
 )
 
 // Patience is how long something may take that must come: only what hangs needs it. It is longer than any machine
@@ -25,6 +29,19 @@ func Until(what string, holds func() bool) error {
 		pause = min(2*pause, 10*time.Millisecond)
 	}
 	return nil
+}
+
+// Readers returns a logger for a backend, with which its read transaction has ended before the next batch begins. A
+// commit ends it in a goroutine (backend/batch_tx.go, unsafeCommit); if that is late, as where an fsync takes no time,
+// freed pages stay pending and count as in use. bbolt logs in between, and there the goroutine gets its turn. For that
+// the program has one processor until done is called.
+func Readers() (logger *zap.Logger, done func()) {
+	before := runtime.GOMAXPROCS(1)
+	core := zapcore.NewCore(zapcore.NewJSONEncoder(zapcore.EncoderConfig{}), zapcore.AddSync(io.Discard), zap.DebugLevel)
+	return zap.New(core, zap.Hooks(func(zapcore.Entry) error {
+		runtime.Gosched()
+		return nil
+	})), func() { runtime.GOMAXPROCS(before) }
 }
 
 // Synced waits until no watcher of a real store has anything to catch up with. It looks three times, a millisecond

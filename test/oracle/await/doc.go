@@ -24,6 +24,8 @@
 //     settle).
 //   - The size of the database file, and the version of the storage in a status: pages are written in batches and the
 //     version by a loop, both by the clock. Left out (ctl, side.plain; server, plainMember).
+//   - Whether pages that a commit has freed can be used by the next: a goroutine ends the read transaction. It gets its
+//     turn first (Readers; store, TestFileSize; planner).
 //   - Terms and indexes of a group of real servers: who is elected when. Counted from the first answer (server,
 //     names.count).
 //   - The order of what several watchers receive on one stream: it is chosen among channels. Sorted by watcher (watch,

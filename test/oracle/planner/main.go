@@ -86,7 +86,6 @@ func compareStores() (off []float64) {
 
 // compareSizes fills both stores for 40 minutes, and returns how many percent ours is off every five.
 func compareSizes(name string, p plan.Plan, share int64) (off []float64) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // see yielding
 	theirs := newReal(max(mvcc.CompactionBatch/int(share), 1))
 	defer theirs.close()
 	fillings := [...]*plan.Filling{plan.NewFilling(p, plan.NewStore(share), share), plan.NewFilling(p, theirs, share)}

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"go.etcd.io/etcd/pkg/v3/traceutil"
@@ -13,7 +11,8 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"go.etcd.io/etcd/server/v3/storage/schema"
 	"go.uber.org/zap"
-	"go.uber.org/zap/zapcore"
+
+	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
 // real is etcd's store on its backend, a file of bbolt. A batch is committed when the filling says so.
@@ -23,6 +22,7 @@ type real struct {
 	commits uint64
 	batch   int
 	dir     string
+	done    func()
 }
 
 // newReal returns an empty store whose compactions have batches of so many rows.
@@ -31,8 +31,9 @@ func newReal(batch int) *real {
 	if err != nil {
 		panic(err)
 	}
-	r := &real{dir: dir, batch: batch, file: backend.New(backend.BackendConfig{
-		Path: filepath.Join(dir, "db"), BatchInterval: 1 << 40, BatchLimit: 10_000, MmapSize: 4 << 30, Logger: yielding(),
+	logger, done := await.Readers()
+	r := &real{dir: dir, done: done, batch: batch, file: backend.New(backend.BackendConfig{
+		Path: filepath.Join(dir, "db"), BatchInterval: 1 << 40, BatchLimit: 10_000, MmapSize: 4 << 30, Logger: logger,
 	})}
 	tx := r.file.BatchTx()
 	tx.LockOutsideApply()
@@ -47,21 +48,11 @@ func newReal(batch int) *real {
 	return r
 }
 
-// yielding is a logger that lets other goroutines run. At a commit the backend ends its read transaction in one
-// (batch_tx.go, unsafeCommit). If the next write transaction begins first, freed pages stay pending and count as in
-// use: up to 45 % more where an fsync takes no time. bbolt logs in between, and with one processor that settles it.
-func yielding() *zap.Logger {
-	core := zapcore.NewCore(zapcore.NewJSONEncoder(zapcore.EncoderConfig{}), zapcore.AddSync(io.Discard), zap.DebugLevel)
-	return zap.New(core, zap.Hooks(func(zapcore.Entry) error {
-		runtime.Gosched()
-		return nil
-	}))
-}
-
 func (r *real) close() {
 	_ = r.kv.Close()
 	_ = r.file.Close()
 	_ = os.RemoveAll(r.dir)
+	r.done()
 }
 
 func (r *real) Put(key string, size int) {

@@ -15,11 +15,11 @@ import (
 	"go.uber.org/zap"
 
 	ours "github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
 // sizeRuns is how often the real thing is asked at most: which of several free spans bbolt takes is chance
-// (freelist/hashmap.go goes over a Go map), and so is how soon etcd's readers give back the pages of old commits (they
-// are closed by goroutines). It is for this that the file is synced: a commit takes its time.
+// (freelist/hashmap.go goes over a Go map).
 const sizeRuns = 10
 
 var allSizes = flag.Bool("all", false, "TestFileSize: all sizes and numbers of keys")
@@ -203,9 +203,11 @@ type theirFile struct {
 }
 
 func newTheirFile(t *testing.T) *theirFile {
+	logger, done := await.Readers()
+	t.Cleanup(done)
 	f := &theirFile{t: t, file: backend.New(backend.BackendConfig{
 		Path: filepath.Join(t.TempDir(), "db"), BatchInterval: 1 << 40, BatchLimit: 10_000, MmapSize: 1 << 30,
-		Logger: zap.NewNop(),
+		Logger: logger,
 	})}
 	t.Cleanup(func() { _ = f.file.Close() })
 	tx := f.file.BatchTx()
