@@ -165,7 +165,7 @@ func (p *parser) part(s part) {
 		s.line++
 		f.Change, f.Changed = strings.TrimSpace(f.Change), p.claims(s, 0)
 		if f.Change == "" || f.Changed == nil && p.errs == nil {
-			p.fail(s.line-1, "there is nothing to compare", "want a change such as off=pre-vote, and below it what it leads to")
+			p.fail(s.line-2, "there is nothing to compare", "want a change such as off=pre-vote, and below it what it leads to")
 		}
 	default:
 		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name),

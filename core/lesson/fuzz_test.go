@@ -14,6 +14,8 @@ func FuzzParse(f *testing.F) {
 		"-- solution --\nheal\n-- vary --\n\n-- vary --\nrun 1s\n")
 	f.Add("Title\n-- observe --\nx\n-- A --\n-- stop 1 --\n-- hint 1 --\n-- hint 3 --")
 	f.Add("-- options --\nA \nB\n-- goal --\nleader\n-- stops --\n#\nwithin 1s\n-- --")
+	f.Add("-- panel --\nkeys\n-- compare --\noff=pre-vote\n# why\nterm > 2\n-- compare --")
+	f.Add("-- compare --")
 	f.Fuzz(func(t *testing.T, text string) {
 		l, err := Parse("X", text)
 		_, proseErr := ParseProse(text)

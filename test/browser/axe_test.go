@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -183,8 +182,8 @@ func TestAxeOfAClass(t *testing.T) {
 	student.judged("the answers", ".class")
 }
 
-// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its steps. It reports
-// how long they take to open. In English on a desktop, and in Vietnamese on a dark phone.
+// TestAxeOfLessons takes each lesson in the page, by its own solution, and looks at its steps. In English on a
+// desktop, and in Vietnamese on a dark phone.
 func TestAxeOfLessons(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
 	if err != nil {
@@ -203,12 +202,10 @@ func TestAxeOfLessons(t *testing.T) {
 
 func (s scope) takeAll() {
 	files, _ := filepath.Glob("../../lessons/*.txt")
-	var opens []time.Duration
 	for _, file := range files {
-		id, began := strings.TrimSuffix(filepath.Base(file), ".txt"), time.Now()
+		id := strings.TrimSuffix(filepath.Base(file), ".txt")
 		s.wants("take " + id)
 		s.See(".lesson [data-a='extra transcript "+id+"']", "")
-		opens = append(opens, time.Since(began))
 		s.judged(id, "main")
 		s.wants("lesson choose 1")
 		s.wants("lesson on")
@@ -227,8 +224,5 @@ func (s scope) takeAll() {
 		s.wants("lesson on")
 		s.See("#app[data-lesson=explain] .lesson", "")
 		s.judged(id+" explained", "main")
-		s.t.Logf("%s opens in %v, and is done in %v", id, opens[len(opens)-1], time.Since(began))
 	}
-	slices.Sort(opens)
-	s.t.Logf("%d lessons open in %v (median), %v at most", len(opens), opens[len(opens)/2], opens[len(opens)-1])
 }

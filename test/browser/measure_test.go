@@ -5,7 +5,9 @@ package browser
 import (
 	_ "embed"
 	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -103,6 +105,31 @@ func TestMeasureDiagram(t *testing.T) {
 		judge(t, fmt.Sprintf("scrolled by %d px, %.0f frames/s, from frame to frame", by, 1000*float64(len(gaps))/all),
 			gaps, 17)
 	}
+}
+
+// TestMeasureLessons times each lesson from the press to its first picture, in a page that has just come.
+func TestMeasureLessons(t *testing.T) {
+	const target = 300 // ms
+	files, _ := filepath.Glob("../../lessons/*.txt")
+	var figures []float64
+	for _, file := range files {
+		id := strings.TrimSuffix(filepath.Base(file), ".txt")
+		t.Run(id, func(t *testing.T) {
+			s := open(t, "", drive.Setting{})
+			s.wants("drawer")
+			s.See(".map", "")
+			took := drive.Eval[float64](s.Page, fmt.Sprintf(`new Promise((done) => {
+				const start = performance.now(), look = () => requestAnimationFrame(() =>
+					document.querySelector('.lesson') ? done(performance.now() - start) : look());
+				document.querySelector('.map [data-a="take %s"]').click();
+				look();
+			})`, id))
+			if figures = append(figures, took); took > target {
+				t.Logf("measure: %s opens in %.0f ms", id, took)
+			}
+		})
+	}
+	judge(t, "a lesson opens", figures, target)
 }
 
 // TestMeasurePlan times the planner's answers, the first in a page that has just come.
