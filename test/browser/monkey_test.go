@@ -137,7 +137,7 @@ func (m *monkey) kept() {
 		m.Click("#transport [data-a=toggle]")
 	}
 	drive.Eval[bool](m.Page, ready)
-	m.Press(kb.Enter) // an empty line ends what a line before it has left open
+	m.Press(kb.Enter + kb.Enter + kb.Enter) // empty lines end what was left open: txn has three lists
 	m.Press(mark + kb.Enter)
 	m.Wait("the command", fmt.Sprintf("%s.includes('/monkey')", yours))
 	drive.Eval[bool](m.Page, "new Promise((done) => setTimeout(done, 3000, true))") // it is kept a moment later
