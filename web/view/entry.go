@@ -25,7 +25,8 @@ func entryWords(e *raft.Entry) (does, brief string) {
 	switch c := call.(type) {
 	case api.Put:
 		value := legible(c.Value)
-		return "puts " + legible(c.Key) + " = " + value, cellText(c.Key, value)
+		text := legible(c.Key) + " = " + value
+		return "puts " + text, cellText(c.Key, value)
 	case api.DeleteRange:
 		return "deletes " + legible(c.Key), "delete " + lastPart(c.Key, cellMost-len("delete "))
 	case api.Txn:
