@@ -314,7 +314,7 @@ bench: ## events per second natively and in Chromium, seeking, frames; our Raft,
 	$(MAKE) --no-print-directory bench-browser
 
 .PHONY: lessons
-lessons: ## take all lessons, with their solutions and doing nothing; write their index and docs/coverage.md
+lessons: ## take all lessons: solved, slowly, by their hints, doing nothing; write their index and docs/coverage.md
 	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 

@@ -12,5 +12,5 @@
 //
 // Which option of a lesson is right is written nowhere: each is a claim about the run, and the run decides.
 //
-// Reading order: lesson.go, first_minute.go, progress.go, file.go, prose.go, taking.go, golf.go, about.go.
+// Reading order: lesson.go, first_minute.go, progress.go, file.go, solution.go, prose.go, taking.go, golf.go, about.go.
 package lesson

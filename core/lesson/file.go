@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -21,58 +20,10 @@ type File struct {
 	Goal     script.RunUntil
 	Solution []script.Statement   // does what the person is asked to do, until the goal is reached
 	Vary     [][]script.Statement // what to change then; one that begins with a config line is a run of its own
-	Beside
-}
 
-// Beside is what the page shows beside a lesson.
-type Beside struct {
 	Panel   string          // that is opened when the lesson begins: "keys"; "": the log
 	Change  string          // with which the person's run is compared at the end, as core/compare reads it; "": none
 	Changed []script.Expect // what holds at some moment of the run with that change, and never without it
-}
-
-// Tried reports whether a text is a command of the solution or of a variation.
-func (f *File) Tried(text string) bool {
-	return slices.ContainsFunc(commands(slices.Concat(f.Solution, slices.Concat(f.Vary...))), Says(text))
-}
-
-// Awaits reports whether the solution lets time pass after a command, wherever it has the one that is most like it:
-// with the same verb and first argument at least. Who gives the next command before that comes to another end.
-func (f *File) Awaits(c script.Command) (awaits bool) {
-	words := strings.Fields(c.String())
-	most, found := min(len(words), 2), false
-	for i, s := range f.Solution {
-		do, is := s.(script.Do)
-		if !is {
-			continue
-		}
-		other, same := strings.Fields(do.Command.String()), 0
-		for same < min(len(words), len(other)) && words[same] == other[same] {
-			same++
-		}
-		more := false
-		if i+1 < len(f.Solution) {
-			_, more = f.Solution[i+1].(script.Do)
-		}
-		if same >= most {
-			awaits, most, found = !more && (awaits || same > most || !found), same, true
-		}
-	}
-	return awaits && f.Golf == nil
-}
-
-// Says returns what reports whether who types a text gives a command. The text may leave out that the client is c1,
-// and the "|| true" with which a script lets a line of a shell fail.
-func Says(text string) func(script.Command) bool {
-	list, _ := script.ParseScript(text) // what cannot be read is no command
-	typed := commands(list)
-	plain := func(c script.Command) string { return strings.Replace(c.String(), " --client c1", "", 1) }
-	return func(c script.Command) bool {
-		if line, is := c.(script.Shell); is {
-			return strings.TrimSuffix(line.Text, " || true") == text
-		}
-		return len(typed) == 1 && plain(typed[0]) == plain(c)
-	}
 }
 
 // bytesMost is how long the file of a lesson may be: several times what people write.

@@ -80,7 +80,7 @@ func asHinted(solution []script.Statement, hints []string) (list []script.Statem
 // named returns where a command stands among the parts of hints, from one on; -1: nowhere.
 func named(parts []string, from int, c script.Command) int {
 	for i := from; i < len(parts); i += 2 {
-		if lesson.Says(parts[i])(c) {
+		if lesson.Matcher(parts[i])(c) {
 			return i
 		}
 	}

@@ -53,7 +53,7 @@ func (d *drawer) open() {
 
 // close leaves the lesson that is taken, too: nothing would say any more why the run pauses.
 func (d *drawer) close() {
-	if d.move(""); d.shown.ID != "" { // else it is no act of a person who follows a class
+	if d.move(""); d.shown.ID != "" { // any action in a lesson would take a student out of the class
 		d.perform("lesson leave")
 	}
 	focus(d.find("stage"))
@@ -71,8 +71,8 @@ func (d *drawer) acted(how string) {
 
 func (d *drawer) body() js.Value { return d.find("drawer-body") }
 
-// turn scrolls on by a page if there is more to read, and reports whether there was.
-func (d *drawer) turn() bool {
+// scrollOn scrolls on by a page if there is more to read, and reports whether there was.
+func (d *drawer) scrollOn() bool {
 	const buttons = 48 // px at the end, which are no text
 	b := d.body()
 	if !b.Truthy() || d.shown.Step == wire.Act {

@@ -425,7 +425,7 @@ func (p *Page) offer(name string) {
 
 // onward presses what leads on in a lesson; by the page, it shows first what is left to read.
 func (p *Page) onward(by string) {
-	if by == "page" && p.course.drawer.turn() {
+	if by == "page" && p.course.drawer.scrollOn() {
 		return
 	}
 	if next := p.raw("drawer").Call("querySelector", ".primary"); next.Truthy() {
