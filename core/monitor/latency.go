@@ -40,8 +40,11 @@ var stageNames = [...]string{"connect", "to member", "queued", "forwarded", "dis
 type Breakdown struct {
 	Request uint64
 	At      sim.Time // when the client had the answer
-	Stages  [Stages]int32
-	Changes bool // it is no read
+	// Committed is when the leader committed the operation's entry; 0 for a read. That may be within Fsync: followers
+	// can make a quorum before the leader's own disk is done.
+	Committed sim.Time
+	Stages    [Stages]int32
+	Changes   bool // it is no read
 }
 
 // Latency returns how long the operation took: the sum of its stages.
@@ -234,8 +237,8 @@ func (l *Latency) Returned(op *client.Operation, keep int) {
 // breakdown divides the operation's time at the instants that it passed. One that it did not pass, or passed under an
 // earlier leader, takes no time.
 func (t *trace) breakdown(op *client.Operation) Breakdown {
-	b := Breakdown{Request: op.Request.ID, At: op.Return, Changes: op.Request.Changes()}
 	p := &t.passage
+	b := Breakdown{Request: op.Request.ID, At: op.Return, Committed: p.committed, Changes: op.Request.Changes()}
 	committed := p.committed
 	if p.index == 0 {
 		committed = t.applied // a read

@@ -189,7 +189,7 @@ func (e *Engine) frame() *wire.Frame {
 	p := e.panel()
 	f.Panel = p.ID
 	if fast := e.lens.Pace.Rate >= view.Readable; !fast || !e.lens.Still {
-		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, fast)
+		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
 	}
 	f.Playback = e.playback()
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names

@@ -82,6 +82,7 @@ func (l *learning) prepare(r *run.Run) bool {
 		l.began, l.commands = r.World().Now(), r.World().Console().Commands()
 	}
 	if len(l.script) == 0 {
+		l.next.Given = slices.Clone(r.World().Commanded())
 		l.Taken, l.next, l.executor = l.next, nil, nil
 		return true
 	}

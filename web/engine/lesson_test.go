@@ -256,6 +256,25 @@ func TestALessonGoesOnFromItsStart(t *testing.T) {
 	}
 }
 
+// TestALessonsCommandsAreNotThePersons: the list of events says who gave each, and so does the caption.
+func TestALessonsCommandsAreNotThePersons(t *testing.T) {
+	l := takes(t, lessonOf(t, "F6"))
+	l.says("choose", 1)
+	l.do("crash n2")
+	var who []string
+	for _, e := range l.tick(0, wire.Action{Kind: wire.Listed, Text: "yours"}).Frame.Events.Rows {
+		who = append(who, e.Where+": "+e.Text)
+	}
+	if got := strings.Join(who, "; "); got != "lesson: timeout n1; lesson: split n3 | n1,n2,c1,c2; you: crash n2" {
+		t.Errorf("the commands are %s", got)
+	}
+	split := l.engine.learns.Taken.Given[1]
+	c := l.tick(0, wire.Action{Kind: wire.Seek, N: int64(split.At)}).Frame.Caption
+	if !strings.HasPrefix(c.Text, "Lesson: ") {
+		t.Errorf("at %v the caption says %q", split.Command, c.Text)
+	}
+}
+
 // TestWhatALessonOffers: its panel, the commands that its solution has, and what its goal still lacks.
 func TestWhatALessonOffers(t *testing.T) {
 	l := takes(t, lessonOf(t, "D8"))

@@ -200,6 +200,7 @@ func (e *Engine) carryOn() {
 func showLesson(e *Engine) {
 	l, p := &e.learns, &e.play
 	p.work = work{}
+	e.events.Choose(e.events.Filter, e.events.Find) // what is listed already does not say which commands it gave
 	if l.rest > 0 {
 		e.seek(l.began)
 		p.playing = true

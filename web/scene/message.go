@@ -45,6 +45,8 @@ func lookOf(m *wire.Message) (k look, dash string) {
 		return look{"var(--panel)", "var(--danger)", "var(--danger-ink)", k.corner}, "4 3"
 	case m.Fate == wire.Held:
 		return k, "6 3"
+	case m.Negative && (m.Class == wire.ClassClient || m.Class == wire.ClassWatch): // between members no is no error
+		return look{"var(--panel)", "var(--danger)", "var(--danger-ink)", k.corner}, ""
 	case m.Part == wire.Along || m.Part == wire.Unrelated:
 		k.fill, k.ink = "var(--panel)", "var(--ink)"
 	}

@@ -243,6 +243,15 @@ func TestLatenciesStandAtTheirWays(t *testing.T) {
 	}
 }
 
+// TestAnErrorToAClientIsDrawnAsOne: a member's no to another is part of Raft, and keeps its look.
+func TestAnErrorToAClientIsDrawnAsOne(t *testing.T) {
+	for class, want := range map[wire.Class]bool{wire.ClassWatch: true, wire.ClassClient: true, wire.ClassVote: false} {
+		if k, _ := lookOf(&wire.Message{Class: class, Negative: true}); (k.edge == "var(--danger)") != want {
+			t.Errorf("a refusal of class %v has the edge %s", class, k.edge)
+		}
+	}
+}
+
 func TestTextIsEscaped(t *testing.T) {
 	f := ring(1, 1)
 	f.Members[0].Note.Text = `<script>"&'`

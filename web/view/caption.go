@@ -11,7 +11,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/journal"
-	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -30,7 +29,7 @@ const quietAfter = 400 * sim.Millisecond
 
 // caption says in plain words what happened last. It is made from records, so that it never shows things in an order in
 // which they did not happen: a leader, for one, sends an entry while it writes it to its own disk.
-func caption(w *world.World) wire.Caption {
+func caption(w *world.World, course *Course) wire.Caption {
 	if b := w.Broken(); b != nil {
 		return wire.Caption{Text: "The run has stopped: the rule " + b.Rule.String() + " is broken.", Next: b.Text}
 	}
@@ -46,6 +45,9 @@ func caption(w *world.World) wire.Caption {
 			break
 		}
 		if s := describe(w, r); s.does != "" {
+			if course.gave(r) {
+				s.who = "Lesson:"
+			}
 			c.Text, c.Next, c.About = s.text(), s.next, about(r)
 			c.Why = wire.Selection{Of: wire.SelectRecord, Number: int64(seq)}
 			c.From, c.To = entriesOf(r)
@@ -199,17 +201,14 @@ func whatFollowsInEtcd(c script.Command) string {
 	return ""
 }
 
-// safeSince returns since when a write that was acknowledged has been on the disks of a majority; false if it was none,
-// or too long ago for the figures of its stages, or data have been lost by hand since.
+// safeSince returns when a write that was acknowledged was committed; false if it was none, or too long ago for the
+// figures of its stages, or data have been lost by hand since.
 func safeSince(w *world.World, op *client.Operation) (sim.Time, bool) {
 	if w == nil || op.Outcome != client.Acknowledged || w.Observer().Lost() {
 		return 0, false
 	}
 	b, ok := w.Observer().Monitor().Latency().Breakdown(op.Request.ID, op.Return)
-	if !ok || !b.Changes {
-		return 0, false
-	}
-	return op.Return - sim.Time(b.Stages[monitor.Apply]+b.Stages[monitor.Answer]), true
+	return b.Committed, ok && b.Changes && b.Committed > 0
 }
 
 // whenSafe ends what is said about that instant.
@@ -285,6 +284,9 @@ func describeMember(w *world.World, r *journal.Record) sentence {
 	case etcd.SyncDone:
 		if names(w, h, e.Index, e.Last) {
 			return sentence{}
+		}
+		if e.Index != 0 && leads && e.Last <= w.Members()[h.Number()-1].Node().Commit() { // the others were faster
+			return phrase(h, "has %s on its disk", entries(e.Index, e.Last))
 		}
 		if e.Index != 0 && leads {
 			need, of := quorum(w)

@@ -107,7 +107,7 @@ func (l *EventList) Earlier() {
 
 // Read takes in what has happened, and some of what is older if more rows are wanted. It returns the list if it has
 // changed, else nil; of one that flies past only the end.
-func (l *EventList) Read(run *run.Run, fast bool) *wire.Events {
+func (l *EventList) Read(run *run.Run, course *Course, fast bool) *wire.Events {
 	j := run.Head().Journal()
 	forks, branch := run.Forks()
 	changed := false
@@ -120,7 +120,7 @@ func (l *EventList) Read(run *run.Run, fast bool) *wire.Events {
 		changed = true
 	}
 	for ; l.to < j.Next(); l.to++ {
-		if e, ok := l.row(j.At(l.to)); ok {
+		if e, ok := l.row(j.At(l.to), course); ok {
 			l.rows, changed = append(l.rows, e), true
 		}
 	}
@@ -128,7 +128,7 @@ func (l *EventList) Read(run *run.Run, fast bool) *wire.Events {
 		l.rows = append([]wire.Event(nil), l.rows[len(l.rows)-eventsFirst:]...)
 		l.from = l.rows[0].Seq
 	}
-	changed = l.readBack(run, j) || changed
+	changed = l.readBack(run, j, course) || changed
 	was, rows := l.short, l.rows
 	if l.short = fast && !l.older && len(rows) > eventsFast; l.short {
 		rows = rows[len(rows)-eventsFast:]
@@ -150,7 +150,7 @@ func (l *EventList) leave(j *journal.Journal, at sim.Time) {
 }
 
 // readBack looks for older events. It reports whether the list has changed.
-func (l *EventList) readBack(run *run.Run, j *journal.Journal) bool {
+func (l *EventList) readBack(run *run.Run, j *journal.Journal, course *Course) bool {
 	var found []wire.Event
 	was := l.Reading()
 	for n := 0; len(l.rows)+len(found) < l.most && l.from > 1 && n < olderMost; {
@@ -165,7 +165,7 @@ func (l *EventList) readBack(run *run.Run, j *journal.Journal) bool {
 			}
 		}
 		l.from--
-		if e, ok := l.row(r); ok {
+		if e, ok := l.row(r, course); ok {
 			found = append(found, e)
 		}
 	}
@@ -178,7 +178,7 @@ func (l *EventList) readBack(run *run.Run, j *journal.Journal) bool {
 func (l *EventList) Reading() bool { return l.older && len(l.rows) < l.most && l.from > 1 }
 
 // row is a record as a line, if the list shows it.
-func (l *EventList) row(r *journal.Record) (wire.Event, bool) {
+func (l *EventList) row(r *journal.Record, course *Course) (wire.Event, bool) {
 	if !filters[l.Filter](r) {
 		return wire.Event{}, false
 	}
@@ -190,6 +190,9 @@ func (l *EventList) row(r *journal.Record) (wire.Event, bool) {
 		e.Verb, e.Text = "", describe(nil, r).does
 		if r.Kind == journal.Commanded {
 			e.Where, e.Own = "you", true
+		}
+		if course.gave(r) {
+			e.Where = "lesson"
 		}
 	}
 	found := l.Find == "" || strings.Contains(strings.ToLower(e.Where+" "+e.Verb+" "+e.Text), l.Find)

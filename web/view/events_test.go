@@ -31,7 +31,7 @@ func listed(t *testing.T, filter, find string) (*run.Run, *EventList, *wire.Even
 	r.Advance(3*sim.Second, 1<<20)
 	l := &EventList{}
 	l.Choose(filter, find)
-	return r, l, l.Read(r, false)
+	return r, l, l.Read(r, nil, false)
 }
 
 func lines(e *wire.Events) string {
@@ -68,14 +68,14 @@ func TestEventsByFilter(t *testing.T) {
 func TestEventsStayWhenTimeGoesBack(t *testing.T) {
 	r, l, _ := listed(t, "main", "")
 	r.Seek(sim.Second/2, 1<<20)
-	if e := l.Read(r, false); e != nil {
+	if e := l.Read(r, nil, false); e != nil {
 		t.Errorf("going back changed the list:\n%s", lines(e))
 	}
 	c, _ := script.Parse("crash n1")
 	if err := r.Do(c); err != nil {
 		t.Fatal(err)
 	}
-	if e := l.Read(r, false); e == nil || has(e, "put /pods/a") || !has(e, "crash n1") {
+	if e := l.Read(r, nil, false); e == nil || has(e, "put /pods/a") || !has(e, "crash n1") {
 		t.Errorf("the new branch has the events %+v", e)
 	}
 }
@@ -88,16 +88,16 @@ func TestEventsThatFlyPast(t *testing.T) {
 	if err := r.Do(script.Crash{Member: "n1"}); err != nil {
 		t.Fatal(err)
 	}
-	if e := l.Read(r, true); e == nil || len(e.Rows) != eventsFast || !e.Earlier || !has(e, "crash n1") {
+	if e := l.Read(r, nil, true); e == nil || len(e.Rows) != eventsFast || !e.Earlier || !has(e, "crash n1") {
 		t.Errorf("the end is %+v", e)
 	}
-	if e := l.Read(r, true); e != nil {
+	if e := l.Read(r, nil, true); e != nil {
 		t.Error("the end is sent again")
 	}
-	if e := l.Read(r, false); e == nil || len(e.Rows) <= whole {
+	if e := l.Read(r, nil, false); e == nil || len(e.Rows) <= whole {
 		t.Errorf("the whole is %+v", e)
 	}
-	if e := l.Read(r, false); e != nil {
+	if e := l.Read(r, nil, false); e != nil {
 		t.Error("the whole is sent again")
 	}
 }
@@ -108,17 +108,17 @@ func TestUndoKeepsEarlierEvents(t *testing.T) {
 	r, l, _ := listed(t, "yours", "")
 	for r.Head().Journal().First() <= 1 {
 		r.Advance(r.World().Now()+10*sim.Second, 1<<20)
-		l.Read(r, false)
+		l.Read(r, nil, false)
 	}
 	c, _ := script.Parse("restart n3")
 	if err := r.Do(c); err != nil {
 		t.Fatal(err)
 	}
-	if e := l.Read(r, false); !has(e, "restart n3") {
+	if e := l.Read(r, nil, false); !has(e, "restart n3") {
 		t.Fatalf("no restart in\n%s", lines(e))
 	}
 	r.Undo(1 << 20)
-	if e := l.Read(r, false); e == nil || !has(e, "crash n3") || has(e, "restart n3") {
+	if e := l.Read(r, nil, false); e == nil || !has(e, "crash n3") || has(e, "restart n3") {
 		t.Errorf("after the undo the events are %+v", e)
 	}
 }
@@ -130,13 +130,13 @@ func TestEventsReachTheBeginning(t *testing.T) {
 		r.Advance(r.World().Now()+10*sim.Second, 1<<20)
 	}
 	l.Choose("faults", "")
-	e := l.Read(r, false)
+	e := l.Read(r, nil, false)
 	if !e.Earlier {
 		t.Fatalf("the list pretends to be whole: %d rows", len(e.Rows))
 	}
 	l.Earlier()
 	for range 1 << 20 {
-		if next := l.Read(r, false); next != nil {
+		if next := l.Read(r, nil, false); next != nil {
 			e = next
 		}
 		if !l.Reading() {

@@ -6,9 +6,13 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/watch"
 )
 
 // versionsText writes what the stage and the panel say of Kubernetes.
@@ -75,5 +79,23 @@ func TestWhoIsLeftBehindWouldGet410(t *testing.T) {
 	}
 	if h := Project(r, Lens{}).Health; h[len(h)-1].Value != "1,000 too old" {
 		t.Errorf("the sixth fact is %+v", h[len(h)-1])
+	}
+}
+
+// TestAWatchThatEndsBadlyIsARefusal, at an API server and at a member: the stage draws it unlike an event.
+func TestAWatchThatEndsBadlyIsARefusal(t *testing.T) {
+	for _, c := range []struct {
+		payload sim.Payload
+		want    bool
+	}{
+		{&kubeapi.Frame{Events: []kubeapi.Event{{Type: kubeapi.Error}}}, true},
+		{&kubeapi.Frame{Events: []kubeapi.Event{{Type: kubeapi.Bookmark}}}, false},
+		{&kubeapi.Frame{}, false},
+		{&etcd.ServerMessage{Message: &watch.Message{CompactRevision: 3}}, true},
+		{&etcd.ServerMessage{Message: &watch.Message{Created: true}}, false},
+	} {
+		if got := refuses(&journal.Packet{Payload: c.payload}); got != c.want {
+			t.Errorf("%+v: a refusal: %t", c.payload, got)
+		}
 	}
 }

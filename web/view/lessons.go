@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -22,8 +24,9 @@ type Taken struct {
 	Prose     *lesson.Prose
 	Step      wire.LessonStep // that the person wants to see: see At
 	Hints     int
-	Committed bool // the answer can no longer be changed
-	Shown     bool // the solution plays, not the person
+	Committed bool          // the answer can no longer be changed
+	Shown     bool          // the solution plays, not the person
+	Given     []world.Timed // the commands of its start, and of its solution if that is shown
 	commands  []string
 }
 
@@ -45,6 +48,14 @@ func (c *Course) Learn(ids ...string) {
 			c.learned = append(c.learned, id)
 		}
 	}
+}
+
+// gave reports whether a record is a command that the lesson gave, and not the person.
+func (c *Course) gave(r *journal.Record) bool {
+	return c != nil && c.Taken != nil && r.Kind == journal.Commanded &&
+		slices.ContainsFunc(c.Taken.Given, func(t world.Timed) bool {
+			return t.At == r.At && t.Command.String() == r.Command.String()
+		})
 }
 
 // Furthest is the last step that the person may look at.

@@ -116,19 +116,27 @@ func lost(w *world.World, p *Pace) []wire.Message {
 func message(p *journal.Packet) wire.Message {
 	m := wire.Message{
 		ID: p.ID, From: p.From.String(), To: p.To.String(), Sent: int64(p.Sent),
-		Text: messageSentence(p), Class: class(p),
+		Text: messageSentence(p), Class: class(p), Negative: refuses(p),
 	}
 	m.Label, m.Short = name(p)
 	if p.Raft() != nil {
-		m.Term, m.Negative = uint64(p.Raft().Term), p.Raft().Reject
-	}
-	if r, ok := p.Payload.(*kubeapi.Response); ok && r.Code >= 400 {
-		m.Negative = true
-	}
-	if (p.Response() != nil && p.Response().Err != "") || (p.ServerMessage() != nil && p.ServerMessage().Err != "") {
-		m.Negative = true
+		m.Term = uint64(p.Raft().Term)
 	}
 	return m
+}
+
+// refuses reports whether a message says no, or brings an error.
+func refuses(p *journal.Packet) bool {
+	switch x := p.Payload.(type) {
+	case *kubeapi.Response:
+		return x.Code >= 400
+	case *kubeapi.Frame:
+		return len(x.Events) > 0 && x.Events[len(x.Events)-1].Type == kubeapi.Error
+	}
+	if d := p.ServerMessage(); d != nil {
+		return d.Err != "" || d.Message != nil && d.Message.CompactRevision != 0
+	}
+	return p.Raft() != nil && p.Raft().Reject || p.Response() != nil && p.Response().Err != ""
 }
 
 // class groups messages for colour and shape.

@@ -55,7 +55,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 	f := &wire.Frame{
 		Run:      runInfo(w),
 		Health:   health(w),
-		Caption:  caption(w),
+		Caption:  caption(w, lens.Course),
 		Members:  members(w),
 		Clients:  clients(w),
 		Servers:  servers(w),

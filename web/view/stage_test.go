@@ -133,7 +133,7 @@ func TestAFullDatabaseSaysWhatToDo(t *testing.T) {
 		}
 		r.Advance(r.World().Now()+sim.Second, 1<<20)
 	}
-	if c := caption(r.World()); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "Compact") {
+	if c := caption(r.World(), nil); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "Compact") {
 		t.Errorf("the caption says %q, and %q", c.Text, c.Next)
 	}
 }

@@ -87,7 +87,7 @@ func explain(r *journal.Record) string {
 	}
 	switch r.Kind {
 	case journal.Commanded:
-		return "You asked for it: nothing in the cluster led to it."
+		return "It is a command: nothing in the cluster led to it."
 	case journal.Ineffective:
 		return "It changed nothing: " + r.Text + "."
 	case journal.AtClient:

@@ -357,7 +357,7 @@ type Events struct {
 type Event struct {
 	Seq    uint64
 	At     int64
-	Where  string // "n2", "c1", "net", "you"
+	Where  string // "n2", "c1", "net", "you", "lesson"
 	Own    bool   // it is a command
 	Verb   string // "committed": strong; "": Text is a sentence
 	Text   string // the rest
