@@ -163,6 +163,7 @@ nightly: ## what is too long for each push: lint, race, coverage, Firefox, fuzzi
 	$(MAKE) --no-print-directory oracle-storage
 	$(MAKE) --no-print-directory ctl-lines OPS=50000
 	$(MAKE) --no-print-directory judges-stress
+	$(MAKE) --no-print-directory browser-stress ROUNDS=3
 
 .PHONY: fmt-check
 fmt-check:
@@ -260,8 +261,14 @@ robustness: ## etcd's robustness validators judge what clients saw in runs with 
 .PHONY: test-browser
 test-browser: chromium ## mouse and keyboard in Chromium
 	@mkdir -p build
-	cd test/browser && $(GO) vet -tags measure ./... && \
+	cd test/browser && $(GO) vet -tags axe,measure,monkey,recipes ./... && \
 		$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build' ./...
+
+.PHONY: browser-stress
+browser-stress: chromium ## the same, ROUNDS=20 times, with tests and pages held up at random (ONLY=Lesson: some of them)
+	@mkdir -p build
+	cd test/browser && STALLS=1 \
+		$(GO) test -timeout 0 -count=$(ROUNDS) -parallel 5 -run '$(ONLY)' -artifacts -outputdir '$(CURDIR)/build' .
 
 .PHONY: test-firefox
 test-firefox: ## the same in Firefox

@@ -75,7 +75,6 @@ func TestAClass(t *testing.T) {
 	teacher.See(".class p", "1 student")
 	teacher.command("put /mine 1")
 	teacher.happened("acknowledged")
-	teacher.pause()
 	student.same(teacher)
 	student.Click("header [data-a=drawer]") // a look at the lessons is no act of their own
 	student.ClickText("#drawer button", "Close the lessons")

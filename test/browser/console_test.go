@@ -2,8 +2,8 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -16,8 +16,6 @@ import (
 func TestEveryVerbAnswers(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.speed("60× real time")
-	s.play()
 	const lines = `document.getElementById('lines').childElementCount`
 	for _, v := range script.Verbs() {
 		if v.Category != script.Data && v.Category != script.Following && v.Category != script.Membership {
@@ -29,19 +27,19 @@ func TestEveryVerbAnswers(t *testing.T) {
 		if v.Name == "watch" {
 			s.command("put /pods/pod2 data2")
 		}
-		// check perf is a minute of load, and takes as long as the machine needs for it
-		s.WaitFor(10*time.Minute, "an answer to "+text, fmt.Sprintf("%s > %d", lines, before+1))
+		s.until("an answer to "+text, fmt.Sprintf("%s > %d", lines, before+1))
+		if strings.HasPrefix(text, "check perf") { // a minute of load, which the commands after it must not disturb
+			s.untilSaid("PASS: Throughput is")
+		}
 	}
-	s.said("PASS: Throughput is") // of check perf
+	s.said("PASS: Throughput is") // check perf was among them
 }
 
 // TestTxnIsTyped types a transaction at its prompts, list by list: none of its lines is a command.
 func TestTxnIsTyped(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.speed("real time")
-	s.play()
-	s.command("put a 1")
+	s.writes("put a 1")
 	s.command("etcdctl txn")
 	s.said("compares:")
 	s.command(`value("a") = "1"`)
@@ -52,9 +50,9 @@ func TestTxnIsTyped(t *testing.T) {
 		}
 		s.Press(kb.Enter)
 	}
-	s.said("SUCCESS")
+	s.untilSaid("SUCCESS")
 	s.command("get a -w json")
-	s.said(`"version":2`)
+	s.untilSaid(`"version":2`)
 }
 
 // TestConsoleOpensForTables asks for a table: the console makes room for it without covering the picture, says how much
@@ -62,10 +60,8 @@ func TestTxnIsTyped(t *testing.T) {
 func TestConsoleOpensForTables(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.play()
-	s.Click("#input")
-	s.Press("endpoint status --cluster -w table\r")
-	s.See("#lines", "ENDPOINT")
+	s.enter("endpoint status --cluster -w table")
+	s.untilSeen("#lines", "ENDPOINT")
 	s.See("#wider", "more characters")
 	const height = `document.getElementById('lines').offsetHeight`
 	s.Wait("the time line above the console", `document.getElementById('controls').getBoundingClientRect().bottom <=
@@ -86,15 +82,13 @@ func TestConsoleOpensForTables(t *testing.T) {
 func TestButtonsLeaveTheConsoleClosed(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.play()
-	s.command("put /pods/pod1 hello")
-	s.said("OK")
+	s.writes("put /pods/pod1 hello")
 	s.ClickText("#tools button", "Read")
 	s.Click("#op .primary")
-	s.See("#last", "/pods/pod1 …")
+	s.untilSeen("#last", "/pods/pod1 …")
 	if !drive.Eval[bool](s.Page, `document.getElementById('lines').hidden`) {
 		t.Error("a button has opened the console")
 	}
 	s.enter("get /pods/pod1")
-	s.Wait("the console to open for what is typed", `!document.getElementById('lines').hidden`)
+	s.until("the console to open for what is typed", `!document.getElementById('lines').hidden`)
 }

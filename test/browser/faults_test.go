@@ -17,9 +17,7 @@ func TestCrashAndRestart(t *testing.T) {
 	s.Click("[data-m=" + old + "]")
 	s.becomes(old, "down")
 	s.said("crash " + old)
-	s.play()
-	s.Wait("another leader", leaders+`.length === 1`)
-	s.pause()
+	s.until("another leader", leaders+`.length === 1`)
 	if s.leader() == old {
 		t.Errorf("%s still leads", old)
 	}
@@ -28,12 +26,9 @@ func TestCrashAndRestart(t *testing.T) {
 	s.Click("[data-m=" + old + "]")
 	s.ClickText("#menu [role=menuitem]", "Restart")
 	s.said("restart " + old)
-	s.play()
-	s.isNot(old, "down")
-	s.becomes(old, "follower")
+	s.untilSeen(".hit-m", old+", follower")
 	const committed = `%s.split(', committed ')[1]` // it may grow meanwhile: a member that is back says so in the log
-	s.Wait(old+" to catch up", fmt.Sprintf(committed+" === "+committed, memberLabel(old), memberLabel(s.leader())))
-	s.pause()
+	s.until(old+" to catch up", fmt.Sprintf(committed+" === "+committed, memberLabel(old), memberLabel(s.leader())))
 }
 
 func TestTwoOfThreeDownIsNoQuorum(t *testing.T) {
@@ -48,11 +43,9 @@ func TestTwoOfThreeDownIsNoQuorum(t *testing.T) {
 	}
 	s.See("#health .bad", "1 of 3")
 	s.command("put a 1")
-	s.play()
-	s.See("#health .bad", "Leader none")
+	s.untilSeen("#health .bad", "Leader none")
 	s.panel("clients")
-	s.See("#panel", "indeterminate")
-	s.pause()
+	s.untilSeen("#panel", "indeterminate")
 	s.See("#panel", "put a 1")
 	s.Gone("#panel", "acknowledged")
 }

@@ -88,9 +88,7 @@ func TestBranchesSurviveAReload(t *testing.T) {
 	s.Reload()
 	s.awaitCluster()
 	s.panel("keys")
-	s.play() // it opens at the moment that the address had, which may be that of the command
-	s.See("#panel", "/second")
-	s.pause()
+	s.untilSeen("#panel", "/second") // it opens at the moment that the address had, which may be that of the command
 	s.Click("header [data-a=runs]")
 	s.See("#dlg-runs li", "1 command")
 	s.Wait("both lines", `document.querySelectorAll("#dlg-runs li").length === 2`)

@@ -100,7 +100,6 @@ func (s scope) memberKeys(name string) {
 func TestSpacePlaysAfterAClick(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.pause()
 	s.Click("[data-m=n1]")
 	s.See("#menu [role=menuitem]", "Crash")
 	s.Press(" ")
@@ -132,7 +131,6 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 func TestSpaceAfterAButton(t *testing.T) {
 	s := led(t, three)
 	s.writes("put a 1", "put b 2")
-	s.pause()
 	s.panel("tape")
 	s.ClickText("#transport button", "Undo")
 	s.Gone("#panel td", "put b 2")
@@ -150,7 +148,6 @@ func TestSpaceAfterAButton(t *testing.T) {
 func TestASheetCoversNothing(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.pause()
 	for tool, sheet := range map[string]string{"Write": "op", "Split": "splitter", "Members": "adder", "Load": "loader"} {
 		s.ClickText("#tools button", tool)
 		s.Wait("the caption above the sheet", fmt.Sprintf(`(() => {

@@ -86,7 +86,7 @@ func measureFrames(t *testing.T, run, load string) {
 // TestMeasureDiagram scrolls through a diagram of more than 10,000 messages, 100 px a frame.
 func TestMeasureDiagram(t *testing.T) {
 	s := loaded(t, three, "load 700/s")
-	s.until(4*time.Second, 5*time.Minute)
+	s.playTo(4*time.Second, 5*time.Minute)
 	s.panel("diagram")
 	s.See(".diagram .msg", "")
 	for _, by := range []int{-30, -100, 100, 30} { // px a frame
@@ -195,8 +195,8 @@ func (s scope) fill(loads ...string) {
 	}
 }
 
-// until lets a run go on to an instant of simulated time, and stops it there.
-func (s scope) until(at time.Duration, patience time.Duration) {
+// playTo lets a run go on to an instant of simulated time, and stops it there.
+func (s scope) playTo(at time.Duration, patience time.Duration) {
 	s.t.Helper()
 	s.play()
 	s.WaitFor(patience, "the run", fmt.Sprintf("%s >= %d", ended, at.Microseconds()))
@@ -224,7 +224,7 @@ func (s scope) seeks(what string) {
 func TestMeasureSeek(t *testing.T) {
 	const end = 10 * time.Minute
 	s := loaded(t, three, "load 100/s")
-	s.until(end, 25*time.Minute)
+	s.playTo(end, 25*time.Minute)
 	s.seeks(fmt.Sprintf("seek in a run of %v under load", end))
 }
 
@@ -233,7 +233,7 @@ func TestMeasureHour(t *testing.T) {
 	const end = time.Hour
 	s := loaded(t, "#v=1&members=5&clients=2&preset=etcd&seed=7", "load 100/s")
 	began := time.Now()
-	s.until(end, 2*time.Hour)
+	s.playTo(end, 2*time.Hour)
 	t.Logf("measure: %v of 5 members at 100 writes/s took %v", end, time.Since(began).Round(time.Second))
 	memory := s.printed("measure memory", "memory: ")
 	t.Logf("measure: %s", memory)
@@ -286,7 +286,7 @@ func TestMeasureKubernetes(t *testing.T) {
 	const objects, seconds = 100_000, 30
 	s := loaded(t, "#v=1&members=3&clients=3&preset=etcd&seed=7", "apiserver add")
 	goOn := func(span, patience time.Duration) { // idle time flies: the run is further than it was to go
-		s.until(time.Duration(drive.Eval[int64](s.Page, ended))*time.Microsecond+span, patience)
+		s.playTo(time.Duration(drive.Eval[int64](s.Page, ended))*time.Microsecond+span, patience)
 	}
 	goOn(10*time.Second, time.Minute)
 	s.command("requests add create configmaps 1000/s --size 100")

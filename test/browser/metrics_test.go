@@ -23,9 +23,7 @@ func TestMetricsByMouse(t *testing.T) {
 	s.Click("#prompt [data-a=lines]")
 
 	s.command("crash " + other)
-	s.play()
-	s.See("#panel .alerts li", "etcdMembersDown")
-	s.pause()
+	s.untilSeen("#panel .alerts li", "etcdMembersDown")
 	s.See("#panel .alerts", "pending")
 
 	s.panel("clients")

@@ -48,21 +48,16 @@ func TestSplitByCommandAndHeal(t *testing.T) {
 	s.splitStands(t)
 	// The majority elects; the old leader believes in itself until its quorum check fails. That is soon, so the test goes
 	// back to the election, where time stands still.
-	s.speed("real time")
-	s.play()
-	s.Wait(old+" to give up", fmt.Sprintf(`/follower|candidate/.test(%s)`, memberLabel(old)))
-	s.pause()
+	s.until(old+" to give up", fmt.Sprintf(`/follower|candidate/.test(%s)`, memberLabel(old)))
 	s.Press("[")
 	s.Wait(old+" to believe, and a warning of it", fmt.Sprintf(`%s.includes('leader in its own belief') &&
 		[...document.querySelectorAll('#health .bad')].some((e) => e.textContent.includes('%s believes'))`,
 		memberLabel(old), old))
 	s.command("heal")
-	s.play()
-	s.isNot(old, "belief")
-	s.Wait("all in one term",
+	s.until("all in one term",
 		`new Set([...document.querySelectorAll('.hit-m')].map((e) => e.getAttribute('aria-label')
 			.match(/term (\d+)/)[1])).size === 1`)
-	s.pause()
+	s.isNot(old, "belief")
 	if s.leader() == old {
 		t.Errorf("%s leads again", old)
 	}

@@ -42,9 +42,8 @@ func TestLinkReplaysExactly(t *testing.T) {
 	s.command("put a 1")
 	s.happened("acknowledged")
 	s.command("crash " + leader)
-	s.play()
-	s.Wait("another leader", leaders+".length === 1")
-	s.pause()
+	s.becomes(leader, "down")
+	s.until("another leader", leaders+".length === 1")
 	link := s.share()
 	if !strings.HasPrefix(link, site.URL) {
 		t.Fatalf("the link %q does not lead here", link)
@@ -96,7 +95,6 @@ func TestBadLinksOpenWithAMessageAndAFreshRun(t *testing.T) {
 func TestANewRunSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.pause()
 	s.Click("header [data-a=fresh]")
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.Click("#dlg-fresh summary")

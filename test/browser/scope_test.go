@@ -4,6 +4,10 @@
 // Each file is one thing that a person does: write_test.go, faults_test.go, network_test.go, messages_test.go,
 // time_test.go, runs_test.go, share_test.go, keyboard_test.go, looks_test.go, sizes_test.go, print_test.go,
 // pair_test.go; measure_test.go measures.
+//
+// What a command leads to depends on the instant at which it is given, and where Pause stops a run depends on the
+// machine. So a test that looks at outcomes never plays: led, until, happened and writes let simulated time pass in
+// steps, and its run is the same everywhere. A test that plays asks only for what holds at any instant.
 package browser
 
 import (
@@ -76,20 +80,51 @@ func open(t *testing.T, fragment string, setting drive.Setting) scope {
 	return s
 }
 
-// led opens a run of three members and goes on until it has a leader, then stands still.
+// led opens a run and stands still where it has a leader and every member serves. Play would go on in real time.
 func led(t *testing.T, fragment string) scope {
 	t.Helper()
 	s := open(t, fragment, drive.Setting{})
-	s.untilLed()
+	s.wants("rate 1000000")
 	if !drive.Eval[bool](s.Page, `!!document.querySelector('#tab-log[aria-selected=true]')`) {
 		s.panel("log") // a visitor's run opens with the first minute
 	}
 	// the log begins with an entry for each member, the leader's first, each member's name, and the version
-	s.Wait("every member to serve", `((n) => [...document.querySelectorAll('.log .fold')].some((e) =>
+	s.until("every member to serve", `((n) => [...document.querySelectorAll('.log .fold')].some((e) =>
 		e.textContent.includes('the same everywhere') && e.textContent.includes('entries 1–' + (2 * n + 2))))(
 		document.querySelectorAll('.hit-m').length)`)
-	s.pause()
 	return s
+}
+
+// until lets simulated time pass until the script's value is true, and stands still there.
+func (s scope) until(what, script string) {
+	s.t.Helper()
+	s.advance(what, func() bool { return drive.Eval[bool](s.Page, "Boolean("+script+")") })
+}
+
+// untilSeen lets simulated time pass until a visible element has the text.
+func (s scope) untilSeen(selector, text string) {
+	s.t.Helper()
+	s.advance(fmt.Sprintf("%q in %s", text, selector), func() bool { return s.Sees(selector, text) })
+}
+
+// advance lets simulated time pass in steps that grow, until something holds. The page paints a run that stands still
+// all at once, so the clock says when to look. The first step is always taken: it follows what was asked for before.
+func (s scope) advance(what string, holds func() bool) {
+	s.t.Helper()
+	const first, most = 50_000, 300_000_000 // µs
+	const instant = `+document.getElementById('seek').value`
+	if drive.Eval[bool](s.Page, playing) {
+		s.t.Fatalf("the run plays, so the instant of %s would depend on the machine", what)
+	}
+	from := drive.Eval[int](s.Page, instant)
+	for passed := first; passed < most; passed += max(first, passed/2) {
+		s.wants(fmt.Sprint("seek ", from+passed))
+		s.Wait("time to pass", fmt.Sprint(instant, " === ", from+passed))
+		if holds() {
+			return
+		}
+	}
+	s.t.Fatalf("waited until %s of the run for %s", s.Text("#transport .time"), what)
 }
 
 func (s scope) awaitCluster() {
@@ -109,11 +144,14 @@ func (s scope) untilLed() {
 	s.Wait("a leader", leaders+`.length > 0`)
 }
 
-// electedAt waits until some member leads and returns the moment that is shown then, in ms.
-func (s scope) electedAt() int {
+// electedAt does what starts the run, and returns the first moment that is shown with a leader, in ms.
+func (s scope) electedAt(start func()) int {
 	s.t.Helper()
-	s.Wait("a leader", leaders+
-		`.length > 0 && (window.electedAt ??= document.querySelector('#transport .time').textContent)`)
+	drive.Eval[bool](s.Page, `!new MutationObserver(() => `+leaders+`.length > 0 &&
+		(window.electedAt ??= document.querySelector('#transport .time').textContent))
+		.observe(document.body, { subtree: true, attributeFilter: ['aria-label'] })`)
+	start()
+	s.Wait("a leader", "window.electedAt")
 	return s.moment(drive.Eval[string](s.Page, "window.electedAt"))
 }
 
@@ -186,9 +224,17 @@ func (s scope) enter(text string) {
 // said waits for a line of the console.
 func (s scope) said(text string) {
 	s.t.Helper()
-	s.Wait(fmt.Sprintf("%q in the console", text),
-		fmt.Sprintf(`document.getElementById('prompt').textContent.includes(%[1]s) ||
-			document.getElementById('lines').textContent.includes(%[1]s)`, strconv.Quote(text)))
+	s.Wait(fmt.Sprintf("%q in the console", text), inConsole(text))
+}
+
+// untilSaid lets simulated time pass until the console has the text.
+func (s scope) untilSaid(text string) {
+	s.t.Helper()
+	s.until(fmt.Sprintf("%q in the console", text), inConsole(text))
+}
+
+func inConsole(text string) string {
+	return fmt.Sprintf(`['prompt', 'lines'].some((id) => document.getElementById(id).textContent.includes(%q))`, text)
 }
 
 const playing = `document.querySelector('#transport [data-a=toggle]').textContent.includes('Pause')`
@@ -287,14 +333,12 @@ func (s scope) unfold() {
 	drive.Eval[bool](s.Page, `document.querySelectorAll('#why details').forEach((e) => { e.open = true; }) === undefined`)
 }
 
-// happened plays until there is another event with this verb, then stands still.
+// happened lets simulated time pass until there is another event with this verb.
 func (s scope) happened(verb string) {
 	s.t.Helper()
 	newest := "(" + eventWith(verb, "") + ")?.dataset.a"
 	was := drive.Eval[string](s.Page, newest+" ?? ''")
-	s.play()
-	s.Wait(verb+" to happen", fmt.Sprintf("(%s ?? %q) !== %q", newest, was, was))
-	s.pause()
+	s.until(verb+" to happen", fmt.Sprintf("(%s ?? %q) !== %q", newest, was, was))
 }
 
 // eventWith is the button of the newest event with the verb and the text.

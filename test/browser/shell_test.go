@@ -19,14 +19,12 @@ func (s scope) paste(text string) {
 func TestConsoleCarriesOutAPastedScript(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.speed("real time")
-	s.play()
 	s.paste("# what everybody does\nx=$(etcdctl put a 1)\netcdctl put b \"$x\" && etcdctl get b | tr A-Z a-z\n")
 	if rows := drive.Eval[int](s.Page, `document.getElementById('input').rows`); rows < 3 {
 		t.Errorf("the field shows %d rows", rows)
 	}
 	s.Press("\r")
-	s.said("ok")
+	s.untilSaid("ok")
 	if rows := drive.Eval[int](s.Page, `document.getElementById('input').rows`); rows != 1 {
 		t.Errorf("the empty field shows %d rows", rows)
 	}
@@ -36,14 +34,12 @@ func TestConsoleCarriesOutAPastedScript(t *testing.T) {
 func TestConsoleAsksForAFile(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.speed("real time")
-	s.play()
 	s.Click("#input")
 	s.Press("put k < config.json && get k --print-value-only | wc -l\r")
 	s.Wait("the box to paste into", `document.getElementById('dlg-paste').open && document.activeElement.id === 'paste'`)
 	s.See("#h-paste", "config.json")
 	drive.Eval[bool](s.Page, `document.execCommand('insertText', false, 'one\ntwo\nthree')`)
 	s.ClickText("#dlg-paste button", "Use it")
-	s.said("OK")
-	s.said("4")
+	s.untilSaid("OK")
+	s.untilSaid("4")
 }

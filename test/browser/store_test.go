@@ -129,9 +129,7 @@ func (s scope) writes(commands ...string) {
 	s.t.Helper()
 	for _, c := range commands {
 		s.command(c)
-		s.play()
-		s.Wait(c+" to be acknowledged", eventWith("acknowledged", c))
-		s.pause()
+		s.until(c+" to be acknowledged", eventWith("acknowledged", c))
 	}
 }
 

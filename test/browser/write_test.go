@@ -11,8 +11,7 @@ func TestThreeMembersElectALeaderWithinASecond(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
 	s.speed("1/10 of real time")
-	s.play()
-	if at := s.electedAt(); at > 1000 {
+	if at := s.electedAt(s.play); at > 1000 {
 		t.Errorf("a leader at %d ms, want within 1000", at)
 	}
 	s.pause()
@@ -23,8 +22,7 @@ func TestThreeMembersElectALeaderWithinASecond(t *testing.T) {
 func TestVisitorSeesAnElectionAtOnce(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	s.Click("#caption .offer")
-	if at := s.electedAt(); at > 1000 {
+	if at := s.electedAt(func() { s.Click("#caption .offer") }); at > 1000 {
 		t.Errorf("a leader at %d ms, want within 1000", at)
 	}
 }
@@ -84,9 +82,7 @@ func TestWriteByConsole(t *testing.T) {
 	s.command("put /pods/pod1 data1")
 	s.happened("acknowledged")
 	s.command("get /pods/pod1")
-	s.play()
-	s.said("data1")
-	s.pause()
+	s.untilSaid("/pods/pod1\ndata1")
 	s.panel("log")
 	s.See("#panel button", "/pods/pod1 = data1")
 	s.panel("tape")

@@ -3,7 +3,7 @@
 // Start starts a Browser, Serve builds and serves the site, and Browser.Open gives a Page with a cold cache in its own
 // profile. A Page fails its test on any console error, uncaught exception or failed request. Reading order: browser.go,
 // page.go, mouse.go (with the keys), touch.go and see.go for what a person does, files.go, site.go; chromium.go,
-// firefox.go and bidi.go say how each browser is asked for it. Nothing sleeps: every wait names its condition.
+// firefox.go and bidi.go say how each browser is asked for it. Every wait names its condition; only stall.go sleeps.
 package drive
 
 import (

@@ -77,6 +77,7 @@ func (b *Browser) Open(t Reporter, url string, s Setting) *Page {
 func (b *Browser) Blank(t Reporter, s Setting) *Page {
 	t.Helper()
 	p := &Page{t: t, number: pages.Add(1)}
+	s.Before = stallEngine() + s.Before
 	var err error
 	if p.tab, err = b.open(s, p.complain); err != nil {
 		t.Fatalf("opening a tab: %v", err)
@@ -157,4 +158,5 @@ func (p *Page) do(err error) {
 	if err != nil {
 		p.t.Fatalf("%v", err)
 	}
+	stall()
 }

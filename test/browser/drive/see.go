@@ -21,6 +21,7 @@ func Eval[T any](p *Page, script string) T {
 }
 
 func eval[T any](p *Page, limit time.Duration, script string) (value T, err error) {
+	stall()
 	data, err := p.tab.eval(script, limit)
 	if err == nil {
 		err = json.Unmarshal(data, &value)

@@ -1,0 +1,41 @@
+package drive
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"time"
+)
+
+// stalls is set by STALLS in the environment, as `make browser-stress` does. Then tests and pages are held up at
+// random, as on a machine with much else to do, but far more often: a test that passes only when one of them is faster
+// than the other fails within a few rounds.
+var stalls = os.Getenv("STALLS") != ""
+
+const (
+	stallEvery = 8           // one in so many steps is held up
+	stallMost  = time.Second // for so long at most
+)
+
+// stall holds the test up now and then, while the page goes on.
+func stall() {
+	if stalls && rand.N(stallEvery) == 0 {
+		time.Sleep(rand.N(stallMost))
+	}
+}
+
+// stallEngine returns a script that holds up the page's messages to its worker now and then, in their order. A page
+// that plays sends one in each frame, so they are held up for a quarter of the time only.
+func stallEngine() string {
+	if !stalls {
+		return ""
+	}
+	return fmt.Sprintf(`{
+		const post = Worker.prototype.postMessage;
+		let sent = Promise.resolve();
+		Worker.prototype.postMessage = function (...message) {
+			if (Math.random() * %d < 1) sent = sent.then(() => new Promise((go) => setTimeout(go, Math.random() * %d)));
+			sent = sent.then(() => post.apply(this, message));
+		};
+	}`, stallEvery, stallMost.Milliseconds()/4)
+}
