@@ -256,16 +256,22 @@ func TestALessonGoesOnFromItsStart(t *testing.T) {
 	}
 }
 
-// TestALessonsCommandsAreNotThePersons: the list of events says who gave each, and so does the caption.
+// TestALessonsCommandsAreNotThePersons: timeline, list of events and caption say who gave each.
 func TestALessonsCommandsAreNotThePersons(t *testing.T) {
 	l := takes(t, lessonOf(t, "F6"))
 	l.says("choose", 1)
-	l.do("crash n2")
+	l.do("timeout n2")
+	f := l.tick(0, wire.Action{Kind: wire.Listed, Text: "yours"}).Frame
+	for _, m := range f.Timeline.Marks {
+		if strings.HasPrefix(m.Text, "timeout") && m.Yours != (m.At > 0) {
+			t.Errorf("the timeline has %+v", m)
+		}
+	}
 	var who []string
-	for _, e := range l.tick(0, wire.Action{Kind: wire.Listed, Text: "yours"}).Frame.Events.Rows {
+	for _, e := range f.Events.Rows {
 		who = append(who, e.Where+": "+e.Text)
 	}
-	if got := strings.Join(who, "; "); got != "lesson: timeout n1; lesson: split n3 | n1,n2,c1,c2; you: crash n2" {
+	if got := strings.Join(who, "; "); got != "lesson: timeout n1; lesson: split n3 | n1,n2,c1,c2; you: timeout n2" {
 		t.Errorf("the commands are %s", got)
 	}
 	split := l.engine.learns.Taken.Given[1]

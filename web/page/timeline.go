@@ -203,7 +203,7 @@ const markApart = 9
 
 // markName names a mark in a few words.
 func markName(m *wire.Mark) string {
-	if m.Kind == mark.Command {
+	if m.Yours {
 		return "you: " + m.Text
 	}
 	return m.Text

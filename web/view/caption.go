@@ -45,7 +45,7 @@ func caption(w *world.World, course *Course) wire.Caption {
 			break
 		}
 		if s := describe(w, r); s.does != "" {
-			if course.gave(r) {
+			if r.Kind == journal.Commanded && course.gave(r.At, r.Command.String()) {
 				s.who = "Lesson:"
 			}
 			c.Text, c.Next, c.About = s.text(), s.next, about(r)

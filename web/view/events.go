@@ -190,9 +190,9 @@ func (l *EventList) row(r *journal.Record, course *Course) (wire.Event, bool) {
 		e.Verb, e.Text = "", describe(nil, r).does
 		if r.Kind == journal.Commanded {
 			e.Where, e.Own = "you", true
-		}
-		if course.gave(r) {
-			e.Where = "lesson"
+			if course.gave(r.At, r.Command.String()) {
+				e.Where = "lesson"
+			}
 		}
 	}
 	found := l.Find == "" || strings.Contains(strings.ToLower(e.Where+" "+e.Verb+" "+e.Text), l.Find)

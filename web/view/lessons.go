@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -50,12 +50,10 @@ func (c *Course) Learn(ids ...string) {
 	}
 }
 
-// gave reports whether a record is a command that the lesson gave, and not the person.
-func (c *Course) gave(r *journal.Record) bool {
-	return c != nil && c.Taken != nil && r.Kind == journal.Commanded &&
-		slices.ContainsFunc(c.Taken.Given, func(t world.Timed) bool {
-			return t.At == r.At && t.Command.String() == r.Command.String()
-		})
+// gave reports whether the lesson gave a command at an instant, and not the person.
+func (c *Course) gave(at sim.Time, command string) bool {
+	return c != nil && c.Taken != nil &&
+		slices.ContainsFunc(c.Taken.Given, func(t world.Timed) bool { return t.At == at && t.Command.String() == command })
 }
 
 // Furthest is the last step that the person may look at.

@@ -64,7 +64,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		Loads:    loads(w, &lens.Pace),
 		Grants:   grants(w),
 		Why:      why(run, lens),
-		Timeline: timeline(run),
+		Timeline: timeline(run, lens.Course),
 	}
 	f.Caption.Guide = guide(run, lens.Lesson)
 	if f.Lesson = lens.Course.state(); f.Lesson.ID != "" {

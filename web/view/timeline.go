@@ -1,6 +1,7 @@
 package view
 
 import (
+	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -12,7 +13,7 @@ const (
 )
 
 // timeline paints the whole branch, the part behind the instant shown included.
-func timeline(run *run.Run) wire.Timeline {
+func timeline(run *run.Run, course *Course) wire.Timeline {
 	h := run.Head()
 	t := wire.Timeline{End: int64(h.Now())}
 	spans := h.Observer().Timeline().Spans(h.Now())
@@ -26,7 +27,8 @@ func timeline(run *run.Run) wire.Timeline {
 	marks := h.Observer().Timeline().Marks()
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
-		t.Marks = append(t.Marks, wire.Mark{At: int64(m.At), Kind: m.Kind, Text: m.Text, Seq: m.Seq})
+		t.Marks = append(t.Marks, wire.Mark{At: int64(m.At), Kind: m.Kind, Text: m.Text, Seq: m.Seq,
+			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)})
 	}
 	writes := h.Observer().Timeline().Writes()
 	step := max(writes.Len()/writesMost, 1)

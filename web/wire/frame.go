@@ -405,8 +405,9 @@ type Span struct {
 
 // Mark is an instant worth jumping to.
 type Mark struct {
-	At   int64
-	Kind mark.Kind
-	Text string
-	Seq  uint64
+	At    int64
+	Kind  mark.Kind
+	Text  string
+	Seq   uint64
+	Yours bool // a command that is no fault, and that the person gave
 }
