@@ -2,7 +2,6 @@ package browser
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -16,6 +15,7 @@ import (
 func TestEveryVerbAnswers(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
+	s.advance("the members to be connected long enough for a change of members", func() bool { return s.now() > 6000 })
 	const lines = `document.getElementById('lines').childElementCount`
 	for _, v := range script.Verbs() {
 		if v.Category != script.Data && v.Category != script.Following && v.Category != script.Membership {
@@ -25,14 +25,13 @@ func TestEveryVerbAnswers(t *testing.T) {
 		before := drive.Eval[int](s.Page, lines)
 		s.command(text)
 		if v.Name == "watch" {
+			s.happened("watcher created")
 			s.command("put /pods/pod2 data2")
+			s.untilSaid("PUT\n/pods/pod2")
 		}
 		s.until("an answer to "+text, fmt.Sprintf("%s > %d", lines, before+1))
-		if strings.HasPrefix(text, "check perf") { // a minute of load, which the commands after it must not disturb
-			s.untilSaid("PASS: Throughput is")
-		}
 	}
-	s.said("PASS: Throughput is") // check perf was among them
+	s.said("PASS: Throughput is") // of check perf
 }
 
 // TestTxnIsTyped types a transaction at its prompts, list by list: none of its lines is a command.
