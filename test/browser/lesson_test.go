@@ -61,10 +61,11 @@ func TestLesson(t *testing.T) {
 // TestLessonByKeyboard takes a lesson that the address names, with keys alone.
 func TestLessonByKeyboard(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, "#lesson/S4", drive.Setting{})}
+	n := guided(t, "#lesson/S4", drive.Setting{})
 	n.See("#drawer .question", "Which side")
-	n.Press(" ")
 	n.asked("First choose an answer")
+	n.Press(" ")
+	n.said("First choose an answer")
 	n.Press("1")
 	n.See("#drawer .options [aria-pressed=true]", "two of the three")
 	n.Press("n")

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -26,18 +25,32 @@ func (n newcomer) press(selector, text string) {
 	n.ClickText(selector, text)
 }
 
-// asked waits until the guide asks for something, and until the text for screen readers says so.
+// guided opens a page that keeps what its guide and its text for screen readers have said: that may be over before a
+// test looks.
+func guided(t *testing.T, fragment string, setting drive.Setting) newcomer {
+	t.Helper()
+	setting.Before = `window.guided = [];
+		window.listen = () => guided.push(['#caption .guide', '#live'].map((s) => document.querySelector(s)?.textContent));
+		new MutationObserver(listen).observe(document, { subtree: true, childList: true, characterData: true });`
+	return newcomer{open(t, fragment, setting)}
+}
+
+// asked waits until the guide of a guided page has asked for something, after what it was last seen to ask, and the
+// text for screen readers has said so.
 func (n newcomer) asked(text string) {
 	n.t.Helper()
-	n.WaitFor(time.Minute, "the guide to say "+text, fmt.Sprintf(`
-		document.querySelector('#caption .guide').textContent.includes(%[1]q) &&
-		document.getElementById('live').textContent.includes(%[1]q)`, text))
+	n.Wait("the guide to say "+text, fmt.Sprintf(`(() => {
+		listen();
+		const at = guided.findIndex((both) => both.every((said) => said?.includes(%q)));
+		guided.splice(0, at < 0 ? guided.length : at + 1);
+		return at >= 0;
+	})()`, text))
 }
 
 // TestFirstMinute does what a visitor is led through, with the mouse; then loads the page again.
 func TestFirstMinute(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, "", drive.Setting{})}
+	n := guided(t, "", drive.Setting{})
 	n.See("#panel", "Take an etcd cluster apart.")
 	n.press("#panel button", "Guide me: Elect a leader")
 	n.asked("Press Play")
@@ -73,7 +86,7 @@ func TestFirstMinute(t *testing.T) {
 // is to be done next must not lie under it.
 func TestGuideIsInSightOnAPhone(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, three, drive.Setting{Phone: true})}
+	n := guided(t, three, drive.Setting{Phone: true})
 	n.untilLed()
 	n.command("crash " + n.leader())
 	n.untilLed()
@@ -95,7 +108,7 @@ func TestGuideIsInSightOnAPhone(t *testing.T) {
 // TestFirstMinuteByKeyboard does the first three steps without a mouse, by the texts for screen readers.
 func TestFirstMinuteByKeyboard(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, "", drive.Setting{})}
+	n := guided(t, "", drive.Setting{})
 	reach := func(text string) {
 		t.Helper()
 		n.fromTheTop()

@@ -262,13 +262,14 @@ func (s scope) more(group, item string) {
 	s.ClickText("#menu [role=menuitem]", item)
 }
 
-// play plays, by the button.
+// play plays, by the button. A lesson may have paused the run again by the time that it returns.
 func (s scope) play() {
 	s.t.Helper()
+	before := drive.Eval[string](s.Page, shown)
 	if !drive.Eval[bool](s.Page, playing) {
 		s.Click("#transport [data-a=toggle]")
 	}
-	s.Wait("it to play", playing)
+	s.Wait("it to play", fmt.Sprintf("%s || %s !== %q", playing, shown, before))
 }
 
 // pause stands still, by the button.

@@ -13,13 +13,18 @@ import (
 var stalls = os.Getenv("STALLS") != ""
 
 const (
-	stallEvery = 8           // one in so many steps is held up
-	stallMost  = time.Second // for so long at most
+	stallEvery = 8               // one in so many steps is held up,
+	stallMost  = time.Second     // for so long at most;
+	stallLong  = 6 * time.Second // one in as many of those for longer than a caption stays
 )
 
 // stall holds the test up now and then, while the page goes on.
 func stall() {
-	if stalls && rand.N(stallEvery) == 0 {
+	switch {
+	case !stalls || rand.N(stallEvery) != 0:
+	case rand.N(stallEvery) == 0:
+		time.Sleep(rand.N(stallLong))
+	default:
 		time.Sleep(rand.N(stallMost))
 	}
 }
