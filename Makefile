@@ -265,7 +265,7 @@ test-browser: chromium ## mouse and keyboard in Chromium
 		$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build' ./...
 
 .PHONY: browser-stress
-browser-stress: chromium ## the same, ROUNDS=20 times, with tests and pages held up at random (ONLY=Lesson: some of them)
+browser-stress: chromium ## the same, ROUNDS=20 times, with tests and pages held up at random (ONLY=Lesson: some)
 	@mkdir -p build
 	cd test/browser && STALLS=1 \
 		$(GO) test -timeout 0 -count=$(ROUNDS) -parallel 5 -run '$(ONLY)' -artifacts -outputdir '$(CURDIR)/build' .

@@ -6,8 +6,8 @@
 // pair_test.go; measure_test.go measures.
 //
 // What a command leads to depends on the instant at which it is given, and where Pause stops a run depends on the
-// machine. So a test that looks at outcomes never plays: led, until, happened and writes let simulated time pass in
-// steps, and its run is the same everywhere. A test that plays asks only for what holds at any instant.
+// machine. So a test that looks at outcomes does not press Play. It uses the helpers led, until, happened and writes,
+// which let simulated time pass in steps. A test that plays must ask only for what holds at any instant.
 package browser
 
 import (

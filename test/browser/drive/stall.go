@@ -13,9 +13,9 @@ import (
 var stalls = os.Getenv("STALLS") != ""
 
 const (
-	stallEvery = 8               // one in so many steps is held up,
-	stallMost  = time.Second     // for so long at most;
-	stallLong  = 6 * time.Second // one in as many of those for longer than a caption stays
+	stallEvery = 8               // one step in so many is held up; one of as many stalls is a long one
+	stallMost  = time.Second     // the limit of a stall
+	stallLong  = 6 * time.Second // the limit of a long one: more than a caption stays
 )
 
 // stall holds the test up now and then, while the page goes on.
