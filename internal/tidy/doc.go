@@ -1,9 +1,7 @@
-// Package tidy holds the house rules as tests: who may import whom, what keeps the core deterministic, and the style
-// that a reader can rely on. It has no code of its own besides its tests; `go test ./internal/tidy` runs them all.
+// Package tidy checks the project's rules for source code: which package may import which, what keeps the core
+// deterministic, and that docs and translations match the code. It consists of tests only; run them with
+// `go test ./internal/tidy`.
 //
-// Each rule is a function from parsed source to findings, and a finding names the replacement. The rules run over the
-// whole module, and over small offending sources that show that each of them can fail.
-//
-// Read policy_test.go first: it is the plan of the house as text. source_test.go loads the source; purity_test.go,
-// variable_test.go, style_test.go, shape_test.go and lines_test.go hold the rules; offence_test.go breaks them.
+// Each rule is a function from parsed source to findings. The rules run over the whole module, and over small samples
+// that show that each rule can fail. The import policy is in policy_test.go.
 package tidy

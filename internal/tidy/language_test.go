@@ -31,7 +31,7 @@ var (
 // composed begins the part of a catalog whose English stands nowhere in the source as a whole.
 const composed = "# Put together when the page runs"
 
-// TestCatalogs holds each translation of the interface against the source (ADR 28).
+// TestCatalogs holds each translation of the interface against the source.
 func TestCatalogs(t *testing.T) {
 	all, wanted := sourcePhrases(t)
 	for line := range strings.Lines(contentOf(t, "testdata/english.txt")) {
@@ -47,7 +47,7 @@ func TestCatalogs(t *testing.T) {
 	}
 	for _, name := range names {
 		if found := checkCatalog(contentOf(t, name), all, wanted); found != nil {
-			t.Errorf("static/%s (CONTRIBUTING.md, \"Translate a text\"):\n%s", filepath.Base(name), strings.Join(found, "\n"))
+			t.Errorf("static/%s (see CONTRIBUTING.md):\n%s", filepath.Base(name), strings.Join(found, "\n"))
 		}
 	}
 }

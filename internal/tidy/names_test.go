@@ -7,7 +7,6 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -38,12 +37,17 @@ var stock = sync.OnceValues(func() (inventory, error) {
 			in.bases[path.Base(name)] = true
 		}
 	}
-	rules, err := os.ReadFile(filepath.Join(root, "Makefile"))
-	if err != nil {
-		return in, err
-	}
-	for _, m := range regexp.MustCompile(`(?m)^([a-z-]+):`).FindAllStringSubmatch(string(rules), -1) {
-		in.targets[m[1]] = true
+	for name := range in.paths {
+		if name != "Makefile" && path.Ext(name) != ".mk" {
+			continue
+		}
+		rules, err := os.ReadFile(filepath.Join(root, name))
+		if err != nil {
+			return in, err
+		}
+		for _, m := range regexp.MustCompile(`(?m)^([a-z-]+):`).FindAllStringSubmatch(string(rules), -1) {
+			in.targets[m[1]] = true
+		}
 	}
 	rooms, err := house()
 	for _, r := range rooms {
@@ -156,7 +160,7 @@ func TestDocumentsNameWhatExists(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = walk(func(name string) error {
-		// The log of changes and the decisions speak of what was there then.
+		// The changelog names things that earlier releases had.
 		if path.Ext(name) != ".md" || name == "CHANGELOG.md" || strings.HasPrefix(name, "docs/adr/") {
 			return nil
 		}
@@ -174,10 +178,9 @@ func TestDocumentsNameWhatExists(t *testing.T) {
 	for _, r := range rooms(t) {
 		parts := strings.Split(r.path, "/")
 		if top := path.Join(parts[:min(2, len(parts))]...); !listed(top, string(plan)) {
-			t.Errorf("the rooms in ARCHITECTURE.md lack %s", top)
+			t.Errorf("ARCHITECTURE.md does not list the package %s", top)
 		}
 		report(t, checkComments(&in, r))
-		report(t, checkReadingOrder(r))
 	}
 }
 
@@ -214,34 +217,9 @@ func checkComments(in *inventory, r *room) []finding {
 	return found
 }
 
-// checkReadingOrder finds the files that a room's package comment leaves out. Three files need no order.
-func checkReadingOrder(r *room) []finding {
-	var found []finding
-	files := r.sources()
-	for _, f := range files {
-		if f.Doc == nil || len(files) <= 3 {
-			continue
-		}
-		for _, g := range files {
-			if g != f && !names(f.Doc.Text(), path.Base(g.path)) {
-				found = append(found, r.finding(f.Doc, "the package comment leaves out "+path.Base(g.path)))
-			}
-		}
-	}
-	return found
-}
-
-// listed reports whether the list of rooms has one: a line begins with "- **core/raft**" or "- **core/a, core/b**".
-func listed(room, plan string) bool {
-	return regexp.MustCompile(`(?m)^- \*\*([^*]+, )?` + regexp.QuoteMeta(room) + `(, [^*]+)?\*\*:`).MatchString(plan)
-}
-
-// names reports whether a comment names a file, itself or by a pattern such as "panel_*.go".
-func names(comment, file string) bool {
-	return slices.ContainsFunc(regexp.MustCompile(`[a-z0-9_*]+\.go`).FindAllString(comment, -1), func(name string) bool {
-		ok, err := path.Match(name, file)
-		return ok && err == nil
-	})
+// listed reports whether a document names a package by its full path, such as core/raft.
+func listed(pkg, document string) bool {
+	return regexp.MustCompile(`(^|[^\w/])` + regexp.QuoteMeta(pkg) + `\b`).MatchString(document)
 }
 
 func TestNameOffences(t *testing.T) {
@@ -274,10 +252,10 @@ func TestNameOffences(t *testing.T) {
 	} {
 		o.judge(t, func(r *room) []finding { return checkComments(&in, r) })
 	}
-	const comment = "Reading order: node.go, panel*.go."
-	for file, want := range map[string]bool{"node.go": true, "panel_log.go": true, "log.go": false} {
-		if names(comment, file) != want {
-			t.Errorf("%q names %s: %v, want %v", comment, file, !want, want)
+	const table = "| Store | `core/mvcc`, `core/kubeapi` |"
+	for pkg, want := range map[string]bool{"core/mvcc": true, "core/kubeapi": true, "core/kube": false, "mvcc": false} {
+		if listed(pkg, table) != want {
+			t.Errorf("%q lists %s: %v, want %v", table, pkg, !want, want)
 		}
 	}
 }

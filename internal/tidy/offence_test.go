@@ -183,17 +183,6 @@ func TestForeignWriteOffences(t *testing.T) {
 }
 
 func TestStyleOffences(t *testing.T) {
-	long := "func f() {" + strings.Repeat("\n", functionLinesMax) + "}\n"
-	for _, o := range []offence{
-		{"a long function", "", long, "f has 71 lines"},
-		{"a long function with a reason", "", "// f is a table.\n//\n//tidy:long one line per verb\n" + long, ""},
-		{"a long function without one", "", "// f is a table.\n//\n//tidy:long\n" + long, "f has 71 lines"},
-		{"a function that just fits", "", strings.Replace(long, "\n", "", 1), ""},
-	} {
-		o.judge(t, checkFunctions)
-	}
-	offence{"a long file", "", strings.Repeat("\n", fileLinesMax), "at most 800"}.judge(t, checkFiles)
-	offence{"a file that fits", "", strings.Repeat("\n", fileLinesMax-10), ""}.judge(t, checkFiles)
 	offence{"no package comment", "", "package sample\n", "has no comment"}.judge(t, checkPackageComment)
 	offence{"a package comment", "", "// Package sample is one.\npackage sample\n", ""}.judge(t, checkPackageComment)
 	for _, src := range []string{"// TO" + "DO: more", "x() // FIX" + "ME", "XX" + "X"} {

@@ -9,8 +9,8 @@ import (
 
 // policy is the plan of the house: "a, b < c, d" lets c and d import a and b. "x/..." is x and all below it.
 //
-// Do not change it to make a build pass. A wall that stands in the wrong place is moved by an ADR first (docs/adr),
-// then here.
+// A new package needs a line here. Before you allow an import against the direction of the layers in ARCHITECTURE.md,
+// try passing a value instead.
 //
 // Inside the module, what no line allows is forbidden, and a package that no line names does not belong to the house.
 // Of the packages outside, those that stand on the left of some line are only for those on its right; other modules
@@ -21,14 +21,14 @@ const policy = `
 core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi
-# What marks are of: the observer makes them, the page draws them (docs/adr/0012).
+# What marks are of: the observer makes them, the page draws them.
 core/mark < core/observer, core/executor, web/engine, web/wire, web/page
 core/version < cmd/etcdscope/..., internal/swarm, internal/tidy, web/engine, web/site
 
 # The machines of the protocol and of the store know neither each other nor the simulation.
 core/raft/... < core/raft/...
 core/mvcc     < core/watch, core/compact
-# etcd's API as values: whoever asks, answers, reads or prints speaks it (docs/adr/0006).
+# etcd's API as values: whoever asks, answers, reads or prints speaks it.
 core/mvcc     < core/api, core/script, core/ctl
 core/api      < core/etcd, core/client, core/kube, core/world, core/script, core/ctl, core/lesson
 core/sim.Time < core/watch, core/lease, core/compact, core/ctl, core/shell
@@ -37,7 +37,7 @@ core/sim.Time < core/watch, core/lease, core/compact, core/ctl, core/shell
 core/raft/..., core/mvcc, core/watch, core/lease, core/compact, core/sim < core/etcd
 core/etcd, core/mvcc, core/watch, core/sim                               < core/client
 
-# Kubernetes: its API as values, the machines that speak it, and what kubectl reads and prints (docs/adr/0019).
+# Kubernetes: its API as values, the machines that speak it, and what kubectl reads and prints.
 core/json                           < core/kubeapi, core/shell, core/ctl, core/yaml
 core/json, core/kubeapi, core/sim   < core/kube/..., core/reflector, core/rest, core/informer, core/kubectl
 core/json, core/kubeapi, core/sim   < core/actors, core/console
@@ -52,7 +52,7 @@ core/kube/..., core/reflector, core/rest, core/informer, core/kubectl, core/acto
 core/json                           < core/judge
 core/kubeapi                        < core/script, core/journal, core/observer, core/judge
 
-# How etcd's tools read a line, which is not the language's (docs/adr/0009).
+# How etcd's tools read a line, which is not the language's.
 core/cobra < core/script
 
 # The language knows time only. The checkers judge records: they must not believe what raft, mvcc or etcd believe.
@@ -72,7 +72,7 @@ core/monitor                                    < core/observer, core/fact, cmd/
 core/api, core/mvcc, core/compact, core/sim, core/etcd, core/client, core/script, core/ctl < core/workload
 core/workload                                                                              < core/console
 
-# The console has what is typed at clients and what comes of it; the world carries its outputs out (docs/adr/0015).
+# The console has what is typed at clients and what comes of it; the world carries its outputs out.
 core/api, core/watch, core/sim, core/client, core/script < core/console
 core/console                                             < core/world, web/engine
 
@@ -80,12 +80,11 @@ core/console                                             < core/world, web/engin
 core/raft/..., core/api, core/mvcc, core/watch, core/sim, core/etcd, core/client, core/check < core/judge
 core/judge                                                                                   < core/observer
 
-# The observer is shown what happens in a world, and passes it on to judge and monitor (docs/adr/0014).
+# The observer is shown what happens in a world, and passes it on to judge and monitor.
 core/raft/..., core/api, core/sim, core/etcd, core/client, core/script, core/check < core/observer
 core/observer                                                                      < core/world, web/engine
 
-# What a run is started with, and what happened in it. The world works with both; who only reads one needs no world
-# (docs/adr/0018).
+# What a run is started with, and what happened in it. The world works with both; who only reads one needs no world.
 core/raft, core/compact, core/sim, core/etcd, core/script             < core/config
 core/raft, core/sim, core/etcd, core/client, core/script              < core/journal
 core/config, core/journal < core/world, core/fact, core/run, core/executor, core/lesson, internal/..., cmd/..., test/...
@@ -109,22 +108,22 @@ core/raft, core/mvcc, core/sim, core/etcd, core/client, core/script, core/consol
 core/kubeapi                                                                                 < core/fact
 core/fact < core/run, core/executor, core/lesson, web/engine, cmd/..., internal/..., test/...
 
-# A run in time: it goes back to a world's keyframes, and the world does not know it (docs/adr/0013).
+# A run in time: it goes back to a world's keyframes, and the world does not know it.
 core/sim, core/script, core/world < core/run
 core/run                          < web/engine, web/panels
-# Scripts and goals are carried out on a run, or on a world alone (docs/adr/0016).
+# Scripts and goals are carried out on a run, or on a world alone.
 core/api, core/check, core/sim, core/script, core/world < core/executor
 core/executor                                           < web/engine, core/lesson
 
-# A run in the formats of other programs (docs/adr/0023).
+# A run in the formats of other programs.
 core/...                                                < core/export
 core/export                                             < web/engine
 
-# What a cluster must be like for what is expected of it: simulations of a store and of a world (docs/adr/0026).
+# What a cluster must be like for what is expected of it: simulations of a store and of a world.
 core/mvcc, core/config, core/script, core/sim, core/world < core/plan
 core/plan                                                 < web/engine
 
-# Runs that differ in one thing (docs/adr/0027).
+# Runs that differ in one thing.
 core/config, core/journal, core/client, core/script, core/sim, core/world, core/run < core/compare
 core/compare                                                                        < web/view, web/engine
 
@@ -133,14 +132,14 @@ core/...                                                               < web/vie
 core/world, core/lesson, core/script, core/check, core/sim, core/rule  < web/engine, web/site
 core/client, core/rng                                                  < web/engine
 core/script, core/sim, core/rule                                       < web/link, web/wire, web/scene, web/page
-# The pace of the play is found in the journal, as what is drawn is (docs/adr/0011).
+# The pace of the play is found in the journal, as what is drawn is.
 core/...                                                           < web/pace
 web/pace                                                           < web/view, web/engine
 web/wire                                                           < web/view, web/scene, web/engine, web/page, web/site
 web/link                                                               < web/engine, web/page, web/site
 web/view                                                               < web/engine, web/site
 web/scene                                                              < web/engine, web/page, web/site
-# A class: a room that follows a run, wherever its network is (docs/adr/0024).
+# A class: a room that follows a run, wherever its network is.
 web/wire                                                               < web/class
 web/class                                                              < web/page, web/site, wasm/edge
 # A run at one moment, as a picture.
@@ -244,7 +243,7 @@ func checkImports(list []grant, r *room) []finding {
 	if len(sources) > 0 && !slices.ContainsFunc(list,
 		func(g grant) bool { return matches(g.what, r.path) || matches(g.whom, r.path) }) {
 		found = append(found, r.finding(sources[0].File, "the import policy does not name "+r.path+
-			": give it a room in internal/tidy, by an ADR"))
+			": add it to the policy in internal/tidy/policy_test.go"))
 	}
 	for _, f := range sources {
 		for i, name := range importsOf(f) {
@@ -273,7 +272,7 @@ func checkImport(list []grant, r *room, f file, name string) string {
 		}
 	}
 	return r.path + " may not import " + what +
-		": pass values up instead, or move the wall by an ADR and internal/tidy's policy"
+		": pass values up instead, or change the policy in internal/tidy/policy_test.go"
 }
 
 // checkTimeOnly looks at what a file uses of a package that it may import for its time.

@@ -38,9 +38,8 @@ func (f finding) String() string { return f.pos.String() + ": " + f.msg }
 // file is a Go file of the module.
 type file struct {
 	*ast.File
-	path  string // from the root: "core/raft/node.go"
-	lines int
-	test  bool
+	path string // from the root: "core/raft/node.go"
+	test bool
 }
 
 // room is a directory with Go files: a package, without the module's name in front of it.
@@ -140,7 +139,7 @@ func (r *room) add(name string, src []byte) error {
 	if err != nil {
 		return err
 	}
-	r.files = append(r.files, file{f, name, bytes.Count(src, []byte("\n")), strings.HasSuffix(name, "_test.go")})
+	r.files = append(r.files, file{f, name, strings.HasSuffix(name, "_test.go")})
 	return nil
 }
 

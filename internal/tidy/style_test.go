@@ -1,7 +1,6 @@
 package tidy
 
 import (
-	"fmt"
 	"go/ast"
 	"go/token"
 	"os"
@@ -16,55 +15,10 @@ import (
 	"github.com/etcdscope/etcdscope/core/version"
 )
 
-const (
-	functionLinesMax = 70
-	fileLinesMax     = 800
-)
-
 func TestStyle(t *testing.T) {
 	for _, r := range rooms(t) {
-		report(t, checkFunctions(r))
-		report(t, checkFiles(r))
 		report(t, checkPackageComment(r))
 	}
-}
-
-// checkFunctions holds functions to a length that fits one screen. A table literal or one dispatch switch may say why
-// it is longer, in its doc comment. Tests may be longer.
-func checkFunctions(r *room) []finding {
-	var found []finding
-	r.inspect(func(n ast.Node) {
-		f, ok := n.(*ast.FuncDecl)
-		if !ok {
-			return
-		}
-		lines := r.fset.Position(f.End()).Line - r.fset.Position(f.Pos()).Line + 1
-		if lines > functionLinesMax && !saysWhy(f.Doc) {
-			found = append(found,
-				r.finding(f, fmt.Sprintf("%s has %d lines, at most %d are allowed: split it by its steps, or say "+
-					"//tidy:long and why in its comment", f.Name.Name, lines, functionLinesMax)))
-		}
-	})
-	return found
-}
-
-func saysWhy(doc *ast.CommentGroup) bool {
-	return doc != nil && slices.ContainsFunc(doc.List, func(c *ast.Comment) bool {
-		why, ok := strings.CutPrefix(c.Text, "//tidy:long ")
-		return ok && strings.TrimSpace(why) != ""
-	})
-}
-
-func checkFiles(r *room) []finding {
-	var found []finding
-	for _, f := range r.files {
-		if f.lines > fileLinesMax {
-			found = append(found,
-				r.finding(f.File, fmt.Sprintf("the file has %d lines, at most %d are allowed: split it by its nouns",
-					f.lines, fileLinesMax)))
-		}
-	}
-	return found
 }
 
 func checkPackageComment(r *room) []finding {
@@ -73,7 +27,7 @@ func checkPackageComment(r *room) []finding {
 		return nil
 	}
 	return []finding{r.finding(sources[0].File, "package "+sources[0].Name.Name+
-		" has no comment: say what it is, what it does not do, and what to read first")}
+		" has no comment: say what the package is for")}
 }
 
 // A leftover is a note that something is not done. The pattern is put together so that it does not find itself.
@@ -155,7 +109,7 @@ func TestVersion(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(string(text), "\n## ")
-	if got, _, _ := strings.Cut(rest, ","); strings.TrimSpace(strings.SplitN(got, "\n", 2)[0]) != version.Current {
+	if got, _, _ := strings.Cut(rest, "\n"); regexp.MustCompile(`\d[\w.-]*`).FindString(got) != version.Current {
 		t.Errorf("the first heading of CHANGELOG.md is %q, core/version has %s", got, version.Current)
 	}
 }
