@@ -174,10 +174,26 @@ core/rule                                < internal/tidy
 core/..., test/ablation/...              < test/ablation/...
 core/..., internal/runner, internal/swarm, test/mutants/... < test/mutants/...
 
+# The server, and the files that it serves. cmd/devserver adds rebuilding to it.
+web/class, web/site, web/still, web/link, core/version, internal/serve < internal/server
+github.com/coder/websocket, github.com/ncruces/go-sqlite3/...          < internal/server
+github.com/prometheus/client_golang/..., github.com/gofrs/flock        < internal/server
+internal/server, internal/serve, internal/bundle                       < cmd/devserver, cmd/etcdscope/..., cmd/poster
+github.com/mdp/qrterminal/v3, github.com/pkg/browser, golang.org/x/term < cmd/etcdscope/...
+internal/build, web/poster                                             < cmd/devserver, internal/bundle
+internal/wasmstrip/...                                                 < internal/wasmstrip/..., internal/bundle
+core/script, core/sim, core/version, internal/runner, internal/serve   < internal/bundle
+web/link, web/scene, web/still, github.com/andybalholm/brotli          < internal/bundle
+github.com/gofrs/flock                                                 < internal/bundle
+web/class, web/site, web/wire, github.com/coder/websocket              < internal/classtest
+web/class, web/site, web/still, github.com/coder/websocket             < cmd/devserver
+github.com/ncruces/go-sqlite3/..., github.com/prometheus/client_golang/... < cmd/devserver
+
 # The browser, the network and the database are reached through these doors only.
 syscall/js, honnef.co/go/js/dom/v2       < web/page, wasm, wasm/edge
 net/http                                 < web/site, internal/serve, internal/sitetest, wasm/edge
-database/sql                             < web/site, wasm/edge
+net/http                                 < internal/server, internal/classtest, cmd/devserver
+database/sql                             < web/site, wasm/edge, internal/server, cmd/devserver
 github.com/syumai/workers/...            < wasm/edge
 `
 

@@ -1,6 +1,6 @@
 module github.com/etcdscope/etcdscope/wasm/edge
 
-go 1.26
+go 1.26.0
 
 toolchain go1.26.8
 
@@ -14,8 +14,8 @@ require (
 	github.com/vmihailenco/msgpack/v5 v5.4.1 // indirect
 	github.com/vmihailenco/tagparser/v2 v2.0.0 // indirect
 	golang.org/x/image v0.45.0 // indirect
-	golang.org/x/sys v0.47.0 // indirect
-	golang.org/x/text v0.41.0 // indirect
+	golang.org/x/sys v0.51.0 // indirect
+	golang.org/x/text v0.44.0 // indirect
 )
 
 replace github.com/etcdscope/etcdscope => ../..
