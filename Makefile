@@ -47,9 +47,8 @@ exports: node ## exported runs at the parsers of those who read them: Mermaid, E
 		node read.js ../../build/etcdscope ../scripts/*.etcd
 
 .PHONY: screenshot
-screenshot: pictures ## take the pictures of README from the running page
+screenshot: chromium ## retake the README's screenshot
 	cd test/browser && $(GO) run ./screenshot -o ../../docs/screenshot.png
-	cp build/ui/first.png build/ui/kubectl.png build/ui/phone.png build/ui/lesson.png docs/
 
 .PHONY: pictures
 pictures: chromium ## take a picture of each state of the page into build/ui/: look at them (ONLY=kube: of some)
@@ -75,8 +74,8 @@ quick: fmt-check ## for the inner loop, under 60 s: vet, all but the slow packag
 	$(GO) test -run 'TestGolden' ./core/world
 
 .PHONY: lint
-lint: ## staticcheck for both systems, and functions that nothing reaches (the tools are downloaded)
-	.ci/lint.sh
+lint: node ## run the linters and the API check, installing them if needed (ONLY="go js types workflows api")
+	@.ci/lint.sh $(ONLY)
 
 .PHONY: race
 race: ## the race detector over what runs natively (needs a C compiler)

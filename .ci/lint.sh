@@ -1,27 +1,128 @@
 #!/usr/bin/env bash
-# staticcheck for both systems that the code is compiled for, then functions that neither a program nor a test reaches.
-# What only another module of this repository uses (test, cmd, wasm/edge) is reached, too.
+# lint.sh [go] [js] [types] [workflows] [api] runs the named checks, or all of them, and installs the tools they need.
+#
+# The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
+# 9bb85aa4, which predate the linters; never add to it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
-deadcode=golang.org/x/tools/cmd/deadcode@v0.52.0
+root=$PWD
+older=.ci/lint/older-files.txt
+golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+actionlint=github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
 
-go run "$staticcheck" -matrix ./... <<'MATRIX'
-native:
-js: GOOS=js GOARCH=wasm
-MATRIX
+# new_files PATTERN... prints the matching files that are not in the list, whether or not they are committed.
+new_files() {
+	git ls-files --cached --others --exclude-standard -- "$@" | { grep -vxFf "$older" || true; } |
+		while read -r file; do if [ -f "$file" ]; then echo "$file"; fi; done
+}
 
-tools=$(mktemp -d)
-trap 'rm -rf "$tools"' EXIT
-GOBIN=$tools go install "$deadcode"
-native=$("$tools/deadcode" -test ./... | sort)
-browser=$(GOOS=js GOARCH=wasm "$tools/deadcode" ./wasm | sort)
-failed=0
-while read -r where _ _ name; do
-	last=${name##*.}
-	if [ -n "$name" ] && ! git grep -qw -- "$last" test cmd wasm/edge; then
-		echo "$where $name is reached by no program and no test"
-		failed=1
+# go_tool PACKAGE@VERSION prints the path of the program, building it on first use.
+go_tool() {
+	local dir=$root/.cache/tools/${1##*/} name=${1##*/}
+	[ -x "$dir/${name%@*}" ] || GOBIN=$dir go install "$1" >&2 || return
+	echo "$dir/${name%@*}"
+}
+
+npm_tools() {
+	cmp -s .ci/lint/package-lock.json .ci/lint/node_modules/.installed && return
+	(cd .ci/lint && npm ci --no-fund --no-audit --ignore-scripts && cp package-lock.json node_modules/.installed)
+}
+
+# module_of DIR prints the directory of the Go module that contains DIR.
+module_of() {
+	if [ -f "$1/go.mod" ]; then echo "$1"; else module_of "$(dirname "$1")"; fi
+}
+
+# compiled GOOS GOARCH DIR prints the files of a package, tests included, that are compiled for that platform.
+compiled() {
+	local tags
+	tags=$(sed -n 's/.*build-tags: \[\(.*\)\]/\1/p' .ci/lint/golangci.yml | tr -d ' ')
+	(cd "$3" && GOOS=$1 GOARCH=$2 go list -e -find -tags "$tags" \
+		-f '{{join .GoFiles " "}} {{join .TestGoFiles " "}} {{join .XTestGoFiles " "}}' .) |
+		tr -s ' ' '\n' | sed "/^$/d; s|^|$3/|"
+}
+
+# plan_go prints "GOOS GOARCH MODULE FLAG PACKAGE" for each package with a new file and each platform to lint it on:
+# this machine's, and any other that compiles additional files of the package.
+plan_go() {
+	local dir module platform files flag
+	for dir in $(new_files '*.go' | xargs -r -n1 dirname | sort -u); do
+		module=$(module_of "$dir")
+		for platform in "$(go env GOHOSTOS GOHOSTARCH | xargs)" "js wasm" "linux amd64" "darwin arm64" "windows amd64"; do
+			# shellcheck disable=SC2086 # two words
+			files=$(compiled $platform "$dir")
+			[ -n "$files" ] && grep -qvxFf "$scratch/covered" <<<"$files" || continue
+			echo "$files" >>"$scratch/covered"
+			# Shared code that only the browser's files call looks unused everywhere else.
+			flag=--enable=unused
+			if [ "$platform" != "js wasm" ] && compgen -G "$dir/*_js.go" >/dev/null; then flag=--disable=unused; fi
+			echo "$platform $module $flag $root/$dir"
+		done
+	done
+}
+
+check_go() {
+	local tool os arch module flag dir packages status=0
+	tool=$(go_tool "$golangci")
+	{ cat .ci/lint/golangci.yml; sed 's/\./\\./g; s/.*/      - ^&$/' "$older"; } >"$scratch/golangci.yml"
+	: >"$scratch/covered"
+	plan_go >"$scratch/plan"
+	if new_files '*.go' | grep -vxFf "$scratch/covered"; then
+		echo "no build includes the files above: add their build tag to .ci/lint/golangci.yml"
+		status=1
 	fi
-done < <(comm -12 <(echo "$native") <(echo "$browser"); grep '_js\.go:' <<<"$browser" || true)
-exit "$failed"
+	while read -r os arch module flag; do
+		echo "golangci-lint: module $module for $os/$arch"
+		packages=()
+		while read -r _ _ _ _ dir; do packages+=("$dir"); done < <(grep -F "$os $arch $module $flag " "$scratch/plan")
+		(cd "$module" && GOOS=$os GOARCH=$arch "$tool" run -c "$scratch/golangci.yml" "$flag" "${packages[@]}") || status=1
+	done < <(cut -d' ' -f1-4 "$scratch/plan" | sort -u)
+	return $status
+}
+
+check_js() {
+	npm_tools
+	new_files '*.js' '*.mjs' '*.cjs' |
+		xargs -r .ci/lint/node_modules/.bin/eslint --max-warnings 0 -c .ci/lint/eslint.config.mjs
+}
+
+# tsc also reports on older files that a new file imports; those reports are dropped.
+check_types() {
+	local files config=.ci/lint/node_modules/tsconfig.json
+	npm_tools
+	files=$(new_files '*.js' '*.mjs' '*.cjs' '*.ts' ':!test/' ':!*/testdata/*' ':!*.test.*' | sed 's|.*|"../../../&"|')
+	echo "{\"extends\": \"../tsconfig.json\", \"files\": [$(paste -sd, - <<<"$files")]}" >"$config"
+	.ci/lint/node_modules/.bin/tsc -p "$config" --pretty false >"$scratch/tsc" && return
+	[ -s "$scratch/tsc" ]
+	awk -F'(' 'NR == FNR { older[$0]; next } /^[^ ]/ { skip = $1 in older } !skip { print; bad = 1 } END { exit bad }' \
+		"$older" "$scratch/tsc"
+}
+
+check_workflows() {
+	local tool
+	tool=$(go_tool "$actionlint")
+	"$tool"
+}
+
+check_api() {
+	if git ls-tree -r --name-only 9bb85aa4 | grep -vxFf - "$older"; then
+		echo "$older may only list files of commit 9bb85aa4, which does not have the files above"
+		return 1
+	fi
+	.ci/apidiff.sh
+}
+
+[ $# -gt 0 ] || set -- go js types workflows api
+failed=()
+for check in "$@"; do
+	[ "$(type -t "check_$check")" = function ] || { echo "usage: $0 [go] [js] [types] [workflows] [api]" >&2; exit 2; }
+	echo "lint: $check"
+	# Not `check || ...`: that would turn off set -e inside the check.
+	set +e
+	(set -e; "check_$check")
+	[ $? -eq 0 ] || failed+=("$check")
+	set -e
+done
+[ ${#failed[@]} -eq 0 ] || { echo "lint failed: ${failed[*]}"; exit 1; }
