@@ -124,7 +124,7 @@ func read(file string) (scenario, error) {
 		return scenario{}, err
 	}
 	w := r.Run().World
-	run := link.Run{Model: version.Current, At: w.Now()}
+	run := link.Run{Model: version.Model, At: w.Now()}
 	cfg := w.Config()
 	for _, p := range cfg.Pairs() {
 		run.Config = append(run.Config, link.Pair(p))

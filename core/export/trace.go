@@ -55,7 +55,7 @@ func (r *Run) header() string {
 		}
 	}
 	return json.Fill(`{"format":$,"version":#,"model":$,"config":#,"seed":#,"tape":#,"end_us":#}`, traceFormat,
-		strconv.Itoa(TraceVersion), version.Current, config.Compact(), number(r.Config.Seed), tape.Compact(), number(r.To))
+		strconv.Itoa(TraceVersion), version.Model, config.Compact(), number(r.Config.Seed), tape.Compact(), number(r.To))
 }
 
 // line writes a record.

@@ -1,9 +1,14 @@
-// Package version is the one place that names the version of etcdscope. The first heading of CHANGELOG.md names it too,
-// and a test of internal/tidy compares them.
+// Package version names the release of etcdscope and the version of the model that it simulates.
 package version
 
-// Current is the version that this source is, or becomes when it is released.
-const Current = "0.1"
+// Current is the release that this source is or will become, as a semantic version. The first heading of CHANGELOG.md
+// names it too, and a test of internal/tidy compares them.
+const Current = "0.2.0"
 
-// ScriptHeader begins the first line of a script that a program wrote; the version follows.
+// Model is the version of the simulated behavior. Links, saved runs, traces and generated scripts record it. Releases
+// with the same Model replay every run identically, so it changes only when a correction changes an existing run.
+// docs/compatibility.md has the rule, and test/compat enforces it.
+const Model = "0.1"
+
+// ScriptHeader begins the first line of a script that a program wrote; Model follows.
 const ScriptHeader = "# etcdscope "

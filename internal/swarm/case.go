@@ -52,7 +52,7 @@ func (f *Failure) Error() string { return f.Rule + ": " + f.Text }
 // since.
 func (f *Failure) Script(c Case, command string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\n# Found by: %s\n# %s\n", version.ScriptHeader+version.Current, command,
+	fmt.Fprintf(&b, "%s\n# Found by: %s\n# %s\n", version.ScriptHeader+version.Model, command,
 		strings.ReplaceAll(f.Error(), "\n", "\n# "))
 	b.WriteString("config")
 	for _, p := range c.Config.Pairs() {

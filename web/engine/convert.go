@@ -12,7 +12,7 @@ import (
 
 // linkOf is a run as a link holds it, without a moment.
 func linkOf(cfg config.Config, tape []world.Timed) link.Run {
-	l := link.Run{Model: version.Current}
+	l := link.Run{Model: version.Model}
 	cfg.Memory = 0 // another machine has another
 	for _, p := range cfg.Pairs() {
 		l.Config = append(l.Config, link.Pair(p))
