@@ -1,0 +1,114 @@
+// Package wording_test proves that messages can be reworded: it compiles the simulator with all of them changed, and
+// checks that no hash moves and that a trace in the original wording still imports.
+package wording_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/core/export"
+	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
+)
+
+// verbatim lists the files whose phrases are not ours to reword, by the start of their path below core.
+var verbatim = strings.Fields(os.Getenv("V"))
+
+// twoWords finds the space inside a phrase. A literal without one is a name, a key or a flag.
+var twoWords = regexp.MustCompile(`([a-z,:]) ([a-zA-Z%]|$)|^ ([a-z])`)
+
+// reword changes the length and content of every phrase in a Go file, and returns how many it changed.
+func reword(path string) (source []byte, changed int, err error) {
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, path, nil, parser.ParseComments)
+	if err != nil {
+		return nil, 0, err
+	}
+	ast.Inspect(file, func(n ast.Node) bool {
+		if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
+			if text, _ := strconv.Unquote(lit.Value); twoWords.MatchString(text) {
+				lit.Value = strconv.Quote(twoWords.ReplaceAllString(text, "$1 reworded $2$3"))
+				changed++
+			}
+		}
+		return true
+	})
+	var out bytes.Buffer
+	err = format.Node(&out, files, file)
+	return out.Bytes(), changed, err
+}
+
+// rewordCore writes an overlay for the go command in which core is reworded, and returns its path.
+func rewordCore(t *testing.T) string {
+	t.Helper()
+	core, err := filepath.Abs("../../../core")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir, replace, phrases := t.TempDir(), map[string]string{}, 0
+	err = fs.WalkDir(os.DirFS(core), ".", func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") ||
+			slices.ContainsFunc(verbatim, func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {
+			return err
+		}
+		path := filepath.Join(core, name)
+		source, changed, err := reword(path)
+		if err != nil {
+			return err
+		}
+		phrases += changed
+		replace[path] = filepath.Join(dir, fmt.Sprint(len(replace), ".go"))
+		return os.WriteFile(replace[path], source, 0o644)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%d phrases are reworded", phrases)
+	overlay, err := json.Marshal(map[string]any{"Replace": replace})
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "overlay.json")
+	if err := os.WriteFile(path, overlay, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func TestRewordingChangesNoRun(t *testing.T) {
+	w, err := ledger.Replay("#v=1&members=3&preset=article&seed=7&t=4000000&a=1000000+put+color+red;1100000+crash+n1;" +
+		"1200000+get+color+--endpoint+n1;1300000+drop+m1;1400000+split+n2+%7C+n3")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var trace, reworded, changed bytes.Buffer
+	if err := export.Trace(&trace, export.Of(w)); err != nil {
+		t.Fatal(err)
+	}
+	probe := exec.Command("go", "run", "-overlay", rewordCore(t), "./testdata/probe",
+		"../testdata/models/"+version.Model+".txt")
+	probe.Stdin, probe.Stdout, probe.Stderr = &trace, &changed, &reworded
+	if err := probe.Run(); err != nil {
+		t.Errorf("with reworded messages: %v\n%.2000s", err, &reworded)
+	}
+	if changed.Len() > 0 {
+		t.Errorf("the wording of a message is part of a hash:\n%s", &changed)
+	}
+	if !strings.Contains(reworded.String(), " reworded ") {
+		t.Error("the probe wrote its trace in the original wording, so the test has proved nothing")
+	}
+}
