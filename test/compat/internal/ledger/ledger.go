@@ -109,15 +109,19 @@ func Replay(fragment string) (*world.World, error) {
 // Trail combines the state hashes of many moments of a run. A link can be made at any moment, and the final hash does
 // not cover state that exists only while something is under way, such as an open request or a running shell.
 func Trail(fragment string) (string, error) {
-	const turnsPerSample, samples = 5, 4000
+	const turnsMax = 20_000
 	w, run, err := start(fragment)
 	if err != nil {
 		return "", err
 	}
+	// Most of that state follows a command, so the samples are dense after each one and then thin out.
 	var trail uint64
-	for i, done := 0, false; i < samples && !done && w.Broken() == nil; i++ {
-		done = w.Advance(run.At, turnsPerSample)
+	for gap, commands, done := 1, 0, false; w.Turn() < turnsMax && !done && w.Broken() == nil; gap++ {
+		done = w.Advance(run.At, gap)
 		trail = rng.Mix(trail, w.Hash())
+		if n := len(w.Commanded()); n > commands {
+			gap, commands = 0, n
+		}
 	}
 	return export.Hash(trail), nil
 }
