@@ -45,6 +45,7 @@ type Event struct {
 	Endpoint  sim.Host   // of the last two
 	Until     sim.Time
 	Text      string
+	Code      uint64 // of Printed: see TextCode
 }
 
 // Output is what an input led to.

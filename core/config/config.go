@@ -294,8 +294,6 @@ func (c *Config) Hash() uint64 {
 		rng.Bit(k.InitialCorruptCheck), uint64(k.CorruptCheckTime), rng.Bit(k.CompactHashCheck),
 		uint64(k.CompactHashCheckTime),
 		uint64(c.ProgressNotify))
-	if c.SharedPort { // younger than many links, whose hashes stay as they are
-		h = rng.Mix(h, 1)
-	}
-	return h
+	// Later settings are folded in like this one, so that runs without them keep their digests.
+	return rng.Optional(h, 0, rng.Bit(c.SharedPort))
 }

@@ -129,7 +129,7 @@ func (t serving) input(input func(s *kube.Server, now sim.Time, out *kube.Output
 	input(s.Server, t.Now, &out)
 	for i := range out.Events {
 		if text := out.Events[i].Sentence(); text != "" {
-			t.step(Log{Text: text})
+			t.step(Log{Text: text, Code: out.Events[i].Code()})
 		}
 	}
 	for i := range out.Asks {

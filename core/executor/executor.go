@@ -170,7 +170,11 @@ func (x *Executor) command(s script.Statement, c script.Command) bool {
 	}
 	err := x.run.Do(c)
 	if err != nil {
-		x.check(Check{Pos: s.Where(), Text: c.String(), Seen: err.Error()})
+		seen := err.Error()
+		if world.IsMissingMessage(err) {
+			seen += "; if this script used to work, the model has changed since and its messages have other numbers now"
+		}
+		x.check(Check{Pos: s.Where(), Text: c.String(), Seen: seen})
 	}
 	return err == nil
 }

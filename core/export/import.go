@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -97,7 +98,7 @@ func (t *trace) header() (*Run, error) {
 	}
 	t.model = h.Get("model").Text
 	if v, ok := h.Get("version").Number(); !ok || v < 1 || v > TraceVersion {
-		return nil, t.fail(fmt.Sprintf("the trace has version %s, written by etcdscope %s, and etcdscope %s reads version %d",
+		return nil, t.fail(fmt.Sprintf("the trace has version %s (model %s), and etcdscope %s reads version %d",
 			h.Get("version").Compact(), t.model, version.Current, TraceVersion))
 	}
 	settings := h.Get("config")
@@ -130,24 +131,45 @@ func instant(v json.Value) (sim.Time, bool) {
 }
 
 // compare holds the next line to what the replay says, of a record or, without one, at the end. The order of
-// fields does not matter.
+// fields does not matter, and neither does the wording of messages.
 func (t *trace) compare(want string, rec *journal.Record) error {
 	got, err := t.read(want)
 	if err != nil || got.Kind == json.IsNull {
 		return err
 	}
 	now, _ := json.Parse(want)
-	for _, key := range append(now.Keys, got.Keys...) {
-		if had, has := got.Get(key), now.Get(key); !had.Equal(has) {
+	for _, key := range comparedKeys {
+		if had, has := got.Get(key), now.Get(key); !fact(key, had).Equal(fact(key, has)) {
 			text := fmt.Sprintf("%s is %s in the trace, and %s in the replay", key, had.Compact(), has.Compact())
 			if rec != nil {
 				text += fmt.Sprintf(", where %v %s %s", rec.Where, rec.Verb(), rec.Detail())
 			}
-			if t.model != version.Current {
-				text += fmt.Sprintf(" (the trace was made with etcdscope %s, and this is %s)", t.model, version.Current)
-			}
-			return t.fail(text)
+			return t.fail(text + t.modelNote())
 		}
 	}
 	return nil
+}
+
+// comparedKeys are the fields of a version 1 trace that say what happened. "verb" and "detail" say it again for people,
+// and a field that is added later is missing from older traces, so none of those is compared.
+var comparedKeys = [...]string{"seq", "cause", "turn", "at_us", "where", "kind", "rule", "message", "from", "to",
+	"due_us", "records", "journal_hash", "state_hash", "violation"}
+
+// fact returns a field without its wording. A violation is the name of a rule, a colon and a sentence.
+func fact(key string, v json.Value) json.Value {
+	if key == "violation" {
+		v.Text, _, _ = strings.Cut(v.Text, ":")
+	}
+	return v
+}
+
+// modelNote explains a difference if another model made the trace.
+func (t *trace) modelNote() string {
+	switch t.model {
+	case version.Model:
+		return ""
+	case "":
+		return " (the model has changed since this trace was made)"
+	}
+	return fmt.Sprintf(" (the model has changed since this trace was made: from %s to %s)", t.model, version.Model)
 }

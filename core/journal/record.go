@@ -59,7 +59,7 @@ func (r *Record) fold(h uint64) uint64 {
 	case AtClient:
 		if r.Client.Kind >= client.Queued {
 			h = rng.Mix(h, uint64(r.Client.Endpoint))
-			return rng.Mix(h, uint64(r.Client.Kind)<<56^r.Client.Task<<8^uint64(len(r.Client.Text)))
+			return rng.Mix(h, uint64(r.Client.Kind)<<56^r.Client.Task<<8^r.Client.TextCode())
 		}
 		if r.Client.Kind >= client.WatchCalled {
 			x := &r.Client.Watch

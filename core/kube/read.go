@@ -111,11 +111,11 @@ func (s *Server) list(now sim.Time, c *call, out *Output) {
 	_, held := store.At(o.version)
 	switch {
 	case o.exact && o.single(c.req.Resource):
-		s.turn(c, "one object at a version", out)
+		s.turn(c, directSingle, out)
 	case o.exact && !held && o.version <= store.Version():
-		s.turn(c, "the version is older than what the cache remembers", out)
+		s.turn(c, directTooOld, out)
 	case !ready && o.limit > 0 && !o.Filters():
-		s.turn(c, "the cache is not ready", out)
+		s.turn(c, directNotReady, out)
 	case !ready:
 		s.refuse(c, store.Unready(now), out)
 	case o.again || !o.given && !o.exact:
@@ -269,7 +269,7 @@ func (s *Server) listed(c *call, out *Output) {
 	if c.exact {
 		held := false
 		if objects, held = store.At(c.version); !held {
-			s.turn(c, "the version is older than what the cache remembers", out)
+			s.turn(c, directTooOld, out)
 			return
 		}
 		version = c.version

@@ -94,7 +94,7 @@ func (s *Server) late(c *call, out *Output) {
 		s.refuse(c, &kubeapi.Status{Code: 429, Reason: kubeapi.TooManyRequests, RetryAfter: 1, Message: status.Message}, out)
 	case c.step == stepListed && !c.given && !c.exact:
 		s.counts.Fallbacks++
-		s.turn(c, "the cache lags", out)
+		s.turn(c, directLags, out)
 	default:
 		s.refuse(c, status, out)
 	}

@@ -1,52 +1,79 @@
 package kube
 
 import (
-	"fmt"
-
+	"github.com/etcdscope/etcdscope/core/internal/logline"
 	"github.com/etcdscope/etcdscope/core/kube/cache"
 )
 
 // Sentence returns what has happened, as the server would write it to its log; "" if that is routine.
-func (e *Event) Sentence() string {
+func (e *Event) Sentence() string { return e.logLine().Text }
+
+// Code stands in for Sentence in the hash of a run. It stays the same when the sentence is reworded.
+func (e *Event) Code() uint64 { return e.logLine().Code }
+
+func (e *Event) logLine() logline.Line {
 	of := e.Resource.Names().Plural
 	switch e.Kind {
 	case Cached:
-		if text := cached(&e.Cache); text != "" {
-			return "cache of " + of + ": " + text
+		if line := cached(&e.Cache); line.Text != "" {
+			return logline.New(11, "cache of %s: %s", of, line)
 		}
 	case Waits:
-		return fmt.Sprintf("a read of %s waits until the cache has reached version %d", of, e.Version)
+		return logline.New(53, "a read of %s waits until the cache has reached version %d", of, e.Version)
 	case Lags:
-		return fmt.Sprintf("the cache of %s has not reached version %d within 3 s", of, e.Version)
+		return logline.New(49, "the cache of %s has not reached version %d within 3 s", of, e.Version)
 	case Direct:
-		return "a read of " + of + " goes to etcd: " + e.Text
+		return logline.New(25, "a read of %s goes to etcd: %s", of, logline.Line{Text: e.Text, Code: directCode(e.Text)})
 	case Repeated:
-		return fmt.Sprintf("a write of %s begins anew: somebody has changed the object at version %d", of, e.Version)
+		return logline.New(68, "a write of %s begins anew: somebody has changed the object at version %d", of, e.Version)
 	}
-	return ""
+	return logline.Line{}
 }
 
-func cached(e *cache.Event) string {
+// Why a read goes to etcd.
+const (
+	directSingle   = "one object at a version"
+	directTooOld   = "the version is older than what the cache remembers"
+	directLags     = "the cache lags"
+	directNotReady = "the cache is not ready"
+)
+
+// directCode numbers these reasons. Existing digests contain the numbers.
+func directCode(why string) uint64 {
+	switch why {
+	case directSingle:
+		return 23
+	case directTooOld:
+		return 50
+	case directLags:
+		return 14
+	case directNotReady:
+		return 22
+	}
+	return 0
+}
+
+func cached(e *cache.Event) logline.Line {
 	switch e.Kind {
 	case cache.Filled:
-		return fmt.Sprintf("filled at version %d, with %d objects", e.Version, e.Count)
+		return logline.New(33, "filled at version %d, with %d objects", e.Version, e.Count)
 	case cache.Emptied:
 		if e.Text == "" {
-			return "it has to be filled anew"
+			return logline.New(24, "it has to be filled anew")
 		}
-		return "it cannot be filled: " + e.Text
+		return logline.New(21, "it cannot be filled: %s", e.Text)
 	case cache.Resized:
-		return fmt.Sprintf("it remembers %d changes now", e.Count)
+		return logline.New(25, "it remembers %d changes now", e.Count)
 	case cache.Blocked:
-		return fmt.Sprintf("a watch takes nothing more: all others wait for it, until %v at most", e.Until)
+		return logline.New(66, "a watch takes nothing more: all others wait for it, until %v at most", e.Until)
 	case cache.Forced:
-		return "forcing watcher close due to unresponsiveness"
+		return logline.New(45, "forcing watcher close due to unresponsiveness")
 	case cache.Outrun:
-		return "a watch ends: what it wants next is not remembered any more"
+		return logline.New(59, "a watch ends: what it wants next is not remembered any more")
 	case cache.Finished:
 		if e.Count > 0 {
-			return fmt.Sprintf("terminating all watchers: %d", e.Count)
+			return logline.New(26, "terminating all watchers: %d", e.Count)
 		}
 	}
-	return ""
+	return logline.Line{}
 }

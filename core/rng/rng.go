@@ -69,6 +69,15 @@ func Fold(h uint64, values ...uint64) uint64 {
 	return h
 }
 
+// Optional folds in a value that was added to a digest later. A zero value leaves the digest as it was, so runs that do
+// not use the new feature keep theirs. tag tells such values apart; use the Name of the field.
+func Optional(h, tag, v uint64) uint64 {
+	if v == 0 {
+		return h
+	}
+	return Mix(h^tag, v)
+}
+
 // Bit is a flag as a value to fold.
 func Bit(b bool) uint64 {
 	if b {

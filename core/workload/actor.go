@@ -64,6 +64,7 @@ type Output struct {
 type Line struct {
 	Rule rule.ID
 	Text string
+	Code uint64 // stands in for Text in the hash of the run
 }
 
 // Wake is an instant that an actor waits for. It comes back as it was, however the actor has changed since.

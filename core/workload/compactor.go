@@ -2,12 +2,12 @@ package workload
 
 import (
 	"fmt"
-	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/internal/logline"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -95,7 +95,7 @@ func (a *compactor) Returned(in In, op *client.Operation) (out Output) {
 	}
 	if op.Err != "" {
 		a.Failed(in.Now)
-		a.write("compacts nothing: "+op.Err, &out)
+		a.write(logline.New(18, "compacts nothing: %s", op.Err), &out)
 		a.rest(&out)
 		return out
 	}
@@ -103,17 +103,17 @@ func (a *compactor) Returned(in In, op *client.Operation) (out Output) {
 	target, due := a.Answered(in.Now, r)
 	switch {
 	case due:
-		a.write("compacts to revision "+strconv.FormatInt(target, 10)+", the newest of an interval ago", &out)
+		a.write(logline.New(52, "compacts to revision %d, the newest of an interval ago", target), &out)
 		a.target = target
 		a.later(in.Now, &out) // the client is in the middle of something
 		return out
 	case r.Put:
-		a.write("compacts nothing yet: it has seen no revision before "+strconv.FormatInt(r.Revision, 10), &out)
+		a.write(logline.New(53, "compacts nothing yet: it has seen no revision before %d", r.Revision), &out)
 	case a.CompactRevision() == 0:
-		a.write("compacts nothing: another was first, and had seen no revision yet", &out)
+		a.write(logline.New(65, "compacts nothing: another was first, and had seen no revision yet"), &out)
 	default:
-		a.write("compacts nothing: another was first, and compacted to revision "+
-			strconv.FormatInt(a.CompactRevision(), 10), &out)
+		a.write(logline.New(63, "compacts nothing: another was first, and compacted to revision %d",
+			a.CompactRevision()), &out)
 	}
 	a.rest(&out)
 	return out
@@ -123,15 +123,15 @@ func (a *compactor) compacted(in In, op *client.Operation, out *Output) {
 	var err error
 	if op.Err != "" {
 		err = mvcc.ErrCompacted // whatever it was: the round has failed
-		a.write("could not compact: "+op.Err, out)
+		a.write(logline.New(19, "could not compact: %s", op.Err), out)
 	}
 	a.APIServer.Compacted(in.Now, err)
 	a.rest(out)
 }
 
 // write is what an API server would write to its log.
-func (a *compactor) write(text string, out *Output) {
-	out.Lines = append(out.Lines, Line{a.Rule(), text})
+func (a *compactor) write(line logline.Line, out *Output) {
+	out.Lines = append(out.Lines, Line{Rule: a.Rule(), Text: line.Text, Code: line.Code})
 }
 
 // Reported is nothing to a compactor.

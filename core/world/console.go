@@ -100,7 +100,7 @@ func (w *World) carryOutConsole(h sim.Host, out *console.Output) {
 		case console.Act:
 			w.atClient(h, func(c *client.Client, out *client.Output) { s(c, w.now, out) })
 		case console.Log:
-			printed := client.Event{Kind: client.Printed, Text: s.Text}
+			printed := client.Event{Kind: client.Printed, Text: s.Text, Code: s.Code}
 			w.record(journal.Record{Kind: journal.AtClient, Where: h, Rule: s.Rule, Client: &printed})
 		case *console.Carry:
 			err := w.command(s.Command)

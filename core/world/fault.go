@@ -168,7 +168,7 @@ func (n *network) commandMessage(s *state, c script.Command) error {
 func (n *network) toMessage(s *state, c script.Command, id uint64, do func(p *journal.Packet, due sim.Time)) error {
 	p, due := n.find(s, id)
 	if p == nil {
-		return refuse("message m%d is not on its way", id)
+		return missingMessage{refuse("message m%d is not on its way", id)}
 	}
 	s.given(c)
 	n.takeOff(s, func(x *journal.Packet) bool { return x == p })

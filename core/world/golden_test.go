@@ -20,7 +20,7 @@ const (
 	goldenFile = "testdata/hashes.txt"
 )
 
-var rehash = flag.Bool("rehash", false, "rewrite the golden hashes: every link made before then shows another run")
+var rehash = flag.Bool("rehash", false, "rewrite the golden hashes; test/compat still checks the model version rule")
 
 // runScript carries out a script in which every expectation must hold.
 func runScript(t *testing.T, file string) *world.World {
@@ -76,7 +76,7 @@ func TestGoldenHashes(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got.String() != string(want) {
-		t.Errorf("hashes have changed; if that is meant: go test ./core/world -run Golden -rehash\ngot\n%swant\n%s",
+		t.Errorf("hashes have changed; docs/compatibility.md says when they may, and what to do then\ngot\n%swant\n%s",
 			got.String(), want)
 	}
 }

@@ -31,7 +31,7 @@ var notHashed = map[string]string{
 	"console.servers": "by their own digests", "console.programs.list": "by their own digests",
 	"observer.judges.changes": "scratch", "observer.judges.found": "scratch",
 	"observer.cluster": "follows from what happened", "observer.loss": "follows from what happened",
-	"memberOut": "scratch", "clientOut": "scratch",
+	"missed": "follows from what happened", "memberOut": "scratch", "clientOut": "scratch",
 	"broken":            "is the last record, whose hash is in it",
 	"observer.timeline": "looked at only", "observer.history.List": "looked at only",
 	"observer.history.newest": "follows from what happened", "observer.history.written": "follows from what happened",
@@ -128,8 +128,8 @@ shell "k=v; sleep 60" --client c4
 `
 
 // TestHashSeesEachField changes each number, flag and text that a world holds, one at a time, and must see the hash
-// change, unless the table says why not. Whoever adds a field to World either folds it into Hash or writes into the
-// table why it is left out.
+// change, unless the table says why not. Whoever adds a field to World either folds it into Hash with rng.Optional, so
+// that runs which do not use it keep their digests, or writes into the table why it is left out.
 func TestHashSeesEachField(t *testing.T) {
 	w := full(t)
 	moved := map[string]bool{} // by path: the elements of a list are alike, and some may be at rest

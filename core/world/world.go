@@ -32,6 +32,8 @@ type World struct {
 	tape []Timed
 	pos  int
 	keep int // how many records are kept to be looked at
+
+	missed script.Command // see Missed
 }
 
 // New returns the world of a run at its first instant: all members have just started, nothing has been sent. The tape's
@@ -223,6 +225,9 @@ func (w *World) takeCommand(by sim.Time) bool {
 	w.cause = 0
 	if err := w.command(t.Command); err != nil {
 		w.record(journal.Record{Kind: journal.Ineffective, Command: t.Command, Text: err.Error()})
+		if w.missed == nil && IsMissingMessage(err) {
+			w.missed = t.Command
+		}
 	}
 	return true
 }

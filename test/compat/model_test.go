@@ -147,7 +147,7 @@ func TestModelVersionRule(t *testing.T) {
 		return []ledger.Entry{{Name: name, Hashes: h, Trail: trail, Link: fragment}}
 	}
 	otherTrail := []ledger.Entry{{Name: name, Hashes: today, Trail: "3", Link: fragment}}
-	const explained = "## 1.0.0\n\n- Model 0.2: a new leader extends all leases by\n  one election timeout, as etcd does.\n"
+	const explained = "## 1.0\n\n- Model 0.2: a new leader extends all leases by\n  one election timeout, as in etcd.\n"
 	for _, c := range []struct {
 		name  string
 		state modelState

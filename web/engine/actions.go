@@ -33,7 +33,7 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	case wire.Fresh:
 		e.fresh(a.Text, r)
 	case wire.Open:
-		e.open(a.Text, a.N == 1)
+		e.open(a.Text, a.N == 1, a.Saved)
 	case wire.Share:
 		e.share(a, r)
 	case wire.Complete:

@@ -6,12 +6,13 @@
 // is done in slices, one a tick, so that the page always has an answer soon and can show how far it is.
 //
 // Reading order: engine.go, playback.go, actions.go, console.go, engine_commands.go, console_lines.go, prompt.go,
-// metrics.go, share.go, export.go, keep.go, class.go, lesson.go, linearizable.go, measure.go, memory.go; sessions.go
-// for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
+// metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go, linearizable.go, measure.go, memory.go;
+// sessions.go for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
 // convert.go is for all.
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"time"
@@ -137,6 +138,10 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 			t.Version, wire.Version)
 		return r, wire.Motion{}
 	}
+	if t.Memory > 0 {
+		e.memory.device = t.Memory
+		e.limit()
+	}
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
 	if e.play.playing { // the diagram follows time again
 		e.lens.Around = 0
@@ -163,6 +168,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 			e.events.Choose(e.events.Filter, e.events.Find)
 			r.Catalog = view.Catalog()
 			r.Catalog.Model, r.Catalog.Version = model, version.Current
+			r.Catalog.Memory = config.Size(cmp.Or(e.memory.device, config.DefaultMemory))
 		}
 		r.Frame = e.frame()
 		if r.Frame.Content != nil {
@@ -201,7 +207,7 @@ func (e *Engine) frame() *wire.Frame {
 	if t := e.learns.Taken; t != nil {
 		f.Run.Title = "Lesson: " + t.Prose.Title
 	}
-	f.Run.Replay = e.link.verdict
+	f.Run.Replay, f.Run.Warning = e.link.verdict, e.link.warning()
 	f.Changed, e.made.timeline = wire.TimelineDeltaOf(&e.made.timeline, &f.Timeline), f.Timeline
 	return f
 }

@@ -30,6 +30,7 @@ func (e *Engine) keep(acted bool) *wire.Kept {
 	}
 	k.at = e.now()
 	here := e.here()
+	e.stamp(&here)
 	text, err := link.Encode(here)
 	if err != nil {
 		if !k.failed {

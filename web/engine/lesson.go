@@ -92,8 +92,8 @@ func (l *learning) prepare(r *run.Run) bool {
 }
 
 // resume lets the run, on which the lesson's start has been carried out, go on as the person has left it, and returns
-// the moment at which that was. If their run began otherwise, the lesson begins anew.
-func (l *learning) resume(r *run.Run, here link.Run) (at sim.Time, same bool) {
+// that run. If their run began otherwise, the lesson begins anew.
+func (l *learning) resume(r *run.Run, here link.Run) (left link.Run, same bool) {
 	left, err := link.Decode(l.asked.Run, noScenario)
 	same = err == nil && slices.Equal(left.Config, here.Config) && len(left.Tape) >= len(here.Tape)
 	for i := 0; same && i < len(here.Tape); i++ {
@@ -103,14 +103,17 @@ func (l *learning) resume(r *run.Run, here link.Run) (at sim.Time, same bool) {
 	if !same {
 		l.Taken.Choose(-1)
 		l.Taken.Step, l.Taken.Committed = wire.Predict, false
-		return 0, false
+		return left, false
 	}
 	tape := make([]world.Timed, len(left.Tape))
 	for i, t := range left.Tape {
 		tape[i] = world.Timed(t)
 	}
 	r.Retape(tape, l.began, 0)
-	return max(left.At, l.began), true
+	if left.At < l.began { // The lesson is not shown before its start, and the digest is of that earlier moment.
+		left.At, left.Hash = l.began, ""
+	}
+	return left, true
 }
 
 // watch lets the lesson that is taken look at the moment that is shown. It reports whether there is something to see.

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -38,8 +37,8 @@ func TestOldLinks(t *testing.T) {
 			t.Errorf("%.80s… leads to %v with %d commands, want %v and %d", text, w.Now(), len(tape), made.At, len(made.Tape))
 		}
 		want, sentence := wire.ReplayExact, "This link replays exactly"
-		if shortHash(w.Hash()) != made.Hash {
-			want, sentence = wire.ReplayDiffers, "The simulator has changed since this link was made"
+		if link.Digest(w.Hash()) != made.Hash {
+			want, sentence = wire.ReplayDiffers, "This run differs from the original"
 		}
 		if r.Frame.Run.Replay != want || !strings.Contains(output, sentence) {
 			t.Errorf("%.80s… replays %q, and the page says %q, want %q", text, r.Frame.Run.Replay, output, sentence)
@@ -52,12 +51,12 @@ func TestOldLinks(t *testing.T) {
 }
 
 // TestLinkOfAnotherModel opens a link that another version of the simulator has made: with a hash that is not reached
-// both versions are named, and without one, too.
+// the run differs, and without one it may.
 func TestLinkOfAnotherModel(t *testing.T) {
 	for text, want := range map[string]string{
-		"#v=1&m=0.0.1&members=3&t=1000000&h=00000001": "with etcdscope 0.0.1, and this is " + version.Current,
-		"#v=1&m=0.0.1&members=3&t=1000000":            "made with etcdscope 0.0.1, and this is " + version.Current,
-		"#v=1&members=3&t=1000000&h=00000001":         "changed since this link was made: this run differs",
+		"#v=1&m=0.0.1&members=3&t=1000000&h=00000001": "This run differs",
+		"#v=1&m=0.0.1&members=3&t=1000000":            "This run may differ",
+		"#v=1&members=3&t=1000000&h=00000001":         "This run differs",
 	} {
 		p := newPerson(t)
 		r, output := p.opens(text)

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -18,6 +19,7 @@ import (
 type memory struct {
 	read      func() usage
 	gc        func()
+	device    int64     // the default budget on this device; 0: config.DefaultMemory
 	collected uint64    // what was on the heap after the last collection
 	look      time.Time // when it is next looked at
 	seeking   bool      // the runtime has been given room for the garbage of seeks
@@ -80,7 +82,11 @@ func (m *memory) collect() usage {
 }
 
 // budget is how much memory the run may take, in bytes.
-func (e *Engine) budget() uint64 { return uint64(e.run.Config().MemoryBudget()) }
+func (e *Engine) budget() uint64 {
+	cfg := e.run.Config()
+	cfg.Memory = cmp.Or(cfg.Memory, e.memory.device)
+	return uint64(cfg.MemoryBudget())
+}
 
 // How much garbage the runtime lets come up before it collects, in percent of what is alive. What a tab has taken once
 // it keeps, so garbage counts as much as history does, and a large heap has little of it; that costs some speed under

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -205,12 +206,14 @@ func showLesson(e *Engine) {
 		e.seek(l.began)
 		p.playing = true
 	} else if l.asked.Run != "" {
-		at, same := l.resume(e.run, e.here())
+		left, same := l.resume(e.run, e.here())
 		if !same {
-			e.printf(wire.LineNote, "This lesson has changed since you left it: it begins anew.")
+			e.printf(wire.LineNote, "The lesson or the simulator's model has changed since you left, so the lesson starts "+
+				"over.")
 			return
 		}
-		p.work = work{kind: toInstant, until: at, from: l.began, opens: true}
+		e.link = replay{open: true, made: left, saved: true}
+		p.work = work{kind: toInstant, until: left.At, from: l.began, opens: true}
 	}
 }
 
@@ -329,7 +332,7 @@ func (e *Engine) playback() wire.Playback {
 	w, p := e.run.World(), &e.play
 	v := wire.Playback{
 		Now: int64(w.Now()), End: int64(e.run.Head().Now()), Seq: w.Journal().Next() - 1, Turn: w.Turn(), Playing: p.playing,
-		Speed: p.speed, Text: p.text(), Behind: p.behind, Live: e.run.Live(), Hash: shortHash(w.Hash()),
+		Speed: p.speed, Text: p.text(), Behind: p.behind, Live: e.run.Live(), Hash: link.Digest(w.Hash()),
 		Full: e.memory.full,
 	}
 	switch {

@@ -46,7 +46,7 @@ func (s *Sessions) Tick(session int, t wire.Tick) (wire.Reply, wire.Motion) {
 	r, m := e.Tick(t)
 	r.Planned = planned
 	if t.Notices {
-		r.Notices = s.notes[session].Read(e.run, e.lens.Lesson, e.lens.Course)
+		r.Notices = append(s.notes[session].Read(e.run, e.lens.Lesson, e.lens.Course), e.link.notices()...)
 	}
 	return r, m
 }

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -12,28 +11,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// replay is a link that has been opened: where it leads, and whether it leads to the state that it was made at.
-type replay struct {
-	open    bool
-	model   string // the version of the simulator that made it, if the link says
-	hash    string
-	verdict wire.Replay
-}
-
-// since says which versions lie between, if there are two.
-func (r *replay) since() string {
-	if r.model == "" || r.model == version.Current {
-		return ""
-	}
-	return " with etcdscope " + r.model + ", and this is " + version.Current
-}
-
-// leave forgets the link: the run has become another.
-func (r *replay) leave() { *r = replay{} }
-
 // open begins the run that a link holds and goes to its moment, and if the link plays, back to where it plays from;
 // still leaves the playing to the person. A bad link changes nothing.
-func (e *Engine) open(fragment string, still bool) {
+func (e *Engine) open(fragment string, still, saved bool) {
 	if fragment == "" || fragment == "#" {
 		return
 	}
@@ -50,7 +30,7 @@ func (e *Engine) open(fragment string, still bool) {
 		e.lens.Panel = logPanel
 	}
 	e.play.playing = false
-	e.link = replay{open: true, model: l.Model, hash: l.Hash}
+	e.link = replay{open: true, made: l, saved: saved}
 	e.play.work = work{kind: toInstant, until: l.At, opens: true}
 	if l.Plays {
 		e.play.speed = wire.Adaptive
@@ -86,29 +66,6 @@ func (e *Engine) beginLink(fragment string) (link.Run, error) {
 // noScenario knows no scenario: a link holds its whole run.
 func noScenario(string) bool { return false }
 
-// arrive compares the state at a link's moment with the one that it was made at.
-func (e *Engine) arrive() {
-	if !e.link.open || e.link.verdict != wire.NoReplay {
-		return
-	}
-	switch e.link.hash {
-	case "":
-		if e.link.model != "" && e.link.model != version.Current {
-			e.link.verdict = wire.ReplayDiffers
-			e.printf(wire.LineNote,
-				"This link was made with etcdscope %s, and this is %s. It names no state to compare with: the run may "+
-					"differ from the one it was made of.", e.link.model, version.Current)
-		}
-	case shortHash(e.run.World().Hash()):
-		e.link.verdict = wire.ReplayExact
-		e.printf(wire.LineNote, "This link replays exactly: the state is the one it was made at.")
-	default:
-		e.link.verdict = wire.ReplayDiffers
-		e.printf(wire.LineNote, "The simulator has changed since this link was made%s: this run differs from the one it "+
-			"shows.", e.link.since())
-	}
-}
-
 // share answers with the link of this moment, or with a file of the run.
 func (e *Engine) share(a wire.Action, r *wire.Reply) {
 	if a.Text != "" {
@@ -118,11 +75,8 @@ func (e *Engine) share(a wire.Action, r *wire.Reply) {
 		}
 		return
 	}
-	w := e.run.World()
-	here := w.Clone()
-	here.Advance(w.Now(), 1<<30) // a link leads to the end of its instant
 	l := e.here()
-	l.Hash = shortHash(here.Hash())
+	l.Hash = e.digest()
 	text, err := link.Encode(l)
 	if err != nil {
 		e.printf(wire.LineErr, "No link can be made of this run: %s.", err)
@@ -139,9 +93,6 @@ func (e *Engine) here() link.Run {
 	return l
 }
 
-// shortHash is the state hash as links and the page show it.
-func shortHash(h uint64) string { return fmt.Sprintf("%08x", uint32(h>>32)^uint32(h)) }
-
 // attend takes the next moment of the run that this one follows; nil ends that, and what is shown is this person's run.
 func (e *Engine) attend(m *wire.Moment) {
 	f, p := &e.follows, &e.play
@@ -153,8 +104,8 @@ func (e *Engine) attend(m *wire.Moment) {
 	err := f.take(m)
 	if err == nil && m.Run != "" {
 		var l link.Run
-		if l, err = e.beginLink(m.Run); err == nil && l.Model != version.Current {
-			err = errors.New("it is one of etcdscope " + l.Model)
+		if l, err = e.beginLink(m.Run); err == nil && l.Model != version.Model {
+			err = errors.New("it uses model " + l.Model)
 		}
 		p.speed = wire.Adaptive
 		e.lens.Lesson.Guide(-1)

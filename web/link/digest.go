@@ -20,3 +20,11 @@ func (r Run) Differs(stateHash uint64) bool {
 	}
 	return r.Hash != Digest(stateHash)
 }
+
+// Warning is what a reader is told about a run for which Differs is true.
+func (r Run) Warning() string {
+	if r.Hash == "" {
+		return "This run may differ from the original. It was recorded with another version of the simulator's model."
+	}
+	return "This run differs from the original. The simulator's model has changed since it was recorded."
+}

@@ -100,20 +100,40 @@ func Strip(r link.Run, at []sim.Time, size scene.Size, b Budget) (string, error)
 	return scene.Strip(list, fmt.Sprintf("etcdscope: %d moments of a run", len(list))), nil
 }
 
-// pictures replays a run and draws it at moments that come one after the other.
+// pictures replays a run and draws it at moments that come one after the other. If the run does not replay
+// as it was recorded, each picture says so.
 func pictures(r link.Run, at []sim.Time, size scene.Size, b Budget) ([]scene.Picture, error) {
 	replayed, err := begin(r)
 	if err != nil {
 		return nil, err
 	}
 	var list []scene.Picture
+	differs, compared := r.OtherModel(), r.Hash == ""
 	for _, t := range at {
+		if !compared && t >= r.At {
+			if err := b.advance(replayed, r.At); err != nil {
+				return nil, err
+			}
+			differs, compared = r.Differs(replayed.World().Hash()), true
+		}
 		if err := b.advance(replayed, t); err != nil {
 			return nil, err
 		}
 		f := view.Project(replayed, view.Lens{})
 		l := scene.ArrangeFrame(f, size)
 		list = append(list, scene.Picture{Shapes: scene.Draw(f, l), Size: l.Size, Caption: text.Clock(t), Title: f.Summary})
+	}
+	// The digest may be of a later moment than the pictures. If that is beyond the budget, the model version decides.
+	if !compared {
+		if b.advance(replayed, r.At) != nil {
+			r.Hash = ""
+		}
+		differs = r.Differs(replayed.World().Hash())
+	}
+	for i := 0; differs && i < len(list); i++ {
+		p := &list[i]
+		p.Shapes, p.Size = scene.Warned(p.Shapes, p.Size, r.Warning())
+		p.Title += " " + r.Warning()
 	}
 	return list, nil
 }

@@ -63,6 +63,7 @@ type Run struct {
 	Clients  int
 	Modified []string // names of the rules that are switched off
 	Replay   Replay   // whether the state of the link that was opened was met
+	Warning  string   // with ReplayDiffers: what to tell the reader, wherever the run is shown
 }
 
 // Catalog is what never changes.
@@ -71,6 +72,7 @@ type Catalog struct {
 	Switches []Rule   // the rules that a fresh run can be without
 	Model    string   // "models etcd 3.6"
 	Version  string   // of the simulator
+	Memory   string   // the default memory budget of a run on this device: "1GiB"
 }
 
 // Preset is a choice for a fresh run.

@@ -23,8 +23,10 @@ const (
 	MemberCrashed
 	RuleBroken
 	GoalReached
+	RunDiffers // the run that was opened does not replay as it was recorded
 )
 
 func (k NoticeKind) String() string {
-	return word(k, "elected", "committed", "watched", "compacted", "started", "crashed", "violation", "goal")
+	return word(k, "elected", "committed", "watched", "compacted", "started", "crashed", "violation", "goal",
+		"differs")
 }

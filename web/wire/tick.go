@@ -9,7 +9,8 @@ type Tick struct {
 	Elapsed int64  // µs of wall time since the last Tick, 0 for the first
 	Full    bool   // send a Frame even if nothing changed, whole, and the Catalog
 	Actions []Action
-	Notices bool // the document around the page wants to know what happens
+	Notices bool  // the document around the page wants to know what happens
+	Memory  int64 // with Full: the bytes that a run may take on this device, unless it says otherwise; 0: the default
 }
 
 // ActionKind says what the person did. Only Do, Undo, Fresh and Open can change the run; all others move the lens.
@@ -80,6 +81,7 @@ type Action struct {
 	Marks  mark.Class
 	Moment *Moment
 	Lesson *Lesson
+	Saved  bool // Open: the link is a run that this browser saved, so an exact replay is not announced
 }
 
 // Reply answers a Tick.

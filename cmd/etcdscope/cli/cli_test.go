@@ -29,7 +29,7 @@ func TestExitCodes(t *testing.T) {
 	}{
 		{"a script that holds", fine, []string{"run", "-"}, ok, "ok: value a is 1", ""},
 		{"a script of another version", "# etcdscope 0.0.1\n" + fine, []string{"run", "-"}, ok, "ok: value a is 1",
-			"-: made with etcdscope 0.0.1, and this is "},
+			"-: written for model 0.0.1, and this is model "},
 		{"flags behind the file", fine, []string{"run", "-", "-v"}, ok, "♥ to n2", ""},
 		{"one host only", fine, []string{"run", "-only", "c1", "-"}, ok, "c1   acknowledged", ""},
 		{"an expectation that fails", "expect leaders == 1\nexpect term == 1\n", []string{"run", "-"}, bad,
@@ -106,7 +106,7 @@ func TestHashAndJournal(t *testing.T) {
 	if code, said, errs := terminal(out, "import", "-"); code != ok || !strings.Contains(said, "-: replays exactly: ") {
 		t.Errorf("import: code %d: %s%s", code, said, errs)
 	}
-	changed := strings.Replace(out, `"verb":"synced"`, `"verb":"forgot"`, 1)
+	changed := strings.Replace(out, `"kind":"sent"`, `"kind":"forgot"`, 1)
 	line := strings.Count(changed[:strings.Index(changed, "forgot")], "\n") + 1
 	code, _, errs = terminal(changed, "import", "-")
 	if code != bad || !strings.HasPrefix(errs, fmt.Sprintf("-:%d: ", line)) {

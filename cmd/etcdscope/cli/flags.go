@@ -48,8 +48,9 @@ func begin(file string, o runner.Options, s Streams) (*runner.Runner, bool) {
 		return nil, false
 	}
 	line, _, _ := strings.Cut(text, "\n")
-	if made, is := strings.CutPrefix(line, version.ScriptHeader); is && made != version.Current {
-		fmt.Fprintf(s.Err, "%s: made with etcdscope %s, and this is %s: it may run otherwise\n", file, made, version.Current)
+	if made, is := strings.CutPrefix(line, version.ScriptHeader); is && made != version.Model {
+		fmt.Fprintf(s.Err, "%s: written for model %s, and this is model %s: it may run differently\n", file, made,
+			version.Model)
 	}
 	list, err := shell.Script(text)
 	if err == nil {

@@ -10,6 +10,7 @@ import (
 	"go/format"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -26,7 +27,13 @@ import (
 )
 
 // verbatim lists the files whose phrases are not ours to reword, by the start of their path below core.
-var verbatim = strings.Fields(os.Getenv("V"))
+var verbatim = []string{
+	"script/", "cobra/", "kubectl/", // the syntax of commands
+	"export/trace.go", // the syntax of a trace
+	// The errors that Kubernetes sends, to the letter. They are payload: their size decides how long they travel, and
+	// clients act on them. Changing one corrects the model.
+	"kubeapi/status.go", "kube/strategy/", "kube/cache/cache.go", "kube/cache/ready.go", "kube/read.go", "rest/client.go",
+}
 
 // twoWords finds the space inside a phrase. A literal without one is a name, a key or a flag.
 var twoWords = regexp.MustCompile(`([a-z,:]) ([a-zA-Z%]|$)|^ ([a-z])`)
@@ -39,6 +46,9 @@ func reword(path string) (source []byte, changed int, err error) {
 		return nil, 0, err
 	}
 	ast.Inspect(file, func(n ast.Node) bool {
+		if call, ok := n.(*ast.CallExpr); ok && strings.HasPrefix(types.ExprString(call.Fun), "rng.New") {
+			return false // The name of a random stream is a seed, not a message.
+		}
 		if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
 			if text, _ := strconv.Unquote(lit.Value); twoWords.MatchString(text) {
 				lit.Value = strconv.Quote(twoWords.ReplaceAllString(text, "$1 reworded $2$3"))
