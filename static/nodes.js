@@ -27,7 +27,9 @@
     const input = el('input', { type: 'text', readonly: true, value: link, 'aria-label': 'Link' });
     return el('div', { class: 'linkbox' }, input, button('Copy', ({ target }) => {
       input.select(); // where the browser does not let a page copy, the person can
-      navigator.clipboard?.writeText(link).then(() => { target.textContent = 'Copied'; }, () => {});
+      const copied = () => { target.textContent = 'Copied'; };
+      if (navigator.clipboard) navigator.clipboard.writeText(link).then(copied, () => {});
+      else if (document.execCommand('copy')) copied(); // a plain-HTTP origin has no navigator.clipboard
     }));
   }
 

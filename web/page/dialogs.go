@@ -30,7 +30,7 @@ func freshForm(c *wire.Catalog, r *wire.Run, seed uint64) []Node {
 		h("fieldset", h("legend", "Network, disks and timeouts"), presets),
 		h("details", h("summary", "Advanced …"),
 			h("fieldset", h("legend", "Entries between two snapshots / entries kept behind one"), snapshots()),
-			advanced(), switches(c, r)),
+			advanced(c), switches(c, r)),
 		h("div", class("fields"), h("label", "Chance number", h("input", attr("type", "text"), attr("id", "fresh-seed"),
 			attr("name", "set seed"), attr("inputmode", "numeric"), attr("value", strconv.FormatUint(seed, 10))),
 			objectionPlace()),
@@ -63,12 +63,16 @@ var advancedSettings = [...]struct{ key, text string }{
 }
 
 // advanced asks for them. What is left empty has the value that stands there in grey.
-func advanced() Node {
+func advanced(c *wire.Catalog) Node {
 	list := h("div", class("settings"))
 	for _, a := range advancedSettings {
 		s := script.SettingOf(a.key)
+		preset := s.Default
+		if a.key == "memory" && c.Memory != "" {
+			preset = c.Memory
+		}
 		list.add(h("label", attr("title", s.Text), a.text, h("input", attr("type", "text"), attr("name", "set "+a.key),
-			attr("placeholder", s.Default), attr("autocomplete", "off")), objectionPlace()))
+			attr("placeholder", preset), attr("autocomplete", "off")), objectionPlace()))
 	}
 	return list
 }

@@ -38,5 +38,5 @@ func (p *Page) state() any {
 	}
 	return map[string]any{"at": float64(f.Playback.Now) / 1000, "end": float64(f.Playback.End) / 1000,
 		"playing": f.Playback.Playing, "leader": leader, "summary": f.Summary, "members": members, "marks": marks,
-		"selected": selected, "link": p.keeper.run.Link}
+		"selected": selected, "link": p.keeper.run.Link, "differs": f.Run.Replay == wire.ReplayDiffers}
 }

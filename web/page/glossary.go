@@ -2,7 +2,7 @@ package page
 
 import "strings"
 
-// glossary explains in a line each what the page speaks of; docs/vocabulary.md has the same lines (held by a test).
+// glossary explains in a line each what the page speaks of.
 var glossary = [...]struct{ word, line string }{
 	{"cluster", "a few members that keep the same data"},
 	{"member", "one etcd process with its disk: n1, n2, …"},

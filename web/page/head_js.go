@@ -10,6 +10,7 @@ type head struct {
 	announcer Announcer
 	summed    float64 // when the summary was last written, ms
 	broken    string  // the violation that the banner shows
+	warning   string  // that the run differs, as it is shown
 }
 
 func (p *head) paint(f *wire.Frame) {
@@ -19,6 +20,7 @@ func (p *head) paint(f *wire.Frame) {
 		p.summed = at
 		p.regions["summary"].paint([]Node{{Text: f.Summary}})
 	}
+	p.warn(f.Run.Warning)
 	if f.Playback.Stopped != p.broken {
 		p.broken = f.Playback.Stopped
 		p.banner(p.broken, true)
@@ -50,4 +52,24 @@ func (p *head) banner(text string, bad bool) {
 	}
 	p.regions["banner"].paint(append(nodes,
 		button("dismiss", class("quiet square"), attr("aria-label", "Dismiss"), icon("close"))))
+}
+
+// warn shows that the run differs from its recording; "" takes the warning away. It has a bar of its own, so that other
+// messages do not replace it and every layout shows it, including an embed without controls.
+func (p *head) warn(text string) {
+	if text == p.warning {
+		return
+	}
+	p.warning = text
+	if bar := p.find("differs"); bar.Truthy() {
+		bar.Call("remove")
+	}
+	if text != "" {
+		bar := document().Call("createElement", "p")
+		bar.Set("id", p.options.id("differs"))
+		bar.Set("className", "differs")
+		bar.Call("setAttribute", "role", "alert")
+		bar.Set("textContent", text)
+		p.raw("banner").Call("before", bar)
+	}
 }

@@ -117,11 +117,16 @@ func (n *instance) isNarrow() bool { return n.raw("app").Get("clientWidth").Int(
 
 // open opens the run of a link, or takes the lesson that it names. A run that plays does not do so by itself for who
 // wants less motion.
-func (n *instance) open(link string) {
+func (n *instance) open(link string) { n.openRun(link, false) }
+
+// openSaved opens a run that this browser has saved.
+func (n *instance) openSaved(link string) { n.openRun(link, true) }
+
+func (n *instance) openRun(link string, saved bool) {
 	if n.take(link) {
 		return
 	}
-	a := wire.Action{Kind: wire.Open, Text: link}
+	a := wire.Action{Kind: wire.Open, Text: link, Saved: saved}
 	if n.reduced {
 		a.N = 1
 	}

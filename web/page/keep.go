@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -50,6 +51,13 @@ func (k *keptRun) run() string {
 	return run
 }
 
+// otherModel reports whether another model version saved the run. It does not decode the link, which may be long.
+func (k *keptRun) otherModel() bool {
+	_, rest, _ := strings.Cut(k.Link, "&m=")
+	model, _, _ := strings.Cut(rest, "&")
+	return link.Run{Model: model}.OtherModel()
+}
+
 // renew makes a run that has changed ready to be written, and returns the ID of what it replaces. If another tab has
 // gone on with that, it stands under another ID since: so none overwrites the other.
 func (k *keptRun) renew(version string, at int64) (replaced string) {
@@ -75,8 +83,8 @@ func count(n int, thing string) string {
 }
 
 // runsForm lists the runs that are kept, the newest first. date says when one was written; gone is the one that was
-// deleted last.
-func runsForm(runs []keptRun, gone *keptRun, date func(int64) string) []Node {
+// deleted last; persistent says that the browser has promised not to evict them.
+func runsForm(runs []keptRun, gone *keptRun, persistent bool, date func(int64) string) []Node {
 	slices.SortFunc(runs, func(a, b keptRun) int { return cmp.Compare(b.At, a.At) })
 	list := h("ul", class("runs"))
 	for _, r := range runs {
@@ -88,11 +96,16 @@ func runsForm(runs []keptRun, gone *keptRun, date func(int64) string) []Node {
 		} else {
 			row.with(button("reopen "+r.ID, "Open"), button("forget "+r.ID, class("quiet"), "Delete"))
 		}
+		if r.otherModel() {
+			row.add(h("small", keptOtherModel))
+		}
 		list.add(row)
 	}
 	page := []Node{h("p", class("note"), keptWhere)}
 	if len(runs) == 0 {
 		page = append(page, h("p", emptyRuns))
+	} else if !persistent {
+		page = append(page, h("p", class("note"), keptAtRisk))
 	}
 	if gone != nil {
 		page = append(page, h("p", class("row"), attr("role", "status"), "Deleted.", button("unforget", "Undo")))

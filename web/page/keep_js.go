@@ -15,17 +15,18 @@ import (
 // address keeps its run.
 type keeper struct {
 	*instance
-	shelf   shelf
-	run     keptRun // the one that is shown
-	branch  int     // of the run, that is shown
-	others  map[int]keptRun
-	next    keptRun // the kept run that is being opened; its ID is "": the run that begins is another
-	push    bool    // the run that begins gets an entry of the history of its own
-	changed bool    // since it was written
-	list    []keptRun
-	gone    *keptRun
-	timer   js.Func
-	lesson  string // the fragment of the lesson that is taken, which the address has then; "": none is
+	shelf       shelf
+	persistence persistence
+	run         keptRun // the one that is shown
+	branch      int     // of the run, that is shown
+	others      map[int]keptRun
+	next        keptRun // the kept run that is being opened; its ID is "": the run that begins is another
+	push        bool    // the run that begins gets an entry of the history of its own
+	changed     bool    // since it was written
+	list        []keptRun
+	gone        *keptRun
+	timer       js.Func
+	lesson      string // the fragment of the lesson that is taken, which the address has then; "": none is
 }
 
 // writeAfter is how long changes are gathered before they are written, ms: browsers refuse too many entries.
@@ -58,7 +59,7 @@ func (k *keeper) listen() {
 	})
 	k.on(js.Global(), "popstate", func(js.Value) {
 		if link := k.inHistory(); link != "" {
-			k.open(link)
+			k.openSaved(link)
 		} else if hash := runInAddress(); hash != "" { // not at hashchange: a timer may write the entry before it
 			k.open(hash)
 		}
@@ -162,6 +163,7 @@ func (k *keeper) store() {
 		return
 	}
 	k.shelf.exchange(k.run.renew(newID(), today()), &k.run)
+	k.persistence.requestQuietly(k.instance, k.paintList)
 	defer func() { _ = recover() }() // it may be forbidden: the entry of the history has nearly the same
 	storage("sessionStorage").Call("setItem", k.options.storageKey(lastKey), k.run.String())
 }
@@ -205,7 +207,9 @@ func (k *keeper) showList(runs []keptRun) {
 			runs[i].ID = "" // it gets others while the list is open
 		}
 	}
-	k.list = runs
+	if k.list = runs; len(runs) > 0 {
+		k.persistence.request(k.instance, k.paintList)
+	}
 	k.paintList()
 	if d := k.raw("dlg-runs"); !d.Get("open").Bool() {
 		d.Call("showModal")
@@ -213,7 +217,7 @@ func (k *keeper) showList(runs []keptRun) {
 }
 
 func (k *keeper) paintList() {
-	k.regions["runs-body"].paint(runsForm(k.list, k.gone, func(at int64) string {
+	k.regions["runs-body"].paint(runsForm(k.list, k.gone, k.persistence.granted, func(at int64) string {
 		day := js.Global().Get("Date").New(float64(at))
 		style := map[string]any{"dateStyle": "medium", "timeStyle": "short"}
 		return day.Call("toLocaleString", js.Undefined(), style).String()
@@ -230,7 +234,7 @@ func (k *keeper) reopen(id string) {
 	k.write()
 	k.next, k.push = k.list[k.listed(id)], true
 	k.raw("dlg-runs").Call("close")
-	k.open(k.next.Link)
+	k.openSaved(k.next.Link)
 }
 
 // forget deletes a run of the list, until it is wanted back.

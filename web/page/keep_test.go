@@ -46,7 +46,7 @@ func TestTwoTabsDoNotOverwriteEachOther(t *testing.T) {
 
 func TestRunsAreListedWithWhatCanBeDone(t *testing.T) {
 	date := func(int64) string { return "Monday" }
-	page := html(runsForm([]keptRun{{At: 1}, {ID: "b", At: 2, Name: "<mine>"}}, nil, date))
+	page := html(runsForm([]keptRun{{At: 1}, {ID: "b", At: 2, Name: "<mine>"}}, nil, true, date))
 	for _, want := range []string{"reopen b", "forget b", "&lt;mine&gt;", "shown now", "Run of Monday"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the list does not say %q:\n%s", want, page)
@@ -55,7 +55,7 @@ func TestRunsAreListedWithWhatCanBeDone(t *testing.T) {
 	if strings.Count(page, "forget") != 1 || strings.Index(page, "name-b") > strings.Index(page, `name-"`) {
 		t.Errorf("the run that is shown can be deleted, or is not the older:\n%s", page)
 	}
-	if page = html(runsForm(nil, &keptRun{ID: "c"}, date)); !strings.Contains(page, emptyRuns) ||
+	if page = html(runsForm(nil, &keptRun{ID: "c"}, true, date)); !strings.Contains(page, emptyRuns) ||
 		!strings.Contains(page, "unforget") {
 		t.Errorf("the empty list says\n%s", page)
 	}

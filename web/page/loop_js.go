@@ -43,9 +43,8 @@ func (l *loop) start(kept string) {
 		run = hash
 	}
 	if kept != "" {
-		run = kept
-	}
-	if run != "" {
+		l.openSaved(kept)
+	} else if run != "" {
 		l.open(run)
 	}
 	l.wake()
@@ -116,6 +115,9 @@ func (l *loop) send(now float64) {
 	l.seq++
 	t := wire.Tick{Version: wire.Version, Seq: l.seq, Full: !l.started, Actions: l.queue,
 		Notices: l.options.Notices}
+	if t.Full {
+		t.Memory = thisDevice().memoryBudget()
+	}
 	if l.started && !l.idle {
 		t.Elapsed = int64(min(longest, max(0, (now-l.last)*1000)))
 	}

@@ -61,6 +61,8 @@ func (p *sharing) copy(id string) {
 	field.Call("select")
 	if clipboard := js.Global().Get("navigator").Get("clipboard"); clipboard.Truthy() {
 		clipboard.Call("writeText", field.Get("value")).Call("then", p.copied, p.selected)
+	} else if document().Call("execCommand", "copy").Bool() { // A plain-HTTP origin has no navigator.clipboard.
+		p.copied.Invoke(js.Null())
 	} else {
 		p.selected.Invoke(js.Null())
 	}

@@ -302,7 +302,8 @@ func (s *stage) anchor(id string) (at scene.Point, off float64) {
 
 // svg is the picture as a file.
 func (s *stage) svg() string {
-	return scene.SVG(scene.Draw(s.frame, s.layout), s.layout.Size, s.frame.Summary)
+	shapes, size := scene.Warned(scene.Draw(s.frame, s.layout), s.layout.Size, s.frame.Run.Warning)
+	return scene.SVG(shapes, size, s.frame.Summary)
 }
 
 // keepFocus keeps the one member that Tab comes back to.

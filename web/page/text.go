@@ -28,7 +28,10 @@ const (
 
 	keptWhere = "Runs stay in this browser, on this device. To have one elsewhere, share it. " +
 		"One that was saved as a file opens here, or where you drop it on the page."
-	keptNot = "This browser keeps no runs: its storage is full, or closed to this page (as in a private window). " +
+	keptAtRisk = "This browser may delete saved runs when it is short of space, and Safari does so after a week " +
+		"without a visit. To be sure of keeping a run, share it or save it as a file."
+	keptOtherModel = "Saved with another model version, so it may replay differently."
+	keptNot        = "This browser keeps no runs: its storage is full, or closed to this page (as in a private window). " +
 		"Delete some under My runs, or share the run to keep its link."
 	whatThisIs = "etcd keeps a few important keys on several machines that must agree. This page runs such a cluster " +
 		"inside your browser: stop it at any instant, break it, ask it why. Nothing here is real, so nothing can be harmed."
@@ -52,8 +55,7 @@ const (
 	noteOpening = "Until then the picture shows the way there, not yet the moment of the link."
 	aboutMarks  = "A mark is a labelled moment on the timeline: an election, a fault, or what you did"
 
-	replayExact   = "this link replays exactly"
-	replayDiffers = "the simulator has changed since: this run differs"
+	replayExact = "this link replays exactly"
 
 	linkHolds = "The link holds the whole run: its settings and everything that was done to it. Whoever opens it sees " +
 		"the same, event for event. Nothing is stored on a server."

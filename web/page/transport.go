@@ -104,11 +104,8 @@ func statePills(f *wire.Frame) []Node {
 	if text := f.Playback.Full; text != "" {
 		out = append(out, h("span", class("pill bad"), text))
 	}
-	switch f.Run.Replay {
-	case wire.ReplayExact:
+	if f.Run.Replay == wire.ReplayExact {
 		out = append(out, h("span", class("pill good"), "✓ "+replayExact))
-	case wire.ReplayDiffers:
-		out = append(out, h("span", class("pill bad"), replayDiffers))
 	}
 	return out
 }
