@@ -18,9 +18,14 @@ func Parse(text string) (Command, error) {
 func ParseLine(text string) (Reading, error) { return parse(text, IsOwn(text)) }
 
 // ParseStored reads the canonical text of a command as a link holds it. Earlier versions had Go's escapes in double
-// quotes.
+// quotes, and other spellings (stored.go).
 func ParseStored(text string) (Command, error) {
-	r, err := parse(text, true)
+	r, err := parse(respelled(text, false), true)
+	if r.Refusal != nil {
+		if old, err := parse(respelled(text, true), true); err == nil && old.Refusal == nil {
+			return old.Command, nil
+		}
+	}
 	return r.Command, err
 }
 

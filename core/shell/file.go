@@ -69,6 +69,9 @@ func (f *file) next(i int) int {
 		p, err = Read(strings.Join(f.lines[i:i+n], "\n"))
 	}
 	if e := mistake(err); e != nil {
+		if isLiteralPut(line) {
+			return f.language(i)
+		}
 		if e.More { // nothing closes it: the mistake is in the first line
 			n = 1
 		}
@@ -93,6 +96,16 @@ func (f *file) next(i int) int {
 		f.flush()
 	}
 	return i + n
+}
+
+// isLiteralPut reports whether a line that no shell could read is a valid put with characters such as ; or ( in its key
+// or value. The first scripts had no shell, so they did not have to quote those.
+func isLiteralPut(line string) bool {
+	c, err := script.Parse(line)
+	_, refused := c.(script.Refused)
+	fields := strings.Fields(line)
+	return err == nil && !refused && fields[0] == "put" && !strings.ContainsAny(line, "$") &&
+		!slices.ContainsFunc(fields, func(field string) bool { return strings.Trim(field, "|&;<>()") == "" })
 }
 
 func mistake(err error) *Error {

@@ -2,8 +2,23 @@ package compat_test
 
 import (
 	"os"
+	"strconv"
+	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/cmd/etcdscope/cli"
+	"github.com/etcdscope/etcdscope/core/version"
 )
+
+// The corpus has one directory for each commit whose programs made the files in it.
+const (
+	oldest   = "testdata/8be34ec/"
+	baseline = "testdata/9bb85aa4/"
+)
+
+// sameModel reports whether the runs of the baseline must still replay exactly. Under a later model they must open,
+// and either replay exactly or be flagged.
+func sameModel() bool { return version.Model == firstModel }
 
 func read(t *testing.T, path string) string {
 	t.Helper()
@@ -12,4 +27,36 @@ func read(t *testing.T, path string) string {
 		t.Fatal(err)
 	}
 	return string(data)
+}
+
+func readLines(t *testing.T, path string) []string {
+	t.Helper()
+	return strings.Split(strings.TrimSuffix(read(t, path), "\n"), "\n")
+}
+
+// oldLink is a line of a links.txt.
+type oldLink struct {
+	name     string
+	commands int
+	fragment string
+}
+
+func readLinks(t *testing.T, dir string) []oldLink {
+	t.Helper()
+	var links []oldLink
+	for _, line := range readLines(t, dir+"links.txt") {
+		f := strings.Fields(line)
+		commands, err := strconv.Atoi(f[1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		links = append(links, oldLink{f[0], commands, f[2]})
+	}
+	return links
+}
+
+func runCLI(args ...string) (code int, stdout, stderr string) {
+	var out, errs strings.Builder
+	code = cli.Main(args, cli.Streams{In: strings.NewReader(""), Out: &out, Err: &errs})
+	return code, out.String(), errs.String()
 }

@@ -41,10 +41,11 @@ func TestSavedRunsCarryADigestThatReplays(t *testing.T) {
 	} {
 		settle(t, e, a)
 		kept := e.kept.link
-		if f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Open, Text: kept}); f.Run.Replay != wire.ReplayExact {
+		f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Open, Text: kept})
+		if f.Run.Replay != wire.ReplayExact {
 			t.Errorf("after %+v the saved run %s replays %q", a, kept, f.Run.Replay)
 		}
-		f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Open, Text: kept, Saved: true})
+		f, _ = settle(t, New(panels.Views()), wire.Action{Kind: wire.Open, Text: kept, Saved: true})
 		if f.Run.Replay != wire.NoReplay {
 			t.Errorf("reopening a saved run announces %q", f.Run.Replay)
 		}
@@ -95,7 +96,7 @@ func TestLessonProgressCarriesADigest(t *testing.T) {
 		f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Learn, Lesson: asked})
 		left, _ := link.Decode(run, nil)
 		if f.Run.Replay != want || f.Lesson.ID != "S4" || f.Playback.Now != int64(left.At) {
-			t.Errorf("%s resumes lesson %q at %d µs and replays %q, want %q", run, f.Lesson.ID, f.Playback.Now, f.Run.Replay, want)
+			t.Errorf("%s resumes %q at %d µs and replays %q, want %q", run, f.Lesson.ID, f.Playback.Now, f.Run.Replay, want)
 		}
 	}
 }

@@ -30,9 +30,15 @@ import (
 var verbatim = []string{
 	"script/", "cobra/", "kubectl/", // the syntax of commands
 	"export/trace.go", // the syntax of a trace
-	// The errors that Kubernetes sends, to the letter. They are payload: their size decides how long they travel, and
-	// clients act on them. Changing one corrects the model.
-	"kubeapi/status.go", "kube/strategy/", "kube/cache/cache.go", "kube/cache/ready.go", "kube/read.go", "rest/client.go",
+	// The errors and status conditions that Kubernetes sends, to the letter. They are payload: their size decides how
+	// long they travel, and clients act on them. Changing one corrects the model.
+	"kubeapi/status.go", "kube/", "rest/", "actors/",
+}
+
+// isVerbatim reports whether a file is on that list. kube/words.go has our own sentences.
+func isVerbatim(name string) bool {
+	return name != "kube/words.go" &&
+		slices.ContainsFunc(verbatim, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 }
 
 // twoWords finds the space inside a phrase. A literal without one is a name, a key or a flag.
@@ -71,8 +77,7 @@ func rewordCore(t *testing.T) string {
 	}
 	dir, replace, phrases := t.TempDir(), map[string]string{}, 0
 	err = fs.WalkDir(os.DirFS(core), ".", func(name string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") ||
-			slices.ContainsFunc(verbatim, func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {
+		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || isVerbatim(name) {
 			return err
 		}
 		path := filepath.Join(core, name)
