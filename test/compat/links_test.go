@@ -1,6 +1,7 @@
 package compat_test
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -96,6 +97,15 @@ func TestStoredCommandsKeepTheirMeaning(t *testing.T) {
 		}
 		if want, err := script.Parse(today); err != nil || got.String() != want.String() {
 			t.Errorf("%s is read as %v, want %v (%v)", stored, got, want, err)
+		}
+	}
+}
+
+// An embed names a scenario of the gallery, which is made from the scripts.
+func TestScenariosKeepTheirNames(t *testing.T) {
+	for _, name := range readLines(t, baseline+"scenario-names.txt") {
+		if _, err := os.Stat("../scripts/" + name + ".etcd"); err != nil {
+			t.Errorf("embeds with scenario=%q would break: %v", name, err)
 		}
 	}
 }
