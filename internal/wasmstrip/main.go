@@ -39,7 +39,7 @@ func run(in, out string, join bool) error {
 	}
 	stripped, err := way(file)
 	if errors.Is(err, strip.ErrCompiler) {
-		fmt.Fprintf(os.Stderr, "wasmstrip: %s: %v; only its data segments are joined (docs/adr/0005)\n", in, err)
+		fmt.Fprintf(os.Stderr, "wasmstrip: %s: %v; only its data segments are joined\n", in, err)
 		stripped, err = strip.Join(file)
 	}
 	if err != nil {

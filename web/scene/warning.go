@@ -17,7 +17,7 @@ func Warned(shapes []Shape, size Size, warning string) ([]Shape, Size) {
 	for _, line := range lines {
 		longest = max(longest, len(line))
 	}
-	font := min(18, (size.W-2*padding)/(widthPerLetter*float64(longest)))
+	font := min(18, max(12, size.H/24), (size.W-2*padding)/(widthPerLetter*float64(longest)))
 	height := padding + lineHeight*font*float64(len(lines))
 	whole := Size{size.W * (size.H + height) / size.H, size.H + height}
 	shapes = slices.Clone(shapes)

@@ -1,4 +1,4 @@
-// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does ten
+// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does nine
 // things:
 //
 //   - It forgets files, line numbers and most inlined calls, which only the text of a panic shows (lines.go).
@@ -8,7 +8,6 @@
 //   - It writes calls and addresses on the stack so that most are alike (locals.go, calls.go, places.go, addresses.go).
 //   - It drops blocks that nothing leaves, and moves panics to where they are decided (blocks.go, panics.go).
 //   - It drops instructions that undo each other, and hints of alignment (peephole.go).
-//   - It empties functions that Go links and no browser calls (unused.go).
 //   - It clears the hashes of types that no type switch asks for (types.go).
 //   - It writes memory as a few long data segments: Go's linker writes tens of thousands of short ones (data.go).
 //
@@ -154,11 +153,7 @@ func (m module) shortenFunctions(t *tables, recovers []bool) error {
 	if err != nil {
 		return err
 	}
-	page := !slices.ContainsFunc(t.funcs[:t.count], func(f function) bool { return t.nameAt(f.name) == serving })
 	return m.rewrite(func(i int, body []byte) ([]byte, error) {
-		if i < t.count && page && t.isUnused(t.funcs[i]) {
-			return []byte{0, opUnreachable, opEnd}, nil
-		}
 		body, err := shortenJumps(body)
 		if err != nil || i >= t.count { // the functions of addJumps have no number
 			return body, err

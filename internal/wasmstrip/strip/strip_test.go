@@ -325,38 +325,6 @@ func TestNumbers(t *testing.T) {
 	}
 }
 
-// TestUnused: a function that no browser calls is empty. That the program runs without them is for TestSameOutput.
-func TestUnused(t *testing.T) {
-	file, err := Strip(build(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	m, err := parseModule(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	tab, err := m.tables()
-	if err != nil {
-		t.Fatal(err)
-	}
-	tab.derive()
-	if err := tab.readFunctions(); err != nil {
-		t.Fatal(err)
-	}
-	found := false
-	if err := m.rewrite(func(i int, body []byte) ([]byte, error) {
-		if i < tab.count && tab.nameAt(tab.funcs[i].name) == "runtime.schedtrace" {
-			found = bytes.Equal(body, []byte{0, opUnreachable, opEnd})
-		}
-		return body, nil
-	}); err != nil {
-		t.Fatal(err)
-	}
-	if !found {
-		t.Error("runtime.schedtrace is not empty")
-	}
-}
-
 func TestShortName(t *testing.T) {
 	for name, want := range map[string]string{
 		"runtime.gopanic": "runtime.gopanic", "internal/runtime/gc/scan.F": "internal/runtime/gc/scan.F",

@@ -1,0 +1,167 @@
+// Package shipped_test checks the browser binary that ships, after internal/wasmstrip has rewritten it, against native
+// results. It runs the binary in Node, speaks the page's protocol to it, and opens runs as links.
+package shipped_test
+
+import (
+	"bufio"
+	"encoding/base64"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/wasmstrip/strip"
+	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
+	"github.com/etcdscope/etcdscope/web/link"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+var swarmRuns = flag.Uint64("runs", 20, "how many swarm runs to compare")
+
+// worker is the engine of the shipped binary, running in Node.
+type worker struct {
+	in  io.Writer
+	out *bufio.Reader
+}
+
+// buildShipped returns a directory with app.wasm and wasm_exec.js.
+func buildShipped(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	root, err := build.FindRoot(".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := build.Compile(t.Context(), root, dir); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "app.wasm")
+	compiled, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stripped, err := strip.Strip(compiled)
+	if errors.Is(err, strip.ErrCompiler) { // With another version of Go, this is what ships.
+		stripped, err = strip.Join(compiled)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, stripped, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func startWorker(t *testing.T, dir string) worker {
+	t.Helper()
+	node := exec.Command("node", "testdata/worker.js", dir)
+	node.Stderr = os.Stderr
+	in, err := node.StdinPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := node.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := node.Start(); err != nil {
+		t.Fatalf("this test needs Node: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := errors.Join(in.Close(), node.Wait()); err != nil {
+			t.Errorf("node: %v", err)
+		}
+	})
+	return worker{in, bufio.NewReader(out)}
+}
+
+func (w worker) tick(actions ...wire.Action) (r wire.Reply, err error) {
+	data, err := wire.Encode(&wire.Tick{Version: wire.Version, Actions: actions})
+	if err != nil {
+		return r, err
+	}
+	if _, err := fmt.Fprintln(w.in, base64.StdEncoding.EncodeToString(data)); err != nil {
+		return r, err
+	}
+	line, err := w.out.ReadString('\n')
+	if err != nil {
+		return r, fmt.Errorf("the engine has stopped: %w", err)
+	}
+	if data, err = base64.StdEncoding.DecodeString(line); err != nil {
+		return r, fmt.Errorf("the engine printed %q", line)
+	}
+	if err = wire.Decode(data, &r); err == nil && r.Fatal != "" {
+		err = errors.New(r.Fatal)
+	}
+	return r, err
+}
+
+// check opens a recorded run and compares the digest at its end. The state hash behind it includes the journal hash.
+func (w worker) check(t *testing.T, e ledger.Entry) {
+	t.Helper()
+	native, err := strconv.ParseUint(e.Hashes.State, 16, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := w.tick(wire.Action{Kind: wire.Open, Text: e.Link})
+	for err == nil && r.Frame.Playback.Working != "" {
+		r, err = w.tick(wire.Action{Kind: wire.Refresh})
+	}
+	if err != nil {
+		t.Fatalf("%s: %v", e.Name, err)
+	}
+	if got, want := r.Frame.Playback.Hash, link.Digest(native); got != want {
+		t.Errorf("%s: the shipped binary reaches the digest %s, and the native one %s: %v", e.Name, got, want, r.Lines)
+	}
+}
+
+func TestShippedBinaryMatchesNative(t *testing.T) {
+	dir := buildShipped(t)
+	// TestModelVersion makes sure that the ledger has every golden hash.
+	t.Run("golden", func(t *testing.T) {
+		t.Parallel()
+		entries, err := ledger.Read("../testdata/models/" + version.Model + ".txt")
+		if err != nil || len(entries) == 0 {
+			t.Fatalf("no recorded runs: %v", err)
+		}
+		w := startWorker(t, dir)
+		for _, e := range entries {
+			w.check(t, e)
+		}
+	})
+	t.Run("swarm", func(t *testing.T) {
+		t.Parallel()
+		w, options := startWorker(t, dir), swarm.Default()
+		options.For = 10 * sim.Second
+		for seed := uint64(1); seed <= *swarmRuns; seed++ {
+			c := swarm.Generate(seed, options)
+			// The swarm also writes values that are too long for a link, or for the page's console.
+			tape := slices.DeleteFunc(c.Tape(), func(c world.Timed) bool {
+				return len(c.Command.String()) > script.LineBytesMax
+			})
+			native, err := world.New(c.Config, tape)
+			if err != nil {
+				t.Fatal(err)
+			}
+			native.Advance(c.End, 1<<40)
+			e, err := ledger.Record(fmt.Sprint("swarm seed ", seed), native)
+			if err != nil {
+				t.Fatal(err)
+			}
+			w.check(t, e)
+		}
+	})
+}
