@@ -1,4 +1,4 @@
-# What is too long for each push.
+# Runs the tests that take too long for every push.
 name: nightly
 on:
   schedule:
@@ -8,15 +8,15 @@ permissions:
   contents: read
 jobs:
   nightly:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v6
         with:
-          go-version-file: go.mod
-          cache-dependency-path: '**/go.sum'
-      - uses: actions/setup-node@v4
+          fetch-depth: 0 # the compatibility checks read earlier commits
+      - uses: ./.github/actions/setup
+      # make recipes installs its site generators with micromamba.
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          node-version: 20
+          init-shell: none
       - run: make nightly

@@ -1,4 +1,4 @@
-# A tag makes a draft of a release: dist/ as an archive, with its checksum.
+# Turns a version tag into a draft release with everything that make release builds.
 name: release
 on:
   push:
@@ -7,19 +7,22 @@ permissions:
   contents: write
 jobs:
   release:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v6
         with:
-          go-version-file: go.mod
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - run: test "v$(go run ./cmd/etcdscope version)" = "$GITHUB_REF_NAME"
-      - run: make test
+          fetch-depth: 0 # GoReleaser and the compatibility checks read the history
+      - uses: ./.github/actions/setup
+      - name: Check that the tag matches the version
+        run: |
+          version=$(go run ./cmd/etcdscope version)
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but the program's version is $version."
+            exit 1
+          fi
+      - run: .ci/run
       - run: make release
-      - run: gh release create "$GITHUB_REF_NAME" --draft --notes-file CHANGELOG.md build/etcdscope-*.tar.gz build/etcdscope-*.sha256
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file CHANGELOG.md build/release/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,4 +1,4 @@
-# What a person runs before a push, on each push: the same targets.
+# Runs the targets of .ci/run and the size alarm side by side on every push and pull request.
 name: test
 on:
   push:
@@ -7,42 +7,30 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
-    runs-on: ubuntu-latest
+  make:
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [test, lint, test-full, size]
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v6
         with:
-          go-version-file: go.mod
-          cache-dependency-path: '**/go.sum'
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - run: make test
+          fetch-depth: 0 # the compatibility checks read earlier commits
+      - uses: ./.github/actions/setup
+      - run: make ${{ matrix.target }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: pictures
+          name: screenshots-${{ matrix.target }}
           path: build/_artifacts
           if-no-files-found: ignore
-  lint:
-    runs-on: ubuntu-latest
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
-        with:
-          go-version-file: go.mod
-      - run: make lint
-      - run: make size
   vulnerabilities:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
-        with:
-          go-version-file: go.mod
-      # Here only: its database is not reached from everywhere.
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+      # This is not part of make lint because it needs the online vulnerability database.
       - run: go run golang.org/x/vuln/cmd/govulncheck@v1.9.0 ./...
