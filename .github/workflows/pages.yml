@@ -3,7 +3,7 @@ name: pages
 on:
   push:
     branches: [main]
-  workflow_dispatch:
+  workflow_dispatch: # pages-release.yml uses this, too
 permissions:
   contents: read
 concurrency:
@@ -17,6 +17,19 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       - run: make dist
+      - name: Add each release under v/VERSION/, so that an embed can pin a version
+        run: |
+          tags=$(gh release list --exclude-drafts --limit 1000 --json tagName --jq '.[].tagName')
+          for tag in $tags; do
+            archive=etcdscope-site-${tag#v}.tar.gz
+            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            grep -qxF "$archive" <<<"$assets" || continue
+            gh release download "$tag" --pattern "$archive" --dir "$RUNNER_TEMP"
+            mkdir -p "dist/v/${tag#v}"
+            tar -xzf "$RUNNER_TEMP/$archive" -C "dist/v/${tag#v}"
+          done
+        env:
+          GH_TOKEN: ${{ github.token }}
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

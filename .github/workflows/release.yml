@@ -22,6 +22,10 @@ jobs:
             exit 1
           fi
       - run: .ci/run
+      - uses: goreleaser/goreleaser-action@v7
+        with:
+          version: '~> v2'
+          install-only: true
       - run: make release
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file CHANGELOG.md build/release/*
         env:
