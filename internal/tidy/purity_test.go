@@ -35,9 +35,6 @@ var purity = []func(*room) []finding{checkBannedImports, checkPorcupine, checkCo
 
 func TestCoreIsPure(t *testing.T) {
 	for _, r := range typedRooms(t) {
-		if !strings.HasPrefix(r.path, "core/") {
-			continue
-		}
 		for _, rule := range purity {
 			report(t, rule(r))
 		}

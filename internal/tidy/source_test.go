@@ -105,18 +105,19 @@ func rooms(t *testing.T) []*room {
 	return list
 }
 
-// typed checks the types of all rooms once, as the browser's compiler sees them: it is the only one that sees web/page.
-// wasm is left out, since it has a main function for each system.
+// typed checks the types of the packages of the core once. Only the purity rules need types.
 var typed = sync.OnceValues(func() ([]*room, error) {
 	list, err := house()
 	if err != nil {
 		return nil, err
 	}
-	imports, err := exports([]string{"GOOS=js", "GOARCH=wasm"}, "./...")
+	imports, err := exports(nil, "./core/...")
 	if err != nil {
 		return nil, err
 	}
-	list = slices.DeleteFunc(slices.Clone(list), func(r *room) bool { return r.path == "wasm" || len(r.sources()) == 0 })
+	list = slices.DeleteFunc(slices.Clone(list), func(r *room) bool {
+		return !strings.HasPrefix(r.path, "core/") || len(r.sources()) == 0
+	})
 	for _, r := range list {
 		if err := r.check(imports); err != nil {
 			return nil, fmt.Errorf("%s does not compile: %w", r.path, err)
