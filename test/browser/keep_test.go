@@ -131,12 +131,14 @@ func (s scope) loseWrites() {
 func TestClosingKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{Before: `
-		window.setTimeout = ((wait) => (f, ms, ...args) => ms === 500 ? 0 : wait(f, ms, ...args))(setTimeout);
 		for (let size = 1 << 23; size; size >>= 1) {
 			try { localStorage.setItem('full' + size, 'x'.repeat(size)) } catch {}
 		}`})
-	s.command("put /mine 1")
 	s.loseWrites()
+	s.command("put /mine 1")
+	if drive.Eval[bool](s.Page, `location.hash.includes('/mine')`) {
+		t.Fatal("the page has saved the run before it is left")
+	}
 	s.Go(site.URL)
 	s.awaitCluster()
 	s.Click("header [data-a=runs]")

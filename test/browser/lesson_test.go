@@ -12,30 +12,30 @@ import (
 // leads on all the same. Meanwhile the person leaves, and comes back; then the page is loaded again.
 func TestLesson(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, "", drive.Setting{})}
-	n.press("#panel button", "Lessons")
-	n.press("#drawer button", "Who leads, and why?")
+	n := open(t, "", drive.Setting{})
+	n.ClickText("#panel button", "Lessons")
+	n.ClickText("#drawer button", "Who leads, and why?")
 	n.See("#drawer .question", "Who")
 	n.Wait("the cluster to be locked", `document.querySelector('#tools').inert && document.querySelector('#prompt').inert`)
-	n.press("#drawer .options button", "n3")
+	n.ClickText("#drawer .options button", "n3")
 	n.Wait("the tools", `!document.querySelector('#tools').inert`)
-	n.press("#drawer button", "Find out")
-	n.press(".hit-m", "n2")
-	n.press("#menu [role=menuitem]", "Time out now") // time goes on by itself
+	n.ClickText("#drawer button", "Find out")
+	n.ClickText(".hit-m", "n2")
+	n.ClickText("#menu [role=menuitem]", "Time out now") // time goes on by itself
 	n.See("#drawer .stops li", "")
 	n.Wait("the run to pause by itself", "!"+playing)
 	at := n.now()
 
-	n.press("#drawer button", "All lessons")
-	n.press("#drawer button", "Tiếng Việt")
-	n.press("#drawer button", "Ai làm leader, và vì sao?")
+	n.ClickText("#drawer button", "All lessons")
+	n.ClickText("#drawer button", "Tiếng Việt")
+	n.ClickText("#drawer button", "Ai làm leader, và vì sao?")
 	n.See("#drawer .stops li", "")
-	n.press("#drawer button", "Mọi bài học")
-	n.press("#drawer button", "English")
-	n.press("#drawer button", "Lose a member")
+	n.ClickText("#drawer button", "Mọi bài học")
+	n.ClickText("#drawer button", "English")
+	n.ClickText("#drawer button", "Lose a member")
 	n.See("#drawer .question", "How many")
-	n.press("#drawer button", "All lessons")
-	n.press("#drawer button", "Who leads, and why?")
+	n.ClickText("#drawer button", "All lessons")
+	n.ClickText("#drawer button", "Who leads, and why?")
 	n.See("#drawer .stops li", "")
 	if now := n.now(); now != at {
 		t.Errorf("who comes back is at %d ms, and left at %d ms", now, at)
@@ -47,10 +47,10 @@ func TestLesson(t *testing.T) {
 		n.play()
 		n.Wait("the run to pause by itself", "!"+playing)
 	}
-	n.press("#drawer button", "What the run says")
+	n.ClickText("#drawer button", "What the run says")
 	n.See("#drawer .options button:nth-child(2)", "it was so")
 	n.See("#drawer .options [aria-pressed=true]", "not in this run")
-	n.press("#drawer button", "All lessons")
+	n.ClickText("#drawer button", "All lessons")
 	n.See("#drawer .map .done", "Who leads, and why?")
 	n.Reload()
 	n.awaitCluster()
@@ -61,7 +61,7 @@ func TestLesson(t *testing.T) {
 // TestLessonByKeyboard takes a lesson that the address names, with keys alone.
 func TestLessonByKeyboard(t *testing.T) {
 	t.Parallel()
-	n := guided(t, "#lesson/S4", drive.Setting{})
+	n := open(t, "#lesson/S4", drive.Setting{})
 	n.See("#drawer .question", "Which side")
 	n.asked("First choose an answer")
 	n.Press(" ")
@@ -133,11 +133,11 @@ func TestLessonThatIsNotThere(t *testing.T) {
 // TestLessonTellsItsGoal: the document around an embedded lesson hears that its goal was reached.
 func TestLessonTellsItsGoal(t *testing.T) {
 	t.Parallel()
-	n := newcomer{scope{chromium.Open(t, site.URL+"embed.html#lesson/S2", drive.Setting{}), t}}
+	n := scope{chromium.Open(t, site.URL+"embed.html#lesson/S2", drive.Setting{}), t}
 	n.awaitCluster()
 	drive.Eval[bool](n.Page, `(window.told = [], document.body.addEventListener('etcdscope:notice',
 		e => told.push(e.detail.kind + ' ' + e.detail.text)), true)`)
-	n.press("#drawer .options button", "n2")
+	n.ClickText("#drawer .options button", "n2")
 	n.command("timeout n2")
 	n.untilGoal()
 	n.Wait("the goal", `told.includes('goal S2')`)
@@ -159,7 +159,7 @@ func (s scope) untilGoal() {
 // says what it lacks, and in the end the run is compared with the one that the lesson names.
 func TestLessonByItsHints(t *testing.T) {
 	t.Parallel()
-	n := newcomer{open(t, "#lesson/F6", drive.Setting{})}
+	n := open(t, "#lesson/F6", drive.Setting{})
 	n.See(".diagram .now", "")
 	n.ClickText(".options button", "")
 	n.ClickText(".lesson button", "Find out")

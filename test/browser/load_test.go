@@ -39,7 +39,7 @@ func TestMeasureLoad(t *testing.T) {
 			var figures, seen []float64
 			for range rounds {
 				t.Run("", func(t *testing.T) {
-					s := scope{chromium.Open(t, server.URL+"/", drive.Setting{Before: probe}), t}
+					s := scope{chromium.Open(t, server.URL+"/", drive.Setting{Before: probe, RealTime: true}), t}
 					s.Wait("the first picture", "probe.first > 0")
 					figures = append(figures, drive.Eval[float64](s.Page, "probe.first"))
 					seen = append(seen, drive.Eval[float64](s.Page, "probe.seen"))

@@ -2,6 +2,7 @@ package browser
 
 import (
 	"testing"
+	"time"
 
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
@@ -57,7 +58,7 @@ func TestReducedMotion(t *testing.T) {
 func TestTimeStandsStillUntilAsked(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	if s.rate(400) != 0 {
+	if s.passedIn(time.Second) != 0 {
 		t.Error("time passes although nobody pressed play")
 	}
 	s.play()

@@ -46,7 +46,7 @@ func TestMeasureFirstPicture(t *testing.T) {
 	for range rounds {
 		// Each page has a profile of its own, so its cache is cold; a test of its own, so that it is gone before the next.
 		t.Run("", func(t *testing.T) {
-			s := open(t, three, drive.Setting{Before: probe})
+			s := open(t, three, drive.Setting{Before: probe, RealTime: true})
 			s.Wait("the first picture", "probe.first > 0")
 			figures = append(figures, drive.Eval[float64](s.Page, "probe.first"))
 		})
@@ -66,7 +66,7 @@ func TestMeasureFrames(t *testing.T) {
 // measureFrames looks at what the page itself does while a run is played in real time.
 func measureFrames(t *testing.T, run, load string) {
 	const seconds = 60
-	s := open(t, run, drive.Setting{Before: probe})
+	s := open(t, run, drive.Setting{Before: probe, RealTime: true})
 	s.speed("real time")
 	s.play()
 	s.Wait("a leader", leaders+".length > 0")
@@ -115,7 +115,7 @@ func TestMeasureLessons(t *testing.T) {
 	for _, file := range files {
 		id := strings.TrimSuffix(filepath.Base(file), ".txt")
 		t.Run(id, func(t *testing.T) {
-			s := open(t, "", drive.Setting{})
+			s := open(t, "", drive.Setting{RealTime: true})
 			s.wants("drawer")
 			s.See(".map", "")
 			took := drive.Eval[float64](s.Page, fmt.Sprintf(`new Promise((done) => {
@@ -134,7 +134,7 @@ func TestMeasureLessons(t *testing.T) {
 
 // TestMeasurePlan times the planner's answers, the first in a page that has just come.
 func TestMeasurePlan(t *testing.T) {
-	s := open(t, three, drive.Setting{})
+	s := open(t, three, drive.Setting{RealTime: true})
 	for _, plan := range []string{"size=medium", "size=small", "size=large", "size=etcd", "members=9",
 		"size=large&events=24h&quota=100GiB", "changes=5000&pod-size=1000kB"} {
 		began := time.Now()
@@ -177,7 +177,7 @@ func (s scope) printed(command, text string) string {
 // loaded opens a run that has a leader, and gives it loads while it stands still, at the highest speed.
 func loaded(t *testing.T, fragment string, loads ...string) scope {
 	t.Helper()
-	s := open(t, fragment, drive.Setting{Before: probe})
+	s := open(t, fragment, drive.Setting{Before: probe, RealTime: true})
 	s.untilLed()
 	s.fill(loads...)
 	return s
@@ -252,7 +252,7 @@ func TestMeasureHour(t *testing.T) {
 func TestMeasureEngine(t *testing.T) {
 	for _, members := range []int{3, 5} {
 		for _, load := range []string{"", " 1000/s"} {
-			s := open(t, fmt.Sprintf("#v=1&members=%d&clients=2&preset=etcd&seed=7", members), drive.Setting{})
+			s := open(t, fmt.Sprintf("#v=1&members=%d&clients=2&preset=etcd&seed=7", members), drive.Setting{RealTime: true})
 			s.pause()
 			s.command("measure" + load)
 			const figure = `[...document.querySelectorAll('#lines *')]

@@ -10,75 +10,45 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// newcomer is a person in their first minute: they look for a quarter of a second before they press something.
-type newcomer struct{ scope }
-
-func (n newcomer) look() {
-	n.t.Helper()
-	drive.Eval[bool](n.Page, `new Promise((done) => setTimeout(done, 250, true))`)
-}
-
-func (n newcomer) press(selector, text string) {
-	n.t.Helper()
-	n.See(selector, text)
-	n.look()
-	n.ClickText(selector, text)
-}
-
-// guided opens a page that keeps what its guide and its text for screen readers have said: that may be over before a
-// test looks.
-func guided(t *testing.T, fragment string, setting drive.Setting) newcomer {
-	t.Helper()
-	setting.Before = `window.guided = [];
-		window.listen = () => guided.push(['#caption .guide', '#live'].map((s) => document.querySelector(s)?.textContent));
-		new MutationObserver(listen).observe(document, { subtree: true, childList: true, characterData: true });`
-	return newcomer{open(t, fragment, setting)}
-}
-
-// asked waits until the guide of a guided page has asked for something, after what it was last seen to ask, and the
-// text for screen readers has said so.
-func (n newcomer) asked(text string) {
-	n.t.Helper()
-	n.Wait("the guide to say "+text, fmt.Sprintf(`(() => {
-		listen();
-		const at = guided.findIndex((both) => both.every((said) => said?.includes(%q)));
-		guided.splice(0, at < 0 ? guided.length : at + 1);
-		return at >= 0;
-	})()`, text))
+// asked waits until the guide asks for something and the text for screen readers says the same.
+func (s scope) asked(text string) {
+	s.t.Helper()
+	s.Wait("the guide to say "+text, fmt.Sprintf(
+		`['#caption .guide', '#live'].every((s) => document.querySelector(s).textContent.includes(%q))`, text))
 }
 
 // TestFirstMinute does what a visitor is led through, with the mouse; then loads the page again.
 func TestFirstMinute(t *testing.T) {
 	t.Parallel()
-	n := guided(t, "", drive.Setting{})
+	n := open(t, "", drive.Setting{})
 	n.See("#panel", "Take an etcd cluster apart.")
-	n.press("#panel button", "Guide me: Elect a leader")
+	n.ClickText("#panel button", "Guide me: Elect a leader")
 	n.asked("Press Play")
-	n.press("#caption button", "Play: elect a leader")
+	n.ClickText("#caption button", "Play: elect a leader")
 	n.asked("Press Write")
-	n.press("#tools button", "Write")
-	n.press("#op button[type=submit]", "Write")
+	n.ClickText("#tools button", "Write")
+	n.ClickText("#op button[type=submit]", "Write")
 	n.asked("Follow the value")
 	n.asked("Press Crash")
 	leader := n.leader()
-	n.press("#tools button", "Crash")
-	n.press(".hit-m", leader)
+	n.ClickText("#tools button", "Crash")
+	n.ClickText(".hit-m", leader)
 	n.asked("Watch the others")
 	n.asked("Go back")
 	for !n.Sees("#caption .guide", "Now crash") {
-		n.press("#transport button", "Previous mark")
+		n.ClickText("#transport button", "Previous mark")
 	}
-	n.press("#tools button", "Crash")
-	n.press(".hit-m", n.follower())
+	n.ClickText("#tools button", "Crash")
+	n.ClickText(".hit-m", n.follower())
 	n.See("#panel .minute", "a second branch began")
 	n.Reload()
 	n.awaitCluster()
 	n.Click("#tab-start")
 	n.Wait("all steps to be done still", `document.querySelectorAll('.minute .done').length === 4`)
-	n.press("#panel button", "Close this tab")
+	n.ClickText("#panel button", "Close this tab")
 	n.Gone("#tabs button", "Start")
 	n.Click("header [data-a=help]")
-	n.press("#help-body button", "Start")
+	n.ClickText("#help-body button", "Start")
 	n.See("#panel", "Take an etcd cluster apart.")
 }
 
@@ -86,7 +56,7 @@ func TestFirstMinute(t *testing.T) {
 // is to be done next must not lie under it.
 func TestGuideIsInSightOnAPhone(t *testing.T) {
 	t.Parallel()
-	n := guided(t, three, drive.Setting{Phone: true})
+	n := open(t, three, drive.Setting{Phone: true})
 	n.untilLed()
 	n.command("crash " + n.leader())
 	n.untilLed()
@@ -108,7 +78,7 @@ func TestGuideIsInSightOnAPhone(t *testing.T) {
 // TestFirstMinuteByKeyboard does the first three steps without a mouse, by the texts for screen readers.
 func TestFirstMinuteByKeyboard(t *testing.T) {
 	t.Parallel()
-	n := guided(t, "", drive.Setting{})
+	n := open(t, "", drive.Setting{})
 	reach := func(text string) {
 		t.Helper()
 		n.fromTheTop()

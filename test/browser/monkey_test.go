@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -132,15 +133,14 @@ func (m *monkey) kept() {
 	})(document.getElementById('input'), document.getElementById('find'))`
 	m.Press(kb.Escape + kb.Escape + kb.Escape)
 	// The last inputs may still play or pause: it has to stand still for a while.
-	const still = "new Promise((done) => setTimeout(() => done(!" + playing + "), 2000))"
-	for !drive.Eval[bool](m.Page, still) {
+	for m.Advance(2 * time.Second); drive.Eval[bool](m.Page, playing); m.Advance(2 * time.Second) {
 		m.Click("#transport [data-a=toggle]")
 	}
 	drive.Eval[bool](m.Page, ready)
 	m.Press(kb.Enter + kb.Enter + kb.Enter) // empty lines end what was left open: txn has three lists
 	m.Press(mark + kb.Enter)
 	m.Wait("the command", fmt.Sprintf("%s.includes('/monkey')", yours))
-	drive.Eval[bool](m.Page, "new Promise((done) => setTimeout(done, 3000, true))") // it is kept a moment later
+	m.Advance(3 * time.Second) // it is kept a moment later
 	m.Reload()
 	m.awaitCluster()
 	m.Wait("the run with the command", fmt.Sprintf("%s.includes('/monkey')", yours))

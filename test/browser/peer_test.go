@@ -61,7 +61,8 @@ func TestEmbedsBesideRaftscope(t *testing.T) {
 			server := httptest.NewServer(counting(h, &bytes))
 			t.Run("", func(t *testing.T) {
 				before := renderers(t)
-				p := chromium.Open(t, server.URL+"/three", drive.Setting{Size: drive.Size{W: 1000, H: 1800}})
+				p := chromium.Open(t, server.URL+"/three", drive.Setting{Size: drive.Size{W: 1000, H: 1800},
+					RealTime: true})
 				p.Wait("three simulators", "ready === 3")
 				seen = append(seen, drive.Eval[float64](p, "seen"))
 				all = append(all, drive.Eval[float64](p, "performance.now()"))

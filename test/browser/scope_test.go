@@ -5,9 +5,9 @@
 // time_test.go, runs_test.go, share_test.go, keyboard_test.go, looks_test.go, sizes_test.go, print_test.go,
 // pair_test.go; measure_test.go measures.
 //
-// What a command leads to depends on the instant at which it is given, and where Pause stops a run depends on the
-// machine. So a test that looks at outcomes does not press Play. It uses the helpers led, until, happened and writes,
-// which let simulated time pass in steps. A test that plays must ask only for what holds at any instant.
+// Pages run on a clock that only the test moves: see drive/clock.go. A run that plays advances with each input and
+// during each wait, by the same amount on any machine. The helpers led, until, happened and writes get to a moment
+// faster, by seeking.
 package browser
 
 import (
@@ -19,6 +19,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -45,6 +46,12 @@ func run(m *testing.M) (code int, err error) {
 		return 1, err
 	}
 	defer site.Close()
+	proxy, err := drive.ProxyWithWorkerClock(site.URL)
+	if err != nil {
+		return 1, err
+	}
+	defer proxy.Close()
+	site.URL = proxy.URL + "/"
 	if chromium, err = drive.Start(ctx, "."); err != nil {
 		return 1, err
 	}
@@ -80,7 +87,7 @@ func open(t *testing.T, fragment string, setting drive.Setting) scope {
 	return s
 }
 
-// led opens a run and stands still where it has a leader and every member serves. Play would go on in real time.
+// led opens a run and stands still where it has a leader and every member serves.
 func led(t *testing.T, fragment string) scope {
 	t.Helper()
 	s := open(t, fragment, drive.Setting{})
@@ -114,7 +121,7 @@ func (s scope) advance(what string, holds func() bool) {
 	const first, most = 50_000, 300_000_000 // µs
 	const instant = `+document.getElementById('seek').value`
 	if drive.Eval[bool](s.Page, playing) {
-		s.t.Fatalf("the run plays, so the instant of %s would depend on the machine", what)
+		s.t.Fatalf("the run plays, so it cannot seek to %s", what)
 	}
 	from := drive.Eval[int](s.Page, instant)
 	for passed := first; passed < most; passed += max(first, passed/2) {
@@ -147,12 +154,9 @@ func (s scope) untilLed() {
 // electedAt does what starts the run, and returns the first moment that is shown with a leader, in ms.
 func (s scope) electedAt(start func()) int {
 	s.t.Helper()
-	drive.Eval[bool](s.Page, `!new MutationObserver(() => `+leaders+`.length > 0 &&
-		(window.electedAt ??= document.querySelector('#transport .time').textContent))
-		.observe(document.body, { subtree: true, attributeFilter: ['aria-label'] })`)
 	start()
-	s.Wait("a leader", "window.electedAt")
-	return s.moment(drive.Eval[string](s.Page, "window.electedAt"))
+	s.Wait("a leader", leaders+".length > 0")
+	return s.now()
 }
 
 // leaders is the names of those that lead, by what their buttons say of them.
@@ -353,4 +357,5 @@ func (s scope) wants(intent string) {
 	s.t.Helper()
 	drive.Eval[bool](s.Page, fmt.Sprintf(`(() => { const b = document.createElement('button'); b.dataset.a = %q;
 		document.getElementById('app').append(b); b.click(); b.remove(); return true })()`, intent))
+	s.Advance(time.Millisecond) // one frame, as after a click
 }

@@ -49,14 +49,10 @@ func TestALinkPlaysTheRun(t *testing.T) {
 	s.See("#copied", "Copied.")
 	codes := []string{s.value("share-element"), s.value("share-embed")}
 
-	// That is soon over, so each document notes it in its DOM: a test shares no variables with a frame.
-	const played = "document.body.dataset.played"
-	notes := drive.Setting{Before: `new MutationObserver(() => {
-		if (document.querySelector('#transport [data-a=toggle]')?.textContent.includes('Pause') &&
-			parseFloat(document.querySelector('#transport .time').textContent) < 0.2 &&
-			document.querySelector('#tl-marks')?.textContent.includes('/mine')) ` + played + ` = true;
-	}).observe(document, { subtree: true, childList: true, characterData: true });`}
-	other := open(t, strings.TrimPrefix(link, site.URL), notes)
+	const played = `document.querySelector('#transport [data-a=toggle]')?.textContent.includes('Pause') &&
+		parseFloat(document.querySelector('#transport .time').textContent) < 0.2 &&
+		document.querySelector('#tl-marks')?.textContent.includes('/mine')`
+	other := chromium.Open(t, link, drive.Setting{})
 	other.Wait("the run to play from its start", played)
 	other.See("#transport .pill.good", "this link replays exactly")
 
@@ -65,7 +61,7 @@ func TestALinkPlaysTheRun(t *testing.T) {
 			fmt.Fprintf(w, "<!doctype html><title>A lecture</title><link rel=icon href=data:,><h1>Raft</h1>%s", code)
 		}))
 		defer holder.Close()
-		chromium.Open(t, holder.URL, notes).WaitInFrame("the run to play", played)
+		chromium.Open(t, holder.URL, drive.Setting{}).WaitInFrame("the run to play", played)
 	}
 }
 

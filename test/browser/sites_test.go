@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -63,8 +64,9 @@ func TestRecipeOfAReadme(t *testing.T) {
 func appears(t *testing.T, p *drive.Page, title string) {
 	t.Helper()
 	p.Wait("the simulator", simulator+" && document.querySelector('etcd-scope').title === '"+title+"'")
-	drive.Eval[bool](p, "(window.before = shifts, setTimeout(() => { window.later = true; }, 500), true)")
-	p.Wait("half a second", "window.later")
+	drive.Eval[bool](p, "(window.before = shifts, true)")
+	p.Advance(500 * time.Millisecond)
+	p.Settle()
 	if moved := drive.Eval[float64](p, "shifts - before"); moved != 0 {
 		t.Errorf("the page moved by %v after the simulator had appeared", moved)
 	}

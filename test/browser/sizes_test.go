@@ -3,7 +3,6 @@ package browser
 import (
 	"fmt"
 	"testing"
-	"time"
 
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
@@ -87,11 +86,8 @@ const unreachable = `((wide) => {
 // fits reports what stays wrong: after a panel has opened, the stage is drawn for its new size some frames later.
 func (s scope) fits(size drive.Size, when string) {
 	s.t.Helper()
-	wrong := []string{""}
-	for end := time.Now().Add(10 * time.Second); len(wrong) > 0 && time.Now().Before(end); {
-		wrong = drive.Eval[[]string](s.Page, fmt.Sprintf(unreachable, size.W))
-		time.Sleep(50 * time.Millisecond)
-	}
+	s.Settle()
+	wrong := drive.Eval[[]string](s.Page, fmt.Sprintf(unreachable, size.W))
 	for _, w := range wrong {
 		s.t.Errorf("%s: %s", when, w)
 	}

@@ -3,6 +3,7 @@ package browser
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -49,15 +50,13 @@ func TestSpeedChangesHowFastTimeGoes(t *testing.T) {
 	s := open(t, three, drive.Setting{})
 	s.speed("1/40 of real time")
 	s.play()
-	slow := s.rate(1000)
-	s.speed("real time")
-	fast := 0.0
-	for range 40 { // a machine with much else to do may let nothing pass for a while
-		if fast = max(fast, s.rate(300)); fast > 5*slow {
-			return
-		}
+	if got := s.passedIn(2 * time.Second); got != 50 {
+		t.Errorf("%d ms were simulated in 2 s at 1/40 of real time, want 50", got)
 	}
-	t.Errorf("in a second of wall time %.0f ms passed at 1/40, %.0f ms in real time", 1000*slow, 1000*fast)
+	s.speed("real time")
+	if got := s.passedIn(2 * time.Second); got != 2000 {
+		t.Errorf("%d ms were simulated in 2 s at real time, want 2000", got)
+	}
 }
 
 func TestSlowestAndFastestSpeed(t *testing.T) {
@@ -74,18 +73,13 @@ func TestSlowestAndFastestSpeed(t *testing.T) {
 	s.See(".speed output", "60× real time")
 }
 
-// rate is how much simulated time passes in a ms of wall time, measured over so many ms of that or more.
-func (s scope) rate(wall int) float64 {
+// passedIn returns how many ms are simulated while the page's clock advances by d.
+func (s scope) passedIn(d time.Duration) int {
 	s.t.Helper()
-	const clock = `document.querySelector('#transport .time').textContent`
-	got := drive.Eval[struct {
-		From, To string
-		Took     float64
-	}](s.Page, fmt.Sprintf(`new Promise((done) => {
-		const From = %[2]s, began = performance.now();
-		setTimeout(() => done({ From, To: %[2]s, Took: performance.now() - began }), %[1]d);
-	})`, wall, clock))
-	return float64(s.moment(got.To)-s.moment(got.From)) / got.Took
+	s.Advance(d) // at the end of each call, the displayed time lags by the same amount
+	from := s.now()
+	s.Advance(d)
+	return s.now() - from
 }
 
 func TestTimelineIsDraggedAndThePastIsTheSame(t *testing.T) {

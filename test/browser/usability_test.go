@@ -5,6 +5,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -21,14 +22,14 @@ var roles = map[string]string{
 	"field": "label:has(input[type=text])", "check box": "label:has(input[type=checkbox])",
 }
 
-// hesitation is how long a hand takes from what the eye has found to the click, in ms.
-const hesitation = 250
+// hesitation is how long a hand takes from what the eye has found to the click.
+const hesitation = 250 * time.Millisecond
 
 // press presses what has the role and the text, where it stands after the hesitation: an eye follows what moves.
 func (v visitor) press(role, text string) {
 	v.t.Helper()
-	v.At(roles[role], text)
-	drive.Eval[bool](v.Page, fmt.Sprintf("new Promise((done) => setTimeout(() => done(true), %d))", hesitation))
+	v.See(roles[role], text)
+	v.Advance(hesitation)
 	v.ClickText(roles[role], text)
 }
 
@@ -46,16 +47,16 @@ func (v visitor) reads(text string) {
 	v.See("h1, h2, h3, h4, p, li, button, span, b, td, label, output", text)
 }
 
-// tasks are what docs/usability.md asks people to do, in its order and words. Each goes on where the one before ended.
+// tasks are what CONTRIBUTING.md asks people to do, in its order and words. Each goes on where the one before ended.
 var tasks = []struct {
 	text string
 	do   func(v visitor)
 }{
-	{"Let the cluster elect a leader, and find out who it is.", func(v visitor) {
+	{"Let the cluster elect a leader, and find out which member won.", func(v visitor) {
 		v.press("button", "Play")
 		v.reads("Leader n")
 	}},
-	{"Write a key, and say when it was safe.", func(v visitor) {
+	{"Write a key, and say at what point it became durable.", func(v visitor) {
 		v.press("button", "Write")
 		v.fill("Key", "colour")
 		v.fill("Value", "green")
@@ -63,7 +64,7 @@ var tasks = []struct {
 		v.See("li.done", "majority") // with a ✓ before it
 		v.reads("when a majority had it on disk")
 	}},
-	{"Read the key again.", func(v visitor) {
+	{"Read the key back.", func(v visitor) {
 		v.press("button", "Read")
 		v.fill("Key", "colour")
 		v.Press(kb.Enter)
@@ -71,7 +72,7 @@ var tasks = []struct {
 		v.press("tab", "Data")
 		v.reads("green")
 	}},
-	{"Lose the leader, and see who follows it.", func(v visitor) {
+	{"Crash the leader, and see which member takes over.", func(v visitor) {
 		old := v.leader()
 		v.press("button", "Crash")
 		v.press("button", old+", leader")
@@ -79,24 +80,24 @@ var tasks = []struct {
 		v.Wait("another leader", leaders+".length === 1")
 		v.reads("Leader " + v.leader())
 	}},
-	{"Find out why it became the leader.", func(v visitor) {
+	{"Find out why that member won.", func(v visitor) {
 		v.press("button", v.leader()+", leader")
 		v.press("menu item", "Explain")
 		v.See("h4", v.leader()+" leads")
 	}},
-	{"Bring the lost member back.", func(v visitor) {
+	{"Restart the crashed member.", func(v visitor) {
 		v.press("button", ", down,")
 		v.press("menu item", "Restart")
 		v.reads("3 of 3 up")
 	}},
-	{"Cut a member off from the others, and mend that.", func(v visitor) {
+	{"Isolate one member, then heal the partition.", func(v visitor) {
 		v.press("button", "Split")
 		v.press("check box", "n3")
 		v.Press(kb.Enter)
 		v.press("button", "Heal")
 		v.Gone(roles["button"], "Heal")
 	}},
-	{"Let a client receive changes.", func(v visitor) {
+	{"Make a client watch a key.", func(v visitor) {
 		v.press("button", "Watch")
 		v.fill("Key", "colour")
 		v.Press(kb.Enter)
@@ -104,22 +105,22 @@ var tasks = []struct {
 		v.press("button", "Watches")
 		v.reads("synced")
 	}},
-	{"Stop time, and go on by one event.", func(v visitor) {
+	{"Pause time, then step forward by one event.", func(v visitor) {
 		v.press("button", "Pause")
 		v.reads("Play")
 		was := drive.Eval[string](v.Page, shown)
 		v.press("button", "Step forward")
 		v.Wait("another event", fmt.Sprintf("%s !== %q", shown, was))
 	}},
-	{"Take back what you did last.", func(v visitor) {
+	{"Undo your last action.", func(v visitor) {
 		v.press("button", "Undo")
 		v.reads("Nobody watches")
 	}},
-	{"Find out whether all promises were kept.", func(v visitor) {
+	{"Find out whether any safety rule was violated.", func(v visitor) {
 		v.reads("All rules hold")
 		v.press("tab", "Checks")
 	}},
-	{"Show this moment to somebody else.", func(v visitor) {
+	{"Share this moment with someone else.", func(v visitor) {
 		v.press("button", "Share")
 		v.reads("characters")
 		v.press("button", "Done")
@@ -129,14 +130,14 @@ var tasks = []struct {
 // TestVisitorDoesTheTasks opens the page as it stands in the address, and does one task after the other.
 func TestVisitorDoesTheTasks(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../docs/usability.md")
+	text, err := os.ReadFile("../../CONTRIBUTING.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	v := visitor{open(t, "", drive.Setting{})}
 	for i, task := range tasks {
 		if line := fmt.Sprintf("\n%d. %s", i+1, task.text); !strings.Contains(string(text), line) {
-			t.Errorf("docs/usability.md has no line %q", line[1:])
+			t.Errorf("CONTRIBUTING.md has no line %q", line[1:])
 		}
 		t.Logf("%d. %s", i+1, task.text)
 		task.do(v)

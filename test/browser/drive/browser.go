@@ -1,9 +1,9 @@
 // Package drive uses the page as a person does: a real browser, a real mouse at real coordinates, real keys.
 //
 // Start starts a Browser, Serve builds and serves the site, and Browser.Open gives a Page with a cold cache in its own
-// profile. A Page fails its test on any console error, uncaught exception or failed request. Reading order: browser.go,
-// page.go, mouse.go (with the keys), touch.go and see.go for what a person does, files.go, site.go; chromium.go,
-// firefox.go and bidi.go say how each browser is asked for it. Every wait names its condition; only stall.go sleeps.
+// profile. A Page fails its test on any console error, uncaught exception or failed request. Pages run on a clock that
+// only the test moves (clock.go), and every wait names its condition. The browsers' protocols are in chromium.go,
+// firefox.go and bidi.go.
 package drive
 
 import (
@@ -19,6 +19,10 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 )
+
+// InsecureHost is a name for 127.0.0.1 in the browsers that Start starts. Browsers treat a plain-HTTP origin with this
+// name like one on a local network: it is not a secure context.
+const InsecureHost = "school.test"
 
 // Browser is one running browser.
 type Browser struct{ engine }

@@ -29,6 +29,11 @@ type chromium struct {
 	profile string
 }
 
+// unusedFeatures are chromedp's two defaults, and the features that start extra renderer processes for the toolbar of
+// each new window. Those take about a third of the CPU time of a short test.
+const unusedFeatures = "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup," +
+	"InitialWebUI,WebUIReloadButton,PreloadTopChromeWebUI,SpareRendererForSitePerProcess"
+
 func startChromium(ctx context.Context, path string) (engine, error) {
 	profile, err := os.MkdirTemp("", "etcdscope-chromium-")
 	if err != nil {
@@ -38,7 +43,8 @@ func startChromium(ctx context.Context, path string) (engine, error) {
 		chromedp.ExecPath(path), chromedp.UserDataDir(profile), chromedp.DisableGPU,
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-background-networking", true),
 		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true),
-		chromedp.Flag("font-render-hinting", "none"))
+		chromedp.Flag("font-render-hinting", "none"), chromedp.Flag("disable-features", unusedFeatures),
+		chromedp.Flag("host-resolver-rules", "MAP "+InsecureHost+" 127.0.0.1"))
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.NoSandbox) // Chromium refuses to run as root with its sandbox
 	}

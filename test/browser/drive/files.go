@@ -1,7 +1,5 @@
 package drive
 
-import "time"
-
 // Drop drags a file from outside to a place and lets it go there.
 func (p *Page) Drop(at Point, file string) {
 	p.t.Helper()
@@ -17,13 +15,12 @@ func (p *Page) Choose(selector, text, file string) {
 // WaitInFrame is Wait for a script in the page's first frame, wherever that comes from.
 func (p *Page) WaitInFrame(what, script string) {
 	p.t.Helper()
-	for end := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
-		held, err := p.tab.frame("Boolean("+script+")", patience)
-		if string(held) == "true" {
-			return
-		}
-		if time.Now().After(end) {
-			p.t.Fatalf("waited for %s in the frame: %v", what, err)
-		}
+	var err error
+	if !p.advanceUntil(patience, func() bool {
+		var held []byte
+		held, err = p.tab.frame("Boolean("+script+")", patience)
+		return string(held) == "true"
+	}) {
+		p.t.Fatalf("waited for %s in the frame: %v", what, err)
 	}
 }

@@ -56,6 +56,7 @@ func preferences(s Setting) string {
 		set["ui.allPointerCapabilities"] = 1
 	}
 	var b strings.Builder
+	fmt.Fprintf(&b, "user_pref(\"network.dns.localDomains\", %q);\n", InsecureHost)
 	for _, name := range []string{"layout.css.prefers-color-scheme.content-override", "ui.prefersReducedMotion",
 		"browser.display.document_color_use", "dom.w3c_touch_events.enabled", "ui.primaryPointerCapabilities",
 		"ui.allPointerCapabilities"} {

@@ -1,6 +1,8 @@
 package drive
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 
 	"github.com/chromedp/chromedp/kb"
@@ -26,29 +28,45 @@ const place = `(() => {
 	return null;
 })()`
 
-// settled waits until a place has stayed the same for some frames: a person does not press what is just moving away.
-// What goes on moving is taken where it is.
-const settled = `(async () => {
-	let at = null;
-	for (let frame = 0, same = 0; frame < 20 && same < 6; frame++) {
-		const now = %s;
-		same = now && at && now.X === at.X && now.Y === at.Y ? same + 1 : 0;
-		at = now || at;
-		await new Promise(requestAnimationFrame);
-	}
-	return at;
+// rendered resolves to the value of a script once the browser has laid the page out.
+const rendered = `(async () => {
+	await (window.testClock?.render() ?? new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50))));
+	return %s;
 })()`
 
 // At waits until a hand can reach the element with the text and returns the place.
 func (p *Page) At(selector, text string) Point {
 	p.t.Helper()
 	script := fmt.Sprintf(place, find(selector, text))
-	p.Wait(fmt.Sprintf("%s %q within reach", selector, text), script)
-	at := Eval[*Point](p, fmt.Sprintf(settled, script))
-	if at == nil {
-		p.t.Fatalf("%s %q moved away", selector, text)
+	// A person does not press what is just moving away. What goes on moving is taken where it is.
+	const mostLooks = 6
+	var at *Point
+	looks := 0
+	if !p.advanceUntil(patience, func() bool {
+		p.t.Helper()
+		before := at
+		at = p.look(script)
+		if at != nil {
+			looks++
+		}
+		return at != nil && (looks >= mostLooks || before != nil && *before == *at)
+	}) {
+		p.t.Fatalf("waited %v for %s %q within reach; %s", patience, selector, text, p.describe())
 	}
 	return *at
+}
+
+// look returns the place that a script finds on the page as it is drawn now. It lets no time pass.
+func (p *Page) look(script string) (at *Point) {
+	p.t.Helper()
+	data, err := p.tab.eval(fmt.Sprintf(rendered, script), patience)
+	if err == nil {
+		err = json.Unmarshal(data, &at)
+	}
+	if err != nil && !errors.Is(err, errLeft) {
+		p.t.Fatalf("%s: %v", script, err)
+	}
+	return at
 }
 
 // Click clicks on the first visible element.

@@ -31,6 +31,7 @@ type Setting struct {
 	ForcedColors  bool
 	Before        string // script that runs before the page's own
 	Beside        *Page  // another window of the same profile; nil: a fresh one
+	RealTime      bool   // the page keeps the browser's clock: for measurements, and for requests that are left hanging
 }
 
 // Size is that of the window in CSS pixels; a browser's zoom says how many pixels of the screen make one of them.
@@ -60,6 +61,9 @@ type Page struct {
 	tab    tab
 	number int64 // of all pages of this process
 
+	clock    *clock
+	realTime bool
+
 	mu       sync.Mutex
 	problems []string
 	expected []string
@@ -76,7 +80,10 @@ func (b *Browser) Open(t Reporter, url string, s Setting) *Page {
 // Blank opens an empty tab in a fresh profile.
 func (b *Browser) Blank(t Reporter, s Setting) *Page {
 	t.Helper()
-	p := &Page{t: t, number: pages.Add(1)}
+	p := &Page{t: t, number: pages.Add(1), clock: clockOf(t), realTime: s.RealTime}
+	if !s.RealTime {
+		s.Before = p.clock.script() + s.Before
+	}
 	s.Before = stallEngine() + s.Before
 	var err error
 	if p.tab, err = b.open(s, p.complain); err != nil {
@@ -84,6 +91,9 @@ func (b *Browser) Blank(t Reporter, s Setting) *Page {
 	}
 	t.Cleanup(p.tab.close)
 	t.Cleanup(p.report)
+	if !s.RealTime {
+		p.clock.add(p)
+	}
 	return p
 }
 
@@ -152,11 +162,12 @@ func containsAny(text string, parts []string) bool {
 	return false
 }
 
-// do fails the test if a hand could not do what it was to do.
+// do fails the test if a hand could not do what it was to do, and gives the page one frame to react.
 func (p *Page) do(err error) {
 	p.t.Helper()
 	if err != nil {
 		p.t.Fatalf("%v", err)
 	}
 	stall()
+	p.step(inputStep)
 }

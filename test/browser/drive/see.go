@@ -10,9 +10,10 @@ import (
 	"time"
 )
 
-// Eval returns the value of a script; it waits for a promise.
+// Eval returns the value of a script; it lets time pass until a promise has settled.
 func Eval[T any](p *Page, script string) T {
 	p.t.Helper()
+	stall()
 	v, err := eval[T](p, 2*patience, script)
 	if err != nil {
 		p.t.Fatalf("%s: %v", script, err)
@@ -21,29 +22,17 @@ func Eval[T any](p *Page, script string) T {
 }
 
 func eval[T any](p *Page, limit time.Duration, script string) (value T, err error) {
-	stall()
-	data, err := p.tab.eval(script, limit)
+	data, err := p.tab.eval(onClock(script), limit)
 	if err == nil {
 		err = json.Unmarshal(data, &value)
 	}
 	return value, err
 }
 
-// waiting resolves to true when the condition holds and to false when it has not after the time given. It looks at
-// every 10 ms and not at every frame: a page that is busy or hidden gets no frames, and that may be what is being
-// waited for.
-const waiting = `new Promise((done) => {
-	const end = performance.now() + %d;
-	const late = new Promise((ok) => setTimeout(ok, end - performance.now() + 1, false));
-	const look = async () => {
-		let held = false;
-		try { held = Boolean(await Promise.race([(%s), late])); } catch (e) { }
-		if (held) done(true); else if (performance.now() > end) done(false); else setTimeout(look, 10);
-	};
-	look();
-})`
+// holding resolves to whether a condition holds. One that throws does not hold yet.
+const holding = `(async () => { try { return Boolean(await (%s)); } catch { return false; } })()`
 
-// Wait waits until the script's value, or what it promises, is true; what says in words what was waited for.
+// Wait lets time pass until the script's value, or what it promises, is true; what says in words what was waited for.
 func (p *Page) Wait(what, script string) {
 	p.t.Helper()
 	p.WaitFor(patience, what, script)
@@ -52,17 +41,16 @@ func (p *Page) Wait(what, script string) {
 // WaitFor is Wait with its own patience.
 func (p *Page) WaitFor(patience time.Duration, what, script string) {
 	p.t.Helper()
-	for end := time.Now().Add(patience); ; {
-		left := max(time.Until(end), 0)
-		held, err := eval[bool](p, left+patience, fmt.Sprintf(waiting, left.Milliseconds(), script))
-		switch {
-		case held:
-			return
-		case err == nil:
-			p.t.Fatalf("waited %v for %s; %s", patience, what, p.describe())
-		case !errors.Is(err, errLeft) || left == 0: // in another document the wait begins anew
+	held := p.advanceUntil(patience, func() bool {
+		p.t.Helper()
+		held, err := eval[bool](p, 2*patience, fmt.Sprintf(holding, script))
+		if err != nil && !errors.Is(err, errLeft) { // the wait goes on in the next document
 			p.t.Fatalf("waiting for %s: %v", what, err)
 		}
+		return held
+	})
+	if !held {
+		p.t.Fatalf("waited %v for %s; %s", patience, what, p.describe())
 	}
 }
 

@@ -18,7 +18,7 @@ const (
 	stallLong  = 6 * time.Second // the limit of a long one: more than a caption stays
 )
 
-// stall holds the test up now and then, while the page goes on.
+// stall holds the test up now and then.
 func stall() {
 	switch {
 	case !stalls || rand.N(stallEvery) != 0:
@@ -30,17 +30,17 @@ func stall() {
 }
 
 // stallEngine returns a script that holds up the page's messages to its worker now and then, in their order. A page
-// that plays sends one in each frame, so they are held up for a quarter of the time only.
+// that plays sends one in each frame, and the clock waits for each, so these stalls are short.
 func stallEngine() string {
 	if !stalls {
 		return ""
 	}
 	return fmt.Sprintf(`{
-		const post = Worker.prototype.postMessage;
+		const post = Worker.prototype.postMessage, sleep = setTimeout.bind(window);
 		let sent = Promise.resolve();
 		Worker.prototype.postMessage = function (...message) {
-			if (Math.random() * %d < 1) sent = sent.then(() => new Promise((go) => setTimeout(go, Math.random() * %d)));
+			if (Math.random() * %d < 1) sent = sent.then(() => new Promise((go) => sleep(go, Math.random() * %d)));
 			sent = sent.then(() => post.apply(this, message));
 		};
-	}`, stallEvery, stallMost.Milliseconds()/4)
+	}`, stallEvery, stallMost.Milliseconds()/10)
 }
