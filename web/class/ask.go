@@ -3,7 +3,10 @@ package class
 import "slices"
 
 // ask puts a question, or takes away the one that is there.
-func (r *Room) ask(q *Question, send Sender) *refusal {
+func (r *Room) ask(q *Question, id string, send Sender) *refusal {
+	if id != "" && id == r.history.AskID {
+		return nil // Asking again would discard the answers given so far.
+	}
 	if q != nil {
 		large := func(s string) bool { return len(s) > questionBytesMax }
 		switch {
@@ -11,17 +14,27 @@ func (r *Room) ask(q *Question, send Sender) *refusal {
 			return errUnreadable
 		case len(q.Options) > optionsMax || large(q.Text) || slices.ContainsFunc(q.Options, large):
 			return errTooLarge
+		case len(encode(r.history.Polls)) > pollsBytesMax:
+			return errTooLarge
 		}
 		r.Questions++
 	}
-	r.Question, r.Choices, r.Shown = q, nil, false
+	r.recordPoll()
+	r.Question, r.Choices, r.Shown, r.history.AskID = q, nil, false, id
 	r.tellQuestion(send)
 	return nil
 }
 
+// recordPoll records the answers to the current question before it is replaced.
+func (r *Room) recordPoll() {
+	if r.Question != nil {
+		r.history.Polls, r.newPoll = append(r.history.Polls, Poll{*r.Question, r.counts()}), true
+	}
+}
+
 // reveal shows everybody what was chosen, and what is right.
-func (r *Room) reveal(send Sender) *refusal {
-	if r.Question == nil {
+func (r *Room) reveal(asked uint64, send Sender) *refusal {
+	if r.Question == nil || asked != 0 && asked != r.Questions {
 		return errNoQuestion
 	}
 	r.Shown = true
@@ -43,14 +56,21 @@ func (r *Room) question(teacher bool) *Question {
 }
 
 // choose is a student's answer. Whoever chooses again has changed their mind, and counts once.
-func (r *Room) choose(p *page, option int, send Sender) *refusal {
+func (r *Room) choose(p *page, option int, asked uint64, send Sender) *refusal {
+	before := r.chosen(p.key)
 	switch {
+	case asked > r.Questions:
+		return errNotAskedYet // The server crashed before it stored the question; the teacher will resend it.
+	case asked == r.Questions && before != nil && *before == option && r.Shown:
+		return nil // The answer was counted, but the page lost its receipt.
+	case asked != 0 && (asked != r.Questions || r.Question == nil || r.Shown):
+		return errTooLate
 	case r.Question == nil || r.Shown:
 		return errNoQuestion
 	case option < 0 || option >= len(r.Question.Options):
 		return errUnreadable
 	}
-	if before := r.chosen(p.key); before != nil {
+	if before != nil {
 		*before = option
 	} else if len(r.Choices) < choicesMax {
 		r.Choices = append(r.Choices, choice{p.key, option})
@@ -82,7 +102,7 @@ func (r *Room) counts() []int {
 }
 
 // keep passes a student's run on to the teacher.
-func (r *Room) keep(p *page, s SentRun, send Sender) *refusal {
+func (r *Room) keep(p *page, s SentRun, id string, send Sender) *refusal {
 	if s.Link == "" {
 		return errUnreadable
 	}
@@ -93,12 +113,22 @@ func (r *Room) keep(p *page, s SentRun, send Sender) *refusal {
 	if len(s.Name) > nameBytesMax || bytes > runsBytesMax || len(r.Runs) == runsMax || r.sent(p.key) == runsEach {
 		return errTooLarge
 	}
-	r.Runs = append(r.Runs, run{p.key, s})
+	r.Runs, r.history.RunIDs = append(r.Runs, run{p.key, s}), append(r.history.RunIDs, id)
 	a := r.now(false)
 	a.Sent = r.sent(p.key)
 	send(p.conn, encode(&a))
 	r.tell(true, nil, Answer{Runs: []SentRun{s}}, send)
 	return nil
+}
+
+// hasRun reports whether the room already has the run that a student sent with this ID.
+func (r *Room) hasRun(key, id string) bool {
+	for i, run := range r.Runs {
+		if id != "" && run.Key == key && r.history.RunIDs[i] == id {
+			return true
+		}
+	}
+	return false
 }
 
 // sent counts the runs of a student.

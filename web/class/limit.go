@@ -2,9 +2,12 @@ package class
 
 import "time"
 
-// What a class may be. A room that is saved has some 1.5 MB at most: a Durable Object stores 2 MB in one value.
+// What a class may be. A room that is saved has less than 2 MB: a Durable Object stores 2 MB in one value.
 const (
 	PagesMax = 600 // connections; the teacher's are let in always
+
+	// ResultsKept is how long after its start a class keeps the students' runs and answers.
+	ResultsKept = 30 * 24 * time.Hour
 
 	lasts      = 8 * time.Hour
 	lastsAlone = 30 * time.Minute // without a teacher
@@ -13,11 +16,13 @@ const (
 	studentBytesMax = 16 << 10  // of a student's: a run to be sent
 	momentBytesMax  = 240 << 10 // of the teacher's run, so that it has room in a message
 	keyBytesMax     = 64
-	nameBytesMax    = 64
+	nameBytesMax    = 96 // 30 characters of up to three bytes
+	idBytesMax      = 32
 
 	optionsMax       = 10
 	questionBytesMax = 500 // of the question, and of each option
 	choicesMax       = 2000
+	pollsBytesMax    = 128 << 10 // of all earlier questions together
 
 	runsEach     = 8 // that one student can send
 	runsMax      = 1000
@@ -65,18 +70,20 @@ type refusal struct {
 }
 
 var (
-	errVersion    = &refusal{WrongVersion, "This page and the class have different versions: reload the page.", true}
-	errUnreadable = &refusal{BadMessage, "The class does not understand this page: reload it.", false}
-	errNotEntered = &refusal{Forbidden, "This page has not entered the class.", false}
-	errNotTeacher = &refusal{Forbidden, "Only the teacher can do this.", false}
-	errNotStudent = &refusal{Forbidden, "Only students can do this.", false}
-	errNotWhole   = &refusal{NotWhole, "The class has to be shown the whole run again.", false}
-	errNoQuestion = &refusal{Forbidden, "There is no question to be answered.", false}
-	errOver       = &refusal{NoClass, "The class is over.", false}
-	errFull       = &refusal{Full, "The class is full.", true}
-	errTooFast    = &refusal{TooFast, "That was too fast: wait for a moment.", false}
-	errFlood      = &refusal{TooFast, "That was much too fast: the connection ends.", true}
-	errTooLarge   = &refusal{TooLarge, "That is too much for the class.", false}
+	errVersion     = &refusal{WrongVersion, "This page and the class have different versions: reload the page.", true}
+	errUnreadable  = &refusal{BadMessage, "The class does not understand this page: reload it.", false}
+	errNotEntered  = &refusal{Forbidden, "This page has not entered the class.", false}
+	errNotTeacher  = &refusal{Forbidden, "Only the teacher can do this.", false}
+	errNotStudent  = &refusal{Forbidden, "Only students can do this.", false}
+	errNotWhole    = &refusal{NotWhole, "The class has to be shown the whole run again.", false}
+	errNoQuestion  = &refusal{Forbidden, "There is no question to be answered.", false}
+	errTooLate     = &refusal{Forbidden, "The question was closed before your answer arrived.", false}
+	errNotAskedYet = &refusal{TooFast, "The class is waiting for the teacher to reconnect.", false}
+	errOver        = &refusal{NoClass, "The class is over.", false}
+	errFull        = &refusal{Full, "The class is full.", true}
+	errTooFast     = &refusal{TooFast, "That was too fast: wait for a moment.", false}
+	errFlood       = &refusal{TooFast, "That was much too fast: the connection ends.", true}
+	errTooLarge    = &refusal{TooLarge, "That is too much for the class.", false}
 )
 
 // Missing is what a host sends to whoever looks for a class that there is not, before it ends the connection.

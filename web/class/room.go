@@ -8,7 +8,8 @@
 // may do what, and bounds the size and the number of all that it takes. What it does not judge are runs: pages read
 // them as they read any link of a stranger.
 //
-// Reading order: message.go, room.go, follow.go (the teacher's run), ask.go (questions, runs that are sent), limit.go.
+// Reading order: message.go, room.go, follow.go (the teacher's run), ask.go (questions, runs that are sent),
+// receipt.go, limit.go.
 package class
 
 import (
@@ -22,9 +23,19 @@ import (
 // Room is a class. Use New or Restore.
 type Room struct {
 	state
-	teacher func(key string) bool
-	pages   []*page // that are connected, in the order in which they came
-	leader  *page   // that showed the last Moment: only it can go on with a difference
+	history  history
+	teacher  func(key string) bool
+	pages    []*page // that are connected, in the order in which they came
+	leader   *page   // that showed the last Moment: only it can go on with a difference
+	receipts []Receipt
+	newPoll  bool // a poll was added that the teacher has not received yet
+}
+
+// history is the trailer of a saved room.
+type history struct {
+	Polls  []Poll
+	AskID  string   // of the last Ask
+	RunIDs []string // of the Send request for each of Runs
 }
 
 // state is what a class is when all connections are lost.
@@ -72,13 +83,13 @@ func New(now time.Time, teacher func(key string) bool) *Room {
 // Save returns what Restore makes the same room of, without its connections.
 func (r *Room) Save() []byte {
 	r.Leads = r.led()
-	return encode(&r.state)
+	return withTrailer(&r.state, &r.history)
 }
 
 // Restore returns the room that was saved. If its teacher has lost the connection with it, there is time to come back.
 func Restore(now time.Time, saved []byte, teacher func(key string) bool) (*Room, error) {
 	r := &Room{teacher: teacher}
-	if err := wire.Decode(saved, &r.state); err != nil {
+	if err := decodeWithTrailer(saved, &r.state, &r.history); err != nil {
 		return nil, err
 	}
 	if r.Version != Version {
@@ -86,6 +97,9 @@ func Restore(now time.Time, saved []byte, teacher func(key string) bool) (*Room,
 	}
 	if r.Leads {
 		r.Led = now
+	}
+	for len(r.history.RunIDs) < len(r.Runs) { // A room saved without a trailer has no IDs.
+		r.history.RunIDs = append(r.history.RunIDs, "")
 	}
 	return r, nil
 }
@@ -106,31 +120,45 @@ func (r *Room) Receive(now time.Time, conn int, message []byte, send Sender) (st
 		p = &page{conn: conn}
 		r.pages = append(r.pages, p)
 	}
+	var q Request
+	var d Delivery
 	refused := p.pay(now)
 	if refused == nil {
-		refused = r.take(now, p, message, send)
+		refused = r.read(conn, message, &q, &d)
 	}
 	if refused == nil {
+		refused = r.take(now, p, q, d, send)
+	}
+	if refused == nil {
+		r.addReceipt(conn, d.ID)
 		return true
 	}
 	a := r.now(p.teacher)
 	a.Refused, a.Code = refused.text, refused.code
-	send(conn, encode(&a))
+	send(conn, withTrailer(&a, &Report{Rejected: d.ID}))
 	return !refused.last
 }
 
-// take reads a message and does what it asks for.
-func (r *Room) take(now time.Time, p *page, message []byte, send Sender) *refusal {
-	var q Request
+// read decodes a message into q and d.
+func (r *Room) read(conn int, message []byte, q *Request, d *Delivery) *refusal {
 	switch {
-	case len(message) > r.Limit(p.conn):
+	case len(message) > r.Limit(conn):
 		return errTooLarge
-	case wire.Decode(message, &q) != nil:
+	case decodeWithTrailer(message, q, d) != nil || len(d.ID) > idBytesMax:
 		return errUnreadable
 	case q.Version != Version:
 		return errVersion
+	}
+	return nil
+}
+
+// take does what a request asks for.
+func (r *Room) take(now time.Time, p *page, q Request, d Delivery, send Sender) *refusal {
+	switch {
 	case q.Kind == Enter:
 		return r.enter(now, p, q.Key, send)
+	case q.Kind == Send && r.hasRun(p.key, d.ID), q.Kind == Close && p.teacher && r.Closed:
+		return nil // The page lost its receipt and sent the request again.
 	case r.Closed:
 		return errOver
 	case p.key == "":
@@ -146,16 +174,16 @@ func (r *Room) take(now time.Time, p *page, message []byte, send Sender) *refusa
 	case Show:
 		return r.show(p, q.Moment, send)
 	case Ask:
-		return r.ask(q.Ask, send)
+		return r.ask(q.Ask, d.ID, send)
 	case Reveal:
-		return r.reveal(send)
+		return r.reveal(d.Asked, send)
 	case Close:
 		r.End(send)
 		return nil
 	case Choose:
-		return r.choose(p, q.Choice, send)
+		return r.choose(p, q.Choice, d.Asked, send)
 	case Send:
-		return r.keep(p, SentRun{q.Name, q.Link}, send)
+		return r.keep(p, SentRun{q.Name, q.Link}, d.ID, send)
 	}
 	return errUnreadable
 }
@@ -174,15 +202,16 @@ func (r *Room) enter(now time.Time, p *page, key string, send Sender) *refusal {
 		a.Moment = &r.Moment
 	}
 	a.Question = r.question(p.teacher)
+	var report Report
 	if p.teacher {
-		r.Led = now
+		r.Led, report.Polls = now, r.history.Polls
 		for _, run := range r.Runs {
 			a.Runs = append(a.Runs, run.SentRun)
 		}
 	} else {
 		a.Chosen, a.Sent = r.chosen(key), r.sent(key)
 	}
-	send(p.conn, encode(&a))
+	send(p.conn, withTrailer(&a, &report))
 	if !p.teacher {
 		r.tell(true, nil, Answer{}, send)
 	}
@@ -218,9 +247,13 @@ func (r *Room) led() bool {
 	return slices.ContainsFunc(r.pages, func(p *page) bool { return p.teacher })
 }
 
-// End closes the class and forgets what was in it. Nobody but a host that waits for Over has a use for the room then.
+// Expires is when the host may delete the room. Until then the teacher can enter to get the results.
+func (r *Room) Expires() time.Time { return r.Began.Add(ResultsKept) }
+
+// End closes the class. The students' runs and the polls of all questions stay for the teacher.
 func (r *Room) End(send Sender) {
-	r.state = state{Version: Version, Closed: true, Began: r.Began, Led: r.Led}
+	r.recordPoll()
+	r.state = state{Version: Version, Closed: true, Began: r.Began, Led: r.Led, Runs: r.Runs}
 	r.tell(true, nil, Answer{}, send)
 	r.tell(false, nil, Answer{}, send)
 }
@@ -248,13 +281,17 @@ func (r *Room) now(teacher bool) Answer {
 func (r *Room) tell(teacher bool, but *page, news Answer, send Sender) {
 	a := r.now(teacher)
 	a.Moment, a.Question, a.Runs = news.Moment, news.Question, news.Runs
+	var report Report
+	if teacher && r.newPoll {
+		report.Polls, r.newPoll = r.history.Polls, false
+	}
 	var message []byte
 	for _, p := range r.pages {
 		if p.key == "" || p.teacher != teacher || p == but {
 			continue
 		}
 		if message == nil {
-			message = encode(&a)
+			message = withTrailer(&a, &report)
 		}
 		send(p.conn, message)
 	}

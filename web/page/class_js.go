@@ -62,43 +62,46 @@ func request(kind int, said js.Value) js.Value {
 			q.Ask.Options = append(q.Ask.Options, list.Index(i).String())
 		}
 	}
-	return written(&q)
-}
-
-func written(q *classes.Request) js.Value {
-	q.Version = classes.Version
-	data, err := wire.Encode(q)
-	if err != nil {
-		panic(err) // every request can be written
+	d := classes.Delivery{ID: text(said, "id")}
+	if asked := said.Get("asked"); asked.Truthy() {
+		d.Asked = uint64(asked.Int())
 	}
-	return arrayOf(data)
+	return arrayOf(classes.EncodeRequest(q, d))
 }
 
 // show tells the room where the teacher's run is.
 func (p *attendance) show(m *wire.Moment) {
 	if m != nil {
-		p.host.Call("moment", written(&classes.Request{Kind: classes.Show, Moment: m}))
+		p.host.Call("moment",
+			arrayOf(classes.EncodeRequest(classes.Request{Kind: classes.Show, Moment: m}, classes.Delivery{})))
 	}
 }
 
 // hear reads an answer of the room. The run follows the teacher's if along says so.
 func (p *attendance) hear(message []byte, along bool) any {
-	var a classes.Answer
-	if err := wire.Decode(message, &a); err != nil {
+	a, report, err := classes.DecodeAnswer(message)
+	if err != nil {
 		return map[string]any{"code": string(classes.WrongVersion)}
+	}
+	if report.Stored != "" {
+		return map[string]any{"stored": report.Stored}
 	}
 	if a.Moment != nil && along && (p.follows || a.Moment.Run != "") {
 		p.follows = true
 		p.ask(wire.Action{Kind: wire.Follow, Moment: a.Moment})
 	}
 	said := map[string]any{"teacher": a.Teacher, "asked": a.Asked, "sent": a.Sent, "counts": numbersOf(a.Counts),
-		"shown": a.Shown, "students": a.Students, "closed": a.Closed, "refused": a.Refused, "code": string(a.Code)}
-	if q := a.Question; q != nil {
-		options := make([]any, len(q.Options))
-		for i, o := range q.Options {
-			options[i] = o
+		"shown": a.Shown, "students": a.Students, "closed": a.Closed, "refused": a.Refused, "code": string(a.Code),
+		"rejected": report.Rejected, "moved": a.Moment != nil}
+	if a.Question != nil {
+		said["question"] = questionOf(a.Question)
+	}
+	if report.Polls != nil {
+		polls := make([]any, len(report.Polls))
+		for i, t := range report.Polls {
+			polls[i] = map[string]any{"question": questionOf(&t.Question), "counts": numbersOf(t.Counts)}
 		}
-		said["question"] = map[string]any{"text": q.Text, "options": options, "right": q.Right}
+		said["polls"] = polls
 	}
 	if a.Chosen != nil {
 		said["chosen"] = *a.Chosen
@@ -109,6 +112,14 @@ func (p *attendance) hear(message []byte, along bool) any {
 	}
 	said["runs"] = runs
 	return said
+}
+
+func questionOf(q *classes.Question) map[string]any {
+	options := make([]any, len(q.Options))
+	for i, o := range q.Options {
+		options[i] = o
+	}
+	return map[string]any{"text": q.Text, "options": options, "right": q.Right}
 }
 
 func numbersOf(list []int) []any {
@@ -159,5 +170,12 @@ func (p *attendance) room(args []js.Value) any {
 		"hear": func(args []js.Value) any { return room.Receive(time.Now(), args[0].Int(), bytesOf(args[1]), send) },
 		"lose": func(args []js.Value) any { room.Leave(time.Now(), args[0].Int(), send); return nil },
 		"save": func([]js.Value) any { return arrayOf(room.Save()) },
+		"owes": func([]js.Value) any { return room.OwesReceipts() },
+		"confirm": func([]js.Value) any {
+			for _, receipt := range room.Receipts() {
+				send(receipt.Conn, receipt.Message)
+			}
+			return nil
+		},
 	})
 }
