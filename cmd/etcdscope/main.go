@@ -1,6 +1,9 @@
-// Command etcdscope runs scripts on simulated etcd clusters, searches for broken rules with random runs, and measures
-// the simulator.
+// Command etcdscope serves the simulator to browsers, runs scripts on simulated etcd clusters, searches for broken
+// rules with random runs, and measures the simulator.
 //
+//	etcdscope serve [--classroom]       serve the page, lessons, shared runs and classes
+//	etcdscope backup FILE               copy the server's database
+//	etcdscope restore FILE              replace it with a backup
 //	etcdscope run FILE [-json] [-v]     carry out a script ("-": from standard input)
 //	etcdscope hash FILE                 the hashes that a script's run comes to
 //	etcdscope export -as FORMAT FILE    a script's run for another program

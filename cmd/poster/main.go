@@ -9,9 +9,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 
-	"github.com/etcdscope/etcdscope/web/poster"
+	"github.com/etcdscope/etcdscope/internal/bundle"
 )
 
 func main() {
@@ -28,19 +27,8 @@ func main() {
 }
 
 func write(file, scripts string) error {
-	make := func() ([]byte, error) { return gallery(scripts, filepath.Dir(file)) }
 	if scripts == "" {
-		make = func() ([]byte, error) {
-			index, err := os.ReadFile(file)
-			if err != nil {
-				return nil, err
-			}
-			return poster.Into(index)
-		}
+		return bundle.WritePoster(file)
 	}
-	text, err := make()
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, text, 0o644)
+	return bundle.WriteGallery(scripts, file)
 }

@@ -1,6 +1,6 @@
 // Package build compiles the browser binary for the development server and notices when it has to be compiled again.
 //
-// Compile is `make build` in Go. Watch polls modification times, because that needs no dependency and a tree of this
+// Watch polls modification times, because that needs no dependency and a tree of this
 // size is walked in a few milliseconds.
 package build
 
@@ -13,7 +13,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 )
 
@@ -56,32 +55,40 @@ func Compile(ctx context.Context, root, out string) error {
 	}
 	fresh.Close()
 	defer os.Remove(fresh.Name())
-	args := []string{"build", "-trimpath", "-ldflags=-s -w", "-o", fresh.Name()}
-	env, flags, err := readConfig(root)
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", fresh.Name()}
+	// go.mod may select another toolchain than the one that built this program, so ask in the module's directory.
+	goenv := exec.CommandContext(ctx, "go", "env", "GOVERSION", "GOROOT")
+	goenv.Dir = root
+	output, err := goenv.Output()
+	if err != nil {
+		return fmt.Errorf("go env: %w", err)
+	}
+	version, goroot, _ := strings.Cut(strings.TrimSpace(string(output)), "\n")
+	env, flags, err := readConfig(root, version)
 	if err != nil {
 		return err
 	}
 	cmd := exec.CommandContext(ctx, "go", append(append(args, flags...), "./wasm")...)
 	cmd.Dir = root
-	cmd.Env = append(append(os.Environ(), "GOOS=js", "GOARCH=wasm"), env...)
+	cmd.Env = append(append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off"), env...)
 	if output, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("the build failed:\n%s", indent(output, err))
 	}
 	if err := os.Chmod(fresh.Name(), 0o644); err != nil {
 		return err
 	}
-	if err := copyGlue(ctx, out); err != nil {
+	if err := copyGlue(goroot, out); err != nil {
 		return err
 	}
 	return os.Rename(fresh.Name(), filepath.Join(out, "app.wasm"))
 }
 
-// experimentsOf is the version of Go whose experiments wasm/build.txt names. Makefile says it too.
+// experimentsOf is the version of Go whose experiments wasm/build.txt names.
 const experimentsOf = "go1.26"
 
 // readConfig reads wasm/build.txt: what to set in the environment, and which packages to compile in which way. A module
 // without the file has no wishes.
-func readConfig(root string) (env, flags []string, err error) {
+func readConfig(root, goVersion string) (env, flags []string, err error) {
 	text, err := os.ReadFile(filepath.Join(root, "wasm", "build.txt"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, nil
@@ -92,7 +99,7 @@ func readConfig(root string) (env, flags []string, err error) {
 		case strings.HasPrefix(line, "#") || line == "":
 		case strings.HasPrefix(line, "GOEXPERIMENT="):
 			// Experiments are of one version of Go; the next may refuse to build with them.
-			if strings.HasPrefix(runtime.Version(), experimentsOf) {
+			if strings.HasPrefix(goVersion, experimentsOf) {
 				env = append(env, line)
 			}
 		default:
@@ -103,12 +110,8 @@ func readConfig(root string) (env, flags []string, err error) {
 }
 
 // copyGlue copies the script that runs Go's binaries. It must be the one of the compiler that built the binary.
-func copyGlue(ctx context.Context, out string) error {
-	goroot, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
-	if err != nil {
-		return fmt.Errorf("go env GOROOT: %w", err)
-	}
-	glue, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "wasm_exec.js"))
+func copyGlue(goroot, out string) error {
+	glue, err := os.ReadFile(filepath.Join(goroot, "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
 		return err
 	}

@@ -40,6 +40,12 @@ func Watch(ctx context.Context, root string, ticks <-chan time.Time, changed fun
 // fingerprint identifies a state of the sources.
 type fingerprint struct{ code, static uint64 }
 
+// Fingerprint returns a text that changes whenever a source of the page does.
+func Fingerprint(root string) string {
+	f := look(root)
+	return fmt.Sprintf("%016x%016x", f.code, f.static)
+}
+
 func look(root string) fingerprint {
 	code, static := fnv.New64a(), fnv.New64a()
 	for _, name := range sources {

@@ -3,7 +3,6 @@ package classtest
 import (
 	"context"
 	"fmt"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,12 +25,11 @@ const (
 type Result struct {
 	Students, Commands int
 	Median, P99, Most  time.Duration // from the teacher's sending until all students have a command
-	HeapMiB            []uint64      // of this process, where the server runs, too: after each tenth of the time
 }
 
 func (r Result) String() string {
-	return fmt.Sprintf("%d students, %d commands; at all of them after %v (median), %v (99 %%), %v at most; "+
-		"MiB in use: %v", r.Students, r.Commands, r.Median, r.P99, r.Most, r.HeapMiB)
+	return fmt.Sprintf("%d students, %d commands; time until all students have a command: median %v, p99 %v, max %v",
+		r.Students, r.Commands, r.Median, r.P99, r.Most)
 }
 
 // Load lets a teacher give commands all the time while, if attacked, a hostile student does what it can. It fails the
@@ -73,11 +71,6 @@ func Load(t testing.TB, home string, students int, lasts time.Duration, attacked
 		}
 		sent[n] = time.Now()
 		teacher.say(class.Request{Kind: class.Show, Moment: m})
-		if (n+1)%max(commands/10, 1) == 0 {
-			var m runtime.MemStats
-			runtime.ReadMemStats(&m)
-			r.HeapMiB = append(r.HeapMiB, m.HeapInuse>>20)
-		}
 	}
 	all.Wait()
 	took := make([]time.Duration, commands)

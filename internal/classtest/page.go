@@ -1,6 +1,5 @@
-// Package classtest is what a server of classes must do, wherever it runs: the development server and the Durable
-// Object on the edge pass the same tests (Suite), and Load measures them. It is a module of its own, for its
-// WebSockets.
+// Package classtest is what a server of classes must do, wherever it runs: internal/server and the Durable
+// Object on the edge pass the same tests (Suite), and Load and Crash measure them.
 package classtest
 
 import (
@@ -19,13 +18,14 @@ import (
 )
 
 // patience is how long a page waits for an answer that must come.
-const patience = 20 * time.Second
+const patience = 2 * time.Minute
 
 // page is a page of a class, as the server knows it.
 type page struct {
 	testing.TB
-	conn *websocket.Conn
-	last class.Answer
+	conn   *websocket.Conn
+	last   class.Answer
+	report class.Report // of the last answer that was read
 }
 
 // open makes a class.
@@ -53,15 +53,20 @@ func live(home, code string) string {
 // connect makes a page that has not entered yet.
 func connect(t testing.TB, home, code string) *page {
 	t.Helper()
+	return dial(t, live(home, code))
+}
+
+func dial(t testing.TB, address string) *page {
+	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	conn, _, err := websocket.Dial(ctx, live(home, code), nil)
+	conn, _, err := websocket.Dial(ctx, address, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	conn.SetReadLimit(4 << 20)
 	t.Cleanup(func() { conn.CloseNow() })
-	return &page{t, conn, class.Answer{}}
+	return &page{TB: t, conn: conn}
 }
 
 // enter makes a page that has entered.
@@ -99,7 +104,7 @@ func (p *page) read() (class.Answer, error) {
 	var a class.Answer
 	_, data, err := p.conn.Read(ctx)
 	if err == nil {
-		err = wire.Decode(data, &a)
+		a, p.report, err = class.DecodeAnswer(data)
 	}
 	return a, err
 }

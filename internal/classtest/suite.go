@@ -20,6 +20,7 @@ import (
 func Suite(t *testing.T, home string) {
 	for name, test := range map[string]func(*testing.T, string){
 		"a lesson": lesson, "pages come back": comeBack, "what is refused": refusals, "a hostile student": hostile,
+		"results outlast the class": func(t *testing.T, home string) { Results(t, home, Finish(t, home)) },
 	} {
 		t.Run(name, func(t *testing.T) { test(t, home) })
 	}

@@ -6,32 +6,23 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
+	"path"
 )
 
 //go:embed reload.js
 var reloadScript []byte
 
-// servePage answers with a page of static/ that is completed, and to which the reloading script was added. The script
-// gets the version that the page belongs to: what changes while the page loads is then seen, too.
-func (s *server) servePage(w http.ResponseWriter, r *http.Request, file string) {
+// complete fills in a page of static/ and adds the reloading script. The script gets the version that the page belongs
+// to: what changes while the page loads is then seen, too.
+func (s *server) complete(name string, page []byte) (_ []byte, err error) {
 	state, _ := s.Status.Now()
-	page, err := os.ReadFile(file)
-	if err != nil {
-		http.NotFound(w, r)
-		return
-	}
-	if s.Fill != nil && filepath.Base(file) == "index.html" {
+	if s.Fill != nil && path.Base(name) == "index.html" {
 		if page, err = s.Fill(page); err != nil {
-			http.Error(w, err.Error(), http.StatusInternalServerError)
-			return
+			return nil, err
 		}
 	}
-	w.Header().Set("Content-Type", contentType(file))
 	if !s.Reload {
-		w.Write(page)
-		return
+		return page, nil
 	}
 	tag := fmt.Sprintf(`<script src="%sreload.js" data-version="%s" defer></script>`, devPrefix, state.Version)
 	if at := bytes.LastIndex(page, []byte("</body>")); at >= 0 {
@@ -39,7 +30,7 @@ func (s *server) servePage(w http.ResponseWriter, r *http.Request, file string) 
 	} else {
 		page = append(page, tag...)
 	}
-	w.Write(page)
+	return page, nil
 }
 
 // events streams the state of the build, now and at each change, until the page goes away.
@@ -61,6 +52,8 @@ func events(status *Status) http.Handler {
 			}
 			select {
 			case <-changed:
+			case <-status.stopped:
+				return
 			case <-r.Context().Done():
 				return
 			}

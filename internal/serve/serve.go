@@ -1,9 +1,7 @@
-// Package serve answers the requests of the development server: the files of static/, the two products of the build,
-// and a stream of events on which open pages reload.
+// Package serve answers requests for the site's static files.
 //
-// New returns the handler; Status is shared with whoever builds; Listen finds a port. Nothing is compressed: over
-// loopback the browser compiles 4.4 MB sent as they are in 72 ms, from gzip in 91 ms and from brotli in 96 ms (median
-// of 7).
+// Files serves a built site. New serves a checkout for development: the files of static/, the two products of the
+// build, and a stream of events on which open pages reload. Status is shared with whoever builds; Listen finds a port.
 package serve
 
 import (
@@ -19,11 +17,12 @@ import (
 
 // Config says what is served.
 type Config struct {
-	Static string                             // folder of the page's own files
-	Build  string                             // folder that holds app.wasm and wasm_exec.js
-	Status *Status                            // of the build
-	Fill   func(index []byte) ([]byte, error) // completes index.html; nil: it is served as it is
-	Reload bool                               // pages reload themselves when what is served changes
+	Static  string                             // folder of the page's own files
+	Lessons string                             // folder that is served as /lessons/; "": the one in Static
+	Build   string                             // folder that holds app.wasm and wasm_exec.js
+	Status  *Status                            // of the build
+	Fill    func(index []byte) ([]byte, error) // completes index.html; nil: it is served as it is
+	Reload  bool                               // pages reload themselves when what is served changes
 }
 
 // Where the reloading script and its events are; no file of static/ may have this prefix.
@@ -31,30 +30,28 @@ const devPrefix = "/_dev/"
 
 type server struct {
 	Config
-	events http.Handler
+	events, static, built, lessons http.Handler
 }
 
 // New returns the handler of the site.
 func New(c Config) http.Handler {
-	return &server{Config: c, events: events(c.Status)}
+	s := &server{Config: c, events: events(c.Status), built: Files(os.DirFS(c.Build), nil)}
+	s.static = Files(os.DirFS(c.Static), s.complete)
+	s.lessons = http.StripPrefix("/lessons", Files(os.DirFS(c.Lessons), nil))
+	return s
 }
 
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	setSecurity(w.Header(), r.URL.Path)
-	if r.Method != http.MethodGet && r.Method != http.MethodHead {
-		w.Header().Set("Allow", "GET, HEAD")
-		http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
-		return
-	}
-	// A cached copy is used only after asking: what changes here changes often.
-	w.Header().Set("Cache-Control", "no-cache")
 	switch name := path.Clean("/" + r.URL.Path); {
 	case strings.HasPrefix(name, devPrefix):
+		w.Header().Set("Cache-Control", "no-cache")
 		s.serveDev(w, r, name)
 	case name == "/app.wasm" || name == "/wasm_exec.js":
 		s.serveBuilt(w, r, name)
+	case s.Lessons != "" && strings.HasPrefix(name, "/lessons/"):
+		s.lessons.ServeHTTP(w, r)
 	default:
-		s.serveStatic(w, r, name)
+		s.static.ServeHTTP(w, r)
 	}
 }
 
@@ -90,51 +87,7 @@ func (s *server) serveBuilt(w http.ResponseWriter, r *http.Request, name string)
 		http.Error(w, reason, http.StatusServiceUnavailable)
 		return
 	}
-	serveFile(w, r, file)
-}
-
-func (s *server) serveStatic(w http.ResponseWriter, r *http.Request, name string) {
-	local, err := filepath.Localize(path.Join(".", name))
-	if err != nil {
-		http.NotFound(w, r)
-		return
-	}
-	file := filepath.Join(s.Static, local)
-	info, err := os.Stat(file)
-	if err == nil && info.IsDir() {
-		if !strings.HasSuffix(r.URL.Path, "/") {
-			http.Redirect(w, r, path.Base(name)+"/", http.StatusMovedPermanently)
-			return
-		}
-		file = filepath.Join(file, "index.html")
-		_, err = os.Stat(file)
-	}
-	switch {
-	case err != nil:
-		http.NotFound(w, r)
-	case s.Reload && filepath.Ext(file) == ".html", s.Fill != nil && filepath.Base(file) == "index.html":
-		s.servePage(w, r, file)
-	default:
-		serveFile(w, r, file)
-	}
-}
-
-// serveFile answers with a file and a tag that changes with it.
-func serveFile(w http.ResponseWriter, r *http.Request, file string) {
-	f, err := os.Open(file)
-	if err != nil {
-		http.NotFound(w, r)
-		return
-	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
-	}
-	w.Header().Set("Content-Type", contentType(file))
-	w.Header().Set("ETag", fmt.Sprintf(`"%x-%x"`, info.ModTime().UnixNano(), info.Size()))
-	http.ServeContent(w, r, "", info.ModTime(), f)
+	s.built.ServeHTTP(w, r)
 }
 
 // contentTypes are stated here, because the answers of the operating system's table differ from machine to machine.
@@ -159,20 +112,6 @@ func contentType(name string) string {
 		return t
 	}
 	return "application/octet-stream"
-}
-
-// setSecurity sets what a careful host would set, so that the page is developed under the rules it will be published
-// under.
-func setSecurity(h http.Header, name string) {
-	ancestors := "'self'"
-	if path.Base(name) == "embed.html" {
-		ancestors = "*"
-	}
-	h.Set("Content-Security-Policy", "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; "+
-		"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; object-src 'none'; base-uri 'none'; "+
-		"form-action 'self'; frame-ancestors "+ancestors)
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "no-referrer")
 }
 
 // defaultAddr is used when it is free and nobody asked for another.

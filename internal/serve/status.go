@@ -20,11 +20,12 @@ type Status struct {
 	start   int64 // makes the versions of two server processes differ
 	count   int
 	changed chan struct{} // closed at the next change
+	stopped chan struct{} // closed by Stop
 }
 
 // NewStatus returns the status of a build that is up to date.
 func NewStatus() *Status {
-	s := &Status{start: time.Now().UnixMilli(), changed: make(chan struct{})}
+	s := &Status{start: time.Now().UnixMilli(), changed: make(chan struct{}), stopped: make(chan struct{})}
 	s.advance()
 	return s
 }
@@ -65,6 +66,9 @@ func (s *Status) End(err error) {
 	}
 	s.announce()
 }
+
+// Stop ends all event streams, which would otherwise hold up a graceful shutdown.
+func (s *Status) Stop() { close(s.stopped) }
 
 func (s *Status) advance() {
 	s.count++

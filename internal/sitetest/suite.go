@@ -4,6 +4,7 @@ package sitetest
 
 import (
 	"encoding/json"
+	"image/png"
 	"io"
 	"net/http"
 	"net/url"
@@ -28,6 +29,7 @@ type site struct {
 func Suite(t *testing.T, home string) {
 	for name, test := range map[string]func(site){
 		"a run is kept once": keeps, "previews": previews, "pictures": pictures, "oEmbed": embeds,
+		"thumbnails":      thumbnails,
 		"what is refused": refusals, "documents": documents,
 	} {
 		t.Run(name, func(t *testing.T) { test(site{t, home}) })
@@ -112,7 +114,7 @@ func previews(s site) {
 	id := s.share(run)
 	s.wants(s.ask("GET", "r/"+id, ""), http.StatusOK, `property="og:title" content="etcd: 3 members at 2.500 s"`,
 		`property="og:image" content="`+s.home+"r/"+id+`.png"`, `http-equiv="refresh" content="0;url=`+s.home+"#v=1&amp;",
-		"application/json+oembed")
+		`application/json+oembed" href="`+s.home+"oembed?url="+url.QueryEscape(s.home+"r/"+id)+`"`)
 }
 
 func pictures(s site) {
@@ -140,13 +142,42 @@ func embeds(s site) {
 	if err := json.Unmarshal([]byte(a.body), &e); err != nil {
 		s.Fatalf("%v: %s", err, a.body)
 	}
-	if e.Version != "1.0" || e.Type != "rich" || e.Width != 640 || e.Thumbnail != s.home+"r/"+id+".png" ||
+	if e.Version != "1.0" || e.Type != "rich" || e.Width != 640 || !strings.HasPrefix(e.Thumbnail, s.home) ||
 		!strings.HasPrefix(e.HTML, `<iframe src="`+s.home+"embed.html#v=1") || strings.Count(e.HTML, "title=") != 1 {
 		s.Errorf("another site is told %+v", e)
 	}
 	s.wants(s.ask("GET", "oembed?url="+url.QueryEscape(s.home+run), ""), http.StatusOK, "embed.html#v=1")
 	s.wants(s.ask("GET", "oembed?format=xml&url=x", ""), http.StatusNotImplemented, "no_format")
 	s.wants(s.ask("GET", "oembed?url=https://elsewhere.example/r/1", ""), http.StatusNotFound, "no_run")
+}
+
+// thumbnails checks that a thumbnail is as large as oEmbed says, and no larger than the consumer asked for.
+func thumbnails(s site) {
+	id := s.share(run)
+	for limits, want := range map[string][2]int{
+		"": {1200, 630}, "&maxwidth=5000": {1200, 630}, "&maxwidth=333": {333, 175},
+		"&maxwidth=600&maxheight=100": {190, 100}, "&maxheight=5": {},
+	} {
+		var e struct {
+			URL    string `json:"thumbnail_url"`
+			Width  int    `json:"thumbnail_width"`
+			Height int    `json:"thumbnail_height"`
+		}
+		a := s.ask("GET", "oembed?url="+url.QueryEscape(s.home+"r/"+id)+limits, "")
+		if err := json.Unmarshal([]byte(a.body), &e); err != nil || [2]int{e.Width, e.Height} != want {
+			s.Errorf("%s: got %+v, want %v: %v", limits, e, want, err)
+		}
+		if e.URL == "" {
+			continue
+		}
+		picture, err := png.DecodeConfig(strings.NewReader(s.ask("GET", strings.TrimPrefix(e.URL, s.home), "").body))
+		if err != nil || [2]int{picture.Width, picture.Height} != want {
+			s.Errorf("%s is %d by %d, want %v: %v", e.URL, picture.Width, picture.Height, want, err)
+		}
+	}
+	for _, width := range []string{"31", "1201", "wide"} {
+		s.wants(s.ask("GET", "r/"+id+".png?width="+width, ""), http.StatusBadRequest, "no_width")
+	}
 }
 
 func refusals(s site) {

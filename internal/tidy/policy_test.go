@@ -153,13 +153,11 @@ web/raster                                                             < web/sti
 core/world, web/view, web/page, web/wire                               < web/panels
 web/panels                                                             < wasm
 github.com/vmihailenco/msgpack/v5                                      < web/wire, web/link, web/engine, web/page
+github.com/vmihailenco/msgpack/v5                                      < web/class
 rsc.io/qr                                                              < web/page
 
 # The first picture is made as the page will make it.
 web/wire, web/scene, web/engine, web/page, web/panels                  < web/poster
-web/poster                                                             < cmd/poster
-core/script, core/sim, core/version, internal/runner                   < cmd/poster
-web/link, web/scene, web/still                                         < cmd/poster
 
 # Programs: wiring only.
 web/wire, web/link, web/engine, web/page < wasm
@@ -186,16 +184,15 @@ internal/build, web/poster                                             < cmd/dev
 internal/wasmstrip/...                                                 < internal/wasmstrip/..., internal/bundle
 core/script, core/sim, core/version, internal/runner, internal/serve   < internal/bundle
 web/link, web/scene, web/still, github.com/andybalholm/brotli          < internal/bundle
-github.com/gofrs/flock                                                 < internal/bundle
 web/class, web/site, web/wire, github.com/coder/websocket              < internal/classtest
-web/class, web/site, web/still, github.com/coder/websocket             < cmd/devserver
-github.com/ncruces/go-sqlite3/..., github.com/prometheus/client_golang/... < cmd/devserver
+web/site                                                               < cmd/etcdscope/...
+internal/bundle, internal/build                                        < internal/bundle/...
 
 # The browser, the network and the database are reached through these doors only.
 syscall/js, honnef.co/go/js/dom/v2       < web/page, wasm, wasm/edge
 net/http                                 < web/site, internal/serve, internal/sitetest, wasm/edge
-net/http                                 < internal/server, internal/classtest, cmd/devserver
-database/sql                             < web/site, wasm/edge, internal/server, cmd/devserver
+net/http                                 < internal/server, internal/classtest
+database/sql                             < web/site, wasm/edge, internal/server
 github.com/syumai/workers/...            < wasm/edge
 `
 

@@ -55,17 +55,21 @@ type Class struct {
 	URL  string `json:"url"` // takes a student there
 }
 
-// openClass makes a room with a code that nobody has.
-func (s *site) openClass(w http.ResponseWriter, r *http.Request) error {
-	c := Class{Key: rand.Text()}
-	for err := ErrTaken; err != nil; {
-		c.Code = newCode()
-		err = s.Rooms.Open(r.Context(), c.Code, sha256.Sum256([]byte(c.Key)))
-		if err != nil && !errors.Is(err, ErrTaken) {
-			return &Failure{http.StatusServiceUnavailable, "storage", "No class can be opened now: try again later.", "", err}
+// OpenClass makes a room with an unused code. The class's URL starts with home.
+func OpenClass(ctx context.Context, rooms Rooms, home string) (Class, error) {
+	for {
+		code, key := newCode(), rand.Text()
+		if err := rooms.Open(ctx, code, sha256.Sum256([]byte(key))); !errors.Is(err, ErrTaken) {
+			return Class{code, key, home + "c/" + code}, err
 		}
 	}
-	c.URL = s.Home + "c/" + c.Code
+}
+
+func (s *site) openClass(w http.ResponseWriter, r *http.Request) error {
+	c, err := OpenClass(r.Context(), s.Rooms, s.home(r))
+	if err != nil {
+		return &Failure{http.StatusServiceUnavailable, "storage", "No class can be opened now: try again later.", "", err}
+	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(http.StatusCreated)
@@ -78,6 +82,6 @@ func (s *site) joinClass(w http.ResponseWriter, r *http.Request) error {
 	if len(code) != codeLength || strings.Trim(code, codeLetters) != "" {
 		return &Failure{Status: http.StatusNotFound, Code: "no_class", Message: "This is no code of a class."}
 	}
-	http.Redirect(w, r, s.Home+"#class="+code, http.StatusFound)
+	http.Redirect(w, r, s.home(r)+"#class="+code, http.StatusFound)
 	return nil
 }

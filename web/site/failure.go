@@ -63,7 +63,7 @@ func known(err error) *Failure {
 }
 
 // fail writes a failure: as a page for people, as JSON for programs.
-func fail(w http.ResponseWriter, r *http.Request, err error) {
+func fail(w http.ResponseWriter, r *http.Request, home string, err error) {
 	f := known(err)
 	w.Header().Del("ETag")
 	w.Header().Set("Cache-Control", "no-store")
@@ -73,7 +73,8 @@ func fail(w http.ResponseWriter, r *http.Request, err error) {
 	if strings.Contains(r.Header.Get("Accept"), "text/html") {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(f.Status)
-		_, _ = w.Write([]byte(page("etcdscope", "", "<p>"+html.EscapeString(f.Message)+`</p><p><a href="/">Open etcdscope</a></p>`)))
+		_, _ = w.Write([]byte(page("etcdscope", "", "<p>"+html.EscapeString(f.Message)+`</p><p><a href="`+
+			html.EscapeString(home)+`">Open etcdscope</a></p>`)))
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")

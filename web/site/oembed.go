@@ -24,7 +24,7 @@ func (s *site) oembed(w http.ResponseWriter, r *http.Request) error {
 	if f := query.Get("format"); f != "" && f != "json" {
 		return &Failure{Status: http.StatusNotImplemented, Code: "no_format", Message: "Only format=json is known here."}
 	}
-	asked, found := strings.CutPrefix(query.Get("url"), s.Home)
+	asked, found := strings.CutPrefix(query.Get("url"), s.home(r))
 	if !found {
 		return &Failure{Status: http.StatusNotFound, Code: "no_run", Message: "url is no address of this site.", Where: "url"}
 	}
@@ -45,19 +45,29 @@ func (s *site) oembed(w http.ResponseWriter, r *http.Request) error {
 	}
 	width, height := within(query, "maxwidth", embedWidth), within(query, "maxheight", embedHeight)
 	answer := map[string]any{
-		"version": "1.0", "type": "rich", "provider_name": "etcdscope", "provider_url": s.Home, "title": title(run),
+		"version": "1.0", "type": "rich", "provider_name": "etcdscope", "provider_url": s.home(r), "title": title(run),
 		"width": width, "height": height,
-		"html": `<iframe src="` + html.EscapeString(s.Home+"embed.html"+fragment) + `" title="` +
+		"html": `<iframe src="` + html.EscapeString(s.home(r)+"embed.html"+fragment) + `" title="` +
 			html.EscapeString(title(run)) + `" width="` + strconv.Itoa(width) + `" height="` + strconv.Itoa(height) +
 			`" loading="lazy" allow="fullscreen; clipboard-write" style="border:0"></iframe>`,
 	}
-	if kept {
-		answer["thumbnail_url"] = s.Home + "r/" + id + ".png"
-		answer["thumbnail_width"], answer["thumbnail_height"] = int(stillSize.W), int(stillSize.H)
+	if pixels := thumbnailWidth(query); kept && pixels >= pictureWidthMin {
+		thumbnail := s.home(r) + "r/" + id + ".png"
+		if pixels < int(stillSize.W) {
+			thumbnail += "?width=" + strconv.Itoa(pixels)
+		}
+		answer["thumbnail_url"], answer["thumbnail_width"], answer["thumbnail_height"] = thumbnail, pixels,
+			pictureHeight(pixels)
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Access-Control-Allow-Origin", "*")
 	return json.NewEncoder(w).Encode(answer)
+}
+
+// thumbnailWidth is the width of the largest picture that fits maxwidth and maxheight.
+func thumbnailWidth(query url.Values) int {
+	width, height := int(stillSize.W), int(stillSize.H)
+	return min(within(query, "maxwidth", width), within(query, "maxheight", height)*width/height)
 }
 
 // within is a length, or less if there is less room.

@@ -3,6 +3,7 @@ package site
 import (
 	"html"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 
@@ -32,16 +33,18 @@ func (s *site) open(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	here, title := s.Home+"r/"+id, title(run)
-	head := `<meta http-equiv="refresh" content="0;url=` + html.EscapeString(s.Home+fragment) + `">`
+	here, title := s.home(r)+"r/"+id, title(run)
+	head := `<meta http-equiv="refresh" content="0;url=` + html.EscapeString(s.home(r)+fragment) + `">`
 	for _, tag := range [][2]string{{"og:type", "website"}, {"og:site_name", "etcdscope"}, {"og:title", title},
 		{"og:description", "A run of an etcd cluster, to look at, to rewind and to change."}, {"og:url", here},
 		{"og:image", here + ".png"}, {"og:image:width", strconv.Itoa(int(stillSize.W))}} {
 		head += `<meta property="` + tag[0] + `" content="` + html.EscapeString(tag[1]) + `">`
 	}
-	head += `<link rel="alternate" type="application/json+oembed" href="` + html.EscapeString(s.Home+"oembed?url="+here) + `">`
+	head += `<link rel="alternate" type="application/json+oembed" href="` +
+		html.EscapeString(s.home(r)+"oembed?url="+url.QueryEscape(here)) + `">`
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, err = w.Write([]byte(page(title, head, `<p><a href="`+html.EscapeString(s.Home+fragment)+`">Open the run</a></p>`)))
+	_, err = w.Write([]byte(page(title, head,
+		`<p><a href="`+html.EscapeString(s.home(r)+fragment)+`">Open the run</a></p>`)))
 	return err
 }
 

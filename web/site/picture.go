@@ -1,6 +1,7 @@
 package site
 
 import (
+	"math"
 	"net/http"
 	"strconv"
 
@@ -14,6 +15,14 @@ import (
 
 // stillSize is the canvas of a still: the proportions that previews of links have.
 var stillSize = scene.Size{W: 1200, H: 630}
+
+// pictureWidthMin is the width, in pixels, of the smallest PNG.
+const pictureWidthMin = 32
+
+// pictureHeight is the height of a PNG of this width.
+func pictureHeight(width int) int {
+	return int(math.Round(stillSize.H * (float64(width) / stillSize.W)))
+}
 
 // formats are those of pictures, by how their addresses end.
 var formats = [...]struct{ ending, mime string }{{".svg", "image/svg+xml"}, {".png", "image/png"}}
@@ -37,8 +46,17 @@ func (s *site) picture(w http.ResponseWriter, r *http.Request, id, mime string) 
 		}
 		at = sim.Time(n)
 	}
+	width := int(stillSize.W)
+	if text := r.URL.Query().Get("width"); text != "" {
+		n, err := strconv.Atoi(text)
+		if err != nil || n < pictureWidthMin || n > width {
+			return &Failure{http.StatusBadRequest, "no_width", "width must be a number of pixels from " +
+				strconv.Itoa(pictureWidthMin) + " to " + strconv.Itoa(width) + ".", "width", err}
+		}
+		width = n
+	}
 	w.Header().Set("Cache-Control", "public, max-age=86400")
-	if same(w, r, id+"-"+mime+"-"+strconv.FormatInt(int64(at), 10)+"-"+version.Current) {
+	if same(w, r, id+"-"+mime+"-"+strconv.FormatInt(int64(at), 10)+"-"+strconv.Itoa(width)+"-"+version.Current) {
 		return nil
 	}
 	select {
@@ -49,7 +67,7 @@ func (s *site) picture(w http.ResponseWriter, r *http.Request, id, mime string) 
 	}
 	var data []byte
 	if mime == "image/png" {
-		data, err = still.PNG(run, at, stillSize, int(stillSize.W), s.Still)
+		data, err = still.PNG(run, at, stillSize, width, s.Still)
 	} else {
 		var svg string
 		svg, err = still.SVG(run, at, stillSize, s.Still)

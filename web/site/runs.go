@@ -58,7 +58,7 @@ func (s *site) keep(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return storage(err)
 	}
-	url := s.Home + "r/" + id
+	url := s.home(r) + "r/" + id
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Location", url)
 	if n, err := done.RowsAffected(); err != nil || n > 0 {

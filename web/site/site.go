@@ -28,6 +28,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -37,7 +38,7 @@ import (
 // Config is what a host decides.
 type Config struct {
 	DB      *sql.DB                    // with the tables of Migrate
-	Home    string                     // the address of the page, with a slash at the end
+	Home    string                     // the address of the page, ending in a slash; "": each request's own
 	Log     *slog.Logger               // gets a line a request; nil: none
 	Now     func() time.Time           // the clock
 	Address func(*http.Request) string // who asks; nil: the address of the connection
@@ -80,7 +81,23 @@ func New(c Config) http.Handler {
 	for pattern, h := range handlers {
 		mux.Handle(pattern, s.answers(h))
 	}
-	return http.NewCrossOriginProtection().Handler(mux)
+	protection := http.NewCrossOriginProtection()
+	// On plain HTTP browsers send no Sec-Fetch-Site, and behind a proxy Host may not match the page's origin.
+	if home, err := url.Parse(s.Home); err == nil && home.Host != "" {
+		_ = protection.AddTrustedOrigin(home.Scheme + "://" + home.Host) // It only rejects a missing scheme.
+	}
+	return protection.Handler(mux)
+}
+
+// home returns the address that links in the response to r start with.
+func (s *site) home(r *http.Request) string {
+	switch {
+	case s.Home != "":
+		return s.Home
+	case r.TLS != nil:
+		return "https://" + r.Host + "/"
+	}
+	return "http://" + r.Host + "/"
 }
 
 // Paths are what a host lets this handler answer.
@@ -100,7 +117,7 @@ func (s *site) answers(h handler) http.Handler {
 		out.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src 'self'")
 		err := h(out, r)
 		if err != nil {
-			fail(out, r, err)
+			fail(out, r, s.home(r), err)
 		}
 		if s.Log != nil {
 			s.Log.Info("request", "method", r.Method, "path", r.URL.Path, "status", out.status, "bytes", out.bytes,

@@ -1,13 +1,14 @@
-// Package cli is the command line of etcdscope: it reads arguments, calls internal/runner and internal/swarm, and
-// prints. It decides nothing else.
+// Package cli is the command line of etcdscope: it reads arguments, calls internal/server, internal/runner and
+// internal/swarm, and prints.
 //
-// Main picks a subcommand; each has a file (run.go, export.go, swarm.go, bench.go, lesson.go, plan.go, article.go), and
-// flags.go is for all. All of them take their streams as an argument, so that a test can be their terminal.
+// Main picks a subcommand; each has a file of its name. All of them take their streams as an argument, so that a test
+// can be their terminal.
 package cli
 
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -28,23 +29,21 @@ const (
 )
 
 var subcommands = []struct {
-	name, text string
-	run        func(args []string, s Streams) int
+	name, operands, text string
+	run                  func(args []string, s Streams) int
 }{
-	{"run", "run FILE [-json] [-v]: carry out a script; - reads it from standard input", runScript},
-	{"hash", "hash FILE: the hashes of journal and state that a script's run comes to", hash},
-	{"export", "export -as FORMAT [-from T] [-to T] FILE: what a script's run was, for another program; export -h lists " +
-		"the formats", exportRun},
-	{"import", "import FILE: replay an exported trace and compare", importTrace},
-	{"swarm", "swarm [-runs N] [-seed S] [-members N] [-for TIME] …: random runs with faults, all rules checked",
-		swarmRuns},
-	{"lesson", "lesson check FILE…: take lessons with their solutions and doing nothing, and say what is wrong with them",
-		lessonCheck},
-	{"plan", "plan [-size small|medium|large] [-nodes N] [-pods N] … [-csv]: how large an etcd must be for a Kubernetes " +
-		"cluster; plan -h lists what can be expected", planCluster},
-	{"article", "article: what the article claims, measured: write latency, throughput, elections, faults, " +
-		"watches, limits", articleClaims},
-	{"bench", "bench: events per second, simulated seconds per second, and how long a seek takes", bench},
+	{"serve", "", "Open the simulator in your browser, or host a class", serveSite},
+	{"backup", "FILE", "Copy the server's shared runs and classes to a file", backup},
+	{"restore", "FILE", "Replace them with a backup", restore},
+	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
+	{"hash", "FILE", "Print the hashes of a script's run", hash},
+	{"export", "-as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
+	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
+	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
+	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
+	{"swarm", "", "Search for safety violations with random faults", swarmRuns},
+	{"article", "", "Measure common claims about etcd in the simulator", articleClaims},
+	{"bench", "", "Measure the simulator's speed on this machine", bench},
 }
 
 // Main carries out a command line and returns the exit code.
@@ -63,6 +62,10 @@ func Main(args []string, s Streams) int {
 		fmt.Fprintln(s.Out, version.Current)
 		return ok
 	case "help", "-h", "-help", "--help":
+		if len(args) == 1 && args[0] != "help" {
+			fmt.Fprint(s.Out, overview())
+			return ok
+		}
 		return help(args[1:], s)
 	}
 	fmt.Fprintf(s.Err, "etcdscope: there is no command %q\n\n%s", args[0], overview())
@@ -71,12 +74,14 @@ func Main(args []string, s Streams) int {
 
 func overview() string {
 	var b strings.Builder
-	b.WriteString("etcdscope simulates etcd clusters.\n\n")
+	b.WriteString("etcdscope simulates etcd clusters. To start, run: etcdscope serve\n\nCommands:\n")
+	line := func(command, text string) { fmt.Fprintf(&b, "  %-24s%s\n", command, text) }
 	for _, c := range subcommands {
-		b.WriteString("  etcdscope " + c.text + "\n")
+		line(c.name+" "+c.operands, c.text)
 	}
-	b.WriteString("  etcdscope version: which version this is\n")
-	b.WriteString("  etcdscope help [VERB]: the language that scripts are written in\n")
+	line("version", "Print the version")
+	line("help [VERB]", "Describe the script language, or one of its verbs")
+	b.WriteString("\nRun \"etcdscope COMMAND --help\" to see a command's flags.\n")
 	return b.String()
 }
 
@@ -85,6 +90,9 @@ func help(args []string, s Streams) int {
 	if len(args) == 0 {
 		fmt.Fprint(s.Out, overview()+"\nThe language of scripts\n\n"+script.Help())
 		return ok
+	}
+	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore"}, args[0]) {
+		return Main([]string{args[0], "--help"}, s)
 	}
 	found := false
 	for _, v := range script.Verbs() {

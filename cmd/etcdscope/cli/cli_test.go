@@ -50,7 +50,7 @@ func TestExitCodes(t *testing.T) {
 		{"no such file", "", []string{"run", "nowhere.etcd"}, usage, "", "nowhere.etcd"},
 		{"no file", "", []string{"run"}, usage, "", "want 1 arguments"},
 		{"no such flag", "", []string{"run", "-x", "-"}, usage, "", "-x"},
-		{"no command", "", nil, usage, "", "etcdscope run FILE"},
+		{"no command", "", nil, usage, "", "run FILE"},
 		{"no such command", "", []string{"walk"}, usage, "", "no command \"walk\""},
 		{"help", "", []string{"help"}, ok, "put KEY VALUE", ""},
 		{"help about a verb", "", []string{"help", "split"}, ok, "split n1 | n2,n3", ""},

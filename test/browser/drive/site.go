@@ -7,10 +7,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
+	"sync"
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/bundle"
 	"github.com/etcdscope/etcdscope/internal/serve"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
@@ -20,6 +21,10 @@ type Site struct {
 	URL    string // with a slash at the end
 	server *http.Server
 	built  string
+
+	publish, compile       sync.Once
+	published, program     string
+	publishErr, compileErr error
 }
 
 // Serve builds the site as visitors get it into a folder of its own and serves it. Call Close.
@@ -45,13 +50,11 @@ func Serve(ctx context.Context) (*Site, error) {
 	}
 	handler := http.NewServeMux()
 	handler.Handle("/", serve.New(serve.Config{Static: filepath.Join(root, "static"), Build: built,
-		Status: serve.NewStatus(), Fill: poster.Into}))
+		Lessons: filepath.Join(root, "lessons"), Status: serve.NewStatus(), Fill: poster.Into}))
 	for _, name := range []string{"pair.html", "pair.css"} { // a document with two pages, under the same rules
 		handler.Handle("/"+name, serve.New(serve.Config{Static: filepath.Join(root, "test", "browser", "testdata"),
 			Build: built, Status: serve.NewStatus()}))
 	}
-	handler.Handle("/lessons/", http.StripPrefix("/lessons", serve.New(serve.Config{
-		Static: filepath.Join(root, "lessons"), Status: serve.NewStatus()})))
 	s.URL = fmt.Sprintf("http://%s/", listener.Addr())
 	s.server = &http.Server{Handler: handler, ReadHeaderTimeout: 5 * time.Second}
 	go s.server.Serve(listener) // returns at Close
@@ -63,7 +66,7 @@ func release(ctx context.Context, root, out string) error {
 	if err := build.Compile(ctx, root, out); err != nil {
 		return err
 	}
-	return wasmstrip(ctx, root, filepath.Join(out, "app.wasm"))
+	return bundle.Optimize(filepath.Join(out, "app.wasm"), os.Stderr)
 }
 
 func wasmstrip(ctx context.Context, root, name string, flags ...string) error {
@@ -94,7 +97,31 @@ func (s *Site) Dist(ctx context.Context, effort int, joined bool) (string, error
 			return dir, err
 		}
 	}
-	return dir, script(ctx, root, "dist.js", dir, strconv.Itoa(effort))
+	return dir, bundle.Publish(dir, effort)
+}
+
+// Published returns a folder with the site as `make dist` makes it, but without the gallery. Tests share it.
+func (s *Site) Published() (string, error) {
+	s.publish.Do(func() { s.published, s.publishErr = s.Dist(context.Background(), 1, false) })
+	return s.published, s.publishErr
+}
+
+// Program returns the etcdscope program and the published site for its --site flag. Tests share both.
+func (s *Site) Program() (program, dir string, err error) {
+	if dir, err = s.Published(); err != nil {
+		return "", "", err
+	}
+	s.compile.Do(func() {
+		if s.program, s.compileErr = os.MkdirTemp("", "etcdscope-program-"); s.compileErr != nil {
+			return
+		}
+		cmd := exec.Command("go", "build", "-o", s.program, "./cmd/etcdscope")
+		cmd.Dir, _ = build.FindRoot(".") // Serve has found it.
+		if text, err := cmd.CombinedOutput(); err != nil {
+			s.compileErr = fmt.Errorf("%w\n%s", err, text)
+		}
+	})
+	return filepath.Join(s.program, "etcdscope"), dir, s.compileErr
 }
 
 // Single makes of the site what `make single` makes: one file, in a folder that the caller removes.
@@ -125,23 +152,10 @@ func (s *Site) files(root string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, from := range []string{filepath.Join(root, "static"), s.built} {
-		if err := os.CopyFS(dir, os.DirFS(from)); err != nil {
-			return dir, err
-		}
-	}
-	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS(filepath.Join(root, "lessons"))); err != nil {
+	if err := os.CopyFS(dir, os.DirFS(s.built)); err != nil {
 		return dir, err
 	}
-	page := filepath.Join(dir, "index.html")
-	index, err := os.ReadFile(page)
-	if err == nil {
-		index, err = poster.Into(index)
-	}
-	if err == nil {
-		err = os.WriteFile(page, index, 0o644)
-	}
-	return dir, err
+	return dir, bundle.AddPage(root, dir)
 }
 
 // Close stops serving and removes what was built.
@@ -149,5 +163,7 @@ func (s *Site) Close() {
 	if s.server != nil {
 		s.server.Close()
 	}
-	_ = os.RemoveAll(s.built) // a leftover in the folder for temporary files harms nobody
+	for _, dir := range []string{s.built, s.published, s.program} {
+		_ = os.RemoveAll(dir) // a leftover in the folder for temporary files harms nobody
+	}
 }

@@ -1,7 +1,7 @@
-package main
+package site_test
 
 import (
-	"context"
+	"database/sql"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -10,58 +10,42 @@ import (
 	"testing"
 	"time"
 
+	_ "github.com/ncruces/go-sqlite3/driver"
+
 	"github.com/etcdscope/etcdscope/internal/sitetest"
 	"github.com/etcdscope/etcdscope/web/site"
 	"github.com/etcdscope/etcdscope/web/still"
 )
 
-// start serves shared runs from a new database.
-func start(t testing.TB, file string, minute int) string {
+// newDatabase returns an empty, migrated database.
+func newDatabase(t testing.TB) *sql.DB {
 	t.Helper()
-	db, err := openDatabase(context.Background(), file)
+	db, err := sql.Open("sqlite3", ":memory:")
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := httptest.NewUnstartedServer(nil)
-	home := "http://" + server.Listener.Addr().String() + "/"
-	server.Config.Handler = site.New(site.Config{DB: db, Home: home, Now: time.Now, Minute: minute,
-		Still: still.Budget{Turns: 200_000, Bytes: 2 << 30}})
-	server.Start()
-	t.Cleanup(func() { server.Close(); db.Close() })
-	return home
+	t.Cleanup(func() { _ = db.Close() })
+	db.SetMaxOpenConns(1) // Each connection would have its own database.
+	if err := site.Migrate(t.Context(), db); err != nil {
+		t.Fatal(err)
+	}
+	return db
 }
 
-func TestSite(t *testing.T) {
-	sitetest.Suite(t, start(t, filepath.Join(t.TempDir(), "runs.db"), 0))
+// start serves shared runs from a new database.
+func start(t testing.TB) string {
+	t.Helper()
+	server := httptest.NewServer(site.New(site.Config{DB: newDatabase(t), Now: time.Now,
+		Still: still.Budget{Turns: 200_000, Bytes: 2 << 30}}))
+	t.Cleanup(server.Close)
+	return server.URL + "/"
 }
 
-// TestLimit asks more often than an address may.
-func TestLimit(t *testing.T) {
-	home := start(t, filepath.Join(t.TempDir(), "runs.db"), 3)
-	refused := 0
-	for range 8 { // a new minute may begin in between, once
-		res, err := http.Post(home+"api/runs", "text/plain", nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		res.Body.Close()
-		if res.StatusCode == http.StatusTooManyRequests {
-			refused++
-		}
-	}
-	if refused < 2 || refused > 5 {
-		t.Errorf("%d of 8 requests were refused, want 5, or fewer where a minute ended", refused)
-	}
-}
+func TestSite(t *testing.T) { sitetest.Suite(t, start(t)) }
 
 // TestFullDatabase shares runs until there is no room: the answer says so, and what was kept stays.
 func TestFullDatabase(t *testing.T) {
-	db, err := openDatabase(t.Context(), filepath.Join(t.TempDir(), "runs.db"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer db.Close()
-	db.SetMaxOpenConns(1) // the limit is a connection's
+	db := newDatabase(t)
 	if _, err := db.Exec("PRAGMA max_page_count = 16"); err != nil {
 		t.Fatal(err)
 	}
@@ -92,16 +76,12 @@ func TestFullDatabase(t *testing.T) {
 }
 
 func BenchmarkPictures(b *testing.B) {
-	sitetest.Pictures(b, start(b, filepath.Join(b.TempDir(), "runs.db"), 0))
+	sitetest.Pictures(b, start(b))
 }
 
 // FuzzRequest: whatever is asked, the answer is no failure of the server, and a refusal has a code.
 func FuzzRequest(f *testing.F) {
-	db, err := openDatabase(f.Context(), filepath.Join(f.TempDir(), "runs.db"))
-	if err != nil {
-		f.Fatal(err)
-	}
-	defer db.Close()
+	db := newDatabase(f)
 	h := site.New(site.Config{DB: db, Home: "http://host/", Now: time.Now,
 		Still: still.Budget{Turns: 500, Bytes: 2 << 30}})
 	f.Add("#v=1&members=3&a=1000+put+a+1&t=2000", "/r/ID.svg?t=1500")

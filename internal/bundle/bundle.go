@@ -1,0 +1,94 @@
+// Package bundle builds the static site: the page, the browser binary, the lessons and the gallery.
+//
+// The same site is published by `make dist`, embedded in release binaries, and built on first start by a program that
+// came from `go install`. Building it needs only the Go toolchain.
+package bundle
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/wasmstrip/strip"
+	"github.com/etcdscope/etcdscope/web/poster"
+)
+
+// Build writes the site for the module at root into the empty directory dir, and names each step on progress.
+// Quality is the Brotli level, from 1 to 11.
+func Build(ctx context.Context, root, dir string, quality int, progress io.Writer) error {
+	steps := []struct {
+		name string
+		run  func() error
+	}{
+		{"Compiling the simulator to WebAssembly", func() error { return build.Compile(ctx, root, dir) }},
+		{"Optimizing it", func() error { return Optimize(filepath.Join(dir, "app.wasm"), progress) }},
+		{"Adding the page and the lessons", func() error { return AddPage(root, dir) }},
+		{"Drawing the gallery", func() error {
+			return WriteGallery(filepath.Join(root, "test", "scripts"), filepath.Join(dir, "gallery.html"))
+		}},
+		{"Compressing", func() error { return Publish(dir, quality) }},
+	}
+	for i, step := range steps {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		_, _ = fmt.Fprintf(progress, "  [%d/%d] %s\n", i+1, len(steps), step.name)
+		if err := step.run(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Optimize runs internal/wasmstrip on a browser binary, in place.
+func Optimize(file string, warnings io.Writer) error {
+	module, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	stripped, err := strip.Strip(module)
+	if errors.Is(err, strip.ErrCompiler) {
+		_, _ = fmt.Fprintf(warnings, "        Skipped: %v. The simulator will be larger and slower.\n", err)
+		stripped, err = strip.Join(module)
+	}
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, stripped, 0o644)
+}
+
+// AddPage copies static/ and lessons/ into dir and draws the first picture into index.html.
+func AddPage(root, dir string) error {
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "static"))); err != nil {
+		return err
+	}
+	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS(filepath.Join(root, "lessons"))); err != nil {
+		return err
+	}
+	return WritePoster(filepath.Join(dir, "index.html"))
+}
+
+// WritePoster draws the first picture into a copy of index.html, in place.
+func WritePoster(file string) error {
+	page, err := os.ReadFile(file)
+	if err == nil {
+		page, err = poster.Into(page)
+	}
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, page, 0o644)
+}
+
+// WriteGallery writes the gallery page for a directory of scripts, with its pictures next to it.
+func WriteGallery(scripts, file string) error {
+	page, err := gallery(scripts, filepath.Dir(file))
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, page, 0o644)
+}

@@ -1,0 +1,79 @@
+package server
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+
+	"github.com/gofrs/flock"
+	_ "github.com/ncruces/go-sqlite3/driver" // SQLite without cgo
+
+	"github.com/etcdscope/etcdscope/web/site"
+)
+
+// maxPages limits the database to 1 GiB, in pages of 4 KiB.
+const maxPages = "262144"
+
+// ErrInUse is returned for a database that a running server has locked.
+var ErrInUse = errors.New("another etcdscope server is using this database")
+
+// database is an open SQLite file with the lock that keeps Restore and other servers away from it.
+type database struct {
+	*sql.DB
+	lock *flock.Flock
+}
+
+// openDatabase locks, opens and migrates a database.
+func openDatabase(ctx context.Context, file string, shared bool) (*database, error) {
+	lock, err := lockDatabase(file, shared)
+	if err != nil {
+		return nil, err
+	}
+	// With synchronous(full), a run that the server has confirmed also survives a power failure.
+	conn, err := openSQLite(file, "rwc", "journal_mode(wal)", "synchronous(full)", "max_page_count("+maxPages+")")
+	if err != nil {
+		return nil, errors.Join(err, lock.Unlock())
+	}
+	db := &database{conn, lock}
+	if err := site.Migrate(ctx, conn); err != nil {
+		return nil, errors.Join(fmt.Errorf("%s: %w", file, err), db.Close())
+	}
+	return db, nil
+}
+
+func (db *database) Close() error { return errors.Join(db.DB.Close(), db.lock.Unlock()) }
+
+func lockDatabase(file string, shared bool) (*flock.Flock, error) {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return nil, err
+	}
+	lock := flock.New(file + ".lock")
+	try := lock.TryLock
+	if shared {
+		try = lock.TryRLock
+	}
+	locked, err := try()
+	if err == nil && !locked {
+		err = fmt.Errorf("%w: %s", ErrInUse, file)
+	}
+	return lock, err
+}
+
+// openSQLite opens a file in one of SQLite's URI modes, such as "rw" or "rwc".
+func openSQLite(file, mode string, pragmas ...string) (*sql.DB, error) {
+	settings := url.Values{"mode": {mode}, "_pragma": append([]string{"busy_timeout(10000)"}, pragmas...)}
+	db, err := sql.Open("sqlite3", fileURI(file)+"?"+settings.Encode())
+	if err == nil {
+		db.SetMaxOpenConns(8) // Each connection has its own copy of SQLite's memory.
+	}
+	return db, err
+}
+
+// fileURI escapes a path, so that characters such as ? and # in it stay part of the file name.
+func fileURI(file string) string {
+	return "file:" + (&url.URL{Path: filepath.ToSlash(file)}).EscapedPath()
+}
