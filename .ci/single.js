@@ -14,6 +14,7 @@ const files = {
     .replace("importScripts('wasm_exec.js');", ''),
   'wasm_exec.js': read('wasm_exec.js'), 'motion.js': read('motion.js'), 'paint.js': read('paint.js'),
   'class.js': read('class.js'), 'present.js': read('present.js'),
+  ...Object.fromEntries(fs.readdirSync(dir).filter(name => /^class-/.test(name)).map(name => [name, read(name)])),
   'nodes.js': read('nodes.js'), 'learn.js': read('learn.js'), 'editor.js': read('editor.js'),
   'app.wasm': read('app.wasm'),
   ...Object.fromEntries(fs.readdirSync(dir).filter(name => /^language/.test(name)).map(name => [name, read(name)])),

@@ -233,6 +233,10 @@ async function start() {
     throw new Error('This browser cannot run WebAssembly in a worker');
   }
   files = await window.etcdscopeFiles || files;
+  if (location.protocol === 'file:' && !files['app.wasm']) {
+    return failAll('Browsers do not run this page from a file.',
+      'Run “etcdscope serve”, or put this folder on a web server.');
+  }
   const worker = new Worker(at('worker.js'));
   // The worker fetches it, unless it came with the document: that may have no address at which a worker could.
   const running = window.etcdscopeModule = shared()
@@ -256,12 +260,15 @@ async function start() {
   let sessions = 0;
   mount = root => {
     const { name = '', run = '' } = root.dataset, own = what => what in root.dataset;
+    // A server that has a public URL writes it into data-home. Links lead there, however the page was opened.
+    const single = Boolean(files['app.wasm']), published = root.dataset.home;
+    const path = single ? location.pathname : location.pathname.replace(/\/(embed|index)(\.html)?$/, '/');
+    const here = own('address') ? location.origin + path : home;
     const host = {
       root, worker, session: sessions++, name, run, notices: own('notices'),
       notice: detail => root.dispatchEvent(new CustomEvent('etcdscope:notice', { detail })),
       address: own('address'), storage: own('storage'), letters: own('letters'),
-      home: own('address') ? (location.origin + location.pathname).replace(/embed\.html$/, '') : home,
-      embed: at('embed.html'), single: Boolean(files['app.wasm']),
+      home: published || here, server: here, embed: published ? published + 'embed.html' : at('embed.html'), single,
       theme: theme => dress(root, theme),
       language: preferred(root), speak: language => { host.spoken = speak(host, language); },
       translate: text => translations.get(root)?.translate(text) ?? text,
@@ -310,10 +317,18 @@ const extra = (host, what, ...args) => (['edit', 'own'].includes(what) ? editor 
     : `That has not come (${message}). Check the connection, then try again.`)));
 
 // What a class needs comes when there is one.
-const inClass = () => { try { return sessionStorage.getItem('etcdscope.class'); } catch { return null; } };
-const attend = host => host.attends ||= later('class.js', 'present.js').then(() => {
+function inClass() {
+  try {
+    return sessionStorage.getItem('etcdscope.class') ||
+      Object.keys(localStorage).some(name => /^etcdscope\.class\.\w+\.teacher$/.test(name));
+  } catch { return false; }
+}
+const attend = host => host.attends ||= Promise.all([
+  ...['class-outbox.js', 'class-memory.js', 'class-results.js'].map(name => import(at(name))),
+  later('class.js', 'present.js'),
+]).then(([{ Outbox }, memory, { resultsCSV }]) => {
   const find = id => part(host.root, id);
-  return window.Classroom(host, find, window.Presenter(host, find));
+  return window.Classroom(host, find, window.Presenter(host, find), { Outbox, memory, resultsCSV });
 });
 
 const begin = () => start().catch(e => failAll(e.message + '.', !window.WebAssembly || !window.Worker

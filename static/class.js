@@ -5,6 +5,7 @@
 (() => {
   const kinds = { enter: 0, ask: 2, reveal: 3, close: 4, choose: 5, send: 6 }; // of web/class/message.go
   const letters = '23456789ACDEFGHJKMNPQRTVWXY'; // none that looks like another
+  const longestClass = 8 * 3600 * 1000; // ms, as in web/class/limit.go
   const chance = (bytes, how) => Array.from(crypto.getRandomValues(new Uint8Array(bytes)), how).join('');
   const newCode = () => chance(5, n => letters[n % letters.length]);
   const newKey = () => chance(16, n => n.toString(36));
@@ -12,7 +13,8 @@
   // --- connections: each calls open, then hear with each message, and lost; a lost one may open again by itself
 
   function toServer(me, home, on) {
-    const socket = new WebSocket(new URL(`api/classes/${me.code}/live`, home).href.replace(/^http/, 'ws'));
+    const address = new URL(`api/classes/${me.code}/live${me.teacher ? '?results' : ''}`, home);
+    const socket = new WebSocket(address.href.replace(/^http/, 'ws'));
     socket.binaryType = 'arraybuffer';
     socket.onopen = on.open;
     socket.onmessage = e => on.hear(new Uint8Array(e.data));
@@ -46,18 +48,28 @@
     const air = channel(me.code), pages = [null];
     const room = newRoom(me.key, me.room ? Uint8Array.from(atob(me.room), c => c.charCodeAt()) : null,
       (to, data) => to ? air.postMessage({ to: pages[to], data }) : queueMicrotask(() => on.hear(data)));
+    const save = () => { me.room = btoa(Array.from(room.save(), c => String.fromCharCode(c)).join('')); };
+    function hear(page, data) {
+      const stays = room.hear(page, data);
+      if (room.owes()) {
+        save();
+        on.keep();
+        room.confirm();
+      }
+      return stays;
+    }
     air.onmessage = ({ data: m }) => {
       if (m.to !== 'room') return;
       if (m.hello) return air.postMessage({ to: m.from, here: true });
       if (!pages.includes(m.from)) pages.push(m.from);
       const page = pages.indexOf(m.from);
-      if (m.gone || !room.hear(page, m.data)) room.lose(page);
+      if (m.gone || !hear(page, m.data)) room.lose(page);
     };
     air.postMessage({ to: 'all', here: true });
     queueMicrotask(on.open);
     return {
-      send: data => room.hear(0, data),
-      save: () => { me.room = btoa(Array.from(room.save(), c => String.fromCharCode(c)).join('')); },
+      send: data => hear(0, data),
+      save,
       close: () => { air.postMessage({ to: 'all', here: false }); air.close(); },
     };
   }
@@ -105,85 +117,168 @@
     (seen.shown ? `, ${seen.counts[i]} answers${seen.question.right === i ? ', right' : ''}` : '')).join('. ');
 
   function status(me, seen) {
-    if (!me) return seen.why;
+    if (!me) return seen.why || seen.resumable && ['You were teaching the class ', el('b', null, seen.resumable.code)];
     const code = el('b', null, me.code), entered = 'asked' in seen;
+    if (seen.ended) return ['Class ', code, ' · ended'];
     if (seen.lost) return entered ? 'The connection to the class is lost. Trying again…'
       : ['No class answers to ', code, ' yet. Trying again…'];
     if (!entered) return ['Joining the class ', code, '…'];
     if (me.teacher) return ['Class ', code, ` · ${seen.students} student${seen.students === 1 ? '' : 's'}`];
-    return [me.explores ? 'You are on your own' : 'Following the teacher', seen.sent > 0 && ' · your run is sent'];
+    return me.explores ? 'You are on your own' : 'Following the teacher';
+  }
+
+  // How far the page's last request has got. Nothing is called received before the server has stored it.
+  function delivery(me, seen) {
+    const waiting = me?.outbox.at(-1)?.kind;
+    if (!waiting) return seen.outcome;
+    if (!seen.lost) return 'Sending…';
+    return { send: 'Your run is queued and will be sent when the connection is back.',
+      choose: 'Your answer is queued and will be sent when the connection is back.',
+    }[waiting] || 'Your change is queued and will be sent when the connection is back.';
   }
 
   // --- a page's part in a class
 
-  window.Classroom = (host, part, presenter) => {
+  window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV }) => {
     const name = 'etcdscope.class', wants = host.class;
-    let me = null; // what a reload must not lose: { code, key, url, teacher, local, explores, room }
+    // What a reload must not lose: { code, key, since, teacher, leads, ended, local, explores, room, outbox }.
+    // A teacher who returns on a new page does not lead at first: it follows the class's run until she changes it.
+    let me = null;
     let seen = { runs: [] }; // what the room has said
     let line = null, timer = 0, pause = 0; // the connection; when it was lost, how long to wait for the next, s
+    let outbox = null;
 
-    async function connect() {
+    function disconnect() {
       clearTimeout(timer);
+      outbox?.setOnline(false);
       line?.close();
       line = null;
+    }
+
+    async function connect() {
+      disconnect();
       const mine = me, local = me.local ?? await isHere(me.code);
       if (me !== mine || line) return;
       const on = {
         open: () => {
           clearTimeout(timer);
-          seen = { ...seen, runs: [] };
-          say('enter', { key: me.key });
-          if (me.teacher) wants.lead(1);
+          outbox.setOnline(false);
+          seen = { ...seen, runs: [], polls: [] };
+          transmit({ kind: 'enter', key: me.key });
+          if (me.leads) wants.lead(1);
         },
-        hear: data => { me.local = local; hear(data); },
+        hear: data => { if (me === mine) { me.local = local; hear(data); } },
         lost: () => {
           clearTimeout(timer);
+          outbox.setOnline(false);
           pause = Math.min(15, pause * 2 || 0.5);
           timer = setTimeout(connect, 1000 * pause * (0.5 + Math.random() / 2)); // not everybody at once
           seen.lost = true;
           show();
         },
+        keep,
       };
-      line = !local ? toServer(me, host.home, on) : me.teacher ? asRoom(me, wants.room, on) : toWindow(me, on);
+      line = !local ? toServer(me, host.server, on) : me.teacher ? asRoom(me, wants.room, on) : toWindow(me, on);
     }
 
-    const say = (kind, what = {}) => line?.send(wants.say(kinds[kind], what));
+    const transmit = request => line?.send(wants.say(kinds[request.kind], request));
 
-    function hear(data) {
-      const a = wants.hear(data, !me.teacher && !me.explores);
-      if (a.code === 'not-whole') return wants.lead(1);
-      if (['no-class', 'version', 'full'].includes(a.code)) return end(a.refused);
-      if (a.closed) return end('The class is over. What you see is yours now.');
-      if (a.asked !== seen.asked) seen = { ...seen, question: null, chosen: undefined };
-      seen = { ...seen, lost: false, ...a, runs: [...seen.runs, ...a.runs], sent: a.sent || seen.sent,
-        question: a.question || seen.question };
-      pause = 0;
+    function say(kind, what = {}) {
+      seen.outcome = '';
+      outbox.add({ ...what, kind, id: newKey() });
       keep();
       show();
     }
 
-    function keep() {
+    function hear(data) {
+      const a = wants.hear(data, me.teacher ? !me.leads : !me.explores);
+      if (a.stored) {
+        const kind = outbox.settle(a.stored)?.kind;
+        if (kind === 'send') seen.outcome = 'The teacher has your run.';
+        if (kind === 'choose') seen.outcome = 'Your answer is counted.';
+      } else if (!update(a)) return;
+      if (seen.closed && !me.outbox.length) { // The end of the class is stored, and the results have arrived.
+        me.ended = seen.ended = true;
+        stopLeading();
+        disconnect();
+      }
+      keep();
+      show();
+    }
+
+    // Takes in the state of the room. Returns false if this page is no longer in the class.
+    function update(a) {
+      const gone = a.code === 'no-class' && !a.rejected;
+      if (gone || a.closed && !me.teacher) {
+        const unconfirmed = !me.teacher && me.outbox.length > 0;
+        memory.forget(me);
+        me.since = 0;
+        return end(unconfirmed ? 'The class ended before your answer or run was confirmed. Your run is still here.'
+          : gone ? a.refused : 'The class is over. What you see is yours now.');
+      }
+      if (['version', 'full'].includes(a.code)) return end(a.refused);
+      if (me.teacher && !a.teacher) return end('This teacher link is not valid. Copy the whole link and try again.');
+      if (a.code === 'not-whole') wants.lead(1);
+      else if (a.refused && a.code !== 'too-fast') { // The outbox resends what was too fast.
+        // The room does not read the ID of a message that is too long. A student only sends what is in the outbox.
+        const refused = outbox.settle(a.rejected || !me.teacher && me.outbox[0]?.id);
+        seen.outcome = refused?.kind !== 'send' ? a.refused
+          : 'Your run was not delivered: it is too long, or the class has no room for more. Use Share instead.';
+      }
+      me.since ||= Date.now();
+      if (me.teacher && !me.leads && !a.moved && !a.closed && !('asked' in seen)) lead(); // There is no run yet.
+      if (a.asked !== seen.asked) {
+        seen = { ...seen, question: null, chosen: undefined, outcome: a.asked && !a.refused ? '' : seen.outcome };
+      }
+      seen = { ...seen, lost: false, ...a, runs: [...seen.runs, ...a.runs], question: a.question || seen.question };
+      pause = 0;
+      outbox.setOnline(true);
+      return true;
+    }
+
+    function lead() {
+      me.leads = true;
+      wants.lead(1);
+    }
+
+    function stopLeading() {
+      me.leads = false;
+      wants.lead(0);
+      wants.leave();
+    }
+
+    // Stores the membership: for this tab, and once the room has accepted it, for the browser. Students of a class
+    // between windows are not remembered, so that each window counts as one.
+    function keep(inUse = true) {
+      if (me?.since && (me.teacher || !me.local)) memory.remember({ ...me, inUse });
       try { // storage may be forbidden: then a reload leaves the class
         if (me) sessionStorage.setItem(name, JSON.stringify(me)); else sessionStorage.removeItem(name);
       } catch { /* as above */ }
     }
 
     function enter(what) {
-      if (me) end('');
-      me = what;
+      if (me) end('', false);
+      me = { outbox: [], ...what };
+      seen = { runs: [] };
+      outbox = new Outbox(me.outbox, transmit);
       keep();
       show();
       connect();
     }
 
+    const resume = membership => enter({ ...membership, leads: false, explores: false, dismissed: false });
+    const taught = () => memory.memberships().filter(m => m.teacher);
+
     // Ends this page's part; why is what a person has to know.
-    function end(why) {
-      clearTimeout(timer);
-      if (me.teacher) wants.lead(0); else wants.leave();
-      line?.close();
-      line = me = null;
+    function end(why, clearAddress = true) {
+      stopLeading();
+      line?.save?.();
+      disconnect();
+      keep(false);
+      me = null;
       seen = { runs: [], why };
-      if (location.hash.startsWith('#class=')) history.replaceState(history.state, '', location.pathname);
+      if (clearAddress && location.hash.startsWith('#class='))
+        history.replaceState(history.state, '', location.pathname);
       keep();
       show();
     }
@@ -191,11 +286,11 @@
     async function open() {
       let made = { code: newCode(), key: newKey(), local: true };
       try {
-        const res = await fetch(new URL('api/classes', host.home), { method: 'POST' });
+        const res = await fetch(new URL('api/classes', host.server), { method: 'POST' });
         if (res.ok) made = { ...await res.json(), local: false };
         else if (res.status >= 429) return dialog(...opening('The server opens no class now. Try again in a while.'));
       } catch { /* there is no server: the windows of this machine are the class */ }
-      enter({ ...made, teacher: true });
+      enter({ ...made, teacher: true, leads: true, since: Date.now() });
       dialog(...invitation());
     }
 
@@ -205,7 +300,7 @@
       keep();
       show();
     }
-    host.explores = () => explore(true); // the person has done something to the run
+    host.explores = () => me.teacher ? lead() : explore(true); // the person has done something to the run
     host.attending = () => me && !me.teacher;
     host.send = (name, link) => say('send', { name, link }); // a run, or results
     host.moment = data => line?.send(data);
@@ -214,30 +309,51 @@
 
     const state = el('p', { role: 'status' }), doing = el('div', { class: 'row' }), asked = el('div');
     const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
+    const delivered = el('p', { class: 'delivery', role: 'status' });
     const bar = el('section', { class: 'class', 'aria-label': 'Class' },
-      el('div', { class: 'row' }, state, doing), asked, spoken);
+      el('div', { class: 'row' }, state, doing), asked, delivered, spoken);
     part('bars').append(bar);
 
     function show() {
-      const runs = seen.runs.length;
-      bar.hidden = !me && !seen.why;
+      bar.hidden = !me && !seen.why && !seen.resumable;
       part('app').toggleAttribute('data-asked', Boolean(seen.question));
+      const chosen = me?.outbox.find(r => r.kind === 'choose' && r.asked === seen.asked)?.choice ?? seen.chosen;
       fill(state, status(me, seen));
-      fill(asked, seen.question && question(seen, me.teacher, say, choose));
+      fill(asked, seen.question && question({ ...seen, chosen }, me.teacher, act, choose));
+      fill(delivered, delivery(me, seen));
       fill(spoken, seen.question && inWords(seen));
-      fill(doing, !me ? button('Close', () => { seen = { runs: [] }; show(); })
-        : me.teacher ? [button('Ask a question', () => dialog(...asking())),
-          runs > 0 && button(`Students’ runs (${runs})`, () => dialog(...sentRuns())),
-          button('Code', () => dialog(...invitation()))]
-          : !me.explores ? button('Explore on my own', () => explore(true))
-            : [button('Back to the class', () => explore(false), main),
-              button('Send my run', () => dialog(...sending()))]);
+      fill(doing, actions());
     }
 
-    function choose(i) {
-      seen.chosen = i;
-      say('choose', { choice: i });
-      show();
+    // Buttons outlive the state that they were made from, so this reads the question's number when one is pressed.
+    const act = kind => say(kind, { asked: seen.asked });
+
+    function actions() {
+      const runs = seen.runs.length;
+      const dismiss = () => {
+        if (seen.resumable) memory.remember({ ...seen.resumable, dismissed: true });
+        seen = { runs: [] };
+        show();
+      };
+      if (!me) return [seen.resumable && button('Return to the class', () => resume(seen.resumable), main),
+        button('Close', dismiss)];
+      const sent = runs > 0 && button(`Students’ runs (${runs})`, () => dialog(...sentRuns()));
+      if (seen.ended) return [button('Download results', download, main), sent, button('Close', () => end(''))];
+      if (me.teacher) return [button('Ask a question', () => dialog(...asking())), sent,
+        button('Code', () => dialog(...invitation()))];
+      const teaches = () => taught().find(m => m.code === me.code);
+      return [me.local === false && teaches() && button('Continue as the teacher', () => resume(teaches())),
+        !me.explores ? button('Explore on my own', () => explore(true))
+          : [button('Back to the class', () => explore(false), main),
+            button('Send my run', () => dialog(...sending()))]];
+    }
+
+    const choose = choice => say('choose', { choice, asked: seen.asked });
+
+    async function download() {
+      const polls = [...seen.polls, ...seen.question ? [seen] : []], { runs } = seen, { code } = me;
+      const [quizKey] = await host.read(['lessons/quiz/key.txt']).catch(() => ['']);
+      host.save(new Blob([resultsCSV(polls, runs, host.home, quizKey)], { type: 'text/csv' }), `class-${code}.csv`);
     }
 
     // A digit answers, unless somebody writes or has switched such keys off.
@@ -271,19 +387,54 @@
         note('Open a class, and everybody who joins it sees your run as you play it. They can explore on their own ' +
           'and come back, answer your questions, and send you their runs. Nobody needs an account.'),
         el('div', { class: 'row' }, button('Open a class', open, { ...main, autofocus: true }), projector()), join,
+        taught().length > 0 && [el('h3', null, 'Your classes'), el('ul', { class: 'sent' }, taught().map(earlier))],
         foot(button('Close', close))];
     }
 
+    const earlier = m => el('li', null, el('span', null, el('b', null, m.code), ' ',
+      new Date(m.since).toLocaleString(host.language, { dateStyle: 'medium', timeStyle: 'short' })),
+    el('span', { class: 'row' }, button(m.ended ? 'Results' : 'Return to the class', () => { close(); resume(m); }),
+      button('Forget', () => dialog(...forgetting(m)))));
+
+    const forgetting = m => ['Forget this class?',
+      el('p', null, 'This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
+        'class or download its results.'),
+      foot(button('Forget', () => { memory.forget(m); dialog(...opening()); }, main),
+        button('Cancel', () => dialog(...opening()), { autofocus: true }))];
+
+    function qrCode(link) {
+      const drawn = el('div', { class: 'drawn' });
+      drawn.innerHTML = wants.drawn(link); // the page writes it
+      return drawn;
+    }
+
     function invitation() {
-      const link = me.url || host.home + '#class=' + me.code, drawn = el('div', { class: 'drawn' });
-      if (!me.local) drawn.innerHTML = wants.drawn(link); // the page writes it
-      return [me.teacher ? 'Your class' : 'The class', el('p', { class: 'code' }, me.code), drawn,
+      const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
+      const loopback = !me.local && /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(link).hostname);
+      return [me.teacher ? 'Your class' : 'The class', el('p', { class: 'code' }, me.code), !me.local && qrCode(link),
         linkbox(link),
+        loopback && el('p', { class: 'warn' }, 'Only this computer can open this link. To let phones join, restart ' +
+          'the server with:', ' ', el('code', null, 'etcdscope serve --classroom')),
         note(me.local ? 'No server here knows classes: this one is for other tabs and windows of this browser. It ' +
           'lasts as long as this page is open.' : 'Students open the link, or type the code under Class.'),
-        foot(done(), me.teacher && projector(), me.teacher ? button('End the class', () => { close(); say('close'); })
+        me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
+          !me.local && button('Teacher link', () => dialog(...teacherLink()))),
+        foot(done(), me.teacher ? button('End the class', () => dialog(...ending()))
           : button('Leave the class', () => { close(); end(''); }))];
     }
+
+    function teacherLink() {
+      const link = `${host.home}#class=${me.code}&key=${me.key}`;
+      return ['Teacher link', el('p', null, 'Open this link on any device to continue as the teacher or to download ' +
+        'the results. Anyone who has it can control the class, so keep it off the projector.'),
+      el('details', null, el('summary', null, 'Show the link'), qrCode(link), linkbox(link)), foot(done())];
+    }
+
+    const ending = () => ['End the class?',
+      el('p', null, 'Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
+        'and you can download them as a CSV file.'),
+      foot(button('End the class', () => { close(); say('close'); }, main),
+        button('Cancel', close, { autofocus: true }))];
 
     function asking() {
       // The question of the lesson that the teacher takes stands there already.
@@ -319,31 +470,43 @@
         button('Open', () => { close(); host.perform('open ' + run.link); }, { 'aria-label': 'Open: ' + names[i] })));
       const hint = el('p', { class: 'note', role: 'status' }, 'Open one for the whole class, or choose two.');
       const frame = i => el('figure', null, el('figcaption', null, names[i]), el('iframe', { title: names[i],
-        src: host.embed + '?controls=basic#' + seen.runs[i].link.replace(/^#/, '') }));
+        src: new URL('embed.html', host.server) + '?controls=basic#' + seen.runs[i].link.replace(/^#/, '') }));
       return ['Students’ runs', form(data => {
         const two = data.getAll('pair');
         if (two.length !== 2) hint.textContent = 'Choose two runs.';
         else dialog('Side by side', el('div', { class: 'beside' }, two.map(frame)),
           foot(done(), button('Back to the list', () => dialog(...sentRuns()))));
-      }, hint, el('ul', { class: 'sent' }, list), foot(done(), !host.single && el('button', null, 'Side by side')))];
+      }, hint, el('ul', { class: 'sent' }, list), foot(done(), !host.single && el('button', null, 'Side by side'),
+        button('Download results', download)))];
     }
 
     // --- a link to a class, or the reload of a page that is in one
 
     function arrive() {
-      const code = location.hash.match(/^#class=(\w{5})$/)?.[1].toUpperCase();
-      if (code && code !== me?.code) enter({ code, key: newKey() });
+      const [, typed, key] = location.hash.match(/^#class=(\w{5})(?:&key=(\w{1,64}))?$/) || [];
+      const code = typed?.toUpperCase();
+      if (key) {
+        history.replaceState(history.state, '', '#class=' + code); // The address bar may be on a projector.
+        if (key !== me?.key) enter({ code, key, teacher: true, local: false });
+      } else if (code && code !== me?.code) {
+        // While the teacher has a tab open, another one is for seeing what the students see.
+        const known = memory.memberships().filter(m => m.code === code);
+        const membership = known.find(m => m.teacher && !m.inUse) || known.find(m => !m.teacher);
+        if (membership) resume(membership); else enter({ code, key: newKey() });
+      }
     }
     addEventListener('hashchange', arrive);
-    addEventListener('pagehide', () => { if (me) { line?.save?.(); keep(); line?.close(); } });
+    addEventListener('pagehide', () => { if (me) { line?.save?.(); keep(false); disconnect(); } });
     addEventListener('pageshow', e => { if (e.persisted && me) connect(); });
     document.addEventListener('visibilitychange', () => { // a phone that wakes up does not wait
       if (!document.hidden && me && seen.lost) connect();
     });
-    try { me = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
-    if (me) connect();
+    let reloaded = null;
+    try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
+    if (reloaded) enter({ leads: reloaded.teacher, ...reloaded });
+    else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
     arrive();
     show();
-    return { open: () => dialog(...me ? invitation() : opening()) };
+    return { open: () => dialog(...me && !seen.ended ? invitation() : opening()) };
   };
 })();

@@ -3,15 +3,30 @@
 // and what computes it are always of one build.
 'use strict';
 const files = [], version = '';
+const { scope } = self.registration, cacheName = `etcdscope ${version} ${scope}`;
 
-self.addEventListener('install', e => e.waitUntil(caches.open('etcdscope ' + version).then(c => c.addAll(files))));
+// Some hosts redirect /embed.html to /embed. A browser refuses a redirected response from a service worker when it
+// loads a page, so the cache gets a copy that is not marked as redirected.
+async function store(cache, file) {
+  const response = await fetch(file, { cache: /\.[0-9a-f]{10}\.\w+$/.test(file) ? 'default' : 'no-cache' });
+  if (!response.ok) throw new Error(`${file}: status ${response.status}`);
+  await cache.put(file, response.redirected ? new Response(response.body, response) : response);
+}
 
+self.addEventListener('install', e => e.waitUntil(
+  caches.open(cacheName).then(cache => Promise.all(files.map(file => store(cache, file))))));
+
+// One host may have several copies of the site, such as pinned versions. Each deletes only its own old caches.
 self.addEventListener('activate', e => e.waitUntil((async () => {
-  const old = name => name.startsWith('etcdscope ') && name !== 'etcdscope ' + version;
-  for (const name of (await caches.keys()).filter(old)) await caches.delete(name);
+  for (const name of await caches.keys()) {
+    const old = name.startsWith('etcdscope ') && name !== cacheName && await caches.match(scope, { cacheName: name });
+    if (old) await caches.delete(name);
+  }
 })()));
 
 self.addEventListener('fetch', e => {
   if (e.request.method !== 'GET') return;
-  e.respondWith(caches.match(e.request, { ignoreSearch: true }).then(kept => kept || fetch(e.request)));
+  const find = address => caches.match(address, { cacheName, ignoreSearch: true });
+  const asPage = () => e.request.mode === 'navigate' && find(e.request.url.replace(/[?#].*/, '') + '.html');
+  e.respondWith(find(e.request).then(kept => kept || asPage()).then(kept => kept || fetch(e.request)));
 });

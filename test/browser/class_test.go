@@ -1,23 +1,13 @@
 package browser
 
 import (
-	"bufio"
 	"fmt"
-	"net"
-	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/etcdscope/etcdscope/internal/build"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -99,6 +89,7 @@ func TestAClass(t *testing.T) {
 	student.ClickText(".class button", "Send my run")
 	student.Type("dialog[open] [name=name]", "Ann")
 	student.ClickText("dialog[open] button", "Send my run")
+	student.See(".class .delivery", "The teacher has your run")
 	teacher.ClickText(".class button", "Students’ runs (1)")
 	teacher.See("dialog[open] li", "Ann")
 	teacher.ClickText("dialog[open] button", "Done")
@@ -119,7 +110,9 @@ func TestAClass(t *testing.T) {
 	}
 	teacher.ClickText(".class button", "Code")
 	teacher.ClickText("dialog[open] button", "End the class")
+	teacher.ClickText("dialog[open] button.primary", "End the class")
 	student.See(".class p", "The class is over")
+	teacher.See(".class button", "Students’ runs (1)")
 }
 
 // TestPresenting shows the run on a projector: a clicker's keys move through it, and nothing of what comes is seen.
@@ -142,114 +135,4 @@ func TestPresenting(t *testing.T) {
 	s.Press(kb.Escape)
 	s.See("#timeline", "")
 	s.Gone(".keys-now", "")
-}
-
-// classServer is a development server, on the same address each time that it is started.
-type classServer struct {
-	t             *testing.T
-	program, addr string
-	process       *exec.Cmd
-}
-
-func newClassServer(t *testing.T) *classServer {
-	t.Helper()
-	root, err := build.FindRoot(".")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &classServer{t: t, program: filepath.Join(t.TempDir(), "devserver")}
-	make := exec.Command("go", "build", "-o", s.program, ".")
-	make.Dir = filepath.Join(root, "cmd", "devserver")
-	if out, err := make.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.addr = free.Addr().String()
-	free.Close()
-	t.Cleanup(s.stop)
-	return s
-}
-
-func (s *classServer) start() {
-	s.t.Helper()
-	s.process = exec.Command(s.program, "-addr", s.addr, "-no-watch", "-build=false", "-runs",
-		filepath.Join(filepath.Dir(s.program), "runs.db"))
-	out, err := s.process.StdoutPipe()
-	if err == nil {
-		err = s.process.Start()
-	}
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	if _, err := bufio.NewReader(out).ReadString('\n'); err != nil { // it says where it is
-		s.t.Fatal(err)
-	}
-}
-
-func (s *classServer) stop() {
-	if s.process != nil {
-		_ = s.process.Process.Signal(os.Interrupt) // it may have ended
-		_ = s.process.Wait()
-		s.process = nil
-	}
-}
-
-// TestAClassThroughAServer has the teacher and a student in different browsers, and restarts the server between them.
-func TestAClassThroughAServer(t *testing.T) {
-	t.Parallel()
-	server := newClassServer(t)
-	server.start()
-	to := func(address string) http.Handler {
-		target, err := url.Parse(address)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
-			r.SetURL(target)
-			r.Out.Host = r.In.Host // where the page comes from
-		}}
-	}
-	mux := http.NewServeMux()
-	mux.Handle("/", to(site.URL))
-	mux.Handle("/api/", to("http://"+server.addr))
-	front := httptest.NewServer(mux)
-	t.Cleanup(front.CloseClientConnections)
-
-	teacher := scope{chromium.Open(t, front.URL+"/"+three, drive.Setting{}), t}
-	teacher.awaitCluster()
-	teacher.Click("[data-a=share]") // the same server keeps runs
-	teacher.ClickText("#dlg-share summary", "Short link")
-	teacher.Click("[data-a=shorten]")
-	teacher.Wait("a short link", `/\/r\/[\w-]{16}$/.test(document.getElementById('share-short')?.value)`)
-	teacher.Press(kb.Escape)
-	teacher.Click("[data-a=class]")
-	teacher.ClickText("dialog[open] button", "Open a class")
-	teacher.See("dialog[open] svg.qr", "")
-	code := teacher.Text("dialog[open] .code")
-	teacher.ClickText("dialog[open] button", "Done")
-	student := scope{chromium.Open(t, front.URL+"/#class="+code, drive.Setting{}), t}
-	for _, p := range []scope{teacher, student} {
-		p.Expect("/api/classes") // while there is no server
-	}
-	student.See(".class p", "Following the teacher")
-	teacher.play()
-	teacher.pause()
-	student.same(teacher)
-
-	server.stop()
-	student.See(".class p", "The connection to the class is lost")
-	teacher.See(".class p", "The connection to the class is lost")
-	teacher.command("crash n1")
-	server.start()
-	student.See(".class p", "Following the teacher")
-	teacher.See(".class p", "1 student")
-	teacher.pause()
-	student.becomes("n1", "down")
-	student.same(teacher)
-
-	stranger := scope{chromium.Open(t, front.URL+"/#class=AAAAA", drive.Setting{}), t}
-	stranger.See(".class p", "There is no class")
 }

@@ -17,10 +17,7 @@ import (
 // the page's own holds a hash, and nothing that is missing is asked for.
 func TestDist(t *testing.T) {
 	t.Parallel()
-	dir, err := site.Dist(t.Context(), 1, false)
-	if dir != "" {
-		defer os.RemoveAll(dir)
-	}
+	dir, err := site.Published()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,7 +29,7 @@ func TestDist(t *testing.T) {
 	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|^(.*/)?(index\.html|embed\.html|etcd-scope\.js|offline\.js))` +
 		`(\.br|\.gz)?$`)
 	for _, name := range files {
-		if !hashed.MatchString(name) && filepath.Base(name) != "lessons" {
+		if !hashed.MatchString(name) && filepath.Base(name) != "lessons" && filepath.Base(name) != "_headers" {
 			t.Errorf("%s has no hash in its name", filepath.Base(name))
 		}
 	}
