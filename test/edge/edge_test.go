@@ -31,6 +31,13 @@ func start(t testing.TB) string {
 // launch runs the worker with what else worker.js takes. stop ends it, and returns the processor time that it has had.
 func launch(t testing.TB, more ...string) (home string, stop func() time.Duration) {
 	t.Helper()
+	home, stop, _ = launchWithBackup(t, more...)
+	return home, stop
+}
+
+// launchWithBackup also returns a function that restores a backup and returns worker.js's report.
+func launchWithBackup(t testing.TB, more ...string) (home string, stop func() time.Duration, restore func() []byte) {
+	t.Helper()
 	dir, err := filepath.Abs("../../build/edge")
 	if err != nil {
 		t.Fatal(err)
@@ -62,11 +69,16 @@ func launch(t testing.TB, more ...string) (home string, stop func() time.Duratio
 	t.Cleanup(func() { stop() })
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		if strings.TrimSpace(lines.Text()) == "ready" {
-			return "http://127.0.0.1:" + port + "/", stop
+			return "http://127.0.0.1:" + port + "/", stop, func() []byte {
+				if _, err := io.WriteString(in, "restore\n"); err != nil || !lines.Scan() {
+					t.Fatalf("the worker has ended: %v", err)
+				}
+				return lines.Bytes()
+			}
 		}
 	}
 	t.Fatal("the worker did not start")
-	return "", nil
+	return "", nil, nil
 }
 
 func TestEdge(t *testing.T) { sitetest.Suite(t, start(t)) }
@@ -80,7 +92,10 @@ var students = flag.Int("students", 30, "how `many` follow the teacher in TestLo
 func TestLoad(t *testing.T) { t.Log(classtest.Load(t, start(t), *students, 3*time.Second, false)) }
 
 // TestIdleClass waits for longer than workerd keeps an object for which there is nothing to do: 10 s.
-func TestIdleClass(t *testing.T) { classtest.Idle(t, start(t), 15*time.Second) }
+func TestIdleClass(t *testing.T) {
+	t.Parallel()
+	classtest.Idle(t, start(t), 15*time.Second)
+}
 
 // TestDatabaseRefuses has a database without tables, as after a deployment without its migrations.
 func TestDatabaseRefuses(t *testing.T) {

@@ -1,6 +1,9 @@
-// worker.js DIR PORT [migrate]: runs the worker that lies in DIR at http://127.0.0.1:PORT/, with an empty database that
-// has its tables if migrate is given. It says "ready", and ends when its input does.
+// worker.js DIR PORT [migrate|strict]: runs the worker that lies in DIR at http://127.0.0.1:PORT/, with an empty
+// database that has its tables if migrate is given. strict also lowers the rate limit. It says "ready", answers each
+// line of input by restoring a backup of the database, and ends when its input does.
 import { Miniflare } from 'miniflare';
+import { execFileSync } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { readFile, readdir } from 'node:fs/promises';
 
 const [dir, port, migrate] = process.argv.slice(2);
@@ -12,7 +15,9 @@ const mf = new Miniflare({
     modulesRules: [
       { type: 'ESModule', include: ['**/*.mjs', '**/*.js'] }, { type: 'CompiledWasm', include: ['**/*.wasm'] },
     ],
-    compatibilityDate: '2026-04-01', bindings: { HOME_URL: `http://127.0.0.1:${port}/` }, d1Databases: ['DB'],
+    compatibilityDate: '2026-04-01', bindings: { HOME_URL: `http://127.0.0.1:${port}/` },
+    d1Databases: ['DB', 'RESTORED'],
+    ratelimits: { LIMIT: { namespace_id: '1', simple: { limit: migrate === 'strict' ? 3 : 100000, period: 60 } } },
     durableObjects: { CLASSES: { className: 'Room', useSQLite: true } },
   }],
 });
@@ -23,4 +28,18 @@ for (const name of migrate ? (await readdir(migrations)).sort() : []) {
   for (const statement of text.split(';').filter(s => s.trim())) await db.exec(statement.trim());
 }
 console.log('ready');
-process.stdin.resume().on('end', () => mf.dispose());
+
+// Exports as `wrangler d1 export` does, and imports the split export. Reports the longest statement before and after.
+async function restoreBackup() {
+  const [exported] = await db.prepare('PRAGMA miniflare_d1_export(?,?,?);').bind(false, false).raw();
+  const script = new URL('../../wasm/edge/split-backup.js', import.meta.url).pathname;
+  const split = execFileSync('node', [script], { input: exported.join('\n'), maxBuffer: 1 << 26 }).toString();
+  const statements = split.trim().split(/(?<=;)\n/), restored = await mf.getD1Database('RESTORED');
+  for (const statement of statements) await restored.prepare(statement).run();
+  const content = async from => JSON.stringify(await from.prepare('SELECT * FROM runs ORDER BY id').raw());
+  const longest = list => Math.max(...list.map(text => Buffer.byteLength(text)));
+  return { Before: longest(exported), After: longest(statements), Same: await content(db) === await content(restored) };
+}
+
+for await (const _ of createInterface({ input: process.stdin })) console.log(JSON.stringify(await restoreBackup()));
+await mf.dispose();

@@ -4,7 +4,7 @@
 // platform without it. Each request gets a new instance, so nothing is kept here between two of them. A class has one
 // instance for as long as it is in memory (room.go).
 //
-// `make edge` builds it, `make edge-dev` runs it on this machine; docs/deploy.md says how it is published.
+// `make edge` builds it, `make edge-dev` runs it on this machine; docs/hosting.md says how it is published.
 package main
 
 import (

@@ -80,6 +80,14 @@ func serveRoom(host js.Value) {
 			room.End(send)
 			return nil
 		},
+		"confirm": func([]js.Value) any {
+			for _, receipt := range room.Receipts() {
+				send(receipt.Conn, receipt.Message)
+			}
+			return nil
+		},
+		"owes":    func([]js.Value) any { return room.OwesReceipts() },
+		"expires": func([]js.Value) any { return room.Expires().UnixMilli() },
 		"over":    func([]js.Value) any { return room.Over() },
 		"ends":    func([]js.Value) any { return room.Ends().UnixMilli() },
 		"save":    func([]js.Value) any { return toJS(room.Save()) },

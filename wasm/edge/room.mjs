@@ -5,6 +5,7 @@ import { DurableObject } from 'cloudflare:workers';
 import { createRuntimeContext, loadModule } from './runtime.mjs';
 
 const saveEvery = 1000; // ms
+const confirmAfter = 25; // ms; requests that arrive together share one write
 const remembered = 1000; // bytes of a first message; the platform keeps 2,048 for a connection
 
 // begin starts Go in the role of a room, and returns what it offers.
@@ -29,18 +30,22 @@ export class Room extends DurableObject {
   }
 
   async wake() {
-    this.go = await begin(this.ctx, this.env, (conn, message) => this.pages.get(conn)?.send(message));
+    this.go = await begin(this.ctx, this.env, (conn, message) => {
+      const socket = this.pages.get(conn);
+      if (socket?.readyState === WebSocket.OPEN) socket.send(message);
+    });
     const kept = await this.ctx.storage.get(['teacher', 'room']);
     this.exists = kept.size > 0;
     if (!this.exists) return;
     this.go.restore(kept.get('teacher'), kept.get('room'));
-    const pages = this.ctx.getWebSockets().map(socket => ({ socket, ...socket.deserializeAttachment() }));
+    // getWebSockets also returns sockets whose closing handshake has not finished.
+    const sockets = this.ctx.getWebSockets().map(socket => ({ socket, ...socket.deserializeAttachment() }));
+    this.next = Math.max(0, ...sockets.map(({ conn }) => conn)) + 1;
+    const pages = sockets.filter(({ left }) => !left);
     // Nothing is sent meanwhile: they have got it.
     for (const { conn, first } of pages) if (first) this.go.receive(conn, first);
-    for (const { conn, socket } of pages) {
-      this.pages.set(conn, socket);
-      this.next = Math.max(this.next, conn + 1);
-    }
+    for (const { conn, socket } of pages) this.pages.set(conn, socket);
+    for (const { socket } of pages) if (socket.readyState !== WebSocket.OPEN) this.leave(socket);
   }
 
   // fetch opens the class, with the hash of the teacher's key, or connects a page.
@@ -55,7 +60,7 @@ export class Room extends DurableObject {
       return new Response(null, { status: 201 });
     }
     const [page, socket] = Object.values(new WebSocketPair());
-    if (this.exists) {
+    if (this.exists && (!this.go.over() || new URL(request.url).searchParams.has('results'))) {
       const conn = this.next++;
       this.ctx.acceptWebSocket(socket);
       socket.serializeAttachment({ conn });
@@ -76,6 +81,7 @@ export class Room extends DurableObject {
     if (!first) socket.serializeAttachment({ conn, first: message.slice(0, remembered) });
     if (!this.go.receive(conn, message)) this.leave(socket);
     this.timer ??= setTimeout(() => this.save(), saveEvery);
+    if (this.go.owes()) this.confirming ??= setTimeout(() => this.save(), confirmAfter);
   }
 
   webSocketClose(socket) { this.leave(socket); }
@@ -86,27 +92,34 @@ export class Room extends DurableObject {
     const { conn } = socket.deserializeAttachment();
     if (!this.pages.delete(conn)) return;
     this.go.leave(conn);
+    socket.serializeAttachment({ conn, left: true });
     socket.close(1000);
     this.timer ??= setTimeout(() => this.save(), saveEvery);
   }
 
   save() {
-    this.timer = undefined;
-    if (this.go.over()) {
-      for (const socket of this.pages.values()) socket.close(1000);
-      this.pages.clear();
-      this.exists = false;
-      this.ctx.storage.deleteAlarm();
-      this.ctx.storage.deleteAll();
-      return;
-    }
+    clearTimeout(this.timer);
+    clearTimeout(this.confirming);
+    this.timer = this.confirming = undefined;
+    if (!this.exists) return;
     this.ctx.storage.put('room', this.go.save());
-    const ends = this.go.ends();
-    if (ends !== this.ends) this.ctx.storage.setAlarm(this.ends = ends);
+    this.go.confirm(); // The platform holds outgoing messages until the write is durable.
+    for (const socket of this.go.over() ? this.pages.values() : []) {
+      if (socket.deserializeAttachment().first) this.leave(socket); // The others are about to ask for the results.
+    }
+    const next = this.go.over() ? this.go.expires() : this.go.ends();
+    if (next !== this.alarmAt) this.ctx.storage.setAlarm(this.alarmAt = next);
   }
 
-  alarm() {
-    if (this.exists && Date.now() >= this.go.ends()) this.go.end();
+  async alarm() {
+    this.alarmAt = undefined;
+    if (!this.exists) return;
+    if (Date.now() >= this.go.expires()) {
+      this.exists = false;
+      await this.ctx.storage.deleteAll();
+      return;
+    }
+    if (!this.go.over() && Date.now() >= this.go.ends()) this.go.end();
     this.save();
   }
 }
