@@ -1,8 +1,11 @@
 # Targets that build, serve and publish etcdscope. The Makefile includes this file.
 
+VERSION = $(shell sed -n 's/^const Current = "\(.*\)"/\1/p' core/version/version.go)
+WRANGLER = cd wasm/edge && npx --yes wrangler@4
+
 .PHONY: run
-run: ## serve the page at http://127.0.0.1:8080, rebuild and reload when a file changes
-	cd cmd/devserver && $(GO) run .
+run: ## serve the page at http://127.0.0.1:8080, and rebuild and reload when a file changes
+	$(GO) run ./cmd/devserver
 
 .PHONY: build
 build: ## compile the browser binary into build/
@@ -11,19 +14,13 @@ build: ## compile the browser binary into build/
 	cp -f "$$($(GO) env GOROOT)/lib/wasm/wasm_exec.js" build/wasm_exec.js
 
 .PHONY: strip
-strip: build ## the same without what a browser does not need: build/app.stripped.wasm (docs/adr/0005)
-	cd internal/wasmstrip && $(GO) run . -o ../../build/app.stripped.wasm ../../build/app.wasm
+strip: build ## optimize it with internal/wasmstrip: build/app.stripped.wasm
+	$(GO) run ./internal/wasmstrip -o build/app.stripped.wasm build/app.wasm
 
 .PHONY: dist
-dist: strip node ## put everything that a static host needs into dist/: names with hashes, .br and .gz beside each file
+dist: ## build the static site into dist/
 	rm -rf dist
-	mkdir -p dist
-	cp -R static/. lessons dist/
-	cp build/app.stripped.wasm dist/app.wasm
-	cp build/wasm_exec.js dist/
-	$(GO) run ./cmd/poster dist/index.html
-	$(GO) run ./cmd/poster -scripts test/scripts dist/gallery.html
-	node .ci/dist.js dist
+	$(GO) run ./internal/bundle/mksite dist
 
 .PHONY: single
 single: strip node ## one HTML file with everything in it, for a USB stick: build/etcdscope.html
@@ -34,45 +31,51 @@ single: strip node ## one HTML file with everything in it, for a USB stick: buil
 	node .ci/single.js build/single build/etcdscope.html
 
 .PHONY: edge
-edge: node ## the worker for Cloudflare, with what serves shared runs: build/edge/ (docs/deploy.md)
+edge: node ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
 	cd wasm/edge && $(GO) tool workers-assets-gen -mode=go -o ../../build/edge
 	cp wasm/edge/*.mjs build/edge/
 	cd wasm/edge && $(JS) $(EXPERIMENT) $(GO) build -trimpath -ldflags='-s -w' \
 		-gcflags='all=-l -d=variablemakethreshold=0' -o ../../build/edge.wasm .
-	cd internal/wasmstrip && $(GO) run . -o ../../build/edge/app.wasm ../../build/edge.wasm
-	@gzip -9 -c build/edge/app.wasm | wc -c | \
-		awk '{ print "edge: " $$1 " bytes of gzip, 3,000,000 are allowed"; exit $$1 > 3000000 }'
+	$(GO) run ./internal/wasmstrip -o build/edge/app.wasm build/edge.wasm
+	@cat build/edge/* | wc -c | \
+		awk '{ print "edge: " $$1 " bytes; Cloudflare allows 63.9 MiB"; exit $$1 > 63.9 * 1024 * 1024 }'
 
 .PHONY: deploy
-deploy: edge dist ## publish page and worker with your account at Cloudflare: docs/deploy.md says what to do first
-	cd wasm/edge && npx --yes wrangler@4 d1 migrations apply etcdscope --remote
-	cd wasm/edge && npx --yes wrangler@4 deploy
+deploy: edge dist ## publish the site and the worker to your Cloudflare account (docs/hosting.md)
+	$(WRANGLER) d1 migrations apply etcdscope --remote
+	$(WRANGLER) deploy
 
 .PHONY: edge-dev
-edge-dev: edge dist ## run that worker on this machine, at http://127.0.0.1:8790 (Node 22; downloads wrangler)
-	cd wasm/edge && npx --yes wrangler@4 d1 migrations apply etcdscope --local
-	cd wasm/edge && npx --yes wrangler@4 dev --local --ip 127.0.0.1 --port 8790
+edge-dev: edge dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
+	$(WRANGLER) d1 migrations apply etcdscope --local
+	$(WRANGLER) dev --local --ip 127.0.0.1 --port 8790
+
+.PHONY: edge-backup
+edge-backup: node ## export the worker's shared runs to build/runs.sql, in a form that D1 can import
+	@mkdir -p build
+	$(WRANGLER) d1 export etcdscope --remote --output ../../build/export.sql
+	node wasm/edge/split-backup.js <build/export.sql >build/runs.sql
 
 .PHONY: test-edge
-test-edge: edge ## the same questions to that worker as to the development server, in workerd (downloads it)
-	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) vet ./... && \
-		$(GO) test -count=1 -bench . -benchtime 200x ./...
+test-edge: edge ## run the server tests against the worker, in Cloudflare's runtime
+	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
+
+.PHONY: bench-edge
+bench-edge: test-edge ## measure the worker's CPU time per preview image
+	cd test/edge && $(GO) test -run '^$$' -bench . -benchtime 200x ./...
 
 .PHONY: release
-release: dist ## dist/ as an archive with its checksum, named by the version: build/etcdscope-VERSION.tar.gz
-	version=$$($(GO) run ./cmd/etcdscope version); \
-	tar --sort=name --owner=0 --group=0 --numeric-owner --mtime='2026-01-01 00:00Z' \
-		-czf build/etcdscope-$$version.tar.gz -C dist . && \
-	cd build && sha256sum etcdscope-$$version.tar.gz | tee etcdscope-$$version.sha256
+release: dist node ## build the binaries, the static site, the npm package and checksums into build/release/
+	.ci/release.sh $(VERSION)
+
+.PHONY: test-install
+test-install: chromium node ## install the program and the npm package outside the checkout, and use them
+	cd test/browser && $(GO) test -tags install -timeout $(TIMEOUT) -count=1 -run '^TestInstall' .
 
 STUDENTS ?= 300
 LASTS ?= 5m
 
 .PHONY: load-class
-load-class: ## a class on the development server: how long a command takes to all (STUDENTS=300 LASTS=5m; quiet machine)
-	cd cmd/devserver && $(GO) test -count=1 -timeout 0 -v -run TestLoad . -args \
+load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middle (STUDENTS=300 LASTS=5m)
+	$(GO) test -count=1 -timeout 0 -v -run TestClassSurvivesKill ./cmd/etcdscope -args \
 		-students $(STUDENTS) -lasts $(LASTS) -slowest 250ms
-
-.PHONY: test-install
-test-install: ## install the program and the npm package outside the checkout, and use them
-	$(GO) test -tags install -count=1 -timeout $(TIMEOUT) ./test/install

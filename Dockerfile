@@ -1,0 +1,18 @@
+FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+WORKDIR /src
+COPY go.mod go.sum ./
+RUN go mod download
+COPY . .
+RUN go run ./internal/bundle/mksite dist && cp -R dist/. internal/bundle/site/
+ARG TARGETOS TARGETARCH
+RUN CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
+    go build -trimpath -ldflags='-s -w' -o /out/etcdscope ./cmd/etcdscope && mkdir /out/data
+
+FROM gcr.io/distroless/static-debian12:nonroot
+COPY --from=build /out/etcdscope /usr/local/bin/etcdscope
+COPY --from=build --chown=65532:65532 /out/data /data
+ENV ETCDSCOPE_LISTEN=:8080 ETCDSCOPE_DATA=/data ETCDSCOPE_LOG_FORMAT=json
+VOLUME /data
+EXPOSE 8080
+ENTRYPOINT ["etcdscope"]
+CMD ["serve"]

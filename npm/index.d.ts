@@ -1,0 +1,80 @@
+/**
+ * Defines the <etcd-scope> element. It does nothing on a server.
+ * @param site where the files written by etcdscope-copy are published, such as "/etcdscope/"
+ */
+export function define(site: string | URL): Promise<void>;
+
+/** All times are simulated milliseconds. */
+export interface State {
+  at: number;
+  end: number;
+  playing: boolean;
+  /** The leader's name, or "" if there is none. */
+  leader: string;
+  summary: string;
+  members: { name: string; up: boolean; role: string; term: number; commit: number; revision: number }[];
+  marks: { at: number; text: string }[];
+  selected: string;
+  link: string;
+}
+
+/** Something that happened in the cluster. `number` is a term or a revision, depending on the event. */
+export interface ClusterEvent {
+  kind: string;
+  at: number;
+  where: string;
+  number: number;
+  text: string;
+}
+
+export interface EtcdScopeEventMap {
+  'etcdscope:ready': CustomEvent<{ version: number }>;
+  'etcdscope:elected': CustomEvent<ClusterEvent>;
+  'etcdscope:committed': CustomEvent<ClusterEvent>;
+  'etcdscope:watched': CustomEvent<ClusterEvent>;
+  'etcdscope:compacted': CustomEvent<ClusterEvent>;
+  'etcdscope:started': CustomEvent<ClusterEvent>;
+  'etcdscope:crashed': CustomEvent<ClusterEvent>;
+  'etcdscope:violation': CustomEvent<ClusterEvent>;
+  'etcdscope:goal': CustomEvent<ClusterEvent>;
+  'etcdscope:play': CustomEvent<{ at: number }>;
+  'etcdscope:pause': CustomEvent<{ at: number }>;
+  'etcdscope:time': CustomEvent<{ at: number }>;
+  'etcdscope:ended': CustomEvent<{ at: number }>;
+  'etcdscope:select': CustomEvent<{ at: number; text: string }>;
+  'etcdscope:linkchange': CustomEvent<{ at: number; text: string }>;
+  'etcdscope:error': CustomEvent<{ text: string }>;
+  'etcdscope:resize': CustomEvent<{ height: number }>;
+}
+
+/** The <etcd-scope> element. Its methods work after the etcdscope:ready event. */
+export interface EtcdScopeElement extends HTMLElement {
+  play(): Promise<null>;
+  pause(): Promise<null>;
+  step(events?: number): Promise<null>;
+  /** Takes milliseconds, or a value such as "1.2s", "step:42" or "mark:split". */
+  seek(to: number | string): Promise<null>;
+  speed(simulatedSecondsPerSecond: number | 'adaptive'): Promise<null>;
+  reset(seed?: number | string): Promise<null>;
+  /** Runs one line in the console, such as "put color red". */
+  do(command: string): Promise<null>;
+  /** Opens the fragment of a link, starting with "#". */
+  open(run: string): Promise<null>;
+  getState(): Promise<State>;
+  getLink(): Promise<string>;
+  /** Resolves to the run's trace as JSON lines. */
+  getTrace(): Promise<string>;
+  exportImage(kind?: 'svg' | 'png'): Promise<Blob>;
+  setLang(language: 'en' | 'vi'): Promise<null>;
+  setTheme(theme: 'auto' | 'light' | 'dark' | 'projector'): Promise<null>;
+  /** Takes panel names separated by spaces, such as "log keys". */
+  setPanels(panels: string): Promise<null>;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'etcd-scope': EtcdScopeElement;
+  }
+  // The events bubble, so any element or the document can listen for them.
+  interface GlobalEventHandlersEventMap extends EtcdScopeEventMap {}
+}
