@@ -152,9 +152,9 @@ func TestBadMomentsAreRefused(t *testing.T) {
 	}
 }
 
-// TestLinksOfTheLesson opens the runs that docs/classroom.md names: n1 leads all of them.
+// TestLinksOfTheLesson opens the runs that docs/teaching.md names: n1 leads all of them.
 func TestLinksOfTheLesson(t *testing.T) {
-	text, err := os.ReadFile("../../docs/classroom.md")
+	text, err := os.ReadFile("../../docs/teaching.md")
 	if err != nil {
 		t.Fatal(err)
 	}
