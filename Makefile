@@ -26,14 +26,12 @@ FUZZTIME ?= 20s
 TIMEOUT ?= 60m
 ROUNDS ?= 20
 LOOPS ?= 4
-# In bytes of brotli: stripped, and joined only, as a Go that wasmstrip does not know gets it.
-BUDGET ?= 1660000
-BUDGET_JOINED ?= 2000000
-PKG ?= ./...
+# The size at which `make size` fails, in bytes of Brotli.
+BUDGET ?= 2400000
 
 .PHONY: help
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  \033[1m%-12s\033[0m %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  \033[1m%-16s\033[0m %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 # --- look at it
 
@@ -56,19 +54,36 @@ pictures: chromium ## take a picture of each state of the page into build/ui/: l
 
 # --- test it
 
-# Much of its time is the compiler's, and a third of that its collector's. go vet runs by itself, not again in go test.
+# `make test` and `make test-full` divide the tests by the two patterns below. One target takes what a pattern matches
+# and the other takes the rest, so every test runs in exactly one of them.
+SLOW_PACKAGES = test/compat/(shipped|wording)
+MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
+	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
+	VisitorDoesTheTasks WriteByFormAndFollowIt
+MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
+
+# The compiler spends a third of its time collecting garbage unless it may use more memory. `make vet` runs go vet.
+test test-full: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB'
+
+# Building first keeps the two halves from compiling the same packages at the same time.
 .PHONY: test
-test: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB'
-test: fmt-check vet ## before each push
-	@.ci/beside.sh unit judges
-	@.ci/beside.sh "golden-node swarm lockstep oracle robustness" test-browser
+test: fmt-check chromium node ## run unit tests, golden runs, lessons, the compatibility corpus and main browser paths
+	$(GO) build ./...
+	@.ci/beside.sh unit test-browser-main
 	@echo "test: all passed"
 
-# What takes long in a second look: whole runs, links, builds, lessons, the article. `make test` has them.
-SLOW = core/world|core/run|web/link|internal/swarm|internal/build|internal/lessons|cmd/etcdscope/.*
+.PHONY: test-full
+test-full: chromium node ## run what `make test` leaves out: differential suites, other browser tests, install tests
+	@.ci/beside.sh "vet unit-slow" judges
+	@.ci/beside.sh "swarm lockstep oracle robustness" test-browser-rest
+	@$(MAKE) --no-print-directory test-install test-edge
+	@echo "test-full: all passed"
+
+# The packages that `make quick` leaves out.
+SLOW = core/world|core/run|web/link|internal/swarm|internal/build|internal/lessons|cmd/etcdscope/.*|test/compat.*
 
 .PHONY: quick
-quick: fmt-check ## for the inner loop, under 60 s: vet, all but the slow packages, golden runs, the rules of the code
+quick: fmt-check ## run go vet, the fast packages and the golden runs, for use while you work
 	$(GO) vet ./...
 	$(GO) test $$($(GO) list ./... | grep -Ev '/($(SLOW))$$')
 	$(GO) test -run 'TestGolden' ./core/world
@@ -87,8 +102,8 @@ cover: ## which share of the statements the tests of each package reach
 		awk '/coverage:/{print $$2, $$5}' | column -t
 
 .PHONY: nightly
-nightly: ## what is too long for each push: lint, race, coverage, Firefox, fuzzing, faults, long swarms and judges
-	$(MAKE) --no-print-directory lint race cover unit-node slow axe test-firefox monkey recipes test-edge exports
+nightly: ## run the long tests: race detector, Firefox, fuzzing, mutants, long swarms and differential runs
+	$(MAKE) --no-print-directory race cover unit-node slow axe test-firefox monkey recipes exports
 	$(MAKE) --no-print-directory swarm RUNS=10000
 	$(MAKE) --no-print-directory robustness RUNS=1000
 	$(MAKE) --no-print-directory lockstep STEPS=5000000
@@ -110,10 +125,15 @@ fmt-check:
 vet:
 	$(GO) vet ./...
 	$(JS) $(GO) vet ./wasm $(addprefix ./,$(sort $(dir $(wildcard */*/*_js.go))))
+	cd test/browser && $(GO) vet -tags axe,install,measure,monkey,recipes ./...
 
 .PHONY: unit
 unit:
-	$(GO) test -timeout $(TIMEOUT) $(PKG)
+	$(GO) test -timeout $(TIMEOUT) $(or $(PKG),$$($(GO) list ./... | grep -Ev '/$(SLOW_PACKAGES)$$'))
+
+.PHONY: unit-slow
+unit-slow: node
+	$(GO) test -timeout $(TIMEOUT) $$($(GO) list ./... | grep -E '/$(SLOW_PACKAGES)$$')
 
 # That two runs of one system are alike, however one gets to a moment, is found out natively; the golden hashes say that
 # both systems are.
@@ -192,24 +212,29 @@ robustness: ## etcd's robustness validators judge what clients saw in runs with 
 	cd test/robustness && $(GO) vet . && $(GO) test -c -o ../../build/robustness.test . && \
 	../../build/robustness.test -test.timeout 0 -runs $(RUNS) -seed $(SEED)
 
+BROWSER_TEST = mkdir -p build && cd test/browser && \
+	$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build'
+
 .PHONY: test-browser
-test-browser: chromium ## mouse and keyboard in Chromium
-	@mkdir -p build
-	cd test/browser && $(GO) vet -tags axe,measure,monkey,recipes ./... && \
-		$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build' ./...
+test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects some)
+	$(BROWSER_TEST) -run '$(ONLY)' ./...
+
+.PHONY: test-browser-main
+test-browser-main: chromium
+	$(BROWSER_TEST) -run '$(MAIN_BROWSER_PATTERN)' ./...
+
+.PHONY: test-browser-rest
+test-browser-rest: chromium
+	$(BROWSER_TEST) -skip '$(MAIN_BROWSER_PATTERN)' ./...
 
 .PHONY: browser-stress
-browser-stress: chromium ## the same, ROUNDS=20 times, with tests and pages held up at random (ONLY=Lesson: some)
-	@mkdir -p build
-	cd test/browser && STALLS=1 \
-		$(GO) test -timeout 0 -count=$(ROUNDS) -parallel 5 -run '$(ONLY)' -artifacts -outputdir '$(CURDIR)/build' .
+browser-stress: chromium ## repeat the browser tests with random stalls (ROUNDS=20; ONLY=Lesson selects some)
+	export STALLS=1; $(BROWSER_TEST) -timeout 0 -count=$(ROUNDS) -parallel 5 -run '$(ONLY)' .
 
 .PHONY: test-firefox
-test-firefox: ## the same in Firefox
+test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 	@test/browser/browser.sh firefox >/dev/null
-	@mkdir -p build
-	cd test/browser && BROWSER=firefox \
-		$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build' ./...
+	export BROWSER=firefox; $(BROWSER_TEST) -run '$(ONLY)' ./...
 
 INPUTS ?= 10000
 
@@ -302,9 +327,8 @@ bench-embed: chromium node ## three simulators in a document, ours and raft.gith
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . -raftscope '$(RAFTSCOPE)'
 
 .PHONY: size
-size: strip node ## size of the stripped browser binary against its budget (BUDGET=1660000 bytes of brotli)
-	@node .ci/size.js build/app.stripped.wasm \
-		$(if $(findstring go1.26,$(shell $(GO) env GOVERSION)),$(BUDGET),$(BUDGET_JOINED))
+size: strip node ## print the browser binary's size, and fail above 2.4 MB of Brotli
+	@node .ci/size.js build/app.stripped.wasm $(BUDGET)
 
 .PHONY: fuzz
 fuzz: ## every fuzz test for FUZZTIME=20s

@@ -161,7 +161,7 @@ func TestDocumentsNameWhatExists(t *testing.T) {
 	}
 	err = walk(func(name string) error {
 		// The changelog names things that earlier releases had.
-		if path.Ext(name) != ".md" || name == "CHANGELOG.md" || strings.HasPrefix(name, "docs/adr/") {
+		if path.Ext(name) != ".md" || name == "CHANGELOG.md" {
 			return nil
 		}
 		src, err := os.ReadFile(filepath.Join(root, name))

@@ -45,7 +45,8 @@ func TestWaitSeesWhatLastsOneFrame(t *testing.T) {
 
 func TestOneClockMovesAllPagesAndFrames(t *testing.T) {
 	inner := serveBody(t, `<script>setTimeout(() => parent.postMessage('rang', '*'), 1000)</script>`)
-	outer := serveBody(t, `<script>onmessage = (e) => { window.heard = e.data; }</script><iframe src="`+inner+`"></iframe>`)
+	outer := serveBody(t, `<script>onmessage = (e) => { window.heard = e.data; }</script>
+		<iframe src="`+inner+`"></iframe>`)
 	p, other := browser.Open(t, outer, Setting{}), browser.Open(t, serveBody(t, ""), Setting{})
 	if Eval[bool](p, "'heard' in window") {
 		t.Error("the frame's timer fired before its time")
