@@ -191,7 +191,8 @@ func refusals(s site) {
 		"HTML in a value": {"#v=1&members=<b>3</b>", "text/plain", http.StatusBadRequest, "no_such_run"},
 		"SQL in a name":   {"#v=1&panel='; DROP TABLE runs; --", "text/plain", http.StatusBadRequest, "no_such_run"},
 		"no JSON":         {"{", "application/json", http.StatusBadRequest, "no_json"},
-		"too many bytes": {"#v=1&z=" + strings.Repeat("A", 2<<20), "text/plain", http.StatusRequestEntityTooLarge,
+		// One byte too many: with more left unread, the server may reset the connection before its answer arrives.
+		"too many bytes": {"#v=1&z=" + strings.Repeat("A", 1<<20-6), "text/plain", http.StatusRequestEntityTooLarge,
 			"too_large"},
 		"a newer version":    {"#v=99&members=3", "text/plain", http.StatusBadRequest, "no_such_run"},
 		"99 members":         {"#v=1&members=99", "text/plain", http.StatusBadRequest, `"where":"members"`},

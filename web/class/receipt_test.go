@@ -179,7 +179,7 @@ func TestMalformedRequests(t *testing.T) {
 	l.wants(l.say(studentConn, Request{Kind: Send, Link: "#v=1", Name: long[:nameBytesMax+1]}), TooLarge)
 	l.wants(l.say(studentConn, Request{Kind: Send, Link: "#v=1", Name: strings.Repeat("ễ", 30)}), "")
 	l.delivers(studentConn, Request{Kind: Choose}, Delivery{ID: long[:idBytesMax+1]}, BadMessage)
-	l.say(teacherConn, Request{Kind: Show, Moment: &wire.Moment{Run: "#v=1", New: []wire.Command{{Text: "heal"}}}})
+	l.wants(l.say(teacherConn, Request{Kind: Show, Moment: &wire.Moment{Run: "#v=1", New: make([]wire.Command, 1)}}), "")
 	for _, m := range []wire.Moment{{Keep: -1}, {Keep: 2}, {Run: "#v=1&seed=2", Keep: 1}} {
 		l.wants(l.say(teacherConn, Request{Kind: Show, Moment: &m}), NotWhole)
 	}
@@ -220,5 +220,23 @@ func TestFullestRoomFitsADurableObject(t *testing.T) {
 	}
 	if size := len(l.room.Save()); size > 2_000_000 {
 		t.Errorf("the room takes %d bytes", size)
+	}
+}
+
+func TestBurstIsRefusedBeforeTheConnectionEnds(t *testing.T) {
+	l := newClass(t)
+	l.say(teacherConn, Request{Kind: Ask, Ask: yesOrNo})
+	for l.last(studentConn).Code == "" {
+		if !l.room.Receive(l.now, studentConn, EncodeRequest(Request{Kind: Choose}, Delivery{}), l.send) {
+			t.Fatal("the student was disconnected without a warning")
+		}
+	}
+	l.wants(l.last(studentConn), TooFast)
+}
+
+func TestTeacherDoesNotGetHerOwnMoment(t *testing.T) {
+	l := newClass(t)
+	if a := l.say(teacherConn, Request{Kind: Show, Moment: &wire.Moment{Run: "#v=1"}}); a.Moment != nil {
+		t.Errorf("the teacher was sent %+v", a.Moment)
 	}
 }
