@@ -163,7 +163,7 @@ web/wire, web/scene, web/engine, web/page, web/panels                  < web/pos
 web/wire, web/link, web/engine, web/page < wasm
 web/wire, web/link, web/site             < wasm/edge
 core/...                                 < internal/runner, internal/swarm, internal/kubetest, internal/scripted
-core/...                                 < internal/lessons
+core/...                                 < internal/lessons, internal/manual
 internal/runner                          < internal/swarm, internal/runner/document
 core/script, github.com/cockroachdb/datadriven < internal/runner/document
 cmd/etcdscope/...                        < cmd/etcdscope/...
