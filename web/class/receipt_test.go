@@ -181,6 +181,7 @@ func TestMalformedRequests(t *testing.T) {
 	l.delivers(studentConn, Request{Kind: Choose}, Delivery{ID: long[:idBytesMax+1]}, BadMessage)
 	l.wants(l.say(teacherConn, Request{Kind: Show, Moment: &wire.Moment{Run: "#v=1", New: make([]wire.Command, 1)}}), "")
 	for _, m := range []wire.Moment{{Keep: -1}, {Keep: 2}, {Run: "#v=1&seed=2", Keep: 1}} {
+		l.told[teacherConn] = nil
 		l.wants(l.say(teacherConn, Request{Kind: Show, Moment: &m}), NotWhole)
 	}
 	l.room.Version++
