@@ -7,7 +7,9 @@ import (
 )
 
 // Digest shortens a world's state hash to the form that links hold and the page shows.
-func Digest(stateHash uint64) string { return fmt.Sprintf("%08x", uint32(stateHash>>32)^uint32(stateHash)) }
+func Digest(stateHash uint64) string {
+	return fmt.Sprintf("%08x", uint32(stateHash>>32)^uint32(stateHash))
+}
 
 // OtherModel reports whether the link says that another model version made it.
 func (r Run) OtherModel() bool { return r.Model != "" && r.Model != version.Model }

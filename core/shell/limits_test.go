@@ -1,0 +1,65 @@
+package shell
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/core/script"
+)
+
+func TestTextThatIsTooLargeIsRefused(t *testing.T) {
+	for text, want := range map[string]string{
+		"echo " + strings.Repeat("a", script.ShellBytesMax):                            "bytes",
+		strings.Repeat("echo $(", depthMost) + "echo" + strings.Repeat(")", depthMost): "within each other",
+		strings.Repeat("true && ", commandsMost) + "true":                              "too many commands are joined",
+	} {
+		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.40s…: got %v, want %q", text, err, want)
+		}
+	}
+	// Lines for the shell never reach the parser of the language, which has the same two limits.
+	for text, want := range map[string]string{
+		strings.Repeat("echo "+strings.Repeat("a", 1000)+"\n", 1100): "the script has",
+		strings.Repeat("etcdctl get a\n", script.LinesMax+1):         "lines",
+	} {
+		if _, err := Script(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("a script of %d bytes: got %.100v, want %q", len(text), err, want)
+		}
+	}
+}
+
+func TestWorkIsLimited(t *testing.T) {
+	const longLine = `printf '%0200000d\n' 0 | `
+	for text, want := range map[string]string{
+		`x='sh -c "$x"'; export x; sh -c "$x"`:                                    "too many texts",
+		"seq 500 | xargs -n 1 true":                                               "more than 400 commands",
+		"for i in {1..500}; do echo $i; done":                                     "{1..500}",
+		"seq 200000 | wc -l":                                                      "131072",
+		longLine + "grep -E '(0|00){200}1'":                                       "grep: this pattern takes too long",
+		longLine + "sed -E 's/(0|00){200}1/x/'":                                   "sed: this pattern takes too long",
+		"echo a | grep -E '(a{200}){200}'":                                        "too long",
+		"echo a | grep -E 'a{256}'":                                               "Invalid content",
+		"echo a | grep -E 'a{1,256}'":                                             "Invalid content",
+		"echo a | grep -E 'a{3,2}'":                                               "Invalid content",
+		"echo a | grep -E '" + nested("a") + "'":                                  "too deep",
+		"echo 1 | jq '" + nested(".") + "'":                                       "jq",
+		"echo abcdefghijk | sed -E 's/(a)(b)(c)(d)(e)(f)(g)(h)(i)(j)(k)/<\\9>/'":  "<i>",
+		`printf '"%0100000d"' 0 | jq '` + strings.Repeat(".,", 50) + `.' | wc -l`: "too much",
+	} {
+		if got := played(t, text); !strings.Contains(got, want) {
+			t.Errorf("%s: got %.200q, want %q", text, got, want)
+		}
+	}
+}
+
+func nested(text string) string {
+	return strings.Repeat("(", depthMost+1) + text + strings.Repeat(")", depthMost+1)
+}
+
+func TestAVariableCannotGrowWithoutEnd(t *testing.T) {
+	got := played(t, "x=0123456789; for i in {1..22}; do x=$x$x; done; echo $x | wc -c")
+	if n, err := strconv.Atoi(strings.TrimSpace(got)); err != nil || n > outputMost {
+		t.Errorf("the variable has %s bytes", got)
+	}
+}
