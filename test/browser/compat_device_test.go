@@ -2,6 +2,7 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -39,17 +40,15 @@ func TestCompatStorageIsMadePersistent(t *testing.T) {
 	}
 }
 
-// insecureContext takes away what browsers offer only over HTTPS and on loopback, and notes what gets copied.
-const insecureContext = `
-	for (const name of ['clipboard', 'storage', 'serviceWorker', 'deviceMemory', 'locks', 'wakeLock', 'share']) {
-		delete Navigator.prototype[name];
-	}
-	delete Crypto.prototype.subtle; delete Crypto.prototype.randomUUID; delete window.caches;
-	addEventListener('copy', () => { window.copiedText = document.activeElement.value; });`
-
 func TestCompatPageWorksWithoutASecureContext(t *testing.T) {
 	t.Parallel()
-	s := open(t, three+"&t=1000000", drive.Setting{Before: insecureContext})
+	const noteCopies = `addEventListener('copy', () => { window.copiedText = document.activeElement.value; });`
+	address := strings.Replace(site.URL, "127.0.0.1", drive.InsecureHost, 1) + three + "&t=1000000"
+	s := scope{chromium.Open(t, address, drive.Setting{Before: noteCopies}), t}
+	s.awaitCluster()
+	if drive.Eval[bool](s.Page, "isSecureContext || 'clipboard' in navigator") {
+		t.Fatal("the origin is a secure context")
+	}
 	s.See("#transport .time", "1.000")
 	s.command("put color red")
 	s.Click("header [data-a=runs]")

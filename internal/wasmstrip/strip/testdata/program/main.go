@@ -39,7 +39,7 @@ func main() {
 	callers()
 	switches()
 	fmt.Println(time.Unix(0, 0).UTC()) // The page formats no times today, but nothing may trap if it starts to.
-	fmt.Println((*red)(nil)) // its wrapper panics, and fmt recovers
+	fmt.Println((*red)(nil))           // its wrapper panics, and fmt recovers
 	if len(os.Args) > 1 {
 		var err error = fmt.Errorf("fatal %d", sum)
 		panic(err)
