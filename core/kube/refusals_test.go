@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 func TestAVersionThatEtcdHasNotReachedIsRefused(t *testing.T) {
@@ -29,7 +30,7 @@ func TestAListOfACompactedRevisionHasExpired(t *testing.T) {
 func TestAPageThatIsOlderThanAskedForIsRefused(t *testing.T) {
 	var s Server
 	var out Output
-	c := &call{req: &kubeapi.Request{Verb: kubeapi.List, Options: kubeapi.Options{ResourceVersion: "8"}}}
+	c := &call{req: &kubeapi.Request{From: sim.Client(1), Options: kubeapi.Options{ResourceVersion: "8"}}}
 	answer := Answer{Reply: api.Reply{Body: api.RangeReply{}}}
 	answer.Reply.Header.Revision = 7
 	s.paged(c, &answer, &out)
