@@ -30,9 +30,9 @@ import (
 var verbatim = []string{
 	"script/", "cobra/", "kubectl/", // the syntax of commands
 	"export/trace.go", // the syntax of a trace
-	// The errors and status conditions that Kubernetes sends, to the letter. They are payload: their size decides how
-	// long they travel, and clients act on them. Changing one corrects the model.
-	"kubeapi/status.go", "kube/", "rest/", "actors/",
+	// The errors and status conditions that etcd and Kubernetes send, to the letter. They are payload: their size
+	// decides how long they travel, and clients act on them. Changing one corrects the model.
+	"api/error.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
 }
 
 // isVerbatim reports whether a file is on that list. kube/words.go has our own sentences.
