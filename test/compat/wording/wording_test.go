@@ -32,7 +32,7 @@ var verbatim = []string{
 	"export/trace.go", // the syntax of a trace
 	// The errors and status conditions that etcd and Kubernetes send, to the letter. They are payload: their size
 	// decides how long they travel, and clients act on them. Changing one corrects the model.
-	"api/error.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
+	"api/error.go", "mvcc/range.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
 }
 
 // isVerbatim reports whether a file is on that list. kube/words.go has our own sentences.
