@@ -70,7 +70,7 @@ func TestTamperedLinkSaysThatItDiffers(t *testing.T) {
 	link := s.share()
 	fragment := strings.TrimPrefix(link, site.URL)
 	other := open(t, strings.Replace(fragment, "seed=7", "seed=8", 1), drive.Setting{})
-	other.See("#transport .pill.bad", "differs")
+	other.See("#differs", "differs")
 }
 
 func TestBadLinksOpenWithAMessageAndAFreshRun(t *testing.T) {
