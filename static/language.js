@@ -1,6 +1,7 @@
-// Shows a page in another language than English (docs/adr/0028). The page goes on painting English; each text is looked
-// up in a catalog as it comes, before the browser draws it. Only the values of text nodes and of a few attributes are
-// written: no node is made or replaced, so a catalog cannot bring markup, and paint.js finds its nodes again.
+// Shows a page in another language than English (ARCHITECTURE.md). The page goes on painting English; each text is
+// looked up in a catalog as it comes, before the browser draws it. Only the values of text nodes and of a few
+// attributes are written: no node is made or replaced, so a catalog cannot bring markup, and paint.js finds its nodes
+// again.
 'use strict';
 (() => {
   // --- from text to text; internal/tidy/phrase_test.go cuts the source's texts in the same way

@@ -67,7 +67,7 @@ var Presets = []Preset{
 		// and about 5,000 writes a second at the most, since a disk of so many operations a second takes each entry of a
 		// batch. etcd wants an election timeout of at least five heartbeats, hence 30 ms. What it promises is measured by
 		// etcdscope article.
-		Name: "article", Text: "short times, so that much happens soon: elections in 150–300 ms, a write in about 25 ms",
+		Name: "article", Text: "short timeouts, so things happen quickly: elections in 150–300 ms, writes in about 25 ms",
 		Tick: 30 * sim.Millisecond, ElectionTicks: 5, ApplyCost: 20, WriteCost: 170, DiskRate: 100,
 		Costs: Costs{Write: 30, Read: 25, Forward: 20, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 1_500}, {PPM: 100_000, At: 2_300}, {PPM: 900_000, At: 2_700},
@@ -81,7 +81,7 @@ var Presets = []Preset{
 		// etcd's defaults (embed/config.go), an SSD and a data centre's network (op-guide/performance.md): a lone client gets
 		// about 600 writes a second of 1.6 ms, a thousand of them 45,000 of 22 ms, because a member's processor takes 20 µs
 		// for each.
-		Name: "etcd", Text: "etcd's defaults in one data centre: heartbeats every 100 ms, elections after 1–2 s",
+		Name: "etcd", Text: "etcd's defaults in one data center: heartbeats every 100 ms, elections after 1–2 s",
 		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 80}, {PPM: 500_000, At: 120}, {PPM: 990_000, At: 400},
@@ -93,7 +93,7 @@ var Presets = []Preset{
 	},
 	{
 		// Members on two continents, with the timers that etcd's tuning page recommends for it (tuning.md).
-		Name: "wan", Text: "members on two continents: 70 ms between them, heartbeats every 300 ms, elections after 3–6 s",
+		Name: "wan", Text: "members on two continents: 70 ms apart, heartbeats every 300 ms, elections after 3–6 s",
 		Tick: 300 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 60_000}, {PPM: 500_000, At: 70_000}, {PPM: 990_000, At: 95_000},
@@ -105,7 +105,7 @@ var Presets = []Preset{
 	},
 	{
 		// A disk that others use too. While it syncs, etcd's loop stands still; see core/etcd.
-		Name: "slow-disk", Text: "etcd's defaults on an overloaded disk: an fsync takes 60 ms, now and then a second",
+		Name: "slow-disk", Text: "etcd's defaults on an overloaded disk: fsync takes 60 ms, occasionally a second",
 		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 120}, {PPM: 500_000, At: 250}, {PPM: 990_000, At: 800},

@@ -76,7 +76,7 @@ const (
 	eventBytes = 91 + 5 + 9
 )
 
-// Fitted to a real member, on the plans that docs/figures.md names.
+// Fitted to a real member, on the plans that docs/performance.md names.
 const (
 	keyBytes     = 240 // of a key in the index
 	revisionTime = 3   // µs that a processor takes to put a revision into the index, or into another file

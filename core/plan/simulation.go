@@ -126,7 +126,7 @@ func (p *Plan) times() *config.Preset {
 }
 
 // shared returns a cost of preset etcd for a machine with so many processors. It is Amdahl's law through two known
-// points: eight processors take that cost, and one takes three times as long (docs/figures.md, what things cost).
+// points: eight processors take that cost, and one takes three times as long.
 func shared[T int | sim.Time](cost T, processors int64) T {
 	n := T(processors)
 	return cost * (5*n + 16) / (7 * n)

@@ -278,15 +278,19 @@ func (r *reader) count(o options) int {
 	return int(f.number)
 }
 
-// KubectlCommands are the commands of kubectl that there are.
+// KubectlCommands lists the supported kubectl commands except run. Its length is part of its exported type, so it
+// cannot grow; AllKubectlCommands returns the full list.
 var KubectlCommands = [...]string{"get", "describe", "create", "apply", "replace", "delete", "label", "annotate",
 	"patch", "scale", "version", "api-resources"}
+
+// AllKubectlCommands returns every supported kubectl command.
+func AllKubectlCommands() []string { return slices.Concat(KubectlCommands[:], []string{"run"}) }
 
 // kubectlWords returns what can stand at a place of a line of kubectl: its commands, then what they are about.
 func kubectlWords(place int) []string {
 	switch place {
 	case 1:
-		return KubectlCommands[:]
+		return AllKubectlCommands()
 	case 2:
 		return resources()
 	}

@@ -85,7 +85,7 @@ var verbs = [...]Verb{
 	{
 		Name: "put", Category: Data,
 		Usage: "put KEY VALUE|--size N [--lease ID] [--prev-kv] [--ignore-value] [--ignore-lease]" + commonUsage,
-		Help:  "Writes a value.",
+		Help:  "Writes a value to a key.",
 		Examples: []string{"put /pods/pod1 data1", `put greeting "hello world" --endpoint n2`,
 			"put a 1 --lease 694d9c3b2f1a0c05 --prev-kv", "put big --size 1400000"},
 		args: []kind{aKey, aText}, flags: []string{"--lease", "--prev-kv", "--ignore-value", "--ignore-lease", "--size"},
@@ -97,7 +97,7 @@ var verbs = [...]Verb{
 			"CREATE|KEY|MODIFY|VALUE|VERSION] [--limit N] [--keys-only] [--count-only] [--min-create-rev N] " +
 			"[--max-create-rev N] " +
 			"[--min-mod-rev N] [--max-mod-rev N] [--print-value-only]" + commonUsage,
-		Help: "Reads a key, a range of keys, or all keys with a prefix, now or at an older revision.",
+		Help: "Reads a key, a range of keys, or all keys with a prefix, at the current or an earlier revision.",
 		Examples: []string{"get /pods/pod1", "get /pods/ --prefix --rev 4", "get a c --consistency s --endpoint n3",
 			"get a --from-key --order DESCEND --sort-by MODIFY --limit 3", `get "" --prefix --count-only -w fields`},
 		args: []kind{aKey, aKey},
@@ -111,19 +111,20 @@ var verbs = [...]Verb{
 		args:     []kind{aKey, aKey}, flags: []string{"--prefix", "--from-key", "--prev-kv", "--range"}, etcdctl: true,
 	}, {
 		Name: "txn", Category: Data, Usage: "txn [if COMPARE …] [then OPERATION …] [else OPERATION …]" + commonUsage,
-		Help: "Carries out operations in one step: some if all comparisons hold, others if not. Each is one quoted word.",
+		Help: "Runs a transaction: the then operations if all comparisons are true, otherwise the else operations. Quote " +
+			"each comparison and operation.",
 		Examples: []string{`txn if 'mod("a") = "0"' then "put a 1" else "get a"`,
 			`txn if 'value("lock") = "me"' 'version("lock") < "5"' then "del lock" "get b --prefix"`},
 		args: []kind{aBlock}, etcdctl: true,
 	}, {
 		Name: "shell", Category: Data, Usage: "shell TEXT [--client c1]",
-		Help: "Carries out lines as a shell does, with variables, pipes and lists. What is typed needs no shell " +
-			"in front.",
+		Help: "Runs shell commands, with variables, pipes and lists. In the console, you can omit the word " +
+			"shell.",
 		Examples: []string{`shell "etcdctl get a | wc -l"`, `shell 'x=$(etcdctl get a); etcdctl put b "$x"' --client c2`},
 		args:     []kind{aText}, flags: []string{"--client"},
 	}, {
 		Name: "compaction", Category: Data, Usage: "compaction REVISION [--physical]" + commonUsage,
-		Help:     "Drops the history before a revision.",
+		Help:     "Compacts the key-value history, discarding superseded versions before a revision.",
 		Examples: []string{"compaction 7", "compaction 7 --physical"}, args: []kind{aNumber}, flags: []string{"--physical"},
 		etcdctl: true,
 	}, {
@@ -131,37 +132,37 @@ var verbs = [...]Verb{
 		Usage: "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [--progress-notify] [--filter-put] " +
 			"[--filter-delete] [--fragment] [--watchers N]" +
 			commonUsage + " [-- COMMAND …]",
-		Help: "Follows the changes of keys, from now or from a revision on, and carries out a command for each; " +
-			"--watchers: as so many watchers that share a connection; --filter-put, " +
-			"--filter-delete, --fragment: as the Go client can.",
+		Help: "Watches keys for changes, starting now or at a revision, and can run a command for each event. Use " +
+			"--watchers to simulate many watchers on one connection. The --filter-put, --filter-delete and --fragment " +
+			"flags match the Go client's options.",
 		Examples: []string{"watch /pods/ --prefix", "watch a --rev 4 --prev-kv", "watch /pods/ --prefix --watchers 1000"},
 		args:     []kind{aKey, aKey}, etcdctl: true,
 		flags: []string{"--prefix", "--rev", "--prev-kv", "--progress-notify", "--filter-put", "--filter-delete",
 			"--fragment", "--watchers"},
 	}, {
 		Name: "unwatch", Category: Following, Usage: "unwatch [NUMBER] [--client c1]",
-		Help:     "Ends one of a client's watches, which count from 1, or all of them.",
+		Help:     "Cancels one of a client's watches (numbered from 1), or all of them.",
 		Examples: []string{"unwatch", "unwatch 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "progress", Category: Following, Usage: "progress [NUMBER] [--client c1]",
-		Help:     "Asks up to which revision a client's watches have received everything, as watch -i can.",
+		Help:     "Requests a progress notification for a client's watches, like progress in etcdctl watch -i.",
 		Examples: []string{"progress", "progress 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "lease grant", Category: Following, Usage: "lease grant SECONDS" + commonUsage,
-		Help:     "Makes a lease: keys that are put with it are deleted when it expires.",
+		Help:     "Creates a lease. Keys attached to the lease are deleted when it expires.",
 		Examples: []string{"lease grant 10"}, args: []kind{aNumber}, etcdctl: true,
 	}, {
 		Name: "lease revoke", Category: Following, Usage: "lease revoke ID" + commonUsage,
-		Help:     "Ends a lease and deletes its keys.",
+		Help:     "Revokes a lease and deletes its keys.",
 		Examples: []string{"lease revoke 694d9c3b2f1a0c05"}, args: []kind{aLease}, etcdctl: true,
 	}, {
 		Name: "lease timetolive", Category: Following, Usage: "lease timetolive ID [--keys]" + commonUsage,
-		Help:     "Shows how long a lease still lives, and which keys it has.",
+		Help:     "Shows a lease's remaining TTL and, with --keys, its attached keys.",
 		Examples: []string{"lease timetolive 694d9c3b2f1a0c05 --keys"}, args: []kind{aLease}, flags: []string{"--keys"},
 		etcdctl: true,
 	}, {
 		Name: "lease keep-alive", Category: Following, Usage: "lease keep-alive ID [--once]" + commonUsage,
-		Help:     "Renews a lease, again and again or once.",
+		Help:     "Renews a lease continuously, or just once with --once.",
 		Examples: []string{"lease keep-alive 694d9c3b2f1a0c05", "lease keep-alive 694d9c3b2f1a0c05 --once"},
 		args:     []kind{aLease}, flags: []string{"--once"}, etcdctl: true,
 	}, {
@@ -170,61 +171,61 @@ var verbs = [...]Verb{
 		Examples: []string{"lease list"}, etcdctl: true,
 	}, {
 		Name: "lock", Category: Following, Usage: "lock NAME [COMMAND …] [--ttl SECONDS]" + commonUsage,
-		Help: "Takes a lock, waiting for whoever holds it, and keeps it until it is interrupted, or until a command " +
-			"has ended.",
+		Help: "Acquires a lock, waiting if necessary, and holds it until interrupted or until the given command " +
+			"finishes.",
 		Examples: []string{"lock mutex", "lock mutex put a 1", "lock mutex --ttl 30 --client c2"}, args: []kind{aText},
 		flags: []string{"--ttl"}, etcdctl: true,
 	}, {
 		Name: "elect", Category: Following, Usage: "elect NAME PROPOSAL, or elect NAME --listen" + commonUsage,
-		Help:     "Takes part in an election among clients until it is interrupted, or shows who leads.",
+		Help:     "Campaigns in a leader election among clients until interrupted, or observes it with --listen.",
 		Examples: []string{"elect boss me", "elect boss --listen"}, args: []kind{aText, aText}, flags: []string{"--listen"},
 		etcdctl: true,
 	}, {
 		Name: "interrupt", Category: Following, Usage: "interrupt [--client c1]",
-		Help:     "Ends a client's locks, elections and keep-alives, as Ctrl-C does.",
+		Help:     "Interrupts a client's locks, elections and keep-alives, like Ctrl-C.",
 		Examples: []string{"interrupt", "interrupt --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "member list", Category: Membership, Usage: "member list [--consistency l|s]" + commonUsage,
-		Help:     "Lists the members.",
+		Help:     "Lists the cluster's members.",
 		Examples: []string{"member list -w table", "member list --consistency s"}, flags: []string{"--consistency"},
 		etcdctl: true,
 	}, {
 		Name: "member add", Category: Membership, Usage: "member add MEMBER [--peer-urls URL,URL…] [--learner]" + commonUsage,
-		Help:     "Asks the cluster to take in a member, which is then started with restart.",
+		Help:     "Adds a member to the cluster. Use restart to start the new member.",
 		Examples: []string{"member add n4 --learner", "member add n3 --peer-urls http://n3:2380,http://n3:12380"},
 		args:     []kind{aMember}, flags: []string{"--peer-urls", "--learner"}, etcdctl: true,
 	}, {
 		Name: "member remove", Category: Membership, Usage: "member remove MEMBER" + commonUsage,
-		Help:     "Asks the cluster to let a member go for good.",
+		Help:     "Permanently removes a member from the cluster.",
 		Examples: []string{"member remove n2"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "member promote", Category: Membership, Usage: "member promote MEMBER" + commonUsage,
-		Help:     "Asks the cluster to make a learner a voter.",
+		Help:     "Promotes a learner to a voting member.",
 		Examples: []string{"member promote n4"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "member update", Category: Membership, Usage: "member update MEMBER --peer-urls URL" + commonUsage,
-		Help:     "Gives the cluster a member's new address.",
+		Help:     "Updates a member's peer URLs.",
 		Examples: []string{"member update n2 --peer-urls http://n2:12380"}, args: []kind{aMember},
 		flags: []string{"--peer-urls"}, etcdctl: true,
 	}, {
 		Name: "move-leader", Category: Membership, Usage: "move-leader MEMBER" + commonUsage,
-		Help:     "Asks the leader, which must be the endpoint, to hand over.",
+		Help:     "Transfers leadership to another member. The endpoint must be the current leader.",
 		Examples: []string{"move-leader n2 --endpoint n1"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "endpoint status", Category: Membership, Usage: "endpoint status [--cluster]" + commonUsage,
-		Help:     "Shows one member's version, size, leader, term and indexes; with --cluster those of all.",
+		Help:     "Shows the version, database size, leader, term and indexes of one member, or of all with --cluster.",
 		Examples: []string{"endpoint status --cluster -w table"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "endpoint health", Category: Membership, Usage: "endpoint health [--cluster]" + commonUsage,
-		Help:     "Checks whether a member can commit, and whether there are alarms.",
+		Help:     "Checks that a member can commit a proposal and that no alarms are active.",
 		Examples: []string{"endpoint health --cluster"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "endpoint hashkv", Category: Membership, Usage: "endpoint hashkv [--rev N] [--cluster]" + commonUsage,
-		Help:     "Prints the hash of one member's history up to a revision; with --cluster those of all.",
+		Help:     "Prints the hash of the key-value history up to a revision, for one member or for all with --cluster.",
 		Examples: []string{"endpoint hashkv --rev 5 --cluster"}, flags: []string{"--rev", "--cluster"}, etcdctl: true,
 	}, {
 		Name: "alarm list", Category: Membership, Usage: "alarm list" + commonUsage,
-		Help:     "Lists the alarms.",
+		Help:     "Lists the active alarms.",
 		Examples: []string{"alarm list"}, etcdctl: true,
 	}, {
 		Name: "alarm disarm", Category: Membership, Usage: "alarm disarm" + commonUsage,
@@ -232,11 +233,11 @@ var verbs = [...]Verb{
 		Examples: []string{"alarm disarm"}, etcdctl: true,
 	}, {
 		Name: "defrag", Category: Membership, Usage: "defrag [--cluster]" + commonUsage,
-		Help:     "Makes a member's database file as small as what it holds.",
+		Help:     "Defragments a member's database file to release its unused space.",
 		Examples: []string{"defrag --endpoint n3", "defrag --cluster"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "snapshot save", Category: Membership, Usage: "snapshot save FILE" + commonUsage,
-		Help:     "Copies a member's database to a file.",
+		Help:     "Saves a snapshot of a member's database to a file.",
 		Examples: []string{"snapshot save backup.db"}, args: []kind{aText}, etcdctl: true,
 	}, {
 		Name: "snapshot restore", Category: Membership,
@@ -244,8 +245,8 @@ var verbs = [...]Verb{
 			"[--initial-cluster-token TEXT] " +
 			"[--data-dir DIR] [--skip-hash-check] [--bump-revision N --mark-compacted] " +
 			"[--client c1]",
-		Help: "Makes the data directory of a member of a new cluster out of a file; with nothing but the file, those of " +
-			"all machines.",
+		Help: "Restores a snapshot into the data directory of a new cluster's member. With no flags, it restores every " +
+			"member.",
 		Examples: []string{"snapshot restore backup.db",
 			"snapshot restore backup.db --bump-revision 1000000 --mark-compacted",
 			"snapshot restore backup.db --name n1 --data-dir n1.new --initial-cluster n1=http://n1:2380 " +
@@ -255,58 +256,58 @@ var verbs = [...]Verb{
 			"--skip-hash-check", "--bump-revision", "--mark-compacted", "-w", "--client"},
 	}, {
 		Name: "snapshot status", Category: Membership, Usage: "snapshot status FILE" + commonUsage,
-		Help:     "Shows what a file holds.",
+		Help:     "Shows a snapshot file's hash, revision, key count and size.",
 		Examples: []string{"snapshot status backup.db -w table"}, args: []kind{aText}, etcdctl: true,
 	}, {
 		Name: "hashkv", Category: Membership, Usage: "hashkv FILE [--rev N]" + " [-w simple|fields|json|table] [--client c1]",
-		Help:     "Prints the hash of the history that a file holds.",
+		Help:     "Prints the hash of the key-value history in a snapshot file.",
 		Examples: []string{"hashkv backup.db", "hashkv backup.db --rev 5 -w json"}, args: []kind{aText},
 		flags: []string{"--rev", "-w", "--client"},
 	}, {
 		Name: "check perf", Category: Membership, Usage: "check perf [--load s|m|l|xl] [--prefix KEY] [--auto-compact] " +
 			"[--auto-defrag]" + commonUsage,
-		Help: "Measures for a minute whether the cluster bears a load, and deletes what it wrote.",
+		Help: "Runs a one-minute load test against the cluster, then deletes the keys it wrote.",
 		Examples: []string{"check perf", "check perf --load m",
 			"check perf --prefix /perf/ --auto-compact --auto-defrag"},
 		flags: []string{"--load", "--prefix", "--auto-compact", "--auto-defrag"}, etcdctl: true,
 	}, {
 		Name: "crash", Category: Processes, Usage: "crash MEMBER [--torn]",
-		Help: "Stops a member; its memory and what it had not synced to disk are lost (--torn: half of what it was " +
-			"writing is on the disk).",
+		Help: "Crashes a member, which loses its in-memory state and any writes not yet synced to disk. With --torn, " +
+			"half of the write in progress reaches the disk.",
 		Examples: []string{"crash n1", "crash leader", "crash n1 --torn"}, args: []kind{aProcess}, flags: []string{"--torn"},
 	}, {
 		Name: "restart", Category: Processes,
 		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster]",
-		Help: "Starts a member that is down: from its data directory, as whoever that belongs to; with an empty one as a " +
-			"new member, or as a founder " +
-			"(--initial-cluster-state new); or as a cluster of its own (--force-new-cluster).",
+		Help: "Starts a stopped member with the identity stored in its data directory. If the directory is empty, the " +
+			"member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. Use " +
+			"--force-new-cluster to start it as a single-member cluster.",
 		Examples: []string{"restart n1", "restart n3 --data-dir n3.etcd", "restart n3 --initial-cluster-state existing",
 			"restart n1 --force-new-cluster"},
 		args: []kind{aProcess}, flags: []string{"--data-dir", "--initial-cluster-state", "--force-new-cluster"},
 	}, {
 		Name: "wipe", Category: Processes, Usage: "wipe MEMBER [--data-dir DIR]",
-		Help:     "Empties the data directory of a member that is down.",
+		Help:     "Erases a stopped member's data directory.",
 		Examples: []string{"wipe n3", "wipe n3 --data-dir n3.etcd"}, args: []kind{aMember}, flags: []string{"--data-dir"},
 	}, {
 		Name: "corrupt", Category: Processes, Usage: "corrupt MEMBER KEY VALUE, or corrupt FILE",
-		Help: "Gives a key another value in one member's database, as a fault of its disk; or damages a file that " +
-			"snapshot save has written.",
+		Help: "Simulates disk corruption by changing a key's value in one member's database, or by damaging a snapshot " +
+			"file.",
 		Examples: []string{"corrupt n2 /pods/pod1 damaged", "corrupt backup.db"}, args: []kind{aMember, aKey, aText},
 	}, {
 		Name: "pause", Category: Processes, Usage: "pause MEMBER|CLIENT",
-		Help:     "Freezes a member or a client: it handles nothing, and what reaches it waits.",
+		Help:     "Pauses a member or client. Incoming messages queue up until it resumes.",
 		Examples: []string{"pause n2", "pause leader", "pause c1"}, args: []kind{aPlace},
 	}, {
 		Name: "resume", Category: Processes, Usage: "resume MEMBER|CLIENT",
-		Help:     "Lets a paused member or client go on.",
+		Help:     "Resumes a paused member or client.",
 		Examples: []string{"resume n2"}, args: []kind{aPlace},
 	}, {
 		Name: "timeout", Category: Processes, Usage: "timeout MEMBER",
-		Help:     "Lets a member's election timer run out now.",
+		Help:     "Makes a member's election timeout expire immediately.",
 		Examples: []string{"timeout n2"}, args: []kind{aMember},
 	}, {
 		Name: "disk", Category: Processes, Usage: "disk MEMBER ok|slow N|stall|full",
-		Help:     "Makes a member's disk slow, or stop, or full, or well again.",
+		Help:     "Slows down, stalls or fills a member's disk, or restores it to normal.",
 		Examples: []string{"disk n1 slow 20", "disk n1 stall", "disk n1 full", "disk n1 ok"}, args: []kind{aMember, aDisk},
 	}, {
 		Name: "drift", Category: Processes, Usage: "drift MEMBER PERCENT",
@@ -314,53 +315,53 @@ var verbs = [...]Verb{
 		Examples: []string{"drift n2 +20%", "drift n2 -10%", "drift n2 0%"}, args: []kind{aMember, aText},
 	}, {
 		Name: "split", Category: Network, Usage: "split NAMES | NAMES [| NAMES …]",
-		Help:     "Cuts the network into groups; only parts of the same group reach each other.",
+		Help:     "Partitions the network into groups that cannot reach each other.",
 		Examples: []string{"split n1 | n2,n3", "split n1,c1 | n2,n3,c2"}, args: []kind{aGroups},
 	}, {
 		Name: "cut", Category: Network, Usage: "cut FROM > TO, or cut A - B",
-		Help:     "Stops messages from one part to another (>) or in both directions (-).",
+		Help:     "Blocks messages between two hosts, in one direction (>) or both (-).",
 		Examples: []string{"cut n1 > n2", "cut n1 - n2"}, args: []kind{aPlace, aArrow, aPlace},
 	}, {
 		Name: "mend", Category: Network, Usage: "mend FROM > TO, or mend A - B",
-		Help:     "Lets messages through again that a cut stops.",
+		Help:     "Restores a link that was blocked with cut.",
 		Examples: []string{"mend n1 > n2", "mend n1 - n2"}, args: []kind{aPlace, aArrow, aPlace},
 	}, {
 		Name: "latency", Category: Network, Usage: "latency FROM > TO TIME|default, or latency A - B TIME|default",
-		Help: "Sets how long messages take from one part to another (>) or in both directions (-); default: as long as " +
-			"without it.",
+		Help: "Sets the latency between two hosts, in one direction (>) or both (-). Use default to restore the normal " +
+			"latency.",
 		Examples: []string{"latency n1 > n2 80ms", "latency n1 - n2 default", "latency a1 - c2 200ms"},
 		args:     []kind{aPlace, aArrow, aPlace, aLatency},
 	}, {
 		Name: "heal", Category: Network, Usage: "heal",
-		Help:     "Undoes every split and every cut.",
+		Help:     "Heals all partitions and restores all cut links.",
 		Examples: []string{"heal"},
 	}, {
 		Name: "drop", Category: Messages, Usage: "drop MESSAGE",
-		Help:     "Loses a message that is on its way.",
+		Help:     "Drops an in-flight message.",
 		Examples: []string{"drop m17", "drop append-answer n2 > n1"}, args: []kind{aMessage},
 	}, {
 		Name: "delay", Category: Messages, Usage: "delay MESSAGE TIME",
-		Help:     "Makes a message that is on its way arrive later.",
+		Help:     "Delays an in-flight message.",
 		Examples: []string{"delay m17 50ms", "delay vote n1 > n3 1s"}, args: []kind{aMessage, aText},
 	}, {
 		Name: "duplicate", Category: Messages, Usage: "duplicate MESSAGE",
-		Help:     "Makes a message that is on its way arrive twice.",
+		Help:     "Duplicates an in-flight message, so that it arrives twice.",
 		Examples: []string{"duplicate m17"}, args: []kind{aMessage},
 	}, {
 		Name: "deliver", Category: Messages, Usage: "deliver MESSAGE",
-		Help:     "Makes a message arrive now, whether it was on its way or held.",
+		Help:     "Delivers an in-flight or held message immediately.",
 		Examples: []string{"deliver m17"}, args: []kind{aMessage},
 	}, {
 		Name: "hold", Category: Messages, Usage: "hold MESSAGE",
-		Help:     "Keeps a message on its way until it is delivered or dropped by hand.",
+		Help:     "Holds an in-flight message until you deliver or drop it.",
 		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
 			"[--consistency l|s] " +
 			"[--auto-sync TIME] [--client c1] [--endpoint n2], or load off [--client c1]",
-		Help: "Makes a client ask without end: at a steady rate, with a number of requests always under way (--clients), " +
-			"or both; or ends that.",
+		Help: "Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent requests " +
+			"(--clients), or both. Use load off to stop it.",
 		Examples: []string{"load 1000/s", "load --clients 25", "load 150/s --clients 50 --key-size 256 --val-size 1024",
 			"load 500/s --key-space-size 1000 --hot 10% --reads 70% --consistency s --client c2", "load 100/s --auto-sync 30s",
 			"load off"},
@@ -370,96 +371,96 @@ var verbs = [...]Verb{
 			"--endpoint"},
 	}, {
 		Name: "compactor start", Category: Workload, Usage: "compactor start [--interval TIME] [--client c1]",
-		Help: "Lets a client drop history at an interval, as a Kubernetes API server does; of several clients one " +
-			"does it each time.",
+		Help: "Starts periodic compaction from a client, as the Kubernetes API server does. If several clients run a " +
+			"compactor, only one compacts in each interval.",
 		Examples: []string{"compactor start", "compactor start --interval 60s --client c2"},
 		flags:    []string{"--interval", "--client"},
 	}, {
 		Name: "compactor stop", Category: Workload, Usage: "compactor stop [--client c1]",
-		Help:     "Ends that.",
+		Help:     "Stops a client's periodic compaction.",
 		Examples: []string{"compactor stop", "compactor stop --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "apiserver add", Category: Kubernetes,
 		Usage: "apiserver add [--endpoint n2 | --etcd-servers n1,n2,n3] [--feature-gates " + skipFallback + "]",
-		Help: "Starts a Kubernetes API server, a1 to a3, that keeps its objects in etcd: at the member beside it, at " +
-			"another one, or at several in turn. It can be crashed, restarted, paused and cut off as a member can.",
+		Help: "Starts a Kubernetes API server (a1 to a3) that stores its objects in etcd, using its local member, " +
+			"another member, or several in round-robin order. You can crash, restart, pause and isolate it like a member.",
 		Examples: []string{"apiserver add", "apiserver add --endpoint n2", "apiserver add --etcd-servers n1,n2,n3"},
 		flags:    []string{"--endpoint", "--etcd-servers", "--feature-gates"},
 	}, {
 		Name: "informer add", Category: Kubernetes,
 		Usage: "informer add RESOURCE [--namespace NAME] [--count N] [--list-first] [--server a1] " +
 			"[--client c1]",
-		Help: "Lets a client follow all objects of a resource, as controllers and kubelets do: with a list and a watch, " +
-			"and all that client-go does when these end; --count: as so many programs that do the same; --list-first: with a " +
-			"list at the beginning, as before client-go 1.35.",
+		Help: "Starts an informer that lists and watches a resource, as controllers and kubelets do, and retries and " +
+			"relists like client-go. Use --count to simulate many identical informers. Use --list-first to start with a " +
+			"list request, as client-go did before 1.35.",
 		Examples: []string{"informer add pods", "informer add pods --count 1000 --server a2 --client c2",
 			"informer add configmaps --namespace default"},
 		args: []kind{aResource}, flags: []string{"--namespace", "--count", "--list-first", "--server", "--client"},
 	}, {
 		Name: "informer remove", Category: Kubernetes, Usage: "informer remove [NUMBER] [--client c1]",
-		Help:     "Ends one of a client's informers, which count from 1, or all of them.",
+		Help:     "Stops one of a client's informers (numbered from 1), or all of them.",
 		Examples: []string{"informer remove", "informer remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "informer pause", Category: Kubernetes, Usage: "informer pause [NUMBER] [--client c1]",
-		Help:     "Freezes informers: they read nothing of what the API server sends.",
+		Help:     "Pauses a client's informers, so that they stop reading from the API server.",
 		Examples: []string{"informer pause", "informer pause 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "informer resume", Category: Kubernetes, Usage: "informer resume [NUMBER] [--client c1]",
-		Help:     "Lets them go on.",
+		Help:     "Resumes a client's paused informers.",
 		Examples: []string{"informer resume", "informer resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller add", Category: Kubernetes,
 		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect] [--server a1] [--client c1]",
-		Help: "Starts a program that makes a cluster live: Deployments become pods, pods get a node, pods run there; " +
-			"--elect: of several alike only the one works that holds a Lease.",
+		Help: "Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler assigns " +
+			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active.",
 		Examples: []string{"controller add controller-manager", "controller add scheduler --elect --client c2",
 			"controller add kubelet --nodes node1"},
 		args: []kind{aController}, flags: []string{"--nodes", "--elect", "--server", "--client"},
 	}, {
 		Name: "controller remove", Category: Kubernetes, Usage: "controller remove [NUMBER] [--client c1]",
-		Help:     "Ends one of a client's controllers, which count from 1, or all of them.",
+		Help:     "Stops one of a client's controllers (numbered from 1), or all of them.",
 		Examples: []string{"controller remove", "controller remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller pause", Category: Kubernetes, Usage: "controller pause [NUMBER] [--client c1]",
-		Help:     "Freezes controllers: they do not notice that time passes.",
+		Help:     "Pauses a client's controllers, which do not notice that time has passed.",
 		Examples: []string{"controller pause", "controller pause 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller resume", Category: Kubernetes, Usage: "controller resume [NUMBER] [--client c1]",
-		Help:     "Lets them go on.",
+		Help:     "Resumes a client's paused controllers.",
 		Examples: []string{"controller resume", "controller resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "requests add", Category: Kubernetes,
 		Usage: "requests add get|list|create|update|delete RESOURCE N/s [--size N] [--resource-version N] [--server a1] " +
 			"[--client c1]",
-		Help: "Lets a client ask an API server so often, as that many programs do which ask once a second and wait for the " +
-			"answer. Each has an object of its own, with --size bytes in it. --resource-version 0: gets and lists are " +
-			"answered from the API server's cache as it is.",
+		Help: "Generates load on an API server by simulating N callers that each send one request per second and wait " +
+			"for the response. Each caller has its own object, holding --size bytes of data. With --resource-version 0, " +
+			"gets and lists are served from the watch cache and may be stale.",
 		Examples: []string{"requests add list pods 20/s", "requests add list pods 20/s --resource-version 0 --server a2",
 			"requests add update leases 100/s --client c2", "requests add create configmaps 50/s --size 10000"},
 		args: []kind{aVerb, aResource, aRate}, flags: []string{"--size", "--resource-version", "--server", "--client"},
 	}, {
 		Name: "requests remove", Category: Kubernetes, Usage: "requests remove [NUMBER] [--client c1]",
-		Help:     "Ends one of a client's loads of requests, which count from 1, or all of them. Its objects stay.",
+		Help:     "Stops one of a client's request workloads (numbered from 1), or all of them. The objects are kept.",
 		Examples: []string{"requests remove", "requests remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "config", Category: Scripting, Usage: "config KEY=VALUE …",
-		Help:     "Says what the run is made of; only as the first line.",
+		Help:     "Configures the run. It must be the first line of the script.",
 		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
 	}, {
 		Name: "run", Category: Scripting,
 		Usage: "run TIME, or run until leader|quiet|done|mark KIND|EXPR [for TIME] [within TIME]",
-		Help:  "Lets time pass, for a span or until something holds.",
+		Help:  "Advances simulated time by a duration, or until a condition is true.",
 		Examples: []string{"run 300ms", "run until leader within 5s", "run until n2.commit == 4 within 2s",
 			"run until done", "run until mark election", "run until leaders == 0 for 20s within 60s"},
 	}, {
 		Name: "expect", Category: Scripting, Usage: "expect EXPR [for TIME], or expect error TEXT from COMMAND",
-		Help: "Checks facts of the world; the script fails if one does not hold.",
+		Help: "Asserts that a condition is true or that a command is rejected, and fails the script otherwise.",
 		Examples: []string{"expect leaders == 1 and term >= 2", "expect value /pods/pod1 == data1",
 			`expect c1.output contains "is healthy"`, "expect leader == n2 or not n1.value a == n2.value a",
 			"expect leader == n1 for 20s", `expect error "is running" from restart n1`},
 	}, {
 		Name: "at", Category: Scripting, Usage: "at TIME COMMAND",
-		Help:     "Carries out a command at an instant of the run.",
+		Help:     "Runs a command at the given simulated time.",
 		Examples: []string{"at 1.2s crash n1"},
 	},
 }

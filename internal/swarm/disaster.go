@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// Disasters, and the way back as docs/disaster.md has it: a database that was made to differ, a backup that is
+// Disasters, and the way back as docs/using.md has it: a database that was made to differ, a backup that is
 // restored, a quorum that is lost for good. A disaster is a list of jobs that are run between the commands of the
 // mix, which goes on meanwhile.
 

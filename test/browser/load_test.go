@@ -18,7 +18,7 @@ import (
 
 // TestMeasureLoad measures how long a visitor waits for the members on the stage, with a cold cache, over slow lines:
 // with the binary that wasmstrip makes and with one that is only joined. It is what wasmstrip earns its place by
-// (docs/adr/0005).
+// (ARCHITECTURE.md).
 func TestMeasureLoad(t *testing.T) {
 	lines := []*line{
 		{name: "10 Mbit/s and 40 ms", latency: 40 * time.Millisecond, rate: 10e6 / 8},

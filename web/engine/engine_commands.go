@@ -49,14 +49,14 @@ func (e *Engine) help(verb string) {
 			names = append(names, v.Name)
 		}
 		list()
-		e.printf(wire.LinePage, "kubectl: %s", strings.Join(script.KubectlCommands[:], " · "))
+		e.printf(wire.LinePage, "kubectl: %s", strings.Join(script.AllKubectlCommands(), " · "))
 		e.printf(wire.LinePage, "this console: %s", strings.Join(metaWords[:], " · "))
 		e.printf(wire.LineNote, "help put tells more of one. Tab completes, ↑ brings earlier lines, Ctrl+R looks among "+
 			"them, Esc leaves.")
 		return
 	}
 	if verb == "kubectl" {
-		e.printf(wire.LinePage, "kubectl %s …", strings.Join(script.KubectlCommands[:], "|"))
+		e.printf(wire.LinePage, "kubectl %s …", strings.Join(script.AllKubectlCommands(), "|"))
 		e.printf(wire.LinePage, "Asks a Kubernetes API server, as kubectl does: start one with apiserver add.")
 		e.printf(wire.LinePage, "  kubectl create configmap app --from-literal=color=blue")
 		e.printf(wire.LinePage, "  kubectl get pods -w")

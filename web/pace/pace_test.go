@@ -142,7 +142,7 @@ func elections(j *journal.Journal, from uint64) (n int) {
 	return n
 }
 
-// What the pace promises, over runs of each preset, sizes and seeds: the figures of docs/figures.md.
+// What the pace promises, over runs of each preset, sizes and seeds.
 func TestPromises(t *testing.T) {
 	for _, c := range []struct {
 		commands []string

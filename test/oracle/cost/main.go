@@ -1,7 +1,7 @@
 // Command cost measures what a write costs the processes of a real cluster: for clusters of several sizes on loopback
 // it lets clients write at the leader and prints how much processor time the leader and a follower took for each write.
 // Processor time, unlike writes per second, is nearly the same on a busy machine. core/world's model of cost is fitted
-// to it (docs/figures.md).
+// to it (docs/performance.md).
 //
 //	go run ./cost -members 1,3,5 -clients 100 -writes 20000 -rounds 3
 //
