@@ -16,6 +16,8 @@ export interface State {
   marks: { at: number; text: string }[];
   selected: string;
   link: string;
+  /** Whether the run replays differently from when it was recorded. */
+  differs: boolean;
 }
 
 /** Something that happened in the cluster. `number` is a term or a revision, depending on the event. */
@@ -44,6 +46,7 @@ export interface EtcdScopeEventMap {
   'etcdscope:select': CustomEvent<{ at: number; text: string }>;
   'etcdscope:linkchange': CustomEvent<{ at: number; text: string }>;
   'etcdscope:error': CustomEvent<{ text: string }>;
+  'etcdscope:differs': CustomEvent<ClusterEvent>;
   'etcdscope:resize': CustomEvent<{ height: number }>;
 }
 

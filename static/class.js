@@ -386,7 +386,8 @@
       return ['Class', wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
         note('Open a class, and everybody who joins it sees your run as you play it. They can explore on their own ' +
           'and come back, answer your questions, and send you their runs. Nobody needs an account.'),
-        el('div', { class: 'row' }, button('Open a class', open, { ...main, autofocus: true }), projector()), join,
+        el('div', { class: 'row', 'data-teacher-tools': true },
+          button('Open a class', open, { ...main, autofocus: true }), projector()), join,
         taught().length > 0 && [el('h3', null, 'Your classes'), el('ul', { class: 'sent' }, taught().map(earlier))],
         foot(button('Close', close))];
     }
@@ -399,8 +400,14 @@
     const forgetting = m => ['Forget this class?',
       el('p', null, 'This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
         'class or download its results.'),
-      foot(button('Forget', () => { memory.forget(m); dialog(...opening()); }, main),
-        button('Cancel', () => dialog(...opening()), { autofocus: true }))];
+      foot(button('Forget', () => {
+        if (me?.code === m.code) end('');
+        memory.forget(m);
+        seen.resumable = null;
+        show();
+        dialog(...opening());
+      }, main),
+      button('Cancel', () => dialog(...opening()), { autofocus: true }))];
 
     function qrCode(link) {
       const drawn = el('div', { class: 'drawn' });

@@ -180,6 +180,15 @@ func TestServeLosesNothing(t *testing.T) {
 			t.Errorf("the results are %q", rows)
 		}
 	}
+
+	teacher.Click("[data-a=class]")
+	teacher.ClickText("dialog[open] button", "Forget")
+	teacher.ClickText("dialog[open] button.primary", "Forget")
+	teacher.Reload()
+	teacher.awaitCluster()
+	if drive.Eval[bool](teacher.Page, `JSON.stringify([localStorage, sessionStorage]).includes('teacher')`) {
+		t.Error("the browser still has the teacher's key")
+	}
 }
 
 // TestServeTeacherReturns has the teacher come back in a new tab and on another device. Neither may replace the run
