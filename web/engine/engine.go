@@ -78,10 +78,13 @@ const frameInterval = 50 * time.Millisecond
 // view.Readable on.
 const chartInterval = 250 * time.Millisecond
 
+// newClock returns the clock that limits how long a tick computes. Tests replace it with a fake one.
+var newClock = func() func() time.Time { return time.Now }
+
 // New returns an engine with the run that a visitor sees first: time stands still just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
-	e := &Engine{panels: panels, now: time.Now, memory: memory{read: readUsage, gc: runtime.GC}}
+	e := &Engine{panels: panels, now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.play.speed, e.lens.Lesson = panels[0].ID, wire.Adaptive, lesson.Begin(lesson.FirstMinute)
 	e.lens.Course = &e.learns.Course
 	if err := e.begin(config.Default(), nil); err != nil {

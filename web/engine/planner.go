@@ -44,11 +44,15 @@ func (p *planner) begin(from string) *wire.Planned {
 // goOn simulates for a while.
 func (p *planner) goOn() *wire.Planned {
 	r := &wire.Planned{}
-	for from := time.Now(); p.simulation != nil && r.Percent < 100 && time.Since(from) < planSlice; {
+	now := newClock()
+	for from := now(); p.simulation != nil && r.Percent < 100; {
 		var err error
 		if r.Percent, err = p.simulation.Step(); err != nil {
 			r.Percent, r.Verdict, p.simulation = 100, err.Error(), nil
 			return r
+		}
+		if now().Sub(from) >= planSlice {
+			break
 		}
 	}
 	if r.Percent == 100 {

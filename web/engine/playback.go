@@ -188,12 +188,12 @@ func (e *Engine) carryOn() {
 		e.travel(false)
 	case toLesson:
 		e.dirty = true
-		for end := e.now().Add(workBudget); e.now().Before(end); {
-			if e.learns.prepare(e.run) {
-				showLesson(e)
-				break
+		for end := e.now().Add(workBudget); !e.learns.prepare(e.run); {
+			if !e.now().Before(end) {
+				return
 			}
 		}
+		showLesson(e)
 	}
 }
 

@@ -184,7 +184,7 @@ func TestALinkPlaysSlowlyEnough(t *testing.T) {
 	p.engine.now = func() time.Time { clock = clock.Add(workBudget); return clock } // it is opened in many slices
 	p.does(wire.Action{Kind: wire.Open, Text: "#v=1&members=3&a=2000000+put+a+1&t=4000000&play=1999000"})
 	p.waits()
-	p.engine.now = time.Now
+	p.engine.now = newClock()
 	for range 20 {
 		p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: 100_000})
 	}
