@@ -41,3 +41,23 @@ func TestAPageThatIsOlderThanAskedForIsRefused(t *testing.T) {
 	}
 	t.Errorf("the server sent %+v", out.Sends)
 }
+
+func TestAContinueTokenExcludesAResourceVersion(t *testing.T) {
+	for version, refused := range map[string]bool{"": false, "0": false, "7": true, "00": true, "latest": true} {
+		var o options
+		o.version, _ = parseVersion(version)
+		status := o.goOn(kubeapi.Pods, &kubeapi.Options{Continue: writeToken(5, "default/web"), ResourceVersion: version})
+		if (status != nil) != refused || refused && status.Code != 400 {
+			t.Errorf("version %q: got %+v", version, status)
+		}
+	}
+}
+
+func TestAnOverdueReadBreaksItsStream(t *testing.T) {
+	for verb, code := range map[kubeapi.Verb]int{kubeapi.Get: 0, kubeapi.List: 0, kubeapi.Create: 504} {
+		c := call{req: &kubeapi.Request{Verb: verb}}
+		if got := c.overdue(); got.Code != code || (got.Status.Message == "INTERNAL_ERROR") != (code == 0) {
+			t.Errorf("%v: got code %d and %+v", verb, got.Code, got.Status)
+		}
+	}
+}

@@ -76,6 +76,7 @@ func TestCommandsThatCannotApplyChangeNothing(t *testing.T) {
 		"n1 is not a client": script.Call{Call: api.Range{Key: "color"}, Flags: script.Flags{Client: "n1"}},
 		"c2 is not a member": script.Call{Call: api.Range{Key: "color"}, Flags: script.Flags{Endpoint: "c2"}},
 		"c1 is not a member": script.Crash{Member: "c1"},
+		"has no command":     struct{ script.Heal }{},
 	} {
 		wantRefusal(t, after(t, settled), command, want)
 	}

@@ -45,7 +45,7 @@ func TestTextFromOutsideIsCutShort(t *testing.T) {
 	}
 	strange, unknownPanel := lessonOf(t, "S4"), lessonOf(t, "S4")
 	strange.ID, strange.Logic = long, ""
-	unknownPanel.Logic = "panel " + long[:2*most] + "\n" + unknownPanel.Logic
+	unknownPanel.Logic += "\n-- panel --\n" + long[:2*most] + "\n"
 	for name, a := range map[string]wire.Action{
 		"selection":           {Kind: wire.Select, Text: "k" + long},
 		"panel":               {Kind: wire.Panel, Text: long},

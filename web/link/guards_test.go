@@ -5,11 +5,13 @@ import (
 	"compress/flate"
 	"encoding/base64"
 	"errors"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/vmihailenco/msgpack/v5"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -60,5 +62,29 @@ func TestASettingCannotAddKeysToALink(t *testing.T) {
 	}
 	if r, err := link.Decode(fragment, nil); err != nil || len(r.Config) != 1 || r.Config[0].Value != value {
 		t.Errorf("%s holds %v: %v", fragment, r.Config, err)
+	}
+}
+
+func TestAMissingListIsNamed(t *testing.T) {
+	_, err := link.Decode(packedLink(t, "", nil, []any{}, 0, "", "", ""), nil)
+	if err == nil || !strings.Contains(err.Error(), "the config is not where it should be") {
+		t.Errorf("got %v", err)
+	}
+}
+
+// Random text barely compresses, so Base64 pushes a run that is under the limit over it.
+func TestARunThatCompressesBadlyIsRefused(t *testing.T) {
+	const alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789!#%&()*+,-./:;<=>?@[]^_{|}~"
+	var run link.Run
+	random, text := rand.New(rand.NewPCG(1, 2)), make([]byte, 2000)
+	for range link.BytesMax / (len(text) + 50) {
+		for i := range text {
+			text[i] = alphabet[random.IntN(len(alphabet))]
+		}
+		run.Tape = append(run.Tape, link.Timed{Command: script.Elect{Name: "k", Proposal: "v" + string(text)}})
+	}
+	fragment, err := link.Encode(run)
+	if !errors.Is(err, link.ErrTooLarge) || !strings.Contains(err.Error(), "too long for a link") {
+		t.Errorf("got a link of %d bytes and the error %.200v", len(fragment), err)
 	}
 }
