@@ -252,7 +252,7 @@ func TestTheConsoleKnowsTheRun(t *testing.T) {
 		}
 	}
 	says("help", "keys and values: put · get")
-	says("help put", "Writes a value.")
+	says("help put", "Writes a value to a key.")
 	says("help facts", "n1.commit")
 	says("version", "etcd 3.6")
 	says("crash n1", "crash n1")
