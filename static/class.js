@@ -108,7 +108,7 @@
     { 'aria-pressed': String(seen.chosen === i), 'aria-disabled': !open && 'true' });
     return [el('h2', null, q.text), el('div', { class: 'options' }, q.options.map(option)),
       teacher && el('div', { class: 'row' },
-        !seen.shown && [el('span', { class: 'note' }, `${all} of ${seen.students} have answered`),
+        !seen.shown && [el('span', { class: 'note' }, `${all} of ${Math.max(all, seen.students)} have answered`),
           button('Show the answers', () => say('reveal'), main)],
         button('Take the question away', () => say('ask')))];
   }
@@ -127,21 +127,30 @@
     return me.explores ? 'You are on your own' : 'Following the teacher';
   }
 
-  // How far the page's last request has got. Nothing is called received before the server has stored it.
+  const queued = {
+    choose: 'Your answer is queued and will be sent when the connection is back.',
+    send: 'Your run is queued and will be sent when the connection is back.',
+    close: 'The class will end when the connection is back.',
+    other: 'Your change is queued and will be sent when the connection is back.',
+  };
+
+  // What has become of the page's requests. Nothing is called received while it is still in the outbox.
   function delivery(me, seen) {
-    const waiting = me?.outbox.at(-1)?.kind;
-    if (!waiting) return seen.outcome;
-    if (!seen.lost) return 'Sending…';
-    return { send: 'Your run is queued and will be sent when the connection is back.',
-      choose: 'Your answer is queued and will be sent when the connection is back.',
-    }[waiting] || 'Your change is queued and will be sent when the connection is back.';
+    if (!me) return [];
+    const waiting = me.outbox.map(request => request.kind);
+    const texts = [seen.outcome,
+      seen.question && seen.chosen !== undefined && !waiting.includes('choose') && 'Your answer is counted.',
+      me.delivered && !waiting.includes('send') && 'The teacher has your run.',
+      ...waiting.map(kind => seen.lost ? queued[kind] || queued.other : 'Sending…')];
+    return [...new Set(texts)].filter(Boolean).map(text => el('span', null, text));
   }
 
   // --- a page's part in a class
 
   window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV }) => {
     const name = 'etcdscope.class', wants = host.class;
-    // What a reload must not lose: { code, key, since, teacher, leads, ended, local, explores, room, outbox }.
+    // What a reload must not lose: { code, key, since, teacher, leads, ended, local, explores, room, outbox,
+    // delivered, dismissed }.
     // A teacher who returns on a new page does not lead at first: it follows the class's run until she changes it.
     let me = null;
     let seen = { runs: [] }; // what the room has said
@@ -163,7 +172,7 @@
         open: () => {
           clearTimeout(timer);
           outbox.setOnline(false);
-          seen = { ...seen, runs: [], polls: [] };
+          seen = { ...seen, runs: [], polls: [], entering: true };
           transmit({ kind: 'enter', key: me.key });
           if (me.leads) wants.lead(1);
         },
@@ -193,35 +202,39 @@
     function hear(data) {
       const a = wants.hear(data, me.teacher ? !me.leads : !me.explores);
       if (a.stored) {
-        const kind = outbox.settle(a.stored)?.kind;
-        if (kind === 'send') seen.outcome = 'The teacher has your run.';
-        if (kind === 'choose') seen.outcome = 'Your answer is counted.';
+        if (outbox.settle(a.stored)?.kind === 'send') me.delivered = true;
       } else if (!update(a)) return;
       if (seen.closed && !me.outbox.length) { // The end of the class is stored, and the results have arrived.
         me.ended = seen.ended = true;
-        stopLeading();
+        stopLeading(); // A page that follows is left to catch up with the class's run.
         disconnect();
       }
       keep();
       show();
     }
 
-    // Takes in the state of the room. Returns false if this page is no longer in the class.
+    // Takes in the state of the room. Returns false if the page has left it.
     function update(a) {
       const gone = a.code === 'no-class' && !a.rejected;
       if (gone || a.closed && !me.teacher) {
         const unconfirmed = !me.teacher && me.outbox.length > 0;
-        memory.forget(me);
-        me.since = 0;
+        me.dismissed = true; // The key stays: the class may come back from a backup.
         return end(unconfirmed ? 'The class ended before your answer or run was confirmed. Your run is still here.'
           : gone ? a.refused : 'The class is over. What you see is yours now.');
       }
       if (['version', 'full'].includes(a.code)) return end(a.refused);
       if (me.teacher && !a.teacher) return end('This teacher link is not valid. Copy the whole link and try again.');
-      if (a.code === 'not-whole') wants.lead(1);
+      if (me.leads && a.moved && !seen.entering) { // The teacher has moved to another device, so this one follows.
+        stopLeading();
+        keep();
+        connect();
+        return false;
+      }
+      if (a.code === 'not-whole') wants.lead(me.leads ? 1 : 0);
       else if (a.refused && a.code !== 'too-fast') { // The outbox resends what was too fast.
         // The room does not read the ID of a message that is too long. A student only sends what is in the outbox.
         const refused = outbox.settle(a.rejected || !me.teacher && me.outbox[0]?.id);
+        if (refused?.kind === 'send') me.delivered = false;
         seen.outcome = refused?.kind !== 'send' ? a.refused
           : 'Your run was not delivered: it is too long, or the class has no room for more. Use Share instead.';
       }
@@ -230,7 +243,8 @@
       if (a.asked !== seen.asked) {
         seen = { ...seen, question: null, chosen: undefined, outcome: a.asked && !a.refused ? '' : seen.outcome };
       }
-      seen = { ...seen, lost: false, ...a, runs: [...seen.runs, ...a.runs], question: a.question || seen.question };
+      seen = { ...seen, lost: false, entering: false, ...a, runs: [...seen.runs, ...a.runs],
+        question: a.question || seen.question };
       pause = 0;
       outbox.setOnline(true);
       return true;
@@ -244,7 +258,6 @@
     function stopLeading() {
       me.leads = false;
       wants.lead(0);
-      wants.leave();
     }
 
     // Stores the membership: for this tab, and once the room has accepted it, for the browser. Students of a class
@@ -272,6 +285,7 @@
     // Ends this page's part; why is what a person has to know.
     function end(why, clearAddress = true) {
       stopLeading();
+      wants.leave();
       line?.save?.();
       disconnect();
       keep(false);
@@ -388,6 +402,7 @@
           'and come back, answer your questions, and send you their runs. Nobody needs an account.'),
         el('div', { class: 'row', 'data-teacher-tools': true },
           button('Open a class', open, { ...main, autofocus: true }), projector()), join,
+        note('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.'),
         taught().length > 0 && [el('h3', null, 'Your classes'), el('ul', { class: 'sent' }, taught().map(earlier))],
         foot(button('Close', close))];
     }
@@ -415,15 +430,18 @@
       return drawn;
     }
 
+    const loopbackWarning = () => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(host.home).hostname) &&
+      el('p', { class: 'warn' }, 'Only this computer can open this link. To let phones join, restart the server with:',
+        ' ', el('code', null, 'etcdscope serve --classroom'));
+
     function invitation() {
       const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
-      const loopback = !me.local && /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(link).hostname);
       return [me.teacher ? 'Your class' : 'The class', el('p', { class: 'code' }, me.code), !me.local && qrCode(link),
         linkbox(link),
-        loopback && el('p', { class: 'warn' }, 'Only this computer can open this link. To let phones join, restart ' +
-          'the server with:', ' ', el('code', null, 'etcdscope serve --classroom')),
+        !me.local && loopbackWarning(),
         note(me.local ? 'No server here knows classes: this one is for other tabs and windows of this browser. It ' +
           'lasts as long as this page is open.' : 'Students open the link, or type the code under Class.'),
+        me.teacher && !me.local && note('Save the teacher link if you may need to continue on another device.'),
         me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
           !me.local && button('Teacher link', () => dialog(...teacherLink()))),
         foot(done(), me.teacher ? button('End the class', () => dialog(...ending()))
@@ -434,7 +452,8 @@
       const link = `${host.home}#class=${me.code}&key=${me.key}`;
       return ['Teacher link', el('p', null, 'Open this link on any device to continue as the teacher or to download ' +
         'the results. Anyone who has it can control the class, so keep it off the projector.'),
-      el('details', null, el('summary', null, 'Show the link'), qrCode(link), linkbox(link)), foot(done())];
+      el('details', null, el('summary', null, 'Show the link'), qrCode(link), linkbox(link)), loopbackWarning(),
+      foot(done())];
     }
 
     const ending = () => ['End the class?',

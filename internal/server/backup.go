@@ -39,7 +39,7 @@ func Backup(ctx context.Context, file, target string) error {
 // Copying a backup over the database is not enough: after a crash SQLite would apply the old -wal file to it.
 func Restore(ctx context.Context, file, backup string) (previous string, err error) {
 	if _, err := os.Stat(backup); err != nil {
-		return "", err
+		return "", fmt.Errorf("cannot read %s: %w", backup, errors.Unwrap(err))
 	}
 	lock, err := lockDatabase(file, false)
 	if err != nil {
@@ -83,7 +83,7 @@ func snapshot(ctx context.Context, file, target string) (err error) {
 		return fmt.Errorf("the database is damaged: %s", verdict)
 	}
 	if _, err := db.ExecContext(ctx, "SELECT id, run, made FROM runs LIMIT 0"); err != nil {
-		return err
+		return errors.New("the file has no table of shared runs")
 	}
 	if _, err := db.ExecContext(ctx, "VACUUM INTO ?", fileURI(target)); err != nil {
 		return err

@@ -147,6 +147,7 @@ func TestServeLosesNothing(t *testing.T) {
 	student.Type("dialog[open] [name=name]", "=1+1")
 	student.ClickText("dialog[open] button", "Send my run")
 	student.See(".class .delivery", "Your run is queued")
+	student.See(".class .delivery", "Your answer is queued")
 	student.Go("about:blank")
 	teacher.command("crash n2")
 	teacher.pause()
@@ -154,6 +155,7 @@ func TestServeLosesNothing(t *testing.T) {
 	server.start()
 	student = server.open(server.studentLink(), drive.Setting{Beside: student.Page})
 	student.See(".class .delivery", "The teacher has your run")
+	student.See(".class .delivery", "Your answer is counted")
 	student.becomes("n2", "down")
 	teacher.See(".class", "1 of 1 have answered")
 
@@ -229,9 +231,19 @@ func TestServeTeacherReturns(t *testing.T) {
 	student.becomes("n4", "down")
 	student.becomes("n5", "down")
 
-	student.Go("about:blank")
-	stranger := server.open(server.home+"c/AAAAA", drive.Setting{})
-	stranger.See(".class p", "There is no class")
+	// The device that was used last leads, and the other one follows it.
+	third.becomes("n4", "down")
+	third.command("crash n3")
+	third.pause()
+	other.becomes("n3", "down")
+
+	// A server without the class does not make the browser forget the key: a backup may bring the class back.
+	server.kill()
+	server.args = append(server.args, "--data", t.TempDir())
+	server.start()
+	other.See(".class p", "There is no class")
+	other.Click("[data-a=class]")
+	other.See("dialog[open] li", "Return to the class")
 }
 
 // TestServeLinksUseThePublicURL opens the page by the server's own address, as its operator might.

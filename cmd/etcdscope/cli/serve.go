@@ -52,7 +52,9 @@ func runServer(ctx context.Context, o *serveOptions, s Streams) (err error) {
 		return err
 	}
 	files, err := siteFiles(ctx, o, s)
-	if err != nil {
+	if ctx.Err() != nil {
+		return errors.New("interrupted before the simulator was built")
+	} else if err != nil {
 		return err
 	}
 	log := newLogger(o, s)
