@@ -92,7 +92,7 @@ func (l *learning) prepare(r *run.Run) bool {
 }
 
 // resume lets the run, on which the lesson's start has been carried out, go on as the person has left it, and returns
-// that run. If their run began otherwise, the lesson begins anew.
+// that run. If their run started differently, the lesson restarts.
 func (l *learning) resume(r *run.Run, here link.Run) (left link.Run, same bool) {
 	left, err := link.Decode(l.asked.Run, noScenario)
 	same = err == nil && slices.Equal(left.Config, here.Config) && len(left.Tape) >= len(here.Tape)

@@ -20,7 +20,7 @@ const (
 	idleStep  = 10 * time.Millisecond  // while no page animates
 )
 
-// clock is the time of all pages that one test has opened. It stands still between the test's calls, and moves in
+// clock is the time of all pages that one test has opened. It is paused between the test's calls, and moves in
 // steps when the test gives input, waits for a condition, or calls Advance. A wait checks its condition after every
 // step, so it cannot miss something that is shown only briefly, however slow the machine is.
 type clock struct {
