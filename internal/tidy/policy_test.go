@@ -20,6 +20,7 @@ const policy = `
 # The ground: rules, random streams, shared lists, protobuf, numbers as text. They know nothing of each other's users.
 core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/internal/logline < core/kube, core/workload
+core/internal/unsupported < core/...
 core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi
 # What marks are of: the observer makes them, the page draws them.
