@@ -18,6 +18,7 @@ type In struct {
 	Request uint64         // the number of the client's next call
 	Record  uint64         // of the journal: the number of the next
 	Cause   uint64         // of the journal: the record that what follows comes from
+	Cluster Cluster        // nil outside a world
 }
 
 // Given is a command with what its names mean now.

@@ -28,11 +28,19 @@ type Directory struct {
 // Shelved returns a directory that a machine does not use now; nil if it has none of that name.
 func (f *Files) Shelved(h sim.Host, name string) *Directory {
 	for i := range f.shelf {
-		if d := &f.shelf[i]; d.Host == h && d.Name == name {
+		if d := &f.shelf[i]; d.Host == h && script.SamePath(d.Name, name) {
 			return d
 		}
 	}
 	return nil
+}
+
+// Directories returns the absolute paths of the directories that no machine uses now.
+func (f *Files) Directories() (paths []string) {
+	for i := range f.shelf {
+		paths = append(paths, script.AbsolutePath("", f.shelf[i].Name))
+	}
+	return paths
 }
 
 // Shelve adds a directory, Unshelve takes one out.
@@ -41,7 +49,7 @@ func (f *Files) Shelve(d Directory) { f.shelf = append(f.shelf[:len(f.shelf):len
 func (f *Files) Unshelve(h sim.Host, name string) {
 	var kept []Directory
 	for _, d := range f.shelf {
-		if d.Host != h || d.Name != name {
+		if d.Host != h || !script.SamePath(d.Name, name) {
 			kept = append(kept, d)
 		}
 	}
@@ -59,7 +67,7 @@ func (f *Files) Rewrite(h sim.Host, name string, data etcd.Data) {
 // Backup returns the file of a name; nil if there is none.
 func (f *Files) Backup(name string) *Backup {
 	for i := range f.backups {
-		if f.backups[i].File == name {
+		if script.SamePath(f.backups[i].File, name) {
 			return &f.backups[i]
 		}
 	}
@@ -70,7 +78,7 @@ func (f *Files) Backup(name string) *Backup {
 func (f *Files) KeepBackup(b Backup) {
 	kept := []Backup{b}
 	for _, old := range f.backups {
-		if old.File != b.File && len(kept) < backupsMost {
+		if !script.SamePath(old.File, b.File) && len(kept) < backupsMost {
 			kept = append(kept, old)
 		}
 	}
@@ -102,6 +110,7 @@ type restoring struct {
 // with the same flags, unless this machine has its directory already. Then a new cluster begins.
 func (f *Files) Restoration(c script.SnapshotRestore, from *Backup, h sim.Host) uint32 {
 	c.Name, c.DataDir, c.PeerURLs, c.Flags = "", "", "", script.Flags{}
+	c.File = from.File // however the line spells its path
 	r := &f.restoring
 	if r.command != c || r.at != from.At || r.made&h.Bit() != 0 {
 		*r = restoring{command: c, at: from.At, history: f.NewHistory()}

@@ -22,7 +22,7 @@ func (w *cluster) Directory(h sim.Host) string {
 // use lets a machine start from another directory. What lies under that name is taken; otherwise it is empty.
 func (w *cluster) use(h sim.Host, name string) {
 	old := w.Directory(h)
-	if name == old {
+	if script.SamePath(name, old) {
 		return
 	}
 	next := files.Directory{Data: etcd.EmptyData()}
@@ -50,7 +50,7 @@ func (w *cluster) use(h sim.Host, name string) {
 func (w *cluster) commandWipe(c script.Wipe) error {
 	return w.toMember(c, c.Member, w.mayWipe(c), func(h sim.Host, m *etcd.Member) {
 		name := c.DataDir
-		if name == "" || name == w.Directory(h) {
+		if name == "" || script.SamePath(name, w.Directory(h)) {
 			name = w.Directory(h)
 			m.Directory().Swap(etcd.EmptyData())
 			w.observer.DirectoryReplaced(h, observer.Directory{})
@@ -62,7 +62,7 @@ func (w *cluster) commandWipe(c script.Wipe) error {
 
 func (w *cluster) mayWipe(c script.Wipe) func(sim.Host, *etcd.Member) string {
 	return func(h sim.Host, m *etcd.Member) string {
-		used := c.DataDir == "" || c.DataDir == w.Directory(h)
+		used := c.DataDir == "" || script.SamePath(c.DataDir, w.Directory(h))
 		if used && (m.Up() || w.machine(h).up != 0) {
 			return "is running: its directory is in use"
 		}

@@ -23,7 +23,7 @@ func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
 		var found *etcd.Data
 		if s := w.files.Shelved(at, name); s != nil {
 			found = &s.Data
-		} else if name == w.Directory(at) && !m.Directory().Empty() {
+		} else if script.SamePath(name, w.Directory(at)) && !m.Directory().Empty() {
 			found = m.Directory()
 		}
 		switch {
@@ -93,7 +93,7 @@ func (w *World) etcdutl(c script.Command, by script.Name, dir string, do func(si
 
 // exchange puts other contents into a directory of a machine.
 func (w *cluster) exchange(h sim.Host, name string, data etcd.Data) {
-	if name == w.Directory(h) {
+	if script.SamePath(name, w.Directory(h)) {
 		w.member(h).Directory().Swap(data)
 		return
 	}

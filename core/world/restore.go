@@ -66,19 +66,20 @@ func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding) string {
 
 // occupied reports whether a machine has something in a directory.
 func (w *cluster) occupied(h sim.Host, dir string) bool {
-	return (dir == w.Directory(h) && !w.member(h).Directory().Empty()) || w.files.Shelved(h, dir) != nil
+	return (script.SamePath(dir, w.Directory(h)) && !w.member(h).Directory().Empty()) ||
+		w.files.Shelved(h, dir) != nil
 }
 
 // litter leaves a directory with what a restore that was broken off has copied.
 func (w *cluster) litter(h sim.Host, dir string) {
-	if dir != w.Directory(h) {
+	if !script.SamePath(dir, w.Directory(h)) {
 		w.files.Shelve(files.Directory{Host: h, Name: dir, Data: etcd.EmptyData()})
 	}
 }
 
 // place puts a directory on a machine's disk.
 func (w *cluster) place(h sim.Host, dir string, data etcd.Data) {
-	if dir != w.Directory(h) {
+	if !script.SamePath(dir, w.Directory(h)) {
 		w.files.Shelve(files.Directory{Host: h, Name: dir, Data: data})
 		return
 	}

@@ -48,6 +48,9 @@ func (w *cluster) endpoints(from sim.Host, f script.Flags) (to []client.Endpoint
 	}
 	for i, name := range names {
 		e := w.client(from).Nearby()
+		if name == "" {
+			name = f.Endpoint // inside a member's container, localhost is that member
+		}
 		if name != "" {
 			if e.Host, err = w.Host(name); err != nil {
 				return nil, err

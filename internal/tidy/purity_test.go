@@ -33,6 +33,18 @@ var banned = []struct{ pattern, instead string }{
 var purity = []func(*room) []finding{checkBannedImports, checkPorcupine, checkConcurrency, checkFloats, checkMaps,
 	checkVariables}
 
+// exceptions lists the packages whose job needs something that the core otherwise bans. Their results must still be the
+// same on every machine, which their own tests and the golden runs in Node check.
+var exceptions = map[string]struct {
+	imports  []string
+	floats   bool // one operation at a time, so that the compiler cannot fuse them
+	channels bool
+}{
+	// jq's and awk's numbers are floats. gojq counts steps through a context, and reflect walks its syntax tree.
+	"core/internal/jq":  {[]string{"github.com/itchyny/gojq", "context", "reflect"}, true, true},
+	"core/internal/awk": {floats: true},
+}
+
 func TestCoreIsPure(t *testing.T) {
 	for _, r := range typedRooms(t) {
 		for _, rule := range purity {
@@ -49,7 +61,7 @@ func checkBannedImports(r *room) []finding {
 	for _, f := range r.sources() {
 		for i, name := range importsOf(f) {
 			for _, b := range banned {
-				if matches([]string{b.pattern}, name) {
+				if matches([]string{b.pattern}, name) && !matches(exceptions[r.path].imports, name) {
 					found = append(found, r.finding(f.Imports[i], "the core does not import "+name+": "+b.instead))
 				}
 			}
@@ -65,7 +77,7 @@ func checkPorcupine(r *room) []finding {
 		for i, name := range importsOf(f) {
 			foreign := strings.Contains(strings.Split(name, "/")[0], ".") && !strings.HasPrefix(name, module)
 			home := f.path == "core/check/linearizable.go" && name == "github.com/anishathalye/porcupine"
-			if foreign && !home {
+			if foreign && !home && !matches(exceptions[r.path].imports, name) {
 				found = append(found, r.finding(f.Imports[i],
 					"the core does not import "+name+
 						": only core/check/linearizable.go imports porcupine, and nothing else comes from outside"))
@@ -85,7 +97,9 @@ func checkConcurrency(r *room) []finding {
 		case *ast.SelectStmt:
 			found = append(found, r.finding(n, "select statement"+instead))
 		case *ast.ChanType:
-			found = append(found, r.finding(n, "channel"+instead))
+			if !exceptions[r.path].channels {
+				found = append(found, r.finding(n, "channel"+instead))
+			}
 		case *ast.SendStmt:
 			found = append(found, r.finding(n, "send to a channel"+instead))
 		case *ast.UnaryExpr:
@@ -101,6 +115,9 @@ func checkConcurrency(r *room) []finding {
 // on one processor and not on another, and then the same run has two hashes.
 func checkFloats(r *room) []finding {
 	const instead = ": use integers (microseconds, parts per million)"
+	if exceptions[r.path].floats {
+		return nil
+	}
 	var found []finding
 	r.inspect(func(n ast.Node) {
 		e, ok := n.(ast.Expr)

@@ -1,0 +1,11 @@
+package console
+
+// Cluster is what a command can find out about the machines without sending a request.
+type Cluster interface {
+	// Running reports, for n1 onward, whether each member's process exists. A paused process does.
+	Running() []bool
+	// Backups returns the absolute paths of the saved snapshots.
+	Backups() []string
+	// DataDirs returns the absolute paths of the data directories that hold something.
+	DataDirs() []string
+}

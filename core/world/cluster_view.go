@@ -1,0 +1,34 @@
+package world
+
+import (
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+)
+
+// clusterView implements console.Cluster.
+type clusterView struct{ w *World }
+
+func (v clusterView) Running() []bool {
+	running := make([]bool, len(v.w.members))
+	for i, m := range v.w.members {
+		running[i] = m.Up()
+	}
+	return running
+}
+
+func (v clusterView) Backups() (paths []string) {
+	for _, b := range v.w.files.Backups() {
+		paths = append(paths, script.AbsolutePath("", b.File))
+	}
+	return paths
+}
+
+func (v clusterView) DataDirs() []string {
+	paths := v.w.files.Directories()
+	for i, m := range v.w.members {
+		if !m.Directory().Empty() {
+			paths = append(paths, script.AbsolutePath("", v.w.Directory(sim.Member(i+1))))
+		}
+	}
+	return paths
+}
