@@ -3,6 +3,7 @@ package console
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/ctl"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/kubectl"
@@ -22,6 +23,27 @@ type kubectlLine struct {
 	nowhere string   // why there is nobody to ask, in client-go's words; "": there is
 }
 
+// EtcdView shows the console the state of the etcd cluster, from which kubectl makes etcd's mirror pods.
+type EtcdView interface {
+	Members() []EtcdMember
+	HasQuorum() bool
+}
+
+// EtcdMember is the state of one etcd member.
+type EtcdMember = kubectl.EtcdMember
+
+// controlPlane returns the state of the control plane as a kubectl process sees it.
+func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
+	c := kubectl.ControlPlane{NoAPIServer: len(t.servers) == 0 && k.Server() == ""}
+	for _, p := range t.programs.list {
+		if controller, ok := p.does.(*Controller); ok && !p.paused() {
+			c.Scheduler = c.Scheduler || controller.Kind() == actors.Scheduler
+			c.ControllerManager = c.ControllerManager || controller.Kind() == actors.Manager
+		}
+	}
+	return c
+}
+
 // kubectl lets the client carry out a line of kubectl.
 func (t turn) kubectl(c script.Kubectl) {
 	p := &kubectlLine{Process: kubectl.New(c.Argv[1:], c.Stdin), process: t.begin(c, ctl.Options{})}
@@ -38,11 +60,15 @@ func (t turn) kubectl(c script.Kubectl) {
 	running{t}.begin(to, rest.Config{}, p)
 }
 
-func (k *kubectlLine) start(p *program, t turn, out *rest.Output) { k.take(p, t, k.Start(t.Now), out) }
+func (k *kubectlLine) start(p *program, t turn, out *rest.Output) {
+	k.Observe(t.controlPlane(k))
+	k.take(p, t, k.Start(t.Now), out)
+}
 
 func (k *kubectlLine) due(p *program, t turn, out *rest.Output) {
 	if k.wake != 0 && k.wake <= t.Now {
 		k.wake = 0
+		k.Observe(t.controlPlane(k))
 		k.take(p, t, k.Wake(t.Now), out)
 	}
 }
@@ -54,6 +80,7 @@ func (k *kubectlLine) outcome(p *program, t turn, o *rest.Outcome, out *rest.Out
 	if o.Call != k.call {
 		return
 	}
+	k.Observe(t.controlPlane(k))
 	switch f := o.Failure; {
 	case f != nil && f.Status != nil:
 		k.take(p, t, k.Answer(t.Now, &kubeapi.Response{Code: f.Status.Code, Status: f.Status}), out)

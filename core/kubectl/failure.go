@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
@@ -48,6 +49,13 @@ func addSource(verb, source string, err error) error {
 // finish ends the process with what has gone wrong, if anything has (cmdutil.CheckErr).
 func (p *Process) finish(errs ...error) {
 	errs = append(p.errs[:len(p.errs):len(p.errs)], errs...)
+	for _, err := range errs {
+		if refusal, ok := errors.AsType[*notSimulatedError](err); ok {
+			p.complain(refusal.Error() + "\n")
+			p.exit(unsupported.Exit)
+			return
+		}
+	}
 	switch len(errs) {
 	case 0:
 		p.exit(0)

@@ -19,6 +19,8 @@ type Process struct {
 	explicit  bool     // the line names the namespace
 	timeout   sim.Time // of each request; 0: none
 
+	controlPlane ControlPlane
+
 	now    sim.Time
 	next   step // what is done with what comes; nil: the process has ended
 	inputs uint64
@@ -184,23 +186,48 @@ func (p *Process) validates() string {
 // ask sends a request. What comes back is an answer, or why there is none.
 func (p *Process) ask(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
 	r.Timeout, r.Strict = p.timeout, p.validates() == "strict"
-	p.out.Request = &r
+	if t := (target{r.Resource, r.Namespace, r.Name}); r.Verb >= kubeapi.Create && p.isMirror(t) {
+		p.finish(errMirrorWrite(t))
+		return
+	}
 	p.next = func(p *Process, e event) {
-		if e.response != nil && p.validates() != "ignore" {
-			for _, text := range e.response.Warnings {
-				p.complain("Warning: " + text + "\n")
-			}
-		}
 		switch {
 		case e.failure != nil:
 			then(p, nil, e.failure)
-		case e.response == nil: // what was awaited before
-		case e.response.Code == 0:
-			then(p, nil, unreachable(e.response.Status.Message))
-		case e.response.Status != nil && !e.response.Status.Success:
-			then(p, nil, &statusError{status: e.response.Status, message: e.response.Status.Message})
-		default:
-			then(p, e.response, nil)
+		case e.response != nil: // anything else is left over from an earlier step
+			a := p.withMirrors(&r, e.response)
+			p.warn(a.Warnings)
+			if err := errorOf(a); err != nil {
+				then(p, nil, err)
+			} else {
+				then(p, a, nil)
+			}
 		}
 	}
+	if a := p.answerWithoutServer(&r); a != nil {
+		p.next(p, event{response: a})
+		return
+	}
+	p.out.Request = &r
+}
+
+// warn prints the API server's warnings.
+func (p *Process) warn(warnings []string) {
+	if p.validates() == "ignore" {
+		return
+	}
+	for _, text := range warnings {
+		p.complain("Warning: " + text + "\n")
+	}
+}
+
+// errorOf returns the error that a response stands for, or nil.
+func errorOf(a *kubeapi.Response) error {
+	switch {
+	case a.Code == 0:
+		return unreachable(a.Status.Message)
+	case a.Status != nil && !a.Status.Success:
+		return &statusError{status: a.Status, message: a.Status.Message}
+	}
+	return nil
 }

@@ -1,6 +1,8 @@
 package kubectl
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -15,6 +17,10 @@ func (p *Process) watch(list []target) {
 			return
 		}
 		f := all[0]
+		if slices.ContainsFunc(f.items, func(i item) bool { return p.isMirror(i.target) }) {
+			p.refuse("watching etcd's static pods", "To see their state now, run the same command without --watch.")
+			return
+		}
 		if !p.line.Bool("watch-only") && !begin(p, f) {
 			return
 		}

@@ -1,0 +1,180 @@
+package kubectl
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/cache"
+	"github.com/etcdscope/etcdscope/core/kube/strategy"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/rng"
+)
+
+// On a real cluster etcd runs as static pods, and each kubelet publishes a read-only mirror pod for its member. Here
+// kubectl adds the mirror pods to the API server's answers. They are never stored, so they cost no revisions and do not
+// affect runs that do not ask for them.
+
+// ControlPlane is the state of the control plane, which the simulated API server does not store.
+type ControlPlane struct {
+	Members           []EtcdMember
+	Quorum            bool // etcd can serve linearizable reads
+	NoAPIServer       bool // the run has none, so kubectl lists the mirror pods by itself
+	Scheduler         bool // one is running
+	ControllerManager bool // one is running
+}
+
+// EtcdMember is the state of one etcd member.
+type EtcdMember struct {
+	Name     string // n1
+	Running  bool
+	Ready    bool // it is running and not paused
+	Restarts int
+}
+
+// Observe tells the process the current state of the control plane. Call it before each input.
+func (p *Process) Observe(c ControlPlane) { p.controlPlane = c }
+
+// The namespaces in which kubeadm and OpenShift run etcd.
+const (
+	kubeadmNamespace   = "kube-system"
+	openShiftNamespace = "openshift-etcd"
+)
+
+func isEtcdNamespace(name string) bool { return name == kubeadmNamespace || name == openShiftNamespace }
+
+// isMirror reports whether a target names a mirror pod.
+func (p *Process) isMirror(t target) bool {
+	return t.resource == kubeapi.Pods && isEtcdNamespace(t.namespace) &&
+		slices.ContainsFunc(p.controlPlane.Members, func(m EtcdMember) bool { return t.name == "etcd-"+m.Name })
+}
+
+// errMirrorWrite refuses any change to a mirror pod.
+func errMirrorWrite(t target) error {
+	member := strings.TrimPrefix(t.name, "etcd-")
+	return notSimulated("changing the static pod "+t.name,
+		"To stop and start its member, run: crash "+member+", then: restart "+member)
+}
+
+// readsOnly reports whether the command never changes an object.
+func (p *Process) readsOnly() bool {
+	return slices.Contains([]string{"get", "describe", "wait", "rollout status"}, p.line.Name)
+}
+
+// watches reports whether the command is kubectl get --watch.
+func (p *Process) watches() bool {
+	return p.line.Name == "get" && (p.line.Bool("watch") || p.line.Bool("watch-only"))
+}
+
+// mirrors returns the mirror pods that a get or list request selects.
+func (p *Process) mirrors(r *kubeapi.Request) []*kubeapi.Object {
+	switch {
+	case r.Resource != kubeapi.Pods, r.Verb != kubeapi.Get && r.Verb != kubeapi.List:
+		return nil
+	case r.Namespace != "":
+		return p.mirrorsIn(r.Namespace, r)
+	case r.Labels == "" && (!p.readsOnly() || p.watches()):
+		return nil // watching or changing all pods is not aimed at etcd's, and must stay possible
+	}
+	if pods := p.mirrorsIn(kubeadmNamespace, r); len(pods) > 0 {
+		return pods
+	}
+	return p.mirrorsIn(openShiftNamespace, r)
+}
+
+func (p *Process) mirrorsIn(namespace string, r *kubeapi.Request) (pods []*kubeapi.Object) {
+	selector, err := cache.Select(kubeapi.Pods, namespace, "", r.Labels, r.Fields)
+	if err != nil || !isEtcdNamespace(namespace) {
+		return nil // the API server reports a bad selector
+	}
+	for _, m := range p.controlPlane.Members {
+		pod, err := kubeapi.ReadObject(kubeapi.Pods, mirrorPod(namespace, m).Sorted().Compact(), 1)
+		if err == nil && selector.Matches(pod) && (r.Name == "" || r.Name == pod.Name) {
+			pods = append(pods, pod)
+		}
+	}
+	return pods
+}
+
+// withMirrors adds the mirror pods to the answer to a request.
+func (p *Process) withMirrors(r *kubeapi.Request, a *kubeapi.Response) *kubeapi.Response {
+	pods := p.mirrors(r)
+	switch {
+	case len(pods) == 0:
+	case r.Verb == kubeapi.Get && a.Status != nil && a.Status.Reason == kubeapi.NotFound:
+		return &kubeapi.Response{Code: 200, Object: pods[0]}
+	case a.List != nil && a.List.Continue == "":
+		list := *a.List
+		list.Items = slices.Concat(list.Items, pods)
+		slices.SortStableFunc(list.Items, func(a, b *kubeapi.Object) int { return strings.Compare(a.Key(), b.Key()) })
+		return &kubeapi.Response{Code: a.Code, List: &list}
+	}
+	return a
+}
+
+// answerWithoutServer answers a request for etcd's pods in a run that has no API server, because runbooks list those
+// pods only to reach etcdctl. It returns nil for any other request.
+func (p *Process) answerWithoutServer(r *kubeapi.Request) *kubeapi.Response {
+	if !p.controlPlane.NoAPIServer || r.Resource != kubeapi.Pods || r.Verb != kubeapi.Get && r.Verb != kubeapi.List ||
+		r.Namespace != "" && !isEtcdNamespace(r.Namespace) {
+		return nil
+	}
+	var status *kubeapi.Status
+	switch _, err := cache.Select(kubeapi.Pods, r.Namespace, "", r.Labels, r.Fields); {
+	case err != nil:
+		status = strategy.BadRequest(err.Error())
+	case !p.controlPlane.Quorum:
+		status = strategy.Internal(api.ErrTimeout)
+	case r.Verb == kubeapi.Get:
+		status = strategy.NotFound(kubeapi.Pods, r.Name)
+	default:
+		return &kubeapi.Response{Code: 200, List: &kubeapi.ObjectList{Version: 1}}
+	}
+	return &kubeapi.Response{Code: status.Code, Status: status}
+}
+
+// mirrorPod describes one member. Members have no IP addresses here, so the pod's address is the member's name, which
+// etcdctl accepts in an endpoint.
+func mirrorPod(namespace string, m EtcdMember) json.Value {
+	labels, names := `{"component":"etcd","tier":"control-plane"}`, []string{"etcd"}
+	if namespace == openShiftNamespace {
+		labels, names = `{"app":"etcd","etcd":"true","k8s-app":"etcd"}`, []string{"etcdctl", "etcd"}
+	}
+	const image = "registry.k8s.io/etcd:3.6.16-0"
+	start := kubeapi.Timestamp(0)
+	var containers, statuses []string
+	for _, name := range names {
+		of := m
+		if name != "etcd" {
+			of = EtcdMember{Running: true, Ready: true} // a sidecar outlives the member
+		}
+		state := `{"waiting":{"reason":"CrashLoopBackOff"}}`
+		if of.Running {
+			state = json.Fill(`{"running":{"startedAt":$}}`, start)
+		}
+		containers = append(containers, json.Fill(`{"name":$,"image":$}`, name, image))
+		statuses = append(statuses, json.Fill(`{"name":$,"image":$,"imageID":"","ready":#,"started":#,"restartCount":#,`+
+			`"state":#}`, name, image, strconv.FormatBool(of.Ready), strconv.FormatBool(of.Running),
+			strconv.Itoa(of.Restarts), state))
+	}
+	ready := "False"
+	if m.Ready {
+		ready = "True"
+	}
+	conditions := json.Fill(`[{"type":"Initialized","status":"True"},{"type":"Ready","status":$},`+
+		`{"type":"ContainersReady","status":$},{"type":"PodScheduled","status":"True"}]`, ready, ready)
+	uids := rng.New(rng.Name(namespace), m.Name)
+	metadata := json.Fill(`{"name":$,"namespace":$,"uid":$,"creationTimestamp":$,"labels":#,`+
+		`"annotations":{"kubernetes.io/config.source":"file"},`+
+		`"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":$,"uid":$,"controller":true}]}`,
+		"etcd-"+m.Name, namespace, strategy.UID(&uids), start, labels, m.Name, strategy.UID(&uids))
+	spec := json.Fill(`{"nodeName":$,"hostNetwork":true,"priority":2000001000,"priorityClassName":"system-node-critical",`+
+		`"restartPolicy":"Always","containers":[#],"tolerations":[{"effect":"NoExecute","operator":"Exists"}]}`,
+		m.Name, strings.Join(containers, ","))
+	status := json.Fill(`{"phase":"Running","qosClass":"BestEffort","startTime":$,"hostIP":$,"podIP":$,`+
+		`"podIPs":[{"ip":$}],"conditions":#,"containerStatuses":[#]}`,
+		start, m.Name, m.Name, m.Name, conditions, strings.Join(statuses, ","))
+	return json.Filled(`{"apiVersion":"v1","kind":"Pod","metadata":#,"spec":#,"status":#}`, metadata, spec, status)
+}
