@@ -1,0 +1,41 @@
+package world
+
+import (
+	"github.com/etcdscope/etcdscope/core/console"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/sim"
+)
+
+// etcdView implements console.EtcdView. It only reads the world.
+type etcdView struct{ w *World }
+
+// Members returns the state of each member that has not been removed from the cluster.
+func (v etcdView) Members() (list []console.EtcdMember) {
+	for i, m := range v.w.Members() {
+		if !m.Removed() {
+			list = append(list, console.EtcdMember{Name: sim.Member(i + 1).String(), Running: m.Up(), Ready: responds(m),
+				Restarts: max(int(m.Incarnation())-1, 0)})
+		}
+	}
+	return list
+}
+
+// HasQuorum reports whether there is a leader that can exchange messages with a majority of the voters.
+func (v etcdView) HasQuorum() bool {
+	leader := v.w.Leader()
+	if leader == nil || !responds(leader) {
+		return false
+	}
+	members, network := v.w.Members(), v.w.Network()
+	from, voters, reached := leader.HostOf(leader.ID()), leader.Conf().Voters, 0
+	for _, id := range voters {
+		to := leader.HostOf(id)
+		if id == leader.ID() || to.IsMember() && to.Number() <= len(members) && responds(members[to.Number()-1]) &&
+			!network.Cut(from, to) && !network.Cut(to, from) {
+			reached++
+		}
+	}
+	return reached > len(voters)/2
+}
+
+func responds(m *etcd.Member) bool { return m.Up() && !m.Paused() }
