@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -17,7 +18,7 @@ func TestPicturesSayThatARunDiffers(t *testing.T) {
 	size, budget := scene.Size{W: 1200, H: 630}, still.Budget{Turns: 50_000, Bytes: 1 << 40}
 	var plain []byte
 	for _, c := range []struct{ fragment, want string }{
-		{"#v=1&m=0.1" + run, ""},
+		{"#v=1&m=" + version.Model + run, ""},
 		{"#v=1&m=0.1" + run + "&h=c33aee68", ""},
 		{"#v=1&m=0.0" + run + "&h=c33aee68", ""},
 		{"#v=1&m=0.1" + run + "&h=00000001", "This run differs"},

@@ -1,0 +1,37 @@
+package compat_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
+)
+
+// correctedRuns names the runs of model 0.1 that a correction in model 0.2 has changed, and the correction.
+var correctedRuns = map[string]string{}
+
+// TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the
+// current ledger, so an identical line there proves that the old run still goes as it did.
+func TestUncorrectedRunsKeepTheirHashes(t *testing.T) {
+	old, err := ledger.Read(ledgerPath(firstModel))
+	if err != nil {
+		t.Fatal(err)
+	}
+	current := currentModelState(t).recorded
+	for _, e := range old {
+		changed := !slices.ContainsFunc(current, func(c ledger.Entry) bool {
+			return c.Name == e.Name && c.Hashes == e.Hashes && c.Trail == e.Trail
+		})
+		if changed { // The script may have been edited since, so replay the run itself.
+			if changed, err = e.Changed(true); err != nil {
+				t.Fatalf("%s: %v", e.Name, err)
+			}
+		}
+		switch reason, corrected := correctedRuns[e.Name]; {
+		case changed && !corrected:
+			t.Errorf("the model 0.1 run of %s has changed, and correctedRuns names no correction for it", e.Name)
+		case corrected && !changed:
+			t.Errorf("the model 0.1 run of %s is unchanged; remove it from correctedRuns (%s)", e.Name, reason)
+		}
+	}
+}
