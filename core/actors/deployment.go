@@ -1,6 +1,8 @@
 package actors
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -44,6 +46,7 @@ type set struct {
 	*kubeapi.Object
 	is                                   json.Value
 	wants, has, ready, available, ending int // replicas: as its spec wants them, and as its status counts them
+	revision                             int
 }
 
 // rollout is what a plan for a Deployment goes by.
@@ -85,7 +88,7 @@ func (c *deployments) plan(v *view, key string) plan {
 		}
 		n, _ := strconv.Atoi(is.Get("metadata", "annotations", revision).Text)
 		r.revision = max(r.revision, n)
-		r.sets = append(r.sets, set{Object: o, is: is, wants: whole(is.Get("spec", "replicas")),
+		r.sets = append(r.sets, set{Object: o, is: is, revision: n, wants: whole(is.Get("spec", "replicas")),
 			has: whole(status.Get("replicas")), ready: whole(status.Get("readyReplicas")),
 			available: whole(status.Get("availableReplicas")), ending: whole(status.Get("terminatingReplicas"))})
 	}
@@ -115,6 +118,9 @@ func (r *rollout) total() (wants, available int) {
 
 // calls is the next step of the rollout.
 func (r *rollout) calls() []kubeapi.Request {
+	if r.paused() {
+		return r.scalePaused()
+	}
 	all, available := r.total()
 	old := all
 	if r.newest >= 0 {
@@ -127,10 +133,16 @@ func (r *rollout) calls() []kubeapi.Request {
 		return []kubeapi.Request{r.create(r.grown(0, all))}
 	}
 	s := &r.sets[r.newest]
+	if minReady := r.is.Get("spec", "minReadySeconds"); whole(minReady) != whole(s.is.Get("spec", "minReadySeconds")) {
+		return []kubeapi.Request{update(s.Object, s.is.With(minReady, "spec", "minReadySeconds"))}
+	}
 	if to := r.grown(s.wants, all); to != s.wants {
 		return []kubeapi.Request{scale(s, to)}
 	}
 	most := all - (r.wants - r.missing) - (s.wants - s.available)
+	if old == 0 && s.available == r.wants {
+		return r.trimHistory()
+	}
 	if old == 0 || most <= 0 {
 		return nil
 	}
@@ -142,6 +154,41 @@ func (r *rollout) calls() []kubeapi.Request {
 	}
 	unhealthy = min(unhealthy, most)
 	return r.shrink(unhealthy + max(min(available-(r.wants-r.missing), old-unhealthy), 0))
+}
+
+func (r *rollout) paused() bool { return r.is.Get("spec", "paused").Kind == json.IsTrue }
+
+// scalePaused follows spec.replicas without rolling anything out: it resizes the latest ReplicaSet that has replicas,
+// or else the latest of all.
+func (r *rollout) scalePaused() []kubeapi.Request {
+	if len(r.sets) == 0 {
+		return nil
+	}
+	s := slices.MaxFunc(r.sets, func(a, b set) int {
+		return cmp.Or(min(a.wants, 1)-min(b.wants, 1), a.revision-b.revision)
+	})
+	all, _ := r.total()
+	if all > s.wants && all >= r.wants && all <= r.wants+r.surge {
+		return nil // it was paused in the middle of a rollout
+	}
+	if to := max(s.wants+r.wants-all, 0); to != s.wants {
+		return []kubeapi.Request{scale(&s, to)}
+	}
+	return nil
+}
+
+// trimHistory deletes the oldest empty ReplicaSets beyond spec.revisionHistoryLimit.
+func (r *rollout) trimHistory() (calls []kubeapi.Request) {
+	old := slices.Delete(slices.Clone(r.sets), r.newest, r.newest+1)
+	slices.SortStableFunc(old, func(a, b set) int { return a.revision - b.revision })
+	keep := min(max(whole(r.is.Get("spec", "revisionHistoryLimit")), 0), len(old))
+	for _, s := range old[:len(old)-keep] {
+		if s.has == 0 && !s.Deleting {
+			calls = append(calls, kubeapi.Request{Verb: kubeapi.Delete, Resource: kubeapi.ReplicaSets,
+				Namespace: s.Namespace, Name: s.Name})
+		}
+	}
+	return calls
 }
 
 // oldRuns reports whether there are pods of old ReplicaSets, even if they are ending.
@@ -184,9 +231,13 @@ func (r *rollout) create(replicas int) kubeapi.Request {
 	hash := hashOf(bare(spec.Get("template")))
 	template := spec.Get("template").With(json.String(hash), "metadata", "labels", hashLabel)
 	selector := spec.Get("selector").With(json.String(hash), "matchLabels", hashLabel)
+	minReady := ""
+	if n := spec.Get("minReadySeconds"); whole(n) > 0 {
+		minReady = `"minReadySeconds":` + n.Text + ","
+	}
 	return kubeapi.Request{Verb: kubeapi.Create, Resource: kubeapi.ReplicaSets, Namespace: r.deployment.Namespace,
 		Body: json.Fill(`{"apiVersion":"apps/v1","kind":"ReplicaSet","metadata":{"name":$,"namespace":$,"labels":#,`+
-			`"annotations":{$:$},"ownerReferences":[#]},"spec":{"replicas":#,"selector":#,"template":#}}`,
+			`"annotations":{$:$},"ownerReferences":[#]},"spec":{`+minReady+`"replicas":#,"selector":#,"template":#}}`,
 			r.deployment.Name+"-"+hash, r.deployment.Namespace, template.Get("metadata", "labels").Compact(), revision,
 			strconv.Itoa(r.revision+1), reference(r.deployment), strconv.Itoa(replicas), selector.Compact(), template.Compact())}
 }
@@ -222,7 +273,9 @@ func (r *rollout) status(v *view) json.Value {
 		list = condition(list, v.now, "Available", "False", "MinimumReplicasUnavailable",
 			"Deployment does not have minimum availability.")
 	}
-	if r.newest >= 0 {
+	if r.paused() {
+		list = condition(list, v.now, "Progressing", "Unknown", "DeploymentPaused", "Deployment is paused")
+	} else if r.newest >= 0 {
 		name := `ReplicaSet "` + r.sets[r.newest].Name + `" `
 		if updated == r.wants && has == r.wants && available == r.wants {
 			list = condition(list, v.now, "Progressing", "True", "NewReplicaSetAvailable", name+"has successfully progressed.")

@@ -43,6 +43,7 @@ type plan struct {
 	calls []kubeapi.Request // all at once
 	slow  bool              // in batches of 1, 2, 4 … instead, and none behind a batch in which one has failed
 	last  *kubeapi.Request  // made whatever came of them
+	again sim.Time          // when the key is due again even if nothing changes; 0: never
 }
 
 // Queued is how the queue of a controller stands.
@@ -113,7 +114,11 @@ func (l *loop) work(v *view, c *rest.Client, out *rest.Output) {
 		if !ok {
 			return
 		}
-		l.jobs = append(l.jobs, job{key: key, plan: l.plan(v, key), batch: 1})
+		p := l.plan(v, key)
+		if p.again != 0 {
+			l.queue.Later(key, p.again)
+		}
+		l.jobs = append(l.jobs, job{key: key, plan: p, batch: 1})
 		l.advance(v, len(l.jobs)-1, c, out)
 	}
 }

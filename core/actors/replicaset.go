@@ -84,7 +84,9 @@ func (c *replicaSets) plan(v *view, key string) plan {
 		return plan{calls: claims}
 	}
 	var active []*kubeapi.Object
-	ready, terminating := 0, 0
+	var p plan
+	ready, available, terminating := 0, 0, 0
+	minReady := sim.Time(whole(is.Get("spec", "minReadySeconds"))) * sim.Second
 	for _, pod := range mine {
 		switch {
 		case pod.Phase == "Succeeded" || pod.Phase == "Failed":
@@ -93,18 +95,37 @@ func (c *replicaSets) plan(v *view, key string) plan {
 		default:
 			active = append(active, pod)
 			ready += int(rng.Bit(pod.Ready))
+			switch at := availableAt(v, pod, minReady); {
+			case !pod.Ready:
+			case at <= v.now:
+				available++
+			case p.again == 0 || at < p.again:
+				p.again = at
+			}
 		}
 	}
-	var p plan
 	if done := e == nil || e.created <= 0 && len(e.deleted) == 0 || v.now-e.since > expectation; done && !rs.Deleting {
 		c.manage(v.now, rs, is, active, &p)
 	}
 	status := counted(is.Get("status"), count{"replicas", len(active), true},
 		count{"fullyLabeledReplicas", len(active), false}, count{"readyReplicas", ready, false},
-		count{"availableReplicas", ready, false}, count{"terminatingReplicas", terminating, true},
+		count{"availableReplicas", available, false}, count{"terminatingReplicas", terminating, true},
 		count{"observedGeneration", whole(is.Get("metadata", "generation")), false})
 	p.last = writeStatus(rs, is, status)
 	return p
+}
+
+// availableAt returns when a pod of the index will have been ready for minReady.
+func availableAt(v *view, entry *kubeapi.Object, minReady sim.Time) sim.Time {
+	if minReady == 0 || !entry.Ready {
+		return 0
+	}
+	for _, c := range v.objects(kubeapi.Pods).Get(split(entry.Name)).JSON().Get("status", "conditions").List {
+		if since, ok := kubeapi.Instant(c.Get("lastTransitionTime").Text); ok && c.Get("type").Text == "Ready" {
+			return since + minReady
+		}
+	}
+	return 0
 }
 
 // manage creates what is missing or deletes what is too much.

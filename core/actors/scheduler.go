@@ -1,6 +1,9 @@
 package actors
 
 import (
+	"slices"
+	"strconv"
+
 	"github.com/etcdscope/etcdscope/core/informer"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -38,8 +41,18 @@ func (c *scheduler) plan(v *view, key string) plan {
 	if pod == nil || !unassigned(pod) || len(c.nodes) == 0 {
 		return plan{}
 	}
-	best := c.nodes[0]
-	for _, node := range c.nodes[1:] {
+	is := pod.JSON()
+	if name := is.Get("spec", "schedulerName").Text; name != "" && name != "default-scheduler" {
+		return plan{}
+	}
+	nodes := slices.DeleteFunc(slices.Clone(c.nodes), func(node string) bool {
+		return !selects(json.Object([]string{"matchLabels"}, is.Get("spec", "nodeSelector")), nodeLabels(node))
+	})
+	if len(nodes) == 0 {
+		return c.unschedulable(v, pod, is)
+	}
+	best := nodes[0]
+	for _, node := range nodes[1:] {
 		if c.pods.count(node) < c.pods.count(best) {
 			best = node
 		}
@@ -51,6 +64,25 @@ func (c *scheduler) plan(v *view, key string) plan {
 		`"target":{"kind":"Node","name":$}}`, pod.Name, pod.Namespace, pod.UID, best)
 	return plan{calls: []kubeapi.Request{{Verb: kubeapi.Create, Resource: kubeapi.Pods, Namespace: pod.Namespace,
 		Name: pod.Name, Sub: "binding", Body: body}}}
+}
+
+// nodeLabels returns the labels that a kubelet gives its node.
+func nodeLabels(node string) []kubeapi.Label {
+	return []kubeapi.Label{{Name: "kubernetes.io/arch", Value: "amd64"}, {Name: "kubernetes.io/hostname", Value: node},
+		{Name: "kubernetes.io/os", Value: "linux"}}
+}
+
+// unschedulable reports, once, that no node matches a pod's node selector.
+func (c *scheduler) unschedulable(v *view, pod *kubeapi.Object, is json.Value) plan {
+	if len(is.Get("status", "conditions").List) > 0 {
+		return plan{}
+	}
+	n := strconv.Itoa(len(c.nodes))
+	body := json.Fill(`{"status":{"conditions":[{"type":"PodScheduled","status":"False","reason":"Unschedulable",`+
+		`"message":$,"lastTransitionTime":$}]}}`,
+		"0/"+n+" nodes are available: "+n+" node(s) didn't match Pod's node affinity/selector.", kubeapi.Timestamp(v.now))
+	return plan{calls: []kubeapi.Request{{Verb: kubeapi.Patch, Resource: kubeapi.Pods, Namespace: pod.Namespace,
+		Name: pod.Name, Sub: "status", Body: body}}}
 }
 
 func (c *scheduler) failed(key string, _ *kubeapi.Request) { c.forget(key) }

@@ -49,6 +49,7 @@ const (
 	stepFetched               // update, delete: the object as it is
 	stepWritten               // update, delete: the transaction
 	stepHealthy               // whether etcd answers
+	stepDryCreate             // create, as a dry run: whether the object exists
 )
 
 // Answer is the outcome of a call to etcd: a Reply, or an error in etcd's words.

@@ -40,7 +40,7 @@ func (s *Server) admit(now sim.Time, c *call, a *Answer, out *Output) {
 func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 	v, err := json.Parse(c.req.Body)
 	if err != nil {
-		s.refuse(c, strategy.BadRequest("couldn't get version/kind; json parse error: "+err.Error()), out)
+		s.refuse(c, c.malformed(err), out)
 		return
 	}
 	var o *kubeapi.Object
@@ -59,7 +59,11 @@ func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 		return
 	}
 	o = c.managed(t, o)
-	c.write.next = o
+	c.write.next, c.warnings = o, append(c.warnings, strategy.Warnings(o)...)
+	if c.dry() {
+		s.call(c, stepDryCreate, rangeOne(o.Key()), out)
+		return
+	}
 	txn := compare(o.Key(), 0, api.Put{Key: o.Key(), Value: o.Text})
 	txn.Failure = nil
 	s.call(c, stepCreated, txn, out)

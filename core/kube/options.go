@@ -164,7 +164,7 @@ func readToken(token string, r kubeapi.Resource, namespace string) (from place, 
 	}
 	v, err := json.Parse(string(text))
 	if err != nil {
-		return from, 0, errors.New(bad + ": " + err.Error())
+		return from, 0, errors.New(bad + ": " + syntaxError(string(text), err))
 	}
 	version, _ = v.Get("rv").Number()
 	start := v.Get("start").Text

@@ -109,9 +109,13 @@ func (s *Server) serve(now sim.Time, c *call, out *Output) {
 		s.about(c, out)
 		return
 	}
-	if r := c.req.Resource; c.req.Sub == subScale && r != kubeapi.Deployments && r != kubeapi.ReplicaSets {
+	if !hasSubresource(c.req.Resource, c.req.Sub) {
 		s.refuse(c, &kubeapi.Status{Code: 404, Reason: kubeapi.NotFound,
 			Message: "the server could not find the requested resource"}, out)
+		return
+	}
+	if status := checkWriteOptions(c.req); status != nil {
+		s.refuse(c, status, out)
 		return
 	}
 	switch c.req.Verb {
@@ -151,6 +155,8 @@ func (s *Server) resume(now sim.Time, c *call, a *Answer, out *Output) {
 		s.admit(now, c, a, out)
 	case stepCreated:
 		s.created(c, a, out)
+	case stepDryCreate:
+		s.dryCreated(c, a, out)
 	case stepClash:
 		s.clash(c, a, out)
 	case stepDoomed:
@@ -160,7 +166,7 @@ func (s *Server) resume(now sim.Time, c *call, a *Answer, out *Output) {
 	case stepWritten:
 		s.written(now, c, a, out)
 	case stepHealthy:
-		s.respond(c, c.health(s.storages[1:], a.Err == ""), out)
+		s.respond(c, s.health(c, a.Err), out)
 	}
 }
 
@@ -254,7 +260,7 @@ func (s *Server) due(now sim.Time, out *Output) {
 		case c.wants != 0 && c.until <= now:
 			s.late(c, out)
 		case c.ends() <= now && c.step == stepHealthy:
-			s.respond(c, c.health(s.storages[1:], false), out)
+			s.respond(c, s.health(c, api.ErrDeadline), out)
 		case c.ends() <= now:
 			s.respond(c, c.overdue(), out)
 		}

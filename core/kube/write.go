@@ -1,10 +1,12 @@
 package kube
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/gojson"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -19,6 +21,22 @@ const (
 	subScale   = "scale"
 	subBinding = "binding"
 )
+
+// hasSubresource reports whether the server serves a subresource of a resource.
+func hasSubresource(r kubeapi.Resource, sub string) bool {
+	replicated := r == kubeapi.Deployments || r == kubeapi.ReplicaSets
+	switch sub {
+	case subStatus:
+		return replicated || r == kubeapi.Pods || r == kubeapi.Namespaces
+	case subScale:
+		return replicated
+	case subBinding:
+		return r == kubeapi.Pods
+	case "finalize":
+		return r == kubeapi.Namespaces
+	}
+	return sub == ""
+}
 
 // write is how far an update or a deletion is. Both are a transaction that holds only if the object is still as it was
 // when the new one was made of it. The first attempt goes by the cache: if that is stale it costs a read, never a wrong
@@ -60,7 +78,7 @@ func compare(key string, version int64, then api.Call) api.Txn {
 // modify begins an update, a patch, or a phase of a deletion.
 func (s *Server) modify(now sim.Time, c *call, p phase, out *Output) {
 	c.write.phase = p
-	if o := s.storages[c.req.Resource].cache.Objects().Get(c.req.Namespace, c.req.Name); o != nil {
+	if o := s.storages[c.req.Resource].cache.Objects().Get(c.req.Namespace, c.req.Name); o != nil && !c.dry() {
 		c.write.state, c.write.current = o, false
 		s.attempt(now, c, out)
 		return
@@ -102,13 +120,13 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 	case same:
 		s.stored(now, c, w.state, out)
 	case w.phase == removing:
-		s.call(c, stepWritten, compare(key, w.state.Version, api.DeleteRange{Key: key}), out)
+		s.commit(now, c, compare(key, w.state.Version, api.DeleteRange{Key: key}), out)
 	default:
 		version := int64(0)
 		if w.state != nil {
 			version = w.state.Version
 		}
-		s.call(c, stepWritten, compare(key, version, api.Put{Key: key, Value: w.next.Text}), out)
+		s.commit(now, c, compare(key, version, api.Put{Key: key, Value: w.next.Text}), out)
 	}
 }
 
@@ -209,7 +227,7 @@ func (c *call) managed(t strategy.Target, o *kubeapi.Object) *kubeapi.Object {
 func (c *call) wanted() (json.Value, *kubeapi.Status) {
 	body, err := json.Parse(c.req.Body)
 	if err != nil {
-		return body, strategy.BadRequest("couldn't get version/kind; json parse error: " + err.Error())
+		return body, c.malformed(err)
 	}
 	if c.req.Verb != kubeapi.Patch {
 		return body, nil
@@ -236,6 +254,24 @@ func (c *call) wanted() (json.Value, *kubeapi.Status) {
 		return strategy.Apply(old, body, &c.req.Patching)
 	}
 	return strategy.Strategic(old, body), nil
+}
+
+// malformed is the status of a request whose body is not JSON.
+func (c *call) malformed(err error) *kubeapi.Status {
+	why := syntaxError(c.req.Body, err)
+	switch {
+	case c.req.Verb != kubeapi.Patch:
+		return strategy.BadRequest("couldn't get version/kind; json parse error: " + why)
+	case c.req.PatchType == kubeapi.StrategicPatch:
+		return strategy.BadRequest("invalid JSON patch")
+	}
+	return strategy.BadRequest("error decoding patch: " + why)
+}
+
+// syntaxError returns Go's wording of the error that core/json found in a text.
+func syntaxError(text string, err error) string {
+	message, _ := gojson.Check(text)
+	return cmp.Or(message, err.Error())
 }
 
 // decode reads an object as Kubernetes' types have it.
@@ -307,7 +343,7 @@ func (s *Server) written(now sim.Time, c *call, a *Answer, out *Output) {
 	}
 	if w.phase == removing {
 		o := *w.state
-		if o.Version = a.Reply.Header.Revision; c.req.Verb != kubeapi.Delete {
+		if o.Version = a.Reply.Header.Revision; c.req.Verb != kubeapi.Delete || c.dry() && w.marked != nil {
 			o = *w.marked // who updates is sent what it has asked for
 		}
 		s.gone(c, &o, out)

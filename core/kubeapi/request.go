@@ -62,9 +62,13 @@ type Request struct {
 	Body string // JSON: the object of Create and Update, the patch of Patch
 	Patching
 	Deletion
-	Clients int // so many alike ask at the same instant and are answered alike; 0: one
-	Window  int // bytes of a watch that may be on their way unread; 0: 4 MiB, as with Go; below 0: it reads nothing
+	DryRun  string // DryRunAll: a write is validated but not stored
+	Clients int    // so many alike ask at the same instant and are answered alike; 0: one
+	Window  int    // bytes of a watch that may be on their way unread; 0: 4 MiB, as with Go; below 0: it reads nothing
 }
+
+// DryRunAll is the only valid value of Request.DryRun besides the empty one.
+const DryRunAll = "All"
 
 // PatchType says how the patch of a Patch is written.
 type PatchType uint8
@@ -228,6 +232,9 @@ func (r *Request) Fold(h uint64) uint64 {
 		o.SendInitialEvents, r.Body, r.Manager, r.Preconditions.UID, r.Preconditions.ResourceVersion, r.Grace,
 		r.Propagation} {
 		h = rng.Fold(h, rng.Name(s))
+	}
+	if r.DryRun != "" {
+		h = rng.Fold(h, rng.Name(r.DryRun))
 	}
 	return h
 }

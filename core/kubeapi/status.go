@@ -78,5 +78,8 @@ func (s *Status) JSON() json.Value {
 	if s.RetryAfter > 0 {
 		v = v.With(json.Int(int64(s.RetryAfter)), "details", "retryAfterSeconds")
 	}
+	if s.Success && s.Code == 200 {
+		return v // the answer to a deletion has no code
+	}
 	return v.With(json.Int(int64(s.Code)), "code")
 }

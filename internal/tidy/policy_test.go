@@ -46,6 +46,7 @@ core/json, core/kubeapi, core/sim   < core/actors, core/console
 core/sim                            < core/kubeapi
 core/mvcc, core/watch, core/reflector  < core/kube
 core/kube/...                       < core/kube/...
+core/internal/gojson, core/internal/quantity < core/kube/..., core/kubectl
 core/cobra, core/yaml               < core/kubectl
 core/api, core/kube/cache, core/kube/strategy < core/kubectl
 internal/kubetest, internal/recording  < core/kubectl

@@ -94,6 +94,7 @@ func checkPodSpec(spec json.Value, path string) causes {
 		if c.Get("image").Text == "" {
 			all = append(all, required(at+".image"))
 		}
+		all = append(all, checkResources(c.Get("resources"), at+".resources")...)
 	}
 	if policy := spec.Get("restartPolicy"); !slices.Contains([]string{"Always", "OnFailure", "Never"}, policy.Text) {
 		all = append(all, path+".restartPolicy: Unsupported value: "+policy.Compact()+
@@ -213,7 +214,32 @@ func checkReplicated(v json.Value) causes {
 		}
 	}
 	all = append(all, checkLabels(spec.Get("template", "metadata", "labels"), "spec.template.labels")...)
-	return append(all, checkPodSpec(spec.Get("template", "spec"), "spec.template.spec")...)
+	all = append(all, checkPodSpec(spec.Get("template", "spec"), "spec.template.spec")...)
+	if policy := spec.Get("template", "spec", "restartPolicy"); policy.Text != "Always" {
+		all = append(all, "spec.template.spec.restartPolicy: Unsupported value: "+policy.Compact()+
+			`: supported values: "Always"`)
+	}
+	return append(all, checkRollout(spec)...)
+}
+
+// checkRollout checks the fields that control how pods are replaced.
+func checkRollout(spec json.Value) (all causes) {
+	switch kind := spec.Get("strategy", "type"); kind.Text {
+	case "", "RollingUpdate":
+	case "Recreate":
+		if spec.Get("strategy", "rollingUpdate").Kind != json.IsNull {
+			all = append(all, "spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is 'Recreate'")
+		}
+	default:
+		all = append(all, `spec.strategy: Unsupported value: {"Type":`+kind.Compact()+
+			`,"RollingUpdate":null}: supported values: "Recreate", "RollingUpdate"`)
+	}
+	for _, name := range [...]string{"minReadySeconds", "revisionHistoryLimit"} {
+		if n := spec.Get(name); whole(n) < 0 {
+			all = append(all, invalid("spec."+name, n, "must be greater than or equal to 0"))
+		}
+	}
+	return all
 }
 
 func fixedSelector(v, old json.Value) causes {

@@ -22,7 +22,7 @@ func or(v, x json.Value, path ...string) json.Value {
 func text(s string) json.Value { return json.String(s) }
 
 func defaultPod(v json.Value) json.Value {
-	v = v.With(defaultPodSpec(v.Get("spec")), "spec")
+	v = v.With(defaultRequests(defaultPodSpec(v.Get("spec"))), "spec")
 	v = or(v, json.Bool(true), "spec", "enableServiceLinks")
 	v = or(v, json.Int(0), "spec", "priority")
 	v = or(v, text("PreemptLowerPriority"), "spec", "preemptionPolicy")

@@ -176,6 +176,13 @@ func Manage(t Target, old, o *kubeapi.Object, config json.Value, by *kubeapi.Pat
 		was = parse(old)
 	}
 	mine, lost := changes(v, was), changes(was, v)
+	if old == nil && t.Resource == kubeapi.Pods { // what admission adds has no manager
+		for _, name := range [...]string{"preemptionPolicy", "priority", "tolerations"} {
+			if !config.Get("spec").Has(name) {
+				mine = mine.Without("f:spec", "f:"+name)
+			}
+		}
+	}
 	if by.PatchType == kubeapi.Apply {
 		operation, mine = "Apply", changes(config, json.Value{})
 	}

@@ -103,11 +103,10 @@ func mergeList(list, patch json.Value, by string, order json.Value) json.Value {
 
 // Operations carries out a JSON patch (RFC 6902). An error says which operation does not apply.
 func Operations(v, patch json.Value) (json.Value, string) {
+	const maxCopied = 3 << 20
+	copied := 0
 	for _, op := range patch.List {
-		path := strings.Split(op.Get("path").Text, "/")[1:]
-		for i := range path {
-			path[i] = strings.NewReplacer("~1", "/", "~0", "~").Replace(path[i])
-		}
+		path := pointer(op.Get("path").Text)
 		at, found := find(v, path)
 		ok := true
 		switch name := op.Get("op").Text; name {
@@ -118,8 +117,20 @@ func Operations(v, patch json.Value) (json.Value, string) {
 				v, ok = place(v, path, op.Get("value"), false)
 			}
 		case "remove":
-			if ok = found; ok {
+			if ok = found && len(path) > 0; ok {
 				v = cut(v, path)
+			}
+		case "copy", "move":
+			from := pointer(op.Get("from").Text)
+			if at, ok = find(v, from); ok && name == "move" && len(from) > 0 {
+				v = cut(v, from)
+			}
+			if ok {
+				v, ok = place(v, path, at, true)
+			}
+			if copied += len(at.Compact()); copied > maxCopied {
+				return v, "Unable to complete the copy, the accumulated size increase of copy is " + strconv.Itoa(copied) +
+					", exceeding the limit " + strconv.Itoa(maxCopied)
 			}
 		case "test":
 			if ok = found && at.Equal(op.Get("value")); !ok {
@@ -134,6 +145,15 @@ func Operations(v, patch json.Value) (json.Value, string) {
 		}
 	}
 	return v, ""
+}
+
+// pointer splits a JSON pointer into the names on its path.
+func pointer(text string) []string {
+	path := strings.Split(text, "/")[1:]
+	for i := range path {
+		path[i] = strings.NewReplacer("~1", "/", "~0", "~").Replace(path[i])
+	}
+	return path
 }
 
 func find(v json.Value, path []string) (json.Value, bool) {

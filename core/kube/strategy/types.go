@@ -1,6 +1,8 @@
 package strategy
 
 import (
+	"cmp"
+	"encoding/base64"
 	"slices"
 	"strconv"
 	"strings"
@@ -172,6 +174,9 @@ type decoder struct {
 	wrong   string   // the first value of another kind than its field holds
 }
 
+// fail records an error, unless there already is one.
+func (d *decoder) fail(message string) { d.wrong = cmp.Or(d.wrong, message) }
+
 // value reads what a field holds. It is the field of a type, and has a path with places in lists and one without.
 func (d *decoder) value(v json.Value, holds, of, path, field string) json.Value {
 	kind := holds
@@ -181,7 +186,9 @@ func (d *decoder) value(v json.Value, holds, of, path, field string) json.Value 
 	fields := types[kind]
 	want := json.IsString
 	switch {
-	case kind != "" && strings.Contains("*tqo", kind) || v.Kind == json.IsNull:
+	case kind == "q":
+		return d.quantity(v, of == "ResourceRequirements")
+	case kind != "" && strings.Contains("*to", kind) || v.Kind == json.IsNull:
 		return v
 	case kind == "i", kind == "l":
 		want = json.IsNumber
@@ -202,6 +209,15 @@ func (d *decoder) value(v json.Value, holds, of, path, field string) json.Value 
 		return v
 	}
 	switch list := slices.Clone(v.List); {
+	case kind == "y":
+		if _, err := base64.StdEncoding.DecodeString(v.Text); err != nil {
+			d.fail(err.Error())
+		}
+	case want == json.IsNumber:
+		if n, ok := v.Number(); !ok || kind == "i" && n != int64(int32(n)) {
+			d.fail("json: cannot unmarshal number " + v.Text + " into Go struct field " + of + "." + field + " of type " +
+				goType(holds))
+		}
 	case kind == "-":
 		for i := range list {
 			list[i] = d.value(list[i], holds[1:], of, path+"["+strconv.Itoa(i)+"]", field)
