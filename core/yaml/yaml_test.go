@@ -3,6 +3,7 @@ package yaml_test
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/yaml"
@@ -16,7 +17,7 @@ func ExampleParse() {
 	}
 	fmt.Println(pod.Compact())
 	fmt.Print(yaml.Format(pod.Get("spec")))
-	_, err = yaml.Parse("a: &x 1\nb: *x")
+	_, err = yaml.Parse("a: 1\nb: c: d")
 	fmt.Println(err)
 	// Output:
 	// {"kind":"Pod","metadata":{"name":"web"},"spec":{"containers":[{"args":[true,"yes"],"name":"c"}]}}
@@ -25,7 +26,7 @@ func ExampleParse() {
 	//   - true
 	//   - "yes"
 	//   name: c
-	// yaml: line 1: column 4: anchors (&) are not read here; write the value out
+	// yaml: line 2: mapping values are not allowed in this context
 }
 
 // TestParse has a line for each thing that is read; test/oracle/yaml compares with the library.
@@ -39,6 +40,8 @@ func TestParse(t *testing.T) {
 		"a: x\n  y\n\n  z":                            `{"a":"x y\nz"}`,
 		"010: 0x1f":                                   `{"8":31}`,
 		"a: 1.50":                                     `{"a":1.5}`,
+		"a: &x {k: 1, m: 2}\nb: {<<: *x, k: 3}\nc: *x": `{"a":{"k":1,"m":2},"b":{"k":3,"m":2},"c":{"k":1,"m":2}}`,
+		"[!!str 1, 1e3, 1e-7, 2026-01-01]":             `["1",1000,1e-7,"2026-01-01"]`,
 	} {
 		v, err := yaml.Parse(text)
 		if err != nil || v.Compact() != want {
@@ -47,13 +50,25 @@ func TestParse(t *testing.T) {
 	}
 }
 
-func TestPlaces(t *testing.T) {
-	for text, want := range map[string][2]int{"a: 1\nb:  *x": {2, 5}, "a:\n  - !!str 1": {2, 5}, "a: 1\n b: 2": {2, 3},
-		"a: 1e99": {1, 8}} {
+func TestErrors(t *testing.T) {
+	manyNodes := "a: &a [x,x,x,x,x,x,x,x,x]\n"
+	for name := 'b'; name < 'k'; name++ {
+		manyNodes += fmt.Sprintf("%c: &%c [%s]\n", name, name, strings.Repeat(fmt.Sprintf("*%c,", name-1), 9))
+	}
+	manyBytes := "a: &a " + strings.Repeat("x", 100_000) + "\nb: [" + strings.Repeat("*a,", 90) + "]"
+	for text, want := range map[string]yaml.Error{
+		"a: 1\n b: 2":             {Line: 2, Text: "mapping values are not allowed in this context"},
+		"a: *x":                   {Text: "unknown anchor 'x' referenced"},
+		"a: &x [*x]":              {Text: "anchor 'x' value contains itself"},
+		`{1: a, "1": b}`:          {Text: `two keys are both "1" in JSON`},
+		"a: .inf":                 {Text: "JSON has no number +Inf"},
+		strings.Repeat("- ", 200): {Text: "exceeded max depth of 100"},
+		manyNodes:                 {Text: "document contains excessive aliasing"},
+		manyBytes:                 {Text: "document contains excessive aliasing"},
+	} {
 		_, err := yaml.Parse(text)
-		var e *yaml.Error
-		if !errors.As(err, &e) || e.Line != want[0] || e.Column != want[1] {
-			t.Errorf("%q: %+v", text, e)
+		if got, ok := errors.AsType[*yaml.Error](err); !ok || *got != want {
+			t.Errorf("%.40q: got %v, want %v", text, err, &want)
 		}
 	}
 }

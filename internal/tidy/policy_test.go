@@ -47,6 +47,7 @@ core/sim                            < core/kubeapi
 core/mvcc, core/watch, core/reflector  < core/kube
 core/kube/...                       < core/kube/...
 core/internal/gojson, core/internal/quantity < core/kube/..., core/kubectl
+go.yaml.in/yaml/v2                  < core/yaml
 core/cobra, core/yaml               < core/kubectl
 core/api, core/kube/cache, core/kube/strategy < core/kubectl
 internal/kubetest, internal/recording  < core/kubectl

@@ -43,6 +43,8 @@ var exceptions = map[string]struct {
 	// jq's and awk's numbers are floats. gojq counts steps through a context, and reflect walks its syntax tree.
 	"core/internal/jq":  {[]string{"github.com/itchyny/gojq", "context", "reflect"}, true, true},
 	"core/internal/awk": {floats: true},
+	// The YAML library returns floats, which the adapter only prints.
+	"core/yaml": {imports: []string{"go.yaml.in/yaml/v2"}, floats: true},
 }
 
 func TestCoreIsPure(t *testing.T) {

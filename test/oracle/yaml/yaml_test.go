@@ -93,7 +93,7 @@ var pieces = []string{"\n", "\n", "\n", "\n  ", "\n  ", "\n    ", " ", "  ", "- 
 	"? ", "&a ", "*a", "!!str ", "\t", "true", "yes", "~", "1.50", "0x10", "-", "<<: ", "é", "\\", "@", "%", "a\nb",
 	"\r\n"}
 
-// TestRead reads any text as the library does, or says what it does not read.
+// TestRead reads any text as the library does.
 func TestRead(t *testing.T) {
 	read := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -111,7 +111,7 @@ func compare(t fataler, s string, read *int) {
 	want, wrong := library.YAMLToJSON([]byte(s))
 	got, err := yaml.Parse(s)
 	if err != nil {
-		refusal := strings.Contains(err.Error(), "column")
+		refusal := strings.Contains(err.Error(), "two keys are both") // the library keeps either one
 		if wrong == nil && !refusal {
 			t.Fatalf("%q: ours: %v, the library reads %s", s, err, want)
 		}
