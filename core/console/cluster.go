@@ -2,6 +2,7 @@ package console
 
 // Cluster is what a command can find out about the machines without sending a request.
 type Cluster interface {
+	EtcdView
 	// Running reports, for n1 onward, whether each member's process exists. A paused process does.
 	Running() []bool
 	// Backups returns the absolute paths of the saved snapshots.

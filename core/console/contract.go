@@ -18,7 +18,6 @@ type In struct {
 	Request uint64         // the number of the client's next call
 	Record  uint64         // of the journal: the number of the next
 	Cause   uint64         // of the journal: the record that what follows comes from
-	Etcd    EtcdView       // for looking; may be nil
 	Cluster Cluster        // nil outside a world
 }
 

@@ -35,8 +35,8 @@ type EtcdMember = kubectl.EtcdMember
 // controlPlane returns the state of the control plane as a kubectl process sees it.
 func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
 	c := kubectl.ControlPlane{NoAPIServer: len(t.servers) == 0 && k.Server() == ""}
-	if t.Etcd != nil {
-		c.Members, c.Quorum = t.Etcd.Members(), t.Etcd.HasQuorum()
+	if t.Cluster != nil {
+		c.Members, c.Quorum = t.Cluster.Members(), t.Cluster.HasQuorum()
 	}
 	for _, p := range t.programs.list {
 		if controller, ok := p.does.(*Controller); ok && !p.paused() {

@@ -6,11 +6,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// etcdView implements console.EtcdView. It only reads the world.
-type etcdView struct{ w *World }
-
 // Members returns the state of each member that has not been removed from the cluster.
-func (v etcdView) Members() (list []console.EtcdMember) {
+func (v clusterView) Members() (list []console.EtcdMember) {
 	for i, m := range v.w.Members() {
 		if !m.Removed() {
 			list = append(list, console.EtcdMember{Name: sim.Member(i + 1).String(), Running: m.Up(), Ready: responds(m),
@@ -21,7 +18,7 @@ func (v etcdView) Members() (list []console.EtcdMember) {
 }
 
 // HasQuorum reports whether there is a leader that can exchange messages with a majority of the voters.
-func (v etcdView) HasQuorum() bool {
+func (v clusterView) HasQuorum() bool {
 	leader := v.w.Leader()
 	if leader == nil || !responds(leader) {
 		return false

@@ -122,7 +122,8 @@ func (c *converter) object(m map[any]any, depth int) (json.Value, error) {
 
 func keyText(key any) string {
 	if f, ok := key.(float64); ok {
-		return strings.NewReplacer("+Inf", ".inf", "-Inf", "-.inf", "NaN", ".nan").Replace(strconv.FormatFloat(f, 'g', -1, 32))
+		names := strings.NewReplacer("+Inf", ".inf", "-Inf", "-.inf", "NaN", ".nan")
+		return names.Replace(strconv.FormatFloat(f, 'g', -1, 32))
 	}
 	return fmt.Sprint(key)
 }
