@@ -84,8 +84,8 @@ func TestKubectl(t *testing.T) {
 	if no != nil || l.Name != "create configmap" || !slices.Equal(l.List("from-literal"), []string{"a=1,2", "b=3"}) {
 		t.Errorf("%+v, %+v", l, no)
 	}
-	if _, no = Tool("kubectl").Parse([]string{"logs", "web", "-f"}); no == nil || no.Exit != 1 ||
-		!strings.HasPrefix(no.Stderr, "error: kubectl logs is not simulated: want ") {
+	if _, no = Tool("kubectl").Parse([]string{"logs", "web", "-f"}); no == nil || no.Exit != 125 ||
+		!strings.HasPrefix(no.Stderr, "etcdscope: kubectl logs is not simulated. ") {
 		t.Errorf("%+v", no)
 	}
 }

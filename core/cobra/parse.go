@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 )
 
 // exitError is the code that a tool exits with when it does not understand a line (etcd pkg/cobrautl/error.go).
@@ -38,7 +40,7 @@ func (p *Program) Parse(args []string) (*Parsed, *Refusal) {
 		}
 	}
 	if c := at.last(); c.Instead != "" {
-		return nil, &Refusal{Stderr: "error: " + at.String() + " is not simulated: " + c.Instead + "\n", Exit: exitError}
+		return nil, &Refusal{Stderr: unsupported.Text(at.String(), c.Instead), Exit: unsupported.Exit}
 	}
 	l := &Parsed{Name: at.below(), Raw: args, at: at}
 	if text := l.parse(rest); text != "" {

@@ -9,4 +9,6 @@ type Cluster interface {
 	Backups() []string
 	// DataDirs returns the absolute paths of the data directories that hold something.
 	DataDirs() []string
+	// Metrics returns the samples whose names start with prefix, from each member and API server that responds.
+	Metrics(prefix string) string
 }

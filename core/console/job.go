@@ -12,6 +12,10 @@ type shells struct {
 	jobs []job // those that are not over, by number; replaced, never written in place
 	vars [sim.MaxClients + 1]shell.Vars
 	mode [sim.MaxClients + 1]shell.Mode
+
+	options     [sim.MaxClients + 1]shell.Options
+	directories []string // made with mkdir; replaced, never written in place
+
 }
 
 // job is a program that is being carried out.

@@ -33,7 +33,7 @@ func (t turn) lines(c script.Shell) error {
 	}
 	t.commands++
 	s := shell.NewSession(p, t.shells.vars[t.host().Number()])
-	s.Mode = t.shells.mode[t.host().Number()]
+	s.Mode, s.Options = t.shells.mode[t.host().Number()], t.shells.options[t.host().Number()]
 	j := job{id: t.commands, number: t.commands, host: t.host(), command: c, session: s, cause: t.Cause}
 	if len(p.Notes) > 0 {
 		t.printShell(&j, shellText{notes: p.Notes}, false)
@@ -114,6 +114,7 @@ func (t turn) advance(j *job) {
 	j.out, j.err, j.notes = 0, 0, 0
 	if j.number == j.id {
 		t.shells.vars[j.host.Number()], t.shells.mode[j.host.Number()] = j.session.Vars, j.session.Mode
+		t.shells.options[j.host.Number()] = j.session.Options
 	}
 	t.shells.put(*j)
 }
@@ -166,6 +167,10 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 		j.joins = true
 		t.shells.put(j)
 		return false
+	case want.Host || want.Metric != "":
+		j.session.Answered(t.inspect(want))
+		t.shells.put(j)
+		return false
 	case want.Sleep == 0 && want.Argv == nil && want.Line == "":
 		j.session.Answered(shell.Answer{Out: shell.Date(want.Date, t.Now), Ended: true})
 		t.shells.put(j)
@@ -192,7 +197,7 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 
 // failed is the answer of a command that could not be given.
 func failed(err error) shell.Answer {
-	return shell.Answer{Err: err.Error() + "\n", Exit: 1, Ended: true}
+	return shell.Answer{Err: "etcdscope: " + err.Error() + "\n", Exit: 1, Ended: true}
 }
 
 // Carried goes on with the job whose command has been carried out, or could not be.

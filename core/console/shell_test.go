@@ -119,7 +119,7 @@ func TestShellState(t *testing.T) {
 	w := ready(t)
 	before := w.Hash()
 	if got := typedLines(t, w, "etcdctl put a 1; put z $(hostname)"); !strings.Contains(got,
-		"there is no command hostname here") || w.Console().Commands() != 0 {
+		"hostname is not simulated") || w.Console().Commands() != 0 {
 		t.Errorf("a text that is refused: %s", got)
 	}
 	if w.Now() == 0 || before == 0 {

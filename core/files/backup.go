@@ -20,8 +20,13 @@ type Backup struct {
 	Database *etcd.Database
 }
 
-// backupsMost is how many files are kept; the oldest goes.
-const backupsMost = 16
+// BackupsMost is how many files a run can hold.
+const BackupsMost = 64
+
+// HasRoomFor reports whether a backup can be saved under a name.
+func (f *Files) HasRoomFor(name string) bool {
+	return len(f.backups) < BackupsMost || f.Backup(name) != nil
+}
 
 // Backups returns the files that clients hold, the newest first.
 func (f *Files) Backups() []Backup { return f.backups }

@@ -78,7 +78,7 @@ func (f *Files) Backup(name string) *Backup {
 func (f *Files) KeepBackup(b Backup) {
 	kept := []Backup{b}
 	for _, old := range f.backups {
-		if !script.SamePath(old.File, b.File) && len(kept) < backupsMost {
+		if !script.SamePath(old.File, b.File) {
 			kept = append(kept, old)
 		}
 	}

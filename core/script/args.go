@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 )
 
 // Refusal is what etcdctl or etcdutl prints when it asks no member anything: because it refuses a line, or because it
@@ -18,6 +19,9 @@ type Line struct {
 	Env   []string // NAME=VALUE, in the order in which the program sees them
 	Stdin string
 	Piped bool // there is something to read from standard input, if only Stdin's ""; else a person could be asked for it
+
+	Dir   string // the working directory, against which file names are resolved; "" is the root
+	Local Name   // the member that localhost means, inside its container; "" is the client's own
 }
 
 // Input is what a line wants to read from its standard input and was not given.
@@ -178,8 +182,34 @@ func (v *invocation) command() Command {
 	return v.absent()
 }
 
-// absent refuses what the simulator does not have.
+// absent refuses a command that the simulator does not have.
 func (v *invocation) absent() Command {
-	v.refuse(exitError, v.line.tool()+" "+v.Name+" is not modelled here")
+	instead := "To see the commands, run: " + v.line.tool() + " --help"
+	switch group, _, _ := strings.Cut(v.Name, " "); group {
+	case "auth", "user", "role":
+		instead = "Authentication is always off, so put, get and del work without a user."
+	case "check":
+		instead = "To load the cluster, run: etcdctl check perf"
+	case "downgrade":
+		instead = "Every member runs etcd " + cobra.Version + ". To see that, run: etcdctl endpoint status -w table"
+	case "make-mirror":
+		instead = "There is only one cluster. To follow its changes, run: etcdctl watch '' --prefix"
+	}
+	v.notSimulated(v.line.tool()+" "+v.Name, instead)
 	return nil
+}
+
+// notSimulated refuses the line in the simulator's own words, unless the real program has already rejected it.
+func (v *invocation) notSimulated(what, instead string) {
+	if v.refusal == nil {
+		v.refusal = &Refusal{Stderr: unsupported.Text(what, instead), Exit: unsupported.Exit}
+	}
+}
+
+// file resolves the name of a file against the working directory. In the initial one it stays as it was typed.
+func (v *invocation) file(name string) string {
+	if name == "" || path.IsAbs(name) || SamePath(v.line.Dir, "/") {
+		return name
+	}
+	return AbsolutePath(v.line.Dir, name)
 }

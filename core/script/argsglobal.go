@@ -47,6 +47,9 @@ func (v *invocation) config() Flags {
 	if key, cert := v.Text("key"), v.Text("cert"); (key == "") != (cert == "") {
 		v.refuse(v.unless(exitBadArgs), "KeyFile and CertFile must both be present[key: "+key+", cert: "+cert+"]")
 	}
+	if v.Text("discovery-srv") != "" {
+		v.notSimulated("--discovery-srv", "Name the members with --endpoints=n1:2379,n2:2379,n3:2379.")
+	}
 	v.endpoints(&f)
 	v.ignored()
 	return f
@@ -129,6 +132,7 @@ func (v *invocation) endpoints(f *Flags) {
 	if v.Changed("endpoint") {
 		list = []string{v.Text("endpoint")}
 	} else if !v.Changed("endpoints") {
+		f.Endpoint = v.line.Local
 		return
 	}
 	if len(list) == 0 {
@@ -143,6 +147,8 @@ func (v *invocation) endpoints(f *Flags) {
 	members := f.Endpoints.Members()
 	for i, m := range members {
 		switch text := list[i]; {
+		case m == "" && v.line.Local != "":
+			members[i] = v.line.Local
 		case m == "":
 			v.addNote(text + " stands for the client's own endpoint")
 		case !strings.Contains(text, string(m)):

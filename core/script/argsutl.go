@@ -16,13 +16,13 @@ func (v *invocation) etcdutl() Command {
 		return nil
 	case "snapshot status":
 		v.count(1, "snapshot status requires exactly one argument")
-		return SnapshotStatus{v.arg(0), Flags{Format: v.format(), Client: client}}
+		return SnapshotStatus{v.file(v.arg(0)), Flags{Format: v.format(), Client: client}}
 	case "hashkv":
-		return FileHash{v.arg(0), v.Number("rev"), Flags{Format: v.format(), Client: client}}
+		return FileHash{v.file(v.arg(0)), v.Number("rev"), Flags{Format: v.format(), Client: client}}
 	case "snapshot restore":
 		return v.restore()
 	case "defrag":
-		return OfflineDefrag{v.Text("data-dir"), client}
+		return OfflineDefrag{v.file(v.Text("data-dir")), client}
 	case "migrate":
 		return v.migrate(client)
 	}
@@ -42,6 +42,9 @@ func (v *invocation) restore() Command {
 	case empty("name"), empty("initial-cluster"):
 		v.refuse(exitError, "couldn't find local name "+strconv.Quote(v.Text("name"))+" in the initial cluster configuration")
 	}
+	if v.Text("wal-dir") != "" {
+		v.notSimulated("--wal-dir", "Leave it out: the WAL is then kept in --data-dir.")
+	}
 	given := func(name string) string {
 		if v.Changed(name) {
 			return v.Text(name)
@@ -49,9 +52,10 @@ func (v *invocation) restore() Command {
 		return ""
 	}
 	return SnapshotRestore{
-		File: v.arg(0), Name: given("name"), DataDir: v.Text("data-dir"), InitialCluster: given("initial-cluster"),
-		Token:    given("initial-cluster-token"),
-		PeerURLs: given("initial-advertise-peer-urls"), SkipHashCheck: v.Bool("skip-hash-check"),
+		File: v.file(v.arg(0)), Name: given("name"), DataDir: v.file(v.Text("data-dir")),
+		InitialCluster: given("initial-cluster"),
+		Token:          given("initial-cluster-token"),
+		PeerURLs:       given("initial-advertise-peer-urls"), SkipHashCheck: v.Bool("skip-hash-check"),
 		Bump:          v.Number("bump-revision"),
 		MarkCompacted: v.Bool("mark-compacted"), Flags: Flags{Client: Name(v.Text("client"))},
 	}
@@ -82,12 +86,12 @@ func (v *invocation) migrate(client Name) Command {
 		}
 		parts[i] = n
 	}
-	c := Migrate{DataDir: v.Text("data-dir"), Major: parts[0], Minor: parts[1], Client: client}
+	c := Migrate{DataDir: v.file(v.Text("data-dir")), Major: parts[0], Minor: parts[1], Client: client}
 	if c.Major < knownMajor || c.Major == knownMajor && c.Minor < leastMinor {
 		v.refuse(exitBadArgs, "target version "+strconv.Quote(c.target())+` not supported. Minimal "3.5"`)
 	}
 	if v.Bool("force") && c.Unknown() != "" {
-		v.refuse(exitError, "etcdutl migrate --force to a version that this etcd does not know is not modelled here")
+		v.notSimulated("etcdutl migrate --force to an unknown version", "Use --target-version 3.5 or 3.6.")
 	}
 	return c
 }

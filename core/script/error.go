@@ -23,6 +23,9 @@ func (e *Error) Sentence() string {
 	if e.Want == "" {
 		return e.Msg
 	}
+	if e.Want[0] >= 'A' && e.Want[0] <= 'Z' { // a sentence of its own
+		return e.Msg + ". " + e.Want
+	}
 	return e.Msg + "; " + e.Want
 }
 

@@ -13,7 +13,7 @@ func evaluate(text string, lookup func(name string) string) (int64, string) {
 	s := &summer{rest: text, lookup: lookup}
 	n := s.sum(0)
 	if s.skip(); s.rest != "" && s.msg == "" {
-		s.msg = strconv.Quote(s.rest) + " is not carried out in $((…))"
+		s.msg = strconv.Quote(s.rest) + " in $((…)) is not simulated"
 	}
 	return n, s.msg
 }

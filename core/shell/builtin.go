@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -15,7 +17,7 @@ const (
 
 // builtins are the commands that a shell carries out itself, or that might as well be.
 var builtins = [...]string{":", "true", "false", "echo", "printf", "export", "readonly", "unset", "set", "sleep",
-	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs"}
+	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs", "cd", "pwd", "mkdir"}
 
 func isBuiltin(name string) bool {
 	for _, b := range builtins {
@@ -29,7 +31,28 @@ func isBuiltin(name string) bool {
 // run carries out a command with its arguments.
 func (c *carrier) run(argv []string, env Vars, s streams, piped bool) bool {
 	m := c.find(argv, piped)
+	if m.container != nil && m.kind != refused {
+		return c.inContainer(m, s)
+	}
+	return c.dispatch(m, env, s)
+}
+
+func (c *carrier) dispatch(m meant, env Vars, s streams) bool {
 	switch m.kind {
+	case refused:
+		c.refuse(m.refusal)
+		return true
+	case listing:
+		return c.ps(m.argv, s)
+	case metric:
+		return c.call(&Wanted{Metric: m.argv[0]}, s)
+	case located:
+		c.status = 1
+		if find(m.argv, true).kind != unknown && absent(m.argv[0]) == nil {
+			s.out.WriteString("/usr/local/bin/" + m.argv[0] + "\n")
+			c.status = 0
+		}
+		return true
 	case tool:
 		return c.tool(m, env, s)
 	case language:
@@ -47,7 +70,7 @@ func (c *carrier) run(argv []string, env Vars, s streams, piped bool) bool {
 		c.status = 0
 		return true
 	}
-	c.complain(&s, exitUnknown, "sh: "+argv[0]+": not found")
+	c.complain(&s, exitUnknown, "sh: "+m.argv[0]+": not found")
 	return true
 }
 
@@ -96,8 +119,14 @@ func (c *carrier) tool(m meant, env Vars, s streams) bool {
 			all = all.With(v)
 		}
 	}
-	return c.call(&Wanted{Argv: m.argv, Env: all.Environment(), Within: m.within, Killed: m.killed,
-		Stdin: s.in.whole()}, s)
+	if m.within == 0 {
+		m.within, m.killed = c.limit.within, c.limit.killed
+	}
+	w := &Wanted{Argv: m.argv, Env: all.Environment(), Within: m.within, Killed: m.killed, Stdin: s.in.whole()}
+	if w.Dir, _ = c.vars.Get(workingDirectory); c.member != 0 {
+		w.Member = script.MemberName(c.member)
+	}
+	return c.call(w, s)
 }
 
 // call wants a command carried out, or takes what it has answered.
@@ -111,6 +140,10 @@ func (c *carrier) call(w *Wanted, s streams) bool {
 	a := c.answers[c.used]
 	c.used++
 	s.out.WriteString(c.bounded(a.Out))
+	if a.Ended && unsupported.Is(a.Err, a.Exit) {
+		c.abandon(a.Exit, a.Err)
+		return true
+	}
 	s.err.WriteString(c.bounded(a.Err))
 	c.status = a.Exit
 	return a.Ended
@@ -125,13 +158,29 @@ func (c *carrier) text(m meant, env Vars, s streams) bool {
 		c.complain(&s, exitUsage, "sh: too many texts stand within each other")
 		return true
 	}
-	p, err := Read(m.argv[2])
-	if err != nil {
-		c.complain(&s, exitUsage, "sh: "+err.Error())
+	text, flags, _ := shellArguments(m.argv)
+	p, err := Read(text)
+	if e := mistake(err); e != nil {
+		if what, is := strings.CutSuffix(e.Mistake.Msg, " is not simulated"); is {
+			c.refuse(&unsupported.Error{What: what, Instead: e.Mistake.Want})
+		} else {
+			c.complain(&s, exitUsage, "sh: "+err.Error())
+		}
 		return true
 	}
-	back := c.apart()
-	c.mode, c.tests = GoesOn, 0
+	if m.within > 0 && (len(p.items) != 1 || len(p.items[0].pipes) != 1 || p.items[0].pipes[0].commands[0].words == nil) {
+		c.refuse(timeoutAround("several commands"))
+		return true
+	}
+	back, limit := c.apart(), c.limit
+	if m.within > 0 {
+		c.limit = m
+	}
+	c.mode, c.options, c.tests = GoesOn, Options{}, 0
+	c.vars = slices.DeleteFunc(slices.Clone(c.vars), func(v Var) bool { return !v.Exported && v.Name != workingDirectory })
+	if flags != nil {
+		c.set(flags)
+	}
 	for _, list := range []Vars{m.env, env} {
 		for _, v := range list {
 			c.vars = c.vars.With(v)
@@ -139,8 +188,8 @@ func (c *carrier) text(m meant, env Vars, s streams) bool {
 	}
 	outer := c.err
 	c.err = s.err
-	done := c.items(p.items, s.in, s.out)
-	c.err = outer
+	done := c.abandoned != 0 || c.items(p.items, s.in, s.out)
+	c.err, c.limit = outer, limit
 	back()
 	c.nested--
 	return done
@@ -153,7 +202,7 @@ func (c *carrier) xargs(args []string, s streams) bool {
 	}
 	all, ok := xargsMade(args, s.in.text)
 	if !ok || !s.in.given {
-		c.complain(&s, 1, "xargs: this"+absence+"want COMMAND | xargs [-r] [-n N] [-I {}] COMMAND")
+		c.refuse(&unsupported.Error{What: "this form of xargs", Instead: "Use: COMMAND | xargs [-r] [-n N] [-I {}] COMMAND"})
 		return true
 	}
 	if s.in.rest != nil {
@@ -163,11 +212,11 @@ func (c *carrier) xargs(args []string, s streams) bool {
 	worst := 0
 	for _, argv := range all {
 		if c.rounds++; c.rounds > roundsMost {
-			c.complain(&s, 1, "xargs: more than "+strconv.Itoa(roundsMost)+" commands are not carried out here")
+			c.refuse(tooManyRounds("xargs"))
 			return true
 		}
-		if !c.run(argv, nil, s, false) {
-			return false
+		if ended := c.run(argv, nil, s, false); !ended || c.abandoned != 0 {
+			return ended
 		}
 		if c.status != 0 {
 			worst = 123
@@ -188,6 +237,10 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 		return c.call(&Wanted{Wait: true}, s)
 	case "xargs":
 		return c.xargs(args, s)
+	case "test", "[", "[[":
+		return c.test(argv, s)
+	case "mkdir":
+		return c.mkdir(args)
 	}
 	before := c.status
 	c.status = 0
@@ -205,14 +258,19 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 			c.vars = c.vars.Without(name)
 		}
 	case "set":
-		c.set(args, s)
+		c.set(args)
 	case "exit":
 		c.status = before
 		c.exit(args, s)
-	case "test", "[", "[[":
-		c.test(argv, s)
+	case "cd":
+		c.cd(args)
+	case "pwd":
+		s.out.WriteString(c.absolute(".") + "\n")
 	case "read":
 		separators, ok := env.Get("IFS")
+		if !ok {
+			separators, ok = c.vars.Get("IFS")
+		}
 		if !ok {
 			separators = " \t\n"
 		}
@@ -261,6 +319,10 @@ func unescaped(text string) string {
 }
 
 func (c *carrier) export(args []string) {
+	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
+		c.refuse(&unsupported.Error{What: "this form of export", Instead: "Use: export NAME=VALUE"})
+		return
+	}
 	for _, a := range args {
 		name, value, ok := strings.Cut(a, "=")
 		if !ok {
@@ -268,36 +330,6 @@ func (c *carrier) export(args []string) {
 		}
 		if isName(name) {
 			c.vars = c.vars.With(Var{name, value, true})
-		}
-	}
-}
-
-// modeOf reads a flag of set: -e or +e.
-func modeOf(flag string) Mode {
-	if flag[0] == '+' {
-		return GoesOn
-	}
-	return Stops
-}
-
-// set knows -e and +e, and that pipefail, -u and -x change nothing here.
-func (c *carrier) set(args []string, s streams) {
-	for i := 0; i < len(args); i++ {
-		a := args[i]
-		switch {
-		case (a == "-o" || a == "+o") && i+1 < len(args):
-			if i++; args[i] == "errexit" {
-				c.mode = modeOf(a)
-			}
-		case len(a) > 1 && (a[0] == '-' || a[0] == '+') && strings.Trim(a[1:], "euxo") == "":
-			if strings.Contains(a, "e") {
-				c.mode = modeOf(a)
-			}
-			if strings.HasSuffix(a, "o") && i+1 < len(args) {
-				i++
-			}
-		default:
-			c.complain(&s, exitUsage, "sh: set: "+a+" is not carried out here")
 		}
 	}
 }
@@ -311,213 +343,4 @@ func (c *carrier) exit(args []string, s streams) {
 	if c.status = int(n); err != nil {
 		c.complain(&s, exitUsage, "sh: exit: "+args[0]+" is no exit code")
 	}
-}
-
-// printf knows %s, %d, %x, %X, %o, %u and %%, with widths, and the backslashes of C.
-func (c *carrier) printf(args []string, s streams) {
-	if len(args) == 0 {
-		c.complain(&s, exitUsage, "printf: usage: printf FORMAT [ARGUMENT …]")
-		return
-	}
-	format, rest := args[0], args[1:]
-	for first := true; first ||
-		(len(rest) > 0 && strings.Contains(strings.ReplaceAll(format, "%%", ""), "%")); first = false {
-		for i := 0; i < len(format); i++ {
-			switch {
-			case format[i] == '\\':
-				text, n := script.Unescape(format[i+1:])
-				if n == 0 {
-					text = `\`
-				}
-				s.out.WriteString(text)
-				i += n
-			case format[i] != '%' || i+1 == len(format):
-				s.out.WriteByte(format[i])
-			default:
-				d := readDirective(format[i+1:])
-				rest = c.directive(d, rest, s)
-				i += d.size
-			}
-		}
-	}
-}
-
-// directive is one of printf's: %s, %-20s, %.0s, %05d.
-type directive struct {
-	verb       byte
-	size       int // how many bytes it has behind the %
-	left, zero bool
-	width, cut int // cut: how much of a text is printed; -1: all
-	ok         bool
-}
-
-func readDirective(text string) directive {
-	d := directive{cut: -1}
-	number := func() (n int) {
-		for ; d.size < len(text) && text[d.size] >= '0' && text[d.size] <= '9'; d.size++ {
-			n = min(10*n+int(text[d.size]-'0'), widthMost)
-		}
-		return n
-	}
-	for ; d.size < len(text) && (text[d.size] == '-' || text[d.size] == '0'); d.size++ {
-		d.left, d.zero = d.left || text[d.size] == '-', d.zero || text[d.size] == '0'
-	}
-	if d.width = number(); strings.HasPrefix(text[d.size:], ".") {
-		d.size++
-		d.cut = number()
-	}
-	if d.size < len(text) {
-		d.verb = text[d.size]
-		d.size++
-	}
-	d.ok = d.verb == 's' || strings.IndexByte("diuxXo", d.verb) >= 0 && d.cut < 0 || d.verb == '%' && d.size == 1
-	return d
-}
-
-// widthMost bounds how wide printf makes something.
-const widthMost = 1 << 20
-
-// pad makes a text as wide as a directive wants it.
-func (d *directive) pad(text string) string {
-	fill := max(d.width-len(text), 0)
-	switch {
-	case d.left:
-		return text + strings.Repeat(" ", fill)
-	case d.zero && d.verb != 's' && strings.HasPrefix(text, "-"):
-		return "-" + strings.Repeat("0", fill) + text[1:]
-	case d.zero && d.verb != 's':
-		return strings.Repeat("0", fill) + text
-	}
-	return strings.Repeat(" ", fill) + text
-}
-
-// badDirective returns the first directive of a format that there is none of here.
-func badDirective(format string) (text string, bad bool) {
-	for i := 0; i+1 < len(format); i++ {
-		if format[i] == '%' {
-			d := readDirective(format[i+1:])
-			if !d.ok {
-				return format[i : i+1+d.size], true
-			}
-			i += d.size
-		}
-	}
-	return "", false
-}
-
-func (c *carrier) directive(d directive, rest []string, s streams) []string {
-	if d.verb == '%' && d.ok {
-		s.out.WriteByte('%')
-		return rest
-	}
-	arg := ""
-	if len(rest) > 0 {
-		arg, rest = rest[0], rest[1:]
-	}
-	switch {
-	case d.verb == 's':
-		if d.cut >= 0 {
-			arg = arg[:min(d.cut, len(arg))]
-		}
-		s.out.WriteString(c.bounded(d.pad(arg)))
-	case d.ok:
-		text, ok := d.number(arg)
-		if !ok {
-			c.complain(&s, 1, "printf: "+script.Word(arg)+": expected numeric value")
-		}
-		s.out.WriteString(c.bounded(d.pad(text)))
-	default:
-		c.complain(&s, 1, "printf: %"+string(rune(d.verb))+absence+printfWant)
-	}
-	return rest
-}
-
-// number writes a number as a directive wants it. Members' IDs need all 64 bits.
-func (d *directive) number(arg string) (text string, ok bool) {
-	if arg == "" {
-		arg = "0"
-	}
-	n, err := strconv.ParseInt(arg, 0, 64)
-	if d.verb == 'd' || d.verb == 'i' {
-		return strconv.FormatInt(n, 10), err == nil
-	}
-	u := uint64(n)
-	if err != nil {
-		u, err = strconv.ParseUint(arg, 0, 64)
-	}
-	switch d.verb {
-	case 'u':
-		return strconv.FormatUint(u, 10), err == nil
-	case 'o':
-		return strconv.FormatUint(u, 8), err == nil
-	}
-	text = strconv.FormatUint(u, 16)
-	if d.verb == 'X' {
-		text = strings.ToUpper(text)
-	}
-	return text, err == nil
-}
-
-const printfWant = "want %s, %d or %x"
-
-// test is [ … ] with one comparison.
-func (c *carrier) test(argv []string, s streams) {
-	args := argv[1:]
-	if closing := strings.ReplaceAll(argv[0], "[", "]"); closing != "test" {
-		if len(args) == 0 || args[len(args)-1] != closing {
-			c.complain(&s, exitUsage, argv[0]+": missing "+closing)
-			return
-		}
-		args = args[:len(args)-1]
-	}
-	not := len(args) > 1 && args[0] == "!"
-	if not {
-		args = args[1:]
-	}
-	holds, msg := compare(args)
-	switch {
-	case msg != "":
-		c.complain(&s, exitUsage, argv[0]+": "+msg)
-	case holds == not:
-		c.status = 1
-	}
-}
-
-// compare says whether what test is asked holds, or what is wrong with the question.
-func compare(args []string) (holds bool, msg string) {
-	switch {
-	case len(args) == 0:
-		return false, ""
-	case len(args) == 1:
-		return args[0] != "", ""
-	case len(args) == 2 && args[0] == "-n":
-		return args[1] != "", ""
-	case len(args) == 2 && args[0] == "-z":
-		return args[1] == "", ""
-	case len(args) == 2 && args[0] == "-d": // there are no directories
-		return false, ""
-	case len(args) != 3:
-		return false, strings.Join(args, " ") +
-			" is not carried out here; want -n TEXT, -z TEXT, A = B, A != B, or numbers with -eq -ne -lt -le -gt -ge"
-	}
-	switch args[1] {
-	case "=", "==":
-		return args[0] == args[2], ""
-	case "!=":
-		return args[0] != args[2], ""
-	}
-	a, err := strconv.ParseInt(strings.TrimSpace(args[0]), 10, 64)
-	b, err2 := strconv.ParseInt(strings.TrimSpace(args[2]), 10, 64)
-	if err != nil || err2 != nil {
-		return false, "a number is expected: " + strings.Join(args, " ")
-	}
-	for _, op := range []struct {
-		name  string
-		holds bool
-	}{{"-eq", a == b}, {"-ne", a != b}, {"-lt", a < b}, {"-le", a <= b}, {"-gt", a > b}, {"-ge", a >= b}} {
-		if op.name == args[1] {
-			return op.holds, ""
-		}
-	}
-	return false, args[1] + " is not carried out here"
 }

@@ -1,12 +1,11 @@
 package shell
 
 import (
-	"strconv"
 	"strings"
 )
 
 // outputMost bounds what one item can make of text: a substitution in a substitution can double it.
-const outputMost = 4 << 20
+const outputMost = 16 << 20
 
 // carrier carries out one item, from its beginning, with the answers that have come.
 type carrier struct {
@@ -29,6 +28,12 @@ type carrier struct {
 	made    int // bytes of output
 	nested  int // texts that sh -c carries out within each other
 	taken   int // substitutions whose output was taken: the last gives an assignment its exit code
+
+	options   Options
+	terminal  *strings.Builder // standard error before any redirection
+	abandoned int              // the exit code of a refusal or a failed expansion that is ending the current pipeline
+	member    int              // in whose container commands run; 0 if none
+	limit     meant            // of a timeout around sh -c
 }
 
 // input is what a command can read.
@@ -51,16 +56,17 @@ func (c *carrier) item(it *item, in input, out *strings.Builder) bool {
 			tested = 1
 		}
 		c.tests += tested
+		c.abandoned = 0
 		ended := c.pipeline(&it.pipes[i], in, out)
 		c.tests -= tested
 		if !ended {
 			return false
 		}
-		if c.spared = c.spared || tested > 0; c.leaves() {
+		if c.spared = (c.spared || tested > 0) && c.abandoned == 0; c.quits || c.leaving != stays {
 			break
 		}
 	}
-	if c.mode == Stops && c.status != 0 && !c.spared && c.tests == 0 && !c.leaves() {
+	if c.mode == Stops && c.status != 0 && !c.spared && c.tests == 0 && !c.quits && c.leaving == stays {
 		c.quits, c.fails = true, true
 	}
 	return true
@@ -81,9 +87,9 @@ func (c *carrier) items(list []item, in input, out *strings.Builder) bool {
 
 // apart returns what brings back all that a shell of its own must not change here.
 func (c *carrier) apart() (back func()) {
-	vars, mode, tests := c.vars, c.mode, c.tests
+	vars, mode, options, tests := c.vars, c.mode, c.options, c.tests
 	return func() {
-		c.vars, c.mode, c.tests = vars, mode, tests
+		c.vars, c.mode, c.options, c.tests = vars, mode, options, tests
 		c.quits, c.fails, c.spared, c.leaving = false, false, false, stays
 	}
 }
@@ -91,7 +97,7 @@ func (c *carrier) apart() (back func()) {
 // pipeline carries out commands, each with the output of the one before it. One that still waits lets what it has
 // printed so far through.
 func (c *carrier) pipeline(p *pipeline, in input, out *strings.Builder) bool {
-	ended := true
+	ended, failed := true, 0
 	for i := range p.commands {
 		last := i == len(p.commands)-1
 		var o strings.Builder
@@ -105,7 +111,20 @@ func (c *carrier) pipeline(p *pipeline, in input, out *strings.Builder) bool {
 		if len(p.commands) > 1 {
 			back()
 		}
+		if c.abandoned != 0 {
+			c.status = c.abandoned
+			if !last { // filters keep what they have printed, and never see the end of their input
+				c.drain(p.commands[i+1:], o.String(), out)
+			}
+			return ended
+		}
+		if c.status != 0 {
+			failed = c.status
+		}
 		in = input{text: o.String(), given: true, open: !ended}
+	}
+	if c.options.Pipefail {
+		c.status = failed
 	}
 	if ended && p.not {
 		c.status = 1 - signum(c.status)
@@ -113,10 +132,19 @@ func (c *carrier) pipeline(p *pipeline, in input, out *strings.Builder) bool {
 	return ended
 }
 
+// drain passes the output of an abandoned command down the rest of its pipeline, without starting any other command.
+func (c *carrier) drain(rest []command, text string, out *strings.Builder) {
+	if text != "" {
+		d := *c
+		d.abandoned, d.answers, d.used, d.terminal = 0, nil, 0, &strings.Builder{}
+		d.pipeline(&pipeline{commands: rest}, input{text: text, given: true, open: true}, out)
+	}
+}
+
 // command carries out a simple command or a group.
 func (c *carrier) command(cmd *command, in input, out *strings.Builder, piped bool) bool {
 	s := streams{in: in, out: out, err: c.err}
-	if ok, ended := c.redirect(cmd, &s); !ok || !ended {
+	if ok, ended := c.redirect(cmd, &s); !ok || !ended || c.abandoned != 0 {
 		return ended
 	}
 	if s.in.rest != nil {
@@ -131,15 +159,15 @@ func (c *carrier) command(cmd *command, in input, out *strings.Builder, piped bo
 	}
 	before := c.taken
 	argv, ended := c.fields(cmd.words)
-	if !ended {
-		return false
+	if !ended || c.abandoned != 0 {
+		return ended
 	}
 	var env Vars
 	for _, a := range cmd.assigns {
 		value, ended := c.value(a.value)
 		switch {
-		case !ended:
-			return false
+		case !ended || c.abandoned != 0:
+			return ended
 		case len(argv) > 0:
 			env = env.With(Var{a.name, value, true})
 		default:
@@ -204,7 +232,8 @@ func (c *carrier) redirect(cmd *command, s *streams) (ok, ended bool) {
 			s.in = input{given: true}
 			continue
 		case d.op == "<":
-			return c.complain(s, 1, "sh: cannot open "+name+": No such file"), true
+			c.refuse(readingFile(name))
+			return false, true
 		case d.op == ">&" && name == "1":
 			to = s.out
 		case d.op == ">&" && name == "2", name == "/dev/stderr":
@@ -212,7 +241,8 @@ func (c *carrier) redirect(cmd *command, s *streams) (ok, ended bool) {
 		case name == "/dev/stdout":
 			to = s.out
 		case name != null:
-			return c.complain(s, 1, "sh: cannot create "+name+": there are no files here to write to"), true
+			c.refuse(writingFile(name))
+			return false, true
 		}
 		if d.fd == 2 {
 			s.err = to
@@ -230,176 +260,4 @@ func (c *carrier) complain(s *streams, exit int, text string) bool {
 	s.err.WriteString(text + "\n")
 	c.status = exit
 	return false
-}
-
-// fields expands words to arguments. What comes out of variables and substitutions without quotes is split at its
-// spaces.
-func (c *carrier) fields(words []word) (argv []string, ended bool) {
-	for _, w := range words {
-		list, ended := c.split(w)
-		if !ended {
-			return nil, false
-		}
-		if len(list) == 1 && c.dropsUnset(w, list[0]) {
-			continue
-		}
-		argv = append(argv, list...)
-	}
-	return argv, true
-}
-
-// dropsUnset drops an --endpoints= that names nobody, because its variable is not set.
-func (c *carrier) dropsUnset(w word, text string) bool {
-	if text != "--endpoints=" || len(w) < 2 {
-		return false
-	}
-	c.addNote("--endpoints= names nobody: the client asks those that it knows")
-	return true
-}
-
-func (c *carrier) addNote(text string) {
-	for _, n := range c.notes {
-		if n == text {
-			return
-		}
-	}
-	c.notes = append(c.notes, text)
-}
-
-func (c *carrier) split(w word) (list []string, ended bool) {
-	var b strings.Builder
-	has := false
-	cut := func() {
-		if has {
-			list = append(list, b.String())
-			b.Reset()
-		}
-		has = false
-	}
-	w = c.chosen(w)
-	for i := range w {
-		text, ended := c.part(&w[i])
-		if !ended {
-			return nil, false
-		}
-		if w[i].quoted {
-			b.WriteString(text)
-			has = true
-			continue
-		}
-		for j, part := range strings.FieldsFunc(text, isSpace) {
-			if j > 0 || isSpace(rune(text[0])) {
-				cut()
-			}
-			b.WriteString(part)
-			has = true
-		}
-		if text != "" && isSpace(rune(text[len(text)-1])) {
-			cut()
-		}
-	}
-	cut()
-	return list, true
-}
-
-func isSpace(r rune) bool { return r == ' ' || r == '\t' || r == '\n' }
-
-// value expands a word to one text.
-func (c *carrier) value(w word) (text string, ended bool) {
-	var b strings.Builder
-	w = c.chosen(w)
-	for i := range w {
-		s, ended := c.part(&w[i])
-		if !ended {
-			return "", false
-		}
-		b.WriteString(s)
-	}
-	return b.String(), true
-}
-
-// chosen puts the word of ${name:-word} and its relatives in its place, where it is taken.
-func (c *carrier) chosen(w word) word {
-	var out word
-	for _, p := range w {
-		if p.op == "" {
-			out = append(out, p)
-			continue
-		}
-		value, set := c.vars.Get(p.text)
-		if strings.HasPrefix(p.op, ":") {
-			set = set && value != ""
-		}
-		switch other := strings.HasSuffix(p.op, "-") != set; {
-		case other:
-			out = append(out, c.chosen(p.other)...)
-		case p.quoted || set:
-			p.op, p.other = "", nil
-			if !set {
-				p = part{quoted: true}
-			}
-			out = append(out, p)
-		}
-	}
-	return out
-}
-
-// part expands a part of a word.
-func (c *carrier) part(p *part) (text string, ended bool) {
-	switch p.kind {
-	case variable:
-		if p.text == "?" {
-			return strconv.Itoa(c.status), true
-		}
-		return trimmed(c.lookup(p.text), p.trim), true
-	case sum:
-		text := p.text
-		if p.other != nil { // it has commands in it
-			if text, ended = c.value(p.other); !ended {
-				return "", false
-			}
-		}
-		n, msg := evaluate(text, func(name string) string { return c.lookup(name) })
-		if msg != "" {
-			c.err.WriteString("sh: " + msg + "\n")
-			return "", true
-		}
-		return strconv.FormatInt(n, 10), true
-	case output:
-		var b strings.Builder
-		back := c.apart()
-		c.mode = GoesOn // as in bash
-		if !c.items(p.items, input{}, &b) {
-			return "", false
-		}
-		back()
-		c.taken++
-		return c.bounded(strings.TrimRight(b.String(), "\n")), true
-	}
-	return p.text, true
-}
-
-// bounded cuts what has become too long.
-func (c *carrier) bounded(text string) string {
-	if c.made += len(text); c.made > outputMost {
-		return ""
-	}
-	return text
-}
-
-// lookup returns the value of a variable. Handbooks take for granted that some are set: NODE1, HOST_2 and the like are
-// members here.
-func (c *carrier) lookup(name string) string {
-	value, set := c.vars.Get(name)
-	if set {
-		return c.bounded(value)
-	}
-	for _, prefix := range []string{"NODE", "NODE_", "HOST_", "HOST", "NAME_"} {
-		if n, ok := strings.CutPrefix(name, prefix); ok && len(n) == 1 && n[0] >= '1' && n[0] <= '9' {
-			c.addNote("$" + name + " is not set: n" + n + " was taken for it")
-			return "n" + n
-		}
-	}
-	c.addNote("$" + name + " is not set: it stands for nothing")
-	return ""
 }

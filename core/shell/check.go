@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -75,31 +76,31 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 	for _, n := range m.notes {
 		k.r.addNote(n)
 	}
-	switch {
-	case m.kind == texted && m.argv[2] != open:
-		p, err := Read(m.argv[2])
-		if err != nil {
-			e := err.(*Error).Mistake
-			k.r.fail(c.at, "in the text of "+m.argv[0]+": "+e.Msg, e.Want)
+	known := !slices.ContainsFunc(m.argv, func(arg string) bool { return strings.Contains(arg, open) })
+	var refusal *unsupported.Error
+	switch text, _, _ := shellArguments(m.argv); {
+	case m.kind == refused && !strings.Contains(m.refusal.What, open):
+		refusal = m.refusal
+	case m.kind == listing:
+		_, refusal = parsePS(m.argv)
+	case m.kind == texted && text != open:
+		p, err := Read(text)
+		if e := mistake(err); e != nil {
+			k.r.fail(c.at, "in the text of "+m.argv[0]+": "+e.Mistake.Msg, e.Mistake.Want)
 			return
 		}
 		k.r.notes = append(k.r.notes, p.Notes...)
-	case m.kind == filtered && !piped:
-		k.r.fail(c.at, m.argv[0]+" reads what a command prints, and there are no files here",
-			"want it behind a |, as in etcdctl get foo | "+m.argv[0]+" …")
-	case m.kind == filtered && !slices.Contains(m.argv, open):
-		r := findFilter(m.argv[0]).carry(m.argv[1:], "")
-		if msg, want, ok := strings.Cut(r.err, absence); ok {
-			k.r.fail(c.at, msg+absence[:len(absence)-2], strings.TrimSuffix(want, "\n"))
-		}
+	case m.kind == filtered && known && !piped && needsInput(m.argv):
+		refusal = withoutPipe(m.argv[0])
+	case m.kind == filtered && known:
+		refusal = findFilter(m.argv[0]).carry(m.argv[1:], "").refusal
 	case m.kind == builtin && m.argv[0] == "printf" && len(m.argv) > 1:
 		if text, bad := badDirective(m.argv[1]); bad && m.argv[1] != open {
-			k.r.fail(c.at, "printf: "+text+absence[:len(absence)-2], printfWant)
+			refusal = badFormat(text)
 		}
-	case m.kind == builtin && m.argv[0] == "date" && !slices.Contains(m.argv, open):
+	case m.kind == builtin && m.argv[0] == "date" && known:
 		if _, ok := dateFormat(m.argv[1:]); !ok {
-			msg, want, _ := strings.Cut(dateMisused, absence)
-			k.r.fail(c.at, msg+absence[:len(absence)-2], want)
+			refusal = dateMisused()
 		}
 	case m.kind == builtin && m.argv[0] == "xargs":
 		if _, command := xargsFlags(m.argv[1:]); len(command) > 0 {
@@ -108,17 +109,13 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 	case m.kind == unknown && m.argv[0] != open:
 		k.unknown(c, m.argv[0])
 	}
+	if refusal != nil {
+		k.r.refuse(c.at, refusal.What, refusal.Instead)
+	}
 }
 
-// absence is what a filter says of what there is not of it, between that and what there is.
-const absence = " is not carried out here; "
-
-// unknown says what was probably meant by a name, or what to do instead.
+// unknown says what was probably meant by a name.
 func (k checker) unknown(c *command, name string) {
-	if instead := absent(base(name)); instead != "" {
-		k.r.fail(c.at, "there is no command "+script.Word(name)+" here", instead)
-		return
-	}
 	want := "want a command such as put or crash"
 	if near := script.Near(name, commands()); near != "" {
 		want = "did you mean " + near + "?"
@@ -144,16 +141,26 @@ func (k checker) redirect(c *command, d redirect) {
 	case d.op == ">&" && (name == "1" || name == "2"):
 	case d.op == "<":
 		text := k.r.text // the reader goes to its end when it fails
-		k.r.fail(c.at, "there is no file "+script.Word(name)+" here",
-			"want the text itself: <<EOF, the lines of the text, and a line with only EOF")
+		e := readingFile(name)
+		k.r.refuse(c.at, e.What, e.Instead)
 		if d.end <= len(text) && strings.HasPrefix(text[d.at:d.end], "<") && k.r.err.Paste == nil &&
 			k.r.err.Mistake.Want != "" {
 			k.r.err.Paste = &Paste{name, text[:d.at], text[d.end:]}
 		}
 	case d.op == ">&":
-		k.r.fail(c.at, d.op+name+" is not carried out here", "want 2>&1")
+		k.r.refuse(c.at, d.op+name, "Use: 2>&1")
 	default:
-		k.r.fail(c.at, "nothing can be written to the file "+script.Word(name)+" here",
-			"want the command alone: its output is shown; x=$(…) keeps it in a variable, > /dev/null hides it")
+		e := writingFile(name)
+		k.r.refuse(c.at, e.What, e.Instead)
 	}
+}
+
+func readingFile(name string) *unsupported.Error {
+	return &unsupported.Error{What: "reading the file " + script.Word(name),
+		Instead: "Give the text itself, between <<EOF and a line with only EOF."}
+}
+
+func writingFile(name string) *unsupported.Error {
+	return &unsupported.Error{What: "writing the file " + script.Word(name),
+		Instead: "To keep a command's output, use: result=$(COMMAND)"}
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -57,7 +58,7 @@ func dateFormat(args []string) (format string, ok bool) {
 	}
 	for i := 0; i < len(format); i++ {
 		if format[i] == '%' {
-			if i++; i == len(format) || !strings.Contains("YymdejHMSFTRsabzZ%", format[i:i+1]) {
+			if i++; i == len(format) || !strings.Contains("YymdejHMSFTRsNabzZ%", format[i:i+1]) {
 				return "", false
 			}
 		}
@@ -68,14 +69,16 @@ func dateFormat(args []string) (format string, ok bool) {
 func (c *carrier) date(args []string, s streams) bool {
 	format, ok := dateFormat(args)
 	if !ok {
-		c.complain(&s, 1, dateMisused)
+		c.refuse(dateMisused())
 		return true
 	}
 	c.addNote("date: a run begins on 1 January 2026, 00:00 UTC")
 	return c.call(&Wanted{Date: format}, s)
 }
 
-const dateMisused = "date: this" + absence + "want date +FORMAT, such as +%Y-%m-%d or +%s"
+func dateMisused() *unsupported.Error {
+	return &unsupported.Error{What: "this form of date", Instead: "Use date +FORMAT, such as +%Y-%m-%d or +%s."}
+}
 
 const (
 	days   = "Sun Mon Tue Wed Thu Fri Sat "
@@ -107,7 +110,7 @@ func Date(format string, now sim.Time) string {
 	return strings.NewReplacer("%%", "%", "%Y", y, "%y", y[2:], "%m", m, "%d", d, "%e", spaced, "%F", y+"-"+m+"-"+d,
 		"%j", strconv.Itoa(1001 + inYear)[1:], "%H", clock[:2], "%M", clock[3:], "%S", s, "%R", clock, "%T", clock+":"+s,
 		"%s", strconv.Itoa(seconds), "%a", days[(seconds/day+4)%7*4:][:3], "%b", months[month*4:][:3],
-		"%z", "+0000", "%Z", "UTC").Replace(format) + "\n"
+		"%N", strconv.Itoa(int(sim.Second + now%sim.Second))[1:]+"000", "%z", "+0000", "%Z", "UTC").Replace(format) + "\n"
 }
 
 // monthLength returns how many days a month has; January is 0. Up to 2099 each fourth year is a leap year.

@@ -45,7 +45,7 @@ func (s spans) has(n int) bool {
 
 // cut prints fields, or characters, of each line.
 func cut(args []string, in string) result {
-	f := parseFlags(args, "sn", "dfcb")
+	f := parseFlags(args, "sn", "dfcb", "--only-delimited=s --delimiter=d --fields=f --characters=c --bytes=b")
 	if r, bad := f.refused("cut", 0); bad {
 		return r
 	}
@@ -59,7 +59,7 @@ func cut(args []string, in string) result {
 		delim = f.value('d')
 	}
 	if !ok || len(delim) != 1 {
-		return mistaken(1, "cut: want "+findFilter("cut").usage)
+		return misused("cut")
 	}
 	var b strings.Builder
 	for _, line := range split(in) {
@@ -104,40 +104,40 @@ func cutFields(b *strings.Builder, line, delim string, s spans, skip bool) bool 
 
 // head prints the first lines, or bytes; with a number below 0 all but the last.
 func head(args []string, in string) result {
-	f := parseFlags(numberFlag(args, "-n"), "q", "nc")
+	f := parseFlags(numberFlag(args, "-n"), "q", "nc", amountLong)
 	if r, bad := f.refused("head", 0); bad {
 		return r
 	}
 	n, chars, ok := f.amount()
 	if !ok {
-		return mistaken(1, "head: invalid number; want "+findFilter("head").usage)
+		return misused("head")
 	}
-	list := pieces(in, chars)
 	if n < 0 {
-		n = max(0, len(list)+n)
+		n += length(in, chars)
 	}
-	return result{out: strings.Join(list[:min(n, len(list))], "")}
+	return result{out: in[:offset(in, n, chars)]}
 }
 
 // tail prints the last lines, or bytes, or with +N those from the Nth on.
 func tail(args []string, in string) result {
-	f := parseFlags(numberFlag(args, "-n"), "q", "nc")
+	f := parseFlags(numberFlag(args, "-n"), "q", "nc", amountLong)
 	if r, bad := f.refused("tail", 0); bad {
 		return r
 	}
 	n, chars, ok := f.amount()
 	if !ok {
-		return mistaken(1, "tail: invalid number; want "+findFilter("tail").usage)
+		return misused("tail")
 	}
-	list := pieces(in, chars)
 	if strings.HasPrefix(f.value('n')+f.value('c'), "+") {
-		return result{out: strings.Join(list[min(max(n-1, 0), len(list)):], "")}
+		return result{out: in[offset(in, n-1, chars):]}
 	}
 	if n < 0 {
 		n = -n
 	}
-	return result{out: strings.Join(list[max(0, len(list)-n):], "")}
+	return result{out: in[offset(in, length(in, chars)-n, chars):]}
 }
+
+const amountLong = "--lines=n --bytes=c --quiet=q"
 
 // amount returns how many lines, or bytes, head and tail are asked for.
 func (f *flags) amount() (n int, chars, ok bool) {
@@ -149,28 +149,31 @@ func (f *flags) amount() (n int, chars, ok bool) {
 	return n, chars, err == nil
 }
 
-// pieces cuts a text into lines with their ends, or into bytes.
-func pieces(text string, chars bool) []string {
-	if text == "" {
-		return nil
+// length returns the number of bytes or lines in a text.
+func length(text string, chars bool) int {
+	if chars || text == "" {
+		return len(text)
 	}
+	return 1 + strings.Count(text[:len(text)-1], "\n")
+}
+
+// offset returns where the first n bytes or lines of a text end.
+func offset(text string, n int, chars bool) (at int) {
 	if chars {
-		list := make([]string, len(text))
-		for i := range len(text) {
-			list[i] = text[i : i+1]
+		return min(max(n, 0), len(text))
+	}
+	for line := range strings.Lines(text) {
+		if n--; n < 0 {
+			break
 		}
-		return list
+		at += len(line)
 	}
-	list := strings.SplitAfter(text, "\n")
-	if list[len(list)-1] == "" {
-		list = list[:len(list)-1]
-	}
-	return list
+	return at
 }
 
 // wc counts lines, words and bytes.
 func wc(args []string, in string) result {
-	f := parseFlags(args, "lwcm", "")
+	f := parseFlags(args, "lwcm", "", "--lines=l --words=w --bytes=c --chars=m")
 	if r, bad := f.refused("wc", 0); bad {
 		return r
 	}
@@ -196,7 +199,7 @@ func wc(args []string, in string) result {
 
 // uniq takes lines that are alike and stand behind each other for one.
 func uniq(args []string, in string) result {
-	f := parseFlags(args, "cdui", "")
+	f := parseFlags(args, "cdui", "", "--count=c --repeated=d --unique=u --ignore-case=i")
 	if r, bad := f.refused("uniq", 0); bad {
 		return r
 	}

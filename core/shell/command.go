@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -21,6 +22,10 @@ const (
 	builtin       // echo, export …
 	texted        // sh -c TEXT
 	nothing       // only what is ignored, such as sudo
+	refused       // known, and not simulated
+	listing       // docker ps, crictl ps
+	metric        // the name of a metric
+	located       // command -v NAME
 )
 
 // meant is a command without what stood in front of it.
@@ -32,13 +37,17 @@ type meant struct {
 
 	within sim.Time // how long a tool may take; 0: as long as it does
 	killed bool     // it is ended by SIGKILL then
+
+	shorthand string // the first word, if it is a command of the language or leaves out etcdctl
+	container *container
+	refusal   *unsupported.Error
 }
 
 // wrappers are commands that carry out the rest of the line, with their flags that take a value.
 var wrappers = [...]struct{ name, values, note string }{
 	{"sudo", "-u -g -h -p -U --user --group --host", "sudo was ignored: a client may do everything"},
 	{"doas", "-u", "doas was ignored: a client may do everything"},
-	{"env", "-u -C --unset --chdir", ""},
+	{"env", "", ""},
 	{"command", "", ""},
 	{"exec", "", ""},
 	{"nohup", "", "nohup was ignored"},
@@ -46,17 +55,6 @@ var wrappers = [...]struct{ name, values, note string }{
 	{"nice", "-n", "nice was ignored"},
 	{"stdbuf", "-i -o -e", "stdbuf was ignored"},
 	{"watch", "-n -d --interval", ""}, // only in front of a tool: etcdctl's own watch is another
-}
-
-// containers run a command elsewhere.
-var containers = [...]struct{ names, values, note string }{
-	{"docker podman nerdctl docker-compose podman-compose", "-e --env -u --user -w --workdir --env-file --detach-keys " +
-		"-f --file -p --project-name",
-		" exec was ignored: the client itself asks"},
-	{"crictl", "", " exec was ignored: the client itself asks"},
-	{"kubectl oc k3s microk8s",
-		"-n --namespace -c --container --context --kubeconfig --cluster --user -s --server --pod-running-timeout",
-		" exec was ignored: the client itself asks"},
 }
 
 // find returns what a line of arguments means.
@@ -67,14 +65,22 @@ func find(argv []string, piped bool) meant {
 			break
 		}
 	}
-	if len(m.argv) == 0 {
+	switch {
+	case m.kind != unknown:
+	case len(m.argv) == 0:
 		m.kind = nothing
-		return m
+	default:
+		m.kind = m.which(piped)
 	}
-	if m.kind = m.which(piped); m.kind != tool && m.within > 0 {
-		m.addNote("timeout was ignored: it ends commands of etcdctl only")
+	if m.within > 0 && m.kind == builtin && strings.Contains(" sleep xargs wait ", " "+m.argv[0]+" ") {
+		m.kind, m.refusal = refused, timeoutAround(m.argv[0])
 	}
 	return m
+}
+
+func timeoutAround(what string) *unsupported.Error {
+	return &unsupported.Error{What: "timeout around " + what,
+		Instead: "Put timeout before each etcdctl or kubectl command."}
 }
 
 // which says what kind of command it is, and gives a tool its plain name.
@@ -86,11 +92,14 @@ func (m *meant) which(piped bool) kind {
 			m.argv = append([]string{name}, m.argv[1:]...)
 		}
 		return tool
-	case name == "sh" || name == "bash" || name == "ash" || name == "dash":
-		if len(m.argv) == 3 && strings.HasPrefix(m.argv[1], "-") && strings.HasSuffix(m.argv[1], "c") {
+	case isShell(name):
+		if _, _, ok := shellArguments(m.argv); ok {
 			return texted
 		}
-		return unknown
+		m.refuse(name+" without -c", "Paste the script's commands instead.")
+		return refused
+	case isMetric(name) && len(m.argv) == 1:
+		return metric
 	case isBuiltin(m.argv[0]):
 		return builtin
 	case findFilter(name) != nil &&
@@ -99,17 +108,28 @@ func (m *meant) which(piped bool) kind {
 		return filtered
 	}
 	if name := script.ToolOf(m.argv); name != "" {
-		m.argv = append([]string{name}, m.argv...)
+		m.shorthand, m.argv = m.argv[0], append([]string{name}, m.argv...)
 		return tool
 	}
 	if script.IsCommand(m.argv[0]) {
+		m.shorthand = m.argv[0]
 		return language
 	}
-	if strings.Contains(idle, " "+name+" ") || name == "find" && slices.Contains(m.argv, "-delete") {
-		m.addNote(name + " was ignored: there are no files here but those of snapshots")
+	if strings.Contains(idle, " "+name+" ") || name == "find" && deletesOldFiles(m.argv) {
+		m.addNote(name + " has no effect here")
 		return nothing
 	}
+	if m.refusal = absent(name); m.refusal != nil {
+		return refused
+	}
 	return unknown
+}
+
+// deletesOldFiles reports whether find only deletes files that are days old, as backup scripts do. A run has none.
+func deletesOldFiles(argv []string) bool {
+	i := slices.Index(argv, "-mtime")
+	return slices.Contains(argv, "-delete") && i > 0 && i+1 < len(argv) &&
+		(strings.HasPrefix(argv[i+1], "+") || argv[i+1] == open)
 }
 
 // base returns the name of a program without its path.
@@ -123,6 +143,14 @@ func (m *meant) unwrap() bool {
 		return false
 	}
 	name := base(m.argv[0])
+	if name == "command" && len(m.argv) == 3 && m.argv[1] == "-v" {
+		m.kind, m.argv = located, m.argv[2:]
+		return false
+	}
+	if name == "env" && len(m.argv) > 1 && strings.HasPrefix(m.argv[1], "-") || len(m.argv) == 1 && name == "env" {
+		m.refuse("this form of env", "Use: env NAME=VALUE COMMAND")
+		return false
+	}
 	for _, w := range wrappers {
 		if w.name == name {
 			return m.wrapped(w.values, w.note)
@@ -136,14 +164,7 @@ func (m *meant) unwrap() bool {
 			return true
 		}
 	}
-	for _, c := range containers {
-		for word := range strings.FieldsSeq(c.names) {
-			if word == name {
-				return m.contained(name, c.values, c.note)
-			}
-		}
-	}
-	return false
+	return m.contained(name)
 }
 
 // kills reports whether flags of timeout ask for SIGKILL, in one of the ways to write it.
@@ -182,52 +203,6 @@ func (m *meant) wrapped(values, note string) bool {
 	}
 	m.env, m.argv = env, m.argv[n:]
 	m.addNote(note)
-	return true
-}
-
-// contained takes off docker exec NAME, kubectl exec POD -- and the like.
-func (m *meant) contained(name, values, note string) bool {
-	words := m.argv
-	n := flagsEnd(words, 1, values)
-	if n < len(words) && words[n] == "kubectl" { // k3s kubectl
-		n = flagsEnd(words, n+1, values)
-	}
-	if n < len(words) && words[n] == "compose" {
-		n = flagsEnd(words, n+1, values)
-	}
-	named := func(verb string) bool { return n < len(words) && words[n] == verb }
-	if named("ps") || named("get") && strings.Contains(strings.Join(words, " "), "etcd") {
-		// what it prints is only the name for an exec
-		m.argv = nil
-		m.addNote(name + " " + words[n] + " was ignored, and prints nothing: the client itself asks")
-		return true
-	}
-	if n >= len(words) || words[n] != "exec" {
-		return false
-	}
-	n++
-	kube := strings.HasPrefix(values, "-n")
-	for k, rest := n, words; k < len(rest); k++ { // -e NAME=VALUE
-		if rest[k] == "-e" || rest[k] == "--env" {
-			if key, value, ok := strings.Cut(rest[min(k+1, len(rest)-1)], "="); ok && isName(key) {
-				m.env = m.env.With(Var{key, value, true})
-			}
-		}
-		if base(rest[k]) == "etcdctl" {
-			break
-		}
-	}
-	if n = flagsEnd(words, n, values); n < len(words) && words[n] != "--" && base(words[n]) != "etcdctl" {
-		n++ // the container, or the pod
-	}
-	if kube {
-		n = flagsEnd(words, n, values)
-	}
-	if n < len(words) && words[n] == "--" {
-		n++
-	}
-	m.argv = words[min(n, len(words)):]
-	m.addNote(name + note)
 	return true
 }
 

@@ -15,10 +15,10 @@
 //
 // The package does not know what etcdctl does with its arguments (core/script) or what it prints (core/ctl).
 //
-// Reading order: syntax.go, line.go, scan.go, read.go, word.go and flow.go (the grammar; flow.go has loops and if
-// whole), notation.go (what people paste beside it), check.go and refuse.go (what is refused); session.go, carrier.go,
-// wanted.go, command.go (which command is meant: sudo, docker exec, environments), builtin.go, loop.go, clock.go,
-// exec.go, file.go; then filter.go, flags.go and the filters: grep.go and match.go, awk.go, columns.go, jq.go
-// and jqmake.go, sed.go, sort.go, arithmetic.go, tr.go; pattern.go holds regular expressions, pattern_groups.go what
-// their groups have read.
+// Reading order: syntax.go, line.go, scan.go, read.go, word.go, brace.go and flow.go (the grammar; flow.go has loops
+// and if whole), notation.go and prose.go (what people paste beside it), check.go and refuse.go (what is refused);
+// session.go, carrier.go, expand.go, wanted.go, command.go (which command is meant: sudo, environments), container.go
+// and ps.go (kubectl exec, docker, crictl), host.go (files), builtin.go, options.go, printf.go, test.go, loop.go,
+// clock.go, exec.go, file.go; then filter.go, flags.go and the filters: grep.go, awk.go, columns.go, jq.go, sed.go,
+// sort.go, arithmetic.go, tr.go.
 package shell

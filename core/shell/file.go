@@ -75,6 +75,12 @@ func (f *file) next(i int) int {
 		if e.More { // nothing closes it: the mistake is in the first line
 			n = 1
 		}
+		for e.Mistake.Msg == manifestMistake && i+n < len(f.lines) && continuesManifest(f.lines[i+n]) {
+			n++
+		}
+		for strings.HasSuffix(f.lines[i+n-1], `\`) && i+n < len(f.lines) && !e.More {
+			n++
+		}
 		e.Mistake.Line += i
 		f.errs = append(f.errs, &e.Mistake)
 		for range n {
@@ -120,9 +126,14 @@ func bare(p *Program) bool {
 	if c == nil || len(c.assigns)+len(c.redirects) > 0 {
 		return false
 	}
-	first, _ := c.words[0].fixed()
-	return base(first) != "etcdctl" && base(first) != "etcdutl" && first != "timeout" &&
-		(script.ToolOf([]string{first}) != "" || script.IsCommand(first))
+	var argv []string
+	for _, w := range c.words {
+		text, _ := w.fixed()
+		argv = append(argv, text)
+	}
+	first := argv[0]
+	return find(argv, false).container == nil && base(first) != "etcdctl" && base(first) != "etcdutl" &&
+		first != "timeout" && (script.ToolOf([]string{first}) != "" || script.IsCommand(first))
 }
 
 // language keeps a line of the language.

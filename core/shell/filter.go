@@ -3,9 +3,11 @@ package shell
 import (
 	"cmp"
 	"encoding/base64"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -25,8 +27,8 @@ var work = [...]struct {
 	{"uniq", uniq},
 	{"sed", sed},
 	{"tr", tr},
-	{"jq", jq},
-	{"awk", awk},
+	{"jq", func(args []string, in string) result { return jqText(args, in, nil, "") }},
+	{"awk", awkText},
 	{"cat", cat},
 	{"base64", base64Text},
 	{"paste", paste},
@@ -45,8 +47,8 @@ func (f *filter) carry(args []string, in string) result {
 // filter gives a filter its input. While more is to come it sees whole lines only.
 func (c *carrier) filter(argv []string, s streams) bool {
 	f := findFilter(argv[0])
-	if !s.in.given {
-		c.complain(&s, exitUsage, argv[0]+" reads what a command prints: want it behind a |")
+	if !s.in.given && needsInput(argv) {
+		c.refuse(withoutPipe(argv[0]))
 		return true
 	}
 	text := s.in.text
@@ -59,9 +61,23 @@ func (c *carrier) filter(argv []string, s streams) bool {
 		}
 		text = text[:strings.LastIndexByte(text, '\n')+1]
 	}
-	r := f.carry(argv[1:], text)
-	if s.in.open && r.err != "" { // a mistake in its arguments: said once, at the end
+	var r result
+	if argv[0] == "jq" {
+		var now strings.Builder
+		needsTime := strings.Contains(strings.Join(argv, " "), "now")
+		if needsTime && !c.call(&Wanted{Date: "%s.%N"}, streams{out: &now, err: s.err}) {
+			return false
+		}
+		r = jqText(argv[1:], text, c.vars.Environment(), strings.TrimRight(strings.TrimRight(now.String(), "0\n"), "."))
+	} else {
+		r = f.carry(argv[1:], text)
+	}
+	if s.in.open && (r.err != "" || r.refusal != nil) { // a mistake in its arguments: said once, at the end
 		return false
+	}
+	if r.refusal != nil {
+		c.refuse(r.refusal)
+		return true
 	}
 	s.out.WriteString(c.bounded(r.out))
 	s.err.WriteString(r.err)
@@ -69,18 +85,37 @@ func (c *carrier) filter(argv []string, s streams) bool {
 	return !s.in.open
 }
 
+// needsInput reports whether a filter reads its standard input.
+func needsInput(argv []string) bool {
+	switch argv[0] {
+	case "jq":
+		c, _, _ := jqCommand(argv[1:])
+		return !c.NullInput
+	case "awk":
+		return !slices.ContainsFunc(argv, func(arg string) bool { return strings.HasPrefix(arg, "BEGIN") })
+	}
+	return true
+}
+
+func withoutPipe(name string) *unsupported.Error {
+	return &unsupported.Error{What: name + " reading a file or the terminal",
+		Instead: "Pipe a command into it, as in: etcdctl get /config --prefix | " + name + " …"}
+}
+
 // counts reports whether a filter that prints at once has to see all first, for a flag that it has: grep -c, head -n
 // -1.
 func counts(argv []string) bool {
 	switch argv[0] {
 	case "grep", "egrep", "fgrep":
-		s := parseFlags(argv[1:], grepPlain, "e")
+		s := parseFlags(argv[1:], grepPlain, "e", grepLong)
 		return s.has('c') || s.has('q')
+	case "awk":
+		return slices.ContainsFunc(argv, func(arg string) bool { return strings.Contains(arg, "END") })
 	case "head":
-		s := parseFlags(numberFlag(argv[1:], "-n"), "q", "nc")
+		s := parseFlags(numberFlag(argv[1:], "-n"), "q", "nc", amountLong)
 		return strings.HasPrefix(s.value('n')+s.value('c'), "-")
 	case "sed":
-		s := parseFlags(argv[1:], sedPlain, "e")
+		s := parseFlags(argv[1:], sedPlain, "e", sedLong)
 		prog, _ := s.sedProgram()
 		for _, c := range prog {
 			for _, a := range c.at {
@@ -94,7 +129,7 @@ func counts(argv []string) bool {
 }
 
 func cat(args []string, in string) result {
-	f := parseFlags(args, "", "")
+	f := parseFlags(args, "", "", "")
 	if r, bad := f.refused("cat", 0); bad {
 		return r
 	}
@@ -103,12 +138,12 @@ func cat(args []string, in string) result {
 
 // paste joins lines.
 func paste(args []string, in string) result {
-	f := parseFlags(args, "s", "d")
+	f := parseFlags(args, "s", "d", "--serial=s --delimiters=d")
 	if r, bad := f.refused("paste", 0); bad || !f.has('s') || len(f.value('d')) > 1 {
 		if bad {
 			return r
 		}
-		return misused("paste", exitUsage)
+		return misused("paste")
 	}
 	by := "\t"
 	if f.has('d') {
@@ -119,7 +154,7 @@ func paste(args []string, in string) result {
 
 // base64Text writes a text as base64, 76 characters to a line, or reads it.
 func base64Text(args []string, in string) result {
-	f := parseFlags(args, "di", "w")
+	f := parseFlags(args, "d", "w", "--decode=d --wrap=w")
 	if r, bad := f.refused("base64", 0); bad {
 		return r
 	}
@@ -152,5 +187,8 @@ func Filter(argv []string, in string) (stdout, stderr string, exit int) {
 		return "", argv[0] + ": not found\n", exitUnknown
 	}
 	r := f.carry(argv[1:], in)
+	if r.refusal != nil {
+		return "", unsupported.Text(r.refusal.What, r.refusal.Instead), unsupported.Exit
+	}
 	return r.out, r.err, r.exit
 }

@@ -1,6 +1,11 @@
 package shell
 
-import "strings"
+import (
+	"errors"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+)
 
 // filter is a program that makes a text of its input.
 type filter struct {
@@ -13,14 +18,28 @@ type filter struct {
 type result struct {
 	out, err string
 	exit     int
+	refusal  *unsupported.Error // if set, the rest does not count
 }
 
 func mistaken(exit int, text string) result { return result{err: text + "\n", exit: exit} }
 
-// misused says what of a filter there is.
-func misused(name string, exit int) result {
-	return mistaken(exit, name+": this"+absence+"want "+findFilter(name).usage)
+func notSimulated(what, instead string) result {
+	return result{refusal: &unsupported.Error{What: what, Instead: instead}}
 }
+
+// failure turns an error into a refusal if it is one, and otherwise into the program's own error.
+func failure(name string, exit int, err error) result {
+	var refusal *unsupported.Error
+	if errors.As(err, &refusal) {
+		return result{refusal: refusal}
+	}
+	return mistaken(exit, name+": "+err.Error())
+}
+
+// misused says what of a filter there is.
+func misused(name string) result { return notSimulated("this form of "+name, usageOf(name)) }
+
+func usageOf(name string) string { return "Use: " + findFilter(name).usage }
 
 // filters are all there are. How many of a program's flags there are is in usage, for the refusal of others.
 var filters = [...]filter{
@@ -31,12 +50,12 @@ var filters = [...]filter{
 	{"head", true, "head [-n N] [-c N]"},
 	{"tail", false, "tail [-n N] [-n +N] [-c N]"},
 	{"wc", false, "wc [-l -w -c -m]"},
-	{"sort", false, "sort [-n -r -u -f]"},
+	{"sort", false, "sort [-n -h -r -u -f -b -s] [-t C] [-k FIELD[,FIELD]]"},
 	{"uniq", false, "uniq [-c -d -u -i]"},
 	{"sed", true, "sed [-n -E] 's/PATTERN/TEXT/g', '/PATTERN/d', '2,3p', q"},
 	{"tr", true, "tr [-d -s -c] SET [SET]"},
-	{"jq", false, "jq [-r -c] PATH, such as .kvs[0].key, .[] | select(.name == \"n1\") or [.a, .b] | @tsv"},
-	{"awk", true, "awk [-F TEXT] '[/PATTERN/] {print $N, \"text\"}'"},
+	{"jq", false, "jq [-r -c -j -e -s -n -R -S --tab --indent N --arg NAME TEXT --argjson NAME JSON] PROGRAM"},
+	{"awk", true, "awk [-F SEPARATOR] [-v NAME=VALUE] PROGRAM"},
 	{"cat", true, "cat"},
 	{"paste", false, "paste -s [-d C]"},
 	{"base64", false, "base64 [-d] [-w N]"},
@@ -60,19 +79,9 @@ type flags struct {
 	bad    string // a flag that there is none of
 }
 
-// long are the names of flags, for those who write them out.
-var long = [...]struct{ name, letter string }{
-	{"--only-matching", "-o"}, {"--extended-regexp", "-E"}, {"--fixed-strings", "-F"}, {"--invert-match", "-v"},
-	{"--ignore-case", "-i"},
-	{"--count", "-c"}, {"--line-number", "-n"}, {"--quiet", "-q"}, {"--silent", "-q"}, {"--regexp", "-e"},
-	{"--word-regexp", "-w"}, {"--line-regexp", "-x"}, {"--fields", "-f"}, {"--delimiter", "-d"}, {"--characters", "-c"},
-	{"--lines", "-n"}, {"--bytes", "-c"},
-	{"--raw-output", "-r"}, {"--compact-output", "-c"}, {"--numeric-sort", "-n"}, {"--reverse", "-r"}, {"--unique", "-u"},
-	{"--delete", "-d"}, {"--squeeze-repeats", "-s"}, {"--complement", "-c"}, {"--only-delimited", "-s"}, {"--words", "-w"},
-	{"--chars", "-m"}, {"--decode", "-d"}, {"--wrap", "-w"},
-}
-
-func parseFlags(args []string, plain, valued string) flags {
+// parseFlags reads the flags that take no value (plain) and those that take one (valued). Long lists their long names,
+// as in "--count=c --quiet=q".
+func parseFlags(args []string, plain, valued, long string) flags {
 	var f flags
 	for i := 0; i < len(args); i++ {
 		a := args[i]
@@ -80,12 +89,13 @@ func parseFlags(args []string, plain, valued string) flags {
 			f.rest = append(f.rest, args[i+1:]...)
 			break
 		}
-		for _, l := range long {
-			if name, value, has := strings.Cut(a, "="); name == l.name {
-				if a = l.letter; has {
-					a += value
-				}
+		if name, value, _ := strings.Cut(a, "="); strings.HasPrefix(a, "--") {
+			_, letter, known := strings.Cut(" "+long, " "+name+"=")
+			if !known {
+				f.bad = name
+				return f
 			}
+			a = "-" + letter[:1] + value
 		}
 		if len(a) < 2 || a[0] != '-' {
 			f.rest = append(f.rest, a)
@@ -94,7 +104,7 @@ func parseFlags(args []string, plain, valued string) flags {
 		for j := 1; j < len(a); j++ {
 			value := strings.IndexByte(valued, a[j]) >= 0
 			if !value && strings.IndexByte(plain, a[j]) < 0 {
-				f.bad = "-" + a[j:]
+				f.bad = "-" + a[j:j+1]
 				return f
 			}
 			f.set += a[j : j+1]
@@ -124,13 +134,11 @@ func (f *flags) value(letter byte) string {
 
 // refused says that a filter has no such flag here, or that it reads no files.
 func (f *flags) refused(name string, files int) (result, bool) {
-	usage := findFilter(name).usage
 	switch {
 	case f.bad != "":
-		return mistaken(exitUsage, name+": "+f.bad+absence+"want "+usage), true
+		return notSimulated(name+" "+f.bad, usageOf(name)), true
 	case len(f.rest) > files && f.rest[files] != "-":
-		return mistaken(exitUsage, name+": "+f.rest[files]+": there are no files here; want a command's output behind a |"),
-			true
+		return notSimulated("reading the file "+f.rest[files], "Pipe a command's output into "+name+"."), true
 	}
 	return result{}, false
 }

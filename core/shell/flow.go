@@ -1,9 +1,6 @@
 package shell
 
-import (
-	"strconv"
-	"strings"
-)
+import "strings"
 
 // Loops and if. Like all of an item they are carried out from their beginning for each answer.
 
@@ -67,18 +64,18 @@ func (r *reader) each(f *flow) {
 	r.blanks()
 	start := r.pos
 	if r.at("((") {
-		r.fail(start, "for ((…)) is not carried out here", "want for i in {1..5}")
+		r.refuse(start, "for ((…))", "Use: for i in {1..5}")
 		return
 	}
 	name, _ := r.until(ends).fixed()
 	f.name = name
 	if r.blanks(); !isName(name) || r.closed("in") == "" {
-		r.fail(start, "this form of for is not carried out here", "want for NAME in VALUE …; do … done")
+		r.refuse(start, "this form of for", "Use: for NAME in VALUE …; do … done")
 		return
 	}
 	r.pos += len("in")
 	for r.blanks(); r.pos < len(r.text) && strings.IndexByte("\n;&|<>()", r.text[r.pos]) < 0; r.blanks() {
-		f.list = append(f.list, r.word().counted()...)
+		f.list = append(f.list, r.braces(r.word())...)
 	}
 	if r.at(";") {
 		r.pos++
@@ -91,26 +88,6 @@ func (r *reader) each(f *flow) {
 		return
 	}
 	r.pos += len("do")
-}
-
-// counted makes the numbers of {1..5}, as bash does.
-func (w word) counted() []word {
-	if len(w) != 1 || w[0].kind != literal || w[0].quoted {
-		return []word{w}
-	}
-	text, ok := strings.CutPrefix(w[0].text, "{")
-	from, to, two := strings.Cut(strings.TrimSuffix(text, "}"), "..")
-	ends := numbers([]string{from, to})
-	if !ok || !two || ends == nil || !strings.HasSuffix(text, "}") || max(ends[0]-ends[1], ends[1]-ends[0]) > roundsMost {
-		return []word{w}
-	}
-	a, b := ends[0], ends[1]
-	list := []word{fixedWord(strconv.Itoa(a))}
-	for a != b {
-		a += min(max(b-a, -1), 1)
-		list = append(list, fixedWord(strconv.Itoa(a)))
-	}
-	return list
 }
 
 // leaving says how a loop is left, or only its round.
@@ -127,8 +104,8 @@ func (c *carrier) flow(f *flow, in input, out *strings.Builder) bool {
 	switch f.word {
 	case "for":
 		values, ended := c.fields(f.list)
-		if !ended {
-			return false
+		if !ended || c.abandoned != 0 {
+			return ended
 		}
 		c.status = 0
 		for _, value := range values {
@@ -180,9 +157,7 @@ func (c *carrier) asked(list []item, in input, out *strings.Builder) (yes, ended
 // round carries out a loop's commands once. on is false if that was the last time.
 func (c *carrier) round(f *flow, in input, out *strings.Builder) (on, ended bool) {
 	if c.rounds++; c.rounds > roundsMost {
-		c.err.WriteString("sh: " + f.word + ": a loop ends here after " + strconv.Itoa(roundsMost) +
-			" rounds; load 100/s writes on and on\n")
-		c.status, c.quits, c.fails = 1, true, true
+		c.refuse(tooManyRounds("a loop"))
 		return false, true
 	}
 	c.loops++
@@ -190,8 +165,8 @@ func (c *carrier) round(f *flow, in input, out *strings.Builder) (on, ended bool
 	c.loops--
 	left := c.leaving
 	c.leaving = stays
-	return ended && left != breaks && !c.quits, ended
+	return ended && left != breaks && !c.leaves(), ended
 }
 
 // leaves reports whether nothing more of a list is to be carried out.
-func (c *carrier) leaves() bool { return c.quits || c.leaving != stays }
+func (c *carrier) leaves() bool { return c.quits || c.leaving != stays || c.abandoned != 0 }

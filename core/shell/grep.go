@@ -3,6 +3,8 @@ package shell
 import (
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/posixre"
 )
 
 func egrep(args []string, in string) result { return grep(append([]string{"-E"}, args...), in) }
@@ -11,15 +13,18 @@ func fgrep(args []string, in string) result { return grep(append([]string{"-F"},
 // search is a grep with its flags.
 type search struct {
 	flags
-	patterns []*pattern
+	patterns []*posixre.Pattern
 }
 
 // grepPlain are the letters of grep's flags without a value.
 const grepPlain = "EFGovicnwxqhsa"
 
+const grepLong = "--only-matching=o --extended-regexp=E --fixed-strings=F --invert-match=v --ignore-case=i " +
+	"--count=c --line-number=n --quiet=q --silent=q --regexp=e --word-regexp=w --line-regexp=x --text=a"
+
 // grep prints the lines that match a pattern.
 func grep(args []string, in string) result {
-	s := search{flags: parseFlags(args, grepPlain, "e")}
+	s := search{flags: parseFlags(args, grepPlain, "e", grepLong)}
 	files := 1
 	if s.has('e') {
 		files = 0
@@ -28,15 +33,15 @@ func grep(args []string, in string) result {
 		return r
 	}
 	if files == 1 && len(s.rest) == 0 {
-		return mistaken(exitUsage, "grep: a pattern is missing; want "+findFilter("grep").usage)
+		return mistaken(exitUsage, "Usage: grep [OPTION]... PATTERNS [FILE]...")
 	}
-	if msg := s.compile(); msg != "" {
-		return mistaken(exitUsage, "grep: "+msg)
+	if err := s.compile(); err != nil {
+		return failure("grep", exitUsage, err)
 	}
 	r := s.lines(in)
 	for _, p := range s.patterns {
-		if p.steps >= stepsMost {
-			return mistaken(exitUsage, "grep: this pattern takes too long on this text")
+		if err := p.Err(); err != nil {
+			return failure("grep", exitUsage, err)
 		}
 	}
 	return r
@@ -54,7 +59,7 @@ func numberFlag(args []string, letter string) []string {
 	return args
 }
 
-func (s *search) compile() string {
+func (s *search) compile() error {
 	texts := s.rest
 	if s.has('e') {
 		texts = nil
@@ -66,31 +71,30 @@ func (s *search) compile() string {
 	} else {
 		texts = texts[:1]
 	}
-	dialect := basic
+	o := posixre.Options{IgnoreCase: s.has('i'), Word: s.has('w'), Line: s.has('x')}
 	switch i := strings.LastIndexAny(s.set, "EFG"); {
 	case i >= 0 && s.set[i] == 'E':
-		dialect = extended
+		o.Dialect = posixre.Extended
 	case i >= 0 && s.set[i] == 'F':
-		dialect = fixed
+		o.Dialect = posixre.Fixed
 	}
 	for _, text := range texts {
 		for line := range strings.SplitSeq(text, "\n") {
-			p, msg := compile(line, dialect, s.has('i'))
-			if msg != "" {
-				return msg
+			p, err := posixre.Compile(line, o)
+			if err != nil {
+				return err
 			}
-			p.word, p.whole = s.has('w'), s.has('x')
 			s.patterns = append(s.patterns, p)
 		}
 	}
-	return ""
+	return nil
 }
 
 // find returns where the next match at or behind an offset is: the leftmost, of those the longest.
 func (s *search) find(line string, from int) (lo, hi int, ok bool) {
 	for _, p := range s.patterns {
-		if a, b, found := p.find(line, from); found && (!ok || a < lo || (a == lo && b > hi)) {
-			lo, hi, ok = a, b, true
+		if m := p.Find(line, from); m != nil && (!ok || m[0] < lo || (m[0] == lo && m[1] > hi)) {
+			lo, hi, ok = m[0], m[1], true
 		}
 	}
 	return lo, hi, ok

@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"strconv"
 	"strings"
 	"testing"
 
@@ -30,22 +29,21 @@ func TestTextThatIsTooLargeIsRefused(t *testing.T) {
 }
 
 func TestWorkIsLimited(t *testing.T) {
-	const longLine = `printf '%0200000d\n' 0 | `
+	const longLine = `printf '%0400000d\n' 0 | `
 	for text, want := range map[string]string{
-		`x='sh -c "$x"'; export x; sh -c "$x"`:                                    "too many texts",
-		"seq 500 | xargs -n 1 true":                                               "more than 400 commands",
-		"for i in {1..500}; do echo $i; done":                                     "{1..500}",
-		"seq 200000 | wc -l":                                                      "131072",
-		longLine + "grep -E '(0|00){200}1'":                                       "grep: this pattern takes too long",
-		longLine + "sed -E 's/(0|00){200}1/x/'":                                   "sed: this pattern takes too long",
-		"echo a | grep -E '(a{200}){200}'":                                        "too long",
-		"echo a | grep -E 'a{256}'":                                               "Invalid content",
-		"echo a | grep -E 'a{1,256}'":                                             "Invalid content",
-		"echo a | grep -E 'a{3,2}'":                                               "Invalid content",
-		"echo a | grep -E '" + nested("a") + "'":                                  "too deep",
-		"echo 1 | jq '" + nested(".") + "'":                                       "jq",
-		"echo abcdefghijk | sed -E 's/(a)(b)(c)(d)(e)(f)(g)(h)(i)(j)(k)/<\\9>/'":  "<i>",
-		`printf '"%0100000d"' 0 | jq '` + strings.Repeat(".,", 50) + `.' | wc -l`: "too much",
+		`x='sh -c "$x"'; export x; sh -c "$x"`:                                     "too many texts",
+		"seq 500 | xargs -n 1 true":                                                "more than 400 iterations",
+		"for i in {1..500}; do echo $i; done":                                      "more than 400 words",
+		"seq 200000 | wc -l":                                                       "more than 131072 numbers",
+		longLine + "grep -E '(0|00){200}1'":                                        "a search that takes this long",
+		longLine + "sed -E 's/(0|00){200}1/x/'":                                    "a search that takes this long",
+		"echo a | grep -E '(a{200}){200}'":                                         "a pattern this large",
+		"echo a | grep -E 'a{1001}'":                                               "a pattern this large",
+		"echo a | grep -E 'a{1,1001}'":                                             "a pattern this large",
+		"echo a | grep -E 'a{3,2}'":                                                "Invalid content",
+		"echo a | grep -E '" + nested("a") + "'":                                   "a pattern this large",
+		"echo abcdefghijk | sed -E 's/(a)(b)(c)(d)(e)(f)(g)(h)(i)(j)(k)/<\\9>/'":   "<i>",
+		`printf '"%0100000d"' 0 | jq '` + strings.Repeat(".,", 500) + `.' | wc -l`: "builds this much data",
 	} {
 		if got := played(t, text); !strings.Contains(got, want) {
 			t.Errorf("%s: got %.200q, want %q", text, got, want)
@@ -58,8 +56,15 @@ func nested(text string) string {
 }
 
 func TestAVariableCannotGrowWithoutEnd(t *testing.T) {
-	got := played(t, "x=0123456789; for i in {1..22}; do x=$x$x; done; echo $x | wc -c")
-	if n, err := strconv.Atoi(strings.TrimSpace(got)); err != nil || n > outputMost {
-		t.Errorf("the variable has %s bytes", got)
+	got := played(t, "x=0123456789; for i in {1..22}; do x=$x$x; done && echo $x | wc -c")
+	if !strings.HasPrefix(got, "err: etcdscope: handling more than 16 MiB") || !strings.Contains(got, "failed with 125") {
+		t.Errorf("got %.200q", got)
+	}
+}
+
+func TestAScriptWithTooManyLinesIsNotRead(t *testing.T) {
+	list, err := Script("echo red\n" + strings.Repeat("\n", script.LinesMax+1))
+	if err == nil || len(list) > 0 {
+		t.Errorf("got %d statements and the error %v", len(list), err)
 	}
 }

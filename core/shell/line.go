@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -29,7 +30,8 @@ func Line(text string, vars Vars) (script.Reading, error) {
 	case len(p.items) == 0:
 		return script.Reading{Notes: p.Notes}, nil
 	}
-	if c := p.plain(); c != nil && len(flagsOf(vars.Environment())) == 0 {
+	_, moved := vars.Get(workingDirectory)
+	if c := p.plain(); c != nil && len(flagsOf(vars.Environment())) == 0 && !moved {
 		if r, ok, err := c.reading(); ok {
 			r.Notes = append(p.Notes, r.Notes...)
 			return r, err
@@ -104,7 +106,7 @@ func (c *command) reading() (r script.Reading, ok bool, err error) {
 	w := Wanted{Argv: m.argv}
 	switch m.kind {
 	case tool:
-		if m.within > 0 {
+		if m.within > 0 || m.container != nil || m.argv[0] == "etcdutl" && slices.ContainsFunc(c.words, word.hasWildcard) {
 			return r, false, nil
 		}
 	case language:

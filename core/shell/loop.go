@@ -2,8 +2,11 @@ package shell
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 )
 
 // Commands that loops are made with: read, break, continue, seq, and xargs, which is one itself.
@@ -12,7 +15,7 @@ import (
 func (c *carrier) leave(argv []string, s streams) {
 	switch {
 	case len(argv) > 1 && argv[1] != "1":
-		c.complain(&s, 1, "sh: "+argv[0]+" "+argv[1]+absence+"want "+argv[0])
+		c.refuse(&unsupported.Error{What: argv[0] + " " + argv[1], Instead: "Use " + argv[0] + " without a number."})
 	case c.loops == 0:
 		s.err.WriteString("sh: " + argv[0] + ": only meaningful in a loop\n")
 	case argv[0] == "break":
@@ -28,7 +31,7 @@ func (c *carrier) readLine(args []string, separators string, s streams) {
 		args = args[1:]
 	}
 	if !s.in.given || len(args) == 0 || !isName(args[0]) {
-		c.complain(&s, 1, "sh: read: this"+absence+"want COMMAND | while read -r NAME; do … done")
+		c.refuse(&unsupported.Error{What: "this form of read", Instead: "Use: COMMAND | while read -r NAME; do … done"})
 		return
 	}
 	line, rest, whole := strings.Cut(s.in.text, "\n")
@@ -70,11 +73,13 @@ func (c *carrier) seq(args []string, s streams) {
 	case len(list) == 3 && list[1] != 0:
 		row = list
 	default:
-		c.complain(&s, 1, "seq: this"+absence+"want seq [FIRST [STEP]] LAST")
+		c.refuse(&unsupported.Error{What: "this form of seq", Instead: "Use: seq [FIRST [STEP]] LAST"})
 		return
 	}
 	for n, count := row[0], 0; (row[1] > 0) == (n <= row[2]) || n == row[2]; n += row[1] {
 		if count++; count > widthMost/8 {
+			c.refuse(&unsupported.Error{What: "seq with more than " + strconv.Itoa(widthMost/8) + " numbers",
+				Instead: "To write many keys, run: load 100/s"})
 			return
 		}
 		s.out.WriteString(c.bounded(strconv.Itoa(n) + "\n"))
@@ -102,7 +107,7 @@ func xargsFlags(args []string) (f flags, command []string) {
 		}
 	}
 	n = min(n, len(args))
-	return parseFlags(args[:n], "rt", "nIPL"), args[n:]
+	return parseFlags(args[:n], "r", "nIPL", "--no-run-if-empty=r --max-args=n"), args[n:]
 }
 
 // xargsMade returns the commands that xargs makes of a text: one with all of it as arguments, -n with so many each, or
@@ -117,7 +122,7 @@ func xargsMade(args []string, text string) (all [][]string, ok bool) {
 		command = []string{"echo"}
 	}
 	if mark := f.value('I'); mark != "" {
-		for _, line := range split(text) {
+		for _, line := range xargsWords(text, "\n") {
 			if line = strings.TrimLeft(line, " \t"); line != "" {
 				argv := make([]string, len(command))
 				for i, a := range command {
@@ -128,7 +133,14 @@ func xargsMade(args []string, text string) (all [][]string, ok bool) {
 		}
 		return all, true
 	}
-	list := strings.Fields(text)
+	if f.has('L') {
+		lines := slices.DeleteFunc(split(text), func(line string) bool { return strings.TrimSpace(line) == "" })
+		for group := range slices.Chunk(lines, max(size, 1)) {
+			all = append(all, slices.Concat(command, xargsWords(strings.Join(group, "\n"), " \t\n")))
+		}
+		return all, true
+	}
+	list := xargsWords(text, " \t\n")
 	for first := !f.has('r'); first || len(list) > 0; first = false {
 		n := len(list)
 		if size > 0 {
@@ -138,4 +150,31 @@ func xargsMade(args []string, text string) (all [][]string, ok bool) {
 		list = list[n:]
 	}
 	return all, true
+}
+
+// xargsWords splits a text at separators, and removes quotes and backslashes as xargs does.
+func xargsWords(text, separators string) (words []string) {
+	var word []byte
+	quote, started := byte(0), false
+	for i := 0; i <= len(text); i++ {
+		switch {
+		case i == len(text) || quote == 0 && strings.IndexByte(separators, text[i]) >= 0:
+			if started {
+				words = append(words, string(word))
+			}
+			word, started = word[:0], false
+			continue
+		case quote != 0 && text[i] == quote:
+			quote = 0
+		case quote == 0 && (text[i] == '"' || text[i] == '\''):
+			quote = text[i]
+		case quote == 0 && text[i] == '\\' && i+1 < len(text):
+			i++
+			fallthrough
+		default:
+			word = append(word, text[i])
+		}
+		started = true
+	}
+	return words
 }

@@ -158,7 +158,7 @@ func (r *reader) pipeline() pipeline {
 		}
 		mark := r.pos
 		if r.pos++; r.at("&") {
-			r.fail(mark, "|& is not carried out here", "want 2>&1 | in its place")
+			r.refuse(mark, "|&", "Use: 2>&1 |")
 		}
 		r.goesOn(mark, "a command that reads the output")
 	}
@@ -210,10 +210,18 @@ func (r *reader) command() command {
 		case r.at("("):
 			r.parenthesis(&c)
 			return c
-		default:
+		case len(c.words) > 0 && c.isBare():
 			c.words = append(c.words, r.word())
+		default:
+			c.words = append(c.words, r.braces(r.word())...)
 		}
 	}
+}
+
+// isBare reports whether the command is written in the script language, whose words have no braces to expand.
+func (c *command) isBare() bool {
+	first, _ := c.words[0].fixed()
+	return first != "kubectl" && (script.IsCommand(first) || first == "[[")
 }
 
 // brackets makes [[ … ]] a command whose words are not split, as [ "$x" = a ] is one.
@@ -227,14 +235,14 @@ func (r *reader) brackets(c *command) {
 		return
 	}
 	if name(n) != "]]" {
-		r.fail(c.at, "[[ … ]] with && or || in it is not carried out here", "want [[ … ]] && [[ … ]]")
+		r.refuse(c.at, "[[ … ]] with && or || in it", "Use: [[ … ]] && [[ … ]]")
 		return
 	}
 	for i, w := range c.words {
 		for k := range w {
 			pattern := w[k].kind == literal && !w[k].quoted && strings.ContainsAny(w[k].text, "*?[")
 			if pattern && i > 0 || name(i) == "=~" {
-				r.fail(c.at, "[[ … ]] with a pattern is not carried out here", "want COMMAND | grep -q PATTERN")
+				r.refuse(c.at, "[[ … ]] with a pattern", "Use: COMMAND | grep -q PATTERN")
 				return
 			}
 			w[k].quoted = true
@@ -246,9 +254,9 @@ func (r *reader) brackets(c *command) {
 func (r *reader) parenthesis(c *command) {
 	switch {
 	case len(c.words) == 1 && len(c.assigns) == 0 && strings.HasPrefix(strings.TrimLeft(r.text[r.pos+1:], " "), ")"):
-		r.fail(c.at, "functions are not carried out here", "want the lines of the function themselves")
+		r.refuse(c.at, "defining a function", "Paste the function's commands where it is called.")
 	case len(c.words) == 0:
-		r.fail(r.pos, "lists in parentheses are not carried out here", "want a text with spaces, in quotes")
+		r.refuse(r.pos, "a list in parentheses", "Put the values in one quoted string.")
 	default:
 		r.fail(r.pos, "unexpected (: a handbook writes (A|B) for a choice", "want one of them; quote it if it is text")
 	}
@@ -267,7 +275,7 @@ func (r *reader) assignment(c *command) bool {
 	r.pos += n + 1
 	a := assign{name: rest[:n]}
 	if r.at("(") {
-		r.fail(r.pos, "arrays are not carried out here", "want one variable for each value")
+		r.refuse(r.pos, "an array", "Put the values in one quoted string.")
 	}
 	if r.pos < len(r.text) && strings.IndexByte(" \t\n;&|)", r.text[r.pos]) < 0 {
 		a.value = r.word()
@@ -304,6 +312,10 @@ func (r *reader) redirect(c *command) bool {
 		return false
 	}
 	mark := r.pos
+	if d.fd > 2 {
+		r.refuse(mark, "file descriptor "+strconv.Itoa(d.fd), "Use standard output or standard error.")
+		return true
+	}
 	d.at = mark
 	r.pos = len(r.text) - len(rest) + len(d.op)
 	if d.fd < 0 && d.op[0] != '<' {
@@ -317,10 +329,10 @@ func (r *reader) redirect(c *command) bool {
 func (r *reader) redirected(c *command, d redirect, mark int, both bool) {
 	switch d.op {
 	case "<&", "<>", ">|":
-		r.fail(mark, d.op+" is not carried out here", "want >, >>, < or <<")
+		r.refuse(mark, d.op, "Use a pipe or <<EOF.")
 		return
 	case "<(", ">(":
-		r.fail(mark, d.op+"…) is not carried out here", "want a pipe, or a variable with the output: x=$(…)")
+		r.refuse(mark, d.op+"…)", "Use a pipe, or keep the output with: result=$(COMMAND)")
 		return
 	}
 	dash := d.op == "<<-"

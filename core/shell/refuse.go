@@ -1,71 +1,110 @@
 package shell
 
-import "strings"
+import (
+	"strconv"
+	"strings"
 
-// What of a shell is not carried out, each with what to do instead.
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+)
 
-// reserved are the words that begin what is more than a command.
-var reserved = [...]struct{ word, what, instead string }{
+// What of a shell is not simulated, each with what to do instead.
+
+// misplacedWords can only be part of an if or a loop.
+var misplacedWords = [...]struct{ word, what, instead string }{
 	{"then", "then without an if", "want if COMMAND; then COMMAND; fi"},
 	{"else", "else without an if", "want if COMMAND; then COMMAND; else COMMAND; fi"},
 	{"elif", "elif without an if", "want if COMMAND; then COMMAND; elif COMMAND; then COMMAND; fi"},
 	{"fi", "fi without an if", "want if COMMAND; then COMMAND; fi"},
-	{"select", "select is not carried out here", "want the choice itself"},
 	{"do", "do without a loop", "want for x in a b; do COMMAND; done"},
 	{"done", "done without a loop", "want for x in a b; do COMMAND; done"},
-	{"case", "case … esac is not carried out here", "want the lines of the case that holds"},
-	{"esac", "esac without a case", "want the lines of the case that holds"},
-	{"function", "functions are not carried out here", "want the lines of the function themselves"},
-	{"coproc", "coproc is not carried out here", "want COMMAND &"},
 }
 
-// programs are those that stand in scripts about etcd and that there are none of here.
+// programs are the commands and keywords that appear in runbooks and are not simulated.
 var programs = [...]struct{ names, instead string }{
-	{"less more column", "want grep, cut, tr or jq"},
-	{"perl python python3 ruby node", "want grep, cut, tr, awk '{print $N}' or jq"},
-	{"parallel", "want xargs -n 1"},
-	{"tee", "want the command alone: its output is shown, and kept in a variable with x=$(…)"},
-	{"dd fallocate", "want load --val-size 1048576, which writes large values"},
-	{"curl wget", "want etcdctl, as in etcdctl endpoint health: members answer no HTTP here; metrics shows their metrics"},
-	{"ssh scp rsync", "want --client c2 or --endpoint n2: a client's commands run where it is"},
-	{"systemctl service killall pkill", "want crash n1, restart n1, pause n1 or resume n1"},
-	{"kill", "want interrupt, which ends a client's command, or crash n1 and pause n1 for members"},
-	{"journalctl", "want the journal: it has what members do"},
-	{"etcd", "want restart n1: members run already; a fresh cluster is begun with New run"},
-	{"etcdkeeper etcd-dump-db etcd-dump-logs benchmark", "want the panels, or load and check perf"},
-	{"docker podman nerdctl crictl", "want docker exec … etcdctl …, of which etcdctl is carried out"},
-	{"ls find stat du df rm mv cp ln touch",
-		"want nothing in its place: there are no files but what snapshot save makes"},
-	{"pwd pushd popd source . eval trap read local declare shift return exec ulimit alias type which hash tput " +
-		"clear history man", "want a line without it"},
-	{"iptables tc", "want cut n1 > n2, latency n1 > n2 80ms, split or delay"},
-	{"gzip tar md5sum sha256sum xxd hexdump od", "want etcdctl … -w json and jq, with @base64d for values"},
-	{"uuidgen hostname whoami id uname nproc yes openssl", "want the text itself"},
-	{"vi vim nano emacs", "want the text itself in quotes"},
-	{"apt yum brew helm terraform ansible", "want nothing in its place: nothing has to be installed"},
-	{"strace tcpdump top htop iostat fio", "want the panels: they show disks, links and latencies"},
+	{"case esac select", "Use if and elif."},
+	{"function", "Paste the function's commands where it is called."},
+	{"coproc", "Use: COMMAND &"},
+	{"less more column", "Leave it out, or select lines with grep, head or tail."},
+	{"perl python python3 ruby node yq bc expr numfmt", "Use awk, jq or $((…))."},
+	{"parallel", "Use: xargs -n 1"},
+	{"tee", "To keep a command's output, use: result=$(COMMAND)"},
+	{"dd fallocate", "To write large values, run: load 10/s --val-size 1048576"},
+	{"curl wget", "To check a member, run: etcdctl endpoint health. To see a metric, type its name."},
+	{"ssh scp rsync", "Run the command directly. All machines share their files, and --endpoints=n2 chooses a member."},
+	{"systemctl service killall pkill", "Use crash n1, restart n1, pause n1 or resume n1."},
+	{"kill", "To stop a client's command, run: interrupt. To stop a member, run: crash n1"},
+	{"journalctl", "To see each member's state, run: etcdctl endpoint status --cluster -w table"},
+	{"etcd kubeadm", "The members are already running. To start one again, run: restart n1"},
+	{"benchmark", "To measure the cluster, run: etcdctl check perf"},
+	{"etcdkeeper etcd-dump-db etcd-dump-logs auger bbolt", "To list the keys, run: etcdctl get '' --prefix --keys-only"},
+	{"ctr", "Use kubectl exec, docker exec or crictl exec."},
+	{"du df", "To see the database size, run: etcdctl endpoint status -w table"},
+	{"ls find stat", "To look at a backup, run: etcdutl snapshot status FILE -w table"},
+	{"rm rmdir", "To empty a member's data directory, run: wipe n1"},
+	{"mv cp ln touch", "Save a backup where you need it, with: etcdctl snapshot save FILE"},
+	{"gzip gunzip tar md5sum sha256sum", "To check a backup, run: etcdutl snapshot status FILE"},
+	{"gcloud aws az gsutil velero", "To back up etcd, run: etcdctl snapshot save backup.db. " +
+		"To check the backup, run: etcdutl snapshot status backup.db"},
+	{"pushd popd", "Use cd."},
+	{"source . eval exec", "Paste the commands themselves."},
+	{"local declare typeset", "Use: NAME=VALUE"},
+	{"which type hash", "Use: command -v NAME"},
+	{"trap shift return ulimit alias tput history logger", "Leave the line out."},
+	{"man", "Use: etcdctl --help"},
+	{"iptables tc", "Use split n1 | n2,n3 to partition the network, or latency n1 > n2 80ms to slow a link."},
+	{"xxd hexdump od strings", "Use: etcdctl get KEY --hex"},
+	{"uuidgen hostname whoami id uname nproc yes openssl mktemp basename dirname", "Write the value itself."},
+	{"vi vim nano emacs", "To change a value, run: etcdctl put KEY VALUE"},
+	{"apt apt-get yum dnf brew", "etcdctl, etcdutl and kubectl are already installed."},
+	{"helm terraform ansible kustomize", "Pass the manifest to: kubectl apply -f -"},
+	{"strace tcpdump top htop iostat fio", "To see disk latency, type: etcd_disk_wal_fsync_duration_seconds"},
 }
 
-// idle are programs of scripts that have nothing to do here: there are no files but those of snapshots.
-const idle = " mkdir chmod chown chgrp umask cd sync clear "
+// idle are programs whose effect cannot be seen here.
+const idle = " chmod chown chgrp umask sync clear "
 
-// absent says what to do instead of a program that there is none of; "" if it is not known.
-func absent(name string) string {
+// absent returns the refusal of a command that is known and not simulated, or nil.
+func absent(name string) *unsupported.Error {
 	for _, p := range programs {
-		for word := range strings.FieldsSeq(p.names) {
-			if word == name {
-				return p.instead
-			}
+		if strings.Contains(" "+p.names+" ", " "+name+" ") && name != "" {
+			return &unsupported.Error{What: name, Instead: p.instead}
 		}
 	}
-	return ""
+	return nil
+}
+
+// refuse rejects the text before any of it runs.
+func (r *reader) refuse(at int, what, instead string) { r.fail(at, what+" is not simulated", instead) }
+
+// refuse prints a refusal where no redirection can hide it, and abandons the command. The pipeline, substitution, loop
+// or if around it fails too, so that nothing acts on output that was never produced. Only || and ; go on.
+func (c *carrier) refuse(e *unsupported.Error) {
+	c.abandon(unsupported.Exit, unsupported.Text(e.What, e.Instead))
+}
+
+func (c *carrier) abandon(exit int, text string) {
+	if c.abandoned == 0 {
+		c.terminal.WriteString(text)
+		c.abandoned = exit
+	}
+	c.status = c.abandoned
+}
+
+func tooMuchText() *unsupported.Error {
+	return &unsupported.Error{What: "handling more than " + strconv.Itoa(outputMost>>20) + " MiB of text in one command",
+		Instead: "Read less, for example with --keys-only, --limit or --count-only."}
+}
+
+func tooManyRounds(what string) *unsupported.Error {
+	return &unsupported.Error{What: what + " with more than " + strconv.Itoa(roundsMost) + " iterations",
+		Instead: "To keep writing, run: load 100/s"}
 }
 
 // reserved reads what begins with a word of the grammar itself. It reports whether there was one.
 func (r *reader) reserved(c *command) bool {
 	if r.at("(") {
 		if strings.HasPrefix(r.text[r.pos:], "((") {
-			r.fail(r.pos, "(( … )) is not carried out here", "want x=$((…))")
+			r.refuse(r.pos, "(( … ))", "Use: NAME=$((…))")
 			return true
 		}
 		r.group(c, "(", ")")
@@ -88,10 +127,13 @@ func (r *reader) reserved(c *command) bool {
 		r.flow(c, word)
 		return true
 	}
-	for _, w := range reserved {
+	for _, w := range misplacedWords {
 		if w.word == rest[:n] {
 			r.fail(r.pos, w.what, w.instead)
 		}
+	}
+	if r.err == nil {
+		r.notACommand(rest[:n])
 	}
 	return r.err != nil
 }

@@ -1,19 +1,24 @@
 package shell
 
 import (
+	"cmp"
+	"errors"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/posixre"
 	"github.com/etcdscope/etcdscope/core/text"
 )
 
 // sedPlain are the letters of sed's flags without a value.
 const sedPlain = "nErs"
 
+const sedLong = "--quiet=n --silent=n --regexp-extended=E --expression=e"
+
 // sed carries out its commands s, d, p and q on each line, with the addresses that they have: 's/a/b/g', '/^$/d',
 // '2,3!d', -n '$p'.
 func sed(args []string, in string) result {
-	f := parseFlags(args, sedPlain, "e")
+	f := parseFlags(args, sedPlain, "e", sedLong)
 	files := 1
 	if f.has('e') {
 		files = 0
@@ -21,12 +26,12 @@ func sed(args []string, in string) result {
 	if r, bad := f.refused("sed", files); bad {
 		return r
 	}
-	prog, msg := f.sedProgram()
+	prog, err := f.sedProgram()
 	switch {
-	case msg != "":
-		return mistaken(1, "sed: "+msg)
+	case err != nil:
+		return failure("sed", 1, err)
 	case len(prog) == 0:
-		return misused("sed", 1)
+		return misused("sed")
 	}
 	var b strings.Builder
 	lines := split(in)
@@ -35,6 +40,9 @@ func sed(args []string, in string) result {
 		for k := range prog {
 			if prog[k].concerns(&s) {
 				prog[k].carry(&s)
+			}
+			if len(s.text)+b.Len() > outputMost {
+				return result{refusal: tooMuchText()}
 			}
 			if s.deleted || s.quits {
 				break
@@ -53,8 +61,10 @@ func sed(args []string, in string) result {
 		}
 	}
 	for k := range prog {
-		if p := prog[k].pattern; p != nil && p.steps >= stepsMost {
-			return mistaken(1, "sed: this pattern takes too long on this text")
+		for _, a := range append(prog[k].at, sedAddress{pattern: prog[k].pattern}) {
+			if a.pattern != nil && a.pattern.Err() != nil {
+				return failure("sed", 1, a.pattern.Err())
+			}
 		}
 	}
 	return result{out: b.String()}
@@ -78,13 +88,12 @@ func (s *sedLine) print() {
 type sedAddress struct {
 	number  int
 	last    bool
-	pattern *pattern
+	pattern *posixre.Pattern
 }
 
 func (a *sedAddress) is(s *sedLine) bool {
 	if a.pattern != nil {
-		_, _, ok := a.pattern.find(s.text, 0)
-		return ok
+		return a.pattern.Matches(s.text)
 	}
 	return a.last && s.last || a.number == s.number
 }
@@ -97,7 +106,7 @@ type sedCommand struct {
 	verb   byte
 
 	// of s:
-	pattern     *pattern
+	pattern     *posixre.Pattern
 	replacement string
 	nth         int // the first match that is replaced
 	all, prints bool
@@ -141,10 +150,11 @@ func (c *sedCommand) replaced(line string) (text string, ok bool) {
 	var b strings.Builder
 	copied, ended, n := 0, -1, 0
 	for from := 0; from <= len(line); {
-		lo, hi, found := c.pattern.find(line, from)
-		if !found {
+		groups := c.pattern.Find(line, from)
+		if groups == nil || b.Len() > outputMost {
 			break
 		}
+		lo, hi := groups[0], groups[1]
 		if from = hi; lo == hi {
 			from++
 		}
@@ -156,7 +166,7 @@ func (c *sedCommand) replaced(line string) (text string, ok bool) {
 			continue
 		}
 		b.WriteString(line[copied:lo])
-		c.replace(&b, line, lo, hi)
+		c.replace(&b, line, groups)
 		if copied, ok = hi, true; !c.all {
 			break
 		}
@@ -165,15 +175,15 @@ func (c *sedCommand) replaced(line string) (text string, ok bool) {
 }
 
 // replace writes what a match becomes.
-func (c *sedCommand) replace(b *strings.Builder, line string, lo, hi int) {
-	groups := c.pattern.groupsOf(line, lo, hi)
-	for i := 0; i < len(c.replacement); i++ {
+func (c *sedCommand) replace(b *strings.Builder, line string, groups []int) {
+	group := func(n int) string { return line[max(groups[2*n], 0):max(groups[2*n+1], 0)] }
+	for i := 0; i < len(c.replacement) && b.Len() <= outputMost; i++ {
 		r := c.replacement[i]
 		if r == '\\' && i+1 < len(c.replacement) {
 			i++
 			switch r = c.replacement[i]; {
 			case r >= '0' && r <= '9':
-				b.WriteString(line[groups[r-'0'][0]:groups[r-'0'][1]])
+				b.WriteString(group(int(r - '0')))
 				continue
 			case r == 'n':
 				r = '\n'
@@ -181,7 +191,7 @@ func (c *sedCommand) replace(b *strings.Builder, line string, lo, hi int) {
 				r = '\t'
 			}
 		} else if r == '&' {
-			b.WriteString(line[lo:hi])
+			b.WriteString(group(0))
 			continue
 		}
 		b.WriteByte(r)
@@ -189,7 +199,7 @@ func (c *sedCommand) replace(b *strings.Builder, line string, lo, hi int) {
 }
 
 // sedProgram reads the commands, which stand in the first argument or behind -e.
-func (f *flags) sedProgram() (prog []sedCommand, msg string) {
+func (f *flags) sedProgram() (prog []sedCommand, err error) {
 	var text string
 	for i, letter := range []byte(f.set) {
 		if letter == 'e' {
@@ -199,25 +209,25 @@ func (f *flags) sedProgram() (prog []sedCommand, msg string) {
 	if text == "" && len(f.rest) > 0 {
 		text = f.rest[0]
 	}
-	r := sedReader{rest: text, dialect: basic}
+	r := sedReader{rest: text}
 	if f.has('E') || f.has('r') {
-		r.dialect = extended
+		r.dialect = posixre.Extended
 	}
 	for r.rest = strings.TrimLeft(r.rest, "; \t\n"); r.rest != ""; r.rest = strings.TrimLeft(r.rest, "; \t\n") {
 		prog = append(prog, r.command())
 		if r.rest = strings.TrimLeft(r.rest, " \t"); r.bad || r.rest != "" && r.rest[0] != ';' && r.rest[0] != '\n' {
-			return nil, r.msg
+			return nil, r.err
 		}
 	}
-	return prog, r.msg
+	return prog, r.err
 }
 
 // sedReader reads commands.
 type sedReader struct {
 	rest    string
-	dialect dialect
-	bad     bool   // there is more of it than there is here
-	msg     string // what is wrong with a pattern
+	dialect posixre.Dialect
+	bad     bool  // there is more of it than there is here
+	err     error // what is wrong with a pattern
 }
 
 // next takes a byte; 0 at the end.
@@ -246,7 +256,7 @@ func (r *sedReader) command() (c sedCommand) {
 	case 'd', 'p':
 	case 'q':
 		if len(c.at) == 2 {
-			r.bad, r.msg = true, "command only uses one address"
+			r.bad, r.err = true, errors.New("command only uses one address")
 		}
 	case 's':
 		r.substitution(&c)
@@ -293,11 +303,10 @@ func (r *sedReader) until(mark byte) string {
 	return ""
 }
 
-func (r *sedReader) compile(text string, fold bool) *pattern {
-	p, msg := compile(text, r.dialect, fold)
-	if r.bad = r.bad || msg != "" || text == ""; r.msg == "" {
-		r.msg = msg
-	}
+func (r *sedReader) compile(text string, fold bool) *posixre.Pattern {
+	text = strings.NewReplacer(`\\`, `\\`, `\t`, "\t", `\n`, "\n", `\r`, "\r").Replace(text)
+	p, err := posixre.Compile(text, posixre.Options{Dialect: r.dialect, IgnoreCase: fold})
+	r.bad, r.err = r.bad || err != nil || text == "", cmp.Or(r.err, err)
 	return p
 }
 
@@ -319,8 +328,9 @@ func (r *sedReader) substitution(c *sedCommand) {
 		if c.replacement[i] != '\\' {
 			continue
 		}
-		if i++; c.replacement[i] >= '1' && int(c.replacement[i]-'0') > c.pattern.groups && c.replacement[i] <= '9' {
-			r.bad, r.msg = true, "invalid reference \\"+c.replacement[i:i+1]+" on `s' command's RHS"
+		if i++; c.replacement[i] >= '1' && int(c.replacement[i]-'0') > c.pattern.Groups() && c.replacement[i] <= '9' {
+			r.bad, r.err = true, errors.New("invalid reference \\"+c.replacement[i:i+1]+" on `s' command's RHS")
 		}
+		r.bad = r.bad || strings.Contains("ULEuladfoxvcr", c.replacement[i:i+1]) // GNU's case conversions and codes
 	}
 }

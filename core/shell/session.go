@@ -3,6 +3,7 @@ package shell
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -56,6 +57,7 @@ type Answer struct {
 	Out, Err string
 	Exit     int
 	Ended    bool
+	Host     *Host // if it was wanted
 }
 
 // Wanted is a command that a session wants carried out. One of these is set.
@@ -66,6 +68,13 @@ type Wanted struct {
 	Sleep sim.Time
 	Date  string // a format: the answer is what Date makes of it
 	Wait  bool   // until what runs in the background has ended
+
+	Metric      string   // the name of a metric to print
+	Host        bool     // the answer is to have a Host
+	Directories []string // with Host: create these first
+
+	Dir    string      // the working directory of Argv; "" is the root
+	Member script.Name // the member in whose container Argv runs; "" if none
 
 	Within sim.Time // Argv is ended after so long, with ExitLate; 0: it is not
 	Killed bool     // by SIGKILL, with ExitKilled
@@ -99,6 +108,8 @@ type Session struct {
 	Mode   Mode // what a failure means to it
 	Status int  // the exit code of the last item, $?
 
+	Options Options
+
 	prog    *Program
 	at      int
 	answers []Answer // to the commands of the current item, oldest first; never written in place
@@ -108,11 +119,12 @@ type Session struct {
 
 // outcome is what an item leaves behind.
 type outcome struct {
-	vars   Vars
-	mode   Mode
-	exit   int
-	quits  bool // exit
-	spared bool // it failed where a failure ends nothing
+	vars    Vars
+	mode    Mode
+	options Options
+	exit    int
+	quits   bool // exit
+	spared  bool // it failed where a failure ends nothing
 }
 
 // NewSession begins a program.
@@ -140,14 +152,16 @@ func (s *Session) Next() Step {
 	it := s.prog.items[s.at]
 	if it.background {
 		it.background = false
-		child := Session{Vars: s.Vars, prog: &Program{items: []item{it}, text: s.prog.text}}
-		s.next = outcome{vars: s.Vars, mode: s.Mode}
+		child := Session{Vars: s.Vars, Options: s.Options, prog: &Program{items: []item{it}, text: s.prog.text}}
+		s.next = outcome{vars: s.Vars, mode: s.Mode, options: s.Options}
 		return Step{Ended: true, Beside: &child}
 	}
 	var out, err strings.Builder
-	c := &carrier{vars: s.Vars, mode: s.Mode, status: s.Status, answers: s.answers, err: &err}
+	c := &carrier{vars: s.Vars, mode: s.Mode, status: s.Status, answers: s.answers, err: &err, terminal: &err,
+		options: s.Options}
 	ended := c.item(&it, input{}, &out)
-	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared}
+	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared,
+		options: c.options}
 	return Step{Out: out.String(), Err: err.String(), Notes: c.notes, Want: c.want, Ended: ended, Exit: c.status}
 }
 
@@ -160,14 +174,14 @@ func (s *Session) Answered(a Answer) {
 	list := append([]Answer(nil), s.answers...)
 	list[n].Out += a.Out
 	list[n].Err += a.Err
-	list[n].Exit, list[n].Ended = a.Exit, a.Ended
+	list[n].Exit, list[n].Ended, list[n].Host = a.Exit, a.Ended, a.Host
 	s.answers = list
 }
 
 // Advance goes on behind an item that has ended. It reports whether the session stops there because it failed.
 func (s *Session) Advance() (failed bool) {
 	s.Vars, s.Mode, s.Status = s.next.vars, s.next.mode, s.next.exit
-	s.answers = nil
+	s.answers, s.Options = nil, s.next.options
 	items, at := s.prog.items, s.at
 	s.at++
 	switch {

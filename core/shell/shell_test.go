@@ -270,6 +270,8 @@ func pretend(b *strings.Builder, w *Wanted) Answer {
 		stdin = " <" + strconv.Quote(*w.Stdin)
 	}
 	switch {
+	case w.Host:
+		return Answer{Ended: true, Host: &Host{Running: []bool{true, true, true}, Member: 1}}
 	case w.Wait:
 		b.WriteString("  waits for what is beside\n")
 		return Answer{Ended: true}
@@ -299,6 +301,8 @@ func pretend(b *strings.Builder, w *Wanted) Answer {
 	case args[0] == "endpoint":
 		return Answer{Out: `[{"Endpoint":"http://n1:2379","Status":{"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,` +
 			`"revision":7,"raft_term":2},"version":"3.6.16","dbSize":20480}}]` + "\n", Ended: true}
+	case w.Argv[0] == "kubectl" && args[0] == "get":
+		return Answer{Out: "pod/etcd-n2\n", Ended: true}
 	case args[0] == "lease":
 		return Answer{Out: "lease 694d5765fc71500b granted with TTL(5s)\n", Ended: true}
 	}

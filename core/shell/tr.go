@@ -3,14 +3,15 @@ package shell
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/posixre"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
 // tr replaces characters, or deletes or squeezes them. It works on bytes, as GNU's does.
 func tr(args []string, in string) result {
-	f := parseFlags(args, "dscC", "")
+	f := parseFlags(args, "dscC", "", "--delete=d --squeeze-repeats=s --complement=c")
 	if f.bad != "" || len(f.rest) == 0 || len(f.rest) > 2 {
-		return mistaken(1, "tr: want "+findFilter("tr").usage)
+		return misused("tr")
 	}
 	first, ok := trSet(f.rest[0])
 	var second []byte
@@ -21,7 +22,7 @@ func tr(args []string, in string) result {
 	one := (f.has('d') || f.has('s')) && !both
 	if !ok || (len(f.rest) == 1 && !one) || (f.has('d') && !both && len(f.rest) == 2) ||
 		(len(f.rest) == 2 && len(second) == 0) {
-		return mistaken(1, "tr: want "+findFilter("tr").usage)
+		return misused("tr")
 	}
 	if f.has('c') || f.has('C') {
 		first = complement(first)
@@ -94,7 +95,7 @@ func complement(set []byte) (out []byte) {
 func trSet(text string) (set []byte, ok bool) {
 	for text != "" {
 		if rest, is := strings.CutPrefix(text, "[:"); is {
-			if name, after, closed := strings.Cut(rest, ":]"); closed && className(name) != "" {
+			if name, after, closed := strings.Cut(rest, ":]"); closed && classBytes(name) != nil {
 				set = append(set, classBytes(name)...)
 				text = after
 				continue
@@ -119,9 +120,9 @@ func trSet(text string) (set []byte, ok bool) {
 
 // classBytes returns the characters of a class, in their order.
 func classBytes(name string) (out []byte) {
-	s := charset{ranges: []rune(className(name))}
-	for c := range rune(0x80) {
-		if s.holds(c) {
+	class, err := posixre.Compile("[[:"+name+":]]", posixre.Options{})
+	for c := rune(0); err == nil && c < 0x80; c++ {
+		if class.Matches(string(c)) {
 			out = append(out, byte(c))
 		}
 	}

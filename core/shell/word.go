@@ -131,7 +131,7 @@ func (r *reader) dollar(quoted bool) part {
 	case strings.HasPrefix(rest, "'") && !quoted:
 		return r.ansi()
 	case strings.HasPrefix(rest, "["):
-		r.fail(start, "$[…] is not carried out here", "want $((…)), or ' around the text")
+		r.refuse(start, "$[…]", "Use $((…)), or put the text in single quotes.")
 		return part{}
 	}
 	r.pos++
@@ -143,11 +143,11 @@ func (r *reader) dollar(quoted bool) part {
 		n = 1
 	}
 	if n == 0 && rest != "" && strings.IndexByte("@*#$!-0123456789", rest[0]) >= 0 {
-		want := "want a variable with a name, or ' around the text"
+		want := "Use a named variable, or put the text in single quotes."
 		if rest[0] == '!' {
-			want = "want timeout 5 in front of what runs beside: it ends by itself then"
+			want = "To end a background command, start it with: timeout 5"
 		}
-		r.fail(start, "$"+rest[:1]+" is not carried out here", want)
+		r.refuse(start, "$"+rest[:1], want)
 	}
 	if n == 0 {
 		return part{quoted: quoted, text: "$"}
@@ -205,7 +205,7 @@ func (r *reader) braced(quoted bool) part {
 		mark := rest[:len(rest)-len(r.text[r.pos:])]
 		pattern, ok := r.until("}").fixed()
 		if p.trim = mark + pattern; !ok || strings.ContainsAny(pattern, "[?\\") {
-			r.fail(start, "this pattern in ${…} is not carried out here", "want one of text and *")
+			r.refuse(start, "this pattern in ${…}", "Use only text and *.")
 			return part{}
 		}
 		if pattern == "" {
@@ -225,8 +225,8 @@ func (r *reader) braced(quoted bool) part {
 	case r.pos == len(r.text):
 		r.unfinished(start, "the ${ that opens here is not closed", "want a closing }")
 	case n == 0 || r.text[r.pos] != '}':
-		r.fail(start, "this form of ${…} is not carried out here",
-			"want ${name}, ${name:-otherwise}, ${name%text*} or ${name#*text}; cut, tr and sed take a value apart")
+		r.refuse(start, "this form of ${…}",
+			"Use ${name}, ${name:-default}, ${name%text*} or ${name#*text}, or pipe the value through sed.")
 	default:
 		r.pos++
 	}
@@ -318,7 +318,7 @@ func (r *reader) sum(quoted bool) part {
 		}
 	}
 	if _, msg := evaluate(trial, func(string) string { return "1" }); msg != "" && msg != divided {
-		r.fail(start, msg, "want whole numbers and variables with + - * / % and parentheses")
+		r.fail(start, msg, "Use whole numbers, variables, parentheses and + - * / %.")
 	}
 	r.pos = min(r.pos+n+2, len(r.text))
 	return p

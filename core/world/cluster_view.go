@@ -1,6 +1,8 @@
 package world
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -31,4 +33,24 @@ func (v clusterView) DataDirs() []string {
 		}
 	}
 	return paths
+}
+
+func (v clusterView) Metrics(prefix string) string {
+	var b strings.Builder
+	add := func(h sim.Host, text string) {
+		if text != "" {
+			b.WriteString("# " + h.String() + "\n" + text)
+		}
+	}
+	for i, m := range v.w.members {
+		if responds(m) {
+			add(sim.Member(i+1), m.Exposition(prefix))
+		}
+	}
+	for n := 1; n <= v.w.servers; n++ {
+		if s, paused := v.w.console.Server(sim.Server(n)); s.Running() && !paused {
+			add(sim.Server(n), s.Exposition(prefix))
+		}
+	}
+	return b.String()
 }

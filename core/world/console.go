@@ -1,8 +1,10 @@
 package world
 
 import (
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
+	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -23,6 +25,10 @@ func (w *World) commandClient(c script.Command) error {
 	}
 	g := console.Given{Command: c, Endpoints: to}
 	if call, ok := c.(script.Call); ok {
+		if save, saves := call.Call.(api.Snapshot); saves && !w.files.HasRoomFor(save.File) {
+			return refuse("keeping more than %d backups is not simulated. Save this one over an earlier file",
+				files.BackupsMost)
+		}
 		g.Call, g.Member = w.observer.Resolve(w.members, call)
 	}
 	in := w.consoleIn(h)

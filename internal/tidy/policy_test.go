@@ -21,6 +21,9 @@ const policy = `
 core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/internal/logline < core/kube, core/workload
 core/internal/unsupported < core/...
+core/internal/jq, core/internal/awk, core/internal/posixre < core/shell
+core/internal/posixre < core/internal/awk
+core/json, github.com/itchyny/gojq < core/internal/jq
 core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi
 # What marks are of: the observer makes them, the page draws them.
@@ -214,7 +217,8 @@ var heavy = []struct{ pattern, except, why string }{
 	{"net/http", "", "it adds a megabyte; the page asks the browser to fetch"},
 	{"text/template", "", "it makes the linker keep every method of every type; concatenate strings"},
 	{"html/template", "", "it makes the linker keep every method of every type; set text content"},
-	{"encoding/json", "github.com/anishathalye/porcupine", "the page and the engine speak msgpack"},
+	{"encoding/json", "github.com/anishathalye/porcupine github.com/itchyny/gojq " + module + "core/internal/jq",
+		"the page and the engine speak msgpack"},
 	{"google.golang.org/protobuf/...", "", "it makes the linker keep every method of every type; speak msgpack"},
 	{"github.com/golang/protobuf/...", "", "it makes the linker keep every method of every type; speak msgpack"},
 	{"github.com/gogo/protobuf/...", "", "it makes the linker keep every method of every type; speak msgpack"},
@@ -350,7 +354,7 @@ func checkBrowser(deps []string) []string {
 		list := strings.Fields(line)
 		for _, h := range heavy {
 			for _, name := range list[1:] {
-				if matches([]string{h.pattern}, name) && list[0] != h.except {
+				if matches([]string{h.pattern}, name) && !slices.Contains(strings.Fields(h.except), list[0]) {
 					found = append(found, "the browser binary contains "+name+", which "+list[0]+" imports: "+h.why)
 				}
 			}

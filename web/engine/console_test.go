@@ -177,10 +177,10 @@ func TestConsoleIsAShell(t *testing.T) {
 				"out OK\n", "out 2\n"}},
 		{[]string{"etcdctl put a 'two", "", "get a"}, []string{"in get a\n"}},
 		{[]string{"put z $(hostname)", "put z <f 2>/dev/null | jq .", "crsh n1", "get a –prefix"},
-			[]string{"err there is no command hostname here; want the text itself",
+			[]string{"err hostname is not simulated. Write the value itself.",
 				"info There are no files here: paste the text of f.",
 				"err unknown command \"crsh\"; did you mean crash? Type help", "is a dash that a word processor made"}},
-		{[]string{"crash n1; crash n9"}, []string{"err cannot do that: there is no n9"}},
+		{[]string{"crash n1; crash n9"}, []string{"err etcdscope: cannot do that: there is no n9"}},
 	} {
 		got := typeLines(t, c.lines...)
 		for _, w := range c.want {

@@ -15,11 +15,14 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 )
 
+// exitRefused is the exit code of what the simulator does not simulate.
+const exitRefused = 125
+
 // TestFilters gives made-up input to made-up filters, here and on the machine.
 func TestFilters(t *testing.T) {
 	g := gen{rand.New(rand.NewPCG(3, 7))}
 	missing := map[string]bool{}
-	const rounds = 1200
+	const rounds = 1600
 	refused, compared := 0, 0
 	for i := range rounds {
 		argv, in := g.use()
@@ -28,8 +31,7 @@ func TestFilters(t *testing.T) {
 			continue
 		}
 		out, stderr, exit := shell.Filter(argv, in)
-		if strings.Contains(stderr, "is not carried out here") || strings.Contains(stderr, "; want ") ||
-			strings.Contains(stderr, ": want ") {
+		if exit == exitRefused {
 			refused++
 			continue
 		}
@@ -66,7 +68,11 @@ func real(t *testing.T, argv []string, in string) (out string, exit int) {
 // use makes up a filter with its arguments, and its input.
 func (g gen) use() (argv []string, in string) {
 	in = g.text()
-	switch g.IntN(15) {
+	switch g.IntN(19) {
+	case 15, 16:
+		argv, in = g.sortByColumn(), g.table()
+	case 17, 18:
+		argv, in = g.awkReport(), g.table()
 	case 14:
 		argv = append([]string{"paste"},
 			pick(g, []string{"-s"}, []string{"-sd,"}, []string{"-s", "-d", " "}, []string{"-sd:", "-"})...)
@@ -211,7 +217,7 @@ type answer struct {
 	Exit         int
 }
 
-// TestJSON gives jq's paths to our filter, and compares with what jq 1.6 answered: not every machine has it.
+// TestJSON gives jq's paths to our filter, and compares with what jq 1.7 answered: not every machine has it.
 func TestJSON(t *testing.T) {
 	const file = "testdata/jq.json"
 	inputs := []string{
@@ -236,6 +242,12 @@ func TestJSON(t *testing.T) {
 		`.header.revision? | select(.) | . - 2 * 3 + 1, (. - 1 > 5)`, `"a" + "b", 3-1 , [2 -1]`, `[3, 1, 2] | sort_by(. * -1)`,
 		`[.[]?] | length - 1`, `.[0]? | [.] | @tsv`, `[1,[2]] | @csv`, `.kvs[0]?.key, "\(1,2) \(3,4)"`,
 		"select(.more == true).header.revision", `.kvs[0] | select("YQ==" != .key) | .value`, ".kvs[] | select(.lease == null)",
+		".header.ids = [] | del(.kvs)", ".[0].Status.dbSize /= 1024 | .[0]", `.header.revision += 1 | .header | tojson`,
+		"[.[].Status.dbSize] | add / length | floor", `.kvs | group_by(.lease) | map({n: length, lease: .[0].lease})`,
+		`.header | to_entries | map("\(.key)=\(.value)") | join(" ")`, `.kvs[].key | @base64d | test("^f"), ascii_upcase`,
+		`reduce .kvs[] as $kv ({}; .[$kv.key | @base64d] += 1) | keys`, `[paths | join(".")]`, `[.. | numbers]`,
+		`.[] | .Status |= with_entries(select(.key != "version"))`, `if .more then .none // "none" else empty end`,
+		`.[0].Endpoint | capture("//(?<host>[^:]+)").host, split(":")[2], sub("http"; "https")`, `1767225600 | todate`,
 	}
 	in := strings.Join(inputs, "\n")
 	argvs, answers := make([][]string, len(programs)), make([]answer, len(programs))
@@ -265,7 +277,7 @@ func TestJSON(t *testing.T) {
 	for i, argv := range argvs {
 		out, stderr, exit := shell.Filter(argv, in)
 		want := answers[i]
-		if want.Program != programs[i] || strings.Contains(stderr, "is not carried out here") || out != want.Out ||
+		if want.Program != programs[i] || out != want.Out ||
 			exit != want.Exit {
 			t.Errorf("%q\nprints here (exit %d)\n%s%s\nthere, to %q (exit %d)\n%s", argv, exit, out, stderr, want.Program,
 				want.Exit, want.Out)

@@ -29,6 +29,9 @@ exit 0
 // pretend is the same for us.
 func pretend(w *shell.Wanted) shell.Answer {
 	a := shell.Answer{Ended: true}
+	if w.Host {
+		return a
+	}
 	for _, e := range w.Env {
 		if v, ok := strings.CutPrefix(e, "ETCDCTL_API="); ok && v != "" {
 			a.Out += "API=" + v + "\n"
@@ -108,7 +111,7 @@ func TestPrograms(t *testing.T) {
 		text, program := g.program(), "bash" // sh's echo reads backslashes
 		out, exit, err := ours(text)
 		if err != nil {
-			if refused++; !strings.Contains(err.Error(), "is not carried out here") {
+			if refused++; !strings.Contains(err.Error(), "is not simulated") {
 				t.Errorf("program %d\n%s\nis refused: %v", i, text, err)
 			}
 			continue
@@ -127,6 +130,15 @@ func TestPrograms(t *testing.T) {
 func TestFixed(t *testing.T) {
 	dir := stubDir(t)
 	for _, text := range []string{
+		`set -o pipefail; etcdctl fail | wc -l; echo $?; (set +o pipefail; false | true; echo $?); false | true`,
+		`set -euo pipefail; etcdctl a | grep -c b; echo not reached`,
+		`(set -u; echo "${nope:-a}"; echo $nope; echo not reached) || echo stopped`,
+		`list='a,,b c, d,'; IFS=,; etcdctl $list x,y; IFS=', '; etcdctl $list; IFS=; etcdctl $list`,
+		`etcdctl n{1..3} {a,b}{08..10} {c..a} '{a,b}' {a} {} "x"{y,z}$nope`,
+		`x=1; export y=2; sh -c 'echo "$x$y"'; bash -ec 'false; echo a'; bash -e -o pipefail -c 'false | true; echo b'`,
+		`printf '"a b" c\\ d\n'"'e'"'\nf\n' | xargs etcdctl; printf 'a b\nc\nd\n' | xargs -L 2 etcdctl`,
+		`[ a -lt 1 ]; echo $?; [ $nope = a ]; echo $?; [ -d /tmp ] && [ ! -f /tmp ] && [ ! -e /no/such ] && echo yes`,
+		`cd /tmp/../usr; pwd; (cd /var); echo $PWD; command -v etcdctl >/dev/null && ! command -v nosuch`,
 		`etcdctl put a "C:\temp\new" "\$HOME" 'x\y' \$z a\ b`,
 		`x='a  b'; etcdctl $x "$x" "" $nope "$nope" a$x$x`,
 		`etcdctl ${y:-d e} "${y:-d e}" ${x:+yes} ${y+no} ${y-} "${y-'q'}" ${y:-"p  q"}`,
@@ -176,7 +188,8 @@ b
 	} {
 		program := "sh"
 		if strings.Contains(text, "<<<") || strings.Contains(text, "{3..1}") || strings.Contains(text, "echo -") ||
-			strings.Contains(text, "set -e") || strings.Contains(text, "[[") {
+			strings.Contains(text, "set -e") || strings.Contains(text, "[[") || strings.Contains(text, "pipefail") ||
+			strings.Contains(text, "{1..3}") {
 			program = "bash"
 		}
 		out, exit, err := ours(text)

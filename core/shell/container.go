@@ -1,0 +1,205 @@
+package shell
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/core/script"
+)
+
+// Running a command in a member's container: kubectl exec, oc rsh, docker exec, crictl exec and docker run.
+
+// container is where a command is to run.
+type container struct {
+	runtime string // kubectl, docker or crictl
+	name    string // of the pod or container
+	fresh   bool   // docker run: the container is no member's
+	stdin   bool
+	dir     string
+}
+
+// runtimes lists the programs that reach containers. Each group behaves like its first name. The flags are those that
+// take a value; those in remote choose another machine or identity.
+var runtimes = [...]struct{ names, flags, remote string }{
+	{"kubectl oc", "-n --namespace -c --container --kubeconfig --pod-running-timeout --request-timeout -s --server -v",
+		"--context --cluster --user --as -f --filename"},
+	{"docker podman nerdctl docker-compose podman-compose", "-e --env -u --user -w --workdir --detach-keys -f --file " +
+		"-p --project-name --publish -n --namespace -v --volume --mount --net --network --name --entrypoint " +
+		"--volumes-from", "-H --host --context --env-file -d --detach"},
+	{"crictl", "-r --runtime-endpoint --image-endpoint -c --config --timeout", ""},
+}
+
+// contained takes docker exec NAME, kubectl exec POD -- and the like off the front of a command.
+func (m *meant) contained(name string) bool {
+	if (name == "k3s" || name == "microk8s" || name == "minikube") && len(m.argv) > 1 &&
+		(m.argv[1] == "kubectl" || m.argv[1] == "crictl") {
+		m.argv = m.argv[1:]
+		if len(m.argv) > 1 && m.argv[1] == "--" {
+			m.argv = slices.Delete(slices.Clone(m.argv), 1, 2)
+		}
+		return true
+	}
+	for _, r := range runtimes {
+		names := strings.Fields(r.names)
+		if !slices.Contains(names, name) {
+			continue
+		}
+		valued := r.flags + " " + r.remote
+		n := flagsEnd(m.argv, 1, valued)
+		if n < len(m.argv) && (m.argv[n] == "compose" || m.argv[n] == "container") {
+			n = flagsEnd(m.argv, n+1, valued)
+		}
+		switch verb := strings.Join(m.argv[n:min(n+1, len(m.argv))], ""); {
+		case verb == "exec", verb == "rsh" && name == "oc", verb == "run" && names[0] == "docker":
+			c := container{runtime: names[0], fresh: verb == "run", stdin: verb == "rsh" || strings.Contains(name, "compose")}
+			return m.enter(c, name+" "+verb, slices.Concat(m.argv[1:n], m.argv[n+1:]), r.flags, r.remote)
+		case names[0] == "kubectl":
+			m.argv = append([]string{"kubectl"}, m.argv[1:]...)
+		case verb == "ps" || verb == "ls":
+			m.kind, m.argv = listing, append([]string{names[0]}, m.argv[n+1:]...)
+		case verb != open:
+			m.refuse(strings.TrimSpace(name+" "+verb), "Use "+name+" ps and "+name+" exec. To stop and start a member, run: "+
+				"crash n1, restart n1")
+		}
+	}
+	return false
+}
+
+// enter reads the flags, the container's name and the command.
+func (m *meant) enter(c container, title string, args []string, valued, remote string) bool {
+	m.env = nil // the container does not see the caller's variables
+	var command []string
+	named := false
+	for len(args) > 0 && args[0] != "--" {
+		arg := args[0]
+		if isFlag := len(arg) > 1 && arg[0] == '-'; named && (!isFlag || c.runtime != "kubectl") {
+			break
+		} else if args = args[1:]; !isFlag {
+			if arg != "compose" && arg != "container" {
+				c.name, named = arg, true
+			}
+			continue
+		}
+		flag, value, glued := strings.Cut(arg, "=")
+		if slices.Contains(strings.Fields(valued), flag) && !glued && len(args) > 0 {
+			value, args = args[0], args[1:]
+		}
+		switch {
+		case slices.Contains(strings.Fields(remote), flag):
+			m.refuse(title+" "+flag, "Leave the flag out.")
+			return false
+		case flag == "-e" || flag == "--env":
+			key, text, _ := strings.Cut(value, "=")
+			m.env = m.env.With(Var{key, text, true})
+		case flag == "-w" || flag == "--workdir":
+			c.dir = value
+		case flag == "--entrypoint":
+			command = []string{value}
+		case flag == "--stdin" || flag == "--interactive" || strings.Trim(flag, "-itq") == "" && strings.Contains(flag, "i"):
+			c.stdin = value != "false"
+		}
+	}
+	if len(args) > 0 && args[0] == "--" {
+		args = args[1:]
+	}
+	m.container, m.argv = &c, append(command, args...)
+	if len(m.argv) == 0 && c.name != open || len(m.argv) == 1 && isShell(base(m.argv[0])) {
+		m.refuse("an interactive shell in a container",
+			"Put the command on the same line, as in: kubectl exec etcd-n1 -- etcdctl member list")
+		return false
+	}
+	return true
+}
+
+// memberOf returns the number of the member that a pod or container name stands for, and whether the name is exact.
+// Names from other clusters go by their last digit, or else mean the member on the client's own machine.
+func memberOf(name string, h *Host) (member int, exact bool) {
+	for n := 1; n <= len(h.Running); n++ {
+		if len(name) >= 3 && strings.HasPrefix(containerID(n), name) {
+			return n, true
+		}
+	}
+	for _, piece := range strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_/.", r) }) {
+		if n, is := script.Name(piece).Member(); is {
+			return n, true
+		}
+	}
+	stem := strings.TrimRight(name, "0123456789")
+	n, err := strconv.Atoi(name[len(stem):])
+	if strings.TrimPrefix(stem, "pod/") == "etcd-" { // a StatefulSet counts from 0
+		n++
+	}
+	if err != nil || n < 1 || n > len(h.Running) || strings.HasSuffix(stem, ".") {
+		n = h.Member
+	}
+	return n, false
+}
+
+// inContainer runs a command with the container's environment, and with its member as localhost.
+func (c *carrier) inContainer(m meant, s streams) bool {
+	box, member := m.container, 0
+	if !box.fresh {
+		h, ended := c.host(Wanted{})
+		if !ended {
+			return false
+		}
+		var exact bool
+		member, exact = memberOf(box.name, &h)
+		if failure := box.unreachable(member, &h); failure != "" {
+			c.complain(&s, 1, failure)
+			return true
+		}
+		if !exact && box.runtime == "kubectl" && !strings.Contains(box.name, "etcd") {
+			c.refuse(&unsupported.Error{What: "running a command in the pod " + box.name,
+				Instead: "Only etcd's pods run commands, as in: kubectl exec etcd-n1 -- etcdctl member list"})
+			return true
+		}
+		if !exact {
+			c.addNote(box.name + " stands for the container of " + string(script.MemberName(member)))
+		}
+	}
+	if m.shorthand != "" { // also what comes of an empty $(…) where the container's name should be
+		c.complain(&s, exitUnknown, "exec: "+strconv.Quote(m.shorthand)+": executable file not found in $PATH")
+		return true
+	}
+	back, outer := c.apart(), c.member
+	c.vars, c.member = nil, member
+	if box.dir != "" {
+		c.cd([]string{box.dir})
+	}
+	if !box.stdin && s.in.given {
+		s.in = input{given: true}
+	}
+	ended := c.dispatch(m, nil, s)
+	back()
+	c.member = outer
+	return ended
+}
+
+// unreachable returns the runtime's error if there is no such container or it is not running.
+func (box *container) unreachable(member int, h *Host) string {
+	exists := box.name != "" && member <= len(h.Running)
+	switch {
+	case exists && (member == 0 || h.Running[member-1]):
+		return ""
+	case box.runtime == "kubectl" && box.name == "":
+		return "error: pod, type/name or --filename must be specified"
+	case box.runtime == "kubectl" && !exists:
+		return "Error from server (NotFound): pods " + strconv.Quote(strings.TrimPrefix(box.name, "pod/")) + " not found"
+	case box.runtime == "kubectl":
+		return `error: unable to upgrade connection: container not found ("etcd")`
+	case !exists:
+		return "Error response from daemon: No such container: " + box.name
+	case box.runtime == "crictl":
+		return "FATA[0000] execing command in container: rpc error: code = Unknown desc = " +
+			"container is in CONTAINER_EXITED state"
+	}
+	return "Error response from daemon: container " + containerID(member) + " is not running"
+}
+
+func (m *meant) refuse(what, instead string) {
+	m.kind, m.refusal = refused, cmp.Or(m.refusal, &unsupported.Error{What: what, Instead: instead})
+}
