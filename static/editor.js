@@ -123,11 +123,16 @@ window.Editor = (host, part) => {
       shared.replaceChildren(); // the link is of what was there before
     }
     const chooser = el('input', { type: 'file', multiple: true, accept: '.txt', hidden: true, onchange: async () => {
+      const problems = [];
       for (const file of chooser.files) {
-        const text = file.size > bytesMost ? '' : await file.text();
-        wrong.textContent = /^-- \w+ --/m.test(text) ? '' : `${file.name} is no file of a lesson.`;
-        if (!wrong.textContent) areas[/^-- start --/m.test(text) ? 0 : 1].value = text;
+        const { text, error } = file.size > 2 * bytesMost ? { error: 'This lesson is too long' }
+          : host.decode(await file.arrayBuffer());
+        if (error) problems.push(`${file.name}: ${error}.`);
+        else if (text.includes('\uFFFD')) problems.push(`${file.name} is not UTF-8. Save the file as UTF-8.`);
+        else if (!/^--\s+\w+\s+--/m.test(text)) problems.push(`${file.name} is no file of a lesson.`);
+        else areas[/^--\s+start\s+--/m.test(text) ? 0 : 1].value = text;
       }
+      wrong.textContent = problems.join(' ');
       keep();
     } });
     async function attempt() {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/textfile"
 )
 
 // lineBytesMax bounds a line of a trace. The first one has the whole tape: a script, and more of it in JSON.
@@ -30,6 +31,10 @@ func (e *LineError) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e
 // Import reads a trace, carries its run out again, and compares what happens with what the trace says. It returns the
 // world at the end. The error is a LineError with the first difference, or that of the reader.
 func Import(in io.Reader) (*world.World, error) {
+	in, err := textfile.NewReader(in)
+	if err != nil {
+		return nil, err
+	}
 	t := trace{lines: bufio.NewScanner(in)}
 	t.lines.Buffer(nil, lineBytesMax)
 	r, err := t.header()
@@ -62,9 +67,16 @@ type trace struct {
 	model string // the version of the simulator that made it
 }
 
+// next moves to the next line that is not blank. It gives up on more blank lines than a script may have.
 func (t *trace) next() bool {
-	t.at++
-	return t.lines.Scan()
+	for blank := 0; ; blank++ {
+		if t.at++; !t.lines.Scan() {
+			return false
+		}
+		if strings.TrimSpace(t.lines.Text()) != "" || blank == script.LinesMax {
+			return true
+		}
+	}
 }
 
 func (t *trace) fail(text string) error { return &LineError{t.at, text} }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/core/script"
 )
 
 // Track is a list of lessons that belong together.
@@ -37,6 +38,9 @@ type About struct {
 // ParseAbout reads what stands before the first part of a lesson: a word and its values a line. Its error is that of
 // Parse.
 func ParseAbout(text string) (a About, err error) {
+	if text, err = script.Decode(text); err != nil {
+		return a, err
+	}
 	p := parser{}
 	number := 0
 	for line := range strings.Lines(split(text)[0].text) {

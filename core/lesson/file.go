@@ -32,6 +32,10 @@ const bytesMost = 1 << 14
 // Parse reads a lesson, but for what stands before its first part: ParseAbout does. Its error, of type script.Errors,
 // holds all mistakes with their places in the text.
 func Parse(id, text string) (*File, error) {
+	text, err := script.Decode(text)
+	if err != nil {
+		return nil, err
+	}
 	if len(text) > bytesMost {
 		return nil, script.Errors{{Line: 1, Col: 1, Msg: "the lesson is too long",
 			Want: "want at most " + strconv.Itoa(bytesMost) + " bytes"}}
@@ -64,7 +68,7 @@ func split(text string) []part {
 	number, begins, at := 0, 0, 0
 	for line := range strings.Lines(text) {
 		number++
-		name, is := strings.CutPrefix(strings.TrimSpace(line), "-- ")
+		name, is := strings.CutPrefix(strings.Join(strings.Fields(line), " "), "-- ")
 		if is && strings.HasSuffix(name, " --") {
 			list[len(list)-1].text = text[begins:at]
 			list = append(list, part{name: strings.TrimSuffix(name, " --"), line: number + 1})
@@ -132,7 +136,7 @@ func (p *parser) letters(s part) {
 			s.line++
 			continue
 		}
-		if !strings.HasPrefix(line, string(want)+" ") {
+		if !strings.HasPrefix(line, string(want)+" ") && !strings.HasPrefix(line, string(want)+"\t") {
 			p.fail(s.line, "this option has another letter", "want "+string(want)+" and what it claims")
 			return
 		}

@@ -3,6 +3,7 @@ package lesson
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
 )
@@ -23,6 +24,15 @@ type Prose struct {
 
 // ParseProse reads the texts of a lesson. Its error, of type script.Errors, holds all mistakes with their places.
 func ParseProse(text string) (*Prose, error) {
+	text, err := script.Decode(text)
+	if err != nil {
+		return nil, err
+	}
+	for i, line := range strings.Split(text, "\n") {
+		if !utf8.ValidString(line) {
+			return nil, script.Errors{{Line: i + 1, Col: 1, Msg: "this line is not UTF-8", Want: "Save the file as UTF-8."}}
+		}
+	}
 	list := split(text)
 	p := &Prose{Title: strings.TrimSpace(list[0].text)}
 	one := map[string]*string{"observe": &p.Observe, "question": &p.Question, "act": &p.Act, "explain": &p.Explain,

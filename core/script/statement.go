@@ -153,6 +153,10 @@ func ParseScript(text string) ([]Statement, error) {
 		return nil, Errors{{Line: 1, Col: 1, Msg: "the script has " + strconv.Itoa(len(text)) + " bytes",
 			Want: "want at most " + strconv.Itoa(ScriptBytesMax)}}
 	}
+	text, err := Decode(text)
+	if err != nil {
+		return nil, err
+	}
 	var list []Statement
 	var errs Errors
 	number := 0
@@ -163,7 +167,7 @@ func ParseScript(text string) ([]Statement, error) {
 				Want: "want at most " + strconv.Itoa(LinesMax)})
 			break
 		}
-		line = strings.TrimSuffix(strings.TrimSuffix(line, "\n"), "\r")
+		line = strings.TrimSuffix(line, "\n")
 		s, err := parseLine(number, line, len(list) == 0 && len(errs) == 0)
 		if err != nil {
 			errs = append(errs, err)

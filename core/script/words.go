@@ -86,7 +86,7 @@ func (l *lexer) check() *Error {
 
 // lineMost returns how long a line may be. Lines for a shell are several in one.
 func lineMost(text string) int {
-	if strings.HasPrefix(strings.TrimSpace(text), "shell ") {
+	if text = strings.TrimSpace(text); strings.HasPrefix(text, "shell ") || strings.HasPrefix(text, "shell\t") {
 		return 2 * ShellBytesMax
 	}
 	return LineBytesMax

@@ -16,7 +16,11 @@ const blockMost = script.ShellBytesMax / 4
 // etcdctl's without anything of a shell, such as put a 1, stays a line of the language, which does not wait. Its error
 // is a script.Errors.
 func Script(text string) ([]script.Statement, error) {
-	f := file{lines: strings.Split(strings.TrimPrefix(strings.ReplaceAll(text, "\r\n", "\n"), "\ufeff"), "\n")}
+	text, err := script.Decode(text)
+	if err != nil {
+		return nil, err
+	}
+	f := file{lines: strings.Split(text, "\n")}
 	if len(text) > script.ScriptBytesMax || len(f.lines) > script.LinesMax+1 {
 		return script.ParseScript(text) // it says what is too much
 	}
@@ -59,7 +63,7 @@ func (f *file) next(i int) int {
 		}
 		return i + 1
 	// what is done at a time is a command of the language, etcdctl's included
-	case isOwn(trimmed) || strings.HasPrefix(trimmed, "at "):
+	case isOwn(trimmed) || strings.Fields(trimmed)[0] == "at":
 		return f.language(i)
 	}
 	n := 1

@@ -18,8 +18,7 @@ func notation(text string) (clean string, notes []string) {
 		text = rest
 		notes = append(notes, "A byte order mark at the beginning was ignored")
 	}
-	text = strings.ReplaceAll(text, "\r\n", "\n")
-	text = strings.TrimSuffix(text, "\r")
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimSuffix(text, "\r"))
 	var b strings.Builder
 	joined, prompted, marked := false, false, false
 	for line := range strings.Lines(text) {

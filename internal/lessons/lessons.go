@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/textfile"
 )
 
 // Lesson is a lesson with its texts.
@@ -53,11 +54,17 @@ func Read(path string) *Lesson {
 }
 
 func (l *Lesson) read(path string) (string, bool) {
-	text, err := os.ReadFile(path)
+	file, err := os.Open(path)
 	if err != nil {
 		l.Faults = append(l.Faults, err.Error())
+		return "", false
 	}
-	return string(text), err == nil
+	defer file.Close()
+	text, err := textfile.Read(file, script.ScriptBytesMax)
+	if err != nil {
+		l.Faults = append(l.Faults, path+": "+err.Error())
+	}
+	return text, err == nil
 }
 
 func (l *Lesson) mistakes(path string, err error) {

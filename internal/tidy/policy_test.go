@@ -23,6 +23,8 @@ core/internal/logline < core/kube, core/workload
 core/internal/unsupported < core/...
 core/internal/jq, core/internal/awk, core/internal/posixre < core/shell
 core/internal/posixre < core/internal/awk
+internal/textfile < core/script, core/export, web/page, internal/lessons, cmd/etcdscope/...
+golang.org/x/text/... < internal/textfile
 core/json, github.com/itchyny/gojq < core/internal/jq
 core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi

@@ -17,6 +17,7 @@ import (
 // input carries out a line of the console, or the text of a gesture. Both read the same language.
 func (e *Engine) input(text string, typed bool) {
 	e.paste = nil
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	if typed && e.more != "" && strings.TrimSpace(text) != "" {
 		e.printf(wire.LineTyped, "%s", text)
 		e.shell(e.more+"\n"+text, true)
@@ -38,7 +39,7 @@ func (e *Engine) input(text string, typed bool) {
 		return
 	}
 	e.printf(wire.LineTyped, "%s", text)
-	if word, rest, _ := strings.Cut(text, " "); slices.Contains(metaWords[:], word) {
+	if word, rest, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " "); slices.Contains(metaWords[:], word) {
 		e.meta(word, strings.TrimSpace(rest))
 		return
 	}
@@ -52,7 +53,7 @@ func forSimulator(text string) bool {
 		return false
 	}
 	for line := range strings.Lines(text) {
-		word, _, _ := strings.Cut(strings.TrimSpace(line), " ")
+		word, _, _ := strings.Cut(strings.ReplaceAll(strings.TrimSpace(line), "\t", " "), " ")
 		for _, v := range script.Verbs() {
 			switch v.Category {
 			case script.Processes, script.Network, script.Messages, script.Workload, script.Kubernetes:

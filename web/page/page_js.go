@@ -48,7 +48,9 @@ func Serve(panels []Panel) {
 		unmount := js.FuncOf(func(js.Value, []js.Value) any { p.Unmount(); return nil })
 		perform := js.FuncOf(func(_ js.Value, args []js.Value) any { p.carryOut(args[0].String()); return nil })
 		state := js.FuncOf(func(js.Value, []js.Value) any { return p.state() })
-		p.callbacks = append(p.callbacks, unmount, perform, state)
+		decode := js.FuncOf(decodeForScripts)
+		p.callbacks = append(p.callbacks, unmount, perform, state, decode)
+		host.Set("decode", decode)
 		host.Set("perform", perform)
 		host.Set("state", state)
 		var ids []any

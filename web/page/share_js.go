@@ -140,12 +140,17 @@ func (p *sharing) read(file js.Value) {
 		p.refuse(fileLarge)
 		return
 	}
-	file.Call("text").Call("then", p.got, p.lost)
+	file.Call("arrayBuffer").Call("then", p.got, p.lost)
 }
 
 // openText opens the run of a file that has been read.
-func (p *sharing) openText(text js.Value) {
-	run := linkIn(text.String())
+func (p *sharing) openText(contents js.Value) {
+	text, err := fileText(contents)
+	if err != nil {
+		p.refuse(": " + err.Error() + ".")
+		return
+	}
+	run := linkIn(text)
 	if run == "" {
 		p.refuse(fileEmpty)
 		return

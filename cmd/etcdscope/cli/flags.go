@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/textfile"
 )
 
 // flags makes a set of flags that prints mistakes to the user and leaves the exit code to us.
@@ -53,6 +54,9 @@ func begin(file string, o runner.Options, s Streams) (*runner.Runner, bool) {
 			version.Model)
 	}
 	list, err := shell.Script(text)
+	if err == nil && len(list) == 0 {
+		fmt.Fprintf(s.Err, "%s: the script has no commands\n", file)
+	}
 	if err == nil {
 		var r *runner.Runner
 		if r, err = runner.Begin(list, o); err == nil {
@@ -72,9 +76,16 @@ func begin(file string, o runner.Options, s Streams) (*runner.Runner, bool) {
 
 func read(file string, in io.Reader) (string, error) {
 	if file != "-" {
-		text, err := os.ReadFile(file)
-		return string(text), err
+		opened, err := os.Open(file)
+		if err != nil {
+			return "", err
+		}
+		defer opened.Close()
+		in = opened
 	}
-	text, err := io.ReadAll(io.LimitReader(in, script.ScriptBytesMax+1))
-	return string(text), err
+	text, err := textfile.Read(in, script.ScriptBytesMax)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", file, err)
+	}
+	return text, nil
 }
