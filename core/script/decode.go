@@ -1,6 +1,11 @@
 package script
 
-import "github.com/etcdscope/etcdscope/internal/textfile"
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/etcdscope/etcdscope/internal/textfile"
+)
 
 // Decode returns the text in the contents of a script or lesson file, which may have a byte order mark, be UTF-16, or
 // end its lines with \r\n or \r. Its error is of type Errors.
@@ -10,4 +15,14 @@ func Decode(contents string) (string, error) {
 		return "", Errors{{Line: 1, Col: 1, Msg: err.Error()}}
 	}
 	return text, nil
+}
+
+// blameInvisible replaces the error of a line that has a space which is not one, as text copied from a web page does.
+func blameInvisible(line string, err *Error) *Error {
+	at := strings.IndexAny(line, "\u00a0\u202f\u2007\u200b\ufeff")
+	if at < 0 || strings.ContainsAny(line[:at], `'"#`) {
+		return err
+	}
+	return &Error{Line: err.Line, Col: 1 + utf8.RuneCountInString(line[:at]),
+		Msg: "this is a non-breaking or zero-width space", Want: "Retype it as an ordinary space."}
 }

@@ -170,7 +170,7 @@ func ParseScript(text string) ([]Statement, error) {
 		line = strings.TrimSuffix(line, "\n")
 		s, err := parseLine(number, line, len(list) == 0 && len(errs) == 0)
 		if err != nil {
-			errs = append(errs, err)
+			errs = append(errs, blameInvisible(line, err))
 		} else if s != nil {
 			list = append(list, s)
 		}

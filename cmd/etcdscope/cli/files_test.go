@@ -46,6 +46,9 @@ func TestScriptsAndTracesAsPeopleSaveThem(t *testing.T) {
 	if code, _, errs := terminal(fine+"timeout\t5\tetcdctl\tget\ta\n", "run", "-"); code != ok {
 		t.Errorf("a tab after timeout: %s", errs)
 	}
+	if _, _, errs := terminal("run\u00a01s\n", "run", "-"); !strings.Contains(errs, "-:1:4: this is a non-breaking") {
+		t.Errorf("a non-breaking space: %s", errs)
+	}
 	_, trace, _ := terminal(source, "export", "-as", "trace", "-")
 	for name, file := range savedForms(trace) {
 		if code, got, errs := terminal(file, "import", "-"); code != ok || !strings.Contains(got, "replays exactly") {

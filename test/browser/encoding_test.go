@@ -1,0 +1,43 @@
+package browser
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// savedOnWindows writes a text as PowerShell's > does: UTF-16 with a byte order mark and CRLF line ends.
+func savedOnWindows(t *testing.T, name, text string) string {
+	t.Helper()
+	var contents []byte
+	for _, unit := range utf16.Encode([]rune("\ufeff" + strings.ReplaceAll(text, "\n", "\r\n"))) {
+		contents = append(contents, byte(unit), byte(unit>>8))
+	}
+	file := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(file, contents, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func TestARunSavedAsUTF16Opens(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{})
+	s.Click("header [data-a=runs]")
+	s.Choose("#dlg-runs button", "Open a file", savedOnWindows(t, "run.txt", "My run\nhttps://x.example/#v=1&members=5\n"))
+	s.See("#scene", "n5")
+}
+
+func TestALessonSavedAsUTF16Opens(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{})
+	s.Click("header [data-a=drawer]")
+	s.See("#drawer .map", "")
+	s.ClickText("#drawer button", "Write a lesson")
+	s.Choose("dialog[open] button", "Open files", savedOnWindows(t, "lesson.txt", "-- start --\nput màu đỏ\n"))
+	s.Wait("the lesson's text", `document.querySelector('dialog[open] textarea').value === '-- start --\nput màu đỏ\n'`)
+}
