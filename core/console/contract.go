@@ -33,6 +33,7 @@ type Given struct {
 type Result struct {
 	Failure string // its error; empty: it did what it was to do
 	BadArgs bool   // Failure is about its flags
+	Instead string // if set, Failure names something that is not simulated, and this is what to do instead
 	Status  *FileStatus
 	Hash    *api.HashKVReply
 }

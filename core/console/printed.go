@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/ctl"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -71,6 +72,8 @@ func (c *Console) keep(p Printed) {
 func (r *Result) printed() Printed {
 	p := Printed{status: r.Status, hash: r.Hash, Done: true}
 	switch {
+	case r.Instead != "":
+		p.text = &script.Refusal{Stderr: unsupported.Text(r.Failure, r.Instead), Exit: unsupported.Exit}
 	case r.Failure != "" && r.BadArgs:
 		p.text = &script.Refusal{Stderr: "Error: " + r.Failure + "\n", Exit: ctl.ExitBadArgs}
 	case r.Failure != "":

@@ -208,3 +208,18 @@ func TestTheSourceArticlesLinesGetAnAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestGapsDoNotLookLikeEtcdutlsErrors(t *testing.T) {
+	w := ready(t)
+	paste(t, w, "etcdctl snapshot save b.db")
+	for _, text := range []string{
+		"etcdutl snapshot restore b.db --name m1 --initial-cluster m1=http://host1:2380 " +
+			"--initial-advertise-peer-urls http://host1:2380",
+		"etcdutl snapshot restore b.db --wal-dir /wal", "etcdutl snapshot status /var/lib/etcd/member/snap/db",
+		"etcdutl defrag --data-dir /var/lib/etcd/", "ETCDCTL_DISCOVERY_SRV=example.com etcdctl get /color",
+	} {
+		if got := paste(t, w.Clone(), text); got.exit != 125 || !strings.HasPrefix(got.stderr, "etcdscope: ") {
+			t.Errorf("%s: got %+v", text, got)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package script
 
 import (
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -59,7 +60,7 @@ func (l Line) Read() Reading {
 	}
 	parsed, no := cobra.Tool(l.tool()).Parse(l.Argv[1:])
 	if no != nil {
-		return Reading{Command: Refused{Line: l, Refusal: *no}, Refusal: no}
+		return Reading{Command: Refused{Line: l, Refusal: *no}, Refusal: no, Notes: l.movedNotes()}
 	}
 	v := &invocation{Parsed: parsed, line: l}
 	c := v.command()
@@ -71,6 +72,15 @@ func (l Line) Read() Reading {
 		r.Command = Refused{Line: l, Refusal: *v.refusal}
 	}
 	return r
+}
+
+// movedNotes explains why etcdctl answers snapshot restore and snapshot status with nothing but its help.
+func (l Line) movedNotes() []string {
+	i := slices.Index(l.Argv, "snapshot")
+	if l.tool() != "etcdctl" || i < 0 || i+1 == len(l.Argv) || l.Argv[i+1] != "restore" && l.Argv[i+1] != "status" {
+		return nil
+	}
+	return []string{"etcdctl 3.6 no longer has this command. Run: etcdutl snapshot " + l.Argv[i+1]}
 }
 
 // tool returns the name of the program, without where it lies.

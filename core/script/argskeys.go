@@ -316,6 +316,7 @@ func (v *invocation) memberAdd() Call {
 	if c.PeerURL == "" {
 		v.refuse(exitBadArgs, "member peer urls not provided")
 	}
+	v.addNote("Members are named n1 to n9 here, so " + v.arg(0) + " gets the next free name")
 	return Call{Call: c, Name: v.arg(0)}
 }
 

@@ -87,7 +87,11 @@ func (w *World) etcdutl(c script.Command, by script.Name, dir string, do func(si
 		return err
 	}
 	w.given(c)
-	w.printUtility(from, c, script.Flags{}, console.Result{Failure: do(h, d)})
+	r := console.Result{Failure: do(h, d)}
+	if d == nil && script.SamePath(dir, "/var/lib/etcd") { // it would exist on a real machine
+		r = console.Result{Failure: "/var/lib/etcd", Instead: "Use --data-dir n1.etcd."}
+	}
+	w.printUtility(from, c, script.Flags{}, r)
 	return nil
 }
 
