@@ -4,6 +4,7 @@ import (
 	"io"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/anishathalye/porcupine"
 
@@ -252,7 +253,8 @@ func Draw(out io.Writer, history []Operation) error {
 		},
 		DescribeState: func(at any) string {
 			if st := at.(state); st.found {
-				return quote(st.value)
+				// The page puts a state into its tooltip as HTML, and an operation into the drawing as text.
+				return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(quote(st.value))
 			}
 			return "no such key"
 		},

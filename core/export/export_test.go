@@ -143,9 +143,9 @@ func TestBadTraces(t *testing.T) {
 // knows more than itself.
 func TestShiViz(t *testing.T) {
 	r := lively(t)
-	r.From = 450 * sim.Millisecond // causes lie before it
-	head, log, _ := strings.Cut(written(t, export.ShiViz, r), "\n")
-	re := regexp.MustCompile("(?m)" + head)
+	r.From = 450 * sim.Millisecond                                    // causes lie before it
+	head, log, _ := strings.Cut(written(t, export.ShiViz, r), "\n\n") // the second line is ShiViz's delimiter
+	re := regexp.MustCompile("(?m)^" + head + "$")
 	if re.MatchString(head) {
 		t.Error("the first line is an event, too")
 	}
@@ -266,7 +266,8 @@ func TestElle(t *testing.T) {
 		state[m[3]] = m[2]
 		seen[m[2]+" "+m[4]] = true
 	}
-	for _, want := range []string{`ok [:w "k" "1"]`, `invoke [:r "k" nil]`, `ok [:r "k" "1"]`, `ok [:w "k" nil]`, `invoke [:w "k" "2"]`,
+	for _, want := range []string{`ok [:w "k" "1"]`, `invoke [:r "k" nil]`, `ok [:r "k" "1"]`, `ok [:w "k" :deleted-1]`,
+		`invoke [:w "k" "2"]`,
 		`ok [:w "a;b #1" "x -> \"y\""]`} {
 		if !seen[want] {
 			t.Errorf("%s is missing in\n%s", want, text)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"unicode"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -65,5 +66,10 @@ func Hash(h uint64) string { return fmt.Sprintf("%016x", h) }
 
 // oneLine says what a record is about, on one line.
 func oneLine(r *journal.Record) string {
-	return strings.Join(strings.Fields(r.Verb()+" "+r.Detail()), " ")
+	return strings.Map(func(c rune) rune {
+		if unicode.IsControl(c) {
+			return unicode.ReplacementChar
+		}
+		return c
+	}, strings.Join(strings.Fields(r.Verb()+" "+r.Detail()), " "))
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// shiVizLine is the regular expression that the lines of a ShiViz log match. It is the first line of the log, which it
-// does not match itself, and has to be copied to the field for it.
+// shiVizLine is the regular expression that the lines of a ShiViz log match. ShiViz reads it from the first line of an
+// uploaded file. It takes the second line as the delimiter between executions, so that line is empty.
 const shiVizLine = `(?<host>\S+) (?<clock>{[^}]*}) (?<event>.*)`
 
 // clock is a vector clock: how many events of each host one knows of.
@@ -40,7 +40,7 @@ func (c *clock) json() string {
 // those of the journal; what came of routine knows what led to that.
 func ShiViz(out io.Writer, r *Run) error {
 	buffer := bufio.NewWriter(out)
-	buffer.WriteString(shiVizLine + "\n")
+	buffer.WriteString(shiVizLine + "\n\n")
 	var now clock // of each host, its own count
 	var hosts [sim.Hosts]clock
 	var known []clock // of each record of the span, from the first on
