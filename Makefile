@@ -170,6 +170,7 @@ oracle-kubectl: ## records what the real kubectl asks, is answered and prints (O
 	@for file in core/kubectl/testdata/$(or $(ONLY),*).txt; do \
 		(cd test/kubectl && FILE="$(CURDIR)/$$file" "$(CURDIR)/build/kubectl.test" -test.run TestRecord -test.v 2>&1 | \
 			grep -E 'oracle-kubectl|_test.go:|FAIL|panic'); done
+	cd test/kubectl && FILE="$(CURDIR)/core/kubectl/testdata/flags.list" ../../build/kubectl.test -test.run TestListFlags
 	git --no-pager diff --stat -- core/kubectl/testdata
 
 .PHONY: ctl-lines

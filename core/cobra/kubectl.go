@@ -21,8 +21,9 @@ const (
 	ofMany    = " selector/l field-selector all:bool all-namespaces/A:bool"
 	ofKubectl = "as-group:texts as as-uid as-user-extra:texts cache-dir certificate-authority client-certificate " +
 		"client-key cluster context disable-compression:bool insecure-skip-tls-verify:bool kubeconfig kuberc " +
-		"match-server-version:bool namespace/n password profile=none profile-output=profile.pprof request-timeout=0 " +
-		"server/s tls-server-name token user username warnings-as-errors:bool log-flush-frequency:span=5s v/v:int=0 vmodule"
+		"match-server-version:bool namespace/n password profile=none profile-output=profile.pprof proxy-url " +
+		"request-timeout=0 server/s tls-server-name token user username warnings-as-errors:bool " +
+		"log-flush-frequency:span=5s v/v:int=0 vmodule"
 )
 
 // kubectlOrder is that in which kubectl adds its commands (pkg/cmd/cmd.go).
@@ -35,9 +36,9 @@ const kubectlOrder = "create expose run set explain get edit delete rollout scal
 var kubectl = [...]struct{ use, flags string }{
 	{"annotate TYPE NAME KEY=VAL … KEY-", ofMetas},
 	{"api-resources", "output/o no-headers:bool namespaced:bool=true api-group verbs:list cached:bool categories:list " +
-		"sort-by show-labels:bool"},
+		"sort-by show-managed-fields:bool"},
 	{"apply -f -", ofOutput + ofFiles + ofDryRun + ofDelete + " wait:bool record:bool validate=strict?strict " +
-		"server-side:bool force-conflicts:bool selector/l prune:bool prune-allowlist:texts all:bool applyset " +
+		"server-side:bool force-conflicts:bool selector/l prune:bool prune-allowlist:texts all:bool " +
 		"overwrite:bool=true openapi-patch:bool=true subresource"},
 	{"create -f -", ofCreate + ofFiles + " record:bool edit:bool windows-line-endings:bool selector/l raw"},
 	{"delete TYPE (NAME | -l label | --all)", ofFiles + ofMany + ofDelete + " dry-run=none?unchanged wait:bool=true " +
@@ -49,11 +50,25 @@ var kubectl = [...]struct{ use, flags string }{
 	{"label TYPE NAME KEY=VAL … KEY-", ofMetas},
 	{"patch TYPE NAME -p PATCH", ofOutput + ofFiles + ofDryRun + " record:bool patch/p patch-file type=strategic " +
 		"local:bool subresource"},
-	{"replace -f -", ofCreate + ofFiles + ofDelete + " wait:bool record:bool raw subresource"},
-	{"run NAME --image=IMAGE", ofOutput + ofDryRun + " image! port labels/l env:texts restart=Always command:bool"},
+	{"replace -f -", ofCreate + ofFiles + ofDelete + " wait:bool raw subresource"},
+	{"rollout (status | restart | pause | resume) TYPE/NAME", ""},
+	{"run NAME --image=IMAGE", ofOutput + ofFiles + ofDryRun + ofDelete + " image! port labels/l env:texts " +
+		"restart=Always command:bool annotations:texts attach:bool detach-keys expose:bool image-pull-policy " +
+		"leave-stdin-open:bool override-type=merge overrides pod-running-timeout:span=1m0s privileged:bool quiet/q:bool " +
+		"record:bool rm:bool save-config:bool stdin/i:bool tty/t:bool wait:bool"},
 	{"scale TYPE NAME --replicas=COUNT", ofOutput + ofFiles + " dry-run=none?unchanged record:bool all:bool " +
 		"resource-version current-replicas:int=-1 replicas:int! timeout:span selector/l"},
 	{"version", "client:bool output/o"},
+	{"wait TYPE/NAME --for=(create | delete | condition=NAME | jsonpath=PATH=VALUE)", ofOutput + ofMany +
+		" filename/f:list recursive/R:bool for:texts local:bool timeout:span=30s"},
+}
+
+// rollouts are the commands below rollout.
+var rollouts = [...]struct{ use, flags string }{
+	{"pause TYPE/NAME", ofOutput + ofFiles + " field-manager selector/l"},
+	{"restart TYPE/NAME", ofOutput + ofFiles + " field-manager selector/l"},
+	{"resume TYPE/NAME", ofOutput + ofFiles + " field-manager selector/l"},
+	{"status TYPE/NAME", ofFiles + " selector/l revision:int timeout:span watch/w:bool=true"},
 }
 
 // creations are the commands below create.
@@ -64,19 +79,42 @@ var creations = [...]struct{ use, aliases, flags string }{
 	{"secret (generic) NAME", "", ""},
 }
 
-// absences are the other commands of kubectl, each with what to do here instead.
-var absences = [...][2]string{
-	{"alpha kuberc options plugin completion config api-versions", "want nothing in its place: there is nothing to be " +
-		"set up"},
-	{"attach cp debug exec logs port-forward proxy top", "want kubectl create and kubectl get: containers do not " +
-		"run here"},
-	{"auth certificate", "want nothing in its place: everybody may do everything here"},
-	{"autoscale expose set taint cordon uncordon drain", "want kubectl patch or kubectl scale"},
-	{"cluster-info", "want kubectl get --raw /readyz"},
-	{"diff edit kustomize", "want kubectl apply -f - with the text itself"},
-	{"events wait", "want kubectl get -w"},
-	{"explain", "want kubectl api-resources"},
-	{"rollout", "want kubectl get deployments -w, or kubectl apply with the earlier text"},
+// absences are the other commands of kubectl: the command above them, their names with aliases after slashes, and a
+// sentence that says what to do here instead.
+var absences = [...]struct{ parent, names, instead string }{
+	{"", "alpha kuberc options plugin completion config", "There is nothing to configure. Start with: kubectl get pods"},
+	{"", "attach cp debug logs port-forward proxy top", "Containers do not run here. To see a pod's state, run: " +
+		"kubectl describe pod NAME"},
+	{"", "exec", "Only etcd's pods run commands, as in: kubectl exec -n kube-system etcd-n1 -- etcdctl member list"},
+	{"", "auth certificate", "There is no authorization here, so every kubectl command is allowed."},
+	{"", "autoscale", "To change the number of replicas, use kubectl scale."},
+	{"", "expose", "There are no Services here. To see the addresses of pods, run: kubectl get pods -o wide"},
+	{"", "set", "To change a field, use kubectl patch."},
+	{"", "taint cordon uncordon drain", "There are no Node objects here. To move a pod, use kubectl delete pod."},
+	{"", "cluster-info", "To check the API server, run: kubectl get --raw /readyz"},
+	{"", "diff", "To see what would change, run: kubectl apply --dry-run=server -o yaml -f -"},
+	{"", "edit kustomize", "To change an object, use kubectl patch or kubectl apply -f -."},
+	{"", "events", "To follow changes, run: kubectl get pods --watch"},
+	{"", "explain api-versions", "To list the resource types, run: kubectl api-resources"},
+	{"apply", "edit-last-applied set-last-applied view-last-applied", "To see the annotation, use kubectl get -o yaml."},
+	{"create", "clusterrole clusterrolebinding cronjob/cj ingress/ing job poddisruptionbudget/pdb priorityclass/pc " +
+		"quota/resourcequota role rolebinding service/svc serviceaccount/sa token",
+		"You can create a configmap, a deployment, a namespace or a generic secret."},
+	{"secret", "docker-registry tls", "Use kubectl create secret generic, with --type."},
+	{"rollout", "history", "To list the revisions, run: kubectl get replicasets"},
+	{"rollout", "undo", "To roll back, apply the earlier manifest again."},
+}
+
+// absentBelow returns the commands below a parent that are not simulated.
+func absentBelow(parent string) (list []Command) {
+	for _, a := range absences {
+		for entry := range strings.FieldsSeq(a.names) {
+			if names := strings.Split(entry, "/"); a.parent == parent {
+				list = append(list, Command{Use: names[0], Aliases: names[1:], Instead: a.instead})
+			}
+		}
+	}
+	return list
 }
 
 // kubectlProgram puts kubectl's tables together.
@@ -86,21 +124,26 @@ func kubectlProgram() *Program {
 	for _, c := range kubectl {
 		root.Sub = append(root.Sub, Command{Use: c.use, Flags: flagsOf(c.flags)})
 	}
-	for _, a := range absences {
-		for name := range strings.FieldsSeq(a[0]) {
-			root.Sub = append(root.Sub, Command{Use: name, Instead: a[1]})
-		}
-	}
+	root.Sub = append(root.Sub, absentBelow("")...)
 	for i := range root.Sub {
-		if c := &root.Sub[i]; c.Name() == "create" {
+		c := &root.Sub[i]
+		switch c.Name() {
+		case "apply":
+			c.Runs = true
+		case "create":
 			c.Runs = true
 			for _, s := range creations {
 				c.Sub = append(c.Sub, Command{Use: s.use, Aliases: strings.Fields(s.aliases), Flags: flagsOf(s.flags)})
 			}
 			last := &c.Sub[len(c.Sub)-1]
 			last.Runs = true
-			last.Sub = []Command{{Use: "generic NAME", Flags: flagsOf(creations[0].flags + " type")}}
+			last.Sub = append(absentBelow("secret"), Command{Use: "generic NAME", Flags: flagsOf(creations[0].flags + " type")})
+		case "rollout":
+			for _, s := range rollouts {
+				c.Sub = append(c.Sub, Command{Use: s.use, Flags: flagsOf(s.flags)})
+			}
 		}
+		c.Sub = append(c.Sub, absentBelow(c.Name())...)
 	}
 	var ordered []Command
 	for name := range strings.FieldsSeq(kubectlOrder) {

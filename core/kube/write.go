@@ -296,32 +296,9 @@ func (c *call) decode(v json.Value) (json.Value, *kubeapi.Status) {
 	}
 	sent := v.Compact()
 	if patch, _ := json.Parse(c.req.Body); c.req.PatchType == kubeapi.StrategicPatch {
-		sent = printed(patch)
+		sent = gojson.Print(patch)
 	}
 	return v, strategy.Invalid(kubeapi.NoResource, "", "", "patch: Invalid value: "+strconv.Quote(sent)+": "+wrong)
-}
-
-// printed writes a value as Go prints its own.
-func printed(v json.Value) string {
-	var parts []string
-	for i, x := range v.List {
-		part := printed(x)
-		if v.Kind == json.IsObject {
-			part = v.Keys[i] + ":" + part
-		}
-		parts = append(parts, part)
-	}
-	switch v.Kind {
-	case json.IsObject:
-		return "map[" + strings.Join(parts, " ") + "]"
-	case json.IsArray:
-		return "[" + strings.Join(parts, " ") + "]"
-	case json.IsNull:
-		return "<nil>"
-	case json.IsString:
-		return v.Text
-	}
-	return v.Compact()
 }
 
 // written is the outcome of the transaction.

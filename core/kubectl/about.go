@@ -4,7 +4,9 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
+	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/yaml"
 )
 
 // command returns how a command is carried out, by the name that the line has.
@@ -40,10 +42,16 @@ func command(name string) func(p *Process) {
 		return (*Process).patch
 	case "replace":
 		return (*Process).replace
+	case "rollout pause", "rollout restart", "rollout resume":
+		return rollout(rolloutPatch)
+	case "rollout status":
+		return rollout(rolloutStatus)
 	case "run":
 		return (*Process).run
 	case "scale":
 		return (*Process).scale
+	case "wait":
+		return (*Process).wait
 	}
 	return (*Process).version
 }
@@ -57,33 +65,49 @@ func (p *Process) secretKind() {
 	p.fail("want kubectl create secret generic NAME")
 }
 
-// version prints the versions of both sides, which are the same here.
+// version is kubectl version.
 func (p *Process) version() {
-	p.print("Client Version: " + cobra.KubectlVersion + "\nKustomize Version: v5.8.1\n")
-	if !p.line.Bool("client") {
-		p.print("Server Version: " + cobra.KubectlVersion + "\n")
+	const kustomize = "v5.8.1"
+	output := p.line.Text("output")
+	switch {
+	case len(p.line.Args) > 0:
+		p.fail("extra arguments: [" + strings.Join(p.line.Args, " ") + "]")
+		return
+	case output != "" && output != "json" && output != "yaml":
+		p.fail("--output must be 'yaml' or 'json'")
+		return
 	}
-	p.finish()
-}
-
-// resources lists what this API server has.
-func (p *Process) resources() {
-	var t table
-	var rows [][]string
-	if !p.line.Bool("no-headers") {
-		rows = append(rows, []string{"NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"})
-	}
-	for _, r := range kubeapi.Resources() {
-		n := r.Names()
-		if group := p.line.Text("api-group"); p.line.Changed("api-group") && group != n.Group {
-			continue
+	numbers := strings.Split(strings.TrimPrefix(cobra.KubectlVersion, "v"), ".")
+	versions := json.Filled(`{"clientVersion":{"major":$,"minor":$,"gitVersion":$,"platform":"linux/amd64"},`+
+		`"kustomizeVersion":$}`, numbers[0], numbers[1], cobra.KubectlVersion, kustomize)
+	show := func(p *Process, versions json.Value) {
+		switch output {
+		case "json":
+			p.print(versions.Indent("  ") + "\n")
+		case "yaml":
+			p.print(yaml.Format(versions) + "\n")
+		default:
+			p.print("Client Version: " + cobra.KubectlVersion + "\nKustomize Version: " + kustomize + "\n")
+			if versions.Has("serverVersion") {
+				p.print("Server Version: " + versions.Get("serverVersion", "gitVersion").Text + "\n")
+			}
 		}
-		namespaced := "true"
-		if n.Cluster {
-			namespaced = "false"
-		}
-		rows = append(rows, []string{n.Plural, n.Short, r.APIVersion(), namespaced, n.Kind})
+		p.finish()
 	}
-	p.print(t.write(rows))
-	p.finish()
+	if p.line.Bool("client") {
+		show(p, versions)
+		return
+	}
+	p.ask(kubeapi.Request{Name: "/version"}, func(p *Process, a *kubeapi.Response, err error) {
+		var server json.Value
+		if err == nil {
+			server, err = json.Parse(a.Status.Message)
+		}
+		if err != nil {
+			p.addError(err)
+			show(p, versions)
+			return
+		}
+		show(p, versions.With(server, "serverVersion"))
+	})
 }

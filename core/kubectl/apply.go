@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
@@ -30,8 +31,17 @@ func (p *Process) apply() {
 	case len(p.line.List("filename")) > 0 && p.line.Bool("force-conflicts") && !server:
 		p.fail("--force-conflicts only works with --server-side")
 		return
-	case p.line.Bool("prune"):
-		p.fail("--prune is not simulated: want kubectl delete")
+	case server && p.dry():
+		p.fail("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
+		return
+	case p.line.Bool("force") && p.dryRun() == "server":
+		p.fail("--dry-run=server cannot be used with --force")
+		return
+	case p.line.Bool("force") && server:
+		p.fail("--force cannot be used with --server-side")
+		return
+	case p.line.Bool("all") && p.line.Text("selector") != "":
+		p.fail("cannot set --all and --selector at the same time")
 		return
 	}
 	items, ok := p.manifest()
@@ -72,7 +82,7 @@ func applyOne(p *Process, i item, then func(p *Process, err error)) {
 	p.ask(i.request(kubeapi.Get), func(p *Process, r *kubeapi.Response, err error) {
 		switch {
 		case hasReason(err, kubeapi.NotFound) && p.dry():
-			if p.report(i.target, i.object, "created") {
+			if p.report(i.target, wanted, "created") {
 				then(p, nil)
 			}
 		case hasReason(err, kubeapi.NotFound):
@@ -124,7 +134,7 @@ func patchApplied(p *Process, i item, wanted json.Value, current *kubeapi.Object
 		return
 	}
 	if p.dry() {
-		if p.report(i.target, i.object, "configured") {
+		if p.report(i.target, strategy.Strategic(now, patch), "configured") {
 			then(p, nil)
 		}
 		return
@@ -148,6 +158,9 @@ func patchApplied(p *Process, i item, wanted json.Value, current *kubeapi.Object
 			} else {
 				again(p)
 			}
+		case p.line.Bool("force") && (hasReason(err, kubeapi.Conflict) || hasReason(err, kubeapi.Invalid)):
+			i.object = wanted
+			recreate(p, i, "kubectl-client-side-apply", "configured", then)
 		case err != nil:
 			err = addSource("patching", i.source, err)
 			then(p, addSource("applying patch:\n"+r.Body+"\nto:\n"+i.text()+"\nfor:", i.source, err))
@@ -163,9 +176,6 @@ func patchApplied(p *Process, i item, wanted json.Value, current *kubeapi.Object
 func applyThere(p *Process, i item, then func(p *Process, err error)) {
 	r := i.request(kubeapi.Patch)
 	r.PatchType, r.Manager, r.Force = kubeapi.Apply, "kubectl", p.line.Bool("force-conflicts")
-	if m := p.line.Text("field-manager"); m != "" {
-		r.Manager = m
-	}
 	r.Body = i.object.Compact()
 	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
 		switch {

@@ -69,15 +69,11 @@ func count(v json.Value) string {
 
 // template lists the containers, the images and the selector of what makes pods.
 func template(o json.Value) []string {
-	var names, images, labels []string
+	var names, images []string
 	for _, c := range o.Get("spec", "template", "spec", "containers").List {
 		names, images = append(names, c.Get("name").Text), append(images, c.Get("image").Text)
 	}
-	selector := o.Get("spec", "selector", "matchLabels").Sorted()
-	for i, name := range selector.Keys {
-		labels = append(labels, name+"="+selector.List[i].Text)
-	}
-	return []string{strings.Join(names, ","), strings.Join(images, ","), strings.Join(labels, ",")}
+	return []string{strings.Join(names, ","), strings.Join(images, ","), selectorOf(o)}
 }
 
 func podCells(now sim.Time, o json.Value) []string {

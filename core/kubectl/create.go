@@ -1,9 +1,9 @@
 package kubectl
 
 import (
-	"cmp"
 	"encoding/base64"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,6 +15,10 @@ import (
 func (p *Process) create() {
 	if len(p.line.Args) > 0 {
 		p.usage("Unexpected args: [" + strings.Join(p.line.Args, " ") + "]")
+		return
+	}
+	if p.line.Text("raw") != "" {
+		p.raw()
 		return
 	}
 	items, ok := p.manifest()
@@ -45,9 +49,6 @@ func (p *Process) create() {
 	}, func(p *Process) { p.finish() })
 }
 
-// dry reports whether nothing is to be sent.
-func (p *Process) dry() bool { return p.line.Text("dry-run") == "client" }
-
 // post creates an object.
 func (p *Process) post(i item, manager string, then func(p *Process, o *kubeapi.Object, err error)) {
 	r := i.request(kubeapi.Create)
@@ -68,7 +69,7 @@ type filling func(p *Process, o json.Value) (json.Value, error)
 // generate creates an object that the flags of a line describe. what is how an error calls it; "": not at all.
 func generate(r kubeapi.Resource, manager, what string, fill filling) func(p *Process) {
 	return func(p *Process) {
-		if n := len(p.line.Args); n != 1 && manager != runner {
+		if n := len(p.line.Args) - len(p.afterDashes()); n != 1 && manager != runner {
 			p.usage("exactly one NAME is required, got " + strconv.Itoa(n))
 			return
 		}
@@ -82,9 +83,16 @@ func generate(r kubeapi.Resource, manager, what string, fill filling) func(p *Pr
 			p.finish(err)
 			return
 		}
+		if p.line.Bool("save-config") {
+			o = o.With(json.String(unhtml(o.Compact())+"\n"), "metadata", "annotations", lastApplied)
+		}
 		i := item{target: p.target(r, p.line.Args[0]), object: o}
+		if err := p.checkMirrors([]item{i}); err != nil {
+			p.finish(err)
+			return
+		}
 		if p.dry() {
-			if p.report(i.target, o.Sorted(), "created") {
+			if p.report(i.target, withEmptyStructs(r, o).Sorted(), "created") {
 				p.finish()
 			}
 			return
@@ -102,6 +110,33 @@ func generate(r kubeapi.Resource, manager, what string, fill filling) func(p *Pr
 	}
 }
 
+// afterDashes returns the arguments after "--".
+func (p *Process) afterDashes() []string {
+	if i := slices.Index(p.line.Raw, "--"); i >= 0 && len(p.line.Raw)-i-1 <= len(p.line.Args) {
+		return p.line.Raw[i+1:]
+	}
+	return nil
+}
+
+// withEmptyStructs adds the empty fields that Go's types print for a generated object.
+func withEmptyStructs(r kubeapi.Resource, o json.Value) json.Value {
+	empty, path := json.Object(nil), []string{"spec", "containers"}
+	switch r {
+	case kubeapi.Namespaces:
+		return o.With(empty, "spec").With(empty, "status")
+	case kubeapi.Deployments:
+		o, path = o.With(empty, "spec", "strategy"), []string{"spec", "template", "spec", "containers"}
+	case kubeapi.Pods:
+	default:
+		return o
+	}
+	containers := slices.Clone(o.Get(path...).List)
+	for i := range containers {
+		containers[i] = containers[i].With(empty, "resources")
+	}
+	return o.With(json.Array(containers...), path...).With(empty, "status")
+}
+
 // values returns what a ConfigMap or a Secret is to hold.
 func values(p *Process, kind string) (json.Value, error) {
 	data := json.Object(nil)
@@ -117,10 +152,6 @@ func values(p *Process, kind string) (json.Value, error) {
 		}
 		data = data.With(json.String(value), key)
 		return nil
-	}
-	if files := p.line.List("from-file"); len(files) > 0 { // there are none
-		path := files[0][strings.IndexByte(files[0], '=')+1:]
-		return data, errors.New("error reading " + path + ": no such file or directory")
 	}
 	if size := p.line.Text("size"); size != "" {
 		n, ok := bytesOf(size)
@@ -192,7 +223,10 @@ func newNamespace(_ *Process, o json.Value) (json.Value, error) { return o, nil 
 func newDeployment(p *Process, o json.Value) (json.Value, error) {
 	name := p.line.Args[0]
 	labels := json.Object([]string{"app"}, json.String(name))
-	containers := json.Array()
+	containers, command := json.Array(), p.afterDashes()
+	if len(command) > 0 && len(p.line.List("image")) > 1 {
+		return o, errors.New("cannot specify multiple --image options and command")
+	}
 	for i, image := range p.line.List("image") {
 		c := image[strings.LastIndexByte(image, '/')+1:]
 		c, _, _ = strings.Cut(c, "@")
@@ -201,13 +235,25 @@ func newDeployment(p *Process, o json.Value) (json.Value, error) {
 		if i == 0 {
 			port = p.line.Number("port")
 		}
-		containers.List = append(containers.List, containerOf(c, image, port))
+		container := containerOf(c, image, port)
+		if len(command) > 0 {
+			container = container.With(stringList(command), "command")
+		}
+		containers.List = append(containers.List, container)
 	}
 	return o.With(labels, "metadata", "labels").
 		With(json.Int(p.line.Number("replicas")), "spec", "replicas").
 		With(labels, "spec", "selector", "matchLabels").
 		With(labels, "spec", "template", "metadata", "labels").
 		With(containers, "spec", "template", "spec", "containers"), nil
+}
+
+func stringList(list []string) json.Value {
+	array := json.Array()
+	for _, s := range list {
+		array.List = append(array.List, json.String(s))
+	}
+	return array
 }
 
 // containerOf returns a container; port below 0: it has none.
@@ -217,59 +263,4 @@ func containerOf(name, image string, port int64) json.Value {
 		return c
 	}
 	return c.With(json.Array(json.Object([]string{"containerPort"}, json.Int(port))), "ports")
-}
-
-// runner is the manager of fields that kubectl run sets. Behind the name stand arguments for its container.
-const runner = "kubectl-run"
-
-// run is kubectl run (pkg/cmd/run/run.go): it creates a pod.
-func (p *Process) run() {
-	port, err := strconv.ParseInt(cmp.Or(p.line.Text("port"), "-1"), 10, 32)
-	switch {
-	case len(p.line.Args) == 0:
-		p.fail("NAME is required for run")
-	case err != nil:
-		p.fail("--port must be a number")
-	default:
-		generate(kubeapi.Pods, runner, "", func(p *Process, o json.Value) (json.Value, error) {
-			return newPod(p, o, containerOf(p.line.Args[0], p.line.Text("image"), port))
-		})(p)
-	}
-}
-
-func newPod(p *Process, o, container json.Value) (json.Value, error) {
-	labels := json.Object([]string{"run"}, o.Get("metadata", "name"))
-	if list := p.line.Text("labels"); list != "" {
-		labels = json.Object(nil)
-		for pair := range strings.SplitSeq(list, ",") {
-			key, value, ok := strings.Cut(pair, "=")
-			if !ok {
-				return o, errors.New("unexpected label spec: " + pair)
-			}
-			labels = labels.With(json.String(value), key)
-		}
-	}
-	var env, words []json.Value
-	for _, pair := range p.line.List("env") {
-		key, value, ok := strings.Cut(pair, "=")
-		if !ok || key == "" {
-			return o, errors.New("invalid env: " + pair)
-		}
-		env = append(env, json.Object([]string{"name", "value"}, json.String(key), json.String(value)))
-	}
-	for _, arg := range p.line.Args[1:] {
-		words = append(words, json.String(arg))
-	}
-	if len(env) > 0 {
-		container = container.With(json.Array(env...), "env")
-	}
-	if as := "args"; len(words) > 0 {
-		if p.line.Bool("command") {
-			as = "command"
-		}
-		container = container.With(json.Array(words...), as)
-	}
-	return o.With(labels, "metadata", "labels").With(json.Array(container), "spec", "containers").
-		With(json.String("ClusterFirst"), "spec", "dnsPolicy").
-		With(json.String(p.line.Text("restart")), "spec", "restartPolicy"), nil
 }

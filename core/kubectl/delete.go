@@ -21,6 +21,10 @@ type deletion struct {
 
 // delete is kubectl delete (pkg/cmd/delete/delete.go).
 func (p *Process) delete() {
+	if p.line.Text("raw") != "" {
+		p.raw()
+		return
+	}
 	d, err := readDeletion(p)
 	if err != nil {
 		p.finish(err)
@@ -33,7 +37,10 @@ func (p *Process) delete() {
 	all := p.line.Bool("all")
 	selected := all || p.line.Text("selector") != "" || p.line.Text("field-selector") != ""
 	begin := func(p *Process, items []item) {
-		switch {
+		switch err := p.checkMirrors(items); {
+		case err != nil:
+			p.finish(err)
+			return
 		case all && p.line.Text("selector") != "":
 			p.fail("cannot set --all and --selector at the same time")
 			return
@@ -44,7 +51,9 @@ func (p *Process) delete() {
 		deleteAll(p, d, items, selected)
 	}
 	if len(p.line.List("filename")) > 0 {
-		if items, ok := p.manifest(); ok {
+		if len(p.line.Args) > 0 {
+			p.finish(errFileAndArgs)
+		} else if items, ok := p.manifest(); ok {
 			begin(p, items)
 		}
 		return
@@ -70,11 +79,8 @@ func (p *Process) delete() {
 
 // readDeletion reads the flags that say how.
 func readDeletion(p *Process) (d deletion, err error) {
-	switch cascade := p.line.Text("cascade"); cascade {
-	case "background", "foreground", "orphan":
-		d.propagation = strings.ToUpper(cascade[:1]) + cascade[1:]
-	default:
-		return d, errors.New(`invalid cascade value (` + cascade + `). Must be "background", "foreground", or "orphan"`)
+	if d.propagation, err = p.propagation(); err != nil {
+		return d, err
 	}
 	d.grace = p.line.Number("grace-period")
 	force, now := p.line.Bool("force"), p.line.Bool("now")
@@ -90,6 +96,30 @@ func readDeletion(p *Process) (d deletion, err error) {
 		return d, errors.New("--force and --grace-period greater than 0 cannot be specified together")
 	}
 	return d, nil
+}
+
+// propagation returns the propagation policy that --cascade selects.
+func (p *Process) propagation() (string, error) {
+	switch cascade := p.line.Text("cascade"); normalized(cascade) {
+	case "background", "foreground", "orphan":
+		return strings.ToUpper(cascade[:1]) + cascade[1:], nil
+	case "true", "false":
+		policy := propagationOf(normalized(cascade) == "false")
+		p.complain("warning: --cascade=" + cascade + " is deprecated (boolean value) and can be replaced with --cascade=" +
+			strings.ToLower(policy) + ".\n")
+		return policy, nil
+	default:
+		return "", errors.New(`invalid cascade value (` + cascade + `). Must be "background", "foreground", or "orphan"`)
+	}
+}
+
+// printDeleted reports the deletion of an object.
+func (p *Process) printDeleted(t target, d deletion) {
+	text := t.deleted(d.grace == 0, p.line.Text("output"))
+	if p.line.Text("output") == "" {
+		text += p.dryRunNote()
+	}
+	p.print(text + "\n")
 }
 
 // deleted is what is printed about an object that has been deleted.
@@ -120,7 +150,7 @@ func deleteAll(p *Process, d deletion, items []item, selected bool) {
 
 func deleteMore(p *Process, d deletion, items []item, selected bool, done []gone) {
 	if len(items) == 0 {
-		if len(p.errs) > 0 || !p.line.Bool("wait") {
+		if len(p.errs) > 0 || !p.line.Bool("wait") || p.dryRun() != "none" {
 			p.finish()
 			return
 		}
@@ -130,6 +160,11 @@ func deleteMore(p *Process, d deletion, items []item, selected bool, done []gone
 	i := items[0]
 	if i.wrong != nil {
 		p.addError(i.wrong)
+		deleteMore(p, d, items[1:], selected, done)
+		return
+	}
+	if p.dry() {
+		p.printDeleted(i.target, d)
 		deleteMore(p, d, items[1:], selected, done)
 		return
 	}
@@ -145,7 +180,7 @@ func deleteMore(p *Process, d deletion, items []item, selected bool, done []gone
 		case err != nil:
 			p.addError(addSource("deleting", i.source, err))
 		default:
-			p.print(i.deleted(d.grace == 0, p.line.Text("output")) + "\n")
+			p.printDeleted(i.target, d)
 			more = append(more, gone{i.target, uidOf(a)})
 		}
 		deleteMore(p, d, items[1:], selected, more)
@@ -189,9 +224,7 @@ func await(p *Process, list []gone, until sim.Time) {
 		case err != nil:
 			p.finish(err)
 		default:
-			w := g.request(kubeapi.Watch)
-			w.Name, w.Fields = "", "metadata.name="+g.name
-			w.SendInitialEvents, w.Match, w.Bookmarks = "true", "NotOlderThan", true
+			w := g.watchByName()
 			p.out.Request, p.out.Wake = &w, until
 			p.next = func(p *Process, e event) { vanish(p, list, until, false, e) }
 		}

@@ -3,6 +3,7 @@ package kubectl
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
@@ -29,7 +30,8 @@ func (p *Process) describe() {
 			p.complain("No resources found in " + p.namespace + " namespace.\n")
 			p.finish()
 		default:
-			describeAll(p, items, "", len(items) == 1 && len(p.errs) == 0)
+			describeAll(p, items, "", p.line.Bool("show-events") && (p.line.Changed("show-events") ||
+				len(items) == 1 && len(p.errs) == 0))
 		}
 	})
 }
@@ -38,7 +40,7 @@ func (p *Process) describe() {
 func describeLike(p *Process, t target) {
 	prefix := t.name
 	t.name = ""
-	p.list(t, "", nil, func(p *Process, f found, err error) {
+	p.list(t, func(p *Process, f found, err error) {
 		var like []item
 		for _, i := range f.items {
 			if strings.HasPrefix(i.name, prefix) {
@@ -51,9 +53,9 @@ func describeLike(p *Process, t target) {
 		}
 		p.errs = nil
 		p.each(like, func(p *Process, i item, then func(p *Process, err error)) {
-			again(p, i, func(p *Process, i item, err error) {
+			describeOne(p, i, false, func(p *Process, text string, err error) {
 				if err == nil {
-					p.print(description(p, i, false) + "\n")
+					p.print(text + "\n")
 				}
 				then(p, err)
 			})
@@ -66,23 +68,26 @@ func describeAll(p *Process, items []item, before string, events bool) {
 		p.finish()
 		return
 	}
-	again(p, items[0], func(p *Process, i item, err error) {
+	describeOne(p, items[0], events, func(p *Process, text string, err error) {
 		if err != nil {
 			p.addError(err)
 		} else {
-			p.print(before + description(p, i, events))
+			p.print(before + text)
 		}
 		describeAll(p, items[1:], "\n\n", events)
 	})
 }
 
-// again asks for an object once more.
-func again(p *Process, i item, then func(p *Process, i item, err error)) {
+// describeOne asks for an object once more, and for what it owns, and returns its description.
+func describeOne(p *Process, i item, events bool, then func(p *Process, text string, err error)) {
 	p.ask(i.request(kubeapi.Get), func(p *Process, r *kubeapi.Response, err error) {
 		if err != nil {
-			then(p, i, err)
+			then(p, "", err)
 			return
 		}
-		then(p, itemOf(r.Object), nil)
+		current := itemOf(r.Object)
+		p.fetchOwned(current, func(p *Process, owned []json.Value, err error) {
+			then(p, description(p, current, owned, events), err)
+		})
 	})
 }

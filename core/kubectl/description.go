@@ -4,15 +4,16 @@ import (
 	"encoding/base64"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
+	"github.com/etcdscope/etcdscope/core/internal/gojson"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
-// description is what kubectl describe prints of an object (pkg/describe/describe.go). Of deployments, replica sets and
-// leases the real one prints more.
-func description(p *Process, i item, events bool) string {
+// description is what kubectl describe prints of an object (pkg/describe/describe.go).
+func description(p *Process, i item, owned []json.Value, events bool) string {
 	o, meta := i.object, i.object.Get("metadata")
 	s := "Name:\t" + i.name + "\n"
 	if i.namespace != "" {
@@ -31,18 +32,55 @@ func description(p *Process, i item, events bool) string {
 	case kubeapi.Pods:
 		s += pod(p, o, marks)
 	case kubeapi.Leases:
-		s += marks + "Holder Identity:\t" + o.Get("spec", "holderIdentity").Text + "\nLease Duration Seconds:\t" +
-			count(o.Get("spec", "leaseDurationSeconds")) + "\nRenew Time:\t" + orNone(o.Get("spec", "renewTime").Text) + "\n"
+		for _, name := range [...]string{"name", "namespace", "labels", "annotations", "managedFields"} {
+			o = o.Without("metadata", name)
+		}
+		s += marks + describeFields(o.Sorted(), "")
+	case kubeapi.Deployments:
+		s += describeDeployment(o, marks, owned)
 	default:
-		status := o.Get("status")
-		s += marks + "Selector:\t" + template(o)[2] + "\nReplicas:\t" + count(o.Get("spec", "replicas")) + " desired | " +
-			count(status.Get("replicas")) + " total | " + count(status.Get("availableReplicas")) + " available\n" +
-			"Images:\t" + template(o)[1] + "\n"
+		s += describeReplicaSet(o, marks, owned)
 	}
 	if events {
 		s += "Events:\t" + none + "\n"
 	}
 	return tabbed(s)
+}
+
+// describeFields describes an object that kubectl has no special layout for: it prints every field, with its name
+// split into capitalized words.
+func describeFields(v json.Value, indent string) (s string) {
+	for i, name := range v.Keys {
+		x, title := v.List[i], indent+fieldTitle(name)+":"
+		switch x.Kind {
+		case json.IsObject:
+			s += title + "\n" + describeFields(x, indent+"  ")
+		case json.IsArray:
+			s += title + "\n"
+			for _, element := range x.List {
+				if s += describeFields(element, indent+"  "); element.Kind != json.IsObject {
+					s += indent + "  " + gojson.Print(element) + "\n"
+				}
+			}
+		default:
+			s += title + "\t" + gojson.Print(x) + "\n"
+		}
+	}
+	return s
+}
+
+// fieldTitle turns leaseDurationSeconds into "Lease Duration Seconds".
+func fieldTitle(name string) string {
+	var b strings.Builder
+	for i, r := range name {
+		if i == 0 {
+			r = unicode.ToUpper(r)
+		} else if unicode.IsUpper(r) {
+			b.WriteByte(' ')
+		}
+		b.WriteRune(r)
+	}
+	return strings.NewReplacer("Api ", "API ", "Uid", "UID").Replace(b.String())
 }
 
 // pairs lists labels or annotations, each on its line.
@@ -106,39 +144,20 @@ func pod(p *Process, o json.Value, marks string) string {
 	} else {
 		s += "IPs:\n  IP:\t" + ip + "\n"
 	}
-	for _, owner := range o.Get("metadata", "ownerReferences").List {
-		s += "Controlled By:\t" + owner.Get("kind").Text + "/" + owner.Get("name").Text + "\n"
-	}
-	s += "Containers:\n"
-	for i, c := range spec.Get("containers").List {
-		state := json.Value{}
-		if list := status.Get("containerStatuses").List; i < len(list) {
-			state = list[i]
-		}
-		s += container(c, state)
-	}
+	s += controlledBy(o) + describeContainers(spec, status, "")
 	if list := status.Get("conditions").List; len(list) > 0 {
 		s += "Conditions:\n  Type\tStatus\n"
 		for _, c := range list {
 			s += "  " + c.Get("type").Text + " \t" + c.Get("status").Text + " \n"
 		}
 	}
-	s += "Volumes:\t" + none + "\nQoS Class:\t" + status.Get("qosClass").Text + "\n" +
-		pairs("Node-Selectors", spec.Get("nodeSelector"), "=")
-	title := "Tolerations:"
-	for _, t := range spec.Get("tolerations").List {
-		s += title + "\t" + t.Get("key").Text + ":" + t.Get("effect").Text + " op=" + t.Get("operator").Text
-		if n := t.Get("tolerationSeconds"); n.Kind == json.IsNumber {
-			s += " for " + n.Text + "s"
-		}
-		s, title = s+"\n", ""
-	}
-	return s
+	return s + describeVolumes(spec, "") + "QoS Class:\t" + status.Get("qosClass").Text + "\n" +
+		describePlacement(spec, "")
 }
 
 // container describes one, and how it is if that is known.
 func container(c, status json.Value) string {
-	s := "  " + c.Get("name").Text + ":\n"
+	s := ""
 	known := status.Kind == json.IsObject
 	if known {
 		s += "    Container ID:\t" + status.Get("containerID").Text + "\n"
@@ -157,23 +176,19 @@ func container(c, status json.Value) string {
 		plural = "s"
 	}
 	s += "    Port" + plural + ":\t" + orNone(strings.Join(ports, ", ")) + "\n    Host Port" + plural + ":\t" +
-		orNone(strings.Join(hosts, ", ")) + "\n"
+		orNone(strings.Join(hosts, ", ")) + "\n" + describeCommand(c)
 	if known {
 		s += condition(status)
 	}
-	s += "    Environment:"
-	if len(c.Get("env").List) == 0 {
-		s += "\t" + none
-	}
-	for _, e := range c.Get("env").List {
-		s += "\n      " + e.Get("name").Text + ":\t" + e.Get("value").Text
-	}
-	return s + "\n    Mounts:\t" + none + "\n"
+	return s + describeResources(c) + describeProbes(c) + describeEnvironment(c) + describeMounts(c)
 }
 
 // condition is how a container is.
 func condition(status json.Value) string {
 	s := "    State:\tWaiting\n"
+	if reason := status.Get("state", "waiting", "reason").Text; reason != "" {
+		s += "      Reason:\t" + reason + "\n"
+	}
 	if t := status.Get("state", "running", "startedAt").Text; t != "" {
 		s = "    State:\tRunning\n      Started:\t" + date(t) + "\n"
 	}

@@ -11,7 +11,9 @@
 // Texts are from k8s.io/kubectl and k8s.io/cli-runtime v0.37.2. testdata has what the real one was asked, answered and
 // printed; `make oracle-kubectl` records it.
 //
-// Reading order: process.go, failure.go, target.go, visit.go, manifest.go; get.go, watch.go, raw.go, table.go,
-// columns.go, age.go, output.go, jsonpath.go; create.go, apply.go, difference.go, replace.go, delete.go, label.go,
-// patch.go, scale.go, describe.go, description.go, about.go.
+// What the real kubectl does and this one does not is refused before anything changes: flags in flags.go, resource
+// types in absent.go, fields of manifests in fields.go, and paths in address.go.
+//
+// Start with process.go, failure.go, target.go, visit.go and manifest.go, which all commands use. about.go maps each
+// command to its function.
 package kubectl

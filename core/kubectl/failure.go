@@ -17,6 +17,9 @@ type statusError struct {
 
 func (r *statusError) Error() string { return r.message }
 
+// errorFor returns the error that a failure status stands for.
+func errorFor(s *kubeapi.Status) error { return &statusError{status: s, message: s.Message} }
+
 // textError is an error that is a constant; its text may be whole sentences.
 type textError string
 
@@ -55,6 +58,13 @@ func (p *Process) finish(errs ...error) {
 			p.exit(unsupported.Exit)
 			return
 		}
+	}
+	if len(errs) == 0 && p.warned > 0 && p.line.Bool("warnings-as-errors") {
+		noun := " warnings"
+		if p.warned == 1 {
+			noun = " warning"
+		}
+		errs = []error{errors.New(strconv.Itoa(p.warned) + noun + " received")}
 	}
 	switch len(errs) {
 	case 0:

@@ -1,12 +1,16 @@
 package kubectl
 
 import (
+	"cmp"
+	"errors"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/json"
 )
 
 // get is kubectl get (pkg/cmd/get/get.go).
 func (p *Process) get() {
-	output := p.line.Text("output")
+	output, _ := p.output()
 	watch := p.line.Bool("watch") || p.line.Bool("watch-only")
 	switch {
 	case p.line.Text("raw") != "":
@@ -25,18 +29,27 @@ func (p *Process) get() {
 		p.fail("--output-watch-events option can only be used with --watch or --watch-only")
 		return
 	}
+	if names, ok := componentNames(p.line.Args); ok {
+		p.getComponents(names)
+		return
+	}
 	list, alone, err := p.targets(choice{args: p.line.Args, bare: true, only: watch,
 		everybody: p.line.Bool("all-namespaces"),
 		selected:  p.line.Changed("selector") || p.line.Changed("field-selector")})
 	switch {
 	case err != nil:
 		p.finish(err)
+	case p.line.Text("subresource") != "" && (watch || p.line.Text("subresource") == "scale" && p.printsTable() ||
+		slices.ContainsFunc(list, func(t target) bool { return t.name == "" })):
+		p.refuse("this use of kubectl get --subresource", "Name the object, and print it once with -o json or -o yaml.")
+	case watch && p.line.Text("sort-by") != "":
+		p.refuse("kubectl get --watch with --sort-by", "Use one of the two flags.")
 	case watch:
 		p.watch(list)
-	case output == "" || output == "wide":
+	case p.printsTable():
 		p.fetch(list, tables)
 	default:
-		p.fetch(list, func(p *Process, all []found) { generic(p, all, alone) })
+		p.fetch(list, func(p *Process, all []found) { p.printObjects(objects(allOf(all)), alone) })
 	}
 }
 
@@ -50,6 +63,11 @@ func tables(p *Process, list []found) {
 		r := list[i].resource
 		for ; i < len(list) && list[i].resource == r; i++ {
 			all = append(all, objects(list[i].items)...)
+		}
+		all, err := p.sorted(all)
+		if _, missing := errors.AsType[missingSortFieldError](err); err != nil && !missing { // then it prints no table
+			p.finish(err)
+			return
 		}
 		if namespaced = namespaced && !r.Names().Cluster; len(all) == 0 {
 			continue
@@ -81,31 +99,23 @@ func several(list []found) bool {
 	return false
 }
 
-// generic prints one object, or a list of all.
-func generic(p *Process, list []found, alone bool) {
-	items := allOf(list)
-	switch {
-	case alone && len(p.errs) > 0, len(items) == 0 && p.line.Bool("ignore-not-found"):
-		p.finish()
-		return
-	case p.line.Text("output") == "name":
-		for _, i := range items {
-			p.print(i.label() + "\n")
-		}
+// printObjects prints one object, or a list of all, in a format other than the default table, and ends the process.
+func (p *Process) printObjects(list []json.Value, alone bool) {
+	if alone && len(p.errs) > 0 || len(list) == 0 && p.line.Bool("ignore-not-found") {
 		p.finish()
 		return
 	}
-	v := json.Object([]string{"apiVersion", "items", "kind", "metadata"}, json.String("v1"), json.Array(),
-		json.String("List"),
-		json.Object([]string{"resourceVersion"}, json.String("")))
+	list, err := p.sorted(list)
+	if err = cmp.Or(p.checkOutput(), err); err != nil {
+		p.finish(err)
+		return
+	}
+	v := json.Object([]string{"apiVersion", "items", "kind", "metadata"}, json.String("v1"), json.Array(list...),
+		json.String("List"), json.Object([]string{"resourceVersion"}, json.String("")))
 	if alone {
-		v = items[0].object.Sorted()
-	} else {
-		for _, i := range items {
-			v.List[1].List = append(v.List[1].List, i.object.Sorted())
-		}
+		v = list[0]
 	}
-	if text, ok := p.format(v); ok {
+	if text, ok := p.format(v.Sorted()); ok {
 		p.print(text)
 		p.finish()
 	}

@@ -47,7 +47,16 @@ func (m marks) mark(p *Process) {
 		p.fail("at least one " + m.word() + " update is required")
 		return
 	}
-	list, alone, err := p.targets(choice{args: resources, selected: all || selector != "",
+	change := func(p *Process, i item, then func(p *Process, err error)) { m.change(p, i, c, then) }
+	if p.line.Bool("local") {
+		if len(resources) > 0 {
+			p.fail("can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set")
+		} else if items, ok := p.manifest(); ok {
+			p.each(items, change, func(p *Process) { p.finish() })
+		}
+		return
+	}
+	list, alone, err := p.targets(choice{args: resources, selected: all || selector != "" || p.line.Changed("field-selector"),
 		everybody: p.line.Bool("all-namespaces")})
 	if err == nil && !alone && p.line.Text("resource-version") != "" {
 		err = errors.New("--resource-version may only be used with a single resource")
@@ -56,8 +65,7 @@ func (m marks) mark(p *Process) {
 		p.finish(err)
 		return
 	}
-	p.visit(list, func(p *Process, i item, then func(p *Process, err error)) { m.change(p, i, c, then) },
-		func(p *Process) { p.finish() })
+	p.visit(list, change, func(p *Process) { p.finish() })
 }
 
 // read separates resources from changes.
@@ -105,14 +113,6 @@ func validValue(s string) bool {
 // change patches one object.
 func (m marks) change(p *Process, i item, c change, then func(p *Process, err error)) {
 	now := i.object.Get("metadata", m.field())
-	if p.line.Bool("list") {
-		now = now.Sorted()
-		for j, name := range now.Keys {
-			p.print(name + "=" + now.List[j].Text + "\n")
-		}
-		then(p, nil)
-		return
-	}
 	var kept []string
 	patch, added, removed := json.Object(nil), false, false
 	for j, name := range c.names {
@@ -135,10 +135,23 @@ func (m marks) change(p *Process, i item, c change, then func(p *Process, err er
 		return
 	}
 	done := m.done(added, removed)
-	if !added && !removed && m == labels {
-		if p.report(i.target, i.object, done) {
+	report := func(p *Process, o json.Value) {
+		if p.line.Bool("list") {
+			all := o.Get("metadata", m.field()).Sorted()
+			for j, name := range all.Keys {
+				p.print(name + "=" + all.List[j].Text + "\n")
+			}
+			then(p, nil)
+		} else if p.report(i.target, o, done) {
 			then(p, nil)
 		}
+	}
+	changed := added || removed
+	if p.dry() || p.line.Bool("list") && (m == labels || !changed) || m == labels && !changed {
+		if changed {
+			i.object = i.object.With(now.Merge(patch), "metadata", m.field())
+		}
+		report(p, i.object)
 		return
 	}
 	r := i.request(kubeapi.Patch)
@@ -147,8 +160,8 @@ func (m marks) change(p *Process, i item, c change, then func(p *Process, err er
 	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
 		if err != nil {
 			then(p, err)
-		} else if p.report(i.target, a.Object.JSON(), done) {
-			then(p, nil)
+		} else {
+			report(p, a.Object.JSON())
 		}
 	})
 }

@@ -1,13 +1,16 @@
 package kubectl
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/gojson"
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/cache"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/yaml"
 )
@@ -15,27 +18,60 @@ import (
 // stdin is what kubectl calls standard input.
 const stdin = "STDIN"
 
-// manifest reads what -f names. Only standard input is there; ok is false if the process has ended.
+// manifest is readManifest for a command that ends on its error. ok is false if the process has ended.
 func (p *Process) manifest() (items []item, ok bool) {
-	files := p.line.List("filename")
-	if p.line.Text("kustomize") != "" {
-		p.fail("kustomizations are not simulated: want -f - with the text itself")
-		return nil, false
+	items, err := p.readManifest()
+	if err != nil {
+		p.finish(err)
 	}
-	if len(files) == 0 {
-		p.fail("must specify one of -f and -k")
-		return nil, false
+	return items, err == nil
+}
+
+// readManifest returns the objects in what -f names that --selector matches. If anything in them is not simulated, it
+// refuses them all.
+func (p *Process) readManifest() (items []item, err error) {
+	if err := p.checkFiles(); err != nil {
+		return nil, err
 	}
-	for _, f := range files {
-		if f != "-" {
-			p.fail("the path " + strconv.Quote(f) + " does not exist")
-			return nil, false
+	selector, err := cache.Select(kubeapi.ConfigMaps, "", "", p.line.Text("selector"), "")
+	if err != nil {
+		return nil, err
+	}
+	stores := p.line.Name == "create" || p.line.Name == "apply" || p.line.Name == "replace"
+	for _, d := range documents(p.stdin) {
+		for _, i := range p.objects(d) {
+			if i.object.Kind == json.IsObject && p.line.Text("selector") != "" && !matches(&selector, i.object) {
+				continue
+			}
+			if _, refused := errors.AsType[*notSimulatedError](i.wrong); refused {
+				return nil, i.wrong
+			}
+			if stores && i.wrong == nil {
+				err = cmp.Or(err, p.checkFields(i.resource, i.object))
+			}
+			items = append(items, i)
 		}
 	}
-	for _, v := range documents(p.stdin) {
-		items = append(items, p.objects(v)...)
+	return items, cmp.Or(err, p.checkMirrors(items))
+}
+
+// checkFiles returns an error unless -f names standard input, which is the only file here.
+func (p *Process) checkFiles() error {
+	files := p.line.List("filename")
+	if len(files) == 0 {
+		return textError("must specify one of -f and -k")
 	}
-	return items, true
+	for _, f := range files {
+		if f != "-" && f != "/dev/stdin" {
+			return notSimulated("reading a manifest from "+strconv.Quote(f), useStdin)
+		}
+	}
+	return nil
+}
+
+func matches(selector *cache.Selector, v json.Value) bool {
+	o, err := kubeapi.ReadObject(kubeapi.ConfigMaps, json.Object([]string{"metadata"}, v.Get("metadata")).Compact(), 0)
+	return err == nil && selector.Matches(o)
 }
 
 // document is one of a text, or why there is no more.
@@ -66,7 +102,7 @@ func documents(text string) (list []document) {
 		v, err := yaml.Parse(part)
 		switch {
 		case err != nil && strings.HasPrefix(rest, "{"):
-			err = errors.New(unquoted(rest))
+			err = jsonError(rest)
 			fallthrough
 		case err != nil:
 			return append(list, document{wrong: err})
@@ -90,14 +126,13 @@ func separated(text string) string {
 	return b.String()
 }
 
-// unquoted is the error of Go for braces that begin no JSON.
-func unquoted(text string) string {
-	at := len(text) - len(strings.TrimLeft(text[1:], " \n"))
-	if at == len(text) {
-		return "unexpected EOF"
+// jsonError returns the error for text that begins with a brace and is neither JSON nor YAML.
+func jsonError(text string) error {
+	message, offset := gojson.Check(text)
+	if message == gojson.UnexpectedEnd {
+		return errors.New("unexpected EOF")
 	}
-	return "json: offset " + strconv.Itoa(at+1) + ": invalid character " + strconv.QuoteRune(rune(text[at])) +
-		" looking for beginning of object key string"
+	return errors.New("json: offset " + strconv.Itoa(offset) + ": " + message)
 }
 
 // objects returns what a document is of: an object, or those of a list.
@@ -150,6 +185,10 @@ func (p *Process) item(v json.Value) item {
 	at := slices.IndexFunc(all, func(r kubeapi.Resource) bool {
 		return r.Names().Kind == kind && r.APIVersion() == version
 	})
+	if t, ok := findAbsent(func(t *absentType) bool { return t.kind == kind && t.servedAs(version) }); ok {
+		i.wrong = t.refusal()
+		return i
+	}
 	if at < 0 {
 		i.wrong = fmt.Errorf("resource mapping not found for name: %q namespace: %q from %q: no matches for kind %q in "+
 			"version %q\nensure CRDs are installed first", i.name, i.namespace, stdin, kind, version)
@@ -160,6 +199,7 @@ func (p *Process) item(v json.Value) item {
 	case i.resource.Names().Cluster:
 		i.namespace = ""
 		i.object = v.Without("metadata", "namespace")
+	case p.line.Bool("local"):
 	case i.namespace == "":
 		i.namespace = p.namespace
 		i.object = v.With(json.String(p.namespace), "metadata", "namespace").Sorted()

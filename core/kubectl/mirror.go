@@ -58,9 +58,20 @@ func errMirrorWrite(t target) error {
 		"To stop and start its member, run: crash "+member+", then: restart "+member)
 }
 
+// checkMirrors refuses a command that would change a mirror pod, before it changes anything else.
+func (p *Process) checkMirrors(items []item) error {
+	for _, i := range items {
+		if p.isMirror(i.target) && !p.readsOnly() {
+			return errMirrorWrite(i.target)
+		}
+	}
+	return nil
+}
+
 // readsOnly reports whether the command never changes an object.
 func (p *Process) readsOnly() bool {
-	return slices.Contains([]string{"get", "describe", "wait", "rollout status"}, p.line.Name)
+	return slices.Contains([]string{"get", "describe", "wait", "rollout status"}, p.line.Name) || p.dry() ||
+		p.line.Name == "label" && p.line.Bool("list")
 }
 
 // watches reports whether the command is kubectl get --watch.
@@ -75,8 +86,8 @@ func (p *Process) mirrors(r *kubeapi.Request) []*kubeapi.Object {
 		return nil
 	case r.Namespace != "":
 		return p.mirrorsIn(r.Namespace, r)
-	case r.Labels == "" && (!p.readsOnly() || p.watches()):
-		return nil // watching or changing all pods is not aimed at etcd's, and must stay possible
+	case r.Labels == "" && (p.line.Name != "get" && p.line.Name != "describe" || p.watches() || p.line.Text("raw") != ""):
+		return nil // watching, paging through or changing all pods is not aimed at etcd's, and must stay possible
 	}
 	if pods := p.mirrorsIn(kubeadmNamespace, r); len(pods) > 0 {
 		return pods

@@ -1,42 +1,105 @@
 package kubectl
 
 import (
+	"cmp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/yaml"
 )
 
-// formats are those of -o beside none and wide.
-const formats = "custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json," +
-	"jsonpath-file,kyaml,name,template,templatefile,wide,yaml"
+// output returns the format that -o and --template select, and its argument.
+func (p *Process) output() (format, argument string) {
+	format, argument, _ = strings.Cut(p.line.Text("output"), "=")
+	template := p.line.Text("template")
+	if format == "" && template != "" {
+		format = "go-template"
+	}
+	return strings.ToLower(format), cmp.Or(template, argument)
+}
 
-// format returns a value as -o wants it. ok is false if it has ended the process.
+// printsTable reports whether kubectl get prints its default table.
+func (p *Process) printsTable() bool {
+	format, _ := p.output()
+	return format == "" || format == "wide"
+}
+
+// checkOutput returns an error if the output format is invalid or not simulated, so that nothing is written first.
+func (p *Process) checkOutput() (err error) {
+	allowed := "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template," +
+		"templatefile,yaml"
+	switch p.line.Name {
+	case "delete", "version": // they check it themselves
+		return nil
+	case "api-resources":
+		allowed = "json,kyaml,name,wide,yaml"
+	case "get":
+		allowed = "custom-columns,custom-columns-file," + strings.Replace(allowed, ",yaml", ",wide,yaml", 1)
+	}
+	switch format, argument := p.output(); {
+	case format == "":
+	case !slices.Contains(strings.Split(allowed, ","), format):
+		err = textError("unable to match a printer suitable for the output format " +
+			strconv.Quote(p.line.Text("output")) + ", allowed formats are: " + allowed)
+	case p.line.Name == "api-resources" && format != "name" && format != "wide":
+		err = notSimulated("kubectl api-resources -o "+format, "Use -o wide or -o name.")
+	case format == "custom-columns":
+		_, err = parseCustomColumns(argument)
+	case format == "jsonpath" || format == "jsonpath-as-json":
+		_, err = parseTemplate(argument)
+	case format == "kyaml":
+		err = notSimulated("the output format kyaml", "Use -o yaml.")
+	case format == "custom-columns-file" || format == "jsonpath-file":
+		err = notSimulated("the output format "+format, "Use -o "+strings.TrimSuffix(format, "-file")+".")
+	case strings.Contains(format, "template"):
+		err = notSimulated("the output format "+format, "Use -o jsonpath, or pipe -o json into jq.")
+	}
+	return err
+}
+
+// format returns an object or a list in the format of -o. ok is false if it has ended the process.
 func (p *Process) format(v json.Value) (text string, ok bool) {
-	output, path, _ := strings.Cut(p.line.Text("output"), "=")
-	if !strings.HasPrefix(output, "jsonpath") && !p.line.Bool("show-managed-fields") {
+	format, argument := p.output()
+	if (format == "json" || format == "yaml") && !p.line.Bool("show-managed-fields") {
 		v = unmanaged(v)
 	}
-	switch output {
+	var err error
+	switch format {
 	case "yaml":
-		return yaml.Format(v), true
+		text = yaml.Format(v)
 	case "json":
-		return unhtml(v.Sorted().Indent("    ")) + "\n", true
-	case "jsonpath":
-		if path == "" {
-			p.fail("template format specified but no template given")
-			return "", false
-		}
-		text, err := jsonPath(path, v)
-		if err != nil {
-			p.finish(err)
-			return "", false
-		}
-		return text, true
+		text = unhtml(v.Sorted().Indent("    ")) + "\n"
+	case "name":
+		text = names(v)
+	case "custom-columns":
+		text, err = p.customRows(argument, v)
+	default:
+		text, err = p.jsonPath(argument, v, format == "jsonpath-as-json")
 	}
-	p.fail("unable to match a printer suitable for the output format \"" + p.line.Text("output") +
-		"\", allowed formats are: " + formats)
-	return "", false
+	if err != nil {
+		p.print(text)
+		p.finish(err)
+		return "", false
+	}
+	return text, true
+}
+
+// names formats an object, or the items of a list, for -o name.
+func names(v json.Value) string {
+	if v.Get("kind").Text == "List" {
+		var b strings.Builder
+		for _, o := range v.Get("items").List {
+			b.WriteString(names(o))
+		}
+		return b.String()
+	}
+	kind := strings.ToLower(v.Get("kind").Text)
+	if group, _, ok := strings.Cut(v.Get("apiVersion").Text, "/"); ok {
+		kind += "." + group
+	}
+	return kind + "/" + v.Get("metadata", "name").Text + "\n"
 }
 
 // unmanaged returns an object, or a list, without what kubectl shows only when asked to.
@@ -59,10 +122,10 @@ func unhtml(s string) string {
 // report prints what has been done to an object, or the object if the line says so. ok is false if it has ended the
 // process.
 func (p *Process) report(t target, o json.Value, done string) (ok bool) {
-	if p.line.Text("dry-run") == "client" {
-		done += " (dry run)"
+	if p.line.Name != "patch" { // the real one does not mention a dry run either
+		done += p.dryRunNote()
 	}
-	switch p.line.Text("output") {
+	switch format, _ := p.output(); format {
 	case "":
 		p.print(t.label() + " " + done + "\n")
 	case "name":

@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/yaml"
 )
@@ -30,26 +32,79 @@ func (p *Process) patch() {
 		}
 		text = v.Compact()
 	}
+	patch := patcher{how, text}
+	if p.line.Bool("local") {
+		if len(p.line.Args) > 0 {
+			p.fail("cannot specify --local and server resources")
+		} else if items, ok := p.manifest(); ok {
+			p.each(items, patch.one, func(p *Process) { p.finish() })
+		}
+		return
+	}
 	list, _, err := p.targets(choice{args: p.line.Args})
 	if err != nil {
 		p.finish(err)
 		return
 	}
-	p.visit(list, func(p *Process, i item, then func(p *Process, err error)) {
-		r := i.request(kubeapi.Patch)
-		r.PatchType, r.Manager, r.Body, r.Sub = how, "kubectl-patch", text, p.line.Text("subresource")
-		p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
-			if err != nil {
-				then(p, err)
-				return
-			}
-			done := "patched"
-			if a.Object.JSON().Equal(i.object) {
-				done += " (no change)"
-			}
-			if p.report(i.target, a.Object.JSON(), done) {
-				then(p, nil)
-			}
-		})
-	}, func(p *Process) { p.finish() })
+	p.visit(list, patch.one, func(p *Process) { p.finish() })
+}
+
+// patcher is a patch with its type.
+type patcher struct {
+	how  kubeapi.PatchType
+	text string
+}
+
+// one patches an object.
+func (c patcher) one(p *Process, i item, then func(p *Process, err error)) {
+	report := func(p *Process, o json.Value) {
+		done := "patched"
+		if o.Equal(i.object) {
+			done += " (no change)"
+		}
+		if p.report(i.target, o, done) {
+			then(p, nil)
+		}
+	}
+	local, err := c.applyTo(i.object)
+	switch {
+	case p.dry() && err != nil:
+		then(p, err)
+		return
+	case p.dry():
+		report(p, local)
+		return
+	case err == nil: // otherwise the API server reports what is wrong
+		if err := p.checkFields(i.resource, local); err != nil && p.checkFields(i.resource, i.object) == nil {
+			p.finish(err)
+			return
+		}
+	}
+	r := i.request(kubeapi.Patch)
+	r.PatchType, r.Manager, r.Body, r.Sub = c.how, "kubectl-patch", c.text, p.line.Text("subresource")
+	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
+		if err != nil {
+			then(p, err)
+			return
+		}
+		report(p, a.Object.JSON())
+	})
+}
+
+// applyTo applies the patch without the API server.
+func (c patcher) applyTo(o json.Value) (json.Value, error) {
+	patch, err := json.Parse(c.text)
+	switch {
+	case err != nil:
+		return o, textError("invalid JSON document")
+	case c.how == kubeapi.MergePatch:
+		return o.Merge(patch), nil
+	case c.how == kubeapi.StrategicPatch:
+		return strategy.Strategic(o, patch), nil
+	}
+	o, why := strategy.Operations(o, patch)
+	if why != "" {
+		return o, textError(why)
+	}
+	return o, nil
 }

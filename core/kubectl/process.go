@@ -27,6 +27,7 @@ type Process struct {
 	out    *Output // of the input that is being handled
 	errs   []error // what has gone wrong while others went on
 	table  table   // of a watch
+	warned int     // how many warnings the API server has sent
 	ended  bool
 }
 
@@ -106,6 +107,10 @@ func (p *Process) Start(now sim.Time) Output {
 				"corresponding time unit (e.g. 1s | 2m | 3h)")
 			return
 		}
+		if err := p.checkFlags(); err != nil {
+			p.finish(err)
+			return
+		}
 		command(p.line.Name)(p)
 	})
 }
@@ -171,21 +176,20 @@ func (p *Process) exit(code int) {
 func (p *Process) print(s string)    { p.out.Stdout += s }
 func (p *Process) complain(s string) { p.out.Stderr += s }
 
-// validates returns what is done about fields that there are not: strict, warn or ignore.
-func (p *Process) validates() string {
-	switch how := p.line.Text("validate"); how {
-	case "true":
-		return "strict"
-	case "false":
-		return "ignore"
-	default:
-		return how
-	}
-}
-
 // ask sends a request. What comes back is an answer, or why there is none.
 func (p *Process) ask(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
-	r.Timeout, r.Strict = p.timeout, p.validates() == "strict"
+	if r.Resource != kubeapi.NoResource && r.Name == "" && r.Verb != kubeapi.List && r.Verb != kubeapi.Create {
+		then(p, nil, errNoName)
+		return
+	}
+	p.send(p.withFlags(r), then)
+}
+
+const errNoName = textError("resource name may not be empty")
+
+// send is ask for a request that the flags of the line do not shape.
+func (p *Process) send(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
+	r.Timeout = p.timeout
 	if t := (target{r.Resource, r.Namespace, r.Name}); r.Verb >= kubeapi.Create && p.isMirror(t) {
 		p.finish(errMirrorWrite(t))
 		return
@@ -213,11 +217,11 @@ func (p *Process) ask(r kubeapi.Request, then func(p *Process, r *kubeapi.Respon
 
 // warn prints the API server's warnings.
 func (p *Process) warn(warnings []string) {
-	if p.validates() == "ignore" {
-		return
-	}
 	for _, text := range warnings {
-		p.complain("Warning: " + text + "\n")
+		if p.validates() != "ignore" || !strings.HasPrefix(text, "unknown field") {
+			p.warned++
+			p.complain("Warning: " + text + "\n")
+		}
 	}
 }
 
@@ -227,7 +231,7 @@ func errorOf(a *kubeapi.Response) error {
 	case a.Code == 0:
 		return unreachable(a.Status.Message)
 	case a.Status != nil && !a.Status.Success:
-		return &statusError{status: a.Status, message: a.Status.Message}
+		return errorFor(a.Status)
 	}
 	return nil
 }

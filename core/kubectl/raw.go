@@ -1,64 +1,162 @@
 package kubectl
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/gojson"
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
-	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 )
 
-// raw is kubectl get --raw: an address of the API server, and what it answers. With kubectl replace it is sent
-// something.
+// raw is --raw of kubectl get, create, replace and delete: it sends one request to a path, and prints the answer.
 func (p *Process) raw() {
-	path := p.line.Text("raw")
-	switch {
-	case len(p.line.Args) > 0:
-		p.fail("arguments may not be passed when --raw is specified")
-		return
-	case p.line.Bool("watch") || p.line.Bool("watch-only") || p.line.Text("selector") != "":
-		p.fail("--raw may not be specified with other flags that filter the server request or alter the output")
-		return
-	case p.line.Text("output") != "":
-		p.fail("--raw and --output are mutually exclusive")
-		return
-	case !strings.HasPrefix(path, "/"):
-		p.fail("--raw must be a valid URL path: parse \"" + path + "\": invalid URI for request")
-		return
-	}
-	r, err := Address(path)
+	address := p.line.Text("raw")
+	_, query, _ := strings.Cut(address, "?")
+	r, err := p.rawRequest(address, query)
 	if err != nil {
 		p.finish(err)
 		return
-	}
-	if p.line.Name == "replace" {
-		r.Verb, r.Body = kubeapi.Update, p.stdin
 	}
 	if r.Verb == kubeapi.Watch {
 		p.out.Request = &r
 		p.next = func(p *Process, e event) { rawEvents(p, r.Resource, e) }
 		return
 	}
-	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
+	pretty := slices.ContainsFunc(queryValues(query, "pretty"), func(v string) bool { return normalized(v) == "true" })
+	p.send(r, func(p *Process, a *kubeapi.Response, err error) {
 		switch {
+		case r.Resource == kubeapi.NoResource && hasReason(err, kubeapi.InternalError):
+			p.finish(plainTextError(err.Error()))
+			return
 		case err != nil:
 			p.finish(err)
 			return
 		case r.Resource == kubeapi.NoResource:
 			p.print(a.Status.Message)
+		case pretty:
+			p.print(body(r.Resource, a).Indent("  "))
 		default:
-			p.print(body(r.Resource, a) + "\n")
+			p.print(body(r.Resource, a).Compact() + "\n")
 		}
 		p.finish()
 	})
+}
+
+// plainTextError is what client-go makes of a 500 response whose body is not a Status.
+func plainTextError(body string) error {
+	const maxBody = 2048
+	return errorFor(&kubeapi.Status{Code: 500, Reason: kubeapi.InternalError, Message: "an error on the server (" +
+		strconv.Quote(strings.TrimSpace(body[:min(len(body), maxBody)])) + ") has prevented the request from succeeding"})
+}
+
+// checkRaw returns an error if the line combines --raw with something that does not apply to it.
+func (p *Process) checkRaw(address string) error {
+	if p.line.Name == "create" || p.line.Name == "replace" || len(p.line.List("filename")) > 0 {
+		if err := p.checkFiles(); err != nil {
+			return err
+		}
+	}
+	switch {
+	case len(p.line.Args) > 0:
+		return textError("arguments may not be passed when --raw is specified")
+	case p.line.Bool("watch") || p.line.Bool("watch-only") || p.line.Text("selector") != "":
+		return textError("--raw may not be specified with other flags that filter the server request or alter the output")
+	case p.line.Text("output") != "":
+		return textError("--raw and --output are mutually exclusive")
+	case !strings.HasPrefix(address, "/"):
+		return textError("--raw must be a valid URL path: parse " + strconv.Quote(address) + ": invalid URI for request")
+	case p.dryRun() != "none": // the real kubectl ignores the flag, and writes
+		return notSimulated("--dry-run with --raw", "Add ?dryRun=All to the path.")
+	}
+	return nil
+}
+
+// rawRequest returns the request for an address, which the command's name makes a GET, POST, PUT or DELETE.
+func (p *Process) rawRequest(address, query string) (r kubeapi.Request, err error) {
+	if err := p.checkRaw(address); err != nil {
+		return r, err
+	}
+	if len(queryValues(query, "timeout")) > 0 {
+		return r, notSimulated("the query parameter timeout", "Use --request-timeout.")
+	}
+	if r, err = Address(address); err != nil || p.line.Name == "get" {
+		return r, err
+	}
+	collection := r.Name == ""
+	switch {
+	case r.Resource == kubeapi.NoResource:
+		return r, notSimulated("kubectl "+p.line.Name+" --raw "+r.Name, "Read the path with kubectl get --raw.")
+	case collection && r.Namespace == "" && !r.Resource.Names().Cluster:
+	case p.line.Name == "delete" && collection && r.Resource != kubeapi.Namespaces:
+		return r, notSimulated("deleting a collection", "Run: kubectl delete "+r.Resource.Names().Plural+" --all")
+	case p.line.Name == "delete" && !collection && r.Sub == "":
+		r.Verb = kubeapi.Delete
+		return r, p.readDeleteOptions(&r)
+	case p.line.Name == "create" && (collection || r.Sub == "binding"):
+		r.Verb = kubeapi.Create
+		return r, p.readRawBody(&r)
+	case p.line.Name == "replace" && !collection && r.Sub != "binding":
+		r.Verb = kubeapi.Update
+		return r, p.readRawBody(&r)
+	}
+	return r, errorFor(&kubeapi.Status{Code: 405, Reason: kubeapi.MethodNotAllowed,
+		Message: "the server does not allow this method on the requested resource"})
+}
+
+// readRawBody makes standard input the body of a request.
+func (p *Process) readRawBody(r *kubeapi.Request) error {
+	r.Body = p.stdin
+	if r.Sub != "" {
+		return nil
+	}
+	r.Manager = cmp.Or(r.Manager, "kubectl") // from the User-Agent
+	o, _ := json.Parse(r.Body)               // the API server reports a syntax error
+	named := item{target: target{r.Resource, r.Namespace, o.Get("metadata", "name").Text}}
+	return cmp.Or(p.checkFields(r.Resource, o), p.checkMirrors([]item{named}))
+}
+
+// readDeleteOptions takes a deletion's options from standard input, if there is any. They replace those in the query.
+func (p *Process) readDeleteOptions(r *kubeapi.Request) error {
+	if len(p.line.List("filename")) == 0 || p.stdin == "" {
+		return nil
+	}
+	options, err := json.Parse(p.stdin)
+	switch kind := options.Get("kind").Text; {
+	case err != nil:
+		message, _ := gojson.Check(p.stdin)
+		return errorFor(strategy.BadRequest("couldn't get version/kind; json parse error: " + message))
+	case kind != "" && kind != "DeleteOptions":
+		return errorFor(strategy.BadRequest("no kind " + strconv.Quote(kind) + " is registered for version " +
+			strconv.Quote(options.Get("apiVersion").Text) + ` in scheme "pkg/runtime/scheme.go:111"`))
+	}
+	r.Deletion = kubeapi.Deletion{Grace: options.Get("gracePeriodSeconds").Text,
+		Propagation: options.Get("propagationPolicy").Text,
+		Preconditions: kubeapi.Preconditions{UID: options.Get("preconditions", "uid").Text,
+			ResourceVersion: options.Get("preconditions", "resourceVersion").Text}}
+	if orphan := options.Get("orphanDependents"); orphan.Kind != json.IsNull {
+		r.Propagation = propagationOf(orphan.Kind == json.IsTrue)
+	}
+	r.DryRun = ""
+	for _, stage := range options.Get("dryRun").List {
+		r.DryRun = cmp.Or(stage.Text, " ")
+	}
+	return nil
 }
 
 func rawEvents(p *Process, r kubeapi.Resource, e event) {
 	switch {
 	case e.response != nil && e.response.Status != nil && e.response.Code != 0:
 		p.finish(&statusError{status: e.response.Status, message: e.response.Status.Message})
+		return
+	case e.woken:
+		return
+	case e.frame == nil && e.failure == nil:
+		p.finish(errorOf(e.response))
 		return
 	case e.frame == nil:
 		p.finish(e.failure)
@@ -74,12 +172,12 @@ func rawEvents(p *Process, r kubeapi.Resource, e event) {
 }
 
 // body returns an answer as the API server writes it.
-func body(r kubeapi.Resource, a *kubeapi.Response) string {
+func body(r kubeapi.Resource, a *kubeapi.Response) json.Value {
 	switch {
 	case a.Object != nil:
-		return written(a.Object.JSON()).Compact()
+		return written(a.Object.JSON())
 	case a.List == nil:
-		return a.Status.JSON().Compact()
+		return a.Status.JSON()
 	}
 	meta := json.Object([]string{"resourceVersion"}, json.String(text.Decimal(a.List.Version)))
 	if a.List.Continue != "" {
@@ -93,7 +191,7 @@ func body(r kubeapi.Resource, a *kubeapi.Response) string {
 		items.List = append(items.List, written(o.JSON()).Without("kind").Without("apiVersion"))
 	}
 	return json.Object([]string{"kind", "apiVersion", "metadata", "items"}, json.String(r.Names().Kind+"List"),
-		json.String(r.APIVersion()), meta, items).Compact()
+		json.String(r.APIVersion()), meta, items)
 }
 
 // The orders in which an API server writes the fields of an object and of its metadata (k8s.io/api,
@@ -121,95 +219,4 @@ func arranged(o json.Value, order string) json.Value {
 		first = first.With(o.List[i], name)
 	}
 	return first
-}
-
-// Address returns the request that a GET of an API server's address is. What is not below /api and /apis is about the
-// server itself.
-func Address(address string) (r kubeapi.Request, err error) {
-	path, query, _ := strings.Cut(address, "?")
-	parts := strings.Split(strings.Trim(path, "/"), "/")
-	group := ""
-	if parts[0] == "apis" && len(parts) > 1 {
-		group, parts = parts[1], parts[1:]
-	}
-	unknown := &statusError{message: "the server could not find the requested resource",
-		status: &kubeapi.Status{Code: 404, Reason: kubeapi.NotFound}}
-	if !strings.HasPrefix(path, "/api") {
-		return kubeapi.Request{Name: path}, nil
-	}
-	if len(parts) < 3 || parts[1] != "v1" {
-		return r, unknown
-	}
-	parts = parts[2:]
-	if parts[0] == "namespaces" && len(parts) > 2 && parts[2] != "finalize" && parts[2] != "status" {
-		r.Namespace, parts = parts[1], parts[2:]
-	}
-	var ok bool
-	r.Resource, ok = kubeapi.ResourceOf(parts[0])
-	if !ok || r.Resource.Names().Plural != parts[0] || r.Resource.Names().Group != group || len(parts) > 3 {
-		return r, unknown
-	}
-	r.Verb = kubeapi.List
-	if len(parts) > 1 {
-		r.Verb, r.Name = kubeapi.Get, parts[1]
-	}
-	if len(parts) > 2 {
-		r.Sub = parts[2]
-	}
-	return parameters(r, query), nil
-}
-
-// parameters adds those of an address.
-func parameters(r kubeapi.Request, query string) kubeapi.Request {
-	for pair := range strings.SplitSeq(query, "&") {
-		name, value, _ := strings.Cut(pair, "=")
-		value = unescaped(value)
-		n, _ := strconv.ParseInt(value, 10, 64)
-		yes, _ := strconv.ParseBool(value)
-		switch name {
-		case "resourceVersion":
-			r.ResourceVersion = value
-		case "resourceVersionMatch":
-			r.Match = value
-		case "limit":
-			r.Limit = n
-		case "continue":
-			r.Continue = value
-		case "labelSelector":
-			r.Labels = value
-		case "fieldSelector":
-			r.Fields = value
-		case "sendInitialEvents":
-			r.SendInitialEvents = value
-		case "allowWatchBookmarks":
-			r.Bookmarks = yes
-		case "timeoutSeconds":
-			r.Timeout = sim.Time(n) * sim.Second
-		case "watch":
-			if yes && r.Name == "" {
-				r.Verb = kubeapi.Watch
-			}
-		}
-	}
-	return r
-}
-
-// unescaped reads %2F and the like.
-func unescaped(s string) string {
-	var b strings.Builder
-	for i := 0; i < len(s); i++ {
-		if s[i] == '%' && i+2 < len(s) {
-			if n, err := strconv.ParseUint(s[i+1:i+3], 16, 8); err == nil {
-				b.WriteByte(byte(n))
-				i += 2
-				continue
-			}
-		}
-		if s[i] == '+' {
-			b.WriteByte(' ')
-		} else {
-			b.WriteByte(s[i])
-		}
-	}
-	return b.String()
 }

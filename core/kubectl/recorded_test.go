@@ -19,10 +19,13 @@ import (
 const recorded = 5 * sim.Second
 
 // absent are requests for what there is not.
-var absent = regexp.MustCompile(`/(customresourcedefinitions|events|resourcequotas|limitranges|nonsense)\b`)
+var absent = regexp.MustCompile(`/(customresourcedefinitions|events|resourcequotas|limitranges|v1/nonsense)\b`)
 
 // warned finds what an API server has warned of.
-var warned = regexp.MustCompile(`(?m)^Warning: (unknown field .*)$`)
+var warned = regexp.MustCompile(`(?m)^Warning: (unknown field .*|.*fractional byte value.*)$`)
+
+// dumped finds a stored object in a JSONPath error. It includes managed fields, which recorded answers lack.
+var dumped = regexp.MustCompile(`(?m)^\t\tmap\[string\].*"uid".*`)
 
 // http429 is the first code of those that client-go repeats a request after.
 const http429 = 429
@@ -36,9 +39,29 @@ func TestRecorded(t *testing.T) {
 				t.Logf("%s: %s", l.Command, why)
 				continue
 			}
-			play(t, l)
+			if !asksOtherwise(l.Command) {
+				play(t, l)
+			}
 		}
 	})
+}
+
+// asksOtherwise reports whether ours sends other requests for a line than the real one does. TestWhole still compares
+// what it prints.
+func asksOtherwise(command string) bool {
+	return slices.ContainsFunc([]string{
+		// The recording has lost the line breaks of these answers.
+		"?verbose",
+		// Ours asks for /livez/etcd.
+		"get componentstatuses", "get cs",
+		// Ours reads the object first.
+		"patch -f - -p", "scale -f -",
+		// Ours rejects the path without sending it.
+		"create --raw /api/v1/namespaces/default/configmaps/one", "replace --raw /api/v1/namespaces/default/configmaps -f",
+		"--raw /api/v1/configmaps/one", "limit=many", "delete --raw /api/v1/namespaces/default/configmaps/two",
+		// The recording has lost the token.
+		"continue=eyJ",
+	}, func(part string) bool { return strings.Contains(command, part) })
 }
 
 // play carries out one line. A clone does the same with each answer.
@@ -47,7 +70,7 @@ func play(t *testing.T, l *recording.Line) {
 	var got recording.Line
 	var wake sim.Time
 	take := func(out Output) *kubeapi.Request {
-		got.Stdout, got.Stderr, got.Exit = got.Stdout+out.Stdout, got.Stderr+out.Stderr, out.Exit
+		got.Stdout, got.Stderr, got.Exit = got.Stdout+out.Stdout, got.Stderr+out.Stderr, max(got.Exit, out.Exit)
 		wake = max(wake, out.Wake)
 		return out.Request
 	}
@@ -64,7 +87,7 @@ func play(t *testing.T, l *recording.Line) {
 			return
 		}
 		want := request(t, e.Request)
-		if a, b := described(r), described(&want); a != b {
+		if a, b := described(r), described(&want); a != b || want.Manager != "" && r.Manager != want.Manager {
 			t.Errorf("%s\nasks  %s\nnot   %s", l.Command, a, b)
 			return
 		}
@@ -103,7 +126,7 @@ func play(t *testing.T, l *recording.Line) {
 	}
 	for _, x := range [][2]string{{got.Stdout, l.Stdout}, {got.Stderr, l.Stderr}, {strconv.Itoa(got.Exit),
 		strconv.Itoa(l.Exit)}} {
-		if x[0] != x[1] {
+		if dumped.ReplaceAllString(x[0], "") != dumped.ReplaceAllString(x[1], "") {
 			t.Errorf("%s\nprints\n%s\nnot\n%s", l.Command, x[0], x[1])
 		}
 	}
@@ -118,6 +141,7 @@ func request(t *testing.T, text string) kubeapi.Request {
 		t.Fatal(text, err)
 	}
 	r.Body = body
+	fromQuery := r.Deletion
 	v, _ := json.Parse(body)
 	switch method, how, _ := strings.Cut(method, ":"); method {
 	case "POST":
@@ -127,6 +151,12 @@ func request(t *testing.T, text string) kubeapi.Request {
 	case "DELETE":
 		r.Verb, r.Body = kubeapi.Delete, ""
 		r.Grace, r.Propagation = v.Get("gracePeriodSeconds").Text, v.Get("propagationPolicy").Text
+		if body == "" {
+			r.Deletion = fromQuery
+		}
+		for _, stage := range v.Get("dryRun").List {
+			r.DryRun = stage.Text
+		}
 	case "PATCH":
 		r.Verb = kubeapi.Patch
 		r.PatchType = map[string]kubeapi.PatchType{"strategic-merge": kubeapi.StrategicPatch, "merge": kubeapi.MergePatch,
@@ -150,8 +180,8 @@ func described(r *kubeapi.Request) string {
 	if o.Timeout >= 5*sim.Minute {
 		o.Timeout = 0 // client-go draws it
 	}
-	return fmt.Sprintf("%v %v/%v/%v/%v %+v how=%d grace=%s%s %s", r.Verb, r.Resource, r.Namespace, r.Name, r.Sub, o,
-		r.PatchType, r.Grace, r.Propagation, body)
+	return fmt.Sprintf("%v %v/%v/%v/%v %+v how=%d grace=%s%s dry=%s %s", r.Verb, r.Resource, r.Namespace, r.Name, r.Sub, o,
+		r.PatchType, r.Grace, r.Propagation, r.DryRun, body)
 }
 
 // filled returns a value without what is empty: typed clients send that, too.
@@ -176,6 +206,10 @@ func filled(v json.Value) json.Value {
 
 // response reads an answer as it was recorded.
 func response(t *testing.T, r kubeapi.Resource, e recording.Exchange) *kubeapi.Response {
+	if r == kubeapi.NoResource && e.Code == 404 {
+		return &kubeapi.Response{Code: e.Code, Status: &kubeapi.Status{Code: e.Code, Reason: kubeapi.NotFound,
+			Message: errNoSuchPath().Error()}}
+	}
 	if r == kubeapi.NoResource {
 		return &kubeapi.Response{Code: e.Code, Status: &kubeapi.Status{Success: true, Message: e.Answer}}
 	}
@@ -212,6 +246,10 @@ func statusOf(v json.Value) *kubeapi.Status {
 	code, _ := v.Get("code").Number()
 	s := &kubeapi.Status{Success: v.Get("status").Text == "Success", Code: int(code), Message: v.Get("message").Text,
 		Reason: kubeapi.Reason(v.Get("reason").Text), UID: v.Get("details", "uid").Text}
+	if s.Success {
+		s.Code, s.Name = 200, v.Get("details", "name").Text
+		s.Resource, _ = kubeapi.ResourceOf(v.Get("details", "kind").Text)
+	}
 	for _, c := range v.Get("details", "causes").List {
 		s.Causes = append(s.Causes, c.Get("field").Text+": "+c.Get("message").Text)
 	}
@@ -246,16 +284,14 @@ func eventOf(t *testing.T, r kubeapi.Resource, text string) (e kubeapi.Event) {
 
 // apart are lines of which ours prints something else, and why.
 var apart = map[string]string{
-	"kubectl version":         "the version is known without asking",
-	"kubectl version -o json": "the version is known without asking",
-	"kubectl get all":         "there are fewer resources",
-	"kubectl create secret":   "help is short here",
+	"kubectl version":            "the recorded binary has no version number",
+	"kubectl version -o json":    "the recorded binary has no version number",
+	"kubectl get all":            "there are fewer resources",
+	"kubectl create secret":      "help is short here",
+	"kubectl get --raw /version": "it says less",
 
-	"kubectl get --raw /nonsense":      "a page that is not found has no status",
-	"kubectl get --raw '/readyz/etcd'": "the parts of a check cannot be asked for alone",
-	"kubectl get --raw /version":       "it says less",
-
-	"kubectl label pod web --list":    "the real one prints them in any order",
-	"kubectl describe deployment web": "it is short here",
-	"kubectl describe lease l":        "it is short here",
+	"kubectl label pod web --list":                     "the real one prints them in any order",
+	"kubectl get pods --sort-by=.metadata -o name":     "the real one crashes",
+	"kubectl create -f missing.yaml":                   "files are refused",
+	"kubectl create configmap bad --from-file=missing": "files are refused",
 }

@@ -2,6 +2,7 @@ package kubectl
 
 import (
 	"errors"
+	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -38,14 +39,25 @@ func (p *Process) scale() {
 // scaleOne sets the size of what makes pods: blindly, or if it is as the line wants it.
 func scaleOne(p *Process, i item, then func(p *Process, err error)) {
 	replicas := json.Int(p.line.Number("replicas"))
+	report := func(p *Process) {
+		if p.report(i.target, i.object.With(replicas, "spec", "replicas"), "scaled") {
+			then(p, nil)
+		}
+	}
+	if p.dry() {
+		report(p)
+		return
+	}
 	done := func(p *Process, err error) {
 		switch {
 		case hasReason(err, kubeapi.Conflict):
 			p.sleep(1, func(p *Process) { scaleOne(p, i, then) })
 		case err != nil:
 			then(p, err)
-		case p.report(i.target, i.object.With(replicas, "spec", "replicas"), "scaled"):
-			then(p, nil)
+		case p.line.Number("timeout") > 0 && p.dryRun() == "none":
+			untilScaled(p, i, deadline(p), report, then)
+		default:
+			report(p)
 		}
 	}
 	size, version := p.line.Number("current-replicas"), p.line.Text("resource-version")
@@ -78,9 +90,31 @@ func scaleOne(p *Process, i item, then func(p *Process, err error)) {
 	})
 }
 
+// untilScaled asks each second whether there are as many replicas as were asked for.
+func untilScaled(p *Process, i item, until sim.Time, done func(p *Process), then func(p *Process, err error)) {
+	r := i.request(kubeapi.Get)
+	r.Sub = "scale"
+	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
+		switch {
+		case err != nil:
+			then(p, err)
+		case count(a.Object.JSON().Get("status", "replicas")) == count(a.Object.JSON().Get("spec", "replicas")):
+			done(p)
+		case p.now >= until:
+			then(p, errors.New("timed out waiting for "+strconv.Quote(i.name)+" to be synced"))
+		default:
+			p.sleep(1, func(p *Process) { untilScaled(p, i, until, done, then) })
+		}
+	})
+}
+
 // sleep goes on after some seconds.
 func (p *Process) sleep(seconds int64, then func(p *Process)) {
-	until := p.now + sim.Time(seconds)*sim.Second
+	p.sleepUntil(p.now+sim.Time(seconds)*sim.Second, then)
+}
+
+// sleepUntil goes on at an instant.
+func (p *Process) sleepUntil(until sim.Time, then func(p *Process)) {
 	p.out.Wake = until
 	p.next = func(p *Process, e event) {
 		if e.woken && p.now >= until {

@@ -15,11 +15,12 @@ type running struct {
 	stdout, stderr string
 	exit           int
 	wake           sim.Time
+	background     bool // time does not pass for it
 }
 
 // run carries out a command line until it ends or watches.
 func run(c *kubetest.Cluster, l *recording.Line) *running {
-	r := &running{Process: New(recording.Args(l.Command)[1:], l.Stdin), cluster: c}
+	r := &running{Process: New(recording.Args(l.Command)[1:], l.Stdin), cluster: c, background: l.Interrupt}
 	r.take(r.Start(c.Now))
 	r.settle()
 	return r
@@ -61,7 +62,7 @@ func (r *running) settle() {
 			f := &kubeapi.Frame{Events: s.Events, End: s.Ended}
 			s.Events = nil
 			r.take(r.Frame(r.cluster.Now, f))
-		case r.wake != 0:
+		case r.wake != 0 && !r.background:
 			r.cluster.Advance(min(r.wake, r.cluster.Now+sim.Second))
 			if r.cluster.Now >= r.wake {
 				r.wake = 0

@@ -13,6 +13,7 @@ import (
 type table struct {
 	resource kubeapi.Resource // of the last heads; 0: there have been none
 	widths   []int
+	headed   bool // the header of custom columns has been printed
 }
 
 // layout is what of a table the line wants.
@@ -23,7 +24,7 @@ type layout struct {
 
 func (p *Process) layout() layout {
 	return layout{
-		wide: p.line.Text("output") == "wide", bare: p.line.Bool("no-headers"), labels: p.line.Bool("show-labels"),
+		wide: strings.EqualFold(p.line.Text("output"), "wide"), bare: p.line.Bool("no-headers"), labels: p.line.Bool("show-labels"),
 		kinds: p.line.Bool("show-kind"), namespaces: p.line.Bool("all-namespaces"),
 		events: p.line.Bool("output-watch-events"), columns: p.line.List("label-columns"),
 	}

@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -33,8 +34,41 @@ Example resource specifications include:
    '<resource> <name>'
    '<resource>'`)
 
-// targets finds out what arguments mean. alone is true if they can only mean one object.
+// targets finds out what the arguments or the manifest mean. alone is true if they can only mean one object.
 func (p *Process) targets(c choice) (list []target, alone bool, err error) {
+	if len(p.line.List("filename")) > 0 {
+		list, err = p.targetsOfManifest(c)
+		alone = len(list) == 1
+	} else {
+		list, alone, err = p.targetsOfArgs(c)
+	}
+	for _, t := range list {
+		err = cmp.Or(err, checkSubresource(t.resource, p.line.Text("subresource")), p.checkMirrors([]item{{target: t}}))
+	}
+	return list, alone, err
+}
+
+const errFileAndArgs = textError("when paths, URLs, or stdin is provided as input, you may not specify resource " +
+	"arguments as well")
+
+func (p *Process) targetsOfManifest(c choice) (list []target, err error) {
+	if len(c.args) > 0 {
+		return nil, errFileAndArgs
+	}
+	items, err := p.readManifest()
+	for _, i := range items {
+		switch {
+		case i.wrong != nil:
+			return nil, i.wrong
+		case i.name == "": // it would stand for all objects
+			return nil, errNoName
+		}
+		list = append(list, i.target)
+	}
+	return list, err
+}
+
+func (p *Process) targetsOfArgs(c choice) (list []target, alone bool, err error) {
 	args := c.args
 	if len(args) > 1 { // a,b c d is a/c a/d b/c b/d
 		if kinds := unique(args[0]); len(kinds) > 1 {
@@ -172,6 +206,9 @@ func resourceOf(arg string) (kubeapi.Resource, error) {
 	name, group, _ := strings.Cut(arg, ".")
 	if r, ok := kubeapi.ResourceOf(strings.TrimSuffix(strings.Replace(arg+".", ".v1.", ".", 1), ".")); ok {
 		return r, nil
+	}
+	if t, ok := absentByName(arg); ok {
+		return 0, t.refusal()
 	}
 	text := "the server doesn't have a resource type " + strconv.Quote(name)
 	if group != "" {

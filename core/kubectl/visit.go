@@ -62,7 +62,9 @@ func (p *Process) fetchMore(list []target, all []found, then func(p *Process, al
 		p.fetchMore(list[1:], sum, then)
 	}
 	if list[0].name != "" {
-		p.ask(list[0].request(kubeapi.Get), func(p *Process, r *kubeapi.Response, err error) {
+		get := list[0].request(kubeapi.Get)
+		get.Sub = p.line.Text("subresource")
+		p.ask(get, func(p *Process, r *kubeapi.Response, err error) {
 			if err != nil {
 				more(p, found{}, err)
 				return
@@ -71,14 +73,21 @@ func (p *Process) fetchMore(list []target, all []found, then func(p *Process, al
 		})
 		return
 	}
-	p.list(list[0], "", nil, more)
+	p.list(list[0], more)
 }
 
 // list asks for all objects of a target, in pages.
-func (p *Process) list(t target, token string, before []item, then func(p *Process, f found, err error)) {
+func (p *Process) list(t target, then func(p *Process, f found, err error)) {
 	r := t.request(kubeapi.List)
-	r.Labels, r.Fields, r.Continue = p.line.Text("selector"), p.line.Text("field-selector"), token
-	r.Limit = p.line.Number("chunk-size")
+	r.Labels, r.Fields = p.line.Text("selector"), p.line.Text("field-selector")
+	if p.line.Text("sort-by") == "" {
+		r.Limit = p.line.Number("chunk-size")
+	}
+	p.pages(r, nil, then)
+}
+
+// pages sends a list request and follows its continue tokens.
+func (p *Process) pages(r kubeapi.Request, before []item, then func(p *Process, f found, err error)) {
 	p.ask(r, func(p *Process, answer *kubeapi.Response, err error) {
 		if err != nil {
 			then(p, found{}, unlisted(err, &r))
@@ -89,10 +98,13 @@ func (p *Process) list(t target, token string, before []item, then func(p *Proce
 			items = append(items, itemOf(o))
 		}
 		if answer.List.Continue != "" {
-			p.list(t, answer.List.Continue, items, then)
+			next := r
+			next.Continue = answer.List.Continue
+			p.pages(next, items, then)
 			return
 		}
-		then(p, found{target: t, items: items, version: answer.List.Version}, nil)
+		then(p, found{target: target{resource: r.Resource, namespace: r.Namespace}, items: items,
+			version: answer.List.Version}, nil)
 	})
 }
 
@@ -143,6 +155,10 @@ func (p *Process) visit(list []target, do func(p *Process, i item, then func(p *
 		return
 	}
 	p.fetch(list[:1], func(p *Process, all []found) {
+		if err := p.checkMirrors(allOf(all)); err != nil {
+			p.finish(err)
+			return
+		}
 		p.each(allOf(all), do, func(p *Process) { p.visit(list[1:], do, then) })
 	})
 }

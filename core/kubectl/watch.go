@@ -36,7 +36,7 @@ func (p *Process) watch(list []target) {
 
 // begin prints what is there: a table at once, all else one by one.
 func begin(p *Process, f found) (ok bool) {
-	if output := p.line.Text("output"); output == "" || output == "wide" {
+	if p.printsTable() {
 		if len(f.items) > 0 {
 			l := p.layout()
 			p.add(&p.table, &l, f.resource, kubeapi.Added.String(), objects(f.items)...)
@@ -81,8 +81,7 @@ func events(p *Process, r kubeapi.Resource, silent bool, e event) {
 
 // show prints an event. ok is false if the process has ended.
 func show(p *Process, r kubeapi.Resource, e *kubeapi.Event) (ok bool) {
-	output := p.line.Text("output")
-	if e.Type != kubeapi.Error || output != "" && output != "wide" {
+	if e.Type != kubeapi.Error || !p.printsTable() {
 		return p.event(r, e.Type, e.JSON(r).Get("object"))
 	}
 	rows := [][]string{{"STATUS", "REASON", "MESSAGE"}, {"Failure", string(e.Status.Reason), e.Status.Message}}
@@ -93,8 +92,9 @@ func show(p *Process, r kubeapi.Resource, e *kubeapi.Event) (ok bool) {
 // event prints an object as the line wants it.
 func (p *Process) event(r kubeapi.Resource, t kubeapi.EventType, o json.Value) (ok bool) {
 	l := p.layout()
-	switch output := p.line.Text("output"); {
-	case output == "" || output == "wide":
+	output, _ := p.output()
+	switch {
+	case p.printsTable():
 		p.add(&p.table, &l, r, t.String(), o)
 		return true
 	case output == "name":
@@ -109,7 +109,7 @@ func (p *Process) event(r kubeapi.Resource, t kubeapi.EventType, o json.Value) (
 	}
 	if l.events {
 		o = json.Object([]string{"type", "object"}, json.String(t.String()), o.Sorted())
-		if p.line.Text("output") == "json" {
+		if output == "json" {
 			p.print(unhtml(o.Compact()) + "\n")
 			return true
 		}

@@ -58,8 +58,7 @@ func TestWhole(t *testing.T) {
 var elsewhere = [...]struct{ in, why string }{
 	{"get cm -w -A", "there is no kube-system"},
 	{"timeoutSeconds=1&resourceVersion=5'", "its history is younger"},
-	{"continue=abc", "Go's words about JSON"},
-	{"patch cm conf -p '{'", "Go's words about JSON"},
+	{"continue=eyJ", "the recording has lost the token"},
 }
 
 func differs(l *recording.Line) bool {
@@ -76,6 +75,11 @@ var masks = []struct {
 	by   string
 }{
 	{regexp.MustCompile(`(resourceVersion"?: ?"|was |current: )\d+`), "${1}N"},
+	{regexp.MustCompile(`(Resource Version: +)\d+`), "${1}N"},
+	{regexp.MustCompile(`\w{3}, \d\d \w{3} 2026 [\d:]+`), "DATE"},
+	{regexp.MustCompile(`(127\.0\.0\.1:)\d+`), "${1}PORT"},
+	{regexp.MustCompile(`(MESSAGE|Healthy +ok) {20,}`), "$1 "}, // the width of that column depends on the port
+	{dumped, "OBJECT"},
 	{regexp.MustCompile(`eyJ[\w-]+`), "TOKEN"},
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "UID"},
 	{regexp.MustCompile(`20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ`), "TIME"},

@@ -278,13 +278,15 @@ func (r *reader) count(o options) int {
 	return int(f.number)
 }
 
-// KubectlCommands lists the supported kubectl commands except run. Its length is part of its exported type, so it
-// cannot grow; AllKubectlCommands returns the full list.
+// KubectlCommands lists the supported kubectl commands except run, wait and rollout. Its length is part of its exported
+// type, so it cannot grow; AllKubectlCommands returns the full list.
 var KubectlCommands = [...]string{"get", "describe", "create", "apply", "replace", "delete", "label", "annotate",
 	"patch", "scale", "version", "api-resources"}
 
 // AllKubectlCommands returns every supported kubectl command.
-func AllKubectlCommands() []string { return slices.Concat(KubectlCommands[:], []string{"run"}) }
+func AllKubectlCommands() []string {
+	return slices.Concat(KubectlCommands[:], []string{"run", "wait", "rollout"})
+}
 
 // kubectlWords returns what can stand at a place of a line of kubectl: its commands, then what they are about.
 func kubectlWords(place int) []string {

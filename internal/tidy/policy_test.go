@@ -51,6 +51,8 @@ core/json, core/kubeapi, core/sim   < core/actors, core/console
 core/sim                            < core/kubeapi
 core/mvcc, core/watch, core/reflector  < core/kube
 core/kube/...                       < core/kube/...
+core/json, core/internal/gojson     < core/internal/gojson, core/internal/jsonpath
+core/internal/jsonpath              < core/kubectl
 core/internal/gojson, core/internal/quantity < core/kube/..., core/kubectl
 go.yaml.in/yaml/v2                  < core/yaml
 core/cobra, core/yaml               < core/kubectl

@@ -1,5 +1,5 @@
-// Package gojson words JSON syntax errors as Go's encoding/json does, because kubectl and the API server show those
-// errors to their users. encoding/json itself is too large for the browser binary.
+// Package gojson words JSON syntax errors and prints decoded values as Go does, because kubectl and the API server
+// show both to their users. encoding/json itself is too large for the browser binary.
 package gojson
 
 import (
