@@ -47,6 +47,9 @@ func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
 	return c
 }
 
+// defaultServer is the address that kubectl uses without a configuration.
+const defaultServer = "localhost:8080"
+
 // kubectl lets the client carry out a line of kubectl.
 func (t turn) kubectl(c script.Kubectl) {
 	p := &kubectlLine{Process: kubectl.New(c.Argv[1:], c.Stdin), process: t.begin(c, ctl.Options{})}
@@ -58,7 +61,7 @@ func (t turn) kubectl(c script.Kubectl) {
 	case name != "" && err != nil:
 		p.nowhere = "dial tcp: lookup " + name + ": no such host"
 	case err != nil: // that is where it asks by default
-		p.nowhere = "dial tcp localhost:8080: connect: connection refused"
+		p.nowhere = "dial tcp " + defaultServer + ": connect: connection refused"
 	}
 	running{t}.begin(to, rest.Config{}, p)
 }
@@ -98,6 +101,9 @@ func (k *kubectlLine) outcome(p *program, t turn, o *rest.Outcome, out *rest.Out
 
 // take does what the process wants.
 func (k *kubectlLine) take(p *program, t turn, o kubectl.Output, out *rest.Output) {
+	if strings.Contains(o.Stderr, "server "+defaultServer+" was refused") {
+		o.Stderr += "etcdscope: this run has no API server. To start one, run: apiserver add\n"
+	}
 	if o.Stdout+o.Stderr != "" || o.Done {
 		t.print(k.process, Printed{text: &script.Refusal{Stdout: o.Stdout, Stderr: o.Stderr, Exit: o.Exit}, Done: o.Done,
 			Server: p.way.Server()})

@@ -72,7 +72,8 @@ func TestKubectl(t *testing.T) {
 	const refused = " was refused - did you specify the right host or port?\nexit 1\n"
 	get := "kubectl get configmaps -o name"
 	for _, c := range []struct{ before, line, want string }{
-		{"", get, "err: The connection to the server localhost:8080" + refused},
+		{"", get, "err: The connection to the server localhost:8080" + strings.Replace(refused, "exit",
+			"etcdscope: this run has no API server. To start one, run: apiserver add\nexit", 1)},
 		{"apiserver add", "sleep 1; kubectl create configmap a && kubectl create configmap b | cut -d/ -f2",
 			"configmap/a created\nb created\n"},
 		{"", `for m in $(kubectl get cm -o name); do echo "<$m>"; done`, "<configmap/a>\n<configmap/b>\n"},

@@ -10,9 +10,9 @@ import (
 // absentTypes lists the resource types that a real cluster has and this API server lacks, by API group. Each is
 // written Kind:plural:short:short. A plural that is the lowercase kind plus "s" is left out.
 var absentTypes = [...]struct{ group, versions, types string }{
-	{"", "v1", "Binding ComponentStatus:componentstatuses:cs Endpoints:endpoints:ep Event::ev LimitRange::limits Node::no " +
-		"PersistentVolumeClaim::pvc PersistentVolume::pv PodTemplate ReplicationController::rc ResourceQuota::quota " +
-		"ServiceAccount::sa Service::svc"},
+	{"", "v1", "Binding ComponentStatus:componentstatuses:cs Endpoints:endpoints:ep Event::ev LimitRange::limits " +
+		"Node::no PersistentVolumeClaim::pvc PersistentVolume::pv PodTemplate ReplicationController::rc " +
+		"ResourceQuota::quota ServiceAccount::sa Service::svc"},
 	{"admissionregistration.k8s.io", "v1", "MutatingAdmissionPolicy:mutatingadmissionpolicies " +
 		"MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ValidatingAdmissionPolicy:validatingadmissionpolicies " +
 		"ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration"},
@@ -83,7 +83,9 @@ func absentByName(arg string) (absentType, bool) {
 
 // servedAs reports whether a type has an apiVersion such as batch/v1.
 func (t *absentType) servedAs(apiVersion string) bool {
-	return slices.ContainsFunc(t.versions, func(v string) bool { return apiVersion == strings.TrimPrefix(t.group+"/"+v, "/") })
+	return slices.ContainsFunc(t.versions, func(v string) bool {
+		return apiVersion == strings.TrimPrefix(t.group+"/"+v, "/")
+	})
 }
 
 // refusal is the error for any use of the type.

@@ -56,8 +56,8 @@ func (m marks) mark(p *Process) {
 		}
 		return
 	}
-	list, alone, err := p.targets(choice{args: resources, selected: all || selector != "" || p.line.Changed("field-selector"),
-		everybody: p.line.Bool("all-namespaces")})
+	list, alone, err := p.targets(choice{args: resources, everybody: p.line.Bool("all-namespaces"),
+		selected: all || selector != "" || p.line.Changed("field-selector")})
 	if err == nil && !alone && p.line.Text("resource-version") != "" {
 		err = errors.New("--resource-version may only be used with a single resource")
 	}

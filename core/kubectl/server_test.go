@@ -15,6 +15,7 @@ type running struct {
 	stdout, stderr string
 	exit           int
 	wake           sim.Time
+	requests       []kubeapi.Request
 	background     bool // time does not pass for it
 }
 
@@ -43,6 +44,7 @@ func (r *running) take(out Output) {
 		if out.Request == nil {
 			return
 		}
+		r.requests = append(r.requests, *out.Request)
 		if out.Request.Verb == kubeapi.Watch {
 			r.stream = r.cluster.Watch(*out.Request)
 			return

@@ -23,8 +23,9 @@ type layout struct {
 }
 
 func (p *Process) layout() layout {
+	format, _ := p.output()
 	return layout{
-		wide: strings.EqualFold(p.line.Text("output"), "wide"), bare: p.line.Bool("no-headers"), labels: p.line.Bool("show-labels"),
+		wide: format == "wide", bare: p.line.Bool("no-headers"), labels: p.line.Bool("show-labels"),
 		kinds: p.line.Bool("show-kind"), namespaces: p.line.Bool("all-namespaces"),
 		events: p.line.Bool("output-watch-events"), columns: p.line.List("label-columns"),
 	}

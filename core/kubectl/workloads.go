@@ -63,7 +63,9 @@ func selectorOf(o json.Value) string {
 			terms = append(terms, key+" "+strings.ToLower(operator)+" ("+strings.Join(values, ",")+")")
 		}
 	}
-	slices.SortFunc(terms, func(a, b string) int { return strings.Compare(strings.TrimLeft(a, "!"), strings.TrimLeft(b, "!")) })
+	slices.SortFunc(terms, func(a, b string) int {
+		return strings.Compare(strings.TrimLeft(a, "!"), strings.TrimLeft(b, "!"))
+	})
 	return strings.Join(terms, ",")
 }
 

@@ -8,7 +8,11 @@ import (
 )
 
 // correctedRuns names the runs of model 0.1 that a correction in model 0.2 has changed, and the correction.
-var correctedRuns = map[string]string{}
+var correctedRuns = map[string]string{
+	"kube-namespace.etcd": "admission's fields of a pod have no manager; replace --raw does not validate strictly",
+	"kube-old-list.etcd":  "admission's fields of a pod have no manager",
+	"kube-too-large.etcd": "admission's fields of a pod have no manager",
+}
 
 // TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the
 // current ledger, so an identical line there proves that the old run still goes as it did.
