@@ -73,7 +73,7 @@ func TestKubectl(t *testing.T) {
 	get := "kubectl get configmaps -o name"
 	for _, c := range []struct{ before, line, want string }{
 		{"", get, "err: The connection to the server localhost:8080" + strings.Replace(refused, "exit",
-			"etcdscope: this run has no API server. To start one, run: apiserver add\nexit", 1)},
+			"err: etcdscope: this run has no API server. To start one, run: apiserver add\nexit", 1)},
 		{"apiserver add", "sleep 1; kubectl create configmap a && kubectl create configmap b | cut -d/ -f2",
 			"configmap/a created\nb created\n"},
 		{"", `for m in $(kubectl get cm -o name); do echo "<$m>"; done`, "<configmap/a>\n<configmap/b>\n"},
