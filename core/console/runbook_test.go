@@ -223,3 +223,19 @@ func TestGapsDoNotLookLikeEtcdutlsErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestTheShellDoesNotGuess(t *testing.T) {
+	elected := ready(t)
+	for _, text := range []string{
+		"etcdctl put key$RANDOM 1", "echo $((2**3))", "sudo su -", "echo abc | tr a-c '[x*]'", `echo 'a\b' | read line`,
+		"watch -n 1 'kubectl get pods'", "echo a,b | cut --complement -d, -f1", "env -i etcdctl get a", "set -a",
+		"echo a 3>/dev/null", "timeout 1 sleep 5", "timeout 1 sh -c 'sleep 5; true'", "echo a | sed 's/a/\\U&/'",
+		"find /srv -name '*.db' -delete", "[ -f /etc/kubernetes/pki/etcd/ca.crt -a -d / ]", "docker restart etcd",
+		"crictl ps --name kube-apiserver", "kubectl exec -it etcd-n1 -- sh", "docker -H other exec etcd etcdctl version",
+	} {
+		got := paste(t, elected.Clone(), text)
+		if got.exit != 125 && got.exit != -1 || !strings.Contains(got.stderr, " is not simulated. ") {
+			t.Errorf("%s: got %+v", text, got)
+		}
+	}
+}

@@ -195,10 +195,15 @@ func (m *meant) wrapped(values, note string) bool {
 		}
 		env = env.With(Var{name, value, true})
 	}
-	if m.argv[0] == "watch" && (n == len(m.argv) || base(m.argv[n]) != "etcdctl") {
-		return false
-	}
 	if m.argv[0] == "watch" {
+		program, _, quoted := strings.Cut(strings.Join(m.argv[n:min(n+1, len(m.argv))], ""), " ")
+		if base(program) != "etcdctl" && program != "kubectl" {
+			return false
+		}
+		if quoted {
+			m.refuse("repeating a command with watch", "Run the command by itself, or in a loop with sleep.")
+			return false
+		}
 		note = "watch was ignored: the line was carried out once. The panels go on by themselves"
 	}
 	m.env, m.argv = env, m.argv[n:]

@@ -3,6 +3,8 @@ package shell
 import (
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 )
 
 // Expanding words: variables, substitutions, arithmetic, field splitting and wildcards.
@@ -192,8 +194,14 @@ func (c *carrier) lookup(name string) string {
 			return "n" + n
 		}
 	}
-	if name == workingDirectory {
+	switch name { // bash sets these itself
+	case workingDirectory:
 		return "/"
+	case "UID", "EUID":
+		return "0"
+	case "RANDOM", "SRANDOM", "SECONDS", "EPOCHSECONDS", "LINENO", "PPID", "PIPESTATUS", "HOSTNAME", "BASH_SOURCE":
+		c.refuse(&unsupported.Error{What: "$" + name, Instead: "Set it first, or use $(date +%s) or a loop's counter."})
+		return ""
 	}
 	if c.options.Nounset && name != "HOME" {
 		c.abandon(1, "sh: "+name+": unbound variable\n")

@@ -27,14 +27,19 @@ func (c *carrier) leave(argv []string, s streams) {
 
 // readLine is read [-r] NAME …: it takes a line off the input. separators are those of IFS.
 func (c *carrier) readLine(args []string, separators string, s streams) {
+	raw := false
 	for len(args) > 0 && args[0] == "-r" {
-		args = args[1:]
+		args, raw = args[1:], true
 	}
 	if !s.in.given || len(args) == 0 || !isName(args[0]) {
 		c.refuse(&unsupported.Error{What: "this form of read", Instead: "Use: COMMAND | while read -r NAME; do … done"})
 		return
 	}
 	line, rest, whole := strings.Cut(s.in.text, "\n")
+	if !raw && strings.Contains(line, `\`) {
+		c.refuse(&unsupported.Error{What: "read without -r on a line with a backslash", Instead: "Use: read -r"})
+		return
+	}
 	if s.in.rest != nil {
 		*s.in.rest = rest
 	}

@@ -45,6 +45,7 @@ var programs = [...]struct{ names, instead string }{
 	{"gzip gunzip tar md5sum sha256sum", "To check a backup, run: etcdutl snapshot status FILE"},
 	{"gcloud aws az gsutil velero", "To back up etcd, run: etcdctl snapshot save backup.db. " +
 		"To check the backup, run: etcdutl snapshot status backup.db"},
+	{"su", "Leave it out: every command already runs as root."},
 	{"pushd popd", "Use cd."},
 	{"source . eval exec", "Paste the commands themselves."},
 	{"local declare typeset", "Use: NAME=VALUE"},

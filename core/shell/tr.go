@@ -101,6 +101,9 @@ func trSet(text string) (set []byte, ok bool) {
 				continue
 			}
 		}
+		if len(text) > 2 && text[0] == '[' && (text[2] == '*' || text[1] == '=') { // [c*n] and [=c=]
+			return nil, false
+		}
 		from, n := trByte(text)
 		text = text[n:]
 		if len(text) < 2 || text[0] != '-' {

@@ -318,7 +318,7 @@ func (r *reader) sum(quoted bool) part {
 		}
 	}
 	if _, msg := evaluate(trial, func(string) string { return "1" }); msg != "" && msg != divided {
-		r.fail(start, msg, "Use whole numbers, variables, parentheses and + - * / %.")
+		r.refuse(start, "$(("+p.text+"))", "Use whole numbers, variables, parentheses and + - * / %.")
 	}
 	r.pos = min(r.pos+n+2, len(r.text))
 	return p
