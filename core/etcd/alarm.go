@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -18,7 +20,13 @@ import (
 type alarm struct {
 	kind   api.AlarmType
 	member api.Member
+	// formerID is etcd's ID of a member that raised the alarm in the cluster that a backup came from, and that is not in
+	// this cluster. Then member is a number from formerMembers up, by which only the alarm is known.
+	formerID uint64
 }
+
+// formerMembers is above the number of any member that a run can add.
+const formerMembers api.Member = 1 << 15
 
 // alarms are those that are active, by kind and then by member. The list is never written in place.
 type alarms []alarm
@@ -37,7 +45,7 @@ func (a alarms) find(x alarm) (i int, found bool) {
 	for i < len(a) && (a[i].kind < x.kind || (a[i].kind == x.kind && a[i].member < x.member)) {
 		i++
 	}
-	return i, i < len(a) && a[i] == x
+	return i, i < len(a) && a[i].kind == x.kind && a[i].member == x.member
 }
 
 // with and without return the list with an alarm added, or taken away.
@@ -60,9 +68,39 @@ func (a alarms) without(x alarm) alarms {
 // hash is a digest of the list.
 func (a alarms) hash() (h uint64) {
 	for _, x := range a {
-		h = rng.Mix(h, uint64(x.kind)<<32|uint64(x.member))
+		h = rng.Optional(rng.Mix(h, uint64(x.kind)<<32|uint64(x.member)), rng.Name("formerID"), x.formerID)
 	}
 	return h
+}
+
+// restored returns the alarms of a backup as a new cluster has them. etcd stores an alarm under its member's ID, which
+// a restore does not rewrite, although the members usually get new IDs.
+func (a alarms) restored(old *cluster, founders []identity) (list alarms) {
+	for i, x := range a {
+		if id := x.memberID(old); id != 0 {
+			x.member, x.formerID = formerMembers+api.Member(i), id
+			if at := slices.IndexFunc(founders, func(who identity) bool { return who.id == id }); at >= 0 {
+				x.member, x.formerID = api.Member(founders[at].number), 0
+			}
+		}
+		list = list.with(x)
+	}
+	return list
+}
+
+// memberID returns etcd's ID of the member that raised the alarm.
+func (x alarm) memberID(c *cluster) uint64 { return cmp.Or(x.formerID, c.of(raft.ID(x.member)).id) }
+
+func (x alarm) info(c *cluster) api.AlarmInfo {
+	return api.AlarmInfo{Member: x.member, MemberID: x.memberID(c), Alarm: x.kind}
+}
+
+// AlarmOwner names the member that raised an alarm: "n3", or its ID if the alarm came with a backup of another cluster.
+func AlarmOwner(a api.AlarmInfo) string {
+	if a.Member >= formerMembers {
+		return hex(a.MemberID)
+	}
+	return raft.ID(a.Member).String()
 }
 
 // leaseCost is what a grant is counted as (storage/quota.go, leaseOverhead).
@@ -118,7 +156,7 @@ func (a *applier) refusedByAlarm(c api.Call) string {
 // applyAlarm reads, raises or clears alarms.
 func (a *applier) applyAlarm(t *turn, c api.Alarm) api.Body {
 	var reply api.AlarmReply
-	x := alarm{c.Alarm, c.Member}
+	x := alarm{kind: c.Alarm, member: c.Member}
 	switch c.Action {
 	case api.AlarmGet:
 		reply.Alarms = a.activeAlarms(c.Alarm)
@@ -126,22 +164,19 @@ func (a *applier) applyAlarm(t *turn, c api.Alarm) api.Body {
 		if c.Alarm != api.AlarmNone {
 			a.alarms = a.alarms.with(x)
 			a.counters.countAlarm(x, 1)
-			t.out.event(Event{Kind: AlarmRaised, Alarm: c.Alarm, Text: alarmName(c.Member, c.Alarm)})
-			reply.Alarms = []api.AlarmInfo{a.alarmInfo(c.Member, c.Alarm)}
+			t.out.event(Event{Kind: AlarmRaised, Alarm: c.Alarm, Text: alarmName(x.info(&a.cluster))})
+			reply.Alarms = []api.AlarmInfo{x.info(&a.cluster)}
 		}
 	case api.AlarmDeactivate:
-		if _, active := a.alarms.find(x); active {
+		if i, active := a.alarms.find(x); active {
+			x = a.alarms[i]
 			a.alarms = a.alarms.without(x)
 			a.counters.countAlarm(x, -1)
-			t.out.event(Event{Kind: AlarmCleared, Text: alarmName(c.Member, c.Alarm)})
-			reply.Alarms = []api.AlarmInfo{a.alarmInfo(c.Member, c.Alarm)}
+			t.out.event(Event{Kind: AlarmCleared, Text: alarmName(x.info(&a.cluster))})
+			reply.Alarms = []api.AlarmInfo{x.info(&a.cluster)}
 		}
 	}
 	return reply
-}
-
-func (a *applier) alarmInfo(member api.Member, t api.AlarmType) api.AlarmInfo {
-	return api.AlarmInfo{Member: member, MemberID: a.cluster.of(raft.ID(member)).id, Alarm: t}
 }
 
 // Alarms returns the alarms that are active at the member.
@@ -156,15 +191,13 @@ func (m *Member) Alarms() []api.AlarmInfo {
 func (a *applier) activeAlarms(of api.AlarmType) (list []api.AlarmInfo) {
 	for _, x := range a.alarms {
 		if of == api.AlarmNone || of == x.kind {
-			list = append(list, a.alarmInfo(x.member, x.kind))
+			list = append(list, x.info(&a.cluster))
 		}
 	}
 	return list
 }
 
-func alarmName(member api.Member, t api.AlarmType) string {
-	return alarmNames[t] + " of " + raft.ID(member).String()
-}
+func alarmName(a api.AlarmInfo) string { return alarmNames[a.Alarm] + " of " + AlarmOwner(a) }
 
 var alarmNames = [...]string{"NONE", "NOSPACE", "CORRUPT"}
 

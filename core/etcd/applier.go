@@ -25,6 +25,7 @@ type applier struct {
 	queue    []raft.Entry // committed, not yet applied
 	applying int          // entries at the head of queue that are being applied
 	defrag   defragment
+	job      diskJob
 	counters storeCounters
 }
 
@@ -35,7 +36,7 @@ func (a *applier) clone() applier {
 }
 
 func (a *applier) fold(h uint64) uint64 {
-	return rng.Fold(h,
+	return rng.Fold(a.job.fold(h),
 		a.store.Hash(), uint64(a.store.CompactRevision()), a.lessor.Hash(), a.alarms.hash(),
 		uint64(len(a.cluster.removed)), uint64(a.applied), uint64(a.appliedTerm), uint64(len(a.queue)),
 		uint64(a.applying), uint64(len(a.defrag.waiting)))
@@ -59,7 +60,7 @@ func (a *applier) take() []raft.Entry {
 
 // startApply begins to apply all that is queued, unless entries are being applied already.
 func (a *applier) startApply(t *turn) {
-	if a.defrag.req != nil || a.applying > 0 || len(a.queue) == 0 {
+	if a.locked() || a.applying > 0 || len(a.queue) == 0 {
 		return
 	}
 	a.applying = len(a.queue)

@@ -12,10 +12,15 @@ func (p *process) applyHead(t *turn) {
 	switch {
 	case p.applier.applying == 0:
 		return // a snapshot has taken their place
-	case p.applier.defrag.req != nil:
+	case p.applier.locked():
 		p.applier.defrag.apply = true
-		return
+	case !p.deferApply(t):
+		p.applyBatch(t)
 	}
+}
+
+// applyBatch is applyHead once the database is free and the disk has done its part.
+func (p *process) applyBatch(t *turn) {
 	p.snapshotIfDue(t)
 	batch := p.applier.take()
 	for i := range batch {

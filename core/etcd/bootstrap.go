@@ -83,7 +83,7 @@ func (f *Founding) found(machine int, db Database) Data {
 		entries = append(entries, add.Encode())
 		entries[i].Term, entries[i].Index = 1, raft.Index(i+1)
 	}
-	d.backend.cluster.id = clusterID(members)
+	d.backend.cluster.id, d.backend.alarms = clusterID(members), db.alarms.restored(&db.cluster, members)
 	d.wal.format(raft.HardState{Term: 1, Commit: raft.Index(len(entries))}, entries)
 	return d
 }

@@ -49,8 +49,18 @@ func (p *process) armCompaction(t *turn, from sim.Time) {
 
 // compactBatch drops the rows of one batch.
 func (p *process) compactBatch(t *turn) {
+	switch {
+	case p.mustWait(t):
+		t.wake(t.now+compactPause, WakeCompact)
+	case !p.deferCommit(t, diskJob{kind: jobCompact}, commitSyncs):
+		p.dropRows(t, compactWork)
+	}
+}
+
+// dropRows completes a batch that has held the database for the given time.
+func (p *process) dropRows(t *turn, took sim.Time) {
 	p.compacting = false
-	p.disk.observe(timePause, compactWork)
+	p.disk.observe(timePause, took)
 	removed, finished := p.applier.store.CompactBatch(mvcc.CompactionBatch)
 	p.writeBackend(t)
 	if finished {

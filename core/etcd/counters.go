@@ -218,7 +218,7 @@ func (p *process) countSnapshot(t *turn, to raft.ID, ok bool) {
 	p.disk.observe(timeSnapshot, t.now-x.snapFrom)
 }
 
-// countCommit records how long a commit of the backend takes. In the simulator a commit takes no time, and does not
+// countCommit records how long a commit of the backend takes. On a healthy disk a commit takes no time, and does not
 // hold up the log's fsyncs. What is recorded is how long the disk would need at this instant for the two fsyncs of a
 // commit, one for pages and one for the head (bbolt tx.go, Commit). Nothing is recorded while the disk is stalled: that
 // time is not known.

@@ -53,6 +53,7 @@ const (
 	HashesCompared    // Count others have the same hash at Revision
 	HashesDiffer      // Text: which of etcd's checks failed, and who differs
 	DirectoryChanged  // Text: what the member will be started from, or what was emptied
+	DefragFailed      // Text: the error
 )
 
 // Event is something that happened at a member, with its reason.
@@ -111,6 +112,7 @@ const (
 	WakeDefrag               // the defragmentation is done
 	WakeLook                 // handlers, or a round of ReadIndex, may have waited long enough
 	WakeStop                 // the member was removed: its process ends
+	WakeDisk                 // a slow or stalled disk has done the next step of a job on the database
 )
 
 // Reset empties the output for the next input.

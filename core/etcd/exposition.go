@@ -219,7 +219,8 @@ func (p *page) serverFamilies(m *process) {
 func (p *page) alarmValues(m *process) {
 	for _, x := range m.applier.counters.raised {
 		if x.count != 0 {
-			p.value("", `alarm_type="`+alarmNames[x.kind]+`",server_id="`+m.applier.cluster.hexID(raft.ID(x.member))+`"`, int64(x.count), 0)
+			id := hex(x.memberID(&m.applier.cluster))
+			p.value("", `alarm_type="`+alarmNames[x.kind]+`",server_id="`+id+`"`, int64(x.count), 0)
 		}
 	}
 }

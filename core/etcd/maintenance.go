@@ -1,8 +1,12 @@
 package etcd
 
 import (
+	"path"
+	"strconv"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -57,7 +61,7 @@ func (t *turn) status() api.StatusReply {
 }
 
 // defragment is a defragmentation under way. Until it is done the member neither reads nor writes its database; Raft
-// goes on (storage/backend/backend.go, defrag).
+// goes on (storage/backend/backend.go, defrag). What waits for a diskJob is kept here as well.
 type defragment struct {
 	req     *Request
 	waiting []input // what needs the database
@@ -91,30 +95,52 @@ const (
 )
 
 func (p *process) serveDefrag(t *turn, req *Request) {
+	if t.storage.disk.Full {
+		p.failDefrag(t, req)
+		return
+	}
 	p.applier.defrag.req, p.disk.defragFrom = req, t.now
-	took := defragStart + sim.Time(p.applier.store.SizeInUse()/defragPerByte)
-	t.wake(t.now+took, WakeDefrag)
-	t.out.event(Event{Kind: DefragStarted, Count: int(p.applier.store.Size()), Request: req.ID, Until: t.now + took})
+	copying := sim.Time(p.applier.store.SizeInUse()/defragPerByte)
+	started := Event{Kind: DefragStarted, Count: int(p.applier.store.Size()), Request: req.ID}
+	if t.storage.disk.Delays() {
+		fsyncs := defragSyncs + p.applier.store.Rows()/defragBatchRows*commitSyncs
+		p.beginJob(t, diskJob{kind: jobDefrag}, copying+t.storage.disk.Cost(t.now, fsyncs))
+	} else {
+		started.Until = t.now + defragStart + copying
+		t.wake(started.Until, WakeDefrag)
+	}
+	t.out.event(started)
+}
+
+// copied goes on with a defragmentation that began on a healthy disk. A fault since then delays its last commit.
+func (p *process) copied(t *turn) {
+	if t.storage.disk.Delays() {
+		p.beginJob(t, diskJob{kind: jobDefrag}, t.storage.disk.Cost(t.now, commitSyncs))
+	} else {
+		p.defragmented(t)
+	}
+}
+
+// failDefrag answers that the disk has no room for the new file. The old one stays in use. etcd picks the number in the
+// file's name at random.
+func (p *process) failDefrag(t *turn, req *Request) {
+	number := strconv.FormatUint(rng.Mix(t.self.cfg.Seed, req.ID)>>32, 10)
+	err := "write " + path.Join(t.self.dataDir, "member", "snap", "db.tmp."+number) + ": " + noSpace
+	t.out.event(Event{Kind: DefragFailed, Request: req.ID, Text: err})
+	p.server.requests.reject(t, req, err)
 }
 
 // defragmented ends it: the file is as long as what is in it, and what has waited goes on.
 func (p *process) defragmented(t *turn) {
-	d := p.applier.defrag
-	p.applier.defrag = defragment{}
-	p.disk.observe(timeDefrag, t.now-p.disk.defragFrom)
-	p.applier.store.Defragment()
-	p.writeBackend(t)
-	t.out.event(Event{Kind: DefragDone, Count: int(p.applier.store.Size()), Request: d.req.ID})
-	p.server.requests.reply(t, d.req, nil)
-	if d.apply {
-		p.applyHead(t)
+	req := p.applier.defrag.req
+	if t.storage.disk.Full {
+		p.failDefrag(t, req)
+	} else {
+		p.disk.observe(timeDefrag, t.now-p.disk.defragFrom)
+		p.applier.store.Defragment()
+		p.writeBackend(t)
+		t.out.event(Event{Kind: DefragDone, Count: int(p.applier.store.Size()), Request: req.ID})
+		p.server.requests.reply(t, req, nil)
 	}
-	p.applier.startApply(t)
-	for _, in := range d.waiting {
-		if in.kind == inRead {
-			p.server.read(t, reader{in.req, in.since})
-		} else {
-			p.handle(t, in.req, in.links)
-		}
-	}
+	p.unlock(t)
 }

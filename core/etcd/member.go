@@ -102,6 +102,9 @@ func (m *Member) SetDisk(now sim.Time, change func(*sim.Disk), out *Output) {
 	out.event(e)
 }
 
+// NameDirectory sets the name by which error messages call the data directory.
+func (m *Member) NameDirectory(name string) { m.self.dataDir = name }
+
 // Disk returns the disk.
 func (m *Member) Disk() *sim.Disk { return &m.storage.disk }
 

@@ -171,6 +171,9 @@ func (p *process) take(t *turn, in *input) {
 func (p *process) ticked(t *turn) {
 	if p.loop.busy() {
 		p.loop.tickLate = true
+		if t.storage.disk.Delays() { // In etcd the backend has its own timer, which does not wait for the Raft loop.
+			p.commitBackend(t)
+		}
 		return
 	}
 	p.tick(t)
@@ -178,7 +181,9 @@ func (p *process) ticked(t *turn) {
 
 func (p *process) tick(t *turn) {
 	p.loop.tickedAt = t.now
-	p.commitBackend(t)
+	if p.commitBackend(t); p.ended {
+		return
+	}
 	p.loop.node.Tick()
 	p.server.retryPublish(t)
 	p.server.giveUp(t)
@@ -240,11 +245,15 @@ func (p *process) wake(t *turn, k uint8, links *Links) {
 	case WakeWatch:
 		p.streams.wake(t)
 	case WakeDefrag:
-		p.defragmented(t)
+		p.copied(t)
+	case WakeDisk:
+		p.continueJob(t)
 	case WakeLook:
 		p.server.wakeLook(t)
 	case WakeStop:
-		p.writeBackend(t)
+		if !t.storage.disk.Stalled {
+			p.writeBackend(t)
+		}
 		p.end(t, false, whyRemoved)
 	}
 	p.round(t)

@@ -11,6 +11,7 @@ import (
 
 // processIdentity is who a process is, as it knows that without asking anybody.
 type processIdentity struct {
+	dataDir     string // the name of the data directory, for error messages
 	cfg         *Config
 	host        sim.Host
 	id          raft.ID // of the directory that it was started from

@@ -181,10 +181,10 @@ func (s *server) serveRead(t *turn, req *Request) {
 	s.startRead(t)
 }
 
-// read reads the store, or the list of members, and sends what it holds. While the database is defragmented, the store
+// read reads the store, or the list of members, and sends what it holds. While the database is locked, the store
 // waits.
 func (s *server) read(t *turn, a reader) {
-	if _, members := a.req.Call.(api.MemberList); !members && t.applier.defrag.req != nil {
+	if _, members := a.req.Call.(api.MemberList); !members && t.applier.locked() {
 		t.applier.defrag.waiting = append(t.applier.defrag.waiting, input{kind: inRead, req: a.req, since: a.since})
 		return
 	}

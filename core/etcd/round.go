@@ -27,7 +27,7 @@ func (p *process) round(t *turn) {
 			p.send(t, p.loop.ready.Messages)
 		}
 		if t.storage.disk.Full && (len(p.loop.ready.Entries) > 0 || p.loop.ready.HardState != (raft.HardState{})) {
-			p.end(t, false, "no space left on device") // etcd ends at once: "failed to save Raft hard state and entries"
+			p.end(t, false, noSpace) // etcd ends at once: "failed to save Raft hard state and entries"
 			return
 		}
 		p.save(t) // 6

@@ -34,9 +34,9 @@ func (p *process) servePeer(t *turn, req *Request, links *Links) {
 	p.round(t)
 }
 
-// handle carries a request out, or lets it wait for the end of a defragmentation.
+// handle carries a request out, or lets it wait until the database is no longer locked.
 func (p *process) handle(t *turn, req *Request, links *Links) {
-	if p.applier.defrag.blocks(req) {
+	if p.applier.blocks(req) {
 		in := input{kind: inRequest, req: req, links: links}
 		p.applier.defrag.waiting = append(p.applier.defrag.waiting, in.kept())
 		return
@@ -50,7 +50,11 @@ func (p *process) handle(t *turn, req *Request, links *Links) {
 		} else {
 			p.server.serveWrite(t, req)
 		}
-	case api.Status, api.HashKV, api.Snapshot, api.LeaseLeases:
+	case api.Snapshot:
+		if !p.deferCommit(t, diskJob{kind: jobBackup, req: req}, commitSyncs) {
+			p.server.serveLocal(t, req)
+		}
+	case api.Status, api.HashKV, api.LeaseLeases:
 		p.server.serveLocal(t, req)
 	case api.Defragment:
 		p.serveDefrag(t, req)

@@ -60,6 +60,9 @@ func (s *server) unanswered(t *turn) (list []*Request) {
 	if t.applier.defrag.req != nil {
 		list = append(list, t.applier.defrag.req)
 	}
+	if t.applier.job.req != nil {
+		list = append(list, t.applier.job.req)
+	}
 	for _, in := range slices.Concat(s.publish.backlog, t.applier.defrag.waiting) {
 		if in.req != nil {
 			list = append(list, in.req)

@@ -20,7 +20,7 @@ func (p *process) snapshotIfDue(t *turn) {
 	switch {
 	case applied > p.loop.node.Applied():
 		return // after a restart the store is ahead of what Raft has handed out again: it still needs those entries
-	case applied > t.storage.wal.snapshot.Index+t.self.cfg.SnapshotCount:
+	case p.diskSnapshotDue(t):
 		p.writeBackend(t)
 		snap, err := p.loop.node.CreateSnapshot(applied, nil)
 		if err != nil {
@@ -44,6 +44,12 @@ func (p *process) snapshotIfDue(t *turn) {
 		_ = p.loop.node.CompactLog(to)
 	}
 	p.loop.raftEvents(t)
+}
+
+// diskSnapshotDue reports whether snapshotIfDue would write a snapshot to disk.
+func (p *process) diskSnapshotDue(t *turn) bool {
+	applied := p.applier.applied
+	return applied <= p.loop.node.Applied() && applied > t.storage.wal.snapshot.Index+t.self.cfg.SnapshotCount
 }
 
 // attach puts the member's own state into a snapshot message: not the old one that Raft means but the current one, with

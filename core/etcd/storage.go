@@ -65,14 +65,22 @@ func (d *Data) RecoveryTime() sim.Time {
 // commitBackend writes the store's changes to the database file: every 100 ms, or at 10,000 changes (backend.go).
 func (p *process) commitBackend(t *turn) {
 	b := &t.storage.backend
-	if p.applier.applied != b.index && (t.now >= b.at+backendInterval || b.changes >= backendLimit) {
+	switch {
+	case p.applier.applied == b.index || t.now < b.at+backendInterval && b.changes < backendLimit:
+	case p.mustWait(t):
+	case !p.deferCommit(t, diskJob{kind: jobCommit}, commitSyncs):
 		p.writeBackend(t)
 	}
 }
 
 // writeBackend commits the backend's batch.
 func (p *process) writeBackend(t *turn) {
-	t.storage.commit(t.now, p.applier.database(), p.applier.applied, p.loop.node.Conf())
+	p.saveBackend(t)
 	p.countCommit(t)
+}
+
+// saveBackend is writeBackend without the metric.
+func (p *process) saveBackend(t *turn) {
+	t.storage.commit(t.now, p.applier.database(), p.applier.applied, p.loop.node.Conf())
 	t.out.event(Event{Kind: BackendCommit, Index: p.applier.applied, Revision: p.applier.store.Revision()})
 }

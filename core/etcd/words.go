@@ -34,7 +34,7 @@ var verbs = [...]string{
 	DefragStarted: "defragments", DefragDone: "defragmented", AlarmRaised: "alarm",
 	AlarmCleared: "alarm cleared",
 	Ready:        "serves clients", NotStarted: "did not start", DirectoryChanged: "disk",
-	HashesCompared: "compared hashes", HashesDiffer: "hashes differ",
+	HashesCompared: "compared hashes", HashesDiffer: "hashes differ", DefragFailed: "failed to defragment",
 }
 
 // Detail returns what follows the Verb.
@@ -47,7 +47,7 @@ func (e *Event) Detail() string {
 		return e.Watch.Detail()
 	case Started:
 		return "with " + api.Count(e.Count, "entry") + " from its disk"
-	case DiskChanged, NotStarted, DirectoryChanged, HashesDiffer:
+	case DiskChanged, NotStarted, DirectoryChanged, HashesDiffer, DefragFailed:
 		return e.Text
 	case HashesCompared:
 		return fmt.Sprintf("at revision %d: the same at %s", e.Revision, api.Count(e.Count, "other member"))

@@ -63,7 +63,7 @@ func (w *World) deliver(p *journal.Packet) {
 	}
 	w.observer.Received(w.moment(), p.From, p.To, p.Sent, p.Payload)
 	w.record(journal.Record{Kind: journal.Received, Where: p.To, Packet: p})
-	if !w.enqueue(p) {
+	if !w.deferSnapshot(p) && !w.enqueue(p) {
 		w.handle(p)
 	}
 }

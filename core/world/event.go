@@ -19,7 +19,7 @@ const (
 	evWake                     // host, wake
 	evClient                   // host
 	evConsole                  // host, timer, wake.Incarnation, ok, cause: see console.Wake
-	evStart                    // host
+	evStart                    // host; ok, conn: it waits for a slow or stalled disk
 	evReport                   // host, packet, ok: what became of a message
 	evRemoved                  // host, cause: others refuse its member of that ID, since it was removed
 	evResend                   // packet: of a stream, TCP sends it again
@@ -31,6 +31,7 @@ const (
 	evSignal                   // signal, cause; ok: TCP sends it again, else it has arrived
 	evUnacked                  // host, conn, cause: data has not been acknowledged for long; ok: it never will
 	evYielded                  // packet: the first of a connection's watches that waited for answers
+	evSaving                   // host, packet, wake.Incarnation, cause, conn: a received snapshot is being saved
 )
 
 type event struct {
@@ -102,9 +103,8 @@ func (w *World) happen(e *event) {
 			w.atMember(e.host, (*etcd.Member).Dismissed)
 		}
 	case evStart:
-		if m := w.machine(e.host); m.up == w.now {
-			m.up = 0
-			w.boot(e.host)
-		}
+		w.startDue(e)
+	case evSaving:
+		w.savingSnapshot(e)
 	}
 }

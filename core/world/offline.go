@@ -3,6 +3,7 @@ package world
 import (
 	"fmt"
 	"path"
+	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -52,6 +53,9 @@ func (w *World) commandOfflineDefrag(c script.OfflineDefrag) error {
 		if d == nil {
 			return "Failed to defragment etcd data[" + c.DataDir + "] (" + noDatabase(c.DataDir) + ")"
 		}
+		if err := writeFailure(w.member(h), c.DataDir, "db.tmp."+strconv.Itoa(int(w.turn))); err != "" {
+			return "Failed to defragment etcd data[" + c.DataDir + "] (" + err + ")"
+		}
 		after, was, is := d.Defragmented()
 		w.exchange(h, path.Clean(c.DataDir), after)
 		w.memberOut.Reset()
@@ -83,6 +87,9 @@ func (w *World) etcdutl(c script.Command, by script.Name, dir string, do func(si
 		return err
 	}
 	h, d, err := w.offline(dir)
+	if err == nil {
+		err = w.refuseIfStalled(h)
+	}
 	if err != nil {
 		return err
 	}

@@ -28,12 +28,29 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 			}
 		}
 	}
+	if r.Failure == "" && w.files.Backup(c.File) != nil {
+		for _, h := range w.restoreTargets(c) {
+			if err := w.refuseIfStalled(h); err != nil {
+				return err
+			}
+		}
+	}
 	w.given(c)
 	if r.Failure == "" {
 		r.Failure = w.restoreTo(c, f)
 	}
 	w.printUtility(from, c, c.Flags, r)
 	return nil
+}
+
+// restoreTargets returns the machines whose disks a restore writes to.
+func (w *cluster) restoreTargets(c script.SnapshotRestore) (list []sim.Host) {
+	for i := range w.members {
+		if h := sim.Member(i + 1); c.Whole() && i < w.cfg.Members || !c.Whole() && h.String() == c.Name {
+			list = append(list, h)
+		}
+	}
+	return list
 }
 
 // restoreTo makes the directories, and returns etcdutl's error.
@@ -51,6 +68,18 @@ func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding) string {
 			w.litter(h, c.Dir())
 		}
 		return from.Mismatch()
+	}
+	for _, at := range w.restoreTargets(c) {
+		dir := w.Directory(at)
+		if !c.Whole() {
+			dir = c.Dir()
+		}
+		if err := writeFailure(w.member(at), dir, "db"); err != "" {
+			if !c.Whole() {
+				w.litter(at, dir)
+			}
+			return err
+		}
 	}
 	db := from.Database
 	if c.Bump > 0 {

@@ -84,6 +84,8 @@ func (w *cluster) bootstrap(h sim.Host, m *etcd.Member) string {
 	c := w.machine(h).start
 	w.machine(h).start = script.Restart{}
 	switch {
+	case m.Directory().Empty() && m.Disk().Full:
+		return "panic: failed to open database: " + writeFailure(m, w.Directory(h), "db")
 	case !m.Directory().Empty() && c.Force:
 		m.Directory().ForceNewCluster(w.files.NewHistory())
 		w.observer.ClusterFounded(w.now, m.History())

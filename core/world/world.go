@@ -108,6 +108,7 @@ func (w *cluster) reconnect(h sim.Host, e *etcd.Event) {
 
 // start runs a member's process and its ticker, which begins at an instant of its own.
 func (w *cluster) start(h sim.Host) {
+	w.member(h).NameDirectory(w.Directory(h))
 	m := w.member(h)
 	w.memberOut.Reset()
 	m.Start(w.now, &w.memberOut)

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/cmd/etcdscope/cli"
-	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // The corpus has one directory for each commit whose programs made the files in it.
@@ -16,9 +15,9 @@ const (
 	baseline = "testdata/9bb85aa4/"
 )
 
-// sameModel reports whether the runs of the baseline must still replay exactly. Under a later model they must open,
-// and either replay exactly or be flagged.
-func sameModel() bool { return version.Model == firstModel }
+// mustReplay reports whether a run of the baseline must still replay exactly. A corrected run must open, and either
+// replay exactly or be flagged.
+func mustReplay(name string) bool { return correctedRuns[name] == "" }
 
 func read(t *testing.T, path string) string {
 	t.Helper()

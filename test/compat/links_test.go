@@ -56,7 +56,7 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			if exact == flagged || dir == baseline && sameModel() && !exact {
+			if exact == flagged || dir == baseline && mustReplay(l.name) && !exact {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}
 			// These two pick messages by number.

@@ -12,6 +12,8 @@ var correctedRuns = map[string]string{
 	"kube-namespace.etcd": "admission's fields of a pod have no manager; replace --raw does not validate strictly",
 	"kube-old-list.etcd":  "admission's fields of a pod have no manager",
 	"kube-too-large.etcd": "admission's fields of a pod have no manager",
+	"disks.etcd":          "a slow disk delays backend commits",
+	"two-snapshots.etcd":  "a slow disk delays a start and a received snapshot",
 }
 
 // TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the

@@ -44,7 +44,7 @@ func TestBaselineScriptsGiveTheSameHashes(t *testing.T) {
 		name := line[strings.LastIndex(line, " ")+1:]
 		code, stdout, stderr := runCLI("hash", baseline+"scripts/"+name)
 		got := strings.TrimSpace(strings.Replace(stdout, baseline+"scripts/", "", 1))
-		if code > 1 || sameModel() && (code != 0 || got != line) {
+		if code > 1 || mustReplay(name) && (code != 0 || got != line) {
 			t.Errorf("exit code %d: %s\ngot  %s\nwant %s", code, stderr, got, line)
 		}
 	}
@@ -55,7 +55,7 @@ func TestTracesImport(t *testing.T) {
 		code, stdout, stderr := runCLI("import", dir+"trace.jsonl")
 		exact := code == 0 && strings.Contains(stdout, "replays exactly")
 		explained := code == 1 && strings.Contains(stderr, "the model has changed since this trace was made")
-		if !exact && (!explained || dir == baseline && sameModel()) {
+		if !exact && (!explained || dir == baseline) {
 			t.Errorf("%s: exit code %d: %s%s", dir, code, stdout, stderr)
 		}
 	}

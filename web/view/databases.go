@@ -7,7 +7,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/mvcc"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -30,7 +29,7 @@ func Databases(run *run.Run, _ Lens) *wire.Databases {
 	if m, _ := storeOf(w, wire.Selection{}); m != nil {
 		for _, a := range m.Alarms() {
 			v.Alarms = append(v.Alarms,
-				fmt.Sprintf("%s of %s", alarmNames[a.Alarm], raft.ID(a.Member)))
+				fmt.Sprintf("%s of %s", alarmNames[a.Alarm], etcd.AlarmOwner(a)))
 		}
 	}
 	return v

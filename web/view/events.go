@@ -57,7 +57,7 @@ func ofDisk(r *journal.Record) bool {
 	}
 	switch r.Member.Kind {
 	case etcd.SyncStarted, etcd.SyncDone, etcd.DiskChanged, etcd.SnapshotSaved, etcd.CompactionDone, etcd.DefragStarted,
-		etcd.DefragDone, etcd.DirectoryChanged:
+		etcd.DefragDone, etcd.DefragFailed, etcd.DirectoryChanged:
 		return true
 	}
 	return false
@@ -252,7 +252,8 @@ func tone(r *journal.Record) wire.Tone {
 		return clientTone(r.Client)
 	case journal.AtMember:
 		switch r.Member.Kind {
-		case etcd.Crashed, etcd.NotStarted, etcd.HashesDiffer, etcd.Expired, etcd.AlarmRaised, etcd.LeaseExpired:
+		case etcd.Crashed, etcd.NotStarted, etcd.HashesDiffer, etcd.Expired, etcd.AlarmRaised, etcd.LeaseExpired,
+			etcd.DefragFailed:
 			return wire.Bad
 		case etcd.AlarmCleared:
 			return wire.Good
