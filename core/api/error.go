@@ -106,5 +106,8 @@ func CodeOf(text string) Code {
 			}
 		}
 	}
+	if IsSizeError(text) {
+		return ResourceExhausted
+	}
 	return Unknown
 }

@@ -26,20 +26,24 @@ var ErrWire = errors.New("api: the entry does not hold a proposal")
 // Encode lays a proposal out. The id is the one that its proposer waits for.
 func Encode(id uint64, c Call) []byte {
 	w := coder{out: make([]byte, 0, 64)}
-	row := RowOf(c)
+	w.proposal(id, c)
+	return append(make([]byte, 0, len(w.out)), w.out...) // logs keep it for long
+}
+
+func (c *coder) proposal(id uint64, call Call) {
+	row := RowOf(call)
 	if row.entry == 0 {
 		panic("api: this call is never proposed")
 	}
-	field, m := row.entry, row.form.message(c)
+	field, m := row.entry, row.form.message(call)
 	h := header{id}
 	if field > headerField { // fields stand in the order of their numbers
-		w.message(headerField, &h)
-		w.message(field, m)
+		c.message(headerField, &h)
+		c.message(field, m)
 	} else {
-		w.message(field, m)
-		w.message(headerField, &h)
+		c.message(field, m)
+		c.message(headerField, &h)
 	}
-	return append(make([]byte, 0, len(w.out)), w.out...) // logs keep it for long
 }
 
 // Decode reads what Encode wrote.
@@ -261,6 +265,9 @@ type coder struct {
 	out   []byte // writing
 	oneof bool   // write zero values, too
 
+	measuring bool // only the size matters: the bytes of texts are not written
+	skipped   int  // how many those are
+
 	reading bool
 	rest    []byte // what is not read yet of the message
 	field   int    // the field just read
@@ -315,6 +322,9 @@ func (c *coder) text(field int, v *string) {
 	case c.reading && c.field == field:
 		c.bad = c.bad || c.kind != pb.Bytes
 		*v = string(c.bytes)
+	case c.measuring && *v != "":
+		c.out = binary.AppendUvarint(pb.AppendKey(c.out, field, pb.Bytes), uint64(len(*v)))
+		c.skipped += len(*v)
 	case !c.reading && (*v != "" || c.oneof):
 		c.out = pb.AppendBytes(c.out, field, *v)
 	}
@@ -342,13 +352,13 @@ func (c *coder) message(field int, m message) {
 		return
 	}
 	c.out = pb.AppendKey(c.out, field, pb.Bytes)
-	at := len(c.out)
+	at, skipped := len(c.out), c.skipped
 	c.out = append(c.out, 0) // one byte for the length, unless it needs more
 	oneof := c.oneof
 	c.oneof = false
 	m.fields(c)
 	c.oneof = oneof
-	n := len(c.out) - at - 1
+	n := len(c.out) - at - 1 + c.skipped - skipped
 	if n < 1<<7 {
 		c.out[at] = byte(n)
 		return

@@ -75,6 +75,7 @@ type channel struct {
 	id      uint64
 	task    uint64 // the command that the process is; 0: a program that goes on, as a load
 	program Program
+	options Options
 	group   uint8      // of several that a program has
 	own     bool       // the process was given no endpoints but the client's
 	given   []Endpoint // that it was given, or the client's; replaced, never written in place
@@ -125,6 +126,7 @@ func (b *balancer) hash() uint64 {
 	for i := range b.channels {
 		x := &b.channels[i]
 		h = rng.Mix(h, x.id<<32^x.task<<8^uint64(x.program)<<4^uint64(x.turn))
+		h = x.options.fold(h)
 		if x.every != 0 {
 			h = rng.Mix(h, uint64(x.every)^uint64(x.syncs)<<16)
 		}

@@ -25,13 +25,13 @@ func (b *balancer) channel(now sim.Time, a *Ask, out *Output) *channel {
 	}
 	for i := range b.channels {
 		if h := &b.channels[i]; h.task == a.Task && h.program == a.Program && h.own == own && h.every == a.AutoSync &&
-			h.group == a.Group && !h.over && (own || slices.Equal(h.given, list)) {
+			h.group == a.Group && h.options == a.Options && !h.over && (own || slices.Equal(h.given, list)) {
 			return h
 		}
 	}
 	b.dialled++
 	h := channel{id: b.dialled, task: a.Task, program: a.Program, group: a.Group, own: own, given: list,
-		every: a.AutoSync}
+		every: a.AutoSync, options: a.Options}
 	if h.every != 0 {
 		h.syncs = now + h.every
 	}
@@ -98,7 +98,9 @@ func (c *Client) onConnected(now sim.Time, h *channel, k *conn, out *Output) {
 		out.Events = append(out.Events, Event{Kind: Reached, Endpoint: k.to.Host, Task: h.task})
 	}
 	k.state, k.failures, k.lost, k.read, k.seen, k.pinging = Ready, 0, false, now, now, false
-	k.looks = now + keepalives[h.program].time
+	if idle, _ := h.keepalive(); idle > 0 {
+		k.looks = now + idle
+	}
 	c.reshuffle(h)
 	id := h.id
 	for i := range c.open {

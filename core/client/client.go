@@ -21,9 +21,9 @@
 // The types are Client, Endpoint, Operation (one thing it was asked to do, from call to outcome), Watch, Task and
 // Output.
 //
-// Reading order: operation.go, output.go, client.go, balancer.go, channel.go, keepalive.go, auto_sync.go, cleanup.go,
-// watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go, mutex.go, election.go, perf.go,
-// words.go.
+// Reading order: operation.go, output.go, client.go, balancer.go, channel.go, options.go, keepalive.go, auto_sync.go,
+// cleanup.go, watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go, mutex.go, election.go,
+// perf.go, words.go.
 package client
 
 import (
@@ -130,6 +130,9 @@ func (c *Client) send(now sim.Time, op *Operation, out *Output) {
 	} else if k = h.pick(); k == nil {
 		return
 	}
+	if h.tooLargeToSend(now, op, out) {
+		return
+	}
 	op.conn, op.stream, op.Endpoint = k.id, k.id, k.to.Host
 	out.Send(orderRequests, sim.Send{To: k.to.Host, Conn: k.id, Incarnation: k.incarnation, Payload: op.Request})
 	c.used(now, h, k, out)
@@ -157,7 +160,7 @@ func (c *Client) onResponse(now sim.Time, resp *etcd.Response, out *Output) {
 		return
 	}
 	c.receivedOn(now, c.open[i].conn)
-	c.onAttempt(now, i, resp, out)
+	c.onAttempt(now, i, c.byID(c.open[i].channel).received(&c.open[i], resp), out)
 	c.settle(now, out)
 }
 
@@ -254,12 +257,14 @@ func (c *Client) Wake(now sim.Time, out *Output) {
 	c.settle(now, out)
 }
 
-// giveUp ends an operation that got no answer in time.
+// giveUp ends an operation that got no answer in time, or that has its error already because it is too large to send.
 func (c *Client) giveUp(i int, now sim.Time, out *Output) {
-	op := &c.open[i]
-	op.Err = api.ErrDeadline
+	op, why := &c.open[i], rule.None
+	if op.Err == "" {
+		op.Err, why = api.ErrDeadline, rule.ClientTimeout
+	}
 	op.abandon()
-	c.finish(i, now, rule.ClientTimeout, out)
+	c.finish(i, now, why, out)
 }
 
 // arm asks for a wake at the next deadline, if none is under way that comes sooner.

@@ -56,7 +56,8 @@ func (c *Client) wakeConn(now sim.Time, h *channel, k *conn, out *Output) {
 		c.dial(now, k, out)
 	case k.read > k.seen:
 		k.seen, k.pinging = k.read, false
-		k.looks = k.read + keepalives[h.program].time
+		idle, _ := h.keepalive()
+		k.looks = k.read + idle
 	case k.pinging && k.left <= 0:
 		c.breakConn(now, k.id, api.ErrKeepalive, out)
 	case c.streams(k.id) == 0:
@@ -68,12 +69,12 @@ func (c *Client) wakeConn(now sim.Time, h *channel, k *conn, out *Output) {
 
 // ping asks whether somebody is there, unless that has been asked, and looks again later.
 func (b *balancer) ping(now sim.Time, h *channel, k *conn, out *Output) {
-	alive := keepalives[h.program]
+	idle, timeout := h.keepalive()
 	if !k.pinging {
-		k.pinging, k.left = true, alive.timeout
+		k.pinging, k.left = true, timeout
 		out.signal(k, sim.Ping, b.Host)
 	}
-	sleep := min(alive.time, k.left)
+	sleep := min(idle, k.left)
 	k.left -= sleep
 	k.looks = now + sleep
 }
@@ -97,7 +98,7 @@ func (c *Client) streams(id uint64) (n int) {
 // used records that a call or a stream begins on a connection.
 func (b *balancer) used(now sim.Time, h *channel, k *conn, out *Output) {
 	b.last = k.to.Host
-	if k.looks == 0 {
+	if k.looks == 0 && h.options.KeepaliveTime >= 0 {
 		b.ping(now, h, k, out)
 	}
 }
@@ -111,13 +112,14 @@ func (b *balancer) receivedOn(now sim.Time, id uint64) {
 
 // Patience returns how long data on a connection may be unacknowledged until the operating system takes it for
 // broken: gRPC sets TCP_USER_TIMEOUT to the keepalive's timeout (http2_client.go, NewHTTP2Client). It is false if
-// there is no such connection any more.
+// there is no such connection any more, or keepalives are off.
 func (b *balancer) Patience(id uint64) (sim.Time, bool) {
 	h, k := b.conn(id)
-	if k == nil || k.state != Ready {
+	if k == nil || k.state != Ready || h.options.KeepaliveTime < 0 {
 		return 0, false
 	}
-	return keepalives[h.program].timeout, true
+	_, timeout := h.keepalive()
+	return timeout, true
 }
 
 // Leads returns the member that a connection leads to; 0: there is no such connection any more.

@@ -65,7 +65,7 @@ func (d recipe) onGrant(op *Operation) {
 
 func (d recipe) keepAlive(lease int64) {
 	d.Lease = lease
-	d.keep = keepAlive{on: true, began: d.now, stream: d.now, due: d.now, deadline: d.now + firstReply}
+	d.keep = keepAlive{on: true, began: d.now, stream: d.now, due: d.now, deadline: d.now + d.Options.firstKeepAlive()}
 	d.renew()
 	d.wakeAt(d.reapAt())
 }

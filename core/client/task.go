@@ -39,6 +39,7 @@ type Command struct {
 	Exec      bool  // Lock: a command is carried out while it has the lock
 	Compact   bool  // Perf: drop the history behind the load
 	Defrag    bool  // Perf: defragment the endpoints behind it
+	Options   Options
 }
 
 // Task is such a command with how far it is.
@@ -99,6 +100,7 @@ type Purpose struct {
 type Ask struct {
 	Purpose
 	Program    Program
+	Options    Options
 	Call       api.Call
 	Watch      *watch.Request // instead of Call
 	Watchers   int            // how many watchers it makes on one stream; 0: one
@@ -160,7 +162,7 @@ type step struct {
 
 // ask makes a call, or a watch. A task's own deadline goes with all its calls.
 func (d *step) ask(a Ask) {
-	a.Task = d.ID
+	a.Task, a.Options = d.ID, d.Options
 	if a.Endpoints == nil {
 		a.Endpoints = d.Endpoints
 	}

@@ -171,6 +171,10 @@ func (c *Client) openStream(now sim.Time, w *Watch, out *Output) {
 	if k == nil {
 		return
 	}
+	if err := h.watchSendError(&w.Request); err != "" && !w.Hidden() {
+		c.end(w, rule.None, err, out)
+		return
+	}
 	c.streamSeq++
 	stream := watch.StreamID(uint64(c.Host)<<32 | c.streamSeq)
 	req := w.Request
@@ -296,7 +300,11 @@ func (s *subscriptions) onStream(id watch.StreamID) *Watch {
 // take handles one message.
 func (c *Client) take(now sim.Time, w *Watch, d *etcd.ServerMessage, out *Output) {
 	m := d.Message
-	switch {
+	switch tooLarge := c.byID(w.channel).watchReceiveError(d); {
+	case tooLarge != "":
+		c.closeStream(w, out)
+		c.end(w, rule.None, tooLarge, out)
+		m = nil
 	case m != nil && w.nexts != nil:
 		c.takeMany(now, w, d, out)
 	case d.Closed && resumes(d.Err):

@@ -69,7 +69,7 @@ func (c *Console) Command(in In, g Given) (out Output, err error) {
 	case script.Health, script.KeepAlive, script.Lock, script.Elect:
 		f, _ := c.Takes(x)
 		task, _ := taskOf(x)
-		t.beginTask(t.begin(x, optionsOf(f)), g.Endpoints, task)
+		t.beginTask(t.begin(x, optionsOf(f)), f, g.Endpoints, task)
 	case script.Unwatch:
 		err = t.atWatches(x.ID, func(c *client.Client, now sim.Time, out *client.Output) { c.Unwatch(now, x.ID, out) })
 	case script.Progress:
@@ -111,7 +111,7 @@ func (t turn) call(c script.Call, g *Given) {
 	id := t.begin(c, o)
 	c.Call = g.Call
 	if task, ok := taskOf(c); ok {
-		t.beginTask(id, to, task)
+		t.beginTask(id, c.Flags, to, task)
 		return
 	}
 	if c.Timeout < 0 {
@@ -119,7 +119,7 @@ func (t turn) call(c script.Call, g *Given) {
 		return
 	}
 	a := client.Ask{Purpose: client.Purpose{Task: id}, Call: c.Call, Endpoints: to,
-		NoDeadline: api.RowOf(c.Call).NoDeadline && c.Timeout == 0}
+		Options: client.Options(c.Connection), NoDeadline: api.RowOf(c.Call).NoDeadline && c.Timeout == 0}
 	if c.Timeout != 0 {
 		a.Deadline = t.Now + c.Timeout
 	}
@@ -176,8 +176,8 @@ func taskOf(c script.Command) (client.Command, bool) {
 	return client.Command{}, false
 }
 
-func (t turn) beginTask(id uint64, to []client.Endpoint, task client.Command) {
-	task.Endpoints = to
+func (t turn) beginTask(id uint64, f script.Flags, to []client.Endpoint, task client.Command) {
+	task.Endpoints, task.Options = to, client.Options(f.Connection)
 	t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Begin(now, id, task, out) }))
 }
 
@@ -187,7 +187,7 @@ func (t turn) watch(c script.Watch, g *Given) error {
 		return errors.New("many watchers on one stream do not put pieces together: leave out --fragment or --watchers")
 	}
 	p := client.Purpose{Task: t.begin(c, optionsOf(c.Flags))}
-	t.ask(client.Ask{Purpose: p, Watchers: c.Watchers, Endpoints: g.Endpoints,
+	t.ask(client.Ask{Purpose: p, Watchers: c.Watchers, Endpoints: g.Endpoints, Options: client.Options(c.Connection),
 		Watch: &watch.Request{
 			Key: c.Key, End: c.End, Start: c.Rev, PrevKV: c.PrevKV, ProgressNotify: c.ProgressNotify,
 			NoPut: c.NoPut, NoDelete: c.NoDelete, Fragment: c.Fragment,

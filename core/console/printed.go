@@ -53,12 +53,27 @@ func (t turn) print(id uint64, p Printed) {
 	}
 	p.At, p.Seq, p.Client, p.ID = t.Now, t.Record, t.host(), id
 	p.Command, p.options = from.command, from.options
+	if p.failsToPrint() {
+		p.Done = true
+		t.unwatch(id)
+		t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Kill(now, id, out) }))
+	}
 	if p.Done {
 		t.remove(id)
 	}
 	if !t.toShell(&p) {
 		t.keep(p)
 	}
+}
+
+// failsToPrint reports whether a process that would keep running exits instead, because its output format does not
+// support what it has to print: a watch event, a keep-alive, or the key of a lock or an election.
+func (p *Printed) failsToPrint() bool {
+	if p.Done || p.options.Format != script.Table || p.event == nil && p.report == nil {
+		return false
+	}
+	_, _, exit := p.Text()
+	return exit == ctl.ExitBadFeature
 }
 
 func (c *Console) keep(p Printed) {

@@ -30,7 +30,7 @@ func (t turn) startWorkload(g *Given) error {
 		return err
 	}
 	if out.Begin != nil {
-		t.beginTask(t.begin(g.Command, optionsOf(f)), g.Endpoints, *out.Begin)
+		t.beginTask(t.begin(g.Command, optionsOf(f)), f, g.Endpoints, *out.Begin)
 	}
 	t.carryOut(&out)
 	return nil

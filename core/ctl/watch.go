@@ -27,6 +27,9 @@ type WatchAnswer struct {
 // PrintWatch prints what comes out of a watch. If that is its end, etcdctl ends (watch_command.go, printWatchCh).
 func PrintWatch(w WatchAnswer, o Options) (stdout, stderr string, exit int) {
 	p := &printer{Options: o}
+	if w.closed() {
+		w.Header = api.Header{}
+	}
 	if w.Canceled {
 		p.err.WriteString("watch was canceled (" + w.why() + ")\n")
 	}
@@ -58,6 +61,10 @@ func PrintWatch(w WatchAnswer, o Options) (stdout, stderr string, exit int) {
 	return p.done()
 }
 
+// closed reports whether the client made the answer itself, from the error that ended the watch. Such an answer has no
+// header and no list of events (client/v3 watch.go, closeSubstream).
+func (w WatchAnswer) closed() bool { return w.Canceled && w.CompactRevision == 0 && w.Reason != "" }
+
 // why returns the error of a watch that has ended (client/v3 watch.go, WatchResponse.Err).
 func (w WatchAnswer) why() string {
 	switch {
@@ -65,8 +72,8 @@ func (w WatchAnswer) why() string {
 		return api.ErrCompacted
 	case w.Reason == "":
 		return api.ErrFutureRev
-	case api.CodeOf(w.Reason) == api.Unknown:
-		return "rpc error: code = " + string(api.FailedPrecondition) + " desc = " + w.Reason
+	case api.IsSizeError(w.Reason):
+		return errorText(w.Reason)
 	}
 	return w.Reason
 }
@@ -96,9 +103,22 @@ func (p *printer) jsonWatch(w WatchAnswer) {
 	j.open('{')
 	j.headerFields(w.Header)
 	j.close('}')
+	if w.closed() {
+		j.field("Events", "null")
+	} else {
+		j.events(w.Events)
+	}
+	j.field("CompactRevision", text.Decimal(w.CompactRevision))
+	j.field("Canceled", boolean(w.Canceled))
+	j.field("Created", "false")
+	j.close('}')
+	p.line(string(j))
+}
+
+func (j *jsonText) events(list []Event) {
 	j.name("Events")
 	j.open('[')
-	for _, e := range w.Events {
+	for _, e := range list {
 		j.open('{')
 		if e.Deleted {
 			j.field("type", "1")
@@ -112,11 +132,6 @@ func (p *printer) jsonWatch(w WatchAnswer) {
 		j.close('}')
 	}
 	j.close(']')
-	j.field("CompactRevision", text.Decimal(w.CompactRevision))
-	j.field("Canceled", boolean(w.Canceled))
-	j.field("Created", "false")
-	j.close('}')
-	p.line(string(j))
 }
 
 // PrintLeaseGone prints how a lease keep-alive ends that nobody interrupts: the lease has expired or was revoked

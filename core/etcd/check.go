@@ -176,7 +176,7 @@ func overLimit(req *Request) bool {
 	if p, ok := req.Call.(api.Put); ok && len(p.Key)+len(p.Value)+rest < maxRequestBytes {
 		return false
 	}
-	return len(api.Encode(req.ID, req.Call))+api.Extra(req.Call) > maxRequestBytes
+	return api.EntrySize(req.ID, req.Call)+api.Extra(req.Call) > maxRequestBytes
 }
 
 // tooLarge reports whether a key or a value is larger than this cluster's limits. etcd has none but that on the

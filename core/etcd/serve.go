@@ -16,6 +16,10 @@ const (
 // serve carries out a client's request, or refuses it.
 func (p *process) serve(t *turn, req *Request, links *Links) {
 	p.server.requests.calls.countStart(api.MethodOf(req.Call))
+	if size, over := api.Exceeds(req.Call, api.ServerReceiveLimit); over {
+		p.server.requests.reject(t, req, api.ReceiveError(size, api.ServerReceiveLimit))
+		return
+	}
 	if p.loop.isLearner(t.self.id) && !api.ServedByLearner(req.Call) {
 		p.server.requests.reject(t, req, api.ErrForLearner)
 		return

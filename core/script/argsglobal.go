@@ -51,6 +51,7 @@ func (v *invocation) config() Flags {
 		v.notSimulated("--discovery-srv", "Name the members with --endpoints=n1:2379,n2:2379,n3:2379.")
 	}
 	v.endpoints(&f)
+	f.Connection = v.connection()
 	v.ignored()
 	return f
 }
@@ -116,8 +117,7 @@ func (v *invocation) ignored() {
 		switch name {
 		case "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify", "user", "password",
 			"insecure-discovery", "discovery-srv",
-			"discovery-srv-name", "debug", "dial-timeout", "keepalive-time", "keepalive-timeout", "max-request-bytes",
-			"max-recv-bytes":
+			"discovery-srv-name", "debug":
 			list = append(list, "--"+name)
 		}
 	}

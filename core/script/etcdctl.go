@@ -33,6 +33,7 @@ type Flags struct {
 	Client, Endpoint Name
 	Endpoints        Endpoints // as they are written, if they are several or not just a name
 	Timeout          sim.Time  // --command-timeout; 0: none is given, less: the command gives up at once
+	Connection       Connection
 }
 
 // Call is a command of etcdctl that makes one call: put, get, lease grant, member list … What the language cannot say
@@ -188,7 +189,7 @@ func (f Flags) String() string {
 	case f.Timeout < 0:
 		s += " --command-timeout 0s"
 	}
-	return s
+	return s + f.Connection.flags()
 }
 
 // line puts a line together. An argument that begins with a dash would be a flag: it and all behind it stand at the

@@ -25,10 +25,11 @@ type load struct {
 	prefix     string
 	to         []client.Endpoint // nil: the client's
 	noDeadline bool              // its calls have no deadline: those of check perf
-	count      int               // requests so far
-	under      int               // how many have no outcome, those included that go out at this instant
-	spare      bool              // the clock asked for one when all clients were busy: it goes out with the next answer
-	generation uint32            // counts commands: events of an earlier one are ignored
+	options    client.Options
+	count      int    // requests so far
+	under      int    // how many have no outcome, those included that go out at this instant
+	spare      bool   // the clock asked for one when all clients were busy: it goes out with the next answer
+	generation uint32 // counts commands: events of an earlier one are ignored
 }
 
 // loadPrefix is where the keys of a load stand.
@@ -106,7 +107,7 @@ func (l *load) due(in In, wake Wake, out *Output) {
 	}
 	l.count++
 	out.Ask = client.Ask{Call: l.next(in.Seed, in.Client), Endpoints: l.to, Load: l.generation, AutoSync: l.AutoSync,
-		NoDeadline: l.noDeadline}
+		NoDeadline: l.noDeadline, Options: l.options}
 }
 
 // Returned lets the next request of a load go out when one has its outcome, and counts that of a check.

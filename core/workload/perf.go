@@ -97,7 +97,8 @@ func (g *generator) perfBegins(in In, out *Output) {
 	for _, l := range perfLoads {
 		if l.name == p.command.Load {
 			p.Target = l.perSecond
-			g.set(in, load{prefix: p.command.Prefix, to: p.to, noDeadline: true, Load: script.Load{
+			options := client.Options(p.command.Connection)
+			g.set(in, load{prefix: p.command.Prefix, to: p.to, noDeadline: true, options: options, Load: script.Load{
 				PerSecond: l.perSecond, Clients: l.clients, KeySize: perfKey, ValSize: perfValue,
 				KeySpace: script.LoadKeySpaceMax, Client: p.command.Client,
 			}}, out)

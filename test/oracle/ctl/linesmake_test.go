@@ -59,7 +59,7 @@ var forms = [...]form{
 var globals = [...]string{"-w=format", "-w=format", "-w=format", "--write-out=format", "--hex", "--hex",
 	"--endpoints=endpoints", "--command-timeout=span",
 	"--dial-timeout=span", "--keepalive-time=span", "--keepalive-timeout=span", "--insecure-transport=true",
-	"--password=word",
+	"--password=word", "--max-request-bytes=bytes", "--max-request-bytes=bytes",
 	"--insecure-discovery", "--max-recv-bytes=million", "--help", "-h", "--cert=nothing", "--discovery-srv-name=word"}
 
 // good and bad are values of a kind.
@@ -76,7 +76,7 @@ var good = map[string][]string{
 		"https://a:1,http://b:2"},
 	"load": {"s", "medium"}, "format": {"json", "fields", "table", "simple", "protobuf", "json", "fields"},
 	"endpoints": {"ADDR", "http://ADDR", "ADDR,ADDR"}, "span": {"10s", "1m30s", "1.5h", "0s", "-3s"},
-	"million": {"1000000"},
+	"million": {"1000000"}, "bytes": {"1", "4", "9", "1000000", "2000000", "0", "-1"},
 	"nothing": {""}, "verb": {"get", "member", "lease grant", "", "mem li"}, "false": {"false", "0", "F"},
 	"true": {"true", "1"},
 }
