@@ -146,11 +146,14 @@ func warns(r script.Reading) bool {
 	return ok && len(c.Warnings()) > 0 || r.Refusal != nil && strings.Contains(r.Refusal.Stderr, "within next 2 seconds")
 }
 
+// exitNotSimulated is the exit code of the simulator's own refusals.
+const exitNotSimulated = 125
+
 // endlessLine reports whether a line would not end by itself, would break the one member, or asks for what we do not
 // have.
 func endlessLine(r script.Reading) bool {
 	if r.Refusal != nil {
-		return strings.Contains(r.Refusal.Stderr, "is not modelled here")
+		return r.Refusal.Exit == exitNotSimulated // the real make-mirror would dial its argument
 	}
 	if slices.ContainsFunc(r.Notes, func(n string) bool { return strings.Contains(n, "--debug") }) {
 		return true // it prints all that gRPC does
