@@ -16,9 +16,14 @@ func (s *Server) create(now sim.Time, c *call, out *Output) {
 		s.modify(now, c, updating, out)
 		return
 	}
+	s.findNamespace(now, c, out)
+}
+
+// findNamespace looks for the namespace of a new object in the cache, and then in etcd.
+func (s *Server) findNamespace(now sim.Time, c *call, out *Output) {
 	in := s.storages[kubeapi.Namespaces].cache.Objects().Get("", c.req.Namespace)
 	if c.req.Resource.Names().Cluster || in != nil {
-		s.put(now, c, in, out)
+		s.admitted(now, c, in, out)
 		return
 	}
 	s.call(c, stepNamespace, rangeOne(kubeapi.Namespaces.Key("", c.req.Namespace)), out)
@@ -33,8 +38,26 @@ func (s *Server) admit(now sim.Time, c *call, a *Answer, out *Output) {
 	case in == nil:
 		s.refuse(c, strategy.NotFound(kubeapi.Namespaces, c.req.Namespace), out)
 	default:
-		s.put(now, c, in, out)
+		s.admitted(now, c, in, out)
 	}
+}
+
+// admitted goes on with a create, or with an update or a patch that creates, once its namespace is known.
+func (s *Server) admitted(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
+	switch {
+	case c.req.Verb == kubeapi.Create:
+		s.put(now, c, in, out)
+	case in.Deleting:
+		s.refuse(c, terminating(c.req.Resource, c.req.Name, in), out)
+	default:
+		c.write.admitted = true
+		s.attempt(now, c, out)
+	}
+}
+
+func terminating(r kubeapi.Resource, name string, namespace *kubeapi.Object) *kubeapi.Status {
+	return strategy.Forbidden(r, name,
+		"unable to create new content in namespace "+namespace.Name+" because it is being terminated")
 }
 
 func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
@@ -51,8 +74,10 @@ func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 	}
 	if in != nil && in.Deleting {
 		meta := v.Get("metadata")
-		status = strategy.Forbidden(c.req.Resource, cmp.Or(meta.Get("name").Text, meta.Get("generateName").Text),
-			"unable to create new content in namespace "+in.Name+" because it is being terminated")
+		status = terminating(c.req.Resource, cmp.Or(meta.Get("name").Text, meta.Get("generateName").Text), in)
+	}
+	if version := v.Get("metadata", "resourceVersion").Text; status == nil && version != "" && version != "0" {
+		status = strategy.Internal("resourceVersion should not be set on objects to be created")
 	}
 	if status != nil {
 		s.refuse(c, status, out)

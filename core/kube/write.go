@@ -51,6 +51,8 @@ type write struct {
 	out     strategy.Step   // of a deletion that marks: what follows
 	marked  *kubeapi.Object // what it has marked
 	only    string          // a deletion holds for this version only
+
+	admitted bool // an update that creates has found its namespace
 }
 
 // phase is what a write is at.
@@ -102,6 +104,10 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 	w := &c.write
 	if w.state == nil && (w.phase != updating || !c.makes()) {
 		s.missing(now, c, out)
+		return
+	}
+	if w.state == nil && !w.admitted && !c.req.Resource.Names().Cluster {
+		s.findNamespace(now, c, out)
 		return
 	}
 	v := c.holds()
@@ -232,6 +238,9 @@ func (c *call) wanted() (json.Value, *kubeapi.Status) {
 	if c.req.Verb != kubeapi.Patch {
 		return body, nil
 	}
+	if status := checkPatchShape(c.req.PatchType, body); status != nil {
+		return body, status
+	}
 	old := json.Object(nil)
 	if o := c.write.state; o != nil {
 		if c.req.Sub == subScale {
@@ -256,13 +265,24 @@ func (c *call) wanted() (json.Value, *kubeapi.Status) {
 	return strategy.Strategic(old, body), nil
 }
 
+// checkPatchShape requires a JSON patch to be a list, and any other patch to be an object.
+func checkPatchShape(how kubeapi.PatchType, patch json.Value) *kubeapi.Status {
+	switch mismatch := "json: cannot unmarshal " + gojson.KindName(patch) + " into Go value of type "; {
+	case how == kubeapi.JSONPatch && patch.Kind != json.IsArray:
+		return strategy.BadRequest("error decoding patch: " + mismatch + "[]handlers.jsonPatchOp")
+	case how != kubeapi.JSONPatch && patch.Kind != json.IsObject:
+		return strategy.BadRequest(mismatch + "map[string]interface {}")
+	}
+	return nil
+}
+
 // malformed is the status of a request whose body is not JSON.
 func (c *call) malformed(err error) *kubeapi.Status {
 	why := syntaxError(c.req.Body, err)
 	switch {
 	case c.req.Verb != kubeapi.Patch:
 		return strategy.BadRequest("couldn't get version/kind; json parse error: " + why)
-	case c.req.PatchType == kubeapi.StrategicPatch:
+	case c.req.PatchType != kubeapi.JSONPatch:
 		return strategy.BadRequest("invalid JSON patch")
 	}
 	return strategy.BadRequest("error decoding patch: " + why)

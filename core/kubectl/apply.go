@@ -56,7 +56,25 @@ func (p *Process) apply() {
 	if server {
 		do = applyThere
 	}
-	p.each(wrongFirst(items), do, func(p *Process) { p.finish() })
+	p.each(wrongFirst(items), do, printApplied)
+}
+
+// printApplied ends kubectl apply. With -o it prints all objects together, and as a list if there are several.
+func printApplied(p *Process) {
+	if len(p.errs) > 0 || len(p.reported) == 0 {
+		p.finish()
+		return
+	}
+	items := json.Array(p.reported...).Sorted()
+	v := json.Object([]string{"kind", "apiVersion", "metadata", "items"}, json.String("List"), json.String("v1"),
+		json.Object(nil), items)
+	if len(items.List) == 1 {
+		v = items.List[0]
+	}
+	if text, ok := p.format(v); ok {
+		p.print(text)
+		p.finish()
+	}
 }
 
 // wrongFirst puts what is no object to the front: apply reads all of its text before it begins.

@@ -27,7 +27,11 @@ func (p *Process) describe() {
 		case alone && len(items) == 0 && len(p.line.Args) == 2 && hasReason(p.errs[0], kubeapi.NotFound):
 			describeLike(p, list[0])
 		case len(items) == 0 && len(p.errs) == 0:
-			p.complain("No resources found in " + p.namespace + " namespace.\n")
+			if p.line.Bool("all-namespaces") {
+				p.complain("No resources found\n")
+			} else {
+				p.complain("No resources found in " + p.namespace + " namespace.\n")
+			}
 			p.finish()
 		default:
 			describeAll(p, items, "", p.line.Bool("show-events") && (p.line.Changed("show-events") ||

@@ -129,6 +129,12 @@ func (p *Process) validates() string {
 	}
 }
 
+// ignoresUnknownFields reports whether the API server is asked not to warn about unknown fields.
+func (p *Process) ignoresUnknownFields() bool {
+	_, query, _ := strings.Cut(p.line.Text("raw"), "?")
+	return p.validates() == "ignore" || slices.Contains(queryValues(query, "fieldValidation"), "Ignore")
+}
+
 // withFlags returns a request with the options that the line sets for all of its requests.
 func (p *Process) withFlags(r kubeapi.Request) kubeapi.Request {
 	r.Strict = p.validates() == "strict"

@@ -23,7 +23,7 @@ func (p *Process) get() {
 			"resource (e.g. kubectl explain pods).")
 		return
 	case p.line.Bool("show-labels") && output != "" && output != "wide":
-		p.fail("--show-labels option cannot be used with " + output + " printer")
+		p.fail("--show-labels option cannot be used with " + p.line.Text("output") + " printer")
 		return
 	case p.line.Bool("output-watch-events") && !watch:
 		p.fail("--output-watch-events option can only be used with --watch or --watch-only")

@@ -98,7 +98,8 @@ func documents(text string) (list []document) {
 		}
 	}
 	rest := strings.TrimLeft(text[r.Pos:], " \n")
-	for part := range strings.SplitSeq(separated(rest), "\x00") {
+	parts, separatorErr := splitDocuments(rest)
+	for _, part := range parts {
 		v, err := yaml.Parse(part)
 		switch {
 		case err != nil && strings.HasPrefix(rest, "{"):
@@ -110,20 +111,25 @@ func documents(text string) (list []document) {
 			list = append(list, document{object: v})
 		}
 	}
+	if separatorErr != nil {
+		list = append(list, document{wrong: separatorErr})
+	}
 	return list
 }
 
-// separated replaces the lines between documents by a byte that is in no text.
-func separated(text string) string {
-	var b strings.Builder
+// splitDocuments cuts YAML at its separators. After an invalid one it returns the documents that were complete.
+func splitDocuments(text string) (parts []string, err error) {
+	start, end := 0, 0
 	for line := range strings.Lines(text) {
-		after, ok := strings.CutPrefix(line, "---")
-		if after = strings.TrimSpace(after); ok && (after == "" || after[0] == '#') {
-			line = "\x00"
+		if after, ok := strings.CutPrefix(line, "---"); ok {
+			if after = strings.TrimSpace(after); after != "" && after[0] != '#' {
+				return parts, textError("invalid Yaml document separator: " + after)
+			}
+			parts, start = append(parts, text[start:end]), end+len(line)
 		}
-		b.WriteString(line)
+		end += len(line)
 	}
-	return b.String()
+	return append(parts, text[start:]), nil
 }
 
 // jsonError returns the error for text that begins with a brace and is neither JSON nor YAML.

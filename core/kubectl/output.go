@@ -17,7 +17,10 @@ func (p *Process) output() (format, argument string) {
 	if format == "" && template != "" {
 		format = "go-template"
 	}
-	return strings.ToLower(format), cmp.Or(template, argument)
+	if argument == "" {
+		format = strings.ToLower(format)
+	}
+	return format, cmp.Or(template, argument)
 }
 
 // printsTable reports whether kubectl get prints its default table.
@@ -70,7 +73,10 @@ func (p *Process) format(v json.Value) (text string, ok bool) {
 	case "yaml":
 		text = yaml.Format(v)
 	case "json":
-		text = unhtml(v.Sorted().Indent("    ")) + "\n"
+		if v.Get("kind").Text != "List" { // a list has its fields in the order in which kubectl prints them
+			v = v.Sorted()
+		}
+		text = unhtml(v.Indent("    ")) + "\n"
 	case "name":
 		text = names(v)
 	case "custom-columns":
@@ -131,6 +137,12 @@ func (p *Process) report(t target, o json.Value, done string) (ok bool) {
 	case "name":
 		p.print(t.label() + "\n")
 	default:
+		if p.reported = append(slices.Clip(p.reported), o); p.line.Name == "apply" {
+			return true // see printApplied
+		}
+		if format == "yaml" && len(p.reported) > 1 {
+			p.print("---\n")
+		}
 		text, ok := p.format(o)
 		p.print(text)
 		return ok

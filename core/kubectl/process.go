@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
+	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -21,14 +22,15 @@ type Process struct {
 
 	controlPlane ControlPlane
 
-	now    sim.Time
-	next   step // what is done with what comes; nil: the process has ended
-	inputs uint64
-	out    *Output // of the input that is being handled
-	errs   []error // what has gone wrong while others went on
-	table  table   // of a watch
-	warned int     // how many warnings the API server has sent
-	ended  bool
+	now      sim.Time
+	next     step // what is done with what comes; nil: the process has ended
+	inputs   uint64
+	out      *Output      // of the input that is being handled
+	errs     []error      // what has gone wrong while others went on
+	table    table        // of a watch
+	reported []json.Value // the objects that the command has printed, or that apply will print as a list
+	warned   int          // how many warnings the API server has sent
+	ended    bool
 }
 
 // Output is what an input leads to.
@@ -178,14 +180,33 @@ func (p *Process) complain(s string) { p.out.Stderr += s }
 
 // ask sends a request. What comes back is an answer, or why there is none.
 func (p *Process) ask(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
-	if r.Resource != kubeapi.NoResource && r.Name == "" && r.Verb != kubeapi.List && r.Verb != kubeapi.Create {
-		then(p, nil, errNoName)
+	if err := checkNames(&r); err != nil {
+		then(p, nil, err)
 		return
 	}
 	p.send(p.withFlags(r), then)
 }
 
 const errNoName = textError("resource name may not be empty")
+
+// checkNames returns an error if a request's name or namespace cannot be a segment of its path.
+func checkNames(r *kubeapi.Request) error {
+	if r.Resource == kubeapi.NoResource {
+		return nil
+	}
+	if r.Name == "" && r.Verb != kubeapi.List && r.Verb != kubeapi.Create {
+		return errNoName
+	}
+	for _, segment := range [...][2]string{{"namespace", r.Namespace}, {"resource name", r.Name}} {
+		prefix := "invalid " + segment[0] + " " + strconv.Quote(segment[1]) + ": [may not "
+		if name := segment[1]; name == "." || name == ".." {
+			return textError(prefix + "be '" + name + "']")
+		} else if i := strings.IndexAny(name, "/%"); i >= 0 {
+			return textError(prefix + "contain '" + name[i:i+1] + "']")
+		}
+	}
+	return nil
+}
 
 // send is ask for a request that the flags of the line do not shape.
 func (p *Process) send(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
@@ -218,7 +239,7 @@ func (p *Process) send(r kubeapi.Request, then func(p *Process, r *kubeapi.Respo
 // warn prints the API server's warnings.
 func (p *Process) warn(warnings []string) {
 	for _, text := range warnings {
-		if p.validates() != "ignore" || !strings.HasPrefix(text, "unknown field") {
+		if !p.ignoresUnknownFields() || !strings.HasPrefix(text, "unknown field") {
 			p.warned++
 			p.complain("Warning: " + text + "\n")
 		}

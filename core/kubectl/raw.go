@@ -23,7 +23,7 @@ func (p *Process) raw() {
 		return
 	}
 	if r.Verb == kubeapi.Watch {
-		p.out.Request = &r
+		p.openWatch(r)
 		p.next = func(p *Process, e event) { rawEvents(p, r.Resource, e) }
 		return
 	}
@@ -110,6 +110,14 @@ func (p *Process) rawRequest(address, query string) (r kubeapi.Request, err erro
 
 // readRawBody makes standard input the body of a request.
 func (p *Process) readRawBody(r *kubeapi.Request) error {
+	_, query, _ := strings.Cut(p.line.Text("raw"), "?")
+	for _, how := range queryValues(query, "fieldValidation") {
+		if !slices.Contains([]string{"", "Ignore", "Strict", "Warn"}, how) {
+			kind := map[kubeapi.Verb]string{kubeapi.Create: "CreateOptions", kubeapi.Update: "UpdateOptions"}[r.Verb]
+			return errorFor(strategy.Invalid(kubeapi.NoResource, kind, "", "fieldValidation: Unsupported value: "+
+				strconv.Quote(how)+`: supported values: "", "Ignore", "Strict", "Warn"`))
+		}
+	}
 	r.Body = p.stdin
 	if r.Sub != "" {
 		return nil
@@ -154,6 +162,7 @@ func rawEvents(p *Process, r kubeapi.Resource, e event) {
 		p.finish(&statusError{status: e.response.Status, message: e.response.Status.Message})
 		return
 	case e.woken:
+		p.fail("context deadline exceeded (Client.Timeout or context cancellation while reading body)")
 		return
 	case e.frame == nil && e.failure == nil:
 		p.finish(errorOf(e.response))

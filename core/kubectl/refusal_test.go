@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kube/strategy"
+	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 func wantRefusal(t *testing.T, x trial, what string) {
@@ -95,5 +96,13 @@ func TestManifestWithoutNameSelectsNothing(t *testing.T) {
 		if !strings.Contains(got.stderr, string(errNoName)) || got.requests != "[]" {
 			t.Errorf("%s: got %+v", line, got)
 		}
+	}
+}
+
+// The real error's first words vary from run to run, so this is not in the recordings.
+func TestRequestTimeoutEndsRawWatch(t *testing.T) {
+	got := try(t, trial{"get --raw /api/v1/secrets?watch=1 --request-timeout=3s", ""})
+	if got.exit != 1 || got.took != 3*sim.Second || !strings.Contains(got.stderr, "Client.Timeout") {
+		t.Errorf("got %+v", got)
 	}
 }

@@ -20,6 +20,8 @@ func (p *Process) run() {
 	switch {
 	case len(p.line.Args) == 0:
 		p.fail("NAME is required for run")
+	case !isImageName(p.line.Text("image")):
+		p.fail("invalid image name " + strconv.Quote(p.line.Text("image")) + ": invalid reference format")
 	case err != nil:
 		p.fail("--port must be a number")
 	case !slices.Contains([]string{"Always", "OnFailure", "Never"}, p.line.Text("restart")):
@@ -32,6 +34,14 @@ func (p *Process) run() {
 			return newPod(p, o, containerOf(p.line.Args[0], p.line.Text("image"), port))
 		})(p)
 	}
+}
+
+// isImageName reports whether the last part of an image's name, before its tag or digest, is valid.
+func isImageName(image string) bool {
+	name, _, _ := strings.Cut(image, "@")
+	name, _, _ = strings.Cut(name[strings.LastIndexByte(name, '/')+1:], ":")
+	return name != "" && !strings.Contains(image, " ") &&
+		strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789._-") == ""
 }
 
 func newPod(p *Process, o, container json.Value) (json.Value, error) {

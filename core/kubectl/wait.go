@@ -145,17 +145,25 @@ func (w *waiter) untilCreated(p *Process) {
 	})
 }
 
-func (w *waiter) visit(p *Process) {
-	p.fetch(w.targets, func(p *Process, found []found) {
-		items := allOf(found)
-		if slices.ContainsFunc(w.conditions, func(c waitCondition) bool { return c.deleted }) {
-			p.dropNotFound()
-		} else if len(items) == 0 && len(p.errs) == 0 {
-			p.fail("no matching resources found")
-			return
+func (w *waiter) visit(p *Process) { w.visitFrom(p, w.targets, false) }
+
+// visitFrom waits for the objects of one target after the other. seen is whether there has been an object yet.
+func (w *waiter) visitFrom(p *Process, targets []target, seen bool) {
+	forDeletion := slices.ContainsFunc(w.conditions, func(c waitCondition) bool { return c.deleted })
+	if len(targets) == 0 {
+		if !seen && !forDeletion && len(p.errs) == 0 {
+			p.addError(errors.New("no matching resources found"))
 		}
+		p.finish()
+		return
+	}
+	p.fetch(targets[:1], func(p *Process, found []found) {
+		if forDeletion {
+			p.dropNotFound()
+		}
+		items := allOf(found)
 		p.each(items, func(p *Process, i item, then func(p *Process, err error)) { w.meet(p, i, w.conditions, then) },
-			func(p *Process) { p.finish() })
+			func(p *Process) { w.visitFrom(p, targets[1:], seen || len(items) > 0) })
 	})
 }
 

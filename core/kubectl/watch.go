@@ -16,6 +16,12 @@ func (p *Process) watch(list []target) {
 			p.finish()
 			return
 		}
+		if len(all) > 1 {
+			if begin(p, found{target: all[0].target, items: allOf(all)}) {
+				p.fail("you may only watch a single resource or type of resource at a time")
+			}
+			return
+		}
 		f := all[0]
 		if slices.ContainsFunc(f.items, func(i item) bool { return p.isMirror(i.target) }) {
 			p.refuse("watching etcd's static pods", "To see their state now, run the same command without --watch.")
@@ -53,8 +59,15 @@ func begin(p *Process, f found) (ok bool) {
 
 // stream opens the watch and prints its events, but the first if that is to be left out.
 func stream(p *Process, r kubeapi.Request, silent bool) {
-	p.out.Request = &r
+	p.openWatch(r)
 	p.next = func(p *Process, e event) { events(p, r.Resource, silent, e) }
+}
+
+// openWatch sends a watch request. The process is woken when --request-timeout ends it.
+func (p *Process) openWatch(r kubeapi.Request) {
+	if p.out.Request = &r; p.timeout > 0 {
+		p.out.Wake = p.now + p.timeout
+	}
 }
 
 func events(p *Process, r kubeapi.Resource, silent bool, e event) {
@@ -62,7 +75,7 @@ func events(p *Process, r kubeapi.Resource, silent bool, e event) {
 	case e.response != nil && e.response.Status != nil && e.response.Code != 0:
 		p.finish(&statusError{status: e.response.Status, message: e.response.Status.Message})
 		return
-	case e.frame == nil: // it broke: kubectl prints nothing
+	case e.frame == nil: // it broke or timed out: kubectl prints nothing
 		p.finish()
 		return
 	}

@@ -16,6 +16,12 @@ func TypeName(v json.Value) string {
 		json.IsString: "string", json.IsArray: "[]interface {}", json.IsObject: "map[string]interface {}"}[v.Kind]
 }
 
+// KindName returns what encoding/json's errors call a value.
+func KindName(v json.Value) string {
+	return [...]string{json.IsNull: "null", json.IsFalse: "bool", json.IsTrue: "bool", json.IsNumber: "number",
+		json.IsString: "string", json.IsArray: "array", json.IsObject: "object"}[v.Kind]
+}
+
 // Print writes a value as fmt's %v writes the decoded value, if its fields are sorted.
 func Print(v json.Value) string {
 	parts := make([]string, len(v.List))

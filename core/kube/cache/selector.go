@@ -142,16 +142,18 @@ func field(o *kubeapi.Object, path string) string {
 		}
 	}
 	v, _ := json.Parse(o.Text) // it was JSON when the object was read
+	if path == "spec.hostNetwork" {
+		return strconv.FormatBool(v.Get("spec", "hostNetwork").Kind == json.IsTrue)
+	}
 	return v.Get(strings.Split(path, ".")...).Text
 }
 
 // selectable has the fields that objects of a resource are found by, beside name and namespace.
 var selectable = [...][]string{
 	kubeapi.Pods: {nodeName, "spec.restartPolicy", "spec.schedulerName", "spec.serviceAccountName", "status.phase",
-		"status.podIP"},
-	kubeapi.Secrets:     {"type"},
-	kubeapi.ReplicaSets: {"status.replicas"},
-	kubeapi.Namespaces:  {"status.phase"},
+		"status.podIP", "status.podIPs", "spec.hostNetwork", "status.nominatedNodeName"},
+	kubeapi.Secrets:    {"type"},
+	kubeapi.Namespaces: {"status.phase"},
 }
 
 func parseFields(r kubeapi.Resource, text string) ([]requirement, error) {

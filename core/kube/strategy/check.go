@@ -78,29 +78,53 @@ func checkPodSpec(spec json.Value, path string) causes {
 		all = append(all, required(path+".containers"))
 	}
 	var names []string
-	for i, c := range containers.List {
-		at, name := path+".containers["+strconv.Itoa(i)+"]", c.Get("name")
-		switch {
-		case name.Text == "":
-			all = append(all, required(at+".name"))
-		case slices.Contains(names, name.Text):
-			all = append(all, at+".name: Duplicate value: "+name.Compact())
-		default:
-			for _, why := range wrongLabel(name.Text) {
-				all = append(all, invalid(at+".name", name, why))
-			}
+	for _, field := range [...]string{"containers", "initContainers"} {
+		for i, c := range spec.Get(field).List {
+			all = append(all, checkContainer(c, spec, names, path+"."+field+"["+strconv.Itoa(i)+"]")...)
+			names = append(names, c.Get("name").Text)
 		}
-		names = append(names, name.Text)
-		if c.Get("image").Text == "" {
-			all = append(all, required(at+".image"))
-		}
-		all = append(all, checkResources(c.Get("resources"), at+".resources")...)
 	}
 	if policy := spec.Get("restartPolicy"); !slices.Contains([]string{"Always", "OnFailure", "Never"}, policy.Text) {
 		all = append(all, path+".restartPolicy: Unsupported value: "+policy.Compact()+
 			`: supported values: "Always", "Never", "OnFailure"`)
 	}
 	return all
+}
+
+// checkContainer checks one container of a spec. taken are the names of those before it.
+func checkContainer(c, spec json.Value, taken []string, at string) (all causes) {
+	switch name := c.Get("name"); {
+	case name.Text == "":
+		all = append(all, required(at+".name"))
+	case slices.Contains(taken, name.Text):
+		all = append(all, at+".name: Duplicate value: "+name.Compact())
+	default:
+		for _, why := range wrongLabel(name.Text) {
+			all = append(all, invalid(at+".name", name, why))
+		}
+	}
+	if c.Get("image").Text == "" {
+		all = append(all, required(at+".image"))
+	}
+	for i, port := range c.Get("ports").List {
+		switch n, path := port.Get("containerPort"), at+".ports["+strconv.Itoa(i)+"].containerPort"; {
+		case whole(n) == 0:
+			all = append(all, required(path))
+		case whole(n) < 0 || whole(n) > 65535:
+			all = append(all, invalid(path, n, "must be between 1 and 65535, inclusive"))
+		}
+	}
+	for i, mount := range c.Get("volumeMounts").List {
+		name := mount.Get("name")
+		if !slices.ContainsFunc(spec.Get("volumes").List, func(v json.Value) bool { return v.Get("name").Equal(name) }) {
+			all = append(all, at+".volumeMounts["+strconv.Itoa(i)+"].name: Not found: "+strconv.Quote(name.Text))
+		}
+	}
+	if policy := c.Get("imagePullPolicy"); !slices.Contains([]string{"Always", "IfNotPresent", "Never"}, policy.Text) {
+		all = append(all, at+".imagePullPolicy: Unsupported value: "+policy.Compact()+
+			`: supported values: "Always", "IfNotPresent", "Never"`)
+	}
+	return append(all, checkResources(c.Get("resources"), at+".resources")...)
 }
 
 // fixedPod lets an update of a pod change its images, and little else.
@@ -156,6 +180,13 @@ func checkSecret(v json.Value) causes {
 	}
 	if size > dataMost {
 		all = append(all, "data: Too long: may not be more than "+strconv.Itoa(dataMost)+" bytes")
+	}
+	requiredKeys := map[string][]string{"kubernetes.io/tls": {"tls.crt", "tls.key"},
+		"kubernetes.io/dockerconfigjson": {".dockerconfigjson"}, "kubernetes.io/ssh-auth": {"ssh-privatekey"}}
+	for _, key := range requiredKeys[v.Get("type").Text] {
+		if !data.Has(key) {
+			all = append(all, required("data["+key+"]"))
+		}
 	}
 	return all
 }

@@ -108,6 +108,9 @@ func Operations(v, patch json.Value) (json.Value, string) {
 	for _, op := range patch.List {
 		path := pointer(op.Get("path").Text)
 		at, found := find(v, path)
+		if text := op.Get("path").Text; text != "" && text[0] != '/' {
+			return v, op.Get("op").Text + " operation does not apply: doc is missing path: \"" + text + "\": missing value"
+		}
 		ok := true
 		switch name := op.Get("op").Text; name {
 		case "add":
