@@ -62,6 +62,8 @@ func TestEtcdPodsWithAPIServer(t *testing.T) {
 		{nil, "etcdctl get /registry/pods/ --prefix --keys-only | grep -c etcd-n || true", "0\n"},
 		{nil, "kubectl delete pods -n kube-system --all", refused},
 		{nil, "kubectl label pod -n kube-system dns etcd-n1 a=b", refused},
+		{nil, "kubectl label ns,pods -n kube-system --all a=b", refused},
+		{nil, "kubectl get ns -l a=b -o name", ""},
 		{nil, "kubectl get pods -n kube-system -w", "…watching etcd's static pods is not simulated"},
 		{nil, "kubectl get pod -n kube-system dns -o jsonpath={.metadata.labels}; echo", `{"run":"dns"}` + "\n"},
 		{nil, "kubectl delete pods -A --all -o name", "pod/dns\n"},

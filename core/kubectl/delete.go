@@ -37,10 +37,7 @@ func (p *Process) delete() {
 	all := p.line.Bool("all")
 	selected := all || p.line.Text("selector") != "" || p.line.Text("field-selector") != ""
 	begin := func(p *Process, items []item) {
-		switch err := p.checkMirrors(items); {
-		case err != nil:
-			p.finish(err)
-			return
+		switch {
 		case all && p.line.Text("selector") != "":
 			p.fail("cannot set --all and --selector at the same time")
 			return

@@ -68,6 +68,17 @@ func (p *Process) checkMirrors(items []item) error {
 	return nil
 }
 
+// checkMirrorTarget is checkMirrors for all that a target selects.
+func (p *Process) checkMirrorTarget(t target) error {
+	r := t.request(kubeapi.List)
+	r.Labels, r.Fields = p.line.Text("selector"), p.line.Text("field-selector")
+	var items []item
+	for _, pod := range p.mirrors(&r) {
+		items = append(items, itemOf(pod))
+	}
+	return p.checkMirrors(items)
+}
+
 // readsOnly reports whether the command never changes an object.
 func (p *Process) readsOnly() bool {
 	return slices.Contains([]string{"get", "describe", "wait", "rollout status"}, p.line.Name) || p.dry() ||

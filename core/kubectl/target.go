@@ -43,7 +43,7 @@ func (p *Process) targets(c choice) (list []target, alone bool, err error) {
 		list, alone, err = p.targetsOfArgs(c)
 	}
 	for _, t := range list {
-		err = cmp.Or(err, checkSubresource(t.resource, p.line.Text("subresource")), p.checkMirrors([]item{{target: t}}))
+		err = cmp.Or(err, checkSubresource(t.resource, p.line.Text("subresource")), p.checkMirrorTarget(t))
 	}
 	return list, alone, err
 }

@@ -155,10 +155,6 @@ func (p *Process) visit(list []target, do func(p *Process, i item, then func(p *
 		return
 	}
 	p.fetch(list[:1], func(p *Process, all []found) {
-		if err := p.checkMirrors(allOf(all)); err != nil {
-			p.finish(err)
-			return
-		}
 		p.each(allOf(all), do, func(p *Process) { p.visit(list[1:], do, then) })
 	})
 }
