@@ -49,7 +49,8 @@ func TestEtcdPodsWithoutAPIServer(t *testing.T) {
 		{nil, "kubectl get pods -n kube-system --field-selector=spec.nodeName=n2 -o name", "pod/etcd-n2\n"},
 		{nil, "kubectl get pod -n kube-system etcd-n9", `…pods "etcd-n9" not found`},
 		{[]string{"crash n2"}, etcdReadiness, "True False True\n"},
-		{[]string{"split n1 | n3"}, "kubectl get pods -n kube-system", "err: Error from server: etcdserver: request timed out\nexit 1\n"},
+		{[]string{"split n1,n2 | n3"}, "kubectl get pods -n kube-system",
+			"err: Error from server: etcdserver: request timed out\nexit 1\n"},
 	})
 }
 
@@ -69,7 +70,8 @@ func TestEtcdPodsWithAPIServer(t *testing.T) {
 		{nil, "kubectl delete pods -A --all -o name", "pod/dns\n"},
 		{[]string{"crash n3"}, "kubectl wait -n kube-system pod/etcd-n3 --for=condition=Ready --timeout=2s",
 			"…timed out waiting for the condition on pods/etcd-n3"},
-		{[]string{"restart n3"}, "kubectl wait -n kube-system pods -l component=etcd --for=condition=Ready -o name", etcdPods},
+		{[]string{"restart n3"}, "kubectl wait -n kube-system pods -l component=etcd --for=condition=Ready -o name",
+			etcdPods},
 		{[]string{"crash n2", "crash n3"}, "kubectl get pods -n kube-system --request-timeout=2s", "…exit 1"},
 	})
 }
@@ -105,7 +107,7 @@ func TestWaitingForControllers(t *testing.T) {
 		{nil, "kubectl wait cm/late --for=create & sleep 1; kubectl create cm late >/dev/null; wait",
 			"configmap/late condition met\n"},
 		// The wait outlasts a restart of the API server.
-		{[]string{"shell 'kubectl wait cm/late --for=jsonpath={.data.a}=b --timeout=5m && etcdctl put waited yes'"}, "true", ""},
+		{[]string{"shell 'kubectl wait cm/late --for=jsonpath={.data.a}=b --timeout=5m'"}, "true", ""},
 		{[]string{"crash a1"}, "true", ""},
 		{[]string{"restart a1"}, `kubectl patch cm late -p '{"data":{"a":"b"}}'`, "…configmap/late condition met"},
 	})

@@ -58,7 +58,8 @@ func asksOtherwise(command string) bool {
 		"patch -f - -p", "scale -f -",
 		// Ours rejects the path without sending it.
 		"create --raw /api/v1/namespaces/default/configmaps/one", "replace --raw /api/v1/namespaces/default/configmaps -f",
-		"--raw /api/v1/configmaps/one", "limit=many", "fieldValidation=strict", "delete --raw /api/v1/namespaces/default/configmaps/two",
+		"--raw /api/v1/configmaps/one", "limit=many", "fieldValidation=strict",
+		"delete --raw /api/v1/namespaces/default/configmaps/two",
 		// Ours keeps the timeout to itself.
 		"-w --request-timeout",
 		// The recording has lost the token.
