@@ -1,6 +1,9 @@
 package check
 
-import "github.com/etcdscope/etcdscope/core/rule"
+import (
+	"github.com/etcdscope/etcdscope/core/internal/filler"
+	"github.com/etcdscope/etcdscope/core/rule"
+)
 
 // Answers are held to the history. The history is one line of revisions, every answer names its place on it, and
 // Linearizable holds those places to the times of the calls: so what is left to judge is whether each answer fits the
@@ -262,12 +265,7 @@ func (c *Condition) holds(kv *Change) bool {
 	case LeaseID:
 		sign = order(kv.Lease, c.Number)
 	case Value:
-		switch {
-		case kv.Value < c.Value:
-			sign = -1
-		case kv.Value > c.Value:
-			sign = 1
-		}
+		sign = filler.Compare(kv.Value, c.Value)
 	}
 	return (sign == c.Want) != c.Not
 }

@@ -214,7 +214,9 @@ func (s *search) ordered(p *segment) bool {
 
 func hashOf(at any) uint64 {
 	st := at.(state)
-	return rng.Mix(rng.Mix(rng.Name(st.value), uint64(st.mod)), uint64(st.floor))
+	const enough = 64 // A value can have megabytes, and states with equal hashes are still compared.
+	end := st.value[max(len(st.value)-enough, 0):]
+	return rng.Mix(rng.Mix(rng.Name(end), uint64(st.mod)), uint64(st.floor))
 }
 
 // drawnFor is how long Draw looks for an order, in nanoseconds. This is for a person who waits, and no verdict.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -66,7 +67,7 @@ func (t turn) nextExec(id uint64) {
 		t.replace(now)
 		t.execute(&now, append(slices.Clone(now.environ),
 			"ETCD_WATCH_REVISION="+strconv.FormatInt(e.Header.Revision, 10), "ETCD_WATCH_EVENT_TYPE="+strconv.Quote(kind),
-			"ETCD_WATCH_KEY="+strconv.Quote(c.KV.Key), "ETCD_WATCH_VALUE="+strconv.Quote(c.KV.Value)))
+			"ETCD_WATCH_KEY="+strconv.Quote(c.KV.Key), "ETCD_WATCH_VALUE="+strconv.Quote(filler.Expand(c.KV.Value))))
 		return
 	}
 }

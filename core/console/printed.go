@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/watch"
 )
 
 // Printed is something that a process or a shell has printed. It is kept as it came and becomes text when somebody
@@ -67,13 +68,15 @@ func (t turn) print(id uint64, p Printed) {
 }
 
 // failsToPrint reports whether a process that would keep running exits instead, because its output format does not
-// support what it has to print: a watch event, a keep-alive, or the key of a lock or an election.
+// support what it has to print: a watch event, a keep-alive, or the key of a lock or an election. A watch
+// also exits at a response that is too large to print.
 func (p *Printed) failsToPrint() bool {
-	if p.Done || p.options.Format != script.Table || p.event == nil && p.report == nil {
+	large := p.event != nil && p.event.Message != nil && ctl.TooLargeToPrint(p.event.Message.Size(watch.Header{}))
+	if p.Done || !large && (p.options.Format != script.Table || p.event == nil && p.report == nil) {
 		return false
 	}
 	_, _, exit := p.Text()
-	return exit == ctl.ExitBadFeature
+	return exit != ctl.ExitSuccess
 }
 
 func (c *Console) keep(p Printed) {

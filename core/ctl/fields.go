@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/text"
 )
@@ -104,7 +105,7 @@ func (p *printer) fieldsKV(prefix string, kv mvcc.KeyValue) {
 	p.field(prefix+"CreateRevision", text.Decimal(kv.CreateRevision))
 	p.field(prefix+"ModRevision", text.Decimal(kv.ModRevision))
 	p.field(prefix+"Version", text.Decimal(kv.Version))
-	p.field(prefix+"Value", strconv.Quote(kv.Value))
+	p.field(prefix+"Value", strconv.Quote(filler.Expand(kv.Value)))
 	p.field(prefix+"Lease", p.lease(kv.Lease))
 }
 

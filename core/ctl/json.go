@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/text"
 )
@@ -204,7 +205,7 @@ func (j *jsonText) kv(kv mvcc.KeyValue) {
 	j.int("create_revision", kv.CreateRevision)
 	j.int("mod_revision", kv.ModRevision)
 	j.int("version", kv.Version)
-	j.bytes("value", kv.Value)
+	j.bytes("value", filler.Expand(kv.Value))
 	j.int("lease", kv.Lease)
 	j.close('}')
 }

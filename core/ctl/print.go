@@ -37,6 +37,9 @@ func Print(call api.Call, reply api.Reply, o Options) (stdout, stderr string, ex
 	if r, ok := call.(api.Range); ok && !p.fits(r) {
 		return p.done()
 	}
+	if p.refusesVolume(replyVolume(reply.Body), "The request succeeded; ask for less with --limit or --keys-only.") {
+		return p.done()
+	}
 	switch o.Format {
 	case script.Simple:
 		p.simple(call, reply)

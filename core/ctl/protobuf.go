@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/pb"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -53,7 +54,7 @@ func keyMessage(kv mvcc.KeyValue) (m message) {
 	m.int(2, kv.CreateRevision)
 	m.int(3, kv.ModRevision)
 	m.int(4, kv.Version)
-	m.string(5, kv.Value)
+	m.string(5, filler.Expand(kv.Value))
 	m.int(6, kv.Lease)
 	return m
 }

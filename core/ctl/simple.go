@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -66,7 +67,7 @@ func (p *printer) simpleKeys(reply api.Reply) {
 
 // simpleKV prints a key-value on two lines (util.go, printKV).
 func (p *printer) simpleKV(kv mvcc.KeyValue) {
-	key, value := kv.Key, kv.Value
+	key, value := kv.Key, filler.Expand(kv.Value)
 	if p.Hex {
 		key, value = hexBytes(key), hexBytes(value)
 	}

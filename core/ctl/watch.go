@@ -27,6 +27,9 @@ type WatchAnswer struct {
 // PrintWatch prints what comes out of a watch. If that is its end, etcdctl ends (watch_command.go, printWatchCh).
 func PrintWatch(w WatchAnswer, o Options) (stdout, stderr string, exit int) {
 	p := &printer{Options: o}
+	if p.refusesVolume(eventVolume(w.Events), "Watch fewer keys, or start from a later --rev.") {
+		return p.done()
+	}
 	if w.closed() {
 		w.Header = api.Header{}
 	}

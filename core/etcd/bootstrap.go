@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -140,7 +141,8 @@ func (d *Database) Altered() *Database {
 	c.Store = d.Store.Clone()
 	for kv := range c.Store.All("\x00", "\x00", 0) {
 		if n := len(kv.Value); n > 0 {
-			c.Store.Alter(kv.Key, kv.Value[:n-1]+string(kv.Value[n-1]^1))
+			value := filler.Expand(kv.Value)
+			c.Store.Alter(kv.Key, value[:n-1]+string(value[n-1]^1))
 			break
 		}
 	}

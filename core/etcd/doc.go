@@ -29,5 +29,5 @@
 // leases.go, compaction.go, alarm.go, corrupt.go, maintenance.go, stream.go, signal.go, diskjob.go;
 // counters.go, histogram.go,
 // rpc.go, rtt.go, stats.go, exposition.go, exposition_net.go (what the process counts about itself); share.go,
-// twins.go (what a run needs of its members).
+// twins.go, largevalue.go (what a run needs of its members).
 package etcd

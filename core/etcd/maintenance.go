@@ -100,7 +100,7 @@ func (p *process) serveDefrag(t *turn, req *Request) {
 		return
 	}
 	p.applier.defrag.req, p.disk.defragFrom = req, t.now
-	copying := sim.Time(p.applier.store.SizeInUse()/defragPerByte)
+	copying := sim.Time(p.applier.store.SizeInUse() / defragPerByte)
 	started := Event{Kind: DefragStarted, Count: int(p.applier.store.Size()), Request: req.ID}
 	if t.storage.disk.Delays() {
 		fsyncs := defragSyncs + p.applier.store.Rows()/defragBatchRows*commitSyncs

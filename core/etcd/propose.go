@@ -50,7 +50,7 @@ func hand(t *turn, req *Request) error {
 		_ = t.loop.node.ProposeConfChange(t.applier.cluster.confChange(t.now, req))
 		return nil
 	}
-	return t.loop.node.ProposeWith(api.Extra(req.Call), api.Encode(req.ID, req.Call))
+	return t.loop.node.ProposeWith(encodeEntry(req))
 }
 
 // proposePending hands on the writes that waited for a leader, once there is one.

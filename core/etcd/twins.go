@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
 )
@@ -11,6 +12,7 @@ import (
 type Twins struct {
 	stores mvcc.Twins
 	calls  [callsMost]decoded // by index of the entry
+	values filler.Pool
 }
 
 // callsMost is how many entries a member may lag behind others and still find what they have decoded.
@@ -41,16 +43,15 @@ func (t *Twins) ofStores() *mvcc.Twins {
 
 // decode returns what an entry with data asks for.
 func (t *Twins) decode(e *raft.Entry) (id uint64, call api.Call, err error) {
-	var own decoded
-	at := &own
-	if t != nil {
-		at = &t.calls[e.Index%callsMost]
+	if t == nil {
+		return decodeEntry(e, new(filler.Pool))
 	}
+	at := &t.calls[e.Index%callsMost]
 	if at.data != &e.Data[0] {
-		if id, call, err = api.Decode(e.Data); err != nil {
+		if id, call, err = decodeEntry(e, &t.values); err != nil {
 			return 0, nil, err
 		}
-		*at = decoded{&e.Data[0], id, api.WithExtra(call, int(e.Extra))}
+		*at = decoded{&e.Data[0], id, call}
 	}
 	return at.id, at.call, nil
 }

@@ -2,9 +2,9 @@ package etcd
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 )
@@ -156,7 +156,7 @@ func compare(c *api.Compare, kv *mvcc.KeyValue) bool {
 	order := 0
 	switch c.Target {
 	case api.CompareValue:
-		order = strings.Compare(kv.Value, c.Value)
+		order = filler.Compare(kv.Value, c.Value)
 	case api.CompareCreate:
 		order = cmp.Compare(kv.CreateRevision, c.Number)
 	case api.CompareMod:

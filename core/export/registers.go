@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 )
 
@@ -180,9 +181,9 @@ func (w *write) text() string {
 	case w.deletes:
 		return ":deleted-" + strconv.Itoa(w.number)
 	case w.number > 1:
-		return "[" + quoted(w.value) + " " + strconv.Itoa(w.number) + "]"
+		return "[" + quoted(filler.Expand(w.value)) + " " + strconv.Itoa(w.number) + "]"
 	}
-	return quoted(w.value)
+	return quoted(filler.Expand(w.value))
 }
 
 // putOf returns the put that wrote a version.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -130,7 +131,7 @@ func ofStore(s *mvcc.Store, f script.Fact) (string, bool) {
 	if f.Name != "value" || err != nil || len(res.KVs) == 0 {
 		return "", false
 	}
-	return res.KVs[0].Value, true
+	return filler.Expand(res.KVs[0].Value), true
 }
 
 func ofMember(m *etcd.Member, f script.Fact) (string, bool) {

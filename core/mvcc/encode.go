@@ -3,6 +3,7 @@ package mvcc
 import (
 	"encoding/binary"
 
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/pb"
 )
 
@@ -34,8 +35,16 @@ func (c *change) encode(b []byte) []byte {
 	b = appendNumber(b, fieldCreateRevision, c.kv.CreateRevision)
 	b = appendNumber(b, fieldModRevision, c.kv.ModRevision)
 	b = appendNumber(b, fieldVersion, c.kv.Version)
-	b = appendString(b, fieldValue, c.kv.Value)
+	b = appendValue(b, c.kv.Value)
 	return appendNumber(b, fieldLease, c.kv.Lease)
+}
+
+// appendValue appends the field of a value, expanding a stand-in in place.
+func appendValue(b []byte, v string) []byte {
+	if v == "" {
+		return b
+	}
+	return filler.Append(binary.AppendUvarint(pb.AppendKey(b, fieldValue, pb.Bytes), uint64(len(v))), v)
 }
 
 // appendNumber appends a field that is a number; zero is left out.

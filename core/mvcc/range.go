@@ -6,6 +6,8 @@ import (
 	"iter"
 	"sort"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 )
 
 // FromKey as the end of a range means: all keys from the first one on. With itself as the first key: every key.
@@ -213,7 +215,7 @@ func (t SortTarget) compare(a, b *KeyValue) int {
 	case SortByMod:
 		return cmp.Compare(a.ModRevision, b.ModRevision)
 	case SortByValue:
-		return strings.Compare(a.Value, b.Value)
+		return filler.Compare(a.Value, b.Value)
 	default:
 		return strings.Compare(a.Key, b.Key)
 	}

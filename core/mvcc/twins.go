@@ -1,13 +1,40 @@
 package mvcc
 
-import "github.com/etcdscope/etcdscope/core/chunk"
+import (
+	"github.com/etcdscope/etcdscope/core/chunk"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
+)
 
 // Twins lets the stores of one cluster share the changes that all of them hold: its members apply the same ones, one
 // soon after the other. Each change that a store makes is looked for among the newest that others have made, and if it
 // is there, that one is taken. It only saves memory.
 //
 // It belongs to one run of stores that go on side by side: a clone has none until it is given one (Store.Share).
-type Twins struct{ newest [twinsMost]*change }
+type Twins struct {
+	newest [twinsMost]*change
+	folded [foldedMost]folded
+}
+
+// folded is a digest before and after a change with a large value, which is costly to fold.
+type folded struct {
+	change        *change
+	before, after uint64
+}
+
+// foldedMost is how far a store may lag behind others and still find their digests.
+const foldedMost = 1 << 6
+
+// fold continues a digest with a change. For a large value it reuses another store's result.
+func (t *Twins) fold(h uint64, c *change) uint64 {
+	if t == nil || len(c.kv.Value) < filler.MinSize {
+		return fold(h, c)
+	}
+	at := &t.folded[uint32(c.pos)%foldedMost]
+	if at.change != c || at.before != h {
+		*at = folded{c, h, fold(h, c)}
+	}
+	return at.after
+}
 
 // twinsMost is how far a store may lag behind others and still find their changes.
 const twinsMost = 1 << 10

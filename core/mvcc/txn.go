@@ -1,6 +1,9 @@
 package mvcc
 
-import "github.com/etcdscope/etcdscope/core/rng"
+import (
+	"github.com/etcdscope/etcdscope/core/internal/filler"
+	"github.com/etcdscope/etcdscope/core/rng"
+)
 
 // WriteTxn is a transaction that changes the store. All its changes get the same main revision, the one after the
 // store's, and become the store's revision together at End; a transaction that changed nothing leaves the revision as
@@ -106,7 +109,7 @@ func (t *WriteTxn) record(kv KeyValue, size int, prev *change) int32 {
 	t.s.rows.history.Append(c)
 	t.s.file.put(c.rowBytes())
 	t.subs++
-	t.s.digest = fold(t.s.digest, c)
+	t.s.digest = t.s.twins.fold(t.s.digest, c)
 	return c.pos
 }
 
@@ -149,15 +152,27 @@ func fold(h uint64, c *change) uint64 {
 	h = rng.Mix(h, uint64(c.kv.ModRevision))
 	h = rng.Mix(h, uint64(c.sub))
 	h = foldString(h, c.kv.Key)
-	h = foldString(h, c.kv.Value)
+	h = foldValue(h, c.kv.Value)
 	h = rng.Mix(h, uint64(c.kv.Version))
 	return rng.Mix(h, uint64(c.kv.Lease))
 }
 
 // foldString continues a digest with a string, eight bytes at a time: values may be large, and every member folds each.
 // The length comes first, so that no two sequences of strings look the same.
-func foldString(h uint64, s string) uint64 {
-	h = rng.Mix(h, uint64(len(s)))
+func foldString(h uint64, s string) uint64 { return foldBytes(rng.Mix(h, uint64(len(s))), s) }
+
+// foldValue is foldString of filler.Expand(v), without making that string.
+func foldValue(h uint64, v string) uint64 {
+	const eightZeros = 0x3030303030303030
+	h = rng.Mix(h, uint64(len(v)))
+	zeros, rest := filler.Split(v)
+	for ; zeros >= 8; zeros -= 8 {
+		h = rng.Mix(h, eightZeros)
+	}
+	return foldBytes(h, "0000000"[:zeros]+rest)
+}
+
+func foldBytes(h uint64, s string) uint64 {
 	for ; len(s) >= 8; s = s[8:] {
 		h = rng.Mix(h, uint64(s[0])|uint64(s[1])<<8|uint64(s[2])<<16|uint64(s[3])<<24|
 			uint64(s[4])<<32|uint64(s[5])<<40|uint64(s[6])<<48|uint64(s[7])<<56)

@@ -48,7 +48,7 @@ var settings = [...]Setting{
 		Text: "database size limit (--quota-backend-bytes)"},
 	// From what an hour of a small cluster at rest takes to what WebAssembly can address, less some room for garbage.
 	{Key: "memory", Kind: Size, Default: "1GiB", Least: 64 << 20, Most: 3 << 30,
-		Text:  "how much browser memory the run may use",
+		Text:  "how much memory the run may use",
 		Local: true},
 	{Key: "auto-compaction", Kind: Words, Default: "off",
 		Text: "compaction schedule: off, article, periodic:1h or revision:1000"},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -26,6 +27,7 @@ type load struct {
 	to         []client.Endpoint // nil: the client's
 	noDeadline bool              // its calls have no deadline: those of check perf
 	options    client.Options
+	values     filler.Pool
 	count      int    // requests so far
 	under      int    // how many have no outcome, those included that go out at this instant
 	spare      bool   // the clock asked for one when all clients were busy: it goes out with the next answer
@@ -134,6 +136,7 @@ func (l *load) returned(in In, generation uint32, out *Output) {
 // Clone returns an independent copy.
 func (g *generator) Clone() Actor {
 	c := *g
+	c.load.values = filler.Pool{} // A pool is not safe to share.
 	return &c
 }
 
@@ -151,7 +154,15 @@ func (l *load) next(seed uint64, h sim.Host) api.Call {
 	if l.Reads > 0 && chance.At(int64(4*l.count), 100) < l.Reads {
 		return api.Range{Key: key, Serializable: l.Serial}
 	}
-	return api.Put{Key: key, Value: pad("", strconv.Itoa(l.count), l.ValSize)}
+	return api.Put{Key: key, Value: l.value()}
+}
+
+// value returns the number of the request, padded with zeros. A large one is a stand-in (see package filler).
+func (l *load) value() string {
+	if l.ValSize < filler.MinSize {
+		return pad("", strconv.Itoa(l.count), l.ValSize)
+	}
+	return l.values.Value(filler.Recipe{Fill: '0', Size: l.ValSize, Number: uint64(l.count)})
 }
 
 // warm chooses a key: in nine of ten cases one of the hot ones, which come first.

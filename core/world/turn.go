@@ -121,7 +121,7 @@ func (w *World) carry(h sim.Host, a client.Ask) {
 	} else {
 		w.requests++
 		a.After = w.observer.History().Len()
-		req := &etcd.Request{ID: w.requests, Client: h, Call: a.Call, Load: a.Load}
+		req := &etcd.Request{ID: w.requests, Client: h, Call: w.twins.ShareValue(a.Call), Load: a.Load}
 		w.client(h).Call(w.now, req, a, &w.clientOut)
 	}
 	w.carryOutClient(h)

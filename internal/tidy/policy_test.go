@@ -20,7 +20,7 @@ const policy = `
 # The ground: rules, random streams, shared lists, protobuf, numbers as text. They know nothing of each other's users.
 core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/internal/logline < core/kube, core/workload
-core/internal/unsupported < core/...
+core/internal/unsupported, core/internal/filler < core/...
 core/internal/jq, core/internal/awk, core/internal/posixre < core/shell
 core/internal/posixre < core/internal/awk
 internal/textfile < core/script, core/export, web/page, internal/lessons, cmd/etcdscope/...
@@ -175,6 +175,8 @@ web/wire, web/link, web/engine, web/page < wasm
 web/wire, web/link, web/site             < wasm/edge
 core/...                                 < internal/runner, internal/swarm, internal/kubetest, internal/scripted
 core/...                                 < internal/lessons, internal/manual
+core/config                              < internal/budget
+internal/budget                          < internal/runner, cmd/etcdscope/cli
 internal/runner                          < internal/swarm, internal/runner/document
 core/script, github.com/cockroachdb/datadriven < internal/runner/document
 cmd/etcdscope/...                        < cmd/etcdscope/...

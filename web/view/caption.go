@@ -443,7 +443,7 @@ func names(w *world.World, h sim.Host, from, to raft.Index) bool {
 		if !ok || e.Type != raft.EntryNormal {
 			return false
 		}
-		_, c, err := api.Decode(e.Data)
+		_, c, err := decodeEntry(&e)
 		if _, publish := c.(api.Publish); err != nil || !publish {
 			return false
 		}

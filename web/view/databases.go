@@ -3,7 +3,6 @@ package view
 import (
 	"fmt"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/mvcc"
@@ -142,7 +141,7 @@ func applied(c *wire.Why, run *run.Run, m *etcd.Member, h sim.Host, rev int64) {
 	addFact(c, "entry", "%d", first.Member.Index)
 	addFact(c, "applied at "+h.String(), "%s", text.Clock(first.At))
 	if e, ok := entryAt(m, first.Member.Index); ok {
-		if id, call, err := api.Decode(e.Data); err == nil {
+		if id, call, err := decodeEntry(&e); err == nil {
 			addFact(c, "request", "%d: %s", id, etcd.CallText(call))
 		}
 	}

@@ -18,7 +18,7 @@ func entryWords(e *raft.Entry) (does, brief string) {
 	if len(e.Data) == 0 {
 		return "is empty: a leader begins its term with it", "a term begins"
 	}
-	_, call, err := api.Decode(e.Data)
+	_, call, err := decodeEntry(e)
 	if err != nil {
 		return "cannot be read", "unreadable"
 	}

@@ -181,7 +181,7 @@ func entryText(e *raft.Entry) string {
 	case len(e.Data) == 0:
 		return fmt.Sprintf("term %d begins", e.Term)
 	}
-	_, c, err := api.Decode(e.Data)
+	_, c, err := decodeEntry(e)
 	if err != nil {
 		return "unreadable"
 	}

@@ -522,7 +522,7 @@ func whyKey(w *world.World, key string) *wire.Why {
 			addFact(c, name, "no such key at revision %d", m.Store().Revision())
 			continue
 		}
-		addFact(c, name, "%s · version %d, created at %d, modified at %d", kv.Value, kv.Version, kv.CreateRevision,
+		addFact(c, name, "%s · version %d, created at %d, modified at %d", legible(kv.Value), kv.Version, kv.CreateRevision,
 			kv.ModRevision)
 	}
 	if m, _ := storeOf(w, wire.Selection{}); m != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/runner"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -50,11 +51,10 @@ func exportRun(args []string, s Streams) int {
 		fmt.Fprintf(s.Err, "etcdscope: there is no format %q; etcdscope export -h lists them\n", *as)
 		return usage
 	}
-	r, fine := begin(rest[0], runner.Options{}, s)
-	if !fine {
-		return usage
+	result, code := runFile(rest[0], runner.Options{}, s)
+	if result == nil {
+		return code
 	}
-	result := r.Run()
 	run := export.Of(result.World)
 	if run.From, err = sim.ParseTime(*from); err == nil && *to != "" {
 		run.To, err = sim.ParseTime(*to)
@@ -63,7 +63,8 @@ func exportRun(args []string, s Streams) int {
 		err = fmt.Errorf("the script's run has no span from %v to %v: it ends at %v", run.From, run.To, result.World.Now())
 	}
 	if err == nil {
-		err = write(s.Out, run)
+		result.World = nil // The export replays the run, and needs the memory.
+		err = replayWithin(run, func() error { return write(s.Out, run) })
 	}
 	if err != nil {
 		fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
@@ -143,7 +144,11 @@ func importTrace(args []string, s Streams) int {
 		defer file.Close()
 		in = file
 	}
-	w, err := export.Import(in)
+	var w *world.World
+	err = withinMaxBudget(func() (err error) {
+		w, err = export.Import(in)
+		return err
+	})
 	if wrong := (*export.LineError)(nil); errors.As(err, &wrong) {
 		fmt.Fprintf(s.Err, "%s:%d: %s\n", rest[0], wrong.Line, wrong.Text)
 		return bad

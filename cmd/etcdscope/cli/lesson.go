@@ -17,7 +17,11 @@ func lessonCheck(args []string, s Streams) int {
 	code := ok
 	for _, path := range args[1:] {
 		l := lessons.Read(path)
-		r := l.Check()
+		var r lessons.Result
+		if err := withinMaxBudget(func() error { r = l.Check(); return nil }); err != nil {
+			fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", path, err)
+			return bad
+		}
 		list, results = append(list, l), append(results, r)
 		if l.Golf != nil {
 			fmt.Fprintf(s.Out, "%s: faults of its solution: %d\n", path, l.Best())

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/internal/budget"
 	"github.com/etcdscope/etcdscope/internal/runner"
 )
 
@@ -28,13 +29,13 @@ func runScript(args []string, s Streams) int {
 	if *asJSON {
 		o.Out = nil
 	}
-	r, fine := begin(rest[0], o, s)
-	if !fine {
-		return usage
+	result, code := runFile(rest[0], o, s)
+	if result == nil {
+		return code
 	}
-	result := r.Run()
 	if *asJSON {
-		if err := export.Trace(s.Out, export.Of(result.World)); err != nil {
+		run := export.Of(result.World)
+		if err := replayWithin(run, func() error { return export.Trace(s.Out, run) }); err != nil {
 			fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
 			return bad
 		}
@@ -49,6 +50,33 @@ func runScript(args []string, s Streams) int {
 		fmt.Fprint(s.Out, text)
 	}
 	return verdict(rest[0], result, s)
+}
+
+// runFile runs a script within its memory budget. If the script cannot start or finish, it prints why and returns no
+// result and the exit code.
+func runFile(file string, o runner.Options, s Streams) (*runner.Result, int) {
+	o.Meter = budget.Process{}
+	r, fine := begin(file, o, s)
+	if !fine {
+		return nil, usage
+	}
+	result := r.Run()
+	if result.Stopped != nil {
+		verdict(file, result, s)
+		fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", file, result.Stopped)
+		return nil, bad
+	}
+	return result, ok
+}
+
+// replayWithin does work that replays a run, within the run's memory budget.
+func replayWithin(run *export.Run, work func() error) error {
+	return budget.New(budget.Process{}, run.Config.MemoryBudget()).Watch(work)
+}
+
+// withinMaxBudget does work that has no memory setting of its own, within the largest budget.
+func withinMaxBudget(work func() error) error {
+	return budget.New(budget.Process{}, budget.Max).Watch(work)
 }
 
 // verdict prints the failures at the end, where a person finds them, and returns the exit code.
@@ -73,11 +101,10 @@ func hash(args []string, s Streams) int {
 	if err != nil {
 		return usage
 	}
-	r, fine := begin(rest[0], runner.Options{}, s)
-	if !fine {
-		return usage
+	result, code := runFile(rest[0], runner.Options{}, s)
+	if result == nil {
+		return code
 	}
-	result := r.Run()
 	fmt.Fprintf(s.Out, "journal %s  state %s  %s\n", export.Hash(result.World.Journal().Hash()),
 		export.Hash(result.World.Hash()), rest[0])
 	return verdict(rest[0], result, s)
