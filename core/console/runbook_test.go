@@ -85,6 +85,16 @@ func TestEveryWayToReachEtcdctl(t *testing.T) {
 	}
 }
 
+func TestASemicolonEndsAKubectlLineInAScript(t *testing.T) {
+	list, err := shell.Script("kubectl get pods; # list them")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c, is := list[0].(script.Do).Command.(script.Shell); !is {
+		t.Errorf("got %v", c)
+	}
+}
+
 func TestAContainerBelongsToOneMember(t *testing.T) {
 	const ids = "etcdctl member list -w json | jq '.members | sort_by(.name)[].ID'"
 	w := ready(t)

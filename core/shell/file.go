@@ -136,6 +136,9 @@ func bare(p *Program) bool {
 		argv = append(argv, text)
 	}
 	first := argv[0]
+	if first == "kubectl" && strings.Contains(p.text, p.items[0].text+";") { // the language would keep the semicolon
+		return false
+	}
 	return find(argv, false).container == nil && base(first) != "etcdctl" && base(first) != "etcdutl" &&
 		first != "timeout" && (script.ToolOf([]string{first}) != "" || script.IsCommand(first))
 }
