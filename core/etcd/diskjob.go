@@ -188,7 +188,7 @@ func (p *process) continueJob(t *turn) {
 // unlock goes on with everything that waited for the database. Whatever finds it locked again keeps waiting.
 func (p *process) unlock(t *turn) {
 	waited := p.applier.defrag
-	p.applier.defrag = defragment{}
+	p.applier.defrag.waiting, p.applier.defrag.apply = nil, false
 	resumeApply := func() {
 		if waited.apply && !p.ended {
 			p.applyHead(t)

@@ -133,6 +133,7 @@ func (p *process) failDefrag(t *turn, req *Request) {
 // defragmented ends it: the file is as long as what is in it, and what has waited goes on.
 func (p *process) defragmented(t *turn) {
 	req := p.applier.defrag.req
+	p.applier.defrag.req = nil
 	if t.storage.disk.Full {
 		p.failDefrag(t, req)
 	} else {
