@@ -54,6 +54,8 @@ var notHashed = map[string]string{
 	"net.ports.shared": "follows from cfg", "net.ports.behind[]": "by what it says",
 	"console.workloads[][].APIServer":        "by its own digest",
 	"console.workloads[][].perf.Perf.Errors": "by text and number",
+	"console.workloads[][].load.values":      "where memory is shared",
+	"console.workloads[][].load.options":     "follow from perf.command",
 	"console.workloads[][].perf.to":          "follows from its command",
 	"console.workloads[][].perf.command":     "its task has it by its text",
 	"console.shells.vars[]":                  "by names and values", "console.shells.jobs[].command": "by its text",
