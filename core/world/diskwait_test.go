@@ -123,12 +123,6 @@ func TestDiskFaultsReachTheDatabase(t *testing.T) {
 			run 2s
 			expect n1.up == false
 			run until n1.up within 30s`,
-		"a first start fails on a full disk": oneMember + `crash n1
-			disk n1 full
-			restart n1 --data-dir empty
-			run 1s
-			disk n1 ok
-			expect n1.up == false`,
 		"a received snapshot waits for a stalled disk": laggingMember + `disk n3 stall
 			heal
 			run 5s
@@ -159,5 +153,13 @@ func TestRestoreOntoAStalledDiskIsRefused(t *testing.T) {
 		Failed()
 	if len(failed) != 1 || !strings.Contains(failed[0].Seen, "is not simulated. To let it finish, first run: disk n1 ok") {
 		t.Errorf("the failures are %+v", failed)
+	}
+}
+
+func TestFirstStartFailsOnAFullDisk(t *testing.T) {
+	w := checkScript(t, oneMember+"crash n1\ndisk n1 full\nrestart n1 --data-dir new\nrun 1s\nexpect n1.up == false").World
+	const want = "panic: failed to open database: write new/member/snap/db: no space left on device"
+	if got := w.Journal().At(w.Journal().Next() - 1).Detail(); got != want {
+		t.Errorf("the last record is %q, want %q", got, want)
 	}
 }
