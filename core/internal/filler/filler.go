@@ -115,22 +115,22 @@ func Compare(a, b string) int {
 // Pool is a cache of the strings that values share. What it returns depends only on the recipe, so it is not part of a
 // run's state. The zero Pool is ready to use.
 type Pool struct {
-	blocks map[Recipe]string
+	blocks *map[Recipe]string // A pointer keeps the types that contain a Pool comparable.
 }
 
 // Value returns the value of a recipe, or its stand-in.
 func (p *Pool) Value(r Recipe) string {
 	if r.Number == 0 {
 		key := Recipe{Fill: r.Fill}
-		if have := len(p.blocks[key]); have < r.Size {
+		if have := len(p.block(key)); have < r.Size {
 			p.keep(key, strings.Repeat(string([]byte{r.Fill}), max(r.Size, 2*have)))
 		}
-		return p.blocks[key][:r.Size]
+		return p.block(key)[:r.Size]
 	}
 	// A block is Size zeros and then the records of consecutive numbers, which take up another half of Size.
 	records := uint64(r.Size / 2 / recordSize)
 	key := Recipe{r.Fill, r.Size, r.Number - r.Number%records}
-	if p.blocks[key] == "" {
+	if p.block(key) == "" {
 		tail := make([]byte, 0, r.Size/2)
 		for i := range records {
 			tail = binary.BigEndian.AppendUint64(append(tail, marker...), key.Number+i)
@@ -138,12 +138,19 @@ func (p *Pool) Value(r Recipe) string {
 		p.keep(key, strings.Repeat("0", r.Size)+string(tail))
 	}
 	start := int(r.Number-key.Number+1) * recordSize
-	return p.blocks[key][start : start+r.Size]
+	return p.block(key)[start : start+r.Size]
+}
+
+func (p *Pool) block(key Recipe) string {
+	if p.blocks == nil {
+		return ""
+	}
+	return (*p.blocks)[key]
 }
 
 func (p *Pool) keep(key Recipe, block string) {
-	if p.blocks == nil || len(p.blocks) >= maxBlocks {
-		p.blocks = map[Recipe]string{}
+	if p.blocks == nil || len(*p.blocks) >= maxBlocks {
+		p.blocks = &map[Recipe]string{}
 	}
-	p.blocks[key] = block
+	(*p.blocks)[key] = block
 }
