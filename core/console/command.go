@@ -114,6 +114,10 @@ func (t turn) call(c script.Call, g *Given) {
 		t.beginTask(id, c.Flags, to, task)
 		return
 	}
+	if problem := t.cannotSave(c); problem != "" {
+		t.print(id, Printed{text: &script.Refusal{Stderr: "Error: " + problem + "\n", Exit: ctl.ExitInterrupted}, Done: true})
+		return
+	}
 	if c.Timeout < 0 {
 		t.print(id, Printed{text: timedOut(c), Done: true})
 		return

@@ -1,9 +1,13 @@
 package console
 
 import (
+	"path"
 	"slices"
+	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 )
 
@@ -16,13 +20,17 @@ func (t turn) inspect(want *shell.Wanted) shell.Answer {
 		return shell.Answer{Ended: true}
 	}
 	if want.Metric != "" {
-		if text := t.Cluster.Metrics(want.Metric); text != "" {
+		if text := t.metric(want.Metric); text != "" {
 			return shell.Answer{Out: text, Ended: true}
 		}
 		if !slices.Contains(t.Cluster.Running(), true) {
 			return shell.Answer{Err: "No member is running.\n", Exit: 1, Ended: true}
 		}
-		return refusal("the metric "+want.Metric, "To list the metrics that are, type: etcd_")
+		family, _, _ := strings.Cut(want.Metric, "_")
+		if t.Cluster.Metrics(family+"_") == "" {
+			family = "etcd"
+		}
+		return refusal("the metric "+want.Metric, "To list the metrics that are, type: "+family+"_")
 	}
 	for _, dir := range want.Directories {
 		if len(t.shells.directories) == directoriesMost {
@@ -32,10 +40,46 @@ func (t turn) inspect(want *shell.Wanted) shell.Answer {
 			t.shells.directories = append(slices.Clip(t.shells.directories), dir)
 		}
 	}
-	return shell.Answer{Ended: true, Host: &shell.Host{
-		Running: t.Cluster.Running(), Member: t.Client.Nearby().Host.Number(), Files: t.Cluster.Backups(),
-		Directories: slices.Concat(t.shells.directories, t.Cluster.DataDirs()),
-	}}
+	return shell.Answer{Ended: true, Host: t.machine()}
+}
+
+func (t turn) machine() *shell.Host {
+	h := &shell.Host{Running: t.Cluster.Running(), Member: t.Client.Nearby().Host.Number(), Files: t.Cluster.Backups(),
+		Directories: slices.Clone(t.shells.directories)}
+	for _, dir := range t.Cluster.DataDirs() {
+		h.Files, h.Directories = append(h.Files, dir+"/member/snap/db"), append(h.Directories, dir+"/member/wal")
+	}
+	return h
+}
+
+// metric returns the samples of a metric, or of one series of a histogram.
+func (t turn) metric(name string) string {
+	text := t.Cluster.Metrics(name)
+	for _, series := range []string{"_bucket", "_sum", "_count"} {
+		if family, is := strings.CutSuffix(name, series); is && text == "" {
+			lines := slices.DeleteFunc(strings.SplitAfter(t.Cluster.Metrics(family), "\n"), func(line string) bool {
+				return !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, name)
+			})
+			text = strings.Join(lines, "")
+		}
+	}
+	return text
+}
+
+// cannotSave returns etcdctl's error if a command would save a snapshot where no file can be.
+func (t turn) cannotSave(call script.Call) string {
+	save, saves := call.Call.(api.Snapshot)
+	if !saves || t.Cluster == nil {
+		return ""
+	}
+	switch name, h := script.AbsolutePath("", save.File), t.machine(); {
+	case h.Blocked(path.Dir(name) + "/"):
+		return "could not open " + save.File + ".part (open " + save.File + ".part: not a directory)"
+	case h.Blocked(name), strings.HasSuffix(save.File, "/"):
+		return "could not rename " + save.File + ".part to " + save.File + " (rename " + save.File + ".part " + save.File +
+			": file exists)"
+	}
+	return ""
 }
 
 func refusal(what, instead string) shell.Answer {

@@ -45,7 +45,7 @@ func TestEtcdPodsWithoutAPIServer(t *testing.T) {
 		{nil, "oc get pods -n openshift-etcd -l etcd=true -o name", etcdPods},
 		{nil, "kubectl get pods -A -l k8s-app=etcd --no-headers | grep -c openshift-etcd", "3\n"},
 		{nil, "kubectl get pods -A | grep -c etcd", "3\n"},
-		{nil, "kubectl get pods -n kube-system -l component=kube-apiserver -o name", ""},
+		{nil, "kubectl get pods -n kube-system -l component=dns -o name", ""},
 		{nil, "kubectl get pods -n kube-system --field-selector=spec.nodeName=n2 -o name", "pod/etcd-n2\n"},
 		{nil, "kubectl get pod -n kube-system etcd-n9", `…pods "etcd-n9" not found`},
 		{[]string{"crash n2"}, etcdReadiness, "True False True\n"},

@@ -109,18 +109,24 @@ func TestAContainerBelongsToOneMember(t *testing.T) {
 	}
 	paste(t, w, "crash n1 && true")
 	for text, want := range map[string]string{
-		"kubectl exec etcd-n1 -- etcdctl version":                  "container not found",
-		"kubectl exec etcd-n7 -- etcdctl version":                  `pods "etcd-n7" not found`,
-		`kubectl exec "$POD" -- etcdctl version`:                   "must be specified",
-		"crictl exec $(crictl ps -q) etcdctl put /color red":       "FATA",
-		"oc rsh $POD etcdctl put /color red":                       "not found",
-		"docker run $IMAGE etcdctl put /color red":                 "executable file not found",
-		"kubectl exec web-2 -- etcdctl version":                    "is not simulated",
-		"docker exec etcd etcdctl version":                         "is not running",
-		`crictl exec "$(crictl ps -q)" etcdctl version`:            "No such container",
-		"crictl exec $(crictl ps -a -q) etcdctl version":           "CONTAINER_EXITED",
-		"echo red | kubectl exec etcd-n2 -- etcdctl put /color":    "put command needs 1 argument and input",
-		"export ETCDCTL_WRITE_OUT=x; etcdctl get a --endpoints n2": "unsupported output format",
+		"kubectl exec etcd-n1 -- etcdctl version":                       "container not found",
+		"kubectl exec etcd-n7 -- etcdctl version":                       `pods "etcd-n7" not found`,
+		`kubectl exec "$POD" -- etcdctl version`:                        "must be specified",
+		"crictl exec $(crictl ps -q) etcdctl put /color red":            "FATA",
+		"oc rsh $POD etcdctl put /color red":                            "not found",
+		"docker run $IMAGE etcdctl put /color red":                      "executable file not found",
+		"docker exec $(docker ps -aq -f name=etcd-n1) etcdctl version":  "is not running",
+		"kubectl exec -n nosuch etcd-n2 -- etcdctl version":             "not found",
+		"kubectl exec etcd-n2 -c app -- etcdctl version":                "is not valid for pod",
+		"mkdir /backup; etcdctl snapshot save /backup --endpoints n2":   "file exists",
+		"etcdctl snapshot save n2.etcd/member/snap/db/b --endpoints n2": "not a directory",
+		"mkdir n2.etcd/member/snap/db":                                  "File exists",
+		"kubectl exec web-2 -- etcdctl version":                         "is not simulated",
+		"docker exec etcd etcdctl version":                              "is not running",
+		`crictl exec "$(crictl ps -q)" etcdctl version`:                 "No such container",
+		"crictl exec $(crictl ps -a -q) etcdctl version":                "CONTAINER_EXITED",
+		"echo red | kubectl exec etcd-n2 -- etcdctl put /color":         "put command needs 1 argument and input",
+		"export ETCDCTL_WRITE_OUT=x; etcdctl get a --endpoints n2":      "unsupported output format",
 	} {
 		if got := paste(t, w.Clone(), text); got.exit <= 0 || !strings.Contains(got.stderr, want) {
 			t.Errorf("%s: got %+v, want %q", text, got, want)
@@ -194,7 +200,12 @@ func TestCommonOneLiners(t *testing.T) {
 		fill + "etcdctl get / --prefix -w json | jq '[.kvs[].value | @base64d | length] | add / 5'": "5\n",
 		"etcdctl get a -w json | jq -c '.header.revision += 1 | .header | keys_unsorted'": `["cluster_id","member_id",` +
 			`"revision","raft_term"]` + "\n",
-		"a=$(date +%s); sleep 3; jq -n --argjson a $a 'now - $a | floor'": "3\n",
+		"printf '%2500000s' x | wc -c":                                        "2500000\n",
+		`echo 6071132823457310584 | awk '{ printf "%d\n", $1 }'`:              "6071132823457310720\n",
+		"docker ps -f name=etcd-n2 --format '{{.Names}}'":                     "k8s_etcd_etcd-n2_kube-system_0\n",
+		"kubectl describe pod -n kube-system etcd-n3 | grep -o 'data-dir=.*'": "data-dir=n3.etcd\n",
+		"etcd_disk_wal_fsync_duration_seconds_count | grep -c ^etcd":          "3\n",
+		"a=$(date +%s); sleep 3; jq -n --argjson a $a 'now - $a | floor'":     "3\n",
 	})
 }
 
@@ -241,6 +252,11 @@ func TestTheShellDoesNotGuess(t *testing.T) {
 		"watch -n 1 'kubectl get pods'", "echo a,b | cut --complement -d, -f1", "env -i etcdctl get a", "set -a",
 		"echo a 3>/dev/null", "timeout 1 sleep 5", "timeout 1 sh -c 'sleep 5; true'", "echo a | sed 's/a/\\U&/'",
 		"find /srv -name '*.db' -delete", "[ -f /etc/kubernetes/pki/etcd/ca.crt -a -d / ]", "docker restart etcd",
+		"printf '%17000000s' x | wc -c", "oc project openshift-etcd", "[[ abc =~ ^a(b) ]]",
+		"etcdutl migrate --data-dir n1.etcd --target-version 3.5 2>/dev/null",
+		"kubectl get pods -n kube-system -l component=kube-apiserver",
+		"kubectl create -f - <<< '{apiVersion: v1, kind: Namespace, metadata: {name: shop, " +
+			"labels: {pod-security.kubernetes.io/enforce: restricted}}}'",
 		"crictl ps --name kube-apiserver", "kubectl exec -it etcd-n1 -- sh", "docker -H other exec etcd etcdctl version",
 	} {
 		got := paste(t, elected.Clone(), text)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -197,6 +198,10 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 
 // failed is the answer of a command that could not be given.
 func failed(err error) shell.Answer {
+	text := "etcdscope: " + strings.TrimPrefix(err.Error(), "cannot do that: ") + ".\n"
+	if unsupported.Is(text, unsupported.Exit) {
+		return shell.Answer{Err: text, Exit: unsupported.Exit, Ended: true}
+	}
 	return shell.Answer{Err: "etcdscope: " + err.Error() + "\n", Exit: 1, Ended: true}
 }
 

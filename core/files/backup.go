@@ -44,7 +44,7 @@ func Founders(c script.SnapshotRestore, members int) (f etcd.Founding, r console
 	}
 	b := etcd.Bootstrap{Name: c.Name, InitialCluster: c.InitialCluster, AdvertisePeerURLs: c.PeerURLs}
 	if f, r.Failure = b.Founding(c.Token); strings.HasPrefix(r.Failure, "there is no machine ") {
-		r.Failure = "restoring under member names other than n1 to n9"
+		r.Failure = "restoring under a name other than n1 to n9 (without --name, the name is default)"
 		r.Instead = "Use --name n1 --initial-cluster n1=http://n1:2380 --initial-advertise-peer-urls http://n1:2380."
 	}
 	return f, r

@@ -41,6 +41,9 @@ var absentTypes = [...]struct{ group, versions, types string }{
 	{"storagemigration.k8s.io", "v1", "StorageVersionMigration"},
 	// OpenShift's etcd runbooks use these.
 	{"config.openshift.io", "v1", "ClusterOperator::co ClusterVersion"},
+	{"route.openshift.io", "v1", "Route"},
+	{"project.openshift.io", "v1", "Project"},
+	{"machine.openshift.io", "v1beta1", "Machine MachineSet"},
 	{"operator.openshift.io", "v1", "Etcd"},
 }
 

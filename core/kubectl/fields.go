@@ -39,10 +39,26 @@ var refusedPodFields = [...]struct {
 	{"schedulingGroup", "", removeField},
 }
 
+// checkPodSecurity refuses a namespace, or a patch of one, whose label would make a real cluster reject pods.
+func (p *Process) checkPodSecurity(r kubeapi.Resource, body string) error {
+	const label = "pod-security.kubernetes.io/enforce"
+	if r != kubeapi.Namespaces || p.dryRun() == "server" {
+		return nil
+	}
+	o, _ := json.Parse(body) // the API server reports what is not JSON
+	if level := o.Get("metadata", "labels", label).Text; level == "baseline" || level == "restricted" {
+		return notSimulated("Pod Security admission", "Remove the label "+label+"; every pod is admitted.")
+	}
+	return nil
+}
+
 // checkFields refuses an object that sets a field whose effect is not simulated. A dry run has no effects anyway.
 func (p *Process) checkFields(r kubeapi.Resource, o json.Value) error {
 	if p.dry() || p.dryRun() == "server" {
 		return nil
+	}
+	if err := p.checkPodSecurity(r, o.Compact()); err != nil {
+		return err
 	}
 	spec, prefix := o.Get("spec"), "spec."
 	if deadline := spec.Get("progressDeadlineSeconds"); r == kubeapi.Deployments && isSet(deadline) &&

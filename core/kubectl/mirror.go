@@ -32,6 +32,7 @@ type EtcdMember struct {
 	Running  bool
 	Ready    bool // it is running and not paused
 	Restarts int
+	DataDir  string
 }
 
 // Observe tells the process the current state of the control plane. Call it before each input.
@@ -157,6 +158,27 @@ func (p *Process) answerWithoutServer(r *kubeapi.Request) *kubeapi.Response {
 	return &kubeapi.Response{Code: status.Code, Status: status}
 }
 
+// mirrorCommand returns the command line of a container in a member's pod, as JSON.
+func mirrorCommand(container string, m EtcdMember) string {
+	if container != "etcd" {
+		return `["sleep","infinity"]`
+	}
+	client, peer := "=http://"+m.Name+":2379", "=http://"+m.Name+":2380"
+	return json.Fill(`["etcd",$,$,$,$,$,$]`, "--advertise-client-urls"+client, "--data-dir="+m.DataDir,
+		"--initial-advertise-peer-urls"+peer, "--listen-client-urls"+client, "--listen-peer-urls"+peer, "--name="+m.Name)
+}
+
+// checkControlPlanePods refuses a request for the other static pods of a control plane, which do not exist here.
+func checkControlPlanePods(r *kubeapi.Request) error {
+	for _, name := range []string{"kube-apiserver", "kube-controller-manager", "kube-scheduler"} {
+		if r.Resource == kubeapi.Pods && r.Namespace == kubeadmNamespace && r.Verb != kubeapi.Create &&
+			(strings.HasPrefix(r.Name, name+"-") || strings.Contains(r.Labels, "component="+name)) {
+			return notSimulated("the pod of "+name, "To check the control plane, run: kubectl get componentstatuses")
+		}
+	}
+	return nil
+}
+
 // mirrorPod describes one member. Members have no IP addresses here, so the pod's address is the member's name, which
 // etcdctl accepts in an endpoint.
 func mirrorPod(namespace string, m EtcdMember) json.Value {
@@ -176,7 +198,7 @@ func mirrorPod(namespace string, m EtcdMember) json.Value {
 		if of.Running {
 			state = json.Fill(`{"running":{"startedAt":$}}`, start)
 		}
-		containers = append(containers, json.Fill(`{"name":$,"image":$}`, name, image))
+		containers = append(containers, json.Fill(`{"name":$,"image":$,"command":#}`, name, image, mirrorCommand(name, m)))
 		statuses = append(statuses, json.Fill(`{"name":$,"image":$,"imageID":"","ready":#,"started":#,"restartCount":#,`+
 			`"state":#}`, name, image, strconv.FormatBool(of.Ready), strconv.FormatBool(of.Running),
 			strconv.Itoa(of.Restarts), state))

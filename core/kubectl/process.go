@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -180,7 +181,7 @@ func (p *Process) complain(s string) { p.out.Stderr += s }
 
 // ask sends a request. What comes back is an answer, or why there is none.
 func (p *Process) ask(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
-	if err := checkNames(&r); err != nil {
+	if err := cmp.Or(checkNames(&r), checkControlPlanePods(&r), p.checkPodSecurity(r.Resource, r.Body)); err != nil {
 		then(p, nil, err)
 		return
 	}

@@ -240,7 +240,7 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 	case "test", "[", "[[":
 		return c.test(argv, s)
 	case "mkdir":
-		return c.mkdir(args)
+		return c.mkdir(args, s)
 	}
 	before := c.status
 	c.status = 0

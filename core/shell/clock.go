@@ -77,7 +77,8 @@ func (c *carrier) date(args []string, s streams) bool {
 }
 
 func dateMisused() *unsupported.Error {
-	return &unsupported.Error{What: "this form of date", Instead: "Use date +FORMAT, such as +%Y-%m-%d or +%s."}
+	return &unsupported.Error{What: "this form of date",
+		Instead: "Use date +FORMAT with %Y %m %d %H %M %S %F %T %s or %N."}
 }
 
 const (

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
@@ -19,6 +20,8 @@ type container struct {
 	fresh   bool   // docker run: the container is no member's
 	stdin   bool
 	dir     string
+
+	namespace, inner string // kubectl's -n and -c
 }
 
 // runtimes lists the programs that reach containers. Each group behaves like its first name. The flags are those that
@@ -56,6 +59,8 @@ func (m *meant) contained(name string) bool {
 		case verb == "exec", verb == "rsh" && name == "oc", verb == "run" && names[0] == "docker":
 			c := container{runtime: names[0], fresh: verb == "run", stdin: verb == "rsh" || strings.Contains(name, "compose")}
 			return m.enter(c, name+" "+verb, slices.Concat(m.argv[1:n], m.argv[n+1:]), r.flags, r.remote)
+		case name == "oc" && verb != open && verb != "" && !slices.Contains(cobra.Tool("kubectl").Names(), verb):
+			m.refuse("oc "+verb, "Use oc get, oc exec or oc rsh, with -n openshift-etcd. No login is needed.")
 		case names[0] == "kubectl":
 			m.argv = append([]string{"kubectl"}, m.argv[1:]...)
 		case verb == "ps" || verb == "ls":
@@ -96,6 +101,10 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 			m.env = m.env.With(Var{key, text, true})
 		case flag == "-w" || flag == "--workdir":
 			c.dir = value
+		case c.runtime == "kubectl" && (flag == "-n" || flag == "--namespace"):
+			c.namespace = value
+		case c.runtime == "kubectl" && (flag == "-c" || flag == "--container"):
+			c.inner = value
 		case flag == "--entrypoint":
 			command = []string{value}
 		case flag == "--stdin" || flag == "--interactive" || strings.Trim(flag, "-itq") == "" && strings.Contains(flag, "i"):
@@ -106,6 +115,10 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 		args = args[1:]
 	}
 	m.container, m.argv = &c, append(command, args...)
+	if variable, _, assigns := strings.Cut(strings.Join(m.argv, " "), "="); assigns && isName(variable) {
+		m.refuse("setting "+variable+" in a container without a shell", "Put env before it, or use sh -c.")
+		return false
+	}
 	if len(m.argv) == 0 && c.name != open || len(m.argv) == 1 && isShell(base(m.argv[0])) {
 		m.refuse("an interactive shell in a container",
 			"Put the command on the same line, as in: kubectl exec etcd-n1 -- etcdctl member list")
@@ -131,6 +144,9 @@ func memberOf(name string, h *Host) (member int, exact bool) {
 	n, err := strconv.Atoi(name[len(stem):])
 	if strings.TrimPrefix(stem, "pod/") == "etcd-" { // a StatefulSet counts from 0
 		n++
+	}
+	if err == nil && n == 0 { // master-0, master-1 and master-2 are three members
+		n = len(h.Running)
 	}
 	if err != nil || n < 1 || n > len(h.Running) || strings.HasSuffix(stem, ".") {
 		n = h.Member
@@ -182,7 +198,12 @@ func (c *carrier) inContainer(m meant, s streams) bool {
 // unreachable returns the runtime's error if there is no such container or it is not running.
 func (box *container) unreachable(member int, h *Host) string {
 	exists := box.name != "" && member <= len(h.Running)
+	if strings.TrimPrefix(box.name, "pod/") == "etcd-"+string(script.MemberName(member)) {
+		exists = exists && slices.Contains([]string{"", "kube-system", "openshift-etcd"}, box.namespace)
+	}
 	switch {
+	case exists && box.inner != "" && !strings.HasPrefix(box.inner, "etcd"):
+		return "Error from server (BadRequest): container " + box.inner + " is not valid for pod " + box.name
 	case exists && (member == 0 || h.Running[member-1]):
 		return ""
 	case box.runtime == "kubectl" && box.name == "":

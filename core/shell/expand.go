@@ -200,7 +200,7 @@ func (c *carrier) lookup(name string) string {
 	case "UID", "EUID":
 		return "0"
 	case "RANDOM", "SRANDOM", "SECONDS", "EPOCHSECONDS", "LINENO", "PPID", "PIPESTATUS", "HOSTNAME", "BASH_SOURCE":
-		c.refuse(&unsupported.Error{What: "$" + name, Instead: "Set it first, or use $(date +%s) or a loop's counter."})
+		c.refuse(&unsupported.Error{What: "$" + name, Instead: "Set it yourself, as in: " + name + "=1"})
 		return ""
 	}
 	if c.options.Nounset && name != "HOME" {

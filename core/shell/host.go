@@ -42,6 +42,12 @@ func (h *Host) isDirectory(name string) bool {
 		})
 }
 
+// Blocked reports whether nothing can be created at an absolute path, because it is a directory or is inside a file.
+func (h *Host) Blocked(name string) bool {
+	inside := func(file string) bool { return strings.HasPrefix(name, file+"/") }
+	return !strings.HasSuffix(name, "/") && h.isDirectory(name) || slices.ContainsFunc(h.Files, inside)
+}
+
 // workingDirectory is the variable in which cd records where the shell is.
 const workingDirectory = "PWD"
 
@@ -74,15 +80,21 @@ func (c *carrier) testFile(flag, name string) (holds, ended bool) {
 }
 
 // mkdir records directories, so that test -d finds them. A snapshot can be saved in any directory, made or not.
-func (c *carrier) mkdir(args []string) bool {
+func (c *carrier) mkdir(args []string, s streams) bool {
 	var w Wanted
+	h, ended := c.host(w)
+	if !ended {
+		return false
+	}
+	c.status = 0
 	for _, name := range args[flagsEnd(args, 0, "-m --mode"):] {
-		if !strings.HasPrefix(name, "-") {
+		if h.Blocked(c.absolute(name) + "/") {
+			c.complain(&s, 1, "mkdir: cannot create directory '"+name+"': File exists")
+		} else if !strings.HasPrefix(name, "-") {
 			w.Directories = append(w.Directories, c.absolute(name))
 		}
 	}
-	_, ended := c.host(w)
-	c.status = 0
+	_, ended = c.host(w)
 	return ended
 }
 

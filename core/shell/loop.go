@@ -67,6 +67,9 @@ func (c *carrier) readLine(args []string, separators string, s streams) {
 	}
 }
 
+// seqMost bounds how many numbers seq prints.
+const seqMost = 1 << 17
+
 // seq prints the numbers of a row.
 func (c *carrier) seq(args []string, s streams) {
 	row := []int{1, 1, 0} // first, step, last
@@ -82,8 +85,8 @@ func (c *carrier) seq(args []string, s streams) {
 		return
 	}
 	for n, count := row[0], 0; (row[1] > 0) == (n <= row[2]) || n == row[2]; n += row[1] {
-		if count++; count > widthMost/8 {
-			c.refuse(&unsupported.Error{What: "seq with more than " + strconv.Itoa(widthMost/8) + " numbers",
+		if count++; count > seqMost {
+			c.refuse(&unsupported.Error{What: "seq with more than " + strconv.Itoa(seqMost) + " numbers",
 				Instead: "To write many keys, run: load 100/s"})
 			return
 		}

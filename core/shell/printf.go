@@ -54,7 +54,7 @@ func readDirective(text string) directive {
 	d := directive{cut: -1}
 	number := func() (n int) {
 		for ; d.size < len(text) && text[d.size] >= '0' && text[d.size] <= '9'; d.size++ {
-			n = min(10*n+int(text[d.size]-'0'), widthMost)
+			n = min(10*n+int(text[d.size]-'0'), outputMost+1) // any more is refused as too much text
 		}
 		return n
 	}
@@ -72,9 +72,6 @@ func readDirective(text string) directive {
 	d.ok = d.verb == 's' || strings.IndexByte("diuxXo", d.verb) >= 0 && d.cut < 0 || d.verb == '%' && d.size == 1
 	return d
 }
-
-// widthMost bounds how wide printf makes something.
-const widthMost = 1 << 20
 
 // pad makes a text as wide as a directive wants it.
 func (d *directive) pad(text string) string {

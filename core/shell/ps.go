@@ -27,7 +27,7 @@ func containerID(member int) (id string) {
 // psQuery is what the flags of ps ask for.
 type psQuery struct {
 	quiet, full, all, exitedOnly bool
-	format                       string
+	format, name                 string
 }
 
 func parsePS(argv []string) (q psQuery, refusal *unsupported.Error) {
@@ -56,6 +56,7 @@ func parsePS(argv []string) (q psQuery, refusal *unsupported.Error) {
 		case (isFilter || flag == "-s" || flag == "--state") && (state == "running" || state == "exited"):
 			q.all, q.exitedOnly = state == "exited", state == "exited"
 		case isFilter && (strings.Contains(value, "etcd") || strings.Contains(value, open)):
+			q.name = strings.Trim(value[strings.LastIndexByte(value, '=')+1:], "^$")
 		case isFilter:
 			return q, &unsupported.Error{What: "a container other than etcd",
 				Instead: "To list etcd's container, run: " + argv[0] + " ps"}
@@ -75,6 +76,11 @@ func (c *carrier) ps(argv []string, s streams) bool {
 	h, ended := c.host(Wanted{})
 	if !ended {
 		return false
+	}
+	if member, exact := memberOf(q.name, &h); exact { // the filter names a member: list its machine
+		if h.Member = member; member > len(h.Running) {
+			h.Member = 0
+		}
 	}
 	running := h.Member > 0 && h.Running[h.Member-1]
 	shown := h.Member > 0 && (running && !q.exitedOnly || !running && q.all)

@@ -255,6 +255,8 @@ func (r *reader) parenthesis(c *command) {
 	switch {
 	case len(c.words) == 1 && len(c.assigns) == 0 && strings.HasPrefix(strings.TrimLeft(r.text[r.pos+1:], " "), ")"):
 		r.refuse(c.at, "defining a function", "Paste the function's commands where it is called.")
+	case slices.ContainsFunc(c.words, func(w word) bool { text, _ := w.fixed(); return text == "=~" }):
+		r.refuse(c.at, "[[ … ]] with a pattern", "Use: COMMAND | grep -q PATTERN")
 	case len(c.words) == 0:
 		r.refuse(r.pos, "a list in parentheses", "Put the values in one quoted string.")
 	default:

@@ -34,7 +34,8 @@ var programs = [...]struct{ names, instead string }{
 	{"systemctl service killall pkill", "Use crash n1, restart n1, pause n1 or resume n1."},
 	{"kill", "To stop a client's command, run: interrupt. To stop a member, run: crash n1"},
 	{"journalctl", "To see each member's state, run: etcdctl endpoint status --cluster -w table"},
-	{"etcd kubeadm", "The members are already running. To start one again, run: restart n1"},
+	{"etcd kubeadm", "The members are already running. To start one again, run: restart n1. " +
+		"To see its version, run: etcdctl endpoint status"},
 	{"benchmark", "To measure the cluster, run: etcdctl check perf"},
 	{"etcdkeeper etcd-dump-db etcd-dump-logs auger bbolt", "To list the keys, run: etcdctl get '' --prefix --keys-only"},
 	{"ctr", "Use kubectl exec, docker exec or crictl exec."},

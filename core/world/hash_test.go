@@ -63,6 +63,7 @@ var notHashed = map[string]string{
 	"console.shells.jobs[].session": "by what is left, its exit code and its variables",
 	"console.shells.jobs[].out":     "looked at only", "console.shells.jobs[].err": "looked at only",
 	"console.shells.jobs[].notes": "looked at only",
+	"console.shells.options":      "follow from the commands", "console.shells.directories": "follow from the commands",
 }
 
 // full is a world in which something of everything is under way.

@@ -33,8 +33,8 @@ func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
 			return 0, nil, refuse("%v and %v both have a directory %s: restart one of them from another, or wipe it", h, at,
 				name)
 		case found == m.Directory() && (m.Up() || w.machines[i+1].up != 0):
-			return 0, nil, refuse("%v is running: etcdutl would wait for the lock on its database until it ends; crash it "+
-				"first, or use etcdctl defrag", at)
+			return 0, nil, refuse("waiting for the database lock while %v is running is not simulated. "+
+				"Crash the member first, or use etcdctl defrag", at)
 		default:
 			h, d = at, found
 		}

@@ -23,7 +23,7 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 	if r.Failure == "" && c.Whole() && w.files.Backup(c.File) != nil {
 		for i, m := range w.members {
 			if m.Up() || w.machines[i+1].up != 0 {
-				return refuse("%v is running: a new cluster can only be founded on all machines when the old one is down",
+				return refuse("restoring the whole cluster while %v is running is not simulated. Crash every member first",
 					sim.Member(i+1))
 			}
 		}

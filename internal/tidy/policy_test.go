@@ -65,7 +65,7 @@ core/json                           < core/judge
 core/kubeapi                        < core/script, core/journal, core/observer, core/judge
 
 # How etcd's tools read a line, which is not the language's.
-core/cobra < core/script
+core/cobra < core/script, core/shell
 
 # The language knows time only. The checkers judge records: they must not believe what raft, mvcc or etcd believe.
 core/sim < core/script, core/check

@@ -44,6 +44,9 @@ func (p *parser) assignment() operand {
 		}}
 	}
 	for _, op := range []string{"=", "+=", "-=", "*=", "/=", "%="} {
+		if left.place == nil && p.at(op) {
+			p.m.refuse("assigning to a field or NF in awk")
+		}
 		if left.place != nil && p.take(op) {
 			right := p.expression()
 			return operand{get: func() value {

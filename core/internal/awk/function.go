@@ -128,7 +128,11 @@ func (m *machine) formatted(flags string, verb byte, v value) (s string) {
 	case verb == 's':
 		s = fmt.Sprintf("%"+flags+"s", v.String())
 	case verb == 'd' || verb == 'i':
-		s = fmt.Sprintf("%"+flags+"d", v.integer())
+		if width, _, _ := strings.Cut(flags, "."); math.Abs(v.number) >= 1<<62 { // a member's ID
+			s = fmt.Sprintf("%"+width+".0f", v.number)
+		} else {
+			s = fmt.Sprintf("%"+flags+"d", v.integer())
+		}
 	case verb == 'x' || verb == 'X' || verb == 'o':
 		s = fmt.Sprintf("%"+flags+string(rune(verb)), uint64(max(min(v.number, math.MaxUint64-2047), 0)))
 	case verb == 'f' || verb == 'e' || verb == 'g':

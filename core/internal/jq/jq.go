@@ -36,7 +36,6 @@ type Argument struct {
 // jq's exit codes.
 const (
 	exitFalse    = 1
-	exitInput    = 2
 	exitCompile  = 3
 	exitNoOutput = 4
 	exitError    = 5
@@ -83,7 +82,7 @@ func (c Command) Run(in string) (stdout, stderr string, exit int, refusal *unsup
 	if r.broken {
 		near := r.in.Text[min(r.in.Pos, len(in)):]
 		r.err.WriteString("jq: parse error: invalid JSON at " + strconv.Quote(near[:min(len(near), 20)]) + "\n")
-		r.exit = exitInput
+		r.exit = exitError
 	}
 	return r.out.String(), r.err.String(), r.exit, nil
 }
