@@ -52,7 +52,8 @@ func (r *Report) limits() {
 	r.claim(r.refuses("Largest key", "~512 KB", "limits=article", key, 1))
 	r.claim(r.refuses("Largest value", "~1 MB", "limits=article", 1, value))
 	op := r.putOf("limits=etcd", 1, config)
-	r.claim(Claim{perKey, "A ConfigMap of 10 MB", "rejected", op.Err, op.Err == api.ErrTooLarge, ""})
+	r.claim(Claim{perKey, "A ConfigMap of 10 MB", "rejected", op.Err,
+		strings.HasPrefix(op.Err, "trying to send message larger than max"), ""}) // the client does not even send it
 	g := r.begin(1, "preset=etcd", "quota=1MiB")
 	var last client.Operation
 	for i := 0; i < 40 && last.Err == ""; i++ {
