@@ -2,6 +2,7 @@ package robustness
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -56,12 +57,29 @@ func Make(seed uint64) (*Run, error) {
 		done = r.World.Advance(end, 1)
 		r.collect()
 	}
+	for end += drain; r.awaitsCommitted() && r.World.Broken() == nil && !r.World.Advance(end, 1); {
+		r.collect()
+	}
+	r.collect()
 	for _, m := range r.World.Members() {
 		if m.Up() && m.Node().Commit() > r.seen {
 			return nil, fmt.Errorf("entry %d was thrown away before it was read", r.seen+1)
 		}
 	}
 	return r, r.broken()
+}
+
+// awaitsCommitted reports whether a client is still waiting for the answer to a committed request. A txn has no
+// deadline, so it can get its connection just before the run would end.
+func (r *Run) awaitsCommitted() bool {
+	for _, c := range r.World.Clients() {
+		for _, op := range c.Open() {
+			if slices.ContainsFunc(r.Commits, func(commit Commit) bool { return commit.ID == op.Request.ID }) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // compose makes the tape of a run: faults, their repair, and in some runs a long quiet after it, with a few writes at
