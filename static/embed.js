@@ -29,7 +29,8 @@
   const actions = {
     write: ['put del txn lease compaction compact load', 'loader'], crash: ['crash restart'], pause: ['pause resume'],
     partition: ['split cut mend heal latency', 'splitter'], clock: ['timeout drift'], disk: ['disk wipe corrupt'],
-    message: ['drop delay hold deliver duplicate', 'flight'], member: ['member move-leader apiserver', 'adder'],
+    message: ['drop delay hold deliver duplicate', 'flight'],
+    member: ['member move-leader apiserver controlplane', 'adder'],
   };
   let forbidden = [], trusted = false; // commands; the document itself may give all
   const hidden = new CSSStyleSheet();
@@ -43,8 +44,11 @@
     for (const intent of [...intents, ...others.flatMap(([, ...more]) => more)])
       hidden.insertRule(`[data-a^="${intent}"]{display:none!important}`);
   }
-  const forbids = line => !trusted &&
-    line.split(/[\n;]|&&/).some(part => forbidden.includes(words(part).find(word => !/^(etcdctl$|-)/.test(word))));
+  // The command of a line; in a script's "at" and "expect error" lines it comes later.
+  const verbOf = part => words(part.replace(/^\s*(at\s+\S+|expect\s+error\s.*?\sfrom)\s/, ''))
+    .find(word => !/^(etcdctl$|-)/.test(word));
+  const forbids = line => !trusted && line.split(/[\n;]|&&/).map(verbOf)
+    .some(verb => forbidden.includes(verb) || verb === 'config' && forbidden.length > 0);
 
   // --- requests
 

@@ -111,7 +111,7 @@ func (o *Observer) Commanded(now sim.Time, c script.Command, seq uint64) {
 	kind := mark.Fault
 	switch c.(type) {
 	case script.Call, script.Load, script.CheckPerf, script.Shell, script.Campaign, script.ServerAdd, script.InformerAdd,
-		script.ControllerAdd, script.RequestsAdd, script.ToProgram, script.Kubectl:
+		script.ControllerAdd, script.RequestsAdd, script.ToProgram, script.Kubectl, script.ControlPlaneStart:
 		kind = mark.Command
 	case script.Crash:
 		kind = mark.Crash

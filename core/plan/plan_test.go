@@ -33,8 +33,8 @@ func run(t testing.TB, p Plan, without ...int) *Simulation {
 // TestLimits makes one thing scarce at a time: that is the limit which is named.
 func TestLimits(t *testing.T) {
 	for text, want := range map[string]string{
-		"fsync-p50=50ms&fsync-p99=300ms&reads=0":       "Time to write, 99 of 100",
-		"iops=10&reads=0":                              "Time to write, 99 of 100",
+		"fsync-p50=50ms&fsync-p99=300ms&reads=0":       "Write latency, p99",
+		"iops=10&reads=0":                              "Write latency, p99",
 		"compaction=never":                             "Database file",
 		"retention=4h&quota=256MiB":                    "Database file",
 		"defrag=1d&disk-rate=5":                        "Pause for a defragmentation",

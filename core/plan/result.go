@@ -97,8 +97,8 @@ func (s *Simulation) requests() (rows []Row) {
 		perSecond      int64
 		got, most      Rate
 	}{
-		{"Writes", "Time to write, 50 of 100", "Time to write, 99 of 100", p.rate(), s.trials[timeWrites].Writes, most},
-		{"Reads", "Time to read, 50 of 100", "Time to read, 99 of 100", p.Reads, s.trials[timeReads].Reads,
+		{"Writes", "Write latency, p50", "Write latency, p99", p.rate(), s.trials[timeWrites].Writes, most},
+		{"Reads", "Read latency, p50", "Read latency, p99", p.Reads, s.trials[timeReads].Reads,
 			s.trials[mostReads].Reads},
 	} {
 		known := "simulated: " + text.Grouped(int64(s.callers)) + " callers, bound by " + binds(c.most.Binds)
@@ -265,7 +265,7 @@ func (s *Simulation) Advice() []string {
 		disk = "slower than etcd advises: below 10 ms"
 	}
 	return []string{
-		"Quota: " + quota + ".", "Disk, 99 of 100 fsyncs: " + disk + ".",
+		"Quota: " + quota + ".", "Disk fsync p99: " + disk + ".",
 		"IOPS: etcd asks for 50 at least, and for 500 under heavy load.",
 		"Machines: " + machines(s.Plan.rate()+s.Plan.Reads, s.Most.InUse) + ".", "Database: " + band(s.Most.File) + ".",
 	}

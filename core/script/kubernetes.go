@@ -17,6 +17,13 @@ type ServerAdd struct {
 	NoTurn   bool      // consistent lists are refused when its cache lags, and do not go to etcd (skipFallback)
 }
 
+// ControlPlaneStart starts the parts of a Kubernetes control plane that the run does not have yet.
+type ControlPlaneStart struct{}
+
+func (ControlPlaneStart) command() {}
+
+func (ControlPlaneStart) String() string { return "controlplane start" }
+
 // skipFallback is the feature of NoTurn (k8s.io/apiserver pkg/features/kube_features.go). It is alpha.
 const skipFallback = "ConsistentListFromCacheSkipTimeoutFallback=true"
 
@@ -182,6 +189,8 @@ func (r *reader) running() Name {
 func (r *reader) kubernetes(verb string, o options) (Command, bool) {
 	to := Flagged{Name(o.text("--server")), Name(o.text("--client"))}
 	switch verb {
+	case "controlplane start":
+		return ControlPlaneStart{}, true
 	case "apiserver add":
 		return r.server(o), true
 	case "informer add":

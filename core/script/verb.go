@@ -380,6 +380,11 @@ var verbs = [...]Verb{
 		Help:     "Stops a client's periodic compaction.",
 		Examples: []string{"compactor stop", "compactor stop --client c2"}, flags: []string{"--client"},
 	}, {
+		Name: "controlplane start", Category: Kubernetes, Usage: "controlplane start",
+		Help: "Starts everything that pods need in order to run: an API server, the controller manager, the scheduler " +
+			"and three nodes. It skips the parts that already exist.",
+		Examples: []string{"controlplane start"},
+	}, {
 		Name: "apiserver add", Category: Kubernetes,
 		Usage: "apiserver add [--endpoint n2 | --etcd-servers n1,n2,n3] [--feature-gates " + skipFallback + "]",
 		Help: "Starts a Kubernetes API server (a1 to a3) that stores its objects in etcd, using its local member, " +

@@ -22,6 +22,8 @@ func (w *World) command(c script.Command) error {
 			}
 		}
 		return refuse("no %s is on its way from %s to %s", c.Kind, c.From, c.To)
+	case script.ControlPlaneStart:
+		return w.commandControlPlane(c)
 	case script.ServerAdd:
 		return w.commandServer(c)
 	case script.Call:

@@ -75,6 +75,7 @@ github.com/anishathalye/porcupine < core/check
 core/script < core/ctl, core/shell
 core/ctl    < core/console, web/engine
 core/shell  < core/console, web/engine
+core/actors < web/engine
 
 # The monitor keeps what members have counted and how long operations took; it knows no world.
 core/raft/..., core/sim, core/etcd, core/client < core/monitor

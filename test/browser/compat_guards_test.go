@@ -42,7 +42,8 @@ func TestCompatEmbedsRefuseBadRequests(t *testing.T) {
 		t.Fatal("the element took a port from another window")
 	}
 
-	for _, line := range []string{"put a 1; crash n1", "put a 1 && crash n1", "etcdctl --debug member remove n1"} {
+	for _, line := range []string{"put a 1; crash n1", "put a 1 && crash n1", "etcdctl --debug member remove n1",
+		"at 9s crash n1", `expect error "is running" from crash n1`, "config members=5"} {
 		p.WaitInFrame("a line", fmt.Sprintf(`((input) => { document.getElementById('banner').hidden = true;
 			input.value = %q; input.form.requestSubmit(); return true })(document.getElementById('input'))`, line))
 		p.WaitInFrame("the refusal of "+line, `((banner) => !banner.hidden && banner.textContent.includes('switched off'))(

@@ -49,7 +49,8 @@ func TestTxnIsTyped(t *testing.T) {
 		}
 		s.Press(kb.Enter)
 	}
-	s.untilSaid("SUCCESS")
+	s.said("SUCCESS")
+	s.Wait("the run to pause again", "!"+playing)
 	s.command("get a -w json")
 	s.untilSaid(`"version":2`)
 }
@@ -60,7 +61,7 @@ func TestConsoleOpensForTables(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.enter("endpoint status --cluster -w table")
-	s.untilSeen("#lines", "ENDPOINT")
+	s.See("#lines", "ENDPOINT")
 	s.See("#wider", "more characters")
 	const height = `document.getElementById('lines').offsetHeight`
 	s.Wait("the time line above the console", `document.getElementById('controls').getBoundingClientRect().bottom <=
@@ -89,5 +90,5 @@ func TestButtonsLeaveTheConsoleClosed(t *testing.T) {
 		t.Error("a button has opened the console")
 	}
 	s.enter("get /pods/pod1")
-	s.until("the console to open for what is typed", `!document.getElementById('lines').hidden`)
+	s.Wait("the console to open for what is typed", `!document.getElementById('lines').hidden`)
 }

@@ -166,7 +166,7 @@ func TestFocusExplains(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
 	s.tabTo("#health button")
-	s.See(".tip.about", "a majority")
+	s.See(".tip.about", "Quorum is 2 of 3")
 	s.tabTo(".hit-m")
 	s.See(".tip.about", "follower: a member that copies the leader")
 	s.Press(kb.Escape)

@@ -212,6 +212,15 @@ func (s scope) command(text string) {
 	s.t.Helper()
 	const lines = `document.getElementById('lines').childElementCount`
 	before := drive.Eval[int](s.Page, lines)
+	// A typed command would play out; a pause in the same tick leaves it to the test how time passes. The first pause
+	// keeps the page waiting for the engine, so that the command and the second pause are sent together.
+	drive.Eval[bool](s.Page, `(() => { if (`+playing+` || document.getElementById('app').dataset.lesson) return true;
+		for (const capture of [true, false]) {
+			const pause = (e) => { if (e.key !== 'Enter') return; removeEventListener('keydown', pause, capture);
+				const b = document.createElement('button'); b.dataset.a = 'pause';
+				document.getElementById('app').append(b); b.click(); b.remove() };
+			addEventListener('keydown', pause, capture) }
+		return true })()`)
 	s.enter(text)
 	s.Wait("the engine to take "+text, fmt.Sprintf("%s > %d", lines, before))
 	s.Press(kb.Escape) // leaves the field, so that keys mean the page again

@@ -24,7 +24,7 @@ func TestConsoleCarriesOutAPastedScript(t *testing.T) {
 		t.Errorf("the field shows %d rows", rows)
 	}
 	s.Press("\r")
-	s.untilSaid("ok")
+	s.said("ok")
 	if rows := drive.Eval[int](s.Page, `document.getElementById('input').rows`); rows != 1 {
 		t.Errorf("the empty field shows %d rows", rows)
 	}
@@ -40,6 +40,6 @@ func TestConsoleAsksForAFile(t *testing.T) {
 	s.See("#h-paste", "config.json")
 	drive.Eval[bool](s.Page, `document.execCommand('insertText', false, 'one\ntwo\nthree')`)
 	s.ClickText("#dlg-paste button", "Use it")
-	s.untilSaid("OK")
-	s.untilSaid("4")
+	s.said("OK")
+	s.said("4")
 }

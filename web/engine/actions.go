@@ -17,13 +17,16 @@ import (
 func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	switch a.Kind {
 	case wire.Do:
-		e.input(a.Text, a.N == 1)
+		if e.input(a.Text, a.N == 1); a.N == 1 && e.play.work.kind == noWork {
+			e.playOut()
+		}
 		if e.paste != nil {
 			r.Paste = e.paste.File
 		}
 	case wire.Paste:
 		if p := e.paste; p != nil {
 			e.input(p.Text(a.Text), true)
+			e.playOut()
 		}
 	case wire.Refresh: // every action leads to a frame
 	case wire.Changes, wire.Compare:
@@ -136,7 +139,12 @@ func (e *Engine) move(a wire.Action) {
 		if p.work.kind == toLesson { // it would be lost
 			return
 		}
+		if p.work.kind == toScriptEnd {
+			e.printf(wire.LineNote, "The script was stopped.")
+		}
 		p.work, e.lens.Around = work{}, 0
+		p.playing = p.playing && !p.playsOut // the user had not asked it to play
+		p.stepping, p.playsOut = a.Kind == wire.Step, false
 	}
 	if a.Kind > wire.Speed && (a.Kind != wire.Step || a.N < 0) {
 		p.left = true

@@ -32,6 +32,11 @@ func (e *Engine) input(text string, typed bool) {
 	if text == "" {
 		return
 	}
+	if isScript(text) {
+		e.printf(wire.LineTyped, "%s", text)
+		e.startScript(text)
+		return
+	}
 	if typed && forSimulator(text) {
 		for line := range strings.Lines(text) {
 			e.input(strings.TrimSuffix(line, "\n"), true)
@@ -112,14 +117,24 @@ func parseError(err error, typed bool) string {
 
 // do carries out a command at the instant shown.
 func (e *Engine) do(c script.Command) {
-	branches, _ := e.run.Forks()
-	last := e.run.World().Console().Commands()
-	if err := e.run.Do(c); err != nil {
+	if err := e.give(c); err != nil {
 		e.printf(wire.LineErr, "%v: %s.", c, sentence(err))
 		return
 	}
-	e.link.leave()
+	if e.play.work.kind == toScriptEnd {
+		e.printf(wire.LineNote, "The script was stopped.")
+	}
 	e.play.work = work{}
+}
+
+// give carries out a command, and arranges for its output to be printed.
+func (e *Engine) give(c script.Command) error {
+	branches, _ := e.run.Forks()
+	last := e.run.World().Console().Commands()
+	if err := e.run.Do(c); err != nil {
+		return err
+	}
+	e.link.leave()
 	if t := e.learns.Taken; t != nil && !t.Done() && t.File().Awaits(c) {
 		e.play.playing = true
 	}
@@ -130,9 +145,13 @@ func (e *Engine) do(c script.Command) {
 		e.printf(wire.LineNote, "You acted in the past: this is branch %d now. The old line is kept as a branch.", len(now))
 		e.resetPrinted()
 	}
+	id := uint64(0)
 	if e.run.World().Console().Commands() > last {
-		e.awaited = append(e.awaited, last+1) // a shell's own commands have numbers behind it
+		id = last + 1 // a shell's own commands have numbers behind it
+		e.awaited = append(e.awaited, id)
 	}
+	e.expect(c, id)
+	return nil
 }
 
 // printOutcomes prints in the console what etcdctl prints for the commands that came from it.
@@ -159,6 +178,9 @@ func (e *Engine) printOutcomes() {
 // no more than "OK".
 func (e *Engine) printOne(p *console.Printed) {
 	stdout, stderr, exit := p.Text()
+	if hint := whyNoPods(e.run.World(), stdout); hint != "" {
+		defer e.printf(wire.LineNote, "%s", hint)
+	}
 	for _, n := range p.Notes() {
 		e.printf(wire.LineNote, "%s.", n)
 	}

@@ -6,7 +6,8 @@
 // is done in slices, one a tick, so that the page always has an answer soon and can show how far it is.
 //
 // Reading order: engine.go, playback.go, actions.go, console.go, engine_commands.go, console_lines.go, prompt.go,
-// metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go, linearizable.go, measure.go, memory.go;
+// script.go, playout.go, hint.go, metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go,
+// linearizable.go, measure.go, memory.go;
 // sessions.go for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
 // convert.go is for all.
 package engine
@@ -159,6 +160,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		pauses(e)
 	}
 	e.printOutcomes()
+	e.pauseIfAnswered()
 	for e.lens.Lesson.Watch(e.run) {
 		e.dirty = true
 	}

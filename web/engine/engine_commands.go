@@ -37,7 +37,7 @@ func (e *Engine) help(verb string) {
 		var names []string
 		var of script.Category
 		list := func() {
-			if len(names) > 0 && of != script.Scripting {
+			if len(names) > 0 {
 				e.printf(wire.LinePage, "%s: %s", of, strings.Join(names, " · "))
 			}
 		}

@@ -29,6 +29,11 @@ type playback struct {
 	led     int64 // the rate of the run that this one follows; 0: it follows none, or that stands
 	left    bool  // the run has been taken elsewhere since the pace read it last
 
+	stepping bool     // the user's last move in time was a single step
+	playsOut bool     // it plays only until the expected commands have their answers
+	expected []uint64 // console commands that will end by themselves
+	serverBy sim.Time // until when a new API server is waited for
+
 	work   work    // long work that is under way
 	asked  float64 // simulated µs that were asked for lately, and how many were had: to say when it falls behind
 	had    float64
@@ -45,6 +50,8 @@ type work struct {
 	undo  bool   // toPast: to where a command is taken back
 	opens bool   // toInstant: the run of a link, up to its moment
 	then  func() // toInstant: what follows; nil: nothing
+
+	script *scriptRun // toScriptEnd
 }
 
 type workKind uint8
@@ -55,6 +62,7 @@ const (
 	toMark
 	toPast   // the run itself knows where to
 	toLesson // to where a lesson is shown first
+	toScriptEnd
 )
 
 // How much one tick may compute, and in what portions it looks at the clock.
@@ -186,6 +194,8 @@ func (e *Engine) carryOn() {
 		}
 	case toPast:
 		e.travel(false)
+	case toScriptEnd:
+		e.continueScript(p.work.script)
 	case toLesson:
 		e.dirty = true
 		for end := e.now().Add(workBudget); !e.learns.prepare(e.run); {
@@ -359,6 +369,8 @@ func (w *work) text(r *run.Run) string {
 	case w.kind == toPast:
 		done, whole, _ := r.Travelled()
 		return fmt.Sprintf("going back: %d %%", 100*done/whole)
+	case w.kind == toScriptEnd:
+		return "running the script"
 	case w.kind == toLesson:
 		return "preparing the lesson"
 	case w.kind == toInstant && w.until > w.from:

@@ -135,7 +135,7 @@ func (s *Traces) record(w *world.World, r *journal.Record) {
 func opens(c script.Command) bool {
 	switch c.(type) {
 	case *script.Load, script.Load, script.CheckPerf, script.CompactorStart, script.CompactorStop,
-		script.ServerAdd, script.ControllerAdd, script.RequestsAdd:
+		script.ServerAdd, script.ControllerAdd, script.RequestsAdd, script.ControlPlaneStart:
 		return false
 	}
 	return script.ServerOf(c) == ""

@@ -47,7 +47,7 @@ func optionsOf(list []wire.Choice, chosen string) (options []Node) {
 func comparison(c *wire.Compared, room float64) []Node {
 	switch {
 	case c == nil:
-		return empty("Your run is carried out twice, with the same chance number and one change. You see where the two " +
+		return empty("Your run is replayed twice, with the same seed and one change. You see where the two " +
 			"first differ, and what each comes to. Your run stays as it is.")
 	case c.Refused != "":
 		return []Node{h("p", class("warn"), attr("role", "alert"), "That cannot be compared: "+c.Refused+".")}

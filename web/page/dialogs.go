@@ -31,7 +31,7 @@ func freshForm(c *wire.Catalog, r *wire.Run, seed uint64) []Node {
 		h("details", h("summary", "Advanced …"),
 			h("fieldset", h("legend", "Entries between two snapshots / entries kept behind one"), snapshots()),
 			advanced(c), switches(c, r)),
-		h("div", class("fields"), h("label", "Chance number", h("input", attr("type", "text"), attr("id", "fresh-seed"),
+		h("div", class("fields"), h("label", "Seed", h("input", attr("type", "text"), attr("id", "fresh-seed"),
 			attr("name", "set seed"), attr("inputmode", "numeric"), attr("value", strconv.FormatUint(seed, 10))),
 			objectionPlace()),
 			button("reseed", "Another")),
@@ -43,7 +43,7 @@ func freshForm(c *wire.Catalog, r *wire.Run, seed uint64) []Node {
 
 // presetName is what a person calls a preset.
 func presetName(preset string) string {
-	names := map[string]string{"article": "fast lab", "etcd": "etcd defaults", "wan": "two continents",
+	names := map[string]string{"article": "fast elections", "etcd": "etcd defaults", "wan": "two continents",
 		"slow-disk": "slow disk"}
 	if name := names[preset]; name != "" {
 		return name

@@ -166,6 +166,7 @@ func (p *Page) submitted(e js.Value) {
 	case "op-form":
 		e.Call("preventDefault")
 		p.sheets.submitOp(form.Get("dataset").Get("verb").String())
+		p.byMouse = true // the focus is back on the button that opened the form, and Space should play
 	case "plan-form":
 		e.Call("preventDefault")
 	case "compare-form":
@@ -174,6 +175,7 @@ func (p *Page) submitted(e js.Value) {
 	case "split-form":
 		e.Call("preventDefault")
 		p.sheets.split()
+		p.byMouse = true
 	}
 }
 

@@ -143,7 +143,7 @@ func runPills(r *wire.Run) []Node {
 		return h("span", class(cls), attr("title", about), label, h("b", value))
 	}
 	out := []Node{pill("pill", "", presetName(r.Preset), "Network, disks and timeouts of this run"),
-		pill("pill", "chance number ", strconv.FormatUint(r.Seed, 10), "The same number and settings give the same run")}
+		pill("pill", "seed ", strconv.FormatUint(r.Seed, 10), "The same seed and settings give the same run")}
 	if len(r.Modified) > 0 {
 		out = append(out, pill("pill bad", "modified etcd, without ", strings.Join(r.Modified, ", "),
 			"Rules that this run does without"))

@@ -25,7 +25,7 @@ const (
 // part. It moves the runs.
 func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	v := &wire.Compared{Percent: 100, Parts: -1, Figures: comparedFigures(c),
-		Note: "Over " + text.Span(c.Until) + ", with the same chance number. Small differences may be luck."}
+		Note: "Over " + text.Span(c.Until) + ", with the same seed. Small differences may be luck."}
 	if c.Cut {
 		v.Note += " More would take too much time or memory."
 	}

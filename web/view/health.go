@@ -49,16 +49,23 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 
 func healthOfMembers(w *world.World) wire.Health {
 	need, of := quorum(w)
-	up := 0
+	up, connected := 0, 0
 	for _, id := range conf(w).Voters {
 		if runs(w, id) {
 			up++
+			connected = max(connected, reached(w, w.Members()[id.Machine()-1]))
 		}
 	}
-	v := wire.Health{ID: "members", Label: "Members", Value: fmt.Sprintf("%d of %d", up, of), Rest: "up", Panel: "stores",
-		Detail: fmt.Sprintf("%d of %d members are a majority: without it nothing is written.", need, of)}
+	v := wire.Health{ID: "members", Label: "Members", Value: fmt.Sprintf("%d of %d", connected, of), Rest: "up",
+		Panel: "stores", Detail: fmt.Sprintf("Quorum is %d of %d members. Without it, nothing can be written.", need, of)}
 	v.Brief = v.Value
-	if up < of {
+	switch {
+	case connected < need:
+		v.Rest = "no quorum"
+	case connected < up:
+		v.Rest = "connected"
+	}
+	if connected < of {
 		v.Tone = wire.Bad
 	}
 	return v

@@ -46,8 +46,8 @@ func wait(w *world.World, reads bool) *wire.Wait {
 	}
 	v := &wire.Wait{Of: fmt.Sprintf("%s in the last %s", of, text.Span(x.To-x.From)), Stages: stages(x.Mean)}
 	v.Facts = []wire.Fact{
-		{Label: "half within", Value: text.Span(x.Percentile(50))},
-		{Label: "99 % within", Value: text.Span(x.Percentile(99))}, {Label: "longest", Value: text.Span(x.Most)},
+		{Label: "p50", Value: text.Span(x.Percentile(50))},
+		{Label: "p99", Value: text.Span(x.Percentile(99))}, {Label: "longest", Value: text.Span(x.Most)},
 		{Label: of, Value: fmt.Sprintf("%d/s", x.PerSecond())}, {Label: "most time goes to", Value: x.Bottleneck()},
 	}
 	bars(v, &x.Histogram)

@@ -212,7 +212,7 @@ func ways(w *world.World) (list []wire.Wait) {
 		}
 		v := wire.Wait{Of: of.changes, Facts: []wire.Fact{
 			{Label: "within " + text.Span(of.within), Value: fmt.Sprintf("%d %%", 100*h.Between(0, of.within)/h.Count)},
-			{Label: "half within", Value: text.Span(h.Percentile(50))}, {Label: "longest", Value: text.Span(h.Most)},
+			{Label: "p50", Value: text.Span(h.Percentile(50))}, {Label: "longest", Value: text.Span(h.Most)},
 			{Label: "changes", Value: text.Grouped(int64(h.Count))},
 		}}
 		bars(&v, h)

@@ -269,11 +269,11 @@ func whyElected(run *run.Run, won *journal.Record) []string {
 		}
 		if e := &r.Member.Raft; r.Where == won.Where && r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent &&
 			e.Kind == raft.ElectionTimedOut {
-			text := "Why it: it had heard no leader for its whole wait, " +
+			text := "It started the election when its timeout expired, after " +
 				text.Span(run.World().Preset().Tick*sim.Time(e.Index)) +
-				", and asked for votes. Each member waits another time, drawn by chance."
+				" without a heartbeat. Timeouts are randomized, so two members rarely start at the same time."
 			if _, of := quorum(run.World()); of > 1 {
-				text += " A majority voted for it, as its log held all that was committed."
+				text += " A quorum voted for it because its log was at least as up to date as theirs."
 			}
 			return []string{text}
 		}

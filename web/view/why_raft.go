@@ -9,37 +9,39 @@ import (
 func raftMeaning(e *raft.Event) string {
 	switch {
 	case e.Kind == raft.VoteGranted && e.Pre:
-		return "It hears no leader, and who asks has all entries that it has itself. Such a yes binds nobody."
+		return "It has not heard from a leader recently, and the candidate's log is at least as up to date as its own. " +
+			"A pre-vote does not use up its vote."
 	case e.Kind == raft.VoteRefused && e.Why == raft.WhyLogBehind:
-		return "Who lacks entries must not lead: some of them may be committed."
+		return "The candidate's log is less up to date than its own, so the candidate might be missing committed entries."
 	}
 	return raftMeanings[e.Kind]
 }
 
 var raftMeanings = map[raft.EventKind]string{
-	raft.ElectionTimedOut: "Every heartbeat starts the wait anew. Who hears none to its end takes the leader for lost.",
-	raft.BecameCandidate: "A majority would vote for it. In a new term everybody has a new vote, whomever they " +
-		"followed before.",
-	raft.VoteGranted: "It has not voted in this term yet, and who asks has all entries that it has itself.",
-	raft.BecameLeader: "Nobody else can get a majority in this term any more. And each who voted has seen that the new " +
-		"leader lacks nothing that it has itself.",
-	raft.SteppedDown:       "Whom no majority follows cannot commit anything, and a later term has another leader.",
-	raft.LeaderFound:       "Each heartbeat says who leads, and in which term.",
-	raft.BecameFollower:    "Each heartbeat says who leads, and in which term.",
-	raft.ProposalForwarded: "One member, the leader, orders all writes. So all have them in the same order.",
-	raft.ProposalAppended:  "It need not wait for its own disk before it sends: any majority of the disks will do.",
-	raft.Appended:          "Only when they are on its disk will it say so: what it has said must outlast a crash.",
-	raft.Truncated: "Another leader wrote them and could not bring them to a majority. So nobody was told that they " +
-		"count.",
-	raft.AppendRefused: "Entries are taken only behind one that both logs have. So logs never have gaps, and agree in " +
-		"all before an entry that they share.",
-	raft.BackedUp: "A new leader, or one that has lost sight of a member, guesses how far that one's log goes. The " +
-		"refusal corrects it.",
-	raft.EntriesCommitted: "Any two majorities have a member in common. So whoever is elected later has been voted for " +
-		"by one that has it.",
-	raft.SnapshotSent: "Logs do not grow for ever: what has long been applied is dropped. Who needs it gets the data " +
-		"that it led to.",
-	raft.HandedOver: "The other has all entries and need not wait for a timeout: so nearly no time is lost.",
+	raft.ElectionTimedOut: "Each heartbeat resets the election timeout. If it expires, the follower assumes that the " +
+		"leader has failed.",
+	raft.BecameCandidate: "A candidate starts a new term, in which every member gets a new vote.",
+	raft.VoteGranted: "It has not voted for anyone else in this term, and the candidate's log is at least as up to date " +
+		"as its own. Logs are compared by their last term first, then by length.",
+	raft.BecameLeader: "No other member can win a quorum in this term. The new leader's log is at least as up to date " +
+		"as that of each member that voted for it.",
+	raft.SteppedDown:       "A leader steps down when it loses contact with a quorum or learns of a later term.",
+	raft.LeaderFound:       "Each heartbeat names the leader and its term.",
+	raft.BecameFollower:    "Each heartbeat names the leader and its term.",
+	raft.ProposalForwarded: "The leader orders all writes, so every member applies them in the same order.",
+	raft.ProposalAppended: "The leader sends the entry while it writes it to its own disk. Any quorum of disks " +
+		"is enough.",
+	raft.Appended: "It acknowledges entries only after they are on its disk, so that they survive a crash.",
+	raft.Truncated: "An earlier leader wrote these entries but never committed them, so no client was told " +
+		"they succeeded.",
+	raft.AppendRefused: "A member only accepts entries that follow one it already has. That keeps logs free of gaps, " +
+		"and identical up to any entry they share.",
+	raft.BackedUp: "The leader has to guess how long a follower's log is. A rejection tells it where to try next.",
+	raft.EntriesCommitted: "Any two quorums share a member, so every future leader needs the vote of a member that has " +
+		"this entry.",
+	raft.SnapshotSent: "The leader has already discarded the entries that this member needs, so it sends a snapshot of " +
+		"the data instead.",
+	raft.HandedOver: "The new leader has every entry and does not wait for an election timeout, so the handover is quick.",
 }
 
 // clientMeaning does the same for what happens at a client.
@@ -47,22 +49,22 @@ func clientMeaning(e *client.Event) string {
 	op := &e.Operation
 	switch e.Kind {
 	case client.Called:
-		return "A client may ask any member. One that does not lead asks the leader, or passes the request on."
+		return "A client can send a request to any member. A follower involves the leader when it needs to."
 	case client.Returned:
 		switch {
 		case op.Outcome == client.Indeterminate:
-			return "The answer may be lost as well as the request: from here they look the same."
+			return "The client cannot tell whether the request or the response was lost."
 		case op.Outcome == client.Failed:
-			return "It certainly did not happen."
+			return "The request had no effect."
 		case op.Outcome == client.Acknowledged && op.Request.Changes():
-			return "The member answers once it has applied the entry, and that comes after a majority has it on disk."
+			return "The member responds after it has applied the entry, which happens once a quorum has it on disk."
 		case op.Outcome == client.Acknowledged:
-			return "The member answers once its data are as new as everything that was committed when it was asked."
+			return "The member responds after it has applied everything that was committed when the request arrived."
 		}
 	case client.WatchReceived:
-		return "The member looks for each change who watches the key."
+		return "The member sends each change to the watchers of that key."
 	case client.WatchBroken:
-		return "The client knows up to which revision it has received all, and asks another member for all that came later."
+		return "The client remembers the last revision it received, and resumes the watch from there."
 	}
 	return ""
 }

@@ -1,0 +1,136 @@
+package engine
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/executor"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// The console accepts everything that a script can say: run, expect, at and config, typed or pasted.
+
+// scriptRun is a script that is being run in the console, a slice per tick.
+type scriptRun struct {
+	executor *executor.Executor
+	rest     []script.Statement
+	reported int      // of the executor's checks
+	lastAt   sim.Time // the latest time that an "at" line names
+	numbered bool     // it has several lines, so a message names the line
+}
+
+// isScript reports whether any line of a text starts with a word that only scripts have.
+func isScript(text string) bool {
+	for line := range strings.Lines(text) {
+		words := strings.Fields(line)
+		for _, v := range script.Verbs() {
+			if v.Category == script.Scripting && len(words) > 0 && words[0] == v.Name {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// consoleRun makes a script's commands behave like typed ones: their output is printed, and they branch the run if it
+// is showing the past.
+type consoleRun struct {
+	*run.Run
+	engine *Engine
+}
+
+func (r consoleRun) Do(c script.Command) error { return r.engine.give(c) }
+
+// startScript reads a script and starts to run it. If any line has a mistake, nothing happens.
+func (e *Engine) startScript(text string) {
+	s := &scriptRun{numbered: strings.Contains(text, "\n")}
+	list, err := shell.Script(text)
+	if err == nil && len(list) > 0 {
+		if _, configures := list[0].(script.Config); configures {
+			err = e.beginScripted(list)
+		}
+	}
+	var mistakes script.Errors
+	switch {
+	case errors.As(err, &mistakes) && !s.numbered:
+		e.printf(wire.LineErr, "%s", mistakes[0].Sentence())
+		return
+	case err != nil:
+		e.printf(wire.LineErr, "%v", err)
+		return
+	}
+	for _, statement := range list {
+		if at, is := statement.(script.At); is {
+			s.lastAt = max(s.lastAt, at.At)
+		}
+	}
+	s.executor, s.rest = executor.New(consoleRun{e.run, e}), list
+	e.play.work = work{kind: toScriptEnd, script: s}
+}
+
+// beginScripted starts the new run that a script's config line describes.
+func (e *Engine) beginScripted(list []script.Statement) error {
+	cfg, errs := executor.Config(list)
+	if errs != nil {
+		return errs
+	}
+	if err := e.begin(cfg, nil); err != nil {
+		return err
+	}
+	e.play.playing = false
+	e.printf(wire.LineNote, "Started a new run.")
+	return nil
+}
+
+// continueScript runs a slice of the script.
+func (e *Engine) continueScript(s *scriptRun) {
+	e.dirty, e.play.left = true, true
+	turns := portion
+	if e.learns.Taken != nil {
+		turns = 1 // the lesson may pause the run after any turn
+	}
+	for end := e.now().Add(workBudget); !pauses(e) && e.now().Before(end); {
+		ended := s.executor.Continue(turns)
+		e.printOutcomes()
+		e.reportChecks(s)
+		switch now := e.run.World().Now(); {
+		case !ended:
+		case e.run.World().Broken() != nil && (len(s.rest) == 0 || !isExpectation(s.rest[0])):
+			e.play.work = work{}
+			return
+		case len(s.rest) > 0:
+			s.executor.Begin(s.rest[0])
+			s.rest = s.rest[1:]
+		case s.lastAt > 0 && s.lastAt >= now: // run on until every "at" line has had its time
+			s.executor.Begin(script.Run{For: s.lastAt - now})
+			s.lastAt = 0
+		default:
+			e.play.work = work{}
+			e.playOut()
+			return
+		}
+	}
+}
+
+func isExpectation(s script.Statement) bool {
+	_, is := s.(script.Expect)
+	return is
+}
+
+// reportChecks prints the result of each expectation and goal, and why a command was rejected.
+func (e *Engine) reportChecks(s *scriptRun) {
+	for all := s.executor.Checks(); s.reported < len(all); s.reported++ {
+		switch c := all[s.reported]; {
+		case c.Holds:
+			e.printf(wire.LineOut, "ok: %s", c.Seen)
+		case s.numbered:
+			e.printf(wire.LineErr, "Line %d failed: %s", c.Pos.Line, c.Seen)
+		default:
+			e.printf(wire.LineErr, "Failed: %s", c.Seen)
+		}
+	}
+}
