@@ -86,7 +86,7 @@ func TestAHugeFileIsRefusedAtOnce(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "huge.txt")
 	writeFile(t, name, "# padding")
 	if err := os.Truncate(name, 3<<30); err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	for _, command := range []string{"run", "hash", "export -as trace", "import", "lesson check"} {
 		code, out, errs := terminal("", append(strings.Fields(command), name)...)
