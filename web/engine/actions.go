@@ -3,7 +3,6 @@ package engine
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,7 +16,8 @@ import (
 func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	switch a.Kind {
 	case wire.Do:
-		if e.input(a.Text, a.N == 1); a.N == 1 && e.play.work.kind == noWork {
+		e.play.playsOn = a.N == wire.ThenPlay
+		if e.input(a.Text, a.N == 1); a.N != 0 && e.play.work.kind == noWork {
 			e.playOut()
 		}
 		if e.paste != nil {
@@ -44,7 +44,9 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	case wire.Select:
 		e.lens.Select = wire.ParseSelection(clip(a.Text))
 	case wire.Panel:
-		e.lens.Panel = clip(a.Text)
+		e.show(clip(a.Text))
+	case wire.Adjust:
+		e.stage.adjust(a)
 	case wire.Trace:
 		e.lens.Trace = uint64(a.N)
 	case wire.Around:
@@ -87,7 +89,7 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 	panel := logPanel
 	if err == nil {
 		panel = cmp.Or(next.next.File().Panel, panel)
-		if !slices.ContainsFunc(e.panels, func(p view.Panel) bool { return p.ID == panel }) {
+		if !e.shows(panel) {
 			err = errors.New("there is no panel " + strconv.Quote(clip(panel)))
 		}
 	}
@@ -105,7 +107,8 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		return
 	}
 	e.learns.begin(next, e.run)
-	e.lens.Panel = panel
+	e.show(logPanel)
+	e.show(panel)
 	e.lens.Lesson.Guide(-1)
 	e.play.playing, e.play.speed, e.play.work = false, wire.Adaptive, work{kind: toLesson, opens: true}
 }

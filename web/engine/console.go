@@ -135,6 +135,7 @@ func (e *Engine) give(c script.Command) error {
 		return err
 	}
 	e.link.leave()
+	e.stage.signal(c)
 	if t := e.learns.Taken; t != nil && !t.Done() && t.File().Awaits(c) {
 		e.play.playing = true
 	}

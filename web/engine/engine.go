@@ -5,7 +5,7 @@
 // fast, and any long computation that is under way, such as opening a link or looking for the next election. Long work
 // is done in slices, one a tick, so that the page always has an answer soon and can show how far it is.
 //
-// Reading order: engine.go, playback.go, actions.go, console.go, engine_commands.go, console_lines.go, prompt.go,
+// Reading order: engine.go, playback.go, actions.go, stage.go, console.go, engine_commands.go, console_lines.go, prompt.go,
 // script.go, playout.go, hint.go, metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go,
 // linearizable.go, measure.go, memory.go;
 // sessions.go for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
@@ -25,6 +25,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -36,6 +38,7 @@ const model = "models etcd 3.6"
 type Engine struct {
 	run    *run.Run
 	panels []view.Panel
+	stage  stage
 	lens   view.Lens
 	events view.EventList
 	play   playback
@@ -69,6 +72,7 @@ type making struct {
 	frame    time.Time // when
 	panel    time.Time // when there was a frame with the content of the panel
 	timeline wire.Timeline
+	view     *viewer.View // whose model was sent last
 }
 
 // frameInterval bounds how often a frame is made while playing.
@@ -87,7 +91,7 @@ var newClock = func() func() time.Time { return time.Now }
 func New(panels []view.Panel) *Engine {
 	e := &Engine{panels: panels, now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.play.speed, e.lens.Lesson = panels[0].ID, wire.Adaptive, lesson.Begin(lesson.FirstMinute)
-	e.lens.Course = &e.learns.Course
+	e.lens.Course, e.stage.view = &e.learns.Course, &views.All[0]
 	if err := e.begin(config.Default(), nil); err != nil {
 		panic(err) // the default configuration is valid: held by a test
 	}
@@ -103,6 +107,7 @@ func (e *Engine) begin(cfg config.Config, tape []world.Timed) error {
 		return err
 	}
 	e.run = run
+	e.stage.reset()
 	e.events.Choose(e.events.Filter, "")
 	e.lens.Select, e.lens.Revision, e.lens.From = wire.Selection{}, 0, ""
 	e.lens.Trace, e.lens.Around = 0, 0
@@ -146,6 +151,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		e.memory.device = t.Memory
 		e.limit()
 	}
+	e.stage.noTables = t.NoTables
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
 	if e.play.playing { // the diagram follows time again
 		e.lens.Around = 0
@@ -176,10 +182,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 			r.Catalog.Memory = config.Size(cmp.Or(e.memory.device, config.DefaultMemory))
 		}
 		r.Frame = e.frame()
-		if r.Frame.Content != nil {
-			e.made.panel = e.now()
-		}
-		e.dirty, e.made.frame = e.run.Looking() || e.events.Reading(), e.now()
+		e.dirty, e.made.frame = e.run.Looking() || !t.NoTables && e.events.Reading(), e.now()
 	}
 	r.Kept = e.keep(len(t.Actions) > 0)
 	// While a moment is looked for, those who follow stay where they are.
@@ -197,11 +200,7 @@ func (e *Engine) frame() *wire.Frame {
 	e.follow()
 	e.lens.Linear, e.lens.Pace = e.lin.verdict, e.play.seen()
 	f := view.Project(e.run, e.lens)
-	p := e.panel()
-	f.Panel = p.ID
-	if fast := e.lens.Pace.Rate >= view.Readable; !fast || !e.lens.Still {
-		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
-	}
+	e.project(f)
 	f.Playback = e.playback()
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil
@@ -215,14 +214,4 @@ func (e *Engine) frame() *wire.Frame {
 	f.Run.Replay, f.Run.Warning = e.link.verdict, e.link.warning()
 	f.Changed, e.made.timeline = wire.TimelineDeltaOf(&e.made.timeline, &f.Timeline), f.Timeline
 	return f
-}
-
-// panel is the panel that is open; the first if a link names one that there is not.
-func (e *Engine) panel() *view.Panel {
-	for i := range e.panels {
-		if e.panels[i].ID == e.lens.Panel {
-			return &e.panels[i]
-		}
-	}
-	return &e.panels[0]
 }

@@ -31,6 +31,7 @@ type playback struct {
 
 	stepping bool     // the user's last move in time was a single step
 	playsOut bool     // it plays only until the expected commands have their answers
+	playsOn  bool     // it is to play once the console input has been carried out
 	expected []uint64 // console commands that will end by themselves
 	serverBy sim.Time // until when a new API server is waited for
 

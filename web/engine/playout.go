@@ -49,12 +49,18 @@ func (e *Engine) unanswered() bool {
 	return len(e.play.expected) > 0 || e.serverStarts()
 }
 
-// playOut starts playing if the run is paused and a command is waiting for its answer.
+// playOut starts playing if the run is paused and a command is waiting for its answer, or has asked for it.
 func (e *Engine) playOut() {
 	e.printOutcomes()
-	if p := &e.play; !p.playing && !p.stepping && e.learns.Taken == nil && !e.follows.on && e.unanswered() {
+	p := &e.play
+	switch {
+	case p.stepping || e.learns.Taken != nil || e.follows.on:
+	case p.playsOn:
+		p.playing, p.playsOut = e.run.World().Broken() == nil, false
+	case !p.playing && e.unanswered():
 		p.playing, p.playsOut, p.carry = true, true, 0
 	}
+	p.playsOn = false
 }
 
 // pauseIfAnswered ends what playOut has started.

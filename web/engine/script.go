@@ -78,10 +78,11 @@ func (e *Engine) beginScripted(list []script.Statement) error {
 	if errs != nil {
 		return errs
 	}
+	playsOn := e.play.playsOn
 	if err := e.begin(cfg, nil); err != nil {
 		return err
 	}
-	e.play.playing = false
+	e.play.playing, e.play.playsOn = false, playsOn
 	e.printf(wire.LineNote, "Started a new run.")
 	return nil
 }

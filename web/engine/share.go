@@ -25,9 +25,9 @@ func (e *Engine) open(fragment string, still, saved bool) {
 	e.lens.Select = wire.ParseSelection(clip(l.UI.Select))
 	switch {
 	case l.UI.Panel != "":
-		e.lens.Panel = clip(l.UI.Panel)
+		e.show(clip(l.UI.Panel))
 	case e.lens.Panel == e.panels[0].ID: // who opens a run wants to see it
-		e.lens.Panel = logPanel
+		e.show(logPanel)
 	}
 	e.play.playing = false
 	e.link = replay{open: true, made: l, saved: saved}
@@ -89,7 +89,7 @@ func (e *Engine) share(a wire.Action, r *wire.Reply) {
 func (e *Engine) here() link.Run {
 	tape, _ := e.run.Tape()
 	l := linkOf(e.run.Config(), tape)
-	l.At, l.UI = e.run.World().Now(), link.Lens{Panel: e.lens.Panel, Select: e.lens.Select.String()}
+	l.At, l.UI = e.run.World().Now(), link.Lens{Panel: e.shown(), Select: e.lens.Select.String()}
 	return l
 }
 
@@ -120,7 +120,7 @@ func (e *Engine) attend(m *wire.Moment) {
 		e.lens.Select = wire.ParseSelection(clip(m.Select))
 	}
 	if m.Panel != f.last.Panel {
-		e.lens.Panel = clip(m.Panel)
+		e.show(clip(m.Panel))
 	}
 	f.last = *m
 	f.last.Now = min(max(m.Now, 0), int64(horizon))

@@ -29,6 +29,10 @@ type Frame struct {
 	BranchList
 	Learning
 	Verdict Pill // what the checks say, whatever the panel: "18 rules hold · linearizable"
+
+	View    string   // the ID of the view that is shown
+	Model   *Content // what it shows; nil: as before
+	Signals []string // other views that show the effect of a recent command
 }
 
 // BranchList is every line of history, whatever the panel.

@@ -11,6 +11,8 @@ type Tick struct {
 	Actions []Action
 	Notices bool  // the document around the page wants to know what happens
 	Memory  int64 // with Full: the bytes that a run may take on this device, unless it says otherwise; 0: the default
+
+	NoTables bool // the page shows neither a detail table nor the events, so frames leave them out
 }
 
 // ActionKind says what the person did. Only Do, Undo, Fresh and Open can change the run; all others move the lens.
@@ -31,7 +33,7 @@ const (
 	// /pods/a" (its version of revision 7),
 	Select
 	// "w1.2" (watch 2 of c1), "t694d" (a lease), "" nothing
-	Panel    // Text: "log", "keys", "watches", "leases", "stores", "clients", "checks", "metrics", "tape"
+	Panel    // Text: the ID of a view ("cluster", "disk") or of a detail table ("log", "checks")
 	Fresh    // Text: "members=3 clients=2 preset=article seed=7": a new run
 	Open     // Text: a link's fragment, with or without "#"; N=1: it is not to play by itself
 	Share    // the Reply carries the link of this moment, or with a Text a File of that format ("trace"), from N µs on
@@ -59,7 +61,12 @@ const (
 	// Text: a change as core/compare reads it, or CompareSizes: begins a comparison. "": goes on with it, and in the end
 	// shows it from N µs on; -1: from where the runs part
 	Compare
+	Adjust   // Setting, N and Text: changes a setting of the view that is shown
+	Language // Text: the PO file to translate with; "": English
 )
+
+// ThenPlay is the N of a Do after which the run plays, unless the user is stepping or in a lesson.
+const ThenPlay = 2
 
 // What can be asked for instead of a change.
 const (
@@ -82,6 +89,8 @@ type Action struct {
 	Moment *Moment
 	Lesson *Lesson
 	Saved  bool // Open: the link is a run that this browser saved, so an exact replay is not announced
+
+	Setting int64 // Adjust: which one
 }
 
 // Reply answers a Tick.

@@ -1,0 +1,41 @@
+// Package views lists the views, and connects their two halves. See package viewer for what a view is.
+package views
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// All lists the views in the order of their tabs. The first is shown at the start.
+var All = []viewer.View{
+	cluster.View,
+}
+
+// Find returns the view with an ID, or the one that has a detail table with that ID. It returns nil if there is none.
+func Find(id string) *viewer.View {
+	for i := range All {
+		if v := &All[i]; v.ID == id || slices.Contains(v.Tables, id) {
+			return v
+		}
+	}
+	return nil
+}
+
+// Decode returns the model that a frame carries.
+func Decode(f *wire.Frame) (viewer.Model, error) {
+	m := Find(f.View).New()
+	return m, wire.Decode(f.Model.Data, m)
+}
+
+// Draw lays out a model for a size in CSS pixels. Previous is what the same view drew last, or nil.
+func Draw(m viewer.Model, f *wire.Frame, size scene.Size, previous *picture.Picture) *picture.Picture {
+	c := picture.NewCanvas(f, size, previous)
+	m.Draw(c)
+	c.Shapes = slices.DeleteFunc(c.Shapes, func(s scene.Shape) bool { return len(s.Body) == 0 })
+	return &c.Picture
+}
