@@ -7,6 +7,7 @@ toolchain go1.26.8
 require (
 	github.com/andybalholm/brotli v1.3.0
 	github.com/anishathalye/porcupine v1.3.1
+	github.com/chai2010/gettext-go v1.0.3
 	github.com/cockroachdb/datadriven v1.0.3
 	github.com/coder/websocket v1.8.16
 	github.com/gofrs/flock v0.13.2

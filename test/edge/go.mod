@@ -8,6 +8,7 @@ require github.com/etcdscope/etcdscope v0.0.0
 
 require (
 	github.com/anishathalye/porcupine v1.3.1 // indirect
+	github.com/chai2010/gettext-go v1.0.3 // indirect
 	github.com/coder/websocket v1.8.16 // indirect
 	github.com/itchyny/gojq v0.12.20 // indirect
 	github.com/itchyny/timefmt-go v0.1.9 // indirect

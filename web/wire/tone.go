@@ -1,6 +1,8 @@
 package wire
 
-// The small types of a Frame. Their String is the word that a person reads, or the class that the style sheet knows.
+import "github.com/etcdscope/etcdscope/web/internal/tr"
+
+// The small types of a Frame. Their String is an English word or a CSS class; Text is the translated word for a reader.
 
 // Tone says how a text is meant.
 type Tone uint8
@@ -43,6 +45,12 @@ const (
 
 func (r Role) String() string {
 	return word(r, "down", "paused", "learner", "follower", "candidate", "pre-candidate", "leader")
+}
+
+// Text names the role in the reader's language.
+func (r Role) Text() string {
+	return tr.Lookup(word(r, tr.Mark("down"), tr.Mark("paused"), tr.Mark("learner"), tr.Mark("follower"),
+		tr.Mark("candidate"), tr.Mark("pre-candidate"), tr.Mark("leader")))
 }
 
 // Standing says what a machine is to the cluster.
@@ -161,6 +169,12 @@ func (o Outcome) String() string {
 	return word(o, "waiting", "acknowledged", "failed", "indeterminate", "received", "canceled")
 }
 
+// Text names the outcome in the reader's language.
+func (o Outcome) Text() string {
+	return tr.Lookup(word(o, tr.Mark("waiting"), tr.Mark("succeeded"), tr.Mark("failed"), tr.Mark("outcome unknown"),
+		tr.Mark("received"), tr.Mark("canceled")))
+}
+
 // Tone is that of the outcome.
 func (o Outcome) Tone() Tone {
 	switch o {
@@ -185,6 +199,11 @@ const (
 
 func (v Verdict) String() string {
 	return word(v, "not checked yet", "holds", "broken", "switched off")
+}
+
+// Text names the verdict in the reader's language.
+func (v Verdict) Text() string {
+	return tr.Lookup(word(v, tr.Mark("not checked yet"), tr.Mark("holds"), tr.Mark("violated"), tr.Mark("turned off")))
 }
 
 // Tone is that of the verdict.
@@ -239,6 +258,12 @@ const (
 
 func (s WatchState) String() string {
 	return word(s, "opening", "resuming", "synced", "unsynced", "victim", "compacted", "ended")
+}
+
+// Text names the state in the reader's language.
+func (s WatchState) Text() string {
+	return tr.Lookup(word(s, tr.Mark("opening"), tr.Mark("resuming"), tr.Mark("synced"), tr.Mark("catching up"),
+		tr.Mark("blocked"), tr.Mark("compacted"), tr.Mark("ended")))
 }
 
 // word is the text of a value of a small type; "" if the value has none.

@@ -1,0 +1,68 @@
+package tr
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/chai2010/gettext-go/plural"
+	"github.com/chai2010/gettext-go/po"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Catalog holds the translations of one language. The nil Catalog is English.
+type Catalog struct {
+	forms  map[string][]string // by English template: its translation, or one for each plural form
+	plural func(count int) int
+}
+
+// Parse reads a gettext PO file. The empty text is English. Fuzzy and untranslated entries stay in English.
+func Parse(text string) (*Catalog, error) {
+	if text == "" {
+		return nil, nil
+	}
+	file, err := po.Load([]byte(text))
+	if err != nil {
+		return nil, fmt.Errorf("reading the catalog: %w", err)
+	}
+	if file.MimeHeader.Language == "" {
+		return nil, errors.New("the catalog has no Language header")
+	}
+	c := &Catalog{make(map[string][]string, len(file.Messages)), plural.Formula(file.MimeHeader.Language)}
+	for i := range file.Messages {
+		switch m := &file.Messages[i]; {
+		case m.GetFuzzy():
+		case m.MsgIdPlural != "":
+			c.forms[m.MsgId] = m.MsgStrPlural
+		default:
+			c.forms[m.MsgId] = []string{m.MsgStr}
+		}
+	}
+	return c, nil
+}
+
+// template returns the translated template of a message, or the English one if there is none.
+func (c *Catalog) template(t msg.Text) string {
+	if c != nil {
+		form := 0
+		if t.Plural != "" && c.plural != nil {
+			form = c.plural(int(t.Count))
+		}
+		if forms := c.forms[t.Template]; form < len(forms) && forms[form] != "" {
+			return forms[form]
+		}
+	}
+	return t.English()
+}
+
+// arguments translates those arguments that are messages themselves.
+func (c *Catalog) arguments(args []any) []any {
+	out := make([]any, len(args))
+	for i, arg := range args {
+		if s, ok := arg.(msg.Source); ok {
+			arg = s.Message().In(c.template)
+		}
+		out[i] = arg
+	}
+	return out
+}
