@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -29,6 +30,7 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 			e.playOut()
 		}
 	case wire.Refresh: // every action leads to a frame
+	case wire.Language: // Tick has seen to it
 	case wire.Changes, wire.Compare:
 		e.beside.act(e, &a, r)
 	case wire.Undo:
@@ -90,7 +92,7 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 	if err == nil {
 		panel = cmp.Or(next.next.File().Panel, panel)
 		if !e.shows(panel) {
-			err = errors.New("there is no panel " + strconv.Quote(clip(panel)))
+			err = msg.Errorf("there is no view %q", clip(panel))
 		}
 	}
 	if err == nil {
@@ -98,12 +100,14 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		err = e.begin(cfg, nil)
 	}
 	if err != nil {
-		name, todo := "Lesson "+clip(asked.ID), " Reload the page: it may be older than the lesson."
+		why := strings.TrimSuffix(sentence(err), ".")
 		if strings.HasPrefix(asked.ID, "own-") { // somebody has written it on the page
-			name, todo = "This lesson", ""
+			e.say(wire.LineErr, "This lesson cannot be started: %s. Your run is unchanged.", why)
+		} else {
+			e.say(wire.LineErr,
+				"Lesson %s cannot be started: %s. Your run is unchanged. Try reloading the page, which may be out of date.",
+				clip(asked.ID), why)
 		}
-		e.printf(wire.LineErr, "%s cannot be taken, and the run that you see is as it was: %s.%s", name,
-			strings.TrimSuffix(sentence(err), "."), todo)
 		return
 	}
 	e.learns.begin(next, e.run)
@@ -143,7 +147,7 @@ func (e *Engine) move(a wire.Action) {
 			return
 		}
 		if p.work.kind == toScriptEnd {
-			e.printf(wire.LineNote, "The script was stopped.")
+			e.say(wire.LineNote, "The script was stopped.")
 		}
 		p.work, e.lens.Around = work{}, 0
 		p.playing = p.playing && !p.playsOut // the user had not asked it to play
@@ -183,13 +187,13 @@ func (e *Engine) step(n int64) {
 	e.play.playing = false
 	if n > 0 {
 		if !e.run.Step() {
-			e.printf(wire.LineNote, "Nothing more can happen.")
+			e.say(wire.LineNote, "No more events are scheduled.")
 		}
 		return
 	}
 	there, ok := e.run.StepBack(0)
 	if !ok {
-		e.printf(wire.LineNote, "This is the beginning.")
+		e.say(wire.LineNote, "You are at the start of the run.")
 	}
 	e.travel(there)
 }
@@ -198,7 +202,7 @@ func (e *Engine) step(n int64) {
 func (e *Engine) goTo(branch int) {
 	at := e.run.World().Now()
 	if !e.run.Switch(branch) {
-		e.printf(wire.LineErr, "There is no branch %d.", branch+1)
+		e.say(wire.LineErr, "There is no branch %d.", branch+1)
 	}
 	e.resetPrinted()
 	e.seek(min(at, e.run.Head().Now()))
@@ -207,10 +211,10 @@ func (e *Engine) goTo(branch int) {
 func (e *Engine) undo() {
 	c, there := e.run.Undo(0)
 	if c == nil {
-		e.printf(wire.LineErr, "There is no command to take back in this branch.")
+		e.say(wire.LineErr, "There is no command to undo in this branch.")
 		return
 	}
-	e.printf(wire.LineNote, "Took back: %s. The line with it is still there, as a branch.", c)
+	e.say(wire.LineNote, "Undid: %s. The original run is kept as a branch.", c)
 	e.travel(there)
 	e.play.work.undo = e.play.work.kind == toPast
 	e.resetPrinted()
@@ -226,11 +230,11 @@ func (e *Engine) fresh(text string, r *wire.Reply) {
 		if wrong := (*config.Error)(nil); errors.As(err, &wrong) {
 			r.Refused = wire.Refusal{Setting: wrong.Key, Want: wrong.Want}
 		}
-		e.printf(wire.LineErr, "%s. The run was left as it is.", sentence(err))
+		e.say(wire.LineErr, "Cannot start a new run: %s. Your run is unchanged.", sentence(err))
 		return
 	}
 	e.skipToElection()
-	e.printf(wire.LineNote, "A fresh run: %s.", text)
+	e.say(wire.LineNote, "Started a new run: %s.", text)
 }
 
 func pairs(text string) []config.Pair {

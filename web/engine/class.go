@@ -1,12 +1,12 @@
 package engine
 
 import (
-	"errors"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -71,7 +71,7 @@ type following struct {
 // take takes the tape of the next moment.
 func (f *following) take(m *wire.Moment) error {
 	if m.Keep < 0 || m.Keep > len(f.tape) || m.Keep+len(m.New) > link.CommandsMax || m.Run == "" && !f.on {
-		return errors.New("commands are missing")
+		return msg.Errorf("some commands are missing")
 	}
 	tape, last := f.tape[:m.Keep:m.Keep], sim.Time(0)
 	for _, c := range m.New {
@@ -80,7 +80,7 @@ func (f *following) take(m *wire.Moment) error {
 			return err
 		}
 		if last = max(last, sim.Time(c.At)); last != sim.Time(c.At) || last > horizon {
-			return errors.New("a command is out of its time")
+			return msg.Errorf("a command has an invalid time")
 		}
 		tape = append(tape, world.Timed{At: last, Command: command})
 	}

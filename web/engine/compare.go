@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -42,7 +43,7 @@ func (c *comparer) begin(e *Engine, change string) (err error) {
 	if t := e.learns.Taken; t != nil && t.File().Change == change {
 		c.lesson = e.learns.began
 	}
-	base := compare.Variant{Name: "your run", Config: e.run.Config()}
+	base := compare.Variant{Name: tr.T("your run"), Config: e.run.Config()}
 	base.Tape, _ = e.run.Tape()
 	other, err := base.With(change)
 	if err == nil {

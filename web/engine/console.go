@@ -3,14 +3,14 @@ package engine
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -80,10 +80,10 @@ func (e *Engine) shell(text string, typed bool) {
 	switch {
 	case errors.As(err, &es) && es.More && typed:
 		e.more = text
-		e.printf(wire.LineNote, "%s: type the rest, or an empty line to leave it.", es.Mistake.Msg)
+		e.say(wire.LineNote, "%s. Type the rest, or an empty line to cancel.", es.Mistake.Msg)
 	case err != nil && typed && es != nil && es.Paste != nil:
 		e.paste = es.Paste
-		e.printf(wire.LineNote, "There are no files here: paste the text of %s.", es.Paste.File)
+		e.say(wire.LineNote, "The simulator cannot read your files. Paste the contents of %s.", es.Paste.File)
 	case err != nil:
 		e.printf(wire.LineErr, "%s", parseError(err, typed))
 	default:
@@ -110,19 +110,19 @@ func (e *Engine) read(r script.Reading, typed bool) {
 func parseError(err error, typed bool) string {
 	var es *script.Error
 	if !typed || !errors.As(err, &es) || es.Line > 1 {
-		return err.Error()
+		return sentence(err)
 	}
-	return es.Sentence() + " Type help for what there is."
+	return es.Sentence()
 }
 
 // do carries out a command at the instant shown.
 func (e *Engine) do(c script.Command) {
 	if err := e.give(c); err != nil {
-		e.printf(wire.LineErr, "%v: %s.", c, sentence(err))
+		e.printf(wire.LineErr, "%v: %s", c, sentence(err))
 		return
 	}
 	if e.play.work.kind == toScriptEnd {
-		e.printf(wire.LineNote, "The script was stopped.")
+		e.say(wire.LineNote, "The script was stopped.")
 	}
 	e.play.work = work{}
 }
@@ -143,7 +143,8 @@ func (e *Engine) give(c script.Command) error {
 		if of := e.lens.Select.Of; of == wire.SelectMessage || of == wire.SelectRecord {
 			e.lens.Select = wire.Selection{} // the new branch will have others with these numbers
 		}
-		e.printf(wire.LineNote, "You acted in the past: this is branch %d now. The old line is kept as a branch.", len(now))
+		e.say(wire.LineNote, "You changed the past, so this is now branch %d. The original run is kept as its own branch.",
+			len(now))
 		e.resetPrinted()
 	}
 	id := uint64(0)
@@ -187,21 +188,19 @@ func (e *Engine) printOne(p *console.Printed) {
 	}
 	if _, ok := p.Command.(script.Shell); ok {
 		if e.print(stdout, stderr); p.Done && exit != 0 {
-			e.printf(wire.LineNote, "%v · exit code %d", p.Client, exit)
+			e.say(wire.LineNote, "%v · exit code %d", p.Client, exit)
 		}
 		return
 	}
 	hint := p.Client.String() + " · "
 	if op := p.Operation; op != nil {
-		hint += op.Asked() + " · " + op.Outcome.String()
-		if op.Outcome == client.Acknowledged {
-			hint += ": " + op.Result()
-		}
+		hint += op.Asked() + " · " + view.Outcome(op)
+
 	} else {
 		hint += p.Command.String()
 	}
 	if p.Done && exit != 0 {
-		hint += " · exit code " + strconv.Itoa(exit)
+		hint += " · " + tr.T("exit code %d", exit)
 	}
 	e.printf(wire.LineNote, "%s", hint)
 	e.print(stdout, stderr)

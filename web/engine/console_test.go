@@ -47,12 +47,12 @@ func TestConsolePrints(t *testing.T) {
 	got := typeLines(t, "put a 1", "get a -w fields", "put a 1 --lease 7b", "watch a --client c2 --prev-kv", "del a",
 		"interrupt")
 	for _, want := range []string{
-		"in put a 1\ninfo c1 · put a 1 · acknowledged: OK, revision 2\nout OK\n",
+		"in put a 1\ninfo c1 · put a 1 · succeeded: OK, revision 2\nout OK\n",
 		`out "ModRevision" : 2` + "\n", `out "Value" : "1"` + "\n",
 		"info c1 · put a 1 · failed · exit code 1\nerr Error: etcdserver: requested lease not found\n",
 		"info c2 · watch a --prev-kv --client c2\nout DELETE\nout a\nout 1\nout a\n",
-		"info c1 · del a · acknowledged: 1 deleted, revision 3\nout 1\n",
-		"err interrupt: c1 keeps doing nothing.\n",
+		"info c1 · del a · succeeded: 1 deleted, revision 3\nout 1\n",
+		"err interrupt: c1 keeps doing nothing\n",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("want\n%s\nin\n%s", want, got)
@@ -103,7 +103,8 @@ func TestLockIsExplained(t *testing.T) {
 
 // TestConsoleAsksForTxn types a transaction as etcdctl asks for it, and one that it does not understand.
 func TestConsoleAsksForTxn(t *testing.T) {
-	got := typeLines(t, "put a 1", "txn -i --client c2", `value("a") = "1"`, "", "put a 2", "get a", "", "del a", "", "txn",
+	got := typeLines(t, "put a 1", "txn -i --client c2", `value("a") = "1"`, "", "put a 2", "get a", "", "del a", "",
+		"txn",
 		"nonsense", "get a")
 	want := []string{
 		"in txn -i --client c2\nout compares:\nin value(\"a\") = \"1\"\nout success requests (get, put, del):\nin put a " +
@@ -125,9 +126,9 @@ func TestConsoleAsksForMore(t *testing.T) {
 	got := typeLines(t, "put k", "two", "lines", "", "get k", "sleep 1.8 && etcdctl put a 1 &", "watch -i", "foo",
 		"watch a --prev-kv", "", "put k --foo", "frobnicate")
 	for _, w := range []string{
-		"info Type the value; an empty line ends it.\nin two\nin lines\n", "out OK\n", "out k\nout two\nout lines\n",
+		"info Type the value, then an empty line.\nin two\nin lines\n", "out OK\n", "out k\nout two\nout lines\n",
 		"err Invalid command foo (only support watch)\n", "out PUT\nout a\nout 1\n", "err Error: unknown flag: --foo\n",
-		`err unknown command "frobnicate"; want a command such as put or crash Type help for what there is.`,
+		`err unknown command "frobnicate"; want a command such as put or crash`,
 	} {
 		if !strings.Contains(got, w) {
 			t.Errorf("want\n%s\nin\n%s", w, got)
@@ -173,13 +174,13 @@ func TestConsoleIsAShell(t *testing.T) {
 			[]string{"err Error: etcdserver: requested lease not found\n", "info Line 1 failed with exit code 1",
 				"info c1 · exit code 1\n"}},
 		{[]string{"etcdctl put a 'two", "lines'", "etcdctl get a --print-value-only | wc -l"},
-			[]string{"info the single quote that opens here is not closed: type the rest", "in lines'\n",
+			[]string{"info the single quote that opens here is not closed. Type the rest", "in lines'\n",
 				"out OK\n", "out 2\n"}},
 		{[]string{"etcdctl put a 'two", "", "get a"}, []string{"in get a\n"}},
 		{[]string{"put z $(hostname)", "put z <f 2>/dev/null | jq .", "crsh n1", "get a –prefix"},
 			[]string{"err hostname is not simulated. Write the value itself.",
-				"info There are no files here: paste the text of f.",
-				"err unknown command \"crsh\"; did you mean crash? Type help", "is a dash that a word processor made"}},
+				"info The simulator cannot read your files. Paste the contents of f.",
+				"err unknown command \"crsh\"; did you mean crash?", "is a dash that a word processor made"}},
 		{[]string{"crash n1; crash n9"}, []string{"err etcdscope: cannot do that: there is no n9"}},
 	} {
 		got := typeLines(t, c.lines...)
@@ -256,9 +257,9 @@ func TestTheConsoleKnowsTheRun(t *testing.T) {
 	says("help facts", "n1.commit")
 	says("version", "etcd 3.6")
 	says("crash n1", "crash n1")
-	says("undo", "Took back: crash n1")
+	says("undo", "Undid: crash n1")
 	p.does(wire.Action{Kind: wire.Do, Text: "put b 2", N: 1})
-	says("branch", "branch 1: the first")
+	says("branch", "branch 1: the original run")
 	says("branch 7", "There is no branch 7")
 	if got := p.engine.complete("bra"); !slices.Contains(got, "branch") {
 		t.Errorf("bra is completed as %q", got)

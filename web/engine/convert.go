@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -25,7 +26,7 @@ func linkOf(cfg config.Config, tape []world.Timed) link.Run {
 
 // sentence writes an error for a person: without the prefixes that programs need.
 func sentence(err error) string {
-	text := err.Error()
+	text := tr.Error(err)
 	for _, prefix := range []error{config.ErrInvalid, world.ErrCommand} {
 		if errors.Is(err, prefix) {
 			text = strings.TrimPrefix(text, prefix.Error()+": ")

@@ -5,16 +5,16 @@
 // fast, and any long computation that is under way, such as opening a link or looking for the next election. Long work
 // is done in slices, one a tick, so that the page always has an answer soon and can show how far it is.
 //
-// Reading order: engine.go, playback.go, actions.go, stage.go, console.go, engine_commands.go, console_lines.go, prompt.go,
+// Reading order: engine.go, playback.go, actions.go, stage.go, console.go, engine_commands.go, console_lines.go,
+// prompt.go,
 // script.go, playout.go, hint.go, metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go,
 // linearizable.go, measure.go, memory.go;
 // sessions.go for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
-// convert.go is for all.
+// language.go for translation; convert.go is for all.
 package engine
 
 import (
 	"cmp"
-	"fmt"
 	"runtime"
 	"time"
 
@@ -25,6 +25,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -32,7 +33,7 @@ import (
 )
 
 // model is what the simulator models, as the page says it.
-const model = "models etcd 3.6"
+func model() string { return tr.T("simulates etcd 3.6") }
 
 // Engine is one person's run. It is used by one goroutine.
 type Engine struct {
@@ -44,6 +45,8 @@ type Engine struct {
 	play   playback
 	link   replay
 	lin    linear
+
+	catalog *tr.Catalog // the language of everything that the engine says
 
 	lines   []wire.Line // console lines for the next reply
 	awaited []uint64    // commands from the console that are not over: what they print is shown there
@@ -141,9 +144,11 @@ func (e *Engine) skipToElection() {
 
 // Tick goes on by the time that has passed, carries out what the person did, and answers.
 func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
+	t.Full = e.setLanguage(t.Actions) || t.Full
+	defer e.useLanguage()()
 	r := wire.Reply{Version: wire.Version, Seq: t.Seq}
 	if t.Version != wire.Version {
-		r.Fatal = fmt.Sprintf("The page speaks version %d of the protocol, the engine version %d. Reload the page.",
+		r.Fatal = tr.T("The page uses protocol version %d, but the engine uses version %d. Reload the page.",
 			t.Version, wire.Version)
 		return r, wire.Motion{}
 	}
@@ -159,7 +164,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	for _, a := range t.Actions {
 		e.dirty = true
 		if e.learns.refuses(&a, e.run) {
-			e.printf(wire.LineNote, "First choose an answer in the lesson.")
+			e.say(wire.LineNote, "Choose an answer in the lesson first.")
 			continue
 		}
 		e.act(a, &r)
@@ -178,7 +183,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 			e.made.timeline = wire.Timeline{}
 			e.events.Choose(e.events.Filter, e.events.Find)
 			r.Catalog = view.Catalog()
-			r.Catalog.Model, r.Catalog.Version = model, version.Current
+			r.Catalog.Model, r.Catalog.Version = model(), version.Current
 			r.Catalog.Memory = config.Size(cmp.Or(e.memory.device, config.DefaultMemory))
 		}
 		r.Frame = e.frame()
@@ -205,11 +210,11 @@ func (e *Engine) frame() *wire.Frame {
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil
 	}
-	if f.Run.Title = "A cluster of your own"; e.follows.on {
-		f.Run.Title = "The teacher's cluster"
+	if f.Run.Title = tr.T("Your cluster"); e.follows.on {
+		f.Run.Title = tr.T("The teacher's cluster")
 	}
 	if t := e.learns.Taken; t != nil {
-		f.Run.Title = "Lesson: " + t.Prose.Title
+		f.Run.Title = tr.T("Lesson: %s", t.Prose.Title)
 	}
 	f.Run.Replay, f.Run.Warning = e.link.verdict, e.link.warning()
 	f.Changed, e.made.timeline = wire.TimelineDeltaOf(&e.made.timeline, &f.Timeline), f.Timeline

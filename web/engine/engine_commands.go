@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -23,7 +24,7 @@ func (e *Engine) meta(word, rest string) {
 	case "branch":
 		e.branch(rest)
 	case "version":
-		e.printf(wire.LineOut, "etcdscope %s, %s", version.Current, model)
+		e.printf(wire.LineOut, "etcdscope %s, %s", version.Current, model())
 	case "measure":
 		e.measure(rest)
 	case "metrics":
@@ -38,7 +39,7 @@ func (e *Engine) help(verb string) {
 		var of script.Category
 		list := func() {
 			if len(names) > 0 {
-				e.printf(wire.LinePage, "%s: %s", of, strings.Join(names, " · "))
+				e.printf(wire.LinePage, "%s: %s", tr.Lookup(string(of)), strings.Join(names, " · "))
 			}
 		}
 		for _, v := range script.Verbs() {
@@ -50,14 +51,14 @@ func (e *Engine) help(verb string) {
 		}
 		list()
 		e.printf(wire.LinePage, "kubectl: %s", strings.Join(script.AllKubectlCommands(), " · "))
-		e.printf(wire.LinePage, "this console: %s", strings.Join(metaWords[:], " · "))
-		e.printf(wire.LineNote, "help put tells more of one. Tab completes, ↑ brings earlier lines, Ctrl+R looks among "+
-			"them, Esc leaves.")
+		e.say(wire.LinePage, "console: %s", strings.Join(metaWords[:], " · "))
+		e.say(wire.LineNote, "For details, type help and a command, as in: help put. Tab completes, ↑ recalls earlier "+
+			"commands, Ctrl+R searches them, and Esc leaves the console.")
 		return
 	}
 	if verb == "kubectl" {
 		e.printf(wire.LinePage, "kubectl %s …", strings.Join(script.AllKubectlCommands(), "|"))
-		e.printf(wire.LinePage, "Asks a Kubernetes API server, as kubectl does: start one with apiserver add.")
+		e.say(wire.LinePage, "Sends requests to a simulated Kubernetes API server. To start one, run: controlplane start")
 		e.printf(wire.LinePage, "  kubectl create configmap app --from-literal=color=blue")
 		e.printf(wire.LinePage, "  kubectl get pods -w")
 		return
@@ -65,7 +66,7 @@ func (e *Engine) help(verb string) {
 	if verb == "facts" {
 		for _, f := range script.Facts() {
 			e.printf(wire.LinePage, "  %s", f[0])
-			e.printf(wire.LinePage, "%s", f[1])
+			e.printf(wire.LinePage, "%s", tr.Lookup(f[1]))
 		}
 		return
 	}
@@ -76,13 +77,13 @@ func (e *Engine) help(verb string) {
 		}
 		found = true
 		e.printf(wire.LinePage, "%s", v.Usage)
-		e.printf(wire.LinePage, "%s", v.Help)
+		e.printf(wire.LinePage, "%s", tr.Lookup(v.Help))
 		for _, x := range v.Examples {
 			e.printf(wire.LinePage, "  %s", x)
 		}
 	}
 	if !found {
-		e.printf(wire.LineErr, "There is no command %q. Type help for what there is.", verb)
+		e.say(wire.LineErr, "Unknown command %q. Type help to list the commands.", verb)
 	}
 }
 
@@ -92,20 +93,19 @@ func (e *Engine) branch(number string) {
 	if number != "" {
 		n, err := strconv.Atoi(number)
 		if err != nil || n < 1 || n > len(forks) {
-			e.printf(wire.LineErr, "There is no branch %s: they count from 1 to %d.", number, len(forks))
+			e.say(wire.LineErr, "There is no branch %s. Choose a number from 1 to %d.", number, len(forks))
 			return
 		}
 		e.goTo(n - 1)
 		return
 	}
 	for i, f := range forks {
-		line := "branch " + strconv.Itoa(i+1) + ": the first"
+		line := tr.T("branch %d: the original run", i+1)
 		if f.At >= 0 {
-			line = "branch " + strconv.Itoa(i+1) + ": from branch " + strconv.Itoa(f.Parent+1) + " at " +
-				f.At.String() + ", with " + f.Text
+			line = tr.T("branch %d: forked from branch %d at %v by %s", i+1, f.Parent+1, f.At, f.Text)
 		}
 		if i == current {
-			line += " (shown)"
+			line = tr.T("%s (current)", line)
 		}
 		e.printf(wire.LinePage, "%s", line)
 	}

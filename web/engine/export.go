@@ -2,13 +2,13 @@ package engine
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -30,7 +30,7 @@ func exported(w *world.World, format string, from sim.Time) (wire.File, error) {
 	var b strings.Builder
 	err := write(&b, run)
 	if errors.Is(err, export.ErrLong) {
-		err = fmt.Errorf("%w. The link, saved as a file, holds all of it", err)
+		err = msg.Errorf("%v. To keep the whole run, save its link instead", err)
 	}
 	if err != nil {
 		return wire.File{}, err

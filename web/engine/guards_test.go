@@ -25,10 +25,10 @@ func TestTheEngineSaysWhatItCannotDo(t *testing.T) {
 		want   string
 	}{
 		{wire.Action{Kind: wire.Goto, N: 5}, "There is no branch 6"},
-		{wire.Action{Kind: wire.Undo}, "no command to take back"},
-		{wire.Action{Kind: wire.Do, Text: "help nonsense", N: 1}, "There is no command"},
-		{wire.Action{Kind: wire.Do, Text: "branch 0", N: 1}, "they count from 1"},
-		{wire.Action{Kind: wire.Do, Text: "branch 2", N: 1}, "they count from 1"},
+		{wire.Action{Kind: wire.Undo}, "no command to undo"},
+		{wire.Action{Kind: wire.Do, Text: "help nonsense", N: 1}, "Unknown command"},
+		{wire.Action{Kind: wire.Do, Text: "branch 0", N: 1}, "Choose a number from 1"},
+		{wire.Action{Kind: wire.Do, Text: "branch 2", N: 1}, "Choose a number from 1"},
 	} {
 		if got := errorsOf(newPerson(t).does(c.action)); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: got %q, want %q", c.action, got, c.want)
@@ -94,7 +94,7 @@ func TestARunThatCannotBeSavedIsReportedOnce(t *testing.T) {
 	for range 3 { // A link holds a selection of at most 256 bytes.
 		said += errorsOf(p.does(wire.Action{Kind: wire.Select, Text: "k" + strings.Repeat("k", 300)}))
 	}
-	if n := strings.Count(said, "not kept"); n != 1 {
+	if n := strings.Count(said, "no longer being saved"); n != 1 {
 		t.Errorf("it was reported %d times: %s", n, said)
 	}
 }
@@ -107,7 +107,7 @@ func TestALongHistoryIsNotCheckedInThePage(t *testing.T) {
 	p.does(wire.Action{Kind: wire.Do, Text: "load 20000/s --reads 100% --consistency s"})
 	e.run.Advance(3200*sim.Millisecond, 1<<30)
 	e.lin = linear{}
-	if e.judge(); e.lin.verdict.State != wire.NotChecked || !strings.Contains(e.lin.verdict.Detail, "are checked here") {
+	if e.judge(); e.lin.verdict.State != wire.NotChecked || !strings.Contains(e.lin.verdict.Detail, "checks at most") {
 		t.Errorf("%d operations: %+v", e.run.Head().Observer().History().Len(), e.lin.verdict)
 	}
 }

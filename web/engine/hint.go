@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // whyNoPods explains why what kubectl has just created will not run, or returns "" if it will.
@@ -20,7 +21,8 @@ func whyNoPods(w *world.World, stdout string) string {
 	}
 	for _, kind := range needed {
 		if !w.Console().HasController(kind) {
-			return "No pods will run yet, because part of the control plane is missing. To start it, run: controlplane start"
+			return tr.T("No pods will run yet, because part of the control plane is missing. To start it, run: controlplane " +
+				"start")
 		}
 	}
 	return ""

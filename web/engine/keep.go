@@ -35,7 +35,7 @@ func (e *Engine) keep(acted bool) *wire.Kept {
 	if err != nil {
 		if !k.failed {
 			k.failed = true
-			e.printf(wire.LineErr, "From here on this run is not kept in your browser: %s.", err)
+			e.say(wire.LineErr, "This run is no longer being saved in your browser: %s.", sentence(err))
 		}
 		return nil
 	}

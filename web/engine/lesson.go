@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -12,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -39,14 +38,14 @@ type learning struct {
 func preparation(asked *wire.Lesson, shown bool) (l learning, cfg config.Config, err error) {
 	f, err := lesson.Parse(asked.ID, asked.Logic)
 	if err != nil {
-		return l, cfg, fmt.Errorf("in its run, %w", err)
+		return l, cfg, msg.Errorf("in its script, %v", err)
 	}
 	p, err := lesson.ParseProse(asked.Prose)
 	if err != nil {
-		return l, cfg, fmt.Errorf("in its texts, %w", err)
+		return l, cfg, msg.Errorf("in its text, %v", err)
 	}
 	if len(p.Options) != len(f.Options) || len(p.Stops) != len(f.Stops) {
-		return l, cfg, errors.New("its texts have other options or stops than its run")
+		return l, cfg, msg.Errorf("its text and its script have different options or stops")
 	}
 	cfg, errs := executor.Config(f.Start)
 	if errs != nil {

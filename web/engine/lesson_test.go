@@ -205,7 +205,7 @@ func TestLessonBroken(t *testing.T) {
 		p := newPlayer(t)
 		before := p.engine.run
 		said, _ := p.arrives(wire.Action{Kind: wire.Learn, Lesson: asked})
-		if !strings.HasPrefix(said, "Lesson S4 cannot") || !strings.Contains(said, "Reload") || p.engine.run != before {
+		if !strings.HasPrefix(said, "Lesson S4 cannot") || !strings.Contains(said, "reloading") || p.engine.run != before {
 			t.Errorf("%s: %s", with, said)
 		}
 	}
@@ -276,7 +276,7 @@ func TestALessonsCommandsAreNotThePersons(t *testing.T) {
 	}
 	split := l.engine.learns.Taken.Given[1]
 	c := l.tick(0, wire.Action{Kind: wire.Seek, N: int64(split.At)}).Frame.Caption
-	if !strings.HasPrefix(c.Text, "Lesson: ") {
+	if !strings.HasPrefix(c.Text, "The lesson ran: ") {
 		t.Errorf("at %v the caption says %q", split.Command, c.Text)
 	}
 }

@@ -1,11 +1,11 @@
 package engine
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -36,10 +36,10 @@ func (e *Engine) judge() {
 	switch {
 	case n > linearMost:
 		l.verdict = view.Linear{State: wire.NotChecked,
-			Detail: fmt.Sprintf("the history has %d operations; up to %d are checked here", n, linearMost)}
+			Detail: tr.T("the history has %d operations, and the page checks at most %d", n, linearMost)}
 		return
 	case n == 0:
-		l.verdict = view.Linear{State: wire.Holds, Detail: "no operation has an outcome yet"}
+		l.verdict = view.Linear{State: wire.Holds, Detail: tr.T("no operation has finished yet")}
 		return
 	}
 	l.verdict = verdict(w.Observer().Linearizable(w.Callers(), check.Budget{}), n)
@@ -51,7 +51,7 @@ func verdict(r check.Result, n int) view.Linear {
 	case check.Violated:
 		return view.Linear{State: wire.Broken, Detail: r.Violation.Text}
 	case check.Unknown:
-		return view.Linear{State: wire.NotChecked, Detail: "too many operations to order: key " + r.Key}
+		return view.Linear{State: wire.NotChecked, Detail: tr.T("too many concurrent operations on key %s", r.Key)}
 	}
-	return view.Linear{State: wire.Holds, Detail: fmt.Sprintf("%d operations can be ordered", n)}
+	return view.Linear{State: wire.Holds, Detail: tr.N(n, "%d operation checked", "%d operations checked", n)}
 }

@@ -40,7 +40,7 @@ func (e *Engine) measure(what string) {
 			err = w.Do(c)
 		}
 		if err != nil {
-			e.printf(wire.LineErr, "measure takes nothing, a rate such as 1000/s, seeks, or memory: %s", sentence(err))
+			e.printf(wire.LineErr, "Usage: measure [RATE | seeks | memory], as in: measure 1000/s. %s", sentence(err))
 			return
 		}
 		name = "under " + what
@@ -83,8 +83,8 @@ func (e *Engine) measureMemory() {
 	was := e.memory.read()
 	u := e.memory.collect()
 	e.printf(wire.LineOut,
-		"memory: %d MB from the system, %d MB in use; after a collection %d MB in use, %d MB of objects; %d MB "+
-			"is what the run may have", was.taken>>20, was.used>>20, u.used>>20, u.heap>>20, e.budget()>>20)
+		"memory: %d MB from the system, %d MB in use; after a collection %d MB in use, %d MB of objects; the limit is %d MB",
+		was.taken>>20, was.used>>20, u.used>>20, u.heap>>20, e.budget()>>20)
 }
 
 func millis(d time.Duration) string {

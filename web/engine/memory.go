@@ -2,12 +2,12 @@ package engine
 
 import (
 	"cmp"
-	"fmt"
 	"runtime"
 	"runtime/debug"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -180,10 +180,9 @@ func (e *Engine) hasMemory() bool {
 // runFull pauses the run.
 func (e *Engine) runFull(u usage) {
 	m := &e.memory
-	m.full = fmt.Sprintf("paused: the run takes %d MB of the %d MB that it may have", u.live>>20, e.budget()>>20)
+	m.full = tr.T("paused: the run is using %d MB of its %d MB limit", u.live>>20, e.budget()>>20)
 	e.play.playing, e.play.work = false, work{}
-	e.printf(wire.LineErr, "The run has paused: it takes %d MB, too much of the %d MB that it may have to go on. Nothing "+
-		"is lost. Go back in time and try something else, or share the run as it is. To go further, begin a new run with "+
-		"more memory: New run, Advanced, Memory for this run, such as %s.",
+	e.say(wire.LineErr, "The run is paused because it is using %d MB of its %d MB memory limit. Nothing is lost: you "+
+		"can still rewind it or share it. To go further, start a new run with a higher memory limit, such as %s.",
 		u.live>>20, e.budget()>>20, config.Size(2*int64(e.budget())))
 }

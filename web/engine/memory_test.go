@@ -39,7 +39,7 @@ func TestMemoryRunsShort(t *testing.T) {
 	said, thinned := "", false
 	for i := 0; r.Frame.Playback.Playing; i++ {
 		r = tick()
-		thinned = thinned || strings.Contains(r.Frame.Playback.Working, "memory is short")
+		thinned = thinned || strings.Contains(r.Frame.Playback.Working, "low on memory")
 		for _, l := range r.Lines {
 			said += l.Text
 		}
@@ -48,7 +48,7 @@ func TestMemoryRunsShort(t *testing.T) {
 		}
 	}
 	if !thinned || !strings.Contains(said, "such as 2GiB") ||
-		!strings.Contains(r.Frame.Playback.Full, "950 MB of the 1024 MB") {
+		!strings.Contains(r.Frame.Playback.Full, "950 MB of its 1024 MB") {
 		t.Errorf("dropped: %v; console: %q; page: %q", thinned, said, r.Frame.Playback.Full)
 	}
 	at := e.run.World().Now()
@@ -129,7 +129,7 @@ func TestLongWayBack(t *testing.T) {
 		t.Helper()
 		r := tick(acts...)
 		for i := 0; r.Frame.Playback.Working != ""; i++ {
-			if p := r.Frame.Playback; !strings.HasPrefix(p.Working, "going back: ") || p.Now != int64(shown) || i > 1000 {
+			if p := r.Frame.Playback; !strings.HasPrefix(p.Working, "rewinding: ") || p.Now != int64(shown) || i > 1000 {
 				t.Fatalf("on the way to %d it shows %d, %q", to, p.Now, p.Working)
 			}
 			r = tick()

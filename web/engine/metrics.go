@@ -12,7 +12,7 @@ import (
 func (e *Engine) metrics(rest string) {
 	member, prefix, _ := strings.Cut(rest, " ")
 	if member == "" {
-		e.printf(wire.LineErr, "metrics takes a member or an API server, and how the names begin: metrics n1 etcd_disk")
+		e.say(wire.LineErr, "Name a member or an API server, and optionally a prefix, as in: metrics n1 etcd_disk")
 		return
 	}
 	text, err := fact.Exposition(e.run.World(), member, strings.TrimSpace(prefix))
@@ -20,7 +20,7 @@ func (e *Engine) metrics(rest string) {
 	case err != nil:
 		e.printf(wire.LineErr, "%s", sentence(err))
 	case text == "":
-		e.printf(wire.LineErr, "No metric begins with %q.", strings.TrimSpace(prefix))
+		e.say(wire.LineErr, "No metric starts with %q.", strings.TrimSpace(prefix))
 	}
 	for line := range strings.Lines(text) {
 		e.printf(wire.LinePage, "%s", strings.TrimRight(line, "\n"))

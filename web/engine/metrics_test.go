@@ -16,9 +16,9 @@ func TestMetricsCommand(t *testing.T) {
 	for _, c := range []struct{ line, kind, want string }{
 		{"metrics n1 etcd_server_has_leader", "text", "etcd_server_has_leader "},
 		{"metrics n1", "text", "process_start_time_seconds 1.7672256e+09"},
-		{"metrics", "err", "metrics takes a member"},
+		{"metrics", "err", "Name a member"},
 		{"metrics n7", "err", "there is no member"},
-		{"metrics n1 nothing", "err", `No metric begins with "nothing".`},
+		{"metrics n1 nothing", "err", `No metric starts with "nothing".`},
 	} {
 		r := p.does(wire.Action{Kind: wire.Do, Text: c.line, N: 1}, wire.Action{Kind: wire.Pause})
 		found := false

@@ -1,11 +1,13 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/plan"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -29,7 +31,7 @@ func (p *planner) begin(from string) *wire.Planned {
 		if errors.As(err, &wrong) {
 			r.Refused = wire.Refusal{Setting: wrong.Key, Want: wrong.Want}
 		}
-		r.Verdict = err.Error()
+		r.Verdict = tr.Error(err)
 		return r
 	}
 	r.Text = of.String()
@@ -48,7 +50,7 @@ func (p *planner) goOn() *wire.Planned {
 	for from := now(); p.simulation != nil && r.Percent < 100; {
 		var err error
 		if r.Percent, err = p.simulation.Step(); err != nil {
-			r.Percent, r.Verdict, p.simulation = 100, err.Error(), nil
+			r.Percent, r.Verdict, p.simulation = 100, tr.Error(err), nil
 			return r
 		}
 		if now().Sub(from) >= planSlice {
@@ -103,21 +105,20 @@ func growth(s *plan.Simulation) (c wire.PlanChart) {
 	return c
 }
 
-// planned answers the plans among some actions, and returns the others. A tick has one answer: that to the newest plan,
-// which goes before the wish to go on with an older one.
-func (p *planner) planned(actions []wire.Action) (others []wire.Action, r *wire.Planned) {
-	newest := ""
+// planned answers the plans among some actions. A tick has one answer: that to the newest plan, which goes before the
+// wish to go on with an older one.
+func (p *planner) planned(actions []wire.Action) *wire.Planned {
+	newest, asked := "", false
 	for _, a := range actions {
-		if a.Kind != wire.Plan {
-			others = append(others, a)
-		} else if a.Text != "" {
-			newest = a.Text
+		if a.Kind == wire.Plan {
+			newest, asked = cmp.Or(a.Text, newest), true
 		}
 	}
-	if newest != "" {
-		r = p.begin(newest)
-	} else if len(others) < len(actions) {
-		r = p.goOn()
+	switch {
+	case newest != "":
+		return p.begin(newest)
+	case asked:
+		return p.goOn()
 	}
-	return others, r
+	return nil
 }

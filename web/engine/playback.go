@@ -1,13 +1,13 @@
 package engine
 
 import (
-	"fmt"
 	"math"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -109,7 +109,7 @@ func (e *Engine) pass(elapsed time.Duration) {
 	}
 	if b := e.run.World().Broken(); b != nil && p.playing {
 		p.playing = false
-		e.printf(wire.LineNote, "The run has stopped: %s. %s", b.Rule, b.Text)
+		e.say(wire.LineNote, "The run stopped because the rule %s was violated. %s", b.Rule, b.Text)
 	}
 }
 
@@ -172,7 +172,7 @@ func (p *playback) measureLag(asked, had sim.Time) {
 	p.had = p.had*keep + float64(had)
 	p.behind = ""
 	if p.asked > 0 && p.had < 0.9*p.asked {
-		p.behind = fmt.Sprintf("%.2g× of the speed asked", p.had/p.asked)
+		p.behind = tr.T("%.2g× the requested speed", p.had/p.asked)
 	}
 }
 
@@ -219,7 +219,7 @@ func showLesson(e *Engine) {
 	} else if l.asked.Run != "" {
 		left, same := l.resume(e.run, e.here())
 		if !same {
-			e.printf(wire.LineNote, "The lesson or the simulator's model has changed since you left, so the lesson starts "+
+			e.say(wire.LineNote, "The lesson or the simulator's model has changed since you left, so the lesson starts "+
 				"over.")
 			return
 		}
@@ -261,7 +261,7 @@ func (e *Engine) endSearch() {
 		}
 	}
 	if e.run.Head().Now() >= p.work.from+searchMost || e.run.Head().Broken() != nil {
-		e.printf(wire.LineNote, "Nothing of the kind happened within %v.", searchMost)
+		e.say(wire.LineNote, "No such event happened within %v.", searchMost)
 		p.work = work{}
 	}
 }
@@ -333,7 +333,7 @@ func (e *Engine) jump(dir int64, class mark.Class) {
 		return
 	}
 	if e.run.GoLive(); now < e.run.World().Now() {
-		e.printf(wire.LineNote, "This is the end of the run. To look for the next mark ahead, do the same again.")
+		e.say(wire.LineNote, "You are at the end of the run. Press again to run ahead to the next event.")
 		return
 	}
 	e.play.work = work{kind: toMark, class: class, marks: marks.Len(), from: e.run.Head().Now()}
@@ -348,11 +348,11 @@ func (e *Engine) playback() wire.Playback {
 	}
 	switch {
 	case e.memory.thinning:
-		v.Working = "dropping old history: memory is short"
+		v.Working = tr.T("low on memory, dropping old history")
 	case p.work.kind != noWork:
 		v.Working, v.Opening = p.work.text(e.run), p.work.opens
 	case e.run.Looking():
-		v.Working = "looking for what led to it"
+		v.Working = tr.T("tracing causes")
 	}
 	if b := w.Broken(); b != nil {
 		v.Stopped = b.Text
@@ -369,30 +369,30 @@ func (w *work) text(r *run.Run) string {
 	switch {
 	case w.kind == toPast:
 		done, whole, _ := r.Travelled()
-		return fmt.Sprintf("going back: %d %%", 100*done/whole)
+		return tr.T("rewinding: %d%%", 100*done/whole)
 	case w.kind == toScriptEnd:
-		return "running the script"
+		return tr.T("running the script")
 	case w.kind == toLesson:
-		return "preparing the lesson"
+		return tr.T("preparing the lesson")
 	case w.kind == toInstant && w.until > w.from:
-		return fmt.Sprintf("computing %d %%", 100*(r.World().Now()-w.from)/(w.until-w.from))
+		return tr.T("simulating: %d%%", 100*(r.World().Now()-w.from)/(w.until-w.from))
 	}
-	return fmt.Sprintf("looking ahead: %d s", now/sim.Second)
+	return tr.T("running ahead: %d s", now/sim.Second)
 }
 
 // text says how fast time passes.
 func (p *playback) text() string {
 	switch {
 	case p.led > 0:
-		return "as the teacher plays it"
+		return tr.T("following the teacher")
 	case p.speed == wire.Adaptive:
 		return p.pace.Text()
 	case p.speed == wire.FlatOut:
-		return "as fast as it goes"
+		return tr.T("maximum speed")
 	case p.speed == realTime:
-		return "real time"
+		return tr.T("real time")
 	case p.speed < realTime:
-		return fmt.Sprintf("1/%d of real time", (realTime+p.speed/2)/p.speed)
+		return tr.T("1/%d of real time", (realTime+p.speed/2)/p.speed)
 	}
-	return fmt.Sprintf("%d× real time", p.speed/realTime)
+	return tr.T("%d× real time", p.speed/realTime)
 }

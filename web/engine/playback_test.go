@@ -106,7 +106,7 @@ func TestBehind(t *testing.T) {
 			t.Errorf("a tick of %v took %d turns", tickBudget, got)
 		}
 	}
-	if !strings.HasSuffix(r.Frame.Playback.Behind, "× of the speed asked") {
+	if !strings.HasSuffix(r.Frame.Playback.Behind, "× the requested speed") {
 		t.Errorf("behind: %q", r.Frame.Playback.Behind)
 	}
 }
@@ -117,7 +117,7 @@ func TestSeek(t *testing.T) {
 	p := newPlayer(t)
 	p.look = workBudget
 	if _, called := p.arrives(wire.Action{Kind: wire.Seek, N: int64(20 * sim.Second)}); p.now() != 20*sim.Second ||
-		!strings.HasPrefix(called, "computing ") {
+		!strings.HasPrefix(called, "simulating: ") {
 		t.Errorf("at %v after %q", p.now(), called)
 	}
 	for _, to := range []sim.Time{0, 7 * sim.Second, 20 * sim.Second, 1} {
@@ -168,7 +168,7 @@ func TestJump(t *testing.T) {
 	if said := jump(1, mark.Violations); !strings.Contains(said, "end of the run") || p.now() <= crash {
 		t.Errorf("past the last mark, at %v, is said: %q", p.now(), said)
 	}
-	if said := jump(1, mark.Violations); !strings.Contains(said, "Nothing of the kind happened") {
+	if said := jump(1, mark.Violations); !strings.Contains(said, "No such event happened") {
 		t.Errorf("of a search in vain is said: %q", said)
 	}
 }

@@ -36,9 +36,9 @@ func (e *Engine) ask(r script.Reading) {
 	e.prompt = p
 	switch r.Wants {
 	case script.ValueInput:
-		e.printf(wire.LineNote, "Type the value; an empty line ends it.")
+		e.say(wire.LineNote, "Type the value, then an empty line.")
 	case script.WatchInput:
-		e.printf(wire.LineNote, "Type watch KEY; an empty line ends this.")
+		e.say(wire.LineNote, "Type watch KEY to add a watch, or an empty line to stop.")
 	default:
 		e.question()
 	}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -23,7 +24,7 @@ func (r *replay) warning() string {
 	if r.verdict != wire.ReplayDiffers {
 		return ""
 	}
-	return r.made.Warning()
+	return tr.Lookup(r.made.Warning())
 }
 
 // notices returns the event for the embedding document, once for each run that differs.
@@ -48,12 +49,13 @@ func (e *Engine) arrive() {
 		r.verdict = wire.ReplayDiffers
 		e.printf(wire.LineNote, "%s", r.warning())
 		if c := w.Missed(); c != nil {
-			e.printf(wire.LineNote, "The command %q names a message that no longer exists, because the model has changed "+
-				"since. It had no effect.", c.String())
+			e.say(wire.LineNote,
+				"The command %q had no effect. It names a message that no longer exists, because the model has changed since.",
+				c.String())
 		}
 	case r.made.Hash != "" && !r.saved:
 		r.verdict = wire.ReplayExact
-		e.printf(wire.LineNote, "This link replays exactly: the state is the one it was made at.")
+		e.say(wire.LineNote, "This link replays exactly as it was recorded.")
 	}
 }
 

@@ -83,7 +83,7 @@ func (e *Engine) beginScripted(list []script.Statement) error {
 		return err
 	}
 	e.play.playing, e.play.playsOn = false, playsOn
-	e.printf(wire.LineNote, "Started a new run.")
+	e.say(wire.LineNote, "Started a new run.")
 	return nil
 }
 
@@ -127,11 +127,11 @@ func (e *Engine) reportChecks(s *scriptRun) {
 	for all := s.executor.Checks(); s.reported < len(all); s.reported++ {
 		switch c := all[s.reported]; {
 		case c.Holds:
-			e.printf(wire.LineOut, "ok: %s", c.Seen)
+			e.say(wire.LineOut, "ok: %s", c.Seen)
 		case s.numbered:
-			e.printf(wire.LineErr, "Line %d failed: %s", c.Pos.Line, c.Seen)
+			e.say(wire.LineErr, "Line %d failed: %s", c.Pos.Line, c.Seen)
 		default:
-			e.printf(wire.LineErr, "Failed: %s", c.Seen)
+			e.say(wire.LineErr, "Failed: %s", c.Seen)
 		}
 	}
 }

@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -41,10 +43,11 @@ func (s *Sessions) Tick(session int, t wire.Tick) (wire.Reply, wire.Motion) {
 	if t.Notices && s.notes[session] == nil {
 		s.notes[session] = &view.Notices{}
 	}
-	var planned *wire.Planned
-	t.Actions, planned = s.planner.planned(t.Actions)
+	plans := t.Actions
+	t.Actions = slices.DeleteFunc(slices.Clone(plans), func(a wire.Action) bool { return a.Kind == wire.Plan })
 	r, m := e.Tick(t)
-	r.Planned = planned
+	defer e.useLanguage()()
+	r.Planned = s.planner.planned(plans)
 	if t.Notices {
 		r.Notices = append(s.notes[session].Read(e.run, e.lens.Lesson, e.lens.Course), e.link.notices()...)
 	}

@@ -1,12 +1,11 @@
 package engine
 
 import (
-	"errors"
-
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -19,7 +18,7 @@ func (e *Engine) open(fragment string, still, saved bool) {
 	}
 	l, err := e.beginLink(fragment)
 	if err != nil {
-		e.printf(wire.LineErr, "This link cannot be opened, and the run that you see is as it was: %s", sentence(err))
+		e.say(wire.LineErr, "This link cannot be opened, so your run is unchanged: %s", sentence(err))
 		return
 	}
 	e.lens.Select = wire.ParseSelection(clip(l.UI.Select))
@@ -71,7 +70,7 @@ func (e *Engine) share(a wire.Action, r *wire.Reply) {
 	if a.Text != "" {
 		var err error
 		if r.File, err = exported(e.run.World(), a.Text, sim.Time(a.N)); err != nil {
-			e.printf(wire.LineErr, "No file was made: %s.", err)
+			e.say(wire.LineErr, "The export failed: %s.", sentence(err))
 		}
 		return
 	}
@@ -79,7 +78,7 @@ func (e *Engine) share(a wire.Action, r *wire.Reply) {
 	l.Hash = e.digest()
 	text, err := link.Encode(l)
 	if err != nil {
-		e.printf(wire.LineErr, "No link can be made of this run: %s.", err)
+		e.say(wire.LineErr, "Cannot create a link: %s.", sentence(err))
 		return
 	}
 	r.Link = text
@@ -105,15 +104,15 @@ func (e *Engine) attend(m *wire.Moment) {
 	if err == nil && m.Run != "" {
 		var l link.Run
 		if l, err = e.beginLink(m.Run); err == nil && l.Model != version.Model {
-			err = errors.New("it uses model " + l.Model)
+			err = msg.Errorf("it uses model %s", l.Model)
 		}
 		p.speed = wire.Adaptive
 		e.lens.Lesson.Guide(-1)
 	}
 	if err != nil {
 		e.attend(nil)
-		e.printf(wire.LineErr, "The teacher's run cannot be followed: %s. Perhaps the teacher's page is of another "+
-			"version than this one: reload both.", sentence(err))
+		e.say(wire.LineErr,
+			"Cannot follow the teacher's run: %s. The two pages may be different versions, so reload both.", sentence(err))
 		return
 	}
 	if m.Select != f.last.Select {

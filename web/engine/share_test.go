@@ -224,7 +224,7 @@ func TestFiles(t *testing.T) {
 	p.does(wire.Action{Kind: wire.Seek, N: int64(15 * sim.Minute)})
 	p.waits()
 	r := p.does(wire.Action{Kind: wire.Share, Text: "trace"})
-	if len(r.Lines) != 1 || r.Lines[0].Kind != wire.LineErr || !strings.Contains(r.Lines[0].Text, "No file was made") ||
+	if len(r.Lines) != 1 || r.Lines[0].Kind != wire.LineErr || !strings.Contains(r.Lines[0].Text, "The export failed") ||
 		r.File.Text != "" {
 		t.Errorf("a run that is too long: %+v", r.Lines)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Digest shortens a world's state hash to the form that links hold and the page shows.
@@ -26,7 +27,8 @@ func (r Run) Differs(stateHash uint64) bool {
 // Warning is what a reader is told about a run for which Differs is true.
 func (r Run) Warning() string {
 	if r.Hash == "" {
-		return "This run may differ from the original. It was recorded with another version of the simulator's model."
+		return msg.Mark("This run may differ from the original. It was recorded with another version of the simulator's " +
+			"model.")
 	}
-	return "This run differs from the original. The simulator's model has changed since it was recorded."
+	return msg.Mark("This run differs from the original. The simulator's model has changed since it was recorded.")
 }

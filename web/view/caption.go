@@ -1,10 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -17,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -31,12 +30,12 @@ const quietAfter = 400 * sim.Millisecond
 // which they did not happen: a leader, for one, sends an entry while it writes it to its own disk.
 func caption(w *world.World, course *Course) wire.Caption {
 	if b := w.Broken(); b != nil {
-		return wire.Caption{Text: "The run has stopped: the rule " + b.Rule.String() + " is broken.", Next: b.Text}
+		return wire.Caption{Text: tr.T("The run stopped because the rule %v was violated.", b.Rule), Next: b.Text}
 	}
 	j := w.Journal()
 	c := wire.Caption{Steps: steps(w)}
 	if done := w.Commanded(); len(done) > 0 && done[len(done)-1].At == w.Now() {
-		c.Play = "see it"
+		c.Play = tr.T("see what happens")
 	}
 	oldest := max(j.First(), j.Next()-min(j.Next(), captionReach))
 	for seq := j.Next() - 1; seq >= oldest && seq > 0; seq-- {
@@ -44,9 +43,9 @@ func caption(w *world.World, course *Course) wire.Caption {
 		if r == nil || (w.Now()-r.At > quietAfter && c.Steps == nil) {
 			break
 		}
-		if s := describe(w, r); s.does != "" {
+		if s := describe(w, r); s.what != "" {
 			if r.Kind == journal.Commanded && course.gave(r.At, r.Command.String()) {
-				s.who = "Lesson:"
+				s.what = tr.T("The lesson ran: %s", clipTo(r.Command.String(), 70))
 			}
 			c.Text, c.Next, c.About = s.text(), s.next, about(r)
 			c.Why = wire.Selection{Of: wire.SelectRecord, Number: int64(seq)}
@@ -60,7 +59,7 @@ func caption(w *world.World, course *Course) wire.Caption {
 	case m != nil:
 		c.About = []string{nameOf(w, m)}
 	case fact.MaxTerm(w) <= 1:
-		c.About, c.Play = firstToAsk(w), "elect a leader"
+		c.About, c.Play = firstToAsk(w), tr.T("elect a leader")
 	}
 	return c
 }
@@ -118,50 +117,47 @@ func quiet(w *world.World) (string, string) {
 	switch {
 	case m == nil && fact.MaxTerm(w) <= 1:
 		if of == 1 {
-			return "One member, and it does not lead yet. It elects itself when its wait ends.", ""
+			return tr.T("There is no leader yet. The only member is about to elect itself."), ""
 		}
-		return numbers[of] + " members, and none leads yet. The first whose wait ends asks for votes.",
-			"Each waits a random time, so that seldom two ask at once."
+		return tr.T("There is no leader yet. The first member to time out will start an election."),
+			tr.T("Election timeouts are randomized, so two members rarely start at the same time.")
 	case m == nil:
-		return "Nobody leads: no write can be answered.",
-			fmt.Sprintf("%d of %d members must run and reach each other to elect a leader.", need, of)
+		return tr.T("There is no leader, so the cluster cannot accept writes."),
+			tr.T("To elect one, %d of the %d members must be up and able to reach each other.", need, of)
 	case reached(w, m) < need:
-		return fmt.Sprintf("%s leads, but hears fewer than %d members: it cannot commit anything.", nameOf(w, m), need),
-			"It steps down when an election timeout has passed."
+		return tr.T("%s is the leader but cannot reach a quorum of %d, so it cannot commit anything.", nameOf(w, m), need),
+			tr.T("It steps down after an election timeout without a quorum.")
 	}
 	if alarmed(m, api.AlarmNoSpace) {
-		return "The database is full: reads are answered, writes are refused.",
-			"Compact history (Requests, More), then defragment and disarm the alarm (Members, Disk)."
+		return tr.T("The database is full. Reads and deletes still work, but other writes fail."),
+			tr.T("To recover, compact the history, defragment each member, then disarm the alarm.")
 	}
-	follow := nameOf(w, m) + " leads, the others follow."
+	follow := tr.T("%s is the leader.", nameOf(w, m))
 	if !slices.ContainsFunc(w.InFlight(), func(f world.Flight) bool { return class(f.Packet) != wire.ClassBeat }) {
-		follow += " Only heartbeats are on their way."
+		follow = tr.T("%s is the leader. The cluster is idle except for heartbeats.", nameOf(w, m))
 	}
 	if last := lastAnswer(w); last != "" {
 		return last, follow
 	}
-	return follow, "Write a value, or crash a member, and see what they do."
+	return follow, tr.T("Write a key or crash a member to see how the cluster reacts.")
 }
-
-// numbers begin sentences.
-var numbers = [...]string{2: "Two", 3: "Three", 4: "Four", 5: "Five", 6: "Six", 7: "Seven", 8: "Eight", 9: "Nine"}
 
 // describe puts a record into a sentence, if it is not too small for one. w is the world at that moment; without one
 // only the record counts.
 func describe(w *world.World, r *journal.Record) sentence {
 	switch r.Kind {
 	case journal.Commanded:
-		return sentence{who: "You:", does: clipTo(r.Command.String(), 70), open: true, next: whatFollows(r.Command)}
+		return say("You ran: %s", clipTo(r.Command.String(), 70)).so(whatFollows(r.Command))
 	case journal.Sent:
 		return describeKube(r.Packet)
 	case journal.Ineffective:
-		return sentence{does: clipTo(r.Command.String(), 40) + " had no effect: " + clipTo(r.Text, 40), open: true}
+		return say("%s had no effect: %s", clipTo(r.Command.String(), 36), clipTo(reason(r), 38))
 	case journal.Lost:
 		if p := r.Packet; !routine(r) && (w == nil || !p.To.IsMember() || w.Members()[p.To.Number()-1].Up()) {
-			return phrase(0, "A message from %v to %v is lost: %s", p.From, p.To, clipTo(r.Text, 40))
+			return say("A message from %v to %v was lost: %s.", p.From, p.To, clipTo(reason(r), 50))
 		}
 	case journal.Held:
-		return phrase(0, "A message from %v to %v is held until you let it go", r.Packet.From, r.Packet.To)
+		return say("A message from %v to %v is on hold until you deliver it.", r.Packet.From, r.Packet.To)
 	case journal.AtClient:
 		return describeClient(w, r)
 	case journal.AtMember:
@@ -174,28 +170,28 @@ func describe(w *world.World, r *journal.Record) sentence {
 func whatFollowsInEtcd(c script.Command) string {
 	switch x := c.(type) {
 	case script.Crash:
-		return "What it had in memory is gone. What was on its disk is still there."
+		return tr.T("It loses everything in memory. What was on its disk is safe.")
 	case script.Restart:
-		return "It reads its disk, and gets from the leader what it has missed."
+		return tr.T("It replays its log from disk, then gets what it missed from the leader.")
 	case script.Pause:
-		return "It does nothing, and does not know that time goes on. What reaches it waits."
+		return tr.T("It is frozen and does not notice time passing. Messages to it queue up.")
 	case script.Cut:
 		if x.Both {
-			return fmt.Sprintf("%s and %s no longer hear each other.", x.From, x.To)
+			return tr.T("%s and %s can no longer reach each other.", x.From, x.To)
 		}
-		return fmt.Sprintf("%s hears nothing from %s any more. What it sends itself still arrives.", x.To, x.From)
+		return tr.T("%s no longer receives messages from %s. The other direction still works.", x.To, x.From)
 	case script.Split:
-		return "Only who is on the same side can hear each other."
+		return tr.T("Members can only reach others on their side of the partition.")
 	case script.Heal:
-		return "All can hear each other again."
+		return tr.T("All members can reach each other again.")
 	case script.Disk:
 		switch x.State {
 		case script.DiskSlow:
-			return fmt.Sprintf("Each write to its disk takes %d times as long.", x.Factor)
+			return tr.T("Every write to its disk takes %d times as long.", x.Factor)
 		case script.DiskStall:
-			return "No write to its disk ends, until the disk is well again."
+			return tr.T("Writes to its disk hang until you restore it.")
 		case script.DiskFull:
-			return "Its process ends when it next has to write."
+			return tr.T("Its process will crash the next time it writes to disk.")
 		}
 	}
 	return ""
@@ -211,8 +207,10 @@ func safeSince(w *world.World, op *client.Operation) (sim.Time, bool) {
 	return b.Committed, ok && b.Changes && b.Committed > 0
 }
 
-// whenSafe ends what is said about that instant.
-const whenSafe = "when a majority had it on disk."
+// safeText says since when a write has been durable.
+func safeText(since sim.Time) string {
+	return tr.T("The write has been safe since %s, when a quorum had it on disk.", text.Clock(since))
+}
 
 // lastAnswer repeats what the newest request of a person came to, and since when it has been safe: it was shown too
 // briefly to be read.
@@ -224,8 +222,7 @@ func lastAnswer(w *world.World) string {
 			continue
 		}
 		if since, ok := safeSince(w, op); ok {
-			return fmt.Sprintf("%v's %s: safe since %s, "+whenSafe, op.Request.Client, clipTo(op.Asked(), 28),
-				text.Clock(since))
+			return tr.T("%s has been safe since %s, when a quorum had it on disk.", clipTo(op.Asked(), 28), text.Clock(since))
 		}
 		break
 	}
@@ -233,39 +230,40 @@ func lastAnswer(w *world.World) string {
 }
 
 func describeClient(w *world.World, r *journal.Record) sentence {
-	op := &r.Client.Operation
-	if r.Where.IsServer() {
+	h, op := r.Where, &r.Client.Operation
+	if h.IsServer() {
 		return describeServer(r)
 	}
 	switch r.Client.Kind {
 	case client.Called:
-		if op.Request.Load == 0 && !op.Purpose.Routine() {
-			return phrase(r.Where, "asks: %s", clipTo(op.Asked(), 60))
+		if ofPerson(op) {
+			return say("%v sends a request: %s", h, clipTo(op.Asked(), 60))
 		}
 	case client.Returned:
 		switch {
-		case op.Request.Load != 0 || op.Purpose.Routine():
+		case !ofPerson(op):
 		case op.Outcome == client.Acknowledged:
+			s := say("%v receives the response: %s.", h, clipTo(result(op), 40))
 			if since, ok := safeSince(w, op); ok { // a phone has room for the first line only
-				return phrase(r.Where, "receives: %s", clipTo(op.Result(), 40)).and("Safe since %s.", text.Clock(since)).
-					so("That is " + whenSafe)
+				return s.and("Safe since %s.", text.Clock(since)).so(tr.T("That is when a quorum had the write on disk."))
 			}
-			return phrase(r.Where, "receives: %s", clipTo(op.Result(), 60))
+			return s
 		case op.Outcome == client.Indeterminate:
 			if !op.Request.Changes() {
-				return phrase(r.Where, "gets no answer").so("It was only a question: it may ask again.")
+				return say("%v gets no response.", h).so(tr.T("The request was a read, so it is safe to retry."))
 			}
-			return phrase(r.Where, "gets no answer: it cannot know whether its write counts").
-				so("The entry may be in a log, and be committed later.")
+			return say("%v gets no response, so the outcome of its write is unknown.", h).
+				so(tr.T("The entry may be in a member's log and could still be committed."))
 		default:
-			return phrase(r.Where, "is refused: %s", clipTo(op.Err, 60))
+			return say("%v gets an error: %s", h, clipTo(op.Err, 70))
 		}
 	case client.WatchReceived:
 		if m := r.Client.Message; m != nil && len(m.Events) > 0 {
-			return phrase(0, "%v, which watches, receives %s", r.Where, api.Count(len(m.Events), "change"))
+			n := len(m.Events)
+			return sentence{what: tr.N(n, "%v receives %d watch event.", "%v receives %d watch events.", h, n)}
 		}
 	case client.WatchBroken:
-		return phrase(r.Where, "lost the connection of its watch").and("It goes on at another member.")
+		return say("%v lost its watch connection.", h).and("It reconnects and resumes where it left off.")
 	}
 	return sentence{}
 }
@@ -282,61 +280,65 @@ func describeMember(w *world.World, r *journal.Record) sentence {
 		}
 		return describeRaft(w, h, &e.Raft)
 	case etcd.SyncDone:
-		if names(w, h, e.Index, e.Last) {
-			return sentence{}
-		}
-		if e.Index != 0 && leads && e.Last <= w.Members()[h.Number()-1].Node().Commit() { // the others were faster
-			return phrase(h, "has %s on its disk", entries(e.Index, e.Last))
-		}
-		if e.Index != 0 && leads {
-			need, of := quorum(w)
-			return phrase(h, "has %s on its disk", entries(e.Index, e.Last)).
-				so(fmt.Sprintf("It counts once a majority, %d of %d, has it there.", need, of))
-		}
-		if e.Index != 0 {
-			next := "It acknowledges that to the leader."
-			if w != nil && w.Leader() != nil && e.Last <= w.Leader().Node().Commit() && lacks(w, h) == 0 {
-				next = "So it has all that is committed."
-			}
-			return phrase(h, "has %s on its disk", entries(e.Index, e.Last)).so(next)
+		if e.Index != 0 && !names(w, h, e.Index, e.Last) {
+			return say("%v has written %s to disk.", h, entries(e.Index, e.Last)).so(afterSync(w, h, e.Last))
 		}
 	case etcd.Applied:
 		if e.Request != 0 && e.Text == "" && leads && !names(w, h, e.Index, e.Index) {
-			return phrase(h, "carries entry %d out: its data are at revision %d", e.Index, e.Revision)
+			return say("%v applies entry %d. Its store is now at revision %d.", h, e.Index, e.Revision)
 		}
 	case etcd.ReadStarted:
-		return phrase(h, "asks the leader how far its data must be before it may answer")
+		return say("%v needs the leader's commit index before it can serve the read.", h)
 	case etcd.ReadConfirmed:
-		return phrase(h, "may answer once it has applied entry %d", e.Index).so("So no older value is read.")
+		return say("%v can serve the read once it has applied entry %d.", h, e.Index).
+			so(tr.T("That guarantees that the read sees every committed write."))
 	case etcd.AwaitsLeader:
 		if etcd.OwnID(e.Request) || (w != nil && !asked(w, e.Request)) {
 			return sentence{} // a member publishes its name when it starts: nobody waits for that
 		}
-		return phrase(h, "knows no leader: the request waits there")
+		return say("%v has no leader, so the request has to wait.", h)
 	case etcd.Expired:
-		return phrase(h, "has waited for too long and gives up")
+		return say("%v gives up on a request that has timed out.", h)
 	case etcd.Crashed:
-		return phrase(h, "has crashed").and("What was on its disk is still there.").so(afterCrash(w))
+		return say("%v has crashed.", h).and("What was on its disk is safe.").so(afterCrash(w))
 	case etcd.Started:
 		if r.At == 0 || (w != nil && w.Members()[h.Number()-1].Incarnation() == 1) {
 			return sentence{} // the run begins, or a machine is added: that has a line of its own
 		}
-		return phrase(h, "is back, with %s from its disk", api.Count(e.Count, "entry")).
-			so("It waits to hear a leader.")
+		return sentence{what: tr.N(e.Count, "%v has restarted with %d log entry from its disk.",
+			"%v has restarted with %d log entries from its disk.", h,
+			e.Count)}.so(tr.T("It waits for a heartbeat from the leader."))
 	case etcd.Paused:
-		return phrase(h, "is frozen: it neither hears nor answers").so(afterCrash(w))
+		return say("%v is paused and does not respond.", h).so(afterCrash(w))
 	case etcd.Resumed:
-		return phrase(h, "goes on as if no time had passed")
+		return say("%v resumes as if no time had passed.", h)
 	case etcd.SnapshotInstalled:
-		return phrase(h, "has got all data at once: the log it lacked is gone")
+		return say("%v has caught up by installing a snapshot.", h)
 	case etcd.Compacted:
-		return phrase(0, "Revisions below %d can no longer be read at %v", e.Revision, h)
+		return say("%v has compacted its history. Revisions before %d can no longer be read.", h, e.Revision)
 	case etcd.LeaseExpired:
-		return phrase(0, "A lease has run out: %v deletes its keys", h)
+		return say("A lease has expired, so %v revokes it and its keys are deleted.", h)
 	case etcd.AlarmRaised:
-		return phrase(0, "Alarm: %s", clipTo(e.Text, 70))
+		return say("Alarm raised: %s", clipTo(e.Text, 70))
 	}
 	return sentence{}
+}
+
+// afterSync says what follows once a member has its log on disk up to an entry.
+func afterSync(w *world.World, h sim.Host, last raft.Index) string {
+	if w == nil {
+		return ""
+	}
+	switch m := w.Members()[h.Number()-1]; {
+	case m.Leads() && last <= m.Node().Commit(): // the followers were faster
+		return ""
+	case m.Leads():
+		need, of := quorum(w)
+		return tr.T("An entry is committed once a quorum (a majority, %d of %d) has it on disk.", need, of)
+	case w.Leader() != nil && last <= w.Leader().Node().Commit() && lacks(w, h) == 0:
+		return tr.T("It now has every committed entry.")
+	}
+	return tr.T("It sends an acknowledgment (ack) to the leader.")
 }
 
 // asked reports whether a client waits for the answer to a request.
@@ -357,9 +359,9 @@ func afterCrash(w *world.World) string {
 		return ""
 	}
 	if w.Leader() == nil {
-		return "Nobody leads now. The first of the others whose wait ends asks for votes."
+		return tr.T("There is no leader now. The first follower to time out will start an election.")
 	}
-	return "The others go on without it, as long as they are a majority."
+	return tr.T("The others carry on as long as they have a quorum.")
 }
 
 func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
@@ -375,61 +377,74 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 	}
 	switch e.Kind {
 	case raft.ElectionTimedOut:
-		wait := "too long"
+		s := say("%v times out waiting for a leader.", h)
 		if w != nil {
-			wait = text.Span(w.Preset().Tick * sim.Time(e.Index))
+			s = say("%v times out after %s without a heartbeat.", h, text.Span(w.Preset().Tick*sim.Time(e.Index)))
 		}
-		return phrase(h, "has heard no leader for %s", wait).and("It wants to lead.").
-			so("First it asks the others whether they would vote for it.")
+		if w != nil && slices.Contains(w.Config().Switched(), rule.PreVote.String()) {
+			return s
+		}
+		return s.so(tr.T("Before it starts an election, it checks with a pre-vote that it could win."))
 	case raft.BecameCandidate:
-		return phrase(h, "begins term %d, votes for itself and asks the others", e.Term)
+		return say("%v starts an election for term %d and votes for itself.", h, e.Term)
 	case raft.VoteGranted:
 		if e.Pre {
-			return phrase(h, "would vote for %v: it hears no leader either", e.Peer)
+			return say("%v would vote for %v, since it has no leader either.", h, e.Peer)
 		}
-		return phrase(h, "votes for %v in term %d", e.Peer, e.Term).so("Each member has one vote in a term.")
+		return say("%v votes for %v in term %d.", h, e.Peer, e.Term).so(tr.T("Each member has one vote per term."))
 	case raft.VoteRefused:
-		return phrase(h, "does not vote for %v: %v", e.Peer, e.Why)
+		return say("%v refuses to vote for %v: %s.", h, e.Peer, tr.Lookup(e.Why.String()))
 	case raft.BecameLeader:
-		return phrase(h, "has %s: it leads term %d", countOf(w, e.Have, "vote"), e.Term).so(leaderless(w))
+		if w == nil {
+			return say("%v is elected leader for term %d.", h, e.Term)
+		}
+		return say("%v is elected leader for term %d with %d of %d votes.", h, e.Term, e.Have, len(conf(w).Voters)).
+			so(leaderless(w))
 	case raft.LeaderFound, raft.BecameFollower:
 		if n := lacks(w, h); n > 0 && e.Peer != raft.None {
-			return phrase(h, "hears %v, which leads", e.Peer).and("It has missed %s.", api.Count(int(n), "entry")).
-				so("The leader does not know yet how far its log goes.")
+			return sentence{what: tr.N(n, "%v hears from leader %v. It is %d entry behind.",
+				"%v hears from leader %v. It is %d entries behind.", h, e.Peer,
+				n)}.so(tr.T("The leader first has to find out where their logs match."))
 		}
 	case raft.AppendRefused:
-		return phrase(h, "refuses: it lacks entry %d, which comes before", e.Index).
-			so("It says how far its log goes, so that the leader can begin there.")
+		return say("%v rejects the append because its log does not match at entry %d.", h, e.Index).
+			so(tr.T("It tells the leader where their logs may match, so that the leader can resend from there."))
 	case raft.BackedUp:
-		return phrase(h, "learns what %v has, and sends all from entry %d on", e.Peer, e.Last)
+		return say("%v backs up and sends %v its log from entry %d.", h, e.Peer, e.Last)
 	case raft.SteppedDown:
-		return phrase(h, "leads no more: %v", e.Why)
+		return say("%v steps down: %s.", h, tr.Lookup(e.Why.String()))
 	case raft.ProposalForwarded:
-		return phrase(h, "does not lead: it passes the request on to %v", e.Peer)
+		return say("%v is a follower, so it forwards the request to leader %v.", h, e.Peer)
 	case raft.ProposalAppended:
 		if e.Rule == rule.LeaderAppendsNoop {
 			return sentence{} // that it leads is shown instead
 		}
-		return phrase(h, "adds %s", entries(e.Index, e.Last)).and("It writes its disk and asks the others to do the same.")
+		return say("%v appends %s to its log.", h, entries(e.Index, e.Last)).
+			so(tr.T("The leader writes to its own disk and replicates to the followers at the same time."))
 	case raft.Appended:
-		return phrase(h, "has got %s and writes %s to its disk", entries(e.Index, e.Last),
-			either(e.Index >= e.Last, "it", "them"))
+		return say("%v receives %s and starts writing to disk.", h, entries(e.Index, e.Last))
 	case raft.Truncated:
-		return phrase(h, "drops %s: its leader's log has others there", entries(e.Index, e.Last)).
-			so("They were never committed.")
+		return say("%v discards %s to match the leader's log.", h, entries(e.Index, e.Last)).
+			so(tr.T("Only entries that were never committed can be replaced."))
 	case raft.EntriesCommitted:
 		if e.Why != raft.WhyLeaderCommitted {
-			one := e.Index >= e.Last
-			return phrase(0, "%s %s on %s, a majority: %s committed", capital(entries(e.Index, e.Last)),
-				either(one, "is", "are"), countOf(w, e.Have, "disk"), either(one, "it is", "they are")).
-				so(either(one, "It", "They") + " can no longer be lost.")
+			return describeCommit(w, h, e)
 		}
 	case raft.SnapshotSent:
-		return phrase(h, "sends %v all data: the entries it lacks are gone from the log", e.Peer)
+		return say("%v sends %v a snapshot, because the entries it needs have been discarded.", h, e.Peer)
 	case raft.HandedOver:
-		return phrase(h, "hands over to %v", e.Peer)
+		return say("%v transfers leadership to %v.", h, e.Peer)
 	}
 	return sentence{}
+}
+
+func describeCommit(w *world.World, h sim.Host, e *raft.Event) sentence {
+	s := say("%v commits %s.", h, entries(e.Index, e.Last))
+	if w != nil {
+		s.more = tr.N(e.Last-min(e.Index, e.Last)+1, "It is on %d of %d disks, which is a quorum.",
+			"They are on %d of %d disks, which is a quorum.", e.Have, len(conf(w).Voters))
+	}
+	return s.so(tr.T("A committed entry survives crashes and elections."))
 }
 
 // names reports whether entries only publish the names of members: each that starts says its own. Nobody waits for
@@ -462,38 +477,18 @@ func lacks(w *world.World, h sim.Host) raft.Index {
 
 // leaderless says for how long nobody led before the leader that there is now.
 func leaderless(w *world.World) string {
-	if w == nil {
-		return ""
-	}
 	if span := w.Observer().Timeline().Leaderless(w.Now()); span > 0 {
-		return "Nobody led for " + text.Span(span) + "."
+		return tr.T("The cluster had no leader for %s.", text.Span(span))
 	}
-	return "It tells the others at once."
-}
-
-func either(cond bool, yes, no string) string {
-	if cond {
-		return yes
-	}
-	return no
-}
-
-// countOf writes how many of the voting members' things there are: "2 of 3 votes"; without a world "2 votes".
-func countOf(w *world.World, n uint8, what string) string {
-	if w == nil {
-		return api.Count(int(n), what)
-	}
-	return fmt.Sprintf("%d of %s", n, api.Count(len(conf(w).Voters), what))
+	return tr.T("It immediately announces itself to the others.")
 }
 
 func entries(from, to raft.Index) string {
 	if from >= to {
-		return fmt.Sprintf("entry %d", to)
+		return tr.T("entry %d", to)
 	}
-	return fmt.Sprintf("entries %d–%d", from, to)
+	return tr.T("entries %d–%d", from, to)
 }
-
-func capital(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 
 // clipTo shortens a text to so many characters.
 func clipTo(s string, most int) string {

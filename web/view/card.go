@@ -1,10 +1,9 @@
 package view
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -34,11 +33,11 @@ func cite(c *wire.Why, ids ...rule.ID) {
 			known = known || r.Name == t.Name
 		}
 		if !known {
-			c.Rules = append(c.Rules, wire.Rule{Name: t.Name, Sentence: t.Sentence, Ref: t.Ref})
+			c.Rules = append(c.Rules, wire.Rule{Name: t.Name, Sentence: tr.Lookup(t.Sentence), Ref: t.Ref})
 		}
 	}
 }
 
-func addFact(c *wire.Why, label, format string, args ...any) {
-	c.Facts = append(c.Facts, wire.Fact{Label: label, Value: fmt.Sprintf(format, args...)})
+func addFact(c *wire.Why, label, value string) {
+	c.Facts = append(c.Facts, wire.Fact{Label: label, Value: value})
 }

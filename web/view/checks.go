@@ -1,13 +1,13 @@
 package view
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -42,13 +42,13 @@ func Checks(run *run.Run, lens Lens) *wire.Checks { return checks(run.World(), l
 
 func checks(w *world.World, linear Linear) *wire.Checks {
 	rules := listedRules(w)
-	v := &wire.Checks{Good: true, Summary: fmt.Sprintf("%d rules hold", len(rules))}
+	v := &wire.Checks{Good: true, Summary: tr.T("All %d rules hold", len(rules))}
 	broken := w.Broken()
 	for _, id := range rules {
-		c := check(id, wire.Holds, "checked after each of "+text.Grouped(int64(w.Turn()))+" events")
+		c := check(id, wire.Holds, tr.T("checked after each of %s steps", text.Grouped(int64(w.Turn()))))
 		if broken != nil && broken.Rule == id {
 			c.State, c.Detail = wire.Broken, broken.Text
-			v.Good, v.Summary = false, "broken: "+id.String()
+			v.Good, v.Summary = false, tr.T("Violated: %v", id)
 		}
 		v.Rows = append(v.Rows, c)
 	}
@@ -56,20 +56,20 @@ func checks(w *world.World, linear Linear) *wire.Checks {
 	switch {
 	case !v.Good:
 	case linear.State == wire.Holds:
-		v.Summary += " · linearizable"
+		v.Summary = tr.T("All %d rules hold · linearizable", len(rules))
 	case linear.State == wire.Broken:
-		v.Good, v.Summary = false, "broken: linearizable"
+		v.Good, v.Summary = false, tr.T("Violated: %v", rule.Linearizable)
 	}
 	for _, name := range w.Config().Switched() {
 		id, _ := rule.ByName(name)
-		v.Rows = append(v.Rows, check(id, wire.SwitchedOff, "this run is modified etcd"))
+		v.Rows = append(v.Rows, check(id, wire.SwitchedOff, tr.T("turned off for this run, unlike in real etcd")))
 	}
 	return v
 }
 
 func check(id rule.ID, state wire.Verdict, detail string) wire.Check {
 	t := id.Text()
-	return wire.Check{Name: t.Name, Sentence: t.Sentence, Ref: t.Ref, State: state, Detail: detail}
+	return wire.Check{Name: t.Name, Sentence: tr.Lookup(t.Sentence), Ref: t.Ref, State: state, Detail: detail}
 }
 
 // verdict is what all checks together say.

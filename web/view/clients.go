@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -51,7 +52,7 @@ var outcomes = [...]wire.Outcome{client.Waiting: wire.Waiting, client.Acknowledg
 func op(o *client.Operation) wire.Op {
 	v := wire.Op{
 		ID: o.Request.ID, Client: o.Request.Client.String(), Endpoint: endpoint(o.Endpoint), Text: o.Asked(),
-		Call: int64(o.Call), Return: int64(o.Return), Outcome: outcomes[o.Outcome], Answer: o.Result(),
+		Call: int64(o.Call), Return: int64(o.Return), Outcome: outcomes[o.Outcome], Answer: result(o),
 		Select: wire.Selection{Of: wire.SelectOperation, Number: int64(o.Request.ID)},
 	}
 	if o.Outcome == client.Waiting {
@@ -65,7 +66,7 @@ func notificationRow(w *world.World, r *client.Received) wire.Op {
 	v := wire.Op{Client: r.Client.String(), Text: fmt.Sprint("watch ", r.Watch), Call: int64(r.At),
 		Return: int64(r.At), Outcome: wire.Notified, Select: selectWatch(r.Client, r.Watch)}
 	if x := watchByID(w.Clients()[r.Client.Number()-1], r.Watch); x != nil {
-		v.Endpoint, v.Text = endpoint(x.Endpoint), v.Text+" of "+rangeText(x.Request.Key, x.Request.End)
+		v.Endpoint, v.Text = endpoint(x.Endpoint), tr.T("watch %d on %s", r.Watch, rangeText(x.Request.Key, x.Request.End))
 	}
 	v.Answer = serverMessageText(&etcd.ServerMessage{Message: r.Message})
 	if r.Message.CompactRevision != 0 {
@@ -73,3 +74,14 @@ func notificationRow(w *world.World, r *client.Received) wire.Op {
 	}
 	return v
 }
+
+// Outcome says how an operation ended, with the response if it succeeded.
+func Outcome(o *client.Operation) string {
+	if o.Outcome == client.Acknowledged {
+		return outcomes[o.Outcome].Text() + ": " + result(o)
+	}
+	return outcomes[o.Outcome].Text()
+}
+
+// result describes the response to an operation.
+func result(o *client.Operation) string { return o.Result() }

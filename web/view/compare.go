@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -25,12 +25,13 @@ const (
 // part. It moves the runs.
 func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	v := &wire.Compared{Percent: 100, Parts: -1, Figures: comparedFigures(c),
-		Note: "Over " + text.Span(c.Until) + ", with the same seed. Small differences may be luck."}
+		Note: tr.T("Measured over %s with the same seed. Small differences may be random.", text.Span(c.Until))}
 	if c.Cut {
-		v.Note += " More would take too much time or memory."
+		v.Note += " " + tr.T("A longer comparison would take too much time or memory.")
 	}
 	if len(c.Sides[0].Tape) > 0 && firstLeader(c.Sides[0]) != firstLeader(c.Sides[1]) {
-		v.Note += " Another member leads in each: a fault may hit the leader in one and a follower in the other."
+		v.Note += " " +
+			tr.T("The runs elect different leaders, so a fault may hit the leader in one and a follower in the other.")
 	}
 	for _, s := range c.Sides {
 		v.Sides = append(v.Sides, wire.ComparedSide{Name: s.Name})
@@ -103,15 +104,15 @@ func diagramFrom(r *run.Run, at, until sim.Time) (*wire.Diagram, sim.Time) {
 
 // moments are the marks of the first side and the last, and where they part.
 func moments(c *compare.Comparison) (list []wire.Choice) {
-	names := map[sim.Time]string{0: "the start"}
+	names := map[sim.Time]string{0: tr.T("start")}
 	for _, w := range [...]*world.World{c.Sides[len(c.Sides)-1].Run.Head(), c.Sides[0].Run.Head()} {
 		marks := w.Observer().Timeline().Marks()
 		for i := range min(marks.Len(), momentsMost) {
-			names[marks.Ref(i).At] = marks.Ref(i).Text
+			names[marks.Ref(i).At] = markText(marks.Ref(i))
 		}
 	}
 	if at, differs := c.Differs(); differs {
-		names[at] = "first difference"
+		names[at] = tr.T("first difference")
 	}
 	var all []sim.Time
 	for at := range names {
@@ -138,7 +139,7 @@ func comparedFigures(c *compare.Comparison) []wire.ComparedFigure {
 					cell.Tone = wire.Good
 				}
 			}
-			rows[i].Name, rows[i].Values = f.Name, append(rows[i].Values, cell)
+			rows[i].Name, rows[i].Values = tr.Lookup(f.Name), append(rows[i].Values, cell)
 		}
 	}
 	return rows
@@ -162,7 +163,7 @@ func Omissions(r *run.Run) (list []wire.Choice) {
 	tape, _ := r.Tape()
 	for i := max(len(tape)-omissionsMost, 0); i < len(tape); i++ {
 		list = append(list, wire.Choice{Value: "without " + text.Decimal(int64(i+1)),
-			Text: text.Clock(tape[i].At) + fmt.Sprintf(" · without %.60v", tape[i].Command)})
+			Text: text.Clock(tape[i].At) + " · " + tr.T("without %v", clipTo(tape[i].Command.String(), 60))})
 	}
 	return list
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -28,7 +29,7 @@ func Databases(run *run.Run, _ Lens) *wire.Databases {
 	if m, _ := storeOf(w, wire.Selection{}); m != nil {
 		for _, a := range m.Alarms() {
 			v.Alarms = append(v.Alarms,
-				fmt.Sprintf("%s of %s", alarmNames[a.Alarm], etcd.AlarmOwner(a)))
+				tr.T("%s on %s", alarmNames[a.Alarm], etcd.AlarmOwner(a)))
 		}
 	}
 	return v
@@ -42,7 +43,7 @@ func whyVersion(run *run.Run, lens Lens) *wire.Why {
 		return nil
 	}
 	s := m.Store()
-	c := &wire.Why{Title: fmt.Sprintf("%s at revision %d", key, rev), At: -1}
+	c := &wire.Why{Title: tr.T("%s at revision %d", key, rev), At: -1}
 	var found *mvcc.Change
 	for x := range s.Changes(rev) {
 		if x.Revision.Main != rev {
@@ -53,7 +54,7 @@ func whyVersion(run *run.Run, lens Lens) *wire.Why {
 		}
 	}
 	if found == nil {
-		c.Text = []string{fmt.Sprintf("%v has no such version any more: a compaction has dropped it.", h)}
+		c.Text = []string{tr.T("This version has been compacted away on %v.", h)}
 		cite(c, rule.CompactionKeepsNewest)
 		return c
 	}
@@ -66,15 +67,15 @@ func whyVersion(run *run.Run, lens Lens) *wire.Why {
 func versionText(c *wire.Why, x *mvcc.Change) {
 	cite(c, rule.RevisionPerWrite)
 	if x.Deleted {
-		c.Text = append(c.Text, "A tombstone: the key was deleted, and its generation ended.")
+		c.Text = append(c.Text, tr.T("This is a tombstone: it records that the key was deleted."))
 		cite(c, rule.TombstoneEndsGeneration)
 		return
 	}
 	c.Text = append(c.Text,
-		fmt.Sprintf("Version %d of the generation that began at revision %d.", x.KV.Version, x.KV.CreateRevision))
-	addFact(c, "value", "%s", clip(x.KV.Value))
+		tr.T("This is version %d of the key, which was created at revision %d.", x.KV.Version, x.KV.CreateRevision))
+	addFact(c, tr.T("value"), clip(x.KV.Value))
 	if x.KV.Lease != 0 {
-		addFact(c, "lease", "%x", x.KV.Lease)
+		addFact(c, tr.T("lease"), fmt.Sprintf("%x", x.KV.Lease))
 	}
 }
 
@@ -88,21 +89,22 @@ func versionFate(c *wire.Why, s *mvcc.Store, x *mvcc.Change, read int64) {
 	switch at := x.Revision.Main; {
 	case at <= done && s.Stays(x, done):
 		c.Text = append(c.Text,
-			fmt.Sprintf("It lies in the history that was compacted to %d, and stays: a read at %d sees it, or a watch may "+
-				"begin there.", done, done))
+			tr.T("It survived the compaction to revision %d, because a read or a watch at revision %d still needs it.", done,
+				done))
 	case at <= done:
 		c.Text = append(c.Text,
-			fmt.Sprintf("The compaction to %d has still to drop it: no read can reach it any more.", done))
+			tr.T("It can no longer be read. The compaction to revision %d is about to remove it.", done))
 	case at > rev:
-		c.Text = append(c.Text, fmt.Sprintf("A compaction to %d would keep it: it is younger.", rev))
+		c.Text = append(c.Text, tr.T("Compacting to revision %d would keep it, because it is newer.", rev))
 	case s.Stays(x, rev):
-		c.Text = append(c.Text, fmt.Sprintf("A compaction to %d would keep it: it is what a read at %d sees.", rev, rev))
+		c.Text = append(c.Text,
+			tr.T("Compacting to revision %d would keep it, because it is the key's value at revision %d.", rev, rev))
 	case x.Deleted:
 		c.Text = append(c.Text,
-			fmt.Sprintf("A compaction to %d would drop it: a tombstone only stays at the very revision of the compaction.", rev))
+			tr.T("Compacting to revision %d would remove it. A tombstone survives only if it is at exactly that revision.", rev))
 	default:
 		c.Text = append(c.Text,
-			fmt.Sprintf("A compaction to %d would drop it: a newer change of the key hides it there.", rev))
+			tr.T("Compacting to revision %d would remove it, because the key had changed again by then.", rev))
 	}
 }
 
@@ -138,11 +140,11 @@ func applied(c *wire.Why, run *run.Run, m *etcd.Member, h sim.Host, rev int64) {
 	}
 	c.At = int64(first.At)
 	c.Causes = causes(run, first.Seq)
-	addFact(c, "entry", "%d", first.Member.Index)
-	addFact(c, "applied at "+h.String(), "%s", text.Clock(first.At))
+	addFact(c, tr.T("log entry"), fmt.Sprint(first.Member.Index))
+	addFact(c, tr.T("applied on %v", h), text.Clock(first.At))
 	if e, ok := entryAt(m, first.Member.Index); ok {
 		if id, call, err := decodeEntry(&e); err == nil {
-			addFact(c, "request", "%d: %s", id, etcd.CallText(call))
+			addFact(c, tr.T("request"), fmt.Sprintf("%d: %s", id, etcd.CallText(call)))
 		}
 	}
 	for seq := first.Cause; seq != 0; {
@@ -151,7 +153,7 @@ func applied(c *wire.Why, run *run.Run, m *etcd.Member, h sim.Host, rev int64) {
 			return
 		}
 		if r.Where != 0 && !r.Where.IsMember() {
-			addFact(c, "asked by", "%v", r.Where)
+			addFact(c, tr.T("sent by"), r.Where.String())
 			return
 		}
 		seq = r.Cause

@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -251,31 +251,31 @@ func signOf(r *journal.Record) wire.Sign {
 		if r.Client.Kind != client.Returned || r.Client.Operation.Outcome == client.Acknowledged {
 			return s // its answer says it
 		}
-		s.Glyph, s.Text = "×", "no answer"
+		s.Glyph, s.Text = "×", tr.T("no response")
 		if r.Client.Operation.Outcome == client.Failed {
-			s.Text = "refused"
+			s.Text = tr.T("failed")
 		}
 	case journal.AtMember:
 		switch {
 		case e.Kind == etcd.SyncStarted:
 			s.Until = int64(e.Until)
 		case e.Kind == etcd.Crashed:
-			s.Glyph, s.Text = "×", "crashed"
+			s.Glyph, s.Text = "×", tr.T("crashed")
 		case e.Kind == etcd.Started && r.At > 0:
-			s.Glyph, s.Text = "○", "started"
+			s.Glyph, s.Text = "○", tr.T("started")
 		case e.Kind == etcd.Paused:
-			s.Glyph, s.Text = "‖", "frozen"
+			s.Glyph, s.Text = "‖", tr.T("paused")
 		case e.Kind == etcd.Resumed:
-			s.Glyph, s.Text = "○", "goes on"
+			s.Glyph, s.Text = "○", tr.T("resumed")
 		case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.BecameLeader:
-			s.Glyph, s.Text = "★", fmt.Sprintf("leads term %d", e.Raft.Term)
+			s.Glyph, s.Text = "★", tr.T("leader, term %d", e.Raft.Term)
 		case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.EntriesCommitted && e.Raft.Have > 0:
-			s.Glyph, s.Text = "✓", fmt.Sprintf("%d committed", e.Raft.Last)
+			s.Glyph, s.Text = "✓", tr.T("commit %d", e.Raft.Last)
 		default:
 			return s
 		}
 	}
-	s.Title = recordTitle(r) + " at " + text.Clock(r.At)
+	s.Title = text.Clock(r.At) + " · " + recordTitle(r)
 	return s
 }
 

@@ -7,7 +7,8 @@
 //
 // Reading order: cluster.go, project.go, health.go, caption.go, sentence.go, steps.go, start.go, stage.go, messages.go,
 // message_name.go, timeline.go, notices.go, compare.go, lessons.go; then any panel: checks.go, clients.go, diagram.go,
-// events.go, keys.go, latency.go, leases.go, log.go, metrics.go, databases.go, tape.go, watches.go; card.go, why.go,
+// events.go, keys.go, latency.go, leases.go, log.go, metrics.go, databases.go, tape.go, watches.go; record_text.go,
+// card.go, why.go,
 // why_raft.go and why_store.go make the card that explains what is selected, entry.go names entries of the log. What is
 // shown of Kubernetes: kubernetes.go (the stage), versions.go (the panel), kube_message.go, why_server.go.
 package view

@@ -1,63 +1,60 @@
 package view
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// entryWords says what an entry of the log does, as the rest of a sentence that begins with the entry ("puts /pods/pod1
-// = nginx"), and in a few words for a cell ("/pods/pod1 = nginx").
-func entryWords(e *raft.Entry) (does, brief string) {
+// entryWords describes an entry of the log in full ("put /pods/pod1 = nginx"), and briefly enough for a cell.
+func entryWords(e *raft.Entry) (whole, brief string) {
 	if e.Type != raft.EntryNormal {
 		return changeWords(e)
 	}
 	if len(e.Data) == 0 {
-		return "is empty: a leader begins its term with it", "a term begins"
+		return tr.T("the empty entry that starts a leader's term"), tr.T("new term")
 	}
 	_, call, err := decodeEntry(e)
 	if err != nil {
-		return "cannot be read", "unreadable"
+		return same(tr.T("unreadable"))
 	}
 	switch c := call.(type) {
 	case api.Put:
 		value := legible(c.Value)
-		text := legible(c.Key) + " = " + value
-		return "puts " + text, cellText(c.Key, value)
+		return "put " + legible(c.Key) + " = " + value, cellText(c.Key, value)
 	case api.DeleteRange:
-		return "deletes " + legible(c.Key), "delete " + lastPart(c.Key, cellMost-len("delete "))
+		return "del " + legible(c.Key), "del " + lastPart(c.Key, cellMost-len("del "))
 	case api.Txn:
-		return "is a transaction", "transaction"
+		return same(tr.T("transaction"))
 	case api.Compaction:
-		return fmt.Sprintf("drops history before revision %d", c.Revision), fmt.Sprintf("compact to %d", c.Revision)
+		return tr.T("compact the history before revision %d", c.Revision), tr.T("compact to %d", c.Revision)
 	case api.Publish:
-		return "says that " + c.Name + " is up", c.Name + " is up"
+		return tr.T("%s publishes its name and client URLs", c.Name), tr.T("%s is up", c.Name)
 	case api.ClusterVersion:
-		return "sets the version of the cluster to " + c.Version, "version " + c.Version
+		return tr.T("set the cluster version to %s", c.Version), tr.T("version %s", c.Version)
 	}
-	name := api.RowOf(call).Name
-	return "carries out " + name, name
+	return same(api.RowOf(call).Name)
 }
 
 // changeWords are those of an entry that changes who belongs to the cluster.
-func changeWords(e *raft.Entry) (does, brief string) {
+func changeWords(e *raft.Entry) (whole, brief string) {
 	cc, err := raft.DecodeConfChange(e)
 	if err != nil || len(cc.Changes) == 0 {
-		return "ends a change of the members", "members"
+		return tr.T("finish a membership change"), tr.T("membership")
 	}
-	name := sim.Member(cc.Changes[0].ID.Machine()).String()
+	h := sim.Member(cc.Changes[0].ID.Machine())
 	switch cc.Changes[0].Type {
 	case raft.RemoveNode:
-		return "removes " + name + " from the cluster", "remove " + name
+		return tr.T("remove %v from the cluster", h), tr.T("remove %v", h)
 	case raft.UpdateNode:
-		return "changes the address of " + name, "address of " + name
+		return tr.T("change the peer URL of %v", h), tr.T("update %v", h)
 	case raft.AddLearner:
-		return "adds " + name + " as a learner, which has no vote", "add learner " + name
+		return tr.T("add %v as a learner, which does not vote", h), tr.T("add learner %v", h)
 	}
-	return "makes " + name + " a voting member", "add " + name
+	return tr.T("make %v a voting member", h), tr.T("add %v", h)
 }
 
 // cellMost is how many characters of an entry a cell has room for.

@@ -12,8 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,7 +48,7 @@ func hasCaption(r *journal.Record) bool {
 	if r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == raft.Appended {
 		return false // that it is on disk has a line soon after
 	}
-	return describe(nil, r).does != ""
+	return describe(nil, r).what != ""
 }
 
 func ofDisk(r *journal.Record) bool {
@@ -187,11 +187,11 @@ func (l *EventList) row(r *journal.Record, course *Course) (wire.Event, bool) {
 		e.Text += fmt.Sprintf(" (m%d)", r.Packet.ID) // what commands call it
 	}
 	if l.Filter == "main" || l.Filter == "yours" || l.Filter == "elections" {
-		e.Verb, e.Text = "", describe(nil, r).does
+		e.Verb, e.Text = "", describe(nil, r).beside(r.Where)
 		if r.Kind == journal.Commanded {
-			e.Where, e.Own = "you", true
+			e.Where, e.Own, e.Text = tr.T("you"), true, clipTo(r.Command.String(), 70)
 			if course.gave(r.At, r.Command.String()) {
-				e.Where = "lesson"
+				e.Where = tr.T("lesson")
 			}
 		}
 	}
@@ -214,32 +214,11 @@ func routine(r *journal.Record) bool {
 }
 
 func event(r *journal.Record) wire.Event {
+	verb, detail := recordWords(r)
 	return wire.Event{
-		Seq: r.Seq, At: int64(r.At), Where: r.Where.String(), Verb: r.Verb(), Text: detail(r), Tone: tone(r),
+		Seq: r.Seq, At: int64(r.At), Where: r.Where.String(), Verb: verb, Text: detail, Tone: tone(r),
 		Select: wire.Selection{Of: wire.SelectRecord, Number: int64(r.Seq)},
 	}
-}
-
-// detail is what follows a record's verb. Messages have the names that they have on the stage, instants the form that
-// they have everywhere.
-func detail(r *journal.Record) string {
-	p := r.Packet
-	if p == nil {
-		if until := r.Member.Until; r.Kind == journal.AtMember && r.Member.Kind == etcd.SyncStarted && until != 0 {
-			return r.Member.Written() + ", until " + text.Clock(until)
-		}
-		return r.Detail()
-	}
-	what, _ := name(p)
-	switch r.Kind {
-	case journal.Sent:
-		return fmt.Sprintf("to %v: %s", p.To, what)
-	case journal.Received:
-		return fmt.Sprintf("from %v: %s", p.From, what)
-	case journal.Lost:
-		return fmt.Sprintf("on its way from %v to %v: %s (%s)", p.From, p.To, what, r.Text)
-	}
-	return fmt.Sprintf("on its way from %v to %v: %s", p.From, p.To, what)
 }
 
 func tone(r *journal.Record) wire.Tone {

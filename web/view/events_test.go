@@ -48,13 +48,13 @@ func TestEventsByFilter(t *testing.T) {
 	for _, c := range []struct{ filter, find, want, not string }{
 		{"main", "", `you put /pods/a "1. 2"`, "received"},
 		{"main", "", "n3 has crashed", "is up"},
-		{"yours", "", "c1 receives: OK", "votes"},
+		{"yours", "", "c1 receives the response: OK", "votes"},
 		{"faults", "", "n3 crashed", "put /pods"},
 		{"disk", "", "n1 synced entry 9", "put /pods"},
-		{"messages", "", "n3 sent to n1: append 9: put /pods/a\n", "voted"},
-		{"messages", "", "n3 received from n1: has entry 9\n", "✓"},
-		{"all", "", "n3 received from n1: has entry 9 (m", "✓"},
-		{"disk", "", "n3 writes to disk entry 9, until 1.0", "fsync until"},
+		{"messages", "", "n3 sent to n1: append 9\n", "voted"},
+		{"messages", "", "n3 received from n1: ack 9\n", "✓"},
+		{"all", "", "n3 received from n1: ack 9 (m", "✓"},
+		{"disk", "", "n3 is writing entry 9 to disk until 1.0", "fsync until"},
 		{"all", "CRASH", "crashed", "put /pods"},
 	} {
 		_, _, e := listed(t, c.filter, c.find)

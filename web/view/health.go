@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -26,8 +27,8 @@ func health(w *world.World) []wire.Health {
 
 // healthOfFollowers says who could not go on watching from where it is.
 func healthOfFollowers(w *world.World, all []follower) wire.Health {
-	v := wire.Health{ID: "followers", Label: "Watches", Value: "go on", Brief: "go on", Tone: wire.Good,
-		Panel: "kubernetes", Detail: "API servers still have all changes that their clients lack."}
+	v := wire.Health{ID: "followers", Label: tr.T("Watches"), Value: tr.T("OK"), Brief: tr.T("OK"), Tone: wire.Good,
+		Panel: "kubernetes", Detail: tr.T("Every watch could resume from its API server's cache.")}
 	late := 0
 	for i := range all {
 		f := &all[i]
@@ -36,13 +37,13 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 		case at.gone:
 			late += f.count
 		default:
-			v.Value, v.Brief, v.Tone = "wait for "+f.server.String(), "wait", wire.Bad
-			v.Detail = "An API server does not answer: its clients stay as they are, and try again."
+			v.Value, v.Brief, v.Tone = tr.T("waiting for %v", f.server), tr.T("waiting"), wire.Bad
+			v.Detail = tr.T("An API server is not responding. Its clients keep retrying.")
 		}
 	}
 	if late > 0 {
-		v.Value, v.Brief, v.Tone = text.Grouped(int64(late))+" too old", "too old", wire.Bad
-		v.Detail = "Their API server has dropped changes that they lack: they will have to get all objects anew."
+		v.Value, v.Brief, v.Tone = tr.T("%s too old", text.Grouped(int64(late))), tr.T("too old"), wire.Bad
+		v.Detail = tr.T("The API server's cache no longer has the events they missed, so they must relist.")
 	}
 	return v
 }
@@ -56,14 +57,14 @@ func healthOfMembers(w *world.World) wire.Health {
 			connected = max(connected, reached(w, w.Members()[id.Machine()-1]))
 		}
 	}
-	v := wire.Health{ID: "members", Label: "Members", Value: fmt.Sprintf("%d of %d", connected, of), Rest: "up",
-		Panel: "stores", Detail: fmt.Sprintf("Quorum is %d of %d members. Without it, nothing can be written.", need, of)}
+	v := wire.Health{ID: "members", Label: tr.T("Members"), Value: tr.T("%d of %d", connected, of), Rest: tr.T("up"),
+		Panel: "stores", Detail: tr.T("Writes need a quorum: %d of the %d members.", need, of)}
 	v.Brief = v.Value
 	switch {
 	case connected < need:
-		v.Rest = "no quorum"
+		v.Rest = tr.T("no quorum")
 	case connected < up:
-		v.Rest = "connected"
+		v.Rest = tr.T("connected")
 	}
 	if connected < of {
 		v.Tone = wire.Bad
@@ -78,7 +79,7 @@ func runs(w *world.World, id raft.ID) bool {
 }
 
 func healthOfLeader(w *world.World) wire.Health {
-	v := wire.Health{ID: "leader", Label: "Leader", Panel: "log", Detail: "The leader orders all writes."}
+	v := wire.Health{ID: "leader", Label: tr.T("Leader"), Panel: "log", Detail: tr.T("The leader orders all writes.")}
 	var before []string // those that do not know yet that their term is over
 	m := w.Leader()
 	for _, o := range w.Members() {
@@ -88,15 +89,16 @@ func healthOfLeader(w *world.World) wire.Health {
 	}
 	switch {
 	case m != nil && !m.Paused():
-		v.Value, v.Rest = nameOf(w, m), fmt.Sprintf("term %d", m.Node().Term())
+		v.Value, v.Rest = nameOf(w, m), tr.T("term %d", m.Node().Term())
 		v.Brief = v.Value
 	case fact.MaxTerm(w) <= 1:
-		v.Value, v.Brief = "none yet", "no leader"
+		v.Value, v.Brief = tr.T("none yet"), tr.T("no leader")
 	default:
-		v.Value, v.Brief, v.Tone = "none", "no leader", wire.Bad
+		v.Value, v.Brief, v.Tone = tr.T("none"), tr.T("no leader"), wire.Bad
 	}
 	if len(before) > 0 {
-		v.Rest, v.Tone = strings.Join(before, ", ")+" believes it leads", wire.Bad
+		v.Rest, v.Tone = tr.N(len(before), "%s still thinks it is leader", "%s still think they are leader",
+			strings.Join(before, ", ")), wire.Bad
 	}
 	return v
 }
@@ -104,27 +106,27 @@ func healthOfLeader(w *world.World) wire.Health {
 // healthOfWrites says what a client may expect that asks now: a majority must receive the leader's messages, and answer
 // them.
 func healthOfWrites(w *world.World) wire.Health {
-	v := wire.Health{ID: "writes", Label: "Reads, writes", Value: "work", Brief: "writes",
+	v := wire.Health{ID: "writes", Label: tr.T("Writes"), Value: tr.T("available"), Brief: tr.T("writes"),
 		Tone: wire.Good, Panel: "clients",
-		Detail: "A write is safe once a majority has it on disk."}
+		Detail: tr.T("A write is safe once a quorum has it on disk.")}
 	need, _ := quorum(w)
 	m := w.Leader()
 	switch {
 	case m == nil || m.Paused():
-		v.Value, v.Rest, v.Tone = "wait", "for a leader", wire.Plain
-		v.Detail = "Without a leader neither writes nor linearizable reads are answered."
+		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a leader"), wire.Plain
+		v.Detail = tr.T("Writes and linearizable reads need a leader.")
 	case reached(w, m) < need:
-		v.Value, v.Rest, v.Tone = "wait", "for a majority", wire.Bad
-		v.Detail = fmt.Sprintf("%s reaches fewer than %d members: its writes cannot be committed.", nameOf(w, m), need)
+		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a quorum"), wire.Bad
+		v.Detail = tr.T("%s cannot reach a quorum of %d, so it cannot commit writes.", nameOf(w, m), need)
 	case alarmed(m, api.AlarmNoSpace):
-		v.Label, v.Value, v.Tone = "Writes", "refused", wire.Bad
-		v.Detail = "A database has reached its quota; reads work. Compact, defragment, then disarm the alarm."
+		v.Value, v.Tone = tr.T("rejected"), wire.Bad
+		v.Detail = tr.T("The database is over its quota. Compact, defragment, then disarm the alarm.")
 	case alarmed(m, api.AlarmCorrupt):
-		v.Label, v.Value, v.Rest, v.Tone = "Writes", "refused", "a member is corrupt", wire.Bad
-		v.Detail = "The members' data differ. Replace the member that differs, then disarm the alarm."
+		v.Value, v.Rest, v.Tone = tr.T("rejected"), tr.T("a member is corrupt"), wire.Bad
+		v.Detail = tr.T("One member's data differs from the others'. Replace it, then disarm the alarm.")
 	}
 	if v.Tone != wire.Good {
-		v.Brief = "no writes"
+		v.Brief = tr.T("no writes")
 	}
 	return v
 }
@@ -155,8 +157,8 @@ func alarmed(m *etcd.Member, kind api.AlarmType) bool {
 
 // healthOfAlarms counts etcd's own alarms, and the alerts of its monitoring that fire.
 func healthOfAlarms(w *world.World) wire.Health {
-	v := wire.Health{ID: "alarms", Label: "Alarms", Value: "none", Brief: "none", Panel: "metrics",
-		Detail: "etcd's own alarms, and the alerts that fire."}
+	v := wire.Health{ID: "alarms", Label: tr.T("Alarms"), Value: tr.T("none"), Brief: tr.T("none"), Panel: "metrics",
+		Detail: tr.T("No etcd alarm is active and no alert is firing.")}
 	var names, more []string // more: where an alert fires, and since when
 	if m := w.Leader(); m != nil {
 		for _, a := range m.Alarms() {
@@ -167,11 +169,11 @@ func healthOfAlarms(w *world.World) wire.Health {
 		if !a.Firing {
 			continue
 		}
-		where := ""
+		since := tr.T("since %s", text.Clock(a.Since))
 		if a.Member != 0 {
-			where = a.Member.String() + " "
+			since = tr.T("on %v since %s", a.Member, text.Clock(a.Since))
 		}
-		names, more = append(names, a.Name), append(more, where+"since "+text.Clock(a.Since))
+		names, more = append(names, a.Name), append(more, since)
 	}
 	if len(names) == 0 {
 		return v
@@ -181,18 +183,19 @@ func healthOfAlarms(w *world.World) wire.Health {
 	for i := range names {
 		v.Detail += strings.TrimSpace(names[i]+" "+more[i]) + ". "
 	}
-	v.Detail += "Alerts are judged by what the members said at " + text.Clock(w.Observer().Monitor().Looked()) + "."
+	v.Detail += tr.T("Metrics were last scraped at %s.", text.Clock(w.Observer().Monitor().Looked()))
 	if len(names) > 1 {
-		v.Rest = strings.TrimSpace(fmt.Sprintf("%s and %d more", v.Rest, len(names)-1))
+		v.Rest = strings.TrimSpace(tr.T("%s and %d more", v.Rest, len(names)-1))
 	}
 	return v
 }
 
 func healthOfRules(w *world.World) wire.Health {
-	v := wire.Health{ID: "rules", Label: "All rules", Value: "hold", Brief: "rules", Tone: wire.Good, Panel: "checks",
-		Detail: "The promises of Raft and etcd are checked after every event."}
+	v := wire.Health{ID: "rules", Label: tr.T("Safety checks"), Value: tr.T("passing"), Brief: tr.T("checks"),
+		Tone: wire.Good, Panel: "checks",
+		Detail: tr.T("Raft's and etcd's guarantees are checked after every event.")}
 	if b := w.Broken(); b != nil {
-		v.Label, v.Value, v.Tone, v.Detail = "Broken:", b.Rule.String(), wire.Bad, b.Text
+		v.Label, v.Value, v.Tone, v.Detail = tr.T("Violated:"), b.Rule.String(), wire.Bad, b.Text
 	}
 	return v
 }

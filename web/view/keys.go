@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -68,9 +69,9 @@ func compaction(s *mvcc.Store) string {
 		return ""
 	}
 	if c.Total == 0 {
-		return fmt.Sprintf("will drop up to %d", c.Revision)
+		return tr.T("compaction to revision %d is pending", c.Revision)
 	}
-	return fmt.Sprintf("dropping up to %d: %d of %d rows seen", c.Revision, c.Examined, c.Total)
+	return tr.T("compacting to revision %d: %d of %d rows scanned", c.Revision, c.Examined, c.Total)
 }
 
 // read settles the revision that is shown, and the columns with it.
@@ -149,7 +150,7 @@ func (g *grid) row(key string) wire.KeyRow {
 	if len(list) > 0 && list[0].KV.Version > 1 && list[0].KV.CreateRevision >= g.First {
 		r.Versions = append(r.Versions, wire.KeyVersion{Revision: list[0].KV.CreateRevision, Number: 1,
 			Fate: wire.VersionGone,
-			Title: fmt.Sprintf("revision %d: %s was created; a compaction has dropped all before version %d",
+			Title: tr.T("revision %d: %s was created; versions before %d have been compacted",
 				list[0].KV.CreateRevision, key, list[0].KV.Version)})
 	}
 	for i := range list {
@@ -177,18 +178,23 @@ func (g *grid) since(key string, list []mvcc.Change) int64 {
 	return 0
 }
 
-var fateText = [...]string{
-	wire.VersionKept:  "; compacted, but a read at %d needs it",
-	wire.VersionGoing: "; the compaction to %d has still to drop it",
-	wire.VersionWould: "; a compaction to %d would drop it",
+// fateText says what a compaction to a revision does to a version.
+func fateText(fate wire.VersionFate, revision int64) string {
+	switch fate {
+	case wire.VersionKept:
+		return tr.T("kept because a read at revision %d needs it", revision)
+	case wire.VersionGoing:
+		return tr.T("about to be removed by the compaction to revision %d", revision)
+	}
+	return tr.T("compacting to revision %d would remove it", revision)
 }
 
 func (g *grid) version(c *mvcc.Change) wire.KeyVersion {
 	v := wire.KeyVersion{Revision: c.Revision.Main, Number: c.KV.Version}
 	if c.Deleted {
-		v.Title = fmt.Sprintf("revision %d: %s deleted", v.Revision, legible(c.KV.Key))
+		v.Title = tr.T("revision %d: %s deleted", v.Revision, legible(c.KV.Key))
 	} else {
-		v.Title = fmt.Sprintf("revision %d: %s = %s, version %d", v.Revision, legible(c.KV.Key), clip(c.KV.Value), v.Number)
+		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, legible(c.KV.Key), clip(c.KV.Value), v.Number)
 	}
 	at := g.Compacted
 	switch {
@@ -200,7 +206,7 @@ func (g *grid) version(c *mvcc.Change) wire.KeyVersion {
 		v.Fate, at = wire.VersionWould, g.Read
 	}
 	if v.Fate != wire.VersionStays {
-		v.Title += fmt.Sprintf(fateText[v.Fate], at)
+		v.Title += "; " + fateText(v.Fate, at)
 	}
 	return v
 }
@@ -255,9 +261,9 @@ func pending(m *etcd.Member) []change {
 func changes(c api.Call) (list []change) {
 	switch c := c.(type) {
 	case api.Put:
-		return []change{{c.Key, "put " + clip(c.Value) + ", not yet applied", true}}
+		return []change{{c.Key, tr.T("put %s, not applied yet", clip(c.Value)), true}}
 	case api.DeleteRange:
-		return []change{{c.Key, "del, not yet applied", false}}
+		return []change{{c.Key, tr.T("del, not applied yet"), false}}
 	case api.Txn:
 		for _, op := range append(append([]api.Call(nil), c.Success...), c.Failure...) {
 			list = append(list, changes(op)...)

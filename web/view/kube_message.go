@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/json"
@@ -13,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // What clients and API servers say to each other, in words.
@@ -40,13 +40,14 @@ func answerOfServer(r *kubeapi.Response) (whole, short string) {
 	short = fmt.Sprint(r.Code)
 	switch {
 	case r.Code == 0:
-		return "the stream breaks", "broken"
+		return tr.T("connection lost"), tr.T("lost")
 	case r.Status != nil && r.Code >= 400:
 		return short + " " + string(r.Status.Reason), short
 	case r.Object != nil:
 		return fmt.Sprintf("%s %s, rv %d", short, r.Object.Name, r.Object.Version), short
 	case r.List != nil:
-		return fmt.Sprintf("%s %s, rv %d", short, api.Count(len(r.List.Items), "object"), r.List.Version), short
+		return tr.N(len(r.List.Items), "%s %d object, rv %d", "%s %d objects, rv %d", short, len(r.List.Items),
+			r.List.Version), short
 	}
 	return short + " OK", short
 }
@@ -56,25 +57,24 @@ func kubeSentence(p *journal.Packet) sentence {
 	switch x := p.Payload.(type) {
 	case *kubeapi.Request:
 		if x.Clients > 1 {
-			return phrase(0, "%s informers at %v ask %v: %s", text.Grouped(int64(x.Clients)), p.From, p.To, requestText(x))
+			return say("%s informers on %v send %v a request: %s.", text.Grouped(int64(x.Clients)), p.From, p.To, requestText(x))
 		}
-		return phrase(p.From, "asks %v: %s", p.To, requestText(x))
+		return say("%v sends %v a request: %s.", p.From, p.To, requestText(x))
 	case *kubeapi.Response:
 		if x.Status != nil && x.Status.Message != "" {
-			return phrase(p.From, "answers %v with %d: %s", p.To, x.Code, x.Status.Message)
+			return say("%v responds to %v with %d: %s.", p.From, p.To, x.Code, x.Status.Message)
 		}
 		whole, _ := answerOfServer(x)
-		return phrase(p.From, "answers %v: %s", p.To, whole)
+		return say("%v responds to %v: %s.", p.From, p.To, whole)
 	case *kubeapi.Frame:
-		to := p.To.String()
 		if x.Clients > 1 {
-			to = fmt.Sprintf("%s informers at %v", text.Grouped(int64(x.Clients)), p.To)
+			return say("%v notifies %s informers on %v: %s.", p.From, text.Grouped(int64(x.Clients)), p.To, eventsText(x))
 		}
-		return phrase(p.From, "sends to %s: %s", to, eventsText(x))
+		return say("%v notifies %v: %s.", p.From, p.To, eventsText(x))
 	case *kubeapi.Hangup:
-		return phrase(p.From, "wants no more of it")
+		return say("%v cancels its request.", p.From)
 	}
-	return phrase(p.From, "to %v: %s", p.To, p.Label())
+	return say("%v to %v: %s.", p.From, p.To, p.Label())
 }
 
 // requestText says what a request wants.
@@ -82,11 +82,11 @@ func requestText(r *kubeapi.Request) string {
 	names := r.Resource.Names()
 	switch {
 	case r.Verb == kubeapi.Watch && (r.SendInitialEvents == "true" || r.ResourceVersion == "" || r.ResourceVersion == "0"):
-		return "all " + names.Plural + ", and then each change"
+		return tr.T("list and watch %s", names.Plural)
 	case r.Verb == kubeapi.Watch:
-		return "each change of " + names.Plural + " after version " + r.ResourceVersion
+		return tr.T("watch %s from resourceVersion %s", names.Plural, r.ResourceVersion)
 	case r.Verb == kubeapi.List:
-		return "a list of all " + names.Plural
+		return "list " + names.Plural
 	}
 	return strings.TrimSpace(r.Verb.String() + " " + names.Singular + " " + objectName(r))
 }
@@ -104,20 +104,20 @@ func objectName(r *kubeapi.Request) string {
 func eventsText(f *kubeapi.Frame) string {
 	switch {
 	case len(f.Events) == 0:
-		return "this watch is over"
+		return tr.T("the watch has ended")
 	case len(f.Events) > 1:
-		return api.Count(len(f.Events), "change")
+		return countEvents(len(f.Events))
 	}
 	e := &f.Events[0]
 	switch {
 	case e.Type == kubeapi.Error:
 		return fmt.Sprintf("%d, %s", e.Status.Code, e.Status.Message)
 	case e.Type == kubeapi.Bookmark && e.InitialEnd:
-		return fmt.Sprintf("that was all there is at version %d", e.Version)
+		return tr.T("the initial list is complete at resourceVersion %d", e.Version)
 	case e.Type == kubeapi.Bookmark:
-		return fmt.Sprintf("you know everything up to version %d", e.Version)
+		return tr.T("bookmark at resourceVersion %d", e.Version)
 	}
-	return fmt.Sprintf("%v %s at version %d", e.Type, e.Object.Name, e.Object.Version)
+	return tr.T("%v %s at resourceVersion %d", e.Type, e.Object.Name, e.Object.Version)
 }
 
 // isKube reports whether a packet goes between a client and an API server.
@@ -137,31 +137,31 @@ func describeKube(p *journal.Packet) sentence {
 		}
 		switch {
 		case x.Verb == kubeapi.Watch && x.ResourceVersion != "":
-			next = "If that is more than the server keeps, the answer is 410 Gone."
+			next = tr.T("If the cache no longer goes back that far, the response is 410 Gone.")
 		case x.Verb >= kubeapi.Create:
-			next = "The API server checks it and writes it to etcd, as a key."
+			next = tr.T("The API server validates the request, then changes the object's key in etcd.")
 		}
 	case *kubeapi.Response:
 		if r := x.Object; r != nil && r.Resource == kubeapi.Leases {
 			return sentence{}
 		}
 		if x.Code == 410 {
-			next = "It must list everything again."
+			next = tr.T("The client has to list everything again.")
 		}
 	case *kubeapi.Frame:
 		if len(x.Events) == 0 || x.Events[0].Type == kubeapi.Bookmark {
 			return sentence{}
 		}
 		if s := x.Events[0].Status; s != nil && s.Code == 410 {
-			next = "It must list everything again."
+			next = tr.T("The client has to list everything again.")
 		} else if x.Clients > 1 {
-			next = "etcd sent it to the API server once."
+			next = tr.T("etcd only had to send the event once, to the API server.")
 		}
 	default:
 		return sentence{}
 	}
 	s := kubeSentence(p).so(next)
-	s.does = clipTo(s.does, 86)
+	s.what = clipTo(s.what, 90)
 	return s
 }
 
@@ -170,12 +170,13 @@ func describeServer(r *journal.Record) sentence {
 	switch r.Client.Kind {
 	case client.WatchReceived:
 		if m := r.Client.Message; m != nil && len(m.Events) > 0 {
-			return phrase(r.Where, "receives %s from etcd", api.Count(len(m.Events), "change")).
-				and("It keeps the latest ones, and passes them on.").
-				so("A client that asks for older ones gets 410 Gone.")
+			n := len(m.Events)
+			return sentence{what: tr.N(n, "%v receives %d event from etcd.", "%v receives %d events from etcd.", r.Where, n)}.
+				and("It updates its cache and notifies its watchers.").
+				so(tr.T("The cache keeps recent events only. A watch from an older version gets 410 Gone."))
 		}
 	case client.WatchBroken:
-		return phrase(r.Where, "lost a watch on etcd").and("It goes on where it was.")
+		return say("%v lost its watch on etcd.", r.Where).and("It reconnects and resumes where it left off.")
 	}
 	return sentence{}
 }
@@ -183,18 +184,18 @@ func describeServer(r *journal.Record) sentence {
 // whatFollows says what comes of a command; "": nothing that has to be said.
 func whatFollows(c script.Command) string {
 	if _, adds := c.(script.ServerAdd); adds {
-		return "It reads all objects from etcd, and watches them there from then on."
+		return tr.T("It lists every object from etcd, then watches for changes.")
 	}
 	if script.ServerOf(c) == "" {
 		return whatFollowsInEtcd(c)
 	}
 	switch c.(type) {
 	case script.Crash:
-		return "Its caches are gone with its memory. All objects are in etcd."
+		return tr.T("It loses its caches, but every object is safe in etcd.")
 	case script.Restart:
-		return "It fills its caches from etcd. Until then it answers: try again later."
+		return tr.T("It refills its caches from etcd. Until then, clients are told to retry later.")
 	case script.Pause:
-		return "Its clients get no answer, and do not know why."
+		return tr.T("Its clients get no response and cannot tell why.")
 	}
 	return ""
 }

@@ -1,16 +1,15 @@
 package view
 
 import (
-	"fmt"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/kube/cache"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -41,12 +40,17 @@ func (f *follower) with(g *follower) bool {
 	return f.client == g.client && f.name == g.name && f.count == g.count
 }
 
-// is says who the programs are: "1,000 informers of pods".
+// is says who the clients are: "1,000 informers for pods".
 func (f *follower) is() string {
-	if f.count == 1 {
-		return f.name + " of " + f.Resource.Names().Plural
+	return tr.T("%s for %s", programs(f.name, f.count), f.Resource.Names().Plural)
+}
+
+// programs names a number of identical clients.
+func programs(name string, count int) string {
+	if count <= 1 {
+		return name
 	}
-	return text.Grouped(int64(f.count)) + " " + f.name + "s of " + f.Resource.Names().Plural
+	return tr.T("%s %ss", text.Grouped(int64(count)), name)
 }
 
 // place is how far behind an API server a program is that has received everything up to a version.
@@ -63,19 +67,19 @@ func placeAt(w *world.World, server sim.Host, r kubeapi.Resource, version int64)
 	s, paused := w.Console().Server(server)
 	switch {
 	case !s.Running():
-		return place{watch: "refused: " + server.String() + " is down", tone: wire.Bad}
+		return place{watch: tr.T("%v is down", server), tone: wire.Bad}
 	case paused:
-		return place{watch: "no answer: " + server.String() + " is paused", tone: wire.Bad}
+		return place{watch: tr.T("%v is paused", server), tone: wire.Bad}
 	}
 	c := s.Cache(r)
 	if _, ready := c.Ready(); !ready {
-		return place{watch: "429, the cache is not ready", tone: wire.Bad}
+		return place{watch: tr.T("429, cache not ready"), tone: wire.Bad}
 	}
 	n, known := c.Behind(version)
 	if !known {
 		return place{behind: atLeast(n), watch: "410 Gone", gone: true, tone: wire.Bad}
 	}
-	return place{behind: text.Grouped(int64(n)), lacks: n, watch: "works", tone: wire.Good}
+	return place{behind: text.Grouped(int64(n)), lacks: n, watch: tr.T("OK"), tone: wire.Good}
 }
 
 // activityMost is how much of a line is sent to the stage, which shows some words: a line can bring a whole file.
@@ -112,20 +116,17 @@ func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 	for _, p := range list {
 		v.Many = v.Many || p.Count > 1
 		if n := p.Load; n != nil {
-			v.Activity, v.Note, v.Tone = p.Name, "answered in "+text.Span(n.Newest), wire.Good
+			v.Activity, v.Note, v.Tone = p.Name, tr.T("responded in %s", text.Span(n.Newest)), wire.Good
 			if n.Answered+n.Failed == 0 {
-				v.Note, v.Tone = "no answer yet", wire.Plain
+				v.Note, v.Tone = tr.T("no response yet"), wire.Plain
 			}
 			return true
 		}
 		if len(p.Follows) == 0 {
-			v.Activity, v.Note, v.Endpoint = p.Name, "waits for "+p.Server.String(), p.Server.String()
+			v.Activity, v.Note, v.Endpoint = p.Name, tr.T("waiting for %v", p.Server), p.Server.String()
 			return true
 		}
-		if p.Count > 1 {
-			p.Name = text.Grouped(int64(p.Count)) + " " + p.Name + "s"
-		}
-		names = append(names, p.Name)
+		names = append(names, programs(p.Name, p.Count))
 	}
 	worst := &all[0]
 	for i := range all {
@@ -146,19 +147,16 @@ func howFar(w *world.World, f *follower, v *wire.Client) string {
 	switch v.Tone = at.tone; {
 	case f.Version == 0:
 		v.Tone = wire.Plain
-		return "asks for all of them"
+		return tr.T("listing")
 	case at.tone == wire.Bad && at.behind != "":
-		return "would get " + at.watch
+		return tr.T("would get %s", at.watch)
 	case at.tone == wire.Bad:
 		return at.watch
 	case at.lacks == 0:
-		return fmt.Sprintf("up to date: %d", f.Version)
+		return tr.T("up to date at %d", f.Version)
 	}
 	v.Tone = wire.Plain
-	if at.lacks == 1 {
-		return fmt.Sprintf("1 change behind: %d", f.Version)
-	}
-	return fmt.Sprintf("%s changes behind: %d", at.behind, f.Version)
+	return tr.N(at.lacks, "%s event behind, at %d", "%s events behind, at %d", at.behind, f.Version)
 }
 
 // servers are the API servers.
@@ -171,7 +169,7 @@ func servers(w *world.World) (list []wire.Server) {
 		r := mostFollowed(w, all, h)
 		v.Resource = r.Names().Plural
 		if !v.Up {
-			v.Note = wire.Note{Text: "down: its caches are gone", Brief: "down", Tone: wire.Bad}
+			v.Note = wire.Note{Text: tr.T("down, caches lost"), Brief: tr.T("down"), Tone: wire.Bad}
 			list = append(list, v)
 			continue
 		}
@@ -227,12 +225,12 @@ func ringOf(w *world.World, h sim.Host, r kubeapi.Resource, c *cache.Cache, all 
 func ringNote(v *wire.Server, r cache.Ring) wire.Note {
 	switch {
 	case v.Paused:
-		return wire.Note{Text: "paused: it neither hears nor answers", Brief: "paused", Tone: wire.Bad}
+		return wire.Note{Text: tr.T("paused, not responding"), Brief: tr.T("paused"), Tone: wire.Bad}
 	case !v.Ready:
-		return wire.Note{Text: "its cache waits for etcd", Brief: "not ready", Tone: wire.Bad}
+		return wire.Note{Text: tr.T("filling its cache from etcd"), Brief: tr.T("not ready"), Tone: wire.Bad}
 	case r.Len == 0:
-		return wire.Note{Text: "no change yet", Brief: "no change yet"}
+		return wire.Note{Text: tr.T("no events yet"), Brief: tr.T("no events yet")}
 	}
-	brief := fmt.Sprintf("keeps %d–%d", r.Oldest+1, r.Newest)
-	return wire.Note{Text: brief + ": " + api.Count(r.Len, "change"), Brief: brief}
+	brief := tr.T("caches %d–%d", r.Oldest+1, r.Newest)
+	return wire.Note{Text: brief + ": " + countEvents(r.Len), Brief: brief}
 }

@@ -68,8 +68,8 @@ func TestWhoIsLeftBehindWouldGet410(t *testing.T) {
 		do(fmt.Sprintf("kubectl create configmap x%d --from-literal=a=b", i), 800*sim.Millisecond)
 	}
 	got := versionsText(r)
-	for _, want := range []string{"100 changes; 1,000 5 gone true", "c2 at a1: 1,000 informers: would get 410 Gone bad",
-		"over 100 | 410 Gone", "etcd still has 5; the cache does not."} {
+	for _, want := range []string{"100 events; 1,000 5 gone true", "c2 at a1: 1,000 informers: would get 410 Gone bad",
+		"over 100 | 410 Gone", "etcd still has revision 5, but the API server's cache does not."} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing:\n%s", want, got)
 		}

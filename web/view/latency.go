@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -20,15 +21,19 @@ var spentOn = [monitor.Stages]string{"network", "network", "processor", "network
 	"network"}
 
 // stageWords say what happens in each stage.
-var stageWords = [monitor.Stages]string{"a connection is made", "to the member", "the member is busy",
-	"on to the leader", "the leader's disk is busy", "it writes its disk", "a majority writes",
-	"it is applied", "back to the client"}
+var stageWords = [monitor.Stages]string{tr.Mark("connect"), tr.Mark("client to member"), tr.Mark("wait for CPU"),
+	tr.Mark("forward to leader"), tr.Mark("wait for leader's disk"), tr.Mark("leader's fsync"), tr.Mark("wait for quorum"),
+	tr.Mark("apply"), tr.Mark("member to client")}
+
+// bottleneckWords name what monitor.Window's Bottleneck returns.
+var bottleneckWords = map[string]string{"network": tr.Mark("network"), "processor": tr.Mark("CPU"),
+	"disk": tr.Mark("disk"), "quorum": tr.Mark("quorum"), "apply": tr.Mark("apply")}
 
 // stages lists what took time.
 func stages(took func(monitor.Stage) sim.Time) (list []wire.Stage) {
 	for s := range monitor.Stage(monitor.Stages) {
 		if d := took(s); d > 0 {
-			list = append(list, wire.Stage{Name: stageWords[s], On: spentOn[s], Text: text.Span(d), Took: int64(d)})
+			list = append(list, wire.Stage{Name: tr.Lookup(stageWords[s]), On: spentOn[s], Text: text.Span(d), Took: int64(d)})
 		}
 	}
 	return list
@@ -36,19 +41,21 @@ func stages(took func(monitor.Stage) sim.Time) (list []wire.Stage) {
 
 // wait says how long the writes took that ended lately, or the reads; nil if there were none.
 func wait(w *world.World, reads bool) *wire.Wait {
-	of, now := "writes", w.Now()
-	if reads {
-		of = "reads"
-	}
+	now := w.Now()
 	x := w.Observer().Monitor().Latency().Window(max(now-lately, 0), now, reads)
 	if x.Count == 0 {
 		return nil
 	}
-	v := &wire.Wait{Of: fmt.Sprintf("%s in the last %s", of, text.Span(x.To-x.From)), Stages: stages(x.Mean)}
+	v := &wire.Wait{Of: tr.T("Writes in the last %s", text.Span(x.To-x.From)), Stages: stages(x.Mean)}
+	if reads {
+		v.Of = tr.T("Reads in the last %s", text.Span(x.To-x.From))
+	}
 	v.Facts = []wire.Fact{
 		{Label: "p50", Value: text.Span(x.Percentile(50))},
-		{Label: "p99", Value: text.Span(x.Percentile(99))}, {Label: "longest", Value: text.Span(x.Most)},
-		{Label: of, Value: fmt.Sprintf("%d/s", x.PerSecond())}, {Label: "most time goes to", Value: x.Bottleneck()},
+		{Label: "p99", Value: text.Span(x.Percentile(99))},
+		{Label: tr.T("max"), Value: text.Span(x.Most)},
+		{Label: tr.T("rate"), Value: fmt.Sprintf("%d/s", x.PerSecond())},
+		{Label: tr.T("bottleneck"), Value: tr.Lookup(bottleneckWords[x.Bottleneck()])},
 	}
 	bars(v, &x.Histogram)
 	return v
@@ -68,7 +75,7 @@ func bars(v *wire.Wait, h *monitor.Histogram) {
 		}
 		last = end
 	}
-	v.Scale = fmt.Sprintf("How many took how long: from %s at the left to %s, a doubling every four bars.",
+	v.Scale = tr.T("Latency from %s to %s on a log scale. It doubles every four bars.",
 		text.Span(first),
 		text.Span(last))
 	var b []byte
@@ -90,7 +97,7 @@ func load(w *world.World, h sim.Host) string {
 	case l.Clients == 0:
 		return strconv.Itoa(l.PerSecond) + "/s"
 	case l.PerSecond == 0:
-		return strconv.Itoa(l.Clients) + " clients, each as fast as it is answered"
+		return tr.N(l.Clients, "%d client at full speed", "%d clients at full speed", l.Clients)
 	}
-	return fmt.Sprintf("%d clients, %d/s", l.Clients, l.PerSecond)
+	return tr.N(l.Clients, "%d client, %d/s", "%d clients, %d/s", l.Clients, l.PerSecond)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,7 +49,7 @@ func leaseOf(w *world.World, m *etcd.Member, one lease.Lease) wire.Lease {
 	}
 	v.Keys = m.Lessor().Keys(one.ID)
 	if n := len(v.Keys); n > leaseKeysMost {
-		v.Keys = append(v.Keys[:leaseKeysMost:leaseKeysMost], fmt.Sprintf("%d more", n-leaseKeysMost))
+		v.Keys = append(v.Keys[:leaseKeysMost:leaseKeysMost], tr.T("%d more", n-leaseKeysMost))
 	}
 	return v
 }
@@ -72,7 +73,8 @@ func grants(w *world.World) (list []string) {
 
 func whyLease(w *world.World, id lease.ID) *wire.Why {
 	text := leaseID(id)
-	c := &wire.Why{Title: "Lease " + text, At: -1, Text: []string{"It is gone: it was revoked, or has not been granted."}}
+	c := &wire.Why{Title: tr.T("Lease %s", text), At: -1,
+		Text: []string{tr.T("This lease has been revoked, or has not been granted yet.")}}
 	found, ttl := false, int64(0)
 	for i, m := range w.Members() {
 		if !m.Up() {
@@ -80,18 +82,18 @@ func whyLease(w *world.World, id lease.ID) *wire.Why {
 		}
 		one, has := m.Lessor().Lookup(id)
 		if name := sim.Member(i + 1).String(); !has {
-			addFact(c, name, "no such lease")
+			addFact(c, name, tr.T("no such lease"))
 		} else {
 			found, ttl = true, one.TTL
 			leaseFacts(c, w, name, m, one)
 		}
 	}
 	if found {
-		addFact(c, "granted for", "%d s", ttl)
+		addFact(c, "TTL", fmt.Sprintf("%d s", ttl))
 		c.Actions = []wire.Button{
-			{Label: "Keep alive once", Command: "lease keep-alive " + text + " --once"},
-			{Label: "Ask its time", Command: "lease timetolive " + text + " --keys"},
-			{Label: "Revoke", Command: "lease revoke " + text},
+			{Label: tr.T("Renew once"), Command: "lease keep-alive " + text + " --once"},
+			{Label: tr.T("Check time left"), Command: "lease timetolive " + text + " --keys"},
+			{Label: tr.T("Revoke"), Command: "lease revoke " + text},
 		}
 	}
 	return c
@@ -103,20 +105,21 @@ func leaseFacts(c *wire.Why, w *world.World, name string, m *etcd.Member, one le
 	cite(c, rule.LeaseExpiresAtLeader)
 	switch {
 	case one.Forever:
-		addFact(c, name, "forever")
+		addFact(c, name, tr.T("no countdown"))
 		return
 	case left < 0:
-		addFact(c, name, "expired %s ago", text.Span(-left))
-		c.Text[0] = fmt.Sprintf("Its time is over. %s proposes to revoke it; its keys are deleted when that is applied.",
+		addFact(c, name, tr.T("expired %s ago", text.Span(-left)))
+		c.Text[0] = tr.T("The lease has expired. %s proposes revoking it, and its keys are deleted when that entry is "+
+			"applied.",
 			name)
 		cite(c, rule.LeaseRevokeRetried, rule.RenewalWaitsForRevoke)
 	default:
-		addFact(c, name, "%s left", text.Span(left))
-		c.Text[0] = fmt.Sprintf("By %s's clock it has %s of %d s to go. The others keep it forever: they only hear of its "+
-			"end through the log.", name, text.Span(left), one.TTL)
+		addFact(c, name, tr.T("%s left", text.Span(left)))
+		c.Text[0] = tr.T("By %s's clock, it has %s left of its %d s TTL. Only the leader counts down; followers learn of "+
+			"the expiry through the log.", name, text.Span(left), one.TTL)
 		cite(c, rule.LeaseExtendedByNewLeader)
 	}
 	if keys := m.Lessor().Keys(one.ID); len(keys) > 0 {
-		addFact(c, "keys", "%s", strings.Join(keys[:min(len(keys), leaseKeysMost)], ", "))
+		addFact(c, tr.T("keys"), strings.Join(keys[:min(len(keys), leaseKeysMost)], ", "))
 	}
 }

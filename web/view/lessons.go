@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -98,9 +99,9 @@ func (c *Course) state() (v wire.Taken) {
 func (t *Taken) task() string {
 	switch {
 	case t.Waits():
-		return "First choose an answer in the lesson. Then time can pass, and you can act."
+		return tr.T("Choose an answer in the lesson first. Then you can play the run and act on it.")
 	case t.At() == wire.Act && t.Done():
-		return "The goal is reached. Go on in the lesson."
+		return tr.T("You reached the goal. Continue in the lesson.")
 	case t.At() == wire.Act && t.Stops() > 0:
 		return t.Prose.Stops[t.Stops()-1]
 	case t.At() == wire.Act:

@@ -1,14 +1,13 @@
 package view
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -58,7 +57,7 @@ func Log(run *run.Run, lens Lens) *wire.Log {
 func fold(from, to, begun, same uint64) wire.Fold {
 	f := wire.Fold{From: from, To: to, Same: to <= same}
 	if to <= begun {
-		f.Text = "start-up"
+		f.Text = tr.T("startup")
 	}
 	return f
 }
@@ -120,7 +119,7 @@ func logRow(w *world.World, h sim.Host, m *etcd.Member, t *wire.Log) wire.LogRow
 	for i := t.First; i <= t.Last; i++ {
 		c := cell(w, h, raft.Index(i))
 		if c.Kind == wire.NoEntry && from <= i && i <= to {
-			c.Text = "on its way"
+			c.Text = tr.T("in flight")
 		}
 		row.Cells = append(row.Cells, c)
 	}
@@ -157,13 +156,13 @@ func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 	c := wire.Cell{Index: uint64(i)}
 	if !ok {
 		if i > 0 && i <= lastIndex(m) {
-			c.Kind, c.Text, c.State = wire.SnapshotEntry, "in a snapshot", wire.Applied
-			c.Title = fmt.Sprintf("%v, entry %d: in a snapshot, no longer in the log", h, i)
+			c.Kind, c.Text, c.State = wire.SnapshotEntry, tr.T("in a snapshot"), wire.Applied
+			c.Title = tr.T("%v no longer has entry %d in its log. A snapshot covers it.", h, i)
 		}
 		return c
 	}
 	c.Term, c.Kind, c.State = uint64(e.Term), wire.NormalEntry, entryState(w, m, &e)
-	does, brief := entryWords(&e)
+	whole, brief := entryWords(&e)
 	c.Text = brief
 	switch {
 	case e.Type != raft.EntryNormal:
@@ -171,19 +170,19 @@ func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 	case len(e.Data) == 0:
 		c.Kind = wire.EmptyEntry
 	}
-	state := stateText[c.State]
+	state := tr.Lookup(stateText[c.State])
 	if !m.Up() && c.State == wire.Committed {
-		state = "committed, and on its disk"
+		state = tr.T("committed and on disk")
 	}
-	c.Title = fmt.Sprintf("%v: entry %d of term %d %s; %s", h, i, e.Term, does, state)
+	c.Title = tr.T("%v, entry %d, term %d: %s (%s)", h, i, e.Term, whole, state)
 	return c
 }
 
 var stateText = [...]string{
-	wire.Applied:   "committed and applied to its data",
-	wire.Committed: "committed, not yet applied",
-	wire.Synced:    "on its disk, not known to be committed",
-	wire.Written:   "not yet on its disk",
+	wire.Applied:   tr.Mark("committed and applied"),
+	wire.Committed: tr.Mark("committed, not applied yet"),
+	wire.Synced:    tr.Mark("on disk, not known to be committed"),
+	wire.Written:   tr.Mark("not on disk yet"),
 }
 
 // entryState returns how far an entry has come at a member. One that is down has its disk, and what is committed stays

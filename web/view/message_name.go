@@ -2,13 +2,13 @@ package view
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // nameMost is how many characters the whole name of a message has at most.
@@ -20,7 +20,7 @@ func name(p *journal.Packet) (whole, short string) {
 	case p.Request() != nil:
 		whole, short = asks(p.Request().Call), api.RowOf(p.Request().Call).Name
 		if p.From.IsMember() {
-			whole, short = "passed on: "+whole, "passed on"
+			whole, short = tr.T("forward %s", whole), tr.T("forward")
 		}
 	case p.Response() != nil:
 		whole, short = answerName(p.Response())
@@ -31,7 +31,7 @@ func name(p *journal.Packet) (whole, short string) {
 	case p.Raft() != nil:
 		whole, short = raftName(p.Raft())
 	case p.Refused():
-		whole, short = "nobody there: "+p.Label(), "nobody there"
+		whole, short = same(tr.T("connection refused"))
 	default:
 		whole, short = kubeName(p)
 	}
@@ -58,31 +58,31 @@ func asks(c api.Call) string {
 
 func answerName(r *etcd.Response) (whole, short string) {
 	if r.Err != "" {
-		return "refused: " + r.Err, "refused"
+		return tr.T("error: %s", r.Err), tr.T("error")
 	}
 	what := "OK"
 	if b, ok := r.Body.(api.RangeReply); ok {
 		switch {
 		case b.Count == 0:
-			what = "no such key"
+			what = tr.T("not found")
 		case b.Count == 1 && len(b.KVs) == 1:
 			what = cmp.Or(api.Shorten(b.KVs[0].Value), `""`)
 		default:
-			what = api.Count(b.Count, "key")
+			what = tr.N(b.Count, "%d key", "%d keys", b.Count)
 		}
 	}
-	return fmt.Sprintf("%s, revision %d", what, r.Header.Revision), "OK"
+	return tr.T("%s, revision %d", what, r.Header.Revision), "OK"
 }
 
 // clientMessageName names a client's message on a watch stream, serverMessageName a member's.
 func clientMessageName(m *etcd.ClientMessage) (whole, short string) {
 	switch {
 	case m.End:
-		return "stop watching", "stop"
+		return tr.T("cancel watch"), tr.T("cancel")
 	case m.Request == nil:
-		return "about a watch", "watch"
+		return same("watch")
 	case m.Request.Kind == watch.Progress:
-		return "send me your progress", "progress?"
+		return tr.T("request progress"), tr.T("progress?")
 	}
 	return "watch " + rangeText(m.Request.Key, m.Request.End), "watch"
 }
@@ -91,20 +91,22 @@ func serverMessageName(d *etcd.ServerMessage) (whole, short string) {
 	m := d.Message
 	switch {
 	case d.Closed || m == nil:
-		return "the stream is closed", "closed"
+		return tr.T("stream closed"), tr.T("closed")
 	case m.Created:
-		return "you are watching", "watching"
+		return tr.T("watch created"), tr.T("created")
 	case m.Canceled:
-		return "your watch is canceled", "canceled"
+		return tr.T("watch canceled"), tr.T("canceled")
 	case m.IsProgress():
-		return fmt.Sprintf("progress: revision %d", m.Revision), "progress"
+		return tr.T("progress: revision %d", m.Revision), tr.T("progress")
 	case len(m.Events) == 1 && m.Events[0].Deleted:
-		return "deleted: " + m.Events[0].KV.Key, "change"
+		return "DELETE " + m.Events[0].KV.Key, tr.T("event")
 	case len(m.Events) == 1:
-		return "changed: " + m.Events[0].KV.Key, "change"
+		return "PUT " + m.Events[0].KV.Key, tr.T("event")
 	}
-	return api.Count(len(m.Events), "change"), "changes"
+	return countEvents(len(m.Events)), tr.T("events")
 }
+
+func countEvents(n int) string { return tr.N(n, "%d event", "%d events", n) }
 
 func raftName(m *raft.Message) (whole, short string) {
 	switch m.Type {
@@ -112,49 +114,49 @@ func raftName(m *raft.Message) (whole, short string) {
 		return appendName(m)
 	case raft.MsgAppResp:
 		if m.Reject {
-			return fmt.Sprintf("no, I lack entry %d", m.Index), "no"
+			return tr.T("reject %d", m.Index), tr.T("reject")
 		}
 		if m.Index == 0 { // to a leader of an earlier term
-			return fmt.Sprintf("my term is %d", m.Term), fmt.Sprintf("term %d", m.Term)
+			return tr.T("newer term %d", m.Term), tr.T("term %d", m.Term)
 		}
-		return fmt.Sprintf("has entry %d", m.Index), fmt.Sprintf("has %d", m.Index)
+		return same(tr.T("ack %d", m.Index))
 	case raft.MsgSnap:
-		return fmt.Sprintf("snapshot up to entry %d", m.Snapshot.Index), "snapshot"
+		return tr.T("snapshot at %d", m.Snapshot.Index), tr.T("snapshot")
 	case raft.MsgHeartbeat:
 		if len(m.Context) > 0 {
-			return "do I still lead?", "lead?"
+			return tr.T("still leader?"), tr.T("leader?")
 		}
-		return same("heartbeat")
+		return same(tr.T("heartbeat"))
 	case raft.MsgHeartbeatResp:
 		if len(m.Context) > 0 {
-			return "yes, you lead", "yes"
+			return tr.T("leader confirmed"), tr.T("yes")
 		}
-		return "heartbeat heard", "heard"
+		return tr.T("heartbeat ack"), tr.T("ack")
 	case raft.MsgPreVote:
-		return fmt.Sprintf("could I win term %d?", m.Term), "pre-vote"
+		return tr.T("pre-vote? term %d", m.Term), tr.T("pre-vote?")
 	case raft.MsgVote:
-		return fmt.Sprintf("vote for me, term %d", m.Term), "vote?"
+		return tr.T("vote? term %d", m.Term), tr.T("vote?")
 	case raft.MsgPreVoteResp:
 		if m.Reject {
-			return "no, you could not win", "no"
+			return tr.T("pre-vote denied"), tr.T("no")
 		}
-		return "yes, you could win", "yes"
+		return tr.T("pre-vote granted"), tr.T("yes")
 	case raft.MsgVoteResp:
 		if m.Reject {
-			return "no, not my vote", "no"
+			return tr.T("vote denied"), tr.T("no")
 		}
-		return "yes, you have my vote", "yes"
+		return tr.T("vote granted"), tr.T("yes")
 	case raft.MsgProp:
 		if len(m.Entries) > 0 {
-			return "passed on: " + entryText(&m.Entries[0]), "passed on"
+			return tr.T("forward %s", entryText(&m.Entries[0])), tr.T("forward")
 		}
-		return same("passed on")
+		return same(tr.T("forward"))
 	case raft.MsgReadIndex:
-		return "read: how new must I be?", "read?"
+		return same(tr.T("read index?"))
 	case raft.MsgReadIndexResp:
-		return fmt.Sprintf("read from entry %d on", m.Index), fmt.Sprintf("read %d", m.Index)
+		return tr.T("read index %d", m.Index), tr.T("index %d", m.Index)
 	case raft.MsgTimeoutNow:
-		return "take over from me", "take over"
+		return tr.T("take over as leader"), tr.T("take over")
 	}
 	return same(m.Type.String())
 }
@@ -164,12 +166,11 @@ func same(s string) (whole, short string) { return s, s }
 func appendName(m *raft.Message) (whole, short string) {
 	switch n := len(m.Entries); n {
 	case 0:
-		return same(fmt.Sprintf("commit %d", m.Commit))
+		return same(tr.T("commit %d", m.Commit))
 	case 1:
-		short = fmt.Sprintf("append %d", m.Entries[0].Index)
-		return short + ": " + entryText(&m.Entries[0]), short
+		return same(tr.T("append %d", m.Entries[0].Index))
 	default:
-		return same(fmt.Sprintf("append %d–%d", m.Entries[0].Index, m.Entries[n-1].Index))
+		return same(tr.T("append %d–%d", m.Entries[0].Index, m.Entries[n-1].Index))
 	}
 }
 
@@ -177,13 +178,13 @@ func appendName(m *raft.Message) (whole, short string) {
 func entryText(e *raft.Entry) string {
 	switch {
 	case e.Type != raft.EntryNormal:
-		return "members"
+		return tr.T("membership")
 	case len(e.Data) == 0:
-		return fmt.Sprintf("term %d begins", e.Term)
+		return tr.T("new term")
 	}
 	_, c, err := decodeEntry(e)
 	if err != nil {
-		return "unreadable"
+		return tr.T("unreadable")
 	}
 	return asks(c)
 }

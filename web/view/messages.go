@@ -1,10 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -13,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -88,7 +87,7 @@ func (p *Pace) part(m *wire.Message, takes sim.Time) wire.Part {
 // followed says how much of a client's load is.
 func (p *Pace) followed(c *client.Client) string {
 	if open := len(c.Open()); p.Load && len(p.Hops) > 0 && open > 1 {
-		return fmt.Sprintf("1 of %d requests followed", open)
+		return tr.T("following 1 of %d requests", open)
 	}
 	return ""
 }
@@ -172,33 +171,33 @@ func messageSentence(p *journal.Packet) string {
 	case isKube(p):
 		return kubeSentence(p).text()
 	case p.Request() != nil:
-		return fmt.Sprintf("%v asks %v: %s.", from, to, etcd.CallText(p.Request().Call))
+		return tr.T("%v sends %v a request: %s.", from, to, etcd.CallText(p.Request().Call))
 	case p.Response() != nil && p.Response().Err != "":
-		return fmt.Sprintf("%v answers %v with an error: %s.", from, to, p.Response().Err)
+		return tr.T("%v responds to %v with an error: %s.", from, to, p.Response().Err)
 	case p.ClientMessage() != nil:
-		return fmt.Sprintf("%v to %v: %s", from, to, clientMessageSentence(p.ClientMessage()))
+		return clientMessageSentence(from, to, p.ClientMessage())
 	case p.ServerMessage() != nil:
-		return fmt.Sprintf("%v to %v: %s.", from, to, serverMessageText(p.ServerMessage()))
+		return tr.T("%v notifies %v: %s.", from, to, serverMessageText(p.ServerMessage()))
 	case p.Response() != nil:
-		return fmt.Sprintf("%v answers %v at revision %d.", from, to, p.Response().Header.Revision)
+		return tr.T("%v responds to %v at revision %d.", from, to, p.Response().Header.Revision)
 	}
-	return fmt.Sprintf("%v to %v: %s", from, to, raftSentence(p.Raft()))
+	return raftSentence(from, to, p.Raft())
 }
 
 // clientMessageSentence puts a client's message on a watch stream into words.
-func clientMessageSentence(u *etcd.ClientMessage) string {
+func clientMessageSentence(from, to sim.Host, u *etcd.ClientMessage) string {
 	switch {
 	case u.End:
-		return "I am done watching."
+		return tr.T("%v closes its watch stream to %v.", from, to)
 	case u.Request == nil:
-		return "about my watches."
+		return tr.T("%v sends %v a message on its watch stream.", from, to)
 	case u.Request.Kind == watch.Progress:
-		return "up to which revision have I received everything?"
+		return tr.T("%v asks %v which revision its watches have reached.", from, to)
 	case u.Request.Start == 0:
-		return "send me every change of " + rangeText(u.Request.Key, u.Request.End) + " from now on."
+		return tr.T("%v asks %v for all future changes to %s.", from, to, rangeText(u.Request.Key, u.Request.End))
 	}
-	return fmt.Sprintf("send me every change of %s from revision %d on.", rangeText(u.Request.Key, u.Request.End),
-		u.Request.Start)
+	return tr.T("%v asks %v for all changes to %s, starting at revision %d.", from, to,
+		rangeText(u.Request.Key, u.Request.End), u.Request.Start)
 }
 
 // serverMessageText does so with a member's, without the full stop.
@@ -206,70 +205,82 @@ func serverMessageText(d *etcd.ServerMessage) string {
 	m := d.Message
 	switch {
 	case d.Closed && d.Err == "":
-		return "the stream is closed"
+		return tr.T("the stream is closed")
 	case d.Closed:
-		return "the stream is closed: " + d.Err
+		return tr.T("the stream is closed: %s", d.Err)
 	case m == nil:
-		return "nothing"
+		return tr.T("no events")
 	case m.Created:
-		return fmt.Sprintf("you are watching; the store is at revision %d", m.Revision)
+		return tr.T("the watch is created at revision %d", m.Revision)
 	case m.CompactRevision != 0:
-		return fmt.Sprintf("your watch is canceled: everything before revision %d is compacted", m.CompactRevision)
+		return tr.T("the watch is canceled because the history before revision %d has been compacted", m.CompactRevision)
 	case m.Canceled && m.Reason == "":
-		return "your watch is canceled"
+		return tr.T("the watch is canceled")
 	case m.Canceled:
-		return "your watch is canceled: " + m.Reason
+		return tr.T("the watch is canceled: %s", m.Reason)
 	case m.IsProgress():
-		return fmt.Sprintf("you have received everything up to revision %d", m.Revision)
+		return tr.T("the watch is up to date at revision %d", m.Revision)
 	case len(m.Events) == 1:
 		e := m.Events[0]
 		if e.Deleted {
-			return fmt.Sprintf("%s was deleted at revision %d", legible(e.KV.Key), e.Revision.Main)
+			return tr.T("%s was deleted at revision %d", legible(e.KV.Key), e.Revision.Main)
 		}
-		return fmt.Sprintf("%s = %s at revision %d", legible(e.KV.Key), clip(e.KV.Value), e.Revision.Main)
+		return tr.T("%s = %s at revision %d", legible(e.KV.Key), clip(e.KV.Value), e.Revision.Main)
 	}
-	return fmt.Sprintf("%s up to revision %d", api.Count(len(m.Events), "change"),
+	return tr.T("%s up to revision %d", countEvents(len(m.Events)),
 		m.Events[len(m.Events)-1].Revision.Main)
 }
 
-func raftSentence(m *raft.Message) string {
+func raftSentence(from, to sim.Host, m *raft.Message) string {
 	switch m.Type {
 	case raft.MsgApp:
-		if len(m.Entries) == 0 {
-			return fmt.Sprintf("everything up to entry %d is committed. No new entries.", m.Commit)
+		n := len(m.Entries)
+		if n == 0 {
+			return tr.T("%v tells %v that the log is committed through entry %d.", from, to, m.Commit)
 		}
-		return fmt.Sprintf("append %s behind entry %d of term %d; up to %d is committed.", api.Count(len(m.Entries), "entry"),
-			m.Index, m.LogTerm, m.Commit)
+		return tr.T("%v asks %v to append %s after entry %d of term %d. The commit index is %d.", from, to,
+			entries(m.Entries[0].Index, m.Entries[n-1].Index), m.Index, m.LogTerm, m.Commit)
 	case raft.MsgAppResp:
 		if m.Reject {
-			return fmt.Sprintf("no: I do not have entry %d as you say. Our logs may agree at %d.", m.Index, m.RejectHint)
+			return tr.T("%v tells %v that its log does not match at entry %d, but may match at entry %d.", from, to, m.Index,
+				m.RejectHint)
 		}
 		if m.Index == 0 {
-			return fmt.Sprintf("my term is %d, which is later than yours.", m.Term)
+			return tr.T("%v tells %v that there is a newer term, %d.", from, to, m.Term)
 		}
-		return fmt.Sprintf("I hold everything up to entry %d on disk.", m.Index)
+		return tr.T("%v tells %v that it has the log on disk through entry %d.", from, to, m.Index)
 	case raft.MsgVote:
-		return fmt.Sprintf("vote for me in term %d? My log ends at entry %d of term %d.", m.Term, m.Index, m.LogTerm)
+		return tr.T("%v asks %v for its vote in term %d. The candidate's log ends at entry %d of term %d.", from, to, m.Term,
+			m.Index, m.LogTerm)
 	case raft.MsgPreVote:
-		return fmt.Sprintf("would you vote for me in term %d? My log ends at entry %d of term %d.", m.Term, m.Index,
-			m.LogTerm)
-	case raft.MsgVoteResp, raft.MsgPreVoteResp:
+		return tr.T("%v asks whether %v would vote for it in term %d. The candidate's log ends at entry %d of term %d.", from,
+			to, m.Term, m.Index, m.LogTerm)
+	case raft.MsgVoteResp:
 		if m.Reject {
-			return fmt.Sprintf("no, not in term %d.", m.Term)
+			return tr.T("%v refuses to vote for %v in term %d.", from, to, m.Term)
 		}
-		return fmt.Sprintf("yes, in term %d.", m.Term)
+		return tr.T("%v votes for %v in term %d.", from, to, m.Term)
+	case raft.MsgPreVoteResp:
+		if m.Reject {
+			return tr.T("%v would not vote for %v. Its own term is %d.", from, to, m.Term)
+		}
+		return tr.T("%v would vote for %v in term %d.", from, to, m.Term)
 	case raft.MsgHeartbeat:
-		return fmt.Sprintf("I lead term %d; up to entry %d is committed.", m.Term, m.Commit)
+		return tr.T("%v tells %v that it is the leader for term %d. The commit index is %d.", from, to, m.Term, m.Commit)
 	case raft.MsgHeartbeatResp:
-		return "I hear you."
+		return tr.T("%v acknowledges a heartbeat from %v.", from, to)
 	case raft.MsgProp:
-		return "a client's proposal, for you who lead."
+		return tr.T("%v forwards a proposal to leader %v.", from, to)
 	case raft.MsgReadIndex:
-		return "up to which entry must I have applied to serve a read?"
+		return tr.T("%v asks leader %v for its commit index, in order to serve a read.", from, to)
 	case raft.MsgReadIndexResp:
-		return fmt.Sprintf("serve the read once you have applied entry %d.", m.Index)
+		return tr.T("%v tells %v to serve the read once it has applied entry %d.", from, to, m.Index)
+	case raft.MsgSnap:
+		return tr.T("%v sends %v a snapshot of its data as of entry %d.", from, to, m.Snapshot.Index)
+	case raft.MsgTimeoutNow:
+		return tr.T("%v tells %v to start an election right away and take over as leader.", from, to)
 	}
-	return m.String()
+	return tr.T("%v to %v: %s.", from, to, m.String())
 }
 
 // Moving returns the progress of each message that is drawn: what moves between two frames.

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -44,7 +45,7 @@ func Metrics(run *run.Run, lens Lens) *wire.Metrics {
 	}
 	quiet := 0
 	v.Alerts, quiet = alerts(w)
-	v.Note = fmt.Sprintf("%d alerts are quiet. The lines go from %s to %s; the thin ones are the other members.", quiet,
+	v.Note = tr.T("%d alerts are inactive. The charts cover %s to %s. Thin lines are the other members.", quiet,
 		text.Clock(from), text.Clock(w.Now()))
 	for _, reads := range []bool{false, true} {
 		if x := wait(w, reads); x != nil {
@@ -70,7 +71,7 @@ func measured(w *world.World, selected wire.Selection) sim.Host {
 // chart lays one figure of all members out; that of h in front.
 func chart(w *world.World, from sim.Time, series [][]monitor.Series, h sim.Host, which int) wire.Chart {
 	s, m := series[h.Number()-1][which], w.Members()[h.Number()-1]
-	c := wire.Chart{Name: s.Name, About: s.About, Metric: s.Metric, Now: "–"}
+	c := wire.Chart{Name: tr.Lookup(s.Name), About: tr.Lookup(s.About), Metric: s.Metric, Now: "–"}
 	top := int64(0)
 	for _, list := range series {
 		if which < len(list) {
@@ -81,13 +82,13 @@ func chart(w *world.World, from sim.Time, series [][]monitor.Series, h sim.Host,
 	}
 	alert := ""
 	if limit := s.Alert; limit > 0 {
-		alert = ", alert above " + amount(limit, s.Unit)
+		alert = ", " + tr.T("alert above %s", amount(limit, s.Unit))
 		if 2*top >= limit {
 			top = max(top, limit+limit/20)
 			c.Limit = fmt.Sprintf("M0 %dH%d", boxHeight-boxHeight*limit/top, boxWidth)
 		}
 	}
-	c.Note = "highest " + amount(top, s.Unit) + alert
+	c.Note = tr.T("max %s", amount(top, s.Unit)) + alert
 	if n := len(s.Points); n > 0 && m.Up() {
 		c.Now = amount(s.Points[n-1].Value, s.Unit)
 	}
@@ -158,13 +159,13 @@ func alerts(w *world.World) (list []wire.Alert, quiet int) {
 		if a.Alert != last { // those of one alert stand together
 			last, quiet = a.Alert, quiet-1
 		}
-		x := wire.Alert{Name: a.Name, Text: fmt.Sprintf("%s: %s · since %s", a.Severity, a.Expr, text.Clock(a.Since)),
+		x := wire.Alert{Name: a.Name, Text: tr.T("%s: %s · since %s", a.Severity, tr.Lookup(a.Expr), text.Clock(a.Since)),
 			Firing: a.Firing}
 		if a.Member != 0 {
 			x.Name += " " + a.Member.String()
 		}
 		if !a.Firing {
-			x.Text += ", fires in " + text.Span(a.For-(w.Now()-a.Since))
+			x.Text += " · " + tr.T("fires in %s", text.Span(a.For-(w.Now()-a.Since)))
 		}
 		list = append(list, x)
 	}

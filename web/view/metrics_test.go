@@ -33,16 +33,16 @@ func TestMetrics(t *testing.T) {
 	run.Advance(50*sim.Second, 1<<30)
 	m := Metrics(run, Lens{})
 	if m.Member != nameOf(run.World(), run.World().Leader()) || len(m.Alerts) != 0 ||
-		!strings.HasPrefix(m.Note, "14 alerts are quiet. The lines go from 0.000 s to 50.000 s;") {
+		!strings.HasPrefix(m.Note, "14 alerts are inactive. The charts cover 0.000 s to 50.000 s.") {
 		t.Fatalf("%s, alerts %v, %s", m.Member, m.Alerts, m.Note)
 	}
 	for i := range m.Charts {
 		checkLines(t, &m.Charts[i])
 	}
-	if c := chartOf(m, "puts"); c.Now != "100/s" || !strings.HasPrefix(c.Note, "highest 10") {
+	if c := chartOf(m, "puts"); c.Now != "100/s" || !strings.HasPrefix(c.Note, "max 10") {
 		t.Errorf("puts: %s now, %s", c.Now, c.Note)
 	}
-	if w := m.Waits[0]; len(m.Waits) != 1 || w.Of != "writes in the last 10 s" || w.Facts[3].Value != "100/s" ||
+	if w := m.Waits[0]; len(m.Waits) != 1 || w.Of != "Writes in the last 10 s" || w.Facts[3].Value != "100/s" ||
 		w.Bars == "" {
 		t.Errorf("waits are %+v", m.Waits)
 	}
@@ -53,7 +53,7 @@ func TestMetrics(t *testing.T) {
 	}
 	var shown []string
 	for _, a := range m.Alerts {
-		shown = append(shown, fmt.Sprintf("%s firing=%v left=%v", a.Name, a.Firing, strings.Contains(a.Text, ", fires in ")))
+		shown = append(shown, fmt.Sprintf("%s firing=%v left=%v", a.Name, a.Firing, strings.Contains(a.Text, " · fires in ")))
 	}
 	want := []string{
 		"etcdNoLeader n1 firing=true left=false", "etcdMembersDown firing=false left=true",

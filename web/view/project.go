@@ -1,10 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/rule"
@@ -12,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -95,28 +94,35 @@ func runInfo(w *world.World) wire.Run {
 func Catalog() *wire.Catalog {
 	v := &wire.Catalog{}
 	for _, p := range config.Presets {
-		v.Presets = append(v.Presets, wire.Preset{Name: p.Name, Text: p.Text})
+		v.Presets = append(v.Presets, wire.Preset{Name: p.Name, Text: tr.Lookup(p.Text)})
 	}
 	for _, id := range rule.Switchable() {
 		t := id.Text()
-		v.Switches = append(v.Switches, wire.Rule{Name: t.Name, Sentence: t.Sentence, Ref: t.Ref})
+		v.Switches = append(v.Switches, wire.Rule{Name: t.Name, Sentence: tr.Lookup(t.Sentence), Ref: t.Ref})
 	}
 	return v
 }
 
 // summary says in a paragraph what the stage shows, for those who do not see it.
 func summary(w *world.World, f *wire.Frame) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "A simulated etcd cluster of %s at %v. ", api.Count(len(f.Members), "member"), text.Clock(w.Now()))
+	n := len(f.Members)
+	list := []string{tr.N(n, "A simulated etcd cluster with %d member, at %s.",
+		"A simulated etcd cluster with %d members, at %s.", n, text.Clock(w.Now()))}
 	if m := w.Leader(); m != nil {
-		fmt.Fprintf(&b, "%s leads term %d and has committed %s. ", nameOf(w, m), m.Node().Term(),
-			api.Count(int(m.Node().Commit()), "entry"))
+		list = append(list, tr.T("%s is the leader for term %d and has committed the log through entry %d.", nameOf(w, m),
+			m.Node().Term(), m.Node().Commit()))
 	} else {
-		b.WriteString("Nobody leads. ")
+		list = append(list, tr.T("There is no leader."))
 	}
 	for _, m := range f.Members {
-		if m.Role != wire.RoleFollower && m.Role != wire.RoleLeader {
-			fmt.Fprintf(&b, "%s is %s. ", m.Name, m.Role)
+		switch m.Role {
+		case wire.RoleFollower, wire.RoleLeader:
+		case wire.RoleDown:
+			list = append(list, tr.T("%s is down.", m.Name))
+		case wire.RolePaused:
+			list = append(list, tr.T("%s is paused.", m.Name))
+		default:
+			list = append(list, tr.T("%s is a %s.", m.Name, m.Role.Text()))
 		}
 	}
 	if len(f.Groups) > 0 {
@@ -124,8 +130,8 @@ func summary(w *world.World, f *wire.Frame) string {
 		for i, g := range f.Groups {
 			sides[i] = strings.Join(g, " ")
 		}
-		fmt.Fprintf(&b, "The network is split: %s. ", strings.Join(sides, " | "))
+		list = append(list, tr.T("The network is partitioned: %s.", strings.Join(sides, " | ")))
 	}
-	fmt.Fprintf(&b, "%d messages are on their way.", len(f.Messages))
-	return b.String()
+	n = len(f.Messages)
+	return strings.Join(append(list, tr.N(n, "%d message is in flight.", "%d messages are in flight.", n)), " ")
 }

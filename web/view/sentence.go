@@ -1,53 +1,39 @@
 package view
 
 import (
-	"fmt"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// sentence is a record in plain words, in parts: the caption has all of them, the list of events only what was done,
-// for it has a column that says who did it. The zero sentence says nothing.
+// sentence describes a record. The caption shows all of it, and the list of events only what happened. The zero
+// sentence says nothing.
 type sentence struct {
-	who  string // whom it begins with; "": nobody
-	does string // the rest, without its full stop
-	open bool   // it ends with what somebody wrote, and has no full stop
-	more string // what else is said beside it
-	next string // what comes of it, said below
+	what string // what happened
+	more string // a second sentence on the same line
+	next string // what it means or leads to, on the line below
 }
 
-// phrase makes a sentence about a host; 0: one that begins with something else.
-func phrase(who sim.Host, format string, args ...any) sentence {
-	s := sentence{does: fmt.Sprintf(format, args...)}
-	if who != 0 {
-		s.who = who.String()
-	}
+// say translates what happened.
+func say(template string, args ...any) sentence { return sentence{what: tr.T(template, args...)} }
+
+// and adds a second sentence.
+func (s sentence) and(template string, args ...any) sentence {
+	s.more = tr.T(template, args...)
 	return s
 }
 
-// and adds what else is to be said.
-func (s sentence) and(format string, args ...any) sentence {
-	s.more = fmt.Sprintf(format, args...)
-	return s
-}
-
-// so adds what comes of it.
+// so adds what it leads to.
 func (s sentence) so(next string) sentence {
 	s.next = next
 	return s
 }
 
-// text returns all but what comes of it.
-func (s sentence) text() string {
-	text := s.does
-	if s.who != "" {
-		text = s.who + " " + text
-	}
-	if !s.open && text != "" {
-		text += "."
-	}
-	if s.more != "" {
-		text += " " + s.more
-	}
-	return text
+// text returns the caption's first line.
+func (s sentence) text() string { return strings.TrimSpace(s.what + " " + s.more) }
+
+// beside returns what happened for a row that already names a host, so that the row does not name it twice.
+func (s sentence) beside(h sim.Host) string {
+	return strings.TrimSuffix(strings.TrimPrefix(s.what, h.String()+" "), ".")
 }

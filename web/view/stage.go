@@ -1,10 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -12,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -36,26 +35,26 @@ func machines(w *world.World) []*etcd.Member {
 
 func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v := wire.Member{Name: h.String(), Up: m.Up(), Paused: m.Paused(), Applied: uint64(m.Applied()),
-		Note: wire.Note{Text: "down"}}
+		Note: wire.Note{Text: tr.T("down")}}
 	last, _ := m.Directory().WAL().Synced()
 	v.Last = uint64(last)
 	if !m.Up() {
 		v.Standing = standing(w, h, m)
-		v.Note.Brief = api.Count(int(last), "entry") + " on disk"
-		v.Note.Text = "down · " + v.Note.Brief
+		v.Note.Brief = tr.N(last, "%d entry on disk", "%d entries on disk", last)
+		v.Note.Text = wire.RoleDown.Text() + " · " + v.Note.Brief
 		if at, ok := w.Starting(h); ok {
-			v.Note.Brief = "starts in " + text.Span(at-w.Now())
+			v.Note.Brief = tr.T("starts in %s", text.Span(at-w.Now()))
 			v.Note.Text = v.Note.Brief
 		}
 		switch v.Standing {
 		case wire.Awaited:
-			v.Note.Text, v.Note.Brief = "added, not started yet", "not started yet"
+			v.Note.Text, v.Note.Brief = tr.T("added, not started yet"), tr.T("not started yet")
 		case wire.StandsBy:
-			v.Note.Text, v.Note.Brief = "stands by: no member yet", "no member yet"
+			v.Note.Text, v.Note.Brief = same(tr.T("not a member yet"))
 		case wire.Removed:
-			v.Note.Text, v.Note.Brief = "removed for good", "removed for good"
+			v.Note.Text, v.Note.Brief = tr.T("removed from the cluster"), tr.T("removed")
 		case wire.DiskEmpty:
-			v.Note.Text, v.Note.Brief = "its disk is empty", "its disk is empty"
+			v.Note.Text, v.Note.Brief = same(tr.T("disk wiped"))
 		}
 		return v
 	}
@@ -68,7 +67,7 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v.Timer.Elapsed, v.Timer.Timeout = timer(w, h, m)
 	if yes, _, _ := n.VoteCount(); v.Role == wire.RoleCandidate || v.Role == wire.RolePreCandidate {
 		need, _ := quorum(w)
-		v.Votes = fmt.Sprintf("%d of %d", yes, need)
+		v.Votes = tr.T("%d of %d", yes, need)
 	}
 	v.Note = note(&v)
 	if m.Paused() {
@@ -120,23 +119,21 @@ func shownRole(m *etcd.Member) wire.Role {
 
 // note says what a member does beside what its role says: what it waits for, or what keeps it from its work.
 func note(v *wire.Member) wire.Note {
-	role, n := v.Role.String(), wire.Note{}
+	role, n := v.Role.Text(), wire.Note{}
 	left := text.Span(sim.Time(v.Timer.Timeout - v.Timer.Elapsed))
 	switch {
 	case v.Paused:
-		return wire.Note{Text: "paused · " + role, Brief: role, Tone: wire.Bad}
+		return wire.Note{Text: wire.RolePaused.Text() + " · " + role, Brief: role, Tone: wire.Bad}
 	case v.Believes:
-		n = wire.Note{Brief: "steps down in " + left, Tone: wire.Bad}
+		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Bad}
 	case v.Role == wire.RolePreCandidate:
-		n.Brief = v.Votes + " say yes"
+		return wire.Note{Text: role + " · " + tr.T("%s pre-votes", v.Votes), Brief: tr.T("%s say yes", v.Votes)}
 	case v.Role == wire.RoleCandidate:
-		n.Brief = "votes: " + v.Votes
-	case v.Queue == 1:
-		n = wire.Note{Brief: "1 request waits", Tone: wire.Bad}
+		n.Brief = tr.T("%s votes", v.Votes)
 	case v.Queue > 0:
-		n = wire.Note{Brief: fmt.Sprintf("%d requests wait", v.Queue), Tone: wire.Bad}
+		n = wire.Note{Brief: tr.N(v.Queue, "%d request waiting", "%d requests waiting", v.Queue), Tone: wire.Bad}
 	case v.Role == wire.RoleFollower && v.Leader == "":
-		n.Brief = "waits " + left
+		return wire.Note{Text: role + " · " + tr.T("times out in %s", left), Brief: tr.T("timeout %s", left)}
 	default:
 		return wire.Note{Text: role}
 	}
@@ -145,26 +142,26 @@ func note(v *wire.Member) wire.Note {
 }
 
 func disk(w *world.World, m *etcd.Member) wire.Disk {
-	d := wire.Disk{Entries: m.Directory().WAL().Unsynced(), Text: "idle"}
+	d := wire.Disk{Entries: m.Directory().WAL().Unsynced(), Text: tr.T("idle")}
 	if until, ok := m.Syncing(); ok {
 		d.Syncing, d.Left = true, int64(max(until-w.Now(), 0))
 		d.Text = "fsync " + text.Span(sim.Time(d.Left))
 		if until == 0 {
-			d.Text = "fsync stands still"
+			d.Text = tr.T("fsync stalled")
 		}
 	}
 	switch dev := m.Disk(); {
 	case dev.Full:
-		d.Text = "disk full"
+		d.Text = tr.T("disk full")
 	case dev.Slow > 1:
-		d.Text += fmt.Sprintf(" (disk %d× slow)", dev.Slow)
+		d.Text = tr.T("%s (%d× slower)", d.Text, dev.Slow)
 	}
 	last, written := m.Directory().WAL().Synced()
 	switch {
 	case d.Syncing && written != 0:
 		d.Newest = entries(written, written+raft.Index(d.Entries)-1)
 	case d.Syncing:
-		d.Newest = "its vote"
+		d.Newest = tr.T("its vote")
 	case last > m.Node().Commit():
 		d.Newest = entries(m.Node().Commit()+1, last)
 	}
@@ -214,24 +211,24 @@ func clients(w *world.World) []wire.Client {
 }
 
 func clientOf(w *world.World, c *client.Client) wire.Client {
-	v := wire.Client{Name: c.Host.String(), Endpoint: c.Endpoint().String(), Activity: "idle", Since: -1}
+	v := wire.Client{Name: c.Host.String(), Endpoint: c.Endpoint().String(), Activity: tr.T("idle"), Since: -1}
 	if v.Paused = w.Paused(c.Host); v.Paused {
-		v.Activity, v.Note, v.Tone = "paused", "what reaches it waits", wire.Bad
+		v.Activity, v.Note, v.Tone = tr.T("paused"), tr.T("messages are queued"), wire.Bad
 		return v
 	}
 	open := c.Open()
 	if len(open) > 0 {
 		op := &open[0]
 		v.Activity, v.Since = op.Asked(), int64(op.Call)
-		v.Note = "waiting " + text.Span(w.Now()-op.Call)
+		v.Note = tr.T("waiting %s", text.Span(w.Now()-op.Call))
 		if op.Endpoint == 0 {
-			v.Note = "connecting " + text.Span(w.Now()-op.Call)
+			v.Note = tr.T("connecting %s", text.Span(w.Now()-op.Call))
 		} else {
 			v.Endpoint = op.Endpoint.String()
 		}
 		if len(open) > 1 {
-			v.Activity = fmt.Sprintf("%d requests", len(open))
-			v.Note = "oldest " + text.Span(w.Now()-op.Call)
+			v.Activity = tr.T("%d requests", len(open))
+			v.Note = tr.T("oldest %s", text.Span(w.Now()-op.Call))
 		}
 		if w.Now()-op.Call > sim.Second {
 			v.Tone = wire.Bad
@@ -247,9 +244,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 	}
 	if op != nil {
 		v.Activity = op.Asked()
-		v.Note, v.Tone = op.Result(), wire.Good
+		v.Note, v.Tone = result(op), wire.Good
 		if op.Outcome != client.Acknowledged {
-			v.Note, v.Tone = op.Outcome.String()+": "+op.Err, wire.Bad
+			v.Note, v.Tone = outcomes[op.Outcome].Text()+": "+op.Err, wire.Bad
 		}
 	}
 	return v
@@ -271,14 +268,14 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 		return false
 	}
 	s := watchOf(w, c, x)
-	v.Activity, v.Note, v.Tone = "watch "+s.Range, s.State.String(), s.Tone
+	v.Activity, v.Note, v.Tone = "watch "+s.Range, s.State.Text(), s.Tone
 	switch {
 	case s.Err != "":
 		v.Note = s.Err
 	case s.State == wire.WatchSynced && received.Len() == 0:
-		v.Note = "nothing new yet"
+		v.Note = tr.T("no events yet")
 	case s.State == wire.WatchSynced && x.Next > 1:
-		v.Note = fmt.Sprintf("received up to %d", x.Next-1)
+		v.Note = tr.T("at revision %d", x.Next-1)
 	}
 	return true
 }
@@ -365,7 +362,7 @@ func loads(w *world.World, p *Pace) []wire.Load {
 				PerSecond: workload.LoadOf(w.Console().Workloads(h)).PerSecond})
 		}
 		if every := workload.CompactorOf(w.Console().Workloads(h)); every > 0 {
-			list = append(list, wire.Load{Client: h.String(), Compacts: true, Text: "every " + text.Span(every)})
+			list = append(list, wire.Load{Client: h.String(), Compacts: true, Text: tr.T("every %s", text.Span(every))})
 		}
 	}
 	return list

@@ -94,7 +94,7 @@ func TestAlertsSayWhere(t *testing.T) {
 	if leader.Value == "n1" || leader.Value == "none" {
 		t.Fatalf("leader: %+v", leader)
 	}
-	if alarms.Value != "etcdNoLeader" || !strings.HasPrefix(alarms.Rest, "n1 since 3.") {
+	if alarms.Value != "etcdNoLeader" || !strings.HasPrefix(alarms.Rest, "on n1 since 3.") {
 		t.Errorf("alarms: %+v", alarms)
 	}
 }
@@ -133,7 +133,7 @@ func TestAFullDatabaseSaysWhatToDo(t *testing.T) {
 		}
 		r.Advance(r.World().Now()+sim.Second, 1<<20)
 	}
-	if c := caption(r.World(), nil); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "Compact") {
+	if c := caption(r.World(), nil); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "compact") {
 		t.Errorf("the caption says %q, and %q", c.Text, c.Next)
 	}
 }

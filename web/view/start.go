@@ -3,6 +3,7 @@ package view
 import (
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -15,13 +16,13 @@ func Start(run *run.Run, lens Lens) *wire.Start {
 	v := &wire.Start{}
 	guided := p.Guided()
 	for i, s := range p.Lesson() {
-		step := wire.StartStep{Title: s.Title, About: s.About}
+		step := wire.StartStep{Title: tr.Lookup(s.Title), About: tr.Lookup(s.About)}
 		done, result := p.Done(i)
 		switch {
 		case i == p.Current():
 			step.State = wire.Current
 			if guided != nil {
-				step.Guided, step.Task = true, lesson.Text(guided.Task, run)
+				step.Guided, step.Task = true, lesson.Text(tr.Lookup(guided.Task), run)
 			}
 		case done:
 			step.State, step.Result = wire.Done, result
@@ -43,7 +44,7 @@ func guide(run *run.Run, p *lesson.Progress) (v wire.Guide) {
 	}
 	v.Result = p.Result()
 	if g := p.Guided(); g != nil {
-		v.Task, v.Use = lesson.Text(g.Task, run), string(g.Use)
+		v.Task, v.Use = lesson.Text(tr.Lookup(g.Task), run), string(g.Use)
 	}
 	return v
 }

@@ -7,13 +7,15 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // The steps of a write and of an election, as a person reads them.
 var (
-	writeSteps    = [...]string{"asked", "leader's disk", "other disks", "majority", "applied", "answered"}
-	electionSteps = [...]string{"no leader heard", "could it win?", "votes", "leads"}
+	writeSteps = [...]string{tr.Mark("request"), tr.Mark("leader's disk"), tr.Mark("follower's disk"),
+		tr.Mark("commit"), tr.Mark("apply"), tr.Mark("response")}
+	electionSteps = [...]string{tr.Mark("timeout"), tr.Mark("pre-vote"), tr.Mark("vote"), tr.Mark("elected")}
 )
 
 // stepsStay is how long the steps of an operation that is over stay in sight.
@@ -116,7 +118,7 @@ func stepList(names []string, done []bool) []wire.CaptionStep {
 	list := make([]wire.CaptionStep, len(names))
 	current := true
 	for i, name := range names {
-		list[i].Text = name
+		list[i].Text = tr.Lookup(name)
 		switch {
 		case done[i]:
 			list[i].State = wire.Done

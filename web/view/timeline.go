@@ -2,6 +2,7 @@ package view
 
 import (
 	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -27,7 +28,7 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 	marks := h.Observer().Timeline().Marks()
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
-		t.Marks = append(t.Marks, wire.Mark{At: int64(m.At), Kind: m.Kind, Text: m.Text, Seq: m.Seq,
+		t.Marks = append(t.Marks, wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq,
 			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)})
 	}
 	writes := h.Observer().Timeline().Writes()
@@ -37,3 +38,6 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 	}
 	return t
 }
+
+// markText labels a mark: with its command, or with what happened.
+func markText(m *observer.Mark) string { return m.Text }

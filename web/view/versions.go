@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -26,11 +27,12 @@ func Kubernetes(run *run.Run, _ Lens) *wire.Kubernetes {
 	all := followers(w)
 	newest := newestStore(w)
 	for i, m := range w.Members() {
-		row := wire.VersionRow{Who: sim.Member(i + 1).String(), About: shownRole(m).String(), Watch: "down", Tone: wire.Bad,
+		row := wire.VersionRow{Who: sim.Member(i + 1).String(), About: shownRole(m).Text(), Watch: tr.T("down"),
+			Tone:   wire.Bad,
 			Select: selectHost(sim.Member(i + 1))}
 		if m.Up() {
 			row.Version = m.Store().Revision()
-			row.Behind, row.Watch, row.Tone = text.Grouped(newest.Revision()-row.Version), "works", wire.Good
+			row.Behind, row.Watch, row.Tone = text.Grouped(newest.Revision()-row.Version), tr.T("OK"), wire.Good
 		}
 		v.Rows = append(v.Rows, row)
 	}
@@ -45,7 +47,7 @@ func Kubernetes(run *run.Run, _ Lens) *wire.Kubernetes {
 		row := wire.VersionRow{Who: f.client.String(), About: f.is(), Version: f.Version, Behind: at.behind, Watch: at.watch,
 			Tone: at.tone, Select: selectHost(f.client)}
 		if f.Version == 0 {
-			row.Behind, row.Watch, row.Tone = "", "asks for all objects", wire.Plain
+			row.Behind, row.Watch, row.Tone = "", tr.T("listing"), wire.Plain
 		}
 		v.Rows = append(v.Rows, row)
 		if at.gone && f.Version > 0 {
@@ -97,7 +99,8 @@ func cacheRows(w *world.World, v *wire.Kubernetes, h sim.Host, all []follower, n
 			continue
 		}
 		shown = true
-		row := wire.VersionRow{Who: h.String(), About: "cache of " + r.Names().Plural, Watch: "down", Tone: wire.Bad,
+		row := wire.VersionRow{Who: h.String(), About: tr.T("%s cache", r.Names().Plural), Watch: tr.T("down"),
+			Tone:   wire.Bad,
 			Select: selectHost(h)}
 		if s.Running() {
 			c := s.Cache(r)
@@ -106,11 +109,11 @@ func cacheRows(w *world.World, v *wire.Kubernetes, h sim.Host, all []follower, n
 			_, ready := c.Ready()
 			switch {
 			case paused:
-				row.Watch = "paused"
+				row.Watch = tr.T("paused")
 			case !ready:
-				row.Watch = "not ready"
+				row.Watch = tr.T("not ready")
 			default:
-				row.Watch, row.Tone = "works", wire.Good
+				row.Watch, row.Tone = tr.T("OK"), wire.Good
 				v.Scale.Cached = max(v.Scale.Cached, c.Oldest())
 			}
 		}
@@ -123,7 +126,7 @@ func atLeast(n int) string {
 	if n == 0 {
 		return ""
 	}
-	return "over " + text.Grouped(int64(n))
+	return tr.T("over %s", text.Grouped(int64(n)))
 }
 
 // missing counts the changes of a resource in etcd behind a version.
@@ -144,13 +147,13 @@ func missing(s *mvcc.Store, r kubeapi.Resource, version int64) string {
 func scaleText(s *wire.VersionScale) string {
 	switch {
 	case len(s.Gone) > 0 && s.Gone[0].Version > s.Compacted:
-		return fmt.Sprintf("etcd still has %d; the cache does not.", s.Gone[0].Version)
+		return tr.T("etcd still has revision %d, but the API server's cache does not.", s.Gone[0].Version)
 	case len(s.Gone) > 0:
-		return fmt.Sprintf("etcd has forgotten %d, too.", s.Gone[0].Version)
+		return tr.T("etcd has compacted revision %d too.", s.Gone[0].Version)
 	case s.Cached == 0:
-		return "No API server has a cache that can be asked now."
+		return tr.T("No API server has a cache that is ready.")
 	}
-	return "A watch can begin anywhere in the green part."
+	return tr.T("A watch can start anywhere in the green range.")
 }
 
 // cacheLoad compares what etcd has to do for all followers with what it would have to do without API servers.
@@ -189,7 +192,7 @@ func requestLoads(w *world.World) (list []wire.Asked) {
 	for i := range w.Clients() {
 		for _, p := range w.Console().Programs(sim.Client(i + 1)) {
 			if n := p.Load; n != nil {
-				list = append(list, wire.Asked{Client: sim.Client(i + 1).String(), About: p.Name + " at " + p.Server.String(),
+				list = append(list, wire.Asked{Client: sim.Client(i + 1).String(), About: tr.T("%s to %v", p.Name, p.Server),
 					Answered: n.Answered, Failed: n.Failed, Newest: text.Span(n.Newest), Longest: text.Span(n.Longest)})
 			}
 		}
@@ -203,17 +206,17 @@ func ways(w *world.World) (list []wire.Wait) {
 		changes string
 		within  sim.Time // what the article that this page is about says of it
 	}{
-		monitor.ToServer: {"changes from etcd to API servers", 10 * sim.Millisecond},
-		monitor.ToClient: {"changes from API servers to clients", 100 * sim.Millisecond},
+		monitor.ToServer: {tr.T("Event latency from etcd to API servers"), 10 * sim.Millisecond},
+		monitor.ToClient: {tr.T("Event latency from API servers to clients"), 100 * sim.Millisecond},
 	} {
 		h := w.Observer().Monitor().Hop(hop)
 		if h == nil || h.Count == 0 {
 			continue
 		}
 		v := wire.Wait{Of: of.changes, Facts: []wire.Fact{
-			{Label: "within " + text.Span(of.within), Value: fmt.Sprintf("%d %%", 100*h.Between(0, of.within)/h.Count)},
-			{Label: "p50", Value: text.Span(h.Percentile(50))}, {Label: "longest", Value: text.Span(h.Most)},
-			{Label: "changes", Value: text.Grouped(int64(h.Count))},
+			{Label: tr.T("within %s", text.Span(of.within)), Value: fmt.Sprintf("%d%%", 100*h.Between(0, of.within)/h.Count)},
+			{Label: "p50", Value: text.Span(h.Percentile(50))}, {Label: tr.T("max"), Value: text.Span(h.Most)},
+			{Label: tr.T("events"), Value: text.Grouped(int64(h.Count))},
 		}}
 		bars(&v, h)
 		list = append(list, v)

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -204,46 +205,47 @@ func whyWatch(w *world.World, sel wire.Selection) *wire.Why {
 		return nil
 	}
 	v := watchOf(w, c, x)
-	card := &wire.Why{Title: fmt.Sprintf("%s of %s is %s", v.Name, v.Range, v.State), At: -1}
+	card := &wire.Why{Title: tr.T("%s on %s: %s", v.Name, v.Range, v.State.Text()), At: -1}
 	switch v.State {
 	case wire.WatchSynced:
-		card.Text = []string{fmt.Sprintf("%s sends it each change within the write that makes it, before anybody can "+
-			"read it.", v.Member)}
+		card.Text = []string{tr.T("The watch is caught up, so %s sends it each event as the write is applied.", v.Member)}
 		cite(card, rule.WatchOrdered, rule.WatchAtomic, rule.WatchReliable)
 	case wire.WatchUnsynced:
-		card.Text = []string{fmt.Sprintf("It is %d revisions behind. Every 100 ms %s reads what it has missed from the "+
-			"store, up to 512 watchers and 1000 revisions at a time.", v.Behind, v.Member)}
+		card.Text = []string{tr.T("The watch is %d revisions behind. Every 100 ms, %s reads missed events from its store, "+
+			"for up to 512 watchers and 1,000 revisions at a time.", v.Behind, v.Member)}
 		cite(card, rule.WatchResumable, rule.WatchReliable)
 	case wire.WatchVictim:
-		card.Text = []string{"Its stream is full: the client reads its events more slowly than keys change. What did " +
-			"not fit waits and is tried again every 10 ms."}
+		card.Text = []string{tr.T("The stream is full because the client reads events more slowly than keys change. etcd " +
+			"calls such a watcher a victim, and retries every 10 ms.")}
 		cite(card, rule.WatchSlowReceiver)
 	case wire.WatchCompacted:
-		card.Text = []string{"The revision that it waits for has been compacted: the member cancels it."}
+		card.Text = []string{tr.T("The next revision it needs has been compacted, so the member cancels the watch.")}
 		cite(card, rule.WatchCompaction)
 	case wire.WatchEnded:
-		card.Text = []string{"Nothing more will come."}
+		card.Text = []string{tr.T("The watch has ended.")}
 		if x.Err != "" {
-			card.Text = []string{"It received: " + x.Err + "."}
+			card.Text = []string{tr.T("The watch ended with: %s.", x.Err)}
 		}
 		if x.Err == api.ErrCompacted {
 			cite(card, rule.WatchCompaction)
 		}
 	default:
-		card.Text = []string{fmt.Sprintf("The client opens a stream to %s and goes on from revision %d: nothing is "+
-			"missed, unless it is compacted meanwhile.", v.Member, v.Next)}
+		card.Text = []string{tr.T("The client opens a stream to %s and continues from revision %d. It misses nothing "+
+			"unless that revision has been compacted.", v.Member, v.Next)}
 		cite(card, rule.WatchResumable)
 	}
-	addFact(card, "member", "%s", v.Member)
-	addFact(card, "next revision", "%d", v.Next)
-	addFact(card, "events received", "%d", eventsReceived(c, x.ID))
+	addFact(card, tr.T("member"), v.Member)
+	addFact(card, tr.T("next revision"), fmt.Sprint(v.Next))
+	addFact(card, tr.T("events received"), fmt.Sprint(eventsReceived(c, x.ID)))
 	if v.State != wire.WatchEnded {
-		addFact(card, "behind", "%d revisions, %d responses queued", v.Behind, queued(w)[x.Stream])
-		card.Actions = []wire.Button{{Label: "End it", Command: fmt.Sprintf("unwatch %d --client %v", x.ID, c.Host)}}
+		addFact(card, tr.T("revisions behind"), fmt.Sprint(v.Behind))
+		addFact(card, tr.T("responses queued"), fmt.Sprint(queued(w)[x.Stream]))
+		card.Actions = []wire.Button{{Label: tr.T("Cancel the watch"),
+			Command: fmt.Sprintf("unwatch %d --client %v", x.ID, c.Host)}}
 	}
 	if x.Resumes > 0 {
-		addFact(card, "resumed", "%d times", x.Resumes)
+		addFact(card, tr.T("reconnects"), fmt.Sprint(x.Resumes))
 	}
-	addFact(card, "since", "%s", text.Clock(x.Since))
+	addFact(card, tr.T("opened at"), text.Clock(x.Since))
 	return card
 }

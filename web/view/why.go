@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -67,29 +69,21 @@ func whyRecord(run *run.Run, seq uint64) *wire.Why {
 		cite(c, rule.RandomizedTimeout) // why this member, and why now
 	}
 	if len(c.Causes) == 0 && r.Kind == journal.AtMember && r.Member.Kind != etcd.Started {
-		c.Text = append(c.Text, "Nothing in this run led to it: it comes from the start, or from the member's own clock.")
+		c.Text = append(c.Text, tr.T("No earlier event caused this. It comes from startup or from the member's own timer."))
 	}
 	return c
-}
-
-func recordTitle(r *journal.Record) string {
-	where := r.Where.String()
-	if r.Where == 0 {
-		where = ""
-	}
-	return strings.TrimSpace(strings.TrimSpace(where+" "+r.Verb()) + " " + detail(r))
 }
 
 // explain says what a record means, where its own words do not.
 func explain(r *journal.Record) string {
 	if r.Kind == journal.Lost && r.Rule == rule.LinkCut {
-		return "The network does not carry it: " + r.Text + "."
+		return tr.T("The network dropped it: %s.", reason(r))
 	}
 	switch r.Kind {
 	case journal.Commanded:
-		return "It is a command: nothing in the cluster led to it."
+		return tr.T("This is a command, so nothing in the cluster caused it.")
 	case journal.Ineffective:
-		return "It changed nothing: " + r.Text + "."
+		return tr.T("It had no effect: %s.", reason(r))
 	case journal.AtClient:
 		return clientMeaning(r.Client)
 	case journal.AtMember:
@@ -100,38 +94,39 @@ func explain(r *journal.Record) string {
 	case etcd.RaftEvent:
 		return raftMeaning(&r.Member.Raft)
 	case etcd.SyncStarted:
-		return "The entries are in the log file but not safe: until the fsync is done a crash would lose them, so nothing " +
-			"that promises them is sent."
+		return tr.T("The entries are in the write-ahead log (WAL), but a crash could lose them until fsync completes. The " +
+			"member does not acknowledge them before then.")
 	case etcd.SyncDone:
-		return "What was written is now safe from a crash; what had to wait for it goes out."
+		return tr.T("The data now survives a crash, so the member sends the messages that were waiting for it.")
 	case etcd.AwaitsLeader:
-		return "The member knows no leader, so it cannot propose. The request waits here until one is found or it runs " +
-			"out of time."
+		return tr.T("The member cannot propose anything without a leader. The request waits until there is one, or until " +
+			"it times out.")
 	case etcd.Applied:
-		return "Every member applies this entry at this place, so all stores go through the same states."
+		return tr.T("Every member applies the same entries in the same order, so their stores stay identical.")
 	case etcd.Expired:
-		return "The member stops waiting. Whether the write happens is open: its entry may still be in somebody's log."
+		return tr.T("The request timed out, and its outcome is unknown: the entry may be in a member's log and could still " +
+			"be committed.")
 	case etcd.Crashed:
 		if etcd.WasRemoved(r.Member.Text) {
-			return "The others know that this member was removed, and refuse it. etcd's log adds: data-dir used by this " +
-				"member must be removed."
+			return tr.T("This member was removed from the cluster, so the others reject it. Its data directory has to be " +
+				"deleted before it can be added again.")
 		}
-		return "Memory is gone; what was synced is not. The operating system closes the connections of clients that waited."
+		return tr.T("The member loses its memory but keeps everything it had synced to disk. The operating system closes " +
+			"its clients' connections.")
 	case etcd.HashesDiffer:
-		return "The leader has compared hashes of what should be the same everywhere. It raises the alarm CORRUPT; while " +
-			"that is active nobody writes. The member " +
-			"that differs has to be removed and added again: clearing the alarm does not repair it."
+		return tr.T("The leader compared hashes that should be identical on every member. It raises the CORRUPT alarm, " +
+			"which blocks reads and writes. Disarming the alarm repairs nothing: remove the corrupt member and add it again.")
 	case etcd.HashesCompared:
-		return "Members that have applied the same writes have the same hash, at the same revision and the same compaction."
+		return tr.T("Members that applied the same writes have the same hash, given the same revision and compaction point.")
 	case etcd.NotStarted:
-		return "The process looked at its directory, its flags and the other members, and ended with this error. Nothing " +
-			"was changed."
+		return tr.T("etcd checked its data directory, flags and peers, then exited with this error. Nothing was changed.")
 	case etcd.WatchEvent:
-		return watchMeaning[r.Member.Watch.Kind]
+		return tr.Lookup(watchMeaning[r.Member.Watch.Kind])
 	case etcd.ReadConfirmed:
-		return "A quorum still follows this leader, so nothing newer can have been committed elsewhere when the read began."
+		return tr.T("A quorum confirmed that the leader is still current, so no newer write could have been committed when " +
+			"the read started.")
 	}
-	return meaning[r.Member.Kind]
+	return tr.Lookup(meaning[r.Member.Kind])
 }
 
 func whyMessage(run *run.Run, id uint64) *wire.Why {
@@ -142,17 +137,17 @@ func whyMessage(run *run.Run, id uint64) *wire.Why {
 		}
 		c := packetCard(run, fl.Packet)
 		if fl.Due < 0 {
-			c.Text = append(c.Text, "It is held until you deliver or drop it.")
-			c.Actions = append(c.Actions, wire.Button{Label: "Deliver", Command: fmt.Sprintf("deliver m%d", id)})
+			c.Text = append(c.Text, tr.T("It is on hold until you deliver or drop it."))
+			c.Actions = append(c.Actions, wire.Button{Label: tr.T("Deliver"), Command: fmt.Sprintf("deliver m%d", id)})
 		} else {
-			addFact(c, "arrives in", "%s", text.Span(fl.Due-w.Now()))
+			addFact(c, tr.T("arrives in"), text.Span(fl.Due-w.Now()))
 			c.Actions = append(c.Actions,
-				wire.Button{Label: "Deliver now", Command: fmt.Sprintf("deliver m%d", id)},
-				wire.Button{Label: "Delay 50 ms", Command: fmt.Sprintf("delay m%d 50ms", id)},
-				wire.Button{Label: "Hold", Command: fmt.Sprintf("hold m%d", id)},
-				wire.Button{Label: "Duplicate", Command: fmt.Sprintf("duplicate m%d", id)})
+				wire.Button{Label: tr.T("Deliver now"), Command: fmt.Sprintf("deliver m%d", id)},
+				wire.Button{Label: tr.T("Delay 50 ms"), Command: fmt.Sprintf("delay m%d 50ms", id)},
+				wire.Button{Label: tr.T("Hold"), Command: fmt.Sprintf("hold m%d", id)},
+				wire.Button{Label: tr.T("Duplicate"), Command: fmt.Sprintf("duplicate m%d", id)})
 		}
-		c.Actions = append(c.Actions, wire.Button{Label: "Drop", Command: fmt.Sprintf("drop m%d", id)})
+		c.Actions = append(c.Actions, wire.Button{Label: tr.T("Drop"), Command: fmt.Sprintf("drop m%d", id)})
 		return c
 	}
 	return whyPastMessage(run, id)
@@ -168,25 +163,25 @@ func whyPastMessage(run *run.Run, id uint64) *wire.Why {
 	c.Record = r.Seq
 	switch r.Kind {
 	case journal.Lost:
-		c.Text = append(c.Text, "It was lost: "+r.Text+".")
+		c.Text = append(c.Text, tr.T("It was lost: %s.", reason(r)))
 		cite(c, r.Rule)
 	case journal.Received:
-		c.Text = append(c.Text, fmt.Sprintf("It arrived at %s.", text.Clock(r.At)))
+		c.Text = append(c.Text, tr.T("It arrived at %s.", text.Clock(r.At)))
 	}
 	return c
 }
 
 func packetCard(run *run.Run, p *journal.Packet) *wire.Why {
 	title, _ := name(p)
-	c := &wire.Why{Title: fmt.Sprintf("%v to %v: %s", p.From, p.To, title), Text: []string{messageSentence(p)},
+	c := &wire.Why{Title: tr.T("%v to %v: %s", p.From, p.To, title), Text: []string{messageSentence(p)},
 		At: int64(p.Sent), Record: p.Record}
 	if r := run.Record(p.Record); r != nil {
 		c.Causes = causes(run, r.Cause)
 	}
-	addFact(c, "message", "m%d", p.ID)
+	addFact(c, tr.T("message"), fmt.Sprintf("m%d", p.ID))
 	if p.Raft() != nil {
-		addFact(c, "type", "%v", p.Raft().Type)
-		addFact(c, "term", "%d", p.Raft().Term)
+		addFact(c, tr.T("type"), p.Raft().Type.String())
+		addFact(c, tr.T("term"), fmt.Sprint(p.Raft().Term))
 		cite(c, messageRules(p.Raft())...)
 	}
 	cite(c, streamRules(p)...)
@@ -243,7 +238,7 @@ func whyHost(run *run.Run, h sim.Host) *wire.Why {
 	v := member(w, h, m)
 	c := &wire.Why{Title: memberTitle(&v), At: -1}
 	if t := lastTurningPoint(run, h); t != nil {
-		c.Text = append(c.Text, fmt.Sprintf("At %s it %s %s.", text.Clock(t.At), t.Verb(), t.Detail()))
+		c.Text = append(c.Text, tr.T("At %s, %s.", text.Clock(t.At), recordTitle(t)))
 		if t.Member.Kind == etcd.RaftEvent && t.Member.Raft.Kind == raft.BecameLeader {
 			c.Text = append(c.Text, whyElected(run, t)...)
 		}
@@ -269,13 +264,12 @@ func whyElected(run *run.Run, won *journal.Record) []string {
 		}
 		if e := &r.Member.Raft; r.Where == won.Where && r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent &&
 			e.Kind == raft.ElectionTimedOut {
-			text := "It started the election when its timeout expired, after " +
-				text.Span(run.World().Preset().Tick*sim.Time(e.Index)) +
-				" without a heartbeat. Timeouts are randomized, so two members rarely start at the same time."
+			why := tr.T("It started the election when its timeout expired, after %s without a heartbeat. Timeouts are "+
+				"randomized, so two members rarely start at the same time.", text.Span(run.World().Preset().Tick*sim.Time(e.Index)))
 			if _, of := quorum(run.World()); of > 1 {
-				text += " A quorum voted for it because its log was at least as up to date as theirs."
+				why += " " + tr.T("A quorum voted for it because its log was at least as up to date as theirs.")
 			}
-			return []string{text}
+			return []string{why}
 		}
 		seq = r.Cause
 	}
@@ -285,19 +279,19 @@ func whyElected(run *run.Run, won *journal.Record) []string {
 func memberTitle(v *wire.Member) string {
 	switch {
 	case !v.Up:
-		return v.Name + " is down"
+		return tr.T("%v is down", v.Name)
 	case v.Paused:
-		return v.Name + " is paused"
+		return tr.T("%v is paused", v.Name)
 	case v.Believes:
-		return fmt.Sprintf("%s believes it leads term %d, which is over", v.Name, v.Term)
+		return tr.T("%s still thinks it is the leader, but term %d is over", v.Name, v.Term)
 	case v.Role == wire.RoleLeader:
-		return fmt.Sprintf("%s leads term %d", v.Name, v.Term)
+		return tr.T("%s is the leader for term %d", v.Name, v.Term)
 	case v.Role == wire.RoleFollower && v.Leader != "":
-		return fmt.Sprintf("%s follows %s in term %d", v.Name, v.Leader, v.Term)
+		return tr.T("%s follows %s in term %d", v.Name, v.Leader, v.Term)
 	case v.Role == wire.RoleFollower:
-		return fmt.Sprintf("%s waits for a leader in term %d", v.Name, v.Term)
+		return tr.T("%s is waiting for a leader in term %d", v.Name, v.Term)
 	}
-	return fmt.Sprintf("%s is %s in term %d", v.Name, v.Role, v.Term)
+	return tr.T("%s is a %s in term %d", v.Name, v.Role.Text(), v.Term)
 }
 
 // lastTurningPoint finds the last record that made a member what it is.
@@ -323,21 +317,20 @@ func turns(e *etcd.Event) bool {
 func memberText(w *world.World, m *etcd.Member, v *wire.Member) []string {
 	switch {
 	case !v.Up:
-		return []string{"Its memory is gone. Its disk holds the term, the vote and the log that were synced; it will " +
-			"start from them."}
+		return []string{tr.T("It has lost its memory. It will restart from the term, vote and log on its disk.")}
 	case v.Paused:
-		return []string{"The process handles nothing. The clock goes on: when it is resumed it finds all that arrived " +
-			"meanwhile."}
+		return []string{tr.T("The process is frozen while time goes on. When it resumes, it handles the messages that " +
+			"queued up.")}
 	case v.Believes:
-		return []string{"It has not heard of the newer leader. It cannot commit anything, because it reaches no quorum, " +
-			"and steps down when its quorum check fails."}
+		return []string{tr.T("It has not heard about the newer term. It cannot commit anything without a quorum, and it " +
+			"steps down when its next quorum check fails.")}
 	case v.Role == wire.RoleLeader:
 		need, of := quorum(w)
-		return []string{fmt.Sprintf("It takes the writes, and commits an entry when %d of %d members hold it on disk.", need,
+		return []string{tr.T("It orders all writes, and commits an entry once %d of the %d members have it on disk.", need,
 			of)}
 	case v.Timer.Timeout > 0 && v.Role == wire.RoleFollower:
-		return []string{fmt.Sprintf("If it hears nothing from a leader for %s more, it asks whether it could win an "+
-			"election.", text.Span(sim.Time(v.Timer.Timeout-v.Timer.Elapsed)))}
+		return []string{tr.T("If no heartbeat arrives within %s, it will try to become the leader.",
+			text.Span(sim.Time(v.Timer.Timeout-v.Timer.Elapsed)))}
 	}
 	return nil
 }
@@ -345,32 +338,32 @@ func memberText(w *world.World, m *etcd.Member, v *wire.Member) []string {
 // identityFacts adds whose directory a machine has: its name may have belonged to others before.
 func identityFacts(c *wire.Why, w *world.World, h sim.Host, m *etcd.Member) {
 	if m.Directory().Empty() {
-		addFact(c, "directory", "%s, empty", w.Directory(h))
+		addFact(c, tr.T("data directory"), tr.T("%s (empty)", w.Directory(h)))
 		return
 	}
-	addFact(c, "member ID", "%x (%v)", m.EtcdID(), m.ID())
-	addFact(c, "cluster ID", "%x", m.ClusterID())
-	addFact(c, "directory", "%s", w.Directory(h))
+	addFact(c, tr.T("member ID"), fmt.Sprintf("%x (%v)", m.EtcdID(), m.ID()))
+	addFact(c, tr.T("cluster ID"), fmt.Sprintf("%x", m.ClusterID()))
+	addFact(c, tr.T("data directory"), w.Directory(h))
 }
 
 func memberFacts(c *wire.Why, m *etcd.Member, v *wire.Member) {
 	last, _ := m.Directory().WAL().Synced()
-	if v.Up {
-		addFact(c, "term", "%d", v.Term)
-		if v.Vote != "" {
-			addFact(c, "voted for", "%s", v.Vote)
-		}
-		addFact(c, "log", "%s, %d on disk", api.Count(int64(v.Last), "entry"), last)
-		addFact(c, "committed", "%d", v.Commit)
-		addFact(c, "applied", "%d", v.Applied)
-		addFact(c, "revision", "%d", v.Revision)
-		addFact(c, "disk", "%s", v.Disk.Text)
-		addFact(c, "database", "%s, %s in use", text.Size(m.Store().Size()), text.Size(m.Store().SizeInUse()))
-		if n := m.Hub().Counts(); n.Watchers > 0 {
-			addFact(c, "watchers", "%d, %d behind", n.Watchers, n.Slow)
-		}
-	} else {
-		addFact(c, "on disk", "%s", api.Count(int(last), "entry"))
+	if !v.Up {
+		addFact(c, tr.T("log"), tr.N(last, "%d entry on disk", "%d entries on disk", last))
+		return
+	}
+	addFact(c, tr.T("term"), fmt.Sprint(v.Term))
+	if v.Vote != "" {
+		addFact(c, tr.T("voted for"), v.Vote)
+	}
+	addFact(c, tr.T("log"), tr.N(v.Last, "%d entry, %d on disk", "%d entries, %d on disk", v.Last, last))
+	addFact(c, tr.T("commit index"), fmt.Sprint(v.Commit))
+	addFact(c, tr.T("applied index"), fmt.Sprint(v.Applied))
+	addFact(c, tr.T("revision"), fmt.Sprint(v.Revision))
+	addFact(c, tr.T("disk"), v.Disk.Text)
+	addFact(c, tr.T("database"), tr.T("%s, %s in use", text.Size(m.Store().Size()), text.Size(m.Store().SizeInUse())))
+	if n := m.Hub().Counts(); n.Watchers > 0 {
+		addFact(c, tr.T("watchers"), tr.T("%d, of which %d behind", n.Watchers, n.Slow))
 	}
 }
 
@@ -381,26 +374,25 @@ func peerFacts(c *wire.Why, w *world.World, m *etcd.Member) {
 		if !ok || w.Members()[i] == m {
 			continue
 		}
-		active := ""
+		progress := tr.T("%v, match %d, next %d, %d in flight", p.State, p.Match, p.Next, p.Inflights.Count())
 		if !p.RecentActive {
-			active = ", silent"
+			progress += ", " + tr.T("no recent response")
 		}
-		addFact(c, sim.Member(i+1).String(), "%v, match %d, next %d, %d in flight%s", p.State, p.Match, p.Next,
-			p.Inflights.Count(), active)
+		addFact(c, sim.Member(i+1).String(), progress)
 	}
 }
 
 func memberActions(v *wire.Member) []wire.Button {
 	if !v.Up {
-		return []wire.Button{{Label: "Restart", Command: "restart " + v.Name}}
+		return []wire.Button{{Label: tr.T("Restart"), Command: "restart " + v.Name}}
 	}
-	actions := []wire.Button{{Label: "Crash", Command: "crash " + v.Name}}
+	actions := []wire.Button{{Label: tr.T("Crash"), Command: "crash " + v.Name}}
 	if v.Paused {
-		return append(actions, wire.Button{Label: "Resume", Command: "resume " + v.Name})
+		return append(actions, wire.Button{Label: tr.T("Resume"), Command: "resume " + v.Name})
 	}
-	actions = append(actions, wire.Button{Label: "Freeze", Command: "pause " + v.Name})
+	actions = append(actions, wire.Button{Label: tr.T("Pause"), Command: "pause " + v.Name})
 	if v.Role != wire.RoleLeader {
-		actions = append(actions, wire.Button{Label: "Time out now", Command: "timeout " + v.Name})
+		actions = append(actions, wire.Button{Label: tr.T("Start an election"), Command: "timeout " + v.Name})
 	}
 	return actions
 }
@@ -409,36 +401,36 @@ func memberActions(v *wire.Member) []wire.Button {
 func patience(op *client.Operation) string {
 	most, ok := op.Patience()
 	if !ok {
-		return " It has no deadline: it waits for as long as the connection holds."
+		return tr.T("It has no deadline, so it waits as long as the connection stays open.")
 	}
 	if !op.Request.Changes() {
-		return fmt.Sprintf(" It gives up %s after it asked.", text.Span(most))
+		return tr.T("The request times out after %s.", text.Span(most))
 	}
-	return fmt.Sprintf(" It gives up %s after it asked; then it does not know whether a write happened.", text.Span(most))
+	return tr.T("The request times out after %s. If it does, the outcome of the write is unknown.", text.Span(most))
 }
 
 func whyClient(w *world.World, h sim.Host) *wire.Why {
 	v := clientOf(w, w.Clients()[h.Number()-1])
-	c := &wire.Why{Title: v.Name + " talks to " + v.Endpoint, At: -1}
+	c := &wire.Why{Title: tr.T("%s is a client of %s", v.Name, v.Endpoint), At: -1}
 	if programsText(w, h, c) {
 		return c
 	}
 	if v.Since >= 0 {
-		c.Text = append(c.Text, v.Activity+": "+v.Note+"."+patience(&w.Clients()[h.Number()-1].Open()[0]))
+		c.Text = append(c.Text, v.Activity+": "+v.Note+". "+patience(&w.Clients()[h.Number()-1].Open()[0]))
 		cite(c, rule.ClientTimeout)
 	} else if v.Note != "" {
 		c.Text = append(c.Text, v.Activity+": "+v.Note+".")
 		if op := lastReturned(w, h); op != nil && op.Asked() == v.Activity {
 			if since, ok := safeSince(w, op); ok {
-				c.Text = append(c.Text, "Safe since "+text.Clock(since)+", "+whenSafe)
+				c.Text = append(c.Text, safeText(since))
 			}
 		}
 	} else {
-		c.Text = append(c.Text, "It has not asked anything yet.")
+		c.Text = append(c.Text, tr.T("It has not sent a request yet."))
 	}
 	if l := load(w, h); l != "" {
-		addFact(c, "steady load", "%s", l)
-		c.Actions = append(c.Actions, wire.Button{Label: "End the load", Command: "load off --client " + v.Name})
+		addFact(c, tr.T("load"), l)
+		c.Actions = append(c.Actions, wire.Button{Label: tr.T("Stop the load"), Command: "load off --client " + v.Name})
 	}
 	return c
 }
@@ -452,50 +444,33 @@ func whyEntry(w *world.World, h sim.Host, i raft.Index) *wire.Why {
 	if !ok {
 		return nil
 	}
-	does, _ := entryWords(&e)
-	c := &wire.Why{Title: fmt.Sprintf("Entry %d of term %d %s", i, e.Term, does), At: -1}
+	whole, _ := entryWords(&e)
+	c := &wire.Why{Title: tr.T("Entry %d of term %d: %s", i, e.Term, whole), At: -1}
 	holders := holding(w, e)
 	need, of := quorum(w)
 	switch state := entryState(w, m, &e); {
 	case state >= wire.Committed:
-		c.Text = append(c.Text, fmt.Sprintf("It is committed: %d of %d members have it on disk, and %d are a majority. No "+
-			"later leader can be without it.", len(holders), of, need))
+		c.Text = append(c.Text,
+			tr.T("It is committed: %d of %d members have it on disk, and a quorum is %d. Every future leader will have it.",
+				len(holders), of, need))
 		cite(c, rule.QuorumCommits, rule.LeaderCompleteness)
 	case len(holders) >= need:
-		c.Text = append(c.Text, fmt.Sprintf("A majority, %s, has it on disk, but %v has not heard yet that it is committed.",
+		c.Text = append(c.Text, tr.T("A quorum (%s) has it on disk, but %v does not know it to be committed yet.",
 			strings.Join(holders, ", "), h))
 		cite(c, rule.QuorumCommits)
 	default:
-		c.Text = append(c.Text, fmt.Sprintf("It is not committed: %s. A majority is %d of %d. Until then a leader that "+
-			"lacks it can replace it.", have(holders), need, of))
+		c.Text = append(c.Text, tr.T("It is not committed: it is on %d of %d disks, and a quorum is %d. Until it is "+
+			"committed, a new leader can overwrite it.", len(holders), of, need))
 		cite(c, rule.QuorumCommits, rule.FollowerTruncates)
 	}
-	addFact(c, "on disk at", "%s", orNobody(holders))
+	addFact(c, tr.T("on disk at"), cmp.Or(strings.Join(holders, ", "), tr.T("none")))
 	if id, _, err := api.Decode(e.Data); err == nil && e.Type == raft.EntryNormal && !etcd.OwnID(id) {
-		addFact(c, "request", "%d", id)
+		addFact(c, tr.T("request"), fmt.Sprint(id))
 	}
 	if len(e.Data) == 0 {
 		cite(c, rule.LeaderAppendsNoop)
 	}
 	return c
-}
-
-// have says who has something on disk: "only n3 has it on disk".
-func have(holders []string) string {
-	switch len(holders) {
-	case 0:
-		return "nobody has it on disk yet"
-	case 1:
-		return "only " + holders[0] + " has it on disk"
-	}
-	return strings.Join(holders, ", ") + " have it on disk"
-}
-
-func orNobody(names []string) string {
-	if len(names) == 0 {
-		return "nobody"
-	}
-	return strings.Join(names, ", ")
 }
 
 // holding names the members that hold this very entry on disk.
@@ -514,20 +489,20 @@ func whyKey(w *world.World, key string) *wire.Why {
 	for i, m := range w.Members() {
 		name := sim.Member(i + 1).String()
 		if !m.Up() {
-			addFact(c, name, "down")
+			addFact(c, name, tr.T("down"))
 			continue
 		}
 		kv, found, err := m.Store().Get(key, 0)
 		if err != nil || !found {
-			addFact(c, name, "no such key at revision %d", m.Store().Revision())
+			addFact(c, name, tr.T("not found at revision %d", m.Store().Revision()))
 			continue
 		}
-		addFact(c, name, "%s · version %d, created at %d, modified at %d", legible(kv.Value), kv.Version, kv.CreateRevision,
-			kv.ModRevision)
+		addFact(c, name, tr.T("%s · version %d, created at revision %d, modified at %d", legible(kv.Value), kv.Version,
+			kv.CreateRevision, kv.ModRevision))
 	}
 	if m, _ := storeOf(w, wire.Selection{}); m != nil {
 		if g := generations(m.Store(), key); g != "" {
-			c.Text = append(c.Text, "Its generations, by revision (a † deletes it): "+g)
+			c.Text = append(c.Text, tr.T("The key changed at these revisions († is a delete): %s", g))
 			cite(c, rule.RevisionPerWrite, rule.TombstoneEndsGeneration)
 		}
 	}
@@ -542,17 +517,17 @@ func whyOperation(run *run.Run, id uint64) *wire.Why {
 		return nil
 	}
 	o := &r.Client.Operation
-	c := &wire.Why{Title: fmt.Sprintf("%s: %s", o.Asked(), o.Outcome), At: int64(r.At), Record: r.Seq,
+	c := &wire.Why{Title: fmt.Sprintf("%s: %s", o.Asked(), outcomes[o.Outcome].Text()), At: int64(r.At), Record: r.Seq,
 		Causes: causes(run, r.Cause)}
 	c.Text = append(c.Text, outcomeText(o))
 	if since, ok := safeSince(run.World(), o); ok {
-		c.Text = append(c.Text, "Safe since "+text.Clock(since)+", "+whenSafe+" No crash can lose it from then on.")
+		c.Text = append(c.Text, safeText(since))
 	}
-	addFact(c, "client", "%v", o.Request.Client)
-	addFact(c, "member", "%s", endpoint(o.Endpoint))
-	addFact(c, "asked at", "%s", text.Clock(o.Call))
+	addFact(c, tr.T("client"), o.Request.Client.String())
+	addFact(c, tr.T("member"), endpoint(o.Endpoint))
+	addFact(c, tr.T("sent at"), text.Clock(o.Call))
 	if o.Outcome != client.Waiting {
-		addFact(c, "took", "%s", text.Span(o.Return-o.Call))
+		addFact(c, tr.T("latency"), text.Span(o.Return-o.Call))
 	}
 	latency := run.World().Observer().Monitor().Latency()
 	if b, ok := latency.Breakdown(id, o.Return); ok && o.Outcome == client.Acknowledged {
@@ -563,16 +538,16 @@ func whyOperation(run *run.Run, id uint64) *wire.Why {
 }
 
 func outcomeText(o *client.Operation) string {
-	switch o.Outcome {
-	case client.Acknowledged:
-		return "The client received: " + o.Result() + "."
-	case client.Failed:
-		return "The client received: " + o.Result() + ". It certainly did not happen."
-	case client.Indeterminate:
-		if !o.Request.Changes() {
-			return "The client received: " + o.Result() + ". It was only a question: it may ask again."
-		}
-		return "The client received: " + o.Result() + ". Whether the write happened, now or later, it cannot know."
+	switch {
+	case o.Outcome == client.Acknowledged:
+		return tr.T("The client received: %s.", result(o))
+	case o.Outcome == client.Failed:
+		return tr.T("The request failed with: %s. It definitely had no effect.", result(o))
+	case o.Outcome == client.Indeterminate && o.Request.Changes():
+		return tr.T("The request failed with: %s. The client cannot tell whether the write happened or will still happen.",
+			result(o))
+	case o.Outcome == client.Indeterminate:
+		return tr.T("The request failed with: %s. It was a read, so it is safe to retry.", result(o))
 	}
-	return "The client has no answer yet."
+	return tr.T("The client is still waiting for a response.")
 }

@@ -1,14 +1,14 @@
 package view
 
 import (
-	"fmt"
+	"cmp"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -23,21 +23,22 @@ func whyServer(w *world.World, h sim.Host) *wire.Why {
 	c := &wire.Why{At: -1, Actions: serverActions(w, h, v)}
 	switch {
 	case !v.Up:
-		c.Title = v.Name + " is down"
-		c.Text = []string{"Its caches were in memory and are gone. All objects are in etcd: when it starts it reads them " +
-			"again, and its clients begin anew."}
+		c.Title = tr.T("%v is down", v.Name)
+		c.Text = []string{tr.T("Its caches were in memory and are lost, but every object is safe in etcd. When it " +
+			"restarts, it lists them again and its clients reconnect.")}
 		return c
 	case v.Paused:
-		c.Title = v.Name + " is paused"
-		c.Text = []string{"The process handles nothing. Its clients wait, and after 45 s without a word take the " +
-			"connection for lost."}
+		c.Title = tr.T("%v is paused", v.Name)
+		c.Text = []string{tr.T("The process is frozen. Its clients wait, and give up on the connection after 45 s without " +
+			"a response.")}
 	case !v.Ready:
-		c.Title = v.Name + " waits for etcd"
-		c.Text = []string{"Until its cache has all objects it answers watches and most lists with 429: try again later."}
+		c.Title = tr.T("%v is waiting for etcd", v.Name)
+		c.Text = []string{tr.T("Until its cache is filled, it responds to watches and most lists with 429 Too Many " +
+			"Requests.")}
 	default:
-		c.Title = fmt.Sprintf("%s knows all %s up to version %d", v.Name, v.Resource, v.Version)
-		c.Text = []string{fmt.Sprintf("It watches them in etcd once, at %s, and sends all its clients each change. It "+
-			"keeps the latest changes: a client that comes back within them misses nothing.", v.Endpoint)}
+		c.Title = tr.T("%s has cached %s up to resourceVersion %d", v.Name, v.Resource, v.Version)
+		c.Text = []string{tr.T("It has one etcd watch for them, on %s, and fans each event out to its clients. It also "+
+			"keeps recent events, so a client that reconnects soon enough misses nothing.", v.Endpoint)}
 	}
 	cite(c, rule.OneEtcdWatch, rule.WatchCacheWindow)
 	serverFacts(c, v)
@@ -47,52 +48,50 @@ func whyServer(w *world.World, h sim.Host) *wire.Why {
 		for _, x := range at.Watchers() {
 			watching += max(x.Clients, 1)
 			if x.Blocked {
-				c.Text = append(c.Text, "A client does not read its events of "+r.Names().Plural+".")
+				c.Text = append(c.Text, tr.T("A client watching %s is not reading its events.", r.Names().Plural))
 				cite(c, rule.WatchCacheBudget)
 			}
 		}
 		ring := at.Ring()
-		addFact(c, r.Names().Plural, "%s, version %d, %s, %d of %d changes kept", api.Count(at.Objects().Len(), "object"),
-			at.Version(), countWatches(watching), ring.Len, ring.Capacity)
+		addFact(c, r.Names().Plural, tr.T("%s, resourceVersion %d, %s, %d of %d events cached",
+			countObjects(at.Objects().Len()), at.Version(), countWatches(watching), ring.Len, ring.Capacity))
 	}
 	return c
 }
 
-func countWatches(n int) string {
-	if n == 1 {
-		return "1 watch"
-	}
-	return text.Grouped(int64(n)) + " watches"
-}
+func countWatches(n int) string { return tr.N(n, "%s watch", "%s watches", text.Grouped(int64(n))) }
+
+func countObjects(n int) string { return tr.N(n, "%s object", "%s objects", text.Grouped(int64(n))) }
 
 func serverFacts(c *wire.Why, v *wire.Server) {
-	addFact(c, "etcd", "%s", v.Endpoint)
+	addFact(c, "etcd", v.Endpoint)
 	for _, p := range v.Ring.Places {
 		who := p.Client
 		if p.Label != p.Client {
-			who += ", " + p.Label + " alike"
+			who += " × " + p.Label
 		}
 		if p.Gone {
-			addFact(c, who, "at %d: would get 410 Gone", p.Version)
+			addFact(c, who, tr.T("at %d, would get 410 Gone", p.Version))
 		} else {
-			addFact(c, who, "at %d", p.Version)
+			addFact(c, who, tr.T("at %d", p.Version))
 		}
 	}
 }
 
 func serverActions(w *world.World, h sim.Host, v *wire.Server) []wire.Button {
 	if !v.Up {
-		return []wire.Button{{Label: "Restart", Command: "restart " + v.Name}}
+		return []wire.Button{{Label: tr.T("Restart"), Command: "restart " + v.Name}}
 	}
-	actions := []wire.Button{{Label: "Crash", Command: "crash " + v.Name}, {Label: "Freeze", Command: "pause " + v.Name}}
+	actions := []wire.Button{{Label: tr.T("Crash"), Command: "crash " + v.Name},
+		{Label: tr.T("Pause"), Command: "pause " + v.Name}}
 	if v.Paused {
-		actions[1] = wire.Button{Label: "Resume", Command: "resume " + v.Name}
+		actions[1] = wire.Button{Label: tr.T("Resume"), Command: "resume " + v.Name}
 	}
 	way := v.Name + " - " + v.Endpoint
 	if to, ok := sim.ParseHost(v.Endpoint); ok && w.Network().Cut(h, to) {
-		return append(actions, wire.Button{Label: "Mend the way to " + v.Endpoint, Command: "mend " + way})
+		return append(actions, wire.Button{Label: tr.T("Reconnect to %s", v.Endpoint), Command: "mend " + way})
 	}
-	return append(actions, wire.Button{Label: "Cut it off from " + v.Endpoint, Command: "cut " + way})
+	return append(actions, wire.Button{Label: tr.T("Disconnect from %s", v.Endpoint), Command: "cut " + way})
 }
 
 // programsText explains what runs at a client against API servers; false: nothing does.
@@ -100,7 +99,7 @@ func programsText(w *world.World, h sim.Host, c *wire.Why) bool {
 	list := w.Console().Programs(h)
 	for _, p := range list {
 		if len(p.Follows) == 0 {
-			c.Text = append(c.Text, fmt.Sprintf("%s waits for %v.", p.Name, p.Server))
+			c.Text = append(c.Text, tr.T("%s is waiting for %v.", p.Name, p.Server))
 		}
 	}
 	all := followers(w)
@@ -112,23 +111,20 @@ func programsText(w *world.World, h sim.Host, c *wire.Why) bool {
 		at := placeAt(w, f.server, f.Resource, f.Version)
 		switch {
 		case f.Version == 0:
-			c.Text = append(c.Text, capital(f.is())+" "+either(f.count > 1, "ask", "asks")+fmt.Sprintf(
-				" %v for all objects, and for each change from then on.", f.server))
+			c.Text = append(c.Text, tr.T("%s: listing every object from %v, then watching for changes.", f.is(), f.server))
 			cite(c, rule.WatchList)
 		case at.gone:
-			c.Text = append(c.Text, fmt.Sprintf("%s %s version %d, which %v has dropped: if the watch breaks now, the next one "+
-				"gets 410 Gone, and everything has to be listed again.", capital(f.is()), either(f.count > 1, "have", "has"),
-				f.Version, f.server))
+			c.Text = append(c.Text, tr.T("%s: at resourceVersion %d, which is no longer in %v's cache. If the watch breaks "+
+				"now, resuming fails with 410 Gone and everything has to be listed again.", f.is(), f.Version, f.server))
 		default:
-			c.Text = append(c.Text, fmt.Sprintf("%s %s everything up to version %d.", capital(f.is()),
-				either(f.count > 1, "know", "knows"), f.Version))
+			c.Text = append(c.Text, tr.T("%s: has received every event up to resourceVersion %d.", f.is(), f.Version))
 		}
 		cite(c, rule.OneEtcdWatch, rule.WatchCacheWindow)
-		addFact(c, f.Resource.Names().Plural, "%s, %s behind, a watch from here: %s", api.Count(f.Objects, "object"),
-			at.behind, at.watch)
+		addFact(c, f.Resource.Names().Plural,
+			tr.T("%s, %s behind, resuming from here: %s", countObjects(f.Objects), cmp.Or(at.behind, "?"), at.watch))
 	}
 	if len(c.Facts) > 0 {
-		c.Actions = append(c.Actions, wire.Button{Label: "End its informers",
+		c.Actions = append(c.Actions, wire.Button{Label: tr.T("Stop its informers"),
 			Command: "informer remove --client " + h.String()})
 	}
 	return len(list) > 0

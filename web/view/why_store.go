@@ -7,41 +7,46 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // meaning says what the events of the store mean, where their own words do not.
 var meaning = map[etcd.EventKind]string{
-	etcd.Started: "Term, vote and log were on its disk, so it can go on where it stopped. What has been written since " +
-		"comes from the leader.",
-	etcd.Paused: "The process stands still, as one that waits for a slow disk or is stopped by its machine. What is " +
-		"sent to it waits there.",
-	etcd.Resumed: "It finds what has arrived meanwhile. Until it has read that, a leader takes itself for one still.",
-	etcd.ReadStarted: "Its own data may be old. Only the leader knows what is committed, and only if a majority still " +
-		"follows it.",
-	etcd.SnapshotInstalled: "From here on it gets entries again.",
-	etcd.LeaseExpired: "Only the leader counts a lease's time. It now proposes to revoke it; every member deletes " +
-		"the lease and its keys when that entry is applied.",
-	etcd.LeasesPromoted: "How much time was left is known to nobody but the old leader, so every lease gets its full " +
-		"time again, and an election timeout on top.",
-	etcd.Compacted: "From this entry on every member refuses reads below that revision. The versions that nothing " +
-		"can reach any more are dropped behind, a thousand rows at a time.",
-	etcd.CompactionDone: "The pages that this has freed stay in the file: later writes take them, and only a " +
-		"defragmentation makes the file shorter.",
-	etcd.AutoCompaction: "The leader's compactor finds that it is time and proposes a compaction, as a client could.",
-	etcd.DefragStarted:  "What needs the database waits until the new file is in place: this member's clients notice.",
-	etcd.AlarmRaised: "Freeing space is not enough: someone has to disarm the alarm, after compacting and " +
-		"defragmenting.",
-	etcd.AlarmCleared: "Writes are taken again.",
+	etcd.Started: tr.Mark("Its term, vote and log were on disk, so it continues where it stopped. The leader " +
+		"sends whatever it missed."),
+	etcd.Paused: tr.Mark("The process is frozen, as it would be during a VM migration or after SIGSTOP. " +
+		"Messages to it queue up."),
+	etcd.Resumed: tr.Mark("It handles the messages that queued up. Until it has, a former leader still thinks " +
+		"it is the leader."),
+	etcd.ReadStarted: tr.Mark("Its own data may be stale. Only the leader knows what is committed, and only while " +
+		"a quorum still follows it."),
+	etcd.SnapshotInstalled: tr.Mark("From here on, it receives log entries as usual."),
+	etcd.LeaseExpired: tr.Mark("Only the leader tracks when a lease expires. It proposes revoking the lease, and " +
+		"each member deletes the lease and its keys when it applies that entry."),
+	etcd.LeasesPromoted: tr.Mark("Only the old leader knew how much time was left, so every lease gets its full TTL " +
+		"again, plus one election timeout."),
+	etcd.Compacted: tr.Mark("From this entry on, reads before that revision fail. The unreachable versions are " +
+		"removed in the background, 1,000 rows at a time."),
+	etcd.CompactionDone: tr.Mark("The freed pages stay in the database file, where later writes reuse them. Only " +
+		"defragmenting shrinks the file."),
+	etcd.AutoCompaction: tr.Mark("Auto-compaction is due, so the leader proposes a compaction, just as a client " +
+		"could."),
+	etcd.DefragStarted: tr.Mark("This member cannot read or write its database until the new file is in place, so " +
+		"its clients have to wait."),
+	etcd.AlarmRaised: tr.Mark("An alarm stays active until someone disarms it. For NOSPACE, compact and " +
+		"defragment first."),
+	etcd.AlarmCleared: tr.Mark("The cluster accepts writes again."),
 }
 
 // watchMeaning does the same for the events of watchers.
 var watchMeaning = map[watch.EventKind]string{
-	watch.Notified: "Synced watchers are notified within the write itself, before anybody can read it.",
-	watch.BecameVictim: "The stream's buffer is full because its client is slow. The response is set aside and tried " +
-		"again every 10 ms; nothing is dropped.",
-	watch.BatchSent:     "It has missed more than fits into one pass; the rest follows in the next.",
-	watch.CaughtUp:      "From now on it is notified within each write.",
-	watch.WatchRequeued: "A snapshot has replaced the store, so the watcher reads from it what it has missed.",
+	watch.Notified: tr.Mark("Watchers that are caught up are notified as part of applying the write."),
+	watch.BecameVictim: tr.Mark("The stream's buffer is full because the client reads slowly. etcd marks the watcher " +
+		"as a victim and retries every 10 ms. No events are dropped."),
+	watch.BatchSent: tr.Mark("The watcher is too far behind to catch up in one pass. The rest follows in later " +
+		"passes."),
+	watch.CaughtUp:      tr.Mark("From now on, the watcher is notified as each write is applied."),
+	watch.WatchRequeued: tr.Mark("A snapshot replaced the store, so the watcher catches up from the new one."),
 }
 
 // storeRules are the rules behind a record that it does not name itself.

@@ -1,0 +1,51 @@
+package view
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// recordWords describes a record as a verb, which the page emphasizes, and the rest. Both are one message with a "|"
+// between them, so that a translator sees the whole phrase.
+func recordWords(r *journal.Record) (verb, detail string) {
+	verb, detail, _ = strings.Cut(recordPhrase(r), "|")
+	return verb, detail
+}
+
+// recordPhrase differs from the journal's own text in two ways: messages have the labels that they have on the stage,
+// and times are written as they are on the timeline.
+func recordPhrase(r *journal.Record) string {
+	p := r.Packet
+	if p == nil {
+		if e := &r.Member; r.Kind == journal.AtMember && e.Kind == etcd.SyncStarted && e.Until != 0 {
+			return tr.T("is writing|%s to disk until %s", e.Written(), text.Clock(e.Until))
+		}
+		return r.Verb() + "|" + r.Detail()
+	}
+	label, _ := name(p)
+	switch r.Kind {
+	case journal.Sent:
+		return tr.T("sent|to %v: %s", p.To, label)
+	case journal.Received:
+		return tr.T("received|from %v: %s", p.From, label)
+	case journal.Lost:
+		return tr.T("lost|a message from %v to %v: %s (%s)", p.From, p.To, label, reason(r))
+	}
+	return tr.T("held|a message from %v to %v: %s", p.From, p.To, label)
+}
+
+// recordTitle describes a record in one line.
+func recordTitle(r *journal.Record) string {
+	verb, detail := recordWords(r)
+	if r.Where != 0 {
+		verb = r.Where.String() + " " + verb
+	}
+	return strings.TrimSpace(verb + " " + detail)
+}
+
+// reason says why a message was lost or a command had no effect.
+func reason(r *journal.Record) string { return r.Text }
