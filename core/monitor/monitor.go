@@ -11,11 +11,12 @@
 //
 // The monitor knows no world: what it looks at is a Target, and what alerts have to know besides is a Standing.
 //
-// Reading order: monitor.go, samples.go, series.go, alerts.go, latency.go, histogram.go,
+// Reading order: monitor.go, samples.go, series.go, servers.go, alerts.go, latency.go, histogram.go,
 // propagation.go (how long changes take through API servers).
 package monitor
 
 import (
+	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -27,6 +28,7 @@ type Monitor struct {
 	keep        sim.Time // when the next sample is kept
 	every       sim.Time // between two samples
 	targets     []target
+	servers     []chunk.List[ServerSample]
 	judged      judged
 	latency     Latency
 	packed      *packed      // of a keyframe: what its latency holds no more
@@ -51,6 +53,10 @@ func (m *Monitor) Clone() Monitor {
 	c.targets = append([]target(nil), m.targets...)
 	for i := range c.targets {
 		c.targets[i].samples = m.targets[i].samples.Clone()
+	}
+	c.servers = nil
+	for i := range m.servers {
+		c.servers = append(c.servers, m.servers[i].Clone())
 	}
 	c.latency = m.latency.clone()
 	if m.propagation != nil {

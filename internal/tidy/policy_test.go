@@ -81,7 +81,7 @@ core/actors < web/engine
 
 # The monitor keeps what members have counted and how long operations took; it knows no world.
 core/raft/..., core/sim, core/etcd, core/client < core/monitor
-core/monitor                                    < core/observer, core/fact, cmd/etcdscope/...
+core/monitor                                    < core/observer, core/console, core/fact, cmd/etcdscope/...
 
 # What works beside a client takes inputs and returns outputs.
 core/api, core/mvcc, core/compact, core/sim, core/etcd, core/client, core/script, core/ctl < core/workload

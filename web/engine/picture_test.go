@@ -3,13 +3,13 @@ package engine
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -32,7 +32,7 @@ func watched(t *testing.T, run, commands string, look func(f *wire.Frame)) {
 		}
 		c = strings.NewReplacer("leader", leader, "others", strings.TrimPrefix(others, ",")).Replace(c)
 		p.tick(0, wire.Action{Kind: wire.Do, Text: c}, wire.Action{Kind: wire.Play})
-		for i := 0; i < 400 && (i < 3 || p.engine.play.pace.Traces.Own()); i++ {
+		for i := 0; i < 400 && (i < 3 || p.engine.play.pace.Traces.Open()); i++ {
 			look(p.tick(100 * time.Millisecond).Frame)
 		}
 	}
@@ -41,7 +41,7 @@ func watched(t *testing.T, run, commands string, look func(f *wire.Frame)) {
 // sight is what pictures let a person read.
 type sight struct {
 	pictures, pills int
-	covering        []string // pills that lie on a circle, on brackets, on lines, a client or another pill
+	covering        []string // pills that lie on a circle, on lines, a client or another pill
 	edge            []string // lines and signs that stand at the edge of the picture
 	nameless        int      // messages that are followed, in a picture that has no name for them
 	leaps           int      // of pills that went aside by more than half their height from one picture to the next
@@ -120,18 +120,8 @@ func things(l *scene.Layout, shapes []scene.Shape) (taken, pills map[string]scen
 				pills[sh.ID] = scene.Rect{X: x, Y: y, W: number(e, "width"), H: 31}
 			case sh.Layer == scene.LayerMessages:
 				names += e.Text + "\n"
-			case attribute(e, "class") == "about":
-				for n, p := range dots(attribute(e, "d")) {
-					const half = 1.75 // of the stroke
-					taken[fmt.Sprintf("%s: bracket %d", sh.ID, n+1)] = scene.Rect{X: sh.At.X + p.X - half, Y: sh.At.Y + p.Y - half,
-						W: 2 * half, H: 2 * half}
-				}
-			case strings.HasPrefix(sh.Class, "member") && e.Tag == "rect" && attribute(e, "transform") != "":
-				var at scene.Point
-				fmt.Sscanf(attribute(e, "transform"), "translate(%f %f)", &at.X, &at.Y) // the scene writes numbers
-				taken[sh.ID+": its disk"] = scene.Rect{X: x + at.X, Y: y + at.Y, W: number(e, "width"), H: number(e, "height")}
 			case sh.Layer < scene.LayerMessages && e.Tag == "text" && attribute(e, "transform") == "" && sh.Class != "client":
-				w := 0.45 * number(e, "font-size") * float64(len(e.Text)) // the narrowest font
+				w := textsize.Font{Size: number(e, "font-size")}.Width(e.Text)
 				if attribute(e, "text-anchor") == "middle" {
 					x -= w / 2
 				} else if attribute(e, "text-anchor") == "end" {
@@ -142,36 +132,6 @@ func things(l *scene.Layout, shapes []scene.Shape) (taken, pills map[string]scen
 		}
 	}
 	return taken, pills, names
-}
-
-var drawn = regexp.MustCompile(`([MHVA])([^MHVA]*)`)
-
-// dots are where the strokes of a path begin and end, and the middle of those that are arcs around 0, 0.
-func dots(path string) (list []scene.Point) {
-	var at scene.Point
-	for _, step := range drawn.FindAllStringSubmatch(path, -1) {
-		var to []float64
-		for _, word := range strings.Fields(step[2]) {
-			v, _ := strconv.ParseFloat(word, 64) // the scene writes numbers
-			to = append(to, v)
-		}
-		was := at
-		switch step[1] {
-		case "H":
-			at.X = to[0]
-		case "V":
-			at.Y = to[0]
-		default:
-			at = scene.Point{X: to[len(to)-2], Y: to[len(to)-1]}
-		}
-		if step[1] == "A" {
-			x, y := was.X+at.X, was.Y+at.Y
-			out := to[0] / math.Hypot(x, y)
-			list = append(list, scene.Point{X: x * out, Y: y * out})
-		}
-		list = append(list, at)
-	}
-	return list
 }
 
 func attribute(e *scene.El, name string) string {

@@ -91,6 +91,7 @@ func (e *Engine) pass(elapsed time.Duration) {
 		end := e.now().Add(tickBudget)
 		e.follow()
 		e.dirty = true
+		p.pace.Clock.Stretch = e.stage.view.Pace
 		run := attended{Run: e.run, lessons: &e.learns}
 		p.pace.Pass(&run, min(elapsed, longest), func() bool { return run.paused || !e.now().Before(end) })
 		p.playing = !run.paused
@@ -130,7 +131,7 @@ func (p *playback) seen() view.Pace {
 	case p.speed == wire.FlatOut:
 		v.Rate = math.MaxInt64
 	case p.speed == wire.Adaptive:
-		v.Rate, v.Hops, v.Load = p.pace.Rate(), p.pace.Traces.Hops(), !p.pace.Traces.Own()
+		v.Rate, v.Hops = p.pace.Rate(), p.pace.Traces.Hops()
 	}
 	if p.led > 0 {
 		v.Rate = p.led

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -86,9 +87,12 @@ func (e *Engine) project(f *wire.Frame) {
 	if !e.lens.Still {
 		e.made.panel = e.now()
 	}
-	if !e.lens.Still || !fast && !s.view.Costly || e.made.view != s.view {
-		lens, m := e.lens, s.model()
-		lens.Still = false
+	lens := e.lens
+	if e.play.work.kind != noWork {
+		lens.Pace.Rate = math.MaxInt64
+	}
+	if !lens.Still || lens.Pace.Rate < view.Readable && !s.view.Costly || e.made.view != s.view {
+		m := s.model()
 		m.Project(e.run, lens)
 		data, err := wire.Encode(m)
 		if err != nil {

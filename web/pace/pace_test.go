@@ -278,31 +278,19 @@ func TestWaits(t *testing.T) {
 	}
 }
 
-// Under a load one request is followed to its end, then the next: the run never passes too fast to see one.
-func TestLoad(t *testing.T) {
-	r := started(t, config.Default())
-	var p pace.Player
-	p.Begin(r.World())
-	do(t, r, "load 500/s")
-	from, most := r.World().Now(), 0
-	for range 600 {
-		p.Pass(r, time.Second/60, func() bool { return false })
-		most = max(most, len(p.Traces.Hops()))
-		asked := 0
-		for _, h := range p.Traces.Hops() {
-			if h.Kind == pace.Request || h.Kind == pace.Answer {
-				asked++
-			}
+func TestBackgroundTrafficPassesInRealTime(t *testing.T) {
+	for _, command := range []string{"load 500/s", "check perf", "compactor start --interval 1s"} {
+		r := started(t, config.Default())
+		var p pace.Player
+		p.Begin(r.World())
+		do(t, r, command)
+		from := r.World().Now()
+		for range 300 {
+			p.Pass(r, time.Second/100, func() bool { return false })
 		}
-		if asked > 1 {
-			t.Fatalf("%d requests and answers are followed at once", asked)
+		if passed := r.World().Now() - from; passed != 3*sim.Second {
+			t.Errorf("%s: %v of the run passed in three seconds", command, passed)
 		}
-	}
-	if passed := r.World().Now() - from; passed > sim.Second {
-		t.Errorf("in ten seconds %v have passed", passed)
-	}
-	if most == 0 || p.Traces.Own() {
-		t.Errorf("%d hops were followed at once; own: %v", most, p.Traces.Own())
 	}
 }
 

@@ -13,7 +13,6 @@ type trace struct {
 	asks     int      // requests without an outcome
 	watches  int      // that no member has confirmed yet
 	programs int      // that have begun and have not asked an API server anything yet
-	load     bool     // one request of a load, since nothing else is going on
 
 	// Of the entry that it wrote last: its place, the leader, and whether that leader has committed it.
 	entry     raft.Index

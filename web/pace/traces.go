@@ -52,11 +52,13 @@ func From(w *world.World) Traces {
 	return s
 }
 
-// Open reports whether a trace is open, Own whether one that is not just a request of a load.
+// Open reports whether a trace is open.
 func (s *Traces) Open() bool { return len(s.open) > 0 }
-func (s *Traces) Own() bool {
-	return slices.ContainsFunc(s.open, func(t *trace) bool { return !t.load })
-}
+
+// Own is the same as Open.
+//
+// Deprecated: Background traffic is not followed, so every trace is the user's own.
+func (s *Traces) Own() bool { return s.Open() }
 
 // Hops returns the hops of traces that are under way.
 func (s *Traces) Hops() []*Hop { return s.hops }
@@ -104,7 +106,6 @@ func (s *Traces) record(w *world.World, r *journal.Record) {
 	switch r.Kind {
 	case journal.Commanded:
 		if opens(r.Command) {
-			s.drop()
 			t = s.begin(new(trace))
 			switch r.Command.(type) {
 			case script.Kubectl, script.InformerAdd:
@@ -182,9 +183,6 @@ func (s *Traces) missing(w *world.World, upTo raft.Index) (set sim.Set) {
 // begin opens a trace, or opens it again.
 func (s *Traces) begin(t *trace) *trace {
 	if !t.open {
-		if t.load && s.Own() {
-			return t
-		}
 		t.open, t.moved, s.changed = true, s.now, true
 		s.open = append(s.open, t)
 	}
@@ -199,17 +197,6 @@ func (s *Traces) ends() (end sim.Time) {
 		}
 	}
 	return end
-}
-
-// drop ends what is followed of a load, as soon as the person does something: it would slow that down.
-func (s *Traces) drop() {
-	s.remove(func(h *Hop) bool { return h.trace.load })
-	s.open = slices.DeleteFunc(s.open, func(t *trace) bool {
-		if t.load {
-			t.open = false
-		}
-		return t.load
-	})
 }
 
 // remember keeps which trace a record belongs to, for what it leads to.
@@ -356,14 +343,8 @@ func (s *Traces) atClient(r *journal.Record, t *trace) *trace {
 	switch e := r.Client; e.Kind {
 	case client.Called:
 		id := e.Operation.Request.ID
-		if t == nil && r.Where.IsServer() {
-			return nil // an API server keeps house
-		}
-		if t == nil || e.Operation.Request.Load != 0 { // one request of a load causes the next
-			if len(s.open) > 0 {
-				return nil
-			}
-			t = &trace{load: true}
+		if t == nil || e.Operation.Request.Load != 0 {
+			return nil // background traffic never slows the run down
 		}
 		s.begin(t).asks++
 		s.asked[id] = t

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -98,7 +99,7 @@ func (g *bundle) text(brief bool) string {
 	if brief {
 		return g.name + arrow + strconv.Itoa(n)
 	}
-	return g.name + arrow + strconv.Itoa(n) + " members"
+	return g.name + arrow + tr.N(n, "%d member", "%d members", n)
 }
 
 // bundle draws the pill of a bundle beside the member that its messages share, tied to it by dots. It stands still as

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -45,10 +46,13 @@ func (d *drawing) clients() {
 func clientLines(c *wire.Client, box Rect, ink string) []El {
 	const side = 10
 	w := box.W - 2*side
-	uses := "uses " + c.Endpoint
-	out := []El{
-		label(side, 19, fit(c.Name, 13.5, true, w), "font-size", "13.5", "font-weight", "700", "fill", "var(--ink)"),
-		label(box.W-side, 19, uses, "font-size", "12.5", "fill", "var(--ink-2)", "text-anchor", "end"),
+	name, uses := tr.T("client %s", c.Name), "→ "+c.Endpoint
+	if textWidth(name, 13.5, true)+textWidth(uses, 12.5, false)+6 > w {
+		name = c.Name
+	}
+	out := []El{label(side, 19, name, "font-size", "13.5", "font-weight", "700", "fill", "var(--ink)")}
+	if textWidth(name, 13.5, true)+textWidth(uses, 12.5, false)+2 <= w {
+		out = append(out, label(box.W-side, 19, uses, "font-size", "12.5", "fill", "var(--ink-2)", "text-anchor", "end"))
 	}
 	if box.H < 40 {
 		return out
@@ -62,17 +66,4 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	}
 	return append(out, label(side, 40, fit(c.Activity, 12.5, false, w), "font-size", "12.5", "fill", "var(--ink)"),
 		label(side, 59, fit(c.Note, 12.5, false, w), "font-size", "12.5", "fill", ink))
-}
-
-// load says how much of a load is followed.
-func (d *drawing) load() {
-	for i := range d.frame.Loads {
-		if l := &d.frame.Loads[i]; l.Followed != "" {
-			text, y := l.Client+": "+l.Followed, d.layout.Size.H-10
-			d.taken = append(d.taken, Rect{margin, y - 12, textWidth(text, 13, false), 16})
-			d.add(Shape{ID: "load", Layer: LayerMembers, Class: "load", Body: []El{rim(label(margin, y, text, "font-size", "13",
-				"fill", "var(--ink-2)"))}})
-			return
-		}
-	}
 }

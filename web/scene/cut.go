@@ -1,11 +1,12 @@
 package scene
 
-import "math"
+import (
+	"math"
 
-const (
-	cutID    = "cut"
-	healText = "split · heal"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
+
+const cutID = "cut"
 
 // cut draws the line of a split between its sides, with a pill that heals it.
 func (d *drawing) cut() {
@@ -17,7 +18,7 @@ func (d *drawing) cut() {
 	for i := range lines {
 		way += curve(&lines[i])
 	}
-	s := Shape{ID: cutID, Layer: LayerCut, Class: "cut", Title: "Heal the split"}
+	s := Shape{ID: cutID, Layer: LayerCut, Class: "cut", Title: tr.T("Heal the partition")}
 	s.Body = append(s.Body, el("path", "d", way, "fill", "none", "stroke", "var(--danger)", "stroke-width", "2.6",
 		"stroke-linecap", "round"))
 	s.Body = append(s.Body, d.healPill(lines)...)
@@ -76,12 +77,13 @@ func (l *Layout) straight(a, b Point) Path {
 
 // healPill puts the pill on the line where it covers nothing, ends first, or else in the nearest place that is free.
 func (d *drawing) healPill(lines []Path) []El {
+	healText := tr.T("Heal")
 	w, h := textWidth(healText, 12.5, true)+26, 27.0
 	at := d.layout.pillAt(&lines[0], w, h)
 	d.taken = append(d.taken, Rect{at.X - w/2, at.Y - h/2, w, h})
 	return []El{
 		el("rect", "class", "heal", "x", num(at.X-w/2), "y", num(at.Y-h/2), "width", num(w), "height", num(h), "rx", "13.5",
-			"fill", "var(--danger)"),
+			"fill", "var(--danger-ink)"),
 		middle(label(at.X, at.Y+4.4, healText, "class", "heal", "font-size", "12.5", "font-weight", "600", "fill",
 			"var(--on-danger)")),
 	}
@@ -118,7 +120,7 @@ func (l *Layout) pillAt(line *Path, w, h float64) Point {
 func (l *Layout) keep(p Point, w, h float64) Point {
 	return Point{
 		math.Min(math.Max(p.X, w/2+6), l.Size.W-w/2-6),
-		math.Min(math.Max(p.Y, h/2+6), l.Size.H-h/2-6),
+		math.Min(math.Max(p.Y, l.top+h/2+6), l.Size.H-h/2-6),
 	}
 }
 

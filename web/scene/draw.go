@@ -7,33 +7,36 @@ func Build(f *wire.Frame, size Size) []Shape { return Draw(f, ArrangeFrame(f, si
 
 // ArrangeFrame is Arrange with the names of a frame.
 func ArrangeFrame(f *wire.Frame, size Size) *Layout {
-	members := make([]string, len(f.Members))
-	for i := range f.Members {
-		members[i] = f.Members[i].Name
-	}
-	clients := make([]string, len(f.Clients))
-	for i := range f.Clients {
-		clients[i] = f.Clients[i].Name
-	}
-	servers := make([]string, len(f.Servers))
-	for i := range f.Servers {
-		servers[i] = f.Servers[i].Name
-	}
+	members, clients, servers := namesOf(f)
 	return Arrange(members, clients, servers, size)
+}
+
+func namesOf(f *wire.Frame) (members, clients, servers []string) {
+	for i := range f.Members {
+		members = append(members, f.Members[i].Name)
+	}
+	for i := range f.Clients {
+		clients = append(clients, f.Clients[i].Name)
+	}
+	for i := range f.Servers {
+		servers = append(servers, f.Servers[i].Name)
+	}
+	return members, clients, servers
 }
 
 // Draw is the picture of a frame in a layout, in painting order: what comes later lies above.
 func Draw(f *wire.Frame, l *Layout) []Shape {
 	d := drawing{frame: f, layout: l, selected: selected(f)}
-	d.tiers()
+	d.shades()
+	d.headings()
 	d.links()
 	d.clientLinks()
 	d.latencies()
 	d.members()
 	d.servers()
 	d.clients()
-	d.load()
 	d.cut()
+	d.regionLabels()
 	d.messages()
 	return d.shapes
 }

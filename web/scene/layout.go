@@ -17,6 +17,9 @@ type Layout struct {
 	Servers []Dial  // of Kubernetes' API, between the clients and the members
 	Dial    float64 // radius of their rings
 
+	Regions []Region // the sides of a partition, set by the caller before each Draw
+
+	top    float64          // nothing is drawn above it
 	tiers  bool             // each tier has a heading
 	beside bool             // the lines of API servers are beside them, not below
 	pills  map[string]Point // where each pill stood when the picture was last drawn: it is to stay there if it can
@@ -52,10 +55,10 @@ type Box struct {
 // What the pieces need around them.
 const (
 	narrowBelow = 560.0
-	smallWidth  = 760.0
-	smallHeight = 420.0
+	smallWidth  = 620.0
+	smallHeight = 380.0
 	margin      = 14.0
-	edge        = 6.0 // between a member's lines and the edge of the picture
+	edge        = 8.0 // between a member's lines and the edge of the picture
 	clear       = 6.0 // around a circle: the stroke of its timer, and a gap
 	heading     = 18.0
 	widest      = 1.9 // how much wider than high the members stand at most
@@ -66,8 +69,14 @@ const (
 func Arrange(members, clients, servers []string, size Size) *Layout {
 	l := &Layout{Scale: min(max(1, min(size.W/800, size.H/430)), 1.8)}
 	l.Size = Size{size.W / l.Scale, size.H / l.Scale}
-	l.Small = l.Size.W < smallWidth || l.Size.H < smallHeight
-	l.Narrow = l.Size.W < narrowBelow && l.Size.W < 1.4*l.Size.H
+	l.arrange(members, clients, servers)
+	return l
+}
+
+func (l *Layout) arrange(members, clients, servers []string) {
+	height := l.Size.H - l.top
+	l.Small = l.Size.W < smallWidth || height < smallHeight
+	l.Narrow = l.Size.W < narrowBelow && l.Size.W < 1.6*height
 	l.tiers = len(servers) > 0
 	free := l.placeServers(servers, l.placeClients(clients, len(members)))
 	for l.R = l.largest(len(members)); l.R > least && !l.placeMembers(members, free); l.R-- {
@@ -75,7 +84,6 @@ func Arrange(members, clients, servers []string, size Size) *Layout {
 			l.Bare, l.R = true, l.largest(len(members))
 		}
 	}
-	return l
 }
 
 // Circles smaller than cramped are not drawn before the lines of members have become their names.
@@ -86,21 +94,22 @@ const (
 
 // largest is the radius of a member where there is room enough.
 func (l *Layout) largest(members int) float64 {
-	most := [...]float64{46, 46, 46, 46, 46, 46, 42, 38, 34, 32}
+	most := [...]float64{54, 54, 54, 54, 50, 46, 42, 38, 34, 32}
 	if l.Small {
-		most = [...]float64{38, 38, 38, 38, 34, 30, 28, 26, 24, 22}
+		most = [...]float64{42, 42, 42, 42, 36, 32, 28, 26, 24, 22}
 	}
 	return most[min(members, len(most)-1)]
 }
 
-// few reports whether each message can have a pill of its own, roomy whether there also is room for a member's lines in
-// full, and for names of its disk's work.
-func (l *Layout) few() bool   { return len(l.Members) <= 4 }
-func (l *Layout) roomy() bool { return !l.Small && l.few() }
+// few reports whether each message can have a pill of its own, and not only one for all that are alike.
+func (l *Layout) few() bool { return len(l.Members) <= 4 }
 
 // placeClients places the clients and returns what they leave free for so many members.
 func (l *Layout) placeClients(names []string, members int) Rect {
-	free := Rect{margin, margin, l.Size.W - 2*margin, l.Size.H - 2*margin}
+	free := Rect{margin, l.top + margin, l.Size.W - 2*margin, l.Size.H - l.top - 2*margin}
+	if !l.Small {
+		free.X, free.W = free.X+18, free.W-18 // in line with the heading of the view
+	}
 	if l.tiers && !l.Small {
 		free.Y, free.H = free.Y+heading, free.H-heading
 	}
@@ -116,17 +125,17 @@ func (l *Layout) placeClients(names []string, members int) Rect {
 			l.Clients = append(l.Clients, Box{name, Rect{x + float64(i)*(w+gap), free.Y - 6, w, h}})
 		}
 		used := h
-		if l.Size.H > 400 {
-			used += 30 // for the name of a request on its short way
+		if l.Size.H > 290 {
+			used += 34 // for the name of a request on its short way
 		}
 		return Rect{free.X, free.Y + used, free.W, free.H - used}
 	}
-	w, h, gap := 172.0, 72.0, 60.0
+	w, h, gap := 164.0, 72.0, 40.0
 	if l.Small || n*(h+12) > free.H {
 		w, h = 136, 46
 	}
 	if !l.Small && members <= 4 {
-		gap = 150 // for the whole name of a request
+		gap = 60 // for the name of a request
 	}
 	if l.tiers {
 		gap = min(gap, 0.1*free.W)
@@ -171,23 +180,26 @@ func (l *Layout) placeMembers(names []string, free Rect) bool {
 	return true
 }
 
-// labelSize is the room that a member's lines are given: a name, a role, what it waits for or what its disk does.
+// labelSize is the room for a member's notes: its role if that does not fit inside, and what it is waiting for.
 func (l *Layout) labelSize(members int) (w, h float64) {
 	switch {
 	case l.Bare:
-		return 26, 18
+		return 0, 0
 	case l.Small:
-		return 104, 34
+		return 112, 18
 	case members > 4:
-		return 112, 38
+		return 124, 34
 	}
-	return 156, 62
+	return 140, 34
 }
 
 // ring places members at equal distances along an ellipse, and stretches it until they touch the sides of a box. There
 // is a gap towards the clients, so that they see the far members through it.
 func (l *Layout) ring(names []string, in Rect) []Place {
 	n := len(names)
+	if high := 1.05 * in.W; in.H > high && n > 1 {
+		in.Y, in.H = in.Y+(in.H-high)/2, high
+	}
 	if wide := widest * in.H; in.W > wide && n > 1 && !l.Bare {
 		in.X, in.W = in.X+(in.W-wide)/2, wide
 	}
@@ -235,7 +247,7 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 		}
 	}
 	total := 0.0
-	for i := range l.Members {
+	for i := 0; i < len(l.Members) && !l.Bare; i++ {
 		m := &l.Members[i]
 		best, least := *m, math.Inf(1)
 		for k, c := range labelPlaces {
@@ -259,11 +271,11 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 var labelPlaces = [...]struct {
 	side Side
 	up   float64
-}{{Right, 0}, {Below, 0}, {Right, 1}, {Right, -1}, {Left, 0}, {Left, 1}, {Left, -1}, {Above, 0}}
+}{{Below, 0}, {Above, 0}, {Right, 0}, {Right, 1}, {Right, -1}, {Left, 0}, {Left, 1}, {Left, -1}}
 
 // labelAt is the room for a member's lines on one of its sides.
 func (l *Layout) labelAt(at Point, side Side, w, h float64) Rect {
-	out := l.R + 13 // there is room for the brackets
+	out := l.R + clearance
 	switch side {
 	case Right:
 		return Rect{at.X + out, at.Y - h/2, w, h}
@@ -279,7 +291,7 @@ func (l *Layout) labelAt(at Point, side Side, w, h float64) Rect {
 
 // freeForLabel reports whether the room for the lines of a member is within the picture, and nobody else's.
 func (l *Layout) freeForLabel(member int, r Rect) bool {
-	if r.X < edge || r.Y < edge || r.X+r.W > l.Size.W-edge || r.Y+r.H > l.Size.H-edge {
+	if r.X < edge || r.Y < l.top+edge || r.X+r.W > l.Size.W-edge || r.Y+r.H > l.Size.H-edge {
 		return false
 	}
 	for i := range l.Members {

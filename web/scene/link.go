@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -64,6 +65,9 @@ func (l *Layout) once(k tie, draw func() Shape) Shape {
 func (d *drawing) link(a, b Place) {
 	k := tie{from: a.Name, to: b.Name, beats: d.beats(a.Name, b.Name) || d.beats(b.Name, a.Name),
 		busy: d.busy(a.Name, b.Name), cut: d.cutBy(a.Name, b.Name), back: d.cutBy(b.Name, a.Name)}
+	if len(d.layout.Members) > 5 && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
+		return // among many members, idle links would only be a tangle
+	}
 	d.add(d.layout.once(k, func() Shape { return lineOf(k, a.At, b.At) }))
 }
 
@@ -82,7 +86,7 @@ func lineOf(k tie, a, b Point) Shape {
 		cut wire.Cut
 	}{{b, k.cut}, {a, k.back}} {
 		line := el("line", "x1", num(mid.X), "y1", num(mid.Y), "x2", num(half.to.X), "y2", num(half.to.Y),
-			"stroke", ink, "stroke-width", "1.8")
+			"stroke", ink, "stroke-width", "2")
 		if half.cut != wire.NotCut {
 			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
 		}
@@ -123,14 +127,14 @@ func (l *Layout) headOf(cut wire.Cut, from, to Place) Shape {
 	turn := "rotate(" + num(angle(from.At, to.At)) + ")"
 	head := el("path", "d", "M-5 -6L5 0L-5 6", "fill", "none", "stroke", "var(--ink-2)", "stroke-width", "2.4",
 		"transform", turn, "class", "head", "opacity", "0")
-	s.Title = "What goes from " + from.Name + " to " + to.Name
+	s.Title = tr.T("The link from %s to %s", from.Name, to.Name)
 	switch cut {
 	case wire.NotCut:
 	case wire.CutBySplit:
-		s.Class, s.Title = "arrow split", from.Name+" → "+to.Name+" is cut by the split"
+		s.Class, s.Title = "arrow split", tr.T("The partition blocks the link from %s to %s", from.Name, to.Name)
 		head = el("path", "d", "M0 0", "class", "head")
 	default:
-		s.Class, s.Title = "arrow cut", to.Name+" hears nothing from "+from.Name
+		s.Class, s.Title = "arrow cut", tr.T("The link from %s to %s is cut", from.Name, to.Name)
 		head = el("path", "d", "M-5 -5L5 5M-5 5L5 -5", "fill", "none", "stroke", "var(--danger)", "stroke-width", "3",
 			"stroke-linecap", "round", "class", "head")
 	}
@@ -258,7 +262,10 @@ func (l *Layout) findPath(client, member string) *Path {
 	best, least := (*Path)(nil), math.Inf(1)
 	for i, a := range from {
 		for k, b := range to {
-			for _, bend := range []float64{0, 24, -24, 48, -48, 80, -80, 120, -120, 170, -170} {
+			for _, bend := range []float64{0, 24, -24, 48, -48, 80, -80, 120, -120, 170, -170, 230, -230} {
+				if math.Abs(bend) > distance(a, b) {
+					break // a short way would become a loop
+				}
 				p := &Path{A: a, B: b, C: shifted(between(a, b, 0.5), a, b, bend)}
 				if cost := math.Abs(bend) + 10*float64(i+k) + l.touched(p, member); cost < least {
 					best, least = p, cost
@@ -324,43 +331,16 @@ func curve(p *Path) string {
 // angle is the direction from a to b in degrees.
 func angle(a, b Point) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) * 180 / math.Pi }
 
-// tiers says what stands where, as long as nothing has happened that needs the room.
-func (d *drawing) tiers() {
-	l := d.layout
-	if len(l.Servers) > 0 {
-		d.headings()
-		return
-	}
-	if l.Small || len(l.Clients) == 0 || len(d.frame.Messages) > 0 || d.frame.Playback.Playing {
-		return
-	}
-	for i := range d.frame.Members {
-		if m := &d.frame.Members[i]; m.Term > 1 || m.Role == wire.RoleLeader {
-			return
-		}
-	}
-	d.add(Shape{ID: "tiers", Layer: LayerLinks, Class: "tiers", Body: []El{label(l.Clients[0].X, l.Clients[0].Y-14,
-		"Clients: programs that use etcd", "font-size", "13", "fill", "var(--ink-2)")}})
-}
-
-// headings name the tiers of a run with API servers.
+// headings says what the API servers' rings are.
 func (d *drawing) headings() {
 	l := d.layout
-	if l.Small || len(l.Clients) == 0 {
+	if l.Small || len(l.Servers) == 0 || l.beside {
 		return
 	}
-	last := l.Servers[len(l.Servers)-1]
-	left := l.Members[0].At.X
-	for i := range l.Members {
-		left = min(left, l.Members[i].At.X)
-	}
-	s := Shape{ID: "tiers", Layer: LayerLinks, Class: "tiers"}
-	for _, h := range []struct {
-		x    float64
-		text string
-	}{{l.Clients[0].X, "Clients"}, {last.At.X - l.Dial - 20, "API servers: what each keeps"}, {left - l.R, "etcd"}} {
-		s.Body = append(s.Body, label(h.x, margin+4, h.text, "font-size", "13", "font-weight", "700", "fill", "var(--ink-2)"))
-		d.taken = append(d.taken, Rect{h.x, margin - 8, textWidth(h.text, 13, true), 16})
-	}
-	d.add(s)
+	text := tr.N(len(l.Servers), "API server", "API servers")
+	at, w := l.Servers[0].At, textWidth(text, 13, true)
+	at.Y = max(at.Y-l.Dial-34, l.top+margin)
+	d.taken = append(d.taken, Rect{at.X - w/2, at.Y - 12, w, 16})
+	d.add(Shape{ID: "tiers", Layer: LayerLinks, Class: "tiers", Body: []El{
+		middle(label(at.X, at.Y, text, "font-size", "13", "font-weight", "600", "fill", "var(--ink-2)"))}})
 }

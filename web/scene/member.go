@@ -2,13 +2,12 @@ package scene
 
 import (
 	"slices"
-	"strconv"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// members draws the members. The role is said by shape and by words; the colour only says the term, which is printed
-// too.
+// members draws the members. Shape and words show the role; the color shows the term.
 func (d *drawing) members() {
 	for i := range d.frame.Members {
 		m := &d.frame.Members[i]
@@ -19,36 +18,26 @@ func (d *drawing) members() {
 		p := &d.layout.Members[k]
 		s := Shape{ID: m.Name, Layer: LayerMembers, Class: "member " + m.Role.String(), At: p.At}
 		r := d.layout.R
-		if d.selected == m.Name {
-			s.Body = append(s.Body, el("circle", "class", "halo", "r", num(r+6), "fill", "none", "stroke", "var(--accent)",
-				"stroke-width", "3"))
-		}
+		s.Body = append(s.Body, d.halo(m.Name, r+6))
 		s.Body = append(s.Body, portrait(m, r)...)
-		if !d.layout.roomy() {
-			s.Body = append(s.Body, diskSign(m, r)...)
-		}
-		s.Body = append(s.Body, d.lines(m, p)...)
-		if d.selected != m.Name && slices.Contains(d.frame.Caption.About, m.Name) {
-			s.Body = append(s.Body, brackets(r)) // last: they come and go often, and the rest stands where it was
-		}
+		s.Body = append(s.Body, d.notes(m, p)...)
 		d.add(s)
 	}
 }
 
-// bracketed is how far out of a member's circle its brackets are, and clearance what no pill may enter, for their sake.
-func bracketed(r float64) float64 { return max(6, 0.24*r) }
-func clearance(r float64) float64 { return bracketed(r) + 3 }
+// clearance is the ring around a member that no pill may enter.
+const clearance = 9
 
-// brackets are around a member of whom the caption speaks. They follow its circle: messages leave it in all directions,
-// and would run over corners.
-func brackets(r float64) El {
-	const half = 17 // degrees
-	d := ""
-	for turn := 45.0; turn < 360; turn += 90 {
-		d += arc(r+bracketed(r), turn-half, turn+half)
+// halo is a ring around the host that is selected, or a glow behind one that the caption mentions. It is always there,
+// so that the elements after it keep their places.
+func (d *drawing) halo(name string, r float64) El {
+	switch {
+	case d.selected == name:
+		return el("circle", "class", "halo", "r", num(r), "fill", "none", "stroke", "var(--accent)", "stroke-width", "3")
+	case slices.Contains(d.frame.Caption.About, name):
+		return el("circle", "class", "about", "r", num(r), "fill", "var(--accent-soft)")
 	}
-	return el("path", "class", "about", "d", d, "fill", "none", "stroke", "var(--accent)", "stroke-width", "3.5",
-		"stroke-linecap", "round")
+	return el("circle", "r", num(r), "fill", "none")
 }
 
 // portrait is a member without its lines.
@@ -72,37 +61,27 @@ func portrait(m *wire.Member, r float64) []El {
 
 // outline is a machine outside of the cluster: it is there, and no more than that.
 func outline(m *wire.Member, r float64) []El {
-	sign := "+"
-	if m.Standing == wire.Removed {
-		sign = "–"
-	}
 	return []El{
 		el("circle", "r", num(r), "fill", "none", "stroke", "var(--ink-3)", "stroke-width", "1.6", "stroke-dasharray",
 			"0.1 5", "stroke-linecap", "round"),
-		middle(label(0, r*0.2, sign, "font-size", num(r*0.6), "fill", "var(--ink-3)")),
+		middle(label(0, 5, m.Name, "font-size", "13", "font-weight", "700", "fill", "var(--ink-3)")),
 	}
 }
 
-// timer is the track around a member and the arc that has run. The arc is always there, so that a script can keep it.
+// timer is the arc of the election timeout that has run. It is always there, so that a script can keep it.
 func timer(m *wire.Member, r float64) []El {
-	back, front := "var(--line)", "var(--ink-2)"
-	if m.Timer.Timeout <= 0 || !m.Up {
-		back, front = "none", "none"
+	ink, fill := "none", "0 200"
+	if m.Timer.Timeout > 0 && m.Up {
+		ink, fill = "var(--ink-2)", num(100*min(1, float64(m.Timer.Elapsed)/float64(m.Timer.Timeout)))+" 200"
 	}
-	fill := "0 200"
-	if m.Timer.Timeout > 0 {
-		fill = num(100*min(1, float64(m.Timer.Elapsed)/float64(m.Timer.Timeout))) + " 200"
-	}
-	track := el("circle", "r", num(r), "fill", "none", "stroke", back, "stroke-width", "4.5")
-	arc := el("circle", "data-timer", m.Name, "r", num(r), "fill", "none", "stroke", front, "stroke-width", "4.5",
-		"pathLength", "100", "stroke-dasharray", fill, "transform", "rotate(-90)")
-	return []El{track, arc}
+	return []El{el("circle", "data-timer", m.Name, "r", num(r-1), "fill", "none", "stroke", ink, "stroke-width", "4",
+		"pathLength", "100", "stroke-dasharray", fill, "transform", "rotate(-90)")}
 }
 
-// body is the member itself: leader a filled disc in a second ring (broken when it leads in its own belief only),
+// body is the member itself: leader a filled disc (with a broken rim when it leads in its own belief only),
 // follower a plain circle, candidate dashed, pre-candidate dotted, learner square, down grey.
 func body(m *wire.Member, r float64) []El {
-	term, in := TermFill(m.Term), r-8.5
+	term, in := TermFill(m.Term), r-min(8.5, r/4)
 	if !m.Up {
 		return []El{el("circle", "r", num(in), "fill", "var(--soft)", "stroke", "var(--ink-3)", "stroke-width", "1.6",
 			"stroke-dasharray", "2 4")}
@@ -110,12 +89,11 @@ func body(m *wire.Member, r float64) []El {
 	plain := el("circle", "r", num(in), "fill", "var(--panel)", "stroke", term, "stroke-width", "4.5")
 	switch m.Role {
 	case wire.RoleLeader:
-		disc := el("circle", "r", num(r-6), "fill", term, "stroke", "var(--ink)", "stroke-width", "1.4")
-		ring := el("circle", "r", num(r), "fill", "none", "stroke", term, "stroke-width", "2.5")
+		disc := el("circle", "r", num(in+2), "fill", term, "stroke", "var(--ink)", "stroke-width", "2")
 		if m.Believes {
-			ring.Attrs = append(ring.Attrs, Attr{"stroke-dasharray", "4 4"})
+			disc.Attrs = append(disc.Attrs, Attr{"stroke-dasharray", "4 4"})
 		}
-		return []El{ring, disc}
+		return []El{disc}
 	case wire.RoleCandidate:
 		plain.Attrs = append(plain.Attrs, Attr{"stroke-dasharray", "9 6"})
 	case wire.RolePreCandidate:
@@ -128,114 +106,74 @@ func body(m *wire.Member, r float64) []El {
 	return []El{plain}
 }
 
-// inside is the term, with its word where there is room, or the cross of a member that is down.
+// inside is the member's name, and its role if there is room. A member that is down is also crossed out at its rim.
 func inside(m *wire.Member, r float64) []El {
+	ink, roleInk := "var(--ink)", "var(--ink-2)"
+	switch {
+	case !m.Up:
+		ink, roleInk = "var(--ink-2)", "var(--danger-ink)"
+	case m.Role == wire.RoleLeader:
+		ink, roleInk = TermInk(m.Term), TermInk(m.Term)
+	}
+	size := min(max(r*0.46, 12), 24)
+	out := []El{middle(label(0, size*0.36, m.Name, "font-size", num(size), "font-weight", "700", "fill", ink))}
+	if roleFits(m, r) {
+		out = []El{middle(label(0, 0, m.Name, "font-size", num(size), "font-weight", "700", "fill", ink)),
+			middle(label(0, 17, roleOf(m), "font-size", "12", "fill", roleInk))}
+	}
 	if !m.Up {
-		x := num(r * 0.3)
-		return []El{el("path", "d", "M-"+x+" -"+x+"L"+x+" "+x+"M"+x+" -"+x+"L-"+x+" "+x, "stroke", "var(--danger-ink)",
-			"stroke-width", "4", "stroke-linecap", "round", "fill", "none")}
+		x := r * 0.62
+		out = append(out, el("circle", "cx", num(x), "cy", num(-x), "r", "9", "fill", "var(--danger-ink)"),
+			el("path", "d", "M"+num(x-3.5)+" "+num(-x-3.5)+"l7 7m0-7l-7 7", "stroke", "var(--panel)", "stroke-width", "2",
+				"fill", "none"))
 	}
-	number, ink := strconv.FormatUint(m.Term, 10), "var(--ink)"
-	if m.Role == wire.RoleLeader {
-		ink = TermInk(m.Term)
-	}
-	size := min(26, r*0.62)
-	if len(number) > 3 {
-		size *= 0.72
-	}
-	if r < 34 {
-		return []El{middle(label(0, size*0.36, number, "font-size", num(size), "font-weight", "700", "fill", ink))}
-	}
-	return []El{
-		middle(label(0, -r*0.25, "term", "font-size", "12", "fill", ink)),
-		middle(label(0, r*0.3, number, "font-size", num(size), "font-weight", "700", "fill", ink)),
-	}
+	return out
 }
 
-// drum is the sign of a disk, 12 × 14, with its top left corner at x, y.
-func drum(x, y float64, ink string) El {
-	at := num(x) + " " + num(y+2.6)
-	return el("path", "d", "M"+at+"v8.4c0 3.4 12 3.4 12 0v-8.4M"+at+"c0-3.5 12-3.5 12 0s-12 3.5-12 0z", "fill", "none",
-		"stroke", ink, "stroke-width", "1.4")
+func roleOf(m *wire.Member) string { return tr.Lookup(m.Role.String()) }
+
+func roleFits(m *wire.Member, r float64) bool {
+	return r >= 36 && !m.Standing.Outside() && textWidth(roleOf(m), 12, false) <= 2*(r-8.5)-16
 }
 
-// diskSign hangs on a member's rim while its disk writes, and while what is there is not known to be committed.
-func diskSign(m *wire.Member, r float64) []El {
-	if !m.Up || m.Disk.Newest == "" {
-		return nil
+// notes are the lines beside a member, with a rim so that a link behind them does not cross them out. No pill covers
+// them.
+func (d *drawing) notes(m *wire.Member, p *Place) []El {
+	const size, lineHeight = 12.5, 17.0
+	var lines []string
+	if m.Note.Brief != "" {
+		lines = append(lines, m.Note.Brief)
 	}
-	x, ink, dash := r*0.72, "var(--ok)", ""
-	if m.Disk.Syncing {
-		ink, dash = "var(--ink-2)", "3 2"
+	if !roleFits(m, d.layout.R) && !m.Standing.Outside() && (m.Role != wire.RoleFollower || d.layout.few()) {
+		lines = append(lines, roleOf(m))
 	}
-	return []El{
-		el("circle", "cx", num(x), "cy", num(x), "r", "11", "fill", "var(--panel)", "stroke", ink, "stroke-width", "1.6",
-			"stroke-dasharray", dash),
-		drum(x-6, x-7, ink),
+	if m.Up && slices.ContainsFunc(d.frame.Members, func(o wire.Member) bool { return o.Term > m.Term }) {
+		lines = append(lines, tr.T("still in term %d", m.Term))
 	}
-}
-
-// lines are a member's name, its role, and what it waits for or what its disk does, with a rim so that a link behind
-// them does not cross them out. No pill covers them.
-func (d *drawing) lines(m *wire.Member, p *Place) []El {
-	full, w := d.layout.roomy(), p.Label.W
-	ink := "var(--ink-2)"
+	lines = lines[:min(len(lines), int(p.Label.H/lineHeight))]
+	if len(lines) > 1 && lines[1] == roleOf(m) {
+		lines[0], lines[1] = lines[1], lines[0]
+	}
+	ink, widest := "var(--ink-2)", 0.0
 	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() {
 		ink = "var(--danger-ink)"
 	}
-	type line struct {
-		text string
-		size float64
-		bold string
-		ink  string
+	for i := range lines {
+		lines[i] = fit(lines[i], size, false, p.Label.W)
+		widest = max(widest, textWidth(lines[i], size, false))
 	}
-	list := []line{{m.Name, 15, "700", "var(--ink)"}}
-	role := m.Role.String()
-	switch {
-	case d.layout.Bare:
-	case m.Standing.Outside():
-		list = append(list, line{m.Note.Brief, 12.5, "400", ink})
-	case !full && m.Note.Brief != "" && m.Up:
-		list = append(list, line{m.Note.Brief, 12.5, "400", ink})
-	case full && m.Note.Brief != "":
-		list = append(list, line{role, 13.5, "400", "var(--ink-2)"}, line{m.Note.Brief, 13, "400", ink})
-	default:
-		list = append(list, line{role, 13, "400", ink})
+	if len(lines) == 0 {
+		return nil
 	}
-	var out []El
-	widest, y := 0.0, 0.0
-	for i := range list {
-		l := &list[i]
-		l.text = fit(l.text, l.size, l.bold == "700", w)
-		widest = max(widest, textWidth(l.text, l.size, l.bold == "700"))
-		y += l.size + 3.5
-	}
-	if !full || len(list) > 2 {
-		w = 0
-	}
-	disk, diskW := d.diskLine(m, w)
-	widest, height := max(widest, diskW), y
-	if diskW > 0 {
-		height += 27
-	}
-	box, x, anchor := labelBox(p, widest, height)
-	y = box.Y
-	for i := range list {
-		l := &list[i]
-		y += l.size + 3.5
-		out = append(out, rim(label(x-p.At.X, y-p.At.Y-4.5, l.text, "font-size", num(l.size), "font-weight", l.bold, "fill",
-			l.ink, "text-anchor", anchor)))
-	}
-	for i := range disk {
-		disk[i].Attrs = append(disk[i].Attrs, Attr{"transform", "translate(" + num(box.X-p.At.X+(box.W-diskW)*half(p.Side)) +
-			" " + num(y-p.At.Y+2) + ")"})
-	}
+	box, x, anchor := labelBox(p, widest, lineHeight*float64(len(lines)))
 	d.taken = append(d.taken, box)
-	return append(out, disk...)
+	out := make([]El, len(lines))
+	for i, line := range lines {
+		out[i] = rim(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, "font-size", num(size), "fill", ink,
+			"text-anchor", anchor))
+	}
+	return out
 }
-
-// half is where in its room a line begins that is shorter than the others.
-func half(s Side) float64 { return [...]float64{Below: 0.5, Right: 0, Left: 1, Above: 0.5}[s] }
 
 // labelBox is the part of a member's room that lines of a size take, and where they begin or have their middle.
 func labelBox(p *Place, w, h float64) (box Rect, x float64, anchor string) {
@@ -249,31 +187,9 @@ func labelBox(p *Place, w, h float64) (box Rect, x float64, anchor string) {
 	}
 	left := min(max(p.At.X-w/2, r.X), r.X+r.W-w)
 	if p.Side == Above {
-		return Rect{left, r.Y + r.H - h, w, h}, p.At.X, "middle"
+		return Rect{left, r.Y + r.H - h, w, h}, left + w/2, "middle"
 	}
-	return Rect{left, r.Y, w, h}, p.At.X, "middle"
-}
-
-// diskLine says what a member's disk writes, or has and is not known to be committed. Its corner is at 0, 0. With
-// little room it only names the entry.
-func (d *drawing) diskLine(m *wire.Member, room float64) (out []El, w float64) {
-	if room == 0 || !m.Up || m.Disk.Newest == "" {
-		return nil, 0
-	}
-	text, ink, dash := m.Disk.Newest+" on disk ✓", "var(--ok)", ""
-	if m.Disk.Syncing {
-		text, ink, dash = "writes "+m.Disk.Newest, "var(--ink-2)", "4 3"
-	}
-	if w = textWidth(text, 12, true) + 32; w > room {
-		text = m.Disk.Newest
-		w = textWidth(text, 12, true) + 32
-	}
-	return []El{
-		el("rect", "width", num(w), "height", "24", "rx", "6", "fill", "var(--panel)", "stroke", ink, "stroke-width", "1.5",
-			"stroke-dasharray", dash),
-		drum(8, 5, ink),
-		label(26, 16.3, text, "font-size", "12", "font-weight", "600", "fill", ink),
-	}, w
+	return Rect{left, r.Y, w, h}, left + w/2, "middle"
 }
 
 func middle(e El) El {
@@ -282,12 +198,12 @@ func middle(e El) El {
 }
 
 func rim(e El) El {
-	e.Attrs = append(e.Attrs, Attr{"paint-order", "stroke"}, Attr{"stroke", "var(--panel)"}, Attr{"stroke-width", "4"},
+	e.Attrs = append(e.Attrs, Attr{"paint-order", "stroke"}, Attr{"stroke", "var(--bg)"}, Attr{"stroke-width", "4"},
 		Attr{"stroke-linejoin", "round"})
 	return e
 }
 
 // Portrait draws a member alone around (0, 0), without its lines: for a legend.
 func Portrait(m *wire.Member, r float64) Shape {
-	return Shape{ID: m.Name, Class: "member " + m.Role.String(), Body: append(portrait(m, r), diskSign(m, r)...)}
+	return Shape{ID: m.Name, Class: "member " + m.Role.String(), Body: portrait(m, r)}
 }

@@ -20,13 +20,13 @@ const (
 // look is how a class of messages is drawn.
 type look struct{ fill, edge, ink, corner string }
 
-// looks distinguishes the classes by shape as well as by colour: entries are filled, answers soft, votes outlined in
-// ink, clients' traffic has square corners, that of watches in green.
+// looks distinguishes the classes by shape as well as by colour: entries and their acks are filled, votes
+// outlined in ink, and clients' traffic has square corners, that of watches in purple.
 var looks = map[wire.Class]look{
 	wire.ClassAppend:   {"var(--accent)", "var(--accent)", "var(--on-accent)", "15.5"},
-	wire.ClassAck:      {"var(--soft)", "var(--ink-2)", "var(--ink)", "15.5"},
+	wire.ClassAck:      {"var(--ok)", "var(--ok)", "var(--panel)", "15.5"},
 	wire.ClassClient:   {"var(--accent-soft)", "var(--accent)", "var(--ink)", "6"},
-	wire.ClassWatch:    {"var(--ok-soft)", "var(--ok)", "var(--ok)", "6"},
+	wire.ClassWatch:    {"var(--watch-soft)", "var(--watch)", "var(--watch)", "6"},
 	wire.ClassSnapshot: {"var(--ink)", "var(--ink)", "var(--panel)", "6"},
 	wire.ClassRead:     {"var(--accent-soft)", "var(--accent)", "var(--ink)", "15.5"},
 }
@@ -166,7 +166,7 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 			text = "✕ " + text
 		}
 		w := pillWidth(text)
-		p, room := travel(line, w, clearance(d.layout.R)-clear+2)
+		p, room := travel(line, w, clearance-clear+2)
 		if !room && i+1 < len(names) {
 			continue
 		}
@@ -246,11 +246,11 @@ func makeOffsets() []offset {
 func (d *drawing) covers(r Rect) bool {
 	l := d.layout
 	r = Rect{r.X - 1, r.Y - 1, r.W + 2, r.H + 2}
-	if r.X < 2 || r.Y < 2 || r.X+r.W > l.Size.W-2 || r.Y+r.H > l.Size.H-2 {
+	if r.X < 2 || r.Y < l.top+2 || r.X+r.W > l.Size.W-2 || r.Y+r.H > l.Size.H-2 {
 		return true
 	}
 	for i := range l.Members {
-		if r.near(l.Members[i].At, l.R+clearance(l.R)-1) {
+		if r.near(l.Members[i].At, l.R+clearance-1) {
 			return true
 		}
 	}

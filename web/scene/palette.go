@@ -74,12 +74,16 @@ func style() string {
 	for _, v := range Palette {
 		b.WriteString(v.Name + ":" + v.Light + ";")
 	}
-	b.WriteString("background:var(--panel);font-family:" + fonts + "}@media(prefers-color-scheme:dark){svg{")
+	b.WriteString("background:var(--bg);font-family:" + fonts + "}@media(prefers-color-scheme:dark){svg{")
 	for _, v := range Palette {
 		b.WriteString(v.Name + ":" + v.Dark + ";")
 	}
-	b.WriteString("}}")
+	b.WriteString("}}.mono{font-family:" + monoFonts + ";font-variant-ligatures:none}")
 	return b.String()
 }
 
-const fonts = "Inter,system-ui,-apple-system,'Segoe UI',Roboto,sans-serif"
+// The fallbacks are no wider than the fonts that text is measured for.
+const (
+	fonts     = "Inter,'Helvetica Neue',Arial,'Liberation Sans',sans-serif"
+	monoFonts = "'JetBrains Mono',Menlo,Consolas,'Liberation Mono',monospace"
+)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -103,13 +104,7 @@ func (d *drawing) servers() {
 		}
 		p, r := &d.layout.Servers[k], d.layout.Dial
 		s := Shape{ID: v.Name, Layer: LayerMembers, Class: "server", At: p.At}
-		if slices.Contains(d.frame.Caption.About, v.Name) {
-			s.Body = append(s.Body, d.corners(p.At))
-		}
-		if d.selected == v.Name {
-			s.Body = append(s.Body, el("circle", "class", "halo", "r", num(r+9), "fill", "none", "stroke", "var(--accent)",
-				"stroke-width", "3"))
-		}
+		s.Body = append(s.Body, d.halo(v.Name, r+10))
 		s.Body = append(s.Body, d.dial(v, p.At)...)
 		s.Body = append(s.Body, d.serverLines(v, p)...)
 		d.add(s)
@@ -132,11 +127,11 @@ func (d *drawing) dial(v *wire.Server, at Point) []El {
 		return out
 	}
 	from := ringNewest - max(ringLeast, v.Ring.Fill*(ringNewest-ringFull))
-	out = append(out, el("path", "d", arc(r, from, ringNewest), "fill", "none", "stroke", "var(--ok)", "stroke-width",
+	out = append(out, el("path", "d", arc(r, from, ringNewest), "fill", "none", "stroke", "var(--watch)", "stroke-width",
 		width))
 	end := onRing(r, ringNewest)
 	out = append(out, el("circle", "cx", num(end.X), "cy", num(end.Y), "r", num(max(4, r*0.12)), "fill", "var(--panel)",
-		"stroke", "var(--ok)", "stroke-width", "2.6"))
+		"stroke", "var(--watch)", "stroke-width", "2.6"))
 	if r < 34 {
 		return out
 	}
@@ -144,7 +139,7 @@ func (d *drawing) dial(v *wire.Server, at Point) []El {
 		a, b := onRing(r-4, p.turn), onRing(r+13, p.turn)
 		ink, fill, text, who := "var(--ink)", "var(--ink)", "var(--ink)", strings.Join(p.who, ", ")
 		if p.gone {
-			who += ": too old"
+			who = tr.T("%s: too old", who)
 			ink, fill, text = "var(--danger)", "var(--panel)", "var(--danger-ink)"
 		}
 		name, w, anchor := onRing(r+26, p.turn), textWidth(who, 12, true), "start"
@@ -159,20 +154,6 @@ func (d *drawing) dial(v *wire.Server, at Point) []El {
 			"text-anchor", anchor)))
 	}
 	return out
-}
-
-// corners are the brackets around an API server of which the caption speaks, but for the one where clients stand.
-func (d *drawing) corners(at Point) El {
-	r, way := d.layout.Dial, ""
-	const stroke = 3.5
-	q, c := r+13, r*0.4
-	for _, p := range []Point{{1, -1}, {1, 1}, {-1, 1}} {
-		way += "M" + num(p.X*(q-c)) + " " + num(p.Y*q) + "H" + num(p.X*q) + "V" + num(p.Y*(q-c))
-		x, y := at.X+p.X*(q-c/2), at.Y+p.Y*(q-c/2)
-		d.taken = append(d.taken, Rect{x - (c+stroke)/2, y - (c+stroke)/2, c + stroke, c + stroke})
-	}
-	return el("path", "class", "about", "d", way, "fill", "none", "stroke", "var(--accent)", "stroke-width",
-		num(stroke), "stroke-linecap", "round")
 }
 
 // ringMark is a place on a ring, with all who are about there.

@@ -20,7 +20,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/raster"
 	"github.com/etcdscope/etcdscope/web/scene"
-	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // ErrBudget is an error of SVG, PNG and Strip, beside those of core/config and core/world for a run that cannot be.
@@ -70,7 +69,7 @@ func heap() uint64 {
 	return sample[0].Value.Uint64()
 }
 
-// SVG draws a run at a moment, for a canvas of a size in CSS pixels.
+// SVG draws a run at a moment, for a canvas of a size in CSS pixels. It shows the view that the link names.
 func SVG(r link.Run, at sim.Time, size scene.Size, b Budget) (string, error) {
 	list, err := pictures(r, []sim.Time{at}, size, b)
 	if err != nil {
@@ -119,9 +118,7 @@ func pictures(r link.Run, at []sim.Time, size scene.Size, b Budget) ([]scene.Pic
 		if err := b.advance(replayed, t); err != nil {
 			return nil, err
 		}
-		f := view.Project(replayed, view.Lens{})
-		l := scene.ArrangeFrame(f, size)
-		list = append(list, scene.Picture{Shapes: scene.Draw(f, l), Size: l.Size, Caption: text.Clock(t), Title: f.Summary})
+		list = append(list, draw(replayed, r.UI.Panel, size))
 	}
 	// The digest may be of a later moment than the pictures. If that is beyond the budget, the model version decides.
 	if !compared {

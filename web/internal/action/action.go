@@ -46,6 +46,9 @@ type Visit struct {
 	Selection wire.Selection
 }
 
+// Trace limits the Sequence view to what led to a record of the journal. The zero value shows everything again.
+type Trace struct{ Record uint64 }
+
 // Show shows a view or a detail table, by its ID.
 type Show struct{ ID string }
 
@@ -73,6 +76,7 @@ func (Run) isAction()     {}
 func (Open) isAction()    {}
 func (Explain) isAction() {}
 func (Visit) isAction()   {}
+func (Trace) isAction()   {}
 func (Show) isAction()    {}
 func (Adjust) isAction()  {}
 func (Menu) isAction()    {}

@@ -48,7 +48,8 @@ func (c *Canvas) Begin(id string) {
 
 // BeginAt starts a shape that glides when its anchor moves, and fades in when it is new.
 func (c *Canvas) BeginAt(id string, x, y float64) {
-	c.Shapes = append(c.Shapes, scene.Shape{ID: id, Layer: scene.LayerMembers, Class: "glide", At: scene.Point{X: x, Y: y}})
+	c.Begin(id)
+	c.shape().Class, c.shape().At = "glide", scene.Point{X: x, Y: y}
 }
 
 func (c *Canvas) shape() *scene.Shape { return &c.Shapes[len(c.Shapes)-1] }
@@ -61,7 +62,7 @@ type Paint struct {
 	Fill, Stroke Color
 	Width        float64 // of the stroke; 0 is 1.5
 	Dashed       bool
-	Opacity      float64 // of the fill; 0 is opaque
+	Round        bool // the ends of a line
 }
 
 func (c *Canvas) add(tag string, p Paint, attrs ...scene.Attr) {
@@ -69,14 +70,14 @@ func (c *Canvas) add(tag string, p Paint, attrs ...scene.Attr) {
 		p.Fill = "none"
 	}
 	attrs = append(attrs, scene.Attr{Name: "fill", Value: string(p.Fill)})
-	if p.Opacity > 0 {
-		attrs = append(attrs, scene.Attr{Name: "fill-opacity", Value: scene.Fixed(p.Opacity, 2)})
-	}
 	if p.Stroke != "" {
 		if p.Width == 0 {
 			p.Width = 1.5
 		}
 		attrs = append(attrs, scene.Attr{Name: "stroke", Value: string(p.Stroke)}, length("stroke-width", p.Width))
+		if p.Round {
+			attrs = append(attrs, scene.Attr{Name: "stroke-linecap", Value: "round"})
+		}
 		if p.Dashed {
 			attrs = append(attrs, scene.Attr{Name: "stroke-dasharray", Value: "5 4"})
 		}

@@ -6,7 +6,15 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
+	"github.com/etcdscope/etcdscope/web/internal/views/disk"
+	"github.com/etcdscope/etcdscope/web/internal/views/keys"
+	"github.com/etcdscope/etcdscope/web/internal/views/kubernetes"
+	"github.com/etcdscope/etcdscope/web/internal/views/latency"
+	"github.com/etcdscope/etcdscope/web/internal/views/metrics"
+	"github.com/etcdscope/etcdscope/web/internal/views/quorum"
+	"github.com/etcdscope/etcdscope/web/internal/views/sequence"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/watches"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -14,6 +22,14 @@ import (
 // All lists the views in the order of their tabs. The first is shown at the start.
 var All = []viewer.View{
 	cluster.View,
+	quorum.View,
+	keys.View,
+	watches.View,
+	disk.View,
+	latency.View,
+	kubernetes.View,
+	sequence.View,
+	metrics.View,
 }
 
 // Find returns the view with an ID, or the one that has a detail table with that ID. It returns nil if there is none.

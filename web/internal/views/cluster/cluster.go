@@ -1,34 +1,122 @@
 // Package cluster is the Cluster view: members, clients and messages, next to the replicated log.
+//
+//	Cluster                        Replicated log
+//	[c1]---(n1)                    index   9      10   |  11       applied
+//	       /  \                    n1    [a=1]  [b=2]  | [a=3]     b=2
+//	    (n3)--(n2)                 n2    [a=1]  [b=2]  | [    ]    b=2
+//	                                committed through 10  ●○|○ 1 of the 2 needed
+//
+// On a narrow picture the log is below the members.
 package cluster
 
 import (
-	"github.com/etcdscope/etcdscope/core/run"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
 	"github.com/etcdscope/etcdscope/web/scene"
-	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Cluster view.
-var View = viewer.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []string{"log", "start"},
-	New: func() viewer.Model { return &Model{} }}
-
-// Model is what the view shows beyond the frame.
-type Model struct{ Commit uint64 }
-
-// Project implements viewer.Model.
-func (m *Model) Project(*run.Run, view.Lens) {}
+var View = viewer.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []string{"log", "start"}, Pace: 100,
+	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
 
 // Draw implements viewer.Model.
 func (m *Model) Draw(c *picture.Canvas) {
-	c.Network = scene.ArrangeFrame(c.Frame, scene.Size{W: min(c.Size.W, 800), H: c.Size.H})
+	network, log := m.divide(c)
+	if !c.IsNarrow() && network.H > 330 {
+		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
+			m.subtitle(c.Frame))
+		network = picture.Below(network, rest.Y-12)
+	}
+	m.drawNetwork(c, network)
+	m.drawLogOnce(c, log)
+	c.Text = c.Frame.Summary + " " + m.tallyText()
+	m.offer(c)
+}
+
+// divide returns the boxes of the network and of the log.
+func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
+	size := c.Size
+	if size.W >= 620 && size.W > 1.2*size.H {
+		share := 0.5
+		if len(c.Frame.Servers) > 0 || len(c.Frame.Members) > 5 {
+			share = 0.56
+		}
+		network = scene.Rect{W: size.W * share, H: size.H}
+		left := network.W + c.Area.X*0.75
+		c.Line(network.W, c.Area.Y, network.W, size.H-c.Area.Y, picture.Paint{Stroke: picture.Rule, Width: 1})
+		return network, scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}
+	}
+	rows := float64(len(c.Frame.Members))
+	logHeight := min(rows*50, max(rows*leastRow, 0.26*size.H)) + 70
+	least := 230 + 12*rows
+	if len(c.Frame.Servers) > 0 {
+		least += 70
+	}
+	network = scene.Rect{W: size.W, H: max(size.H-logHeight-10, min(least, size.H))}
+	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
+}
+
+func (m *Model) subtitle(f *wire.Frame) string {
+	term := uint64(0)
+	for i := range f.Members {
+		term = max(term, f.Members[i].Term)
+	}
+	return tr.T("Term %d. Quorum (a majority) is %d of %d members.", term, inspect.Quorum(m.Voters), m.Voters)
+}
+
+// drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.
+func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
+	if c.Previous != nil && c.Previous.Network != nil && c.Previous.Network.Suits(c.Frame, box) {
+		c.Network = c.Previous.Network
+	} else {
+		c.Network = scene.ArrangeIn(c.Frame, box)
+	}
+	c.Network.Regions = c.Network.Regions[:0]
+	for _, side := range c.Frame.Groups {
+		running := 0
+		for _, name := range side {
+			if slices.Contains(m.Running, name) {
+				running++
+			}
+		}
+		region := scene.Region{Members: side, Quorum: running >= inspect.Quorum(m.Voters),
+			Label: tr.T("no quorum: %d of %d", running, m.Voters)}
+		if region.Quorum {
+			region.Label = tr.T("has quorum: %d of %d", running, m.Voters)
+		}
+		c.Network.Regions = append(c.Network.Regions, region)
+	}
 	c.Shapes = append(c.Shapes, scene.Draw(c.Frame, c.Network)...)
-	c.Text = c.Frame.Summary
+}
+
+// offer chooses the buttons. A fault's button turns into the one that undoes it.
+func (m *Model) offer(c *picture.Canvas) {
+	f := c.Frame
+	crash := action.Control{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader")}
+	if leader := inspect.Leader(f); leader != nil {
+		crash.Action = inspect.Play("crash " + leader.Name)
+	}
+	partition := action.Control{Label: tr.T("Partition"), Action: action.Open{Form: action.Partition}}
+	if len(f.Groups)+len(f.Links) > 0 {
+		partition = action.Control{Label: tr.T("Heal network"), Action: inspect.Play("heal")}
+	}
 	c.Controls = []action.Control{
-		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true},
-		{Label: tr.T("Crash leader"), Action: action.Run{Script: "crash leader", Play: true}},
-		{Label: tr.T("Partition"), Action: action.Open{Form: action.Partition}},
+		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true}, crash, partition}
+	for i := range f.Members {
+		if member := &f.Members[i]; !member.Up && member.Standing == wire.IsMember {
+			restart := action.Control{Label: tr.T("Restart %s", member.Name), Action: inspect.Play("restart " + member.Name)}
+			if inspect.Leader(f) == nil {
+				c.Controls[1] = restart
+			} else {
+				c.Controls = append(c.Controls, restart)
+			}
+			break
+		}
 	}
 }

@@ -23,10 +23,16 @@ type View struct {
 	Occasional bool
 	// Costly views are projected only a few times a second while the run plays.
 	Costly bool
+	// Pace is how long a message takes to arrive at the automatic speed, in percent of the time in the Cluster view.
+	// Views that do not draw messages have no reason to wait for them.
+	Pace int64
 	// Concerns reports whether the view shows the effect of a command. It may be nil.
 	Concerns func(script.Command) bool
 	New      func() Model
 }
+
+// Brisk is the Pace of a view that shows only the results of an action.
+const Brisk = 5
 
 // Model is the state of a view.
 type Model interface {

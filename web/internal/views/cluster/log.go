@@ -1,0 +1,252 @@
+package cluster
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+const (
+	leastRow  = 27.0
+	leastCell = 92.0
+	cellGap   = 6.0
+)
+
+// drawnLog is the log as it was last drawn. Under load, most frames move only messages.
+type drawnLog struct {
+	box    scene.Rect
+	shapes []scene.Shape
+	spots  []picture.Spot
+	bottom float64
+}
+
+func (m *Model) drawLogOnce(c *picture.Canvas, box scene.Rect) {
+	if m.drawn.box != box {
+		part := &picture.Canvas{Frame: c.Frame}
+		part.Size = c.Size
+		bottom := m.drawLog(part, box)
+		m.drawn = drawnLog{box, part.Shapes, part.Spots, bottom}
+	}
+	c.Shapes, c.Spots = append(c.Shapes, m.drawn.shapes...), append(c.Spots, m.drawn.spots...)
+	c.Reach(m.drawn.bottom)
+}
+
+// grid is the layout of the log.
+type grid struct {
+	left, top     float64 // of the first cell
+	width, height float64 // from one cell to the next
+	skip, columns int     // how many of the model's cells are left out, and how many columns there is room for
+	applied       float64 // the width of the column of applied values; 0: there is no room for it
+}
+
+func (g *grid) cell(row, column int) scene.Rect {
+	gap := min(max(g.height/4-5, 3), 26)
+	return scene.Rect{X: g.left + float64(column)*g.width, Y: g.top + float64(row)*g.height + gap/2,
+		W: g.width - cellGap, H: g.height - gap}
+}
+
+// drawLog returns where it ends.
+func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
+	rows := float64(len(m.Rows))
+	if box.H >= rows*leastRow+150 {
+		box = c.Heading(box, tr.T("Replicated log"), tr.T("An entry is committed once it is on a majority of disks."))
+	}
+	g := grid{left: box.X + 38, height: min(max((box.H-76)/rows, leastRow), 100)}
+	g.top = box.Y + 22 + max(box.H-76-rows*g.height, 0)/2
+	room := box.X + box.W - g.left + cellGap
+	if room >= 420 {
+		g.applied = min(room*0.24, 150)
+		room -= g.applied + 14
+	}
+	g.columns = max(int(room/leastCell), 2)
+	g.width = room / float64(g.columns)
+	g.skip = max(len(m.Rows[0].Cells)-g.columns, 0)
+	if at := int(m.Tally.Entry) - int(m.First); m.Tally.Entry > m.Commit && at >= 0 {
+		g.skip = min(g.skip, max(at-1, 0)) // the entry that holds up all later ones stays in sight
+	}
+	bottom := g.top + rows*g.height
+
+	m.drawColumns(c, &g, bottom)
+	for i := range m.Rows {
+		m.drawRow(c, &g, i, box)
+	}
+	return m.drawCommit(c, &g, box, bottom)
+}
+
+// startup reports whether the first column stands for the entries that the members wrote when the cluster began.
+func (m *Model) startup(g *grid) bool { return m.First > 1 && len(m.Rows[0].Cells) < g.columns }
+
+// column returns the column of an index. It may be outside the grid.
+func (m *Model) column(g *grid, index uint64) int {
+	if m.startup(g) {
+		return int(index) - int(m.First) + 1
+	}
+	return int(index) - int(m.First) - g.skip
+}
+
+// shown returns the indexes that have a column of their own.
+func (m *Model) shown(g *grid) (indexes []uint64) {
+	for i := g.skip; i < min(len(m.Rows[0].Cells), g.skip+g.columns); i++ {
+		indexes = append(indexes, m.First+uint64(i))
+	}
+	return indexes
+}
+
+func (m *Model) drawColumns(c *picture.Canvas, g *grid, bottom float64) {
+	if k := m.column(g, m.Tally.Entry); m.Tally.Entry > m.Commit && k >= 0 && k < g.columns {
+		first := g.cell(0, k)
+		c.BeginAt("pending", first.X, g.top)
+		c.Box(scene.Rect{X: first.X - 3, Y: g.top - 22, W: first.W + 6, H: bottom - g.top + 24}, 8,
+			picture.Paint{Fill: picture.DataSoft})
+	}
+	c.Begin("log head")
+	c.WriteIn(g.left-38, g.top-10, 38, tr.T("index"), picture.Small)
+	if m.startup(g) {
+		first := g.cell(0, 0)
+		c.Write(first.X+first.W/2, g.top-10, "1–"+text.Decimal(int64(m.First-1)), picture.Tick.Centered())
+	}
+	if g.applied > 0 {
+		c.WriteIn(g.cell(0, g.columns).X+18, g.top-10, g.applied, tr.T("last applied"), picture.Small)
+	}
+	for _, index := range m.shown(g) {
+		cell, number := g.cell(0, m.column(g, index)), text.Decimal(int64(index))
+		c.BeginAt("index "+number, cell.X, g.top)
+		c.Write(cell.X+cell.W/2, g.top-10, number, picture.Tick.Centered())
+	}
+}
+
+func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
+	row, first := &m.Rows[i], g.cell(i, 0)
+	middle := first.Y + first.H/2
+	c.Begin("row " + row.Name)
+	fill, ink := picture.Term(row.Term)
+	badge := picture.Paint{Fill: picture.Panel, Stroke: fill, Width: 2.5}
+	switch row.Role {
+	case wire.RoleLeader:
+		badge = picture.Paint{Fill: fill, Stroke: picture.Ink, Width: 1.2}
+	case wire.RoleDown:
+		badge, ink = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Dashed: true}, picture.Muted
+	default:
+		ink = picture.Ink
+	}
+	c.Circle(box.X+15, middle, min(15, g.height/2-1.5), badge)
+	c.Write(box.X+15, middle, row.Name, picture.Strong.Sized(12).In(ink).Centered())
+	if m.startup(g) {
+		c.Box(first, 7, picture.Paint{Fill: picture.Soft, Stroke: picture.Rule, Width: 1})
+		c.WriteIn(first.X+first.W/2, middle, first.W-6, tr.T("startup"), picture.Small.Centered())
+	}
+	if g.applied > 0 {
+		card := g.cell(i, g.columns)
+		card.X, card.W = card.X+14-cellGap, g.applied
+		row.drawApplied(c, card)
+	}
+	for _, index := range m.shown(g) {
+		if cell := row.Cells[index-m.First]; cell.State != Absent {
+			m.drawCell(c, i, index, g.cell(i, m.column(g, index)))
+		}
+	}
+}
+
+func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {
+	c.Box(card, 7, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule})
+	x, middle, width := card.X+10, card.Y+card.H/2, card.W-16
+	switch {
+	case r.Revision == 0:
+		c.WriteIn(x, middle, width, tr.T("down"), picture.Small.In(picture.Bad))
+	case r.Applied.Head == "":
+		c.WriteIn(x, middle, width, tr.T("no keys yet"), picture.Small)
+	case card.H < 40:
+		c.WriteIn(x, middle, width, r.Applied.Head+r.Applied.Tail, picture.Code.Sized(12))
+	default:
+		c.WriteIn(x, middle-9, width, r.Applied.Head+r.Applied.Tail, picture.Code)
+		c.WriteIn(x, middle+10, width, tr.T("revision %d", r.Revision), picture.Small)
+	}
+}
+
+func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rect) {
+	name, cell := m.Rows[row].Name, m.Rows[row].Cells[index-m.First]
+	fill, ink := picture.Term(cell.Term)
+	var label Label
+	if cell.Term > 0 {
+		label = m.Labels[cell.Label]
+	}
+	paint, state := picture.Paint{Fill: picture.Panel, Stroke: fill, Width: 2.5}, ""
+	switch cell.State {
+	case Committed:
+		paint = picture.Paint{Fill: fill}
+	case OnDisk:
+		ink, state = picture.Ink, tr.T("on disk")
+	case Writing:
+		paint.Width, paint.Dashed, ink, state = 1.5, true, picture.Ink, tr.T("writing")
+	case InFlight:
+		paint, ink, state = picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true}, picture.Muted, tr.T("in flight")
+	case InSnapshot:
+		paint, ink, state = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1}, picture.Muted,
+			tr.T("in snapshot")
+	}
+	id := name + " entry " + text.Decimal(int64(index))
+	c.BeginAt(id, box.X, box.Y)
+	c.Box(box, 7, paint)
+	code, whole := picture.Code.Sized(12).In(ink).Centered(), label.Head+label.Tail
+	x, middle, width := box.X+box.W/2, box.Y+box.H/2, box.W-6
+	switch {
+	case whole == "":
+		c.WriteIn(x, middle, width, state, picture.Small.Centered())
+	case state != "" && box.H >= 38:
+		c.WriteIn(x, middle-8, width, whole, code)
+		c.WriteIn(x, middle+9, width, state, picture.Small.Centered())
+	case code.Width(whole) > width && label.Tail != "" && box.H >= 38:
+		c.WriteIn(x, middle-8, width, strings.TrimSpace(label.Head), code)
+		c.WriteIn(x, middle+8, width, label.Tail, code)
+	default:
+		c.WriteIn(x, middle, width, whole, code)
+	}
+	if cell.Term > 0 {
+		if state == "" {
+			state = tr.T("committed")
+		}
+		c.Clickable(id, box, tr.T("%s, entry %d, term %d: %s, %s", name, index, cell.Term, whole, state),
+			action.Explain{Selection: wire.Selection{Of: wire.SelectEntry, Host: sim.Member(row + 1), Number: int64(index)}})
+	}
+}
+
+// drawCommit draws the commit line and what has been counted toward moving it. It returns where that ends.
+func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom float64) float64 {
+	if m.Commit > 0 {
+		x := g.cell(0, min(max(m.column(g, m.Commit)+1, 0), g.columns)).X - cellGap/2
+		c.BeginAt("commit line", x, g.top)
+		c.Line(x, g.top-2, x, bottom+20, picture.Paint{Stroke: picture.Ink, Width: 2})
+		label, style := tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5)
+		if x-style.Width(label)-8 >= box.X {
+			c.Write(x-8, bottom+13, label, style.Right())
+		} else {
+			c.WriteIn(x+8, bottom+13, box.X+box.W-x-8, label, style)
+		}
+	}
+	if m.Tally.Counter == "" {
+		return bottom + 24
+	}
+	c.Begin("tally")
+	x := box.X + c.Tally(box.X, bottom+38, m.Tally.Have, inspect.Quorum(m.Voters), m.Voters) + 6
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.tallyText(), picture.Note)
+}
+
+func (m *Model) tallyText() string {
+	t, need := &m.Tally, inspect.Quorum(m.Voters)
+	switch {
+	case t.Counter == "":
+		return ""
+	case t.Votes:
+		return tr.T("%s has %d of the %d votes it needs.", t.Counter, t.Have, need)
+	case t.Entry > m.Commit:
+		return tr.T("Entry %d needs %d disks. %s has counted %d.", t.Entry, need, t.Counter, t.Have)
+	}
+	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
+}

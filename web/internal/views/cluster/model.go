@@ -1,0 +1,236 @@
+package cluster
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Model is what the view shows in addition to the frame's members, clients and messages.
+type Model struct {
+	Voters  int
+	Running []string // the voters that are up and not paused
+	First   uint64   // the index of each row's first cell
+	Commit  uint64
+	Rows    []Row
+	Labels  []Label
+	Tally   Tally
+
+	decoder etcd.Twins
+	drawn   drawnLog
+}
+
+// Row is one member's log, and the result of applying it.
+type Row struct {
+	Name     string
+	Role     wire.Role
+	Term     uint64
+	Cells    []Cell
+	Applied  Label // the last change to its keys
+	Revision int64 // 0: the member is down
+}
+
+// Cell is one entry of one member.
+type Cell struct {
+	State State
+	Term  uint64
+	Label int // an index into Labels, which the members share
+}
+
+// State is how far an entry has come at a member.
+type State uint8
+
+// The states of a cell.
+const (
+	Absent State = iota
+	InFlight
+	Writing
+	OnDisk
+	Committed
+	InSnapshot
+)
+
+// Label says what an entry does, in two parts that can be set on one line or two.
+type Label struct{ Head, Tail string }
+
+// Tally counts members toward quorum: acknowledgments of an entry, or votes in an election.
+type Tally struct {
+	Counter string // the leader or the candidate; "": nobody is counting
+	Votes   bool
+	Entry   uint64 // the oldest entry that is not committed, or else the newest one
+	Have    int
+}
+
+func concerns(c script.Command) bool {
+	switch c.(type) {
+	case script.Crash, script.Restart, script.Split, script.Heal, script.Campaign:
+		return true
+	}
+	return false
+}
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, lens view.Lens) {
+	w, log := r.World(), view.Log(r, lens)
+	m.Voters, m.Running = len(inspect.Voters(w)), nil
+	for _, h := range inspect.Running(w) {
+		m.Running = append(m.Running, h.String())
+	}
+	m.First, m.Commit, m.Rows, m.Labels, m.Tally = log.First, 0, nil, nil, tally(w)
+	labels := map[[2]uint64]int{}
+	for i, from := range log.Rows {
+		member := w.Members()[i]
+		row := Row{Name: from.Name, Role: from.Role}
+		m.Commit = max(m.Commit, from.Commit)
+		for _, cell := range from.Cells {
+			id := [2]uint64{cell.Index, cell.Term}
+			if _, known := labels[id]; !known && cell.Term > 0 {
+				labels[id], m.Labels = len(m.Labels), append(m.Labels, m.label(member, raft.Index(cell.Index)))
+			}
+			row.Cells = append(row.Cells, Cell{State: stateOf(&cell), Term: cell.Term, Label: labels[id]})
+		}
+		if member.Up() {
+			row.Term, row.Revision, row.Applied = uint64(member.Node().Term()), member.Store().Revision(), applied(member)
+		}
+		m.Rows = append(m.Rows, row)
+	}
+}
+
+func stateOf(c *wire.Cell) State {
+	switch {
+	case c.Kind == wire.NoEntry && c.Text == "":
+		return Absent
+	case c.Kind == wire.NoEntry:
+		return InFlight
+	case c.Kind == wire.SnapshotEntry:
+		return InSnapshot
+	case c.State == wire.Written:
+		return Writing
+	case c.State == wire.Synced:
+		return OnDisk
+	}
+	return Committed
+}
+
+func applied(m *etcd.Member) (last Label) {
+	for change := range m.Store().Changes(m.Store().Revision()) {
+		if change.Deleted {
+			return Label{"del ", inspect.LastSegment(change.KV.Key)}
+		}
+		if strings.HasPrefix(change.KV.Key, "/registry/") && len(change.KV.Value) > 100 {
+			return transactionLabel(change.KV.Key)
+		}
+		return putLabel(change.KV.Key, change.KV.Value)
+	}
+	return last
+}
+
+func putLabel(key, value string) Label {
+	return Label{inspect.LastSegment(key), "=" + inspect.Value(value)}
+}
+
+func (m *Model) label(member *etcd.Member, index raft.Index) Label {
+	entry, _ := member.Directory().WAL().EntryAt(index)
+	if member.Up() {
+		entry, _ = member.Node().EntryAt(index)
+	}
+	if entry.Type != raft.EntryNormal {
+		return membershipLabel(&entry)
+	}
+	if len(entry.Data) == 0 {
+		return Label{Head: tr.T("new leader")}
+	}
+	_, call, err := m.decoder.Decode(&entry)
+	if err != nil {
+		return Label{Head: tr.T("unreadable")}
+	}
+	return callLabel(call)
+}
+
+func callLabel(call api.Call) Label {
+	switch c := call.(type) {
+	case api.Put:
+		return putLabel(c.Key, c.Value)
+	case api.DeleteRange:
+		return Label{"del ", inspect.LastSegment(c.Key)}
+	case api.Compaction:
+		return Label{"compact ", text.Decimal(c.Revision)}
+	case api.Txn:
+		for _, op := range c.Success {
+			switch op := op.(type) {
+			case api.Put:
+				return transactionLabel(op.Key)
+			case api.DeleteRange:
+				return transactionLabel(op.Key)
+			}
+		}
+		return Label{Head: "txn"}
+	case api.Publish:
+		return Label{Head: tr.T("%s is up", c.Name)}
+	case api.ClusterVersion:
+		return Label{"version ", c.Version}
+	}
+	return Label{Head: api.RowOf(call).Name}
+}
+
+// transactionLabel names a transaction by the first key that it writes, or by the Kubernetes object that is stored
+// there.
+func transactionLabel(key string) Label {
+	for _, r := range kubeapi.Resources() {
+		if strings.HasPrefix(key, r.Prefix()) {
+			return Label{r.Names().Singular + " ", inspect.LastSegment(key)}
+		}
+	}
+	return Label{"txn ", inspect.LastSegment(key)}
+}
+
+func membershipLabel(e *raft.Entry) Label {
+	change, err := raft.DecodeConfChange(e)
+	if err != nil || len(change.Changes) == 0 {
+		return Label{Head: tr.T("members")}
+	}
+	name := sim.Member(change.Changes[0].ID.Machine()).String()
+	switch change.Changes[0].Type {
+	case raft.RemoveNode:
+		return Label{"remove ", name}
+	case raft.UpdateNode:
+		return Label{"update ", name}
+	}
+	return Label{"add ", name}
+}
+
+// tally returns what the leader has counted for its log. Without a leader it returns the votes of the best candidate.
+func tally(w *world.World) (t Tally) {
+	leader := w.Leader()
+	if leader == nil {
+		for _, m := range w.Members() {
+			if !m.Up() || m.Node().Role() != raft.Candidate && m.Node().Role() != raft.PreCandidate {
+				continue
+			}
+			if votes, _, _ := m.Node().VoteCount(); t.Counter == "" || votes > t.Have {
+				t = Tally{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes}
+			}
+		}
+		return t
+	}
+	node := leader.Node()
+	t = Tally{Counter: inspect.Host(w, leader).String(), Entry: uint64(min(node.Commit()+1, node.LastIndex()))}
+	for _, id := range node.Conf().Voters {
+		if progress, ok := node.ProgressOf(id); ok && uint64(progress.Match) >= t.Entry {
+			t.Have++
+		}
+	}
+	return t
+}

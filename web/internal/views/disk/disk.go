@@ -1,0 +1,97 @@
+// Package disk is the Disk view: what fills the database file, and how close it is to its quota.
+//
+// The grid shows one member's file. The model knows how many bytes are current data, history and free pages, but not
+// which page holds which, so the cells are grouped in that order.
+package disk
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/view"
+)
+
+// View is the Disk view.
+var View = viewer.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewer.Brisk, Costly: true,
+	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+
+func concerns(c script.Command) bool {
+	return inspect.Calls[api.Compaction](c) || inspect.Calls[api.Defragment](c) || inspect.Calls[api.Alarm](c)
+}
+
+// Model is the members' database files, one of them in detail.
+type Model struct {
+	Files               []File
+	Shown               int // an index into Files; -1: every member is down
+	Quota               int64
+	Usage               inspect.Usage
+	Revision, Compacted int64
+	Compacting, Alarm   bool
+	Size, InUse         []picture.Sample
+
+	chosen int // a member's number; 0: the foremost
+}
+
+// File is one member's database file.
+type File struct {
+	Member      string
+	Size, InUse int64 // 0: the member is down
+}
+
+// Adjust implements viewer.Adjustable. The only setting is the member that is shown.
+func (m *Model) Adjust(a action.Adjust) { m.chosen, m.Usage = int(a.Number), inspect.Usage{} }
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, lens view.Lens) {
+	w := r.World()
+	member := inspect.Foremost(w)
+	m.Files, m.Shown = nil, -1
+	for i, x := range w.Members() {
+		file := File{Member: sim.Member(i + 1).String()}
+		if x.Up() {
+			if file.Size, file.InUse = x.Store().Size(), x.Store().SizeInUse(); i+1 == m.chosen {
+				member = x
+			}
+		}
+		m.Files = append(m.Files, file)
+	}
+	if member == nil {
+		return
+	}
+	s := member.Store()
+	m.Shown, m.Quota = slices.Index(w.Members(), member), max(member.Quota(), 0)
+	m.Revision, m.Compacted = s.Revision(), max(s.CompactRevision(), 0)
+	_, m.Compacting = s.Compaction()
+	m.Alarm = slices.ContainsFunc(member.Alarms(), func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace })
+	m.Usage.Update(s, lens.Pace.Rate > 0)
+	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
+}
+
+// series returns a gauge over time, up to its present value. It leaves out the samples between equal ones.
+func (m *Model) series(w *world.World, gauge etcd.Gauge, present int64) (list []picture.Sample) {
+	add := func(at sim.Time, value int64) {
+		if n := len(list); n >= 2 && list[n-1].Value == value && list[n-2].Value == value {
+			list = list[:n-1]
+		}
+		list = append(list, picture.Sample{At: int64(at), Value: value})
+	}
+	if samples := w.Observer().Monitor().Samples(sim.Member(m.Shown + 1)); samples != nil {
+		for i := samples.First(); i < samples.Len(); i++ {
+			if s := samples.Ref(i); s.Up {
+				add(s.At, s.Gauges[gauge])
+			}
+		}
+	}
+	add(w.Now(), present)
+	return list
+}

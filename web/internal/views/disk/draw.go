@@ -1,0 +1,226 @@
+package disk
+
+import (
+	"math"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	if m.Shown < 0 || m.Revision <= 1 {
+		m.invite(c)
+		return
+	}
+	bars := func(n int) float64 { return 30 + float64(n)*barRow }
+	prefixes := m.Usage.Prefixes[:min(len(m.Usage.Prefixes), 4)]
+	if c.IsNarrow() {
+		y := m.drawFile(c, scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: 290})
+		box := picture.Below(c.Area, y+14)
+		box.H = 210
+		m.drawTrend(c, box)
+		y = m.drawPrefixes(c, picture.Below(box, box.Y+box.H+14), prefixes)
+		c.Reach(m.drawMembers(c, picture.Below(box, y+14)))
+	} else {
+		left, right := picture.Columns(c.Area, 0.58, 56)
+		lower := max(bars(min(len(m.Files), 5)), bars(len(prefixes)))
+		left.H = max(left.H-lower-20, 230)
+		right.H = left.H
+		m.drawFile(c, left)
+		m.drawTrend(c, right)
+		y := left.Y + left.H + 20
+		c.Reach(max(m.drawMembers(c, picture.Below(left, y)), m.drawPrefixes(c, picture.Below(right, y), prefixes)))
+	}
+	m.describe(c)
+}
+
+// part is one kind of space in the file.
+type part struct {
+	name  string
+	bytes int64
+	paint picture.Paint
+}
+
+func (m *Model) parts() [4]part {
+	file := m.Files[m.Shown]
+	return [...]part{
+		{tr.T("current values"), m.Usage.Current, picture.Paint{Fill: picture.Data, Stroke: picture.Data}},
+		{tr.T("history"), m.Usage.History, picture.Paint{Fill: picture.History, Stroke: picture.History}},
+		{tr.T("free pages"), file.Size - file.InUse, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1}},
+		{tr.T("left until quota"), max(m.Quota-file.Size, 0), picture.Paint{Fill: picture.Rule}},
+	}
+}
+
+// nearQuota reports whether a size is large enough to be drawn to the scale of the quota.
+func (m *Model) nearQuota(size int64) bool { return m.Quota > 0 && size >= m.Quota/16 }
+
+// scale returns the size that the pictures are scaled to. It does not shrink with the file, so that a defragmentation
+// is seen to shrink it.
+func (m *Model) scale() int64 {
+	largest := int64(1)
+	for _, s := range m.Size {
+		largest = max(largest, s.Value)
+	}
+	for _, f := range m.Files {
+		largest = max(largest, f.Size)
+	}
+	if m.nearQuota(largest) {
+		return max(m.Quota, largest)
+	}
+	return picture.RoundUp(largest)
+}
+
+// drawFile returns where it ends.
+func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
+	bottom := box.Y + box.H
+	title := tr.T("Database file of %s", m.Files[m.Shown].Member)
+	if m.Alarm {
+		label := tr.T("NOSPACE alarm")
+		c.BeginAt("alarm", box.X, box.Y)
+		c.Pill(box.X+box.W-picture.PillWidth(label), box.Y+6, label, picture.Paint{Fill: picture.Bad}, picture.Panel)
+		title = picture.Title.Fit(title, box.W-picture.PillWidth(label)-8)
+	}
+	box = c.Heading(box, title, tr.T("Compaction frees pages inside the file. Only defragmentation shrinks the file."))
+	perRow, parts := 4, m.parts()
+	if box.W < 520 {
+		perRow = 2
+	}
+	legend := float64(len(parts)/perRow) * 46
+	height := box.H - legend - 30
+	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
+	columns, rows := int(box.W/step), max(int(height/step), 2)
+	step = min(box.W/float64(columns), height/float64(rows))
+	cell := float64(m.scale()) / float64(columns*rows)
+
+	filled, bytes := 0, int64(0)
+	for i, p := range parts {
+		bytes += p.bytes
+		end := min(int(math.Round(float64(bytes)/cell)), columns*rows)
+		if p.bytes > 0 && m.Files[m.Shown].Size > 0 {
+			end = min(max(end, filled+1), columns*rows) // nothing that exists is invisible
+		}
+		var squares [][]scene.Point
+		for ; filled < end; filled++ {
+			x, y, side := box.X+float64(filled%columns)*step+1, box.Y+float64(filled/columns)*step+1, step-5
+			squares = append(squares,
+				[]scene.Point{{X: x, Y: y}, {X: x + side, Y: y}, {X: x + side, Y: y + side}, {X: x, Y: y + side}})
+		}
+		c.BeginAt("cells "+p.name, box.X, box.Y)
+		c.Lines(p.paint, squares...)
+		width := box.W / float64(perRow)
+		x, y := box.X+float64(i%perRow)*width, bottom-legend+float64(i/perRow)*46
+		c.Box(scene.Rect{X: x + 1, Y: y + 3, W: 14, H: 14}, 2, p.paint)
+		c.WriteIn(x+24, y+10, width-28, p.name, picture.Note)
+		c.WriteIn(x+24, y+31, width-28, text.Size(p.bytes), picture.Title.Sized(19))
+	}
+	c.WriteIn(box.X, box.Y+float64(rows)*step+10, box.W, tr.T("Each square is %s.", text.Size(int64(cell))), picture.Small)
+	return bottom
+}
+
+func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
+	box = c.Heading(box, tr.T("Size over time"), "")
+	c.Begin("trend")
+	top := m.scale()
+	x, y := c.Plot(picture.Below(box, box.Y+16), m.Size[0].At, m.Size[len(m.Size)-1].At, top, axisSize)
+	area := func(series []picture.Sample) []scene.Point {
+		return append(picture.Curve(series, x, y)[0], scene.Point{X: x.End, Y: y.Start}, scene.Point{X: x.Start, Y: y.Start})
+	}
+	c.Lines(picture.Paint{Fill: picture.Panel}, area(m.Size))
+	c.Lines(picture.Paint{Fill: picture.History}, area(m.InUse))
+	c.Lines(picture.Paint{Stroke: picture.Ink, Width: 2.5}, picture.Curve(m.Size, x, y)...)
+	if m.nearQuota(top) {
+		at := y.At(m.Quota)
+		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
+		c.WriteFirst(x.Start+4, at-11, x.End-x.Start, picture.Strong.Sized(12.5).In(picture.Bad).Haloed(),
+			tr.T("quota of %s: writes stop here", config.Size(m.Quota)), tr.T("quota"))
+	}
+	left := box.X
+	for i, name := range []string{tr.T("file size"), tr.T("in use")} {
+		c.Line(left, box.Y, left+16, box.Y,
+			[]picture.Paint{{Stroke: picture.Ink, Width: 2.5}, {Stroke: picture.History, Width: 12}}[i])
+		c.Write(left+22, box.Y, name, picture.Note)
+		left += picture.Note.Width(name) + 40
+	}
+}
+
+func axisSize(bytes int64) string {
+	if bytes == 0 {
+		return "0"
+	}
+	return text.Size(bytes)
+}
+
+const barRow = 26.0
+
+// bar draws a named row of stacked amounts.
+func bar(c *picture.Canvas, row scene.Rect, name string, gutter float64, scale int64, note string, parts ...part) {
+	y := row.Y + row.H/2
+	c.Write(row.X, y, picture.Code.Sized(12).FitEnd(name, gutter-6), picture.Code.Sized(12))
+	axis, from := picture.Axis{High: scale, Start: row.X + gutter, End: row.X + row.W - 58}, int64(0)
+	for _, p := range parts {
+		c.Box(scene.Rect{X: axis.At(from), Y: y - 7, W: axis.At(from+p.bytes) - axis.At(from), H: 14}, 2, p.paint)
+		from += p.bytes
+	}
+	c.WriteIn(axis.At(from)+6, y, row.X+row.W-axis.At(from)-6, note, picture.Small)
+}
+
+// drawMembers compares the members' files, in two columns if there are many. It returns where it ends.
+func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
+	box = c.Heading(box, tr.T("Each member has its own file"), "")
+	box.Y -= 4
+	perColumn, width, parts := len(m.Files), box.W, m.parts()
+	if perColumn > 5 {
+		perColumn, width = (perColumn+1)/2, box.W/2
+	}
+	for i, file := range m.Files {
+		row := scene.Rect{X: box.X + float64(i/perColumn)*width, Y: box.Y + float64(i%perColumn)*barRow, W: width - 8,
+			H: barRow}
+		c.BeginAt("member "+file.Member, row.X, row.Y)
+		if file.Size == 0 {
+			bar(c, row, file.Member, 28, 1, tr.T("down"))
+			continue
+		}
+		// Every member has the same current values, whatever it has compacted.
+		parts[0].bytes = min(m.Usage.Current, file.InUse)
+		parts[1].bytes, parts[2].bytes = file.InUse-parts[0].bytes, file.Size-file.InUse
+		bar(c, row, file.Member, 28, m.scale(), text.Size(file.Size), parts[:3]...)
+		c.Clickable("member "+file.Member, row, tr.T("%s: %s, of which %s in use", file.Member, text.Size(file.Size),
+			text.Size(file.InUse)), action.Menu{Title: file.Member, Items: []action.Control{
+			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},
+			{Label: tr.T("Defragment %s", file.Member), Action: inspect.Play(defragment(file.Member))}}})
+	}
+	return box.Y + float64(perColumn)*barRow
+}
+
+// drawPrefixes returns where it ends.
+func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect, prefixes []inspect.Prefix) float64 {
+	if len(prefixes) == 0 {
+		return box.Y
+	}
+	box = c.Heading(box, tr.T("What takes the space"), "")
+	box.Y -= 4
+	prefixes = slices.Clone(prefixes)
+	gutter, parts := 0.0, m.parts()
+	for i := range prefixes {
+		p := &prefixes[i]
+		if p.Name = inspect.Key(p.Name); p.Name == "" {
+			p.Name = tr.T("(no prefix)")
+		}
+		gutter = min(max(gutter, picture.Code.Sized(12).Width(p.Name)+10), box.W/2)
+	}
+	for i, p := range prefixes {
+		row := scene.Rect{X: box.X, Y: box.Y + float64(i)*barRow, W: box.W, H: barRow}
+		parts[0].bytes, parts[1].bytes = p.Current, p.History
+		c.BeginAt("prefix "+p.Name, row.X, row.Y)
+		c.Tooltip(tr.N(p.Keys, "%s key", "%s keys", text.Grouped(int64(p.Keys))))
+		bar(c, row, p.Name, gutter, prefixes[0].Current+prefixes[0].History, text.Size(p.Current+p.History), parts[:2]...)
+	}
+	return box.Y + float64(len(prefixes))*barRow
+}

@@ -1,0 +1,98 @@
+// Package inspect answers the questions about a world that several views have, and writes the scripts that they share.
+package inspect
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+)
+
+// Host returns the host that a member runs on.
+func Host(w *world.World, m *etcd.Member) sim.Host {
+	return sim.Member(slices.Index(w.Members(), m) + 1)
+}
+
+// Foremost returns the leader, or else the running member that has applied the most. It is nil if all are down.
+func Foremost(w *world.World) (best *etcd.Member) {
+	if leader := w.Leader(); leader != nil {
+		return leader
+	}
+	for _, m := range w.Members() {
+		if m.Up() && (best == nil || m.Applied() > best.Applied()) {
+			best = m
+		}
+	}
+	return best
+}
+
+// Voters returns the IDs of the members that count toward quorum.
+func Voters(w *world.World) []raft.ID {
+	best := w.Leader()
+	for _, m := range w.Members() {
+		if w.Leader() == nil && (best == nil || m.Applied() > best.Applied()) {
+			best = m
+		}
+	}
+	return best.Conf().Voters
+}
+
+// Quorum returns the size of a majority.
+func Quorum(voters int) int { return voters/2 + 1 }
+
+// Running returns the hosts of the voters that are up and not paused.
+func Running(w *world.World) (hosts []sim.Host) {
+	for _, id := range Voters(w) {
+		if m := w.Members()[id.Machine()-1]; m.ID() == id && m.Up() && !m.Paused() {
+			hosts = append(hosts, sim.Member(id.Machine()))
+		}
+	}
+	return hosts
+}
+
+// Linked reports whether two hosts can exchange messages.
+func Linked(w *world.World, a, b sim.Host) bool {
+	return !w.Network().Cut(a, b) && !w.Network().Cut(b, a)
+}
+
+// Connected returns the largest set of running voters that one of them can exchange messages with, itself included.
+// Of two that are equally large, it prefers the leader's.
+func Connected(w *world.World) (best []sim.Host) {
+	running := Running(w)
+	for _, from := range running {
+		reached := slices.DeleteFunc(slices.Clone(running), func(to sim.Host) bool { return !Linked(w, from, to) })
+		if len(reached) > len(best) || len(reached) == len(best) && w.Members()[from.Number()-1] == w.Leader() {
+			best = reached
+		}
+	}
+	return best
+}
+
+// Servers returns the hosts of the API servers.
+func Servers(w *world.World) (hosts []sim.Host) {
+	for i := range len(w.Callers()) - len(w.Clients()) {
+		hosts = append(hosts, sim.Server(i+1))
+	}
+	return hosts
+}
+
+// Moment identifies a point in a run's history, so that a view can tell whether what it has cached still applies.
+type Moment struct {
+	branch int
+	at     sim.Time
+}
+
+// Now returns the moment that a run shows.
+func Now(r *run.Run) Moment {
+	_, branch := r.Forks()
+	return Moment{branch, r.World().Now()}
+}
+
+// Since returns the time that has passed since an earlier moment. It reports false if that moment is not in this one's
+// past.
+func (m Moment) Since(earlier Moment) (sim.Time, bool) {
+	return m.at - earlier.at, m.branch == earlier.branch && m.at >= earlier.at
+}

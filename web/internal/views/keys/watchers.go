@@ -1,0 +1,55 @@
+package keys
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// drawWatchers draws each watcher as a cursor on the revision axis, with a dot for each event that it has received.
+func (m *Model) drawWatchers(c *picture.Canvas, g *grid) {
+	top := g.rowsBottom() + 6
+	for i := range m.Watchers {
+		if i == 0 {
+			c.Begin("watchers")
+			c.Line(g.box.X, top, g.box.X+g.box.W, top, picture.Paint{Stroke: picture.Rule, Width: 1})
+		}
+		m.drawWatcher(c, g, &m.Watchers[i], top+(float64(i)+0.5)*g.watchRow)
+	}
+}
+
+func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y float64) {
+	gutter, line := g.left-g.box.X-6, picture.Paint{Stroke: picture.Watch, Width: 2.5}
+	cursor := g.middle(w.Seen)
+	if g.before(w.Seen) && !g.earlier {
+		cursor = g.left + 8
+	}
+	c.BeginAt("watcher "+w.ID, g.box.X, y)
+	if !c.WriteFirst(g.box.X, y-8, gutter, picture.Strong, w.Name) {
+		c.WriteIn(g.box.X, y-8, gutter, w.Name, picture.Small.In(picture.Ink))
+	}
+	c.WriteIn(g.box.X, y+8, gutter, w.Subject, picture.Small)
+	c.Line(min(g.middle(w.Since), cursor), y, cursor, y, line)
+	for _, e := range w.Events {
+		if !g.before(e.Revision) && e.Revision <= g.columns[len(g.columns)-1] {
+			c.Circle(g.middle(e.Revision), y, 5, picture.Paint{Fill: picture.Watch})
+		}
+	}
+	status, end := picture.Strong.Sized(12.5).In(picture.Watch).Haloed(), g.box.X+g.box.W
+	wordings, x := []string{w.Status()}, cursor+16
+	if w.Gone {
+		lost := max(g.middle(w.Seen+1), cursor+26)
+		c.Line(cursor, y, lost, y, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
+		c.Cross(lost, y)
+		status, x = status.In(picture.Bad), lost+16
+		wordings = []string{tr.T("Needs revision %d, which is gone. It must list the keys again.", w.Seen+1), w.Status()}
+	}
+	if !c.WriteFirst(x, y, end-x, status, wordings...) {
+		c.WriteIn(end, y+16, end-g.left, w.Status(), status.Right())
+	}
+	c.BeginAt("cursor "+w.ID, cursor, y)
+	c.Circle(cursor, y, 8, picture.Paint{Fill: picture.Watch, Stroke: picture.Ground, Width: 2})
+	c.Clickable("watcher "+w.ID, scene.Rect{X: g.box.X - 4, Y: y - g.watchRow/2 + 2, W: g.box.W + 8, H: g.watchRow - 4},
+		w.Name+": "+w.Status(), w.Actions())
+}

@@ -1,0 +1,128 @@
+package kubernetes
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+)
+
+func start(c *picture.Canvas) action.Control {
+	return action.Control{Label: tr.T("Start the control plane"),
+		Action: inspect.Elected(c.Frame, "controlplane start", inspect.AwaitServer, "run 1s")}
+}
+
+func invite(c *picture.Canvas) {
+	c.Invitation(c.Area, tr.T("Kubernetes keeps everything in etcd"),
+		tr.T("Start an API server, the controllers and three nodes. Then follow a kubectl command to etcd and back."),
+		start(c))
+	c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
+		Next: tr.T("In the console, the command for this is: controlplane start")}
+}
+
+const deployment = `kubectl apply -f - <<EOF
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: nginx, image: nginx}]}
+EOF`
+
+func (m *Model) complete() bool { return m.Manager && m.Scheduler && m.Kubelet }
+
+func (m *Model) offer(c *picture.Canvas) {
+	if !m.complete() {
+		c.Controls = []action.Control{start(c)}
+		c.Controls[0].Primary = len(c.Frame.Servers) > 0
+	}
+	if len(c.Frame.Servers) == 0 {
+		return
+	}
+	if m.Deployment == "" {
+		c.Controls = append(c.Controls,
+			action.Control{Label: tr.T("Deploy 3 pods"), Action: inspect.Play(deployment), Primary: m.complete()})
+	} else {
+		var sizes []action.Control
+		for _, n := range []int{0, 1, 3, 6, 30} {
+			sizes = append(sizes, action.Control{Label: tr.N(n, "%d pod", "%d pods", n),
+				Action: inspect.Play("kubectl scale deployment " + m.Deployment + " --replicas=" + strconv.Itoa(n))})
+		}
+		c.Controls = append(c.Controls,
+			action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: m.Deployment, Items: sizes}, Primary: m.complete()},
+			action.Control{Label: tr.T("Delete deployment"), Action: inspect.Play("kubectl delete deployment " + m.Deployment)})
+	}
+	c.Controls = append(c.Controls,
+		action.Control{Label: tr.T("List pods"), Action: inspect.Play("kubectl get pods -o wide")})
+	c.More = []action.Control{
+		{Label: tr.T("List the keys in etcd"), Action: inspect.Play("get /registry/ --prefix --keys-only --limit 50")},
+		{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")}}
+}
+
+func (t *Trace) sentence(s *Step) string {
+	switch s.Kind {
+	case Asked:
+		return tr.T("kubectl sends the API server a request: %s.", s.Detail)
+	case Stored:
+		return tr.T("The API server checks it and writes one key:")
+	case Committed:
+		return tr.T("etcd commits the write as revision %d.", t.Revision)
+	case Answered:
+		if s.Failed {
+			return tr.T("The API server returns an error:")
+		}
+		return tr.T("The API server tells kubectl that it worked (%s).", s.Detail)
+	case Notified:
+		return tr.T("A watch brings the change to the controllers.")
+	case Scheduled:
+		return tr.N(s.Count, "The scheduler assigns %d pod to a node.", "The scheduler assigns %d pods to nodes.", s.Count)
+	case Started:
+		if s.Detail != "" {
+			return tr.N(s.Count, "A kubelet stops %d pod.", "The kubelets stop %d pods.", s.Count)
+		}
+		return tr.N(s.Count, "A kubelet starts %d pod.", "The kubelets start %d pods.", s.Count)
+	}
+	switch {
+	case s.Count == 0:
+		return tr.T("The controller manager updates a ReplicaSet.")
+	case s.Detail != "":
+		return tr.N(s.Count, "The controller manager deletes %d pod.", "The controller manager deletes %d pods.", s.Count)
+	}
+	return tr.N(s.Count, "The controller manager creates %d pod.", "The controller manager creates %d pods.", s.Count)
+}
+
+func (m *Model) describe(c *picture.Canvas) {
+	total, running := m.pods()
+	state := tr.N(total, "%d of %d pod is running.", "%d of %d pods are running.", running, total)
+	switch steps := m.Trace.Steps; {
+	case !m.Quorum:
+		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd has no quorum, so nothing in Kubernetes can change."),
+			Next: tr.T("Pods that are already running keep running.")}
+	case !m.complete():
+		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
+			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
+	case total > 0:
+		c.Caption = picture.Caption{Text: state,
+			Next: tr.T("Each step was a write to etcd, which the next component saw through a watch.")}
+	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
+		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
+			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}
+	default:
+		c.Caption = picture.Caption{Text: tr.T("The control plane is running, with no pods."),
+			Next: tr.T("Deploy some, or type a kubectl command below.")}
+	}
+	parts := []string{c.Caption.Text}
+	for i := range m.Trace.Steps {
+		s := &m.Trace.Steps[i]
+		if parts = append(parts, m.Trace.sentence(s)); s.Kind == Stored || s.Failed {
+			parts = append(parts, s.Detail+".")
+		}
+	}
+	c.Text = strings.Join(parts, " ")
+}

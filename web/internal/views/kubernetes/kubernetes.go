@@ -1,0 +1,250 @@
+// Package kubernetes is the Kubernetes view: the control plane around etcd, the pods on their nodes, and the way of the
+// latest kubectl command to its key and back.
+//
+//	[kubectl]---[API server]---[etcd          ]     1 kubectl asks …
+//	   [controllers] | [scheduler] [/registry/…]     2 the API server writes …
+//	[node1 ▪ ]   [node2 ▪ ]   [node3 ▪ ]            3 etcd commits …
+package kubernetes
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/actors"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/view"
+)
+
+// View is the Kubernetes view.
+var View = viewer.View{ID: "kubernetes", Title: tr.Mark("Kubernetes"), Tables: []string{"kubernetes"}, Pace: 30,
+	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+
+func concerns(c script.Command) bool {
+	switch c.(type) {
+	case script.ServerAdd, script.ControlPlaneStart, script.ControllerAdd:
+		return true
+	}
+	return usesKubectl(c)
+}
+
+func usesKubectl(c script.Command) bool {
+	shell, isShell := c.(script.Shell)
+	_, is := c.(script.Kubectl)
+	return is || isShell && strings.Contains(shell.Text, "kubectl")
+}
+
+// Model is what the view shows in addition to the frame's API servers.
+type Model struct {
+	Manager, Scheduler, Kubelet bool   // they have been started
+	Nodes                       []Node // pods that have no node yet are on the one without a name
+	Keys                        []Key  // the most recently written first
+	Deployment                  string // one in the default namespace, for the buttons
+	Quorum                      bool
+	Connected, Voters           int
+	Revision                    int64
+	Trace                       Trace
+	Busy                        [parts]bool // messages are traveling between the part and the API server
+
+	podsAt int64 // the revision that Nodes was read at
+	tracer tracer
+}
+
+// Part is a component that talks to the API server.
+type Part uint8
+
+// The parts.
+const (
+	Kubectl Part = iota
+	Etcd
+	Manager
+	Scheduler
+	Kubelet
+	parts
+)
+
+// Node is a machine with its pods.
+type Node struct {
+	Name           string
+	Pods           []Pod // the first few
+	Total, Running int
+}
+
+// Pod is a pod.
+type Pod struct {
+	Name  string
+	Phase string // as kubectl prints it
+}
+
+// Key is a key under /registry/.
+type Key struct {
+	Name     string
+	Revision int64
+	Deleted  bool
+}
+
+const (
+	podsMost  = 6 // per node
+	nodesMost = 6
+	keysMost  = 8
+	// Pods are parsed again after each change, unless the run plays and has more. Then it is after 1% of them.
+	fewPods = 200
+)
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, lens view.Lens) {
+	w, store := r.World(), mvcc.New()
+	if member := inspect.Foremost(w); member != nil {
+		store = member.Store()
+	}
+	c := w.Console()
+	m.Manager, m.Scheduler = c.HasController(actors.Manager), c.HasController(actors.Scheduler)
+	m.Voters, m.Connected = len(inspect.Voters(w)), len(inspect.Connected(w))
+	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
+	m.Keys, m.Deployment = latestKeys(store), ""
+	prefix := kubeapi.Deployments.Key("default", "")
+	for kv := range store.All(prefix, mvcc.PrefixEnd(prefix), 0) {
+		if name := kv.Key[len(prefix):]; strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") == "" {
+			m.Deployment = name
+		}
+		break
+	}
+	pods, _ := m.pods()
+	changes, kubelet := max(m.Revision-m.podsAt, m.podsAt-m.Revision), c.HasController(actors.Kubelet)
+	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || kubelet != m.Kubelet {
+		m.Nodes, m.podsAt, m.Kubelet = nodes(w, store), m.Revision, kubelet
+	}
+	m.Trace, m.Busy = m.tracer.follow(r), busy(w)
+}
+
+func (m *Model) pods() (total, running int) {
+	for i := range m.Nodes {
+		total, running = total+m.Nodes[i].Total, running+m.Nodes[i].Running
+	}
+	return total, running
+}
+
+// latestKeys leaves out Leases, which are renewed all the time.
+func latestKeys(store *mvcc.Store) (keys []Key) {
+	var recent []*mvcc.KeyValue
+	for kv := range store.Versions(max(store.Revision()-500, 1)) {
+		if strings.HasPrefix(kv.Key, "/registry/") && !strings.HasPrefix(kv.Key, kubeapi.Leases.Prefix()) {
+			recent = append(recent, kv)
+		}
+	}
+	add := func(kv *mvcc.KeyValue) bool {
+		name := inspect.Key(kv.Key)
+		if !slices.ContainsFunc(keys, func(k Key) bool { return k.Name == name }) {
+			keys = append(keys, Key{name, kv.ModRevision, kv.Version == 0})
+		}
+		return len(keys) < keysMost
+	}
+	for _, kv := range slices.Backward(recent) {
+		if !add(kv) {
+			return keys
+		}
+	}
+	for kv := range store.All("/registry/", mvcc.PrefixEnd("/registry/"), 0) {
+		if !add(&kv) {
+			break
+		}
+	}
+	return keys
+}
+
+// nodes returns the nodes that have a kubelet or a pod.
+func nodes(w *world.World, store *mvcc.Store) (list []Node) {
+	node := func(name string) *Node {
+		i := slices.IndexFunc(list, func(n Node) bool { return n.Name == name })
+		if i < 0 && len(list) == nodesMost {
+			list[nodesMost-1].Name = tr.T("other nodes")
+			return &list[nodesMost-1]
+		}
+		if i < 0 {
+			i, list = len(list), append(list, Node{Name: name})
+		}
+		return &list[i]
+	}
+	node("")
+	for _, done := range w.Commanded() {
+		names := ""
+		switch c := done.Command.(type) {
+		case script.ControlPlaneStart:
+			names = script.Nodes
+		case script.ControllerAdd:
+			if c.Kind == actors.Kubelet.String() {
+				names = c.Nodes
+			}
+		}
+		for name := range strings.FieldsFuncSeq(names, func(r rune) bool { return r == ',' }) {
+			node(inspect.Key(name))
+		}
+	}
+	eachPod(w, store, func(o *kubeapi.Object) {
+		n, pod := node(inspect.Key(o.Node)), Pod{inspect.Key(o.Name), inspect.Value(o.Phase)}
+		if o.Deleting {
+			pod.Phase = "Terminating"
+		}
+		if n.Total++; pod.Phase == "Running" {
+			n.Running++
+		}
+		if len(n.Pods) < podsMost {
+			n.Pods = append(n.Pods, pod)
+		}
+	})
+	return list
+}
+
+// eachPod visits the pods that etcd has. An API server's cache saves parsing those that it has at the same version.
+func eachPod(w *world.World, store *mvcc.Store, visit func(*kubeapi.Object)) {
+	var cached kubeapi.Store
+	for _, h := range inspect.Servers(w) {
+		if s, _ := w.Console().Server(h); s.Running() {
+			cached = s.Cache(kubeapi.Pods).Objects()
+		}
+	}
+	prefix := kubeapi.Pods.Prefix()
+	for kv := range store.All(prefix, mvcc.PrefixEnd(prefix), 0) {
+		namespace, name, _ := strings.Cut(kv.Key[len(prefix):], "/")
+		if o := cached.Get(namespace, name); o != nil && o.Version == kv.ModRevision {
+			visit(o)
+		} else if o, err := kubeapi.ReadObject(kubeapi.Pods, kv.Value, kv.ModRevision); err == nil {
+			visit(o)
+		}
+	}
+}
+
+// busy finds the parts that have a request or an answer in flight.
+func busy(w *world.World) (is [parts]bool) {
+	for _, flight := range w.InFlight() {
+		switch p := flight.Payload.(type) {
+		case *kubeapi.Request:
+			if p.Verb >= kubeapi.Create && p.Resource != kubeapi.Leases {
+				is[senderOf(p)] = true
+			}
+		default:
+			is[Etcd] = is[Etcd] || flight.From.IsServer() && flight.To.IsMember() || flight.From.IsMember() &&
+				flight.To.IsServer()
+		}
+	}
+	return is
+}
+
+// senderOf tells which part has made a write. They can all run on one client, so it goes by what is written.
+func senderOf(r *kubeapi.Request) Part {
+	switch {
+	case strings.HasPrefix(r.Manager, "kubectl") || r.Sub == "scale":
+		return Kubectl
+	case r.Sub == "binding":
+		return Scheduler
+	case r.Resource == kubeapi.Pods && (r.Sub == "status" || r.Verb == kubeapi.Delete && r.Grace == "0"):
+		return Kubelet
+	}
+	return Manager
+}

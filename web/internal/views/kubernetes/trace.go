@@ -1,0 +1,208 @@
+package kubernetes
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+)
+
+// Trace is the way of the latest kubectl command that wrote something, and what the controllers did about it.
+type Trace struct {
+	Command  string
+	Steps    []Step
+	Key      string // that it wrote
+	Revision int64
+}
+
+// Step is one stage of a Trace.
+type Step struct {
+	Kind   StepKind
+	At     int64 // µs since the request was sent
+	Record uint64
+	Detail string
+	Count  int
+	Failed bool
+}
+
+// StepKind says what happened in a Step.
+type StepKind uint8
+
+// The kinds of step.
+const (
+	Asked StepKind = iota
+	Stored
+	Committed
+	Answered
+	Notified
+	Reconciled // the controller manager changed ReplicaSets or pods
+	Scheduled
+	Started
+)
+
+const (
+	tracedFor    = 30 * sim.Second
+	commandsMost = 5 // that are tried, going back, to find one that wrote something
+)
+
+// tracer reads the journal as it grows, so that a trace outlasts its records.
+type tracer struct {
+	Trace
+	read     inspect.Moment
+	next     uint64 // the first record that has not been read
+	commands int    // that the run had when this was begun
+	began    sim.Time
+	request  *kubeapi.Request
+	call     uint64 // the API server's request to etcd
+	counted  []string
+}
+
+func (t *tracer) follow(r *run.Run) Trace {
+	w, now := r.World(), inspect.Now(r)
+	done := w.Commanded()
+	if _, later := now.Since(t.read); !later || len(done) < t.commands || t.next > w.Journal().Next() {
+		*t = tracer{}
+	}
+	tried := 0
+	for i := len(done) - 1; i >= 0 && tried < commandsMost; i-- {
+		if i < t.commands && t.request != nil {
+			break
+		}
+		if !usesKubectl(done[i].Command) {
+			continue
+		}
+		j, first := w.Journal(), max(w.Journal().First(), 1)
+		fresh := tracer{began: done[i].At, commands: i + 1}
+		fresh.Command, _, _ = strings.Cut(done[i].Command.String(), "\n")
+		fresh.Command = inspect.Key(fresh.Command)
+		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
+			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
+		if tried++; j.At(first).At <= fresh.began {
+			if fresh.readOn(j); fresh.request != nil {
+				*t = fresh
+				break
+			}
+		}
+	}
+	if t.request != nil {
+		t.readOn(w.Journal())
+	}
+	t.read = now
+	return t.Trace
+}
+
+// sentWithin is how long after a command its write has to be sent. Later ones are the controllers' own.
+const sentWithin = 2 * sim.Second
+
+func (t *tracer) readOn(j *journal.Journal) {
+	for t.next = max(t.next, j.First()); t.next < j.Next(); t.next++ {
+		r := j.At(t.next)
+		if r.At > t.began+tracedFor || t.request == nil && r.At > t.began+sentWithin {
+			return
+		}
+		if r.Kind == journal.Sent {
+			t.sent(r)
+		}
+	}
+}
+
+func (t *tracer) step(kind StepKind) *Step {
+	if i := slices.IndexFunc(t.Steps, func(s Step) bool { return s.Kind == kind }); i >= 0 {
+		return &t.Steps[i]
+	}
+	return nil
+}
+
+// add adds a step, unless there is one of its kind. It returns the one that there is.
+func (t *tracer) add(kind StepKind, r *journal.Record, detail string) *Step {
+	if t.step(kind) == nil {
+		t.Steps = append(t.Steps, Step{Kind: kind, At: int64(r.At - t.began), Record: r.Seq, Detail: detail})
+	}
+	return t.step(kind)
+}
+
+func (t *tracer) sent(r *journal.Record) {
+	switch p := r.Packet.Payload.(type) {
+	case *kubeapi.Request:
+		t.requested(r, p)
+	case *kubeapi.Response:
+		if t.request != nil && p.ID == t.request.ID {
+			s := t.add(Answered, r, p.Label())
+			if s.Failed = p.Code == 0 || p.Code >= 400; s.Failed && p.Status != nil {
+				s.Detail += " " + p.Status.Message
+			}
+		}
+	case *kubeapi.Frame:
+		if t.Revision != 0 && slices.ContainsFunc(p.Events,
+			func(e kubeapi.Event) bool { return e.Object != nil && e.Object.Version == t.Revision }) {
+			t.add(Notified, r, "")
+		}
+	default:
+		if t.request != nil {
+			t.withEtcd(r)
+		}
+	}
+}
+
+func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
+	if p.Verb < kubeapi.Create || p.Resource == kubeapi.Leases {
+		return
+	}
+	sender := senderOf(p)
+	if t.request == nil {
+		// A deletion does not name its sender, but kubectl's has no precondition, unlike those of controllers.
+		if sender == Kubectl || p.Verb == kubeapi.Delete && p.UID == "" {
+			t.request, t.began = p, r.At
+			t.add(Asked, r, p.Verb.String()+" "+p.Resource.Names().Kind)
+		}
+		return
+	}
+	if t.Revision == 0 || sender == Kubectl || sender == Manager && p.Sub == "status" {
+		return
+	}
+	s := t.add(map[Part]StepKind{Manager: Reconciled, Scheduler: Scheduled, Kubelet: Started}[sender], r, "")
+	id := string(rune('0'+sender)) + p.Name
+	if p.Resource == kubeapi.Pods && (p.Name == "" || !slices.Contains(t.counted, id)) {
+		if s.Count == 0 {
+			s.At, s.Record = int64(r.At-t.began), r.Seq
+		}
+		if s.Count++; len(t.counted) < fewPods {
+			t.counted = append(t.counted, id)
+		}
+	}
+	if p.Resource == kubeapi.Pods && p.Verb == kubeapi.Delete {
+		s.Detail = p.Verb.String()
+	}
+}
+
+func (t *tracer) withEtcd(r *journal.Record) {
+	if request := r.Packet.Request(); request != nil && t.Revision == 0 && r.Packet.From.IsServer() {
+		txn, _ := request.Call.(api.Txn)
+		for _, op := range txn.Success {
+			key := ""
+			switch op := op.(type) {
+			case api.Put:
+				key = op.Key
+			case api.DeleteRange:
+				key = op.Key
+			}
+			if strings.HasPrefix(key, t.request.Resource.Prefix()) && strings.HasSuffix(key, t.request.Name) &&
+				(t.Key == "" || t.Key == inspect.Key(key)) {
+				t.call, t.Key = request.ID, inspect.Key(key)
+				t.add(Stored, r, t.Key)
+			}
+		}
+	}
+	if response := r.Packet.Response(); response != nil && t.call != 0 && response.ID == t.call && r.Packet.To.IsServer() {
+		if reply, _ := response.Body.(api.TxnReply); reply.Succeeded {
+			t.Revision = response.Header.Revision
+			t.add(Committed, r, "")
+		}
+	}
+}

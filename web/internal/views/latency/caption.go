@@ -1,0 +1,109 @@
+package latency
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+func invite(c *picture.Canvas) {
+	c.Invitation(c.Area, tr.T("Why a write takes as long as it does"),
+		tr.T("A write crosses the network and has to reach a majority of disks before the client gets its reply."),
+		action.Control{Label: tr.T("Time some writes"), Action: inspect.Elected(c.Frame, "load 50/s", "run 3s", "load off",
+			"run until quiet", "put color red")})
+	c.Caption = picture.Caption{Text: tr.T("Nothing has been written yet."),
+		Next: tr.T("Try the example, or write your own key.")}
+}
+
+func (m *Model) describe(c *picture.Canvas) {
+	w := &m.Write
+	hint := tr.T("Click a member's row to slow down its disk.")
+	summary := tr.T("p50 is %s and p99 is %s.", text.Span(m.P50), text.Span(m.P99))
+	switch {
+	case w.Request != 0 && !w.Done:
+		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, text.Span(w.Took)),
+			Next: tr.T("It gets its reply after a majority has the write on disk.")}
+	case w.Err != "":
+		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", text.Span(w.Took)), Next: w.Err}
+	case inspect.Loaded(c.Frame) || w.Request == 0:
+		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes a second, p50 is %s and p99 is %s.",
+			text.Grouped(int64(m.PerSecond)), text.Span(m.P50), text.Span(m.P99))}
+	default:
+		c.Caption = picture.Caption{Next: hint,
+			Text: tr.T("This write was committed after %s, and the client had its reply after %s.",
+				text.Span(w.Committed), text.Span(w.Took))}
+	}
+	c.Text = c.Caption.Text
+	if m.Count > 1 {
+		c.Text += " " + summary + " " + tr.T("Bottleneck: %s", resourceNames()[m.bottleneck()]) + "."
+	}
+}
+
+// change runs a fault or its repair. Without a load it then writes a key, so that the effect can be seen.
+func change(f *wire.Frame, lines ...string) action.Action {
+	if !inspect.Loaded(f) {
+		lines = append(lines, "put color blue")
+	}
+	return inspect.Elected(f, lines...)
+}
+
+func diskMenu(f *wire.Frame, member string) action.Menu {
+	return action.Menu{Title: tr.T("Disk of %s", member), Items: []action.Control{
+		{Label: tr.T("5 times slower"), Action: change(f, "disk "+member+" slow 5")},
+		{Label: tr.T("20 times slower"), Action: change(f, "disk "+member+" slow 20")},
+		{Label: tr.T("Normal"), Action: change(f, "disk "+member+" ok")}}}
+}
+
+func (m *Model) offer(c *picture.Canvas) {
+	f := c.Frame
+	var followers, all, links []string
+	for i := range f.Members {
+		name := f.Members[i].Name
+		if all = append(all, name); f.Members[i].Role != wire.RoleLeader {
+			followers = append(followers, name)
+		}
+		for k := range i {
+			links = append(links, f.Members[k].Name+" - "+name)
+		}
+	}
+	each := func(template string, names []string) action.Action {
+		var lines []string
+		for _, name := range names {
+			lines = append(lines, strings.Replace(template, "#", name, 1))
+		}
+		return change(f, lines...)
+	}
+	disks := []action.Control{{Label: tr.T("Slow down every disk"), Action: each("disk # slow 5", all)}}
+	if len(followers) > 0 {
+		disks = append(disks, action.Control{Label: tr.T("Slow down one follower's disk"),
+			Action: each("disk # slow 5", followers[len(followers)-1:])})
+	}
+	if len(m.SlowDisks) > 0 {
+		disks = append(disks, action.Control{Label: tr.T("Restore every disk"), Action: each("disk # ok", m.SlowDisks)})
+	}
+	loads := []action.Control{}
+	for _, rate := range []int64{100, 1000, 5000} {
+		loads = append(loads, action.Control{Label: tr.T("%s writes a second", text.Grouped(rate)),
+			Action: inspect.Elected(f, "load "+text.Decimal(rate)+"/s")})
+	}
+	if inspect.Loaded(f) {
+		loads = append(loads, action.Control{Label: tr.T("Stop load"), Action: inspect.StopLoad(f)})
+	}
+	c.Controls = []action.Control{
+		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: m.Count > 0},
+		{Label: tr.T("Load"), Action: action.Menu{Items: loads}},
+		{Label: tr.T("Disks"), Action: action.Menu{Items: disks}},
+	}
+	if len(links) > 0 {
+		c.Controls = append(c.Controls, action.Control{Label: tr.T("Network"), Action: action.Menu{
+			Title: tr.T("One-way latency between members"), Items: []action.Control{
+				{Label: tr.T("1 ms: neighboring data centers"), Action: each("latency # 1ms", links)},
+				{Label: tr.T("30 ms: across a continent"), Action: each("latency # 30ms", links)},
+				{Label: tr.T("Normal"), Action: each("latency # default", links)}}}})
+	}
+}

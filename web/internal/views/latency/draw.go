@@ -1,0 +1,180 @@
+package latency
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+const summaryHeight = 200.0
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	m.offer(c)
+	if m.Write.Request == 0 && m.Count == 0 {
+		invite(c)
+		return
+	}
+	top := c.Area
+	if m.Count > 1 {
+		top.H -= max(summaryHeight, 0.4*top.H) + 16
+	}
+	rest := picture.Below(c.Area, m.drawWaterfall(c, top)+16)
+	c.Reach(rest.Y - 16)
+	if m.Count > 1 {
+		rest.H = min(max(rest.H, summaryHeight), 320)
+		left, right := picture.Columns(rest, 0.56, 48)
+		if c.Size.W < 620 {
+			left, right = rest, rest
+			left.H, right.Y, right.H = summaryHeight, rest.Y+summaryHeight+16, summaryHeight-10
+		}
+		m.drawHistogram(c, left)
+		m.drawSpent(c, right)
+		c.Reach(right.Y + right.H)
+	}
+	m.describe(c)
+}
+
+// Disk time has one color everywhere in this view, and network time another.
+const (
+	diskColor picture.Color = "var(--t2)"
+	onDisk    picture.Color = "#10151c"
+)
+
+func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
+	p, ink = picture.Paint{Fill: picture.History}, picture.Ink
+	switch b.Step {
+	case Connect:
+		return p, ink, []string{tr.T("open a connection"), tr.T("connect")}
+	case Request:
+		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("request")}
+	case Reply:
+		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("reply")}
+	case Fsync:
+		return picture.Paint{Fill: diskColor}, onDisk, []string{tr.T("write to disk (fsync)"), "fsync"}
+	case DiskQueue:
+		return picture.Paint{Fill: picture.Panel, Stroke: diskColor}, ink,
+			[]string{tr.T("waits for the disk"), tr.T("queued")}
+	case Forward:
+		return p, ink, []string{tr.T("forward to the leader"), tr.T("forward")}
+	case Append:
+		return p, ink, []string{tr.T("network"), tr.T("net")}
+	case Ack:
+		return p, ink, []string{tr.T("ack")}
+	}
+	return p, ink, []string{tr.T("learns of the commit"), tr.T("commit")}
+}
+
+// span returns the length of the time axis. It shows a slow follower's end only if that leaves room for the rest.
+func (w *Waterfall) span() int64 {
+	if !w.Done {
+		return picture.RoundUp(max(w.Took*5/4, 20_000))
+	}
+	end := w.Took
+	for _, b := range w.Bars {
+		if b.To < 0 {
+			b.To = w.Elapsed
+		}
+		end = max(end, min(b.To, w.Took*3/2))
+	}
+	return max(end*21/20, 1)
+}
+
+// drawWaterfall returns where it ends.
+func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
+	w := &m.Write
+	if w.Request == 0 {
+		return c.Heading(box, tr.T("Where one write spends its time"), tr.T("Write a key to see it here.")).Y
+	}
+	box = c.Heading(box, tr.T("Where one write spends its time"),
+		tr.T("The leader commits as soon as a majority has the write on disk. It doesn't wait for the rest."))
+	hosts, names := []string{w.Client}, []string{tr.T("client %s", w.Client)}
+	if w.Leader != "" {
+		hosts, names = append(hosts, w.Leader), append(names, tr.T("leader %s", w.Leader))
+	}
+	for i := range c.Frame.Members {
+		if name := c.Frame.Members[i].Name; name != w.Leader {
+			hosts, names = append(hosts, name), append(names, tr.T("follower %s", name))
+		}
+	}
+	if w.Leader == "" {
+		copy(names[1:], hosts[1:])
+	}
+	gutter := 110.0
+	if c.Size.W < 480 {
+		gutter, names = 30, slices.Clone(hosts)
+		if w.Leader != "" {
+			gutter, names[0], names[1] = 56, tr.T("client"), tr.T("leader")
+		}
+	}
+	top, height := box.Y+22, min(max((box.H-48)/float64(len(hosts)), 24), 64)
+	bottom := top + height*float64(len(hosts))
+	axis := picture.Axis{High: w.span(), Start: box.X + gutter, End: box.X + box.W}
+	ticks := axis.Ticks(72)
+	c.Begin("axis")
+	c.TickLabels(axis, box.Y+8, ticks, picture.Duration)
+	c.GridLines(axis, top-2, bottom, ticks)
+	if w.Committed > 0 {
+		x, style := axis.At(w.Committed), picture.Strong.In(picture.Good)
+		label := tr.T("committed: on %d of %d disks", w.Acks, w.Voters)
+		c.BeginAt("commit", x, top)
+		c.Line(x, top+height, x, bottom+20, picture.Paint{Stroke: picture.Good, Width: 2.5})
+		if !c.WriteFirst(x+8, bottom+13, axis.End-x-8, style, label) {
+			c.WriteIn(x-8, bottom+13, x-8-box.X, label, style.Right())
+		}
+	}
+	for i, host := range hosts {
+		row := scene.Rect{X: box.X, Y: top + float64(i)*height, W: box.W, H: height}
+		c.BeginAt("row "+host, row.X, row.Y)
+		c.WriteIn(row.X, row.Y+height/2, gutter-6, names[i], picture.Strong)
+		w.drawBars(c, host, axis, row)
+		if i > 0 {
+			c.Clickable(host, row, tr.T("Change the disk of %s", host), diskMenu(c.Frame, host))
+		}
+	}
+	return bottom + 24
+}
+
+func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, row scene.Rect) {
+	free := int64(0) // a follower can learn of the commit while it is still writing
+	for _, b := range w.Bars {
+		if b.Host != host {
+			continue
+		}
+		paint, ink, names := b.look()
+		if b.To < 0 {
+			b.To = w.Elapsed
+		}
+		took := text.Span(b.To - b.From)
+		names = append([]string{names[0] + " " + took, names[len(names)-1] + " " + took}, names...)
+		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
+			paint, ink = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1}, picture.Muted
+			names = append([]string{tr.T("%s: nobody waits for it", names[1])}, names...)
+		}
+		b.From, free = max(b.From, free), max(free, b.To)
+		thickness := min(row.H-4, 38)
+		box := scene.Rect{X: axis.At(b.From), Y: row.Y + (row.H-thickness)/2, W: axis.At(b.To) - axis.At(b.From) - 1,
+			H: thickness}
+		if box.W <= 0 {
+			continue
+		}
+		c.BeginAt(host+" step "+strconv.Itoa(int(b.Step)), box.X, box.Y)
+		c.Tooltip(names[0])
+		c.Box(box, 5, paint)
+		c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-6, picture.Strong.Sized(12).In(ink).Centered(), names...)
+	}
+}
+
+// awaits reports whether the reply has to wait for a member's disk, because the client talks to that member.
+func (w *Waterfall) awaits(host string) bool {
+	for _, b := range w.Bars {
+		if b.Host == host && b.Step == Forward {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,131 @@
+// Package latency is the Latency view: one write as a waterfall, and how long all recent writes took.
+//
+//	client c1    [request]                   [reply]
+//	leader n1             [ fsync     ]     |
+//	follower n2           [net][ fsync ][ack]| committed: 2 of 3
+//	follower n3           [net][ fsync, not waited for     ]
+package latency
+
+import (
+	"github.com/etcdscope/etcdscope/core/chunk"
+	"github.com/etcdscope/etcdscope/core/monitor"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/view"
+)
+
+// View is the Latency view.
+var View = viewer.View{ID: "latency", Title: tr.Mark("Latency"), Pace: 50, Concerns: concerns,
+	New: func() viewer.Model { return &Model{} }}
+
+func concerns(c script.Command) bool {
+	switch c.(type) {
+	case script.Load, script.Disk, script.Latency, script.CheckPerf:
+		return true
+	}
+	return false
+}
+
+// Model is one write in detail, and the recent ones in summary. Times are in µs.
+type Model struct {
+	Write     Waterfall
+	Count     int
+	PerSecond int
+	P50, P99  int64
+	Buckets   []Bucket
+	Spent     [resources]int64 // the mean time on each
+	Forwarded bool             // Spent is for writes that a follower forwarded
+	SlowDisks []string
+
+	traced inspect.Moment // when Write was made
+}
+
+// Bucket counts the writes that took more than From and at most To.
+type Bucket struct {
+	From, To int64
+	Count    int
+}
+
+// What a write spends its time on.
+const (
+	network = iota
+	cpu
+	leaderDisk
+	followers
+	applying
+	resources
+)
+
+var resourceOf = [monitor.Stages]int{monitor.Connect: network, monitor.ToMember: network, monitor.Queued: cpu,
+	monitor.Forwarded: network, monitor.DiskBusy: leaderDisk, monitor.Fsync: leaderDisk, monitor.Quorum: followers,
+	monitor.Apply: applying, monitor.Answer: network}
+
+// recent is the length of the period that is summarized. It ends with the latest write.
+const recent = 10 * sim.Second
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, _ view.Lens) {
+	w := r.World()
+	m.follow(r)
+	m.SlowDisks = nil
+	for i, member := range w.Members() {
+		if d := member.Disk(); d.Slow > 1 || d.Stalled {
+			m.SlowDisks = append(m.SlowDisks, sim.Member(i+1).String())
+		}
+	}
+	m.summarize(w)
+}
+
+// breakDown averages the stages of the writes that went straight to the leader. A forwarded write also waits for the
+// follower's disk, in stages that look like network and apply time, so those count only if there are no others.
+func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time) {
+	var sums [2][resources]int64
+	var counts [2]int64
+	for i := done.Len() - 1; i >= done.First() && done.Ref(i).At >= from; i-- {
+		if b := done.Ref(i); b.Changes && b.At <= to {
+			forwarded := min(b.Stages[monitor.Forwarded], 1)
+			counts[forwarded]++
+			for stage, resource := range resourceOf {
+				sums[forwarded][resource] += int64(b.Stages[stage])
+			}
+		}
+	}
+	which := 0
+	if m.Forwarded = counts[0] == 0; m.Forwarded {
+		which = 1
+	}
+	for resource, sum := range sums[which] {
+		m.Spent[resource] = sum / max(counts[which], 1)
+	}
+}
+
+func (m *Model) summarize(w *world.World) {
+	all := w.Observer().Monitor().Latency()
+	m.Count, m.Buckets, m.Spent = 0, nil, [resources]int64{}
+	end, done := sim.Time(-1), all.Breakdowns()
+	for i := done.Len() - 1; i >= done.First() && end < 0; i-- {
+		if b := done.Ref(i); b.Changes {
+			end = b.At
+		}
+	}
+	window := all.Window(max(end-recent, 0), max(end, 0), false)
+	if window.Count == 0 {
+		return
+	}
+	m.Count, m.P50, m.P99 = window.Count, int64(window.Percentile(50)), int64(window.Percentile(99))
+	m.PerSecond = all.Window(max(w.Now()-sim.Second, 0), w.Now(), false).Count
+	m.breakDown(done, window.From, window.To)
+	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
+	for i, from := 3*8, sim.Time(0); from < window.Most; i++ {
+		to := sim.Time(8+i%8) << (i / 8)
+		if n := window.Between(from, to); n > 0 {
+			m.Buckets = append(m.Buckets, Bucket{int64(max(from, to/2)), int64(to), n})
+		}
+		from = to
+	}
+}

@@ -1,0 +1,95 @@
+package latency
+
+import (
+	"math"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// drawHistogram draws the distribution on a logarithmic axis, because the slow writes can be a thousand times slower.
+func (m *Model) drawHistogram(c *picture.Canvas, box scene.Rect) {
+	box = c.Heading(box, tr.N(m.Count, "How long the last %s write took", "How long the last %s writes took",
+		text.Grouped(int64(m.Count))), tr.T("Half are faster than p50, and 99%% are faster than p99."))
+	low, high, most := m.Buckets[0].From*2/3, picture.RoundUp(m.Buckets[len(m.Buckets)-1].To*5/4), 0
+	for _, b := range m.Buckets {
+		most = max(most, b.Count)
+	}
+	logarithm := func(micros int64) int64 { return int64(1000 * math.Log(float64(max(micros, 1)))) }
+	x := picture.Axis{Low: logarithm(low), High: logarithm(high), Start: box.X + 44, End: box.X + box.W - 24}
+	y := picture.Axis{High: picture.RoundUp(int64(most)), Start: box.Y + box.H - 22, End: box.Y + 24}
+	c.Begin("histogram")
+	c.WriteIn(x.Start-6, box.Y+6, 44, tr.T("writes"), picture.Small.Right())
+	for _, count := range []int64{0, y.High} {
+		c.Line(x.Start, y.At(count), x.End, y.At(count), picture.Paint{Stroke: picture.Rule, Width: 1})
+		c.Write(x.Start-6, y.At(count), text.Decimal(count), picture.Small.Right())
+	}
+	var ticks []int64
+	labels := map[int64]string{}
+	for tick := picture.RoundUp(low); tick <= high; tick = picture.RoundUp(tick + 1) {
+		ticks, labels[logarithm(tick)] = append(ticks, logarithm(tick)), picture.Duration(tick)
+	}
+	c.GridLines(x, y.End, y.Start+4, ticks)
+	c.TickLabels(x, y.Start+15, ticks, func(tick int64) string { return labels[tick] })
+	for _, b := range m.Buckets {
+		left, top := x.At(logarithm(b.From)), min(y.At(int64(b.Count)), y.Start-2)
+		c.BeginAt("bucket "+text.Decimal(b.To), left, y.Start)
+		c.Box(scene.Rect{X: left, Y: top, W: max(x.At(logarithm(b.To))-left-1, 1), H: y.Start - top}, 2,
+			picture.Paint{Fill: picture.Data})
+	}
+	style := picture.Strong.Sized(12.5)
+	median, tail := "p50 "+text.Span(m.P50), "p99 "+text.Span(m.P99)
+	tailAt := min(x.At(logarithm(m.P99))+4, box.X+box.W-style.Width(tail))
+	medianAt := max(min(x.At(logarithm(m.P50))-4, tailAt-8)-style.Width(median), x.Start+2)
+	tailAt = max(tailAt, medianAt+style.Width(median)+8)
+	for i, mark := range []struct {
+		label  string
+		micros int64
+		at     float64
+	}{{median, m.P50, medianAt}, {tail, m.P99, tailAt}} {
+		at := x.At(logarithm(mark.micros))
+		c.BeginAt("percentile "+text.Decimal(int64(i)), at, box.Y)
+		c.Line(at, box.Y+15, at, y.Start, picture.Paint{Stroke: picture.Ink, Dashed: true})
+		c.Write(mark.at, box.Y+6, mark.label, style)
+	}
+}
+
+func resourceNames() [resources]string {
+	return [...]string{network: tr.T("client network"), cpu: tr.T("CPU queue"), leaderDisk: tr.T("leader's disk"),
+		followers: tr.T("waiting for followers"), applying: tr.T("applying")}
+}
+
+func (m *Model) bottleneck() (worst int) {
+	for resource, spent := range m.Spent {
+		if spent > m.Spent[worst] {
+			worst = resource
+		}
+	}
+	return worst
+}
+
+func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
+	names, worst := resourceNames(), m.bottleneck()
+	about := tr.T("Averages for writes sent straight to the leader.")
+	if m.Forwarded {
+		about = tr.T("Averages for writes that a follower forwarded.")
+	}
+	box = c.Heading(box, tr.T("Bottleneck: %s", names[worst]), about)
+	gutter, height := min(150, box.W/2), min(box.H/resources, 34)
+	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
+	for resource, spent := range m.Spent {
+		y, style, color := box.Y+(float64(resource)+0.5)*height, picture.Note, picture.History
+		if resource == leaderDisk {
+			color = diskColor
+		}
+		if resource == worst {
+			style = picture.Strong.Sized(13)
+		}
+		c.BeginAt("spent "+names[resource], box.X, y)
+		c.WriteIn(box.X, y, gutter-6, names[resource], style)
+		c.Box(scene.Rect{X: axis.Start, Y: y - 8, W: axis.At(spent) - axis.Start, H: 16}, 3, picture.Paint{Fill: color})
+		c.WriteIn(axis.At(spent)+6, y, box.X+box.W-axis.At(spent)-6, text.Span(spent), style)
+	}
+}

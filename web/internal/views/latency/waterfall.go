@@ -1,0 +1,237 @@
+package latency
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+)
+
+// Waterfall is one write. Its times are in µs since the client made the call.
+type Waterfall struct {
+	Request   uint64 // 0: there is none
+	Client    string
+	Leader    string
+	Bars      []Bar
+	Committed int64 // 0: not yet
+	Acks      int   // the disks that had the entry then
+	Voters    int
+	Took      int64 // so far, if it has no outcome yet
+	Done      bool
+	Err       string
+	Elapsed   int64 // until now
+}
+
+// Bar is a step of a write at one host.
+type Bar struct {
+	Host     string
+	Step     Step
+	From, To int64 // To is -1 while the end is unknown
+}
+
+// Step is what a Bar stands for.
+type Step uint8
+
+// The steps.
+const (
+	Connect Step = iota
+	Request
+	Forward
+	Append
+	DiskQueue
+	Fsync
+	Ack
+	Notify // the leader tells the client's member that the entry is committed
+	Reply
+)
+
+const (
+	holdFor       = 2 * sim.Second // under load, so that a waterfall can be read before the next replaces it
+	settlesWithin = 5 * sim.Second // after the reply, a slow follower is followed no longer
+	searchedMost  = 2000           // operations
+)
+
+// follow chooses a write and traces it. It keeps the last waterfall once the journal has forgotten its records.
+func (m *Model) follow(r *run.Run) {
+	w, now := r.World(), inspect.Now(r)
+	since, later := now.Since(m.traced)
+	op := chooseWrite(w)
+	if op == nil || !later {
+		m.Write = Waterfall{}
+	}
+	if op == nil || m.Write.Request != 0 && m.Write.Done && op.Request.Load != 0 && since < holdFor {
+		return
+	}
+	if first := w.Journal().At(max(w.Journal().First(), 1)); first != nil && first.At <= op.Call {
+		m.Write, m.traced = trace(w, op), now
+	}
+}
+
+// chooseWrite returns the user's write that is under way, or else the latest write that has an outcome. Under load it
+// goes back a little, so that the followers have finished too.
+func chooseWrite(w *world.World) (latest *client.Operation) {
+	for _, c := range w.Clients() {
+		open := c.Open()
+		for i := range open {
+			if op := &open[i]; op.Request.Changes() && op.Request.Load == 0 && !op.Purpose.Routine() {
+				return op
+			}
+		}
+	}
+	history := w.Observer().History()
+	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost); i-- {
+		op := history.Ref(i)
+		if !op.Request.Changes() || op.Purpose.Routine() {
+			continue
+		}
+		if op.Request.Load == 0 || w.Now()-op.Return > 2*(op.Return-op.Call) {
+			return op
+		}
+		if latest == nil {
+			latest = op
+		}
+	}
+	return latest
+}
+
+// tracer collects the bars of a write from the journal.
+type tracer struct {
+	Waterfall
+	op       *client.Operation
+	entry    raft.Index
+	inFlight map[uint64]int // the bars of messages, by packet
+}
+
+func trace(w *world.World, op *client.Operation) Waterfall {
+	j, end := w.Journal(), w.Now()
+	t := tracer{op: op, inFlight: map[uint64]int{}, Waterfall: Waterfall{Request: op.Request.ID, Err: op.Err,
+		Client: op.Request.Client.String(), Voters: len(inspect.Voters(w)), Done: op.Outcome != client.Waiting,
+		Took: int64(w.Now() - op.Call), Elapsed: int64(w.Now() - op.Call)}}
+	if t.Done {
+		t.Took, end = int64(op.Return-op.Call), op.Return+settlesWithin
+	}
+	first := max(j.First(), 1)
+	first += uint64(sort.Search(int(j.Next()-first), func(i int) bool { return j.At(first+uint64(i)).At >= op.Call }))
+	t.begin(op.Request.Client, Connect, op.Call)
+	t.entry = entryOf(w, op.Request.ID, first)
+	for seq := first; seq < j.Next() && j.At(seq).At <= end; seq++ {
+		switch r := j.At(seq); {
+		case r.Kind == journal.AtMember:
+			t.atMember(r)
+		case r.Kind == journal.Sent:
+			t.sent(r)
+		case r.Kind == journal.Received || r.Kind == journal.Lost:
+			t.landed(r)
+		}
+	}
+	return t.Waterfall
+}
+
+// entryOf returns the index of a request's log entry, or 0 if it has none yet.
+func entryOf(w *world.World, request, from uint64) raft.Index {
+	j := w.Journal()
+	for seq := from; seq < j.Next(); seq++ {
+		if r := j.At(seq); r.Kind == journal.AtMember && r.Member.Kind == etcd.Applied && r.Member.Request == request {
+			return r.Member.Index
+		}
+	}
+	var decoder etcd.Twins
+	for _, m := range w.Members() {
+		if !m.Up() || !m.Leads() {
+			continue
+		}
+		for i := m.Applied() + 1; i <= min(m.Node().LastIndex(), m.Applied()+searchedMost); i++ {
+			if e, ok := m.Node().EntryAt(i); ok && e.Type == raft.EntryNormal && len(e.Data) > 0 {
+				if id, _, err := decoder.Decode(&e); err == nil && id == request {
+					return i
+				}
+			}
+		}
+	}
+	return 0
+}
+
+func (t *tracer) find(h sim.Host, step Step) int {
+	return slices.IndexFunc(t.Bars, func(b Bar) bool { return b.Step == step && b.Host == h.String() })
+}
+
+// begin starts a bar, unless the host has one for that step already.
+func (t *tracer) begin(h sim.Host, step Step, at sim.Time) bool {
+	if t.find(h, step) >= 0 {
+		return false
+	}
+	t.Bars = append(t.Bars, Bar{h.String(), step, int64(at - t.op.Call), -1})
+	return true
+}
+
+func (t *tracer) end(h sim.Host, step Step, at sim.Time) {
+	if i := t.find(h, step); i >= 0 && t.Bars[i].To < 0 {
+		t.Bars[i].To = int64(at - t.op.Call)
+	}
+}
+
+func (t *tracer) atMember(r *journal.Record) {
+	e := &r.Member
+	covers := func(first, last raft.Index) bool { return t.entry != 0 && first <= t.entry && t.entry <= last }
+	switch {
+	case e.Kind == etcd.Proposed && e.Request == t.Request && t.Leader == "":
+		t.begin(r.Where, Forward, r.At)
+	case e.Kind == etcd.SyncStarted && e.Index != 0 && covers(e.Index, e.Last):
+		t.end(r.Where, DiskQueue, r.At)
+		t.begin(r.Where, Fsync, r.At)
+	case e.Kind == etcd.SyncDone && e.Index != 0 && covers(e.Index, e.Last):
+		t.end(r.Where, Fsync, r.At)
+	case e.Kind == etcd.Crashed:
+		t.end(r.Where, DiskQueue, r.At)
+		t.end(r.Where, Fsync, r.At)
+	case e.Kind == etcd.Applied && e.Request == t.Request:
+		t.end(r.Where, Notify, r.At)
+	case e.Kind != etcd.RaftEvent:
+	case e.Raft.Kind == raft.ProposalAppended && covers(e.Raft.Index, e.Raft.Last):
+		t.Leader = r.Where.String()
+		t.begin(r.Where, DiskQueue, r.At)
+		t.end(t.op.Endpoint, Forward, r.At)
+	case e.Raft.Kind == raft.EntriesCommitted && t.Committed == 0 && r.Where.String() == t.Leader &&
+		t.entry <= e.Raft.Last:
+		t.Committed, t.Acks = int64(r.At-t.op.Call), int(e.Raft.Have)
+		if t.op.Endpoint != r.Where && t.op.Endpoint != 0 {
+			t.begin(t.op.Endpoint, Notify, r.At)
+		}
+	}
+}
+
+func (t *tracer) sent(r *journal.Record) {
+	p, host, step := r.Packet, sim.Host(0), Request
+	switch m := p.Raft(); {
+	case p.Request() != nil && p.Request().ID == t.Request && p.From == t.op.Request.Client:
+		host = p.From
+		t.end(host, Connect, r.At)
+	case p.Response() != nil && p.Response().ID == t.Request && p.To == t.op.Request.Client:
+		host, step = p.To, Reply
+	case m == nil || t.entry == 0:
+	case m.Type == raft.MsgApp && len(m.Entries) > 0 && m.Entries[0].Index <= t.entry &&
+		t.entry <= m.Entries[len(m.Entries)-1].Index:
+		host, step = p.To, Append
+	case m.Type == raft.MsgAppResp && !m.Reject && m.Index >= t.entry && t.find(p.From, DiskQueue) >= 0:
+		host, step = p.From, Ack
+	}
+	if host != 0 && t.begin(host, step, r.At) {
+		t.inFlight[p.ID] = len(t.Bars) - 1
+	}
+}
+
+func (t *tracer) landed(r *journal.Record) {
+	if i, ok := t.inFlight[r.Packet.ID]; ok {
+		t.Bars[i].To = int64(r.At - t.op.Call)
+		if t.Bars[i].Step == Append && r.Kind == journal.Received {
+			t.begin(r.Packet.To, DiskQueue, r.At)
+		}
+	}
+}

@@ -1,0 +1,143 @@
+package metrics
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/monitor"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	var pages, hosts []action.Control
+	for i, d := range dashboards {
+		pages = append(pages, action.Control{Label: tr.Lookup(d.title),
+			Action: action.Adjust{Setting: setDashboard, Number: int64(i)}})
+	}
+	for _, name := range m.Hosts {
+		hosts = append(hosts, action.Control{Label: name, Action: action.Adjust{Setting: setHost, Text: name}})
+	}
+	y := c.Choices("dashboard", c.Area, m.Dashboard, pages)
+	picker := picture.Below(c.Area, y+8)
+	if width := float64(len(hosts)) * (picture.PillWidth("n8") + 8); c.Area.W > width+560 {
+		picker = scene.Rect{X: c.Area.X + c.Area.W - width + 8, Y: c.Area.Y, W: width}
+	}
+	if len(hosts) > 1 {
+		y = c.Choices("host", picker, m.Shown, hosts)
+	}
+	box := picture.Below(c.Area, y+18)
+	m.describe(c)
+	if len(m.Hosts) == 0 {
+		c.Invitation(box, tr.T("Kubernetes isn't running yet."),
+			tr.T("An API server has metrics of its own about its use of etcd."),
+			action.Control{Label: tr.T("Start the control plane"),
+				Action: inspect.Elected(c.Frame, "controlplane start", inspect.AwaitServer, "requests add list pods 20/s")})
+		return
+	}
+	const gap = 28.0
+	columns := min(max(int((box.W+gap)/(300+gap)), 1), 3)
+	rows := max((len(m.Charts)+columns-1)/columns, 1)
+	width, height := (box.W+gap)/float64(columns), min(max((box.H+18)/float64(rows), 170), 320)
+	for i := range m.Charts {
+		m.drawChart(c, &m.Charts[i], scene.Rect{X: box.X + float64(i%columns)*width, Y: box.Y + float64(i/columns)*height,
+			W: width - gap, H: height - 18})
+	}
+	c.Reach(box.Y + float64(rows)*height - 18)
+}
+
+func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
+	top := int64(1)
+	if chart.Unit == monitor.PerSecond || chart.Unit == monitor.BytesPerSecond || chart.Unit == monitor.Micros {
+		top = 1000
+	}
+	for _, line := range chart.Lines {
+		for _, s := range line {
+			top = max(top, s.Value)
+		}
+	}
+	near := chart.Alert > 0 && 2*top >= chart.Alert
+	if near {
+		top = max(top, chart.Alert)
+	}
+	value := m.value(chart)
+	c.Begin("chart " + chart.Metric)
+	c.Tooltip(chart.About)
+	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(picture.DataInk).Right())
+	c.WriteIn(box.X, box.Y+8, box.W-picture.Title.Width(value)-10, chart.Name, picture.Title)
+	c.WriteIn(box.X, box.Y+27, box.W, chart.Metric, picture.Tick)
+	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, func(v int64) string { return amount(v, chart.Unit) })
+	var others [][]scene.Point
+	for i, line := range chart.Lines {
+		if i != m.Shown {
+			others = append(others, picture.Curve(line, x, y)...)
+		}
+	}
+	c.Lines(picture.Paint{Stroke: picture.Edge, Width: 1}, others...)
+	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2.5, Round: true}, picture.Curve(chart.Lines[m.Shown], x, y)...)
+	if near {
+		at := y.At(chart.Alert)
+		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
+		c.WriteIn(x.Start+4, at+10, x.End-x.Start, tr.T("alert threshold"), picture.Small.In(picture.Bad).Haloed())
+	}
+}
+
+func (m *Model) value(chart *Chart) string {
+	if line := chart.Lines[m.Shown]; chart.Current {
+		return amount(line[len(line)-1].Value, chart.Unit)
+	}
+	return "–"
+}
+
+func amount(v int64, unit monitor.Unit) string {
+	switch {
+	case v == 0:
+		return "0"
+	case unit == monitor.Micros:
+		return text.Span(v)
+	case unit == monitor.PerSecond && v < 10_000:
+		return text.Fraction(v/100, 10) + "/s"
+	case unit == monitor.PerSecond:
+		return text.Grouped(v/1000) + "/s"
+	case unit == monitor.Bytes:
+		return text.Size(v)
+	case unit == monitor.BytesPerSecond:
+		return text.Size(v/1000) + "/s"
+	}
+	return text.Grouped(v)
+}
+
+func (m *Model) describe(c *picture.Canvas) {
+	var firing, pending []string
+	for _, a := range m.Alerts {
+		if name := strings.TrimSpace(a.Name + " " + a.Member); a.Firing {
+			firing = append(firing, name)
+		} else {
+			pending = append(pending, name)
+		}
+	}
+	switch c.Caption.Text = tr.T("None of etcd's recommended alerts is firing."); {
+	case len(firing) > 0:
+		c.Caption = picture.Caption{Bad: true, Text: tr.N(len(firing), "%d alert is firing: %s.",
+			"%d alerts are firing, including %s.", len(firing), firing[0])}
+	case len(pending) > 0:
+		c.Caption.Text = tr.N(len(pending), "%d alert will fire if this continues: %s.",
+			"%d alerts will fire if this continues, including %s.", len(pending), pending[0])
+	}
+	c.Text = c.Caption.Text
+	if len(m.Hosts) > 0 {
+		c.Caption.Next = tr.T("The blue lines and the numbers are for %s. Any gray lines are the others.", m.Hosts[m.Shown])
+	}
+	for i := range m.Charts {
+		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
+	}
+	load := action.Control{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"), Primary: true}
+	if inspect.Loaded(c.Frame) {
+		load = action.Control{Label: tr.T("Stop load"), Action: inspect.StopLoad(c.Frame)}
+	}
+	c.Controls = []action.Control{load, {Label: tr.T("Skip 1 minute"), Action: inspect.Play("run 1m")}}
+}

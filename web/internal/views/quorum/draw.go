@@ -1,0 +1,196 @@
+package quorum
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+const (
+	gaugeHeight = 104.0
+	tableHeight = 112.0
+	noteHeight  = 24.0 // under a member
+)
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	box := c.Heading(c.Area, tr.T("Quorum"), tr.T("A write succeeds only if more than half of the members store it."))
+	count := len(c.Frame.Members)
+	perRow := min(count, max(int(box.W/68), 1))
+	rows := (count + perRow - 1) / perRow
+	perRow = (count + rows - 1) / rows
+	step := min(box.W/float64(perRow), 150)
+	radius := min(step/2-5, max((box.H-gaugeHeight-tableHeight-30)/float64(rows)/2-noteHeight/2, 28), 56)
+	rowHeight := 2*radius + noteHeight
+	gap := max((box.H-float64(rows)*rowHeight-gaugeHeight-tableHeight)/3.5, 6)
+
+	y := box.Y + gap/2
+	for i := range c.Frame.Members {
+		inRow := min(perRow, count-i/perRow*perRow)
+		x := box.X + box.W/2 + (float64(i%perRow)-float64(inRow-1)/2)*step
+		m.drawMember(c, &c.Frame.Members[i], x, y+float64(i/perRow)*rowHeight+radius, radius, step)
+	}
+	y += float64(rows)*rowHeight + gap
+	m.drawGauge(c, picture.Below(box, y))
+	y += gaugeHeight + gap
+	m.drawSizes(c, picture.Below(box, y))
+	c.Reach(y + tableHeight)
+
+	verdict, _ := m.verdict()
+	c.Caption = picture.Caption{Bad: m.spare() < 0, Next: tr.T("Click a member to crash or restart it."),
+		Text: tr.T("%d of %d members are up and connected. Quorum is %d.", len(m.Connected), len(m.Voters), m.need())}
+	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
+	m.offer(c)
+}
+
+func (m *Model) need() int  { return inspect.Quorum(len(m.Voters)) }
+func (m *Model) spare() int { return len(m.Connected) - m.need() }
+
+func (m *Model) verdict() (string, picture.Color) {
+	switch {
+	case m.spare() < 0:
+		return tr.T("No quorum: writes fail"), picture.Bad
+	case m.Leader == "":
+		return tr.T("Electing a leader"), picture.Ink
+	case m.Alarmed:
+		return tr.T("An alarm blocks writes"), picture.Bad
+	}
+	return tr.T("Writes succeed"), picture.Good
+}
+
+func (m *Model) margin() string {
+	switch spare := m.spare(); {
+	case spare < 0:
+		return tr.N(-spare, "%d more member must come back.", "%d more members must come back.", -spare)
+	case spare == 0:
+		return tr.T("One more failure stops all writes.")
+	default:
+		return tr.N(spare, "The cluster can lose %d more member.", "The cluster can lose %d more members.", spare)
+	}
+}
+
+func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius, room float64) {
+	fill, onFill := picture.Term(member.Term)
+	paint, ink := picture.Paint{Fill: picture.Panel, Stroke: fill, Width: 4}, picture.Ink
+	note, noteInk := tr.Lookup(member.Role.String()), picture.Muted
+	label, command := tr.T("Crash %s", member.Name), "crash "
+	switch {
+	case !member.Up:
+		paint, ink = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Dashed: true}, picture.Muted
+		noteInk, label, command = picture.Bad, tr.T("Restart %s", member.Name), "restart "
+	case member.Paused:
+		noteInk, label, command = picture.Bad, tr.T("Resume %s", member.Name), "resume "
+	case slices.Contains(m.Voters, member.Name) && !slices.Contains(m.Connected, member.Name):
+		paint.Stroke, paint.Fill, note, noteInk = picture.Bad, picture.BadSoft, tr.T("isolated"), picture.Bad
+	case member.Role == wire.RoleCandidate || member.Role == wire.RolePreCandidate:
+		note = tr.T("electing")
+	case member.Role == wire.RoleLeader:
+		paint, ink = picture.Paint{Fill: fill, Stroke: picture.Ink}, onFill
+	}
+	if member.Standing.Outside() {
+		note, noteInk = tr.T("not a member"), picture.Muted
+	}
+	c.BeginAt("member "+member.Name, x, y)
+	c.Circle(x, y, radius, paint)
+	c.Write(x, y, member.Name, picture.Title.Sized(min(radius*0.55, 24)).In(ink).Centered())
+	c.WriteIn(x, y+radius+13, room-2, note, picture.Small.Sized(min(max(radius/3.5, 12), 14)).In(noteInk).Centered())
+	c.Spots = append(c.Spots, picture.Spot{ID: member.Name, Round: true, Label: label,
+		Box: scene.Rect{X: x - radius, Y: y - radius, W: 2 * radius,
+			H: 2 * radius}, Action: inspect.Play(command + member.Name)})
+}
+
+// drawGauge draws one block per voter, with a line where quorum is reached.
+func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
+	middle, step := box.X+box.W/2, min(box.W/float64(len(m.Voters)), 64)
+	left := middle - step*float64(len(m.Voters))/2
+	verdict, color := m.verdict()
+	c.Begin("verdict")
+	c.WriteIn(middle, box.Y+12, box.W, verdict, picture.Title.Sized(22).In(color).Centered())
+	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
+	for i := range m.Voters {
+		paint := picture.Paint{Fill: picture.Panel, Stroke: picture.Edge}
+		if i < len(m.Connected) {
+			paint = picture.Paint{Fill: picture.Good}
+			if m.spare() < 0 {
+				paint.Fill = picture.Bad
+			}
+		}
+		block := scene.Rect{X: left + float64(i)*step + 4, Y: box.Y + 34, W: step - 8, H: 26}
+		c.BeginAt("block "+strconv.Itoa(i), block.X, block.Y)
+		c.Box(block, 5, paint)
+	}
+	x := left + float64(m.need())*step
+	c.BeginAt("threshold", x, box.Y)
+	c.Line(x, box.Y+28, x, box.Y+66, picture.Paint{Stroke: picture.Ink, Width: 2})
+	c.Write(x, box.Y+76, tr.T("quorum: %d", m.need()), picture.Strong.Centered())
+}
+
+// drawSizes draws the table of cluster sizes. A column starts a cluster of its size.
+func (m *Model) drawSizes(c *picture.Canvas, box scene.Rect) {
+	const rowHeight = 28.0
+	names := []string{tr.T("Members"), tr.T("Quorum"), tr.T("Can lose")}
+	gutter := 0.0
+	for _, name := range names {
+		gutter = max(gutter, picture.Note.Width(name)+8)
+	}
+	gutter = min(gutter, box.W/4)
+	step := min((box.W-gutter)/sim.MaxMembers, 56)
+	left := box.X + (box.W-gutter-step*sim.MaxMembers)/2
+	c.Begin("sizes")
+	for i, name := range names {
+		c.WriteIn(left, box.Y+rowHeight*(float64(i)+0.5), gutter-4, name, picture.Note)
+	}
+	c.WriteIn(box.X+box.W/2, box.Y+3*rowHeight+18, box.W, tr.T("Pick a size to start a new cluster."),
+		picture.Small.Centered())
+	for size := 1; size <= sim.MaxMembers; size++ {
+		column := scene.Rect{X: left + gutter + float64(size-1)*step + 1, Y: box.Y, W: step - 2, H: 3 * rowHeight}
+		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1}, picture.Ink
+		if size == len(m.Voters) {
+			paint, ink = picture.Paint{Fill: picture.Data}, picture.OnData
+		}
+		id := "size " + strconv.Itoa(size)
+		c.Begin(id)
+		c.Box(column, 7, paint)
+		for i, n := range []int{size, inspect.Quorum(size), size - inspect.Quorum(size)} {
+			style := picture.Body.In(ink).Centered()
+			style.Bold = i == 0
+			c.Write(column.X+column.W/2, box.Y+rowHeight*(float64(i)+0.5), strconv.Itoa(n), style)
+		}
+		c.Clickable(id, column, tr.N(size, "Start a new cluster with %d member", "Start a new cluster with %d members", size),
+			resize(size, c.Frame.Run.Preset, c.Frame.Run.Seed))
+	}
+}
+
+func (m *Model) offer(c *picture.Canvas) {
+	var repairs []string
+	victim := "" // followers go first, so that the leader is seen to lose its quorum
+	for i := range c.Frame.Members {
+		switch member := &c.Frame.Members[i]; {
+		case !member.Up && member.Standing == wire.IsMember:
+			repairs = append(repairs, "restart "+member.Name)
+		case member.Paused:
+			repairs = append(repairs, "resume "+member.Name)
+		case slices.Contains(m.Connected, member.Name) && (victim == "" || member.Name != m.Leader):
+			victim = member.Name
+		}
+	}
+	if len(c.Frame.Groups)+len(c.Frame.Links) > 0 {
+		repairs = append(repairs, "heal")
+	}
+	if victim != "" {
+		c.Controls = append(c.Controls,
+			action.Control{Label: tr.T("Crash a member"), Action: inspect.Play("crash " + victim), Primary: m.spare() >= 0})
+	}
+	if len(repairs) > 0 {
+		c.Controls = append(c.Controls,
+			action.Control{Label: tr.T("Bring all back"), Action: inspect.Play(repairs...), Primary: m.spare() < 0})
+	}
+	c.Controls = append(c.Controls, action.Control{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}})
+}

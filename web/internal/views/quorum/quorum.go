@@ -1,0 +1,53 @@
+// Package quorum is the Quorum view: the members that are up and connected, against the number that a write needs.
+//
+//	(n1) (n2) (n3) (n4) (n5)
+//	      Writes succeed
+//	     ■ ■ ■ | □ □
+//	members   1 2 3 4 5 …
+//	quorum    1 2 2 3 3 …
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/view"
+)
+
+// View is the Quorum view.
+var View = viewer.View{ID: "quorum", Title: tr.Mark("Quorum"), Pace: viewer.Brisk,
+	New: func() viewer.Model { return &Model{} }}
+
+// Model is what the view shows in addition to the frame's members.
+type Model struct {
+	Voters    []string
+	Connected []string // the largest group of voters that can work together
+	Leader    string   // the leader, if it is in that group
+	Alarmed   bool     // an alarm blocks writes
+}
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, _ view.Lens) {
+	w := r.World()
+	*m = Model{}
+	for _, id := range inspect.Voters(w) {
+		m.Voters = append(m.Voters, sim.Member(id.Machine()).String())
+	}
+	for _, h := range inspect.Connected(w) {
+		m.Connected = append(m.Connected, h.String())
+	}
+	if leader := w.Leader(); leader != nil && slices.Contains(m.Connected, inspect.Host(w, leader).String()) {
+		m.Leader, m.Alarmed = inspect.Host(w, leader).String(), len(leader.Alarms()) > 0
+	}
+}
+
+// resize returns the action that starts a new run of another size.
+func resize(members int, preset string, seed uint64) action.Action {
+	return inspect.Play(fmt.Sprintf("config members=%d preset=%s seed=%d", members, preset, seed), "run until leader")
+}

@@ -1,0 +1,163 @@
+// Package sequence is the Sequence view: messages as arrows between the hosts' lanes, with time running down.
+//
+// The vertical axis is to scale between events, but long gaps are shortened and labeled, and events that are very
+// close are moved apart so that their labels can be read.
+package sequence
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// View is the Sequence view.
+var View = viewer.View{ID: "sequence", Title: tr.Mark("Sequence"), Tables: []string{"diagram"}, Occasional: true,
+	Pace: 60, Costly: true, New: func() viewer.Model { return &Model{} }}
+
+// Model is the messages around an instant.
+type Model struct {
+	Diagram wire.Diagram
+	Anchor  int64 // the instant that the picture is scrolled to; 0: now
+	Zoom    int64 // steps of one and a half times; 0 is normal
+	Folded  []string
+
+	shownAt sim.Time
+}
+
+// The settings.
+const (
+	setAnchor int64 = iota
+	setZoom
+	toggleLane
+)
+
+// Adjust implements viewer.Adjustable.
+func (m *Model) Adjust(a action.Adjust) {
+	switch i := slices.Index(m.Folded, a.Text); {
+	case a.Setting == setAnchor:
+		m.Anchor = a.Number
+	case a.Setting == setZoom:
+		m.Zoom = min(max(a.Number, -3), 5)
+	case i >= 0:
+		m.Folded = slices.Delete(m.Folded, i, i+1)
+	case len(m.Folded) < int(sim.Hosts):
+		m.Folded = append(m.Folded, a.Text)
+	}
+}
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, lens view.Lens) {
+	if now := r.World().Now(); now != m.shownAt { // the picture follows time again
+		m.shownAt, m.Anchor = now, 0
+	}
+	if m.Anchor != 0 {
+		lens.Around = sim.Time(m.Anchor)
+	}
+	m.Diagram = *view.Diagram(r, lens)
+	if m.Anchor == 0 {
+		m.Anchor = int64(lens.Around)
+	}
+}
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	d := &m.Diagram
+	m.offer(c)
+	if len(d.Arrows)+len(d.Signs) == 0 {
+		c.Invitation(c.Area, tr.T("Every message, in order"),
+			tr.T("Each host has a lane, and each message is an arrow from one lane to another. Time runs down."),
+			action.Control{Label: tr.T("Elect a leader and write a key"), Action: inspect.Elected(c.Frame, "put color red")})
+		return
+	}
+	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and the thick lane is the leader's.")
+	if d.Only != "" {
+		about = tr.T("Only what led to: %s", d.Only)
+	}
+	box := c.Heading(c.Area, tr.T("Messages in order"), about)
+	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, live: true}
+	s.placeLanes(box)
+	s.rows = rowsOf(s.instants(), d.Hop, m.Zoom)
+
+	anchor := d.Now
+	if m.Anchor != 0 {
+		anchor = m.Anchor
+	}
+	room := box.H - namesHeight
+	scrolled := min(max(s.rows.at(anchor)-0.7*room, 0), max(s.rows.height-room, 0))
+	s.window(box.Y+namesHeight, room, scrolled)
+	s.draw()
+	c.Text = s.text()
+
+	// The anchor moves to where it has an effect, and by at least one event.
+	c.Scroll = &picture.Scroll{}
+	if scrolled > 0 || d.Earlier {
+		c.Scroll.Up = action.Adjust{Setting: setAnchor, Number: max(min(s.rows.instant(scrolled+0.5*room), anchor-1), 1)}
+	}
+	if scrolled < s.rows.height-room || d.Later {
+		c.Scroll.Down = action.Adjust{Setting: setAnchor, Number: max(s.rows.instant(scrolled+0.9*room), anchor+1)}
+	}
+	for _, way := range []action.Control{{Label: tr.T("Earlier"), Action: c.Scroll.Up},
+		{Label: tr.T("Later"), Action: c.Scroll.Down}} {
+		if way.Action == nil {
+			way.Action = action.Adjust{Setting: setAnchor, Number: m.Anchor}
+		}
+		c.Controls = append(c.Controls, way)
+	}
+}
+
+func (m *Model) offer(c *picture.Canvas) {
+	c.Controls = []action.Control{{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put},
+		Primary: len(m.Diagram.Arrows) > 0}}
+	if m.Diagram.Only != "" {
+		c.Controls[0] = action.Control{Label: tr.T("Show all messages"), Action: action.Trace{}, Primary: true}
+	}
+	c.More = []action.Control{
+		{Label: tr.T("Stretch time"), Action: action.Adjust{Setting: setZoom, Number: m.Zoom + 1}},
+		{Label: tr.T("Compress time"), Action: action.Adjust{Setting: setZoom, Number: m.Zoom - 1}}}
+}
+
+// Alone draws a whole diagram, without controls, for a width in CSS pixels.
+func Alone(d *wire.Diagram, width float64) *picture.Picture { return aligned(width, -1, d)[0] }
+
+// Pair draws two whole diagrams so that an instant is at the same height in both. It marks the instant at which they
+// first differ, unless that is negative.
+func Pair(a, b *wire.Diagram, width float64, differ int64) (*picture.Picture, *picture.Picture) {
+	both := aligned(width, differ, a, b)
+	return both[0], both[1]
+}
+
+func aligned(width float64, marked int64, diagrams ...*wire.Diagram) (pictures []*picture.Picture) {
+	var sheets []*sheet
+	var instants []int64
+	hop := diagrams[0].Hop
+	for _, d := range diagrams {
+		s := &sheet{Canvas: picture.NewCanvas(nil, scene.Size{W: width, H: 1}, nil), Diagram: d}
+		s.placeLanes(scene.Rect{X: 6, Y: 4, W: width - 12})
+		sheets, instants, hop = append(sheets, s), append(instants, s.instants()...), min(hop, d.Hop)
+	}
+	if marked >= 0 {
+		instants = append(instants, marked)
+	}
+	shared := rowsOf(instants, hop, 0)
+	for _, s := range sheets {
+		s.rows = shared
+		s.window(4+namesHeight, shared.height, 0)
+		s.Reach(s.bottom)
+		if marked >= 0 {
+			s.drawInstant(marked, tr.T("first difference"))
+		}
+		s.draw()
+		s.Text = s.text()
+		pictures = append(pictures, &s.Picture)
+	}
+	return pictures
+}

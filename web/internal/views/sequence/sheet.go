@@ -1,0 +1,330 @@
+package sequence
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+const (
+	namesHeight = 30.0
+	timesWidth  = 78.0
+	foldedWidth = 24.0
+)
+
+// sheet draws the part of a diagram that is in a window.
+type sheet struct {
+	*picture.Canvas
+	*wire.Diagram
+	folded []string
+	live   bool // it shows the present moment and can be clicked
+
+	box         scene.Rect
+	x           []float64 // of the lanes
+	rows        rows
+	top, bottom float64 // of the window
+	offset      float64 // from a row's distance to its place in the picture
+	labels      []scene.Rect
+}
+
+func (s *sheet) placeLanes(box scene.Rect) {
+	s.box = box
+	open, room := 0.0, box.W-timesWidth
+	for i := range s.Lanes {
+		if s.isFolded(s.Lanes[i].Name) {
+			room -= foldedWidth
+		} else {
+			open++
+		}
+	}
+	left := box.X + timesWidth
+	for i := range s.Lanes {
+		width := room / max(open, 1)
+		if s.isFolded(s.Lanes[i].Name) {
+			width = foldedWidth
+		}
+		s.x, left = append(s.x, left+width/2), left+width
+	}
+}
+
+func (s *sheet) window(top, height, scrolled float64) {
+	s.top, s.bottom, s.offset = top, top+height, top-scrolled
+}
+
+func (s *sheet) isFolded(name string) bool { return slices.Contains(s.folded, name) }
+func (s *sheet) shows(a *wire.Arrow) bool  { return !s.isFolded(a.From) && !s.isFolded(a.To) }
+func (s *sheet) y(instant int64) float64   { return s.offset + s.rows.at(instant) }
+func (s *sheet) clipped(y float64) float64 { return min(max(y, s.top), s.bottom) }
+
+func (s *sheet) lane(name string) int {
+	return slices.IndexFunc(s.Lanes, func(l wire.Lane) bool { return l.Name == name })
+}
+
+// instants returns those at which something is drawn.
+func (s *sheet) instants() (list []int64) {
+	for i := range s.Arrows {
+		if a := &s.Arrows[i]; s.shows(a) {
+			list = append(list, a.Sent, max(a.Sent, a.Due))
+		}
+	}
+	for i := range s.Signs {
+		if sign := &s.Signs[i]; !s.isFolded(sign.Where) {
+			list = append(list, sign.At, max(sign.At, sign.Until))
+		}
+	}
+	return list
+}
+
+// reserve claims the room for a label, unless it is taken or outside the window.
+func (s *sheet) reserve(x, y, width float64) (scene.Rect, bool) {
+	r := scene.Rect{X: x, Y: y - 8, W: width, H: 16}
+	if x < s.box.X || x+width > s.box.X+s.box.W || r.Y < s.top-2 || r.Y+r.H > s.bottom+2 ||
+		slices.ContainsFunc(s.labels, r.Overlaps) {
+		return r, false
+	}
+	s.labels = append(s.labels, r)
+	return r, true
+}
+
+// draw lets the most important labels claim their room first.
+func (s *sheet) draw() {
+	start := len(s.Shapes)
+	if s.live {
+		s.drawInstant(s.Now, text.Clock(s.Now))
+	}
+	for i := range s.Signs {
+		s.drawSign(&s.Signs[i])
+	}
+	marks := len(s.Shapes)
+	for i := range s.Arrows {
+		if a := &s.Arrows[i]; s.shows(a) {
+			s.drawArrow(a)
+		}
+	}
+	arrows := len(s.Shapes)
+	s.drawTimes()
+	for i := range s.Lanes {
+		s.drawLane(i)
+	}
+	s.Shapes = slices.Concat(s.Shapes[:start], s.Shapes[arrows:], s.Shapes[marks:arrows], s.Shapes[start:marks])
+}
+
+func (s *sheet) drawInstant(at int64, label string) {
+	y, style := s.y(at), picture.Strong.Sized(12).In(picture.OnData)
+	if y < s.top || y > s.bottom {
+		return
+	}
+	s.BeginAt("instant", 0, y)
+	s.Line(s.box.X, y, s.box.X+s.box.W, y, picture.Paint{Stroke: picture.Data, Width: 2})
+	if box, free := s.reserve(s.box.X, y, style.Width(label)+12); free {
+		s.Box(scene.Rect{X: box.X, Y: y - 9, W: box.W, H: 18}, 4, picture.Paint{Fill: picture.Data})
+		s.Write(box.X+6, y, label, style)
+	}
+}
+
+func (s *sheet) drawTimes() {
+	s.Begin("times")
+	last, said := math.Inf(-1), ""
+	for i, at := range s.rows.instants {
+		y := s.y(at)
+		if i > 0 && at-s.rows.instants[i-1] > idleHops*s.rows.hop {
+			label, middle := tr.T("%s later", text.Span(at-s.rows.instants[i-1])), (y+s.y(s.rows.instants[i-1]))/2
+			if _, free := s.reserve(s.box.X, middle, picture.Small.Width(label)+6); free {
+				s.Box(scene.Rect{X: s.box.X, Y: middle - 10, W: s.box.W, H: 20}, 4, picture.Paint{Fill: picture.Soft})
+				s.Write(s.box.X+4, middle, label, picture.Small)
+			}
+		}
+		if label := text.Clock(at); y-last >= 30 && label != said {
+			if _, free := s.reserve(s.box.X, y, picture.Small.Width(label)); free {
+				s.Write(s.box.X, y, label, picture.Small)
+				last, said = y, label
+			}
+		}
+	}
+}
+
+// drawLane draws a member's lane in the color of its term, and thick while it leads.
+func (s *sheet) drawLane(i int) {
+	lane, x := &s.Lanes[i], s.x[i]
+	s.Begin("lane " + lane.Name)
+	s.Line(x, s.top, x, s.bottom, picture.Paint{Stroke: picture.Edge})
+	pitch := s.box.W - timesWidth
+	if len(s.Lanes) > 1 {
+		pitch /= float64(len(s.Lanes))
+	}
+	if pitch >= 22 || i%2 == 0 {
+		s.Write(x, s.top-16, lane.Name, picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered())
+	}
+	if s.live && pitch >= foldedWidth {
+		label := tr.T("Hide the messages of %s", lane.Name)
+		if s.isFolded(lane.Name) {
+			label = tr.T("Show the messages of %s", lane.Name)
+		}
+		s.Clickable("lane "+lane.Name, scene.Rect{X: x - foldedWidth/2, Y: s.top - 29, W: foldedWidth, H: 26}, label,
+			action.Adjust{Setting: toggleLane, Text: lane.Name})
+	}
+	for k, state := range lane.States {
+		from, to := s.clipped(s.y(state.From)), s.bottom
+		if k+1 < len(lane.States) {
+			to = s.clipped(s.y(lane.States[k+1].From))
+		}
+		if to <= from {
+			continue
+		}
+		color, _ := picture.Term(state.Term)
+		paint := picture.Paint{Stroke: color, Width: 4}
+		switch state.Role {
+		case wire.RoleLeader:
+			paint.Width = 12
+		case wire.RoleDown, wire.RolePaused:
+			paint = picture.Paint{Stroke: picture.Bad, Width: 4, Dashed: true}
+		}
+		s.Line(x, from, x, to, paint)
+		if state.Term > 0 && (k == 0 || state.Term != lane.States[k-1].Term) && !s.isFolded(lane.Name) {
+			label := tr.T("term %d", state.Term)
+			if _, free := s.reserve(x+10, from+10, picture.Small.Width(label)); free {
+				s.Write(x+10, from+10, label, picture.Small.Haloed())
+			}
+		}
+	}
+}
+
+// drawSign draws what happened at one host: a box for as long as a disk write took, or a labeled dot.
+func (s *sheet) drawSign(sign *wire.Sign) {
+	x, y, end := s.box.X+timesWidth, s.y(sign.At), s.y(max(sign.At, sign.Until))
+	if i := s.lane(sign.Where); i >= 0 {
+		x = s.x[i]
+	}
+	if s.isFolded(sign.Where) || end < s.top || y > s.bottom {
+		return
+	}
+	color := map[wire.Tone]picture.Color{wire.Good: picture.Good, wire.Bad: picture.Bad}[sign.Tone]
+	if sign.Chosen {
+		color = picture.DataInk
+	} else if color == "" {
+		color = picture.Ink
+	}
+	s.Begin(sign.Select.String())
+	s.Tooltip(sign.Title)
+	if sign.Until > 0 {
+		s.Box(scene.Rect{X: x - 8, Y: s.clipped(y), W: 16, H: s.clipped(end) - s.clipped(y)}, 3,
+			picture.Paint{Fill: picture.Panel, Stroke: color})
+		if middle := (s.clipped(y) + s.clipped(end)) / 2; end-y > 30 {
+			s.label(sign, x, middle, "fsync", picture.Small.Haloed())
+		}
+		return
+	}
+	s.Circle(x, y, 6, picture.Paint{Fill: color, Stroke: picture.Ground})
+	s.label(sign, x, y, sign.Text, picture.Strong.Sized(12).In(color).Haloed())
+}
+
+// label writes beside a lane, on whichever side is free.
+func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture.Style) {
+	label = style.Fit(label, s.box.W/2)
+	width := style.Width(label)
+	for _, left := range []float64{x + 13, x - 13 - width} {
+		if box, free := s.reserve(left, y, width); free {
+			s.Write(left, y, label, style)
+			s.visit(box, label+": "+sign.Title, sign.At, sign.Select)
+			return
+		}
+	}
+}
+
+func (s *sheet) visit(box scene.Rect, label string, at int64, selection wire.Selection) {
+	if s.live {
+		s.Clickable(selection.String(), scene.Rect{X: box.X - 3, Y: box.Y - 2, W: box.W + 6, H: box.H + 4}, label,
+			action.Visit{At: min(at, s.End), Selection: selection})
+	}
+}
+
+func arrowColor(a *wire.Arrow) picture.Color {
+	switch {
+	case a.Fate == wire.Lost:
+		return picture.Bad
+	case a.Class == wire.ClassAck:
+		return picture.Good
+	case a.Class == wire.ClassWatch:
+		return picture.Watch
+	case a.Class == wire.ClassAppend || a.Class == wire.ClassClient:
+		return picture.DataInk
+	}
+	return picture.Muted
+}
+
+func (s *sheet) drawArrow(a *wire.Arrow) {
+	from := scene.Point{X: s.x[s.lane(a.From)], Y: s.y(a.Sent)}
+	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(max(a.Due, a.Sent))}
+	side := math.Copysign(8, to.X-from.X)
+	from.X, to.X = from.X+side, to.X-side
+	if a.Fate != wire.Underway { // it stops short of the lane
+		to = scene.Point{X: from.X + (to.X-from.X)*0.8, Y: max(to.Y, from.Y+leastRow)}
+	}
+	if to.Y < s.top || from.Y > s.bottom {
+		return
+	}
+	along := func(share float64) scene.Point {
+		return scene.Point{X: from.X + (to.X-from.X)*share, Y: from.Y + (to.Y-from.Y)*share}
+	}
+	first, last := 0.0, 1.0
+	if drop := to.Y - from.Y; drop > 0 {
+		first, last = max((s.top-from.Y)/drop, 0), min((s.bottom-from.Y)/drop, 1)
+	}
+	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
+	if a.Chosen {
+		paint.Width = 3.5
+	}
+	selection := wire.Selection{Of: wire.SelectMessage, Number: int64(a.ID)}
+	s.Begin(selection.String())
+	s.Tooltip(a.Text)
+	s.Lines(paint, []scene.Point{along(first), along(last)})
+	if last == 1 && a.Fate == wire.Lost {
+		s.Cross(to.X, to.Y)
+	} else if length := math.Hypot(to.X-from.X, to.Y-from.Y); last == 1 && length > 0 {
+		dx, dy := (to.X-from.X)/length, (to.Y-from.Y)/length
+		s.Lines(picture.Paint{Fill: paint.Stroke}, []scene.Point{to,
+			{X: to.X - 10*dx + 4*dy, Y: to.Y - 10*dy - 4*dx}, {X: to.X - 10*dx - 4*dy, Y: to.Y - 10*dy + 4*dx}})
+	}
+
+	more, style := "", picture.Small.In(paint.Stroke).Haloed().Centered()
+	if a.More > 0 {
+		more = " ×" + strconv.Itoa(a.More+1)
+	}
+	for _, label := range []string{a.Label + more, a.Short + more} {
+		width := style.Width(label)
+		// The label goes between two lanes, as near to the receiver as there is room, and above the line.
+		for lane, way := s.lane(a.To), -int(math.Copysign(1, side)); lane != s.lane(a.From); lane += way {
+			x := (s.x[lane] + s.x[lane+way]) / 2
+			share := (x - from.X) / (to.X - from.X)
+			if share < first || share > last || width > math.Abs(s.x[lane]-s.x[lane+way])-14 {
+				continue
+			}
+			y := along(share).Y - 8 - min(width/2*(to.Y-from.Y)/math.Abs(to.X-from.X), 6)
+			if box, free := s.reserve(x-width/2, y, width); free {
+				s.Write(x, y, label, style)
+				s.visit(box, label+": "+a.Text, (a.Sent+max(a.Due, a.Sent))/2, selection)
+				return
+			}
+		}
+	}
+}
+
+// text lists the first of the messages that are in the window.
+func (s *sheet) text() string {
+	const most = 12
+	parts := []string{tr.T("A sequence diagram of the messages between hosts.")}
+	for i := range s.Arrows {
+		if a := &s.Arrows[i]; s.shows(a) && s.y(a.Sent) >= s.top && s.y(a.Sent) <= s.bottom && len(parts) <= most {
+			parts = append(parts, tr.T("%s to %s: %s.", a.From, a.To, a.Label))
+		}
+	}
+	return strings.Join(parts, " ")
+}

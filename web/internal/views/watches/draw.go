@@ -1,0 +1,254 @@
+package watches
+
+import (
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// chart is the layout of the rows. On a narrow picture each row has its name above it instead of beside it.
+type chart struct {
+	*picture.Canvas
+	box     scene.Rect
+	axis    picture.Axis
+	y       float64 // the top of the next row
+	height  float64 // of a row
+	stacked bool
+}
+
+const eventsRoom = 74.0
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	m.offer(c)
+	if len(m.Direct)+len(m.Caches) == 0 {
+		invite(c)
+		return
+	}
+	about, rows := tr.T("A watch receives every change in order, and can resume only while the history is kept."),
+		1+len(m.Direct)
+	for i := range m.Caches {
+		about = tr.T("One watch on etcd feeds the API server's cache. The cache feeds every client.")
+		rows += 1 + len(m.Caches[i].Watchers)
+	}
+	box := c.Heading(c.Area, tr.T("Who has seen what"), about)
+	h := &chart{Canvas: c, box: box, y: box.Y + 24, stacked: c.IsNarrow(),
+		axis: picture.Axis{Low: m.oldestShown(), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
+	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 104)
+	if h.stacked {
+		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, max(h.height, 54)
+	}
+
+	ticks := h.axis.Ticks(picture.Small.Width(text.Decimal(m.Revision)) + 44)
+	c.Begin("axis")
+	c.TickLabels(h.axis, box.Y+8, ticks, text.Decimal)
+	if !h.stacked {
+		c.GridLines(h.axis, h.y, h.y+float64(rows)*h.height, ticks)
+		name := tr.T("revision")
+		if len(m.Caches) > 0 {
+			name = tr.T("revision (resourceVersion)")
+		}
+		c.WriteIn(box.X, box.Y+8, 190, name, picture.Note)
+	}
+	root := h.y
+	m.drawHistory(h)
+	for i := range m.Direct {
+		h.branch(m.Direct[i].ID, root, 1)
+		h.watcher(&m.Direct[i], 1, m.Compacted, m.Revision, tr.T("revision %d was compacted", m.Direct[i].Seen+1))
+	}
+	for i := range m.Caches {
+		h.cache(&m.Caches[i], root)
+	}
+	c.Reach(m.drawEvents(h))
+	m.describe(c)
+}
+
+// oldestShown zooms in on the stretch in which something is happening.
+func (m *Model) oldestShown() int64 {
+	oldest := m.Revision - 20
+	note := func(watchers []inspect.Watcher) {
+		for i := range watchers {
+			if watchers[i].Seen > 0 {
+				oldest = min(oldest, watchers[i].Seen)
+			}
+		}
+	}
+	note(m.Direct)
+	for i := range m.Caches {
+		if c := &m.Caches[i]; c.State == Ready {
+			oldest = min(oldest, c.Oldest)
+		}
+		note(m.Caches[i].Watchers)
+	}
+	if m.Whole {
+		return 1
+	}
+	return max(oldest-(m.Revision-oldest)/4, 1)
+}
+
+// row names the next row, and returns the middle and the thickness of the bar that fits in it.
+func (h *chart) row(depth int, name, detail string) (y, thickness float64) {
+	x, top := h.box.X+float64(depth)*20, h.y
+	h.y += h.height
+	if h.stacked {
+		x = h.box.X + float64(depth)*10
+		name = picture.Strong.Fit(name, h.box.W*0.62)
+		h.Write(x, top+10, name, picture.Strong)
+		x += picture.Strong.Width(name) + 6
+		h.WriteIn(x, top+10, h.box.X+h.box.W-x, detail, picture.Small)
+		return top + 20 + (h.height-22)/2, min(h.height-28, 34)
+	}
+	y = top + h.height/2
+	h.WriteIn(x, y-9, h.axis.Start-x-14, name, picture.Strong)
+	h.WriteIn(x, y+9, h.axis.Start-x-14, detail, picture.Note)
+	return y, min(h.height-10, 44)
+}
+
+// branch draws the line from the row at parent to the next row, which is fed by it.
+func (h *chart) branch(id string, parent float64, depth int) {
+	x, from, to, reach := h.box.X+float64(depth)*20-14, parent+h.height/2+20, h.y+h.height/2-9, 9.0
+	if h.stacked {
+		x, from, to, reach = h.box.X+float64(depth)*10-8, parent+22, h.y+10, 5
+	}
+	h.Begin("branch " + id)
+	h.Lines(picture.Paint{Stroke: picture.Edge, Width: 1},
+		[]scene.Point{{X: x, Y: from}, {X: x, Y: to}, {X: x + reach, Y: to}})
+}
+
+func (m *Model) drawHistory(h *chart) {
+	watches := len(m.Caches)
+	for i := range m.Direct {
+		if m.Direct[i].Link <= inspect.Paused {
+			watches += m.Direct[i].Count
+		}
+	}
+	h.BeginAt("etcd", 0, h.y)
+	y, thickness := h.row(0, "etcd", tr.N(watches, "feeds %s watch", "feeds %s watches", text.Grouped(int64(watches))))
+	edge := min(h.axis.At(m.Compacted), h.axis.End-6)
+	gone := scene.Rect{X: h.axis.Start, Y: y - thickness/2, W: edge - h.axis.Start - 2, H: thickness}
+	kept := scene.Rect{X: edge, Y: gone.Y, W: h.axis.End - edge, H: thickness}
+	h.Box(gone, 7, picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1, Dashed: true})
+	h.Box(kept, 7, picture.Paint{Fill: picture.History})
+	h.WriteFirst(gone.X+gone.W/2, y, gone.W-12, picture.Note.Centered(),
+		tr.T("compacted: gone before revision %d", m.Compacted), tr.T("compacted"))
+	h.WriteFirst(kept.X+12, y, kept.W-18, picture.Strong,
+		tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
+}
+
+func (h *chart) cache(c *Cache, root float64) {
+	id, top, clients := c.Server+" "+c.Resource, h.y, 0
+	for i := range c.Watchers {
+		clients += c.Watchers[i].Count
+	}
+	h.branch(id, root, 1)
+	h.BeginAt("cache "+id, 0, top)
+	y, thickness := h.row(1, tr.T("API server %s", c.Server),
+		tr.N(clients, "caches %s for %s client", "caches %s for %s clients", c.Resource, text.Grouped(int64(clients))))
+	if c.State != Ready {
+		h.WriteIn(h.axis.Start, y, h.axis.End-h.axis.Start, c.trouble(), picture.Strong.In(picture.Bad).Haloed())
+	} else {
+		end := h.axis.At(c.Newest)
+		window := scene.Rect{X: min(h.axis.At(c.Oldest), end-8), Y: y - thickness/2, H: thickness}
+		window.W = end - window.X
+		if below := h.y + float64(len(c.Watchers))*h.height; !h.stacked {
+			h.Box(scene.Rect{X: window.X, Y: y, W: window.W, H: below - y}, 0, picture.Paint{Fill: picture.WatchSoft})
+			h.Line(window.X, y, window.X, below, picture.Paint{Stroke: picture.Watch, Dashed: true})
+		}
+		h.Box(window, 7, picture.Paint{Fill: picture.WatchSoft, Stroke: picture.Watch})
+		style := picture.Strong.In(picture.Watch)
+		wordings := []string{tr.T("watch cache: a watch can resume from %d to %d", c.Oldest, c.Newest),
+			tr.T("watch cache: %d to %d", c.Oldest, c.Newest), tr.T("watch cache")}
+		if !h.WriteFirst(window.X+12, y, window.W-18, style, wordings...) {
+			h.WriteFirst(window.X-8, y, window.X-8-h.axis.Start, style.Right().Haloed(), wordings...)
+		}
+	}
+	for i := range c.Watchers {
+		h.branch(c.Watchers[i].ID, top, 2)
+		h.watcher(&c.Watchers[i], 2, c.Oldest, c.Newest, tr.T("410 Gone: it must list again"))
+	}
+}
+
+func (c *Cache) trouble() string {
+	switch c.State {
+	case Down:
+		return tr.T("down: its cache is lost")
+	case Paused:
+		return tr.T("paused")
+	}
+	return tr.T("filling its cache from etcd")
+}
+
+// watcher draws a client's position in a source that holds the revisions from oldest to newest.
+func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifGone string) {
+	top := h.y
+	h.BeginAt("watcher "+w.ID, 0, top)
+	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
+	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
+	switch {
+	case w.Gone:
+		color, status = picture.Bad, ifGone
+	case w.Missing == 0 && w.Link <= inspect.Slow:
+		color = picture.Good
+	}
+	if h.stacked {
+		y += 6
+	}
+	h.Line(min(h.axis.At(w.Since), x), y, x, y, picture.Paint{Stroke: color, Width: 3.5, Round: true})
+	for _, e := range w.Events {
+		if e.Revision >= h.axis.Low && h.axis.High-h.axis.Low <= 60 {
+			h.Circle(h.axis.At(e.Revision), y, 4.5, picture.Paint{Fill: color})
+		}
+	}
+	if w.Gone {
+		lost := max(h.axis.At(oldest), min(x+22, h.axis.End))
+		h.Line(x, y, lost, y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
+		h.Cross(lost, y)
+	} else if w.Missing > 0 {
+		h.Line(x, y, max(h.axis.At(newest), x), y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
+	}
+	style, right := picture.Strong.Sized(12.5).In(color), h.box.X+h.box.W
+	if w.Missing > 0 || w.Gone || !h.WriteFirst(x+16, y, right-x-16, style, status) {
+		status = style.Fit(status, right-h.axis.Start)
+		left := x + 14
+		if left+style.Width(status) > right-24 {
+			left = max(x-14-style.Width(status), h.axis.Start)
+		}
+		h.Write(left, y-15, status, style)
+	}
+	h.BeginAt("cursor "+w.ID, x, y)
+	h.Circle(x, y, 9, picture.Paint{Fill: color, Stroke: picture.Ground, Width: 2})
+	h.Clickable(w.ID, scene.Rect{X: h.box.X, Y: top + 1, W: h.box.W, H: h.height - 2}, w.Name+": "+status, w.Actions())
+}
+
+// drawEvents lists the latest events as cards, the newest at the right. It returns where they end.
+func (m *Model) drawEvents(h *chart) float64 {
+	if len(m.Events) == 0 {
+		return h.y
+	}
+	top, left := h.y+22, h.axis.Start
+	h.BeginAt("events", 0, top)
+	if h.stacked {
+		left, top = h.box.X, top+4
+		h.WriteIn(left, top-12, h.box.W, tr.T("Latest events"), picture.Note)
+	} else {
+		h.WriteIn(h.box.X, top+22, 200, tr.T("Latest events"), picture.Note)
+	}
+	room := h.box.X + h.box.W - left + 8
+	fit := max(int(room/165), 2)
+	width := room / float64(fit)
+	for i, e := range m.Events[max(len(m.Events)-fit, 0):] {
+		card := scene.Rect{X: left + float64(i)*width, Y: top, W: width - 8, H: 44}
+		h.BeginAt("event "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
+		h.Box(card, 7, picture.Paint{Fill: picture.WatchSoft})
+		h.WriteIn(card.X+10, top+13, card.W-16, tr.T("%s · rev %d", e.Type, e.Revision),
+			picture.Strong.Sized(12).In(picture.Watch))
+		what := e.Key
+		if e.Value != "" {
+			what += "=" + e.Value
+		}
+		h.Write(card.X+10, top+31, picture.Code.Sized(12).FitEnd(what, card.W-16), picture.Code.Sized(12))
+	}
+	return top + 44
+}

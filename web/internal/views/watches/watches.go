@@ -1,0 +1,214 @@
+// Package watches is the Watches view: etcd's history, each API server's watch cache and each client's position, on
+// one revision axis.
+//
+//	etcd           [ compacted ][ history kept                ]
+//	└ API server                        [ recent events      ]
+//	  ├ scheduler  ----------------------------o- - - - - - -   3 events behind
+//	  └ informer   ------------o- - - - x                       410 Gone
+package watches
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/kube/cache"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// View is the Watches view.
+var View = viewer.View{ID: "watches", Title: tr.Mark("Watches"), Tables: []string{"watches"}, Pace: 4 * viewer.Brisk,
+	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+
+func concerns(c script.Command) bool {
+	switch c.(type) {
+	case script.Watch, script.Unwatch, script.InformerAdd:
+		return true
+	}
+	return false
+}
+
+// Model is who has seen what.
+type Model struct {
+	Revision, Compacted int64
+	Direct              []inspect.Watcher // that watch etcd itself
+	Caches              []Cache
+	Events              []inspect.Event // the newest that anybody watches, oldest first
+	Whole               bool            // the axis starts at revision 1
+}
+
+// Cache is an API server's watch cache for one resource.
+type Cache struct {
+	Server, Resource string
+	State            CacheState
+	Oldest, Newest   int64 // a watch can resume after any version between them
+	Watchers         []inspect.Watcher
+}
+
+// CacheState says whether a cache can serve watches.
+type CacheState uint8
+
+// The states of a cache.
+const (
+	Ready CacheState = iota
+	Filling
+	Paused
+	Down
+)
+
+// Adjust implements viewer.Adjustable. The only setting is whether to show the whole history.
+func (m *Model) Adjust(a action.Adjust) { m.Whole = a.Number != 0 }
+
+const (
+	watchersMost = 8 // of one kind
+	eventsMost   = 6
+)
+
+// Project implements viewer.Model.
+func (m *Model) Project(r *run.Run, _ view.Lens) {
+	w, store := r.World(), mvcc.New()
+	if member := inspect.Foremost(w); member != nil {
+		store = member.Store()
+	}
+	*m = Model{Whole: m.Whole, Revision: store.Revision(), Compacted: max(store.CompactRevision(), 0),
+		Direct: merged(inspect.Watchers(w, store))}
+	for _, server := range inspect.Servers(w) {
+		for _, resource := range resourcesToShow(w, server) {
+			c := cacheOf(w, server, resource, store)
+			if len(m.Caches) == 0 {
+				m.Events = kubeEvents(store, resource)
+			}
+			m.Caches, m.Revision = append(m.Caches, c), max(m.Revision, c.Newest)
+		}
+	}
+	for i := range m.Direct {
+		v := &m.Direct[i]
+		if n := len(v.Events); n > 0 && (len(m.Events) == 0 || v.Events[n-1].Revision > m.Events[len(m.Events)-1].Revision) {
+			m.Events = v.Events[max(n-eventsMost, 0):]
+		}
+		m.Revision = max(m.Revision, v.Seen)
+	}
+}
+
+// merged makes one row of a client's watchers that are in the same state, if there are too many for a row each.
+func merged(all []inspect.Watcher) (list []inspect.Watcher) {
+	if len(all) <= watchersMost {
+		return all
+	}
+	for _, v := range all {
+		i := slices.IndexFunc(list, func(o inspect.Watcher) bool {
+			return o.Client == v.Client && o.Link == v.Link && o.Gone == v.Gone && (o.Missing > 0) == (v.Missing > 0)
+		})
+		if i < 0 {
+			list = append(list, v)
+			continue
+		}
+		o := &list[i]
+		o.Count, o.Seen, o.Missing = o.Count+v.Count, min(o.Seen, v.Seen), max(o.Missing, v.Missing)
+		o.Name = tr.T("%s watchers on %s", text.Grouped(int64(o.Count)), o.Client)
+	}
+	return list
+}
+
+// resourcesToShow returns the resource that most clients of an API server watch, and any other that an informer does.
+func resourcesToShow(w *world.World, server sim.Host) []kubeapi.Resource {
+	var list []kubeapi.Resource
+	for _, c := range w.Clients() {
+		for _, p := range w.Console().Programs(c.Host) {
+			if p.Server == server && len(p.Follows) == 1 && !slices.Contains(list, p.Follows[0].Resource) {
+				list = append(list, p.Follows[0].Resource)
+			}
+		}
+	}
+	if len(list) == 0 {
+		return []kubeapi.Resource{kubeapi.Pods}
+	}
+	return list
+}
+
+func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *mvcc.Store) Cache {
+	v := Cache{Server: server.String(), Resource: resource.Names().Plural, State: Down}
+	var serving *cache.Cache
+	if s, paused := w.Console().Server(server); s.Running() {
+		c := s.Cache(resource)
+		v.State, v.Oldest, v.Newest = Filling, c.Oldest(), c.Version()
+		if _, ready := c.Ready(); ready {
+			v.State, serving = Ready, c
+		}
+		if paused {
+			v.State = Paused
+		}
+	}
+	for _, c := range w.Clients() {
+		for _, p := range w.Console().Programs(c.Host) {
+			for _, f := range p.Follows {
+				if p.Server != server || f.Resource != resource {
+					continue
+				}
+				x := inspect.Watcher{ID: c.Host.String() + " program " + text.Decimal(int64(p.Number)) + " " + v.Resource,
+					Client: c.Host.String(), Name: tr.T("%s on %s", p.Name, c.Host), Subject: v.Resource, Count: p.Count,
+					Seen: f.Version, Select: wire.Selection{Of: wire.SelectHost, Host: c.Host}}
+				if p.Count > 1 {
+					x.Name = tr.T("%s informers on %s", text.Grouped(int64(p.Count)), c.Host)
+				}
+				place(&x, w, c.Host, server, serving)
+				if serving == nil {
+					x.Missing = inspect.CountChanges(store, x.Seen, prefixed(resource))
+				}
+				v.Watchers = append(v.Watchers, x)
+			}
+		}
+	}
+	v.Watchers = merged(v.Watchers)
+	return v
+}
+
+// place judges a client's position by the cache that serves it, which is nil if it cannot.
+func place(x *inspect.Watcher, w *world.World, client, server sim.Host, c *cache.Cache) {
+	x.Link, x.Menu = inspect.Connection(w, client, server, []sim.Host{server})
+	if x.Link <= inspect.Slow && (c == nil || x.Seen == 0) {
+		x.Link = inspect.Reconnecting
+	}
+	if c == nil || x.Seen == 0 {
+		return
+	}
+	var known bool
+	x.Missing, known = c.Behind(x.Seen)
+	if x.Gone = !known; known && x.Missing == 0 && x.Link <= inspect.Slow {
+		x.Seen = max(x.Seen, c.Version())
+	}
+}
+
+func prefixed(r kubeapi.Resource) func(key string) bool {
+	return func(key string) bool { return strings.HasPrefix(key, r.Prefix()) }
+}
+
+// kubeEvents returns the latest changes to a resource, under the names that the API server gives them.
+func kubeEvents(store *mvcc.Store, r kubeapi.Resource) (events []inspect.Event) {
+	matches := prefixed(r)
+	for c := range store.Changes(max(store.Revision()-100, store.CompactRevision(), 1)) {
+		if !matches(c.KV.Key) {
+			continue
+		}
+		kind := kubeapi.Modified
+		if c.Deleted {
+			kind = kubeapi.Deleted
+		} else if c.Created() {
+			kind = kubeapi.Added
+		}
+		events = append(events,
+			inspect.Event{Revision: c.Revision.Main, Type: kind.String(), Key: inspect.LastSegment(c.KV.Key)})
+	}
+	return events[max(len(events)-eventsMost, 0):]
+}
