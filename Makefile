@@ -321,6 +321,17 @@ bench-browser: chromium ## the full measures in Chromium: load, frames, seeking,
 bench-load: chromium node ## how long a page takes to load over slow lines, with a stripped binary and a joined one
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestMeasureLoad .
 
+BASELINE ?= 9bb85aa4
+
+build/baseline-%/dist:
+	rm -rf $(@D) && mkdir -p $(@D) && git archive $* | tar -x -C $(@D)
+	$(MAKE) -C $(@D) dist
+
+.PHONY: bench-baseline
+bench-baseline: chromium node build/baseline-$(BASELINE)/dist ## frame work, seek and first picture, as ratios to an older commit (BASELINE=9bb85aa4 ONLY=seek)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run 'TestBaseline/$(ONLY)' . \
+		-baseline '$(CURDIR)/build/baseline-$(BASELINE)/dist'
+
 RAFTSCOPE ?=
 
 .PHONY: bench-embed

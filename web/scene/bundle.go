@@ -105,6 +105,9 @@ func (g *bundle) text(brief bool) string {
 // bundle draws the pill of a bundle beside the member that its messages share, tied to it by dots. It stands still as
 // long as there are any. Without a place there is none: the arrows say it.
 func (d *drawing) bundle(g *bundle, kept map[string]Point) []Shape {
+	if _, drawn := kept[g.id()]; drawn {
+		return nil
+	}
 	text := g.text(d.layout.Small)
 	w := pillWidth(text)
 	c, _ := d.layout.Member(g.at)

@@ -204,6 +204,8 @@ func (d *drawing) latencies() {
 			text = w.Takes
 		}
 		if at, ok := d.layout.textAt(w.From, w.To); ok {
+			width := textWidth(text, 12, false)
+			d.taken = append(d.taken, Rect{at.X - width/2, at.Y - 8, width, 16})
 			d.add(Shape{ID: LinkID(w.From, w.To) + "-latency", Layer: LayerLinks, Class: "latency", Body: []El{
 				middle(rim(label(at.X, at.Y+4, text, "font-size", "12", "fill", "var(--ink-2)")))}})
 		}

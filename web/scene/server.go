@@ -147,6 +147,11 @@ func (d *drawing) dial(v *wire.Server, at Point) []El {
 		if p.turn > 180 {
 			anchor, box.X = "end", box.X-w
 		}
+		if name.Y > r+8 { // it would run into the note below the ring
+			name.Y, box.Y = r+6, at.Y+r-2
+			side := math.Copysign(r*0.75+8, 180-p.turn)
+			name.X, box.X = side, box.X-name.X+side
+		}
 		d.taken = append(d.taken, box)
 		out = append(out, el("path", "d", "M"+num(a.X)+" "+num(a.Y)+"L"+num(b.X)+" "+num(b.Y), "stroke", ink,
 			"stroke-width", "2"), el("circle", "cx", num(b.X), "cy", num(b.Y), "r", "4.5", "fill", fill, "stroke", ink,

@@ -14,8 +14,9 @@ import (
 
 func (m *Model) invite(c *picture.Canvas) {
 	if m.Shown < 0 {
+		c.Controls = []action.Control{{Label: tr.T("Restart %s", "n1"), Action: inspect.Play("restart n1")}}
 		c.Invitation(c.Area, tr.T("Every member is down"), tr.T("The keys are still on disk. Restart a member to see them."),
-			action.Control{Label: tr.T("Restart %s", "n1"), Action: inspect.Play("restart n1")})
+			c.Controls[0])
 		return
 	}
 	c.Invitation(c.Area, tr.T("The database has a size limit"),

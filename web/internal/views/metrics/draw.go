@@ -82,7 +82,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		c.WriteIn(x.Start+4, at+10, x.End-x.Start, tr.T("alert threshold"), picture.Small.In(picture.Bad).Haloed())
+		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"), picture.Small.In(picture.Bad).Haloed())
 	}
 }
 

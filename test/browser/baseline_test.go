@@ -1,0 +1,110 @@
+//go:build measure
+
+package browser
+
+import (
+	"flag"
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+var baseline = flag.String("baseline", "", "the dist directory of an older commit, for TestBaseline")
+
+// hook gives the benchmarks the interface that boot.js offers an embed, which is the same in both versions.
+const hook = `addEventListener('etcdscope:ready', (e) => { window.host = e.detail; }, true);
+window.ask = (intent) => new Promise((done) => {
+	const start = performance.now();
+	host.answered = (busy) => { if (!busy) { host.answered = null; done(performance.now() - start); } };
+	host.perform(intent);
+});`
+
+// TestBaseline compares this version with an older one in the same run. Each shows what it shows by default.
+func TestBaseline(t *testing.T) {
+	if *baseline == "" {
+		t.Skip("run make bench-baseline")
+	}
+	current, err := site.Dist(t.Context(), 11, false)
+	t.Cleanup(func() { _ = os.RemoveAll(current) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	dirs := [2]string{*baseline, current}
+	compare := func(name string, rounds int, target float64, measure func(t *testing.T, dir string) float64) {
+		t.Run(name, func(t *testing.T) {
+			var figures [2][]float64
+			for range rounds {
+				for i, dir := range dirs {
+					t.Run("", func(t *testing.T) { figures[i] = append(figures[i], measure(t, dir)) })
+				}
+			}
+			old, now := quantile(figures[0], 0.5), quantile(figures[1], 0.5)
+			t.Logf("measure: %s: %.1f ms against the baseline's %.1f ms, ratio %.2f (target %.2f); rounds %.1f and %.1f",
+				name, now, old, now/old, target, figures[1], figures[0])
+			if now > target*old {
+				t.Errorf("%s misses its target", name)
+			}
+		})
+	}
+	compare("first-picture", 7, 1, firstPicture)
+	compare("frame-work-p99", 3, 0.6, frameWork)
+	compare("seek-p99", 1, 0.5, seekTime)
+}
+
+// firstPicture is the time until the prerendered picture has been painted, over 1.6 Mbit/s with a cold cache.
+func firstPicture(t *testing.T, dir string) float64 {
+	slow := &line{latency: 150 * time.Millisecond, rate: 1.6e6 / 8}
+	server := httptest.NewServer(slow.slow(brotli(t, dir)))
+	t.Cleanup(func() { server.CloseClientConnections(); server.Close() })
+	page := chromium.Open(t, server.URL+"/", drive.Setting{Before: probe, RealTime: true})
+	page.Wait("the first picture", "probe.seen > 0")
+	return drive.Eval[float64](page, "probe.seen")
+}
+
+// openLoaded opens a run under load, paused at an instant.
+func openLoaded(t *testing.T, dir string, members, rate int, at time.Duration) *drive.Page {
+	server := httptest.NewServer(brotli(t, dir))
+	t.Cleanup(server.Close)
+	link := fmt.Sprintf("/#v=1&members=%d&clients=2&preset=etcd&seed=7&a=3000000+load+%d/s&t=%d",
+		members, rate, at.Microseconds())
+	page := chromium.Open(t, server.URL+link, drive.Setting{Before: probe + hook, RealTime: true})
+	page.WaitFor(30*time.Minute, "the run", fmt.Sprintf("window.host?.state()?.at === %d", at.Milliseconds()))
+	return page
+}
+
+// frameWork is the main thread's script time per animation frame, with 9 members and 2,000 writes/s in real time.
+func frameWork(t *testing.T, dir string) float64 {
+	page := openLoaded(t, dir, 9, 2000, 4*time.Second)
+	play := func(seconds int) {
+		drive.Eval[bool](page, fmt.Sprintf(
+			"new Promise((done) => { probe.frames.length = 0; setTimeout(done, %d, true); })", seconds*1000))
+	}
+	drive.Eval[bool](page, "(host.perform('rate 1000000'), host.perform('play'), true)")
+	play(5) // lets the browser optimize the code
+	from := drive.Eval[float64](page, "host.state().at")
+	play(20)
+	frames := drive.Eval[[]float64](page, "probe.frames")
+	t.Logf("%d frames, p50 %.1f ms, %.1f simulated seconds", len(frames), quantile(frames, 0.5),
+		(drive.Eval[float64](page, "host.state().at")-from)/1000)
+	return quantile(frames, 0.99)
+}
+
+// seekTime is the time from asking for a moment to its frame, in an hour of 5 members at 100 writes/s. No moment is
+// visited twice, and the engine gets no pause to collect garbage in.
+func seekTime(t *testing.T, dir string) float64 {
+	page := openLoaded(t, dir, 5, 100, time.Hour)
+	var figures []float64
+	for i := range int64(500) {
+		figures = append(figures, drive.Eval[float64](page,
+			fmt.Sprintf("ask('seek %d')", (i*7919%997+1)*time.Hour.Microseconds()/1000)))
+	}
+	drive.Eval[float64](page, "ask('typed measure memory')")
+	t.Logf("p50 %.0f ms, p90 %.0f ms, p95 %.0f ms, p98 %.0f ms, worst %.0f ms; %s", quantile(figures, 0.5),
+		quantile(figures, 0.9), quantile(figures, 0.95), quantile(figures, 0.98), quantile(figures, 1),
+		drive.Eval[string](page, `document.getElementById('lines').lastElementChild.textContent`))
+	return quantile(figures, 0.99)
+}
