@@ -17,14 +17,17 @@ const (
 	stripMargin  = 24 // between pictures
 )
 
-// Strip writes pictures of one size as one file, in rows, each below its caption.
+// Strip writes pictures as one file, in rows, each below its caption.
 func Strip(list []Picture, title string) string {
 	var parts strings.Builder
-	var whole Size
+	var whole, cell Size
+	for i := range list {
+		cell = Size{max(cell.W, list[i].Size.W), max(cell.H, list[i].Size.H)}
+	}
 	for i := range list {
 		p := &list[i]
-		at := Point{float64(i%stripColumns) * (p.Size.W + stripMargin),
-			float64(i/stripColumns) * (p.Size.H + stripCaption + stripMargin)}
+		at := Point{float64(i%stripColumns) * (cell.W + stripMargin),
+			float64(i/stripColumns) * (cell.H + stripCaption + stripMargin)}
 		whole = Size{max(whole.W, at.X+p.Size.W), max(whole.H, at.Y+stripCaption+p.Size.H)}
 		parts.WriteString(`<text x="` + num(at.X+stripMargin) + `" y="` + num(at.Y+stripCaption*2/3) +
 			`" font-size="16" font-weight="600" fill="var(--ink)">` + Escape(p.Caption) + "</text>\n" +

@@ -129,6 +129,8 @@ func TestExport(t *testing.T) {
 		{"-as svg", ok, "<title>etcdscope at "},
 		{"-as svg -at 1ms,200ms,100ms", ok, "<title>etcdscope: 3 moments of a run</title>"},
 		{"-as png", usage, `no format "png"`},
+		{"-as svg -view quorum", ok, "members are up and connected"},
+		{"-as svg -view log", usage, "The views are: cluster, quorum"},
 		{"-as svg -at 1h", usage, "behind the end"},
 		{"-as trace -to 1h", usage, "no span from 0s to 3600s"},
 		{"-as elle -to 1ms", usage, "nothing that could be shown"},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/export"
@@ -42,11 +43,17 @@ func exportRun(args []string, s Streams) int {
 		"the time at which the span begins that is exported; traces and histories begin at the start")
 	to := f.String("to", "", "the time at which it ends; empty: with the script")
 	at := f.String("at", "", "the moments of a picture, with commas between: 500ms,1s,2s")
+	views := strings.Join(still.Views(), ", ")
+	view := f.String("view", still.Views()[0], "the view that a picture shows: "+views)
 	rest, err := parse(f, args, 1)
 	if err != nil {
 		return usage
 	}
-	write := writerOf(*as, *at)
+	if !slices.Contains(still.Views(), *view) {
+		fmt.Fprintf(s.Err, "etcdscope: unknown view %q. The views are: %s\n", *view, views)
+		return usage
+	}
+	write := writerOf(*as, *at, *view)
 	if write == nil {
 		fmt.Fprintf(s.Err, "etcdscope: there is no format %q; etcdscope export -h lists them\n", *as)
 		return usage
@@ -74,7 +81,7 @@ func exportRun(args []string, s Streams) int {
 }
 
 // writerOf returns what writes a format; nil if there is none of that name.
-func writerOf(name, moments string) func(io.Writer, *export.Run) error {
+func writerOf(name, moments, view string) func(io.Writer, *export.Run) error {
 	for _, x := range formats {
 		if x.name == name && x.write != nil {
 			return x.write
@@ -83,7 +90,7 @@ func writerOf(name, moments string) func(io.Writer, *export.Run) error {
 	if name != "svg" {
 		return nil
 	}
-	return func(out io.Writer, r *export.Run) error { return picture(out, r, moments) }
+	return func(out io.Writer, r *export.Run) error { return picture(out, r, moments, view) }
 }
 
 // The size of a picture, and what it may cost: the script is one's own.
@@ -93,8 +100,8 @@ var (
 )
 
 // picture draws a run at its end, or at several moments as a strip.
-func picture(out io.Writer, r *export.Run, moments string) error {
-	l := link.Run{}
+func picture(out io.Writer, r *export.Run, moments, view string) error {
+	l := link.Run{UI: link.Lens{Panel: view}}
 	for _, p := range r.Config.Pairs() {
 		l.Config = append(l.Config, link.Pair(p))
 	}
