@@ -1,16 +1,14 @@
 package run
 
-// Keyframes are taken while a branch grows. To go back is to replay the turns behind the nearest one: close to now they
-// lie close together, further back less so, and when there are too many all lie further apart. So memory is bounded,
-// and what gets slower is going far back in a very long run.
+// Keyframes are taken while a branch grows. Going back replays the turns after the nearest one, so the widest gap
+// decides how slow a seek can be. The newest keyframes are close together, for stepping back. The others are spread as
+// evenly as their limited number allows, so memory is bounded and seeks get slower only in a very long run.
 
 // How far apart keyframes lie, in turns, and how many a branch keeps. A browser replays 150,000 turns a second or more.
 const (
 	frameSpacing = 1024
 	framesMost   = 1536
 	framesLeast  = 64 // what is left when memory is short
-	// turns: so far behind the head they lie twice as far apart, and from twice as far on three times
-	frameAge = 1 << 19
 )
 
 // frame takes a keyframe of the head if it is time for one.
@@ -21,19 +19,21 @@ func (r *Run) frame() {
 	}
 	b.frames = append(b.frames, b.head.Keyframe())
 	if len(b.frames) > r.most {
-		b.thin(r.most - r.most/8)
+		b.thin(r.most - r.most/32)
 	}
 }
 
-// thin leaves out keyframes until there are no more than so many. The first stays, and the last.
+// thin drops the keyframes that leave the smallest gaps, until there are no more than most. The first stays, and so do
+// the newest.
 func (b *branch) thin(most int) {
-	for unit := uint64(frameSpacing); len(b.frames) > most; unit += unit / 4 {
-		kept := b.frames[:1]
+	newest := max(most/16, 1)
+	for widest := uint64(2 * frameSpacing); len(b.frames) > most; widest += widest / 8 {
+		kept, excess := b.frames[:1], len(b.frames)-most
 		for i := 1; i < len(b.frames); i++ {
-			f := b.frames[i]
-			apart := unit * (1 + min((b.head.Turn()-f.Turn())/frameAge, 2))
-			if i+1 == len(b.frames) || b.frames[i+1].Turn()-kept[len(kept)-1].Turn() > apart {
-				kept = append(kept, f)
+			if excess > 0 && i < len(b.frames)-newest && b.frames[i+1].Turn()-kept[len(kept)-1].Turn() <= widest {
+				excess--
+			} else {
+				kept = append(kept, b.frames[i])
 			}
 		}
 		clear(b.frames[len(kept):])

@@ -118,3 +118,21 @@ func TestKeyframesLieCloseToNow(t *testing.T) {
 		t.Errorf("%d turns at the beginning, %d at the end", first, last)
 	}
 }
+
+// The widest gap between keyframes decides the slowest seek, so thinning must not leave the budget unused.
+func TestKeyframesUseTheirBudgetEvenly(t *testing.T) {
+	const budget = 64
+	_, r, _ := long(t)
+	for r.Thin() {
+	}
+	for at := 20 * sim.Second; at <= 100*sim.Second; at += 10 * sim.Second {
+		r.Advance(at, ever)
+		frames, widest := r.Keyframes(), uint64(0)
+		for i := 1; i < len(frames); i++ {
+			widest = max(widest, frames[i]-frames[i-1])
+		}
+		if even := r.World().Turn() / budget; len(frames) < budget-2 || widest > 2*even {
+			t.Errorf("at %v there are %d keyframes, up to %d turns apart instead of %d", at, len(frames), widest, even)
+		}
+	}
+}
