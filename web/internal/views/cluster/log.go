@@ -74,6 +74,12 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	bottom := g.top + rows*g.height
 
 	m.drawColumns(c, &g, bottom)
+	if len(m.Rows[0].Cells) == 0 {
+		left, right := g.cell(0, 1).X+8, g.cell(0, g.columns).X-8
+		c.Begin("empty log")
+		c.Paragraph((left+right)/2, (g.top+bottom)/2-20, min(right-left, 220),
+			tr.T("Each write appears here, in every member's log."), picture.Note.Centered())
+	}
 	for i := range m.Rows {
 		m.drawRow(c, &g, i, box)
 	}

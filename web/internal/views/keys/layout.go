@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -32,11 +33,14 @@ type grid struct {
 func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	g := &grid{box: box}
 	gutter := 66.0
-	if len(m.Watchers) > 0 || !c.IsNarrow() {
+	if len(m.Watchers)+len(m.Leases) > 0 || !c.IsNarrow() {
 		gutter = 92
 	}
 	for i := range m.Rows {
 		gutter = max(gutter, picture.Code.Width(m.Rows[i].Key)+16)
+		if l := m.Rows[i].Lease; l != nil {
+			gutter = max(gutter, picture.Small.Width(tr.T("lease: %d s", l.TTL))+20)
+		}
 	}
 	after := 120.0 // for the write buttons and the watchers' states
 	least := max(76, picture.Tick.Width(text.Decimal(m.Revision))+16)

@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -98,7 +99,7 @@ func (s *sheet) reserve(x, y, width float64) (scene.Rect, bool) {
 func (s *sheet) draw() {
 	start := len(s.Shapes)
 	if s.live {
-		s.drawInstant(s.Now, text.Clock(s.Now))
+		s.drawInstant(s.Now, s.clock(s.Now))
 	}
 	for i := range s.Signs {
 		s.drawSign(&s.Signs[i])
@@ -115,6 +116,15 @@ func (s *sheet) draw() {
 		s.drawLane(i)
 	}
 	s.Shapes = slices.Concat(s.Shapes[:start], s.Shapes[arrows:], s.Shapes[marks:arrows], s.Shapes[start:marks])
+}
+
+// clock writes an instant, to a tenth of a millisecond if messages are so fast that it takes that to tell them apart.
+func (s *sheet) clock(at int64) string {
+	const millisecond, second = 1000, 1_000_000
+	if s.rows.hop >= millisecond || at >= 100*second {
+		return text.Clock(at)
+	}
+	return fmt.Sprintf("%d.%04d s", at/second, at%second/100)
 }
 
 func (s *sheet) drawInstant(at int64, label string) {
@@ -142,7 +152,7 @@ func (s *sheet) drawTimes() {
 				s.Write(s.box.X+4, middle, label, picture.Small)
 			}
 		}
-		if label := text.Clock(at); y-last >= 30 && label != said {
+		if label := s.clock(at); y-last >= 30 && label != said {
 			if _, free := s.reserve(s.box.X, y, picture.Small.Width(label)); free {
 				s.Write(s.box.X, y, label, picture.Small)
 				last, said = y, label
