@@ -3,6 +3,7 @@ package check
 import (
 	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Answers are held to the history. The history is one line of revisions, every answer names its place on it, and
@@ -91,10 +92,10 @@ func (s *Store) JudgeRead(r *Read) *Violation {
 	})
 	switch {
 	case missing != nil && !r.Some:
-		return s.wrong(r.Client, r.Revision, "did not find that ", missing.String(), " at revision ", missing.ModRevision)
+		return s.wrong(r.Client, r.Revision, "the response is missing %v", missing.describe())
 	case count != r.Count:
-		return s.wrong(r.Client, r.Revision, "received ", r.Count, " keys (", rangeName(r.Key, r.End),
-			"), but there were ", count)
+		return s.wrong(r.Client, r.Revision, "the response counts %d keys (%v), but there were %d", r.Count,
+			rangeName(r.Key, r.End), count)
 	}
 	return nil
 }
@@ -114,25 +115,22 @@ func (r *Read) has(key string) bool {
 // judgeKV judges one key-value of a read.
 func (s *Store) judgeKV(r *Read, got *Change) *Violation {
 	if !inRange(got.Key, r.Key, r.End) {
-		return s.wrong(r.Client, r.Revision, "asked for ", rangeName(r.Key, r.End), " and received the answer that ",
-			got.String())
+		return s.wrong(r.Client, r.Revision, "the request was for %v, but the response has %v", rangeName(r.Key, r.End),
+			got.describe())
 	}
 	want, known := s.value(got.Key, r.Revision)
 	if !known {
 		return nil
 	}
 	if want == nil {
-		return s.wrong(r.Client, r.Revision, "found that ", got.String(), " at revision ", got.ModRevision,
-			", but there was no such key")
+		return s.wrong(r.Client, r.Revision, "the response has %v, but the key did not exist", got.describe())
 	}
 	is := *want
 	if r.NoValues {
 		is.Value = ""
 	}
 	if is != *got {
-		return s.wrong(r.Client, r.Revision, "found that ", got.String(), " at revision ", got.ModRevision,
-			", but at revision ",
-			want.ModRevision, " ", want.String())
+		return s.wrong(r.Client, r.Revision, "the response has %v, but the store had %v", got.describe(), want.describe())
 	}
 	return nil
 }
@@ -185,11 +183,11 @@ func (s *Store) judgeOp(w *Write, op *WriteOp) *Violation {
 	}
 	switch {
 	case !op.Delete:
-		return s.wrong(w.Client, w.Revision, "received the answer that its put of ", quote(op.Value), " to key ",
-			quote(op.Key), " was carried out, but it was not")
+		return s.wrong(w.Client, w.Revision, "the put of %s = %s was reported as successful, but did not happen",
+			quote(op.Key), quote(op.Value))
 	case op.Deleted > 0 && deleted != op.Deleted:
-		return s.wrong(w.Client, w.Revision, "received the answer that it had deleted ", op.Deleted, " of ",
-			rangeName(op.Key, op.End), ", but there were ", deleted)
+		return s.wrong(w.Client, w.Revision, "the response reports %d deleted (%v), but there were %d", op.Deleted,
+			rangeName(op.Key, op.End), deleted)
 	}
 	return nil
 }
@@ -202,19 +200,18 @@ func (s *Store) judgePrev(w *Write, op *WriteOp, before int64) *Violation {
 		switch {
 		case !known || (want != nil && *want == *got):
 		case want == nil:
-			return s.wrong(w.Client, w.Revision, "received the answer that before ", got.String(), ", but there was no such key")
+			return s.wrong(w.Client, w.Revision, "the response has the previous value %v, but the key did not exist",
+				got.describe())
 		default:
-			return s.wrong(w.Client, w.Revision, "received the answer that before ", got.String(), ", but at revision ",
-				want.ModRevision, " ",
-				want.String())
+			return s.wrong(w.Client, w.Revision, "the response has the previous value %v, but the store had %v", got.describe(),
+				want.describe())
 		}
 	}
 	if op.Delete || !op.WantsPrev || len(op.Prev) > 0 || before == w.Revision {
 		return nil
 	}
 	if want, _ := s.value(op.Key, before); want != nil {
-		return s.wrong(w.Client, w.Revision, "received the answer that there was nothing before its put of key ",
-			quote(op.Key), ", but at revision ", want.ModRevision, " ", want.String())
+		return s.wrong(w.Client, w.Revision, "the response has no previous value, but the store had %v", want.describe())
 	}
 	return nil
 }
@@ -233,16 +230,11 @@ func (s *Store) judgeConditions(w *Write, before int64) *Violation {
 	if holds == w.Succeeded || len(w.Conditions) == 0 {
 		return nil
 	}
-	return s.wrong(w.Client, w.Revision, "received the answer that the conditions of its transaction ", held(w.Succeeded),
-		", but on the state of revision ", before,
-		" they ", held(holds))
-}
-
-func held(yes bool) string {
-	if yes {
-		return "held"
+	if w.Succeeded {
+		return s.wrong(w.Client, w.Revision, "the transaction succeeded, but its comparisons were false at revision %d",
+			before)
 	}
-	return "did not hold"
+	return s.wrong(w.Client, w.Revision, "the transaction failed, but its comparisons were true at revision %d", before)
 }
 
 // holds decides a condition on a key's version; nil stands for a key that does not exist, whose value compares with
@@ -284,12 +276,12 @@ func order(a, b int64) int {
 // a violation.
 func (s *Store) datable(client uint64, rev int64) (*Violation, bool) {
 	if s.last != 0 && rev > s.last {
-		return s.wrong(client, rev, "was answered at a revision that no member has got to: the newest is ", s.last), false
+		return s.wrong(client, rev, "no member has reached that revision; the latest is %d", s.last), false
 	}
 	return nil, s.last != 0 && rev > s.oldest()
 }
 
-func (s *Store) wrong(client uint64, rev int64, sentence ...any) *Violation {
-	words := append([]any{"At revision ", rev, " client ", client, " "}, sentence...)
-	return broken(rule.AnswerAtRevision, 0, append(words, ".")...)
+func (s *Store) wrong(client uint64, rev int64, template string, args ...any) *Violation {
+	return broken(rule.AnswerAtRevision, 0, "Client %d got a wrong response at revision %d: %v.", client, rev,
+		msg.New(template, args...))
 }

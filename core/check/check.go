@@ -16,10 +16,8 @@
 package check
 
 import (
-	"strconv"
-	"strings"
-
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Violation is a rule that was broken, and how.
@@ -30,7 +28,16 @@ type Violation struct {
 	Term  uint64 // 0: not about a term
 	Index uint64 // 0: not about an entry
 	Since uint64 // the term of the earlier election, commit or entry that it contradicts; 0: it contradicts none
+
+	text msg.Frozen // Text for translation
 }
+
+func violation(id rule.ID, text msg.Text) *Violation {
+	return &Violation{Rule: id, Text: text.String(), text: text.Freeze()}
+}
+
+// Explanation is Text for translation.
+func (v *Violation) Explanation() msg.Text { return v.text.Or(v.Text) }
 
 // since adds the term of what a violation contradicts.
 func (v *Violation) since(term uint64) *Violation {
@@ -40,23 +47,3 @@ func (v *Violation) since(term uint64) *Violation {
 
 // Error makes a Violation an error, for tests and for the end of a run.
 func (v *Violation) Error() string { return v.Rule.String() + ": " + v.Text }
-
-// phrase joins words and numbers to a sentence.
-func phrase(parts ...any) string {
-	var b strings.Builder
-	for _, part := range parts {
-		switch p := part.(type) {
-		case string:
-			b.WriteString(p)
-		case uint64:
-			b.WriteString(strconv.FormatUint(p, 10))
-		case int64:
-			b.WriteString(strconv.FormatInt(p, 10))
-		case int:
-			b.WriteString(strconv.Itoa(p))
-		default:
-			panic("check: say takes strings and integers")
-		}
-	}
-	return b.String()
-}

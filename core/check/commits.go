@@ -1,6 +1,9 @@
 package check
 
-import "github.com/etcdscope/etcdscope/core/rule"
+import (
+	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // mark says in which term entries were committed: those from an index on, up to the next mark. Leader Completeness
 // speaks of "an entry committed in a given term", which is not the term that the entry was written in. An entry is
@@ -20,12 +23,12 @@ func (s *Safety) lastCommitted() uint64 { return uint64(s.committed.Len()) - 1 }
 func (s *Safety) judgeCommit(m *member, before View) *Violation {
 	commit := m.view.Commit
 	if commit > m.last() {
-		return m.broken(rule.StateMachineSafety, commit, "Member ", m.id, " takes its log for committed up to index ", commit,
-			", but the log ends at index ", m.last(), ".")
+		return m.broken(rule.StateMachineSafety, commit, "Member %d has commit index %d, but its log ends at index %d.", m.id,
+			commit, m.last())
 	}
 	if commit < before.Commit {
-		return m.broken(rule.StateMachineSafety, commit, "Member ", m.id, " moved its commit index back from ", before.Commit,
-			" to ", commit, ".")
+		return m.broken(rule.StateMachineSafety, commit, "Member %d moved its commit index back from %d to %d.", m.id,
+			before.Commit, commit)
 	}
 	if bad := s.judgeAgreement(m, min(commit, s.lastCommitted())); bad != nil {
 		return bad
@@ -45,12 +48,8 @@ func (s *Safety) judgeAgreement(m *member, upTo uint64) *Violation {
 	}
 	at := difference(&m.log, judged, upTo)
 	mine, theirs := m.log.Ref(int(at)).term, judged.Ref(int(at)).term
-	how := phrase("an entry of term ", mine, ", where one of term ", theirs)
-	if mine == theirs {
-		how = phrase("an entry of term ", mine, ", where another of the same term")
-	}
-	return m.broken(rule.StateMachineSafety, at, "Member ", m.id, " takes for committed at index ", at, " ", how,
-		" was committed", s.knownAt(at), ".").since(s.committedIn(at))
+	return m.broken(rule.StateMachineSafety, at, "Member %d considers an entry of term %d committed at index %d, but a "+
+		"different entry, of term %d, was committed there%v.", m.id, mine, at, theirs, s.knownAt(at)).since(s.committedIn(at))
 }
 
 // committedIn returns the term in which an index was committed; 0 if that is not known.
@@ -64,13 +63,13 @@ func (s *Safety) committedIn(index uint64) uint64 {
 }
 
 // knownAt says in which term an index was committed, and at which member this was first known.
-func (s *Safety) knownAt(index uint64) string {
+func (s *Safety) knownAt(index uint64) msg.Text {
 	for i := s.marks.Len() - 1; i >= 0; i-- {
 		if c := s.marks.Ref(i); c.from <= index {
-			return phrase(" in term ", c.term, " (first known at member ", c.by, ")")
+			return msg.New(" (%v)", msg.New("in term %d, first seen on member %d", c.term, c.by))
 		}
 	}
-	return ""
+	return msg.Text{}
 }
 
 // recordCommitted takes over the entries that a member is the first to know as committed.
@@ -110,15 +109,16 @@ func (s *Safety) Applied(id, index, term, digest uint64) *Violation {
 	m := s.member(id)
 	var bad *Violation
 	if m.started && index != m.applied+1 {
-		bad = m.broken(rule.ApplyInOrder, index, "Member ", id, " applied index ", index, " after index ", m.applied, ".")
+		bad = m.broken(rule.ApplyInOrder, index, "Member %d applied index %d after index %d.", id, index, m.applied)
 	}
 	m.started, m.applied = true, index
 	switch {
 	case bad != nil:
 		return bad
 	case index > s.lastCommitted():
-		return m.broken(rule.StateMachineSafety, index, "Member ", id, " applied index ", index,
-			", but nothing behind index ", s.lastCommitted(), " was ever committed.").since(term)
+		return m.broken(rule.StateMachineSafety, index,
+			"Member %d applied index %d, but nothing after index %d was ever committed.", id, index,
+			s.lastCommitted()).since(term)
 	}
 	judged := s.judged(m, index-1)
 	if judged == nil || !has(judged, index) {
@@ -127,13 +127,13 @@ func (s *Safety) Applied(id, index, term, digest uint64) *Violation {
 	want := judged.Ref(int(index))
 	switch got := judged.Ref(int(index)-1).after(term, digest); {
 	case term != want.term:
-		return m.broken(rule.StateMachineSafety, index, "Member ", id, " applied an entry of term ", term, " at index ",
-			index,
-			", where one of term ", want.term, " was committed", s.knownAt(index), ".").since(s.committedIn(index))
+		return m.broken(rule.StateMachineSafety, index,
+			"Member %d applied an entry of term %d at index %d, but an entry of term %d was committed there%v.", id, term, index,
+			want.term, s.knownAt(index)).since(s.committedIn(index))
 	case got != *want:
-		return m.broken(rule.StateMachineSafety, index, "Member ", id, " applied an entry of term ", term, " at index ",
-			index,
-			", where one with other data was committed", s.knownAt(index), ".").since(s.committedIn(index))
+		return m.broken(rule.StateMachineSafety, index,
+			"Member %d applied an entry of term %d at index %d, but an entry with different data was committed there%v.", id,
+			term, index, s.knownAt(index)).since(s.committedIn(index))
 	}
 	return nil
 }

@@ -3,7 +3,8 @@ package check
 import (
 	"slices"
 	"sort"
-	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // shrink returns the positions in the history of few operations of a segment that contradict each other, in the order
@@ -130,16 +131,16 @@ func when(history []Operation, i int) (call int64) {
 }
 
 // explain makes a sentence of operations that contradict each other. Of many it names the last ones.
-func explain(history []Operation, key string, at []int) string {
+func explain(history []Operation, key string, at []int) msg.Text {
 	const most = 8
-	var parts []string
-	if len(at) > most {
-		parts = append(parts, phrase(len(at)-most, " operations"))
-		at = at[len(at)-most:]
+	var parts []msg.Text
+	if n := len(at) - most; n > 0 {
+		parts = append(parts, msg.Plural(n, "%d earlier operation", "%d earlier operations", n))
+		at = at[n:]
 	}
 	for _, i := range at {
-		parts = append(parts, history[i].String())
+		parts = append(parts, history[i].describe())
 	}
-	return phrase("No order of these operations explains what the clients saw of key ", quote(key), ": ",
-		strings.Join(parts, "; "), ".")
+	return msg.New("No order of these operations on key %s explains what the clients saw: %v.", quote(key),
+		msg.Join(parts, "; "))
 }

@@ -63,7 +63,7 @@ func TestForgetsAndStillJudges(t *testing.T) {
 		g := left(0)
 		back(g, 7)
 		g.follow(3, 1, 4)
-		g.expect(t, rule.StateMachineSafety, "Member 3 takes for committed at index 3")
+		g.expect(t, rule.StateMachineSafety, "Member 3 considers an entry of term 1 committed at index 3")
 	})
 	t.Run("comes back twice, and then with another entry", func(t *testing.T) {
 		g := left(0)
@@ -73,21 +73,21 @@ func TestForgetsAndStillJudges(t *testing.T) {
 		g.logs[3] = nil
 		back(g, 7)
 		g.follow(3, 1, 4)
-		g.expect(t, rule.StateMachineSafety, "Member 3 takes for committed at index 3")
+		g.expect(t, rule.StateMachineSafety, "Member 3 considers an entry of term 1 committed at index 3")
 	})
 	t.Run("applies another entry", func(t *testing.T) {
 		g := left(0)
 		back(g, 1)
 		g.follow(3, 1, 4)
 		g.record(g.Applied(3, 4, 1, 7))
-		g.expect(t, rule.StateMachineSafety, "index 4", "other data")
+		g.expect(t, rule.StateMachineSafety, "index 4", "different data")
 	})
 	t.Run("comes back behind its snapshot", func(t *testing.T) {
 		g := left(2)
 		g.record(g.Restored(3, 2, 1))
 		back(g, 7)
 		g.follow(3, 1, 4)
-		g.expect(t, rule.StateMachineSafety, "Member 3 takes for committed at index 3")
+		g.expect(t, rule.StateMachineSafety, "Member 3 considers an entry of term 1 committed at index 3")
 	})
 	t.Run("a snapshot that was long on its way", func(t *testing.T) {
 		g := left(0)
@@ -105,7 +105,7 @@ func TestForgetsAndStillJudges(t *testing.T) {
 		g.logs[3] = nil
 		back(g, 7)
 		g.follow(3, 1, 4)
-		g.expect(t, rule.StateMachineSafety, "Member 3 takes for committed at index 3")
+		g.expect(t, rule.StateMachineSafety, "Member 3 considers an entry of term 1 committed at index 3")
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Store judges what members do to their stores and what clients receive, while a run goes on: that all members have one
@@ -77,8 +78,8 @@ func (s *Store) Applied(member uint64, changes []*Change) *Violation {
 		s.forget()
 		return nil
 	case rev > s.last:
-		return broken(rule.OneHistory, member, "Member ", member, " went on to revision ", rev,
-			" where no member has got behind ", s.last, ".")
+		return broken(rule.OneHistory, member,
+			"Member %d skipped ahead to revision %d, but no member has gone past revision %d.", member, rev, s.last)
 	case rev < s.oldest():
 		return nil
 	}
@@ -89,8 +90,8 @@ func (s *Store) Applied(member uint64, changes []*Change) *Violation {
 		}
 	}
 	if end := at + len(changes); end < s.history.Len() && s.history.At(end).ModRevision == rev {
-		return broken(rule.OneHistory, member, "Member ", member, " left out at revision ", rev, " that ",
-			s.history.At(end).String(), ".")
+		return broken(rule.OneHistory, member, "At revision %d, member %d did not apply %v.", rev, member,
+			s.history.At(end).describe())
 	}
 	return nil
 }
@@ -99,12 +100,12 @@ func (s *Store) Applied(member uint64, changes []*Change) *Violation {
 func (c *Change) equals(d *Change) bool { return c == d || *c == *d }
 
 func (s *Store) differs(member uint64, c *Change, at int) *Violation {
-	others := "nothing more"
 	if at < s.history.Len() && s.history.At(at).ModRevision == c.ModRevision {
-		others = s.history.At(at).String()
+		return broken(rule.OneHistory, member, "Member %d applied %v, but another member had applied %v.", member,
+			c.describe(), s.history.At(at).describe())
 	}
-	return broken(rule.OneHistory, member, "At revision ", c.ModRevision, " member ", member, " found that ", c.String(),
-		", another member before it: ", others, ".")
+	return broken(rule.OneHistory, member, "Member %d applied %v, but another member had no such change at that revision.",
+		member, c.describe())
 }
 
 // Compacted reports that a member has compacted its store to a revision: it need not know any more what was before
@@ -236,21 +237,24 @@ func inRange(key, first, end string) bool {
 	return key >= first && key < end
 }
 
-// String describes a change without its revision: `key "a" was put to "1"`.
-func (c *Change) String() string {
+// String describes a change: `the deletion of "color" at revision 7`.
+func (c *Change) String() string { return c.describe().String() }
+
+func (c *Change) describe() msg.Text {
 	switch {
 	case c.Deleted():
-		return phrase("key ", quote(c.Key), " was deleted")
+		return msg.New("the deletion of %s at revision %d", quote(c.Key), c.ModRevision)
 	case c.Lease != 0:
-		return phrase("key ", quote(c.Key), " was put to ", quote(c.Value), " with lease ", c.Lease, " (version ", c.Version,
-			", created at ", c.CreateRevision, ")")
+		return msg.New("%s = %s at revision %d (version %d, created at %d, lease %d)", quote(c.Key), quote(c.Value),
+			c.ModRevision, c.Version, c.CreateRevision, c.Lease)
 	}
-	return phrase("key ", quote(c.Key), " was put to ", quote(c.Value), " (version ", c.Version, ", created at ",
-		c.CreateRevision,
-		")")
+	return msg.New("%s = %s at revision %d (version %d, created at %d)", quote(c.Key), quote(c.Value), c.ModRevision,
+		c.Version, c.CreateRevision)
 }
 
 // broken makes a Violation of a rule that is about no term. Node 0: it was not seen at one member.
-func broken(id rule.ID, node uint64, sentence ...any) *Violation {
-	return &Violation{Rule: id, Text: phrase(sentence...), Node: node}
+func broken(id rule.ID, node uint64, template string, args ...any) *Violation {
+	v := violation(id, msg.New(template, args...))
+	v.Node = node
+	return v
 }

@@ -1,6 +1,9 @@
 package check
 
-import "github.com/etcdscope/etcdscope/core/rule"
+import (
+	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // leadership is a term and the member that led it.
 type leadership struct{ term, id uint64 }
@@ -25,8 +28,9 @@ func (m *member) judgeAppendOnly() *Violation {
 	if !m.cut {
 		return nil
 	}
-	return m.broken(rule.LeaderAppendOnly, m.cutTo+1, "Member ", m.id, " leads term ", m.view.Term,
-		" and cut its own log back from index ", m.cutFrom, " to index ", m.cutTo, ".")
+	return m.broken(rule.LeaderAppendOnly, m.cutTo+1,
+		"Member %d truncated its own log from index %d to %d while it was the leader for term %d.", m.id, m.cutFrom, m.cutTo,
+		m.view.Term)
 }
 
 // Elected judges Election Safety for a member that leads a term, before its log is looked at: a second leader's first
@@ -44,8 +48,8 @@ func (s *Safety) judgeElection(m *member, term uint64) *Violation {
 		if l.id == m.id {
 			return nil
 		}
-		return m.broken(rule.ElectionSafety, 0, "Members ", l.id, " and ", m.id, " were both elected leader of term ", l.term,
-			".").since(l.term)
+		return m.broken(rule.ElectionSafety, 0, "Members %d and %d were both elected leader for term %d.", l.id, m.id,
+			l.term).since(l.term)
 	}
 	s.leaders.Append(leadership{term, m.id})
 	return nil
@@ -70,25 +74,26 @@ func (s *Safety) judgeHolds(m *member, upTo uint64) *Violation {
 	if at == 0 {
 		return nil
 	}
-	what := "the entry"
+	what := msg.New("the entry")
 	if has(&s.committed, at) {
-		what = phrase("the entry of term ", s.committed.Ref(int(at)).term)
+		what = msg.New("the entry of term %d", s.committed.Ref(int(at)).term)
 	}
-	return m.broken(rule.LeaderCompleteness, at, "Member ", m.id, " leads term ", m.view.Term, " without ", what,
-		" at index ", at, ", which was committed", s.knownAt(at), ": ", how, ".").since(s.committedIn(at))
+	return m.broken(rule.LeaderCompleteness, at,
+		"Member %d is the leader for term %d, but is missing %v at index %d, which was committed%v: %v.", m.id, m.view.Term,
+		what, at, s.knownAt(at), how).since(s.committedIn(at))
 }
 
 // lacks returns the lowest index up to a limit at which a member's log does not have what was committed, and what it
 // has instead; 0 if there is none. What the member's snapshot stands for was judged when the member got it.
-func (s *Safety) lacks(m *member, upTo uint64) (at uint64, how string) {
+func (s *Safety) lacks(m *member, upTo uint64) (at uint64, how msg.Text) {
 	top := min(m.last(), upTo)
 	if !m.blind && has(&m.log, top) && has(&s.committed, top) &&
 		m.log.Ref(int(top)).chain != s.committed.Ref(int(top)).chain {
 		at = difference(&m.log, &s.committed, top)
-		return at, phrase("its log has an entry of term ", m.log.Ref(int(at)).term, " there")
+		return at, msg.New("its log has an entry of term %d there", m.log.Ref(int(at)).term)
 	}
 	if top < upTo {
-		return top + 1, phrase("its log ends at index ", top)
+		return top + 1, msg.New("its log ends at index %d", top)
 	}
-	return 0, ""
+	return 0, msg.Text{}
 }

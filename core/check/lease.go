@@ -83,8 +83,8 @@ func (s *Store) Ended(id, now int64) *Violation {
 }
 
 func early(id, at, until int64) *Violation {
-	return broken(rule.LeaseKept, 0, "Lease ", id, " ended at ", sim.Time(at).String(),
-		", but a client had been promised that it lives until ", sim.Time(until).String(), ".")
+	return broken(rule.LeaseKept, 0, "Lease %d expired at %v, but a client had been promised that it would last until %v.",
+		id, sim.Time(at), sim.Time(until))
 }
 
 // Took reports that the revocation of a lease left the store at a revision, of which it made the changes if it made
@@ -97,8 +97,8 @@ func (s *Store) Took(id, rev int64, changed bool) *Violation {
 	for i := s.seek(rev); changed && i < s.history.Len() && s.history.At(i).ModRevision == rev; i++ {
 		c := s.history.At(i)
 		if before, known := s.value(c.Key, rev-1); known && (before == nil || before.Lease != id || id == 0) {
-			return broken(rule.LeaseTakesKeys, 0, "At revision ", rev, " lease ", id, " ended and took key ", quote(c.Key),
-				", which did not belong to it.")
+			return broken(rule.LeaseTakesKeys, 0,
+				"At revision %d, lease %d ended and deleted key %s, which was not attached to it.", rev, id, quote(c.Key))
 		}
 	}
 	if s.history.Len() > wideMost || id == 0 {
@@ -107,8 +107,8 @@ func (s *Store) Took(id, rev int64, changed bool) *Violation {
 	var bad *Violation
 	s.within("", "\x00", func(key string) {
 		if c, _ := s.value(key, rev); c != nil && c.Lease == id && bad == nil {
-			bad = broken(rule.LeaseTakesKeys, 0, "At revision ", rev, " lease ", id, " ended, but key ", quote(key),
-				" is still there.")
+			bad = broken(rule.LeaseTakesKeys, 0, "At revision %d, lease %d ended, but its key %s still exists.", rev, id,
+				quote(key))
 		}
 	})
 	return bad

@@ -103,7 +103,7 @@ func judgeKey(history []Operation, ops []keyOperation, b Budget) Result {
 		return Result{Verdict: Unknown, Key: key}
 	default:
 		at := s.shrink(history, &failed[0])
-		v := &Violation{Rule: rule.Linearizable, Text: explain(history, key, at)}
+		v := violation(rule.Linearizable, explain(history, key, at))
 		return Result{Verdict: Violated, Key: key, Violation: v, Operations: at}
 	}
 }

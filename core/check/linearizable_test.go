@@ -72,13 +72,14 @@ func TestLinearizable(t *testing.T) {
 			[]check.Operation{read(2, "x", 2, 0, 5, 2), put(1, "x", 5, 6, 2)}, nil},
 		{"two reads during a write, first new, then old",
 			[]check.Operation{put(1, "x", 0, 1, 2), put(1, "y", 2, 9, 3), read(2, "y", 3, 3, 4, 3), read(3, "x", 2, 5, 6, 2)},
-			[]string{`then on key "a", client 3 read "x" of revision 2`, "After revision 3 had been seen", `client 2 read "y"`}},
+			[]string{`then on key "a", client 3 read "x" from revision 2`, "After revision 3 had been seen",
+				`client 2 read "y"`}},
 		{"a stale read",
 			[]check.Operation{put(1, "x", 0, 1, 2), put(1, "y", 2, 3, 3), read(2, "x", 2, 4, 5, 2)},
-			[]string{`client 2 read "x" of revision 2 (4ms to 5ms, answered at revision 2)`, "revision 3", `client 1 put "y"`}},
+			[]string{`client 2 read "x" from revision 2 (from 4ms to 5ms, at revision 2)`, "revision 3", `client 1 put "y"`}},
 		{"a stale read that hides behind a new header",
 			[]check.Operation{put(1, "x", 0, 1, 2), put(1, "y", 2, 3, 3), read(2, "x", 2, 4, 5, 3)},
-			[]string{"No order", `client 1 put "y"`, `client 2 read "x" of revision 2`}},
+			[]string{"No order", `client 1 put "y"`, `client 2 read "x" from revision 2`}},
 		{"a stale read of another key",
 			[]check.Operation{on("b", put(1, "x", 0, 1, 2)), absent(2, 2, 3, 1)},
 			[]string{`first on key "b", client 1 put "x"`, `then on key "a", client 2 found nothing`}},
@@ -91,12 +92,12 @@ func TestLinearizable(t *testing.T) {
 			[]string{"No order", `client 1 put "x"`, "client 2 found nothing"}},
 		{"one revision for two writes",
 			[]check.Operation{on("b", put(1, "x", 0, 9, 2)), put(2, "y", 1, 8, 2)},
-			[]string{"Revision 2 was given to two writes"}},
+			[]string{"Two writes got revision 2"}},
 		{"one revision for two writes of one transaction",
 			[]check.Operation{put(1, "x", 0, 9, 2), on("b", put(1, "y", 0, 9, 2))}, nil},
 		{"a write at the revision of an earlier read",
 			[]check.Operation{on("b", put(1, "x", 0, 1, 2)), on("b", read(1, "x", 2, 2, 3, 3)), put(2, "y", 4, 5, 3)},
-			[]string{`client 2 put "y"`, "revision 3 was given to a later"}},
+			[]string{`client 2 put "y"`, "a later operation got revision 3"}},
 		{"a deletion of what was there, found missing",
 			[]check.Operation{put(1, "x", 0, 1, 2), del(2, false, 2, 3, 2)}, []string{"found nothing to delete"}},
 		{"an indeterminate put that happened late",
@@ -105,7 +106,7 @@ func TestLinearizable(t *testing.T) {
 		{"an indeterminate put that happened twice",
 			[]check.Operation{indeterminate(put(2, "y", 2, 0, 0)), read(1, "y", 2, 10, 11, 2), put(1, "x", 12, 13, 3),
 				read(1, "y", 4, 20, 21, 4)},
-			[]string{"No order", `client 2 put "y" (2ms, outcome unknown)`, `client 1 read "y" of revision 4`}},
+			[]string{"No order", `client 2 put "y" (2ms, outcome unknown)`, `client 1 read "y" from revision 4`}},
 		{"an indeterminate put that never happened",
 			[]check.Operation{put(1, "x", 0, 1, 2), indeterminate(put(2, "y", 2, 0, 0)), read(1, "x", 2, 50, 51, 2)}, nil},
 		{"an indeterminate put that was read before it was called",
@@ -118,13 +119,13 @@ func TestLinearizable(t *testing.T) {
 		{"an indeterminate deletion, then the value again",
 			[]check.Operation{put(1, "x", 0, 1, 2), indeterminate(del(2, false, 2, 0, 0)), absent(1, 3, 4, 3),
 				read(1, "x", 2, 5, 6, 3)},
-			[]string{"No order", `read "x" of revision 2`}},
+			[]string{"No order", `read "x" from revision 2`}},
 		{"an indeterminate deletion that happened twice",
 			[]check.Operation{put(1, "x", 0, 1, 2), indeterminate(del(2, false, 2, 0, 0)), absent(1, 3, 4, 3),
 				put(1, "y", 5, 6, 4),
 				absent(1, 7, 8, 5)},
-			[]string{"No order", "client 2 asked for its deletion (2ms, outcome unknown)",
-				"client 1 found nothing (7ms to 8ms"}},
+			[]string{"No order", "client 2 tried to delete it (2ms, outcome unknown)",
+				"client 1 found nothing (from 7ms to 8ms"}},
 		{"a deletion that must not need the put that somebody reads later",
 			[]check.Operation{indeterminate(put(1, "x", 0, 0, 0)), indeterminate(put(1, "y", 0, 0, 0)), del(2, true, 2, 3, 3),
 				put(2, "z", 4, 5, 4), read(2, "x", 0, 6, 7, 5)}, nil},
@@ -137,7 +138,7 @@ func TestLinearizable(t *testing.T) {
 			[]check.Operation{put(1, "x", 0, 1, 0), put(1, "y", 2, 3, 0), read(2, "y", 0, 4, 5, 0)}, nil},
 		{"a stale read without revisions",
 			[]check.Operation{put(1, "x", 0, 1, 0), put(1, "y", 2, 3, 0), read(2, "x", 0, 4, 5, 0)},
-			[]string{"No order", `client 1 put "y"`, `client 2 read "x" (4ms to 5ms)`}},
+			[]string{"No order", `client 1 put "y"`, `client 2 read "x" (from 4ms to 5ms)`}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := check.Linearizable(c.history, check.Budget{})
@@ -208,7 +209,7 @@ func TestLinearizableExplainsAtLength(t *testing.T) {
 	if r.Verdict != check.Violated || len(r.Operations) != 16 {
 		t.Fatalf("got %+v", r)
 	}
-	for _, w := range []string{": 8 operations; ", `read "longlonglonglonglonglong"… (52ms to 53ms)`} {
+	for _, w := range []string{": 8 earlier operations; ", `read "longlonglonglonglonglong"… (from 52ms to 53ms)`} {
 		if !strings.Contains(r.Violation.Text, w) {
 			t.Errorf("want %q in: %s", w, r.Violation.Text)
 		}

@@ -1,9 +1,12 @@
 package check
 
 import (
+	"fmt"
+
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // entry is what the judge keeps of a log entry. The chain is a digest of the whole log up to and including it, so that
@@ -37,7 +40,7 @@ func (s *Safety) Appended(id, index, term, digest uint64) *Violation {
 		s.Truncated(id, index-1)
 	}
 	if index != m.last()+1 {
-		panic(phrase("check: member ", id, " appended index ", index, " behind index ", m.last()))
+		panic(fmt.Sprintf("check: member %d appended index %d behind index %d", id, index, m.last()))
 	}
 	e := m.log.Ref(m.log.Len()-1).after(term, digest)
 	m.log.Append(e)
@@ -56,17 +59,14 @@ func (s *Safety) Appended(id, index, term, digest uint64) *Violation {
 // mismatch describes a breach of Log Matching between two members at an index.
 func (m *member) mismatch(o *member, index, term uint64) *Violation {
 	at := difference(&m.log, &o.log, index)
-	how := " with different data"
+	how := msg.New("different data")
 	a, b := m.log.Ref(int(at)).term, o.log.Ref(int(at)).term
 	if a != b {
-		how = phrase(": term ", a, " and term ", b)
+		how = msg.New("term %d and term %d", a, b)
 	}
-	where := ", and they differ"
-	if at != index {
-		where = phrase(", but before it their logs differ at index ", at)
-	}
-	return m.broken(rule.LogMatching, index, "Members ", m.id, " and ", o.id, " both hold an entry of term ", term,
-		" at index ", index, where, how, ".").since(min(a, b))
+	return m.broken(rule.LogMatching, index,
+		"Members %d and %d both have an entry of term %d at index %d, but their logs differ at index %d: %v.", m.id, o.id,
+		term, index, at, how).since(min(a, b))
 }
 
 // difference returns the lowest index at which two logs differ, given that they differ at high. Chains that differ once
@@ -121,9 +121,8 @@ func (s *Safety) Restored(id, index, term uint64) *Violation {
 	switch {
 	case known:
 		if base.term != term {
-			bad = m.broken(rule.StateMachineSafety, index, "Member ", id,
-				" took over a snapshot that ends with an entry of term ",
-				term, " at index ", index, ", where one of term ", base.term, " was committed.").since(base.term)
+			bad = m.broken(rule.StateMachineSafety, index, "Member %d installed a snapshot that ends with an entry of term %d "+
+				"at index %d, but an entry of term %d was committed there.", id, term, index, base.term).since(base.term)
 			base = entry{term: term, chain: rng.Mix(index, term)}
 		}
 	case s.committed.Len() == 1:
@@ -132,8 +131,9 @@ func (s *Safety) Restored(id, index, term uint64) *Violation {
 		s.committed.Append(base)
 	case index > s.lastCommitted():
 		base = entry{term: term, chain: rng.Mix(index, term)}
-		bad = m.broken(rule.StateMachineSafety, index, "Member ", id, " took over a snapshot up to index ", index,
-			", but nothing behind index ", s.lastCommitted(), " was ever committed.").since(term)
+		bad = m.broken(rule.StateMachineSafety, index,
+			"Member %d installed a snapshot through index %d, but nothing after index %d was ever committed.", id, index,
+			s.lastCommitted()).since(term)
 	default: // an old directory was given back to it
 		base, m.blind = entry{term: term}, true
 	}
@@ -198,7 +198,7 @@ func (s *Safety) Sent(id, index uint64) {
 func (s *Safety) Compacted(id, index uint64) {
 	m := s.member(id)
 	if index > m.last() {
-		panic(phrase("check: member ", id, " compacted its log up to index ", index, ", which it does not hold"))
+		panic(fmt.Sprintf("check: member %d compacted its log up to index %d, which it does not hold", id, index))
 	}
 	m.disk = index
 	m.log.DropFront(max(int(index), m.log.First())) // a snapshot that is not on its disk yet may have replaced it

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Kind is what an operation does to its key.
@@ -71,43 +72,46 @@ func (o *Operation) changes() bool {
 	return o.Kind == Put || ((o.Kind == Delete || o.Kind == Other) && o.Found)
 }
 
-// String describes the operation in a sentence without its key: `client 2 read "1" of revision 5 (25ms to 30ms)`.
-func (o *Operation) String() string {
-	var what string
+// String describes the operation in a sentence without its key: `client 2 read "1" from revision 5 (…)`.
+func (o *Operation) String() string { return o.describe().String() }
+
+func (o *Operation) describe() msg.Text {
+	var what msg.Text
 	switch {
 	case o.Kind == Put:
-		what = "put " + quote(o.Value)
+		what = msg.New("client %d put %s", o.Client, quote(o.Value))
 	case o.Kind == Other && o.Found:
-		what = "changed several keys"
+		what = msg.New("client %d changed several keys", o.Client)
 	case o.Kind == Other:
-		what = "read"
+		what = msg.New("client %d read", o.Client)
 	case o.Kind == Delete && o.Outcome != Acknowledged:
-		what = "asked for its deletion"
+		what = msg.New("client %d tried to delete it", o.Client)
 	case o.Kind == Delete && o.Found:
-		what = "deleted it"
+		what = msg.New("client %d deleted it", o.Client)
 	case o.Kind == Delete:
-		what = "found nothing to delete"
+		what = msg.New("client %d found nothing to delete", o.Client)
 	case !o.Found:
-		what = "found nothing"
+		what = msg.New("client %d found nothing", o.Client)
 	case o.ModRevision != 0:
-		what = phrase("read ", quote(o.Value), " of revision ", o.ModRevision)
+		what = msg.New("client %d read %s from revision %d", o.Client, quote(o.Value), o.ModRevision)
 	default:
-		what = "read " + quote(o.Value)
+		what = msg.New("client %d read %s", o.Client, quote(o.Value))
 	}
-	return phrase("client ", o.Client, " ", what, " (", o.when(), ")")
+	return msg.New("%v (%v)", what, o.when())
 }
 
 // when describes the time of an operation, and the revision of its answer.
-func (o *Operation) when() string {
+func (o *Operation) when() msg.Text {
+	call, end := sim.Time(o.Call), sim.Time(o.Return)
 	switch {
 	case o.Outcome == Indeterminate:
-		return sim.Time(o.Call).String() + ", outcome unknown"
+		return msg.New("%v, outcome unknown", call)
 	case o.Outcome == Failed:
-		return sim.Time(o.Call).String() + ", refused"
+		return msg.New("%v, failed", call)
 	case o.Revision != 0:
-		return phrase(sim.Time(o.Call).String(), " to ", sim.Time(o.Return).String(), ", answered at revision ", o.Revision)
+		return msg.New("from %v to %v, at revision %d", call, end, o.Revision)
 	}
-	return sim.Time(o.Call).String() + " to " + sim.Time(o.Return).String()
+	return msg.New("from %v to %v", call, end)
 }
 
 // quote quotes a value, or the start of a long one.

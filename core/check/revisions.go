@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // judgeRevisions judges the revisions of the answers over all keys: no two requests that write have the same one, and
@@ -33,8 +34,8 @@ func judgeUnique(history []Operation, all []keyOperation) Result {
 	for i := 1; i < len(all); i++ {
 		a, b := &all[i-1], &all[i]
 		if a.rev == b.rev && a.changesKey && b.changesKey && !oneRequest(&history[a.at], &history[b.at]) {
-			return contradiction(history, a, b, phrase("Revision ", a.rev, " was given to two writes: ", a.describe(history),
-				"; and ", b.describe(history), "."))
+			return contradiction(history, a, b,
+				msg.New("Two writes got revision %d: %v; and %v.", a.rev, a.describe(history), b.describe(history)))
 		}
 	}
 	return Result{}
@@ -63,28 +64,29 @@ func judgeRealTime(history []Operation, all []keyOperation) Result {
 		if highest == nil || c.rev > highest.rev || (c.rev == highest.rev && !c.changesKey) {
 			continue
 		}
-		return contradiction(history, highest, c, phrase("After revision ", highest.rev, " had been seen, revision ", c.rev,
-			" was given to a later operation: first ", highest.describe(history), "; then ", c.describe(history), "."))
+		return contradiction(history, highest, c,
+			msg.New("After revision %d had been seen, a later operation got revision %d: first %v; then %v.", highest.rev, c.rev,
+				highest.describe(history), c.describe(history)))
 	}
 	return Result{}
 }
 
 // describe describes a operation's operation with its key. The revision of an indeterminate put is known from a get
 // only, so that is described, too.
-func (c *keyOperation) describe(history []Operation) string {
+func (c *keyOperation) describe(history []Operation) msg.Text {
 	o := &history[c.at]
-	text := o.String()
+	text := o.describe()
 	if o.Kind != Other {
-		text = phrase("on key ", quote(o.Key), ", ", text)
+		text = msg.New("on key %s, %v", quote(o.Key), text)
 	}
 	if c.seenBy >= 0 {
-		text += phrase(", which is known from: ", history[c.seenBy].String())
+		text = msg.New("%v, which is known because %v", text, history[c.seenBy].describe())
 	}
 	return text
 }
 
 // contradiction makes a Result of two operations; the second is the one that cannot be.
-func contradiction(history []Operation, first, second *keyOperation, text string) Result {
+func contradiction(history []Operation, first, second *keyOperation, text msg.Text) Result {
 	var at []int
 	for _, i := range []int{first.at, first.seenBy, second.seenBy, second.at} {
 		if i >= 0 && !slices.Contains(at, i) {
@@ -92,5 +94,5 @@ func contradiction(history []Operation, first, second *keyOperation, text string
 		}
 	}
 	return Result{Verdict: Violated, Key: history[second.at].Key, Operations: at,
-		Violation: &Violation{Rule: rule.Linearizable, Text: text}}
+		Violation: violation(rule.Linearizable, text)}
 }

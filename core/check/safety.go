@@ -1,6 +1,8 @@
 package check
 
 import (
+	"fmt"
+
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/rule"
 )
@@ -124,8 +126,8 @@ func (s *Safety) Observe(id uint64, v View) *Violation {
 		return nil
 	}
 	if v.LastIndex != m.last() || v.LastTerm != m.log.Ref(m.log.Len()-1).term {
-		panic(phrase("check: the log of member ", id, " ends at index ", v.LastIndex, ", term ", v.LastTerm,
-			", but it was reported to end at index ", m.last(), ", term ", m.log.Ref(m.log.Len()-1).term))
+		panic(fmt.Sprintf("check: the log of member %d ends at index %d, term %d, but it was reported to end at index %d, "+
+			"term %d", id, v.LastIndex, v.LastTerm, m.last(), m.log.Ref(m.log.Len()-1).term))
 	}
 	before := m.view
 	m.view, m.down, s.term = v, false, max(s.term, v.Term)
@@ -153,7 +155,7 @@ func (s *Safety) Crashed(id, kept uint64) {
 		m.log.Reset(int(kept))
 		m.log.Append(s.committed.At(int(kept)))
 	default:
-		panic(phrase("check: member ", id, " crashed with a log up to index ", kept, ", which every member had discarded"))
+		panic(fmt.Sprintf("check: member %d crashed with a log up to index %d, which every member had discarded", id, kept))
 	}
 	m.view, m.cut, m.started, m.down, m.blind = View{}, false, false, true, false
 }
@@ -195,6 +197,8 @@ func (s *Safety) member(id uint64) *member {
 }
 
 // broken makes a Violation at a member, in the term that the member is in.
-func (m *member) broken(id rule.ID, index uint64, sentence ...any) *Violation {
-	return &Violation{Rule: id, Text: phrase(sentence...), Node: m.id, Term: m.view.Term, Index: index}
+func (m *member) broken(id rule.ID, index uint64, template string, args ...any) *Violation {
+	v := broken(id, m.id, template, args...)
+	v.Term, v.Index = m.view.Term, index
+	return v
 }

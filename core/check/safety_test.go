@@ -117,7 +117,7 @@ func TestLeaderAppendOnly(t *testing.T) {
 		g.cut(1, 2)
 		g.append(1, 1)
 		g.lead(1, 1, 0)
-		g.expect(t, rule.LeaderAppendOnly, "Member 1 leads term 1", "from index 3 to index 2")
+		g.expect(t, rule.LeaderAppendOnly, "Member 1", "leader for term 1", "from index 3 to 2")
 	})
 	t.Run("a leader overwrites an entry", func(t *testing.T) {
 		g := newGroup()
@@ -125,7 +125,7 @@ func TestLeaderAppendOnly(t *testing.T) {
 		g.lead(1, 1, 0)
 		g.record(g.Appended(1, 2, 1, 99))
 		g.lead(1, 1, 0)
-		g.expect(t, rule.LeaderAppendOnly, "from index 2 to index 1")
+		g.expect(t, rule.LeaderAppendOnly, "from index 2 to 1")
 	})
 	t.Run("a leader that steps down and cuts its log in one event", func(t *testing.T) {
 		g := newGroup()
@@ -164,7 +164,7 @@ func TestLogMatching(t *testing.T) {
 		g.append(2, 1, 2)
 		g.expect(t, rule.LogMatching)
 		g.append(2, 3)
-		g.expect(t, rule.LogMatching, "term 3 at index 3", "before it their logs differ at index 2: term 2 and term 1")
+		g.expect(t, rule.LogMatching, "term 3 at index 3", "their logs differ at index 2: term 2 and term 1")
 	})
 	t.Run("logs that differ where their terms do", func(t *testing.T) {
 		g := newGroup()
@@ -202,8 +202,8 @@ func TestLeaderCompleteness(t *testing.T) {
 	t.Run("a leader with a short log", func(t *testing.T) {
 		g := committed()
 		g.lead(3, 3, 0)
-		g.expect(t, rule.LeaderCompleteness, "Member 3 leads term 3", "entry of term 2 at index 2",
-			"committed in term 2", "member 1", "ends at index 1")
+		g.expect(t, rule.LeaderCompleteness, "Member 3 is the leader for term 3", "entry of term 2 at index 2",
+			"committed (in term 2", "member 1", "ends at index 1")
 	})
 	t.Run("a leader with other entries", func(t *testing.T) {
 		g := committed()
@@ -221,7 +221,7 @@ func TestLeaderCompleteness(t *testing.T) {
 		g.lead(3, 3, 1)
 		g.expect(t, rule.LeaderCompleteness)
 		g.lead(1, 1, 2) // a late answer; the leader of term 2 has the entry, that of term 3 has not
-		g.expect(t, rule.LeaderCompleteness, "Member 3 leads term 3", "at index 2")
+		g.expect(t, rule.LeaderCompleteness, "Member 3 is the leader for term 3", "at index 2")
 	})
 	t.Run("a leader that has everything, and more", func(t *testing.T) {
 		g := committed()
@@ -259,7 +259,8 @@ func TestLeaderCompleteness(t *testing.T) {
 		g.append(3, 2)
 		g.lead(1, 4, 2) // on three of five, but of term 2
 		g.lead(5, 5, 1) // elected by 2, 3 and 4, whose last terms are 2 and 1
-		g.expect(t, rule.LeaderCompleteness, "Member 5 leads term 5", "entry of term 2 at index 2", "committed in term 4",
+		g.expect(t, rule.LeaderCompleteness, "Member 5 is the leader for term 5", "entry of term 2 at index 2",
+			"committed (in term 4",
 			"has an entry of term 3 there")
 	})
 	t.Run("a leader that starts from a snapshot", func(t *testing.T) {
@@ -296,12 +297,12 @@ func TestStateMachineSafety(t *testing.T) {
 		g.data(2, 1, 99)
 		g.broken = nil // two logs that differ: judged elsewhere
 		g.follow(2, 2, 1)
-		g.expect(t, rule.StateMachineSafety, "at index 1", "another of the same term")
+		g.expect(t, rule.StateMachineSafety, "at index 1", "a different entry, of term 1")
 	})
 	t.Run("commit beyond the log", func(t *testing.T) {
 		g := three()
 		g.follow(2, 2, 3)
-		g.expect(t, rule.StateMachineSafety, "up to index 3", "ends at index 2")
+		g.expect(t, rule.StateMachineSafety, "commit index 3", "ends at index 2")
 	})
 	t.Run("commit moves back", func(t *testing.T) {
 		g := three()
@@ -325,7 +326,7 @@ func TestStateMachineSafety(t *testing.T) {
 		g.follow(2, 2, 1)
 		g.expect(t, rule.StateMachineSafety)
 		g.lead(2, 3, 1)
-		g.expect(t, rule.LeaderCompleteness, "Member 2 leads term 3", "ends at index 1")
+		g.expect(t, rule.LeaderCompleteness, "Member 2 is the leader for term 3", "ends at index 1")
 	})
 	t.Run("a disk that was wiped, and one that lost what others have discarded", func(t *testing.T) {
 		g := newGroup()
@@ -361,19 +362,20 @@ func TestStateMachineSafety(t *testing.T) {
 		g := three()
 		g.record(g.Applied(2, 1, 1, 1))
 		g.record(g.Applied(2, 2, 2, 1))
-		g.expect(t, rule.StateMachineSafety, "Member 2 applied an entry of term 2 at index 2", "one of term 1 was committed")
+		g.expect(t, rule.StateMachineSafety, "Member 2 applied an entry of term 2 at index 2",
+			"an entry of term 1 was committed")
 	})
 	t.Run("applied other data", func(t *testing.T) {
 		g := three()
 		g.record(g.Applied(2, 1, 1, 5))
-		g.expect(t, rule.StateMachineSafety, "other data")
+		g.expect(t, rule.StateMachineSafety, "different data")
 	})
 	t.Run("applied what is not committed", func(t *testing.T) {
 		g := three()
 		g.append(1, 2)
 		g.Installed(1, 3)
 		g.record(g.Applied(1, 4, 2, 2))
-		g.expect(t, rule.StateMachineSafety, "applied index 4", "nothing behind index 3")
+		g.expect(t, rule.StateMachineSafety, "applied index 4", "nothing after index 3")
 	})
 	t.Run("a snapshot of something else", func(t *testing.T) {
 		g := three()
@@ -383,7 +385,7 @@ func TestStateMachineSafety(t *testing.T) {
 	t.Run("a snapshot of what was not committed", func(t *testing.T) {
 		g := three()
 		g.record(g.Restored(3, 4, 2))
-		g.expect(t, rule.StateMachineSafety, "snapshot up to index 4", "nothing behind index 3")
+		g.expect(t, rule.StateMachineSafety, "snapshot through index 4", "nothing after index 3")
 	})
 	t.Run("a group that starts from snapshots", func(t *testing.T) {
 		g := newGroup()
@@ -423,7 +425,7 @@ func TestForgets(t *testing.T) {
 	g.lead(2, 2, 5000)
 	g.expect(t, rule.LeaderCompleteness)
 	g.lead(4, 3, 0) // a newcomer with an empty log
-	g.expect(t, rule.LeaderCompleteness, "without the entry at index 1", "ends at index 0")
+	g.expect(t, rule.LeaderCompleteness, "missing the entry at index 1", "ends at index 0")
 	g.Removed(4)
 	g.broken = nil
 	g.data(2, 1, 99)

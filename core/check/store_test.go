@@ -259,12 +259,12 @@ func TestOneHistory(t *testing.T) {
 	}{
 		{"the same", []check.Change{b3, c3}, ""},
 		{"long ago", []check.Change{a2}, ""},
-		{"another value", []check.Change{other, c3}, "another member before it"},
-		{"fewer changes", []check.Change{b3}, `left out at revision 3 that key "c" was put`},
-		{"more changes", []check.Change{a4, extra}, "nothing more"},
-		{"another order", []check.Change{c3, b3}, `found that key "c"`},
+		{"another value", []check.Change{other, c3}, "another member had applied"},
+		{"fewer changes", []check.Change{b3}, `At revision 3, member 2 did not apply "c"`},
+		{"more changes", []check.Change{a4, extra}, "no such change"},
+		{"another order", []check.Change{c3, b3}, `Member 2 applied "c"`},
 		{"the next revision", []check.Change{wrote(7, "a", "")}, ""},
-		{"a revision left out", []check.Change{wrote(8, "a", "")}, "no member has got behind 6"},
+		{"a revision left out", []check.Change{wrote(8, "a", "")}, "no member has gone past revision 6"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			bad := judgeOf(t, all...).Applied(2, refs(c.changes...))

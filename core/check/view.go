@@ -1,6 +1,9 @@
 package check
 
-import "github.com/etcdscope/etcdscope/core/rule"
+import (
+	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // What clients of Kubernetes know is judged by etcd's history, too: each object is a key, and its resourceVersion is
 // the revision of the newest change of that key. Whatever lies between (caches, connections that broke, servers that
@@ -26,14 +29,14 @@ func (s *Store) Viewed(program uint64, key, end string, rev int64, objects []See
 	s.Unviewed(program)
 	s.views = append(s.views, view{program: program, key: key, end: end, at: s.seek(rev + 1)})
 	if rev > s.last && s.last != 0 {
-		return s.misled(program, rev, "no member has got there")
+		return s.misled(program, rev, "no member has reached that revision")
 	}
 	given := map[string]bool{}
 	for i := range objects {
 		o := &objects[i]
 		given[o.Key] = true
 		if is, known := s.value(o.Key, rev); known && (is == nil || !o.shows(is)) {
-			return s.misled(program, rev, "it shows "+o.String()+", which is not so")
+			return s.misled(program, rev, "it has %v, which etcd did not", o.describe())
 		}
 	}
 	if !s.whole || s.history.Len() > wideMost {
@@ -46,7 +49,7 @@ func (s *Store) Viewed(program uint64, key, end string, rev int64, objects []See
 		}
 	})
 	if missing != "" {
-		return s.misled(program, rev, "it lacks key "+quote(missing))
+		return s.misled(program, rev, "it is missing key %s", quote(missing))
 	}
 	return nil
 }
@@ -72,8 +75,8 @@ func (s *Store) eachChange(v *view, changes []Seen) *Violation {
 			continue
 		}
 		if next == nil || !c.shows(next) {
-			return broken(rule.ViewHasEachChange, 0, "Program ", v.program, " received ", c.String(), ", but next comes ",
-				name(next), ".")
+			return broken(rule.ViewHasEachChange, 0, "Informer %d received %v, but the next change was %v.", v.program,
+				c.describe(), name(next))
 		}
 		v.at++
 	}
@@ -82,8 +85,8 @@ func (s *Store) eachChange(v *view, changes []Seen) *Violation {
 
 func (s *Store) bookmarkReached(v *view, rev int64) *Violation {
 	if next := s.nextFor(v); next != nil && next.ModRevision <= rev {
-		return broken(rule.BookmarkIsReached, 0, "Program ", v.program, " was to know everything up to revision ", rev,
-			", and has not received ", name(next), ".")
+		return broken(rule.BookmarkIsReached, 0,
+			"Informer %d was told that it is up to date at revision %d, but has not received %v.", v.program, rev, name(next))
 	}
 	return nil
 }
@@ -128,8 +131,9 @@ func (s *Store) Updated(key string, before, rev int64) *Violation {
 	if !known || is == before {
 		return nil
 	}
-	return broken(rule.UpdateOfNewest, 0, "Key ", quote(key), " was changed at revision ", rev,
-		" by somebody who knew it as of ", before, ", but it was of revision ", is, ": that change is lost.")
+	return broken(rule.UpdateOfNewest, 0,
+		"Key %s was updated at revision %d based on revision %d, so its change at revision %d is lost.", quote(key), rev,
+		before, is)
 }
 
 // Listed judges a state of which its client was promised that it shows all that was written before it asked.
@@ -137,13 +141,13 @@ func (s *Store) Listed(rev, written int64) *Violation {
 	if rev >= written {
 		return nil
 	}
-	return broken(rule.ListSeesWrites, 0, "A list shows the state of revision ", rev, ", but revision ", written,
-		" had been acknowledged before it was asked for.")
+	return broken(rule.ListSeesWrites, 0,
+		"A list returned revision %d, but the write at revision %d had been acknowledged before the request.", rev, written)
 }
 
-func (s *Store) misled(program uint64, rev int64, why string) *Violation {
-	return broken(rule.ViewIsHistory, 0, "At revision ", rev, " program ", program, " knows something else than etcd: ",
-		why, ".")
+func (s *Store) misled(program uint64, rev int64, template string, args ...any) *Violation {
+	return broken(rule.ViewIsHistory, 0, "Informer %d disagrees with etcd at revision %d: %v.", program, rev,
+		msg.New(template, args...))
 }
 
 // shows reports whether an object, or its deletion, is what a change made.
@@ -152,16 +156,18 @@ func (o *Seen) shows(c *Change) bool {
 }
 
 // String names a change as short as it can be found.
-func (o *Seen) String() string {
+func (o *Seen) String() string { return o.describe().String() }
+
+func (o *Seen) describe() msg.Text {
 	if o.Deleted {
-		return phrase("the deletion of ", quote(o.Key), " at revision ", o.Revision)
+		return msg.New("the deletion of %s at revision %d", quote(o.Key), o.Revision)
 	}
-	return phrase(quote(o.Key), " of revision ", o.Revision)
+	return msg.New("%s at revision %d", quote(o.Key), o.Revision)
 }
 
-func name(c *Change) string {
+func name(c *Change) msg.Text {
 	if c == nil {
-		return "nothing"
+		return msg.New("none")
 	}
-	return (&Seen{Key: c.Key, Revision: c.ModRevision, Deleted: c.Deleted()}).String()
+	return (&Seen{Key: c.Key, Revision: c.ModRevision, Deleted: c.Deleted()}).describe()
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Watch is a watch as its client asked for it. To the client it is one watch even if streams under it break and are
@@ -118,8 +119,7 @@ func (s *Store) Owed(client uint64, id int64) *Violation {
 		now.at = s.seek(now.first())
 	}
 	if next := s.next(&now); next != nil {
-		return broken(rule.WatchReliable, 0, w.name(), " has not received the event that at revision ", next.ModRevision, " ",
-			next.String(), ".")
+		return broken(rule.WatchReliable, 0, "%v did not receive %v.", w.name(), next.describe())
 	}
 	return nil
 }
@@ -176,7 +176,7 @@ func (w *watching) judgeFilter(e *WatchEvent) *Violation {
 	if w.wants(&e.Change) {
 		return nil
 	}
-	return w.broken(rule.WatchFilter, e, ", which it had not asked for")
+	return w.broken(rule.WatchFilter, e, "it did not ask for that")
 }
 
 // judgeOrdered: revisions never fall.
@@ -184,7 +184,7 @@ func (w *watching) judgeOrdered(e *WatchEvent) *Violation {
 	if e.ModRevision >= w.last {
 		return nil
 	}
-	return w.broken(rule.WatchOrdered, e, ", after an event of revision ", w.last)
+	return w.broken(rule.WatchOrdered, e, "it had already received revision %d", w.last)
 }
 
 // judgeUnique: no key comes twice at a revision.
@@ -194,7 +194,7 @@ func (s *Store) judgeUnique(w *watching, e *WatchEvent) *Violation {
 	}
 	for i := w.at - 1; i >= s.history.First() && s.history.At(i).ModRevision >= e.ModRevision; i-- {
 		if c := s.history.At(i); c.ModRevision == e.ModRevision && c.Key == e.Key {
-			return w.broken(rule.WatchUnique, e, ", and had received that before")
+			return w.broken(rule.WatchUnique, e, "it had already received that event")
 		}
 	}
 	return nil
@@ -205,7 +205,7 @@ func (w *watching) judgeAtomic(e *WatchEvent, first bool) *Violation {
 	if !first || w.open || e.ModRevision != w.last {
 		return nil
 	}
-	return w.broken(rule.WatchAtomic, e, ", but the list of events before it had ended within that revision")
+	return w.broken(rule.WatchAtomic, e, "the previous response ended partway through that revision")
 }
 
 // judgeWhole: a list has all events of its last revision.
@@ -214,8 +214,8 @@ func (s *Store) judgeWhole(w *watching) *Violation {
 	if w.open || next == nil || next.ModRevision != w.last {
 		return nil
 	}
-	return broken(rule.WatchAtomic, 0, w.name(), " was given a list of events that ends within revision ", w.last,
-		": it lacks that ", next.String(), ".")
+	return broken(rule.WatchAtomic, 0, "%v received a response that ends partway through revision %d, without %v.",
+		w.name(), w.last, next.describe())
 }
 
 // judgeBookmark: after a revision has been called complete, nothing comes that belongs before.
@@ -223,23 +223,22 @@ func (w *watching) judgeBookmark(e *WatchEvent) *Violation {
 	if e.ModRevision > w.progress {
 		return nil
 	}
-	return w.broken(rule.WatchBookmarkable, e, ", after progress up to revision ", w.progress)
+	return w.broken(rule.WatchBookmarkable, e, "it had already received progress through revision %d", w.progress)
 }
 
 // judgeProgress: when a revision is called complete, it is, and it is not less than what was complete before.
 func (s *Store) judgeProgress(w *watching, rev int64) *Violation {
 	if known := max(w.progress, w.last); rev < known {
-		return broken(rule.WatchBookmarkable, 0, w.name(), " received progress up to revision ", rev,
-			", after revision ", known, ".")
+		return broken(rule.WatchBookmarkable, 0, "%v received progress through revision %d after it had seen revision %d.",
+			w.name(), rev, known)
 	}
 	w.progress = rev
 	next := s.next(w)
 	if next == nil || next.ModRevision > rev {
 		return nil
 	}
-	return broken(rule.WatchBookmarkable, 0, w.name(), " received progress up to revision ", rev,
-		", but not that at revision ",
-		next.ModRevision, " ", next.String(), ".")
+	return broken(rule.WatchBookmarkable, 0, "%v received progress through revision %d, but has not received %v.",
+		w.name(), rev, next.describe())
 }
 
 // judgeResumable: the first event on a stream is the first that the watch has not received, from its start on.
@@ -262,14 +261,13 @@ func (s *Store) judgeNext(id rule.ID, w *watching, e *WatchEvent) *Violation {
 	case e.ModRevision < s.oldest():
 		return nil
 	case next == nil:
-		return w.broken(id, e, ", which no member has done")
+		return w.broken(id, e, "no member applied that change")
 	case next.same(&e.Change):
 		return nil
 	case e.ModRevision < next.ModRevision:
-		return w.broken(id, e, ", but the next that it was to receive is that at revision ", next.ModRevision, " ",
-			next.String())
+		return w.broken(id, e, "the next event should have been %v", next.describe())
 	}
-	return w.broken(id, e, ", but not before that at revision ", next.ModRevision, " ", next.String())
+	return w.broken(id, e, "it skipped %v", next.describe())
 }
 
 // same compares what happened. Whether it created its key is another question.
@@ -281,7 +279,7 @@ func (c *Change) same(d *Change) bool {
 // judgePrevKV: the key-value before an event is that of the revision before.
 func (s *Store) judgePrevKV(w *watching, e *WatchEvent) *Violation {
 	if e.HasPrev && !w.PrevKV {
-		return w.broken(rule.WatchPrevKV, e, ", with what the key was before, which it had not asked for")
+		return w.broken(rule.WatchPrevKV, e, "it includes the previous value, which was not requested")
 	}
 	if !w.PrevKV || (!e.HasPrev && e.ModRevision-1 < s.compact) {
 		return nil
@@ -291,14 +289,12 @@ func (s *Store) judgePrevKV(w *watching, e *WatchEvent) *Violation {
 	case !known, before == nil && !e.HasPrev, before != nil && e.HasPrev && *before == e.Prev:
 		return nil
 	case before == nil:
-		return w.broken(rule.WatchPrevKV, e, ", and that before it ", e.Prev.String(), ", but the key did not exist")
+		return w.broken(rule.WatchPrevKV, e, "it has the previous value %v, but the key did not exist", e.Prev.describe())
 	case !e.HasPrev:
-		return w.broken(rule.WatchPrevKV, e, ", but not what it was before: at revision ", before.ModRevision, " ",
-			before.String())
+		return w.broken(rule.WatchPrevKV, e, "it lacks the previous value, %v", before.describe())
 	}
-	return w.broken(rule.WatchPrevKV, e, ", and that before it, at revision ", e.Prev.ModRevision, ", ", e.Prev.String(),
-		"; but it was at revision ",
-		before.ModRevision, " that ", before.String())
+	return w.broken(rule.WatchPrevKV, e, "it has the previous value %v, but the store had %v", e.Prev.describe(),
+		before.describe())
 }
 
 // judgeIsCreate: an event says that it created its key if and only if there was none before.
@@ -312,10 +308,9 @@ func (s *Store) judgeIsCreate(w *watching, e *WatchEvent) *Violation {
 	case !known || creates == (before == nil):
 		return nil
 	case creates:
-		return w.broken(rule.WatchIsCreate, e, " as new, but before it, at revision ", before.ModRevision, ", ",
-			before.String())
+		return w.broken(rule.WatchIsCreate, e, "it is marked as a creation, but the store already had %v", before.describe())
 	}
-	return w.broken(rule.WatchIsCreate, e, " as a key that had been there, but it had not")
+	return w.broken(rule.WatchIsCreate, e, "it is marked as an update, but the key did not exist")
 }
 
 // next returns the next change that a watch is to receive; nil if there is none yet.
@@ -339,23 +334,22 @@ func (s *Store) after(c *Change) int {
 	return at
 }
 
-func (w *watching) name() string {
-	return phrase("Watch ", w.ID, " of client ", w.Client, " (", rangeName(w.Key, w.End), ")")
+func (w *watching) name() msg.Text {
+	return msg.New("Watch %d of client %d (%v)", w.ID, w.Client, rangeName(w.Key, w.End))
 }
 
-func rangeName(key, end string) string {
+func rangeName(key, end string) msg.Text {
 	switch end {
 	case "":
-		return "key " + quote(key)
+		return msg.New("key %s", quote(key))
 	case "\x00":
-		return "keys from " + quote(key) + " on"
+		return msg.New("all keys from %s", quote(key))
 	}
-	return "keys from " + quote(key) + " to " + quote(end)
+	return msg.New("keys from %s to %s", quote(key), quote(end))
 }
 
 // broken makes a Violation about an event.
-func (w *watching) broken(id rule.ID, e *WatchEvent, rest ...any) *Violation {
-	sentence := append([]any{w.name(), " received the event that at revision ", e.ModRevision, " ", e.Change.String()},
-		rest...)
-	return broken(id, 0, append(sentence, ".")...)
+func (w *watching) broken(id rule.ID, e *WatchEvent, template string, args ...any) *Violation {
+	return broken(id, 0, "%v should not have received the event for %v: %v.", w.name(), e.describe(),
+		msg.New(template, args...))
 }

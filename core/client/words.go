@@ -2,147 +2,134 @@ package client
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// Verb names what happened in a word or two, Detail gives the rest: "acknowledged", "put a 1: OK, revision 7".
-func (e *Event) Verb() string {
-	switch e.Kind {
-	case Called:
-		return "calls"
-	case Retried:
-		return "sends again"
-	case WillRetry:
-		return "asks again"
-	case Unreachable:
-		return "is not connected"
-	case Reached:
-		return "is connected"
-	case Learned:
-		return "has learned"
-	case WatchCalled:
-		return "watches"
-	case WatchReceived:
-		return "received"
-	case WatchBroken:
-		return "lost its watch"
-	case WatchEnded:
-		return "watch ended"
-	case Queued:
-		return "waits in line"
-	case Held:
-		return "is first in line"
-	case Released:
-		return "left the line"
-	case SessionLost:
-		return "lost its lease"
-	case Printed:
-		return "prints"
-	}
-	return e.Operation.Outcome.String()
-}
+// Verb names what happened in a word or two, Detail gives the rest: "succeeded", "put a 1: OK, revision 7".
+func (e *Event) Verb() string { return e.Phrase().Verb() }
 
 // Detail returns what follows the Verb.
-func (e *Event) Detail() string {
-	switch e.Kind {
-	case Queued:
-		return "until " + e.Text + " is gone"
-	case Held, Released, SessionLost, Printed:
-		return e.Text
-	case Unreachable:
-		return "to " + e.Endpoint.String() + ": " + e.Text
-	case Reached:
-		return "to " + e.Endpoint.String() + " again"
-	case Learned:
-		return "its endpoints: " + e.Text
-	}
-	if e.Kind >= WatchCalled {
-		return e.watchText()
-	}
-	op := &e.Operation
-	switch e.Kind {
+func (e *Event) Detail() string { return e.Phrase().Detail() }
+
+// Phrase is Verb and Detail for translation, with a "|" between them.
+func (e *Event) Phrase() msg.Text {
+	switch op := &e.Operation; e.Kind {
 	case Called:
-		return op.Asked()
-	case WillRetry:
-		return op.Asked() + ": " + e.Text
+		return msg.New("requested|%s", op.Asked())
 	case Retried:
-		return op.Asked() + " to " + op.Endpoint.String()
+		return msg.New("resent|%s to %v", op.Asked(), op.Endpoint)
+	case WillRetry:
+		return msg.New("will retry|%s: %s", op.Asked(), e.Text)
+	case Unreachable:
+		return msg.New("cannot connect|to %v: %s", e.Endpoint, e.Text)
+	case Reached:
+		return msg.New("reconnected|to %v", e.Endpoint)
+	case Learned:
+		return msg.New("updated|its endpoints: %s", e.Text)
+	case WatchCalled, WatchReceived, WatchBroken, WatchEnded:
+		return e.watchText()
+	case Queued:
+		return msg.New("is queued|until %s is deleted", e.Text)
+	case Held:
+		return msg.New("acquired|%s", e.Text)
+	case Released:
+		return msg.New("released|%s", e.Text)
+	case SessionLost:
+		return msg.New("lost its lease|%s", e.Text)
+	case Printed:
+		return msg.New("logged|%s", e.Text)
 	}
-	return op.Asked() + ": " + op.Result()
+	return e.Operation.outcomeText()
 }
 
-// watchText says what happened to a watch: "watch 1 of /pods/ --prefix: 2 events up to revision 7".
-func (e *Event) watchText() string {
-	s := fmt.Sprintf("watch %d of %s", e.Watch.ID, api.KeyRange(e.Watch.Request.Key, e.Watch.Request.End))
+func (op *Operation) outcomeText() msg.Text {
+	switch op.Outcome {
+	case Acknowledged:
+		return msg.New("succeeded|%s: %v", op.Asked(), op.ResultText())
+	case Failed:
+		return msg.New("failed|%s: %v", op.Asked(), op.ResultText())
+	case Indeterminate:
+		return msg.New("outcome unknown|%s: %v", op.Asked(), op.ResultText())
+	}
+	return msg.New("waiting|%s: %v", op.Asked(), op.ResultText())
+}
+
+// watchText says what happened to a watch: "received|2 events through revision 7 from watch 1 on /pods/ --prefix".
+func (e *Event) watchText() msg.Text {
+	keys := api.KeyRange(e.Watch.Request.Key, e.Watch.Request.End)
+	watch := msg.New("watch %d on %s", e.Watch.ID, keys)
 	if e.Watch.Hidden() {
-		s = "watch of " + api.KeyRange(e.Watch.Request.Key, e.Watch.Request.End)
+		watch = msg.New("the watch on %s", keys)
 	}
-	switch e.Kind {
-	case WatchCalled:
-		return s
-	case WatchReceived:
-		if n := len(e.Message.Events); n > 0 {
-			return fmt.Sprintf("%s: %s up to revision %d", s, api.Count(n, "event"), e.Watch.Next-1)
-		}
-		return fmt.Sprintf("%s: nothing happened up to revision %d", s, e.Message.Revision)
-	case WatchBroken:
-		return fmt.Sprintf("%s: %s; it goes on from revision %d", s, e.Text, e.Watch.Next)
+	switch {
+	case e.Kind == WatchCalled:
+		return msg.New("opened|%v", watch)
+	case e.Kind == WatchReceived && len(e.Message.Events) > 0:
+		n := len(e.Message.Events)
+		return msg.Plural(n, "received|%d event through revision %d from %v",
+			"received|%d events through revision %d from %v", n, e.Watch.Next-1, watch)
+	case e.Kind == WatchReceived:
+		return msg.New("received|no events through revision %d from %v", e.Message.Revision, watch)
+	case e.Kind == WatchBroken:
+		return msg.New("disconnected|from %v (%s) and will resume from revision %d", watch, e.Text, e.Watch.Next)
+	case e.Text != "":
+		return msg.New("closed|%v: %s", watch, e.Text)
 	}
-	if e.Text != "" {
-		return s + ": " + e.Text
-	}
-	return s
+	return msg.New("closed|%v", watch)
 }
 
 // Asked says what the operation asks for, as a command would.
 func (op *Operation) Asked() string { return etcd.CallText(op.Request.Call) }
 
 // Result describes the answer to an operation.
-func (op *Operation) Result() string {
+func (op *Operation) Result() string { return op.ResultText().String() }
+
+// ResultText is Result for translation.
+func (op *Operation) ResultText() msg.Text {
 	resp := op.Response
 	switch {
 	case op.Outcome == Waiting:
-		return "no answer yet"
+		return msg.New("no response yet")
 	case op.Err != "":
-		return op.Err
+		return msg.Raw(op.Err)
 	case resp.Database != nil:
-		return fmt.Sprintf("saved, revision %d", resp.Header.Revision)
+		return msg.New("saved, revision %d", resp.Header.Revision)
 	}
 	switch b := resp.Body.(type) {
 	case api.PutReply:
-		return fmt.Sprintf("OK, revision %d", resp.Header.Revision)
+		return msg.New("OK, revision %d", resp.Header.Revision)
 	case api.DeleteReply:
-		return fmt.Sprintf("%d deleted, revision %d", b.Deleted, resp.Header.Revision)
+		return msg.New("%d deleted, revision %d", b.Deleted, resp.Header.Revision)
 	case api.RangeReply:
 		switch {
 		case b.Count == 0:
-			return fmt.Sprintf("no such key, revision %d", resp.Header.Revision)
+			return msg.New("not found, revision %d", resp.Header.Revision)
 		case b.Count == 1 && len(b.KVs) == 1:
-			return fmt.Sprintf("%s, revision %d", cmp.Or(api.Shorten(b.KVs[0].Value), `""`), resp.Header.Revision)
+			return msg.New("%s, revision %d", cmp.Or(api.Shorten(b.KVs[0].Value), `""`), resp.Header.Revision)
 		}
-		return fmt.Sprintf("%s, revision %d", api.Count(b.Count, "key"), resp.Header.Revision)
+		return msg.Plural(b.Count, "%d key, revision %d", "%d keys, revision %d", b.Count, resp.Header.Revision)
 	case api.TxnReply:
 		if b.Succeeded {
-			return fmt.Sprintf("succeeded, revision %d", resp.Header.Revision)
+			return msg.New("ran the then branch, revision %d", resp.Header.Revision)
 		}
-		return fmt.Sprintf("took the other branch, revision %d", resp.Header.Revision)
+		return msg.New("ran the else branch, revision %d", resp.Header.Revision)
 	case api.LeaseGrantReply:
-		return fmt.Sprintf("lease %016x for %ds", uint64(b.ID), b.TTL)
+		return msg.New("lease %016x with a TTL of %ds", uint64(b.ID), b.TTL)
 	case api.LeaseKeepAliveReply:
-		return fmt.Sprintf("%ds more", b.TTL)
+		return msg.New("renewed for %ds", b.TTL)
 	case api.LeaseTimeToLiveReply:
-		return fmt.Sprintf("%ds left of %ds", b.TTL, b.Granted)
+		return msg.New("%ds left of %ds", b.TTL, b.Granted)
 	case api.LeaseLeasesReply:
-		return api.Count(len(b.IDs), "lease")
+		return msg.Plural(len(b.IDs), "%d lease", "%d leases", len(b.IDs))
 	case api.AlarmReply:
-		return api.Count(len(b.Alarms), "alarm")
+		return msg.Plural(len(b.Alarms), "%d alarm", "%d alarms", len(b.Alarms))
 	case api.MembersReply:
-		return api.Count(len(b.Members), "member")
+		return msg.Plural(len(b.Members), "%d member", "%d members", len(b.Members))
 	case api.HashKVReply:
-		return fmt.Sprintf("%d at revision %d", b.Hash, b.HashRevision)
+		return msg.New("hash %d at revision %d", b.Hash, b.HashRevision)
 	}
-	return "done"
+	return msg.New("done")
 }

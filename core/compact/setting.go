@@ -37,7 +37,7 @@ type Setting struct {
 func Article() Setting { return Setting{Mode: Fixed, Every: 6 * sim.Hour, Period: sim.Hour} }
 
 // ErrSetting is what Parse wraps.
-var ErrSetting = errors.New("compact: not a setting")
+var ErrSetting = errors.New("invalid auto-compaction setting")
 
 // Parse reads the values of etcd's flags --auto-compaction-mode and --auto-compaction-retention. A whole number is
 // hours in periodic mode and revisions in revision mode, 0 is off, and periods are written "10m", "1.5h" or "1h30m".
@@ -60,7 +60,7 @@ func Parse(mode, retention string) (Setting, error) {
 		return parsePeriod(retention)
 	case Revision.String():
 		if !whole {
-			return Setting{}, wrong("in revision mode the retention is a number of revisions, such as 1000", retention)
+			return Setting{}, wrong("in revision mode, the retention must be a number of revisions, such as 1000", retention)
 		}
 		if n == 0 {
 			return Setting{}, nil
@@ -69,7 +69,7 @@ func Parse(mode, retention string) (Setting, error) {
 	case "":
 		return Setting{}, errors.Join(ErrSetting, errors.New("--auto-compaction-mode is undefined"))
 	}
-	return Setting{}, wrong("want the mode periodic or revision", mode)
+	return Setting{}, wrong("the mode must be periodic or revision", mode)
 }
 
 func wrong(what, got string) error {
@@ -83,7 +83,7 @@ func parsePeriod(s string) (Setting, error) {
 		part := rest[:partEnd(rest)]
 		t, err := sim.ParseTime(part)
 		if err != nil || sum+t < sum {
-			return Setting{}, wrong("want a period such as 10m, 1h30m or 72h, or a number of hours", s)
+			return Setting{}, wrong("the period must be a duration such as 10m or 72h, or a number of hours", s)
 		}
 		sum += t
 		if rest = rest[len(part):]; rest == "" {
@@ -94,7 +94,7 @@ func parsePeriod(s string) (Setting, error) {
 		return Setting{}, nil
 	}
 	if sum < divisor {
-		return Setting{}, wrong("the period is too short to be sampled", s)
+		return Setting{}, wrong("the period is too short", s)
 	}
 	return Setting{Mode: Periodic, Period: sum}, nil
 }

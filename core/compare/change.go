@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Variant is a run as a value, and what is special about it.
@@ -17,10 +17,22 @@ type Variant struct {
 	Name   string // "members=5"
 	Config config.Config
 	Tape   []world.Timed
+
+	title msg.Text // Name for translation, if it has words of ours
 }
 
+// Title is Name for translation.
+func (v *Variant) Title() msg.Text {
+	if v.title.String() != v.Name {
+		return msg.Raw(v.Name)
+	}
+	return v.title
+}
+
+func (v *Variant) setTitle(title msg.Text) { v.Name, v.title = title.String(), title }
+
 // ErrChange is the error of a text that is no change.
-var ErrChange = errors.New("want a setting such as members=5, or a command with its time such as at 1s crash n1")
+var ErrChange = msg.Errorf("expected a setting such as members=5, or a timed command such as: at 1s crash n1")
 
 // With returns the same run with one change: a setting ("members=5", "off=pre-vote"; "off=" takes it away), one more
 // command ("at 1.2s crash n1"), or one less ("without 2", counted from 1).
@@ -36,13 +48,14 @@ func (v Variant) With(change string) (Variant, error) {
 			pairs = append(pairs, config.Pair{Key: key, Value: value})
 		}
 		if v.Name == "off=" {
-			v.Name = "with all rules"
+			v.setTitle(msg.New("with all rules"))
 		}
 		cfg, err := config.Parse(pairs)
 		v.Config = cfg
 		return v, err
 	case word == "without" && n >= 1 && n <= len(v.Tape):
-		v.Name, v.Tape = "without "+v.Tape[n-1].Command.String(), slices.Concat(v.Tape[:n-1], v.Tape[n:])
+		v.setTitle(msg.New("without %v", v.Tape[n-1].Command))
+		v.Tape = slices.Concat(v.Tape[:n-1], v.Tape[n:])
 		return v, nil
 	case word == "at":
 		list, err := script.ParseScript(v.Name)
@@ -75,8 +88,8 @@ func Sizes(seed uint64) (list []Variant) {
 	for members := 1; members <= 7; members += 2 {
 		cfg := config.Default()
 		cfg.Members, cfg.Seed = members, seed
-		list = append(list, Variant{"members=" + strconv.Itoa(members), cfg,
-			[]world.Timed{{Command: script.Campaign{Member: "n1"}}, // in all of them the client is at the leader
+		list = append(list, Variant{Name: "members=" + strconv.Itoa(members), Config: cfg,
+			Tape: []world.Timed{{Command: script.Campaign{Member: "n1"}}, // in all of them the client is at the leader
 				{At: sim.Second, Command: script.Load{PerSecond: 100, Endpoint: "n1"}}}})
 	}
 	return list

@@ -48,7 +48,7 @@ func twoCrashes() compare.Variant {
 
 func Example() {
 	base := twoCrashes()
-	fmt.Println(figure(finished(base, with(base, "members=5")), "Requests answered"))
+	fmt.Println(figure(finished(base, with(base, "members=5")), "Requests succeeded"))
 	// Output: [0 1]
 }
 
@@ -66,14 +66,14 @@ func TestWhereRunsPart(t *testing.T) {
 	if at, _ := finished(with(base, "at 500ms put b 1"), with(base, "at 500ms put b 2")).Differs(); at != 500_000 {
 		t.Errorf("with another value they differ from %v on", at)
 	}
-	if got := figure(finished(base, with(base, "members=1")), "Commands without effect"); got[0] != 0 || got[1] != 2 {
+	if got := figure(finished(base, with(base, "members=1")), "Commands with no effect"); got[0] != 0 || got[1] != 2 {
 		t.Errorf("crashes of members that are not there: %v", got)
 	}
 }
 
 func TestSizes(t *testing.T) {
 	c := finished(compare.Sizes(1)...)
-	sent, mean := figure(c, "Messages sent"), figure(c, "Latency, mean")
+	sent, mean := figure(c, "Messages sent"), figure(c, "Mean latency")
 	if sent[0] >= sent[1] || sent[1] >= sent[2] || sent[2] >= sent[3] || mean[0] == 0 || mean[0] >= mean[1] {
 		t.Errorf("messages %v, latency %v", sent, mean)
 	}
@@ -98,8 +98,8 @@ func TestStop(t *testing.T) {
 }
 
 func TestWhatIsNoChange(t *testing.T) {
-	for change, want := range map[string]string{"": "want a setting", "crash n1": "at 1s crash n1",
-		"without 4": "want a setting", "members=99": "members", "at soon heal": "is no time", "at": "time"} {
+	for change, want := range map[string]string{"": "expected a setting", "crash n1": "at 1s crash n1",
+		"without 4": "expected a setting", "members=99": "members", "at soon heal": "is not a duration", "at": "duration"} {
 		if _, err := twoCrashes().With(change); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", change, err, want)
 		}

@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // counts are taken from the records as they come: the journal keeps only the newest.
@@ -57,18 +58,18 @@ func (s *Side) Figures() []Figure {
 	}
 	outcomes := w.Observer().Outcomes()
 	return []Figure{
-		{"Failures it can bear", int64(s.Config.Members-1) / 2, false, +1},
-		{"Time without a leader", leaderless, true, -1},
-		{"Leaders elected", elections, false, -1},
-		{"Requests answered", int64(outcomes[client.Acknowledged]), false, +1},
-		{"Requests refused", int64(outcomes[client.Failed]), false, -1},
-		{"Outcome unknown", int64(outcomes[client.Indeterminate]), false, -1},
-		{"Latency, mean", int64(s.waited) / int64(max(outcomes[client.Acknowledged], 1)), true, -1},
-		{"Latency, worst", int64(s.longest), true, -1},
-		{"Messages sent", s.sent, false, -1},
-		{"Messages lost", s.lost, false, -1},
-		{"Log entries overwritten", s.overwritten, false, -1},
-		{"Commands without effect", s.ineffective, false, -1},
-		{"Rules broken", int64(rng.Bit(w.Broken() != nil)), false, -1},
+		{msg.Mark("Failures tolerated"), int64(s.Config.Members-1) / 2, false, +1},
+		{msg.Mark("Time without a leader"), leaderless, true, -1},
+		{msg.Mark("Leaders elected"), elections, false, -1},
+		{msg.Mark("Requests succeeded"), int64(outcomes[client.Acknowledged]), false, +1},
+		{msg.Mark("Requests failed"), int64(outcomes[client.Failed]), false, -1},
+		{msg.Mark("Outcome unknown"), int64(outcomes[client.Indeterminate]), false, -1},
+		{msg.Mark("Mean latency"), int64(s.waited) / int64(max(outcomes[client.Acknowledged], 1)), true, -1},
+		{msg.Mark("Max latency"), int64(s.longest), true, -1},
+		{msg.Mark("Messages sent"), s.sent, false, -1},
+		{msg.Mark("Messages lost"), s.lost, false, -1},
+		{msg.Mark("Log entries overwritten"), s.overwritten, false, -1},
+		{msg.Mark("Commands with no effect"), s.ineffective, false, -1},
+		{msg.Mark("Rules violated"), int64(rng.Bit(w.Broken() != nil)), false, -1},
 	}
 }

@@ -58,7 +58,7 @@ func checkTime(p Pair) (sim.Time, error) {
 		t, err = 0, nil
 	}
 	if err != nil || !script.SettingOf(p.Key).Holds(int64(t)) {
-		return 0, p.wants("a time such as 1m, at most " + Duration(script.TimeMax))
+		return 0, p.wants("a duration such as 1m, up to %s", Duration(script.TimeMax))
 	}
 	return t, nil
 }

@@ -3,7 +3,6 @@ package config
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -17,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Config is everything about a run but its tape. Its text form (Pairs, Parse) stands in links and scripts.
@@ -67,7 +67,8 @@ var Presets = []Preset{
 		// and about 5,000 writes a second at the most, since a disk of so many operations a second takes each entry of a
 		// batch. etcd wants an election timeout of at least five heartbeats, hence 30 ms. What it promises is measured by
 		// etcdscope article.
-		Name: "article", Text: "short timeouts, so things happen quickly: elections in 150–300 ms, writes in about 25 ms",
+		Name: "article",
+		Text: msg.Mark("short timeouts, so things happen quickly: elections in 150–300 ms, writes in about 25 ms"),
 		Tick: 30 * sim.Millisecond, ElectionTicks: 5, ApplyCost: 20, WriteCost: 170, DiskRate: 100,
 		Costs: Costs{Write: 30, Read: 25, Forward: 20, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 1_500}, {PPM: 100_000, At: 2_300}, {PPM: 900_000, At: 2_700},
@@ -81,7 +82,7 @@ var Presets = []Preset{
 		// etcd's defaults (embed/config.go), an SSD and a data centre's network (op-guide/performance.md): a lone client gets
 		// about 600 writes a second of 1.6 ms, a thousand of them 45,000 of 22 ms, because a member's processor takes 20 µs
 		// for each.
-		Name: "etcd", Text: "etcd's defaults in one data center: heartbeats every 100 ms, elections after 1–2 s",
+		Name: "etcd", Text: msg.Mark("etcd's defaults in one data center: heartbeats every 100 ms, elections after 1–2 s"),
 		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 80}, {PPM: 500_000, At: 120}, {PPM: 990_000, At: 400},
@@ -93,7 +94,7 @@ var Presets = []Preset{
 	},
 	{
 		// Members on two continents, with the timers that etcd's tuning page recommends for it (tuning.md).
-		Name: "wan", Text: "members on two continents: 70 ms apart, heartbeats every 300 ms, elections after 3–6 s",
+		Name: "wan", Text: msg.Mark("members on two continents: 70 ms apart, heartbeats every 300 ms, elections after 3–6 s"),
 		Tick: 300 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 60_000}, {PPM: 500_000, At: 70_000}, {PPM: 990_000, At: 95_000},
@@ -105,7 +106,7 @@ var Presets = []Preset{
 	},
 	{
 		// A disk that others use too. While it syncs, etcd's loop stands still; see core/etcd.
-		Name: "slow-disk", Text: "etcd's defaults on an overloaded disk: fsync takes 60 ms, occasionally a second",
+		Name: "slow-disk", Text: msg.Mark("etcd's defaults on an overloaded disk: fsync takes 60 ms, occasionally a second"),
 		Tick: 100 * sim.Millisecond, ElectionTicks: 10, ApplyCost: 15, WriteCost: 2, DiskRate: 125,
 		Costs: Costs{Write: 20, Read: 16, Forward: 13, Flush: 500, Message: 550, Byte: 700},
 		Peer: []sim.Quantile{{PPM: 0, At: 120}, {PPM: 500_000, At: 250}, {PPM: 990_000, At: 800},
@@ -129,14 +130,26 @@ func (p *Preset) Tables() (peer, client, fsync *sim.Quantiles, err error) {
 }
 
 // ErrInvalid is what Validate and Parse wrap.
-var ErrInvalid = errors.New("world: bad configuration")
+var ErrInvalid = errors.New("invalid configuration")
 
 // Error is a setting with a value that it cannot have. It wraps ErrInvalid.
-type Error struct{ Key, Want, Got string }
+type Error struct {
+	Key, Want, Got string
 
-func (e *Error) Error() string {
-	return ErrInvalid.Error() + ": " + e.Key + ": want " + e.Want + ", got " + e.Got
+	want msg.Frozen // Want for translation
 }
+
+func invalid(key string, want msg.Text, got string) *Error {
+	return &Error{key, want.String(), got, want.Freeze()}
+}
+
+func (e *Error) Error() string { return ErrInvalid.Error() + ": " + e.Message().String() }
+
+// Message says what is wrong, for translation.
+func (e *Error) Message() msg.Text { return msg.New("%s must be %v, not %s", e.Key, e.Wanted(), e.Got) }
+
+// Wanted is Want for translation.
+func (e *Error) Wanted() msg.Text { return e.want.Or(e.Want) }
 
 // Unwrap returns ErrInvalid.
 func (e *Error) Unwrap() error { return ErrInvalid }
@@ -164,7 +177,7 @@ func (c Config) Validate() error {
 // within returns an error if a value lies outside its setting's limits.
 func within(key string, v int64, print func(int64) string) error {
 	if s := script.SettingOf(key); !s.Holds(v) {
-		return &Error{key, "from " + print(s.Least) + " to " + print(s.Most), print(v)}
+		return invalid(key, msg.New("a value from %s to %s", print(s.Least), print(s.Most)), print(v))
 	}
 	return nil
 }
@@ -179,7 +192,7 @@ func (c Config) Times() (*Preset, error) {
 			return &Presets[i], nil
 		}
 	}
-	return nil, &Error{"preset", "one of " + strings.Join(names, ", "), strconv.Quote(c.Preset)}
+	return nil, invalid("preset", msg.New("one of %s", strings.Join(names, ", ")), strconv.Quote(c.Preset))
 }
 
 // Member returns what the members are started with.
@@ -201,7 +214,9 @@ func (c Config) Member(p *Preset) *etcd.Config {
 type Pair struct{ Key, Value string }
 
 // wants refuses the value.
-func (p Pair) wants(want string) error { return &Error{p.Key, want, strconv.Quote(p.Value)} }
+func (p Pair) wants(template string, args ...any) error {
+	return invalid(p.Key, msg.New(template, args...), strconv.Quote(p.Value))
+}
 
 // Pairs returns the settings in text form, in their order. Parse reads them back.
 func (c Config) Pairs() []Pair {
@@ -265,7 +280,7 @@ func (c *Config) set(p Pair) (err error) {
 	case "off":
 		c.Off, err = parseOff(p.Value)
 	default:
-		return fmt.Errorf("%w: unknown setting %q; there are %s", ErrInvalid, p.Key, script.SettingKeys())
+		return msg.Wrap(ErrInvalid, msg.New("unknown setting %q. The settings are %s", p.Key, script.SettingKeys()))
 	}
 	if err != nil && !errors.Is(err, ErrInvalid) {
 		return p.wants("a number")
@@ -278,7 +293,7 @@ func parseOff(list string) (rule.Set, error) {
 	for name := range strings.SplitSeq(list, ",") {
 		id, ok := rule.ByName(name)
 		if !ok || !slices.Contains(rule.Switchable(), id) {
-			return 0, fmt.Errorf("%w: off: no rule %q can be switched off", ErrInvalid, name)
+			return 0, msg.Wrap(ErrInvalid, msg.New("off: %q is not a rule that can be turned off", name))
 		}
 		off = off.With(id)
 	}

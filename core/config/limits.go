@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The settings that bound what a cluster holds, and those of watches: how often idle ones are notified of progress, and
@@ -42,7 +43,7 @@ func (c Config) checkLimits() error {
 	case c.Limits != "" && c.Limits != limitsArticle:
 		return Pair{"limits", c.Limits}.wants("etcd or article")
 	case c.AutoCompaction.Period > script.TimeMax || c.AutoCompaction.Every > script.TimeMax:
-		return &Error{"auto-compaction", "at most " + Duration(script.TimeMax), compaction(c.AutoCompaction)}
+		return invalid("auto-compaction", msg.New("at most %s", Duration(script.TimeMax)), compaction(c.AutoCompaction))
 	}
 	for _, n := range [...]struct {
 		key   string
@@ -74,7 +75,7 @@ func (c *Config) setLimit(p Pair) (err error) {
 		c.Memory, err = ParseSize(p)
 	case "progress-notify":
 		if c.ProgressNotify, err = sim.ParseTime(p.Value); err != nil {
-			err = p.wants("a time such as 5s")
+			err = p.wants("a duration such as 5s")
 		}
 	case "client-port":
 		if c.SharedPort = p.Value == portShared; !c.SharedPort && p.Value != "own" {
@@ -139,7 +140,7 @@ func ParseSize(p Pair) (int64, error) {
 		}
 		return int64(n) * u.bytes, nil
 	}
-	return 0, p.wants("a size such as 64MiB, 2GiB or a number of bytes")
+	return 0, p.wants("a size such as 64MiB or 2GiB, or a number of bytes")
 }
 
 // compaction prints a setting as parseCompaction reads it.

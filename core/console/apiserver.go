@@ -1,7 +1,6 @@
 package console
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/client"
@@ -10,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // An API server runs on a machine of its own. What it wants of etcd its host's client asks, what it sends goes over the
@@ -72,17 +72,17 @@ func (t serving) start() {
 // command does something to a process.
 func (t serving) command(c script.Command) error {
 	s := t.server()
-	refuse := func(why string) error { return fmt.Errorf("%v %s", t.host(), why) }
+
 	switch c.(type) {
 	case script.Restart:
 		if s.Running() {
-			return refuse("is running")
+			return msg.Errorf("%v is already running", t.host())
 		}
 		t.start()
 		return nil
 	case script.Resume:
 		if !s.paused {
-			return refuse("is not paused")
+			return msg.Errorf("%v is not paused", t.host())
 		}
 		t.resume()
 		return nil
@@ -90,9 +90,9 @@ func (t serving) command(c script.Command) error {
 	_, pauses := c.(script.Pause)
 	switch {
 	case !s.Running():
-		return refuse("is down")
+		return msg.Errorf("%v is down", t.host())
 	case pauses && s.paused:
-		return refuse("is paused already")
+		return msg.Errorf("%v is already paused", t.host())
 	case pauses:
 		s.paused = true
 	default:

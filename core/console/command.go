@@ -1,15 +1,13 @@
 package console
 
 import (
-	"errors"
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/ctl"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Takes reports whether a command is for a client, and the flags that say which one and whom it asks.
@@ -188,7 +186,7 @@ func (t turn) beginTask(id uint64, f script.Flags, to []client.Endpoint, task cl
 // watch lets the client begin a watch.
 func (t turn) watch(c script.Watch, g *Given) error {
 	if c.Fragment && c.Watchers > 1 {
-		return errors.New("many watchers on one stream do not put pieces together: leave out --fragment or --watchers")
+		return msg.Errorf("--fragment and --watchers cannot be combined. Leave one of them out")
 	}
 	p := client.Purpose{Task: t.begin(c, optionsOf(c.Flags))}
 	t.ask(client.Ask{Purpose: p, Watchers: c.Watchers, Endpoints: g.Endpoints, Options: client.Options(c.Connection),
@@ -207,7 +205,7 @@ func (t turn) atWatches(id int64, do Act) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("%v has no such watch", t.host())
+	return msg.Errorf("%v has no such watch", t.host())
 }
 
 // unwatch ends the watches of a process; 0: of none.
@@ -225,7 +223,7 @@ func (t turn) interrupt() error {
 	waiting, shells := t.unconfirmed(), t.shells.at(t.host())
 	t.interruptShells()
 	if !t.interruptKubectl(0) && len(t.Client.Tasks())+len(waiting) == 0 && !shells {
-		return fmt.Errorf("%v keeps doing nothing", t.host())
+		return msg.Errorf("%v has no lock, election or keep-alive to interrupt", t.host())
 	}
 	for _, id := range waiting {
 		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})

@@ -26,14 +26,14 @@ func TestServerProcess(t *testing.T) {
 	w := ready(t)
 	for _, c := range []struct{ line, refusal, up, ready string }{
 		{"crash a1", "there is no a1", "", ""},
-		{"informer add pods", "there is no API server: begin with apiserver add", "", ""},
+		{"informer add pods", "there is no API server. To start one, run: apiserver add", "", ""},
 		{"apiserver add --endpoint n9", "there is no n9", "", ""},
 		{"apiserver add", "", "true", "true"},
 		{"informer add pods --server a2", "there is no API server a2: this run has a1 to a1", "true", "true"},
-		{"restart a1", "a1 is running", "true", "true"},
+		{"restart a1", "a1 is already running", "true", "true"},
 		{"resume a1", "a1 is not paused", "true", "true"},
 		{"pause a1", "", "true", "true"},
-		{"pause a1", "a1 is paused already", "true", "true"},
+		{"pause a1", "a1 is already paused", "true", "true"},
 		{"resume a1", "", "true", "true"},
 		{"crash a1", "", "false", ""},
 		{"crash a1", "a1 is down", "false", ""},
@@ -42,7 +42,7 @@ func TestServerProcess(t *testing.T) {
 		{"informer remove", "c1 has no such informer", "true", "true"},
 		{"apiserver add", "", "true", "true"},
 		{"apiserver add", "", "true", "true"},
-		{"apiserver add", "there are a1 to a3 already", "true", "true"},
+		{"apiserver add", "at most 3 API servers", "true", "true"},
 	} {
 		err := order(w, c.line)
 		if text := errorText(err); !strings.Contains(text, c.refusal) || (text == "") != (c.refusal == "") {

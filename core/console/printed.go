@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Printed is something that a process or a shell has printed. It is kept as it came and becomes text when somebody
@@ -101,7 +102,10 @@ func (r *Result) printed() Printed {
 }
 
 // Notes returns a shell's remarks: what it understood differently, or ignored.
-func (p *Printed) Notes() []string {
+func (p *Printed) Notes() []string { return msg.Strings(p.Remarks()) }
+
+// Remarks is Notes for translation.
+func (p *Printed) Remarks() []msg.Text {
 	if p.shell == nil {
 		return nil
 	}

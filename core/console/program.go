@@ -1,8 +1,6 @@
 package console
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Programs at clients that talk to an API server: kubectl, informers, controllers.
@@ -181,11 +180,11 @@ func (t turn) serverFor(name script.Name) (sim.Host, error) {
 	n := len(t.servers)
 	switch h, _ := sim.ParseHost(string(name)); {
 	case n == 0:
-		return 0, errors.New("there is no API server: begin with apiserver add")
+		return 0, msg.Errorf("there is no API server. To start one, run: apiserver add")
 	case name == "":
 		return sim.Server((t.host().Number()-1)%n + 1), nil
 	case !h.IsServer() || h.Number() > n:
-		return 0, fmt.Errorf("there is no API server %s: this run has a1 to a%d", name, n)
+		return 0, msg.Errorf("there is no API server %s: this run has a1 to a%d", name, n)
 	default:
 		return h, nil
 	}
@@ -193,16 +192,18 @@ func (t turn) serverFor(name script.Name) (sim.Host, error) {
 
 // toPrograms ends, freezes or resumes programs of the client.
 func (t running) toPrograms(c script.ToProgram) error {
-	why := fmt.Errorf("%v has no such %s", t.host(), c.Of)
+	why := msg.Errorf("%v has no such %s", t.host(), c.Of)
 	for _, p := range t.programs.list {
 		l := p.label()
 		if l == nil || p.client != t.host() || l.Is != c.Of || c.ID != 0 && c.ID != l.ID {
 			continue
 		}
 		if pauses := c.Do == "pause"; c.Do != "remove" && l.Paused == pauses {
-			if why != nil {
-				why = fmt.Errorf("%s %d of %v is %s", c.Of, l.ID, t.host(), map[bool]string{true: "paused already",
-					false: "not paused"}[pauses])
+			switch {
+			case why != nil && pauses:
+				why = msg.Errorf("%s %d of %v is already paused", c.Of, l.ID, t.host())
+			case why != nil:
+				why = msg.Errorf("%s %d of %v is not paused", c.Of, l.ID, t.host())
 			}
 			continue
 		}

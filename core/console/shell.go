@@ -1,8 +1,6 @@
 package console
 
 import (
-	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
@@ -10,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Lines for a shell (script.Shell) are carried out at a client, which keeps its variables. Each command of theirs
@@ -18,7 +17,7 @@ import (
 // shellText is what a shell prints.
 type shellText struct {
 	out, err string
-	notes    []string
+	notes    []msg.Text
 	exit     int
 	line     int // of the lines, that the exit code is of
 }
@@ -26,7 +25,7 @@ type shellText struct {
 // lines lets the client's shell carry out a text.
 func (t turn) lines(c script.Shell) error {
 	if t.shells.any(func(j *job) bool { return j.begins }) {
-		return errors.New("a shell in a shell: want its lines themselves")
+		return msg.Errorf("shell commands cannot be nested. Type the inner commands directly")
 	}
 	p, err := shell.Read(c.Text)
 	if err != nil {
@@ -37,7 +36,7 @@ func (t turn) lines(c script.Shell) error {
 	s.Mode, s.Options = t.shells.mode[t.host().Number()], t.shells.options[t.host().Number()]
 	j := job{id: t.commands, number: t.commands, host: t.host(), command: c, session: s, cause: t.Cause}
 	if len(p.Notes) > 0 {
-		t.printShell(&j, shellText{notes: p.Notes}, false)
+		t.printShell(&j, shellText{notes: p.Remarks}, false)
 	}
 	t.shells.put(j)
 	t.run(j.number)
@@ -87,7 +86,7 @@ func (t turn) run(number uint64) {
 // printStep prints what a step has printed beyond the last.
 func (t turn) printStep(j *job, st *shell.Step) {
 	text := shellText{out: beyond(st.Out, j.out), err: beyond(st.Err, j.err),
-		notes: st.Notes[min(j.notes, len(st.Notes)):]}
+		notes: st.Remarks[min(j.notes, len(st.Notes)):]}
 	j.out, j.err, j.notes = len(st.Out), len(st.Err), len(st.Notes)
 	text.out, j.held = j.held+text.out, ""
 	if text.err == "" {
@@ -108,8 +107,9 @@ func (t turn) advance(j *job) {
 	j.line = line
 	failed := j.session.Advance()
 	if left := j.session.Left(); failed && left > 0 {
-		t.printShell(j, shellText{notes: []string{fmt.Sprintf("Line %d failed with exit code %d, and what stands behind it "+
-			"was not carried out (%d): put set +e in front to go on",
+		t.printShell(j, shellText{notes: []msg.Text{msg.Plural(left,
+			"Line %d failed with exit code %d, so %d later command was skipped. To continue after errors, start with set +e",
+			"Line %d failed with exit code %d, so %d later commands were skipped. To continue after errors, start with set +e",
 			line, j.session.Status, left)}}, false)
 	}
 	j.out, j.err, j.notes = 0, 0, 0
@@ -184,7 +184,7 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 		return false
 	}
 	if len(r.Notes) > 0 {
-		t.printShell(&j, shellText{notes: r.Notes}, false)
+		t.printShell(&j, shellText{notes: r.Remarks}, false)
 	}
 	j.begins, j.waits = true, t.commands+1
 	if want.Within > 0 {

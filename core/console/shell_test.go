@@ -112,7 +112,7 @@ func TestShellUnfinishedLine(t *testing.T) {
 	}
 }
 
-const dateNote = "note: date: a run begins on 1 January 2026, 00:00 UTC\n"
+const dateNote = "note: Every run starts on January 1, 2026 at 00:00 UTC\n"
 
 // TestShellState shows that variables last, that a failure ends a block, and that what is refused changes nothing.
 func TestShellState(t *testing.T) {
@@ -129,8 +129,8 @@ func TestShellState(t *testing.T) {
 		"etcdctl put k v --lease=7b\netcdctl put k never", "set +e",
 		"etcdctl put k v --lease=7b 2>/dev/null; etcdctl get k --print-value-only", "put k v && get k | wc -l")
 	want := "OK\nA B\nerr: Error: etcdserver: requested lease not found\n" +
-		"note: Line 1 failed with exit code 1, and what stands behind it was not carried out (1): put set +e in front to " +
-		"go on\nexit 1\n" +
+		"note: Line 1 failed with exit code 1, so 1 later command was skipped. To continue after errors, start with set " +
+		"+e\nexit 1\n" +
 		"a b\nOK\n2\n"
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

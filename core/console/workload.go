@@ -1,12 +1,11 @@
 package console
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // workloadFor returns which of a client's workloads takes a command. All clients have the same.
@@ -23,7 +22,7 @@ func (c *Console) workloadFor(command script.Command) (i int, f script.Flags, ok
 func (t turn) startWorkload(g *Given) error {
 	i, f, ok := t.workloadFor(g.Command)
 	if !ok {
-		return fmt.Errorf("no client has a command %q", g.Command)
+		return msg.Errorf("clients cannot run %q", g.Command)
 	}
 	out, err := t.Workloads(t.host())[i].Command(t.workloadIn(), g.Command, g.Endpoints)
 	if err != nil {

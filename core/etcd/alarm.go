@@ -197,7 +197,7 @@ func (a *applier) activeAlarms(of api.AlarmType) (list []api.AlarmInfo) {
 	return list
 }
 
-func alarmName(a api.AlarmInfo) string { return alarmNames[a.Alarm] + " of " + AlarmOwner(a) }
+func alarmName(a api.AlarmInfo) string { return alarmNames[a.Alarm] + " on " + AlarmOwner(a) }
 
 var alarmNames = [...]string{"NONE", "NOSPACE", "CORRUPT"}
 

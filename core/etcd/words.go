@@ -7,140 +7,173 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Verb names what happened in a word or two, Detail gives the rest: "applied", "entry 11: revision 7".
-func (e *Event) Verb() string {
-	switch e.Kind {
-	case RaftEvent:
-		verb, _ := e.Raft.Words()
-		return verb
-	case WatchEvent:
-		return e.Watch.Verb()
-	}
-	return verbs[e.Kind]
-}
-
-var verbs = [...]string{
-	Started: "started", Crashed: "crashed", Paused: "paused", Resumed: "resumed",
-	AwaitsLeader: "waits for a leader", Proposed: "proposed", Refused: "refused",
-	SyncStarted: "writes to disk", SyncDone: "synced", Applied: "applied", Configured: "configured",
-	Reconfigured: "already has",
-	ReadStarted:  "asks for the read index", ReadConfirmed: "read index known", Served: "served",
-	Expired: "gave up", BackendCommit: "backend commit",
-	SnapshotSaved: "saved a snapshot", SnapshotInstalled: "installed a snapshot",
-	DiskChanged: "disk", LeaseExpired: "lease expired", LeasesPromoted: "keeps the leases' time",
-	Compacted: "compacted", CompactionDone: "compaction done", AutoCompaction: "compacts",
-	DefragStarted: "defragments", DefragDone: "defragmented", AlarmRaised: "alarm",
-	AlarmCleared: "alarm cleared",
-	Ready:        "serves clients", NotStarted: "did not start", DirectoryChanged: "disk",
-	HashesCompared: "compared hashes", HashesDiffer: "hashes differ", DefragFailed: "failed to defragment",
-}
+func (e *Event) Verb() string { return e.Phrase().Verb() }
 
 // Detail returns what follows the Verb.
-func (e *Event) Detail() string {
+func (e *Event) Detail() string { return e.Phrase().Detail() }
+
+// Phrase is Verb and Detail for translation, with a "|" between them.
+func (e *Event) Phrase() msg.Text {
 	switch e.Kind {
 	case RaftEvent:
-		_, rest := e.Raft.Words()
-		return rest
+		return e.Raft.Phrase()
 	case WatchEvent:
-		return e.Watch.Detail()
+		return e.Watch.Phrase()
+	}
+	for _, phrase := range [...]func() msg.Text{e.processText, e.requestText, e.diskText} {
+		if text := phrase(); !text.IsZero() {
+			return text
+		}
+	}
+	return e.storeText()
+}
+
+func (e *Event) processText() msg.Text {
+	switch e.Kind {
 	case Started:
-		return "with " + api.Count(e.Count, "entry") + " from its disk"
-	case DiskChanged, NotStarted, DirectoryChanged, HashesDiffer, DefragFailed:
-		return e.Text
-	case HashesCompared:
-		return fmt.Sprintf("at revision %d: the same at %s", e.Revision, api.Count(e.Count, "other member"))
+		return msg.Plural(e.Count, "started|with %d entry from its disk", "started|with %d entries from its disk", e.Count)
+	case NotStarted:
+		return msg.New("did not start|%s", e.Text)
+	case Ready:
+		return msg.Plural(e.Count, "serves clients|with %d request waiting", "serves clients|with %d requests waiting",
+			e.Count)
 	case Crashed:
 		if e.Text != "" {
-			return e.Text
+			return msg.New("crashed|%s", e.Text)
 		}
-		return "and lost " + api.Count(e.Count, "unsynced entry")
-	case LeaseExpired:
-		return fmt.Sprintf("%016x", e.Request)
-	case LeasesPromoted:
-		return api.Count(e.Count, "lease") + " anew"
-	case Compacted, CompactionDone, AutoCompaction:
-		return "to revision " + strconv.FormatInt(e.Revision, 10)
-	case DefragStarted, DefragDone:
-		return api.Count(e.Count, "byte")
-	case AlarmRaised, AlarmCleared:
-		return e.Text
-	case Ready:
-		return "with " + api.Count(e.Count, "request") + " waiting"
+		return msg.Plural(e.Count, "crashed|and lost %d unsynced entry", "crashed|and lost %d unsynced entries", e.Count)
+	case Paused:
+		return msg.New("paused|")
 	case Resumed:
-		return "with " + api.Count(e.Count, "thing") + " waiting"
-	case AwaitsLeader, Proposed:
-		if e.Text != "" {
-			return e.Text
-		}
-		return requestText(e.Request)
-	case Refused, Expired:
-		return requestText(e.Request) + ": " + e.Text
-	case SyncStarted, SyncDone:
-		return e.syncText()
+		return msg.Plural(e.Count, "resumed|with %d input queued", "resumed|with %d inputs queued", e.Count)
+	}
+	return msg.Text{}
+}
+
+func (e *Event) requestText() msg.Text {
+	switch e.Kind {
+	case AwaitsLeader:
+		return msg.New("waits for a leader|to propose %v", e.request(e.Text))
+	case Proposed:
+		return msg.New("proposed|%v", e.request(e.Text))
+	case Refused:
+		return msg.New("rejected|%v: %s", e.request(""), e.Text)
+	case Expired:
+		return msg.New("gave up|on %v: %s", e.request(""), e.Text)
 	case Applied:
-		return e.appliedText()
-	case Configured, Reconfigured:
-		return fmt.Sprintf("entry %d: %s", e.Index, e.Text)
+		if e.Text != "" {
+			return msg.New("applied|entry %d, which failed: %s", e.Index, e.Text)
+		}
+		return msg.New("applied|entry %d: revision %d", e.Index, e.Revision)
+	case Configured:
+		return msg.New("applied|membership entry %d: %s", e.Index, e.Text)
+	case Reconfigured:
+		return msg.New("replayed|membership entry %d: %s", e.Index, e.Text)
 	case ReadStarted:
-		return "for " + api.Count(e.Count, "read")
+		return msg.Plural(e.Count, "requested|the read index for %d read", "requested|the read index for %d reads", e.Count)
 	case ReadConfirmed:
-		return fmt.Sprintf("%d: reads may be served once it is applied", e.Index)
+		return msg.New("got read index|%d, and serves the reads once that entry is applied", e.Index)
 	case Served:
-		return fmt.Sprintf("request %d: %s at revision %d", e.Request, api.Count(e.Count, "key"), e.Revision)
-	case BackendCommit, SnapshotSaved, SnapshotInstalled:
-		return fmt.Sprintf("up to entry %d, revision %d", e.Index, e.Revision)
+		return msg.Plural(e.Count, "served|request %d: %d key at revision %d", "served|request %d: %d keys at revision %d",
+			e.Request, e.Count, e.Revision)
 	}
-	return ""
+	return msg.Text{}
 }
 
-func (e *Event) appliedText() string {
-	if e.Text != "" {
-		return fmt.Sprintf("entry %d: refused: %s", e.Index, e.Text)
-	}
-	return fmt.Sprintf("entry %d: revision %d", e.Index, e.Revision)
-}
-
-func (e *Event) syncText() string {
+// request names the event's request. own is what the member proposes of its own accord, if that is known.
+func (e *Event) request(own string) msg.Text {
 	switch {
-	case e.Kind == SyncDone:
-		return e.Written()
-	case e.Until == 0:
-		return e.Written() + "; the disk has stalled"
+	case own != "":
+		return msg.New("its own %s", own)
+	case OwnID(e.Request):
+		return msg.New("its own proposal")
 	}
-	return fmt.Sprintf("%s; fsync until %v", e.Written(), e.Until)
+	return msg.New("request %d", e.Request)
+}
+
+func (e *Event) diskText() msg.Text {
+	switch e.Kind {
+	case SyncStarted:
+		if e.Until == 0 {
+			return msg.New("is writing|%v to a stalled disk", e.WrittenText())
+		}
+		return msg.New("is writing|%v to disk until %v", e.WrittenText(), e.Until)
+	case SyncDone:
+		return msg.New("synced|%v", e.WrittenText())
+	case DiskChanged:
+		return msg.New("disk|%v", msg.Marked(e.Text))
+	case DirectoryChanged:
+		return msg.New("disk|%v", e.Text)
+	case BackendCommit:
+		return msg.New("backend commit|through entry %d, revision %d", e.Index, e.Revision)
+	case SnapshotSaved:
+		return msg.New("saved a snapshot|through entry %d, revision %d", e.Index, e.Revision)
+	case SnapshotInstalled:
+		return msg.New("installed a snapshot|through entry %d, revision %d", e.Index, e.Revision)
+	case DefragStarted:
+		return msg.New("defragmenting|its database (%d bytes)", e.Count)
+	case DefragDone:
+		return msg.New("defragmented|its database (%d bytes)", e.Count)
+	case DefragFailed:
+		return msg.New("failed to defragment|%s", e.Text)
+	}
+	return msg.Text{}
+}
+
+func (e *Event) storeText() msg.Text {
+	switch e.Kind {
+	case LeaseExpired:
+		return msg.New("lease expired|%016x", e.Request)
+	case LeasesPromoted:
+		return msg.Plural(e.Count, "took over|%d lease and reset its TTL", "took over|%d leases and reset their TTLs",
+			e.Count)
+	case Compacted:
+		return msg.New("compacted|to revision %d", e.Revision)
+	case CompactionDone:
+		return msg.New("finished compacting|to revision %d", e.Revision)
+	case AutoCompaction:
+		return msg.New("auto-compacting|to revision %d", e.Revision)
+	case AlarmRaised:
+		return msg.New("alarm|%s", e.Text)
+	case AlarmCleared:
+		return msg.New("alarm cleared|%s", e.Text)
+	case HashesCompared:
+		return msg.Plural(e.Count, "compared hashes|at revision %d: %d other member matches",
+			"compared hashes|at revision %d: %d other members match", e.Revision, e.Count)
+	case HashesDiffer:
+		return msg.New("hashes differ|%s", e.Text)
+	}
+	return msg.Text{}
 }
 
 // Written says what an fsync is for: "entries 4–7".
-func (e *Event) Written() string {
+func (e *Event) Written() string { return e.WrittenText().String() }
+
+// WrittenText is Written for translation.
+func (e *Event) WrittenText() msg.Text {
 	switch {
 	case e.Index == 0:
-		return "its term and vote"
+		return msg.New("its term and vote")
 	case e.Index == e.Last:
-		return "entry " + strconv.FormatUint(uint64(e.Index), 10)
+		return msg.New("entry %d", e.Index)
 	}
-	return fmt.Sprintf("entries %d–%d", e.Index, e.Last)
-}
-
-// requestText names a request.
-func requestText(id uint64) string {
-	if OwnID(id) {
-		return "its own proposal"
-	}
-	return "request " + strconv.FormatUint(id, 10)
+	return msg.New("entries %d–%d", e.Index, e.Last)
 }
 
 // ownText says what a member proposes of its own accord; nothing if the proposal is a client's.
 func ownText(req *Request) string {
 	switch req.Call.(type) {
 	case api.Publish:
-		return "its own name"
+		return "publish"
 	default:
 		if !OwnID(req.ID) {
 			return ""
 		}
-		return "its own " + CallText(req.Call)
+		return CallText(req.Call)
 	}
 }
 
@@ -207,7 +240,7 @@ func CallText(call api.Call) string {
 	case api.LeaseTimeToLive:
 		return fmt.Sprintf("%s %016x", name, uint64(c.ID))
 	case api.Txn:
-		return fmt.Sprintf("txn of %d compares, %d and %d operations", len(c.Compare), len(c.Success), len(c.Failure))
+		return fmt.Sprintf("txn (%d if, %d then, %d else)", len(c.Compare), len(c.Success), len(c.Failure))
 	case api.DeleteRange:
 		return name + " " + api.KeyRange(c.Key, c.End)
 	case api.Range:

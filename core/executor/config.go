@@ -1,11 +1,10 @@
 package executor
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Config returns the configuration that a script's first line asks for, or what in the script can never work.
@@ -30,7 +29,7 @@ func configured(list []script.Statement) (config.Config, script.Errors) {
 	for _, p := range line.Pairs {
 		pair := config.Pair{Key: p.Key, Value: p.Value}
 		if _, err := config.Parse([]config.Pair{pair}); err != nil {
-			errs = append(errs, &script.Error{Line: p.Pos.Line, Col: p.Pos.Col, Msg: err.Error()})
+			errs = append(errs, script.NewError(p.Pos.Line, p.Pos.Col, msg.Of(err)))
 		}
 		all = append(all, pair)
 	}
@@ -39,7 +38,7 @@ func configured(list []script.Statement) (config.Config, script.Errors) {
 	}
 	cfg, err := config.Parse(all)
 	if err != nil {
-		return config.Config{}, script.Errors{{Line: line.Line, Col: line.Col, Msg: err.Error()}}
+		return config.Config{}, script.Errors{script.NewError(line.Line, line.Col, msg.Of(err))}
 	}
 	return cfg, nil
 }
@@ -68,8 +67,8 @@ func absent(list []script.Statement, cfg config.Config) (errs script.Errors) {
 					continue
 				}
 				at := s.Where()
-				errs = append(errs, &script.Error{Line: at.Line, Col: at.Col, Msg: fmt.Sprintf("there is no %s", of),
-					Want: fmt.Sprintf("this run has n1 to n%d and c1 to c%d", cfg.Members, cfg.Clients)})
+				errs = append(errs, script.NewError(at.Line, at.Col,
+					msg.New("There is no %s. This run has n1 to n%d and c1 to c%d.", of, cfg.Members, cfg.Clients)))
 			}
 		}
 	}

@@ -3,7 +3,6 @@ package executor
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/fact"
@@ -81,11 +80,11 @@ func (x *Executor) Begin(s script.Statement) {
 	case script.Expect:
 		x.end, x.late = now+s.For, s.For == 0
 	case script.ExpectError:
-		err, seen := x.run.Do(s.Command), "it was carried out"
+		err, seen := x.run.Do(s.Command), "the command was accepted"
 		if err != nil {
 			seen = err.Error()
 		}
-		x.check(Check{s.Pos, s.String(), err != nil && strings.Contains(seen, s.Text), seen})
+		x.check(Check{s.Pos, s.String(), err != nil && refusalSays(err, s.Text), seen})
 	}
 }
 
@@ -127,7 +126,7 @@ func (x *Executor) concluded() bool {
 			return false
 		}
 		if !reached {
-			seen = fmt.Sprintf("not within %v: %s", span(s), seen)
+			seen = fmt.Sprintf("timed out after %v: %s", span(s), seen)
 		}
 		x.check(Check{s.Pos, s.String(), reached, seen})
 		return true
@@ -172,7 +171,7 @@ func (x *Executor) command(s script.Statement, c script.Command) bool {
 	if err != nil {
 		seen := err.Error()
 		if world.IsMissingMessage(err) {
-			seen += "; if this script used to work, the model has changed since and its messages have other numbers now"
+			seen += ". If this script used to work, the model has changed since and its messages have different IDs now"
 		}
 		x.check(Check{Pos: s.Where(), Text: c.String(), Seen: seen})
 	}
@@ -193,7 +192,7 @@ func (x *Executor) shellEnded(over bool) bool {
 	switch exit, at := w.Console().ShellExit(x.lines); {
 	case runs:
 		x.check(Check{Pos: where, Text: text,
-			Seen: fmt.Sprintf("it has not ended within %v; put & behind what goes on and on", shellMost)})
+			Seen: fmt.Sprintf("it did not finish within %v. To run a command in the background, end it with &", shellMost)})
 	case exit != 0:
 		where.Line += at - 1
 		x.check(Check{Pos: where, Text: text, Seen: fmt.Sprintf("exit code %d", exit)})
@@ -204,7 +203,7 @@ func (x *Executor) shellEnded(over bool) bool {
 // schedule keeps a command until its time. Commands of one instant are carried out in the order of their lines.
 func (x *Executor) schedule(s script.At) {
 	if now := x.run.World().Now(); s.At < now {
-		x.check(Check{Pos: s.Pos, Text: s.String(), Seen: fmt.Sprintf("the run is at %v already", now)})
+		x.check(Check{Pos: s.Pos, Text: s.String(), Seen: fmt.Sprintf("that time has passed: the run is already at %v", now)})
 		return
 	}
 	i, _ := slices.BinarySearchFunc(x.later, s.At+1, func(a script.At, t sim.Time) int { return int(a.At - t) })
@@ -231,15 +230,15 @@ func (x *Executor) Finish() {
 	}
 	w := x.run.World()
 	if b := w.Broken(); b != nil {
-		x.check(Check{Text: "no rule is broken", Seen: b.Error()})
+		x.check(Check{Text: "no rule is violated", Seen: b.Error()})
 	} else {
 		for _, s := range x.later {
 			x.check(Check{Pos: s.Pos, Text: s.String(),
-				Seen: fmt.Sprintf("the script ends at %v, before its time", w.Now())})
+				Seen: fmt.Sprintf("it never ran, because the script ended at %v", w.Now())})
 		}
 	}
 	if v := x.disorder(); v != nil {
-		x.check(Check{Text: "the answers are linearizable", Seen: v.Error()})
+		x.check(Check{Text: "the history is linearizable", Seen: v.Error()})
 	}
 }
 

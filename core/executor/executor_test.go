@@ -56,14 +56,14 @@ shell 'etcdctl watch a'
 	want := []string{
 		"2 true leader is ",
 		"3 false revision is 1",
-		"5 true nothing waits",
+		"5 true nothing is pending",
 		"6 true value a is 1",
-		"7 false the run is at ",
+		"7 false that time has passed: the run is already at ",
 		"9 false cannot do that: there is no n9",
-		"10 false not within 300ms: value a is 1",
+		"10 false timed out after 300ms: value a is 1",
 		"12 false exit code 1",
-		"12 false it has not ended within 600s",
-		"8 false the script ends at ",
+		"12 false it did not finish within 600s",
+		"8 false it never ran, because the script ended at ",
 	}
 	if len(x.Checks()) != len(want) {
 		t.Fatalf("%d checks, want %d: %+v", len(x.Checks()), len(want), x.Checks())
@@ -141,7 +141,7 @@ func TestAwaitedWhileAPersonActs(t *testing.T) {
 // than it may take.
 func TestLine(t *testing.T) {
 	x, _ := play(t, "config members=3 preset=article seed=8", 1)
-	for line, want := range map[string]string{"run 1s": "", "fly n1": "want", "crash n9": "there is no n9",
+	for line, want := range map[string]string{"run 1s": "", "fly n1": "Unknown command", "crash n9": "there is no n9",
 		"expect revision == 7": "revision is 1"} {
 		if err := x.Line(line); (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("%s: %v, want %q", line, err, want)
@@ -161,8 +161,8 @@ func TestConfig(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"config members=99", "1:8: "},
 		{"config members=3 mood=good", "1:18: "},
-		{"config members=3\nexpect n4.role == leader", "2:1: there is no n4"},
-		{"config clients=1\nrun until c2.last == acknowledged within 1s", "2:1: there is no c2"},
+		{"config members=3\nexpect n4.role == leader", "2:1: There is no n4"},
+		{"config clients=1\nrun until c2.last == acknowledged within 1s", "2:1: There is no c2"},
 		{"config members=3\nmember add n4\nexpect n4.role == learner", ""},
 	} {
 		list, err := script.ParseScript(c.text)

@@ -19,21 +19,21 @@ func (x *Executor) Reached(s script.RunUntil) (reached bool, seen string) {
 		if name, ok := x.run.Fact(script.Fact{Name: "leader"}); ok {
 			return true, "leader is " + name
 		}
-		return false, "nobody leads"
+		return false, "there is no leader"
 	case script.UntilQuiet:
 		open := 0
 		for i := range w.Clients() {
 			open += len(w.Clients()[i].Open()) + w.Console().Asking(sim.Client(i+1))
 		}
 		if open+len(x.later) == 0 {
-			return true, "nothing waits"
+			return true, "nothing is pending"
 		}
-		return false, fmt.Sprintf("%d requests and %d commands wait", open, len(x.later))
+		return false, fmt.Sprintf("%d requests and %d commands are pending", open, len(x.later))
 	case script.UntilDone:
 		if code, ended := x.run.Fact(script.Fact{Of: cmp.Or(x.client, "c1"), Name: "exit"}); ended {
 			return true, "exit code " + code
 		}
-		return false, "no command has ended"
+		return false, "no command has finished"
 	case script.UntilMark:
 		class, marks := mark.Class(slices.Index(script.MarkClasses[:], s.Mark)), w.Observer().Timeline().Marks()
 		for i := x.marks; i < marks.Len(); i++ {
@@ -41,7 +41,7 @@ func (x *Executor) Reached(s script.RunUntil) (reached bool, seen string) {
 				return true, m.Text
 			}
 		}
-		return false, "there is no such mark"
+		return false, "no such event has happened"
 	}
 	holds, seen := s.Expr.Eval(x.run.Fact)
 	if holds && !x.held.For(s.For, s.Expr, x.run) {

@@ -110,25 +110,26 @@ func TestBadTraces(t *testing.T) {
 		says       string
 	}{
 		{"nothing", "", 1, "ends before"},
-		{"no JSON", "hello\n", 1, "no JSON object"},
-		{"other JSON", `{"format":"har"}`, 1, "no trace of etcdscope"},
+		{"no JSON", "hello\n", 1, "not a JSON object"},
+		{"other JSON", `{"format":"har"}`, 1, "not an etcdscope trace"},
 		{"a newer version", with(1, `"version":1`, `"version":2`), 1, "has version 2"},
 		{"a setting that cannot be", with(1, `"members":"3"`, `"members":"99"`), 1, "members"},
-		{"a command that cannot be", with(1, "crash n1", "crush n1"), 1, "command 4 of the tape"},
-		{"a command before the last one", with(1, `"at_us":600000`, `"at_us":1`), 1, "command 4 of the tape"},
+		{"a command that cannot be", with(1, "crash n1", "crush n1"), 1, "command 4 is invalid"},
+		{"a command before the last one", with(1, `"at_us":600000`, `"at_us":1`), 1, "command 4 is invalid"},
 		{"a run without end", with(1, `"end_us":2000000`, `"end_us":9000000000000000000`), 1, "end_us"},
 		{"a changed record", with(100, `"kind":"`, `"kind":"un`), 100, `kind is "un`},
 		{"a field less", with(100, `"turn"`, `"tour"`), 100, `turn is null in the trace`},
 		{"a record that is missing", strings.Join(append(append([]string{}, lines[:50]...), lines[51:]...), ""), 51,
-			"seq is 51 in the trace, and 50 in the replay"},
-		{"cut in a line", strings.Join(lines[:70], "") + lines[70][:20], 71, "cut here?"},
-		{"cut between lines", strings.Join(lines[:70], ""), 71, "ends before its run does"},
-		{"without its last line", strings.Join(lines[:n-1], ""), n, "ends before its run does"},
+			"seq is 51 in the trace, but 50 in the replay"},
+		{"cut in a line", strings.Join(lines[:70], "") + lines[70][:20], 71, "cut off here"},
+		{"cut between lines", strings.Join(lines[:70], ""), 71, "ends before the run does"},
+		{"without its last line", strings.Join(lines[:n-1], ""), n, "ends before the run does"},
 		{"another hash", with(n, `"state_hash":"`, `"state_hash":"f`), n, "state_hash is"},
-		{"another version of the simulator", strings.Replace(with(100, `"kind":"`, `"kind":"un`), `"model":"`, `"model":"0.0.`,
-			1), 100, "the model has changed since this trace was made: from 0.0."},
-		{"more than a trace", text + "{}\n", n + 1, "goes on behind"},
-		{"a line without end", strings.Repeat(" ", 9<<20), 1, "longer than any line"},
+		{"another version of the simulator",
+			strings.Replace(with(100, `"kind":"`, `"kind":"un`), `"model":"`, `"model":"0.0.`,
+				1), 100, "the model has changed since this trace was made: from 0.0."},
+		{"more than a trace", text + "{}\n", n + 1, "more text after"},
+		{"a line without end", strings.Repeat(" ", 9<<20), 1, "too long for a trace"},
 	} {
 		_, err := export.Import(strings.NewReader(c.text))
 		wrong := (*export.LineError)(nil)
@@ -240,7 +241,7 @@ func TestPerfetto(t *testing.T) {
 		}
 	}
 	for _, want := range []string{"M process_name", "X fsync:", "X leads", "s message", "f message", "b put", "e put",
-		"X App", "i crashed"} {
+		"X append", "i crashed"} {
 		if count[want] == 0 {
 			t.Errorf("there is no %s: %v", want, count)
 		}

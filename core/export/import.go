@@ -55,7 +55,7 @@ func Import(in io.Reader) (*world.World, error) {
 		return nil, err
 	}
 	if t.next() {
-		return nil, t.fail("the trace goes on behind its last line")
+		return nil, t.fail("there is more text after the trace's last line")
 	}
 	return w, t.lines.Err()
 }
@@ -85,15 +85,15 @@ func (t *trace) fail(text string) error { return &LineError{t.at, text} }
 func (t *trace) read(want string) (v json.Value, err error) {
 	if !t.next() {
 		if err := t.lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-			return v, t.fail("it is longer than any line of a trace")
+			return v, t.fail("this line is too long for a trace")
 		} else if err != nil {
 			return v, err
 		}
-		return v, t.fail("the trace ends before its run does")
+		return v, t.fail("the trace is incomplete: it ends before the run does")
 	}
 	if text := t.lines.Text(); text != want {
 		if v, err = json.Parse(text); err != nil || v.Kind != json.IsObject {
-			return v, t.fail("this is no JSON object; was the trace cut here?")
+			return v, t.fail("this is not a JSON object. The trace may have been cut off here")
 		}
 	}
 	return v, nil
@@ -106,11 +106,11 @@ func (t *trace) header() (*Run, error) {
 		return nil, err
 	}
 	if h.Get("format").Text != traceFormat {
-		return nil, t.fail("this is no trace of etcdscope")
+		return nil, t.fail("this is not an etcdscope trace")
 	}
 	t.model = h.Get("model").Text
 	if v, ok := h.Get("version").Number(); !ok || v < 1 || v > TraceVersion {
-		return nil, t.fail(fmt.Sprintf("the trace has version %s (model %s), and etcdscope %s reads version %d",
+		return nil, t.fail(fmt.Sprintf("the trace has version %s (model %s), but etcdscope %s reads version %d",
 			h.Get("version").Compact(), t.model, version.Current, TraceVersion))
 	}
 	settings := h.Get("config")
@@ -126,13 +126,13 @@ func (t *trace) header() (*Run, error) {
 		command, err := script.ParseStored(c.Get("command").Text)
 		at, ok := instant(c.Get("at_us"))
 		if err != nil || !ok || i > 0 && at < r.Tape[i-1].At {
-			return nil, t.fail(fmt.Sprintf("command %d of the tape cannot be: %s", i+1, c.Compact()))
+			return nil, t.fail(fmt.Sprintf("command %d is invalid: %s", i+1, c.Compact()))
 		}
 		r.Tape = append(r.Tape, world.Timed{At: at, Command: command})
 	}
 	var ok bool
 	if r.To, ok = instant(h.Get("end_us")); !ok {
-		return nil, t.fail("end_us is no instant of a run, which lasts up to " + script.TimeMax.String())
+		return nil, t.fail("end_us is out of range. A run lasts at most " + script.TimeMax.String())
 	}
 	return r, nil
 }
@@ -152,7 +152,7 @@ func (t *trace) compare(want string, rec *journal.Record) error {
 	now, _ := json.Parse(want)
 	for _, key := range comparedKeys {
 		if had, has := got.Get(key), now.Get(key); !fact(key, had).Equal(fact(key, has)) {
-			text := fmt.Sprintf("%s is %s in the trace, and %s in the replay", key, had.Compact(), has.Compact())
+			text := fmt.Sprintf("%s is %s in the trace, but %s in the replay", key, had.Compact(), has.Compact())
 			if rec != nil {
 				text += fmt.Sprintf(", where %v %s %s", rec.Where, rec.Verb(), rec.Detail())
 			}

@@ -1,7 +1,6 @@
 package export
 
 import (
-	"fmt"
 	"io"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // mermaidMost is how many characters Mermaid draws unless its maxTextSize is raised.
@@ -43,7 +43,8 @@ func Mermaid(out io.Writer, r *Run) error {
 	case err != nil:
 		return err
 	case long:
-		return fmt.Errorf("%w: Mermaid draws %d characters, which are used up at %s", ErrLong, mermaidMost, text.Clock(last))
+		return msg.Wrap(ErrLong,
+			msg.New("the diagram reaches Mermaid's limit of %d characters at %s", mermaidMost, text.Clock(last)))
 	case seen == 0:
 		return ErrEmpty
 	}

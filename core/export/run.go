@@ -11,12 +11,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The errors of what is exported: a span in which nothing happened, and one with more than the other program takes.
 var (
-	ErrEmpty = errors.New("nothing that could be shown happened in this span")
-	ErrLong  = errors.New("this span is too long")
+	ErrEmpty = msg.Errorf("nothing to export happened in this time range")
+	ErrLong  = errors.New("the time range is too long")
 )
 
 // Run is a run, and the span of it that is exported, its ends included.
@@ -50,7 +51,7 @@ func (r *Run) replay(see func(*journal.Record) bool) (*world.World, error) {
 	for next, done := j.First(), false; !done; {
 		done = w.Advance(r.To, portion) || w.Broken() != nil
 		if r.Turns != 0 && w.Turn() > r.Turns {
-			return nil, fmt.Errorf("%w: only %s can be replayed here", ErrLong, text.Clock(w.Now()))
+			return nil, msg.Wrap(ErrLong, msg.New("only the first %s of the run can be replayed here", text.Clock(w.Now())))
 		}
 		for ; next < j.Next(); next++ {
 			if rec := j.At(next); rec.At >= r.From && !see(rec) {

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Exposition returns the metrics of a member, of an API server, or of a client's controllers, by its name, as the text
@@ -16,19 +17,19 @@ func Exposition(w *world.World, name, prefix string) (string, error) {
 	h, err := w.Host(script.Name(name))
 	switch {
 	case err != nil:
-		return "", fmt.Errorf("there is no member %q", name)
+		return "", msg.Errorf("there is no member %q", name)
 	case h.IsClient():
 		return workqueues(w, h, prefix), nil
 	case h.IsServer():
 		s, paused := w.Console().Server(h)
 		if !s.Running() || paused {
-			return "", fmt.Errorf("%v does not answer", h)
+			return "", msg.Errorf("%v is not responding", h)
 		}
 		return s.Exposition(prefix), nil
 	}
 	m := w.Members()[h.Number()-1]
 	if !m.Up() || m.Paused() {
-		return "", fmt.Errorf("%v does not answer", h)
+		return "", msg.Errorf("%v is not responding", h)
 	}
 	return m.Exposition(prefix), nil
 }

@@ -29,7 +29,7 @@ func ExampleRecord() {
 	}
 	// Output:
 	// n3 became leader in term 2 (has 2, needs 2)
-	// n2 became follower in term 2: a higher term has begun
+	// n2 became follower in term 2: a higher term has started
 	// n3 became candidate in term 2
 	// n3 became pre-candidate in term 1
 }

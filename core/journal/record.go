@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Kind says what a record is about.
@@ -40,6 +41,8 @@ type Record struct {
 	Client     *client.Event
 	Member     etcd.Event
 	Text       string
+
+	reason msg.Frozen // Text for translation, unless it is the same in every language
 }
 
 // fold mixes the record into a hash, all but its texts, which follow from the rest.

@@ -1,63 +1,51 @@
 package journal
 
 import (
-	"fmt"
-	"strconv"
-
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// Verb names what happened in a word or two, Detail gives the rest. Together they are a line of the event list: "n3",
-// "acknowledged", "entries ≤ 11 to n4". Both are plain text.
-func (r *Record) Verb() string {
-	switch r.Kind {
+// Phrase describes the record for the list of events: a verb of a word or two, then "|", then the rest.
+func (r *Record) Phrase() msg.Text {
+	switch p := r.Packet; r.Kind {
 	case Commanded:
-		return "command"
+		return msg.New("command|%v", r.Command)
 	case Ineffective:
-		return "no effect"
+		return msg.New("no effect|%v: %v", r.Command, r.Reason())
 	case Sent:
-		return "sent"
+		return msg.New("sent|%s to %v (m%d)", p.Label(), p.To, p.ID)
 	case Received:
-		return "received"
+		return msg.New("received|%s from %v (m%d)", p.Label(), p.From, p.ID)
 	case Lost:
-		return "lost"
+		return msg.New("lost|%s from %v to %v (m%d): %v", p.Label(), p.From, p.To, p.ID, r.Reason())
 	case Held:
-		return "held"
+		return msg.New("held|%s from %v to %v (m%d)", p.Label(), p.From, p.To, p.ID)
 	case Violated:
-		return "rule broken"
+		return msg.New("rule violated|%v: %v", r.Rule, r.Reason())
 	case AtClient:
-		return r.Client.Verb()
+		return r.Client.Phrase()
 	}
-	return r.Member.Verb()
+	return r.Member.Phrase()
 }
+
+// Verb names what happened in a word or two, Detail gives the rest. Together they are a line of the event list: "n3",
+// "applied", "entry 11: revision 7". Both are plain text.
+func (r *Record) Verb() string { return r.Phrase().Verb() }
 
 // Detail returns what follows the Verb.
-func (r *Record) Detail() string {
-	switch r.Kind {
-	case Commanded:
-		return r.Command.String()
-	case Ineffective:
-		return r.Command.String() + ": " + r.Text
-	case Sent:
-		return r.Packet.Label() + " to " + r.Packet.To.String() + mid(r.Packet)
-	case Received:
-		return r.Packet.Label() + " from " + r.Packet.From.String() + mid(r.Packet)
-	case Lost:
-		return fmt.Sprintf("%s from %v to %v%s: %s", r.Packet.Label(), r.Packet.From, r.Packet.To, mid(r.Packet), r.Text)
-	case Held:
-		return fmt.Sprintf("%s from %v to %v%s", r.Packet.Label(), r.Packet.From, r.Packet.To, mid(r.Packet))
-	case Violated:
-		return r.Rule.String() + ": " + r.Text
-	case AtClient:
-		return r.Client.Detail()
-	}
-	return r.Member.Detail()
+func (r *Record) Detail() string { return r.Phrase().Detail() }
+
+// Because returns the record with a Text that can be translated.
+func (r Record) Because(reason msg.Text) Record {
+	r.Text, r.reason = reason.String(), reason.Freeze()
+	return r
 }
 
-func mid(p *Packet) string { return " (m" + strconv.FormatUint(p.ID, 10) + ")" }
+// Reason is Text for translation.
+func (r *Record) Reason() msg.Text { return r.reason.Or(r.Text) }
 
-// Label names a packet in a few characters, for transcripts: "App 11–12", "✓ 11", "♥", "vote? t4", "put".
+// Label names a packet in a few characters, for transcripts: "append 11–12", "ack 11", "put".
 func (p *Packet) Label() string { return p.Payload.Label() }
 
 // Routine reports whether a record is of what goes on all the time: heartbeats, and a leader's bookkeeping.

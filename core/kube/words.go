@@ -16,25 +16,26 @@ func (e *Event) logLine() logline.Line {
 	switch e.Kind {
 	case Cached:
 		if line := cached(&e.Cache); line.Text != "" {
-			return logline.New(11, "cache of %s: %s", of, line)
+			return logline.New(11, "%s cache: %s", of, line)
 		}
 	case Waits:
-		return logline.New(53, "a read of %s waits until the cache has reached version %d", of, e.Version)
+		return logline.New(53, "a read of %s is waiting for the cache to reach resourceVersion %d", of, e.Version)
 	case Lags:
-		return logline.New(49, "the cache of %s has not reached version %d within 3 s", of, e.Version)
+		return logline.New(49, "the %s cache did not reach resourceVersion %d within 3 s", of, e.Version)
 	case Direct:
-		return logline.New(25, "a read of %s goes to etcd: %s", of, logline.Line{Text: e.Text, Code: directCode(e.Text)})
+		return logline.New(25, "a read of %s is served from etcd: %s", of,
+			logline.Line{Text: e.Text, Code: directCode(e.Text)})
 	case Repeated:
-		return logline.New(68, "a write of %s begins anew: somebody has changed the object at version %d", of, e.Version)
+		return logline.New(68, "retrying a write of %s: the object was changed at resourceVersion %d", of, e.Version)
 	}
 	return logline.Line{}
 }
 
 // Why a read goes to etcd.
 const (
-	directSingle   = "one object at a version"
-	directTooOld   = "the version is older than what the cache remembers"
-	directLags     = "the cache lags"
+	directSingle   = "it asks for one object at a resourceVersion"
+	directTooOld   = "the resourceVersion is older than the cache's history"
+	directLags     = "the cache is lagging"
 	directNotReady = "the cache is not ready"
 )
 
@@ -56,20 +57,20 @@ func directCode(why string) uint64 {
 func cached(e *cache.Event) logline.Line {
 	switch e.Kind {
 	case cache.Filled:
-		return logline.New(33, "filled at version %d, with %d objects", e.Version, e.Count)
+		return logline.New(33, "initialized at resourceVersion %d with %d objects", e.Version, e.Count)
 	case cache.Emptied:
 		if e.Text == "" {
-			return logline.New(24, "it has to be filled anew")
+			return logline.New(24, "reinitializing")
 		}
-		return logline.New(21, "it cannot be filled: %s", e.Text)
+		return logline.New(21, "failed to initialize: %s", e.Text)
 	case cache.Resized:
-		return logline.New(25, "it remembers %d changes now", e.Count)
+		return logline.New(25, "resized to %d events", e.Count)
 	case cache.Blocked:
-		return logline.New(66, "a watch takes nothing more: all others wait for it, until %v at most", e.Until)
+		return logline.New(66, "a watcher's buffer is full, which blocks the others until %v at the latest", e.Until)
 	case cache.Forced:
 		return logline.New(45, "forcing watcher close due to unresponsiveness")
 	case cache.Outrun:
-		return logline.New(59, "a watch ends: what it wants next is not remembered any more")
+		return logline.New(59, "closing a watcher: its next event is no longer cached")
 	case cache.Finished:
 		if e.Count > 0 {
 			return logline.New(26, "terminating all watchers: %d", e.Count)

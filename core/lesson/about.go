@@ -52,11 +52,11 @@ func ParseAbout(text string) (a About, err error) {
 		switch words[0] {
 		case "track":
 			if a.Track = Track(values); !slices.Contains(Tracks[:], a.Track) {
-				p.fail(number, "there is no such track", "want start, debug, predict, tune, plan or golf")
+				p.fail(number, "Unknown track. Use start, debug, predict, tune, plan or golf.")
 			}
 		case "minutes":
 			if a.Minutes, _ = strconv.Atoi(values); a.Minutes < 1 {
-				p.fail(number, "these are no minutes", "want a number such as 3")
+				p.fail(number, "Invalid number of minutes. Use a number such as 3.")
 			}
 		case "rows":
 			a.Rows = words[1:]
@@ -66,18 +66,17 @@ func ParseAbout(text string) (a About, err error) {
 			for _, name := range words[1:] {
 				id, known := rule.ByName(name)
 				if a.Rules = append(a.Rules, id); !known {
-					p.fail(number, "there is no rule "+strconv.Quote(name), "want a name such as pre-vote")
+					p.fail(number, "Unknown rule %q. Use a name such as pre-vote.", name)
 				}
 			}
 		case "deeper":
 			a.Deeper = true
 		default:
-			p.fail(number, "unknown word "+strconv.Quote(words[0]),
-				"want track, minutes, rows, rules, misconceptions or deeper")
+			p.fail(number, "Unknown field %q. Use track, minutes, rows, rules, misconceptions or deeper.", words[0])
 		}
 	}
 	if p.errs == nil && (a.Track == "" || a.Minutes == 0) {
-		p.fail(1, "the lesson does not say where it belongs", "want track and minutes")
+		p.fail(1, "The lesson has no track or no minutes. Add both.")
 	}
 	if p.errs != nil {
 		return a, p.errs

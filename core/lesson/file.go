@@ -1,10 +1,10 @@
 package lesson
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // File is a lesson that a person takes: a run, a question that the run decides, and a state to bring about. Its texts
@@ -37,8 +37,7 @@ func Parse(id, text string) (*File, error) {
 		return nil, err
 	}
 	if len(text) > bytesMost {
-		return nil, script.Errors{{Line: 1, Col: 1, Msg: "the lesson is too long",
-			Want: "want at most " + strconv.Itoa(bytesMost) + " bytes"}}
+		return nil, script.Errors{script.NewError(1, 1, msg.New("The lesson is too long. The limit is %d bytes.", bytesMost))}
 	}
 	p := parser{file: File{ID: id}}
 	for _, part := range split(text)[1:] {
@@ -47,7 +46,7 @@ func Parse(id, text string) (*File, error) {
 	f := &p.file
 	asks := len(f.Options) >= 2 || f.Golf != nil
 	if p.errs == nil && (f.Start == nil || !asks || f.Goal.Expr == nil || f.Solution == nil) {
-		p.fail(1, "a part is missing", "want start, at least two options, goal and solution")
+		p.fail(1, "A section is missing. A lesson needs start, at least two options, goal and solution.")
 	}
 	if p.errs != nil {
 		return nil, p.errs
@@ -85,8 +84,8 @@ type parser struct {
 	errs script.Errors
 }
 
-func (p *parser) fail(line int, msg, want string) {
-	p.errs = append(p.errs, &script.Error{Line: line, Col: 1, Msg: msg, Want: want})
+func (p *parser) fail(line int, template string, args ...any) {
+	p.errs = append(p.errs, script.NewError(line, 1, msg.New(template, args...)))
 }
 
 func (p *parser) part(s part) {
@@ -105,7 +104,7 @@ func (p *parser) part(s part) {
 		f.Options = p.claims(s, len("A "))
 	case "golf":
 		if f.Golf = strings.Fields(s.text); len(f.Golf) == 0 {
-			p.fail(s.line, "no command is allowed", "want verbs such as cut, or "+anyVerb)
+			p.fail(s.line, "No commands are allowed. List some, such as cut, or write %s.", anyVerb)
 		}
 	case "stops":
 		f.Stops = p.claims(s, 0)
@@ -120,11 +119,12 @@ func (p *parser) part(s part) {
 		s.line++
 		f.Change, f.Changed = strings.TrimSpace(f.Change), p.claims(s, 0)
 		if f.Change == "" || f.Changed == nil && p.errs == nil {
-			p.fail(s.line-2, "there is nothing to compare", "want a change such as off=pre-vote, and below it what it leads to")
+			p.fail(s.line-2,
+				"There is nothing to compare. Give a change such as off=pre-vote, and its expected results below it.")
 		}
 	default:
-		p.fail(s.line-1, "unknown part "+strconv.Quote(s.name),
-			"want start, panel, options, golf, stops, goal, solution, vary or compare")
+		p.fail(s.line-1, "Unknown section %q. Use start, panel, options, golf, stops, goal, solution, vary or compare.",
+			s.name)
 	}
 }
 
@@ -137,7 +137,7 @@ func (p *parser) letters(s part) {
 			continue
 		}
 		if !strings.HasPrefix(line, string(want)+" ") && !strings.HasPrefix(line, string(want)+"\t") {
-			p.fail(s.line, "this option has another letter", "want "+string(want)+" and what it claims")
+			p.fail(s.line, "This option has the wrong letter. Expected %s, followed by an expression.", string(want))
 			return
 		}
 		s.line++
@@ -157,7 +157,7 @@ func (p *parser) claims(s part, letter int) (list []script.Expect) {
 		if claim, is := line.(script.Expect); is {
 			list = append(list, claim)
 		} else {
-			p.fail(line.Where().Line, "this is no claim", "want an expression such as leader == n1")
+			p.fail(line.Where().Line, "This is not an expression. Write one such as leader == n1.")
 		}
 	}
 	return list

@@ -49,17 +49,17 @@ func TestParse(t *testing.T) {
 func TestMistakes(t *testing.T) {
 	whole := read(t, "S4.txt")
 	for _, c := range []struct{ old, with, want string }{
-		{"track start", "track stop", "line 1, column 1: there is no such track"},
-		{"minutes 2", "minutes soon", "line 2, column 1: these are no minutes"},
-		{"rows", "row", `line 3, column 1: unknown word "row"`},
-		{"timeout n1", "timeout x1", `line 7, column 9: "x1" is no member`},
-		{"B n1.commit > 9\n", "B n1.comit > 9\n", `line 14, column 3: unknown fact "n1.comit"`},
-		{"A value", "D value", "line 13, column 1: this option has another letter"},
-		{"leader != n1 and leader", "leader != n1 nor leader", `line 18, column 14: unexpected "nor"`},
-		{" within 8s", "", "line 20, column 93: the line ends too early"},
-		{"-- goal --", "-- gaol --", `line 19, column 1: unknown part "gaol"`},
-		{"minutes 2", "", "line 1, column 1: the lesson does not say where it belongs"},
-		{"-- solution --", "-- vary --", "line 1, column 1: a part is missing"},
+		{"track start", "track stop", "line 1, column 1: Unknown track"},
+		{"minutes 2", "minutes soon", "line 2, column 1: Invalid number of minutes"},
+		{"rows", "row", `line 3, column 1: Unknown field "row"`},
+		{"timeout n1", "timeout x1", `line 7, column 9: "x1" is not a member`},
+		{"B n1.commit > 9\n", "B n1.comit > 9\n", `line 14, column 3: Unknown fact "n1.comit"`},
+		{"A value", "D value", "line 13, column 1: This option has the wrong letter"},
+		{"leader != n1 and leader", "leader != n1 nor leader", `line 18, column 14: Unexpected "nor"`},
+		{" within 8s", "", "line 20, column 93: The command is incomplete"},
+		{"-- goal --", "-- gaol --", `line 19, column 1: Unknown section "gaol"`},
+		{"minutes 2", "", "line 1, column 1: The lesson has no track"},
+		{"-- solution --", "-- vary --", "line 1, column 1: A section is missing"},
 	} {
 		text := strings.Replace(whole, c.old, c.with, 1)
 		_, err := ParseAbout(text)
@@ -71,9 +71,9 @@ func TestMistakes(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"T\n-- A --\na\n-- C --\nc": `line 4, column 1: unexpected part "C"`,
-		"T\n-- act --\n-- act --":   `line 3, column 1: unexpected part "act"`,
-		"T\n-- stop 2 --":           `line 2, column 1: unexpected part "stop 2"`,
+		"T\n-- A --\na\n-- C --\nc": `line 4, column 1: Unexpected section "C"`,
+		"T\n-- act --\n-- act --":   `line 3, column 1: Unexpected section "act"`,
+		"T\n-- stop 2 --":           `line 2, column 1: Unexpected section "stop 2"`,
 	} {
 		if _, err := ParseProse(text); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)

@@ -1,54 +1,59 @@
 package lesson
 
+import "github.com/etcdscope/etcdscope/internal/msg"
+
 // aLeader is what most steps need before they can begin.
 func aLeader() Part {
-	return Part{Task: "Press Play and wait until a member leads.", Use: Play, Goal: "leader != none"}
+	return Part{Task: msg.Mark("Press Play and wait until a leader is elected."), Use: Play, Goal: "leader != none"}
 }
 
 // FirstMinute is for those who have never heard of Raft: a leader is elected, a write travels, a crash is survived.
+// The embed API reports a step by its English title, so the titles must not change.
 var FirstMinute = Lesson{
 	{
-		Title: "Elect a leader",
-		About: "One member asks the others for their votes.",
+		Title: msg.Mark("Elect a leader"),
+		About: msg.Mark("One member asks the others for their votes."),
 		Parts: []Part{{
-			Task: "Press Play. The member whose wait ends first asks the others for their votes.", Use: Play,
+			Task: msg.Mark("Press Play. The first member whose election timeout expires starts an election."), Use: Play,
 			Goal: "leader != none",
 		}},
-		Result: "$leader leads term $term: a majority voted for it. From now on it puts all writes in order.",
+		Result: msg.Mark("$leader is the leader for term $term because a quorum (a majority) voted for it. It now decides " +
+			"the order of all writes."),
 	},
 	{
-		Title: "Write a value and follow it",
-		About: "From the client to a majority of disks, and back.",
+		Title: msg.Mark("Write a value and follow it"),
+		About: msg.Mark("From the client to a quorum of disks, and back."),
 		Parts: []Part{aLeader(), {
-			Task: "Press Write, then Write again in the form that opens.", Use: Write,
+			Task: msg.Mark("Press “Write a key” and submit the form."), Use: Write,
 			Goal: "c1.last == waiting",
 		}, {
-			Task: "Follow the value: the leader writes it to its disk and asks the others to do the same.", Use: Play,
+			Task: msg.Mark("Follow the write. The leader appends it to its log and replicates it to the followers."), Use: Play,
 			Goal: "written > $written",
 		}},
-		Result: "The client received OK only when a majority had the value on disk. So no crash of one member can lose it.",
+		Result: msg.Mark("The client got OK only after a quorum had the write on disk, so no single crash can lose it."),
 	},
 	{
-		Title: "Crash the leader",
-		About: "Watch the others replace it.",
+		Title: msg.Mark("Crash the leader"),
+		About: msg.Mark("Watch the others elect a new one."),
 		Parts: []Part{aLeader(), {
-			Task: "Press Crash, then $leader: it leads.", Use: Crash, Goal: "leader != $leader",
+			Task: msg.Mark("Press “Crash leader” to crash $leader."), Use: Crash, Goal: "leader != $leader",
 		}, {
-			Task: "Watch the others: they hear no heartbeat any more, and the first whose wait ends asks for votes.", Use: Play,
+			Task: msg.Mark("The followers no longer get heartbeats. The first one to time out starts an election."), Use: Play,
 			Goal: "leader != none and term > $term",
 		}},
-		Result: "$leader leads term $term now. Nothing that was answered is lost: only a member that has it all can win.",
+		Result: msg.Mark("$leader is the leader for term $term. No acknowledged write was lost: only a member that has " +
+			"them all can win."),
 	},
 	{
-		Title: "Go back and do it differently",
-		About: "Both runs are kept.",
+		Title: msg.Mark("Go back and do it differently"),
+		About: msg.Mark("Both runs are kept."),
 		Parts: []Part{{
-			Task: "Go back to the mark before, until all members run again.", Use: Back,
+			Task: msg.Mark("Drag the timeline back to before the crash, when all members were up."), Use: Back,
 			Goal: "n1.up and n2.up and n3.up and newest == false",
 		}, {
-			Task: "Now crash a member that does not lead, and play on.", Use: Crash, Goal: "branches > $branches",
+			Task: msg.Mark("Now crash a follower instead, and press Play."), Use: Crash, Goal: "branches > $branches",
 		}},
-		Result: "You acted in the past, so a second branch began. The first is kept: both are in the list of branches " +
-			"beside Undo.",
+		Result: msg.Mark("Changing the past created a second branch. The original run is kept, and you can switch between " +
+			"the two."),
 	},
 }

@@ -69,7 +69,7 @@ func TestFirstMinute(t *testing.T) {
 	l.do("put a 1")
 	said := l.passes(sim.Second)
 	l.wants(2, said, Crash)
-	if !slices.ContainsFunc(said, func(s string) bool { return strings.HasPrefix(s, "Follow the value") }) {
+	if !slices.ContainsFunc(said, func(s string) bool { return strings.HasPrefix(s, "Follow the write") }) {
 		t.Errorf("was not asked to follow the value: %q", said)
 	}
 	leader, _ := l.Fact(script.Fact{Name: "leader"})

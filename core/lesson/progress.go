@@ -19,11 +19,15 @@ type Progress struct {
 
 	goals []script.RunUntil // of the step's parts; nil: the step has not begun
 	led   bool              // somebody led when it began
+
+	facts    []*strings.Replacer // for each step that was done: the values that its result names
+	lastStep int
 }
 
 // Begin returns the progress of a person who has done nothing yet.
 func Begin(l Lesson) *Progress {
-	return &Progress{lesson: l, done: make([]bool, len(l)), results: make([]string, len(l))}
+	return &Progress{lesson: l, done: make([]bool, len(l)), results: make([]string, len(l)),
+		facts: make([]*strings.Replacer, len(l))}
 }
 
 // Lesson returns what there is to do.
@@ -34,6 +38,17 @@ func (p *Progress) Done(step int) (done bool, result string) { return p.done[ste
 
 // Result returns that of the step that was done last; "" before the first step was done.
 func (p *Progress) Result() string { return p.last }
+
+// ResultIn is the result of a step in another language, or that of the step that was done last if step is -1.
+func (p *Progress) ResultIn(step int, translate func(string) string) string {
+	if step < 0 {
+		step = p.lastStep
+	}
+	if p.facts[step] == nil {
+		return ""
+	}
+	return p.facts[step].Replace(translate(p.lesson[step].Result))
+}
 
 // Current returns the step that is being done; as many as there are when all have been.
 func (p *Progress) Current() int { return p.step }
@@ -93,7 +108,8 @@ func (p *Progress) Watch(r executor.Run) bool {
 			continue
 		}
 		if p.part = i + 1; p.part == len(s.Parts) {
-			p.last = Text(s.Result, r)
+			p.facts[p.step], p.lastStep = factsOf(r, "the leader"), p.step
+			p.last = p.facts[p.step].Replace(s.Result)
 			p.done[p.step], p.results[p.step] = true, p.last
 			p.next(p.step + 1)
 		}
@@ -123,15 +139,20 @@ var named = [...]string{"leader", "term", "written", "branches"}
 
 // expand writes facts in the places of their names, and absent for one that has no value, which only a leader may lack.
 func expand(text string, r executor.Run, absent string) string {
+	if !strings.Contains(text, "$") {
+		return text
+	}
+	return factsOf(r, absent).Replace(text)
+}
+
+func factsOf(r executor.Run, absent string) *strings.Replacer {
+	var pairs []string
 	for _, name := range named {
-		if !strings.Contains(text, "$"+name) {
-			continue
-		}
 		value, ok := r.Fact(script.Fact{Name: name})
 		if !ok {
 			value = absent
 		}
-		text = strings.ReplaceAll(text, "$"+name, value)
+		pairs = append(pairs, "$"+name, value)
 	}
-	return text
+	return strings.NewReplacer(pairs...)
 }

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Prose are the texts of a lesson in one language.
@@ -30,7 +31,7 @@ func ParseProse(text string) (*Prose, error) {
 	}
 	for i, line := range strings.Split(text, "\n") {
 		if !utf8.ValidString(line) {
-			return nil, script.Errors{{Line: i + 1, Col: 1, Msg: "this line is not UTF-8", Want: "Save the file as UTF-8."}}
+			return nil, script.Errors{script.NewError(i+1, 1, msg.New("This line is not valid UTF-8. Save the file as UTF-8."))}
 		}
 	}
 	list := split(text)
@@ -54,8 +55,8 @@ func ParseProse(text string) (*Prose, error) {
 		case "hint " + strconv.Itoa(len(p.Hints)+1):
 			p.Hints = append(p.Hints, text)
 		default:
-			errs = append(errs, &script.Error{Line: s.line - 1, Col: 1, Msg: "unexpected part " + strconv.Quote(s.name),
-				Want: "want observe, question, act, explain, source or vary, once, or the next letter, stop or hint"})
+			errs = append(errs, script.NewError(s.line-1, 1, msg.New("Unexpected section %q. Use observe, question, act, "+
+				"explain, source or vary once each, or the next option letter, stop or hint.", s.name)))
 		}
 	}
 	if errs != nil {

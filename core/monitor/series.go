@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Unit is what a series is counted in.
@@ -54,42 +55,42 @@ var seriesOf = [...]struct {
 	count        etcd.Count
 	alert        int64
 }{
-	{name: "has leader", about: "1 while the member knows a leader",
+	{name: msg.Mark("has leader"), about: msg.Mark("1 while the member has a leader"),
 		metric: "etcd_server_has_leader", gauge: etcd.HasLeader},
-	{name: "is leader", about: "1 while the member leads",
+	{name: msg.Mark("is leader"), about: msg.Mark("1 while the member is the leader"),
 		metric: "etcd_server_is_leader", gauge: etcd.IsLeader},
-	{name: "committed, not applied", about: "entries that it has yet to carry out on its data",
+	{name: msg.Mark("committed, not applied"), about: msg.Mark("entries waiting to be applied to the store"),
 		metric: "etcd_server_proposals_committed_total - etcd_server_proposals_applied_total",
 		gauge:  etcd.Applying},
-	{name: "proposals pending", about: "writes that wait to be committed",
+	{name: msg.Mark("proposals pending"), about: msg.Mark("writes waiting to be committed"),
 		metric: "etcd_server_proposals_pending", gauge: etcd.Pending},
-	{name: "proposals failed", about: "writes that were not committed in time",
+	{name: msg.Mark("proposals failed"), about: msg.Mark("writes that were not committed in time"),
 		metric: "etcd_server_proposals_failed_total", unit: PerSecond, reading: readRate,
 		count: etcd.FailedProposals, alert: failedAllowed * perSecondScale},
-	{name: "WAL fsync p99", about: "time to write the log to disk, 99th percentile",
+	{name: msg.Mark("WAL fsync p99"), about: msg.Mark("time to sync the write-ahead log to disk"),
 		metric: "etcd_disk_wal_fsync_duration_seconds", unit: Micros, reading: readP99,
 		count: etcd.SyncTimes, alert: int64(slowSync)},
-	{name: "backend commit p99", about: "time to write the database to disk, 99th percentile",
+	{name: msg.Mark("backend commit p99"), about: msg.Mark("time to write a batch to the database file"),
 		metric: "etcd_disk_backend_commit_duration_seconds", unit: Micros, reading: readP99,
 		count: etcd.CommitTimes, alert: int64(slowCommit)},
-	{name: "puts", about: "keys written",
+	{name: msg.Mark("puts"), about: msg.Mark("keys written"),
 		metric: "etcd_mvcc_put_total", unit: PerSecond, reading: readRate, count: etcd.Puts},
-	{name: "ranges", about: "reads of keys",
+	{name: msg.Mark("ranges"), about: msg.Mark("read requests"),
 		metric: "etcd_mvcc_range_total", unit: PerSecond, reading: readRate, count: etcd.Ranges},
-	{name: "requests", about: "calls of clients that it answered",
+	{name: msg.Mark("requests"), about: msg.Mark("client requests handled"),
 		metric: "grpc_server_handled_total", unit: PerSecond, reading: readRate, count: etcd.Handled},
-	{name: "watch events", about: "changes that were sent to watches",
+	{name: msg.Mark("watch events"), about: msg.Mark("events sent to watchers"),
 		metric: "etcd_debugging_mvcc_events_total", unit: PerSecond, reading: readRate,
 		count: etcd.WatchEvents},
-	{name: "slow watchers", about: "watches that are behind",
+	{name: msg.Mark("slow watchers"), about: msg.Mark("watchers that have fallen behind"),
 		metric: "etcd_debugging_mvcc_slow_watcher_total", gauge: etcd.SlowWatchers},
-	{name: "keys", about: "keys that exist",
+	{name: msg.Mark("keys"), about: msg.Mark("keys in the store"),
 		metric: "etcd_debugging_mvcc_keys_total", gauge: etcd.Keys},
-	{name: "database size", about: "the file: only defragmenting makes it smaller",
+	{name: msg.Mark("database size"), about: msg.Mark("size of the file, which only defragmenting reduces"),
 		metric: "etcd_mvcc_db_total_size_in_bytes", unit: Bytes, gauge: etcd.DBSize},
-	{name: "database in use", about: "what of the file holds data",
+	{name: msg.Mark("database in use"), about: msg.Mark("the part of the file that holds data"),
 		metric: "etcd_mvcc_db_total_size_in_use_in_bytes", unit: Bytes, gauge: etcd.DBInUse},
-	{name: "bytes to members", about: "what it sent to the other members",
+	{name: msg.Mark("peer traffic"), about: msg.Mark("bytes sent to other members"),
 		metric: "etcd_network_peer_sent_bytes_total", unit: BytesPerSecond, reading: readRate,
 		count: etcd.PeerBytes},
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Which cluster is judged. Machines may run members of several: an old one, and one that was founded from a backup or
@@ -124,19 +125,19 @@ func (o *Observer) follow(at *Moment, h sim.Host) {
 	if first {
 		o.ClusterFounded(at.Now, history)
 	} else {
-		o.confuse(at, "an older cluster goes on")
+		o.confuse(at, msg.New("an older cluster is running again"))
 	}
 }
 
 // confuse ends the judging: an older cluster goes on whose doings were not watched, or members of two clusters with the
 // same ID take each other for their own, which is why a restored one should get a token that no other had. What comes
 // of that no rule covers.
-func (o *Observer) confuse(at *Moment, why string) {
+func (o *Observer) confuse(at *Moment, why msg.Text) {
 	if o.cluster.off {
 		return
 	}
 	o.cluster.off, o.restored = true, true
-	o.timeline.fault(at, why+": from here on no rule is checked")
+	o.timeline.fault(at, msg.New("%v, so rules are no longer checked", why))
 }
 
 // inherit records that a machine has its leader's database now, damage and all.

@@ -4,7 +4,10 @@ import "github.com/etcdscope/etcdscope/core/check"
 
 // Loss returns whose data was lost by hand, in which term, and whether a rule was broken by it.
 func (o *Observer) Loss() (who string, term uint64, shown bool) {
-	return o.loss.who, o.loss.term, o.loss.shown
+	if o.loss.who != 0 {
+		who = o.loss.who.String()
+	}
+	return who, o.loss.term, o.loss.shown
 }
 
 // Mixed reports whether a member runs that has applied nothing newer.

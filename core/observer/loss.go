@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Data that was lost by hand: a member was started without what it had written. Raft guarantees nothing about that
@@ -14,25 +15,25 @@ import (
 
 // loss is what was lost by hand in the cluster that is judged.
 type loss struct {
-	who   string // was first started without what it had promised; empty: nobody was
-	term  uint64 // the highest that anybody was in at the last such start: what is newer nobody has lost
-	at    int    // how many operations had got their outcome at the first
-	shown bool   // a rule was broken by it: members may disagree about what was written up to then
-	mixed bool   // one runs that has applied nothing newer, and so may disagree
+	who   sim.Host // was first started without what it had promised; 0: nobody was
+	term  uint64   // the highest that anybody was in at the last such start: what is newer nobody has lost
+	at    int      // how many operations had got their outcome at the first
+	shown bool     // a rule was broken by it: members may disagree about what was written up to then
+	mixed bool     // one runs that has applied nothing newer, and so may disagree
 }
 
 // lose records that a member starts without what it had written.
 func (o *Observer) lose(h sim.Host) {
 	l := &o.loss
-	if l.who == "" {
-		l.who, l.at = h.String()+" was started without what it had written", o.history.Len()
+	if l.who == 0 {
+		l.who, l.at = h, o.history.Len()
 	}
 	l.term = o.judges.Safety.Term()
 }
 
 // Lost reports whether guarantees may be broken because data was lost by hand: somebody was started without what it had
 // written, or no rule is checked any more.
-func (o *Observer) Lost() bool { return o.cluster.off || o.loss.who != "" }
+func (o *Observer) Lost() bool { return o.cluster.off || o.loss.who != 0 }
 
 // excuses reports whether the loss explains a violation. One of Raft's rules contradicts an election or a commit: of
 // those after the loss nothing was forgotten. Those of the store and of watches know no terms: they are excused as long
@@ -40,7 +41,7 @@ func (o *Observer) Lost() bool { return o.cluster.off || o.loss.who != "" }
 // are right then.
 func (o *Observer) excuses(at *Moment, v *check.Violation) bool {
 	l := &o.loss
-	if l.who == "" {
+	if l.who == 0 {
 		return false
 	}
 	switch v.Rule {
@@ -58,8 +59,8 @@ func (o *Observer) excuse(at *Moment, v *check.Violation) {
 	l := &o.loss
 	if !l.shown {
 		l.shown, l.mixed, o.restored = true, true, true
-		o.timeline.fault(at, "data was lost by hand: "+l.who+"; what is older is judged no more, for "+
-			v.Rule.String()+" is broken: "+v.Text)
+		o.timeline.fault(at, msg.New("%v was restarted without data that it had written, which violates %v. Older data is "+
+			"no longer checked. %v", l.who, v.Rule, v.Explanation()))
 	}
 }
 
@@ -99,7 +100,7 @@ func (o *Observer) reconcile(at *Moment) {
 // show in it.
 func (o *Observer) carried() bool {
 	l := &o.loss
-	if l.who == "" {
+	if l.who == 0 {
 		return false
 	}
 	for i := max(l.at, o.history.First()); i < o.history.Len(); i++ {

@@ -158,7 +158,7 @@ func TestLossAndReads(t *testing.T) {
 func saysLost(w *world.World) (list []string) {
 	marks := w.Observer().Timeline().Marks()
 	for i := range marks.Len() {
-		if m := marks.Ref(i); strings.HasPrefix(m.Text, "data was lost by hand: ") {
+		if m := marks.Ref(i); strings.Contains(m.Text, "restarted without data") {
 			list = append(list, m.Text)
 		}
 	}
@@ -178,10 +178,10 @@ func TestLostByHand(t *testing.T) {
 		{[]string{"member remove n3", "member add n3", "restart n3"}, ""},
 		{[]string{"crash n3", "restart n3 --data-dir d", "restart n3 --data-dir n3.etcd"}, ""},
 		{[]string{"crash n3", "wipe n3", "restart n3 --initial-cluster-state existing"},
-			"n3 was started without what it had written"},
-		{[]string{"split n1 | n2 | n3", "crash n3", "wipe n3", "restart n3"}, "n3 was started without what it had written"},
+			"n3"},
+		{[]string{"split n1 | n2 | n3", "crash n3", "wipe n3", "restart n3"}, "n3"},
 		{[]string{"split n1 | n2 | n3", "crash n3", "restart n3 --data-dir d", "crash n3", "restart n3 --data-dir n3.etcd"},
-			"n3 was started without what it had written"},
+			"n3"},
 		{[]string{"split n1 | n2 | n3", "crash n3", "wipe n3", "restart n3", "crash n1", "restart n1 --force-new-cluster",
 			"crash n2", "crash n3"}, ""},
 	} {

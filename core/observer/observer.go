@@ -18,6 +18,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Observer is what has been seen of a run.
@@ -101,7 +102,7 @@ func (o *Observer) Received(at Moment, from, to sim.Host, sent sim.Time, payload
 	switch p := payload.(type) {
 	case *etcd.PeerMessage:
 		if p.History != at.member(to).History() {
-			o.confuse(&at, "members of two clusters with the same ID talk to each other")
+			o.confuse(&at, msg.New("members of two clusters with the same ID are talking to each other"))
 		}
 	case *etcd.Request:
 		if from.IsClient() {

@@ -1,8 +1,6 @@
 package observer
 
 import (
-	"strconv"
-
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -11,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Timeline is what is worth showing of the whole run, however long it is: it is kept when the journal's records are
@@ -40,6 +39,15 @@ type Mark struct {
 	Kind mark.Kind
 	Text string
 	Seq  uint64
+
+	text msg.Frozen // Text for translation, unless it is a command
+}
+
+// Message is Text for translation.
+func (m *Mark) Message() msg.Text { return m.text.Or(m.Text) }
+
+func (t *Timeline) mark(at sim.Time, kind mark.Kind, text msg.Text, seq uint64) {
+	t.marks.Append(Mark{at, kind, text.String(), seq, text.Freeze()})
 }
 
 // Marks returns the instants worth jumping to, Writes those at which writes were acknowledged, as far as they can be
@@ -89,20 +97,17 @@ func (t *Timeline) event(now sim.Time, h sim.Host, e *etcd.Event, seq uint64) {
 	switch {
 	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.BecameLeader && e.Raft.Term >= t.open.Term:
 		t.begin(now, e.Raft.Term, h)
-		term := strconv.FormatUint(uint64(e.Raft.Term), 10)
-		t.marks.Append(Mark{now, mark.Election, h.String() + " elected in term " + term, seq})
+		t.mark(now, mark.Election, msg.New("%v elected in term %d", h, e.Raft.Term), seq)
 	case t.open.Leader == h && changesLeader(e) && e.Raft.Kind != raft.BecameLeader:
 		t.begin(now, t.open.Term, 0)
 	}
 }
 
 // fault marks what ends a part of the judging.
-func (t *Timeline) fault(at *Moment, text string) {
-	t.marks.Append(Mark{at.Now, mark.Fault, text, at.Next})
-}
+func (t *Timeline) fault(at *Moment, text msg.Text) { t.mark(at.Now, mark.Fault, text, at.Next) }
 
 func (t *Timeline) violated(at *Moment, v *check.Violation) {
-	t.marks.Append(Mark{at.Now, mark.Violation, v.Rule.String() + ": " + v.Text, at.Next})
+	t.mark(at.Now, mark.Violation, msg.New("%v: %v", v.Rule, v.Explanation()), at.Next)
 }
 
 // Commanded is shown each command that has been carried out, with the number of its record. It marks those that a
@@ -126,7 +131,7 @@ func (o *Observer) Commanded(now sim.Time, c script.Command, seq uint64) {
 	case script.Heal, script.Mend:
 		kind = mark.Heal
 	}
-	o.timeline.marks.Append(Mark{now, kind, c.String(), seq})
+	o.timeline.marks.Append(Mark{At: now, Kind: kind, Text: c.String(), Seq: seq})
 }
 
 // returned records the instants of writes, at most one a millisecond: more cannot be drawn. When there are too many,

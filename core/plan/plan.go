@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Plan is what somebody expects of an etcd cluster, and the machines that it is to have.
@@ -136,54 +137,74 @@ const minute, day = int64(sim.Minute), 24 * int64(sim.Hour)
 
 // Fields are the figures of a plan, in the order of the form.
 var Fields = [...]Field{
-	{"Kubernetes", "nodes", "Nodes", "", 0, 10_000, number, func(p *Plan) *int64 { return &p.Nodes }},
-	{"", "pods", "Pods", "", 0, 500_000, number, func(p *Plan) *int64 { return &p.Pods }},
-	{"", "changes", "Pods that change a second", "rollouts, restarts and reports: writes of a pod", 0, 5000, number,
+	{"Kubernetes", "nodes", msg.Mark("Nodes"), "", 0, 10_000, number, func(p *Plan) *int64 { return &p.Nodes }},
+	{"", "pods", msg.Mark("Pods"), "", 0, 500_000, number, func(p *Plan) *int64 { return &p.Pods }},
+	{"", "changes", msg.Mark("Pod updates per second"), msg.Mark("from rollouts, restarts and status updates"), 0, 5000,
+		number,
 		func(p *Plan) *int64 { return &p.Changes }},
-	{"", "pod-size", "Size of one pod", "as stored: about half of kubectl get pod -o json", 100, 1_000_000, size,
+	{"", "pod-size", msg.Mark("Pod size"), msg.Mark("as stored, about half the size of kubectl get pod -o json"), 100,
+		1_000_000, size,
 		func(p *Plan) *int64 { return &p.PodBytes }},
-	{"", "events", "Events kept", "one for each write of a pod", minute, day, duration,
+	{"", "events", msg.Mark("Event TTL"), msg.Mark("one Event is created per pod update"), minute, day, duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Events) }},
 
-	{"Other objects, reads and watches", "objects", "Other objects", "custom resources, or keys of any program", 0,
+	{msg.Mark("Other objects, reads and watches"), "objects", msg.Mark("Other objects"),
+		msg.Mark("custom resources, or any other application's keys"), 0,
 		10_000_000, number, func(p *Plan) *int64 { return &p.Objects }},
-	{"", "object-size", "Size of one", "", 1, 1_000_000, size, func(p *Plan) *int64 { return &p.ObjectBytes }},
-	{"", "writes", "Writes of them a second", "", 0, 50_000, number, func(p *Plan) *int64 { return &p.Puts }},
-	{"", "reads", "Reads a second", "linearizable, of one key, at the leader", 0, 100_000, number,
+	{"", "object-size", msg.Mark("Object size"), "", 1, 1_000_000, size, func(p *Plan) *int64 { return &p.ObjectBytes }},
+	{"", "writes", msg.Mark("Object writes per second"), "", 0, 50_000, number, func(p *Plan) *int64 { return &p.Puts }},
+	{"", "reads", msg.Mark("Reads per second"), msg.Mark("linearizable single-key reads, sent to the leader"), 0, 100_000,
+		number,
 		func(p *Plan) *int64 { return &p.Reads }},
-	{"", "watchers", "Watching clients", "each watches all pods and other objects", 0, 100_000, number,
+	{"", "watchers", msg.Mark("Watchers"), msg.Mark("each watches all pods and other objects"), 0, 100_000, number,
 		func(p *Plan) *int64 { return &p.Watchers }},
 
-	{"Maintenance", "compaction", "History compacted every", "a time, or: never", minute, day, period,
+	{msg.Mark("Maintenance"), "compaction", msg.Mark("Compaction interval"), msg.Mark("a duration, or never"), minute, day,
+		period,
 		func(p *Plan) *int64 { return (*int64)(&p.Compaction) }},
-	{"", "retention", "History kept", "at least", minute, day, duration,
+	{"", "retention", msg.Mark("History retention"), msg.Mark("the minimum that is kept"), minute, day, duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Retention) }},
-	{"", "defrag", "Defragmented every", "a time, or: never", 10 * minute, 30 * day, period,
+	{"", "defrag", msg.Mark("Defragmentation interval"), msg.Mark("a duration, or never"), 10 * minute, 30 * day, period,
 		func(p *Plan) *int64 { return (*int64)(&p.Defrag) }},
-	{"", "quota", "Quota", "the database may not grow beyond it", 64 << 20, 100 << 30, size,
+	{"", "quota", msg.Mark("Quota"), msg.Mark("the maximum size of the database"), 64 << 20, 100 << 30, size,
 		func(p *Plan) *int64 { return &p.Quota }},
 
-	{"Machines", "members", "Members", "", 1, 9, number, func(p *Plan) *int64 { return &p.Members }},
-	{"", "cpu", "Processors of each", "", 1, 64, number, func(p *Plan) *int64 { return &p.Processors }},
-	{"", "memory", "Memory of each", "", 256 << 20, 1 << 40, size, func(p *Plan) *int64 { return &p.Memory }},
-	{"", "fsync-p50", "Disk: fsync p50", "the median", 10, int64(sim.Second), duration,
+	{msg.Mark("Machines"), "members", msg.Mark("Members"), "", 1, 9, number, func(p *Plan) *int64 { return &p.Members }},
+	{"", "cpu", msg.Mark("CPUs per member"), "", 1, 64, number, func(p *Plan) *int64 { return &p.Processors }},
+	{"", "memory", msg.Mark("Memory per member"), "", 256 << 20, 1 << 40, size, func(p *Plan) *int64 { return &p.Memory }},
+	{"", "fsync-p50", msg.Mark("Disk fsync p50"), msg.Mark("the median"), 10, int64(sim.Second), duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Fsync50) }},
-	{"", "fsync-p99", "Disk: fsync p99", "", 10, 2 * int64(sim.Second), duration,
+	{"", "fsync-p99", msg.Mark("Disk fsync p99"), "", 10, 2 * int64(sim.Second), duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Fsync99) }},
-	{"", "iops", "Disk: IOPS", "left for the log: each fsync takes one", 10, 1_000_000, number,
+	{"", "iops", msg.Mark("Disk IOPS"), msg.Mark("available to the WAL; each fsync uses one"), 10, 1_000_000, number,
 		func(p *Plan) *int64 { return &p.IOPS }},
-	{"", "disk-rate", "Disk: MB a second", "", 1, 10_000, number, func(p *Plan) *int64 { return &p.DiskRate }},
-	{"", "network", "Network between members", "one way", 50, 200 * int64(sim.Millisecond), duration,
+	{"", "disk-rate", msg.Mark("Disk throughput in MB/s"), "", 1, 10_000, number,
+		func(p *Plan) *int64 { return &p.DiskRate }},
+	{"", "network", msg.Mark("Latency between members"), msg.Mark("one way"), 50, 200 * int64(sim.Millisecond), duration,
 		func(p *Plan) *int64 { return (*int64)(&p.Network) }},
 }
 
 // ErrInvalid is what errors about a plan wrap.
-var ErrInvalid = errors.New("bad plan")
+var ErrInvalid = errors.New("invalid plan")
 
 // Error is a figure that cannot be. It wraps ErrInvalid.
-type Error struct{ Key, Want, Got string }
+type Error struct {
+	Key, Want, Got string
 
-func (e *Error) Error() string { return e.Key + ": want " + e.Want + ", got " + e.Got }
+	want msg.Frozen // Want for translation
+}
+
+func invalid(key string, want msg.Text, got string) *Error {
+	return &Error{key, want.String(), got, want.Freeze()}
+}
+
+func (e *Error) Error() string { return e.Message().String() }
+
+// Message is Error for translation.
+func (e *Error) Message() msg.Text { return msg.New("%s must be %v, not %s", e.Key, e.Wanted(), e.Got) }
+
+// Wanted is Want for translation.
+func (e *Error) Wanted() msg.Text { return e.want.Or(e.Want) }
 
 // Unwrap returns ErrInvalid.
 func (e *Error) Unwrap() error { return ErrInvalid }
@@ -209,7 +230,7 @@ func (f *Field) check(p *Plan) error {
 }
 
 func (f *Field) wants(got string) error {
-	return &Error{f.Key, "from " + f.unit.print(f.Least) + " to " + f.unit.print(f.Most), got}
+	return invalid(f.Key, msg.New("a value from %s to %s", f.unit.print(f.Least), f.unit.print(f.Most)), got)
 }
 
 // Validate returns what is wrong with a plan.
@@ -221,12 +242,12 @@ func (p Plan) Validate() error {
 	}
 	switch {
 	case p.Changes > 0 && p.Pods == 0:
-		return &Error{"changes", "0 while there are no pods", text.Decimal(p.Changes)}
+		return invalid("changes", msg.New("0 when there are no pods"), text.Decimal(p.Changes))
 	case p.Puts > 0 && p.Objects == 0:
-		return &Error{"objects", "at least 1 while they are written", "0"}
+		return invalid("objects", msg.New("at least 1 when there are object writes"), "0")
 	case p.Fsync99 < p.Fsync50:
-		return &Error{"fsync-p99", "at least that of fsync-p50, " + duration.print(int64(p.Fsync50)),
-			duration.print(int64(p.Fsync99))}
+		return invalid("fsync-p99", msg.New("at least fsync-p50, which is %s", duration.print(int64(p.Fsync50))),
+			duration.print(int64(p.Fsync99)))
 	}
 	return nil
 }
@@ -255,7 +276,7 @@ func Parse(text string) (Plan, error) {
 				return p, err
 			}
 		case word != "":
-			return p, &Error{"plan", "size=small, medium, large or etcd, or one of its figures", strconv.Quote(word)}
+			return p, invalid("plan", msg.New("a list of its fields, or size=small, medium, large or etcd"), strconv.Quote(word))
 		}
 	}
 	return p, p.Validate()

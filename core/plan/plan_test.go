@@ -35,11 +35,11 @@ func TestLimits(t *testing.T) {
 	for text, want := range map[string]string{
 		"fsync-p50=50ms&fsync-p99=300ms&reads=0":       "Write latency, p99",
 		"iops=10&reads=0":                              "Write latency, p99",
-		"compaction=never":                             "Database file",
-		"retention=4h&quota=256MiB":                    "Database file",
-		"defrag=1d&disk-rate=5":                        "Pause for a defragmentation",
+		"compaction=never":                             "Database size",
+		"retention=4h&quota=256MiB":                    "Database size",
+		"defrag=1d&disk-rate=5":                        "Defragmentation pause",
 		"cpu=1&reads=30,000":                           "Reads",
-		"objects=1000&object-size=300kB&memory=256MiB": "Memory of a member",
+		"objects=1000&object-size=300kB&memory=256MiB": "Memory per member",
 		// Values of which a thousand at a time would not fit into a browser.
 		"objects=1&object-size=1000kB&writes=500&watchers=0&quota=100GiB&memory=1024GiB&disk-rate=20": "Writes",
 	} {
@@ -75,11 +75,11 @@ func TestBinds(t *testing.T) {
 	for changes, want := range map[string]string{
 		"fsync-p50=50ms&fsync-p99=100ms":                 "fsync",
 		"cpu=16&disk-rate=2000&members=5&pod-size=100kB": "the network",
-		"cpu=1":        "the processor",
-		"network=50ms": "the quorum",
-		"disk-rate=5":  "the disk's rate",
+		"cpu=1":        "CPU",
+		"network=50ms": "waiting for a quorum",
+		"disk-rate=5":  "disk throughput",
 	} {
-		if got := simulated(t, changes, mostWrites)["Writes"].Known; !strings.HasSuffix(got, "bound by "+want) {
+		if got := simulated(t, changes, mostWrites)["Writes"].Known; !strings.HasSuffix(got, "limited by "+want) {
 			t.Errorf("%s: %s; want %s", changes, got, want)
 		}
 	}
@@ -88,7 +88,7 @@ func TestBinds(t *testing.T) {
 // TestStall: writes go on one to two election timeouts after the leader's crash, if the others are a majority.
 func TestStall(t *testing.T) {
 	for changes, election := range map[string]sim.Time{"": sim.Second, "network=200ms": 4 * sim.Second, "members=2": 0} {
-		r, there := simulated(t, changes)["No writes after the leader's crash"]
+		r, there := simulated(t, changes)["Write outage after a leader crash"]
 		if got := sim.Time(r.Value); there != (election > 0) || got < election || got > 2*election {
 			t.Errorf("%q: %v, with an election timeout of %v", changes, got, election)
 		}
@@ -98,8 +98,8 @@ func TestStall(t *testing.T) {
 // TestMeasured keeps the rules at what a real member took (docs/performance.md). These are the plans that the rules
 // were fitted to, so it confirms nothing: make planner-check has others.
 func TestMeasured(t *testing.T) {
-	const memory, start, snapshot, pause = "Memory of a member", "Start after a crash", "Snapshot to another member",
-		"Pause for a defragmentation"
+	const memory, start, snapshot, pause = "Memory per member", "Restart time", "Snapshot transfer time",
+		"Defragmentation pause"
 	const mb, ms = 1_000_000, int64(sim.Millisecond)
 	for changes, measured := range map[string]map[string]int64{
 		"events=10m": {memory: 112 * mb, start: 1700 * ms},
@@ -120,7 +120,7 @@ func TestMeasured(t *testing.T) {
 
 // TestLargeValuesAmongSmall: free pages are used again as in a real member, whose file had 95 and 98 MB in two runs.
 func TestLargeValuesAmongSmall(t *testing.T) {
-	got := simulated(t, "nodes=20&pods=5000&changes=2&pod-size=12kB&events=5m")["Database file"].Value
+	got := simulated(t, "nodes=20&pods=5000&changes=2&pod-size=12kB&events=5m")["Database size"].Value
 	if off(got, 96_000_000) > 10 {
 		t.Errorf("the file has %d bytes", got)
 	}
@@ -128,7 +128,7 @@ func TestLargeValuesAmongSmall(t *testing.T) {
 
 // TestContinued: a database that grows to its quota has an index that grows with it.
 func TestContinued(t *testing.T) {
-	const changes, what = "size=etcd&object-size=10&writes=20&compaction=never&quota=", "Memory of a member"
+	const changes, what = "size=etcd&object-size=10&writes=20&compaction=never&quota=", "Memory per member"
 	more := simulated(t, changes+"2GiB")[what].Value - simulated(t, changes+"1GiB")[what].Value
 	if more < 1<<30*5/4 {
 		t.Errorf("1 GiB more of small revisions takes %d bytes more", more)
@@ -142,7 +142,7 @@ func TestEventBytes(t *testing.T) {
 		Value: strings.Repeat("v", 200), CreateRevision: revision, ModRevision: revision, Version: 2}}}}
 	want := int64(m.Size(watch.Header{ClusterID: 1 << 63, MemberID: 1 << 63, Term: 2}) + frames)
 	rows := simulated(t, "changes=1&pod-size=200&objects=1&object-size=200&writes=2&watchers=10")
-	if got := rows["Fan-out to watching clients"].Value; got != 3*10*want {
+	if got := rows["Watch fan-out"].Value; got != 3*10*want {
 		t.Errorf("3 events of %d bytes to 10 clients: %d", want, got)
 	}
 }

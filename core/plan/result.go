@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Unit is what a row's figures are counted in.
@@ -27,7 +28,17 @@ type Row struct {
 	Value, Limit int64  // a limit of 0: there is none
 	Beyond       string // what happens then
 	Known        string
+
+	known msg.Frozen // Known for translation
 }
+
+// row makes a Row. what and beyond are marked messages.
+func row(what string, unit Unit, value, limit int64, beyond string, known msg.Text) Row {
+	return Row{what, unit, value, limit, beyond, known.String(), known.Freeze()}
+}
+
+// Method is Known for translation.
+func (r *Row) Method() msg.Text { return r.known.Or(r.Known) }
 
 // Used returns which share of the limit the plan takes, in percent; -1 if there is no limit.
 func (r *Row) Used() int {
@@ -45,7 +56,7 @@ func (u Unit) Text(n int64) string {
 	case BytesPerSecond:
 		return text.Size(n) + "/s"
 	case Percent:
-		return text.Grouped(n) + " %"
+		return text.Grouped(n) + "%"
 	case Micros:
 		return text.Span(sim.Time(n))
 	}
@@ -59,7 +70,7 @@ const (
 	process     = 48_000_000            // what a member takes that holds nearly nothing (op-guide/performance.md)
 	kilobyte    = 1000
 	gigabyte    = 1_000_000_000
-	unanswered  = "simulated: none was answered in time"
+	unanswered  = "simulated: every request timed out"
 )
 
 // What a member keeps, by etcd's source.
@@ -90,73 +101,79 @@ func (s *Simulation) Rows() []Row { return append(append(s.requests(), s.databas
 func (s *Simulation) requests() (rows []Row) {
 	p, most := &s.Plan, s.trials[mostWrites].Writes
 	if _, mean := p.Writes(); most.PerSecond*mean > p.DiskRate*int64(sim.Second)*2/3 {
-		most.Binds = "disk's rate" // whichever stage waits for it
+		most.Binds = "disk throughput" // whichever stage waits for it
 	}
 	for _, c := range [...]struct {
 		what, p50, p99 string
 		perSecond      int64
 		got, most      Rate
 	}{
-		{"Writes", "Write latency, p50", "Write latency, p99", p.rate(), s.trials[timeWrites].Writes, most},
-		{"Reads", "Read latency, p50", "Read latency, p99", p.Reads, s.trials[timeReads].Reads,
+		{msg.Mark("Writes"), msg.Mark("Write latency, p50"), msg.Mark("Write latency, p99"), p.rate(),
+			s.trials[timeWrites].Writes, most},
+		{msg.Mark("Reads"), msg.Mark("Read latency, p50"), msg.Mark("Read latency, p99"), p.Reads, s.trials[timeReads].Reads,
 			s.trials[mostReads].Reads},
 	} {
-		known := "simulated: " + text.Grouped(int64(s.callers)) + " callers, bound by " + binds(c.most.Binds)
+		known := msg.New("simulated with %s concurrent clients; limited by %v", text.Grouped(int64(s.callers)),
+			binds(c.most.Binds))
 		if c.most.Count == 0 {
-			known = unanswered
+			known = msg.New(unanswered)
 		}
-		rows = append(rows, Row{c.what, PerSecond, c.perSecond, about(c.most.PerSecond), "they queue, then time out", known})
+		rows = append(rows,
+			row(c.what, PerSecond, c.perSecond, about(c.most.PerSecond), msg.Mark("requests queue up, then time out"), known))
 		if c.perSecond > 0 && c.got.Count > 0 {
-			known = "simulated: " + text.Grouped(c.got.Count) + " of them"
-			rows = append(rows, Row{c.p50, Micros, int64(c.got.P50), 0, "", known},
-				Row{c.p99, Micros, int64(c.got.P99), int64(slowRequest), "etcd logs slow requests", known})
+			known = msg.New("simulated over %s requests", text.Grouped(c.got.Count))
+			rows = append(rows, row(c.p50, Micros, int64(c.got.P50), 0, "", known),
+				row(c.p99, Micros, int64(c.got.P99), int64(slowRequest), msg.Mark("etcd logs slow-request warnings"), known))
 		}
 	}
 	costs := p.times().Costs
 	busy := sim.Time(p.rate())*costs.Write + sim.Time(p.Reads)*costs.Read
 	watched := p.Changes*(p.PodBytes+eventBytes) + p.Puts*(p.ObjectBytes+eventBytes)
 	return append(rows,
-		Row{"IOPS that the log can use", PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
-			"with fewer, writes wait for a common fsync", "calculated: one for each write"},
-		Row{"Processors of the leader", Percent, int64((100*busy + sim.Second - 1) / sim.Second), 100,
-			"requests queue, then time out", "calculated: writes and reads together"},
-		Row{"Fan-out to watching clients", BytesPerSecond, watched * p.Watchers, sim.LineRate * int64(sim.Second),
-			"clients fall behind, then 410 Gone", "calculated: each change to each client, 10 Gbit/s"})
+		row(msg.Mark("WAL IOPS"), PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
+			msg.Mark("with fewer, writes are batched into one fsync"), msg.New("calculated as one fsync per write")),
+		row(msg.Mark("Leader CPU"), Percent, int64((100*busy+sim.Second-1)/sim.Second), 100,
+			msg.Mark("requests queue up, then time out"), msg.New("calculated for writes and reads together")),
+		row(msg.Mark("Watch fan-out"), BytesPerSecond, watched*p.Watchers, sim.LineRate*int64(sim.Second),
+			msg.Mark("watchers fall behind, then get 410 Gone"),
+			msg.New("calculated as every event to every watcher, over 10 Gbit/s")))
 }
 
 // database is how large that gets, and what follows from its size.
 func (s *Simulation) database() []Row {
-	p, most, known := &s.Plan, s.Most, "simulated"
+	p, most, known := &s.Plan, s.Most, msg.New("simulated")
 	if n := text.Grouped(s.filling.Share); s.filling.Share > 1 {
-		known = "simulated at a scale of 1 to " + n
+		known = msg.New("simulated at a scale of 1:%s", n)
 	}
 	reached, revisions := s.Reached(), s.revisions
 	if reached > s.Full {
 		revisions = revisions * (p.Quota / kilobyte) / (most.InUse / kilobyte)
-		most.File, most.InUse, known = p.Quota, p.Quota, "continued in a straight line"
+		most.File, most.InUse, known = p.Quota, p.Quota, msg.New("extrapolated linearly")
 	}
-	rows := []Row{{"Database file", Bytes, most.File, p.Quota, "NOSPACE alarm: no more writes", known},
-		{"Database in use", Bytes, most.InUse, 0, "", known}}
+	rows := []Row{row(msg.Mark("Database size"), Bytes, most.File, p.Quota, msg.Mark("the NOSPACE alarm blocks writes"),
+		known),
+		row(msg.Mark("Database in use"), Bytes, most.InUse, 0, "", known)}
 	if reached > 0 {
-		rows = append(rows, Row{"Quota reached after", Micros, int64(reached), 0, "", known})
+		rows = append(rows, row(msg.Mark("Time until the quota is reached"), Micros, int64(reached), 0, "", known))
 	}
 	// How long it takes to go through so many bytes, and through all revisions.
 	pass := func(bytes, rate int64) int64 { return bytes/rate + bytes/copyRate + revisions*revisionTime }
 	_, mean := p.Writes()
 	mapped, heap := most.File, s.keys*keyBytes+revisions*revisionBytes+logEntries*mean
 	if p.Defrag > 0 && (reached == 0 || reached > p.Defrag) { // else the quota comes first
-		rows = append(rows, Row{"Pause for a defragmentation", Micros, pass(most.InUse, p.DiskRate), int64(timeout),
-			"requests at that member time out", "calculated: what is in use is written anew"})
+		rows = append(rows, row(msg.Mark("Defragmentation pause"), Micros, pass(most.InUse, p.DiskRate), int64(timeout),
+			msg.Mark("requests to that member time out"), msg.New("calculated from rewriting the data in use")))
 		mapped += most.InUse // the new file beside the old one
 		heap += most.InUse / max(revisions, defragRows) * defragRows
 	}
 	return append(rows,
-		Row{"Memory of a member", Bytes, process + mapped + collector*heap, p.Memory,
-			"the file is read from disk, then the system ends the process", "calculated: database file, index, log"},
-		Row{"Start after a crash", Micros, pass(most.File+max(logFiles, snapshotCount*mean), p.DiskRate), 0, "",
-			"calculated: file and log are read, the index is built"},
-		Row{"Snapshot to another member", Micros, pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
-			"calculated: the file is copied, the index is built"})
+		row(msg.Mark("Memory per member"), Bytes, process+mapped+collector*heap, p.Memory,
+			msg.Mark("reads go to disk, then the process is OOM-killed"),
+			msg.New("calculated from the database, index and log")),
+		row(msg.Mark("Restart time"), Micros, pass(most.File+max(logFiles, snapshotCount*mean), p.DiskRate), 0, "",
+			msg.New("calculated from reading the database and WAL, and building the index")),
+		row(msg.Mark("Snapshot transfer time"), Micros, pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
+			msg.New("calculated from copying the database and building the index")))
 }
 
 // stall is how long no write is answered when the leader crashes.
@@ -169,11 +186,11 @@ func (s *Simulation) stall() []Row {
 		return nil
 	}
 	slices.Sort(times)
-	median, known := times[crashes/2], "simulated: the median of "+text.Decimal(crashes)+" crashes"
+	median, known := times[crashes/2], msg.New("simulated: the median of %d crashes", crashes)
 	if median == spanMost {
-		known = unanswered
+		known = msg.New(unanswered)
 	}
-	return []Row{{"No writes after the leader's crash", Micros, int64(median), 0, "", known}}
+	return []Row{row(msg.Mark("Write outage after a leader crash"), Micros, int64(median), 0, "", known)}
 }
 
 // CSV returns the results as comma-separated values, in plain numbers, and behind them the sizes over time.
@@ -203,11 +220,18 @@ func about(n int64) int64 {
 }
 
 // binds says what holds requests up. Entries wait to be applied while the next ones are synced.
-func binds(stage string) string {
-	if stage == "disk" || stage == "apply" {
-		return "fsync"
+func binds(stage string) msg.Text {
+	switch stage {
+	case "disk", "apply":
+		return msg.Raw("fsync")
+	case "processor":
+		return msg.New("CPU")
+	case "network":
+		return msg.New("the network")
+	case "quorum":
+		return msg.New("waiting for a quorum")
 	}
-	return "the " + stage
+	return msg.New("disk throughput")
 }
 
 // Reached returns when the database reaches its quota, 0 for never. Without compaction more and more of it is in use:
@@ -242,61 +266,64 @@ func First(rows []Row) *Row {
 const Tight = 70
 
 // Verdict says whether a plan fits whose first limit is that of a row.
-func (r *Row) Verdict() string {
-	says := "It fits."
+func (r *Row) Verdict() string { return r.VerdictText().String() }
+
+// VerdictText is Verdict for translation.
+func (r *Row) VerdictText() msg.Text {
+	what := msg.Marked(r.What)
 	switch used := r.Used(); {
 	case used >= 100:
-		says = "It does not fit."
+		return msg.New("This cluster does not fit. %v: %d%% of the limit.", what, used)
 	case used >= Tight:
-		says = "It is tight."
+		return msg.New("This cluster fits, but only just. %v: %d%% of the limit.", what, used)
 	}
-	return says + " The first limit: " + r.What + "."
+	return msg.New("This cluster fits comfortably. Nothing is above %d%% of its limit.", r.Used())
 }
 
-// Advice is what etcd's documents and the article say of such a plan.
-func (s *Simulation) Advice() []string {
+// Advice compares the plan with what etcd's documentation recommends.
+func (s *Simulation) Advice() []string { return msg.Strings(s.AdviceTexts()) }
+
+// AdviceTexts is Advice for translation.
+func (s *Simulation) AdviceTexts() []msg.Text {
 	const fsync = 10 * sim.Millisecond
-	quota := "within etcd's advice: 2 GiB by default, 8 GiB at the most"
+	quota := msg.New("The quota is within etcd's recommended maximum of 8 GiB. The default is 2 GiB.")
 	if s.Plan.Quota > 8<<30 {
-		quota = "above etcd's advice of at most 8 GiB"
+		quota = msg.New("The quota is above etcd's recommended maximum of 8 GiB.")
 	}
-	disk := "as etcd advises: below 10 ms"
+	disk := msg.New("The disk meets etcd's recommendation of an fsync p99 below 10 ms.")
 	if s.Plan.Fsync99 >= fsync {
-		disk = "slower than etcd advises: below 10 ms"
+		disk = msg.New("The disk is slower than etcd's recommendation of an fsync p99 below 10 ms.")
 	}
-	return []string{
-		"Quota: " + quota + ".", "Disk fsync p99: " + disk + ".",
-		"IOPS: etcd asks for 50 at least, and for 500 under heavy load.",
-		"Machines: " + machines(s.Plan.rate()+s.Plan.Reads, s.Most.InUse) + ".", "Database: " + band(s.Most.File) + ".",
+	return []msg.Text{
+		quota, disk, msg.New("etcd needs at least 50 sequential IOPS, and 500 under heavy load."),
+		machines(s.Plan.rate()+s.Plan.Reads, s.Most.InUse), band(s.Most.File),
 	}
 }
 
 // machines is what etcd's hardware page recommends (op-guide/hardware.md, example configurations).
-func machines(perSecond, bytes int64) string {
-	for _, c := range [...]struct {
-		perSecond int64
-		bytes     int64
-		text      string
-	}{
-		{200, gigabyte / 10, "small (2 processors, 8 GB)"}, {1000, gigabyte / 2, "medium (4 processors, 16 GB)"},
-		{10_000, gigabyte, "large (8 processors, 32 GB)"},
-	} {
-		if perSecond < c.perSecond && bytes <= c.bytes {
-			return c.text + " by etcd's hardware page"
-		}
+func machines(perSecond, bytes int64) msg.Text {
+	cpus := 16
+	switch {
+	case perSecond < 200 && bytes <= gigabyte/10:
+		cpus = 2
+	case perSecond < 1000 && bytes <= gigabyte/2:
+		cpus = 4
+	case perSecond < 10_000 && bytes <= gigabyte:
+		cpus = 8
 	}
-	return "very large (16 processors, 64 GB) by etcd's hardware page"
+	return msg.New("For this load, etcd's hardware guide suggests machines with %d CPUs and %d GB of memory.", cpus,
+		4*cpus)
 }
 
-// band is the article's.
-func band(bytes int64) string {
+// band says how unusual a database size is.
+func band(bytes int64) msg.Text {
 	switch {
 	case bytes < gigabyte/10:
-		return "below the article's smallest band, 100 MB–1 GB"
+		return msg.New("The database is under 100 MB, which is very small.")
 	case bytes < gigabyte:
-		return "in the article's band 100 MB–1 GB"
+		return msg.New("The database is between 100 MB and 1 GB, which is typical for a small cluster.")
 	case bytes < 10*gigabyte:
-		return "in the article's band 1–10 GB"
+		return msg.New("The database is between 1 and 10 GB, which is typical for a large cluster.")
 	}
-	return "in the article's band 10–100 GB, beyond what etcd is made for"
+	return msg.New("The database is over 10 GB, which is more than etcd is designed for.")
 }

@@ -48,7 +48,7 @@ func NewTrial(c config.Config, loads ...script.Load) (*Trial, error) {
 }
 
 // ErrBroken is what Step wraps when the simulated cluster fails.
-var ErrBroken = errors.New("plan: the simulation broke off")
+var ErrBroken = errors.New("the simulation failed")
 
 // Done reports whether the results are there.
 func (t *Trial) Done() bool { return t.world == nil }

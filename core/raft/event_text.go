@@ -1,31 +1,33 @@
 package raft
 
 import (
-	"bytes"
 	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // verbs are the kinds as past-tense verbs: "n1 " + verb reads as a sentence's beginning.
 var verbs = [eventKinds]string{
 	ElectionTimedOut: "timed out", CampaignRefused: "did not campaign", BecameFollower: "became follower",
 	BecamePreCandidate: "became pre-candidate", BecameCandidate: "became candidate", BecameLeader: "became leader",
-	SteppedDown: "stepped down", LeaderFound: "found its leader", LeaderForgotten: "forgot its leader",
+	SteppedDown: "stepped down", LeaderFound: "found the leader", LeaderForgotten: "forgot its leader",
 	HigherTermSeen: "saw a higher term", StaleIgnored: "ignored a stale message",
-	VoteGranted: "voted", VoteRefused: "refused to vote", VoteIgnored: "ignored a request for its vote",
+	VoteGranted: "voted", VoteRefused: "refused to vote", VoteIgnored: "ignored a vote request",
 	VoteReceived: "received a vote",
 	Appended:     "appended", Truncated: "truncated its log", AppendRefused: "refused an append", BackedUp: "backed up",
-	Acknowledged: "received an acknowledgement", ProgressChanged: "changed the flow", EntriesCommitted: "committed",
+	Acknowledged: "received an ack", ProgressChanged: "changed a follower's state", EntriesCommitted: "committed",
 	LogLost:          "contradicted its leader",
 	ProposalAppended: "appended a proposal", ProposalForwarded: "forwarded a proposal",
 	ProposalDropped: "dropped a proposal",
-	ReadRequested:   "began a read", ReadPostponed: "postponed a read", ReadConfirmed: "confirmed a read",
+	ReadRequested:   "started a read", ReadPostponed: "postponed a read", ReadConfirmed: "confirmed a read",
 	ReadForwarded: "forwarded a read", ReadDropped: "dropped a read",
 	SnapshotSent: "sent a snapshot", SnapshotRestored: "restored a snapshot", SnapshotIgnored: "ignored a snapshot",
 	SnapshotCreated: "took a snapshot", LogCompacted: "compacted its log",
-	ConfChanged: "changed the group", ConfChangeRefused: "refused to change the group",
-	TransferStarted: "began to hand over", TransferAborted: "gave up handing over",
+	ConfChanged: "changed the membership", ConfChangeRefused: "refused a membership change",
+	TransferStarted: "started a leadership transfer", TransferAborted: "aborted a leadership transfer",
 	TimeoutNowSent: "asked a member to campaign",
-	HandedOver:     "handed over",
+	HandedOver:     "transferred leadership",
 }
 
 // String returns the kind as a past-tense verb.
@@ -37,23 +39,33 @@ func (k EventKind) String() string {
 }
 
 var reasons = [whys]string{
-	WhyStarted: "it has just started", WhyHigherTerm: "a higher term has begun", WhyLeaderExists: "somebody else has won",
-	WhyVotesLost: "too many refused", WhyQuorumSilent: "no quorum was heard from for an election timeout",
-	WhyRemoved: "it is no voter any more", WhyTimeout: "it took longer than an election timeout",
-	WhyAsked:    "it was asked to",
-	WhyTransfer: "the leader hands over", WhyNotVoter: "it is no voter",
-	WhySnapshotPending:     "a snapshot is not yet on disk",
-	WhyUnappliedConfChange: "a committed change of the group is not yet applied",
-	WhyLogBehind:           "the candidate's log is behind", WhyAlreadyVoted: "it has voted for another in this term",
-	WhyKnowsLeader: "it knows a leader in this term", WhyStaleTerm: "that term is over", WhyNoLeader: "no leader is known",
-	WhyForwardingOff: "forwarding is switched off", WhyTransferring: "the leadership is being handed over",
-	WhyTooMuchUncommitted: "too much is uncommitted", WhyLogHasIt: "the log has all of it",
-	WhyNotMember: "it is not in that group", WhyConfChangePending: "an earlier change is not yet applied",
-	WhyMustLeaveJoint: "the joint configuration must be left first", WhyNotJoint: "the configuration is not joint",
-	WhyInvalid: "it is invalid", WhyOtherTarget: "another member shall lead", WhySteppedDown: "it no longer leads",
-	WhyQuorum: "a quorum has it", WhyLeaderCommitted: "the leader said so", WhyLease: "the leader's lease runs",
-	WhyAlone: "it decides alone", WhyBothQuorums: "the majorities of the old and the new group have it",
-	WhyProven: "a quorum follows it", WhyItself: "by itself",
+	WhyStarted: msg.Mark("it has just started"), WhyHigherTerm: msg.Mark("a higher term has started"),
+	WhyLeaderExists: msg.Mark("another member won"),
+	WhyVotesLost:    msg.Mark("a quorum voted no"),
+	WhyQuorumSilent: msg.Mark("it has not heard from a quorum for an election timeout"),
+	WhyRemoved:      msg.Mark("it is no longer a voter"), WhyTimeout: msg.Mark("it took longer than an election timeout"),
+	WhyAsked:    msg.Mark("it was asked to"),
+	WhyTransfer: msg.Mark("the leader is transferring leadership"), WhyNotVoter: msg.Mark("it is not a voter"),
+	WhySnapshotPending:     msg.Mark("a snapshot is not on disk yet"),
+	WhyUnappliedConfChange: msg.Mark("a committed membership change is not applied yet"),
+	WhyLogBehind:           msg.Mark("the candidate's log is behind"),
+	WhyAlreadyVoted:        msg.Mark("it has already voted in this term"),
+	WhyKnowsLeader:         msg.Mark("it already has a leader in this term"), WhyStaleTerm: msg.Mark("that term is over"),
+	WhyNoLeader:           msg.Mark("there is no leader"),
+	WhyForwardingOff:      msg.Mark("forwarding is turned off"),
+	WhyTransferring:       msg.Mark("a leadership transfer is in progress"),
+	WhyTooMuchUncommitted: msg.Mark("too many entries are uncommitted"),
+	WhyLogHasIt:           msg.Mark("its log already has those entries"),
+	WhyNotMember:          msg.Mark("it is not a member in that configuration"),
+	WhyConfChangePending:  msg.Mark("an earlier change is not applied yet"),
+	WhyMustLeaveJoint:     msg.Mark("the joint configuration has to end first"),
+	WhyNotJoint:           msg.Mark("the configuration is not joint"),
+	WhyInvalid:            msg.Mark("it is invalid"), WhyOtherTarget: msg.Mark("a transfer to another member replaced it"),
+	WhySteppedDown: msg.Mark("it is no longer the leader"),
+	WhyQuorum:      msg.Mark("replicated on a quorum"), WhyLeaderCommitted: msg.Mark("the leader's commit index advanced"),
+	WhyLease: msg.Mark("the leader's lease is valid"),
+	WhyAlone: msg.Mark("it is the only voter"), WhyBothQuorums: msg.Mark("replicated on both the old and the new quorum"),
+	WhyProven: msg.Mark("a quorum confirmed its leadership"), WhyItself: msg.Mark("on its own"),
 }
 
 // String returns the reason as a clause.
@@ -64,266 +76,188 @@ func (w Why) String() string {
 	return ""
 }
 
-// sentence builds a text that begins with a verb; each method appends something.
-type sentence struct {
-	text []byte
-	verb int // how long the verb is
-}
-
-// begin sets the verb.
-func (s *sentence) begin(verb string) {
-	s.text = append(s.text, verb...)
-	s.verb = len(s.text)
-}
-
-func (s *sentence) add(words ...string) {
-	for _, w := range words {
-		s.text = append(s.text, w...)
-	}
-}
-
-func (s *sentence) num(label string, v uint64) {
-	s.text = strconv.AppendUint(append(s.text, label...), v, 10)
-}
-
-func (s *sentence) because(w Why) {
-	if w != Unspecified {
-		s.add(": ", w.String())
-	}
-}
-
-// span appends "entry 4" or "entries 4–6".
-func (s *sentence) span(from, to Index) {
-	if from >= to {
-		s.num(" entry ", uint64(to))
-		return
-	}
-	s.num(" entries ", uint64(from))
-	s.num("–", uint64(to))
-}
-
-// count appends "(has 2, needs 3)".
-func (s *sentence) count(have, need uint8) {
-	s.num(" (has ", uint64(have))
-	s.num(", needs ", uint64(need))
-	s.add(")")
-}
-
-// String returns the event as a fragment of a sentence whose subject is the member: "voted for n2 in term 4: its log is
-// up to date".
+// String returns the event as a fragment of a sentence whose subject is the member: "voted for n2 in term 4".
 func (e Event) String() string {
-	s := e.sentence()
-	return string(s.text)
+	verb, rest := e.Words()
+	return strings.TrimSpace(verb + " " + rest)
 }
 
 // Words returns the event's sentence as its verb and the rest.
 func (e Event) Words() (verb, rest string) {
-	s := e.sentence()
-	return string(s.text[:s.verb]), string(bytes.TrimSpace(s.text[s.verb:]))
+	verb, rest, _ = strings.Cut(e.Phrase().String(), "|")
+	return verb, rest
 }
 
-func (e *Event) sentence() sentence {
-	s := sentence{text: make([]byte, 0, 96)}
+// Phrase is Words for translation, with a "|" after the verb.
+func (e *Event) Phrase() msg.Text {
 	switch {
 	case e.Kind <= StaleIgnored:
-		e.roleText(&s)
+		return e.roleText()
 	case e.Kind <= VoteReceived:
-		e.voteText(&s)
+		return e.voteText()
 	case e.Kind <= LogLost:
-		e.logText(&s)
+		return e.logText()
 	case e.Kind <= ReadDropped:
-		e.requestText(&s)
-	default:
-		e.groupText(&s)
+		return e.because(e.requestText())
 	}
-	return s
+	return e.because(e.groupText())
 }
 
-func (e *Event) roleText(s *sentence) {
+// because adds the event's reason to a phrase, if it has one.
+func (e *Event) because(phrase msg.Text) msg.Text {
+	if e.Why == Unspecified {
+		return phrase
+	}
+	return msg.New("%v: %v", phrase, msg.Marked(e.Why.String()))
+}
+
+// span is "entry 4" or "entries 4–6".
+func (e *Event) span() msg.Text {
+	if e.Index >= e.Last {
+		return msg.New("entry %d", e.Last)
+	}
+	return msg.New("entries %d–%d", e.Index, e.Last)
+}
+
+// withCount adds the count toward a quorum to a phrase.
+func (e *Event) withCount(phrase msg.Text) msg.Text {
+	return msg.New("%v (has %d, needs %d)", phrase, e.Have, e.Need)
+}
+
+func (e *Event) roleText() msg.Text {
 	switch e.Kind {
 	case ElectionTimedOut:
-		s.begin("heard")
-		s.num(" from no leader for ", uint64(e.Index))
-		s.add(" ticks")
+		return msg.New("timed out|after %d ticks without a heartbeat", e.Index)
 	case LeaderFound:
-		s.begin("follows")
-		s.add(" ", e.Peer.String())
-		s.num(" in term ", uint64(e.Term))
+		return msg.New("follows|%v in term %d", e.Peer, e.Term)
 	case LeaderForgotten:
-		s.begin(e.Kind.String())
-		s.add(" ", e.Peer.String())
+		return msg.New("forgot|its leader %v", e.Peer)
 	case HigherTermSeen:
-		s.begin("saw")
-		s.num(" the higher term ", uint64(e.Term))
-		s.add(" in ", e.Message.String(), " from ", e.Peer.String())
+		return msg.New("saw|the higher term %d in %v from %v", e.Term, e.Message, e.Peer)
 	case StaleIgnored:
-		s.begin("ignored")
-		s.add(" ", e.Message.String(), " from ", e.Peer.String())
-		s.num(" of the old term ", uint64(e.Term))
-	default:
-		s.begin(e.Kind.String())
-		s.num(" in term ", uint64(e.Term))
-		if e.Kind == BecameLeader {
-			s.count(e.Have, e.Need)
+		return msg.New("ignored|a stale %v from %v, sent in term %d", e.Message, e.Peer, e.Term)
+	case CampaignRefused:
+		return e.because(msg.New("did not campaign|in term %d", e.Term))
+	case BecameFollower:
+		if e.Peer != None {
+			return e.because(msg.New("became follower|of %v in term %d", e.Peer, e.Term))
 		}
-		if e.Kind == BecameFollower && e.Peer != None {
-			s.add(" under ", e.Peer.String())
-		}
-		s.because(e.Why)
+		return e.because(msg.New("became follower|in term %d", e.Term))
+	case BecamePreCandidate:
+		return e.because(msg.New("became pre-candidate|in term %d", e.Term))
+	case BecameCandidate:
+		return e.because(msg.New("became candidate|in term %d", e.Term))
+	case BecameLeader:
+		return e.because(e.withCount(msg.New("became leader|in term %d", e.Term)))
+	case SteppedDown:
+		return e.because(msg.New("stepped down|in term %d", e.Term))
 	}
+	return msg.Raw(e.Kind.String())
 }
 
-func (e *Event) voteText(s *sentence) {
-	vote := "vote"
+func (e *Event) voteText() msg.Text {
+	vote := msg.New("vote")
 	if e.Pre {
-		vote = "pre-vote"
+		vote = msg.New("pre-vote")
 	}
-	switch e.Kind {
-	case VoteGranted:
-		if e.Pre {
-			s.begin("would")
-			s.add(" vote for ")
-		} else {
-			s.begin("voted")
-			s.add(" for ")
-		}
-		s.add(e.Peer.String())
-		s.num(" in term ", uint64(e.Term))
-		s.add(": its log is up to date")
-	case VoteRefused:
-		s.begin("refused")
-		s.add(" ", e.Peer.String(), " its ", vote)
-		s.num(" in term ", uint64(e.Term))
-		s.because(e.Why)
+	switch {
+	case e.Kind == VoteGranted && e.Pre:
+		return msg.New("would vote|for %v in term %d", e.Peer, e.Term)
+	case e.Kind == VoteGranted:
+		return msg.New("voted|for %v in term %d", e.Peer, e.Term)
+	case e.Kind == VoteRefused:
+		text := e.because(msg.New("denied|%v its %v in term %d", e.Peer, vote, e.Term))
 		if e.Why == WhyLogBehind {
-			s.num(" (ends at term ", uint64(e.LogTerm))
-			s.num(" index ", uint64(e.Index))
-			s.num(", own at term ", uint64(e.Hint))
-			s.num(" index ", uint64(e.Last))
-			s.add(")")
+			return msg.New("%v (it ends at term %d, index %d; the voter's ends at term %d, index %d)", text, e.LogTerm, e.Index,
+				e.Hint, e.Last)
 		}
-	case VoteIgnored:
-		s.begin("ignored")
-		s.add(" ", e.Peer.String(), ", who wants its ", vote)
-		s.num(": it hears from a leader, for ", uint64(e.Index))
-		s.add(" more ticks")
-	case VoteReceived:
-		switch {
-		case e.Why == WhyItself:
-			s.begin("counts")
-			s.add(" its own ", vote)
-		case e.Granted:
-			s.begin("got")
-			s.add(" the ", vote, " of ", e.Peer.String())
-		default:
-			s.begin("was")
-			s.add(" refused the ", vote, " of ", e.Peer.String())
-		}
-		s.count(e.Have, e.Need)
+		return text
+	case e.Kind == VoteIgnored:
+		return msg.New("ignored|a %v request from %v: the leader's lease has %d ticks left", vote, e.Peer, e.Index)
+	case e.Why == WhyItself:
+		return e.withCount(msg.New("counted|its own %v", vote))
+	case e.Granted:
+		return e.withCount(msg.New("got|a %v from %v", vote, e.Peer))
 	}
+	return e.withCount(msg.New("was denied|a %v by %v", vote, e.Peer))
 }
 
-func (e *Event) logText(s *sentence) {
+func (e *Event) logText() msg.Text {
 	switch e.Kind {
 	case Appended:
-		s.begin("appended")
-		s.span(e.Index, e.Last)
-		s.add(" from ", e.Peer.String())
+		return msg.New("appended|%v from %v", e.span(), e.Peer)
 	case Truncated:
-		s.begin("removed")
-		s.span(e.Index, e.Last)
-		s.add(", which contradict ", e.Peer.String())
+		return msg.New("discarded|%v, in conflict with the log of %v", e.span(), e.Peer)
 	case AppendRefused:
-		s.begin("refused")
-		s.num(" entries after index ", uint64(e.Index))
-		s.add(" from ", e.Peer.String())
-		s.num(": its log agrees at most up to ", uint64(e.Hint))
+		return msg.New("rejected|an append after index %d from %v: the logs match through %d at most", e.Index, e.Peer,
+			e.Hint)
 	case BackedUp:
-		s.begin("backed up")
-		s.add(": ", e.Peer.String())
-		s.num(" gets entries from ", uint64(e.Last))
+		return msg.New("backed up|to send %v its log from entry %d", e.Peer, e.Last)
 	case Acknowledged:
 		if e.Why == WhyItself {
-			s.begin("has")
-			s.num(" all up to ", uint64(e.Index))
-			s.add(" on its own disk")
-			return
+			return msg.New("counted|its own disk through entry %d", e.Index)
 		}
-		s.begin("knows")
-		s.add(" that ", e.Peer.String())
-		s.num(" has all up to ", uint64(e.Index))
+		return msg.New("counted|the ack from %v through entry %d", e.Peer, e.Index)
 	case ProgressChanged:
-		s.begin("switched")
-		s.add(" ", e.Peer.String(), " from ", e.FromState.String(), " to ", e.ToState.String())
-		s.num(", next entry ", uint64(e.Index))
+		return msg.New("switched|%v from %v to %v, next entry %d", e.Peer, e.FromState, e.ToState, e.Index)
 	case EntriesCommitted:
-		s.begin("committed")
-		s.span(e.Index, e.Last)
-		s.because(e.Why)
+		text := e.because(msg.New("committed|%v", e.span()))
 		if e.Why == WhyQuorum {
-			s.count(e.Have, e.Need)
+			return e.withCount(text)
 		}
-	case LogLost:
-		s.begin("learned")
-		s.num(" from its leader that entry ", uint64(e.Index))
-		s.num(" is committed, but its own log ends at ", uint64(e.Last))
+		return text
 	}
+	return msg.New("learned|from the leader that entry %d is committed, but its own log ends at %d", e.Index, e.Last)
 }
 
-func (e *Event) requestText(s *sentence) {
+func (e *Event) requestText() msg.Text {
 	switch e.Kind {
 	case ProposalAppended:
-		s.begin("appended")
-		s.span(e.Index, e.Last)
-		s.num(" in term ", uint64(e.Term))
-	case ProposalForwarded, ReadForwarded:
-		s.begin(e.Kind.String())
-		s.add(" to ", e.Peer.String())
+		return msg.New("appended|%v in term %d", e.span(), e.Term)
+	case ProposalForwarded:
+		return msg.New("forwarded|a proposal to %v", e.Peer)
+	case ProposalDropped:
+		return msg.New("dropped|a proposal")
+	case ReadForwarded:
+		return msg.New("forwarded|a read to %v", e.Peer)
 	case ReadRequested:
-		s.begin(e.Kind.String())
-		s.num(" at index ", uint64(e.Index))
-		s.add(" for ", e.Peer.String())
+		return msg.New("started|a read at index %d for %v", e.Index, e.Peer)
 	case ReadPostponed:
-		s.begin(e.Kind.String())
-		s.add(" of ", e.Peer.String(), ": it has committed nothing in its term")
+		return msg.New("postponed|a read for %v until it has committed an entry in its term", e.Peer)
 	case ReadConfirmed:
-		s.begin(e.Kind.String())
-		s.num(" at index ", uint64(e.Index))
-		s.add(" for ", e.Peer.String())
-		s.because(e.Why)
-	default:
-		s.begin(e.Kind.String())
-		s.because(e.Why)
+		return msg.New("confirmed|a read at index %d for %v", e.Index, e.Peer)
 	}
+	return msg.New("dropped|a read")
 }
 
-func (e *Event) groupText(s *sentence) {
-	if e.Kind == TimeoutNowSent {
-		s.begin("asked")
-		s.add(" ", e.Peer.String(), " to campaign")
-		return
-	}
-	s.begin(e.Kind.String())
+func (e *Event) groupText() msg.Text {
 	switch e.Kind {
-	case SnapshotSent, SnapshotRestored, SnapshotIgnored, SnapshotCreated:
-		s.num(" of index ", uint64(e.Index))
-		if e.Kind == SnapshotSent {
-			s.add(" to ", e.Peer.String())
-		} else if e.Peer != None {
-			s.add(" from ", e.Peer.String())
-		}
+	case SnapshotSent:
+		return msg.New("sent a snapshot|at index %d to %v", e.Index, e.Peer)
+	case SnapshotRestored:
+		return msg.New("restored a snapshot|at index %d from %v", e.Index, e.Peer)
+	case SnapshotIgnored:
+		return msg.New("ignored a snapshot|at index %d from %v", e.Index, e.Peer)
+	case SnapshotCreated:
+		return msg.New("took a snapshot|at index %d", e.Index)
 	case LogCompacted:
-		s.num(" up to index ", uint64(e.Index))
+		return msg.New("compacted its log|through index %d", e.Index)
 	case ConfChanged:
-		s.num(": ", uint64(e.Have))
-		s.num(" voters, ", uint64(e.Need))
-		s.add(" decide")
 		if e.Against > 0 {
-			s.num(", and a majority of ", uint64(e.Against))
-			s.add(" old ones")
+			return msg.New("changed|the membership: %d voters, quorum %d, jointly with a majority of the %d old voters", e.Have,
+				e.Need, e.Against)
 		}
-	case TransferStarted, TransferAborted, HandedOver:
-		s.add(" to ", e.Peer.String())
+		return msg.New("changed|the membership: %d voters, quorum %d", e.Have, e.Need)
+	case ConfChangeRefused:
+		return msg.New("refused|a membership change")
+	case TransferStarted:
+		return msg.New("started|a leadership transfer to %v", e.Peer)
+	case TransferAborted:
+		return msg.New("aborted|the leadership transfer to %v", e.Peer)
+	case TimeoutNowSent:
+		return msg.New("asked|%v to start an election", e.Peer)
+	case HandedOver:
+		return msg.New("transferred|leadership to %v", e.Peer)
 	}
-	s.because(e.Why)
+	return msg.Raw(e.Kind.String())
 }

@@ -126,26 +126,26 @@ func (m *Message) entriesText(b *[]byte) {
 	}
 }
 
-// Label names the message in a few characters, for transcripts: "App 11–12", "✓ 11", "♥", "vote? t4".
+// Label names the message in a few characters, for transcripts: "append 11–12", "ack 11", "vote? t4".
 func (m *Message) Label() string {
 	switch m.Type {
 	case MsgApp:
 		return m.entrySpan()
 	case MsgAppResp:
 		if m.Reject {
-			return fmt.Sprintf("✗ %d", m.Index)
+			return fmt.Sprintf("reject %d", m.Index)
 		}
-		return fmt.Sprintf("✓ %d", m.Index)
+		return fmt.Sprintf("ack %d", m.Index)
 	case MsgSnap:
-		return fmt.Sprintf("snap %d", m.Snapshot.Index)
+		return fmt.Sprintf("snapshot %d", m.Snapshot.Index)
 	case MsgHeartbeat:
-		return "♥"
+		return "heartbeat"
 	case MsgHeartbeatResp:
-		return "♥ ✓"
+		return "heartbeat ack"
 	case MsgVote:
 		return fmt.Sprintf("vote? t%d", m.Term)
 	case MsgPreVote:
-		return fmt.Sprintf("pre? t%d", m.Term)
+		return fmt.Sprintf("pre-vote? t%d", m.Term)
 	case MsgVoteResp, MsgPreVoteResp:
 		answer := "yes"
 		if m.Reject {
@@ -153,13 +153,13 @@ func (m *Message) Label() string {
 		}
 		return fmt.Sprintf("%s t%d", answer, m.Term)
 	case MsgProp:
-		return "prop"
+		return "forward"
 	case MsgReadIndex:
-		return "read?"
+		return "read index?"
 	case MsgReadIndexResp:
-		return fmt.Sprintf("read %d", m.Index)
+		return fmt.Sprintf("read index %d", m.Index)
 	case MsgTimeoutNow:
-		return "campaign!"
+		return "take over"
 	}
 	return m.Type.String()
 }
@@ -169,7 +169,7 @@ func (m *Message) entrySpan() string {
 	case 0:
 		return fmt.Sprintf("commit %d", m.Commit)
 	case 1:
-		return fmt.Sprintf("App %d", m.Entries[0].Index)
+		return fmt.Sprintf("append %d", m.Entries[0].Index)
 	}
-	return fmt.Sprintf("App %d–%d", m.Entries[0].Index, m.Entries[len(m.Entries)-1].Index)
+	return fmt.Sprintf("append %d–%d", m.Entries[0].Index, m.Entries[len(m.Entries)-1].Index)
 }

@@ -109,7 +109,7 @@ func TestConflictHint_oneRefusalPerTerm(t *testing.T) {
 	g := crew(t, in(9, logOf(ahead...)), in(9, logOf(behind...)), in(9, logOf(ahead...)))
 	g.quiet = false // the events are counted in what the group prints
 	g.elect(1)
-	refusals := strings.Count(g.out.String(), "n2 refused entries")
+	refusals := strings.Count(g.out.String(), "n2 rejected an append")
 	if got, want := g.at(2).LastIndex(), g.at(1).LastIndex(); got != want || refusals == 0 || refusals > 3 {
 		t.Errorf("after %d refusals n2 has %d of %d entries", refusals, got, want)
 	}

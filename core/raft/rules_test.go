@@ -257,7 +257,7 @@ func TestTexts(t *testing.T) {
 		}
 	}
 	e := raft.Event{Kind: raft.VoteGranted, Peer: 2, Term: 4}
-	if got, want := e.String(), "voted for n2 in term 4: its log is up to date"; got != want {
+	if got, want := e.String(), "voted for n2 in term 4"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -4,7 +4,7 @@
 // Raft paper, a chapter of etcd's documentation, a file and function of etcd). The same constant is the reason of an
 // event, the name of a checker and of a test, and the text of the page's "why?" card, so that these cannot disagree.
 //
-// The package has two types: ID, a rule, and Set, the rules that a run has switched off. It imports nothing.
+// The package has two types: ID, a rule, and Set, the rules that a run has switched off.
 package rule
 
 // ID is one rule. The zero ID is None: an event that follows from no particular rule.

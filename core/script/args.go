@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Refusal is what etcdctl or etcdutl prints when it asks no member anything: because it refuses a line, or because it
@@ -44,6 +45,8 @@ type Reading struct {
 	Prompts bool     // the program was asked to prompt for it (-i)
 	// what was understood in a way that the line does not say, or ignored: a sentence each, without a full stop
 	Notes []string
+
+	Remarks []msg.Text // Notes for translation
 }
 
 // Args reads a line that has nothing on standard input and nothing of its own in the environment: argv[0] is etcdctl or
@@ -60,11 +63,11 @@ func (l Line) Read() Reading {
 	}
 	parsed, no := cobra.Tool(l.tool()).Parse(l.Argv[1:])
 	if no != nil {
-		return Reading{Command: Refused{Line: l, Refusal: *no}, Refusal: no, Notes: l.movedNotes()}
+		return Reading{Command: Refused{Line: l, Refusal: *no}, Refusal: no}.WithRemarks(l.movedNotes())
 	}
 	v := &invocation{Parsed: parsed, line: l}
 	c := v.command()
-	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants, Notes: v.notes}
+	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants}.WithRemarks(v.notes)
 	if v.wants == TxnInput || v.wants == WatchInput {
 		r.Prompts = v.Bool("interactive")
 	}
@@ -74,13 +77,20 @@ func (l Line) Read() Reading {
 	return r
 }
 
+// WithRemarks returns the reading with more notes before those that it has.
+func (r Reading) WithRemarks(remarks []msg.Text) Reading {
+	r.Remarks = slices.Concat(remarks, r.Remarks)
+	r.Notes = msg.Strings(r.Remarks)
+	return r
+}
+
 // movedNotes explains why etcdctl answers snapshot restore and snapshot status with nothing but its help.
-func (l Line) movedNotes() []string {
+func (l Line) movedNotes() []msg.Text {
 	i := slices.Index(l.Argv, "snapshot")
 	if l.tool() != "etcdctl" || i < 0 || i+1 == len(l.Argv) || l.Argv[i+1] != "restore" && l.Argv[i+1] != "status" {
 		return nil
 	}
-	return []string{"etcdctl 3.6 no longer has this command. Run: etcdutl snapshot " + l.Argv[i+1]}
+	return []msg.Text{msg.New("etcdctl 3.6 no longer has this command. Run: etcdutl snapshot %s", l.Argv[i+1])}
 }
 
 // tool returns the name of the program, without where it lies.
@@ -121,7 +131,7 @@ func clientOf(text string) Name {
 type invocation struct {
 	*cobra.Parsed
 	line    Line
-	notes   []string
+	notes   []msg.Text
 	wants   Input
 	refusal *Refusal
 	timeout int64 // --command-timeout in nanoseconds, as the command has read it
@@ -140,7 +150,9 @@ func (v *invocation) usage(err *UsageError) {
 	}
 }
 
-func (v *invocation) addNote(text string) { v.notes = append(v.notes, text) }
+func (v *invocation) addNote(template string, args ...any) {
+	v.notes = append(v.notes, msg.New(template, args...))
+}
 
 // arg returns an argument; "" if there are not so many.
 func (v *invocation) arg(i int) string {

@@ -35,7 +35,7 @@ func (v *invocation) config() Flags {
 	v.environment()
 	f := Flags{Hex: v.Bool("hex"), Client: Name(v.Text("client")), Timeout: v.span()}
 	if _, is := f.Client.Client(); f.Client != "" && !is {
-		v.refuse(exitError, strconv.Quote(string(f.Client))+" is no client; want a name from c1 to "+
+		v.refuse(exitError, strconv.Quote(string(f.Client))+" is not a client. Use a name from c1 to "+
 			string(ClientName(ClientsMax)))
 	}
 	for _, name := range []string{"cert", "key", "cacert"} {
@@ -94,9 +94,9 @@ func (v *invocation) environment() {
 					strconv.Quote(name) + "}\n", Exit: exitError}
 			}
 		case flag == "api":
-			v.addNote(e + " is understood and means nothing: version 3 is the only one")
+			v.addNote("%s has no effect, because version 3 is the only API", e)
 		default:
-			v.addNote("etcdctl warns of an unrecognized environment variable: " + e)
+			v.addNote("etcdctl would warn about an unrecognized environment variable: %s", e)
 		}
 	}
 }
@@ -121,7 +121,7 @@ func (v *invocation) ignored() {
 		}
 	}
 	if len(list) > 0 {
-		v.addNote(strings.Join(list, ", ") + " means nothing here and is ignored")
+		v.addNote("Ignored, because the simulator does not need it: %s", strings.Join(list, ", "))
 	}
 }
 
@@ -149,9 +149,9 @@ func (v *invocation) endpoints(f *Flags) {
 		case m == "" && v.line.Local != "":
 			members[i] = v.line.Local
 		case m == "":
-			v.addNote(text + " stands for the client's own endpoint")
+			v.addNote("Using the client's own endpoint for %s", text)
 		case !strings.Contains(text, string(m)):
-			v.addNote(text + " stands for " + string(m))
+			v.addNote("Using %s for %s", m, text)
 		}
 	}
 	if len(members) == 1 {

@@ -49,7 +49,8 @@ func (v *invocation) keys() Command {
 func (v *invocation) put() (api.Call, *UsageError) {
 	if n := v.Number("size"); v.Changed("size") {
 		if n < 1 || n > LoadValSizeMax || len(v.Args) != 1 || v.Bool("ignore-value") {
-			return api.Put{}, badArgs("--size wants a key, no value, and from 1 to " + strconv.Itoa(LoadValSizeMax) + " bytes")
+			return api.Put{},
+				badArgs("--size needs a key, no value, and a size from 1 to " + strconv.Itoa(LoadValSizeMax) + " bytes")
 		}
 		v.Args = append(v.Args[:1:1], "")
 	}
@@ -316,7 +317,7 @@ func (v *invocation) memberAdd() Call {
 	if c.PeerURL == "" {
 		v.refuse(exitBadArgs, "member peer urls not provided")
 	}
-	v.addNote("Members are named n1 to n9 here, so " + v.arg(0) + " gets the next free name")
+	v.addNote("Members are named n1 to n9 here, so %s gets the next free name", v.arg(0))
 	return Call{Call: c, Name: v.arg(0)}
 }
 

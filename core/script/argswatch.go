@@ -97,7 +97,7 @@ func (v *invocation) watching(args []string) (c Watch, wrong string) {
 	c.NoPut, c.NoDelete, c.Fragment = v.Bool("filter-put"), v.Bool("filter-delete"), v.Bool("fragment")
 	if n := v.Number("watchers"); v.Changed("watchers") {
 		if n < 1 || n > WatchersMax {
-			wrong = "--watchers cannot be " + strconv.FormatInt(n, 10) + "; want a number from 1 to " + strconv.Itoa(WatchersMax)
+			wrong = "--watchers cannot be " + strconv.FormatInt(n, 10) + ". Use a number from 1 to " + strconv.Itoa(WatchersMax)
 		}
 		c.Watchers = int(n)
 	}

@@ -1,10 +1,6 @@
 package script
 
-import (
-	"strconv"
-
-	"github.com/etcdscope/etcdscope/core/sim"
-)
+import "github.com/etcdscope/etcdscope/core/sim"
 
 // CompactorStart lets a client drop history every Interval, as the compactor of a Kubernetes API server does.
 type CompactorStart struct {
@@ -35,8 +31,7 @@ func (r *reader) compactor(o options) CompactorStart {
 	c := CompactorStart{CompactorInterval, Name(o.text("--client"))}
 	if f := o.find("--interval"); f.name != "" {
 		if c.Interval = sim.Time(f.number); r.err == nil && c.Interval < CompactorMin {
-			r.fail(f.col, "the interval "+strconv.Quote(f.text)+" is too short", "want from "+CompactorMin.String()+" to "+
-				TimeMax.String())
+			r.fail(f.col, "The interval %q is too short. Use a duration from %v to %v.", f.text, CompactorMin, TimeMax)
 		}
 	}
 	return c

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/textfile"
 )
 
@@ -12,7 +13,7 @@ import (
 func Decode(contents string) (string, error) {
 	text, err := textfile.Decode(contents)
 	if err != nil {
-		return "", Errors{{Line: 1, Col: 1, Msg: err.Error()}}
+		return "", Errors{NewError(1, 1, msg.Of(err))}
 	}
 	return text, nil
 }
@@ -23,6 +24,6 @@ func blameInvisible(line string, err *Error) *Error {
 	if at < 0 || strings.ContainsAny(line[:at], `'"#`) {
 		return err
 	}
-	return &Error{Line: err.Line, Col: 1 + utf8.RuneCountInString(line[:at]),
-		Msg: "this is a non-breaking or zero-width space", Want: "Retype it as an ordinary space."}
+	return NewError(err.Line, 1+utf8.RuneCountInString(line[:at]),
+		msg.New("This is a non-breaking or zero-width space. Retype it as an ordinary space."))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // MessageKinds are the words by which scripts name messages. Unlike numbers they hold for every seed.
@@ -47,11 +48,11 @@ func (c Described) Numbered(id uint64) Command {
 func (r *reader) toMessage(verb string) Command {
 	c, id := Described{Verb: verb}, uint64(0)
 	if slices.ContainsFunc(MessageKinds[:], r.peek) {
-		c.Kind = r.oneOf("a kind of message", MessageKinds[:])
+		c.Kind = r.oneOf(msg.Mark("message kind"), MessageKinds[:])
 		col := r.column()
 		way := r.path()
 		if c.From, c.To = way.From, way.To; way.Both {
-			r.fail(col, "a message goes one way", "want >")
+			r.fail(col, "A message has only one direction. Use > between the names.")
 		}
 	} else {
 		id = r.message()

@@ -1,6 +1,10 @@
 package script
 
-import "strconv"
+import (
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // Commands for losing members and bringing them back.
 
@@ -161,5 +165,5 @@ func (r *reader) corrupt() Corrupt {
 	if len(r.words) == 1 {
 		return Corrupt{File: r.text("")}
 	}
-	return Corrupt{Member: r.member(), Key: r.text("a key"), Value: r.text("a value")}
+	return Corrupt{Member: r.member(), Key: r.text(msg.Mark("a key")), Value: r.text(msg.Mark("a value"))}
 }

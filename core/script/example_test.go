@@ -17,7 +17,7 @@ func ExampleParse() {
 	fmt.Println(errors.As(err, &mistake), err)
 	// Output:
 	// disk n2 slow 20 <nil>
-	// true line 1, column 1: unknown command "crahs"; did you mean crash?
+	// true line 1, column 1: Unknown command "crahs". Did you mean "crash"?
 }
 
 // A script is statements, one a line.

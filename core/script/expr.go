@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Expr is a list of conditions joined with "and" and "or": what expect checks, and what "run until" waits for. "and"
@@ -115,9 +117,9 @@ func (e Expr) Eval(get func(Fact) (string, bool)) (holds bool, seen string) {
 		switch {
 		case holds:
 		case c.Not:
-			text += ", want not " + c.want()
+			text += ", expected not " + c.want()
 		default:
-			text += ", want " + c.want()
+			text += ", expected " + c.want()
 		}
 		list = append(list, text)
 	}
@@ -232,7 +234,7 @@ func (r *reader) condition() Condition {
 }
 
 func (r *reader) fact() (Fact, FactDoc) {
-	w, ok := r.next("a fact such as leader or n1.commit")
+	w, ok := r.next(msg.Mark("a fact such as leader or n1.commit"))
 	if !ok {
 		return Fact{}, FactDoc{}
 	}
@@ -245,9 +247,9 @@ func (r *reader) fact() (Fact, FactDoc) {
 	if !ok {
 		r.failFact(w, f)
 	} else if d.Name == "sending" {
-		f.Key = r.oneOf("a kind of message", MessageKinds[:])
+		f.Key = r.oneOf(msg.Mark("message kind"), MessageKinds[:])
 	} else if d.Keyed {
-		f.Key = r.text("a key")
+		f.Key = r.text(msg.Mark("a key"))
 	}
 	return f, d
 }
@@ -255,14 +257,14 @@ func (r *reader) fact() (Fact, FactDoc) {
 func (r *reader) failFact(w word, f Fact) {
 	switch {
 	case w.quoted || !strings.ContainsAny(w.text, "=<>!"):
-		r.fail(w.col, "unknown fact "+strconv.Quote(w.text), suggestFact(f))
+		r.fail(w.col, "Unknown fact %q. %v", w.text, suggestFact(f))
 	default:
-		r.fail(w.col, "unknown fact "+strconv.Quote(w.text), "want spaces around the comparison")
+		r.fail(w.col, "Unknown fact %q. Put spaces around the comparison operator.", w.text)
 	}
 }
 
 func (r *reader) op(d FactDoc) Op {
-	w, ok := r.next("a comparison such as ==")
+	w, ok := r.next(msg.Mark("a comparison such as =="))
 	if !ok {
 		return ""
 	}
@@ -271,14 +273,14 @@ func (r *reader) op(d FactDoc) Op {
 			continue
 		}
 		if op == Contains && d.Kind != TextFact {
-			r.fail(w.col, "the fact "+d.Name+" is no text", "want == or !=")
+			r.fail(w.col, "The fact %s is not text. Compare it with == or !=.", d.Name)
 		}
 		if op != Equal && op != NotEqual && d.Kind != NumberFact && d.Kind != TextFact {
-			r.fail(w.col, "the fact "+d.Name+" has no order", "want == or !=")
+			r.fail(w.col, "The fact %s is not a number. Compare it with == or !=.", d.Name)
 		}
 		return op
 	}
-	r.fail(w.col, strconv.Quote(w.text)+" is no comparison", "want ==, !=, <, <=, >, >= or contains")
+	r.fail(w.col, "%q is not a comparison operator. Use ==, !=, <, <=, >, >= or contains.", w.text)
 	return ""
 }
 
@@ -289,7 +291,7 @@ func (r *reader) literal(c *Condition, d FactDoc) {
 		return
 	}
 	none := r.peek("none")
-	w, ok := r.next(d.want())
+	w, ok := r.expect(d.want())
 	if !ok {
 		return
 	}
@@ -303,9 +305,9 @@ func (r *reader) literal(c *Condition, d FactDoc) {
 	}
 	c.Literal = w.text
 	if _, err := strconv.ParseInt(w.text, 10, 64); err != nil && (ordered || d.Kind == NumberFact) {
-		r.fail(w.col, strconv.Quote(w.text)+" is no whole number", "want a number such as 4")
+		r.fail(w.col, "%q is not a whole number. Use a number such as 4.", w.text)
 	}
 	if !d.allows(w.text) {
-		r.fail(w.col, c.Fact.String()+" is never "+strconv.Quote(w.text), "want "+d.want())
+		r.fail(w.col, "%v can never be %q. Expected %v.", c.Fact, w.text, d.want())
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // flag is a row of the table of flags: its names and what its value is.
@@ -28,50 +29,52 @@ var flags = [...]flag{
 	{name: "--learner"}, {name: "--cluster"}, {name: "--torn"}, {name: "--hex"}, {name: "--progress-notify"},
 	{name: "--filter-put"}, {name: "--filter-delete"}, {name: "--fragment"},
 	{name: "--listen", other: "-l"},
-	{name: "--lease", kind: aLease, want: "a lease ID in hexadecimal"},
-	{name: "--rev", kind: aNumber, want: "a revision"},
-	{name: "--min-create-rev", kind: aNumber, want: "a revision"},
-	{name: "--max-create-rev", kind: aNumber, want: "a revision"},
-	{name: "--min-mod-rev", kind: aNumber, want: "a revision"},
-	{name: "--max-mod-rev", kind: aNumber, want: "a revision"},
-	{name: "--limit", kind: aNumber, want: "a number of keys"},
-	{name: "--ttl", kind: aNumber, want: "a number of seconds"},
-	{name: "--watchers", kind: aNumber, want: "a number of watchers"},
-	{name: "--clients", kind: aNumber, want: "a number of clients"},
-	{name: "--key-size", kind: aNumber, want: "a number of bytes"},
-	{name: "--val-size", kind: aNumber, want: "a number of bytes"},
-	{name: "--key-space-size", kind: aNumber, want: "a number of keys"},
-	{name: "--hot", kind: aShare, want: "a percentage such as 10%"},
-	{name: "--reads", kind: aShare, want: "a percentage such as 70%"},
-	{name: "--auto-sync", kind: aTime, want: "a time such as 30s"},
-	{name: "--interval", kind: aTime, want: "a time such as 5m"},
-	{name: "--consistency", kind: aChoice, want: "l (linearizable) or s (serializable)", choices: []string{"l", "s"}},
-	{name: "--order", kind: aChoice, want: "ASCEND or DESCEND", choices: orders[:]},
-	{name: "--sort-by", kind: aChoice, want: "CREATE, KEY, MODIFY, VALUE or VERSION", choices: targets[:]},
-	{name: "--load", kind: aChoice, want: "s, m, l or xl", choices: []string{"s", "m", "l", "xl"}},
-	{name: "-w", kind: aChoice, want: "simple, fields, json or table", choices: formats[:], other: "--write-out"},
-	{name: "--peer-urls", kind: aText, want: "an address such as http://n2:2380"},
-	{name: "--name", kind: aText, want: "the name of a member"},
-	{name: "--initial-cluster", kind: aText, want: "members such as n1=http://n1:2380,n2=http://n2:2380"},
-	{name: "--initial-cluster-token", kind: aText, want: "a text"},
-	{name: "--initial-advertise-peer-urls", kind: aText, want: "an address such as http://n1:2380"},
+	{name: "--lease", kind: aLease, want: msg.Mark("a lease ID in hexadecimal")},
+	{name: "--rev", kind: aNumber, want: msg.Mark("a revision")},
+	{name: "--min-create-rev", kind: aNumber, want: msg.Mark("a revision")},
+	{name: "--max-create-rev", kind: aNumber, want: msg.Mark("a revision")},
+	{name: "--min-mod-rev", kind: aNumber, want: msg.Mark("a revision")},
+	{name: "--max-mod-rev", kind: aNumber, want: msg.Mark("a revision")},
+	{name: "--limit", kind: aNumber, want: msg.Mark("a number of keys")},
+	{name: "--ttl", kind: aNumber, want: msg.Mark("a number of seconds")},
+	{name: "--watchers", kind: aNumber, want: msg.Mark("a number of watchers")},
+	{name: "--clients", kind: aNumber, want: msg.Mark("a number of clients")},
+	{name: "--key-size", kind: aNumber, want: msg.Mark("a number of bytes")},
+	{name: "--val-size", kind: aNumber, want: msg.Mark("a number of bytes")},
+	{name: "--key-space-size", kind: aNumber, want: msg.Mark("a number of keys")},
+	{name: "--hot", kind: aShare, want: msg.Mark("a percentage such as 10%")},
+	{name: "--reads", kind: aShare, want: msg.Mark("a percentage such as 70%")},
+	{name: "--auto-sync", kind: aTime, want: msg.Mark("a duration such as 30s")},
+	{name: "--interval", kind: aTime, want: msg.Mark("a duration such as 5m")},
+	{name: "--consistency", kind: aChoice, want: msg.Mark("l (linearizable) or s (serializable)"),
+		choices: []string{"l", "s"}},
+	{name: "--order", kind: aChoice, want: msg.Mark("ASCEND or DESCEND"), choices: orders[:]},
+	{name: "--sort-by", kind: aChoice, want: msg.Mark("CREATE, KEY, MODIFY, VALUE or VERSION"), choices: targets[:]},
+	{name: "--load", kind: aChoice, want: msg.Mark("s, m, l or xl"), choices: []string{"s", "m", "l", "xl"}},
+	{name: "-w", kind: aChoice, want: msg.Mark("simple, fields, json or table"), choices: formats[:],
+		other: "--write-out"},
+	{name: "--peer-urls", kind: aText, want: msg.Mark("an address such as http://n2:2380")},
+	{name: "--name", kind: aText, want: msg.Mark("the name of a member")},
+	{name: "--initial-cluster", kind: aText, want: msg.Mark("members such as n1=http://n1:2380,n2=http://n2:2380")},
+	{name: "--initial-cluster-token", kind: aText, want: msg.Mark("a token")},
+	{name: "--initial-advertise-peer-urls", kind: aText, want: msg.Mark("an address such as http://n1:2380")},
 	{name: "--skip-hash-check"},
-	{name: "--bump-revision", kind: aNumber, want: "a number of revisions"},
+	{name: "--bump-revision", kind: aNumber, want: msg.Mark("a number of revisions")},
 	{name: "--mark-compacted"},
-	{name: "--data-dir", kind: aText, want: "the name of a directory"},
-	{name: "--initial-cluster-state", kind: aChoice, want: "new or existing", choices: clusterStates[:]},
+	{name: "--data-dir", kind: aText, want: msg.Mark("the name of a directory")},
+	{name: "--initial-cluster-state", kind: aChoice, want: msg.Mark("new or existing"), choices: clusterStates[:]},
 	{name: "--force-new-cluster"},
-	{name: "--count", kind: aNumber, want: "a number of programs"},
-	{name: "--etcd-servers", kind: aText, want: "members such as n1,n2,n3"},
+	{name: "--count", kind: aNumber, want: msg.Mark("a number of informers")},
+	{name: "--etcd-servers", kind: aText, want: msg.Mark("members such as n1,n2,n3")},
 	{name: "--feature-gates", kind: aChoice, want: skipFallback, choices: []string{skipFallback}},
-	{name: "--size", kind: aNumber, want: "a number of bytes"},
-	{name: "--resource-version", kind: aNumber, want: "a resourceVersion"},
-	{name: "--namespace", kind: aText, want: "the name of a namespace", other: "-n"},
+	{name: "--size", kind: aNumber, want: msg.Mark("a number of bytes")},
+	{name: "--resource-version", kind: aNumber, want: msg.Mark("a resourceVersion")},
+	{name: "--namespace", kind: aText, want: msg.Mark("the name of a namespace"), other: "-n"},
 	{name: "--list-first"}, {name: "--elect"},
-	{name: "--nodes", kind: aText, want: "names such as node1,node2"},
-	{name: "--server", kind: aServer, want: "an API server such as a1"},
-	{name: "--client", kind: aClient, want: "a client such as c1"},
-	{name: "--endpoint", kind: aMember, want: "a member such as n1", other: "--endpoints"},
+	{name: "--nodes", kind: aText, want: msg.Mark("names such as node1,node2")},
+	{name: "--server", kind: aServer, want: msg.Mark("an API server such as a1")},
+	{name: "--client", kind: aClient, want: msg.Mark("a client such as c1")},
+	{name: "--endpoint", kind: aMember, want: msg.Mark("a member such as n1"), other: "--endpoints"},
 }
 
 // orders are etcdctl's names of mvcc.SortAscend and what follows, targets those of mvcc.SortByKey and what follows.
@@ -142,13 +145,13 @@ func (r *reader) options(verb string, takes []string) options {
 		off := false // --prefix=false says what is so anyway
 		switch {
 		case !known:
-			r.fail(w.col, verb+" has no flag "+strconv.Quote(name), wantFlags(takes))
+			r.fail(w.col, "%s has no flag %q. %v", verb, name, wantFlags(takes))
 		case list.has(f.name):
-			r.fail(w.col, "the flag "+name+" stands here for the second time", "want it once")
+			r.fail(w.col, "The flag %s appears twice. Remove one of them.", name)
 		case glued && f.kind == aSwitch:
 			on, err := strconv.ParseBool(value)
 			if off = !on && err == nil; err != nil {
-				r.fail(w.col, "the flag "+name+" takes no value", "want "+name+" alone")
+				r.fail(w.col, "The flag %s takes no value. Remove the value.", name)
 			}
 		case glued:
 			// The value becomes the next word, so that both spellings are read in one place.
@@ -165,11 +168,11 @@ func (r *reader) options(verb string, takes []string) options {
 	return list
 }
 
-func wantFlags(takes []string) string {
+func wantFlags(takes []string) msg.Text {
 	if len(takes) == 0 {
-		return "want no flags; quote a text that starts with --"
+		return msg.New("It takes no flags. Quote any text that starts with --.")
 	}
-	return "want one of " + strings.Join(takes, ", ") + "; quote a text that starts with --"
+	return msg.New("Its flags are %s. Quote any other text that starts with --.", strings.Join(takes, ", "))
 }
 
 // option reads the value of a flag.
@@ -192,14 +195,14 @@ func (r *reader) option(f *flag, col int) option {
 	case aClient:
 		w, ok := r.next(f.want)
 		if _, is := Name(w.text).Client(); ok && !is {
-			r.fail(w.col, strconv.Quote(w.text)+" is no client", "want a name from c1 to "+string(ClientName(ClientsMax)))
+			r.fail(w.col, "%q is not a client. Use a name from c1 to %s.", w.text, ClientName(ClientsMax))
 		}
 	case aMember:
 		r.member()
 	case aServer:
 		w, ok := r.next(f.want)
 		if _, is := Name(w.text).Server(); ok && !is {
-			r.fail(w.col, strconv.Quote(w.text)+" is no API server", "want a name from a1 to a"+strconv.Itoa(sim.MaxServers))
+			r.fail(w.col, "%q is not an API server. Use a name from a1 to a%d.", w.text, sim.MaxServers)
 		}
 	default:
 		r.text(f.want)
@@ -216,7 +219,7 @@ func (r *reader) choice(f *flag) int64 {
 		}
 	}
 	if ok {
-		r.fail(w.col, f.name+" cannot be "+strconv.Quote(w.text), "want "+f.want)
+		r.fail(w.col, "%s cannot be %q. Expected %v.", f.name, w.text, msg.Marked(f.want))
 	}
 	return 0
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // ServerAdd starts one more Kubernetes API server, on a machine of its own.
@@ -208,7 +209,7 @@ func (r *reader) kubernetes(verb string, o options) (Command, bool) {
 	}
 	c := ToProgram{Of: of, Do: do, Client: to.Client}
 	if len(r.words) > 0 {
-		c.ID = r.number("its number", math.MaxInt64)
+		c.ID = r.number(msg.Mark("a number"), math.MaxInt64)
 	}
 	return c, true
 }
@@ -218,49 +219,48 @@ func (r *reader) server(o options) ServerAdd {
 		NoTurn: o.has("--feature-gates")}
 	for name := range strings.SplitSeq(string(c.Etcd), ",") {
 		if _, is := Name(name).Member(); c.Etcd != "" && !is {
-			r.fail(o.find("--etcd-servers").col, strconv.Quote(name)+" is no member", "want names such as n1,n2,n3")
+			r.fail(o.find("--etcd-servers").col, "%q is not a member. Use names such as n1,n2,n3.", name)
 		}
 	}
 	if c.Endpoint != "" && c.Etcd != "" {
-		r.fail(o.col(), "--endpoint and --etcd-servers say the same", "want one of them")
+		r.fail(o.col(), "--endpoint and --etcd-servers cannot be combined. Use one of them.")
 	}
 	return c
 }
 
-func (r *reader) controller() string { return r.oneOf("there is no controller ", controllers[:]) }
+func (r *reader) controller() string { return r.oneOf(msg.Mark("controller"), controllers[:]) }
 
-// oneOf reads a word of a list.
-func (r *reader) oneOf(not string, list []string) string {
-	w, ok := r.next(oneOf(list))
+// oneOf reads a word of a list. what is a marked message that names such a word.
+func (r *reader) oneOf(what string, list []string) string {
+	w, ok := r.expect(oneOf(list))
 	if ok && !slices.Contains(list, w.text) {
-		r.fail(w.col, not+strconv.Quote(w.text), suggest(w.text, list))
+		r.fail(w.col, "Unknown %v %q. %v", msg.Marked(what), w.text, suggest(w.text, list))
 	}
 	return w.text
 }
 
 // requests reads VERB RESOURCE N/s.
 func (r *reader) requests(o options, to Flagged) RequestsAdd {
-	c := RequestsAdd{Verb: r.oneOf("nobody can ", requestVerbs[:]), Resource: r.resource(), Flagged: to,
+	c := RequestsAdd{Verb: r.oneOf(msg.Mark("request verb"), requestVerbs[:]), Resource: r.resource(), Flagged: to,
 		Size: r.atMost(o, "--size", RequestSizeMax), Version: o.text("--resource-version")}
 	col := r.column()
 	if c.PerSecond = r.rate(); c.PerSecond < 1 || c.PerSecond > RequestsMax {
-		r.fail(col, "there cannot be "+strconv.Itoa(c.PerSecond)+" requests a second", "want from 1/s to "+
-			strconv.Itoa(RequestsMax)+"/s")
+		r.fail(col, "A rate of %d/s is out of range. Use a rate from 1/s to %d/s.", c.PerSecond, RequestsMax)
 	}
 	switch reads := c.Verb == "get" || c.Verb == "list"; {
 	case c.Version != "" && !reads:
-		r.fail(o.find("--resource-version").col, "a "+c.Verb+" asks for no version", "want it with get or list")
+		r.fail(o.find("--resource-version").col, "--resource-version does not apply to %s. Use it with get or list.", c.Verb)
 	case c.Size != 0 && c.Verb == "list":
-		r.fail(o.find("--size").col, "a list has no objects of its own", "want it with another verb")
+		r.fail(o.find("--size").col, "--size does not apply to list. Use it with another verb.")
 	}
 	return c
 }
 
 func (r *reader) resource() string {
-	w, ok := r.next("a resource such as pods")
+	w, ok := r.next(msg.Mark("a resource such as pods"))
 	of, is := kubeapi.ResourceOf(w.text)
 	if ok && !is {
-		r.fail(w.col, "there is no resource "+strconv.Quote(w.text), "want one of "+strings.Join(resources(), ", "))
+		r.fail(w.col, "Unknown resource %q. Use one of: %s.", w.text, strings.Join(resources(), ", "))
 	}
 	if !is {
 		return ""
@@ -282,7 +282,7 @@ func (r *reader) count(o options) int {
 		return 1
 	}
 	if r.err == nil && (f.number < 1 || f.number > InformersMax) {
-		r.fail(f.col, "there cannot be "+f.text+" informers", "want from 1 to "+strconv.Itoa(InformersMax))
+		r.fail(f.col, "%s cannot be %s. Use a number from 1 to %d.", "--count", f.text, InformersMax)
 	}
 	return int(f.number)
 }

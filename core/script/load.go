@@ -77,13 +77,11 @@ func (r *reader) load(o options) Load {
 	bytes := max(c.PerSecond, c.Clients) * (c.KeySize + c.ValSize)
 	switch {
 	case c.Off() && len(o) > 0 && (len(o) > 1 || !o.has("--client")):
-		r.fail(o.col(), "these flags are for a load, and this ends one", "want load off, with --client at the most")
+		r.fail(o.col(), "These flags only apply when you start a load. The only flag of load off is --client.")
 	case c.Serial && c.Reads == 0:
-		r.fail(o.find("--consistency").col, "there are no reads that could be serializable",
-			"want --reads and a percentage too")
+		r.fail(o.find("--consistency").col, "--consistency only applies to reads. Add --reads with a percentage.")
 	case bytes > LoadBytesMax:
-		r.fail(col, "the load writes "+strconv.Itoa(bytes)+" bytes a second or at a time", "want at most "+
-			strconv.Itoa(LoadBytesMax))
+		r.fail(col, "This load would write %d bytes per second, or at once. The limit is %d.", bytes, LoadBytesMax)
 	}
 	return c
 }
@@ -92,7 +90,7 @@ func (r *reader) load(o options) Load {
 func (r *reader) atMost(o options, name string, most int) int {
 	f := o.find(name)
 	if f.name != "" && (f.number < 1 || f.number > int64(most)) {
-		r.fail(f.col, name+" cannot be "+strconv.FormatInt(f.number, 10), "want a number from 1 to "+strconv.Itoa(most))
+		r.fail(f.col, "%s cannot be %s. Use a number from 1 to %d.", name, strconv.FormatInt(f.number, 10), most)
 	}
 	return int(f.number)
 }
@@ -103,7 +101,7 @@ func (r *reader) share(f *flag) int64 {
 	digits, is := strings.CutSuffix(w.text, "%")
 	n, err := strconv.ParseUint(digits, 10, 31)
 	if ok && (!is || err != nil || n < 1 || n > 100) {
-		r.fail(w.col, f.name+" cannot be "+strconv.Quote(w.text), "want a percentage from 1% to 100%")
+		r.fail(w.col, "%s cannot be %q. Use a percentage from 1%% to 100%%.", f.name, w.text)
 	}
 	return int64(n)
 }

@@ -2,10 +2,10 @@ package script
 
 import (
 	"math"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Parse reads one command. Its error is an *Error.
@@ -56,8 +56,7 @@ func (r *reader) reading() (read Reading) {
 	}
 	text := read.Command.String()
 	if n, most := len(text), lineMost(text); n > most {
-		r.fail(col, "the command has "+strconv.Itoa(n)+" bytes when all escapes are written out", "want at most "+
-			strconv.Itoa(most))
+		r.fail(col, "The line is %d bytes long with its escapes written out. The limit is %d.", n, most)
 		return Reading{}
 	}
 	return read
@@ -67,7 +66,7 @@ func (r *reader) reading() (read Reading) {
 func (r *reader) ours() Command {
 	v, w := r.verb()
 	if r.err == nil && v.Category == Scripting {
-		r.fail(w.col, strconv.Quote(w.text)+" is a line of a script, not a command", "want a command such as put or crash")
+		r.fail(w.col, "%q must be on a line of its own. Expected a command such as put or crash.", w.text)
 	}
 	if r.err != nil {
 		return nil
@@ -132,14 +131,14 @@ func toolOf(list []word) string {
 
 // verb reads the first word of a line, or the first two: compactor start.
 func (r *reader) verb() (*Verb, word) {
-	w, ok := r.next("a command")
+	w, ok := r.next(msg.Mark("a command"))
 	v := findVerb(w.text)
 	switch {
 	case !ok || v != nil:
 	case len(subcommands(w.text)) > 0:
 		return r.second(w)
 	default:
-		r.fail(w.col, "unknown command "+strconv.Quote(w.text), suggestVerb(w.text))
+		r.fail(w.col, "Unknown command %q. %v", w.text, suggestVerb(w.text))
 	}
 	return v, w
 }
@@ -147,10 +146,10 @@ func (r *reader) verb() (*Verb, word) {
 // second reads the second word of a verb.
 func (r *reader) second(first word) (*Verb, word) {
 	all := subcommands(first.text)
-	w, ok := r.next(oneOf(all))
+	w, ok := r.expect(oneOf(all))
 	v := findVerb(first.text + " " + w.text)
 	if ok && v == nil {
-		r.fail(w.col, "there is no "+first.text+" "+strconv.Quote(w.text), suggest(w.text, all))
+		r.fail(w.col, "Unknown command %q. %v", first.text+" "+w.text, suggest(w.text, all))
 	}
 	return v, first
 }
@@ -193,7 +192,7 @@ func (r *reader) build(verb string, o options) Command {
 	case "compactor start":
 		return r.compactor(o)
 	case "shell":
-		return Shell{Text: r.text("the lines to carry out"), Client: Name(o.text("--client"))}
+		return Shell{Text: r.text(msg.Mark("the commands to run")), Client: Name(o.text("--client"))}
 	case "compactor stop":
 		return CompactorStop{Name(o.text("--client"))}
 	}
@@ -202,7 +201,7 @@ func (r *reader) build(verb string, o options) Command {
 	}
 	var id int64
 	if len(r.words) > 0 {
-		id = r.number("the number of a watch", math.MaxInt64)
+		id = r.number(msg.Mark("a watch number"), math.MaxInt64)
 	}
 	if verb == "progress" {
 		return Progress{id, Name(o.text("--client"))}

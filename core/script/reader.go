@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // reader takes words off a line from left to right. The first mistake is kept, and from then on all it returns is
@@ -17,19 +18,23 @@ type reader struct {
 	err   *Error
 }
 
-func (r *reader) fail(col int, msg, want string) {
+// fail records a mistake. The message says what is wrong in one sentence, then what to do about it.
+func (r *reader) fail(col int, template string, args ...any) {
 	if r.err == nil {
-		r.err = &Error{Line: r.line, Col: col, Msg: msg, Want: want}
+		r.err = NewError(r.line, col, msg.New(template, args...))
 	}
 }
 
-// next takes the next word. If there is none, or a mistake came before, it returns false; want says what was missing.
-func (r *reader) next(want string) (word, bool) {
+// next takes the next word. If there is none, or a mistake came before, it returns false. want is a marked message that
+// says what was missing.
+func (r *reader) next(want string) (word, bool) { return r.expect(msg.Marked(want)) }
+
+func (r *reader) expect(want msg.Text) (word, bool) {
 	if r.err != nil {
 		return word{}, false
 	}
 	if len(r.words) == 0 {
-		r.fail(r.column(), "the line ends too early", "want "+want)
+		r.fail(r.column(), "The command is incomplete. Expected %v.", want)
 		return word{}, false
 	}
 	w := r.words[0]
@@ -56,7 +61,7 @@ func (r *reader) peek(text string) bool {
 // done refuses what is left over.
 func (r *reader) done() {
 	if len(r.words) > 0 {
-		r.fail(r.words[0].col, "unexpected "+strconv.Quote(r.words[0].text), "want the end of the line")
+		r.fail(r.words[0].col, "Unexpected %q. Expected the end of the line.", r.words[0].text)
 	}
 }
 
@@ -66,19 +71,19 @@ func (r *reader) text(want string) string {
 }
 
 func (r *reader) member() Name {
-	w, ok := r.next("a member such as n1")
+	w, ok := r.next(msg.Mark("a member such as n1"))
 	n := Name(w.text)
 	if _, is := n.Member(); ok && !is {
-		r.fail(w.col, strconv.Quote(w.text)+" is no member", "want a name from n1 to "+string(MemberName(MembersMax)))
+		r.fail(w.col, "%q is not a member. Use a name from n1 to %s.", w.text, MemberName(MembersMax))
 	}
 	return n
 }
 
 func (r *reader) place() Name {
-	w, ok := r.next("a member or a client such as n1 or c1")
+	w, ok := r.next(msg.Mark("a member or a client such as n1 or c1"))
 	n := Name(w.text)
 	if ok && !n.place() {
-		r.fail(w.col, strconv.Quote(w.text)+" is no member and no client", "want a name such as n1 or c1")
+		r.fail(w.col, "%q is not a member or a client. Use a name such as n1 or c1.", w.text)
 	}
 	return n
 }
@@ -92,7 +97,7 @@ func (r *reader) groups() [][]Name {
 		col := r.column()
 		n := r.place()
 		if slices.Contains(all, n) {
-			r.fail(col, string(n)+" stands here for the second time", "want each name in one group")
+			r.fail(col, "%s appears twice. Put each name in only one group.", n)
 		}
 		group, all = append(group, n), append(all, n)
 		if r.peek(",") {
@@ -103,7 +108,7 @@ func (r *reader) groups() [][]Name {
 		if r.err == nil && len(r.words) == 0 && len(groups) > 1 {
 			break
 		}
-		r.mark("|", "| and another group")
+		r.mark("|", msg.Mark("| and another group"))
 	}
 	return groups
 }
@@ -112,7 +117,7 @@ func (r *reader) groups() [][]Name {
 func (r *reader) mark(text, want string) {
 	w, ok := r.next(want)
 	if ok && (w.quoted || w.text != text) {
-		r.fail(w.col, "unexpected "+strconv.Quote(w.text), "want "+want)
+		r.fail(w.col, "Unexpected %q. Expected %v.", w.text, msg.Marked(want))
 	}
 }
 
@@ -127,12 +132,12 @@ func (r *reader) path() (p struct {
 	if p.Both {
 		r.next("")
 	} else {
-		r.mark(">", "> (one way) or - (both ways)")
+		r.mark(">", msg.Mark("> (one way) or - (both ways)"))
 	}
 	col := r.column()
 	p.To = r.place()
 	if p.From == p.To {
-		r.fail(col, "both ends are "+string(p.To), "want two different names")
+		r.fail(col, "Both ends of the link are %s. Use two different names.", p.To)
 	}
 	return p
 }
@@ -150,42 +155,42 @@ func (r *reader) latency() Latency {
 	}
 	col := r.column()
 	if c.Takes = r.time(); c.Takes < 1 || c.Takes > LatencyMax {
-		r.fail(col, "a message cannot take "+c.Takes.String(), "want up to "+LatencyMax.String()+", or "+byItself)
+		r.fail(col, "A latency of %v is out of range. Use a positive duration up to %v, or %s.", c.Takes, LatencyMax,
+			byItself)
 	}
 	return c
 }
 
 func (r *reader) message() uint64 {
-	w, ok := r.next("a message such as m17")
+	w, ok := r.next(msg.Mark("a message such as m17"))
 	if !ok {
 		return 0
 	}
 	digits, is := strings.CutPrefix(w.text, "m")
 	id, err := strconv.ParseUint(digits, 10, 64)
 	if !is || err != nil || message(id) != w.text {
-		r.fail(w.col, strconv.Quote(w.text)+" is no message", "want m and a number, such as m17, or a kind and a way, "+
-			"such as append n1 > n2")
+		r.fail(w.col, "%q is not a message. Use an ID such as m17, or a kind and a direction such as append n1 > n2.", w.text)
 	}
 	return id
 }
 
 func (r *reader) time() sim.Time {
-	w, ok := r.next("a time such as 300ms or 1.5s")
+	w, ok := r.next(msg.Mark("a duration such as 300ms or 1.5s"))
 	if !ok {
 		return 0
 	}
 	t, err := sim.ParseTime(w.text)
 	switch {
 	case err != nil:
-		r.fail(w.col, strconv.Quote(w.text)+" is no time", "want a number with us, ms, s, m or h, such as 300ms or 1.5s")
+		r.fail(w.col, "%q is not a duration. Use a number with us, ms, s, m or h, such as 300ms or 1.5s.", w.text)
 	case t > TimeMax:
-		r.fail(w.col, "the time "+w.text+" is too long", "want at most "+TimeMax.String())
+		r.fail(w.col, "%s is too long. The limit is %v.", w.text, TimeMax)
 	}
 	return t
 }
 
 func (r *reader) rate() int {
-	const want = "a rate such as 1000/s, --clients and a number, or off"
+	want := msg.Mark("a rate such as 1000/s, --clients and a number, or off")
 	w, ok := r.next(want)
 	if !ok || (w.text == "off" && !w.quoted) {
 		return 0
@@ -194,9 +199,9 @@ func (r *reader) rate() int {
 	n, err := strconv.ParseUint(digits, 10, 31)
 	switch {
 	case !is || err != nil:
-		r.fail(w.col, strconv.Quote(w.text)+" is no rate", "want "+want)
+		r.fail(w.col, "%q is not a rate. Expected %v.", w.text, msg.Marked(want))
 	case n > LoadPerSecondMax:
-		r.fail(w.col, w.text+" is too much", "want at most "+strconv.Itoa(LoadPerSecondMax)+"/s")
+		r.fail(w.col, "%s is too high. The limit is %d/s.", w.text, LoadPerSecondMax)
 	}
 	return int(n)
 }
@@ -209,7 +214,7 @@ func (r *reader) number(want string, most uint64) int64 {
 	}
 	n, err := strconv.ParseUint(w.text, 10, 64)
 	if err != nil || n > most {
-		r.fail(w.col, strconv.Quote(w.text)+" is not "+want, "want a whole number from 0 to "+strconv.FormatUint(most, 10))
+		r.fail(w.col, "%q is not %v. Use a whole number from 0 to %d.", w.text, msg.Marked(want), most)
 	}
 	return int64(n)
 }
@@ -217,18 +222,18 @@ func (r *reader) number(want string, most uint64) int64 {
 // disk reads MEMBER ok|slow N|stall|full.
 func (r *reader) disk() Disk {
 	c := Disk{Member: r.member()}
-	w, ok := r.next("ok, slow, stall or full")
+	w, ok := r.next(msg.Mark("ok, slow, stall or full"))
 	c.State = DiskState(w.text)
 	switch c.State {
 	case DiskOK, DiskStall, DiskFull:
 	case DiskSlow:
-		c.Factor = int(r.number("how many times as slow", SlowMax))
+		c.Factor = int(r.number(msg.Mark("a slowdown factor"), SlowMax))
 		if r.err == nil && c.Factor < 2 {
-			r.fail(w.col, "a slow disk takes at least twice as long", "want a number from 2 to "+strconv.Itoa(SlowMax))
+			r.fail(w.col, "The slowdown factor is too small. Use a number from 2 to %d.", SlowMax)
 		}
 	default:
 		if ok {
-			r.fail(w.col, "a disk cannot be "+strconv.Quote(w.text), "want ok, slow, stall or full")
+			r.fail(w.col, "Unknown disk state %q. Use ok, slow, stall or full.", w.text)
 		}
 	}
 	return c
@@ -236,12 +241,11 @@ func (r *reader) disk() Disk {
 
 // percent reads +10%, -5% or 0%.
 func (r *reader) percent() int {
-	w, ok := r.next("a percentage such as +10%")
+	w, ok := r.next(msg.Mark("a percentage such as +10%"))
 	text, sign := strings.CutSuffix(w.text, "%")
 	n, err := strconv.Atoi(text)
 	if ok && (!sign || err != nil || n < -DriftMax || n > DriftMax) {
-		r.fail(w.col, strconv.Quote(w.text)+" is no percentage", "want one from -"+strconv.Itoa(DriftMax)+"% to +"+
-			strconv.Itoa(DriftMax)+"%")
+		r.fail(w.col, "%q is not a valid drift. Use a percentage from -%d%% to +%d%%.", w.text, DriftMax, DriftMax)
 	}
 	return n
 }

@@ -1,10 +1,10 @@
 package script
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Statement is a line of a script. String is its canonical text, Where the place it was read from.
@@ -150,8 +150,8 @@ func (s Do) String() string     { return s.Command.String() }
 // so that its error, of type Errors, holds all of them; the statements it returns are then those that it understood.
 func ParseScript(text string) ([]Statement, error) {
 	if len(text) > ScriptBytesMax {
-		return nil, Errors{{Line: 1, Col: 1, Msg: "the script has " + strconv.Itoa(len(text)) + " bytes",
-			Want: "want at most " + strconv.Itoa(ScriptBytesMax)}}
+		return nil,
+			Errors{NewError(1, 1, msg.New("The script is %d bytes long. The limit is %d.", len(text), ScriptBytesMax))}
 	}
 	text, err := Decode(text)
 	if err != nil {
@@ -163,8 +163,7 @@ func ParseScript(text string) ([]Statement, error) {
 	for line := range strings.Lines(text) {
 		number++
 		if number > LinesMax {
-			errs = append(errs, &Error{Line: number, Col: 1, Msg: "the script has too many lines",
-				Want: "want at most " + strconv.Itoa(LinesMax)})
+			errs = append(errs, NewError(number, 1, msg.New("The script has too many lines. The limit is %d.", LinesMax)))
 			break
 		}
 		line = strings.TrimSuffix(line, "\n")
@@ -194,8 +193,7 @@ func parseLine(number int, line string, first bool) (Statement, *Error) {
 	s := r.statement(first)
 	r.done()
 	if r.err == nil && len(s.String()) > lineMost(s.String()) {
-		r.fail(1, "the line has "+strconv.Itoa(len(s.String()))+" bytes when all escapes are written out",
-			"want at most "+strconv.Itoa(LineBytesMax))
+		r.fail(1, "The line is %d bytes long with its escapes written out. The limit is %d.", len(s.String()), LineBytesMax)
 	}
 	return s, r.err
 }
@@ -205,7 +203,7 @@ func (r *reader) statement(first bool) Statement {
 	switch {
 	case r.take("config"):
 		if !first {
-			r.fail(p.Col, "config stands below another line", "want it as the first line of the script")
+			r.fail(p.Col, "config comes after another line. Make it the first line of the script.")
 		}
 		return Config{p, r.pairs()}
 	case r.take("run"):
@@ -215,8 +213,8 @@ func (r *reader) statement(first bool) Statement {
 		return Run{p, r.time()}
 	case r.take("expect"):
 		if r.take("error") {
-			text := r.text("a part of the error")
-			r.mark("from", "from and a command")
+			text := r.text(msg.Mark("part of the expected error"))
+			r.mark("from", msg.Mark("from, followed by a command"))
 			return ExpectError{p, text, r.command()}
 		}
 		return Expect{p, r.expr(), r.lasting()}
@@ -247,18 +245,18 @@ func (r *reader) until(p Pos) Statement {
 	case r.goal("done"):
 		s.Goal = UntilDone
 	case r.take("mark"):
-		s.Goal, s.Mark = UntilMark, r.oneOf("a kind of mark", MarkClasses[:])
+		s.Goal, s.Mark = UntilMark, r.oneOf(msg.Mark("event kind"), MarkClasses[:])
 	default:
 		s.Expr, s.For = r.expr(), r.lasting()
 	}
 	if s.Goal != UntilExpr && r.err == nil && len(r.words) == 0 {
 		return s
 	}
-	r.mark("within", "within and a time")
+	r.mark("within", msg.Mark("within, followed by a duration"))
 	col := r.column()
 	s.Within = r.time()
 	if s.Within == 0 {
-		r.fail(col, "the span is empty", "want a time above 0")
+		r.fail(col, "The duration is zero. Use a longer one.")
 	}
 	return s
 }
@@ -283,18 +281,18 @@ func (r *reader) goal(text string) bool {
 func (r *reader) pairs() []Pair {
 	var list []Pair
 	for {
-		const want = "KEY=VALUE such as members=3"
+		want := msg.Mark("KEY=VALUE, such as members=3")
 		w, ok := r.next(want)
 		if !ok {
 			return list
 		}
 		key, value, is := strings.Cut(w.text, "=")
 		if w.quoted || !is || !isKey(key) {
-			r.fail(w.col, "unexpected "+strconv.Quote(w.text), "want "+want)
+			r.fail(w.col, "Unexpected %q. Expected %v.", w.text, msg.Marked(want))
 		}
 		for _, p := range list {
 			if p.Key == key {
-				r.fail(w.col, "the key "+key+" stands here for the second time", "want it once")
+				r.fail(w.col, "The setting %s appears twice. Remove one of them.", key)
 			}
 		}
 		list = append(list, Pair{key, value, Pos{r.line, w.col}})

@@ -1,13 +1,17 @@
 package script
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // suggestVerb returns what to say about a word that is no verb: the verb it was probably meant to be, or what verbs
 // look like.
-func suggestVerb(text string) string {
+func suggestVerb(text string) msg.Text {
 	for _, s := range synonyms {
 		if s.word == text {
-			return "did you mean " + s.verb + "?"
+			return msg.New("Did you mean %q?", s.verb)
 		}
 	}
 	var all []string
@@ -16,17 +20,17 @@ func suggestVerb(text string) string {
 		all = append(all, first) // the lines of a script too
 	}
 	if near := nearest(text, all); near != "" {
-		return "did you mean " + near + "?"
+		return msg.New("Did you mean %q?", near)
 	}
-	return "want a command such as put or crash"
+	return msg.New("To list the commands, run help.")
 }
 
 // suggest returns the candidate that is nearest to text, if one is near, else all of them.
-func suggest(text string, candidates []string) string {
+func suggest(text string, candidates []string) msg.Text {
 	if near := nearest(text, candidates); near != "" {
-		return "did you mean " + near + "?"
+		return msg.New("Did you mean %q?", near)
 	}
-	return "want one of " + strings.Join(candidates, ", ")
+	return msg.New("Use one of: %s.", strings.Join(candidates, ", "))
 }
 
 func nearest(text string, candidates []string) string {

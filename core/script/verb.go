@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Category groups the verbs in help and documentation.
@@ -23,6 +25,29 @@ const (
 
 var categories = [...]Category{Data, Following, Membership, Processes, Network, Messages, Workload,
 	Kubernetes, Scripting}
+
+// Message returns the category's heading.
+func (c Category) Message() msg.Text {
+	switch c {
+	case Data:
+		return msg.New("keys and values")
+	case Following:
+		return msg.New("watches, leases and locks")
+	case Processes:
+		return msg.New("members")
+	case Membership:
+		return msg.New("membership and maintenance")
+	case Network:
+		return msg.New("network")
+	case Messages:
+		return msg.New("individual messages")
+	case Workload:
+		return msg.New("workload")
+	case Scripting:
+		return msg.New("script statements")
+	}
+	return msg.Raw(string(c))
+}
 
 // Verb is the first word of a line, or the first two, with all there is to say about it.
 type Verb struct {
@@ -85,7 +110,7 @@ var verbs = [...]Verb{
 	{
 		Name: "put", Category: Data,
 		Usage: "put KEY VALUE|--size N [--lease ID] [--prev-kv] [--ignore-value] [--ignore-lease]" + commonUsage,
-		Help:  "Writes a value to a key.",
+		Help:  msg.Mark("Writes a value to a key."),
 		Examples: []string{"put /pods/pod1 data1", `put greeting "hello world" --endpoint n2`,
 			"put a 1 --lease 694d9c3b2f1a0c05 --prev-kv", "put big --size 1400000"},
 		args: []kind{aKey, aText}, flags: []string{"--lease", "--prev-kv", "--ignore-value", "--ignore-lease", "--size"},
@@ -97,7 +122,7 @@ var verbs = [...]Verb{
 			"CREATE|KEY|MODIFY|VALUE|VERSION] [--limit N] [--keys-only] [--count-only] [--min-create-rev N] " +
 			"[--max-create-rev N] " +
 			"[--min-mod-rev N] [--max-mod-rev N] [--print-value-only]" + commonUsage,
-		Help: "Reads a key, a range of keys, or all keys with a prefix, at the current or an earlier revision.",
+		Help: msg.Mark("Reads a key, a range of keys, or all keys with a prefix, at the current or an earlier revision."),
 		Examples: []string{"get /pods/pod1", "get /pods/ --prefix --rev 4", "get a c --consistency s --endpoint n3",
 			"get a --from-key --order DESCEND --sort-by MODIFY --limit 3", `get "" --prefix --count-only -w fields`},
 		args: []kind{aKey, aKey},
@@ -106,25 +131,26 @@ var verbs = [...]Verb{
 			"--min-create-rev", "--max-create-rev", "--min-mod-rev", "--max-mod-rev", "--print-value-only"}, etcdctl: true,
 	}, {
 		Name: "del", Category: Data, Usage: "del KEY [RANGE_END] [--prefix] [--from-key] [--prev-kv] [--range]" + commonUsage,
-		Help:     "Deletes a key, a range of keys, or all keys with a prefix.",
+		Help:     msg.Mark("Deletes a key, a range of keys, or all keys with a prefix."),
 		Examples: []string{"del /pods/pod1", "del /pods/ --prefix", "del a c --prev-kv --range"},
 		args:     []kind{aKey, aKey}, flags: []string{"--prefix", "--from-key", "--prev-kv", "--range"}, etcdctl: true,
 	}, {
 		Name: "txn", Category: Data, Usage: "txn [if COMPARE …] [then OPERATION …] [else OPERATION …]" + commonUsage,
-		Help: "Runs a transaction: the then operations if all comparisons are true, otherwise the else operations. Quote " +
-			"each comparison and operation.",
+		Help: msg.Mark("Runs a transaction: the then operations if all comparisons are true, otherwise the else " +
+			"operations. Quote " +
+			"each comparison and operation."),
 		Examples: []string{`txn if 'mod("a") = "0"' then "put a 1" else "get a"`,
 			`txn if 'value("lock") = "me"' 'version("lock") < "5"' then "del lock" "get b --prefix"`},
 		args: []kind{aBlock}, etcdctl: true,
 	}, {
 		Name: "shell", Category: Data, Usage: "shell TEXT [--client c1]",
-		Help: "Runs shell commands, with variables, pipes and lists. In the console, you can omit the word " +
-			"shell.",
+		Help: msg.Mark("Runs shell commands, with variables, pipes and lists. In the console, you can omit the word " +
+			"shell."),
 		Examples: []string{`shell "etcdctl get a | wc -l"`, `shell 'x=$(etcdctl get a); etcdctl put b "$x"' --client c2`},
 		args:     []kind{aText}, flags: []string{"--client"},
 	}, {
 		Name: "compaction", Category: Data, Usage: "compaction REVISION [--physical]" + commonUsage,
-		Help:     "Compacts the key-value history, discarding superseded versions before a revision.",
+		Help:     msg.Mark("Compacts the key-value history, discarding superseded versions before a revision."),
 		Examples: []string{"compaction 7", "compaction 7 --physical"}, args: []kind{aNumber}, flags: []string{"--physical"},
 		etcdctl: true,
 	}, {
@@ -132,112 +158,114 @@ var verbs = [...]Verb{
 		Usage: "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [--progress-notify] [--filter-put] " +
 			"[--filter-delete] [--fragment] [--watchers N]" +
 			commonUsage + " [-- COMMAND …]",
-		Help: "Watches keys for changes, starting now or at a revision, and can run a command for each event. Use " +
+		Help: msg.Mark("Watches keys for changes, starting now or at a revision, and can run a command for each event. Use " +
 			"--watchers to simulate many watchers on one connection. The --filter-put, --filter-delete and --fragment " +
-			"flags match the Go client's options.",
+			"flags match the Go client's options."),
 		Examples: []string{"watch /pods/ --prefix", "watch a --rev 4 --prev-kv", "watch /pods/ --prefix --watchers 1000"},
 		args:     []kind{aKey, aKey}, etcdctl: true,
 		flags: []string{"--prefix", "--rev", "--prev-kv", "--progress-notify", "--filter-put", "--filter-delete",
 			"--fragment", "--watchers"},
 	}, {
 		Name: "unwatch", Category: Following, Usage: "unwatch [NUMBER] [--client c1]",
-		Help:     "Cancels one of a client's watches (numbered from 1), or all of them.",
+		Help:     msg.Mark("Cancels one of a client's watches (numbered from 1), or all of them."),
 		Examples: []string{"unwatch", "unwatch 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "progress", Category: Following, Usage: "progress [NUMBER] [--client c1]",
-		Help:     "Requests a progress notification for a client's watches, like progress in etcdctl watch -i.",
+		Help:     msg.Mark("Requests a progress notification for a client's watches, like progress in etcdctl watch -i."),
 		Examples: []string{"progress", "progress 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "lease grant", Category: Following, Usage: "lease grant SECONDS" + commonUsage,
-		Help:     "Creates a lease. Keys attached to the lease are deleted when it expires.",
+		Help:     msg.Mark("Creates a lease. Keys attached to the lease are deleted when it expires."),
 		Examples: []string{"lease grant 10"}, args: []kind{aNumber}, etcdctl: true,
 	}, {
 		Name: "lease revoke", Category: Following, Usage: "lease revoke ID" + commonUsage,
-		Help:     "Revokes a lease and deletes its keys.",
+		Help:     msg.Mark("Revokes a lease and deletes its keys."),
 		Examples: []string{"lease revoke 694d9c3b2f1a0c05"}, args: []kind{aLease}, etcdctl: true,
 	}, {
 		Name: "lease timetolive", Category: Following, Usage: "lease timetolive ID [--keys]" + commonUsage,
-		Help:     "Shows a lease's remaining TTL and, with --keys, its attached keys.",
+		Help:     msg.Mark("Shows a lease's remaining TTL and, with --keys, its attached keys."),
 		Examples: []string{"lease timetolive 694d9c3b2f1a0c05 --keys"}, args: []kind{aLease}, flags: []string{"--keys"},
 		etcdctl: true,
 	}, {
 		Name: "lease keep-alive", Category: Following, Usage: "lease keep-alive ID [--once]" + commonUsage,
-		Help:     "Renews a lease continuously, or just once with --once.",
+		Help:     msg.Mark("Renews a lease continuously, or just once with --once."),
 		Examples: []string{"lease keep-alive 694d9c3b2f1a0c05", "lease keep-alive 694d9c3b2f1a0c05 --once"},
 		args:     []kind{aLease}, flags: []string{"--once"}, etcdctl: true,
 	}, {
 		Name: "lease list", Category: Following, Usage: "lease list" + commonUsage,
-		Help:     "Lists all leases.",
+		Help:     msg.Mark("Lists all leases."),
 		Examples: []string{"lease list"}, etcdctl: true,
 	}, {
 		Name: "lock", Category: Following, Usage: "lock NAME [COMMAND …] [--ttl SECONDS]" + commonUsage,
-		Help: "Acquires a lock, waiting if necessary, and holds it until interrupted or until the given command " +
-			"finishes.",
+		Help: msg.Mark("Acquires a lock, waiting if necessary, and holds it until interrupted or until the given command " +
+			"finishes."),
 		Examples: []string{"lock mutex", "lock mutex put a 1", "lock mutex --ttl 30 --client c2"}, args: []kind{aText},
 		flags: []string{"--ttl"}, etcdctl: true,
 	}, {
 		Name: "elect", Category: Following, Usage: "elect NAME PROPOSAL, or elect NAME --listen" + commonUsage,
-		Help:     "Campaigns in a leader election among clients until interrupted, or observes it with --listen.",
+		Help:     msg.Mark("Campaigns in a leader election among clients until interrupted, or observes it with --listen."),
 		Examples: []string{"elect boss me", "elect boss --listen"}, args: []kind{aText, aText}, flags: []string{"--listen"},
 		etcdctl: true,
 	}, {
 		Name: "interrupt", Category: Following, Usage: "interrupt [--client c1]",
-		Help:     "Interrupts a client's locks, elections and keep-alives, like Ctrl-C.",
+		Help:     msg.Mark("Interrupts a client's locks, elections and keep-alives, like Ctrl-C."),
 		Examples: []string{"interrupt", "interrupt --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "member list", Category: Membership, Usage: "member list [--consistency l|s]" + commonUsage,
-		Help:     "Lists the cluster's members.",
+		Help:     msg.Mark("Lists the cluster's members."),
 		Examples: []string{"member list -w table", "member list --consistency s"}, flags: []string{"--consistency"},
 		etcdctl: true,
 	}, {
 		Name: "member add", Category: Membership, Usage: "member add MEMBER [--peer-urls URL,URL…] [--learner]" + commonUsage,
-		Help:     "Adds a member to the cluster. Use restart to start the new member.",
+		Help:     msg.Mark("Adds a member to the cluster. Use restart to start the new member."),
 		Examples: []string{"member add n4 --learner", "member add n3 --peer-urls http://n3:2380,http://n3:12380"},
 		args:     []kind{aMember}, flags: []string{"--peer-urls", "--learner"}, etcdctl: true,
 	}, {
 		Name: "member remove", Category: Membership, Usage: "member remove MEMBER" + commonUsage,
-		Help:     "Permanently removes a member from the cluster.",
+		Help:     msg.Mark("Permanently removes a member from the cluster."),
 		Examples: []string{"member remove n2"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "member promote", Category: Membership, Usage: "member promote MEMBER" + commonUsage,
-		Help:     "Promotes a learner to a voting member.",
+		Help:     msg.Mark("Promotes a learner to a voting member."),
 		Examples: []string{"member promote n4"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "member update", Category: Membership, Usage: "member update MEMBER --peer-urls URL" + commonUsage,
-		Help:     "Updates a member's peer URLs.",
+		Help:     msg.Mark("Updates a member's peer URLs."),
 		Examples: []string{"member update n2 --peer-urls http://n2:12380"}, args: []kind{aMember},
 		flags: []string{"--peer-urls"}, etcdctl: true,
 	}, {
 		Name: "move-leader", Category: Membership, Usage: "move-leader MEMBER" + commonUsage,
-		Help:     "Transfers leadership to another member. The endpoint must be the current leader.",
+		Help:     msg.Mark("Transfers leadership to another member. The endpoint must be the current leader."),
 		Examples: []string{"move-leader n2 --endpoint n1"}, args: []kind{aMember}, etcdctl: true,
 	}, {
 		Name: "endpoint status", Category: Membership, Usage: "endpoint status [--cluster]" + commonUsage,
-		Help:     "Shows the version, database size, leader, term and indexes of one member, or of all with --cluster.",
+		Help: msg.Mark("Shows the version, database size, leader, term and indexes of one member, or of all with " +
+			"--cluster."),
 		Examples: []string{"endpoint status --cluster -w table"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "endpoint health", Category: Membership, Usage: "endpoint health [--cluster]" + commonUsage,
-		Help:     "Checks that a member can commit a proposal and that no alarms are active.",
+		Help:     msg.Mark("Checks that a member can commit a proposal and that no alarms are active."),
 		Examples: []string{"endpoint health --cluster"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "endpoint hashkv", Category: Membership, Usage: "endpoint hashkv [--rev N] [--cluster]" + commonUsage,
-		Help:     "Prints the hash of the key-value history up to a revision, for one member or for all with --cluster.",
+		Help: msg.Mark("Prints the hash of the key-value history up to a revision, for one member or for all with " +
+			"--cluster."),
 		Examples: []string{"endpoint hashkv --rev 5 --cluster"}, flags: []string{"--rev", "--cluster"}, etcdctl: true,
 	}, {
 		Name: "alarm list", Category: Membership, Usage: "alarm list" + commonUsage,
-		Help:     "Lists the active alarms.",
+		Help:     msg.Mark("Lists the active alarms."),
 		Examples: []string{"alarm list"}, etcdctl: true,
 	}, {
 		Name: "alarm disarm", Category: Membership, Usage: "alarm disarm" + commonUsage,
-		Help:     "Clears all alarms.",
+		Help:     msg.Mark("Clears all alarms."),
 		Examples: []string{"alarm disarm"}, etcdctl: true,
 	}, {
 		Name: "defrag", Category: Membership, Usage: "defrag [--cluster]" + commonUsage,
-		Help:     "Defragments a member's database file to release its unused space.",
+		Help:     msg.Mark("Defragments a member's database file to release its unused space."),
 		Examples: []string{"defrag --endpoint n3", "defrag --cluster"}, flags: []string{"--cluster"}, etcdctl: true,
 	}, {
 		Name: "snapshot save", Category: Membership, Usage: "snapshot save FILE" + commonUsage,
-		Help:     "Saves a snapshot of a member's database to a file.",
+		Help:     msg.Mark("Saves a snapshot of a member's database to a file."),
 		Examples: []string{"snapshot save backup.db"}, args: []kind{aText}, etcdctl: true,
 	}, {
 		Name: "snapshot restore", Category: Membership,
@@ -245,8 +273,9 @@ var verbs = [...]Verb{
 			"[--initial-cluster-token TEXT] " +
 			"[--data-dir DIR] [--skip-hash-check] [--bump-revision N --mark-compacted] " +
 			"[--client c1]",
-		Help: "Restores a snapshot into the data directory of a new cluster's member. With no flags, it restores every " +
-			"member.",
+		Help: msg.Mark("Restores a snapshot into the data directory of a new cluster's member. With no flags, it restores " +
+			"every " +
+			"member."),
 		Examples: []string{"snapshot restore backup.db",
 			"snapshot restore backup.db --bump-revision 1000000 --mark-compacted",
 			"snapshot restore backup.db --name n1 --data-dir n1.new --initial-cluster n1=http://n1:2380 " +
@@ -256,112 +285,117 @@ var verbs = [...]Verb{
 			"--skip-hash-check", "--bump-revision", "--mark-compacted", "-w", "--client"},
 	}, {
 		Name: "snapshot status", Category: Membership, Usage: "snapshot status FILE" + commonUsage,
-		Help:     "Shows a snapshot file's hash, revision, key count and size.",
+		Help:     msg.Mark("Shows a snapshot file's hash, revision, key count and size."),
 		Examples: []string{"snapshot status backup.db -w table"}, args: []kind{aText}, etcdctl: true,
 	}, {
 		Name: "hashkv", Category: Membership, Usage: "hashkv FILE [--rev N]" + " [-w simple|fields|json|table] [--client c1]",
-		Help:     "Prints the hash of the key-value history in a snapshot file.",
+		Help:     msg.Mark("Prints the hash of the key-value history in a snapshot file."),
 		Examples: []string{"hashkv backup.db", "hashkv backup.db --rev 5 -w json"}, args: []kind{aText},
 		flags: []string{"--rev", "-w", "--client"},
 	}, {
 		Name: "check perf", Category: Membership, Usage: "check perf [--load s|m|l|xl] [--prefix KEY] [--auto-compact] " +
 			"[--auto-defrag]" + commonUsage,
-		Help: "Runs a one-minute load test against the cluster, then deletes the keys it wrote.",
+		Help: msg.Mark("Runs a one-minute load test against the cluster, then deletes the keys it wrote."),
 		Examples: []string{"check perf", "check perf --load m",
 			"check perf --prefix /perf/ --auto-compact --auto-defrag"},
 		flags: []string{"--load", "--prefix", "--auto-compact", "--auto-defrag"}, etcdctl: true,
 	}, {
 		Name: "crash", Category: Processes, Usage: "crash MEMBER [--torn]",
-		Help: "Crashes a member, which loses its in-memory state and any writes not yet synced to disk. With --torn, " +
-			"half of the write in progress reaches the disk.",
+		Help: msg.Mark("Crashes a member, which loses its in-memory state and any writes not yet synced to disk. With " +
+			"--torn, " +
+			"half of the write in progress reaches the disk."),
 		Examples: []string{"crash n1", "crash leader", "crash n1 --torn"}, args: []kind{aProcess}, flags: []string{"--torn"},
 	}, {
 		Name: "restart", Category: Processes,
 		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster]",
-		Help: "Starts a stopped member with the identity stored in its data directory. If the directory is empty, the " +
+		Help: msg.Mark("Starts a stopped member with the identity stored in its data directory. If the directory is empty, " +
+			"the " +
 			"member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. Use " +
-			"--force-new-cluster to start it as a single-member cluster.",
+			"--force-new-cluster to start it as a single-member cluster."),
 		Examples: []string{"restart n1", "restart n3 --data-dir n3.etcd", "restart n3 --initial-cluster-state existing",
 			"restart n1 --force-new-cluster"},
 		args: []kind{aProcess}, flags: []string{"--data-dir", "--initial-cluster-state", "--force-new-cluster"},
 	}, {
 		Name: "wipe", Category: Processes, Usage: "wipe MEMBER [--data-dir DIR]",
-		Help:     "Erases a stopped member's data directory.",
+		Help:     msg.Mark("Erases a stopped member's data directory."),
 		Examples: []string{"wipe n3", "wipe n3 --data-dir n3.etcd"}, args: []kind{aMember}, flags: []string{"--data-dir"},
 	}, {
 		Name: "corrupt", Category: Processes, Usage: "corrupt MEMBER KEY VALUE, or corrupt FILE",
-		Help: "Simulates disk corruption by changing a key's value in one member's database, or by damaging a snapshot " +
-			"file.",
+		Help: msg.Mark("Simulates disk corruption by changing a key's value in one member's database, or by damaging a " +
+			"snapshot " +
+			"file."),
 		Examples: []string{"corrupt n2 /pods/pod1 damaged", "corrupt backup.db"}, args: []kind{aMember, aKey, aText},
 	}, {
 		Name: "pause", Category: Processes, Usage: "pause MEMBER|CLIENT",
-		Help:     "Pauses a member or client. Incoming messages queue up until it resumes.",
+		Help:     msg.Mark("Pauses a member or client. Incoming messages queue up until it resumes."),
 		Examples: []string{"pause n2", "pause leader", "pause c1"}, args: []kind{aPlace},
 	}, {
 		Name: "resume", Category: Processes, Usage: "resume MEMBER|CLIENT",
-		Help:     "Resumes a paused member or client.",
+		Help:     msg.Mark("Resumes a paused member or client."),
 		Examples: []string{"resume n2"}, args: []kind{aPlace},
 	}, {
 		Name: "timeout", Category: Processes, Usage: "timeout MEMBER",
-		Help:     "Makes a member's election timeout expire immediately.",
+		Help:     msg.Mark("Makes a member's election timeout expire immediately."),
 		Examples: []string{"timeout n2"}, args: []kind{aMember},
 	}, {
 		Name: "disk", Category: Processes, Usage: "disk MEMBER ok|slow N|stall|full",
-		Help:     "Slows down, stalls or fills a member's disk, or restores it to normal.",
+		Help:     msg.Mark("Slows down, stalls or fills a member's disk, or restores it to normal."),
 		Examples: []string{"disk n1 slow 20", "disk n1 stall", "disk n1 full", "disk n1 ok"}, args: []kind{aMember, aDisk},
 	}, {
 		Name: "drift", Category: Processes, Usage: "drift MEMBER PERCENT",
-		Help:     "Makes a member's clock run fast or slow.",
+		Help:     msg.Mark("Makes a member's clock run fast or slow."),
 		Examples: []string{"drift n2 +20%", "drift n2 -10%", "drift n2 0%"}, args: []kind{aMember, aText},
 	}, {
 		Name: "split", Category: Network, Usage: "split NAMES | NAMES [| NAMES …]",
-		Help:     "Partitions the network into groups that cannot reach each other.",
+		Help:     msg.Mark("Partitions the network into groups that cannot reach each other."),
 		Examples: []string{"split n1 | n2,n3", "split n1,c1 | n2,n3,c2"}, args: []kind{aGroups},
 	}, {
 		Name: "cut", Category: Network, Usage: "cut FROM > TO, or cut A - B",
-		Help:     "Blocks messages between two hosts, in one direction (>) or both (-).",
+		Help:     msg.Mark("Blocks messages between two hosts, in one direction (>) or both (-)."),
 		Examples: []string{"cut n1 > n2", "cut n1 - n2"}, args: []kind{aPlace, aArrow, aPlace},
 	}, {
 		Name: "mend", Category: Network, Usage: "mend FROM > TO, or mend A - B",
-		Help:     "Restores a link that was blocked with cut.",
+		Help:     msg.Mark("Restores a link that was blocked with cut."),
 		Examples: []string{"mend n1 > n2", "mend n1 - n2"}, args: []kind{aPlace, aArrow, aPlace},
 	}, {
 		Name: "latency", Category: Network, Usage: "latency FROM > TO TIME|default, or latency A - B TIME|default",
-		Help: "Sets the latency between two hosts, in one direction (>) or both (-). Use default to restore the normal " +
-			"latency.",
+		Help: msg.Mark("Sets the latency between two hosts, in one direction (>) or both (-). Use default to restore the " +
+			"normal " +
+			"latency."),
 		Examples: []string{"latency n1 > n2 80ms", "latency n1 - n2 default", "latency a1 - c2 200ms"},
 		args:     []kind{aPlace, aArrow, aPlace, aLatency},
 	}, {
 		Name: "heal", Category: Network, Usage: "heal",
-		Help:     "Heals all partitions and restores all cut links.",
+		Help:     msg.Mark("Heals all partitions and restores all cut links."),
 		Examples: []string{"heal"},
 	}, {
 		Name: "drop", Category: Messages, Usage: "drop MESSAGE",
-		Help:     "Drops an in-flight message.",
+		Help:     msg.Mark("Drops an in-flight message."),
 		Examples: []string{"drop m17", "drop append-answer n2 > n1"}, args: []kind{aMessage},
 	}, {
 		Name: "delay", Category: Messages, Usage: "delay MESSAGE TIME",
-		Help:     "Delays an in-flight message.",
+		Help:     msg.Mark("Delays an in-flight message."),
 		Examples: []string{"delay m17 50ms", "delay vote n1 > n3 1s"}, args: []kind{aMessage, aText},
 	}, {
 		Name: "duplicate", Category: Messages, Usage: "duplicate MESSAGE",
-		Help:     "Duplicates an in-flight message, so that it arrives twice.",
+		Help:     msg.Mark("Duplicates an in-flight message, so that it arrives twice."),
 		Examples: []string{"duplicate m17"}, args: []kind{aMessage},
 	}, {
 		Name: "deliver", Category: Messages, Usage: "deliver MESSAGE",
-		Help:     "Delivers an in-flight or held message immediately.",
+		Help:     msg.Mark("Delivers an in-flight or held message immediately."),
 		Examples: []string{"deliver m17"}, args: []kind{aMessage},
 	}, {
 		Name: "hold", Category: Messages, Usage: "hold MESSAGE",
-		Help:     "Holds an in-flight message until you deliver or drop it.",
+		Help:     msg.Mark("Holds an in-flight message until you deliver or drop it."),
 		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
 			"[--consistency l|s] " +
 			"[--auto-sync TIME] [--client c1] [--endpoint n2], or load off [--client c1]",
-		Help: "Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent requests " +
-			"(--clients), or both. Use load off to stop it.",
+		Help: msg.Mark("Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent " +
+			"requests " +
+			"(--clients), or both. Use load off to stop it."),
 		Examples: []string{"load 1000/s", "load --clients 25", "load 150/s --clients 50 --key-size 256 --val-size 1024",
 			"load 500/s --key-space-size 1000 --hot 10% --reads 70% --consistency s --client c2", "load 100/s --auto-sync 30s",
 			"load off"},
@@ -371,101 +405,107 @@ var verbs = [...]Verb{
 			"--endpoint"},
 	}, {
 		Name: "compactor start", Category: Workload, Usage: "compactor start [--interval TIME] [--client c1]",
-		Help: "Starts periodic compaction from a client, as the Kubernetes API server does. If several clients run a " +
-			"compactor, only one compacts in each interval.",
+		Help: msg.Mark("Starts periodic compaction from a client, as the Kubernetes API server does. If several clients " +
+			"run a " +
+			"compactor, only one compacts in each interval."),
 		Examples: []string{"compactor start", "compactor start --interval 60s --client c2"},
 		flags:    []string{"--interval", "--client"},
 	}, {
 		Name: "compactor stop", Category: Workload, Usage: "compactor stop [--client c1]",
-		Help:     "Stops a client's periodic compaction.",
+		Help:     msg.Mark("Stops a client's periodic compaction."),
 		Examples: []string{"compactor stop", "compactor stop --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controlplane start", Category: Kubernetes, Usage: "controlplane start",
-		Help: "Starts everything that pods need in order to run: an API server, the controller manager, the scheduler " +
-			"and three nodes. It skips the parts that already exist.",
+		Help: msg.Mark("Starts everything that pods need in order to run: an API server, the controller manager, the " +
+			"scheduler " +
+			"and three nodes. It skips the parts that already exist."),
 		Examples: []string{"controlplane start"},
 	}, {
 		Name: "apiserver add", Category: Kubernetes,
 		Usage: "apiserver add [--endpoint n2 | --etcd-servers n1,n2,n3] [--feature-gates " + skipFallback + "]",
-		Help: "Starts a Kubernetes API server (a1 to a3) that stores its objects in etcd, using its local member, " +
-			"another member, or several in round-robin order. You can crash, restart, pause and isolate it like a member.",
+		Help: msg.Mark("Starts a Kubernetes API server (a1 to a3) that stores its objects in etcd, using its local member, " +
+			"another member, or several in round-robin order. You can crash, restart, pause and isolate it like a member."),
 		Examples: []string{"apiserver add", "apiserver add --endpoint n2", "apiserver add --etcd-servers n1,n2,n3"},
 		flags:    []string{"--endpoint", "--etcd-servers", "--feature-gates"},
 	}, {
 		Name: "informer add", Category: Kubernetes,
 		Usage: "informer add RESOURCE [--namespace NAME] [--count N] [--list-first] [--server a1] " +
 			"[--client c1]",
-		Help: "Starts an informer that lists and watches a resource, as controllers and kubelets do, and retries and " +
+		Help: msg.Mark("Starts an informer that lists and watches a resource, as controllers and kubelets do, and retries " +
+			"and " +
 			"relists like client-go. Use --count to simulate many identical informers. Use --list-first to start with a " +
-			"list request, as client-go did before 1.35.",
+			"list request, as client-go did before 1.35."),
 		Examples: []string{"informer add pods", "informer add pods --count 1000 --server a2 --client c2",
 			"informer add configmaps --namespace default"},
 		args: []kind{aResource}, flags: []string{"--namespace", "--count", "--list-first", "--server", "--client"},
 	}, {
 		Name: "informer remove", Category: Kubernetes, Usage: "informer remove [NUMBER] [--client c1]",
-		Help:     "Stops one of a client's informers (numbered from 1), or all of them.",
+		Help:     msg.Mark("Stops one of a client's informers (numbered from 1), or all of them."),
 		Examples: []string{"informer remove", "informer remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "informer pause", Category: Kubernetes, Usage: "informer pause [NUMBER] [--client c1]",
-		Help:     "Pauses a client's informers, so that they stop reading from the API server.",
+		Help:     msg.Mark("Pauses a client's informers, so that they stop reading from the API server."),
 		Examples: []string{"informer pause", "informer pause 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "informer resume", Category: Kubernetes, Usage: "informer resume [NUMBER] [--client c1]",
-		Help:     "Resumes a client's paused informers.",
+		Help:     msg.Mark("Resumes a client's paused informers."),
 		Examples: []string{"informer resume", "informer resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller add", Category: Kubernetes,
 		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect] [--server a1] [--client c1]",
-		Help: "Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler assigns " +
-			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active.",
+		Help: msg.Mark("Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler " +
+			"assigns " +
+			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active."),
 		Examples: []string{"controller add controller-manager", "controller add scheduler --elect --client c2",
 			"controller add kubelet --nodes node1"},
 		args: []kind{aController}, flags: []string{"--nodes", "--elect", "--server", "--client"},
 	}, {
 		Name: "controller remove", Category: Kubernetes, Usage: "controller remove [NUMBER] [--client c1]",
-		Help:     "Stops one of a client's controllers (numbered from 1), or all of them.",
+		Help:     msg.Mark("Stops one of a client's controllers (numbered from 1), or all of them."),
 		Examples: []string{"controller remove", "controller remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller pause", Category: Kubernetes, Usage: "controller pause [NUMBER] [--client c1]",
-		Help:     "Pauses a client's controllers, which do not notice that time has passed.",
+		Help:     msg.Mark("Pauses a client's controllers, which do not notice that time has passed."),
 		Examples: []string{"controller pause", "controller pause 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller resume", Category: Kubernetes, Usage: "controller resume [NUMBER] [--client c1]",
-		Help:     "Resumes a client's paused controllers.",
+		Help:     msg.Mark("Resumes a client's paused controllers."),
 		Examples: []string{"controller resume", "controller resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "requests add", Category: Kubernetes,
 		Usage: "requests add get|list|create|update|delete RESOURCE N/s [--size N] [--resource-version N] [--server a1] " +
 			"[--client c1]",
-		Help: "Generates load on an API server by simulating N callers that each send one request per second and wait " +
+		Help: msg.Mark("Generates load on an API server by simulating N callers that each send one request per second and " +
+			"wait " +
 			"for the response. Each caller has its own object, holding --size bytes of data. With --resource-version 0, " +
-			"gets and lists are served from the watch cache and may be stale.",
+			"gets and lists are served from the watch cache and may be stale."),
 		Examples: []string{"requests add list pods 20/s", "requests add list pods 20/s --resource-version 0 --server a2",
 			"requests add update leases 100/s --client c2", "requests add create configmaps 50/s --size 10000"},
 		args: []kind{aVerb, aResource, aRate}, flags: []string{"--size", "--resource-version", "--server", "--client"},
 	}, {
 		Name: "requests remove", Category: Kubernetes, Usage: "requests remove [NUMBER] [--client c1]",
-		Help:     "Stops one of a client's request workloads (numbered from 1), or all of them. The objects are kept.",
+		Help: msg.Mark("Stops one of a client's request workloads (numbered from 1), or all of them. The objects are " +
+			"kept."),
 		Examples: []string{"requests remove", "requests remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "config", Category: Scripting, Usage: "config KEY=VALUE …",
-		Help:     "Configures the run. It must be the first line of the script.",
+		Help:     msg.Mark("Configures the run. It must be the first line of the script."),
 		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
 	}, {
 		Name: "run", Category: Scripting,
 		Usage: "run TIME, or run until leader|quiet|done|mark KIND|EXPR [for TIME] [within TIME]",
-		Help:  "Advances simulated time by a duration, or until a condition is true.",
+		Help:  msg.Mark("Advances simulated time by a duration, or until a condition is true."),
 		Examples: []string{"run 300ms", "run until leader within 5s", "run until n2.commit == 4 within 2s",
 			"run until done", "run until mark election", "run until leaders == 0 for 20s within 60s"},
 	}, {
 		Name: "expect", Category: Scripting, Usage: "expect EXPR [for TIME], or expect error TEXT from COMMAND",
-		Help: "Asserts that a condition is true or that a command is rejected, and fails the script otherwise.",
+		Help: msg.Mark("Asserts that a condition is true or that a command is rejected, and fails the script otherwise."),
 		Examples: []string{"expect leaders == 1 and term >= 2", "expect value /pods/pod1 == data1",
 			`expect c1.output contains "is healthy"`, "expect leader == n2 or not n1.value a == n2.value a",
-			"expect leader == n1 for 20s", `expect error "is running" from restart n1`},
+			"expect leader == n1 for 20s", `expect error "already running" from restart n1`},
 	}, {
 		Name: "at", Category: Scripting, Usage: "at TIME COMMAND",
-		Help:     "Runs a command at the given simulated time.",
+		Help:     msg.Mark("Runs a command at the given simulated time."),
 		Examples: []string{"at 1.2s crash n1"},
 	},
 }
@@ -507,13 +547,7 @@ func subcommandsOfEtcdctl(first string) bool {
 }
 
 // oneOf lists choices in words.
-func oneOf(list []string) string {
-	last := len(list) - 1
-	if last < 1 {
-		return strings.Join(list, "")
-	}
-	return strings.Join(list[:last], ", ") + " or " + list[last]
-}
+func oneOf(list []string) msg.Text { return msg.New("one of: %s", strings.Join(list, ", ")) }
 
 // findVerb returns the row of a verb; nil if there is no such verb.
 func findVerb(name string) *Verb {
@@ -533,7 +567,7 @@ func Help() string {
 		if i > 0 {
 			b.WriteString("\n")
 		}
-		b.WriteString(string(c) + "\n")
+		b.WriteString(c.Message().String() + "\n")
 		for _, v := range verbs {
 			if v.Category != c {
 				continue
@@ -544,7 +578,7 @@ func Help() string {
 			}
 		}
 	}
-	b.WriteString("\nWhat an EXPR can name\n")
+	b.WriteString("\nFacts that an EXPR can use\n")
 	for _, f := range Facts() {
 		b.WriteString("  " + f[0] + "\n      " + f[1] + "\n")
 	}

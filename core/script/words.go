@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // word is a piece of a line.
@@ -69,15 +71,15 @@ func IsOwn(text string) bool {
 // check refuses what no line may hold, before any of it is looked at closely.
 func (l *lexer) check() *Error {
 	if most := lineMost(l.rest); len(l.rest) > most {
-		return l.fail(1, "the line has "+strconv.Itoa(len(l.rest))+" bytes", "want at most "+strconv.Itoa(most))
+		return l.fail(1, "The line is %d bytes long. The limit is %d.", len(l.rest), most)
 	}
 	for i, col := 0, 1; i < len(l.rest); col++ {
 		r, size := utf8.DecodeRuneInString(l.rest[i:])
 		if r == utf8.RuneError && size == 1 {
-			return l.fail(col, "a byte that is not UTF-8", "want text, or $'\\x"+hex(l.rest[i])+"'")
+			return l.fail(col, "This byte is not valid UTF-8. Remove it, or write it as $'\\x%s'.", hex(l.rest[i]))
 		}
 		if r == 0x7f || (r < ' ' && r != '\t') {
-			return l.fail(col, "a control character", "want text, or $'\\x"+hex(l.rest[i])+"'")
+			return l.fail(col, "This is a control character. Remove it, or write it as $'\\x%s'.", hex(l.rest[i]))
 		}
 		i += size
 	}
@@ -94,8 +96,8 @@ func lineMost(text string) int {
 
 func hex(b byte) string { return strconv.FormatUint(uint64(b)+0x100, 16)[1:] }
 
-func (l *lexer) fail(col int, msg, want string) *Error {
-	return &Error{Line: l.line, Col: col, Msg: msg, Want: want}
+func (l *lexer) fail(col int, template string, args ...any) *Error {
+	return NewError(l.line, col, msg.New(template, args...))
 }
 
 // next takes one character.
@@ -144,7 +146,7 @@ func (l *lexer) single(b *strings.Builder) *Error {
 		}
 		b.WriteString(c)
 	}
-	return l.fail(open, "the single quote that opens here is not closed", "want a closing '")
+	return l.fail(open, "Unclosed %s. Add a closing %s.", "'", "'")
 }
 
 func (l *lexer) double(b *strings.Builder) *Error {
@@ -168,7 +170,7 @@ func (l *lexer) double(b *strings.Builder) *Error {
 		}
 		b.WriteString(c)
 	}
-	return l.fail(open, "the double quote that opens here is not closed", `want a closing "`)
+	return l.fail(open, "Unclosed %s. Add a closing %s.", `"`, `"`)
 }
 
 // isByte reports whether \xff comes next. Scripts of before have it in double quotes, and a shell has no better use for
@@ -194,7 +196,7 @@ func (l *lexer) ansi(b *strings.Builder) *Error {
 		case `\`:
 			is, n := Unescape(l.rest)
 			if n == 0 {
-				return l.fail(l.col-1, "a backslash sequence that means nothing", `want \n, \t, \', \\, \xff or \u00e9`)
+				return l.fail(l.col-1, "Unknown escape sequence. Use one of: %s.", `\n, \t, \', \\, \xff, \u00e9`)
 			}
 			for b.WriteString(is); n > 0; n-- {
 				l.next()
@@ -203,14 +205,14 @@ func (l *lexer) ansi(b *strings.Builder) *Error {
 			b.WriteString(c)
 		}
 	}
-	return l.fail(open, "the $' that opens here is not closed", "want a closing '")
+	return l.fail(open, "Unclosed %s. Add a closing %s.", "$'", "'")
 }
 
 // escape reads a backslash sequence inside double quotes of a line of our own: Go's.
 func (l *lexer) escape(b *strings.Builder) *Error {
 	r, multibyte, tail, err := strconv.UnquoteChar(l.rest, '"')
 	if err != nil {
-		return l.fail(l.col, "a backslash sequence that means nothing", `want \n, \t, \", \\, \xff or \u00e9`)
+		return l.fail(l.col, "Unknown escape sequence. Use one of: %s.", `\n, \t, \", \\, \xff, \u00e9`)
 	}
 	if multibyte {
 		b.WriteRune(r)
@@ -227,7 +229,7 @@ func (l *lexer) escaped(b *strings.Builder) *Error {
 	open := l.col
 	l.next()
 	if l.rest == "" {
-		return l.fail(open, "a backslash at the end of the line", "want a character behind it")
+		return l.fail(open, "The line ends with a backslash. Remove it, or add the character that it escapes.")
 	}
 	b.WriteString(l.next())
 	return nil

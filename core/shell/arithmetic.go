@@ -74,7 +74,7 @@ func (s *summer) product(depth int) int64 {
 
 func (s *summer) factor(depth int) int64 {
 	if depth > depthMost {
-		s.msg = "$((…)) goes too deep"
+		s.msg = "$((…)) is nested too deeply"
 	}
 	switch s.take("+-($") {
 	case '-':
@@ -101,7 +101,7 @@ func (s *summer) factor(depth int) int64 {
 	}
 	v, err := strconv.ParseInt(name, 0, 64)
 	if err != nil && s.msg == "" {
-		s.msg = strconv.Quote(name) + " is no whole number"
+		s.msg = strconv.Quote(name) + " is not a whole number"
 	}
 	return v
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // braces expands {a,b} and {1..5} outside quotes, as bash does.
@@ -13,8 +15,8 @@ func (r *reader) braces(w word) []word {
 	for i := 0; i < len(words); {
 		expanded := words[i].expandFirstBrace()
 		if len(words)+len(expanded) > roundsMost+1 {
-			r.refuse(r.pos, "a list of more than "+strconv.Itoa(roundsMost)+" words in braces",
-				"To write many keys, run: load 100/s")
+			r.refuse(r.pos, msg.New("a list of more than %d words in braces", roundsMost),
+				msg.Mark("To write many keys, run: load 100/s"))
 			return nil
 		}
 		if expanded == nil {

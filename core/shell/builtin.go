@@ -155,7 +155,7 @@ func (c *carrier) text(m meant, env Vars, s streams) bool {
 		return false
 	}
 	if c.nested++; c.nested > depthMost {
-		c.complain(&s, exitUsage, "sh: too many texts stand within each other")
+		c.complain(&s, exitUsage, "sh: commands are nested too deeply")
 		return true
 	}
 	text, flags, _ := shellArguments(m.argv)
@@ -341,6 +341,6 @@ func (c *carrier) exit(args []string, s streams) {
 	}
 	n, err := strconv.ParseUint(args[0], 10, 8)
 	if c.status = int(n); err != nil {
-		c.complain(&s, exitUsage, "sh: exit: "+args[0]+" is no exit code")
+		c.complain(&s, exitUsage, "sh: exit: "+args[0]+": numeric argument required")
 	}
 }

@@ -2,6 +2,8 @@ package shell
 
 import (
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // outputMost bounds what one item can make of text: a substitution in a substitution can double it.
@@ -24,7 +26,7 @@ type carrier struct {
 	used    int // of them
 	want    *Wanted
 	err     *strings.Builder
-	notes   []string
+	notes   []msg.Text
 	made    int // bytes of output
 	nested  int // texts that sh -c carries out within each other
 	taken   int // substitutions whose output was taken: the last gives an assignment its exit code

@@ -2,11 +2,11 @@ package shell
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // checker looks over a program before anything of it is carried out: what there is not, is refused while nothing has
@@ -86,10 +86,10 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 	case m.kind == texted && text != open:
 		p, err := Read(text)
 		if e := mistake(err); e != nil {
-			k.r.fail(c.at, "in the text of "+m.argv[0]+": "+e.Mistake.Msg, e.Mistake.Want)
+			k.r.fail(c.at, "In the script for %s: %v", m.argv[0], e.Mistake.Problem())
 			return
 		}
-		k.r.notes = append(k.r.notes, p.Notes...)
+		k.r.notes = append(k.r.notes, p.Remarks...)
 	case m.kind == filtered && known && !piped && needsInput(m.argv):
 		refusal = withoutPipe(m.argv[0])
 	case m.kind == filtered && known:
@@ -110,17 +110,17 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 		k.unknown(c, m.argv[0])
 	}
 	if refusal != nil {
-		k.r.refuse(c.at, refusal.What, refusal.Instead)
+		k.r.refuse(c.at, msg.Raw(refusal.What), refusal.Instead)
 	}
 }
 
 // unknown says what was probably meant by a name.
 func (k checker) unknown(c *command, name string) {
-	want := "want a command such as put or crash"
+	next := msg.New("To list the commands, run help.")
 	if near := script.Near(name, commands()); near != "" {
-		want = "did you mean " + near + "?"
+		next = msg.New("Did you mean %q?", near)
 	}
-	k.r.fail(c.at, "unknown command "+strconv.Quote(name), want)
+	k.r.fail(c.at, "Unknown command %q. %v", name, next)
 }
 
 // commands returns the names of all that can be carried out.
@@ -141,26 +141,24 @@ func (k checker) redirect(c *command, d redirect) {
 	case d.op == ">&" && (name == "1" || name == "2"):
 	case d.op == "<":
 		text := k.r.text // the reader goes to its end when it fails
-		e := readingFile(name)
-		k.r.refuse(c.at, e.What, e.Instead)
+		k.r.refuse(c.at, msg.New("reading the file %s", script.Word(name)), readingFile(name).Instead)
 		if d.end <= len(text) && strings.HasPrefix(text[d.at:d.end], "<") && k.r.err.Paste == nil &&
 			k.r.err.Mistake.Want != "" {
 			k.r.err.Paste = &Paste{name, text[:d.at], text[d.end:]}
 		}
 	case d.op == ">&":
-		k.r.refuse(c.at, d.op+name, "Use: 2>&1")
+		k.r.refuse(c.at, msg.Raw(d.op+name), msg.Mark("Use: 2>&1"))
 	default:
-		e := writingFile(name)
-		k.r.refuse(c.at, e.What, e.Instead)
+		k.r.refuse(c.at, msg.New("writing the file %s", script.Word(name)), writingFile(name).Instead)
 	}
 }
 
 func readingFile(name string) *unsupported.Error {
 	return &unsupported.Error{What: "reading the file " + script.Word(name),
-		Instead: "Give the text itself, between <<EOF and a line with only EOF."}
+		Instead: msg.Mark("Paste its contents instead, between <<EOF and a line with only EOF.")}
 }
 
 func writingFile(name string) *unsupported.Error {
 	return &unsupported.Error{What: "writing the file " + script.Word(name),
-		Instead: "To keep a command's output, use: result=$(COMMAND)"}
+		Instead: msg.Mark("To keep a command's output, use: result=$(COMMAND)")}
 }

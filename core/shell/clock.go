@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The parts of a shell that print or count simulated time.
@@ -72,7 +73,7 @@ func (c *carrier) date(args []string, s streams) bool {
 		c.refuse(dateMisused())
 		return true
 	}
-	c.addNote("date: a run begins on 1 January 2026, 00:00 UTC")
+	c.addNote(msg.New("Every run starts on January 1, 2026 at 00:00 UTC"))
 	return c.call(&Wanted{Date: format}, s)
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Which command is meant, whatever stands in front of it.
@@ -33,7 +34,7 @@ type meant struct {
 	kind  kind
 	argv  []string
 	env   Vars // set for it alone
-	notes []string
+	notes []msg.Text
 
 	within sim.Time // how long a tool may take; 0: as long as it does
 	killed bool     // it is ended by SIGKILL then
@@ -45,15 +46,15 @@ type meant struct {
 
 // wrappers are commands that carry out the rest of the line, with their flags that take a value.
 var wrappers = [...]struct{ name, values, note string }{
-	{"sudo", "-u -g -h -p -U --user --group --host", "sudo was ignored: a client may do everything"},
-	{"doas", "-u", "doas was ignored: a client may do everything"},
+	{"sudo", "-u -g -h -p -U --user --group --host", msg.Mark("sudo was ignored, because clients need no privileges")},
+	{"doas", "-u", msg.Mark("doas was ignored, because clients need no privileges")},
 	{"env", "", ""},
 	{"command", "", ""},
 	{"exec", "", ""},
-	{"nohup", "", "nohup was ignored"},
-	{"time", "", "time was ignored: the console shows how long calls took"},
-	{"nice", "-n", "nice was ignored"},
-	{"stdbuf", "-i -o -e", "stdbuf was ignored"},
+	{"nohup", "", msg.Mark("nohup was ignored")},
+	{"time", "", msg.Mark("time was ignored. To see how long a request took, select it in the events")},
+	{"nice", "-n", msg.Mark("nice was ignored")},
+	{"stdbuf", "-i -o -e", msg.Mark("stdbuf was ignored")},
 	{"watch", "-n -d --interval", ""}, // only in front of a tool: etcdctl's own watch is another
 }
 
@@ -116,7 +117,7 @@ func (m *meant) which(piped bool) kind {
 		return language
 	}
 	if strings.Contains(idle, " "+name+" ") || name == "find" && deletesOldFiles(m.argv) {
-		m.addNote(name + " has no effect here")
+		m.addNote(msg.New("%s has no effect here", name))
 		return nothing
 	}
 	if m.refusal = absent(name); m.refusal != nil {
@@ -178,8 +179,8 @@ func kills(flags []string) bool {
 	return false
 }
 
-func (m *meant) addNote(text string) {
-	if text != "" {
+func (m *meant) addNote(text msg.Text) {
+	if !text.IsZero() {
 		m.notes = append(m.notes, text)
 	}
 }
@@ -204,10 +205,10 @@ func (m *meant) wrapped(values, note string) bool {
 			m.refuse("repeating a command with watch", "Run the command by itself, or in a loop with sleep.")
 			return false
 		}
-		note = "watch was ignored: the line was carried out once. The panels go on by themselves"
+		note = msg.Mark("watch was ignored, so the command ran once. The views update by themselves")
 	}
 	m.env, m.argv = env, m.argv[n:]
-	m.addNote(note)
+	m.addNote(msg.Marked(note))
 	return true
 }
 

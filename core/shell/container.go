@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Running a command in a member's container: kubectl exec, oc rsh, docker exec, crictl exec and docker run.
@@ -174,7 +175,7 @@ func (c *carrier) inContainer(m meant, s streams) bool {
 			return true
 		}
 		if !exact {
-			c.addNote(box.name + " stands for the container of " + string(script.MemberName(member)))
+			c.addNote(msg.New("Using the container of %s for %s", script.MemberName(member), box.name))
 		}
 	}
 	if m.shorthand != "" { // also what comes of an empty $(…) where the container's name should be

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Expanding words: variables, substitutions, arithmetic, field splitting and wildcards.
@@ -35,13 +36,13 @@ func (c *carrier) dropsUnset(w word, text string) bool {
 	if text != "--endpoints=" || len(w) < 2 {
 		return false
 	}
-	c.addNote("--endpoints= names nobody: the client asks those that it knows")
+	c.addNote(msg.New("--endpoints= is empty, so the client uses its default endpoints"))
 	return true
 }
 
-func (c *carrier) addNote(text string) {
+func (c *carrier) addNote(text msg.Text) {
 	for _, n := range c.notes {
-		if n == text {
+		if n.String() == text.String() {
 			return
 		}
 	}
@@ -190,7 +191,7 @@ func (c *carrier) lookup(name string) string {
 	}
 	for _, prefix := range []string{"NODE", "NODE_", "HOST_", "HOST", "NAME_"} {
 		if n, ok := strings.CutPrefix(name, prefix); ok && len(n) == 1 && n[0] >= '1' && n[0] <= '9' {
-			c.addNote("$" + name + " is not set: n" + n + " was taken for it")
+			c.addNote(msg.New("$%s is not set, so n%s was used instead", name, n))
 			return "n" + n
 		}
 	}
@@ -208,6 +209,6 @@ func (c *carrier) lookup(name string) string {
 		c.quits, c.fails = true, true
 		return ""
 	}
-	c.addNote("$" + name + " is not set: it stands for nothing")
+	c.addNote(msg.New("$%s is not set, so it expands to nothing", name))
 	return ""
 }

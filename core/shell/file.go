@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // blockMost is how long a block of lines gets before another begins.
@@ -79,7 +80,7 @@ func (f *file) next(i int) int {
 		if e.More { // nothing closes it: the mistake is in the first line
 			n = 1
 		}
-		for e.Mistake.Msg == manifestMistake && i+n < len(f.lines) && continuesManifest(f.lines[i+n]) {
+		for e.Mistake.Problem().Template == manifestMistake && i+n < len(f.lines) && continuesManifest(f.lines[i+n]) {
 			n++
 		}
 		for strings.HasSuffix(f.lines[i+n-1], `\`) && i+n < len(f.lines) && !e.More {
@@ -171,8 +172,8 @@ func (f *file) merge(list []script.Statement) (out []script.Statement) {
 		}
 		if _, ok := s.(script.Config); ok && len(out) > 0 {
 			at := s.Where()
-			f.errs = append(f.errs, &script.Error{Line: at.Line, Col: at.Col, Msg: "config stands below another line",
-				Want: "want it as the first line of the script"})
+			f.errs = append(f.errs, script.NewError(at.Line, at.Col,
+				msg.New("config comes after another line. Make it the first line of the script.")))
 		}
 		out = append(out, s)
 	}

@@ -1,6 +1,10 @@
 package shell
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // Loops and if. Like all of an item they are carried out from their beginning for each answer.
 
@@ -28,9 +32,9 @@ func (r *reader) flow(c *command, word string) {
 		switch end = r.closed(closing); {
 		case r.err != nil:
 		case end == "":
-			r.unfinished(start, "the "+word+" that begins here has no "+want, "want a "+want+" behind its commands")
+			r.unclosed(start, word, want)
 		case len(list) == 0:
-			r.fail(r.pos, "no command stands in front of "+end, "want one")
+			r.fail(r.pos, "There is no command before %s. Add one.", end)
 		default:
 			r.pos += len(end)
 		}
@@ -64,13 +68,13 @@ func (r *reader) each(f *flow) {
 	r.blanks()
 	start := r.pos
 	if r.at("((") {
-		r.refuse(start, "for ((…))", "Use: for i in {1..5}")
+		r.refuse(start, msg.Raw("for ((…))"), msg.Mark("Use: for i in {1..5}"))
 		return
 	}
 	name, _ := r.until(ends).fixed()
 	f.name = name
 	if r.blanks(); !isName(name) || r.closed("in") == "" {
-		r.refuse(start, "this form of for", "Use: for NAME in VALUE …; do … done")
+		r.refuse(start, msg.New("this form of for"), msg.Mark("Use: for NAME in VALUE …; do … done"))
 		return
 	}
 	r.pos += len("in")
@@ -82,9 +86,9 @@ func (r *reader) each(f *flow) {
 	}
 	if r.lines(); r.closed("do") == "" {
 		if r.pos == len(r.text) {
-			r.unfinished(start, "the for that begins here has no do", "want ; do … done behind its values")
+			r.unfinished(start, "This for loop has no do. Add ; do … done after its values.")
 		}
-		r.fail(r.pos, "the for has no do here", "want ; do … done behind its values")
+		r.fail(r.pos, "This for loop has no do. Add ; do … done after its values.")
 		return
 	}
 	r.pos += len("do")

@@ -10,8 +10,8 @@ import (
 func TestTextThatIsTooLargeIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
 		"echo " + strings.Repeat("a", script.ShellBytesMax):                            "bytes",
-		strings.Repeat("echo $(", depthMost) + "echo" + strings.Repeat(")", depthMost): "within each other",
-		strings.Repeat("true && ", commandsMost) + "true":                              "too many commands are joined",
+		strings.Repeat("echo $(", depthMost) + "echo" + strings.Repeat(")", depthMost): "nested too deeply",
+		strings.Repeat("true && ", commandsMost) + "true":                              "more than 200 commands",
 	} {
 		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40s…: got %v, want %q", text, err, want)
@@ -19,7 +19,7 @@ func TestTextThatIsTooLargeIsRefused(t *testing.T) {
 	}
 	// Lines for the shell never reach the parser of the language, which has the same two limits.
 	for text, want := range map[string]string{
-		strings.Repeat("echo "+strings.Repeat("a", 1000)+"\n", 1100): "the script has",
+		strings.Repeat("echo "+strings.Repeat("a", 1000)+"\n", 1100): "The script is",
 		strings.Repeat("etcdctl get a\n", script.LinesMax+1):         "lines",
 	} {
 		if _, err := Script(text); err == nil || !strings.Contains(err.Error(), want) {
@@ -31,7 +31,7 @@ func TestTextThatIsTooLargeIsRefused(t *testing.T) {
 func TestWorkIsLimited(t *testing.T) {
 	const longLine = `printf '%0400000d\n' 0 | `
 	for text, want := range map[string]string{
-		`x='sh -c "$x"'; export x; sh -c "$x"`:                                     "too many texts",
+		`x='sh -c "$x"'; export x; sh -c "$x"`:                                     "nested too deeply",
 		"seq 500 | xargs -n 1 true":                                                "more than 400 iterations",
 		"for i in {1..500}; do echo $i; done":                                      "more than 400 words",
 		"seq 200000 | wc -l":                                                       "more than 131072 numbers",

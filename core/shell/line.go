@@ -16,8 +16,7 @@ func Line(text string, vars Vars) (script.Reading, error) {
 	if isOwn(own) && !strings.Contains(own, "\n") {
 		r, err := script.ParseLine(own)
 		if err == nil {
-			r.Notes = append(notes, r.Notes...)
-			return r, nil
+			return r.WithRemarks(notes), nil
 		}
 		if p, e := Read(text); e != nil || p.own() {
 			return script.Reading{}, err
@@ -28,13 +27,12 @@ func Line(text string, vars Vars) (script.Reading, error) {
 	case err != nil:
 		return script.Reading{}, err
 	case len(p.items) == 0:
-		return script.Reading{Notes: p.Notes}, nil
+		return script.Reading{}.WithRemarks(p.Remarks), nil
 	}
 	_, moved := vars.Get(workingDirectory)
 	if c := p.plain(); c != nil && len(flagsOf(vars.Environment())) == 0 && !moved {
 		if r, ok, err := c.reading(); ok {
-			r.Notes = append(p.Notes, r.Notes...)
-			return r, err
+			return r.WithRemarks(p.Remarks), err
 		}
 	}
 	return script.Reading{Command: script.Shell{Text: text}}, nil

@@ -1,11 +1,12 @@
 package shell
 
 import (
-	"strconv"
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What people paste beside a command: the prompt of a terminal, the mark of a difference, what a word processor made of
@@ -13,10 +14,10 @@ import (
 
 // notation takes off a text what is no part of its commands, and says what it was. Positions in a line stay what they
 // were: what goes becomes spaces.
-func notation(text string) (clean string, notes []string) {
+func notation(text string) (clean string, notes []msg.Text) {
 	if rest, ok := strings.CutPrefix(text, "\ufeff"); ok {
 		text = rest
-		notes = append(notes, "A byte order mark at the beginning was ignored")
+		notes = append(notes, msg.New("The leading byte order mark was ignored"))
 	}
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimSuffix(text, "\r"))
 	var b strings.Builder
@@ -37,10 +38,10 @@ func notation(text string) (clean string, notes []string) {
 		joined = strings.HasSuffix(line, "\\\n")
 	}
 	if clean = b.String(); clean != text && !marked {
-		notes = append(notes, "The prompt in front was ignored")
+		notes = append(notes, msg.New("The leading shell prompt was ignored"))
 	}
 	if marked {
-		notes = append(notes, "The + or - of a difference in front was ignored")
+		notes = append(notes, msg.New("The leading + or - from a diff was ignored"))
 	}
 	return clean, notes
 }
@@ -49,9 +50,9 @@ func notation(text string) (clean string, notes []string) {
 func (r *reader) strange() {
 	for i, c := range r.text {
 		if c == utf8.RuneError && !strings.HasPrefix(r.text[i:], "\ufffd") {
-			r.fail(i, "a byte that is not UTF-8", "want text, or $'\\x"+strconv.FormatUint(uint64(r.text[i])+0x100, 16)[1:]+"'")
+			r.fail(i, "This byte is not valid UTF-8. Remove it, or write it as $'\\x%s'.", fmt.Sprintf("%02x", r.text[i]))
 		} else if c == 0x7f || (c < ' ' && c != '\t' && c != '\n') {
-			r.fail(i, "a control character", "want text, or $'\\x"+strconv.FormatUint(uint64(c)+0x100, 16)[1:]+"'")
+			r.fail(i, "This is a control character. Remove it, or write it as $'\\x%s'.", fmt.Sprintf("%02x", c))
 		}
 	}
 }
@@ -103,23 +104,11 @@ func difference(line string) bool {
 }
 
 // typed are the characters that word processors and web pages make of what was typed.
-var typed = [...]struct{ is, what, want string }{
-	{"\u2013", "a dash that a word processor made", "want - or --"},
-	{"\u2014", "a dash that a word processor made", "want --"},
-	{"\u2012", "a dash that a word processor made", "want - or --"},
-	{"\u2010", "a hyphen that a word processor made", "want -"},
-	{"\u2011", "a hyphen that a word processor made", "want -"},
-	{"\u2212", "a minus sign that a word processor made", "want -"},
-	{"\u201c", "a quote that a word processor made", `want "`},
-	{"\u201d", "a quote that a word processor made", `want "`},
-	{"\u201e", "a quote that a word processor made", `want "`},
-	{"\u2018", "a quote that a word processor made", "want '"},
-	{"\u2019", "a quote that a word processor made", "want '"},
-	{"\u00a0", "a non-breaking space", "want a space"},
-	{"\u202f", "a non-breaking space", "want a space"},
-	{"\u2007", "a non-breaking space", "want a space"},
-	{"\u200b", "a space without width, which cannot be seen", "want nothing in its place"},
-	{"\ufeff", "a byte order mark, which cannot be seen", "want nothing in its place"},
+var typed = [...]struct{ is, meant string }{
+	{"\u2013", "--"}, {"\u2014", "--"}, {"\u2012", "--"}, {"\u2010", "-"}, {"\u2011", "-"}, {"\u2212", "-"},
+	{"\u201c", `"`}, {"\u201d", `"`}, {"\u201e", `"`}, {"\u2018", "'"}, {"\u2019", "'"},
+	{"\u00a0", " "}, {"\u202f", " "}, {"\u2007", " "},
+	{"\u200b", ""}, {"\ufeff", ""},
 }
 
 // typography refuses a word that begins with such a character, or holds one where a quote or a space was meant. Inside
@@ -136,7 +125,15 @@ func (r *reader) typography() {
 			if string(c) != t.is || (i > 0 && !misplaced(bare[:i], t.is)) {
 				continue
 			}
-			r.fail(r.pos+i, script.Word(t.is)+" is "+t.what, t.want+", or quotes around the word if it is meant")
+			switch t.meant {
+			case "":
+				r.fail(r.pos+i, "This is an invisible character, %U. Delete it, or quote the word to keep it.", c)
+			case " ":
+				r.fail(r.pos+i, "This is a non-breaking space. Retype it as an ordinary space, or quote the word to keep it.")
+			default:
+				r.fail(r.pos+i, "%s is a typographic character, probably from a word processor. Retype it as %s, or quote the "+
+					"word to keep it.", script.Word(t.is), t.meant)
+			}
 			return
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Options are the settings of the set builtin, other than -e, which is a Mode.
@@ -47,7 +48,7 @@ func (c *carrier) setOption(written, name string, on bool) {
 	case "E", "errtrace": // it only affects traps, which are refused
 	case "x", "xtrace":
 		if on {
-			c.addNote("set -x does not print the commands here")
+			c.addNote(msg.New("set -x does not print commands here"))
 		}
 	default:
 		c.refuse(&unsupported.Error{What: "set " + written, Instead: "Use -e, -u or -o pipefail."})

@@ -1,6 +1,10 @@
 package shell
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // What people paste from articles that is not a shell command, and what to type instead.
 
@@ -9,16 +13,16 @@ func (r *reader) notACommand(first string) {
 	line, _, _ := strings.Cut(r.text[r.pos:], "\n")
 	switch refusal := absent(first); {
 	case isManifestLine(first):
-		r.fail(r.pos, manifestMistake, "To create the object, put the line kubectl apply -f - <<EOF before it "+
-			"and the line EOF after it.")
+		r.fail(r.pos, manifestMistake)
 	case first == "PUT" || first == "GET" || first == "DELETE" || first == "WATCH":
-		r.fail(r.pos, first+" is a request, not a command", "To send it, run: "+requestCommand(line))
+		r.fail(r.pos, "%s is a request, not a command. To send it, run: %s", first, requestCommand(line))
 	case refusal != nil && first != "find" && first != "exec":
-		r.refuse(r.pos, refusal.What, refusal.Instead)
+		r.refuse(r.pos, msg.Raw(refusal.What), refusal.Instead)
 	}
 }
 
-const manifestMistake = "this looks like a Kubernetes manifest, not a command"
+const manifestMistake = "This looks like a Kubernetes manifest, not a command. To create the object, put the line " +
+	"kubectl apply -f - <<EOF before it and the line EOF after it."
 
 func isManifestLine(first string) bool {
 	first = strings.Trim(first, `{"`)

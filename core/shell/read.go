@@ -3,10 +3,10 @@ package shell
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The limits of a program: it may come from a stranger.
@@ -44,24 +44,27 @@ func (p *Paste) Text(text string) string {
 // Error returns the mistake with its place.
 func (e *Error) Error() string { return e.Mistake.Error() }
 
+// Message is Error for translation.
+func (e *Error) Message() msg.Text { return e.Mistake.Message() }
+
 // Unwrap lets errors.As find the mistake as the language's own.
 func (e *Error) Unwrap() error { return &e.Mistake }
 
 // Read reads a text of one or more lines.
 func Read(text string) (*Program, error) {
 	if len(text) > script.ShellBytesMax {
-		return nil, &Error{Mistake: script.Error{Line: 1, Col: 1, Msg: "the text has " + strconv.Itoa(len(text)) + " bytes",
-			Want: "want at most " + strconv.Itoa(script.ShellBytesMax)}}
+		return nil, &Error{Mistake: *script.NewError(1, 1,
+			msg.New("The script is %d bytes long. The limit is %d.", len(text), script.ShellBytesMax))}
 	}
 	clean, notes := notation(text)
 	r := &reader{text: clean, notes: notes}
 	r.strange()
 	items := r.list("")
 	if len(r.docs) > 0 {
-		r.unfinished(r.docs[0].at, "the text of << does not end", "want a line with only "+r.docs[0].end)
+		r.unfinished(r.docs[0].at, "The here-document is not closed. End it with a line that has only %s.", r.docs[0].end)
 	}
 	if r.err == nil && r.pos < len(r.text) {
-		r.fail(r.pos, "unexpected "+strconv.Quote(r.text[r.pos:r.pos+1]), "quote it if it is text")
+		r.fail(r.pos, "Unexpected %q. If it is text, quote it.", r.text[r.pos:r.pos+1])
 	}
 	if r.err == nil {
 		checker{r}.items(items, false)
@@ -69,19 +72,19 @@ func Read(text string) (*Program, error) {
 	if r.err != nil {
 		return nil, r.err
 	}
-	return &Program{Notes: r.notes, items: items, text: clean}, nil
+	return &Program{Notes: msg.Strings(r.notes), Remarks: r.notes, items: items, text: clean}, nil
 }
 
 // list reads items up to the end, or one of the closing marks: ")", "}" or "elif else fi".
 func (r *reader) list(closing string) []item {
 	if r.depth++; r.depth > depthMost {
-		r.fail(r.pos, "too many commands stand within each other", "want at most "+strconv.Itoa(depthMost))
+		r.fail(r.pos, "Commands are nested too deeply. The limit is %d.", depthMost)
 	}
 	var list []item
 	for r.lines(); r.pos < len(r.text) && r.closed(closing) == ""; r.lines() {
 		list = append(list, r.item())
 		if r.take(";") && r.at(";") {
-			r.fail(r.pos, "unexpected ;;", "want one ;")
+			r.fail(r.pos, "Unexpected ;;. Use a single semicolon.")
 		}
 	}
 	r.depth--
@@ -119,7 +122,7 @@ func (r *reader) item() item {
 		mark := r.pos
 		r.pos += 2
 		it.or = append(it.or, or)
-		r.goesOn(mark, "a command behind it")
+		r.goesOn(mark)
 	}
 	it.text = strings.TrimSpace(r.text[start:r.pos])
 	if r.at("&") {
@@ -130,10 +133,11 @@ func (r *reader) item() item {
 }
 
 // goesOn refuses the end of the text behind a mark.
-func (r *reader) goesOn(mark int, want string) {
+func (r *reader) goesOn(mark int) {
 	r.lines()
 	if r.pos == len(r.text) {
-		r.unfinished(mark, "the line ends with "+strings.TrimSpace(r.text[mark:min(mark+2, len(r.text))]), "want "+want)
+		r.unfinished(mark, "The line ends with %s. Add a command after it.",
+			strings.TrimSpace(r.text[mark:min(mark+2, len(r.text))]))
 	}
 }
 
@@ -158,9 +162,9 @@ func (r *reader) pipeline() pipeline {
 		}
 		mark := r.pos
 		if r.pos++; r.at("&") {
-			r.refuse(mark, "|&", "Use: 2>&1 |")
+			r.refuse(mark, msg.Raw("|&"), msg.Mark("Use: 2>&1 |"))
 		}
-		r.goesOn(mark, "a command that reads the output")
+		r.goesOn(mark)
 	}
 }
 
@@ -179,7 +183,7 @@ func (r *reader) raw() (c command, ok bool) {
 	if _, err := script.Parse(c.raw); err != nil {
 		var e *script.Error
 		if errors.As(err, &e) {
-			r.fail(min(r.pos+e.Col-1, len(r.text)), e.Msg, e.Want)
+			r.failWith(min(r.pos+e.Col-1, len(r.text)), e.Problem())
 		}
 	}
 	r.pos = min(r.pos+n, len(r.text))
@@ -191,8 +195,7 @@ func (r *reader) command() command {
 	r.blanks()
 	c := command{at: r.pos}
 	if r.commands++; r.commands > commandsMost {
-		r.fail(r.pos, "too many commands are joined", "want at most "+strconv.Itoa(commandsMost)+
-			" in one line; put them on lines of their own")
+		r.fail(r.pos, "This line has more than %d commands. Split it into several lines.", commandsMost)
 	}
 	if r.reserved(&c) {
 		return c
@@ -203,7 +206,7 @@ func (r *reader) command() command {
 		case r.redirect(&c), r.assignment(&c):
 		case r.pos == len(r.text) || strings.IndexByte("\n;&|)", r.text[r.pos]) >= 0:
 			if len(c.words)+len(c.assigns)+len(c.redirects) == 0 {
-				r.fail(r.pos, "a command is missing here", "want one such as etcdctl get foo")
+				r.fail(r.pos, "A command is missing here. Add one, such as etcdctl get color.")
 			}
 			r.brackets(&c)
 			return c
@@ -235,14 +238,14 @@ func (r *reader) brackets(c *command) {
 		return
 	}
 	if name(n) != "]]" {
-		r.refuse(c.at, "[[ … ]] with && or || in it", "Use: [[ … ]] && [[ … ]]")
+		r.refuse(c.at, msg.New("[[ … ]] containing && or ||"), msg.Mark("Use: [[ … ]] && [[ … ]]"))
 		return
 	}
 	for i, w := range c.words {
 		for k := range w {
 			pattern := w[k].kind == literal && !w[k].quoted && strings.ContainsAny(w[k].text, "*?[")
 			if pattern && i > 0 || name(i) == "=~" {
-				r.refuse(c.at, "[[ … ]] with a pattern", "Use: COMMAND | grep -q PATTERN")
+				r.refuse(c.at, msg.New("[[ … ]] with a pattern"), msg.Mark("Use: COMMAND | grep -q PATTERN"))
 				return
 			}
 			w[k].quoted = true
@@ -254,13 +257,14 @@ func (r *reader) brackets(c *command) {
 func (r *reader) parenthesis(c *command) {
 	switch {
 	case len(c.words) == 1 && len(c.assigns) == 0 && strings.HasPrefix(strings.TrimLeft(r.text[r.pos+1:], " "), ")"):
-		r.refuse(c.at, "defining a function", "Paste the function's commands where it is called.")
+		r.refuse(c.at, msg.New("defining a function"), msg.Mark("Paste the function's commands where it is called."))
 	case slices.ContainsFunc(c.words, func(w word) bool { text, _ := w.fixed(); return text == "=~" }):
-		r.refuse(c.at, "[[ … ]] with a pattern", "Use: COMMAND | grep -q PATTERN")
+		r.refuse(c.at, msg.New("[[ … ]] with a pattern"), msg.Mark("Use: COMMAND | grep -q PATTERN"))
 	case len(c.words) == 0:
-		r.refuse(r.pos, "a list in parentheses", "Put the values in one quoted string.")
+		r.refuse(r.pos, msg.New("a list in parentheses"), msg.Mark("Put the values in one quoted string."))
 	default:
-		r.fail(r.pos, "unexpected (: a handbook writes (A|B) for a choice", "want one of them; quote it if it is text")
+		r.fail(r.pos,
+			"Unexpected parenthesis. If you copied a choice such as (A|B) from a manual, pick one. If it is text, quote it.")
 	}
 }
 
@@ -277,7 +281,7 @@ func (r *reader) assignment(c *command) bool {
 	r.pos += n + 1
 	a := assign{name: rest[:n]}
 	if r.at("(") {
-		r.refuse(r.pos, "an array", "Put the values in one quoted string.")
+		r.refuse(r.pos, msg.New("an array"), msg.Mark("Put the values in one quoted string."))
 	}
 	if r.pos < len(r.text) && strings.IndexByte(" \t\n;&|)", r.text[r.pos]) < 0 {
 		a.value = r.word()
@@ -315,7 +319,7 @@ func (r *reader) redirect(c *command) bool {
 	}
 	mark := r.pos
 	if d.fd > 2 {
-		r.refuse(mark, "file descriptor "+strconv.Itoa(d.fd), "Use standard output or standard error.")
+		r.refuse(mark, msg.New("file descriptor %d", d.fd), msg.Mark("Use standard output or standard error."))
 		return true
 	}
 	d.at = mark
@@ -331,15 +335,15 @@ func (r *reader) redirect(c *command) bool {
 func (r *reader) redirected(c *command, d redirect, mark int, both bool) {
 	switch d.op {
 	case "<&", "<>", ">|":
-		r.refuse(mark, d.op, "Use a pipe or <<EOF.")
+		r.refuse(mark, msg.Raw(d.op), msg.Mark("Use a pipe or <<EOF."))
 		return
 	case "<(", ">(":
-		r.refuse(mark, d.op+"…)", "Use a pipe, or keep the output with: result=$(COMMAND)")
+		r.refuse(mark, msg.Raw(d.op+"…)"), msg.Mark("Use a pipe, or keep the output with: result=$(COMMAND)"))
 		return
 	}
 	dash := d.op == "<<-"
 	if r.blanks(); r.pos == len(r.text) || strings.IndexByte("\n;&|()<>", r.text[r.pos]) >= 0 {
-		r.fail(mark, "nothing stands behind "+d.op, "want the name of a file")
+		r.fail(mark, "There is nothing after %s. Add a file name.", d.op)
 		return
 	}
 	start := r.pos

@@ -5,61 +5,64 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What of a shell is not simulated, each with what to do instead.
 
 // misplacedWords can only be part of an if or a loop.
-var misplacedWords = [...]struct{ word, what, instead string }{
-	{"then", "then without an if", "want if COMMAND; then COMMAND; fi"},
-	{"else", "else without an if", "want if COMMAND; then COMMAND; else COMMAND; fi"},
-	{"elif", "elif without an if", "want if COMMAND; then COMMAND; elif COMMAND; then COMMAND; fi"},
-	{"fi", "fi without an if", "want if COMMAND; then COMMAND; fi"},
-	{"do", "do without a loop", "want for x in a b; do COMMAND; done"},
-	{"done", "done without a loop", "want for x in a b; do COMMAND; done"},
+var misplacedWords = [...]struct{ word, usage string }{
+	{"then", "if COMMAND; then COMMAND; fi"},
+	{"else", "if COMMAND; then COMMAND; else COMMAND; fi"},
+	{"elif", "if COMMAND; then COMMAND; elif COMMAND; then COMMAND; fi"},
+	{"fi", "if COMMAND; then COMMAND; fi"},
+	{"do", "for x in a b; do COMMAND; done"},
+	{"done", "for x in a b; do COMMAND; done"},
 }
 
 // programs are the commands and keywords that appear in runbooks and are not simulated.
 var programs = [...]struct{ names, instead string }{
-	{"case esac select", "Use if and elif."},
-	{"function", "Paste the function's commands where it is called."},
-	{"coproc", "Use: COMMAND &"},
-	{"less more column", "Leave it out, or select lines with grep, head or tail."},
-	{"perl python python3 ruby node yq bc expr numfmt", "Use awk, jq or $((…))."},
-	{"parallel", "Use: xargs -n 1"},
-	{"tee", "To keep a command's output, use: result=$(COMMAND)"},
-	{"dd fallocate", "To write large values, run: load 10/s --val-size 1048576"},
-	{"curl wget", "To check a member, run: etcdctl endpoint health. To see a metric, type its name."},
-	{"ssh scp rsync", "Run the command directly. All machines share their files, and --endpoints=n2 chooses a member."},
-	{"systemctl service killall pkill", "Use crash n1, restart n1, pause n1 or resume n1."},
-	{"kill", "To stop a client's command, run: interrupt. To stop a member, run: crash n1"},
-	{"journalctl", "To see each member's state, run: etcdctl endpoint status --cluster -w table"},
-	{"etcd kubeadm", "The members are already running. To start one again, run: restart n1. " +
-		"To see its version, run: etcdctl endpoint status"},
-	{"benchmark", "To measure the cluster, run: etcdctl check perf"},
-	{"etcdkeeper etcd-dump-db etcd-dump-logs auger bbolt", "To list the keys, run: etcdctl get '' --prefix --keys-only"},
-	{"ctr", "Use kubectl exec, docker exec or crictl exec."},
-	{"du df", "To see the database size, run: etcdctl endpoint status -w table"},
-	{"ls find stat", "To look at a backup, run: etcdutl snapshot status FILE -w table"},
-	{"rm rmdir", "To empty a member's data directory, run: wipe n1"},
-	{"mv cp ln touch", "Save a backup where you need it, with: etcdctl snapshot save FILE"},
-	{"gzip gunzip tar md5sum sha256sum", "To check a backup, run: etcdutl snapshot status FILE"},
-	{"gcloud aws az gsutil velero", "To back up etcd, run: etcdctl snapshot save backup.db. " +
-		"To check the backup, run: etcdutl snapshot status backup.db"},
-	{"su", "Leave it out: every command already runs as root."},
-	{"pushd popd", "Use cd."},
-	{"source . eval exec", "Paste the commands themselves."},
-	{"local declare typeset", "Use: NAME=VALUE"},
-	{"which type hash", "Use: command -v NAME"},
-	{"trap shift return ulimit alias tput history logger", "Leave the line out."},
-	{"man", "Use: etcdctl --help"},
-	{"iptables tc", "Use split n1 | n2,n3 to partition the network, or latency n1 > n2 80ms to slow a link."},
-	{"xxd hexdump od strings", "Use: etcdctl get KEY --hex"},
-	{"uuidgen hostname whoami id uname nproc yes openssl mktemp basename dirname", "Write the value itself."},
-	{"vi vim nano emacs", "To change a value, run: etcdctl put KEY VALUE"},
-	{"apt apt-get yum dnf brew", "etcdctl, etcdutl and kubectl are already installed."},
-	{"helm terraform ansible kustomize", "Pass the manifest to: kubectl apply -f -"},
-	{"strace tcpdump top htop iostat fio", "To see disk latency, type: etcd_disk_wal_fsync_duration_seconds"},
+	{"case esac select", msg.Mark("Use if and elif.")},
+	{"function", msg.Mark("Paste the function's commands where it is called.")},
+	{"coproc", msg.Mark("Use: COMMAND &")},
+	{"less more column", msg.Mark("Leave it out, or select lines with grep, head or tail.")},
+	{"perl python python3 ruby node yq bc expr numfmt", msg.Mark("Use awk, jq or $((…)).")},
+	{"parallel", msg.Mark("Use: xargs -n 1")},
+	{"tee", msg.Mark("To keep a command's output, use: result=$(COMMAND)")},
+	{"dd fallocate", msg.Mark("To write large values, run: load 10/s --val-size 1048576")},
+	{"curl wget", msg.Mark("To check a member, run: etcdctl endpoint health. To see a metric, type its name.")},
+	{"ssh scp rsync",
+		msg.Mark("Run the command directly. All machines share their files, and --endpoints=n2 chooses a member.")},
+	{"systemctl service killall pkill", msg.Mark("Use crash n1, restart n1, pause n1 or resume n1.")},
+	{"kill", msg.Mark("To stop a client's command, run: interrupt. To stop a member, run: crash n1")},
+	{"journalctl", msg.Mark("To see each member's state, run: etcdctl endpoint status --cluster -w table")},
+	{"etcd kubeadm", msg.Mark("The members are already running. To start one again, run: restart n1. " +
+		"To see its version, run: etcdctl endpoint status")},
+	{"benchmark", msg.Mark("To measure the cluster, run: etcdctl check perf")},
+	{"etcdkeeper etcd-dump-db etcd-dump-logs auger bbolt",
+		msg.Mark("To list the keys, run: etcdctl get '' --prefix --keys-only")},
+	{"ctr", msg.Mark("Use kubectl exec, docker exec or crictl exec.")},
+	{"du df", msg.Mark("To see the database size, run: etcdctl endpoint status -w table")},
+	{"ls find stat", msg.Mark("To look at a backup, run: etcdutl snapshot status FILE -w table")},
+	{"rm rmdir", msg.Mark("To empty a member's data directory, run: wipe n1")},
+	{"mv cp ln touch", msg.Mark("Save a backup where you need it, with: etcdctl snapshot save FILE")},
+	{"gzip gunzip tar md5sum sha256sum", msg.Mark("To check a backup, run: etcdutl snapshot status FILE")},
+	{"gcloud aws az gsutil velero", msg.Mark("To back up etcd, run: etcdctl snapshot save backup.db. " +
+		"To check the backup, run: etcdutl snapshot status backup.db")},
+	{"su", msg.Mark("Leave it out: every command already runs as root.")},
+	{"pushd popd", msg.Mark("Use cd.")},
+	{"source . eval exec", msg.Mark("Paste the commands themselves.")},
+	{"local declare typeset", msg.Mark("Use: NAME=VALUE")},
+	{"which type hash", msg.Mark("Use: command -v NAME")},
+	{"trap shift return ulimit alias tput history logger", msg.Mark("Leave the line out.")},
+	{"man", msg.Mark("Use: etcdctl --help")},
+	{"iptables tc", msg.Mark("Use split n1 | n2,n3 to partition the network, or latency n1 > n2 80ms to slow a link.")},
+	{"xxd hexdump od strings", msg.Mark("Use: etcdctl get KEY --hex")},
+	{"uuidgen hostname whoami id uname nproc yes openssl mktemp basename dirname", msg.Mark("Write the value itself.")},
+	{"vi vim nano emacs", msg.Mark("To change a value, run: etcdctl put KEY VALUE")},
+	{"apt apt-get yum dnf brew", msg.Mark("etcdctl, etcdutl and kubectl are already installed.")},
+	{"helm terraform ansible kustomize", msg.Mark("Pass the manifest to: kubectl apply -f -")},
+	{"strace tcpdump top htop iostat fio", msg.Mark("To see disk latency, type: etcd_disk_wal_fsync_duration_seconds")},
 }
 
 // idle are programs whose effect cannot be seen here.
@@ -75,8 +78,10 @@ func absent(name string) *unsupported.Error {
 	return nil
 }
 
-// refuse rejects the text before any of it runs.
-func (r *reader) refuse(at int, what, instead string) { r.fail(at, what+" is not simulated", instead) }
+// refuse rejects the text before any of it runs. instead is a marked message that names the nearest thing that works.
+func (r *reader) refuse(at int, what msg.Text, instead string) {
+	r.fail(at, "%v is not simulated. %v", what, msg.Marked(instead))
+}
 
 // refuse prints a refusal where no redirection can hide it, and abandons the command. The pipeline, substitution, loop
 // or if around it fails too, so that nothing acts on output that was never produced. Only || and ; go on.
@@ -106,7 +111,7 @@ func tooManyRounds(what string) *unsupported.Error {
 func (r *reader) reserved(c *command) bool {
 	if r.at("(") {
 		if strings.HasPrefix(r.text[r.pos:], "((") {
-			r.refuse(r.pos, "(( … ))", "Use: NAME=$((…))")
+			r.refuse(r.pos, msg.Raw("(( … ))"), msg.Mark("Use: NAME=$((…))"))
 			return true
 		}
 		r.group(c, "(", ")")
@@ -122,7 +127,7 @@ func (r *reader) reserved(c *command) bool {
 		return true
 	}
 	if rest[:n] == "}" {
-		r.fail(r.pos, "} without a {", "want it in quotes if it is text")
+		r.fail(r.pos, "Unexpected %q. If it is text, quote it.", "}")
 	}
 	switch word := rest[:n]; word {
 	case "for", "while", "until", "if":
@@ -131,7 +136,7 @@ func (r *reader) reserved(c *command) bool {
 	}
 	for _, w := range misplacedWords {
 		if w.word == rest[:n] {
-			r.fail(r.pos, w.what, w.instead)
+			r.fail(r.pos, "%s is out of place here. Use: %s", w.word, w.usage)
 		}
 	}
 	if r.err == nil {
@@ -148,9 +153,9 @@ func (r *reader) group(c *command, open, closing string) {
 	switch {
 	case r.err != nil:
 	case r.pos == len(r.text):
-		r.unfinished(start, "the "+open+" that opens here is not closed", "want a closing "+closing)
+		r.unclosed(start, open, closing)
 	case len(c.group) == 0:
-		r.fail(start, "nothing stands between "+open+" and "+closing, "want a command")
+		r.fail(start, "There is nothing between %s and %s. Add a command.", open, closing)
 	default:
 		r.pos++
 		r.behind(c, closing)
@@ -162,6 +167,6 @@ func (r *reader) behind(c *command, what string) {
 	for r.blanks(); r.redirect(c); r.blanks() {
 	}
 	if r.pos < len(r.text) && strings.IndexByte("\n;&|)", r.text[r.pos]) < 0 {
-		r.fail(r.pos, "unexpected "+r.text[r.pos:r.pos+1]+" behind "+what, "want ; or a new line between them")
+		r.fail(r.pos, "Unexpected %s after %s. Separate them with ; or a new line.", r.text[r.pos:r.pos+1], what)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // reader reads a text from left to right. The first mistake is kept and ends the text.
@@ -14,25 +15,35 @@ type reader struct {
 	depth    int
 	commands int        // of the item that is being read
 	docs     []document // whose texts are still to come
-	notes    []string
+	notes    []msg.Text
 	err      *Error
 }
 
-func (r *reader) fail(at int, msg, want string) {
+// fail records a mistake. The message says what is wrong in one sentence, then what to do about it.
+func (r *reader) fail(at int, template string, args ...any) {
+	r.failWith(at, msg.New(template, args...))
+}
+
+func (r *reader) failWith(at int, problem msg.Text) {
 	if r.err == nil {
 		line, col := place(r.text, at)
-		r.err = &Error{Mistake: script.Error{Line: line, Col: col, Msg: msg, Want: want}}
+		r.err = &Error{Mistake: *script.NewError(line, col, problem)}
 	}
 	r.pos = len(r.text)
 }
 
 // unfinished is a mistake that more text can mend.
-func (r *reader) unfinished(at int, msg, want string) {
+func (r *reader) unfinished(at int, template string, args ...any) {
 	first := r.err == nil
-	r.fail(at, msg, want)
+	r.fail(at, template, args...)
 	if first {
 		r.err.More = true
 	}
+}
+
+// unclosed is a quote or a bracket that the text does not close.
+func (r *reader) unclosed(at int, opening, closing string) {
+	r.unfinished(at, "Unclosed %s. Add a closing %s.", opening, closing)
 }
 
 func place(text string, at int) (line, col int) {
@@ -41,14 +52,14 @@ func place(text string, at int) (line, col int) {
 	return line, 1 + utf8.RuneCountInString(before[strings.LastIndexByte(before, '\n')+1:])
 }
 
-func (r *reader) addNote(text string) { r.notes = append(r.notes, text) }
+func (r *reader) addNote(note msg.Text) { r.notes = append(r.notes, note) }
 
 // rest returns what is not read yet, behind lines that a backslash joins.
 func (r *reader) rest() string {
 	for strings.HasPrefix(r.text[r.pos:], "\\\n") {
 		r.pos += 2
 		if r.pos == len(r.text) {
-			r.unfinished(r.pos-2, "the line goes on behind its \\, but nothing stands there", "want the rest of the command")
+			r.unfinished(r.pos-2, "The line ends with a backslash. Add the rest of the command.")
 		}
 	}
 	return r.text[r.pos:]

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Var is a variable of a shell.
@@ -83,9 +84,10 @@ type Wanted struct {
 
 // Step is how far the item that is being carried out is.
 type Step struct {
-	Out, Err string   // all that it has printed
-	Notes    []string // what was understood or ignored, likewise
-	Want     *Wanted  // the command to carry out next; nil: it waits for the last one, or it has ended
+	Out, Err string     // all that it has printed
+	Notes    []string   // what was understood or ignored, likewise
+	Remarks  []msg.Text // Notes for translation
+	Want     *Wanted    // the command to carry out next; nil: it waits for the last one, or it has ended
 	Ended    bool
 	Exit     int
 	Beside   *Session // what it begins in the background
@@ -162,7 +164,8 @@ func (s *Session) Next() Step {
 	ended := c.item(&it, input{}, &out)
 	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared,
 		options: c.options}
-	return Step{Out: out.String(), Err: err.String(), Notes: c.notes, Want: c.want, Ended: ended, Exit: c.status}
+	return Step{Out: out.String(), Err: err.String(), Notes: msg.Strings(c.notes), Remarks: c.notes, Want: c.want,
+		Ended: ended, Exit: c.status}
 }
 
 // Begun reports to the session that the command it wanted has begun: it has printed nothing yet.

@@ -1,10 +1,13 @@
 package shell
 
+import "github.com/etcdscope/etcdscope/internal/msg"
+
 // Program is text that has been read. It is never changed.
 type Program struct {
-	Notes []string // what was understood or ignored, a sentence each
-	items []item
-	text  string
+	Notes   []string   // what was understood or ignored, a sentence each
+	Remarks []msg.Text // Notes for translation
+	items   []item
+	text    string
 }
 
 // item is one and-or list: what stands between two newlines, or ; or &. Invariant: it is complete, and has at least one

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // ends are the characters that end a word which no quote holds together.
@@ -50,7 +51,7 @@ func (w word) plus(s string) word {
 
 func (r *reader) escaped() part {
 	if r.pos+1 == len(r.text) {
-		r.unfinished(r.pos, "a backslash stands at the end", "want the rest of the command")
+		r.unfinished(r.pos, "The line ends with a backslash. Add the rest of the command.")
 		return part{}
 	}
 	_, n := utf8.DecodeRuneInString(r.text[r.pos+1:])
@@ -62,7 +63,7 @@ func (r *reader) escaped() part {
 func (r *reader) single() part {
 	n := strings.IndexByte(r.text[r.pos+1:], '\'')
 	if n < 0 {
-		r.unfinished(r.pos, "the single quote that opens here is not closed", "want a closing '")
+		r.unclosed(r.pos, "'", "'")
 		return part{}
 	}
 	p := part{quoted: true, text: r.text[r.pos+1 : r.pos+1+n]}
@@ -76,7 +77,7 @@ func (r *reader) double() word {
 	r.pos++
 	w := r.inside('"')
 	if r.err == nil && r.pos == len(r.text) {
-		r.unfinished(open, "the double quote that opens here is not closed", `want a closing "`)
+		r.unclosed(open, `"`, `"`)
 	}
 	r.pos = min(r.pos+1, len(r.text))
 	return w
@@ -122,7 +123,7 @@ func (r *reader) dollar(quoted bool) part {
 		r.pos += 2
 		p := part{kind: output, quoted: quoted, items: r.list(")")}
 		if r.err == nil && r.pos == len(r.text) {
-			r.unfinished(start, "the $( that opens here is not closed", "want a closing )")
+			r.unclosed(start, "$(", ")")
 		}
 		r.pos = min(r.pos+1, len(r.text))
 		return p
@@ -131,7 +132,7 @@ func (r *reader) dollar(quoted bool) part {
 	case strings.HasPrefix(rest, "'") && !quoted:
 		return r.ansi()
 	case strings.HasPrefix(rest, "["):
-		r.refuse(start, "$[…]", "Use $((…)), or put the text in single quotes.")
+		r.refuse(start, msg.Raw("$[…]"), msg.Mark("Use $((…)), or put the text in single quotes."))
 		return part{}
 	}
 	r.pos++
@@ -143,11 +144,11 @@ func (r *reader) dollar(quoted bool) part {
 		n = 1
 	}
 	if n == 0 && rest != "" && strings.IndexByte("@*#$!-0123456789", rest[0]) >= 0 {
-		want := "Use a named variable, or put the text in single quotes."
+		want := msg.Mark("Use a named variable, or put the text in single quotes.")
 		if rest[0] == '!' {
-			want = "To end a background command, start it with: timeout 5"
+			want = msg.Mark("To end a background command, start it with: timeout 5")
 		}
-		r.refuse(start, "$"+rest[:1], want)
+		r.refuse(start, msg.Raw("$"+rest[:1]), want)
 	}
 	if n == 0 {
 		return part{quoted: quoted, text: "$"}
@@ -168,17 +169,17 @@ func (r *reader) backquoted(quoted bool) part {
 		b.WriteByte(r.text[r.pos])
 	}
 	if r.pos == len(r.text) {
-		r.unfinished(start, "the ` that opens here is not closed", "want a closing `")
+		r.unclosed(start, "`", "`")
 		return part{}
 	}
 	inner := &reader{text: b.String(), depth: r.depth, commands: r.commands}
 	p := part{kind: output, quoted: quoted, items: inner.list("")}
 	if inner.err == nil && inner.pos < len(inner.text) {
-		inner.fail(inner.pos, "unexpected "+strconv.Quote(inner.text[inner.pos:inner.pos+1]), "quote it if it is text")
+		inner.fail(inner.pos, "Unexpected %q. If it is text, quote it.", inner.text[inner.pos:inner.pos+1])
 	}
 	r.commands, r.notes = inner.commands, append(r.notes, inner.notes...)
 	if inner.err != nil {
-		r.fail(start, inner.err.Mistake.Msg, inner.err.Mistake.Want)
+		r.failWith(start, inner.err.Mistake.Problem())
 	}
 	r.pos = min(r.pos+1, len(r.text))
 	return p
@@ -205,7 +206,7 @@ func (r *reader) braced(quoted bool) part {
 		mark := rest[:len(rest)-len(r.text[r.pos:])]
 		pattern, ok := r.until("}").fixed()
 		if p.trim = mark + pattern; !ok || strings.ContainsAny(pattern, "[?\\") {
-			r.refuse(start, "this pattern in ${…}", "Use only text and *.")
+			r.refuse(start, msg.New("this pattern in ${…}"), msg.Mark("Use only text and *."))
 			return part{}
 		}
 		if pattern == "" {
@@ -223,10 +224,10 @@ func (r *reader) braced(quoted bool) part {
 	switch {
 	case r.err != nil:
 	case r.pos == len(r.text):
-		r.unfinished(start, "the ${ that opens here is not closed", "want a closing }")
+		r.unclosed(start, "${", "}")
 	case n == 0 || r.text[r.pos] != '}':
-		r.refuse(start, "this form of ${…}",
-			"Use ${name}, ${name:-default}, ${name%text*} or ${name#*text}, or pipe the value through sed.")
+		r.refuse(start, msg.New("this form of ${…}"),
+			msg.Mark("Use ${name}, ${name:-default}, ${name%text*} or ${name#*text}, or pipe the value through sed."))
 	default:
 		r.pos++
 	}
@@ -299,7 +300,7 @@ func (r *reader) sum(quoted bool) part {
 	}
 	n -= 2
 	if depth > 0 {
-		r.unfinished(start, "the $(( that opens here is not closed", "want closing ))")
+		r.unclosed(start, "$((", "))")
 		return part{}
 	}
 	p := part{kind: sum, quoted: quoted, text: r.text[r.pos+3 : r.pos+n]}
@@ -308,7 +309,7 @@ func (r *reader) sum(quoted bool) part {
 		inner := &reader{text: trial, depth: r.depth, commands: r.commands}
 		p.other, trial = inner.inside(0), ""
 		if r.commands = inner.commands; inner.err != nil {
-			r.fail(start, inner.err.Mistake.Msg, inner.err.Mistake.Want)
+			r.failWith(start, inner.err.Mistake.Problem())
 		}
 		for _, x := range p.other {
 			if x.kind != literal {
@@ -317,8 +318,8 @@ func (r *reader) sum(quoted bool) part {
 			trial += x.text
 		}
 	}
-	if _, msg := evaluate(trial, func(string) string { return "1" }); msg != "" && msg != divided {
-		r.refuse(start, "$(("+p.text+"))", "Use whole numbers, variables, parentheses and + - * / %.")
+	if _, problem := evaluate(trial, func(string) string { return "1" }); problem != "" && problem != divided {
+		r.refuse(start, msg.Raw("$(("+p.text+"))"), msg.Mark("Use whole numbers, variables, parentheses and + - * / %."))
 	}
 	r.pos = min(r.pos+n+2, len(r.text))
 	return p
@@ -336,13 +337,13 @@ func (r *reader) ansi() part {
 		}
 		s, n := script.Unescape(r.text[r.pos+1:])
 		if n == 0 {
-			r.fail(r.pos, "a backslash that means nothing in $'…'", `want \n, \t, \\, \', \x7f, \001 or \u00e9`)
+			r.fail(r.pos, "Unknown escape sequence. Use one of: %s.", `\n, \t, \\, \', \x7f, \001, \u00e9`)
 		}
 		p.text += s
 		r.pos = min(r.pos+1+n, len(r.text))
 	}
 	if r.err == nil && r.pos == len(r.text) {
-		r.unfinished(start, "the $' that opens here is not closed", "want a closing '")
+		r.unclosed(start, "$'", "'")
 	}
 	r.pos = min(r.pos+1, len(r.text))
 	return p
@@ -363,7 +364,7 @@ type document struct {
 func (r *reader) document(end word, source string, at int, tabs bool) *word {
 	text, ok := end.fixed()
 	if !ok {
-		r.fail(at, "the end of a << can be no variable", "want a word such as EOF")
+		r.fail(at, "A here-document's delimiter cannot be a variable. Use a word such as EOF.")
 	}
 	body := new(word)
 	r.docs = append(r.docs, document{at, text, strings.ContainsAny(source, `'"\`), tabs, body})
@@ -377,7 +378,7 @@ func (r *reader) documents() {
 		var b strings.Builder
 		for closed := false; !closed; {
 			if r.pos == len(r.text) {
-				r.unfinished(d.at, "the text of << does not end", "want a line with only "+d.end)
+				r.unfinished(d.at, "The here-document is not closed. End it with a line that has only %s.", d.end)
 				return
 			}
 			line, _, _ := strings.Cut(r.text[r.pos:], "\n")
@@ -394,7 +395,7 @@ func (r *reader) documents() {
 			inner := &reader{text: b.String(), depth: r.depth, commands: r.commands}
 			*d.body = inner.inside(0)
 			if r.commands = inner.commands; inner.err != nil {
-				r.fail(d.at, inner.err.Mistake.Msg, inner.err.Mistake.Want)
+				r.failWith(d.at, inner.err.Mistake.Problem())
 			}
 		}
 		r.docs = r.docs[1:]

@@ -1,9 +1,8 @@
 package sim
 
 import (
-	"strconv"
-
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Disk is a member's device. It does one fsync at a time; one that is asked for while another runs waits for it. What
@@ -43,13 +42,13 @@ func (d *Disk) Sync(now, transfer Time) (Time, bool) {
 func (d *Disk) Text() string {
 	switch {
 	case d.Full:
-		return "it is full"
+		return msg.Mark("it is full")
 	case d.Stalled:
-		return "no fsync ends"
+		return msg.Mark("it has stalled")
 	case d.Slow > 1:
-		return "every fsync takes " + strconv.Itoa(d.Slow) + " times as long"
+		return msg.Mark("it is slow")
 	}
-	return "it is well"
+	return msg.Mark("it is back to normal")
 }
 
 // Crash forgets what was under way.

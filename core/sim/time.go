@@ -28,7 +28,7 @@ const Epoch = 1_767_225_600
 const timeMost Time = 1<<62 - 1
 
 // ErrTime is what ParseTime wraps.
-var ErrTime = errors.New("sim: not a time")
+var ErrTime = errors.New("invalid duration")
 
 // units from large to small, as String tries them.
 var units = []struct {
@@ -62,7 +62,7 @@ func ParseTime(s string) (Time, error) {
 			return scale(s, number, u.size)
 		}
 	}
-	return 0, errors.Join(ErrTime, errors.New("want a number and a unit (us, ms, s, m, h), got "+strconv.Quote(s)))
+	return 0, errors.Join(ErrTime, errors.New("expected a number and a unit (us, ms, s, m, h), got "+strconv.Quote(s)))
 }
 
 func scale(s, number string, unit Time) (Time, error) {

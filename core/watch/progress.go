@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 const progressMin = 100 * sim.Millisecond // v3rpc/watch.go minWatchProgressInterval
@@ -11,8 +12,8 @@ const progressMin = 100 * sim.Millisecond // v3rpc/watch.go minWatchProgressInte
 // Why a client that asks for progress gets no answer. Clients do not learn it; it is shown on the page.
 const (
 	textNobody  = "the stream has no watcher"
-	textBehind  = "a watcher of the stream is not synced"
-	textFuture  = "a watcher of the stream waits for a revision in the future"
+	textBehind  = "a watcher on the stream is behind"
+	textFuture  = "a watcher on the stream is waiting for a future revision"
 	textNoSpace = "the stream is full"
 )
 
@@ -69,9 +70,9 @@ func (h *Hub) report(s *stream, store *mvcc.Store, out *Output) {
 func (w *watcher) lag(store *mvcc.Store) string {
 	switch {
 	case w.group != Synced:
-		return textBehind
+		return msg.Mark(textBehind)
 	case store.Revision() < w.start:
-		return textFuture
+		return msg.Mark(textFuture)
 	}
 	return ""
 }
@@ -87,7 +88,7 @@ func (h *Hub) progressAll(store *mvcc.Store, at int32, out *Output) {
 	s := h.stream(at)
 	why := ""
 	if len(s.ids) == 0 {
-		why = textNobody
+		why = msg.Mark(textNobody)
 	}
 	for _, id := range s.ids {
 		if why != "" || h.cfg.Off.Has(rule.WatchBookmarkable) {
@@ -102,7 +103,7 @@ func (h *Hub) progressAll(store *mvcc.Store, at int32, out *Output) {
 // reason not to. If the stream is full, it is lost.
 func (h *Hub) answer(s *stream, id int64, slot int32, why string, store *mvcc.Store, out *Output) {
 	if why == "" && !s.room() {
-		why = textNoSpace
+		why = msg.Mark(textNoSpace)
 	}
 	if why != "" {
 		out.event(Event{Kind: ProgressDropped, Rule: rule.WatchBookmarkable, Stream: s.id, Watch: id, Text: why})

@@ -1,8 +1,6 @@
 package workload
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compact"
@@ -12,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // compactor is the compactor of an API server that runs beside a client, and what it waits for.
@@ -39,9 +38,9 @@ func (a *compactor) Command(in In, c script.Command, _ []client.Endpoint) (out O
 	start, starts := c.(script.CompactorStart)
 	switch {
 	case starts && a.on:
-		return out, fmt.Errorf("%v runs a compactor already", in.Client)
+		return out, msg.Errorf("%v is already running a compactor", in.Client)
 	case !starts && !a.on:
-		return out, fmt.Errorf("%v runs no compactor", in.Client)
+		return out, msg.Errorf("%v is not running a compactor", in.Client)
 	case starts:
 		*a = compactor{APIServer: compact.NewAPIServer(in.Now, start.Interval), on: true}
 		a.rest(&out)
@@ -95,7 +94,7 @@ func (a *compactor) Returned(in In, op *client.Operation) (out Output) {
 	}
 	if op.Err != "" {
 		a.Failed(in.Now)
-		a.write(logline.New(18, "compacts nothing: %s", op.Err), &out)
+		a.write(logline.New(18, "skipped compaction: %s", op.Err), &out)
 		a.rest(&out)
 		return out
 	}
@@ -103,16 +102,16 @@ func (a *compactor) Returned(in In, op *client.Operation) (out Output) {
 	target, due := a.Answered(in.Now, r)
 	switch {
 	case due:
-		a.write(logline.New(52, "compacts to revision %d, the newest of an interval ago", target), &out)
+		a.write(logline.New(52, "compacting to revision %d, which was current one interval ago", target), &out)
 		a.target = target
 		a.later(in.Now, &out) // the client is in the middle of something
 		return out
 	case r.Put:
-		a.write(logline.New(53, "compacts nothing yet: it has seen no revision before %d", r.Revision), &out)
+		a.write(logline.New(53, "skipped compaction: no revision before %d has been recorded yet", r.Revision), &out)
 	case a.CompactRevision() == 0:
-		a.write(logline.New(65, "compacts nothing: another was first, and had seen no revision yet"), &out)
+		a.write(logline.New(65, "skipped compaction: another compactor went first and has not compacted yet"), &out)
 	default:
-		a.write(logline.New(63, "compacts nothing: another was first, and compacted to revision %d",
+		a.write(logline.New(63, "skipped compaction: another compactor already compacted to revision %d",
 			a.CompactRevision()), &out)
 	}
 	a.rest(&out)
@@ -123,7 +122,7 @@ func (a *compactor) compacted(in In, op *client.Operation, out *Output) {
 	var err error
 	if op.Err != "" {
 		err = mvcc.ErrCompacted // whatever it was: the round has failed
-		a.write(logline.New(19, "could not compact: %s", op.Err), out)
+		a.write(logline.New(19, "compaction failed: %s", op.Err), out)
 	}
 	a.APIServer.Compacted(in.Now, err)
 	a.rest(out)

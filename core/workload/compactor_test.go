@@ -35,10 +35,10 @@ func compacting(t *testing.T) (w *world.World, do func(line, want string)) {
 // rounds of the earlier one that were planned are not carried out.
 func TestCompactorOnce(t *testing.T) {
 	w, do := compacting(t)
-	do("compactor stop", "c1 runs no compactor")
+	do("compactor stop", "c1 is not running a compactor")
 	do("compactor start --client c3", "there is no c3")
 	do("compactor start --interval 10s", "")
-	do("compactor start", "c1 runs a compactor already")
+	do("compactor start", "c1 is already running a compactor")
 	w.Advance(6*sim.Second, 1<<40)
 	do("compactor stop", "")
 	do("compactor start --interval 10s", "")

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"cmp"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // generator makes the load of a client: its own, or that of a check perf, which takes its place.
@@ -56,7 +56,7 @@ func (g *generator) Command(in In, c script.Command, to []client.Endpoint) (out 
 	l := c.(script.Load)
 	same := l
 	if same.Client = g.load.Client; same == g.load.Load {
-		return out, fmt.Errorf("%v has this already: %v", in.Client, same)
+		return out, msg.Errorf("%v is already running this load: %v", in.Client, same)
 	}
 	g.set(in, load{Load: l, prefix: loadPrefix, to: to}, &out)
 	return out, nil

@@ -1,13 +1,12 @@
 package workload
 
 import (
-	"fmt"
-
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/ctl"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // etcdctl check perf: a load for a minute, and a verdict on how it was borne (etcdctl/ctlv3/command/check.go,
@@ -45,7 +44,7 @@ var perfLoads = [...]struct {
 // check begins a check. The client's own load, if it has one, makes way when that of the check begins.
 func (g *generator) check(in In, c script.CheckPerf, to []client.Endpoint) (out Output, err error) {
 	if in.Tasks.Runs(g.perf.task) {
-		return out, fmt.Errorf("%v does this already", in.Client)
+		return out, msg.Errorf("%v is already running check perf", in.Client)
 	}
 	g.perf = perf{task: in.Task, until: in.Now + perfDuration, command: c, to: to}
 	out.Begin = &client.Command{Kind: client.Perf, Name: c.Prefix, Compact: c.Compact, Defrag: c.Defrag,

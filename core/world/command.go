@@ -21,7 +21,7 @@ func (w *World) command(c script.Command) error {
 				return w.command(c.Numbered(f.ID))
 			}
 		}
-		return refuse("no %s is on its way from %s to %s", c.Kind, c.From, c.To)
+		return refuse("no %s message is in flight from %s to %s", c.Kind, c.From, c.To)
 	case script.ControlPlaneStart:
 		return w.commandControlPlane(c)
 	case script.ServerAdd:
@@ -76,7 +76,7 @@ func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
 	}
 	n := int(add.Member)
 	if next := len(w.members) + 1; n > next || n > sim.MaxMembers {
-		return refuse("the next member is %v", sim.Member(min(next, sim.MaxMembers)))
+		return refuse("members are added in order, and the next one is %v", sim.Member(min(next, sim.MaxMembers)))
 	}
 	if _, _, err := w.asks(c.Flags); err != nil {
 		return err
@@ -94,8 +94,10 @@ func (s *state) commandPause(c script.Command, name script.Name, pauses bool) er
 	switch h, err := s.Host(name); {
 	case err != nil:
 		return err
-	case s.Paused(h) == pauses:
-		return refuse("%v is %s", h, map[bool]string{true: "paused already", false: "not paused"}[pauses])
+	case pauses && s.Paused(h):
+		return refuse("%v is already paused", h)
+	case !pauses && !s.Paused(h):
+		return refuse("%v is not paused", h)
 	case pauses:
 		s.paused.Pause(h)
 	default:

@@ -3,6 +3,7 @@ package world
 import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Clients' connections on the network. What goes over them below the calls is not drawn and has no numbers, but it
@@ -134,8 +135,8 @@ func (n *network) arrives(s *state, p *journal.Packet) bool {
 	if m.Up() && m.Incarnation() == p.Incarnation {
 		return true
 	}
-	text := "the connection leads to a process of " + p.To.String() + " that has ended"
-	s.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p, Text: text})
+	s.record(journal.Record{Kind: journal.Lost, Where: p.To,
+		Packet: p}.Because(msg.New("the connection broke when %v stopped", p.To)))
 	n.reset(s, p.To, p.From, p.Incarnation)
 	return false
 }

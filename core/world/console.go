@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Console returns what was typed at the clients, what comes of it, and the API servers. It is for looking.
@@ -17,7 +18,7 @@ func (w *World) Console() *console.Console { return &w.console }
 func (w *World) commandClient(c script.Command) error {
 	f, ok := w.console.Takes(c)
 	if !ok {
-		return refuse("the world has no command %q", c)
+		return refuse("%q is not supported here", c)
 	}
 	h, to, err := w.asks(f)
 	if err != nil {
@@ -35,7 +36,7 @@ func (w *World) commandClient(c script.Command) error {
 	in.Cause, in.Record = in.Record, in.Record+1 // the command itself is recorded first
 	out, err := w.console.Command(in, g)
 	if err != nil {
-		return refuse("%v", err)
+		return msg.Wrap(ErrCommand, msg.Of(err))
 	}
 	w.given(c)
 	w.carryOutConsole(h, &out)
@@ -45,7 +46,7 @@ func (w *World) commandClient(c script.Command) error {
 // commandServer sets up the machine of one more API server.
 func (w *World) commandServer(c script.ServerAdd) error {
 	if w.servers == sim.MaxServers {
-		return refuse("there are a1 to a%d already", w.servers)
+		return refuse("a run can have at most %d API servers", w.servers)
 	}
 	w.servers++
 	at := client.New(sim.Server(w.servers), w.cfg.Members, w.cfg.Seed)

@@ -12,11 +12,11 @@ func (w *cluster) commandCorrupt(c script.Corrupt) error {
 	if c.Member == "" {
 		return w.commandDamage(c)
 	}
-	return w.toMember(c, c.Member, func(_ sim.Host, m *etcd.Member) string {
+	return w.toMember(c, c.Member, func(h sim.Host, m *etcd.Member) error {
 		if !m.Holds(c.Key) {
-			return "has no key " + c.Key
+			return refuse("%v has no key %s", h, c.Key)
 		}
-		return ""
+		return nil
 	}, func(h sim.Host, m *etcd.Member) {
 		m.Corrupt(c.Key, c.Value)
 		w.observer.DatabaseAltered(h)

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What machines receive: packets that arrive, and reports on those that did not.
@@ -80,7 +81,7 @@ func (w *cluster) relay(p *journal.Packet) {
 
 // deliverToNobody is what a machine does whose process is down with what other members send.
 func (w *cluster) deliverToNobody(p *journal.Packet) {
-	w.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p, Text: p.To.String() + " is down"})
+	w.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p}.Because(msg.New("%v is down", p.To)))
 	w.net.report(&w.state, p, false)
 	if p.Request() != nil && !p.Refused() {
 		w.net.send(&w.state, journal.Packet{From: p.To, To: p.From, Payload: &etcd.Refusal{Request: p.Request()}})

@@ -41,7 +41,7 @@ func (w *cluster) use(h sim.Host, name string) {
 		what += ", which is empty"
 	}
 	if !last.Empty() {
-		what += "; " + old + " is that of member " + last.Whose()
+		what += "; " + old + " belongs to member " + last.Whose()
 	}
 	w.memberOut.DirectoryChanged(what)
 }
@@ -56,22 +56,22 @@ func (w *cluster) commandWipe(c script.Wipe) error {
 			w.observer.DirectoryReplaced(h, observer.Directory{})
 		}
 		w.files.Unshelve(h, name)
-		w.memberOut.DirectoryChanged(name + " is empty now")
+		w.memberOut.DirectoryChanged(name + " was wiped")
 	})
 }
 
-func (w *cluster) mayWipe(c script.Wipe) func(sim.Host, *etcd.Member) string {
-	return func(h sim.Host, m *etcd.Member) string {
+func (w *cluster) mayWipe(c script.Wipe) func(sim.Host, *etcd.Member) error {
+	return func(h sim.Host, m *etcd.Member) error {
 		used := c.DataDir == "" || script.SamePath(c.DataDir, w.Directory(h))
 		if used && (m.Up() || w.machine(h).up != 0) {
-			return "is running: its directory is in use"
+			return refuse("%v is running, so its data directory is in use. Crash it first", h)
 		}
 		if used && m.Directory().Empty() {
-			return "has an empty directory"
+			return refuse("%v's data directory is already empty", h)
 		}
 		if !used && w.files.Shelved(h, c.DataDir) == nil {
-			return "has no directory " + c.DataDir
+			return refuse("%v has no directory %s", h, c.DataDir)
 		}
-		return ""
+		return nil
 	}
 }

@@ -129,7 +129,7 @@ func TestChaos(t *testing.T) {
 			t.Errorf("seed %d: %v after %q", seed, w.Broken(), done)
 		}
 		for i, marks := 0, w.Observer().Timeline().Marks(); i < marks.Len(); i++ {
-			if strings.HasPrefix(marks.Ref(i).Text, "data was lost by hand: ") {
+			if strings.Contains(marks.Ref(i).Text, "restarted without data") {
 				lost++
 			}
 		}

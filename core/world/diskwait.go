@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // How disk faults affect work that happens outside a member's main loop: starting the process, receiving a snapshot,
@@ -71,12 +72,12 @@ func (w *cluster) deferSnapshot(p *journal.Packet) bool {
 // savingSnapshot goes on saving a received snapshot. If that fails, the sender is told and tries again later.
 func (w *cluster) savingSnapshot(e *event) {
 	w.cause = e.cause
-	m, failure := w.member(e.host), ""
+	m, failure := w.member(e.host), msg.Text{}
 	switch {
 	case !m.Up() || m.Incarnation() != e.wake.Incarnation:
-		failure = e.host.String() + " is down"
+		failure = msg.New("%v is down", e.host)
 	case m.Disk().Full:
-		failure = "failed to save KV snapshot (" + noSpace + ")"
+		failure = msg.Raw("failed to save KV snapshot (" + noSpace + ")")
 	case e.conn > 0:
 		w.awaitDisk(*e, sim.Time(e.conn))
 		return
@@ -84,7 +85,7 @@ func (w *cluster) savingSnapshot(e *event) {
 		w.handle(e.packet)
 		return
 	}
-	w.record(journal.Record{Kind: journal.Lost, Where: e.host, Packet: e.packet, Text: failure})
+	w.record(journal.Record{Kind: journal.Lost, Where: e.host, Packet: e.packet}.Because(failure))
 	w.net.report(&w.state, e.packet, false)
 }
 
@@ -101,6 +102,7 @@ func (w *cluster) refuseIfStalled(h sim.Host) error {
 	if !h.IsMember() || h.Number() > len(w.members) || !w.member(h).Disk().Stalled {
 		return nil
 	}
-	return refuse("%s", strings.TrimSpace(unsupported.Text("etcdutl hanging on the stalled disk of "+h.String(),
-		"To let it finish, first run: disk "+h.String()+" ok")))
+	return msg.Wrap(ErrCommand,
+		msg.Raw(strings.TrimSpace(unsupported.Text("etcdutl hanging on the stalled disk of "+h.String(),
+			"To let it finish, first run: disk "+h.String()+" ok"))))
 }

@@ -1,7 +1,6 @@
 package world
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -18,29 +17,29 @@ func (n *network) command(s *state, c script.Command) error {
 	case script.Split:
 		return n.split(s, c)
 	case script.Cut:
-		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) string {
+		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) error {
 			if n.CutAlone(from, to) {
-				return fmt.Sprintf("%v > %v is cut already", from, to)
+				return refuse("%v > %v is already cut", from, to)
 			}
-			return ""
+			return nil
 		}, func(from, to sim.Host) {
 			n.Add(sim.Rule{From: from.Bit(), To: to.Bit(), Fate: sim.Drop, Name: c.String()})
 		})
 	case script.Mend:
-		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) string {
+		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) error {
 			if !n.CutAlone(from, to) {
-				return fmt.Sprintf("%v > %v is not cut; a split is healed with heal", from, to)
+				return refuse("%v > %v is not cut. To end a partition, run: heal", from, to)
 			}
-			return ""
+			return nil
 		}, func(from, to sim.Host) {
 			n.Remove(func(r sim.Rule) bool { return r.Only(from, to, sim.Drop) })
 		})
 	case script.Latency:
-		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) string {
+		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) error {
 			if n.Takes(from, to) == c.Takes {
-				return fmt.Sprintf("%v > %v takes that long already", from, to)
+				return refuse("%v > %v already has that latency", from, to)
 			}
-			return ""
+			return nil
 		}, func(from, to sim.Host) {
 			n.Remove(func(r sim.Rule) bool { return r.Only(from, to, sim.Pass) })
 			if c.Takes != 0 {
@@ -50,7 +49,7 @@ func (n *network) command(s *state, c script.Command) error {
 	case script.Heal:
 		cuts := func(r sim.Rule) bool { return r.Fate == sim.Drop }
 		if !slices.ContainsFunc(n.Rules(), cuts) {
-			return refuse("nothing is cut")
+			return refuse("there is no partition or cut link to heal")
 		}
 		s.given(c)
 		n.Remove(cuts)
@@ -60,7 +59,7 @@ func (n *network) command(s *state, c script.Command) error {
 }
 
 // eachWay does something to one or both directions of a link, if the condition allows it for at least one.
-func (n *network) eachWay(s *state, c script.Command, a, b script.Name, both bool, may func(from, to sim.Host) string,
+func (n *network) eachWay(s *state, c script.Command, a, b script.Name, both bool, may func(from, to sim.Host) error,
 	do func(from, to sim.Host)) error {
 	from, err := s.Host(a)
 	if err != nil {
@@ -71,22 +70,23 @@ func (n *network) eachWay(s *state, c script.Command, a, b script.Name, both boo
 		return err
 	}
 	if from == to {
-		return refuse("%v is not linked to itself", from)
+		return refuse("%v has no link to itself", from)
 	}
 	ways := [][2]sim.Host{{from, to}, {to, from}}
 	if !both {
 		ways = ways[:1]
 	}
-	why, open := "", ways[:0]
+	var why error
+	open := ways[:0]
 	for _, way := range ways {
-		if reason := may(way[0], way[1]); reason != "" {
+		if reason := may(way[0], way[1]); reason != nil {
 			why = reason
 		} else {
 			open = append(open, way)
 		}
 	}
 	if len(open) == 0 {
-		return refuse("%s", why)
+		return why
 	}
 	s.given(c)
 	for _, way := range open {
@@ -108,7 +108,7 @@ func (n *network) split(s *state, c script.Split) error {
 				return err
 			}
 			if seen&h.Bit() != 0 {
-				return refuse("%v stands on two sides", h)
+				return refuse("%v is on two sides of the partition", h)
 			}
 			seen |= h.Bit()
 			sides[i] |= h.Bit()
@@ -116,7 +116,7 @@ func (n *network) split(s *state, c script.Split) error {
 	}
 	for i := range s.members {
 		if h := sim.Member(i + 1); seen&h.Bit() == 0 {
-			return refuse("%v is on no side: name every member", h)
+			return refuse("%v is not on any side. Name every member", h)
 		}
 	}
 	s.given(c)
@@ -148,7 +148,7 @@ func (n *network) commandMessage(s *state, c script.Command) error {
 		})
 	case script.Duplicate:
 		if p, _ := n.find(s, c.Message); p != nil && p.Once() {
-			return refuse("m%d asks for something: it comes over one connection, once", c.Message)
+			return refuse("m%d cannot be duplicated, because its connection delivers it only once", c.Message)
 		}
 		return n.toMessage(s, c, c.Message, func(p *journal.Packet, due sim.Time) {
 			due = max(due, s.now)
@@ -168,7 +168,7 @@ func (n *network) commandMessage(s *state, c script.Command) error {
 func (n *network) toMessage(s *state, c script.Command, id uint64, do func(p *journal.Packet, due sim.Time)) error {
 	p, due := n.find(s, id)
 	if p == nil {
-		return missingMessage{refuse("message m%d is not on its way", id)}
+		return missingMessage{refuse("message m%d is not in flight", id)}
 	}
 	s.given(c)
 	n.takeOff(s, func(x *journal.Packet) bool { return x == p })

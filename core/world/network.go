@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/port"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // network is what lies between the machines: the ways, what a person holds back, and what each machine may send at a
@@ -58,7 +59,8 @@ func (n *network) sendNowhere(s *state, p journal.Packet) {
 	p.To = sim.Member(p.Raft().To.Machine())
 	p.ID, p.Sent, p.Record = n.packets, s.now, s.journal.Next()
 	cause := s.cause
-	s.record(journal.Record{Kind: journal.Lost, Where: p.From, Packet: &p, Text: "nobody listens at its address"})
+	s.record(journal.Record{Kind: journal.Lost, Where: p.From,
+		Packet: &p}.Because(msg.New("nothing is listening at that address")))
 	s.queue.Push(s.now, event{kind: evReport, host: p.From, packet: &p})
 	s.cause = cause
 }

@@ -30,8 +30,9 @@ func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
 		switch {
 		case found == nil:
 		case d != nil:
-			return 0, nil, refuse("%v and %v both have a directory %s: restart one of them from another, or wipe it", h, at,
-				name)
+			return 0, nil,
+				refuse("%v and %v both have a directory %s. Wipe one of them, or restart it from another directory", h, at,
+					name)
 		case found == m.Directory() && (m.Up() || w.machines[i+1].up != 0):
 			return 0, nil, refuse("waiting for the database lock while %v is running is not simulated. "+
 				"Crash the member first, or use etcdctl defrag", at)
@@ -59,7 +60,7 @@ func (w *World) commandOfflineDefrag(c script.OfflineDefrag) error {
 		after, was, is := d.Defragmented()
 		w.exchange(h, path.Clean(c.DataDir), after)
 		w.memberOut.Reset()
-		w.memberOut.DirectoryChanged(fmt.Sprintf("the database in %s is defragmented: %s instead of %s",
+		w.memberOut.DirectoryChanged(fmt.Sprintf("the database in %s was defragmented to %s from %s",
 			path.Clean(c.DataDir), text.Size(is), text.Size(was)))
 		w.carryOutMember(h)
 		return ""

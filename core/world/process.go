@@ -35,41 +35,41 @@ func (w *cluster) commandMember(c script.Command) error {
 	return nil
 }
 
-func anyState(sim.Host, *etcd.Member) string { return "" }
+func anyState(sim.Host, *etcd.Member) error { return nil }
 
 // isUp lets a process be crashed that is still starting, too.
-func (w *cluster) isUp(h sim.Host, m *etcd.Member) string {
+func (w *cluster) isUp(h sim.Host, m *etcd.Member) error {
 	if !m.Up() && w.machine(h).up == 0 {
-		return "is down"
+		return refuse("%v is down", h)
 	}
-	return ""
+	return nil
 }
 
-func isRunning(_ sim.Host, m *etcd.Member) string {
+func isRunning(h sim.Host, m *etcd.Member) error {
 	switch {
 	case !m.Up():
-		return "is down"
+		return refuse("%v is down", h)
 	case m.Paused():
-		return "is paused already"
+		return refuse("%v is already paused", h)
 	}
-	return ""
+	return nil
 }
 
-func isPaused(_ sim.Host, m *etcd.Member) string {
+func isPaused(h sim.Host, m *etcd.Member) error {
 	if !m.Paused() {
-		return "is not paused"
+		return refuse("%v is not paused", h)
 	}
-	return ""
+	return nil
 }
 
-func mayCampaign(_ sim.Host, m *etcd.Member) string {
+func mayCampaign(h sim.Host, m *etcd.Member) error {
 	switch {
 	case !m.Up():
-		return "is down"
+		return refuse("%v is down", h)
 	case m.Paused():
-		return "is paused"
+		return refuse("%v is paused", h)
 	case m.Leads():
-		return "is the leader: its election timer does not run"
+		return refuse("%v is the leader, so it has no election timeout", h)
 	}
-	return ""
+	return nil
 }

@@ -43,22 +43,22 @@ func after(t *testing.T, text string) *world.World {
 func TestCommandsThatCannotApplyChangeNothing(t *testing.T) {
 	const down = "crash n1; crash n2; crash n3; "
 	for _, c := range []struct{ before, command, want string }{
-		{"", "member add n5", "the next member is n4"},
-		{"pause c1", "pause c1", "paused already"},
+		{"", "member add n5", "the next one is n4"},
+		{"pause c1", "pause c1", "already paused"},
 		{"", "resume c1", "not paused"},
 		{"", "corrupt n2 size large", "has no key"},
-		{"crash n2; wipe n2", "wipe n2", "empty directory"},
+		{"crash n2; wipe n2", "wipe n2", "empty"},
 		{"", "wipe n2 --data-dir other", "has no directory"},
-		{"", "heal", "nothing is cut"},
+		{"", "heal", "no partition or cut link"},
 		{"", "mend n1 > n2", "n1"},
-		{"", "split n1 | n2", "n3 is on no side"},
+		{"", "split n1 | n2", "n3 is not on any side"},
 		{"crash n2", "crash n2", "is down"},
-		{"pause n2", "pause n2", "paused already"},
+		{"pause n2", "pause n2", "already paused"},
 		{"pause n2", "timeout n2", "is paused"},
 		{"", "timeout n1", "is the leader"},
-		{"crash n2; restart n2", "restart n2", "starting already"},
-		{"crash n2; wipe n2", "restart n2 --force-new-cluster", "empty directory"},
-		{"crash n2; crash n3; member add n4", "restart n4", "no member yet"},
+		{"crash n2; restart n2", "restart n2", "already starting"},
+		{"crash n2; wipe n2", "restart n2 --force-new-cluster", "empty"},
+		{"crash n2; crash n3; member add n4", "restart n4", "not a member yet"},
 		{"snapshot save a.db; run 1s; " + down + "restart n2", "snapshot restore a.db", "n2 is running"},
 	} {
 		t.Run(c.command, func(t *testing.T) {
@@ -76,12 +76,12 @@ func TestCommandsThatCannotApplyChangeNothing(t *testing.T) {
 		"n1 is not a client": script.Call{Call: api.Range{Key: "color"}, Flags: script.Flags{Client: "n1"}},
 		"c2 is not a member": script.Call{Call: api.Range{Key: "color"}, Flags: script.Flags{Endpoint: "c2"}},
 		"c1 is not a member": script.Crash{Member: "c1"},
-		"has no command":     struct{ script.Heal }{},
+		"is not supported":   struct{ script.Heal }{},
 	} {
 		wantRefusal(t, after(t, settled), command, want)
 	}
 	full := after(t, "config members=9")
-	wantRefusal(t, full, script.Call{Call: api.MemberAdd{Member: 10}}, "the next member")
+	wantRefusal(t, full, script.Call{Call: api.MemberAdd{Member: 10}}, "the next one is")
 }
 
 func wantRefusal(t *testing.T, w *world.World, command script.Command, want string) {

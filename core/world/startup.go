@@ -21,19 +21,19 @@ func (w *cluster) commandRestart(c script.Restart) error {
 	})
 }
 
-func (w *cluster) mayStart(c script.Restart) func(sim.Host, *etcd.Member) string {
-	return func(h sim.Host, m *etcd.Member) string {
+func (w *cluster) mayStart(c script.Restart) func(sim.Host, *etcd.Member) error {
+	return func(h sim.Host, m *etcd.Member) error {
 		switch {
 		case m.Up():
-			return "is running"
+			return refuse("%v is already running", h)
 		case w.machine(h).up != 0:
-			return "is starting already"
+			return refuse("%v is already starting", h)
 		case m.Directory().Empty() && c.DataDir == "" && h.Number() > w.cfg.Members && !w.belongs(h):
-			return "is no member yet: add it first, with member add " + h.String()
+			return refuse("%v is not a member yet. First run: member add %v", h, h)
 		case c.Force && c.DataDir == "" && m.Directory().Empty():
-			return "has an empty directory: there is nothing to make a cluster of"
+			return refuse("%v's data directory is empty, so it cannot force a new cluster", h)
 		}
-		return ""
+		return nil
 	}
 }
 

@@ -64,7 +64,7 @@ func (s *state) moment() observer.Moment {
 func (s *state) judged(broken *check.Violation) {
 	if s.broken == nil && broken != nil {
 		s.broken = broken
-		s.record(journal.Record{Kind: journal.Violated, Rule: broken.Rule, Text: broken.Text})
+		s.record(journal.Record{Kind: journal.Violated, Rule: broken.Rule}.Because(broken.Explanation()))
 	}
 }
 

@@ -2,13 +2,13 @@ package world
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Whom a command means, and whether it can apply.
@@ -16,8 +16,10 @@ import (
 // ErrCommand is what a command that cannot apply wraps. The text says why; nothing has changed.
 var ErrCommand = errors.New("cannot do that")
 
-func refuse(format string, args ...any) error {
-	return fmt.Errorf("%w: "+format, append([]any{ErrCommand}, args...)...)
+// refuse returns why a command cannot apply. Scripts match these messages with "expect error", so add the old wording
+// to core/executor/former_wording.go when you change one.
+func refuse(template string, args ...any) error {
+	return msg.Wrap(ErrCommand, msg.New(template, args...))
 }
 
 // asks returns the client that a command means, and the endpoints: nil if it names none.
@@ -68,7 +70,7 @@ func (w *cluster) endpoints(from sim.Host, f script.Flags) (to []client.Endpoint
 }
 
 // toMember does something to a member if the condition, which says why not, allows it.
-func (w *cluster) toMember(c script.Command, name script.Name, may func(sim.Host, *etcd.Member) string,
+func (w *cluster) toMember(c script.Command, name script.Name, may func(sim.Host, *etcd.Member) error,
 	do func(sim.Host, *etcd.Member)) error {
 	h, err := w.Host(name)
 	if err != nil {
@@ -77,8 +79,8 @@ func (w *cluster) toMember(c script.Command, name script.Name, may func(sim.Host
 	if !h.IsMember() {
 		return refuse("%v is not a member", h)
 	}
-	if why := may(h, w.member(h)); why != "" {
-		return refuse("%v %s", h, why)
+	if err := may(h, w.member(h)); err != nil {
+		return err
 	}
 	w.given(c)
 	w.memberOut.Reset()

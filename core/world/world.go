@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Timed is a command with the instant at which it is given. Commands come after everything else that happens at their
@@ -225,7 +226,7 @@ func (w *World) takeCommand(by sim.Time) bool {
 	w.pos++
 	w.cause = 0
 	if err := w.command(t.Command); err != nil {
-		w.record(journal.Record{Kind: journal.Ineffective, Command: t.Command, Text: err.Error()})
+		w.record(journal.Record{Kind: journal.Ineffective, Command: t.Command}.Because(msg.Of(err)))
 		if w.missed == nil && IsMissingMessage(err) {
 			w.missed = t.Command
 		}
@@ -239,7 +240,7 @@ func (w *World) Do(c script.Command) error {
 	for w.broken == nil && w.takeTurn(w.now) {
 	}
 	if w.broken != nil {
-		return refuse("the run has ended: %s", w.broken.Text)
+		return refuse("the run has ended: %s", w.broken.Explanation())
 	}
 	w.sample(w.now)
 	w.turn++

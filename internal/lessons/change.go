@@ -30,7 +30,7 @@ func (l *Lesson) checkChange(solved *world.World) {
 			for !x.Continue(portion) {
 			}
 			if c := x.Checks()[0]; c.Holds != (i == 1) {
-				l.fault(l.Path, claim.Pos, "this is to hold with %s alone, but %s it: %s", l.Change,
+				l.fault(l.Path, claim.Pos, "this should hold only with %s, but %s it: %s", l.Change,
 					[...]string{"without", "with"}[i], c.Seen)
 			}
 		}

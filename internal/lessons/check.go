@@ -35,7 +35,7 @@ func (l *Lesson) Check() (r Result) {
 	}
 	p.play(l.Start)
 	if r.Idle = p.idle(); r.Idle {
-		l.fault(l.Path, l.Goal.Pos, "who does nothing reaches the goal, too")
+		l.fault(l.Path, l.Goal.Pos, "the goal is reached even without doing anything")
 	}
 	start := p.run.World().Clone()
 	t := p.take(l.Solution)
@@ -43,10 +43,10 @@ func (l *Lesson) Check() (r Result) {
 		_, seen := l.Goal.Expr.Eval(p.run.Fact)
 		l.fault(l.Path, l.Goal.Pos, "the solution does not reach the goal: %s", seen)
 	} else if n := t.Stops(); n < len(l.Stops) {
-		l.fault(l.Path, l.Stops[n].Pos, "the solution does not come to this stop")
+		l.fault(l.Path, l.Stops[n].Pos, "the solution does not reach this stop")
 	}
 	if r.Right = proved(t); len(r.Right) != 1 && l.Golf == nil {
-		l.fault(l.Path, l.Options[0].Pos, "the run proves the options %q, want one", r.Right)
+		l.fault(l.Path, l.Options[0].Pos, "exactly one option must be true, but the true ones are %q", r.Right)
 	}
 	if len(l.Faults) == 0 {
 		l.checkLearners(start, t)

@@ -11,14 +11,14 @@ import (
 
 // Claims are what the article that the simulator goes with speaks of: A1 to A25. The last one is the tracks themselves.
 var Claims = [...]string{
-	"a write: leader, copies, disks, majority, commit, apply", "how many of 1, 3, 5 or 7 members may fail",
-	"how a leader is elected", "the log: one order, and a tail that is not committed", "snapshots in place of old entries",
-	"changes are never seen in another order", "watches: ADDED, MODIFIED, DELETED", "one watch at etcd for many clients",
-	"watches leave nothing out", "watches resume at a version", "without compaction the history grows",
-	"what a compaction drops", "who comes too late must start anew", "how large keys, values and objects may be",
-	"how large the database becomes", "how long a write takes, and why", "how many writes a second are possible",
-	"how soon a watcher knows", "a member fails", "the leader fails, and writes are pending", "the network splits",
-	"how many members to choose", "what to monitor", "backups, and to practise the restore",
+	"the path of a write: leader, replication, fsync, quorum, commit, apply", "failures tolerated by 1, 3, 5 or 7 members",
+	"leader election", "the log: one order, with an uncommitted tail", "snapshots replace old entries",
+	"every member sees changes in the same order", "watch events: ADDED, MODIFIED, DELETED",
+	"one etcd watch serves many clients", "watches skip no events", "watches resume from a revision",
+	"history grows without compaction", "what compaction removes", "a watcher that falls too far behind must relist",
+	"size limits for keys, values and objects", "how large the database gets", "write latency and its causes",
+	"write throughput", "watch latency", "a member fails", "the leader fails with writes pending",
+	"a network partition", "choosing the cluster size", "what to monitor", "backups and practicing restores",
 	"debug, predict, tune, plan",
 }
 

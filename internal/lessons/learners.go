@@ -24,7 +24,7 @@ func (l *Lesson) checkLearners(start *world.World, solved *lesson.Taking) {
 		p := l.playOn(start.Clone(), map[rule.ID]bool{})
 		p.late = late
 		if got := outcome(p.take(list)); got != outcome(solved) {
-			l.fault(path, script.Pos{Line: 1, Col: 1}, "who %s %s; the solution %s", who, got, outcome(solved))
+			l.fault(path, script.Pos{Line: 1, Col: 1}, "a student who %s %s, but the solution %s", who, got, outcome(solved))
 		}
 	}
 	if l.Golf != nil { // its hints give no more than a part away
@@ -35,7 +35,7 @@ func (l *Lesson) checkLearners(start *world.World, solved *lesson.Taking) {
 	for _, path := range slices.Sorted(maps.Keys(l.Prose)) {
 		list, missing := asHinted(l.Solution, l.Prose[path].Hints)
 		if missing != nil {
-			l.fault(path, script.Pos{Line: 1, Col: 1}, "no hint says `%v`", missing)
+			l.fault(path, script.Pos{Line: 1, Col: 1}, "no hint mentions `%v`", missing)
 		} else if !slices.Contains(tried, len(list)) {
 			tried = append(tried, len(list))
 			try(path, "waits only where the hints say so", 0, list)
@@ -47,7 +47,7 @@ func outcome(t *lesson.Taking) string {
 	if !t.Done() {
 		return "does not reach the goal"
 	}
-	return fmt.Sprintf("comes to %d stops and proves %q", t.Stops(), proved(t))
+	return fmt.Sprintf("reaches %d stops and proves %q", t.Stops(), proved(t))
 }
 
 // joining is how many words between two commands of hints, such as "Then type", cannot yet say what to wait for.

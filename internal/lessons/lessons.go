@@ -40,7 +40,7 @@ func Read(path string) *Lesson {
 	}
 	files, _ := filepath.Glob(filepath.Join(dir, "*", name))
 	if english := filepath.Join(dir, "en", name); !slices.Contains(files, english) {
-		l.fault(path, script.Pos{Line: 1, Col: 1}, "the lesson has no texts: want them in %s", english)
+		l.fault(path, script.Pos{Line: 1, Col: 1}, "the lesson has no text. Add it in %s", english)
 	}
 	for _, file := range files {
 		if text, fine := l.read(file); fine {

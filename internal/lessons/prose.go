@@ -25,7 +25,7 @@ func (l *Lesson) checkProse() {
 		for _, c := range [...]struct{ name, text string }{{"title", p.Title}, {"observe", p.Observe},
 			{"question", p.Question}, {"act", p.Act}, {"explain", p.Explain}, {"source", p.Source}, {"vary", p.Vary}} {
 			if c.text == "" && (l.Golf == nil || c.name != "question" && c.name != "vary") {
-				say("the text %s is missing", c.name)
+				say("the section %s is missing", c.name)
 			}
 		}
 		for _, c := range [...]struct {
@@ -35,20 +35,20 @@ func (l *Lesson) checkProse() {
 			{"options", len(p.Options), len(l.Options), len(l.Options)},
 			{"stops", len(p.Stops), len(l.Stops), len(l.Stops)},
 			{"hints", len(p.Hints), 2, hintsMost},
-			{"characters of the title", len([]rune(p.Title)), 1, titleMost},
-			{"characters of the explanation", len([]rune(p.Explain)), 1, explainMost},
+			{"characters in the title", len([]rune(p.Title)), 1, titleMost},
+			{"characters in the explanation", len([]rune(p.Explain)), 1, explainMost},
 		} {
 			if c.n < c.least || c.n > c.most {
-				say("%d %s, want %d to %d", c.n, c.name, c.least, c.most)
+				say("there are %d %s, but there must be %d to %d", c.n, c.name, c.least, c.most)
 			}
 		}
 		for _, text := range texts(p) {
 			if n := len([]rune(text)); n == 0 || n > textMost {
-				say("a text has %d characters, want 1 to %d: %.40s", n, textMost, text)
+				say("a section has %d characters, but must have 1 to %d: %.40s", n, textMost, text)
 			}
 			for i, code := range strings.Split(text, "`") {
 				if _, err := script.Parse(code); i%2 == 1 && err != nil && isCommand(code) {
-					say("`%s` cannot be typed: %v", code, err)
+					say("`%s` is not a valid command: %v", code, err)
 				}
 			}
 		}

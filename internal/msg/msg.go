@@ -5,7 +5,10 @@
 // arguments and are never translated.
 package msg
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // Text is a message that has not been put into words yet. The zero Text is empty.
 type Text struct {
@@ -65,6 +68,19 @@ func (t Text) English() string {
 // String returns the message in English.
 func (t Text) String() string { return t.In(Text.English) }
 
+// Verb returns the English before the first "|". An event is one message with its verb marked off like that, so that a
+// translator sees the whole phrase and a list can still emphasize the verb.
+func (t Text) Verb() string {
+	verb, _, _ := strings.Cut(t.String(), "|")
+	return verb
+}
+
+// Detail returns the English after the first "|".
+func (t Text) Detail() string {
+	_, detail, _ := strings.Cut(t.String(), "|")
+	return detail
+}
+
 // In formats the message, and the messages among its arguments, with the templates that a language has for them.
 func (t Text) In(language func(Text) string) string {
 	if len(t.Args) == 0 {
@@ -78,6 +94,25 @@ func (t Text) In(language func(Text) string) string {
 		args[i] = arg
 	}
 	return fmt.Sprintf(language(t), args...)
+}
+
+// Join returns several messages as one, with a separator that is the same in every language.
+func Join(list []Text, separator string) Text {
+	var joined Text
+	for i, t := range list {
+		joined.Args = append(joined.Args, separator[:min(i, 1)*len(separator)], t)
+	}
+	joined.Template = strings.Repeat("%s%v", len(list))
+	return joined
+}
+
+// Strings returns messages in English.
+func Strings(list []Text) []string {
+	var out []string
+	for _, t := range list {
+		out = append(out, t.String())
+	}
+	return out
 }
 
 type failure struct {

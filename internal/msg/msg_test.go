@@ -35,3 +35,18 @@ func TestWrappedErrorKeepsItsKindOutOfTheMessage(t *testing.T) {
 		t.Errorf("got %q with the message %q", err, msg.Of(err))
 	}
 }
+
+func TestFrozenMessagesCompareByValue(t *testing.T) {
+	frozen := func(key string) msg.Frozen {
+		return msg.New("%q is in %v", key, msg.Plural(2, "%d key", "%d keys", 2)).Freeze()
+	}
+	if a, b := frozen("key"), frozen("key"); a != b || a == frozen("other") {
+		t.Error("equality does not follow the arguments")
+	}
+	if got := frozen("key").Or("unused").In(shout); got != `"key" IS in 2 KEYs` {
+		t.Errorf("translated: %q", got)
+	}
+	if got := (msg.Frozen{}).Or("key").In(shout); got != "key" {
+		t.Errorf("without a message: %q", got)
+	}
+}

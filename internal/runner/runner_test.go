@@ -46,10 +46,10 @@ func TestTranscript(t *testing.T) {
 	_, plain := run(t, text, Options{})
 	_, verbose := run(t, text, Options{Verbose: true})
 	_, only := run(t, text, Options{Only: []string{"c2"}})
-	if strings.Contains(plain, "♥") || !strings.Contains(verbose, "♥") {
+	if strings.Contains(plain, "heartbeat to") || !strings.Contains(verbose, "heartbeat to") {
 		t.Error("heartbeats are printed where they should not be, or are not where they should be")
 	}
-	if !strings.Contains(only, "acknowledged") || strings.Contains(only, "  n1  ") || !strings.Contains(plain, "  n1  ") {
+	if !strings.Contains(only, "succeeded") || strings.Contains(only, "  n1  ") || !strings.Contains(plain, "  n1  ") {
 		t.Errorf("for c2 alone it prints:\n%s", only)
 	}
 	if !strings.Contains(plain, "> put a 1 --client c2\n") {

@@ -114,7 +114,7 @@ func (t *transcript) lines(s *console.Printed, verb, text string) {
 func (t *transcript) end() {
 	t.catchUp()
 	if t.lost > 0 {
-		t.printf("(%d records came too fast to be printed)\n", t.lost)
+		t.printf("(%d events omitted)\n", t.lost)
 	}
 	t.flush()
 }

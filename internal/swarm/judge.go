@@ -63,7 +63,7 @@ func Judge(c Case) (f *Failure) {
 		}
 	}()
 	if c.Hash != 0 && w.Hash() != c.Hash {
-		return &Failure{Rule: replay, Text: "the replay of the tape came to another state than the run that made it"}
+		return &Failure{Rule: replay, Text: "replaying the commands led to a different state than the original run"}
 	}
 	if f := Recover(w); f != nil && (f.Rule != recovery || !w.Observer().Lost()) {
 		return f
@@ -106,7 +106,7 @@ func Recover(w *world.World) *Failure {
 	}
 	if w.Leader() == nil && w.Broken() == nil {
 		return &Failure{Rule: recovery,
-			Text: fmt.Sprintf("nobody led within %v after everything had been repaired", patience)}
+			Text: fmt.Sprintf("no leader was elected within %v after all faults were repaired", patience)}
 	}
 	for end = w.Now() + patience; w.Broken() == nil && w.Now() < end; rouse(w, false) {
 		readdress(w, end) // a change of address may have waited for a leader
@@ -123,7 +123,7 @@ func Recover(w *world.World) *Failure {
 		return f
 	}
 	return &Failure{Rule: recovery,
-		Text: fmt.Sprintf("no write was acknowledged within %v after a leader had been elected", patience)}
+		Text: fmt.Sprintf("no write succeeded within %v after a leader was elected", patience)}
 }
 
 // throughVoter names the leader to the first client if all members that the client knows are learners or gone: it would
@@ -337,7 +337,7 @@ func falseAlarm(w *world.World, c *Case) *Failure {
 	for j, r := w.Journal(), w.Journal().First(); r < j.Next(); r++ {
 		if e := &j.At(r).Member; j.At(r).Kind == journal.AtMember && e.Kind == etcd.AlarmRaised &&
 			e.Alarm == api.AlarmCorrupt {
-			return &Failure{Rule: alarm, Text: "a member was taken for corrupt, but nothing had been made to differ"}
+			return &Failure{Rule: alarm, Text: "a member was reported as corrupt, but no corruption was injected"}
 		}
 	}
 	return nil
@@ -381,7 +381,7 @@ func agree(w *world.World) *Failure {
 			}
 			if a.Up() && b.Up() && a.Applied() == b.Applied() && a.Store().Hash() != b.Store().Hash() {
 				return &Failure{Rule: stores,
-					Text: fmt.Sprintf("members %d and %d have both applied up to entry %d, but hold different keys",
+					Text: fmt.Sprintf("members %d and %d have both applied through entry %d, but have different keys",
 						j+1, i+1, a.Applied())}
 			}
 		}

@@ -149,7 +149,8 @@ func misinformed(w *world.World) string {
 				has += rng.Fold(rng.Name(kv.Key), uint64(kv.ModRevision))
 			}
 			if known != has {
-				return fmt.Sprintf("informer %d of c%d, at %v, knows %d %v as of %d, which is not what %v has at %d", f.ID, i+1,
+				return fmt.Sprintf("informer %d of c%d on %v has %d %v at resourceVersion %d, which differs from %v at revision %d",
+					f.ID, i+1,
 					f.Server, f.Objects().Len(), f.Of().Resource, f.Version(), at, m.Store().Revision())
 			}
 		}

@@ -37,7 +37,7 @@ func Default() Options { return Options{Runs: 100, Seed: 1, For: 30 * sim.Second
 // Validate says what is wrong, and what was wanted.
 func (o Options) Validate() error {
 	if o.Runs < 1 || o.For < 1 || o.For > sim.Hour {
-		return fmt.Errorf("swarm: want at least one run, and from 1us to 1h each; got %d of %v", o.Runs, o.For)
+		return fmt.Errorf("swarm: -runs must be at least 1 and -for must be from 1us to 1h, not %d and %v", o.Runs, o.For)
 	}
 	c := config.Default()
 	if o.Members != 0 {
@@ -127,7 +127,7 @@ func (o Options) report(r outcome, small bool, out io.Writer) error {
 	if err := os.WriteFile(file, []byte(f.Script(made, again)), 0o644); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "seed %d: %v\n  again: %s\n  as a script of %d commands: %s\n", made.Seed, f, again,
+	_, err := fmt.Fprintf(out, "seed %d: %v\n  to reproduce: %s\n  minimized to %d commands: %s\n", made.Seed, f, again,
 		len(made.Steps), file)
 	return err
 }

@@ -7,18 +7,19 @@ package textfile
 import (
 	"bufio"
 	"errors"
-	"fmt"
 	"io"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Errors for files that cannot be read as text.
 var (
-	ErrUTF32  = errors.New("the file is encoded as UTF-32. Save it as UTF-8")
-	ErrBinary = errors.New("the file is an archive or a formatted document. Save it as plain text")
+	ErrUTF32  = msg.Errorf("the file is encoded as UTF-32. Save it as UTF-8")
+	ErrBinary = msg.Errorf("the file is an archive or a formatted document. Save it as plain text")
 )
 
 // NewReader returns a reader of the text in a file. It reads only as far as it is asked to.
@@ -77,7 +78,7 @@ func Read(file io.Reader, limit int) (string, error) {
 	}
 	text, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
 	if len(text) > limit {
-		return "", fmt.Errorf("the file is larger than the limit of %d bytes", limit)
+		return "", msg.Errorf("the file is larger than the limit of %d bytes", limit)
 	}
 	return string(text), err
 }

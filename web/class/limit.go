@@ -1,6 +1,10 @@
 package class
 
-import "time"
+import (
+	"time"
+
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
 
 // What a class may be. A room that is saved has less than 2 MB: a Durable Object stores 2 MB in one value.
 const (
@@ -70,23 +74,25 @@ type refusal struct {
 }
 
 var (
-	errVersion     = &refusal{WrongVersion, "This page and the class have different versions: reload the page.", true}
-	errUnreadable  = &refusal{BadMessage, "The class does not understand this page: reload it.", false}
-	errNotEntered  = &refusal{Forbidden, "This page has not entered the class.", false}
-	errNotTeacher  = &refusal{Forbidden, "Only the teacher can do this.", false}
-	errNotStudent  = &refusal{Forbidden, "Only students can do this.", false}
-	errNotWhole    = &refusal{NotWhole, "The class has to be shown the whole run again.", false}
-	errNoQuestion  = &refusal{Forbidden, "There is no question to be answered.", false}
-	errTooLate     = &refusal{Forbidden, "The question was closed before your answer arrived.", false}
-	errNotAskedYet = &refusal{TooFast, "The class is waiting for the teacher to reconnect.", false}
-	errOver        = &refusal{NoClass, "The class is over.", false}
-	errFull        = &refusal{Full, "The class is full.", true}
-	errTooFast     = &refusal{TooFast, "That was too fast: wait for a moment.", false}
-	errFlood       = &refusal{TooFast, "That was much too fast: the connection ends.", true}
-	errTooLarge    = &refusal{TooLarge, "That is too much for the class.", false}
+	errVersion = &refusal{WrongVersion,
+		msg.Mark("This page and the class are on different versions. Reload the page."), true}
+	errUnreadable = &refusal{BadMessage, msg.Mark("The class could not read a message from this page. Reload the page."),
+		false}
+	errNotEntered  = &refusal{Forbidden, msg.Mark("This page has not joined the class."), false}
+	errNotTeacher  = &refusal{Forbidden, msg.Mark("Only the teacher can do this."), false}
+	errNotStudent  = &refusal{Forbidden, msg.Mark("Only students can do this."), false}
+	errNotWhole    = &refusal{NotWhole, msg.Mark("The class needs the whole run to be sent again."), false}
+	errNoQuestion  = &refusal{Forbidden, msg.Mark("There is no open question."), false}
+	errTooLate     = &refusal{Forbidden, msg.Mark("The question was closed before your answer arrived."), false}
+	errNotAskedYet = &refusal{TooFast, msg.Mark("The class is waiting for the teacher to reconnect."), false}
+	errOver        = &refusal{NoClass, msg.Mark("The class has ended."), false}
+	errFull        = &refusal{Full, msg.Mark("The class is full."), true}
+	errTooFast     = &refusal{TooFast, msg.Mark("Too many messages. Wait a moment and try again."), false}
+	errFlood       = &refusal{TooFast, msg.Mark("Too many messages, so the connection was closed."), true}
+	errTooLarge    = &refusal{TooLarge, msg.Mark("That is too large to send to the class."), false}
 )
 
 // Missing is what a host sends to whoever looks for a class that there is not, before it ends the connection.
 func Missing() []byte {
-	return encode(&Answer{Version: Version, Refused: "There is no class with this code.", Code: NoClass})
+	return encode(&Answer{Version: Version, Refused: msg.Mark("There is no class with this code."), Code: NoClass})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -100,7 +101,7 @@ func takeLesson(e *Engine, asked *wire.Lesson, shown bool) {
 		err = e.begin(cfg, nil)
 	}
 	if err != nil {
-		why := strings.TrimSuffix(sentence(err), ".")
+		why := sentence(err)
 		if strings.HasPrefix(asked.ID, "own-") { // somebody has written it on the page
 			e.say(wire.LineErr, "This lesson cannot be started: %s. Your run is unchanged.", why)
 		} else {
@@ -228,7 +229,7 @@ func (e *Engine) fresh(text string, r *wire.Reply) {
 	}
 	if err != nil {
 		if wrong := (*config.Error)(nil); errors.As(err, &wrong) {
-			r.Refused = wire.Refusal{Setting: wrong.Key, Want: wrong.Want}
+			r.Refused = wire.Refusal{Setting: wrong.Key, Want: tr.Of(wrong.Wanted())}
 		}
 		e.say(wire.LineErr, "Cannot start a new run: %s. Your run is unchanged.", sentence(err))
 		return

@@ -80,7 +80,7 @@ func (e *Engine) shell(text string, typed bool) {
 	switch {
 	case errors.As(err, &es) && es.More && typed:
 		e.more = text
-		e.say(wire.LineNote, "%s. Type the rest, or an empty line to cancel.", es.Mistake.Msg)
+		e.say(wire.LineNote, "%v Continue on the next line, or enter an empty line to cancel.", es.Mistake.Problem())
 	case err != nil && typed && es != nil && es.Paste != nil:
 		e.paste = es.Paste
 		e.say(wire.LineNote, "The simulator cannot read your files. Paste the contents of %s.", es.Paste.File)
@@ -94,8 +94,8 @@ func (e *Engine) shell(text string, typed bool) {
 // read carries out what a line means, and prints remarks on how it was read. What it wants from standard input is asked
 // for, if there is a person to ask.
 func (e *Engine) read(r script.Reading, typed bool) {
-	for _, note := range r.Notes {
-		e.printf(wire.LineNote, "%s.", note)
+	for _, note := range r.Remarks {
+		e.printf(wire.LineNote, "%s.", tr.Of(note))
 	}
 	if typed && r.Wants != script.NoInput {
 		e.ask(r)
@@ -112,7 +112,7 @@ func parseError(err error, typed bool) string {
 	if !typed || !errors.As(err, &es) || es.Line > 1 {
 		return sentence(err)
 	}
-	return es.Sentence()
+	return tr.Of(es.Problem())
 }
 
 // do carries out a command at the instant shown.
@@ -183,8 +183,8 @@ func (e *Engine) printOne(p *console.Printed) {
 	if hint := whyNoPods(e.run.World(), stdout); hint != "" {
 		defer e.printf(wire.LineNote, "%s", hint)
 	}
-	for _, n := range p.Notes() {
-		e.printf(wire.LineNote, "%s.", n)
+	for _, n := range p.Remarks() {
+		e.printf(wire.LineNote, "%s.", tr.Of(n))
 	}
 	if _, ok := p.Command.(script.Shell); ok {
 		if e.print(stdout, stderr); p.Done && exit != 0 {

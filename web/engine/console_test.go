@@ -52,7 +52,7 @@ func TestConsolePrints(t *testing.T) {
 		"info c1 · put a 1 · failed · exit code 1\nerr Error: etcdserver: requested lease not found\n",
 		"info c2 · watch a --prev-kv --client c2\nout DELETE\nout a\nout 1\nout a\n",
 		"info c1 · del a · succeeded: 1 deleted, revision 3\nout 1\n",
-		"err interrupt: c1 keeps doing nothing\n",
+		"err interrupt: c1 has no lock, election or keep-alive to interrupt\n",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("want\n%s\nin\n%s", want, got)
@@ -128,7 +128,7 @@ func TestConsoleAsksForMore(t *testing.T) {
 	for _, w := range []string{
 		"info Type the value, then an empty line.\nin two\nin lines\n", "out OK\n", "out k\nout two\nout lines\n",
 		"err Invalid command foo (only support watch)\n", "out PUT\nout a\nout 1\n", "err Error: unknown flag: --foo\n",
-		`err unknown command "frobnicate"; want a command such as put or crash`,
+		`err Unknown command "frobnicate". To list the commands, run help.`,
 	} {
 		if !strings.Contains(got, w) {
 			t.Errorf("want\n%s\nin\n%s", w, got)
@@ -165,7 +165,7 @@ func TestConsoleIsAShell(t *testing.T) {
 		lines []string
 		want  []string
 	}{
-		{[]string{"$ etcdctl put a 1 # first"}, []string{"info The prompt in front was ignored.\n", "out OK\n"}},
+		{[]string{"$ etcdctl put a 1 # first"}, []string{"info The leading shell prompt was ignored.\n", "out OK\n"}},
 		{[]string{"# only a comment"}, []string{"in # only a comment\n"}},
 		{[]string{`put a "C:\temp\new"`, "get a --print-value-only"}, []string{"out C:\\temp\\new\n"}},
 		{[]string{"x=$(etcdctl put a 1)\netcdctl put b \"$x\"; etcdctl get b | tr A-Z a-z", "echo $x"},
@@ -174,13 +174,13 @@ func TestConsoleIsAShell(t *testing.T) {
 			[]string{"err Error: etcdserver: requested lease not found\n", "info Line 1 failed with exit code 1",
 				"info c1 · exit code 1\n"}},
 		{[]string{"etcdctl put a 'two", "lines'", "etcdctl get a --print-value-only | wc -l"},
-			[]string{"info the single quote that opens here is not closed. Type the rest", "in lines'\n",
+			[]string{"info Unclosed '. Add a closing '. Continue on the next line", "in lines'\n",
 				"out OK\n", "out 2\n"}},
 		{[]string{"etcdctl put a 'two", "", "get a"}, []string{"in get a\n"}},
 		{[]string{"put z $(hostname)", "put z <f 2>/dev/null | jq .", "crsh n1", "get a –prefix"},
 			[]string{"err hostname is not simulated. Write the value itself.",
 				"info The simulator cannot read your files. Paste the contents of f.",
-				"err unknown command \"crsh\"; did you mean crash?", "is a dash that a word processor made"}},
+				"err Unknown command \"crsh\". Did you mean \"crash\"?", "is a typographic character"}},
 		{[]string{"crash n1; crash n9"}, []string{"err etcdscope: cannot do that: there is no n9"}},
 	} {
 		got := typeLines(t, c.lines...)

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"errors"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -24,16 +23,8 @@ func linkOf(cfg config.Config, tape []world.Timed) link.Run {
 	return l
 }
 
-// sentence writes an error for a person: without the prefixes that programs need.
-func sentence(err error) string {
-	text := tr.Error(err)
-	for _, prefix := range []error{config.ErrInvalid, world.ErrCommand} {
-		if errors.Is(err, prefix) {
-			text = strings.TrimPrefix(text, prefix.Error()+": ")
-		}
-	}
-	return text
-}
+// sentence writes an error for a person, without a final period, so that it can end a longer message.
+func sentence(err error) string { return strings.TrimSuffix(tr.Error(err), ".") }
 
 // clip bounds what comes from outside.
 func clip(s string) string { return s[:min(len(s), 4096)] }

@@ -39,7 +39,7 @@ func (e *Engine) help(verb string) {
 		var of script.Category
 		list := func() {
 			if len(names) > 0 {
-				e.printf(wire.LinePage, "%s: %s", tr.Lookup(string(of)), strings.Join(names, " · "))
+				e.printf(wire.LinePage, "%s: %s", tr.Of(of), strings.Join(names, " · "))
 			}
 		}
 		for _, v := range script.Verbs() {
@@ -64,9 +64,9 @@ func (e *Engine) help(verb string) {
 		return
 	}
 	if verb == "facts" {
-		for _, f := range script.Facts() {
+		for _, f := range script.FactsIn(tr.Current().Template) {
 			e.printf(wire.LinePage, "  %s", f[0])
-			e.printf(wire.LinePage, "%s", tr.Lookup(f[1]))
+			e.printf(wire.LinePage, "%s", f[1])
 		}
 		return
 	}

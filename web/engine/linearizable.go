@@ -49,7 +49,7 @@ func (e *Engine) judge() {
 func verdict(r check.Result, n int) view.Linear {
 	switch r.Verdict {
 	case check.Violated:
-		return view.Linear{State: wire.Broken, Detail: r.Violation.Text}
+		return view.Linear{State: wire.Broken, Detail: tr.Of(r.Violation.Explanation())}
 	case check.Unknown:
 		return view.Linear{State: wire.NotChecked, Detail: tr.T("too many concurrent operations on key %s", r.Key)}
 	}

@@ -29,7 +29,7 @@ func (p *planner) begin(from string) *wire.Planned {
 	if err != nil {
 		var wrong *plan.Error
 		if errors.As(err, &wrong) {
-			r.Refused = wire.Refusal{Setting: wrong.Key, Want: wrong.Want}
+			r.Refused = wire.Refusal{Setting: wrong.Key, Want: tr.Of(wrong.Wanted())}
 		}
 		r.Verdict = tr.Error(err)
 		return r
@@ -38,7 +38,8 @@ func (p *planner) begin(from string) *wire.Planned {
 	for i := range plan.Fields {
 		f := &plan.Fields[i]
 		r.Fields = append(r.Fields,
-			wire.PlanField{Heading: f.Heading, Key: f.Key, Label: f.Label, Note: f.Note, Value: f.Text(of)})
+			wire.PlanField{Heading: tr.Lookup(f.Heading), Key: f.Key, Label: tr.Lookup(f.Label), Note: tr.Lookup(f.Note),
+				Value: f.Text(of)})
 	}
 	return r
 }
@@ -68,11 +69,14 @@ func (p *planner) tell(r *wire.Planned) {
 	s := p.simulation
 	rows := s.Rows()
 	first := plan.First(rows)
-	r.Verdict, r.Growth, r.Advice, r.CSV = first.Verdict(), growth(s), s.Advice(), s.CSV()
+	r.Verdict, r.Growth, r.CSV = tr.Of(first.VerdictText()), growth(s), s.CSV()
+	for _, advice := range s.AdviceTexts() {
+		r.Advice = append(r.Advice, tr.Of(advice))
+	}
 	for i := range rows {
 		x := &rows[i]
-		row := wire.PlanRow{What: x.What, Value: x.Unit.Text(x.Value), Used: x.Used(), Beyond: x.Beyond, Known: x.Known,
-			First: x == first, Tight: x.Used() >= plan.Tight}
+		row := wire.PlanRow{What: tr.Lookup(x.What), Value: x.Unit.Text(x.Value), Used: x.Used(), Beyond: tr.Lookup(x.Beyond),
+			Known: tr.Of(x.Method()), First: x == first, Tight: x.Used() >= plan.Tight}
 		if x.Limit > 0 {
 			row.Limit = x.Unit.Text(x.Limit)
 		}

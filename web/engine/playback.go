@@ -110,7 +110,7 @@ func (e *Engine) pass(elapsed time.Duration) {
 	}
 	if b := e.run.World().Broken(); b != nil && p.playing {
 		p.playing = false
-		e.say(wire.LineNote, "The run stopped because the rule %s was violated. %s", b.Rule, b.Text)
+		e.say(wire.LineNote, "The run stopped because the rule %s was violated. %s", b.Rule, b.Explanation())
 	}
 }
 
@@ -356,7 +356,7 @@ func (e *Engine) playback() wire.Playback {
 		v.Working = tr.T("tracing causes")
 	}
 	if b := w.Broken(); b != nil {
-		v.Stopped = b.Text
+		v.Stopped = tr.Of(b.Explanation())
 	}
 	if tape, done := e.run.Tape(); done > 0 {
 		v.CanUndo = tape[done-1].Command.String()

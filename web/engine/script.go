@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -57,10 +58,10 @@ func (e *Engine) startScript(text string) {
 	var mistakes script.Errors
 	switch {
 	case errors.As(err, &mistakes) && !s.numbered:
-		e.printf(wire.LineErr, "%s", mistakes[0].Sentence())
+		e.printf(wire.LineErr, "%s", tr.Of(mistakes[0].Problem()))
 		return
 	case err != nil:
-		e.printf(wire.LineErr, "%v", err)
+		e.printf(wire.LineErr, "%s", sentence(err))
 		return
 	}
 	for _, statement := range list {

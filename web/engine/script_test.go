@@ -103,7 +103,7 @@ func TestTheConsoleRunsScriptStatements(t *testing.T) {
 		t.Errorf("at 5s ended at %v", s.now())
 	}
 	s.wants("put /config/color red\nrun until done\nrestart n1\nget /config/color", "out OK\n",
-		"err Line 3 failed: cannot do that: n1 is running", "red\n")
+		"err Line 3 failed: cannot do that: n1 is already running", "red\n")
 	before = s.now()
 	if s.wants("run 1s\nrun soon", "err line 2, column 5"); s.now() != before {
 		t.Error("a script with a mistake has run in part")

@@ -67,7 +67,7 @@ func TestASettingCannotAddKeysToALink(t *testing.T) {
 
 func TestAMissingListIsNamed(t *testing.T) {
 	_, err := link.Decode(packedLink(t, "", nil, []any{}, 0, "", "", ""), nil)
-	if err == nil || !strings.Contains(err.Error(), "the config is not where it should be") {
+	if err == nil || !strings.Contains(err.Error(), "the configuration is missing") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -47,8 +47,7 @@ func Playing(fragment string, from sim.Time) string { return fragment + "&play="
 // them all. The error is an *Error. Keys that the format does not have are ignored.
 func Decode(fragment string, known func(scenario string) bool) (Run, error) {
 	if len(fragment) > BytesMax {
-		return Run{}, tooLarge("", "this link has "+strconv.Itoa(len(fragment))+" bytes, at most "+strconv.Itoa(BytesMax)+
-			" are allowed")
+		return Run{}, tooLarge("", "the link is %d bytes long, and the limit is %d", len(fragment), BytesMax)
 	}
 	list, err := fields(strings.TrimPrefix(fragment, "#"))
 	if err != nil {
@@ -62,7 +61,7 @@ func Decode(fragment string, known func(scenario string) bool) (Run, error) {
 		err = r.check()
 	}
 	if err == nil && r.Scenario != "" && known != nil && !known(r.Scenario) {
-		err = content("s", "there is no scenario "+quote(r.Scenario))
+		err = content("s", "there is no scenario %s", quote(r.Scenario))
 	}
 	if err != nil {
 		return Run{}, err
@@ -79,14 +78,14 @@ func checkVersion(list []field) error {
 		n, err := strconv.ParseUint(f.value, 10, 31)
 		switch {
 		case err != nil || n == 0:
-			return damaged("v", quote(f.value)+" is no version")
+			return damaged("v", "%s is not a version number", quote(f.value))
 		case n > Version:
-			return &Error{ErrNewer, "", "this link was made by a newer version of etcdscope (v" + strconv.FormatUint(n, 10) +
-				"); this page reads v" + strconv.Itoa(Version)}
+			return failure(ErrNewer, "",
+				"this link was made by a newer version of etcdscope. It has format v%d, and this page reads v%d", n, Version)
 		}
 		return nil
 	}
-	return damaged("", "this link has no version; one starts with #v="+strconv.Itoa(Version))
+	return damaged("", "the link has no version. It should start with #v=%d", Version)
 }
 
 // decode reads the form that the link has.
@@ -104,7 +103,7 @@ func decode(list []field) (Run, error) {
 				err = r.set(f)
 			}
 		default:
-			return Run{}, damaged("z", "it holds the whole run, but other keys stand beside it")
+			return Run{}, damaged("z", "a packed link cannot have other parameters")
 		}
 	}
 	return r, err

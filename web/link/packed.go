@@ -6,12 +6,12 @@ import (
 	"encoding/base64"
 	"errors"
 	"io"
-	"strconv"
 
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The packed form is one msgpack array of these parts, in this order. The config is key, value, key, value …; the tape
@@ -31,13 +31,13 @@ const (
 func (r Run) pack() (string, error) {
 	raw := r.msgpack()
 	if len(raw) > BytesMax {
-		return "", tooLarge("", "the run has "+strconv.Itoa(len(raw))+" bytes, at most "+strconv.Itoa(BytesMax)+" fit a link")
+		return "", tooLarge("", "the run takes %d bytes, and a link holds at most %d", len(raw), BytesMax)
 	}
 	var b bytes.Buffer
 	w, _ := flate.NewWriter(&b, flate.BestCompression) // fails only for a level that does not exist
 	_, err := w.Write(raw)
 	if err := errors.Join(err, w.Close()); err != nil {
-		return "", damaged("", "it could not be packed: "+err.Error())
+		return "", damaged("", "the run could not be packed: %v", err)
 	}
 	return base64.RawURLEncoding.EncodeToString(b.Bytes()), nil
 }
@@ -73,7 +73,7 @@ func unpack(z string) (Run, error) {
 	if err != nil {
 		var at base64.CorruptInputError
 		if errors.As(err, &at) {
-			return Run{}, damaged("z", "character "+strconv.FormatInt(int64(at)+1, 10)+" is not base64url")
+			return Run{}, damaged("z", "character %d is not base64url", int64(at)+1)
 		}
 		return Run{}, damaged("z", "it is not base64url")
 	}
@@ -81,9 +81,9 @@ func unpack(z string) (Run, error) {
 	raw, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), BytesMax+1))
 	switch {
 	case len(raw) > BytesMax:
-		return Run{}, tooLarge("z", "it unpacks to more than "+strconv.Itoa(BytesMax)+" bytes")
+		return Run{}, tooLarge("z", "it unpacks to more than %d bytes", BytesMax)
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return Run{}, damaged("z", "its end is missing; perhaps it was cut off when it was copied")
+		return Run{}, damaged("z", "the end is missing. The link may have been cut off when it was copied")
 	case err != nil:
 		return Run{}, damaged("z", "it cannot be decompressed")
 	}
@@ -99,15 +99,15 @@ type unpacker struct {
 
 func (u *unpacker) run() (Run, error) {
 	var r Run
-	if n := u.list("the run"); u.err == nil && n != parts {
-		u.err = damaged("z", "it has "+strconv.Itoa(n)+" parts instead of "+strconv.Itoa(parts))
+	if n := u.list(msg.Mark("the run")); u.err == nil && n != parts {
+		u.err = damaged("z", "it has %d parts instead of %d", n, parts)
 	}
-	r.Scenario = u.text("the scenario")
-	for n := u.pairs("the config", len(script.Settings())); n > 0 && u.err == nil; n-- {
-		r.Config = append(r.Config, Pair{u.text("a config key"), u.text("a config value")})
+	r.Scenario = u.text(msg.Mark("the scenario"))
+	for n := u.pairs(msg.Mark("the configuration"), len(script.Settings())); n > 0 && u.err == nil; n-- {
+		r.Config = append(r.Config, Pair{u.text(msg.Mark("a setting's name")), u.text(msg.Mark("a setting's value"))})
 	}
 	last := sim.Time(0)
-	n := u.pairs("the tape", CommandsMax)
+	n := u.pairs(msg.Mark("the command history"), CommandsMax)
 	for i := 0; i < n && u.err == nil; i++ {
 		last += u.micros(action(i))
 		text := u.text(action(i))
@@ -119,10 +119,10 @@ func (u *unpacker) run() (Run, error) {
 		c.Command, u.err = parseCommand(i, text)
 		r.Tape = append(r.Tape, c)
 	}
-	r.At = u.micros("the instant")
-	r.Hash = u.text("the hash")
-	r.UI.Panel = u.text("the panel")
-	r.UI.Select = u.text("the selection")
+	r.At = u.micros(msg.Mark("the time"))
+	r.Hash = u.text(msg.Mark("the hash"))
+	r.UI.Panel = u.text(msg.Mark("the view"))
+	r.UI.Select = u.text(msg.Mark("the selection"))
 	if u.err != nil {
 		return Run{}, u.err
 	}
@@ -136,7 +136,7 @@ func (u *unpacker) list(what string) int {
 	}
 	n, err := u.d.DecodeArrayLen()
 	if err != nil || n < 0 {
-		u.err = damaged("z", what+" is not where it should be")
+		u.err = damaged("z", "%v is missing", msg.Marked(what))
 	}
 	return n
 }
@@ -147,9 +147,9 @@ func (u *unpacker) pairs(what string, most int) int {
 	switch {
 	case u.err != nil:
 	case n%2 != 0:
-		u.err = damaged("z", what+" has half a pair at its end")
+		u.err = damaged("z", "%v ends with an incomplete pair", msg.Marked(what))
 	case n/2 > most:
-		u.err = tooLarge("z", what+" has "+strconv.Itoa(n/2)+" parts, at most "+strconv.Itoa(most)+" are allowed")
+		u.err = tooLarge("z", "%v has %d items, and the limit is %d", msg.Marked(what), n/2, most)
 	}
 	return n / 2
 }
@@ -160,7 +160,7 @@ func (u *unpacker) text(what string) string {
 	}
 	s, err := u.d.DecodeString()
 	if err != nil {
-		u.err = damaged("z", what+" is not a text")
+		u.err = damaged("z", "%v is not text", msg.Marked(what))
 	}
 	return s
 }
@@ -171,7 +171,7 @@ func (u *unpacker) micros(what string) sim.Time {
 	}
 	n, err := u.d.DecodeInt64()
 	if err != nil {
-		u.err = damaged("z", what+" has no instant in µs")
+		u.err = damaged("z", "%v is not a number of microseconds", msg.Marked(what))
 	}
 	return sim.Time(n)
 }

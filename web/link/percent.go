@@ -45,11 +45,11 @@ func unescape(where, text string) (string, error) {
 			out = append(out, ' ')
 		case '%':
 			if i+2 >= len(text) {
-				return "", damaged(where, "it ends in the middle of a percent code, "+quote(text[i:]))
+				return "", damaged(where, "it ends with the incomplete percent escape %s", quote(text[i:]))
 			}
 			n, err := strconv.ParseUint(text[i+1:i+3], 16, 8)
 			if err != nil {
-				return "", damaged(where, quote(text[i:i+3])+" is no percent code")
+				return "", damaged(where, "%s is not a valid percent escape", quote(text[i:i+3]))
 			}
 			out = append(out, byte(n))
 			i += 2
@@ -58,7 +58,7 @@ func unescape(where, text string) (string, error) {
 		}
 	}
 	if !utf8.Valid(out) {
-		return "", damaged(where, quote(string(out))+" is not UTF-8")
+		return "", damaged(where, "%s is not UTF-8", quote(string(out)))
 	}
 	return string(out), nil
 }

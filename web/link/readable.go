@@ -55,7 +55,7 @@ func fields(fragment string) ([]field, error) {
 			continue // of a later version, or added by a program on the way
 		}
 		if slices.Contains(seen, key) {
-			return nil, damaged(key, "the key stands there twice")
+			return nil, damaged(key, "the parameter appears twice")
 		}
 		seen = append(seen, key)
 		list = append(list, field{key, value})
@@ -119,7 +119,7 @@ func (r *Run) setTape(value string) error {
 		return nil
 	}
 	if n := strings.Count(value, ";") + 1; n > CommandsMax {
-		return tooLarge("a", "there are "+strconv.Itoa(n)+" commands, at most "+strconv.Itoa(CommandsMax)+" are allowed")
+		return tooLarge("a", "there are %d commands, and the limit is %d", n, CommandsMax)
 	}
 	i := 0
 	for part := range strings.SplitSeq(value, ";") {
@@ -129,7 +129,7 @@ func (r *Run) setTape(value string) error {
 		}
 		instant, command, ok := strings.Cut(text, " ")
 		if !ok {
-			return damaged(action(i), quote(text)+" is not an instant in µs, + and a command")
+			return damaged(action(i), "%s is not a time in microseconds followed by + and a command", quote(text))
 		}
 		at, err := parseMicros(action(i), instant)
 		if err != nil {
@@ -148,7 +148,7 @@ func (r *Run) setTape(value string) error {
 func parseMicros(where, text string) (sim.Time, error) {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return 0, damaged(where, quote(text)+" is no instant in µs")
+		return 0, damaged(where, "%s is not a number of microseconds", quote(text))
 	}
 	return sim.Time(n), nil
 }

@@ -62,7 +62,7 @@ func carried(key string) bool {
 // as the name of a preset, it leaves to the world.
 func (r Run) check() error {
 	if len(r.Scenario) > nameBytesMax || !isName(r.Scenario) {
-		return content("s", quote(r.Scenario)+" is no name of a scenario")
+		return content("s", "%s is not a scenario name", quote(r.Scenario))
 	}
 	for i, p := range r.Config {
 		if err := p.check(); err != nil {
@@ -70,7 +70,7 @@ func (r Run) check() error {
 		}
 		for _, q := range r.Config[:i] {
 			if q.Key == p.Key {
-				return content(p.Key, "the key stands there twice")
+				return content(p.Key, "the parameter appears twice")
 			}
 		}
 	}
@@ -78,20 +78,19 @@ func (r Run) check() error {
 		return err
 	}
 	if len(r.Model) > nameBytesMax || !isName(strings.ReplaceAll(r.Model, ".", "")) {
-		return content("m", quote(r.Model)+" is no version of the simulator")
+		return content("m", "%s is not a model version", quote(r.Model))
 	}
 	if r.At < 0 || r.At > script.TimeMax {
-		return content("t", "the instant "+micros(r.At)+" is outside a run, which lasts up to "+micros(script.TimeMax)+" µs")
+		return content("t", "the time %s is out of range. A run lasts at most %s µs", micros(r.At), micros(script.TimeMax))
 	}
 	if r.Plays && (r.From < 0 || r.From > r.At) {
-		return content("play", "the run cannot play from "+micros(r.From)+" µs on: the link holds it from 0 to "+micros(r.At)+
-			" µs")
+		return content("play", "the run cannot play from %s µs, because the link ends at %s µs", micros(r.From), micros(r.At))
 	}
 	if len(r.Hash) > hashDigitsMax || strings.Trim(r.Hash, "0123456789abcdef") != "" {
-		return content("h", quote(r.Hash)+" is no hash of small hexadecimal digits")
+		return content("h", "%s is not a hash in lowercase hexadecimal", quote(r.Hash))
 	}
 	if len(r.UI.Panel) > nameBytesMax || !isName(r.UI.Panel) {
-		return content("panel", quote(r.UI.Panel)+" is no name of a panel")
+		return content("panel", "%s is not a view name", quote(r.UI.Panel))
 	}
 	return checkText("select", r.UI.Select)
 }
@@ -99,12 +98,12 @@ func (r Run) check() error {
 func (p Pair) check() error {
 	switch {
 	case !carried(p.Key):
-		return content(p.Key, "a link cannot carry this config key")
+		return content(p.Key, "this setting cannot be part of a link")
 	case p.Key == "members", p.Key == "clients":
 		return checkCount(p, script.SettingOf(p.Key))
 	case p.Key == "seed":
 		if n, err := strconv.ParseUint(p.Value, 10, 64); err != nil || strconv.FormatUint(n, 10) != p.Value {
-			return content("seed", quote(p.Value)+" is no whole number from 0 to "+strconv.FormatUint(math.MaxUint64, 10))
+			return content("seed", "%s is not a whole number from %d to %d", quote(p.Value), 0, uint64(math.MaxUint64))
 		}
 		return nil
 	}
@@ -114,35 +113,33 @@ func (p Pair) check() error {
 func checkCount(p Pair, s *script.Setting) error {
 	n, err := strconv.ParseInt(p.Value, 10, 64)
 	if err != nil || !s.Holds(n) || strconv.FormatInt(n, 10) != p.Value {
-		return content(p.Key, quote(p.Value)+" is no number from "+strconv.FormatInt(s.Least, 10)+" to "+
-			strconv.FormatInt(s.Most, 10))
+		return content(p.Key, "%s is not a whole number from %d to %d", quote(p.Value), s.Least, s.Most)
 	}
 	return nil
 }
 
 func checkText(where, text string) error {
 	if len(text) > valueBytesMax {
-		return tooLarge(where, "it has "+strconv.Itoa(len(text))+" bytes, at most "+strconv.Itoa(valueBytesMax)+
-			" are allowed")
+		return tooLarge(where, "it is %d bytes long, and the limit is %d", len(text), valueBytesMax)
 	}
 	if !utf8.ValidString(text) {
-		return damaged(where, quote(text)+" is not UTF-8")
+		return damaged(where, "%s is not UTF-8", quote(text))
 	}
 	return nil
 }
 
 func checkTape(tape []Timed) error {
 	if len(tape) > CommandsMax {
-		return tooLarge("a", "there are more than "+strconv.Itoa(CommandsMax)+" commands")
+		return tooLarge("a", "there are more than %d commands", CommandsMax)
 	}
 	last := sim.Time(0)
 	for i, c := range tape {
 		switch {
 		case c.At < 0 || c.At > script.TimeMax:
-			return content(action(i), "the instant "+micros(c.At)+" is outside a run, which lasts up to "+micros(script.TimeMax)+
-				" µs")
+			return content(action(i), "the time %s is out of range. A run lasts at most %s µs", micros(c.At),
+				micros(script.TimeMax))
 		case c.At < last:
-			return content(action(i), "the instant "+micros(c.At)+" is before that of the action above, "+micros(last))
+			return content(action(i), "the time %s is before the previous command's, %s", micros(c.At), micros(last))
 		case c.Command == nil:
 			return content(action(i), "it has no command")
 		}
@@ -156,7 +153,7 @@ func parseCommand(i int, text string) (script.Command, error) {
 	c, err := script.ParseStored(text)
 	if err != nil {
 		mistake := err.(*script.Error) // it promises so
-		return nil, content(action(i), quote(text)+": "+mistake.Sentence())
+		return nil, content(action(i), "%s: %v", quote(text), mistake.Problem())
 	}
 	return c, nil
 }

@@ -68,7 +68,8 @@ func OpenClass(ctx context.Context, rooms Rooms, home string) (Class, error) {
 func (s *site) openClass(w http.ResponseWriter, r *http.Request) error {
 	c, err := OpenClass(r.Context(), s.Rooms, s.home(r))
 	if err != nil {
-		return &Failure{http.StatusServiceUnavailable, "storage", "No class can be opened now: try again later.", "", err}
+		return &Failure{http.StatusServiceUnavailable, "storage", "A class cannot be opened right now. Try again later.", "",
+			err}
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
@@ -80,7 +81,7 @@ func (s *site) openClass(w http.ResponseWriter, r *http.Request) error {
 func (s *site) joinClass(w http.ResponseWriter, r *http.Request) error {
 	code := strings.ToUpper(r.PathValue("code"))
 	if len(code) != codeLength || strings.Trim(code, codeLetters) != "" {
-		return &Failure{Status: http.StatusNotFound, Code: "no_class", Message: "This is no code of a class."}
+		return &Failure{Status: http.StatusNotFound, Code: "no_class", Message: "This is not a valid class code."}
 	}
 	http.Redirect(w, r, s.home(r)+"#class="+code, http.StatusFound)
 	return nil

@@ -28,16 +28,17 @@ func (f *Failure) Error() string { return f.Message }
 var (
 	errNoRun   = &Failure{Status: http.StatusNotFound, Code: "no_run", Message: "There is no run at this address."}
 	errTooMany = &Failure{Status: http.StatusTooManyRequests, Code: "too_many",
-		Message: "Too many requests from this address: try again in a minute."}
+		Message: "Too many requests from this address. Try again in a minute."}
 )
 
 // storage is a failure of the database. A full one is told apart, since to try again would be in vain.
 func storage(err error) error {
 	if text := err.Error(); strings.Contains(text, "is full") || strings.Contains(text, "maximum DB size") { // SQLite, D1
-		return &Failure{http.StatusInsufficientStorage, "full", "There is no room for more runs here. The run is in " +
-			"the page still: copy its link, or save it as a file.", "", err}
+		return &Failure{http.StatusInsufficientStorage, "full",
+			"This server has no room for more runs. Your run is still on the page, so copy its link or save it as a file.", "",
+			err}
 	}
-	return &Failure{http.StatusServiceUnavailable, "storage", "The database does not answer: try again later.", "", err}
+	return &Failure{http.StatusServiceUnavailable, "storage", "The database is not responding. Try again later.", "", err}
 }
 
 // known returns what an error is to those who asked.
@@ -49,17 +50,17 @@ func known(err error) *Failure {
 	case errors.As(err, &f):
 		return f
 	case errors.As(err, &large), errors.Is(err, link.ErrTooLarge):
-		return &Failure{http.StatusRequestEntityTooLarge, "too_large", "This run is too long to be kept here: save it " +
-			"as a file.", "", err}
+		return &Failure{http.StatusRequestEntityTooLarge, "too_large",
+			"This run is too long to store on the server. Save it as a file instead.", "", err}
 	case errors.As(err, &bad):
-		return &Failure{http.StatusBadRequest, "no_such_run", "This is no run: " + bad.Msg + ".", bad.Where, err}
+		return &Failure{http.StatusBadRequest, "no_such_run", "This is not a valid run: " + bad.Msg + ".", bad.Where, err}
 	case errors.Is(err, still.ErrBudget):
-		return &Failure{http.StatusUnprocessableEntity, "too_long", "This moment is too far into the run to be drawn " +
-			"here: open the run and save the picture there.", "t", err}
+		return &Failure{http.StatusUnprocessableEntity, "too_long",
+			"This moment is too far into the run for the server to draw. Open the run and save the picture there.", "t", err}
 	case errors.Is(err, context.Canceled):
-		return &Failure{499, "gone", "The client has gone.", "", err} // as nginx calls it
+		return &Failure{499, "gone", "The client closed the connection.", "", err} // as nginx calls it
 	}
-	return &Failure{http.StatusBadRequest, "refused", "This cannot be done: " + err.Error() + ".", "", err}
+	return &Failure{http.StatusBadRequest, "refused", "The request failed: " + err.Error() + ".", "", err}
 }
 
 // fail writes a failure: as a page for people, as JSON for programs.

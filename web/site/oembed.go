@@ -22,11 +22,12 @@ const (
 func (s *site) oembed(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
 	if f := query.Get("format"); f != "" && f != "json" {
-		return &Failure{Status: http.StatusNotImplemented, Code: "no_format", Message: "Only format=json is known here."}
+		return &Failure{Status: http.StatusNotImplemented, Code: "no_format", Message: "Only format=json is supported."}
 	}
 	asked, found := strings.CutPrefix(query.Get("url"), s.home(r))
 	if !found {
-		return &Failure{Status: http.StatusNotFound, Code: "no_run", Message: "url is no address of this site.", Where: "url"}
+		return &Failure{Status: http.StatusNotFound, Code: "no_run", Message: "url is not an address on this site.",
+			Where: "url"}
 	}
 	id, kept := strings.CutPrefix(asked, "r/")
 	fragment := asked

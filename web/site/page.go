@@ -36,7 +36,7 @@ func (s *site) open(w http.ResponseWriter, r *http.Request) error {
 	here, title := s.home(r)+"r/"+id, title(run)
 	head := `<meta http-equiv="refresh" content="0;url=` + html.EscapeString(s.home(r)+fragment) + `">`
 	for _, tag := range [][2]string{{"og:type", "website"}, {"og:site_name", "etcdscope"}, {"og:title", title},
-		{"og:description", "A run of an etcd cluster, to look at, to rewind and to change."}, {"og:url", here},
+		{"og:description", "A simulated etcd cluster that you can watch, rewind and change."}, {"og:url", here},
 		{"og:image", here + ".png"}, {"og:image:width", strconv.Itoa(int(stillSize.W))}} {
 		head += `<meta property="` + tag[0] + `" content="` + html.EscapeString(tag[1]) + `">`
 	}

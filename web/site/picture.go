@@ -41,7 +41,7 @@ func (s *site) picture(w http.ResponseWriter, r *http.Request, id, mime string) 
 	if t := r.URL.Query().Get("t"); t != "" {
 		n, err := strconv.ParseInt(t, 10, 64)
 		if err != nil || n < 0 || n > int64(script.TimeMax) {
-			return &Failure{http.StatusBadRequest, "no_time", "t is a number of microseconds, from 0 to " +
+			return &Failure{http.StatusBadRequest, "no_time", "t must be a number of microseconds from 0 to " +
 				strconv.FormatInt(int64(script.TimeMax), 10) + ".", "t", err}
 		}
 		at = sim.Time(n)

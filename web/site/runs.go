@@ -41,7 +41,7 @@ func (s *site) keep(w http.ResponseWriter, r *http.Request) error {
 	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind == "application/json" {
 		var sent struct{ Run string }
 		if err := json.Unmarshal(body, &sent); err != nil {
-			return &Failure{http.StatusBadRequest, "no_json", "The body is no JSON object with a run.", "", err}
+			return &Failure{http.StatusBadRequest, "no_json", "The body must be a JSON object with a run field.", "", err}
 		}
 		fragment = sent.Run
 	}

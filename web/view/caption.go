@@ -30,7 +30,8 @@ const quietAfter = 400 * sim.Millisecond
 // which they did not happen: a leader, for one, sends an entry while it writes it to its own disk.
 func caption(w *world.World, course *Course) wire.Caption {
 	if b := w.Broken(); b != nil {
-		return wire.Caption{Text: tr.T("The run stopped because the rule %v was violated.", b.Rule), Next: b.Text}
+		return wire.Caption{Text: tr.T("The run stopped because the rule %v was violated.", b.Rule),
+			Next: tr.Of(b.Explanation())}
 	}
 	j := w.Journal()
 	c := wire.Caption{Steps: steps(w)}

@@ -47,7 +47,7 @@ func checks(w *world.World, linear Linear) *wire.Checks {
 	for _, id := range rules {
 		c := check(id, wire.Holds, tr.T("checked after each of %s steps", text.Grouped(int64(w.Turn()))))
 		if broken != nil && broken.Rule == id {
-			c.State, c.Detail = wire.Broken, broken.Text
+			c.State, c.Detail = wire.Broken, tr.Of(broken.Explanation())
 			v.Good, v.Summary = false, tr.T("Violated: %v", id)
 		}
 		v.Rows = append(v.Rows, c)

@@ -84,4 +84,4 @@ func Outcome(o *client.Operation) string {
 }
 
 // result describes the response to an operation.
-func result(o *client.Operation) string { return o.Result() }
+func result(o *client.Operation) string { return tr.Of(o.ResultText()) }

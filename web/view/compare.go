@@ -34,7 +34,7 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 			tr.T("The runs elect different leaders, so a fault may hit the leader in one and a follower in the other.")
 	}
 	for _, s := range c.Sides {
-		v.Sides = append(v.Sides, wire.ComparedSide{Name: s.Name})
+		v.Sides = append(v.Sides, wire.ComparedSide{Name: tr.Of(s.Title())})
 	}
 	parts, differs := c.Differs()
 	if at < 0 {

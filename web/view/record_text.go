@@ -22,9 +22,9 @@ func recordPhrase(r *journal.Record) string {
 	p := r.Packet
 	if p == nil {
 		if e := &r.Member; r.Kind == journal.AtMember && e.Kind == etcd.SyncStarted && e.Until != 0 {
-			return tr.T("is writing|%s to disk until %s", e.Written(), text.Clock(e.Until))
+			return tr.T("is writing|%v to disk until %v", e.WrittenText(), text.Clock(e.Until))
 		}
-		return r.Verb() + "|" + r.Detail()
+		return tr.Of(r.Phrase())
 	}
 	label, _ := name(p)
 	switch r.Kind {
@@ -48,4 +48,4 @@ func recordTitle(r *journal.Record) string {
 }
 
 // reason says why a message was lost or a command had no effect.
-func reason(r *journal.Record) string { return r.Text }
+func reason(r *journal.Record) string { return tr.Of(r.Reason()) }

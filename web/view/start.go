@@ -17,7 +17,7 @@ func Start(run *run.Run, lens Lens) *wire.Start {
 	guided := p.Guided()
 	for i, s := range p.Lesson() {
 		step := wire.StartStep{Title: tr.Lookup(s.Title), About: tr.Lookup(s.About)}
-		done, result := p.Done(i)
+		done, _ := p.Done(i)
 		switch {
 		case i == p.Current():
 			step.State = wire.Current
@@ -25,7 +25,7 @@ func Start(run *run.Run, lens Lens) *wire.Start {
 				step.Guided, step.Task = true, lesson.Text(tr.Lookup(guided.Task), run)
 			}
 		case done:
-			step.State, step.Result = wire.Done, result
+			step.State, step.Result = wire.Done, p.ResultIn(i, tr.Lookup)
 		}
 		v.Steps = append(v.Steps, step)
 	}
@@ -42,7 +42,7 @@ func guide(run *run.Run, p *lesson.Progress) (v wire.Guide) {
 			v.Done = append(v.Done, i)
 		}
 	}
-	v.Result = p.Result()
+	v.Result = p.ResultIn(-1, tr.Lookup)
 	if g := p.Guided(); g != nil {
 		v.Task, v.Use = lesson.Text(tr.Lookup(g.Task), run), string(g.Use)
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -40,4 +41,4 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 }
 
 // markText labels a mark: with its command, or with what happened.
-func markText(m *observer.Mark) string { return m.Text }
+func markText(m *observer.Mark) string { return tr.Of(m) }

@@ -41,7 +41,7 @@ func (r *Report) Unmet() (all, failures int) {
 
 // Print writes the tables, and how many claims are met.
 func (r *Report) Print(w io.Writer) {
-	fmt.Fprintf(w, "| the article | claim | claimed | measured | met |\n|---|---|---|---|---|\n")
+	fmt.Fprintf(w, "| section | claim | claimed | measured | met |\n|---|---|---|---|---|\n")
 	for _, c := range r.Claims {
 		met := "yes"
 		if !c.Met {
@@ -52,13 +52,13 @@ func (r *Report) Print(w io.Writer) {
 		}
 		fmt.Fprintf(w, "| %s | %s | %s | %s | %s |\n", c.Where, c.Text, c.Claimed, c.Measured, met)
 	}
-	fmt.Fprintf(w, "\n| clients in a closed loop | writes/s | p50 | p99 | most of it |\n|---:|---:|---:|---:|---|\n")
+	fmt.Fprintf(w, "\n| concurrent clients | writes/s | p50 | p99 | bottleneck |\n|---:|---:|---:|---:|---|\n")
 	for _, l := range r.Loads {
 		fmt.Fprintf(w, "| %d | %d | %s | %s | %s |\n", l.Clients, l.PerSecond, ms(l.P50), ms(l.P99), l.Bottleneck)
 	}
-	fmt.Fprintf(w, "\n| preset etcd, etcd's own table | it says | measured |\n|---|---:|---:|\n")
+	fmt.Fprintf(w, "\n| etcd's published benchmarks (preset etcd) | published | measured |\n|---|---:|---:|\n")
 	for _, b := range r.Benchmarks {
-		fmt.Fprintf(w, "| %s | %d/s, %s | %d/s, %s, most of it %s |\n", b.Text, b.PerSecond, ms(b.Average), b.Load.PerSecond,
+		fmt.Fprintf(w, "| %s | %d/s, %s | %d/s, %s, bottleneck: %s |\n", b.Text, b.PerSecond, ms(b.Average), b.Load.PerSecond,
 			ms(b.Took), b.Bottleneck)
 	}
 	unmet, _ := r.Unmet()

@@ -26,12 +26,14 @@ func (r *Report) compaction() {
 	old, young := g.ask("get key1 --rev 5"), g.ask("get key1 --rev 15")
 	r.claim(Claim{sideEffects, "A revision before the compaction cannot be read", "an error", old.Err,
 		old.Err == api.ErrCompacted, ""})
-	r.claim(Claim{sideEffects, "One behind it can", "yes", young.Outcome.String(), young.Outcome == client.Acknowledged,
+	r.claim(Claim{sideEffects, "A revision after the compaction can be read", "yes", young.Outcome.String(),
+		young.Outcome == client.Acknowledged,
 		""})
 	g.do("watch key1 --rev 5 --client c2")
 	g.pass(sim.Second)
 	err := g.Clients()[1].Watches()[0].Err
-	r.claim(Claim{sideEffects, "A watch from before is refused", "watch revision too old", err, err == api.ErrCompacted,
+	r.claim(Claim{sideEffects, "A watch from before the compaction fails", "watch revision too old", err,
+		err == api.ErrCompacted,
 		""})
 
 	g = r.begin(1, "members=1", "preset=etcd", "auto-compaction=article")

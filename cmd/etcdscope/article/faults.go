@@ -35,7 +35,7 @@ func (r *Report) quorums() {
 			}
 			survived = crashed
 		}
-		r.claim(Claim{quorumRequirement, fmt.Sprintf("%d members: quorum and how many may fail", c.members),
+		r.claim(Claim{quorumRequirement, fmt.Sprintf("%d members: quorum and failures tolerated", c.members),
 			fmt.Sprintf("%d, %d", c.quorum, c.tolerance),
 			fmt.Sprintf("%d, %d", c.members-survived, survived), survived == c.tolerance && c.members-survived == c.quorum, ""})
 	}
@@ -74,7 +74,7 @@ func (r *Report) elections(s Size) {
 		fmt.Sprintf("%d of %d acknowledged writes lost", lost, writes), lost == 0, ""})
 	g := r.begin(1, "preset=etcd")
 	c := g.crashLeader()
-	r.claim(Claim{"Leader Election", "The time is tunable: with etcd's defaults", "1–2 s", ms(c.elected),
+	r.claim(Claim{"Leader Election", "Election time with etcd's default settings", "1–2 s", ms(c.elected),
 		c.elected > 900*sim.Millisecond && c.elected < 2500*sim.Millisecond, ""})
 }
 
@@ -159,7 +159,7 @@ func (r *Report) members() {
 	ok := g.leader() != "" && g.acknowledges("put after 1 --endpoint %s", g.leader())
 	n, lost := g.acknowledged()
 	r.claim(Claim{failureModes, "Data loss", "zero",
-		fmt.Sprintf("%d of %d acknowledged writes lost; serves again: %v", lost, n, ok), lost == 0 && ok, ""})
+		fmt.Sprintf("%d of %d acknowledged writes lost; available again: %v", lost, n, ok), lost == 0 && ok, ""})
 }
 
 // partition cuts one member off.
@@ -177,20 +177,20 @@ func (r *Report) partition() {
 	g.do("split %s,c1 | %s,c2", strings.Join(rest, ","), alone)
 	g.pass(2 * sim.Second)
 	ok := g.acknowledges("put k after --endpoint %s", lead)
-	r.claim(Claim{failureModes, "Partition 2/1: the side with the quorum", "operational",
+	r.claim(Claim{failureModes, "Partition 2/1: the majority side", "operational",
 		yes(ok, "writes are acknowledged", "writes fail"), ok, ""})
 	local := g.acknowledges("get k --consistency s --client c2 --endpoint %s", alone)
 	write, read := g.ask("put k minority --client c2 --endpoint %s", alone),
 		g.ask("get k --client c2 --endpoint %s", alone)
 	refused := write.Outcome != client.Acknowledged && read.Outcome != client.Acknowledged
-	r.claim(Claim{failureModes, "Partition 2/1: the side without", "read-only (or rejected)",
+	r.claim(Claim{failureModes, "Partition 2/1: the minority side", "read-only (or rejected)",
 		fmt.Sprintf("serializable reads: %v; writes: %s; linearizable reads: %s", local, write.Err, read.Err), local &&
 			refused, ""})
 	g.do("heal")
 	at := g.Now()
 	caught := g.until(5*sim.Second, func() bool { return g.member(alone).Applied() == g.member(g.leader()).Applied() })
 	n, lost := g.acknowledged()
-	r.claim(Claim{failureModes, "Partition healed: the one catches up automatically", "yes",
+	r.claim(Claim{failureModes, "Partition healed: the isolated member catches up automatically", "yes",
 		fmt.Sprintf("after %s; %d of %d acknowledged writes lost", ms(g.Now()-at), lost, n), caught && lost == 0, ""})
 }
 
@@ -223,7 +223,7 @@ func (r *Report) catchUp() {
 	first := g.member(g.leader()).Node().FirstIndex()
 	r.claim(Claim{"Snapshots for Efficiency", "Entries 1–1000 become a snapshot; old entries are discarded",
 		"the log stays small",
-		fmt.Sprintf("after 4000 writes the log begins at %d", first), first > 3000, ""})
+		fmt.Sprintf("after 4000 writes, the log starts at entry %d", first), first > 3000, ""})
 	r.claim(Claim{"Snapshots for Efficiency", "A follower that is behind catches up by snapshot", "yes",
 		fmt.Sprintf("snapshot installed: %v, caught up after %s", installed, ms(g.Now()-at)), caught, ""})
 }

@@ -34,7 +34,7 @@ func Measure(s Size) *Report {
 
 func (r *Report) rules() string {
 	if len(r.broken) > 0 {
-		return "broken: " + strings.Join(r.broken, "; ")
+		return "violated: " + strings.Join(r.broken, "; ")
 	}
-	return "always: no rule broken"
+	return "always: no rule violated"
 }

@@ -39,10 +39,10 @@ func (r *Report) servers(s Size) {
 	}
 	server, _ := g.Console().Server(sim.Server(1))
 	ring := server.Cache(kubeapi.ConfigMaps).Ring()
-	r.claim(Claim{reconnection, "Changes that the API server keeps for clients that come back", "thousands",
-		fmt.Sprintf("%d of %d, which came within %d s; there is room for %d", ring.Len, objects, ring.Span/sim.Second,
+	r.claim(Claim{reconnection, "Events that the API server keeps for clients that reconnect", "thousands",
+		fmt.Sprintf("%d of %d, received within %d s; capacity %d", ring.Len, objects, ring.Span/sim.Second,
 			ring.Capacity), ring.Len == objects,
-		"it keeps 100, and more only as long as they come within 75 s, up to 102,400"})
+		"it keeps 100, and grows up to 102,400 to cover the last 75 s"})
 }
 
 // watches counts the watches on all members that begin at a key.

@@ -39,7 +39,7 @@ func (r *Report) lone(s Size) {
 	}
 	part("Write: network latency to the leader", 5*sim.Millisecond, monitor.ToMember)
 	part("Write: disk fsync", 10*sim.Millisecond, monitor.Fsync)
-	part("Write: leader commits (after its fsync, a follower's answer)", 5*sim.Millisecond, monitor.Quorum)
+	part("Write: leader commits (waiting for a follower's ack)", 5*sim.Millisecond, monitor.Quorum)
 	part("Write: response back to the client", 5*sim.Millisecond, monitor.Answer)
 	p50, p99 := percentile(took, 50), percentile(took, 99)
 	r.claim(Claim{performance, fmt.Sprintf("Write: total, p50 (%d writes)", len(took)), "~25 ms", ms(p50),

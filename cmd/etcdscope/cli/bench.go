@@ -45,14 +45,15 @@ func bench(args []string, s Streams) int {
 		}
 		fmt.Fprintf(s.Out, "| %s | %.0f | %.1f |\n", name, events, pace)
 	}
-	fmt.Fprintf(s.Out, "\n| %d seeks in %v of 3 members, %d writes/s | p50 | p99 | worst |\n|---|---:|---:|---:|\n", seeks,
+	fmt.Fprintf(s.Out, "\n| %d seeks over %v of 3 members at %d writes/s | p50 | p99 | max |\n|---|---:|---:|---:|\n",
+		seeks,
 		seekSpan, seekLoad)
 	took, made, err := measureSeeks()
 	if err != nil {
 		fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
 		return bad
 	}
-	fmt.Fprintf(s.Out, "| computed in %.1f s | %s | %s | %s |\n", made.Seconds(), millis(took[seeks/2]),
+	fmt.Fprintf(s.Out, "| simulated in %.1f s | %s | %s | %s |\n", made.Seconds(), millis(took[seeks/2]),
 		millis(took[seeks*99/100]),
 		millis(took[seeks-1]))
 	return ok

@@ -68,7 +68,7 @@ func Main(args []string, s Streams) int {
 		}
 		return help(args[1:], s)
 	}
-	fmt.Fprintf(s.Err, "etcdscope: there is no command %q\n\n%s", args[0], overview())
+	fmt.Fprintf(s.Err, "etcdscope: unknown command %q\n\n%s", args[0], overview())
 	return usage
 }
 
@@ -80,7 +80,7 @@ func overview() string {
 		line(c.name+" "+c.operands, c.text)
 	}
 	line("version", "Print the version")
-	line("help [VERB]", "Describe the script language, or one of its verbs")
+	line("help [COMMAND]", "Describe the script language, or one of its commands")
 	b.WriteString("\nRun \"etcdscope COMMAND --help\" to see a command's flags.\n")
 	return b.String()
 }
@@ -88,7 +88,7 @@ func overview() string {
 // help prints the whole language, or what there is to say about one verb.
 func help(args []string, s Streams) int {
 	if len(args) == 0 {
-		fmt.Fprint(s.Out, overview()+"\nThe language of scripts\n\n"+script.Help())
+		fmt.Fprint(s.Out, overview()+"\nScript language\n\n"+script.Help())
 		return ok
 	}
 	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore"}, args[0]) {
@@ -108,6 +108,7 @@ func help(args []string, s Streams) int {
 	if found {
 		return ok
 	}
-	fmt.Fprintf(s.Err, "etcdscope: there is no verb %q; etcdscope help lists them\n", strings.Join(args, " "))
+	fmt.Fprintf(s.Err, "etcdscope: unknown script command %q. To list them, run: etcdscope help\n",
+		strings.Join(args, " "))
 	return usage
 }

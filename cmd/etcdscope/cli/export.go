@@ -22,13 +22,13 @@ var formats = []struct {
 	name, text string
 	write      func(io.Writer, *export.Run) error
 }{
-	{"trace", "all that happened, as JSON lines: etcdscope import replays and compares it", export.Trace},
+	{"trace", "every event as JSON Lines, which etcdscope import can replay", export.Trace},
 	{"shiviz", "a log with vector clocks, for ShiViz", export.ShiViz},
-	{"mermaid", "a sequence diagram of a short span, for Mermaid", export.Mermaid},
+	{"mermaid", "a sequence diagram of a short time range, for Mermaid", export.Mermaid},
 	{"perfetto", "messages, fsyncs and requests on a time axis, for ui.perfetto.dev", export.Perfetto},
-	{"porcupine", "what clients saw, key by key, as porcupine's HTML page", export.Porcupine},
-	{"elle", "what clients saw, as EDN for Jepsen and Elle (rw-register)", export.Elle},
-	{"svg", "the picture at the end, or at the moments of -at", nil},
+	{"porcupine", "each key's client history, as Porcupine's HTML page", export.Porcupine},
+	{"elle", "the client history as EDN, for Jepsen and Elle (rw-register)", export.Elle},
+	{"svg", "a picture of the final state, or of the times in -at", nil},
 }
 
 // exportRun carries out a script and writes what happened for another program.
@@ -38,11 +38,11 @@ func exportRun(args []string, s Streams) int {
 	for _, x := range formats {
 		list += "\n" + x.name + ": " + x.text
 	}
-	as := f.String("as", "", "the format:"+list)
+	as := f.String("as", "", "output format:"+list)
 	from := f.String("from", "0s",
-		"the time at which the span begins that is exported; traces and histories begin at the start")
-	to := f.String("to", "", "the time at which it ends; empty: with the script")
-	at := f.String("at", "", "the moments of a picture, with commas between: 500ms,1s,2s")
+		"start of the time range to export; traces and histories always start at 0")
+	to := f.String("to", "", "end of the time range (default: the end of the script)")
+	at := f.String("at", "", "comma-separated times to draw, such as 500ms,1s,2s")
 	views := strings.Join(still.Views(), ", ")
 	view := f.String("view", still.Views()[0], "the view that a picture shows: "+views)
 	rest, err := parse(f, args, 1)
@@ -55,7 +55,7 @@ func exportRun(args []string, s Streams) int {
 	}
 	write := writerOf(*as, *at, *view)
 	if write == nil {
-		fmt.Fprintf(s.Err, "etcdscope: there is no format %q; etcdscope export -h lists them\n", *as)
+		fmt.Fprintf(s.Err, "etcdscope: unknown format %q. To list the formats, run: etcdscope export -h\n", *as)
 		return usage
 	}
 	result, code := runFile(rest[0], runner.Options{}, s)
@@ -67,7 +67,7 @@ func exportRun(args []string, s Streams) int {
 		run.To, err = sim.ParseTime(*to)
 	}
 	if err == nil && (run.From > run.To || run.To > result.World.Now()) {
-		err = fmt.Errorf("the script's run has no span from %v to %v: it ends at %v", run.From, run.To, result.World.Now())
+		err = fmt.Errorf("cannot export from %v to %v: the run ends at %v", run.From, run.To, result.World.Now())
 	}
 	if err == nil {
 		result.World = nil // The export replays the run, and needs the memory.
@@ -118,7 +118,7 @@ func picture(out io.Writer, r *export.Run, moments, view string) error {
 			return err
 		}
 		if t > r.To {
-			return fmt.Errorf("the moment %v is behind the end, %v", t, r.To)
+			return fmt.Errorf("cannot draw %v: the run ends at %v", t, r.To)
 		}
 		at = append(at, t)
 	}
@@ -164,6 +164,6 @@ func importTrace(args []string, s Streams) int {
 		fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", rest[0], err)
 		return usage
 	}
-	fmt.Fprintf(s.Out, "%s: replays exactly: %d records in %v\n", rest[0], w.Journal().Next()-1, w.Now())
+	fmt.Fprintf(s.Out, "%s: replays exactly: %d events in %v\n", rest[0], w.Journal().Next()-1, w.Now())
 	return ok
 }

@@ -46,7 +46,7 @@ func TestScriptsAndTracesAsPeopleSaveThem(t *testing.T) {
 	if code, _, errs := terminal(fine+"timeout\t5\tetcdctl\tget\ta\n", "run", "-"); code != ok {
 		t.Errorf("a tab after timeout: %s", errs)
 	}
-	if _, _, errs := terminal("run\u00a01s\n", "run", "-"); !strings.Contains(errs, "-:1:4: this is a non-breaking") {
+	if _, _, errs := terminal("run\u00a01s\n", "run", "-"); !strings.Contains(errs, "-:1:4: This is a non-breaking") {
 		t.Errorf("a non-breaking space: %s", errs)
 	}
 	_, trace, _ := terminal(source, "export", "-as", "trace", "-")
@@ -75,7 +75,7 @@ func TestLessonsAsPeopleSaveThem(t *testing.T) {
 		writeFile(t, filepath.Join(dir, names[0]), logic[form])
 		writeFile(t, filepath.Join(dir, names[1]), prose[form])
 		code, out, errs := terminal("", "lesson", "check", filepath.Join(dir, names[0]))
-		if bad := form == "Latin-1"; (code != ok) != bad || bad && !strings.Contains(out+errs, "not UTF-8") {
+		if bad := form == "Latin-1"; (code != ok) != bad || bad && !strings.Contains(out+errs, "not valid UTF-8") {
 			t.Errorf("a lesson with %s: exit %d, %s%s", form, code, out, errs)
 		}
 	}
@@ -91,7 +91,7 @@ func TestAHugeFileIsRefusedAtOnce(t *testing.T) {
 	for _, command := range []string{"run", "hash", "export -as trace", "import", "lesson check"} {
 		code, out, errs := terminal("", append(strings.Fields(command), name)...)
 		text := out + errs
-		if code == ok || !strings.Contains(text, "than the limit") && !strings.Contains(text, "longer than") {
+		if code == ok || !strings.Contains(text, "than the limit") && !strings.Contains(text, "too long") {
 			t.Errorf("%s: exit %d, %.200s", command, code, text)
 		}
 	}

@@ -34,7 +34,7 @@ func parse(f *flag.FlagSet, args []string, want int) (rest []string, err error) 
 		rest, args = append(rest, f.Arg(0)), f.Args()[1:]
 	}
 	if len(rest) != want {
-		fmt.Fprintf(f.Output(), "%s: want %d arguments besides flags, got %d\n", f.Name(), want, len(rest))
+		fmt.Fprintf(f.Output(), "%s: wrong number of arguments: expected %d, got %d\n", f.Name(), want, len(rest))
 		f.Usage()
 		return nil, errors.New("wrong number of arguments")
 	}
@@ -50,7 +50,7 @@ func begin(file string, o runner.Options, s Streams) (*runner.Runner, bool) {
 	}
 	line, _, _ := strings.Cut(text, "\n")
 	if made, is := strings.CutPrefix(line, version.ScriptHeader); is && made != version.Model {
-		fmt.Fprintf(s.Err, "%s: written for model %s, and this is model %s: it may run differently\n", file, made,
+		fmt.Fprintf(s.Err, "%s: this script was written for model %s, so it may run differently on model %s\n", file, made,
 			version.Model)
 	}
 	list, err := shell.Script(text)

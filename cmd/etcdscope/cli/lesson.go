@@ -9,7 +9,7 @@ import (
 // lessonCheck takes lessons as a person would, and prints what the run said of their options, and what is wrong.
 func lessonCheck(args []string, s Streams) int {
 	if len(args) < 2 || args[0] != "check" {
-		fmt.Fprintln(s.Err, "etcdscope lesson: want check and files of lessons")
+		fmt.Fprintln(s.Err, "Usage: etcdscope lesson check FILE...")
 		return usage
 	}
 	var list []*lessons.Lesson
@@ -24,7 +24,7 @@ func lessonCheck(args []string, s Streams) int {
 		}
 		list, results = append(list, l), append(results, r)
 		if l.Golf != nil {
-			fmt.Fprintf(s.Out, "%s: faults of its solution: %d\n", path, l.Best())
+			fmt.Fprintf(s.Out, "%s: faults used by the solution: %d\n", path, l.Best())
 		} else {
 			fmt.Fprintf(s.Out, "%s: the run proves %s\n", path, r.Right)
 		}

@@ -14,8 +14,8 @@ import (
 // planCluster simulates what a Kubernetes cluster makes of its etcd, and prints the results as a table or as CSV.
 func planCluster(args []string, s Streams) int {
 	f := flags("plan", s)
-	size := f.String("size", "medium", "the plan to start from: small, medium, large, or etcd without Kubernetes")
-	asCSV := f.Bool("csv", false, "print comma-separated values, in plain numbers")
+	size := f.String("size", "medium", "preset to start from: small, medium, large, or etcd (no Kubernetes)")
+	asCSV := f.Bool("csv", false, "print CSV with unformatted numbers")
 	given := map[string]*string{}
 	for i := range plan.Fields {
 		x := &plan.Fields[i]
@@ -65,16 +65,16 @@ func printPlan(out io.Writer, p plan.Plan, s *plan.Simulation) {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", f.Label, f.Text(p), f.Note)
 	}
 	rows := s.Rows()
-	fmt.Fprintf(w, "\n%s\n\nwhat\tat your plan\tlimit\tused\tbeyond it\tknown by\n",
+	fmt.Fprintf(w, "\n%s\n\nmetric\testimate\tlimit\tused\tover the limit\tmethod\n",
 		plan.First(rows).Verdict())
 	for _, r := range rows {
 		limit, used := "", ""
 		if r.Limit > 0 {
-			limit, used = r.Unit.Text(r.Limit), strconv.Itoa(r.Used())+" %"
+			limit, used = r.Unit.Text(r.Limit), strconv.Itoa(r.Used())+"%"
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", r.What, r.Unit.Text(r.Value), limit, used, r.Beyond, r.Known)
 	}
-	fmt.Fprint(w, "\nafter\tdatabase file\tin use\n")
+	fmt.Fprint(w, "\nafter\tdatabase size\tin use\n")
 	const lines = 8
 	for some := range slices.Chunk(s.Samples, len(s.Samples)/lines+1) {
 		x := some[len(some)-1]

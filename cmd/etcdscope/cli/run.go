@@ -13,11 +13,11 @@ import (
 // runScript carries out a script and prints what happened, as a transcript or as JSON lines.
 func runScript(args []string, s Streams) int {
 	f := flags("run", s)
-	asJSON := f.Bool("json", false, "print the journal as JSON lines instead of the transcript")
-	verbose := f.Bool("v", false, "print heartbeats and other routine, too")
-	only := f.String("only", "", "the hosts whose records are printed, with commas between: n1,c1")
+	asJSON := f.Bool("json", false, "print a trace as JSON Lines instead of the transcript")
+	verbose := f.Bool("v", false, "include heartbeats and other routine events")
+	only := f.String("only", "", "print only the events of these hosts, such as n1,c1")
 	metrics := f.String("metrics", "",
-		"print the metrics of a member at the end, as Prometheus reads them: n1, or n1/PREFIX")
+		"finish with a member's Prometheus metrics: n1, or n1/PREFIX")
 	rest, err := parse(f, args, 1)
 	if err != nil {
 		return usage

@@ -12,13 +12,13 @@ import (
 func swarmRuns(args []string, s Streams) int {
 	o := swarm.Default()
 	f := flags("swarm", s)
-	f.IntVar(&o.Runs, "runs", o.Runs, "how many runs")
+	f.IntVar(&o.Runs, "runs", o.Runs, "number of runs")
 	f.Uint64Var(&o.Seed, "seed", o.Seed, "seed of the first run")
-	f.IntVar(&o.Members, "members", 0, "members of every run; 0: each run draws its own")
-	f.StringVar(&o.Preset, "preset", "", "times of every run; empty: each run draws its own")
-	f.StringVar(&o.Dir, "dir", o.Dir, "where scripts of what is found are written")
-	span := f.String("for", o.For.String(), "simulated time during which faults go on")
-	off := f.String("off", "", "rules that are switched off, with commas between: to see what they are for")
+	f.IntVar(&o.Members, "members", 0, "cluster size for every run (default: random)")
+	f.StringVar(&o.Preset, "preset", "", "timing preset for every run (default: random)")
+	f.StringVar(&o.Dir, "dir", o.Dir, "directory in which to save scripts that reproduce violations")
+	span := f.String("for", o.For.String(), "how long to inject faults, in simulated time")
+	off := f.String("off", "", "comma-separated rules to turn off, to see what they prevent")
 	if _, err := parse(f, args, 0); err != nil {
 		return usage
 	}

@@ -52,9 +52,9 @@ func TestEverySwitchHasAScenario(t *testing.T) {
 // TestBadScenarios: a scenario that does not go as planned proves nothing, and says so.
 func TestBadScenarios(t *testing.T) {
 	for want, play := range map[string]func(*stage){
-		"want":                func(s *stage) { s.do("fly n1") },
+		"Unknown command":     func(s *stage) { s.do("fly n1") },
 		"there is no n9":      func(s *stage) { s.do("crash n9") },
-		"not within":          func(s *stage) { s.until("n1.commit > 1000") },
+		"timed out":           func(s *stage) { s.until("n1.commit > 1000") },
 		"it never came to be": func(s *stage) { s.when("it is so", func() bool { return false }) },
 		"n1 campaigned":       func(s *stage) { s.do("crash n1"); s.elect(1) },
 	} {

@@ -41,8 +41,8 @@ func compareServer(text string, diskRate int64) (off []float64) {
 	defer m.close()
 	m.await()
 	file, inUse := fill(m, p, ours.Most.At)
-	off = append(off, compare(ours, "Database file", file), compare(ours, "Database in use", inUse))
-	compare(ours, "Memory of a member", m.memory())
+	off = append(off, compare(ours, "Database size", file), compare(ours, "Database in use", inUse))
+	compare(ours, "Memory per member", m.memory())
 
 	m.kill()
 	m.start(alone, quickElection) // it deletes old files of the log, as it would have done every 30 s
@@ -53,16 +53,16 @@ func compareServer(text string, diskRate int64) (off []float64) {
 	}
 	m.kill()
 	m.uncache()
-	compare(ours, "Start after a crash", timed(func() {
+	compare(ours, "Restart time", timed(func() {
 		m.start(alone, quickElection)
 		m.await()
 	}))
-	compare(ours, "Snapshot to another member", snapshot(m, dir))
+	compare(ours, "Snapshot transfer time", snapshot(m, dir))
 	if p.Defrag == 0 { // then it has no such row
 		p.Defrag = sim.Hour
 		ours = simulate(p)
 	}
-	compare(ours, "Pause for a defragmentation", timed(func() { must(m.Defragment(context.Background(), m.url)) }))
+	compare(ours, "Defragmentation pause", timed(func() { must(m.Defragment(context.Background(), m.url)) }))
 	return off
 }
 

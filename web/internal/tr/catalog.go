@@ -41,8 +41,8 @@ func Parse(text string) (*Catalog, error) {
 	return c, nil
 }
 
-// template returns the translated template of a message, or the English one if there is none.
-func (c *Catalog) template(t msg.Text) string {
+// Template returns the translated template of a message, or the English one if there is none.
+func (c *Catalog) Template(t msg.Text) string {
 	if c != nil {
 		form := 0
 		if t.Plural != "" && c.plural != nil {
@@ -60,7 +60,7 @@ func (c *Catalog) arguments(args []any) []any {
 	out := make([]any, len(args))
 	for i, arg := range args {
 		if s, ok := arg.(msg.Source); ok {
-			arg = s.Message().In(c.template)
+			arg = s.Message().In(c.Template)
 		}
 		out[i] = arg
 	}

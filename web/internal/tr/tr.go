@@ -24,7 +24,7 @@ func Current() *Catalog { return current.Load() }
 // T translates a template and fills it in. The template must be a constant, so that it can be extracted.
 func T(template string, args ...any) string {
 	if c := Current(); c != nil {
-		template, args = c.template(msg.Marked(template)), c.arguments(args)
+		template, args = c.Template(msg.Marked(template)), c.arguments(args)
 	}
 	return fmt.Sprintf(template, args...)
 }
@@ -38,10 +38,10 @@ func N[I msg.Integer](count I, one, other string, args ...any) string {
 func Mark(message string) string { return message }
 
 // Lookup translates a message that was marked elsewhere. Never pass it anything that a user wrote.
-func Lookup(message string) string { return Current().template(msg.Marked(message)) }
+func Lookup(message string) string { return Current().Template(msg.Marked(message)) }
 
 // Of translates a message from the simulator.
-func Of(s msg.Source) string { return s.Message().In(Current().template) }
+func Of(s msg.Source) string { return s.Message().In(Current().Template) }
 
 // Error translates an error from the simulator. Other errors, such as etcd's own, stay as they are.
 func Error(err error) string { return Of(msg.Of(err)) }
