@@ -359,6 +359,10 @@ slow: ## what takes long or is left to chance: each fuzz test for 3 s, ablation,
 
 # --- keep it
 
+.PHONY: messages
+messages: ## extract the page's messages from the source into static/*.po, and list those that need a translation
+	@$(GO) run ./internal/catalog/update
+
 .PHONY: transcripts
 transcripts: ## rewrite the expected output of all transcripts, then show what changed: read it
 	@for dir in $$(git grep -l 'cockroachdb/datadriven' -- 'core/*_test.go' 'web/*_test.go' | \

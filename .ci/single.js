@@ -17,7 +17,8 @@ const files = {
   ...Object.fromEntries(fs.readdirSync(dir).filter(name => /^class-/.test(name)).map(name => [name, read(name)])),
   'nodes.js': read('nodes.js'), 'learn.js': read('learn.js'), 'editor.js': read('editor.js'),
   'app.wasm': read('app.wasm'),
-  ...Object.fromEntries(fs.readdirSync(dir).filter(name => /^language/.test(name)).map(name => [name, read(name)])),
+  ...Object.fromEntries(fs.readdirSync(dir).filter(name => /^language|\.po$/.test(name))
+    .map(name => [name, read(name)])),
 };
 // Lessons are short: each is its own address.
 const lessons = Object.fromEntries(fs.readdirSync(path.join(dir, 'lessons'), { recursive: true })

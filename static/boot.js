@@ -36,7 +36,54 @@ function dress(root, theme) {
 }
 
 // The languages beside English, each with its catalog. A page in English loads none of this.
-const catalogs = { vi: 'language-vi.txt' }, translations = new WeakMap();
+const catalogs = { vi: 'vi.po' };
+const inUse = new WeakMap(); // the catalog of each root that is not in English
+const markupTexts = new WeakMap(); // the texts that each root's markup came with
+const statuses = new WeakMap(); // for each root, a function that shows its loading or failure message again
+
+// Fills in a template as Go's fmt does, so that one catalog serves both: %s, %d, %v, %q, %[2]s and %%.
+function format(template, ...args) {
+  let next = 0;
+  return template.replace(/%(?:\[(\d)\])?([sdvq%])/g, (_, index, verb) => {
+    if (verb === '%') return '%';
+    if (index) next = index - 1;
+    return verb === 'q' ? JSON.stringify(args[next++]) : String(args[next++]);
+  });
+}
+
+// Returns the function that translates a root's messages. Name it t, and pass it a literal, so that `make messages`
+// finds the message.
+const translator = root => (template, ...args) => format(inUse.get(root)?.entries.get(template) ?? template, ...args);
+
+// Lists the text nodes and attributes of index.html. It runs before the page is mounted, so that nothing that Go paints
+// is ever looked up. internal/catalog/markup.go extracts the same texts.
+function textsOf(element) {
+  if (element.matches('script, style, noscript, svg, code, kbd, pre, [translate=no]')) return [];
+  const attributes = ['title', 'aria-label', 'placeholder'].map(name => element.getAttributeNode(name));
+  const own = [...attributes, ...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE)]
+    .filter(node => node?.nodeValue.trim()).map(node => ({ node, english: node.nodeValue, shown: node.nodeValue }));
+  return [...own, ...[...element.children].flatMap(textsOf)];
+}
+
+// Shows what a root's markup and this script say in the language of a catalog, or in English without one.
+function useCatalog(root, catalog) {
+  inUse.set(root, catalog);
+  Object.assign(root === document.body ? document.documentElement : root,
+    { lang: catalog?.language ?? 'en', dir: catalog?.direction ?? 'ltr' });
+  for (const text of markupTexts.get(root)) {
+    if (text.node.nodeValue !== text.shown) continue; // the page has put its own text there
+    const translation = catalog?.entries.get(text.english.trim().replace(/\s+/g, ' '));
+    text.node.nodeValue = text.shown = text.english.replace(/\S(.*\S)?/s, english => translation ?? english);
+  }
+  statuses.get(root)?.();
+  root.dispatchEvent(new CustomEvent('etcdscope:language'));
+}
+
+async function fetchCatalog(language) {
+  const [res] = await Promise.all([fetch(at(catalogs[language])), once('language.js')]);
+  if (!res.ok) throw new Error(res.status);
+  return new window.Catalog(await res.text());
+}
 
 // The language that a page begins in: that of data-language, the one that was chosen, or the browser's.
 function preferred(root) {
@@ -52,39 +99,50 @@ function preferred(root) {
 async function speak(host, language) {
   const { root } = host;
   host.language = language;
-  if (!Object.hasOwn(catalogs, language)) return translations.get(root)?.use('');
+  let catalog;
   try {
-    const [[text]] = await Promise.all([host.read([catalogs[language]]), once('language.js')]);
-    if (!translations.has(root)) translations.set(root, new window.Translation(root));
-    if (host.language === language) translations.get(root).use(text);
+    if (Object.hasOwn(catalogs, language))
+      catalog = inUse.get(root)?.language === language ? inUse.get(root) : await fetchCatalog(language);
   } catch {
-    const why = 'The translation has not come. Check the connection, then choose the language again under Help.';
-    host.perform('warn ' + why);
+    const t = host.translate;
+    return host.perform('warn ' + t('The translation could not be loaded. Check your connection, then choose the ' +
+      'language again.'));
   }
+  if (host.language !== language || !catalog && !inUse.get(root)) return;
+  useCatalog(root, catalog);
+  host.useCatalog(catalog?.source ?? '');
 }
 
 // Translates what a page says while the simulator is on its way, or does not come. Once it is mounted, speak decides.
 async function greet(root) {
   files = await window.etcdscopeFiles || files;
-  const catalog = catalogs[preferred(root)];
-  if (!catalog) return;
-  const [res] = await Promise.all([fetch(at(catalog)), once('language.js')]), text = await res.text();
-  if (!res.ok || pages.get(root) || translations.has(root)) return;
-  translations.set(root, new window.Translation(root)).get(root).use(text);
+  const language = preferred(root);
+  if (language === 'en') return;
+  const catalog = await fetchCatalog(language);
+  if (pages.get(root) === null) useCatalog(root, catalog);
 }
 
-function fail(root, what, todo) {
+// Shows a message now, and again whenever the language changes.
+function showStatus(root, id, say) {
+  statuses.set(root, () => { part(root, id).textContent = say(translator(root)); });
+  statuses.get(root)();
+}
+
+// Shows why a page cannot go on. Given a translator, say returns what happened and what to do about it.
+function fail(root, say) {
   part(root, 'app').dataset.state = 'failed';
   part(root, 'loading').hidden = true;
-  part(root, 'fatal-text').textContent = what + ' ' + todo;
+  showStatus(root, 'fatal-text', t => say(t).join(' '));
   part(root, 'fatal').hidden = false;
-  root.dispatchEvent(new CustomEvent('etcdscope:failed', { detail: what }));
+  root.dispatchEvent(new CustomEvent('etcdscope:failed', { detail: say(format)[0] }));
 }
-const failAll = (what, todo) => [...pages.keys()].forEach(root => fail(root, what, todo));
+const failAll = say => [...pages.keys()].forEach(root => fail(root, say));
 
 // Makes a page of a root, as far as that can be done yet.
 function adopt(root) {
   pages.set(root, null);
+  markupTexts.set(root, [root, ...root === document.body ? document.querySelectorAll('head title') : []]
+    .flatMap(textsOf));
   part(root, 'fatal-retry').addEventListener('click', () => location.reload());
   part(root, 'fatal-fresh').addEventListener('click', () => {
     history.replaceState(null, '', location.pathname);
@@ -99,7 +157,7 @@ async function welcome(roots) {
   roots.filter(root => root.firstElementChild).forEach(adopt);
   if (roots.every(root => root.firstElementChild)) return;
   const res = await fetch(at('index.html'));
-  if (!res.ok) throw new Error(`index.html: the server answered ${res.status}`);
+  if (!res.ok) throw new Error(`index.html: the server responded with ${res.status}`);
   const model = new DOMParser().parseFromString(await res.text(), 'text/html');
   for (const root of roots.filter(root => root.isConnected && !root.firstElementChild)) {
     for (const id of ['app', 'fatal']) root.append(named(root, document.importNode(model.getElementById(id), true)));
@@ -117,6 +175,7 @@ function follow(changes) {
     pages.delete(root);
     unmount?.();
     root.textContent = ''; // if it comes back it begins anew
+    [inUse, statuses].forEach(map => map.delete(root));
   }
   const come = [...document.querySelectorAll('.etcdscope')].filter(root => !pages.has(root));
   welcome(come).catch(e => come.forEach(root => { root.textContent = e.message + '.'; }));
@@ -165,12 +224,12 @@ function save(file, name) {
 }
 
 // Has the server keep a run. Resolves to its short address, or to why there is none.
-async function shorten(run) {
+async function shorten(t, run) {
   try {
     const { url, error } = await (await fetch(at('api/runs'), { method: 'POST', body: run })).json();
     return { run, url: url || '', why: url ? '' : error.message };
   } catch {
-    return { run, url: '', why: 'No server that keeps runs answers here. The link above holds the whole run.' };
+    return { run, url: '', why: t('This site cannot store short links. The link above contains the whole run.') };
   }
 }
 
@@ -182,9 +241,9 @@ function script(src) {
   });
 }
 
-function progress(text, share) {
+function progress(say, share) {
   for (const root of pages.keys()) {
-    part(root, 'progress-text').textContent = text;
+    if (part(root, 'fatal').hidden) showStatus(root, 'progress-text', say);
     part(root, 'progress').hidden = !share;
     if (share) part(root, 'progress').value = 100 * share;
   }
@@ -195,8 +254,10 @@ function progress(text, share) {
 function arrived({ got, packed, sent, took }) {
   const total = packed ? bytes : sent, share = total ? Math.min(1, got / total) : 0;
   const left = Math.ceil(took / share * (1 - share)), mega = n => (n / 1e6).toFixed(1);
-  progress('Loading the simulator: ' + (share ? `${mega(share * (sent || total))} of ${mega(sent || total)} MB` +
-    (took > 0.5 && left ? `, about ${left} s more` : '') : mega(got) + ' MB'), share);
+  const done = mega(share * (sent || total)), all = mega(sent || total);
+  progress(t => !share ? t('Loading the simulator: %s MB', mega(got))
+    : took > 0.5 && left ? t('Loading the simulator: %s of %s MB, about %d s left', done, all, left)
+      : t('Loading the simulator: %s of %s MB', done, all), share);
 }
 
 // The module that another frame of the same document has compiled or compiles. A frame that goes away meanwhile does
@@ -219,7 +280,7 @@ const run = (worker, what) => new Promise((ok, no) => {
   worker.onmessage = ({ data }) => {
     if (data.got) return arrived(data);
     worker.onmessage = null;
-    worker.onerror = e => failAll('The simulator stopped: ' + e.message + '.', 'Try again.');
+    worker.onerror = e => failAll(t => [t('The simulator stopped: %s.', e.message), t('Try again.')]);
     if (data.module) ok(data.module); else no(new Error(data.fatal));
   };
   worker.postMessage(what);
@@ -230,12 +291,13 @@ async function start() {
   welcomed.catch(() => {});
   if (!window.WebAssembly || !window.Worker) {
     await welcomed; // an empty root has no place to say it yet
-    throw new Error('This browser cannot run WebAssembly in a worker');
+    return failAll(t => [t('This browser cannot run WebAssembly in a worker.'),
+      t('Open the page in a recent Firefox, Chrome, Edge or Safari, with JavaScript enabled.')]);
   }
   files = await window.etcdscopeFiles || files;
   if (location.protocol === 'file:' && !files['app.wasm']) {
-    return failAll('Browsers do not run this page from a file.',
-      'Run “etcdscope serve”, or put this folder on a web server.');
+    return failAll(t => [t('Browsers do not run this page from a file.'),
+      t('Run “etcdscope serve”, or put this folder on a web server.')]);
   }
   const worker = new Worker(at('worker.js'));
   // The worker fetches it, unless it came with the document: that may have no address at which a worker could.
@@ -246,17 +308,17 @@ async function start() {
   const scripts = Promise.all([script('wasm_exec.js'), script('motion.js'), script('paint.js')]);
   scripts.catch(() => {});
   await welcomed;
-  progress('Loading the simulator…');
+  progress(t => t('Loading the simulator…'));
   new MutationObserver(follow).observe(document, { childList: true, subtree: true });
   const module = await running;
   await scripts;
   const pause = () => new Promise(done => setTimeout(done)); // lets this thread do something else in between
-  progress('Starting…');
+  progress(t => t('Starting…'));
   const go = new Go();
   window.etcdscope = {}; // Go puts mount into it
   const page = await WebAssembly.instantiate(module, go.importObject);
   await pause();
-  go.run(page).then(() => failAll('The page stopped.', 'Try again.'));
+  go.run(page).then(() => failAll(t => [t('The page stopped.'), t('Try again.')]));
   let sessions = 0;
   mount = root => {
     const { name = '', run = '' } = root.dataset, own = what => what in root.dataset;
@@ -271,7 +333,7 @@ async function start() {
       home: published || here, server: here, embed: published ? published + 'embed.html' : at('embed.html'), single,
       theme: theme => dress(root, theme),
       language: preferred(root), speak: language => { host.spoken = speak(host, language); },
-      translate: text => translations.get(root)?.translate(text) ?? text,
+      translate: translator(root), lookup: message => inUse.get(root)?.entries.get(message) ?? message,
       read: names => Promise.all(names.map(async name => {
         if (name.includes('/own-')) return (await editor(host)).read(name);
         const res = await fetch(at(name));
@@ -284,8 +346,9 @@ async function start() {
         host.perform(intent);
       }),
       classroom: async () => (await attend(host)).open(),
-      fail: (what, todo) => fail(root, what, todo), sketch, save, shorten,
+      fail: (what, todo) => fail(root, () => [what, todo]), sketch, save, shorten: run => shorten(host.translate, run),
     };
+    if (part(root, 'fatal').hidden) statuses.delete(root);
     const unmount = window.etcdscope.mount(host); // and it gives host what the document can ask of the page
     host.speak(host.language);
     if (host.storage) {
@@ -311,10 +374,10 @@ const learn = host => later('learn.js').then(() => host.learn ||= window.Learn(h
 const editor = host => later('editor.js').then(() => host.editor ||= window.Editor(host, id => part(host.root, id)));
 
 // Opens what these scripts have: quiz, results, transcript; edit, own.
-const extra = (host, what, ...args) => (['edit', 'own'].includes(what) ? editor : learn)(host)
+const extra = (host, what, ...args) => host.spoken.then(() => (['edit', 'own'].includes(what) ? editor : learn)(host))
   .then(script => script[what](...args))
   .catch(({ message }) => host.perform('warn ' + (message.endsWith('.') ? message
-    : `That has not come (${message}). Check the connection, then try again.`)));
+    : host.translate('Loading failed (%s). Check your connection, then try again.', message))));
 
 // What a class needs comes when there is one.
 function inClass() {
@@ -331,9 +394,8 @@ const attend = host => host.attends ||= Promise.all([
   return window.Classroom(host, find, window.Presenter(host, find), { Outbox, memory, resultsCSV });
 });
 
-const begin = () => start().catch(e => failAll(e.message + '.', !window.WebAssembly || !window.Worker
-  ? 'Please open it in a current Firefox, Chrome, Edge or Safari, with scripts allowed.'
-  : navigator.onLine ? 'Check the connection and try again.' : 'You are offline: connect, then try again.'));
+const begin = () => start().catch(e => failAll(t => [e.message + '.',
+  navigator.onLine ? t('Check your connection and try again.') : t('You are offline. Reconnect, then try again.')]));
 if (document.readyState === 'loading') { // the script stands at the beginning of a page's body
   if (document.body?.matches('.etcdscope')) prepare(document.body);
   document.addEventListener('DOMContentLoaded', begin);

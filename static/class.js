@@ -97,58 +97,63 @@
   }
 
   // The question that is put, for the teacher or a student.
-  function question(seen, teacher, say, choose) {
+  function question(t, seen, teacher, say, choose) {
     const q = seen.question, all = (seen.counts || []).reduce((sum, n) => sum + n, 0), open = !teacher && !seen.shown;
     const option = (text, i) => button([
       el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
-      seen.shown && q.right === i && el('b', { class: 'right' }, '✓ right'),
-      seen.shown && el('span', { class: 'share' }, `${seen.counts[i]} of ${all}`,
+      seen.shown && q.right === i && el('b', { class: 'right' }, '✓ ', t('correct')),
+      seen.shown && el('span', { class: 'share' }, t('%d of %d', seen.counts[i], all),
         el('progress', { max: all || 1, value: seen.counts[i], 'aria-hidden': 'true' })),
     ], open ? () => choose(i) : null,
     { 'aria-pressed': String(seen.chosen === i), 'aria-disabled': !open && 'true' });
     return [el('h2', null, q.text), el('div', { class: 'options' }, q.options.map(option)),
       teacher && el('div', { class: 'row' },
-        !seen.shown && [el('span', { class: 'note' }, `${all} of ${Math.max(all, seen.students)} have answered`),
-          button('Show the answers', () => say('reveal'), main)],
-        button('Take the question away', () => say('ask')))];
+        !seen.shown && [el('span', { class: 'note' }, t('%d of %d have answered', all, Math.max(all, seen.students))),
+          button(t('Show the answers'), () => say('reveal'), main)],
+        button(t('Close the question'), () => say('ask')))];
   }
 
-  const inWords = seen => `${seen.question.text} ` + seen.question.options.map((option, i) => `${i + 1}: ${option}` +
-    (seen.shown ? `, ${seen.counts[i]} answers${seen.question.right === i ? ', right' : ''}` : '')).join('. ');
+  const inWords = (t, seen) => `${seen.question.text} ` + seen.question.options.map((option, i) => [
+    `${i + 1}: ${option}`, seen.shown && t('answers: %d', seen.counts[i]),
+    seen.shown && seen.question.right === i && t('correct'),
+  ].filter(Boolean).join(', ')).join('. ');
 
-  function status(me, seen) {
-    if (!me) return seen.why || seen.resumable && ['You were teaching the class ', el('b', null, seen.resumable.code)];
-    const code = el('b', null, me.code), entered = 'asked' in seen;
-    if (seen.ended) return ['Class ', code, ' · ended'];
-    if (seen.lost) return entered ? 'The connection to the class is lost. Trying again…'
-      : ['No class answers to ', code, ' yet. Trying again…'];
-    if (!entered) return ['Joining the class ', code, '…'];
-    if (me.teacher) return ['Class ', code, ` · ${seen.students} student${seen.students === 1 ? '' : 's'}`];
-    return me.explores ? 'You are on your own' : 'Following the teacher';
+  // Makes the class's code bold in a sentence.
+  const withCode = (code, text) => text.split(code).flatMap((piece, i) => [i > 0 && el('b', null, code), piece]);
+
+  function status(t, me, seen) {
+    const code = (me ?? seen.resumable)?.code, entered = 'asked' in seen;
+    if (!me) return seen.why || code && withCode(code, t('You were teaching class %s', code));
+    if (seen.ended) return withCode(code, t('Class %s · ended', code));
+    if (seen.lost) return entered ? t('Lost the connection to the class. Reconnecting…')
+      : withCode(code, t('Class %s is not responding. Trying again…', code));
+    if (!entered) return withCode(code, t('Joining class %s…', code));
+    if (!me.teacher) return me.explores ? t('Exploring on your own') : t('Following the teacher');
+    return withCode(code, seen.students === 1 ? t('Class %s · 1 student', code)
+      : t('Class %s · %d students', code, seen.students));
   }
 
-  const queued = {
-    choose: 'Your answer is queued and will be sent when the connection is back.',
-    send: 'Your run is queued and will be sent when the connection is back.',
-    close: 'The class will end when the connection is back.',
-    other: 'Your change is queued and will be sent when the connection is back.',
-  };
+  const queued = (t, kind) => ({
+    choose: t('Your answer is queued and will be sent when the connection is back.'),
+    send: t('Your run is queued and will be sent when the connection is back.'),
+    close: t('The class will end when the connection is back.'),
+  })[kind] ?? t('Your change is queued and will be sent when the connection is back.');
 
   // What has become of the page's requests. Nothing is called received while it is still in the outbox.
-  function delivery(me, seen) {
+  function delivery(t, me, seen) {
     if (!me) return [];
     const waiting = me.outbox.map(request => request.kind);
     const texts = [seen.outcome,
-      seen.question && seen.chosen !== undefined && !waiting.includes('choose') && 'Your answer is counted.',
-      me.delivered && !waiting.includes('send') && 'The teacher has your run.',
-      ...waiting.map(kind => seen.lost ? queued[kind] || queued.other : 'Sending…')];
+      seen.question && seen.chosen !== undefined && !waiting.includes('choose') && t('Your answer is counted.'),
+      me.delivered && !waiting.includes('send') && t('The teacher has your run.'),
+      ...waiting.map(kind => seen.lost ? queued(t, kind) : t('Sending…'))];
     return [...new Set(texts)].filter(Boolean).map(text => el('span', null, text));
   }
 
   // --- a page's part in a class
 
   window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV }) => {
-    const name = 'etcdscope.class', wants = host.class;
+    const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, ended, local, explores, room, outbox,
     // delivered, dismissed }.
     // A teacher who returns on a new page does not lead at first: it follows the class's run until she changes it.
@@ -216,14 +221,15 @@
     // Takes in the state of the room. Returns false if the page has left it.
     function update(a) {
       const gone = a.code === 'no-class' && !a.rejected;
+      const refusal = a.refused && host.lookup(a.refused); // the server only speaks English
       if (gone || a.closed && !me.teacher) {
         const unconfirmed = !me.teacher && me.outbox.length > 0;
         me.dismissed = true; // The key stays: the class may come back from a backup.
-        return end(unconfirmed ? 'The class ended before your answer or run was confirmed. Your run is still here.'
-          : gone ? a.refused : 'The class is over. What you see is yours now.');
+        return end(unconfirmed ? t('The class ended before your answer or run was confirmed. Your run is still here.')
+          : gone ? refusal : t('The class has ended. You can keep exploring this run on your own.'));
       }
-      if (['version', 'full'].includes(a.code)) return end(a.refused);
-      if (me.teacher && !a.teacher) return end('This teacher link is not valid. Copy the whole link and try again.');
+      if (['version', 'full'].includes(a.code)) return end(refusal);
+      if (me.teacher && !a.teacher) return end(t('This teacher link is not valid. Copy the whole link and try again.'));
       if (me.leads && a.moved && !seen.entering) { // The teacher has moved to another device, so this one follows.
         stopLeading();
         keep();
@@ -235,8 +241,8 @@
         // The room does not read the ID of a message that is too long. A student only sends what is in the outbox.
         const refused = outbox.settle(a.rejected || !me.teacher && me.outbox[0]?.id);
         if (refused?.kind === 'send') me.delivered = false;
-        seen.outcome = refused?.kind !== 'send' ? a.refused
-          : 'Your run was not delivered: it is too long, or the class has no room for more. Use Share instead.';
+        seen.outcome = refused?.kind !== 'send' ? refusal
+          : t('Your run was not delivered: it is too long, or the class has no room for more. Use Share instead.');
       }
       me.since ||= Date.now();
       if (me.teacher && !me.leads && !a.moved && !a.closed && !('asked' in seen)) lead(); // There is no run yet.
@@ -302,7 +308,7 @@
       try {
         const res = await fetch(new URL('api/classes', host.server), { method: 'POST' });
         if (res.ok) made = { ...await res.json(), local: false };
-        else if (res.status >= 429) return dialog(...opening('The server opens no class now. Try again in a while.'));
+        else if (res.status >= 429) return dialog(...opening(t('The server is busy. Try again in a minute.')));
       } catch { /* there is no server: the windows of this machine are the class */ }
       enter({ ...made, teacher: true, leads: true, since: Date.now() });
       dialog(...invitation());
@@ -324,18 +330,20 @@
     const state = el('p', { role: 'status' }), doing = el('div', { class: 'row' }), asked = el('div');
     const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
     const delivered = el('p', { class: 'delivery', role: 'status' });
-    const bar = el('section', { class: 'class', 'aria-label': 'Class' },
+    const bar = el('section', { class: 'class' },
       el('div', { class: 'row' }, state, doing), asked, delivered, spoken);
     part('bars').append(bar);
+    host.root.addEventListener('etcdscope:language', show);
 
     function show() {
+      bar.setAttribute('aria-label', t('Class'));
       bar.hidden = !me && !seen.why && !seen.resumable;
       part('app').toggleAttribute('data-asked', Boolean(seen.question));
       const chosen = me?.outbox.find(r => r.kind === 'choose' && r.asked === seen.asked)?.choice ?? seen.chosen;
-      fill(state, status(me, seen));
-      fill(asked, seen.question && question({ ...seen, chosen }, me.teacher, act, choose));
-      fill(delivered, delivery(me, seen));
-      fill(spoken, seen.question && inWords(seen));
+      fill(state, status(t, me, seen));
+      fill(asked, seen.question && question(t, { ...seen, chosen }, me.teacher, act, choose));
+      fill(delivered, delivery(t, me, seen));
+      fill(spoken, seen.question && inWords(t, seen));
       fill(doing, actions());
     }
 
@@ -349,17 +357,18 @@
         seen = { runs: [] };
         show();
       };
-      if (!me) return [seen.resumable && button('Return to the class', () => resume(seen.resumable), main),
-        button('Close', dismiss)];
-      const sent = runs > 0 && button(`Students’ runs (${runs})`, () => dialog(...sentRuns()));
-      if (seen.ended) return [button('Download results', download, main), sent, button('Close', () => end(''))];
-      if (me.teacher) return [button('Ask a question', () => dialog(...asking())), sent,
-        button('Code', () => dialog(...invitation()))];
+      if (!me) return [seen.resumable && button(t('Return to the class'), () => resume(seen.resumable), main),
+        button(t('Close'), dismiss)];
+      const sent = runs > 0 && button(t('Students’ runs (%d)', runs), () => dialog(...sentRuns()));
+      if (seen.ended) return [button(t('Download results'), download, main), sent,
+        button(t('Close'), () => end(''))];
+      if (me.teacher) return [button(t('Ask a question'), () => dialog(...asking())), sent,
+        button(t('Code'), () => dialog(...invitation()))];
       const teaches = () => taught().find(m => m.code === me.code);
-      return [me.local === false && teaches() && button('Continue as the teacher', () => resume(teaches())),
-        !me.explores ? button('Explore on my own', () => explore(true))
-          : [button('Back to the class', () => explore(false), main),
-            button('Send my run', () => dialog(...sending()))]];
+      return [me.local === false && teaches() && button(t('Continue as the teacher'), () => resume(teaches())),
+        !me.explores ? button(t('Explore on my own'), () => explore(true))
+          : [button(t('Back to the class'), () => explore(false), main),
+            button(t('Send my run'), () => dialog(...sending()))]];
     }
 
     const choose = choice => say('choose', { choice, asked: seen.asked });
@@ -384,9 +393,9 @@
     // --- dialogs: one, with what it is for at the moment
 
     const { dialog, close } = Dialog(part, 'class');
-    const done = () => button('Done', close, { ...main, autofocus: true });
-    const projector = () => [button('Present on a projector', () => { close(); presenter.present(true); }),
-      button('Notes', () => { close(); presenter.notes(counts); })];
+    const done = () => button(t('Done'), close, { ...main, autofocus: true });
+    const projector = () => [button(t('Present on a projector'), () => { close(); presenter.present(true); }),
+      button(t('Notes'), () => { close(); presenter.notes(counts); })];
     // Only the teacher's notes have them before everybody sees them.
     const counts = () => seen.question && seen.counts
       ? seen.question.options.map((option, i) => `${option}: ${seen.counts[i]}`).join(' · ') : '';
@@ -395,34 +404,36 @@
       const join = form(data => {
         close();
         location.hash = 'class=' + data.get('code').trim().toUpperCase();
-      }, el('div', { class: 'row' }, field('Code of a class', { name: 'code', pattern: '\\s*\\w{5}\\s*', required: true,
-        autocomplete: 'off', autocapitalize: 'characters' }), el('button', null, 'Join')));
-      return ['Class', wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
-        note('Open a class, and everybody who joins it sees your run as you play it. They can explore on their own ' +
-          'and come back, answer your questions, and send you their runs. Nobody needs an account.'),
+      }, el('div', { class: 'row' }, field(t('Class code'), { name: 'code', pattern: '\\s*\\w{5}\\s*', required: true,
+        autocomplete: 'off', autocapitalize: 'characters' }), el('button', null, t('Join'))));
+      return [t('Class'), wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
+        note(t('Open a class, and everyone who joins sees your run as you play it. They can explore on their own, ' +
+          'answer your questions and send you their runs. Nobody needs an account.')),
         el('div', { class: 'row', 'data-teacher-tools': true },
-          button('Open a class', open, { ...main, autofocus: true }), projector()), join,
-        note('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.'),
-        taught().length > 0 && [el('h3', null, 'Your classes'), el('ul', { class: 'sent' }, taught().map(earlier))],
-        foot(button('Close', close))];
+          button(t('Open a class'), open, { ...main, autofocus: true }), projector()), join,
+        note(t('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.')),
+        taught().length > 0 && [el('h3', null, t('Your classes')),
+          el('ul', { class: 'sent' }, taught().map(earlier))],
+        foot(button(t('Close'), close))];
     }
 
     const earlier = m => el('li', null, el('span', null, el('b', null, m.code), ' ',
       new Date(m.since).toLocaleString(host.language, { dateStyle: 'medium', timeStyle: 'short' })),
-    el('span', { class: 'row' }, button(m.ended ? 'Results' : 'Return to the class', () => { close(); resume(m); }),
-      button('Forget', () => dialog(...forgetting(m)))));
+    el('span', { class: 'row' },
+      button(m.ended ? t('Results') : t('Return to the class'), () => { close(); resume(m); }),
+      button(t('Forget'), () => dialog(...forgetting(m)))));
 
-    const forgetting = m => ['Forget this class?',
-      el('p', null, 'This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
-        'class or download its results.'),
-      foot(button('Forget', () => {
+    const forgetting = m => [t('Forget this class?'),
+      el('p', null, t('This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
+        'class or download its results.')),
+      foot(button(t('Forget'), () => {
         if (me?.code === m.code) end('');
         memory.forget(m);
         seen.resumable = null;
         show();
         dialog(...opening());
       }, main),
-      button('Cancel', () => dialog(...opening()), { autofocus: true }))];
+      button(t('Cancel'), () => dialog(...opening()), { autofocus: true }))];
 
     function qrCode(link) {
       const drawn = el('div', { class: 'drawn' });
@@ -431,79 +442,81 @@
     }
 
     const loopbackWarning = () => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(host.home).hostname) &&
-      el('p', { class: 'warn' }, 'Only this computer can open this link. To let phones join, restart the server with:',
+      el('p', { class: 'warn' },
+        t('Only this computer can open this link. To let phones join, restart the server with:'),
         ' ', el('code', null, 'etcdscope serve --classroom'));
 
     function invitation() {
       const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
-      return [me.teacher ? 'Your class' : 'The class', el('p', { class: 'code' }, me.code), !me.local && qrCode(link),
-        linkbox(link),
+      return [me.teacher ? t('Your class') : t('Class'), el('p', { class: 'code' }, me.code),
+        !me.local && qrCode(link), linkbox(t, link),
         !me.local && loopbackWarning(),
-        note(me.local ? 'No server here knows classes: this one is for other tabs and windows of this browser. It ' +
-          'lasts as long as this page is open.' : 'Students open the link, or type the code under Class.'),
-        me.teacher && !me.local && note('Save the teacher link if you may need to continue on another device.'),
+        note(me.local ? t('This site has no class server, so only other tabs and windows of this browser can join. ' +
+          'The class lasts as long as this page is open.') : t('Students can open the link, or enter the code.')),
+        me.teacher && !me.local && note(t('Save the teacher link if you may need to continue on another device.')),
         me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
-          !me.local && button('Teacher link', () => dialog(...teacherLink()))),
-        foot(done(), me.teacher ? button('End the class', () => dialog(...ending()))
-          : button('Leave the class', () => { close(); end(''); }))];
+          !me.local && button(t('Teacher link'), () => dialog(...teacherLink()))),
+        foot(done(), me.teacher ? button(t('End the class'), () => dialog(...ending()))
+          : button(t('Leave the class'), () => { close(); end(''); }))];
     }
 
     function teacherLink() {
       const link = `${host.home}#class=${me.code}&key=${me.key}`;
-      return ['Teacher link', el('p', null, 'Open this link on any device to continue as the teacher or to download ' +
-        'the results. Anyone who has it can control the class, so keep it off the projector.'),
-      el('details', null, el('summary', null, 'Show the link'), qrCode(link), linkbox(link)), loopbackWarning(),
-      foot(done())];
+      return [t('Teacher link'), el('p', null, t('Open this link on any device to continue as the teacher or to ' +
+        'download the results. Anyone who has it can control the class, so keep it off the projector.')),
+      el('details', null, el('summary', null, t('Show the link')), qrCode(link), linkbox(t, link)),
+      loopbackWarning(), foot(done())];
     }
 
-    const ending = () => ['End the class?',
-      el('p', null, 'Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
-        'and you can download them as a CSV file.'),
-      foot(button('End the class', () => { close(); say('close'); }, main),
-        button('Cancel', close, { autofocus: true }))];
+    const ending = () => [t('End the class?'),
+      el('p', null, t('Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
+        'and you can download them as a CSV file.')),
+      foot(button(t('End the class'), () => { close(); say('close'); }, main),
+        button(t('Cancel'), close, { autofocus: true }))];
 
     function asking() {
       // The question of the lesson that the teacher takes stands there already.
       const lesson = what => [...part('drawer').querySelectorAll(what)].map(e => e.textContent);
       const options = lesson('.options span');
       const answer = i => el('div', { class: 'row' },
-        field(`Answer ${i + 1}`, { name: 'option', maxlength: 120, required: i < 2, value: options[i] }),
-        el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), 'right'));
-      return ['Ask a question', form(data => {
+        field(t('Answer %d', i + 1), { name: 'option', maxlength: 120, required: i < 2, value: options[i] }),
+        el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), t('correct')));
+      return [t('Ask a question'), form(data => {
         const all = data.getAll('option').map(text => text.trim()), right = all[data.get('right') ?? -1];
         const given = all.filter(Boolean);
         say('ask', { question: { text: data.get('text'), options: given, right: given.indexOf(right) } });
         close();
-      }, field('Question', { name: 'text', maxlength: 200, required: true, autofocus: true,
+      }, field(t('Question'), { name: 'text', maxlength: 200, required: true, autofocus: true,
         value: lesson('.question')[0] }),
       [0, 1, 2, 3, 4].map(answer),
-      note('Nobody sees what is right, or what the others say, until you show the answers.'),
-      foot(el('button', main, 'Ask everybody'), button('Cancel', close)))];
+      note(t('Students do not see the correct answer or the results until you show them.')),
+      foot(el('button', main, t('Ask the class')), button(t('Cancel'), close)))];
     }
 
-    const sending = () => ['Send my run', form(data => {
+    const sending = () => [t('Send my run'), form(data => {
       host.send(data.get('name'), wants.link());
       close();
-    }, field('Your name, if you like', { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true }),
-    note('The teacher gets your run as it is now, with all that you did.'),
-    foot(el('button', main, 'Send my run'), button('Cancel', close)))];
+    }, field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true }),
+    note(t('The teacher gets your run as it is now, including all of your commands.')),
+    foot(el('button', main, t('Send my run')), button(t('Cancel'), close)))];
 
     function sentRuns() {
-      const names = seen.runs.map((run, i) => (run.name || `Run ${i + 1}`) +
-        (run.link.startsWith('#results=') ? ' · results' : ''));
+      const names = seen.runs.map((run, i) => (run.name || t('Run %d', i + 1)) +
+        (run.link.startsWith('#results=') ? ' · ' + t('results') : ''));
       const list = seen.runs.map((run, i) => el('li', null,
         el('label', null, el('input', { type: 'checkbox', name: 'pair', value: i }), names[i]),
-        button('Open', () => { close(); host.perform('open ' + run.link); }, { 'aria-label': 'Open: ' + names[i] })));
-      const hint = el('p', { class: 'note', role: 'status' }, 'Open one for the whole class, or choose two.');
+        button(t('Open'), () => { close(); host.perform('open ' + run.link); },
+          { 'aria-label': t('Open: %s', names[i]) })));
+      const hint = el('p', { class: 'note', role: 'status' }, t('Open one for the class, or select two to compare.'));
       const frame = i => el('figure', null, el('figcaption', null, names[i]), el('iframe', { title: names[i],
         src: new URL('embed.html', host.server) + '?controls=basic#' + seen.runs[i].link.replace(/^#/, '') }));
-      return ['Students’ runs', form(data => {
+      return [t('Students’ runs'), form(data => {
         const two = data.getAll('pair');
-        if (two.length !== 2) hint.textContent = 'Choose two runs.';
-        else dialog('Side by side', el('div', { class: 'beside' }, two.map(frame)),
-          foot(done(), button('Back to the list', () => dialog(...sentRuns()))));
-      }, hint, el('ul', { class: 'sent' }, list), foot(done(), !host.single && el('button', null, 'Side by side'),
-        button('Download results', download)))];
+        if (two.length !== 2) hint.textContent = t('Select two runs.');
+        else dialog(t('Side by side'), el('div', { class: 'beside' }, two.map(frame)),
+          foot(done(), button(t('Back to the list'), () => dialog(...sentRuns()))));
+      }, hint, el('ul', { class: 'sent' }, list),
+      foot(done(), !host.single && el('button', null, t('Side by side')), button(t('Download results'), download)))];
     }
 
     // --- a link to a class, or the reload of a page that is in one

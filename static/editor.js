@@ -4,18 +4,19 @@
 window.Editor = (host, part) => {
   const { el, button, main, field, foot, note, form, linkbox } = window.Nodes;
   const { dialog, close } = window.Nodes.Dialog(part, 'editor'), { remembered, remember } = window.Nodes.Storage(host);
+  const t = host.translate;
   const bytesMost = 1 << 15; // of both files: twice what core/lesson reads of one
   const keptMost = 10; // lessons that were tried or opened, for a reload
 
   const state = el('p', { role: 'status' }), doing = el('div', { class: 'row' });
-  const bar = el('section', { class: 'class', 'aria-label': 'Writing a lesson', hidden: true },
+  const bar = el('section', { class: 'class', 'aria-label': t('Lesson editor'), hidden: true },
     el('div', { class: 'row' }, state, doing));
   part('bars').append(bar);
   function say(text, ...buttons) {
     const had = bar.contains(document.activeElement);
     bar.hidden = false;
     state.textContent = text;
-    doing.replaceChildren(...buttons, button('Stop writing', () => { bar.hidden = true; }));
+    doing.replaceChildren(...buttons, button(t('Close the editor'), () => { bar.hidden = true; }));
     if (had) buttons[0].focus();
   }
 
@@ -42,8 +43,8 @@ window.Editor = (host, part) => {
   function record() {
     close();
     host.perform('drawer close');
-    say('Bring the cluster into the state in which the lesson begins.', button('It begins here', async () => {
-      solve('Now do what learners are to do.', [await moment()]);
+    say(t('Set up the cluster as it should be when the lesson starts.'), button(t('Start here'), async () => {
+      solve(t('Now do what students should do.'), [await moment()]);
     }, main));
   }
 
@@ -51,10 +52,10 @@ window.Editor = (host, part) => {
     const marking = then => async () => {
       const now = await moment(), last = moments.at(-1);
       if (now.at >= last.at && last.lines.every((line, i) => line === now.lines[i])) then([...moments, now]);
-      else solve('This moment does not follow the one you marked last. Go on from there.', moments);
+      else solve(t('This moment does not follow from the last one that you marked. Continue from there.'), moments);
     };
-    say(text, button('Pause learners here', marking(all => solve(`Stop ${all.length - 1} is marked. Go on.`, all))),
-      button('This is the goal', marking(ask), main));
+    const stop = all => solve(t('Stop %d is marked. Keep going.', all.length - 1), all);
+    say(text, button(t('Pause students here'), marking(stop)), button(t('Make this the goal'), marking(ask), main));
   }
 
   const list = part('app').id + '-claims', examples = ['leader == n1', 'leader == none for 5s', 'leaders == 2',
@@ -65,23 +66,25 @@ window.Editor = (host, part) => {
     const text = (label, name, set) => field(label, { name, required: true, autocomplete: 'off', ...set });
     const holds = (label, name, value, set) => text(label, name, { value, list, spellcheck: 'false', ...set });
     const row = (...fields) => el('div', { class: 'row' }, fields);
-    const stops = moments.slice(1, -1).map((m, i) => row(text(`What is seen at stop ${i + 1}`, 'stop'),
-      holds('It is reached when', 'reached', difference(moments[i], m))));
+    const stops = moments.slice(1, -1).map((m, i) => row(text(t('What students see at stop %d', i + 1), 'stop'),
+      holds(t('Reached when'), 'reached', difference(moments[i], m))));
     const answers = ['leader == n1', 'value a == 1', 'c1.last == failed'].map((placeholder, i) => row(
-      text(`Answer ${i + 1}`, 'option', { required: i < 2 }),
-      holds('It is right if at some moment', 'claim', '', { required: i < 2, placeholder })));
+      text(t('Answer %d', i + 1), 'option', { required: i < 2 }),
+      holds(t('Correct if this is ever true'), 'claim', '', { required: i < 2, placeholder })));
     const asked = form(data => replace(JSON.stringify(written(moments, data))),
-      text('Title', 'title', { maxlength: 40 }), text('How things stand', 'observe'), text('Question', 'question'),
-      answers,
+      text(t('Title'), 'title', { maxlength: 40 }), text(t('Starting situation'), 'observe'),
+      text(t('Question'), 'question'), answers,
       el('datalist', { id: list }, examples.map(claim => el('option', { value: claim }))),
-      note('You do not say which answer is right: the run decides. Exactly one condition should come true.'),
-      el('p', { class: 'note' }, 'For example:', examples.map(claim => [' ', el('code', { class: 'pill' }, claim)])),
-      note('In the console, help facts lists all that a condition can name.'),
-      row(text('What learners are to do', 'act'),
-        holds('The goal is reached when', 'goal', difference(moments[0], moments.at(-1)))),
-      stops, text('Why it is so', 'explain'), foot(el('button', main, 'Make the lesson'), button('Close', close)));
-    const open = () => dialog('Write a lesson', asked);
-    say('The run is recorded.', button('Write the texts', open, main));
+      note(t('The run decides which answer is correct, so exactly one condition should become true.')),
+      el('p', { class: 'note' }, t('For example:'),
+        examples.map(claim => [' ', el('code', { class: 'pill' }, claim)])),
+      note(t('To list what a condition can use, type “help facts” in the console.')),
+      row(text(t('Task for students'), 'act'),
+        holds(t('The goal is reached when'), 'goal', difference(moments[0], moments.at(-1)))),
+      stops, text(t('Explanation'), 'explain'),
+      foot(el('button', main, t('Create the lesson')), button(t('Close'), close)));
+    const open = () => dialog(t('Write a lesson'), asked);
+    say(t('The run is recorded.'), button(t('Write the text'), open, main));
     open();
   }
 
@@ -125,11 +128,11 @@ window.Editor = (host, part) => {
     const chooser = el('input', { type: 'file', multiple: true, accept: '.txt', hidden: true, onchange: async () => {
       const problems = [];
       for (const file of chooser.files) {
-        const { text, error } = file.size > 2 * bytesMost ? { error: 'This lesson is too long' }
+        const { text, error } = file.size > 2 * bytesMost ? { error: t('This lesson is too long') }
           : host.decode(await file.arrayBuffer());
         if (error) problems.push(`${file.name}: ${error}.`);
-        else if (text.includes('\uFFFD')) problems.push(`${file.name} is not UTF-8. Save the file as UTF-8.`);
-        else if (!/^--\s+\w+\s+--/m.test(text)) problems.push(`${file.name} is no file of a lesson.`);
+        else if (text.includes('\uFFFD')) problems.push(t('%s is not UTF-8. Save the file as UTF-8.', file.name));
+        else if (!/^--\s+\w+\s+--/m.test(text)) problems.push(t('%s is not a lesson file.', file.name));
         else areas[/^--\s+start\s+--/m.test(text) ? 0 : 1].value = text;
       }
       wrong.textContent = problems.join(' ');
@@ -139,30 +142,32 @@ window.Editor = (host, part) => {
       wrong.textContent = await take(files());
       if (wrong.textContent) return;
       close();
-      say('You are trying your lesson.', button('Edit it', edit));
+      say(t('You are previewing your lesson.'), button(t('Edit'), edit));
     }
     async function share() { // only what the engine takes is worth a link
       wrong.textContent = await take(files());
-      if (!wrong.textContent) shared.replaceChildren(linkbox(host.home + '#own=' + await pack(files())));
+      if (!wrong.textContent) shared.replaceChildren(linkbox(t, host.home + '#own=' + await pack(files())));
     }
     const side = (label, i) => el('div', null, el('label', { class: 'field' }, label, areas[i]),
-      button('Save as a file', () => host.save(new Blob([areas[i].value]), ['lesson.txt', 'lesson-texts.txt'][i])));
-    dialog('Write a lesson',
-      note(draft[0] ? 'These two files are your lesson. Try it: at its end the run shows which answers were right.'
-        : 'Record what you do on the page, or write the two files here. They stay in this browser.'),
-      el('p', { class: 'row' }, button(draft[0] ? 'Record anew' : 'Record what I do', record, draft[0] ? null : main),
-        button('Open files', () => chooser.click()), chooser,
-        remembered('draft.before') && button('Back to the draft before', () => replace(remembered('draft.before'))),
-        bar.hidden && state.textContent && button('Go on where I stopped', () => { bar.hidden = false; close(); })),
-      el('div', { class: 'both' }, ['The run', 'The texts'].map(side)),
+      button(t('Save as a file'), () => host.save(new Blob([areas[i].value]), ['lesson.txt', 'lesson-texts.txt'][i])));
+    dialog(t('Write a lesson'),
+      note(draft[0] ? t('These two files are your lesson. Try it to see which answer the run proves correct.')
+        : t('Record what you do on the page, or write the two files here. They are stored in this browser.')),
+      el('p', { class: 'row' },
+        button(draft[0] ? t('Record again') : t('Record what I do'), record, draft[0] ? null : main),
+        button(t('Open files'), () => chooser.click()), chooser,
+        remembered('draft.before') && button(t('Restore the last draft'), () => replace(remembered('draft.before'))),
+        bar.hidden && state.textContent && button(t('Continue recording'), () => { bar.hidden = false; close(); })),
+      el('div', { class: 'both' }, [t('Script'), t('Text')].map(side)),
       el('div', { class: 'at-hand' }, wrong, shared,
-        foot(button('Try it', attempt, draft[0] ? main : null), button('Make a link', share), button('Close', close))));
+        foot(button(t('Try it'), attempt, draft[0] ? main : null), button(t('Create a link'), share),
+          button(t('Close'), close))));
   }
 
   // Takes a lesson under a name that follows from its texts. Resolves to what the engine objects to; "": nothing.
   function take(files) {
     const text = JSON.stringify(files), id = 'own-' + [...text].reduce((h, c) => h * 31 + c.codePointAt() >>> 0, 0);
-    if (text.length > bytesMost) return Promise.resolve('This lesson is too long.');
+    if (text.length > bytesMost) return Promise.resolve(t('This lesson is too long') + '.');
     const all = [...new Set([id, ...remembered('own').split(' ')])];
     all.splice(keptMost).forEach(old => [old, 'lesson.' + old].forEach(name => remember(name, '')));
     remember('own', all.join(' '));
@@ -204,7 +209,7 @@ window.Editor = (host, part) => {
 
   async function own(_, link) {
     const files = await unpack(link.slice('#own='.length)).catch(() => []);
-    if (files.length !== 2) throw new Error('This link to a lesson is cut off or too long. Ask for it again.');
+    if (files.length !== 2) throw new Error(t('This lesson link is cut off or too long. Ask for a new one.'));
     const error = await take(files);
     if (error) throw new Error(error);
   }

@@ -85,7 +85,7 @@
       if (this.frame) return;
       this.measure();
       const frame = this.frame = document.createElement('iframe');
-      frame.title = this.getAttribute('title') || 'An etcd cluster to play with';
+      frame.title = this.getAttribute('title') || 'Interactive etcd cluster';
       frame.allow = 'fullscreen; clipboard-write';
       frame.referrerPolicy = 'no-referrer';
       // In a frame of the document's own site these two permissions would cancel the sandbox.

@@ -4,9 +4,10 @@
 window.Learn = (host, part) => {
   const { el, button, main, field, foot, note, form, linkbox, parts } = window.Nodes;
   const { dialog, close } = window.Nodes.Dialog(part, 'learn'), { remembered, remember } = window.Nodes.Storage(host);
+  const t = host.translate;
   const lines = text => text.split('\n').filter(line => line.trim() && line[0] !== '#');
   const inline = text => text.split('`').map((piece, i) => i % 2 ? el('code', null, piece) : piece);
-  const done = () => button('Close', close);
+  const done = () => button(t('Close'), close);
 
   // The questions, each with its options; a wrong one has the belief behind it, and the lesson against that.
   async function questions(language) {
@@ -37,17 +38,18 @@ window.Learn = (host, part) => {
       const option = k => el('label', { class: 'choice' },
         el('input', { type: 'radio', name: 'answer', value: k, required: true, checked: answers[i] === String(k) }),
         el('div', null, inline(q.options[k].text)));
-      dialog(round === 'before' ? 'Quiz, before the lessons' : 'Quiz, after the lessons', form(data => {
+      dialog(round === 'before' ? t('Quiz before the lessons') : t('Quiz after the lessons'), form(data => {
         answers[i] = data.get('answer');
         const last = n + 1 === list.length;
         remember('quiz.begun', last ? '' : answers.join(''));
         if (!last) return ask(n + 1);
         remember('quiz.' + round, answers.join(''));
         show(list, mine(), language, true);
-      }, note(`Question ${n + 1} of ${list.length}`),
+      }, note(t('Question %d of %d', n + 1, list.length)),
       el('fieldset', { class: 'asks' }, el('legend', null, inline(q.text)),
         el('div', { class: 'choices' }, places[i].map(option))),
-      foot(el('button', main, 'Next'), n > 0 && button('Back', () => ask(n - 1)), button('Go on later', close))));
+      foot(el('button', main, t('Next')), n > 0 && button(t('Back'), () => ask(n - 1)),
+        button(t('Finish later'), close))));
     }
     ask(Math.max(0, order.findIndex(i => answers[i] === '-')));
   }
@@ -63,28 +65,30 @@ window.Learn = (host, part) => {
   function show(list, link, language, own) {
     const [, before, after, lessons] = /^#results=(\d*)\/(\d*)\/((?:[A-Z]\d+(?::\d+)?,?){0,200})$/.exec(link) || [];
     if (lessons === undefined || [before, after].some(answers => answers && !whole(answers, list)))
-      throw new Error('This link to results is damaged, or of another version of the quiz. Ask for it again.');
-    const points = answers => answers ? `${list.filter((q, i) => q.options[answers[i]].right).length} of ${list.length}`
-      : 'not taken';
+      throw new Error(t('This results link is damaged, or is for another version of the quiz. Ask for a new one.'));
+    const points = answers => !answers ? t('not taken')
+      : t('%d of %d', list.filter((q, i) => q.options[answers[i]].right).length, list.length);
     const answer = (when, o) => o && el('p', null, el('b', { class: o.right ? 'good' : 'wrong' }, o.right ? '✓ ' : '✕ ',
-      when), ' ', inline(o.text), !o.right && el('small', null, 'A common mistake:', ` “${o.belief}” `,
-      button('Lesson ' + o.lesson, () => { close(); host.perform('take ' + o.lesson); }, { class: 'link' })));
+      when), ' ', inline(o.text), !o.right && el('small', null, t('A common mistake:'), ` “${o.belief}” `,
+      button(t('Lesson %s', o.lesson), () => { close(); host.perform('take ' + o.lesson); }, { class: 'link' })));
     const all = lessons.split(',').filter(Boolean), golf = all.filter(id => id.includes(':'));
-    const fact = (name, value) => el('div', null, el('dt', null, name), el('dd', null, value || 'none'));
-    dialog(own ? 'My results' : 'Results that were sent to you',
-      el('dl', { class: 'scores' }, fact('Quiz before', points(before)), fact('Quiz after', points(after)),
-        fact('Lessons done', all.filter(id => !golf.includes(id)).join(', ')),
-        fact('Golf, faults', golf.join(', ').replaceAll(':', ': '))),
-      own && [note('They stay in this browser. Whoever you give this link sees them, too.'), linkbox(host.home + link)],
+    const fact = (name, value) => el('div', null, el('dt', null, name), el('dd', null, value || t('none')));
+    dialog(own ? t('My results') : t('Shared results'),
+      el('dl', { class: 'scores' }, fact(t('Quiz before'), points(before)), fact(t('Quiz after'), points(after)),
+        fact(t('Lessons completed'), all.filter(id => !golf.includes(id)).join(', ')),
+        fact(t('Faults used in golf levels'), golf.join(', ').replaceAll(':', ': '))),
+      own && [note(t('Your results are stored in this browser. Anyone with this link can see them.')),
+        linkbox(t, host.home + link)],
       own && host.attending?.() && sending(link),
       before && el('ol', { class: 'answers' }, list.map((q, i) => el('li', null, el('b', null, inline(q.text)),
-        answer('Before:', q.options[before[i]]), answer('After:', q.options[after[i]])))),
+        answer(t('Before:'), q.options[before[i]]), answer(t('After:'), q.options[after[i]])))),
       foot(done(),
-        own && button(before ? 'Take the quiz again' : 'Take the quiz', () => host.extra('quiz', language))));
+        own && button(before ? t('Take the quiz again') : t('Take the quiz'), () => host.extra('quiz', language))));
   }
 
   const sending = link => form(data => { host.send(data.get('name'), link); close(); }, el('div', { class: 'row' },
-    field('Your name, if you like', { name: 'name', maxlength: 30 }), el('button', null, 'Send to the teacher')));
+    field(t('Your name (optional)'), { name: 'name', maxlength: 30 }),
+    el('button', null, t('Send to the teacher'))));
 
   const results = async (language, link) => show(await questions(language), link || mine(), language, !link);
 
@@ -97,10 +101,11 @@ window.Learn = (host, part) => {
       list ? el('ol', null, texts(pattern).map(text => el('li', null, text)))
         : texts(pattern).map(text => el('p', null, text))];
     dialog(prose.get(''), el('div', { class: 'transcript' },
-      section('Predict', /^(observe|question)$/), section('', /^[A-Z]$/, true), section('Do', /^act$/),
-      section('Hints', /^hint /, true), el('h3', null, 'A solution'), el('pre', null, logic.get('solution')),
-      section('What you see', /^stop /, true), section('Explain', /^(explain|source)$/), section('Vary', /^vary$/)),
-    foot(done(), button('Print', () => print())));
+      section(t('Predict'), /^(observe|question)$/), section('', /^[A-Z]$/, true), section(t('Try it'), /^act$/),
+      section(t('Hints'), /^hint /, true), el('h3', null, t('A solution')), el('pre', null, logic.get('solution')),
+      section(t('What you see'), /^stop /, true), section(t('Explanation'), /^(explain|source)$/),
+      section(t('Go further'), /^vary$/)),
+    foot(done(), button(t('Print'), () => print())));
   }
 
   return { quiz, results, transcript };

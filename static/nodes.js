@@ -23,11 +23,11 @@
   } }, kids);
 
   // A link with a button that copies it.
-  function linkbox(link) {
-    const input = el('input', { type: 'text', readonly: true, value: link, 'aria-label': 'Link' });
-    return el('div', { class: 'linkbox' }, input, button('Copy', ({ target }) => {
+  function linkbox(t, link) {
+    const input = el('input', { type: 'text', readonly: true, value: link, 'aria-label': t('Link') });
+    return el('div', { class: 'linkbox' }, input, button(t('Copy'), ({ target }) => {
       input.select(); // where the browser does not let a page copy, the person can
-      const copied = () => { target.textContent = 'Copied'; };
+      const copied = () => { target.textContent = t('Copied'); };
       if (navigator.clipboard) navigator.clipboard.writeText(link).then(copied, () => {});
       else if (document.execCommand('copy')) copied(); // a plain-HTTP origin has no navigator.clipboard
     }));

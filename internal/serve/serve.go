@@ -98,6 +98,7 @@ var contentTypes = map[string]string{
 	".js":    "text/javascript; charset=utf-8",
 	".json":  "application/json",
 	".png":   "image/png",
+	".po":    "text/plain; charset=utf-8",
 	".svg":   "image/svg+xml",
 	".txt":   "text/plain; charset=utf-8",
 	".txtar": "text/plain; charset=utf-8",
