@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"encoding/json"
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -21,6 +24,9 @@ msgstr "TRANSLATED"
 
 msgid "idle"
 msgstr "TRANSLATED"
+
+msgid "%v elected in term %d"
+msgstr "%v được bầu trong term %d"
 
 msgid "%v sends a request: %s"
 msgstr "%v gửi yêu cầu: %s"
@@ -91,5 +97,55 @@ func TestEachEngineHasItsOwnLanguage(t *testing.T) {
 	}
 	if label := tick(1, wire.Action{Kind: wire.Language}).Frame.Health[1].Label; label != "Leader" {
 		t.Errorf("back in English, the label is %q", label)
+	}
+}
+
+// finish runs a script to its end, and returns the frame that shows the result.
+func finish(t *testing.T, e *Engine, script string) wire.Reply {
+	t.Helper()
+	r := ticks(t, e, 1, wire.Action{Kind: wire.Do, Text: script})
+	for r.Frame.Playback.Working != "" {
+		r = ticks(t, e, 1)
+	}
+	return r
+}
+
+func TestMarksKeepTheirEnglishTextForEmbeds(t *testing.T) {
+	e := New(panels.Views())
+	finish(t, e, "run 3s")
+	marks := ticks(t, e, 1, wire.Action{Kind: wire.Language, Text: testCatalog}).Frame.Timeline.Marks
+	if len(marks) == 0 || !strings.Contains(marks[0].Text, "được bầu") || !strings.Contains(marks[0].English, "elected") {
+		t.Errorf("want an election in both languages, got %+v", marks)
+	}
+}
+
+// The catalog's test compares verbs. Only a run shows whether the arguments fit them, including those from core.
+func TestVietnameseFitsTheArguments(t *testing.T) {
+	po, err := os.ReadFile("../../static/vi.po")
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := New(panels.Views())
+	ticks(t, e, 1, wire.Action{Kind: wire.Language, Text: string(po)})
+	misfit := regexp.MustCompile(`[^"]*%![^"]*`)
+	check := func(r wire.Reply) {
+		t.Helper()
+		all, err := json.Marshal(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if found := misfit.Find(all); found != nil {
+			t.Errorf("a message does not fit its arguments: %s", found)
+		}
+	}
+	for _, script := range []string{"run 3s", "watch a --client c1\nput a 1\nrun 1s", "lease grant 5\nrun 8s",
+		"crash leader\nrun 3s", "crush n1", "help crash", "controlplane start\nrun 2s", "split n1 | n2 | n3\nrun 3s"} {
+		check(finish(t, e, script))
+		for _, subject := range []string{"n1", "n2", "c1"} {
+			check(ticks(t, e, 1, wire.Action{Kind: wire.Select, Text: subject}))
+		}
+		for _, p := range panels.Views() {
+			check(ticks(t, e, 1, wire.Action{Kind: wire.Panel, Text: p.ID}, wire.Action{Kind: wire.Refresh}))
+		}
 	}
 }

@@ -29,8 +29,12 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 	marks := h.Observer().Timeline().Marks()
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
-		t.Marks = append(t.Marks, wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq,
-			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)})
+		shown := wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq,
+			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)}
+		if shown.Text != m.Text {
+			shown.English = m.Text
+		}
+		t.Marks = append(t.Marks, shown)
 	}
 	writes := h.Observer().Timeline().Writes()
 	step := max(writes.Len()/writesMost, 1)

@@ -416,4 +416,6 @@ type Mark struct {
 	Text  string
 	Seq   uint64
 	Yours bool // a command that is no fault, and that the person gave
+	// English is set if Text is a translation. Embeds seek to a mark by its English text in every language.
+	English string
 }
