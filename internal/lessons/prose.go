@@ -38,7 +38,9 @@ func (l *Lesson) checkProse() {
 			{"characters in the title", len([]rune(p.Title)), 1, titleMost},
 			{"characters in the explanation", len([]rune(p.Explain)), 1, explainMost},
 		} {
-			if c.n < c.least || c.n > c.most {
+			if c.least == c.most && c.n != c.least {
+				say("there are %d %s, but there must be %d", c.n, c.name, c.least)
+			} else if c.n < c.least || c.n > c.most {
 				say("there are %d %s, but there must be %d to %d", c.n, c.name, c.least, c.most)
 			}
 		}
