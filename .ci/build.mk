@@ -25,9 +25,9 @@ dist: ## build the static site into dist/
 .PHONY: single
 single: strip node ## one HTML file with everything in it, for a USB stick: build/etcdscope.html
 	rm -rf build/single && mkdir -p build/single
-	cp -R static/. lessons build/single/ && cp build/wasm_exec.js build/single/
+	$(GO) run ./internal/bundle/mksite -page build/single
+	cp build/wasm_exec.js build/single/
 	cp build/app.stripped.wasm build/single/app.wasm
-	$(GO) run ./cmd/poster build/single/index.html
 	node .ci/single.js build/single build/etcdscope.html
 
 .PHONY: edge

@@ -40,9 +40,13 @@ window.etcdscopeFiles = (async packed => {
   return files;
 })(${JSON.stringify(packed)});`;
 
+// The fonts' license has to travel with them.
+const styles = read('etcdscope.css').toString().replace(/url\("?([\w.-]+\.woff2)"?\)/g,
+  (_, name) => `url(data:font/woff2;base64,${read(name).toString('base64')})`) + `/* ${read('font-licenses.txt')} */`;
+
 const html = read('index.html').toString()
   .replace('href="icon.svg"', () => `href="data:image/svg+xml;base64,${read('icon.svg').toString('base64')}"`)
-  .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${read('etcdscope.css')}</style>`)
+  .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${styles}</style>`)
   .replace('<script src="boot.js" data-bytes=""></script>', () => `<script>${inline(read('boot.js'))}</script>`)
   .replace('</body>', () => `<script>${inline(unpack)}</script></body>`);
 if (/(src|href)="[\w.-]+\.(js|css|wasm|svg)"/.test(html)) throw new Error('the page still refers to another file');

@@ -11,38 +11,35 @@
 
   const number = (value, least, most = Infinity) => {
     if (Number.isFinite(value) && value >= least && value <= most) return value;
-    throw new Error(`a number from ${least} ${most < Infinity ? 'to ' + most : 'on'} is wanted`);
+    throw new Error(most < Infinity ? `expected a number from ${least} to ${most}` : `expected a number >= ${least}`);
   };
   const text = value => {
-    if (typeof value !== 'string' || value.length > 1e6) throw new Error('a text is wanted');
+    if (typeof value !== 'string' || value.length > 1e6) throw new Error('expected a string of at most 1 MB');
     return value;
   };
   const choice = (value, list) => {
-    if (!list.includes(value)) throw new Error(`one of ${list.join(', ')} is wanted`);
+    if (!list.includes(value)) throw new Error(`expected one of ${list.join(', ')}`);
     return value;
   };
   const words = list => text(list).split(/[\s,]+/).filter(Boolean);
 
   // --- what a reader may do
 
-  // Each kind of action: its commands, and the other intents that lead to them.
+  // The commands of each kind of action.
   const actions = {
-    write: ['put del txn lease compaction compact load', 'loader'], crash: ['crash restart'], pause: ['pause resume'],
-    partition: ['split cut mend heal latency', 'splitter'], clock: ['timeout drift'], disk: ['disk wipe corrupt'],
-    message: ['drop delay hold deliver duplicate', 'flight'],
-    member: ['member move-leader apiserver controlplane', 'adder'],
+    write: 'put del txn lease compaction compact load', crash: 'crash restart', pause: 'pause resume',
+    partition: 'split cut mend heal latency', clock: 'timeout drift', disk: 'disk wipe corrupt',
+    message: 'drop delay hold deliver duplicate', member: 'member move-leader apiserver controlplane',
   };
   let forbidden = [], trusted = false; // commands; the document itself may give all
   const hidden = new CSSStyleSheet();
   document.adoptedStyleSheets = [hidden];
 
+  // The page asks forbids about each of its controls, and leaves out those that it would refuse.
   function allow(kinds) {
     kinds.forEach(kind => choice(kind, Object.keys(actions)));
-    const others = Object.keys(actions).filter(kind => !kinds.includes(kind)).map(kind => actions[kind]);
-    forbidden = others.flatMap(([commands]) => words(commands));
-    const intents = ['do', 'op', 'target', 'member', 'message'].flatMap(how => forbidden.map(verb => `${how} ${verb}`));
-    for (const intent of [...intents, ...others.flatMap(([, ...more]) => more)])
-      hidden.insertRule(`[data-a^="${intent}"]{display:none!important}`);
+    forbidden = Object.keys(actions).filter(kind => !kinds.includes(kind)).flatMap(kind => words(actions[kind]));
+    page.restrict();
   }
   // The command of a line; in a script's "at" and "expect error" lines it comes later.
   const verbOf = part => words(part.replace(/^\s*(at\s+\S+|expect\s+error\s.*?\sfrom)\s/, ''))
@@ -80,13 +77,13 @@
     const [, kind, name] = /^(step|mark):(.+)/.exec(to) || [];
     if (kind === 'step') return perform(seeking(0)).then(() => step(+name));
     const mark = kind && page.state().marks.find(m => m.text.includes(name));
-    if (kind && !mark) throw new Error('this run has no mark ' + name.slice(0, 40));
+    if (kind && !mark) throw new Error('this run has no event that contains ' + name.slice(0, 40));
     return perform(seeking(mark ? mark.at : number(parseFloat(to) * (/\ds$/.test(to) ? 1000 : 1), 0)));
   }
 
   async function scenario(name) {
     const res = await fetch('scenarios.json'), runs = res.ok ? await res.json() : {};
-    if (!Object.hasOwn(runs, name)) throw new Error(`there is no scenario ${name.slice(0, 40)}: the gallery has them`);
+    if (!Object.hasOwn(runs, name)) throw new Error(`unknown scenario ${name.slice(0, 40)}; see the gallery`);
     return runs[name].replace(/&play=\d+/, '');
   }
 
@@ -133,7 +130,7 @@
     lang: name => perform('language ' + choice(name, ['en', ...Object.keys(catalogs)])).then(() => page.spoken),
     panels: list => {
       const names = words(list).map(name => choice(name, [...page.panels, 'events', 'timeline', 'console']));
-      root.dataset.shows = [...names, ...names.some(name => page.panels.includes(name)) ? ['panels'] : []].join(' ');
+      root.dataset.shows = names.join(' ');
       return perform('only ' + names.join(' '));
     },
   };
@@ -150,7 +147,7 @@
     const { id, type, value } = data || {};
     try {
       if (Object.hasOwn(questions, type)) return port.postMessage({ id, ok: true, value: questions[type]() });
-      if (!Object.hasOwn(requests, type)) throw new Error('there is no request ' + String(type).slice(0, 40));
+      if (!Object.hasOwn(requests, type)) throw new Error('unknown request ' + String(type).slice(0, 40));
       port.postMessage({ id, ok: true, value: await inTurn(() => requests[type](value)) ?? null });
     } catch (e) {
       port.postMessage({ id, ok: false, error: e.message });
@@ -241,12 +238,12 @@
     greet();
     inTurn(start).catch(({ message }) => {
       notify('error', { text: message });
-      if (!refusal) page.perform(`warn This simulator is not embedded as it was meant: ${message}.`);
+      if (!refusal) page.perform(`warn ${page.translate('This embed has an invalid attribute.')} ${message}`);
     });
     if (!root.dataset.controls) return;
     const whole = document.createElement('a'); // nothing else here leads to the whole page
-    Object.assign(whole, { className: 'way-out', textContent: 'etcdscope ↗', title: 'Open this run in the whole page',
-      target: '_blank', href: './' });
+    Object.assign(whole, { className: 'way-out', textContent: 'etcdscope ↗',
+      title: page.translate('Open this run in the full simulator'), target: '_blank', href: './' });
     whole.addEventListener('click', () => { whole.href = './' + page.state().link; });
     root.append(whole);
   });

@@ -1,4 +1,4 @@
-// Carries out what web/page/diff.go wrote down: all changes of a part of the page in one call. The text's grammar
+// Carries out what web/internal/ui/patch wrote down: all changes of a part of the page in one call. The text's grammar
 // stands there. Each page of the document has a Paint of its own.
 'use strict';
 window.Paint = motion => {

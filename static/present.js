@@ -8,8 +8,9 @@ window.Presenter = (host, part) => {
     e.append(...kids);
     return e;
   };
-  const keys = make('p', { className: 'keys-now', hidden: true }, ...[['Page Down', 'next mark'], ['Page Up', 'back'],
-    ['Space', 'play'], ['Esc', 'leave']].map(([key, text]) => make('span', {}, make('kbd', {}, key), ' ' + text)));
+  const keys = make('p', { className: 'keys-now', hidden: true });
+  const shortcuts = () => [['Page Down', host.translate('Next event')], ['Page Up', host.translate('Previous event')],
+    ['Space', host.translate('Play or pause')], ['Esc', host.translate('Stop presenting')]];
   part('controls').append(keys);
 
   let theme; // that the page had before
@@ -18,6 +19,7 @@ window.Presenter = (host, part) => {
     if (on) theme = host.root.dataset.theme;
     host.theme(on ? 'projector' : theme);
     keys.hidden = !on;
+    keys.replaceChildren(...shortcuts().map(([key, text]) => make('span', {}, make('kbd', {}, key), ' ' + text)));
     // Where there is no full screen, it is as large as the window.
     if (on) document.documentElement.requestFullscreen?.().catch(() => {});
     else if (document.fullscreenElement) document.exitFullscreen();
@@ -37,7 +39,7 @@ window.Presenter = (host, part) => {
     if (!w) return; // the browser says that it has kept a window from opening
     const now = make('p'), also = make('p');
     const text = make('textarea', { ariaLabel: host.translate('Notes'), value: remembered('notes') || '',
-      placeholder: host.translate('What you want to say. Only you see this window.') });
+      placeholder: host.translate('Your notes. Only you can see this window.') });
     text.oninput = () => {
       try { localStorage.setItem('etcdscope.notes', text.value); } catch { /* they last as long as the window */ }
     };

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 
 	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/styles"
 	"github.com/etcdscope/etcdscope/internal/wasmstrip/strip"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
@@ -61,7 +62,7 @@ func Optimize(file string, warnings io.Writer) error {
 	return os.WriteFile(file, stripped, 0o644)
 }
 
-// AddPage copies static/ and lessons/ into dir and draws the first picture into index.html.
+// AddPage copies static/ and lessons/ into dir, bundles the style sheet, and draws the first picture into index.html.
 func AddPage(root, dir string) error {
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "static"))); err != nil {
 		return err
@@ -69,7 +70,11 @@ func AddPage(root, dir string) error {
 	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS(filepath.Join(root, "lessons"))); err != nil {
 		return err
 	}
-	return WritePoster(filepath.Join(dir, "index.html"))
+	files, err := styles.Of(root).Bundle()
+	for name, content := range files {
+		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), content, 0o644))
+	}
+	return errors.Join(err, os.RemoveAll(filepath.Join(dir, styles.Dir)), WritePoster(filepath.Join(dir, "index.html")))
 }
 
 // WritePoster draws the first picture into a copy of index.html, in place.

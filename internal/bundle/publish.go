@@ -25,8 +25,8 @@ import (
 const serviceWorker = "offline.js"
 
 var (
-	// reference matches a quoted file name, which is how the site's files refer to each other.
-	reference = regexp.MustCompile(`"[\w.-]+"|'[\w.-]+'`)
+	// reference matches a file name in quotes or in CSS's url(), which is how the site's files refer to each other.
+	reference = regexp.MustCompile(`"[\w.-]+"|'[\w.-]+'|\([\w.-]+\.woff2\)`)
 	// galleryFile matches the files that only visitors of the gallery need. The service worker leaves them out.
 	galleryFile = regexp.MustCompile(`^(gallery|scenarios|still-)`)
 )
@@ -94,8 +94,11 @@ func (p *publisher) publish(name string, referrers []string) (published string, 
 			}
 			renamed, otherErr := p.publish(other, append(referrers, name))
 			err = errors.Join(err, otherErr)
-			return slices.Concat(quoted[:1], []byte(renamed), quoted[:1])
+			return slices.Concat(quoted[:1], []byte(renamed), quoted[len(quoted)-1:])
 		})
+	}
+	if _, exists := p.source["gallery.html"]; exists && ext == ".html" {
+		content = bytes.Replace(content, []byte(`data-gallery=""`), []byte(`data-gallery="gallery.html"`), 1)
 	}
 	if ext == ".html" {
 		content = []byte(strings.NewReplacer(

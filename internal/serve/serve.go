@@ -5,6 +5,7 @@
 package serve
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"net"
@@ -22,6 +23,7 @@ type Config struct {
 	Build   string                             // folder that holds app.wasm and wasm_exec.js
 	Status  *Status                            // of the build
 	Fill    func(index []byte) ([]byte, error) // completes index.html; nil: it is served as it is
+	Styles  func() (map[string][]byte, error)  // bundles the style sheet and its fonts, by name; nil: they are in Static
 	Reload  bool                               // pages reload themselves when what is served changes
 }
 
@@ -48,6 +50,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveDev(w, r, name)
 	case name == "/app.wasm" || name == "/wasm_exec.js":
 		s.serveBuilt(w, r, name)
+	case s.Styles != nil && (name == "/etcdscope.css" || path.Ext(name) == ".woff2"):
+		s.serveStyles(w, r, name)
 	case s.Lessons != "" && strings.HasPrefix(name, "/lessons/"):
 		s.lessons.ServeHTTP(w, r)
 	default:
@@ -64,6 +68,25 @@ func (s *server) serveDev(w http.ResponseWriter, r *http.Request, name string) {
 		w.Write(reloadScript)
 	default:
 		http.NotFound(w, r)
+	}
+}
+
+// serveStyles bundles the style sheet for each request, which takes a few milliseconds.
+func (s *server) serveStyles(w http.ResponseWriter, r *http.Request, name string) {
+	files, err := s.Styles()
+	content, found := files[path.Base(name)]
+	if err == nil && !found {
+		http.NotFound(w, r)
+		return
+	}
+	if err == nil {
+		setSecurity(w.Header(), name)
+		w.Header().Set("Content-Type", contentType(name))
+		w.Header().Set("Cache-Control", "no-cache")
+		err = send(w, r, bytes.NewReader(content), "", false)
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
 	}
 }
 

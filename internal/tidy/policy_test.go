@@ -172,6 +172,14 @@ core/..., web/view, web/scene, web/internal/action, web/internal/picture < web/i
 web/internal/views/...                                                 < web/internal/views/...
 web/internal/views, web/internal/views/viewer, web/internal/action, web/internal/picture < web/engine, web/page
 web/internal/views, web/internal/picture                               < web/still, web/poster
+# The page's features share one DOM layer. Like web/page, they never see a world.
+core/script, core/sim, core/mark, core/text, internal/textfile, rsc.io/qr < web/internal/ui/...
+web/scene, web/link, web/class, web/internal/action, web/internal/picture < web/internal/ui/...
+web/internal/views, web/internal/views/viewer, web/internal/dom           < web/internal/ui/...
+web/internal/views/sequence, web/internal/ui/...                          < web/internal/ui/..., web/page
+core/mark                                                                 < web/internal/action
+web/scene                                                                 < web/internal/dom
+web/internal/views/viewer                                                 < web/poster
 # A panel joins both sides.
 core/world, web/view, web/page, web/wire                               < web/panels
 web/panels                                                             < wasm
@@ -205,7 +213,8 @@ github.com/coder/websocket, github.com/ncruces/go-sqlite3/...          < interna
 github.com/prometheus/client_golang/..., github.com/gofrs/flock        < internal/server
 internal/server, internal/serve, internal/bundle                       < cmd/devserver, cmd/etcdscope/..., cmd/poster
 github.com/mdp/qrterminal/v3, github.com/pkg/browser, golang.org/x/term < cmd/etcdscope/...
-internal/build, web/poster                                             < cmd/devserver, internal/bundle
+internal/build, internal/styles, web/poster                            < cmd/devserver, internal/bundle
+github.com/evanw/esbuild/...                                           < internal/styles
 internal/wasmstrip/...                                                 < internal/wasmstrip/..., internal/bundle
 core/script, core/sim, core/version, internal/runner, internal/serve   < internal/bundle
 web/link, web/scene, web/still, github.com/andybalholm/brotli          < internal/bundle
@@ -214,7 +223,8 @@ web/site                                                               < cmd/etc
 internal/bundle, internal/build                                        < internal/bundle/...
 
 # The browser, the network and the database are reached through these doors only.
-syscall/js, honnef.co/go/js/dom/v2       < web/page, wasm, wasm/edge
+honnef.co/go/js/dom/v2                   < web/internal/dom
+syscall/js                               < web/internal/dom, web/internal/ui/..., web/page, wasm, wasm/edge
 net/http                                 < web/site, internal/serve, internal/sitetest, wasm/edge
 net/http                                 < internal/server, internal/classtest
 database/sql                             < web/site, wasm/edge, internal/server

@@ -19,5 +19,5 @@ func ExamplePages() {
 		}
 	}
 	// Output:
-	// Leases: There is no lease. Grant one, or type lease grant 30.
+	// Leases: There are no leases.
 }

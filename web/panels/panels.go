@@ -1,4 +1,4 @@
-// Package panels is the list of the page's panels: each is one entry of All.
+// Package panels lists the detail tables that open beside a view. Each is one entry of All.
 //
 // An entry joins two functions of the same panel that must not know each other: web/view's, from a run to what is
 // shown, which runs beside the simulator, and web/page's, from that to nodes, which runs beside the document. In
@@ -7,25 +7,26 @@ package panels
 
 import (
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/page"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// All is the panels in the order in which they stand under their tabs. The first is shown at the beginning.
+// All lists the detail tables in the order of their buttons.
 var All = []Panel{
-	entry(page.TabStart, "start", "Start", view.Start, page.StartPanel),
-	entry(page.TabLog, "log", "Log", view.Log, page.LogPanel),
-	entry(page.TabData, "keys", "Keys", view.Keys, page.KeysPanel),
-	entry(page.TabData, "watches", "Watches", view.Watches, page.WatchesPanel),
-	entry(page.TabData, "leases", "Leases", view.Leases, page.LeasesPanel),
-	entry(page.TabData, "kubernetes", "Kubernetes", view.Kubernetes, page.KubernetesPanel),
-	entry(page.TabMembers, "stores", "Disk", view.Databases, page.DatabasesPanel),
-	entry(page.TabMembers, "metrics", "Numbers", view.Metrics, page.MetricsPanel),
-	entry(page.TabMembers, "clients", "Clients", view.Clients, page.ClientsPanel),
-	entry(page.TabTime, "diagram", "Diagram", view.Diagram, page.DiagramPanel),
-	entry(page.TabTime, "tape", "Actions and events", view.Tape, page.TapePanel),
-	entry(page.TabChecks, "checks", "Checks", view.Checks, page.ChecksPanel),
+	entry(page.TabStart, "start", tr.Mark("Guided tour"), view.Start, page.StartPanel),
+	entry(page.TabLog, "log", tr.Mark("Log"), view.Log, page.LogPanel),
+	entry(page.TabData, "keys", tr.Mark("Keys"), view.Keys, page.KeysPanel),
+	entry(page.TabData, "watches", tr.Mark("Watches"), view.Watches, page.WatchesPanel),
+	entry(page.TabData, "leases", tr.Mark("Leases"), view.Leases, page.LeasesPanel),
+	entry(page.TabData, "kubernetes", tr.Mark("Versions"), view.Kubernetes, page.KubernetesPanel),
+	entry(page.TabMembers, "stores", tr.Mark("Databases"), view.Databases, page.DatabasesPanel),
+	entry(page.TabMembers, "metrics", tr.Mark("Metrics"), view.Metrics, page.MetricsPanel),
+	entry(page.TabMembers, "clients", tr.Mark("Clients"), view.Clients, page.ClientsPanel),
+	entry(page.TabTime, "diagram", tr.Mark("Sequence"), view.Diagram, page.DiagramPanel),
+	entry(page.TabTime, "tape", tr.Mark("Command history"), view.Tape, page.TapePanel),
+	entry(page.TabChecks, "checks", tr.Mark("Checks"), view.Checks, page.ChecksPanel),
 }
 
 // Panel is one panel. Its ID stands in links.

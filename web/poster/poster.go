@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
 	"github.com/etcdscope/etcdscope/web/page"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -23,19 +25,22 @@ var pictures = []struct {
 	class string
 	size  scene.Size
 }{
-	{"large", scene.Size{W: 1282, H: 595}},  // 1920 × 1080
-	{"desk", scene.Size{W: 826, H: 459}},    // 1440 × 900
-	{"laptop", scene.Size{W: 742, H: 367}},  // 1280 × 720
-	{"low", scene.Size{W: 842, H: 247}},     // 960 × 600
-	{"phone", scene.Size{W: 390, H: 437}},   // 390 × 844
-	{"compact", scene.Size{W: 360, H: 233}}, // 360 × 640
+	{"large", scene.Size{W: 1920, H: 761}},  // 1920 × 1080
+	{"desk", scene.Size{W: 1440, H: 621}},   // 1440 × 900
+	{"laptop", scene.Size{W: 1280, H: 473}}, // 1280 × 720
+	{"low", scene.Size{W: 960, H: 295}},     // 960 × 600
+	{"phone", scene.Size{W: 390, H: 569}},   // 390 × 844
 }
 
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not
 // empty.
 func Into(index []byte) ([]byte, error) {
-	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true})
-	parts := append(page.First(panels.Pages(), reply.Frame), page.Part{ID: "first", HTML: drawn(reply.Frame)})
+	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true})
+	model, err := views.Decode(reply.Frame)
+	if err != nil {
+		return nil, fmt.Errorf("poster: %w", err)
+	}
+	parts := append(page.First(panels.Pages(), reply.Frame), page.Part{ID: "first", HTML: drawn(model, reply.Frame)})
 	for _, p := range parts {
 		_, rest, found := bytes.Cut(index, []byte(` id="`+p.ID+`"`))
 		_, inside, _ := bytes.Cut(rest, []byte(">"))
@@ -49,12 +54,13 @@ func Into(index []byte) ([]byte, error) {
 }
 
 // drawn is the picture in all its sizes.
-func drawn(f *wire.Frame) string {
+func drawn(model viewer.Model, f *wire.Frame) string {
 	var b strings.Builder
 	for _, p := range pictures {
-		l := scene.ArrangeFrame(f, p.size)
-		fmt.Fprintf(&b, `<svg class="scene %s" viewBox="0 0 %.1f %.1f">`, p.class, l.Size.W, l.Size.H)
-		shapes := scene.Draw(f, l)
+		picture := views.Draw(model, f, p.size, nil)
+		fmt.Fprintf(&b, `<svg class="scene %s" viewBox="0 0 %.1f %.1f">`, p.class, picture.Size.W,
+			p.size.H/picture.Scale)
+		shapes := picture.Shapes
 		for layer := range scene.Layers {
 			for i := range shapes {
 				if shapes[i].Layer == layer {

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"os"
@@ -22,32 +23,25 @@ var contrasts = []struct {
 	{4.5, "--ink --ink-2 --accent-ink", "--accent-soft"},
 	{4.5, "--danger-ink", "--danger-soft"},
 	{4.5, "--ok", "--ok-soft"},
+	{4.5, "--error", "--error-soft --panel"},
 	{4.5, "--on-accent", "--accent"},
 	{4.5, "--panel", "--ink"}, // tips
-	{4.5, "cell", "--t1 --t2 --t3 --t4 --t5"},
-	{4.5, "cell6", "--t6"},
+	{4.5, "--on-term", "--t1 --t2 --t3 --t4 --t5"},
+	{4.5, "--on-t6", "--t6"},
 	{3, "--accent --danger --edge --t6", "--panel"},
 }
 
-func TestContrast(t *testing.T) {
-	file, err := os.ReadFile("../../static/etcdscope.css")
-	if err != nil {
-		t.Fatal(err)
-	}
-	css := string(file)
-	light := colours(t, css, "\n.etcdscope{")
-	light["cell"], light["cell6"] = textOf(t, css, ".cell"), textOf(t, css, ".cell.t6")
-	themes := map[string]map[string]string{"light": light}
-	for name, selector := range map[string]string{"dark by hand": ".etcdscope[data-theme=dark]{",
-		"dark by preference": ".etcdscope:not([data-theme=light],[data-theme=projector]){",
-		"projector":          ".etcdscope[data-theme=projector]{"} {
-		themes[name] = colours(t, css, selector)
-		for k, v := range light {
-			if themes[name][k] == "" {
-				themes[name][k] = v
-			}
+func TestTheStyleSheetHasThePalette(t *testing.T) {
+	themes := readThemes(t)
+	for _, v := range Palette {
+		if light, dark := themes["light"][v.Name], themes["dark"][v.Name]; light != v.Light || dark != v.Dark {
+			t.Errorf("the page's %s is %s and %s, want %s and %s", v.Name, light, dark, v.Light, v.Dark)
 		}
 	}
+}
+
+func TestContrast(t *testing.T) {
+	themes := readThemes(t)
 	for name, theme := range themes {
 		for _, c := range contrasts {
 			for _, front := range strings.Fields(c.fronts) {
@@ -62,29 +56,26 @@ func TestContrast(t *testing.T) {
 	}
 }
 
-var variable = regexp.MustCompile(`(--[a-z0-9-]+):(#[0-9A-Fa-f]+)`)
+var variable = regexp.MustCompile(`(--[a-z0-9-]+): (?:light-dark\()?(#[0-9A-Fa-f]+)(?:, (#[0-9A-Fa-f]+))?`)
 
-// colours is the variables of the first rule with the selector.
-func colours(t *testing.T, css, selector string) map[string]string {
-	_, rule, ok := strings.Cut(css, selector)
-	rule, _, closed := strings.Cut(rule, "}")
-	if !ok || !closed {
-		t.Fatalf("the style sheet has no rule %s", selector)
+// readThemes returns the colors of each theme by their variables.
+func readThemes(t *testing.T) map[string]map[string]string {
+	file, err := os.ReadFile("../../static/styles/theme.css")
+	if err != nil {
+		t.Fatal(err)
 	}
-	out := map[string]string{}
-	for _, m := range variable.FindAllStringSubmatch(rule, -1) {
-		out[m[1]] = m[2]
+	usual, overrides, found := strings.Cut(string(file), `.etcdscope[data-theme="projector"] {`)
+	if !found {
+		t.Fatal("there is no projector theme")
 	}
-	return out
-}
-
-// textOf is the colour of text that a rule of the style sheet gives.
-func textOf(t *testing.T, css, selector string) string {
-	m := regexp.MustCompile(`\n` + regexp.QuoteMeta(selector) + `\{(?:[^}]*[;\s])?color:(#[0-9a-f]+)`).FindStringSubmatch(css)
-	if m == nil {
-		t.Fatalf("%s has no colour", selector)
+	light, dark, projector := map[string]string{}, map[string]string{}, map[string]string{}
+	for _, m := range variable.FindAllStringSubmatch(usual, -1) {
+		light[m[1]], dark[m[1]], projector[m[1]] = m[2], cmp.Or(m[3], m[2]), m[2]
 	}
-	return m[1]
+	for _, m := range variable.FindAllStringSubmatch(overrides, -1) {
+		projector[m[1]] = m[2]
+	}
+	return map[string]map[string]string{"light": light, "dark": dark, "projector": projector}
 }
 
 // luminance is WCAG's relative luminance of #rgb or #rrggbb.

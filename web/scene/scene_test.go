@@ -296,21 +296,6 @@ func TestGoldenPicture(t *testing.T) {
 	}
 }
 
-func TestTheStyleSheetHasThePalette(t *testing.T) {
-	css, err := os.ReadFile("../../static/etcdscope.css")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, v := range Palette {
-		if !strings.Contains(string(css), v.Name+":"+v.Light+";") {
-			t.Errorf("the page's light %s is not %s", v.Name, v.Light)
-		}
-		if strings.Count(string(css), v.Name+":"+v.Dark+";") < 2 {
-			t.Errorf("the page's dark %s is not %s", v.Name, v.Dark)
-		}
-	}
-}
-
 // TestBundlesCountMembers: two messages to one member are one member's.
 func TestBundlesCountMembers(t *testing.T) {
 	to := func(names ...string) (g bundle) {

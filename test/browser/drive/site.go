@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/build"
 	"github.com/etcdscope/etcdscope/internal/bundle"
 	"github.com/etcdscope/etcdscope/internal/serve"
+	"github.com/etcdscope/etcdscope/internal/styles"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
@@ -50,7 +51,8 @@ func Serve(ctx context.Context) (*Site, error) {
 	}
 	handler := http.NewServeMux()
 	handler.Handle("/", serve.New(serve.Config{Static: filepath.Join(root, "static"), Build: built,
-		Lessons: filepath.Join(root, "lessons"), Status: serve.NewStatus(), Fill: poster.Into}))
+		Lessons: filepath.Join(root, "lessons"), Status: serve.NewStatus(), Fill: poster.Into,
+		Styles: styles.Of(root).Bundle}))
 	for _, name := range []string{"pair.html", "pair.css"} { // a document with two pages, under the same rules
 		handler.Handle("/"+name, serve.New(serve.Config{Static: filepath.Join(root, "test", "browser", "testdata"),
 			Build: built, Status: serve.NewStatus()}))

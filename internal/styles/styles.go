@@ -1,0 +1,45 @@
+// Package styles bundles and minifies the page's style sheet from its files in static/styles.
+package styles
+
+import (
+	"errors"
+	"path/filepath"
+	"strings"
+
+	"github.com/evanw/esbuild/pkg/api"
+)
+
+// Dir is the directory inside static/ that holds the sources. It is not published.
+const Dir = "styles"
+
+// Sources is the directory with the style sheet's files.
+type Sources string
+
+// Of returns the sources in the module at root.
+func Of(root string) Sources { return Sources(filepath.Join(root, "static", Dir)) }
+
+// Bundle returns etcdscope.css and the fonts that it refers to, by their names. They belong in one directory.
+func (s Sources) Bundle() (map[string][]byte, error) {
+	dir, err := filepath.Abs(string(s))
+	if err != nil {
+		return nil, err
+	}
+	result := api.Build(api.BuildOptions{
+		AbsWorkingDir: dir, EntryPoints: []string{"etcdscope.css"}, Outdir: "out", // Nothing is written there.
+		Bundle: true, MinifyWhitespace: true, MinifySyntax: true,
+		Loader: map[string]api.Loader{".woff2": api.LoaderFile}, AssetNames: "[name]",
+	})
+	// A warning is a mistake too: browsers silently drop a rule that they cannot parse.
+	if problems := append(result.Errors, result.Warnings...); len(problems) > 0 {
+		return nil, errors.New(strings.Join(api.FormatMessages(problems, api.FormatMessagesOptions{}), ""))
+	}
+	files := map[string][]byte{}
+	for _, f := range result.OutputFiles {
+		// Publishing recognizes a reference by its bare name.
+		if filepath.Ext(f.Path) == ".css" {
+			f.Contents = []byte(strings.ReplaceAll(string(f.Contents), `url("./`, `url("`))
+		}
+		files[filepath.Base(f.Path)] = f.Contents
+	}
+	return files, nil
+}

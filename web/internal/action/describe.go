@@ -1,0 +1,133 @@
+package action
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// FormNames are the forms' names in the page's JavaScript interface.
+var FormNames = [...]string{Put: "op put", Get: "op get", Delete: "op del", Watch: "op watch", Transaction: "op txn",
+	Lease: "op lease", Compact: "op compaction", Partition: "splitter", Load: "loader", Members: "adder",
+	Messages: "flight"}
+
+// MarkNames are the names of the classes of timeline events in the same interface.
+var MarkNames = map[mark.Class]string{mark.Elections: "election", mark.Faults: "fault", mark.Commands: "command"}
+
+// Describe names an action in a few words, such as "step 1". Buttons carry this in a data-a attribute, so that style
+// sheets and tests can find them. The page never reads it back: it keeps the action itself.
+func Describe(a Action) string {
+	switch a := a.(type) {
+	case Simple:
+		return string(a)
+	case Send:
+		return describeSend(a)
+	case Run:
+		line, _, _ := strings.Cut(a.Script, "\n")
+		return "do " + line
+	case Open:
+		return FormNames[a.Form]
+	case Request:
+		return words(FormNames[a.Form], a.Member)
+	case Explain:
+		return "select " + a.Selection.String()
+	case Visit:
+		return "visit " + a.Selection.String() + " " + number(a.At)
+	case Trace:
+		return "trace " + number(int64(a.Record))
+	case Show:
+		return "panel " + a.ID
+	case Table:
+		return "table " + a.ID
+	case Adjust:
+		return words("adjust", number(a.Setting), number(a.Number), a.Text)
+	case Menu:
+		return "menu"
+	case Popup:
+		return "menu " + describePopup(a)
+	case All:
+		return Describe(a[len(a)-1])
+	case Nudge:
+		return "nudge " + number(int64(a))
+	case Tenth:
+		return "tenth " + number(int64(a))
+	case Tab:
+		return "tab " + number(int64(a))
+	case Fault:
+		return "member " + string(a.Kind) + " " + a.Machine
+	case Pick:
+		return "target " + string(a.Kind)
+	case Activate:
+		return "pick " + a.Machine
+	case Type:
+		return "enter " + a.Line
+	case OpenSaved:
+		return "reopen " + a.ID
+	case DeleteSaved:
+		return "forget " + a.ID
+	case Copy:
+		return "copy " + a.Field
+	case Lesson:
+		return "take " + a.Address
+	case Extra:
+		return words("extra", a.Name, a.Subject)
+	case Plan:
+		return words("plan", a.Text)
+	case Compare:
+		return words("compare", a.Change)
+	case OpenLink, OpenCompared:
+		return "open"
+	case Language:
+		return "language " + a.Code
+	case Dismiss:
+		return "dismiss"
+	}
+	return ""
+}
+
+func describePopup(p Popup) string {
+	switch p.Kind {
+	case SubjectMenu:
+		return p.Subject
+	case AdvancedMenu:
+		return p.Subject + " more"
+	case LinkMenu:
+		return p.Subject + ">" + p.To
+	}
+	return string(p.Kind)
+}
+
+var sendNames = map[wire.ActionKind]string{wire.Do: "do", wire.Undo: "undo", wire.Play: "play", wire.Pause: "pause",
+	wire.Speed: "rate", wire.Seek: "seek", wire.Step: "step", wire.Jump: "jump", wire.Live: "live", wire.Goto: "goto",
+	wire.Share: "export", wire.ReadAt: "look rev", wire.KeysFrom: "look from", wire.Listed: "list",
+	wire.GuideFrom: "guide", wire.InLesson: "lesson", wire.Compare: "align"}
+
+func describeSend(a Send) string {
+	name := sendNames[a.Kind]
+	switch {
+	case a.Kind == wire.Speed && a.N == wire.Adaptive:
+		return "adaptive"
+	case a.Kind == wire.Share && a.Text == "":
+		return "share"
+	case a.Kind == wire.Listed && a.Text == "":
+		return "earlier"
+	}
+	switch a.Kind {
+	case wire.Speed, wire.Seek, wire.Goto, wire.Share, wire.ReadAt, wire.GuideFrom:
+	default:
+		if a.N == 0 {
+			return words(name, a.Text)
+		}
+	}
+	return words(name, a.Text, number(a.N), MarkNames[a.Marks])
+}
+
+func number(n int64) string { return strconv.FormatInt(n, 10) }
+
+// words joins those of its arguments that are not empty.
+func words(list ...string) string {
+	return strings.Join(slices.DeleteFunc(list, func(word string) bool { return word == "" }), " ")
+}

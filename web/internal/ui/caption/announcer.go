@@ -1,0 +1,69 @@
+package caption
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Announcer decides what screen readers say. While the run plays, that is at most one timeline event every two seconds.
+// When the user steps, it is every step.
+type Announcer struct {
+	last    int64 // when it last spoke, in ms of wall time
+	seen    uint64
+	stopped string
+	task    string // what the user was last asked to do
+	result  string // what came of the step before that
+}
+
+const announceEvery = 2000 // ms
+
+// Sentence returns what to announce for a frame at a wall time, or "". Stepped says that the user asked for this very
+// moment.
+func (a *Announcer) Sentence(now int64, f *wire.Frame, stepped bool) string {
+	if said := a.guide(&f.Caption.Guide); said != "" {
+		a.last = now
+		return said
+	}
+	if stepped {
+		a.last, a.seen = now, f.Playback.Seq
+		return text.Clock(f.Playback.Now) + ": " + f.Caption.Text
+	}
+	a.seen = min(a.seen, f.Playback.Seq)
+	if now-a.last < announceEvery {
+		return ""
+	}
+	var newest *wire.Mark
+	for i := range f.Timeline.Marks {
+		if m := &f.Timeline.Marks[i]; m.Seq > a.seen && m.At <= f.Playback.Now && m.Kind != mark.Fault {
+			newest = m
+		}
+	}
+	if newest == nil {
+		return ""
+	}
+	a.last, a.seen = now, newest.Seq
+	return text.Clock(newest.At) + ": " + newest.Text
+}
+
+// guide returns the user's next task, once, after the result of the one before.
+func (a *Announcer) guide(g *wire.Guide) (said string) {
+	if g.Task != a.task {
+		if said = g.Task; g.Result != a.result {
+			said = strings.TrimSpace(g.Result + " " + said)
+		}
+	}
+	a.task, a.result = g.Task, g.Result
+	return strings.ReplaceAll(said, "`", "")
+}
+
+// Alert returns why the run has stopped, once.
+func (a *Announcer) Alert(f *wire.Frame) string {
+	if f.Playback.Stopped == a.stopped {
+		return ""
+	}
+	a.stopped = f.Playback.Stopped
+	return a.stopped
+}

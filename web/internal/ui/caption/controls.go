@@ -1,0 +1,55 @@
+package caption
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+)
+
+// narrowControls is how many of a view's controls a narrow page has room for. The menu takes the others.
+const narrowControls = 2
+
+// Controls returns a view's buttons, and the one for everything else.
+func Controls(controls []action.Control) (buttons []h.Node) {
+	for i, c := range controls {
+		class := ""
+		if c.Primary {
+			class = "primary"
+		}
+		if i >= narrowControls {
+			class += " only-wide"
+		}
+		_, opensMenu := c.Action.(action.Menu)
+		buttons = append(buttons, h.Button(c.Action, h.Class(class), c.Label,
+			h.If(opensMenu, h.Attr("aria-haspopup", "menu")), h.If(opensMenu, widget.Caret())))
+	}
+	return append(buttons, more())
+}
+
+func more(parts ...any) h.Node {
+	return widget.Dropdown(action.ActionsMenu, append(parts, tr.T("More"), widget.Caret())...)
+}
+
+// Menu returns the items behind the More button: the view's further actions, and then those that every view has.
+func Menu(controls, further []action.Control, narrow bool) []h.Node {
+	if narrow && len(controls) > narrowControls {
+		further = slices.Concat(controls[narrowControls:], further)
+	}
+	open := func(label string, form action.Form) h.Node { return menu.Item(label, action.Open{Form: form}) }
+	return h.List(h.If(len(further) > 0, menu.Group(tr.T("This view"), menu.Controls(further))),
+		menu.Group(tr.T("Requests"), open(tr.T("Write a key…"), action.Put), open(tr.T("Read a key…"), action.Get),
+			open(tr.T("Watch keys…"), action.Watch), open(tr.T("Delete a key…"), action.Delete),
+			open(tr.T("Run a transaction…"), action.Transaction), open(tr.T("Grant a lease…"), action.Lease),
+			open(tr.T("Compact the history…"), action.Compact)),
+		menu.Group(tr.T("Faults"), menu.Item(tr.T("Crash or restart a member…"), action.Pick{Kind: action.Crash}),
+			menu.Item(tr.T("Pause or resume a member…"), action.Pick{Kind: action.Freeze}),
+			open(tr.T("Partition the network…"), action.Partition),
+			menu.Item(tr.T("Heal the network"), action.Run{Script: "heal", Play: true}),
+			open(tr.T("Messages in flight…"), action.Messages)),
+		menu.Group(tr.T("Cluster"), open(tr.T("Add members or Kubernetes…"), action.Members),
+			open(tr.T("Add load…"), action.Load)))
+}

@@ -1,0 +1,178 @@
+package classroom
+
+import (
+	"syscall/js"
+	"time"
+
+	"github.com/etcdscope/etcdscope/web/class"
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/share"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Classroom is one page's part in a class.
+type Classroom struct {
+	env     *ui.Env
+	follows bool // the run follows the teacher's
+}
+
+// New gives static/class.js what it needs, as host.class. Link returns the current run's link.
+func New(env *ui.Env, link func() string) *Classroom {
+	c := &Classroom{env: env}
+	env.Host.Set("class", c.functions(map[string]func([]js.Value) any{
+		"say":   func(args []js.Value) any { return request(args[0].Int(), args[1]) },
+		"hear":  func(args []js.Value) any { return c.hear(dom.Bytes(args[0]), args[1].Bool()) },
+		"room":  c.room,
+		"lead":  func(args []js.Value) any { env.Ask(wire.Action{Kind: wire.Lead, N: int64(args[0].Int())}); return nil },
+		"leave": func([]js.Value) any { c.leave(); return nil },
+		"link":  func([]js.Value) any { return link() },
+		"drawn": func(args []js.Value) any { return h.HTML(h.List(share.QRCode(args[0].String()))) },
+	}))
+	return c
+}
+
+// functions returns an object whose methods scripts can call until the page is unmounted.
+func (c *Classroom) functions(methods map[string]func([]js.Value) any) map[string]any {
+	object := map[string]any{}
+	for name, do := range methods {
+		object[name] = c.env.Func(do)
+	}
+	return object
+}
+
+// request encodes a request for the room.
+func request(kind int, said js.Value) js.Value {
+	text := func(of js.Value, name string) string {
+		if v := of.Get(name); v.Type() == js.TypeString {
+			return v.String()
+		}
+		return ""
+	}
+	q := class.Request{Kind: class.RequestKind(kind), Key: text(said, "key"), Name: text(said, "name"),
+		Link: text(said, "link")}
+	if q.Kind == class.Choose {
+		q.Choice = said.Get("choice").Int()
+	}
+	if a := said.Get("question"); a.Truthy() {
+		q.Ask = &class.Question{Text: text(a, "text"), Right: a.Get("right").Int()}
+		for list, i := a.Get("options"), 0; i < list.Length(); i++ {
+			q.Ask.Options = append(q.Ask.Options, list.Index(i).String())
+		}
+	}
+	d := class.Delivery{ID: text(said, "id")}
+	if asked := said.Get("asked"); asked.Truthy() {
+		d.Asked = uint64(asked.Int())
+	}
+	return dom.Array(class.EncodeRequest(q, d))
+}
+
+// Lead tells the room where the teacher's run is, if that has changed.
+func (c *Classroom) Lead(m *wire.Moment) {
+	if m != nil {
+		c.env.Host.Call("moment",
+			dom.Array(class.EncodeRequest(class.Request{Kind: class.Show, Moment: m}, class.Delivery{})))
+	}
+}
+
+// hear decodes a message from the room. If along is set, the run follows the teacher's.
+func (c *Classroom) hear(message []byte, along bool) any {
+	a, report, err := class.DecodeAnswer(message)
+	if err != nil {
+		return map[string]any{"code": string(class.WrongVersion)}
+	}
+	if report.Stored != "" {
+		return map[string]any{"stored": report.Stored}
+	}
+	if a.Moment != nil && along && (c.follows || a.Moment.Run != "") {
+		c.follows = true
+		c.env.Ask(wire.Action{Kind: wire.Follow, Moment: a.Moment})
+	}
+	said := map[string]any{"teacher": a.Teacher, "asked": a.Asked, "sent": a.Sent, "counts": numbersOf(a.Counts),
+		"shown": a.Shown, "students": a.Students, "closed": a.Closed, "refused": a.Refused, "code": string(a.Code),
+		"rejected": report.Rejected, "moved": a.Moment != nil}
+	if a.Question != nil {
+		said["question"] = questionOf(a.Question)
+	}
+	if report.Polls != nil {
+		polls := make([]any, len(report.Polls))
+		for i, t := range report.Polls {
+			polls[i] = map[string]any{"question": questionOf(&t.Question), "counts": numbersOf(t.Counts)}
+		}
+		said["polls"] = polls
+	}
+	if a.Chosen != nil {
+		said["chosen"] = *a.Chosen
+	}
+	runs := make([]any, len(a.Runs))
+	for i, r := range a.Runs {
+		runs[i] = map[string]any{"name": r.Name, "link": r.Link}
+	}
+	said["runs"] = runs
+	return said
+}
+
+func questionOf(q *class.Question) map[string]any {
+	options := make([]any, len(q.Options))
+	for i, o := range q.Options {
+		options[i] = o
+	}
+	return map[string]any{"text": q.Text, "options": options, "right": q.Right}
+}
+
+func numbersOf(list []int) []any {
+	out := make([]any, len(list))
+	for i, n := range list {
+		out[i] = n
+	}
+	return out
+}
+
+// Notice sees every request to the engine. A student who acts on the run stops following the teacher.
+func (c *Classroom) Notice(acts []wire.Action) {
+	for _, a := range acts {
+		own := a.Kind <= wire.Live
+		switch a.Kind {
+		case wire.Fresh, wire.Open, wire.Goto, wire.Paste, wire.Learn, wire.InLesson:
+			own = true
+		}
+		if own && c.follows {
+			c.leave()
+			c.env.Host.Call("explores")
+		}
+	}
+}
+
+func (c *Classroom) leave() {
+	if c.follows {
+		c.follows = false
+		c.env.Ask(wire.Action{Kind: wire.Follow})
+	}
+}
+
+// room hosts a class for other windows of this browser. Its arguments are the teacher's key, the saved room or null,
+// and a function that sends a message to a connection.
+func (c *Classroom) room(args []js.Value) any {
+	key, saved, deliver := args[0].String(), args[1], args[2]
+	teacher := func(k string) bool { return k == key }
+	send := func(conn int, message []byte) { deliver.Invoke(conn, dom.Array(message)) }
+	room := class.New(time.Now(), teacher)
+	if saved.Truthy() {
+		if old, err := class.Restore(time.Now(), dom.Bytes(saved), teacher); err == nil {
+			room = old
+		}
+	}
+	return c.functions(map[string]func([]js.Value) any{
+		"hear": func(args []js.Value) any { return room.Receive(time.Now(), args[0].Int(), dom.Bytes(args[1]), send) },
+		"lose": func(args []js.Value) any { room.Leave(time.Now(), args[0].Int(), send); return nil },
+		"save": func([]js.Value) any { return dom.Array(room.Save()) },
+		"owes": func([]js.Value) any { return room.OwesReceipts() },
+		"confirm": func([]js.Value) any {
+			for _, receipt := range room.Receipts() {
+				send(receipt.Conn, receipt.Message)
+			}
+			return nil
+		},
+	})
+}

@@ -1,0 +1,213 @@
+package console
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Console is the prompt and the output.
+type Console struct {
+	env           *ui.Env
+	input, output dom.Element
+	history       History
+	typed         bool // the last command was typed here, so a long answer opens the output
+}
+
+const (
+	keptLines = 400
+	inputRows = 8  // the most that the prompt shows at once
+	minHeight = 60 // of the output, in pixels; the style sheet sets the maximum
+)
+
+// New returns the console of a page.
+func New(env *ui.Env) *Console {
+	c := &Console{env: env, input: env.El("input"), output: env.El("lines")}
+	env.On(c.input, "keydown", c.key)
+	env.On(c.input, "input", func(dom.Event) { c.fit() })
+	env.On(env.El("prompt"), "submit", func(e dom.Event) {
+		e.PreventDefault()
+		c.submit()
+	})
+	env.On(c.output, "scroll", func(dom.Event) { c.measure() })
+	env.On(env.El("dlg-paste"), "close", c.pasted)
+	grip := env.El("grip")
+	env.On(grip, "pointerdown", func(e dom.Event) { e.Capture(grip) })
+	env.On(grip, "pointermove", func(e dom.Event) {
+		if e.Mouse().Buttons() != 0 {
+			c.resize(c.output.Box().Y - e.Point().Y)
+		}
+	})
+	env.On(grip, "keydown", func(e dom.Event) {
+		if by := ui.Direction(e).Y; by != 0 {
+			c.resize(-20 * by)
+			e.Consume()
+		}
+	})
+	return c
+}
+
+func (c *Console) submit() {
+	line := strings.TrimSpace(c.input.Field().Value())
+	c.set("")
+	if line == "clear" {
+		c.output.SetTextContent("")
+		c.ForgetLast()
+		return
+	}
+	c.Enter(line)
+}
+
+// Enter runs a line as if it had been typed. An empty one ends a list in a transaction that is being typed.
+func (c *Console) Enter(line string) {
+	if line != "" {
+		c.history.Add(line)
+	}
+	c.env.Perform(intent.Typed(line))
+	c.typed = true
+}
+
+// CommandGiven notes that the next output answers a button.
+func (c *Console) CommandGiven() { c.typed = false }
+
+func (c *Console) key(e dom.Event) {
+	line := c.input.Field().Value()
+	switch by := int(ui.Direction(e).Y); {
+	case e.Key() == "Enter" && !e.ShiftKey() && !e.Get("isComposing").Bool():
+		c.submit()
+	case by != 0 && (!strings.Contains(line, "\n") || c.history.Holds(line)):
+		c.set(c.history.Move(by, line))
+	case e.Key() == "r" && e.CtrlKey():
+		found, ok := c.history.Search(line)
+		if !ok {
+			c.showLast(wire.Line{Kind: wire.LineNote, Text: tr.T("No earlier command contains %q.", c.history.query)})
+		}
+		c.set(found)
+	case e.Key() == "Tab" && line != "" && !e.ShiftKey(): // Tab leaves an empty field, as it does everywhere.
+		c.env.Ask(wire.Action{Kind: wire.Complete, Text: line})
+	default:
+		return
+	}
+	e.PreventDefault()
+}
+
+func (c *Console) set(line string) {
+	c.input.Field().SetValue(line)
+	c.fit()
+}
+
+func (c *Console) fit() {
+	c.input.SetAttribute("rows", strconv.Itoa(min(1+strings.Count(c.input.Field().Value(), "\n"), inputRows)))
+}
+
+// Complete types what the completions have in common, and lists them if there are several.
+func (c *Console) Complete(completions []string) {
+	if dom.Focused().Is(c.input) {
+		c.set(completed(c.input.Field().Value(), completions))
+	}
+	if len(completions) > 1 {
+		c.Print([]wire.Line{{Kind: wire.LineNote, Text: strings.Join(completions, "\n")}})
+		c.showOutput(true)
+	}
+}
+
+// Print adds lines to the output, and repeats the last one, or the last error, beside the prompt.
+func (c *Console) Print(lines []wire.Line) {
+	if len(lines) == 0 {
+		return
+	}
+	nodes, last, opens := make([]h.Node, len(lines)), lines[len(lines)-1], false
+	for i, l := range lines {
+		nodes[i] = h.El("div", h.Class(l.Kind.String()), l.Text)
+		if opens = opens || l.Kind == wire.LinePage; l.Kind == wire.LineErr {
+			last = l
+		}
+	}
+	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
+	for extra := c.output.Get("childElementCount").Int() - keptLines; extra > 0; extra-- {
+		c.output.Find("div").Remove()
+	}
+	c.env.El("output-toggle").Show(true)
+	c.showLast(last)
+	long := strings.Contains(last.Text, "\n") && (c.typed && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
+	if opens || long || !c.output.Hidden() {
+		c.showOutput(true)
+	} else if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
+		c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
+	}
+}
+
+func (c *Console) showLast(l wire.Line) {
+	short := l.Text
+	if l.Kind != wire.LineErr {
+		short = strings.ReplaceAll(short[:min(len(short), 400)], "\n", " · ")
+	}
+	c.env.SetText("last", short)
+	c.env.El("last").SetClass("last " + l.Kind.String())
+}
+
+// ForgetLast clears the line beside the prompt.
+func (c *Console) ForgetLast() { c.showLast(wire.Line{}) }
+
+// Focus puts the cursor in the prompt. A narrow page shows the prompt only from then on.
+func (c *Console) Focus() {
+	c.env.SetState("prompt", "open")
+	c.input.Focus()
+}
+
+// TogglePrompt shows or hides the prompt of a narrow page.
+func (c *Console) TogglePrompt() {
+	if c.input.Rendered() {
+		c.Leave()
+		c.ForgetLast()
+	} else {
+		c.Focus()
+	}
+}
+
+// Leave closes the output and returns to the stage.
+func (c *Console) Leave() {
+	c.showOutput(false)
+	c.env.SetState("prompt", "")
+	c.env.FocusStage()
+}
+
+// ToggleOutput opens or closes the output.
+func (c *Console) ToggleOutput() { c.showOutput(c.output.Hidden()) }
+
+func (c *Console) showOutput(open bool) {
+	c.output.Show(open)
+	c.env.El("output-toggle").SetAttribute("aria-expanded", strconv.FormatBool(open))
+	c.env.El("app").Toggle("data-lines", open)
+	c.output.ScrollTo(scene.Point{Y: 1e7})
+	c.measure()
+}
+
+// measure says how much of the longest line is out of sight.
+func (c *Console) measure() {
+	const characterWidth = 7.8
+	n := int(c.output.Unseen().W / characterWidth)
+	c.env.El("wider").Show(n > 0)
+	c.env.SetText("wider", tr.N(n, "%d more character", "%d more characters", n))
+}
+
+// ScrollOutput scrolls the output to the right.
+func (c *Console) ScrollOutput() {
+	at := c.output.Scroll()
+	at.X += c.output.Viewport().W / 2
+	c.output.ScrollTo(at)
+}
+
+func (c *Console) resize(by float64) {
+	c.output.SetPixels("height", max(minHeight, c.output.OffsetHeight()+by))
+	share := 100 * c.output.OffsetHeight() / c.env.El("page").OffsetHeight()
+	c.env.El("grip").SetAttribute("aria-valuenow", strconv.Itoa(int(share)))
+	c.measure()
+}

@@ -1,0 +1,95 @@
+// Package header is the two rows above the stage: the site's navigation, and the view tabs with the cluster's health.
+package header
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Site is what the header's menus depend on besides the frame.
+type Site struct {
+	Narrow   bool   // the header has no room for its buttons, so the last menu holds them
+	Gallery  string // the address of the gallery, if the site has one
+	Language string
+	Version  string
+}
+
+// Bar returns the header's contents. Lessons says whether the lessons are open.
+func Bar(f *wire.Frame, lessons bool) []h.Node {
+	simulator := h.El("span", h.Key("here"), h.Class("here"), tr.T("Simulator"))
+	if lessons {
+		simulator = h.Button(action.CloseLessons, h.Key("leave"), h.Class("quiet"), tr.T("Simulator"))
+	}
+	run, state := &f.Run, summarize(f)
+	return h.List(
+		h.El("nav", h.Class("only-wide"), h.Label(tr.T("Site")), simulator,
+			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(lessons, h.Attr("aria-current", "true")),
+				tr.T("Lessons")),
+			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Tools"), widget.Caret())),
+		h.El("div", h.Class("run-state"), runState(f)),
+		widget.Dropdown(action.HealthMenu, h.Class("quiet health only-narrow "+state.tone.String()), state.headline()),
+		widget.Dropdown(action.RunMenu, h.Class("quiet only-wide"),
+			tr.N(run.Members, "%d member · seed %d", "%d members · seed %d", run.Members, run.Seed), widget.Caret()),
+		h.Button(action.Send{Kind: wire.Share}, h.Key("share"), h.Class("only-wide"), tr.T("Share")),
+		widget.Dropdown(action.SettingsMenu, h.Class("quiet square"), h.Label(tr.T("Settings and help")), h.Icon("more")))
+}
+
+// runState returns what is unusual about the run.
+func runState(f *wire.Frame) (pills []h.Node) {
+	add := func(tone wire.Tone, words string) {
+		if words != "" {
+			pills = append(pills, h.El("span", h.Class("pill "+tone.String()), h.Title(words), words))
+		}
+	}
+	if off := f.Run.Modified; len(off) > 0 {
+		add(wire.Bad, tr.T("Modified etcd, without %s", strings.Join(off, ", ")))
+	}
+	add(wire.Plain, f.Playback.Working)
+	add(wire.Plain, f.Playback.Behind)
+	if f.Run.Replay == wire.ReplayExact {
+		add(wire.Good, tr.T("This link replays exactly"))
+	}
+	return pills
+}
+
+// ToolsMenu returns the items of the Tools menu.
+func ToolsMenu(s Site) []h.Node {
+	return h.List(
+		menu.Item(tr.T("Compare"), action.Compare{}, s.detail(tr.T("Replay this run with one change"))),
+		menu.Item(tr.T("Capacity planner"), action.Plan{}, s.detail(tr.T("Size etcd for a Kubernetes cluster"))),
+		menu.Item(tr.T("Class"), action.Classroom, s.detail(tr.T("Present, or let students follow along"))),
+		h.If(s.Gallery != "", h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Gallery),
+			h.El("span", tr.T("Gallery")), s.detail(tr.T("Example runs to play and embed")))))
+}
+
+func (s Site) detail(line string) any { return h.If(!s.Narrow, menu.Detail(line)) }
+
+// RunMenu returns the items of the menu that names the run.
+func RunMenu(f *wire.Frame) []h.Node {
+	return h.List(menu.Head(f.Run.Title, widget.PresetName(f.Run.Preset)), runItems())
+}
+
+func runItems() []h.Node {
+	return h.List(menu.Item(tr.T("New run…"), action.NewRun), menu.Item(tr.T("Saved runs…"), action.SavedRuns))
+}
+
+// SettingsMenu returns the items of the last menu in the header.
+func SettingsMenu(s Site) []h.Node {
+	languages := menu.Group("")
+	for _, l := range widget.Languages {
+		languages.Add(menu.Choice(l.Name, action.Language{Code: l.Code}, l.Code == s.Language, h.Attr("lang", l.Code)))
+	}
+	return h.List(
+		h.If(s.Narrow, h.List(menu.Group("", menu.Item(tr.T("Lessons"), action.OpenLessons), ToolsMenu(s)),
+			menu.Group("", runItems(), menu.Item(tr.T("Share"), action.Send{Kind: wire.Share})))),
+		menu.Group("", menu.Shortcut(tr.T("Help"), action.Help, ""), menu.Item(tr.T("Take the guided tour"), action.Tour),
+			menu.Item(tr.T("Switch between light and dark"), action.ToggleTheme),
+			menu.Shortcut(tr.T("Full screen"), action.Fullscreen, "")),
+		languages, h.El("div", h.Class("version"), h.Role("presentation"), s.Version))
+}

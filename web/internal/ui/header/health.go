@@ -1,0 +1,66 @@
+package header
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// health is the state of the cluster in one line.
+type health struct {
+	word    string
+	tone    wire.Tone
+	details []string
+}
+
+func summarize(f *wire.Frame) health {
+	facts, anyBad := map[string]wire.Health{}, false
+	for _, fact := range f.Health {
+		facts[fact.ID], anyBad = fact, anyBad || fact.Tone == wire.Bad
+	}
+	s := health{tone: wire.Bad, details: []string{tr.T("no leader")}}
+	if leader := machine.Leader(f); leader != "" {
+		s.details[0] = tr.T("leader %s", leader)
+	}
+	s.details = append(s.details, facts["members"].Value+" "+facts["members"].Rest)
+	if alarms := facts["alarms"]; alarms.Tone == wire.Bad {
+		s.details[0] = alarms.Value
+	}
+	switch writable := facts["writes"].Tone == wire.Good; {
+	case facts["rules"].Tone == wire.Bad:
+		s.word = tr.T("Safety violation")
+	case writable && !anyBad:
+		s.word, s.tone = tr.T("Healthy"), wire.Good
+	case writable:
+		s.word = tr.T("Degraded")
+	case anyBad:
+		s.word = tr.T("Can't write")
+	default:
+		s.word, s.tone = tr.T("Starting"), wire.Plain
+	}
+	return s
+}
+
+func (s health) headline() h.Node { return h.El("b", h.El("i", h.Decorative()), s.word) }
+
+// Health returns the button that shows the cluster's health.
+func Health(f *wire.Frame) []h.Node {
+	s := summarize(f)
+	return h.List(widget.Dropdown(action.HealthMenu, h.Class("quiet health "+s.tone.String()), s.headline(),
+		h.El("span", " · "+strings.Join(s.details, " · "))))
+}
+
+// HealthMenu lists the facts behind the cluster's health. Each leads to where there is more about it.
+func HealthMenu(f *wire.Frame) (items []h.Node) {
+	for _, fact := range f.Health {
+		items = append(items, menu.Item(strings.TrimSpace(fact.Label+" "+fact.Value+" "+fact.Rest),
+			action.Show{ID: fact.Panel}, h.Key(fact.ID), menu.Danger(fact.Tone == wire.Bad), menu.Detail(fact.Detail)))
+	}
+	return items
+}

@@ -1,0 +1,111 @@
+package header
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+)
+
+// Tabs is the state of the tab row.
+type Tabs struct {
+	Views   []*viewer.View // those that are offered
+	Current string
+	Signals []string
+
+	Events, Details Toggle
+}
+
+// Toggle is the state of a part of the side panel.
+type Toggle struct{ Offered, Open bool }
+
+// phoneTabs is how many tabs a phone has room for.
+const phoneTabs = 4
+
+// NewTabs returns the tab row of a page that offers everything.
+func NewTabs() Tabs {
+	t := Tabs{Current: views.All[0].ID, Events: Toggle{Offered: true}, Details: Toggle{Offered: true}}
+	for i := range views.All {
+		t.Views = append(t.Views, &views.All[i])
+	}
+	return t
+}
+
+// Listed returns the views that have a tab. An occasional view has one while it is shown, or if there are only a few.
+func (t *Tabs) Listed() []*viewer.View {
+	return slices.DeleteFunc(slices.Clone(t.Views), func(v *viewer.View) bool {
+		return v.Occasional && v.ID != t.Current && len(t.Views) > phoneTabs
+	})
+}
+
+// onPhone reports whether a phone shows the tab at a position. The current view takes the last place if it has to.
+func (t *Tabs) onPhone(listed []*viewer.View, i int) bool {
+	current := slices.IndexFunc(listed, func(v *viewer.View) bool { return v.ID == t.Current })
+	return i < phoneTabs-1 || i == max(current, phoneTabs-1)
+}
+
+func (t *Tabs) signal(v *viewer.View) any {
+	return h.If(slices.Contains(t.Signals, v.ID), dot(""))
+}
+
+func dot(class string) h.Node {
+	return h.El("i", h.Class("signal "+class), h.El("span", h.Class("sr"), " "+tr.T("(changed by your last commands)")))
+}
+
+// List returns the tabs.
+func (t *Tabs) List() (tabs []h.Node) {
+	listed := t.Listed()
+	for i, v := range listed {
+		tabs = append(tabs, h.Button(action.Show{ID: v.ID}, h.Key(v.ID), h.ID("tab-"+v.ID), h.Role("tab"),
+			h.If(!t.onPhone(listed, i), h.Class("not-on-phone")), h.State("aria-selected", v.ID == t.Current),
+			h.Attr("aria-controls", "stage"), h.TabStop(v.ID == t.Current), tr.Lookup(v.Title), t.signal(v)))
+	}
+	return tabs
+}
+
+// Overflow returns the button for the views without a tab.
+func (t *Tabs) Overflow() []h.Node {
+	listed, class := t.Listed(), "quiet"
+	if len(listed) == len(t.Views) {
+		class += " only-narrow"
+	}
+	var signal any
+	for _, v := range t.Views {
+		switch i := slices.Index(listed, v); {
+		case !slices.Contains(t.Signals, v.ID):
+		case i < 0:
+			signal = dot("")
+		case !t.onPhone(listed, i) && signal == nil:
+			signal = dot("on-phone")
+		}
+	}
+	return h.List(widget.Dropdown(action.ViewsMenu, h.Class(class), h.El("span", h.Class("words"), tr.T("More views")),
+		widget.Caret(), signal))
+}
+
+// Toggles returns the buttons that open the side panel.
+func (t *Tabs) Toggles() []h.Node {
+	button := func(a action.Simple, state Toggle, label string) any {
+		return h.If(state.Offered, h.Button(a, h.Key(string(a)), h.Class("quiet"), h.State("aria-pressed", state.Open), label))
+	}
+	return h.List(button(action.ToggleEvents, t.Events, tr.T("Events")),
+		button(action.ToggleDetails, t.Details, tr.T("Details")))
+}
+
+// Menu returns the items behind the Overflow button. On a narrow page they include all views and the toggles.
+func (t *Tabs) Menu(narrow bool) []h.Node {
+	group := menu.Group("")
+	for _, v := range t.Views {
+		if narrow || v.Occasional {
+			group.Add(menu.Choice(tr.Lookup(v.Title), action.Show{ID: v.ID}, v.ID == t.Current, t.signal(v)))
+		}
+	}
+	return h.List(group, h.If(narrow, menu.Group("",
+		h.If(t.Events.Offered, menu.Item(tr.T("Events"), action.ToggleEvents)),
+		h.If(t.Details.Offered, menu.Item(tr.T("Details"), action.ToggleDetails)))))
+}

@@ -1,0 +1,227 @@
+package lessons
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"syscall/js"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/saved"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Course fetches lessons, and remembers how far the user is in each.
+type Course struct {
+	Drawer Drawer
+
+	env      *ui.Env
+	keeper   *saved.Keeper
+	language string // a directory of lessons/
+	fetching string // the address of the lesson that is being fetched
+	extra    action.Action
+	listed   bool // the index has been requested
+
+	shown     wire.Taken
+	progress  string // in the open lesson, as it was last remembered
+	completed string
+	tourDone  string
+	tourUse   string
+}
+
+// The names under which progress is remembered.
+const (
+	completedKey = "learned"
+	languageKey  = "language"
+	tourKey      = "done"
+	golfPrefix   = "golf."
+	lessonPrefix = "lesson."
+)
+
+// NewCourse returns the lessons of a page, and tells the engine what the user has completed before.
+func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
+	c := &Course{Drawer: Drawer{env: env}, env: env, keeper: keeper, language: env.Host.Get("language").String(),
+		completed: env.Remembered(completedKey), tourDone: env.Remembered(tourKey)}
+	if c.tourDone != "" {
+		env.Ask(wire.Action{Kind: wire.DoneSteps, Text: c.tourDone})
+	}
+	if c.completed != "" {
+		env.Ask(wire.Action{Kind: wire.Learned, Text: c.completed})
+	}
+	return c
+}
+
+// Language returns the code of the page's language.
+func (c *Course) Language() string { return c.language }
+
+// SetLanguage changes the language of the page and of the lessons. An open lesson continues in it.
+func (c *Course) SetLanguage(code string) {
+	c.language = code
+	c.env.Remember(languageKey, code)
+	c.env.Host.Call("speak", code)
+	c.fetchIndex()
+	if c.shown.ID != "" {
+		c.Start(c.shown.ID)
+	}
+}
+
+// Repaint paints the drawer again.
+func (c *Course) Repaint() { c.Drawer.fill() }
+
+// Busy reports whether a lesson is being fetched.
+func (c *Course) Busy() bool { return c.fetching != "" }
+
+// Open opens the drawer.
+func (c *Course) Open() {
+	if c.Drawer.open(); !c.listed {
+		c.fetchIndex()
+	}
+}
+
+// fetch reads files, and passes either their texts or the browser's error message on.
+func (c *Course) fetch(got func(texts js.Value), failed func(why string), names ...any) {
+	c.env.Host.Call("read", names).Call("then", c.env.Callback(got),
+		c.env.Callback(func(err js.Value) { failed(err.Get("message").String()) }))
+}
+
+func (c *Course) fetchIndex() {
+	c.listed = true
+	c.fetch(func(texts js.Value) {
+		c.Drawer.index.Read(texts.Index(0).String())
+		c.Drawer.fill()
+	}, func(string) {
+		c.listed = false
+		c.env.Warn(tr.T("Couldn't load the list of lessons. Check your connection and try again."))
+	}, "lessons/"+c.language+"/index.txt")
+}
+
+// OpenLink opens a link to a lesson or to results, and reports whether it is one.
+func (c *Course) OpenLink(fragment string) bool {
+	kind, _, _ := strings.Cut(fragment, "=")
+	if address, ok := strings.CutPrefix(fragment, saved.LessonPrefix); ok {
+		c.Start(address)
+	} else if kind != "#own" && kind != "#results" {
+		return false
+	} else if c.extra = (action.Extra{Name: kind[1:], Subject: fragment}); c.env.Frame != nil {
+		c.Paint(c.env.Frame)
+	}
+	return true
+}
+
+// Start fetches a lesson and opens it where the user left it, or at the step that its address names.
+func (c *Course) Start(address string) {
+	id, _, _ := strings.Cut(address, "/")
+	c.fetching = address
+	c.keeper.ExpectLesson(saved.LessonPrefix + address)
+	c.fetch(func(texts js.Value) {
+		if c.fetching == address { // Otherwise the user has chosen another one in the meantime.
+			c.begin(texts.Index(0).String(), texts.Index(1).String())
+		}
+	}, func(why string) { c.failed(id, why) }, "lessons/"+id+".txt", "lessons/"+c.language+"/"+id+".txt")
+}
+
+func (c *Course) begin(logic, prose string) {
+	id, step, _ := strings.Cut(c.fetching, "/")
+	l, progress := &wire.Lesson{ID: id, Logic: logic, Prose: prose, Chosen: -1}, c.progress
+	if id != c.shown.ID {
+		progress = c.env.Remembered(lessonPrefix + id)
+	}
+	if fields := strings.Fields(progress); len(fields) == 4 {
+		number := func(i int) int { n, _ := strconv.Atoi(fields[i]); return n } // The engine checks the ranges.
+		l.Step, l.Chosen, l.Hints, l.Run = wire.LessonStep(number(0)), number(1), number(2), fields[3]
+	}
+	if len(step) == 1 {
+		l.Step = wire.LessonStep(step[0] - '1')
+	}
+	c.fetching = ""
+	c.env.Ask(wire.Action{Kind: wire.Learn, Lesson: l})
+}
+
+func (c *Course) failed(id, why string) {
+	message := tr.T("Couldn't load lesson %s. Check your connection and try again.", id)
+	switch {
+	case strings.HasPrefix(id, "own-"):
+		message = tr.T("This lesson isn't stored in this browser. Ask its author for a link to it.")
+	case why == "404":
+		message = tr.T("There is no lesson %s. Choose another one.", id)
+		c.Open()
+	case !dom.Navigator().Get("onLine").Bool():
+		message = tr.T("Couldn't load lesson %s because you are offline. Reconnect and try again.", id)
+	}
+	c.fetching = ""
+	c.keeper.ExpectLesson("")
+	c.keeper.CancelNewRun()
+	c.env.Warn(message)
+	if c.env.Host.Get("answered").Truthy() && c.env.Frame != nil {
+		c.env.Host.Call("answered", false, message)
+	}
+}
+
+// Paint shows the state of the lesson or the tour, and remembers what the user has achieved.
+func (c *Course) Paint(f *wire.Frame) {
+	extra := c.extra
+	c.extra = nil
+	c.env.Perform(extra)
+	c.Drawer.paint(f)
+	c.paintTour(f)
+	was, l := c.shown, f.Lesson
+	if c.shown = l; l == was {
+		return
+	}
+	step, address := "", ""
+	if l.ID != "" {
+		step, address = l.Step.String(), saved.LessonPrefix+l.ID+"/"+strconv.Itoa(int(l.Step)+1)
+		if !c.listed { // The index says which lesson is next.
+			c.fetchIndex()
+		}
+	}
+	c.Lock()
+	c.env.SetState("lesson", step)
+	if l.Learned != c.completed {
+		c.completed = l.Learned
+		c.env.Remember(completedKey, l.Learned)
+	}
+	if best, err := strconv.Atoi(c.env.Remembered(golfPrefix + l.ID)); l.Faults > 0 && (err != nil || l.Faults < best) {
+		c.env.Remember(golfPrefix+l.ID, strconv.Itoa(l.Faults))
+	}
+	if (l.ID != was.ID || l.Step != was.Step) && !c.Busy() {
+		c.keeper.ShowLesson(address)
+	}
+}
+
+// paintTour highlights the control that the guided tour asks for.
+func (c *Course) paintTour(f *wire.Frame) {
+	use := f.Caption.Guide.Use
+	if use == "play" && f.Playback.Playing {
+		use = ""
+	}
+	if use != c.tourUse {
+		c.tourUse = use
+		c.env.SetState("use", use)
+	}
+	if done := strings.Trim(fmt.Sprint(f.Caption.Guide.Done), "[]"); done != c.tourDone {
+		c.tourDone = done
+		c.env.Remember(tourKey, done)
+	}
+}
+
+// Lock disables the controls that act on the run while a question is waiting for its answer.
+func (c *Course) Lock() {
+	c.env.El("tools").Toggle("inert", c.shown.Locked)
+	c.env.El("prompt").Toggle("inert", c.shown.Locked)
+}
+
+// RememberProgress stores how far the user is in the open lesson.
+func (c *Course) RememberProgress(f *wire.Frame) {
+	l := &f.Lesson
+	if l.ID == "" || l.Shown || f.Playback.Working != "" {
+		return
+	}
+	if progress := fmt.Sprintf("%d %d %d %s", l.Step, l.Chosen, l.Hints, c.keeper.Link()); progress != c.progress {
+		c.progress = progress
+		c.env.Remember(lessonPrefix+l.ID, progress)
+	}
+}

@@ -1,0 +1,131 @@
+package lessons
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Drawer shows the lessons. On a narrow page it covers the action bar, so it can be hidden until the user wants it.
+type Drawer struct {
+	env     *ui.Env
+	index   Index
+	place   string // front, back, or "" while it is closed
+	shown   wire.Taken
+	leaving bool // the user is leaving the lesson for the list
+}
+
+// The places of the drawer, as the style sheet knows them.
+const (
+	front = "front"
+	back  = "back"
+)
+
+// IsOpen reports whether the drawer is open, though perhaps hidden.
+func (d *Drawer) IsOpen() bool { return d.place != "" }
+
+func (d *Drawer) move(place string) {
+	d.place = place
+	d.env.SetState("drawer", place)
+	d.env.El("drawer").Show(place != "")
+}
+
+func (d *Drawer) open() {
+	d.move(front)
+	d.fill()
+	d.body().FocusInPlace()
+}
+
+// Hide uncovers the action bar, if there is a button that brings the drawer back.
+func (d *Drawer) Hide() {
+	if d.env.El("to-lesson").Rendered() {
+		d.move(back)
+		d.env.FocusStage()
+	}
+}
+
+// Close closes the drawer. It ends the lesson too, because nothing would explain anymore why the run pauses.
+func (d *Drawer) Close() {
+	if d.move(""); d.shown.ID != "" { // Any lesson action would make a student stop following the class.
+		d.env.Perform(action.InLesson("leave"))
+	}
+	d.env.FocusStage()
+}
+
+// Acted follows a step that the user has taken in the lesson.
+func (d *Drawer) Acted(a action.Send) {
+	switch d.leaving = a == action.InLesson("leave"); {
+	case a == action.InLesson("on") && d.shown.Step == wire.Predict && !d.shown.Locked:
+		d.Hide()
+	case d.IsOpen():
+		d.move(front)
+	}
+}
+
+func (d *Drawer) body() dom.Element { return d.env.Find("drawer-body") }
+
+// Continue does what leads on in the lesson. By page, it first scrolls to what is left to read.
+func (d *Drawer) Continue(byPage bool) {
+	const buttons = 48 // pixels at the end that hold no text
+	body, primary := d.body(), d.env.El("drawer").Find(".primary")
+	switch {
+	case byPage && body.Exists() && d.shown.Step != wire.Act && body.Unseen().H > buttons:
+		body.ScrollTo(scene.Point{Y: body.Scroll().Y + body.Viewport().H - buttons})
+	case primary.Exists():
+		primary.Click()
+	case d.shown.Step == wire.Act && !d.shown.Done:
+		d.env.Perform(action.TogglePlay) // to the next checkpoint
+	default:
+		d.env.Perform(action.OpenLessons)
+	}
+}
+
+func (d *Drawer) fill() {
+	if !d.IsOpen() {
+		return
+	}
+	f := d.env.Frame
+	inLesson := f != nil && f.Card != nil
+	if d.env.El("drawer").ToggleClass("lesson", inLesson); inLesson {
+		d.env.Paint("drawer", d.index.Card(f.Card, f.Playback.Playing))
+	} else {
+		d.env.Paint("drawer", d.index.List())
+	}
+}
+
+// paint shows the user's progress, and scrolls to what is new.
+func (d *Drawer) paint(f *wire.Frame) {
+	was, l := d.shown, f.Lesson
+	if l.ID == "" && f.Playback.Opening { // What is being opened may be a lesson.
+		return
+	}
+	d.shown, d.index.Completed = l, strings.Fields(l.Learned)
+	advanced := l.Stops > was.Stops || l.Done && !was.Done
+	switch {
+	case l.ID != "" && (l.ID != was.ID || advanced):
+		d.move(front)
+	case l.ID == "" && was.ID != "" && !d.leaving: // Another run was opened.
+		d.move("")
+	}
+	if d.leaving = d.leaving && l.ID != ""; l.ID != "" || l != was {
+		d.fill()
+	}
+	var news dom.Element
+	switch {
+	case !d.IsOpen():
+	case l.ID != was.ID || l.Step != was.Step:
+		d.body().ScrollTo(scene.Point{})
+		d.body().FocusInPlace()
+	case l.Hints > was.Hints:
+		news = d.body().Find(".hints > :last-child")
+	case advanced:
+		news = d.body().Find(".stops > :last-child")
+	}
+	if news.Exists() {
+		news.Reveal()
+	}
+}

@@ -1,0 +1,67 @@
+package newrun
+
+import (
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Dialog is the form for a new run.
+type Dialog struct{ env *ui.Env }
+
+// New returns the closed dialog of a page. It calls starting just before it asks for a run.
+func New(env *ui.Env, starting func()) *Dialog {
+	d := &Dialog{env}
+	env.On(env.El("fresh-form"), "submit", func(e dom.Event) {
+		if dom.Wrap(e.Get("submitter")).Field().Value() == "ok" {
+			e.PreventDefault() // The dialog stays open until the engine has accepted the settings.
+			starting()
+			env.Ask(wire.Action{Kind: wire.Fresh, Text: d.config()})
+		}
+	})
+	return d
+}
+
+func (d *Dialog) config() string {
+	var settings, off []string
+	for _, input := range d.env.El("fresh-form").FindAll("[name]:checked") {
+		if field := input.Field(); field.Name() == "off" {
+			off = append(off, field.Value())
+		} else {
+			settings = append(settings, field.Name()+"="+field.Value())
+		}
+	}
+	return Config(append(settings, d.env.Settings("fresh-form")...), off, d.env.Find("fresh-snapshots").Field().Checked())
+}
+
+// Open opens the dialog.
+func (d *Dialog) Open(catalog *wire.Catalog) {
+	d.env.Paint("fresh-body", Form(catalog, &d.env.Frame.Run))
+	d.env.Reject("fresh-form", wire.Refusal{})
+	d.env.El("dlg-fresh").ShowModal()
+}
+
+// NewSeed picks a seed that is short enough to read out.
+func (d *Dialog) NewSeed() {
+	d.env.Find("fresh-seed").Field().SetValue(strconv.Itoa(int(dom.Random()*99_999) + 1))
+}
+
+// Answered closes the dialog and plays the new run. If the engine has rejected a setting, it shows why at that field
+// instead, and reports true.
+func (d *Dialog) Answered(started bool, problem wire.Refusal) (staysOpen bool) {
+	dialog := d.env.El("dlg-fresh")
+	if !dialog.IsOpen() {
+		return false
+	}
+	if d.env.Reject("fresh-form", problem) {
+		return true
+	}
+	dialog.Close()
+	d.env.FocusStage()
+	if started && !d.env.ReducedMotion {
+		d.env.Ask(wire.Action{Kind: wire.Play})
+	}
+	return false
+}

@@ -1,0 +1,26 @@
+// Package shell puts the features of the simulator page together. It runs the loop with the engine, decides what is
+// painted when, and passes each action to the feature that carries it out.
+package shell
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/ui/timeline"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Part is the contents of an element of index.html.
+type Part struct {
+	ID    string
+	Nodes []h.Node
+}
+
+// First returns the parts of the first screen, except for the picture.
+func First(f *wire.Frame) []Part {
+	tabs := header.NewTabs()
+	return []Part{{"bar", header.Bar(f, false)}, {"tabs", tabs.List()}, {"more-views", tabs.Overflow()},
+		{"health", header.Health(f)}, {"toggles", tabs.Toggles()}, {"summary", h.List(f.Summary)},
+		{"caption", caption.Welcome()}, {"tools", caption.WaysIn()},
+		{"playback", timeline.Playback(&f.Playback)}, {"pace", timeline.Pace(f)}}
+}

@@ -1,0 +1,84 @@
+package shell
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/timeline"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// openMenu opens the menu that an action asks for, and reports whether it is such an action.
+func (s *Shell) openMenu(a action.Action) bool {
+	switch a := a.(type) {
+	case action.Menu:
+		s.menu.OpenFrom(action.Popup{}, func() []h.Node { return menu.Of(a) })
+	case action.Popup:
+		s.openPopup(a)
+	case action.Activate:
+		s.activate(a.Machine)
+	default:
+		return false
+	}
+	return true
+}
+
+// activate handles a click on a machine.
+func (s *Shell) activate(name string) {
+	switch fault := s.forms.Picking(); {
+	case s.stage.EndsLongPress(name):
+	case fault != "" && machine.Member(s.env.Frame, name) != nil:
+		s.perform(action.Fault{Kind: fault, Machine: name})
+	case s.menu.Subject() == name:
+		s.menu.Close()
+	default:
+		s.openPopup(action.Popup{Kind: action.SubjectMenu, Subject: name})
+	}
+}
+
+func (s *Shell) openPopup(p action.Popup) {
+	narrow := s.env.IsNarrow()
+	items := func() []h.Node { return s.menuItems(p, narrow) }
+	if p.Kind == action.SubjectMenu {
+		s.sidebar.Mute()
+		s.ask(wire.Action{Kind: wire.Select, Text: p.Subject})
+	}
+	fromElsewhere := s.env.Trigger.Exists() && s.env.Trigger.Closest(".side, .sheet").Exists()
+	if box, shown := s.stage.Locate(p); shown && !fromElsewhere {
+		s.menu.OpenBeside(p, items, box)
+	} else {
+		s.menu.OpenFrom(p, items)
+	}
+}
+
+func (s *Shell) menuItems(p action.Popup, narrow bool) []h.Node {
+	f := s.env.Frame
+	site := func() header.Site {
+		return header.Site{Narrow: narrow, Gallery: s.env.Root.GetAttribute("data-gallery"), Language: s.course.Language(),
+			Version: "etcdscope " + s.catalog.Version + " · " + s.catalog.Model}
+	}
+	switch p.Kind {
+	case action.ActionsMenu:
+		return caption.Menu(s.controls(), s.stage.Picture().More, narrow)
+	case action.ToolsMenu:
+		return header.ToolsMenu(site())
+	case action.RunMenu:
+		return header.RunMenu(f)
+	case action.SettingsMenu:
+		return header.SettingsMenu(site())
+	case action.ViewsMenu:
+		return s.tabs.Menu(narrow)
+	case action.HealthMenu:
+		return header.HealthMenu(f)
+	case action.TimeMenu:
+		return timeline.TimeMenu(f, narrow)
+	case action.SpeedMenu:
+		return timeline.SpeedMenu(&f.Playback)
+	case action.BranchMenu:
+		return timeline.BranchMenu(f)
+	}
+	return menu.For(f, p)
+}

@@ -1,0 +1,133 @@
+package shell
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// ready lets the user in, once all of the first frame has been painted.
+func (s *Shell) ready() {
+	s.env.El("loading").Show(false)
+	s.env.SetState("state", "ready")
+	for _, el := range s.env.El("app").FindAll("[inert]:not(dialog *)") {
+		el.RemoveAttribute("inert")
+	}
+	s.course.Lock() // A lesson may have arrived in the meantime.
+}
+
+// repaint paints the current frame again, because something other than the run has changed.
+func (s *Shell) repaint() {
+	if s.env.Frame != nil {
+		s.sidebar.Invalidate()
+		s.schedule.due = allParts
+		s.schedule.paintAll()
+		s.env.Motion.Call("again")
+	}
+	s.paintBanner()
+}
+
+func (s *Shell) resized() {
+	if s.stage.Measure(); s.env.Frame != nil {
+		s.paintPicture(s.env.Frame)
+		s.env.Motion.Call("again")
+	}
+}
+
+func (s *Shell) paintPicture(f *wire.Frame) bool {
+	err := s.stage.Paint(f)
+	if err != nil {
+		s.loop.fail(err.Error())
+	}
+	return err == nil
+}
+
+// spokenEvery is how often the text alternative is written while the run plays, in ms. Nobody listens faster.
+const spokenEvery = 1000
+
+// paintStage paints the view, and the bar below it, which shows the view's caption and controls.
+func (s *Shell) paintStage(f *wire.Frame) {
+	if !s.paintPicture(f) {
+		return
+	}
+	p := s.stage.Picture()
+	if s.welcome && f.View == views.All[0].ID {
+		s.env.Paint("caption", caption.Welcome())
+		s.env.Paint("tools", caption.WaysIn())
+	} else {
+		s.env.Paint("caption", caption.Of(f, p.Caption))
+		s.env.Paint("tools", caption.Controls(s.controls()))
+	}
+	if now := dom.Now(); !f.Playback.Playing || now-s.summarizedAt > spokenEvery {
+		s.summarizedAt = now
+		s.env.SetText("summary", p.Text)
+	}
+}
+
+// controls returns the view's buttons. An embed that names its actions gets only those, and a way to crash a member in
+// views that don't show the members, since it may offer no other view.
+func (s *Shell) controls() []action.Control {
+	p := s.stage.Picture()
+	if s.env.Allows == nil {
+		return p.Controls
+	}
+	controls := slices.Clone(p.Controls)
+	if p.Network == nil {
+		controls = slices.Insert(controls, min(1, len(controls)),
+			action.Control{Label: tr.T("Crash a member"), Action: action.Pick{Kind: action.Crash}})
+	}
+	return slices.DeleteFunc(controls, func(c action.Control) bool { return !s.allows(c.Action) })
+}
+
+// paintOverlays paints what opens on demand.
+func (s *Shell) paintOverlays(f *wire.Frame) {
+	s.forms.Paint()
+	s.menu.Paint()
+	s.sidebar.PaintCard(f)
+	s.course.Paint(f)
+	if alert := s.announcer.Alert(f); alert != "" {
+		s.env.SetText("alert", alert)
+	}
+	if sentence := s.announcer.Sentence(int64(dom.Now()), f, s.input.stepped); sentence != "" {
+		s.env.SetText("live", sentence)
+	}
+	s.input.stepped = false
+}
+
+func (s *Shell) paintHeader(f *wire.Frame) {
+	s.env.Paint("bar", header.Bar(f, s.course.Drawer.IsOpen()))
+	s.env.Paint("health", header.Health(f))
+	s.env.Paint("differs-row", banner.Differs(f.Run.Warning))
+	if s.banner.Follow(&f.Playback) {
+		s.paintBanner()
+	}
+	s.paintTabs(f.View)
+}
+
+func (s *Shell) paintTabs(view string) {
+	t := &s.tabs
+	if current := views.Find(view); !slices.Contains(t.Views, current) { // A lesson brings its own view.
+		t.Views = append(t.Views, current)
+	}
+	t.Current, t.Signals = view, s.env.Frame.Signals
+	t.Events.Open, t.Details.Open = s.sidebar.ShowsEvents(), s.sidebar.ShowsTable()
+	s.env.Paint("tabs", t.List())
+	s.env.Paint("more-views", t.Overflow())
+	s.env.Paint("toggles", t.Toggles())
+	if stage, tab := s.env.El("stage"), s.env.Options.ID("tab-"+view); stage.GetAttribute("aria-labelledby") != tab {
+		stage.SetAttribute("aria-labelledby", tab)
+	}
+}
+
+func (s *Shell) paintBanner() {
+	rows := s.banner.Nodes()
+	s.env.Paint("banner", rows)
+	s.env.El("banner").Show(len(rows) > 0)
+}

@@ -1,0 +1,224 @@
+package shell
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/help"
+	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
+	"github.com/etcdscope/etcdscope/web/internal/ui/share"
+	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// perform carries out an action. A nil action does nothing.
+func (s *Shell) perform(a action.Action) {
+	switch a := a.(type) {
+	case nil:
+	case action.All:
+		for _, each := range a {
+			s.perform(each)
+		}
+	case action.Warn:
+		s.say(banner.Error, a.Text)
+	default:
+		if requests, ok := intent.Requests(a, s.env.Frame); ok {
+			s.ask(requests...)
+			s.sent(a)
+		} else if s.env.Frame != nil && !s.openMenu(a) {
+			s.performLocally(a)
+			s.paintHeader(s.env.Frame)
+		}
+	}
+}
+
+// sent does what the page has to do along with a request to the engine.
+func (s *Shell) sent(a action.Action) {
+	if a != action.TogglePlay && a != action.Action(action.Send{Kind: wire.Refresh}) {
+		s.menu.Close()
+	}
+	switch a := a.(type) {
+	case action.Run, action.Fault:
+		s.console.CommandGiven()
+		s.forms.CommandGiven()
+	case action.Explain, action.Visit:
+		s.sidebar.Unmute()
+	case action.Show:
+		if sidebar.Standalone(a.ID) {
+			s.sidebar.OpenTable(a.ID)
+		} else if view := views.Find(a.ID); view != nil {
+			s.sidebar.ViewChosen(view)
+			if s.env.Frame != nil {
+				s.paintTabs(view.ID)
+			}
+		}
+	case action.Compare:
+		s.compare.Expect(a.Change)
+	case action.Send:
+		if a.Kind == wire.InLesson {
+			s.course.Drawer.Acted(a)
+		} else if a.Kind == wire.Share && a.Text != "" {
+			s.env.El("dlg-share").Close() // It would hide an error.
+		}
+	}
+}
+
+// performLocally carries out an action that the engine has no part in, or not yet.
+func (s *Shell) performLocally(a action.Action) {
+	if a != action.Escape {
+		s.menu.Close()
+	}
+	switch a := a.(type) {
+	case action.Simple:
+		if do := s.simpleActions()[a]; do != nil {
+			do()
+		}
+	case action.Open:
+		s.forms.Open(action.Request{Form: a.Form}, a.Key)
+	case action.Request:
+		s.forms.Open(a, "")
+	case action.Pick:
+		s.forms.Pick(a)
+	case action.Tab:
+		if listed := s.tabs.Listed(); int(a) <= len(listed) {
+			s.perform(action.Show{ID: listed[a-1].ID})
+		}
+	case action.Table:
+		s.sidebar.OpenTable(a.ID)
+	case action.Offer:
+		s.offer(a.IDs)
+	case action.Type:
+		s.console.Enter(a.Line)
+	case action.OpenLink:
+		s.open(a.Fragment, false)
+	case action.OpenSaved:
+		s.keeper.OpenSaved(a.ID)
+	case action.DeleteSaved:
+		s.keeper.Delete(a.ID)
+	case action.OpenCompared:
+		s.env.El("dlg-compare").Close()
+		s.keeper.ExpectNewRun()
+		s.open(a.Fragment, false)
+	case action.Copy:
+		s.share.Copy(a.Field)
+	case action.Lesson:
+		s.keeper.ExpectNewRun()
+		s.course.Start(a.Address)
+	case action.Extra:
+		s.env.Host.Call("extra", a.Name, s.course.Language(), a.Subject)
+	case action.Plan:
+		s.planner.Open(a.Text)
+	case action.Language:
+		s.course.SetLanguage(a.Code)
+	case action.Dismiss:
+		s.banner.Dismiss(int(a))
+		s.paintBanner()
+		s.env.FocusStage()
+	}
+}
+
+func (s *Shell) simpleActions() map[action.Simple]func() {
+	env, drawer := s.env, &s.course.Drawer
+	actions := map[action.Simple]func(){
+		action.ResetZoom:       s.stage.ResetZoom,
+		action.NextMachine:     func() { s.stage.FocusMachine(1) },
+		action.PreviousMachine: func() { s.stage.FocusMachine(-1) },
+		action.ApplyPartition:  s.forms.ApplyPartition,
+
+		action.Escape:        s.escape,
+		action.ToggleEvents:  s.sidebar.ToggleEvents,
+		action.ToggleDetails: s.sidebar.ToggleTable,
+		action.ToggleTheme:   s.toggleTheme,
+		action.Fullscreen:    s.toggleFullscreen,
+		action.Help:          s.openHelp,
+		action.Tour:          s.openTour,
+		action.Classroom:     func() { env.Host.Call("classroom") },
+
+		action.FocusConsole: s.console.Focus,
+		action.TogglePrompt: s.console.TogglePrompt,
+		action.ToggleOutput: s.console.ToggleOutput,
+		action.ScrollOutput: s.console.ScrollOutput,
+
+		action.NewRun:       func() { s.newRun.Open(&s.catalog) },
+		action.NewSeed:      s.newRun.NewSeed,
+		action.SavedRuns:    s.keeper.OpenList,
+		action.RestoreSaved: s.keeper.Restore,
+		action.ChooseFile:   env.El("run-file").Click,
+
+		action.Shorten:  s.share.Shorten,
+		action.SaveLink: s.share.SaveLink,
+		action.SaveSVG:  func() { share.SaveSVG(env, s.stage.SVG()) },
+		action.SavePNG:  func() { share.SavePNG(env, s.stage.SVG()) },
+		action.SaveCSV:  s.planner.SaveCSV,
+
+		action.OpenLessons:    s.openLessons,
+		action.CloseLessons:   drawer.Close,
+		action.HideLesson:     drawer.Hide,
+		action.Continue:       func() { drawer.Continue(false) },
+		action.ContinueByPage: func() { drawer.Continue(true) },
+	}
+	for _, zoom := range [...]action.Simple{action.ZoomIn, action.ZoomOut, action.ZoomAll, action.ZoomElection,
+		action.ZoomNow} {
+		actions[zoom] = func() { s.timeline.Zoom(zoom) }
+	}
+	return actions
+}
+
+// escape closes whatever is on top.
+func (s *Shell) escape() {
+	switch focused := dom.Focused(); {
+	case s.menu.IsOpen():
+		s.menu.Close()
+	case s.forms.IsOpen():
+		s.forms.Close()
+	case s.env.El("console").Contains(focused):
+		s.console.Leave()
+	case s.env.El("side").Contains(focused) && !s.sidebar.ShowsCard():
+		s.sidebar.CloseAll()
+	default:
+		s.perform(action.Explain{})
+	}
+}
+
+func (s *Shell) openHelp() {
+	s.env.Paint("help-body", help.Page(s.input.letters))
+	s.env.El("dlg-help").ShowModal()
+	s.env.El("h-help").Focus() // The first control is far down.
+}
+
+func (s *Shell) openTour() {
+	s.env.El("dlg-help").Close()
+	if s.course.Drawer.IsOpen() {
+		s.course.Drawer.Close()
+	}
+	s.sidebar.OpenTable(sidebar.Tour)
+}
+
+func (s *Shell) openLessons() {
+	if s.env.IsNarrow() { // There is no room for both.
+		s.sidebar.CloseAll()
+	}
+	s.course.Open()
+}
+
+func (s *Shell) toggleTheme() {
+	theme, next := s.env.Root.GetAttribute("data-theme"), "dark"
+	if theme == "dark" || theme == "" && dom.MatchesMedia("(prefers-color-scheme: dark)") {
+		next = "light"
+	}
+	s.env.Host.Call("theme", next)
+	s.env.Remember("theme", next)
+}
+
+func (s *Shell) toggleFullscreen() {
+	root := s.env.Root
+	if root.Matches("body") {
+		root = root.Parent()
+	}
+	if dom.Document().Get("fullscreenElement").Truthy() {
+		dom.Document().Call("exitFullscreen")
+	} else if root.Get("requestFullscreen").Truthy() {
+		root.Call("requestFullscreen")
+	}
+}

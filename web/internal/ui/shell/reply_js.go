@@ -1,0 +1,141 @@
+package shell
+
+import (
+	"cmp"
+	"syscall/js"
+
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// received handles an answer from the engine.
+func (s *Shell) received(r *wire.Reply, motion js.Value) {
+	env := s.env
+	if s.loop.asked(wire.Learn) {
+		s.console.ForgetLast()
+	}
+	s.console.Print(r.Lines)
+	if r.Catalog != nil {
+		s.catalog = *r.Catalog
+	}
+	if r.Frame != nil {
+		if !s.complete(r.Frame, r.Catalog != nil) {
+			s.loop.fail(tr.T("the engine sent a timeline that doesn't match the page's"))
+			return
+		}
+		s.show(r.Frame)
+	}
+	if motion.Truthy() { // after the frame, so that what is new in it moves at once
+		env.Motion.Call("apply", motion)
+	}
+	for _, n := range r.Notices {
+		env.Host.Call("notice", map[string]any{"kind": n.Kind.String(), "at": float64(n.At) / 1000, "where": n.Where,
+			"number": n.Number, "text": n.Text})
+	}
+	if r.Kept != nil {
+		s.keeper.Keep(r.Kept)
+	}
+	s.course.RememberProgress(env.Frame)
+	s.class.Lead(r.Moment)
+	s.answerDialogs(r)
+	s.reportFailure(r)
+	if r.Frame != nil && env.Host.Get("answered").Truthy() {
+		env.Host.Call("answered", len(s.loop.queue) > 0 || env.Frame.Playback.Working != "" || s.course.Busy(), lastError(r))
+	}
+}
+
+// complete fills in what the engine has left out of a frame because it hasn't changed.
+func (s *Shell) complete(f *wire.Frame, full bool) (ok bool) {
+	previous := cmp.Or(s.env.Frame, &wire.Frame{})
+	if f.Panel == previous.Panel {
+		f.Content = cmp.Or(f.Content, previous.Content)
+	}
+	f.Model, f.Events = cmp.Or(f.Model, previous.Model), cmp.Or(f.Events, previous.Events)
+	if full {
+		previous = &wire.Frame{}
+	}
+	f.Timeline, ok = f.Changed.Apply(&previous.Timeline)
+	return ok
+}
+
+// show paints a frame: all of it if the run is paused, and otherwise what the user is waiting for. The rest follows in
+// the next animation frames. So do the parts of the first frame, each of which creates many elements.
+func (s *Shell) show(f *wire.Frame) {
+	first := s.env.Frame == nil
+	s.env.Frame, s.schedule.due = f, allParts
+	s.input.stepped = s.input.stepped || s.loop.asked(wire.Step, wire.Jump)
+	s.sidebar.Follow(f)
+	switch {
+	case !first && !f.Playback.Playing:
+		s.schedule.paintAll()
+	case first || len(s.loop.sent) > 0:
+		s.schedule.paint(partStage)
+		if s.loop.asked(wire.Panel, wire.Select) {
+			s.schedule.paintAll()
+		}
+	}
+}
+
+func (s *Shell) answerDialogs(r *wire.Reply) {
+	if r.Link != "" {
+		s.share.Open(r.Link)
+	}
+	if r.File.Text != "" {
+		s.env.Save(dom.Blob(r.File.Text, "text/plain"), r.File.Ending)
+	}
+	if r.Paste != "" {
+		s.console.AskForFile(r.Paste)
+	}
+	if s.loop.asked(wire.Complete) {
+		s.console.Complete(r.Completions)
+	}
+	if r.Planned != nil {
+		s.planner.Show(r.Planned)
+	}
+	if s.loop.asked(wire.Changes) {
+		s.compare.Open(&s.catalog, r.Changes)
+	}
+	if r.Compared != nil {
+		s.compare.Show(r.Compared)
+	}
+}
+
+func lastError(r *wire.Reply) (message string) {
+	for _, l := range r.Lines {
+		if l.Kind == wire.LineErr {
+			message = l.Text
+		}
+	}
+	return message
+}
+
+// reportFailure shows why a run could not be started or shared.
+func (s *Shell) reportFailure(r *wire.Reply) {
+	starting, message := s.loop.asked(wire.Open, wire.Fresh, wire.Learn), lastError(r)
+	if !starting && !s.loop.asked(wire.Share, wire.Follow) {
+		return
+	}
+	if s.loop.asked(wire.Learn) && s.env.Host.Get("begun").Truthy() { // The lesson editor is waiting.
+		s.env.Host.Call("begun", message)
+	}
+	if starting && message != "" {
+		s.keeper.CancelNewRun()
+	}
+	file := s.file
+	s.file = ""
+	switch {
+	case s.loop.asked(wire.Fresh) && s.newRun.Answered(message == "", r.Refused):
+		s.console.ForgetLast()
+	case message != "":
+		if file != "" {
+			message = file + ": " + message
+		}
+		s.console.ForgetLast()
+		s.say(banner.Error, message)
+	case starting:
+		s.banner.Remove(banner.Error)
+		s.paintBanner()
+	}
+}

@@ -1,0 +1,82 @@
+package shell
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// schedule decides which parts of the page are painted when. While the run plays, they take turns in the animation
+// frames between two frames from the engine, and each paints whichever frame is newest by then.
+type schedule struct {
+	env   *ui.Env
+	parts [partCount]func(*wire.Frame)
+	ready func() // is called when every part has been painted once
+
+	due       uint               // the parts that show an older frame, one bit each
+	blank     uint               // the parts that have never been painted
+	turn      int                // the part other than the stage that was painted last
+	stageLast bool               // the stage was painted last
+	took      [partCount]float64 // how long each part has recently taken at worst, in ms
+}
+
+const (
+	partStage = iota
+	partPlayback
+	partTable
+	partEvents
+	partOverlays
+	partHeader
+	partTimeline
+	partCount
+
+	allParts = 1<<partCount - 1
+)
+
+// budget is how long the parts may take together in one animation frame, in ms. A slower part is painted alone.
+const budget = 3
+
+// paintAll paints everything that is due, starting with the stage, which other parts read.
+func (s *schedule) paintAll() {
+	for s.stageLast = false; s.due != 0; {
+		s.paint(s.next())
+	}
+}
+
+// paintSome paints as much of what is due as fits in an animation frame.
+func (s *schedule) paintSome() {
+	for start := dom.Now(); s.due != 0; {
+		part := s.next()
+		if spent := dom.Now() - start; spent > 0 && spent+s.took[part] > budget {
+			return
+		}
+		s.paint(part)
+	}
+}
+
+// next alternates between the stage and the other parts.
+func (s *schedule) next() int {
+	if !s.stageLast && s.due>>partStage&1 != 0 {
+		return partStage
+	}
+	part := (s.turn + 1) % partCount
+	for s.due>>part&1 == 0 {
+		part = (part + 1) % partCount
+	}
+	return part
+}
+
+func (s *schedule) paint(part int) {
+	s.due &^= 1 << part
+	if s.stageLast = part == partStage; !s.stageLast {
+		s.turn = part
+	}
+	start := dom.Now()
+	s.parts[part](s.env.Frame)
+	s.took[part] = max(dom.Now()-start, 0.95*s.took[part]) // A table or the events don't change in every frame.
+	if s.blank != 0 {
+		if s.blank &^= 1 << part; s.blank == 0 {
+			s.ready()
+		}
+	}
+}

@@ -1,0 +1,136 @@
+package shell
+
+import (
+	"slices"
+	"syscall/js"
+
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
+	"github.com/etcdscope/etcdscope/web/internal/ui/classroom"
+	"github.com/etcdscope/etcdscope/web/internal/ui/compare"
+	"github.com/etcdscope/etcdscope/web/internal/ui/console"
+	"github.com/etcdscope/etcdscope/web/internal/ui/forms"
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/ui/lessons"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
+	"github.com/etcdscope/etcdscope/web/internal/ui/newrun"
+	"github.com/etcdscope/etcdscope/web/internal/ui/options"
+	"github.com/etcdscope/etcdscope/web/internal/ui/planner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/saved"
+	"github.com/etcdscope/etcdscope/web/internal/ui/share"
+	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
+	"github.com/etcdscope/etcdscope/web/internal/ui/stage"
+	"github.com/etcdscope/etcdscope/web/internal/ui/timeline"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Shell is one page in a document.
+type Shell struct {
+	env      *ui.Env
+	loop     loop
+	schedule schedule
+
+	stage     *stage.Stage
+	menu      *menu.Menu
+	forms     *forms.Forms
+	sidebar   *sidebar.Sidebar
+	timeline  *timeline.Timeline
+	console   *console.Console
+	keeper    *saved.Keeper
+	course    *lessons.Course
+	class     *classroom.Classroom
+	share     *share.Dialog
+	newRun    *newrun.Dialog
+	planner   *planner.Dialog
+	compare   *compare.Dialog
+	tabs      header.Tabs
+	banner    banner.List
+	announcer caption.Announcer
+	input     input
+
+	catalog      wire.Catalog
+	welcome      bool    // the first screen is shown
+	file         string  // the name of the file whose run is being opened
+	summarizedAt float64 // when the text alternative was last written
+}
+
+// Mount takes over the markup in host.root, and adds the page's interface for scripts to host.
+func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
+	env := ui.NewEnv(host, o)
+	tr.Use(nil)
+	s := &Shell{env: env, tabs: header.NewTabs()}
+	env.Perform, env.Ask = s.perform, s.ask
+	s.sidebar = sidebar.New(env, tables)
+	s.class = classroom.New(env, func() string { return s.keeper.Link() })
+	s.schedule = schedule{env: env, blank: allParts, ready: s.ready, parts: [...]func(*wire.Frame){
+		partStage: s.paintStage, partPlayback: func(f *wire.Frame) { s.timeline.PaintControls(f) },
+		partTable: s.sidebar.PaintTable, partEvents: s.sidebar.PaintEvents, partOverlays: s.paintOverlays,
+		partHeader: s.paintHeader, partTimeline: func(f *wire.Frame) { s.timeline.Paint(f) }}}
+	s.loop.start(env, &s.schedule, s.sidebar.NeedsTables, s.received)
+	s.stage = stage.New(env, func(sides [][]string) { s.forms.Preview(sides) })
+	s.menu, s.forms, s.timeline, s.console = menu.New(env), forms.New(env, s.stage), timeline.New(env), console.New(env)
+	s.keeper = saved.NewKeeper(env, s.open, func(notice string) { s.say(banner.Notice, notice) })
+	s.course = lessons.NewCourse(env, s.keeper)
+	s.share, s.newRun = share.NewDialog(env), newrun.New(env, s.keeper.ExpectNewRun)
+	s.planner, s.compare = planner.New(env), compare.New(env)
+	share.ListenForFiles(env, func(name, fragment string) {
+		s.file = name
+		s.keeper.ExpectNewRun()
+		s.open(fragment, false)
+	})
+	env.OnResize(env.El("canvas"), s.resized)
+	s.listen()
+	s.expose(tables)
+
+	s.welcome = o.Storage // An embed has its own context.
+	if !s.keeper.OpenAddress() && o.Run != "" {
+		s.open(o.Run, false)
+	}
+	s.planner.OpenAddress()
+	return s
+}
+
+// Unmount stops the page, whose element has left the document.
+func (s *Shell) Unmount() {
+	s.loop.stop()
+	s.env.Close()
+}
+
+// open opens the run or the lesson of a link. It doesn't start playing for a user who prefers reduced motion.
+func (s *Shell) open(fragment string, saved bool) {
+	s.welcome = false
+	if s.course.OpenLink(fragment) {
+		return
+	}
+	request := wire.Action{Kind: wire.Open, Text: fragment, Saved: saved}
+	if s.env.ReducedMotion {
+		request.N = 1
+	}
+	s.ask(request)
+}
+
+// ask sends requests to the engine.
+func (s *Shell) ask(requests ...wire.Action) {
+	if slices.ContainsFunc(requests, func(r wire.Action) bool { return r.Kind == wire.Do && s.forbids(r.Text) }) {
+		s.say(banner.Notice, tr.T("That command is turned off in this embedded simulator. Open the full page to use it."))
+		return
+	}
+	for _, r := range requests {
+		switch r.Kind {
+		case wire.Open, wire.Learn, wire.Follow:
+			s.sidebar.Unmute()
+			s.welcome = false
+		case wire.Do, wire.Play, wire.Seek, wire.Step, wire.Jump, wire.Fresh, wire.GuideFrom:
+			s.welcome = false
+		}
+	}
+	s.class.Notice(requests)
+	s.loop.ask(requests...)
+}
+
+func (s *Shell) say(kind banner.Kind, message string) {
+	s.banner.Add(kind, message)
+	s.paintBanner()
+}

@@ -1,0 +1,222 @@
+package stage
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Stage is the area that shows the current view.
+type Stage struct {
+	env    *ui.Env
+	canvas dom.Element // scrolls
+	size   scene.Size  // of the canvas, in CSS pixels
+
+	view    string
+	encoded *wire.Content // the model as it arrived
+	model   viewer.Model
+	picture *picture.Picture // nil before the first frame
+	fitted  fit
+
+	layers      [scene.Layers]layer
+	machineStop string // the keys of the buttons that are tab stops
+	spotStop    string
+
+	network network
+	zoom    zoom
+	drag    drag
+	scroll  scroll
+}
+
+// layer is the shapes of one layer as they were last painted.
+type layer struct {
+	region *ui.Region
+	shapes []scene.Shape
+	nodes  []h.Node
+}
+
+// fit is what the elements around the shapes depend on.
+type fit struct {
+	size                     scene.Size
+	scale                    float64
+	network, swipes, playing bool
+	tall                     bool
+}
+
+// New returns the stage of a page. OnStroke receives the sides that a partition line makes while it is being drawn.
+func New(env *ui.Env, onStroke func(sides [][]string)) *Stage {
+	s := &Stage{env: env, canvas: env.El("canvas"), zoom: zoom{times: 1},
+		network: network{routes: map[string]route{}, onStroke: onStroke}}
+	for i, group := range env.El("scene").FindAll(".layer") {
+		s.layers[i].region = env.NewRegion(group)
+	}
+	env.On(s.canvas, "focusin", s.focused)
+	env.On(env.El("stage"), "keydown", s.key)
+	s.listenToNetwork()
+	s.listenToZoom()
+	s.listenToHandle()
+	s.listenToScroll()
+	return s
+}
+
+// Picture returns what is shown.
+func (s *Stage) Picture() *picture.Picture { return s.picture }
+
+// Measure reads the size of the stage. It includes the scroll bar, which lies over the picture's margin; otherwise the
+// bar's appearance would change the layout that caused it.
+func (s *Stage) Measure() { s.size = scene.Size{W: s.canvas.OffsetWidth(), H: s.canvas.OffsetHeight()} }
+
+// Paint draws a frame.
+func (s *Stage) Paint(f *wire.Frame) error {
+	if f.Model != s.encoded {
+		model, err := views.Decode(f)
+		if err != nil {
+			return err
+		}
+		s.model, s.encoded = model, f.Model
+	}
+	if s.size.W == 0 {
+		s.Measure()
+	}
+	previous := s.picture
+	if f.View != s.view {
+		s.switchTo(f.View)
+		previous = nil
+	}
+	const least = 120 // A frame that is hidden has no size at all.
+	s.picture = views.Draw(s.model, f, scene.Size{W: max(s.size.W, 2*least), H: max(s.size.H, least)}, previous)
+	if previous != nil && !s.network.animated {
+		s.network.animated = true
+		s.env.El("scene").ToggleClass("animated", true)
+	}
+	s.fit()
+	for i := range s.layers {
+		s.layers[i].paint(scene.Layer(i), s.picture.Shapes)
+	}
+	s.routeMessages(f)
+	s.paintOverlay()
+	return nil
+}
+
+// switchTo clears the stage for another view, whose shapes may have the same IDs.
+func (s *Stage) switchTo(view string) {
+	if poster := s.env.Find("first"); poster.Exists() {
+		poster.Remove()
+	}
+	for i := range s.layers {
+		s.layers[i].paint(scene.Layer(i), nil)
+	}
+	s.forgetMessages()
+	s.view, s.zoom.times, s.drag, s.network.animated = view, 1, drag{}, false
+	s.env.El("scene").ToggleClass("animated", false)
+	s.env.SetState("view", view)
+	s.canvas.ScrollTo(scene.Point{})
+}
+
+// scale returns the CSS pixels per unit of the picture.
+func (s *Stage) scale() float64 { return s.picture.Scale * s.zoom.times }
+
+// fit sizes the drawing and the overlay.
+func (s *Stage) fit() {
+	p := s.picture
+	next := fit{size: p.Size, scale: s.scale(), network: p.Network != nil, swipes: p.Scroll != nil,
+		playing: s.env.Frame.Playback.Playing, tall: p.Size.H*p.Scale > s.size.H+1}
+	if next == s.fitted {
+		return
+	}
+	s.fitted = next
+	drawing, zoomed := s.env.El("scene"), s.zoom.times > 1
+	drawing.SetAttribute("viewBox", "0 0 "+h.Px(p.Size.W)+" "+h.Px(p.Size.H))
+	drawing.SetPixels("width", p.Size.W*next.scale)
+	drawing.SetPixels("height", p.Size.H*next.scale)
+	drawing.ToggleClass("playing", next.playing)
+	s.env.El("overlay").SetStyle("scale", scene.Fixed(next.scale, 4))
+	s.canvas.ToggleClass("tall", next.tall)
+	s.canvas.ToggleClass("zoomed", zoomed)
+	s.canvas.ToggleClass("gestures", next.network || next.swipes)
+	if next.tall || next.swipes || zoomed {
+		s.canvas.SetTabIndex(0)
+	} else {
+		s.canvas.RemoveAttribute("tabindex")
+	}
+	s.env.El("unzoom").Show(zoomed)
+	s.env.El("app").Toggle("data-network", next.network)
+}
+
+// paint paints a layer's shapes. It reuses the nodes of those that are unchanged, which most are.
+func (l *layer) paint(which scene.Layer, all []scene.Shape) {
+	shapes, nodes, same := make([]scene.Shape, 0, len(l.shapes)), make([]h.Node, 0, len(l.shapes)), 0
+	for i := range all {
+		if all[i].Layer != which {
+			continue
+		}
+		if at := len(shapes); at < len(l.shapes) && all[i].Equal(l.shapes[at]) {
+			nodes = append(nodes, l.nodes[at])
+			same++
+		} else {
+			nodes = append(nodes, h.Shape(&all[i]))
+		}
+		shapes = append(shapes, all[i])
+	}
+	if same < max(len(shapes), len(l.shapes)) {
+		l.shapes, l.nodes = shapes, nodes
+		l.region.Paint(nodes)
+	}
+}
+
+func (s *Stage) paintOverlay() {
+	spots, hadFocus := s.picture.Spots, s.spotStop != "" && s.env.El("spots").Contains(dom.Focused())
+	if allows := s.env.Allows; allows != nil {
+		spots = slices.DeleteFunc(slices.Clone(spots), func(spot picture.Spot) bool { return !allows(spot.Action) })
+	}
+	s.env.Paint("machines", Machines(s.env.Frame, s.picture.Network, s.machineStop))
+	s.env.Paint("spots", Spots(spots, s.spotStop))
+	s.env.Paint("handle", Slider(s.picture.Handle))
+	if hadFocus && !s.canvas.Contains(dom.Focused()) { // The spot has moved in the document, or is gone.
+		s.env.FocusStage()
+		s.env.El("spots").Find("[tabindex='0']").FocusInPlace()
+	}
+}
+
+// focused makes the button that has the focus the tab stop of its group.
+func (s *Stage) focused(e dom.Event) {
+	stop := func(current *string, attribute string) {
+		if key := e.Target().GetAttribute(attribute); key != "" && key != *current {
+			*current = key
+			s.paintOverlay()
+		}
+	}
+	stop(&s.machineStop, "data-m")
+	stop(&s.spotStop, "data-spot")
+}
+
+// key moves between spots with the arrow keys. Where there is no spot to move to, up and down scroll.
+func (s *Stage) key(e dom.Event) {
+	target, toward := e.Target(), ui.Direction(e)
+	if toward == (scene.Point{}) || e.ShiftKey() || s.picture == nil || target.HasAttribute("data-m") {
+		return
+	}
+	onSpot := target.HasAttribute("data-spot")
+	if onSpot && ui.FocusToward(s.env.El("spots"), target, toward) || toward.Y != 0 && s.scrollPast(toward.Y) || onSpot {
+		e.Consume()
+	}
+}
+
+// inPicture converts a place in the window to the picture's units.
+func (s *Stage) inPicture(at scene.Point) scene.Point {
+	origin := s.env.El("scene").Box()
+	return scene.Point{X: (at.X - origin.X) / s.scale(), Y: (at.Y - origin.Y) / s.scale()}
+}
+
+// SVG returns the picture as a file.
+func (s *Stage) SVG() string {
+	shapes, size := scene.Warned(s.picture.Shapes, s.picture.Size, s.env.Frame.Run.Warning)
+	return scene.SVG(shapes, size, s.picture.Text)
+}

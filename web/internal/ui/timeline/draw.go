@@ -1,0 +1,215 @@
+package timeline
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/textsize"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// The rows of the drawing, in pixels from its top.
+const (
+	labelsAt   = 13.0
+	bandTop    = 21.0
+	bandHeight = 8.0
+	ticksAt    = 46.0
+)
+
+var labelFont = textsize.Font{Size: 12}
+
+// Draw returns the timeline without its playhead.
+func Draw(f *wire.Frame, s Scale) []h.Node {
+	t := &f.Timeline
+	spans := h.El("g", h.Key("spans"), band(0, s.Width, "var(--soft)"))
+	for _, span := range t.Spans {
+		if from, to := max(0, s.X(span.From)), min(s.Width, s.X(span.To)); to > from {
+			spans.Add(band(from, max(1, to-from-1), fill(span)))
+		}
+	}
+	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s)),
+		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(t.Marks, s)), forks(f, s))
+}
+
+func fill(span wire.Span) string {
+	if span.Leader == "" {
+		return "var(--edge)"
+	}
+	return scene.TermFill(span.Term)
+}
+
+func band(x, width float64, color string) h.Node {
+	return h.El("rect", h.Attr("x", h.Px(x)), h.Attr("y", h.Px(bandTop)), h.Attr("width", h.Px(width)),
+		h.Attr("height", h.Px(bandHeight)), h.Attr("rx", "3"), h.Attr("fill", color))
+}
+
+func vertical(x, from, to float64) string { return "M" + h.Px(x) + " " + h.Px(from) + "V" + h.Px(to) }
+
+func label(x, y float64, words string) h.Node {
+	return h.El("text", h.Attr("x", h.Px(x)), h.Attr("y", h.Px(y)), words)
+}
+
+// writes returns a dot for each write, as far as they can be told apart.
+func writes(instants []int64, s Scale) h.Node {
+	var path strings.Builder
+	last := math.Inf(-1)
+	for _, at := range instants {
+		if x := s.X(at); s.Shows(at) && x-last >= 5 {
+			path.WriteString("M" + h.Px(x) + " " + h.Px(bandTop+bandHeight/2) + "h0")
+			last = x
+		}
+	}
+	return h.El("path", h.Key("writes"), h.Class("writes"), h.Attr("d", path.String()))
+}
+
+func ticks(s Scale) (nodes []h.Node) {
+	step, lines := s.tickStep(90), ""
+	for at := (s.From + step - 1) / step * step; at <= s.To; at += step {
+		x, words := s.X(at), tickLabel(at, step)
+		width := labelFont.Width(words)
+		lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
+		if x+width/2 <= s.Width {
+			nodes = append(nodes, label(max(0, x-width/2), ticksAt, words))
+		}
+	}
+	return append(nodes, h.El("path", h.Attr("d", lines)))
+}
+
+// markClass orders the kinds of events by how much they deserve a label.
+func markClass(kind mark.Kind) (class string, rank int) {
+	switch kind {
+	case mark.Violation:
+		return "fault", 3
+	case mark.Crash, mark.Split, mark.Fault, mark.Pause:
+		return "fault", 2
+	case mark.Election:
+		return "election", 0
+	}
+	return "command", 1
+}
+
+// marks draws the run's events. Of those that would touch, the most important one is drawn. A label is shown whole or
+// not at all; the tooltip names every event.
+func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
+	const apart = 5 // pixels
+	var shown []*wire.Mark
+	for i := range all {
+		m, last := &all[i], len(shown)-1
+		switch _, rank := markClass(m.Kind); {
+		case !s.Shows(m.At):
+		case last < 0 || s.X(m.At)-s.X(shown[last].At) >= apart:
+			shown = append(shown, m)
+		default:
+			if _, other := markClass(shown[last].Kind); rank > other {
+				shown[last] = m
+			}
+		}
+	}
+	previous := ""
+	for i, m := range shown {
+		x, end := s.X(m.At), s.Width
+		if i+1 < len(shown) {
+			end = s.X(shown[i+1].At)
+		}
+		class, _ := markClass(m.Kind)
+		group, top := h.El("g", h.Class(class)), bandTop-3
+		if words := fitting(m, end-x-12); words != "" && words != previous {
+			group.Add(label(x+5, labelsAt, words))
+			top, previous = 3, words
+		}
+		group.Add(h.El("path", h.Attr("d", vertical(x, top, bandTop+bandHeight+3))))
+		nodes = append(nodes, group)
+	}
+	return nodes
+}
+
+// fitting returns an event's name if it fits a width. A command may lose its flags and all but its first argument.
+func fitting(m *wire.Mark, width float64) string {
+	names := []string{m.Text}
+	if words := strings.Fields(m.Text); m.Kind == mark.Command && len(words) > 2 {
+		plain, _, _ := strings.Cut(m.Text, " --")
+		names = append(names, plain, words[0]+" "+words[1])
+	}
+	for _, name := range names {
+		if labelFont.Width(name) <= width {
+			return name
+		}
+	}
+	return ""
+}
+
+// forks marks where other branches leave the one that is shown.
+func forks(f *wire.Frame, s Scale) h.Node {
+	path := ""
+	for i := range f.Branches {
+		if at := parted(f.Branches, i, f.Branch); s.Shows(at) {
+			path += "M" + h.Px(s.X(at)) + " " + h.Px(bandTop+bandHeight) + "q0 5 7 5h9"
+		}
+	}
+	return h.El("path", h.Key("forks"), h.Class("forks"), h.Attr("d", path))
+}
+
+// parted returns the instant up to which two branches are the same.
+func parted(branches []wire.Branch, a, b int) int64 {
+	at := int64(math.MaxInt64)
+	for a != b {
+		a, b = max(a, b), min(a, b) // A branch is listed after its parent.
+		at, a = min(at, branches[a].Forked), branches[a].Parent
+	}
+	return at
+}
+
+// Playhead returns the marker of the current instant. It also extends the newest term from drawnEnd, where the run
+// ended when Draw was last called, so that the marker doesn't run ahead of it.
+func Playhead(t *wire.Timeline, now, drawnEnd int64, s Scale) (nodes []h.Node) {
+	const seam = 4 // covers the rounded end of the band
+	if from, to := max(0, s.X(drawnEnd)-seam), min(s.Width, s.X(t.End)); t.End > drawnEnd && to > from && len(t.Spans) > 0 {
+		nodes = h.List(band(from, to-from, fill(t.Spans[len(t.Spans)-1])))
+	}
+	return h.List(nodes, h.If(s.Shows(now), h.El("path", h.Class("playhead"),
+		h.Attr("d", vertical(s.X(now), bandTop-3, bandTop+bandHeight+3)))))
+}
+
+// nearest returns the event within reach of an instant, or nil.
+func nearest(t *wire.Timeline, at, reach int64) (found *wire.Mark) {
+	for i := range t.Marks {
+		if distance := max(t.Marks[i].At-at, at-t.Marks[i].At); distance <= reach {
+			found, reach = &t.Marks[i], distance
+		}
+	}
+	return found
+}
+
+// lastElection returns the leaderless stretch before the newest leader, or false if there has been no leader.
+func lastElection(t *wire.Timeline) (w Window, ok bool) {
+	for i, span := range slices.Backward(t.Spans) {
+		if span.Leader != "" {
+			w = Window{span.From, span.From}
+			if i > 0 && t.Spans[i-1].Leader == "" {
+				w.From = t.Spans[i-1].From
+			}
+			return w, true
+		}
+	}
+	return w, false
+}
+
+// describe says what happened at an instant, for the tooltip and for screen readers.
+func describe(t *wire.Timeline, at, reach int64) string {
+	parts := []string{text.Clock(at)}
+	for _, span := range t.Spans {
+		if span.From <= at && at < span.To && span.Leader != "" {
+			parts = append(parts, tr.T("term %d, leader %s", span.Term, span.Leader))
+		}
+	}
+	if m := nearest(t, at, reach); m != nil {
+		parts = append(parts, m.Text)
+	}
+	return strings.Join(parts, " · ")
+}

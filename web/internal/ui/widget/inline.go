@@ -1,0 +1,40 @@
+package widget
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+)
+
+// Inline formats a lesson's text, in which backticks mark code. Code that is among the commands becomes a button.
+func Inline(prose string, commands ...string) (list []h.Node) {
+	for i, part := range strings.Split(prose, "`") {
+		switch {
+		case i%2 == 1 && slices.Contains(commands, part):
+			list = append(list, h.Button(action.Type{Line: part}, h.Class("command"), h.Title(tr.T("Run this command")),
+				code(part)))
+		case i%2 == 1:
+			list = append(list, code(part))
+		case part != "":
+			list = append(list, h.Text(part))
+		}
+	}
+	return list
+}
+
+// code keeps short code and flags from being broken across lines.
+func code(source string) h.Node {
+	const short = 16
+	n := h.El("code", h.If(len(source) <= short, h.Class("nowrap")))
+	for word := range strings.SplitAfterSeq(source, " ") {
+		if flag, _, _ := strings.Cut(word, " "); strings.HasPrefix(flag, "-") {
+			n.With(h.El("span", h.Class("nowrap"), flag), word[len(flag):])
+		} else {
+			n.With(word)
+		}
+	}
+	return n
+}
