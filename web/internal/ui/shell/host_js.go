@@ -126,6 +126,7 @@ func (s *Shell) state() any {
 	}
 	marks := make([]any, len(f.Timeline.Marks))
 	for i, m := range f.Timeline.Marks {
+		m.Text = cmp.Or(m.English, m.Text)
 		if m.Yours { // Documents may seek to "mark:you: put".
 			m.Text = "you: " + m.Text
 		}
