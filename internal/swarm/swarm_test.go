@@ -174,7 +174,7 @@ func TestReport(t *testing.T) {
 	if err != nil || n == 0 {
 		t.Fatalf("%d violations, %v", n, err)
 	}
-	again := "again: etcdscope swarm -runs 1 -seed "
+	again := "to reproduce: etcdscope swarm -runs 1 -seed "
 	flags := " -for 15s -members 3 -preset article -off election-restriction,log-matching-check\n"
 	if text := out.String(); !strings.Contains(text, again) || !strings.Contains(text, flags) {
 		t.Errorf("no command that repeats it in\n%s", text)
