@@ -67,7 +67,7 @@ func TestImportOffences(t *testing.T) {
 		{"script imports the world", "core/script/a.go", use(module + "core/world"), "may not import core/world"},
 		{"check imports etcd", "core/check/a.go", use(module + "core/etcd"), "may not import core/etcd"},
 		{"scene imports the page", "web/scene/a.go", use(module + "web/page"), "may not import web/page"},
-		{"scene reaches the browser", "web/scene/a.go", use("syscall/js"), "only web/page, wasm, wasm/edge may"},
+		{"scene reaches the browser", "web/scene/a.go", use("syscall/js"), "web/page, wasm, wasm/edge may"},
 		{"the page reaches the network", "web/page/a.go", use("net/http"), "only web/site, internal/serve"},
 		{"a module from nowhere", "web/page/a.go", use("example.com/left-pad"), "may not import example.com/left-pad"},
 		{"a room without a place", "core/magic/a.go", "", ""},

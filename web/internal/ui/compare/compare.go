@@ -107,7 +107,8 @@ func side(c *wire.Compared, i int, diagram *picture.Picture) h.Node {
 	return h.El("section", h.Class("variant"),
 		h.El("div", h.Class("row"), h.If(len(c.Sides) == 2, h.El("b", h.Class("pill"), letter(i))),
 			h.El("b", h.Class("grow"), s.Name),
-			h.If(s.Link != "", h.Button(action.OpenCompared{Fragment: s.Link}, h.Label(tr.T("Open: %s", s.Name)), tr.T("Open")))),
+			h.If(s.Link != "", h.Button(action.OpenCompared{Fragment: s.Link}, h.Label(tr.T("Open: %s", s.Name)),
+				tr.T("Open")))),
 		widget.Note(h.If(s.First != "", tr.T("Only in this run: %s", s.First))),
 		h.El("div", h.Role("img"), h.TabStop(true), h.Label(tr.T("Sequence diagram: %s", s.Name)), widget.Picture(diagram)))
 }

@@ -91,7 +91,8 @@ func (t *Tabs) Overflow() []h.Node {
 // Toggles returns the buttons that open the side panel.
 func (t *Tabs) Toggles() []h.Node {
 	button := func(a action.Simple, state Toggle, label string) any {
-		return h.If(state.Offered, h.Button(a, h.Key(string(a)), h.Class("quiet"), h.State("aria-pressed", state.Open), label))
+		return h.If(state.Offered, h.Button(a, h.Key(string(a)), h.Class("quiet"),
+			h.State("aria-pressed", state.Open), label))
 	}
 	return h.List(button(action.ToggleEvents, t.Events, tr.T("Events")),
 		button(action.ToggleDetails, t.Details, tr.T("Details")))

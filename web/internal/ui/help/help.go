@@ -59,7 +59,8 @@ func legend() (figures []h.Node) {
 	add("", wire.Member{Role: wire.RoleLeader, Term: 1, Believes: true})
 	add("", wire.Member{Role: wire.RoleDown, Term: 2})
 	add("", wire.Member{Role: wire.RoleFollower, Term: 2, Paused: true})
-	add(tr.T("writing to disk"), wire.Member{Role: wire.RoleFollower, Term: 2, Disk: wire.Disk{Syncing: true, Newest: "9"}})
+	add(tr.T("writing to disk"),
+		wire.Member{Role: wire.RoleFollower, Term: 2, Disk: wire.Disk{Syncing: true, Newest: "9"}})
 	add(tr.T("on disk, not yet known to be committed"),
 		wire.Member{Role: wire.RoleFollower, Term: 2, Disk: wire.Disk{Newest: "9"}})
 	return figures

@@ -100,7 +100,8 @@ func golfScore(g *wire.Golf) []h.Node {
 func answers(l *wire.LessonCard) h.Node {
 	list := h.El("div", h.Key("options"), h.Class("options"))
 	for i, o := range l.Options {
-		b := h.Button(action.Answer(i+1), h.State("aria-pressed", o.Chosen), h.If(l.Committed, h.State("aria-disabled", true)),
+		b := h.Button(action.Answer(i+1), h.State("aria-pressed", o.Chosen),
+			h.If(l.Committed, h.State("aria-disabled", true)),
 			widget.Kbd(strconv.Itoa(i+1)), h.El("span", widget.Inline(o.Text)))
 		switch {
 		case l.Step != wire.Explain || !decided(l):

@@ -65,7 +65,8 @@ func (x *Index) List() []h.Node {
 		rest = rest[n:]
 	}
 	content.With(h.El("div", h.Key("more"), h.Class("row"), h.Button(action.Tour, tr.T("Take the guided tour")),
-		h.Button(action.Extra{Name: "quiz"}, tr.T("Take the quiz")), h.Button(action.Extra{Name: "results"}, tr.T("My results")),
+		h.Button(action.Extra{Name: "quiz"}, tr.T("Take the quiz")),
+		h.Button(action.Extra{Name: "results"}, tr.T("My results")),
 		h.Button(action.Extra{Name: "edit"}, tr.T("Write a lesson"))),
 		h.El("div", h.Key("languages"), widget.LanguageButtons()))
 	return h.List(head(tr.T("Lessons"), nil), content)

@@ -67,7 +67,8 @@ func (m *Menu) OpenBeside(popup action.Popup, items func() []h.Node, subject sce
 	}
 	size, page := m.env.El("menu").Box(), m.env.El("page").Box()
 	centered := subject.X + (subject.W-size.W)/2
-	places := []scene.Point{{X: subject.X + subject.W + 2*gap, Y: subject.Y}, {X: subject.X - 2*gap - size.W, Y: subject.Y},
+	places := []scene.Point{{X: subject.X + subject.W + 2*gap, Y: subject.Y},
+		{X: subject.X - 2*gap - size.W, Y: subject.Y},
 		{X: centered, Y: subject.Y + subject.H + gap}, {X: centered, Y: subject.Y - gap - size.H}}
 	best, least := places[0], math.MaxInt
 	for _, at := range places {

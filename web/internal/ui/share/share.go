@@ -49,7 +49,8 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 	fragment := o.Fragment()
 	address := page.Home + fragment
 	branch := h.If(len(f.Branches) > 1, " "+tr.T("It includes only the current branch."))
-	start := h.El("label", h.Class("opens"), tr.T("The link opens"), h.El("select", h.ID("share-from"), starts(f, o.Start)))
+	start := h.El("label", h.Class("opens"), tr.T("The link opens"),
+		h.El("select", h.ID("share-from"), starts(f, o.Start)))
 	done, save := widget.Submit("ok", tr.T("Done")), h.Button(action.SaveLink, tr.T("Save as a file"))
 	if len(address) > maxLink {
 		save.With(h.Class("primary"), h.Flag("autofocus", true))

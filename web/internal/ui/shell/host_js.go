@@ -105,7 +105,8 @@ func (s *Shell) offer(ids []string) {
 		s.tabs.Views = []*viewer.View{&views.All[0]}
 	}
 	s.perform(action.Show{ID: s.tabs.Views[0].ID})
-	if i := slices.IndexFunc(ids, func(id string) bool { return views.Find(id) != nil || sidebar.Standalone(id) }); i >= 0 {
+	showable := func(id string) bool { return views.Find(id) != nil || sidebar.Standalone(id) }
+	if i := slices.IndexFunc(ids, showable); i >= 0 {
 		s.perform(action.Show{ID: ids[i]})
 	}
 }

@@ -111,7 +111,8 @@ func (s *Shell) describe(e dom.Event, target dom.Element) keys.Press {
 	if digit, ok := strings.CutPrefix(e.Code(), "Digit"); ok && e.AltKey() { // Alt may turn a digit into a symbol.
 		p.Key, p.Alt = "Alt+"+digit, e.MetaKey()
 	}
-	if subject := s.menu.Subject(); target.Is(s.env.El("menu")) && machine.FaultCommand(s.env.Frame, action.Crash, subject) != "" {
+	subject := s.menu.Subject()
+	if target.Is(s.env.El("menu")) && machine.FaultCommand(s.env.Frame, action.Crash, subject) != "" {
 		p.Member = subject // The menu shows its keys.
 	}
 	return p

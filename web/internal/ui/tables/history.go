@@ -32,5 +32,6 @@ func History(t *wire.Tape, _ *wire.Frame) []h.Node {
 			numeric(h.Button(action.Seek(r.At), h.Class("link"), h.Title(tr.T("Go to this moment")), text.Clock(r.At))),
 			code(r.Text)))
 	}
-	return append(nodes, widget.Table(tr.T("Command history"), rows, widget.Num(tr.T("Time")), widget.Col(tr.T("Command"))))
+	return append(nodes, widget.Table(tr.T("Command history"), rows,
+		widget.Num(tr.T("Time")), widget.Col(tr.T("Command"))))
 }

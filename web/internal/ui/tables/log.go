@@ -18,7 +18,8 @@ func Log(l *wire.Log, f *wire.Frame) []h.Node {
 	if l.Last == 0 || len(l.Rows) == 0 {
 		return widget.Empty(tr.T("The log is empty. The first leader appends an entry when its term starts."))
 	}
-	heads := h.El("tr", h.El("th", h.Attr("scope", "col"), h.El("span", h.Class("sr"), tr.T("Member"))), foldHead(&l.Before))
+	heads := h.El("tr", h.El("th", h.Attr("scope", "col"), h.El("span", h.Class("sr"), tr.T("Member"))),
+		foldHead(&l.Before))
 	for i := l.First; i <= l.Last; i++ {
 		heads.Add(h.El("th", indexKey(i), h.Attr("scope", "col"), entries(i, i)))
 	}

@@ -169,7 +169,8 @@ func parted(branches []wire.Branch, a, b int) int64 {
 // ended when Draw was last called, so that the marker doesn't run ahead of it.
 func Playhead(t *wire.Timeline, now, drawnEnd int64, s Scale) (nodes []h.Node) {
 	const seam = 4 // covers the rounded end of the band
-	if from, to := max(0, s.X(drawnEnd)-seam), min(s.Width, s.X(t.End)); t.End > drawnEnd && to > from && len(t.Spans) > 0 {
+	from, to := max(0, s.X(drawnEnd)-seam), min(s.Width, s.X(t.End))
+	if t.End > drawnEnd && to > from && len(t.Spans) > 0 {
 		nodes = h.List(band(from, to-from, fill(t.Spans[len(t.Spans)-1])))
 	}
 	return h.List(nodes, h.If(s.Shows(now), h.El("path", h.Class("playhead"),

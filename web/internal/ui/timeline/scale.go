@@ -67,7 +67,7 @@ func (s Scale) Pan(share float64) Window {
 // tickStep returns a round duration that takes at least a number of pixels.
 func (s Scale) tickStep(pixels float64) int64 {
 	least := s.At(pixels) - s.From
-	for step := int64(1000); step < 10*second; step *= 10 {
+	for step := int64(100); step < 10*second; step *= 10 {
 		for _, times := range [...]int64{1, 2, 5} {
 			if step*times >= least {
 				return step * times

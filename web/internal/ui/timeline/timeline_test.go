@@ -1,0 +1,66 @@
+package timeline
+
+import (
+	"math"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+const oneSecond = 1_000_000
+
+func TestTheScaleIsProportional(t *testing.T) {
+	s := NewScale(12*oneSecond, Window{}, 1000)
+	if one, eight := s.X(oneSecond), s.X(11*oneSecond)-s.X(3*oneSecond); math.Abs(eight-8*one) > 0.01 {
+		t.Errorf("one second takes %.1f px and eight take %.1f", one, eight)
+	}
+	if back := s.At(s.X(5 * oneSecond)); math.Abs(float64(back-5*oneSecond)) > 1 {
+		t.Errorf("5 s comes back as %d µs", back)
+	}
+	if s.X(12*oneSecond) >= 1000 {
+		t.Error("no room is left for the run to go on")
+	}
+	if near := NewScale(12*oneSecond, s.Span(oneSecond, oneSecond), 1000); near.X(2*oneSecond) < 999 {
+		t.Errorf("zoomed to one second, it takes %.0f of 1000 px", near.X(2*oneSecond))
+	}
+}
+
+func TestTickLabelsDoNotRepeat(t *testing.T) {
+	label := regexp.MustCompile(`>([^<]+)</text>`)
+	for end := int64(1000); end < 20_000*oneSecond; end *= 3 {
+		whole := NewScale(end, Window{}, 900)
+		for _, s := range []Scale{whole, NewScale(end, whole.Span(end/2, end/100), 900)} {
+			seen := map[string]bool{}
+			for _, m := range label.FindAllStringSubmatch(h.HTML(ticks(s)), -1) {
+				if seen[m[1]] {
+					t.Errorf("%+v repeats the label %s", s, m[1])
+				}
+				seen[m[1]] = true
+			}
+			if len(seen) < 2 {
+				t.Errorf("%+v has %d labels", s, len(seen))
+			}
+		}
+	}
+}
+
+func TestBranchesPartWhereTheLaterOneBegan(t *testing.T) {
+	branches := []wire.Branch{{Forked: -1, End: oneSecond}, {Forked: 500, End: 2 * oneSecond}}
+	if at := parted(branches, 0, 1); at != 500 {
+		t.Errorf("the branches part at %d µs, want 500", at)
+	}
+}
+
+func TestTheBandFollowsThePlayhead(t *testing.T) {
+	line := &wire.Timeline{End: oneSecond, Spans: []wire.Span{{To: oneSecond, Term: 2, Leader: "n1"}}}
+	s := NewScale(line.End, Window{}, 1000)
+	bands := func() int { return strings.Count(h.HTML(Playhead(line, line.End, oneSecond, s)), "<rect") }
+	before := bands()
+	line.End += oneSecond / 10
+	if after := bands(); after != before+1 {
+		t.Errorf("%d rectangles before the run grew and %d after", before, after)
+	}
+}
