@@ -37,23 +37,22 @@ const findings = `Promise.allSettled(document.getAnimations()
 var opened = []struct{ intent, seen string }{
 	{"menu n1", "#menu [role=menuitem]"}, {"menu n1 more", "#menu [role=menuitem]"}, {"menu c1", "#menu [role=menuitem]"},
 	{"menu a1", "#menu [role=menuitem]"},
-	{"menu n1>n2", "#menu [role=menuitem]"}, {"menu tools requests all", "#menu [role=menuitem]"},
-	{"menu tools faults all", "#menu [role=menuitem]"}, {"menu tools setup all", "#menu [role=menuitem]"},
-	{"menu zoom", "#menu [role=menuitem]"}, {"menu transport", "#menu [role=menuitem]"},
-	{"op put", "#op"}, {"op get", "#op"}, {"op del", "#op"}, {"op txn", "#op"}, {"op watch", "#op"}, {"op lease", "#op"},
-	{"op compaction", "#op"}, {"splitter", "#splitter"}, {"loader", "#loader"}, {"adder", "#adder"},
-	{"flight", "#flight"}, {"target crash", "#caption .hint"},
+	{"menu n1>n2", "#menu [role=menuitem]"}, {"menu actions", "#menu button"}, {"menu tools", "#menu button"},
+	{"menu run", "#menu button"}, {"menu settings", "#menu button"}, {"menu views", "#menu button"},
+	{"menu health", "#menu button"}, {"menu time", "#menu button"}, {"menu speed", "#menu button"},
+	{"op put", "#sheet"}, {"op get", "#sheet"}, {"op del", "#sheet"}, {"op txn", "#sheet"}, {"op watch", "#sheet"},
+	{"op lease", "#sheet"}, {"op compaction", "#sheet"}, {"splitter", "#sheet"}, {"loader", "#sheet"},
+	{"adder", "#sheet"}, {"flight", "#sheet"}, {"target crash", "#sheet"},
 	{"runs", "#dlg-runs[open]"}, {"fresh", "#dlg-fresh[open]"}, {"share", "#dlg-share[open]"}, {"help", "#dlg-help[open]"},
 	{"class", "dialog[open] form"}, {"plan", "#dlg-plan[open] table"}, {"extra quiz", "dialog[open] .asks"},
 	{"open #results=000000000000/111111111111/S1,G1:2", "dialog[open] .answers"},
 	{"extra transcript S4", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .both"},
 }
 
-// views are the views of the panels, by the ends of their ids.
-var views = []string{"log", "keys", "watches", "leases", "stores", "metrics", "clients", "tape", "diagram", "checks",
-	"kubernetes", "start"}
+var tables = []string{"keys", "watches", "leases", "stores", "metrics", "clients", "tape", "checks", "kubernetes",
+	"start", "log"}
 
-// TestAxe looks at the page, each view of each panel, card, menu, sheet and dialog. Where AXE is, make says.
+// TestAxe looks at the page, each view, table, card, menu, sheet and dialog. Where AXE is, make says.
 func TestAxe(t *testing.T) {
 	t.Parallel()
 	axe, err := os.ReadFile(os.Getenv("AXE"))
@@ -71,14 +70,21 @@ func TestAxe(t *testing.T) {
 			s.judged("the page", "html")
 			for _, id := range views {
 				s.wants("panel " + id)
-				s.Wait(id, fmt.Sprintf(
-					`document.querySelector('#view-%[1]s[aria-pressed=true], #tab-%[1]s[aria-selected=true]')`, id))
-				s.judged(id, ".panels")
+				s.See("#app[data-view="+id+"]", "")
+				s.judged(id, "main")
 			}
+			s.showEvents()
+			for _, id := range tables {
+				s.wants("table " + id)
+				s.See("#panel[data-table="+id+"]", "")
+				s.judged(id, "#side")
+			}
+			s.wants("details")
+			s.wants("events")
 			for _, selection := range []string{"n1", "l1.9", "c1", "a1", "k/pods/pod1"} {
 				s.wants("select " + selection)
 				s.unfold()
-				s.judged("the card of "+selection, "#why-box")
+				s.judged("the card of "+selection, "#why")
 			}
 			s.wants("select ")
 			for _, o := range opened {
@@ -216,8 +222,8 @@ func (s scope) takeAll() {
 		s.judged(id+" with its hints", "#drawer")
 		s.wants("lesson show")
 		s.WaitFor(10*time.Minute, "the goal of "+id, `document.querySelector('.lesson .good') || (
-			document.querySelector('.lesson [data-a="lesson show"]') && !document.querySelector('#transport .pills .pill') &&
-			!(`+playing+` && document.getElementById('speed')) &&
+			document.querySelector('.lesson [data-a="lesson show"]') && !document.querySelector('#caption progress') &&
+			!(`+playing+` && document.getElementById('pace').textContent.includes('max')) &&
 			['rate 0', 'play'].forEach((intent) => { const b = document.createElement('button'); b.dataset.a = intent;
 				document.getElementById('app').append(b); b.click(); b.remove() }))`)
 		s.wants("pause")

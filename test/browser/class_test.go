@@ -16,7 +16,7 @@ func openClass(t *testing.T) (teacher scope, address string) {
 	t.Helper()
 	teacher = led(t, three)
 	teacher.Expect("/api/classes") // this server knows none
-	teacher.Click("[data-a=class]")
+	teacher.choose("tools", "class")
 	teacher.ClickText("dialog[open] button", "Open a class")
 	teacher.See("dialog[open] .code", "")
 	address = drive.Eval[string](teacher.Page, `document.querySelector('dialog[open] .linkbox input').value`)
@@ -53,7 +53,7 @@ func (s scope) asks(question string, options ...string) {
 	for i, option := range options {
 		s.Type(fmt.Sprintf("dialog[open] .row:nth-of-type(%d) [name=option]", i+1), option)
 	}
-	s.ClickText("dialog[open] button", "Ask everybody")
+	s.ClickText("dialog[open] button", "Ask the class")
 }
 
 // TestAClass is a lesson: a student follows, explores, comes back and sends a run; everybody is asked a question, and
@@ -64,7 +64,7 @@ func TestAClass(t *testing.T) {
 	student := teacher.joins(address, drive.Setting{})
 	teacher.See(".class p", "1 student")
 	teacher.command("put /mine 1")
-	teacher.happened("acknowledged")
+	teacher.happened("succeeded")
 	student.same(teacher)
 	student.Click("header [data-a=drawer]") // a look at the lessons is no act of their own
 	student.ClickText("#drawer button", "Close the lessons")
@@ -81,11 +81,11 @@ func TestAClass(t *testing.T) {
 	}
 	teacher.ClickText(".class button", "Show the answers")
 	student.See(".class .share", "1 of 1")
-	teacher.ClickText(".class button", "Take the question away")
+	teacher.ClickText(".class button", "Close the question")
 	student.Gone(".class h2", "")
 
 	student.command("crash n1")
-	student.See(".class p", "You are on your own")
+	student.See(".class p", "Exploring on your own")
 	student.ClickText(".class button", "Send my run")
 	student.Type("dialog[open] [name=name]", "Ann")
 	student.ClickText("dialog[open] button", "Send my run")
@@ -111,7 +111,7 @@ func TestAClass(t *testing.T) {
 	teacher.ClickText(".class button", "Code")
 	teacher.ClickText("dialog[open] button", "End the class")
 	teacher.ClickText("dialog[open] button.primary", "End the class")
-	student.See(".class p", "The class is over")
+	student.See(".class p", "The class has ended")
 	teacher.See(".class button", "Students’ runs (1)")
 }
 
@@ -120,10 +120,10 @@ func TestPresenting(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("put /mine 1")
-	s.happened("acknowledged")
-	s.Click("[data-a=class]")
+	s.happened("succeeded")
+	s.choose("tools", "class")
 	s.ClickText("dialog[open] button", "Present")
-	s.See(".keys-now", "next mark")
+	s.See(".keys-now", "Next event")
 	for _, hidden := range []string{"#timeline", "#events", "#panel", "#tools"} {
 		if drive.Eval[bool](s.Page, fmt.Sprintf(`document.querySelector(%q).checkVisibility()`, hidden)) {
 			t.Errorf("%s is seen on the projector", hidden)

@@ -29,7 +29,7 @@ func TestCompatStorageIsMadePersistent(t *testing.T) {
 		if asked := drive.Eval[int](s.Page, "asked"); asked != c.asksWhenRunSaved {
 			t.Errorf("%s was asked %d times when a run was saved", c.agent, asked)
 		}
-		s.Click("header [data-a=runs]")
+		s.choose("run", "runs")
 		s.See("#dlg-runs li", "1 command")
 		s.Wait("one request", "asked === 1")
 		if c.granted {
@@ -51,7 +51,7 @@ func TestCompatPageWorksWithoutASecureContext(t *testing.T) {
 	}
 	s.See("#transport .time", "1.000")
 	s.command("put color red")
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "1 command")
 	s.See("#dlg-runs .note", "may delete")
 	s.Press(kb.Escape)

@@ -40,7 +40,7 @@ func TestCompatSavedRunsAndLessonsSayThatTheyDiffer(t *testing.T) {
 	s.See("#differs", "This run differs from the original")
 	s.wants("take S1")
 	s.Gone("#differs", "")
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "Saved with another model version")
 	s.ClickText("#dlg-runs button", "Open")
 	s.See("#differs", "This run differs from the original")

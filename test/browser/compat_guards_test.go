@@ -18,10 +18,10 @@ func TestCompatEmbedsRefuseBadRequests(t *testing.T) {
 	t.Parallel()
 	p := openEmbed(t, `run="`+three+`&t=1000000" actions="write"`)
 	for request, want := range map[string]string{
-		"do('#'.repeat(1e6 + 1))": "a text is wanted",
+		"do('#'.repeat(1e6 + 1))": "expected a string",
 		"speed(100001)":           "a number from",
-		"exportImage('gif')":      "one of svg, png",
-		"ask('constructor')":      "there is no request",
+		"exportImage('gif')":      "expected one of svg, png",
+		"ask('constructor')":      "unknown request",
 	} {
 		if got := drive.Eval[string](p, "one."+request+".then(() => 'accepted', String)"); !strings.Contains(got, want) {
 			t.Errorf("%s: %.200s, want %q", request, got, want)
@@ -46,7 +46,7 @@ func TestCompatEmbedsRefuseBadRequests(t *testing.T) {
 		"at 9s crash n1", `expect error "is running" from crash n1`, "config members=5"} {
 		p.WaitInFrame("a line", fmt.Sprintf(`((input) => { document.getElementById('banner').hidden = true;
 			input.value = %q; input.form.requestSubmit(); return true })(document.getElementById('input'))`, line))
-		p.WaitInFrame("the refusal of "+line, `((banner) => !banner.hidden && banner.textContent.includes('switched off'))(
+		p.WaitInFrame("the refusal of "+line, `((banner) => !banner.hidden && banner.textContent.includes('turned off'))(
 			document.getElementById('banner'))`)
 	}
 }

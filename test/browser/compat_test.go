@@ -52,13 +52,14 @@ func TestCompatStorageOpens(t *testing.T) {
 	t.Parallel()
 	s := compatOpen(t, compatFile(t, "storage.json"), "", drive.Setting{})
 	s.Wait("the dark theme", `document.body.dataset.theme === 'dark'`)
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	const rows = `[...document.querySelectorAll('#dlg-runs li')]`
 	s.Wait("all four runs", rows+`.length === 4`)
 	s.wants(drive.Eval[string](s.Page,
 		rows+`.find((li) => li.querySelector('input').value === 'My first write').querySelector('button').dataset.a`))
 	s.See("#transport .time", "1.500")
-	s.See("#panel", "/config/color")
+	s.See("#app[data-view=keys] #scene", "/config/color")
+	s.view("cluster")
 	s.becomes("n2", "down")
 
 	s.Click("header [data-a=drawer]")

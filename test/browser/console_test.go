@@ -64,7 +64,7 @@ func TestConsoleOpensForTables(t *testing.T) {
 	s.See("#lines", "ENDPOINT")
 	s.See("#wider", "more characters")
 	const height = `document.getElementById('lines').offsetHeight`
-	s.Wait("the time line above the console", `document.getElementById('controls').getBoundingClientRect().bottom <=
+	s.Wait("the timeline above the console", `document.getElementById('controls').getBoundingClientRect().bottom <=
 		document.getElementById('console').getBoundingClientRect().top + 1`)
 	before := drive.Eval[int](s.Page, height)
 	drive.Eval[bool](s.Page, `document.getElementById('grip').focus() === undefined`)
@@ -83,9 +83,10 @@ func TestButtonsLeaveTheConsoleClosed(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.writes("put /pods/pod1 hello")
-	s.ClickText("#tools button", "Read")
-	s.Click("#op .primary")
-	s.untilSeen("#last", "/pods/pod1 …")
+	s.more("Read a key")
+	s.Type("#op-key", "/pods/pod1")
+	s.submit()
+	s.See("#last", "/pods/pod1")
 	if !drive.Eval[bool](s.Page, `document.getElementById('lines').hidden`) {
 		t.Error("a button has opened the console")
 	}

@@ -97,7 +97,7 @@ func TestEmbedsAnswerTheDocument(t *testing.T) {
 		t.Errorf("a lesson is at %s", got)
 	}
 	for request, want := range map[string]string{
-		"ask('format the disk')": "there is no request", "seek(-1)": "a number from 0 on", "do(7)": "a text is wanted",
+		"ask('format the disk')": "unknown request", "seek(-1)": "expected a number >= 0", "do(7)": "expected a string",
 	} {
 		drive.Eval[bool](p, "(window.refused = '', one."+request+".catch(e => { refused = e.message; }), true)")
 		p.Wait("the answer to "+request, fmt.Sprintf("refused.includes(%q)", want))
@@ -114,7 +114,7 @@ func TestEmbedsTakeRequests(t *testing.T) {
 	for _, c := range [][2]string{
 		{"pause()" + then + "[s.members.length, s.at])", "5,900"}, {"seek('1.2s')" + then + "s.at)", "1200"},
 		{"step(-8)" + then + "s.at < 1200)", "true"}, {"do('crash n3')" + then + "s.members[2].up)", "false"},
-		{"do('crash n9')", "n9"}, {"seek('mark:none')", "no mark none"}, {"setPanels('lock')", "one of start"},
+		{"do('crash n9')", "n9"}, {"seek('mark:none')", "no event that contains"}, {"setPanels('lock')", "expected one of"},
 		{"reset(9).then(() => one.getLink())", "seed=9"}, {"getTrace()", `"format":"etcdscope journal"`},
 		{"exportImage('svg').then((b) => b.text())", "<svg"}, {"exportImage('png').then((b) => b.type)", "image/png"},
 		{"setTheme('dark')", "null"},
@@ -125,8 +125,8 @@ func TestEmbedsTakeRequests(t *testing.T) {
 	}
 	p.WaitInFrame("the theme, one tab, and no button to crash", `document.body.dataset.theme === 'dark' &&
 		document.querySelectorAll('[role=tab]').length === 1 &&
-		!document.querySelector('[data-a="target crash"]').checkVisibility()`)
-	for line, said := range map[string]string{"crash n1": "switched off", "put /reader 1": "put /reader 1"} {
+		!document.querySelector('[data-a="target crash"]')?.checkVisibility()`)
+	for line, said := range map[string]string{"crash n1": "turned off", "put /reader 1": "put /reader 1"} {
 		p.WaitInFrame("a line", fmt.Sprintf(`((input) => { input.value = %q; input.form.requestSubmit(); return true })(
 			document.getElementById('input'))`, line)) // a sandbox may forbid forms
 		p.WaitInFrame(said, fmt.Sprintf("document.body.textContent.includes(%q)", said))

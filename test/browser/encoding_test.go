@@ -27,7 +27,7 @@ func savedOnWindows(t *testing.T, name, text string) string {
 func TestARunSavedAsUTF16Opens(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.Choose("#dlg-runs button", "Open a file", savedOnWindows(t, "run.txt", "My run\nhttps://x.example/#v=1&members=5\n"))
 	s.See("#scene", "n5")
 }

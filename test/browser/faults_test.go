@@ -10,14 +10,14 @@ func TestCrashAndRestart(t *testing.T) {
 	s := led(t, three)
 	old := s.leader()
 	s.command("put a before")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 
 	// By the tool, with a click on the member.
-	s.ClickText("#tools button", "Crash")
+	s.more("Crash or restart a member")
 	s.Click("[data-m=" + old + "]")
 	s.becomes(old, "down")
 	s.said("crash " + old)
-	s.until("another leader", leaders+`.length === 1`)
+	s.Wait("another leader", leaders+`.length === 1`)
 	if s.leader() == old {
 		t.Errorf("%s still leads", old)
 	}
@@ -26,8 +26,9 @@ func TestCrashAndRestart(t *testing.T) {
 	s.Click("[data-m=" + old + "]")
 	s.ClickText("#menu [role=menuitem]", "Restart")
 	s.said("restart " + old)
+	s.pause()
 	s.untilSeen(".hit-m", old+", follower")
-	const committed = `%s.split(', committed ')[1]` // it may grow meanwhile: a member that is back says so in the log
+	const committed = `%s.split(', commit index ')[1]` // it may grow meanwhile: a member that is back says so in the log
 	s.until(old+" to catch up", fmt.Sprintf(committed+" === "+committed, memberLabel(old), memberLabel(s.leader())))
 }
 
@@ -41,9 +42,10 @@ func TestTwoOfThreeDownIsNoQuorum(t *testing.T) {
 			s.becomes(name, "down")
 		}
 	}
-	s.See("#health .bad", "1 of 3")
+	s.See("#health", "Can't write")
+	s.See("#health", "1 of 3")
 	s.command("put a 1")
-	s.untilSeen("#health .bad", "Leader none")
+	s.untilSeen("#health", "no leader")
 	s.panel("clients")
 	s.untilSeen("#panel", "indeterminate")
 	s.See("#panel", "put a 1")
@@ -55,7 +57,7 @@ func TestPauseAndResumeAMember(t *testing.T) {
 	s := led(t, three)
 	name := s.follower()
 	s.Click("[data-m=" + name + "]")
-	s.ClickText("#menu [role=menuitem]", "Freeze")
+	s.ClickText("#menu [role=menuitem]", "Pause process")
 	s.becomes(name, "paused")
 	s.said("pause " + name)
 	s.Click("[data-m=" + name + "]")

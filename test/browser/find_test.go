@@ -32,7 +32,7 @@ func TestTheTimelineZoomsAndPans(t *testing.T) {
 		}
 		changes("the wheel with Ctrl", func() { s.Wheel(at, -120, kb.ModifierCtrl) })
 		changes("the wheel", func() { s.Wheel(at, 60) })
-		changes("a button", func() { s.Click("[data-a='zoom out']") })
+		changes("a button", func() { s.choose("time", "zoom out") })
 	}
 }
 
@@ -41,9 +41,10 @@ func TestLookingThingsUp(t *testing.T) {
 	t.Parallel()
 	s := open(t, eventful, drive.Setting{})
 	s.See("#transport .time", "2.000")
+	s.Click("#toggles [data-a=events]")
 	s.ClickText("#event-tools button", "Yours")
 	s.See("#events .ev", "put /a 1")
-	s.ClickText("#event-tools button", "Votes")
+	s.ClickText("#event-tools button", "Elections")
 	s.Gone("#events .ev", "put /a 1")
 	s.See("#events .ev", "term 3")
 
@@ -54,7 +55,7 @@ func TestLookingThingsUp(t *testing.T) {
 	s.Press("r", kb.ModifierCtrl)
 	s.Wait("the earlier line", `document.getElementById('input').value === 'put /first 1'`)
 
-	s.Click("[data-a=help]")
+	s.choose("settings", "help")
 	s.See(".words dt", "resourceVersion")
 }
 
@@ -64,8 +65,8 @@ func TestWhatKeepsThePageFromStarting(t *testing.T) {
 	const lost = `{ const post = Worker.prototype.postMessage;
 		Worker.prototype.postMessage = function (m) { post.call(this, { from: m.from + '.lost' }); }; }`
 	for before, want := range map[string]string{
-		"delete window.WebAssembly": "Please open it in a current",
-		lost:                        "answered 404. Check the connection",
+		"delete window.WebAssembly": "Open the page in a recent",
+		lost:                        "404",
 		lost + "Object.defineProperty(navigator, 'onLine', { value: false })": "You are offline",
 	} {
 		p := chromium.Blank(t, drive.Setting{Before: before})

@@ -15,7 +15,7 @@ func TestARunSurvivesReloadAndBack(t *testing.T) {
 	t.Parallel()
 	s := led(t, "")
 	s.command("put /mine 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	at := s.now()
 	const kept = `location.hash.includes('put+/mine+1')`
 	s.Wait("the address to follow", kept)
@@ -31,12 +31,13 @@ func TestARunSurvivesReloadAndBack(t *testing.T) {
 	s.Reload()
 	there("a reload")
 
-	s.Click("header [data-a=fresh]")
+	s.choose("run", "fresh")
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.ClickText("#dlg-fresh button", "Start")
-	s.Wait("the new run", "document.querySelectorAll('.hit-m').length === 5")
+	s.See("header", "5 members")
 	drive.Eval[bool](s.Page, "history.back() === undefined")
-	s.Wait("the run before", "document.querySelectorAll('.hit-m').length === 3 && "+kept)
+	s.See("header", "3 members")
+	s.Wait("the run before", kept)
 	there("going back")
 }
 
@@ -45,14 +46,14 @@ func TestMyRuns(t *testing.T) {
 	t.Parallel()
 	s := led(t, "")
 	s.command("put /mine 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.Wait("the address to follow", `location.hash.includes('put+/mine+1')`)
-	s.Click("header [data-a=fresh]")
+	s.choose("run", "fresh")
 	s.ClickText("#dlg-fresh button", "Start")
 	s.Wait("the new run", `location.hash === '' && `+playing)
 	s.pause()
 
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "3 members, 1 command")
 	s.Type("#dlg-runs input", "where I wrote")
 	s.Press(kb.Tab)
@@ -75,21 +76,21 @@ func TestBranchesSurviveAReload(t *testing.T) {
 	s := led(t, "")
 	at := s.now()
 	s.command("put /first 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.Wait("the address to follow", `location.hash.includes('put+/first+1')`)
 	for s.now() >= at { // where the command stands it has been given already
 		before := drive.Eval[string](s.Page, shown)
-		s.Click(`#transport [aria-label^=Previous]`)
+		s.Press("[")
 		s.Wait("the past", fmt.Sprintf("%s !== %q", shown, before))
 	}
 	s.command("put /second 2")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.Wait("the address to follow", `location.hash.includes('put+/second+2')`)
 	s.Reload()
 	s.awaitCluster()
 	s.panel("keys")
 	s.untilSeen("#panel", "/second") // it opens at the moment that the address had, which may be that of the command
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "1 command")
 	s.Wait("both lines", `document.querySelectorAll("#dlg-runs li").length === 2`)
 	s.ClickText("#dlg-runs button", "Open")
@@ -110,14 +111,14 @@ func TestEarlierRunsAreTakenOver(t *testing.T) {
 				localStorage.setItem('etcdscope.theme', 'light');
 			}
 		} catch {}`})
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "3 members, 1 command")
 	s.ClickText("#dlg-runs button", "Delete")
-	s.See("#dlg-runs", "There is none yet")
+	s.See("#dlg-runs", "There are no saved runs yet")
 	s.Reload()
 	s.awaitCluster()
-	s.Click("header [data-a=runs]")
-	s.See("#dlg-runs", "There is none yet")
+	s.choose("run", "runs")
+	s.See("#dlg-runs", "There are no saved runs yet")
 }
 
 // loseWrites has the page's transactions lost from now on, without an event. Chromium does that to some of those that
@@ -141,16 +142,16 @@ func TestClosingKeepsTheRun(t *testing.T) {
 	}
 	s.Go(site.URL)
 	s.awaitCluster()
-	s.Click("header [data-a=runs]")
+	s.choose("run", "runs")
 	s.See("#dlg-runs li", "3 members, 1 command")
 
 	s.loseWrites()
 	s.ClickText("#dlg-runs button", "Delete")
-	s.See("#dlg-runs", "There is none yet")
+	s.See("#dlg-runs", "There are no saved runs yet")
 	s.Reload()
 	s.awaitCluster()
-	s.Click("header [data-a=runs]")
-	s.See("#dlg-runs", "There is none yet")
+	s.choose("run", "runs")
+	s.See("#dlg-runs", "There are no saved runs yet")
 }
 
 // TestAnotherTabFindsALostWrite loses the transactions of two versions of a run: another tab lists the newer one alone,
@@ -165,7 +166,7 @@ func TestAnotherTabFindsALostWrite(t *testing.T) {
 		s.Wait("the address to follow", fmt.Sprintf("location.hash.includes(%q)", key))
 	}
 	other := open(t, "", drive.Setting{Beside: s.Page})
-	other.Click("header [data-a=runs]")
+	other.choose("run", "runs")
 	other.See("#dlg-runs li", "3 members, 2 commands")
 	if other.Sees("#dlg-runs li", "1 command") {
 		t.Error("the version that was replaced is listed")
@@ -180,10 +181,10 @@ func TestRunsWithoutADatabase(t *testing.T) {
 		Object.defineProperty(window, name, { get() { throw new DOMException('closed', 'SecurityError') } });
 	}`})
 	s.command("put /mine 1")
-	s.See("#banner", "This browser keeps no runs")
+	s.See("#banner", "can't save runs")
 	s.Reload()
 	s.awaitCluster()
 	s.See("#caption", "put /mine")
-	s.Click("header [data-a=runs]")
-	s.See("#dlg-runs", "There is none yet")
+	s.choose("run", "runs")
+	s.See("#dlg-runs", "There are no saved runs yet")
 }

@@ -2,7 +2,6 @@ package browser
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -30,14 +29,27 @@ func (s scope) tabTo(selector string) {
 	s.t.Fatalf("60 times Tab did not reach %s", selector)
 }
 
+// arrowTo moves down the open menu until an item has the focus.
+func (s scope) arrowTo(selector string) {
+	s.t.Helper()
+	for range 30 {
+		if drive.Eval[bool](s.Page, fmt.Sprintf("document.activeElement.matches(%q)", selector)) {
+			return
+		}
+		s.Press(kb.ArrowDown)
+	}
+	s.t.Fatalf("the arrow keys do not reach %s", selector)
+}
+
 func TestKeyboardAlone(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
+	s.showEvents()
 	s.Press(" ")
 	s.Wait("it to play", playing)
-	for _, text := range []string{"1/10 of", "1/5 of", "1/2 of", "real time"} {
+	for _, text := range []string{"1/10×", "1/5×", "1/2×", ": 1×"} {
 		s.Press("+")
-		s.See(".speed output", text)
+		s.See(speedButton, text)
 	}
 	s.Wait("a leader", leaders+".length > 0")
 	s.Press(" ")
@@ -62,9 +74,9 @@ func TestKeyboardAlone(t *testing.T) {
 	s.Press("0")
 	s.Wait("the beginning", `document.getElementById('seek').value === '0'`)
 	s.Press("l")
-	s.Wait("the end", `document.querySelector('#transport [data-a=live]').getAttribute('aria-pressed') === 'true'`)
+	s.Wait("the end", `!document.querySelector('#transport [data-a=live]')`)
 	s.Press("?")
-	s.See("#dlg-help", "one event forward")
+	s.See("#dlg-help", "Step forward")
 	s.Press(kb.Escape)
 	s.Wait("the help to close", "!document.getElementById('dlg-help').open")
 }
@@ -76,12 +88,7 @@ func (s scope) memberKeys(name string) {
 	s.Press("x")
 	s.becomes(name, "down")
 	s.Press("x")
-	s.becomes(name, "starts in") // it reads its disk first
-	for strings.Contains(s.member(name), "down") {
-		was := drive.Eval[string](s.Page, shown)
-		s.Press(".")
-		s.Wait("an event forward", fmt.Sprintf("%s !== %q", shown, was))
-	}
+	s.isNot(name, "down")
 	s.Press("p")
 	s.becomes(name, "paused")
 	s.Press("p")
@@ -90,6 +97,8 @@ func (s scope) memberKeys(name string) {
 	s.Wait("a split", split)
 	s.Press("c")
 	s.Wait("no split", "!("+split+")")
+	s.Press(" ") // A fault starts the run.
+	s.Wait("it to stand still", "!"+playing)
 	s.Press(kb.F10, kb.ModifierShift)
 	s.See("#menu [role=menuitem]", "Crash")
 	s.Press(kb.Escape)
@@ -111,16 +120,15 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Click("[data-m=n1]")
 	s.Press("x")
 	s.becomes("n1", "down")
-	s.Press(" ")
-	s.Wait("it to play", playing)
+	s.Wait("the crash to play", playing)
 	s.Press(" ")
 	s.Wait("it to stand still", "!"+playing)
 	s.Press(kb.Escape) // n1 is selected no more: the tool waits for a click
-	s.ClickText("#tools button", "Crash")
+	s.more("Crash or restart a member")
 	s.Click("[data-m=n2]")
 	s.becomes("n2", "down")
 	s.Press(" ")
-	s.Wait("it to play after a tool", playing)
+	s.Wait("it to pause after a tool", "!"+playing)
 	s.Click("[data-m=n1]")
 	s.Press(kb.ArrowUp)
 	s.Press(kb.ArrowDown)
@@ -144,18 +152,18 @@ func TestSpaceAfterAButton(t *testing.T) {
 	s.Gone("#panel td", "put a 1")
 }
 
-// TestASheetCoversNothing: the caption stays in sight above what a tool opens, and once that is closed Space plays.
+// TestASheetCoversNothing: the caption stays in sight below a form, and once that is closed Space plays.
 func TestASheetCoversNothing(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	for tool, sheet := range map[string]string{"Write": "op", "Split": "splitter", "Members": "adder", "Load": "loader"} {
-		s.ClickText("#tools button", tool)
-		s.Wait("the caption above the sheet", fmt.Sprintf(`(() => {
-			const of = (id) => document.getElementById(id).getBoundingClientRect(), sheet = of(%q);
-			return sheet.height > 0 && of('caption').bottom <= sheet.top;
-		})()`, sheet))
+	for _, item := range []string{"Write a key", "Partition the network", "Add members", "Add load"} {
+		s.more(item)
+		s.Wait("the caption beside the form", `(() => {
+			const of = (id) => document.getElementById(id).getBoundingClientRect(), sheet = of('sheet');
+			return sheet.height > 0 && sheet.bottom <= of('caption').top + 1;
+		})()`)
 		s.Press(kb.Escape)
-		s.Gone("#"+sheet, "")
+		s.Gone("#sheet", "")
 	}
 	s.Press(" ")
 	s.Wait("it to play", playing)
@@ -166,9 +174,9 @@ func TestFocusExplains(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
 	s.tabTo("#health button")
-	s.See(".tip.about", "Quorum is 2 of 3")
+	s.See(".tip.about", "Writes need a quorum: 2 of the 3")
 	s.tabTo(".hit-m")
-	s.See(".tip.about", "follower: a member that copies the leader")
+	s.See(".tip.about", "A member that replicates the leader")
 	s.Press(kb.Escape)
 	s.Gone(".tip.about", "")
 }
@@ -211,8 +219,8 @@ func TestTabStopsAreFew(t *testing.T) {
 	}
 	t.Logf("%d stops", stops)
 	for _, way := range []struct{ from, key, to string }{
-		{"[data-a=fresh]", kb.ArrowRight, "Share"}, {".zoom button", kb.ArrowRight, "+"},
-		{"#health button", kb.ArrowRight, "Leader"}, {"#tools button", kb.ArrowRight, "Read"},
+		{"#table-log", kb.ArrowRight, "Clients"}, {"#table-clients", kb.ArrowLeft, "Log"},
+		{"#spots [tabindex='0']", kb.ArrowDown, ""}, {".hit-m", kb.ArrowRight, ""},
 		{"#panel .cell[tabindex='0']", kb.ArrowLeft, "a = 1"}, {"#events button[tabindex='0']", kb.ArrowUp, ""},
 	} {
 		drive.Eval[bool](s.Page,
@@ -222,7 +230,7 @@ func TestTabStopsAreFew(t *testing.T) {
 			fmt.Sprintf("document.activeElement !== before && document.activeElement.textContent.includes(%q)", way.to))
 	}
 	s.Press("2", kb.ModifierAlt)
-	s.Wait("the second tab", `document.getElementById('tab-data').getAttribute('aria-selected') === 'true'`)
+	s.Wait("the second tab", `document.getElementById('tab-quorum').getAttribute('aria-selected') === 'true'`)
 }
 
 // mostStops is how often the Tab key may stop on its way round the page.

@@ -36,7 +36,7 @@ func TestDarkByPreferenceAndByHand(t *testing.T) {
 		return r + g + b < 200; })()`
 	s := open(t, three, drive.Setting{Dark: true})
 	s.Wait("a dark page", dark)
-	s.Click("header [data-a=theme]")
+	s.choose("settings", "theme")
 	s.Wait("a light page", "!"+dark)
 	s.Reload()
 	s.awaitCluster()
@@ -74,7 +74,6 @@ func TestNothingOverlapsTheWindow(t *testing.T) {
 			const outside = `[...document.querySelectorAll('button, input, select')]
 				.filter((e) => e.getClientRects().length && e.checkVisibility())
 				.filter((e) => { const r = e.getBoundingClientRect(); return r.right > innerWidth + 1 || r.left < -1; })
-				.filter((e) => !e.closest('.tools, .tabs, .transport, .pills, .newest-right'))
 				.map((e) => e.outerHTML.slice(0, 80))`
 			if list := drive.Eval[[]string](s.Page, outside); len(list) > 0 {
 				t.Errorf("outside the window: %v", list)

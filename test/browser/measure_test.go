@@ -67,7 +67,7 @@ func TestMeasureFrames(t *testing.T) {
 func measureFrames(t *testing.T, run, load string) {
 	const seconds = 60
 	s := open(t, run, drive.Setting{Before: probe, RealTime: true})
-	s.speed("real time")
+	s.speed("1×")
 	s.play()
 	s.Wait("a leader", leaders+".length > 0")
 	s.command(load)
@@ -296,7 +296,7 @@ func TestMeasureKubernetes(t *testing.T) {
 	goOn(10*time.Second, 5*time.Minute)
 	s.command("requests add update leases 100/s --client c3")
 	s.panel("kubernetes")
-	s.speed("real time")
+	s.speed("1×")
 	s.play()
 	before := drive.Eval[float64](s.Page, ended)
 	drive.Eval[bool](s.Page, "(probe.since = performance.now(), probe.frames.length = 0, probe.tasks.length = 0, true)")

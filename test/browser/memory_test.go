@@ -18,7 +18,7 @@ var memory = flag.String("memory", "1GiB", "what the run of TestMeasureFullMemor
 // less memory less. web/engine tests the pause natively.
 func TestMeasureFullMemory(t *testing.T) {
 	s := open(t, three, drive.Setting{Before: probe, RealTime: true})
-	s.Click("header [data-a=fresh]") // a link does not say how much memory there is
+	s.choose("run", "fresh") // a link does not say how much memory there is
 	for _, choice := range []string{"members][value='9'", "clients][value='4'", "preset][value='etcd'"} {
 		s.Click("#dlg-fresh input[name=" + choice + "]")
 	}

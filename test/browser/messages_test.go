@@ -54,11 +54,11 @@ func TestDuplicateAMessage(t *testing.T) {
 func TestHoldAndDeliverByTheList(t *testing.T) {
 	t.Parallel()
 	s, id := inFlight(t)
-	s.more("Faults", "Messages on their way")
-	s.Click(fmt.Sprintf(`#flight [aria-label^="Hold %s,"]`, id))
+	s.more("Messages in flight")
+	s.Click(fmt.Sprintf(`#sheet [data-a="do hold %s"]`, id))
 	s.said("hold " + id)
-	s.See("#flight li", "held")
-	s.Click(fmt.Sprintf(`#flight [aria-label^="Deliver %s,"]`, id))
+	s.See("#sheet li", "held")
+	s.Click(fmt.Sprintf(`#sheet [data-a="do deliver %s"]`, id))
 	s.said("deliver " + id)
 }
 

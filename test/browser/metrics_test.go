@@ -10,15 +10,15 @@ func TestMetricsByMouse(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.writes("put /a one")
+	leader, other := s.leader(), s.follower()
 	s.panel("metrics")
 	s.See("#panel figure", "etcd_disk_wal_fsync_duration_seconds")
-	s.See("#panel [aria-pressed=true]", s.leader())
-	s.See("#panel .waits li", "it writes its disk")
-	other := s.follower()
+	s.See("#panel [aria-pressed=true]", leader)
+	s.See("#panel .waits li", "fsync")
 	s.ClickText("#panel [aria-pressed=false]", other)
 	s.See("#panel [aria-pressed=true]", other)
-	s.See("#why h4", other+" follows")
-	s.ClickText("#panel button", "As Prometheus reads it")
+	s.See("#why h2", other+" follows")
+	s.ClickText("#panel button", "Print in Prometheus format")
 	s.See("#lines", "etcd_server_has_leader 1")
 	s.Click("#prompt [data-a=lines]")
 
@@ -28,21 +28,17 @@ func TestMetricsByMouse(t *testing.T) {
 
 	s.panel("clients")
 	s.ClickText("#panel button.link", "put /a one")
-	s.See("#why .stages li", "a majority writes")
+	s.See("#why .stages li", "wait for quorum")
 }
 
 func TestMetricsByKeyboard(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.tabTo("#tab-log")
-	for _, tab := range []string{"Data", "Members"} {
-		s.Press(kb.ArrowRight)
-		s.See("[role=tab][aria-selected=true]", tab) // a key before the tab has changed would go out from the one before
-	}
-	s.tabTo("#view-stores")
-	s.Press(kb.ArrowRight)
-	s.See("#panel figure", "has leader")
 	other := s.follower()
+	s.tabTo("[data-a='menu views']")
+	s.Press(kb.Enter)
+	s.Press(kb.End + kb.Enter)
+	s.See("#panel figure", "has leader")
 	s.tabTo("#panel [data-a='select " + other + "']")
 	s.Press(kb.Enter)
 	s.See("#panel [aria-pressed=true]", other)

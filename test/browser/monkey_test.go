@@ -122,7 +122,8 @@ func (m *monkey) alive(after string) {
 func (m *monkey) kept() {
 	m.t.Helper()
 	const mark = "put /monkey 1"
-	const yours = `(document.querySelector('[data-a="list yours"]').click(),
+	const yours = `(document.getElementById('event-box').hidden && document.querySelector('[data-a=events]').click(),
+		document.querySelector('[data-a="list yours"]')?.click(),
 		document.getElementById('events').textContent)`
 	const ready = `((input, find) => { // what was being typed or looked for is given up
 		find.value = '';

@@ -10,7 +10,7 @@ import (
 func TestSplitByLine(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.ClickText("#tools button", "Split")
+	s.ClickText("#tools button", "Partition")
 	s.Drag(s.lineAround("n1")...)
 	s.said("split")
 	s.splitStands(t)
@@ -23,11 +23,11 @@ func TestSplitByLine(t *testing.T) {
 func TestSplitByForm(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.ClickText("#tools button", "Split")
+	s.ClickText("#tools button", "Partition")
 	s.Click("#split-form input[value=n3]")
-	s.See("#stage", "split n1,n2 | n3")
+	s.See("#sheet", "split n1,n2 | n3")
 	s.Click("#split-form input[value=c2]")
-	s.See("#stage", "split n1,n2,c1 | n3,c2")
+	s.See("#sheet", "split n1,n2,c1 | n3,c2")
 	s.Click("#split-form input[value=c2]")
 	s.Click("#split-form button[type=submit]")
 	s.said("split n1,n2 | n3")
@@ -50,14 +50,13 @@ func TestSplitByCommandAndHeal(t *testing.T) {
 	// back to the election, where time stands still.
 	s.until(old+" to give up", fmt.Sprintf(`/follower|candidate/.test(%s)`, memberLabel(old)))
 	s.Press("[")
-	s.Wait(old+" to believe, and a warning of it", fmt.Sprintf(`%s.includes('leader in its own belief') &&
-		[...document.querySelectorAll('#health .bad')].some((e) => e.textContent.includes('%s believes'))`,
-		memberLabel(old), old))
+	s.becomes(old, "stale leader")
+	s.See("#health", "Degraded")
 	s.command("heal")
 	s.until("all in one term",
 		`new Set([...document.querySelectorAll('.hit-m')].map((e) => e.getAttribute('aria-label')
 			.match(/term (\d+)/)[1])).size === 1`)
-	s.isNot(old, "belief")
+	s.isNot(old, "stale")
 	if s.leader() == old {
 		t.Errorf("%s leads again", old)
 	}
@@ -67,7 +66,7 @@ func TestSplitByCommandAndHeal(t *testing.T) {
 func (s scope) splitStands(t *testing.T) {
 	t.Helper()
 	s.Wait("cut links", `document.querySelectorAll('#scene .arrow.split').length > 0`)
-	s.Wait("the split on the picture", `document.querySelector('#scene').textContent.includes('split')`)
+	s.Wait("the split on the picture", `document.querySelector('#scene').textContent.includes('quorum')`)
 }
 
 // lineAround is a stroke that parts a member from all others: across the middle between it and them.
@@ -89,11 +88,11 @@ func TestCutOneDirectionByItsArrow(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.ClickAt(s.shape("n1>n2"))
-	s.ClickText("#menu [role=menuitem]", "Cut this direction")
+	s.ClickText("#menu [role=menuitem]", "Block this direction")
 	s.said("cut n1 > n2")
 	s.Wait("the cut arrow", `document.querySelectorAll('#scene .arrow.cut').length === 1`)
 	s.ClickAt(s.shape("n1>n2"))
-	s.ClickText("#menu [role=menuitem]", "Mend")
+	s.ClickText("#menu [role=menuitem]", "Unblock this direction")
 	s.said("mend n1 > n2")
 	s.Wait("no cut arrow", `document.querySelectorAll('#scene .arrow.cut').length === 0`)
 }
@@ -102,7 +101,7 @@ func TestCutOneDirectionByMenu(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.Click("[data-m=n1]")
-	s.Click(`#menu [aria-label="Cut n1 to n3"]`)
+	s.Click(`#menu [aria-label="Block messages from n1 to n3"]`)
 	s.said("cut n1 > n3")
 	s.Wait("the cut arrow", `document.querySelectorAll('#scene .arrow.cut').length === 1`)
 }

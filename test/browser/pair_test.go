@@ -52,6 +52,13 @@ func (i instance) click(selector, text string) {
 	i.ClickText(selector, text)
 }
 
+// choose clicks on an item of the header's menu. Half of the window is narrow, so that one menu has them all.
+func (i instance) choose(item string) {
+	i.t.Helper()
+	i.click(i.in("[data-a='menu settings']"), "")
+	i.click(i.id("menu")+" [data-a="+item+"]", "")
+}
+
 func (i instance) playing() string {
 	return i.root() + `.querySelector('[data-a=toggle]').textContent.includes('Pause')`
 }
@@ -185,7 +192,8 @@ func (i instance) crashByMouse() {
 	i.Wait("n2 to be down", i.member("n2")+`.includes('down')`)
 	i.click(i.in("[data-m=n2]"), "")
 	i.click(i.id("menu")+" [role=menuitem]", "Restart")
-	i.Wait("n2 to start", i.member("n2")+`.includes('starts in')`)
+	i.Wait("n2 to start", `!`+i.member("n2")+`.includes('down')`)
+	i.play(false)
 }
 
 // keys steps, goes from member to member and pauses one, by keys alone.
@@ -200,6 +208,8 @@ func (i instance) keys() {
 	i.Wait("n3 to be paused", i.member("n3")+`.includes('paused')`)
 	i.Press("p")
 	i.Wait("n3 to go on", `!`+i.member("n3")+`.includes('paused')`)
+	i.Press(" ") // A fault starts the run.
+	i.Wait("it to stand still", "!"+i.playing())
 	moment := i.root() + `.querySelector('.timeline input').value` // to the µs
 	was := drive.Eval[string](i.Page, moment)
 	i.Press(".")
@@ -228,22 +238,22 @@ func (i instance) console() {
 // dialogs opens the help and closes it, chooses a panel, and an operation's form.
 func (i instance) dialogs() {
 	i.t.Helper()
-	i.click(i.in("[data-a=help]"), "")
-	i.See(i.id("dlg-help"), "one event forward")
+	i.choose("help")
+	i.See(i.id("dlg-help"), "Step forward")
 	i.Press(kb.Escape)
 	i.Wait("the help to close", `!document.querySelector('`+i.id("dlg-help")+`').open`)
-	i.click(i.id("tab-time"), "")
-	i.See(i.id("panel"), "put from "+i.name)
-	// Half of the window is as a phone: the panel covers the tools until it is closed.
-	i.click(i.id("tab-time"), "")
-	i.click(i.id("tools")+" button", "Requests") // there is room for the groups only
+	i.click(i.id("tools")+" button", "More")
 	i.click(i.id("menu")+" [role=menuitem]", "Write a key")
 	i.Type(i.id("op-key"), "/of/"+i.name)
 	i.Press(kb.Enter)
-	i.Press(kb.Escape)
-	i.Gone(i.id("op"), "")
-	i.click(i.id("tab-time"), "")
+	i.Gone(i.id("sheet"), "")
+	i.play(false)
+	i.click(i.in("[data-a='menu views']"), "")
+	i.click(i.id("menu")+" button", "Details")
+	i.click(i.id("table-tape"), "")
+	i.See(i.id("panel"), "put from "+i.name)
 	i.See(i.id("panel"), "/of/"+i.name)
+	i.click(i.id("details")+" .close", "")
 }
 
 // TestOnePageHasTheAddress starts new runs in both: only one of them changes the address, and only that one follows it.
@@ -254,7 +264,7 @@ func TestOnePageHasTheAddress(t *testing.T) {
 	right.play(false)
 	const address = `location.hash`
 	fresh := func(i instance, members int) {
-		i.click(i.in("[data-a=fresh]"), "")
+		i.choose("fresh")
 		i.click(fmt.Sprintf("%s input[name=members][value='%d']", i.id("dlg-fresh"), members), "")
 		i.click(i.id("dlg-fresh")+" button", "Start")
 		i.Wait("the members", fmt.Sprintf(`%s.querySelectorAll('.hit-m').length === %d`, i.root(), members))
@@ -266,7 +276,7 @@ func TestOnePageHasTheAddress(t *testing.T) {
 		t.Errorf("the address is %s after a new run in the page that does not have it, want %s", got, three)
 	}
 	right.does(left, "a link", func() {
-		right.click(right.in("[data-a=share]"), "")
+		right.choose("share")
 		right.Wait("the link", `document.getElementById('right-share-link')?.value.startsWith('`+site.URL+`#v=1')`)
 		right.click(right.id("dlg-share")+" button", "Done")
 	})
@@ -287,9 +297,9 @@ func TestPagesRememberApart(t *testing.T) {
 	left, right := openPair(t, drive.Setting{})
 	left.play(false)
 	right.play(false)
-	right.does(left, "the theme", func() { right.click(right.in("[data-a=theme]"), "") })
+	right.does(left, "the theme", func() { right.choose("theme") })
 	left.does(right, "the switch for letters", func() {
-		left.click(left.in("[data-a=help]"), "")
+		left.choose("help")
 		left.click(left.id("letters"), "")
 		left.Press(kb.Escape)
 	})
@@ -316,7 +326,7 @@ func TestPagesRememberApart(t *testing.T) {
 	right.Press("p")
 	right.Wait("n1 to be paused", right.member("n1")+`.includes('paused')`)
 	drive.Eval[bool](left.Page, left.root()+`.querySelector('[data-m=n1]').focus() === undefined`)
-	left.untouched("a letter that is switched off", func() { left.Press("p") })
+	left.untouched("a letter that is turned off", func() { left.Press("p") })
 }
 
 // TestAPageComesAndGoes takes a page out of the document while it plays: it asks the worker for nothing more, and the

@@ -12,21 +12,21 @@ import (
 func TestPlan(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
-	s.Click("header [data-a=plan]")
-	s.See("#plan-verdict", "It fits.")
+	s.choose("tools", "plan")
+	s.See("#plan-verdict", "This cluster fits")
 	s.Click("#plan-form [data-a='plan size=small']")
 	s.Wait("the small plan", `document.getElementById('plan-nodes').value === '50'`)
-	s.See("#plan-verdict", "It fits.")
+	s.See("#plan-verdict", "This cluster fits")
 	s.Type("#plan-quota", "1\t")
 	s.See("#plan-form .wrong", "want from 64MiB to 100GiB")
 	s.Type("#plan-quota", "64 MiB\t")
-	s.See("#plan-verdict", "The first limit: Database file")
+	s.See("#plan-verdict", "does not fit. Database")
 	s.See("#plan-result .tight", "was 2.1 GB")
 	s.See("#plan-result figcaption", "Quota")
 
 	link := drive.Eval[string](s.Page, `document.getElementById('plan-link').value`)
 	other := open(t, strings.TrimPrefix(link, site.URL), drive.Setting{})
-	other.See("#plan-verdict", "The first limit: Database file")
+	other.See("#plan-verdict", "does not fit. Database")
 	if got := drive.Eval[string](other.Page, `document.getElementById('plan-quota').value`); got != "64MiB" {
 		t.Errorf("the link leads to a quota of %s", got)
 	}

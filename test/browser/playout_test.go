@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
 func TestTypedCommandsPlayOutAndScriptsRun(t *testing.T) {
@@ -23,9 +25,11 @@ func TestSpacePlaysAfterAFormIsSubmitted(t *testing.T) {
 	s := led(t, three)
 	s.tabTo(`[data-a="op put"]`)
 	s.Press(kb.Enter)
-	s.See("#op", "")
+	s.See("#sheet", "")
+	before := drive.Eval[string](s.Page, shown)
 	s.Press(kb.Enter)
-	s.Wait("the form to close", `document.getElementById('op').hidden`)
+	s.playedOut(before)
+	s.Wait("the form to close", `document.getElementById('sheet').hidden`)
 	s.Press(" ")
-	s.Wait("the run to play", playing+` && document.getElementById('op').hidden`)
+	s.Wait("the run to play", playing+` && document.getElementById('sheet').hidden`)
 }

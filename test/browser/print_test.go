@@ -25,7 +25,8 @@ func TestPrint(t *testing.T) {
 	t.Parallel()
 	a4 := drive.Size{W: 718, H: 1050}
 	s := open(t, three+"&a=250000+put+/pods/pod1+data1&t=300000&panel=log", drive.Setting{Dark: true, Size: a4})
-	s.panel("log") // which a narrow page opens only when asked
+	s.wants("table log")
+	s.showEvents()
 	s.Wait("the moment of the link", `document.querySelector('#transport .time').textContent === '0.300 s'`)
 	drive.Eval[bool](s.Page, onPaper)
 	for _, what := range []string{"#scene .msg, #scene g", "#panel .log", "#events .ev", "#transport .time"} {
@@ -33,7 +34,7 @@ func TestPrint(t *testing.T) {
 	}
 	s.See("#printed", "put+/pods/pod1+data1")
 	pressed := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, input, textarea, select')]
-		.filter((e) => e.checkVisibility() && !e.closest('.health, .log, #events')).map((e) => e.outerHTML.slice(0, 80))`)
+		.filter((e) => e.checkVisibility() && !e.closest('#health, .clock, .log, #events, [aria-selected=true]')).map((e) => e.outerHTML.slice(0, 80))`)
 	if len(pressed) > 0 {
 		t.Errorf("controls on paper: %v", pressed)
 	}

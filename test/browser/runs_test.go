@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -12,15 +14,17 @@ func TestChooseMembersPresetAndSeed(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
 	for members := 1; members <= 9; members++ {
-		s.Click("header [data-a=fresh]")
+		s.choose("run", "fresh")
 		s.Click(fmt.Sprintf("#dlg-fresh input[name=members][value='%d']", members))
 		s.Click("#dlg-fresh input[name=preset][value=etcd]")
 		s.Type("#fresh-seed", "42")
 		s.ClickText("#dlg-fresh button", "Start")
 		s.Wait("the members", fmt.Sprintf("document.querySelectorAll('.hit-m').length === %d", members))
 		s.See("#health", fmt.Sprintf("%d of %d", members, members))
-		s.See("header", "etcd")
-		s.See("header", "42")
+		s.See("header", "seed 42")
+		s.Click("[data-a='menu run']")
+		s.See("#menu", "etcd")
+		s.Press(kb.Escape)
 	}
 }
 
@@ -40,7 +44,7 @@ func TestLinkReplaysExactly(t *testing.T) {
 	s := led(t, three)
 	leader := s.leader()
 	s.command("put a 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.command("crash " + leader)
 	s.becomes(leader, "down")
 	s.until("another leader", leaders+".length === 1")
@@ -50,7 +54,7 @@ func TestLinkReplaysExactly(t *testing.T) {
 	}
 
 	other := open(t, strings.TrimPrefix(link, site.URL), drive.Setting{})
-	other.See("#transport .pill.good", "this link replays exactly")
+	other.See(".run-state .pill", "This link replays exactly")
 	if got, want := other.now(), s.now(); got != want {
 		t.Errorf("opened at %d ms, shared at %d", got, want)
 	}
@@ -80,7 +84,7 @@ func TestBadLinksOpenWithAMessageAndAFreshRun(t *testing.T) {
 		"#v=1&members=12":             "members",
 		"#v=1&z=%%%":                  "base64url",
 		"#nonsense":                   "no version",
-		"#v=1&a=5+crush+n1":           "did you mean crash",
+		"#v=1&a=5+crush+n1":           "id you mean crash",
 		"#v=1&s=<img src=x onerror=>": "",
 	} {
 		t.Run(fragment, func(t *testing.T) {
@@ -95,13 +99,13 @@ func TestBadLinksOpenWithAMessageAndAFreshRun(t *testing.T) {
 func TestANewRunSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
-	s.Click("header [data-a=fresh]")
+	s.choose("run", "fresh")
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.Click("#dlg-fresh summary")
 	for _, x := range []struct{ field, wrong, says, right string }{
-		{"[name='set quota']", "50 kB", "want from 64KiB to 8GiB", "70 kB"},
-		{"[name='set progress-notify']", "often", "want a time such as 5s", "5 s"},
-		{"#fresh-seed", "12x", "want a number", "12"},
+		{"[name='set quota']", "50 kB", "Expected from 64KiB to 8GiB", "70 kB"},
+		{"[name='set progress-notify']", "often", "Expected a time such as 5s", "5 s"},
+		{"#fresh-seed", "12x", "Expected a number", "12"},
 	} {
 		s.Type(x.field, x.wrong)
 		s.ClickText("#dlg-fresh button", "Start")

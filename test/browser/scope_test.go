@@ -82,24 +82,32 @@ func open(t *testing.T, fragment string, setting drive.Setting) scope {
 	t.Helper()
 	s := scope{chromium.Open(t, site.URL+fragment, setting), t}
 	s.awaitCluster()
-	// Not only what matters.
-	drive.Eval[bool](s.Page, `document.querySelector('[data-a="list all"]').click() === undefined`)
 	return s
 }
 
-// led opens a run and stands still where it has a leader and every member serves.
+// led opens a run and stands still where it has a leader and every member serves. The log and all events are open in
+// the side panel, because many tests read them.
 func led(t *testing.T, fragment string) scope {
 	t.Helper()
 	s := open(t, fragment, drive.Setting{})
 	s.wants("rate 1000000")
-	if !drive.Eval[bool](s.Page, `!!document.querySelector('#tab-log[aria-selected=true]')`) {
-		s.panel("log") // a visitor's run opens with the first minute
-	}
-	// the log begins with an entry for each member, the leader's first, each member's name, and the version
+	s.wants("table log")
+	s.showEvents()
+	// The log begins with an entry for each member, the leader's first, each member's name, and the version.
 	s.until("every member to serve", `((n) => [...document.querySelectorAll('.log .fold')].some((e) =>
-		e.textContent.includes('the same everywhere') && e.textContent.includes('entries 1–' + (2 * n + 2))))(
+		e.textContent.includes('identical on all') && e.closest('.log').textContent.includes('entries 1–' + (2 * n + 2))))(
 		document.querySelectorAll('.hit-m').length)`)
 	return s
+}
+
+// showEvents opens the list of events, unfiltered.
+func (s scope) showEvents() {
+	s.t.Helper()
+	if !s.Sees("#event-box", "") {
+		s.wants("events")
+		s.wants("list all")
+		s.See("#event-tools [aria-pressed=true]", "All")
+	}
 }
 
 // until lets simulated time pass until the script's value is true, and stands still there.
@@ -136,17 +144,15 @@ func (s scope) advance(what string, holds func() bool) {
 
 func (s scope) awaitCluster() {
 	s.t.Helper()
-	s.Wait("the members on the stage", `document.querySelector('[data-m=n1]')`)
+	s.Wait("a picture on the stage", `document.querySelector('#scene .layer > *')`)
 	// Its first picture comes without the simulator.
 	s.Wait("the page to work", `!document.querySelector('.app:not([data-state=ready])')`)
 }
 
-// untilLed plays until some member leads. A phone has no room for speeds: it stays at the adaptive pace.
+// untilLed plays in real time until some member leads.
 func (s scope) untilLed() {
 	s.t.Helper()
-	if drive.Eval[bool](s.Page, `document.querySelector('#transport .pace').checkVisibility()`) {
-		s.speed("real time")
-	}
+	s.wants("rate 1000000")
 	s.play()
 	s.Wait("a leader", leaders+`.length > 0`)
 }
@@ -185,7 +191,7 @@ func (s scope) follower() string {
 	return ""
 }
 
-// member returns what a member's button says of it: "n1, leader, term 1, log 2, committed 2".
+// member returns what a member's button says of it: "n1, leader, term 2, last index 8, commit index 8".
 func (s scope) member(name string) string {
 	s.t.Helper()
 	return drive.Eval[string](s.Page, memberLabel(name))
@@ -252,27 +258,65 @@ func inConsole(text string) string {
 
 const playing = `document.querySelector('#transport [data-a=toggle]').textContent.includes('Pause')`
 
-// panel opens a panel: its tab, then its view if the tab has several.
-func (s scope) panel(id string) {
+// view shows a view, by its tab or by the menu of those that have none.
+func (s scope) view(id string) {
 	s.t.Helper()
-	tab := map[string]string{"keys": "data", "watches": "data", "leases": "data", "kubernetes": "data",
-		"stores": "members", "metrics": "members", "clients": "members", "tape": "time", "diagram": "time"}[id]
-	if tab == "" {
-		tab = id
+	if s.Sees("#tab-"+id, "") {
+		s.Click("#tab-" + id)
+	} else {
+		s.choose("views", "panel "+id)
 	}
-	s.Click("#tab-" + tab)
-	s.Wait("the tab "+tab, fmt.Sprintf(`document.getElementById('tab-%s').getAttribute('aria-selected') === 'true'`, tab))
-	if tab != id {
-		s.Click("#view-" + id)
-		s.Wait("the view "+id, fmt.Sprintf(`document.getElementById('view-%s').getAttribute('aria-pressed') === 'true'`, id))
-	}
+	s.See("#app[data-view="+id+"]", "")
 }
 
-// more chooses what stands in the menu of a group of tools.
-func (s scope) more(group, item string) {
+// panel opens a table in the side panel, with the view that it belongs to.
+func (s scope) panel(id string) {
 	s.t.Helper()
-	s.ClickText("#tools button", "More of "+group)
+	if view := map[string]string{"log": "cluster", "keys": "keys", "leases": "keys", "watches": "watches",
+		"stores": "disk", "metrics": "metrics", "kubernetes": "kubernetes"}[id]; view != "" {
+		s.view(view)
+	}
+	if !s.Sees("#details", "") {
+		s.Click("#toggles [data-a=details]")
+	}
+	s.Click("#table-" + id)
+	s.See("#panel[data-table="+id+"]", "")
+}
+
+// choose opens a menu and clicks on the item with an action.
+func (s scope) choose(menu, item string) {
+	s.t.Helper()
+	s.Click(fmt.Sprintf("[data-a='menu %s']", menu))
+	s.Click(fmt.Sprintf("#menu [data-a='%s']", item))
+}
+
+// more chooses an item of the action bar's More menu.
+func (s scope) more(item string) {
+	s.t.Helper()
+	s.ClickText("#tools button", "More")
 	s.ClickText("#menu [role=menuitem]", item)
+}
+
+// submit submits the form that is open, and waits until the run has played the request out.
+func (s scope) submit() {
+	s.t.Helper()
+	before := drive.Eval[string](s.Page, shown)
+	s.Click("#sheet button[type=submit]")
+	s.playedOut(before)
+}
+
+// playedOut waits until the run has moved on from a step and has paused again.
+func (s scope) playedOut(step string) {
+	s.t.Helper()
+	s.Wait("the request to play out", fmt.Sprintf("%s !== %q && !%s", shown, step, playing))
+}
+
+// press clicks on a button that gives a command, and waits until the run has played it out.
+func (s scope) press(selector, text string) {
+	s.t.Helper()
+	before := drive.Eval[string](s.Page, shown)
+	s.ClickText(selector, text)
+	s.playedOut(before)
 }
 
 // play plays, by the button. A lesson may have paused the run again by the time that it returns.
@@ -294,28 +338,27 @@ func (s scope) pause() {
 	s.Wait("it to stand still", "!"+playing)
 }
 
-// speeds are the steps of the speed slider that the tests use.
-var speeds = map[string]int{"1/40 of real time": 4, "1/10 of real time": 6, "real time": 9, "60× real time": 14,
-	"as fast as it goes": 15}
+const speedButton = "#pace [data-a='menu speed']"
 
-// speed presses faster or slower until the speed reads so.
+// speed chooses a speed from the menu: "1×" or "max", or a slower one such as "1/40×".
 func (s scope) speed(text string) {
 	s.t.Helper()
-	s.Click("#transport [data-a=fixed]")
-	s.Wait("the slider", `document.getElementById('speed')`)
-	for {
-		at, want := drive.Eval[int](s.Page, `+document.getElementById('speed').value`), speeds[text]
-		if at == want {
-			break
-		}
-		button := "faster"
-		if at > want {
-			button = "slower"
-		}
-		s.Click("#transport [data-a=" + button + "]")
-		s.Wait("another speed", fmt.Sprintf(`+document.getElementById('speed').value !== %d`, at))
+	if text == "max" {
+		s.Click(speedButton)
+		s.ClickText("#menu button", "As fast as possible")
+		s.See(speedButton, "max")
+	} else {
+		s.choose("speed", "rate 1000000")
+		s.See(speedButton, "Speed: 1×")
 	}
-	s.See(".speed output", text)
+	for before := ""; !s.Sees(speedButton, "Speed: "+text); {
+		if before == s.Text(speedButton) {
+			s.t.Fatalf("there is no speed %s", text)
+		}
+		before = s.Text(speedButton)
+		s.choose("speed", "slower")
+		s.Gone(speedButton, before)
+	}
 }
 
 var clockFace = regexp.MustCompile(`^(?:(\d+):)?(\d+)\.(\d{3})( s)?$`)
@@ -343,13 +386,14 @@ func (s scope) moment(text string) int {
 // unfold opens all that the card has folded; it stays open on the cards that follow.
 func (s scope) unfold() {
 	s.t.Helper()
-	s.See("#why h4", "")
+	s.See("#why h2", "")
 	drive.Eval[bool](s.Page, `document.querySelectorAll('#why details').forEach((e) => { e.open = true; }) === undefined`)
 }
 
 // happened lets simulated time pass until there is another event with this verb.
 func (s scope) happened(verb string) {
 	s.t.Helper()
+	s.showEvents()
 	newest := "(" + eventWith(verb, "") + ")?.dataset.a"
 	was := drive.Eval[string](s.Page, newest+" ?? ''")
 	s.until(verb+" to happen", fmt.Sprintf("(%s ?? %q) !== %q", newest, was, was))
@@ -358,7 +402,7 @@ func (s scope) happened(verb string) {
 // eventWith is the button of the newest event with the verb and the text.
 func eventWith(verb, text string) string {
 	return fmt.Sprintf(`[...document.querySelectorAll('#events button.ev')].findLast((e) =>
-		e.querySelector('b').textContent === %s && e.textContent.includes(%s))`, strconv.Quote(verb), strconv.Quote(text))
+		e.querySelector('b')?.textContent === %s && e.textContent.includes(%s))`, strconv.Quote(verb), strconv.Quote(text))
 }
 
 // wants does what a button with an intent does.

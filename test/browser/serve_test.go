@@ -139,7 +139,7 @@ func TestServeLosesNothing(t *testing.T) {
 	teacher.Gone(".class .delivery", "Sending")
 
 	server.kill()
-	student.See(".class p", "The connection to the class is lost")
+	student.See(".class p", "Lost the connection to the class")
 	student.ClickText(".class .options button", "right")
 	student.See(".class .delivery", "Your answer is queued")
 	student.command("crash n1")
@@ -166,7 +166,7 @@ func TestServeLosesNothing(t *testing.T) {
 	teacher.ClickText(".class button", "Code")
 	teacher.ClickText("dialog[open] button", "End the class")
 	teacher.ClickText("dialog[open] button.primary", "End the class")
-	student.See(".class p", "The class is over")
+	student.See(".class p", "The class has ended")
 	teacher.See(".class p", "ended")
 
 	// The results are also there on another device, after another crash.
@@ -183,7 +183,7 @@ func TestServeLosesNothing(t *testing.T) {
 		}
 	}
 
-	teacher.Click("[data-a=class]")
+	teacher.choose("tools", "class")
 	teacher.ClickText("dialog[open] button", "Forget")
 	teacher.ClickText("dialog[open] button.primary", "Forget")
 	teacher.Reload()
@@ -199,7 +199,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	t.Parallel()
 	server := newSchool(t)
 	first := server.open(server.home+five, drive.Setting{})
-	first.Click("[data-a=class]")
+	first.choose("tools", "class")
 	first.ClickText("dialog[open] button", "Open a class")
 	first.See("dialog[open] svg.qr", "")
 	const link = `document.querySelector('dialog[open] .linkbox input').value`
@@ -242,7 +242,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	server.args = append(server.args, "--data", t.TempDir())
 	server.start()
 	other.See(".class p", "There is no class")
-	other.Click("[data-a=class]")
+	other.choose("tools", "class")
 	other.See("dialog[open] li", "Return to the class")
 }
 
@@ -252,7 +252,7 @@ func TestServeLinksUseThePublicURL(t *testing.T) {
 	server := newSchool(t)
 	for _, home := range []string{server.backend.Load().String() + "/", server.home} {
 		p := server.open(home+three, drive.Setting{})
-		p.Click("[data-a=share]")
+		p.Click("header [data-a=share]")
 		p.ClickText("#dlg-share summary", "Short link")
 		p.Click("[data-a=shorten]")
 		p.Wait("a short link", `/\/r\/[\w-]{16}$/.test(document.getElementById('share-short')?.value)`)

@@ -39,7 +39,7 @@ func TestALinkPlaysTheRun(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("put /mine 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.shareFrom(1)
 	link := s.value("share-link")
 	s.ClickText("#dlg-share summary", "QR code")
@@ -51,10 +51,10 @@ func TestALinkPlaysTheRun(t *testing.T) {
 
 	const played = `document.querySelector('#transport [data-a=toggle]')?.textContent.includes('Pause') &&
 		parseFloat(document.querySelector('#transport .time').textContent) < 0.2 &&
-		document.querySelector('#tl-marks')?.textContent.includes('/mine')`
+		document.querySelector('#tl-marks')?.innerHTML.includes('/mine')`
 	other := chromium.Open(t, link, drive.Setting{})
 	other.Wait("the run to play from its start", played)
-	other.See("#transport .pill.good", "this link replays exactly")
+	other.See(".run-state .pill", "This link replays exactly")
 
 	for _, code := range codes {
 		holder := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -96,7 +96,7 @@ func TestALongRunIsSharedAsAFile(t *testing.T) {
 
 	const done = `document.getElementById('scene').textContent.includes('3 requests')`
 	chosen := open(t, "", drive.Setting{})
-	chosen.Click("header [data-a=runs]")
+	chosen.choose("run", "runs")
 	chosen.Choose("#dlg-runs button", "Open a file", file)
 	chosen.Wait("the run of the file", done)
 	dropped := open(t, "", drive.Setting{})
@@ -108,7 +108,7 @@ func TestALongRunIsSharedAsAFile(t *testing.T) {
 // and what was there is left.
 func TestAFileThatIsNoRun(t *testing.T) {
 	t.Parallel()
-	for text, want := range map[string]string{"Buy milk #1": "holds no run",
+	for text, want := range map[string]string{"Buy milk #1": "doesn't contain a run",
 		"https://x.example/#v=1&members=3&a=5+heal;6+crush+n1": `in action 2: "crush n1": unknown command`} {
 		s := led(t, three) // each its own: headless Firefox opens a page's file chooser only once
 		leader, at := s.leader(), s.now()
@@ -116,7 +116,7 @@ func TestAFileThatIsNoRun(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		s.Click("header [data-a=runs]")
+		s.choose("run", "runs")
 		s.Choose("#dlg-runs button", "Open a file", file)
 		s.See("#banner", want)
 		s.See("#banner", "notes.txt")
@@ -137,9 +137,9 @@ func TestFilesForOthers(t *testing.T) {
 			} else blob.text().then((text) => { window.saved = text; });
 			return make.call(URL, blob);
 		};`})
-	for _, c := range []struct{ name, begins string }{{"Picture (SVG)", "<svg xmlns="},
-		{"Picture (PNG)", "PNG of 2 pixels a unit"}, {"Diagram from 0.250 s", "sequenceDiagram"},
-		{"All that happened", `{"format":"etcdscope journal"`}} {
+	for _, c := range []struct{ name, begins string }{{"This view (SVG)", "<svg xmlns="},
+		{"This view (PNG)", "PNG of 2 pixels a unit"}, {"Sequence diagram from 0.250 s", "sequenceDiagram"},
+		{"Full trace", `{"format":"etcdscope journal"`}} {
 		s.Click("header [data-a=share]")
 		s.Wait("the dialog", `document.querySelector('#dlg-share[open] details')`)
 		if !drive.Eval[bool](s.Page, `document.querySelector('#dlg-share details:last-of-type').open`) {

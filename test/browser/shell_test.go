@@ -39,7 +39,7 @@ func TestConsoleAsksForAFile(t *testing.T) {
 	s.Wait("the box to paste into", `document.getElementById('dlg-paste').open && document.activeElement.id === 'paste'`)
 	s.See("#h-paste", "config.json")
 	drive.Eval[bool](s.Page, `document.execCommand('insertText', false, 'one\ntwo\nthree')`)
-	s.ClickText("#dlg-paste button", "Use it")
+	s.ClickText("#dlg-paste button", "Continue")
 	s.said("OK")
 	s.said("4")
 }

@@ -33,11 +33,10 @@ func TestEverySize(t *testing.T) {
 			s = open(t, three+"&a=250000+put+/pods/pod1+data1&t=252000&panel=log", setting)
 			s.Wait("the moment of the link", `document.querySelector('#transport .time').textContent === '0.252 s'`)
 			s.fits(c.size, "with a leader")
-			if !s.Sees("#panel .log", "") {
-				s.panel("log")
-				s.See("#panel .log", "")
-				s.fits(c.size, "with the log")
-			}
+			s.wants("table log")
+			s.See("#panel .log", "")
+			s.fits(c.size, "with the log")
+			s.wants("details")
 			s.wants("take S1")
 			s.See(".lesson .options", "")
 			for _, intent := range []string{"lesson choose 1", "do cut n1 > n3", "lesson hint", "lesson hint"} {
@@ -63,6 +62,7 @@ const unreachable = `((wide) => {
 	};
 	for (const e of document.querySelectorAll('button, input, select, textarea, summary')) {
 		if (!e.checkVisibility({ visibilityProperty: true }) || e.id === 'seek') continue;
+		if (e.closest('#overlay') && document.querySelector('#side:not([hidden])')) continue; // It lies over the stage.
 		if (!inside(e)) show(e);
 		if (!inside(e)) wrong.push('covered: ' + name(e));
 		for (let p = e.parentElement; p; p = p.parentElement) {

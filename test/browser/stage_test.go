@@ -28,7 +28,7 @@ func TestZoomThePicture(t *testing.T) {
 			s.Wheel(middle, -200, kb.ModifierCtrl)
 		}
 		s.Wait("larger members", width+` > 1.5 * `+fmt.Sprint(before))
-		s.ClickText("#stage button", "Whole picture")
+		s.ClickText("#stage button", "Reset zoom")
 		s.Wait("the whole picture", width+` === `+fmt.Sprint(before))
 	}
 }
@@ -39,8 +39,8 @@ func TestSplitByFinger(t *testing.T) {
 	s := open(t, three, drive.Setting{Phone: true})
 	s.untilLed()
 	s.pause()
-	s.Tap("#tools button", "Faults")
-	s.Tap("#menu [role=menuitem]", "Split the network")
+	s.Tap("#tools button", "More")
+	s.Tap("#menu [role=menuitem]", "Partition the network")
 	s.Swipe(s.lineAround("n3")...)
 	s.said("split n1,n2 | n3")
 }

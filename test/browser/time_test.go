@@ -5,12 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp/kb"
-
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// step presses one event forward (1) or back (-1) and waits until it is shown.
+// step presses Step forward (1) or back (-1) and waits until it is shown.
 func (s scope) step(by int) {
 	s.t.Helper()
 	before := drive.Eval[string](s.Page, shown)
@@ -48,12 +46,12 @@ func TestStepForwardAndBack(t *testing.T) {
 func TestSpeedChangesHowFastTimeGoes(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
-	s.speed("1/40 of real time")
+	s.speed("1/40×")
 	s.play()
 	if got := s.passedIn(2 * time.Second); got != 50 {
 		t.Errorf("%d ms were simulated in 2 s at 1/40 of real time, want 50", got)
 	}
-	s.speed("real time")
+	s.speed("1×")
 	if got := s.passedIn(2 * time.Second); got != 2000 {
 		t.Errorf("%d ms were simulated in 2 s at real time, want 2000", got)
 	}
@@ -62,15 +60,15 @@ func TestSpeedChangesHowFastTimeGoes(t *testing.T) {
 func TestSlowestAndFastestSpeed(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
-	s.Click("#transport [data-a=fixed]")
-	s.Click("#speed")
-	s.Press(kb.Home)
-	s.See(".speed output", "1/1000 of real time")
-	s.Press(kb.End)
-	s.See(".speed output", "as fast as it goes")
-	s.Wait("the slider at its end", `document.getElementById('speed').value === document.getElementById('speed').max`)
-	s.Press(kb.ArrowLeft)
-	s.See(".speed output", "60× real time")
+	s.speed("1/1000×")
+	s.Press("-")
+	s.Settle()
+	s.See(speedButton, "1/1000×")
+	s.speed("max")
+	s.Press("-")
+	s.See(speedButton, "60×")
+	s.choose("speed", "adaptive")
+	s.See(speedButton, "auto")
 }
 
 // passedIn returns how many ms are simulated while the page's clock advances by d.
@@ -86,7 +84,7 @@ func TestTimelineIsDraggedAndThePastIsTheSame(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("put a 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	end := s.now()
 	before := s.member(s.leader())
 	bar := s.rect("#timeline")
@@ -116,17 +114,16 @@ func TestActingInThePastMakesABranch(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("put a 1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	leader := s.leader()
 
 	s.Press("[") // to the mark before: the write's command, or the election
 	s.command("crash " + leader)
 	s.becomes(leader, "down")
-	s.panel("tape")
-	s.See("#panel button", "branch 2")
-
-	s.ClickText("#panel button", "branch 1")
-	s.Click("#transport [data-a=live]")
+	s.ClickText("#pace button", "Branch 2 of 2")
+	s.ClickText("#menu button", "ranch 1")
+	s.See("#pace button", "Branch 1 of 2")
+	s.Press("l")
 	s.isNot(leader, "down")
 	s.panel("clients")
 	s.See("#panel", "acknowledged")

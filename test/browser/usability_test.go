@@ -54,36 +54,36 @@ var tasks = []struct {
 }{
 	{"Let the cluster elect a leader, and find out which member won.", func(v visitor) {
 		v.press("button", "Play")
-		v.reads("Leader n")
+		v.reads("leader n")
 	}},
 	{"Write a key, and say at what point it became durable.", func(v visitor) {
 		v.press("button", "Write")
-		v.fill("Key", "colour")
+		v.fill("Key", "color")
 		v.fill("Value", "green")
 		v.Press(kb.Enter)
-		v.See("li.done", "majority") // with a ✓ before it
-		v.reads("when a majority had it on disk")
+		v.See("li.done", "commit") // with a ✓ before it
+		v.reads("had it on disk")
 	}},
 	{"Read the key back.", func(v visitor) {
-		v.press("button", "Read")
-		v.fill("Key", "colour")
+		v.press("button", "More")
+		v.press("menu item", "Read a key")
+		v.fill("Key", "color")
 		v.Press(kb.Enter)
-		v.reads("receives: green")
-		v.press("tab", "Data")
-		v.reads("green")
+		v.See("#last", "color")
+		v.press("tab", "Keys")
+		v.See("#scene text", "green")
+		v.press("tab", "Cluster")
 	}},
 	{"Crash the leader, and see which member takes over.", func(v visitor) {
-		old := v.leader()
-		v.press("button", "Crash")
-		v.press("button", old+", leader")
+		v.press("button", "Crash leader")
 		v.reads("2 of 3 up")
 		v.Wait("another leader", leaders+".length === 1")
-		v.reads("Leader " + v.leader())
+		v.reads("leader " + v.leader())
 	}},
 	{"Find out why that member won.", func(v visitor) {
 		v.press("button", v.leader()+", leader")
 		v.press("menu item", "Explain")
-		v.See("h4", v.leader()+" leads")
+		v.See("h2", v.leader()+" is the leader")
 	}},
 	{"Restart the crashed member.", func(v visitor) {
 		v.press("button", ", down,")
@@ -91,19 +91,20 @@ var tasks = []struct {
 		v.reads("3 of 3 up")
 	}},
 	{"Isolate one member, then heal the partition.", func(v visitor) {
-		v.press("button", "Split")
+		v.press("button", "Partition")
 		v.press("check box", "n3")
 		v.Press(kb.Enter)
 		v.press("button", "Heal")
 		v.Gone(roles["button"], "Heal")
 	}},
 	{"Make a client watch a key.", func(v visitor) {
-		v.press("button", "Watch")
-		v.fill("Key", "colour")
+		v.press("button", "More")
+		v.press("menu item", "Watch keys")
+		v.fill("Key", "color")
 		v.Press(kb.Enter)
-		v.press("tab", "Data")
-		v.press("button", "Watches")
-		v.reads("synced")
+		v.press("tab", "Watches")
+		v.press("button", "Details")
+		v.reads("caught up")
 	}},
 	{"Pause time, then step forward by one event.", func(v visitor) {
 		v.press("button", "Pause")
@@ -114,11 +115,11 @@ var tasks = []struct {
 	}},
 	{"Undo your last action.", func(v visitor) {
 		v.press("button", "Undo")
-		v.reads("Nobody watches")
+		v.reads("No client is watching")
 	}},
 	{"Find out whether any safety rule was violated.", func(v visitor) {
-		v.reads("All rules hold")
-		v.press("tab", "Checks")
+		v.press("button", "Checks")
+		v.reads("rules hold")
 	}},
 	{"Share this moment with someone else.", func(v visitor) {
 		v.press("button", "Share")

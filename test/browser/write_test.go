@@ -10,26 +10,26 @@ import (
 func TestThreeMembersElectALeaderWithinASecond(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
-	s.speed("1/10 of real time")
+	s.speed("1/10×")
 	if at := s.electedAt(s.play); at > 1000 {
 		t.Errorf("a leader at %d ms, want within 1000", at)
 	}
 	s.pause()
-	s.See("#health", "Leader "+s.leader())
-	s.See("#health", "Members 3 of 3 up")
+	s.See("#health", "leader "+s.leader())
+	s.See("#health", "3 of 3 up")
 }
 
 func TestVisitorSeesAnElectionAtOnce(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	if at := s.electedAt(func() { s.Click("#caption .offer") }); at > 1000 {
+	if at := s.electedAt(func() { s.Click("#transport [data-a=toggle]") }); at > 1000 {
 		t.Errorf("a leader at %d ms, want within 1000", at)
 	}
 }
 
 // steps is the way of a write, in the verbs of the journal, from the answer back to the call.
-var steps = []string{"received", "sent", "applied", "committed", "received", "sent", "synced", "writes to disk",
-	"appended", "proposed", "received", "sent", "calls", "command"}
+var steps = []string{"received", "sent", "applied", "committed", "received", "sent", "synced", "is writing",
+	"appended", "proposed", "received", "sent", "requested", "command"}
 
 func TestWriteByFormAndFollowIt(t *testing.T) {
 	t.Parallel()
@@ -37,21 +37,20 @@ func TestWriteByFormAndFollowIt(t *testing.T) {
 	s.ClickText("#tools button", "Write")
 	s.Type("#op-key", "/pods/pod1")
 	s.Type("#op-value", "data1")
-	s.ClickText("#op button[type=submit]", "Write")
+	s.submit()
 	s.said("put /pods/pod1 data1")
-	s.happened("acknowledged")
 
 	// The answer has the whole way behind it: each click on a cause goes one step back.
-	s.ClickText("#events button", "acknowledged put /pods/pod1")
+	s.ClickText("#events button", "succeeded put /pods/pod1")
 	s.unfold()
 	s.See("#why", "because")
 	verbs := drive.Eval[[]string](s.Page,
-		`[...document.querySelectorAll('#why .causes b')].map((e) => e.textContent.replace('has synced', 'synced'))`)
+		`[...document.querySelectorAll('#why .causes b')].map((e) => e.textContent)`)
 	if missing := inOrder(verbs, steps); missing != "" {
 		t.Errorf("the causes of the answer are %v: no %q at its place", verbs, missing)
 	}
 	s.ClickText("#why .causes button", "committed")
-	s.See("#why h4", "committed")
+	s.See("#why h2", "committed")
 	s.See("#why .rule", "")
 
 	s.panel("keys")
@@ -80,7 +79,7 @@ func TestWriteByConsole(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("put /pods/pod1 data1")
-	s.happened("acknowledged")
+	s.happened("succeeded")
 	s.command("get /pods/pod1")
 	s.untilSaid("/pods/pod1\ndata1")
 	s.panel("log")
@@ -94,14 +93,14 @@ func TestEveryStepOfAWriteIsSeen(t *testing.T) {
 	s := led(t, three)
 	s.command("put k v")
 	seen := map[string]bool{}
-	want := []string{"calls", "sent", "received", "proposed", "writes to disk", "synced", "committed", "applied",
-		"acknowledged"}
+	want := []string{"requested", "sent", "received", "proposed", "is writing", "synced", "committed", "applied",
+		"succeeded"}
 	for range 200 {
 		events := s.Text("#events")
 		for _, verb := range want {
 			seen[verb] = seen[verb] || strings.Contains(events, verb)
 		}
-		if seen["acknowledged"] {
+		if seen["succeeded"] {
 			break
 		}
 		s.step(1)
@@ -117,5 +116,5 @@ func TestMistypedCommandIsExplained(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("crush n1")
-	s.said("did you mean crash?")
+	s.said("id you mean crash?")
 }

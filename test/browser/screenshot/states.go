@@ -36,21 +36,26 @@ func showPlan(p *drive.Page) { p.See("#plan-result table", "") }
 
 var embedded = drive.Setting{Size: drive.Size{W: 800, H: 560}}
 
+func choose(p *drive.Page, menu, item string) {
+	p.Click("[data-a='menu " + menu + "']")
+	p.Click("#menu [data-a='" + item + "']")
+}
+
 func compare(p *drive.Page) {
-	p.Click("[data-a=compare]")
+	choose(p, "tools", "compare")
 	p.Type("#compare-typed", "without 2\r")
 	p.See(".three", "")
 }
 
 func present(p *drive.Page) {
-	p.Click("[data-a=class]")
+	choose(p, "tools", "class")
 	p.ClickText("dialog[open] button", "Present on a projector")
 }
 
 // ask puts a question to a class, on the projector.
 func ask(p *drive.Page) {
 	p.Expect("/api/classes") // this server knows none
-	p.Click("[data-a=class]")
+	choose(p, "tools", "class")
 	p.ClickText("dialog[open] button", "Open a class")
 	p.ClickText("dialog[open] button", "Done")
 	p.ClickText(".class button", "Ask a question")
@@ -80,9 +85,9 @@ func states() map[string]state {
 		"write":    {link: three + "&t=277000&panel=log"},
 		"member":   {link: three + "&t=277000&panel=log&select=n2"},
 		"log":      {link: three + "&t=320000&panel=log&select=l2.9"},
-		"timeline": {link: faults, do: tab("time")},
+		"timeline": {link: faults + "&panel=tape"},
 		"kube":     {link: served + "&panel=kubernetes"},
-		"alarm":    {link: full, do: tab("members")},
+		"alarm":    {link: full, do: tab("disk")},
 		"console": {link: three + "&t=320000&panel=log", do: func(p *drive.Page) {
 			p.Type("#input", "help\r")
 			p.See("#lines", "")
@@ -101,9 +106,9 @@ func states() map[string]state {
 		"phone-first": {},
 		"phone":       {link: three + "&t=277000"},
 		"phone-plan":  {link: planned, do: showPlan},
-		"phone-log":   {link: three + "&t=320000", do: tab("log")},
+		"phone-keys":  {link: three + "&t=320000", do: tab("keys")},
 		"phone-more": {link: three + "&t=320000", do: func(p *drive.Page) {
-			p.Tap("#transport button", "More")
+			p.Tap("#tools button", "More")
 			p.See("#menu [role=menuitem]", "")
 		}},
 	}
@@ -128,14 +133,13 @@ func states() map[string]state {
 	for name, link := range map[string]string{"kubectl": typed, "diagram": replaced} {
 		all[name] = state{link: link}
 		all[name+"-dark"] = state{link: link, setting: drive.Setting{Dark: true}}
-		open := func(p *drive.Page) { p.Click(".tabs [aria-selected=true]") }
-		all[name+"-phone"] = state{link, drive.Setting{Phone: true}, open}
-		all[name+"-1280x720-150%"] = state{link, drive.Setting{Size: drive.Size{W: 853, H: 480, Zoom: 1.5}}, open}
+		all[name+"-phone"] = state{link: link, setting: drive.Setting{Phone: true}}
+		all[name+"-1280x720-150%"] = state{link: link, setting: drive.Setting{Size: drive.Size{W: 853, H: 480, Zoom: 1.5}}}
 	}
 	all["diagram-causes"] = state{link: replaced + "&select=o1", do: func(p *drive.Page) {
-		p.ClickText("#why summary", "Cause by cause")
-		p.ClickText("#why button", "draw it")
-		p.See(".lanes p", "")
+		p.ClickText("#why summary", "Chain of causes")
+		p.ClickText("#why button", "Show as a sequence diagram")
+		p.See("#tools button", "Show all messages")
 	}}
 	return all
 }
