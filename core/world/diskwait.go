@@ -72,7 +72,8 @@ func (w *cluster) deferSnapshot(p *journal.Packet) bool {
 // savingSnapshot goes on saving a received snapshot. If that fails, the sender is told and tries again later.
 func (w *cluster) savingSnapshot(e *event) {
 	w.cause = e.cause
-	m, failure := w.member(e.host), msg.Text{}
+	m := w.member(e.host)
+	var failure msg.Text
 	switch {
 	case !m.Up() || m.Incarnation() != e.wake.Incarnation:
 		failure = msg.New("%v is down", e.host)
