@@ -48,7 +48,7 @@ func compareServer(text string, diskRate int64) (off []float64) {
 	m.start(alone, quickElection) // it deletes old files of the log, as it would have done every 30 s
 	m.await()
 	if events := p.Changes + p.Puts; events > 0 {
-		show("Bytes of a watch event", plan.Bytes, row(ours, "Fan-out to watching clients").Value/events,
+		show("Bytes of a watch event", plan.Bytes, row(ours, "Watch fan-out").Value/events,
 			eventBytes(m, (p.Changes*p.PodBytes+p.Puts*p.ObjectBytes)/events))
 	}
 	m.kill()
@@ -167,7 +167,7 @@ func compareStall() {
 	slices.Sort(stalls)
 	fmt.Printf("three real members, the leader killed %d times: from %s to %s\n", crashes, plan.Micros.Text(stalls[0]),
 		plan.Micros.Text(stalls[crashes-1]))
-	compare(simulate(plan.Sizes[0].Plan), "No writes after the leader's crash", stalls[crashes/2])
+	compare(simulate(plan.Sizes[0].Plan), "Write outage after a leader crash", stalls[crashes/2])
 }
 
 // measureDisk returns how many MB a second the disk writes that the members are on.
