@@ -127,6 +127,7 @@ func isExpectation(s script.Statement) bool {
 func (e *Engine) reportChecks(s *scriptRun) {
 	for all := s.executor.Checks(); s.reported < len(all); s.reported++ {
 		switch c := all[s.reported]; {
+		case c.Holds && s.numbered && strings.HasPrefix(c.Text, "run "): // the next line's output shows that it got there
 		case c.Holds:
 			e.say(wire.LineOut, "ok: %s", c.Seen)
 		case s.numbered:

@@ -104,6 +104,9 @@ func TestTheConsoleRunsScriptStatements(t *testing.T) {
 	}
 	s.wants("put /config/color red\nrun until done\nrestart n1\nget /config/color", "out OK\n",
 		"err Line 3 failed: cannot do that: n1 is already running", "red\n")
+	if got := s.enter("put size S\nrun until done"); strings.Contains(got, "ok: ") {
+		t.Errorf("a goal in the middle of a script was reported:\n%s", got)
+	}
 	before = s.now()
 	if s.wants("run 1s\nrun soon", "err line 2, column 5"); s.now() != before {
 		t.Error("a script with a mistake has run in part")

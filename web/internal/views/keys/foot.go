@@ -85,7 +85,13 @@ func (m *Model) drawOverview(c *picture.Canvas, g *grid, box scene.Rect) {
 	}
 }
 
+// drawFile draws what the database file holds. The bar is short and states its size, so that it isn't read against the
+// revision axis.
 func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) {
+	size := text.Size(m.FileSize)
+	c.Write(box.X, box.Y+box.H/2, size, picture.Strong)
+	indent := picture.Strong.Width(size) + 10
+	box.X, box.W = box.X+indent, min(box.W-indent, 440)
 	axis, from := picture.Axis{High: m.FileSize, Start: box.X, End: box.X + box.W}, int64(0)
 	for _, part := range []struct {
 		bytes int64
