@@ -137,6 +137,9 @@ func quiet(w *world.World) (string, string) {
 	if !slices.ContainsFunc(w.InFlight(), func(f world.Flight) bool { return class(f.Packet) != wire.ClassBeat }) {
 		follow = tr.T("%s is the leader. The cluster is idle except for heartbeats.", nameOf(w, m))
 	}
+	if len(w.Network().Sides()) > 1 && reached(w, m) < of {
+		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)), lastAnswer(w)
+	}
 	if last := lastAnswer(w); last != "" {
 		return last, follow
 	}
@@ -369,6 +372,10 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 	switch e.Kind {
 	case raft.ElectionTimedOut, raft.BecameCandidate:
 		if w != nil && futile(w, h) {
+			return sentence{}
+		}
+	case raft.VoteGranted:
+		if w != nil && e.Pre && futile(w, h) {
 			return sentence{}
 		}
 	case raft.ProposalAppended, raft.Appended, raft.EntriesCommitted:

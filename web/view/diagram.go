@@ -33,6 +33,7 @@ type diagram struct {
 	chosen  wire.Selection
 	sent    map[uint64]int  // places in Arrows, by the ids of messages
 	others  [sim.Hosts]bool // who is no member and takes part
+	said    map[[2]sim.Host]position
 }
 
 // Diagram returns the messages of a branch around the moment that is shown, also those that lie ahead.
@@ -56,7 +57,7 @@ func Diagram(run *run.Run, lens Lens) *wire.Diagram {
 }
 
 func newDiagram(w *world.World, j *journal.Journal) *diagram {
-	d := &diagram{journal: j, sent: map[uint64]int{},
+	d := &diagram{journal: j, sent: map[uint64]int{}, said: map[[2]sim.Host]position{},
 		Diagram: &wire.Diagram{Now: int64(w.Now()), Hop: int64(w.Preset().Peer[1].At)}}
 	d.addMembers(w)
 	return d
@@ -199,7 +200,7 @@ func (d *diagram) take(r *journal.Record) {
 	if r.Kind == journal.Sent {
 		d.sent[r.Packet.ID] = len(d.Arrows)
 		d.others[r.Packet.From], d.others[r.Packet.To] = true, true
-		a := wire.Arrow{Message: message(r.Packet)}
+		a := wire.Arrow{Message: message(r.Packet), Repeat: d.repeats(r.Packet)}
 		a.Due = int64(r.Until)
 		d.Arrows = append(d.Arrows, a)
 	}
@@ -217,6 +218,23 @@ func (d *diagram) take(r *journal.Record) {
 	case journal.Held:
 		a.Due, a.Fate = int64(r.At), wire.Held
 	}
+}
+
+// position is what an append or its acknowledgment says about the log.
+type position struct {
+	term         raft.Term
+	last, commit raft.Index
+}
+
+// repeats reports whether a packet is an empty append or an acknowledgment that says the same as the one before it.
+func (d *diagram) repeats(p *journal.Packet) bool {
+	m, way := p.Raft(), [2]sim.Host{p.From, p.To}
+	if m == nil || m.Type != raft.MsgApp && m.Type != raft.MsgAppResp || m.Reject {
+		return false
+	}
+	before, now := d.said[way], position{m.Term, m.Index + raft.Index(len(m.Entries)), m.Commit}
+	d.said[way] = now
+	return now == before && len(m.Entries) == 0
 }
 
 // isChosen reports whether the record of a message belongs to what is selected: the message itself, the record, an
@@ -303,7 +321,7 @@ func (d *diagram) bundle() {
 		}
 		if i := slices.IndexFunc(kept[since:], func(b wire.Arrow) bool {
 			return a.From == b.From && a.To == b.To && a.Fate == b.Fate && a.Chosen == b.Chosen && kind(&a) == kind(&b) &&
-				a.Negative == b.Negative && max(a.Due-b.Due, b.Due-a.Due) <= d.Hop/4
+				a.Negative == b.Negative && a.Repeat == b.Repeat && max(a.Due-b.Due, b.Due-a.Due) <= d.Hop/4
 		}); i >= 0 {
 			kept[since+i].More++
 		} else {

@@ -65,11 +65,12 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v.Believes, v.Queue = believes(w, m), m.Pending()
 	v.Disk = disk(w, m)
 	v.Timer.Elapsed, v.Timer.Timeout = timer(w, h, m)
-	if yes, _, _ := n.VoteCount(); v.Role == wire.RoleCandidate || v.Role == wire.RolePreCandidate {
-		need, _ := quorum(w)
+	yes, _, _ := n.VoteCount()
+	need, _ := quorum(w)
+	if v.Role == wire.RoleCandidate || v.Role == wire.RolePreCandidate {
 		v.Votes = tr.T("%d of %d", yes, need)
 	}
-	v.Note = note(&v)
+	v.Note = note(&v, yes, need)
 	if m.Paused() {
 		v.Role = wire.RolePaused
 	}
@@ -118,7 +119,7 @@ func shownRole(m *etcd.Member) wire.Role {
 }
 
 // note says what a member does beside what its role says: what it waits for, or what keeps it from its work.
-func note(v *wire.Member) wire.Note {
+func note(v *wire.Member, votes, need int) wire.Note {
 	role, n := v.Role.Text(), wire.Note{}
 	left := text.Span(sim.Time(v.Timer.Timeout - v.Timer.Elapsed))
 	switch {
@@ -126,14 +127,12 @@ func note(v *wire.Member) wire.Note {
 		return wire.Note{Text: wire.RolePaused.Text() + " · " + role, Brief: role, Tone: wire.Bad}
 	case v.Believes:
 		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Bad}
-	case v.Role == wire.RolePreCandidate:
-		return wire.Note{Text: role + " · " + tr.T("%s pre-votes", v.Votes), Brief: tr.T("%s say yes", v.Votes)}
-	case v.Role == wire.RoleCandidate:
-		n.Brief = tr.T("%s votes", v.Votes)
+	case v.Role == wire.RolePreCandidate || v.Role == wire.RoleCandidate:
+		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:
 		n = wire.Note{Brief: tr.N(v.Queue, "%d request waiting", "%d requests waiting", v.Queue), Tone: wire.Bad}
 	case v.Role == wire.RoleFollower && v.Leader == "":
-		return wire.Note{Text: role + " · " + tr.T("times out in %s", left), Brief: tr.T("timeout %s", left)}
+		n.Brief = tr.T("election in %s", left)
 	default:
 		return wire.Note{Text: role}
 	}

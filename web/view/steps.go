@@ -88,7 +88,11 @@ func writeStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 			done[3] = true
 		}
 	}
-	return stepList(writeSteps[:], done[:])
+	list := stepList(writeSteps[:], done[:])
+	if list[1].State == wire.Current && !done[2] && entry != 0 && len(conf(w).Voters) > 1 {
+		list[2].State = wire.Current // the disks work at the same time
+	}
+	return list
 }
 
 // electionStepsFrom follows an election from the record of a member's timeout on.

@@ -29,6 +29,7 @@ type Arrow struct {
 	Message
 	Chosen bool // it belongs to what is selected
 	More   int  // messages like it that go with it
+	Repeat bool // it tells the receiver nothing that the previous message did not
 }
 
 // Sign is something that happened at one machine.

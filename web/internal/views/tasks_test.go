@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -29,7 +30,7 @@ func TestLoseQuorumAndRegainIt(t *testing.T) {
 func TestCrashTheLeaderFromTheFirstScreen(t *testing.T) {
 	u := open(t, "cluster")
 	u.click("Crash leader")
-	u.sees("Term 3", "down")
+	u.sees("This is term 3", "down")
 	u.click("Restart")
 	u.sees("safe on 3 of 3")
 	u.noErrors()
@@ -141,11 +142,11 @@ func TestSlowDisksBecomeTheBottleneck(t *testing.T) {
 	u.click("Load", "100 writes")
 	u.click("Disks", "Slow down every disk")
 	u.run("run 10s")
-	u.sees("Bottleneck: leader's disk")
+	u.sees("Bottleneck on average: leader's disk")
 	u.click("Disks", "Restore")
 	u.click("Network", "30 ms")
 	u.run("run 10s")
-	u.sees("Bottleneck: waiting for followers")
+	u.sees("Bottleneck on average: waiting for followers")
 }
 
 func TestGetThreePodsRunning(t *testing.T) {
@@ -219,5 +220,29 @@ func TestOldPanelNamesOpenTheirViews(t *testing.T) {
 		if u.frame.View != want {
 			t.Errorf("panel=%s opens %s, want %s", panel, u.frame.View, want)
 		}
+	}
+}
+
+func TestSequenceHidesMessagesThatSayNothingNew(t *testing.T) {
+	u := open(t, "sequence")
+	u.run("config members=3 seed=1\nrun until leader\nrun 1s\nput color red\nrun 100ms")
+	if u.sees("append 9", "commit 9"); strings.Contains(u.shown(), "commit 8") {
+		t.Errorf("a repeated commit index is shown: %s", u.shown())
+	}
+	u.click("Show repeated messages")
+	u.sees("commit 8")
+}
+
+func TestAPhoneShowsWhatCompactionRemoved(t *testing.T) {
+	u := open(t, "keys")
+	u.click("Write some example keys")
+	u.run("compaction 4\nrun until done")
+	drawn := func() string { return u.draw(scene.Size{W: 390, H: 500}).Text }
+	if got := drawn(); !strings.Contains(got, "color at revision 4") || strings.Contains(got, "size at revision 8") {
+		t.Errorf("the window is not at the compaction point: %s", got)
+	}
+	u.run("put color pink\nrun until done")
+	if got := drawn(); !strings.Contains(got, "color at revision 9") {
+		t.Errorf("the window has not gone back to the newest revision: %s", got)
 	}
 }

@@ -29,6 +29,9 @@ func summarize(f *wire.Frame) health {
 		s.details[0] = tr.T("leader %s", leader)
 	}
 	s.details = append(s.details, facts["members"].Value+" "+facts["members"].Rest)
+	if watches := facts["followers"]; watches.Tone == wire.Bad && facts["members"].Tone != wire.Bad {
+		s.details[1] = watches.Label + ": " + watches.Value
+	}
 	if alarms := facts["alarms"]; alarms.Tone == wire.Bad {
 		s.details[0] = alarms.Value
 	}

@@ -30,7 +30,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	network, log := m.divide(c)
 	if !c.IsNarrow() && network.H > 330 {
 		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
-			m.subtitle(c.Frame))
+			m.subtitle(c.Frame, network.W-c.Area.X))
 		network = picture.Below(network, rest.Y-12)
 	}
 	m.drawNetwork(c, network)
@@ -62,12 +62,17 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
 }
 
-func (m *Model) subtitle(f *wire.Frame) string {
+func (m *Model) subtitle(f *wire.Frame, width float64) string {
 	term := uint64(0)
 	for i := range f.Members {
 		term = max(term, f.Members[i].Term)
 	}
-	return tr.T("Term %d. Quorum (a majority) is %d of %d members.", term, inspect.Quorum(m.Voters), m.Voters)
+	quorum := tr.T("Quorum (a majority) is %d of %d members.", inspect.Quorum(m.Voters), m.Voters)
+	long := quorum + " " + tr.T("This is term %d. Each election starts a term, in a new color.", term)
+	if picture.Note.Width(long) <= width {
+		return long
+	}
+	return quorum + " " + tr.T("This is term %d.", term)
 }
 
 // drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.

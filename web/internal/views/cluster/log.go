@@ -55,7 +55,9 @@ func (g *grid) cell(row, column int) scene.Rect {
 // drawLog returns where it ends.
 func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	rows := float64(len(m.Rows))
+	corner := tr.T("log")
 	if box.H >= rows*leastRow+150 {
+		corner = tr.T("entry")
 		box = c.Heading(box, tr.T("Replicated log"), tr.T("An entry is committed once it is on a majority of disks."))
 	}
 	g := grid{left: box.X + 38, height: min(max((box.H-76)/rows, leastRow), 100)}
@@ -73,7 +75,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	}
 	bottom := g.top + rows*g.height
 
-	m.drawColumns(c, &g, bottom)
+	m.drawColumns(c, &g, corner, bottom)
 	if len(m.Rows[0].Cells) == 0 {
 		left, right := g.cell(0, 1).X+8, g.cell(0, g.columns).X-8
 		c.Begin("empty log")
@@ -105,7 +107,7 @@ func (m *Model) shown(g *grid) (indexes []uint64) {
 	return indexes
 }
 
-func (m *Model) drawColumns(c *picture.Canvas, g *grid, bottom float64) {
+func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom float64) {
 	if k := m.column(g, m.Tally.Entry); m.Tally.Entry > m.Commit && k >= 0 && k < g.columns {
 		first := g.cell(0, k)
 		c.BeginAt("pending", first.X, g.top)
@@ -113,7 +115,7 @@ func (m *Model) drawColumns(c *picture.Canvas, g *grid, bottom float64) {
 			picture.Paint{Fill: picture.DataSoft})
 	}
 	c.Begin("log head")
-	c.WriteIn(g.left-38, g.top-10, 38, tr.T("index"), picture.Small)
+	c.WriteIn(g.left-38, g.top-10, 38, corner, picture.Small)
 	if m.startup(g) {
 		first := g.cell(0, 0)
 		c.Write(first.X+first.W/2, g.top-10, "1–"+text.Decimal(int64(m.First-1)), picture.Tick.Centered())
@@ -225,7 +227,7 @@ func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rec
 
 // drawCommit draws the commit line and what has been counted toward moving it. It returns where that ends.
 func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom float64) float64 {
-	if m.Commit > 0 {
+	if m.Commit > 0 && len(m.Rows[0].Cells) > 0 {
 		x := g.cell(0, min(max(m.column(g, m.Commit)+1, 0), g.columns)).X - cellGap/2
 		c.BeginAt("commit line", x, g.top)
 		c.Line(x, g.top-2, x, bottom+20, picture.Paint{Stroke: picture.Ink, Width: 2})
@@ -251,8 +253,10 @@ func (m *Model) tallyText() string {
 		return ""
 	case t.Votes:
 		return tr.T("%s has %d of the %d votes it needs.", t.Counter, t.Have, need)
+	case t.Entry > m.Commit && need == 1:
+		return tr.T("Entry %d is not on disk yet.", t.Entry)
 	case t.Entry > m.Commit:
-		return tr.T("Entry %d needs %d disks. %s has counted %d.", t.Entry, need, t.Counter, t.Have)
+		return tr.T("Entry %d must reach %d disks. Confirmed so far: %d.", t.Entry, need, t.Have)
 	}
 	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -21,7 +20,7 @@ func (m *Model) invite(c *picture.Canvas) {
 	}
 	c.Invitation(c.Area, tr.T("The database has a size limit"),
 		tr.T("Every write adds to the file, even if it only updates a key. At the quota of %s, etcd stops accepting writes.",
-			config.Size(m.Quota)), m.fill(c))
+			m.quota()), m.fill(c))
 	c.Caption = picture.Caption{Text: tr.T("The database is empty."),
 		Next: tr.T("Fill it to see what happens, then recover.")}
 	c.Controls = []action.Control{m.load(c), {Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}}}
@@ -57,7 +56,7 @@ func (m *Model) describe(c *picture.Canvas) {
 		if f.Size > 0 {
 			lines = append(lines, defragment(f.Member))
 		}
-		if f.Size > largest.Size {
+		if f.Size > largest.Size*9/8 { // the member that is shown stands for those like it
 			largest = f
 		}
 	}
@@ -97,7 +96,7 @@ func (m *Model) describe(c *picture.Canvas) {
 			Next: tr.T("Most of it is current data. Delete keys, then compact, defragment and disarm the alarm.")}
 	default:
 		c.Caption = picture.Caption{Text: tr.T("The file is %s, and the quota is %s. There is no alarm.", text.Size(size),
-			config.Size(m.Quota)), Next: tr.T("Old values take up space until you compact.")}
+			m.quota()), Next: tr.T("Old values take up space until you compact.")}
 	}
 	c.Controls = []action.Control{compact, defrag, last}
 	if !inspect.Loaded(c.Frame) || m.Alarm {

@@ -54,9 +54,12 @@ func (m *Model) parts() [4]part {
 		{tr.T("current values"), m.Usage.Current, picture.Paint{Fill: picture.Data, Stroke: picture.Data}},
 		{tr.T("history"), m.Usage.History, picture.Paint{Fill: picture.History, Stroke: picture.History}},
 		{tr.T("free pages"), file.Size - file.InUse, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1}},
-		{tr.T("left until quota"), max(m.Quota-file.Size, 0), picture.Paint{Fill: picture.Rule}},
+		{tr.T("left until quota"), max(m.Quota-file.Size, 0), picture.Paint{Fill: picture.Edge}},
 	}
 }
+
+// quota writes the quota in the unit of the other sizes, and as it was configured.
+func (m *Model) quota() string { return text.Size(m.Quota) + " (" + config.Size(m.Quota) + ")" }
 
 // nearQuota reports whether a size is large enough to be drawn to the scale of the quota.
 func (m *Model) nearQuota(size int64) bool { return m.Quota > 0 && size >= m.Quota/16 }
@@ -109,6 +112,9 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		var squares [][]scene.Point
 		for ; filled < end; filled++ {
 			x, y, side := box.X+float64(filled%columns)*step+1, box.Y+float64(filled/columns)*step+1, step-5
+			if i == len(parts)-1 { // not part of the file
+				x, y, side = x+side/3, y+side/3, side/3
+			}
 			squares = append(squares,
 				[]scene.Point{{X: x, Y: y}, {X: x + side, Y: y}, {X: x + side, Y: y + side}, {X: x, Y: y + side}})
 		}
@@ -116,7 +122,11 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		c.Lines(p.paint, squares...)
 		width := box.W / float64(perRow)
 		x, y := box.X+float64(i%perRow)*width, bottom-legend+float64(i/perRow)*46
-		c.Box(scene.Rect{X: x + 1, Y: y + 3, W: 14, H: 14}, 2, p.paint)
+		swatch := scene.Rect{X: x + 1, Y: y + 3, W: 14, H: 14}
+		if i == len(parts)-1 {
+			swatch = scene.Rect{X: x + 5, Y: y + 7, W: 6, H: 6}
+		}
+		c.Box(swatch, 2, p.paint)
 		c.WriteIn(x+24, y+10, width-28, p.name, picture.Note)
 		c.WriteIn(x+24, y+31, width-28, text.Size(p.bytes), picture.Title.Sized(19))
 	}
@@ -133,19 +143,20 @@ func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
 		return append(picture.Curve(series, x, y)[0], scene.Point{X: x.End, Y: y.Start}, scene.Point{X: x.Start, Y: y.Start})
 	}
 	c.Lines(picture.Paint{Fill: picture.Panel}, area(m.Size))
-	c.Lines(picture.Paint{Fill: picture.History}, area(m.InUse))
+	c.Lines(picture.Paint{Fill: picture.DataSoft}, area(m.InUse))
+	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, picture.Curve(m.InUse, x, y)...)
 	c.Lines(picture.Paint{Stroke: picture.Ink, Width: 2.5}, picture.Curve(m.Size, x, y)...)
 	if m.nearQuota(top) {
 		at := y.At(m.Quota)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
 		c.WriteFirst(x.Start+4, at-11, x.End-x.Start, picture.Strong.Sized(12.5).In(picture.Bad).Haloed(),
-			tr.T("quota of %s: writes stop here", config.Size(m.Quota)), tr.T("quota"))
+			tr.T("quota, %s: writes stop here", m.quota()), tr.T("quota"))
 	}
 	left := box.X
-	for i, name := range []string{tr.T("file size"), tr.T("in use")} {
+	for i, name := range []string{tr.T("file size"), tr.T("in use (values and history)")} {
 		c.Line(left, box.Y, left+16, box.Y,
-			[]picture.Paint{{Stroke: picture.Ink, Width: 2.5}, {Stroke: picture.History, Width: 12}}[i])
-		c.Write(left+22, box.Y, name, picture.Note)
+			[]picture.Paint{{Stroke: picture.Ink, Width: 2.5}, {Stroke: picture.Data, Width: 2}}[i])
+		c.WriteFirst(left+22, box.Y, box.X+box.W-left-22, picture.Note, name, tr.T("in use"))
 		left += picture.Note.Width(name) + 40
 	}
 }
@@ -204,7 +215,7 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect, prefixes []inspe
 	if len(prefixes) == 0 {
 		return box.Y
 	}
-	box = c.Heading(box, tr.T("What takes the space"), "")
+	box = c.Heading(box, tr.T("What takes the space, by key prefix"), "")
 	box.Y -= 4
 	prefixes = slices.Clone(prefixes)
 	gutter, parts := 0.0, m.parts()

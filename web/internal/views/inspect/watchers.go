@@ -25,6 +25,7 @@ type Watcher struct {
 	Since   int64   // the first revision that it asked for
 	Seen    int64   // it has every event up to this revision
 	Missing int     // events after Seen, counted up to CountedMost
+	Missed  []int64 // the revisions of the first of them
 	Gone    bool    // the events after Seen are no longer available
 	Events  []Event // the newest ones that it has received, oldest first
 	Menu    Commands
@@ -107,25 +108,27 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	}
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Ended || !x.Created && v.Seen+1 < store.CompactRevision()
-	v.Missing = CountChanges(store, v.Seen, func(key string) bool { return covers(x.Request.Key, x.Request.End, key) })
+	v.CountMissing(store, func(key string) bool { return covers(x.Request.Key, x.Request.End, key) })
 	if v.Missing == 0 && !v.Gone && v.Link <= Slow {
 		v.Seen = max(v.Seen, store.Revision())
 	}
 	return v
 }
 
-// CountChanges counts the changes after a revision whose keys match, looking at no more than CountedMost changes.
-func CountChanges(store *mvcc.Store, after int64, matches func(key string) bool) (n int) {
+// CountMissing finds the changes after Seen whose keys match, looking at no more than CountedMost changes.
+func (v *Watcher) CountMissing(store *mvcc.Store, matches func(key string) bool) {
 	looked := 0
-	for kv := range store.Versions(after + 1) {
-		if matches(kv.Key) {
-			n++
+	v.Missing, v.Missed = 0, nil
+	for c := range store.Changes(v.Seen + 1) {
+		if matches(c.KV.Key) {
+			if v.Missing++; v.Missing <= eventsMost {
+				v.Missed = append(v.Missed, c.Revision.Main)
+			}
 		}
 		if looked++; looked == CountedMost {
 			break
 		}
 	}
-	return n
 }
 
 func covers(from, end, key string) bool {
@@ -138,7 +141,7 @@ func covers(from, end, key string) bool {
 func subject(x *client.Watch) string {
 	switch key, end := x.Request.Key, x.Request.End; {
 	case end == "":
-		return Key(key)
+		return tr.T("key %s", Key(key))
 	case end == mvcc.FromKey && key <= mvcc.FromKey:
 		return tr.T("all keys")
 	case end == mvcc.PrefixEnd(key):

@@ -178,7 +178,10 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 	removed, read := v.removedAt(m.Preview), m.readAt()
 	switch {
 	case removed:
-		paint, style = picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true}, style.In(picture.Muted).Struck()
+		paint, style = picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true}, style.In(picture.Muted)
+		if !v.Deleted { // a struck-out "deleted" would read as "restored"
+			style = style.Struck()
+		}
 	case !v.Deleted && v.Revision <= read && (v.Until == 0 || read < v.Until):
 		paint, style = picture.Paint{Fill: picture.Good}, style.In(picture.Panel)
 	case !v.Deleted && v.Until == 0:

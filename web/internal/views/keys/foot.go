@@ -30,7 +30,7 @@ func (m *Model) drawFoot(c *picture.Canvas, g *grid, y float64) float64 {
 		m.drawPrefixes(c, line(tr.N(m.Keys, "%s key", "%s keys", text.Grouped(int64(m.Keys)))))
 	}
 	if g.earlier && len(g.columns) > 0 {
-		m.drawOverview(c, g, line(tr.T("history")))
+		m.drawOverview(c, g, line(tr.T("scroll")))
 	}
 	m.drawFile(c, line(tr.T("database")))
 	return y

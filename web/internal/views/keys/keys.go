@@ -51,6 +51,7 @@ type Model struct {
 	FileSize            int64
 	Preview             int64 // where the compaction handle is being held; 0: nowhere
 	Last                Request
+	Scrolled            bool // the user has moved the window since that request
 
 	end       int64 // the last revision of the window; 0: the newest
 	previewed int   // how many commands the run had when the preview was last moved; -1: not counted yet
@@ -90,7 +91,7 @@ const (
 func (m *Model) Adjust(a action.Adjust) {
 	switch a.Setting {
 	case setEnd:
-		m.end = a.Number
+		m.end, m.Scrolled = a.Number, true
 	case setPrefix:
 		m.Prefix, m.end = a.Text, 0
 	case setPreview:
@@ -117,7 +118,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	s := member.Store()
 	m.Revision, m.Compacted, m.Keys, m.FileSize = s.Revision(), max(s.CompactRevision(), 0), s.Len(), s.Size()
 	m.Usage.Update(s, lens.Pace.Rate > 0)
-	m.Last = lastRequest(w)
+	if last := lastRequest(w); last != m.Last {
+		m.Last, m.Scrolled = last, false
+	}
 	m.Watchers = inspect.Watchers(w, s)
 	m.Watchers = m.Watchers[:min(len(m.Watchers), watchersMost)]
 	m.endPreview(w)

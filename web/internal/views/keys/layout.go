@@ -52,7 +52,11 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	fit := max(int(room/least), 2)
 	g.columns = m.Columns
 	if g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > 2; g.earlier {
-		g.columns = g.columns[max(len(g.columns)-fit+1, 0):]
+		first := max(len(g.columns)-fit+1, 0)
+		if i := slices.Index(g.columns, m.Last.Revision); m.follows() && i >= 0 {
+			first = min(first, max(i+2-fit, 0)) // what the request was about stays in sight
+		}
+		g.columns = g.columns[first:min(first+fit-1, len(g.columns))]
 	}
 
 	feet := 1.0 + float64(min(len(m.Leases), 1))
@@ -75,6 +79,11 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 84, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	return g
+}
+
+// follows reports whether the window should show the revision of the user's last request.
+func (m *Model) follows() bool {
+	return !m.Scrolled && m.Preview == 0 && (m.Last.Kind == Compaction || m.Last.Kind == OldRead)
 }
 
 // dropEmptyColumns starts the columns after the last change to a key that there is no row for.
@@ -121,6 +130,12 @@ func (g *grid) visible(row *Row) []Version {
 	versions := row.Versions
 	for len(versions) > 1 && g.before(versions[1].Revision) {
 		versions = versions[1:]
+	}
+	for len(versions) > 0 && len(g.columns) > 0 && versions[len(versions)-1].Revision > g.columns[len(g.columns)-1] {
+		versions = versions[:len(versions)-1]
+	}
+	if len(versions) == 0 {
+		return nil
 	}
 	if v := versions[0]; g.before(v.Revision) && (v.Deleted || v.Gone) {
 		versions = versions[1:]

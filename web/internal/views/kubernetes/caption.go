@@ -109,7 +109,7 @@ func (m *Model) describe(c *picture.Canvas) {
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,
-			Next: tr.T("Each step was a write to etcd, which the next component saw through a watch.")}
+			Next: tr.T("Each component saved its change in etcd, and the next one saw it through a watch.")}
 	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
 		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
 			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}

@@ -45,7 +45,7 @@ func arrange(box scene.Rect, servers int) (p plane) {
 	serverHeight := 52 + 16*float64(servers-1)
 	if box.W < 560 {
 		width := (box.W - 36) / 2
-		p.etcd = scene.Rect{X: box.X, Y: box.Y, W: box.W, H: 46 + 3*keyRow}
+		p.etcd = scene.Rect{X: box.X, Y: box.Y, W: box.W, H: 46 + 4*keyRow}
 		p.server = scene.Rect{X: box.X + box.W - width, Y: box.Y + p.etcd.H + 22, W: width, H: serverHeight}
 		p.kubectl = scene.Rect{X: box.X, Y: p.server.Y, W: width, H: 52}
 		p.manager = scene.Rect{X: box.X, Y: p.server.Y + serverHeight + 24, W: width + 14, H: 52}
@@ -154,7 +154,13 @@ func (m *Model) drawEtcd(c *picture.Canvas, box scene.Rect) {
 	c.WriteIn(box.X+box.W-12, box.Y+20, box.W-70, state, style.Right())
 	c.Clickable("etcd", box, tr.T("Show the Keys view"), action.Show{ID: "keys"})
 
-	keys := slices.Clone(m.Keys[:min(len(m.Keys), int((box.H-44)/keyRow))])
+	room := int((box.H - 44) / keyRow)
+	if m.Stored > min(room, len(m.Keys)) {
+		room = min(room-1, len(m.Keys))
+		c.WriteIn(box.X+12, box.Y+38+(float64(room)+0.5)*keyRow, box.W-24,
+			tr.N(m.Stored-room, "and %s more key", "and %s more keys", text.Grouped(int64(m.Stored-room))), picture.Small)
+	}
+	keys := slices.Clone(m.Keys[:min(len(m.Keys), room)])
 	traced := func(k Key) bool { return k.Name == m.Trace.Key }
 	if i := slices.IndexFunc(m.Keys, traced); i >= len(keys) && len(keys) > 0 {
 		keys[len(keys)-1] = m.Keys[i]
@@ -254,7 +260,8 @@ func (m *Model) drawTrace(c *picture.Canvas, box scene.Rect) float64 {
 		return c.Heading(box, tr.T("One command, step by step"),
 			tr.T("Deploy something, and its way to etcd and back appears here.")).Y
 	}
-	box = c.Heading(box, tr.T("One command, step by step"), "")
+	box = c.Heading(box, tr.T("One command, step by step"),
+		tr.T("Times count from the start. Watches trigger the purple steps."))
 	code := picture.Code.Sized(12).In(picture.DataInk)
 	y := c.Paragraph(box.X, box.Y-8, box.W, code.Fit(t.Command, 1.7*box.W), code) + 12
 	gap := min(max((box.H-60)/8-36, 8), 22)

@@ -45,6 +45,7 @@ type Model struct {
 	Manager, Scheduler, Kubelet bool   // they have been started
 	Nodes                       []Node // pods that have no node yet are on the one without a name
 	Keys                        []Key  // the most recently written first
+	Stored                      int    // how many keys there are
 	Deployment                  string // one in the default namespace, for the buttons
 	Quorum                      bool
 	Connected, Voters           int
@@ -107,7 +108,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Manager, m.Scheduler = c.HasController(actors.Manager), c.HasController(actors.Scheduler)
 	m.Voters, m.Connected = len(inspect.Voters(w)), len(inspect.Connected(w))
 	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
-	m.Keys, m.Deployment = latestKeys(store), ""
+	m.Keys, m.Stored, m.Deployment = latestKeys(store), store.Len(), ""
 	prefix := kubeapi.Deployments.Key("default", "")
 	for kv := range store.All(prefix, mvcc.PrefixEnd(prefix), 0) {
 		if name := kv.Key[len(prefix):]; strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") == "" {

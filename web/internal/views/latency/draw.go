@@ -152,8 +152,9 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		took := text.Span(b.To - b.From)
 		names = append([]string{names[0] + " " + took, names[len(names)-1] + " " + took}, names...)
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
-			paint, ink = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1}, picture.Muted
-			names = append([]string{tr.T("%s: nobody waits for it", names[1])}, names...)
+			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
+			names = append([]string{tr.T("%s: nobody waits for it", names[1]), tr.T("nobody waits for it"),
+				tr.T("not needed")}, names...)
 		}
 		b.From, free = max(b.From, free), max(free, b.To)
 		thickness := min(row.H-4, 38)
@@ -165,8 +166,27 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		c.BeginAt(host+" step "+strconv.Itoa(int(b.Step)), box.X, box.Y)
 		c.Tooltip(names[0])
 		c.Box(box, 5, paint)
-		c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-6, picture.Strong.Sized(12).In(ink).Centered(), names...)
+		label := box
+		if x := axis.At(w.Committed); paint.Fill == "" && x > box.X { // clear of the commit line
+			label.X, label.W = x, box.X+box.W-x
+		}
+		style, y := picture.Strong.Sized(12), box.Y+box.H/2
+		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) {
+			end := box.X + box.W + 4
+			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), names[len(names)-1])
+		}
 	}
+}
+
+// nextBar returns where the next bar in the same row begins, or else the end of the axis.
+func (w *Waterfall) nextBar(after *Bar, axis picture.Axis) float64 {
+	x := axis.End
+	for _, b := range w.Bars {
+		if b.Host == after.Host && b.Step != after.Step && (b.To < 0 || b.To > after.From) {
+			x = min(x, axis.At(b.From))
+		}
+	}
+	return x
 }
 
 // awaits reports whether the reply has to wait for a member's disk, because the client talks to that member.

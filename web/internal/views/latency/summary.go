@@ -72,11 +72,11 @@ func (m *Model) bottleneck() (worst int) {
 
 func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	names, worst := resourceNames(), m.bottleneck()
-	about := tr.T("Averages for writes sent straight to the leader.")
+	about := tr.T("The mean time per step, for writes sent to the leader.")
 	if m.Forwarded {
-		about = tr.T("Averages for writes that a follower forwarded.")
+		about = tr.T("The mean time per step, for forwarded writes.")
 	}
-	box = c.Heading(box, tr.T("Bottleneck: %s", names[worst]), about)
+	box = c.Heading(box, tr.T("Bottleneck on average: %s", names[worst]), about)
 	gutter, height := min(150, box.W/2), min(box.H/resources, 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {

@@ -78,12 +78,34 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 		}
 	}
 	c.Lines(picture.Paint{Stroke: picture.Edge, Width: 1}, others...)
+	if i, peak := m.outlier(chart); i >= 0 && !near {
+		c.Lines(picture.Paint{Stroke: picture.Ink, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
+		c.Write(max(x.At(peak.At)-6, x.Start+24), min(y.At(peak.Value)+10, y.Start-10), m.Hosts[i],
+			picture.Strong.Sized(12).Right().Haloed())
+	}
 	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2.5, Round: true}, picture.Curve(chart.Lines[m.Shown], x, y)...)
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"), picture.Small.In(picture.Bad).Haloed())
+		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"),
+			picture.Small.In(picture.Bad).Haloed())
 	}
+}
+
+// outlier returns the line that rises more than twice as high as the one that is shown, and its peak, or else -1.
+func (m *Model) outlier(chart *Chart) (line int, peak picture.Sample) {
+	line = -1
+	for _, s := range chart.Lines[m.Shown] {
+		peak.Value = max(peak.Value, 2*s.Value)
+	}
+	for i := range chart.Lines {
+		for _, s := range chart.Lines[i] {
+			if s.Value > peak.Value {
+				line, peak = i, s
+			}
+		}
+	}
+	return line, peak
 }
 
 func (m *Model) value(chart *Chart) string {
@@ -130,7 +152,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if len(m.Hosts) > 0 {
-		c.Caption.Next = tr.T("The blue lines and the numbers are for %s. Any gray lines are the others.", m.Hosts[m.Shown])
+		c.Caption.Next = tr.T("The blue lines and the numbers are for %s. Thin lines are the others.", m.Hosts[m.Shown])
 	}
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."

@@ -77,8 +77,7 @@ func (m *Model) margin() string {
 }
 
 func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius, room float64) {
-	fill, onFill := picture.Term(member.Term)
-	paint, ink := picture.Paint{Fill: picture.Panel, Stroke: fill, Width: 4}, picture.Ink
+	paint, ink := picture.Paint{Fill: picture.GoodSoft, Stroke: picture.Good, Width: 4}, picture.Ink
 	note, noteInk := tr.Lookup(member.Role.String()), picture.Muted
 	label, command := tr.T("Crash %s", member.Name), "crash "
 	switch {
@@ -92,7 +91,7 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 	case member.Role == wire.RoleCandidate || member.Role == wire.RolePreCandidate:
 		note = tr.T("electing")
 	case member.Role == wire.RoleLeader:
-		paint, ink = picture.Paint{Fill: fill, Stroke: picture.Ink}, onFill
+		paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
 	}
 	if member.Standing.Outside() {
 		note, noteInk = tr.T("not a member"), picture.Muted
@@ -114,17 +113,20 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	c.Begin("verdict")
 	c.WriteIn(middle, box.Y+12, box.W, verdict, picture.Title.Sized(22).In(color).Centered())
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
-	for i := range m.Voters {
-		paint := picture.Paint{Fill: picture.Panel, Stroke: picture.Edge}
+	missing := slices.DeleteFunc(slices.Clone(m.Voters),
+		func(name string) bool { return slices.Contains(m.Connected, name) })
+	for i, name := range slices.Concat(m.Connected, missing) {
+		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Dashed: true}, picture.Muted
 		if i < len(m.Connected) {
-			paint = picture.Paint{Fill: picture.Good}
+			paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
 			if m.spare() < 0 {
 				paint.Fill = picture.Bad
 			}
 		}
 		block := scene.Rect{X: left + float64(i)*step + 4, Y: box.Y + 34, W: step - 8, H: 26}
-		c.BeginAt("block "+strconv.Itoa(i), block.X, block.Y)
+		c.BeginAt("block "+name, block.X, block.Y)
 		c.Box(block, 5, paint)
+		c.WriteFirst(block.X+block.W/2, block.Y+block.H/2, block.W-2, picture.Strong.Sized(12).In(ink).Centered(), name)
 	}
 	x := left + float64(m.need())*step
 	c.BeginAt("threshold", x, box.Y)
@@ -147,7 +149,7 @@ func (m *Model) drawSizes(c *picture.Canvas, box scene.Rect) {
 	for i, name := range names {
 		c.WriteIn(left, box.Y+rowHeight*(float64(i)+0.5), gutter-4, name, picture.Note)
 	}
-	c.WriteIn(box.X+box.W/2, box.Y+3*rowHeight+18, box.W, tr.T("Pick a size to start a new cluster."),
+	c.WriteIn(box.X+box.W/2, box.Y+3*rowHeight+18, box.W, tr.T("Every cluster size. Pick one to start over."),
 		picture.Small.Centered())
 	for size := 1; size <= sim.MaxMembers; size++ {
 		column := scene.Rect{X: left + gutter + float64(size-1)*step + 1, Y: box.Y, W: step - 2, H: 3 * rowHeight}

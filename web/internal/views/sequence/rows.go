@@ -10,7 +10,7 @@ const (
 	hopHeight = 30.0 // of a typical message between members
 	leastRow  = 7.0  // from one instant to the next, however soon
 	mostRow   = 44.0 // and however late
-	idleHops  = 50   // a longer gap is labeled as idle
+	idleHops  = 12   // a longer gap is labeled as idle
 )
 
 // rows maps instants to distances from the top of a diagram.

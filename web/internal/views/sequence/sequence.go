@@ -29,6 +29,7 @@ type Model struct {
 	Anchor  int64 // the instant that the picture is scrolled to; 0: now
 	Zoom    int64 // steps of one and a half times; 0 is normal
 	Folded  []string
+	Repeats bool // also show the messages that say nothing new
 
 	shownAt sim.Time
 }
@@ -38,6 +39,7 @@ const (
 	setAnchor int64 = iota
 	setZoom
 	toggleLane
+	toggleRepeats
 )
 
 // Adjust implements viewer.Adjustable.
@@ -47,6 +49,8 @@ func (m *Model) Adjust(a action.Adjust) {
 		m.Anchor = a.Number
 	case a.Setting == setZoom:
 		m.Zoom = min(max(a.Number, -3), 5)
+	case a.Setting == toggleRepeats:
+		m.Repeats = !m.Repeats
 	case i >= 0:
 		m.Folded = slices.Delete(m.Folded, i, i+1)
 	case len(m.Folded) < int(sim.Hosts):
@@ -63,6 +67,10 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		lens.Around = sim.Time(m.Anchor)
 	}
 	m.Diagram = *view.Diagram(r, lens)
+	if !m.Repeats && m.Diagram.Only == "" {
+		m.Diagram.Arrows = slices.DeleteFunc(m.Diagram.Arrows,
+			func(a wire.Arrow) bool { return a.Repeat && !a.Chosen && a.Fate == wire.Underway })
+	}
 	if m.Anchor == 0 {
 		m.Anchor = int64(lens.Around)
 	}
@@ -78,7 +86,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 			action.Control{Label: tr.T("Elect a leader and write a key"), Action: inspect.Elected(c.Frame, "put color red")})
 		return
 	}
-	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and the thick lane is the leader's.")
+	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")
 	if d.Only != "" {
 		about = tr.T("Only what led to: %s", d.Only)
 	}
@@ -120,7 +128,11 @@ func (m *Model) offer(c *picture.Canvas) {
 	if m.Diagram.Only != "" {
 		c.Controls[0] = action.Control{Label: tr.T("Show all messages"), Action: action.Trace{}, Primary: true}
 	}
-	c.More = []action.Control{
+	repeats := tr.T("Show repeated messages")
+	if m.Repeats {
+		repeats = tr.T("Hide repeated messages")
+	}
+	c.More = []action.Control{{Label: repeats, Action: action.Adjust{Setting: toggleRepeats}},
 		{Label: tr.T("Stretch time"), Action: action.Adjust{Setting: setZoom, Number: m.Zoom + 1}},
 		{Label: tr.T("Compress time"), Action: action.Adjust{Setting: setZoom, Number: m.Zoom - 1}}}
 }

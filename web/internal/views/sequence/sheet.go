@@ -161,6 +161,20 @@ func (s *sheet) drawTimes() {
 	}
 }
 
+// laneTitle names a lane by the role that it has at the bottom of the window, or now if that is earlier.
+func (s *sheet) laneTitle(lane *wire.Lane) string {
+	title := lane.Name
+	if strings.HasPrefix(title, "c") {
+		return tr.T("client %s", title)
+	}
+	for _, state := range lane.States {
+		if s.y(state.From) <= s.bottom && (!s.live || state.From <= s.Now) {
+			title = lane.Name + " · " + state.Role.Text()
+		}
+	}
+	return title
+}
+
 // drawLane draws a member's lane in the color of its term, and thick while it leads.
 func (s *sheet) drawLane(i int) {
 	lane, x := &s.Lanes[i], s.x[i]
@@ -171,7 +185,10 @@ func (s *sheet) drawLane(i int) {
 		pitch /= float64(len(s.Lanes))
 	}
 	if pitch >= 22 || i%2 == 0 {
-		s.Write(x, s.top-16, lane.Name, picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered())
+		style := picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered()
+		if s.isFolded(lane.Name) || !s.WriteFirst(x, s.top-16, pitch-12, style, s.laneTitle(lane)) {
+			s.Write(x, s.top-16, lane.Name, style)
+		}
 	}
 	if s.live && pitch >= foldedWidth {
 		label := tr.T("Hide the messages of %s", lane.Name)
@@ -228,7 +245,7 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 		s.Box(scene.Rect{X: x - 8, Y: s.clipped(y), W: 16, H: s.clipped(end) - s.clipped(y)}, 3,
 			picture.Paint{Fill: picture.Panel, Stroke: color})
 		if middle := (s.clipped(y) + s.clipped(end)) / 2; end-y > 30 {
-			s.label(sign, x, middle, "fsync", picture.Small.Haloed())
+			s.label(sign, x, middle, "fsync "+text.Span(sign.Until-sign.At), picture.Small.Haloed())
 		}
 		return
 	}

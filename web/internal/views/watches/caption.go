@@ -94,9 +94,9 @@ func (m *Model) describe(c *picture.Canvas) {
 func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption, severity int) {
 	switch {
 	case w.Gone && cache != nil:
-		next := tr.T("Resuming from there fails with 410 Gone, so it has to list every object again.")
+		next := tr.T("Resuming at %d fails with 410 Gone, so it has to list every object again.", w.Seen)
 		return picture.Caption{Bad: true, Next: next,
-			Text: tr.T("%s is at version %d, but the cache only goes back to %d.", w.Client, w.Seen, cache.Oldest)}, 5
+			Text: tr.T("%s is at revision %d, but the cache only goes back to %d.", w.Client, w.Seen, cache.Oldest)}, 5
 	case w.Gone:
 		next := tr.T("Reconnect it, and etcd will cancel the watch.")
 		if w.Link == inspect.Canceled {
@@ -114,6 +114,9 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 	case w.Link == inspect.Offline:
 		return picture.Caption{Text: tr.T("%s is disconnected.", w.Client),
 			Next: tr.T("Make some changes, and it falls behind.")}, 3
+	case w.Link == inspect.Paused:
+		return picture.Caption{Text: tr.T("%s is paused, so its events are waiting for it.", w.Client),
+			Next: tr.T("Click it to resume. They arrive in order, and none is skipped.")}, 3
 	case w.Missing > 0 || w.Link > inspect.Slow:
 		return picture.Caption{Text: tr.T("%s has not received the latest events yet.", w.Client),
 			Next: tr.T("They arrive in order, and none is skipped.")}, 2

@@ -1,6 +1,8 @@
 package watches
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -186,11 +188,8 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.BeginAt("watcher "+w.ID, 0, top)
 	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
 	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
-	switch {
-	case w.Gone:
+	if w.Gone {
 		color, status = picture.Bad, ifGone
-	case w.Missing == 0 && w.Link <= inspect.Slow:
-		color = picture.Good
 	}
 	if h.stacked {
 		y += 6
@@ -207,6 +206,11 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		h.Cross(lost, y)
 	} else if w.Missing > 0 {
 		h.Line(x, y, max(h.axis.At(newest), x), y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
+		for _, revision := range w.Missed {
+			if h.axis.High-h.axis.Low <= 60 {
+				h.Circle(h.axis.At(revision), y, 4.5, picture.Paint{Fill: picture.Ground, Stroke: color})
+			}
+		}
 	}
 	style, right := picture.Strong.Sized(12.5).In(color), h.box.X+h.box.W
 	if w.Missing > 0 || w.Gone || !h.WriteFirst(x+16, y, right-x-16, style, status) {
@@ -238,8 +242,16 @@ func (m *Model) drawEvents(h *chart) float64 {
 	room := h.box.X + h.box.W - left + 8
 	fit := max(int(room/165), 2)
 	width := room / float64(fit)
-	for i, e := range m.Events[max(len(m.Events)-fit, 0):] {
+	events := m.Events[max(len(m.Events)-fit, 0):]
+	// If there is room, each card goes under its revision.
+	pitch := min(h.axis.At(h.axis.Low+1)-h.axis.Start, 200)
+	aligned := !h.stacked && pitch >= 125 && len(events) == len(slices.CompactFunc(slices.Clone(events),
+		func(a, b inspect.Event) bool { return a.Revision == b.Revision }))
+	for i, e := range events {
 		card := scene.Rect{X: left + float64(i)*width, Y: top, W: width - 8, H: 44}
+		if aligned {
+			card.X, card.W = h.axis.At(e.Revision)-pitch/2+4, pitch-8
+		}
 		h.BeginAt("event "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
 		h.Box(card, 7, picture.Paint{Fill: picture.WatchSoft})
 		h.WriteIn(card.X+10, top+13, card.W-16, tr.T("%s · rev %d", e.Type, e.Revision),

@@ -164,7 +164,7 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 				}
 				place(&x, w, c.Host, server, serving)
 				if serving == nil {
-					x.Missing = inspect.CountChanges(store, x.Seen, prefixed(resource))
+					x.CountMissing(store, prefixed(resource))
 				}
 				v.Watchers = append(v.Watchers, x)
 			}
