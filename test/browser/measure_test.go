@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp/kb"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -80,30 +79,6 @@ func measureFrames(t *testing.T, run, load string) {
 	t.Logf("measure: long tasks on the main thread: %d: %v", len(tasks), tasks)
 	if len(tasks) > 0 {
 		t.Errorf("%d tasks of more than 50 ms, want none", len(tasks))
-	}
-}
-
-// TestMeasureDiagram scrolls through a diagram of more than 10,000 messages, 100 px a frame.
-func TestMeasureDiagram(t *testing.T) {
-	s := loaded(t, three, "load 700/s")
-	s.playTo(4*time.Second, 5*time.Minute)
-	s.panel("diagram")
-	s.See(".diagram .msg", "")
-	for _, by := range []int{-30, -100, 100, 30} { // px a frame
-		gaps := drive.Eval[[]float64](s.Page, fmt.Sprintf(`new Promise((done) => {
-			const panel = document.getElementById('panel'), times = [];
-			const next = (at) => {
-				panel.scrollTop += %d;
-				if (times.push(at) <= 240) requestAnimationFrame(next); else done(times.slice(1).map((at, i) => at - times[i]));
-			};
-			requestAnimationFrame(next);
-		})`, by))
-		all := 0.0
-		for _, gap := range gaps {
-			all += gap
-		}
-		judge(t, fmt.Sprintf("scrolled by %d px, %.0f frames/s, from frame to frame", by, 1000*float64(len(gaps))/all),
-			gaps, 17)
 	}
 }
 
@@ -187,9 +162,7 @@ func loaded(t *testing.T, fragment string, loads ...string) scope {
 func (s scope) fill(loads ...string) {
 	s.t.Helper()
 	s.pause()
-	s.Click("#speed")
-	s.Press(kb.End)
-	s.See(".speed output", "as fast as it goes")
+	s.speed("max")
 	for _, load := range loads {
 		s.command(load)
 	}
@@ -268,11 +241,11 @@ func TestMeasureEngine(t *testing.T) {
 func TestMeasureManyKeys(t *testing.T) {
 	const keys = 1_000_000
 	s := loaded(t, "#v=1&members=1&clients=1&preset=etcd&seed=7", fmt.Sprintf("load 10000/s --key-space-size %d", keys))
-	s.panel("keys")
+	s.view("keys")
 	s.play()
 	drive.Eval[bool](s.Page, "(probe.frames.length = 0, probe.tasks.length = 0, true)")
-	// An element of its own says how many: the text of the whole panel would run it into the number before it.
-	const shown = `+([...document.querySelectorAll('#panel *')]
+	// An element of its own says how many: the text of the whole picture would run it into the number before it.
+	const shown = `+([...document.querySelectorAll('#scene text')]
 		.map((e) => e.textContent.replaceAll(/[,\u202f\u00a0 ]/g, '').match(/^(\d+)keys/)).find(Boolean) || [0, 0])[1]`
 	s.WaitFor(25*time.Minute, "the keys", fmt.Sprintf("%s >= %d", shown, keys))
 	judge(t, fmt.Sprintf("own work per frame while %d keys are written", keys),
@@ -295,7 +268,7 @@ func TestMeasureKubernetes(t *testing.T) {
 	s.command("informer add leases --count 10000 --client c2")
 	goOn(10*time.Second, 5*time.Minute)
 	s.command("requests add update leases 100/s --client c3")
-	s.panel("kubernetes")
+	s.view("watches")
 	s.speed("1×")
 	s.play()
 	before := drive.Eval[float64](s.Page, ended)

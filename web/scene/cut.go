@@ -10,7 +10,7 @@ const cutID = "cut"
 
 // cut draws the line of a split between its sides, with a pill that heals it.
 func (d *drawing) cut() {
-	lines := d.layout.cutLines(d.frame.Groups)
+	lines := d.cuts
 	if len(lines) == 0 {
 		return
 	}
@@ -64,6 +64,19 @@ func (l *Layout) cutLines(groups [][]string) []Path {
 		lines = append(lines, l.straight(mid, towards(g, mid, -cutBeyond)))
 	}
 	return lines
+}
+
+// crossesCut reports whether the line of a split passes through a box.
+func (d *drawing) crossesCut(box Rect) bool {
+	const samples = 60
+	for i := range d.cuts {
+		for k := range samples + 1 {
+			if p := d.cuts[i].Along(float64(k) / samples); box.Overlaps(Rect{p.X - 2, p.Y - 2, 4, 4}) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // cutBeyond is how far the line of a split goes on beyond the links that it cuts.

@@ -26,7 +26,7 @@ func namesOf(f *wire.Frame) (members, clients, servers []string) {
 
 // Draw is the picture of a frame in a layout, in painting order: what comes later lies above.
 func Draw(f *wire.Frame, l *Layout) []Shape {
-	d := drawing{frame: f, layout: l, selected: selected(f)}
+	d := drawing{frame: f, layout: l, selected: selected(f), cuts: l.cutLines(f.Groups)}
 	d.shades()
 	d.headings()
 	d.links()

@@ -166,6 +166,9 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		return nil
 	}
 	box, x, anchor := labelBox(p, widest, lineHeight*float64(len(lines)))
+	if m.Role == wire.RolePreCandidate && d.crossesCut(box) {
+		return nil // its side's label says that it cannot win
+	}
 	d.taken = append(d.taken, box)
 	out := make([]El, len(lines))
 	for i, line := range lines {

@@ -92,6 +92,9 @@ func (d *drawing) regionLabels() {
 				if !slices.Contains(region.Members, l.nearest(at)) {
 					cost += 300
 				}
+				if cost < least && d.crossesCut(box) {
+					cost += 300
+				}
 				if cost < least && !d.covers(box) && l.vacant(box) {
 					best, least = box, cost
 				}

@@ -157,6 +157,9 @@ func describe(w *world.World, r *journal.Record) sentence {
 	case journal.Ineffective:
 		return say("%s had no effect: %s", clipTo(r.Command.String(), 36), clipTo(reason(r), 38))
 	case journal.Lost:
+		if m := r.Packet.Raft(); w != nil && m != nil && m.Type == raft.MsgPreVote && futile(w, r.Packet.From) {
+			break
+		}
 		if p := r.Packet; !routine(r) && (w == nil || !p.To.IsMember() || w.Members()[p.To.Number()-1].Up()) {
 			return say("A message from %v to %v was lost: %s.", p.From, p.To, clipTo(reason(r), 50))
 		}

@@ -69,6 +69,9 @@ func (u *user) draw(size scene.Size) *picture.Picture {
 func (u *user) shown() string {
 	p := u.draw(desktop)
 	parts := []string{p.Caption.Text, p.Caption.Next}
+	if p.Caption.Text == "" {
+		parts = append(parts, u.frame.Caption.Text)
+	}
 	for _, l := range labelsOf(p) {
 		parts = append(parts, l.text)
 	}

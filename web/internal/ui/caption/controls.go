@@ -13,6 +13,14 @@ import (
 // narrowControls is how many of a view's controls a narrow page has room for. The menu takes the others.
 const narrowControls = 2
 
+// fitsNarrow reports whether a narrow page shows a control. It always shows the primary one.
+func fitsNarrow(controls []action.Control, i int) bool {
+	if primary := slices.IndexFunc(controls, func(c action.Control) bool { return c.Primary }); primary >= narrowControls {
+		return i == primary || i < narrowControls-1
+	}
+	return i < narrowControls
+}
+
 // Controls returns a view's buttons, and the one for everything else.
 func Controls(controls []action.Control) (buttons []h.Node) {
 	for i, c := range controls {
@@ -20,7 +28,7 @@ func Controls(controls []action.Control) (buttons []h.Node) {
 		if c.Primary {
 			class = "primary"
 		}
-		if i >= narrowControls {
+		if !fitsNarrow(controls, i) {
 			class += " only-wide"
 		}
 		_, opensMenu := c.Action.(action.Menu)
@@ -36,9 +44,13 @@ func more(parts ...any) h.Node {
 
 // Menu returns the items behind the More button: the view's further actions, and then those that every view has.
 func Menu(controls, further []action.Control, narrow bool) []h.Node {
-	if narrow && len(controls) > narrowControls {
-		further = slices.Concat(controls[narrowControls:], further)
+	var hidden []action.Control
+	for i, c := range controls {
+		if narrow && !fitsNarrow(controls, i) {
+			hidden = append(hidden, c)
+		}
 	}
+	further = slices.Concat(hidden, further)
 	open := func(label string, form action.Form) h.Node { return menu.Item(label, action.Open{Form: form}) }
 	return h.List(h.If(len(further) > 0, menu.Group(tr.T("This view"), menu.Controls(further))),
 		menu.Group(tr.T("Requests"), open(tr.T("Write a key…"), action.Put), open(tr.T("Read a key…"), action.Get),

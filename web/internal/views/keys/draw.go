@@ -174,6 +174,9 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 	if v.Deleted {
 		value, label = tr.T("deleted"), tr.T("%s was deleted at revision %d", row.Key, v.Revision)
 		paint.Stroke, style = picture.Edge, picture.Small.Centered()
+		if style.Width(value) > box.W-4 {
+			value = "del"
+		}
 	}
 	removed, read := v.removedAt(m.Preview), m.readAt()
 	switch {

@@ -181,6 +181,9 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 // nextBar returns where the next bar in the same row begins, or else the end of the axis.
 func (w *Waterfall) nextBar(after *Bar, axis picture.Axis) float64 {
 	x := axis.End
+	if after.To < w.Committed && after.Host != w.Client {
+		x = axis.At(w.Committed)
+	}
 	for _, b := range w.Bars {
 		if b.Host == after.Host && b.Step != after.Step && (b.To < 0 || b.To > after.From) {
 			x = min(x, axis.At(b.From))

@@ -27,7 +27,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	rows := (count + perRow - 1) / perRow
 	perRow = (count + rows - 1) / rows
 	step := min(box.W/float64(perRow), 150)
-	radius := min(step/2-5, max((box.H-gaugeHeight-tableHeight-30)/float64(rows)/2-noteHeight/2, 28), 56)
+	radius := min(step/2-5, max((box.H-gaugeHeight-tableHeight-70)/float64(rows)/2-noteHeight/2, 28), 56)
 	rowHeight := 2*radius + noteHeight
 	gap := max((box.H-float64(rows)*rowHeight-gaugeHeight-tableHeight)/3.5, 6)
 

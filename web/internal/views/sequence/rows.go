@@ -28,11 +28,11 @@ func rowsOf(instants []int64, hop, zoom int64) rows {
 	for i, at := range r.instants {
 		if i > 0 {
 			natural := float64(at-r.instants[i-1]) * hopHeight * stretch / float64(r.hop)
-			r.height += math.Round(min(max(natural, leastRow*min(stretch, 1)), mostRow*max(stretch, 1)))
+			r.height += math.Round(min(max(natural, leastRow*min(stretch, 1)), mostRow*max(stretch, 0.75)))
 		}
 		r.y = append(r.y, r.height)
 	}
-	r.height += mostRow
+	r.height += mostRow * 0.6
 	return r
 }
 

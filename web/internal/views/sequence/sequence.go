@@ -93,7 +93,11 @@ func (m *Model) Draw(c *picture.Canvas) {
 	box := c.Heading(c.Area, tr.T("Messages in order"), about)
 	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, live: true}
 	s.placeLanes(box)
-	s.rows = rowsOf(s.instants(), d.Hop, m.Zoom)
+	zoom := m.Zoom
+	if box.H < 480 { // so that a whole write fits
+		zoom--
+	}
+	s.rows = rowsOf(s.instants(), d.Hop, zoom)
 
 	anchor := d.Now
 	if m.Anchor != 0 {
