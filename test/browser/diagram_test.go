@@ -54,7 +54,7 @@ func TestTheSequenceScrolls(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := open(t, long, drive.Setting{Phone: name == "swipe"})
 			s.See("#transport .time", "1.200")
-			s.See(".spot", "append")
+			s.See(".spot", "")
 			before := drive.Eval[string](s.Page, drawn)
 			scrollUp(s, s.At("#canvas", ""))
 			s.Wait("earlier messages", fmt.Sprintf("%s !== %q", drawn, before))

@@ -47,9 +47,9 @@ func TestTwoOfThreeDownIsNoQuorum(t *testing.T) {
 	s.command("put a 1")
 	s.untilSeen("#health", "no leader")
 	s.panel("clients")
-	s.untilSeen("#panel", "indeterminate")
+	s.untilSeen("#panel", "unknown")
 	s.See("#panel", "put a 1")
-	s.Gone("#panel", "acknowledged")
+	s.Gone("#panel", "succeeded")
 }
 
 func TestPauseAndResumeAMember(t *testing.T) {

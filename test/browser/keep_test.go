@@ -95,6 +95,7 @@ func TestBranchesSurviveAReload(t *testing.T) {
 	s.Wait("both lines", `document.querySelectorAll("#dlg-runs li").length === 2`)
 	s.ClickText("#dlg-runs button", "Open")
 	s.Wait("the other line", `location.hash.includes('put+/first+1')`)
+	s.panel("keys")
 	s.play() // it opens where it was left
 	s.See("#panel", "/first")
 }

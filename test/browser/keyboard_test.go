@@ -97,7 +97,7 @@ func (s scope) memberKeys(name string) {
 	s.Wait("a split", split)
 	s.Press("c")
 	s.Wait("no split", "!("+split+")")
-	s.Press(" ") // A fault starts the run.
+	s.wants("pause") // A fault starts the run.
 	s.Wait("it to stand still", "!"+playing)
 	s.Press(kb.F10, kb.ModifierShift)
 	s.See("#menu [role=menuitem]", "Crash")
@@ -174,7 +174,9 @@ func TestFocusExplains(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
 	s.tabTo("#health button")
-	s.See(".tip.about", "Writes need a quorum: 2 of the 3")
+	s.Press(kb.Enter)
+	s.See("#menu", "Writes need a quorum: 2 of the 3")
+	s.Press(kb.Escape)
 	s.tabTo(".hit-m")
 	s.See(".tip.about", "A member that replicates the leader")
 	s.Press(kb.Escape)

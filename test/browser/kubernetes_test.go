@@ -18,9 +18,9 @@ func TestAPIServerByMouse(t *testing.T) {
 	works := func(who string) {
 		t.Helper()
 		s.until("a watch from "+who+" to work", `[...document.querySelectorAll('#panel tr')].some((e) =>
-			e.textContent.includes('`+who+`') && e.textContent.includes('up to date'))`)
+			e.textContent.includes('`+who+`') && e.textContent.includes('OK'))`)
 	}
-	works("cache of pods")
+	works("pods cache")
 	s.more("Add members")
 	s.press("#sheet button", "1,000 informers")
 	works("1,000 informers of pods")

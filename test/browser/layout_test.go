@@ -30,9 +30,6 @@ func TestTheConsoleLeavesRoomForTheStage(t *testing.T) {
 	for _, setting := range []drive.Setting{{}, {Size: drive.Size{W: 1280, H: 720}}, {Phone: true}} {
 		s := open(t, settledRun, setting)
 		before := s.rect("#canvas")
-		if setting.Phone {
-			s.Tap("[data-a=prompt]", "")
-		}
 		s.enter("help")
 		s.See("#lines", "crash")
 		s.Settle()
@@ -44,8 +41,8 @@ func TestTheConsoleLeavesRoomForTheStage(t *testing.T) {
 
 func TestMembersKeepTheirPlaces(t *testing.T) {
 	t.Parallel()
-	s := open(t, settledRun, drive.Setting{})
-	s.See("#transport .time", "1.000")
+	s := open(t, three+"&a=500000+put+color+blue&t=530000", drive.Setting{})
+	s.See("#transport .time", "0.530")
 	places := func() [3]rect {
 		s.Settle()
 		return [3]rect{s.rect("[data-m=n1]"), s.rect("[data-m=n2]"), s.rect("[data-m=n3]")}

@@ -27,7 +27,8 @@ func TestCompare(t *testing.T) {
 		.map((side) => [...side.querySelectorAll('text')].find((e) => /^\d[\d.]+ s$/.test(e.textContent))
 			?.getBoundingClientRect().top))`)
 	s.ClickText(".variant button", "Open: without crash n2")
-	s.becomes("n2", "leader")
+	s.Gone("#dlg-compare", "")
+	s.See("#caption", "n2 is the leader")
 }
 
 // shownLink is the link in the dialog that is open.
@@ -98,7 +99,7 @@ func TestWriteALesson(t *testing.T) {
 	s.ClickText(".class button", "Make this the goal")
 	s.Type("[name=title]", "<b>Mine\tCalm\tWho?\tn1\tleader == n1\tn3\tleader == n\t\t\tCrash\t\tGone\t\tVotes\r")
 	s.ClickText("dialog[open] button", "Try it")
-	s.See("dialog[open] [role=alert]", "in its run, line 8, column 13")
+	s.See("dialog[open] [role=alert]", "in its script, line 8, column 13")
 	s.Press(kb.Escape)
 	s.ClickText(".class button", "Write the text")
 	s.Type("[placeholder='value a == 1']", "leader == n3\r")

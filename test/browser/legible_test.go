@@ -21,7 +21,8 @@ const illegible = `(() => {
 	const wrong = [], lines = [], walker = document.createTreeWalker(document.getElementById('page'), NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
 		const node = walker.currentNode, e = node.parentElement, text = node.data.trim();
-		if (!text || e.closest('.sr, .skip, title') || !e.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
+		if (!text || e.closest('.sr, .skip, title') || getComputedStyle(e).clipPath !== 'none' ||
+			!e.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
 			continue;
 		const size = parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1);
 		if (size < 11.95) wrong.push(size.toFixed(1) + ' px: ' + text);

@@ -20,6 +20,7 @@ func TestLesson(t *testing.T) {
 	n.ClickText("#drawer .options button", "n3")
 	n.Wait("the tools", `!document.querySelector('#tools').inert`)
 	n.ClickText("#drawer button", "Find out")
+	n.view("cluster")
 	n.ClickText(".hit-m", "n2")
 	n.ClickText("#menu [role=menuitem]", "Start an election") // time goes on by itself
 	n.See("#drawer .stops li", "")
@@ -84,7 +85,7 @@ func TestLessonByKeyboard(t *testing.T) {
 	n.Press(" ")
 	n.asked("The other side")
 	typed("put x right --client c2")
-	n.asked("The goal is reached")
+	n.asked("reached the goal")
 	n.Press("n")
 	n.See("#drawer .options button:nth-child(1)", "This happened")
 	n.Press("n")

@@ -69,5 +69,5 @@ func TestMessageExplainsItself(t *testing.T) {
 	s.ClickText("#menu [role=menuitem]", "Explain")
 	s.See("#why", id)
 	s.unfold()
-	s.See("#why", "because")
+	s.See("#why .causes", "")
 }

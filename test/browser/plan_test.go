@@ -18,19 +18,19 @@ func TestPlan(t *testing.T) {
 	s.Wait("the small plan", `document.getElementById('plan-nodes').value === '50'`)
 	s.See("#plan-verdict", "This cluster fits")
 	s.Type("#plan-quota", "1\t")
-	s.See("#plan-form .wrong", "want from 64MiB to 100GiB")
+	s.See("#plan-form .wrong", "Expected a value from 64MiB to 100GiB")
 	s.Type("#plan-quota", "64 MiB\t")
-	s.See("#plan-verdict", "does not fit. Database")
+	s.See("#plan-verdict", "only just. Database size")
 	s.See("#plan-result .tight", "was 2.1 GB")
 	s.See("#plan-result figcaption", "Quota")
 
 	link := drive.Eval[string](s.Page, `document.getElementById('plan-link').value`)
 	other := open(t, strings.TrimPrefix(link, site.URL), drive.Setting{})
-	other.See("#plan-verdict", "does not fit. Database")
+	other.See("#plan-verdict", "only just. Database size")
 	if got := drive.Eval[string](other.Page, `document.getElementById('plan-quota').value`); got != "64MiB" {
 		t.Errorf("the link leads to a quota of %s", got)
 	}
 	other = open(t, "#plan=nodes=x", drive.Setting{})
-	other.See("#plan-verdict", "nodes: want from 0")
+	other.See("#plan-verdict", "nodes must be a value from 0")
 	other.See("#plan-form button", "Small")
 }

@@ -23,7 +23,7 @@ const onPaper = `(() => {
 // nothing to press.
 func TestPrint(t *testing.T) {
 	t.Parallel()
-	a4 := drive.Size{W: 718, H: 1050}
+	a4 := drive.Size{W: 794, H: 1123}
 	s := open(t, three+"&a=250000+put+/pods/pod1+data1&t=300000&panel=log", drive.Setting{Dark: true, Size: a4})
 	s.wants("table log")
 	s.showEvents()

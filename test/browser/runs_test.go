@@ -48,6 +48,7 @@ func TestLinkReplaysExactly(t *testing.T) {
 	s.command("crash " + leader)
 	s.becomes(leader, "down")
 	s.until("another leader", leaders+".length === 1")
+	s.wants("details")
 	link := s.share()
 	if !strings.HasPrefix(link, site.URL) {
 		t.Fatalf("the link %q does not lead here", link)
@@ -84,7 +85,7 @@ func TestBadLinksOpenWithAMessageAndAFreshRun(t *testing.T) {
 		"#v=1&members=12":             "members",
 		"#v=1&z=%%%":                  "base64url",
 		"#nonsense":                   "no version",
-		"#v=1&a=5+crush+n1":           "id you mean crash",
+		"#v=1&a=5+crush+n1":           `Did you mean "crash"`,
 		"#v=1&s=<img src=x onerror=>": "",
 	} {
 		t.Run(fragment, func(t *testing.T) {
@@ -103,8 +104,8 @@ func TestANewRunSaysWhatIsWrong(t *testing.T) {
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.Click("#dlg-fresh summary")
 	for _, x := range []struct{ field, wrong, says, right string }{
-		{"[name='set quota']", "50 kB", "Expected from 64KiB to 8GiB", "70 kB"},
-		{"[name='set progress-notify']", "often", "Expected a time such as 5s", "5 s"},
+		{"[name='set quota']", "50 kB", "Expected a value from 64KiB to 8GiB", "70 kB"},
+		{"[name='set progress-notify']", "often", "Expected a duration such as 5s", "5 s"},
 		{"#fresh-seed", "12x", "Expected a number", "12"},
 	} {
 		s.Type(x.field, x.wrong)

@@ -235,6 +235,9 @@ func (s scope) command(text string) {
 // enter types a command and stays in the field: Escape would close the output that it may open.
 func (s scope) enter(text string) {
 	s.t.Helper()
+	if !s.Sees("#input", "") { // A phone shows the console on demand.
+		s.Click("[data-a=prompt]")
+	}
 	s.Click("#input")
 	s.Press(text)
 	s.Press(kb.Enter)

@@ -109,7 +109,7 @@ func TestALongRunIsSharedAsAFile(t *testing.T) {
 func TestAFileThatIsNoRun(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{"Buy milk #1": "doesn't contain a run",
-		"https://x.example/#v=1&members=3&a=5+heal;6+crush+n1": `in action 2: "crush n1": unknown command`} {
+		"https://x.example/#v=1&members=3&a=5+heal;6+crush+n1": `in action 2: "crush n1": Unknown command`} {
 		s := led(t, three) // each its own: headless Firefox opens a page's file chooser only once
 		leader, at := s.leader(), s.now()
 		file := filepath.Join(t.TempDir(), "notes.txt")

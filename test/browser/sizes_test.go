@@ -76,7 +76,8 @@ const unreachable = `((wide) => {
 	}
 	show(document.getElementById('canvas'));
 	for (const [id, least] of [['canvas', 100], ['transport', 30], ['input', 20]]) {
-		const r = document.getElementById(id).getBoundingClientRect();
+		const opener = id === 'input' && document.querySelector('[data-a=prompt]'); // A phone shows it on demand.
+		const r = (opener && opener.checkVisibility() ? opener : document.getElementById(id)).getBoundingClientRect();
 		if (r.top < -1 || r.bottom > innerHeight + 1 || r.height < least)
 			wrong.push(id + ' from ' + Math.round(r.top) + ' to ' + Math.round(r.bottom) + ' of ' + innerHeight);
 	}

@@ -126,7 +126,7 @@ func TestActingInThePastMakesABranch(t *testing.T) {
 	s.Press("l")
 	s.isNot(leader, "down")
 	s.panel("clients")
-	s.See("#panel", "acknowledged")
+	s.See("#panel", "succeeded")
 }
 
 func TestUndoTakesTheLastCommandBack(t *testing.T) {

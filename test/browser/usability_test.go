@@ -104,7 +104,7 @@ var tasks = []struct {
 		v.Press(kb.Enter)
 		v.press("tab", "Watches")
 		v.press("button", "Details")
-		v.reads("caught up")
+		v.reads("synced")
 	}},
 	{"Pause time, then step forward by one event.", func(v visitor) {
 		v.press("button", "Pause")

@@ -43,7 +43,7 @@ func TestWriteByFormAndFollowIt(t *testing.T) {
 	// The answer has the whole way behind it: each click on a cause goes one step back.
 	s.ClickText("#events button", "succeeded put /pods/pod1")
 	s.unfold()
-	s.See("#why", "because")
+	s.See("#why .causes", "")
 	verbs := drive.Eval[[]string](s.Page,
 		`[...document.querySelectorAll('#why .causes b')].map((e) => e.textContent)`)
 	if missing := inOrder(verbs, steps); missing != "" {
@@ -56,7 +56,7 @@ func TestWriteByFormAndFollowIt(t *testing.T) {
 	s.panel("keys")
 	s.See("#panel", "data1")
 	s.panel("clients")
-	s.See("#panel", "acknowledged")
+	s.See("#panel", "succeeded")
 	s.See("#panel", "OK, revision 2")
 }
 
@@ -116,5 +116,5 @@ func TestMistypedCommandIsExplained(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)
 	s.command("crush n1")
-	s.said("id you mean crash?")
+	s.said(`Did you mean "crash"?`)
 }

@@ -1,6 +1,7 @@
 package header
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -21,8 +22,11 @@ type health struct {
 
 func summarize(f *wire.Frame) health {
 	facts, anyBad := map[string]wire.Health{}, false
-	for _, fact := range f.Health {
-		facts[fact.ID], anyBad = fact, anyBad || fact.Tone == wire.Bad
+	everLed := slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
+		return s.Leader != "" && s.From <= f.Playback.Now
+	})
+	for _, fact := range f.Health { // It is no fault to lack a leader during the first election.
+		facts[fact.ID], anyBad = fact, anyBad || fact.Tone == wire.Bad && (everLed || fact.ID != "leader")
 	}
 	s := health{tone: wire.Bad, details: []string{tr.T("no leader")}}
 	if leader := machine.Leader(f); leader != "" {

@@ -42,9 +42,10 @@ func (d *Drawer) open() {
 
 // Hide uncovers the action bar, if there is a button that brings the drawer back.
 func (d *Drawer) Hide() {
-	if d.env.El("to-lesson").Rendered() {
-		d.move(back)
+	if d.move(back); d.env.El("to-lesson").Rendered() {
 		d.env.FocusStage()
+	} else {
+		d.move(front)
 	}
 }
 

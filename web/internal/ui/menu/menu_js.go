@@ -170,13 +170,17 @@ func (m *Menu) Key(e dom.Event) bool {
 	}
 	toward := ui.Direction(e)
 	by := int(toward.X + toward.Y)
-	if !m.IsOpen() || by == 0 {
+	toEnd := e.Key() == "Home" || e.Key() == "End"
+	if !m.IsOpen() || by == 0 && !toEnd {
 		return false
 	}
 	e.PreventDefault()
 	items := m.env.El("menu").FindAll("[role^=menuitem]")
 	at := slices.IndexFunc(items, dom.Focused().Is)
-	if at < 0 && by < 0 {
+	switch {
+	case e.Key() == "End":
+		at = len(items) - 1
+	case toEnd || at < 0 && by < 0:
 		at = 0
 	}
 	if len(items) > 0 {

@@ -113,8 +113,11 @@ func (s *Shell) paintHeader(f *wire.Frame) {
 
 func (s *Shell) paintTabs(view string) {
 	t := &s.tabs
-	if current := views.Find(view); !slices.Contains(t.Views, current) { // A lesson brings its own view.
-		t.Views = append(t.Views, current)
+	if offered, current := t.Views, views.Find(view); !slices.Contains(offered, current) {
+		t.Views = append(slices.Clip(offered), current)
+		if s.env.Frame.Lesson.ID == "" { // Only a lesson's view keeps its tab once it is left.
+			defer func() { t.Views = offered }()
+		}
 	}
 	t.Current, t.Signals = view, s.env.Frame.Signals
 	t.Events.Open, t.Details.Open = s.sidebar.ShowsEvents(), s.sidebar.ShowsTable()

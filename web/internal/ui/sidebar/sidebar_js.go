@@ -21,6 +21,7 @@ type Sidebar struct {
 	offered []Table
 
 	table   string // the ID of the table that is open, or ""
+	standIn bool   // the user has not chosen that table, so it gives way to the next view's own
 	events  bool
 	muted   bool   // a click has selected something without asking for its card
 	card    bool   // the card is shown
@@ -73,7 +74,7 @@ func (s *Sidebar) choices(view *viewer.View) []Table {
 
 // OpenTable opens a table. One that belongs to another view brings that view along.
 func (s *Sidebar) OpenTable(id string) {
-	s.table = id
+	s.table, s.standIn = id, false
 	s.env.Ask(wire.Action{Kind: wire.Panel, Text: id})
 	s.arrange()
 }
@@ -86,18 +87,23 @@ func (s *Sidebar) ToggleTable() {
 		s.env.Ask(wire.Action{Kind: wire.Panel, Text: view.ID})
 		s.arrange()
 	} else if choices := s.choices(view); len(choices) > 0 {
-		s.OpenTable(choices[0].ID)
+		s.openDefault(choices)
 	}
+}
+
+func (s *Sidebar) openDefault(choices []Table) {
+	s.OpenTable(choices[0].ID)
+	s.standIn = true
 }
 
 // ViewChosen keeps an open table useful after a change of view.
 func (s *Sidebar) ViewChosen(view *viewer.View) {
 	switch choices := Choices(s.offered, view, ""); {
 	case s.table == "":
-	case views.Find(s.table) == nil:
+	case views.Find(s.table) == nil && !s.standIn:
 		s.OpenTable(s.table)
 	case len(choices) > 0:
-		s.OpenTable(choices[0].ID)
+		s.openDefault(choices)
 	default:
 		s.table = ""
 		s.arrange()
@@ -106,7 +112,9 @@ func (s *Sidebar) ViewChosen(view *viewer.View) {
 
 // ToggleEvents opens or closes the events.
 func (s *Sidebar) ToggleEvents() {
-	s.events = !s.events
+	if s.events = !s.events; s.events && s.table != "" && s.env.IsNarrow() { // There is room for one of them.
+		s.ToggleTable()
+	}
 	s.env.Ask(wire.Action{Kind: wire.Refresh})
 	s.arrange()
 }
