@@ -53,7 +53,7 @@ func TestEverySize(t *testing.T) {
 // together with the others.
 const unreachable = `((wide) => {
 	const wrong = [], name = (e) => (e.id || e.dataset.a || e.className) + ' "' + e.textContent.trim().slice(0, 20) + '"';
-	const root = document.scrollingElement, scrolls = (e) => e === root || getComputedStyle(e).overflowX !== 'hidden';
+	const root = document.scrollingElement, stuck = (e, axis) => e !== root && getComputedStyle(e)[axis] === 'hidden';
 	const show = (e) => e.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
 	if (root.scrollWidth > wide) wrong.push('the page is ' + root.scrollWidth + ' px wide');
 	const inside = (e) => {
@@ -66,7 +66,7 @@ const unreachable = `((wide) => {
 		if (!inside(e)) show(e);
 		if (!inside(e)) wrong.push('covered: ' + name(e));
 		for (let p = e.parentElement; p; p = p.parentElement) {
-			if (!scrolls(p) && (p.scrollLeft || p.scrollTop)) {
+			if (stuck(p, 'overflowX') && p.scrollLeft || stuck(p, 'overflowY') && p.scrollTop) {
 				wrong.push('cut off: ' + name(e) + ' in ' + (p.id || p.className));
 				p.scrollTo(0, 0);
 			}

@@ -141,7 +141,7 @@ func TestTheStoreByKeyboardAlone(t *testing.T) {
 	s.See(".revs tbody", "one")
 	s.Gone(".revs tbody", "two")
 	s.readAt(3)
-	s.See(".revs button", "would be removed")
+	s.See(".revs button", "would remove it")
 
 	// A compaction to what is shown, by the button behind the slider; then the card of a version.
 	s.tabTo("#panel [data-a='do compaction 3']")
