@@ -388,9 +388,9 @@ func memberActions(v *wire.Member) []wire.Button {
 	}
 	actions := []wire.Button{{Label: tr.T("Crash"), Command: "crash " + v.Name}}
 	if v.Paused {
-		return append(actions, wire.Button{Label: tr.T("Resume"), Command: "resume " + v.Name})
+		return append(actions, wire.Button{Label: tr.T("Resume process"), Command: "resume " + v.Name})
 	}
-	actions = append(actions, wire.Button{Label: tr.T("Pause"), Command: "pause " + v.Name})
+	actions = append(actions, wire.Button{Label: tr.T("Pause process"), Command: "pause " + v.Name})
 	if v.Role != wire.RoleLeader {
 		actions = append(actions, wire.Button{Label: tr.T("Start an election"), Command: "timeout " + v.Name})
 	}

@@ -83,9 +83,9 @@ func serverActions(w *world.World, h sim.Host, v *wire.Server) []wire.Button {
 		return []wire.Button{{Label: tr.T("Restart"), Command: "restart " + v.Name}}
 	}
 	actions := []wire.Button{{Label: tr.T("Crash"), Command: "crash " + v.Name},
-		{Label: tr.T("Pause"), Command: "pause " + v.Name}}
+		{Label: tr.T("Pause process"), Command: "pause " + v.Name}}
 	if v.Paused {
-		actions[1] = wire.Button{Label: tr.T("Resume"), Command: "resume " + v.Name}
+		actions[1] = wire.Button{Label: tr.T("Resume process"), Command: "resume " + v.Name}
 	}
 	way := v.Name + " - " + v.Endpoint
 	if to, ok := sim.ParseHost(v.Endpoint); ok && w.Network().Cut(h, to) {
