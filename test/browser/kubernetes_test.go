@@ -22,7 +22,9 @@ func TestAPIServerByMouse(t *testing.T) {
 	}
 	works("pods cache")
 	s.more("Add members")
-	s.press("#sheet button", "1,000 informers")
+	s.ClickText("#sheet button", "1,000 informers")
+	s.said("informer add")
+	s.pause()
 	works("1,000 informers of pods")
 	s.Click("#sheet .close")
 	s.view("cluster")

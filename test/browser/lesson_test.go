@@ -31,7 +31,7 @@ func TestLesson(t *testing.T) {
 	n.ClickText("#drawer button", "Tiếng Việt")
 	n.ClickText("#drawer button", "Ai làm leader, và vì sao?")
 	n.See("#drawer .stops li", "")
-	n.ClickText("#drawer button", "Mọi bài học")
+	n.Click("#drawer [data-a='lesson leave']")
 	n.ClickText("#drawer button", "English")
 	n.ClickText("#drawer button", "Lose a member")
 	n.See("#drawer .question", "How many")
