@@ -66,12 +66,12 @@ var Bindings = func() (list []Binding) {
 }()
 
 // Press is a key that went down, and where.
-type Press = keys.Press
+type Press keys.Press
 
 // IntentOf returns the intent of a key, or "" if it is not a shortcut.
 //
 // Deprecated: The page keeps its shortcuts as typed actions.
-func IntentOf(p Press) string { return action.Describe(keys.Lookup(p)) }
+func IntentOf(p Press) string { return action.Describe(keys.Lookup(keys.Press(p))) }
 
 // Item is a menu item.
 //
@@ -82,10 +82,33 @@ type Item struct {
 }
 
 // Announcer decides what screen readers say.
-type Announcer = caption.Announcer
+type Announcer struct{ inner caption.Announcer }
+
+// Alert returns what must be said at once, if anything.
+func (a *Announcer) Alert(f *wire.Frame) string { return a.inner.Alert(f) }
+
+// Sentence returns what to say about a frame, if anything.
+func (a *Announcer) Sentence(now int64, f *wire.Frame, stepped bool) string {
+	return a.inner.Sentence(now, f, stepped)
+}
 
 // History is what was typed in the console.
-type History = console.History
+type History struct{ inner console.History }
+
+// Add remembers a line.
+func (h *History) Add(line string) { h.inner.Add(line) }
+
+// Holds reports whether a text is the line that was recalled last.
+func (h *History) Holds(text string) bool { return h.inner.Holds(text) }
+
+// Move returns an older or a newer line.
+func (h *History) Move(by int, now string) string { return h.inner.Move(by, now) }
+
+// Search returns an older line that contains a text.
+func (h *History) Search(now string) (line string, ok bool) { return h.inner.Search(now) }
 
 // Operation is the contents of the form for a client's request.
-type Operation = forms.Operation
+type Operation forms.Operation
+
+// Command returns the command that the form stands for.
+func (o Operation) Command() string { return forms.Operation(o).Command() }

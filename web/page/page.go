@@ -12,11 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Node is an element or a text, as it should be on the page.
-type Node = h.Node
-
 // Options say which parts of the document a page takes for itself.
-type Options = options.Options
+type Options options.Options
 
 // Part is the HTML inside an element of the page.
 type Part struct{ ID, HTML string }

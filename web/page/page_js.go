@@ -4,8 +4,11 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/options"
 	"github.com/etcdscope/etcdscope/web/internal/ui/shell"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Page is one page in a browser.
@@ -35,9 +38,10 @@ func Serve(panels []Panel) {
 func Mount(host js.Value, panels []Panel, o Options) *Page {
 	list := make([]sidebar.Table, len(panels))
 	for i, p := range panels {
-		list[i] = sidebar.Table{ID: p.ID, Title: p.Title, Render: p.Render}
+		list[i] = sidebar.Table{ID: p.ID, Title: p.Title,
+			Render: func(c *wire.Content, f *wire.Frame) []h.Node { return toInternal(p.Render(c, f)) }}
 	}
-	return &Page{shell.Mount(host, list, o)}
+	return &Page{shell.Mount(host, list, options.Options(o))}
 }
 
 // Unmount stops the page, whose element has left the document.

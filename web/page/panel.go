@@ -29,39 +29,45 @@ const (
 )
 
 // StartPanel lists the steps of the guided tour.
-func StartPanel(s *wire.Start, f *wire.Frame) []Node { return tables.Tour(s, f) }
+func StartPanel(s *wire.Start, f *wire.Frame) []Node { return toExported(tables.Tour(s, f)) }
 
 // LogPanel shows every member's log.
-func LogPanel(l *wire.Log, f *wire.Frame) []Node { return tables.Log(l, f) }
+func LogPanel(l *wire.Log, f *wire.Frame) []Node { return toExported(tables.Log(l, f)) }
 
 // KeysPanel shows the store, by key and revision.
-func KeysPanel(k *wire.Keys, f *wire.Frame) []Node { return tables.Keys(k, f) }
+func KeysPanel(k *wire.Keys, f *wire.Frame) []Node { return toExported(tables.Keys(k, f)) }
 
 // WatchesPanel lists the watches and what they have received.
-func WatchesPanel(w *wire.Watches, f *wire.Frame) []Node { return tables.Watches(w, f) }
+func WatchesPanel(w *wire.Watches, f *wire.Frame) []Node { return toExported(tables.Watches(w, f)) }
 
 // LeasesPanel lists the leases.
-func LeasesPanel(l *wire.Leases, f *wire.Frame) []Node { return tables.Leases(l, f) }
+func LeasesPanel(l *wire.Leases, f *wire.Frame) []Node { return toExported(tables.Leases(l, f)) }
 
 // KubernetesPanel compares the resourceVersions of members, API servers and their clients.
-func KubernetesPanel(k *wire.Kubernetes, f *wire.Frame) []Node { return tables.Kubernetes(k, f) }
+func KubernetesPanel(k *wire.Kubernetes, f *wire.Frame) []Node {
+	return toExported(tables.Kubernetes(k, f))
+}
 
 // DatabasesPanel lists the members' database files.
-func DatabasesPanel(d *wire.Databases, f *wire.Frame) []Node { return tables.Databases(d, f) }
+func DatabasesPanel(d *wire.Databases, f *wire.Frame) []Node {
+	return toExported(tables.Databases(d, f))
+}
 
 // MetricsPanel shows a member's metrics and alerts.
-func MetricsPanel(m *wire.Metrics, f *wire.Frame) []Node { return tables.Metrics(m, f) }
+func MetricsPanel(m *wire.Metrics, f *wire.Frame) []Node { return toExported(tables.Metrics(m, f)) }
 
 // ClientsPanel lists the clients' requests.
-func ClientsPanel(history *wire.History, f *wire.Frame) []Node { return tables.Clients(history, f) }
+func ClientsPanel(history *wire.History, f *wire.Frame) []Node {
+	return toExported(tables.Clients(history, f))
+}
 
 // TapePanel lists the run's commands and branches.
-func TapePanel(t *wire.Tape, f *wire.Frame) []Node { return tables.History(t, f) }
+func TapePanel(t *wire.Tape, f *wire.Frame) []Node { return toExported(tables.History(t, f)) }
 
 // ChecksPanel lists the safety rules and whether they hold.
-func ChecksPanel(c *wire.Checks, f *wire.Frame) []Node { return tables.Checks(c, f) }
+func ChecksPanel(c *wire.Checks, f *wire.Frame) []Node { return toExported(tables.Checks(c, f)) }
 
 // DiagramPanel draws a sequence diagram as a still picture. The page itself shows the Sequence view instead.
 func DiagramPanel(d *wire.Diagram, f *wire.Frame) []Node {
-	return h.List(widget.Picture(sequence.Alone(d, max(f.Look.Room, 320))))
+	return toExported(h.List(widget.Picture(sequence.Alone(d, max(f.Look.Room, 320)))))
 }

@@ -137,6 +137,9 @@ func quiet(w *world.World) (string, string) {
 	if !slices.ContainsFunc(w.InFlight(), func(f world.Flight) bool { return class(f.Packet) != wire.ClassBeat }) {
 		follow = tr.T("%s is the leader. The cluster is idle except for heartbeats.", nameOf(w, m))
 	}
+	if n := reached(w, m); n < of {
+		follow = tr.T("%s is the leader. With %d of %d members, the cluster still has a quorum.", nameOf(w, m), n, of)
+	}
 	if len(w.Network().Sides()) > 1 && reached(w, m) < of {
 		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)), lastAnswer(w)
 	}
@@ -227,6 +230,9 @@ func lastAnswer(w *world.World) string {
 		op := hist.Ref(i)
 		if op.Request.Load != 0 || op.Purpose.Routine() {
 			continue
+		}
+		if done := w.Commanded(); len(done) > 0 && done[len(done)-1].At > op.Return {
+			break // the user has moved on
 		}
 		if since, ok := safeSince(w, op); ok {
 			return tr.T("%s has been safe since %s, when a quorum had it on disk.", clipTo(op.Asked(), 28), text.Clock(since))

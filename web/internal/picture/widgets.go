@@ -86,8 +86,8 @@ func (c *Canvas) Invitation(box scene.Rect, title, explanation string, example a
 	c.Text = title + ". " + explanation
 }
 
-// Tally draws one dot per member with the first `have` filled, and a bar after the `need`th. It returns its width.
-func (c *Canvas) Tally(x, y float64, have, need, of int) float64 {
+// Count draws one dot per member with the first `have` filled, and a bar after the `need`th. It returns its width.
+func (c *Canvas) Count(x, y float64, have, need, of int) float64 {
 	const step = 17
 	left := x
 	for i := range of {

@@ -23,7 +23,8 @@ func WaysIn() []h.Node {
 		h.Button(action.Run{Script: settle + "put color blue\nrun 200ms\ncrash leader", Play: true},
 			tr.T("Break the cluster")),
 		h.Button(action.All{action.Show{ID: "kubernetes"}, action.Run{Play: true,
-			Script: settle + "controlplane start\nkubectl create deployment web --image=nginx --replicas=3"}},
+			Script: settle + "controlplane start\nrun until a1.ready within 10s\nrun 1s\n" +
+				"kubectl create deployment web --image=nginx --replicas=3"}},
 			tr.T("See it with Kubernetes")),
 		more(h.Class("only-wide")))
 }

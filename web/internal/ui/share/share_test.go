@@ -123,5 +123,3 @@ func TestEmbedCodeEscapesTheAddress(t *testing.T) {
 		t.Errorf("the address appears unescaped %d times:\n%s", n, form)
 	}
 }
-
-

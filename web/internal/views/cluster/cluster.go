@@ -35,7 +35,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	m.drawNetwork(c, network)
 	m.drawLogOnce(c, log)
-	c.Text = c.Frame.Summary + " " + m.tallyText()
+	c.Text = c.Frame.Summary + " " + m.countText()
 	m.offer(c)
 }
 

@@ -70,7 +70,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	g.columns = max(int(room/leastCell), 2)
 	g.width = room / float64(g.columns)
 	g.skip = max(len(m.Rows[0].Cells)-g.columns, 0)
-	if at := int(m.Tally.Entry) - int(m.First); m.Tally.Entry > m.Commit && at >= 0 {
+	if at := int(m.Count.Entry) - int(m.First); m.Count.Entry > m.Commit && at >= 0 {
 		g.skip = min(g.skip, max(at-1, 0)) // the entry that holds up all later ones stays in sight
 	}
 	bottom := g.top + rows*g.height
@@ -108,7 +108,7 @@ func (m *Model) shown(g *grid) (indexes []uint64) {
 }
 
 func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom float64) {
-	if k := m.column(g, m.Tally.Entry); m.Tally.Entry > m.Commit && k >= 0 && k < g.columns {
+	if k := m.column(g, m.Count.Entry); m.Count.Entry > m.Commit && k >= 0 && k < g.columns {
 		first := g.cell(0, k)
 		c.BeginAt("pending", first.X, g.top)
 		c.Box(scene.Rect{X: first.X - 3, Y: g.top - 22, W: first.W + 6, H: bottom - g.top + 24}, 8,
@@ -238,16 +238,16 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 			c.WriteIn(x+8, bottom+13, box.X+box.W-x-8, label, style)
 		}
 	}
-	if m.Tally.Counter == "" {
+	if m.Count.Counter == "" {
 		return bottom + 24
 	}
-	c.Begin("tally")
-	x := box.X + c.Tally(box.X, bottom+38, m.Tally.Have, inspect.Quorum(m.Voters), m.Voters) + 6
-	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.tallyText(), picture.Note)
+	c.Begin("count")
+	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
 }
 
-func (m *Model) tallyText() string {
-	t, need := &m.Tally, inspect.Quorum(m.Voters)
+func (m *Model) countText() string {
+	t, need := &m.Count, inspect.Quorum(m.Voters)
 	switch {
 	case t.Counter == "":
 		return ""

@@ -26,7 +26,7 @@ type Model struct {
 	Commit  uint64
 	Rows    []Row
 	Labels  []Label
-	Tally   Tally
+	Count   Count
 
 	decoder etcd.Twins
 	drawn   drawnLog
@@ -65,8 +65,8 @@ const (
 // Label says what an entry does, in two parts that can be set on one line or two.
 type Label struct{ Head, Tail string }
 
-// Tally counts members toward quorum: acknowledgments of an entry, or votes in an election.
-type Tally struct {
+// Count counts members toward quorum: acknowledgments of an entry, or votes in an election.
+type Count struct {
 	Counter string // the leader or the candidate; "": nobody is counting
 	Votes   bool
 	Entry   uint64 // the oldest entry that is not committed, or else the newest one
@@ -88,7 +88,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for _, h := range inspect.Running(w) {
 		m.Running = append(m.Running, h.String())
 	}
-	m.First, m.Commit, m.Rows, m.Labels, m.Tally = log.First, 0, nil, nil, tally(w)
+	m.First, m.Commit, m.Rows, m.Labels, m.Count = log.First, 0, nil, nil, count(w)
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
 		member := w.Members()[i]
@@ -211,8 +211,8 @@ func membershipLabel(e *raft.Entry) Label {
 	return Label{"add ", name}
 }
 
-// tally returns what the leader has counted for its log. Without a leader it returns the votes of the best candidate.
-func tally(w *world.World) (t Tally) {
+// count returns what the leader has counted for its log. Without a leader it returns the votes of the best candidate.
+func count(w *world.World) (t Count) {
 	leader := w.Leader()
 	if leader == nil {
 		for _, m := range w.Members() {
@@ -220,13 +220,13 @@ func tally(w *world.World) (t Tally) {
 				continue
 			}
 			if votes, _, _ := m.Node().VoteCount(); t.Counter == "" || votes > t.Have {
-				t = Tally{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes}
+				t = Count{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes}
 			}
 		}
 		return t
 	}
 	node := leader.Node()
-	t = Tally{Counter: inspect.Host(w, leader).String(), Entry: uint64(min(node.Commit()+1, node.LastIndex()))}
+	t = Count{Counter: inspect.Host(w, leader).String(), Entry: uint64(min(node.Commit()+1, node.LastIndex()))}
 	for _, id := range node.Conf().Voters {
 		if progress, ok := node.ProgressOf(id); ok && uint64(progress.Match) >= t.Entry {
 			t.Have++
