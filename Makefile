@@ -45,8 +45,8 @@ exports: node ## exported runs at the parsers of those who read them: Mermaid, E
 		node read.js ../../build/etcdscope ../scripts/*.etcd
 
 .PHONY: screenshot
-screenshot: chromium ## retake the README's screenshot
-	cd test/browser && $(GO) run ./screenshot -o ../../docs/screenshot.png
+screenshot: chromium ## retake the README's pictures
+	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
 
 .PHONY: pictures
 pictures: chromium ## take a picture of each state of the page into build/ui/: look at them (ONLY=kube: of some)

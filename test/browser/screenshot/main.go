@@ -1,6 +1,5 @@
-// Command screenshot takes a picture of the running page at the moment of a link. `make screenshot` writes
-// docs/screenshot.png with it: the leader of five members was cut off, the majority has just elected another, and the
-// card says why a write at the old one is not committed. `make pictures` takes one of each state of the page.
+// Command screenshot takes a picture of the running page at the moment of a link. `make screenshot` retakes the
+// README's pictures with it, and `make pictures` takes one of each state of the page.
 package main
 
 import (
@@ -16,10 +15,17 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// moment is the run that is shown. The simulator may have changed since it was chosen: look at the picture.
-const moment = "#v=1&members=5&clients=2&preset=article&seed=7&a=225000+put+a+1;315000+put+/pods/pod1+data1;" +
-	"425000+split+n5+%7C+n1,n2,n3,n4;430000+put+/pods/pod1+lost+--client+c1+--endpoint+n5;" +
-	"435000+put+/pods/pod2+data2+--client+c2+--endpoint+n1&t=600000&panel=log&select=l5.14"
+// The runs of the README's pictures. The simulator may have changed since they were chosen, so look at the result.
+const (
+	moment = "#v=1&members=5&clients=2&preset=article&seed=7&a=300000+put+color+red;500000+put+size+S;" +
+		"700000+split+n4,n5+%7C+n1,n2,n3;705000+put+color+blue+--client+c1+--endpoint+n5;" +
+		"1400000+put+color+green+--client+c2+--endpoint+n2&t=2100000&panel=cluster"
+	compacted = "#v=1&members=3&clients=2&preset=article&seed=8&a=400000+watch+%22%22+--prefix+--client+c2;" +
+		"1000000+put+image+v1;1500000+put+replicas+3;2000000+put+image+v2;2500000+put+owner+web;3000000+del+owner;" +
+		"3500000+put+image+v3;4000000+put+replicas+5;4500000+compaction+7&t=5000000"
+	deployed = "#v=1&members=3&clients=2&preset=article&seed=8&a=500000+controlplane+start;" +
+		"3000000+kubectl+create+deployment+web+--image%3Dnginx+--replicas%3D3&t=6000000"
+)
 
 func main() {
 	out := flag.String("o", "screenshot.png", "`file` to write")

@@ -136,6 +136,9 @@ func states() map[string]state {
 		all[name+"-phone"] = state{link: link, setting: drive.Setting{Phone: true}}
 		all[name+"-1280x720-150%"] = state{link: link, setting: drive.Setting{Size: drive.Size{W: 853, H: 480, Zoom: 1.5}}}
 	}
+	all["screenshot"] = state{link: moment}
+	all["screenshot-keys"] = state{link: compacted, do: tab("keys")}
+	all["screenshot-kubernetes"] = state{link: deployed, do: tab("kubernetes")}
 	all["diagram-causes"] = state{link: replaced + "&select=o1", do: func(p *drive.Page) {
 		p.ClickText("#why summary", "Chain of causes")
 		p.ClickText("#why button", "Show as a sequence diagram")
