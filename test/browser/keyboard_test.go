@@ -64,7 +64,8 @@ func TestKeyboardAlone(t *testing.T) {
 	s.Press("/")
 	s.Press("put a 1")
 	s.Press(kb.Enter)
-	s.Wait("the command to be taken", lastEvent+".includes('put')")
+	s.said("OK")
+	s.Wait("the run to pause again", "!"+playing)
 	s.Press(kb.Escape)
 	before, was := drive.Eval[string](s.Page, picture), drive.Eval[string](s.Page, shown)
 	s.Press(".")
@@ -223,6 +224,7 @@ func TestTabStopsAreFew(t *testing.T) {
 	for _, way := range []struct{ from, key, to string }{
 		{"#table-log", kb.ArrowRight, "Clients"}, {"#table-clients", kb.ArrowLeft, "Log"},
 		{"#spots [tabindex='0']", kb.ArrowDown, ""}, {".hit-m", kb.ArrowRight, ""},
+		{"#tools button", kb.ArrowRight, "Crash leader"},
 		{"#panel .cell[tabindex='0']", kb.ArrowLeft, "a = 1"}, {"#events button[tabindex='0']", kb.ArrowUp, ""},
 	} {
 		drive.Eval[bool](s.Page,

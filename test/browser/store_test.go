@@ -155,7 +155,8 @@ func TestTheStoreByKeyboardAlone(t *testing.T) {
 	s.See("#why h2", "/a at revision 3")
 
 	// A watch by the form: Tab through its fields, Space for its check box, Enter sends it.
-	s.tabTo("[data-a='menu actions']")
+	s.tabTo("#tools button")
+	s.Press(kb.ArrowLeft) // around to More
 	s.Press(kb.Enter)
 	s.arrowTo("[data-a='op watch']")
 	s.Press(kb.Enter)

@@ -35,7 +35,15 @@ func Controls(controls []action.Control) (buttons []h.Node) {
 		buttons = append(buttons, h.Button(c.Action, h.Class(class), c.Label,
 			h.If(opensMenu, h.Attr("aria-haspopup", "menu")), h.If(opensMenu, widget.Caret())))
 	}
-	return append(buttons, more())
+	return toolbar(append(buttons, more()))
+}
+
+// toolbar makes buttons one tab stop. The arrow keys move between them.
+func toolbar(buttons []h.Node) []h.Node {
+	for i := range buttons {
+		buttons[i].With(h.TabStop(i == 0))
+	}
+	return buttons
 }
 
 func more(parts ...any) h.Node {

@@ -18,7 +18,7 @@ func Welcome() []h.Node {
 
 // WaysIn returns the controls of the first screen.
 func WaysIn() []h.Node {
-	return h.List(
+	return toolbar(h.List(
 		h.Button(action.Run{Script: settle + "put color blue"}, h.Class("primary"), tr.T("Watch a write")),
 		h.Button(action.Run{Script: settle + "put color blue\nrun 200ms\ncrash leader", Play: true},
 			tr.T("Break the cluster")),
@@ -26,5 +26,5 @@ func WaysIn() []h.Node {
 			Script: settle + "controlplane start\nrun until a1.ready within 10s\nrun 1s\n" +
 				"kubectl create deployment web --image=nginx --replicas=3"}},
 			tr.T("See it with Kubernetes")),
-		more(h.Class("only-wide")))
+		more(h.Class("only-wide"))))
 }
