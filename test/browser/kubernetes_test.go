@@ -25,7 +25,7 @@ func TestAPIServerByMouse(t *testing.T) {
 	s.ClickText("#sheet button", "1,000 informers")
 	s.said("informer add")
 	s.pause()
-	works("1,000 informers of pods")
+	works("1,000 informers for pods")
 	s.Click("#sheet .close")
 	s.view("cluster")
 	s.Click("[data-m=a1]")
