@@ -18,7 +18,8 @@ const busyRun = "#v=1&members=3&clients=3&preset=article&seed=8&a=1000000+apiser
 // illegible lists the texts that are smaller than 12 px, cut off, or on top of each other. A text's box is reduced to
 // the height of its letters, because the boxes of adjacent lines overlap.
 const illegible = `(() => {
-	const wrong = [], lines = [], walker = document.createTreeWalker(document.getElementById('page'), NodeFilter.SHOW_TEXT);
+	const wrong = [], lines = [];
+	const walker = document.createTreeWalker(document.getElementById('page'), NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
 		const node = walker.currentNode, e = node.parentElement, text = node.data.trim();
 		if (!text || e.closest('.sr, .skip, title') || getComputedStyle(e).clipPath !== 'none' ||

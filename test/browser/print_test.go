@@ -34,7 +34,8 @@ func TestPrint(t *testing.T) {
 	}
 	s.See("#printed", "put+/pods/pod1+data1")
 	pressed := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, input, textarea, select')]
-		.filter((e) => e.checkVisibility() && !e.closest('#health, .clock, .log, #events, [aria-selected=true]')).map((e) => e.outerHTML.slice(0, 80))`)
+		.filter((e) => e.checkVisibility() && !e.closest('#health, .clock, .log, #events, [aria-selected=true]'))
+		.map((e) => e.outerHTML.slice(0, 80))`)
 	if len(pressed) > 0 {
 		t.Errorf("controls on paper: %v", pressed)
 	}

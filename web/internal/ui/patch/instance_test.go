@@ -35,7 +35,8 @@ func TestIDsOfInstancesAreApart(t *testing.T) {
 // TestAPenWritesTheInstancesIDs patches an id and a reference: both are the instance's.
 func TestAPenWritesTheInstancesIDs(t *testing.T) {
 	p := Diff{page: &options.Options{Name: "left"}}
-	old := p.children(1, nil, []h.Node{h.El("i", h.Attr("id", "a"), h.Attr("aria-controls", "b"), h.Attr("title", "c"))}, false)
+	old := p.children(1, nil,
+		[]h.Node{h.El("i", h.Attr("id", "a"), h.Attr("aria-controls", "b"), h.Attr("title", "c"))}, false)
 	p.out = nil
 	p.children(1, old, []h.Node{h.El("i", h.Attr("id", "d"), h.Attr("aria-controls", "e"), h.Attr("title", "f"))}, false)
 	for _, want := range []string{"id\x00left-d\x00", "aria-controls\x00left-e\x00", "title\x00f\x00"} {
