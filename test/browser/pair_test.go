@@ -208,7 +208,7 @@ func (i instance) keys() {
 	i.Wait("n3 to be paused", i.member("n3")+`.includes('paused')`)
 	i.Press("p")
 	i.Wait("n3 to go on", `!`+i.member("n3")+`.includes('paused')`)
-	i.play(false) // A fault starts the run.
+	i.play(false)                                                  // A fault starts the run.
 	moment := i.root() + `.querySelector('.timeline input').value` // to the µs
 	was := drive.Eval[string](i.Page, moment)
 	i.Press(".")

@@ -29,7 +29,7 @@ var pictures = []struct {
 	{"desk", scene.Size{W: 1440, H: 621}},   // 1440 × 900
 	{"laptop", scene.Size{W: 1280, H: 473}}, // 1280 × 720
 	{"low", scene.Size{W: 960, H: 295}},     // 960 × 600
-	{"phone", scene.Size{W: 390, H: 569}},   // 390 × 844
+	{"phone", scene.Size{W: 390, H: 555}},   // 390 × 844
 }
 
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not
