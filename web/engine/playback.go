@@ -343,8 +343,9 @@ func (e *Engine) jump(dir int64, class mark.Class) {
 func (e *Engine) playback() wire.Playback {
 	w, p := e.run.World(), &e.play
 	v := wire.Playback{
-		Now: int64(w.Now()), End: int64(e.run.Head().Now()), Seq: w.Journal().Next() - 1, Turn: w.Turn(), Playing: p.playing,
-		Speed: p.speed, Text: p.text(), Behind: p.behind, Live: e.run.Live(), Hash: link.Digest(w.Hash()),
+		Now: int64(w.Now()), End: int64(e.run.Head().Now()), Seq: w.Journal().Next() - 1, Turn: w.Turn(),
+		Playing: p.playing || p.work.kind == toScriptEnd,
+		Speed:   p.speed, Text: p.text(), Behind: p.behind, Live: e.run.Live(), Hash: link.Digest(w.Hash()),
 		Full: e.memory.full,
 	}
 	switch {

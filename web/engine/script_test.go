@@ -167,7 +167,7 @@ func TestOneCommandStartsAControlPlane(t *testing.T) {
 func TestTheStatusCountsMembersThatCanReachEachOther(t *testing.T) {
 	for fault, want := range map[string]string{
 		"run 1s": "3 of 3 up", "crash n3": "2 of 3 up", "split n1 | n2,n3": "2 of 3 connected",
-		"split n1 | n2 | n3": "1 of 3 no quorum",
+		"split n1 | n2 | n3": "1 of 3 (no quorum)",
 	} {
 		s := newSession(t)
 		s.enter(fault)

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -57,13 +58,18 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	if box.H < 40 {
 		return out
 	}
+	note := c.Note
+	if outcome, _, found := strings.Cut(note, ": "); found && textWidth(note, 12.5, false) > w &&
+		textWidth(outcome, 12.5, false) > w/2 {
+		note = outcome // there is no room for a useful part of the reason
+	}
 	if box.H < 60 {
-		second := c.Note
+		second := note
 		if second == "" {
 			second = c.Activity
 		}
 		return append(out, label(side, 37, fit(second, 12, false, w), "font-size", "12", "fill", ink))
 	}
 	return append(out, label(side, 40, fit(c.Activity, 12.5, false, w), "font-size", "12.5", "fill", "var(--ink)"),
-		label(side, 59, fit(c.Note, 12.5, false, w), "font-size", "12.5", "fill", ink))
+		label(side, 59, fit(note, 12.5, false, w), "font-size", "12.5", "fill", ink))
 }

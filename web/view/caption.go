@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -51,6 +52,9 @@ func caption(w *world.World, course *Course) wire.Caption {
 			c.Text, c.Next, c.About = s.text(), s.next, about(r)
 			c.Why = wire.Selection{Of: wire.SelectRecord, Number: int64(seq)}
 			c.From, c.To = entriesOf(r)
+			if r.Kind == journal.AtMember && w.Leader() == nil && anyWaiting(w) {
+				c.Next = tr.T("Your request has to wait until there is a leader.")
+			}
 			return c
 		}
 	}
@@ -122,6 +126,9 @@ func quiet(w *world.World) (string, string) {
 		}
 		return tr.T("There is no leader yet. The first member to time out will start an election."),
 			tr.T("Election timeouts are randomized, so two members rarely start at the same time.")
+	case m == nil && mostConnected(w) < need:
+		return tr.T("Quorum is lost: %d of %d members can't elect a leader, so writes fail.", mostConnected(w), of),
+			cmp.Or(lastTimeout(w), tr.T("It takes %d members that are up and can reach each other.", need))
 	case m == nil:
 		return tr.T("There is no leader, so the cluster cannot accept writes."),
 			tr.T("To elect one, %d of the %d members must be up and able to reach each other.", need, of)
@@ -145,6 +152,9 @@ func quiet(w *world.World) (string, string) {
 	}
 	if last := lastAnswer(w); last != "" {
 		return last, follow
+	}
+	if reached(w, m) == need && need < of {
+		return follow, tr.T("One more failure would stop all writes. Click a member to try it.")
 	}
 	return follow, tr.T("Write a key or crash a member to see how the cluster reacts.")
 }
@@ -240,6 +250,30 @@ func lastAnswer(w *world.World) string {
 		break
 	}
 	return ""
+}
+
+// lastTimeout explains the user's latest request if it is a write that is still waiting or that got no response.
+func lastTimeout(w *world.World) string {
+	if anyWaiting(w) {
+		return tr.T("Your request has to wait until there is a leader.")
+	}
+	hist := w.Observer().History()
+	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-64); i-- {
+		if op := hist.Ref(i); ofPerson(op) {
+			if op.Outcome != client.Indeterminate || !op.Request.Changes() {
+				break
+			}
+			return tr.T("%s timed out. The client can't tell whether it was stored.", clipTo(op.Asked(), 28))
+		}
+	}
+	return ""
+}
+
+// anyWaiting reports whether one of the user's requests has no response yet.
+func anyWaiting(w *world.World) bool {
+	return slices.ContainsFunc(w.Clients(), func(c *client.Client) bool {
+		return slices.ContainsFunc(c.Open(), func(op client.Operation) bool { return ofPerson(&op) })
+	})
 }
 
 func describeClient(w *world.World, r *journal.Record) sentence {

@@ -50,11 +50,10 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 
 func healthOfMembers(w *world.World) wire.Health {
 	need, of := quorum(w)
-	up, connected := 0, 0
+	up, connected := 0, mostConnected(w)
 	for _, id := range conf(w).Voters {
 		if runs(w, id) {
 			up++
-			connected = max(connected, reached(w, w.Members()[id.Machine()-1]))
 		}
 	}
 	v := wire.Health{ID: "members", Label: tr.T("Members"), Value: tr.T("%d of %d", connected, of), Rest: tr.T("up"),
@@ -62,7 +61,7 @@ func healthOfMembers(w *world.World) wire.Health {
 	v.Brief = v.Value
 	switch {
 	case connected < need:
-		v.Rest = tr.T("no quorum")
+		v.Rest = tr.T("(no quorum)")
 	case connected < up:
 		v.Rest = tr.T("connected")
 	}
@@ -70,6 +69,16 @@ func healthOfMembers(w *world.World) wire.Health {
 		v.Tone = wire.Bad
 	}
 	return v
+}
+
+// mostConnected returns how many voters the best-connected one can reach, including itself.
+func mostConnected(w *world.World) (most int) {
+	for _, id := range conf(w).Voters {
+		if runs(w, id) {
+			most = max(most, reached(w, w.Members()[id.Machine()-1]))
+		}
+	}
+	return most
 }
 
 // runs reports whether a member is up and not paused.

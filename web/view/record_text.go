@@ -3,6 +3,7 @@ package view
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -41,6 +42,9 @@ func recordPhrase(r *journal.Record) string {
 // recordTitle describes a record in one line.
 func recordTitle(r *journal.Record) string {
 	verb, detail := recordWords(r)
+	if r.Kind == journal.AtClient && r.Client.Kind == client.Returned && detail != "" {
+		return r.Where.String() + ": " + detail // which ends with the result
+	}
 	if r.Where != 0 {
 		verb = r.Where.String() + " " + verb
 	}

@@ -48,11 +48,14 @@ func ofPerson(op *client.Operation) bool {
 	return op.Request.Load == 0 && !op.Purpose.Routine()
 }
 
-// futile reports whether a member stands for election although a majority has a leader: it is cut off.
+// futile reports whether a member cannot win an election: the majority has a leader, or there is no majority.
 func futile(w *world.World, h sim.Host) bool {
 	m := w.Leader()
 	need, _ := quorum(w)
-	return m != nil && m != w.Members()[h.Number()-1] && reached(w, m) >= need
+	if m == nil {
+		return mostConnected(w) < need
+	}
+	return m != w.Members()[h.Number()-1] && reached(w, m) >= need
 }
 
 // writeStepsFrom follows a write from the record of its call on. Steps may be taken in another order than they stand

@@ -11,6 +11,7 @@ type Action interface{ isAction() }
 type Run struct {
 	Script string
 	Play   bool // start playing afterward, unless the user is stepping or in a lesson
+	Output bool // its output is the point, so the host shows all of it
 }
 
 // Open opens one of the host's forms.

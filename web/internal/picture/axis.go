@@ -1,6 +1,7 @@
 package picture
 
 import (
+	"fmt"
 	"math"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -118,7 +119,12 @@ func (c *Canvas) Plot(box scene.Rect, from, to, top int64, label func(int64) str
 		c.Write(x.Start-8, y.At(tick), label(tick), Small.Right())
 	}
 	c.Lines(Paint{Stroke: Rule, Width: 1}, lines...)
-	c.TickLabels(x, y.Start+16, x.TimeTicks(64), Duration)
+	clock := Duration
+	if ticks := x.TimeTicks(64); x.High >= 120_000_000 && len(ticks) > 1 && (ticks[1]-ticks[0])%60_000_000 != 0 &&
+		(ticks[1]-ticks[0])%1_000_000 == 0 { // one form for all: 1:30, 2:00, 2:30
+		clock = func(at int64) string { return fmt.Sprintf("%d:%02d", at/60_000_000, at/1_000_000%60) }
+	}
+	c.TickLabels(x, y.Start+16, x.TimeTicks(64), clock)
 	return x, y
 }
 

@@ -130,7 +130,7 @@ func TestFillTheDiskAndRecover(t *testing.T) {
 		u.click(step)
 		u.run("run 30s")
 	}
-	u.sees("There is no alarm")
+	u.sees("writes work again")
 	u.run("put color red\nrun until done\nexpect c1.last == acknowledged")
 }
 
@@ -244,5 +244,14 @@ func TestAPhoneShowsWhatCompactionRemoved(t *testing.T) {
 	u.run("put color pink\nrun until done")
 	if got := drawn(); !strings.Contains(got, "color at revision 9") {
 		t.Errorf("the window has not gone back to the newest revision: %s", got)
+	}
+}
+
+func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("run until leader\ncrash n1\ncrash n3\nrun 1s\nput color red --endpoint n2\nrun 10s")
+	u.sees("Quorum is lost", "put color red timed out", "outcome unknown")
+	if strings.Contains(u.shown(), "…") {
+		t.Errorf("something is cut off: %s", u.shown())
 	}
 }

@@ -70,7 +70,7 @@ func (u *user) shown() string {
 	p := u.draw(desktop)
 	parts := []string{p.Caption.Text, p.Caption.Next}
 	if p.Caption.Text == "" {
-		parts = append(parts, u.frame.Caption.Text)
+		parts = append(parts, u.frame.Caption.Text, u.frame.Caption.Next)
 	}
 	for _, l := range labelsOf(p) {
 		parts = append(parts, l.text)

@@ -18,7 +18,7 @@ type Console struct {
 	env           *ui.Env
 	input, output dom.Element
 	history       History
-	typed         bool // the last command was typed here, so a long answer opens the output
+	expands       bool // a long answer to the last command opens the output
 }
 
 const (
@@ -71,11 +71,11 @@ func (c *Console) Enter(line string) {
 		c.history.Add(line)
 	}
 	c.env.Perform(intent.Typed(line))
-	c.typed = true
+	c.expands = true
 }
 
-// CommandGiven notes that the next output answers a button.
-func (c *Console) CommandGiven() { c.typed = false }
+// CommandGiven notes that the next output answers a button, and whether it should open the console if it is long.
+func (c *Console) CommandGiven(opens bool) { c.expands = opens }
 
 func (c *Console) key(e dom.Event) {
 	line := c.input.Field().Value()
@@ -136,7 +136,7 @@ func (c *Console) Print(lines []wire.Line) {
 	}
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
-	long := strings.Contains(last.Text, "\n") && (c.typed && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
+	long := strings.Contains(last.Text, "\n") && (c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
 	if opens || long || !c.output.Hidden() {
 		c.showOutput(true)
 	} else if last.Kind == wire.LineErr || last.Kind == wire.LineOut {

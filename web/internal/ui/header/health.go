@@ -36,7 +36,7 @@ func summarize(f *wire.Frame) health {
 	if watches := facts["followers"]; watches.Tone == wire.Bad && facts["members"].Tone != wire.Bad {
 		s.details[1] = watches.Label + ": " + watches.Value
 	}
-	if alarms := facts["alarms"]; alarms.Tone == wire.Bad {
+	if alarms := facts["alarms"]; alarms.Tone == wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = alarms.Value
 	}
 	switch writable := facts["writes"].Tone == wire.Good; {

@@ -40,7 +40,8 @@ func (s *Shell) sent(a action.Action) {
 	}
 	switch a := a.(type) {
 	case action.Run, action.Fault:
-		s.console.CommandGiven()
+		run, _ := a.(action.Run)
+		s.console.CommandGiven(run.Output)
 		s.forms.CommandGiven()
 	case action.Explain, action.Visit:
 		s.sidebar.Unmute()

@@ -131,9 +131,13 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 
 // fitting returns an event's name if it fits a width. A command may lose its flags and all but its first argument.
 func fitting(m *wire.Mark, width float64) string {
-	names := []string{m.Text}
-	if words := strings.Fields(m.Text); m.Kind == mark.Command && len(words) > 2 {
-		plain, _, _ := strings.Cut(m.Text, " --")
+	name := m.Text
+	if line, ok := strings.CutPrefix(name, "shell "); ok && m.Kind == mark.Command {
+		name = strings.TrimPrefix(strings.Trim(line, `"'`), "etcdctl ")
+	}
+	names := []string{name}
+	if words := strings.Fields(name); m.Kind == mark.Command && len(words) > 2 {
+		plain, _, _ := strings.Cut(name, " --")
 		names = append(names, plain, words[0]+" "+words[1])
 	}
 	for _, name := range names {

@@ -78,6 +78,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	case m.Compacting:
 		c.Caption = picture.Caption{Text: tr.T("Compaction is turning history into free pages."),
 			Next: tr.T("The file stays the same size.")}
+	case m.Disarmed && size < m.Quota*9/10:
+		last = action.Control{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true}
+		c.Caption = picture.Caption{Text: tr.T("The alarm is off, so writes work again."),
+			Next: tr.T("etcdctl prints the alarms that it has cleared.")}
 	case m.Alarm && historic:
 		compact.Primary = true
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),

@@ -6,6 +6,7 @@ package disk
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -37,6 +38,7 @@ type Model struct {
 	Usage               inspect.Usage
 	Revision, Compacted int64
 	Compacting, Alarm   bool
+	Disarmed            bool // by the latest command
 	Size, InUse         []picture.Sample
 
 	chosen int // a member's number; 0: the foremost
@@ -73,6 +75,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Revision, m.Compacted = s.Revision(), max(s.CompactRevision(), 0)
 	_, m.Compacting = s.Compaction()
 	m.Alarm = slices.ContainsFunc(member.Alarms(), func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace })
+	done := w.Commanded()
+	m.Disarmed = !m.Alarm && len(done) > 0 && strings.HasPrefix(done[len(done)-1].Command.String(), "alarm disarm")
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
 }

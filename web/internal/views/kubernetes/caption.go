@@ -55,14 +55,15 @@ func (m *Model) offer(c *picture.Canvas) {
 				Action: inspect.Play("kubectl scale deployment " + m.Deployment + " --replicas=" + strconv.Itoa(n))})
 		}
 		c.Controls = append(c.Controls,
-			action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: m.Deployment, Items: sizes}, Primary: m.complete()},
-			action.Control{Label: tr.T("Delete deployment"), Action: inspect.Play("kubectl delete deployment " + m.Deployment)})
+			action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: m.Deployment, Items: sizes}, Primary: m.complete()})
+		c.More = []action.Control{
+			{Label: tr.T("Delete deployment"), Action: inspect.Play("kubectl delete deployment " + m.Deployment)}}
 	}
-	c.Controls = append(c.Controls,
-		action.Control{Label: tr.T("List pods"), Action: inspect.Play("kubectl get pods -o wide")})
-	c.More = []action.Control{
-		{Label: tr.T("List the keys in etcd"), Action: inspect.Play("get /registry/ --prefix --keys-only --limit 50")},
-		{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")}}
+	list := func(command string) action.Run { return action.Run{Script: command, Play: true, Output: true} }
+	c.Controls = append(c.Controls, action.Control{Label: tr.T("List pods"), Action: list("kubectl get pods -o wide")})
+	c.More = append(c.More,
+		action.Control{Label: tr.T("List the keys in etcd"), Action: list("get /registry/ --prefix --keys-only --limit 50")},
+		action.Control{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")})
 }
 
 func (t *Trace) sentence(s *Step) string {
@@ -113,6 +114,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
 		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
 			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}
+	case m.Deployment != "":
+		c.Caption = picture.Caption{Text: tr.T("The Deployment is stored in etcd. It has no pods at the moment."),
+			Next: tr.T("The controller manager creates as many as it asks for.")}
 	default:
 		c.Caption = picture.Caption{Text: tr.T("The control plane is running, with no pods."),
 			Next: tr.T("Deploy some, or type a kubectl command below.")}

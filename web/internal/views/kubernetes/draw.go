@@ -258,7 +258,7 @@ func (m *Model) drawTrace(c *picture.Canvas, box scene.Rect) float64 {
 	t := &m.Trace
 	if len(t.Steps) == 0 {
 		return c.Heading(box, tr.T("One command, step by step"),
-			tr.T("Deploy something, and its way to etcd and back appears here.")).Y
+			tr.T("Deploy something to follow the request to etcd and back.")).Y
 	}
 	box = c.Heading(box, tr.T("One command, step by step"),
 		tr.T("Times count from the start. Watches trigger the purple steps."))

@@ -105,7 +105,7 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 		return picture.Caption{Bad: true, Next: next,
 			Text: tr.T("%s missed history: it needs revision %d, which was compacted.", w.Client, w.Seen+1)}, 5
 	case w.Link == inspect.Offline && w.Missing > 0:
-		next := tr.T("Click it to reconnect and replay them. If you compact first, it can't.")
+		next := tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs.")
 		if cache != nil {
 			next = tr.T("The cache still has them. Click the client to reconnect it.")
 		}

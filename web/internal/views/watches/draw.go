@@ -134,7 +134,7 @@ func (m *Model) drawHistory(h *chart) {
 	h.Box(gone, 7, picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1, Dashed: true})
 	h.Box(kept, 7, picture.Paint{Fill: picture.History})
 	h.WriteFirst(gone.X+gone.W/2, y, gone.W-12, picture.Note.Centered(),
-		tr.T("compacted: gone before revision %d", m.Compacted), tr.T("compacted"))
+		tr.T("compaction deleted the history before revision %d", m.Compacted), tr.T("compacted"))
 	h.WriteFirst(kept.X+12, y, kept.W-18, picture.Strong,
 		tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
 }
