@@ -89,10 +89,10 @@ func Load(f *wire.Frame) []h.Node {
 func Members(f *wire.Frame) []h.Node {
 	members, next := h.El("div", h.Class("row")), "n"+strconv.Itoa(len(f.Members)+1)
 	for _, m := range f.Members {
-		switch {
-		case m.Standing == wire.StandsBy: // Adding it has failed, and can be tried again.
+		switch m.Standing {
+		case wire.StandsBy: // Adding it has failed, and can be tried again.
 			next = m.Name
-		case m.Standing == wire.Awaited:
+		case wire.Awaited:
 			members.Add(h.Button(play("restart "+m.Name), h.Key("start "+m.Name), h.Class("primary"), h.Title(m.Note.Text),
 				tr.T("Start %s", m.Name)))
 		}
@@ -153,10 +153,10 @@ func Messages(f *wire.Frame) []h.Node {
 }
 
 func fate(m *wire.Message, now int64) string {
-	switch {
-	case m.Fate == wire.Held:
+	switch m.Fate {
+	case wire.Held:
 		return tr.T("held")
-	case m.Fate == wire.Lost:
+	case wire.Lost:
 		return tr.T("lost")
 	}
 	return tr.T("arrives in %s", text.Span(max(m.Due-now, 0)))
