@@ -99,6 +99,14 @@ func (m *Model) column(g *grid, index uint64) int {
 	return int(index) - int(m.First) - g.skip
 }
 
+// id identifies an entry's shapes from one frame to the next.
+func (m *Model) id(index uint64) string {
+	if m.Racing {
+		return "slot " + text.Decimal(int64(index-m.First))
+	}
+	return text.Decimal(int64(index))
+}
+
 // shown returns the indexes that have a column of their own.
 func (m *Model) shown(g *grid) (indexes []uint64) {
 	for i := g.skip; i < min(len(m.Rows[0].Cells), g.skip+g.columns); i++ {
@@ -125,7 +133,7 @@ func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom fl
 	}
 	for _, index := range m.shown(g) {
 		cell, number := g.cell(0, m.column(g, index)), text.Decimal(int64(index))
-		c.BeginAt("index "+number, cell.X, g.top)
+		c.BeginAt("index "+m.id(index), cell.X, g.top)
 		c.Write(cell.X+cell.W/2, g.top-10, number, picture.Tick.Centered())
 	}
 }
@@ -199,7 +207,7 @@ func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rec
 		paint, ink, state = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1}, picture.Muted,
 			tr.T("in snapshot")
 	}
-	id := name + " entry " + text.Decimal(int64(index))
+	id := name + " entry " + m.id(index)
 	c.BeginAt(id, box.X, box.Y)
 	c.Box(box, 7, paint)
 	code, whole := picture.Code.Sized(12).In(ink).Centered(), label.Head+label.Tail
@@ -216,7 +224,7 @@ func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rec
 	default:
 		c.WriteIn(x, middle, width, whole, code)
 	}
-	if cell.Term > 0 {
+	if cell.Term > 0 && !m.Racing {
 		if state == "" {
 			state = tr.T("committed")
 		}

@@ -27,6 +27,7 @@ type Model struct {
 	Rows    []Row
 	Labels  []Label
 	Count   Count
+	Racing  bool // entries go by too fast to follow, so the cells stay in place and cannot be clicked
 
 	decoder etcd.Twins
 	drawn   drawnLog
@@ -88,6 +89,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for _, h := range inspect.Running(w) {
 		m.Running = append(m.Running, h.String())
 	}
+	m.Racing = lens.Pace.Rate >= view.Readable && len(m.Rows) > 0 && log.First > m.First+uint64(len(m.Rows[0].Cells))
 	m.First, m.Commit, m.Rows, m.Labels, m.Count = log.First, 0, nil, nil, count(w)
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
