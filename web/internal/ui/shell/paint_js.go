@@ -49,12 +49,45 @@ func (s *Shell) paintPicture(f *wire.Frame) bool {
 	return err == nil
 }
 
+// stageSlice is how long the stage may work in one turn while the run plays, in ms. It finishes the step that it is on.
+const stageSlice = 1.2
+
+// paintSlice takes the picture further, and reports whether it is complete. The stage stays due until it shows f.
+func (s *Shell) paintSlice(f *wire.Frame) bool {
+	start := dom.Now()
+	if s.stage.Unshown() == nil {
+		if err := s.stage.Draw(f); err != nil {
+			s.loop.fail(err.Error())
+			return false
+		}
+	} else {
+		defer func(drawn *wire.Frame) {
+			if drawn != f {
+				s.schedule.due |= 1 << partStage
+			}
+		}(s.stage.Unshown())
+		s.stage.ShowSome()
+	}
+	for s.stage.Unshown() != nil {
+		if dom.Now()-start > stageSlice {
+			s.schedule.due |= 1 << partStage
+			return false
+		}
+		s.stage.ShowSome()
+	}
+	return true
+}
+
 // spokenEvery is how often the text alternative is written while the run plays, in ms. Nobody listens faster.
 const spokenEvery = 1000
 
 // paintStage paints the view, and the bar below it, which shows the view's caption and controls.
 func (s *Shell) paintStage(f *wire.Frame) {
-	if !s.paintPicture(f) {
+	paint := s.paintPicture
+	if f.Playback.Playing && s.schedule.blank == 0 {
+		paint = s.paintSlice
+	}
+	if !paint(f) {
 		return
 	}
 	p := s.stage.Picture()

@@ -34,7 +34,7 @@ const (
 )
 
 // budget is how long the parts may take together in one animation frame, in ms. A slower part is painted alone.
-const budget = 3
+const budget = 2
 
 // paintAll paints everything that is due, starting with the stage, which other parts read.
 func (s *schedule) paintAll() {

@@ -26,6 +26,8 @@ type Stage struct {
 	fitted  fit
 
 	layers      [scene.Layers]layer
+	unshown     *wire.Frame // drawn, but on the page only up to shownLayers
+	shownLayers int
 	machineStop string // the keys of the buttons that are tab stops
 	spotStop    string
 
@@ -73,8 +75,17 @@ func (s *Stage) Picture() *picture.Picture { return s.picture }
 // bar's appearance would change the layout that caused it.
 func (s *Stage) Measure() { s.size = scene.Size{W: s.canvas.OffsetWidth(), H: s.canvas.OffsetHeight()} }
 
-// Paint draws a frame.
+// Paint draws a frame and shows it.
 func (s *Stage) Paint(f *wire.Frame) error {
+	err := s.Draw(f)
+	for err == nil && s.Unshown() != nil {
+		s.ShowSome()
+	}
+	return err
+}
+
+// Draw lays out a frame, for ShowSome to put on the page.
+func (s *Stage) Draw(f *wire.Frame) error {
 	if f.Model != s.encoded {
 		model, err := views.Decode(f)
 		if err != nil {
@@ -97,12 +108,22 @@ func (s *Stage) Paint(f *wire.Frame) error {
 		s.env.El("scene").ToggleClass("animated", true)
 	}
 	s.fit()
-	for i := range s.layers {
-		s.layers[i].paint(scene.Layer(i), s.picture.Shapes)
-	}
-	s.routeMessages(f)
-	s.paintOverlay()
+	s.unshown, s.shownLayers = f, 0
 	return nil
+}
+
+// Unshown returns the frame that has been drawn but is not all on the page yet, if there is one.
+func (s *Stage) Unshown() *wire.Frame { return s.unshown }
+
+// ShowSome puts the next layer of the picture on the page. The controls come with the last one.
+func (s *Stage) ShowSome() {
+	s.layers[s.shownLayers].paint(scene.Layer(s.shownLayers), s.picture.Shapes)
+	if s.shownLayers++; s.shownLayers == len(s.layers) {
+		f := s.unshown
+		s.unshown = nil
+		s.routeMessages(f)
+		s.paintOverlay()
+	}
 }
 
 // switchTo clears the stage for another view, whose shapes may have the same IDs.
