@@ -40,7 +40,7 @@ func (d *drawing) shades() {
 		if region.Quorum {
 			fill = "var(--ok-soft)"
 		}
-		s := Shape{ID: "side " + places[0].Name, Layer: LayerLinks, Class: "side"}
+		s := Shape{ID: "side " + places[0].Name, Layer: LayerLinks, Class: "partition-side"}
 		outline := ""
 		for _, p := range places {
 			outline += "L" + num(p.At.X) + " " + num(p.At.Y)
@@ -108,7 +108,7 @@ func (d *drawing) regionLabels() {
 			ink = "var(--ok)"
 		}
 		d.taken = append(d.taken, best)
-		d.add(Shape{ID: "side label " + places[0].Name, Layer: LayerCut, Class: "side", At: Point{best.X, best.Y}, Body: []El{
+		d.add(Shape{ID: "side label " + places[0].Name, Layer: LayerCut, Class: "partition-side", At: Point{best.X, best.Y}, Body: []El{
 			el("rect", "width", num(width), "height", num(height), "rx", "6", "fill", "var(--panel)", "stroke", ink),
 			middle(label(width/2, 16.5, region.Label, "font-size", num(size), "font-weight", "600", "fill", ink))}})
 	}

@@ -127,7 +127,7 @@ func quiet(w *world.World) (string, string) {
 		return tr.T("There is no leader yet. The first member to time out will start an election."),
 			tr.T("Election timeouts are randomized, so two members rarely start at the same time.")
 	case m == nil && mostConnected(w) < need:
-		return tr.T("Quorum is lost: %d of %d members can't elect a leader, so writes fail.", mostConnected(w), of),
+		return tr.T("Quorum is lost. With only %d of %d members, no write can be committed.", mostConnected(w), of),
 			cmp.Or(lastTimeout(w), tr.T("It takes %d members that are up and can reach each other.", need))
 	case m == nil:
 		return tr.T("There is no leader, so the cluster cannot accept writes."),

@@ -132,6 +132,7 @@ func TestFillTheDiskAndRecover(t *testing.T) {
 	}
 	u.sees("writes work again")
 	u.run("put color red\nrun until done\nexpect c1.last == acknowledged")
+	u.sees("The write succeeded")
 }
 
 func TestSlowDisksBecomeTheBottleneck(t *testing.T) {

@@ -264,7 +264,7 @@ func (m *Model) countText() string {
 	case t.Entry > m.Commit && need == 1:
 		return tr.T("Entry %d is not on disk yet.", t.Entry)
 	case t.Entry > m.Commit:
-		return tr.T("Entry %d must reach %d disks. The leader has heard from %d.", t.Entry, need, t.Have)
+		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
 	}
 	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
 }

@@ -81,7 +81,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	case m.Disarmed && size < m.Quota*9/10:
 		last = action.Control{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true}
 		c.Caption = picture.Caption{Text: tr.T("The alarm is off, so writes work again."),
-			Next: tr.T("etcdctl prints the alarms that it has cleared.")}
+			Next: tr.T("Write a key to check.")}
 	case m.Alarm && historic:
 		compact.Primary = true
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),
@@ -98,6 +98,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	case m.Alarm:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),
 			Next: tr.T("Most of it is current data. Delete keys, then compact, defragment and disarm the alarm.")}
+	case m.Wrote:
+		c.Caption = picture.Caption{Text: tr.T("The write succeeded. The file is %s.", text.Size(size)),
+			Next: tr.T("Old values take up space until you compact.")}
 	default:
 		c.Caption = picture.Caption{Text: tr.T("The file is %s, and the quota is %s. There is no alarm.", text.Size(size),
 			m.quota()), Next: tr.T("Old values take up space until you compact.")}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -39,6 +40,7 @@ type Model struct {
 	Revision, Compacted int64
 	Compacting, Alarm   bool
 	Disarmed            bool // by the latest command
+	Wrote               bool // the latest command was a put, and it succeeded
 	Size, InUse         []picture.Sample
 
 	chosen int // a member's number; 0: the foremost
@@ -77,6 +79,11 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Alarm = slices.ContainsFunc(member.Alarms(), func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace })
 	done := w.Commanded()
 	m.Disarmed = !m.Alarm && len(done) > 0 && strings.HasPrefix(done[len(done)-1].Command.String(), "alarm disarm")
+	m.Wrote = false
+	if history := w.Observer().History(); len(done) > 0 && history.Len() > history.First() {
+		op, last := history.Ref(history.Len()-1), done[len(done)-1]
+		m.Wrote = inspect.Calls[api.Put](last.Command) && op.Call >= last.At && op.Outcome == client.Acknowledged
+	}
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
 }

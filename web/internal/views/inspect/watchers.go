@@ -141,7 +141,7 @@ func covers(from, end, key string) bool {
 func subject(x *client.Watch) string {
 	switch key, end := x.Request.Key, x.Request.End; {
 	case end == "":
-		return tr.T("key %s", Key(key))
+		return tr.T("only key %s", Key(key))
 	case end == mvcc.FromKey && key <= mvcc.FromKey:
 		return tr.T("all keys")
 	case end == mvcc.PrefixEnd(key):

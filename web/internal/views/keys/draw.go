@@ -18,7 +18,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	box := c.Heading(c.Area, tr.T("Key history"),
-		tr.T("Every write creates a revision. Old values stay until you compact."))
+		tr.T("Every write creates a revision. Filled values are current; older ones stay until you compact."))
 	g := m.layOut(c, box)
 	bottom := g.rowsBottom() + 6 + float64(len(m.Watchers))*g.watchRow
 	m.drawColumns(c, g, bottom)
@@ -197,7 +197,7 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 	if point := max(m.Preview, m.Compacted); !removed && v.Revision < point && !g.before(point) {
 		x := box.X + box.W + 6
 		c.WriteFirst(x, box.Y+box.H/2-12, g.edge(point)-x-4, picture.Small,
-			tr.T("kept: still the value at revision %d", point), tr.T("kept: still in use"), tr.T("kept"))
+			tr.T("kept: still the value at revision %d", point), tr.T("kept: needed at %d", point), tr.T("kept"))
 	}
 	if row.Exact != "" {
 		c.Clickable(id, box, label,

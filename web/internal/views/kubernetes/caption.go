@@ -110,13 +110,13 @@ func (m *Model) describe(c *picture.Canvas) {
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,
-			Next: tr.T("Each component saved its change in etcd, and the next one saw it through a watch.")}
+			Next: tr.T("The API server saved each change in etcd, and a watch told the next component.")}
 	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
 		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
 			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}
 	case m.Deployment != "":
 		c.Caption = picture.Caption{Text: tr.T("The Deployment is stored in etcd. It has no pods at the moment."),
-			Next: tr.T("The controller manager creates as many as it asks for.")}
+			Next: tr.T("The controller manager creates the pods that a Deployment asks for.")}
 	default:
 		c.Caption = picture.Caption{Text: tr.T("The control plane is running, with no pods."),
 			Next: tr.T("Deploy some, or type a kubectl command below.")}

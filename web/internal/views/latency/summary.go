@@ -76,7 +76,11 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	if m.Forwarded {
 		about = tr.T("The mean time per step, for forwarded writes.")
 	}
-	box = c.Heading(box, tr.T("Bottleneck on average: %s", names[worst]), about)
+	title := tr.T("Bottleneck on average: %s", names[worst])
+	if picture.Title.Width(title) > box.W {
+		title = tr.T("Bottleneck: %s", names[worst])
+	}
+	box = c.Heading(box, title, about)
 	gutter, height := min(150, box.W/2), min(box.H/resources, 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {

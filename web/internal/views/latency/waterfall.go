@@ -122,12 +122,12 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	t.begin(op.Request.Client, Connect, op.Call)
 	t.entry = entryOf(w, op.Request.ID, first)
 	for seq := first; seq < j.Next() && j.At(seq).At <= end; seq++ {
-		switch r := j.At(seq); {
-		case r.Kind == journal.AtMember:
+		switch r := j.At(seq); r.Kind {
+		case journal.AtMember:
 			t.atMember(r)
-		case r.Kind == journal.Sent:
+		case journal.Sent:
 			t.sent(r)
-		case r.Kind == journal.Received || r.Kind == journal.Lost:
+		case journal.Received, journal.Lost:
 			t.landed(r)
 		}
 	}

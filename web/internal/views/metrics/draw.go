@@ -79,9 +79,9 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 	}
 	c.Lines(picture.Paint{Stroke: picture.Edge, Width: 1}, others...)
 	if i, peak := m.outlier(chart); i >= 0 && !near {
-		c.Lines(picture.Paint{Stroke: picture.Ink, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
+		c.Lines(picture.Paint{Stroke: picture.Bad, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
 		c.Write(max(x.At(peak.At)-6, x.Start+24), min(y.At(peak.Value)+10, y.Start-10), m.Hosts[i],
-			picture.Strong.Sized(12).Right().Haloed())
+			picture.Strong.Sized(12).In(picture.Bad).Right().Haloed())
 	}
 	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2.5, Round: true}, picture.Curve(chart.Lines[m.Shown], x, y)...)
 	if near {

@@ -65,8 +65,18 @@ func (m *Model) offer(c *picture.Canvas) {
 			third.Action = inspect.Play("restart " + cache.Server)
 		}
 	}
+	for i := range m.Direct { // the next step toward missing history stands out
+		switch w := &m.Direct[i]; {
+		case len(m.Caches) > 0 || w.Menu.Reconnect == "":
+		case w.Gone:
+			write.Primary = false
+			third = action.Control{Label: tr.T("Reconnect"), Action: inspect.Play(w.Menu.Reconnect), Primary: true}
+		case w.Missing > 0:
+			write.Primary, third.Primary = false, true
+		}
+	}
 	c.Controls = []action.Control{write, add}
-	if len(m.Caches) > 0 || m.Revision > max(m.Compacted, 1) {
+	if len(m.Caches) > 0 || m.Revision > max(m.Compacted, 1) || third.Primary {
 		c.Controls = append(c.Controls, third)
 	}
 	zoom := action.Control{Label: tr.T("Zoom out to the whole history"), Action: action.Adjust{Number: 1}}
