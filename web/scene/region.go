@@ -108,9 +108,10 @@ func (d *drawing) regionLabels() {
 			ink = "var(--ok)"
 		}
 		d.taken = append(d.taken, best)
-		d.add(Shape{ID: "side label " + places[0].Name, Layer: LayerCut, Class: "partition-side", At: Point{best.X, best.Y}, Body: []El{
-			el("rect", "width", num(width), "height", num(height), "rx", "6", "fill", "var(--panel)", "stroke", ink),
-			middle(label(width/2, 16.5, region.Label, "font-size", num(size), "font-weight", "600", "fill", ink))}})
+		d.add(Shape{ID: "side label " + places[0].Name, Layer: LayerCut, Class: "partition-side",
+			At: Point{best.X, best.Y}, Body: []El{
+				el("rect", "width", num(width), "height", num(height), "rx", "6", "fill", "var(--panel)", "stroke", ink),
+				middle(label(width/2, 16.5, region.Label, "font-size", num(size), "font-weight", "600", "fill", ink))}})
 	}
 }
 
