@@ -53,11 +53,11 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 		return list
 	}
 	samples, window := &m.servers[h.Number()-1], max(sim.Second, 4*m.every)
-	from, anew := 0, false
+	from, restarted := 0, false
 	for k := 1; k < samples.Len(); k++ {
 		now, previous := samples.Ref(k), samples.Ref(k-1)
 		if !now.Up || !previous.Up || now.EtcdRequests < previous.EtcdRequests || now.Requests < previous.Requests {
-			from, anew = k, true
+			from, restarted = k, true
 			continue
 		}
 		for from < k-1 && now.At-samples.Ref(from).At > window {
@@ -76,10 +76,10 @@ func (m *Monitor) ServerSeries(h sim.Host) []Series {
 			rate(now.Failed - before.Failed), mean(now.EtcdTime-before.EtcdTime, now.EtcdRequests-before.EtcdRequests),
 			now.Watchers, rate(now.CachedEvents - before.CachedEvents)} {
 			if value >= 0 {
-				list[i].Points = append(list[i].Points, Point{now.At, value, anew})
+				list[i].Points = append(list[i].Points, Point{now.At, value, restarted})
 			}
 		}
-		anew = false
+		restarted = false
 	}
 	return list
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// settledRun has a leader and one key, and stands still.
+// settledRun has a leader and one key, and is paused.
 const settledRun = three + "&a=500000+put+color+blue&t=1000000"
 
 func TestTheStageDominatesTheFirstScreen(t *testing.T) {
