@@ -55,20 +55,33 @@ type Config struct {
 	Nodes    []string // of a scheduler those that it may use, of a kubelet its own
 }
 
+// Reports says which objects a scheduler or a kubelet writes besides pods. By default it writes none.
+type Reports struct {
+	Events bool
+	Nodes  bool // a kubelet registers its Nodes, and renews their Leases
+}
+
+// Reportable returns those of some reports that actors of a kind can write.
+func (k Kind) Reportable(r Reports) Reports {
+	return Reports{Events: r.Events && k != Manager, Nodes: r.Nodes && k == Kubelet}
+}
+
 // restart is how long a process takes to begin anew.
 const restart = sim.Second
 
 // Actor is a program on informers.
 type Actor struct {
-	kind      Kind
-	cfg       Config
-	chance    rng.Stream
-	elector   informer.Elector
-	informers []*informer.Informer
-	loops     []*loop
-	restarts  int
-	at        sim.Time // when it begins anew; 0: it runs
-	alarm     sim.Time // the wake that is under way; 0: none
+	kind       Kind
+	cfg        Config
+	chance     rng.Stream
+	elector    informer.Elector
+	informers  []*informer.Informer
+	loops      []*loop
+	reports    Reports
+	heartbeats []heartbeat
+	restarts   int
+	at         sim.Time // when it begins anew; 0: it runs
+	alarm      sim.Time // the wake that is under way; 0: none
 }
 
 // New returns an actor that has not started.
@@ -78,6 +91,20 @@ func New(kind Kind, cfg Config, chance rng.Stream) *Actor {
 
 // Kind returns what the actor does.
 func (a *Actor) Kind() Kind { return a.kind }
+
+// Lacks returns those of some reports that the actor could write and does not.
+func (a *Actor) Lacks(r Reports) Reports {
+	return a.kind.Reportable(Reports{Events: r.Events && !a.reports.Events, Nodes: r.Nodes && !a.reports.Nodes})
+}
+
+// Report turns on more reports. It takes effect with Start or the next Wake.
+func (a *Actor) Report(now sim.Time, r Reports) {
+	r = a.Lacks(r)
+	a.reports = Reports{Events: a.reports.Events || r.Events, Nodes: a.reports.Nodes || r.Nodes}
+	for i := 0; i < len(a.cfg.Nodes) && r.Nodes; i++ {
+		a.heartbeats = append(a.heartbeats, heartbeat{name: a.cfg.Nodes[i], number: i + 1, renew: max(now, 1)})
+	}
+}
 
 // Informers returns its informers; none if it does not work. They are not to be changed.
 func (a *Actor) Informers() []*informer.Informer { return a.informers }
@@ -126,11 +153,14 @@ func (a *Actor) begin(now sim.Time, c *rest.Client, out *rest.Output) {
 }
 
 // view is what a controller sees.
-func (a *Actor) view(now sim.Time) *view { return &view{now, a.informers} }
+func (a *Actor) view(now sim.Time) *view { return &view{now, a.informers, a.reports.Events} }
 
 // Take takes the outcome of a call.
 func (a *Actor) Take(now sim.Time, o *rest.Outcome, c *rest.Client, out *rest.Output) {
-	if a.elector.Take(now, o, c, out) {
+	if i := slices.IndexFunc(a.heartbeats, func(h heartbeat) bool { return h.call == o.Call }); i >= 0 {
+		a.heartbeats[i].take(now, o)
+		a.heartbeats[i].wake(now, c, out)
+	} else if a.elector.Take(now, o, c, out) {
 		a.elected(now, c, out)
 	} else if !a.informed(now, o, c, out) {
 		for i := range a.loops {
@@ -182,6 +212,9 @@ func (a *Actor) elected(now sim.Time, c *rest.Client, out *rest.Output) {
 	case !leads && a.Works():
 		c.End(out)
 		a.informers, a.loops = nil, nil
+		for i := range a.heartbeats {
+			a.heartbeats[i].call = 0
+		}
 		a.restarts++
 		a.at = now + restart
 	}
@@ -211,6 +244,9 @@ func (a *Actor) Wake(now sim.Time, c *rest.Client, out *rest.Output) {
 	}
 	if a.Works() {
 		a.work(a.view(now), c, out)
+		for i := range a.heartbeats {
+			a.heartbeats[i].wake(now, c, out)
+		}
 	}
 	a.arm(now, out)
 }
@@ -232,6 +268,9 @@ func (a *Actor) arm(now sim.Time, out *rest.Output) {
 	for i := range a.loops {
 		sooner(a.loops[i].queue.Next())
 	}
+	for i := 0; i < len(a.heartbeats) && a.Works(); i++ {
+		sooner(a.heartbeats[i].next())
+	}
 	if next != 0 && (a.alarm == 0 || next < a.alarm) {
 		a.alarm = max(next, now)
 		out.Wakes = append(out.Wakes, sim.Wake{At: a.alarm})
@@ -242,6 +281,7 @@ func (a *Actor) arm(now sim.Time, out *rest.Output) {
 func (a *Actor) Clone() *Actor {
 	c := *a
 	c.informers, c.loops = sim.CloneAll(a.informers), sim.CloneAll(a.loops)
+	c.heartbeats = slices.Clone(a.heartbeats)
 	return &c
 }
 
@@ -251,6 +291,12 @@ func (a *Actor) Fold(h uint64) uint64 {
 	h = rng.Fold(h, uint64(a.kind), chance.Uint64(), uint64(a.restarts), uint64(a.at))
 	if a.cfg.Identity != "" {
 		h = a.elector.Fold(h)
+	}
+	if a.reports.Events {
+		h = rng.Mix(h, 1)
+	}
+	for i := range a.heartbeats {
+		h = a.heartbeats[i].fold(h)
 	}
 	return sim.FoldAll(sim.FoldAll(h, a.informers), a.loops)
 }

@@ -54,7 +54,7 @@ func (c *collector) plan(v *view, key string) plan {
 		return plan{}
 	}
 	of, known := kubeapi.ResourceOf(o.Owner.Kind)
-	if !known {
+	if !known || of.OnDemand() { // it watches only the others
 		return plan{}
 	}
 	return plan{uid: o.Owner.UID,

@@ -13,9 +13,10 @@
 //
 // A Load is no controller: it makes requests of one kind at a steady rate.
 //
-// What differs from Kubernetes: controllers share one rate limit; there are no events, quotas, node objects or volumes;
-// pods are neither evicted nor restarted; a change of scale during a rollout goes to the new ReplicaSet alone.
+// What differs from Kubernetes: controllers share one rate limit; there are no quotas or volumes; Events and Nodes are
+// written only on request, and nothing reads them; pods are neither evicted nor restarted; a change of scale during a
+// rollout goes to the new ReplicaSet alone.
 //
 // Reading order: actor.go, loop.go, owned.go, values.go, deployment.go, replicaset.go, collector.go, namespace.go,
-// scheduler.go, kubelet.go, load.go.
+// scheduler.go, kubelet.go, events.go, node.go, load.go.
 package actors

@@ -51,15 +51,24 @@ func (c *kubelet) plan(v *view, key string) plan {
 	case pod == nil:
 	case pod.Deleting:
 		return plan{calls: []kubeapi.Request{{Verb: kubeapi.Delete, Resource: kubeapi.Pods, Namespace: pod.Namespace,
-			Name: pod.Name, Deletion: kubeapi.Deletion{Grace: "0", Preconditions: kubeapi.Preconditions{UID: pod.UID}}}}}
+			Name: pod.Name, Deletion: kubeapi.Deletion{Grace: "0", Preconditions: kubeapi.Preconditions{UID: pod.UID}}}},
+			events: c.events(v, pod)}
 	case pod.Phase == "Pending":
 		c.begun++
 		return plan{calls: []kubeapi.Request{{Verb: kubeapi.Patch, Resource: kubeapi.Pods, Namespace: pod.Namespace,
-			Name: pod.Name, Sub: "status", Body: c.running(v.now, pod)}}}
+			Name: pod.Name, Sub: "status", Body: c.running(v.now, pod)}}, events: c.events(v, pod)}
 	case pod.Phase == "Running" && !pod.Ready:
 		return probed(v.now, pod)
 	}
 	return plan{}
+}
+
+// events returns the Events about starting or stopping a pod. One that never ran has nothing to stop.
+func (c *kubelet) events(v *view, pod *kubeapi.Object) []kubeapi.Request {
+	if !v.events || pod.Deleting && pod.Phase != "Running" {
+		return nil
+	}
+	return v.record(pod, containerEvents(pod)...)
 }
 
 // probeDelay returns how long after its start a pod's probes first run. They always succeed.

@@ -20,6 +20,7 @@ type LoadConfig struct {
 	Size      int    // bytes in each object beside what it has to have
 	Version   string // resourceVersion of gets and lists
 	Prefix    string // of its objects' names
+	Custom    string // of CustomResources: the name of the definition, such as widgets.example.com
 }
 
 // Load is requests of one kind at a steady rate: those of as many programs, each of which asks once a second and waits
@@ -30,6 +31,8 @@ type Load struct {
 	turns   int      // so far
 	callers []caller
 	counts  LoadCounts
+
+	definition *kubeapi.Definition // of a custom resource; nil: it has not been read
 }
 
 // LoadCounts is what has become of a load's requests.
@@ -40,11 +43,12 @@ type LoadCounts struct {
 
 // caller is one of the programs.
 type caller struct {
-	object *kubeapi.Object // as it was last seen; nil: it is not there
-	unsure bool            // it may have changed since
-	call   uint64          // that it waits for; 0: none
-	verb   kubeapi.Verb    // of that
-	asked  sim.Time
+	object   *kubeapi.Object // as it was last seen; nil: it is not there
+	unsure   bool            // it may have changed since
+	call     uint64          // that it waits for; 0: none
+	verb     kubeapi.Verb    // of that
+	asked    sim.Time
+	defining bool // the call reads the definition of the custom resource
 }
 
 // NewLoad returns a load that has not started.
@@ -68,20 +72,25 @@ func (l *Load) Wake(now sim.Time, c *rest.Client, out *rest.Output) {
 	i := l.turns % len(l.callers)
 	l.turns++
 	if a := &l.callers[i]; a.call == 0 {
-		r := l.request(a, i)
+		r := l.request(now, a, i)
 		a.call, a.verb, a.asked = c.Do(now, r, out), r.Verb, now
+		a.defining = r.Resource != l.cfg.Resource
 	}
 }
 
 // request is what one of the programs asks next.
-func (l *Load) request(a *caller, i int) kubeapi.Request {
-	r := kubeapi.Request{Verb: l.cfg.Verb, Resource: l.cfg.Resource, Name: l.cfg.Prefix + strconv.Itoa(i)}
+func (l *Load) request(now sim.Time, a *caller, i int) kubeapi.Request {
+	if l.cfg.Custom != "" && l.definition == nil {
+		return kubeapi.Request{Verb: kubeapi.Get, Resource: kubeapi.CustomResourceDefinitions, Name: l.cfg.Custom}
+	}
+	r := kubeapi.Request{Verb: l.cfg.Verb, Resource: l.cfg.Resource, Custom: l.definition,
+		Name: l.cfg.Prefix + strconv.Itoa(i)}
 	r.ResourceVersion = l.cfg.Version
 	if r.Verb == kubeapi.List {
 		r.Name = ""
 		return r
 	}
-	if !r.Resource.Names().Cluster {
+	if !r.Type().Names().Cluster {
 		r.Namespace = "default"
 	}
 	switch {
@@ -95,16 +104,24 @@ func (l *Load) request(a *caller, i int) kubeapi.Request {
 		return update(a.object, a.object.JSON().With(json.String(strconv.Itoa(l.turns)), "metadata", "annotations", "turn"))
 	}
 	if r.Verb == kubeapi.Create {
-		r.Body, r.Name = l.object(r.Name), ""
+		r.Body, r.Name = l.object(now, r.Type(), r.Name), ""
 	}
 	return r
 }
 
 // object is a new one.
-func (l *Load) object(name string) string {
+func (l *Load) object(now sim.Time, r kubeapi.Type, name string) string {
 	const pod = `"spec":{"containers":[{"name":"main","image":"none"}]}`
-	r, spec := l.cfg.Resource, ""
-	switch r {
+	data, spec := strings.Repeat("x", l.cfg.Size), ""
+	switch r.Resource {
+	case kubeapi.Events: // the classic flood: containers that keep crashing
+		e := event{"Warning", "BackOff", "Back-off restarting failed container main", "kubelet", "node1", "main"}
+		o := e.object(now, name, &kubeapi.Object{Namespace: "default", Name: name})
+		return o.With(json.String(data), "metadata", "annotations", "data").Compact()
+	case kubeapi.Nodes:
+		return nodeObject(now, name, 1+l.turns%254).With(json.String(data), "metadata", "annotations", "data").Compact()
+	case kubeapi.Services:
+		spec = `,"spec":{"ports":[{"port":80}]}`
 	case kubeapi.Pods:
 		spec = "," + pod
 	case kubeapi.Deployments, kubeapi.ReplicaSets:
@@ -112,7 +129,7 @@ func (l *Load) object(name string) string {
 			pod + `}}`
 	}
 	return json.Fill(`{"apiVersion":$,"kind":$,"metadata":{"name":$,"annotations":{"data":$}}#}`, r.APIVersion(),
-		r.Names().Kind, name, strings.Repeat("x", l.cfg.Size), spec)
+		r.Names().Kind, name, data, spec)
 }
 
 // Take takes the outcome of a call.
@@ -126,6 +143,9 @@ func (l *Load) Take(now sim.Time, o *rest.Outcome) {
 	l.counts.Newest = now - a.asked
 	l.counts.Longest = max(l.counts.Longest, l.counts.Newest)
 	gone := o.Failure != nil && o.Failure.Code() == 404
+	if l.defines(o, a) {
+		return
+	}
 	if o.Failure != nil && !(gone && a.verb == kubeapi.Get) {
 		l.counts.Failed++
 	} else {
@@ -142,6 +162,19 @@ func (l *Load) Take(now sim.Time, o *rest.Outcome) {
 	}
 }
 
+// defines takes an outcome if it is that of reading the custom resource's definition.
+func (l *Load) defines(o *rest.Outcome, a *caller) bool {
+	switch {
+	case !a.defining:
+		return false
+	case o.Failure != nil:
+		l.counts.Failed++
+	default:
+		l.definition = kubeapi.DefinitionOf(o.Response.Object)
+	}
+	return true
+}
+
 // Clone returns an independent copy.
 func (l *Load) Clone() *Load {
 	c := *l
@@ -154,6 +187,9 @@ func (l *Load) Fold(h uint64) uint64 {
 	h = rng.Fold(h, uint64(l.cfg.Verb), uint64(l.cfg.Resource), uint64(l.cfg.PerSecond), uint64(l.cfg.Size),
 		rng.Name(l.cfg.Version), rng.Name(l.cfg.Prefix), uint64(l.next), uint64(l.turns), uint64(l.counts.Answered),
 		uint64(l.counts.Failed), uint64(l.counts.Newest), uint64(l.counts.Longest))
+	if l.cfg.Custom != "" {
+		h = rng.Fold(h, rng.Name(l.cfg.Custom), rng.Bit(l.definition != nil))
+	}
 	for i := range l.callers {
 		a := &l.callers[i]
 		h = rng.Fold(h, rng.Bit(a.unsure), a.call, uint64(a.verb), uint64(a.asked))

@@ -14,6 +14,7 @@ import (
 type view struct {
 	now       sim.Time
 	informers []*informer.Informer
+	events    bool // the controller writes Events
 }
 
 func (v *view) objects(r kubeapi.Resource) kubeapi.Store {
@@ -44,6 +45,8 @@ type plan struct {
 	slow  bool              // in batches of 1, 2, 4 … instead, and none behind a batch in which one has failed
 	last  *kubeapi.Request  // made whatever came of them
 	again sim.Time          // when the key is due again even if nothing changes; 0: never
+
+	events []kubeapi.Request // made if all calls have succeeded; nobody waits for them
 }
 
 // Queued is how the queue of a controller stands.
@@ -144,6 +147,9 @@ func (l *loop) advance(v *view, i int, c *rest.Client, out *rest.Output) {
 		case stage == calling:
 			for ; j.next < len(j.plan.calls); j.next++ {
 				l.controller.failed(j.key, &j.plan.calls[j.next])
+			}
+			for k := 0; k < len(j.plan.events) && !j.failed; k++ {
+				c.Do(v.now, j.plan.events[k], out)
 			}
 			if j.stage = closing; j.plan.last != nil {
 				j.do(v.now, j.plan.last, c, out)

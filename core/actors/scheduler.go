@@ -10,6 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 )
 
+const schedulerName = "default-scheduler"
+
 // scheduler gives each pod the node that has the fewest. A node counts as taken as soon as it is asked for, before the
 // informer has seen it.
 type scheduler struct {
@@ -42,7 +44,7 @@ func (c *scheduler) plan(v *view, key string) plan {
 		return plan{}
 	}
 	is := pod.JSON()
-	if name := is.Get("spec", "schedulerName").Text; name != "" && name != "default-scheduler" {
+	if name := is.Get("spec", "schedulerName").Text; name != "" && name != schedulerName {
 		return plan{}
 	}
 	nodes := slices.DeleteFunc(slices.Clone(c.nodes), func(node string) bool {
@@ -63,7 +65,9 @@ func (c *scheduler) plan(v *view, key string) plan {
 	body := json.Fill(`{"apiVersion":"v1","kind":"Binding","metadata":{"name":$,"namespace":$,"uid":$},`+
 		`"target":{"kind":"Node","name":$}}`, pod.Name, pod.Namespace, pod.UID, best)
 	return plan{calls: []kubeapi.Request{{Verb: kubeapi.Create, Resource: kubeapi.Pods, Namespace: pod.Namespace,
-		Name: pod.Name, Sub: "binding", Body: body}}}
+		Name: pod.Name, Sub: "binding", Body: body}},
+		events: v.record(pod, event{kind: "Normal", reason: "Scheduled", component: schedulerName,
+			message: "Successfully assigned " + nameOf(pod) + " to " + best})}
 }
 
 // nodeLabels returns the labels that a kubelet gives its node.
@@ -78,11 +82,12 @@ func (c *scheduler) unschedulable(v *view, pod *kubeapi.Object, is json.Value) p
 		return plan{}
 	}
 	n := strconv.Itoa(len(c.nodes))
+	why := "0/" + n + " nodes are available: " + n + " node(s) didn't match Pod's node affinity/selector."
 	body := json.Fill(`{"status":{"conditions":[{"type":"PodScheduled","status":"False","reason":"Unschedulable",`+
-		`"message":$,"lastTransitionTime":$}]}}`,
-		"0/"+n+" nodes are available: "+n+" node(s) didn't match Pod's node affinity/selector.", kubeapi.Timestamp(v.now))
+		`"message":$,"lastTransitionTime":$}]}}`, why, kubeapi.Timestamp(v.now))
 	return plan{calls: []kubeapi.Request{{Verb: kubeapi.Patch, Resource: kubeapi.Pods, Namespace: pod.Namespace,
-		Name: pod.Name, Sub: "status", Body: body}}}
+		Name: pod.Name, Sub: "status", Body: body}},
+		events: v.record(pod, event{kind: "Warning", reason: "FailedScheduling", component: schedulerName, message: why})}
 }
 
 func (c *scheduler) failed(key string, _ *kubeapi.Request) { c.forget(key) }

@@ -73,5 +73,5 @@ func writeStatus(o *kubeapi.Object, v, status json.Value) *kubeapi.Request {
 
 func update(o *kubeapi.Object, v json.Value) kubeapi.Request {
 	return kubeapi.Request{Verb: kubeapi.Update, Resource: o.Resource, Namespace: o.Namespace, Name: o.Name,
-		Body: v.Compact()}
+		Custom: o.Custom, Body: v.Compact()}
 }

@@ -44,6 +44,11 @@ var kubectl = [...]struct{ use, flags string }{
 	{"delete TYPE (NAME | -l label | --all)", ofFiles + ofMany + ofDelete + " dry-run=none?unchanged wait:bool=true " +
 		"now:bool output/o ignore-not-found:bool raw interactive/i:bool"},
 	{"describe TYPE [NAME]", ofFiles + " selector/l all-namespaces/A:bool show-events:bool=true chunk-size:int=500"},
+	{"events [--for TYPE/NAME]", ofOutput + " all-namespaces/A:bool chunk-size:int=500 for no-headers:bool types:list " +
+		"watch/w:bool"},
+	{"expose TYPE NAME --port=PORT", ofOutput + ofFiles + ofDryRun + " cluster-ip external-ip labels/l load-balancer-ip " +
+		"name override-type=merge overrides port protocol record:bool save-config:bool selector session-affinity " +
+		"target-port type"},
 	{"get TYPE [NAME]", ofFiles + ofOutput + " raw watch/w:bool watch-only:bool output-watch-events:bool " +
 		"chunk-size:int=500 ignore-not-found:bool field-selector selector/l all-namespaces/A:bool server-print:bool=true " +
 		"subresource no-headers:bool label-columns/L:list show-labels:bool show-kind:bool sort-by"},
@@ -88,18 +93,17 @@ var absences = [...]struct{ parent, names, instead string }{
 	{"", "exec", "Only etcd's pods run commands, as in: kubectl exec -n kube-system etcd-n1 -- etcdctl member list"},
 	{"", "auth certificate", "There is no authorization here, so every kubectl command is allowed."},
 	{"", "autoscale", "To change the number of replicas, use kubectl scale."},
-	{"", "expose", "There are no Services here. To see the addresses of pods, run: kubectl get pods -o wide"},
 	{"", "set", "To change a field, use kubectl patch."},
-	{"", "taint cordon uncordon drain", "There are no Node objects here. To move a pod, use kubectl delete pod."},
+	{"", "taint cordon uncordon drain", "The scheduler here ignores Node objects. To move a pod, use kubectl delete pod."},
 	{"", "cluster-info", "To check the API server, run: kubectl get --raw /readyz"},
 	{"", "diff", "To see what would change, run: kubectl apply --dry-run=server -o yaml -f -"},
 	{"", "edit kustomize", "To change an object, use kubectl patch or kubectl apply -f -."},
-	{"", "events", "To follow changes, run: kubectl get pods --watch"},
 	{"", "explain api-versions", "To list the resource types, run: kubectl api-resources"},
 	{"apply", "edit-last-applied set-last-applied view-last-applied", "To see the annotation, use kubectl get -o yaml."},
 	{"create", "clusterrole clusterrolebinding cronjob/cj ingress/ing job poddisruptionbudget/pdb priorityclass/pc " +
-		"quota/resourcequota role rolebinding service/svc serviceaccount/sa token",
+		"quota/resourcequota role rolebinding serviceaccount/sa token",
 		"You can create a configmap, a deployment, a namespace or a generic secret."},
+	{"create", "service/svc", "Use kubectl expose, or pass a manifest to: kubectl apply -f -"},
 	{"secret", "docker-registry tls", "Use kubectl create secret generic, with --type."},
 	{"rollout", "history", "To list the revisions, run: kubectl get replicasets"},
 	{"rollout", "undo", "To roll back, apply the earlier manifest again."},

@@ -46,6 +46,14 @@ func (c *Console) Server(h sim.Host) (s *kube.Server, paused bool) {
 // Endpoint returns the member that an API server asks.
 func (c *Console) Endpoint(h sim.Host) sim.Host { return c.servers[h.Number()-1].endpoints[0].Host }
 
+// resourcesInUse returns the on-demand resources that any API server has been asked for.
+func (c *Console) resourcesInUse() (set kubeapi.ResourceSet) {
+	for _, s := range c.servers {
+		set |= s.InUse()
+	}
+	return set
+}
+
 // serving is an input to such a machine.
 type serving struct{ turn }
 
@@ -59,7 +67,7 @@ func (t serving) add(c script.ServerAdd, to []client.Endpoint) {
 		to = []client.Endpoint{t.Client.Nearby()}
 	}
 	s := &apiServer{Server: kube.New(t.host(), t.Seed), endpoints: to}
-	s.NoTurn = c.NoTurn
+	s.NoTurn, s.EventTTL = c.NoTurn, c.EventTTL
 	t.servers = append(t.servers[:len(t.servers):len(t.servers)], s)
 	t.start()
 }
@@ -126,6 +134,7 @@ func (t serving) resume() {
 func (t serving) input(input func(s *kube.Server, now sim.Time, out *kube.Output)) {
 	var out kube.Output
 	s := t.server()
+	s.Use(t.resourcesInUse())
 	input(s.Server, t.Now, &out)
 	for i := range out.Events {
 		if text := out.Events[i].Sentence(); text != "" {

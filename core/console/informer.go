@@ -91,6 +91,7 @@ func (t running) addController(c script.ControllerAdd) error {
 		cfg.Identity = t.host().String() + "_" + strconv.FormatInt(a.ID, 10)
 	}
 	a.Actor = actors.New(kind, cfg, t.chance("controller", a.ID))
+	a.Report(t.Now, actors.Reports(c.Reports))
 	t.begin(to, kind.Rest(), a)
 	return nil
 }

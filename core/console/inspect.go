@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/actors"
@@ -46,7 +47,8 @@ func (c *Console) Programs(h sim.Host) (list []Program) {
 			}
 		case *Requests:
 			cfg, n := x.Config(), x.Counts()
-			v.Name = cfg.Verb.String() + " " + cfg.Resource.Names().Plural + " " + strconv.Itoa(cfg.PerSecond) + "/s"
+			v.Name = cfg.Verb.String() + " " + cmp.Or(cfg.Custom, cfg.Resource.Names().Plural) + " " +
+				strconv.Itoa(cfg.PerSecond) + "/s"
 			v.Load = &n
 		case *kubectlLine:
 			v.Name = "kubectl"

@@ -34,7 +34,7 @@ type EtcdMember = kubectl.EtcdMember
 
 // controlPlane returns the state of the control plane as a kubectl process sees it.
 func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
-	c := kubectl.ControlPlane{NoAPIServer: len(t.servers) == 0 && k.Server() == ""}
+	c := kubectl.ControlPlane{NoAPIServer: len(t.servers) == 0 && k.Server() == "", InUse: t.resourcesInUse()}
 	if t.Cluster != nil {
 		c.Members, c.Quorum = t.Cluster.Members(), t.Cluster.HasQuorum()
 	}
@@ -42,6 +42,13 @@ func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
 		if controller, ok := p.does.(*Controller); ok && !p.paused() {
 			c.Scheduler = c.Scheduler || controller.Kind() == actors.Scheduler
 			c.ControllerManager = c.ControllerManager || controller.Kind() == actors.Manager
+			lacks := controller.Lacks(actors.Reports{Events: true, Nodes: true})
+			if lacks.Events {
+				c.Unreported = c.Unreported.With(kubeapi.Events)
+			}
+			if lacks.Nodes {
+				c.Unreported = c.Unreported.With(kubeapi.Nodes)
+			}
 		}
 	}
 	return c

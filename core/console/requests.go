@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rest"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Requests is a load of requests at an API server.
@@ -35,7 +36,14 @@ func (t running) addRequests(c script.RequestsAdd) error {
 	cfg := actors.LoadConfig{PerSecond: c.PerSecond, Size: c.Size, Version: c.Version,
 		Prefix: "load-" + strconv.FormatUint(uint64(t.programs.last), 10) + "-"}
 	cfg.Verb, _ = kubeapi.VerbOf(c.Verb)
-	cfg.Resource, _ = kubeapi.ResourceOf(c.Resource)
+	var builtIn bool
+	if cfg.Resource, builtIn = kubeapi.ResourceOf(c.Resource); !builtIn {
+		if !t.resourcesInUse().Has(kubeapi.CustomResourceDefinitions) {
+			return msg.Errorf("there is no resource %s. Create its CustomResourceDefinition first, with kubectl apply",
+				c.Resource)
+		}
+		cfg.Resource, cfg.Custom = kubeapi.CustomResources, c.Resource
+	}
 	t.begin(to, rest.Config{PerSecond: -1}, &Requests{actors.NewLoad(cfg), t.label("requests", to)})
 	return nil
 }

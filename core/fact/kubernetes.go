@@ -34,9 +34,9 @@ func ofServer(w *world.World, h sim.Host, f script.Fact) (string, bool) {
 	}
 	// what is created before there is a namespace is refused
 	ready, watches := s.Cache(kubeapi.Namespaces).Objects().Get("", "default") != nil, 0
-	for _, r := range kubeapi.Resources() {
+	for _, r := range kubeapi.AllResources() {
 		_, filled := s.Cache(r).Ready()
-		ready = ready && filled
+		ready = ready && (filled || r.OnDemand())
 		for _, x := range s.Cache(r).Watchers() {
 			if !x.Closing {
 				watches += max(x.Clients, 1)

@@ -1,6 +1,9 @@
 package kube
 
-import "github.com/etcdscope/etcdscope/core/kubeapi"
+import (
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+)
 
 // What a server answers about itself: requests that are about no resource, with the address as their name.
 
@@ -17,11 +20,15 @@ func (s *Server) about(c *call, out *Output) {
 	case c.req.Name == "/version":
 		s.respond(c, plainText(version), out)
 	case c.req.Name == "/metrics":
-		s.respond(c, plainText(s.Exposition("")), out)
+		s.call(c, stepMeasured, api.Status{}, out)
 	case isHealth:
 		s.checkHealth(c, &q, out)
 	default:
-		s.refuse(c, &kubeapi.Status{Code: 404, Reason: kubeapi.NotFound,
-			Message: "the server could not find the requested resource"}, out)
+		s.refuse(c, noSuchResource(), out)
 	}
+}
+
+func noSuchResource() *kubeapi.Status {
+	return &kubeapi.Status{Code: 404, Reason: kubeapi.NotFound,
+		Message: "the server could not find the requested resource"}
 }

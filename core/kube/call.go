@@ -29,27 +29,40 @@ type call struct {
 	warnings   []string // for whoever has asked
 	page       page     // of a list that comes from etcd
 	write      write
+
+	leased     *api.Txn // the transaction that waits for a lease
+	afterLease step
+
+	counts  []objectCount // of a request for /metrics
+	counted int
 }
+
+// own reports whether the server has made the call itself.
+func (c *call) own() bool { return c.req.From == sim.Host(0) }
 
 // step is what a call does next.
 type step uint8
 
 const (
-	stepGot       step = iota // get: etcd has answered
-	stepCached                // get: the cache is new enough
-	stepCurrent               // list, watch: etcd has answered with its revision
-	stepListed                // list: the cache is new enough
-	stepPage                  // list: etcd has sent a page
-	stepFuture                // list: etcd has answered with its revision, which is not the wanted one yet
-	stepWatched               // watch: the cache is new enough
-	stepNamespace             // create: whether there is the namespace
-	stepCreated               // create
-	stepClash                 // create: what is there already
-	stepDoomed                // delete: what is to be deleted
-	stepFetched               // update, delete: the object as it is
-	stepWritten               // update, delete: the transaction
-	stepHealthy               // whether etcd answers
-	stepDryCreate             // create, as a dry run: whether the object exists
+	stepGot        step = iota // get: etcd has answered
+	stepCached                 // get: the cache is new enough
+	stepCurrent                // list, watch: etcd has answered with its revision
+	stepListed                 // list: the cache is new enough
+	stepPage                   // list: etcd has sent a page
+	stepFuture                 // list: etcd has answered with its revision, which is not the wanted one yet
+	stepWatched                // watch: the cache is new enough
+	stepNamespace              // create: whether there is the namespace
+	stepCreated                // create
+	stepClash                  // create: what is there already
+	stepDoomed                 // delete: what is to be deleted
+	stepFetched                // update, delete: the object as it is
+	stepWritten                // update, delete: the transaction
+	stepHealthy                // whether etcd answers
+	stepDryCreate              // create, as a dry run: whether the object exists
+	stepStarting               // the storage of an on-demand resource is starting
+	stepDefinition             // the definition of a custom resource
+	stepLease                  // create, update: the lease for an Event
+	stepMeasured               // metrics: what etcd holds
 )
 
 // Answer is the outcome of a call to etcd: a Reply, or an error in etcd's words.
@@ -102,7 +115,7 @@ func (c *call) sized(what api.Call) (api.Call, *kubeapi.Status) {
 	}
 	put, _ := txn.Success[0].(api.Put)
 	if put.Key == "" {
-		return what, nil // a deletion
+		return what, nil // a deletion, or counts
 	}
 	put.Extra = strategy.Stored(c.write.next) - len(put.Value)
 	txn.Success = []api.Call{put}
@@ -128,8 +141,8 @@ func (l *calls) end(c *call) {
 }
 
 // waiting reports whether anybody waits for a cache.
-func (l calls) waiting(r kubeapi.Resource) bool {
-	return slices.ContainsFunc(l, func(c *call) bool { return c.req.Resource == r && c.wants != 0 })
+func (l calls) waiting(t *storage) bool {
+	return slices.ContainsFunc(l, func(c *call) bool { return c.wants != 0 && t.holds(c.req.Type()) })
 }
 
 func (l calls) clone() calls {
@@ -145,8 +158,8 @@ func (l calls) clone() calls {
 func (s *Server) respond(c *call, r kubeapi.Response, out *Output) {
 	s.calls.end(c)
 	s.counts.answered(out.now, c, r.Code)
-	if c.req.From == sim.Host(0) {
-		return // it is the server's own
+	if c.own() {
+		return
 	}
 	r.ID, r.Clients, r.Warnings = c.req.ID, c.req.Clients, c.warnings
 	out.Sends = append(out.Sends, sim.Send{To: c.req.From, Payload: &r})
@@ -167,13 +180,13 @@ func (c *call) overdue() kubeapi.Response {
 
 // object is what reads the call's object from etcd.
 func (c *call) object() api.Range {
-	return rangeOne(c.req.Resource.Key(c.req.Namespace, c.req.Name))
+	return rangeOne(c.req.Type().Key(c.req.Namespace, c.req.Name))
 }
 
 // target is what the call is about, for the rules of objects. The same call has the same chance each time it is tried.
 func (c *call) target(now sim.Time, seed uint64, host sim.Host) strategy.Target {
 	return strategy.Target{Resource: c.req.Resource, Namespace: c.req.Namespace, Name: c.req.Name, Sub: c.req.Sub,
-		Now: now, Chance: rng.New(rng.Fold(seed, uint64(host), c.req.ID, uint64(c.began)), "object")}
+		Custom: c.req.Custom, Now: now, Chance: rng.New(rng.Fold(seed, uint64(host), c.req.ID, uint64(c.began)), "object")}
 }
 
 func (c *call) fold(h uint64) uint64 {

@@ -22,7 +22,7 @@ func (s *Server) create(now sim.Time, c *call, out *Output) {
 // findNamespace looks for the namespace of a new object in the cache, and then in etcd.
 func (s *Server) findNamespace(now sim.Time, c *call, out *Output) {
 	in := s.storages[kubeapi.Namespaces].cache.Objects().Get("", c.req.Namespace)
-	if c.req.Resource.Names().Cluster || in != nil {
+	if c.req.Type().Names().Cluster || in != nil {
 		s.admitted(now, c, in, out)
 		return
 	}
@@ -48,15 +48,15 @@ func (s *Server) admitted(now sim.Time, c *call, in *kubeapi.Object, out *Output
 	case c.req.Verb == kubeapi.Create:
 		s.put(now, c, in, out)
 	case in.Deleting:
-		s.refuse(c, terminating(c.req.Resource, c.req.Name, in), out)
+		s.refuse(c, terminating(c.req.Type(), c.req.Name, in), out)
 	default:
 		c.write.admitted = true
 		s.attempt(now, c, out)
 	}
 }
 
-func terminating(r kubeapi.Resource, name string, namespace *kubeapi.Object) *kubeapi.Status {
-	return strategy.Forbidden(r, name,
+func terminating(of kubeapi.Type, name string, namespace *kubeapi.Object) *kubeapi.Status {
+	return strategy.About(of).Forbidden(name,
 		"unable to create new content in namespace "+namespace.Name+" because it is being terminated")
 }
 
@@ -74,7 +74,7 @@ func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 	}
 	if in != nil && in.Deleting {
 		meta := v.Get("metadata")
-		status = terminating(c.req.Resource, cmp.Or(meta.Get("name").Text, meta.Get("generateName").Text), in)
+		status = terminating(c.req.Type(), cmp.Or(meta.Get("name").Text, meta.Get("generateName").Text), in)
 	}
 	if version := v.Get("metadata", "resourceVersion").Text; status == nil && version != "" && version != "0" {
 		status = strategy.Internal("resourceVersion should not be set on objects to be created")
@@ -91,7 +91,7 @@ func (s *Server) put(now sim.Time, c *call, in *kubeapi.Object, out *Output) {
 	}
 	txn := compare(o.Key(), 0, api.Put{Key: o.Key(), Value: o.Text})
 	txn.Failure = nil
-	s.call(c, stepCreated, txn, out)
+	s.transact(now, c, stepCreated, txn, out)
 }
 
 // created is the outcome of the transaction. Where there is something already it says whether that is on its way out.
@@ -110,7 +110,7 @@ func (s *Server) created(c *call, a *Answer, out *Output) {
 }
 
 func (s *Server) clash(c *call, a *Answer, out *Output) {
-	status := strategy.Exists(c.req.Resource, c.write.next.Name)
+	status := strategy.About(c.req.Type()).Exists(c.write.next.Name)
 	if o, _ := c.read(a); o != nil && o.JSON().Get("metadata", "deletionTimestamp").Text != "" {
 		status.Message = "object is being deleted: " + status.Message
 	}

@@ -21,6 +21,7 @@
 // Reference: k8s.io/apiserver v0.36 and v0.37.
 //
 // Reading order: ask.go (what goes in and out), server.go, call.go, options.go, read.go, create.go, write.go, watch.go,
-// storage.go, feed.go, source.go, compactions.go; dryrun.go; about.go, health.go, metrics.go and exposition.go tell
-// about the server itself, words.go what its log says. Below it are core/kube/cache and core/kube/strategy.
+// storage.go, feed.go, source.go, compactions.go; dryrun.go, ondemand.go, custom.go, eventlease.go; about.go,
+// health.go, metrics.go, usage.go and exposition.go tell about the server itself, words.go what its log says. Below it
+// are core/kube/cache and core/kube/strategy.
 package kube

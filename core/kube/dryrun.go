@@ -48,7 +48,7 @@ func (s *Server) dryCreated(c *call, a *Answer, out *Output) {
 // keeps its version.
 func (s *Server) commit(now sim.Time, c *call, txn api.Txn, out *Output) {
 	if !c.dry() {
-		s.call(c, stepWritten, txn, out)
+		s.transact(now, c, stepWritten, txn, out)
 		return
 	}
 	reply := api.Reply{Header: api.Header{Revision: txn.Compare[0].Number}, Body: api.TxnReply{Succeeded: true}}

@@ -10,13 +10,13 @@ import (
 )
 
 // Exposition returns the metrics whose names begin with a prefix, as the text that Prometheus reads, with Kubernetes'
-// names and bounds. What is 0 is left out: there are seven resources.
+// names and bounds. Except for the counts of objects, what is 0 is left out.
 func (s *Server) Exposition(prefix string) string {
 	var b strings.Builder
 	list := s.Metrics()
 	sort.SliceStable(list, func(i, j int) bool { return list[i].Name < list[j].Name })
 	for _, m := range list {
-		if m.Value != 0 && strings.HasPrefix(m.Name, prefix) {
+		if (m.Value != 0 || m.Name == storageObjects) && strings.HasPrefix(m.Name, prefix) {
 			line(&b, m.Name, m.Labels, strconv.FormatInt(m.Value, 10))
 		}
 	}

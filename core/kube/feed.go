@@ -23,8 +23,8 @@ type feed struct {
 // wait at all: while etcd has no leader it asks some thousand times a second.
 const rewatch = 100 * sim.Millisecond
 
-func newFeed(now sim.Time, r kubeapi.Resource, chance rng.Stream) feed {
-	return feed{reflector: reflector.New(now, reflector.OfCache(), chance), source: source{resource: r}}
+func newFeed(now sim.Time, of kubeapi.Type, chance rng.Stream) feed {
+	return feed{reflector: reflector.New(now, reflector.OfCache(), chance), source: source{of: of}}
 }
 
 // start begins to fill the cache.

@@ -127,7 +127,7 @@ func (s *Server) checkFailure(check, etcdErr string) string {
 			return "error getting data from etcd: " + etcdErr
 		}
 	case checkInformerSync:
-		for _, t := range s.storages[1:] {
+		for _, t := range s.storages[kubeapi.Pods : kubeapi.Namespaces+1] {
 			if _, ready := t.cache.Ready(); !ready {
 				return "informers not started yet"
 			}

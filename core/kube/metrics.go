@@ -81,10 +81,14 @@ func (n *Counts) listed(fetched, returned int) {
 // Counts returns the figures.
 func (s *Server) Counts() *Counts { return &s.counts }
 
-// Cache returns the watch cache of a resource, to be looked at; nil: the server does not run.
+// Cache returns the watch cache of a resource, to be looked at; nil: the server does not run. An on-demand
+// resource that has no cache yet gets an empty one that is not ready.
 func (s *Server) Cache(r kubeapi.Resource) *cache.Cache {
-	if t := s.storages[r]; t != nil {
+	switch t := s.storages.of(r.Type()); {
+	case t != nil:
 		return t.cache
+	case s.running:
+		return cache.New(0, r, s.chance)
 	}
 	return nil
 }
@@ -98,9 +102,8 @@ type Metric struct {
 
 // Metrics returns the figures that are whole numbers; the durations are in Counts.
 func (s *Server) Metrics() []Metric {
-	var list []Metric
-	for _, r := range kubeapi.Resources() {
-		t := s.storages[r]
+	list := s.usage.metrics()
+	for _, t := range s.storages {
 		if t == nil {
 			continue
 		}
@@ -112,7 +115,7 @@ func (s *Server) Metrics() []Metric {
 		for _, m := range [...]Metric{
 			{Name: "apiserver_init_events_total", Value: n.Initial},
 			{Name: "apiserver_longrunning_requests", Value: watchers},
-			{Name: "apiserver_resource_objects", Value: int64(t.cache.Objects().Len())},
+			{Name: resourceObjects, Value: int64(t.cache.Objects().Len())},
 			{Name: "apiserver_terminated_watchers_total", Value: n.Terminated},
 			{Name: "apiserver_watch_cache_capacity", Value: int64(ring.Capacity)},
 			{Name: "apiserver_watch_cache_capacity_decrease_total", Value: n.Shrunk},
@@ -122,8 +125,10 @@ func (s *Server) Metrics() []Metric {
 			{Name: "apiserver_watch_cache_initializations_total", Value: n.Initializations},
 			{Name: "apiserver_watch_cache_resource_version", Value: t.cache.Version()},
 		} {
-			m.Labels = `resource="` + r.Names().Plural + `"`
-			list = append(list, m)
+			if m.Name != resourceObjects || !t.of().Resource.OnDemand() {
+				m.Labels = `resource="` + t.of().Names().Plural + `"`
+				list = append(list, m)
+			}
 		}
 	}
 	for _, m := range [...]Metric{

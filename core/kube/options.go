@@ -29,7 +29,7 @@ type options struct {
 type place struct{ namespace, name string }
 
 // key returns what the place is in etcd. Without a name it is behind a namespace that is none: tokens may say anything.
-func (p place) key(r kubeapi.Resource) string {
+func (p place) key(r kubeapi.Type) string {
 	if p.name == "" {
 		return r.Prefix() + p.namespace
 	}
@@ -43,7 +43,7 @@ const (
 )
 
 // single reports whether one object is read as a list: that is a get for etcd.
-func (o *options) single(r kubeapi.Resource) bool {
+func (o *options) single(r kubeapi.Type) bool {
 	return o.Name != "" && o.from == place{} && (o.Namespace != "" || r.Names().Cluster)
 }
 
@@ -123,7 +123,7 @@ func listOptions(r *kubeapi.Request) (options, *kubeapi.Status) {
 	}
 	if o.Continue != "" {
 		all.Namespace = r.Namespace // one that only a field selects is no root now (selection_predicate.go)
-		return all, all.goOn(r.Resource, &o)
+		return all, all.goOn(r.Type(), &o)
 	}
 	if err != nil {
 		return all, strategy.BadRequest("invalid resource version: " + err.Error())
@@ -133,7 +133,7 @@ func listOptions(r *kubeapi.Request) (options, *kubeapi.Status) {
 }
 
 // goOn reads a continue token. Its version is that of the list that it goes on with, or -1.
-func (o *options) goOn(of kubeapi.Resource, r *kubeapi.Options) *kubeapi.Status {
+func (o *options) goOn(of kubeapi.Type, r *kubeapi.Options) *kubeapi.Status {
 	from, version, err := readToken(r.Continue, of, o.Namespace)
 	if err != nil {
 		return strategy.BadRequest("invalid continue token: " + err.Error())
@@ -156,7 +156,7 @@ func writeToken(version int64, key string) string {
 	return base64.RawURLEncoding.EncodeToString([]byte(v.Compact()))
 }
 
-func readToken(token string, r kubeapi.Resource, namespace string) (from place, version int64, err error) {
+func readToken(token string, r kubeapi.Type, namespace string) (from place, version int64, err error) {
 	const bad = "continue key is not valid"
 	text, err := base64.RawURLEncoding.DecodeString(token)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 // get answers one object: as etcd has it now, unless the request says how old it may be.
 func (s *Server) get(now sim.Time, c *call, out *Output) {
 	version, err := parseVersion(c.req.ResourceVersion)
-	if _, ready := s.storages[c.req.Resource].cache.Ready(); c.req.ResourceVersion == "" || !ready {
+	if c.req.ResourceVersion == "" || !s.cacheReady(c.req.Type()) {
 		s.call(c, stepGot, c.object(), out)
 		return
 	}
@@ -32,7 +32,7 @@ func rangeOne(key string) api.Range {
 }
 
 // rangeRevision reads a key that is never there: the answer says which revision is the newest.
-func rangeRevision(r kubeapi.Resource) api.Range {
+func rangeRevision(r kubeapi.Type) api.Range {
 	return rangeOne(strings.TrimSuffix(r.Prefix(), "/"))
 }
 
@@ -50,7 +50,7 @@ func (s *Server) show(c *call, o *kubeapi.Object, status *kubeapi.Status, out *O
 	case status != nil:
 		s.refuse(c, status, out)
 	case o == nil:
-		s.refuse(c, strategy.NotFound(c.req.Resource, c.req.Name), out)
+		s.refuse(c, strategy.About(c.req.Type()).NotFound(c.req.Name), out)
 	default:
 		if c.req.Sub == subScale {
 			o = strategy.ScaleOf(o)
@@ -60,7 +60,9 @@ func (s *Server) show(c *call, o *kubeapi.Object, status *kubeapi.Status, out *O
 }
 
 // read takes the object out of etcd's answer; nil: there is none.
-func (c *call) read(a *Answer) (*kubeapi.Object, *kubeapi.Status) {
+func (c *call) read(a *Answer) (*kubeapi.Object, *kubeapi.Status) { return readOne(c.req.Type(), a) }
+
+func readOne(of kubeapi.Type, a *Answer) (*kubeapi.Object, *kubeapi.Status) {
 	if a.Err != "" {
 		return nil, strategy.Internal(a.Err)
 	}
@@ -68,12 +70,12 @@ func (c *call) read(a *Answer) (*kubeapi.Object, *kubeapi.Status) {
 	if len(body.KVs) == 0 {
 		return nil, nil
 	}
-	return decode(c.req.Resource, &body.KVs[0])
+	return decode(of, &body.KVs[0])
 }
 
 // decode reads what lies in etcd. It may be anything: etcd has other clients, too.
-func decode(r kubeapi.Resource, kv *mvcc.KeyValue) (*kubeapi.Object, *kubeapi.Status) {
-	o, err := kubeapi.ReadObject(r, kv.Value, kv.ModRevision)
+func decode(of kubeapi.Type, kv *mvcc.KeyValue) (*kubeapi.Object, *kubeapi.Status) {
+	o, err := of.Read(kv.Value, kv.ModRevision)
 	if err != nil {
 		return nil, strategy.Internal("couldn't get version/kind; json parse error: " + err.Error())
 	}
@@ -105,12 +107,15 @@ func (s *Server) list(now sim.Time, c *call, out *Output) {
 		s.refuse(c, status, out)
 		return
 	}
-	c.options = o
-	store := s.storages[c.req.Resource].cache
+	if c.options = o; c.req.Resource == kubeapi.Events {
+		s.turn(c, directUncached, out)
+		return
+	}
+	store := s.storages.of(c.req.Type()).cache
 	_, ready := store.Ready()
 	_, held := store.At(o.version)
 	switch {
-	case o.exact && o.single(c.req.Resource):
+	case o.exact && o.single(c.req.Type()):
 		s.turn(c, directSingle, out)
 	case o.exact && !held && o.version <= store.Version():
 		s.turn(c, directTooOld, out)
@@ -119,7 +124,7 @@ func (s *Server) list(now sim.Time, c *call, out *Output) {
 	case !ready:
 		s.refuse(c, store.Unready(now), out)
 	case o.again || !o.given && !o.exact:
-		s.call(c, stepCurrent, rangeRevision(c.req.Resource), out)
+		s.call(c, stepCurrent, rangeRevision(c.req.Type()), out)
 	default:
 		s.await(now, c, o.version, stepListed, out)
 	}
@@ -129,7 +134,7 @@ func (s *Server) list(now sim.Time, c *call, out *Output) {
 func (s *Server) turn(c *call, why string, out *Output) {
 	out.event(Direct, c, c.version, why)
 	c.page = page{limit: c.limit}
-	if c.exact && !c.single(c.req.Resource) || c.req.Match == matchExact {
+	if c.exact && !c.single(c.req.Type()) || c.req.Match == matchExact {
 		c.page.version = c.version
 	}
 	s.call(c, stepPage, c.next(), out)
@@ -147,7 +152,7 @@ const pageMost = 10_000
 
 // next is what reads the next page.
 func (c *call) next() api.Range {
-	r, o := c.req.Resource, mvcc.RangeOptions{Revision: c.page.version, Limit: c.page.limit}
+	r, o := c.req.Type(), mvcc.RangeOptions{Revision: c.page.version, Limit: c.page.limit}
 	if c.single(r) {
 		o.Limit = 1
 		return api.Range{Key: r.Key(c.Namespace, c.Name), RangeOptions: o}
@@ -185,7 +190,7 @@ func (s *Server) paged(c *call, a *Answer, out *Output) {
 			break
 		}
 		p.last = body.KVs[i].Key
-		o, status := decode(c.req.Resource, &body.KVs[i])
+		o, status := decode(c.req.Type(), &body.KVs[i])
 		if status != nil {
 			s.refuse(c, status, out)
 			return
@@ -201,7 +206,7 @@ func (s *Server) paged(c *call, a *Answer, out *Output) {
 	}
 	list := &kubeapi.ObjectList{Items: p.items, Version: p.version}
 	if more {
-		list.Continue = writeToken(p.version, strings.TrimPrefix(p.last, c.req.Resource.Key(c.Namespace, "")))
+		list.Continue = writeToken(p.version, strings.TrimPrefix(p.last, c.req.Type().Key(c.Namespace, "")))
 		if !c.Filters() {
 			list.Remaining = body.Count - c.limit
 		}
@@ -223,7 +228,7 @@ const (
 func (s *Server) unpaged(c *call, err string, out *Output) {
 	switch {
 	case err == api.ErrFutureRev:
-		s.call(c, stepFuture, rangeRevision(c.req.Resource), out)
+		s.call(c, stepFuture, rangeRevision(c.req.Type()), out)
 		return
 	case err != api.ErrCompacted:
 		s.refuse(c, strategy.Internal(err), out)
@@ -233,10 +238,10 @@ func (s *Server) unpaged(c *call, err string, out *Output) {
 	if c.req.Continue != "" {
 		next := c.page.last
 		if next == "" {
-			next = strings.TrimSuffix(c.from.key(c.req.Resource), "\x00")
+			next = strings.TrimSuffix(c.from.key(c.req.Type()), "\x00")
 		}
 		status.Message = continueExpired
-		status.Continue = writeToken(-1, strings.TrimPrefix(next, c.req.Resource.Key(c.Namespace, "")))
+		status.Continue = writeToken(-1, strings.TrimPrefix(next, c.req.Type().Key(c.Namespace, "")))
 	}
 	s.refuse(c, status, out)
 }
@@ -264,7 +269,7 @@ func (s *Server) current(now sim.Time, c *call, a *Answer, out *Output) {
 
 // listed answers a list from the cache, which is new enough.
 func (s *Server) listed(c *call, out *Output) {
-	store := s.storages[c.req.Resource].cache
+	store := s.storages.of(c.req.Type()).cache
 	objects, version := store.Objects(), store.Version()
 	if c.exact {
 		held := false
@@ -274,7 +279,7 @@ func (s *Server) listed(c *call, out *Output) {
 		}
 		version = c.version
 	}
-	if c.single(c.req.Resource) {
+	if c.single(c.req.Type()) {
 		list := &kubeapi.ObjectList{Version: version}
 		if o := objects.Get(c.Namespace, c.Name); o != nil && c.Matches(o) {
 			list.Items = append(list.Items, o)
@@ -315,7 +320,7 @@ func (c *call) choose(objects kubeapi.Store, version int64, n *Counts) *kubeapi.
 	}
 	if more {
 		last := list.Items[len(list.Items)-1].Key()
-		root := strings.TrimSuffix(c.req.Resource.Key(c.Namespace, ""), "/")
+		root := strings.TrimSuffix(c.req.Type().Key(c.Namespace, ""), "/")
 		if list.Continue = writeToken(version, strings.TrimPrefix(last, root)); !c.Filters() {
 			list.Remaining = int64(all) - limit
 		}

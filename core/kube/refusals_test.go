@@ -46,7 +46,8 @@ func TestAContinueTokenExcludesAResourceVersion(t *testing.T) {
 	for version, refused := range map[string]bool{"": false, "0": false, "7": true, "00": true, "latest": true} {
 		var o options
 		o.version, _ = parseVersion(version)
-		status := o.goOn(kubeapi.Pods, &kubeapi.Options{Continue: writeToken(5, "default/web"), ResourceVersion: version})
+		status := o.goOn(kubeapi.Pods.Type(),
+			&kubeapi.Options{Continue: writeToken(5, "default/web"), ResourceVersion: version})
 		if (status != nil) != refused || refused && status.Code != 400 {
 			t.Errorf("version %q: got %+v", version, status)
 		}

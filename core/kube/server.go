@@ -16,6 +16,8 @@ type Server struct {
 	// NoTurn is the feature gate ConsistentListFromCacheSkipTimeoutFallback: lists that the cache is too old for are
 	// refused.
 	NoTurn bool
+	// EventTTL is --event-ttl, how long Events are kept; 0: DefaultEventTTL.
+	EventTTL sim.Time
 
 	host    sim.Host
 	seed    uint64
@@ -26,6 +28,9 @@ type Server struct {
 	compactions compactions
 	calls       calls
 	streams     streams
+	used        kubeapi.ResourceSet // the on-demand resources that the run uses; it outlasts the process
+	eventLease  eventLease
+	usage       usage
 
 	asks   uint64 // that were ever made
 	wakeAt sim.Time
@@ -43,9 +48,10 @@ func (s *Server) Running() bool { return s.running }
 // Start begins the process: its caches are filled.
 func (s *Server) Start(now sim.Time, out *Output) {
 	out.now = now
-	s.running = true
+	s.running, s.storages = true, make(storages, kubeapi.CustomResources)
 	for _, r := range kubeapi.Resources() {
-		t := newStorage(now, r, s.chance.For(uint64(r), 0), rng.Fold(s.seed, uint64(s.host), uint64(r), uint64(now)))
+		t := newStorage(now, r.Type(), s.chance.For(uint64(r), 0),
+			rng.Fold(s.seed, uint64(s.host), uint64(r), uint64(now)))
 		s.storages[r] = t
 		t.feed.start(now, t.cache, &s.asks, out)
 	}
@@ -57,12 +63,14 @@ func (s *Server) Start(now sim.Time, out *Output) {
 // Stop ends the process, with all that was in its memory. The numbers of its asks go on, so that no answer to an old
 // one is taken for another.
 func (s *Server) Stop() {
-	*s = Server{NoTurn: s.NoTurn, host: s.host, seed: s.seed, chance: s.chance, asks: s.asks}
+	*s = Server{NoTurn: s.NoTurn, host: s.host, seed: s.seed, chance: s.chance, asks: s.asks,
+		EventTTL: s.EventTTL, used: s.used}
 }
 
 // Clone returns an independent copy.
 func (s *Server) Clone() *Server {
 	c := *s
+	c.storages = slices.Clone(s.storages)
 	for i, t := range s.storages {
 		if t != nil {
 			c.storages[i] = t.clone()
@@ -83,8 +91,9 @@ func (s *Server) Receive(now sim.Time, p sim.Payload, out *Output) {
 	}
 	switch p := p.(type) {
 	case *kubeapi.Request:
-		s.serve(now, &call{req: p, began: now}, out)
-		s.settle(now, p.Resource, out)
+		c := &call{req: p, began: now}
+		s.serve(now, c, out)
+		s.settle(now, c.req.Type(), out)
 	case *kubeapi.Hangup:
 		if i := slices.IndexFunc(s.calls, func(c *call) bool { return c.req.ID == p.ID }); i >= 0 {
 			s.calls = slices.Delete(s.calls, i, i+1)
@@ -109,15 +118,41 @@ func (s *Server) serve(now sim.Time, c *call, out *Output) {
 		s.about(c, out)
 		return
 	}
-	if !hasSubresource(c.req.Resource, c.req.Sub) {
-		s.refuse(c, &kubeapi.Status{Code: 404, Reason: kubeapi.NotFound,
-			Message: "the server could not find the requested resource"}, out)
+	if c.req.Resource.OnDemand() {
+		s.used = s.used.With(min(c.req.Resource, kubeapi.CustomResourceDefinitions))
+	}
+	switch s.startUsed(now, out); {
+	case c.req.Resource != kubeapi.CustomResources:
+		s.check(now, c, out)
+	case c.req.Custom == nil:
+		s.refuse(c, noSuchResource(), out)
+	default:
+		s.findDefinition(now, c, out)
+	}
+}
+
+// check validates the subresource and the options of a call whose type is known.
+func (s *Server) check(now sim.Time, c *call, out *Output) {
+	if !hasSubresource(c.req.Type(), c.req.Sub) {
+		s.refuse(c, noSuchResource(), out)
+		return
+	}
+	if c.req.Custom != nil && c.req.Verb == kubeapi.Patch && c.req.PatchType == kubeapi.StrategicPatch {
+		s.refuse(c, &kubeapi.Status{Code: 415, Reason: kubeapi.UnsupportedMediaType, Message: "the body of the request " +
+			"was in an unknown format - accepted media types include: application/json-patch+json, " +
+			"application/merge-patch+json, application/apply-patch+yaml"}, out)
 		return
 	}
 	if status := checkWriteOptions(c.req); status != nil {
 		s.refuse(c, status, out)
 		return
 	}
+	s.whenStarted(now, c, out)
+}
+
+// dispatch does the first step of a call.
+func (s *Server) dispatch(now sim.Time, c *call, out *Output) {
+	c.step, c.until = stepGot, 0 // it no longer waits for its storage to start
 	switch c.req.Verb {
 	case kubeapi.Get:
 		s.get(now, c, out)
@@ -140,7 +175,7 @@ func (s *Server) resume(now sim.Time, c *call, a *Answer, out *Output) {
 	case stepGot:
 		s.got(c, a, out)
 	case stepCached:
-		s.show(c, s.storages[c.req.Resource].cache.Objects().Get(c.req.Namespace, c.req.Name), nil, out)
+		s.show(c, s.storages.of(c.req.Type()).cache.Objects().Get(c.req.Namespace, c.req.Name), nil, out)
 	case stepCurrent:
 		s.current(now, c, a, out)
 	case stepListed:
@@ -167,6 +202,10 @@ func (s *Server) resume(now sim.Time, c *call, a *Answer, out *Output) {
 		s.written(now, c, a, out)
 	case stepHealthy:
 		s.respond(c, s.health(c, a.Err), out)
+	case stepDefinition:
+		s.definitionRead(now, c, a, out)
+	case stepMeasured:
+		s.measure(c, a, out)
 	}
 }
 
@@ -180,36 +219,25 @@ func (s *Server) Answered(now sim.Time, ask uint64, a Answer, out *Output) {
 		if a.Err != "" {
 			s.counts.Errors++
 		}
-		if a.Err == api.ErrDeadline && now >= c.ends() && c.step != stepHealthy {
+		if a.Err == api.ErrDeadline && now >= c.ends() && c.req.Resource != kubeapi.NoResource {
 			s.respond(c, c.overdue(), out)
 		} else {
 			s.resume(now, c, &a, out)
 		}
-		s.settle(now, c.req.Resource, out)
+		s.settle(now, c.req.Type(), out)
 	} else if t := s.storages.feeding(ask); t != nil {
 		t.feed.onFound(now, t.feed.source.answered(&a, &s.asks, out), t.cache, &s.asks, out)
-		if t.feed.source.resource == kubeapi.Namespaces {
+		if t.of().Resource == kubeapi.Namespaces {
 			s.found(now, out)
 		}
-		s.settle(now, t.feed.source.resource, out)
+		s.settle(now, t.of(), out)
 	} else if ask == s.compactions.ask && ask != 0 {
 		s.asks++
 		s.compactions.answered(now, &a, s.asks, out)
+	} else if ask == s.eventLease.ask && ask != 0 {
+		s.granted(now, &a, out)
 	}
 	s.plan(now, out)
-}
-
-// storages has one for each resource; nil: the server does not run.
-type storages [kubeapi.Namespaces + 1]*storage
-
-// feeding returns the storage whose feed has asked for something; nil: none has.
-func (l *storages) feeding(ask uint64) *storage {
-	for _, t := range l {
-		if t != nil && t.feed.source.ask == ask && ask != 0 {
-			return t
-		}
-	}
-	return nil
 }
 
 // Watched takes a message of an etcd watch.
@@ -217,7 +245,7 @@ func (s *Server) Watched(now sim.Time, ask uint64, m *watch.Message, out *Output
 	out.now = now
 	if t := s.storages.feeding(ask); t != nil {
 		t.feed.onFound(now, t.feed.source.watched(m), t.cache, &s.asks, out)
-		s.settle(now, t.feed.source.resource, out)
+		s.settle(now, t.of(), out)
 	} else if ask == s.compactions.ask && ask != 0 {
 		s.compactions.watched(now, m)
 	}
@@ -259,20 +287,26 @@ func (s *Server) due(now sim.Time, out *Output) {
 		switch {
 		case c.wants != 0 && c.until <= now:
 			s.late(c, out)
-		case c.ends() <= now && c.step == stepHealthy:
-			s.respond(c, s.health(c, api.ErrDeadline), out)
+		case c.step == stepStarting && c.until <= now:
+			s.dispatch(now, c, out)
+		case c.ends() <= now && c.req.Resource == kubeapi.NoResource:
+			s.resume(now, c, &Answer{Err: api.ErrDeadline}, out)
 		case c.ends() <= now:
 			s.respond(c, c.overdue(), out)
 		}
 	}
-	for _, r := range kubeapi.Resources() {
-		t := s.storages[r]
+	s.startUsed(now, out)
+	for i := 0; i < len(s.storages); i++ { // settling the definitions can drop a later storage
+		t := s.storages[i]
+		if t == nil {
+			continue
+		}
 		t.feed.due(now, t.cache, &s.asks, out)
 		if at, ok := t.cache.Next(); ok && at <= now {
 			t.cache.Wake(now, &out.cache)
 		}
-		s.askProgress(now, r, out)
-		s.settle(now, r, out)
+		s.askProgress(now, t, out)
+		s.settle(now, t.of(), out)
 	}
 	s.expire(now, out)
 	k := &s.compactions
@@ -282,8 +316,10 @@ func (s *Server) due(now sim.Time, out *Output) {
 	}
 	if k.version > k.notified && k.look <= now {
 		k.notified = k.version
-		for _, r := range kubeapi.Resources() {
-			s.storages[r].cache.Compacted(k.version)
+		for _, t := range s.storages {
+			if t != nil {
+				t.cache.Compacted(k.version)
+			}
 		}
 	}
 	if k.look <= now {
@@ -304,7 +340,9 @@ func (s *Server) plan(now sim.Time, out *Output) {
 	}
 	for _, c := range s.calls {
 		if want(c.ends()); c.wants != 0 {
-			want(min(c.until, max(s.storages[c.req.Resource].progress, now+1)))
+			want(min(c.until, max(s.storages.of(c.req.Type()).progress, now+1)))
+		} else if c.step == stepStarting {
+			want(c.until)
 		}
 	}
 	for _, t := range s.storages {
@@ -348,5 +386,8 @@ func (s *Server) Fold(h uint64) uint64 {
 	for i := range s.streams.list {
 		state = s.streams.list[i].fold(state)
 	}
-	return rng.Mix(h, state)
+	if s.used != 0 || s.EventTTL != 0 {
+		state = rng.Fold(state, uint64(s.used), uint64(s.EventTTL))
+	}
+	return rng.Mix(h, s.usage.fold(s.eventLease.fold(state)))
 }

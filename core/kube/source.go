@@ -15,15 +15,15 @@ import (
 // source gets from etcd what a cache's reflector asks for: a list is read page by page; a watch that wants the state
 // first is such a list, too, and goes on as a watch of etcd from there (etcd3/watcher.go).
 type source struct {
-	resource kubeapi.Resource
-	id       uint64 // of the reflector's request; 0: there is none
-	watches  bool   // it is a watch
-	stage    stage
-	ask      uint64 // of etcd; 0: there is none
-	version  int64  // of the state; before that the version that is the least wanted
-	limit    int64
-	last     string // key
-	items    []*kubeapi.Object
+	of      kubeapi.Type
+	id      uint64 // of the reflector's request; 0: there is none
+	watches bool   // it is a watch
+	stage   stage
+	ask     uint64 // of etcd; 0: there is none
+	version int64  // of the state; before that the version that is the least wanted
+	limit   int64
+	last    string // key
+	items   []*kubeapi.Object
 }
 
 type stage uint8
@@ -48,13 +48,13 @@ func (s *source) got(events ...kubeapi.Event) found { return found{id: s.id, eve
 
 // begin carries out a request of the reflector.
 func (s *source) begin(r *reflector.Ask, asks *uint64, out *Output) {
-	*s = source{resource: s.resource, id: r.ID, watches: r.Verb == kubeapi.Watch, limit: r.Limit}
+	*s = source{of: s.of, id: r.ID, watches: r.Verb == kubeapi.Watch, limit: r.Limit}
 	version, _ := parseVersion(r.ResourceVersion) // the reflector writes numbers
 	switch {
 	case !s.watches:
 		if r.Continue != "" {
-			from, at, _ := readToken(r.Continue, s.resource, "") // the source has written it
-			s.version, s.last = at, strings.TrimSuffix(s.resource.Key(from.namespace, from.name), "\x00")
+			from, at, _ := readToken(r.Continue, s.of, "") // the source has written it
+			s.version, s.last = at, strings.TrimSuffix(s.of.Key(from.namespace, from.name), "\x00")
 		}
 		s.page(asks, out)
 	case r.SendInitialEvents != "true":
@@ -62,7 +62,7 @@ func (s *source) begin(r *reflector.Ask, asks *uint64, out *Output) {
 		s.watch(asks, out)
 	case version > 0:
 		s.version = version
-		s.call(checking, rangeRevision(s.resource), asks, out)
+		s.call(checking, rangeRevision(s.of), asks, out)
 	default:
 		s.limit = pageMost
 		s.page(asks, out)
@@ -72,11 +72,11 @@ func (s *source) begin(r *reflector.Ask, asks *uint64, out *Output) {
 func (s *source) call(next stage, what api.Call, asks *uint64, out *Output) {
 	*asks++
 	s.ask, s.stage = *asks, next
-	out.Asks = append(out.Asks, Ask{ID: s.ask, Resource: s.resource, Call: what})
+	out.Asks = append(out.Asks, Ask{ID: s.ask, Resource: s.of.Resource, Call: what})
 }
 
 func (s *source) page(asks *uint64, out *Output) {
-	prefix := s.resource.Prefix()
+	prefix := s.of.Prefix()
 	start := prefix
 	if s.last != "" {
 		start = s.last + "\x00"
@@ -88,15 +88,15 @@ func (s *source) page(asks *uint64, out *Output) {
 func (s *source) watch(asks *uint64, out *Output) {
 	*asks++
 	s.ask, s.stage = *asks, watching
-	prefix := s.resource.Prefix()
-	out.Asks = append(out.Asks, Ask{ID: s.ask, Resource: s.resource, Watch: &watch.Request{Kind: watch.Create, Key: prefix,
-		End: mvcc.PrefixEnd(prefix), Start: s.version + 1, PrevKV: true, ProgressNotify: true}})
+	prefix := s.of.Prefix()
+	out.Asks = append(out.Asks, Ask{ID: s.ask, Resource: s.of.Resource, Watch: &watch.Request{Kind: watch.Create,
+		Key: prefix, End: mvcc.PrefixEnd(prefix), Start: s.version + 1, PrevKV: true, ProgressNotify: true}})
 }
 
 // stop gives up what is under way.
 func (s *source) stop(out *Output) {
 	if s.ask != 0 && s.stage == watching {
-		out.Asks = append(out.Asks, Ask{Resource: s.resource, Cancel: s.ask})
+		out.Asks = append(out.Asks, Ask{Resource: s.of.Resource, Cancel: s.ask})
 	}
 	s.ask = 0
 }
@@ -120,7 +120,7 @@ func (s *source) answered(a *Answer, asks *uint64, out *Output) found {
 	}
 	body, _ := a.Reply.Body.(api.RangeReply)
 	for i := range body.KVs {
-		o, status := decode(s.resource, &body.KVs[i])
+		o, status := decode(s.of, &body.KVs[i])
 		if status != nil {
 			return s.fail(status.Message)
 		}
@@ -130,7 +130,7 @@ func (s *source) answered(a *Answer, asks *uint64, out *Output) found {
 	if !s.watches {
 		l := &kubeapi.ObjectList{Items: s.items, Version: s.version}
 		if more {
-			l.Continue = writeToken(s.version, strings.TrimPrefix(s.last, s.resource.Prefix()))
+			l.Continue = writeToken(s.version, strings.TrimPrefix(s.last, s.of.Prefix()))
 		}
 		return found{id: s.id, list: l}
 	}
@@ -207,7 +207,7 @@ func (s *source) event(change *mvcc.Change, prev []mvcc.KeyValue, i int) (e kube
 	default:
 		e.Type = kubeapi.Modified
 	}
-	o, status := decode(s.resource, &kv)
+	o, status := decode(s.of, &kv)
 	if status != nil {
 		return e, status.Message
 	}

@@ -15,14 +15,66 @@ type storage struct {
 	cache    *cache.Cache
 	feed     feed
 	progress sim.Time // when etcd may be asked again how far it is
+	starting bool     // it has started on demand, and requests wait for it
+	seeded   bool     // it has tried to create the objects that it begins with
+}
+
+// of returns the type whose objects the storage holds.
+func (t *storage) of() kubeapi.Type { return t.feed.source.of }
+
+// holds reports whether the storage is that of a type. A definition that was deleted and created again is a new type.
+func (t *storage) holds(of kubeapi.Type) bool {
+	own := t.of()
+	return own.Resource == of.Resource && (of.Custom == nil || own.Custom.UID == of.Custom.UID)
+}
+
+// storages has the storage of each built-in resource at its number, or nil, and then those of custom resources. It is
+// empty if the server does not run.
+type storages []*storage
+
+// of returns the storage of a type, or nil.
+func (l storages) of(of kubeapi.Type) *storage {
+	for _, t := range l[min(int(of.Resource), len(l)):] {
+		if t != nil && t.holds(of) {
+			return t
+		}
+	}
+	return nil
+}
+
+// feeding returns the storage whose feed has asked for something; nil: none has.
+func (l storages) feeding(ask uint64) *storage {
+	for _, t := range l {
+		if t != nil && t.feed.source.ask == ask && ask != 0 {
+			return t
+		}
+	}
+	return nil
+}
+
+// cacheReady reports whether reads of a type can be served from a cache.
+func (s *Server) cacheReady(of kubeapi.Type) bool {
+	if of.Resource == kubeapi.Events {
+		return false
+	}
+	_, ready := s.storages.of(of).cache.Ready()
+	return ready
+}
+
+// cached returns the cached objects of a type, which are none if it has no cache.
+func (s *Server) cached(of kubeapi.Type) kubeapi.Store {
+	if t := s.storages.of(of); t != nil && of.Resource != kubeapi.Events {
+		return t.cache.Objects()
+	}
+	return kubeapi.Store{}
 }
 
 // progressPeriod is how often etcd is asked how far it is while somebody waits for the cache
 // (cacher/progress/watch_progress.go).
 const progressPeriod = 100 * sim.Millisecond
 
-func newStorage(now sim.Time, r kubeapi.Resource, chance rng.Noise, seed uint64) *storage {
-	return &storage{cache: cache.New(now, r, chance), feed: newFeed(now, r, rng.New(seed, "reflector")),
+func newStorage(now sim.Time, of kubeapi.Type, chance rng.Noise, seed uint64) *storage {
+	return &storage{cache: cache.New(now, of.Resource, chance), feed: newFeed(now, of, rng.New(seed, "reflector")),
 		progress: now + progressPeriod}
 }
 
@@ -35,37 +87,37 @@ func (t *storage) clone() *storage {
 // await lets a call go on as soon as its cache has reached a version, which it may have already.
 func (s *Server) await(now sim.Time, c *call, version int64, next step, out *Output) {
 	c.step = next
-	t := s.storages[c.req.Resource]
+	t := s.storages.of(c.req.Type())
 	if version <= t.cache.Version() {
 		s.resume(now, c, nil, out)
 		return
 	}
 	c.wants, c.until = version, now+blockTimeout
 	out.event(Waits, c, version, "")
-	s.askProgress(now, c.req.Resource, out)
+	s.askProgress(now, t, out)
 }
 
 // askProgress asks etcd how far it is: at once if that has not been done lately, else when it may be done again.
-func (s *Server) askProgress(now sim.Time, r kubeapi.Resource, out *Output) {
-	t := s.storages[r]
-	if now < t.progress || !s.calls.waiting(r) {
+func (s *Server) askProgress(now sim.Time, t *storage, out *Output) {
+	if now < t.progress || !s.calls.waiting(t) {
 		return
 	}
 	t.progress = now + progressPeriod
 	if src := &t.feed.source; src.stage == watching && src.ask != 0 {
-		out.Asks = append(out.Asks, Ask{Resource: r, Progress: src.ask})
+		out.Asks = append(out.Asks, Ask{Resource: t.of().Resource, Progress: src.ask})
 	}
 }
 
 // settle does what the last input has led to in a cache: watches have something to send, calls have waited for this.
-func (s *Server) settle(now sim.Time, r kubeapi.Resource, out *Output) {
-	t := s.storages[r]
+func (s *Server) settle(now sim.Time, of kubeapi.Type, out *Output) {
+	t := s.storages.of(of)
 	if t == nil {
-		return // it was about the server itself
+		return // it was about the server itself, or needed no cache
 	}
+	s.finishStart(now, t, out)
 	for len(out.cache.Events)+len(out.cache.Ready) > 0 {
 		for _, e := range out.cache.Events {
-			out.Events = append(out.Events, Event{Kind: Cached, Resource: r, Request: e.Watch, Cache: e})
+			out.Events = append(out.Events, Event{Kind: Cached, Resource: of.Resource, Request: e.Watch, Cache: e})
 		}
 		ready := slices.Clone(out.cache.Ready)
 		out.cache.Reset()
@@ -74,10 +126,13 @@ func (s *Server) settle(now sim.Time, r kubeapi.Resource, out *Output) {
 		}
 	}
 	for _, c := range slices.Clone(s.calls) {
-		if c.req.Resource == r && c.wants != 0 && c.wants <= t.cache.Version() {
+		if c.wants != 0 && t.holds(c.req.Type()) && c.wants <= t.cache.Version() {
 			c.wants, c.until = 0, 0
 			s.resume(now, c, nil, out)
 		}
+	}
+	if of.Resource == kubeapi.CustomResourceDefinitions {
+		s.dropUndefined(now, t, out)
 	}
 }
 
@@ -86,7 +141,7 @@ func (s *Server) late(c *call, out *Output) {
 	version := c.wants
 	c.wants, c.until = 0, 0
 	out.event(Lags, c, version, "")
-	status := tooLarge(version, s.storages[c.req.Resource].cache.Version(), 1)
+	status := tooLarge(version, s.storages.of(c.req.Type()).cache.Version(), 1)
 	switch {
 	case c.req.Verb == kubeapi.Watch:
 		s.reject(c, status, out)

@@ -14,7 +14,7 @@ import (
 type stream struct {
 	id      uint64 // of the request
 	to      sim.Host
-	of      kubeapi.Resource
+	of      kubeapi.Type
 	clients int
 	window  int // bytes that may be under way
 	sent    uint64
@@ -36,7 +36,7 @@ func (s *Server) watch(now sim.Time, c *call, out *Output) {
 		return
 	}
 	c.options = o
-	store := s.storages[c.req.Resource].cache
+	store := s.storages.of(c.req.Type()).cache
 	generation, ready := store.Ready()
 	if !ready {
 		s.refuse(c, store.Unready(now), out)
@@ -45,7 +45,7 @@ func (s *Server) watch(now sim.Time, c *call, out *Output) {
 	c.generation = generation
 	switch {
 	case !o.given:
-		s.call(c, stepCurrent, rangeRevision(c.req.Resource), out)
+		s.call(c, stepCurrent, rangeRevision(c.req.Type()), out)
 	case o.state:
 		s.await(now, c, o.version, stepWatched, out)
 	default:
@@ -55,7 +55,7 @@ func (s *Server) watch(now sim.Time, c *call, out *Output) {
 
 // watched lets a watch begin: the cache is new enough.
 func (s *Server) watched(now sim.Time, c *call, out *Output) {
-	store := s.storages[c.req.Resource].cache
+	store := s.storages.of(c.req.Type()).cache
 	if generation, ready := store.Ready(); !ready || generation != c.generation {
 		s.begin(now, c, out)
 		s.close(now, c.req.ID, nil, out)
@@ -87,7 +87,7 @@ func (s *Server) begin(now sim.Time, c *call, out *Output) (ends sim.Time) {
 	s.calls.end(c)
 	s.counts.answered(out.now, c, 200)
 	r := c.req
-	t := stream{id: r.ID, to: r.From, of: r.Resource, clients: r.Clients, window: r.Window, ends: c.began + r.Timeout}
+	t := stream{id: r.ID, to: r.From, of: r.Type(), clients: r.Clients, window: r.Window, ends: c.began + r.Timeout}
 	if r.Timeout == 0 {
 		t.ends += watchLeast + sim.Time(s.chance.For(r.ID, 0).At(int64(c.began),
 			int(watchLeast/sim.Millisecond)))*sim.Millisecond
@@ -141,7 +141,7 @@ func (s *Server) pump(now sim.Time, id uint64, out *Output) {
 	if t == nil {
 		return
 	}
-	store, room := s.storages[t.of].cache, t.window
+	store, room := s.storages.of(t.of).cache, t.window
 	for _, n := range t.unread {
 		room -= n
 	}
@@ -194,7 +194,7 @@ func (s *Server) close(now sim.Time, id uint64, status *kubeapi.Status, out *Out
 // forget drops a stream that has ended, and its watch.
 func (s *Server) forget(now sim.Time, id uint64, out *Output) {
 	if t := s.streams.find(id); t != nil {
-		s.storages[t.of].cache.Stop(now, id, &out.cache)
+		s.storages.of(t.of).cache.Stop(now, id, &out.cache)
 		i := s.streams.place(id)
 		s.streams.list = slices.Delete(s.streams.list, i, i+1)
 	}
@@ -217,7 +217,7 @@ func (s *Server) expire(now sim.Time, out *Output) {
 }
 
 func (t *stream) fold(h uint64) uint64 {
-	h = rng.Fold(h, t.id, uint64(t.to), uint64(t.of), uint64(t.clients), uint64(t.window), t.sent, uint64(t.ends))
+	h = rng.Fold(h, t.id, uint64(t.to), uint64(t.of.Resource), uint64(t.clients), uint64(t.window), t.sent, uint64(t.ends))
 	for _, n := range t.unread {
 		h = rng.Fold(h, uint64(n))
 	}

@@ -37,6 +37,7 @@ const (
 	directTooOld   = "the resourceVersion is older than the cache's history"
 	directLags     = "the cache is lagging"
 	directNotReady = "the cache is not ready"
+	directUncached = "they have no watch cache"
 )
 
 // directCode numbers these reasons. Existing digests contain the numbers.
@@ -50,6 +51,8 @@ func directCode(why string) uint64 {
 		return 14
 	case directNotReady:
 		return 22
+	case directUncached:
+		return 71
 	}
 	return 0
 }

@@ -23,11 +23,13 @@ const (
 )
 
 // hasSubresource reports whether the server serves a subresource of a resource.
-func hasSubresource(r kubeapi.Resource, sub string) bool {
+func hasSubresource(of kubeapi.Type, sub string) bool {
+	r := of.Resource
 	replicated := r == kubeapi.Deployments || r == kubeapi.ReplicaSets
 	switch sub {
 	case subStatus:
-		return replicated || r == kubeapi.Pods || r == kubeapi.Namespaces
+		return replicated || r == kubeapi.Pods || r == kubeapi.Namespaces || r == kubeapi.Nodes ||
+			r == kubeapi.Services || of.Custom != nil && of.Custom.HasStatus
 	case subScale:
 		return replicated
 	case subBinding:
@@ -80,7 +82,7 @@ func compare(key string, version int64, then api.Call) api.Txn {
 // modify begins an update, a patch, or a phase of a deletion.
 func (s *Server) modify(now sim.Time, c *call, p phase, out *Output) {
 	c.write.phase = p
-	if o := s.storages[c.req.Resource].cache.Objects().Get(c.req.Namespace, c.req.Name); o != nil && !c.dry() {
+	if o := s.cached(c.req.Type()).Get(c.req.Namespace, c.req.Name); o != nil && !c.dry() {
 		c.write.state, c.write.current = o, false
 		s.attempt(now, c, out)
 		return
@@ -106,7 +108,7 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 		s.missing(now, c, out)
 		return
 	}
-	if w.state == nil && !w.admitted && !c.req.Resource.Names().Cluster {
+	if w.state == nil && !w.admitted && !c.req.Type().Names().Cluster {
 		s.findNamespace(now, c, out)
 		return
 	}
@@ -114,7 +116,7 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 	if v.status == nil && w.phase != removing {
 		w.next, v = c.change(c.target(now, s.seed, s.host))
 	}
-	key := c.req.Resource.Key(c.req.Namespace, c.req.Name)
+	key := c.req.Type().Key(c.req.Namespace, c.req.Name)
 	same := w.phase != removing && v == (verdict{}) && w.state != nil && w.next.Text == w.state.Text
 	switch {
 	case (v != (verdict{}) || same) && !w.current:
@@ -126,7 +128,7 @@ func (s *Server) attempt(now sim.Time, c *call, out *Output) {
 	case same:
 		s.stored(now, c, w.state, out)
 	case w.phase == removing:
-		s.commit(now, c, compare(key, w.state.Version, api.DeleteRange{Key: key}), out)
+		s.commit(now, c, s.removal(key, w.state), out)
 	default:
 		version := int64(0)
 		if w.state != nil {
@@ -148,7 +150,7 @@ func (s *Server) missing(now sim.Time, c *call, out *Output) {
 		s.gone(c, c.write.marked, out)
 		return
 	}
-	s.refuse(c, strategy.NotFound(c.req.Resource, c.req.Name), out)
+	s.refuse(c, strategy.About(c.req.Type()).NotFound(c.req.Name), out)
 }
 
 // holds checks what the request wants the object to be.
@@ -173,7 +175,7 @@ func (c *call) holds() verdict {
 	default:
 		return verdict{}
 	}
-	return verdict{status: strategy.Conflict(c.req.Resource, c.req.Resource.String(), c.req.Name,
+	return verdict{status: strategy.About(c.req.Type()).Conflict(c.req.Type().String(), c.req.Name,
 		"StorageError: invalid object, Code: 4, Key: "+w.state.Key()+", ResourceVersion: 0, AdditionalErrorMsg: "+
 			"Precondition failed: "+why)}
 }
@@ -296,11 +298,11 @@ func syntaxError(text string, err error) string {
 
 // decode reads an object as Kubernetes' types have it.
 func (c *call) decode(v json.Value) (json.Value, *kubeapi.Status) {
-	kind := c.req.Resource.Names().Kind
+	kind := c.req.Type().Names().Kind
 	if is := v.Get("kind").Text; is != kind && is != "" {
 		return v, nil // that is another mistake
 	}
-	known, unknown, wrong := strategy.Decode(kind, v)
+	known, unknown, wrong := strategy.DecodeAs(c.req.Type(), v)
 	c.warnings = nil
 	for _, path := range unknown {
 		c.warnings = append(c.warnings, "unknown field "+path)
@@ -312,7 +314,8 @@ func (c *call) decode(v json.Value) (json.Value, *kubeapi.Status) {
 	case wrong == "":
 		return known, nil
 	case c.req.Verb != kubeapi.Patch:
-		return v, strategy.BadRequest(kind + ` in version "v1" cannot be handled as a ` + kind + ": " + wrong)
+		return v, strategy.BadRequest(kind + ` in version "` + c.req.Type().Version() + `" cannot be handled as a ` + kind + ": " +
+			wrong)
 	}
 	sent := v.Compact()
 	if patch, _ := json.Parse(c.req.Body); c.req.PatchType == kubeapi.StrategicPatch {
@@ -398,7 +401,7 @@ func (s *Server) deviate(now sim.Time, c *call, step strategy.Step, out *Output)
 func (s *Server) doomed(now sim.Time, c *call, a *Answer, out *Output) {
 	o, status := c.read(a)
 	if status == nil && o == nil {
-		status = strategy.NotFound(c.req.Resource, c.req.Name)
+		status = strategy.About(c.req.Type()).NotFound(c.req.Name)
 	}
 	if status != nil {
 		s.refuse(c, status, out)
@@ -426,7 +429,7 @@ func (s *Server) gone(c *call, o *kubeapi.Object, out *Output) {
 		return
 	}
 	s.respond(c, kubeapi.Response{Code: 200, Status: &kubeapi.Status{Success: true, Code: 200, Resource: c.req.Resource,
-		Name: o.Name, UID: o.UID}}, out)
+		Custom: c.req.Custom, Name: o.Name, UID: o.UID}}, out)
 }
 
 func (w *write) fold(h uint64) uint64 {

@@ -20,6 +20,8 @@ type Object struct {
 	Phase     string // status.phase of a pod
 	Ready     bool   // a pod's condition
 	Astray    bool   // it lies in etcd under a key that is not Key: somebody else has written it
+
+	Custom *Definition // of a custom resource
 }
 
 // Owner is the controller that an object belongs to, by its ownerReferences. The zero Owner is nobody.
@@ -29,7 +31,7 @@ type Owner struct{ Kind, Name, UID string }
 type Label struct{ Name, Value string }
 
 // Key returns where the object lies in etcd.
-func (o *Object) Key() string { return o.Resource.Key(o.Namespace, o.Name) }
+func (o *Object) Key() string { return o.Type().Key(o.Namespace, o.Name) }
 
 // JSON returns the object as clients see it, with its resourceVersion.
 func (o *Object) JSON() json.Value {

@@ -65,6 +65,8 @@ type Request struct {
 	DryRun  string // DryRunAll: a write is validated but not stored
 	Clients int    // so many alike ask at the same instant and are answered alike; 0: one
 	Window  int    // bytes of a watch that may be on their way unread; 0: 4 MiB, as with Go; below 0: it reads nothing
+
+	Custom *Definition // of CustomResources; the API server goes by its Name alone
 }
 
 // DryRunAll is the only valid value of Request.DryRun besides the empty one.
@@ -159,7 +161,7 @@ type Frame struct {
 type Hangup struct{ ID uint64 }
 
 // Label is what the request is called in a few characters.
-func (r *Request) Label() string { return r.Verb.String() + " " + r.Resource.Names().Plural }
+func (r *Request) Label() string { return r.Verb.String() + " " + r.Type().Names().Plural }
 
 // Label is the code, as in "200".
 func (r *Response) Label() string { return strconv.Itoa(r.Code) }
@@ -233,6 +235,9 @@ func (r *Request) Fold(h uint64) uint64 {
 		r.Propagation} {
 		h = rng.Fold(h, rng.Name(s))
 	}
+	if r.Custom != nil {
+		h = rng.Fold(h, rng.Name(r.Custom.Name))
+	}
 	if r.DryRun != "" {
 		h = rng.Fold(h, rng.Name(r.DryRun))
 	}
@@ -280,7 +285,10 @@ func (s *Status) fold(h uint64) uint64 {
 }
 
 // JSON returns an event as it stands in the stream.
-func (e *Event) JSON(r Resource) json.Value {
+func (e *Event) JSON(r Resource) json.Value { return e.JSONOf(r.Type()) }
+
+// JSONOf is JSON for an event of any type.
+func (e *Event) JSONOf(r Type) json.Value {
 	object := json.Value{}
 	switch e.Type {
 	case Error:

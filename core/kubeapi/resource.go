@@ -18,6 +18,13 @@ const (
 	Deployments
 	ReplicaSets
 	Namespaces
+
+	// An API server starts the storage of the following resources when they are first used.
+	Events
+	Nodes
+	Services
+	CustomResourceDefinitions
+	CustomResources // stands for all of them; a Type says which one is meant
 )
 
 // Names are those of a resource. One more is a line of the table below, and what a valid one has to have in core/kube.
@@ -39,16 +46,30 @@ var resources = [...]Names{
 	Deployments: {Plural: "deployments", Singular: "deployment", Short: "deploy", Kind: "Deployment", Group: apps},
 	ReplicaSets: {Plural: "replicasets", Singular: "replicaset", Short: "rs", Kind: "ReplicaSet", Group: apps},
 	Namespaces:  {Plural: "namespaces", Singular: "namespace", Short: "ns", Kind: "Namespace", Cluster: true},
+	Events:      {Plural: "events", Singular: "event", Short: "ev", Kind: "Event"},
+	Nodes:       {Plural: "nodes", Singular: "node", Short: "no", Kind: "Node", Cluster: true},
+	Services:    {Plural: "services", Singular: "service", Short: "svc", Kind: "Service"},
+	CustomResourceDefinitions: {Plural: "customresourcedefinitions", Singular: "customresourcedefinition", Short: "crd",
+		Kind: "CustomResourceDefinition", Group: "apiextensions.k8s.io", Cluster: true},
+	CustomResources: {Plural: "custom resources", Singular: "custom resource"},
 }
 
-// Resources returns all resources.
-func Resources() []Resource {
-	all := make([]Resource, 0, len(resources)-1)
-	for r := Pods; int(r) < len(resources); r++ {
+// Resources returns the resources that every API server caches from its start.
+func Resources() []Resource { return through(Namespaces) }
+
+// AllResources returns all built-in resources, including those that start on demand.
+func AllResources() []Resource { return through(CustomResourceDefinitions) }
+
+func through(last Resource) []Resource {
+	all := make([]Resource, 0, last)
+	for r := Pods; r <= last; r++ {
 		all = append(all, r)
 	}
 	return all
 }
+
+// OnDemand reports whether an API server starts the resource's storage only when it is first used.
+func (r Resource) OnDemand() bool { return r > Namespaces }
 
 // Names returns what a resource is called.
 func (r Resource) Names() *Names { return &resources[r] }
@@ -68,23 +89,30 @@ func (r Resource) APIVersion() string {
 }
 
 // Prefix returns what the keys of its objects begin with in etcd: "/registry/pods/".
-func (r Resource) Prefix() string { return "/registry/" + resources[r].Plural + "/" }
+func (r Resource) Prefix() string {
+	switch r {
+	case Nodes:
+		return "/registry/minions/" // what nodes were once called
+	case Services:
+		return "/registry/services/specs/"
+	case CustomResourceDefinitions:
+		return "/registry/apiextensions.k8s.io/customresourcedefinitions/"
+	}
+	return "/registry/" + resources[r].Plural + "/"
+}
 
 // Key returns where an object lies in etcd. With an empty name it is the prefix of a namespace, with both empty that of
 // the resource.
-func (r Resource) Key(namespace, name string) string {
-	key := r.Prefix()
-	if !resources[r].Cluster && namespace != "" {
-		key += namespace + "/"
-	}
-	return key + name
-}
+func (r Resource) Key(namespace, name string) string { return r.Type().Key(namespace, name) }
 
 // ResourceOf finds a resource by any of its names, in any case, with or without its group: "po", "Deployment",
 // "leases.coordination.k8s.io".
 func ResourceOf(name string) (Resource, bool) {
 	name, group, _ := strings.Cut(strings.ToLower(name), ".")
-	i := slices.IndexFunc(resources[1:], func(n Names) bool {
+	if name == "crds" { // the only second short name
+		name = "crd"
+	}
+	i := slices.IndexFunc(resources[1:CustomResources], func(n Names) bool {
 		return name != "" && (name == n.Plural || name == n.Singular || name == n.Short) && (group == "" || group == n.Group)
 	})
 	return Resource(i + 1), i >= 0

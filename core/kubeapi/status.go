@@ -22,6 +22,7 @@ const (
 	Timeout               Reason = "Timeout"
 	InternalError         Reason = "InternalError"
 	MethodNotAllowed      Reason = "MethodNotAllowed"
+	UnsupportedMediaType  Reason = "UnsupportedMediaType"
 )
 
 // Status is what an API server answers when there is no object to return. It is immutable.
@@ -37,6 +38,8 @@ type Status struct {
 	Name       string
 	UID        string   // of what was deleted
 	Causes     []string // of Invalid, each "spec.containers: Required value"; Message has them all
+
+	Custom *Definition // of a custom resource
 }
 
 // Error returns the message.
@@ -62,10 +65,11 @@ func (s *Status) JSON() json.Value {
 	}
 	if s.Name != "" {
 		v = v.With(json.String(s.Name), "details", "name")
-		if group := s.Resource.Names().Group; group != "" {
-			v = v.With(json.String(group), "details", "group")
+		names := Type{s.Resource, s.Custom}.Names()
+		if names.Group != "" {
+			v = v.With(json.String(names.Group), "details", "group")
 		}
-		v = v.With(json.String(s.Resource.Names().Plural), "details", "kind")
+		v = v.With(json.String(names.Plural), "details", "kind")
 	}
 	if s.UID != "" {
 		v = v.With(json.String(s.UID), "details", "uid")

@@ -34,6 +34,10 @@ func command(name string) func(p *Process) {
 		return (*Process).delete
 	case "describe":
 		return (*Process).describe
+	case "events":
+		return (*Process).listEvents
+	case "expose":
+		return (*Process).expose
 	case "get":
 		return (*Process).get
 	case "label":

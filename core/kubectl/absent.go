@@ -10,13 +10,12 @@ import (
 // absentTypes lists the resource types that a real cluster has and this API server lacks, by API group. Each is
 // written Kind:plural:short:short. A plural that is the lowercase kind plus "s" is left out.
 var absentTypes = [...]struct{ group, versions, types string }{
-	{"", "v1", "Binding ComponentStatus:componentstatuses:cs Endpoints:endpoints:ep Event::ev LimitRange::limits " +
-		"Node::no PersistentVolumeClaim::pvc PersistentVolume::pv PodTemplate ReplicationController::rc " +
-		"ResourceQuota::quota ServiceAccount::sa Service::svc"},
+	{"", "v1", "Binding ComponentStatus:componentstatuses:cs Endpoints:endpoints:ep LimitRange::limits " +
+		"PersistentVolumeClaim::pvc PersistentVolume::pv PodTemplate ReplicationController::rc " +
+		"ResourceQuota::quota ServiceAccount::sa"},
 	{"admissionregistration.k8s.io", "v1", "MutatingAdmissionPolicy:mutatingadmissionpolicies " +
 		"MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ValidatingAdmissionPolicy:validatingadmissionpolicies " +
 		"ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration"},
-	{"apiextensions.k8s.io", "v1", "CustomResourceDefinition::crd:crds"},
 	{"apiregistration.k8s.io", "v1", "APIService"},
 	{"apps", "v1", "ControllerRevision DaemonSet::ds StatefulSet::sts"},
 	{"authentication.k8s.io", "v1", "SelfSubjectReview TokenReview"},
@@ -97,10 +96,8 @@ func (t *absentType) refusal() error {
 	switch t.kind {
 	case "ComponentStatus":
 		return notSimulated("this use of componentstatuses", "To list them, run: kubectl get componentstatuses")
-	case "Node":
-		instead = "To see which node each pod is on, run: kubectl get pods -A -o wide"
 	case "Event":
-		instead = "To follow changes, run: kubectl get pods --watch"
+		return notSimulated("the API group events.k8s.io", "The same Events are in the core API: kubectl get events")
 	case "Etcd", "ClusterOperator":
 		instead = "To check etcd, run: etcdctl endpoint health --cluster"
 	}
@@ -110,8 +107,8 @@ func (t *absentType) refusal() error {
 // simulatedTypes returns a sentence that lists the resource types of this API server.
 func simulatedTypes() string {
 	var names []string
-	for _, r := range kubeapi.Resources() {
+	for _, r := range kubeapi.AllResources() {
 		names = append(names, r.Names().Plural)
 	}
-	return "The simulated types are " + strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1] + "."
+	return "The simulated types are " + strings.Join(names, ", ") + " and custom resources."
 }

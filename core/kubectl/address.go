@@ -16,11 +16,16 @@ const useServedPaths = "The simulated paths are /readyz, /livez, /healthz, /vers
 // Address returns the request that a GET of an API server's address is. What is not below /api and /apis is about the
 // server itself.
 func Address(address string) (r kubeapi.Request, err error) {
+	return addressOf(address, new(Process).types())
+}
+
+// addressOf is Address for a server that has the given types.
+func addressOf(address string, types []kubeapi.Type) (r kubeapi.Request, err error) {
 	path, query, _ := strings.Cut(address, "?")
 	parts := strings.Split(strings.Trim(path, "/"), "/")
 	switch parts[0] {
 	case "api", "apis":
-		if r, err = resourcePath(path, parts); err != nil {
+		if r, err = resourcePath(path, parts, types); err != nil {
 			return r, err
 		}
 		return parameters(r, query)
@@ -65,14 +70,14 @@ func errNoSuchPath() error {
 }
 
 // resourcePath reads a path below /api or /apis, given also as its segments.
-func resourcePath(path string, parts []string) (r kubeapi.Request, err error) {
+func resourcePath(path string, parts []string, types []kubeapi.Type) (r kubeapi.Request, err error) {
 	prefix := 2
 	if parts[0] == "apis" {
 		prefix = 3
 	}
 	apiVersion := strings.Join(parts[1:min(prefix, len(parts))], "/")
 	if len(parts) <= prefix || parts[prefix] == "watch" {
-		if !isRealAPI(apiVersion) {
+		if !isRealAPI(apiVersion, types) {
 			return r, errNoSuchPath()
 		}
 		return r, notSimulated("the path "+path, useServedPaths)
@@ -84,12 +89,11 @@ func resourcePath(path string, parts []string) (r kubeapi.Request, err error) {
 	if t, ok := findAbsent(func(t *absentType) bool { return t.plural == parts[0] && t.servedAs(apiVersion) }); ok {
 		return r, t.refusal()
 	}
-	var ok bool
-	r.Resource, ok = kubeapi.ResourceOf(parts[0])
-	if !ok || r.Resource.Names().Plural != parts[0] || r.Resource.APIVersion() != apiVersion {
+	t, ok := findType(types, func(t kubeapi.Type) bool { return t.Names().Plural == parts[0] && t.Serves(apiVersion) })
+	if !ok {
 		return r, errNoSuchPath()
 	}
-	r.Verb = kubeapi.List
+	r.Verb, r.Resource, r.Custom = kubeapi.List, t.Resource, t.Custom
 	if len(parts) > 1 {
 		r.Verb, r.Name = kubeapi.Get, parts[1]
 	}
@@ -99,7 +103,7 @@ func resourcePath(path string, parts []string) (r kubeapi.Request, err error) {
 	if err := checkSubresource(r.Resource, r.Sub); err != nil {
 		return r, err
 	}
-	if cluster := r.Resource.Names().Cluster; len(parts) > 3 || cluster && r.Namespace != "" ||
+	if cluster := t.Names().Cluster; len(parts) > 3 || cluster && r.Namespace != "" ||
 		!cluster && r.Name != "" && r.Namespace == "" {
 		return r, errNoSuchPath()
 	}
@@ -107,10 +111,10 @@ func resourcePath(path string, parts []string) (r kubeapi.Request, err error) {
 }
 
 // isRealAPI reports whether a real server has a group, or a version of a group. "" stands for the list of groups.
-func isRealAPI(name string) bool {
+func isRealAPI(name string, types []kubeapi.Type) bool {
 	_, absent := findAbsent(func(t *absentType) bool { return t.group == name || t.servedAs(name) })
-	return absent || slices.ContainsFunc(kubeapi.Resources(), func(r kubeapi.Resource) bool {
-		return name == r.Names().Group || name == r.APIVersion()
+	return absent || slices.ContainsFunc(types, func(t kubeapi.Type) bool {
+		return name == t.Names().Group || t.Serves(name)
 	})
 }
 
@@ -119,6 +123,9 @@ func checkSubresource(r kubeapi.Resource, sub string) error {
 	if r == kubeapi.Pods && slices.Contains(strings.Fields("attach ephemeralcontainers eviction exec log portforward "+
 		"proxy resize"), sub) {
 		return notSimulated("the subresource pods/"+sub, "The simulated subresources of a pod are status and binding.")
+	}
+	if sub == "proxy" && (r == kubeapi.Nodes || r == kubeapi.Services) {
+		return notSimulated("the subresource "+r.String()+"/proxy", "There is no network behind Nodes and Services here.")
 	}
 	return nil
 }

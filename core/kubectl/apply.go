@@ -129,8 +129,9 @@ func applyOne(p *Process, i item, then func(p *Process, err error)) {
 // text names an object as an error of apply does.
 func (i *item) text() string {
 	n := i.resource.Names()
-	return `Resource: "` + n.Group + "/v1, Resource=" + n.Plural + `", GroupVersionKind: "` + n.Group +
-		"/v1, Kind=" + n.Kind + "\"\nName: \"" + i.name + `", Namespace: "` + i.namespace + `"`
+	version := n.Group + "/" + i.resource.Version()
+	return `Resource: "` + version + ", Resource=" + n.Plural + `", GroupVersionKind: "` + version +
+		", Kind=" + n.Kind + "\"\nName: \"" + i.name + `", Namespace: "` + i.namespace + `"`
 }
 
 // Conflicts are met by reading the object again, at once and then every second (patcher.go).
@@ -144,7 +145,14 @@ func patchApplied(p *Process, i item, wanted json.Value, current *kubeapi.Object
 	then func(p *Process, err error)) {
 	now := current.JSON()
 	before, _ := json.Parse(now.Get("metadata", "annotations", lastApplied).Text)
-	patch := difference(before, wanted, now)
+	if i.resource.Custom != nil { // the manifest may use another of its versions
+		wanted = wanted.With(now.Get("apiVersion"), "apiVersion")
+	}
+	merge := i.resource.Resource >= kubeapi.CustomResourceDefinitions // kubectl has no merge keys for these
+	patch, patched := difference(before, wanted, now, !merge), strategy.Strategic
+	if merge {
+		patched = json.Value.Merge
+	}
 	if len(patch.Keys) == 0 {
 		if p.report(i.target, now, "unchanged") {
 			then(p, nil)
@@ -152,13 +160,16 @@ func patchApplied(p *Process, i item, wanted json.Value, current *kubeapi.Object
 		return
 	}
 	if p.dry() {
-		if p.report(i.target, strategy.Strategic(now, patch), "configured") {
+		if p.report(i.target, patched(now, patch), "configured") {
 			then(p, nil)
 		}
 		return
 	}
 	r := i.request(kubeapi.Patch)
 	r.Body, r.Manager = patch.Sorted().Compact(), "kubectl-client-side-apply"
+	if merge {
+		r.PatchType = kubeapi.MergePatch
+	}
 	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
 		again := func(p *Process) {
 			p.ask(i.request(kubeapi.Get), func(p *Process, r *kubeapi.Response, err error) {

@@ -44,6 +44,31 @@ var columns = map[kubeapi.Resource]struct {
 	kubeapi.Namespaces: {"NAME STATUS AGE", "", func(now sim.Time, o json.Value) []string {
 		return []string{o.Get("status", "phase").Text, born(now, o)}
 	}},
+	kubeapi.Nodes: {"NAME STATUS ROLES AGE VERSION", "INTERNAL-IP EXTERNAL-IP OS-IMAGE KERNEL-VERSION CONTAINER-RUNTIME",
+		nodeCells},
+	kubeapi.Services: {"NAME TYPE CLUSTER-IP EXTERNAL-IP PORT(S) AGE", "SELECTOR", serviceCells},
+	kubeapi.CustomResourceDefinitions: {"NAME SCOPE VERSIONS CREATED_AT", "GROUP KIND SHORTNAMES ESTABLISHED",
+		definitionCells},
+}
+
+// columnsOf returns the heads of a type's table, and the function that makes a row. The row may have more cells than
+// there are heads. If the first head is NAME, the row begins after it.
+func columnsOf(t kubeapi.Type, wide bool) (heads []string, row cells) {
+	switch t.Resource {
+	case kubeapi.Events:
+		return eventColumns(wide)
+	case kubeapi.CustomResources:
+		heads, row = customTable(t.Custom, wide)
+		return append([]string{"NAME"}, heads...), row
+	}
+	c := columns[t.Resource]
+	if wide {
+		c.heads += " " + c.wide
+	}
+	for head := range strings.FieldsSeq(c.heads) {
+		heads = append(heads, strings.ReplaceAll(head, "_", " "))
+	}
+	return heads, c.cells
 }
 
 // cells returns what stands behind the name of an object.

@@ -86,7 +86,7 @@ func generate(r kubeapi.Resource, manager, what string, fill filling) func(p *Pr
 		if p.line.Bool("save-config") {
 			o = o.With(json.String(unhtml(o.Compact())+"\n"), "metadata", "annotations", lastApplied)
 		}
-		i := item{target: p.target(r, p.line.Args[0]), object: o}
+		i := item{target: p.target(r.Type(), p.line.Args[0]), object: o}
 		if err := p.checkMirrors([]item{i}); err != nil {
 			p.finish(err)
 			return

@@ -8,7 +8,7 @@ import (
 )
 
 // describe is kubectl describe (pkg/cmd/describe/describe.go). It asks for each object a second time, and shows events
-// of a single one only; there are none here.
+// of a single one only.
 func (p *Process) describe() {
 	if len(p.line.Args) == 0 && len(p.line.List("filename")) == 0 {
 		p.fail("You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of " +
@@ -91,7 +91,16 @@ func describeOne(p *Process, i item, events bool, then func(p *Process, text str
 		}
 		current := itemOf(r.Object)
 		p.fetchOwned(current, func(p *Process, owned []json.Value, err error) {
-			then(p, description(p, current, owned, events), err)
+			if err != nil {
+				then(p, "", err)
+				return
+			}
+			text, hasEvents := description(p, current, owned)
+			if !events || !hasEvents {
+				then(p, tabbed(text), nil)
+				return
+			}
+			p.fetchEvents(current, func(p *Process, list []json.Value) { then(p, describeEvents(p.now, text, list), nil) })
 		})
 	})
 }

@@ -12,26 +12,31 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
-// description is what kubectl describe prints of an object (pkg/describe/describe.go).
-func description(p *Process, i item, owned []json.Value, events bool) string {
+// description is what kubectl describe prints of an object (pkg/describe/describe.go), before its tabs are
+// aligned. Some kinds are never followed by Events.
+func description(p *Process, i item, owned []json.Value) (s string, hasEvents bool) {
 	o, meta := i.object, i.object.Get("metadata")
-	s := "Name:\t" + i.name + "\n"
-	if i.namespace != "" {
+	s = "Name:\t" + i.name + "\n"
+	if i.namespace != "" || i.resource.Resource >= kubeapi.CustomResourceDefinitions {
 		s += "Namespace:\t" + i.namespace + "\n"
 	}
 	marks := pairs("Labels", meta.Get("labels"), "=") + pairs("Annotations", meta.Get("annotations"), ": ")
-	switch i.resource {
+	switch i.resource.Resource {
 	case kubeapi.Namespaces:
-		return tabbed(s + marks + "Status:\t" + o.Get("status", "phase").Text + "\n\nNo resource quota.\n\n" +
-			"No LimitRange resource.\n")
+		return s + marks + "Status:\t" + o.Get("status", "phase").Text + "\n\nNo resource quota.\n\n" +
+			"No LimitRange resource.\n", false
 	case kubeapi.Secrets:
-		return tabbed(s + marks + "\nType:\t" + o.Get("type").Text + "\n\nData\n====\n" + lengths(o.Get("data"), ":\t"))
+		return s + marks + "\nType:\t" + o.Get("type").Text + "\n\nData\n====\n" + lengths(o.Get("data"), ":\t"), false
 	case kubeapi.ConfigMaps:
 		s += marks + "\nData\n====\n" + texts(o.Get("data")) + "\nBinaryData\n====\n" + lengths(o.Get("binaryData"), ": ") +
 			"\n"
 	case kubeapi.Pods:
 		s += pod(p, o, marks)
-	case kubeapi.Leases:
+	case kubeapi.Nodes:
+		s += describeNode(p.now, o, marks, owned[0], owned[1:])
+	case kubeapi.Services:
+		s += describeService(o, marks)
+	case kubeapi.Leases, kubeapi.Events, kubeapi.CustomResourceDefinitions, kubeapi.CustomResources:
 		for _, name := range [...]string{"name", "namespace", "labels", "annotations", "managedFields"} {
 			o = o.Without("metadata", name)
 		}
@@ -41,10 +46,7 @@ func description(p *Process, i item, owned []json.Value, events bool) string {
 	default:
 		s += describeReplicaSet(o, marks, owned)
 	}
-	if events {
-		s += "Events:\t" + none + "\n"
-	}
-	return tabbed(s)
+	return s, true
 }
 
 // describeFields describes an object that kubectl has no special layout for: it prints every field, with its name

@@ -9,18 +9,18 @@ import (
 
 // difference returns the strategic merge patch that makes an object as it is wanted: what differs from what is there,
 // and what has gone since the text that was applied before. What is there and was never asked for stays (apimachinery
-// pkg/util/strategicpatch, CreateThreeWayMergePatch).
-func difference(before, wanted, now json.Value) json.Value {
+// pkg/util/strategicpatch, CreateThreeWayMergePatch). If strategic is false, it replaces whole lists.
+func difference(before, wanted, now json.Value, strategic bool) json.Value {
 	patch := json.Object(nil)
 	for i, name := range wanted.Keys {
 		w, n := wanted.List[i], now.Get(name)
-		key := kubeapi.MergeKey(name)
+		key := kubeapi.MergeKeyOf(name, w)
 		switch {
 		case w.Kind == json.IsObject && n.Kind == json.IsObject:
-			if d := difference(before.Get(name), w, n); len(d.Keys) > 0 {
+			if d := difference(before.Get(name), w, n, strategic); len(d.Keys) > 0 {
 				patch = patch.With(d, name)
 			}
-		case w.Kind == json.IsArray && n.Kind == json.IsArray && key != "":
+		case w.Kind == json.IsArray && n.Kind == json.IsArray && key != "" && strategic:
 			if d, order := elements(before.Get(name), w, n, key); len(d.List) > 0 {
 				patch = patch.With(order, "$setElementOrder/"+name).With(d, name)
 			}
@@ -52,7 +52,7 @@ func elements(before, wanted, now json.Value, key string) (patch, order json.Val
 		n := of(now, name)
 		if n.Kind == json.IsNull {
 			patch.List = append(patch.List, w)
-		} else if d := difference(of(before, name), w, n); len(d.Keys) > 0 {
+		} else if d := difference(of(before, name), w, n, true); len(d.Keys) > 0 {
 			patch.List = append(patch.List, d.With(name, key))
 		}
 	}

@@ -14,6 +14,6 @@
 // What the real kubectl does and this one does not is refused before anything changes: flags in flags.go, resource
 // types in absent.go, fields of manifests in fields.go, and paths in address.go.
 //
-// Start with process.go, failure.go, target.go, visit.go and manifest.go, which all commands use. about.go maps each
-// command to its function.
+// Start with process.go, failure.go, discovery.go, target.go, visit.go and manifest.go, which all commands use.
+// about.go maps each command to its function.
 package kubectl

@@ -54,7 +54,7 @@ func (p *Process) checkPodSecurity(r kubeapi.Resource, body string) error {
 
 // checkFields refuses an object that sets a field whose effect is not simulated. A dry run has no effects anyway.
 func (p *Process) checkFields(r kubeapi.Resource, o json.Value) error {
-	if p.dry() || p.dryRun() == "server" {
+	if p.dry() || p.dryRun() == "server" || r.OnDemand() { // these have no effects either
 		return nil
 	}
 	if err := p.checkPodSecurity(r, o.Compact()); err != nil {

@@ -41,12 +41,13 @@ var refusedFlags = [...]struct {
 	{"apply,replace", "subresource", "", "Use kubectl patch --subresource."},
 	{"create", "edit", "false", "Change the manifest first, and pass it with -f -."},
 	{"delete", "interactive", "false", "To see what would be deleted, use --dry-run=client."},
+	{"events", "watch", "false", "To follow Events, run: kubectl get events --watch"},
 	{"get", "server-print", "true", "To choose the columns, use -o custom-columns."},
 	{"patch", "patch-file", "", "Give the patch itself with -p."},
 	{"rollout status", "revision", "0", "Leave the flag out to follow the latest rollout."},
 	{"run", "attach rm stdin tty", "false", useRunAlone},
-	{"run", "expose", "false", "There are no Services here. To create the pod, leave the flag out."},
-	{"run", "overrides", "", "Write the pod as a manifest, and pass it to: kubectl apply -f -"},
+	{"run", "expose", "false", "Create the pod without the flag, and then use kubectl expose."},
+	{"run,expose", "overrides", "", "Write the object as a manifest, and pass it to: kubectl apply -f -"},
 	{"wait", "local", "false", "Leave the flag out to wait for the object in the cluster."},
 }
 

@@ -33,6 +33,7 @@ func newCluster(t *testing.T) *kubetest.Cluster {
 	c := kubetest.New(1)
 	c.Start()
 	c.Advance(5 * sim.Second)
+	c.Do(kubeapi.Request{Verb: kubeapi.List, Resource: kubeapi.Services}) // the server creates service/kubernetes
 	const spec = `"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},` +
 		`"spec":{"containers":[{"name":"c","image":"nginx"}]}}`
 	for _, o := range []struct {
@@ -45,6 +46,7 @@ func newCluster(t *testing.T) *kubetest.Cluster {
 		{kubeapi.ConfigMaps, `{"metadata":{"name":"stuck","finalizers":["a.io/b"]},"immutable":true}`},
 		{kubeapi.Deployments, `{"metadata":{"name":"app","labels":{"tier":"web"}},"spec":{` + spec + `}}`},
 		{kubeapi.Deployments, `{"metadata":{"name":"paused"},"spec":{"paused":true,` + spec + `}}`},
+		{kubeapi.Events, `{"metadata":{"name":"app.1"},"involvedObject":{"kind":"Pod","namespace":"default"},"type":"Normal"}`},
 	} {
 		a := c.Do(kubeapi.Request{Verb: kubeapi.Create, Resource: o.resource, Namespace: "default", Body: o.body,
 			Patching: kubeapi.Patching{Manager: "test"}})
@@ -88,6 +90,8 @@ var baselines = map[string]trial{
 	"create secret generic": {"create secret generic new", ""},
 	"delete":                {"delete cm conf", ""},
 	"describe":              {"describe cm", ""},
+	"events":                {"events", ""},
+	"expose":                {"expose deploy app --port=8080", ""},
 	"get":                   {"get cm", ""},
 	"label":                 {"label cm conf owner=me", ""},
 	"patch":                 {`patch deploy app -p '{"spec":{"replicas":3}}'`, ""},
@@ -193,6 +197,20 @@ var carriedOut = map[string]effect{
 	"describe --filename":    with("-", "describe", oldMap),
 	"describe --show-events": set("true"),
 
+	"events --for":   set("deploy/app"),
+	"events --types": set("Warning"),
+
+	"expose --cluster-ip":       set("None"),
+	"expose --external-ip":      set("192.0.2.1"),
+	"expose --filename":         with("-", "expose --port=80", oldApp),
+	"expose --labels":           set("a=b"),
+	"expose --load-balancer-ip": set("192.0.2.1"),
+	"expose --name":             set("shop"),
+	"expose --protocol":         set("UDP"),
+	"expose --session-affinity": set("ClientIP"),
+	"expose --target-port":      set("http"),
+	"expose --type":             set("NodePort"),
+
 	"get --field-selector":      set("metadata.name=conf"),
 	"get --filename":            with("-", "get", oldMap),
 	"get --ignore-not-found":    with("true", "get cm none", ""),
@@ -282,6 +300,7 @@ var noEffect = []struct{ command, flags, why string }{
 	{"apply", "openapi-patch=false", "the built-in types give the same patch either way"},
 	{"apply", "wait=true", "it only matters with --prune"},
 	{"create", "windows-line-endings=true", "it only matters with --edit"},
+	{"expose", "override-type=json", "it only matters with --overrides"},
 	{"replace", "wait=true", "--force always waits, and nothing else deletes"},
 	{"run", "cascade=orphan filename=- force=true grace-period=5 timeout=5s wait=true", "they only matter with --rm"},
 	{"run", "detach-keys=ctrl-a leave-stdin-open=true pod-running-timeout=5s quiet=true",

@@ -85,6 +85,9 @@ func tables(p *Process, list []found) {
 		} else {
 			p.complain("No resources found\n")
 		}
+		for _, f := range list {
+			p.explainAbsence(f.resource.Resource)
+		}
 	}
 	p.finish()
 }

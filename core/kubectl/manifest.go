@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -47,7 +46,7 @@ func (p *Process) readManifest() (items []item, err error) {
 				return nil, i.wrong
 			}
 			if stores && i.wrong == nil {
-				err = cmp.Or(err, p.checkFields(i.resource, i.object))
+				err = cmp.Or(err, p.checkFields(i.resource.Resource, i.object))
 			}
 			items = append(items, i)
 		}
@@ -187,20 +186,17 @@ func (p *Process) item(v json.Value) item {
 	meta := v.Get("metadata")
 	i := item{source: stdin, object: v}
 	i.name, i.namespace = meta.Get("name").Text, meta.Get("namespace").Text
-	all := kubeapi.Resources()
-	at := slices.IndexFunc(all, func(r kubeapi.Resource) bool {
-		return r.Names().Kind == kind && r.APIVersion() == version
-	})
-	if t, ok := findAbsent(func(t *absentType) bool { return t.kind == kind && t.servedAs(version) }); ok {
+	of, known := p.typeOfKind(version, kind)
+	if t, ok := findAbsent(func(t *absentType) bool { return t.kind == kind && t.servedAs(version) }); ok && !known {
 		i.wrong = t.refusal()
 		return i
 	}
-	if at < 0 {
+	if !known {
 		i.wrong = fmt.Errorf("resource mapping not found for name: %q namespace: %q from %q: no matches for kind %q in "+
 			"version %q\nensure CRDs are installed first", i.name, i.namespace, stdin, kind, version)
 		return i
 	}
-	i.resource = all[at]
+	i.resource = of
 	switch {
 	case i.resource.Names().Cluster:
 		i.namespace = ""

@@ -24,6 +24,9 @@ type ControlPlane struct {
 	NoAPIServer       bool // the run has none, so kubectl lists the mirror pods by itself
 	Scheduler         bool // one is running
 	ControllerManager bool // one is running
+
+	InUse      kubeapi.ResourceSet // the on-demand resources that have been requested in this run
+	Unreported kubeapi.ResourceSet // Events or Nodes, if a component is running without writing them
 }
 
 // EtcdMember is the state of one etcd member.
@@ -48,7 +51,7 @@ func isEtcdNamespace(name string) bool { return name == kubeadmNamespace || name
 
 // isMirror reports whether a target names a mirror pod.
 func (p *Process) isMirror(t target) bool {
-	return t.resource == kubeapi.Pods && isEtcdNamespace(t.namespace) &&
+	return t.resource.Resource == kubeapi.Pods && isEtcdNamespace(t.namespace) &&
 		slices.ContainsFunc(p.controlPlane.Members, func(m EtcdMember) bool { return t.name == "etcd-"+m.Name })
 }
 

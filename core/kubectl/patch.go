@@ -66,6 +66,7 @@ func (c patcher) one(p *Process, i item, then func(p *Process, err error)) {
 			then(p, nil)
 		}
 	}
+	of := i.resource.Resource
 	local, err := c.applyTo(i.object)
 	switch {
 	case p.dry() && err != nil:
@@ -75,7 +76,7 @@ func (c patcher) one(p *Process, i item, then func(p *Process, err error)) {
 		report(p, local)
 		return
 	case err == nil: // otherwise the API server reports what is wrong
-		if err := p.checkFields(i.resource, local); err != nil && p.checkFields(i.resource, i.object) == nil {
+		if err := p.checkFields(of, local); err != nil && p.checkFields(of, i.object) == nil {
 			p.finish(err)
 			return
 		}
@@ -83,6 +84,10 @@ func (c patcher) one(p *Process, i item, then func(p *Process, err error)) {
 	r := i.request(kubeapi.Patch)
 	r.PatchType, r.Manager, r.Body, r.Sub = c.how, "kubectl-patch", c.text, p.line.Text("subresource")
 	p.ask(r, func(p *Process, a *kubeapi.Response, err error) {
+		if hasReason(err, kubeapi.UnsupportedMediaType) {
+			err = textError("application/strategic-merge-patch+json is not supported by " + i.resource.APIVersion() +
+				", Kind=" + i.resource.Names().Kind + ": " + err.Error())
+		}
 		if err != nil {
 			then(p, err)
 			return

@@ -22,6 +22,7 @@ type Process struct {
 	timeout   sim.Time // of each request; 0: none
 
 	controlPlane ControlPlane
+	customTypes  []kubeapi.Type // that discovery has found
 
 	now      sim.Time
 	next     step // what is done with what comes; nil: the process has ended
@@ -114,7 +115,7 @@ func (p *Process) Start(now sim.Time) Output {
 			p.finish(err)
 			return
 		}
-		command(p.line.Name)(p)
+		p.discover(command(p.line.Name))
 	})
 }
 
@@ -212,7 +213,7 @@ func checkNames(r *kubeapi.Request) error {
 // send is ask for a request that the flags of the line do not shape.
 func (p *Process) send(r kubeapi.Request, then func(p *Process, r *kubeapi.Response, err error)) {
 	r.Timeout = p.timeout
-	if t := (target{r.Resource, r.Namespace, r.Name}); r.Verb >= kubeapi.Create && p.isMirror(t) {
+	if t := (target{r.Type(), r.Namespace, r.Name}); r.Verb >= kubeapi.Create && p.isMirror(t) {
 		p.finish(errMirrorWrite(t))
 		return
 	}

@@ -24,7 +24,7 @@ func (p *Process) raw() {
 	}
 	if r.Verb == kubeapi.Watch {
 		p.openWatch(r)
-		p.next = func(p *Process, e event) { rawEvents(p, r.Resource, e) }
+		p.next = func(p *Process, e event) { rawEvents(p, r.Type(), e) }
 		return
 	}
 	pretty := slices.ContainsFunc(queryValues(query, "pretty"), func(v string) bool { return normalized(v) == "true" })
@@ -39,9 +39,9 @@ func (p *Process) raw() {
 		case r.Resource == kubeapi.NoResource:
 			p.print(a.Status.Message)
 		case pretty:
-			p.print(body(r.Resource, a).Indent("  "))
+			p.print(body(r.Type(), a).Indent("  "))
 		default:
-			p.print(body(r.Resource, a).Compact() + "\n")
+			p.print(body(r.Type(), a).Compact() + "\n")
 		}
 		p.finish()
 	})
@@ -84,16 +84,16 @@ func (p *Process) rawRequest(address, query string) (r kubeapi.Request, err erro
 	if len(queryValues(query, "timeout")) > 0 {
 		return r, notSimulated("the query parameter timeout", "Use --request-timeout.")
 	}
-	if r, err = Address(address); err != nil || p.line.Name == "get" {
+	if r, err = addressOf(address, p.types()); err != nil || p.line.Name == "get" {
 		return r, err
 	}
 	collection := r.Name == ""
 	switch {
 	case r.Resource == kubeapi.NoResource:
 		return r, notSimulated("kubectl "+p.line.Name+" --raw "+r.Name, "Read the path with kubectl get --raw.")
-	case collection && r.Namespace == "" && !r.Resource.Names().Cluster:
+	case collection && r.Namespace == "" && !r.Type().Names().Cluster:
 	case p.line.Name == "delete" && collection && r.Resource != kubeapi.Namespaces:
-		return r, notSimulated("deleting a collection", "Run: kubectl delete "+r.Resource.Names().Plural+" --all")
+		return r, notSimulated("deleting a collection", "Run: kubectl delete "+r.Type().Names().Plural+" --all")
 	case p.line.Name == "delete" && !collection && r.Sub == "":
 		r.Verb = kubeapi.Delete
 		return r, p.readDeleteOptions(&r)
@@ -124,7 +124,7 @@ func (p *Process) readRawBody(r *kubeapi.Request) error {
 	}
 	r.Manager = cmp.Or(r.Manager, "kubectl") // from the User-Agent
 	o, _ := json.Parse(r.Body)               // the API server reports a syntax error
-	named := item{target: target{r.Resource, r.Namespace, o.Get("metadata", "name").Text}}
+	named := item{target: target{r.Type(), r.Namespace, o.Get("metadata", "name").Text}}
 	return cmp.Or(p.checkFields(r.Resource, o), p.checkMirrors([]item{named}))
 }
 
@@ -156,7 +156,7 @@ func (p *Process) readDeleteOptions(r *kubeapi.Request) error {
 	return nil
 }
 
-func rawEvents(p *Process, r kubeapi.Resource, e event) {
+func rawEvents(p *Process, r kubeapi.Type, e event) {
 	switch {
 	case e.response != nil && e.response.Status != nil && e.response.Code != 0:
 		p.finish(&statusError{status: e.response.Status, message: e.response.Status.Message})
@@ -172,7 +172,7 @@ func rawEvents(p *Process, r kubeapi.Resource, e event) {
 		return
 	}
 	for i := range e.frame.Events {
-		v := e.frame.Events[i].JSON(r)
+		v := e.frame.Events[i].JSONOf(r)
 		p.print(v.With(written(v.Get("object")), "object").Compact() + "\n")
 	}
 	if e.frame.End {
@@ -181,7 +181,7 @@ func rawEvents(p *Process, r kubeapi.Resource, e event) {
 }
 
 // body returns an answer as the API server writes it.
-func body(r kubeapi.Resource, a *kubeapi.Response) json.Value {
+func body(r kubeapi.Type, a *kubeapi.Response) json.Value {
 	switch {
 	case a.Object != nil:
 		return written(a.Object.JSON())
@@ -197,7 +197,11 @@ func body(r kubeapi.Resource, a *kubeapi.Response) json.Value {
 	}
 	items := json.Array()
 	for _, o := range a.List.Items {
-		items.List = append(items.List, written(o.JSON()).Without("kind").Without("apiVersion"))
+		v := written(o.JSON())
+		if r.Custom == nil {
+			v = v.Without("kind").Without("apiVersion")
+		}
+		items.List = append(items.List, v)
 	}
 	return json.Object([]string{"kind", "apiVersion", "metadata", "items"}, json.String(r.Names().Kind+"List"),
 		json.String(r.APIVersion()), meta, items)

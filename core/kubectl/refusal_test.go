@@ -22,10 +22,9 @@ func wantRefusal(t *testing.T, x trial, what string) {
 func TestGapsAreRefusedBeforeAnyWrite(t *testing.T) {
 	const job = `{apiVersion: batch/v1, kind: Job, metadata: {name: a}}`
 	for x, what := range map[trial]string{
-		{"get nodes", ""}:                              "nodes",
-		{"get pods,svc", ""}:                           "services",
+		{"get events.events.k8s.io", ""}:               "events.k8s.io",
+		{"get pods,ep", ""}:                            "endpoints",
 		{"get jobs.v1.batch", ""}:                      "jobs",
-		{"get crds", ""}:                               "customresourcedefinitions",
 		{"describe StatefulSet/db", ""}:                "statefulsets",
 		{"describe cs", ""}:                            "componentstatuses",
 		{"delete cm/conf ing/shop", ""}:                "ingresses",
@@ -47,7 +46,7 @@ func TestGapsAreRefusedBeforeAnyWrite(t *testing.T) {
 		{"get --raw /apis", ""}:                                          "/apis",
 		{"get --raw /apis/apps/v1", ""}:                                  "/apis/apps/v1",
 		{"get --raw /openapi/v3", ""}:                                    "/openapi/v3",
-		{"get --raw /api/v1/nodes", ""}:                                  "nodes",
+		{"get --raw /api/v1/nodes/a/proxy", ""}:                          "nodes/proxy",
 		{"get --raw /api/v1/watch/pods", ""}:                             "/api/v1/watch/pods",
 		{"get --raw /api/v1/pods?timeout=1s", ""}:                        "timeout",
 		{"get --raw /api/v1/namespaces/a/pods/b/log", ""}:                "pods/log",

@@ -20,18 +20,21 @@ func (p *Process) resources() {
 	case order != "" && order != "name" && order != "kind":
 		p.fail("--sort-by accepts only name or kind")
 		return
-	case realGroup && !slices.ContainsFunc(kubeapi.Resources(), func(r kubeapi.Resource) bool {
+	case realGroup && !slices.ContainsFunc(p.types(), func(r kubeapi.Type) bool {
 		return r.Names().Group == group
 	}):
 		p.refuse("the API group "+group, simulatedTypes())
 		return
 	}
-	list := slices.DeleteFunc(kubeapi.Resources(), func(r kubeapi.Resource) bool { return !p.selectsResource(r) })
-	slices.SortFunc(list, func(a, b kubeapi.Resource) int {
+	list := slices.DeleteFunc(p.types(), func(r kubeapi.Type) bool { return !p.selectsResource(r) })
+	slices.SortFunc(list, func(a, b kubeapi.Type) int {
 		x, y := a.Names(), b.Names()
 		byName := strings.Compare(x.Plural, y.Plural)
-		if order != "" {
-			return byName // the kinds are in the same order
+		switch order {
+		case "name":
+			return byName
+		case "kind":
+			return cmp.Or(strings.Compare(x.Kind, y.Kind), byName)
 		}
 		return cmp.Or(strings.Compare(x.Group, y.Group), byName)
 	})
@@ -39,7 +42,7 @@ func (p *Process) resources() {
 	p.finish()
 }
 
-func (p *Process) selectsResource(r kubeapi.Resource) bool {
+func (p *Process) selectsResource(r kubeapi.Type) bool {
 	containsAll := func(have, want []string) bool {
 		return !slices.ContainsFunc(want, func(s string) bool { return !slices.Contains(have, s) })
 	}
@@ -48,7 +51,7 @@ func (p *Process) selectsResource(r kubeapi.Resource) bool {
 		containsAll(verbsOf(r), p.line.List("verbs")) && containsAll(categoriesOf(r), p.line.List("categories"))
 }
 
-func (p *Process) printResources(list []kubeapi.Resource) {
+func (p *Process) printResources(list []kubeapi.Type) {
 	output, _ := p.output()
 	var rows [][]string
 	add := func(cells ...string) {
@@ -64,23 +67,36 @@ func (p *Process) printResources(list []kubeapi.Resource) {
 		if n := r.Names(); output == "name" {
 			rows = append(rows, []string{r.String()})
 		} else {
-			add(n.Plural, n.Short, r.APIVersion(), strconv.FormatBool(!n.Cluster), n.Kind, strings.Join(verbsOf(r), ","),
-				strings.Join(categoriesOf(r), ","))
+			add(n.Plural, shortNamesOf(r), r.APIVersion(), strconv.FormatBool(!n.Cluster), n.Kind,
+				strings.Join(verbsOf(r), ","), strings.Join(categoriesOf(r), ","))
 		}
 	}
 	p.print(new(table).write(rows))
 }
 
-func verbsOf(r kubeapi.Resource) []string {
-	if r == kubeapi.Namespaces {
+func verbsOf(r kubeapi.Type) []string {
+	if r.Resource == kubeapi.Namespaces {
 		return strings.Fields("create delete get list patch update watch")
 	}
 	return strings.Fields("create delete deletecollection get list patch update watch")
 }
 
-func categoriesOf(r kubeapi.Resource) []string {
-	if r == kubeapi.Pods || r == kubeapi.Deployments || r == kubeapi.ReplicaSets {
+func categoriesOf(r kubeapi.Type) []string {
+	switch r.Resource {
+	case kubeapi.Pods, kubeapi.Services, kubeapi.Deployments, kubeapi.ReplicaSets:
 		return []string{"all"}
+	case kubeapi.CustomResources:
+		return r.Custom.Categories
 	}
 	return nil
+}
+
+func shortNamesOf(r kubeapi.Type) string {
+	switch r.Resource {
+	case kubeapi.CustomResourceDefinitions:
+		return "crd,crds"
+	case kubeapi.CustomResources:
+		return strings.Join(r.Custom.ShortNames, ",")
+	}
+	return r.Names().Short
 }

@@ -34,8 +34,8 @@ func rollout(do func(p *Process, i item, then func(p *Process, err error))) func
 
 // rolloutStatus prints the progress of a Deployment until it is complete.
 func rolloutStatus(p *Process, i item, then func(p *Process, err error)) {
-	if i.resource != kubeapi.Deployments {
-		then(p, errors.New("no status viewer has been implemented for "+strategy.Kind(i.resource)))
+	if i.resource.Resource != kubeapi.Deployments {
+		then(p, errors.New("no status viewer has been implemented for "+strategy.About(i.resource).Kind()))
 		return
 	}
 	f := &follower{target: i.target, deadline: deadline(p), timeout: errTimedOut,
@@ -88,7 +88,7 @@ func rolloutPatch(p *Process, i item, then func(p *Process, err error)) {
 		patch = json.Fill(`{"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":$}}}}}`,
 			kubeapi.Timestamp(p.now))
 	}
-	if i.resource != kubeapi.Deployments {
+	if i.resource.Resource != kubeapi.Deployments {
 		obstacle, blocked = doing+" is not supported", true
 	}
 	if blocked {

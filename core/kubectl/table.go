@@ -11,7 +11,7 @@ import (
 
 // table is one that grows: it remembers how wide its columns have been (cli-runtime pkg/printers/tableprinter.go).
 type table struct {
-	resource kubeapi.Resource // of the last heads; 0: there have been none
+	resource kubeapi.Type // of the last heads; zero: there have been none
 	widths   []int
 	headed   bool // the header of custom columns has been printed
 }
@@ -32,20 +32,15 @@ func (p *Process) layout() layout {
 }
 
 // heads returns those of a resource's table.
-func (l *layout) heads(r kubeapi.Resource) (list []string) {
-	c := columns[r]
+func (l *layout) heads(r kubeapi.Type) (list []string) {
+	heads, _ := columnsOf(r, l.wide)
 	if l.events {
 		list = append(list, "EVENT")
 	}
 	if l.namespaces && !r.Names().Cluster {
 		list = append(list, "NAMESPACE")
 	}
-	list = append(list, strings.Fields(c.heads)...)
-	if l.wide {
-		for head := range strings.FieldsSeq(c.wide) {
-			list = append(list, strings.ReplaceAll(head, "_", " "))
-		}
-	}
+	list = append(list, heads...)
 	for _, name := range l.columns {
 		list = append(list, strings.ToUpper(name[strings.LastIndexByte(name, '/')+1:]))
 	}
@@ -56,8 +51,8 @@ func (l *layout) heads(r kubeapi.Resource) (list []string) {
 }
 
 // row returns the cells of an object.
-func (p *Process) row(l *layout, r kubeapi.Resource, event string, o json.Value) (list []string) {
-	c := columns[r]
+func (p *Process) row(l *layout, r kubeapi.Type, event string, o json.Value) (list []string) {
+	heads, row := columnsOf(r, l.wide)
 	meta := o.Get("metadata")
 	if l.events {
 		list = append(list, event+strings.Repeat(" ", len("MODIFIED")-len(event)))
@@ -69,11 +64,11 @@ func (p *Process) row(l *layout, r kubeapi.Resource, event string, o json.Value)
 	if l.kinds {
 		name = kindOf(r) + "/" + name
 	}
-	cells := append([]string{name}, c.cells(p.now, o)...)
-	if n := len(strings.Fields(c.heads)); !l.wide {
-		cells = cells[:n]
+	cells := row(p.now, o)
+	if heads[0] == "NAME" {
+		cells = append([]string{name}, cells...)
 	}
-	list = append(list, cells...)
+	list = append(list, cells[:len(heads)]...)
 	for _, name := range l.columns {
 		list = append(list, meta.Get("labels", name).Text)
 	}
@@ -121,7 +116,7 @@ func (t *table) write(rows [][]string) string {
 }
 
 // add prints objects of a resource below what is there, with heads if these are its first.
-func (p *Process) add(t *table, l *layout, r kubeapi.Resource, event string, objects ...json.Value) {
+func (p *Process) add(t *table, l *layout, r kubeapi.Type, event string, objects ...json.Value) {
 	var rows [][]string
 	if t.resource != r {
 		t.resource = r

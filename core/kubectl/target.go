@@ -12,7 +12,7 @@ import (
 
 // target is what arguments mean: an object by its name, or all of a resource.
 type target struct {
-	resource  kubeapi.Resource
+	resource  kubeapi.Type
 	namespace string // "": all
 	name      string // "": all
 }
@@ -43,7 +43,7 @@ func (p *Process) targets(c choice) (list []target, alone bool, err error) {
 		list, alone, err = p.targetsOfArgs(c)
 	}
 	for _, t := range list {
-		err = cmp.Or(err, checkSubresource(t.resource, p.line.Text("subresource")), p.checkMirrorTarget(t))
+		err = cmp.Or(err, checkSubresource(t.resource.Resource, p.line.Text("subresource")), p.checkMirrorTarget(t))
 	}
 	return list, alone, err
 }
@@ -96,18 +96,7 @@ func (p *Process) targetsOfArgs(c choice) (list []target, alone bool, err error)
 	case len(args) == 0:
 		return nil, false, errNothing
 	}
-	return p.ofKind(c, unique(expanded(args[0])), args[1:])
-}
-
-// expanded replaces a category by its resources.
-func expanded(arg string) string {
-	parts := strings.Split(arg, ",")
-	for i, s := range parts {
-		if s == "all" {
-			parts[i] = "pods,deployments.apps,replicasets.apps"
-		}
-	}
-	return strings.Join(parts, ",")
+	return p.ofKind(c, unique(p.expanded(args[0])), args[1:])
 }
 
 // unique splits at commas.
@@ -136,7 +125,7 @@ func (p *Process) pairs(c choice, args []string) (list []target, alone bool, err
 	}
 	for _, a := range args {
 		kind, name, _ := strings.Cut(a, "/")
-		r, err := resourceOf(kind)
+		r, err := p.typeNamed(kind)
 		if err != nil {
 			return nil, false, err
 		}
@@ -159,7 +148,7 @@ func (p *Process) ofKind(c choice, kinds, names []string) (list []target, alone 
 		return nil, false, errSeveral
 	}
 	for _, kind := range kinds {
-		r, err := resourceOf(kind)
+		r, err := p.typeNamed(kind)
 		if err != nil {
 			return nil, false, err
 		}
@@ -194,25 +183,28 @@ func (p *Process) placed(c choice, list []target) ([]target, bool, error) {
 	return list, len(list) == 1, nil
 }
 
-func (p *Process) target(r kubeapi.Resource, name string) target {
+func (p *Process) target(r kubeapi.Type, name string) target {
 	if r.Names().Cluster {
 		return target{resource: r, name: name}
 	}
 	return target{resource: r, namespace: p.namespace, name: name}
 }
 
-// resourceOf finds a resource by a name such as deploy, deployments.apps or deployments.v1.apps.
-func resourceOf(arg string) (kubeapi.Resource, error) {
+// typeNamed finds a type by a name such as deploy, deployments.apps or deployments.v1.apps.
+func (p *Process) typeNamed(arg string) (kubeapi.Type, error) {
 	name, group, _ := strings.Cut(arg, ".")
 	if r, ok := kubeapi.ResourceOf(strings.TrimSuffix(strings.Replace(arg+".", ".v1.", ".", 1), ".")); ok {
-		return r, nil
+		return r.Type(), nil
+	}
+	if t, ok := p.customTypeNamed(arg); ok {
+		return t, nil
 	}
 	if t, ok := absentByName(arg); ok {
-		return 0, t.refusal()
+		return kubeapi.Type{}, t.refusal()
 	}
 	text := "the server doesn't have a resource type " + strconv.Quote(name)
 	if group != "" {
 		text += " in group " + strconv.Quote(group)
 	}
-	return 0, errors.New(text)
+	return kubeapi.Type{}, errors.New(text)
 }

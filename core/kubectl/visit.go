@@ -3,8 +3,10 @@ package kubectl
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
@@ -17,22 +19,17 @@ type item struct {
 }
 
 func itemOf(o *kubeapi.Object) item {
-	return item{target: target{o.Resource, o.Namespace, o.Name}, object: o.JSON()}
+	return item{target: target{o.Type(), o.Namespace, o.Name}, object: o.JSON()}
 }
 
 // label is what messages call an object: pod/web, deployment.apps/web.
 func (t target) label() string { return kindOf(t.resource) + "/" + t.name }
 
-func kindOf(r kubeapi.Resource) string {
-	n := r.Names()
-	if n.Group == "" {
-		return n.Singular
-	}
-	return n.Singular + "." + n.Group
-}
+func kindOf(t kubeapi.Type) string { return strings.ToLower(strategy.About(t).Kind()) }
 
 func (t target) request(v kubeapi.Verb) kubeapi.Request {
-	return kubeapi.Request{Verb: v, Resource: t.resource, Namespace: t.namespace, Name: t.name}
+	return kubeapi.Request{Verb: v, Resource: t.resource.Resource, Custom: t.resource.Custom, Namespace: t.namespace,
+		Name: t.name}
 }
 
 // found is what a list or a get has brought: objects of one target, with the version that a watch may begin at.
@@ -103,7 +100,7 @@ func (p *Process) pages(r kubeapi.Request, before []item, then func(p *Process, 
 			p.pages(next, items, then)
 			return
 		}
-		then(p, found{target: target{resource: r.Resource, namespace: r.Namespace}, items: items,
+		then(p, found{target: target{resource: r.Type(), namespace: r.Namespace}, items: items,
 			version: answer.List.Version}, nil)
 	})
 }
@@ -113,8 +110,8 @@ func unlisted(err error, r *kubeapi.Request) error {
 	if !hasReason(err, kubeapi.BadRequest) && !hasReason(err, kubeapi.NotFound) {
 		return err
 	}
-	n := r.Resource.Names()
-	what := strconv.Quote(n.Group + "/v1, Resource=" + n.Plural)
+	n := r.Type().Names()
+	what := strconv.Quote(n.Group + "/" + r.Type().Version() + ", Resource=" + n.Plural)
 	text := "Unable to list " + what + ": "
 	if r.Labels != "" || r.Fields != "" {
 		text = "Unable to find " + what + " that match label selector " + strconv.Quote(r.Labels) + ", field selector " +

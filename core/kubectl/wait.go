@@ -221,7 +221,7 @@ func (c *waitCondition) check(i item, o *kubeapi.Object, deleted bool) (bool, er
 	case c.deleted:
 		return o == nil || deleted, nil
 	case o == nil:
-		return false, errorFor(strategy.NotFound(i.resource, i.name))
+		return false, errorFor(strategy.About(i.resource).NotFound(i.name))
 	case deleted:
 		return false, nil // it may be created again
 	}

@@ -60,7 +60,7 @@ func begin(p *Process, f found) (ok bool) {
 // stream opens the watch and prints its events, but the first if that is to be left out.
 func stream(p *Process, r kubeapi.Request, silent bool) {
 	p.openWatch(r)
-	p.next = func(p *Process, e event) { events(p, r.Resource, silent, e) }
+	p.next = func(p *Process, e event) { events(p, r.Type(), silent, e) }
 }
 
 // openWatch sends a watch request. The process is woken when --request-timeout ends it.
@@ -70,7 +70,7 @@ func (p *Process) openWatch(r kubeapi.Request) {
 	}
 }
 
-func events(p *Process, r kubeapi.Resource, silent bool, e event) {
+func events(p *Process, r kubeapi.Type, silent bool, e event) {
 	switch {
 	case e.response != nil && e.response.Status != nil && e.response.Code != 0:
 		p.finish(&statusError{status: e.response.Status, message: e.response.Status.Message})
@@ -93,9 +93,9 @@ func events(p *Process, r kubeapi.Resource, silent bool, e event) {
 }
 
 // show prints an event. ok is false if the process has ended.
-func show(p *Process, r kubeapi.Resource, e *kubeapi.Event) (ok bool) {
+func show(p *Process, r kubeapi.Type, e *kubeapi.Event) (ok bool) {
 	if e.Type != kubeapi.Error || !p.printsTable() {
-		return p.event(r, e.Type, e.JSON(r).Get("object"))
+		return p.event(r, e.Type, e.JSONOf(r).Get("object"))
 	}
 	rows := [][]string{{"STATUS", "REASON", "MESSAGE"}, {"Failure", string(e.Status.Reason), e.Status.Message}}
 	p.print(p.table.write(rows))
@@ -103,7 +103,7 @@ func show(p *Process, r kubeapi.Resource, e *kubeapi.Event) (ok bool) {
 }
 
 // event prints an object as the line wants it.
-func (p *Process) event(r kubeapi.Resource, t kubeapi.EventType, o json.Value) (ok bool) {
+func (p *Process) event(r kubeapi.Type, t kubeapi.EventType, o json.Value) (ok bool) {
 	l := p.layout()
 	output, _ := p.output()
 	switch {
@@ -113,7 +113,7 @@ func (p *Process) event(r kubeapi.Resource, t kubeapi.EventType, o json.Value) (
 	case output == "name":
 		p.print(kindOf(r) + "/" + o.Get("metadata", "name").Text + "\n")
 		return true
-	case output == "yaml" && p.table.resource != 0:
+	case output == "yaml" && p.table.resource != (kubeapi.Type{}):
 		p.print("---\n")
 	}
 	p.table.resource = r

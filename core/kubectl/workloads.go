@@ -11,10 +11,13 @@ import (
 
 // What kubectl describe prints of Deployments and ReplicaSets, which includes the objects that they own.
 
-// fetchOwned lists the ReplicaSets of a Deployment or the pods of a ReplicaSet. Other objects own nothing.
+// fetchOwned lists the ReplicaSets of a Deployment or the pods of a ReplicaSet, and gets the details of a Node.
 func (p *Process) fetchOwned(i item, then func(p *Process, owned []json.Value, err error)) {
 	r := kubeapi.Request{Verb: kubeapi.List, Namespace: i.namespace}
-	switch i.resource {
+	switch i.resource.Resource {
+	case kubeapi.Nodes:
+		p.fetchNodeDetails(i.name, then)
+		return
 	case kubeapi.Deployments:
 		r.Resource = kubeapi.ReplicaSets
 	case kubeapi.ReplicaSets:

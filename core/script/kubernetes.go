@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -16,14 +17,36 @@ type ServerAdd struct {
 	Endpoint Name      // the member that it talks to; empty: the one beside it
 	Etcd     Endpoints // or several, in turn
 	NoTurn   bool      // consistent lists are refused when its cache lags, and do not go to etcd (skipFallback)
+	EventTTL sim.Time  // 0: the default of one hour
 }
 
 // ControlPlaneStart starts the parts of a Kubernetes control plane that the run does not have yet.
-type ControlPlaneStart struct{}
+type ControlPlaneStart struct {
+	Reports  Reports  // also turned on in the parts that are running
+	EventTTL sim.Time // of the API server, if it has to be started
+}
+
+// Reports says which objects a scheduler or a kubelet writes besides pods.
+type Reports struct{ Events, Nodes bool }
+
+func (r Reports) flags() string {
+	return flagIf("events", r.Events) + flagIf("register-nodes", r.Nodes)
+}
+
+func reportsOf(o options) Reports { return Reports{o.has("--events"), o.has("--register-nodes")} }
+
+func eventTTLFlag(ttl sim.Time) string {
+	if ttl == 0 {
+		return ""
+	}
+	return " --event-ttl " + ttl.String()
+}
 
 func (ControlPlaneStart) command() {}
 
-func (ControlPlaneStart) String() string { return "controlplane start" }
+func (c ControlPlaneStart) String() string {
+	return "controlplane start" + c.Reports.flags() + eventTTLFlag(c.EventTTL)
+}
 
 // skipFallback is the feature of NoTurn (k8s.io/apiserver pkg/features/kube_features.go). It is alpha.
 const skipFallback = "ConsistentListFromCacheSkipTimeoutFallback=true"
@@ -43,6 +66,7 @@ type ControllerAdd struct {
 	Nodes string // that it uses, or is on: separated by commas; Nodes unless the line says otherwise
 	Elect bool   // it takes part in an election among its like, and works only while it leads
 	Flagged
+	Reports Reports
 }
 
 // Nodes are those that schedulers and kubelets know.
@@ -54,7 +78,7 @@ var controllers = [...]string{"controller-manager", "scheduler", "kubelet"}
 // RequestsAdd lets a client ask an API server for one thing at a steady rate.
 type RequestsAdd struct {
 	Verb      string // one of requestVerbs
-	Resource  string // its plural
+	Resource  string // its plural; that of a custom resource has its group: widgets.example.com
 	PerSecond int
 	Size      int    // bytes in each object that it creates, beside what it has to have
 	Version   string // the resourceVersion of gets and lists; empty: none
@@ -92,7 +116,8 @@ func (ToProgram) command()     {}
 func (f Flagged) String() string { return flagName("server", f.Server) + flagName("client", f.Client) }
 
 func (c ServerAdd) String() string {
-	s := "apiserver add" + flagName("endpoint", c.Endpoint) + flagText("etcd-servers", string(c.Etcd))
+	s := "apiserver add" + flagName("endpoint", c.Endpoint) + flagText("etcd-servers", string(c.Etcd)) +
+		eventTTLFlag(c.EventTTL)
 	if c.NoTurn {
 		s += " --feature-gates " + skipFallback
 	}
@@ -112,7 +137,7 @@ func (c ControllerAdd) String() string {
 	if c.Nodes != Nodes {
 		s += flagText("nodes", c.Nodes)
 	}
-	return s + flagIf("elect", c.Elect) + c.Flagged.String()
+	return s + flagIf("elect", c.Elect) + c.Reports.flags() + c.Flagged.String()
 }
 
 func (c RequestsAdd) String() string {
@@ -191,15 +216,14 @@ func (r *reader) kubernetes(verb string, o options) (Command, bool) {
 	to := Flagged{Name(o.text("--server")), Name(o.text("--client"))}
 	switch verb {
 	case "controlplane start":
-		return ControlPlaneStart{}, true
+		return ControlPlaneStart{Reports: reportsOf(o), EventTTL: r.eventTTL(o)}, true
 	case "apiserver add":
 		return r.server(o), true
 	case "informer add":
 		return InformerAdd{Resource: r.resource(), Namespace: o.text("--namespace"), Count: r.count(o),
 			ListFirst: o.has("--list-first"), Flagged: to}, true
 	case "controller add":
-		return ControllerAdd{Kind: r.controller(), Nodes: cmp.Or(o.text("--nodes"), Nodes), Elect: o.has("--elect"),
-			Flagged: to}, true
+		return r.controller(o, to), true
 	case "requests add":
 		return r.requests(o, to), true
 	}
@@ -216,7 +240,7 @@ func (r *reader) kubernetes(verb string, o options) (Command, bool) {
 
 func (r *reader) server(o options) ServerAdd {
 	c := ServerAdd{Endpoint: Name(o.text("--endpoint")), Etcd: Endpoints(o.text("--etcd-servers")),
-		NoTurn: o.has("--feature-gates")}
+		NoTurn: o.has("--feature-gates"), EventTTL: r.eventTTL(o)}
 	for name := range strings.SplitSeq(string(c.Etcd), ",") {
 		if _, is := Name(name).Member(); c.Etcd != "" && !is {
 			r.fail(o.find("--etcd-servers").col, "%q is not a member. Use names such as n1,n2,n3.", name)
@@ -228,7 +252,26 @@ func (r *reader) server(o options) ServerAdd {
 	return c
 }
 
-func (r *reader) controller() string { return r.oneOf(msg.Mark("controller"), controllers[:]) }
+func (r *reader) eventTTL(o options) sim.Time {
+	f := o.find("--event-ttl")
+	if ttl := sim.Time(f.number); f.name != "" && r.err == nil && (ttl < sim.Second || ttl%sim.Second != 0) {
+		r.fail(f.col, "--event-ttl cannot be %s. Use a whole number of seconds, such as 90s or 1h.", f.text)
+	}
+	return sim.Time(f.number)
+}
+
+func (r *reader) controller(o options, to Flagged) ControllerAdd {
+	c := ControllerAdd{Kind: r.oneOf(msg.Mark("controller"), controllers[:]), Nodes: cmp.Or(o.text("--nodes"), Nodes),
+		Elect: o.has("--elect"), Flagged: to, Reports: reportsOf(o)}
+	switch {
+	case c.Reports.Events && c.Kind == "controller-manager":
+		r.fail(o.find("--events").col,
+			"The controller manager writes no Events here. Use --events with scheduler or kubelet.")
+	case c.Reports.Nodes && c.Kind != "kubelet":
+		r.fail(o.find("--register-nodes").col, "Only a kubelet registers Nodes. Use --register-nodes with kubelet.")
+	}
+	return c
+}
 
 // oneOf reads a word of a list. what is a marked message that names such a word.
 func (r *reader) oneOf(what string, list []string) string {
@@ -241,19 +284,39 @@ func (r *reader) oneOf(what string, list []string) string {
 
 // requests reads VERB RESOURCE N/s.
 func (r *reader) requests(o options, to Flagged) RequestsAdd {
-	c := RequestsAdd{Verb: r.oneOf(msg.Mark("request verb"), requestVerbs[:]), Resource: r.resource(), Flagged: to,
-		Size: r.atMost(o, "--size", RequestSizeMax), Version: o.text("--resource-version")}
+	c := RequestsAdd{Verb: r.oneOf(msg.Mark("request verb"), requestVerbs[:]), Resource: r.anyResource(),
+		Flagged: to,
+		Size:    r.atMost(o, "--size", RequestSizeMax), Version: o.text("--resource-version")}
 	col := r.column()
 	if c.PerSecond = r.rate(); c.PerSecond < 1 || c.PerSecond > RequestsMax {
 		r.fail(col, "A rate of %d/s is out of range. Use a rate from 1/s to %d/s.", c.PerSecond, RequestsMax)
 	}
 	switch reads := c.Verb == "get" || c.Verb == "list"; {
+	case c.Resource == kubeapi.CustomResourceDefinitions.Names().Plural && c.Verb != "list":
+		r.fail(col, "A workload can only list CustomResourceDefinitions. Create one with kubectl apply.")
 	case c.Version != "" && !reads:
 		r.fail(o.find("--resource-version").col, "--resource-version does not apply to %s. Use it with get or list.", c.Verb)
 	case c.Size != 0 && c.Verb == "list":
 		r.fail(o.find("--size").col, "--size does not apply to list. Use it with another verb.")
 	}
 	return c
+}
+
+// anyResource reads a built-in resource, or a custom one as PLURAL.GROUP. A group has at least one dot.
+func (r *reader) anyResource() string {
+	if len(r.words) == 0 {
+		return r.resource()
+	}
+	w := r.words[0]
+	if _, builtIn := kubeapi.ResourceOf(w.text); builtIn {
+		return r.resource()
+	}
+	if strings.Count(w.text, ".") < 2 || strings.Trim(w.text, "abcdefghijklmnopqrstuvwxyz0123456789-.") != "" {
+		r.fail(w.col, "Unknown resource %q. Use one of: %s. Name a custom resource in full, such as widgets.example.com.",
+			w.text, strings.Join(resources(), ", "))
+	}
+	r.words = r.words[1:]
+	return w.text
 }
 
 func (r *reader) resource() string {
@@ -270,7 +333,7 @@ func (r *reader) resource() string {
 
 // resources returns the names of all resources.
 func resources() (list []string) {
-	for _, r := range kubeapi.Resources() {
+	for _, r := range kubeapi.AllResources() {
 		list = append(list, r.Names().Plural)
 	}
 	return list
@@ -287,14 +350,14 @@ func (r *reader) count(o options) int {
 	return int(f.number)
 }
 
-// KubectlCommands lists the supported kubectl commands except run, wait and rollout. Its length is part of its exported
+// KubectlCommands lists some of the supported kubectl commands. Its length is part of its exported
 // type, so it cannot grow; AllKubectlCommands returns the full list.
 var KubectlCommands = [...]string{"get", "describe", "create", "apply", "replace", "delete", "label", "annotate",
 	"patch", "scale", "version", "api-resources"}
 
 // AllKubectlCommands returns every supported kubectl command.
 func AllKubectlCommands() []string {
-	return slices.Concat(KubectlCommands[:], []string{"run", "wait", "rollout"})
+	return slices.Concat(KubectlCommands[:], []string{"run", "wait", "rollout", "events", "expose"})
 }
 
 // kubectlWords returns what can stand at a place of a line of kubectl: its commands, then what they are about.

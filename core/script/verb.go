@@ -415,18 +415,24 @@ var verbs = [...]Verb{
 		Help:     msg.Mark("Stops a client's periodic compaction."),
 		Examples: []string{"compactor stop", "compactor stop --client c2"}, flags: []string{"--client"},
 	}, {
-		Name: "controlplane start", Category: Kubernetes, Usage: "controlplane start",
+		Name: "controlplane start", Category: Kubernetes,
+		Usage: "controlplane start [--events] [--register-nodes] [--event-ttl 1h]",
 		Help: msg.Mark("Starts everything that pods need in order to run: an API server, the controller manager, the " +
-			"scheduler " +
-			"and three nodes. It skips the parts that already exist."),
-		Examples: []string{"controlplane start"},
+			"scheduler and three nodes. It skips the parts that already exist. With --events, the scheduler and kubelets " +
+			"write Events. With --register-nodes, kubelets create their Nodes and renew a Lease for each every 10 s. Both " +
+			"also apply to parts that are already running."),
+		Examples: []string{"controlplane start", "controlplane start --events --register-nodes"},
+		flags:    []string{"--events", "--register-nodes", "--event-ttl"},
 	}, {
 		Name: "apiserver add", Category: Kubernetes,
-		Usage: "apiserver add [--endpoint n2 | --etcd-servers n1,n2,n3] [--feature-gates " + skipFallback + "]",
+		Usage: "apiserver add [--endpoint n2 | --etcd-servers n1,n2,n3] [--event-ttl 1h] " +
+			"[--feature-gates " + skipFallback + "]",
 		Help: msg.Mark("Starts a Kubernetes API server (a1 to a3) that stores its objects in etcd, using its local member, " +
-			"another member, or several in round-robin order. You can crash, restart, pause and isolate it like a member."),
-		Examples: []string{"apiserver add", "apiserver add --endpoint n2", "apiserver add --etcd-servers n1,n2,n3"},
-		flags:    []string{"--endpoint", "--etcd-servers", "--feature-gates"},
+			"another member, or several in round-robin order. You can crash, restart, pause and isolate it like a member. " +
+			"Events expire after --event-ttl."),
+		Examples: []string{"apiserver add", "apiserver add --endpoint n2", "apiserver add --etcd-servers n1,n2,n3",
+			"apiserver add --event-ttl 600s"},
+		flags: []string{"--endpoint", "--etcd-servers", "--event-ttl", "--feature-gates"},
 	}, {
 		Name: "informer add", Category: Kubernetes,
 		Usage: "informer add RESOURCE [--namespace NAME] [--count N] [--list-first] [--server a1] " +
@@ -452,13 +458,17 @@ var verbs = [...]Verb{
 		Examples: []string{"informer resume", "informer resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "controller add", Category: Kubernetes,
-		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect] [--server a1] [--client c1]",
+		Usage: "controller add controller-manager|scheduler|kubelet [--nodes NAMES] [--elect] [--events] " +
+			"[--register-nodes] [--server a1] [--client c1]",
 		Help: msg.Mark("Starts a Kubernetes component: the controller manager creates pods for Deployments, the scheduler " +
 			"assigns " +
-			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active."),
+			"them to nodes, and the kubelet runs them. With --elect, only the replica that holds the Lease is active. " +
+			"With --events, the scheduler or kubelet writes Events. With --register-nodes, the kubelet creates its Nodes " +
+			"and renews their Leases."),
 		Examples: []string{"controller add controller-manager", "controller add scheduler --elect --client c2",
-			"controller add kubelet --nodes node1"},
-		args: []kind{aController}, flags: []string{"--nodes", "--elect", "--server", "--client"},
+			"controller add kubelet --nodes node1", "controller add kubelet --events --register-nodes"},
+		args:  []kind{aController},
+		flags: []string{"--nodes", "--elect", "--events", "--register-nodes", "--server", "--client"},
 	}, {
 		Name: "controller remove", Category: Kubernetes, Usage: "controller remove [NUMBER] [--client c1]",
 		Help:     msg.Mark("Stops one of a client's controllers (numbered from 1), or all of them."),
@@ -478,9 +488,11 @@ var verbs = [...]Verb{
 		Help: msg.Mark("Generates load on an API server by simulating N callers that each send one request per second and " +
 			"wait " +
 			"for the response. Each caller has its own object, holding --size bytes of data. With --resource-version 0, " +
-			"gets and lists are served from the watch cache and may be stale."),
+			"gets and lists are served from the watch cache and may be stale. Name a custom resource as PLURAL.GROUP, " +
+			"after applying its CustomResourceDefinition."),
 		Examples: []string{"requests add list pods 20/s", "requests add list pods 20/s --resource-version 0 --server a2",
-			"requests add update leases 100/s --client c2", "requests add create configmaps 50/s --size 10000"},
+			"requests add update leases 100/s --client c2", "requests add create configmaps 50/s --size 10000",
+			"requests add create events 200/s", "requests add create widgets.example.com 50/s --size 10000"},
 		args: []kind{aVerb, aResource, aRate}, flags: []string{"--size", "--resource-version", "--server", "--client"},
 	}, {
 		Name: "requests remove", Category: Kubernetes, Usage: "requests remove [NUMBER] [--client c1]",

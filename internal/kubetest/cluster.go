@@ -147,7 +147,7 @@ func (c *Cluster) deliver(out *watch.Output) {
 	}
 }
 
-// call carries out what an API server asks: ranges, and transactions of one comparison and one operation.
+// call carries out what an API server asks: mostly ranges and transactions.
 func (c *Cluster) call(call api.Call) kube.Answer {
 	switch call := call.(type) {
 	case api.Range:
@@ -157,11 +157,14 @@ func (c *Cluster) call(call api.Call) kube.Answer {
 		}
 		return c.answer(api.RangeReply{RangeResult: r})
 	case api.Txn:
-		cmp := call.Compare[0]
-		kv, _, _ := c.Store.Get(cmp.Key, 0)
-		holds := kv.ModRevision == cmp.Number
-		if cmp.Target == api.CompareVersion {
-			holds = kv.Version == cmp.Number
+		holds := true
+		for _, cmp := range call.Compare {
+			kv, _, _ := c.Store.Get(cmp.Key, 0)
+			if cmp.Target == api.CompareVersion {
+				holds = holds && kv.Version == cmp.Number
+			} else {
+				holds = holds && kv.ModRevision == cmp.Number
+			}
 		}
 		reply, ops := api.TxnReply{Succeeded: holds}, call.Failure
 		if holds {
@@ -171,6 +174,10 @@ func (c *Cluster) call(call api.Call) kube.Answer {
 			reply.Replies = append(reply.Replies, c.call(op).Reply)
 		}
 		return c.answer(reply)
+	case api.Status:
+		return c.answer(api.StatusReply{})
+	case api.LeaseGrant: // the lease never expires
+		return c.answer(api.LeaseGrantReply{ID: 1, TTL: call.TTL})
 	case api.Put:
 		tx := c.Store.Write()
 		tx.Put(call.Key, call.Value, 0)

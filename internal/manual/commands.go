@@ -61,7 +61,7 @@ func Commands(root string) (string, error) {
 	for _, id := range rule.Switchable() {
 		ref.Rules = append(ref.Rules, id.Text())
 	}
-	for _, resource := range kubeapi.Resources() {
+	for _, resource := range kubeapi.AllResources() {
 		ref.Resources = append(ref.Resources, resource.Names().Plural)
 	}
 	for _, table := range []struct {

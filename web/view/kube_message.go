@@ -21,7 +21,7 @@ import (
 func kubeName(p *journal.Packet) (whole, short string) {
 	switch x := p.Payload.(type) {
 	case *kubeapi.Request:
-		return x.Verb.String() + " " + cmp.Or(objectName(x), x.Resource.Names().Plural), x.Verb.String()
+		return x.Verb.String() + " " + cmp.Or(objectName(x), x.Type().Names().Plural), x.Verb.String()
 	case *kubeapi.Response:
 		return answerOfServer(x)
 	case *kubeapi.Frame:
@@ -79,7 +79,7 @@ func kubeSentence(p *journal.Packet) sentence {
 
 // requestText says what a request wants.
 func requestText(r *kubeapi.Request) string {
-	names := r.Resource.Names()
+	names := r.Type().Names()
 	switch {
 	case r.Verb == kubeapi.Watch && (r.SendInitialEvents == "true" || r.ResourceVersion == "" || r.ResourceVersion == "0"):
 		return tr.T("list and watch %s", names.Plural)

@@ -186,7 +186,7 @@ func servers(w *world.World) (list []wire.Server) {
 // mostFollowed is the resource that most programs follow at an API server. If nobody follows any it is pods, unless
 // there are ConfigMaps and no pods.
 func mostFollowed(w *world.World, all []follower, server sim.Host) kubeapi.Resource {
-	var counts [kubeapi.Namespaces + 1]int
+	var counts [kubeapi.CustomResources]int
 	best := kubeapi.Pods
 	if s, _ := w.Console().Server(server); s.Running() {
 		if pods, maps := s.Cache(best).Objects(), s.Cache(kubeapi.ConfigMaps).Objects(); pods.Len() == 0 && maps.Len() > 0 {

@@ -90,7 +90,7 @@ func newestStore(w *world.World) (s *mvcc.Store) {
 func cacheRows(w *world.World, v *wire.Kubernetes, h sim.Host, all []follower, newest *mvcc.Store) {
 	s, paused := w.Console().Server(h)
 	shown := false
-	for _, r := range kubeapi.Resources() {
+	for _, r := range kubeapi.AllResources() {
 		followed := false
 		for i := range all {
 			followed = followed || all[i].server == h && all[i].Resource == r
@@ -158,7 +158,7 @@ func scaleText(s *wire.VersionScale) string {
 
 // cacheLoad compares what etcd has to do for all followers with what it would have to do without API servers.
 func cacheLoad(w *world.World, all []follower) (v wire.CacheLoad) {
-	var clients [kubeapi.Namespaces + 1]int
+	var clients [kubeapi.CustomResources]int
 	most := kubeapi.Pods
 	for i := range all {
 		f := &all[i]

@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -142,8 +143,11 @@ func field(o *kubeapi.Object, path string) string {
 		}
 	}
 	v, _ := json.Parse(o.Text) // it was JSON when the object was read
-	if path == "spec.hostNetwork" {
-		return strconv.FormatBool(v.Get("spec", "hostNetwork").Kind == json.IsTrue)
+	switch path {
+	case "spec.hostNetwork", "spec.unschedulable":
+		return strconv.FormatBool(v.Get(strings.Split(path, ".")...).Kind == json.IsTrue)
+	case "source":
+		return cmp.Or(v.Get("source", "component").Text, v.Get("reportingComponent").Text)
 	}
 	return v.Get(strings.Split(path, ".")...).Text
 }
@@ -154,6 +158,12 @@ var selectable = [...][]string{
 		"status.podIP", "status.podIPs", "spec.hostNetwork", "status.nominatedNodeName"},
 	kubeapi.Secrets:    {"type"},
 	kubeapi.Namespaces: {"status.phase"},
+	kubeapi.Events: {"involvedObject.kind", "involvedObject.namespace", "involvedObject.name", "involvedObject.uid",
+		"involvedObject.apiVersion", "involvedObject.resourceVersion", "involvedObject.fieldPath", "reason",
+		"reportingComponent", "source", "type"},
+	kubeapi.Nodes:           {"spec.unschedulable"},
+	kubeapi.Services:        {"spec.clusterIP", "spec.type"},
+	kubeapi.CustomResources: {},
 }
 
 func parseFields(r kubeapi.Resource, text string) ([]requirement, error) {

@@ -1,6 +1,7 @@
 package strategy
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -11,8 +12,8 @@ import (
 // causes are what is wrong with an object, field by field.
 type causes []string
 
-func (c causes) status(r kubeapi.Resource, v json.Value) *kubeapi.Status {
-	return Invalid(r, Kind(r), v.Get("metadata", "name").Text, slices.Compact(c)...)
+func (c causes) status(t kubeapi.Type, v json.Value) *kubeapi.Status {
+	return About(t).Invalid(About(t).Kind(), v.Get("metadata", "name").Text, slices.Compact(c)...)
 }
 
 func required(path string) string { return path + ": Required value" }
@@ -290,4 +291,13 @@ func selectorText(labels json.Value) string {
 		all += key + "=" + labels.List[i].Text
 	}
 	return all
+}
+
+// checkEvent requires an Event to be in the namespace of its object, or in the default one if that has none.
+func checkEvent(v json.Value) causes {
+	of := v.Get("involvedObject", "namespace").Text
+	if v.Get("eventTime").Text == "" && v.Get("metadata", "namespace").Text != cmp.Or(of, "default") {
+		return causes{invalid("involvedObject.namespace", text(of), "does not match event.namespace")}
+	}
+	return nil
 }

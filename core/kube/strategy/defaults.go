@@ -134,7 +134,7 @@ func defaultSecret(v json.Value) json.Value {
 	return or(v.Without("stringData"), text("Opaque"), "type")
 }
 
-func defaultLease(v json.Value) json.Value { return or(v, json.Object(nil), "spec") }
+func defaultSpec(v json.Value) json.Value { return or(v, json.Object(nil), "spec") }
 
 func defaultNamespace(v json.Value) json.Value {
 	v = v.With(v.Get("metadata", "name"), "metadata", "labels", "kubernetes.io/metadata.name")

@@ -43,7 +43,7 @@ func Delete(t Target, old *kubeapi.Object, d *kubeapi.Deletion) (*kubeapi.Object
 			return nil, Pending, nil
 		}
 		v = finalize(v, d.Propagation).With(json.String(kubeapi.Timestamp(t.Now)), "metadata", "deletionTimestamp")
-		return finish(t.Resource, v.With(text("Terminating"), "status", "phase")), Mark, nil
+		return finish(t.typ(), v.With(text("Terminating"), "status", "phase")), Mark, nil
 	}
 	graceful := t.Resource == kubeapi.Pods
 	if graceful {
@@ -54,14 +54,16 @@ func Delete(t Target, old *kubeapi.Object, d *kubeapi.Deletion) (*kubeapi.Object
 		if next.Kind == json.IsNull {
 			graceful = false
 		} else if v = next; period > 0 {
-			return finish(t.Resource, finalize(v, d.Propagation)), Mark, nil
+			return finish(t.typ(), finalize(v, d.Propagation)), Mark, nil
 		}
 	}
-	v = finalize(v, d.Propagation)
+	if !t.Resource.OnDemand() { // the garbage collector does not watch the others, so it would never remove its finalizer
+		v = finalize(v, d.Propagation)
+	}
 	finalizers := len(v.Get("metadata", "finalizers").List) > 0
 	switch {
 	case graceful && !finalizers:
-		return finish(t.Resource, v), MarkOut, nil
+		return finish(t.typ(), v), MarkOut, nil
 	case !finalizers:
 		return nil, Remove, nil
 	case !graceful:
@@ -70,19 +72,19 @@ func Delete(t Target, old *kubeapi.Object, d *kubeapi.Deletion) (*kubeapi.Object
 		}
 		v = v.With(json.Int(0), "metadata", "deletionGracePeriodSeconds")
 	}
-	return finish(t.Resource, v), Mark, nil
+	return finish(t.typ(), v), Mark, nil
 }
 
 // holds checks the preconditions.
 func holds(t Target, d *kubeapi.Deletion, was json.Value) *kubeapi.Status {
-	kind := Kind(t.Resource)
+	kind := About(t.typ()).Kind()
 	if uid := was.Get("metadata", "uid").Text; d.UID != "" && d.UID != uid {
-		return Conflict(t.Resource, kind, t.Name, "the UID in the precondition ("+d.UID+") does not match the UID in "+
+		return About(t.typ()).Conflict(kind, t.Name, "the UID in the precondition ("+d.UID+") does not match the UID in "+
 			"record ("+
 			uid+"). The object might have been deleted and then recreated")
 	}
 	if version := was.Get("metadata", "resourceVersion").Text; d.ResourceVersion != "" && d.ResourceVersion != version {
-		return Conflict(t.Resource, kind, t.Name, "the ResourceVersion in the precondition ("+d.ResourceVersion+
+		return About(t.typ()).Conflict(kind, t.Name, "the ResourceVersion in the precondition ("+d.ResourceVersion+
 			") does not match the ResourceVersion in record ("+version+"). The object might have been modified")
 	}
 	return nil

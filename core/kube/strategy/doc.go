@@ -11,5 +11,5 @@
 // Not all that the real one checks is checked here; what is, is answered to the letter.
 //
 // Reading order: rules.go, write.go, delete.go, patch.go, defaults.go, check.go, names.go, status.go, types.go,
-// resources.go, managers.go, size.go.
+// resources.go, service.go, definition.go, managers.go, size.go.
 package strategy

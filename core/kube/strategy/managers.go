@@ -37,7 +37,7 @@ func differing(v, was json.Value) json.Value {
 	set := json.Object(nil)
 	for i, name := range v.Keys {
 		x, y, inner := v.List[i], was.Get(name), json.Object(nil)
-		by := kubeapi.MergeKey(name)
+		by := kubeapi.MergeKeyOf(name, x)
 		switch {
 		case x.Kind >= json.IsArray && len(x.List) == 0: // it is left out
 		case by != "":
@@ -83,7 +83,7 @@ func minus(set, other json.Value) json.Value {
 func prune(v, set json.Value) json.Value {
 	for i, field := range set.Keys {
 		name, inner := field[len("f:"):], set.List[i]
-		x, by := v.Get(name), kubeapi.MergeKey(name)
+		x, by := v.Get(name), kubeapi.MergeKeyOf(name, v.Get(name))
 		switch {
 		case len(inner.Keys) == 0:
 			v = v.Without(name)
@@ -126,6 +126,9 @@ const applied = "kubectl-client-side-apply"
 // Apply lays the fields that a manager wants to have over an object.
 func Apply(old, config json.Value, by *kubeapi.Patching) (json.Value, *kubeapi.Status) {
 	next := Strategic(old, config)
+	if kind := config.Get("kind").Text; kind != "" && types[kind] == "" { // the lists of a custom resource are atomic
+		next = old.Merge(config)
+	}
 	touched, gone, others := changes(next, old).Sorted(), json.Value{}, json.Object(nil)
 	var clashes []string
 	count := 0
@@ -187,7 +190,7 @@ func Manage(t Target, old, o *kubeapi.Object, config json.Value, by *kubeapi.Pat
 		operation, mine = "Apply", changes(config, json.Value{})
 	}
 	entry := json.Object([]string{"apiVersion", "fieldsType", "manager", "operation", "time"},
-		json.String(t.Resource.APIVersion()), json.String("FieldsV1"), json.String(by.Manager), json.String(operation),
+		json.String(t.typ().APIVersion()), json.String("FieldsV1"), json.String(by.Manager), json.String(operation),
 		json.String(kubeapi.Timestamp(t.Now)))
 	if t.Sub != "" {
 		entry = entry.With(json.String(t.Sub), "subresource")
@@ -212,5 +215,5 @@ func Manage(t Target, old, o *kubeapi.Object, config json.Value, by *kubeapi.Pat
 	if len(mine.Keys) > 0 {
 		list = append(list, entry.With(mine.Sorted(), "fieldsV1").Sorted())
 	}
-	return finish(t.Resource, v.With(json.Array(list...), "metadata", "managedFields"))
+	return finish(t.typ(), v.With(json.Array(list...), "metadata", "managedFields"))
 }

@@ -44,7 +44,7 @@ func Strategic(v, patch json.Value) json.Value {
 		if strings.HasPrefix(key, "$") {
 			continue
 		}
-		switch by := kubeapi.MergeKey(key); {
+		switch by := kubeapi.MergeKeyOf(key, x); {
 		case x.Kind == json.IsNull:
 			v = v.Without(key)
 		case x.Kind == json.IsArray && isSet(key):

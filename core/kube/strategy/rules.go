@@ -12,6 +12,7 @@ type rules struct {
 	byUpdate bool // an update of what is not there creates it
 	returned bool // who deletes one is sent the object, not only that it is gone
 	label    bool // its name is a DNS label, not a domain
+	json     bool // it is stored as JSON, with its empty fields, and only its metadata has a known type
 	defaults func(v json.Value) json.Value
 	check    func(v json.Value) causes
 	fixed    func(v, old json.Value) causes // what an update may not change
@@ -21,10 +22,17 @@ var table = [...]rules{
 	kubeapi.Pods:        {counted: true, returned: true, defaults: defaultPod, check: checkPod, fixed: fixedPod},
 	kubeapi.ConfigMaps:  {defaults: same, check: checkConfigMap, fixed: fixedData},
 	kubeapi.Secrets:     {defaults: defaultSecret, check: checkSecret, fixed: fixedData},
-	kubeapi.Leases:      {strict: true, byUpdate: true, defaults: defaultLease, check: checkLease, fixed: free},
+	kubeapi.Leases:      {strict: true, byUpdate: true, defaults: defaultSpec, check: checkLease, fixed: free},
 	kubeapi.Deployments: {counted: true, defaults: defaultDeployment, check: checkReplicated, fixed: fixedSelector},
 	kubeapi.ReplicaSets: {counted: true, defaults: defaultReplicaSet, check: checkReplicated, fixed: fixedSelector},
 	kubeapi.Namespaces:  {returned: true, label: true, defaults: defaultNamespace, check: free1, fixed: free},
+	kubeapi.Events:      {byUpdate: true, defaults: same, check: checkEvent, fixed: free},
+	kubeapi.Nodes:       {defaults: defaultSpec, check: free1, fixed: free},
+	kubeapi.Services: {byUpdate: true, returned: true, label: true, defaults: defaultService, check: checkService,
+		fixed: fixedClusterIP},
+	kubeapi.CustomResourceDefinitions: {counted: true, strict: true, returned: true, json: true,
+		defaults: defaultDefinition, check: checkDefinition, fixed: fixedDefinition},
+	kubeapi.CustomResources: {counted: true, strict: true, json: true, defaults: same, check: free1, fixed: free},
 }
 
 func same(v json.Value) json.Value { return v }
@@ -40,7 +48,8 @@ func ByUpdate(r kubeapi.Resource) bool { return table[r].byUpdate }
 func Returned(r kubeapi.Resource) bool { return table[r].returned }
 
 // kept are fields that say something even if they are empty.
-var kept = [...]string{"securityContext", "resources", "emptyDir", "status", "spec", "strategy", "template"}
+var kept = [...]string{"securityContext", "resources", "emptyDir", "status", "spec", "strategy", "template",
+	"loadBalancer"}
 
 // trim leaves out what is empty, as Go does with fields that may be omitted, and orders the rest by name.
 func trim(v json.Value) json.Value {
@@ -79,7 +88,12 @@ func isKept(key string) bool {
 }
 
 // finish returns the object that is to be stored.
-func finish(r kubeapi.Resource, v json.Value) *kubeapi.Object {
-	o, _ := kubeapi.ReadObject(r, trim(v).Sorted().Compact(), 0) // what Compact has written is JSON
+func finish(t kubeapi.Type, v json.Value) *kubeapi.Object {
+	if table[t.Resource].json {
+		v = v.With(trim(v.Get("metadata")), "metadata")
+	} else {
+		v = trim(v)
+	}
+	o, _ := t.Read(v.Sorted().Compact(), 0) // what Compact has written is JSON
 	return o
 }

@@ -19,6 +19,9 @@ func parse(o *kubeapi.Object) json.Value {
 }
 
 func size(o *kubeapi.Object, v json.Value) int {
+	if table[o.Resource].json {
+		return len(v.Compact()) + len("\n")
+	}
 	const letters, texts = 4, 4
 	kind := o.Resource.Names().Kind
 	about := pb.NestedSize(len(o.Resource.APIVersion())) + pb.NestedSize(len(kind))
@@ -93,7 +96,7 @@ func fieldSize(v json.Value, holds string, key int) int {
 // those have that kubectl has written. They are taken to be of one manager, or two if somebody reports a status.
 func Stored(o *kubeapi.Object) int {
 	v := parse(o).Without("metadata", "managedFields")
-	status, entry := v.Get("status"), entryBytes+len(o.Resource.APIVersion())
+	status, entry := v.Get("status"), entryBytes+len(o.Type().APIVersion())
 	n := size(o, v) + entry + owned(v) - owned(status) - nobodys
 	if len(status.List) > initial {
 		n += entry + owned(status)
@@ -113,7 +116,7 @@ func owned(v json.Value) int {
 	size := len("{}")
 	for i, name := range v.Keys {
 		size += len(`"f:":,`) + len(name)
-		switch by := kubeapi.MergeKey(name); {
+		switch by := kubeapi.MergeKeyOf(name, v.List[i]); {
 		case by != "":
 			size += len(`{".":{}}`)
 			for _, e := range v.List[i].List {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 )
 
 // types has the fields of Go's types for objects, by the types' names (k8s.io/api; test/kube compares them). Behind a
@@ -159,6 +160,51 @@ var types = map[string]string{
 	"NamespaceCondition": "type:NamespaceConditionType status:ConditionStatus lastTransitionTime:t reason " +
 		"message",
 	"NamespaceStatus": "phase:NamespacePhase conditions:-NamespaceCondition",
+
+	"ObjectReference": "kind namespace name uid:types.UID apiVersion resourceVersion fieldPath",
+	"EventSource":     "component host",
+	"EventSeries":     "count:i lastObservedTime:t",
+	"Event": "kind apiVersion metadata:ObjectMeta involvedObject:ObjectReference reason message source:EventSource " +
+		"firstTimestamp:t lastTimestamp:t count:i type eventTime:t series?:EventSeries action related?:ObjectReference " +
+		"reportingComponent reportingInstance",
+	"ServicePort":           "name protocol:Protocol port:i targetPort:o nodePort:i appProtocol?",
+	"ClientIPConfig":        "timeoutSeconds?:i",
+	"SessionAffinityConfig": "clientIP?:ClientIPConfig",
+	"ServiceSpec": "ports:-ServicePort selector:% clusterIP type:ServiceType externalIPs:- " +
+		"sessionAffinity:ServiceAffinity loadBalancerIP loadBalancerSourceRanges:- externalName " +
+		"externalTrafficPolicy:ServiceExternalTrafficPolicy healthCheckNodePort:i publishNotReadyAddresses:b " +
+		"sessionAffinityConfig?:SessionAffinityConfig + ipFamilyPolicy?:IPFamilyPolicy clusterIPs:- ipFamilies:-IPFamily " +
+		"allocateLoadBalancerNodePorts?:b loadBalancerClass? internalTrafficPolicy?:ServiceInternalTrafficPolicy " +
+		"trafficDistribution?",
+	"LoadBalancerStatus": "ingress:-*",
+	"ServiceStatus":      "loadBalancer:LoadBalancerStatus conditions:-*",
+	"Service":            "kind apiVersion metadata:ObjectMeta spec:ServiceSpec status:ServiceStatus",
+	"Taint":              "key value effect:TaintEffect timeAdded?:t",
+	"NodeSpec":           "podCIDR externalID providerID unschedulable:b taints:-Taint configSource?:* podCIDRs:-",
+	"NodeCondition": "type:NodeConditionType status:ConditionStatus lastHeartbeatTime:t lastTransitionTime:t reason " +
+		"message",
+	"NodeAddress":         "type:NodeAddressType address",
+	"DaemonEndpoint":      "Port:i",
+	"NodeDaemonEndpoints": "kubeletEndpoint:DaemonEndpoint",
+	"NodeSystemInfo": "machineID systemUUID bootID kernelVersion osImage containerRuntimeVersion kubeletVersion " +
+		"kubeProxyVersion operatingSystem architecture swap?:*",
+	"ContainerImage": "names:- sizeBytes:l",
+	"NodeStatus": "capacity:%q allocatable:%q phase:NodePhase conditions:-NodeCondition addresses:-NodeAddress " +
+		"daemonEndpoints:NodeDaemonEndpoints nodeInfo:NodeSystemInfo images:-ContainerImage " +
+		"volumesInUse:-UniqueVolumeName volumesAttached:-* config?:* runtimeHandlers:-* features?:* declaredFeatures:-",
+	"Node": "kind apiVersion metadata:ObjectMeta spec:NodeSpec status:NodeStatus",
+}
+
+// DecodeAs is Decode for any type. Of a custom resource or its definition, it checks only the metadata.
+func DecodeAs(t kubeapi.Type, v json.Value) (known json.Value, unknown []string, wrong string) {
+	if !table[t.Resource].json {
+		return Decode(t.Names().Kind, v)
+	}
+	var d decoder
+	if v.Has("metadata") {
+		v = v.With(d.value(v.Get("metadata"), "ObjectMeta", t.Names().Kind, ".metadata", "metadata"), "metadata")
+	}
+	return v, d.unknown, d.wrong
 }
 
 // Decode reads an object of a kind as Go does. What there is no field for is left out, and named. wrong is the error if

@@ -46,7 +46,7 @@ func stored(t *testing.T, of kubeapi.Resource, obj runtime.Object) (theirs, coun
 // TestSizes counts what random objects take in etcd.
 func TestSizes(t *testing.T) {
 	for seed := range *objects {
-		of := kubeapi.Resources()[seed%len(kubeapi.Resources())]
+		of := kubeapi.AllResources()[seed%len(kinds)]
 		kind := kinds[of]
 		g := &filler{rand.New(rand.NewPCG(uint64(seed), 2))}
 		obj := reflect.New(kind)

@@ -30,6 +30,9 @@ var kinds = map[kubeapi.Resource]reflect.Type{
 	kubeapi.Deployments: reflect.TypeFor[appsv1.Deployment](),
 	kubeapi.ReplicaSets: reflect.TypeFor[appsv1.ReplicaSet](),
 	kubeapi.Namespaces:  reflect.TypeFor[corev1.Namespace](),
+	kubeapi.Events:      reflect.TypeFor[corev1.Event](),
+	kubeapi.Nodes:       reflect.TypeFor[corev1.Node](),
+	kubeapi.Services:    reflect.TypeFor[corev1.Service](),
 }
 
 // TestTypes reads random objects with fields that do not exist and values of a wrong kind, as Kubernetes does and as
@@ -38,7 +41,7 @@ func TestTypes(t *testing.T) {
 	unknown, wrong := 0, 0
 	for seed := range *objects {
 		g := &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 1))}
-		kind := kinds[kubeapi.Resources()[seed%len(kubeapi.Resources())]]
+		kind := kinds[kubeapi.AllResources()[seed%len(kinds)]]
 		body, err := json.Marshal(g.value(kind, 0))
 		if err != nil {
 			t.Fatal(err)

@@ -63,7 +63,12 @@ func (m *Model) offer(c *picture.Canvas) {
 	c.Controls = append(c.Controls, action.Control{Label: tr.T("List pods"), Action: list("kubectl get pods -o wide")})
 	c.More = append(c.More,
 		action.Control{Label: tr.T("List the keys in etcd"), Action: list("get /registry/ --prefix --keys-only --limit 50")},
-		action.Control{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")})
+		action.Control{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")},
+		action.Control{Label: tr.T("Flood etcd with Events"), Action: inspect.Play("requests add create events 100/s")})
+	if m.Unreported {
+		c.More = append(c.More, action.Control{Label: tr.T("Turn on Events and Nodes"),
+			Action: inspect.Play("controlplane start --events --register-nodes")})
+	}
 }
 
 func (t *Trace) sentence(s *Step) string {

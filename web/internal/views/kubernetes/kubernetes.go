@@ -43,6 +43,7 @@ func usesKubectl(c script.Command) bool {
 // Model is what the view shows in addition to the frame's API servers.
 type Model struct {
 	Manager, Scheduler, Kubelet bool   // they have been started
+	Unreported                  bool   // some of them write no Events or Nodes
 	Nodes                       []Node // pods that have no node yet are on the one without a name
 	Keys                        []Key  // the most recently written first
 	Stored                      int    // how many keys there are
@@ -106,6 +107,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	c := w.Console()
 	m.Manager, m.Scheduler = c.HasController(actors.Manager), c.HasController(actors.Scheduler)
+	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
 	m.Voters, m.Connected = len(inspect.Voters(w)), len(inspect.Connected(w))
 	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
 	m.Keys, m.Stored, m.Deployment = latestKeys(store), store.Len(), ""
@@ -242,8 +244,10 @@ func senderOf(r *kubeapi.Request) Part {
 	switch {
 	case strings.HasPrefix(r.Manager, "kubectl") || r.Sub == "scale":
 		return Kubectl
-	case r.Sub == "binding":
+	case r.Sub == "binding" || r.Resource == kubeapi.Events && strings.Contains(r.Body, `"default-scheduler"`):
 		return Scheduler
+	case r.Resource == kubeapi.Events || r.Resource == kubeapi.Nodes:
+		return Kubelet
 	case r.Resource == kubeapi.Pods && (r.Sub == "status" || r.Verb == kubeapi.Delete && r.Grace == "0"):
 		return Kubelet
 	}

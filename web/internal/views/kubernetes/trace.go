@@ -160,11 +160,11 @@ func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
 		// A deletion does not name its sender, but kubectl's has no precondition, unlike those of controllers.
 		if sender == Kubectl || p.Verb == kubeapi.Delete && p.UID == "" {
 			t.request, t.began = p, r.At
-			t.add(Asked, r, p.Verb.String()+" "+p.Resource.Names().Kind)
+			t.add(Asked, r, p.Verb.String()+" "+p.Type().Names().Kind)
 		}
 		return
 	}
-	if t.Revision == 0 || sender == Kubectl || sender == Manager && p.Sub == "status" {
+	if t.Revision == 0 || p.Resource.OnDemand() || sender == Kubectl || sender == Manager && p.Sub == "status" {
 		return
 	}
 	s := t.add(map[Part]StepKind{Manager: Reconciled, Scheduler: Scheduled, Kubelet: Started}[sender], r, "")
@@ -193,7 +193,7 @@ func (t *tracer) withEtcd(r *journal.Record) {
 			case api.DeleteRange:
 				key = op.Key
 			}
-			if strings.HasPrefix(key, t.request.Resource.Prefix()) && strings.HasSuffix(key, t.request.Name) &&
+			if strings.HasPrefix(key, t.request.Type().Prefix()) && strings.HasSuffix(key, t.request.Name) &&
 				(t.Key == "" || t.Key == inspect.Key(key)) {
 				t.call, t.Key = request.ID, inspect.Key(key)
 				t.add(Stored, r, t.Key)
