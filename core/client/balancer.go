@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -96,6 +97,8 @@ type balancer struct {
 	attempts  uint64   // counts attempts to connect
 	connWake  sim.Time // when a wake for the connections comes; 0: none is under way
 	chance    rng.Stream
+
+	Sites *etcd.Sites // the members' own URLs, by which etcdctl prints endpoints that it was not given
 }
 
 func newBalancer(host sim.Host, members int, seed uint64) balancer {

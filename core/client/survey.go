@@ -1,6 +1,9 @@
 package client
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -39,6 +42,14 @@ func (d surveyor) begin() {
 
 // askAll begins to ask: each endpoint over a connection of its own.
 func (d surveyor) askAll(list []Endpoint) {
+	if d.c.Sites != nil {
+		list = slices.Clone(list)
+		for i, e := range list {
+			if e.Name == "" {
+				list[i].Name, _, _ = strings.Cut(d.c.Sites.Of(e.Host).ClientURLs, ",")
+			}
+		}
+	}
 	d.survey.list, d.survey.left = list, list
 	if d.Kind != Survey {
 		d.deadline = d.limit()
@@ -115,8 +126,8 @@ func (d surveyor) onMembers(op *Operation) {
 	}
 	var list []Endpoint
 	for _, m := range op.Response.Body.(api.MembersReply).Members {
-		if m.ClientURL != "" {
-			list = append(list, Endpoint{Host: sim.Member(m.Member.Machine()), Name: m.ClientURL})
+		for url := range strings.FieldsFuncSeq(m.ClientURL, func(r rune) bool { return r == ',' }) {
+			list = append(list, Endpoint{Host: sim.Member(m.Member.Machine()), Name: url})
 		}
 	}
 	d.askAll(list)

@@ -37,6 +37,10 @@ type Config struct {
 	ProgressNotify sim.Time        // --watch-progress-notify-interval; 0 is etcd's default, ten minutes
 	SharedPort     bool            // answers go ahead of watches, as where gRPC shared its port with HTTP; see core/world
 
+	// Flags are etcd's own flags, for all members or for one. They take precedence over the fields above.
+	Flags script.EtcdFlags
+	Latencies
+
 	// Own are times instead of the preset's; nil: the preset's. They have no text form, so that a run with them cannot be
 	// shared: they are for who simulates a cluster of his own and shows figures only (core/plan).
 	Own *Preset
@@ -171,7 +175,10 @@ func (c Config) Validate() error {
 	if _, err := c.Times(); err != nil {
 		return err
 	}
-	return c.checkLimits()
+	if err := c.checkLimits(); err != nil {
+		return err
+	}
+	return c.checkFlags()
 }
 
 // within returns an error if a value lies outside its setting's limits.
@@ -189,13 +196,13 @@ func (c Config) Times() (*Preset, error) {
 	names := make([]string, len(Presets))
 	for i := range Presets {
 		if names[i] = Presets[i].Name; names[i] == c.Preset {
-			return &Presets[i], nil
+			return c.adjusted(&Presets[i])
 		}
 	}
 	return nil, invalid("preset", msg.New("one of %s", strings.Join(names, ", ")), strconv.Quote(c.Preset))
 }
 
-// Member returns what the members are started with.
+// Member returns what the members are started with, apart from Flags. See MemberAt.
 func (c Config) Member(p *Preset) *etcd.Config {
 	key, value := c.MostBytes()
 	return &etcd.Config{
@@ -234,6 +241,10 @@ func (c Config) Pairs() []Pair {
 	if off := c.Switched(); len(off) > 0 {
 		pairs = append(pairs, Pair{"off", strings.Join(off, ",")})
 	}
+	pairs = append(pairs, c.Latencies.pairs()...)
+	for key, value := range c.Flags.All() {
+		pairs = append(pairs, Pair{key, value})
+	}
 	return pairs
 }
 
@@ -256,7 +267,20 @@ func Parse(pairs []Pair) (Config, error) {
 			return Config{}, err
 		}
 	}
+	named, _ := etcd.ParseInitialCluster(c.Flags.Get(initialCluster))
+	if len(named) > 0 && !slices.ContainsFunc(pairs, func(p Pair) bool { return p.Key == "members" }) {
+		c.Members = len(named)
+	}
 	return c, c.Validate()
+}
+
+// Check returns what is wrong with one setting, whatever the others are.
+func Check(p Pair) error {
+	c := Default()
+	if err := c.set(p); err != nil || c.Flags != "" || c.Latencies != (Latencies{}) {
+		return err
+	}
+	return c.Validate()
 }
 
 func (c *Config) set(p Pair) (err error) {
@@ -279,8 +303,10 @@ func (c *Config) set(p Pair) (err error) {
 		return c.Checks.set(p)
 	case "off":
 		c.Off, err = parseOff(p.Value)
+	case "peer-rtt", "client-rtt", "fsync", "fsync-p99":
+		return c.Latencies.set(p)
 	default:
-		return msg.Wrap(ErrInvalid, msg.New("unknown setting %q. The settings are %s", p.Key, script.SettingKeys()))
+		return c.setFlag(p)
 	}
 	if err != nil && !errors.Is(err, ErrInvalid) {
 		return p.wants("a number")
@@ -310,5 +336,12 @@ func (c *Config) Hash() uint64 {
 		uint64(k.CompactHashCheckTime),
 		uint64(c.ProgressNotify))
 	// Later settings are folded in like this one, so that runs without them keep their digests.
-	return rng.Optional(h, 0, rng.Bit(c.SharedPort))
+	h = rng.Optional(h, 0, rng.Bit(c.SharedPort))
+	for _, p := range c.Latencies.pairs() {
+		h = rng.Fold(h, rng.Name(p.Key+"="+p.Value))
+	}
+	if c.Flags != "" {
+		h = rng.Fold(h, rng.Name(string(c.Flags)))
+	}
+	return h
 }

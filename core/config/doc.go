@@ -6,5 +6,5 @@
 // Parse reads it, Config.Pairs prints it, Config.Validate says what is wrong with it. The keys with their limits are
 // listed once, by core/script (Settings).
 //
-// Reading order: config.go, costs.go, limits.go, checks.go.
+// Reading order: config.go, costs.go, limits.go, checks.go, flags.go, sites.go, latencies.go.
 package config

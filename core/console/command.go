@@ -59,6 +59,7 @@ func (c *Console) Takes(command script.Command) (f script.Flags, ok bool) {
 // Command carries out a command that the console Takes. An error says why it cannot, and changes nothing.
 func (c *Console) Command(in In, g Given) (out Output, err error) {
 	t := turn{c, in, &out}
+	t.remark(g.Notes)
 	switch x := g.Command.(type) {
 	case script.Call:
 		t.call(x, &g)

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // In is what a console knows of the instant, and of the client at which something comes in.
@@ -27,6 +28,7 @@ type Given struct {
 	Endpoints []client.Endpoint // nil: it names none
 	Call      api.Call          // of a script.Call: what it asks, with a member's ID in the place of its machine's name
 	Member    uint64            // of a script.Call: that ID as etcd prints it; 0: it is about no member
+	Notes     []msg.Text        // what its endpoints were taken to mean
 }
 
 // Result is what etcdutl has come to, which works on files and asks nobody.

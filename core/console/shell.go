@@ -43,6 +43,20 @@ func (t turn) lines(c script.Shell) error {
 	return nil
 }
 
+// remark prints notes about the command that is about to begin, as part of the lines that begin it, if any.
+func (t turn) remark(notes []msg.Text) {
+	if len(notes) == 0 {
+		return
+	}
+	by := job{id: t.commands + 1, host: t.host()}
+	for _, j := range t.shells.jobs {
+		if j.begins {
+			by = j
+		}
+	}
+	t.printShell(&by, shellText{notes: notes}, false)
+}
+
 // printShell takes what a shell prints.
 func (t turn) printShell(j *job, text shellText, done bool) {
 	if j.exec {
@@ -176,6 +190,9 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 		j.session.Answered(shell.Answer{Out: shell.Date(want.Date, t.Now), Ended: true})
 		t.shells.put(j)
 		return false
+	}
+	if t.Cluster != nil {
+		want = want.Resolved(t.Cluster.Aliases())
 	}
 	r, err := want.Command(j.command.Client)
 	if err != nil {

@@ -18,7 +18,8 @@ const (
 
 // OptionsOf returns what a command says about printing.
 func OptionsOf(c script.Call) Options {
-	return Options{Format: c.Format, Hex: c.Hex, ValueOnly: c.ValueOnly, Warn: len(c.Warnings()) > 0, Prompted: c.Prompted}
+	return Options{Format: c.Format, Hex: c.Hex, ValueOnly: c.ValueOnly, Warn: len(c.Warnings()) > 0, Prompted: c.Prompted,
+		Name: c.Name}
 }
 
 // Print prints the answer to a call.

@@ -16,6 +16,7 @@ type Options struct {
 	Member    uint64 // the ID of the member that the call names, if it names one
 	Leader    uint64 // move-leader: who led before
 	Prompted  bool   // txn -i
+	Name      string // member add: the name of the new member, if it is not one such as n4
 }
 
 // printer collects what goes to the two streams.

@@ -120,7 +120,7 @@ func (p *printer) simpleAdd(c api.MemberAdd, reply api.Reply) {
 		how = "added as learner to"
 	}
 	p.changed(b.Changed.ID, how, reply)
-	name := string(script.MemberName(int(c.Member)))
+	name := cmp.Or(p.Name, string(script.MemberName(int(c.Member))))
 	var cluster []string
 	for _, m := range b.Members {
 		as := m.Name

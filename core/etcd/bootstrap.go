@@ -22,6 +22,7 @@ type Data struct {
 	wal     WAL
 	backend backend
 	history uint32 // which one the judges take it for: a cluster that was founded anew has another, even with the old ID
+	site    Site   // the name and peer URLs that it was restored under, until a process starts from it
 }
 
 // Empty reports whether the directory holds nothing.
@@ -92,7 +93,7 @@ func (f *Founding) found(machine int, db Database) Data {
 // New returns a member that has been set up but not started, one of those that found the run's cluster.
 func New(cfg *Config, host sim.Host, fsync *sim.Quantiles) *Member {
 	m := Join(cfg, host, fsync)
-	f := Founders(cfg.Members)
+	f := cfg.Sites.Founders(cfg.Members, cfg.Token)
 	m.storage.Data = f.found(host.Number(), Database{Store: mvcc.New()})
 	return m
 }
@@ -119,9 +120,29 @@ func (d *Data) Swap(other Data) Data {
 func Restored(f Founding, machine int, db *Database, history uint32) Data {
 	d := f.found(machine, *db)
 	d.history = history
+	for _, x := range f.Members {
+		if x.Machine == machine && x.Name != "" {
+			d.site = Site{Name: x.Name, PeerURLs: x.PeerURLs}
+		}
+	}
 	d.backend.index = d.wal.hard.Commit
 	d.wal.saveSnapshot(raft.Snapshot{Index: d.wal.hard.Commit, Term: d.wal.hard.Term, Conf: d.backend.conf})
 	return d
+}
+
+// Site returns the name and peer URLs that the directory was restored under, if no process has started from it yet.
+func (d *Data) Site() Site { return d.site }
+
+// TakeSite returns Site and forgets it.
+func (d *Data) TakeSite() (site Site) {
+	site, d.site = d.site, Site{}
+	return site
+}
+
+// Database returns the contents of the directory's member/snap/db, and when that file was last written.
+func (d *Data) Database() (*Database, sim.Time) {
+	db := d.backend.Database
+	return &db, d.backend.at
 }
 
 // History returns which history the member's directory belongs to, for the judges.
@@ -277,7 +298,12 @@ func (m *Member) Newest(machine int) (id raft.ID, ok bool) {
 }
 
 // HostOf returns the machine at a member's address, as the process knows it; 0 if nobody listens there.
-func (m *Member) HostOf(id raft.ID) sim.Host { return m.remembered().hostOf(id) }
+func (m *Member) HostOf(id raft.ID) sim.Host {
+	if id == m.ID() && m.remembered().of(id).peerURL == defaultPeerURL {
+		return m.self.host // localhost, as a restore without flags leaves it
+	}
+	return m.remembered().hostOf(id, m.self.cfg.Sites)
+}
 
 // remembered returns what the process knows of the group; nothing if none runs.
 func (m *Member) remembered() *cluster {

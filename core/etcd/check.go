@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 )
@@ -17,7 +19,7 @@ func (cfg *Config) check(c api.Call) string {
 	case api.DeleteRange:
 		return checkKey(c.Key)
 	case api.Txn:
-		if err := checkTxn(c, maxTxnOps); err != "" {
+		if err := checkTxn(c, cmp.Or(cfg.MaxTxnOps, maxTxnOps)); err != "" {
 			return err
 		}
 		for _, ops := range [...][]api.Call{c.Success, c.Failure} {
@@ -171,12 +173,12 @@ func (t *touched) nest(nested api.Txn) bool {
 }
 
 // overLimit reports whether a proposal is above the limit. Most are so small that it need not encode them.
-func overLimit(req *Request) bool {
+func overLimit(req *Request, limit int) bool {
 	const rest = 64 // what a put has beside its key and value
-	if p, ok := req.Call.(api.Put); ok && len(p.Key)+len(p.Value)+rest < maxRequestBytes {
+	if p, ok := req.Call.(api.Put); ok && len(p.Key)+len(p.Value)+rest < limit {
 		return false
 	}
-	return api.EntrySize(req.ID, req.Call)+api.Extra(req.Call) > maxRequestBytes
+	return api.EntrySize(req.ID, req.Call)+api.Extra(req.Call) > limit
 }
 
 // tooLarge reports whether a key or a value is larger than this cluster's limits. etcd has none but that on the

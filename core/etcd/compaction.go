@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -61,7 +62,7 @@ func (p *process) compactBatch(t *turn) {
 func (p *process) dropRows(t *turn, took sim.Time) {
 	p.compacting = false
 	p.disk.observe(timePause, took)
-	removed, finished := p.applier.store.CompactBatch(mvcc.CompactionBatch)
+	removed, finished := p.applier.store.CompactBatch(cmp.Or(t.self.cfg.CompactionBatch, mvcc.CompactionBatch))
 	p.writeBackend(t)
 	if finished {
 		p.disk.countCompaction(t.now)
@@ -69,7 +70,7 @@ func (p *process) dropRows(t *turn, took sim.Time) {
 		t.out.event(Event{Kind: CompactionDone, Revision: rev, Count: removed})
 		p.server.answerPhysical(t, rev)
 	}
-	p.armCompaction(t, t.now+compactPause)
+	p.armCompaction(t, t.now+cmp.Or(t.self.cfg.CompactionPause, compactPause))
 }
 
 func (s *server) answerPhysical(t *turn, rev int64) {

@@ -1,13 +1,15 @@
 package etcd
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// Config is what a member is started with. It is shared by all members of a run and never written.
+// Config is what a member is started with. It is never written in place.
 type Config struct {
 	Members       int        // of the cluster at its start, 1 to 9
 	Tick          sim.Time   // heartbeat interval and unit of the election timeout (--heartbeat-interval)
@@ -31,7 +33,29 @@ type Config struct {
 	InitialCorruptCheck  bool     // etcd's feature gate InitialCorruptCheck
 	CorruptCheckTime     sim.Time // --corrupt-check-time; 0: never
 	CompactHashCheckTime sim.Time // --compact-hash-check-time; 0: the feature gate CompactHashCheck is off
+
+	Sites *Sites // the names and URLs of all machines
+	Token string // --initial-cluster-token
+
+	// Each of these flags has etcd's default if it is zero.
+	MaxRequestBytes  int      // --max-request-bytes
+	MaxTxnOps        int      // --max-txn-ops
+	MaxLearners      int      // --max-learners
+	NoPreVote        bool     // --pre-vote=false
+	NoReconfigCheck  bool     // --strict-reconfig-check=false
+	BatchInterval    sim.Time // --backend-batch-interval
+	BatchLimit       int      // --backend-batch-limit
+	CompactionBatch  int      // --compaction-batch-limit
+	CompactionPause  sim.Time // --compaction-sleep-interval
+	WarnApply        sim.Time // --warning-apply-duration
+	WarnUnaryRequest sim.Time // --warning-unary-request-duration
 }
+
+// grpcOverhead is how much more than --max-request-bytes a member's gRPC server accepts.
+const grpcOverhead = 512 << 10
+
+func (c *Config) maxRequestBytes() int { return cmp.Or(c.MaxRequestBytes, maxRequestBytes) }
+func (c *Config) slowApply() sim.Time  { return cmp.Or(c.WarnApply, slowApply) }
 
 // The limits of etcd that a member uses (etcdserver/raft.go, v3_server.go, storage/backend/backend.go).
 const (

@@ -14,10 +14,11 @@ type Founding struct {
 	Members []Founder
 }
 
-// Founder is one of its members. Its machine stands for its name.
+// Founder is one of its members.
 type Founder struct {
 	Machine  int
 	PeerURLs string // in order, with commas between; "": where the machine listens
+	Name     string // "": the name that the machine has
 }
 
 // Founders returns the founding of a cluster of so many machines, each at its own address.
@@ -47,10 +48,24 @@ type named struct {
 	urls []string
 }
 
-// Founding returns what the flags say, and etcd's error if they are no good (etcdutl/snapshot, v3_snapshot.go, Restore;
-// config/config.go, VerifyBootstrap). A member whose name is not that of a machine cannot be set up here; the error
-// says so.
+// Founding is FoundingAt for a cluster whose members are named n1 to n9.
 func (b Bootstrap) Founding(token string) (f Founding, wrong string) {
+	return b.FoundingAt(token, func(members []Site) ([]sim.Host, string) {
+		var machines []sim.Host
+		for _, m := range members {
+			h := (*Sites)(nil).Named(m.Name)
+			if h == 0 {
+				return nil, "there is no machine " + m.Name + ": this run's are called n1 to n9"
+			}
+			machines = append(machines, h)
+		}
+		return machines, ""
+	})
+}
+
+// FoundingAt returns what the flags say, and etcd's error if they are no good (etcdutl/snapshot, v3_snapshot.go,
+// Restore; config/config.go, VerifyBootstrap). place chooses a machine for each member, or says why it cannot.
+func (b Bootstrap) FoundingAt(token string, place func([]Site) ([]sim.Host, string)) (f Founding, wrong string) {
 	if b.Name == "" {
 		b.Name = defaultName
 	}
@@ -72,14 +87,19 @@ func (b Bootstrap) Founding(token string) (f Founding, wrong string) {
 		return f, wrong
 	}
 	f.Token = token
+	var sites []Site
 	for _, x := range members {
-		h, ok := sim.ParseHost(x.name)
-		if !ok || !h.IsMember() {
-			return f, "there is no machine " + x.name + ": this run's are called n1 to n9"
-		}
-		f.Members = append(f.Members, Founder{h.Number(), strings.Join(x.urls, ",")})
+		sites = append(sites, Site{Name: x.name, PeerURLs: strings.Join(x.urls, ",")})
 	}
-	return f, ""
+	machines, wrong := place(sites)
+	for i, h := range machines {
+		x := Founder{Machine: h.Number(), PeerURLs: sites[i].PeerURLs}
+		if name := sites[i].Name; name != h.String() && x.PeerURLs != defaultPeerURL {
+			x.Name = name
+		}
+		f.Members = append(f.Members, x)
+	}
+	return f, wrong
 }
 
 // parseCluster reads "n1=http://n1:2380,n2=http://n2:2380" (pkg/types/urlsmap.go, NewURLsMap). The members come in the

@@ -229,12 +229,13 @@ func (c *cluster) roster(conf raft.ConfState) []api.MemberInfo {
 
 // hostOf returns the machine at a member's address; 0 if nobody listens there. A member that the sender does not know
 // yet is where it was when it joined.
-func (c *cluster) hostOf(id raft.ID) sim.Host {
+func (c *cluster) hostOf(id raft.ID, sites *Sites) sim.Host {
 	usual := sim.Member(id.Machine())
-	if url := c.of(id).peerURL; url != "" && url != PeerURL(usual) {
-		return hostAt(url)
+	url := c.of(id).peerURL
+	if url == "" || url == PeerURL(usual) || url == sites.Given(usual).PeerURLs {
+		return usual
 	}
-	return usual
+	return sites.Listening(url)
 }
 
 // hexID writes a member's id as etcd's labels do.

@@ -70,6 +70,9 @@ func checkMember(t *turn, req *Request, links *Links) string {
 		if c.PeerURL != "" && !validURLs(c.PeerURL) {
 			return api.ErrMemberURLs
 		}
+		if t.self.cfg.NoReconfigCheck {
+			return ""
+		}
 		started := t.applier.cluster.startedOf(conf.Voters, raft.None)
 		if !c.Learner && !(voters == 1 && started == 1) && started < (voters+1)/2+1 {
 			return api.ErrNotEnoughStarted
@@ -91,7 +94,7 @@ func checkMember(t *turn, req *Request, links *Links) string {
 }
 
 func checkRemove(t *turn, id raft.ID, conf raft.ConfState, connected int, links *Links) string {
-	if !contains(conf.Voters, id) {
+	if !contains(conf.Voters, id) || t.self.cfg.NoReconfigCheck {
 		return "" // a learner, or nobody: the second check decides
 	}
 	voters := len(conf.Voters)
@@ -116,7 +119,7 @@ func checkPromote(t *turn, id raft.ID) string {
 		return api.ErrMemberNotFound
 	case p.Match*10 < own.Match*9: // readyPercentThreshold; of a voter, too: the second check refuses that
 		return api.ErrLearnerNotReady
-	case t.applier.cluster.startedOf(voters, raft.None)+1 < (len(voters)+1)/2+1:
+	case !t.self.cfg.NoReconfigCheck && t.applier.cluster.startedOf(voters, raft.None)+1 < (len(voters)+1)/2+1:
 		return api.ErrNotEnoughStarted
 	}
 	return ""
@@ -227,6 +230,10 @@ func (p *process) applyConf(t *turn, e *raft.Entry, known bool) {
 	change, text := cc.Changes[0], cc.String()
 	kind, who := readContext(&cc)
 	refusal := p.applier.cluster.refuse(p.loop.node.Conf(), kind, change, who.peerURL)
+	if refusal == "" && kind == changeAdd && change.Type == raft.AddLearner &&
+		len(p.loop.node.Conf().Learners) >= cmp.Or(t.self.cfg.MaxLearners, learnersMost) {
+		refusal = api.ErrTooManyLearners
+	}
 	if refusal != "" {
 		cc.Changes, text = []raft.Change{{Type: raft.AddNode, ID: raft.None}}, refusal
 	} else {
@@ -288,8 +295,6 @@ func (c *cluster) refuse(conf raft.ConfState, kind changeKind, change raft.Chang
 		return api.ErrPeerURLExists
 	case kind == changeAdd && (voter || learner):
 		return api.ErrMemberExists
-	case kind == changeAdd && change.Type == raft.AddLearner && len(conf.Learners) >= learnersMost:
-		return api.ErrTooManyLearners
 	}
 	return ""
 }

@@ -43,7 +43,7 @@ func (s *processIdentity) raftConfig() raft.Config {
 		MaxSizePerMsg:   maxSizePerMsg,
 		MaxInflightMsgs: maxInflightMsgs,
 		CheckQuorum:     true,
-		PreVote:         true,
+		PreVote:         !s.cfg.NoPreVote,
 		Off:             s.cfg.Off,
 	}
 }

@@ -39,8 +39,9 @@ func (s *server) proposePublish(t *turn) {
 		s.requests.forget(p.req)
 	}
 	p.asked++
+	site := t.self.cfg.Sites.Of(t.self.host)
 	p.req = &Request{ID: t.self.ownID(p.asked), Call: api.Publish{
-		Member: api.Member(t.self.id), Name: t.self.host.String(), ClientURL: clientURL(t.self.host),
+		Member: api.Member(t.self.id), Name: site.Name, ClientURL: site.ClientURLs,
 	}}
 	p.retryAt = t.now + t.self.cfg.RequestTimeout()
 	s.propose(t, p.req)

@@ -224,7 +224,7 @@ func (s *server) read(t *turn, a reader) {
 // (etcdserver/v3_server.go, Range and Txn; txn/util.go).
 func (s *server) answerRead(t *turn, a reader, resp *Response) {
 	s.requests.respond(t, a.req, resp)
-	if a.req.Reads() && t.now-a.since > slowApply {
+	if a.req.Reads() && t.now-a.since > t.self.cfg.slowApply() {
 		s.requests.calls.slowApplies++
 	}
 }

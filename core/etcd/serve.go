@@ -16,8 +16,9 @@ const (
 // serve carries out a client's request, or refuses it.
 func (p *process) serve(t *turn, req *Request, links *Links) {
 	p.server.requests.calls.countStart(api.MethodOf(req.Call))
-	if size, over := api.Exceeds(req.Call, api.ServerReceiveLimit); over {
-		p.server.requests.reject(t, req, api.ReceiveError(size, api.ServerReceiveLimit))
+	limit := t.self.cfg.maxRequestBytes() + grpcOverhead
+	if size, over := api.Exceeds(req.Call, limit); over {
+		p.server.requests.reject(t, req, api.ReceiveError(size, limit))
 		return
 	}
 	if p.loop.isLearner(t.self.id) && !api.ServedByLearner(req.Call) {
@@ -90,7 +91,7 @@ func (s *server) serveWrite(t *turn, req *Request) {
 		named.Call = api.LeaseGrant{ID: s.pickLease(t), TTL: grant.TTL}
 		req = &named
 	}
-	if err == "" && (t.self.cfg.tooLarge(req.Call) || overLimit(req)) {
+	if err == "" && (t.self.cfg.tooLarge(req.Call) || overLimit(req, t.self.cfg.maxRequestBytes())) {
 		err = api.ErrTooLarge
 	}
 	if err != "" {

@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
@@ -64,9 +66,10 @@ func (d *Data) RecoveryTime() sim.Time {
 
 // commitBackend writes the store's changes to the database file: every 100 ms, or at 10,000 changes (backend.go).
 func (p *process) commitBackend(t *turn) {
-	b := &t.storage.backend
+	b, cfg := &t.storage.backend, t.self.cfg
 	switch {
-	case p.applier.applied == b.index || t.now < b.at+backendInterval && b.changes < backendLimit:
+	case p.applier.applied == b.index:
+	case t.now < b.at+cmp.Or(cfg.BatchInterval, backendInterval) && b.changes < cmp.Or(cfg.BatchLimit, backendLimit):
 	case p.mustWait(t):
 	case !p.deferCommit(t, diskJob{kind: jobCommit}, commitSyncs):
 		p.writeBackend(t)

@@ -1,6 +1,8 @@
 package executor
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -28,7 +30,7 @@ func configured(list []script.Statement) (config.Config, script.Errors) {
 	var errs script.Errors
 	for _, p := range line.Pairs {
 		pair := config.Pair{Key: p.Key, Value: p.Value}
-		if _, err := config.Parse([]config.Pair{pair}); err != nil {
+		if err := config.Check(pair); err != nil {
 			errs = append(errs, script.NewError(p.Pos.Line, p.Pos.Col, msg.Of(err)))
 		}
 		all = append(all, pair)
@@ -53,6 +55,9 @@ func absent(list []script.Statement, cfg config.Config) (errs script.Errors) {
 				if add, ok := c.Call.(api.MemberAdd); ok {
 					cfg.Members = max(cfg.Members, int(add.Member))
 				}
+			}
+			if text := s.Command.String(); strings.Contains(text, "member add") && !strings.HasPrefix(text, "member add n") {
+				cfg.Members = script.MembersMax // only the run can tell which machine the new member gets
 			}
 		case script.Expect:
 			e = s.Expr

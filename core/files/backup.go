@@ -17,6 +17,7 @@ type Backup struct {
 	At       sim.Time
 	Revision int64
 	Damaged  bool // its bytes are not those that its checksum was made of
+	Unhashed bool // it is a member's database file, which has no checksum
 	Database *etcd.Database
 }
 

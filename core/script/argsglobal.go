@@ -145,13 +145,8 @@ func (v *invocation) endpoints(f *Flags) {
 	list = strings.Split(string(f.Endpoints), ",") // one of them may hold a comma
 	members := f.Endpoints.Members()
 	for i, m := range members {
-		switch text := list[i]; {
-		case m == "" && v.line.Local != "":
+		if m == "" {
 			members[i] = v.line.Local
-		case m == "":
-			v.addNote("Using the client's own endpoint for %s", text)
-		case !strings.Contains(text, string(m)):
-			v.addNote("Using %s for %s", m, text)
 		}
 	}
 	if len(members) == 1 {

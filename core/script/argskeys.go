@@ -317,7 +317,7 @@ func (v *invocation) memberAdd() Call {
 	if c.PeerURL == "" {
 		v.refuse(exitBadArgs, "member peer urls not provided")
 	}
-	v.addNote("Members are named n1 to n9 here, so %s gets the next free name", v.arg(0))
+	v.addNote("Once it is added, start the new member with: restart %s", v.arg(0))
 	return Call{Call: c, Name: v.arg(0)}
 }
 

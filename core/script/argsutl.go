@@ -10,9 +10,6 @@ import (
 // etcdutl reads the commands of etcdutl.
 func (v *invocation) etcdutl() Command {
 	client := Name(v.Text("client"))
-	if strings.HasSuffix(v.arg(0), "member/snap/db") {
-		v.notSimulated("reading a member's database file", "Make a backup first, with: etcdctl snapshot save backup.db")
-	}
 	switch v.Name {
 	case "version":
 		v.refusal = &Refusal{Stdout: "etcdutl version: " + cobra.Version + "\nAPI version: " + cobra.APIVersion + "\n"}

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -25,7 +26,8 @@ type Restart struct {
 	Member  Name
 	DataDir string // "": the one that it had, or a new one if that belongs to a member which was removed and replaced
 	State   ClusterState
-	Force   bool // --force-new-cluster
+	Force   bool      // --force-new-cluster
+	Flags   EtcdFlags // they stay in force at later restarts
 }
 
 // Wipe empties a data directory of a member that is down; the one that it would be started from unless DataDir names
@@ -59,7 +61,7 @@ func (c SnapshotRestore) Whole() bool {
 // Dir returns the directory that is made, if it is just one.
 func (c SnapshotRestore) Dir() string {
 	if c.DataDir == "" {
-		return c.Name + ".etcd"
+		return cmp.Or(c.Name, "default") + ".etcd"
 	}
 	return c.DataDir
 }
@@ -134,7 +136,7 @@ func (c Corrupt) String() string {
 func (c Restart) String() string {
 	return "restart " + string(c.Member) + flagText("data-dir", c.DataDir) +
 		flagText("initial-cluster-state", string(c.State)) +
-		flagIf("force-new-cluster", c.Force)
+		flagIf("force-new-cluster", c.Force) + c.Flags.arguments()
 }
 
 func (c Wipe) String() string { return "wipe " + string(c.Member) + flagText("data-dir", c.DataDir) }
@@ -150,8 +152,8 @@ func flagText(name, value string) string {
 func (r *reader) disaster(verb string, o options) (Command, bool) {
 	switch verb {
 	case "restart":
-		return Restart{r.process(), o.text("--data-dir"), ClusterState(o.text("--initial-cluster-state")),
-			o.has("--force-new-cluster")}, true
+		return Restart{Member: r.process(), DataDir: o.text("--data-dir"),
+			State: ClusterState(o.text("--initial-cluster-state")), Force: o.has("--force-new-cluster")}, true
 	case "wipe":
 		return Wipe{r.member(), o.text("--data-dir")}, true
 	case "corrupt":

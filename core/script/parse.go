@@ -71,6 +71,9 @@ func (r *reader) ours() Command {
 	if r.err != nil {
 		return nil
 	}
+	if v.Name == "restart" {
+		return r.restart(v)
+	}
 	c := r.build(v.Name, r.options(v.Name, v.flags))
 	r.done()
 	return c

@@ -15,6 +15,7 @@ type Setting struct {
 	Least, Most int64 // of a Number, in bytes of a Size, in microseconds of a Span
 	Text        string
 	Local       bool // it belongs to the machine that the run is on: links leave it out
+	Flag        bool // it is a flag of etcd, which one member can have, as in n2.KEY, and restart can change
 }
 
 // SettingKind is what the value of a setting is.
@@ -37,7 +38,7 @@ var settings = [...]Setting{
 	{Key: "preset", Kind: Words, Default: "article",
 		Text: "network, disk and timeout settings: article, etcd, wan or slow-disk"},
 	{Key: "seed", Default: "1", Most: -1, Text: "the seed for all randomness in the run"},
-	{Key: "snapshot-count", Default: "10000", Most: entriesMost,
+	{Key: "snapshot-count", Flag: true, Default: "10000", Most: entriesMost,
 		Text: "applied entries between snapshots (--snapshot-count)"},
 	{Key: "catch-up", Default: "5000", Most: entriesMost,
 		Text: "entries kept after a snapshot for slow followers (--snapshot-catchup-entries)"},
@@ -57,24 +58,89 @@ var settings = [...]Setting{
 		Most: int64(10 * sim.Minute), Text: "time between progress notifications (--watch-progress-notify-interval)"},
 	{Key: "client-port", Kind: Words, Default: "own",
 		Text: "own (gRPC only), or shared with HTTP as in early etcd 3.5, where large responses delay watches"},
-	{Key: "initial-corrupt-check", Kind: Switch, Default: "false",
+	{Key: "initial-corrupt-check", Flag: true, Kind: Switch, Default: "false",
 		Text: "check for corruption at startup (--feature-gates=InitialCorruptCheck=true)"},
-	{Key: "corrupt-check-time", Kind: Span, Default: "0", Most: int64(TimeMax),
+	{Key: "corrupt-check-time", Flag: true, Kind: Span, Default: "0", Most: int64(TimeMax),
 		Text: "time between corruption checks, or 0 for none (--corrupt-check-time)"},
-	{Key: "compact-hash-check", Kind: Switch, Default: "false",
+	{Key: "compact-hash-check", Flag: true, Kind: Switch, Default: "false",
 		Text: "compare members' compaction hashes (--feature-gates=CompactHashCheck=true)"},
-	{Key: "compact-hash-check-time", Kind: Span, Default: "1m", Least: 1, Most: int64(TimeMax),
+	{Key: "compact-hash-check-time", Flag: true, Kind: Span, Default: "1m", Least: 1, Most: int64(TimeMax),
 		Text: "time between compaction hash checks (--compact-hash-check-time)"},
 	{Key: "off", Kind: Words, Text: "a comma-separated list of rules to disable"},
+
+	{Key: "peer-rtt", Kind: Span, Least: 1, Most: int64(LatencyMax),
+		Text: "median round trip between members, in place of the preset's"},
+	{Key: "client-rtt", Kind: Span, Least: 1, Most: int64(LatencyMax),
+		Text: "median round trip between a client and a member, in place of the preset's"},
+	{Key: "fsync", Kind: Span, Least: 1, Most: int64(LatencyMax), Text: "median fsync time, in place of the preset's"},
+	{Key: "fsync-p99", Kind: Span, Least: 1, Most: int64(LatencyMax), Text: "p99 fsync time, in place of the preset's"},
+
+	{Key: "initial-cluster", Kind: Words,
+		Text: "the members as NAME=PEER_URL,…; the first is also n1, the second n2, and so on"},
+	{Key: "name", Flag: true, Kind: Words, Text: "one member's name"},
+	{Key: "initial-advertise-peer-urls", Flag: true, Kind: Words, Text: "one member's peer URLs"},
+	{Key: "advertise-client-urls", Flag: true, Kind: Words,
+		Text: "one member's client URLs; by default its peer URL with the port below"},
+	{Key: "initial-cluster-token", Flag: true, Kind: Words, Default: "etcd-cluster",
+		Text: "what the cluster ID is derived from"},
+	{Key: "data-dir", Flag: true, Kind: Words, Default: "n1.etcd", Text: "the data directory"},
+	{Key: "heartbeat-interval", Flag: true, Least: 1, Most: electionMost / 5,
+		Text: "milliseconds between heartbeats, in place of the preset's"},
+	{Key: "election-timeout", Flag: true, Least: 1, Most: electionMost,
+		Text: "milliseconds without a heartbeat before an election, in place of the preset's"},
+	{Key: "pre-vote", Flag: true, Kind: Switch, Default: "true", Text: "check for a quorum before raising the term"},
+	{Key: "quota-backend-bytes", Flag: true, Kind: Words, Default: "0",
+		Text: "database size limit: bytes or a size such as 8GiB, 0 for the quota setting, or negative for none"},
+	{Key: "max-request-bytes", Flag: true, Kind: Size, Default: "1572864", Least: 1, Most: 64 << 20,
+		Text: "the largest request"},
+	{Key: "max-txn-ops", Flag: true, Default: "128", Least: 1, Most: entriesMost,
+		Text: "the most operations in a transaction"},
+	{Key: "max-learners", Flag: true, Default: "1", Least: 1, Most: MembersMax, Text: "the most learners"},
+	{Key: "strict-reconfig-check", Flag: true, Kind: Switch, Default: "true",
+		Text: "reject membership changes that would lose quorum"},
+	{Key: "snapshot-catchup-entries", Flag: true, Default: "5000", Most: entriesMost, Text: "the same as catch-up"},
+	{Key: "auto-compaction-mode", Flag: true, Kind: Words, Default: "periodic", Text: "periodic or revision"},
+	{Key: "auto-compaction-retention", Flag: true, Kind: Words, Default: "0",
+		Text: "the history to keep: hours, a duration such as 5m, or a number of revisions"},
+	{Key: "compaction-batch-limit", Flag: true, Default: "1000", Least: 1, Most: entriesMost,
+		Text: "revisions examined in one batch of a compaction"},
+	{Key: "compaction-sleep-interval", Flag: true, Kind: Span, Default: "10ms", Least: 1, Most: int64(sim.Minute),
+		Text: "the pause between those batches"},
+	{Key: "backend-batch-interval", Flag: true, Kind: Span, Default: "100ms", Least: 1, Most: int64(sim.Minute),
+		Text: "time between database commits, rounded up to a heartbeat"},
+	{Key: "backend-batch-limit", Flag: true, Default: "10000", Least: 1, Most: entriesMost,
+		Text: "changes after which the database is committed at the next heartbeat"},
+	{Key: "watch-progress-notify-interval", Flag: true, Kind: Span, Default: "10m", Least: int64(100 * sim.Millisecond),
+		Most: int64(TimeMax), Text: "the same as progress-notify"},
+	{Key: "warning-apply-duration", Flag: true, Kind: Span, Default: "100ms", Least: 1, Most: int64(TimeMax),
+		Text: "log a warning when applying an entry or reading takes longer"},
+	{Key: "warning-unary-request-duration", Flag: true, Kind: Span, Default: "300ms", Least: 1, Most: int64(TimeMax),
+		Text: "log a warning when a request takes longer"},
+	{Key: "feature-gates", Flag: true, Kind: Words,
+		Text: "any of InitialCorruptCheck, CompactHashCheck and LeaseCheckpoint, as in CompactHashCheck=true"},
 }
 
 // entriesMost bounds settings that count entries: a hundred times etcd's.
 const entriesMost = 1_000_000
 
+// electionMost is etcd's longest election timeout, in milliseconds.
+const electionMost = 50_000
+
+// SplitKey splits a key such as n2.election-timeout. The member is 0 if the key is for all members.
+func SplitKey(key string) (member int, flag string) {
+	if name, flag, ok := strings.Cut(key, "."); ok {
+		if n, is := Name(name).Member(); is {
+			return n, flag
+		}
+	}
+	return 0, key
+}
+
 // SettingOf returns the setting of a key; nil if there is none.
 func SettingOf(key string) *Setting {
+	member, key := SplitKey(key)
 	for i := range settings {
-		if settings[i].Key == key {
+		if settings[i].Key == key && (member == 0 || settings[i].Flag) {
 			return &settings[i]
 		}
 	}

@@ -302,8 +302,12 @@ func (r *reader) pairs() []Pair {
 	}
 }
 
-// isKey reports whether a key is made of small letters and dashes.
+// isKey reports whether a key is made of small letters and dashes, after an optional member such as "n2.".
 func isKey(key string) bool {
+	if SettingOf(key) != nil {
+		return true
+	}
+	_, key = SplitKey(key)
 	for _, c := range []byte(key) {
 		if (c < 'a' || c > 'z') && c != '-' {
 			return false

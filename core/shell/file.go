@@ -50,10 +50,12 @@ type file struct {
 	at     int      // where they begin, from 0
 	blocks []script.Do
 	errs   script.Errors
+	names  script.Aliases // from the config line
 }
 
 // next reads what begins at a line, and returns where the next begins.
 func (f *file) next(i int) int {
+	f.lines[i] = f.names.Resolve(f.lines[i])
 	line := f.lines[i]
 	trimmed := strings.TrimSpace(line)
 	switch {
@@ -63,6 +65,13 @@ func (f *file) next(i int) int {
 			f.block = append(f.block, line)
 		}
 		return i + 1
+	case f.names == nil && strings.HasPrefix(trimmed, "config "):
+		if list, err := script.ParseScript(line); err == nil {
+			f.names = script.AliasesOf(list[0].(script.Config))
+		}
+		return f.language(i)
+	case f.namesLaterMember(i):
+		return f.shell(i, 1)
 	// what is done at a time is a command of the language, etcdctl's included
 	case isOwn(trimmed) || strings.Fields(trimmed)[0] == "at":
 		return f.language(i)
@@ -96,6 +105,32 @@ func (f *file) next(i int) int {
 	if n == 1 && bare(p) {
 		return f.language(i)
 	}
+	return f.shell(i, n)
+}
+
+// namesLaterMember reports whether a line is a command for a member that an earlier line adds or restores under its
+// own name. Only the running shell can tell which machine that is.
+func (f *file) namesLaterMember(i int) bool {
+	words := strings.Fields(f.lines[i])
+	if len(words) < 2 || !script.IsOwn(f.lines[i]) || slices.Contains([]string{"at", "expect", "run"}, words[0]) {
+		return false
+	}
+	if _, err := script.Parse(f.lines[i]); err == nil {
+		return false
+	}
+	for _, earlier := range f.lines[:i] {
+		for _, lead := range []string{"member add ", "--name ", "--name="} {
+			_, rest, _ := strings.Cut(earlier, lead)
+			if name := strings.Fields(rest); len(name) > 0 && (script.Aliases{name[0]}).Resolve(f.lines[i]) != f.lines[i] {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// shell keeps n lines for a shell.
+func (f *file) shell(i, n int) int {
 	if f.block == nil {
 		f.at = i
 	}

@@ -23,6 +23,13 @@ func (w *Wanted) Command(client script.Name) (script.Reading, error) {
 	return l.Read(), nil
 }
 
+// Resolved returns what is wanted with n1 to n9 in place of the members' own names.
+func (w *Wanted) Resolved(names script.Aliases) *Wanted {
+	r := *w
+	r.Line = names.Resolve(w.Line)
+	return &r
+}
+
 // flagsOf returns what etcdctl itself takes of an environment.
 func flagsOf(env []string) (list []string) {
 	for _, e := range env {

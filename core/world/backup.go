@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 // commandFileHash prints the hash of a file (etcdutl hashkv).
@@ -18,7 +19,7 @@ func (w *World) commandFileHash(c script.FileHash) error {
 	}
 	w.given(c)
 	r := console.Result{Failure: "stat " + c.File + ": no such file or directory"}
-	if b := w.files.Backup(c.File); b != nil {
+	if b := w.backup(c.File, w.client(from).Nearby().Host); b != nil {
 		if h, err := b.Database.Store.HashKV(c.Rev); err != nil {
 			r.Failure = strings.TrimPrefix(err.Error(), "etcdserver: ")
 		} else {
@@ -38,11 +39,26 @@ func (w *World) commandStatus(c script.SnapshotStatus) error {
 	}
 	w.given(c)
 	s := console.FileStatus{File: c.File}
-	if b := w.files.Backup(c.File); b != nil {
+	if b := w.backup(c.File, w.client(from).Nearby().Host); b != nil {
 		s = b.Status()
 	}
 	w.printUtility(from, c, c.Flags, console.Result{Status: &s})
 	return nil
+}
+
+// backup returns a saved snapshot or a member's database file, or nil. Where several machines have a data directory of
+// that name, the one nearby counts.
+func (w *cluster) backup(name string, nearby sim.Host) *files.Backup {
+	dir, isDatabase := strings.CutSuffix(script.AbsolutePath("", name), "/member/snap/db")
+	if b := w.files.Backup(name); b != nil || !isDatabase {
+		return b
+	}
+	_, d := w.dataDir(dir, nearby)
+	if d == nil {
+		return nil
+	}
+	db, at := d.Database()
+	return &files.Backup{File: name, At: at, Revision: db.Store.Revision(), Unhashed: true, Database: db}
 }
 
 // saved keeps the file if a client has received one.

@@ -16,6 +16,9 @@ type cluster struct {
 	fsync  *sim.Quantiles
 	twins  *etcd.Twins // nil in a keyframe, which does not go on
 
+	sites   *etcd.Sites // the machines' names and URLs
+	adopted adopted     // addresses of other clusters that members answer to
+
 	state
 	net      network
 	files    files.Files      // beside the directories that members use

@@ -18,6 +18,8 @@ func (v clusterView) Running() []bool {
 	return running
 }
 
+func (v clusterView) Aliases() script.Aliases { return v.w.Aliases() }
+
 func (v clusterView) Backups() (paths []string) {
 	for _, b := range v.w.files.Backups() {
 		paths = append(paths, script.AbsolutePath("", b.File))

@@ -2,6 +2,7 @@ package world
 
 import (
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -70,10 +71,14 @@ func (w *World) commandCall(c script.Call) error {
 // commandAdd also sets up the machine that the new member will run on. It stands by until it is started. A person names
 // a machine; etcd wants the ID of the member that is there now.
 func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
+	site := etcd.Site{Name: c.Name}
 	if c.Name != "" { // one of ours is called after its machine
-		add.Member = api.Member(len(w.members) + 1)
-		c.Call = add
+		site.PeerURLs, _ = etcd.ParseURLs(add.PeerURL)
+		add.Member = api.Member(w.machineFor(site))
+	} else if own := w.sites.Given(sim.Member(int(add.Member))); add.PeerURL == "" && own.PeerURLs != "" {
+		add.PeerURL, c.Name = own.PeerURLs, own.Name
 	}
+	c.Call = add
 	n := int(add.Member)
 	if next := len(w.members) + 1; n > next || n > sim.MaxMembers {
 		return refuse("members are added in order, and the next one is %v", sim.Member(min(next, sim.MaxMembers)))
@@ -83,6 +88,16 @@ func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
 	}
 	if n > len(w.members) {
 		w.enlist()
+	}
+	if h := sim.Member(n); site.PeerURLs != "" && w.vacant(h) {
+		if !script.IsMemberName(site.Name) || w.sites.Without(h).Named(site.Name) != 0 {
+			site.Name = ""
+		}
+		sites := w.sites
+		if sites.Given(h).PeerURLs != site.PeerURLs {
+			sites = sites.Without(h)
+		}
+		w.relocate(sites.With(h, site))
 	}
 	return w.commandClient(c)
 }

@@ -20,11 +20,12 @@ func (w *World) commandClient(c script.Command) error {
 	if !ok {
 		return refuse("%q is not supported here", c)
 	}
-	h, to, err := w.asks(f)
+	h, _, err := w.asks(f)
 	if err != nil {
 		return err
 	}
-	g := console.Given{Command: c, Endpoints: to}
+	to, _ := w.endpoints(h, f) // asks has checked them
+	g := console.Given{Command: c, Endpoints: to.endpoints, Notes: to.notes}
 	if call, ok := c.(script.Call); ok {
 		if save, saves := call.Call.(api.Snapshot); saves && !w.files.HasRoomFor(save.File) {
 			return refuse("keeping more than %d backups is not simulated. Save this one over an earlier file",
@@ -38,6 +39,7 @@ func (w *World) commandClient(c script.Command) error {
 	if err != nil {
 		return msg.Wrap(ErrCommand, msg.Of(err))
 	}
+	w.adopted = to.adopted
 	w.given(c)
 	w.carryOutConsole(h, &out)
 	return nil
@@ -50,6 +52,7 @@ func (w *World) commandServer(c script.ServerAdd) error {
 	}
 	w.servers++
 	at := client.New(sim.Server(w.servers), w.cfg.Members, w.cfg.Seed)
+	at.Sites = w.sites
 	w.clients = append(w.clients[:len(w.clients):len(w.clients)], at)
 	err := w.commandClient(c)
 	if err != nil {

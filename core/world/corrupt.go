@@ -34,7 +34,7 @@ func (w *cluster) commandDamage(c script.Corrupt) error {
 
 // initialCheck is the check of a member that starts, if the run has it.
 func (w *cluster) initialCheck(h sim.Host, m *etcd.Member) string {
-	if !w.cfg.InitialCorruptCheck {
+	if !m.Config().InitialCorruptCheck {
 		return ""
 	}
 	var others []*etcd.Member

@@ -19,6 +19,29 @@ func (w *cluster) Directory(h sim.Host) string {
 	return h.String() + ".etcd"
 }
 
+// usualDirectory is where most installations keep etcd's data. Unless a run has a directory of that name, it stands
+// for the one that a member uses.
+const usualDirectory = "/var/lib/etcd"
+
+// dataDir returns the data directory of a name with its machine, looking on the machine nearby first; nil if none has it.
+func (w *cluster) dataDir(name string, nearby sim.Host) (sim.Host, *etcd.Data) {
+	hosts := w.hosts()
+	if nearby != 0 && nearby.Number() <= len(hosts) {
+		hosts = append([]sim.Host{nearby}, hosts...)
+	}
+	for _, h := range hosts {
+		if d := w.files.Shelved(h, name); d != nil && !d.Data.Empty() {
+			return h, &d.Data
+		} else if own := w.member(h).Directory(); script.SamePath(name, w.Directory(h)) && !own.Empty() {
+			return h, own
+		}
+	}
+	if own := w.member(hosts[0]).Directory(); script.SamePath(name, usualDirectory) && !own.Empty() {
+		return hosts[0], own
+	}
+	return 0, nil
+}
+
 // use lets a machine start from another directory. What lies under that name is taken; otherwise it is empty.
 func (w *cluster) use(h sim.Host, name string) {
 	old := w.Directory(h)

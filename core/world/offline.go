@@ -3,6 +3,7 @@ package world
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/console"
@@ -19,8 +20,12 @@ import (
 // why nothing can be done to it.
 func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
 	name = path.Clean(name)
+	stopped := func(at sim.Host) bool { return !w.member(at).Up() && script.SamePath(name, w.Directory(at)) }
 	for i, m := range w.members {
 		at := sim.Member(i + 1)
+		if m.Up() && slices.ContainsFunc(w.hosts(), stopped) {
+			continue // members use the same path, and a stopped one is meant
+		}
 		var found *etcd.Data
 		if s := w.files.Shelved(at, name); s != nil {
 			found = &s.Data

@@ -1,8 +1,11 @@
 package world
 
 import (
+	"cmp"
 	"strconv"
+	"strings"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -19,8 +22,9 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 	if err != nil {
 		return err
 	}
-	f, r := files.Founders(c, w.cfg.Members)
-	if r.Failure == "" && c.Whole() && w.files.Backup(c.File) != nil {
+	f, target, r := w.founders(c, w.client(from).Nearby().Host)
+	backup := w.backup(c.File, cmp.Or(target, w.client(from).Nearby().Host))
+	if r.Failure == "" && c.Whole() && backup != nil {
 		for i, m := range w.members {
 			if m.Up() || w.machines[i+1].up != 0 {
 				return refuse("restoring the whole cluster while %v is running is not simulated. Crash every member first",
@@ -28,8 +32,8 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 			}
 		}
 	}
-	if r.Failure == "" && w.files.Backup(c.File) != nil {
-		for _, h := range w.restoreTargets(c) {
+	if r.Failure == "" && backup != nil {
+		for _, h := range w.restoreTargets(target) {
 			if err := w.refuseIfStalled(h); err != nil {
 				return err
 			}
@@ -37,39 +41,61 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 	}
 	w.given(c)
 	if r.Failure == "" {
-		r.Failure = w.restoreTo(c, f)
+		r.Failure = w.restoreTo(c, f, target, backup)
 	}
 	w.printUtility(from, c, c.Flags, r)
 	return nil
 }
 
-// restoreTargets returns the machines whose disks a restore writes to.
-func (w *cluster) restoreTargets(c script.SnapshotRestore) (list []sim.Host) {
-	for i := range w.members {
-		if h := sim.Member(i + 1); c.Whole() && i < w.cfg.Members || !c.Whole() && h.String() == c.Name {
-			list = append(list, h)
-		}
+// founders returns the cluster that a restore describes, and the machine whose directory it makes, or 0 for all.
+func (w *cluster) founders(c script.SnapshotRestore, local sim.Host) (f etcd.Founding, target sim.Host, r console.Result) {
+	if f, r = files.Founders(c, w.cfg.Members); c.Whole() || r.BadArgs {
+		return w.sites.Founders(w.cfg.Members, c.Token), 0, r
 	}
-	return list
+	flags := etcd.Bootstrap{Name: c.Name, InitialCluster: c.InitialCluster, AdvertisePeerURLs: c.PeerURLs}
+	f, failure := flags.FoundingAt(c.Token, func(members []etcd.Site) ([]sim.Host, string) {
+		hosts, wrong := w.placeFounders(members, local)
+		for i, h := range hosts {
+			if members[i].Name == cmp.Or(c.Name, "default") {
+				target = h
+			}
+		}
+		return hosts, wrong
+	})
+	if r = (console.Result{Failure: failure}); strings.HasPrefix(failure, tooFewMachines) {
+		r.Instead = "Start a run with that many members."
+	}
+	return f, target, r
+}
+
+// restoreTargets returns the machines whose disks a restore writes to.
+func (w *cluster) restoreTargets(target sim.Host) []sim.Host {
+	switch {
+	case target == 0:
+		return w.hosts()[:w.cfg.Members]
+	case target.Number() > len(w.members):
+		return nil
+	}
+	return []sim.Host{target}
 }
 
 // restoreTo makes the directories, and returns etcdutl's error.
-func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding) string {
-	h, _ := sim.ParseHost(c.Name)
+func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding, h sim.Host, from *files.Backup) string {
 	if !c.Whole() && (h.Number() > len(w.members) || w.occupied(h, c.Dir())) {
 		return "data-dir " + strconv.Quote(c.Dir()) + " not empty or could not be read"
 	}
-	from := w.files.Backup(c.File)
 	switch {
 	case from == nil:
 		return "open " + c.File + ": no such file or directory"
+	case from.Unhashed && !c.SkipHashCheck:
+		return "snapshot missing hash but --skip-hash-check=false"
 	case from.Damaged && !c.SkipHashCheck:
 		if !c.Whole() {
 			w.litter(h, c.Dir())
 		}
 		return from.Mismatch()
 	}
-	for _, at := range w.restoreTargets(c) {
+	for _, at := range w.restoreTargets(h) {
 		dir := w.Directory(at)
 		if !c.Whole() {
 			dir = c.Dir()
@@ -124,7 +150,7 @@ func (w *cluster) restoreAll(f etcd.Founding, db *etcd.Database) {
 	for i, m := range w.members {
 		if i < w.cfg.Members {
 			m.Directory().Swap(etcd.Restored(f, i+1, db, history))
-			w.machines[i+1].startup = startup{}
+			w.machines[i+1].startup = startup{dir: w.cfg.FlagsOf(sim.Member(i+1), "").Get("data-dir")}
 		} else { // it stands by until it is added again
 			m.Directory().Swap(etcd.EmptyData())
 			w.machines[i+1].startup = startup{joined: true}

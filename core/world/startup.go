@@ -11,8 +11,19 @@ import (
 // commandRestart settles which directory a process is started from, and lets it read its disk.
 func (w *cluster) commandRestart(c script.Restart) error {
 	return w.toMember(c, c.Member, w.mayStart(c), func(h sim.Host, m *etcd.Member) {
+		if m.Up() {
+			m.Crash(false, &w.memberOut)
+			w.carryOutMember(h)
+			w.memberOut.Reset()
+		}
 		if c.DataDir != "" {
 			w.use(h, c.DataDir)
+		}
+		w.relocate(w.sites.With(h, m.Directory().TakeSite()))
+		if cfg, flags, err := w.flagsOf(h, c.Flags); err == nil && c.Flags != "" {
+			w.machine(h).flags = flags
+			m.Configure(cfg)
+			w.relocate(cfg.Sites)
 		}
 		w.machine(h).start = c
 		at := w.now + m.Directory().RecoveryTime()
@@ -24,7 +35,7 @@ func (w *cluster) commandRestart(c script.Restart) error {
 func (w *cluster) mayStart(c script.Restart) func(sim.Host, *etcd.Member) error {
 	return func(h sim.Host, m *etcd.Member) error {
 		switch {
-		case m.Up():
+		case m.Up() && c.Flags == "":
 			return refuse("%v is already running", h)
 		case w.machine(h).up != 0:
 			return refuse("%v is already starting", h)
@@ -32,6 +43,9 @@ func (w *cluster) mayStart(c script.Restart) func(sim.Host, *etcd.Member) error 
 			return refuse("%v is not a member yet. First run: member add %v", h, h)
 		case c.Force && c.DataDir == "" && m.Directory().Empty():
 			return refuse("%v's data directory is empty, so it cannot force a new cluster", h)
+		case c.Flags != "":
+			_, _, err := w.flagsOf(h, c.Flags)
+			return err
 		}
 		return nil
 	}
@@ -93,7 +107,7 @@ func (w *cluster) bootstrap(h sim.Host, m *etcd.Member) string {
 		return w.initialCheck(h, m)
 	case c.State == script.New || (c.State == script.AsBefore && !w.machine(h).joined):
 		history := uint32(0) // as all founders
-		if h.Number() > w.cfg.Members {
+		if h.Number() > w.cfg.Members || m.Config().Token != w.commonToken() {
 			history = w.files.NewHistory() // of a cluster that nobody else founds
 		}
 		return m.Directory().Found(h, w.founding(h), w.reachable(h), history)
@@ -106,17 +120,38 @@ func (w *cluster) bootstrap(h sim.Host, m *etcd.Member) string {
 // founding returns what a founder's flags say: the run's own founders, or for a machine that came later the members
 // that there are.
 func (w *cluster) founding(h sim.Host) etcd.Founding {
-	f := etcd.Founders(w.cfg.Members)
+	f := w.sites.Founders(w.cfg.Members, w.member(h).Config().Token)
 	if h.Number() <= w.cfg.Members {
 		return f
 	}
 	f.Members = nil
 	for i := range w.members {
 		if other := sim.Member(i + 1); other == h || w.belongs(other) {
-			f.Members = append(f.Members, etcd.Founder{Machine: i + 1})
+			f.Members = append(f.Members, etcd.Founder{Machine: i + 1, PeerURLs: w.sites.Given(other).PeerURLs})
 		}
 	}
 	return f
+}
+
+// commonToken returns the --initial-cluster-token that most founders were given.
+func (w *cluster) commonToken() (token string) {
+	count, most := map[string]int{}, 0
+	for n := 1; n <= w.cfg.Members; n++ {
+		own := w.cfg.FlagsOf(sim.Member(n), "").Get("initial-cluster-token")
+		if count[own]++; count[own] > most {
+			token, most = own, count[own]
+		}
+	}
+	return token
+}
+
+// separateByToken marks founders with another token as members of another cluster, which the checkers do not follow.
+func (w *cluster) separateByToken() {
+	for i, m := range w.members {
+		if h := sim.Member(i + 1); m.Config().Token != w.commonToken() {
+			m.Directory().Found(h, w.founding(h), nil, w.files.NewHistory())
+		}
+	}
 }
 
 // reachable returns the first other member that answers questions of a machine; nil if none does.

@@ -35,38 +35,48 @@ func (w *cluster) asks(f script.Flags) (from sim.Host, to []client.Endpoint, err
 	} else if w.Paused(from) {
 		return 0, nil, refuse("%v is paused", from)
 	}
-	to, err = w.endpoints(from, f)
-	return from, to, err
+	r, err := w.endpoints(from, f)
+	return from, r.endpoints, err
 }
 
-// endpoints returns the endpoints that a command was given; nil if it was given none.
-func (w *cluster) endpoints(from sim.Host, f script.Flags) (to []client.Endpoint, err error) {
-	names, texts := f.Endpoints.Members(), strings.Split(string(f.Endpoints), ",")
-	if f.Endpoints == "" {
-		if f.Endpoint == "" {
-			return nil, nil
+// resolved is the endpoints that a command was given, with what looking them up has brought.
+type resolved struct {
+	endpoints []client.Endpoint // nil if it was given none
+	*resolver
+}
+
+func (w *cluster) endpoints(from sim.Host, f script.Flags) (r resolved, err error) {
+	r.resolver = w.resolver(w.client(from).Nearby().Host)
+	if f.Endpoint != "" { // with Endpoints: the member that they name, or in whose container the command runs
+		if r.local, err = w.Host(f.Endpoint); err != nil {
+			return r, err
+		} else if !r.local.IsMember() {
+			return r, refuse("%v is not a member", r.local)
 		}
-		names, texts = []script.Name{f.Endpoint}, []string{""}
 	}
-	for i, name := range names {
-		e := w.client(from).Nearby()
-		if name == "" {
-			name = f.Endpoint // inside a member's container, localhost is that member
+	if f.Endpoints == "" {
+		if f.Endpoint != "" {
+			r.endpoints = []client.Endpoint{{Host: r.local}}
 		}
-		if name != "" {
-			if e.Host, err = w.Host(name); err != nil {
-				return nil, err
+		return r, nil
+	}
+	texts := strings.Split(string(f.Endpoints), ",")
+	for _, text := range texts {
+		label, _, _ := strings.Cut(parseAddress(text).host, ".")
+		if _, is := script.Name(label).Member(); is {
+			if _, err := w.Host(script.Name(label)); err != nil {
+				return r, err
 			}
 		}
-		if !e.Host.IsMember() {
-			return nil, refuse("%v is not a member", e.Host)
-		}
-		if e.Name = texts[i]; e.Name == string(name) {
+	}
+	for i, h := range r.resolve(texts) {
+		e := client.Endpoint{Host: h, Name: texts[i]}
+		if e.Name == h.String() && h != 0 {
 			e.Name = ""
 		}
-		to = append(to, e)
+		r.endpoints = append(r.endpoints, e)
 	}
-	return to, nil
+	return r, nil
 }
 
 // toMember does something to a member if the condition, which says why not, allows it.

@@ -22,7 +22,7 @@ func (w *cluster) tick(e *event) {
 
 // interval returns how long a tick of a member takes: a fast clock ticks more often.
 func (w *cluster) interval(h sim.Host) sim.Time {
-	return w.preset.Tick * 100 / sim.Time(100+w.machine(h).drift)
+	return w.member(h).Config().Tick * 100 / sim.Time(100+w.machine(h).drift)
 }
 
 // carryOutMember does what a member's output asks for, and asks the judges.

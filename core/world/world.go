@@ -72,13 +72,23 @@ func (w *World) populate(fsync *sim.Quantiles) {
 	for i := 1; i <= w.cfg.Clients; i++ {
 		w.clients = append(w.clients, client.New(sim.Client(i), w.cfg.Members, w.cfg.Seed))
 	}
-	mc := w.cfg.Member(w.preset)
+	w.sites = w.cfg.Sites()
 	for i := 1; i <= w.cfg.Members; i++ {
-		w.add(etcd.New(mc, sim.Member(i), fsync))
+		w.add(etcd.New(w.setUp(sim.Member(i)), sim.Member(i), fsync))
 	}
+	w.separateByToken()
+	w.relocate(w.sites)
 	for i := 1; i <= w.cfg.Members; i++ {
 		w.start(sim.Member(i))
 	}
+}
+
+// setUp gives a new machine its data directory and returns its member's flags.
+func (w *cluster) setUp(h sim.Host) *etcd.Config {
+	w.machine(h).dir = w.cfg.FlagsOf(h, "").Get("data-dir")
+	cfg, _ := w.cfg.MemberAt(h, "") // Validate has checked it
+	cfg.Sites = w.sites
+	return cfg
 }
 
 func (w *cluster) add(m *etcd.Member) {
@@ -91,7 +101,7 @@ func (w *cluster) add(m *etcd.Member) {
 // enlist sets up the machine of a member that is to join.
 func (w *cluster) enlist() {
 	h := sim.Member(len(w.members) + 1)
-	w.add(etcd.Join(w.cfg.Member(w.preset), h, w.fsync))
+	w.add(etcd.Join(w.setUp(h), h, w.fsync))
 	w.machine(h).joined = true
 }
 
@@ -114,7 +124,7 @@ func (w *cluster) start(h sim.Host) {
 	w.memberOut.Reset()
 	m.Start(w.now, &w.memberOut)
 	w.observer.MemberStarted(w.moment(), h)
-	phase := rng.NewNoise(w.cfg.Seed, "ticker").For(uint64(h), 0).At(int64(w.now), int(w.preset.Tick))
+	phase := rng.NewNoise(w.cfg.Seed, "ticker").For(uint64(h), 0).At(int64(w.now), int(m.Config().Tick))
 	w.queue.Push(w.now+1+sim.Time(phase), event{kind: evTick, host: h, wake: sim.Wake{Incarnation: m.Incarnation()}})
 	w.carryOutMember(h)
 	w.net.relink(&w.state)

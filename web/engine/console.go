@@ -74,7 +74,8 @@ func forSimulator(text string) bool {
 // shell carries out a line, or several. What is not complete yet waits for the next line, what wants a file for its
 // text.
 func (e *Engine) shell(text string, typed bool) {
-	r, err := shell.Line(text, e.run.World().Console().Vars(sim.Client(1)))
+	r, err := shell.Line(e.run.World().Aliases().Resolve(text),
+		e.run.World().Console().Vars(sim.Client(1)))
 	var es *shell.Error
 	e.more = ""
 	switch {

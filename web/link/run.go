@@ -106,6 +106,8 @@ func (p Pair) check() error {
 			return content("seed", "%s is not a whole number from %d to %d", quote(p.Value), 0, uint64(math.MaxUint64))
 		}
 		return nil
+	case p.Key == "initial-cluster":
+		return checkLength(p.Key, p.Value, script.ClusterBytesMax)
 	}
 	return checkText(p.Key, p.Value)
 }
@@ -118,9 +120,11 @@ func checkCount(p Pair, s *script.Setting) error {
 	return nil
 }
 
-func checkText(where, text string) error {
-	if len(text) > valueBytesMax {
-		return tooLarge(where, "it is %d bytes long, and the limit is %d", len(text), valueBytesMax)
+func checkText(where, text string) error { return checkLength(where, text, valueBytesMax) }
+
+func checkLength(where, text string, limit int) error {
+	if len(text) > limit {
+		return tooLarge(where, "it is %d bytes long, and the limit is %d", len(text), limit)
 	}
 	if !utf8.ValidString(text) {
 		return damaged(where, "%s is not UTF-8", quote(text))
