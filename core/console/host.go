@@ -40,12 +40,16 @@ func (t turn) inspect(want *shell.Wanted) shell.Answer {
 			t.shells.directories = append(slices.Clip(t.shells.directories), dir)
 		}
 	}
-	return shell.Answer{Ended: true, Host: t.machine()}
+	h := t.machine()
+	if want.Question != nil {
+		h.Answer = t.Cluster.Probe(t.host(), want.Question)
+	}
+	return shell.Answer{Ended: true, Host: h}
 }
 
 func (t turn) machine() *shell.Host {
 	h := &shell.Host{Running: t.Cluster.Running(), Member: t.Client.Nearby().Host.Number(), Files: t.Cluster.Backups(),
-		Directories: slices.Clone(t.shells.directories)}
+		Directories: slices.Clone(t.shells.directories), Names: t.Cluster.Aliases(), HostNames: t.Cluster.HostNames()}
 	for _, dir := range t.Cluster.DataDirs() {
 		h.Files, h.Directories = append(h.Files, dir+"/member/snap/db"), append(h.Directories, dir+"/member/wal")
 	}

@@ -24,9 +24,11 @@ type applier struct {
 
 	queue    []raft.Entry // committed, not yet applied
 	applying int          // entries at the head of queue that are being applied
-	defrag   defragment
-	job      diskJob
-	counters storeCounters
+	// since when they have waited for the database; 0: they have not
+	blockedSince sim.Time
+	defrag       defragment
+	job          diskJob
+	counters     storeCounters
 }
 
 func (a *applier) clone() applier {
@@ -60,12 +62,22 @@ func (a *applier) take() []raft.Entry {
 
 // startApply begins to apply all that is queued, unless entries are being applied already.
 func (a *applier) startApply(t *turn) {
+	if a.locked() && len(a.queue) > 0 {
+		a.blocked(t)
+	}
 	if a.locked() || a.applying > 0 || len(a.queue) == 0 {
 		return
 	}
 	a.applying = len(a.queue)
 	cost := t.self.cfg.ApplyCost * sim.Time(a.applying)
 	t.wake(t.now+cost, WakeApplied)
+}
+
+// blocked records that committed entries have to wait for the database.
+func (a *applier) blocked(t *turn) {
+	if a.blockedSince == 0 {
+		a.blockedSince = t.now
+	}
 }
 
 // database commits what there is and returns what the member's file holds then (storage/backend/backend.go, Snapshot).

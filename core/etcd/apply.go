@@ -14,8 +14,11 @@ func (p *process) applyHead(t *turn) {
 		return // a snapshot has taken their place
 	case p.applier.locked():
 		p.applier.defrag.apply = true
+		p.applier.blocked(t)
 	case !p.deferApply(t):
 		p.applyBatch(t)
+	default:
+		p.applier.blocked(t)
 	}
 }
 
@@ -26,6 +29,7 @@ func (p *process) applyBatch(t *turn) {
 	for i := range batch {
 		p.applyEntry(t, &batch[i])
 	}
+	p.applier.blockedSince = 0
 	p.server.serveReads(t)
 	p.server.appliedMore(t)
 	p.applier.startApply(t)
@@ -73,6 +77,7 @@ func (p *process) applyProposal(t *turn, e *raft.Entry) {
 		text = api.ErrNoSpace // although it was carried out
 	}
 	p.applier.counters.countApplied(call, text)
+	t.logApplied(id, call, text)
 	why := rule.ApplyInOrder
 	if p.applier.store.Revision() > before {
 		why = rule.RevisionPerWrite
@@ -87,6 +92,7 @@ func (p *process) applyProposal(t *turn, e *raft.Entry) {
 	}
 	resp := Response{ID: id, Reply: p.applier.reply(t, body), Err: text, Executed: refusal == ""}
 	if text == api.ErrNoSpace && !p.applier.alarms.any(api.AlarmNoSpace) {
+		t.logQuotaExceeded()
 		p.server.raise(t, api.AlarmNoSpace, proposal{asker: p.server.requests.waiter(id).req, resp: resp})
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Compaction. It is agreed on through Raft, so all members refuse the same revisions from the same entry on; each then
@@ -65,8 +66,10 @@ func (p *process) dropRows(t *turn, took sim.Time) {
 	removed, finished := p.applier.store.CompactBatch(cmp.Or(t.self.cfg.CompactionBatch, mvcc.CompactionBatch))
 	p.writeBackend(t)
 	if finished {
-		p.disk.countCompaction(t.now)
 		rev := p.applier.store.FinishedCompactRevision()
+		t.withSizes(t.log(etcdlog.CompactionFinished).From(p.disk.compactFrom).Number("compact-revision", rev).
+			Span("took", t.now-p.disk.compactFrom))
+		p.disk.countCompaction(t.now)
 		t.out.event(Event{Kind: CompactionDone, Revision: rev, Count: removed})
 		p.server.answerPhysical(t, rev)
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Members that should hold the same and do not. etcd has three checks (etcdserver/corrupt.go), all of them off unless
@@ -304,6 +305,7 @@ func addHash(groups []hashGroup, hash uint32, id raft.ID) []hashGroup {
 
 // accuse raises the alarm CORRUPT for a member, or for nobody in particular.
 func (s *server) accuse(t *turn, id raft.ID, why string) {
+	t.log(etcdlog.HashMismatch).ID("leader-id", t.etcdID(t.self.id)).ID("peer-ids", t.etcdID(id))
 	t.out.event(Event{Kind: HashesDiffer, Text: why + ": " + id.String()})
 	s.proposeOwn(t, api.Alarm{Action: api.AlarmActivate, Member: api.Member(id), Alarm: api.AlarmCorrupt}, proposal{})
 }

@@ -112,6 +112,7 @@ type peer struct {
 	snapFrom       sim.Time // when the newest snapshot was sent
 	beat           sim.Time // when the last heartbeat was; 0: none since the last change of leader
 	probing
+	connection
 }
 
 // slowApply is from when on etcd warns of an expensive request (embed/config.go, DefaultWarningApplyDuration).

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // EventKind says what happened at a member.
@@ -77,6 +78,7 @@ type Event struct {
 type Output struct {
 	sim.Output
 	Events  []Event
+	Logs    []etcdlog.Line
 	Removed raft.ID // a member that was removed and does not know it: its connection is refused with that reason
 }
 
@@ -118,7 +120,7 @@ const (
 // Reset empties the output for the next input.
 func (o *Output) Reset() {
 	o.Output.Reset()
-	o.Events, o.Removed = o.Events[:0], raft.None
+	o.Events, o.Logs, o.Removed = o.Events[:0], o.Logs[:0], raft.None
 }
 
 func (o *Output) event(e Event) { o.Events = append(o.Events, e) }

@@ -173,6 +173,6 @@ func (s *server) revokeNext(t *turn) {
 		id := r.queue[0]
 		r.queue = r.queue[1:]
 		r.under++
-		s.proposeOwn(t, api.LeaseRevoke{ID: int64(id)}, proposal{revoke: true})
+		s.proposeOwn(t, api.LeaseRevoke{ID: int64(id)}, proposal{revoke: true, lease: int64(id)})
 	}
 }

@@ -87,6 +87,7 @@ func (l *loop) underWay(i raft.Index) bool {
 func (l *loop) raftEvents(t *turn) {
 	for _, e := range l.node.Events() {
 		t.out.Events = append(t.out.Events, Event{Kind: RaftEvent, Rule: e.Rule, Raft: e, Index: e.Index})
+		t.logRaft(&e)
 	}
 }
 

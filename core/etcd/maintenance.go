@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Calls about one member alone: what it answers or does whatever the others do (api/v3rpc/maintenance.go).
@@ -100,6 +101,7 @@ func (p *process) serveDefrag(t *turn, req *Request) {
 		return
 	}
 	p.applier.defrag.req, p.disk.defragFrom = req, t.now
+	t.withSizes(t.log(etcdlog.Defragmenting).Text("path", t.databasePath()))
 	copying := sim.Time(p.applier.store.SizeInUse() / defragPerByte)
 	started := Event{Kind: DefragStarted, Count: int(p.applier.store.Size()), Request: req.ID}
 	if t.storage.disk.Delays() {
@@ -126,6 +128,7 @@ func (p *process) copied(t *turn) {
 func (p *process) failDefrag(t *turn, req *Request) {
 	number := strconv.FormatUint(rng.Mix(t.self.cfg.Seed, req.ID)>>32, 10)
 	err := "write " + path.Join(t.self.dataDir, "member", "snap", "db.tmp."+number) + ": " + noSpace
+	t.log(etcdlog.DefragFailed).Text("error", err)
 	t.out.event(Event{Kind: DefragFailed, Request: req.ID, Text: err})
 	p.server.requests.reject(t, req, err)
 }
@@ -138,8 +141,11 @@ func (p *process) defragmented(t *turn) {
 		p.failDefrag(t, req)
 	} else {
 		p.disk.observe(timeDefrag, t.now-p.disk.defragFrom)
+		before := p.applier.store.Size()
 		p.applier.store.Defragment()
 		p.writeBackend(t)
+		t.withSizes(t.log(etcdlog.Defragmented).From(p.disk.defragFrom).Text("path", t.databasePath()).
+			Number("current-db-size-bytes-diff", p.applier.store.Size()-before)).Span("took", t.now-p.disk.defragFrom)
 		t.out.event(Event{Kind: DefragDone, Count: int(p.applier.store.Size()), Request: req.ID})
 		p.server.requests.reply(t, req, nil)
 	}

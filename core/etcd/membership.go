@@ -238,6 +238,7 @@ func (p *process) applyConf(t *turn, e *raft.Entry, known bool) {
 		cc.Changes, text = []raft.Change{{Type: raft.AddNode, ID: raft.None}}, refusal
 	} else {
 		p.updateCluster(kind, change, who)
+		t.logMembership(kind, change)
 	}
 	p.loop.node.ApplyConfChange(cc)
 	t.out.event(Event{Kind: Configured, Rule: rule.MembershipOneAtATime, Index: e.Index, Text: text})

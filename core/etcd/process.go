@@ -103,6 +103,7 @@ func (p *process) start(t *turn) {
 		panic(fmt.Sprintf("etcd: %v cannot start: %v", t.self.host, err))
 	}
 	p.loop.node = node
+	t.logStart()
 	t.out.event(Event{
 		Kind: Started, Rule: rule.RestartFromDisk, Count: len(stored.Entries), Index: node.LastIndex(),
 	})
@@ -129,6 +130,7 @@ func (p *process) end(t *turn, torn bool, why string) {
 			t.answer(req, &Response{ID: req.ID, Err: api.ErrConnection, Executed: true})
 		}
 	}
+	t.logEnd(why)
 	t.storage.crash(torn, why, t.out)
 	p.ended = true
 }
@@ -197,6 +199,7 @@ func (p *process) tick(t *turn) {
 func (p *process) receive(t *turn, msg *raft.Message, db *Database) {
 	if p.applier.cluster.wasRemoved(msg.From) {
 		t.out.Removed = msg.From
+		t.logRejectedPeer(msg.From)
 		return
 	}
 	if db != nil {

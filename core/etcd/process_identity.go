@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // processIdentity is who a process is, as it knows that without asking anybody.
@@ -18,6 +19,7 @@ type processIdentity struct {
 	incarnation uint32  // counts the starts on this machine
 	startedAt   sim.Time
 	twins       *Twins
+	sampler     etcdlog.Sampler
 }
 
 func (s *processIdentity) electionTimeout() sim.Time {

@@ -1,10 +1,13 @@
 package etcd
 
 import (
+	"fmt"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // proposal is one that a member makes of its own accord, with what to do when it has been applied.
@@ -15,8 +18,9 @@ type proposal struct {
 	resp     Response
 	renew    *Request // a keep-alive that goes on then
 	header   api.Header
-	revoke   bool // it is one of the revocations under way
-	compact  bool // it is the compactor's
+	lease    int64 // of a revocation
+	revoke   bool  // it is one of the revocations under way
+	compact  bool  // it is the compactor's
 }
 
 // propose hands a write to Raft, or keeps it while there is no leader: etcd's Propose blocks then (raft/node.go, run).
@@ -87,6 +91,10 @@ func (s *server) returned(t *turn, id uint64, err string) {
 		}
 		if e.renew != nil {
 			s.refreshLease(t, handler{req: e.renew, header: e.header})
+		}
+		if e.revoke && err != "" {
+			t.log(etcdlog.RevokeFailed).From(e.deadline-t.self.cfg.RequestTimeout()).
+				Text("lease-id", fmt.Sprintf("%016x", e.lease)).Text("error", err)
 		}
 		if e.revoke {
 			s.requests.calls.countExpiredLease(err)

@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Becoming known. After each start a member proposes its own name and address, and listens to clients only when it has
@@ -35,6 +36,7 @@ func (p *publication) clone() publication {
 func (s *server) proposePublish(t *turn) {
 	p := &s.publish
 	if p.req != nil {
+		t.logPublish(etcdlog.PublishFailed)
 		s.requests.calls.failedProposals++
 		s.requests.forget(p.req)
 	}
@@ -74,6 +76,7 @@ func (p *process) applyPublish(t *turn, id uint64, c api.Publish) {
 	if !own {
 		return
 	}
+	t.logPublish(etcdlog.Published)
 	t.out.event(Event{Kind: Ready, Rule: rule.ServesAfterPublish, Count: len(held)})
 	for i := 0; i < len(held) && !p.ended; i++ {
 		p.take(t, &held[i])

@@ -7,22 +7,24 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // reads are the linearizable reads of a member. They go through one loop, which asks for the leader's commit index,
 // waits until that is applied, lets everyone go who waited when it asked, and only then begins the next round
 // (etcdserver/v3_server.go, linearizableReadLoop). A read has no time limit of its own; a round has.
 type reads struct {
-	waiting []reader // for the next round
-	asked   []reader // in the round under way
-	wanted  bool     // somebody waits for the next round
-	rounds  uint64   // begun
-	stage   stage
-	index   raft.Index // of a round that waits for apply
-	first   uint64     // the numbers of the questions of a round that is asking: an answer to any of them will do
-	last    uint64
-	sent    sim.Time // when the last of them was
-	until   sim.Time // when the round gives up
+	waiting   []reader // for the next round
+	asked     []reader // in the round under way
+	wanted    bool     // somebody waits for the next round
+	rounds    uint64   // begun
+	stage     stage
+	index     raft.Index // of a round that waits for apply
+	first     uint64     // the numbers of the questions of a round that is asking: an answer to any of them will do
+	last      uint64
+	sent      sim.Time // when the last of them was
+	until     sim.Time // when the round gives up
+	confirmed sim.Time // when the leader's commit index arrived
 }
 
 type stage uint8
@@ -84,8 +86,12 @@ func (s *server) retryRead(t *turn) {
 	case r.stage != asking:
 	case t.now >= r.until:
 		s.requests.calls.slowReads++
+		timeout := t.self.cfg.RequestTimeout()
+		t.log(etcdlog.ReadIndexTimeout).From(r.until-timeout).Span("timeout", timeout)
 		s.failReads(t, api.ErrTimeout)
 	case t.now >= r.sent+readRetry:
+		t.log(etcdlog.ReadIndexRetry).From(r.sent).Number("sent-request-id", int64(t.self.questionBase()|r.last)).
+			Span("retry-timeout", readRetry)
 		s.askRead(t)
 	}
 }
@@ -111,10 +117,11 @@ func (s *server) confirmReads(t *turn) {
 	}
 	if r.stage != asking || number < r.first || number > r.last {
 		s.requests.calls.slowReads++
+		t.log(etcdlog.ReadIndexOutOfDate).Number("received-request-id", int64(t.self.questionBase()+number))
 		return // an answer to a question of an earlier round
 	}
 	t.out.event(Event{Kind: ReadConfirmed, Rule: rule.ReadWaitsForApply, Index: state.Index, Count: len(r.asked)})
-	r.stage, r.index = applying, state.Index
+	r.stage, r.index, r.confirmed = applying, state.Index, t.now
 	s.serveReads(t)
 }
 
@@ -147,6 +154,7 @@ func (s *server) serveReads(t *turn) {
 	if r.stage != applying || r.index > t.applier.applied {
 		return
 	}
+	t.logReadRound(r)
 	asked := r.asked
 	r.asked, r.stage = nil, idle
 	for _, a := range asked {
@@ -224,6 +232,7 @@ func (s *server) read(t *turn, a reader) {
 // (etcdserver/v3_server.go, Range and Txn; txn/util.go).
 func (s *server) answerRead(t *turn, a reader, resp *Response) {
 	s.requests.respond(t, a.req, resp)
+	t.logRead(a, resp)
 	if a.req.Reads() && t.now-a.since > t.self.cfg.slowApply() {
 		s.requests.calls.slowApplies++
 	}

@@ -61,6 +61,7 @@ func (r *requests) answer(t *turn, resp Response) wait {
 	w := r.waiter(resp.ID)
 	if w.req != nil {
 		r.respond(t, w.req, &resp)
+		t.logWrite(w, &resp)
 	}
 	return w
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // round carries out Raft's duties until there are none, or an fsync has to be waited for. It is called at the end of
@@ -23,6 +24,7 @@ func (p *process) round(t *turn) {
 		p.applier.startApply(t)
 		p.server.confirmReads(t) // 2
 		if p.loop.leading {      // 4
+			p.logLateHeartbeats(t)
 			p.peers.countBeats(t.now, t.self.cfg.Tick, p.loop.ready.Messages)
 			p.send(t, p.loop.ready.Messages)
 		}
@@ -47,6 +49,7 @@ func (p *process) updateLeadership(t *turn) {
 	if lead == p.loop.lead {
 		return
 	}
+	t.logLeader(p.loop.lead, lead)
 	p.loop.lead = lead
 	p.peers.countLeader(lead)
 	p.server.demoteLeases(t)
@@ -119,6 +122,9 @@ func (p *process) synced(t *turn) {
 	t.storage.wal.sync()
 	p.loop.saving = false
 	p.disk.syncs.observe(timeSync, t.now-p.disk.syncFrom)
+	if took := t.now - p.disk.syncFrom; took > slowSync {
+		t.log(etcdlog.SlowSync).From(p.disk.syncFrom).Span("took", took).Span("expected-duration", slowSync)
+	}
 	t.out.event(Event{Kind: SyncDone, Rule: rule.SyncBeforeAck, Index: first, Last: last})
 	p.install(t)
 	p.finish(t)

@@ -77,6 +77,11 @@ func (p *process) handle(t *turn, req *Request, links *Links) {
 // backlog, size (api/v3rpc/quota.go, key.go; etcdserver/v3_server.go, processInternalRaftRequestOnce).
 func (s *server) serveWrite(t *turn, req *Request) {
 	if !t.applier.affords(t, req.Call) {
+		// etcd logs these two lines when it applies a write that another member's smaller file had let in. Here all
+		// files have the same size, so the write never gets that far.
+		if t.logRejected(req.ID, req.Call, api.ErrNoSpace); !t.applier.alarms.any(api.AlarmNoSpace) {
+			t.logQuotaExceeded()
+		}
 		s.raise(t, api.AlarmNoSpace, proposal{asker: req, resp: Response{ID: req.ID, Err: api.ErrNoSpace}})
 		return
 	}

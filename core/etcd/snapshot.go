@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // memorySnapshotCount is after how many applied entries Raft's log is trimmed (etcdserver/server.go).
@@ -27,6 +28,7 @@ func (p *process) snapshotIfDue(t *turn) {
 			return // the newest snapshot came from the leader and is newer still
 		}
 		t.storage.wal.saveSnapshot(snap)
+		t.log(etcdlog.SnapshotSaved).Number("snapshot-index", int64(applied))
 		t.out.event(Event{
 			Kind: SnapshotSaved, Rule: rule.SnapshotForLaggard, Index: applied, Revision: p.applier.store.Revision(),
 		})
@@ -62,6 +64,8 @@ func (p *process) attach(t *turn, msg *raft.Message) *Database {
 	to.sending++
 	to.snapFrom = t.now
 	db := p.applier.database()
+	t.log(etcdlog.SnapshotSent).Number("snapshot-index", int64(p.applier.applied)).
+		ID("remote-peer-id", t.etcdID(msg.To)).Number("bytes", db.Store.Size())
 	return &db
 }
 
@@ -102,6 +106,8 @@ func (p *process) install(t *turn) {
 		}
 	}
 	p.incoming = later
+	t.log(etcdlog.SnapshotApplied).Number("current-applied-index", int64(p.applier.applied)).
+		Number("incoming-leader-snapshot-index", int64(snap.Index)).Number("incoming-leader-snapshot-term", int64(snap.Term))
 	p.applier.keepCounts()
 	p.applier.load(t, taken)
 	p.streams.hub.Restore(t.now, &p.streams.output)

@@ -42,6 +42,8 @@ func (c *carrier) dispatch(m meant, env Vars, s streams) bool {
 	case refused:
 		c.refuse(m.refusal)
 		return true
+	case operated:
+		return c.operate(m, env, s)
 	case listing:
 		return c.ps(m.argv, s)
 	case metric:

@@ -125,7 +125,7 @@ func (k checker) unknown(c *command, name string) {
 
 // commands returns the names of all that can be carried out.
 func commands() []string {
-	list := []string{"etcdctl", "etcdutl"}
+	list := []string{"etcdctl", "etcdutl", "curl", "journalctl", "systemctl"}
 	for _, f := range filters {
 		list = append(list, f.name)
 	}

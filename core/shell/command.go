@@ -27,6 +27,7 @@ const (
 	listing       // docker ps, crictl ps
 	metric        // the name of a metric
 	located       // command -v NAME
+	operated      // curl, journalctl, kubectl logs and the like
 )
 
 // meant is a command without what stood in front of it.
@@ -101,6 +102,8 @@ func (m *meant) which(piped bool) kind {
 		return refused
 	case isMetric(name) && len(m.argv) == 1:
 		return metric
+	case isOperatorProgram(name):
+		return operated
 	case isBuiltin(m.argv[0]):
 		return builtin
 	case findFilter(name) != nil &&
@@ -164,6 +167,9 @@ func (m *meant) unwrap() bool {
 			m.within, m.argv = t, m.argv[min(n+1, len(m.argv)):]
 			return true
 		}
+	}
+	if name == "ssh" {
+		return m.ssh()
 	}
 	return m.contained(name)
 }

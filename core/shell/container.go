@@ -60,6 +60,8 @@ func (m *meant) contained(name string) bool {
 		case verb == "exec", verb == "rsh" && name == "oc", verb == "run" && names[0] == "docker":
 			c := container{runtime: names[0], fresh: verb == "run", stdin: verb == "rsh" || strings.Contains(name, "compose")}
 			return m.enter(c, name+" "+verb, slices.Concat(m.argv[1:n], m.argv[n+1:]), r.flags, r.remote)
+		case verb == "logs":
+			m.kind, m.argv = operated, slices.Concat(names[:1], m.argv[1:n], m.argv[n+1:])
 		case name == "oc" && verb != open && verb != "" && !slices.Contains(cobra.Tool("kubectl").Names(), verb):
 			m.refuse("oc "+verb, "Use oc get, oc exec or oc rsh, with -n openshift-etcd. No login is needed.")
 		case names[0] == "kubectl":
@@ -72,6 +74,22 @@ func (m *meant) contained(name string) bool {
 		}
 	}
 	return false
+}
+
+// ssh takes ssh HOST off the front of a command. Like the real one, it has a shell read the rest again.
+func (m *meant) ssh() bool {
+	n := flagsEnd(m.argv, 1, "-i -o -p -l -F -J")
+	if n+1 >= len(m.argv) {
+		m.refuse("an interactive ssh session", "Put the command on the same line, as in: ssh n2 journalctl -u etcd")
+		return false
+	}
+	host := m.argv[n][strings.IndexByte(m.argv[n], '@')+1:]
+	text := strings.TrimPrefix(strings.Join(m.argv[n+1:], " "), "-- ")
+	if strings.Contains(text, open) {
+		text = open
+	}
+	m.container, m.env, m.argv = &container{runtime: "ssh", name: host, stdin: true}, nil, []string{"sh", "-c", text}
+	return true
 }
 
 // enter reads the flags, the container's name and the command.
@@ -131,6 +149,12 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 // memberOf returns the number of the member that a pod or container name stands for, and whether the name is exact.
 // Names from other clusters go by their last digit, or else mean the member on the client's own machine.
 func memberOf(name string, h *Host) (member int, exact bool) {
+	for i := range min(len(h.Names), len(h.HostNames)) {
+		bare := strings.TrimPrefix(name, "pod/")
+		if own := h.Names[i]; own != "" && (bare == own || bare == "etcd-"+own) || name != "" && name == h.HostNames[i] {
+			return i + 1, true
+		}
+	}
 	for n := 1; n <= len(h.Running); n++ {
 		if len(name) >= 3 && strings.HasPrefix(containerID(n), name) {
 			return n, true
@@ -174,7 +198,9 @@ func (c *carrier) inContainer(m meant, s streams) bool {
 				Instead: "Only etcd's pods run commands, as in: kubectl exec etcd-n1 -- etcdctl member list"})
 			return true
 		}
-		if !exact {
+		if !exact && box.runtime == "ssh" {
+			c.addNote(msg.New("Using %s for %s", script.MemberName(member), box.name))
+		} else if !exact {
 			c.addNote(msg.New("Using the container of %s for %s", script.MemberName(member), box.name))
 		}
 	}
@@ -205,8 +231,10 @@ func (box *container) unreachable(member int, h *Host) string {
 	switch {
 	case exists && box.inner != "" && !strings.HasPrefix(box.inner, "etcd"):
 		return "Error from server (BadRequest): container " + box.inner + " is not valid for pod " + box.name
-	case exists && (member == 0 || h.Running[member-1]):
+	case exists && (member == 0 || h.Running[member-1] || box.runtime == "ssh"):
 		return ""
+	case box.runtime == "ssh":
+		return "ssh: Could not resolve hostname " + box.name + ": Name or service not known"
 	case box.runtime == "kubectl" && box.name == "":
 		return "error: pod, type/name or --filename must be specified"
 	case box.runtime == "kubectl" && !exists:

@@ -175,7 +175,8 @@ func bare(p *Program) bool {
 	if first == "kubectl" && strings.Contains(p.text, p.items[0].text+";") { // the language would keep the semicolon
 		return false
 	}
-	return find(argv, false).container == nil && base(first) != "etcdctl" && base(first) != "etcdutl" &&
+	m := find(argv, false)
+	return m.container == nil && m.kind != operated && base(first) != "etcdctl" && base(first) != "etcdutl" &&
 		first != "timeout" && (script.ToolOf([]string{first}) != "" || script.IsCommand(first))
 }
 

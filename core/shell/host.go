@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
@@ -15,6 +16,17 @@ type Host struct {
 	Member      int    // the number of the member that shares this machine
 	Files       []string
 	Directories []string // each implies its parents
+
+	Names, HostNames []string      // that the operator has given the members; "" for the default
+	Answer           *probe.Answer // to the question that was asked, if any
+}
+
+// name returns a member's own name, or else n1 to n9.
+func (h *Host) name(member int) string {
+	if member >= 1 && member <= len(h.Names) && h.Names[member-1] != "" {
+		return h.Names[member-1]
+	}
+	return string(script.MemberName(member))
 }
 
 // host asks for the state of the machine. It reports false while there is no answer.

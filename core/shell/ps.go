@@ -9,7 +9,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/rng"
-	"github.com/etcdscope/etcdscope/core/script"
 )
 
 // docker ps and crictl ps. A machine has one container, that of its etcd member.
@@ -84,7 +83,7 @@ func (c *carrier) ps(argv []string, s streams) bool {
 	}
 	running := h.Member > 0 && h.Running[h.Member-1]
 	shown := h.Member > 0 && (running && !q.exitedOnly || !running && q.all)
-	id, pod := containerID(h.Member), "etcd-"+string(script.MemberName(h.Member))
+	id, pod := containerID(h.Member), "etcd-"+h.name(h.Member)
 	list := dockerList
 	if argv[0] == "crictl" {
 		list = crictlList

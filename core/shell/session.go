@@ -3,6 +3,7 @@ package shell
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -70,9 +71,10 @@ type Wanted struct {
 	Date  string // a format: the answer is what Date makes of it
 	Wait  bool   // until what runs in the background has ended
 
-	Metric      string   // the name of a metric to print
-	Host        bool     // the answer is to have a Host
-	Directories []string // with Host: create these first
+	Metric      string          // the name of a metric to print
+	Host        bool            // the answer is to have a Host
+	Directories []string        // with Host: create these first
+	Question    *probe.Question // with Host: what its Answer is to answer
 
 	Dir    string      // the working directory of Argv; "" is the root
 	Member script.Name // the member in whose container Argv runs; "" if none

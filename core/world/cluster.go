@@ -19,6 +19,8 @@ type cluster struct {
 	sites   *etcd.Sites // the machines' names and URLs
 	adopted adopted     // addresses of other clusters that members answer to
 
+	logs logs
+
 	state
 	net      network
 	files    files.Files      // beside the directories that members use

@@ -20,6 +20,16 @@ func (v clusterView) Running() []bool {
 
 func (v clusterView) Aliases() script.Aliases { return v.w.Aliases() }
 
+func (v clusterView) HostNames() []string {
+	names := make([]string, len(v.w.members))
+	for i := range names {
+		if addresses := v.w.resolver(0).addresses(sim.Member(i + 1)); len(addresses) > 0 {
+			names[i] = addresses[0].host
+		}
+	}
+	return names
+}
+
 func (v clusterView) Backups() (paths []string) {
 	for _, b := range v.w.files.Backups() {
 		paths = append(paths, script.AbsolutePath("", b.File))

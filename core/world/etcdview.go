@@ -11,7 +11,7 @@ func (v clusterView) Members() (list []console.EtcdMember) {
 	for i, m := range v.w.Members() {
 		if !m.Removed() {
 			list = append(list, console.EtcdMember{DataDir: v.w.Directory(sim.Member(i + 1)),
-				Name: sim.Member(i + 1).String(), Running: m.Up(), Ready: responds(m),
+				Name: m.Site().Name, Running: m.Up(), Ready: responds(m),
 				Restarts: max(int(m.Incarnation())-1, 0)})
 		}
 	}

@@ -13,6 +13,7 @@ func (w *World) Observer() *observer.Observer { return &w.observer }
 func (w *cluster) sample(now sim.Time) {
 	for at := w.observer.SampleDue(); now >= at; at = w.observer.SampleDue() {
 		w.measureRTT(at)
+		w.logPeers(at, 0)
 		w.observer.Sample(w.members)
 		if m := w.observer.Monitor(); w.servers > 0 && m.Looked() == at {
 			w.console.SampleServers(m, at)

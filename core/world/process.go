@@ -24,7 +24,9 @@ func (w *cluster) commandMember(c script.Command) error {
 			}, &w.memberOut)
 		})
 	case script.Drift:
-		return w.toMember(c, c.Member, anyState, func(h sim.Host, _ *etcd.Member) { w.machine(h).drift = c.Percent })
+		return w.toMember(c, c.Member, anyState, func(h sim.Host, _ *etcd.Member) {
+			w.machine(h).setDrift(w.now, c.Percent)
+		})
 	case script.Pause:
 		return w.toMember(c, c.Member, isRunning, func(_ sim.Host, m *etcd.Member) { m.Pause(&w.memberOut) })
 	case script.Resume:

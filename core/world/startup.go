@@ -84,6 +84,7 @@ func (w *cluster) boot(h sim.Host) {
 	}
 	if why := w.bootstrap(h, m); why != "" {
 		w.memberOut.NotStarted(why)
+		m.LogFailedStart(w.now, why, &w.memberOut)
 		w.carryOutMember(h)
 		return
 	}
@@ -170,6 +171,9 @@ func (w *cluster) greet(h sim.Host, m *etcd.Member) {
 	for i, other := range w.members {
 		peer := sim.Member(i + 1)
 		if w.net.reaches(&w.state, h, peer) && other.Refuses(m) {
+			var out etcd.Output
+			other.LogRejected(w.now, m.ID(), &out)
+			w.keepLogs(peer, &out, w.cause)
 			w.queue.Push(w.now+w.net.Latency(w.now, h, peer)+w.net.Latency(w.now, peer, h),
 				event{kind: evRemoved, host: h, cause: uint64(m.ID())})
 			return

@@ -81,11 +81,12 @@ func (s *state) client(h sim.Host) *client.Client {
 
 // machine is what a member runs on.
 type machine struct {
-	processor sim.Processor
-	drift     int              // how fast its clock runs, in percent more than it should
-	links     etcd.Links       // since when its member has been connected to the others
-	up        sim.Time         // when a member that is starting will be up; 0: it is not starting
-	flags     script.EtcdFlags // that its restarts have changed
+	processor          sim.Processor
+	drift              int              // how fast its clock runs, in percent more than it should
+	driftSince, offset sim.Time         // when drift last changed, and how far the clock was ahead then
+	links              etcd.Links       // since when its member has been connected to the others
+	up                 sim.Time         // when a member that is starting will be up; 0: it is not starting
+	flags              script.EtcdFlags // that its restarts have changed
 	startup
 }
 

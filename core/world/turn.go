@@ -37,6 +37,9 @@ func (w *cluster) carryOutMember(h sim.Host) {
 		w.judged(w.observer.MemberEvent(w.moment(), h, e, seq))
 		w.reconnect(h, e)
 	}
+	if len(out.Logs) > 0 {
+		w.keepLogs(h, out, w.cause)
+	}
 	w.carryOut(h, &out.Output)
 	if removed := sim.Member(out.Removed.Machine()); out.Removed != raft.None && !w.net.Cut(h, removed) {
 		w.queue.Push(w.now+w.net.Latency(w.now, h, removed), event{kind: evRemoved, host: removed,

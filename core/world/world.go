@@ -112,6 +112,7 @@ func (w *cluster) reconnect(h sim.Host, e *etcd.Event) {
 		w.net.disconnect(&w.state, h)
 		w.machine(h).processor.Clear()
 		w.net.relink(&w.state)
+		w.logPeers(w.now, w.cause)
 	case etcd.Configured:
 		w.net.relink(&w.state)
 	}
@@ -148,7 +149,7 @@ func (w *World) cloneState() *World {
 	c.console = w.console.Clone()
 	c.journal = w.journal.Counted()
 	c.causes = append([]journal.Causes(nil), w.causes...)
-	c.observer = w.observer.Clone()
+	c.observer, c.logs = w.observer.Clone(), w.logs.clone()
 	c.memberOut, c.clientOut = etcd.Output{}, client.Output{}
 	return &c
 }

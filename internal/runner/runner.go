@@ -16,6 +16,7 @@ type Options struct {
 	Out     io.Writer // the transcript; nil: none
 	Verbose bool      // print heartbeats and other routine, too
 	Only    []string  // the hosts to print, such as n1 and c1; empty: all
+	AllLogs bool      // keep every log line, instead of each member's newest
 
 	// Meter measures memory against the script's memory setting; nil: the run has no budget.
 	Meter budget.Meter
@@ -55,6 +56,9 @@ func Begin(list []script.Statement, o Options) (*Runner, error) {
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		return nil, err
+	}
+	if o.AllLogs {
+		w.KeepAllLogs()
 	}
 	r := &Runner{list: list, world: w, executor: executor.New(executor.OnWorld(w)), transcript: newTranscript(o, w)}
 	if o.Meter != nil {

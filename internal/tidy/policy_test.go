@@ -80,6 +80,14 @@ core/ctl    < core/console, web/engine
 core/shell  < core/console, web/engine
 core/actors < web/engine
 
+# What an operator sees of a member, and the configuration that one brings.
+core/json, core/sim            < internal/etcdlog
+internal/etcdlog               < core/etcd, core/world, core/shell, core/internal/probe, web/internal/views/logs
+core/sim                       < core/internal/probe
+core/internal/probe            < core/etcd, core/world, core/shell, core/console
+core/json, core/yaml, core/script, internal/textfile < internal/etcdconf
+internal/etcdconf              < cmd/etcdscope/cli, web/engine, web/internal/ui/newrun, internal/diagnose/...
+
 # The monitor keeps what members have counted and how long operations took; it knows no world.
 core/raft/..., core/sim, core/etcd, core/client < core/monitor
 core/monitor                                    < core/observer, core/console, core/fact, cmd/etcdscope/...

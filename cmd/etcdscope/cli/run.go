@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"bufio"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/budget"
 	"github.com/etcdscope/etcdscope/internal/runner"
 )
@@ -18,15 +21,20 @@ func runScript(args []string, s Streams) int {
 	only := f.String("only", "", "print only the events of these hosts, such as n1,c1")
 	metrics := f.String("metrics", "",
 		"finish with a member's Prometheus metrics: n1, or n1/PREFIX")
+	logs := f.Bool("logs", false, "print the members' etcd logs instead of the transcript")
 	rest, err := parse(f, args, 1)
 	if err != nil {
 		return usage
 	}
-	o := runner.Options{Out: s.Out, Verbose: *verbose}
+	o := runner.Options{Out: s.Out, Verbose: *verbose, AllLogs: *logs}
 	if *only != "" {
 		o.Only = strings.Split(*only, ",")
 	}
-	if *asJSON {
+	if *asJSON && *logs {
+		fmt.Fprintln(s.Err, "etcdscope: -json and -logs cannot be combined. The log lines are JSON already")
+		return usage
+	}
+	if *asJSON || *logs {
 		o.Out = nil
 	}
 	result, code := runFile(rest[0], o, s)
@@ -40,6 +48,9 @@ func runScript(args []string, s Streams) int {
 			return bad
 		}
 	}
+	if *logs {
+		printLogs(result.World, o.Only, s)
+	}
 	if *metrics != "" {
 		member, prefix, _ := strings.Cut(*metrics, "/")
 		text, err := fact.Exposition(result.World, member, prefix)
@@ -50,6 +61,23 @@ func runScript(args []string, s Streams) int {
 		fmt.Fprint(s.Out, text)
 	}
 	return verdict(rest[0], result, s)
+}
+
+// printLogs prints the logs of some members, or of all. If they are several, each line says whose it is, as with
+// kubectl logs --prefix.
+func printLogs(w *world.World, only []string, s Streams) {
+	out := bufio.NewWriter(s.Out)
+	defer out.Flush()
+	for _, line := range w.Logs() {
+		name := w.Members()[line.Host.Number()-1].Site().Name
+		if len(only) > 0 && !slices.Contains(only, name) && !slices.Contains(only, line.Host.String()) {
+			continue
+		}
+		if len(only) != 1 && len(w.Members()) > 1 {
+			fmt.Fprintf(out, "[pod/etcd-%s/etcd] ", name)
+		}
+		fmt.Fprintln(out, line.String())
+	}
 }
 
 // runFile runs a script within its memory budget. If the script cannot start or finish, it prints why and returns no

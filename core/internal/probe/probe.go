@@ -1,0 +1,64 @@
+// Package probe holds what programs such as curl, journalctl and du ask about a member's machine, and the answers. A
+// shell asks and the world answers, in no simulated time.
+package probe
+
+import (
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Topic is what a question is about.
+type Topic uint8
+
+// The topics, with the fields of the Question that each uses.
+const (
+	Logs    Topic = iota + 1 // Member
+	Files                    // Path: the files of the data directory that it is in, or that are in it
+	Connect                  // Address
+	Get                      // Member, Path with its query, Reads, Tried
+	Machine                  // Name, Address (peer URLs), Path (data directory): where such a member runs
+)
+
+// Question is asked from the machine of Member, unless it is about that member.
+type Question struct {
+	Topic               Topic
+	Member              int
+	Name, Address, Path string
+	Reads               Reads
+	Tried               bool // the reads have been tried
+}
+
+// Reads says which reads of a health check have timed out.
+type Reads struct{ Serializable, Linearizable bool }
+
+// Answer has the fields that its question's topic needs.
+type Answer struct {
+	Now   sim.Time
+	Lines []etcdlog.Line
+	Start uint32 // how often the member has been started
+	Files []File
+
+	Member  int        // of Connect and Machine; 0 if there is none
+	Refused bool       // the connection is refused
+	Hangs   bool       // the connection gets no response for now
+	Timeout sim.Time   // the member's request timeout
+	Notes   []msg.Text // what the address was taken to mean
+	DataDir string     // of Machine: a restored directory that etcd would use by default
+
+	Response Response
+}
+
+// File is a file with an absolute path.
+type File struct {
+	Path string
+	Size int64
+}
+
+// Response is an HTTP response, or names a read that must be tried before there can be one.
+type Response struct {
+	Status      int
+	Body        string
+	ContentType string
+	Needs       Reads
+}

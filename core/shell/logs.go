@@ -1,0 +1,215 @@
+package shell
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/probe"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// journalctl, and the logs command of kubectl, docker and crictl.
+
+// logFilter selects the end of a log.
+type logFilter struct {
+	tail   int      // negative: all lines
+	within sim.Time // before now; 0: any time
+}
+
+func (f logFilter) apply(lines []etcdlog.Line, now sim.Time) []etcdlog.Line {
+	lines = slices.DeleteFunc(slices.Clone(lines), func(l etcdlog.Line) bool { return f.within > 0 && l.At < now-f.within })
+	if f.tail >= 0 {
+		lines = lines[max(len(lines)-f.tail, 0):]
+	}
+	return lines
+}
+
+// setTail and setSince report whether they understand the value.
+func (f *logFilter) setTail(value string) bool {
+	n, err := strconv.Atoi(value)
+	if f.tail = n; value == "all" {
+		f.tail = -1
+	}
+	return err == nil || value == "all"
+}
+
+// setSince reads 5m, -5min or "5 minutes ago".
+func (f *logFilter) setSince(value string) (ok bool) {
+	value = strings.ReplaceAll(strings.TrimSuffix(strings.TrimPrefix(value, "-"), " ago"), " ", "")
+	unit := strings.TrimLeft(value, "0123456789.")
+	if value == "today" || value == "yesterday" || strings.HasPrefix(unit, "d") {
+		return true
+	}
+	f.within, ok = interval(value[:min(len(value)-len(unit)+1, len(value))])
+	return ok
+}
+
+func (c *carrier) noteFollow() {
+	c.addNote(msg.New("The log is printed once instead of being followed. To watch it grow, open the Logs view"))
+}
+
+func (c *carrier) journalctl(args []string, s streams) bool {
+	filter, unit, format, pattern, reverse := logFilter{tail: -1}, "etcd", "short", "", false
+	for _, a := range arguments(args, "-u --unit -t --identifier -n --lines -S --since -o --output -g --grep -p --priority") {
+		switch {
+		case a.is("-u --unit -t --identifier"):
+			unit = a.value
+		case a.is("-n --lines") && filter.setTail(a.value), a.is("-S --since") && filter.setSince(a.value):
+		case a.is("-o --output") && slices.Contains([]string{"cat", "short", "short-iso"}, a.value):
+			format = a.value
+		case a.is("-g --grep") && !strings.ContainsAny(a.value, `|[(*\^$`):
+			pattern = strings.ToLower(a.value)
+		case a.is("-r --reverse"):
+			reverse = true
+		case a.is("-f --follow"):
+			c.noteFollow()
+		case !a.is("--no-pager -x -e -b --boot -l --full -a -q --utc"):
+			return c.refuseFlag("journalctl", a)
+		}
+	}
+	if !strings.HasPrefix(unit, "etcd") {
+		c.refuse(&unsupported.Error{What: "the unit " + unit, Instead: "Use: journalctl -u etcd"})
+		return true
+	}
+	member, h, ended := c.unitMember(unit)
+	if !ended {
+		return false
+	}
+	a := c.ask(probe.Question{Topic: probe.Logs, Member: member})
+	if a == nil {
+		return false
+	}
+	lines := filter.apply(slices.DeleteFunc(slices.Clone(a.Lines), func(l etcdlog.Line) bool {
+		return pattern != "" && !strings.Contains(strings.ToLower(l.String()), pattern)
+	}), a.Now)
+	if c.status = 0; len(lines) == 0 && format != "cat" {
+		s.out.WriteString("-- No entries --\n")
+	} else if reverse {
+		slices.Reverse(lines)
+	}
+	for _, l := range lines {
+		stamp := Date("%b %d %T", l.At)
+		if format == "short-iso" {
+			stamp = Date("%FT%T+00:00", l.At)
+		}
+		if format != "cat" {
+			fmt.Fprintf(s.out, "%s %s etcd[%d]: ", strings.TrimSpace(stamp), h.name(member), 1000+l.Incarnation)
+		}
+		s.out.WriteString(c.bounded(l.String()) + "\n")
+	}
+	return true
+}
+
+// logsQuery is what the flags of a runtime's logs command ask for.
+type logsQuery struct {
+	logFilter
+	container
+	selector                 string
+	previous, stamps, prefix bool
+}
+
+func (c *carrier) containerLogs(runtime string, args []string, s streams) bool {
+	q := logsQuery{logFilter: logFilter{tail: -1}, container: container{runtime: runtime}}
+	tailGiven := false
+	for _, a := range arguments(args, "-n --namespace -c --container --tail --since -l --selector --kubeconfig") {
+		switch {
+		case a.flag == "" && q.name == "":
+			q.name = a.value
+		case a.flag == "" || a.is("-c --container"):
+			q.inner = a.value
+		case a.is("-n --namespace") && runtime == "kubectl":
+			q.namespace = a.value
+		case a.is("--tail -n") && q.setTail(a.value):
+			tailGiven = true
+		case a.is("--since") && q.setSince(a.value):
+		case a.is("-l --selector"):
+			q.selector = a.value
+		case a.is("-p --previous"):
+			q.previous = a.value != "false"
+		case a.is("-t --timestamps"):
+			q.stamps = a.value != "false"
+		case a.is("--prefix"):
+			q.prefix = a.value != "false"
+		case a.is("-f --follow"):
+			c.noteFollow()
+		case !a.is("--kubeconfig --all-containers"):
+			return c.refuseFlag(runtime+" logs", a)
+		}
+	}
+	h, ended := c.host(Wanted{})
+	if !ended {
+		return false
+	}
+	if q.selector != "" && !tailGiven {
+		q.tail = 10
+	}
+	members := c.logSources(&q, &h, s)
+	for _, member := range members {
+		if !c.printLog(&q, member, &h, s) {
+			return false
+		}
+	}
+	return true
+}
+
+// logSources returns the members whose logs are asked for, or complains.
+func (c *carrier) logSources(q *logsQuery, h *Host, s streams) (members []int) {
+	c.status = 0
+	if strings.Contains(q.selector, "etcd") {
+		for n := range h.Running {
+			members = append(members, n+1)
+		}
+		return members
+	}
+	member, exact := memberOf(q.name, h)
+	if q.selector != "" || q.name != "" && !exact && q.runtime == "kubectl" && !strings.Contains(q.name, "etcd") {
+		c.refuse(&unsupported.Error{What: "the log of " + cmp.Or(q.selector, q.name),
+			Instead: "Only etcd's pods have logs, as in: kubectl logs -n kube-system etcd-n1"})
+		return nil
+	}
+	stopped := *h // a container that has exited still has its log
+	stopped.Running = slices.Repeat([]bool{true}, len(h.Running))
+	if failure := q.unreachable(member, &stopped); failure != "" {
+		c.complain(&s, 1, failure)
+		return nil
+	}
+	if !exact {
+		c.addNote(msg.New("Using the container of %s for %s", h.name(member), q.name))
+	}
+	return []int{member}
+}
+
+// printLog prints the log of a member's newest container, or of the one before it.
+func (c *carrier) printLog(q *logsQuery, member int, h *Host, s streams) bool {
+	a := c.ask(probe.Question{Topic: probe.Logs, Member: member})
+	if a == nil {
+		return false
+	}
+	pod, start := "etcd-"+h.name(member), a.Start
+	if q.previous && h.Running[member-1] {
+		if start--; start == 0 {
+			c.complain(&s, 1, `Error from server (BadRequest): previous terminated container "etcd" in pod "`+pod+
+				`" not found`)
+			return true
+		}
+	}
+	lines := slices.DeleteFunc(slices.Clone(a.Lines), func(l etcdlog.Line) bool {
+		return l.Incarnation != start && q.runtime != "docker" // docker restarts the same container
+	})
+	for _, l := range q.apply(lines, a.Now) {
+		if q.prefix {
+			s.out.WriteString("[pod/" + pod + "/etcd] ")
+		}
+		if q.stamps {
+			s.out.WriteString(strings.TrimSuffix(etcdlog.Timestamp(l.At), "Z") + "000Z ")
+		}
+		s.out.WriteString(c.bounded(l.String()) + "\n")
+	}
+	return true
+}
