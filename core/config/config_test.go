@@ -99,7 +99,9 @@ func TestSettingsOfTheLanguage(t *testing.T) {
 	}
 	var all []Pair
 	for _, s := range script.Settings() {
-		all = append(all, Pair{s.Key, values[s.Key]})
+		if values[s.Key] != "" { // TestEveryFlagHasAnEffect has the others
+			all = append(all, Pair{s.Key, values[s.Key]})
+		}
 	}
 	c, err := Parse(all)
 	if err != nil {

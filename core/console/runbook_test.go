@@ -167,7 +167,7 @@ func TestARefusalIsNeverHidden(t *testing.T) {
 			"{ %s; true; } | cat", "%s | xargs etcdctl put /done 1", `[ -z "$(%s)" ]`, "etcdctl put /done <<< $(%s)",
 		} {
 			w, text := elected.Clone(), strings.Replace(context, "%s", refused, 1)
-			got := paste(t, w, "export flag=-P program=du; "+text)
+			got := paste(t, w, "export flag=-P program=df; "+text)
 			if got.exit != 125 || got.stdout != "" || !strings.HasPrefix(got.stderr, "etcdscope: ") ||
 				strings.Count(got.stderr, " is not simulated. ") != 1 {
 				t.Errorf("%s: got %+v", text, got)
@@ -220,7 +220,7 @@ func TestTheSourceArticlesLinesGetAnAnswer(t *testing.T) {
 		"# too large\n---\napiVersion: v1":                                        "kubectl apply -f -",
 		`{"apiVersion": "v1"}`:                                                    "kubectl apply -f -",
 		"gcloud container backups describe <backup> \\\n--format=\"table(name)\"": "etcdctl snapshot save",
-		"kubectl exec -n kube-system etcd-server -- \\\ndu -sh /var/lib/etcd":     "etcdctl endpoint status",
+		"kubectl exec -n kube-system etcd-server -- \\\ndu -sh /var/lib/etcd":     "M\t/var/lib/etcd",
 		"PUT key1=A":  "etcdctl put key1 A",
 		"WATCH /pods": "etcdctl watch /pods --prefix",
 	} {
@@ -234,9 +234,9 @@ func TestGapsDoNotLookLikeEtcdutlsErrors(t *testing.T) {
 	w := ready(t)
 	paste(t, w, "etcdctl snapshot save b.db")
 	for _, text := range []string{
-		"etcdutl snapshot restore b.db --name m1 --initial-cluster m1=http://host1:2380 " +
-			"--initial-advertise-peer-urls http://host1:2380",
-		"etcdutl snapshot restore b.db --wal-dir /wal", "etcdutl snapshot status /var/lib/etcd/member/snap/db",
+		"etcdutl snapshot restore b.db --name a --initial-advertise-peer-urls http://a:2380 " +
+			"--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380,d=http://d:2380",
+		"etcdutl snapshot restore b.db --wal-dir /wal",
 		"etcdutl defrag --data-dir /var/lib/etcd/", "ETCDCTL_DISCOVERY_SRV=example.com etcdctl get /color",
 	} {
 		if got := paste(t, w.Clone(), text); got.exit != 125 || !strings.HasPrefix(got.stderr, "etcdscope: ") {

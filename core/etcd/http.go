@@ -55,7 +55,8 @@ func (h *health) read(serializable bool) (fails bool) {
 	if h.timedOut == nil {
 		// A learner serves linearizable reads only over HTTP, so the one that is tried for it must be serializable.
 		serializable = serializable || h.loop.isLearner(h.self.id)
-		h.needs.Serializable, h.needs.Linearizable = h.needs.Serializable || serializable, h.needs.Linearizable || !serializable
+		h.needs.Serializable = h.needs.Serializable || serializable
+		h.needs.Linearizable = h.needs.Linearizable || !serializable
 		return false
 	}
 	return h.timedOut.Serializable || !serializable && (h.timedOut.Linearizable || h.loop.lead == raft.None)

@@ -139,7 +139,8 @@ func (t *turn) logVersion(c *connection, who *identity, reach Reach) {
 		c.versionAt = 0
 		return
 	case reach == Hangs:
-		wait, reason = t.self.cfg.RequestTimeout(), "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+		wait = t.self.cfg.RequestTimeout()
+		reason = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 	}
 	if due := c.versionAt; due == 0 || t.now >= due {
 		if c.versionAt = t.now + wait; due == 0 {

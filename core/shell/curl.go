@@ -105,7 +105,8 @@ func (c *carrier) fetch(r *request, url string, s streams) bool {
 }
 
 // exchange connects, waits for as long as the member takes, and returns its response or else curl's error.
-func (c *carrier) exchange(address, path string, limit sim.Time) (r probe.Response, exit int, failure string, ended bool) {
+func (c *carrier) exchange(address, path string, limit sim.Time) (
+	r probe.Response, exit int, failure string, ended bool) {
 	late := fmt.Sprintf("Operation timed out after %d milliseconds with 0 bytes received", int64(limit/sim.Millisecond))
 	nowhere := streams{out: &strings.Builder{}, err: &strings.Builder{}}
 	to := c.ask(probe.Question{Topic: probe.Connect, Address: address})

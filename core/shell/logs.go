@@ -23,7 +23,9 @@ type logFilter struct {
 }
 
 func (f logFilter) apply(lines []etcdlog.Line, now sim.Time) []etcdlog.Line {
-	lines = slices.DeleteFunc(slices.Clone(lines), func(l etcdlog.Line) bool { return f.within > 0 && l.At < now-f.within })
+	for f.within > 0 && len(lines) > 0 && lines[0].At < now-f.within {
+		lines = lines[1:]
+	}
 	if f.tail >= 0 {
 		lines = lines[max(len(lines)-f.tail, 0):]
 	}
@@ -56,7 +58,7 @@ func (c *carrier) noteFollow() {
 
 func (c *carrier) journalctl(args []string, s streams) bool {
 	filter, unit, format, pattern, reverse := logFilter{tail: -1}, "etcd", "short", "", false
-	for _, a := range arguments(args, "-u --unit -t --identifier -n --lines -S --since -o --output -g --grep -p --priority") {
+	for _, a := range arguments(args, "-u --unit -t --identifier -n --lines -S --since -o --output -g --grep") {
 		switch {
 		case a.is("-u --unit -t --identifier"):
 			unit = a.value

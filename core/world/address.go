@@ -45,6 +45,7 @@ type adopted [sim.MaxMembers + 1]address
 type resolver struct {
 	w       *cluster
 	local   sim.Host // the member on the machine that the command runs on
+	inside  bool     // it runs in that member's container
 	adopted adopted
 	notes   []msg.Text
 }
@@ -81,6 +82,9 @@ func (r *resolver) resolve(texts []string) []sim.Host {
 
 // known looks an address up. It returns 0 and true for a wrong port on a known host.
 func (r *resolver) known(a address, list []address) (h sim.Host, ok bool) {
+	if r.inside && a == (address{loopback, clientPort}) {
+		return r.local, true
+	}
 	for i := range r.w.members {
 		at := sim.Member(i + 1)
 		for _, own := range r.addresses(at) {
@@ -130,7 +134,9 @@ func (r *resolver) hasURLs(h sim.Host) bool {
 // adopt gives an unknown address to a member that has none, and returns that member or 0. In a list the addresses go
 // to the members in order. A single address goes by its last digit, as cp-3 and 10.0.0.13 suggest n3.
 func (r *resolver) adopt(a address, list []address, taken []sim.Host) sim.Host {
-	patterned := slices.ContainsFunc(list, func(b address) bool { return b != a && (b.host == a.host || b.port == a.port) })
+	patterned := slices.ContainsFunc(list, func(b address) bool {
+		return b != a && (b.host == a.host || b.port == a.port)
+	})
 	if a.port == peerPort || !strings.Contains(a.port, "379") && a.port != "4001" && !patterned ||
 		strings.HasSuffix(a.host, ".invalid") {
 		return 0

@@ -23,7 +23,7 @@ func (w *cluster) Directory(h sim.Host) string {
 // for the one that a member uses.
 const usualDirectory = "/var/lib/etcd"
 
-// dataDir returns the data directory of a name with its machine, looking on the machine nearby first; nil if none has it.
+// dataDir returns the data directory of a name with its machine, or nil. It looks on the machine nearby first.
 func (w *cluster) dataDir(name string, nearby sim.Host) (sim.Host, *etcd.Data) {
 	hosts := w.hosts()
 	if nearby != 0 && nearby.Number() <= len(hosts) {

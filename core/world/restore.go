@@ -48,7 +48,8 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 }
 
 // founders returns the cluster that a restore describes, and the machine whose directory it makes, or 0 for all.
-func (w *cluster) founders(c script.SnapshotRestore, local sim.Host) (f etcd.Founding, target sim.Host, r console.Result) {
+func (w *cluster) founders(c script.SnapshotRestore, local sim.Host) (
+	f etcd.Founding, target sim.Host, r console.Result) {
 	if f, r = files.Founders(c, w.cfg.Members); c.Whole() || r.BadArgs {
 		return w.sites.Founders(w.cfg.Members, c.Token), 0, r
 	}

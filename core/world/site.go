@@ -64,7 +64,8 @@ func (w *cluster) machineAt(peerURLs string) sim.Host {
 	host := parseAddress(url).host
 	for i := range w.members {
 		h := sim.Member(i + 1)
-		if host != loopback && slices.ContainsFunc(w.resolver(0).addresses(h), func(a address) bool { return a.host == host }) {
+		same := func(a address) bool { return a.host == host }
+		if host != loopback && slices.ContainsFunc(w.resolver(0).addresses(h), same) {
 			return h
 		}
 	}

@@ -168,6 +168,8 @@ func (imp *Import) sift(flags map[string]string) map[string]string {
 			}
 		case strings.ContainsAny(value, "$%{<"):
 			imp.ignore(name, msg.New("its value has a variable that the text does not define"))
+		case strings.ContainsAny(value, " \t"):
+			imp.ignore(name, msg.New("its value contains a space"))
 		default:
 			key := s.Key
 			if s.Flag {

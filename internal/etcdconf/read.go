@@ -85,8 +85,9 @@ func scalar(v json.Value) string {
 func fromConfigFile(v json.Value) map[string]string {
 	flags := map[string]string{}
 	for i, key := range v.Keys {
-		flags[key] = scalar(v.List[i])
-		if n, ok := v.List[i].Number(); ok && n > 0 && script.EtcdFlag(key) != nil && script.EtcdFlag(key).Kind == script.Span {
+		flags[key] = strings.ReplaceAll(scalar(v.List[i]), ", ", ",")
+		s := script.EtcdFlag(key)
+		if n, ok := v.List[i].Number(); ok && n > 0 && s != nil && s.Kind == script.Span {
 			flags[key] = strconv.FormatInt(n/1000, 10) + "us"
 		}
 	}

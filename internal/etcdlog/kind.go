@@ -92,7 +92,7 @@ func (k Kind) Explanation() msg.Text { return msg.Marked(rows[k].explanation) }
 
 // Explanations that several kinds share.
 var (
-	aboutVersion = msg.Mark("The leader asks every member for its version every four seconds, and this member did not " +
+	aboutVersion = msg.Mark("The leader asks every member for its version every four seconds, and one did not " +
 		"respond. It is down, not started yet, or unreachable.")
 	aboutMismatch = msg.Mark("Two members belong to different clusters, so they reject each other's messages. One was " +
 		"started with another token or member list, or was restored by itself.")
@@ -101,14 +101,14 @@ var (
 	aboutDropped = msg.Mark("This member knows no leader, so it cannot pass the request on.")
 	aboutDefrag  = msg.Mark("Defragmentation rewrites the database file without its free pages. Until it finishes, this " +
 		"member neither reads keys nor applies entries.")
-	aboutSnapshot = msg.Mark("A follower needed entries that the leader no longer keeps, so the leader sent it the whole " +
-		"database instead.")
-	aboutHealth = msg.Mark("A health probe failed. The line gives the reason: no leader, an active alarm, or a read that " +
-		"did not finish in time.")
+	aboutSnapshot = msg.Mark("A follower needed entries that the leader no longer keeps, so the leader sent it " +
+		"the whole database instead.")
+	aboutHealth = msg.Mark("A health probe failed. The line gives the reason: no leader, an active alarm, or a " +
+		"read that did not finish in time.")
 	aboutStart   = msg.Mark("The process has started. The fields show its identity and its flags.")
 	aboutMembers = msg.Mark("This member has applied a membership change, which may change the size of the quorum.")
-	aboutRemoved = msg.Mark("A member that was removed from the cluster can never rejoin with its old data. Wipe its data " +
-		"directory, add it again with member add, and start it.")
+	aboutRemoved = msg.Mark("A member that was removed from the cluster can never rejoin with its old data. Wipe " +
+		"its data directory, add it again with member add, and start it.")
 )
 
 // rows has etcd 3.6.16's level, caller and message for each kind.
@@ -161,7 +161,8 @@ var rows = [kinds]struct {
 	ClusterMismatch:    {Warn, "rafthttp/http.go:511", "request cluster ID mismatch", aboutMismatch},
 	IgnoredByPeer: {Warn, "rafthttp/stream.go:652", "request sent was ignored by remote peer due to cluster ID mismatch",
 		aboutMismatch},
-	RejectedRemoved: {Warn, "rafthttp/http.go:405", "rejected stream from remote peer because it was removed", aboutRemoved},
+	RejectedRemoved: {Warn, "rafthttp/http.go:405", "rejected stream from remote peer because it was removed",
+		aboutRemoved},
 
 	ElectedLeader: {Info, "v3@v3.6.0/node.go:370", "raft.node: %x elected leader %x at term %d", aboutLeader},
 	ChangedLeader: {Info, "v3@v3.6.0/node.go:372", "raft.node: %x changed leader from %x to %x at term %d", aboutLeader},

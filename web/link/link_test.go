@@ -251,7 +251,7 @@ func TestHostileLinks(t *testing.T) {
 		{"a bad command", squeeze(encoded(list("", list(), list(5, "crush n1"), 0, "", "", ""))), ErrContent},
 		{"a bad config key", squeeze(encoded(list("", list("v", "1"), list(), 0, "", "", ""))), ErrContent},
 		{"ten members", squeeze(encoded(list("", list("members", "10"), list(), 0, "", "", ""))), ErrContent},
-		{"many configs", squeeze(encoded(list("", make([]string, 100), list(), 0, "", "", ""))), ErrTooLarge},
+		{"many configs", squeeze(encoded(list("", make([]string, 2000), list(), 0, "", "", ""))), ErrTooLarge},
 		{"an unknown scenario", squeeze(encoded(list("nowhere", list(), list(), 0, "", "", ""))), ErrContent},
 		{"bytes as selection", squeeze(encoded(list("", list(), list(), 0, "", "", "\xff"))), ErrDamaged},
 	} {

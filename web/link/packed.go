@@ -103,7 +103,8 @@ func (u *unpacker) run() (Run, error) {
 		u.err = damaged("z", "it has %d parts instead of %d", n, parts)
 	}
 	r.Scenario = u.text(msg.Mark("the scenario"))
-	for n := u.pairs(msg.Mark("the configuration"), (1+script.MembersMax)*len(script.Settings())); n > 0 && u.err == nil; n-- {
+	most := (1 + script.MembersMax) * len(script.Settings()) // for all members, and for each
+	for n := u.pairs(msg.Mark("the configuration"), most); n > 0 && u.err == nil; n-- {
 		r.Config = append(r.Config, Pair{u.text(msg.Mark("a setting's name")), u.text(msg.Mark("a setting's value"))})
 	}
 	last := sim.Time(0)
