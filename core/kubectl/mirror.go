@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,6 +37,9 @@ type EtcdMember struct {
 	Ready    bool // it is running and not paused
 	Restarts int
 	DataDir  string
+
+	PeerURLs, ClientURLs string // "": the default for its name
+	Flags                string // its other flags, as --KEY=VALUE with spaces between
 }
 
 // Observe tells the process the current state of the control plane. Call it before each input.
@@ -166,9 +170,20 @@ func mirrorCommand(container string, m EtcdMember) string {
 	if container != "etcd" {
 		return `["sleep","infinity"]`
 	}
-	client, peer := "=http://"+m.Name+":2379", "=http://"+m.Name+":2380"
-	return json.Fill(`["etcd",$,$,$,$,$,$]`, "--advertise-client-urls"+client, "--data-dir="+m.DataDir,
+	client, peer := "="+m.clientURLs(), "="+cmp.Or(m.PeerURLs, "http://"+m.Name+":2380")
+	flags := append(strings.Fields(m.Flags), "--advertise-client-urls"+client, "--data-dir="+m.DataDir,
 		"--initial-advertise-peer-urls"+peer, "--listen-client-urls"+client, "--listen-peer-urls"+peer, "--name="+m.Name)
+	slices.Sort(flags)
+	return json.Fill(`["etcd"`+strings.Repeat(",$", len(flags))+"]", flags...)
+}
+
+func (m EtcdMember) clientURLs() string { return cmp.Or(m.ClientURLs, "http://"+m.Name+":2379") }
+
+// host returns the host in the member's first client URL.
+func (m EtcdMember) host() string {
+	url, _, _ := strings.Cut(m.clientURLs(), ",")
+	_, address, _ := strings.Cut(url, "://")
+	return address[:max(strings.LastIndexByte(address, ':'), 0)]
 }
 
 // checkControlPlanePods refuses a request for the other static pods of a control plane, which do not exist here.
@@ -182,8 +197,7 @@ func checkControlPlanePods(r *kubeapi.Request) error {
 	return nil
 }
 
-// mirrorPod describes one member. Members have no IP addresses here, so the pod's address is the member's name, which
-// etcdctl accepts in an endpoint.
+// mirrorPod describes one member. The pod's address is the host in its client URL, which may be a name.
 func mirrorPod(namespace string, m EtcdMember) json.Value {
 	labels, names := `{"component":"etcd","tier":"control-plane"}`, []string{"etcd"}
 	if namespace == openShiftNamespace {
@@ -222,6 +236,6 @@ func mirrorPod(namespace string, m EtcdMember) json.Value {
 		m.Name, strings.Join(containers, ","))
 	status := json.Fill(`{"phase":"Running","qosClass":"BestEffort","startTime":$,"hostIP":$,"podIP":$,`+
 		`"podIPs":[{"ip":$}],"conditions":#,"containerStatuses":[#]}`,
-		start, m.Name, m.Name, m.Name, conditions, strings.Join(statuses, ","))
+		start, m.host(), m.host(), m.host(), conditions, strings.Join(statuses, ","))
 	return json.Filled(`{"apiVersion":"v1","kind":"Pod","metadata":#,"spec":#,"status":#}`, metadata, spec, status)
 }

@@ -77,6 +77,16 @@ func EtcdFlag(name string) *Setting {
 	return nil
 }
 
+func etcdFlagNames(v *Verb) []string {
+	names := slices.Clone(v.flags)
+	for _, s := range settings {
+		if s.Flag && !slices.Contains(names, "--"+s.Key) {
+			names = append(names, "--"+s.Key)
+		}
+	}
+	return names
+}
+
 // restart reads the arguments of restart: its own flags, and any of etcd's that the simulator has.
 func (r *reader) restart(v *Verb) Command {
 	var flags EtcdFlags
@@ -90,7 +100,7 @@ func (r *reader) restart(v *Verb) Command {
 			rest = append(rest, w)
 			continue
 		case s == nil:
-			r.fail(w.col, "The flag %s is not simulated. To list the flags that are, run: help restart", name)
+			r.fail(w.col, "The flag %s is not simulated. These are: %s.", name, strings.Join(etcdFlagNames(v), ", "))
 			continue
 		case flags.Get(s.Key) != "":
 			r.fail(w.col, "The flag %s appears twice. Remove one of them.", name)

@@ -307,13 +307,14 @@ var verbs = [...]Verb{
 		Examples: []string{"crash n1", "crash leader", "crash n1 --torn"}, args: []kind{aProcess}, flags: []string{"--torn"},
 	}, {
 		Name: "restart", Category: Processes,
-		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster]",
-		Help: msg.Mark("Starts a stopped member with the identity stored in its data directory. If the directory is empty, " +
-			"the " +
-			"member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. Use " +
-			"--force-new-cluster to start it as a single-member cluster."),
+		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster] " +
+			"[--ETCD-FLAG VALUE …]",
+		Help: msg.Mark("Starts a stopped member with the identity stored in its data directory. If the directory is " +
+			"empty, the member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. Use " +
+			"--force-new-cluster to start it as a single-member cluster. It also takes etcd's own flags, such as " +
+			"--election-timeout or --quota-backend-bytes, which stay in force. With those, a running member is crashed first."),
 		Examples: []string{"restart n1", "restart n3 --data-dir n3.etcd", "restart n3 --initial-cluster-state existing",
-			"restart n1 --force-new-cluster"},
+			"restart n1 --force-new-cluster", "restart n2 --election-timeout 2500 --heartbeat-interval 250"},
 		args: []kind{aProcess}, flags: []string{"--data-dir", "--initial-cluster-state", "--force-new-cluster"},
 	}, {
 		Name: "wipe", Category: Processes, Usage: "wipe MEMBER [--data-dir DIR]",

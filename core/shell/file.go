@@ -16,12 +16,15 @@ const blockMost = script.ShellBytesMax / 4
 // stand together become one script.Shell, so that each is carried out when the one before has ended; a bare command of
 // etcdctl's without anything of a shell, such as put a 1, stays a line of the language, which does not wait. Its error
 // is a script.Errors.
-func Script(text string) ([]script.Statement, error) {
+func Script(text string) ([]script.Statement, error) { return ScriptFor(text, nil) }
+
+// ScriptFor is Script for a run whose members have names. A config line replaces them.
+func ScriptFor(text string, names script.Aliases) ([]script.Statement, error) {
 	text, err := script.Decode(text)
 	if err != nil {
 		return nil, err
 	}
-	f := file{lines: strings.Split(text, "\n")}
+	f := file{lines: strings.Split(text, "\n"), names: names}
 	if len(text) > script.ScriptBytesMax || len(f.lines) > script.LinesMax+1 {
 		return script.ParseScript(text) // it says what is too much
 	}
@@ -65,7 +68,7 @@ func (f *file) next(i int) int {
 			f.block = append(f.block, line)
 		}
 		return i + 1
-	case f.names == nil && strings.HasPrefix(trimmed, "config "):
+	case strings.HasPrefix(trimmed, "config "):
 		if list, err := script.ParseScript(line); err == nil {
 			f.names = script.AliasesOf(list[0].(script.Config))
 		}

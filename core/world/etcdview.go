@@ -1,6 +1,8 @@
 package world
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -9,11 +11,18 @@ import (
 // Members returns the state of each member that has not been removed from the cluster.
 func (v clusterView) Members() (list []console.EtcdMember) {
 	for i, m := range v.w.Members() {
-		if !m.Removed() {
-			list = append(list, console.EtcdMember{DataDir: v.w.Directory(sim.Member(i + 1)),
-				Name: m.Site().Name, Running: m.Up(), Ready: responds(m),
-				Restarts: max(int(m.Incarnation())-1, 0)})
+		if m.Removed() {
+			continue
 		}
+		h, site, flags := sim.Member(i+1), m.Site(), ""
+		for key, value := range v.w.cfg.FlagsOf(h, v.w.machine(h).flags).All() {
+			if key != "name" && key != "data-dir" && !strings.HasSuffix(key, "-urls") {
+				flags += " --" + key + "=" + value
+			}
+		}
+		list = append(list, console.EtcdMember{DataDir: v.w.Directory(h), Name: site.Name, Running: m.Up(),
+			Ready: responds(m), Restarts: max(int(m.Incarnation())-1, 0), PeerURLs: site.PeerURLs,
+			ClientURLs: site.ClientURLs, Flags: flags})
 	}
 	return list
 }

@@ -66,6 +66,8 @@ func TestSettings(t *testing.T) {
 			"n1.name=a n2.name=b n2.quota-backend-bytes=-1 n2.heartbeat-interval=100",
 		"etcd --experimental-initial-corrupt-check --feature-gates=StopGRPCServiceOnDefrag=true,CompactHashCheck=true": "" +
 			"feature-gates=CompactHashCheck=true initial-corrupt-check=true",
+		"etcd --max-learners=2 --data-dir=/var/lib/etcd --wal-dir /wal/etcd --pre-vote": "data-dir=/var/lib/etcd " +
+			"max-learners=2 pre-vote=true",
 		"watch-progress-notify-interval: 5000000000\nmax-txn-ops: 0": "watch-progress-notify-interval=5000000us",
 		"etcd --name $HOST --snapshot-count=many --max-learners=2":   "members=1 max-learners=2",
 	} {

@@ -167,7 +167,9 @@ func fromWords(list []string, variables map[string]string) (members []map[string
 	return members
 }
 
-func isEtcd(word string) bool { return word == "etcd" || strings.HasSuffix(word, "/etcd") }
+func isEtcd(word string) bool {
+	return word == "etcd" || strings.HasSuffix(word, "/etcd") && !strings.ContainsAny(word, "=:")
+}
 
 func takesValue(flag, next string) bool {
 	s := script.EtcdFlag(flag)

@@ -86,6 +86,7 @@ internal/etcdlog               < core/etcd, core/world, core/shell, core/interna
 core/sim                       < core/internal/probe
 core/internal/probe            < core/etcd, core/world, core/shell, core/console
 core/json, core/yaml, core/script, internal/textfile < internal/etcdconf
+core/config < web/internal/ui/newrun
 internal/etcdconf              < cmd/etcdscope/cli, web/engine, web/internal/ui/newrun, internal/diagnose/...
 
 # The monitor keeps what members have counted and how long operations took; it knows no world.

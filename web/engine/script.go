@@ -49,7 +49,7 @@ func (r consoleRun) Do(c script.Command) error { return r.engine.give(c) }
 // startScript reads a script and starts to run it. If any line has a mistake, nothing happens.
 func (e *Engine) startScript(text string) {
 	s := &scriptRun{numbered: strings.Contains(text, "\n")}
-	list, err := shell.Script(text)
+	list, err := shell.ScriptFor(text, e.run.World().Aliases())
 	if err == nil && len(list) > 0 {
 		if _, configures := list[0].(script.Config); configures {
 			err = e.beginScripted(list)

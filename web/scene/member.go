@@ -150,17 +150,22 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 	if m.Up && slices.ContainsFunc(d.frame.Members, func(o wire.Member) bool { return o.Term > m.Term }) {
 		lines = append(lines, tr.T("still in term %d", m.Term))
 	}
-	lines = lines[:min(len(lines), int(p.Label.H/lineHeight))]
+	room := int(p.Label.H / lineHeight)
+	lines = lines[:min(len(lines), room)]
 	if len(lines) > 1 && lines[1] == roleOf(m) {
 		lines[0], lines[1] = lines[1], lines[0]
+	}
+	if m.Alias != "" {
+		lines = slices.Insert(lines, 0, m.Alias)[:min(len(lines)+1, room)]
 	}
 	ink, widest := "var(--ink-2)", 0.0
 	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() {
 		ink = "var(--danger-ink)"
 	}
+	isAlias := func(line int) bool { return line == 0 && m.Alias != "" }
 	for i := range lines {
-		lines[i] = fit(lines[i], size, false, p.Label.W)
-		widest = max(widest, textWidth(lines[i], size, false))
+		lines[i] = fit(lines[i], size, isAlias(i), p.Label.W)
+		widest = max(widest, textWidth(lines[i], size, isAlias(i)))
 	}
 	if len(lines) == 0 {
 		return nil
@@ -172,8 +177,11 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 	d.taken = append(d.taken, box)
 	out := make([]El, len(lines))
 	for i, line := range lines {
-		out[i] = rim(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, "font-size", num(size), "fill", ink,
-			"text-anchor", anchor))
+		style := []string{"font-size", num(size), "fill", ink, "text-anchor", anchor}
+		if isAlias(i) {
+			style = []string{"font-size", num(size), "fill", "var(--ink)", "text-anchor", anchor, "font-weight", "700"}
+		}
+		out[i] = rim(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, style...))
 	}
 	return out
 }

@@ -430,7 +430,8 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 	case raft.ElectionTimedOut:
 		s := say("%v times out waiting for a leader.", h)
 		if w != nil {
-			s = say("%v times out after %s without a heartbeat.", h, text.Span(w.Preset().Tick*sim.Time(e.Index)))
+			s = say("%v times out after %s without a heartbeat.", h, text.Span(w.Members()[h.Number()-1].Config().Tick*
+				sim.Time(e.Index)))
 		}
 		if w != nil && slices.Contains(w.Config().Switched(), rule.PreVote.String()) {
 			return s

@@ -36,6 +36,9 @@ func machines(w *world.World) []*etcd.Member {
 func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v := wire.Member{Name: h.String(), Up: m.Up(), Paused: m.Paused(), Applied: uint64(m.Applied()),
 		Note: wire.Note{Text: tr.T("down")}}
+	if name := m.Site().Name; name != v.Name {
+		v.Alias = name
+	}
 	last, _ := m.Directory().WAL().Synced()
 	v.Last = uint64(last)
 	if !m.Up() {
@@ -170,13 +173,13 @@ func disk(w *world.World, m *etcd.Member) wire.Disk {
 // timer returns how far a member's election timer has run, and to what. A leader's timer is its quorum check; it is
 // shown only while it matters.
 func timer(w *world.World, h sim.Host, m *etcd.Member) (elapsed, timeout int64) {
-	n, tick := m.Node(), w.Preset().Tick
+	n, tick := m.Node(), m.Config().Tick
 	ticks := n.RandomizedTimeout()
 	if n.Role() == raft.Leader {
 		if !believes(w, m) {
 			return 0, 0
 		}
-		ticks = w.Preset().ElectionTicks
+		ticks = m.Config().ElectionTicks
 	}
 	since := sim.Time(0)
 	if next := w.NextTick(h); next >= 0 {

@@ -265,7 +265,8 @@ func whyElected(run *run.Run, won *journal.Record) []string {
 		if e := &r.Member.Raft; r.Where == won.Where && r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent &&
 			e.Kind == raft.ElectionTimedOut {
 			why := tr.T("It started the election when its timeout expired, after %s without a heartbeat. Timeouts are "+
-				"randomized, so two members rarely start at the same time.", text.Span(run.World().Preset().Tick*sim.Time(e.Index)))
+				"randomized, so two members rarely start at the same time.",
+				text.Span(run.World().Members()[r.Where.Number()-1].Config().Tick*sim.Time(e.Index)))
 			if _, of := quorum(run.World()); of > 1 {
 				why += " " + tr.T("A quorum voted for it because its log was at least as up to date as theirs.")
 			}

@@ -178,6 +178,7 @@ type Member struct {
 	Applied  uint64
 	Last     uint64
 	Revision int64
+	Alias    string // the operator's own name for it, if any
 }
 
 // Timer is how far a member's election timer has run; a leader's is its quorum check.

@@ -34,6 +34,9 @@ type Env struct {
 	Ask     func(...wire.Action)
 	Allows  func(action.Action) bool // nil unless an embed has turned some actions off
 
+	// TakeConfiguration opens the New run dialog with a dropped file, if that is an etcd configuration.
+	TakeConfiguration func(contents string) bool
+
 	painter  js.Value
 	elements map[string]dom.Element
 	regions  []*Region

@@ -124,6 +124,8 @@ func (u *user) perform(a action.Action) {
 		u.send(wire.Action{Kind: wire.Pause}, wire.Action{Kind: wire.Seek, N: u.frame.Playback.Now + 5_000_000})
 	case action.Adjust:
 		u.send(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
+	case action.Visit:
+		u.send(wire.Action{Kind: wire.Seek, N: a.At})
 	default:
 		u.t.Fatalf("the test cannot perform %#v", a)
 	}

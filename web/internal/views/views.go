@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/keys"
 	"github.com/etcdscope/etcdscope/web/internal/views/kubernetes"
 	"github.com/etcdscope/etcdscope/web/internal/views/latency"
+	"github.com/etcdscope/etcdscope/web/internal/views/logs"
 	"github.com/etcdscope/etcdscope/web/internal/views/metrics"
 	"github.com/etcdscope/etcdscope/web/internal/views/quorum"
 	"github.com/etcdscope/etcdscope/web/internal/views/sequence"
@@ -30,6 +31,7 @@ var All = []viewer.View{
 	kubernetes.View,
 	sequence.View,
 	metrics.View,
+	logs.View,
 }
 
 // Find returns the view with an ID, or the one that has a detail table with that ID. It returns nil if there is none.

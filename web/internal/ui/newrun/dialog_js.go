@@ -17,15 +17,19 @@ func New(env *ui.Env, starting func()) *Dialog {
 	env.On(env.El("fresh-form"), "submit", func(e dom.Event) {
 		if dom.Wrap(e.Get("submitter")).Field().Value() == "ok" {
 			e.PreventDefault() // The dialog stays open until the engine has accepted the settings.
-			starting()
-			env.Ask(wire.Action{Kind: wire.Fresh, Text: d.config()})
+			if settings := d.config(); d.accepts(settings) {
+				starting()
+				env.Ask(wire.Action{Kind: wire.Fresh, Text: settings})
+			}
 		}
 	})
+	d.listenForImport()
 	return d
 }
 
 func (d *Dialog) config() string {
-	var settings, off []string
+	settings := d.imported().Settings()
+	var off []string
 	for _, input := range d.env.El("fresh-form").FindAll("[name]:checked") {
 		if field := input.Field(); field.Name() == "off" {
 			off = append(off, field.Value())

@@ -18,6 +18,12 @@ import (
 
 // advanced are the settings that are typed as text.
 var advanced = [...]struct{ key, label string }{
+	{"heartbeat-interval", tr.Mark("Heartbeat interval (ms)")},
+	{"election-timeout", tr.Mark("Election timeout (ms)")},
+	{"peer-rtt", tr.Mark("Round trip between members")},
+	{"client-rtt", tr.Mark("Round trip to clients")},
+	{"fsync", tr.Mark("Median fsync time")},
+	{"fsync-p99", tr.Mark("p99 fsync time")},
 	{"quota", tr.Mark("Database quota")},
 	{"auto-compaction", tr.Mark("Automatic compaction")},
 	{"limits", tr.Mark("Size limits for keys and values")},
@@ -39,7 +45,7 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 	settings := h.El("div", h.Class("settings"))
 	for _, a := range advanced {
 		s := script.SettingOf(a.key)
-		placeholder := s.Default
+		placeholder := cmp.Or(s.Default, tr.T("as in the preset"))
 		if a.key == "memory" {
 			placeholder = cmp.Or(c.Memory, placeholder)
 		}
@@ -52,6 +58,7 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 		rules.Add(choice("checkbox", "off", rule.Name, slices.Contains(r.Modified, rule.Name), rule.Name, rule.Sentence))
 	}
 	return h.List(
+		importField(),
 		fieldset(tr.T("Members"), numbers("members", sim.MaxMembers, r.Members)),
 		fieldset(tr.T("Clients"), numbers("clients", sim.MaxClients, r.Clients)),
 		fieldset(tr.T("Network, disks and timeouts"), presets),
@@ -63,6 +70,7 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 			h.Attr("inputmode", "numeric"), h.Attr("value", strconv.FormatUint(r.Seed, 10)))),
 			h.Button(action.NewSeed, tr.T("Randomize"))),
 		widget.Note(tr.T("The same seed and settings always produce the same run.")),
+		h.El("div", h.ID("fresh-problem"), h.Role("alert")),
 		widget.Foot(widget.Submit("ok", h.Class("primary"), tr.T("Start")), widget.Submit("cancel", tr.T("Cancel"))))
 }
 

@@ -53,6 +53,7 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 		switch fragment := linkIn(contents); {
 		case err != nil:
 			env.Warn(tr.T("Couldn't read %s: %s.", name, tr.Error(err)))
+		case fragment == "" && env.TakeConfiguration(contents):
 		case fragment == "":
 			env.Warn(tr.T("%s doesn't contain a run. Files from Share contain a link with #v= in it.", name))
 		default:

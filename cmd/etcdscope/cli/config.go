@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/etcdconf"
+)
+
+// importConfig prints the first line of a script for the cluster that an etcd configuration describes.
+func importConfig(args []string, s Streams) int {
+	rest, err := parse(flags("config", s), args, 1)
+	if err != nil {
+		return usage
+	}
+	text, err := read(rest[0], s.In)
+	if err != nil {
+		fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
+		return usage
+	}
+	imp, err := etcdconf.Read(text)
+	if err != nil {
+		fmt.Fprintf(s.Err, "etcdscope: %s: %s\n", rest[0], printable(err.Error()))
+		return bad
+	}
+	fmt.Fprintln(s.Out, imp.Line())
+	for _, p := range imp.Used {
+		fmt.Fprintf(s.Out, "# used: --%s\n", printable(p.Key+"="+p.Value))
+	}
+	for _, i := range imp.Ignored {
+		fmt.Fprintf(s.Out, "# ignored: --%s (%s)\n", printable(i.Flag), printable(i.Reason.String()))
+	}
+	return ok
+}
+
+// printable escapes what would end a comment or control a terminal.
+func printable(text string) string {
+	if strings.ContainsFunc(text, func(r rune) bool { return !strconv.IsPrint(r) }) {
+		return strconv.Quote(text)
+	}
+	return text
+}

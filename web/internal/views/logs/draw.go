@@ -1,0 +1,237 @@
+package logs
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+var mono = picture.Code.Sized(12.5)
+
+// Draw implements viewer.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	m.describe(c)
+	if c.IsNarrow() && m.Chosen != nil {
+		c.Reach(m.drawChosen(c, c.Area))
+		return
+	}
+	list, side := c.Area, scene.Rect{}
+	if !c.IsNarrow() {
+		list, side = picture.Columns(c.Area, 0.66, 32)
+	}
+	list = c.Heading(list, tr.T("etcd's logs"), tr.T("Select a line to see what it means."))
+	m.drawRows(c, picture.Below(list, m.drawFilters(c, list)+10))
+	switch {
+	case c.IsNarrow():
+	case m.Chosen != nil:
+		c.Reach(m.drawChosen(c, side))
+	default:
+		m.drawFrequent(c, side)
+	}
+}
+
+// describe sets the caption, the text alternative and the buttons.
+func (m *Model) describe(c *picture.Canvas) {
+	c.Caption = picture.Caption{Text: tr.T("There are no warnings in the log."),
+		Next: tr.T("Slow down a disk or crash a member to see what etcd logs.")}
+	if len(m.Frequent) > 0 {
+		top := m.Frequent[0]
+		c.Caption = picture.Caption{Text: tr.T("The most frequent warning is “%s”.", headline(top.Message)),
+			Next: tr.T("Select a line to see what it means.")}
+	}
+	c.Text = c.Caption.Text
+	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
+		c.Text += " " + m.label(row) + "."
+	}
+	f := c.Frame
+	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s")}}
+	for _, member := range f.Members {
+		switch {
+		case !member.Up && member.Standing == wire.IsMember:
+			c.Controls[0] = action.Control{Label: tr.T("Restart %s", member.Name), Action: inspect.Play("restart " + member.Name)}
+		case member.Up && member.Name == "n1":
+			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall n1's disk for 3 s"), Action: inspect.Elected(f,
+				"disk n1 stall", "put color red --endpoint n1", "run 500ms", "get color --endpoint n1", "run 2500ms",
+				"disk n1 ok", "run 1s")})
+		}
+	}
+	c.More = []action.Control{{Label: tr.T("Print in the console"), Action: action.Run{Output: true,
+		Script: "kubectl logs -n kube-system etcd-n" + strconv.Itoa(max(m.Member, 1)) + " --tail 20"}}}
+}
+
+// headline shortens a message to its first clause.
+func headline(message string) string {
+	message, _, _ = strings.Cut(message, "; ")
+	message, _, _ = strings.Cut(message, " (")
+	return message
+}
+
+func (m *Model) name(row Row) string {
+	if row.Member > len(m.Members) { // the run has gone back to before it was added
+		return sim.Member(row.Member).String()
+	}
+	return m.Members[row.Member-1].Name
+}
+
+func (m *Model) label(row Row) string {
+	return m.name(row) + " " + row.Kind.Level().String() + ": " + m.withNames(row.Message) + ", " + text.Clock(row.At)
+}
+
+// drawFilters returns where they end.
+func (m *Model) drawFilters(c *picture.Canvas, box scene.Rect) float64 {
+	members := []action.Control{{Label: tr.T("All members"), Action: action.Adjust{Setting: setMember}}}
+	width := picture.PillWidth(members[0].Label) + 8
+	for i, member := range m.Members {
+		name := picture.Strong.Fit(member.Name, 130)
+		members = append(members, action.Control{Label: name, Action: action.Adjust{Setting: setMember, Number: int64(i + 1)}})
+		width += picture.PillWidth(name) + 8
+	}
+	levels := []action.Control{{Label: tr.T("All lines"), Action: action.Adjust{Setting: setWarnings}},
+		{Label: tr.T("Warnings and errors"), Action: action.Adjust{Setting: setWarnings, Number: 1}}}
+	level := 0
+	if m.Warnings {
+		level = 1
+	}
+	bottom := c.Choices("member", box, m.Member, members)
+	rest := picture.Below(box, bottom+8)
+	if needed := picture.PillWidth(levels[0].Label) + picture.PillWidth(levels[1].Label) + 9; width+needed+20 < box.W {
+		rest = scene.Rect{X: box.X + box.W - needed, Y: box.Y, W: needed}
+	}
+	return c.Choices("level", rest, level, levels)
+}
+
+func ink(level etcdlog.Level) picture.Color {
+	if level == etcdlog.Info {
+		return picture.Muted
+	}
+	return picture.Bad
+}
+
+func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
+	height, names := 26.0, 0.0
+	if box.W < 560 {
+		height = 42
+	}
+	for _, member := range m.Members {
+		names = min(max(names, mono.Heavy().Width(member.Name)), 120)
+	}
+	room := max(int(box.H/height), 3)
+	rows := m.Rows[max(len(m.Rows)-room, 0):]
+	if len(rows) == 0 {
+		c.Begin("empty")
+		c.Paragraph(box.X, box.Y+8, box.W, tr.T("No line matches these filters."), picture.Note)
+		return
+	}
+	for i, row := range rows {
+		line := scene.Rect{X: box.X, Y: box.Y + float64(i)*height, W: box.W, H: height}
+		m.drawRow(c, "row "+strconv.Itoa(i), row, line, names)
+		c.Reach(line.Y + height - 10)
+	}
+	c.Scroll = &picture.Scroll{}
+	if hidden := m.Older + len(m.Rows) - len(rows); hidden > 0 {
+		c.Scroll.Up = action.Adjust{Setting: scrollBy, Number: int64(min(hidden, max(room/3, 1)))}
+		c.More = append(c.More, action.Control{Label: tr.T("Earlier"),
+			Action: action.Adjust{Setting: scrollBy, Number: int64(min(hidden, room))}})
+	}
+	if m.Newer > 0 {
+		c.Scroll.Down = action.Adjust{Setting: scrollBy, Number: -int64(max(room/3, 1))}
+		c.Controls = append(c.Controls, action.Control{Label: tr.T("Show the newest lines"), Primary: true,
+			Action: action.Adjust{Setting: scrollBy, Number: -int64(m.Newer) - 1<<20}})
+	}
+}
+
+// drawRow draws a line's time, member and level, and its message beside them or, in a tall row, below.
+func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, names float64) {
+	c.Begin(id)
+	level := row.Kind.Level()
+	switch card := (scene.Rect{X: box.X, Y: box.Y + 1, W: box.W, H: box.H - 2}); {
+	case m.Chosen != nil && m.Chosen.ID == row.ID:
+		c.Box(card, 5, picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data})
+	case level > etcdlog.Info:
+		c.Box(card, 5, picture.Paint{Fill: picture.BadSoft})
+	}
+	x, y := box.X+8, box.Y+13
+	c.Write(x, y, text.Clock(row.At), picture.Tick)
+	x += picture.Tick.Width(text.Clock(m.Rows[len(m.Rows)-1].At)) + 12
+	c.WriteIn(x, y, names+1, m.name(row), mono.Heavy())
+	x += names + 12
+	c.Write(x, y, level.String(), mono.In(ink(level)))
+	if x += 48; box.H > 30 {
+		x, y = box.X+8, y+17
+	}
+	right := box.X + box.W - 8
+	message := mono.Fit(m.withNames(row.Message), right-x)
+	c.Write(x, y, message, mono)
+	if x += mono.Width(message) + 14; right-x > 90 {
+		c.WriteIn(x, y, right-x, m.withNames(row.Detail), picture.Tick)
+	}
+	c.Clickable(id, box, m.label(row), action.Adjust{Setting: choose, Text: row.ID})
+}
+
+// withNames replaces member IDs, which fill a row and say little, with names.
+func (m *Model) withNames(s string) string {
+	for _, member := range m.Members {
+		if len(member.ID) > 8 {
+			s = strings.ReplaceAll(s, member.ID, member.Name)
+		}
+	}
+	return s
+}
+
+func (m *Model) drawFrequent(c *picture.Canvas, box scene.Rect) {
+	if len(m.Frequent) == 0 {
+		c.Heading(box, tr.T("No warnings"), tr.T("A healthy cluster logs little: its start, elections and compactions."))
+		return
+	}
+	box = c.Heading(box, tr.T("Warnings by frequency"), tr.T("One fault usually causes several different warnings."))
+	y := box.Y
+	for i, row := range m.Frequent {
+		message := m.withNames(headline(row.Message))
+		card := scene.Rect{X: box.X, Y: y, W: box.W, H: float64(len(mono.Wrap(message, box.W-68)))*mono.LineHeight() + 14}
+		if card.Y+card.H > box.Y+box.H {
+			break
+		}
+		id := "frequent " + strconv.Itoa(i)
+		c.Begin(id)
+		c.Box(card, 7, picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1})
+		c.Write(card.X+46, y+7+mono.LineHeight()/2, strconv.Itoa(row.Count)+"×", picture.Strong.In(picture.Bad).Right())
+		c.Paragraph(card.X+58, y+7, card.W-68, message, mono)
+		c.Clickable(id, card, message, action.Adjust{Setting: choose, Text: row.ID})
+		y += card.H + 6
+	}
+}
+
+// drawChosen explains a line, and returns where it ends.
+func (m *Model) drawChosen(c *picture.Canvas, box scene.Rect) float64 {
+	row := *m.Chosen
+	c.Begin("chosen")
+	y := c.Paragraph(box.X, box.Y, box.W, m.withNames(headline(row.Message)), picture.Title)
+	y = c.Paragraph(box.X, y+2, box.W, tr.T("Logged by %s at %s", m.name(row), text.Clock(row.At)), picture.Note)
+	explanation := tr.Of(row.Kind.Explanation())
+	y = c.Paragraph(box.X, y+10, box.W, explanation, picture.Body)
+	c.Text = m.label(row) + ". " + explanation
+	cause := action.Visit{At: row.Since, Selection: wire.Selection{Of: wire.SelectHost, Host: sim.Member(row.Member)}}
+	if row.Since == row.At && row.Record != 0 {
+		cause.Selection = wire.Selection{Of: wire.SelectRecord, Number: int64(row.Record)}
+	}
+	y = c.Choices("chosen", picture.Below(box, y+12), 0, []action.Control{
+		{Label: tr.T("Go to when it began (%s)", text.Clock(row.Since)), Action: cause},
+		{Label: tr.T("Close"), Action: action.Adjust{Setting: choose}}})
+	c.Begin("chosen line")
+	y = c.Paragraph(box.X, y+14, box.W, tr.T("As etcd writes it:"), picture.Note) + 4
+	perLine := max(int(box.W/picture.Tick.Width("0"))-1, 1)
+	for rest := []rune(row.Text); len(rest) > 0; rest = rest[min(perLine, len(rest)):] {
+		c.WriteIn(box.X, y+8, box.W, string(rest[:min(perLine, len(rest))]), picture.Tick.In(picture.Ink))
+		y += 16
+	}
+	return y
+}

@@ -1,0 +1,44 @@
+package views_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFilterTheLogAndFollowALineToItsCause(t *testing.T) {
+	u := open(t, "logs")
+	u.click("Stall n1's disk")
+	u.sees("The most frequent warning")
+	u.click("Warnings and errors")
+	u.sees("slow fdatasync")
+	if shown := u.shown(); strings.Contains(shown, "peer became active") {
+		t.Errorf("info lines are shown: %s", shown)
+	}
+	u.click("n1 warn: slow fdatasync")
+	u.sees("This measures the disk directly", `{"level":"warn"`)
+	u.click("Go to when it began")
+	u.sees("There are no warnings", "This measures the disk directly")
+	u.noErrors()
+}
+
+func TestTheLogIsFilteredByMemberAndScrolls(t *testing.T) {
+	u := open(t, "logs")
+	u.run("run until leader\ncrash n2\ncrash n3\nrun 20s")
+	if strings.Contains(u.shown(), "starting an etcd server") {
+		t.Fatal("the first line is already in sight")
+	}
+	for i := 0; u.draw(desktop).Scroll.Up != nil; i++ {
+		if u.perform(u.draw(desktop).Scroll.Up); i > 200 {
+			t.Fatal("scrolling does not end")
+		}
+	}
+	u.sees("starting an etcd server")
+	u.click("Show the newest lines")
+	if u.draw(desktop).Scroll.Down != nil {
+		t.Error("the newest line is not shown")
+	}
+	u.click("n2")
+	if shown := u.shown(); !strings.Contains(shown, "name=n2") || strings.Contains(shown, "prober") {
+		t.Errorf("the log of n2 is: %s", shown)
+	}
+}
