@@ -284,6 +284,9 @@ func Check(p Pair) error {
 }
 
 func (c *Config) set(p Pair) (err error) {
+	if s := script.EtcdFlag(p.Key); s != nil {
+		p.Key = s.Key // it may be the flag's name in etcd 3.5
+	}
 	switch p.Key {
 	case "members":
 		c.Members, err = strconv.Atoi(p.Value)

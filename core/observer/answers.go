@@ -12,7 +12,7 @@ import (
 // nothing can be said: the verdict is Unknown. So it is of what was answered after data was lost by hand, if the loss
 // may show in it.
 func (o *Observer) Linearizable(clients []*client.Client, b check.Budget) check.Result {
-	if o.history.First() > 0 || o.restored {
+	if o.history.First() > 0 || o.restored || o.cluster.several {
 		return check.Result{Verdict: check.Unknown}
 	}
 	done := &o.history.List

@@ -99,6 +99,11 @@ func (r *reader) restart(v *Verb) Command {
 		case !isFlag || slices.Contains(v.flags, name):
 			rest = append(rest, w)
 			continue
+		case strings.HasPrefix(name, "--listen-") || name == "--initial-cluster": // both follow from the members' URLs
+			if !glued {
+				r.text(msg.Mark("the value of the flag"))
+			}
+			continue
 		case s == nil:
 			r.fail(w.col, "The flag %s is not simulated. These are: %s.", name, strings.Join(etcdFlagNames(v), ", "))
 			continue
