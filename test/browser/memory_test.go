@@ -22,7 +22,7 @@ func TestMeasureFullMemory(t *testing.T) {
 	for _, choice := range []string{"members][value='9'", "clients][value='4'", "preset][value='etcd'"} {
 		s.Click("#dlg-fresh input[name=" + choice + "]")
 	}
-	s.Click("#dlg-fresh summary")
+	s.ClickText("#dlg-fresh summary", "Advanced settings")
 	s.Type("[name='set memory']", *memory)
 	s.ClickText("#dlg-fresh button", "Start")
 	s.Wait("the new run", "document.querySelectorAll('.hit-m').length === 9 && "+playing)

@@ -102,7 +102,7 @@ func TestANewRunSaysWhatIsWrong(t *testing.T) {
 	s := led(t, three)
 	s.choose("run", "fresh")
 	s.Click("#dlg-fresh input[name=members][value='5']")
-	s.Click("#dlg-fresh summary")
+	s.ClickText("#dlg-fresh summary", "Advanced settings")
 	for _, x := range []struct{ field, wrong, says, right string }{
 		{"[name='set quota']", "50 kB", "Expected a value from 64KiB to 8GiB", "70 kB"},
 		{"[name='set progress-notify']", "often", "Expected a duration such as 5s", "5 s"},
