@@ -21,6 +21,12 @@ func (s *Server) InUse() kubeapi.ResourceSet { return s.used }
 // Use tells the server which on-demand resources are in use at other servers.
 func (s *Server) Use(set kubeapi.ResourceSet) { s.used |= set }
 
+// Cached returns the built-in resources that have a watch cache now.
+func (s *Server) Cached() []kubeapi.Resource {
+	uncached := func(r kubeapi.Resource) bool { return s.storages.of(r.Type()) == nil }
+	return slices.DeleteFunc(kubeapi.AllResources(), uncached)
+}
+
 // startUsed starts the caches of the on-demand resources that are in use.
 func (s *Server) startUsed(now sim.Time, out *Output) {
 	for _, r := range [...]kubeapi.Resource{kubeapi.Nodes, kubeapi.Services, kubeapi.CustomResourceDefinitions} {

@@ -1,9 +1,11 @@
-// Package plan finds out what an etcd cluster must be like for a Kubernetes cluster that somebody expects: how large
-// its database gets, how long writes take, how many there may be, and which limit is met first.
+// Package plan is the capacity planner. It recommends an etcd cluster for a workload, and estimates how a given cluster
+// would do: the size of its database, its latency and throughput, and how close it is to each limit.
 //
-// A Plan is what is expected, in the words of who runs Kubernetes and in etcd's. A Simulation fills a store as that
-// cluster would (Filling) and lets simulated members have its writes and reads (Trial), in steps, so that a page stays
-// alive. Rows are the results; each says whether it was simulated, scaled up from less, or calculated, and how.
+// A Plan is a workload and the machines for it, and an Input is a plan as someone entered it. Recommend needs only the
+// workload. A Simulation runs simulated members under its writes and reads (Trial), in steps, so that a page stays
+// responsive. Rows are the results, and each says how it was obtained. A Filling writes the workload to a store; tests
+// use it to check the calculated sizes.
 //
-// Reading order: plan.go, traffic.go, store.go, trial.go, simulation.go, result.go.
+// Reading order: plan.go, input.go, amount.go, traffic.go, size.go, costs.go, recommend.go, trial.go, disk.go,
+// simulation.go, result.go, store.go.
 package plan

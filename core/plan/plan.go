@@ -2,7 +2,6 @@ package plan
 
 import (
 	"errors"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -112,7 +111,7 @@ func (u unit) print(n int64) string {
 	return config.Duration(sim.Time(n))
 }
 
-// read takes numbers also as results have them: 10,000.
+// read takes numbers also as results have them (10,000), and with a suffix (150k).
 func (u unit) read(s string) (int64, error) {
 	switch {
 	case u == number:
@@ -120,9 +119,9 @@ func (u unit) read(s string) (int64, error) {
 		if err == nil && s == text.Grouped(n) {
 			return n, nil
 		}
-		return strconv.ParseInt(s, 10, 64)
+		return parseAmount(s, false)
 	case u == size:
-		return config.ParseSize(config.Pair{Value: s})
+		return parseAmount(s, true)
 	case u == period && (s == never || s == "0"):
 		return 0, nil
 	}
@@ -138,9 +137,10 @@ const minute, day = int64(sim.Minute), 24 * int64(sim.Hour)
 // Fields are the figures of a plan, in the order of the form.
 var Fields = [...]Field{
 	{"Kubernetes", "nodes", msg.Mark("Nodes"), "", 0, 10_000, number, func(p *Plan) *int64 { return &p.Nodes }},
-	{"", "pods", msg.Mark("Pods"), "", 0, 500_000, number, func(p *Plan) *int64 { return &p.Pods }},
-	{"", "changes", msg.Mark("Pod updates per second"), msg.Mark("from rollouts, restarts and status updates"), 0, 5000,
-		number,
+	{"", "pods", msg.Mark("Pods"), msg.Mark("follows nodes unless set"), 0, 500_000, number,
+		func(p *Plan) *int64 { return &p.Pods }},
+	{"", "changes", msg.Mark("Pod updates per second"),
+		msg.Mark("rollouts, restarts and status updates; follows pods unless set"), 0, 5000, number,
 		func(p *Plan) *int64 { return &p.Changes }},
 	{"", "pod-size", msg.Mark("Pod size"), msg.Mark("as stored, about half the size of kubectl get pod -o json"), 100,
 		1_000_000, size,
@@ -153,8 +153,8 @@ var Fields = [...]Field{
 		10_000_000, number, func(p *Plan) *int64 { return &p.Objects }},
 	{"", "object-size", msg.Mark("Object size"), "", 1, 1_000_000, size, func(p *Plan) *int64 { return &p.ObjectBytes }},
 	{"", "writes", msg.Mark("Object writes per second"), "", 0, 50_000, number, func(p *Plan) *int64 { return &p.Puts }},
-	{"", "reads", msg.Mark("Reads per second"), msg.Mark("linearizable single-key reads, sent to the leader"), 0, 100_000,
-		number,
+	{"", "reads", msg.Mark("Reads per second"),
+		msg.Mark("linearizable single-key reads; follows nodes unless set"), 0, 100_000, number,
 		func(p *Plan) *int64 { return &p.Reads }},
 	{"", "watchers", msg.Mark("Watchers"), msg.Mark("each watches all pods and other objects"), 0, 100_000, number,
 		func(p *Plan) *int64 { return &p.Watchers }},
@@ -261,23 +261,9 @@ func (p Plan) String() string {
 	return strings.Join(words, "&")
 }
 
-// Parse reads a plan. It begins with a size, "size=small", or with the default; what is not named stays as that has it.
+// Parse reads a plan. It begins with a size, "size=small", or with the default. What is not named stays as that has it,
+// except for the fields that follow the size of the cluster: see Input.
 func Parse(text string) (Plan, error) {
-	p := Default()
-	for word := range strings.SplitSeq(text, "&") {
-		key, value, _ := strings.Cut(word, "=")
-		i := slices.IndexFunc(Fields[:], func(f Field) bool { return f.Key == key })
-		from := slices.IndexFunc(Sizes[:], func(z Size) bool { return z.Name == value })
-		switch {
-		case key == "size" && from >= 0:
-			p = Sizes[from].Plan
-		case i >= 0:
-			if err := Fields[i].Set(&p, value); err != nil {
-				return p, err
-			}
-		case word != "":
-			return p, invalid("plan", msg.New("a list of its fields, or size=small, medium, large or etcd"), strconv.Quote(word))
-		}
-	}
-	return p, p.Validate()
+	in, err := ParseInput(text)
+	return in.Plan, err
 }

@@ -39,7 +39,7 @@ func TestLimits(t *testing.T) {
 		"retention=4h&quota=256MiB":                    "Database size",
 		"defrag=1d&disk-rate=5":                        "Defragmentation pause",
 		"cpu=1&reads=30,000":                           "Reads",
-		"objects=1000&object-size=300kB&memory=256MiB": "Memory per member",
+		"objects=1000&object-size=300kB&memory=256MiB": "Memory during a large list",
 		// Values of which a thousand at a time would not fit into a browser.
 		"objects=1&object-size=1000kB&writes=500&watchers=0&quota=100GiB&memory=1024GiB&disk-rate=20": "Writes",
 	} {
@@ -213,11 +213,8 @@ func TestNeverCompacted(t *testing.T) {
 		p := Sizes[0].Plan
 		p.Compaction, p.Quota = 0, quota
 		s, err := New(p)
-		for err == nil && !s.filled {
-			_, err = s.Step()
-		}
-		if full := s.Full > 0; err != nil || full != (s.Samples[len(s.Samples)-1].File >= quota) {
-			t.Errorf("quota %d: full %v, samples %v, %v", quota, full, s.Samples, err)
+		if err != nil || s.Samples[len(s.Samples)-1] != (Sample{s.Full, quota, quota}) {
+			t.Fatalf("quota %d: samples %v, %v", quota, s.Samples, err)
 		}
 		return s.Reached()
 	}
@@ -239,7 +236,7 @@ func TestText(t *testing.T) {
 	}
 	for text, key := range map[string]string{"nodes=1,5": "nodes", "nodes=": "nodes", "nodes=1&pods=x": "pods",
 		"pods=-1": "pods", "quota=1": "quota", "network=5": "network", "fsync-p50=1s": "fsync-p99", "size=huge": "plan",
-		"weight=1": "plan", "events=99999999h": "events", "pods=0": "changes", "writes=1": "objects",
+		"weight=1": "plan", "events=99999999h": "events", "pods=0&changes=1": "changes", "writes=1": "objects",
 		"compaction=1s": "compaction", "retention=never": "retention"} {
 		var wrong *Error
 		if _, err := Parse(text); !errors.As(err, &wrong) || wrong.Key != key || !errors.Is(err, ErrInvalid) {

@@ -68,7 +68,6 @@ const (
 	slowRequest = 100 * sim.Millisecond // etcd logs a warning (--warning-apply-duration)
 	timeout     = 7 * sim.Second        // of a request: 5 s and two election timeouts (config.go, ReqTimeout)
 	process     = 48_000_000            // what a member takes that holds nearly nothing (op-guide/performance.md)
-	kilobyte    = 1000
 	gigabyte    = 1_000_000_000
 	unanswered  = "simulated: every request timed out"
 )
@@ -95,84 +94,76 @@ const (
 )
 
 // Rows returns the results of a simulation that is done.
-func (s *Simulation) Rows() []Row { return append(append(s.requests(), s.database()...), s.stall()...) }
+func (s *Simulation) Rows() []Row {
+	p := &s.Plan
+	lists := row(msg.Mark("Memory during a large list"), Bytes, p.memory(s.top, s.Most.File, false)+p.listMemory(), p.Memory,
+		msg.Mark("the list can get the process OOM-killed"),
+		msg.New("calculated for one unpaginated list of the largest resource"))
+	return slices.Concat(s.requests(), s.database(), s.stall(), []Row{lists}) // CSV rows keep their places
+}
 
 // requests is how many writes and reads there may be, and how long they take.
 func (s *Simulation) requests() (rows []Row) {
-	p, most := &s.Plan, s.trials[mostWrites].Writes
-	if _, mean := p.Writes(); most.PerSecond*mean > p.DiskRate*int64(sim.Second)*2/3 {
-		most.Binds = "disk throughput" // whichever stage waits for it
-	}
+	p := &s.Plan
 	for _, c := range [...]struct {
 		what, p50, p99 string
 		perSecond      int64
 		got, most      Rate
+		timed          msg.Text
 	}{
 		{msg.Mark("Writes"), msg.Mark("Write latency, p50"), msg.Mark("Write latency, p99"), p.rate(),
-			s.trials[timeWrites].Writes, most},
+			p.withDisk(s.trials[timeWrites].Writes), p.limitedByDisk(s.trials[mostWrites].Writes, s.callers),
+			msg.New("simulated, plus the calculated wait for the disk")},
 		{msg.Mark("Reads"), msg.Mark("Read latency, p50"), msg.Mark("Read latency, p99"), p.Reads, s.trials[timeReads].Reads,
-			s.trials[mostReads].Reads},
+			s.trials[mostReads].Reads, msg.New("simulated over %s requests", text.Grouped(s.trials[timeReads].Reads.Count))},
 	} {
-		known := msg.New("simulated with %s concurrent clients; limited by %v", text.Grouped(int64(s.callers)),
-			binds(c.most.Binds))
+		known := msg.New("peak with %s concurrent clients; limited by %v",
+			text.Grouped(int64(s.callers)), binds(c.most.Binds))
 		if c.most.Count == 0 {
 			known = msg.New(unanswered)
 		}
 		rows = append(rows,
 			row(c.what, PerSecond, c.perSecond, about(c.most.PerSecond), msg.Mark("requests queue up, then time out"), known))
+		slow := int64(slowRequest)
+		if c.perSecond > about(c.most.PerSecond) {
+			slow = 0 // the overload is the limit to name, not the latency that follows from it
+		}
 		if c.perSecond > 0 && c.got.Count > 0 {
-			known = msg.New("simulated over %s requests", text.Grouped(c.got.Count))
-			rows = append(rows, row(c.p50, Micros, int64(c.got.P50), 0, "", known),
-				row(c.p99, Micros, int64(c.got.P99), int64(slowRequest), msg.Mark("etcd logs slow-request warnings"), known))
+			rows = append(rows, row(c.p50, Micros, int64(c.got.P50), 0, "", c.timed),
+				row(c.p99, Micros, int64(c.got.P99), slow, msg.Mark("etcd logs slow-request warnings"), c.timed))
 		}
 	}
-	costs := p.times().Costs
-	busy := sim.Time(p.rate())*costs.Write + sim.Time(p.Reads)*costs.Read
-	watched := p.Changes*(p.PodBytes+eventBytes) + p.Puts*(p.ObjectBytes+eventBytes)
 	return append(rows,
 		row(msg.Mark("WAL IOPS"), PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
 			msg.Mark("with fewer, writes are batched into one fsync"), msg.New("calculated as one fsync per write")),
-		row(msg.Mark("Leader CPU"), Percent, int64((100*busy+sim.Second-1)/sim.Second), 100,
+		row(msg.Mark("Leader CPU"), Percent, p.leaderCPU(), 100,
 			msg.Mark("requests queue up, then time out"), msg.New("calculated for writes and reads together")),
-		row(msg.Mark("Watch fan-out"), BytesPerSecond, watched*p.Watchers, sim.LineRate*int64(sim.Second),
+		row(msg.Mark("Watch fan-out"), BytesPerSecond, p.fanOut(), lineBytes,
 			msg.Mark("watchers fall behind, then get 410 Gone"),
 			msg.New("calculated as every event to every watcher, over 10 Gbit/s")))
 }
 
 // database is how large that gets, and what follows from its size.
 func (s *Simulation) database() []Row {
-	p, most, known := &s.Plan, s.Most, msg.New("simulated")
-	if n := text.Grouped(s.filling.Share); s.filling.Share > 1 {
-		known = msg.New("simulated at a scale of 1:%s", n)
-	}
-	reached, revisions := s.Reached(), s.revisions
-	if reached > s.Full {
-		revisions = revisions * (p.Quota / kilobyte) / (most.InUse / kilobyte)
-		most.File, most.InUse, known = p.Quota, p.Quota, msg.New("extrapolated linearly")
-	}
+	p, most, known := &s.Plan, s.Most, msg.New("calculated from the objects and their history")
 	rows := []Row{row(msg.Mark("Database size"), Bytes, most.File, p.Quota, msg.Mark("the NOSPACE alarm blocks writes"),
 		known),
 		row(msg.Mark("Database in use"), Bytes, most.InUse, 0, "", known)}
-	if reached > 0 {
-		rows = append(rows, row(msg.Mark("Time until the quota is reached"), Micros, int64(reached), 0, "", known))
+	if s.Full > 0 {
+		rows = append(rows, row(msg.Mark("Time until the quota is reached"), Micros, int64(s.Full), 0, "", known))
 	}
-	// How long it takes to go through so many bytes, and through all revisions.
-	pass := func(bytes, rate int64) int64 { return bytes/rate + bytes/copyRate + revisions*revisionTime }
-	_, mean := p.Writes()
-	mapped, heap := most.File, s.keys*keyBytes+revisions*revisionBytes+logEntries*mean
-	if p.Defrag > 0 && (reached == 0 || reached > p.Defrag) { // else the quota comes first
-		rows = append(rows, row(msg.Mark("Defragmentation pause"), Micros, pass(most.InUse, p.DiskRate), int64(timeout),
+	defragments := p.Defrag > 0 && (s.Full == 0 || s.Full > p.Defrag) // else the quota comes first
+	if defragments {
+		rows = append(rows, row(msg.Mark("Defragmentation pause"), Micros, p.defragPause(s.top), int64(timeout),
 			msg.Mark("requests to that member time out"), msg.New("calculated from rewriting the data in use")))
-		mapped += most.InUse // the new file beside the old one
-		heap += most.InUse / max(revisions, defragRows) * defragRows
 	}
 	return append(rows,
-		row(msg.Mark("Memory per member"), Bytes, process+mapped+collector*heap, p.Memory,
+		row(msg.Mark("Memory per member"), Bytes, p.memory(s.top, most.File, defragments), p.Memory,
 			msg.Mark("reads go to disk, then the process is OOM-killed"),
-			msg.New("calculated from the database, index and log")),
-		row(msg.Mark("Restart time"), Micros, pass(most.File+max(logFiles, snapshotCount*mean), p.DiskRate), 0, "",
+			msg.New("calculated from the database, index and log, without lists")),
+		row(msg.Mark("Restart time"), Micros, s.top.pass(most.File+p.walBytes(), p.DiskRate), 0, "",
 			msg.New("calculated from reading the database and WAL, and building the index")),
-		row(msg.Mark("Snapshot transfer time"), Micros, pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
+		row(msg.Mark("Snapshot transfer time"), Micros, s.top.pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
 			msg.New("calculated from copying the database and building the index")))
 }
 
@@ -193,7 +184,8 @@ func (s *Simulation) stall() []Row {
 	return []Row{row(msg.Mark("Write outage after a leader crash"), Micros, int64(median), 0, "", known)}
 }
 
-// CSV returns the results as comma-separated values, in plain numbers, and behind them the sizes over time.
+// CSV returns the results as comma-separated values, in plain numbers, then the sizes over time, and then the
+// recommendation.
 func (s *Simulation) CSV() string {
 	var b strings.Builder
 	line := func(what string, value, limit int64, unit Unit, known string) {
@@ -207,6 +199,10 @@ func (s *Simulation) CSV() string {
 	for _, x := range s.Samples {
 		line("Database file after "+x.At.String(), x.File, s.Plan.Quota, Bytes, "")
 		line("Database in use after "+x.At.String(), x.InUse, 0, Bytes, "")
+	}
+	recommended := Recommend(s.Plan)
+	for _, r := range recommended.csv() {
+		line(r.What, r.Value, 0, r.Unit, "")
 	}
 	return b.String()
 }
@@ -234,21 +230,22 @@ func binds(stage string) msg.Text {
 	return msg.New("disk throughput")
 }
 
-// Reached returns when the database reaches its quota, 0 for never. Without compaction more and more of it is in use:
-// that is taken to go on.
-func (s *Simulation) Reached() sim.Time {
-	perHour, mean := s.Plan.Writes()
-	if s.Full > 0 || s.Plan.Compaction > 0 || perHour == 0 {
-		return s.Full
+// Reached returns when the database reaches its quota, 0 for never.
+func (s *Simulation) Reached() sim.Time { return s.Full }
+
+// GrowthText sums up the sizes over time.
+func (s *Simulation) GrowthText() msg.Text {
+	quota := binarySize(s.Plan.Quota)
+	switch {
+	case s.Plan.growsForever():
+		return msg.New("Without compaction, the database reaches your %s quota after %s, and writes stop.", quota,
+			text.Span(s.Full))
+	case s.Full > 0:
+		return msg.New("The database needs %s, so it reaches your %s quota after %s, and writes stop.",
+			text.Size(s.Most.File), quota, text.Span(s.Full))
 	}
-	n := len(s.Samples)
-	before, last := s.Samples[n*3/4], s.Samples[n-1]
-	grown, span := last.InUse-before.InUse, last.At-before.At
-	const fewPages, row = 10 * 4096, 90   // bytes; of a row beside its value: key, revisions, bbolt's header
-	if grown < fewPages*s.filling.Share { // too little to be told from whole pages
-		grown, span = perHour*(mean+row), sim.Hour
-	}
-	return last.At + sim.Time((s.Plan.Quota-last.File)/max(grown/int64(span/sim.Second), 1))*sim.Second
+	return msg.New("The file levels off at %s, which is %d%% of your %s quota.", text.Size(s.Most.File),
+		(100*s.Most.File+s.Plan.Quota-1)/s.Plan.Quota, quota)
 }
 
 // First returns the row whose limit is the nearest.
@@ -294,25 +291,7 @@ func (s *Simulation) AdviceTexts() []msg.Text {
 	if s.Plan.Fsync99 >= fsync {
 		disk = msg.New("The disk is slower than etcd's recommendation of an fsync p99 below 10 ms.")
 	}
-	return []msg.Text{
-		quota, disk, msg.New("etcd needs at least 50 sequential IOPS, and 500 under heavy load."),
-		machines(s.Plan.rate()+s.Plan.Reads, s.Most.InUse), band(s.Most.File),
-	}
-}
-
-// machines is what etcd's hardware page recommends (op-guide/hardware.md, example configurations).
-func machines(perSecond, bytes int64) msg.Text {
-	cpus := 16
-	switch {
-	case perSecond < 200 && bytes <= gigabyte/10:
-		cpus = 2
-	case perSecond < 1000 && bytes <= gigabyte/2:
-		cpus = 4
-	case perSecond < 10_000 && bytes <= gigabyte:
-		cpus = 8
-	}
-	return msg.New("For this load, etcd's hardware guide suggests machines with %d CPUs and %d GB of memory.", cpus,
-		4*cpus)
+	return []msg.Text{quota, disk, band(s.Most.File)}
 }
 
 // band says how unusual a database size is.

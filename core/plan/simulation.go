@@ -1,18 +1,18 @@
 package plan
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 const (
-	fillWrites      = 20_000 // that a store is filled with, so that it takes no more than a second
-	compactionsMany = 100    // each reads the whole store, which is to be smaller then
-	samplesMost     = 240
-	callersMost     = 1000 // who ask at a time, as in etcd's own table
-	hosts           = 4    // that they are on: so all have begun sooner
-	crashes         = 9    // of a leader, each with another seed: election timeouts are drawn by chance
+	samplesMost = 240
+	callersMost = 1000 // who ask at a time, as in etcd's own table
+	hosts       = 4    // that they are on: so all have begun sooner
+	crashes     = 9    // of a leader, each with another seed: election timeouts are drawn by chance
 )
 
 // Sample is how long the database file was at an instant, and how much of it was in use.
@@ -21,21 +21,17 @@ type Sample struct {
 	File, InUse int64
 }
 
-// Simulation finds out what a plan comes to: it fills a store until the file grows no more, and lets clusters have
-// the plan's writes and reads, and as many of each as they take. Other clusters lose their leader.
+// Simulation finds out what a plan comes to. The sizes are known from the start. Its steps let clusters have the plan's
+// writes and reads, and as many of each as they take. Other clusters lose their leader.
 type Simulation struct {
 	Plan    Plan
 	Samples []Sample
 	Most    Sample   // the largest sizes that there were
 	Full    sim.Time // when the quota is reached; 0: not within the samples
 
-	filling         *Filling
-	store           Simulated
-	keys, revisions int64    // the most that the store had, scaled up
-	span            sim.Time // that the filling lasts
-	filled          bool
-	callers         int
-	trials          []*Trial
+	top     contents // at the largest size
+	callers int
+	trials  []*Trial
 }
 
 // The trials.
@@ -53,17 +49,13 @@ func New(p Plan) (*Simulation, error) {
 		return nil, err
 	}
 	_, mean := p.Writes()
-	s := &Simulation{Plan: p, span: p.settled() + 2*max(p.Compaction, 15*sim.Minute),
+	s := &Simulation{Plan: p, Samples: p.samples(),
 		callers: min(callersMost, bytesMost/4/int(mean)) / hosts * hosts} // each is to have several turns
-	writes := int64(fillWrites)
-	if p.Compaction > 0 && s.span/p.Compaction > compactionsMany {
-		writes /= 3
+	s.top, s.Most.File = p.peak()
+	s.Most.At, s.Most.InUse = p.horizon(), s.top.bytes
+	if i := slices.IndexFunc(s.Samples, func(x Sample) bool { return x.File >= p.Quota }); i >= 0 {
+		s.Full = max(s.Samples[i].At, sim.Second)
 	}
-	share := p.Share(s.span, writes)
-	s.store = NewStore(share)
-	s.filling = NewFilling(p, s.store, share)
-	s.filling.Begin()
-	s.sample()
 
 	// One key, so that every read finds a value.
 	load := func(host, callers int, perSecond int64, reads int) script.Load {
@@ -86,8 +78,12 @@ func New(p Plan) (*Simulation, error) {
 		all = append(all, []script.Load{load(1, 0, probes, 0)})
 	}
 	c := config.Default()
-	c.Members, c.Clients, c.Own = int(p.Members), hosts, p.times()
+	c.Members, c.Clients = int(p.Members), hosts
+	instant := p.withInstantDisk()
 	for i, loads := range all {
+		if c.Own = p.times(); i == timeWrites || i == mostWrites {
+			c.Own = instant.times()
+		}
 		t, err := NewTrial(c, loads...)
 		if err != nil {
 			return nil, err
@@ -96,9 +92,6 @@ func New(p Plan) (*Simulation, error) {
 			t.stall = spanMost
 			c.Seed++
 		}
-	}
-	if all[timeReads][1] == all[timeWrites][1] {
-		s.trials[timeReads] = s.trials[timeWrites]
 	}
 	return s, nil
 }
@@ -142,35 +135,11 @@ func (p *Plan) rate() int64 {
 // Step goes on for some milliseconds of computing. It returns how many percent are done; at 100 there is nothing more
 // to do. Where the steps end makes no difference to the results.
 func (s *Simulation) Step() (percent int, err error) {
-	const batches, part = 50, 100 / (1 + firstCrash)
-	if !s.filled {
-		for i := 0; i < batches && !s.filled; i++ {
-			s.filling.Step()
-			s.sample()
-		}
-		return int(sim.Time(part) * min(s.filling.Now, s.span) / s.span), nil
-	}
+	const part = 100 / (1 + firstCrash)
 	for i, t := range s.trials {
 		if !t.Done() {
 			return min(part*(1+i), 99), t.Step() // the crashes take next to no computing
 		}
 	}
 	return 100, nil
-}
-
-// sample notes the sizes, and ends the filling when the time is over. It goes on beyond the quota, to find
-// out how large that would have to be.
-func (s *Simulation) sample() {
-	now := s.filling.Now
-	file, used := s.filling.Sizes()
-	s.Most = Sample{now, max(s.Most.File, file), max(s.Most.InUse, used)}
-	s.keys = max(s.keys, int64(s.store.Len())*s.filling.Share)
-	s.revisions = max(s.revisions, int64(s.store.Rows())*s.filling.Share)
-	if file >= s.Plan.Quota && s.Full == 0 {
-		s.Full = now
-	}
-	s.filled = now >= s.span
-	if n := len(s.Samples); s.filled || now >= s.span*sim.Time(n)/samplesMost || file < s.Samples[n-1].File {
-		s.Samples = append(s.Samples, Sample{now, file, used})
-	}
 }

@@ -25,7 +25,15 @@ type kind struct {
 	perHour int64
 }
 
-const kinds = 5
+// The kinds, as Plan.kinds orders them.
+const (
+	podKind = iota
+	_       // Nodes
+	_       // their Leases
+	eventKind
+	objectKind
+	kinds
+)
 
 func (p *Plan) kinds() [kinds]kind {
 	const hour = 3600

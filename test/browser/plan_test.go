@@ -17,6 +17,10 @@ func TestPlan(t *testing.T) {
 	s.Click("#plan-form [data-a='plan size=small']")
 	s.Wait("the small plan", `document.getElementById('plan-nodes').value === '50'`)
 	s.See("#plan-verdict", "This cluster fits")
+	s.See("#plan-result .choices", "10 GB SSD")
+	if drive.Eval[bool](s.Page, `document.querySelector('#plan-result .pill') !== null`) {
+		t.Error("a limit is called the closest although none is near")
+	}
 	s.Type("#plan-quota", "1\t")
 	s.See("#plan-form .wrong", "Expected a value from 64MiB to 100GiB")
 	s.Type("#plan-quota", "64 MiB\t")
@@ -33,4 +37,22 @@ func TestPlan(t *testing.T) {
 	other = open(t, "#plan=nodes=x", drive.Setting{})
 	other.See("#plan-verdict", "nodes must be a value from 0")
 	other.See("#plan-form button", "Small")
+}
+
+// TestPlanRecommends changes only the number of nodes. The workload and the recommendation follow, and the recommended
+// settings can be put into the form.
+func TestPlanRecommends(t *testing.T) {
+	t.Parallel()
+	s := open(t, "#plan=size=small&members=2&quota=1Gi", drive.Setting{})
+	s.See("#plan-result .recommended", "For 50 nodes, 1,000 pods and 4 pod updates/s.")
+	s.Type("#plan-nodes", "2k\t")
+	s.See("#plan-result .recommended", "For 2,000 nodes, 40,000 pods and 160 pod updates/s.")
+	s.Wait("the flags for 2,000 nodes",
+		`document.getElementById('plan-command-0').value === '--quota-backend-bytes=8589934592'`)
+	s.See("#plan-verdict", "does not fit. Database size")
+	s.Click("#plan-use")
+	s.See("#plan-use", "The form has these settings")
+	if quota, pods := s.value("plan-quota"), s.value("plan-pods"); quota != "8GiB" || pods != "" {
+		t.Errorf("the form has a quota of %q and %q pods, want 8GiB and no number", quota, pods)
+	}
 }

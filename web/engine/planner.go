@@ -13,7 +13,8 @@ import (
 
 // planner simulates what somebody plans. It has nothing to do with the run.
 type planner struct {
-	simulation *plan.Simulation // nil: nothing is planned
+	simulation  *plan.Simulation // nil: nothing is planned
+	recommended wire.PlanRecommendation
 }
 
 // planSlice is how long a tick simulates for a plan.
@@ -22,9 +23,9 @@ const planSlice = 200 * time.Millisecond
 // begin begins with another plan.
 func (p *planner) begin(from string) *wire.Planned {
 	r := &wire.Planned{}
-	of, err := plan.Parse(from)
+	in, err := plan.ParseInput(from)
 	if err == nil {
-		p.simulation, err = plan.New(of)
+		p.simulation, err = plan.New(in.Plan)
 	}
 	if err != nil {
 		var wrong *plan.Error
@@ -34,14 +35,35 @@ func (p *planner) begin(from string) *wire.Planned {
 		r.Verdict = tr.Error(err)
 		return r
 	}
-	r.Text = of.String()
+	r.Text, r.Size, r.Recommended, r.Growth = in.String(), in.Size, recommended(in), growth(p.simulation)
+	p.recommended = r.Recommended
 	for i := range plan.Fields {
 		f := &plan.Fields[i]
 		r.Fields = append(r.Fields,
 			wire.PlanField{Heading: tr.Lookup(f.Heading), Key: f.Key, Label: tr.Lookup(f.Label), Note: tr.Lookup(f.Note),
-				Value: f.Text(of)})
+				Value: f.Text(in.Plan), Automatic: in.Automatic(f)})
 	}
 	return r
+}
+
+// recommended translates the recommendation for a plan.
+func recommended(in plan.Input) wire.PlanRecommendation {
+	r := plan.Recommend(in.Plan)
+	out := wire.PlanRecommendation{For: tr.Of(in.Plan.Workload())}
+	for _, c := range r.Choices {
+		out.Choices = append(out.Choices, wire.PlanChoice{What: tr.Lookup(c.What), Value: tr.Of(c.Value), Why: tr.Of(c.Why)})
+	}
+	for _, c := range r.Commands {
+		out.Commands = append(out.Commands, wire.PlanCommand{For: tr.Lookup(c.For), Text: c.Text})
+	}
+	for _, w := range r.Warnings {
+		out.Warnings = append(out.Warnings, tr.Of(w))
+	}
+	if in.Plan != r.Plan {
+		in.Plan = r.Plan
+		out.Text = in.String()
+	}
+	return out
 }
 
 // goOn simulates for a while.
@@ -70,6 +92,7 @@ func (p *planner) tell(r *wire.Planned) {
 	rows := s.Rows()
 	first := plan.First(rows)
 	r.Verdict, r.Growth, r.CSV = tr.Of(first.VerdictText()), growth(s), s.CSV()
+	r.Recommended = p.recommended
 	for _, advice := range s.AdviceTexts() {
 		r.Advice = append(r.Advice, tr.Of(advice))
 	}
@@ -92,7 +115,7 @@ func growth(s *plan.Simulation) (c wire.PlanChart) {
 	if near {
 		top = max(top, s.Plan.Quota)
 	}
-	top += top / 10
+	top = roundSize(top + top/20)
 	point := func(at, size int64) string {
 		y := 100 - 100*float64(size)/float64(top)
 		return " " + strconv.Itoa(int(1000*at/end)) + " " + strconv.FormatFloat(y, 'f', 1, 64)
@@ -104,9 +127,22 @@ func growth(s *plan.Simulation) (c wire.PlanChart) {
 		c.File += point(int64(x.At), x.File)
 		c.InUse += point(int64(x.At), x.InUse)
 	}
+	c.Summary = tr.Of(s.GrowthText())
 	c.Sizes = [...]string{plan.Bytes.Text(top), plan.Bytes.Text(top / 2), "0"}
 	c.Times = [...]string{"0", plan.Micros.Text(end / 2), plan.Micros.Text(end)}
 	return c
+}
+
+// roundSize rounds up to a size whose half is also a round number.
+func roundSize(n int64) int64 {
+	unit := int64(1)
+	for n > 10*unit {
+		unit *= 10
+	}
+	if n > 4*unit {
+		unit *= 2
+	}
+	return (n + unit - 1) / unit * unit
 }
 
 // planned answers the plans among some actions. A tick has one answer: that to the newest plan, which goes before the

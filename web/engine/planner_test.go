@@ -25,6 +25,9 @@ func TestPlan(t *testing.T) {
 	if len(r.Fields) == 0 || r.Refused.Setting != "" {
 		t.Errorf("no form: %+v", r)
 	}
+	if len(r.Recommended.Choices) == 0 || r.Growth.File == "" || r.Size != "small" {
+		t.Errorf("the recommendation and the chart wait for the simulation: %+v", r)
+	}
 	for last := 0; r.Percent < 100; last = r.Percent {
 		if r = ask(""); r.Percent < last {
 			t.Fatalf("%d %% after %d %%", r.Percent, last)

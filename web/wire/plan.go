@@ -4,19 +4,39 @@ package wire
 // all is done.
 type Planned struct {
 	Text    string      // the plan, as Plan takes it
+	Size    string      // the preset that it starts from
 	Fields  []PlanField // of its form, when it begins
 	Refused Refusal     // a figure that cannot be
 	Percent int         // of the simulation; at 100 there is all that follows
 
-	Verdict string
-	Rows    []PlanRow
-	Growth  PlanChart
-	Advice  []string
-	CSV     string
+	Recommended PlanRecommendation // this and Growth are also in the first part
+	Verdict     string
+	Rows        []PlanRow
+	Growth      PlanChart
+	Advice      []string
+	CSV         string
 }
 
 // PlanField is a figure that the form asks for. One with a heading begins a group.
-type PlanField struct{ Heading, Key, Label, Note, Value string }
+type PlanField struct {
+	Heading, Key, Label, Note, Value string
+	Automatic                        bool // it follows the size of the cluster, and Value is what that gives
+}
+
+// PlanRecommendation is the cluster that a plan's workload needs.
+type PlanRecommendation struct {
+	For      string // the workload, in a few words
+	Choices  []PlanChoice
+	Commands []PlanCommand
+	Warnings []string
+	Text     string // the plan with these machines and this maintenance; "": it has them already
+}
+
+// PlanChoice is a recommended value, with its reason.
+type PlanChoice struct{ What, Value, Why string }
+
+// PlanCommand is a line to copy, and where it goes.
+type PlanCommand struct{ For, Text string }
 
 // PlanRow is a result.
 type PlanRow struct {
@@ -30,4 +50,5 @@ type PlanRow struct {
 type PlanChart struct {
 	File, InUse, Quota string    // SVG paths in a box of 1000 by 100; no quota if it is far above
 	Sizes, Times       [3]string // at the axes: from the top, from the left
+	Summary            string    // what the chart shows, in a sentence
 }

@@ -62,6 +62,8 @@ func TestExitCodes(t *testing.T) {
 		{"lessons, and nothing to do with them", "", []string{"lesson"}, usage, "", "Usage: etcdscope lesson check"},
 		{"a plan", "", []string{"plan", "-size", "small", "-quota", "64MiB"}, ok,
 			"This cluster fits, but only just. Database size", ""},
+		{"a recommendation", "", []string{"plan", "-nodes", "50", "-members", "1", "-objects", "1k", "-memory", "8Gi"}, ok,
+			"RECOMMENDATION\nFor 50 nodes, 1,000 pods and 4 pod updates/s.\n\n  Members            3 ", ""},
 		{"a plan in plain numbers", "", []string{"plan", "-size", "small", "-csv"}, ok, "\n\"Database size\",", ""},
 		{"a plan with odd nodes", "", []string{"plan", "-nodes", "-1"}, usage, "",
 			"nodes must be a value from 0 to 10000, not -1"},
