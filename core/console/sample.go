@@ -1,7 +1,6 @@
 package console
 
 import (
-	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -23,7 +22,7 @@ func (c *Console) SampleServers(m *monitor.Monitor, at sim.Time) {
 				sample.EtcdRequests += counts.Etcd[operation].Total()
 				sample.EtcdTime += counts.Etcd[operation].Sum
 			}
-			for _, r := range kubeapi.Resources() {
+			for _, r := range s.Cached() {
 				sample.CachedEvents += s.Cache(r).Counts().Received
 				for _, w := range s.Cache(r).Watchers() {
 					sample.Watchers += int64(max(w.Clients, 1))

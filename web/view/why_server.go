@@ -3,7 +3,6 @@ package view
 import (
 	"cmp"
 
-	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -42,7 +41,7 @@ func whyServer(w *world.World, h sim.Host) *wire.Why {
 	}
 	cite(c, rule.OneEtcdWatch, rule.WatchCacheWindow)
 	serverFacts(c, v)
-	for _, r := range kubeapi.Resources() {
+	for _, r := range s.Cached() {
 		at := s.Cache(r)
 		watching := 0
 		for _, x := range at.Watchers() {

@@ -190,7 +190,7 @@ func callLabel(call api.Call) Label {
 // transactionLabel names a transaction by the first key that it writes, or by the Kubernetes object that is stored
 // there.
 func transactionLabel(key string) Label {
-	for _, r := range kubeapi.Resources() {
+	for _, r := range kubeapi.AllResources() {
 		if strings.HasPrefix(key, r.Prefix()) {
 			return Label{r.Names().Singular + " ", inspect.LastSegment(key)}
 		}
