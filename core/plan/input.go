@@ -38,7 +38,8 @@ func ParseInput(text string) (Input, error) {
 			}
 			in.given[i] = true
 		case word != "":
-			return in, invalid("plan", msg.New("a list of its fields, or size=small, medium, large or etcd"), strconv.Quote(word))
+			return in, invalid("plan", msg.New("a list of its fields, or size=small, medium, large or etcd"),
+				strconv.Quote(word))
 		}
 	}
 	for _, d := range dependents {

@@ -102,7 +102,8 @@ func (p *Plan) chooseMachines(top contents, file int64) {
 	}
 	_, mean := p.Writes()
 	const copies, step = 4, 25 // each write goes to the WAL and the database, and the disk should be half idle
-	p.DiskRate = min(max(t.diskRate, roundedUp(copies*p.rate()*mean/1_000_000, step)), Fields[fieldIndex("disk-rate")].Most)
+	p.DiskRate = min(max(t.diskRate, roundedUp(copies*p.rate()*mean/1_000_000, step)),
+		Fields[fieldIndex("disk-rate")].Most)
 	for withHeadroom(p.defragPause(top)) > int64(timeout) && p.DiskRate < tiers[len(tiers)-1].diskRate {
 		p.DiskRate += step
 	}

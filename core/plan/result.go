@@ -96,8 +96,8 @@ const (
 // Rows returns the results of a simulation that is done.
 func (s *Simulation) Rows() []Row {
 	p := &s.Plan
-	lists := row(msg.Mark("Memory during a large list"), Bytes, p.memory(s.top, s.Most.File, false)+p.listMemory(), p.Memory,
-		msg.Mark("the list can get the process OOM-killed"),
+	lists := row(msg.Mark("Memory during a large list"), Bytes, p.memory(s.top, s.Most.File, false)+p.listMemory(),
+		p.Memory, msg.Mark("the list can get the process OOM-killed"),
 		msg.New("calculated for one unpaginated list of the largest resource"))
 	return slices.Concat(s.requests(), s.database(), s.stall(), []Row{lists}) // CSV rows keep their places
 }
