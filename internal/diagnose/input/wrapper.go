@@ -1,0 +1,133 @@
+package input
+
+import (
+	"strings"
+	"time"
+)
+
+// second is in µs, the unit of all times and durations in this package.
+const second = 1_000_000
+
+// unwrap removes what journald, syslog, kubectl, Compose or a container runtime has put around a line, and notes its
+// time and origin in e. It reports false for a piece of a line whose end is still to come.
+func (r *Reader) unwrap(e *Entry, s string) (content string, whole bool) {
+	const layersMax = 6
+	for range layersMax {
+		before, more := s, false
+		switch first, rest, _ := strings.Cut(s, " "); {
+		case strings.HasPrefix(s, `{"level"`):
+			return s, true
+		case strings.HasPrefix(s, "{"):
+			s, more = unwrapJSON(e, s)
+		case first == ">": // quoted in an email or an issue
+			s = rest
+		case strings.HasPrefix(first, "[pod/"): // kubectl logs --prefix
+			e.Origin, _, _ = strings.Cut(first[len("[pod/"):], "/")
+			s = rest
+		case strings.HasPrefix(strings.TrimLeft(rest, " "), "| ") && first != "|" && first != "│": // docker compose logs
+			e.Origin, s = first, strings.TrimLeft(rest, " ")[2:]
+		default:
+			s, more = unwrapDated(e, s)
+		}
+		if more && len(r.partial) < lineMax {
+			r.partial += s
+			return "", false
+		}
+		if s == before {
+			break
+		}
+		s, r.partial = strings.TrimSpace(r.partial+s), ""
+	}
+	if i := strings.Index(s, `{"level":`); i > 0 && s[0] != '{' { // some other prefix, such as the file name from grep
+		s = s[i:]
+	}
+	return s, true
+}
+
+// unwrapJSON reads a line of Docker's json-file driver or of journalctl -o json.
+func unwrapJSON(e *Entry, s string) (content string, more bool) {
+	o := members(s)
+	if log := o.raw("log"); log != "" {
+		if at, _, ok := dated(o.text("time")); ok {
+			e.At = at
+		}
+		const piece = 16 << 10 // Docker splits a longer line.
+		return unquote(log), len(log) >= piece && !strings.HasSuffix(log, `\n"`)
+	}
+	if o.raw("MESSAGE") != "" {
+		e.At, e.Origin = o.number("__REALTIME_TIMESTAMP"), o.text("_HOSTNAME")
+		e.Server = o.text("SYSLOG_IDENTIFIER") == "etcd"
+		return o.text("MESSAGE"), false
+	}
+	return s, false
+}
+
+// unwrapDated reads a line of CRI, syslog, journalctl or kubectl logs --timestamps, all of which start with a time.
+func unwrapDated(e *Entry, s string) (content string, more bool) {
+	at, rest, ok := dated(s)
+	if !ok {
+		return s, false
+	}
+	e.At, rest = at, strings.TrimLeft(rest, " ")
+	host, after, _ := strings.Cut(rest, " ")
+	tag, message, _ := strings.Cut(after, " ")
+	switch {
+	case host == "stderr" || host == "stdout":
+		return message, tag == "P"
+	case strings.HasSuffix(tag, ":") && isHost(host) && isHost(strings.TrimRight(tag, "[0123456789]:")) &&
+		(strings.HasSuffix(tag, "]:") || host[0] >= 'a' || host[0] <= '9'):
+		e.Origin, e.Server = host, hasPrefix(tag, "etcd[", "etcd:")
+		return message, false
+	case isLeveled(rest):
+		return s, false // The time is etcd's own.
+	}
+	return rest, false
+}
+
+func isHost(s string) bool {
+	for _, c := range []byte(s) {
+		if lower := c | 0x20; (lower < 'a' || lower > 'z') && (c < '0' || c > '9') && c != '-' && c != '.' && c != '_' {
+			return false
+		}
+	}
+	return s != ""
+}
+
+// dated reads the time that s starts with: 2006-01-02T15:04:05.999Z07:00 with a space or slashes in place of T and the
+// hyphens, or syslog's Jan 2 15:04:05. A time without a zone counts as UTC, and one without a year as in 2000.
+func dated(s string) (at int64, rest string, ok bool) {
+	const months = "janfebmaraprmayjunjulaugsepoctnovdec"
+	year, month, day := int64(2000), int64(0), int64(0)
+	switch {
+	case len(s) < len("Jan 2 15:04:05"):
+		return 0, s, false
+	case digits(s) == 4 && (s[4] == '-' || s[4] == '/') && s[7] == s[4]:
+		year, month, day, rest = integer(s), integer(s[5:]), integer(s[8:]), s[11:]
+	default: // journalctl names the month in the user's language.
+		name, after, _ := strings.Cut(s, " ")
+		number, after, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
+		if len(name) >= 3 && len(name) <= len("févr.") && len(number) <= 2 && integer(number) > 0 {
+			month, day, rest = int64(strings.Index(months, strings.ToLower(name[:3]))/3+1), integer(number), after
+		}
+	}
+	if len(rest) < len("15:04:05") || digits(rest) != 2 || rest[2] != ':' || rest[5] != ':' {
+		return 0, s, false
+	}
+	seconds := time.Date(int(year), time.Month(month), int(day), 0, 0, 0, 0, time.UTC).Unix() +
+		integer(rest)*3600 + integer(rest[3:])*60 + integer(rest[6:])
+	at, rest = seconds*second, rest[8:]
+	if hasPrefix(rest, ".", ",") {
+		n := digits(rest[1:])
+		at, rest = at+integer((rest[1:1+n] + "000000")[:6]), rest[1+n:]
+	}
+	if hasPrefix(rest, "+", "-") && len(rest) >= len("+0700") {
+		minutes := strings.TrimPrefix(rest[3:], ":")
+		n := min(2, len(minutes))
+		offset := (integer(rest[1:3])*60 + integer(minutes[:n])) * 60 * second
+		if rest[0] == '+' {
+			offset = -offset
+		}
+		return at + offset, minutes[n:], true
+	}
+	return at, strings.TrimPrefix(rest, "Z"), true
+}

@@ -1,0 +1,163 @@
+package diagnose
+
+// Scenario is a cause as a script for the simulator. Symptom and Recovery fail unless Fault and Fix have had their
+// effect, which the tests check for each scenario.
+//
+// In the scripts, $M is the affected member, with its $ALIAS and peer $URL. $PEER is another member, and $NEW one that
+// does not exist yet. A line with $EACH is repeated for all members but $M, one with $ALL for all, and one with $DOWN
+// for as many as it takes to lose the quorum. $CLUSTER is --initial-cluster, and $WAIT ample time for some elections.
+type Scenario struct {
+	Settings string // replace the operator's
+	Peers    bool   // it needs at least three members
+	Leads    bool   // $M is the leader rather than a follower
+	View     string // the view that shows it best
+
+	Fault, Symptom, Fix, Recovery string
+}
+
+const (
+	lightLoad = "load 5/s --reads 50% --key-space-size 100 --client c2 --endpoint $ALIAS\n"
+	probe     = "put /config/color red --endpoint $M\n"
+	succeeds  = probe + "run until c1.last == acknowledged within $WAIT\n"
+	caughtUp  = "put /config/color blue --endpoint $PEER\nrun until $M.value /config/color == blue within $WAIT\n"
+	exits     = "run until not $M.up within $WAIT\nrun 6s\nexpect not $M.up\n"
+	rejoin    = "wipe $M\nrun 6s\netcdctl member add $M --peer-urls $URL --endpoints $PEER\n" +
+		"run until c1.exit == 0 within $WAIT\nrestart $M --initial-cluster-state existing\n"
+	remove     = "member remove $M --endpoint $PEER\nrun until c1.exit == 0 within $WAIT\n"
+	fillUp     = "load 20/s --key-space-size 8 --val-size 100000 --client c2\n"
+	compactAll = "rev=$(etcdctl endpoint status --endpoints $M -w json | jq '.[0].Status.header.revision')\n" +
+		"etcdctl compaction --physical $rev\nrun until c1.exit == 0 within $WAIT\n"
+	defragAll = "etcdctl defrag --endpoints $ALL\nrun until c1.exit == 0 within $WAIT\n"
+	register  = "id=$(etcdctl lease grant 10 | cut -d' ' -f2); etcdctl put /service/web up --lease $id"
+	readAll   = "sleep 0.5; etcdctl get '' --prefix --endpoints $M | wc -c\n"
+	slowReads = "kubectl -n kube-system logs etcd-$ALIAS --since 4s | " +
+		"awk '/took too long/ {n++} END {print n+0, \"slow reads\"}'\n"
+	fileSize = "$M.metric etcd_mvcc_db_total_size_in_bytes"
+)
+
+var slowDiskScenario = Scenario{View: "latency",
+	Fault:    "disk $M slow 1000\n" + lightLoad + "run 15s\n",
+	Symptom:  probe + "run until c1.took > 0 within $WAIT\nexpect c1.took > 300\n",
+	Fix:      "# Move the member to a fast disk.\ndisk $M ok\n",
+	Recovery: "run 20s\n" + succeeds + "expect c1.took < 100\n"}
+
+var slowNetworkScenario = Scenario{Peers: true, View: "latency",
+	Fault:    "latency $M - $EACH 300ms\n" + lightLoad + "run 15s\n",
+	Symptom:  probe + "run until c1.took > 0 within $WAIT\nexpect c1.took > 500\n",
+	Fix:      "# Repair the links.\nlatency $M - $EACH default\n",
+	Recovery: "run 5s\n" + succeeds + "expect c1.took < 100\n"}
+
+var memberDownScenario = Scenario{Peers: true,
+	Fault:    "crash $M\nrun 35s\n",
+	Symptom:  "endpoint health --cluster --endpoint $PEER\nrun until c1.output contains \"is unhealthy\" within $WAIT\n",
+	Fix:      "restart $M\n",
+	Recovery: caughtUp}
+
+var quorumLostScenario = Scenario{Peers: true, View: "quorum",
+	Fault: "crash $DOWN\n",
+	Symptom: "run until leaders == 0 within $WAIT\nput /config/color red --endpoint $PEER\n" +
+		"expect leaders == 0 for $WAIT\n",
+	Fix:      "restart $DOWN\n",
+	Recovery: "run until leaders == 1 within $WAIT\n" + caughtUp}
+
+var partitionScenario = Scenario{Peers: true,
+	Fault: "cut $M - $EACH\n",
+	Symptom: "run until $M.leader == none within $WAIT\n" + probe +
+		"expect leaders == 1 and $M.leader == none for $WAIT\n",
+	Fix:      "heal\n",
+	Recovery: caughtUp}
+
+var stalledScenario = Scenario{Peers: true, Leads: true,
+	Fault:    "pause $M\n",
+	Symptom:  "run until leader != $M and leader != none within $WAIT\nrun 15s\n",
+	Fix:      "# Give the process its CPU back.\nresume $M\n",
+	Recovery: caughtUp}
+
+var noSpaceScenario = Scenario{Settings: "quota-backend-bytes=8388608 auto-compaction-retention=0", View: "disk",
+	Fault:    fillUp + "run 8s\nload off --client c2\n",
+	Symptom:  probe + "run until c1.error contains \"database space exceeded\" within $WAIT\n",
+	Fix:      compactAll + defragAll + "etcdctl alarm disarm\nrun until c1.exit == 0 within $WAIT\n",
+	Recovery: succeeds}
+
+var fragmentedScenario = Scenario{Settings: "quota-backend-bytes=33554432 auto-compaction-retention=0", View: "disk",
+	Fault:    fillUp + "run 8s\nload off --client c2\nrun 1s\n" + compactAll + "run 1s\n" + succeeds + "run 1s\n",
+	Symptom:  "expect " + fileSize + " > 16000000 and $M.metric etcd_mvcc_db_total_size_in_use_in_bytes < 4000000\n",
+	Fix:      defragAll,
+	Recovery: "expect " + fileSize + " < 4000000\n"}
+
+var expensiveReadsScenario = Scenario{Settings: "quota-backend-bytes=2147483648", View: "logs",
+	Fault: "load 4000/s --key-space-size 1000000 --val-size 2200 --client c2\nrun 1800ms\nload off --client c2\nrun 1s\n" +
+		"# Read all 7,200 keys at once.\n" + readAll + readAll + readAll,
+	Symptom:  slowReads + "run until c1.output == \"3 slow reads\" within $WAIT\n",
+	Fix:      "# Read one page at a time.\nsleep 5\netcdctl get '' --prefix --limit 500 --endpoints $M | wc -c\n",
+	Recovery: slowReads + "run until c1.output == \"0 slow reads\" within $WAIT\n"}
+
+var dataLostScenario = Scenario{Peers: true,
+	Fault:    "crash $M\nwipe $M\nrestart $M --initial-cluster-state existing\n",
+	Symptom:  exits,
+	Fix:      remove + rejoin,
+	Recovery: caughtUp}
+
+var memberRemovedScenario = Scenario{Peers: true,
+	Fault:    "run 6s\n" + remove + "run until not $M.up within $WAIT\nrestart $M\n",
+	Symptom:  exits,
+	Fix:      rejoin,
+	Recovery: caughtUp}
+
+var mismatchScenario = Scenario{Peers: true,
+	Fault: "# A member that is restored alone gets a new cluster ID.\nsnapshot save backup.db --endpoint $M\n" +
+		"run until c1.exit == 0 within $WAIT\ncrash $M\nwipe $M\n" +
+		"snapshot restore backup.db --name $M --initial-cluster $CLUSTER --initial-advertise-peer-urls $URL " +
+		"--initial-cluster-token other --data-dir restored\nrun until c1.exit == 0 within $WAIT\n" +
+		"restart $M --data-dir restored\nrun 1s\n",
+	Symptom:  "expect $M.up and $M.leader == none and leaders == 1 for 15s\n",
+	Fix:      "crash $M\n" + remove + rejoin,
+	Recovery: caughtUp}
+
+var notStartedScenario = Scenario{View: "quorum",
+	Fault:    "run 6s\nmember add $NEW\nrun until c1.exit == 0 within $WAIT\nrun 15s\n",
+	Symptom:  "member list -w table --consistency s --endpoint $M\nrun until c1.output contains unstarted within $WAIT\n",
+	Fix:      "restart $NEW --initial-cluster-state existing\n",
+	Recovery: "run until $NEW.applied > 0 and leaders == 1 within $WAIT\n" + succeeds}
+
+var diskFullScenario = Scenario{
+	Fault:    "disk $M full\n" + probe,
+	Symptom:  exits,
+	Fix:      "# Free some space.\ndisk $M ok\nrestart $M\n",
+	Recovery: "run until $M.up and $M.leader != none within $WAIT\n" + succeeds}
+
+var corruptScenario = Scenario{Settings: "corrupt-check-time=5s", Peers: true,
+	Fault:    succeeds + "run 1s\ncorrupt $M /config/color rad\n",
+	Symptom:  "run until $PEER.alarms > 0 within $WAIT\n",
+	Fix:      "crash $M\nalarm disarm --endpoint $PEER\nrun until c1.exit == 0 within $WAIT\n" + remove + rejoin,
+	Recovery: caughtUp + "expect $PEER.alarms == 0 for 10s\n"}
+
+var electionsScenario = Scenario{Settings: "heartbeat-interval=20 election-timeout=100", Peers: true,
+	Fault:    "disk $ALL slow 60\nload 50/s --client c2\n",
+	Symptom:  "run until term > 5 within 2m\n",
+	Fix:      "crash $ALL\nrestart $ALL --heartbeat-interval 250 --election-timeout 2500\nrun 1s\n",
+	Recovery: "run until leaders == 1 within 2m\nrun 2s\nexpect leaders == 1 for 15s\n"}
+
+var overloadedScenario = Scenario{Settings: "quota-backend-bytes=8589934592", View: "latency",
+	Fault:    "load --clients 200 --key-space-size 100 --val-size 320000 --client c2\nrun 300ms\n",
+	Symptom:  succeeds + "expect c1.took > 80\n",
+	Fix:      "# Slow the client down.\nload 2/s --key-space-size 100 --val-size 320000 --client c2\n",
+	Recovery: "run 600ms\n" + succeeds + "expect c1.took < 40\n"}
+
+var tooLargeScenario = Scenario{Settings: "max-request-bytes=1572864",
+	Fault:    "put /config/bundle --size 2000000\n",
+	Symptom:  "run until c1.error contains \"request is too large\" within $WAIT\n",
+	Fix:      "put /config/bundle/1 --size 1000000\nrun until done\nput /config/bundle/2 --size 1000000\n",
+	Recovery: "run until c1.last == acknowledged within $WAIT\n"}
+
+var compactedScenario = Scenario{View: "keys",
+	Fault:    succeeds + succeeds + succeeds + compactAll,
+	Symptom:  "get /config/color --rev 2\nrun until c1.error contains compacted within $WAIT\n",
+	Fix:      "# Start again from the current state.\nget /config/color\n",
+	Recovery: "run until c1.last == acknowledged within $WAIT\n"}
+
+var leaseScenario = Scenario{View: "keys",
+	Fault:    register + "\n",
+	Symptom:  "run until value /service/web == up within $WAIT\nrun until value /service/web == none within $WAIT\n",
+	Fix:      register + "; etcdctl lease keep-alive $id &\n",
+	Recovery: "run until value /service/web == up within $WAIT\nexpect value /service/web == up for 20s\n"}
