@@ -40,6 +40,7 @@ var subcommands = []struct {
 	{"export", "-as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
 	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
 	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
+	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs, status and metrics", diagnoseCluster},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
 	{"swarm", "", "Search for safety violations with random faults", swarmRuns},
 	{"article", "", "Measure common claims about etcd in the simulator", articleClaims},
@@ -91,7 +92,7 @@ func help(args []string, s Streams) int {
 		fmt.Fprint(s.Out, overview()+"\nScript language\n\n"+script.Help())
 		return ok
 	}
-	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore"}, args[0]) {
+	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore", "diagnose"}, args[0]) {
 		return Main([]string{args[0], "--help"}, s)
 	}
 	found := false

@@ -1,0 +1,171 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/etcdscope/etcdscope/internal/diagnose"
+	"github.com/etcdscope/etcdscope/internal/diagnose/input"
+)
+
+// reportWriter writes a report as text. Everything passes through input.Printable, because much of it is quoted.
+type reportWriter struct{ out io.Writer }
+
+// line writes a line that must stay whole, such as a command.
+func (w reportWriter) line(s string) { _, _ = fmt.Fprintln(w.out, input.Printable(s)) }
+
+// paragraph wraps a text. Its first line starts with a prefix, and the others are indented as far.
+func (w reportWriter) paragraph(prefix, text string) {
+	const width = 100
+	line, empty := prefix, true
+	for word := range strings.FieldsSeq(text) {
+		if !empty && utf8.RuneCountInString(line+word) >= width {
+			w.line(line)
+			line, empty = strings.Repeat(" ", len(prefix)), true
+		}
+		if !empty {
+			line += " "
+		}
+		line, empty = line+word, false
+	}
+	if !empty {
+		w.line(line)
+	}
+}
+
+func (w reportWriter) section(title, text string) {
+	w.line("")
+	w.line("   " + title)
+	w.paragraph("     ", text)
+}
+
+func (w reportWriter) quotes(indent string, lines []input.Line) {
+	for _, l := range lines {
+		w.line(indent + diagnose.Place(l) + ": " + l.Text)
+	}
+}
+
+func (w reportWriter) evidence(title string, list []diagnose.Evidence) {
+	if len(list) > 0 {
+		w.section(title, "")
+	}
+	for _, e := range list {
+		w.paragraph("     - ", e.Message().String())
+		w.quotes("         ", e.Lines)
+	}
+}
+
+func (w reportWriter) finding(rank int, f *diagnose.Finding) {
+	c := f.Cause
+	w.line("")
+	w.line(fmt.Sprintf("%d. %s (%s, %v)", rank, c.Title, c.ID, f.Confidence()))
+	if f.Members != nil {
+		w.paragraph("   Affected: ", strings.Join(f.Members, ", "))
+	}
+	w.paragraph("   ", c.Explanation)
+	w.evidence("Evidence", f.Evidence)
+	w.evidence("Evidence against", f.Against)
+	w.section("How to tell it apart", c.TellApart)
+	w.section("Commands to check", "")
+	for _, command := range c.Checks {
+		w.line("     " + command)
+	}
+	w.section("Usual fix", c.Fix)
+	w.section("Risks", c.Risks)
+	if w.section("In the simulator", c.NotSimulated); c.Scenario != nil {
+		w.line("     etcdscope diagnose -script " + c.ID + " FILE... | etcdscope run -logs -")
+	}
+}
+
+func printReport(out io.Writer, r *diagnose.Report) {
+	w := reportWriter{out}
+	w.line(r.Headline().String() + ".")
+	w.paragraph("", r.Advice().String())
+	for i := range r.Findings {
+		w.finding(i+1, &r.Findings[i])
+	}
+	if len(r.Notes) > 0 {
+		w.line("")
+		w.line("Also seen, but not enough for a finding")
+	}
+	for _, e := range r.Notes {
+		w.paragraph("  - ", e.Message().String()+" "+e.Outlook().String())
+		w.quotes("      ", e.Lines[:1])
+	}
+	w.line("")
+	w.paragraph("", r.Coverage().String())
+	w.quotes("  ", r.Unknown)
+	w.quotes("  ", r.Examples)
+}
+
+// The report as JSON. Lists are never null.
+type (
+	reportJSON struct {
+		Causes  []causeJSON      `json:"causes"`
+		Verdict diagnose.Verdict `json:"verdict"`
+		Summary string           `json:"summary"`
+		Notes   []evidenceJSON   `json:"notes"`
+		Lines   map[string]int   `json:"lines"`
+	}
+	causeJSON struct {
+		ID          string         `json:"id"`
+		Title       string         `json:"title"`
+		Confidence  string         `json:"confidence"`
+		Score       int            `json:"score"`
+		Tied        bool           `json:"tied"`
+		Members     []string       `json:"members"`
+		Explanation string         `json:"explanation"`
+		Evidence    []evidenceJSON `json:"evidence"`
+		Against     []evidenceJSON `json:"against"`
+		TellApart   string         `json:"tellApart"`
+		Checks      []string       `json:"checks"`
+		Fix         string         `json:"fix"`
+		Risks       string         `json:"risks"`
+		Simulated   bool           `json:"simulated"`
+	}
+	evidenceJSON struct {
+		Rule   string     `json:"rule"`
+		Text   string     `json:"text"`
+		Source string     `json:"source"`
+		Lines  []lineJSON `json:"lines"`
+	}
+	lineJSON struct {
+		File   string `json:"file"`
+		Number int    `json:"line"`
+		Text   string `json:"text"`
+	}
+)
+
+func evidenceAsJSON(list []diagnose.Evidence) []evidenceJSON {
+	out := []evidenceJSON{}
+	for _, e := range list {
+		x := evidenceJSON{Rule: e.Rule.ID, Text: e.Message().String(), Source: e.Rule.Source}
+		for _, l := range e.Lines {
+			x.Lines = append(x.Lines, lineJSON(l))
+		}
+		out = append(out, x)
+	}
+	return out
+}
+
+func printReportJSON(out io.Writer, r *diagnose.Report) error {
+	n := r.Counts
+	report := reportJSON{Causes: []causeJSON{}, Verdict: r.Verdict, Notes: evidenceAsJSON(r.Notes),
+		Summary: strings.TrimSpace(r.Headline().String() + ". " + r.Advice().String()),
+		Lines: map[string]int{"total": n.Total(), "log": n.Log, "etcdctl": n.Etcdctl, "metrics": n.Metrics,
+			"flags": n.Flags, "clientErrors": n.Messages, "notUnderstood": n.Unknown, "warningsWithoutRule": r.Unruled}}
+	for _, f := range r.Findings {
+		c := f.Cause
+		report.Causes = append(report.Causes, causeJSON{ID: c.ID, Title: c.Title, Confidence: f.Confidence().String(),
+			Score: f.Score, Tied: f.Tied, Members: append([]string{}, f.Members...), Explanation: c.Explanation,
+			Evidence: evidenceAsJSON(f.Evidence), Against: evidenceAsJSON(f.Against), TellApart: c.TellApart,
+			Checks: c.Checks, Fix: c.Fix, Risks: c.Risks, Simulated: c.Scenario != nil})
+	}
+	encoder := json.NewEncoder(out)
+	encoder.SetIndent("", "  ")
+	encoder.SetEscapeHTML(false)
+	return encoder.Encode(report)
+}
