@@ -182,6 +182,29 @@ type Extra struct{ Name, Subject string }
 // Plan opens the capacity planner. An empty plan resumes the last one.
 type Plan struct{ Text string }
 
+// Diagnose opens the Diagnose dialog, or takes a step in it.
+type Diagnose struct {
+	Step  DiagnoseStep
+	Index int // of the file or the finding that the step is about
+}
+
+// DiagnoseStep says what a Diagnose does.
+type DiagnoseStep string
+
+// The steps.
+const (
+	DiagnoseOpen      DiagnoseStep = ""
+	DiagnoseChoose    DiagnoseStep = "choose" // files
+	DiagnoseExample   DiagnoseStep = "example"
+	DiagnoseClear     DiagnoseStep = "clear"
+	DiagnoseRemove    DiagnoseStep = "remove"  // a file
+	DiagnosePreview   DiagnoseStep = "preview" // a finding's reproduction
+	DiagnoseBack      DiagnoseStep = "back"
+	DiagnoseReproduce DiagnoseStep = "reproduce" // what has been previewed
+	DiagnoseFix       DiagnoseStep = "fix"
+	DiagnoseDismiss   DiagnoseStep = "dismiss" // the label of a reproduction
+)
+
 // Compare opens the comparison of the run with a changed copy. An empty change asks for a suggestion.
 type Compare struct{ Change string }
 
@@ -218,6 +241,7 @@ func (Copy) isAction()         {}
 func (Lesson) isAction()       {}
 func (Extra) isAction()        {}
 func (Plan) isAction()         {}
+func (Diagnose) isAction()     {}
 func (Compare) isAction()      {}
 func (OpenCompared) isAction() {}
 func (Language) isAction()     {}

@@ -110,6 +110,8 @@ func (s *Shell) performLocally(a action.Action) {
 		s.env.Host.Call("extra", a.Name, s.course.Language(), a.Subject)
 	case action.Plan:
 		s.planner.Open(a.Text)
+	case action.Diagnose:
+		s.diagnose.Do(a)
 	case action.Language:
 		s.course.SetLanguage(a.Code)
 	case action.Dismiss:

@@ -37,6 +37,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	if r.Kept != nil {
 		s.keeper.Keep(r.Kept)
 	}
+	s.diagnose.Follow(r)
 	s.course.RememberProgress(env.Frame)
 	s.class.Lead(r.Moment)
 	s.answerDialogs(r)

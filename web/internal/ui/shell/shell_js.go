@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/classroom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/compare"
 	"github.com/etcdscope/etcdscope/web/internal/ui/console"
+	"github.com/etcdscope/etcdscope/web/internal/ui/diagnose"
 	"github.com/etcdscope/etcdscope/web/internal/ui/forms"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
 	"github.com/etcdscope/etcdscope/web/internal/ui/lessons"
@@ -45,6 +46,7 @@ type Shell struct {
 	newRun    *newrun.Dialog
 	planner   *planner.Dialog
 	compare   *compare.Dialog
+	diagnose  *diagnose.Dialog
 	tabs      header.Tabs
 	banner    banner.List
 	announcer caption.Announcer
@@ -75,6 +77,7 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.course = lessons.NewCourse(env, s.keeper)
 	s.share, s.newRun = share.NewDialog(env), newrun.New(env, s.keeper.ExpectNewRun)
 	s.planner, s.compare = planner.New(env), compare.New(env)
+	s.diagnose = diagnose.New(env, s.keeper.ExpectNewRun)
 	share.ListenForFiles(env, func(name, fragment string) {
 		s.file = name
 		s.keeper.ExpectNewRun()

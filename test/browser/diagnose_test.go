@@ -1,0 +1,63 @@
+package browser
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// TestDiagnose goes from an operator's files to the same fault in the simulator, and on to its fix.
+func TestDiagnose(t *testing.T) {
+	t.Parallel()
+	const (
+		members = "a1, started, cp-1, https://10.0.0.1:2380, https://10.0.0.1:2379, false\r\n" +
+			"b2, started, cp-2, https://10.0.0.2:2380, https://10.0.0.2:2379, false\r\n" +
+			"c3, started, cp-3, https://10.0.0.3:2380, https://10.0.0.3:2379, false\r\n"
+		probe = `{"level":"warn","ts":"2026-03-02T09:14:07Z","msg":"prober detected unhealthy status",` +
+			`"remote-peer-id":"b2","error":"<img src=x> dial tcp 10.0.0.2:2380: connect: connection refused"}` + "\n"
+	)
+	file := filepath.Join(t.TempDir(), "members.txt")
+	if err := os.WriteFile(file, []byte(members), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, three, drive.Setting{})
+	s.choose("tools", "diagnose")
+	s.Type("#diagnose-text", "etcdserver: no leader")
+	s.See("#diagnose-verdict", "The evidence cannot decide")
+	s.Click("[data-a='diagnose clear']")
+	s.See("#diagnose-result", "What to paste")
+
+	s.Drop(s.At("#diagnose-text", ""), file)
+	s.See("#diagnose-verdict", "Nothing wrong found")
+	// A long paste is listed like a file, and is read in several chunks.
+	drive.Eval[bool](s.Page, "(() => { const clipboardData = new DataTransfer();"+
+		"clipboardData.setData('text/plain', `"+probe+"`.repeat(2000));"+
+		"return document.getElementById('diagnose-text').dispatchEvent("+
+		"new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true})) })()")
+	s.See("#diagnose-files", "pasted text")
+	s.See("#diagnose-verdict", "Most likely: A member is down")
+	s.See("#diagnose-result", "Read 2,003 lines")
+	s.See("#diagnose-result .quotes", "<img src=x>")
+
+	s.Click("[data-a='diagnose preview']")
+	s.See("#diagnose-result", "crash cp-2")
+	s.Click("#diagnose-named")
+	s.Gone("#diagnose-result", "cp-2")
+	s.Click("#diagnose-named")
+	s.See("#diagnose-result", "cp-2=https://10.0.0.2:2380")
+	if address := drive.Eval[string](s.Page, "location.hash"); strings.Contains(address, "cp-") {
+		t.Errorf("the address has the members' names before the run was opened: %s", address)
+	}
+
+	s.Click("[data-a='diagnose reproduce']")
+	s.See("#illustration", "an illustration, not a replay")
+	s.See("#health", "2 of 3 up")
+	s.Wait("the run in the address", "location.hash.includes('cp-2')")
+	s.Click("[data-a='diagnose fix']")
+	s.See("#health", "3 of 3 up")
+	s.enter("config members=5")
+	s.Wait("the label to go with its run", "document.getElementById('illustration').hidden")
+}
