@@ -142,12 +142,15 @@ func (t *turn) logRequest(req *Request, resp *Response, since, took sim.Time) {
 	if l == nil {
 		return
 	}
-	row := api.RowOf(req.Call)
+	row, size := api.RowOf(req.Call), 0
+	if resp.Err == "" {
+		size = api.ReplySize(req.Call, resp.Reply)
+	}
 	l.From(since).Text("start time", etcdlog.Timestamp(since)).Span("time spent", took).
 		Text("remote", req.Client.String()+":"+strconv.FormatUint(32768+req.ID%28000, 10)).
 		Text("response type", "/etcdserverpb."+row.Service+"/"+row.Name).
 		Number("request count", int64(rng.Bit(!req.Reads()))).Number("request size", int64(api.RequestSize(req.Call))).
-		Number("response count", int64(keysOf(resp))).Number("response size", int64(api.ReplySize(req.Call, resp.Reply))).
+		Number("response count", int64(keysOf(resp))).Number("response size", int64(size)).
 		Text("request content", callText(req.Call))
 }
 

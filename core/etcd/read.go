@@ -121,7 +121,8 @@ func (s *server) confirmReads(t *turn) {
 		return // an answer to a question of an earlier round
 	}
 	t.out.event(Event{Kind: ReadConfirmed, Rule: rule.ReadWaitsForApply, Index: state.Index, Count: len(r.asked)})
-	r.stage, r.index, r.confirmed = applying, state.Index, t.now
+	r.confirmed = t.now
+	r.stage, r.index = applying, state.Index
 	s.serveReads(t)
 }
 

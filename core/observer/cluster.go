@@ -18,7 +18,7 @@ type cluster struct {
 	history     uint32                        // the one that is judged; the run begins with 0
 	ran         []uint32                      // those of which a member has been started; never written in place
 	off         bool                          // nothing can be said any more: see confuse
-	several     bool                          // a member of another cluster has run, so clients may have had answers from two
+	several     bool                          // a member of another cluster has run too
 	starts      []start                       // of members, each with its last; never written in place
 	last        uint32                        // the number of the last start
 	directories [sim.MaxMembers + 1]Directory // of machines: those that they use now

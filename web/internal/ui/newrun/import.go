@@ -15,7 +15,8 @@ import (
 
 // importField is where an operator pastes a configuration.
 func importField() h.Node {
-	return h.El("details", h.ID("fresh-own"), h.Class("own"), h.El("summary", tr.T("Use your own cluster's configuration")),
+	return h.El("details", h.ID("fresh-own"), h.Class("own"),
+		h.El("summary", tr.T("Use your own cluster's configuration")),
 		h.El("label", tr.T("Paste or drop a static pod manifest, an etcd config file, a systemd unit, ETCD_* variables "+
 			"or a command line."), h.El("textarea", h.ID("fresh-import"), h.Attr("rows", "5"), h.Attr("spellcheck", "false"),
 			h.Attr("autocapitalize", "off"), h.Attr("placeholder", "etcd --name cp-1 --election-timeout 2500 …"))),

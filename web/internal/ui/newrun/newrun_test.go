@@ -1,9 +1,11 @@
 package newrun
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/etcdconf"
 )
 
 // TestEverySettingCanBeChosen holds the form for a new run to the table of settings: a new one needs a place there.
@@ -14,7 +16,11 @@ func TestEverySettingCanBeChosen(t *testing.T) {
 		asked[a.key] = true
 	}
 	for _, s := range script.Settings() {
-		if !asked[s.Key] {
+		pasted := Import("etcd --pre-vote --" + s.Key + "=x")
+		imported := !slices.ContainsFunc(pasted.Ignored, func(i etcdconf.Ignored) bool {
+			return i.Flag == s.Key && i.Reason.String() == "it is not simulated"
+		})
+		if !asked[s.Key] && !imported {
 			t.Errorf("the form does not ask for %s", s.Key)
 		}
 	}

@@ -57,7 +57,8 @@ func (m *Model) describe(c *picture.Canvas) {
 	for _, member := range f.Members {
 		switch {
 		case !member.Up && member.Standing == wire.IsMember:
-			c.Controls[0] = action.Control{Label: tr.T("Restart %s", member.Name), Action: inspect.Play("restart " + member.Name)}
+			c.Controls[0] = action.Control{Label: tr.T("Restart %s", member.Name),
+				Action: inspect.Play("restart " + member.Name)}
 		case member.Up && member.Name == "n1":
 			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall n1's disk for 3 s"), Action: inspect.Elected(f,
 				"disk n1 stall", "put color red --endpoint n1", "run 500ms", "get color --endpoint n1", "run 2500ms",
@@ -92,7 +93,8 @@ func (m *Model) drawFilters(c *picture.Canvas, box scene.Rect) float64 {
 	width := picture.PillWidth(members[0].Label) + 8
 	for i, member := range m.Members {
 		name := picture.Strong.Fit(member.Name, 130)
-		members = append(members, action.Control{Label: name, Action: action.Adjust{Setting: setMember, Number: int64(i + 1)}})
+		members = append(members, action.Control{Label: name,
+			Action: action.Adjust{Setting: setMember, Number: int64(i + 1)}})
 		width += picture.PillWidth(name) + 8
 	}
 	levels := []action.Control{{Label: tr.T("All lines"), Action: action.Adjust{Setting: setWarnings}},
