@@ -148,7 +148,7 @@ func (t *turn) logRequest(req *Request, resp *Response, since, took sim.Time) {
 	}
 	l.From(since).Text("start time", etcdlog.Timestamp(since)).Span("time spent", took).
 		Text("remote", req.Client.String()+":"+strconv.FormatUint(32768+req.ID%28000, 10)).
-		Text("response type", "/etcdserverpb."+row.Service+"/"+row.Name).
+		Text("response type", "/etcdserverpb."+row.Service+"/"+row.RPC).
 		Number("request count", int64(rng.Bit(!req.Reads()))).Number("request size", int64(api.RequestSize(req.Call))).
 		Number("response count", int64(keysOf(resp))).Number("response size", int64(size)).
 		Text("request content", callText(req.Call))
@@ -205,9 +205,13 @@ func clipped(key string) string { return key[:min(len(key), 256)] }
 
 // entryText returns a call as etcd logs the entry that carries it.
 func entryText(id uint64, call api.Call) string {
-	name := strings.ToLower(api.RowOf(call).Name)
-	name = strings.NewReplacer("lease", "lease_", "deleterange", "delete_range", "compact", "compaction").Replace(name)
-	return fmt.Sprintf("header:<ID:%d > %s:<%s>", id, name, callText(call))
+	return fmt.Sprintf("header:<ID:%d > %s:<%s>", id, fieldName(call), callText(call))
+}
+
+// fieldName returns what etcd's protobuf messages call a request.
+func fieldName(call api.Call) string {
+	return strings.NewReplacer("lease", "lease_", "deleterange", "delete_range", "compact", "compaction").
+		Replace(strings.ToLower(api.RowOf(call).RPC))
 }
 
 // callText returns a call in protobuf's text format. As in etcd's log, a value is replaced by its size.
@@ -238,7 +242,7 @@ func callText(call api.Call) string {
 			text += "compare:<" + span(x.Key, x.End) + "> "
 		}
 		for _, op := range c.Success[:min(len(c.Success), 1)] {
-			text += "success:<request_" + strings.ToLower(api.RowOf(op).Name) + ":<" + callText(op) + "> > "
+			text += "success:<request_" + fieldName(op) + ":<" + callText(op) + "> > "
 		}
 		return text
 	case api.Compaction:

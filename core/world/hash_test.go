@@ -64,6 +64,10 @@ var notHashed = map[string]string{
 	"console.shells.jobs[].out":     "looked at only", "console.shells.jobs[].err": "looked at only",
 	"console.shells.jobs[].notes": "looked at only",
 	"console.shells.options":      "follow from the commands", "console.shells.directories": "follow from the commands",
+	"sites": "follow from cfg and the commands", "adopted": "follow from the commands",
+	"machines[].flags": "follow from the commands", "logs": "looked at only",
+	"machines[].offset": "only the log reads it", "machines[].driftSince": "only the log reads it",
+	"files.backups[].Unhashed": "never set in a saved backup",
 }
 
 // full is a world in which something of everything is under way.

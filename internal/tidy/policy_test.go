@@ -89,6 +89,10 @@ core/json, core/yaml, core/script, internal/textfile < internal/etcdconf
 core/config < web/internal/ui/newrun
 internal/etcdconf              < cmd/etcdscope/cli, web/engine, web/internal/ui/newrun, internal/diagnose/...
 
+# Diagnose reads what real clusters print. It never runs a simulation: it only writes a script.
+core/text, internal/textfile, internal/diagnose/... < internal/diagnose/...
+internal/diagnose/...                               < cmd/etcdscope/cli, web/internal/ui/diagnose
+
 # The monitor keeps what members have counted and how long operations took; it knows no world.
 core/raft/..., core/sim, core/etcd, core/client < core/monitor
 core/monitor                                    < core/observer, core/console, core/fact, cmd/etcdscope/...

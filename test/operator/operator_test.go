@@ -143,7 +143,8 @@ func TestRarerLines(t *testing.T) {
 		logged += line.String() + "\n"
 	}
 	for _, want := range []string{"prober found high clock drift", "failed to revoke lease", "dropping index reading msg",
-		"finished scheduled compaction", "finished defragmenting directory", "linearizableReadLoop", "Cluster/MemberAdd",
+		"finished scheduled compaction", "finished defragmenting directory", "linearizableReadLoop",
+		`"response type":"/etcdserverpb.KV/Range"`,
 		`"msg":"discovery failed","error":"member `, "failed to save Raft hard state and entries"} {
 		if !strings.Contains(logged, want) {
 			t.Errorf("no member logged %q", want)

@@ -39,6 +39,7 @@ var subcommands = []struct {
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
 	{"export", "-as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
 	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
+	{"config", "FILE", "Turn etcd's manifest or flags into a script's settings", importConfig},
 	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
 	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs, status and metrics", diagnoseCluster},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},

@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestConfigPrintsAScriptThatRunsAndLogs(t *testing.T) {
+	call := func(in string, args ...string) (string, int) {
+		var out strings.Builder
+		code := Main(args, Streams{In: strings.NewReader(in), Out: &out, Err: &out})
+		return out.String(), code
+	}
+	script, code := call("etcd --name cp-1 --election-timeout 500 --key-file /secret --\x1b[2J", "config", "-")
+	if code != ok || !strings.Contains(script, "# ignored: --key-file (TLS is not simulated)") ||
+		strings.Contains(script, "/secret") || strings.Contains(script, "\x1b") {
+		t.Fatalf("exit code %d: %q", code, script)
+	}
+	logs, code := call(script+"run 1s\n", "run", "-logs", "-")
+	if code != ok || !strings.HasPrefix(logs, `{"level":"info"`) || !strings.Contains(logs, `"name":"cp-1"`) ||
+		!strings.Contains(logs, `"election-timeout":"500ms"`) {
+		t.Errorf("exit code %d: %s", code, logs)
+	}
+	logs, _ = call("run 1s\n", "run", "-logs", "-only", "n2,n3", "-")
+	if !strings.HasPrefix(logs, "[pod/etcd-n2/etcd] {") || strings.Contains(logs, "etcd-n1") {
+		t.Errorf("the logs of two members are: %s", logs)
+	}
+	if text, code := call("etcd --heartbeat-interval 900", "config", "-"); code != bad ||
+		!strings.Contains(text, "5 times") {
+		t.Errorf("exit code %d: %s", code, text)
+	}
+}
