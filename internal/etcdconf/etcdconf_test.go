@@ -68,6 +68,7 @@ func TestSettings(t *testing.T) {
 			"feature-gates=CompactHashCheck=true initial-corrupt-check=true",
 		"etcd --max-learners=2 --data-dir=/var/lib/etcd --wal-dir /wal/etcd --pre-vote": "data-dir=/var/lib/etcd " +
 			"max-learners=2 pre-vote=true",
+		"```yaml\nmax-learners:\u00a02\n```\n":                       "max-learners=2",
 		"watch-progress-notify-interval: 5000000000\nmax-txn-ops: 0": "watch-progress-notify-interval=5000000us",
 		"etcd --name $HOST --snapshot-count=many --max-learners=2":   "members=1 max-learners=2",
 	} {

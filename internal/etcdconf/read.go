@@ -14,7 +14,7 @@ import (
 
 // readMembers returns the flags of each member that a text describes.
 func readMembers(text string) (members []map[string]string, err error) {
-	for document := range strings.SplitSeq("\n"+text, "\n---") {
+	for document := range strings.SplitSeq("\n"+plain(text), "\n---") {
 		value, yamlErr := yaml.Parse(document)
 		switch {
 		case yamlErr != nil && strings.Contains(document, "apiVersion:"):
@@ -30,6 +30,14 @@ func readMembers(text string) (members []map[string]string, err error) {
 	return slices.DeleteFunc(members, func(flags map[string]string) bool {
 		return !slices.ContainsFunc(slices.Collect(maps.Keys(flags)), isConfigKey)
 	}), nil
+}
+
+// plain undoes what copying from a web page adds: Markdown fences and no-break spaces.
+func plain(text string) string {
+	lines := slices.DeleteFunc(slices.Collect(strings.Lines(text)), func(line string) bool {
+		return strings.HasPrefix(line, "```")
+	})
+	return strings.ReplaceAll(strings.Join(lines, ""), "\u00a0", " ")
 }
 
 func isConfigKey(key string) bool {
