@@ -71,6 +71,8 @@ type Report struct {
 	Unruled  int          // warnings and errors in the logs that no rule knows
 	Examples []input.Line // the first of those
 	Cluster  Cluster
+
+	statuses int // rows of endpoint status
 }
 
 // Finding is a cause that the evidence supports.
@@ -99,7 +101,7 @@ func (a *Analysis) Report() *Report {
 	a.roster.complete(&a.in, a.config.flags["initial-cluster"])
 	a.timeline.replay(&a.roster, a.in.Statuses)
 	r := &Report{Counts: a.in.Counts, Unknown: a.in.Unknown, Unruled: a.unruled, Examples: a.examples,
-		Cluster: a.cluster()}
+		Cluster: a.cluster(), statuses: len(a.in.Statuses)}
 	r.rank(a.evidence(), a.isExcerpt())
 	switch c := r.Counts; {
 	case len(r.Findings) > 0:

@@ -33,7 +33,7 @@ func (r *Report) Advice() msg.Text {
 	var missing []msg.Text
 	for i, part := range [...]msg.Text{msg.New("every member's log"), msg.Raw("`" + checkStatus + "`"),
 		msg.New("every member's `/metrics`")} {
-		if [...]int{r.Counts.Log / 3, r.Counts.Etcdctl, r.Counts.Metrics}[i] == 0 {
+		if [...]int{r.Counts.Log / 3, r.statuses, r.Counts.Metrics}[i] == 0 {
 			missing = append(missing, part)
 		}
 	}

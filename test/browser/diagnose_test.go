@@ -3,7 +3,6 @@ package browser
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/test/browser/drive"
@@ -48,14 +47,15 @@ func TestDiagnose(t *testing.T) {
 	s.Gone("#diagnose-result", "cp-2")
 	s.Click("#diagnose-named")
 	s.See("#diagnose-result", "cp-2=https://10.0.0.2:2380")
-	if address := drive.Eval[string](s.Page, "location.hash"); strings.Contains(address, "cp-") {
-		t.Errorf("the address has the members' names before the run was opened: %s", address)
+	const named = `document.querySelector('main').textContent.includes('cp-2')`
+	if drive.Eval[bool](s.Page, named) {
+		t.Error("the run has the members' names before its script was approved")
 	}
 
 	s.Click("[data-a='diagnose reproduce']")
 	s.See("#illustration", "an illustration, not a replay")
 	s.See("#health", "2 of 3 up")
-	s.Wait("the run in the address", "location.hash.includes('cp-2')")
+	s.Wait("the members' names", named)
 	s.Click("[data-a='diagnose fix']")
 	s.See("#health", "3 of 3 up")
 	s.enter("config members=5")

@@ -31,7 +31,7 @@ func diagnoseCluster(args []string, s Streams) int {
 	cause := f.String("script", "", "print a script that shows the `CAUSE` and its fix in the simulator: an id, or top")
 	anonymous := f.Bool("anonymous", false, "leave member names and addresses out of the script")
 	f.Usage = func() {
-		fmt.Fprint(s.Err, diagnoseUsage)
+		_, _ = fmt.Fprint(s.Err, diagnoseUsage)
 		f.PrintDefaults()
 	}
 	var files []string
@@ -44,7 +44,7 @@ func diagnoseCluster(args []string, s Streams) int {
 		files = append(files, f.Args()[:min(1, f.NArg())]...)
 	}
 	if in, isFile := s.In.(*os.File); files == nil && isFile && term.IsTerminal(int(in.Fd())) {
-		fmt.Fprintln(s.Err, "Paste logs, etcdctl's output, metrics or an error message, then press Ctrl+D.")
+		_, _ = fmt.Fprintln(s.Err, "Paste logs, etcdctl's output, metrics or an error message, then press Ctrl+D.")
 	}
 	if files == nil {
 		files = []string{"-"}
@@ -60,7 +60,7 @@ func diagnoseCluster(args []string, s Streams) int {
 		printReport(s.Out, report)
 	}
 	if err != nil {
-		fmt.Fprintf(s.Err, "etcdscope diagnose: %s\n", input.Printable(err.Error()))
+		_, _ = fmt.Fprintf(s.Err, "etcdscope diagnose: %s\n", input.Printable(err.Error()))
 		return usage
 	}
 	return ok
