@@ -32,7 +32,8 @@ func (c *configuration) set(name, value string) {
 
 // block reads a manifest, a config file, a unit, variables or a command line, and reports whether the text is one.
 func (c *configuration) block(block string, first input.Line) bool {
-	if !containsAny(block, simulatedFlags[:]...) && !containsAny(block, "etcd --", "ETCD_", "initial-cluster", "-urls") {
+	if !containsAny(block, simulatedFlags[:]...) &&
+		!containsAny(block, "etcd --", "ETCD_", "initial-cluster", "-urls") {
 		return false
 	}
 	imported, _ := etcdconf.Read(block) // Flags that etcd would reject are evidence too.

@@ -150,7 +150,8 @@ func isForeign(e *input.Entry) bool {
 	if e.Server || e.Client {
 		return false
 	}
-	klog := len(e.Message) > len("E0102 ") && input.NumberAfter(e.Message[1:5], "") > 100 && e.Message[5] == ' '
+	klog := len(e.Message) > len("E0102 ") && strings.Contains("IWEF", e.Message[:1]) &&
+		strings.Trim(e.Message[1:5], "0123456789") == ""
 	return (e.Origin != "" || klog || strings.HasPrefix(e.Message, `time="`)) && e.Level != "panic" &&
 		!containsAny(e.Message+e.Origin, "etcd", ":2379", "too old resource version")
 }

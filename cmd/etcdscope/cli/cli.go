@@ -41,7 +41,7 @@ var subcommands = []struct {
 	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
 	{"config", "FILE", "Turn etcd's manifest or flags into a script's settings", importConfig},
 	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
-	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs, status and metrics", diagnoseCluster},
+	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs", diagnoseCluster},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
 	{"swarm", "", "Search for safety violations with random faults", swarmRuns},
 	{"article", "", "Measure common claims about etcd in the simulator", articleClaims},
