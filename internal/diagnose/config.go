@@ -37,7 +37,8 @@ func (c *configuration) block(block string, first input.Line) bool {
 		return false
 	}
 	imported, _ := etcdconf.Read(block) // Flags that etcd would reject are evidence too.
-	if imported.Flags == nil {          // Other text around a manifest makes it invalid YAML, but its flags still read as words.
+	// Other text around a manifest makes it invalid YAML, but its flags still read as words.
+	if imported.Flags == nil {
 		imported, _ = etcdconf.Read(strings.ReplaceAll(block, "apiVersion:", ""))
 	}
 	c.set("initial-cluster", imported.Flags["initial-cluster"])
