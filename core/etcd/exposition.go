@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // The metrics of a member as the text that Prometheus reads, names, types, labels and bounds as etcd's. Of gRPC's
@@ -257,7 +257,7 @@ func byText(text func(*api.Row) string) (list []api.Method) {
 			list = append(list, m)
 		}
 	}
-	slices.SortFunc(list, func(a, b api.Method) int { return strings.Compare(text(a.Row()), text(b.Row())) })
+	stable.Sort(list, func(a, b api.Method) int { return strings.Compare(text(a.Row()), text(b.Row())) })
 	return list
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // resources is kubectl api-resources. It lists the types that this API server has.
@@ -27,7 +28,7 @@ func (p *Process) resources() {
 		return
 	}
 	list := slices.DeleteFunc(p.types(), func(r kubeapi.Type) bool { return !p.selectsResource(r) })
-	slices.SortFunc(list, func(a, b kubeapi.Type) int {
+	stable.Sort(list, func(a, b kubeapi.Type) int {
 		x, y := a.Names(), b.Names()
 		byName := strings.Compare(x.Plural, y.Plural)
 		switch order {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // blockMost is how long a block of lines gets before another begins.
@@ -39,7 +40,7 @@ func ScriptFor(text string, names script.Aliases) ([]script.Statement, error) {
 	}
 	list = f.merge(list)
 	if f.errs != nil {
-		slices.SortStableFunc(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
+		stable.Sort(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
 		return list, f.errs
 	}
 	return list, nil

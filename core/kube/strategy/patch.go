@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // sets are lists of texts to which a patch adds.
@@ -96,7 +97,7 @@ func mergeList(list, patch json.Value, by string, order json.Value) json.Value {
 			}
 			return i
 		}
-		slices.SortStableFunc(all, func(a, b json.Value) int { return place(a) - place(b) })
+		stable.Sort(all, func(a, b json.Value) int { return place(a) - place(b) })
 	}
 	return json.Array(all...)
 }
