@@ -37,11 +37,12 @@ func (t *turn) logStart() {
 		Number("quota-backend-bytes", cfg.quota()).Number("max-request-bytes", int64(cfg.maxRequestBytes())).
 		Bool("pre-vote", !cfg.NoPreVote).Text("auto-compaction-mode", mode.String()).
 		Text("auto-compaction-retention", retention)
-	verb := "starting"
 	if initialized {
-		verb = "restarting"
+		t.log(etcdlog.RestartingMember).ID("cluster-id", t.applier.cluster.id).ID("local-member-id", own).
+			Number("commit-index", int64(t.storage.wal.hard.Commit))
+	} else {
+		t.log(etcdlog.StartingMember).ID("local-member-id", own).ID("cluster-id", t.applier.cluster.id)
 	}
-	t.log(etcdlog.StartingMember).Format(verb).ID("local-member-id", own).ID("cluster-id", t.applier.cluster.id)
 }
 
 // logPublish logs that the member's name went through Raft, or did not in time.
@@ -78,11 +79,11 @@ func (m *Member) LogFailedStart(now sim.Time, why string, out *Output) {
 // logRaft logs what the Raft library would.
 func (t *turn) logRaft(e *raft.Event) {
 	own := func() uint64 { return t.etcdID(t.self.id) }
-	campaign := func(role, request string, term raft.Term) {
-		t.log(etcdlog.Became).Format(own(), role, e.Term)
+	campaign := func(role etcdlog.Kind, request string) {
+		t.log(role).Format(own(), e.Term)
 		for _, id := range t.loop.node.Conf().Voters {
 			if id != t.self.id {
-				t.log(etcdlog.VoteRequested).Format(own(), e.LogTerm, e.Index, request, t.etcdID(id), term)
+				t.log(etcdlog.VoteRequested).Format(own(), e.LogTerm, e.Index, request, t.etcdID(id), e.Term)
 			}
 		}
 	}
@@ -90,13 +91,13 @@ func (t *turn) logRaft(e *raft.Event) {
 	case raft.ElectionTimedOut:
 		t.log(etcdlog.ElectionStarted).From(t.now-sim.Time(e.Index)*t.self.cfg.Tick).Format(own(), e.Term)
 	case raft.BecamePreCandidate:
-		campaign("pre-candidate", "MsgPreVote", e.Term)
+		campaign(etcdlog.BecamePreCandidate, "MsgPreVote")
 	case raft.BecameCandidate:
-		campaign("candidate", "MsgVote", e.Term)
+		campaign(etcdlog.BecameCandidate, "MsgVote")
 	case raft.BecameLeader:
-		t.log(etcdlog.Became).Format(own(), "leader", e.Term)
+		t.log(etcdlog.BecameLeader).Format(own(), e.Term)
 	case raft.BecameFollower:
-		t.log(etcdlog.Became).Format(own(), "follower", e.Term)
+		t.log(etcdlog.BecameFollower).Format(own(), e.Term)
 	case raft.SteppedDown:
 		if e.Why == raft.WhyQuorumSilent {
 			t.log(etcdlog.SteppedDown).From(t.now - t.self.electionTimeout()).Format(own())

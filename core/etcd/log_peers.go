@@ -166,8 +166,9 @@ func (t *turn) logMismatch(c *connection, who *identity, view *PeerView, known b
 	own, cluster := t.etcdID(t.self.id), t.applier.cluster.id
 	if view.Caller != 0 {
 		t.log(etcdlog.ClusterMismatch).ID("local-member-id", own).ID("local-member-cluster-id", cluster).
-			Text("local-member-server-version", version).ID("remote-peer-server-name", view.Caller).
-			Text("remote-peer-server-version", version).ID("remote-peer-cluster-id", view.Cluster)
+			Text("local-member-server-version", version).Text("local-member-server-minimum-cluster-version", "3.0.0").
+			ID("remote-peer-server-name", view.Caller).Text("remote-peer-server-version", version).
+			Text("remote-peer-server-minimum-cluster-version", "3.0.0").ID("remote-peer-cluster-id", view.Cluster)
 	}
 	if known {
 		t.log(etcdlog.IgnoredByPeer).ID("remote-peer-id", who.id).ID("remote-peer-cluster-id", view.Cluster).

@@ -67,6 +67,9 @@ func (a Aliases) Resolve(line string) string {
 		return line
 	}
 	verb, args := words[at[0]], at[1:]
+	if verb == "load" || verb == "apiserver" {
+		a.resolveEndpoints(words, args)
+	}
 	switch {
 	case strings.Contains(memberFirst, " "+verb+" "):
 		args = args[:1]
@@ -82,6 +85,19 @@ func (a Aliases) Resolve(line string) string {
 		words[i] = a.resolveList(words[i])
 	}
 	return strings.Join(words, " ")
+}
+
+// resolveEndpoints resolves the flags with which a load or an API server names members. etcdctl takes addresses.
+func (a Aliases) resolveEndpoints(words []string, at []int) {
+	for k, i := range at {
+		switch flag, value, glued := strings.Cut(words[i], "="); {
+		case flag != "--endpoint" && flag != "--endpoints" && flag != "--etcd-servers":
+		case glued:
+			words[i] = flag + "=" + a.resolveList(value)
+		case k+1 < len(at):
+			words[at[k+1]] = a.resolveList(words[at[k+1]])
+		}
+	}
 }
 
 // resolveList resolves the names in a word such as cp-1,cp-2|cp-3.

@@ -73,7 +73,11 @@ func (c *carrier) fetch(r *request, url string, s streams) bool {
 	}
 	address, path, _ := strings.Cut(rest, "/")
 	if !strings.Contains(address[strings.LastIndexByte(address, ']')+1:], ":") {
-		address += map[bool]string{false: ":80", true: ":443"}[scheme == "https"]
+		if scheme == "https" {
+			address += ":443"
+		} else {
+			address += ":80"
+		}
 	}
 	if strings.HasSuffix(address, ":6443") || strings.HasPrefix(path, "v3") || strings.HasPrefix(path, "debug") {
 		c.refuse(&unsupported.Error{What: "the URL " + script.Word(url), Instead: "Members serve /health, /livez, " +

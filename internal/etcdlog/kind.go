@@ -46,7 +46,10 @@ const (
 	ChangedLeader
 	LostLeader
 	ElectionStarted
-	Became
+	BecameFollower
+	BecamePreCandidate
+	BecameCandidate
+	BecameLeader
 	VoteRequested
 	SteppedDown
 	ProposalDropped
@@ -72,6 +75,7 @@ const (
 
 	Starting
 	StartingMember
+	RestartingMember
 	Published
 	PublishFailed
 	MemberAdded
@@ -98,6 +102,8 @@ var (
 		"started with another token or member list, or was restored by itself.")
 	aboutLeader = msg.Mark("This member now follows a new leader, or has become the leader. One such line per election " +
 		"is normal. Frequent ones point to a slow disk or network.")
+	aboutRole = msg.Mark("This member has changed its role. A pre-candidate first checks that it could win, so that " +
+		"it does not disturb a working leader.")
 	aboutDropped = msg.Mark("This member knows no leader, so it cannot pass the request on.")
 	aboutDefrag  = msg.Mark("Defragmentation rewrites the database file without its free pages. Until it finishes, this " +
 		"member neither reads keys nor applies entries.")
@@ -171,9 +177,10 @@ var rows = [kinds]struct {
 	ElectionStarted: {Info, "v3@v3.6.0/raft.go:988", "%x is starting a new election at term %d",
 		msg.Mark("This member's election timeout expired without a heartbeat. If the line repeats, the member cannot " +
 			"reach a quorum.")},
-	Became: {Info, "v3@v3.6.0/raft.go:897", "%x became %s at term %d",
-		msg.Mark("This member has changed its role. A pre-candidate first checks that it could win, so that it does not " +
-			"disturb a working leader.")},
+	BecameFollower:     {Info, "v3@v3.6.0/raft.go:897", "%x became follower at term %d", aboutRole},
+	BecamePreCandidate: {Info, "v3@v3.6.0/raft.go:930", "%x became pre-candidate at term %d", aboutRole},
+	BecameCandidate:    {Info, "v3@v3.6.0/raft.go:912", "%x became candidate at term %d", aboutRole},
+	BecameLeader:       {Info, "v3@v3.6.0/raft.go:970", "%x became leader at term %d", aboutRole},
 	VoteRequested: {Info, "v3@v3.6.0/raft.go:1064", "%x [logterm: %d, index: %d] sent %s request to %x at term %d",
 		msg.Mark("This member asks a peer for its vote. The peer refuses if its own log is more up to date.")},
 	SteppedDown: {Warn, "v3@v3.6.0/raft.go:1275", "%x stepped down to follower since quorum is not active",
@@ -210,8 +217,9 @@ var rows = [kinds]struct {
 	HealthFailed:      {Warn, "etcdhttp/health.go:102", "/health error", aboutHealth},
 	HealthCheckFailed: {Error, "etcdhttp/health.go:344", "Health check error", aboutHealth},
 
-	Starting:       {Info, "embed/etcd.go:323", "starting an etcd server", aboutStart},
-	StartingMember: {Info, "etcdserver/bootstrap.go:499", "%s local member", aboutStart},
+	Starting:         {Info, "embed/etcd.go:323", "starting an etcd server", aboutStart},
+	StartingMember:   {Info, "etcdserver/bootstrap.go:499", "starting local member", aboutStart},
+	RestartingMember: {Info, "etcdserver/bootstrap.go:599", "restarting local member", aboutStart},
 	Published: {Info, "etcdserver/server.go:1834", "published local member to cluster through raft",
 		msg.Mark("This member has announced its name and client URLs through Raft, and now serves clients.")},
 	PublishFailed: {Warn, "etcdserver/server.go:1844", "failed to publish local member to cluster through raft",

@@ -44,6 +44,7 @@ var opened = []struct{ intent, seen string }{
 	{"op lease", "#sheet"}, {"op compaction", "#sheet"}, {"splitter", "#sheet"}, {"loader", "#sheet"},
 	{"adder", "#sheet"}, {"flight", "#sheet"}, {"target crash", "#sheet"},
 	{"runs", "#dlg-runs[open]"}, {"fresh", "#dlg-fresh[open]"}, {"share", "#dlg-share[open]"}, {"help", "#dlg-help[open]"},
+	{"diagnose", "#dlg-diagnose[open]"},
 	{"class", "dialog[open] form"}, {"plan", "#dlg-plan[open] table"}, {"extra quiz", "dialog[open] .asks"},
 	{"open #results=000000000000/111111111111/S1,G1:2", "dialog[open] .answers"},
 	{"extra transcript S4", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .both"},

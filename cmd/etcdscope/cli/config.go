@@ -16,20 +16,20 @@ func importConfig(args []string, s Streams) int {
 	}
 	text, err := read(rest[0], s.In)
 	if err != nil {
-		fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
+		_, _ = fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
 		return usage
 	}
 	imp, err := etcdconf.Read(text)
 	if err != nil {
-		fmt.Fprintf(s.Err, "etcdscope: %s: %s\n", rest[0], printable(err.Error()))
+		_, _ = fmt.Fprintf(s.Err, "etcdscope: %s: %s\n", rest[0], printable(err.Error()))
 		return bad
 	}
-	fmt.Fprintln(s.Out, imp.Line())
+	_, _ = fmt.Fprintln(s.Out, imp.Line())
 	for _, p := range imp.Used {
-		fmt.Fprintf(s.Out, "# used: --%s\n", printable(p.Key+"="+p.Value))
+		_, _ = fmt.Fprintf(s.Out, "# used: --%s\n", printable(p.Key+"="+p.Value))
 	}
 	for _, i := range imp.Ignored {
-		fmt.Fprintf(s.Out, "# ignored: --%s (%s)\n", printable(i.Flag), printable(i.Reason.String()))
+		_, _ = fmt.Fprintf(s.Out, "# ignored: --%s (%s)\n", printable(i.Flag), printable(i.Reason.String()))
 	}
 	return ok
 }

@@ -75,6 +75,7 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	about := tr.T("The mean time per step, for writes sent to the leader.")
 	if m.Forwarded {
 		about = tr.T("The mean time per step, for forwarded writes.")
+		names[network] = tr.T("reaching the leader")
 	}
 	title := tr.T("Bottleneck on average: %s", names[worst])
 	if picture.Title.Width(title) > box.W {
