@@ -39,6 +39,11 @@ var ErrChange = msg.Errorf("expected a setting such as members=5, or a timed com
 func (v Variant) With(change string) (Variant, error) {
 	v.Name = strings.TrimSpace(change)
 	word, rest, _ := strings.Cut(v.Name, " ")
+	if flag, is := strings.CutPrefix(word, "--"); is { // as on etcd's command line
+		if word = flag; rest != "" && !strings.Contains(flag, "=") {
+			word, rest = flag+"="+rest, ""
+		}
+	}
 	key, value, sets := strings.Cut(word, "=")
 	n, _ := strconv.Atoi(rest)
 	switch {
@@ -77,10 +82,14 @@ const settle = 6 * sim.Second
 
 // Settled returns the instant by which the last command has had its outcome.
 func (v Variant) Settled() sim.Time {
-	if len(v.Tape) == 0 {
-		return settle
+	wait := settle
+	if p, err := v.Config.Times(); err == nil && v.Config.Flags != "" { // An election can take two timeouts, or more.
+		wait = max(wait, 3*p.Tick*sim.Time(p.ElectionTicks))
 	}
-	return v.Tape[len(v.Tape)-1].At + settle
+	if len(v.Tape) == 0 {
+		return wait
+	}
+	return v.Tape[len(v.Tape)-1].At + wait
 }
 
 // Sizes returns the article's clusters of 1, 3, 5 and 7 members under the same load.

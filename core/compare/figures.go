@@ -48,10 +48,13 @@ type Figure struct {
 // Figures returns what a side has come to; all sides have the same figures in the same order.
 func (s *Side) Figures() []Figure {
 	w := s.Run.Head()
-	var leaderless, elections int64
+	var leaderless, failover, elections int64
 	for _, span := range w.Observer().Timeline().Spans(w.Now()) {
 		if span.Leader == 0 {
 			leaderless += int64(span.To - span.From)
+			if elections > 0 {
+				failover = max(failover, int64(span.To-span.From))
+			}
 		} else {
 			elections++
 		}
@@ -60,6 +63,7 @@ func (s *Side) Figures() []Figure {
 	return []Figure{
 		{msg.Mark("Failures tolerated"), int64(s.Config.Members-1) / 2, false, +1},
 		{msg.Mark("Time without a leader"), leaderless, true, -1},
+		{msg.Mark("Longest failover"), failover, true, -1},
 		{msg.Mark("Leaders elected"), elections, false, -1},
 		{msg.Mark("Requests succeeded"), int64(outcomes[client.Acknowledged]), false, +1},
 		{msg.Mark("Requests failed"), int64(outcomes[client.Failed]), false, -1},

@@ -244,7 +244,8 @@ func (s *Simulation) GrowthText() msg.Text {
 		return msg.New("The database needs %s, so it reaches your %s quota after %s, and writes stop.",
 			text.Size(s.Most.File), quota, text.Span(s.Full))
 	}
-	return msg.New("The file levels off at %s, which is %d%% of your %s quota.", text.Size(s.Most.File),
+	return msg.New("The file levels off at %s, which is %d%% of the quota in your input (%s).",
+		text.Size(s.Most.File),
 		(100*s.Most.File+s.Plan.Quota-1)/s.Plan.Quota, quota)
 }
 

@@ -59,7 +59,7 @@ const (
 	checkLog     = "journalctl -u etcd -n 100   # or: crictl ps -a --name etcd; crictl logs ID"
 	checkPeer    = "curl -m 3 http://PEER:2380/version   # from each member to each other"
 	checkMetric  = "curl -s http://127.0.0.1:2381/metrics | grep "
-	checkKeys    = "etcdctl get /registry --prefix --keys-only | cut -d/ -f3 | sort | uniq -c | sort -rn | head"
+	checkKeys    = "etcdctl get /registry --prefix --keys-only | grep / | cut -d/ -f3 | sort | uniq -c | sort -rn | head"
 )
 
 var down = []CauseID{MemberDown}

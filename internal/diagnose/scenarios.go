@@ -35,7 +35,7 @@ const (
 	fileSize = "$M.metric etcd_mvcc_db_total_size_in_bytes"
 )
 
-var slowDiskScenario = Scenario{View: "latency",
+var slowDiskScenario = Scenario{View: "logs",
 	Fault:    "disk $M slow 1000\n" + lightLoad + "run 15s\n",
 	Symptom:  probe + "run until c1.took > 0 within $WAIT\nexpect c1.took > 300\n",
 	Fix:      "# Move the member to a fast disk.\ndisk $M ok\n",

@@ -42,3 +42,15 @@ func TestTheLogIsFilteredByMemberAndScrolls(t *testing.T) {
 		t.Errorf("the log of n2 is: %s", shown)
 	}
 }
+
+func TestFillEtcdWithEventsAndFindThem(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.click("Start the control plane")
+	u.click("Fill etcd with Events")
+	u.sees("etcd is full")
+	u.click("Count keys by resource")
+	if first, _, _ := strings.Cut(u.console[len(u.console)-1], "\n"); !strings.HasSuffix(first, " events") {
+		t.Errorf("the console shows %q", u.console[len(u.console)-1])
+	}
+	u.noErrors()
+}

@@ -40,6 +40,9 @@ func Changes(c *wire.Catalog, r *wire.Run, omissions []wire.Choice) []h.Node {
 			presets = append(presets, wire.Choice{Value: "preset=" + p.Name, Text: widget.PresetName(p.Name)})
 		}
 	}
+	for _, setting := range []string{"election-timeout=5000", "peer-rtt=100ms", "fsync=50ms"} {
+		presets = append(presets, wire.Choice{Value: setting, Text: setting})
+	}
 	for _, rule := range c.Switches {
 		off := slices.DeleteFunc(slices.Clone(r.Modified), func(name string) bool { return name == rule.Name })
 		label := tr.T("with %s", rule.Name)

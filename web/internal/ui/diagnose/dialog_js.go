@@ -80,6 +80,7 @@ func (d *Dialog) Do(a action.Diagnose) {
 		d.previewed = 0
 		d.paint()
 		env.El("dlg-diagnose").ShowModal()
+		d.focus() // The autofocus attribute would log an error in a sandboxed embed.
 	case action.DiagnoseChoose:
 		env.El("diagnose-file").Click()
 	case action.DiagnoseExample:
@@ -160,6 +161,10 @@ func (d *Dialog) addFiles(list js.Value) {
 // edited follows a change by a button, which may be gone afterward.
 func (d *Dialog) edited() {
 	d.analyze()
+	d.focus()
+}
+
+func (d *Dialog) focus() {
 	if d.env.IsNarrow() { // A phone would open its keyboard over the result.
 		d.env.El("h-diagnose").Focus()
 	} else {

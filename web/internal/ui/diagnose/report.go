@@ -164,7 +164,7 @@ func Preview(f *diagnose.Finding, r *diagnose.Reproduction, private, named bool)
 func Label(cause *diagnose.Cause, fixed bool) []h.Node {
 	words := tr.T("%s: an illustration, not a replay of your cluster.", tr.Lookup(cause.Title))
 	if fixed {
-		words = tr.T("%s: the fix has been applied to this illustration.", tr.Lookup(cause.Title))
+		words = tr.T("Fixed in this illustration. The console lists the steps. The cause was: %s.", tr.Lookup(cause.Title))
 	}
 	return h.List(h.El("div", h.El("p", words),
 		h.If(!fixed, h.Button(step(action.DiagnoseFix, 0), h.Key("fix"), h.Class("small primary"), tr.T("Apply the fix"))),

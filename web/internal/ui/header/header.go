@@ -63,6 +63,7 @@ func ToolsMenu(s Site) []h.Node {
 	return h.List(
 		menu.Item(tr.T("Compare"), action.Compare{}, s.detail(tr.T("Replay this run with one change"))),
 		menu.Item(tr.T("Diagnose"), action.Diagnose{}, s.detail(tr.T("Find out what is wrong with a real cluster"))),
+		menu.Item(tr.T("Your own cluster"), action.NewRun, s.detail(tr.T("Start a run with your manifest or flags"))),
 		menu.Item(tr.T("Capacity planner"), action.Plan{}, s.detail(tr.T("Size etcd for a Kubernetes cluster"))),
 		menu.Item(tr.T("Class"), action.Classroom, s.detail(tr.T("Present, or let students follow along"))),
 		h.If(s.Gallery != "", h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Gallery),

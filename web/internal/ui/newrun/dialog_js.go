@@ -3,6 +3,7 @@ package newrun
 import (
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -63,6 +64,9 @@ func (d *Dialog) Answered(started bool, problem wire.Refusal) (staysOpen bool) {
 		return true
 	}
 	dialog.Close()
+	if started && d.imported().Members() > 0 {
+		d.env.Perform(action.Show{ID: "cluster"})
+	}
 	d.env.FocusStage()
 	if started && !d.env.ReducedMotion {
 		d.env.Ask(wire.Action{Kind: wire.Play})

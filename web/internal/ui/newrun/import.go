@@ -82,7 +82,8 @@ func (i Imported) Report() []h.Node {
 	}
 	report := h.List(widget.Submit("ok", h.Class("primary"), tr.T("Start this cluster")),
 		h.El("h3", tr.T("Used (%d)", len(i.Used))), used,
-		widget.Note(tr.T("These values become part of the run, and of any link that you share.")))
+		widget.Note(tr.T("These values become part of the run, and of any link that you share."), " ",
+			tr.T("The simulator always runs etcd 3.6.")))
 	if len(reasons) > 0 {
 		report = append(report, h.El("h3", tr.T("Ignored (%d)", len(i.Ignored))), ignored)
 	}

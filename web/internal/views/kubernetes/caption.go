@@ -35,6 +35,16 @@ spec:
     spec: {containers: [{name: nginx, image: nginx}]}
 EOF`
 
+// flood fills a small quota, because the default one would take hours.
+const flood = `config preset=etcd quota=2MiB
+run until leader
+controlplane start
+` + inspect.AwaitServer + `
+requests add create events 200/s
+run until n1.alarms > 0 within 2m
+requests remove
+run 1s`
+
 func (m *Model) complete() bool { return m.Manager && m.Scheduler && m.Kubelet }
 
 func (m *Model) offer(c *picture.Canvas) {
@@ -64,7 +74,14 @@ func (m *Model) offer(c *picture.Canvas) {
 	c.More = append(c.More,
 		action.Control{Label: tr.T("List the keys in etcd"), Action: list("get /registry/ --prefix --keys-only --limit 50")},
 		action.Control{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")},
-		action.Control{Label: tr.T("Flood etcd with Events"), Action: inspect.Play("requests add create events 100/s")})
+		action.Control{Label: tr.T("Fill etcd with Events (new run)"), Action: inspect.Play(flood)})
+	count := action.Control{Label: tr.T("Count keys by resource"), Primary: m.Full,
+		Action: list("etcdctl get /registry --prefix --keys-only | grep / | cut -d/ -f3 | sort | uniq -c | sort -rn")}
+	if m.Full {
+		c.Controls = []action.Control{count, {Label: tr.T("Show the database file"), Action: action.Show{ID: "disk"}}}
+	} else {
+		c.More = append(c.More, count)
+	}
 	if m.Unreported {
 		c.More = append(c.More, action.Control{Label: tr.T("Turn on Events and Nodes"),
 			Action: inspect.Play("controlplane start --events --register-nodes")})
@@ -110,6 +127,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	case !m.Quorum:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd has no quorum, so nothing in Kubernetes can change."),
 			Next: tr.T("Pods that are already running keep running.")}
+	case m.Full:
+		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd is full, so the API server can't write anything."),
+			Next: tr.T("Count the keys by resource to find out what filled it.")}
 	case !m.complete():
 		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/actors"
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/run"
@@ -44,6 +45,7 @@ func usesKubectl(c script.Command) bool {
 type Model struct {
 	Manager, Scheduler, Kubelet bool   // they have been started
 	Unreported                  bool   // some of them write no Events or Nodes
+	Full                        bool   // etcd has a NOSPACE alarm
 	Nodes                       []Node // pods that have no node yet are on the one without a name
 	Keys                        []Key  // the most recently written first
 	Stored                      int    // how many keys there are
@@ -102,8 +104,12 @@ const (
 // Project implements viewer.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w, store := r.World(), mvcc.New()
+	m.Full = false
 	if member := inspect.Foremost(w); member != nil {
 		store = member.Store()
+		for _, a := range member.Alarms() {
+			m.Full = m.Full || a.Alarm == api.AlarmNoSpace
+		}
 	}
 	c := w.Console()
 	m.Manager, m.Scheduler = c.HasController(actors.Manager), c.HasController(actors.Scheduler)

@@ -31,7 +31,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	case w.Err != "":
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", text.Span(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
-		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes a second, p50 is %s and p99 is %s.",
+		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes/s, p50 is %s and p99 is %s.",
 			text.Grouped(int64(m.PerSecond)), text.Span(m.P50), text.Span(m.P99))}
 	default:
 		c.Caption = picture.Caption{Next: hint,

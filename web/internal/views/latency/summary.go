@@ -74,8 +74,8 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	names, worst := resourceNames(), m.bottleneck()
 	about := tr.T("The mean time per step, for writes sent to the leader.")
 	if m.Forwarded {
-		about = tr.T("The mean time per step, for forwarded writes.")
-		names[network] = tr.T("reaching the leader")
+		about = tr.T("Forwarding and applying include the follower's own disk and network.")
+		names[network] = tr.T("forwarding")
 	}
 	title := tr.T("Bottleneck on average: %s", names[worst])
 	if picture.Title.Width(title) > box.W {

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -55,14 +56,14 @@ func (m *Model) describe(c *picture.Canvas) {
 	f := c.Frame
 	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s")}}
 	for _, member := range f.Members {
-		switch {
+		switch name := picture.Strong.Fit(cmp.Or(member.Alias, member.Name), 90); {
 		case !member.Up && member.Standing == wire.IsMember:
-			c.Controls[0] = action.Control{Label: tr.T("Restart %s", member.Name),
+			c.Controls[0] = action.Control{Label: tr.T("Restart %s", name),
 				Action: inspect.Play("restart " + member.Name)}
 		case member.Up && member.Name == "n1":
-			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall n1's disk for 3 s"), Action: inspect.Elected(f,
-				"disk n1 stall", "put color red --endpoint n1", "run 500ms", "get color --endpoint n1", "run 2500ms",
-				"disk n1 ok", "run 1s")})
+			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall %s's disk for 3 s", name),
+				Action: inspect.Elected(f, "disk n1 stall", "put color red --endpoint n1", "run 500ms",
+					"get color --endpoint n1", "run 2500ms", "disk n1 ok", "run 1s")})
 		}
 	}
 	c.More = []action.Control{{Label: tr.T("Print in the console"), Action: action.Run{Output: true,
@@ -229,11 +230,9 @@ func (m *Model) drawChosen(c *picture.Canvas, box scene.Rect) float64 {
 		{Label: tr.T("Go to when it began (%s)", text.Clock(row.Since)), Action: cause},
 		{Label: tr.T("Close"), Action: action.Adjust{Setting: choose}}})
 	c.Begin("chosen line")
-	y = c.Paragraph(box.X, y+14, box.W, tr.T("As etcd writes it:"), picture.Note) + 4
-	perLine := max(int(box.W/picture.Tick.Width("0"))-1, 1)
-	for rest := []rune(row.Text); len(rest) > 0; rest = rest[min(perLine, len(rest)):] {
-		c.WriteIn(box.X, y+8, box.W, string(rest[:min(perLine, len(rest))]), picture.Tick.In(picture.Ink))
-		y += 16
+	y = c.Paragraph(box.X, y+14, box.W, tr.T("The whole line, one field per row:"), picture.Note) + 4
+	for field := range strings.SplitSeq(strings.ReplaceAll(row.Text, `,"`, ",\n\""), "\n") {
+		y = c.Paragraph(box.X, y, box.W, field, picture.Tick.In(picture.Ink))
 	}
 	return y
 }
