@@ -93,7 +93,7 @@ func (c *carrier) fetch(r *request, url string, s streams) bool {
 	}
 	if exit == 0 && !r.discard {
 		if r.headers {
-			reason := map[int]string{200: "OK", 404: "Not Found", 503: "Service Unavailable"}[response.Status]
+			reason := [...]string{2: "OK", 4: "Not Found", 5: "Service Unavailable"}[response.Status/100]
 			fmt.Fprintf(s.out, "HTTP/1.1 %d %s\nContent-Type: %s\nContent-Length: %d\n\n", response.Status, reason,
 				response.ContentType, len(response.Body))
 		}

@@ -156,7 +156,7 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		lines[0], lines[1] = lines[1], lines[0]
 	}
 	if m.Alias != "" {
-		lines = slices.Insert(lines, 0, m.Alias)[:min(len(lines)+1, room)]
+		lines = append([]string{m.Alias}, lines...)[:min(len(lines)+1, room)]
 	}
 	ink, widest := "var(--ink-2)", 0.0
 	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() {

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"sort"
+
+	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 const (
@@ -22,7 +24,7 @@ type rows struct {
 }
 
 func rowsOf(instants []int64, hop, zoom int64) rows {
-	slices.Sort(instants)
+	stable.Numbers(instants)
 	r := rows{instants: slices.Compact(instants), height: 20, hop: max(hop, 1)}
 	stretch := math.Pow(1.5, float64(zoom))
 	for i, at := range r.instants {
