@@ -7,8 +7,10 @@ import (
 
 func TestFilterTheLogAndFollowALineToItsCause(t *testing.T) {
 	u := open(t, "logs")
-	u.click("Stall n1's disk")
+	u.click("Stall a disk")
 	u.sees("The most frequent warning")
+	u.run("run 20s")
+	u.sees("There has been no warning for")
 	u.click("Warnings and errors")
 	u.sees("slow fdatasync")
 	if shown := u.shown(); strings.Contains(shown, "peer became active") {

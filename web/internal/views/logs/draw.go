@@ -48,6 +48,9 @@ func (m *Model) describe(c *picture.Canvas) {
 		top := m.Frequent[0]
 		c.Caption = picture.Caption{Text: tr.T("The most frequent warning is “%s”.", headline(top.Message)),
 			Next: tr.T("Select a line to see what it means.")}
+		if m.Quiet >= int64(10*sim.Second) {
+			c.Caption.Text, c.Caption.Next = tr.T("There has been no warning for %s.", text.Span(m.Quiet)), c.Caption.Text
+		}
 	}
 	c.Text = c.Caption.Text
 	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
@@ -61,7 +64,7 @@ func (m *Model) describe(c *picture.Canvas) {
 			c.Controls[0] = action.Control{Label: tr.T("Restart %s", name),
 				Action: inspect.Play("restart " + member.Name)}
 		case member.Up && member.Name == "n1":
-			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall %s's disk for 3 s", name),
+			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall a disk"),
 				Action: inspect.Elected(f, "disk n1 stall", "put color red --endpoint n1", "run 500ms",
 					"get color --endpoint n1", "run 2500ms", "disk n1 ok", "run 1s")})
 		}

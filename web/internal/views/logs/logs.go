@@ -36,6 +36,7 @@ type Model struct {
 	Rows         []Row // oldest first
 	Older, Newer int   // how many lines that pass the filter are outside the window
 	Frequent     []Row // the newest line of each kind of warning, the most frequent first
+	Quiet        int64 // µs since the newest of them
 	Chosen       *Row  // it stays when the run goes back to before it
 
 	until  sim.Time // the window ends here; 0: it follows the run
@@ -108,7 +109,10 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	for _, p := range lines[start:end] {
 		m.Rows = append(m.Rows, rowOf(p))
 	}
-	m.Frequent = frequent(lines)
+	m.Frequent, m.Quiet = frequent(lines), int64(w.Now())
+	for _, row := range m.Frequent {
+		m.Quiet = min(m.Quiet, int64(w.Now())-row.At)
+	}
 	if m.choose != "" {
 		if i := slices.IndexFunc(lines, func(p place) bool { return p.id() == m.choose }); i >= 0 {
 			row := rowOf(lines[i])
