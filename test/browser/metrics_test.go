@@ -37,7 +37,7 @@ func TestMetricsByKeyboard(t *testing.T) {
 	other := s.follower()
 	s.tabTo("[data-a='menu views']")
 	s.Press(kb.Enter)
-	s.Press(kb.End + kb.Enter)
+	s.Press(kb.End + kb.ArrowUp + kb.Enter) // Logs is the last item.
 	s.See("#panel figure", "has leader")
 	s.tabTo("#panel [data-a='select " + other + "']")
 	s.Press(kb.Enter)
