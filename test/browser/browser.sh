@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# browser.sh chromium|firefox prints the path of that browser, and installs Debian's when there is none and we may.
-# CHROMIUM=/path or FIREFOX=/path chooses one.
+# browser.sh chromium|firefox|webkit prints that browser's path, and installs Debian's if there is none and we may.
+# CHROMIUM=/path, FIREFOX=/path or WEBKIT=/path chooses one. For WebKit, the path is that of its driver.
 set -euo pipefail
 
 case "${1:-}" in
@@ -21,8 +21,15 @@ firefox)
 	names=("${FIREFOX:-}" firefox-esr firefox /Applications/Firefox.app/Contents/MacOS/firefox)
 	help='These tests need Firefox, version 140 or newer. Install it, or name it: FIREFOX=/path make test-firefox'
 	;;
+webkit)
+	title=WebKitGTK package='webkit2gtk-driver xvfb'
+	names=("${WEBKIT:-}" WebKitWebDriver)
+	command -v Xvfb >/dev/null || missing=Xvfb
+	help='These tests need WebKitGTK and a virtual display, so they run only on Linux:
+  Debian, Ubuntu:  sudo apt-get install webkit2gtk-driver xvfb'
+	;;
 *)
-	echo "usage: $0 chromium|firefox" >&2
+	echo "usage: $0 chromium|firefox|webkit" >&2
 	exit 2
 	;;
 esac
@@ -35,12 +42,13 @@ find_browser() {
 	return 1
 }
 
-find_browser && exit 0
+[ -z "${missing:-}" ] && find_browser && exit 0
 
 if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
 	echo "no $title found: installing Debian's" >&2
 	export DEBIAN_FRONTEND=noninteractive
-	{ apt-get update && apt-get install -y --no-install-recommends "$package" fonts-dejavu-core; } >&2
+	# shellcheck disable=SC2086 # several packages
+	{ apt-get update && apt-get install -y --no-install-recommends $package fonts-dejavu-core; } >&2
 	find_browser && exit 0
 fi
 

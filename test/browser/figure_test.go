@@ -182,3 +182,17 @@ func TestShareEmbedsTheView(t *testing.T) {
 	p, _ := openFigures(t, strings.Replace(snippet, "view=", `id="one" view=`, 1), drive.Setting{})
 	p.Wait("the same run", "says(one, '/mine at revision 2: 1')")
 }
+
+// Figures that start together all import figure.js while it is still loading, which Safari has got wrong.
+func TestFiguresStartTogether(t *testing.T) {
+	t.Parallel()
+	p, _ := openFigures(t, `<etcd-scope id="one" view="keys" load="eager">put a 1</etcd-scope>
+		<etcd-scope id="two" view="keys" load="eager">put b 2</etcd-scope>
+		<etcd-scope id="three" view="quorum" load="eager">crash n3</etcd-scope>`, drive.Setting{})
+	const outcomes = "events.filter(e => e.kind === 'ready' || e.kind === 'error')"
+	p.Wait("three outcomes", outcomes+".length === 3")
+	if got := drive.Eval[string](p, outcomes+".map(e => e.text ?? e.kind).join()"); got != "ready,ready,ready" {
+		t.Fatalf("the figures reported %s", got)
+	}
+	p.Wait("three pictures", "says(one, 'a at revision 2') && says(two, 'b at revision 2') && says(three, '2 of 3')")
+}

@@ -3,7 +3,7 @@
 // Start starts a Browser, Serve builds and serves the site, and Browser.Open gives a Page with a cold cache in its own
 // profile. A Page fails its test on any console error, uncaught exception or failed request. Pages run on a clock that
 // only the test moves (clock.go), and every wait names its condition. The browsers' protocols are in chromium.go,
-// firefox.go and bidi.go.
+// firefox.go and webkit.go.
 package drive
 
 import (
@@ -67,7 +67,7 @@ type motion struct {
 	down bool
 }
 
-// Start starts Chromium, or Firefox if that is what the environment has for BROWSER. The directory is that of
+// Start starts Chromium, or the browser that BROWSER names: firefox or webkit. The directory is that of
 // browser.sh, which prints their paths.
 func Start(ctx context.Context, dir string) (*Browser, error) {
 	name := cmp.Or(os.Getenv("BROWSER"), "chromium")
@@ -75,10 +75,8 @@ func Start(ctx context.Context, dir string) (*Browser, error) {
 	if err != nil {
 		return nil, err
 	}
-	start := startChromium
-	if name == "firefox" {
-		start = startFirefox
-	}
+	start := map[string]func(context.Context, string) (engine, error){
+		"chromium": startChromium, "firefox": startFirefox, "webkit": startWebKit}[name]
 	e, err := start(ctx, path)
 	if err != nil {
 		return nil, fmt.Errorf("starting %s: %w", path, err)

@@ -241,38 +241,15 @@ func (t *firefoxTab) act(sources ...object) error {
 	return t.do("input.performActions", object{"actions": sources})
 }
 
-func pointer(id, kind string, actions []object) object {
-	return object{"type": "pointer", "id": id, "parameters": object{"pointerType": kind}, "actions": actions}
-}
-
-func moveTo(at Point) object {
-	return object{"type": "pointerMove", "x": at.X, "y": at.Y, "duration": 0}
-}
-
-func (t *firefoxTab) mouse(moves []motion) error {
-	var actions []object
-	down := false
-	for _, m := range moves {
-		actions = append(actions, moveTo(m.at))
-		if m.down != down {
-			kind := map[bool]string{true: "pointerDown", false: "pointerUp"}[m.down]
-			actions = append(actions, object{"type": kind, "button": 0})
-		}
-		down = m.down
-	}
-	return t.act(pointer("mouse", "mouse", actions))
-}
+func (t *firefoxTab) mouse(moves []motion) error { return t.act(mouseActions(moves)) }
 
 func (t *firefoxTab) wheel(at Point, by float64, ctrl bool) error {
-	keys := []object{{"type": "pause"}}
-	if ctrl {
-		key := keyCodes["Control"]
-		keys = []object{{"type": "keyDown", "value": key}, {"type": "pause"}, {"type": "keyUp", "value": key}}
-	}
-	return t.act(object{"type": "key", "id": "keys", "actions": keys},
-		object{"type": "wheel", "id": "wheel", "actions": []object{{"type": "pause"},
-			{"type": "scroll", "x": int(at.X), "y": int(at.Y), "deltaX": 0, "deltaY": int(by), "duration": 0}}})
+	return t.act(wheelActions(at, by, ctrl)...)
 }
+
+func (t *firefoxTab) key(r rune, held kb.Modifier) error { return t.act(keyActions(r, held)) }
+
+func (t *firefoxTab) drop(at Point, file string) error { return dropByScript(t, at, file) }
 
 func (t *firefoxTab) fingers(frames [][]Point, rest func()) error {
 	var sources, lifts []object
@@ -295,47 +272,6 @@ func (t *firefoxTab) fingers(frames [][]Point, rest func()) error {
 	}
 	rest()
 	return t.act(lifts...)
-}
-
-// keyCodes are the private characters of WebDriver for keys that type none.
-var keyCodes = map[string]string{"Backspace": "\ue003", "Tab": "\ue004", "Enter": "\ue006", "Shift": "\ue008",
-	"Control": "\ue009", "Alt": "\ue00a", "Escape": "\ue00c", "PageUp": "\ue00e", "PageDown": "\ue00f", "End": "\ue010",
-	"Home": "\ue011", "ArrowLeft": "\ue012", "ArrowUp": "\ue013", "ArrowRight": "\ue014", "ArrowDown": "\ue015",
-	"Delete": "\ue017", "F10": "\ue03a", "Meta": "\ue03d"}
-
-func (t *firefoxTab) key(r rune, held kb.Modifier) error {
-	value := string(r)
-	if named := keyCodes[kb.Encode(r)[0].Key]; named != "" {
-		value = named
-	}
-	var down, up []object
-	for _, m := range []struct {
-		bit  kb.Modifier
-		name string
-	}{{kb.ModifierCtrl, "Control"}, {kb.ModifierAlt, "Alt"}, {kb.ModifierShift, "Shift"}, {kb.ModifierMeta, "Meta"}} {
-		if held&m.bit != 0 {
-			down = append(down, object{"type": "keyDown", "value": keyCodes[m.name]})
-			up = append(up, object{"type": "keyUp", "value": keyCodes[m.name]})
-		}
-	}
-	down = append(down, object{"type": "keyDown", "value": value}, object{"type": "keyUp", "value": value})
-	return t.act(object{"type": "key", "id": "keys", "actions": append(down, up...)})
-}
-
-// drop is made by a script, with the events that the browser would make: WebDriver has no drag from outside.
-func (t *firefoxTab) drop(at Point, file string) error {
-	data, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	_, err = t.eval(fmt.Sprintf(`(() => {
-		const data = new DataTransfer();
-		data.items.add(new File([%q], %q));
-		for (const kind of ['dragenter', 'dragover', 'drop'])
-			document.elementFromPoint(%v, %v).dispatchEvent(
-				new DragEvent(kind, { dataTransfer: data, bubbles: true, cancelable: true }));
-	})()`, data, filepath.Base(file), at.X, at.Y), patience)
-	return err
 }
 
 func (t *firefoxTab) choose(file string, click func()) error {
