@@ -49,14 +49,29 @@
     button.parentElement?.addEventListener('toggle', () => { button.textContent = label; }, { once: true });
   }
 
+  /**
+   * Stands in for popovers where a browser has none.
+   * @param {Element} clicked
+   */
+  function togglePopovers(clicked) {
+    if ('popover' in HTMLElement.prototype) return;
+    const toggled = clicked.closest('[popovertarget]')?.getAttribute('popovertarget');
+    for (const popover of document.querySelectorAll('[popover]')) {
+      if (popover.id === toggled) popover.classList.toggle('g-open');
+      else if (!popover.contains(clicked)) popover.classList.remove('g-open');
+    }
+  }
+
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element)) return;
+    togglePopovers(target);
     if (target.closest('#switch-theme')) switchTheme();
     if (target.closest('#open-search')) openSearch();
     if (target instanceof HTMLElement && target.matches('.g-copy')) copySnippet(target);
   });
 
   document.addEventListener('keydown', event => {
+    if (event.key === 'Escape') togglePopovers(root);
     const [target] = event.composedPath();
     const typing = target instanceof Element && target.matches('input, textarea');
     if (event.ctrlKey || event.metaKey ? event.key !== 'k' : event.key !== '/' || typing) return;

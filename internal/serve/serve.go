@@ -53,7 +53,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveDev(w, r, name)
 	case name == "/app.wasm" || name == "/wasm_exec.js":
 		s.serveBuilt(w, r, name)
-	case s.Styles != nil && (name == "/etcdscope.css" || name == "/guide.css" || path.Ext(name) == ".woff2"):
+	case s.Styles != nil && (path.Dir(name) == "/" && path.Ext(name) == ".css" || path.Ext(name) == ".woff2"):
 		s.serveStyles(w, r, name)
 	case s.Guide != nil && strings.HasPrefix(name+"/", "/guide/"):
 		s.serveGuide(w, r, name)

@@ -12,8 +12,12 @@ import (
 // Dir is the directory inside static/ that holds the sources. It is not published.
 const Dir = "styles"
 
-// sheets are the names of the style sheets: the simulator's and the guide's.
-var sheets = []string{"etcdscope.css", "guide.css"}
+// sheets are the names of the style sheets: the simulator's, the guide's and a live figure's.
+var sheets = []string{"etcdscope.css", "guide.css", "figure.css"}
+
+// oldestBrowsers are the browsers that the site is built for. The README and .ci/lint/browsers.mjs name the same ones.
+var oldestBrowsers = []api.Engine{{Name: api.EngineChrome, Version: "111"}, {Name: api.EngineFirefox, Version: "121"},
+	{Name: api.EngineSafari, Version: "16.4"}, {Name: api.EngineIOS, Version: "16.4"}}
 
 // Sources is the directory with the style sheet's files.
 type Sources string
@@ -29,7 +33,7 @@ func (s Sources) Bundle() (map[string][]byte, error) {
 	}
 	result := api.Build(api.BuildOptions{
 		AbsWorkingDir: dir, EntryPoints: sheets, Outdir: "out", // Nothing is written there.
-		Bundle: true, MinifyWhitespace: true, MinifySyntax: true,
+		Bundle: true, MinifyWhitespace: true, MinifySyntax: true, Engines: oldestBrowsers,
 		Loader: map[string]api.Loader{".woff2": api.LoaderFile}, AssetNames: "[name]",
 	})
 	// A warning is a mistake too: browsers silently drop a rule that they cannot parse.
@@ -40,7 +44,11 @@ func (s Sources) Bundle() (map[string][]byte, error) {
 	for _, f := range result.OutputFiles {
 		// Publishing recognizes a reference by its bare name.
 		if filepath.Ext(f.Path) == ".css" {
-			f.Contents = []byte(strings.ReplaceAll(string(f.Contents), `url("./`, `url("`))
+			css, err := lowerLightDark(strings.ReplaceAll(string(f.Contents), `url("./`, `url("`))
+			if err != nil {
+				return nil, err
+			}
+			f.Contents = []byte(css)
 		}
 		files[filepath.Base(f.Path)] = f.Contents
 	}

@@ -39,7 +39,7 @@ func when(condition bool, value string) string {
 	return ""
 }
 
-// HTML returns the figure as it looks before it comes alive, for static/figure.css. Home is the simulator's address.
+// HTML returns the figure as it looks before it comes alive, for figure.css. Home is the simulator's address.
 func (f *Figure) HTML(home string) string {
 	defer speak(f.catalog)()
 	return f.html(home, false, Narrow, Wide)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheStyleSheetHasThePalette(t *testing.T) {
-	css, err := os.ReadFile("../../static/figure.css")
+	css, err := os.ReadFile("../../static/styles/figure.css")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// The widths that HTML draws a figure for, in CSS pixels. static/figure.css chooses between them.
+// The widths that HTML draws a figure for, in CSS pixels. figure.css chooses between them.
 const (
 	Wide   = 760
 	Narrow = 360
