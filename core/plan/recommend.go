@@ -198,15 +198,18 @@ func (p *Plan) warnings(file int64) (list []msg.Text) {
 func (r *Recommendation) csv() []Row {
 	p := &r.Plan
 	return []Row{
-		{What: "Recommended members", Value: p.Members},
-		{What: "Recommended CPUs per member", Value: p.Processors},
-		{What: "Recommended memory per member", Value: p.Memory, Unit: Bytes},
-		{What: "Recommended disk size", Value: r.DiskBytes, Unit: Bytes},
-		{What: "Recommended disk IOPS", Value: p.IOPS, Unit: PerSecond},
-		{What: "Recommended disk throughput", Value: p.DiskRate * 1_000_000, Unit: BytesPerSecond},
-		{What: "Recommended quota", Value: p.Quota, Unit: Bytes},
-		{What: "Recommended compaction interval", Value: int64(p.Compaction), Unit: Micros},
-		{What: "Recommended defragmentation interval", Value: int64(p.Defrag), Unit: Micros},
+		{ID: "recommended_members", What: "Recommended members", Value: p.Members},
+		{ID: "recommended_cpus", What: "Recommended CPUs per member", Value: p.Processors},
+		{ID: "recommended_memory", What: "Recommended memory per member", Value: p.Memory, Unit: Bytes},
+		{ID: "recommended_disk_size", What: "Recommended disk size", Value: r.DiskBytes, Unit: Bytes},
+		{ID: "recommended_disk_iops", What: "Recommended disk IOPS", Value: p.IOPS, Unit: PerSecond},
+		{ID: "recommended_disk_throughput", What: "Recommended disk throughput", Value: p.DiskRate * 1_000_000,
+			Unit: BytesPerSecond},
+		{ID: "recommended_quota", What: "Recommended quota", Value: p.Quota, Unit: Bytes},
+		{ID: "recommended_compaction_interval", What: "Recommended compaction interval", Value: int64(p.Compaction),
+			Unit: Micros},
+		{ID: "recommended_defrag_interval", What: "Recommended defragmentation interval", Value: int64(p.Defrag),
+			Unit: Micros},
 	}
 }
 

@@ -24,6 +24,7 @@ const (
 
 // Row is one result: what the plan comes to, its limit, and how both are known.
 type Row struct {
+	ID           string // names the row for programs, and never changes
 	What         string
 	Unit         Unit
 	Value, Limit int64  // a limit of 0: there is none
@@ -34,8 +35,8 @@ type Row struct {
 }
 
 // row makes a Row. what and beyond are marked messages.
-func row(what string, unit Unit, value, limit int64, beyond string, known msg.Text) Row {
-	return Row{what, unit, value, limit, beyond, known.String(), known.Freeze()}
+func row(id, what string, unit Unit, value, limit int64, beyond string, known msg.Text) Row {
+	return Row{id, what, unit, value, limit, beyond, known.String(), known.Freeze()}
 }
 
 // Method is Known for translation.
@@ -97,8 +98,8 @@ const (
 // Rows returns the results of a simulation that is done.
 func (s *Simulation) Rows() []Row {
 	p := &s.Plan
-	lists := row(msg.Mark("Memory during a large list"), Bytes, p.memory(s.top, s.Most.File, false)+p.listMemory(),
-		p.Memory, msg.Mark("the list can get the process OOM-killed"),
+	lists := row("list_memory", msg.Mark("Memory during a large list"), Bytes,
+		p.memory(s.top, s.Most.File, false)+p.listMemory(), p.Memory, msg.Mark("the list can get the process OOM-killed"),
 		msg.New("calculated for one unpaginated list of the largest resource"))
 	return slices.Concat(s.requests(), s.database(), s.stall(), []Row{lists}) // CSV rows keep their places
 }
@@ -107,39 +108,41 @@ func (s *Simulation) Rows() []Row {
 func (s *Simulation) requests() (rows []Row) {
 	p := &s.Plan
 	for _, c := range [...]struct {
-		what, p50, p99 string
-		perSecond      int64
-		got, most      Rate
-		timed          msg.Text
+		id, what, p50, p99 string
+		perSecond          int64
+		got, most          Rate
+		timed              msg.Text
 	}{
-		{msg.Mark("Writes"), msg.Mark("Write latency, p50"), msg.Mark("Write latency, p99"), p.rate(),
+		{"write", msg.Mark("Writes"), msg.Mark("Write latency, p50"), msg.Mark("Write latency, p99"), p.rate(),
 			p.withDisk(s.trials[timeWrites].Writes), p.limitedByDisk(s.trials[mostWrites].Writes, s.callers),
 			msg.New("simulated, plus the calculated wait for the disk")},
-		{msg.Mark("Reads"), msg.Mark("Read latency, p50"), msg.Mark("Read latency, p99"), p.Reads, s.trials[timeReads].Reads,
-			s.trials[mostReads].Reads, msg.New("simulated over %s requests", text.Grouped(s.trials[timeReads].Reads.Count))},
+		{"read", msg.Mark("Reads"), msg.Mark("Read latency, p50"), msg.Mark("Read latency, p99"), p.Reads,
+			s.trials[timeReads].Reads, s.trials[mostReads].Reads,
+			msg.New("simulated over %s requests", text.Grouped(s.trials[timeReads].Reads.Count))},
 	} {
 		known := msg.New("peak with %s concurrent clients; limited by %v",
 			text.Grouped(int64(s.callers)), binds(c.most.Binds))
 		if c.most.Count == 0 {
 			known = msg.New(unanswered)
 		}
-		rows = append(rows,
-			row(c.what, PerSecond, c.perSecond, about(c.most.PerSecond), msg.Mark("requests queue up, then time out"), known))
+		rows = append(rows, row(c.id+"_rate", c.what, PerSecond, c.perSecond, about(c.most.PerSecond),
+			msg.Mark("requests queue up, then time out"), known))
 		slow := int64(slowRequest)
 		if c.perSecond > about(c.most.PerSecond) {
 			slow = 0 // the overload is the limit to name, not the latency that follows from it
 		}
 		if c.perSecond > 0 && c.got.Count > 0 {
-			rows = append(rows, row(c.p50, Micros, int64(c.got.P50), 0, "", c.timed),
-				row(c.p99, Micros, int64(c.got.P99), slow, msg.Mark("etcd logs slow-request warnings"), c.timed))
+			rows = append(rows, row(c.id+"_latency_p50", c.p50, Micros, int64(c.got.P50), 0, "", c.timed),
+				row(c.id+"_latency_p99", c.p99, Micros, int64(c.got.P99), slow,
+					msg.Mark("etcd logs slow-request warnings"), c.timed))
 		}
 	}
 	return append(rows,
-		row(msg.Mark("WAL IOPS"), PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
+		row("wal_iops", msg.Mark("WAL IOPS"), PerSecond, min(p.rate(), int64(sim.Second/p.Fsync50)), 0,
 			msg.Mark("with fewer, writes are batched into one fsync"), msg.New("calculated as one fsync per write")),
-		row(msg.Mark("Leader CPU"), Percent, p.leaderCPU(), 100,
+		row("leader_cpu", msg.Mark("Leader CPU"), Percent, p.leaderCPU(), 100,
 			msg.Mark("requests queue up, then time out"), msg.New("calculated for writes and reads together")),
-		row(msg.Mark("Watch fan-out"), BytesPerSecond, p.fanOut(), lineBytes,
+		row("watch_fan_out", msg.Mark("Watch fan-out"), BytesPerSecond, p.fanOut(), lineBytes,
 			msg.Mark("watchers fall behind, then get 410 Gone"),
 			msg.New("calculated as every event to every watcher, over 10 Gbit/s")))
 }
@@ -147,24 +150,27 @@ func (s *Simulation) requests() (rows []Row) {
 // database is how large that gets, and what follows from its size.
 func (s *Simulation) database() []Row {
 	p, most, known := &s.Plan, s.Most, msg.New("calculated from the objects and their history")
-	rows := []Row{row(msg.Mark("Database size"), Bytes, most.File, p.Quota, msg.Mark("the NOSPACE alarm blocks writes"),
-		known),
-		row(msg.Mark("Database in use"), Bytes, most.InUse, 0, "", known)}
+	rows := []Row{row("database_size", msg.Mark("Database size"), Bytes, most.File, p.Quota,
+		msg.Mark("the NOSPACE alarm blocks writes"), known),
+		row("database_in_use", msg.Mark("Database in use"), Bytes, most.InUse, 0, "", known)}
 	if s.Full > 0 {
-		rows = append(rows, row(msg.Mark("Time until the quota is reached"), Micros, int64(s.Full), 0, "", known))
+		rows = append(rows,
+			row("time_to_quota", msg.Mark("Time until the quota is reached"), Micros, int64(s.Full), 0, "", known))
 	}
 	defragments := p.Defrag > 0 && (s.Full == 0 || s.Full > p.Defrag) // else the quota comes first
 	if defragments {
-		rows = append(rows, row(msg.Mark("Defragmentation pause"), Micros, p.defragPause(s.top), int64(timeout),
-			msg.Mark("requests to that member time out"), msg.New("calculated from rewriting the data in use")))
+		rows = append(rows, row("defrag_pause", msg.Mark("Defragmentation pause"), Micros, p.defragPause(s.top),
+			int64(timeout), msg.Mark("requests to that member time out"),
+			msg.New("calculated from rewriting the data in use")))
 	}
 	return append(rows,
-		row(msg.Mark("Memory per member"), Bytes, p.memory(s.top, most.File, defragments), p.Memory,
+		row("member_memory", msg.Mark("Memory per member"), Bytes, p.memory(s.top, most.File, defragments), p.Memory,
 			msg.Mark("reads go to disk, then the process is OOM-killed"),
 			msg.New("calculated from the database, index and log, without lists")),
-		row(msg.Mark("Restart time"), Micros, s.top.pass(most.File+p.walBytes(), p.DiskRate), 0, "",
+		row("restart_time", msg.Mark("Restart time"), Micros, s.top.pass(most.File+p.walBytes(), p.DiskRate), 0, "",
 			msg.New("calculated from reading the database and WAL, and building the index")),
-		row(msg.Mark("Snapshot transfer time"), Micros, s.top.pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
+		row("snapshot_transfer_time", msg.Mark("Snapshot transfer time"), Micros,
+			s.top.pass(most.File, min(p.DiskRate, sim.LineRate)), 0, "",
 			msg.New("calculated from copying the database and building the index")))
 }
 
@@ -182,28 +188,30 @@ func (s *Simulation) stall() []Row {
 	if median == spanMost {
 		known = msg.New(unanswered)
 	}
-	return []Row{row(msg.Mark("Write outage after a leader crash"), Micros, int64(median), 0, "", known)}
+	return []Row{
+		row("leader_crash_outage", msg.Mark("Write outage after a leader crash"), Micros, int64(median), 0, "", known)}
 }
 
 // CSV returns the results as comma-separated values, in plain numbers, then the sizes over time, and then the
 // recommendation.
 func (s *Simulation) CSV() string {
 	var b strings.Builder
-	line := func(what string, value, limit int64, unit Unit, known string) {
+	line := func(id, what string, value, limit int64, unit Unit, known string) {
 		b.WriteString(`"` + what + `",` + text.Decimal(value) + "," + text.Decimal(limit) + "," + string(unit) +
-			`,"` + known + "\"\n")
+			`,"` + known + `",` + id + "\n")
 	}
-	b.WriteString("what,value,limit,unit,known by\n")
+	b.WriteString("what,value,limit,unit,known by,id\n")
 	for _, r := range s.Rows() {
-		line(r.What, r.Value, r.Limit, r.Unit, r.Known)
+		line(r.ID, r.What, r.Value, r.Limit, r.Unit, r.Known)
 	}
 	for _, x := range s.Samples {
-		line("Database file after "+x.At.String(), x.File, s.Plan.Quota, Bytes, "")
-		line("Database in use after "+x.At.String(), x.InUse, 0, Bytes, "")
+		at := x.At.String()
+		line("database_size_after_"+at, "Database file after "+at, x.File, s.Plan.Quota, Bytes, "")
+		line("database_in_use_after_"+at, "Database in use after "+at, x.InUse, 0, Bytes, "")
 	}
 	recommended := Recommend(s.Plan)
 	for _, r := range recommended.csv() {
-		line(r.What, r.Value, 0, r.Unit, "")
+		line(r.ID, r.What, r.Value, 0, r.Unit, "")
 	}
 	return b.String()
 }
