@@ -93,3 +93,20 @@ func TestButtonsLeaveTheConsoleClosed(t *testing.T) {
 	s.enter("get /pods/pod1")
 	s.Wait("the console to open for what is typed", `!document.getElementById('lines').hidden`)
 }
+
+func TestConsoleStaysSmallWhileAWatchFloodsIt(t *testing.T) {
+	t.Parallel()
+	s := open(t, three+"&quota=64MiB", drive.Setting{})
+	s.enter("run 1s\rwatch '' --prefix\rload 20/s --val-size 1000000\rrun 2s\rload off\rrun 1s")
+	s.Wait("the watch's output", "document.querySelectorAll('#lines .rest').length > 20")
+	if n := drive.Eval[int](s.Page, "document.body.textContent.length"); n > 700_000 {
+		t.Errorf("the page holds %d characters", n)
+	}
+	drive.Eval[bool](s.Page, "(URL.createObjectURL = file => { window.saved = file; return '#'; }, "+
+		"HTMLAnchorElement.prototype.click = () => {}, true)")
+	if !s.Sees("#lines", "") {
+		s.Click("#output-toggle")
+	}
+	s.ClickText("#lines button", "Save all")
+	s.Wait("the whole output", "window.saved?.size > 1000000")
+}

@@ -19,7 +19,8 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	switch a.Kind {
 	case wire.Do:
 		e.play.playsOn, e.play.awaitsReaction = a.N == wire.ThenPlay, a.N == wire.PlayOut
-		if e.input(a.Text, a.N == 1 || a.N == wire.PlayOut); a.N != 0 && e.play.work.kind == noWork {
+		e.input(a.Text, a.N == 1 || a.N == wire.PlayOut || a.N == wire.NoPlayOut)
+		if a.N != 0 && a.N != wire.NoPlayOut && e.play.work.kind == noWork {
 			e.playOut()
 		}
 		if e.paste != nil {

@@ -188,7 +188,7 @@ func (e *Engine) printOne(p *console.Printed) {
 		e.printf(wire.LineNote, "%s.", tr.Of(n))
 	}
 	if _, ok := p.Command.(script.Shell); ok {
-		if e.print(stdout, stderr); p.Done && exit != 0 {
+		if e.print(*p, stdout, stderr); p.Done && exit != 0 {
 			e.say(wire.LineNote, "%v · exit code %d", p.Client, exit)
 		}
 		return
@@ -204,16 +204,25 @@ func (e *Engine) printOne(p *console.Printed) {
 		hint += " · " + tr.T("exit code %d", exit)
 	}
 	e.printf(wire.LineNote, "%s", hint)
-	e.print(stdout, stderr)
+	e.print(*p, stdout, stderr)
 }
 
 // print shows what a command printed, standard error apart.
-func (e *Engine) print(stdout, stderr string) {
+func (e *Engine) print(p console.Printed, stdout, stderr string) {
+	forHost := e.play.awaitsReaction && slices.Contains(e.play.expected, p.ID)
+	add := func(kind wire.LineKind, text string, again func() string) {
+		if text = strings.TrimSuffix(text, "\n"); e.addLine(kind, text, again).Excerpt != 0 && forHost {
+			e.lines[len(e.lines)-1].Whole = text
+		}
+	}
 	if stdout != "" {
-		e.printf(wire.LineOut, "%s", strings.TrimSuffix(stdout, "\n"))
+		add(wire.LineOut, stdout, func() string {
+			again, _, _ := p.Text()
+			return strings.TrimSuffix(again, "\n")
+		})
 	}
 	if stderr != "" {
-		e.printf(wire.LineErr, "%s", strings.TrimSuffix(stderr, "\n"))
+		add(wire.LineErr, stderr, func() string { return stderr })
 	}
 }
 

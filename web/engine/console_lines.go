@@ -2,17 +2,73 @@ package engine
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// say adds a translated message to the console.
-func (e *Engine) say(kind wire.LineKind, template string, args ...any) {
-	e.lines = append(e.lines, wire.Line{Kind: kind, Text: tr.T(template, args...)})
+// What the console shows of one output. A single watch can print gigabytes, so the page gets only an excerpt, and asks
+// for the whole text if the user wants to save it.
+const (
+	rowBytesMost    = 2000
+	outputBytesMost = 64 << 10
+	excerptsKept    = 400 // as many as the console keeps lines
+)
+
+// excerpts can produce the whole text of the latest outputs that were cut short. They are numbered from 1.
+type excerpts struct {
+	count int
+	whole [excerptsKept]func() string
 }
 
-// printf adds a line that is not translated, such as a command or its output.
+// say adds a translated message to the console.
+func (e *Engine) say(kind wire.LineKind, template string, args ...any) {
+	e.printf(kind, "%s", tr.T(template, args...))
+}
+
+// printf adds a line that is not translated, such as a command.
 func (e *Engine) printf(kind wire.LineKind, format string, args ...any) {
-	e.lines = append(e.lines, wire.Line{Kind: kind, Text: fmt.Sprintf(format, args...)})
+	text := fmt.Sprintf(format, args...)
+	e.addLine(kind, text, func() string { return text })
+}
+
+// addLine adds a text to the console, or its excerpt. In that case it keeps again, which returns the text once more and
+// usually takes far less memory.
+func (e *Engine) addLine(kind wire.LineKind, text string, again func() string) wire.Line {
+	l := wire.Line{Kind: kind, Text: excerpt(text)}
+	if x := &e.excerpts; l.Text != text {
+		x.count++
+		x.whole[x.count%excerptsKept] = again
+		l.Excerpt, l.Bytes = x.count, len(text)
+	}
+	e.lines = append(e.lines, l)
+	return l
+}
+
+func excerpt(text string) string {
+	var b strings.Builder
+	for row := range strings.Lines(text) {
+		if b.Len() >= outputBytesMost {
+			return b.String() + "…"
+		}
+		content, ends := strings.CutSuffix(row, "\n")
+		if len(content) > rowBytesMost {
+			if row = strings.ToValidUTF8(content[:rowBytesMost], "") + "…"; ends {
+				row += "\n"
+			}
+		}
+		b.WriteString(row)
+	}
+	return b.String()
+}
+
+// wholeOutput returns the text of an excerpt as a file.
+func (e *Engine) wholeOutput(n int) (file wire.File) {
+	x := &e.excerpts
+	if n < 1 || n > x.count || n <= x.count-excerptsKept {
+		e.say(wire.LineErr, "That output is no longer kept. Run the command again.")
+		return file
+	}
+	return wire.File{Text: x.whole[n%excerptsKept](), Ending: ".txt"}
 }

@@ -48,9 +48,10 @@ type Engine struct {
 
 	catalog *tr.Catalog // the language of everything that the engine says
 
-	lines   []wire.Line // console lines for the next reply
-	awaited []uint64    // commands from the console that are not over: what they print is shown there
-	printed int         // position in what was printed up to which that has been done
+	lines    []wire.Line // console lines for the next reply
+	excerpts excerpts
+	awaited  []uint64 // commands from the console that are not over: what they print is shown there
+	printed  int      // position in what was printed up to which that has been done
 	typing
 	dirty bool   // something changed since the last frame
 	made  making // the last frame

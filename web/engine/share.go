@@ -67,6 +67,10 @@ func noScenario(string) bool { return false }
 
 // share answers with the link of this moment, or with a file of the run.
 func (e *Engine) share(a wire.Action, r *wire.Reply) {
+	if a.Text == "output" {
+		r.File = e.wholeOutput(int(a.N))
+		return
+	}
 	if a.Text != "" {
 		var err error
 		if r.File, err = exported(e.run.World(), a.Text, sim.Time(a.N)); err != nil {

@@ -45,4 +45,4 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 }
 
 // markText labels a mark: with its command, or with what happened.
-func markText(m *observer.Mark) string { return tr.Of(m) }
+func markText(m *observer.Mark) string { return clipTo(tr.Of(m), commandMost) }

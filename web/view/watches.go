@@ -162,15 +162,15 @@ func watcherOf(w *world.World, x *client.Watch) (info watch.WatcherInfo, found b
 func rangeText(key, end string) string {
 	switch {
 	case end == "":
-		return key
+		return legible(key)
 	case end == mvcc.FromKey && key == mvcc.FromKey:
 		return `"" --prefix`
 	case end == mvcc.FromKey:
-		return key + " --from-key"
+		return legible(key) + " --from-key"
 	case end == mvcc.PrefixEnd(key):
-		return key + " --prefix"
+		return legible(key) + " --prefix"
 	}
-	return key + " " + end
+	return legible(key) + " " + legible(end)
 }
 
 // notification is a message as etcdctl prints it.

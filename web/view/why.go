@@ -486,7 +486,7 @@ func holding(w *world.World, e raft.Entry) []string {
 }
 
 func whyKey(w *world.World, key string) *wire.Why {
-	c := &wire.Why{Title: key, At: -1}
+	c := &wire.Why{Title: legible(key), At: -1}
 	for i, m := range w.Members() {
 		name := sim.Member(i + 1).String()
 		if !m.Up() {

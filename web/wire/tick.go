@@ -71,6 +71,9 @@ const ThenPlay = 2
 // PlayOut is the N of a typed Do that also plays until the cluster has reacted to a fault.
 const PlayOut = 3
 
+// NoPlayOut is the N of a typed Do that lets no time pass.
+const NoPlayOut = 4
+
 // What can be asked for instead of a change.
 const (
 	CompareSizes = "sizes" // the article's clusters of 1, 3, 5 and 7 members
@@ -139,6 +142,10 @@ type Kept struct {
 type Line struct {
 	Kind LineKind
 	Text string
+
+	Excerpt int    // if Text is cut short: the N of the Share action "output" that returns all of it
+	Bytes   int    // then the length of all of it
+	Whole   string // and all of it, if an embedding page is waiting for it
 }
 
 // LineKind says whose words a line is.

@@ -18,11 +18,11 @@ type Console struct {
 	env           *ui.Env
 	input, output dom.Element
 	history       History
+	scrollback    scrollback
 	expands       bool // a long answer to the last command opens the output
 }
 
 const (
-	keptLines = 400
 	inputRows = 8  // the most that the prompt shows at once
 	minHeight = 60 // of the output, in pixels; the style sheet sets the maximum
 )
@@ -122,20 +122,21 @@ func (c *Console) Print(lines []wire.Line) {
 	if len(lines) == 0 {
 		return
 	}
-	nodes, last, opens := make([]h.Node, len(lines)), lines[len(lines)-1], false
-	for i, l := range lines {
-		nodes[i] = h.El("div", h.Class(l.Kind.String()), l.Text)
+	last, opens := lines[len(lines)-1], false
+	for _, l := range lines {
 		if opens = opens || l.Kind == wire.LinePage; l.Kind == wire.LineErr {
 			last = l
 		}
 	}
-	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
-	for extra := c.output.Get("childElementCount").Int() - keptLines; extra > 0; extra-- {
+	nodes, dropped := c.scrollback.add(lines)
+	for range dropped {
 		c.output.Find("div").Remove()
 	}
+	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
-	long := strings.Contains(last.Text, "\n") && (c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
+	long := (last.Excerpt != 0 || strings.Contains(last.Text, "\n")) &&
+		(c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
 	if opens || long || !c.output.Hidden() {
 		c.showOutput(true)
 	} else if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
@@ -155,6 +156,7 @@ func (c *Console) showLast(l wire.Line) {
 // Clear removes all output.
 func (c *Console) Clear() {
 	c.output.SetTextContent("")
+	c.scrollback = scrollback{}
 	c.ForgetLast()
 }
 

@@ -56,6 +56,8 @@ func parseRequest(verb, rest string) action.Action {
 		return Typed(rest)
 	case "playout":
 		return action.Send{Kind: wire.Do, Text: rest, N: wire.PlayOut}
+	case "give":
+		return action.Send{Kind: wire.Do, Text: rest, N: wire.NoPlayOut}
 	case "select":
 		return machine.Explain(rest)
 	case "visit":

@@ -44,7 +44,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	s.reportFailure(r)
 	for _, l := range r.Lines {
 		if l.Kind != wire.LineTyped && l.Kind != wire.LineNote && env.Host.Get("printed").Truthy() {
-			env.Host.Call("printed", l.Text)
+			env.Host.Call("printed", cmp.Or(l.Whole, l.Text))
 		}
 	}
 	if r.Frame != nil && env.Host.Get("answered").Truthy() {

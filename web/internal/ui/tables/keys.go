@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -11,6 +12,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
+
+// keyMost is the longest key that is shown whole, in bytes. A key can be as long as a request.
+const keyMost = 200
 
 // Keys shows the store with a row for each key and a column for each revision.
 func Keys(k *wire.Keys, f *wire.Frame) []h.Node {
@@ -95,8 +99,12 @@ func keyRow(k *wire.Keys, r *wire.KeyRow, chosen wire.Selection) h.Node {
 	case !r.Found:
 		value = h.El("small", h.Class("muted"), tr.T("no such key"))
 	}
-	row := h.El("tr", h.Key(r.Key), h.El("th", h.Attr("scope", "row"), h.Title(r.Key),
-		explainLink(wire.Selection{Of: wire.SelectKey, Key: r.Key}, h.El("bdi", r.Key)), value))
+	name := r.Key
+	if len(name) > keyMost {
+		name = api.Shorten(name)
+	}
+	row := h.El("tr", h.Key(r.Key), h.El("th", h.Attr("scope", "row"), h.Title(name),
+		explainLink(wire.Selection{Of: wire.SelectKey, Key: r.Key}, h.El("bdi", name)), value))
 	exists, versions := false, r.Versions
 	for revision := k.First; revision <= k.Last; revision++ {
 		class, content := columnClass(k, revision), h.Node{}
