@@ -52,6 +52,13 @@ export interface EtcdScopeEventMap {
 
 /** The <etcd-scope> element. A figure's methods work at any time, the simulator's after etcdscope:ready. */
 export interface EtcdScopeElement extends HTMLElement {
+  // Each attribute is also a property. These are the ones that scripts set most.
+  view: string | null;
+  controls: string | null;
+  script: string | null;
+  run: string | null;
+  autoplay: boolean;
+
   play(): Promise<null>;
   pause(): Promise<null>;
   step(events?: number): Promise<null>;
@@ -59,8 +66,11 @@ export interface EtcdScopeElement extends HTMLElement {
   seek(to: number | string): Promise<null>;
   speed(simulatedSecondsPerSecond: number | 'adaptive'): Promise<null>;
   reset(seed?: number | string): Promise<null>;
-  /** Plays out a command such as "put color red", and resolves to what it printed. */
-  do(command: string): Promise<string>;
+  /**
+   * Plays out a command such as "put color red", and resolves to what it printed.
+   * With `wait: false` it only gives the command: no time passes, and the result is "".
+   */
+  do(command: string, options?: { wait?: boolean }): Promise<string>;
   /** Opens the fragment of a link, starting with "#". */
   open(run: string): Promise<null>;
   getState(): Promise<State>;

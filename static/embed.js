@@ -52,6 +52,8 @@
   let waiting = null, refusal = ''; // who waits for the engine, and what that has objected meanwhile
   let failure = ''; // why the simulator has stopped for good
   let leaps = false; // a request takes the run elsewhere: what lies between has not been played
+  let unawaited = false; // a command was given without waiting, so it may fail during a later request
+  let passesTime = false; // the request is a seek or a step, which such a failure does not concern
   let span = { from: 0, to: 0 }; // of the run that was opened, ms
 
   // Carries out intents, and resolves when the engine is done with them.
@@ -60,6 +62,7 @@
     waiting = () => refusal ? reject(new Error(refusal)) : resolve();
     refusal = '';
     leaps = intents.some(intent => /^(seek|step|open) /.test(intent));
+    passesTime = intents.some(intent => /^(seek|step) /.test(intent));
     stopped &&= !intents.some(intent => /^(pause|step|open)/.test(intent));
     trusted = true;
     [...intents, 'ask'].forEach(intent => page.perform(intent));
@@ -126,6 +129,12 @@
     }
   }
 
+  // Gives a command and lets no time pass.
+  function give(command) {
+    unawaited = true;
+    return perform('give ' + text(command)).then(() => '');
+  }
+
   // Resolves to the file that an intent would save, unless the engine refuses.
   function file(intent) {
     const save = page.save;
@@ -138,7 +147,7 @@
     step,
     seek,
     speed: times => perform(times === 'adaptive' ? times : 'rate ' + Math.round(1e6 * number(times, 0.0001, 100000))),
-    do: playOut,
+    do: (command, wait) => wait === false ? give(command) : playOut(command),
     open: run => perform('open ' + text(run)).then(() => { span = { from: 0, to: page.state().end }; }),
     reset: async seed => perform('open ' + await asked(seed)).then(begin),
     trace: async () => (await file('export trace 0')).text(),
@@ -151,9 +160,10 @@
       return perform('only ' + names.join(' '));
     },
   };
-  // These are answered at once, the others one after the other.
+  // These are answered as soon as the run is open, the others one after the other.
+  let started = null;
   const questions = {
-    state: () => page.state(),
+    state: () => page.state() ?? Promise.reject(new Error(failure)),
     link: () => location.origin + location.pathname + (page.state()?.link || linked),
   };
 
@@ -161,11 +171,13 @@
   const inTurn = work => new Promise((resolve, reject) => { queue = queue.then(work).then(resolve, reject); });
 
   async function answer({ data }) {
-    const { id, type, value } = data || {};
+    const { id, type, value, wait } = data || {};
     try {
-      if (Object.hasOwn(questions, type)) return port.postMessage({ id, ok: true, value: questions[type]() });
+      if (Object.hasOwn(questions, type)) {
+        return port.postMessage({ id, ok: true, value: await started.then(questions[type]) });
+      }
       if (!Object.hasOwn(requests, type)) throw new Error('unknown request ' + String(type).slice(0, 40));
-      port.postMessage({ id, ok: true, value: await inTurn(() => requests[type](value)) ?? null });
+      port.postMessage({ id, ok: true, value: await inTurn(() => requests[type](value, wait)) ?? null });
     } catch (e) {
       port.postMessage({ id, ok: false, error: e.message });
     }
@@ -178,7 +190,7 @@
   // The engine has answered; busy: it has more to do.
   function answered(busy, error, awaits) {
     if (!(awaiting = awaits) && !busy) playedOut?.();
-    if (error && waiting) refusal = error;
+    if (error && waiting && !(unawaited && passesTime)) refusal = error;
     else if (error) notify('error', { text: error });
     const now = page.state(), { at } = now;
     if (busy) return;
@@ -255,7 +267,7 @@
   root.addEventListener('etcdscope:ready', e => {
     page = Object.assign(e.detail, { answered, forbids, printed: line => output?.push(line) });
     greet();
-    inTurn(start).catch(({ message }) => {
+    started = inTurn(start).catch(({ message }) => {
       notify('error', { text: message });
       if (!refusal) page.perform(`warn ${page.translate('This embed has an invalid attribute.')} ${message}`);
     });

@@ -14,12 +14,21 @@
 (() => {
   if (customElements.get('etcd-scope')) return; // the document has the script twice
   const home = new URL('.', document.currentScript.src).href;
+  if (!('adoptedStyleSheets' in document)) { // Safari before 16.4, for example
+    const explain = () => document.querySelectorAll('etcd-scope').forEach(el => el.attachShadow({ mode: 'open' })
+      .append('This etcd figure needs a newer browser: Safari 16.4, Firefox 121 or Chrome 111.'));
+    return document.readyState === 'loading' ? addEventListener('DOMContentLoaded', explain) : explain();
+  }
   const height = width => width < 600 ? 640 : 560; // px, that the page needs in a frame of this width
   const style = new CSSStyleSheet();
   style.replaceSync(`:host{display:block;position:relative;min-height:80px;overflow:hidden;contain:layout}
     :host([hidden]){display:none}:host([view]){min-height:0;overflow:visible}
     :host([view]) slot:not([hidden]){display:block}
     slot[data-empty]{min-height:240px;border-radius:12px;background:#8881}
+    .failure{margin:0;padding:14px 20px;border:1px solid #d55e00;border-radius:var(--etcd-radius,12px);
+      background:#d55e0014;font:14px/1.5 var(--etcd-font,system-ui,sans-serif);overflow-wrap:anywhere;
+      text-align:left;white-space:normal}.failure b{display:block}
+    slot:not([data-empty])+.failure{margin-top:8px}slot[data-empty]:has(+.failure){position:absolute;opacity:0}
     iframe{position:absolute;inset:0;width:100%;height:100%;border:0}iframe:not([data-ready]){visibility:hidden}
     :host>button{position:absolute;inset:0;margin:auto;width:max-content;max-width:90%;height:52px;padding:0 24px;
       border:0;border-radius:10px;background:#0072b2;color:#fff;font:600 17px system-ui,sans-serif;cursor:pointer}
@@ -33,11 +42,51 @@
   const answers = new Map(); // by the number of the request
   let requests = 0;
 
+  // --- why something did not load
+
+  const { origin } = new URL(home), source = origin === location.origin ? "'self'" : origin;
+  const blocked = new Set(); // the directives of the page's content security policy that have stopped one of our files
+  document.addEventListener('securitypolicyviolation', e => {
+    const directive = e.effectiveDirective.replace('-elem', '');
+    const ours = e.blockedURI.startsWith(origin) || directive === 'worker-src' && e.blockedURI.startsWith('blob');
+    if (!ours || e.disposition !== 'enforce') return;
+    blocked.add(directive);
+    if (directive !== 'frame-src') return;
+    for (const el of document.querySelectorAll('etcd-scope')) if (el.frame) el.failed(new Error(directive));
+  });
+
+  // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
+  async function diagnose(error, isFigure) {
+    const policy = needs => `This page's Content Security Policy must allow: ${needs.join('; ')}`;
+    if (!isFigure) return policy(['frame-src ' + source]);
+    if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
+    const compiles = await WebAssembly.compile(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)).then(() => true, () => false);
+    const url = new URL('figure.js', home);
+    const get = mode => fetch(url, { mode, cache: 'no-store' }).catch(() => null);
+    const response = await get('cors'), reachable = response || await get('no-cors');
+    await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
+    const needs = [
+      (!compiles || blocked.has('script-src')) && `script-src ${source} 'wasm-unsafe-eval'`,
+      blocked.has('connect-src') && 'connect-src ' + source,
+      blocked.has('worker-src') && 'worker-src ' + (origin === location.origin ? source : 'blob:'),
+    ].filter(Boolean);
+    if (needs.length) return policy(needs);
+    if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
+    if (!response) return `${origin} must send the header Access-Control-Allow-Origin: * with etcdscope's files (CORS).`;
+    if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;
+    return `${error.message.replace(/\.$/, '')}. Reload the page to try again.`;
+  }
+
   class EtcdScope extends HTMLElement {
     static observedAttributes = ['run', 'lesson', 'height', 'view', 'script', ...passed];
 
     connectedCallback() {
       if (!this.shadowRoot) {
+        for (const name of Object.keys(properties).filter(name => Object.hasOwn(this, name))) {
+          const value = this[name]; // it was set before the element was defined, and hides the accessor
+          delete this[name];
+          this[name] = value;
+        }
         this.isFigure = this.hasAttribute('view');
         this.attachShadow({ mode: 'open', slotAssignment: this.isFigure ? 'manual' : 'named' })
           .append(document.createElement('slot'));
@@ -67,13 +116,17 @@
 
     disconnectedCallback() { // sites that swap pages without a reload take elements out
       seen.unobserve(this);
-      this.shadowRoot.querySelectorAll('iframe, button').forEach(e => e.remove());
+      this.shadowRoot.querySelectorAll('iframe, button, .failure').forEach(e => e.remove());
       this.figure?.then(figure => figure.close(), () => {});
       this.port?.close();
       this.port = this.frame = this.figure = null;
     }
 
     attributeChangedCallback(name) {
+      if (name === 'view' && this.shadowRoot && !this.isFigure && !this.frame) { // Angular binds after inserting
+        this.isFigure = true;
+        this.style.height = '';
+      }
       if (this.isFigure) {
         this.figure?.then(figure => name === 'theme' ? figure.followTheme() : figure.start(), () => {});
       } else if (name === 'height') {
@@ -106,7 +159,7 @@
       if (this.isFigure) {
         this.shadowRoot.querySelector('button')?.remove();
         this.figure = import(new URL('figure.js', home).href).then(({ Figure }) => new Figure(this));
-        return this.figure.catch(e => this.tell('error', { text: e.message }));
+        return this.figure.catch(e => this.failed(e));
       }
       this.measure();
       const frame = this.frame = document.createElement('iframe');
@@ -119,6 +172,18 @@
       if (!this.innerHTML.trim()) frame.dataset.ready = ''; // no poster: the frame shows how far it is
       frame.src = this.address();
       this.shadowRoot.append(frame);
+    }
+
+    // failed says in the element's own box why it did not load. A fallback picture stays.
+    async failed(error) {
+      const text = await diagnose(error, this.isFigure);
+      const note = Object.assign(document.createElement('p'), { className: 'failure', lang: 'en' });
+      note.setAttribute('role', 'alert');
+      note.append(Object.assign(document.createElement('b'), { textContent: 'The etcd simulator did not load.' }), text);
+      this.shadowRoot.querySelectorAll('iframe, .failure').forEach(e => e.remove());
+      this.shadowRoot.querySelector('slot').after(note);
+      if (!this.isFigure) this.style.height = '';
+      this.tell('error', { text, line: 0 });
     }
 
     // greeted takes the port that the simulator sends when it is ready.
@@ -140,15 +205,15 @@
     tell(type, detail) { this.dispatchEvent(new CustomEvent('etcdscope:' + type, { detail, bubbles: true })); }
 
     // ask lets the simulator do something, and resolves with its answer.
-    ask(type, value) {
+    ask(type, value, wait) {
       if (this.isFigure && this.isConnected) {
         this.begin();
-        return this.figure.then(figure => figure.ask(type, value));
+        return this.figure.then(figure => figure.ask(type, value, wait));
       }
       if (!this.port) return Promise.reject(new Error('the simulator is not ready: wait for etcdscope:ready'));
       const id = ++requests;
       const answer = new Promise((resolve, reject) => answers.set(id, { resolve, reject }));
-      this.port.postMessage({ id, type, value });
+      this.port.postMessage({ id, type, value, wait });
       return answer;
     }
 
@@ -158,7 +223,7 @@
     seek(to) { return this.ask('seek', to); }
     speed(times) { return this.ask('speed', times); }
     reset(seed) { return this.ask('reset', seed); }
-    do(command) { return this.ask('do', command); }
+    do(command, options) { return this.ask('do', command, options?.wait); }
     open(run) { return this.ask('open', run); }
     getState() { return this.ask('state'); }
     getLink() { return this.ask('link'); }
@@ -169,8 +234,26 @@
     setPanels(list) { return this.ask('panels', list); }
   }
 
+  // Frameworks set a property instead of an attribute, if the element has one of that name or if they are told to.
+  const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label']
+    .filter(name => name !== 'lang').map(name => [name.replace(/-(.)/g, (_, c) => c.toUpperCase()), name]));
+  for (const [property, name] of Object.entries(properties)) {
+    const method = EtcdScope.prototype[property], isFlag = ['autoplay', 'loop', 'pause-on-markers'].includes(name);
+    Object.defineProperty(EtcdScope.prototype, property, {
+      configurable: true,
+      get() { return method ?? (isFlag ? this.hasAttribute(name) : this.getAttribute(name)); }, // speed stays a method
+      set(value) {
+        if (typeof value === 'function') {
+          Object.defineProperty(this, property, { value, writable: true, configurable: true, enumerable: true });
+        } else if (isFlag) this.toggleAttribute(name, value === '' || Boolean(value));
+        else if (value === null || value === undefined) this.removeAttribute(name);
+        else if (this.getAttribute(name) !== String(value)) this.setAttribute(name, value); // a change restarts the run
+      },
+    });
+  }
+
   addEventListener('message', e => {
-    if (e.data?.['etcd-scope'] !== 1 || e.origin !== new URL(home).origin) return;
+    if (e.data?.['etcd-scope'] !== 1 || e.origin !== origin) return;
     for (const el of document.querySelectorAll('etcd-scope')) {
       if (el.frame?.contentWindow !== e.source) continue;
       if (e.data.type === 'ready') el.greeted(e.ports[0], e.data.value);

@@ -1,21 +1,17 @@
 // An <etcd-scope> that has a view attribute. etcd-scope.js loads this module when the first one comes into view.
 // The worker runs and draws the figure; this side passes on requests, one at a time, and shows the replies.
 
-/** @param {string} name is replaced by the published name when the site is built */
-const load = name => import(new URL(name, import.meta.url).href);
-
-/**
- * @type {[typeof import('./figure-worker.js'), typeof import('./figure-paint.js'),
- *   typeof import('./figure-input.js')]}
- */
-const [{ fetchText, fileURL, loadLanguage, send }, { addFonts, isOnDark, paint, toPNG }, { listen }] =
-  await Promise.all([load('figure-worker.js'), load('figure-paint.js'), load('figure-input.js')]);
+// Never await at the top level of a module: Safari then runs all importers but the first too early (WebKit bug 242740).
+import { listen } from './figure-input.js';
+import { addFonts, isOnDark, paint, toPNG } from './figure-paint.js';
+import { fetchText, fileURL, loadLanguage, send } from './figure-worker.js';
 
 /** @typedef {import('./figure-worker.js').Reply} Reply */
-/** @typedef {HTMLElement & {tell: (type: string, detail: unknown) => void}} Host */
+/** @typedef {HTMLElement & {tell: (type: string, detail: unknown) => void, failed: (error: Error) => void}} Host */
 
 const fontsLoaded = addFonts(fileURL), sheet = new CSSStyleSheet();
-await sheet.replace(await fetchText('figure.css'));
+const styled = fetchText('figure.css').then(css => sheet.replace(css));
+styled.catch(() => {}); // Each figure reports it.
 
 /** @type {Map<Element, Figure>} */
 const figures = new Map();
@@ -105,9 +101,10 @@ export class Figure {
    * Carries out one of the element's methods.
    * @param {string} type
    * @param {any} value
+   * @param {boolean} [wait] whether a command plays out
    */
-  ask(type, value) {
-    return this.#inTurn(async () => await this.#answer(type, value) ?? null);
+  ask(type, value, wait) {
+    return this.#inTurn(async () => await this.#answer(type, value, wait) ?? null);
   }
 
   /**
@@ -115,11 +112,11 @@ export class Figure {
    * @param {any} value
    * @returns {Promise<unknown>}
    */
-  async #answer(type, value) {
+  async #answer(type, value, wait = true) {
     /** @param {Record<string, string>} [fields] */
     const request = fields => this.#complete({ type, quiet: 'yes', ...fields });
     switch (type) {
-      case 'do': return (await request({ text: String(value) })).output ?? '';
+      case 'do': return (await request({ text: String(value), wait: wait ? '' : 'no' })).output ?? '';
       case 'link': return fileURL('.') + this.#last.link;
       case 'theme': return this.host.setAttribute('theme', value);
       case 'seek': return this.#seek(value);
@@ -168,7 +165,7 @@ export class Figure {
 
   followTheme() {
     const theme = this.#attribute('theme'), asked = ['light', 'dark', 'projector'].includes(theme);
-    this.#root.style.colorScheme = (asked ? theme === 'dark' : isOnDark(this.host)) ? 'dark' : 'light';
+    this.#root.dataset.figureScheme = (asked ? theme === 'dark' : isOnDark(this.host)) ? 'dark' : 'light';
   }
 
   /** @param {string} name */
@@ -219,11 +216,8 @@ export class Figure {
 
   /** @param {Error & {line?: number}} error */
   #report(error) {
-    if (!this.#root.isConnected && !this.host.firstElementChild) { // There is nothing else to see.
-      this.#show('<div class="etcd-figure ef-mistake" role="alert"><p></p></div>');
-      /** @type {Element} */ (this.#root.querySelector('p')).textContent = 'etcdscope: ' + error.message;
-    }
-    this.host.tell('error', { text: error.message, line: error.line ?? 0 });
+    if (this.#root.isConnected) this.host.tell('error', { text: error.message, line: error.line ?? 0 });
+    else this.host.failed(error);
   }
 
   /**
@@ -250,7 +244,7 @@ export class Figure {
     const reply = await send(this.#id, { lang: this.#lang, width: String(this.#drawnWidth = this.#width()),
       home: this.#attribute('allow-links') === 'false' ? '' : fileURL('.'), still: still ? 'yes' : '',
       seed: this.#attribute('seed'), members: this.#attribute('nodes'), ...fields });
-    await fontsLoaded; // Otherwise the text would move when they arrive.
+    await Promise.all([styled, fontsLoaded]); // Otherwise the text would move when they arrive.
     if (reply.html) this.#show(reply.html);
     this.#tell(reply);
     if (reply.fatal) this.#failure = reply.error ?? '';
@@ -265,6 +259,7 @@ export class Figure {
     if (this.#root.isConnected || figures.get(this.host) !== this) return;
     this.followTheme();
     shadow.adoptedStyleSheets = [shadow.adoptedStyleSheets[0], sheet];
+    shadow.querySelector('.failure')?.remove();
     shadow.append(this.#root, this.#status);
     /** @type {HTMLElement} */ (shadow.querySelector('slot')).hidden = true;
   }

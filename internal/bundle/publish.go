@@ -28,7 +28,7 @@ const serviceWorker = "offline.js"
 
 var (
 	// reference matches a file name in quotes or in CSS's url(), which is how the site's files refer to each other.
-	reference = regexp.MustCompile(`"(\.\./)*[\w.-]+"|'[\w.-]+'|\([\w.-]+\.woff2\)`)
+	reference = regexp.MustCompile(`"(\.\./)*[\w.-]+"|'(\./)?[\w.-]+'|\([\w.-]+\.woff2\)`)
 	// onlineOnly matches the files that the service worker leaves out: what crawlers read, and the example runs.
 	onlineOnly = regexp.MustCompile(`^(gallery|scenarios|sitemap)\.|\.png$`)
 )

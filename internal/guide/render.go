@@ -14,6 +14,8 @@ import (
 	table "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
+
+	"github.com/etcdscope/etcdscope/internal/snippet"
 )
 
 // maxUnbrokenCode is the length of inline code that fits a phone's line. Browsers would break a flag at its hyphens.
@@ -123,18 +125,11 @@ func (r *blocks) figure(f fence) (string, error) {
 
 // snippet returns the element that puts the figure into another page.
 func (s *sketch) snippet() string {
-	spec, tag := s.published(), "<etcd-scope"
-	attributes := [][2]string{{"view", spec.View}, {"controls", spec.Controls}, {"title", spec.Title}}
+	spec, lang := s.published(), ""
 	if s.page != s.page.original {
-		attributes = append(attributes, [2]string{"lang", s.page.edition.Code})
+		lang = s.page.edition.Code
 	}
-	escape := strings.NewReplacer("&", "&amp;", "<", "&lt;")
-	for _, a := range attributes {
-		if a[1] != "" {
-			tag += " " + a[0] + `="` + escape.Replace(a[1]) + `"` // A fence's options contain no quotes.
-		}
-	}
-	// A blank line would end the element in Markdown.
-	script := strings.FieldsFunc(escape.Replace(spec.Script), func(r rune) bool { return r == '\n' })
-	return strings.Join(append([]string{tag + ">"}, script...), "\n  ") + "\n</etcd-scope>"
+	lines := strings.FieldsFunc(spec.Script, func(r rune) bool { return r == '\n' })
+	return snippet.Figure(strings.Join(lines, "\n"), "view", spec.View, "controls", spec.Controls, "title", spec.Title,
+		"lang", lang)
 }

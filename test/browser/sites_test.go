@@ -5,6 +5,7 @@ package browser
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -47,6 +48,34 @@ func TestRecipesWithoutReload(t *testing.T) {
 				p.See("#localsearch-list a", "Three members")
 				p.Press(kb.Enter)
 				appears(t, p, "Three members")
+			}
+		})
+	}
+}
+
+// TestRecipesKeepAnAwkwardScript compares the script that reaches the browser with the one that was written.
+func TestRecipesKeepAnAwkwardScript(t *testing.T) {
+	want, err := os.ReadFile(filepath.Join(recipes, "awkward.etcd"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for tool, page := range map[string]string{"hugo": "awkward/", "mdbook": "awkward.html", "mkdocs": "awkward/",
+		"vitepress": "awkward.html", "docusaurus": "awkward/"} {
+		t.Run(tool, func(t *testing.T) {
+			p := openBuilt(t, tool)
+			p.Go(drive.Eval[string](p, "location.origin") + "/" + page)
+			p.Wait("the figure", figureSays("done"))
+			const figure = "document.querySelector('etcd-scope')"
+			got := drive.Eval[string](p, figure+".getAttribute('script')")
+			if strings.HasPrefix(got, "\n  ") { // The figure removes the indentation that all lines share.
+				got = strings.ReplaceAll(got, "\n  ", "\n")
+			}
+			if strings.TrimSpace(got) != strings.TrimSpace(string(want)) {
+				t.Errorf("the script arrived as\n%s", got)
+			}
+			const stored = ".speed(1).then(() => " + figure + `.do("kubectl get cm awkward -o jsonpath='{.data.list}'"))`
+			if got := drive.Eval[string](p, figure+stored); got != "- one\n\n> two" {
+				t.Errorf("the ConfigMap holds %q", got)
 			}
 		})
 	}

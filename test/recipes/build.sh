@@ -3,7 +3,7 @@
 # there, too: those from conda-forge in one environment, those from npm each beside its site.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-out=$PWD/build/recipes
+sources=$PWD/test/recipes out=$PWD/build/recipes
 mkdir -p "$out"
 
 # conda runs a program of the environment, which is made when there is none.
@@ -23,7 +23,17 @@ for tool in "$@"; do
 	cp -R "test/recipes/$tool/." "$out/$tool"
 	cd "$out/$tool"
 	case $tool in
-	hugo) conda hugo --quiet --destination site ;;
+	mdbook) cp "$sources/awkward.md" src ;;
+	mkdocs | docusaurus) cp "$sources/awkward.md" docs ;;
+	vitepress) cp "$sources/awkward.md" . ;;
+	hugo)
+		printf '%s\n' --- 'title: Awkward' --- '{{< etcd-scope view="console" >}}' "$(cat "$sources/awkward.etcd")" \
+			'{{< /etcd-scope >}}' >content/awkward.md
+		mkdir -p layouts/_default && cp layouts/index.html layouts/_default/single.html
+		;;
+	esac
+	case $tool in
+	hugo) conda hugo --quiet --minify --destination site ;;
 	mdbook) conda mdbook build --dest-dir site ;;
 	mkdocs) NO_MKDOCS_2_WARNING=1 conda mkdocs build --quiet --site-dir site ;;
 	readme)

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -61,6 +62,18 @@ func (p *program) compile(lines []line, names script.Aliases) (list []instructio
 		}
 	}
 	return list, nil
+}
+
+// verify finds the mistakes in the rest of a script, so that they show before anyone presses a button.
+func (p *program) verify(setup []instruction, names script.Aliases) error {
+	for _, b := range p.buttons {
+		list, err := p.compile(b.lines, names)
+		if err != nil {
+			return err
+		}
+		setup = slices.Concat(setup, list)
+	}
+	return undefined(setup)
 }
 
 // continues reports whether a command goes on in the next line, as a here-document does.

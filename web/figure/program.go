@@ -61,9 +61,16 @@ func parse(text string) (*program, error) {
 	if err != nil || len(text) > script.ScriptBytesMax {
 		return nil, &Mistake{Text: tr.T("A figure's script must be text of at most %d bytes.", script.ScriptBytesMax)}
 	}
+	if err := joined(text); err != nil {
+		return nil, err
+	}
+	return parseLines(linesOf(text))
+}
+
+func parseLines(lines []line) (*program, error) {
 	p := &program{}
 	current := &p.setup
-	for _, l := range linesOf(text) {
+	for _, l := range lines {
 		switch word, rest := firstWord(l.text); word {
 		case "button", "step":
 			if rest == "" {

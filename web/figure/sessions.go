@@ -122,7 +122,10 @@ func (s *session) obey(r Request, reply Reply) error {
 	case "start", "reset":
 		return s.restart(r)
 	case "do", "type":
-		return s.typed(text)
+		if err := s.typed(text); err != nil {
+			return err
+		}
+		s.task.hurried = r("wait") == "no"
 	case "press":
 		return s.press(text)
 	case "request":

@@ -24,6 +24,7 @@ type task struct {
 	reported int // of the executor's checks
 
 	setup    bool
+	hurried  bool              // commands are given without playing out
 	expects  bool              // a failed expect line is a mistake
 	records  map[string]string // nil: record lines are skipped
 	fromTurn uint64
@@ -50,10 +51,9 @@ func (f *Figure) start() error {
 	if err := f.begin(cfg, nil); err != nil {
 		return err
 	}
-	for _, b := range f.program.buttons { // A mistake shows before anyone presses the button.
-		if _, err := f.program.compile(b.lines, f.run.World().Aliases()); err != nil {
-			return err
-		}
+	if err := f.program.verify(list, f.run.World().Aliases()); err != nil {
+		f.run = nil // The mistake takes the figure's place.
+		return err
 	}
 	f.perform(list)
 	f.task.setup, f.task.expects = true, f.program.atInitialValues() && len(f.settings) == 0
@@ -194,9 +194,11 @@ func (f *Figure) next() error {
 				e.id = 0
 			}
 			f.entries = append(f.entries, e)
-			if !in.background {
+			if !in.background && !t.hurried {
 				t.waits = f.playOut(do.Command)
 			}
+		} else if e.command = typedNow(in, w.Now()); e.command != "" {
+			f.entries = append(f.entries, e)
 		}
 	case word == "clear":
 		f.entries, f.since, t.first = nil, w.Now(), 0
@@ -213,6 +215,19 @@ func (f *Figure) next() error {
 		}
 	}
 	return nil
+}
+
+// typedNow returns the text of a console command that an "at" line gives right now, as in a script from Share.
+func typedNow(in instruction, now sim.Time) string {
+	if at, is := in.statement.(script.At); is && at.At == now && in.background {
+		switch c := at.Command.(type) {
+		case script.Shell:
+			return c.Text
+		case script.Kubectl, script.Refused:
+			return c.String()
+		}
+	}
+	return ""
 }
 
 // playOut returns the waits after which a command's effect is complete: it is answered, or the cluster has reacted.

@@ -82,7 +82,7 @@ func (f *Figure) shownTranscript() (lines []piece) {
 		printed := shortened(f.printedBy(e))
 		obvious := len(printed) == 0 || len(lines) == 0 && len(printed) == 1 && printed[0].text == "OK"
 		if e.at <= f.run.World().Now() && (f.view == nil || !f.quiet && f.caption == "" && len(entries) <= 3 || !obvious) {
-			lines = append(append(lines, piece{"typed", e.command}), printed...)
+			lines = append(append(lines, piece{"typed", clipped(e.command, linesMost*lineMost)}), printed...)
 		}
 	}
 	if f.problem != "" {
@@ -91,15 +91,19 @@ func (f *Figure) shownTranscript() (lines []piece) {
 	return lines
 }
 
+func clipped(text string, most int) string {
+	if len(text) > most {
+		return strings.ToValidUTF8(text[:most], "") + "…"
+	}
+	return text
+}
+
 // shortened splits output into lines, and leaves out the middle of a long one and the client library's JSON warnings.
 func shortened(pieces []piece) (lines []piece) {
 	for _, p := range pieces {
 		for text := range strings.SplitSeq(strings.TrimSuffix(p.text, "\n"), "\n") {
-			if len(text) > lineMost {
-				text = strings.ToValidUTF8(text[:lineMost], "") + "…"
-			}
 			if p.kind != "err" || !strings.HasPrefix(text, `{"level":"warn"`) {
-				lines = append(lines, piece{p.kind, text})
+				lines = append(lines, piece{p.kind, clipped(text, lineMost)})
 			}
 		}
 	}

@@ -1,10 +1,10 @@
 package share
 
 import (
-	"strings"
-
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/snippet"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -26,50 +26,52 @@ func embedView(page *options.Options, moment, view string) []h.Node {
 		return nil
 	}
 	lines, controls := FigureScript(run), usualControls[view]
-	snippet := `<script src="` + scene.Escape(page.Home) + "etcd-scope.js\" defer></script>\n" +
-		`<etcd-scope view="` + view + `" controls="` + controls + "\">\n  " +
-		strings.NewReplacer("& ", "& ", "&\n", "&\n  ", "&", "&amp;", "<", "&lt;", "\n", "\n  ").Replace(lines+"\n")
-	snippet = strings.Replace(strings.TrimRight(snippet, " "), ` controls=""`, "", 1) + "</etcd-scope>"
+	code := `<script src="` + scene.Escape(page.Home) + "etcd-scope.js\" defer></script>\n" +
+		snippet.Figure(lines, "view", view, "controls", controls)
 	return h.List(h.El("details", h.El("summary", tr.T("Embed this view")),
-		widget.Note(tr.T("Paste this into any web page. The lines are ordinary commands, which you can edit.")),
+		widget.Note(tr.T("Paste this into any web page. The lines are ordinary commands, which you can edit."), " ",
+			tr.T("In VitePress or Docusaurus, load the script tag’s file from the site’s configuration instead.")),
 		h.El("div", h.Class("linkbox"), h.El("textarea", h.ID("share-figure"), h.Flag("readonly", true), h.Attr("rows", "10"),
-			h.Attr("wrap", "off"), h.Label(tr.T("Figure")), h.Attr("value", snippet), snippet),
+			h.Attr("wrap", "off"), h.Label(tr.T("Figure")), h.Attr("value", code), code),
 			h.Button(action.Copy{Field: "share-figure"}, h.Label(tr.T("Copy: %s", tr.T("Figure"))), tr.T("Copy"))),
 		h.El("etcd-scope", h.Attr("view", view), h.Attr("controls", controls), h.Attr("script", lines),
 			h.Attr("title", tr.T("Preview")))))
 }
 
-// FigureScript writes a run up to its moment as a figure's script. Times are rounded up to milliseconds, unless a
-// command acts on a single message, which would not be in flight any more.
+// FigureScript writes a run up to its moment as a figure's script. Its times are exact: a command that came even a
+// microsecond later would meet other latencies, and the run would end in another state.
 func FigureScript(run link.Run) string {
-	settings, unit := script.Config{}, sim.Millisecond
+	settings := script.Config{}
 	for _, p := range run.Config {
 		settings.Pairs = append(settings.Pairs, script.Pair{Key: p.Key, Value: p.Value})
 	}
-	for _, t := range run.Tape {
-		if script.CategoryOf(t.Command.String()) == script.Messages {
-			unit = 1
-		}
-	}
-	text, now, commanded := settings.String()+"\nstart cold", sim.Time(0), false
-	runTo := func(at sim.Time) {
-		if at = (at + unit - 1) / unit * unit; at > now {
-			text, now = text+"\nrun "+(at-now).String(), at
-		} else if commanded {
-			text += " &"
-		}
-	}
+	// A run line follows every command, even for no time at all, because the figure would otherwise play it out.
+	text, now := settings.String()+"\nstart cold", sim.Time(0)
 	for _, t := range run.Tape {
 		if t.At > run.At {
 			break
 		}
-		runTo(t.At)
-		if _, blocks := t.Command.(script.Shell); blocks { // A line of its own would wait for the shell to finish.
-			text, commanded = text+"\n"+script.At{At: now, Command: t.Command}.String(), false
-			continue
+		text, now = text+"\nrun "+(t.At-now).String(), t.At
+		if isPlain(t.Command) {
+			text += "\n" + t.Command.String()
+		} else {
+			text += "\n" + script.At{At: now, Command: t.Command}.String()
 		}
-		text, commanded = text+"\n"+t.Command.String(), true
 	}
-	runTo(run.At)
-	return text
+	return text + "\nrun " + (run.At - now).String()
+}
+
+// isPlain reports whether a command can be a line of its own. The others need an "at" line, which gives a command
+// exactly as it is and goes on, whatever comes of it.
+func isPlain(c script.Command) bool {
+	switch c.(type) {
+	case script.Shell, script.Kubectl, script.Refused: // A figure waits for a shell, and stops at a misspelled command.
+		return false
+	}
+	statements, err := shell.ScriptFor(c.String(), nil)
+	if err != nil || len(statements) != 1 {
+		return false
+	}
+	do, is := statements[0].(script.Do)
+	return is && do.Command.String() == c.String()
 }

@@ -1,0 +1,56 @@
+package figure
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// Names in capitals are left out, because a caption may well mention $ETCDCTL_API.
+var nameInCaption = regexp.MustCompile(`\$\{?([a-z_]\w*)`)
+
+// undefined returns a mistake for the first $name that no slider, choice or command defines. The shell would replace it
+// with nothing.
+func undefined(list []instruction) error {
+	defined := []string{"HOME", "PWD"}
+	used := make([][]string, len(list))
+	for i, in := range list {
+		var set []string
+		used[i], set = in.variables()
+		defined = append(defined, set...)
+	}
+	for i, names := range used {
+		for _, name := range names {
+			if !slices.Contains(defined, name) {
+				return list[i].mistake(tr.T("%s is not defined. Add a slider or a choice with that name. In a command, "+
+					"single quotes keep it as text.", "$"+name))
+			}
+		}
+	}
+	return nil
+}
+
+func (in instruction) variables() (used, set []string) {
+	if word, _ := firstWord(in.text); word == "say" {
+		for _, match := range nameInCaption.FindAllStringSubmatch(in.text, -1) {
+			used = append(used, match[1])
+		}
+	}
+	var text string
+	switch s := in.statement.(type) {
+	case script.Do:
+		if lines, is := s.Command.(script.Shell); is {
+			text = lines.Text
+		}
+	case script.At: // No shell reads it, so the name would be taken as text.
+		_, rest := firstWord(in.text)
+		_, text = firstWord(rest)
+	}
+	if program, err := shell.Read(text); text != "" && err == nil {
+		return program.Variables()
+	}
+	return used, nil
+}
