@@ -16,7 +16,7 @@ const smallScript = baseline + "scripts/small.etcd"
 
 // flags.txt has a line for each command: its name, and its flags with their types.
 func TestCommandsKeepTheirFlags(t *testing.T) {
-	for _, line := range readLines(t, baseline+"flags.txt") {
+	for _, line := range append(readLines(t, baseline+"flags.txt"), readLines(t, latest+"flags.txt")...) {
 		f := strings.Fields(line)
 		_, stdout, stderr := runCLI(f[0], "-h")
 		for _, flag := range f[1:] {

@@ -13,6 +13,7 @@ import (
 const (
 	oldest   = "testdata/8be34ec/"
 	baseline = "testdata/9bb85aa4/"
+	latest   = "testdata/e9c03cfa/"
 )
 
 // mustReplay reports whether a run of the baseline must still replay exactly. A corrected run must open, and either

@@ -38,7 +38,7 @@ func openLink(t *testing.T, fragment string) opened {
 }
 
 func TestLinksOpenWithAllTheirCommands(t *testing.T) {
-	for _, dir := range []string{oldest, baseline} {
+	for _, dir := range []string{oldest, baseline, latest} {
 		for _, l := range readLinks(t, dir) {
 			o := openLink(t, l.fragment)
 			if o.kept == nil || o.kept.Commands != l.commands {
@@ -56,7 +56,7 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			if exact == flagged || dir == baseline && mustReplay(l.name) && !exact {
+			if exact == flagged || !exact && (dir == latest || dir == baseline && mustReplay(l.name)) {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}
 			// These two pick messages by number.
@@ -103,7 +103,8 @@ func TestStoredCommandsKeepTheirMeaning(t *testing.T) {
 
 // An embed names a scenario of the gallery, which is made from the scripts.
 func TestScenariosKeepTheirNames(t *testing.T) {
-	for _, name := range readLines(t, baseline+"scenario-names.txt") {
+	names := append(readLines(t, baseline+"scenario-names.txt"), readLines(t, latest+"scenario-names.txt")...)
+	for _, name := range names {
 		if _, err := os.Stat("../scripts/" + name + ".etcd"); err != nil {
 			t.Errorf("embeds with scenario=%q would break: %v", name, err)
 		}

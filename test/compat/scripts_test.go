@@ -51,11 +51,11 @@ func TestBaselineScriptsGiveTheSameHashes(t *testing.T) {
 }
 
 func TestTracesImport(t *testing.T) {
-	for _, dir := range []string{oldest, baseline} {
+	for _, dir := range []string{oldest, baseline, latest} {
 		code, stdout, stderr := runCLI("import", dir+"trace.jsonl")
 		exact := code == 0 && strings.Contains(stdout, "replays exactly")
 		explained := code == 1 && strings.Contains(stderr, "the model has changed since this trace was made")
-		if !exact && (!explained || dir == baseline) {
+		if !exact && (!explained || dir != oldest) {
 			t.Errorf("%s: exit code %d: %s%s", dir, code, stdout, stderr)
 		}
 	}

@@ -1,0 +1,33 @@
+package browser
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// TestEmbedsBehaveAsRecorded compares what each call returns, fires and leaves behind with what it did at e9c03cfa.
+func TestEmbedsBehaveAsRecorded(t *testing.T) {
+	t.Parallel()
+	var recorded []struct {
+		Attributes json.RawMessage
+		Notes      []string
+	}
+	if err := json.Unmarshal([]byte(compatFile(t, "../e9c03cfa/embed.json")), &recorded); err != nil || len(recorded) < 2 {
+		t.Fatalf("%d recordings: %v", len(recorded), err)
+	}
+	p := openBare(t, "<script>"+compatFile(t, "../e9c03cfa/embed.js")+"</script>")
+	for _, r := range recorded {
+		notes := drive.Eval[[]string](p, "observe("+string(r.Attributes)+")")
+		if len(notes) != len(r.Notes) {
+			t.Errorf("%s: %d notes, want %d", r.Attributes, len(notes), len(r.Notes))
+			continue
+		}
+		for i, want := range r.Notes {
+			if notes[i] != want {
+				t.Errorf("%s\ngot  %s\nwant %s", r.Attributes, notes[i], want)
+			}
+		}
+	}
+}

@@ -1,0 +1,162 @@
+package compat_test
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"os"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/guide"
+	"github.com/etcdscope/etcdscope/web/figure"
+	"github.com/etcdscope/etcdscope/web/link"
+)
+
+// These tests compare values, and not only names, with what the programs of e9c03cfa produced.
+
+func output(t *testing.T, args string) string {
+	t.Helper()
+	code, stdout, stderr := runCLI(strings.Fields(args)...)
+	if code != 0 {
+		t.Fatalf("etcdscope %s: exit code %d: %s", args, code, stderr)
+	}
+	return stdout
+}
+
+func TestOutputKeepsItsValues(t *testing.T) {
+	const small = latest + "scripts/small.etcd"
+	forPeople := regexp.MustCompile(`,"(verb|detail)":"(\\.|[^"\\])*"`)
+	for args, file := range map[string]string{
+		"run -json " + small:                    "trace.jsonl",
+		"export -as elle " + small:              "output/small.elle",
+		"run -metrics n1 " + small:              "output/small.metrics",
+		"config " + latest + "output/etcd.yaml": "output/config.etcd",
+	} {
+		got := strings.Split(forPeople.ReplaceAllString(output(t, args), ""), "\n")
+		for _, want := range readLines(t, latest+file) {
+			i := slices.Index(got, forPeople.ReplaceAllString(want, ""))
+			if i < 0 {
+				t.Fatalf("etcdscope %s has lost or moved the line %s", args, want)
+			}
+			got = got[i+1:]
+		}
+	}
+	for _, want := range readLines(t, latest+"output/hashes.txt") {
+		dir := latest + "scripts/"
+		got := output(t, "hash "+dir+want[strings.LastIndex(want, " ")+1:])
+		if got = strings.Replace(got, dir, "", 1); got != want+"\n" {
+			t.Errorf("got  %swant %s", got, want)
+		}
+	}
+}
+
+func readCSV(t *testing.T, text string) [][]string {
+	t.Helper()
+	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rows
+}
+
+func TestPlanKeepsItsRowsAndNamesThem(t *testing.T) {
+	var ids []string
+	for args, file := range map[string]string{"-size small": "plan-small.csv", "-size etcd -defrag 1h": "plan-etcd.csv"} {
+		got, want := readCSV(t, output(t, "plan -csv "+args)), readCSV(t, read(t, latest+"output/"+file))
+		if len(got) < len(want) || !slices.Equal(got[0], append(want[0], "id")) {
+			t.Fatalf("%s: %d rows with the columns %q", args, len(got), got[0])
+		}
+		for i := range want {
+			if !slices.Equal(got[i][:4], want[i][:4]) { // The fifth is a sentence.
+				t.Fatalf("%s: row %d is %q, want %q", args, i, got[i], want[i])
+			}
+		}
+		var own []string
+		for _, row := range got[1:] {
+			if slices.Contains(own, row[5]) || row[5] == "" {
+				t.Errorf("%s: %q has no ID of its own", args, row)
+			}
+			own = append(own, row[5])
+		}
+		ids = append(ids, own...)
+	}
+	for id := range strings.FieldsSeq(`write_rate write_latency_p50 write_latency_p99 read_rate read_latency_p50
+		read_latency_p99 wal_iops leader_cpu watch_fan_out database_size database_in_use defrag_pause member_memory
+		restart_time snapshot_transfer_time leader_crash_outage list_memory database_size_after_0s
+		database_in_use_after_0s recommended_members recommended_cpus recommended_memory recommended_disk_size
+		recommended_disk_iops recommended_disk_throughput recommended_quota recommended_compaction_interval
+		recommended_defrag_interval`) {
+		if !slices.Contains(ids, id) {
+			t.Errorf("no row has the ID %s", id)
+		}
+	}
+}
+
+func TestDiagnoseKeepsItsKeysAndItsCause(t *testing.T) {
+	_, got, _ := runCLI("diagnose", "-json", latest+"output/nospace.txt")
+	want, firstID := read(t, latest+"output/nospace.json"), regexp.MustCompile(`"id": ?"([^"]*)"`)
+	if id := firstID.FindStringSubmatch(got); id == nil || id[1] != firstID.FindStringSubmatch(want)[1] {
+		t.Errorf("the first cause is %q", id)
+	}
+	keys := jsonKeys(t, got)
+	for _, key := range jsonKeys(t, want) {
+		if !slices.Contains(keys, key) {
+			t.Errorf("diagnose -json has lost %s", key)
+		}
+	}
+}
+
+// figures.json has each script with the link of its run after the setup, and then after each button.
+func TestFigureScriptsGiveTheSameRuns(t *testing.T) {
+	var figures []struct {
+		Name string
+		figure.Spec
+		Links []string
+	}
+	if err := json.Unmarshal([]byte(read(t, latest+"figures.json")), &figures); err != nil || len(figures) == 0 {
+		t.Fatalf("%d figures: %v", len(figures), err)
+	}
+	runOf := func(fragment string) link.Run {
+		run, err := link.Decode(fragment, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run.Model = ""
+		return run
+	}
+	for _, recorded := range figures {
+		f, err := figure.New(recorded.Spec)
+		for i, want := range recorded.Links {
+			if i > 0 {
+				err = f.Press(i - 1)
+			}
+			if err != nil {
+				t.Fatalf("%s: %v", recorded.Name, err)
+			}
+			if !reflect.DeepEqual(runOf(f.Link()), runOf(want)) {
+				t.Errorf("%s after %d presses:\ngot  %s\nwant %s", recorded.Name, i, f.Link(), want)
+			}
+		}
+	}
+}
+
+func TestDirectedLessonAndDrillAreStillValid(t *testing.T) {
+	if got := output(t, "lesson check "+latest+"lessons/F2.txt "+latest+"lessons/O1.txt"); !strings.Contains(got, "O1") {
+		t.Errorf("the drill was not checked: %s", got)
+	}
+}
+
+func TestGuideKeepsItsURLs(t *testing.T) {
+	g, err := guide.Load(os.DirFS("../.."))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range readLines(t, latest+"guide-pages.txt") {
+		if !slices.ContainsFunc(g.Pages, func(p *guide.Page) bool { return p.Path == path }) {
+			t.Errorf("%s is gone", path)
+		}
+	}
+}
