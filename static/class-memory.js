@@ -25,6 +25,19 @@ export function remember(membership) {
   } catch { /* Storage is blocked or full. */ }
 }
 
+/**
+ * Returns what is stored about a membership, which another tab may have changed.
+ * @param {Membership} membership
+ * @returns {Partial<Membership>}
+ */
+export function recall(membership) {
+  try {
+    const stored = JSON.parse(localStorage.getItem(nameOf(membership)) ?? '');
+    if (stored.key === membership.key) return stored;
+  } catch { /* Storage is blocked, or the entry is missing or damaged. */ }
+  return {};
+}
+
 /** @param {Membership} membership */
 export function forget(membership) {
   try {

@@ -3,7 +3,7 @@
 // connection: to a server or, where there is none, between the windows of one machine, with the room in the teacher's.
 'use strict';
 (() => {
-  const kinds = { enter: 0, ask: 2, reveal: 3, close: 4, choose: 5, send: 6 }; // of web/class/message.go
+  const kinds = { enter: 0, ask: 2, reveal: 3, close: 4, choose: 5, finish: 5, send: 6 }; // of web/class/message.go
   const letters = '23456789ACDEFGHJKMNPQRTVWXY'; // none that looks like another
   const longestClass = 8 * 3600 * 1000; // ms, as in web/class/limit.go
   const chance = (bytes, how) => Array.from(crypto.getRandomValues(new Uint8Array(bytes)), how).join('');
@@ -136,15 +136,16 @@
   const queued = (t, kind) => ({
     choose: t('Your answer is queued and will be sent when the connection is back.'),
     send: t('Your run is queued and will be sent when the connection is back.'),
+    finish: t('Your teacher will see that you finished when the connection is back.'),
     close: t('The class will end when the connection is back.'),
   })[kind] ?? t('Your change is queued and will be sent when the connection is back.');
 
   // What has become of the page's requests. Nothing is called received while it is still in the outbox.
-  function delivery(t, me, seen) {
+  function delivery(t, me, seen, asked) {
     if (!me) return [];
     const waiting = me.outbox.map(request => request.kind);
     const texts = [seen.outcome,
-      seen.question && seen.chosen !== undefined && !waiting.includes('choose') && t('Your answer is counted.'),
+      asked && seen.chosen !== undefined && !waiting.includes('choose') && t('Your answer is counted.'),
       me.delivered && !waiting.includes('send') && t('The teacher has your run.'),
       ...waiting.map(kind => seen.lost ? queued(t, kind) : t('Sending…'))];
     return [...new Set(texts)].filter(Boolean).map(text => el('span', null, text));
@@ -154,9 +155,10 @@
 
   window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV, tasks }) => {
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
-    // What a reload must not lose: { code, key, since, teacher, leads, ended, local, explores, room, outbox,
-    // delivered, dismissed, name, finished }.
+    // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
+    // settled, delivered, dismissed, name, assignments, unmatched }.
     // A teacher who returns on a new page does not lead at first: it follows the class's run until she changes it.
+    // Each change raises the page's term, and the room shows the run of the page with the highest (Delivery.Term).
     let me = null;
     let seen = { runs: [] }; // what the room has said
     let line = null, timer = 0, pause = 0; // the connection; when it was lost, how long to wait for the next, s
@@ -173,13 +175,15 @@
       disconnect();
       const mine = me, local = me.local ?? await isHere(me.code);
       if (me !== mine || line) return;
+      if (!local && !me.teacher) me.since ||= Date.now(); // A second tab is the same student, even if neither joins.
+      keep();
       const on = {
         open: () => {
           clearTimeout(timer);
           outbox.setOnline(false);
-          seen = { ...seen, runs: [], polls: [], entering: true };
+          seen.entering = true;
+          keep(); // Another tab may have delivered or replaced what this one has queued.
           transmit({ kind: 'enter', key: me.key });
-          if (me.leads) wants.lead(1);
         },
         hear: data => { if (me === mine) { me.local = local; hear(data); } },
         lost: () => {
@@ -199,6 +203,7 @@
 
     function say(kind, what = {}) {
       seen.outcome = '';
+      keep(); // What other tabs have queued comes first.
       outbox.add({ ...what, kind, id: newKey() });
       keep();
       show();
@@ -225,19 +230,24 @@
       if (gone || a.closed && !me.teacher) {
         const unconfirmed = !me.teacher && me.outbox.length > 0;
         me.dismissed = true; // The key stays: the class may come back from a backup.
-        return end(unconfirmed ? t('The class ended before your answer or run was confirmed. Your run is still here.')
+        return end(unconfirmed ? t('The class ended before your work was confirmed. Your run is still here.')
           : gone ? refusal : t('The class has ended. You can keep exploring this run on your own.'));
       }
       if (['version', 'full'].includes(a.code)) return end(refusal);
       if (me.teacher && !a.teacher) return end(t('This teacher link is not valid. Copy the whole link and try again.'));
-      if (me.leads && a.moved && !seen.entering) { // The teacher has moved to another device, so this one follows.
+      const overtaken = a.term > me.term || a.term === me.term && !seen.entering;
+      if (me.leads && overtaken) { // The teacher has moved to another device, so this one follows.
         stopLeading();
         keep();
         connect();
         return false;
       }
-      if (a.code === 'not-whole') wants.lead(me.leads ? 1 : 0);
-      else if (a.refused && a.code !== 'too-fast') { // The outbox resends what was too fast.
+      // A page that is told it was superseded, and still leads, has raised its term since.
+      const resend = a.code === 'not-whole' || a.code === 'superseded';
+      if (me.leads && (seen.entering || resend)) wants.lead(me.term);
+      if (a.code === 'too-fast') { // The outbox tries again. A teacher's requests must stay in order.
+        if (!me.teacher) outbox.postpone(a.rejected);
+      } else if (a.refused && !resend) {
         // The room does not read the ID of a message that is too long. A student only sends what is in the outbox.
         const refused = outbox.settle(a.rejected || !me.teacher && me.outbox[0]?.id);
         if (refused?.kind === 'send') me.delivered = false;
@@ -245,20 +255,31 @@
           : t('Your run was not delivered: it is too long, or the class has no room for more. Use Share instead.');
       }
       me.since ||= Date.now();
-      if (me.teacher && !me.leads && !a.moved && !a.closed && !('asked' in seen)) lead(); // There is no run yet.
-      if (a.asked !== seen.asked) {
+      me.term = Math.max(me.term, a.term ?? 0);
+      // There is no run yet. With the lowest term, this page gives way to any that the teacher has used.
+      if (me.teacher && !me.leads && !a.moved && !a.closed && !('asked' in seen)) lead(1);
+      if (a.asked !== seen.asked || a.question && a.askID !== seen.askID) {
         seen = { ...seen, question: null, chosen: undefined, outcome: a.asked && !a.refused ? '' : seen.outcome };
       }
-      seen = { ...seen, lost: false, entering: false, ...a, runs: [...seen.runs, ...a.runs],
+      // The first message on a connection has the whole state.
+      if (seen.entering) seen = { ...seen, runs: [], polls: [], progress: [], chosen: undefined };
+      me.assignments = a.assignments ?? (seen.entering ? [] : me.assignments);
+      const progress = [...seen.progress];
+      for (const student of a.progress) progress[me.teacher ? student.student : 0] = student;
+      seen = { ...seen, lost: false, entering: false, ...a, runs: [...seen.runs, ...a.runs], progress,
         question: a.question || seen.question };
       pause = 0;
       outbox.setOnline(true);
+      me.unmatched.splice(0).forEach(reportFinished);
       return true;
     }
 
-    function lead() {
+    // The clock decides between two devices that were both used while they could not hear of each other.
+    function lead(term = Math.max(me.term + 1, Date.now())) {
+      if (me.leads) wants.term(term); else wants.lead(term);
       me.leads = true;
-      wants.lead(1);
+      me.term = term;
+      keep();
     }
 
     function stopLeading() {
@@ -266,10 +287,15 @@
       wants.lead(0);
     }
 
-    // Stores the membership: for this tab, and once the room has accepted it, for the browser. Students of a class
-    // between windows are not remembered, so that each window counts as one.
+    const isRemembered = () => me?.since && (me.teacher || !me.local);
+
+    // Stores the membership for this tab and for the browser. A teacher's is remembered once the room has accepted it.
+    // Students of a class between windows are not remembered, so that each window counts as one.
     function keep(inUse = true) {
-      if (me?.since && (me.teacher || !me.local)) memory.remember({ ...me, inUse });
+      if (isRemembered()) {
+        outbox.merge(memory.recall(me));
+        memory.remember({ ...me, inUse });
+      }
       try { // storage may be forbidden: then a reload leaves the class
         if (me) sessionStorage.setItem(name, JSON.stringify(me)); else sessionStorage.removeItem(name);
       } catch { /* as above */ }
@@ -277,9 +303,9 @@
 
     function enter(what) {
       if (me) end('', false);
-      me = { outbox: [], ...what };
-      seen = { runs: [] };
-      outbox = new Outbox(me.outbox, transmit);
+      me = { outbox: [], settled: [], assignments: [], unmatched: [], term: 1, ...what };
+      seen = { runs: [], progress: [] };
+      outbox = new Outbox(me, transmit);
       keep();
       show();
       connect();
@@ -310,7 +336,7 @@
         if (res.ok) made = { ...await res.json(), local: false };
         else if (res.status >= 429) return dialog(...opening(t('The server is busy. Try again in a minute.')));
       } catch { /* there is no server: the windows of this machine are the class */ }
-      enter({ ...made, teacher: true, leads: true, since: Date.now() });
+      enter({ ...made, teacher: true, leads: true, term: Date.now(), since: Date.now() });
       dialog(...invitation());
     }
 
@@ -327,54 +353,108 @@
 
     // --- what is seen: a line, and the question below it
 
-    const state = el('p', { role: 'status' }), doing = el('div', { class: 'row' }), asked = el('div');
+    const state = el('p', { role: 'status' }), doing = el('div', { class: 'row doing' }), asked = el('div');
     const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
     const delivered = el('p', { class: 'delivery', role: 'status' });
-    const bar = el('section', { class: 'class' },
-      el('div', { class: 'row' }, state, doing), asked, delivered, spoken);
+    // A lesson on a phone has no room to spare, so the style sheet shows this line instead of all the rest.
+    const brief = el('div', { class: 'row brief' });
+    const bar = el('section', { class: 'class foldable' },
+      brief, el('div', { class: 'row full' }, state, doing), asked, delivered, spoken);
+    let unfolded = false; // the user has asked to see the rest
     part('bars').append(bar);
     host.root.addEventListener('etcdscope:language', show);
 
     function show() {
       bar.setAttribute('aria-label', t('Class'));
       bar.hidden = !me && !seen.why && !seen.resumable;
-      part('app').toggleAttribute('data-asked', Boolean(seen.question && !tasks.assignmentOf(seen.question)));
-      const chosen = me?.outbox.find(r => r.kind === 'choose' && r.asked === seen.asked)?.choice ?? seen.chosen;
+      const task = tasks.assignmentOf(seen.question) && tallies().at(-1), polling = Boolean(seen.question && !task);
+      const answer = me?.outbox.find(r => r.kind === 'choose' && r.asked === seen.asked && r.askID === seen.askID);
+      const chosen = answer?.choice ?? seen.chosen;
+      part('app').toggleAttribute('data-asked', polling);
+      bar.toggleAttribute('data-unfolded', unfolded);
+      bar.toggleAttribute('data-unanswered', polling && !me.teacher && !seen.shown && chosen === undefined);
       fill(state, status(t, me, seen));
-      const task = tasks.assignmentOf(seen.question);
-      fill(asked, task ? assigned(task, chosen !== undefined)
-        : seen.question && question(t, { ...seen, chosen }, me.teacher, act, choose));
-      fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen));
+      fill(asked, task ? assigned(task) : polling && question(t, { ...seen, chosen }, me.teacher, act, choose));
+      fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen, polling));
       fill(spoken, task ? task.title : seen.question && inWords(t, seen));
       fill(doing, actions());
+      fill(brief, summary(task, polling, chosen !== undefined));
+    }
+
+    // The one thing that matters most now, and the button that unfolds the rest.
+    function summary(task, polling, answered) {
+      const line = (text, label = t('Show'), set = {}) => [el('span', null, text),
+        button(unfolded ? t('Hide') : label, () => fold(!unfolded),
+          { ...!unfolded && set, 'aria-expanded': String(unfolded) })];
+      if (unfolded || !me || seen.lost || seen.ended) return line(status(t, me, seen));
+      if (seen.outcome) return line(seen.outcome);
+      if (polling && (me.teacher || seen.shown)) return line(seen.question.text, t('Results'));
+      if (polling && !answered) return line(el('b', null, seen.question.text), t('Answer'), main);
+      if (polling) return line(delivery(t, me, seen, true).at(-1));
+      if (me.teacher) return line(task ? finishedCount(task) : status(t, me, seen));
+      const taking = tallies().findLast(isOpen);
+      if (task && !isOpen(task) && !hasFinished(task)) return line(el('b', null, t('New lesson: %s', task.title)));
+      return line(taking && hasFinished(taking) ? ['✓ ', t('Finished')] : withCode(me.code, t('Class %s', me.code)));
+    }
+
+    function fold(open) {
+      unfolded = open;
+      show();
     }
 
     // --- a lesson or drill that is sent to the class
 
-    function assigned(task, finished) {
-      const count = seen.counts?.[0] ?? 0, names = tasks.finishers(task, seen.runs).join(', ');
-      return el('div', { class: 'row assignment' }, el('b', null, task.title), me.teacher
-        ? [el('span', null, t('%d of %d have finished', count, Math.max(count, seen.students)), names && ': ' + names),
-          button(t('Close'), () => act('ask'))]
-        : finished ? el('span', null, '✓ ', t('Finished')) : button(t('Start'), () => dialog(...starting(task)), main));
-    }
+    const tallies = () => tasks.tallies(me.assignments, seen.progress, seen.runs);
+    const isOpen = task => part('app').dataset.taking === task.id;
+    const hasFinished = task => task.finished > 0 || me.outbox.some(r => r.kind === 'finish' && r.poll === task.poll);
+    const finishedCount = task => t('%d of %d have finished', task.finished, task.students);
+
+    const standing = task => me.teacher
+      ? el('span', null, finishedCount(task), task.names.length > 0 && ': ' + task.names.join(', '))
+      : hasFinished(task) ? el('span', null, '✓ ', t('Finished'))
+        : isOpen(task) ? el('span', null, t('In progress'))
+          : button(t('Start'), () => dialog(...starting(task)),
+            { ...main, 'aria-label': t('Start: %s', task.title) });
+
+    const assigned = task => el('div', { class: 'row assignment' }, el('b', null, task.title), standing(task),
+      me.teacher && button(t('Close'), () => act('ask')));
+
+    const sentLessons = () => [t('Sent lessons'), note(t('A lesson can be finished until the class ends.')),
+      el('ul', { class: 'sent' }, tallies().map(task => el('li', null, el('b', null, task.title), standing(task)))),
+      foot(done(), me.teacher && button(t('Download results'), download))];
 
     const starting = task => [task.title, form(data => {
-      me.name = data.get('name').trim();
       close();
+      if (!me) return; // The class has ended meanwhile.
+      me.name = data.get('name').trim();
+      unfolded = false;
       explore(true);
       host.perform('take ' + task.id);
+      if (finished === task.id) reportFinished(task.id); // The lesson is open at its end already.
     }, field(t('Your name (optional)'), { name: 'name', maxlength: 30, autofocus: true, value: me.name }),
     note(t('The teacher sees your name when you have finished.')),
     foot(el('button', main, t('Start')), button(t('Cancel'), close)))];
 
-    new MutationObserver(() => {
-      const task = tasks.assignmentOf(seen.question);
-      if (!task || me.teacher || part('app').dataset.finished !== task.id || me.finished === seen.asked) return;
-      me.finished = seen.asked;
-      choose(0);
-      if (me.name) host.send(me.name, tasks.resultsLink(task));
-    }).observe(part('app'), { attributeFilter: ['data-finished'] });
+    function reportFinished(id) {
+      for (const assignment of me.assignments.filter(a => tasks.assignmentOf(a)?.id === id)) {
+        const { asked, askID, poll } = assignment;
+        say('finish', { asked, askID, poll, choice: 0, name: me.name });
+      }
+    }
+
+    let finished; // the lesson whose end the page shows
+    function noticeLesson() {
+      const before = finished;
+      ({ finished } = part('app').dataset);
+      if (finished && finished !== before && me && !me.teacher) {
+        // Without a connection, the page may not know yet that this lesson was sent.
+        if (seen.lost || seen.entering !== false) me.unmatched.push(finished);
+        reportFinished(finished);
+        keep();
+      }
+      show();
+    }
+    new MutationObserver(noticeLesson).observe(part('app'), { attributeFilter: ['data-finished', 'data-taking'] });
 
     async function assigning() {
       const [catalog] = await host.read([`lessons/${host.language}/catalog.txt`]).catch(() => []);
@@ -393,34 +473,44 @@
     }
 
     // Buttons outlive the state that they were made from, so this reads the question's number when one is pressed.
-    const act = kind => say(kind, { asked: seen.asked });
+    const act = (kind, what) => say(kind, { ...what, asked: seen.asked, askID: seen.askID });
 
     function actions() {
       const runs = seen.runs.length;
       const dismiss = () => {
-        if (seen.resumable) memory.remember({ ...seen.resumable, dismissed: true });
+        const { resumable } = seen;
+        if (resumable) memory.remember({ ...resumable, ...memory.recall(resumable), dismissed: true });
         seen = { runs: [] };
         show();
       };
       if (!me) return [seen.resumable && button(t('Return to the class'), () => resume(seen.resumable), main),
         button(t('Close'), dismiss)];
+      if (me.teacher && !me.since) return []; // The room has not accepted the key yet.
       const sent = runs > 0 && button(t('Students’ runs (%d)', runs), () => dialog(...sentRuns()));
-      if (seen.ended) return [button(t('Download results'), download, main), sent,
+      const inBar = !me.teacher && tasks.assignmentOf(seen.question) ? 1 : 0;
+      const lessons = me.assignments.length > inBar &&
+        button(t('Sent lessons (%d)', me.assignments.length), () => dialog(...sentLessons()));
+      if (seen.ended) return [button(t('Download results'), download, main), lessons, sent,
         button(t('Close'), () => end(''))];
       if (me.teacher) return [button(t('Ask a question'), () => dialog(...asking())),
-        button(t('Send a lesson'), assigning), sent,
+        button(t('Send a lesson'), assigning), lessons, sent,
         button(t('Code'), () => dialog(...invitation()))];
       const teaches = () => taught().find(m => m.code === me.code);
       return [me.local === false && teaches() && button(t('Continue as the teacher'), () => resume(teaches())),
+        lessons,
         !me.explores ? button(t('Explore on my own'), () => explore(true))
           : [button(t('Back to the class'), () => explore(false), main),
             button(t('Send my run'), () => dialog(...sending()))]];
     }
 
-    const choose = choice => say('choose', { choice, asked: seen.asked });
+    function choose(choice) {
+      unfolded = false;
+      act('choose', { choice });
+    }
 
     async function download() {
-      const polls = [...seen.polls, ...seen.question ? [seen] : []], { runs } = seen, { code } = me;
+      const { code } = me, { polls, runs } = tasks.withLessons([...seen.polls, ...seen.question ? [seen] : []],
+        seen.runs, me.assignments, seen.progress);
       const [quizKey] = await host.read(['lessons/quiz/key.txt']).catch(() => ['']);
       host.save(new Blob([resultsCSV(polls, runs, host.home, quizKey)], { type: 'text/csv' }), `class-${code}.csv`);
     }
@@ -582,16 +672,24 @@
     }
     addEventListener('hashchange', arrive);
     addEventListener('pagehide', () => { if (me) { line?.save?.(); keep(false); disconnect(); } });
+    addEventListener('storage', () => { // Another tab may have queued or delivered something.
+      if (!isRemembered()) return;
+      outbox.merge(memory.recall(me));
+      show();
+    });
     addEventListener('pageshow', e => { if (e.persisted && me) connect(); });
     document.addEventListener('visibilitychange', () => { // a phone that wakes up does not wait
       if (!document.hidden && me && seen.lost) connect();
     });
     let reloaded = null;
     try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
-    if (reloaded) enter({ leads: reloaded.teacher, ...reloaded });
+    // A tab that led goes on leading only if it has its run back, or has opened a link to another one.
+    const hasRun = performance.getEntriesByType('navigation')[0]?.type !== 'navigate' ||
+      /^#(v=|own=|lesson\/)/.test(location.hash);
+    if (reloaded) enter({ ...reloaded, leads: Boolean(reloaded.leads) && hasRun });
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
     arrive();
-    show();
+    noticeLesson();
     return { open: () => dialog(...me && !seen.ended ? invitation() : opening()) };
   };
 })();

@@ -111,6 +111,12 @@ func (s *school) open(address string, setting drive.Setting) scope {
 func (s scope) results() [][]string {
 	s.t.Helper()
 	s.ClickText(".class button", "Download results")
+	return s.savedRows()
+}
+
+// savedRows waits for the page to save a CSV file, and returns the rows without their header.
+func (s scope) savedRows() [][]string {
+	s.t.Helper()
 	s.Wait("the file", "window.saved")
 	rows, err := csv.NewReader(strings.NewReader(drive.Eval[string](s.Page, "window.saved.text()"))).ReadAll()
 	if err != nil {

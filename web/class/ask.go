@@ -3,9 +3,12 @@ package class
 import "slices"
 
 // ask puts a question, or takes away the one that is there.
-func (r *Room) ask(q *Question, id string, send Sender) *refusal {
-	if id != "" && id == r.history.AskID {
+func (r *Room) ask(q *Question, d Delivery, send Sender) *refusal {
+	if r.wasAsked(d.ID) {
 		return nil // Asking again would discard the answers given so far.
+	}
+	if q == nil && !r.isCurrent(d) {
+		return nil // The teacher has replaced that question from another device.
 	}
 	if q != nil {
 		large := func(s string) bool { return len(s) > questionBytesMax }
@@ -16,13 +19,42 @@ func (r *Room) ask(q *Question, id string, send Sender) *refusal {
 			return errTooLarge
 		case len(encode(r.history.Polls)) > pollsBytesMax:
 			return errTooLarge
+		case isAssignment(q) && len(r.history.Assignments) == assignmentsMax:
+			return errTooManyLessons
 		}
 		r.Questions++
 	}
 	r.recordPoll()
-	r.Question, r.Choices, r.Shown, r.history.AskID = q, nil, false, id
+	if h := &r.history; h.AskID != "" {
+		h.EarlierAskIDs = append(h.EarlierAskIDs[max(0, len(h.EarlierAskIDs)+1-askIDsMax):], h.AskID)
+	}
+	r.Question, r.Choices, r.Shown, r.history.AskID = q, nil, false, d.ID
+	if isAssignment(q) {
+		r.assign()
+	}
 	r.tellQuestion(send)
 	return nil
+}
+
+// wasAsked reports whether the room has applied the Ask request with this ID.
+func (r *Room) wasAsked(id string) bool {
+	return id != "" && (id == r.history.AskID || slices.Contains(r.history.EarlierAskIDs, id))
+}
+
+// isCurrent reports whether a request refers to the latest question.
+func (r *Room) isCurrent(d Delivery) bool {
+	if d.AskID != "" {
+		return d.AskID == r.history.AskID
+	}
+	return d.Asked == 0 || d.Asked == r.Questions
+}
+
+// isUnknown reports whether a request refers to a question that the server lost in a crash, before it was stored.
+func (r *Room) isUnknown(d Delivery) bool {
+	if d.AskID != "" {
+		return !r.wasAsked(d.AskID) && d.Asked+askIDsMax/2 > r.Questions // Asking and closing take one ID each.
+	}
+	return d.Asked > r.Questions
 }
 
 // recordPoll records the answers to the current question before it is replaced.
@@ -33,8 +65,8 @@ func (r *Room) recordPoll() {
 }
 
 // reveal shows everybody what was chosen, and what is right.
-func (r *Room) reveal(asked uint64, send Sender) *refusal {
-	if r.Question == nil || asked != 0 && asked != r.Questions {
+func (r *Room) reveal(d Delivery, send Sender) *refusal {
+	if r.Question == nil || !r.isCurrent(d) {
 		return errNoQuestion
 	}
 	r.Shown = true
@@ -43,8 +75,15 @@ func (r *Room) reveal(asked uint64, send Sender) *refusal {
 }
 
 func (r *Room) tellQuestion(send Sender) {
-	r.tell(true, nil, Answer{Question: r.question(true)}, send)
-	r.tell(false, nil, Answer{Question: r.question(false)}, send)
+	report := Report{AskID: r.history.AskID}
+	if isAssignment(r.Question) {
+		report.Assignments = r.assignments()
+	}
+	r.announce(false, nil, Answer{Question: r.question(false)}, report, send)
+	if isAssignment(r.Question) {
+		report.Progress = r.everyonesProgress()
+	}
+	r.announce(true, nil, Answer{Question: r.question(true)}, report, send)
 }
 
 // question is the question as the teacher or a student may see it.
@@ -56,14 +95,19 @@ func (r *Room) question(teacher bool) *Question {
 }
 
 // choose is a student's answer. Whoever chooses again has changed their mind, and counts once.
-func (r *Room) choose(p *page, option int, asked uint64, send Sender) *refusal {
+func (r *Room) choose(p *page, option int, name string, d Delivery, send Sender) *refusal {
+	if i := r.assignmentOf(d); i >= 0 && option == 0 {
+		if refused := r.finish(p, i, name, send); refused != nil || r.Question == nil || r.Shown || !r.isCurrent(d) {
+			return refused
+		}
+	}
 	before := r.chosen(p.key)
 	switch {
-	case asked > r.Questions:
+	case r.isUnknown(d):
 		return errNotAskedYet // The server crashed before it stored the question; the teacher will resend it.
-	case asked == r.Questions && before != nil && *before == option && r.Shown:
+	case d.Asked != 0 && r.isCurrent(d) && before != nil && *before == option && r.Shown:
 		return nil // The answer was counted, but the page lost its receipt.
-	case asked != 0 && (asked != r.Questions || r.Question == nil || r.Shown):
+	case d.Asked != 0 && (!r.isCurrent(d) || r.Question == nil || r.Shown):
 		return errTooLate
 	case r.Question == nil || r.Shown:
 		return errNoQuestion

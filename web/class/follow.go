@@ -3,9 +3,17 @@ package class
 import "github.com/etcdscope/etcdscope/web/wire"
 
 // show takes the teacher's next Moment and passes on what it changes.
-func (r *Room) show(p *page, m *wire.Moment, send Sender) *refusal {
+func (r *Room) show(p *page, m *wire.Moment, term uint64, send Sender) *refusal {
 	if m == nil {
 		return errUnreadable
+	}
+	if term == 0 { // A page that knows no terms takes over whenever it shows a run.
+		if term = r.history.Term; p != r.leader {
+			term++
+		}
+	}
+	if term < r.history.Term {
+		return errSuperseded
 	}
 	tape := r.Moment.New
 	switch {
@@ -26,10 +34,10 @@ func (r *Room) show(p *page, m *wire.Moment, send Sender) *refusal {
 		return errTooLarge
 	}
 	next.N, next.Keep, next.New = r.Moment.N+1, 0, append(tape[:m.Keep], m.New...)
-	r.Moment, r.leader = next, p
+	r.Moment, r.leader, r.history.Term = next, p, term
 	m.N = next.N
 	r.tell(false, nil, Answer{Moment: m}, send)
-	r.tell(true, p, Answer{Moment: m}, send)
+	r.announce(true, p, Answer{Moment: m}, Report{Term: term}, send)
 	return nil
 }
 

@@ -27,6 +27,10 @@ const (
 	questionBytesMax = 500 // of the question, and of each option
 	choicesMax       = 2000
 	pollsBytesMax    = 128 << 10 // of all earlier questions together
+	askIDsMax        = 100       // of earlier Ask requests, kept to recognize one that is sent again
+
+	assignmentsMax = 64   // the bits of learner.Finished
+	learnersMax    = 1500 // students whose lessons are tracked
 
 	runsEach     = 8 // that one student can send
 	runsMax      = 1000
@@ -90,6 +94,9 @@ var (
 	errTooFast     = &refusal{TooFast, msg.Mark("Too many messages. Wait a moment and try again."), false}
 	errFlood       = &refusal{TooFast, msg.Mark("Too many messages, so the connection was closed."), true}
 	errTooLarge    = &refusal{TooLarge, msg.Mark("That is too large to send to the class."), false}
+
+	errTooManyLessons = &refusal{TooLarge, msg.Mark("This class has no room for more lessons. Open a new class."), false}
+	errSuperseded     = &refusal{Superseded, msg.Mark("The teacher has continued on another device."), false}
 )
 
 // Missing is what a host sends to whoever looks for a class that there is not, before it ends the connection.

@@ -13,7 +13,7 @@ type Request struct {
 	Moment  *wire.Moment // Show
 	Ask     *Question    // Ask; nil: no question any more
 	Choice  int          // Answer: which option, from 0
-	Name    string       // Send: who it is; may be ""
+	Name    string       // Send, and Choose for an assignment: who it is; may be ""
 	Link    string       // Send: a run as a link's fragment
 }
 
@@ -73,4 +73,5 @@ const (
 	BadMessage   Code = "bad-message" // it cannot be read, or makes no sense
 	NotWhole     Code = "not-whole"   // the Moment does not follow the one before: send it whole
 	Full         Code = "full"        // as many pages are there as may be
+	Superseded   Code = "superseded"  // another of the teacher's pages has taken the lead since: follow it
 )

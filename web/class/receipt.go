@@ -17,6 +17,12 @@ type Delivery struct {
 	ID string
 	// Asked is the number of the question that a Choose or Reveal refers to. Zero means the current question.
 	Asked uint64
+	// AskID names that question by the ID of the request that asked it, and takes precedence over Asked. A number may
+	// be used again if the server crashes before it stores a question.
+	AskID string `msgpack:",omitempty"`
+	// Term orders the teacher's pages. A page that takes the lead picks a higher term than any it has seen, and sends
+	// it with each Show. The room refuses lower terms, so a device that wakes up cannot bring back an old run.
+	Term uint64 `msgpack:",omitempty"`
 }
 
 // Report is the trailer of an Answer.
@@ -27,6 +33,14 @@ type Report struct {
 	Rejected string `msgpack:",omitempty"`
 	// Polls lists the earlier questions. The teacher receives it on entering and whenever it grows.
 	Polls []Poll `msgpack:",omitempty"`
+	// AskID comes with a Question. It is the ID of the request that asked it.
+	AskID string `msgpack:",omitempty"`
+	// Term comes with a Moment that is sent to the teacher. It is the term of the page that showed it.
+	Term uint64 `msgpack:",omitempty"`
+	// Assignments lists all lessons that were sent. Pages receive it on entering and whenever it grows.
+	Assignments []Assignment `msgpack:",omitempty"`
+	// Progress lists the students whose progress the page does not have yet. A student receives only their own.
+	Progress []Progress `msgpack:",omitempty"`
 }
 
 // Poll is a question with the number of students who chose each option.

@@ -219,6 +219,11 @@ func TestFullestRoomFitsADurableObject(t *testing.T) {
 	if n := fill(run, runsMax+1); n != runsMax {
 		t.Errorf("%d runs were accepted", n)
 	}
+	h := &l.room.history
+	h.EarlierAskIDs = slices.Repeat([]string{text[:idBytesMax]}, askIDsMax)
+	h.Assignments = slices.Repeat([]Assignment{{Asked: 1 << 20, AskID: text[:idBytesMax], Poll: 1 << 20}}, assignmentsMax)
+	h.Learners = slices.Repeat([]learner{{Key: 1 << 63, Name: text[:nameBytesMax], Offered: assignmentsMax,
+		Finished: 1 << 63}}, learnersMax)
 	if size := len(l.room.Save()); size > 2_000_000 {
 		t.Errorf("the room takes %d bytes", size)
 	}

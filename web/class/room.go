@@ -9,7 +9,7 @@
 // them as they read any link of a stranger.
 //
 // Reading order: message.go, room.go, follow.go (the teacher's run), ask.go (questions, runs that are sent),
-// receipt.go, limit.go.
+// assignment.go (lessons that are sent), receipt.go, limit.go.
 package class
 
 import (
@@ -36,6 +36,11 @@ type history struct {
 	Polls  []Poll
 	AskID  string   // of the last Ask
 	RunIDs []string // of the Send request for each of Runs
+
+	EarlierAskIDs []string // of the Ask requests before the last, oldest first
+	Term          uint64   // of the page that showed Moment
+	Assignments   []Assignment
+	Learners      []learner
 }
 
 // state is what a class is when all connections are lost.
@@ -101,6 +106,7 @@ func Restore(now time.Time, saved []byte, teacher func(key string) bool) (*Room,
 	for len(r.history.RunIDs) < len(r.Runs) { // A room saved without a trailer has no IDs.
 		r.history.RunIDs = append(r.history.RunIDs, "")
 	}
+	r.adoptAssignment()
 	return r, nil
 }
 
@@ -144,7 +150,7 @@ func (r *Room) read(conn int, message []byte, q *Request, d *Delivery) *refusal 
 	switch {
 	case len(message) > r.Limit(conn):
 		return errTooLarge
-	case decodeWithTrailer(message, q, d) != nil || len(d.ID) > idBytesMax:
+	case decodeWithTrailer(message, q, d) != nil || len(d.ID) > idBytesMax || len(d.AskID) > idBytesMax:
 		return errUnreadable
 	case q.Version != Version:
 		return errVersion
@@ -172,16 +178,16 @@ func (r *Room) take(now time.Time, p *page, q Request, d Delivery, send Sender) 
 	}
 	switch q.Kind {
 	case Show:
-		return r.show(p, q.Moment, send)
+		return r.show(p, q.Moment, d.Term, send)
 	case Ask:
-		return r.ask(q.Ask, d.ID, send)
+		return r.ask(q.Ask, d, send)
 	case Reveal:
-		return r.reveal(d.Asked, send)
+		return r.reveal(d, send)
 	case Close:
 		r.End(send)
 		return nil
 	case Choose:
-		return r.choose(p, q.Choice, d.Asked, send)
+		return r.choose(p, q.Choice, q.Name, d, send)
 	case Send:
 		return r.keep(p, SentRun{q.Name, q.Link}, d.ID, send)
 	}
@@ -202,18 +208,19 @@ func (r *Room) enter(now time.Time, p *page, key string, send Sender) *refusal {
 		a.Moment = &r.Moment
 	}
 	a.Question = r.question(p.teacher)
-	var report Report
+	report := Report{AskID: r.history.AskID, Assignments: r.assignments()}
 	if p.teacher {
 		r.Led, report.Polls = now, r.history.Polls
+		report.Term, report.Progress = r.history.Term, r.everyonesProgress()
 		for _, run := range r.Runs {
 			a.Runs = append(a.Runs, run.SentRun)
 		}
 	} else {
-		a.Chosen, a.Sent = r.chosen(key), r.sent(key)
+		a.Chosen, a.Sent, report.Progress = r.chosen(key), r.sent(key), r.progress(r.offer(key))
 	}
 	send(p.conn, withTrailer(&a, &report))
 	if !p.teacher {
-		r.tell(true, nil, Answer{}, send)
+		r.announce(true, nil, Answer{}, Report{Progress: report.Progress}, send)
 	}
 	return nil
 }
@@ -279,9 +286,13 @@ func (r *Room) now(teacher bool) Answer {
 // tell sends what is new to the teacher's pages or to all students, but for one. It is written once: there are hundreds
 // of them.
 func (r *Room) tell(teacher bool, but *page, news Answer, send Sender) {
+	r.announce(teacher, but, news, Report{}, send)
+}
+
+// announce is tell with a trailer.
+func (r *Room) announce(teacher bool, but *page, news Answer, report Report, send Sender) {
 	a := r.now(teacher)
 	a.Moment, a.Question, a.Runs = news.Moment, news.Question, news.Runs
-	var report Report
 	if teacher && r.newPoll {
 		report.Polls, r.newPoll = r.history.Polls, false
 	}

@@ -15,7 +15,8 @@ import (
 // Classroom is one page's part in a class.
 type Classroom struct {
 	env     *ui.Env
-	follows bool // the run follows the teacher's
+	follows bool   // the run follows the teacher's
+	term    uint64 // under which the page leads the class, or zero
 }
 
 // New gives static/class.js what it needs, as host.class. Link returns the current run's link.
@@ -25,7 +26,8 @@ func New(env *ui.Env, link func() string) *Classroom {
 		"say":   func(args []js.Value) any { return request(args[0].Int(), args[1]) },
 		"hear":  func(args []js.Value) any { return c.hear(dom.Bytes(args[0]), args[1].Bool()) },
 		"room":  c.room,
-		"lead":  func(args []js.Value) any { env.Ask(wire.Action{Kind: wire.Lead, N: int64(args[0].Int())}); return nil },
+		"lead":  c.lead,
+		"term":  func(args []js.Value) any { c.term = uint64(args[0].Int()); return nil },
 		"leave": func([]js.Value) any { c.leave(); return nil },
 		"link":  func([]js.Value) any { return link() },
 		"drawn": func(args []js.Value) any { return h.HTML(h.List(share.QRCode(args[0].String()))) },
@@ -40,6 +42,13 @@ func (c *Classroom) functions(methods map[string]func([]js.Value) any) map[strin
 		object[name] = c.env.Func(do)
 	}
 	return object
+}
+
+// lead starts to send the run to the room under a term, or stops if the term is zero.
+func (c *Classroom) lead(args []js.Value) any {
+	c.term = uint64(args[0].Int())
+	c.env.Ask(wire.Action{Kind: wire.Lead, N: int64(min(c.term, 1))})
+	return nil
 }
 
 // request encodes a request for the room.
@@ -61,7 +70,7 @@ func request(kind int, said js.Value) js.Value {
 			q.Ask.Options = append(q.Ask.Options, list.Index(i).String())
 		}
 	}
-	d := class.Delivery{ID: text(said, "id")}
+	d := class.Delivery{ID: text(said, "id"), AskID: text(said, "askID")}
 	if asked := said.Get("asked"); asked.Truthy() {
 		d.Asked = uint64(asked.Int())
 	}
@@ -70,66 +79,24 @@ func request(kind int, said js.Value) js.Value {
 
 // Lead tells the room where the teacher's run is, if that has changed.
 func (c *Classroom) Lead(m *wire.Moment) {
-	if m != nil {
+	if m != nil && c.term != 0 { // The engine may report one more moment after the page has stopped leading.
 		c.env.Host.Call("moment",
-			dom.Array(class.EncodeRequest(class.Request{Kind: class.Show, Moment: m}, class.Delivery{})))
+			dom.Array(class.EncodeRequest(class.Request{Kind: class.Show, Moment: m}, class.Delivery{Term: c.term})))
 	}
 }
 
 // hear decodes a message from the room. If along is set, the run follows the teacher's.
 func (c *Classroom) hear(message []byte, along bool) any {
-	a, report, err := class.DecodeAnswer(message)
-	if err != nil {
-		return map[string]any{"code": string(class.WrongVersion)}
-	}
-	if report.Stored != "" {
-		return map[string]any{"stored": report.Stored}
-	}
-	if a.Moment != nil && along && (c.follows || a.Moment.Run != "") {
+	said, moment := decode(message)
+	if moment != nil && along && (c.follows || moment.Run != "") {
 		c.follows = true
-		c.env.Ask(wire.Action{Kind: wire.Follow, Moment: a.Moment})
+		c.env.Ask(wire.Action{Kind: wire.Follow, Moment: moment})
 	}
-	said := map[string]any{"teacher": a.Teacher, "asked": a.Asked, "sent": a.Sent, "counts": numbersOf(a.Counts),
-		"shown": a.Shown, "students": a.Students, "closed": a.Closed, "refused": a.Refused, "code": string(a.Code),
-		"rejected": report.Rejected, "moved": a.Moment != nil}
-	if a.Question != nil {
-		said["question"] = questionOf(a.Question)
-	}
-	if report.Polls != nil {
-		polls := make([]any, len(report.Polls))
-		for i, t := range report.Polls {
-			polls[i] = map[string]any{"question": questionOf(&t.Question), "counts": numbersOf(t.Counts)}
-		}
-		said["polls"] = polls
-	}
-	if a.Chosen != nil {
-		said["chosen"] = *a.Chosen
-	}
-	runs := make([]any, len(a.Runs))
-	for i, r := range a.Runs {
-		runs[i] = map[string]any{"name": r.Name, "link": r.Link}
-	}
-	said["runs"] = runs
 	return said
 }
 
-func questionOf(q *class.Question) map[string]any {
-	options := make([]any, len(q.Options))
-	for i, o := range q.Options {
-		options[i] = o
-	}
-	return map[string]any{"text": q.Text, "options": options, "right": q.Right}
-}
-
-func numbersOf(list []int) []any {
-	out := make([]any, len(list))
-	for i, n := range list {
-		out[i] = n
-	}
-	return out
-}
-
-// Notice sees every request to the engine. A student who acts on the run stops following the teacher.
+// Notice sees every request to the engine. A student who acts on the run stops following the teacher, and a teacher
+// takes or renews the lead.
 func (c *Classroom) Notice(acts []wire.Action) {
 	for _, a := range acts {
 		own := a.Kind <= wire.Live
@@ -137,7 +104,7 @@ func (c *Classroom) Notice(acts []wire.Action) {
 		case wire.Fresh, wire.Open, wire.Goto, wire.Paste, wire.Learn, wire.InLesson:
 			own = true
 		}
-		if own && c.follows {
+		if own && (c.follows || c.term != 0) {
 			c.leave()
 			c.env.Host.Call("explores")
 		}

@@ -219,7 +219,8 @@ func (c *Course) Paint(f *wire.Frame) {
 	if l.Done && !l.Shown {
 		finished = c.Drawer.index.FileOf(l.ID)
 	}
-	c.env.SetState("finished", finished) // static/class-assignment.js tells the teacher.
+	c.env.SetState("taking", c.Drawer.index.FileOf(l.ID))
+	c.env.SetState("finished", finished) // static/class.js tells the teacher.
 	if l.Learned != c.completed {
 		c.completed = l.Learned
 		c.env.Remember(completedKey, l.Learned)
