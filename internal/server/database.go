@@ -15,8 +15,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/site"
 )
 
-// maxPages limits the database to 1 GiB, in pages of 4 KiB.
-const maxPages = "262144"
+// databaseLimits keeps room for classes however many runs are shared. Tests lower them.
+var databaseLimits = struct {
+	runsBytes int64 // no run is stored once this much of the database is in use
+	bytes     int64 // of the whole file
+}{runsBytes: 1 << 30, bytes: 2 << 30}
+
+const pageBytes = 4096
 
 // ErrInUse is returned for a database that a running server has locked.
 var ErrInUse = errors.New("another etcdscope server is using this database")
@@ -34,7 +39,8 @@ func openDatabase(ctx context.Context, file string, shared bool) (*database, err
 		return nil, err
 	}
 	// With synchronous(full), a run that the server has confirmed also survives a power failure.
-	conn, err := openSQLite(file, "rwc", "journal_mode(wal)", "synchronous(full)", "max_page_count("+maxPages+")")
+	conn, err := openSQLite(file, "rwc", "journal_mode(wal)", "synchronous(full)",
+		fmt.Sprintf("max_page_count(%d)", databaseLimits.bytes/pageBytes))
 	if err != nil {
 		return nil, errors.Join(err, lock.Unlock())
 	}

@@ -58,7 +58,8 @@ func New(ctx context.Context, c Config) (*Server, error) {
 		return nil, errors.Join(err, db.Close())
 	}
 	siteConfig := site.Config{DB: db.DB, Now: time.Now, Minute: requestsPerMinute, Still: pictureBudget, Log: c.Log,
-		Rooms: rooms, Address: func(r *http.Request) string { return clientAddress(r, c.TrustedProxies) }}
+		Rooms: rooms, FullAt: databaseLimits.runsBytes,
+		Address: func(r *http.Request) string { return clientAddress(r, c.TrustedProxies) }}
 	if c.PublicURL != nil {
 		siteConfig.Home, rooms.origins = c.PublicURL.String(), []string{c.PublicURL.Host}
 	}

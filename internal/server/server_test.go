@@ -226,8 +226,8 @@ func TestDatabaseIsBounded(t *testing.T) {
 	var pages, size int64
 	check(t, errors.Join(s.db.QueryRow("PRAGMA max_page_count").Scan(&pages),
 		s.db.QueryRow("PRAGMA page_size").Scan(&size)))
-	if pages*size != 1<<30 {
-		t.Errorf("the database may grow to %d bytes", pages*size)
+	if pages*size != 2<<30 || databaseLimits.runsBytes != 1<<30 {
+		t.Errorf("the database may grow to %d bytes, and take runs up to %d", pages*size, databaseLimits.runsBytes)
 	}
 }
 

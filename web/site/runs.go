@@ -53,18 +53,39 @@ func (s *site) keep(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	id := idOf(fragment)
-	done, err := s.DB.ExecContext(r.Context(),
-		"INSERT INTO runs (id, run, made) VALUES (?, ?, ?) ON CONFLICT (id) DO NOTHING", id, fragment, s.Now().Unix())
+	created, err := s.insert(r.Context(), id, fragment)
 	if err != nil {
-		return storage(err)
+		return err
 	}
 	url := s.home(r) + "r/" + id
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Location", url)
-	if n, err := done.RowsAffected(); err != nil || n > 0 {
+	if created {
 		w.WriteHeader(http.StatusCreated)
 	}
 	return json.NewEncoder(w).Encode(Kept{id, url, url + ".svg"})
+}
+
+// insert stores a run, and reports whether it is new.
+func (s *site) insert(ctx context.Context, id, fragment string) (created bool, err error) {
+	statement, args := "INSERT INTO runs (id, run, made) VALUES (?, ?, ?)", []any{id, fragment, s.Now().Unix()}
+	if s.FullAt > 0 { // One statement checks and inserts, so concurrent requests cannot pass the limit together.
+		statement = "INSERT INTO runs (id, run, made) SELECT ?, ?, ? " +
+			"FROM pragma_page_count, pragma_freelist_count, pragma_page_size " +
+			"WHERE (page_count - freelist_count) * page_size <= ?"
+		args = append(args, s.FullAt-int64(len(fragment)))
+	}
+	done, err := s.DB.ExecContext(ctx, statement+" ON CONFLICT (id) DO NOTHING", args...)
+	if err != nil {
+		return false, storage(err)
+	}
+	if n, err := done.RowsAffected(); err != nil || n > 0 || s.FullAt <= 0 {
+		return err != nil || n > 0, nil
+	}
+	if _, err = s.find(ctx, id); errors.Is(err, errNoRun) {
+		err = storage(errors.New("the space for shared runs is full"))
+	}
+	return false, err
 }
 
 // canonical is the one text of a run, whoever wrote it: its settings in the order of their table, and no defaults.

@@ -45,6 +45,10 @@ type Config struct {
 	Minute  int                        // how many requests that write or draw an address may make; 0: the host counts
 	Still   still.Budget               // of a picture
 	Rooms   Rooms                      // of classes; nil: there are none
+
+	// FullAt is how many bytes the database may have in use before it takes no more runs, so that a host can keep the
+	// rest for classes. It needs SQLite's pragmas, which D1 lacks. Zero means no limit but the database's own.
+	FullAt int64
 }
 
 // BodyMax is how many bytes a request may bring: a run that a link can hold, and some around it.
