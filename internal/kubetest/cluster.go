@@ -24,6 +24,9 @@ type Cluster struct {
 	Calls  []api.Call   // that it has made of etcd, likewise
 	Err    string       // if it is set, calls fail with it and no watch can be opened
 
+	// BeforeCall, if set, runs before each call reaches etcd, so that a test can race another write against it.
+	BeforeCall func(api.Call)
+
 	hub      *watch.Hub
 	asks     []kube.Ask // to be carried out
 	wakes    []sim.Time
@@ -104,6 +107,9 @@ func (c *Cluster) carryOut(a *kube.Ask) {
 	var out watch.Output
 	switch {
 	case a.Call != nil:
+		if c.BeforeCall != nil {
+			c.BeforeCall(a.Call)
+		}
 		c.Calls = append(c.Calls, a.Call)
 		before := c.Store.Revision()
 		answer := kube.Answer{Err: c.Err}
