@@ -22,17 +22,29 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/build"
 	"github.com/etcdscope/etcdscope/internal/guide"
+	"github.com/etcdscope/etcdscope/internal/helptext"
 	"github.com/etcdscope/etcdscope/internal/serve"
 	"github.com/etcdscope/etcdscope/internal/server"
 	"github.com/etcdscope/etcdscope/internal/styles"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
+var help = helptext.Command{
+	Name: "devserver",
+	About: "Serves the simulator from this checkout. When a file changes, it rebuilds the browser binary and reloads " +
+		"the open pages. It listens only on a loopback address.",
+	Examples: []string{"go run ./cmd/devserver", "go run ./cmd/devserver --addr 127.0.0.1:9000 --no-watch"},
+}
+
+var (
+	addr    = flag.String("addr", "", "loopback `ADDRESS` to listen on (default 127.0.0.1:8080, or any free port)")
+	noWatch = flag.Bool("no-watch", false, "do not rebuild or reload when a file changes")
+	compile = flag.Bool("build", true, "compile first; --build=false serves build/ as it is")
+	runs    = flag.String("runs", "", "SQLite `FILE` with the shared runs and classes (default build/runs.db)")
+)
+
 func main() {
-	addr := flag.String("addr", "", "loopback `address` to listen on (default 127.0.0.1:8080, or any free port)")
-	noWatch := flag.Bool("no-watch", false, "neither rebuild nor reload when a file changes")
-	compile := flag.Bool("build", true, "compile first; -build=false serves build/ as it is")
-	runs := flag.String("runs", "", "SQLite `file` with the shared runs (default build/runs.db)")
+	flag.Usage = func() { help.Print(os.Stderr, flag.CommandLine) }
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

@@ -11,13 +11,25 @@ import (
 	"os"
 
 	"github.com/etcdscope/etcdscope/internal/bundle"
+	"github.com/etcdscope/etcdscope/internal/helptext"
 )
 
+var help = helptext.Command{
+	Name:     "poster",
+	Operands: "FILE",
+	About: "Draws the first picture of the cluster into the HTML page in FILE, so that visitors see it while the " +
+		"simulator loads. With --scripts, it writes a page of links to example runs instead.",
+	Examples: []string{"go run ./cmd/poster dist/index.html",
+		"go run ./cmd/poster --scripts test/scripts dist/gallery.html"},
+}
+
+var scripts = flag.String("scripts", "", "link to the scripts in `DIR`, and write scenarios.json next to FILE")
+
 func main() {
-	scripts := flag.String("scripts", "", "write a page of links, and scenarios.json, for the scripts in this `folder`")
+	flag.Usage = func() { help.Print(os.Stderr, flag.CommandLine) }
 	flag.Parse()
 	if flag.NArg() != 1 {
-		fmt.Fprintln(os.Stderr, "usage: poster [-scripts FOLDER] FILE")
+		flag.Usage()
 		os.Exit(2)
 	}
 	if err := write(flag.Arg(0), *scripts); err != nil {

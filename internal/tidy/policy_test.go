@@ -231,6 +231,7 @@ web/class, web/site, web/still, web/link, core/version, internal/serve < interna
 github.com/coder/websocket, github.com/ncruces/go-sqlite3/...          < internal/server
 github.com/prometheus/client_golang/..., github.com/gofrs/flock        < internal/server
 internal/server, internal/serve, internal/bundle                       < cmd/devserver, cmd/etcdscope/..., cmd/poster
+internal/helptext                                                      < cmd/...
 github.com/mdp/qrterminal/v3, github.com/pkg/browser, golang.org/x/term < cmd/etcdscope/...
 internal/build, internal/styles, web/poster                            < cmd/devserver, internal/bundle
 github.com/evanw/esbuild/...                                           < internal/styles

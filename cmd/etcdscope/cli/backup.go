@@ -9,8 +9,7 @@ import (
 )
 
 func backup(args []string, s Streams) int {
-	database, file, err := parseBackupArgs("backup", args,
-		"Copies the shared runs and classes to a new FILE. Safe while the server runs.", s)
+	database, file, err := parseBackupArgs("backup", args, s)
 	if err != nil {
 		return usageError("backup", err, s)
 	}
@@ -22,8 +21,7 @@ func backup(args []string, s Streams) int {
 }
 
 func restore(args []string, s Streams) int {
-	database, file, err := parseBackupArgs("restore", args,
-		"Replaces the database with the backup in FILE. Stop the server first.", s)
+	database, file, err := parseBackupArgs("restore", args, s)
 	if err != nil {
 		return usageError("restore", err, s)
 	}
@@ -41,10 +39,10 @@ func restore(args []string, s Streams) int {
 	return ok
 }
 
-func parseBackupArgs(command string, args []string, summary string, s Streams) (database, file string, err error) {
+func parseBackupArgs(command string, args []string, s Streams) (database, file string, err error) {
 	f := flags(command, s)
 	data := dataFlag(f)
-	rest, err := parseWithEnvironment(f, args, "FILE", summary, s)
+	rest, err := parseWithEnvironment(f, args, s)
 	if err != nil {
 		return "", "", err
 	}

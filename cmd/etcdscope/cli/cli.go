@@ -37,10 +37,10 @@ var subcommands = []struct {
 	{"restore", "FILE", "Replace them with a backup", restore},
 	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
-	{"export", "-as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
+	{"export", "--as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
 	{"render", "FILE", "Draw a figure's script as an SVG or PNG", render},
 	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
-	{"config", "FILE", "Turn etcd's manifest or flags into a script's settings", importConfig},
+	{"config", "FILE", "Turn etcd's manifest or flags into script settings", importConfig},
 	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
 	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs", diagnoseCluster},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
@@ -62,7 +62,11 @@ func Main(args []string, s Streams) int {
 	}
 	switch args[0] {
 	case "version", "-version", "--version":
-		fmt.Fprintln(s.Out, version.Current)
+		if asksForHelp(args[1:]) {
+			printHelp(s.Out, "version", flags("version", s))
+		} else {
+			fmt.Fprintln(s.Out, version.Current)
+		}
 		return ok
 	case "help", "-h", "-help", "--help":
 		if len(args) == 1 && args[0] != "help" {
@@ -77,14 +81,14 @@ func Main(args []string, s Streams) int {
 
 func overview() string {
 	var b strings.Builder
-	b.WriteString("etcdscope simulates etcd clusters. To start, run: etcdscope serve\n\nCommands:\n")
-	line := func(command, text string) { fmt.Fprintf(&b, "  %-24s%s\n", command, text) }
+	b.WriteString("Usage: etcdscope [--version] COMMAND [flags]\n\n" +
+		"Simulates etcd clusters. Each of these commands has its own --help.\n\n")
+	line := func(command, text string) { fmt.Fprintf(&b, "  %-25s%s\n", command, text) }
 	for _, c := range subcommands {
 		line(c.name+" "+c.operands, c.text)
 	}
-	line("version", "Print the version")
 	line("help [COMMAND]", "Describe the script language, or one of its commands")
-	b.WriteString("\nRun \"etcdscope COMMAND --help\" to see a command's flags.\n")
+	b.WriteString("\nExamples:\n  etcdscope serve --open\n")
 	return b.String()
 }
 
@@ -93,6 +97,10 @@ func help(args []string, s Streams) int {
 	if len(args) == 0 {
 		fmt.Fprint(s.Out, overview()+"\nScript language\n\n"+script.Help())
 		return ok
+	}
+	if asksForHelp(args) {
+		flags("help", s).Usage()
+		return usage
 	}
 	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore", "diagnose"}, args[0]) {
 		return Main([]string{args[0], "--help"}, s)

@@ -16,24 +16,12 @@ import (
 	"github.com/etcdscope/etcdscope/internal/diagnose/input"
 )
 
-const diagnoseUsage = `Usage: etcdscope diagnose [FLAGS] [FILE...]
-
-Finds the likely causes of a real cluster's trouble. The files can hold any mix of etcd logs, the output of etcdctl
-endpoint status, endpoint health, member list and alarm list, /metrics, flags and error messages. With no FILE, or
-with -, it reads standard input.
-
-`
-
 // diagnoseCluster prints the likely causes of what some files show, or the script that reproduces one.
 func diagnoseCluster(args []string, s Streams) int {
 	f := flags("diagnose", s)
 	asJSON := f.Bool("json", false, "print the report as JSON")
 	cause := f.String("script", "", "print a script that shows the `CAUSE` and its fix in the simulator: an id, or top")
 	anonymous := f.Bool("anonymous", false, "leave member names and addresses out of the script")
-	f.Usage = func() {
-		_, _ = fmt.Fprint(s.Err, diagnoseUsage)
-		f.PrintDefaults()
-	}
 	var files []string
 	for ; len(args) > 0; args = f.Args()[min(1, f.NArg()):] {
 		if err := f.Parse(args); errors.Is(err, flag.ErrHelp) {

@@ -28,7 +28,7 @@ var formats = []struct {
 	{"perfetto", "messages, fsyncs and requests on a time axis, for ui.perfetto.dev", export.Perfetto},
 	{"porcupine", "each key's client history, as Porcupine's HTML page", export.Porcupine},
 	{"elle", "the client history as EDN, for Jepsen and Elle (rw-register)", export.Elle},
-	{"svg", "a picture of the final state, or of the times in -at", nil},
+	{"svg", "a picture of the final state, or of the times in --at", nil},
 }
 
 // exportRun carries out a script and writes what happened for another program.
@@ -55,7 +55,7 @@ func exportRun(args []string, s Streams) int {
 	}
 	write := writerOf(*as, *at, *view)
 	if write == nil {
-		fmt.Fprintf(s.Err, "etcdscope: unknown format %q. To list the formats, run: etcdscope export -h\n", *as)
+		fmt.Fprintf(s.Err, "etcdscope: unknown format %q. To list the formats, run: etcdscope export --help\n", *as)
 		return usage
 	}
 	result, code := runFile(rest[0], runner.Options{}, s)

@@ -19,6 +19,7 @@ import (
 func flags(name string, s Streams) *flag.FlagSet {
 	f := flag.NewFlagSet("etcdscope "+name, flag.ContinueOnError)
 	f.SetOutput(s.Err)
+	f.Usage = func() { printHelp(f.Output(), name, f) }
 	return f
 }
 

@@ -8,8 +8,8 @@ import (
 
 // lessonCheck takes lessons as a person would, and prints what the run said of their options, and what is wrong.
 func lessonCheck(args []string, s Streams) int {
-	if len(args) < 2 || args[0] != "check" {
-		fmt.Fprintln(s.Err, "Usage: etcdscope lesson check FILE...")
+	if len(args) < 2 || args[0] != "check" || asksForHelp(args) {
+		flags("lesson check", s).Usage()
 		return usage
 	}
 	var list []*lessons.Lesson

@@ -15,8 +15,8 @@ import (
 // render draws a figure's script as a static picture.
 func render(args []string, s Streams) int {
 	f := flags("render", s)
-	view := f.String("view", "cluster", "the view and its options, as in <etcd-scope>:\n"+
-		strings.Join(figure.Views()[:6], ", ")+",\n"+strings.Join(figure.Views()[6:], ", "))
+	view := f.String("view", "cluster", "the view and its options, as in <etcd-scope>: "+
+		strings.Join(figure.Views(), ", "))
 	out := f.String("o", "", "the file to write: NAME.svg or NAME.png (default: SVG on stdout)")
 	width := f.Int("width", figure.Wide, "the width in CSS pixels, from 280 to 1400; a PNG has twice as many")
 	press := f.Int("press", 0, "how many of the script's buttons and steps to press first")

@@ -19,8 +19,8 @@ func TestHelpFitsOneScreen(t *testing.T) {
 	for _, args := range [][]string{nil, {"--help"}, {"-h"}, {"serve", "--help"}, {"help", "serve"}} {
 		_, text := runMain(args...)
 		lines := strings.Split(strings.TrimSpace(text), "\n")
-		if len(lines) > 23 || !strings.Contains(lines[0], "etcdscope serve") {
-			t.Errorf("%v: want at most 23 lines that start with serve:\n%s", args, text)
+		if len(lines) > 23 || !strings.Contains(lines[len(lines)-1], "etcdscope serve") {
+			t.Errorf("%v: want at most 23 lines that end with serve:\n%s", args, text)
 		}
 		for _, line := range lines {
 			if len(line) > 80 {

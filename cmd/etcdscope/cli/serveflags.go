@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/etcdscope/etcdscope/internal/server"
 )
@@ -52,7 +51,7 @@ func parseServeOptions(args []string, s Streams) (*serveOptions, error) {
 	f.StringVar(&o.site, "site", "", "serve the site in `DIR` instead of the built-in one")
 	f.StringVar(&o.logFormat, "log-format", "text", "log `FORMAT`: text or json")
 	f.StringVar(&o.logLevel, "log-level", "", "lowest `LEVEL` to log: info, warn or error")
-	rest, err := parseWithEnvironment(f, args, "", "Runs the simulator with its lessons, shared runs and classes.", s)
+	rest, err := parseWithEnvironment(f, args, s)
 	switch _, knownLevel := logLevels[o.logLevel]; {
 	case err != nil:
 		return nil, err
@@ -71,7 +70,7 @@ func parseServeOptions(args []string, s Streams) (*serveOptions, error) {
 
 // parseWithEnvironment parses flags, takes those not given from ETCDSCOPE_* variables, and returns the other
 // arguments. For --help it prints the usage and returns flag.ErrHelp.
-func parseWithEnvironment(f *flag.FlagSet, args []string, operands, summary string, s Streams) ([]string, error) {
+func parseWithEnvironment(f *flag.FlagSet, args []string, s Streams) ([]string, error) {
 	f.SetOutput(io.Discard) // The caller reports errors.
 	var rest []string
 	err := f.Parse(args)
@@ -79,7 +78,8 @@ func parseWithEnvironment(f *flag.FlagSet, args []string, operands, summary stri
 		rest = append(rest, f.Arg(0))
 	}
 	if errors.Is(err, flag.ErrHelp) {
-		printUsage(s.Out, f, operands, summary)
+		f.SetOutput(s.Out)
+		f.Usage()
 	}
 	given := map[string]bool{}
 	f.Visit(func(fl *flag.Flag) { given[fl.Name] = true })
@@ -92,17 +92,6 @@ func parseWithEnvironment(f *flag.FlagSet, args []string, operands, summary stri
 		}
 	})
 	return rest, err
-}
-
-func printUsage(out io.Writer, f *flag.FlagSet, operands, summary string) {
-	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	_, _ = fmt.Fprintf(w, "Usage: %s\n\n%s\n\n", strings.TrimSpace(f.Name()+" [flags] "+operands), summary)
-	f.VisitAll(func(fl *flag.Flag) {
-		value, text := flag.UnquoteUsage(fl)
-		_, _ = fmt.Fprintf(w, "  --%s %s\t%s\n", fl.Name, value, text)
-	})
-	_, _ = fmt.Fprintln(w, "\nEach flag has an environment variable, such as ETCDSCOPE_DATA for --data.")
-	_ = w.Flush()
 }
 
 func usageError(command string, err error, s Streams) int {

@@ -1,0 +1,129 @@
+package cli
+
+import (
+	"flag"
+	"io"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/internal/helptext"
+)
+
+const (
+	stdinNote       = "If FILE is -, it is read from standard input."
+	environmentNote = "Each flag has an environment variable, such as ETCDSCOPE_DATA for --data."
+)
+
+// helps has the --help of each command. A test runs the examples.
+var helps = map[string]helptext.Command{
+	"serve": {
+		About:    "Serves the simulator with its lessons, shared runs and classes.",
+		Note:     environmentNote,
+		Examples: []string{"etcdscope serve --open", "etcdscope serve --classroom"},
+	},
+	"backup": {
+		Operands: "FILE",
+		About:    "Copies the server's shared runs and classes to a new FILE. It is safe to run while the server is up.",
+		Note:     environmentNote,
+		Examples: []string{"etcdscope backup monday.db"},
+	},
+	"restore": {
+		Operands: "FILE",
+		About: "Replaces the server's database with the backup in FILE, and keeps the old one in a directory next to " +
+			"it. Stop the server first.",
+		Note:     environmentNote,
+		Examples: []string{"etcdscope restore monday.db"},
+	},
+	"run": {
+		Operands: "FILE",
+		About: "Runs a script on a simulated cluster and prints a transcript. It exits with 1 if an expectation fails " +
+			"or a safety rule is violated. To learn the script language, run \"etcdscope help\".",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope run failover.etcd", "etcdscope run --logs --only n1 failover.etcd"},
+	},
+	"hash": {
+		Operands: "FILE",
+		About: "Runs a script and prints the hashes of its events and its final state. Two runs with the same hashes " +
+			"behaved identically.",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope hash failover.etcd"},
+	},
+	"export": {
+		Operands: "--as FORMAT FILE",
+		About:    "Runs a script and prints the run as a trace, a diagram, a client history or a picture.",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope export --as trace failover.etcd > failover.jsonl",
+			"etcdscope export --as svg --view quorum --at 1s failover.etcd > quorum.svg"},
+	},
+	"render": {
+		Operands: "FILE",
+		About:    "Draws the script of an <etcd-scope> figure as an SVG or PNG, for a README or a slide.",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope render --view keys -o keys.svg keys.etcd"},
+	},
+	"import": {
+		Operands: "FILE",
+		About:    "Replays a trace that \"etcdscope export --as trace\" wrote, and reports the first line that differs.",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope import failover.jsonl"},
+	},
+	"config": {
+		Operands: "FILE",
+		About: "Turns etcd's static pod manifest, config file, systemd unit or command line into the config line of a " +
+			"script, and lists the flags that it ignored.",
+		Note:     stdinNote,
+		Examples: []string{"etcdscope config etcd.yaml"},
+	},
+	"plan": {
+		About: "Recommends an etcd cluster for a workload, and checks the machines that you describe against each " +
+			"limit. Flags that you leave out take their values from the preset.",
+		Examples: []string{"etcdscope plan --nodes 800", "etcdscope plan --size small --quota 4Gi --iops 500 --csv"},
+	},
+	"diagnose": {
+		Operands: "[FILE...]",
+		About: "Finds the likely causes of a real cluster's failure. The files can hold any mix of etcd logs, metrics, " +
+			"flags, error messages, and the output of etcdctl endpoint status, endpoint health, member list and alarm list.",
+		Note:     "With no FILE, or with -, it reads standard input.",
+		Examples: []string{"etcdscope diagnose etcd.log", "etcdscope diagnose --script top etcd.log > incident.etcd"},
+	},
+	"lesson check": {
+		Operands: "FILE...",
+		About: "Takes each lesson as a student would, prints which answer the run proves, and reports any mistake in " +
+			"the lesson or its text.",
+		Examples: []string{"etcdscope lesson check lessons/S1.txt"},
+	},
+	"swarm": {
+		About: "Runs random workloads with random faults, and checks every safety rule. It saves a minimal script for " +
+			"each violation, and exits with 1 if there is one.",
+		Examples: []string{"etcdscope swarm --runs 100 --seed 1", "etcdscope swarm --off election-restriction"},
+	},
+	"article": {
+		About: "Measures the claims of the article \"etcd Architecture Deep Dive\" in the simulator, and reports which " +
+			"of them hold.",
+		Examples: []string{"etcdscope article"},
+	},
+	"bench": {
+		About:    "Measures how fast this machine simulates a cluster and rewinds a run, and prints Markdown tables.",
+		Examples: []string{"etcdscope bench"},
+	},
+	"version": {
+		About:    "Prints the version of etcdscope.",
+		Examples: []string{"etcdscope version"},
+	},
+	"help": {
+		Operands: "[COMMAND]",
+		About:    "Describes the script language, or one of its commands.",
+		Examples: []string{"etcdscope help", "etcdscope help lease grant"},
+	},
+}
+
+// printHelp prints the help of a command, whose flags are in f.
+func printHelp(w io.Writer, command string, f *flag.FlagSet) {
+	help := helps[command]
+	help.Name = "etcdscope " + command
+	help.Print(w, f)
+}
+
+// asksForHelp is for the commands that parse no flags.
+func asksForHelp(args []string) bool {
+	return slices.ContainsFunc(args, func(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" })
+}
