@@ -20,7 +20,7 @@ func TestCommandsKeepTheirFlags(t *testing.T) {
 		f := strings.Fields(line)
 		_, stdout, stderr := runCLI(f[0], "-h")
 		for _, flag := range f[1:] {
-			listed := regexp.MustCompile(`(?m)^  ` + strings.Replace(flag, "=", " ", 1) + `(\t|$)`)
+			listed := regexp.MustCompile(`(?m)^  -?` + strings.Replace(flag, "=", " ", 1) + `(  |$)`)
 			if !listed.MatchString(stdout + stderr) {
 				t.Errorf("etcdscope %s has lost %s", f[0], flag)
 			}
