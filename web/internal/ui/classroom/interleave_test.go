@@ -21,7 +21,7 @@ import (
 //
 // The pages are the real static/class*.js, which testdata/interleave.mjs runs in Node and operates through their
 // buttons. This process is their server, with the real room and the page's real decoder. SEED chooses the first class
-// and CLASSES how many are held.
+// and CLASSES how many are held. Node does not free the pages, so prefer another SEED to more than 50 classes.
 func TestClassLosesNothing(t *testing.T) {
 	const static = "../../../../static"
 	for _, pattern := range []string{static + "/class*.js", static + "/nodes.js", "testdata/*.mjs"} {

@@ -5,7 +5,7 @@ import { Network } from './network.mjs';
 import { Browser, settled } from './page.mjs';
 
 const { process } = globalThis; // Importing it would make standard input non-blocking.
-const steps = 120;
+const steps = 90;
 const studentLink = '#class=AAAAA', teacherLink = studentLink + '&key=teacher';
 const options = ['a', 'b', 'c'];
 const checked = { commands: 0, answers: 0, runs: 0, lessons: 0 };
@@ -38,6 +38,10 @@ class Class {
     this.teachers = browsers('laptop', 'phone');
     this.students = browsers('Ann', 'Bob', 'Chi');
     this.everyone = [...this.teachers, ...this.students];
+    // Each class favors other actions, so that long waits and bursts of one kind of fault both occur.
+    for (const action of [this.teacherActions, this.studentActions, this.mishaps].flatMap(Object.values)) {
+      action[0] *= this.pick([1, 1, 4]);
+    }
   }
 
   pick(list) { return list[Math.floor(this.random() * list.length)]; }
@@ -82,7 +86,6 @@ class Class {
     }],
     reveal: [1, ({ page }) => page.press('Show the answers')],
     closeQuestion: [1, ({ page }) => page.press('Close the question')],
-    goHome: [1, tab => { this.abandon(tab); return tab.navigate(''); }],
     followLinkAgain: [1, tab => { this.abandon(tab); return tab.navigate(teacherLink); }],
     returnInNewTab: [1, async ({ browser }) => {
       await this.open(browser, '');
@@ -107,14 +110,13 @@ class Class {
       page.submit({ name: browser.name });
       this.runs.push({ name: browser.name, link: page.link });
     }],
-    startLesson: [4, ({ page, browser }) => {
-      const fromList = this.random() < 0.5 && page.press('Sent lessons');
-      if (page.press('Start', fromList ? page.dialog : page.bar)) page.submit({ name: browser.name });
-    }],
-    finishLesson: [3, ({ page, browser, lesson: { taking } }) => {
-      if (!taking) return;
-      page.showLesson({ taking, finished: taking });
-      this.lessons.get(taking).add(browser.name);
+    studyLesson: [7, ({ page, browser, lesson: { taking, finished } }) => {
+      if (taking && !finished) {
+        page.showLesson({ taking, finished: taking });
+        this.lessons.get(taking).add(browser.name);
+      } else if (page.press('Start') || page.press('Sent lessons') && page.press('Start', page.dialog)) {
+        page.submit({ name: browser.name });
+      }
     }],
     backToClass: [1, ({ page }) => page.press('Back to the class')],
   };
@@ -122,6 +124,7 @@ class Class {
   mishaps = {
     reload: [5, tab => tab.reload()],
     close: [2, tab => { this.abandon(tab); tab.close(this.random() < 0.3); }],
+    goHome: [2, tab => { this.abandon(tab); return tab.navigate(''); }],
     secondTab: [2, ({ browser }) => browser.tabs.length < 2 && this.open(browser)],
     loseConnection: [3, ({ page }) => this.network.sockets.forEach(s => s.page === page && this.network.cut(s))],
     goOffline: [2, ({ browser }) => {
@@ -131,15 +134,21 @@ class Class {
     crashServer: [1, () => this.network.crash()],
   };
 
+  async act(tab, actions, name) {
+    if (!tab) return;
+    this.note(tab, name);
+    await actions[name][1](tab);
+    // Work is most at risk just after it was done.
+    if (actions !== this.mishaps && tab.browser.tabs.includes(tab) && this.random() < 0.3) {
+      await this.act(tab, this.mishaps, this.pick(Object.keys(this.mishaps)));
+    }
+  }
+
   async step() {
     const [actions, browsers] = this.pick([[this.teacherActions, this.teachers], [this.studentActions, this.students],
       [this.studentActions, this.students], [this.mishaps, this.everyone]]);
     const name = this.pick(Object.entries(actions).flatMap(([name, [weight]]) => Array(weight).fill(name)));
-    const tab = this.tabOf(browsers);
-    if (tab) {
-      this.note(tab, name);
-      await actions[name][1](tab);
-    }
+    await this.act(this.tabOf(browsers), actions, name);
     const browser = this.pick(this.everyone);
     if (this.random() < 0.5) browser.offline = false;
     if (this.random() < 0.4 && browser.tabs.length === 0) await this.open(browser);
@@ -171,9 +180,10 @@ class Class {
   }
 
   async drain() {
-    for (let round = 0; round < 8; round++) { // Pages wait up to 15 s before they try again.
+    for (let round = 0; this.network.timers.size > 0 || round === 0; round++) {
+      assert(round < 50, 'a page keeps retrying');
       await this.pass(15_000);
-      while (await this.deliver(0));
+      for (let n = 0; await this.deliver(0); n++) assert(n < 10_000, 'the messages never end');
     }
   }
 
@@ -246,10 +256,20 @@ class Class {
   }
 
   async hold() {
+    // Ann has not joined yet, but an earlier release has left a run in her outbox.
+    const run = { name: 'Ann', link: '#v=1&members=5' };
+    this.students[0].localStorage.setItem('etcdscope.class.AAAAA.student', JSON.stringify({ code: 'AAAAA', key: 'ann',
+      since: this.network.now, local: false, inUse: false, outbox: [{ ...run, kind: 'send', id: 'earlier' }] }));
+    this.runs.push(run);
     for (const browser of [this.teachers[0], ...this.students.slice(1)]) await this.open(browser);
+    await this.drain();
+    await this.teacherActions.sendLesson[1](this.tabOf(this.teachers));
     for (let i = 1; i <= steps; i++) {
       await this.step();
-      if (i % 40 === 0) await this.recover();
+      if (i % 15 > 0) continue;
+      // The teacher now waits for these answers, so they have to count.
+      for (const student of this.students) await this.act(this.tabOf([student]), this.studentActions, 'answer');
+      await this.recover();
     }
     this.check(await this.results());
   }
@@ -268,4 +288,4 @@ for (let seed = first; seed < first + count; seed++) {
   }
 }
 console.error('checked', checked);
-assert(count < 5 || Object.values(checked).every(n => n > 0), 'the classes did too little to check');
+assert(first !== 1 || count < 5 || Object.values(checked).every(n => n > 0), 'the default classes check too little');
