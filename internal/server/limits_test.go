@@ -50,10 +50,10 @@ func TestAnAddressHas600RequestsAMinute(t *testing.T) {
 				t.Fatalf("request %d: the limit is not 600", n)
 			}
 		}
-		if time.Sleep(time.Minute - 1); !limited() {
+		if time.Sleep(time.Minute - time.Nanosecond); !limited() {
 			t.Error("the limit ends before the minute does")
 		}
-		if time.Sleep(1); limited() {
+		if time.Sleep(time.Nanosecond); limited() {
 			t.Error("the limit outlasts the minute")
 		}
 	})
