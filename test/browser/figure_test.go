@@ -180,7 +180,7 @@ func TestShareEmbedsTheView(t *testing.T) {
 	s.See("#scene", "compacted at 3")
 	s.shareFrom(1)
 	s.ClickText("#dlg-share summary", "Embed this view")
-	s.Wait("the preview", `(e => (e.scrollIntoView(), e.shadowRoot.textContent.includes('color at revision')))(
+	s.Wait("the preview", `(e => (e.scrollIntoView(), e.shadowRoot.innerHTML.includes('compacted at 3')))(
 		document.querySelector('#dlg-share etcd-scope'))`)
 	_, snippet, _ := strings.Cut(s.value("share-figure"), "\n")
 	p, _ := openFigures(t, strings.Replace(snippet, "view=", `id="one" view=`, 1), drive.Setting{})
