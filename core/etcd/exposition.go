@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -8,7 +9,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // The metrics of a member as the text that Prometheus reads, names, types, labels and bounds as etcd's. Of gRPC's
@@ -257,7 +257,7 @@ func byText(text func(*api.Row) string) (list []api.Method) {
 			list = append(list, m)
 		}
 	}
-	stable.Sort(list, func(a, b api.Method) int { return strings.Compare(text(a.Row()), text(b.Row())) })
+	slices.SortStableFunc(list, func(a, b api.Method) int { return strings.Compare(text(a.Row()), text(b.Row())) })
 	return list
 }
 

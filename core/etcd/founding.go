@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // Founding is what the members of a new cluster know of each other, from --initial-cluster and --initial-cluster-token.
@@ -122,7 +121,7 @@ func parseCluster(text string) (members []named, wrong string) {
 			return nil, wrong
 		}
 	}
-	stable.Sort(members, func(a, b named) int { return strings.Compare(a.name, b.name) })
+	slices.SortStableFunc(members, func(a, b named) int { return strings.Compare(a.name, b.name) })
 	return members, ""
 }
 

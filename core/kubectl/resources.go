@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // resources is kubectl api-resources. It lists the types that this API server has.
@@ -28,7 +27,7 @@ func (p *Process) resources() {
 		return
 	}
 	list := slices.DeleteFunc(p.types(), func(r kubeapi.Type) bool { return !p.selectsResource(r) })
-	stable.Sort(list, func(a, b kubeapi.Type) int {
+	slices.SortStableFunc(list, func(a, b kubeapi.Type) int {
 		x, y := a.Names(), b.Names()
 		byName := strings.Compare(x.Plural, y.Plural)
 		switch order {

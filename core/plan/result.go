@@ -7,7 +7,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // Unit is what a row's figures are counted in.
@@ -177,7 +176,7 @@ func (s *Simulation) stall() []Row {
 	if times == nil {
 		return nil
 	}
-	stable.Numbers(times)
+	slices.Sort(times)
 	median, known := times[crashes/2], msg.New("simulated: the median of %d crashes", crashes)
 	if median == spanMost {
 		known = msg.New(unanswered)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // The size of the database is calculated: the rows that it holds at some time, multiplied by the space that a row takes
@@ -162,7 +161,7 @@ func (p *Plan) samples() (list []Sample) {
 		}
 	}
 	times = append(times, p.peakAt())
-	stable.Numbers(times)
+	slices.Sort(times)
 	top, most := p.peak()
 	file := int64(0)
 	for _, at := range slices.Compact(times) {

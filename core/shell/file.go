@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // blockMost is how long a block of lines gets before another begins.
@@ -40,7 +39,7 @@ func ScriptFor(text string, names script.Aliases) ([]script.Statement, error) {
 	}
 	list = f.merge(list)
 	if f.errs != nil {
-		stable.Sort(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
+		slices.SortStableFunc(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
 		return list, f.errs
 	}
 	return list, nil

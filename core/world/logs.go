@@ -2,12 +2,12 @@ package world
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // LogLinesKept is how many of each member's newest log lines a world keeps.
@@ -46,7 +46,7 @@ func (w *cluster) Logs(members ...sim.Host) (lines []etcdlog.Line) {
 			lines = append(lines, list.At(i))
 		}
 	}
-	stable.Sort(lines, func(a, b etcdlog.Line) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(lines, func(a, b etcdlog.Line) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 

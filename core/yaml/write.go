@@ -1,12 +1,12 @@
 package yaml
 
 import (
+	"slices"
 	"strconv"
 
 	library "go.yaml.in/yaml/v2"
 
 	"github.com/etcdscope/etcdscope/core/json"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // Format writes a value as kubectl -o yaml does.
@@ -39,7 +39,7 @@ func plain(v json.Value) any {
 		for i := range order {
 			order[i] = i
 		}
-		stable.Sort(order, func(a, b int) int { return natural(v.Keys[a], v.Keys[b]) })
+		slices.SortStableFunc(order, func(a, b int) int { return natural(v.Keys[a], v.Keys[b]) })
 		fields := make(library.MapSlice, len(order))
 		for i, at := range order {
 			fields[i] = library.MapItem{Key: v.Keys[at], Value: plain(v.List[at])}

@@ -1,12 +1,12 @@
 package diagnose
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/internal/diagnose/input"
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // These rules tell the causes of slow requests apart by where the time went.
@@ -99,7 +99,7 @@ func (l *latency) observe(e *input.Entry) {
 // request, whereas the wait for a disk depends on what is queued.
 func steadyDelay(a *Analysis, e *Evidence) {
 	samples := a.latency.samples
-	if stable.Numbers(samples); !a.hit("slow-small-requests").repeated {
+	if slices.Sort(samples); !a.hit("slow-small-requests").repeated {
 		return
 	}
 	for i, half := 0, len(samples)*3/5; i+half < len(samples); i++ {

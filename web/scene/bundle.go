@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -58,7 +57,7 @@ func (d *drawing) bundles() bundles {
 			all[k].of = append(all[k].of, m)
 		}
 	}
-	stable.Sort(all, func(a, b bundle) int { return cmp.Compare(len(b.of), len(a.of)) })
+	slices.SortStableFunc(all, func(a, b bundle) int { return cmp.Compare(len(b.of), len(a.of)) })
 	for _, g := range all {
 		g.of = slices.DeleteFunc(g.of, func(m *wire.Message) bool { return b.has[m.ID] })
 		if _, was := d.layout.pills[g.id()]; len(g.of) == 0 || len(g.of) == 1 && !was || len(b.pills) == fewPills {

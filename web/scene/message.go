@@ -3,9 +3,9 @@ package scene
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strconv"
 
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -238,7 +238,7 @@ func makeOffsets() []offset {
 			list = append(list, offset{along, beside, 0.8*math.Abs(along) + math.Abs(beside) + max(0, math.Abs(beside)-40)})
 		}
 	}
-	stable.Sort(list, func(a, b offset) int { return cmp.Compare(a.cost, b.cost) })
+	slices.SortStableFunc(list, func(a, b offset) int { return cmp.Compare(a.cost, b.cost) })
 	return list
 }
 

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -9,7 +11,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -46,7 +47,7 @@ func underway(w *world.World, p *Pace) []world.Flight {
 	if len(all) <= messagesMost {
 		return all
 	}
-	stable.Sort(all, func(a, b world.Flight) int {
+	slices.SortStableFunc(all, func(a, b world.Flight) int {
 		rank := map[bool]int{true: 0, false: 1}
 		return rank[p.hop(a.ID) != nil] - rank[p.hop(b.ID) != nil]
 	})

@@ -11,7 +11,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // Selector is which objects a list or a watch is about. The zero Selector is all of them. It is immutable.
@@ -267,7 +266,7 @@ func parseLabels(text string) ([]requirement, error) {
 			return nil, fmt.Errorf("found '%s', expected: identifier after ','", r.peek())
 		}
 	}
-	stable.Sort(list, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
+	slices.SortStableFunc(list, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
 	return list, nil
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // sets are lists of texts to which a patch adds.
@@ -97,7 +96,7 @@ func mergeList(list, patch json.Value, by string, order json.Value) json.Value {
 			}
 			return i
 		}
-		stable.Sort(all, func(a, b json.Value) int { return place(a) - place(b) })
+		slices.SortStableFunc(all, func(a, b json.Value) int { return place(a) - place(b) })
 	}
 	return json.Array(all...)
 }

@@ -2,9 +2,9 @@ package inspect
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 // Usage says what a store's bytes are spent on. The pages in use are divided in proportion to the sizes of the keys and
@@ -80,6 +80,6 @@ func scan(s *mvcc.Store) []Prefix {
 		p, size := of(kv.Key), int64(len(kv.Key)+len(kv.Value)+rowOverhead)
 		p.Keys, p.Current, p.History = p.Keys+1, p.Current+size, p.History-size
 	}
-	stable.Sort(list, func(a, b Prefix) int { return cmp.Compare(b.Current+b.History, a.Current+a.History) })
+	slices.SortStableFunc(list, func(a, b Prefix) int { return cmp.Compare(b.Current+b.History, a.Current+a.History) })
 	return list
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -82,7 +81,7 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	}
 	g.dropEmptyColumns(m)
 	g.width = min(room/float64(g.cells()), 130)
-	stable.Sort(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
+	slices.SortStableFunc(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 84, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	if c.Figure != nil {

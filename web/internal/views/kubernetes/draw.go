@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -171,7 +170,7 @@ func (m *Model) drawEtcd(c *picture.Canvas, box scene.Rect) {
 	if i := slices.IndexFunc(m.Keys, traced); i >= len(keys) && len(keys) > 0 {
 		keys[len(keys)-1] = m.Keys[i]
 	}
-	stable.Sort(keys, func(a, b Key) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(keys, func(a, b Key) int { return strings.Compare(a.Name, b.Name) })
 	for i, key := range keys {
 		row, code := scene.Rect{X: box.X + 6, Y: box.Y + 38 + float64(i)*keyRow, W: box.W - 12, H: keyRow},
 			picture.Code.Sized(12)

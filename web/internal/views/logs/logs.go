@@ -16,7 +16,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
-	"github.com/etcdscope/etcdscope/internal/stable"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
@@ -132,7 +131,7 @@ func (m *Model) filtered(w *world.World) (lines []place) {
 			}
 		}
 	}
-	stable.Sort(lines, func(a, b place) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(lines, func(a, b place) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 
@@ -175,7 +174,7 @@ func frequent(lines []place) (rows []Row) {
 		}
 		rows[i].Count++
 	}
-	stable.Sort(rows, func(a, b Row) int { return b.Count - a.Count })
+	slices.SortStableFunc(rows, func(a, b Row) int { return b.Count - a.Count })
 	return rows
 }
 

@@ -4,8 +4,6 @@ import (
 	"math"
 	"slices"
 	"sort"
-
-	"github.com/etcdscope/etcdscope/internal/stable"
 )
 
 const (
@@ -24,7 +22,7 @@ type rows struct {
 }
 
 func rowsOf(instants []int64, hop, zoom int64) rows {
-	stable.Numbers(instants)
+	slices.Sort(instants)
 	r := rows{instants: slices.Compact(instants), height: 20, hop: max(hop, 1)}
 	stretch := math.Pow(1.5, float64(zoom))
 	for i, at := range r.instants {
