@@ -1,58 +1,43 @@
-# Every task of the project. `make` lists them; each line of help stands beside its target after two hashes.
-# What a target needs and this machine lacks, it names, with the command that installs it.
+# Run `make` to list the targets. A target's help is the text after "##" on its line, and "##@" starts a section.
+# A target that needs a missing tool says how to install it.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-# The steps of `test` share two cores: side by side they would only make each other's timings worse.
+# Targets share build/, and the Go tools already use every CPU. .ci/beside.sh runs the ones that overlap well.
 .NOTPARALLEL:
 
 GO ?= go
 JS := GOOS=js GOARCH=wasm
 NODE_EXEC = $(CURDIR)/.ci/node-exec
-# How the browser binary is compiled; internal/build reads the same file.
-# Experiments are of one version of Go; the next may refuse to build with them.
-EXPERIMENT = $(if $(findstring go1.26,$(shell $(GO) env GOVERSION)),$(shell grep '^GOEXPERIMENT=' wasm/build.txt))
-GCFLAGS = $(shell sed -n "/^GOEXPERIMENT/d; /^[^\#].*=/s/.*/'-gcflags=&'/p" wasm/build.txt)
+
+# Randomized tests start from SEED, and some read it from the environment. Only `make nightly` varies it.
+ifneq ($(filter nightly,$(MAKECMDGOALS)),)
+ifeq ($(SEED),)
+override SEED := $(shell echo $$((RANDOM * 32768 + RANDOM + 1)))
+endif
+endif
+SEED ?= 1
+export SEED
 
 RUNS ?= 100
-SEED ?= 1
 STEPS ?= 200000
 OPS ?= 5000
 MEMBERS ?= 1
 FUZZTIME ?= 20s
-# How long the tests of one package may take: only what hangs needs it. Go's own ten minutes are too few on a machine
-# with much else to do.
+# The time limit for one package's tests. It is only there to catch hangs: Go's default is too short on a busy machine.
 TIMEOUT ?= 60m
 ROUNDS ?= 20
 LOOPS ?= 4
-# The size at which `make size` fails, in bytes of Brotli.
-BUDGET ?= 2400000
 
 .PHONY: help
-help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  \033[1m%-16s\033[0m %s\n", $$1, $$2}' $(MAKEFILE_LIST)
-
-# --- look at it
+help:
+	@awk -F ':.*## ' '/^##@ /{printf "\n%s\n", substr($$0, 5)} \
+		/^[a-z-]+:.*## /{printf "  \033[1m%-17s\033[0m %s\n", $$1, $$2}' .ci/build.mk Makefile
 
 include .ci/build.mk
 
-.PHONY: exports
-exports: node ## exported runs at the parsers of those who read them: Mermaid, EDN (npm has them)
-	@mkdir -p build
-	$(GO) build -o build/etcdscope ./cmd/etcdscope
-	cd test/exports && npm install --no-fund --no-audit --no-package-lock && \
-		node read.js ../../build/etcdscope ../scripts/*.etcd
-
-.PHONY: screenshot
-screenshot: chromium ## retake the README's pictures
-	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
-
-.PHONY: pictures
-pictures: chromium ## take a picture of each state of the page into build/ui/: look at them (ONLY=kube: of some)
-	cd test/browser && $(GO) run ./screenshot -all ../../build/ui -only '$(ONLY)'
-
-# --- test it
+##@ Test
 
 # `make test` and `make test-full` divide the tests by the two patterns below. One target takes what a pattern matches
 # and the other takes the rest, so every test runs in exactly one of them.
@@ -67,16 +52,17 @@ test test-full: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2
 
 # Building first keeps the two halves from compiling the same packages at the same time.
 .PHONY: test
-test: fmt-check chromium node ## run unit tests, golden runs, lessons, the compatibility corpus and main browser paths
+test: fmt-check chromium node ## run unit tests, golden runs, lessons, compatibility and main browser tests
 	$(GO) build ./...
 	@.ci/beside.sh unit test-browser-main
 	@echo "test: all passed"
 
 .PHONY: test-full
-test-full: chromium node ## run what `make test` leaves out: differential suites, other browser tests, install tests
+test-full: chromium node ## run the rest: differential, browser, install and size tests, and both Go versions
 	@.ci/beside.sh "vet unit-slow" judges
 	@.ci/beside.sh "swarm lockstep oracle robustness" test-browser-rest
 	@$(MAKE) --no-print-directory test-install test-edge
+	@$(MAKE) --no-print-directory test-webkit test-firefox ONLY='$(WEBKIT_TESTS)'
 	@echo "test-full: all passed"
 
 # The packages that `make quick` leaves out.
@@ -89,21 +75,22 @@ quick: fmt-check ## run go vet, the fast packages and the golden runs, for use w
 	$(GO) test -run 'TestGolden' ./core/world
 
 .PHONY: lint
-lint: node ## run the linters and the API check, installing them if needed (ONLY="go js types workflows api")
+lint: node ## run the linters and the API check (ONLY="go js types workflows api" selects some)
 	@.ci/lint.sh $(ONLY)
 
 .PHONY: race
-race: ## the race detector over what runs natively (needs a C compiler)
+race: ## run the native tests with the race detector (needs a C compiler)
 	$(GO) test -race -timeout $(TIMEOUT) ./cmd/... ./web/... ./internal/... ./core/sim ./core/script ./core/check
 
 .PHONY: cover
-cover: ## which share of the statements the tests of each package reach
+cover: ## print the statement coverage of each package
 	$(GO) test -timeout $(TIMEOUT) -cover ./core/... ./web/... ./internal/... | \
 		awk '/coverage:/{print $$2, $$5}' | column -t
 
 .PHONY: nightly
-nightly: ## run the long tests: race detector, Firefox, fuzzing, mutants, long swarms and differential runs
-	$(MAKE) --no-print-directory race cover unit-node slow axe test-firefox monkey recipes exports
+nightly: ## run the long tests with a random seed (SEED=N repeats a run)
+	@echo "nightly: the seed is $(SEED). To repeat this run: make nightly SEED=$(SEED)"
+	$(MAKE) --no-print-directory race cover unit-node unit-slow slow axe test-firefox monkey recipes exports
 	$(MAKE) --no-print-directory swarm RUNS=10000
 	$(MAKE) --no-print-directory robustness RUNS=1000
 	$(MAKE) --no-print-directory lockstep STEPS=5000000
@@ -119,7 +106,7 @@ nightly: ## run the long tests: race detector, Firefox, fuzzing, mutants, long s
 .PHONY: fmt-check
 fmt-check:
 	@unformatted=$$(gofmt -l $$(git ls-files '*.go')); \
-	if [ -n "$$unformatted" ]; then echo "not formatted (make tidy does it):"; echo "$$unformatted"; exit 1; fi
+	if [ -n "$$unformatted" ]; then echo "Run make tidy to format these files:"; echo "$$unformatted"; exit 1; fi
 
 .PHONY: vet
 vet:
@@ -133,38 +120,41 @@ unit:
 
 .PHONY: unit-slow
 unit-slow: node
-	$(GO) test -timeout $(TIMEOUT) $$($(GO) list ./... | grep -E '/$(SLOW_PACKAGES)$$')
+	$(GO) test -timeout $(TIMEOUT) -count=1 $$($(GO) list ./... | grep -E '/$(SLOW_PACKAGES)$$')
+	$(GO) test -timeout $(TIMEOUT) -count=1 ./internal/wasmstrip/strip -args -all-toolchains
 
-# That two runs of one system are alike, however one gets to a moment, is found out natively; the golden hashes say that
-# both systems are.
+# These tests replay runs and compare them, which is slow in Node. They run natively, and the golden hashes show that
+# WebAssembly gives the same results.
 NATIVE = TestDeterminism|TestChaos|TestFollowersCost|TestRecipesUnderFaults|Clone|Seek|StepBack|Undo|Replayed|Thinning
 
 .PHONY: unit-node
-unit-node: node ## the core's tests, compiled for the browser and run in Node
+unit-node: node ## run the simulator's tests as WebAssembly in Node
 	$(JS) $(GO) test -timeout $(TIMEOUT) -exec "'$(NODE_EXEC)'" -skip '$(NATIVE)' ./core/...
 
 .PHONY: determinism
-determinism: golden-node ## the same runs give the same hashes, natively and in Node
+determinism: golden-node ## check that runs give the same hashes natively and in Node
 	$(GO) test -timeout $(TIMEOUT) -count=1 -run 'TestGolden|TestDeterminism' ./core/world
 
 .PHONY: golden-node
 golden-node: node
 	$(JS) $(GO) test -timeout $(TIMEOUT) -count=1 -exec "'$(NODE_EXEC)'" -run TestGolden ./core/world
 
+##@ Randomized and differential tests
+
 .PHONY: swarm
-swarm: ## many seeds with random faults, all rules checked (RUNS=100 SEED=1)
+swarm: ## run simulations with random faults and check every safety rule (RUNS=100 SEED=1)
 	$(GO) run ./cmd/etcdscope swarm -runs $(RUNS) -seed $(SEED)
 
 .PHONY: judges
-judges: ## ours beside etcd's own: Raft's transcripts, store, watches, leases, metrics, etcdctl, a whole server
+judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's
 	cd test/oracle && $(GO) vet ./... && $(GO) test -timeout $(TIMEOUT) ./...
 
 .PHONY: judges-stress
-judges-stress: ## the judges that start real servers and etcdctl, ROUNDS=20 times beside LOOPS=4 busy loops
+judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)
 	.ci/judges-stress.sh $(ROUNDS) $(LOOPS)
 
 .PHONY: oracle-kubectl
-oracle-kubectl: ## records what the real kubectl asks, is answered and prints (ONLY=get; the build takes minutes)
+oracle-kubectl: ## record the real kubectl's requests and output as test data (ONLY=get; takes minutes)
 	@mkdir -p build
 	cd test/kubectl && $(GO) test -vet=off -c -o ../../build/kubectl.test .
 	@for file in core/kubectl/testdata/$(or $(ONLY),*).txt; do \
@@ -174,44 +164,46 @@ oracle-kubectl: ## records what the real kubectl asks, is answered and prints (O
 	git --no-pager diff --stat -- core/kubectl/testdata
 
 .PHONY: ctl-lines
-ctl-lines: ## command lines, right and wrong, at real etcdctl and ours: text, stream and exit code (OPS=5000 SEED=1)
+ctl-lines: ## compare our etcdctl with the real one on random command lines (OPS=5000 SEED=1)
 	cd test/oracle && $(GO) test -count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED)
 
 .PHONY: lockstep
-lockstep: ## our Raft and etcd's, same inputs, compared after each (STEPS=200000 SEED=1)
+lockstep: ## give our Raft and etcd's the same inputs and compare after each (STEPS=200000 SEED=1)
 	cd test/oracle && $(GO) run . -steps $(STEPS) -seed $(SEED)
 
 .PHONY: oracle-reflector
-oracle-reflector: ## client-go's reflector and ours at one server, its calls, work queue and elections (OPS=5000 SEED=1)
-	cd test/kube && $(GO) test -count=1 -timeout 0 -v ./programs -args -seeds $$(($(OPS) / 50))
+oracle-reflector: ## compare our reflector, work queue and leader election with client-go's (OPS=5000 SEED=1)
+	cd test/kube && $(GO) test -count=1 -timeout 0 -v ./programs -args -seeds $$(($(OPS) / 50)) -seed $(SEED)
 	cd test/kube && $(GO) test -count=1 -timeout 0 -v ./reflector -args -ops $(OPS) -seed $(SEED)
 
 .PHONY: record-reflector
-record-reflector: ## write down again what client-go's reflector does in core/reflector's scenarios
+record-reflector: ## record client-go's behavior in core/reflector's scenarios as test data
 	cd test/kube && $(GO) test -count=1 -run TestScenarios ./reflector -args -record
 	git --no-pager diff -- core/reflector/testdata
 
 .PHONY: dbsize
-dbsize: ## length of the database file and what is in use, ours and etcd's, values of 10 B to 1 MiB (some minutes)
+dbsize: ## compare our database sizes with etcd's, for values from 10 B to 1 MiB (takes minutes)
 	cd test/oracle && $(GO) test ./store -count=1 -v -run 'TestFileSize|TestRefusedUnderQuota' -args -all
 
 .PHONY: oracle-kube
-oracle-kube: ## our API server and Kubernetes' own storage, same calls, answers compared (OPS=5000 SEED=1; RECORD=1 keeps them)
+oracle-kube: ## compare our API server with Kubernetes' storage (OPS=5000 SEED=1; RECORD=1 saves test data)
 	cd test/kube && $(GO) run ./oracle -ops $(OPS) -seed $(SEED) $(if $(RECORD),-record ../../core/kube/testdata/real.gz)
 
 .PHONY: oracle-storage
-oracle-storage: ## the tests that Kubernetes has for reads and watches of its watch cache, at our API server
+oracle-storage: ## run Kubernetes' watch cache tests against our API server
 	cd test/kube && $(GO) test -count=1 ./suite
 
 .PHONY: oracle
-oracle: ## one of our members and a real etcd server, same calls, answers compared (OPS=5000 SEED=1 MEMBERS=1)
+oracle: ## compare our members with real etcd servers on random requests (OPS=5000 SEED=1 MEMBERS=1)
 	cd test/oracle && $(GO) run ./server/oracle -ops $(OPS) -seed $(SEED) -members $(MEMBERS)
 
 .PHONY: robustness
-robustness: ## etcd's robustness validators judge what clients saw in runs with faults (RUNS=100 SEED=1)
+robustness: ## check runs with faults using etcd's robustness validators (RUNS=100 SEED=1)
 	@mkdir -p build
 	cd test/robustness && $(GO) vet . && $(GO) test -c -o ../../build/robustness.test . && \
 	../../build/robustness.test -test.timeout 0 -runs $(RUNS) -seed $(SEED)
+
+##@ Browser tests and other checks
 
 BROWSER_TEST = mkdir -p build && cd test/browser && \
 	$(GO) test -timeout $(TIMEOUT) -count=1 -artifacts -outputdir '$(CURDIR)/build'
@@ -237,88 +229,103 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 	@test/browser/browser.sh firefox >/dev/null
 	export BROWSER=firefox; $(BROWSER_TEST) -run '$(ONLY)' ./...
 
+# The main browser paths, which `make test-full` also runs in WebKit and Firefox.
+WEBKIT_TESTS ?= Engines.*
+
+.PHONY: test-webkit
+test-webkit: ## run the main browser paths in WebKit (ONLY=Lesson selects others)
+	@test/browser/browser.sh webkit >/dev/null
+	export BROWSER=webkit; $(BROWSER_TEST) -run '$(or $(ONLY),$(WEBKIT_TESTS))' ./...
+
 INPUTS ?= 10000
 
 .PHONY: monkey
-monkey: chromium ## random clicks, touches, keys and commands: nothing breaks, no run is lost (INPUTS=10000 SEED=1)
+monkey: chromium ## send random clicks, touches, keys and commands to the page (INPUTS=10000 SEED=1)
 	cd test/browser && $(GO) test -tags monkey -timeout 0 -count=1 -v -run TestMonkey . \
 		-inputs $(INPUTS) -inputs-seed $(SEED)
 
 AXE = axe-core@4.14.1
 
 .PHONY: axe
-axe: chromium ## accessibility: axe-core's rules over page, panels, menus, sheets, dialogs and the guide (ONLY=Guide)
+axe: chromium ## check the accessibility of the page and the guide with axe-core (ONLY=Guide selects some)
 	@mkdir -p build/axe
 	cd build/axe && tar -xzf "$$(npm pack --silent $(AXE))"
 	cd test/browser && AXE='$(CURDIR)/build/axe/package/axe.min.js' \
 		$(GO) test -tags axe -timeout $(TIMEOUT) -count=1 -run 'Axe.*$(ONLY)' .
 
 .PHONY: recipes
-recipes: chromium node ## the sites of docs/embedding.md, built with their tools and opened (npm and conda-forge have them)
+recipes: chromium node ## build and open each recipe in docs/embedding.md (needs npm and micromamba)
 	test/recipes/build.sh
 	cd test/browser && RECIPES='$(CURDIR)/build/recipes' \
 		$(GO) test -tags recipes -timeout $(TIMEOUT) -count=1 -run Recipe .
 
+.PHONY: exports
+exports: node ## check exported runs with the real Mermaid and EDN parsers
+	@mkdir -p build
+	$(GO) build -o build/etcdscope ./cmd/etcdscope
+	cd test/exports && npm install --no-fund --no-audit --no-package-lock && \
+		node read.js ../../build/etcdscope ../scripts/*.etcd
+
 .PHONY: lighthouse
-lighthouse: chromium dist ## what Lighthouse says of dist/, as a phone and as a desktop: 95 or more each (PAGES=guide/index.html: of some)
+lighthouse: chromium dist ## require Lighthouse scores of 95 or more (PAGES=guide/index.html selects some)
 	@mkdir -p build
 	CHROME_PATH="$$(test/browser/browser.sh chromium)" node .ci/lighthouse.js dist $(PAGES)
 
 .PHONY: ablation
-ablation: ## each rule switched off does the harm that it prevents, and none when it is on
+ablation: ## disable each protocol rule in turn, and check that the expected failure follows
 	$(GO) run ./test/ablation
 
 .PHONY: mutants
-mutants: ## deliberate faults, one by one: which judge catches each, and the swarm in which run
+mutants: ## plant bugs one at a time, and report which test catches each
 	$(GO) run ./test/mutants
 
-# --- measure it
+##@ Measure
 
 .PHONY: bench
-bench: ## events per second natively and in Chromium, seeking, frames; our Raft, store and watches beside etcd's
+bench: ## measure simulation and page speed, and compare our components with the real ones
 	$(GO) run ./cmd/etcdscope bench
 	$(MAKE) --no-print-directory bench-raft bench-store bench-watch bench-kube
 	$(MAKE) --no-print-directory bench-browser
 
 .PHONY: lessons
-lessons: ## take all lessons: solved, slowly, by their hints, doing nothing; write their index and docs/coverage.md
+lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
 	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
 .PHONY: article
-article: ## what the article claims, where, and what the simulator measures; the last line counts
+article: ## compare the claims behind the `article` preset with the simulator's results
 	$(GO) run ./cmd/etcdscope article
 
 .PHONY: planner-check
-planner-check: ## core/plan: sizes, memory and times beside a real etcd, throughputs beside etcd's table (4 minutes)
+planner-check: ## compare the planner with a real etcd and with etcd's published figures (4 minutes)
 	cd test/oracle && $(GO) run ./planner
 
 .PHONY: bench-go
-bench-go: ## the Go benchmarks of core and web
+bench-go: ## run the Go benchmarks of core/ and web/
 	$(GO) test -run '^$$' -bench . -benchmem ./core/... ./web/...
 
 .PHONY: bench-raft
-bench-raft: ## our Raft and etcd's with the same driver: commits per second, and what they cost as things grow
+bench-raft: ## compare our Raft's commits per second with etcd's
 	cd test/oracle && $(GO) run ./bench
 
 .PHONY: bench-store
-bench-store: ## our store and etcd's: puts, reads, compaction, memory, and how they grow to a million keys
+bench-store: ## compare our store's speed and memory with etcd's, up to a million keys
 	cd test/oracle && $(GO) run ./store/bench
 
 .PHONY: bench-watch
-bench-watch: ## puts per second with 1 to 10,000 watchers, our hub and etcd's; memory per watcher
+bench-watch: ## compare our watch throughput and memory with etcd's, for 1 to 10,000 watchers
 	cd test/oracle && $(GO) run ./watch/bench
 
 .PHONY: bench-kube
-bench-kube: ## events per second from a watch cache to 1 to 10,000 watchers, ours and Kubernetes'; memory per watcher
+bench-kube: ## compare our watch cache's throughput and memory with Kubernetes'
 	cd test/kube && $(GO) run ./bench
 
 .PHONY: bench-browser
-bench-browser: chromium ## the full measures in Chromium: load, frames, seeking, events per second
+bench-browser: chromium ## measure loading, frame times, seeking and events per second in Chromium
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 6h -v -run TestMeasure .
 
 .PHONY: bench-load
-bench-load: chromium node ## how long a page takes to load over slow lines, with a stripped binary and a joined one
+bench-load: chromium node ## measure page load time on slow networks, with and without wasmstrip
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestMeasureLoad .
 
 BASELINE ?= 9bb85aa4
@@ -328,22 +335,27 @@ build/baseline-%/dist:
 	$(MAKE) -C $(@D) dist
 
 .PHONY: bench-baseline
-bench-baseline: chromium node build/baseline-$(BASELINE)/dist ## frame work, seek and first picture, as ratios to an older commit (BASELINE=9bb85aa4 ONLY=seek)
+bench-baseline: chromium node build/baseline-$(BASELINE)/dist ## compare with an older commit (BASELINE=9bb85aa4)
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run 'TestBaseline/$(ONLY)' . \
 		-baseline '$(CURDIR)/build/baseline-$(BASELINE)/dist'
 
 RAFTSCOPE ?=
 
 .PHONY: bench-embed
-bench-embed: chromium node ## the memory of 3 and 30 figures, and of 3 of raft.github.io's simulators (RAFTSCOPE=its checkout, with submodules)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . -raftscope '$(RAFTSCOPE)'
+bench-embed: chromium node ## compare the memory of figures with RaftScope's (RAFTSCOPE=a full checkout)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . \
+		-raftscope '$(RAFTSCOPE)'
 
 .PHONY: size
-size: strip node ## print the browser binary's size, and fail above 2.4 MB of Brotli
-	@node .ci/size.js build/app.stripped.wasm $(BUDGET)
+size: ## check the browser binary's size against the record, with each tested Go version
+	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
+
+.PHONY: size-record
+size-record: ## update that record; say in the commit message why the size changed
+	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
 
 .PHONY: fuzz
-fuzz: ## every fuzz test for FUZZTIME=20s
+fuzz: ## run every fuzz test (FUZZTIME=20s each)
 	@for dir in $$(git grep -l '^func Fuzz' -- '*_test.go' | xargs -r -n1 dirname | sort -u); do \
 		for name in $$(sed -n 's/^func \(Fuzz[A-Za-z0-9_]*\).*/\1/p' $$dir/*_test.go); do \
 			echo "$$dir $$name"; \
@@ -351,20 +363,28 @@ fuzz: ## every fuzz test for FUZZTIME=20s
 		done; \
 	done
 
-# `make test` runs the fuzz tests on what is known only, since it must not depend on what chance finds.
+# `make test` runs the fuzz tests only on their saved inputs, so that its result is repeatable.
 .PHONY: slow
-slow: ## what takes long or is left to chance: each fuzz test for 3 s, ablation, mutants
+slow: ## run every fuzz test for 3 s, then ablation and mutants
 	$(MAKE) --no-print-directory fuzz FUZZTIME=3s
 	$(MAKE) --no-print-directory ablation mutants
 
-# --- keep it
+##@ Maintain
+
+.PHONY: screenshot
+screenshot: chromium ## retake the README's screenshots
+	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
+
+.PHONY: pictures
+pictures: chromium ## save a screenshot of each state of the page in build/ui/ (ONLY=kube selects some)
+	cd test/browser && $(GO) run ./screenshot -all ../../build/ui -only '$(ONLY)'
 
 .PHONY: messages
-messages: ## extract the page's messages from the source into static/*.po, and list those that need a translation
+messages: ## extract the page's messages into static/*.po, and list the untranslated ones
 	@$(GO) run ./internal/catalog/update
 
 .PHONY: transcripts
-transcripts: ## rewrite the expected output of all transcripts, then show what changed: read it
+transcripts: ## regenerate the expected output of transcript tests, and show the diff to review
 	@for dir in $$(git grep -l 'cockroachdb/datadriven' -- 'core/*_test.go' 'web/*_test.go' | \
 			xargs -r -n1 dirname | sort -u); do \
 		$(GO) test -count=1 ./$$dir -args -rewrite; \
@@ -373,22 +393,26 @@ transcripts: ## rewrite the expected output of all transcripts, then show what c
 	git --no-pager diff -- '*testdata*'
 
 .PHONY: tidy
-tidy: ## format, tidy the modules, check the house rules
+tidy: ## format the code, tidy the modules and run the source checks
 	gofmt -w $$(git ls-files '*.go')
 	$(GO) mod tidy
 	@for mod in $$(git ls-files 'test/*/go.mod' ':!test/kubectl'); do (cd $$(dirname $$mod) && $(GO) mod tidy); done
 	$(GO) test ./internal/...
 
 .PHONY: clean
-clean: ## remove what was built
+clean: ## remove build/ and dist/
 	rm -rf build dist
 
-# --- what the others need
+# Tools that other targets need.
 
+# Building and serving the site need no Node. ESLint sets the minimum for the rest, and Wrangler has its own.
 .PHONY: node
 node:
-	@command -v node >/dev/null || \
-		{ echo "needs Node 20 or newer: apt-get install nodejs, or https://nodejs.org"; exit 1; }
+	@.ci/need-node.sh 20.19
+
+.PHONY: node-for-wrangler
+node-for-wrangler:
+	@.ci/need-node.sh 22
 
 .PHONY: chromium
 chromium:

@@ -3,27 +3,29 @@
 VERSION = $(shell sed -n 's/^const Current = "\(.*\)"/\1/p' core/version/version.go)
 WRANGLER = cd wasm/edge && npx --yes wrangler@4
 
+##@ Build, serve and publish
+
 .PHONY: run
 run: ## serve the page at http://127.0.0.1:8080, and rebuild and reload when a file changes
 	$(GO) run ./cmd/devserver
 
 .PHONY: build
 build: ## compile the browser binary into build/
-	@mkdir -p build
-	$(JS) $(EXPERIMENT) $(GO) build -trimpath -ldflags='-s -w' $(GCFLAGS) -o build/app.wasm ./wasm
-	cp -f "$$($(GO) env GOROOT)/lib/wasm/wasm_exec.js" build/wasm_exec.js
+	$(GO) run ./internal/build/mkwasm build
 
 .PHONY: strip
-strip: build ## optimize it with internal/wasmstrip: build/app.stripped.wasm
-	$(GO) run ./internal/wasmstrip -o build/app.stripped.wasm build/app.wasm
+strip: ## build the optimized browser binary that ships, build/app.stripped.wasm
+	$(GO) run ./internal/build/mkwasm -strip build/stripped
+	mv build/stripped/app.wasm build/app.stripped.wasm
+	mv build/stripped/wasm_exec.js build/ && rmdir build/stripped
 
 .PHONY: dist
-dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ for the sitemap and link previews)
+dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ adds a sitemap and previews)
 	rm -rf dist
 	$(GO) run ./internal/bundle/mksite -url '$(SITE_URL)' dist
 
 .PHONY: single
-single: strip node ## one HTML file with everything in it, for a USB stick: build/etcdscope.html
+single: strip node ## build the simulator as one offline HTML file, build/etcdscope.html
 	rm -rf build/single && mkdir -p build/single
 	$(GO) run ./internal/bundle/mksite -page build/single
 	cp build/wasm_exec.js build/single/
@@ -31,34 +33,34 @@ single: strip node ## one HTML file with everything in it, for a USB stick: buil
 	node .ci/single.js build/single build/etcdscope.html
 
 .PHONY: edge
-edge: node ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
+edge: ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
 	cd wasm/edge && $(GO) tool workers-assets-gen -mode=go -o ../../build/edge
 	cp wasm/edge/*.mjs build/edge/
-	cd wasm/edge && $(JS) $(EXPERIMENT) $(GO) build -trimpath -ldflags='-s -w' \
-		-gcflags='all=-l -d=variablemakethreshold=0' -o ../../build/edge.wasm .
+	toolchain=$$($(GO) run ./internal/build/mkwasm -toolchain) && cd wasm/edge && \
+		env $(JS) $$toolchain $(GO) build -trimpath -ldflags='-s -w' -gcflags=all=-l -o ../../build/edge.wasm .
 	$(GO) run ./internal/wasmstrip -o build/edge/app.wasm build/edge.wasm
 	@cat build/edge/* | wc -c | \
 		awk '{ print "edge: " $$1 " bytes; Cloudflare allows 63.9 MiB"; exit $$1 > 63.9 * 1024 * 1024 }'
 
 .PHONY: deploy
 deploy: SITE_URL ?= $(shell sed -n 's/.*"HOME_URL": "\([^"]*\)".*/\1/p' wasm/edge/wrangler.jsonc)
-deploy: edge dist ## publish the site and the worker to your Cloudflare account (docs/hosting.md)
+deploy: node-for-wrangler edge dist ## publish the site and the worker to Cloudflare (needs Node 22; docs/hosting.md)
 	$(WRANGLER) d1 migrations apply etcdscope --remote
 	$(WRANGLER) deploy
 
 .PHONY: edge-dev
-edge-dev: edge dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
+edge-dev: node-for-wrangler edge dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
 	$(WRANGLER) d1 migrations apply etcdscope --local
 	$(WRANGLER) dev --local --ip 127.0.0.1 --port 8790
 
 .PHONY: edge-backup
-edge-backup: node ## export the worker's shared runs to build/runs.sql, in a form that D1 can import
+edge-backup: node-for-wrangler ## export the worker's shared runs to build/runs.sql, in a form that D1 can import
 	@mkdir -p build
 	$(WRANGLER) d1 export etcdscope --remote --output ../../build/export.sql
 	node wasm/edge/split-backup.js <build/export.sql >build/runs.sql
 
 .PHONY: test-edge
-test-edge: edge ## run the server tests against the worker, in Cloudflare's runtime
+test-edge: node edge ## run the server tests against the worker, in Cloudflare's runtime
 	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
 
 .PHONY: bench-edge

@@ -1,4 +1,4 @@
-// Package build compiles the browser binary for the development server and notices when it has to be compiled again.
+// Package build compiles the browser binary with a tested toolchain, and notices when it has to be compiled again.
 //
 // Watch polls modification times, because that needs no dependency and a tree of this
 // size is walked in a few milliseconds.
@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 )
@@ -42,9 +41,26 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// Compile builds ./wasm of the module at root into out/app.wasm and puts Go's wasm_exec.js beside it. The error of a
-// build that failed is what the compiler said.
+// Compile builds ./wasm of the module at root with a tested toolchain; see FindToolchain and Toolchain.Compile.
+// Warnings go to standard error.
 func Compile(ctx context.Context, root, out string) error {
+	t, err := FindToolchain(ctx, root, os.Stderr)
+	if err != nil {
+		return err
+	}
+	return t.Compile(ctx, out)
+}
+
+// Compile builds ./wasm into out/app.wasm and puts Go's wasm_exec.js beside it. The error of a build that failed is
+// what the compiler said.
+func (t Toolchain) Compile(ctx context.Context, out string) error {
+	args, err := t.arguments()
+	if err != nil {
+		return err
+	}
+	if out, err = filepath.Abs(out); err != nil {
+		return err
+	}
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
@@ -55,58 +71,43 @@ func Compile(ctx context.Context, root, out string) error {
 	}
 	fresh.Close()
 	defer os.Remove(fresh.Name())
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", fresh.Name()}
-	// go.mod may select another toolchain than the one that built this program, so ask in the module's directory.
-	goenv := exec.CommandContext(ctx, "go", "env", "GOVERSION", "GOROOT")
-	goenv.Dir = root
-	output, err := goenv.Output()
-	if err != nil {
-		return fmt.Errorf("go env: %w", err)
-	}
-	version, goroot, _ := strings.Cut(strings.TrimSpace(string(output)), "\n")
-	env, flags, err := readConfig(root, version)
-	if err != nil {
+	if _, err := t.run(ctx, append([]string{"build", "-o", fresh.Name()}, args...)...); err != nil {
 		return err
-	}
-	cmd := exec.CommandContext(ctx, "go", append(append(args, flags...), "./wasm")...)
-	cmd.Dir = root
-	cmd.Env = append(append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off"), env...)
-	if output, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("the build failed:\n%s", indent(output, err))
 	}
 	if err := os.Chmod(fresh.Name(), 0o644); err != nil {
 		return err
 	}
-	if err := copyGlue(goroot, out); err != nil {
+	if err := copyGlue(t.goroot, out); err != nil {
 		return err
 	}
 	return os.Rename(fresh.Name(), filepath.Join(out, "app.wasm"))
 }
 
-// experimentsOf is the version of Go whose experiments wasm/build.txt names.
-const experimentsOf = "go1.26"
+// Inputs describes everything that decides what Compile writes, without linking. It lists each package's build ID,
+// which is how Go's own cache identifies sources, embedded files, flags and the compiler, and adds the link settings.
+func (t Toolchain) Inputs(ctx context.Context) (string, error) {
+	args, err := t.arguments()
+	if err != nil {
+		return "", err
+	}
+	list := []string{"list", "-deps", "-export", "-f", "{{.ImportPath}} {{.BuildID}} {{.DefaultGODEBUG}}"}
+	packages, err := t.run(ctx, append(list, args...)...)
+	return fmt.Sprintln(t.Version, args, string(packages)), err
+}
 
-// readConfig reads wasm/build.txt: what to set in the environment, and which packages to compile in which way. A module
-// without the file has no wishes.
-func readConfig(root, goVersion string) (env, flags []string, err error) {
-	text, err := os.ReadFile(filepath.Join(root, "wasm", "build.txt"))
+// arguments returns the arguments of go build. They include the -gcflags in wasm/build.txt, if that file exists.
+func (t Toolchain) arguments() ([]string, error) {
+	flags := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
+	text, err := os.ReadFile(filepath.Join(t.root, "wasm", "build.txt"))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, nil
+		err = nil
 	}
 	for line := range strings.Lines(string(text)) {
-		line = strings.TrimSpace(line)
-		switch {
-		case strings.HasPrefix(line, "#") || line == "":
-		case strings.HasPrefix(line, "GOEXPERIMENT="):
-			// Experiments are of one version of Go; the next may refuse to build with them.
-			if strings.HasPrefix(goVersion, experimentsOf) {
-				env = append(env, line)
-			}
-		default:
+		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
 			flags = append(flags, "-gcflags="+line)
 		}
 	}
-	return env, flags, err
+	return append(flags, "./wasm"), err
 }
 
 // copyGlue copies the script that runs Go's binaries. It must be the one of the compiler that built the binary.

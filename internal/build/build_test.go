@@ -34,6 +34,12 @@ func write(t *testing.T, dir, name, text string) {
 
 func TestCompile(t *testing.T) {
 	root := module(t)
+	// With the real flags, the runtime is compiled once for this test and the browser binary.
+	flags, err := os.ReadFile("../../wasm/build.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	write(t, root, "wasm/build.txt", string(flags))
 	out := filepath.Join(root, "build")
 	if err := Compile(t.Context(), root, out); err != nil {
 		t.Fatal(err)

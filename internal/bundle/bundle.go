@@ -12,11 +12,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/guide"
 	"github.com/etcdscope/etcdscope/internal/serve"
 	"github.com/etcdscope/etcdscope/internal/styles"
-	"github.com/etcdscope/etcdscope/internal/wasmstrip/strip"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
@@ -27,8 +26,7 @@ func Build(ctx context.Context, root, dir, home string, quality int, progress io
 		name string
 		run  func() error
 	}{
-		{"Compiling the simulator to WebAssembly", func() error { return build.Compile(ctx, root, dir) }},
-		{"Optimizing it", func() error { return Optimize(filepath.Join(dir, "app.wasm"), progress) }},
+		{"Compiling the simulator to WebAssembly", func() error { return optimized.Build(ctx, root, dir, progress) }},
 		{"Adding the page and the lessons", func() error { return AddPage(root, dir) }},
 		{"Drawing the guide", func() error {
 			return errors.Join(AddGuide(root, dir, home),
@@ -46,23 +44,6 @@ func Build(ctx context.Context, root, dir, home string, quality int, progress io
 		}
 	}
 	return nil
-}
-
-// Optimize runs internal/wasmstrip on a browser binary, in place.
-func Optimize(file string, warnings io.Writer) error {
-	module, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	stripped, err := strip.Strip(module)
-	if errors.Is(err, strip.ErrCompiler) {
-		_, _ = fmt.Fprintf(warnings, "        Skipped: %v. The simulator will be larger and slower.\n", err)
-		stripped, err = strip.Join(module)
-	}
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, stripped, 0o644)
 }
 
 // AddPage copies static/ and lessons/ into dir, bundles the style sheet, and draws the first picture into index.html.

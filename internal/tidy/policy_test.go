@@ -234,7 +234,9 @@ internal/server, internal/serve, internal/bundle                       < cmd/dev
 github.com/mdp/qrterminal/v3, github.com/pkg/browser, golang.org/x/term < cmd/etcdscope/...
 internal/build, internal/styles, web/poster                            < cmd/devserver, internal/bundle
 github.com/evanw/esbuild/...                                           < internal/styles
-internal/wasmstrip/...                                                 < internal/wasmstrip/..., internal/bundle
+internal/wasmstrip/...                                                 < internal/wasmstrip/..., internal/build/optimized
+internal/build/..., github.com/gofrs/flock                             < internal/build/...
+internal/build/optimized                                               < internal/bundle
 core/script, core/version, internal/runner, internal/serve             < internal/bundle
 web/link, github.com/andybalholm/brotli, golang.org/x/sync/errgroup    < internal/bundle
 web/class, web/site, web/wire, github.com/coder/websocket              < internal/classtest

@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/build/optimized"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -94,7 +95,14 @@ func installWithGo(t *testing.T, root, home string) {
 		"GIT_CONFIG_KEY_0=url.file://"+repo+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+modulePath),
 		"go", "install", modulePath+"/cmd/etcdscope@"+tag)
 
-	if printed := useServer(t, home+"/etcdscope", env); !strings.Contains(printed, "[1/5] Compiling") {
+	// The browser binary is cached by its inputs, so the installed program reuses the one that the other tests ran only
+	// if the published module has the same sources.
+	binaries, err := optimized.CacheDir()
+	must(t, err)
+	must(t, os.MkdirAll(home+"/cache/etcdscope", 0o755))
+	must(t, os.Symlink(binaries, home+"/cache/etcdscope/"+filepath.Base(binaries)))
+
+	if printed := useServer(t, home+"/etcdscope", env); !strings.Contains(printed, "] Compiling") {
 		t.Errorf("the first start showed no progress:\n%s", printed)
 	}
 	// The second start uses the cache, so it needs no Go.

@@ -49,6 +49,7 @@ type addresser struct {
 	size    int      // of the frame; 0: its end is not used
 	upper   int      // from this offset on, addresses are counted from localTop
 	entered bool     // the frame is there
+	moved   bool     // the stack pointer has moved for a call or a return, and localTop has not followed
 	open    []access // the innermost last
 	other   bool     // the stack pointer is changed in other ways than Go's compiler does
 }
@@ -57,8 +58,7 @@ type addresser struct {
 // the frame, whose size is given. The first args bytes of the frame are for calls.
 func shortenAddresses(code []byte, size, args int) (out []byte, framed bool, err error) {
 	a := &addresser{r: &reader{b: code}, size: size}
-	// While a call stores its return address, the stack pointer has moved and localTop has not.
-	a.upper = min(size, max(size-reach, args, callSize))
+	a.upper = min(size, max(size-reach, args))
 	if size <= callSize { // none, or it looks like a call
 		a.size = 0
 	}
@@ -74,7 +74,7 @@ func shortenAddresses(code []byte, size, args int) (out []byte, framed bool, err
 }
 
 // argsOfCalls returns the most that a direct call in the code needs for arguments and results. Too little does no
-// harm: it decides from where an address is counted, and what no pointer can reach (values.go).
+// harm: it only decides from where an address is counted.
 func (t *tables) argsOfCalls(code []byte, imports int) (most int) {
 	for r := (&reader{b: code}); len(r.b) > 0 && r.err == nil; {
 		if !r.skip(opCall) {
@@ -105,6 +105,7 @@ func (a *addresser) frame() bool {
 		a.out = appendInt(append(a.out, opLocalGet, localSize, opI32Const), stackSmall-reach)
 		a.out = append(a.out, opSub, opAdd, opAtMost)
 	case a.r.skip(moveSP(opAdd, a.size)...):
+		a.moved = true
 		up := reach
 		if a.r.skip(moveSP(opAdd, callSize)...) {
 			up += callSize
@@ -112,6 +113,7 @@ func (a *addresser) frame() bool {
 		a.out = appendInt(append(a.out, opLocalGet, localTop, opI32Const), up)
 		a.out = append(a.out, opAdd, opLocalTee, localSP, opGlobalSet, 0)
 	case a.r.skip(reloadSP...):
+		a.moved = false
 		a.out = append(a.out, opGlobalGet, 0, opLocalTee, localSP)
 		a.out = append(a.out, opLocalGet, localSize, opAdd, opLocalSet, localTop)
 	default:
@@ -119,6 +121,7 @@ func (a *addresser) frame() bool {
 		if !a.r.skip(call...) {
 			return false
 		}
+		a.moved = true
 		a.out = append(a.out, call...)
 	}
 	return true
@@ -132,7 +135,7 @@ func (a *addresser) address() bool {
 	}
 	rest, field, taken := taker(*a.r)
 	base := byte(localSP)
-	if a.entered && offset+field >= a.upper {
+	if a.entered && !a.moved && offset+field >= a.upper {
 		base = localTop
 		offset -= a.size - reach
 	}
@@ -161,6 +164,7 @@ func (a *addresser) access() bool {
 func (a *addresser) keep() {
 	i := a.r.instruction()
 	a.out = append(a.out, i...)
+	a.moved = a.moved && i[0] != opReturn
 	a.other = a.other || (i[0] == opLocalSet || i[0] == opLocalTee) && i[1] == localSP
 }
 

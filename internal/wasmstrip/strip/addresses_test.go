@@ -48,6 +48,8 @@ func TestAddresses(t *testing.T) {
 			[][]byte{entered, {opLocalGet, 4}, number(reach + 8), {opAdd, opDrop}}},
 		{"a call", [][]byte{enter, call, reloadSP},
 			[][]byte{entered, call, {opGlobalGet, 0, opLocalTee, 1, opLocalGet, 3, opAdd, opLocalSet, 4}}},
+		{"while the stack pointer has moved for a call", [][]byte{enter, call, {opLocalGet, 1, opLoad32, 2, 40}},
+			[][]byte{entered, call, {opLocalGet, 1, opLoad32, 2, 40}}},
 		{"returning", [][]byte{enter, leave, moveSP(opAdd, 8)},
 			[][]byte{entered, {opLocalGet, 4}, number(reach + 8), {opAdd, opLocalTee, 1, opGlobalSet, 0}}},
 		{"calling last", [][]byte{enter, leave, {opCall, 7}},

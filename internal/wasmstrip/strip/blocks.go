@@ -86,15 +86,6 @@ func (b *blocks) branches() []int {
 	return list
 }
 
-// named reports for each block whether one of these numbers belongs to it.
-func (b *blocks) named(numbers []int) []bool {
-	list := make([]bool, b.count)
-	for _, n := range numbers {
-		list[b.table[min(n, len(b.table)-1)]] = true
-	}
-	return list
-}
-
 // dropBlocks returns the code without the blocks that neither a branch nor br_table leaves.
 func dropBlocks(code []byte) ([]byte, error) {
 	b, err := readBlocks(code)

@@ -38,35 +38,26 @@ type jump struct{ callee, index, place int }
 
 // caller rewrites the calls in one function's code.
 type caller struct {
-	r         *reader
-	out       []byte
-	number    int    // of the function, in the upper half
-	frames    []byte // pc table: the size of the frame
-	stackMaps []byte // pc table: which of the maps of pointers holds
-	jumps     []jump
-	panics    []jump // see panics.go
-	found     bool   // there are calls
-
-	panicPlace int // of the first call of one of panics that was rewritten; 0: none
+	r      *reader
+	out    []byte
+	number int    // of the function, in the upper half
+	frames []byte // pc table: the size of the frame
+	jumps  []jump
+	found  bool // there are calls
 }
 
-// addJumps adds the functions that call those which do not return: those of noReturn, and those that panic.
-func (m module) addJumps(t *tables) (jumps, panics []jump, err error) {
+// addJumps adds the functions that call those of noReturn.
+func (m module) addJumps(t *tables) (jumps []jump, err error) {
 	for i, f := range t.funcs {
-		name := t.nameAt(f.name)
-		list, place := &panics, 1
-		if p, ok := noReturn[name]; ok {
-			list, place = &jumps, p
-		} else if !isPanicking(name) {
-			continue
+		if place, ok := noReturn[t.nameAt(f.name)]; ok {
+			j, err := m.addJump(i, place)
+			if err != nil {
+				return nil, err
+			}
+			jumps = append(jumps, j)
 		}
-		j, err := m.addJump(i, place)
-		if err != nil {
-			return nil, nil, err
-		}
-		*list = append(*list, j)
 	}
-	return jumps, panics, nil
+	return jumps, nil
 }
 
 // addJump adds a function that calls the i-th. Its parameter and the place make the return address.
@@ -92,7 +83,7 @@ func (m module) addJump(i, place int) (jump, error) {
 // shorten returns the code with other calls.
 func (c *caller) shorten() ([]byte, error) {
 	for len(c.r.b) > 0 && c.r.err == nil {
-		if !c.jump() && !c.panic() && !c.address() {
+		if !c.jump() && !c.address() {
 			c.out = append(c.out, c.r.instruction()...)
 		}
 	}
@@ -103,7 +94,7 @@ func (c *caller) shorten() ([]byte, error) {
 func (c *caller) jump() bool {
 	before := *c.r
 	if c.r.skip(opIf, blockNoType) {
-		place, j, ok := c.callOf(c.jumps)
+		place, j, ok := c.callOfJump()
 		if ok && c.r.skip(opEnd) && valueAt(c.frames, place) == valueAt(c.frames, j.place) {
 			c.out = append(c.out, opIf, blockNoType, opLocalGet, localNumber, opCall)
 			c.out = append(binary.AppendUvarint(c.out, uint64(j.index)), opReturn, opEnd)
@@ -115,8 +106,8 @@ func (c *caller) jump() bool {
 	return false
 }
 
-// callOf reads a call, and reports whether it is one of a function in the list. place is that of its return address.
-func (c *caller) callOf(list []jump) (place int, j jump, ok bool) {
+// callOfJump reads a call, and reports whether the callee is in c.jumps. place is that of its return address.
+func (c *caller) callOfJump() (place int, j jump, ok bool) {
 	if !c.r.skip(pushReturn...) {
 		return 0, j, false
 	}
@@ -125,18 +116,20 @@ func (c *caller) callOf(list []jump) (place int, j jump, ok bool) {
 		return 0, j, false
 	}
 	callee := c.r.uint()
-	i := slices.IndexFunc(list, func(j jump) bool { return j.callee == callee })
+	i := slices.IndexFunc(c.jumps, func(j jump) bool { return j.callee == callee })
 	if i < 0 {
 		return 0, j, false
 	}
-	return place, list[i], c.r.skip(reloadSP...) && c.r.skip(returnOne...)
+	return place, c.jumps[i], c.r.skip(reloadSP...) && c.r.skip(returnOne...)
 }
 
-// address rewrites a return address, if that comes next.
+// address rewrites a return address, if that comes next. It matches the whole push, because a program can store a
+// number that merely looks like a return address, and places.go would then change it.
 func (c *caller) address() bool {
 	before := *c.r
-	if c.r.skip(opI64Const) {
+	if c.r.skip(pushReturn...) {
 		if place := c.r.int() - c.number; place >= 0 && place < 1<<16 && c.r.skip(opStore64, 3, 0) {
+			c.out = append(c.out, pushReturn[:len(pushReturn)-1]...)
 			c.out = appendInt(append(c.out, opLocalGet, localNumber, opI32Const), place)
 			c.out = append(c.out, opOr, opExtend, opStore64, 3, 0)
 			c.found = true

@@ -27,6 +27,8 @@ func TestCalls(t *testing.T) {
 			[]byte{opIf, blockNoType, opLocalGet, localNumber, opCall, 20, opReturn, opEnd}},
 		{"with another frame", when(call(0, 9)), when(short(0, 9))},
 		{"another function's number", append(pushReturn, 0x85, 0x80, 8, opStore64, 3, 0), nil},
+		{"a number that looks like a return address",
+			[]byte{opLocalGet, 7, opI64Const, 0x85, 0x80, 4, opStore64, 3, 0}, nil},
 		{"no call", []byte{opI64Const, 0x85, 0x80, 4, opDrop}, nil},
 	} {
 		want := c.after

@@ -10,9 +10,8 @@ const (
 	localNumber = 2 // what return addresses begin with: the number of the function
 	localSize   = 3 // how large the frame is, less reach (addresses.go)
 	localTop    = 4 // reach before its end: behind the end are the return address, arguments and results
-	localReturn = 5 // the return address of the last call
-	localsAdded = 4
-	localsMost  = 60 // Go has fewer, so that one byte holds each, and a set of variables all (live.go)
+	localsAdded = 3
+	localsMost  = 60 // Go has fewer, so that one byte holds each
 )
 
 var reloadSP = []byte{opGlobalGet, 0, opLocalSet, localSP}

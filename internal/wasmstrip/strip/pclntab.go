@@ -9,7 +9,7 @@ import (
 )
 
 // ErrTables is wrapped by every complaint about the tables that Go's linker leaves for the runtime.
-var ErrTables = errors.New("not the tables of Go 1.26")
+var ErrTables = errors.New("unexpected runtime tables")
 
 // pcHeader is how runtime.pcHeader begins: abi.Go120PCLnTabMagic, two zeros, the instruction unit, the pointer size.
 const pcHeader = "\xf1\xff\xff\xff\x00\x00\x01\x08"
@@ -36,9 +36,18 @@ const (
 	modulePCMin    = 20
 	modulePCMax    = 21
 	moduleText     = 22
-	moduleFuncData = 40
-	moduleWords    = 51
 )
+
+// layout holds what differs between the supported versions of Go.
+type layout struct {
+	funcData int // the word of runtime.moduledata that holds gofunc, which is the last one used here
+}
+
+// layouts lists those versions. ARCHITECTURE.md says what to review before you add one.
+var layouts = map[string]layout{
+	"go1.26": {funcData: 40},
+	"go1.27": {funcData: 43},
+}
 
 // The fields of runtime._func, by their place in it. Behind them stand the offsets of the pcdata tables and of the
 // funcdata, 4 bytes each.
@@ -106,10 +115,6 @@ type tables struct {
 	count, first             int   // how many functions, and the entry of the first
 	funcs                    []function
 	starts                   []int // offsets of all funcdata, sorted: each lasts until the next
-
-	types            int // their address
-	typeLinks, itabs block
-	hashes           []block // of types, that were dropped
 }
 
 // u32 reads 4 bytes. The address must have been checked.
@@ -129,7 +134,7 @@ func (m image) holds(b block) bool {
 }
 
 // findTables finds the header, then the moduledata that points to it. The functions are not read yet.
-func findTables(m image) (*tables, error) {
+func findTables(m image, l layout) (*tables, error) {
 	header := bytes.Index(m, []byte(pcHeader))
 	if header < 0 || !m.holds(block{header, 8 * headerWords}) {
 		return nil, fmt.Errorf("%w: no header", ErrTables)
@@ -137,7 +142,7 @@ func findTables(m image) (*tables, error) {
 	if bytes.Contains(m[header+1:], []byte(pcHeader)) {
 		return nil, fmt.Errorf("%w: two headers", ErrTables)
 	}
-	module, err := findModule(m, header)
+	module, err := findModule(m, header, l)
 	if err != nil {
 		return nil, err
 	}
@@ -147,19 +152,18 @@ func findTables(m image) (*tables, error) {
 		mem:   m,
 		names: slice(moduleNames, 1), units: slice(moduleUnits, 4), files: slice(moduleFiles, 1),
 		pcs:     slice(modulePCTables, 1),
-		functab: block{m.word(module, moduleFuncTab), m.word(module, moduleFuncData) - m.word(module, moduleFuncTab)},
-		data:    block{m.word(module, moduleFuncData), m.word(module, moduleFind) - m.word(module, moduleFuncData)},
+		functab: block{m.word(module, moduleFuncTab), m.word(module, l.funcData) - m.word(module, moduleFuncTab)},
+		data:    block{m.word(module, l.funcData), m.word(module, moduleFind) - m.word(module, l.funcData)},
 		find: block{m.word(module, moduleFind), bucketHead*((pcs+bucketPCs-1)/bucketPCs) +
 			(pcs+subbucketPCs-1)/subbucketPCs},
 		count: m.word(header, headerFuncs),
 		first: m.word(module, modulePCMin) >> 16,
-		types: m.word(module, moduleTypes), typeLinks: slice(moduleTypeLinks, 4), itabs: slice(moduleItabs, 8),
 	}
 	if t.count <= 0 || m.word(module, moduleFuncTab+1) != t.count+1 || m.word(module, moduleText) != 0 ||
 		8*t.count > t.functab.size {
 		return nil, fmt.Errorf("%w: %d functions", ErrTables, t.count)
 	}
-	for _, b := range []block{t.names, t.units, t.files, t.pcs, t.functab, t.data, t.find, t.typeLinks, t.itabs} {
+	for _, b := range []block{t.names, t.units, t.files, t.pcs, t.functab, t.data, t.find} {
 		if !m.holds(b) {
 			return nil, fmt.Errorf("%w: %d bytes at %#x are outside of memory", ErrTables, b.size, b.at)
 		}
@@ -169,7 +173,7 @@ func findTables(m image) (*tables, error) {
 
 // findModule finds the moduledata by what it must hold: the header's address, and the addresses and sizes that follow
 // from the header's offsets.
-func findModule(m image, header int) (int, error) {
+func findModule(m image, header int, l layout) (int, error) {
 	pointer := binary.LittleEndian.AppendUint64(nil, uint64(header))
 	found := 0
 	for at := 0; ; at += 8 {
@@ -182,7 +186,7 @@ func findModule(m image, header int) (int, error) {
 			at &^= 7
 			continue
 		}
-		if !m.holds(block{at, 8 * moduleWords}) || !points(m, at, header) {
+		if !m.holds(block{at, 8 * (l.funcData + 1)}) || !points(m, at, header) {
 			continue
 		}
 		if found != 0 {

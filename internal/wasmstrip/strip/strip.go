@@ -1,20 +1,14 @@
-// Package strip makes a browser binary of Go smaller to send, without a change to what it computes. It does ten
-// things:
+// Package strip makes Go's WebAssembly output smaller and faster without changing what it computes. Its passes are:
 //
-//   - It forgets files, line numbers and most inlined calls, which only the text of a panic shows (lines.go).
-//   - It packs what remains of the runtime's tables (lines.go).
-//   - It leaves out numbers that follow from others; a start function computes them in the browser (start.go).
-//   - It lets jumps go straight to where they go, if that is further down in the function (jumps.go).
-//   - It writes calls and addresses on the stack so that most are alike (locals.go, calls.go, places.go, addresses.go).
-//   - It makes ifs of branches, drops unused blocks, and moves panics to their checks (ifs.go, blocks.go, panics.go).
-//   - It computes values where they are used, and reassigns local variables (live.go, values.go, rename.go).
-//   - It drops instructions that undo each other, and hints of alignment (peephole.go).
-//   - It clears the hashes of types that no type switch asks for (types.go).
-//   - It writes memory as a few long data segments: Go's linker writes tens of thousands of short ones (data.go).
+//   - Drop file names, line numbers and most inlined calls, which only tracebacks show, and pack the rest (lines.go).
+//   - Leave out table entries that a start function can compute in the browser (start.go).
+//   - Turn forward jumps into direct branches (jumps.go), and drop the blocks that nothing branches to (blocks.go).
+//   - Rewrite calls and stack addresses so that they repeat, which compresses well (calls.go, places.go, addresses.go).
+//   - Merge the linker's tens of thousands of short data segments into a few long ones (data.go).
 //
-// The last of these holds for every compiler, and Join does it alone. For the others Strip must know the tables of the
-// compiler: those of one version of Go. What it wrote it reads again, as the runtime will, and compares (verify.go).
-// Functions keep their indexes, and all instructions but those.
+// The last pass is valid for any compiler, and Join runs it alone. The others depend on the runtime's tables, so Strip
+// accepts only the versions of Go in layouts. It reads its output back as the runtime will, and compares it with the
+// input (verify.go). A pass must gain at least 2% in compressed size or in speed; docs/performance.md has the figures.
 //
 // Read strip.go first, then pclntab.go for what the tables are. module.go and function.go know the binary format.
 package strip
@@ -23,12 +17,10 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"go/version"
 	"slices"
 	"strings"
 )
-
-// version is the compiler whose tables are known here.
-const version = "go1.26"
 
 // ErrCompiler is returned for a module of a compiler whose tables are not known.
 var ErrCompiler = errors.New("unknown tables")
@@ -92,7 +84,6 @@ func strip(file []byte) (*tables, []byte, error) {
 		return nil, nil, err
 	}
 	before.funcs = t.funcs // they know the new numbers of their places
-	before.hashes = t.hashes
 	return &before, m.encode(), nil
 }
 
@@ -102,23 +93,22 @@ func (m module) tables() (*tables, error) {
 	if err != nil {
 		return nil, err
 	}
-	if compiler != version && !strings.HasPrefix(compiler, version+".") {
-		return nil, fmt.Errorf("%w: the compiler was %s, and these are of %s", ErrCompiler, compiler, version)
+	release, _, _ := strings.Cut(compiler, " ") // Experiments can follow the release's name.
+	layout, ok := layouts[version.Lang(release)]
+	if !ok {
+		return nil, fmt.Errorf("%w: the compiler was %s", ErrCompiler, compiler)
 	}
 	_, mem, err := m.memory()
 	if err != nil {
 		return nil, err
 	}
-	return findTables(mem)
+	return findTables(mem, layout)
 }
 
 // strip changes the tables, then the module.
 func (m *module) strip(t *tables) error {
 	recovers, err := m.recovers(t)
 	if err != nil {
-		return err
-	}
-	if err := m.dropHashes(t); err != nil {
 		return err
 	}
 	if err := m.shortenFunctions(t, recovers); err != nil {
@@ -154,7 +144,7 @@ func (m module) shortenFunctions(t *tables, recovers []bool) error {
 	if err != nil {
 		return err
 	}
-	jumps, panics, err := m.addJumps(t)
+	jumps, err := m.addJumps(t)
 	if err != nil {
 		return err
 	}
@@ -163,12 +153,12 @@ func (m module) shortenFunctions(t *tables, recovers []bool) error {
 		if err != nil || i >= t.count { // the functions of addJumps have no number
 			return body, err
 		}
-		return t.shortenFunction(i, imports, body, jumps, panics, recovers[i])
+		return t.shortenFunction(i, imports, body, jumps, recovers[i])
 	})
 }
 
 // shortenFunction rewrites the body of the i-th function, whose jumps are short already.
-func (t *tables) shortenFunction(i, imports int, body []byte, jumps, panics []jump, recovers bool) ([]byte, error) {
+func (t *tables) shortenFunction(i, imports int, body []byte, jumps []jump, recovers bool) ([]byte, error) {
 	f := &t.funcs[i]
 	frames := t.pcTableOf(*f, 0)
 	head, code, err := addLocals(body)
@@ -176,46 +166,30 @@ func (t *tables) shortenFunction(i, imports int, body []byte, jumps, panics []ju
 		return head, err
 	}
 	c := &caller{r: &reader{b: code}, number: (t.first + i) << 16, frames: frames, jumps: jumps}
-	counted := !f.keepsInlined(recovers) // its tree names places
-	if counted {
-		c.panics, c.stackMaps = panics, t.pcTableOf(*f, pcDataFirst+pcStackMap)
-	}
 	if code, err = c.shorten(); err != nil {
 		return nil, err
 	}
-	if counted {
-		if code, err = t.countPlaces(f, code, c.panicPlace); err != nil {
+	if !f.keepsInlined(recovers) { // An inline tree refers to the old numbers.
+		if code, err = t.countPlaces(f, code); err != nil {
 			return nil, err
 		}
 	}
 	if code, err = dropBlocks(code); err != nil {
 		return nil, err
 	}
-	if code, err = followCalls(code, f.places); err != nil {
-		return nil, err
-	}
 	size := valueAt(frames, 1) // at 0 it is made
-	args := t.argsOfCalls(code, imports)
-	code, framed, err := shortenAddresses(code, size, args)
+	code, framed, err := shortenAddresses(code, size, t.argsOfCalls(code, imports))
 	if err != nil {
 		return nil, err
 	}
-	if code, err = moveValues(code, size, args); err != nil {
-		return nil, err
-	}
-	if head, code, err = renameVariables(head, code); err != nil {
-		return nil, err
-	}
 	if c.found {
-		head = append(appendInt(append(head, opI32Const), int(int32(c.number))), opLocalTee, localNumber)
-		head = append(head, opLocalGet, 0, opOr, opLocalSet, localReturn)
+		head = append(appendInt(append(head, opI32Const), int(int32(c.number))), opLocalSet, localNumber)
 	}
 	if framed {
 		head = append(appendInt(append(head, opI32Const), size-reach), opLocalTee, localSize)
 		head = append(head, opLocalGet, localSP, opAdd, opLocalSet, localTop)
 	}
-	code, err = simplify(code)
-	return append(head, code...), err
+	return append(head, code...), nil
 }
 
 // recovers reports for each function whether it calls runtime.gorecover.

@@ -5,70 +5,15 @@ import (
 	"encoding/binary"
 	"errors"
 	"math/rand/v2"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 )
 
-// build compiles testdata/program, which is described there. Where the compiler is another than Strip knows, the test
-// ends here: TestJoin is what holds then.
-func build(t *testing.T, flags ...string) []byte {
-	t.Helper()
-	file := compile(t, flags...)
-	if _, err := Strip(file); errors.Is(err, ErrCompiler) {
-		t.Skipf("%v: only Join serves", err)
-	}
-	return file
-}
-
-func compile(t *testing.T, flags ...string) []byte {
-	t.Helper()
-	out := filepath.Join(t.TempDir(), "program.wasm")
-	args := append(append([]string{"build", "-ldflags=-s -w", "-o", out}, flags...), "./testdata/program")
-	cmd := exec.Command("go", args...)
-	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-	if text, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
-	file, err := os.ReadFile(out)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return file
-}
-
-// execute runs a binary in Node, which gets almost no environment: Go has 12 KB for it and the arguments.
-func execute(t *testing.T, binary []byte, args ...string) (output string, code int) {
-	t.Helper()
-	node, err := exec.LookPath("node")
-	if err != nil {
-		t.Fatal("node is needed: install Node 20")
-	}
-	file := filepath.Join(t.TempDir(), "program.wasm")
-	if err := os.WriteFile(file, binary, 0o644); err != nil {
-		t.Fatal(err)
-	}
-	root, err := exec.Command("go", "env", "GOROOT").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	glue := filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec_node.js")
-	cmd := exec.Command(node, append([]string{"--stack-size=8192", glue, file}, args...)...)
-	cmd.Env = []string{"PATH=" + filepath.Dir(node)}
-	text, err := cmd.CombinedOutput()
-	if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
-		t.Fatal(err)
-	}
-	return string(text), cmd.ProcessState.ExitCode()
-}
-
 // TestSameOutput runs a program before and after, with and without inlining.
 func TestSameOutput(t *testing.T) {
-	for _, flag := range []string{"-gcflags=", "-gcflags=all=-l"} {
-		before := build(t, flag)
+	for _, flag := range []string{"./wasm=", "./wasm=-l"} {
+		before := compile(t, flag)
 		after, err := Strip(before)
 		if err != nil {
 			t.Fatal(err)
@@ -86,7 +31,7 @@ func TestSameOutput(t *testing.T) {
 
 // TestPanicNamesFunctions looks at what is left of a traceback.
 func TestPanicNamesFunctions(t *testing.T) {
-	before := build(t)
+	before := compile(t)
 	after, err := Strip(before)
 	if err != nil {
 		t.Fatal(err)
@@ -102,7 +47,7 @@ func TestPanicNamesFunctions(t *testing.T) {
 
 // TestKeptTrees: the functions that recover keep what was inlined into them, the others do not.
 func TestKeptTrees(t *testing.T) {
-	file, err := Strip(build(t))
+	file, err := Strip(compile(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +130,7 @@ func withCompiler(t *testing.T, file []byte, name string) []byte {
 
 // TestRefusals changes a good module in one place each.
 func TestRefusals(t *testing.T) {
-	good := build(t)
+	good := compile(t)
 	replace := func(old, new string) func([]byte) []byte {
 		return func(b []byte) []byte { return bytes.ReplaceAll(b, []byte(old), []byte(new)) }
 	}
@@ -203,6 +148,7 @@ func TestRefusals(t *testing.T) {
 		{"cut off", "ends too early", func(b []byte) []byte { return b[:len(b)-9] }},
 		{"an older compiler", "the compiler was go1.25", compiler("go1.25.1")},
 		{"a later compiler", "the compiler was go1.260", compiler("go1.260")},
+		{"the next compiler", "the compiler was go1.28", compiler("go1.28.0")},
 		{"another magic", "no header", replace(pcHeader, "\xf2"+pcHeader[1:])},
 		{"an entry out of order", "would store", memory(func(t *tables) { t.mem.put32(t.functab.at+8*7, 7) })},
 		{"a hint too far", "would store", memory(func(t *tables) { t.mem[t.find.at+20*100+9] = 1 })},
@@ -250,7 +196,7 @@ func withMemory(t *testing.T, file []byte, change func(*tables)) []byte {
 
 // TestVerify: what was written is compared with what was meant.
 func TestVerify(t *testing.T) {
-	before, stripped, err := strip(build(t))
+	before, stripped, err := strip(compile(t))
 	if err != nil {
 		t.Fatal(err)
 	}

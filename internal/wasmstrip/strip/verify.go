@@ -36,8 +36,7 @@ func verify(before *tables, file []byte) error {
 func sameOutside(before, after *tables) error {
 	a, b := bytes.Clone(before.mem), bytes.Clone(after.mem)
 	for _, m := range []image{a, b} {
-		for _, skip := range append([]block{before.names, before.units, before.files, before.pcs, before.functab,
-			before.data}, before.hashes...) {
+		for _, skip := range []block{before.names, before.units, before.files, before.pcs, before.functab, before.data} {
 			clear(m.slice(skip))
 		}
 	}

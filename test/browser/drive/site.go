@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/bundle"
 	"github.com/etcdscope/etcdscope/internal/guide"
 	"github.com/etcdscope/etcdscope/internal/serve"
@@ -47,7 +48,7 @@ func Serve(ctx context.Context) (*Site, error) {
 		return nil, err
 	}
 	s := &Site{built: built}
-	if err := release(ctx, root, built); err != nil {
+	if err := optimized.Build(ctx, root, built, os.Stderr); err != nil {
 		s.Close()
 		return nil, err
 	}
@@ -90,14 +91,6 @@ func catalogOf(lessons fs.FS) http.HandlerFunc {
 		}
 		_, _ = w.Write(catalog) // The page may have been closed.
 	}
-}
-
-// release compiles the browser binary and strips it as `make strip` does.
-func release(ctx context.Context, root, out string) error {
-	if err := build.Compile(ctx, root, out); err != nil {
-		return err
-	}
-	return bundle.Optimize(filepath.Join(out, "app.wasm"), os.Stderr)
 }
 
 func wasmstrip(ctx context.Context, root, name string, flags ...string) error {

@@ -1,17 +1,19 @@
 // Package shipped_test checks the browser binary that ships, after internal/wasmstrip has rewritten it, against native
-// results. It runs the binary in Node, speaks the page's protocol to it, and opens runs as links.
+// results. It runs the binary in Node, speaks the page's protocol to it, and opens runs as links. It does so for each
+// tested version of Go, and also checks the binary's size.
 package shipped_test
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/base64"
 	"errors"
 	"flag"
 	"fmt"
+	goversion "go/version"
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"testing"
@@ -21,8 +23,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/build"
+	"github.com/etcdscope/etcdscope/internal/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/swarm"
-	"github.com/etcdscope/etcdscope/internal/wasmstrip/strip"
 	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -36,33 +38,27 @@ type worker struct {
 	out *bufio.Reader
 }
 
-// buildShipped returns a directory with app.wasm and wasm_exec.js.
-func buildShipped(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
+// forEachToolchain builds the binary with each tested version of Go, and runs test on the directory that holds
+// app.wasm and wasm_exec.js.
+func forEachToolchain(t *testing.T, test func(t *testing.T, goVersion, dir string)) {
 	root, err := build.FindRoot(".")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := build.Compile(t.Context(), root, dir); err != nil {
-		t.Fatal(err)
+	for _, name := range build.Tested {
+		goVersion := goversion.Lang(name)
+		t.Run(goVersion, func(t *testing.T) {
+			dir := t.TempDir()
+			toolchain, err := build.GetToolchain(t.Context(), root, name)
+			if err == nil {
+				err = optimized.BuildWith(t.Context(), toolchain, dir)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			test(t, goVersion, dir)
+		})
 	}
-	path := filepath.Join(dir, "app.wasm")
-	compiled, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	stripped, err := strip.Strip(compiled)
-	if errors.Is(err, strip.ErrCompiler) { // With another version of Go, this is what ships.
-		stripped, err = strip.Join(compiled)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, stripped, 0o644); err != nil {
-		t.Fatal(err)
-	}
-	return dir
 }
 
 func startWorker(t *testing.T, dir string) worker {
@@ -128,8 +124,9 @@ func (w worker) check(t *testing.T, e ledger.Entry) {
 	}
 }
 
-func TestShippedBinaryMatchesNative(t *testing.T) {
-	dir := buildShipped(t)
+func TestShippedBinaryMatchesNative(t *testing.T) { forEachToolchain(t, matchesNative) }
+
+func matchesNative(t *testing.T, _, dir string) {
 	// TestModelVersion makes sure that the ledger has every golden hash.
 	t.Run("golden", func(t *testing.T) {
 		t.Parallel()
@@ -146,7 +143,11 @@ func TestShippedBinaryMatchesNative(t *testing.T) {
 		t.Parallel()
 		w, options := startWorker(t, dir), swarm.Default()
 		options.For = 10 * sim.Second
-		for seed := uint64(1); seed <= *swarmRuns; seed++ {
+		first, err := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
+		if err != nil {
+			t.Fatalf("SEED: %v", err)
+		}
+		for seed := first; seed < first+*swarmRuns; seed++ {
 			c := swarm.Generate(seed, options)
 			// The swarm also writes values that are too long for a link, or for the page's console.
 			tape := slices.DeleteFunc(c.Tape(), func(c world.Timed) bool {

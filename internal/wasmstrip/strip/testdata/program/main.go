@@ -33,6 +33,8 @@ func main() {
 		go func() { answers <- movedInPanic(make([]int, i), make([]int, 1)) }()
 		fmt.Println("moved in a panic", <-answers)
 	}
+	go func() { answers <- movedInNilPanic(nil) }()
+	fmt.Println("moved after a nil pointer", <-answers)
 	recoverInMethod()
 	recoverInInlined()
 	recoverDeferred()
@@ -115,9 +117,23 @@ func movedInPanic(first, second []int) (n int) {
 	return second[len(first)-1]
 }
 
+// movedInNilPanic is like movedInPanic for a nil pointer, whose check calls.go rewrites.
+//
+//go:noinline
+func movedInNilPanic(none *tree) (n int) {
+	leaves := grow(3)
+	defer func() { n += leaves.size() }()
+	defer func() { n += len(fmt.Sprint(recover())) }()
+	defer func() { n += deep(2000, new(int)) }()
+	return len(none.leaf)
+}
+
 type recoverer struct{ name string }
 
-func (r recoverer) handle() { fmt.Println(r.name, recover()) }
+func (r recoverer) handle() { fmt.Println(r.label(), recover()) }
+
+// label is inlined, which gives handle an inline tree.
+func (r recoverer) label() string { return strings.ToUpper(r.name) }
 
 // recoverInMethod recovers below a wrapper, which the runtime must not count as a caller.
 func recoverInMethod() {
