@@ -212,7 +212,7 @@ func answer(l *leases, now sim.Time, r *kubeapi.Request, c *rest.Client, out *re
 // server does.
 func TestLeader(t *testing.T) {
 	requests := 0
-	for seed := range *seeds {
+	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
 		server := func() *leases { return &leases{chance: rng.New(seed, "leases")} }
 		var want string
 		synctest.Test(t, func(*testing.T) { want = theirs(server()) })

@@ -16,7 +16,10 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-var seeds = flag.Uint64("seeds", 50, "how many sequences of inputs to compare")
+var (
+	seeds     = flag.Uint64("seeds", 50, "how many sequences of inputs to compare")
+	firstSeed = flag.Uint64("seed", 0, "seed of the first sequence; each takes the next")
+)
 
 // queues are client-go's and ours, and who works on what.
 type queues struct {
@@ -29,7 +32,7 @@ type queues struct {
 // TestQueue puts in, takes out, retries and waits, and compares who gets what.
 func TestQueue(t *testing.T) {
 	operations := 0
-	for seed := range *seeds {
+	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
 		synctest.Test(t, func(t *testing.T) {
 			q := &queues{ours: informer.NewQueue(),
 				theirs: workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[string]())}

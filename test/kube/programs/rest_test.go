@@ -205,7 +205,7 @@ func (n *network) signal(now sim.Time, verb kubeapi.Verb, s *sim.Signal, out *re
 // TestCalls: what client-go repeats, when, and what is reported to the program in the end.
 func TestCalls(t *testing.T) {
 	attempts := 0
-	for seed := range *seeds {
+	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
 		var want string
 		synctest.Test(t, func(*testing.T) { want = realCalls(&fates{chance: rng.New(seed, "calls")}) })
 		if got := ourCalls(&fates{chance: rng.New(seed, "calls")}); got != want {
