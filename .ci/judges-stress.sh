@@ -27,8 +27,9 @@ done
 # judge runs one package's tests once.
 judge() {
 	local round=$1 dir=$2 name=${2//\//-} began=$SECONDS
-	local log=$out/$name.$round.txt
-	if (cd "$dir" && "$out/$name.test" -test.timeout 60m) >"$log" 2>&1; then
+	local log=$out/$name.$round.txt flags=(-test.timeout 60m)
+	if [ "$dir" = ctl ]; then flags+=(-lines-seed "${SEED:-1}"); fi
+	if (cd "$dir" && "$out/$name.test" "${flags[@]}") >"$log" 2>&1; then
 		echo "round $round: $dir passed in $((SECONDS - began)) s"
 	else
 		echo "round $round: $dir FAILED after $((SECONDS - began)) s, see $log"

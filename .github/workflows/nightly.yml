@@ -1,9 +1,12 @@
-# Runs the tests that take too long for every push.
+# Runs the tests that take too long for every push, with a new seed each time.
 name: nightly
 on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of a run to repeat. Leave it empty for a random one.
 permissions:
   contents: read
 jobs:
@@ -20,3 +23,5 @@ jobs:
         with:
           init-shell: none
       - run: make nightly
+        env:
+          SEED: ${{ inputs.seed }}
