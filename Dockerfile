@@ -1,4 +1,6 @@
-FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+# Go 1.27 works too: docker build --build-arg GO_VERSION=1.27 .
+ARG GO_VERSION=1.26
+FROM --platform=$BUILDPLATFORM golang:$GO_VERSION AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

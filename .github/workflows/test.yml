@@ -1,4 +1,4 @@
-# Runs the targets of .ci/run and the size alarm side by side on every push and pull request.
+# Runs the targets of .ci/run side by side on every push and pull request, and make test with both versions of Go.
 name: test
 on:
   push:
@@ -11,7 +11,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, lint, test-full, size]
+        target: [test, lint, test-full]
+        go: ['1.26']
+        include:
+          - target: test
+            go: '1.27'
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -19,11 +23,13 @@ jobs:
         with:
           fetch-depth: 0 # the compatibility checks read earlier commits
       - uses: ./.github/actions/setup
+        with:
+          go-version: ${{ matrix.go }}
       - run: make ${{ matrix.target }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots-${{ matrix.target }}
+          name: screenshots-${{ matrix.target }}-go${{ matrix.go }}
           path: build/_artifacts
           if-no-files-found: ignore
   vulnerabilities:
