@@ -192,7 +192,8 @@ func (r *Reader) String() (s string, ok bool) {
 		return "", false
 	}
 	rest := r.Text[r.Pos+1:]
-	if n := strings.IndexAny(rest, `"\`); n >= 0 && rest[n] == '"' { // the most frequent case shares the text
+	// The most frequent case, a string without escapes, shares the text.
+	if n := strings.IndexByte(rest, '"'); n >= 0 && strings.IndexByte(rest[:n], '\\') < 0 {
 		r.Pos += n + 2
 		return rest[:n], true
 	}

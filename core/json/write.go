@@ -55,7 +55,13 @@ func (v *Value) write(b *strings.Builder, level int, indent string) {
 
 func quote(b *strings.Builder, s string) {
 	b.WriteByte('"')
-	for _, r := range s {
+	// Most strings need no escapes, and some are very long.
+	plain := 0
+	for plain < len(s) && s[plain] >= ' ' && s[plain] < 0x7f && s[plain] != '"' && s[plain] != '\\' {
+		plain++
+	}
+	b.WriteString(s[:plain])
+	for _, r := range s[plain:] {
 		switch i := strings.IndexRune("\"\\\b\f\n\r\t", r); {
 		case i >= 0:
 			b.WriteString(`\` + `"\bfnrt`[i:i+1])

@@ -13,6 +13,7 @@ package filler
 import (
 	"cmp"
 	"encoding/binary"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -97,6 +98,7 @@ func Expand(v string) string {
 // Append appends Expand(v) to b without making that string.
 func Append(b []byte, v string) []byte {
 	zeros, rest := Split(v)
+	b = slices.Grow(b, zeros+len(rest))
 	for ; zeros > 0; zeros -= min(zeros, MinSize/2) {
 		b = append(b, v[:min(zeros, MinSize/2)]...)
 	}
