@@ -47,15 +47,28 @@ MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndR
 	DirectedLessonByMouse VisitorDoesTheTasks WriteByFormAndFollowIt
 MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
-# The compiler spends a third of its time collecting garbage unless it may use more memory. `make vet` runs go vet.
-test test-full: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB'
+# From an empty cache, most of a test run is compilation. These flags make it cheaper, and the targets that CI runs
+# together all use them, so that they share Go's cache. They do not affect the browser binary, which has its own.
+#   - The compiler spends a third of its time collecting garbage unless it may use more memory.
+#   - Inlining costs another third, and pays for itself only in the packages where tests spend their time.
+#   - Test binaries are linked without debug information anyway, and `make vet` runs go vet.
+INLINED = runtime internal/... bytes cmp math/bits slices strings sync/... unicode/utf8 \
+	github.com/etcdscope/etcdscope/core/... github.com/ncruces/...
+test test-full quick lint: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
+	'-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 
-# Building first keeps the two halves from compiling the same packages at the same time.
+# Everything is compiled first, so that the two halves of the tests do not compile the same packages at the same time.
 .PHONY: test
 test: fmt-check chromium node ## run unit tests, golden runs, lessons, compatibility and main browser tests
-	$(GO) build ./...
+	$(GO) build -o /dev/null ./internal/build/mkwasm
+	@.ci/beside.sh strip compile
 	@.ci/beside.sh unit test-browser-main
 	@echo "test: all passed"
+
+# Unlike go build, this links no programs.
+.PHONY: compile
+compile:
+	$(GO) list -export ./... >/dev/null
 
 .PHONY: test-full
 test-full: chromium node ## run the rest: differential, browser, install and size tests, and both Go versions
@@ -385,7 +398,7 @@ messages: ## extract the page's messages into static/*.po, and list the untransl
 
 .PHONY: transcripts
 transcripts: ## regenerate the expected output of transcript tests, and show the diff to review
-	@for dir in $$(git grep -l 'cockroachdb/datadriven' -- 'core/*_test.go' 'web/*_test.go' | \
+	@for dir in $$(git grep -lE 'cockroachdb/datadriven|runner/document' -- 'core/*_test.go' 'web/*_test.go' | \
 			xargs -r -n1 dirname | sort -u); do \
 		$(GO) test -count=1 ./$$dir -args -rewrite; \
 	done

@@ -157,7 +157,8 @@ func walk(visit func(name string) error) error {
 			return nil
 		}
 		_, err = os.Stat(filepath.Join(root, name, "go.mod"))
-		if err == nil || slices.Contains([]string{".git", "node_modules", "testdata", "build", "dist"}, d.Name()) {
+		if err == nil || slices.Contains([]string{".git", "node_modules", "testdata"}, d.Name()) ||
+			name == "build" || name == "dist" {
 			return fs.SkipDir
 		}
 		return nil

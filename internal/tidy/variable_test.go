@@ -57,8 +57,11 @@ func checkForeignWrites(r, owner *room) []finding {
 	base := path.Base(owner.path)
 	for _, s := range owner.variables() {
 		for _, name := range s.Names {
+			if !name.IsExported() {
+				continue
+			}
 			for _, target := range r.writes() {
-				if name.IsExported() && writesTo(target, base, name.Name) {
+				if writesTo(target, base, name.Name) {
 					found = append(found, r.finding(target, "write to "+base+"."+name.Name+": it is a constant; copy it first"))
 				}
 			}

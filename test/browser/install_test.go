@@ -89,7 +89,8 @@ func installWithGo(t *testing.T, root, home string) {
 	execute(t, root, nil, "go", "mod", "download")
 	goEnv := func(name string) string { return execute(t, root, nil, "go", "env", name) }
 	env := []string{"HOME=" + home, "XDG_CACHE_HOME=" + home + "/cache", "GOBIN=" + home, "GOCACHE=" + goEnv("GOCACHE"),
-		"PATH=" + goEnv("GOROOT") + "/bin:" + os.Getenv("PATH"), "GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw",
+		"PATH=" + goEnv("GOROOT") + "/bin:" + os.Getenv("PATH"), "GOMODCACHE=" + t.TempDir(),
+		"GOFLAGS=-modcacherw " + os.Getenv("GOFLAGS"), // With the same compiler flags, Go's cache has most packages.
 		"GOPROXY=file://" + goEnv("GOMODCACHE") + "/cache/download", "GOSUMDB=off", "GOTOOLCHAIN=local"}
 	execute(t, t.TempDir(), append(env, "GOPRIVATE="+modulePath, "GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1",
 		"GIT_CONFIG_KEY_0=url.file://"+repo+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+modulePath),
