@@ -78,7 +78,7 @@
   }
 
   class EtcdScope extends HTMLElement {
-    static observedAttributes = ['run', 'lesson', 'height', 'view', 'script', ...passed];
+    static observedAttributes = ['run', 'lesson', 'height', 'view', 'script', 'data-controls', ...passed];
 
     connectedCallback() {
       if (!this.shadowRoot) {
@@ -147,6 +147,7 @@
       for (const name of passed) {
         if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name));
       }
+      if (this.dataset.controls) url.searchParams.set('controls', this.dataset.controls);
       const lesson = this.getAttribute('lesson');
       url.hash = lesson ? 'lesson/' + lesson : this.getAttribute('run') || '';
       return url.href;
@@ -236,7 +237,8 @@
 
   // Frameworks set a property instead of an attribute, if the element has one of that name or if they are told to.
   const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label']
-    .filter(name => name !== 'lang').map(name => [name.replace(/-(.)/g, (_, c) => c.toUpperCase()), name]));
+    .filter(name => !['lang', 'data-controls'].includes(name))
+    .map(name => [name.replace(/-(.)/g, (_, c) => c.toUpperCase()), name]));
   for (const [property, name] of Object.entries(properties)) {
     const method = EtcdScope.prototype[property], isFlag = ['autoplay', 'loop', 'pause-on-markers'].includes(name);
     Object.defineProperty(EtcdScope.prototype, property, {

@@ -78,8 +78,8 @@ export class Figure {
       if (document.readyState === 'loading') await new Promise(done => addEventListener('DOMContentLoaded', done));
       this.#failure = '';
       this.#lang = await loadLanguage(this.host.closest('[lang]')?.getAttribute('lang') ?? 'en') ?? 'en';
-      await this.#complete({ type: 'start', view: this.#attribute('view'), controls: this.#attribute('controls'),
-        title: this.#attribute('title'), script: this.#script() });
+      await this.#complete({ type: 'start', view: this.#attribute('view'), title: this.#attribute('title'),
+        controls: this.#attribute('data-controls') || this.#attribute('controls'), script: this.#script() });
       if (this.host.hasAttribute('run')) await this.#complete({ type: 'open', text: this.#attribute('run') });
       if (this.host.hasAttribute('speed')) await this.#complete({ type: 'speed', n: this.#attribute('speed') });
       if (this.host.hasAttribute('autoplay') && !reducedMotion.matches) await this.#complete({ type: 'play' });

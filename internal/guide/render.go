@@ -130,6 +130,5 @@ func (s *sketch) snippet() string {
 		lang = s.page.edition.Code
 	}
 	lines := strings.FieldsFunc(spec.Script, func(r rune) bool { return r == '\n' })
-	return snippet.Figure(strings.Join(lines, "\n"), "view", spec.View, "controls", spec.Controls, "title", spec.Title,
-		"lang", lang)
+	return snippet.Figure(spec.View, spec.Controls, strings.Join(lines, "\n"), "title", spec.Title, "lang", lang)
 }

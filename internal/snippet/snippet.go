@@ -5,6 +5,7 @@
 //   - Vue and minifiers join the lines of an element's text, so the script is an attribute.
 //   - Markdown formats what is inside a tag that it does not know, so a div wraps it. A blank line would end the div.
 //   - MDX removes the indentation of an attribute's lines, which YAML needs.
+//   - Minifiers take "controls" for the Boolean attribute of <video> and drop its value, so it becomes data-controls.
 //   - Template engines read {{ and {%.
 package snippet
 
@@ -22,9 +23,10 @@ var (
 
 func escape(text string) string { return markup.Replace(reference.ReplaceAllString(text, "&amp;$1")) }
 
-// Figure returns an <etcd-scope> with a script and pairs of attribute names and values. It leaves out empty values.
-func Figure(script string, attributes ...string) string {
+// Figure returns an <etcd-scope> element. More attributes are pairs of names and values; empty ones are left out.
+func Figure(view, controls, script string, more ...string) string {
 	var b strings.Builder
+	attributes := append([]string{"view", view, "data-controls", controls}, more...)
 	b.WriteString("<div><etcd-scope")
 	for i := 0; i+1 < len(attributes); i += 2 {
 		if attributes[i+1] != "" {

@@ -27,7 +27,7 @@ func embedView(page *options.Options, moment, view string) []h.Node {
 	}
 	lines, controls := FigureScript(run), usualControls[view]
 	code := `<script src="` + scene.Escape(page.Home) + "etcd-scope.js\" defer></script>\n" +
-		snippet.Figure(lines, "view", view, "controls", controls)
+		snippet.Figure(view, controls, lines)
 	return h.List(h.El("details", h.El("summary", tr.T("Embed this view")),
 		widget.Note(tr.T("Paste this into any web page. The lines are ordinary commands, which you can edit."), " ",
 			tr.T("In VitePress or Docusaurus, load the script tag’s file from the site’s configuration instead.")),

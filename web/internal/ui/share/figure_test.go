@@ -120,7 +120,7 @@ func TestAFigureEndsInTheStateThatWasShared(t *testing.T) {
 
 func TestTheSnippetIsReadableAndEscaped(t *testing.T) {
 	moment := sharedRun(t, "start cold\nrun 1234567us\nput note '<b>&lt;' &\nput size S\nrun 1s")
-	const want = `<div><etcd-scope view="keys" controls="put compact" script="
+	const want = `<div><etcd-scope view="keys" data-controls="put compact" script="
   config members=3 clients=2 preset=article seed=1
   start cold
   run 1234.567ms
