@@ -60,7 +60,8 @@
     const policy = needs => `This page's Content Security Policy must allow: ${needs.join('; ')}`;
     if (!isFigure) return policy(['frame-src ' + source]);
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
-    const compiles = await WebAssembly.compile(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)).then(() => true, () => false);
+    const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
+    const compiles = await WebAssembly.instantiate(empty).then(() => true, () => false);
     const url = new URL('figure.js', home);
     const get = mode => fetch(url, { mode, cache: 'no-store' }).catch(() => null);
     const response = await get('cors'), reachable = response || await get('no-cors');
@@ -74,7 +75,7 @@
     if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
     if (!response) return `${origin} must send the header Access-Control-Allow-Origin: * with etcdscope's files (CORS).`;
     if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;
-    return `${error.message.replace(/\.$/, '')}. Reload the page to try again.`;
+    return `${error.message.trim().replace(/\.$/, '')}. Reload the page to try again.`;
   }
 
   class EtcdScope extends HTMLElement {

@@ -141,7 +141,7 @@ func TestFiguresAnswerThePage(t *testing.T) {
 	p.Wait("the dark theme", style+"'rgb(14, 17, 22)'")
 	drive.Eval[bool](p, "(document.body.style.setProperty('--etcd-background', 'rgb(1, 2, 3)'), true)")
 	p.Wait("the page's own color", style+"'rgb(1, 2, 3)'")
-	p.Wait("the figure to fit", `document.documentElement.scrollWidth <= 390 &&
+	p.Wait("the figure to fit", `document.documentElement.scrollWidth <= innerWidth &&
 		one.offsetHeight === part(one, '.etcd-figure').offsetHeight`)
 }
 

@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -163,7 +164,7 @@ func (s *webKitSession) stop() {
 	_ = s.call("DELETE", "", nil, nil) // It may never have started.
 	for i := range s.processes {
 		cmd := s.processes[len(s.processes)-1-i]
-		_ = cmd.Process.Signal(os.Interrupt) // Xvfb then removes its lock file.
+		_ = cmd.Process.Signal(syscall.SIGTERM) // Xvfb then removes its lock file.
 		_ = cmd.Wait()
 	}
 	s.proxy.Close()

@@ -44,7 +44,7 @@ func (t *webKitTab) post(path string, body object) error {
 	return t.do(2*patience, "POST", path, body, nil)
 }
 
-// resize gives the page a size. WebDriver sizes the window, which includes the toolbar.
+// resize gives the page a size. WebDriver sizes the window, whose toolbar adds height and is at least 447 px wide.
 func (t *webKitTab) resize(size Size) error {
 	var toolbar int64
 	err := t.do(patience, "POST", "/execute/sync", object{"script": "return outerHeight - innerHeight", "args": []any{}},
