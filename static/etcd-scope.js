@@ -27,7 +27,7 @@
     slot[data-empty]{min-height:240px;border-radius:12px;background:#8881}
     .failure{margin:0;padding:14px 20px;border:1px solid #d55e00;border-radius:var(--etcd-radius,12px);
       background:#d55e0014;font:14px/1.5 var(--etcd-font,system-ui,sans-serif);overflow-wrap:anywhere;
-      text-align:left;white-space:normal}.failure b{display:block}
+      text-align:left;white-space:pre-line}.failure b{display:block}
     slot:not([data-empty])+.failure{margin-top:8px}slot[data-empty]:has(+.failure){position:absolute;opacity:0}
     iframe{position:absolute;inset:0;width:100%;height:100%;border:0}iframe:not([data-ready]){visibility:hidden}
     :host>button{position:absolute;inset:0;margin:auto;width:max-content;max-width:90%;height:52px;padding:0 24px;
@@ -57,7 +57,7 @@
 
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
   async function diagnose(error, isFigure) {
-    const policy = needs => `This page's Content Security Policy must allow: ${needs.join('; ')}`;
+    const policy = needs => `This page's Content Security Policy must allow:\n${needs.join('\n')}`;
     if (!isFigure) return policy(['frame-src ' + source]);
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
     const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
@@ -73,7 +73,7 @@
     ].filter(Boolean);
     if (needs.length) return policy(needs);
     if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
-    if (!response) return `${origin} must send the header Access-Control-Allow-Origin: * with etcdscope's files (CORS).`;
+    if (!response) return `${origin} must send this CORS header with its files:\nAccess-Control-Allow-Origin: *`;
     if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;
     return `${error.message.trim().replace(/\.$/, '')}. Reload the page to try again.`;
   }

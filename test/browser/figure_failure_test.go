@@ -23,15 +23,15 @@ func TestFiguresSayWhyTheyCannotLoad(t *testing.T) {
 		policy, missing, element, want string
 		noCORS                         bool
 	}{
-		"no CORS": {noCORS: true, element: figure, want: "HOST must send the header Access-Control-Allow-Origin"},
+		"no CORS": {noCORS: true, element: figure, want: "HOST must send this CORS header"},
 		"no CORS, with a fallback": {noCORS: true, want: "Access-Control-Allow-Origin",
 			element: `<etcd-scope id="one" view="keys" script="put a 1"><p>A picture</p></etcd-scope>`},
-		"no worker":      {policy: script + "; worker-src 'self'", element: figure, want: "must allow: worker-src blob:"},
-		"no WebAssembly": {policy: "script-src HOST; worker-src blob:", element: figure, want: "must allow: " + script},
+		"no worker":      {policy: script + "; worker-src 'self'", element: figure, want: "must allow:\nworker-src blob:"},
+		"no WebAssembly": {policy: "script-src HOST; worker-src blob:", element: figure, want: "must allow:\n" + script},
 		"no requests": {policy: script + "; default-src 'none'", element: figure,
-			want: "must allow: connect-src HOST; worker-src blob:"},
+			want: "must allow:\nconnect-src HOST\nworker-src blob:"},
 		"no frame": {policy: script + "; frame-src 'none'", element: `<etcd-scope id="one"></etcd-scope>`,
-			want: "must allow: frame-src HOST"},
+			want: "must allow:\nframe-src HOST"},
 		"no engine": {missing: "app.wasm", element: figure, want: "app.wasm: the server answered 404"},
 		"no module": {missing: "figure.js", element: figure, want: "figure.js responded with 404"},
 	} {

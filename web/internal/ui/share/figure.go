@@ -47,11 +47,13 @@ func FigureScript(run link.Run) string {
 	}
 	// A run line follows every command, even for no time at all, because the figure would otherwise play it out.
 	text, now := settings.String()+"\nstart cold", sim.Time(0)
-	for _, t := range run.Tape {
+	for i, t := range run.Tape {
 		if t.At > run.At {
 			break
 		}
-		text, now = text+"\nrun "+(t.At-now).String(), t.At
+		if i > 0 || t.At > 0 {
+			text, now = text+"\nrun "+(t.At-now).String(), t.At
+		}
 		if isPlain(t.Command) {
 			text += "\n" + t.Command.String()
 		} else {
