@@ -181,7 +181,8 @@
       const text = await diagnose(error, this.isFigure);
       const note = Object.assign(document.createElement('p'), { className: 'failure', lang: 'en' });
       note.setAttribute('role', 'alert');
-      note.append(Object.assign(document.createElement('b'), { textContent: 'The etcd simulator did not load.' }), text);
+      note.append(document.createElement('b'), text);
+      note.firstChild.textContent = 'The etcd simulator did not load.';
       this.shadowRoot.querySelectorAll('iframe, .failure').forEach(e => e.remove());
       this.shadowRoot.querySelector('slot').after(note);
       if (!this.isFigure) this.style.height = '';

@@ -87,6 +87,8 @@ core/sim                       < core/internal/probe
 core/internal/probe            < core/etcd, core/world, core/shell, core/console
 core/json, core/yaml, core/script, internal/textfile < internal/etcdconf
 core/config < web/internal/ui/newrun
+core/shell, internal/snippet < web/internal/ui/share
+internal/snippet < internal/guide
 internal/etcdconf              < cmd/etcdscope/cli, web/engine, web/internal/ui/newrun, internal/diagnose/...
 
 # Diagnose reads what real clusters print. It never runs a simulation: it only writes a script.

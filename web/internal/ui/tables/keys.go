@@ -3,8 +3,8 @@ package tables
 import (
 	"slices"
 	"strconv"
+	"strings"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -101,7 +101,7 @@ func keyRow(k *wire.Keys, r *wire.KeyRow, chosen wire.Selection) h.Node {
 	}
 	name := r.Key
 	if len(name) > keyMost {
-		name = api.Shorten(name)
+		name = strings.ToValidUTF8(name[:keyMost], "") + "…"
 	}
 	row := h.El("tr", h.Key(r.Key), h.El("th", h.Attr("scope", "row"), h.Title(name),
 		explainLink(wire.Selection{Of: wire.SelectKey, Key: r.Key}, h.El("bdi", name)), value))
