@@ -2,7 +2,7 @@
 //
 //   - Drop file names, line numbers and most inlined calls, which only tracebacks show, and pack the rest (lines.go).
 //   - Leave out table entries that a start function can compute in the browser (start.go).
-//   - Turn forward jumps into direct branches (jumps.go), and drop the blocks that nothing branches to (blocks.go).
+//   - Turn forward jumps into direct branches (jumps.go).
 //   - Rewrite calls and stack addresses so that they repeat, which compresses well (calls.go, places.go, addresses.go).
 //   - Merge the linker's tens of thousands of short data segments into a few long ones (data.go).
 //
@@ -173,9 +173,6 @@ func (t *tables) shortenFunction(i, imports int, body []byte, jumps []jump, reco
 		if code, err = t.countPlaces(f, code); err != nil {
 			return nil, err
 		}
-	}
-	if code, err = dropBlocks(code); err != nil {
-		return nil, err
 	}
 	size := valueAt(frames, 1) // at 0 it is made
 	code, framed, err := shortenAddresses(code, size, t.argsOfCalls(code, imports))

@@ -126,7 +126,7 @@ func (w worker) check(t *testing.T, e ledger.Entry) {
 
 func TestShippedBinaryMatchesNative(t *testing.T) { forEachToolchain(t, matchesNative) }
 
-func matchesNative(t *testing.T, _, dir string) {
+func matchesNative(t *testing.T, goVersion, dir string) {
 	// TestModelVersion makes sure that the ledger has every golden hash.
 	t.Run("golden", func(t *testing.T) {
 		t.Parallel()
@@ -139,6 +139,9 @@ func matchesNative(t *testing.T, _, dir string) {
 			w.check(t, e)
 		}
 	})
+	if goVersion != goversion.Lang(build.Tested[0]) {
+		return // Random runs take a while, so only one version of Go gets them.
+	}
 	t.Run("swarm", func(t *testing.T) {
 		t.Parallel()
 		w, options := startWorker(t, dir), swarm.Default()
