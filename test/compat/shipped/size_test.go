@@ -20,7 +20,7 @@ const (
 	sizeRecord = "testdata/size.json"
 	// growthPercent is how far the binary may exceed its record.
 	growthPercent = 3
-	// sizeQuality is the Brotli level. Releases use level 11, which is a tenth smaller but takes a minute.
+	// sizeQuality is the Brotli level. Releases use level 11, which is 15% smaller but takes minutes.
 	sizeQuality = 7
 )
 
