@@ -17,6 +17,7 @@ require (
 	github.com/chai2010/gettext-go v1.0.3 // indirect
 	github.com/evanw/esbuild v0.28.2 // indirect
 	github.com/go-json-experiment/json v0.0.0-20260213210345-44df1a37e875 // indirect
+	github.com/gofrs/flock v0.13.2 // indirect
 	github.com/itchyny/gojq v0.12.20 // indirect
 	github.com/itchyny/timefmt-go v0.1.9 // indirect
 	github.com/vmihailenco/msgpack/v5 v5.4.1 // indirect
