@@ -33,7 +33,7 @@ LOOPS ?= 4
 .PHONY: help
 help:
 	@awk -F ':.*## ' '/^##@ /{printf "\n%s\n", substr($$0, 5)} \
-		/^[a-z-]+:.*## /{printf "  \033[1m%-17s\033[0m %s\n", $$1, $$2}' .ci/build.mk Makefile
+		/^[a-z-]+:.*## /{printf "  %-17s %s\n", $$1, $$2}' .ci/build.mk Makefile
 
 include .ci/build.mk
 
@@ -88,7 +88,7 @@ quick: fmt-check ## run go vet, the fast packages and the golden runs, for use w
 	$(GO) test -run 'TestGolden' ./core/world
 
 .PHONY: lint
-lint: node ## run the linters and the API check (ONLY="go js types workflows api" selects some)
+lint: node ## run the linters and the API check (ONLY="go js types browsers workflows api" for some)
 	@.ci/lint.sh $(ONLY)
 
 .PHONY: race
@@ -243,7 +243,10 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 	export BROWSER=firefox; $(BROWSER_TEST) -run '$(ONLY)' ./...
 
 # The main browser paths, which `make test-full` also runs in WebKit and Firefox.
-WEBKIT_TESTS ?= Engines.*
+# The main paths: the page, figures, a guide chapter, a lesson, a class and Diagnose.
+CROSS_BROWSER_TESTS = FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
+	GuideFiguresComeAlive DirectedLessonByMouse AClass\b Diagnose\b
+WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit
 test-webkit: ## run the main browser paths in WebKit (ONLY=Lesson selects others)
@@ -292,7 +295,7 @@ ablation: ## disable each protocol rule in turn, and check that the expected fai
 mutants: ## plant bugs one at a time, and report which test catches each
 	$(GO) run ./test/mutants
 
-##@ Measure
+##@ Measure and explore
 
 .PHONY: bench
 bench: ## measure simulation and page speed, and compare our components with the real ones
@@ -360,11 +363,11 @@ bench-embed: chromium node ## compare the memory of figures with RaftScope's (RA
 		-raftscope '$(RAFTSCOPE)'
 
 .PHONY: size
-size: ## check the browser binary's size against the record, with each tested Go version
+size: ## fail if the browser binary has outgrown its recorded size, with each tested Go version
 	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
 
 .PHONY: size-record
-size-record: ## update that record; say in the commit message why the size changed
+size-record: ## record the browser binary's size; say in the commit message why the size changed
 	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
 
 .PHONY: fuzz

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# lint.sh [go] [js] [types] [workflows] [api] runs the named checks, or all of them, and installs the tools they need.
+# lint.sh [go] [js] [types] [browsers] [workflows] [api] runs the named checks, or all, and installs the tools they need.
 #
 # The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
 # 9bb85aa4, which predate the linters; never add to it.
@@ -100,6 +100,11 @@ check_types() {
 		"$older" "$scratch/tsc"
 }
 
+check_browsers() {
+	npm_tools
+	node .ci/lint/browsers.mjs
+}
+
 check_workflows() {
 	local tool
 	tool=$(go_tool "$actionlint")
@@ -114,10 +119,11 @@ check_api() {
 	.ci/apidiff.sh
 }
 
-[ $# -gt 0 ] || set -- go js types workflows api
+[ $# -gt 0 ] || set -- go js types browsers workflows api
 failed=()
 for check in "$@"; do
-	[ "$(type -t "check_$check")" = function ] || { echo "usage: $0 [go] [js] [types] [workflows] [api]" >&2; exit 2; }
+	[ "$(type -t "check_$check")" = function ] ||
+		{ echo "usage: $0 [go] [js] [types] [browsers] [workflows] [api]" >&2; exit 2; }
 	echo "lint: $check"
 	# Not `check || ...`: that would turn off set -e inside the check.
 	set +e

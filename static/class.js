@@ -390,11 +390,11 @@
       if (seen.outcome) return line(seen.outcome);
       if (polling && (me.teacher || seen.shown)) return line(seen.question.text, t('Results'));
       if (polling && !answered) return line(el('b', null, seen.question.text), t('Answer'), main);
-      if (polling) return line(delivery(t, me, seen, true).at(-1));
+      const taking = tallies().findLast(isOpen), finished = taking && hasFinished(taking);
+      if (polling) return line([finished ? `✓ ${t('Finished')} · ` : '', delivery(t, me, seen, true).at(-1)]);
       if (me.teacher) return line(task ? finishedCount(task) : status(t, me, seen));
-      const taking = tallies().findLast(isOpen);
       if (task && !isOpen(task) && !hasFinished(task)) return line(el('b', null, t('New lesson: %s', task.title)));
-      return line(taking && hasFinished(taking) ? ['✓ ', t('Finished')] : withCode(me.code, t('Class %s', me.code)));
+      return line(finished ? ['✓ ', t('Finished')] : withCode(me.code, t('Class %s', me.code)));
     }
 
     function fold(open) {
@@ -467,7 +467,8 @@
         close();
       }, el('select', { name: 'lesson', 'aria-label': t('Lesson'), autofocus: true },
         Object.entries(groups).map(([group, label]) => el('optgroup', { label },
-          all.filter(task => task.group === group).map(task => el('option', { value: task.id }, task.title))))),
+          all.filter(task => task.group === group).map(task => el('option', { value: task.id },
+            `${task.title} (${task.id})`))))),
       note(t('Students take it at their own pace, and you see who has finished.')),
       foot(el('button', main, t('Send to the class')), button(t('Cancel'), close))));
     }

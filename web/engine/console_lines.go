@@ -12,6 +12,7 @@ import (
 // for the whole text if the user wants to save it.
 const (
 	rowBytesMost    = 2000
+	rowBytesKept    = 200 // of a row that is longer
 	outputBytesMost = 64 << 10
 	excerptsKept    = 400 // as many as the console keeps lines
 )
@@ -54,7 +55,7 @@ func excerpt(text string) string {
 		}
 		content, ends := strings.CutSuffix(row, "\n")
 		if len(content) > rowBytesMost {
-			if row = strings.ToValidUTF8(content[:rowBytesMost], "") + "…"; ends {
+			if row = strings.ToValidUTF8(content[:rowBytesKept], "") + "…"; ends {
 				row += "\n"
 			}
 		}

@@ -11,8 +11,8 @@ import (
 func TestExcerpt(t *testing.T) {
 	row, page := strings.Repeat("x", 2000), strings.Repeat("1234567\n", 8192)
 	for text, want := range map[string]string{
-		"a\n" + row + "\nb": "a\n" + row + "\nb", "a\n" + row + "y\nb": "a\n" + row + "…\nb",
-		row[1:] + "é": row[1:] + "…", page: page, page + "z": page + "…",
+		"a\n" + row + "\nb": "a\n" + row + "\nb", "a\n" + row + "y\nb": "a\n" + row[:200] + "…\nb",
+		row[:199] + "é" + row: row[:199] + "…", page: page, page + "z": page + "…",
 	} {
 		if got := excerpt(text); got != want {
 			t.Errorf("%d bytes become %d, want %d", len(text), len(got), len(want))
@@ -41,7 +41,7 @@ func TestALongOutputCanBeSaved(t *testing.T) {
 		return line
 	}
 	line := get(1, 4e6)
-	if len(line.Text) > 2010 || line.Bytes != 100000 || line.Whole != "" {
+	if len(line.Text) > 210 || line.Bytes != 100000 || line.Whole != "" {
 		t.Fatalf("the page got %d and %d of %d bytes", len(line.Text), len(line.Whole), line.Bytes)
 	}
 	if script := get(wire.PlayOut, 5e6); len(script.Whole) != 100000 {
@@ -49,7 +49,7 @@ func TestALongOutputCanBeSaved(t *testing.T) {
 	}
 	save := wire.Action{Kind: wire.Share, Text: "output", N: int64(line.Excerpt)}
 	answers(e, wire.Action{Kind: wire.Seek, N: 0}) // The output stays in the console, so it can still be saved.
-	if _, file := answers(e, save); len(file.Text) != 100000 || !strings.HasPrefix(file.Text, line.Text[:2000]) {
+	if _, file := answers(e, save); len(file.Text) != 100000 || !strings.HasPrefix(file.Text, line.Text[:200]) {
 		t.Errorf("the file has %d bytes", len(file.Text))
 	}
 	for range 400 {

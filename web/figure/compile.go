@@ -69,11 +69,11 @@ func (p *program) verify(setup []instruction, names script.Aliases) error {
 	for _, b := range p.buttons {
 		list, err := p.compile(b.lines, names)
 		if err != nil {
-			return err
+			return p.blame(err)
 		}
 		setup = slices.Concat(setup, list)
 	}
-	return undefined(setup)
+	return p.undefined(setup)
 }
 
 // continues reports whether a command goes on in the next line, as a here-document does.

@@ -36,7 +36,7 @@ func joined(text string) error {
 		endsLine := func(end int) bool { return isWholeLine(words[start:end]) }
 		if isWholeLine(words[:start]) && (slices.ContainsFunc(starts[n+1:], endsLine) || endsLine(len(words))) {
 			return lines[0].mistake(tr.T("The script's lines seem to have been joined before %q, as Vue and HTML "+
-				"minifiers do. Put the script in the script attribute, one command per line.", words[start]))
+				"minifiers do. Write one command per line; the script attribute keeps line breaks.", words[start]))
 		}
 	}
 	return nil

@@ -42,11 +42,11 @@ const (
 func (f *Figure) start() error {
 	list, err := f.program.compile(f.program.setup.lines, nil)
 	if err != nil {
-		return err
+		return f.program.blame(err)
 	}
 	cfg, err := f.configuration(list)
 	if err != nil {
-		return err
+		return f.program.blame(err)
 	}
 	if err := f.begin(cfg, nil); err != nil {
 		return err

@@ -1,8 +1,10 @@
 package figure
 
 import (
+	"errors"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
@@ -12,9 +14,11 @@ import (
 // Names in capitals are left out, because a caption may well mention $ETCDCTL_API.
 var nameInCaption = regexp.MustCompile(`\$\{?([a-z_]\w*)`)
 
+var quotedName = regexp.MustCompile(`"\$\{?([A-Za-z_]\w*)`)
+
 // undefined returns a mistake for the first $name that no slider, choice or command defines. The shell would replace it
 // with nothing.
-func undefined(list []instruction) error {
+func (p *program) undefined(list []instruction) error {
 	defined := []string{"HOME", "PWD"}
 	used := make([][]string, len(list))
 	for i, in := range list {
@@ -25,12 +29,33 @@ func undefined(list []instruction) error {
 	for i, names := range used {
 		for _, name := range names {
 			if !slices.Contains(defined, name) {
-				return list[i].mistake(tr.T("%s is not defined. Add a slider or a choice with that name. In a command, "+
-					"single quotes keep it as text.", "$"+name))
+				return list[i].mistake(p.notDefined(name))
 			}
 		}
 	}
 	return nil
+}
+
+func (p *program) notDefined(name string) string {
+	var names []string
+	for _, v := range p.variables {
+		names = append(names, "$"+v.name)
+	}
+	if len(names) > 0 {
+		return tr.T("%s is not defined. The script's sliders and choices are: %s.", "$"+name, strings.Join(names, ", "))
+	}
+	return tr.T("%s is not defined. Add a slider or a choice with that name. In a command, single quotes keep it "+
+		"as text.", "$"+name)
+}
+
+// blame rewords a mistake such as `expected a number, not "$sise"`, whose real cause is the name.
+func (p *program) blame(err error) error {
+	if m := (*Mistake)(nil); errors.As(err, &m) {
+		if name := quotedName.FindStringSubmatch(m.Text); name != nil && strings.Contains(m.Source, name[1]) {
+			m.Text = p.notDefined(name[1])
+		}
+	}
+	return err
 }
 
 func (in instruction) variables() (used, set []string) {

@@ -34,7 +34,7 @@ var subcommands = []struct {
 }{
 	{"serve", "", "Open the simulator in your browser, or host a class", serveSite},
 	{"backup", "FILE", "Copy the server's shared runs and classes to a file", backup},
-	{"restore", "FILE", "Replace them with a backup", restore},
+	{"restore", "FILE", "Replace the server's data with a backup", restore},
 	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
 	{"export", "--as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
@@ -45,7 +45,7 @@ var subcommands = []struct {
 	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs", diagnoseCluster},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
 	{"swarm", "", "Search for safety violations with random faults", swarmRuns},
-	{"article", "", "Measure common claims about etcd in the simulator", articleClaims},
+	{"article", "", "Check an article's claims about etcd in the simulator", articleClaims},
 	{"bench", "", "Measure the simulator's speed on this machine", bench},
 }
 

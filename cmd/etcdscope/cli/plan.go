@@ -12,13 +12,14 @@ func planCluster(args []string, s Streams) int {
 	size := f.String("size", "medium", "preset to start from: small, medium, large, or etcd (no Kubernetes)")
 	asCSV := f.Bool("csv", false, "print CSV with unformatted numbers")
 	given := map[string]*string{}
+	medium, _ := plan.Parse("size=medium") // It is one of the presets.
 	for i := range plan.Fields {
 		x := &plan.Fields[i]
 		note := x.Label
 		if x.Note != "" {
 			note += ": " + x.Note
 		}
-		given[x.Key] = f.String(x.Key, "", note)
+		given[x.Key] = f.String(x.Key, "", note+" (medium: "+x.Text(medium)+")")
 	}
 	if _, err := parse(f, args, 0); err != nil {
 		return usage

@@ -49,7 +49,14 @@ const narrowest = 0.24
 // Fit shortens a text at its end until it is no wider than width. It returns "" if not even an ellipsis fits.
 func (f Font) Fit(text string, width float64) string {
 	return f.shorten(text, width, func(runes []rune, n int) string {
-		return strings.TrimRight(string(runes[:n]), " ·") + "…"
+		kept := string(runes[:n])
+		// "in 4…" would misstate "in 407 ms", so a number goes whole.
+		const digits = "0123456789.,"
+		before := strings.TrimRight(kept, digits)
+		if strings.HasSuffix(before, " ") && strings.ContainsRune(digits, runes[n]) {
+			kept = before
+		}
+		return strings.TrimRight(kept, " ·") + "…"
 	})
 }
 

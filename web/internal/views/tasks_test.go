@@ -257,3 +257,11 @@ func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
 		t.Errorf("something is cut off: %s", u.shown())
 	}
 }
+
+func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.run("run until leader\ncontrolplane start\nrun 3s\nat 4s pause a1\nat 4s kubectl create namespace web\nrun 2s")
+	u.sees("on its way")
+	u.run("run 10s")
+	u.sees("did not answer the request within 10 s")
+}

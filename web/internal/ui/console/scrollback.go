@@ -30,7 +30,7 @@ func (s *scrollback) add(lines []wire.Line) (nodes []h.Node, dropped int) {
 		s.lengths, s.total = s.lengths[1:], s.total-s.lengths[0]
 	}
 	for _, l := range lines[max(dropped-shown, 0):] {
-		node := h.El("div", h.Class(l.Kind.String()), l.Text)
+		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0), l.Text)
 		if l.Excerpt != 0 {
 			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
 				h.Button(action.Send{Kind: wire.Share, Text: "output", N: int64(l.Excerpt)}, h.Class("link"),

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -136,6 +137,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,
 			Next: tr.T("The API server saved each change in etcd, and a watch told the next component.")}
+	case m.Trace.Overdue:
+		c.Caption = picture.Caption{Bad: true,
+			Text: tr.T("The API server did not answer the request within %s.", text.Span(answerExpected)),
+			Next: tr.T("The console shows what kubectl reports.")}
 	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
 		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
 			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}

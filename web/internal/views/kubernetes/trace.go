@@ -19,7 +19,11 @@ type Trace struct {
 	Steps    []Step
 	Key      string // that it wrote
 	Revision int64
+	Overdue  bool // there was no answer within answerExpected
 }
+
+// answerExpected is far longer than a write takes in a working cluster.
+const answerExpected = 10 * sim.Second
 
 // Step is one stage of a Trace.
 type Step struct {
@@ -93,6 +97,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 	}
 	if t.request != nil {
 		t.readOn(w.Journal())
+		t.Overdue = t.step(Answered) == nil && w.Now() > t.began+answerExpected
 	}
 	t.read = now
 	return t.Trace
