@@ -40,7 +40,7 @@ func parseServeOptions(args []string, s Streams) (*serveOptions, error) {
 		o.publicURL, err = server.ParsePublicURL(text)
 		return err
 	})
-	f.Func("trusted-proxy", "`IPS` (addresses or CIDR ranges) that may set X-Forwarded-For", func(text string) error {
+	f.Func("trusted-proxy", "trust X-Forwarded-For from these `IPS` or CIDR ranges", func(text string) error {
 		proxies, err := server.ParseProxies(text)
 		o.proxies = append(o.proxies, proxies...)
 		return err
@@ -108,7 +108,7 @@ func failure(command string, err error, s Streams) int {
 }
 
 func dataFlag(f *flag.FlagSet) *string {
-	return f.String("data", "", "`DIR` or .db file for the data (default: etcdscope in your user data directory)")
+	return f.String("data", "", "the `DIR` or .db file that holds shared runs and classes")
 }
 
 // databaseFile returns the path of the database for a value of --data.

@@ -1,0 +1,21 @@
+package textsize
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFitNeverCutsANumberInTwo(t *testing.T) {
+	font, seen := Font{Size: 12}, map[string]bool{}
+	for width := range 150 {
+		seen[font.Fit("steps down in 40.7 ms now", float64(width))] = true
+	}
+	for text := range seen {
+		if strings.Contains(text, "4") && !strings.Contains(text, "40.7") {
+			t.Errorf("the label reads %q", text)
+		}
+	}
+	if !seen["steps down in…"] || !seen["steps down in 40.7…"] {
+		t.Errorf("the labels are %v", seen)
+	}
+}
