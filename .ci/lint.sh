@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# lint.sh [go] [js] [types] [browsers] [workflows] [api] runs the named checks, or all, and installs the tools they need.
+# lint.sh [go] [js] [types] [browsers] [workflows] [api] runs the named checks, or all, and installs their tools.
 #
 # The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
 # 9bb85aa4, which predate the linters; never add to it.

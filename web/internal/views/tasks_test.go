@@ -260,8 +260,10 @@ func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
 
 func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 	u := open(t, "kubernetes")
-	u.run("run until leader\ncontrolplane start\nrun 3s\nat 4s pause a1\nat 4s kubectl create namespace web\nrun 2s")
+	u.run("run until leader\ncontrolplane start\nrun 3s\ncut a1 > n1\ncut a1 > n2\ncut a1 > n3")
+	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create namespace web"})
+	u.run("run 1s")
 	u.sees("on its way")
-	u.run("run 10s")
+	u.send(wire.Action{Kind: wire.Do, Text: "pause a1\nrun 10s"})
 	u.sees("did not answer the request within 10 s")
 }
