@@ -26,6 +26,7 @@ jobs:
             exit 1
           fi
       - run: .ci/release-notes.sh "${GITHUB_REF_NAME#v}" <CHANGELOG.md >"$RUNNER_TEMP/notes.md"
+      - run: sudo test/browser/browser.sh webkit
       - run: .ci/run
       - uses: goreleaser/goreleaser-action@v7
         with:
@@ -48,12 +49,13 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-          registry-url: https://registry.npmjs.org
       - run: |
           package=etcdscope-${GITHUB_REF_NAME#v}.tgz
           gh release download "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --pattern "$package"
+          registry=$(npm config get registry)
+          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
           npm publish "./$package" --provenance --access public --tag "$NPM_TAG"
         env:
           GH_TOKEN: ${{ github.token }}
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_TAG: ${{ github.event.release.prerelease && 'next' || 'latest' }}

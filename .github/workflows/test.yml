@@ -25,6 +25,8 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           go-version: ${{ matrix.go }}
+      - if: matrix.target == 'test-full'
+        run: sudo test/browser/browser.sh webkit
       - run: make ${{ matrix.target }}
       - if: failure()
         uses: actions/upload-artifact@v7
