@@ -53,7 +53,7 @@ func TestDeleteRechecksItsPreconditions(t *testing.T) {
 			r.Verb, r.Name, r.Body = kubeapi.Delete, "web", ""
 			switch c.precondition {
 			case "UID":
-				r.Preconditions.UID = created.UID
+				r.UID = created.UID
 			case "ResourceVersion":
 				r.Preconditions.ResourceVersion = strconv.FormatInt(created.Version, 10)
 			}
