@@ -34,8 +34,9 @@ func TestDiagnose(t *testing.T) {
 	// A long paste is listed like a file, and is read in several chunks.
 	drive.Eval[bool](s.Page, "(() => { const clipboardData = new DataTransfer();"+
 		"clipboardData.setData('text/plain', `"+probe+"`.repeat(2000));"+
-		"return document.getElementById('diagnose-text').dispatchEvent("+
-		"new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true})) })()")
+		// Firefox's ClipboardEvent does not take the data from its options.
+		"return document.getElementById('diagnose-text').dispatchEvent(Object.assign("+
+		"new Event('paste', {bubbles: true, cancelable: true}), {clipboardData})) })()")
 	s.See("#diagnose-files", "pasted text")
 	s.See("#diagnose-verdict", "Most likely: A member is down")
 	s.See("#diagnose-result", "Read 2,003 lines")
