@@ -46,6 +46,9 @@ func (c *Console) Server(h sim.Host) (s *kube.Server, paused bool) {
 // Endpoint returns the member that an API server asks.
 func (c *Console) Endpoint(h sim.Host) sim.Host { return c.servers[h.Number()-1].endpoints[0].Host }
 
+// Endpoints returns an API server's --etcd-servers. The caller must not change them.
+func (c *Console) Endpoints(h sim.Host) []client.Endpoint { return c.servers[h.Number()-1].endpoints }
+
 // resourcesInUse returns the on-demand resources that any API server has been asked for.
 func (c *Console) resourcesInUse() (set kubeapi.ResourceSet) {
 	for _, s := range c.servers {

@@ -260,10 +260,37 @@ func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
 
 func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 	u := open(t, "kubernetes")
-	u.run("run until leader\ncontrolplane start\nrun 3s\ncut a1 > n1\ncut a1 > n2\ncut a1 > n3")
+	u.run("run until leader\ncontrolplane start\napiserver add\nrun 3s\ncut a1 > n1")
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create namespace web"})
 	u.run("run 1s")
 	u.sees("on its way")
 	u.send(wire.Action{Kind: wire.Do, Text: "pause a1\nrun 10s"})
 	u.sees("did not answer the request within 10 s")
+}
+
+func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
+	const stranded, down = "etcd has a quorum, but a1 can't reach it through n1.", "No API server is responding"
+	for fault, want := range map[string]string{
+		"crash n1": stranded, "pause n1": stranded, "split n1 | n2,n3": stranded, "cut a1 > n1": stranded,
+		"crash a1": down, "pause a1": down,
+		"crash n2":                "The control plane is running",
+		"apiserver add\ncrash n1": "The control plane is running",
+	} {
+		t.Run(fault, func(t *testing.T) {
+			u := open(t, "kubernetes")
+			u.run("run until leader\ncontrolplane start\nrun 2s\n" + fault + "\nrun 1s")
+			u.sees(want)
+			if shown := u.shown(); strings.Contains(shown, "a1: ready") != (fault == "crash n2") {
+				t.Errorf("the state of a1 is wrong: %s", shown)
+			}
+		})
+	}
+}
+
+func TestKeysAreCountedWhenNoneIsListed(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.run("run until leader\nput color red\nrun 1s\napiserver add --endpoint n2\ncrash a1\nrun 1s")
+	if u.sees("1 key"); strings.Contains(u.shown(), "more key") {
+		t.Errorf("no key is listed, but the view shows: %s", u.shown())
+	}
 }

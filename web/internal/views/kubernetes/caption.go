@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 func start(c *picture.Canvas) action.Control {
@@ -121,13 +122,35 @@ func (t *Trace) sentence(s *Step) string {
 	return tr.N(s.Count, "The controller manager creates %d pod.", "The controller manager creates %d pods.", s.Count)
 }
 
+// outage explains why no API server can serve although etcd has a quorum. Its text is empty if one can.
+func (m *Model) outage(servers []wire.Server) picture.Caption {
+	caption := picture.Caption{Bad: true, Text: tr.T("No API server is responding, so nothing in Kubernetes can change."),
+		Next: tr.T("Pods that are already running keep running.")}
+	for i := range servers {
+		s := &servers[i]
+		if !s.Up || s.Paused {
+			continue
+		}
+		if m.Stranded[s.Name] == "" {
+			return picture.Caption{}
+		}
+		caption.Text = tr.T("etcd has a quorum, but %s can't reach it through %s.", s.Name, m.Stranded[s.Name])
+		caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
+			"on its own machine.")
+	}
+	return caption
+}
+
 func (m *Model) describe(c *picture.Canvas) {
 	total, running := m.pods()
 	state := tr.N(total, "%d of %d pod is running.", "%d of %d pods are running.", running, total)
+	outage := m.outage(c.Frame.Servers)
 	switch steps := m.Trace.Steps; {
 	case !m.Quorum:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd has no quorum, so nothing in Kubernetes can change."),
 			Next: tr.T("Pods that are already running keep running.")}
+	case outage.Text != "":
+		c.Caption = outage
 	case m.Full:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd is full, so the API server can't write anything."),
 			Next: tr.T("Count the keys by resource to find out what filled it.")}

@@ -98,7 +98,7 @@ func (m *Model) drawPlane(c *picture.Canvas, box scene.Rect) float64 {
 	}
 
 	component(c, p.kubectl, "kubectl", tr.T("you"), true)
-	drawServers(c, s)
+	m.drawServers(c, s)
 	m.drawEtcd(c, p.etcd)
 	component(c, p.manager, "controller manager", tr.T("creates pods"), m.Manager)
 	component(c, p.scheduler, "scheduler", tr.T("picks nodes"), m.Scheduler)
@@ -117,7 +117,7 @@ func component(c *picture.Canvas, box scene.Rect, name, role string, running boo
 	c.WriteIn(box.X+box.W/2, box.Y+box.H/2+10, box.W-8, role, note.Centered())
 }
 
-func drawServers(c *picture.Canvas, box scene.Rect) {
+func (m *Model) drawServers(c *picture.Canvas, box scene.Rect) {
 	servers := c.Frame.Servers
 	c.BeginAt("servers", box.X, box.Y)
 	c.Box(box, 9, picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data, Width: 2})
@@ -134,6 +134,8 @@ func drawServers(c *picture.Canvas, box scene.Rect) {
 		case s.Paused:
 			state, item = tr.T("paused"),
 				action.Control{Label: tr.T("Resume %s", s.Name), Action: inspect.Play("resume " + s.Name)}
+		case m.Stranded[s.Name] != "":
+			state = tr.T("no etcd")
 		case !s.Ready:
 			state = tr.T("not ready")
 		default:
@@ -162,8 +164,11 @@ func (m *Model) drawEtcd(c *picture.Canvas, box scene.Rect) {
 	room := int((box.H - 44) / keyRow)
 	if m.Stored > min(room, len(m.Keys)) {
 		room = min(room-1, len(m.Keys))
-		c.WriteIn(box.X+12, box.Y+38+(float64(room)+0.5)*keyRow, box.W-24,
-			tr.N(m.Stored-room, "and %s more key", "and %s more keys", text.Grouped(int64(m.Stored-room))), picture.Small)
+		rest := tr.N(m.Stored-room, "and %s more key", "and %s more keys", text.Grouped(int64(m.Stored-room)))
+		if room == 0 {
+			rest = tr.N(m.Stored, "%s key", "%s keys", text.Grouped(int64(m.Stored)))
+		}
+		c.WriteIn(box.X+12, box.Y+38+(float64(room)+0.5)*keyRow, box.W-24, rest, picture.Small)
 	}
 	keys := slices.Clone(m.Keys[:min(len(m.Keys), room)])
 	traced := func(k Key) bool { return k.Name == m.Trace.Key }

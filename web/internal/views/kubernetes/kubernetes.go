@@ -52,6 +52,7 @@ type Model struct {
 	Deployment                  string // one in the default namespace, for the buttons
 	Quorum                      bool
 	Connected, Voters           int
+	Stranded                    map[string]string // API servers that can use no member of the quorum, with their endpoints
 	Revision                    int64
 	Trace                       Trace
 	Busy                        [parts]bool // messages are traveling between the part and the API server
@@ -116,6 +117,10 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
 	m.Voters, m.Connected = len(inspect.Voters(w)), len(inspect.Connected(w))
 	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
+	m.Stranded = nil
+	if m.Quorum {
+		m.Stranded = stranded(w)
+	}
 	m.Keys, m.Stored, m.Deployment = latestKeys(store), store.Len(), ""
 	prefix := kubeapi.Deployments.Key("default", "")
 	for kv := range store.All(prefix, mvcc.PrefixEnd(prefix), 0) {
@@ -130,6 +135,22 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Nodes, m.podsAt, m.Kubelet = nodes(w, store), m.Revision, kubelet
 	}
 	m.Trace, m.Busy = m.tracer.follow(r), busy(w)
+}
+
+func stranded(w *world.World) map[string]string {
+	servers, quorum := map[string]string{}, inspect.Connected(w)
+	for _, server := range inspect.Servers(w) {
+		var names []string
+		served := false
+		for _, e := range w.Console().Endpoints(server) {
+			names = append(names, e.Host.String())
+			served = served || slices.Contains(quorum, e.Host) && inspect.Linked(w, server, e.Host)
+		}
+		if !served {
+			servers[server.String()] = strings.Join(names, ", ")
+		}
+	}
+	return servers
 }
 
 func (m *Model) pods() (total, running int) {
