@@ -399,12 +399,12 @@ function inClass() {
   } catch { return false; }
 }
 const attend = host => host.attends ||= Promise.all([
-  ...['class-outbox.js', 'class-memory.js', 'class-results.js', 'class-assignment.js']
+  ...['class-outbox.js', 'class-memory.js', 'class-results.js', 'class-assignment.js', 'class-connection.js']
     .map(name => import(at(name))),
   later('class.js', 'present.js'),
-]).then(([{ Outbox }, memory, { resultsCSV }, tasks]) => {
+]).then(([{ Outbox }, memory, { resultsCSV }, tasks, connections]) => {
   const find = id => part(host.root, id);
-  return window.Classroom(host, find, window.Presenter(host, find), { Outbox, memory, resultsCSV, tasks });
+  return window.Classroom(host, find, window.Presenter(host, find), { Outbox, memory, resultsCSV, tasks, connections });
 });
 
 const begin = () => start().catch(e => failAll(t => [e.message + '.',

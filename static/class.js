@@ -1,87 +1,10 @@
 // A class as a person sees it: a code to join by, the way to the teacher's run and back, questions, runs that students
-// send. It comes when somebody has a use for it. web/page/class_js.go writes the messages and reads them; here is the
-// connection: to a server or, where there is none, between the windows of one machine, with the room in the teacher's.
+// send. It comes when somebody has a use for it. web/internal/ui/classroom encodes and decodes the messages, and
+// class-connection.js carries them.
 'use strict';
 (() => {
   const kinds = { enter: 0, ask: 2, reveal: 3, close: 4, choose: 5, finish: 5, send: 6 }; // of web/class/message.go
-  const letters = '23456789ACDEFGHJKMNPQRTVWXY'; // none that looks like another
   const longestClass = 8 * 3600 * 1000; // ms, as in web/class/limit.go
-  const chance = (bytes, how) => Array.from(crypto.getRandomValues(new Uint8Array(bytes)), how).join('');
-  const newCode = () => chance(5, n => letters[n % letters.length]);
-  const newKey = () => chance(16, n => n.toString(36));
-
-  // --- connections: each calls open, then hear with each message, and lost; a lost one may open again by itself
-
-  function toServer(me, home, on) {
-    const address = new URL(`api/classes/${me.code}/live${me.teacher ? '?results' : ''}`, home);
-    const socket = new WebSocket(address.href.replace(/^http/, 'ws'));
-    socket.binaryType = 'arraybuffer';
-    socket.onopen = on.open;
-    socket.onmessage = e => on.hear(new Uint8Array(e.data));
-    socket.onclose = on.lost;
-    return {
-      send: data => socket.readyState === WebSocket.OPEN && socket.send(data),
-      close: () => { socket.onclose = null; socket.close(); },
-    };
-  }
-
-  const channel = code => new BroadcastChannel('etcdscope.class.' + code);
-
-  // To the window of this machine that has the room. Nobody may be there to say that there is none.
-  function toWindow(me, on) {
-    const air = channel(me.code), from = newKey(), silence = setTimeout(on.lost, 1000);
-    air.onmessage = ({ data: m }) => {
-      if (m.to === from && m.data) return on.hear(m.data);
-      if (m.to !== from && m.to !== 'all') return;
-      clearTimeout(silence);
-      if (m.here) on.open(); else on.lost();
-    };
-    air.postMessage({ from, to: 'room', hello: true });
-    return {
-      send: data => air.postMessage({ from, to: 'room', data }),
-      close: () => { clearTimeout(silence); air.postMessage({ from, to: 'room', gone: true }); air.close(); },
-    };
-  }
-
-  // This page has the room, and is connection 0 itself: it hears an answer when the room is done with the message.
-  function asRoom(me, newRoom, on) {
-    const air = channel(me.code), pages = [null];
-    const room = newRoom(me.key, me.room ? Uint8Array.from(atob(me.room), c => c.charCodeAt()) : null,
-      (to, data) => to ? air.postMessage({ to: pages[to], data }) : queueMicrotask(() => on.hear(data)));
-    const save = () => { me.room = btoa(Array.from(room.save(), c => String.fromCharCode(c)).join('')); };
-    function hear(page, data) {
-      const stays = room.hear(page, data);
-      if (room.owes()) {
-        save();
-        on.keep();
-        room.confirm();
-      }
-      return stays;
-    }
-    air.onmessage = ({ data: m }) => {
-      if (m.to !== 'room') return;
-      if (m.hello) return air.postMessage({ to: m.from, here: true });
-      if (!pages.includes(m.from)) pages.push(m.from);
-      const page = pages.indexOf(m.from);
-      if (m.gone || !hear(page, m.data)) room.lose(page);
-    };
-    air.postMessage({ to: 'all', here: true });
-    queueMicrotask(on.open);
-    return {
-      send: data => hear(0, data),
-      save,
-      close: () => { air.postMessage({ to: 'all', here: false }); air.close(); },
-    };
-  }
-
-  // Whether a window of this machine has the room of a code.
-  const isHere = code => new Promise(done => {
-    const air = channel(code), from = newKey();
-    const end = here => { air.close(); done(here); };
-    air.onmessage = ({ data: m }) => m.to === from && end(true);
-    air.postMessage({ from, to: 'room', hello: true });
-    setTimeout(end, 300, false);
-  });
 
   // --- nodes
 
@@ -153,7 +76,8 @@
 
   // --- a page's part in a class
 
-  window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV, tasks }) => {
+  window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV, tasks, connections }) => {
+    const { toServer, toWindow, asRoom, isHere, newCode, newKey } = connections;
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
     // settled, delivered, dismissed, name, assignments, unmatched }.

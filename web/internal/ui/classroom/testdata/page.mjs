@@ -7,7 +7,8 @@ import { Element, FormData, storage } from './dom.mjs';
 
 const source = name => readFileSync(`${globalThis.process.argv[2]}/${name}.js`, 'utf8');
 const scripts = ['nodes', 'class'].map(name => new vm.Script(source(name), { filename: name + '.js' }));
-const modules = ['outbox', 'memory', 'results', 'assignment'].map(name => ['class-' + name, source('class-' + name)]);
+const modules = ['outbox', 'memory', 'results', 'assignment', 'connection']
+  .map(name => ['class-' + name, source('class-' + name)]);
 const catalog = Array.from({ length: 99 }, (_, i) => `L${i}\tmain\t\t\t\t\tLesson ${i}`).join('\n');
 const showKind = 1; // class.Show
 
@@ -78,15 +79,16 @@ class Page {
   async load(navigationType) {
     const context = vm.createContext(this.#globals(navigationType));
     vm.runInContext('globalThis.window = globalThis; Date.now = now; Math.random = random', context);
-    const [{ Outbox }, memory, { resultsCSV }, tasks] = await Promise.all(modules.map(async ([identifier, text]) => {
+    const namespaces = await Promise.all(modules.map(async ([identifier, text]) => {
       const module = new vm.SourceTextModule(text, { context, identifier });
       await module.link(() => {});
       await module.evaluate();
       return module.namespace;
     }));
+    const [{ Outbox }, memory, { resultsCSV }, tasks, connections] = namespaces;
     for (const script of scripts) script.runInContext(context);
     this.host = this.#host();
-    context.Classroom(this.host, id => this.parts[id], {}, { Outbox, memory, resultsCSV, tasks });
+    context.Classroom(this.host, id => this.parts[id], {}, { Outbox, memory, resultsCSV, tasks, connections });
   }
 
   unload(crashed) {
