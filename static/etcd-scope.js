@@ -65,13 +65,14 @@
     const url = new URL('figure.js', home);
     const get = mode => fetch(url, { mode, cache: 'no-store' }).catch(() => null);
     const response = await get('cors'), reachable = response || await get('no-cors');
+    await new FontFace('probe', `url("${new URL('inter-latin.woff2', home)}")`).load().catch(() => null);
     await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
     const needs = [
       (!compiles || blocked.has('script-src')) && `script-src ${source} 'wasm-unsafe-eval'`,
       blocked.has('connect-src') && 'connect-src ' + source,
       blocked.has('worker-src') && 'worker-src ' + (origin === location.origin ? source : 'blob:'),
     ].filter(Boolean);
-    if (needs.length) return policy(needs);
+    if (needs.length) return policy(blocked.has('font-src') ? [...needs, 'font-src ' + source] : needs);
     if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
     if (!response) return `${origin} must send this CORS header with its files:\nAccess-Control-Allow-Origin: *`;
     if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;

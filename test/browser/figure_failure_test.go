@@ -29,7 +29,7 @@ func TestFiguresSayWhyTheyCannotLoad(t *testing.T) {
 		"no worker":      {policy: script + "; worker-src 'self'", element: figure, want: "must allow:\nworker-src blob:"},
 		"no WebAssembly": {policy: "script-src HOST; worker-src blob:", element: figure, want: "must allow:\n" + script},
 		"no requests": {policy: script + "; default-src 'none'", element: figure,
-			want: "must allow:\nconnect-src HOST\nworker-src blob:"},
+			want: "must allow:\nconnect-src HOST\nworker-src blob:\nfont-src HOST"},
 		"no frame": {policy: script + "; frame-src 'none'", element: `<etcd-scope id="one"></etcd-scope>`,
 			want: "must allow:\nframe-src HOST"},
 		"no engine": {missing: "app.wasm", element: figure, want: "app.wasm: the server answered 404"},
