@@ -216,6 +216,21 @@ robustness: ## check runs with faults using etcd's robustness validators (RUNS=1
 	cd test/robustness && $(GO) vet . && $(GO) test -c -o ../../build/robustness.test . && \
 	../../build/robustness.test -test.timeout 0 -runs $(RUNS) -seed $(SEED)
 
+.PHONY: fuzz
+fuzz: ## run every fuzz test (FUZZTIME=20s each)
+	@for dir in $$(git grep -l '^func Fuzz' -- '*_test.go' | xargs -r -n1 dirname | sort -u); do \
+		for name in $$(sed -n 's/^func \(Fuzz[A-Za-z0-9_]*\).*/\1/p' $$dir/*_test.go); do \
+			echo "$$dir $$name"; \
+			(cd $$dir && $(GO) test -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) .); \
+		done; \
+	done
+
+# `make test` runs the fuzz tests only on their saved inputs, so that its result is repeatable.
+.PHONY: slow
+slow: ## run every fuzz test for 3 s, then ablation and mutants
+	$(MAKE) --no-print-directory fuzz FUZZTIME=3s
+	$(MAKE) --no-print-directory ablation mutants
+
 ##@ Browser tests and other checks
 
 BROWSER_TEST = mkdir -p build && cd test/browser && \
@@ -242,8 +257,7 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 	@test/browser/browser.sh firefox >/dev/null
 	export BROWSER=firefox; $(BROWSER_TEST) -run '$(ONLY)' ./...
 
-# The main browser paths, which `make test-full` also runs in WebKit and Firefox.
-# The main paths: the page, figures, a guide chapter, a lesson, a class and Diagnose.
+# `make test-full` also runs these in WebKit and Firefox: the page, figures, a chapter, a lesson, a class and Diagnose.
 CROSS_BROWSER_TESTS = FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b Diagnose\b
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
@@ -287,6 +301,18 @@ lighthouse: chromium dist ## require Lighthouse scores of 95 or more (PAGES=guid
 	@mkdir -p build
 	CHROME_PATH="$$(test/browser/browser.sh chromium)" node .ci/lighthouse.js dist $(PAGES)
 
+.PHONY: test-install
+test-install: chromium node ## install the program and the npm package outside the checkout, and use them
+	cd test/browser && $(GO) test -tags install -timeout $(TIMEOUT) -count=1 -run '^TestInstall' .
+
+.PHONY: test-edge
+test-edge: node edge ## run the server tests against the worker, in Cloudflare's runtime
+	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
+
+.PHONY: size
+size: ## fail if the browser binary has outgrown its recorded size, with each tested Go version
+	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
+
 .PHONY: ablation
 ablation: ## disable each protocol rule in turn, and check that the expected failure follows
 	$(GO) run ./test/ablation
@@ -302,11 +328,6 @@ bench: ## measure simulation and page speed, and compare our components with the
 	$(GO) run ./cmd/etcdscope bench
 	$(MAKE) --no-print-directory bench-raft bench-store bench-watch bench-kube
 	$(MAKE) --no-print-directory bench-browser
-
-.PHONY: lessons
-lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
-	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
-	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
 .PHONY: article
 article: ## compare the claims behind the `article` preset with the simulator's results
@@ -362,28 +383,17 @@ bench-embed: chromium node ## compare the memory of figures with RaftScope's (RA
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . \
 		-raftscope '$(RAFTSCOPE)'
 
-.PHONY: size
-size: ## fail if the browser binary has outgrown its recorded size, with each tested Go version
-	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
+.PHONY: bench-edge
+bench-edge: test-edge ## measure the worker's CPU time per preview image
+	cd test/edge && $(GO) test -run '^$$' -bench . -benchtime 200x ./...
 
-.PHONY: size-record
-size-record: ## record the browser binary's size; say in the commit message why the size changed
-	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
+STUDENTS ?= 300
+LASTS ?= 5m
 
-.PHONY: fuzz
-fuzz: ## run every fuzz test (FUZZTIME=20s each)
-	@for dir in $$(git grep -l '^func Fuzz' -- '*_test.go' | xargs -r -n1 dirname | sort -u); do \
-		for name in $$(sed -n 's/^func \(Fuzz[A-Za-z0-9_]*\).*/\1/p' $$dir/*_test.go); do \
-			echo "$$dir $$name"; \
-			(cd $$dir && $(GO) test -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) .); \
-		done; \
-	done
-
-# `make test` runs the fuzz tests only on their saved inputs, so that its result is repeatable.
-.PHONY: slow
-slow: ## run every fuzz test for 3 s, then ablation and mutants
-	$(MAKE) --no-print-directory fuzz FUZZTIME=3s
-	$(MAKE) --no-print-directory ablation mutants
+.PHONY: load-class
+load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middle (STUDENTS=300 LASTS=5m)
+	$(GO) test -count=1 -timeout 0 -v -run TestClassSurvivesKill ./cmd/etcdscope -args \
+		-students $(STUDENTS) -lasts $(LASTS) -slowest 250ms
 
 ##@ Maintain
 
@@ -398,6 +408,15 @@ pictures: chromium ## save a screenshot of each state of the page in build/ui/ (
 .PHONY: messages
 messages: ## extract the page's messages into static/*.po, and list the untranslated ones
 	@$(GO) run ./internal/catalog/update
+
+.PHONY: lessons
+lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
+	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
+	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
+
+.PHONY: size-record
+size-record: ## record the browser binary's size; say in the commit message why the size changed
+	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
 
 .PHONY: transcripts
 transcripts: ## regenerate the expected output of transcript tests, and show the diff to review

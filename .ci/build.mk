@@ -59,26 +59,6 @@ edge-backup: node-for-wrangler ## export the worker's shared runs to build/runs.
 	$(WRANGLER) d1 export etcdscope --remote --output ../../build/export.sql
 	node wasm/edge/split-backup.js <build/export.sql >build/runs.sql
 
-.PHONY: test-edge
-test-edge: node edge ## run the server tests against the worker, in Cloudflare's runtime
-	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
-
-.PHONY: bench-edge
-bench-edge: test-edge ## measure the worker's CPU time per preview image
-	cd test/edge && $(GO) test -run '^$$' -bench . -benchtime 200x ./...
-
 .PHONY: release
 release: dist node ## build the binaries, the static site, the npm package and checksums into build/release/
 	.ci/release.sh $(VERSION)
-
-.PHONY: test-install
-test-install: chromium node ## install the program and the npm package outside the checkout, and use them
-	cd test/browser && $(GO) test -tags install -timeout $(TIMEOUT) -count=1 -run '^TestInstall' .
-
-STUDENTS ?= 300
-LASTS ?= 5m
-
-.PHONY: load-class
-load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middle (STUDENTS=300 LASTS=5m)
-	$(GO) test -count=1 -timeout 0 -v -run TestClassSurvivesKill ./cmd/etcdscope -args \
-		-students $(STUDENTS) -lasts $(LASTS) -slowest 250ms

@@ -2,6 +2,7 @@
 package helptext
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io"
@@ -11,6 +12,9 @@ import (
 
 // columns is the width that the text is wrapped to.
 const columns = 80
+
+// placeholders stand for the values of flags whose usage names none.
+var placeholders = map[string]string{"string": "VALUE", "value": "VALUE", "int": "N", "uint": "N", "duration": "TIME"}
 
 // Command describes a command.
 type Command struct {
@@ -42,6 +46,7 @@ func listFlags(f *flag.FlagSet) string {
 	width := 0
 	f.VisitAll(func(fl *flag.Flag) {
 		value, text := flag.UnquoteUsage(fl)
+		value = cmp.Or(placeholders[value], value)
 		dashes := "--"
 		if len(fl.Name) == 1 {
 			dashes = "-"

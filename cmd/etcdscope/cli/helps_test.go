@@ -33,7 +33,7 @@ func TestEveryHelpHasOneStyle(t *testing.T) {
 		for _, flag := range []string{"-h", "--help"} {
 			code, text := runMain(append(strings.Fields(command), flag)...)
 			if code != want || !helpStyle.MatchString(text) || !strings.HasPrefix(text, "Usage: etcdscope "+command) ||
-				regexp.MustCompile(`.{81}|\t`).MatchString(text) {
+				regexp.MustCompile(`.{81}|\t|(?m)^  -\S+ [a-z]`).MatchString(text) {
 				t.Errorf("%s %s: exit code %d, want %d, a description and examples within 80 columns:\n%s",
 					command, flag, code, want, text)
 			}
