@@ -46,7 +46,7 @@ func changePlaces(code []byte, change func(int) int, all func([]int) []int) (out
 	return out, ok, err
 }
 
-// countPlaces counts the places of a function anew, and returns its code with the new numbers.
+// countPlaces renumbers the places where a function can resume, and returns its updated code.
 func (t *tables) countPlaces(f *function, code []byte) ([]byte, error) {
 	old := []int{0, 1}
 	deferred := t.mem.u32(f.at + funcDefer)
