@@ -16,13 +16,26 @@ const smallScript = baseline + "scripts/small.etcd"
 
 // flags.txt has a line for each command: its name, and its flags with their types.
 func TestCommandsKeepTheirFlags(t *testing.T) {
+	// How the help shows a flag of each type, and a value that a narrower type would refuse.
+	kinds := map[string]struct{ shown, extreme string }{
+		"": {"", "false"}, "string": {" VALUE", "any text"}, "int": {" N", "-2147483648"},
+		"uint": {" N", "18446744073709551615"}, "URL": {" URL", "https://example.com/etcd/"},
+		"IPS": {" IPS", "10.0.0.0/8,::1"},
+	}
 	for _, line := range append(readLines(t, baseline+"flags.txt"), readLines(t, latest+"flags.txt")...) {
 		f := strings.Fields(line)
 		_, stdout, stderr := runCLI(f[0], "-h")
 		for _, flag := range f[1:] {
-			listed := regexp.MustCompile(`(?m)^  -?` + strings.Replace(flag, "=", " ", 1) + `(  |$)`)
-			if !listed.MatchString(stdout + stderr) {
+			name, kind, _ := strings.Cut(flag, "=")
+			shown, value := " "+kind, "any text"
+			if known, ok := kinds[kind]; ok {
+				shown, value = known.shown, known.extreme
+			}
+			if !regexp.MustCompile(`(?m)^  -?` + name + shown + `(  |$)`).MatchString(stdout + stderr) {
 				t.Errorf("etcdscope %s has lost %s", f[0], flag)
+			}
+			if _, out, errs := runCLI(f[0], name+"="+value, "-h"); out+errs != stdout+stderr {
+				t.Errorf("etcdscope %s no longer accepts %s=%s: %.200s", f[0], name, value, errs)
 			}
 		}
 	}
