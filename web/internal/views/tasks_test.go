@@ -294,3 +294,16 @@ func TestKeysAreCountedWhenNoneIsListed(t *testing.T) {
 		t.Errorf("no key is listed, but the view shows: %s", u.shown())
 	}
 }
+
+func TestTheStepsCountOnlyWritesThatSucceeded(t *testing.T) {
+	const deploy = "kubectl create deployment web --image=nginx --replicas=3"
+	u := open(t, "kubernetes")
+	u.run("run until leader\ncontrolplane start\nrun 3s")
+	u.send(wire.Action{Kind: wire.Do, Text: deploy + "\nrun 800ms\ncrash n1\nrun 10s"})
+	u.sees("assigns 3 pods", "Pending")
+	if shown := u.shown(); strings.Contains(shown, "kubelets start") {
+		t.Errorf("the pods are pending, but the view shows: %s", shown)
+	}
+	u.send(wire.Action{Kind: wire.Do, Text: "restart n1\nrun 60s"})
+	u.sees("3 of 3 pods are running", "The kubelets start 3 pods")
+}

@@ -157,6 +157,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	case !m.complete():
 		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
+	case running < total:
+		c.Caption = picture.Caption{Text: state,
+			Next: tr.T("A pod is shown as Running once its kubelet's report is stored in etcd.")}
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,
 			Next: tr.T("The API server saved each change in etcd, and a watch told the next component.")}

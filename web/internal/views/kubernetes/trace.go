@@ -63,8 +63,22 @@ type tracer struct {
 	commands int    // that the run had when this was begun
 	began    sim.Time
 	request  *kubeapi.Request
+	asked    exchange
 	call     uint64 // the API server's request to etcd
 	counted  []string
+	pending  map[exchange]write // the components' requests that have no answer yet
+}
+
+// exchange identifies a request and its response.
+type exchange struct {
+	client sim.Host
+	id     uint64
+}
+
+// write is a request of the controller manager, the scheduler or a kubelet.
+type write struct {
+	sent    journal.Record
+	request *kubeapi.Request
 }
 
 func (t *tracer) follow(r *run.Run) Trace {
@@ -138,10 +152,15 @@ func (t *tracer) sent(r *journal.Record) {
 	case *kubeapi.Request:
 		t.requested(r, p)
 	case *kubeapi.Response:
-		if t.request != nil && p.ID == t.request.ID {
+		x := exchange{r.Packet.To, p.ID}
+		if t.request != nil && x == t.asked {
 			s := t.add(Answered, r, p.Label())
 			if s.Failed = p.Code == 0 || p.Code >= 400; s.Failed && p.Status != nil {
 				s.Detail += " " + p.Status.Message
+			}
+		} else if w, ok := t.pending[x]; ok {
+			if delete(t.pending, x); p.Code != 0 && p.Code < 400 {
+				t.succeeded(&w.sent, w.request)
 			}
 		}
 	case *kubeapi.Frame:
@@ -164,7 +183,7 @@ func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
 	if t.request == nil {
 		// A deletion does not name its sender, but kubectl's has no precondition, unlike those of controllers.
 		if sender == Kubectl || p.Verb == kubeapi.Delete && p.UID == "" {
-			t.request, t.began = p, r.At
+			t.request, t.asked, t.began = p, exchange{r.Packet.From, p.ID}, r.At
 			t.add(Asked, r, p.Verb.String()+" "+p.Type().Names().Kind)
 		}
 		return
@@ -172,6 +191,15 @@ func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
 	if t.Revision == 0 || p.Resource.OnDemand() || sender == Kubectl || sender == Manager && p.Sub == "status" {
 		return
 	}
+	if t.pending == nil {
+		t.pending = map[exchange]write{}
+	}
+	t.pending[exchange{r.Packet.From, p.ID}] = write{*r, p}
+}
+
+// succeeded counts a component's write. One that fails or gets no answer has not changed what the picture shows.
+func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
+	sender := senderOf(p)
 	s := t.add(map[Part]StepKind{Manager: Reconciled, Scheduler: Scheduled, Kubelet: Started}[sender], r, "")
 	id := string(rune('0'+sender)) + p.Name
 	if p.Resource == kubeapi.Pods && (p.Name == "" || !slices.Contains(t.counted, id)) {
