@@ -110,3 +110,20 @@ func TestConsoleStaysSmallWhileAWatchFloodsIt(t *testing.T) {
 	s.ClickText("#lines button", "Save all")
 	s.Wait("the whole output", "window.saved?.size > 1000000")
 }
+
+func TestConsoleOffersTheOutputThatItHides(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.enter("run 1s\rput first hello\rwatch '' --prefix\rload 100/s\rrun 3s\rload off\rrun 1s")
+	s.Wait("the notice", "document.querySelector('#lines p.rest')?.textContent.includes('Earlier output is hidden')")
+	drive.Eval[bool](s.Page, "(URL.createObjectURL = file => { file.text().then(t => window.saved = t); return '#'; }, "+
+		"HTMLAnchorElement.prototype.click = () => {}, true)")
+	if !s.Sees("#lines", "") {
+		s.Click("#output-toggle")
+	}
+	if drive.Eval[bool](s.Page, "document.getElementById('lines').textContent.includes('put first hello')") {
+		t.Fatal("the first command is still shown")
+	}
+	s.ClickText("#lines button", "Save the whole log")
+	s.Wait("the first command in the file", "window.saved?.includes('put first hello')")
+}

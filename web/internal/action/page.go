@@ -65,6 +65,7 @@ const (
 	TogglePrompt Simple = "prompt"
 	ToggleOutput Simple = "lines"
 	ScrollOutput Simple = "wider"
+	SaveOutput   Simple = "log"
 
 	NewRun       Simple = "fresh"
 	NewSeed      Simple = "reseed"

@@ -123,26 +123,46 @@ func (c *Console) Print(lines []wire.Line) {
 		return
 	}
 	last, opens := lines[len(lines)-1], false
+	follows := c.output.Unseen().H < minHeight // Someone who has scrolled up stays there until the next command.
 	for _, l := range lines {
+		follows = follows || l.Kind == wire.LineTyped || l.Kind == wire.LineErr
 		if opens = opens || l.Kind == wire.LinePage; l.Kind == wire.LineErr {
 			last = l
 		}
 	}
-	nodes, dropped := c.scrollback.add(lines)
-	for range dropped {
-		c.output.Find("div").Remove()
-	}
-	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
+	c.append(lines)
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
 	long := (last.Excerpt != 0 || strings.Contains(last.Text, "\n")) &&
 		(c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
-	if opens || long || !c.output.Hidden() {
+	switch {
+	case !c.output.Hidden() && !follows && !opens:
+		c.measure()
+	case opens || long || !c.output.Hidden():
 		c.showOutput(true)
-	} else if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
+	case last.Kind == wire.LineErr || last.Kind == wire.LineOut:
 		c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
 	}
 }
+
+func (c *Console) append(lines []wire.Line) {
+	s := &c.scrollback
+	hadNotice, hadLost := s.hidden > 0, s.lost
+	nodes, dropped := s.add(lines)
+	for range dropped {
+		c.output.Find("div").Remove()
+	}
+	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
+	if s.hidden > 0 && (!hadNotice || s.lost != hadLost) {
+		if old := c.output.Find("p"); old.Exists() {
+			old.Remove()
+		}
+		c.output.Call("insertAdjacentHTML", "afterbegin", h.HTML([]h.Node{s.notice()}))
+	}
+}
+
+// SaveOutput offers the output as a file, including what is no longer shown.
+func (c *Console) SaveOutput() { c.env.Save(dom.Blob(c.scrollback.log(), "text/plain"), ".txt") }
 
 func (c *Console) showLast(l wire.Line) {
 	short := l.Text

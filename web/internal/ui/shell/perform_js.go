@@ -145,6 +145,7 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.TogglePrompt: s.console.TogglePrompt,
 		action.ToggleOutput: s.console.ToggleOutput,
 		action.ScrollOutput: s.console.ScrollOutput,
+		action.SaveOutput:   s.console.SaveOutput,
 
 		action.NewRun:       func() { s.newRun.Open(&s.catalog) },
 		action.NewSeed:      s.newRun.NewSeed,
