@@ -48,7 +48,8 @@
   const blocked = new Set(); // the directives of the page's content security policy that have stopped one of our files
   document.addEventListener('securitypolicyviolation', e => {
     const directive = e.effectiveDirective.replace('-elem', '');
-    const ours = e.blockedURI.startsWith(origin) || directive === 'worker-src' && e.blockedURI.startsWith('blob');
+    const ours = e.blockedURI.startsWith(origin) || directive === 'worker-src' && e.blockedURI.startsWith('blob') ||
+      directive === 'require-trusted-types-for';
     if (!ours || e.disposition !== 'enforce') return;
     blocked.add(directive);
     if (directive !== 'frame-src') return;
@@ -57,7 +58,7 @@
 
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
   async function diagnose(error, isFigure) {
-    const policy = needs => `This page's Content Security Policy must allow:\n${needs.join('\n')}`;
+    const policy = needs => `This page's Content Security Policy must allow:\n${needs.join(';\n')}`;
     if (!isFigure) return policy(['frame-src ' + source]);
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
     const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
@@ -67,6 +68,10 @@
     const response = await get('cors'), reachable = response || await get('no-cors');
     await new FontFace('probe', `url("${new URL('inter-latin.woff2', home)}")`).load().catch(() => null);
     await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
+    if (blocked.has('require-trusted-types-for')) {
+      return 'Figures do not work on a page that requires Trusted Types. Remove the view attribute to embed the ' +
+        'whole simulator, which runs in its own frame.';
+    }
     const needs = [
       (!compiles || blocked.has('script-src')) && `script-src ${source} 'wasm-unsafe-eval'`,
       blocked.has('connect-src') && 'connect-src ' + source,

@@ -29,9 +29,11 @@ func TestFiguresSayWhyTheyCannotLoad(t *testing.T) {
 		"no worker":      {policy: script + "; worker-src 'self'", element: figure, want: "must allow:\nworker-src blob:"},
 		"no WebAssembly": {policy: "script-src HOST; worker-src blob:", element: figure, want: "must allow:\n" + script},
 		"no requests": {policy: script + "; default-src 'none'", element: figure,
-			want: "must allow:\nconnect-src HOST\nworker-src blob:\nfont-src HOST"},
+			want: "must allow:\nconnect-src HOST;\nworker-src blob:;\nfont-src HOST"},
 		"no frame": {policy: script + "; frame-src 'none'", element: `<etcd-scope id="one"></etcd-scope>`,
 			want: "must allow:\nframe-src HOST"},
+		"Trusted Types": {policy: "require-trusted-types-for 'script'", element: figure,
+			want: "requires Trusted Types"},
 		"no engine": {missing: "app.wasm", element: figure, want: "app.wasm: the server answered 404"},
 		"no module": {missing: "figure.js", element: figure, want: "figure.js responded with 404"},
 	} {
@@ -61,6 +63,9 @@ func TestFiguresSayWhyTheyCannotLoad(t *testing.T) {
 			p := chromium.Blank(t, drive.Setting{Before: figureHelpers})
 			p.Expect("") // The browser logs the same failures.
 			p.Go(page.URL)
+			if name == "Trusted Types" && !drive.Eval[bool](p, "'trustedTypes' in window") {
+				t.Skip("this browser has no Trusted Types")
+			}
 			p.Wait("an error event", "events.some(e => e.kind === 'error')")
 			p.Wait("a visible message", "part(one, '[role=alert]')?.offsetHeight > 20")
 			got := drive.Eval[string](p, "part(one, '[role=alert]').textContent")
