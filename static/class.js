@@ -307,7 +307,7 @@
 
     // The one thing that matters most now, and the button that unfolds the rest.
     function summary(task, polling, answered) {
-      const line = (text, label = t('Show'), set = {}) => [el('span', null, text),
+      const line = (text, label = t('Details'), set = {}) => [el('span', null, text),
         button(unfolded ? t('Hide') : label, () => fold(!unfolded),
           { ...!unfolded && set, 'aria-expanded': String(unfolded) })];
       if (unfolded || !me || seen.lost || seen.ended) return line(status(t, me, seen));
@@ -340,8 +340,9 @@
           : button(t('Start'), () => dialog(...starting(task)),
             { ...main, 'aria-label': t('Start: %s', task.title) });
 
-    const assigned = task => el('div', { class: 'row assignment' }, el('b', null, task.title), standing(task),
-      me.teacher && button(t('Close'), () => act('ask')));
+    const assigned = task => el('div', { class: 'row assignment' },
+      el('b', null, me.teacher || isOpen(task) || hasFinished(task) ? task.title : t('New lesson: %s', task.title)),
+      standing(task), me.teacher && button(t('Close'), () => act('ask')));
 
     const sentLessons = () => [t('Sent lessons'), note(t('A lesson can be finished until the class ends.')),
       el('ul', { class: 'sent' }, tallies().map(task => el('li', null, el('b', null, task.title), standing(task)))),

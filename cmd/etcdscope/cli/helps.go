@@ -10,6 +10,7 @@ import (
 
 const (
 	stdinNote       = "If FILE is -, it is read from standard input."
+	dataNote        = "Without --data, it uses the same database as \"etcdscope serve\".\n"
 	environmentNote = "Each flag has an environment variable, such as ETCDSCOPE_DATA for --data."
 )
 
@@ -23,14 +24,14 @@ var helps = map[string]helptext.Command{
 	"backup": {
 		Operands: "FILE",
 		About:    "Copies the server's shared runs and classes to a new FILE. It is safe to run while the server is up.",
-		Note:     environmentNote,
+		Note:     dataNote + environmentNote,
 		Examples: []string{"etcdscope backup monday.db"},
 	},
 	"restore": {
 		Operands: "FILE",
 		About: "Replaces the server's database with the backup in FILE, and keeps the old one in a directory next to " +
 			"it. Stop the server first.",
-		Note:     environmentNote,
+		Note:     dataNote + environmentNote,
 		Examples: []string{"etcdscope restore monday.db"},
 	},
 	"run": {
