@@ -1,6 +1,8 @@
 package views_test
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -269,7 +271,7 @@ func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 }
 
 func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
-	const stranded, down = "etcd has a quorum, but a1 can't reach it through n1.", "No API server is responding"
+	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is down", "No API server is responding"
 	for fault, want := range map[string]string{
 		"crash n1": stranded, "pause n1": stranded, "split n1 | n2,n3": stranded, "cut a1 > n1": stranded,
 		"crash a1": down, "pause a1": down,
@@ -306,4 +308,29 @@ func TestTheStepsCountOnlyWritesThatSucceeded(t *testing.T) {
 	}
 	u.send(wire.Action{Kind: wire.Do, Text: "restart n1\nrun 60s"})
 	u.sees("3 of 3 pods are running", "The kubelets start 3 pods")
+}
+
+func TestTheStepsDoNotTakeALaterWriteForTheCommand(t *testing.T) {
+	commit := regexp.MustCompile(`commits the write as revision \d+`)
+	deploy := func(then string) string {
+		u := open(t, "kubernetes")
+		u.run("run until leader\ncontrolplane start\nrun 3s")
+		u.send(wire.Action{Kind: wire.Do, Text: "kubectl create deployment web --image=nginx\n" + then + "\nrun 20s"})
+		return u.shown()
+	}
+	want, uncertain := commit.FindString(deploy("")), 0
+	for _, host := range []string{"n1", "a1"} {
+		for ms := 20; ms < 50; ms += 3 {
+			shown := deploy(fmt.Sprintf("run %dms\ncrash %s\nrun 2s\nrestart %[2]s", ms, host))
+			if got := commit.FindString(shown); got != "" && got != want {
+				t.Errorf("%s crashes after %d ms: the view says %q, want %q", host, ms, got, want)
+			}
+			if strings.Contains(shown, "may have committed") && strings.Contains(shown, "1 of 1 pod") {
+				uncertain++
+			}
+		}
+	}
+	if want == "" || uncertain == 0 {
+		t.Errorf("no run had a write that succeeded although kubectl got an error (%q)", want)
+	}
 }

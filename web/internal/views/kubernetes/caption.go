@@ -99,6 +99,9 @@ func (t *Trace) sentence(s *Step) string {
 	case Committed:
 		return tr.T("etcd commits the write as revision %d.", t.Revision)
 	case Answered:
+		if t.Uncertain {
+			return tr.T("kubectl gets an error, though etcd may have committed the write:")
+		}
 		if s.Failed {
 			return tr.T("The API server returns an error:")
 		}
@@ -115,7 +118,7 @@ func (t *Trace) sentence(s *Step) string {
 	}
 	switch {
 	case s.Count == 0:
-		return tr.T("The controller manager updates a ReplicaSet.")
+		return tr.T("The controller manager writes a ReplicaSet.")
 	case s.Detail != "":
 		return tr.N(s.Count, "The controller manager deletes %d pod.", "The controller manager deletes %d pods.", s.Count)
 	}
@@ -134,7 +137,9 @@ func (m *Model) outage(servers []wire.Server) picture.Caption {
 		if m.Stranded[s.Name] == "" {
 			return picture.Caption{}
 		}
-		caption.Text = tr.T("etcd has a quorum, but %s can't reach it through %s.", s.Name, m.Stranded[s.Name])
+		caption.Text = tr.N(1+strings.Count(m.Stranded[s.Name], ","),
+			"etcd has a quorum, but %s uses only %s, which is down or cut off.",
+			"etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name, m.Stranded[s.Name])
 		caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
 			"on its own machine.")
 	}

@@ -271,7 +271,7 @@ func (m *Model) drawTrace(c *picture.Canvas, box scene.Rect) float64 {
 			tr.T("Deploy something to follow the request to etcd and back.")).Y
 	}
 	box = c.Introduce(box, tr.T("One command, step by step"),
-		tr.T("Times count from the start. Watches trigger the purple steps."))
+		tr.T("The first %s are shown. Watches trigger the purple steps.", text.Span(tracedFor)))
 	code := picture.Code.Sized(12).In(picture.DataInk)
 	y := c.Paragraph(box.X, box.Y-8, box.W, code.Fit(t.Command, 1.7*box.W), code) + 12
 	gap := min(max((box.H-60)/8-36, 8), 22)

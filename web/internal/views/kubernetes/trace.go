@@ -15,11 +15,12 @@ import (
 
 // Trace is the way of the latest kubectl command that wrote something, and what the controllers did about it.
 type Trace struct {
-	Command  string
-	Steps    []Step
-	Key      string // that it wrote
-	Revision int64
-	Overdue  bool // there was no answer within answerExpected
+	Command   string
+	Steps     []Step
+	Key       string // that it wrote
+	Revision  int64
+	Overdue   bool // there was no answer within answerExpected
+	Uncertain bool // the request failed after the API server had sent the write to etcd
 }
 
 // answerExpected is far longer than a write takes in a working cluster.
@@ -155,6 +156,7 @@ func (t *tracer) sent(r *journal.Record) {
 		x := exchange{r.Packet.To, p.ID}
 		if t.request != nil && x == t.asked {
 			s := t.add(Answered, r, p.Label())
+			t.Uncertain = t.step(Stored) != nil && t.Revision == 0 && (p.Code == 0 || p.Code >= 500)
 			if s.Failed = p.Code == 0 || p.Code >= 400; s.Failed && p.Status != nil {
 				s.Detail += " " + p.Status.Message
 			}
@@ -169,7 +171,7 @@ func (t *tracer) sent(r *journal.Record) {
 			t.add(Notified, r, "")
 		}
 	default:
-		if t.request != nil {
+		if t.request != nil && t.step(Answered) == nil { // A later write to the key is someone else's.
 			t.withEtcd(r)
 		}
 	}
