@@ -124,6 +124,29 @@ func TestConsoleOffersTheOutputThatItHides(t *testing.T) {
 	if drive.Eval[bool](s.Page, "document.getElementById('lines').textContent.includes('put first hello')") {
 		t.Fatal("the first command is still shown")
 	}
-	s.ClickText("#lines button", "Save the whole log")
+	s.ClickText("#lines button", "Save the log")
 	s.Wait("the first command in the file", "window.saved?.includes('put first hello')")
+}
+
+func TestConsoleStandsStillWhileItIsRead(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.enter("run 1s\rwatch '' --prefix\rload 100/s\rrun 3s")
+	s.Wait("a full console", "document.querySelector('#lines p.rest') !== null")
+	if !s.Sees("#lines", "") {
+		s.Click("#output-toggle")
+	}
+	drive.Eval[bool](s.Page, `(window.out = document.getElementById('lines'), out.addEventListener('scroll',
+		() => { if (out.scrollTop === 0) window.seen ??= out.textContent; }), out.scrollTop = 0, true)`)
+	s.Wait("the scroll", "window.seen !== undefined")
+	drive.Eval[bool](s.Page, `(window.news = new Set(), new MutationObserver(() =>
+		news.add(document.getElementById('last').textContent)).observe(document.getElementById('last'),
+		{ childList: true, characterData: true, subtree: true }), true)`)
+	s.ClickText("#controls button", "Play")
+	s.Wait("more output", "news.size > 3")
+	if !drive.Eval[bool](s.Page, "out.textContent === seen && out.scrollTop === 0") {
+		t.Error("the output moved")
+	}
+	drive.Eval[bool](s.Page, "(out.scrollTop = 1e7, true)")
+	s.Wait("the new output", "out.textContent !== seen")
 }

@@ -198,7 +198,8 @@ func (e *Engine) printOne(p *console.Printed) {
 		hint += op.Asked() + " · " + view.Outcome(op)
 
 	} else {
-		hint += p.Command.String()
+		command, _, _ := strings.Cut(p.Command.String(), " <<< $'") // without a manifest
+		hint += command
 	}
 	if p.Done && exit != 0 {
 		hint += " · " + tr.T("exit code %d", exit)

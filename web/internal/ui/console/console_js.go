@@ -20,6 +20,7 @@ type Console struct {
 	history       History
 	scrollback    scrollback
 	expands       bool // a long answer to the last command opens the output
+	reading       bool // the user has scrolled up
 }
 
 const (
@@ -36,7 +37,7 @@ func New(env *ui.Env) *Console {
 		e.PreventDefault()
 		c.submit()
 	})
-	env.On(c.output, "scroll", func(dom.Event) { c.measure() })
+	env.On(c.output, "scroll", func(dom.Event) { c.scrolled() })
 	env.On(env.El("dlg-paste"), "close", c.pasted)
 	grip := env.El("grip")
 	env.On(grip, "pointerdown", func(e dom.Event) { e.Capture(grip) })
@@ -123,46 +124,54 @@ func (c *Console) Print(lines []wire.Line) {
 		return
 	}
 	last, opens := lines[len(lines)-1], false
-	follows := c.output.Unseen().H < minHeight // Someone who has scrolled up stays there until the next command.
+	follows := !c.reading
 	for _, l := range lines {
 		follows = follows || l.Kind == wire.LineTyped || l.Kind == wire.LineErr
 		if opens = opens || l.Kind == wire.LinePage; l.Kind == wire.LineErr {
 			last = l
 		}
 	}
-	c.append(lines)
+	c.scrollback.add(lines)
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
 	long := (last.Excerpt != 0 || strings.Contains(last.Text, "\n")) &&
 		(c.expands && last.Kind != wire.LineTyped || last.Kind == wire.LineErr)
 	switch {
-	case !c.output.Hidden() && !follows && !opens:
-		c.measure()
+	case !c.output.Hidden() && !follows && !opens: // Nothing moves while someone reads.
 	case opens || long || !c.output.Hidden():
 		c.showOutput(true)
-	case last.Kind == wire.LineErr || last.Kind == wire.LineOut:
-		c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
+	default:
+		c.catchUp()
+		if last.Kind == wire.LineErr || last.Kind == wire.LineOut {
+			c.env.SetText("live", last.Text) // The output is a live region too, but only while it is open.
+		}
 	}
 }
 
-func (c *Console) append(lines []wire.Line) {
-	s := &c.scrollback
-	hadNotice, hadLost := s.hidden > 0, s.lost
-	nodes, dropped := s.add(lines)
+// atEnd reports whether the output is scrolled to its end, give or take a line.
+func (c *Console) atEnd() bool { return c.output.Unseen().H < 20 }
+
+func (c *Console) scrolled() {
+	if c.reading = !c.atEnd(); !c.reading && c.scrollback.behind() {
+		c.showOutput(!c.output.Hidden())
+	}
+	c.measure()
+}
+
+func (c *Console) catchUp() {
+	hadNotice := c.scrollback.from > 0
+	nodes, dropped := c.scrollback.catchUp()
 	for range dropped {
 		c.output.Find("div").Remove()
 	}
 	c.output.Call("insertAdjacentHTML", "beforeend", h.HTML(nodes))
-	if s.hidden > 0 && (!hadNotice || s.lost != hadLost) {
-		if old := c.output.Find("p"); old.Exists() {
-			old.Remove()
-		}
-		c.output.Call("insertAdjacentHTML", "afterbegin", h.HTML([]h.Node{s.notice()}))
+	if c.scrollback.from > 0 && !hadNotice {
+		c.output.Call("insertAdjacentHTML", "afterbegin", h.HTML([]h.Node{notice()}))
 	}
 }
 
 // SaveOutput offers the output as a file, including what is no longer shown.
-func (c *Console) SaveOutput() { c.env.Save(dom.Blob(c.scrollback.log(), "text/plain"), ".txt") }
+func (c *Console) SaveOutput() { c.env.Save(dom.Blob(c.scrollback.log(), "text/plain"), "-log.txt") }
 
 func (c *Console) showLast(l wire.Line) {
 	short := l.Text
@@ -176,7 +185,7 @@ func (c *Console) showLast(l wire.Line) {
 // Clear removes all output.
 func (c *Console) Clear() {
 	c.output.SetTextContent("")
-	c.scrollback = scrollback{}
+	c.scrollback, c.reading = scrollback{}, false
 	c.ForgetLast()
 }
 
@@ -216,6 +225,8 @@ func (c *Console) Leave() {
 func (c *Console) ToggleOutput() { c.showOutput(c.output.Hidden()) }
 
 func (c *Console) showOutput(open bool) {
+	c.catchUp()
+	c.reading = false
 	c.output.Show(open)
 	c.env.El("output-toggle").SetAttribute("aria-expanded", strconv.FormatBool(open))
 	c.env.El("app").Toggle("data-lines", open)

@@ -17,34 +17,37 @@ const (
 	keptBytes  = 8_000_000
 )
 
-// scrollback is the output since the console was last cleared.
+// scrollback is the output since the console was last cleared. Positions count lines from there.
 type scrollback struct {
-	kept                []string
-	hidden              int // how many of them are not shown
-	keptSize, shownSize int
-	lost                bool // even earlier output is not kept
+	kept     []wire.Line
+	size     int // of their texts
+	lost     int // the position of kept[0]
+	from, to int // the positions of the lines that are shown
 }
 
-// add returns the elements to append for some lines, and how many of those already shown must make room.
-func (s *scrollback) add(lines []wire.Line) (nodes []h.Node, dropped int) {
-	shown := len(s.kept) - s.hidden
+// add keeps some lines. They are shown by the next call of catchUp.
+func (s *scrollback) add(lines []wire.Line) {
 	for _, l := range lines {
-		if l.Kind == wire.LineTyped {
-			l.Text = "$ " + l.Text
+		s.kept, s.size = append(s.kept, l), s.size+len(l.Text)+1
+	}
+	for ; s.size > keptBytes && len(s.kept) > 1; s.lost++ {
+		s.size -= len(s.kept[0].Text) + 1
+		s.kept[0], s.kept = wire.Line{}, s.kept[1:]
+	}
+}
+
+// behind reports whether some lines have been added but not shown yet.
+func (s *scrollback) behind() bool { return s.to < s.lost+len(s.kept) }
+
+// catchUp returns the elements to append, and how many of those already shown must make room.
+func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
+	first := len(s.kept)
+	for size := 0; first > 0 && len(s.kept)-first < shownLines; first-- {
+		if size += len(s.kept[first-1].Text); size > shownBytes && first < len(s.kept) {
+			break
 		}
-		s.kept = append(s.kept, l.Text)
-		s.keptSize, s.shownSize = s.keptSize+len(l.Text)+1, s.shownSize+len(l.Text)
 	}
-	for n := shown + len(lines); n > shownLines || s.shownSize > shownBytes && n > 1; n-- {
-		s.shownSize -= len(s.kept[s.hidden])
-		s.hidden++
-		dropped++
-	}
-	for ; s.keptSize > keptBytes && s.hidden > 0; s.hidden-- {
-		s.keptSize -= len(s.kept[0]) + 1
-		s.kept[0], s.kept, s.lost = "", s.kept[1:], true
-	}
-	for _, l := range lines[max(dropped-shown, 0):] {
+	for _, l := range s.kept[max(first, s.to-s.lost):] {
 		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0), l.Text)
 		if l.Excerpt != 0 {
 			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
@@ -53,18 +56,31 @@ func (s *scrollback) add(lines []wire.Line) (nodes []h.Node, dropped int) {
 		}
 		nodes = append(nodes, node)
 	}
-	return nodes, min(dropped, shown)
+	dropped = min(s.lost+first, s.to) - s.from
+	s.from, s.to = s.lost+first, s.lost+len(s.kept)
+	return nodes, dropped
 }
 
 // notice goes above the output once some of it is hidden.
-func (s *scrollback) notice() h.Node {
-	label := tr.T("Save the whole log")
-	if s.lost {
-		label = tr.T("Save the last %s of the log", text.Size(keptBytes))
-	}
+func notice() h.Node {
 	return h.El("p", h.Class("rest"), tr.T("Earlier output is hidden."), " ",
-		h.Button(action.SaveOutput, h.Class("link"), label))
+		h.Button(action.SaveOutput, h.Class("link"), tr.T("Save the log")))
 }
 
 // log returns everything that is kept, shown or not.
-func (s *scrollback) log() string { return strings.Join(s.kept, "\n") + "\n" }
+func (s *scrollback) log() string {
+	var b strings.Builder
+	if s.lost > 0 {
+		b.WriteString("# " + tr.T("The log keeps only the last %s.", text.Size(keptBytes)) + "\n")
+	}
+	for _, l := range s.kept {
+		if l.Kind == wire.LineTyped {
+			b.WriteString("$ ")
+		}
+		b.WriteString(l.Text + "\n")
+		if l.Excerpt != 0 {
+			b.WriteString("# " + tr.T("This output is cut short.") + "\n")
+		}
+	}
+	return b.String()
+}
