@@ -58,7 +58,8 @@
 
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
   async function diagnose(error, isFigure) {
-    const policy = needs => `This page's Content Security Policy must allow:\n${needs.join(';\n')}`;
+    const policy = needs => "This page's Content Security Policy blocks it. Add these sources, and keep those that " +
+      `each directive already has:\n${needs.join(';\n')}`;
     if (!isFigure) return policy(['frame-src ' + source]);
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
     const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
@@ -69,8 +70,8 @@
     await new FontFace('probe', `url("${new URL('inter-latin.woff2', home)}")`).load().catch(() => null);
     await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
     if (blocked.has('require-trusted-types-for')) {
-      return 'Figures do not work on a page that requires Trusted Types. Remove the view attribute to embed the ' +
-        'whole simulator, which runs in its own frame.';
+      return 'Figures do not work on a page that requires Trusted Types. In etcdscope, copy the code under ' +
+        'Share > Embed the whole simulator instead.';
     }
     const needs = [
       (!compiles || blocked.has('script-src')) && `script-src ${source} 'wasm-unsafe-eval'`,

@@ -44,8 +44,8 @@ func (p *program) notDefined(name string) string {
 	if len(names) > 0 {
 		return tr.T("%s is not defined. The script's sliders and choices are: %s.", "$"+name, strings.Join(names, ", "))
 	}
-	return tr.T("%s is not defined. Define it with a line such as \"slider %s Size: 1..9\". In a command, single "+
-		"quotes keep it as text.", "$"+name, "$"+name)
+	return tr.T("%s is not defined. In a command, single quotes keep it as text. To define it, add a line such "+
+		"as: slider %s Size: 1..9", "$"+name, "$"+name)
 }
 
 // blame rewords a mistake such as `expected a number, not "$sise"`, whose real cause is the name.
