@@ -111,7 +111,7 @@ func TestConsoleAsksForTxn(t *testing.T) {
 			"2\nin get a\n" +
 			"out failure requests (get, put, del):\nin del a\ninfo c2 · txn",
 		"out SUCCESS\nout \nout OK\nout \nout a\nout 2\n",
-		"in txn\nout compares:\nin nonsense\ninfo c1 · etcdctl txn <<< $'nonsense\\n' · exit code 3\nerr Error: malformed " +
+		"in txn\nout compares:\nin nonsense\ninfo c1 · etcdctl txn · exit code 3\nerr Error: malformed " +
 			"comparison: nonsense\nin get a\n",
 	}
 	for _, w := range want {
