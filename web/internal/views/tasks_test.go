@@ -334,3 +334,20 @@ func TestTheStepsDoNotTakeALaterWriteForTheCommand(t *testing.T) {
 		t.Errorf("no run had a write that succeeded although kubectl got an error (%q)", want)
 	}
 }
+
+func TestTheQuotaIsDrawnOnlyIfTheChartReachesIt(t *testing.T) {
+	for writes, want := range map[int]bool{1: false, 2: true} { // The first rounds up to more than a 16th of the quota.
+		u := open(t, "disk")
+		u.run("config quota=24MiB\nrun until leader" + strings.Repeat("\nput big --size 1100000\nrun 2s", writes))
+		if shown := u.shown(); strings.Contains(shown, "writes stop here") != want {
+			t.Errorf("after %d writes, the view shows: %s", writes, shown)
+		}
+	}
+}
+
+func TestDeletedKeysAreNotCountedAsStored(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.run("run until leader\ncontrolplane start\nrun 3s\nkubectl create deployment web --image=nginx --replicas=6\nrun 5s")
+	u.run("kubectl delete deployment web\nrun 20s")
+	u.sees("/registry/pods/default/web", "and 4 more keys") // The rows are deleted keys, and the namespaces are left.
+}

@@ -63,9 +63,6 @@ func (m *Model) parts() [4]part {
 // quota writes the quota in the unit of the other sizes, and as it was configured.
 func (m *Model) quota() string { return text.Size(m.Quota) + " (" + config.Size(m.Quota) + ")" }
 
-// nearQuota reports whether a size is large enough to be drawn to the scale of the quota.
-func (m *Model) nearQuota(size int64) bool { return m.Quota > 0 && size >= m.Quota/16 }
-
 // scale returns the size that the pictures are scaled to. It does not shrink with the file, so that a defragmentation
 // is seen to shrink it.
 func (m *Model) scale() int64 {
@@ -76,7 +73,7 @@ func (m *Model) scale() int64 {
 	for _, f := range m.Files {
 		largest = max(largest, f.Size)
 	}
-	if m.nearQuota(largest) {
+	if m.Quota > 0 && largest >= m.Quota/16 { // large enough to be seen on the scale of the quota
 		return max(m.Quota, largest)
 	}
 	return picture.RoundUp(largest)
@@ -148,7 +145,7 @@ func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
 	c.Lines(picture.Paint{Fill: picture.DataSoft}, area(m.InUse))
 	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2}, picture.Curve(m.InUse, x, y)...)
 	c.Lines(picture.Paint{Stroke: picture.Ink, Width: 2.5}, picture.Curve(m.Size, x, y)...)
-	if m.nearQuota(top) {
+	if m.Quota > 0 && top >= m.Quota {
 		at := y.At(m.Quota)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
 		c.WriteFirst(x.Start+4, at-11, x.End-x.Start, picture.Strong.Sized(12.5).In(picture.Bad).Haloed(),

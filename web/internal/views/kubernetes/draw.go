@@ -161,19 +161,28 @@ func (m *Model) drawEtcd(c *picture.Canvas, box scene.Rect) {
 	c.WriteIn(box.X+box.W-12, box.Y+20, box.W-70, state, style.Right())
 	c.Clickable("etcd", box, tr.T("Show the Keys view"), action.Show{ID: "keys"})
 
-	room := int((box.H - 44) / keyRow)
-	if m.Stored > min(room, len(m.Keys)) {
-		room = min(room-1, len(m.Keys))
-		rest := tr.N(m.Stored-room, "and %s more key", "and %s more keys", text.Grouped(int64(m.Stored-room)))
-		if room == 0 {
-			rest = tr.N(m.Stored, "%s key", "%s keys", text.Grouped(int64(m.Stored)))
-		}
-		c.WriteIn(box.X+12, box.Y+38+(float64(room)+0.5)*keyRow, box.W-24, rest, picture.Small)
-	}
-	keys := slices.Clone(m.Keys[:min(len(m.Keys), room)])
 	traced := func(k Key) bool { return k.Name == m.Trace.Key }
-	if i := slices.IndexFunc(m.Keys, traced); i >= len(keys) && len(keys) > 0 {
-		keys[len(keys)-1] = m.Keys[i]
+	list := func(rows int) (keys []Key, others int) {
+		keys, others = slices.Clone(m.Keys[:max(min(len(m.Keys), rows), 0)]), m.Stored
+		if i := slices.IndexFunc(m.Keys, traced); i >= len(keys) && len(keys) > 0 {
+			keys[len(keys)-1] = m.Keys[i]
+		}
+		for _, key := range keys {
+			if !key.Deleted {
+				others--
+			}
+		}
+		return keys, others
+	}
+	room := int((box.H - 44) / keyRow)
+	keys, others := list(room)
+	if others > 0 {
+		keys, others = list(room - 1)
+		rest := tr.N(others, "and %s more key", "and %s more keys", text.Grouped(int64(others)))
+		if len(keys) == 0 {
+			rest = tr.N(others, "%s key", "%s keys", text.Grouped(int64(others)))
+		}
+		c.WriteIn(box.X+12, box.Y+38+(float64(len(keys))+0.5)*keyRow, box.W-24, rest, picture.Small)
 	}
 	slices.SortStableFunc(keys, func(a, b Key) int { return strings.Compare(a.Name, b.Name) })
 	for i, key := range keys {
