@@ -58,8 +58,8 @@
 
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
   async function diagnose(error, isFigure) {
-    const policy = needs => "This page's Content Security Policy blocks it. Add these sources, and keep those that " +
-      `each directive already has:\n${needs.join(';\n')}`;
+    const policy = needs => "This page's Content Security Policy blocks it. Add these sources to it. If a " +
+      `directive is new, also give it the sources of default-src.\n${needs.join(';\n')}`;
     if (!isFigure) return policy(['frame-src ' + source]);
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
     const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module

@@ -68,7 +68,7 @@ func excerpt(text string) string {
 func (e *Engine) wholeOutput(n int) (file wire.File) {
 	x := &e.excerpts
 	if n < 1 || n > x.count || n <= x.count-excerptsKept {
-		e.say(wire.LineErr, "That output is no longer kept. Run the command again.")
+		e.say(wire.LineErr, "That output is no longer kept. Only the last %d long outputs can be saved.", excerptsKept)
 		return file
 	}
 	return wire.File{Text: x.whole[n%excerptsKept](), Ending: ".txt"}
