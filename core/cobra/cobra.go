@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sort"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Kind is what a flag's value is.
@@ -66,6 +68,7 @@ type Refusal struct {
 type Program struct {
 	root  Command // its commands in the order in which the tool adds them: so cobra suggests them
 	style style
+	etcd  *version.Traits
 }
 
 // style is how a tool prints help and mistakes.
@@ -77,11 +80,20 @@ const (
 	asKubectl
 )
 
-// Tool returns the program of a name: etcdctl, etcdutl or kubectl. Anything else is etcdctl.
-func Tool(name string) *Program {
+// Tool is ToolOf for etcd 3.6.
+func Tool(name string) *Program { return ToolOf(name, version.Etcd36) }
+
+// ToolOf returns the program of a name: etcdctl, etcdutl or kubectl. Anything else is etcdctl.
+func ToolOf(name string, v version.Etcd) *Program {
 	if name == "kubectl" {
 		return kubectlProgram()
 	}
+	p := etcdTool(name)
+	p.etcd = v.Traits()
+	return p
+}
+
+func etcdTool(name string) *Program {
 	if name == "etcdutl" {
 		root := Command{Use: "etcdutl", Short: "An administrative command line tool for etcd3.", Inherited: etcdutlFlags[:]}
 		return program(root, "defrag snapshot hashkv version completion migrate", asEtcdutl, etcdutl[:])

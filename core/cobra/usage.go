@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// The versions that etcdctl shows (etcd api/version).
+// The versions that etcdctl 3.6 shows (etcd api/version).
 const (
 	Version    = "3.6.16"
 	APIVersion = "3.6"

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -26,6 +27,7 @@ type Config struct {
 	Preset  string // of times: see Presets; default "article"
 	Seed    uint64 // all chance; default 1
 	Off     rule.Set
+	Version version.Etcd // default 3.6
 
 	SnapshotCount uint64 // --snapshot-count; 0 is etcd's default, 10,000
 	CatchUp       uint64 // --snapshot-catchup-entries; 0 is etcd's default, 5,000
@@ -158,8 +160,15 @@ func (e *Error) Wanted() msg.Text { return e.want.Or(e.Want) }
 // Unwrap returns ErrInvalid.
 func (e *Error) Unwrap() error { return ErrInvalid }
 
-// Default is the run that a visitor sees first.
+// Default is the configuration of a script or link that has no settings.
 func Default() Config { return Config{Members: 3, Clients: 2, Preset: Presets[0].Name, Seed: 1} }
+
+// Latest is Default with the latest version of etcd. New runs on the page start from it.
+func Latest() Config {
+	c := Default()
+	c.Version = version.LatestEtcd()
+	return c
+}
 
 // Validate returns an error that names what is wrong, and what was wanted.
 func (c Config) Validate() error {
@@ -171,6 +180,9 @@ func (c Config) Validate() error {
 		if err := within(n.key, int64(min(n.value, math.MaxInt64)), text.Decimal); err != nil {
 			return err
 		}
+	}
+	if c.Version > version.LatestEtcd() {
+		return c.setVersion(Pair{"version", strconv.Itoa(int(c.Version))})
 	}
 	if _, err := c.Times(); err != nil {
 		return err
@@ -207,7 +219,7 @@ func (c Config) Member(p *Preset) *etcd.Config {
 	key, value := c.MostBytes()
 	return &etcd.Config{
 		Members: c.Members, Tick: p.Tick, ElectionTicks: p.ElectionTicks, ApplyCost: p.ApplyCost, WriteCost: p.WriteCost,
-		DiskRate: p.DiskRate, IOPS: p.IOPS, Seed: c.Seed, Off: c.Off,
+		DiskRate: p.DiskRate, IOPS: p.IOPS, Seed: c.Seed, Off: c.Off, Version: c.Version,
 		SnapshotCount: raft.Index(cmp.Or(c.SnapshotCount, etcd.DefaultSnapshotCount)),
 		CatchUp:       raft.Index(cmp.Or(c.CatchUp, etcd.DefaultCatchUp)),
 		Quota:         c.Quota, AutoCompaction: c.AutoCompaction, ProgressNotify: c.ProgressNotify, MaxKeyBytes: key,
@@ -230,6 +242,9 @@ func (c Config) Pairs() []Pair {
 	pairs := []Pair{
 		{"members", strconv.Itoa(c.Members)}, {"clients", strconv.Itoa(c.Clients)},
 		{"preset", c.Preset}, {"seed", strconv.FormatUint(c.Seed, 10)},
+	}
+	if c.Version != 0 {
+		pairs = append(pairs, Pair{"version", c.Version.String()})
 	}
 	if c.SnapshotCount != 0 {
 		pairs = append(pairs, Pair{"snapshot-count", strconv.FormatUint(c.SnapshotCount, 10)})
@@ -267,6 +282,12 @@ func Parse(pairs []Pair) (Config, error) {
 			return Config{}, err
 		}
 	}
+	for _, p := range pairs {
+		_, flag := script.SplitKey(p.Key)
+		if undefined := c.Version.UndefinedFlag(flag); undefined != "" {
+			return Config{}, etcdError("%s", undefined)
+		}
+	}
 	named, _ := etcd.ParseInitialCluster(c.Flags.Get(initialCluster))
 	if len(named) > 0 && !slices.ContainsFunc(pairs, func(p Pair) bool { return p.Key == "members" }) {
 		c.Members = len(named)
@@ -294,6 +315,8 @@ func (c *Config) set(p Pair) (err error) {
 		c.Clients, err = strconv.Atoi(p.Value)
 	case "preset":
 		c.Preset = p.Value
+	case "version":
+		return c.setVersion(p)
 	case "seed":
 		c.Seed, err = strconv.ParseUint(p.Value, 10, 64)
 	case "snapshot-count":
@@ -315,6 +338,17 @@ func (c *Config) set(p Pair) (err error) {
 		return p.wants("a number")
 	}
 	return err
+}
+
+func (c *Config) setVersion(p Pair) error {
+	var names []string
+	for _, e := range version.Etcds() {
+		if names = append(names, e.String()); e.String() == p.Value {
+			c.Version = e
+			return nil
+		}
+	}
+	return p.wants("one of %s", strings.Join(names, ", "))
 }
 
 func parseOff(list string) (rule.Set, error) {
@@ -340,6 +374,7 @@ func (c *Config) Hash() uint64 {
 		uint64(c.ProgressNotify))
 	// Later settings are folded in like this one, so that runs without them keep their digests.
 	h = rng.Optional(h, 0, rng.Bit(c.SharedPort))
+	h = rng.Optional(h, 1, uint64(c.Version))
 	for _, p := range c.Latencies.pairs() {
 		h = rng.Fold(h, rng.Name(p.Key+"="+p.Value))
 	}

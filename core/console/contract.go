@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -20,6 +21,7 @@ type In struct {
 	Record  uint64         // of the journal: the number of the next
 	Cause   uint64         // of the journal: the record that what follows comes from
 	Cluster Cluster        // nil outside a world
+	Version version.Etcd
 }
 
 // Given is a command with what its names mean now.

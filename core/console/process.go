@@ -25,6 +25,7 @@ type process struct {
 // begin gives a command its number. It is a process until it has printed that it is Done.
 func (t turn) begin(c script.Command, o ctl.Options) uint64 {
 	t.commands++
+	o.Version = t.Version
 	p := process{id: t.commands, client: t.host(), command: c, options: o}
 	if len(script.ExecOf(c)) > 0 {
 		p.environ = t.shells.vars[t.host().Number()].Environment()

@@ -34,6 +34,7 @@ func (t turn) lines(c script.Shell) error {
 	t.commands++
 	s := shell.NewSession(p, t.shells.vars[t.host().Number()])
 	s.Mode, s.Options = t.shells.mode[t.host().Number()], t.shells.options[t.host().Number()]
+	s.Version = t.Version
 	j := job{id: t.commands, number: t.commands, host: t.host(), command: c, session: s, cause: t.Cause}
 	if len(p.Notes) > 0 {
 		t.printShell(&j, shellText{notes: p.Remarks}, false)
@@ -200,7 +201,7 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 		t.shells.put(j)
 		return false
 	}
-	if len(r.Notes) > 0 {
+	if r = r.For(t.Version); len(r.Notes) > 0 {
 		t.printShell(&j, shellText{notes: r.Remarks}, false)
 	}
 	j.begins, j.waits = true, t.commands+1

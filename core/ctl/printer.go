@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Options is how to print, and what an answer does not contain.
@@ -17,6 +18,7 @@ type Options struct {
 	Leader    uint64 // move-leader: who led before
 	Prompted  bool   // txn -i
 	Name      string // member add: the name of the new member, if it is not one such as n4
+	Version   version.Etcd
 }
 
 // printer collects what goes to the two streams.

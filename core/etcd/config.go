@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Config is what a member is started with. It is never written in place.
@@ -22,6 +23,7 @@ type Config struct {
 	CatchUp       raft.Index // entries kept in memory behind a snapshot, for slow followers (--snapshot-catchup-entries)
 	Seed          uint64
 	Off           rule.Set
+	Version       version.Etcd
 
 	MaxKeyBytes      int             // 0: as many as a request takes, as in etcd
 	MaxValueBytes    int             // likewise
@@ -53,6 +55,8 @@ type Config struct {
 
 // grpcOverhead is how much more than --max-request-bytes a member's gRPC server accepts.
 const grpcOverhead = 512 << 10
+
+func (c *Config) traits() *version.Traits { return c.Version.Traits() }
 
 func (c *Config) maxRequestBytes() int { return cmp.Or(c.MaxRequestBytes, maxRequestBytes) }
 func (c *Config) slowApply() sim.Time  { return cmp.Or(c.WarnApply, slowApply) }

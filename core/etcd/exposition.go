@@ -205,7 +205,7 @@ func (p *page) serverFamilies(m *process) {
 	p.begin("etcd_server_id", gauge, "The id of this member.")
 	p.value("", `server_id="`+m.applier.cluster.hexID(p.self.id)+`"`, 1, 0)
 	p.begin("etcd_server_version", gauge, "The version that this member runs.")
-	p.value("", `server_version="`+version+`"`, 1, 0)
+	p.value("", `server_version="`+p.self.cfg.traits().Release+`"`, 1, 0)
 	if v := m.applier.cluster.version; v != "" {
 		p.begin("etcd_cluster_version", gauge, "The version that the members have agreed on.")
 		p.value("", `cluster_version="`+strings.TrimSuffix(v, ".0")+`"`, 1, 0)

@@ -23,8 +23,8 @@ func (m *Member) ServeHTTP(now sim.Time, target string, timedOut *probe.Reads, o
 	h := health{turn: m.turn(now, out), query: strings.Split(query, "&"), timedOut: timedOut}
 	switch root, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/"); {
 	case path == "/version":
-		cluster := h.applier.cluster.version
-		return probe.Response{Status: 200, ContentType: "application/json", Body: `{"etcdserver":"` + version +
+		release, cluster := m.self.cfg.traits().Release, h.applier.cluster.version
+		return probe.Response{Status: 200, ContentType: "application/json", Body: `{"etcdserver":"` + release +
 			`","etcdcluster":"` + cmp.Or(cluster, "not_decided") + `","storage":"` + cmp.Or(cluster, "unknown") + `"}`}
 	case path == "/metrics":
 		return probe.Response{Status: 200, ContentType: "text/plain; version=0.0.4; charset=utf-8", Body: m.Exposition("")}

@@ -27,7 +27,8 @@ func (t *turn) logStart() {
 	if cfg.AutoCompaction.Mode == compact.Revision {
 		mode, retention = compact.Revision, strconv.FormatInt(cfg.AutoCompaction.Keep, 10)+"ns"
 	}
-	t.log(etcdlog.Starting).Text("etcd-version", version).Bool("member-initialized", initialized).Text("name", site.Name).
+	t.log(etcdlog.Starting).Text("etcd-version", t.self.cfg.traits().Release).Bool("member-initialized", initialized).
+		Text("name", site.Name).
 		Text("data-dir", t.self.dataDir).Span("heartbeat-interval", cfg.Tick).
 		Span("election-timeout", t.self.electionTimeout()).Number("snapshot-count", int64(cfg.SnapshotCount)).
 		Number("snapshot-catchup-entries", int64(cfg.CatchUp)).

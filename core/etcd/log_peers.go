@@ -163,11 +163,11 @@ func (t *turn) logMismatch(c *connection, who *identity, view *PeerView, known b
 		return
 	}
 	c.mismatchAt = t.now + sim.Second
-	own, cluster := t.etcdID(t.self.id), t.applier.cluster.id
+	own, cluster, release := t.etcdID(t.self.id), t.applier.cluster.id, t.self.cfg.traits().Release
 	if view.Caller != 0 {
 		t.log(etcdlog.ClusterMismatch).ID("local-member-id", own).ID("local-member-cluster-id", cluster).
-			Text("local-member-server-version", version).Text("local-member-server-minimum-cluster-version", "3.0.0").
-			ID("remote-peer-server-name", view.Caller).Text("remote-peer-server-version", version).
+			Text("local-member-server-version", release).Text("local-member-server-minimum-cluster-version", "3.0.0").
+			ID("remote-peer-server-name", view.Caller).Text("remote-peer-server-version", release).
 			Text("remote-peer-server-minimum-cluster-version", "3.0.0").ID("remote-peer-cluster-id", view.Cluster)
 	}
 	if known {

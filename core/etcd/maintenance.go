@@ -42,7 +42,7 @@ func (s *server) serveLocal(t *turn, req *Request) {
 
 func (t *turn) status() api.StatusReply {
 	reply := api.StatusReply{
-		Version: version, DBSizeQuota: t.self.cfg.quota(),
+		Version: t.self.cfg.traits().Release, DBSizeQuota: t.self.cfg.quota(),
 		DBSize: t.applier.store.Size(), DBSizeInUse: t.applier.store.SizeInUse(),
 		RaftIndex: uint64(t.loop.taken), RaftAppliedIndex: uint64(t.applier.applied), RaftTerm: uint64(t.applier.appliedTerm),
 		Learner: t.loop.isLearner(t.self.id),

@@ -177,6 +177,6 @@ func whyTimedOut(t *turn, w *wait, links *Links) string {
 func proposeVersion(t *turn, term raft.Term) {
 	if t.applier.cluster.version == "" && t.loop.leads(t.self.id) && t.loop.node.Term() == term {
 		// If Raft does not take it, the next leader will propose it.
-		_ = t.loop.node.Propose(api.Encode(t.self.ownID(0), api.ClusterVersion{Version: clusterVersion}))
+		_ = t.loop.node.Propose(api.Encode(t.self.ownID(0), api.ClusterVersion{Version: t.self.cfg.traits().Cluster}))
 	}
 }

@@ -12,12 +12,6 @@ import (
 // applied that entry (etcdserver/server.go, publishV3; embed/serve.go). So a member that starts where there is no
 // quorum answers nothing at all, while one that merely lost the quorum still serves what it has.
 
-// version is what the members say they run, clusterVersion what they agree on.
-const (
-	version        = "3.6.16"
-	clusterVersion = "3.6.0"
-)
-
 // publication is a member's proposal of its own name.
 type publication struct {
 	req     *Request // under way; nil: the member is known and serves

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kube/strategy"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // On a real cluster etcd runs as static pods, and each kubelet publishes a read-only mirror pod for its member. Here
@@ -37,6 +38,7 @@ type EtcdMember struct {
 	Ready    bool // it is running and not paused
 	Restarts int
 	DataDir  string
+	Version  version.Etcd
 
 	PeerURLs, ClientURLs string // "": the default for its name
 	Flags                string // its other flags, as --KEY=VALUE with spaces between
@@ -203,7 +205,7 @@ func mirrorPod(namespace string, m EtcdMember) json.Value {
 	if namespace == openShiftNamespace {
 		labels, names = `{"app":"etcd","etcd":"true","k8s-app":"etcd"}`, []string{"etcdctl", "etcd"}
 	}
-	const image = "registry.k8s.io/etcd:3.6.16-0"
+	image := "registry.k8s.io/etcd:" + m.Version.Traits().Release + "-0"
 	start := kubeapi.Timestamp(0)
 	var containers, statuses []string
 	for _, name := range names {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -24,6 +25,8 @@ type Line struct {
 
 	Dir   string // the working directory, against which file names are resolved; "" is the root
 	Local Name   // the member that localhost means, inside its container; "" is the client's own
+
+	Version version.Etcd // of the program
 }
 
 // Input is what a line wants to read from its standard input and was not given.
@@ -61,7 +64,7 @@ func (l Line) Read() Reading {
 	if l.tool() == kubectl {
 		return l.kubectl()
 	}
-	parsed, no := cobra.Tool(l.tool()).Parse(l.Argv[1:])
+	parsed, no := cobra.ToolOf(l.tool(), l.Version).Parse(l.Argv[1:])
 	if no != nil {
 		return Reading{Command: Refused{Line: l, Refusal: *no}, Refusal: no}.WithRemarks(l.movedNotes())
 	}
@@ -75,6 +78,21 @@ func (l Line) Read() Reading {
 		r.Command = Refused{Line: l, Refusal: *v.refusal}
 	}
 	return r
+}
+
+// For returns a command as the tools of one version of etcd read it. Scripts and links are parsed before their version
+// is known, as the oldest version would. A later one accepts more flags and has other help, so it rereads a refusal.
+func For(c Command, v version.Etcd) Command { return Reading{Command: c}.For(v).Command }
+
+// For is the function For for a whole reading.
+func (r Reading) For(v version.Etcd) Reading {
+	refused, is := r.Command.(Refused)
+	if !is || refused.Version == v || len(refused.Argv) == 0 {
+		return r
+	}
+	before := refused.Read()
+	refused.Version = v
+	return refused.Read().WithRemarks(r.Remarks[:max(len(r.Remarks)-len(before.Remarks), 0)])
 }
 
 // WithRemarks returns the reading with more notes before those that it has.
@@ -195,13 +213,20 @@ func (v *invocation) command() Command {
 	case "member list", "member add", "member remove", "member update", "member promote", "move-leader":
 		return v.member()
 	case "version":
-		v.refusal = &Refusal{Stdout: "etcdctl version: " + cobra.Version + "\nAPI version: " + cobra.APIVersion + "\n"}
-		return nil
+		return v.version()
 	case "endpoint status", "endpoint health", "endpoint hashkv", "alarm list", "alarm disarm", "defrag", "snapshot save",
 		"check perf":
 		return v.maintenance()
 	}
 	return v.absent()
+}
+
+func (v *invocation) traits() *version.Traits { return v.line.Version.Traits() }
+
+func (v *invocation) version() Command {
+	t := v.traits()
+	v.refusal = &Refusal{Stdout: v.line.tool() + " version: " + t.Release + "\nAPI version: " + t.Name + "\n"}
+	return nil
 }
 
 // absent refuses a command that the simulator does not have.
@@ -213,7 +238,7 @@ func (v *invocation) absent() Command {
 	case "check":
 		instead = "To load the cluster, run: etcdctl check perf"
 	case "downgrade":
-		instead = "Every member runs etcd " + cobra.Version + ". To see that, run: etcdctl endpoint status -w table"
+		instead = "Every member runs etcd " + v.traits().Release + ". To see that, run: etcdctl endpoint status -w table"
 	case "make-mirror":
 		instead = "There is only one cluster. To follow its changes, run: etcdctl watch '' --prefix"
 	}

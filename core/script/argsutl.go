@@ -3,8 +3,6 @@ package script
 import (
 	"strconv"
 	"strings"
-
-	"github.com/etcdscope/etcdscope/core/cobra"
 )
 
 // etcdutl reads the commands of etcdutl.
@@ -12,8 +10,7 @@ func (v *invocation) etcdutl() Command {
 	client := Name(v.Text("client"))
 	switch v.Name {
 	case "version":
-		v.refusal = &Refusal{Stdout: "etcdutl version: " + cobra.Version + "\nAPI version: " + cobra.APIVersion + "\n"}
-		return nil
+		return v.version()
 	case "snapshot status":
 		v.count(1, "snapshot status requires exactly one argument")
 		return SnapshotStatus{v.file(v.arg(0)), Flags{Format: v.format(), Client: client}}
@@ -61,11 +58,10 @@ func (v *invocation) restore() Command {
 	}
 }
 
-// The versions of a database that are known: what etcd 3.5 reads, and what 3.6 writes (storage/schema).
+// The oldest storage version that etcdutl knows (storage/schema). The newest is its own.
 const (
 	knownMajor = 3
 	leastMinor = 5
-	knownMinor = 6
 )
 
 // migrate reads a migrate (migrate_command.go, Config).
@@ -90,8 +86,8 @@ func (v *invocation) migrate(client Name) Command {
 	if c.Major < knownMajor || c.Major == knownMajor && c.Minor < leastMinor {
 		v.refuse(exitBadArgs, "target version "+strconv.Quote(c.target())+` not supported. Minimal "3.5"`)
 	}
-	if v.Bool("force") && c.Unknown() != "" {
-		v.notSimulated("etcdutl migrate --force to an unknown version", "Use --target-version 3.5 or 3.6.")
+	if v.Bool("force") && c.UnknownTo(v.line.Version) != "" {
+		v.notSimulated("etcdutl migrate --force to an unknown version", "Use --target-version 3.5 or "+v.traits().Name+".")
 	}
 	return c
 }

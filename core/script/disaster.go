@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -28,6 +29,10 @@ type Restart struct {
 	State   ClusterState
 	Force   bool      // --force-new-cluster
 	Flags   EtcdFlags // they stay in force at later restarts
+
+	// Experimental is the first of Flags that was given under its experimental name, which etcd 3.7 rejects. The text
+	// form has only the current names.
+	Experimental string
 }
 
 // Wipe empties a data directory of a member that is down; the one that it would be started from unless DataDir names
@@ -80,13 +85,16 @@ type Migrate struct {
 	Client       Name
 }
 
-// Unknown says why no database can be made one of that version; "" if it can.
-func (c Migrate) Unknown() string {
-	switch {
+// Unknown is UnknownTo for etcd 3.6.
+func (c Migrate) Unknown() string { return c.UnknownTo(version.Etcd36) }
+
+// UnknownTo says why the etcdutl of a version cannot migrate to the target, or returns "" if it can.
+func (c Migrate) UnknownTo(v version.Etcd) string {
+	switch known := v.Traits().Minor; {
 	case c.Major != knownMajor:
 		return "changing major storage version is not supported"
-	case c.Minor > knownMinor:
-		return `version "3.7.0" is not supported` // the plan fails at its first step
+	case c.Minor > known:
+		return `version "3.` + strconv.FormatInt(known+1, 10) + `.0" is not supported` // the plan fails at its first step
 	}
 	return ""
 }

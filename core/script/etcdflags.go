@@ -91,6 +91,7 @@ func etcdFlagNames(v *Verb) []string {
 func (r *reader) restart(v *Verb) Command {
 	var flags EtcdFlags
 	var rest []word
+	experimental := ""
 	for r.err == nil && len(r.words) > 0 {
 		w, _ := r.next("")
 		name, value, glued := strings.Cut(w.text, "=")
@@ -118,12 +119,14 @@ func (r *reader) restart(v *Verb) Command {
 			s.Kind == Switch && err != nil {
 			r.fail(w.col, "%q is not a valid value for %s.", value, name)
 		}
-		flags = flags.With(s.Key, value)
+		if flags = flags.With(s.Key, value); experimental == "" && strings.HasPrefix(name, "--experimental-") {
+			experimental = name[2:]
+		}
 	}
 	r.words = rest
 	c, _ := r.build(v.Name, r.options(v.Name, v.flags)).(Restart)
 	r.done()
-	if c.Flags = flags; flags != "" && !strings.HasPrefix(string(c.Member), "n") {
+	if c.Flags, c.Experimental = flags, experimental; flags != "" && !strings.HasPrefix(string(c.Member), "n") {
 		r.fail(1, "Only a member takes etcd's flags. Use a name such as n1.")
 	}
 	return c

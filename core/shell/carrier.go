@@ -3,6 +3,7 @@ package shell
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -32,6 +33,7 @@ type carrier struct {
 	taken   int // substitutions whose output was taken: the last gives an assignment its exit code
 
 	options   Options
+	version   version.Etcd
 	terminal  *strings.Builder // standard error before any redirection
 	abandoned int              // the exit code of a refusal or a failed expansion that is ending the current pipeline
 	member    int              // in whose container commands run; 0 if none

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -125,9 +124,16 @@ func (c *carrier) systemctl(args []string, s streams) bool {
 
 // etcd starts the member that its flags describe, and returns at once.
 func (c *carrier) etcd(args []string, env Vars, s streams) bool {
+	for _, arg := range args {
+		name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+		if undefined := c.version.UndefinedFlag(name); undefined != "" && arg[0] == '-' {
+			c.complain(&s, 2, undefined)
+			return true
+		}
+	}
 	flags := etcdArguments(args, env)
 	if flags.Get("version") != "" {
-		s.out.WriteString("etcd Version: " + cobra.Version + "\n")
+		s.out.WriteString("etcd Version: " + c.version.Traits().Release + "\n")
 		c.status = 0
 		return true
 	}
@@ -147,6 +153,8 @@ func (c *carrier) etcd(args []string, env Vars, s streams) bool {
 			}
 		}
 		switch setting := script.EtcdFlag(name); {
+		case c.version.UndefinedFlag(name) != "": // etcd only warns about a variable that it does not know
+			ignored = append(ignored, "--"+name)
 		case name == "force-new-cluster" || setting != nil && setting.Kind == script.Switch:
 			command += " --" + name + "=" + value
 		case setting != nil || name == "initial-cluster-state":

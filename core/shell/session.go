@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -113,6 +114,7 @@ type Session struct {
 	Status int  // the exit code of the last item, $?
 
 	Options Options
+	Version version.Etcd // of the etcd program
 
 	prog    *Program
 	at      int
@@ -156,13 +158,14 @@ func (s *Session) Next() Step {
 	it := s.prog.items[s.at]
 	if it.background {
 		it.background = false
-		child := Session{Vars: s.Vars, Options: s.Options, prog: &Program{items: []item{it}, text: s.prog.text}}
+		child := Session{Vars: s.Vars, Options: s.Options, Version: s.Version,
+			prog: &Program{items: []item{it}, text: s.prog.text}}
 		s.next = outcome{vars: s.Vars, mode: s.Mode, options: s.Options}
 		return Step{Ended: true, Beside: &child}
 	}
 	var out, err strings.Builder
 	c := &carrier{vars: s.Vars, mode: s.Mode, status: s.Status, answers: s.answers, err: &err, terminal: &err,
-		options: s.Options}
+		options: s.Options, version: s.Version}
 	ended := c.item(&it, input{}, &out)
 	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared,
 		options: c.options}

@@ -9,6 +9,7 @@ import (
 
 // command carries out a command. It checks first and changes nothing if it returns an error.
 func (w *World) command(c script.Command) error {
+	c = script.For(c, w.cfg.Version)
 	if script.ServerOf(c) != "" {
 		return w.commandClient(c)
 	}
@@ -42,6 +43,9 @@ func (w *World) command(c script.Command) error {
 	case script.Migrate:
 		return w.commandMigrate(c)
 	case script.Restart:
+		if undefined := w.cfg.Version.UndefinedFlag(c.Experimental); undefined != "" {
+			return refuse("%s", undefined)
+		}
 		return w.commandRestart(c)
 	case script.Wipe:
 		return w.commandWipe(c)

@@ -22,7 +22,7 @@ func (v clusterView) Members() (list []console.EtcdMember) {
 		}
 		list = append(list, console.EtcdMember{DataDir: v.w.Directory(h), Name: site.Name, Running: m.Up(),
 			Ready: responds(m), Restarts: max(int(m.Incarnation())-1, 0), PeerURLs: site.PeerURLs,
-			ClientURLs: site.ClientURLs, Flags: flags})
+			ClientURLs: site.ClientURLs, Flags: flags, Version: v.w.cfg.Version})
 	}
 	return list
 }

@@ -76,7 +76,7 @@ func (w *World) commandOfflineDefrag(c script.OfflineDefrag) error {
 // version raises it again when it starts.
 func (w *World) commandMigrate(c script.Migrate) error {
 	return w.etcdutl(c, c.Client, c.DataDir, func(_ sim.Host, d *etcd.Data) string {
-		switch why := c.Unknown(); {
+		switch why := c.UnknownTo(w.cfg.Version); {
 		case d == nil:
 			return noDatabase(c.DataDir)
 		case why != "":

@@ -33,7 +33,7 @@ core/text < web/page, web/still, web/site
 core/tree < core/lease, core/kubeapi
 # What marks are of: the observer makes them, the page draws them.
 core/mark < core/observer, core/executor, web/engine, web/wire, web/page
-core/version < cmd/etcdscope/..., internal/swarm, internal/tidy, web/engine, web/site, web/link
+core/version < core/..., cmd/etcdscope/..., internal/..., web/...
 
 # The machines of the protocol and of the store know neither each other nor the simulation.
 core/raft/... < core/raft/...

@@ -88,7 +88,7 @@ func (e *Engine) shell(text string, typed bool) {
 	case err != nil:
 		e.printf(wire.LineErr, "%s", parseError(err, typed))
 	default:
-		e.read(r, typed)
+		e.read(r.For(e.run.World().Config().Version), typed)
 	}
 }
 
