@@ -47,6 +47,7 @@ func (s *processIdentity) raftConfig() raft.Config {
 		CheckQuorum:     true,
 		PreVote:         !s.cfg.NoPreVote,
 		Off:             s.cfg.Off,
+		Version:         s.cfg.Version,
 	}
 }
 

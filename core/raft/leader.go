@@ -55,7 +55,7 @@ func (n *Node) becomeLeader() {
 		Kind: BecameLeader, Rule: rule.ElectionSafety, Have: uint8(granted), Against: uint8(refused),
 		Need: uint8(n.trk.Voters[0].Need()), Index: n.log.Last() + 1,
 	})
-	n.appendAsLeader([]Entry{{}}, rule.LeaderAppendsNoop)
+	n.appendAsLeader([]Entry{{Sparse: n.set.sparse}}, rule.LeaderAppendsNoop)
 }
 
 // stepDown records that a leader is about to become a follower, and why. The caller changes the role.
@@ -323,7 +323,9 @@ func (n *leadership) onHeartbeatResp(p *Progress, m *Message) {
 	if n.set.leaseReads || len(m.Context) == 0 {
 		return
 	}
-	if n.reads.ack(m.From, m.Context, &n.trk) == quorum.Won {
+	if n.set.numberedReads {
+		n.confirmNumberedReads(m.From, m.Context)
+	} else if n.reads.ack(m.From, m.Context, &n.trk) == quorum.Won {
 		n.confirmReads(m.Context)
 	}
 }

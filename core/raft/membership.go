@@ -64,7 +64,8 @@ func (n *Node) leaveJointIfDue() {
 	if !n.trk.AutoLeave || n.role != Leader || n.log.Applied() < n.pendingConf {
 		return
 	}
-	_ = n.step(&Message{Type: MsgProp, Entries: []Entry{{Type: EntryConfChangeV2}}}) // dropped: tried again later
+	leave := Entry{Type: EntryConfChangeV2, Sparse: n.set.sparse}
+	_ = n.step(&Message{Type: MsgProp, Entries: []Entry{leave}}) // dropped: tried again later
 }
 
 // appliedTo records that the host has applied entries, so many bytes of those that were handed out.

@@ -64,6 +64,7 @@ func New(cfg Config, stored Stored) (*Node, error) {
 			leaseReads:   cfg.ReadOnlyLeaseBased,
 			noForwarding: cfg.DisableProposalForwarding, noConfCheck: cfg.DisableConfChangeValidation,
 			stepDownOnRemoval: cfg.StepDownOnRemoval, asyncStorage: cfg.AsyncStorageWrites, off: cfg.Off,
+			numberedReads: cfg.Version.Traits().NumberedReads, sparse: cfg.Version.Traits().SparseEntries,
 		},
 		log:  log.New(stored.Snapshot, stored.Entries, maxApply),
 		term: stored.HardState.Term, vote: stored.HardState.Vote,
@@ -150,18 +151,22 @@ func (n *Node) Propose(data []byte) error { return n.ProposeWith(0, data) }
 
 // ProposeWith is Propose of data that counts as so many bytes more than it has.
 func (n *Node) ProposeWith(extra int, data []byte) error {
-	return n.step(&Message{Type: MsgProp, From: n.id, Entries: []Entry{{Extra: int32(extra), Data: data}}})
+	e := Entry{Sparse: n.set.sparse, Extra: int32(extra), Data: data}
+	return n.step(&Message{Type: MsgProp, From: n.id, Entries: []Entry{e}})
 }
 
 // ProposeConfChange asks for a change of the group. A leader that cannot make it now appends an empty entry instead.
 func (n *Node) ProposeConfChange(cc ConfChange) error {
-	return n.step(&Message{Type: MsgProp, Entries: []Entry{cc.Encode()}})
+	e := cc.Encode()
+	e.Sparse = n.set.sparse
+	return n.step(&Message{Type: MsgProp, Entries: []Entry{e}})
 }
 
 // ReadIndex asks up to which index a linearizable read has to wait (thesis §6.4). The answer comes as a ReadState with
 // the same ctx, or never: without a leader the request is dropped in silence, as etcd does.
 func (n *Node) ReadIndex(ctx []byte) {
-	_ = n.step(&Message{Type: MsgReadIndex, Entries: []Entry{{Data: ctx}}}) // reads cannot fail, only get lost
+	e := Entry{Sparse: n.set.sparse, Data: ctx}
+	_ = n.step(&Message{Type: MsgReadIndex, Entries: []Entry{e}}) // reads cannot fail, only get lost
 }
 
 // TransferLeader asks the leader to hand over to the member (thesis §3.10).

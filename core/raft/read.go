@@ -1,6 +1,9 @@
 package raft
 
 import (
+	"encoding/binary"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/raft/quorum"
 	"github.com/etcdscope/etcdscope/core/raft/tracker"
 	"github.com/etcdscope/etcdscope/core/rule"
@@ -18,8 +21,11 @@ import (
 // clocks.
 
 // readQueue holds the reads for which a leader awaits a proof of its leadership, oldest first (etcd raft/read_only.go).
-// Reads with the same context are one read.
-type readQueue struct{ waiting []waitingRead }
+// Reads with the same context are one read, unless they are numbered.
+type readQueue struct {
+	waiting []waitingRead
+	count   uint64 // of numbered reads in this term
+}
 
 type waitingRead struct {
 	ctx     []byte
@@ -29,10 +35,10 @@ type waitingRead struct {
 	acks    []ID // who has answered a heartbeat with this ctx
 }
 
-func (q *readQueue) reset() { q.waiting = nil }
+func (q *readQueue) reset() { *q = readQueue{} }
 
 func (q *readQueue) clone() readQueue {
-	c := readQueue{append([]waitingRead(nil), q.waiting...)}
+	c := readQueue{append([]waitingRead(nil), q.waiting...), q.count}
 	for i := range c.waiting {
 		c.waiting[i].acks = append([]ID(nil), q.waiting[i].acks...)
 	}
@@ -106,7 +112,12 @@ func (n *leadership) serveRead(m *Message) {
 		return
 	}
 	ctx := m.Entries[0].Data
-	if n.reads.find(ctx) < 0 {
+	if n.set.numberedReads {
+		// A delayed duplicate of a request gets a new number, so answers to the heartbeats of the original do not confirm it.
+		n.reads.count++
+		ctx = binary.LittleEndian.AppendUint64(nil, n.reads.count)
+	}
+	if n.set.numberedReads || n.reads.find(ctx) < 0 {
 		n.reads.waiting = append(n.reads.waiting, waitingRead{
 			ctx: ctx, index: n.log.Committed(), asker: m.From, entries: m.Entries,
 		})
@@ -140,6 +151,25 @@ func (n *leadership) confirmReads(ctx []byte) {
 		n.confirmRead(r.asker, r.index, r.entries, WhyProven, have)
 	}
 	n.reads.waiting = n.reads.waiting[upTo:]
+}
+
+// confirmNumberedReads counts an answer for the read that it names and for all older ones, and answers those that have
+// a quorum. Any answer can confirm a read after the quorum has shrunk, even one that names no waiting read.
+func (n *leadership) confirmNumberedReads(from ID, ctx []byte) {
+	upTo := n.reads.find(ctx)
+	var proven []byte
+	for i := range n.reads.waiting {
+		r := &n.reads.waiting[i]
+		if i <= upTo && !slices.Contains(r.acks, from) {
+			r.acks = append(r.acks, from)
+		}
+		if n.trk.Voters.Vote(func(id ID) (bool, bool) { return true, slices.Contains(r.acks, id) }) == quorum.Won {
+			proven = r.ctx
+		}
+	}
+	if proven != nil {
+		n.confirmReads(proven)
+	}
 }
 
 // confirmRead emits why a read may be served, and answers it.

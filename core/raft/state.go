@@ -46,6 +46,7 @@ type settings struct {
 	noForwarding, noConfCheck   bool
 	stepDownOnRemoval           bool
 	asyncStorage                bool
+	numberedReads, sparse       bool
 	off                         rule.Set
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft/tracker"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // The nouns that the sub-packages share live in the leaf package entry; these are their public names.
@@ -160,6 +161,8 @@ type Config struct {
 	AsyncStorageWrites bool // writing and applying are asked for by messages, and Advance is not called; see storage.go
 
 	Off rule.Set // rules of the protocol that are switched off: "modified Raft"
+
+	Version version.Etcd // the version of go.etcd.io/raft to behave like
 }
 
 // Stored is what a member finds on its disk when it starts. The zero value is an empty disk.

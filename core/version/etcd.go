@@ -22,6 +22,11 @@ type Traits struct {
 	Release string // the release that the simulator is tested against
 	Cluster string // the cluster version and the storage version
 
+	// Raft.
+
+	NumberedReads bool // a heartbeat carries the count of ReadIndex requests, not the newest one's context
+	SparseEntries bool // an entry's encoding leaves out the fields that were never set
+
 	// The server.
 
 	NoExperimentalFlags bool // the --experimental-* flags are gone
@@ -31,6 +36,7 @@ var etcds = [...]Traits{
 	Etcd36: {Minor: 6, Name: "3.6", Release: "3.6.16", Cluster: "3.6.0"},
 	Etcd37: {
 		Minor: 7, Name: "3.7", Release: "3.7.5", Cluster: "3.7.0",
+		NumberedReads: true, SparseEntries: true,
 		NoExperimentalFlags: true,
 	},
 }

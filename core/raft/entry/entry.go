@@ -80,8 +80,10 @@ type Entry struct {
 	Term  Term
 	Index Index
 	Type  Type
-	Extra int32  // so many bytes more count as Data's: it may stand for something longer
-	Data  []byte // nil for the empty entry of a new term
+	// Sparse leaves a zero Type, Term and Index out of the encoding, as etcd 3.7 does where it does not set them.
+	Sparse bool
+	Extra  int32  // so many bytes more count as Data's: it may stand for something longer
+	Data   []byte // nil for the empty entry of a new term
 }
 
 // Len returns how many bytes count as the entry's data.
@@ -91,6 +93,12 @@ func (e *Entry) Len() int { return len(e.Data) + int(e.Extra) }
 // message and per Ready count these, so it must be exact: one byte more would cut a batch at another entry.
 func (e *Entry) Size() uint64 {
 	n := 3 + pb.Size(uint64(e.Type)) + pb.Size(uint64(e.Term)) + pb.Size(uint64(e.Index))
+	if e.Sparse && e.Type == Normal {
+		n -= 2
+	}
+	if e.Sparse && e.Index == 0 {
+		n -= 4
+	}
 	if e.Data != nil {
 		data := uint64(e.Len())
 		n += 1 + pb.Size(data) + data

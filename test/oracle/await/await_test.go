@@ -8,6 +8,8 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/backend"
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"go.uber.org/zap"
+
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // TestSynced has a watcher whose stream holds 1024 responses and must take more: it is behind until somebody reads
@@ -22,7 +24,7 @@ func TestSynced(t *testing.T) {
 	defer kv.Close()
 	stream := kv.NewWatchStream()
 	defer stream.Close()
-	if _, err := stream.Watch(0, []byte("k"), nil, 0); err != nil {
+	if _, err := release.Watch(stream, 0, []byte("k"), nil, 0); err != nil {
 		t.Fatal(err)
 	}
 	for range 1100 {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -179,7 +180,7 @@ type theirGroup struct {
 	nodes []*theirs.RawNode
 	disks []*theirs.MemoryStorage
 	lead  *theirs.RawNode
-	net   []pb.Message
+	net   []release.Message
 }
 
 func newTheirs(members int) group {
@@ -192,8 +193,10 @@ func newTheirs(members int) group {
 	for _, id := range voters {
 		disk := theirs.NewMemoryStorage()
 		// A snapshot is the only way to give it its first configuration.
-		if err := disk.ApplySnapshot(pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 1, Term: 1,
-			ConfState: pb.ConfState{Voters: voters}}}); err != nil {
+		if err := disk.ApplySnapshot(release.Held(&pb.Snapshot{Metadata: release.Held(&pb.SnapshotMetadata{
+			Index: release.Field[uint64](1), Term: release.Field[uint64](1),
+			ConfState: release.Held(&pb.ConfState{Voters: voters}),
+		})})); err != nil {
 			panic(err)
 		}
 		n, err := theirs.NewRawNode(&theirs.Config{
@@ -213,7 +216,9 @@ func newTheirs(members int) group {
 	return g
 }
 
-func (g *theirGroup) commit() uint64 { return g.nodes[len(g.nodes)-1].BasicStatus().Commit }
+func (g *theirGroup) commit() uint64 {
+	return release.Value(g.nodes[len(g.nodes)-1].BasicStatus().Commit)
+}
 
 func (g *theirGroup) keep(entries uint64) { g.kept = entries }
 
@@ -260,7 +265,7 @@ func (g *theirGroup) settle() {
 			}
 		}
 		for i := range g.net {
-			if err := g.nodes[g.net[i].To-1].Step(g.net[i]); err != nil {
+			if err := g.nodes[release.Value(g.net[i].To)-1].Step(g.net[i]); err != nil {
 				panic(err)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // seeds are those of the worlds in which our client is asked. What is compared here is the same in all.
@@ -43,7 +44,8 @@ func ours(t *testing.T, lines ...string) string {
 // play carries out a script.
 func play(t *testing.T, seed int, lines ...string) *world.World {
 	t.Helper()
-	text := fmt.Sprintf("config members=3 clients=2 preset=etcd seed=%d\nrun 5s\n%s\n", seed, strings.Join(lines, "\n"))
+	text := fmt.Sprintf("config members=3 clients=2 preset=etcd seed=%d version=%v\nrun 5s\n%s\n", seed, release.Version,
+		strings.Join(lines, "\n"))
 	list, err := script.ParseScript(text)
 	if err != nil {
 		t.Fatalf("%s: %v", text, err)

@@ -1,9 +1,11 @@
 package convert
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
@@ -23,9 +25,9 @@ func FuzzConfChange(f *testing.F) {
 		var second pb.ConfChangeV2
 		e, refused := raft.Entry{Type: raft.EntryConfChangeV2, Data: data}, error(nil)
 		if v1 {
-			e.Type, refused = raft.EntryConfChange, first.Unmarshal(data)
+			e.Type, refused = raft.EntryConfChange, release.Unmarshal(data, &first)
 		} else {
-			refused = second.Unmarshal(data)
+			refused = release.Unmarshal(data, &second)
 		}
 		c, err := raft.DecodeConfChange(&e)
 		switch {
@@ -34,19 +36,21 @@ func FuzzConfChange(f *testing.F) {
 		case refused != nil:
 			t.Fatalf("etcd refuses %x (%v), ours reads %v", data, refused, c)
 		}
-		text := second.String()
+		var theirs pb.ConfChangeI = &second
 		if v1 {
-			text = first.String()
+			theirs = &first
 		}
-		var ours string
-		switch m := Change(c).(type) {
-		case pb.ConfChange:
-			ours = m.String()
-		case pb.ConfChangeV2:
-			ours = m.String()
-		}
-		if ours != text {
+		if ours, text := describe(Change(c)), describe(theirs); ours != text {
 			t.Errorf("etcd reads\n%s\nours reads\n%s", text, ours)
 		}
 	})
+}
+
+// describe prints the values of a change. Unlike String, it does not tell a field that is absent from one that is zero.
+func describe(c pb.ConfChangeI) string {
+	v2, tag := release.Ref(c.AsV2()), uint64(0)
+	if v1, ok := c.AsV1(); ok {
+		tag = release.Tag(release.Ref(v1))
+	}
+	return fmt.Sprintf("%d %v %s %q", tag, release.Value(v2.Transition), pb.ConfChangesToString(v2.Changes), v2.Context)
 }

@@ -310,7 +310,7 @@ func judge(t *testing.T, c script.Command, list []exchange, got printed) {
 // output is what core/ctl prints for the answers to a command.
 func output(t *testing.T, c script.Call, list []exchange) (p printed) {
 	t.Helper()
-	o := ctl.OptionsOf(c)
+	o := optionsOf(c)
 	o.Leader = uint64(member.Server.Leader())
 	switch call := c.Call.(type) {
 	case api.MemberRemove, api.MemberUpdate, api.MemberPromote:
@@ -366,7 +366,7 @@ func health(t *testing.T, c script.Health, list []exchange) (p printed) {
 			a.Err, a.Own = ctl.HealthOf(reply(t, r).Body.(api.AlarmReply)), true
 		}
 	}
-	p.stdout, p.stderr, p.exit = ctl.PrintHealth([]ctl.Answer{a}, ctl.Options{Format: c.Format, Hex: c.Hex})
+	p.stdout, p.stderr, p.exit = ctl.PrintHealth([]ctl.Answer{a}, options(c.Format, c.Hex))
 	return p
 }
 
@@ -387,13 +387,13 @@ func TestNobodyThere(t *testing.T) {
 			a := []ctl.Answer{{Endpoint: nowhere, Err: api.ErrDeadline}}
 			switch c := c.(type) {
 			case script.Health:
-				want.stdout, want.stderr, want.exit = ctl.PrintHealth(a, ctl.Options{Format: c.Format})
+				want.stdout, want.stderr, want.exit = ctl.PrintHealth(a, options(c.Format, false))
 			case script.Call:
 				switch c.Call.(type) {
 				case api.Status, api.HashKV, api.Defragment:
-					want.stdout, want.stderr, want.exit = ctl.PrintEndpoints(c.Call, a, ctl.OptionsOf(c))
+					want.stdout, want.stderr, want.exit = ctl.PrintEndpoints(c.Call, a, optionsOf(c))
 				default:
-					want.stdout, want.stderr, want.exit = ctl.PrintError(c.Call, api.ErrDeadline, ctl.OptionsOf(c))
+					want.stdout, want.stderr, want.exit = ctl.PrintError(c.Call, api.ErrDeadline, optionsOf(c))
 				}
 			}
 			compareOutput(t, c.String(), want, got)

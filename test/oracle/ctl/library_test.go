@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"github.com/dustin/go-humanize"
-	"github.com/olekukonko/tablewriter"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/ctl"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // TestLibraries compares what core/ctl writes by hand with the libraries that etcdctl uses for it: sizes, tables, JSON
@@ -36,12 +36,12 @@ func TestLibraries(t *testing.T) {
 		answers := []ctl.Answer{{Endpoint: "http://" + words(random), Reply: reply(t, s),
 			Took: sim.Time(random.Int64N(1 << (1 + random.IntN(35))))}}
 
-		got, _, _ := ctl.PrintEndpoints(api.Status{}, answers, ctl.Options{Format: script.Table})
+		got, _, _ := ctl.PrintEndpoints(api.Status{}, answers, options(script.Table, false))
 		if want := statusTable(answers[0].Endpoint, s); got != want {
 			t.Fatalf("table\n%swant\n%s", got, want)
 		}
 		answers[0].Endpoint += "\u2028\u2029\x00\x1f\x7f\b\f\n\r\t\xff\ufffd/"
-		got, _, _ = ctl.PrintEndpoints(api.Status{}, answers, ctl.Options{Format: script.JSON})
+		got, _, _ = ctl.PrintEndpoints(api.Status{}, answers, options(script.JSON, false))
 		if want := marshal(t, []any{struct {
 			Endpoint string
 			Status   *pb.StatusResponse
@@ -54,6 +54,17 @@ func TestLibraries(t *testing.T) {
 			t.Fatalf("%swant %s", got, want)
 		}
 	}
+}
+
+// options returns the output options of the linked version of etcdctl.
+func options(f script.Format, hex bool) ctl.Options {
+	return ctl.Options{Format: f, Hex: hex, Version: release.Version}
+}
+
+func optionsOf(c script.Call) ctl.Options {
+	o := ctl.OptionsOf(c)
+	o.Version = release.Version
+	return o
 }
 
 func pow(n int) int64 {
@@ -77,21 +88,21 @@ func words(random *rand.Rand) string {
 
 func statusTable(endpoint string, s *pb.StatusResponse) string {
 	var b bytes.Buffer
-	w := tablewriter.NewWriter(&b)
-	w.SetHeader([]string{"endpoint", "ID", "version", "storage version", "db size", "in use", "percentage not in use",
+	header := []string{"endpoint", "ID", "version", "storage version", "db size", "in use", "percentage not in use",
 		"quota", "is leader", "is learner",
-		"raft term", "raft index", "raft applied index", "errors", "downgrade target version", "downgrade enabled"})
+		"raft term", "raft index", "raft applied index", "errors", "downgrade target version", "downgrade enabled"}
 	in := 100
 	if s.DbSize > 0 {
 		in = 0
 	}
-	w.Append([]string{endpoint, fmt.Sprintf("%x", s.Header.MemberId), s.Version, s.StorageVersion,
+	row := []string{endpoint, fmt.Sprintf("%x", s.Header.MemberId), s.Version, s.StorageVersion,
 		humanize.Bytes(uint64(s.DbSize)),
 		humanize.Bytes(uint64(s.DbSizeInUse)), fmt.Sprint(in, "%"), humanize.Bytes(uint64(s.DbSizeQuota)),
 		fmt.Sprint(s.Leader == s.Header.MemberId),
-		"false", fmt.Sprint(s.RaftTerm), "0", "0", strings.Join(s.Errors, ", "), "", "false"})
-	w.SetAlignment(tablewriter.ALIGN_RIGHT)
-	w.Render()
+		"false", fmt.Sprint(s.RaftTerm), "0", "0", strings.Join(s.Errors, ", "), "", "false"}
+	if err := release.Table(&b, header, row); err != nil {
+		return err.Error()
+	}
 	return b.String()
 }
 

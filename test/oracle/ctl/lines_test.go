@@ -21,6 +21,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // How many lines, and which (make ctl-lines).
@@ -131,7 +132,7 @@ func (o *ours) outcome(id uint64) (p printed) {
 func build(t *testing.T, name string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), name)
-	c := exec.Command("go", "build", "-o", to, "go.etcd.io/etcd/"+name+"/v3")
+	c := exec.Command("go", "build", "-modfile=../"+release.ModFile, "-o", to, "go.etcd.io/etcd/"+name+"/v3")
 	if out, err := c.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -204,7 +205,8 @@ const founder = "5440ff22fe632778"
 // at puts a side's names in. A line without endpoints gets that of the real server, which listens where no etcdctl
 // looks.
 func (l typedLine) at(s *side, address string) script.Line {
-	out, names := script.Line{Stdin: s.say(l.Stdin), Piped: true}, strings.NewReplacer("ADDR", address, "MEMBER", founder)
+	out, names := script.Line{Stdin: s.say(l.Stdin), Piped: true, Version: release.Version},
+		strings.NewReplacer("ADDR", address, "MEMBER", founder)
 	for _, e := range l.Env {
 		out.Env = append(out.Env, names.Replace(e))
 	}
@@ -268,7 +270,7 @@ var idOf = regexp.MustCompile(`"ID" ?: ?"?([0-9a-f]+)|lease ([0-9a-f]{16}) grant
 var hashes = regexp.MustCompile(`(http://n1:2379, |"hash":|"Hash" : |http://n1:2379 \| +)[0-9]+`)
 
 // storage is the version of the database, which a new server returns after some seconds only.
-var storage = regexp.MustCompile(`\b3\.[56]\.0\b|"storageVersion":"3.[56].0",?`)
+var storage = regexp.MustCompile(`\b3\.[5-7]\.0\b|"storageVersion":"3.[5-7].0",?`)
 
 // fatal is what the logger adds to a line that ends etcdctl.
 var fatal = regexp.MustCompile(`"ts":"[^"]*",|,"stacktrace":"[^"]*"`)
@@ -293,7 +295,7 @@ func (s *side) alike(line string, p printed) printed {
 	}
 	p.stderr = regexp.MustCompile(`unknown unit "[a-f]+"`).ReplaceAllString(p.stderr, "unknown unit") // of a lease's ID
 	// a new server does not return its version yet
-	p.stdout = strings.TrimSuffix(p.stdout, "Server version 3.6.0\n")
+	p.stdout = strings.TrimSuffix(p.stdout, "Server version "+release.Version.Traits().Cluster+"\n")
 	if strings.Contains(line, `"l`) && strings.Contains(line, `"t`) {
 		p.stdout = inOrder(regexp.MustCompile(`remaining\([0-9]+s\)|"(TTL|ttl)"( :|:) ?[0-9]+`).ReplaceAllString(p.stdout,
 			"_"))

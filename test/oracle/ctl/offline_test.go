@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // logLines are what etcdutl logs: an instant in front, and after an error where the program was.
@@ -46,7 +47,7 @@ func TestOffline(t *testing.T) {
 	} {
 		args := strings.Fields("etcdutl " + line)
 		with := func(name string) script.Line {
-			l := script.Line{Piped: true}
+			l := script.Line{Piped: true, Version: release.Version}
 			for _, a := range args {
 				l.Argv = append(l.Argv, strings.ReplaceAll(a, "DIR", name))
 			}

@@ -81,7 +81,7 @@ func watched(t *testing.T, line string, list []exchange) (text string) {
 	}
 	w := c.(script.Watch)
 	for _, r := range watchResponses(list) {
-		stdout, _, _ := ctl.PrintWatch(watchAnswer(r), ctl.Options{Format: w.Format, Hex: w.Hex})
+		stdout, _, _ := ctl.PrintWatch(watchAnswer(r), options(w.Format, w.Hex))
 		text += stdout
 	}
 	return text
@@ -103,7 +103,7 @@ func TestWatchEnds(t *testing.T) {
 		var want printed
 		for _, r := range watchResponses(seen.take()) {
 			want.stdout, want.stderr, want.exit = ctl.PrintWatch(watchAnswer(r),
-				ctl.Options{Format: c.(script.Watch).Format, Hex: c.(script.Watch).Hex})
+				options(c.(script.Watch).Format, c.(script.Watch).Hex))
 		}
 		compareOutput(t, c.String(), want, got)
 	}
@@ -122,7 +122,7 @@ func TestKeepAlive(t *testing.T) {
 				}
 				k := c.(script.KeepAlive)
 				stdout, _, _ := ctl.Print(api.LeaseKeepAlive{ID: k.ID}, reply(t, list[0].reply),
-					ctl.Options{Format: k.Format, Hex: k.Hex})
+					options(k.Format, k.Hex))
 				return stdout
 			})
 		}
@@ -131,7 +131,7 @@ func TestKeepAlive(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want.stdout, want.stderr, want.exit = ctl.PrintLeaseGone(0x7b, ctl.Options{Format: c.(script.KeepAlive).Format})
+		want.stdout, want.stderr, want.exit = ctl.PrintLeaseGone(0x7b, options(c.(script.KeepAlive).Format, false))
 		compareOutput(t, c.String(), want, etcdctl(t, "", command.Argify(c.String())...))
 	}
 }

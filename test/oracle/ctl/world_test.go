@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // typed are commands that are typed one after another at a real cluster of one and at our world. LEASE1 is the first
@@ -142,6 +143,7 @@ type ours struct {
 func newOurs(t *testing.T) *ours {
 	t.Helper()
 	cfg := config.Default()
+	cfg.Version = release.Version
 	cfg.Members, cfg.Clients, cfg.Preset = 1, 4, "etcd"
 	w, err := world.New(cfg, nil)
 	if err != nil {

@@ -8,11 +8,14 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/raft"
-	"github.com/etcdscope/etcdscope/test/oracle/convert"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 )
+
+// number returns the value of a numeric field of theirs.
+var number = release.Value[uint64]
 
 // differ is a difference between the two: a name and two values.
 func differ(what string, ours, theirs any) error {
@@ -28,15 +31,16 @@ func sameErr(ours, theirs error) error {
 	return nil
 }
 
-func sameEntries(what string, ours []raft.Entry, theirs []pb.Entry) error {
+func sameEntries(what string, ours []raft.Entry, theirs []release.Entry) error {
 	if len(ours) != len(theirs) {
 		return differ(what, ours, theirs)
 	}
 	for i := range ours {
-		a, b := &ours[i], &theirs[i]
-		if uint64(a.Term) != b.Term || uint64(a.Index) != b.Index || pb.EntryType(a.Type) != b.Type ||
-			!bytes.Equal(a.Data, b.Data) || (a.Data == nil) != (b.Data == nil) || a.Size() != uint64(b.Size()) {
-			return differ(what, *a, *b)
+		a, b := &ours[i], release.Ref(theirs[i])
+		if uint64(a.Term) != number(b.Term) || uint64(a.Index) != number(b.Index) ||
+			pb.EntryType(a.Type) != release.Value(b.Type) || !bytes.Equal(a.Data, b.Data) ||
+			(a.Data == nil) != (b.Data == nil) || a.Size() != uint64(release.Size(b)) {
+			return differ(what, *a, b)
 		}
 	}
 	return nil
@@ -46,19 +50,19 @@ func sameIDs(a []raft.ID, b []uint64) bool {
 	return slices.EqualFunc(a, b, func(x raft.ID, y uint64) bool { return uint64(x) == y })
 }
 
-func sameConf(a raft.ConfState, b pb.ConfState) bool {
+func sameConf(a raft.ConfState, b release.ConfState) bool {
 	return sameIDs(a.Voters, b.Voters) && sameIDs(a.Learners, b.Learners) && sameIDs(a.VotersOutgoing, b.VotersOutgoing) &&
-		sameIDs(a.LearnersNext, b.LearnersNext) && a.AutoLeave == b.AutoLeave
+		sameIDs(a.LearnersNext, b.LearnersNext) && a.AutoLeave == release.Value(b.AutoLeave)
 }
 
 func sameSnapshot(a *raft.Snapshot, b *pb.Snapshot) error {
-	if b != nil && theirs.IsEmptySnap(*b) {
+	if b != nil && theirs.IsEmptySnap(release.Held(b)) {
 		b = nil
 	}
 	if a == nil && b == nil {
 		return nil
 	}
-	if a == nil || b == nil || uint64(a.Index) != b.Metadata.Index || uint64(a.Term) != b.Metadata.Term ||
+	if a == nil || b == nil || uint64(a.Index) != number(b.Metadata.Index) || uint64(a.Term) != number(b.Metadata.Term) ||
 		!bytes.Equal(a.Data, b.Data) || !sameConf(a.Conf, b.Metadata.ConfState) {
 		return differ("snapshot", a, b)
 	}
@@ -66,26 +70,37 @@ func sameSnapshot(a *raft.Snapshot, b *pb.Snapshot) error {
 }
 
 func sameMessage(a *raft.Message, b *pb.Message) error {
-	if uint64(a.To) != b.To || uint64(a.From) != b.From || pb.MessageType(a.Type) != b.Type || uint64(a.Term) != b.Term ||
-		uint64(a.LogTerm) != b.LogTerm || uint64(a.Index) != b.Index || uint64(a.Commit) != b.Commit ||
-		uint64(a.Vote) != b.Vote || a.Reject != b.Reject || uint64(a.RejectHint) != b.RejectHint ||
+	if uint64(a.To) != number(b.To) || uint64(a.From) != number(b.From) ||
+		pb.MessageType(a.Type) != release.Value(b.Type) || uint64(a.Term) != number(b.Term) ||
+		uint64(a.LogTerm) != number(b.LogTerm) || uint64(a.Index) != number(b.Index) ||
+		uint64(a.Commit) != number(b.Commit) || uint64(a.Vote) != number(b.Vote) ||
+		a.Reject != release.Value(b.Reject) || uint64(a.RejectHint) != number(b.RejectHint) ||
 		!bytes.Equal(a.Context, b.Context) || len(a.Responses) != len(b.Responses) {
-		return differ("message", a.String(), theirs.DescribeMessage(*b, nil))
+		return differ("message", a.String(), theirs.DescribeMessage(release.Held(b), nil))
 	}
 	if err := sameEntries("message entries", a.Entries, b.Entries); err != nil {
 		return err
 	}
 	for i := range a.Responses {
-		if err := sameMessage(&a.Responses[i], &b.Responses[i]); err != nil {
+		if err := sameMessage(&a.Responses[i], release.Ref(b.Responses[i])); err != nil {
 			return fmt.Errorf("response %d of %s: %w", i, a.String(), err)
 		}
 	}
 	return sameSnapshot(a.Snapshot, b.Snapshot)
 }
 
+func hardOf(h release.HardState) raft.HardState {
+	if theirs.IsEmptyHardState(h) {
+		return raft.HardState{}
+	}
+	return raft.HardState{
+		Term: raft.Term(number(h.Term)), Vote: raft.ID(number(h.Vote)), Commit: raft.Index(number(h.Commit)),
+	}
+}
+
 // sameReady compares all duties.
 func sameReady(id raft.ID, a *raft.Ready, b *theirs.Ready) error {
-	if convert.Hard(a.HardState) != b.HardState {
+	if a.HardState != hardOf(b.HardState) {
 		return differ("HardState", a.HardState, b.HardState)
 	}
 	if a.MustSync != b.MustSync {
@@ -105,11 +120,11 @@ func sameReady(id raft.ID, a *raft.Ready, b *theirs.Ready) error {
 	}
 	var errs []error
 	for i := range msgs {
-		errs = append(errs, sameMessage(msgs[i], &b.Messages[i]))
+		errs = append(errs, sameMessage(msgs[i], release.Ref(b.Messages[i])))
 	}
 	errs = append(errs, sameEntries("Entries", a.Entries, b.Entries),
 		sameEntries("Committed", a.Committed, b.CommittedEntries),
-		sameSnapshot(a.Snapshot, &b.Snapshot))
+		sameSnapshot(a.Snapshot, release.Ref(b.Snapshot)))
 	return errors.Join(errs...)
 }
 
@@ -130,7 +145,7 @@ func outgoing(id raft.ID, rd *raft.Ready) []*raft.Message {
 // sameState compares the two members: what their status shows, and what only reflection can see of theirs.
 func (m *member) sameState() error {
 	n, s := m.ours, m.theirs.Status()
-	if got, want := convert.Hard(n.HardState()), s.HardState; got != want {
+	if got, want := n.HardState(), hardOf(s.HardState); got != want {
 		return differ("state", got, want)
 	}
 	if uint64(n.Lead()) != s.Lead || uint64(n.Role()) != uint64(s.RaftState) || uint64(n.Applied()) != s.Applied ||
@@ -140,7 +155,7 @@ func (m *member) sameState() error {
 	}
 	conf := (&tracker.ProgressTracker{Config: s.Config}).ConfState()
 	// Status forgets it
-	conf.AutoLeave = m.inside().FieldByName("trk").FieldByName("Config").FieldByName("AutoLeave").Bool()
+	conf.AutoLeave = release.Field(m.inside().FieldByName("trk").FieldByName("Config").FieldByName("AutoLeave").Bool())
 	if !sameConf(n.Conf(), conf) {
 		return differ("configuration", n.Conf(), conf)
 	}
@@ -200,7 +215,7 @@ func (m *member) theirLast(unstable reflect.Value) uint64 {
 		return unstable.FieldByName("offset").Uint() + uint64(k) - 1
 	}
 	if s := unstable.FieldByName("snapshot"); !s.IsNil() {
-		return s.Elem().FieldByName("Metadata").FieldByName("Index").Uint()
+		return reflect.Indirect(reflect.Indirect(s.Elem().FieldByName("Metadata")).FieldByName("Index")).Uint()
 	}
 	last, _ := m.storage.LastIndex() // a MemoryStorage returns no error
 	return last

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/test/oracle/convert"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/confchange"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -45,7 +46,7 @@ type group struct {
 // packet is a message in both forms.
 type packet struct {
 	ours   raft.Message
-	theirs pb.Message
+	theirs release.Message
 }
 
 func newGroup(s Setup, b Broken) (*group, error) {
@@ -145,10 +146,14 @@ func (g *group) deliver(p packet) error {
 	}
 	m := g.members[to-1]
 	serve(&m.jitter, g.setup.Config.ElectionTick)
-	// Theirs writes terms and indexes into the entries of a proposal, so that each delivery needs its own.
-	t := p.theirs
-	t.Entries = slices.Clone(t.Entries)
-	if err := errors.Join(sameErr(m.ours.Step(p.ours), m.theirs.Step(t)), m.sameState()); err != nil {
+	// Theirs writes into a message and its entries, so each delivery gets its own copy, as it would over a network.
+	t := new(pb.Message)
+	if data, err := release.Marshal(release.Ref(p.theirs)); err != nil {
+		return err
+	} else if err := release.Unmarshal(data, t); err != nil {
+		return err
+	}
+	if err := errors.Join(sameErr(m.ours.Step(p.ours), m.theirs.Step(release.Held(t))), m.sameState()); err != nil {
 		return fmt.Errorf("%s: %w", p.ours.String(), err)
 	}
 	g.count(m)
@@ -250,11 +255,11 @@ func (m *member) keepHouse(in Input) error {
 		cs := convert.Conf(m.ours.Conf())
 		data := make([]byte, in.A)
 		s, err := m.ours.CreateSnapshot(at, data)
-		ts, terr := m.storage.CreateSnapshot(uint64(at), &cs, data)
+		ts, terr := m.storage.CreateSnapshot(uint64(at), release.Ref(cs), data)
 		if err == nil {
 			m.written.snap = s
 			m.synced = m.written
-			if err := sameSnapshot(&s, &ts); err != nil {
+			if err := sameSnapshot(&s, release.Ref(ts)); err != nil {
 				return err
 			}
 		}
@@ -384,7 +389,7 @@ func (m *member) apply(e *raft.Entry) error {
 		return nil // theirs would panic
 	}
 	got, want := m.ours.ApplyConfChange(cc), m.theirs.ApplyConfChange(convert.Change(cc))
-	if !sameConf(got, *want) {
+	if !sameConf(got, release.Held(want)) {
 		return differ("configuration after "+cc.String(), got, want)
 	}
 	m.confs = append(m.confs, confAt{e.Index, got})

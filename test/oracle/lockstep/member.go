@@ -7,8 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/test/oracle/convert"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
-	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 func rngOf(seed uint64) rng.Stream { return rng.New(seed, "input") }
@@ -99,11 +99,11 @@ func (m *member) confBefore(i raft.Index) raft.ConfState {
 // storage is their MemoryStorage with a configuration that does not come from a snapshot.
 type storage struct {
 	*theirs.MemoryStorage
-	conf pb.ConfState
+	conf release.ConfState
 }
 
 // Snapshot says that there is none yet, where a MemoryStorage returns an empty one, on which theirs panics.
-func (s *storage) Snapshot() (pb.Snapshot, error) {
+func (s *storage) Snapshot() (release.Snapshot, error) {
 	snap, err := s.MemoryStorage.Snapshot()
 	if err == nil && theirs.IsEmptySnap(snap) {
 		err = theirs.ErrSnapshotTemporarilyUnavailable
@@ -111,7 +111,7 @@ func (s *storage) Snapshot() (pb.Snapshot, error) {
 	return snap, err
 }
 
-func (s *storage) InitialState() (pb.HardState, pb.ConfState, error) {
+func (s *storage) InitialState() (release.HardState, release.ConfState, error) {
 	h, _, err := s.MemoryStorage.InitialState()
 	return h, s.conf, err
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 )
 
@@ -84,7 +85,7 @@ func (s Setup) String() string {
 // ours returns the configuration of one of our members. broken is nothing, except to see that the comparison works.
 func (s *Setup) ours(id raft.ID, jitter rng.Stream, broken rule.Set) raft.Config {
 	c := s.Config
-	c.ID, c.Jitter, c.Off = id, jitter, broken
+	c.ID, c.Jitter, c.Off, c.Version = id, jitter, broken, release.Version
 	return c
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -36,7 +37,7 @@ func (g *group) thread(m *member, which int, pieces uint64) error {
 		p := t.asked[0]
 		t.asked = t.asked[1:]
 		// They were equal when they were handed out. If they are not any more, one side has written over what it gave away.
-		if err := sameMessage(&p.ours, &p.theirs); err != nil {
+		if err := sameMessage(&p.ours, release.Ref(p.theirs)); err != nil {
 			return err
 		}
 		do := m.append
@@ -59,12 +60,13 @@ func (g *group) thread(m *member, which int, pieces uint64) error {
 
 // append writes what a StorageAppend carries. Without responses it need not survive a crash.
 func (m *member) append(p packet) error {
-	o, t := &p.ours, &p.theirs
+	o, t := &p.ours, release.Ref(p.theirs)
 	rd := raft.Ready{Entries: o.Entries, Snapshot: o.Snapshot,
 		HardState: raft.HardState{Term: o.Term, Vote: o.Vote, Commit: o.Commit}}
-	their := theirs.Ready{Entries: t.Entries, HardState: pb.HardState{Term: t.Term, Vote: t.Vote, Commit: t.Commit}}
+	their := theirs.Ready{Entries: t.Entries,
+		HardState: release.Held(&pb.HardState{Term: t.Term, Vote: t.Vote, Commit: t.Commit})}
 	if t.Snapshot != nil {
-		their.Snapshot = *t.Snapshot
+		their.Snapshot = release.Held(t.Snapshot)
 		m.restore(o.Snapshot)
 	}
 	return m.write(&rd, &their, len(o.Responses) > 0)

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/test/oracle/convert"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // TestMessageBytes adds up the sizes that the messages between members have in etcd's encoding, and compares what the
@@ -31,14 +32,16 @@ func TestMessageBytes(t *testing.T) {
 		if r.Packet == nil || r.Packet.Raft() == nil || (r.Kind != journal.Sent && r.Kind != journal.Received) {
 			continue
 		}
-		m := convert.Message(r.Packet.Raft())
-		m.From, m.To = ids[m.From], ids[m.To]
+		m := release.Ref(convert.Message(r.Packet.Raft()))
+		from, to := ids[release.Value(m.From)], ids[release.Value(m.To)]
+		m.From, m.To = release.Field(from), release.Field(to)
+		size := float64(release.Size(m))
 		switch n1 := sim.Member(1); {
 		case r.Kind == journal.Sent && r.Packet.From == n1:
-			sums[`etcd_network_peer_sent_bytes_total{To="`+strconv.FormatUint(m.To, 16)+`"}`] += float64(m.Size())
+			sums[`etcd_network_peer_sent_bytes_total{To="`+strconv.FormatUint(to, 16)+`"}`] += size
 			messages++
 		case r.Kind == journal.Received && r.Packet.To == n1:
-			sums[`etcd_network_peer_received_bytes_total{From="`+strconv.FormatUint(m.From, 16)+`"}`] += float64(m.Size())
+			sums[`etcd_network_peer_received_bytes_total{From="`+strconv.FormatUint(from, 16)+`"}`] += size
 		}
 	}
 	for name, want := range sums {

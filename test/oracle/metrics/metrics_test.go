@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -25,6 +26,7 @@ type ours struct{ *world.World }
 func startOurs(t *testing.T, members int) ours {
 	t.Helper()
 	cfg := config.Default()
+	cfg.Version = release.Version
 	cfg.Members, cfg.Preset = members, "etcd"
 	w, err := world.New(cfg, nil)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/membershippb"
 )
@@ -23,7 +24,7 @@ func FuzzWire(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var theirs, again pb.InternalRaftRequest
-		refused := theirs.Unmarshal(data)
+		refused := release.Unmarshal(data, &theirs)
 		id, call, err := api.Decode(data)
 		switch {
 		case err != nil:
@@ -31,7 +32,7 @@ func FuzzWire(f *testing.F) {
 		case refused != nil:
 			t.Fatalf("etcd refuses %x (%v), ours reads %s", data, refused, literal(call))
 		}
-		if err := again.Unmarshal(api.Encode(id, call)); err != nil {
+		if err := release.Unmarshal(api.Encode(id, call), &again); err != nil {
 			t.Fatalf("etcd cannot read %s: %v", literal(call), err)
 		}
 		plainProposal(&theirs)

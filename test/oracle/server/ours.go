@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // What both sides are started with.
@@ -73,6 +74,7 @@ func startOurs(n int) (*ours, error) {
 		tick = groupTickMs * sim.Millisecond
 	}
 	cfg := &etcd.Config{
+		Version: release.Version,
 		Members: n, Tick: tick, ElectionTicks: electionTicks, ApplyCost: 10 * sim.Microsecond,
 		SnapshotCount: etcd.DefaultSnapshotCount, CatchUp: etcd.DefaultCatchUp, Seed: 1,
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/membershippb"
 )
@@ -88,18 +89,18 @@ func TestWire(t *testing.T) {
 func sameWire(t *testing.T, id uint64, call api.Call, want *pb.InternalRaftRequest) {
 	t.Helper()
 	ours := api.Encode(id, call)
-	theirs, err := want.Marshal()
+	theirs, err := release.Marshal(want)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !bytes.Equal(ours, theirs) || len(ours) != want.Size() {
+	if !bytes.Equal(ours, theirs) || len(ours) != release.Size(want) {
 		t.Errorf("%s\nours   % x\ntheirs % x", literal(call), ours, theirs)
 	}
 	var read pb.InternalRaftRequest
-	if err := read.Unmarshal(ours); err != nil {
+	if err := release.Unmarshal(ours, &read); err != nil {
 		t.Errorf("%s: etcd cannot read it: %v", literal(call), err)
 	}
-	if again, err := read.Marshal(); err != nil || !bytes.Equal(again, ours) {
+	if again, err := release.Marshal(&read); err != nil || !bytes.Equal(again, ours) {
 		t.Errorf("%s: read and written again it is % x, %v", literal(call), again, err)
 	}
 	if !reflect.DeepEqual(read.String(), want.String()) {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -15,13 +14,13 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/pkg/v3/traceutil"
-	"go.etcd.io/etcd/server/v3/etcdserver/txn"
 	"go.etcd.io/etcd/server/v3/lease"
 	"go.etcd.io/etcd/server/v3/storage/backend"
 	theirs "go.etcd.io/etcd/server/v3/storage/mvcc"
 	"go.uber.org/zap"
 
 	ours "github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // twin is our store beside etcd's.
@@ -176,7 +175,7 @@ func (w *twin) read() {
 	if end != "" {
 		last = []byte(end)
 	}
-	want, _, err2 := txn.Range(context.Background(), zap.NewNop(), w.b, &pb.RangeRequest{
+	want, err2 := release.Range(w.b, &pb.RangeRequest{
 		Key: []byte(key), RangeEnd: last, Revision: o.Revision, Limit: o.Limit, CountOnly: o.CountOnly, KeysOnly: o.KeysOnly,
 		MinModRevision: o.MinModRevision, MaxModRevision: o.MaxModRevision, MinCreateRevision: o.MinCreateRevision,
 		MaxCreateRevision: o.MaxCreateRevision, SortTarget: pb.RangeRequest_SortTarget(o.SortTarget),
@@ -377,7 +376,7 @@ func count(t *testing.T, b backend.Backend) (n int) {
 	keys, values := tx.UnsafeRange(bucket{}, []byte{0}, []byte{255}, 0)
 	for i := range keys {
 		var kv mvccpb.KeyValue
-		if err := kv.Unmarshal(values[i]); err != nil {
+		if err := release.Unmarshal(values[i], &kv); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/test/oracle/convert"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	theirs "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -157,7 +158,7 @@ const electionTick = 3
 
 func (e *env) addNodes(t *testing.T, d *datadriven.TestData, n int) error {
 	cfg := raft.Config{ElectionTick: electionTick, HeartbeatTick: 1, MaxSizePerMsg: math.MaxUint64,
-		MaxInflightMsgs: math.MaxInt32}
+		MaxInflightMsgs: math.MaxInt32, Version: release.Version}
 	st := raft.Stored{}
 	for _, arg := range d.CmdArgs[1:] {
 		for i := range arg.Vals {

@@ -9,12 +9,15 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // theirModule returns the directory of go.etcd.io/raft in the module cache.
 func theirModule(t *testing.T) string {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
+	out, err := exec.Command("go", "list", "-modfile=../"+release.ModFile, "-m", "-f", "{{.Dir}}",
+		"go.etcd.io/raft/v3").Output()
 	if err != nil {
 		t.Fatal(err)
 	}

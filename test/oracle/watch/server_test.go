@@ -19,6 +19,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	ours "github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // front is one stream of a whole etcd server, as its clients see it, beside one of ours. One thing is done at a time
@@ -155,7 +156,7 @@ func text(r *pb.WatchResponse) string {
 		s += " without an origin"
 	}
 	s += fmt.Sprintf(" created %v canceled %v compacted %d fragment %v %q, %d bytes:", r.Created, r.Canceled,
-		r.CompactRevision, r.Fragment, r.CancelReason, r.Size())
+		r.CompactRevision, r.Fragment, r.CancelReason, release.Size(r))
 	for _, e := range r.Events {
 		s += fmt.Sprintf(" %s %s@%d", e.Type, e.Kv.Key, e.Kv.ModRevision)
 		if e.PrevKv != nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	ours "github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // twin is our store and hub beside etcd's watchable store.
@@ -142,12 +143,12 @@ func (w *twin) create() {
 	}
 	var filters []theirs.FilterFunc
 	if r.NoPut {
-		filters = append(filters, func(e mvccpb.Event) bool { return e.Type == mvccpb.PUT })
+		filters = append(filters, func(e release.Event) bool { return e.Type == mvccpb.PUT })
 	}
 	if r.NoDelete {
-		filters = append(filters, func(e mvccpb.Event) bool { return e.Type == mvccpb.DELETE })
+		filters = append(filters, func(e release.Event) bool { return e.Type == mvccpb.DELETE })
 	}
-	id, err := s.theirs.Watch(theirs.WatchID(r.WatchID), []byte(r.Key), end, r.Start, filters...)
+	id, err := release.Watch(s.theirs, theirs.WatchID(r.WatchID), []byte(r.Key), end, r.Start, filters...)
 	reason := ""
 	if err != nil {
 		reason = err.Error()

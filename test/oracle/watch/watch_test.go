@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	ours "github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // TestSameResponses does one thing at a time and compares every response, header and grouping included.
@@ -85,7 +86,7 @@ func TestSameWhenSlow(t *testing.T) {
 func TestSameVictim(t *testing.T) {
 	w := newTwin(t, 1)
 	s := w.streams[0]
-	if _, err := s.theirs.Watch(0, []byte("a"), nil, 0); err != nil {
+	if _, err := release.Watch(s.theirs, 0, []byte("a"), nil, 0); err != nil {
 		t.Fatal(err)
 	}
 	w.hub.Handle(w.now, w.store, s.id, ours.Request{Key: "a"}, &w.out)
@@ -124,7 +125,7 @@ func TestSameSizes(t *testing.T) {
 		if !ok {
 			break
 		}
-		if got, want := m.Size(header), marshalled(&m, header).Size(); got != want {
+		if got, want := m.Size(header), release.Size(marshalled(&m, header)); got != want {
 			t.Fatalf("%+v has %d bytes, theirs %d", m, got, want)
 		}
 		compared++

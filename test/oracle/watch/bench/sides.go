@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 const value = "0123456789abcdef0123456789abcdef"
@@ -82,7 +83,7 @@ func (s *theirSide) watch(stream int, key, end string) {
 	if end != "" {
 		last = []byte(end)
 	}
-	if _, err := s.streams[stream].Watch(0, []byte(key), last, 0); err != nil {
+	if _, err := release.Watch(s.streams[stream], 0, []byte(key), last, 0); err != nil {
 		panic(err)
 	}
 }
