@@ -7,7 +7,6 @@ import (
 	"io"
 
 	"github.com/olekukonko/tablewriter"
-	"github.com/olekukonko/tablewriter/tw"
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/server/v3/etcdserver/txn"
@@ -91,7 +90,7 @@ func Watch(s mvcc.WatchStream, id mvcc.WatchID, key, end []byte, rev int64, f ..
 
 // Table writes a table of one row as etcdctl does.
 func Table(w io.Writer, header, row []string) error {
-	config := tablewriter.NewConfigBuilder().WithRowAlignment(tw.AlignRight).Build()
+	config := tablewriter.NewConfigBuilder().WithRowAlignment("right").Build()
 	t := tablewriter.NewTable(w, tablewriter.WithConfig(config))
 	t.Header(header)
 	if err := t.Append(row); err != nil {
