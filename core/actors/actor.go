@@ -120,7 +120,8 @@ func (a *Actor) Start(now sim.Time, c *rest.Client, out *rest.Output) {
 	if a.cfg.Identity == "" {
 		a.begin(now, c, out)
 	} else {
-		a.elector = informer.NewElector(kinds[a.kind].lease, a.cfg.Identity, a.stream())
+		elector := informer.NewElector(kinds[a.kind].lease, a.cfg.Identity, a.stream())
+		a.elector = elector.In("kube-system")
 		a.elector.Start(now, c, out)
 	}
 	a.arm(now, out)

@@ -118,6 +118,7 @@ func (w waiting) fold(h uint64) uint64 {
 // Carry is a command of a shell. It is the last step of its output: what became of it goes to Console.Carried.
 type Carry struct {
 	Command script.Command
+	Machine sim.Host // the member's machine that it was sent to, with ssh or into a container; 0: none
 	job     uint64
 	environ []string // what it sees
 }

@@ -6,13 +6,11 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 )
-
-// directoriesMost is how many of the directories made with mkdir are remembered.
-const directoriesMost = 1000
 
 // inspect answers what a shell asks about its machine. That takes no time and sends nothing.
 func (t turn) inspect(want *shell.Wanted) shell.Answer {
@@ -32,26 +30,25 @@ func (t turn) inspect(want *shell.Wanted) shell.Answer {
 		}
 		return refusal("the metric "+want.Metric, "To list the metrics that are, type: "+family+"_")
 	}
-	for _, dir := range want.Directories {
-		if len(t.shells.directories) == directoriesMost {
-			return refusal("making this many directories", "Leave out mkdir: a backup can be saved anywhere.")
-		}
-		if !slices.Contains(t.shells.directories, dir) {
-			t.shells.directories = append(slices.Clip(t.shells.directories), dir)
-		}
-	}
-	h := t.machine()
+	q := probe.Question{Topic: probe.Files, Path: "/"}
 	if want.Question != nil {
-		h.Answer = t.Cluster.Probe(t.host(), want.Question)
+		q = *want.Question
 	}
-	return shell.Answer{Ended: true, Host: h}
+	for _, dir := range want.Directories {
+		if h := t.machine(&probe.Question{Topic: probe.Make, Member: q.Member, Path: dir}); h.Answer.Refusal != nil {
+			return shell.Answer{Ended: true, Host: h}
+		}
+	}
+	return shell.Answer{Ended: true, Host: t.machine(&q)}
 }
 
-func (t turn) machine() *shell.Host {
-	h := &shell.Host{Running: t.Cluster.Running(), Member: t.Client.Nearby().Host.Number(), Files: t.Cluster.Backups(),
-		Directories: slices.Clone(t.shells.directories), Names: t.Cluster.Aliases(), HostNames: t.Cluster.HostNames()}
-	for _, dir := range t.Cluster.DataDirs() {
-		h.Files, h.Directories = append(h.Files, dir+"/member/snap/db"), append(h.Directories, dir+"/member/wal")
+// machine returns the state of the client's machine, with the answer to a question.
+func (t turn) machine(q *probe.Question) *shell.Host {
+	a := t.Cluster.Probe(t.host(), q)
+	h := &shell.Host{Running: t.Cluster.Running(), Member: t.Client.Nearby().Host.Number(), Directories: a.Dirs,
+		Names: t.Cluster.Aliases(), HostNames: t.Cluster.HostNames(), Answer: a}
+	for _, f := range a.Files {
+		h.Files = append(h.Files, f.Path)
 	}
 	return h
 }
@@ -76,7 +73,8 @@ func (t turn) cannotSave(call script.Call) string {
 	if !saves || t.Cluster == nil {
 		return ""
 	}
-	switch name, h := script.AbsolutePath("", save.File), t.machine(); {
+	name := script.AbsolutePath("", save.File)
+	switch h := t.machine(&probe.Question{Topic: probe.Files, Path: name}); {
 	case h.Blocked(path.Dir(name) + "/"):
 		return "could not open " + save.File + ".part (open " + save.File + ".part: not a directory)"
 	case h.Blocked(name), strings.HasSuffix(save.File, "/"):

@@ -13,9 +13,7 @@ type shells struct {
 	vars [sim.MaxClients + 1]shell.Vars
 	mode [sim.MaxClients + 1]shell.Mode
 
-	options     [sim.MaxClients + 1]shell.Options
-	directories []string // made with mkdir; replaced, never written in place
-
+	options [sim.MaxClients + 1]shell.Options
 }
 
 // job is a program that is being carried out.

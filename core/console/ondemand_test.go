@@ -124,7 +124,7 @@ func TestComponentsWriteEventsOnRequest(t *testing.T) {
 }
 
 func TestKubeletsRenewNodeLeases(t *testing.T) {
-	const renewals = "etcdctl get /registry/leases/kube-node-lease/node2 -w json | jq '.kvs[0].version'"
+	const renewals = "etcdctl get /registry/leases/kube-node-lease/node2 --keys-only -w json | jq '.kvs[0].version'"
 	w := ready(t)
 	runKubectlSteps(t, w, []kubectlStep{
 		{[]string{"controlplane start"}, "kubectl get nodes", "…run: controlplane start --register-nodes\n"},

@@ -60,6 +60,7 @@ func (t turn) print(id uint64, p Printed) {
 		t.unwatch(id)
 		t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Kill(now, id, out) }))
 	}
+	t.explainValues(&p)
 	if p.Done {
 		t.remove(id)
 	}

@@ -203,7 +203,7 @@ func TestCommonOneLiners(t *testing.T) {
 		"printf '%2500000s' x | wc -c":                                        "2500000\n",
 		`echo 6071132823457310584 | awk '{ printf "%d\n", $1 }'`:              "6071132823457310720\n",
 		"docker ps -f name=etcd-n2 --format '{{.Names}}'":                     "k8s_etcd_etcd-n2_kube-system_0\n",
-		"kubectl describe pod -n kube-system etcd-n3 | grep -o 'data-dir=.*'": "data-dir=n3.etcd\n",
+		"kubectl describe pod -n kube-system etcd-n3 | grep -o 'data-dir=.*'": "data-dir=/var/lib/etcd\n",
 		"etcd_disk_wal_fsync_duration_seconds_count | grep -c ^etcd":          "3\n",
 		"a=$(date +%s); sleep 3; jq -n --argjson a $a 'now - $a | floor'":     "3\n",
 	})
@@ -237,7 +237,7 @@ func TestGapsDoNotLookLikeEtcdutlsErrors(t *testing.T) {
 		"etcdutl snapshot restore b.db --name a --initial-advertise-peer-urls http://a:2380 " +
 			"--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380,d=http://d:2380",
 		"etcdutl snapshot restore b.db --wal-dir /wal",
-		"etcdutl defrag --data-dir /var/lib/etcd/", "ETCDCTL_DISCOVERY_SRV=example.com etcdctl get /color",
+		"true; etcdutl defrag --data-dir /var/lib/etcd/", "ETCDCTL_DISCOVERY_SRV=example.com etcdctl get /color",
 	} {
 		if got := paste(t, w.Clone(), text); got.exit != 125 || !strings.HasPrefix(got.stderr, "etcdscope: ") {
 			t.Errorf("%s: got %+v", text, got)

@@ -210,7 +210,8 @@ func (t turn) fulfil(number uint64, want *shell.Wanted) bool {
 		t.wakeAt(j.until, &j)
 	}
 	t.shells.put(j)
-	t.step(&Carry{Command: r.Command, job: number, environ: want.Env})
+	machine, _ := want.Member.Member()
+	t.step(&Carry{Command: r.Command, Machine: sim.Member(machine), job: number, environ: want.Env})
 	return true
 }
 

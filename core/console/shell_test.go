@@ -118,8 +118,8 @@ const dateNote = "note: Every run starts on January 1, 2026 at 00:00 UTC\n"
 func TestShellState(t *testing.T) {
 	w := ready(t)
 	before := w.Hash()
-	if got := typedLines(t, w, "etcdctl put a 1; put z $(hostname)"); !strings.Contains(got,
-		"hostname is not simulated") || w.Console().Commands() != 0 {
+	if got := typedLines(t, w, "etcdctl put a 1; put z $(whoami)"); !strings.Contains(got,
+		"whoami is not simulated") || w.Console().Commands() != 0 {
 		t.Errorf("a text that is refused: %s", got)
 	}
 	if w.Now() == 0 || before == 0 {

@@ -105,16 +105,17 @@ func (d *Database) StorageVersion() string { return d.cluster.version }
 
 // The kinds of a member's wakes.
 const (
-	WakeSynced  uint8 = iota // the fsync is done
-	WakeApplied              // the entries at the head of the apply queue are applied
-	WakeExpire               // the oldest request may have run out of time
-	WakeLeases               // it is time to look for expired leases
-	WakeCompact              // the next batch of a compaction
-	WakeWatch                // what the watchers asked for
-	WakeDefrag               // the defragmentation is done
-	WakeLook                 // handlers, or a round of ReadIndex, may have waited long enough
-	WakeStop                 // the member was removed: its process ends
-	WakeDisk                 // a slow or stalled disk has done the next step of a job on the database
+	WakeSynced   uint8 = iota // the fsync is done
+	WakeApplied               // the entries at the head of the apply queue are applied
+	WakeExpire                // the oldest request may have run out of time
+	WakeLeases                // it is time to look for expired leases
+	WakeCompact               // the next batch of a compaction
+	WakeWatch                 // what the watchers asked for
+	WakeDefrag                // the defragmentation is done
+	WakeLook                  // handlers, or a round of ReadIndex, may have waited long enough
+	WakeStop                  // the member was removed: its process ends
+	WakeDisk                  // a slow or stalled disk has done the next step of a job on the database
+	WakeShutdown              // a process that is shutting down looks whether it can exit
 )
 
 // Reset empties the output for the next input.

@@ -14,6 +14,13 @@ const (
 	snapBytes    = 8 << 10 // a .snap file holds only the membership
 )
 
+// Copy returns what a copy of the directory holds: everything that has been synced.
+func (d *Data) Copy() Data {
+	c := d.clone()
+	c.wal.crash()
+	return c
+}
+
 // Files lists the data directory, with paths below dir. running is the member whose process uses it, or nil.
 func (d *Data) Files(dir string, running *Member) []probe.File {
 	last, _ := d.wal.Synced()

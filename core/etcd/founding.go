@@ -184,13 +184,7 @@ func (b Bootstrap) advertises(own, advertised []string) string {
 	if slices.Equal(own, advertised) {
 		return ""
 	}
-	why := "len(" + quotedList(advertised) + ") != len(" + quotedList(own) + ")"
-	for i := range own {
-		if len(own) == len(advertised) && own[i] != advertised[i] {
-			why = "resolved urls: " + strconv.Quote(advertised[i]) + " != " + strconv.Quote(own[i])
-			break
-		}
-	}
+	why := difference(advertised, own)
 	list := strings.Join(advertised, ",")
 	if missing := missingFrom(advertised, own); len(missing) > 0 {
 		return "--initial-cluster has " + pairs(b.Name, missing) + " but missing from --initial-advertise-peer-urls=" + list +
@@ -201,6 +195,16 @@ func (b Bootstrap) advertises(own, advertised []string) string {
 			pairs(b.Name, advertised)
 	}
 	return "failed to resolve " + list + " to match --initial-cluster=" + pairs(b.Name, advertised) + " (" + why + ")"
+}
+
+// difference says how two lists of URLs differ.
+func difference(a, b []string) string {
+	for i := range a {
+		if len(a) == len(b) && a[i] != b[i] {
+			return "resolved urls: " + strconv.Quote(a[i]) + " != " + strconv.Quote(b[i])
+		}
+	}
+	return "len(" + quotedList(a) + ") != len(" + quotedList(b) + ")"
 }
 
 // quotedList writes a list as Go's %q does.

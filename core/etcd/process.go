@@ -28,6 +28,8 @@ type process struct {
 	incoming   []incoming
 	compacting bool // a wake for the next batch of a compaction is under way
 
+	shutdown shutdown
+
 	paused bool
 	inbox  []input // what arrived while the process was paused
 	ended  bool    // it crashed in the input under way
@@ -85,6 +87,9 @@ func (p *process) clone() *process {
 
 func (p *process) fold(h uint64) uint64 {
 	h = p.streams.fold(p.server.fold(p.applier.fold(p.loop.fold(h))))
+	if s := p.shutdown; s.begun {
+		h = rng.Fold(h, uint64(s.since), uint64(s.successor))
+	}
 	return rng.Fold(h, uint64(len(p.incoming)), rng.Bit(p.compacting), rng.Bit(p.paused), uint64(len(p.inbox)))
 }
 
@@ -253,6 +258,8 @@ func (p *process) wake(t *turn, k uint8, links *Links) {
 		p.continueJob(t)
 	case WakeLook:
 		p.server.wakeLook(t)
+	case WakeShutdown:
+		p.continueShutdown(t)
 	case WakeStop:
 		if !t.storage.disk.Stalled {
 			p.writeBackend(t)

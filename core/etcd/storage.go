@@ -61,7 +61,10 @@ func (d *Data) RecoveryTime() sim.Time {
 		each  = 3 * sim.Microsecond
 	)
 	last, _ := d.wal.Synced()
-	return start + each*sim.Time(last-d.wal.snapshot.Index) + each*sim.Time(d.backend.Store.Revision())
+	// Compacted revisions have no rows to read. The first few still count, which keeps the timing of small runs.
+	const compactedMost = 10_000
+	rows := min(d.backend.Store.Revision(), int64(d.backend.Store.Rows())+compactedMost)
+	return start + each*sim.Time(last-d.wal.snapshot.Index) + each*sim.Time(rows)
 }
 
 // commitBackend writes the store's changes to the database file: every 100 ms, or at 10,000 changes (backend.go).

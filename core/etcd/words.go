@@ -42,6 +42,9 @@ func (e *Event) processText() msg.Text {
 		return msg.Plural(e.Count, "serves clients|with %d request waiting", "serves clients|with %d requests waiting",
 			e.Count)
 	case Crashed:
+		if WasStopped(e.Text) {
+			return msg.New("shut down|")
+		}
 		if e.Text != "" {
 			return msg.New("crashed|%s", e.Text)
 		}

@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -19,7 +20,11 @@ type Backup struct {
 	Damaged  bool // its bytes are not those that its checksum was made of
 	Unhashed bool // it is a member's database file, which has no checksum
 	Database *etcd.Database
+
+	origin string // the name of the file that it is a copy of, if any
 }
+
+func (b *Backup) firstName() string { return cmp.Or(b.origin, b.File) }
 
 // BackupsMost is how many files a run can hold.
 const BackupsMost = 64

@@ -1,6 +1,8 @@
 package files
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/rng"
@@ -12,7 +14,8 @@ import (
 // are replaced, never written in place.
 type Files struct {
 	shelf     []Directory
-	backups   []Backup // newest first
+	dirs      [sim.MaxMembers + 1][]string // each machine's plain directories
+	backups   []Backup                     // newest first
 	restoring restoring
 	founded   uint32 // counts the clusters that were founded after the first
 }
@@ -23,12 +26,19 @@ type Directory struct {
 	Name string
 	Data etcd.Data
 	Seen observer.Directory // of it, by the judges
+
+	Renamed bool // Name is that of its member subdirectory, which has been renamed, so that etcd does not find it
+	Private bool // it was made on its machine, and other machines' consoles do not see it
+}
+
+func (d *Directory) is(h sim.Host, name string) bool {
+	return d.Host == h && !d.Renamed && script.SamePath(d.Name, name)
 }
 
 // Shelved returns a directory that a machine does not use now; nil if it has none of that name.
 func (f *Files) Shelved(h sim.Host, name string) *Directory {
 	for i := range f.shelf {
-		if d := &f.shelf[i]; d.Host == h && script.SamePath(d.Name, name) {
+		if d := &f.shelf[i]; d.is(h, name) {
 			return d
 		}
 	}
@@ -49,7 +59,7 @@ func (f *Files) Shelve(d Directory) { f.shelf = append(f.shelf[:len(f.shelf):len
 func (f *Files) Unshelve(h sim.Host, name string) {
 	var kept []Directory
 	for _, d := range f.shelf {
-		if d.Host != h || !script.SamePath(d.Name, name) {
+		if !d.is(h, name) {
 			kept = append(kept, d)
 		}
 	}
@@ -110,7 +120,7 @@ type restoring struct {
 // with the same flags, unless this machine has its directory already. Then a new cluster begins.
 func (f *Files) Restoration(c script.SnapshotRestore, from *Backup, h sim.Host) uint32 {
 	c.Name, c.DataDir, c.PeerURLs, c.Flags = "", "", "", script.Flags{}
-	c.File = from.File // however the line spells its path
+	c.File = from.firstName() // however the line spells its path, and of whichever copy
 	r := &f.restoring
 	if r.command != c || r.at != from.At || r.made&h.Bit() != 0 {
 		*r = restoring{command: c, at: from.At, history: f.NewHistory()}
@@ -123,7 +133,8 @@ func (f *Files) Restoration(c script.SnapshotRestore, from *Backup, h sim.Host) 
 func (f *Files) Fold(h uint64) uint64 {
 	for i := range f.shelf {
 		d := &f.shelf[i]
-		h = rng.Fold(h, uint64(d.Host), rng.Name(d.Name), rng.Name(d.Data.Whose()), rng.Bit(d.Seen.Altered))
+		h = rng.Fold(h, uint64(d.Host), rng.Name(d.Name), rng.Name(d.Data.Whose()),
+			rng.Bit(d.Seen.Altered)|rng.Bit(d.Renamed)<<1)
 	}
 	for i := range f.backups {
 		b := &f.backups[i]
@@ -137,5 +148,7 @@ func (f *Files) Fold(h uint64) uint64 {
 	return h
 }
 
-// Clear forgets the directories that were put aside.
-func (f *Files) Clear() { f.shelf = nil }
+// Clear forgets the directories that were put aside, except those that an operator has made on their machines.
+func (f *Files) Clear() {
+	f.shelf = slices.DeleteFunc(slices.Clone(f.shelf), func(d Directory) bool { return !d.Private })
+}

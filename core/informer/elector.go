@@ -24,6 +24,7 @@ const (
 // Reference: client-go tools/leaderelection/leaderelection.go.
 type Elector struct {
 	name, identity string
+	namespace      string
 	chance         rng.Stream
 
 	leading  bool
@@ -59,7 +60,14 @@ type record struct {
 // NewElector returns one that has not started. The lease lies in the namespace default; no other program has the same
 // identity.
 func NewElector(lease, identity string, chance rng.Stream) Elector {
-	return Elector{name: lease, identity: identity, chance: chance}
+	return Elector{name: lease, namespace: "default", identity: identity, chance: chance}
+}
+
+// In returns the elector with its lease in another namespace.
+func (e *Elector) In(namespace string) Elector {
+	moved := *e
+	moved.namespace = namespace
+	return moved
 }
 
 // Leads reports whether the program may work.
@@ -117,7 +125,7 @@ func (e *Elector) read(now sim.Time, c *rest.Client, out *rest.Output) {
 }
 
 func (e *Elector) do(now sim.Time, r kubeapi.Request, c *rest.Client, out *rest.Output) {
-	r.Resource, r.Namespace, r.Timeout = kubeapi.Leases, "default", electTimeout
+	r.Resource, r.Namespace, r.Timeout = kubeapi.Leases, e.namespace, electTimeout
 	if r.Verb != kubeapi.Create {
 		r.Name = e.name
 	}
@@ -131,8 +139,8 @@ func (e *Elector) write(now sim.Time, s step, c *rest.Client, out *rest.Output) 
 	acquired, changes := kubeapi.MicroTime(e.began), e.record.changes
 	if s == creating {
 		verb, changes = kubeapi.Create, 0
-		lease = json.Filled(`{"apiVersion":$,"kind":"Lease","metadata":{"name":$,"namespace":"default"}}`,
-			kubeapi.Leases.APIVersion(), e.name)
+		lease = json.Filled(`{"apiVersion":$,"kind":"Lease","metadata":{"name":$,"namespace":$}}`,
+			kubeapi.Leases.APIVersion(), e.name, e.namespace)
 	} else {
 		lease = e.lease.JSON()
 		if e.record.holder == e.identity {

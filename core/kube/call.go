@@ -157,7 +157,7 @@ func (l calls) clone() calls {
 
 func (s *Server) respond(c *call, r kubeapi.Response, out *Output) {
 	s.calls.end(c)
-	s.counts.answered(out.now, c, r.Code)
+	s.answered(c, r.Code, out)
 	if c.own() {
 		return
 	}

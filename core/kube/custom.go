@@ -29,7 +29,7 @@ func (s *Server) findDefinition(now sim.Time, c *call, out *Output) {
 
 // definitionRead continues a call with the definition that etcd has.
 func (s *Server) definitionRead(now sim.Time, c *call, a *Answer, out *Output) {
-	switch crd, status := readOne(kubeapi.CustomResourceDefinitions.Type(), a); {
+	switch crd, status := readOne(kubeapi.CustomResourceDefinitions.Type(), a, false); {
 	case status != nil:
 		s.refuse(c, status, out)
 	case crd == nil:

@@ -136,12 +136,8 @@ func (s *Server) Metrics() []Metric {
 		{Name: "apiserver_cache_list_returned_objects_total", Value: s.counts.Returned},
 		{Name: "apiserver_cache_list_total", Value: s.counts.Lists},
 		{Name: "apiserver_watch_cache_consistent_read_total", Labels: `fallback="true"`, Value: s.counts.Fallbacks},
-		{Name: "etcd_request_errors_total", Value: s.counts.Errors},
 	} {
 		list = append(list, m)
 	}
-	for i := range Operations {
-		list = append(list, Metric{"etcd_requests_total", `operation="` + Operations[i] + `"`, s.counts.Etcd[i].Total()})
-	}
-	return list
+	return append(list, s.counters.metrics()...)
 }

@@ -32,9 +32,13 @@ apiserver_watch_cache_events_received_total{resource="configmaps"} 2
 apiserver_watch_cache_initializations_total{resource="configmaps"} 1
 apiserver_watch_cache_resource_version{resource="configmaps"} 7
 apiserver_cache_list_total{} 1
-etcd_requests_total{operation="get"} 2
-etcd_requests_total{operation="create"} 5
-etcd_requests_total{operation="delete"} 1`
+etcd_requests_total{group="",operation="create",resource="configmaps"} 1
+apiserver_request_total{code="201",group="",resource="configmaps",subresource="",verb="POST"} 1
+apiserver_request_total{code="200",group="",resource="configmaps",subresource="",verb="WATCH"} 10000
+etcd_requests_total{group="",operation="get",resource="configmaps"} 2
+etcd_requests_total{group="",operation="delete",resource="configmaps"} 1
+apiserver_request_total{code="200",group="",resource="configmaps",subresource="",verb="DELETE"} 1
+apiserver_request_total{code="200",group="",resource="configmaps",subresource="",verb="LIST"} 1`
 	if text := strings.Join(got, "\n"); text != want {
 		t.Errorf("%s\nwant\n%s", text, want)
 	}

@@ -60,9 +60,11 @@ func (s *Server) show(c *call, o *kubeapi.Object, status *kubeapi.Status, out *O
 }
 
 // read takes the object out of etcd's answer; nil: there is none.
-func (c *call) read(a *Answer) (*kubeapi.Object, *kubeapi.Status) { return readOne(c.req.Type(), a) }
+func (c *call) read(a *Answer) (*kubeapi.Object, *kubeapi.Status) {
+	return readOne(c.req.Type(), a, c.req.Verb == kubeapi.Update || c.req.Verb == kubeapi.Patch)
+}
 
-func readOne(of kubeapi.Type, a *Answer) (*kubeapi.Object, *kubeapi.Status) {
+func readOne(of kubeapi.Type, a *Answer, updates bool) (*kubeapi.Object, *kubeapi.Status) {
 	if a.Err != "" {
 		return nil, strategy.Internal(a.Err)
 	}
@@ -70,17 +72,7 @@ func readOne(of kubeapi.Type, a *Answer) (*kubeapi.Object, *kubeapi.Status) {
 	if len(body.KVs) == 0 {
 		return nil, nil
 	}
-	return decode(of, &body.KVs[0])
-}
-
-// decode reads what lies in etcd. It may be anything: etcd has other clients, too.
-func decode(of kubeapi.Type, kv *mvcc.KeyValue) (*kubeapi.Object, *kubeapi.Status) {
-	o, err := of.Read(kv.Value, kv.ModRevision)
-	if err != nil {
-		return nil, strategy.Internal("couldn't get version/kind; json parse error: " + err.Error())
-	}
-	o.Astray = o.Key() != kv.Key
-	return o, nil
+	return decodeOne(of, &body.KVs[0], updates)
 }
 
 // tooNew refuses to answer with less than was asked for; nil: it is not less.
@@ -190,7 +182,7 @@ func (s *Server) paged(c *call, a *Answer, out *Output) {
 			break
 		}
 		p.last = body.KVs[i].Key
-		o, status := decode(c.req.Type(), &body.KVs[i])
+		o, status := decodeListed(c.req.Type(), body.KVs[i:])
 		if status != nil {
 			s.refuse(c, status, out)
 			return

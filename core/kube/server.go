@@ -32,9 +32,10 @@ type Server struct {
 	eventLease  eventLease
 	usage       usage
 
-	asks   uint64 // that were ever made
-	wakeAt sim.Time
-	counts Counts
+	asks     uint64 // that were ever made
+	wakeAt   sim.Time
+	counts   Counts
+	counters counters
 }
 
 // New returns an API server that does not run.
@@ -76,7 +77,7 @@ func (s *Server) Clone() *Server {
 			c.storages[i] = t.clone()
 		}
 	}
-	c.calls, c.streams = s.calls.clone(), s.streams.clone()
+	c.calls, c.streams, c.counters = s.calls.clone(), s.streams.clone(), slices.Clone(s.counters)
 	return &c
 }
 
@@ -216,7 +217,7 @@ func (s *Server) Answered(now sim.Time, ask uint64, a Answer, out *Output) {
 		c := s.calls[i]
 		c.ask = 0
 		s.counts.Etcd[c.operation()].add(now-c.asked, 1)
-		if a.Err != "" {
+		if s.counters.askedEtcd(c, a.Err != ""); a.Err != "" {
 			s.counts.Errors++
 		}
 		if a.Err == api.ErrDeadline && now >= c.ends() && c.req.Resource != kubeapi.NoResource {
@@ -248,6 +249,8 @@ func (s *Server) Watched(now sim.Time, ask uint64, m *watch.Message, out *Output
 		s.settle(now, t.of(), out)
 	} else if ask == s.compactions.ask && ask != 0 {
 		s.compactions.watched(now, m)
+	} else {
+		s.relay(now, ask, m, out)
 	}
 	s.plan(now, out)
 }

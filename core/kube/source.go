@@ -120,7 +120,7 @@ func (s *source) answered(a *Answer, asks *uint64, out *Output) found {
 	}
 	body, _ := a.Reply.Body.(api.RangeReply)
 	for i := range body.KVs {
-		o, status := decode(s.of, &body.KVs[i])
+		o, status := decodeListed(s.of, body.KVs[i:])
 		if status != nil {
 			return s.fail(status.Message)
 		}
@@ -207,12 +207,8 @@ func (s *source) event(change *mvcc.Change, prev []mvcc.KeyValue, i int) (e kube
 	default:
 		e.Type = kubeapi.Modified
 	}
-	o, status := decode(s.of, &kv)
-	if status != nil {
-		return e, status.Message
-	}
-	e.Object = o
-	return e, ""
+	e.Object, why = decode(s.of, &kv)
+	return e, why
 }
 
 func (s *source) fold(h uint64) uint64 {

@@ -36,7 +36,7 @@ func (s *Server) measure(c *call, a *Answer, out *Output) {
 			c.counts = append(c.counts, objectCount{of: r.Type()})
 		}
 		for i := range body.KVs {
-			if crd, status := decode(kubeapi.CustomResourceDefinitions.Type(), &body.KVs[i]); status == nil {
+			if crd, wrong := decode(kubeapi.CustomResourceDefinitions.Type(), &body.KVs[i]); wrong == "" {
 				c.counts = append(c.counts, objectCount{of: kubeapi.DefinitionOf(crd).Type()})
 			}
 		}

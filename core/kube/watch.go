@@ -20,6 +20,7 @@ type stream struct {
 	sent    uint64
 	unread  []int // bytes of the frames that the client has not read yet
 	ends    sim.Time
+	direct  *direct // nil: the cache serves it
 }
 
 // windowGo is how much Go's HTTP/2 client lets come of a stream that nobody reads.
@@ -61,6 +62,10 @@ func (s *Server) watched(now sim.Time, c *call, out *Output) {
 		s.close(now, c.req.ID, nil, out)
 		return
 	}
+	if c.req.Resource == kubeapi.Events && !c.state && c.version > 0 && c.version < store.Oldest() {
+		s.watchDirectly(now, c, out)
+		return
+	}
 	ends := s.begin(now, c, out)
 	w := cache.Watch{ID: c.req.ID, Selector: c.Selector, Version: c.version, State: c.state, Bookmarks: c.req.Bookmarks,
 		Deadline: ends, Clients: c.req.Clients}
@@ -85,7 +90,7 @@ func (s *Server) reject(c *call, status *kubeapi.Status, out *Output) {
 // begin makes the stream of a watch.
 func (s *Server) begin(now sim.Time, c *call, out *Output) (ends sim.Time) {
 	s.calls.end(c)
-	s.counts.answered(out.now, c, 200)
+	s.answered(c, 200, out)
 	r := c.req
 	t := stream{id: r.ID, to: r.From, of: r.Type(), clients: r.Clients, window: r.Window, ends: c.began + r.Timeout}
 	if r.Timeout == 0 {
@@ -138,7 +143,7 @@ func (s *Server) Watches(id uint64) bool { return s.streams.find(id) != nil }
 // pump sends what a watch has for its client, as much as may be under way.
 func (s *Server) pump(now sim.Time, id uint64, out *Output) {
 	t := s.streams.find(id)
-	if t == nil {
+	if t == nil || t.direct != nil {
 		return
 	}
 	store, room := s.storages.of(t.of).cache, t.window
@@ -194,7 +199,10 @@ func (s *Server) close(now sim.Time, id uint64, status *kubeapi.Status, out *Out
 // forget drops a stream that has ended, and its watch.
 func (s *Server) forget(now sim.Time, id uint64, out *Output) {
 	if t := s.streams.find(id); t != nil {
-		s.storages.of(t.of).cache.Stop(now, id, &out.cache)
+		if s.storages.of(t.of).cache.Stop(now, id, &out.cache); t.direct != nil {
+			from := t.direct.source
+			from.stop(out)
+		}
 		i := s.streams.place(id)
 		s.streams.list = slices.Delete(s.streams.list, i, i+1)
 	}

@@ -21,6 +21,7 @@ const (
 	TooManyRequests       Reason = "TooManyRequests"
 	Timeout               Reason = "Timeout"
 	InternalError         Reason = "InternalError"
+	StoreReadError        Reason = "StorageReadError"
 	MethodNotAllowed      Reason = "MethodNotAllowed"
 	UnsupportedMediaType  Reason = "UnsupportedMediaType"
 )

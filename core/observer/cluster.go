@@ -37,6 +37,9 @@ type Directory struct {
 	start   uint32 // the last start of a process from it; 0: there was none
 }
 
+// Outdated returns what is known of a copy that was made while a process ran from the directory.
+func (d Directory) Outdated() Directory { return Directory{Altered: d.Altered} }
+
 // Directory returns what has been seen of the directory that a machine uses.
 func (o *Observer) Directory(h sim.Host) Directory { return o.cluster.directories[h.Number()] }
 

@@ -14,10 +14,11 @@ type Command interface {
 }
 
 // Crash stops a member: its memory and what it had not synced to disk are lost. With Torn, half of what it was writing
-// had reached the disk.
+// had reached the disk. With Clean it is no crash but a shutdown, and is written as stop.
 type Crash struct {
 	Member Name
 	Torn   bool
+	Clean  bool
 }
 
 // Pause freezes a member: it handles nothing, and what reaches it waits.
@@ -118,6 +119,9 @@ func (c Resume) String() string   { return "resume " + string(c.Member) }
 func (c Campaign) String() string { return "timeout " + string(c.Member) }
 
 func (c Crash) String() string {
+	if c.Clean {
+		return "stop " + string(c.Member)
+	}
 	if c.Torn {
 		return "crash " + string(c.Member) + " --torn"
 	}

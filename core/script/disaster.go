@@ -27,6 +27,7 @@ type Restart struct {
 	Member  Name
 	DataDir string // "": the one that it had, or a new one if that belongs to a member which was removed and replaced
 	State   ClusterState
+	Cluster string    // --initial-cluster
 	Force   bool      // --force-new-cluster
 	Flags   EtcdFlags // they stay in force at later restarts
 
@@ -142,7 +143,7 @@ func (c Corrupt) String() string {
 }
 
 func (c Restart) String() string {
-	return "restart " + string(c.Member) + flagText("data-dir", c.DataDir) +
+	return "restart " + string(c.Member) + flagText("data-dir", c.DataDir) + flagText("initial-cluster", c.Cluster) +
 		flagText("initial-cluster-state", string(c.State)) +
 		flagIf("force-new-cluster", c.Force) + c.Flags.arguments()
 }

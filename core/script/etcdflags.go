@@ -91,7 +91,7 @@ func etcdFlagNames(v *Verb) []string {
 func (r *reader) restart(v *Verb) Command {
 	var flags EtcdFlags
 	var rest []word
-	experimental := ""
+	experimental, cluster := "", ""
 	for r.err == nil && len(r.words) > 0 {
 		w, _ := r.next("")
 		name, value, glued := strings.Cut(w.text, "=")
@@ -100,9 +100,12 @@ func (r *reader) restart(v *Verb) Command {
 		case !isFlag || slices.Contains(v.flags, name):
 			rest = append(rest, w)
 			continue
-		case strings.HasPrefix(name, "--listen-") || name == "--initial-cluster": // both follow from the members' URLs
+		case strings.HasPrefix(name, "--listen-") || name == "--initial-cluster":
 			if !glued {
-				r.text(msg.Mark("the value of the flag"))
+				value = r.text(msg.Mark("the value of the flag"))
+			}
+			if name == "--initial-cluster" { // members listen at the URLs that they advertise
+				cluster = value
 			}
 			continue
 		case s == nil:
@@ -126,6 +129,7 @@ func (r *reader) restart(v *Verb) Command {
 	r.words = rest
 	c, _ := r.build(v.Name, r.options(v.Name, v.flags)).(Restart)
 	r.done()
+	c.Cluster = cluster
 	if c.Flags, c.Experimental = flags, experimental; flags != "" && !strings.HasPrefix(string(c.Member), "n") {
 		r.fail(1, "Only a member takes etcd's flags. Use a name such as n1.")
 	}

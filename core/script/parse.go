@@ -168,6 +168,11 @@ func (r *reader) build(verb string, o options) Command {
 	switch verb {
 	case "crash":
 		return Crash{Member: r.running(), Torn: o.has("--torn")}
+	case "stop":
+		if r.take(string(TheLeader)) {
+			return Crash{Member: TheLeader, Clean: true}
+		}
+		return Crash{Member: r.member(), Clean: true}
 	case "pause":
 		return Pause{r.clientOr(r.running)}
 	case "resume":

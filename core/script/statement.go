@@ -215,7 +215,7 @@ func (r *reader) statement(first bool) Statement {
 		if r.take("error") {
 			text := r.text(msg.Mark("part of the expected error"))
 			r.mark("from", msg.Mark("from, followed by a command"))
-			return ExpectError{p, text, r.command()}
+			return ExpectError{p, text, r.refusable()}
 		}
 		return Expect{p, r.expr(), r.lasting()}
 	case r.take("at"):
@@ -314,4 +314,22 @@ func isKey(key string) bool {
 		}
 	}
 	return key != "" && key[0] != '-'
+}
+
+// refusable reads the command of expect error. It may also be a program that only the shell knows, and refuses.
+func (r *reader) refusable() Command {
+	if len(r.words) == 0 {
+		return r.command()
+	}
+	first := r.words[0].text
+	if IsCommand(first) || findVerb(first) != nil || toolOf(r.words) != "" || strings.HasPrefix(first, envPrefix) ||
+		Near(first, Commands()) != "" {
+		return r.command()
+	}
+	var words []string
+	for _, w := range r.words {
+		words = append(words, Word(w.text))
+	}
+	r.words = nil
+	return Shell{Text: strings.Join(words, " ")}
 }

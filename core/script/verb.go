@@ -306,6 +306,10 @@ var verbs = [...]Verb{
 			"half of the write in progress reaches the disk."),
 		Examples: []string{"crash n1", "crash leader", "crash n1 --torn"}, args: []kind{aProcess}, flags: []string{"--torn"},
 	}, {
+		Name: "stop", Category: Processes, Usage: "stop MEMBER",
+		Help:     msg.Mark("Shuts a member down cleanly, as systemctl stop does. A leader first transfers its leadership."),
+		Examples: []string{"stop n1", "stop leader"}, args: []kind{aMember},
+	}, {
 		Name: "restart", Category: Processes,
 		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster] " +
 			"[--ETCD-FLAG VALUE …]",
@@ -526,7 +530,7 @@ var verbs = [...]Verb{
 // synonyms are words that people bring from elsewhere. They are no verbs, but the error for them names the right one.
 var synonyms = [...]struct{ word, verb string }{
 	{"delete", "del"}, {"remove", "del"}, {"rm", "del"}, {"set", "put"}, {"write", "put"}, {"read", "get"},
-	{"kill", "crash"}, {"stop", "crash"}, {"start", "restart"}, {"recover", "restart"}, {"freeze", "pause"},
+	{"kill", "crash"}, {"start", "restart"}, {"recover", "restart"}, {"freeze", "pause"},
 	{"unpause", "resume"}, {"campaign", "timeout"}, {"partition", "split"},
 	{"isolate", "split"}, {"disconnect", "cut"}, {"connect", "mend"}, {"slow", "latency"}, {"lag", "latency"},
 	{"lose", "drop"}, {"dup", "duplicate"},

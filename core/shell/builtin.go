@@ -17,7 +17,8 @@ const (
 
 // builtins are the commands that a shell carries out itself, or that might as well be.
 var builtins = [...]string{":", "true", "false", "echo", "printf", "export", "readonly", "unset", "set", "sleep",
-	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs", "cd", "pwd", "mkdir"}
+	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs", "cd", "pwd", "mkdir",
+	"rm", "rmdir", "mv", "cp", "ls", "sha256sum", "hostname", "pgrep", "pidof"}
 
 func isBuiltin(name string) bool {
 	for _, b := range builtins {
@@ -30,7 +31,7 @@ func isBuiltin(name string) bool {
 
 // run carries out a command with its arguments.
 func (c *carrier) run(argv []string, env Vars, s streams, piped bool) bool {
-	m := c.find(argv, piped)
+	m := c.find(argv, piped || s.in.given && !script.IsCommand(argv[0]))
 	if m.container != nil && m.kind != refused {
 		return c.inContainer(m, s)
 	}
@@ -160,7 +161,13 @@ func (c *carrier) text(m meant, env Vars, s streams) bool {
 		c.complain(&s, exitUsage, "sh: commands are nested too deeply")
 		return true
 	}
-	text, flags, _ := shellArguments(m.argv)
+	text, flags, given := shellArguments(m.argv)
+	if !given {
+		text, s.in = s.in.text, input{given: true}
+		if letters := strings.NewReplacer("-", "", "s", "").Replace(strings.Join(m.argv[1:], "")); letters != "" {
+			flags = []string{"-" + letters}
+		}
+	}
 	p, err := Read(text)
 	if e := mistake(err); e != nil {
 		if what, is := strings.CutSuffix(e.Mistake.Msg, " is not simulated"); is {
@@ -241,8 +248,12 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 		return c.xargs(args, s)
 	case "test", "[", "[[":
 		return c.test(argv, s)
-	case "mkdir":
-		return c.mkdir(args, s)
+	case "mkdir", "rm", "rmdir", "mv", "cp", "ls", "sha256sum":
+		return c.fileProgram(argv[0], args, s)
+	case "hostname":
+		return c.hostname(args, s)
+	case "pgrep", "pidof":
+		return c.pgrep(argv[0], args, s)
 	}
 	before := c.status
 	c.status = 0

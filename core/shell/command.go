@@ -63,7 +63,7 @@ var wrappers = [...]struct{ name, values, note string }{
 func find(argv []string, piped bool) meant {
 	m := meant{argv: argv}
 	for range depthMost {
-		if !m.unwrap() {
+		if !m.unwrap(piped) {
 			break
 		}
 	}
@@ -95,7 +95,7 @@ func (m *meant) which(piped bool) kind {
 		}
 		return tool
 	case isShell(name):
-		if _, _, ok := shellArguments(m.argv); ok {
+		if _, _, ok := shellArguments(m.argv); ok || piped && readsScript(m.argv) {
 			return texted
 		}
 		m.refuse(name+" without -c", "Paste the script's commands instead.")
@@ -142,7 +142,7 @@ func base(path string) string {
 }
 
 // unwrap takes one thing off the front. It reports whether there was one.
-func (m *meant) unwrap() bool {
+func (m *meant) unwrap(piped bool) bool {
 	if len(m.argv) == 0 {
 		return false
 	}
@@ -169,7 +169,7 @@ func (m *meant) unwrap() bool {
 		}
 	}
 	if name == "ssh" {
-		return m.ssh()
+		return m.ssh(piped)
 	}
 	return m.contained(name)
 }

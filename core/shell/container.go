@@ -46,6 +46,9 @@ func (m *meant) contained(name string) bool {
 		}
 		return true
 	}
+	if name == "k3s" {
+		m.refuse(strings.Join(m.argv[:min(2, len(m.argv))], " "), absent("rke2").Instead)
+	}
 	for _, r := range runtimes {
 		names := strings.Fields(r.names)
 		if !slices.Contains(names, name) {
@@ -77,9 +80,9 @@ func (m *meant) contained(name string) bool {
 }
 
 // ssh takes ssh HOST off the front of a command. Like the real one, it has a shell read the rest again.
-func (m *meant) ssh() bool {
+func (m *meant) ssh(piped bool) bool {
 	n := flagsEnd(m.argv, 1, "-i -o -p -l -F -J")
-	if n+1 >= len(m.argv) {
+	if n == len(m.argv) || n+1 == len(m.argv) && !piped {
 		m.refuse("an interactive ssh session", "Put the command on the same line, as in: ssh n2 journalctl -u etcd")
 		return false
 	}
@@ -89,6 +92,11 @@ func (m *meant) ssh() bool {
 		text = open
 	}
 	m.container, m.env, m.argv = &container{runtime: "ssh", name: host, stdin: true}, nil, []string{"sh", "-c", text}
+	if words := strings.Fields(strings.TrimPrefix(text, "sudo ")); len(words) == 0 {
+		m.argv = []string{"sh"}
+	} else if readsScript(words) {
+		m.argv = words
+	}
 	return true
 }
 
@@ -146,6 +154,48 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 	return true
 }
 
+// namesEtcd reports whether the name of a pod or a container is one that etcd itself could have, unlike etcd-backup or
+// kube-scheduler-n1.
+func namesEtcd(name string) bool {
+	pieces := strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_/.^$", r) })
+	others := strings.Fields("apiserver backup defrag exporter guard manager metrics operator proxy restore scheduler")
+	at := slices.IndexFunc(pieces, func(piece string) bool { return strings.TrimRight(piece, "0123456789") == "etcd" })
+	return at >= 0 && !slices.ContainsFunc(pieces[:min(at+2, len(pieces))], func(piece string) bool {
+		return slices.Contains(others, piece)
+	})
+}
+
+// foreign reports whether a name belongs to something other than a member. Exact is from memberOf.
+func (box *container) foreign(exact bool, h *Host) bool {
+	switch {
+	case box.name == "" || box.runtime == "ssh" || namesEtcd(box.name):
+		return false
+	case box.runtime == "kubectl":
+		return true
+	}
+	_, isAlias := script.Name(box.name).Member()
+	isID := strings.Trim(box.name, "0123456789abcdef") == "" && (exact || len(box.name) >= 12)
+	return !isAlias && !isID && !slices.Contains(h.Names, box.name) && !slices.Contains(h.HostNames, box.name)
+}
+
+// memberFor is memberOf, but guesses only among members that have no names of their own. For any other name it returns
+// a member that does not exist.
+func (box *container) memberFor(h *Host) (member int, exact bool) {
+	if box.runtime == "ssh" && (box.name == "localhost" || box.name == "127.0.0.1") {
+		return h.Member, true
+	}
+	member, exact = memberOf(box.name, h)
+	label, _, _ := strings.Cut(box.name, ".")
+	if n := slices.Index(h.Names, label); n >= 0 && label != "" {
+		return n + 1, true
+	}
+	specific := box.runtime == "ssh" || namesEtcd(box.name) && strings.ContainsAny(box.name, "0123456789")
+	if !exact && specific && member >= 1 && member <= len(h.Names) && h.Names[member-1] != "" {
+		return len(h.Running) + 1, false
+	}
+	return member, exact
+}
+
 // memberOf returns the number of the member that a pod or container name stands for, and whether the name is exact.
 // Names from other clusters go by their last digit, or else mean the member on the client's own machine.
 func memberOf(name string, h *Host) (member int, exact bool) {
@@ -181,21 +231,21 @@ func memberOf(name string, h *Host) (member int, exact bool) {
 
 // inContainer runs a command with the container's environment, and with its member as localhost.
 func (c *carrier) inContainer(m meant, s streams) bool {
-	box, member := m.container, 0
+	box, member := m.container, c.member
 	if !box.fresh {
 		h, ended := c.host(Wanted{})
 		if !ended {
 			return false
 		}
 		var exact bool
-		member, exact = memberOf(box.name, &h)
-		if failure := box.unreachable(member, &h); failure != "" {
-			c.complain(&s, 1, failure)
+		member, exact = box.memberFor(&h)
+		if box.foreign(exact, &h) && m.shorthand == "" {
+			c.refuse(&unsupported.Error{What: "running a command in " + box.name,
+				Instead: "Only etcd's pods run commands, as in: kubectl exec etcd-n1 -- etcdctl member list"})
 			return true
 		}
-		if !exact && box.runtime == "kubectl" && !strings.Contains(box.name, "etcd") {
-			c.refuse(&unsupported.Error{What: "running a command in the pod " + box.name,
-				Instead: "Only etcd's pods run commands, as in: kubectl exec etcd-n1 -- etcdctl member list"})
+		if failure := box.unreachable(member, &h); failure != "" {
+			c.complain(&s, 1, failure)
 			return true
 		}
 		if !exact && box.runtime == "ssh" {
@@ -225,7 +275,8 @@ func (c *carrier) inContainer(m meant, s streams) bool {
 // unreachable returns the runtime's error if there is no such container or it is not running.
 func (box *container) unreachable(member int, h *Host) string {
 	exists := box.name != "" && member <= len(h.Running)
-	if strings.TrimPrefix(box.name, "pod/") == "etcd-"+string(script.MemberName(member)) {
+	if pod := strings.TrimPrefix(box.name, "pod/"); pod == "etcd-"+string(script.MemberName(member)) ||
+		pod == "etcd-"+h.name(member) {
 		exists = exists && slices.Contains([]string{"", "kube-system", "openshift-etcd"}, box.namespace)
 	}
 	switch {

@@ -15,6 +15,11 @@ import (
 // curlPatience ends a request that would otherwise hang for good.
 const curlPatience = 20 * sim.Second
 
+const (
+	peerPort    = ":2380"
+	metricsPort = ":2381"
+)
+
 // request is a command line of curl.
 type request struct {
 	urls                             []string
@@ -79,10 +84,15 @@ func (c *carrier) fetch(r *request, url string, s streams) bool {
 			address += ":80"
 		}
 	}
-	if strings.HasSuffix(address, ":6443") || strings.HasPrefix(path, "v3") || strings.HasPrefix(path, "debug") {
+	if strings.HasSuffix(address, ":6443") || strings.HasPrefix(path, "v3") || strings.HasPrefix(path, "debug") ||
+		strings.HasSuffix(address, peerPort) && path != "version" {
 		c.refuse(&unsupported.Error{What: "the URL " + script.Word(url), Instead: "Members serve /health, /livez, " +
-			"/readyz, /version and /metrics. For an API server, use: kubectl get --raw /readyz"})
+			"/readyz, /version and /metrics, and only /version on port 2380. " +
+			"For an API server, use: kubectl get --raw /readyz"})
 		return true
+	}
+	if strings.HasSuffix(address, metricsPort) && path == "version" {
+		path = "no/version" // this port serves only metrics and health checks
 	}
 	response, exit, failure, ended := c.exchange(address, "/"+path, r.limit)
 	if !ended || c.abandoned != 0 {

@@ -18,7 +18,8 @@
 // Reading order: syntax.go, line.go, scan.go, read.go, word.go, brace.go and flow.go (the grammar; flow.go has loops
 // and if whole), notation.go and prose.go (what people paste beside it), check.go and refuse.go (what is refused);
 // session.go, carrier.go, expand.go, wanted.go, command.go (which command is meant: sudo, environments), container.go
-// and ps.go (kubectl exec, docker, crictl), host.go (files), builtin.go, options.go, printf.go, test.go, loop.go,
+// and ps.go (kubectl exec, docker, crictl), host.go, fileops.go and ls.go (files), service.go (systemctl, etcd),
+// machine.go, builtin.go, options.go, printf.go, test.go, loop.go,
 // clock.go, exec.go, file.go; then filter.go, flags.go and the filters: grep.go, awk.go, columns.go, jq.go, sed.go,
 // sort.go, arithmetic.go, tr.go.
 package shell

@@ -1,10 +1,8 @@
 package shell
 
 import (
-	"cmp"
 	"fmt"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,7 +15,7 @@ type usage struct {
 	unit     int64 // 0: for people
 	all      bool
 	apparent bool
-	files    []probe.File
+	host     Host
 	out      *strings.Builder
 }
 
@@ -54,13 +52,12 @@ func (c *carrier) du(args []string, s streams) bool {
 	for _, name := range names {
 		parent, isPattern := strings.CutSuffix(name, "*")
 		full := c.absolute(parent)
-		a := c.ask(probe.Question{Topic: probe.Files, Path: full})
-		if a == nil {
+		var ended bool
+		if u.host, ended = c.files(probe.Question{Path: full}); !ended {
 			return false
 		}
-		u.files = a.Files
-		switch children := u.children(full); {
-		case len(children) == 0 && u.sizeOf(full) < 0:
+		switch children := u.host.children(full); {
+		case name == "" || !u.host.isFile(full) && !u.host.isDirectory(full) || isPattern && len(children) == 0:
 			exit = 1
 			s.err.WriteString("du: cannot access '" + name + "': No such file or directory\n")
 		case isPattern:
@@ -77,37 +74,16 @@ func (c *carrier) du(args []string, s streams) bool {
 	return true
 }
 
-// sizeOf returns the size of a file, or -1 if the path is not one.
-func (u *usage) sizeOf(name string) int64 {
-	if i := slices.IndexFunc(u.files, func(f probe.File) bool { return f.Path == name }); i >= 0 {
-		return u.files[i].Size
-	}
-	return -1
-}
-
-func (u *usage) children(dir string) (names []string) {
-	for _, f := range u.files {
-		if rest, ok := strings.CutPrefix(f.Path, strings.TrimSuffix(dir, "/")+"/"); ok {
-			if name, _, _ := strings.Cut(rest, "/"); !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	return names
-}
-
 // walk prints a path after what is in it, and returns its size.
 func (u *usage) walk(full, shown string, depth int) (size int64) {
-	const block = 4096
-	size = u.sizeOf(full)
-	isFile := size >= 0
+	e := u.host.entry(shown, full)
+	size, isFile := e.size, !e.isDirectory
 	if !isFile {
-		size = block
-		for _, child := range u.children(full) {
+		for _, child := range u.host.children(full) {
 			size += u.walk(path.Join(full, child), strings.TrimSuffix(shown, "/")+"/"+child, depth+1)
 		}
 	} else if !u.apparent {
-		size = (size + block - 1) / block * block
+		size = (size + blockBytes - 1) / blockBytes * blockBytes
 	}
 	if depth == 0 || depth <= u.depth && (u.all || !isFile) {
 		u.print(size, shown)
@@ -117,16 +93,21 @@ func (u *usage) walk(full, shown string, depth int) (size int64) {
 
 // print rounds up, as du does.
 func (u *usage) print(size int64, name string) {
-	unit, suffix := cmp.Or(u.unit, 1<<10), ""
 	if u.unit == 0 {
-		for suffix = "KMGT"; size > 1023*unit; suffix = suffix[1:] {
-			unit <<= 10
-		}
-		suffix = suffix[:1]
-	}
-	if tenths := (10*size + unit - 1) / unit; u.unit == 0 && tenths < 100 {
-		fmt.Fprintf(u.out, "%d.%d%s\t%s\n", tenths/10, tenths%10, suffix, name)
+		fmt.Fprintf(u.out, "%s\t%s\n", humanSize(size), name)
 	} else {
-		fmt.Fprintf(u.out, "%d%s\t%s\n", (size+unit-1)/unit, suffix, name)
+		fmt.Fprintf(u.out, "%d\t%s\n", (size+u.unit-1)/u.unit, name)
 	}
+}
+
+// humanSize writes a size as du -h and ls -h do.
+func humanSize(size int64) string {
+	unit, suffixes := int64(1<<10), "KMGT"
+	for ; size > 1023*unit; suffixes = suffixes[1:] {
+		unit <<= 10
+	}
+	if tenths := (10*size + unit - 1) / unit; tenths < 100 {
+		return fmt.Sprintf("%d.%d%c", tenths/10, tenths%10, suffixes[0])
+	}
+	return fmt.Sprintf("%d%c", (size+unit-1)/unit, suffixes[0])
 }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -122,6 +123,11 @@ func (c *carrier) chosen(w word) word {
 			set = set && value != ""
 		}
 		switch other := strings.HasSuffix(p.op, "-") != set; {
+		case strings.HasSuffix(p.op, "?"):
+			if set {
+				p.op, p.other = "", nil
+			}
+			out = append(out, p)
 		case other:
 			out = append(out, c.chosen(p.other)...)
 		case p.quoted || set:
@@ -141,6 +147,13 @@ func (c *carrier) part(p *part) (text string, ended bool) {
 	case variable:
 		if p.text == "?" {
 			return strconv.Itoa(c.status), true
+		}
+		if p.op != "" { // chosen leaves only a ${name:?text} that is not set
+			if text, ended = c.value(p.other); ended {
+				c.abandon(1, "sh: "+p.text+": "+cmp.Or(text, "parameter null or not set")+"\n")
+				c.quits, c.fails = true, true
+			}
+			return "", ended
 		}
 		return trimmed(c.lookup(p.text), p.trim), true
 	case sum:

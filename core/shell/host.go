@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -31,24 +32,54 @@ func (h *Host) name(member int) string {
 
 // host asks for the state of the machine. It reports false while there is no answer.
 func (c *carrier) host(w Wanted) (Host, bool) {
-	w.Host = true
+	if w.Host = true; w.Question == nil && c.member != 0 {
+		w.Question = &probe.Question{Topic: probe.Files, Member: c.member, Path: "/"}
+	}
 	defer func(status int) { c.status = status }(c.status)
 	if !c.call(&w, streams{out: &strings.Builder{}, err: &strings.Builder{}}) {
 		return Host{}, false
 	}
 	if h := c.answers[c.used-1].Host; h != nil {
-		return *h, true
+		here := *h
+		here.Member = cmp.Or(c.member, h.Member)
+		return here, true
 	}
 	return Host{}, true
+}
+
+// files asks for the state of the machine that a path is on.
+func (c *carrier) files(q probe.Question) (Host, bool) {
+	q.Topic, q.Member = probe.Files, c.member
+	h, ended := c.host(Wanted{Question: &q})
+	if h.Answer != nil {
+		for _, note := range h.Answer.Notes {
+			c.addNote(note)
+		}
+	}
+	return h, ended
 }
 
 // standardDirectories exist on every machine.
 const standardDirectories = "/ /etc /etc/kubernetes /home /mnt /opt /root /srv /tmp /usr /var /var/lib /var/tmp"
 
+func isStandard(name string) bool { return slices.Contains(strings.Fields(standardDirectories), name) }
+
+// children returns the names in a directory, sorted.
+func (h *Host) children(dir string) (names []string) {
+	for _, p := range slices.Concat(h.Files, h.Directories, strings.Fields(standardDirectories)) {
+		if rest, ok := strings.CutPrefix(p, strings.TrimSuffix(dir, "/")+"/"); ok && rest != "" {
+			name, _, _ := strings.Cut(rest, "/")
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 func (h *Host) isFile(name string) bool { return slices.Contains(h.Files, name) }
 
 func (h *Host) isDirectory(name string) bool {
-	return slices.Contains(h.Directories, name) || slices.Contains(strings.Fields(standardDirectories), name) ||
+	return slices.Contains(h.Directories, name) || isStandard(name) ||
 		slices.ContainsFunc(slices.Concat(h.Files, h.Directories), func(p string) bool {
 			return strings.HasPrefix(p, name+"/")
 		})
@@ -74,7 +105,7 @@ func isFileTest(flag string) bool {
 }
 
 func (c *carrier) testFile(flag, name string) (holds, ended bool) {
-	h, ended := c.host(Wanted{})
+	h, ended := c.files(probe.Question{Path: c.absolute(name)})
 	file, directory := h.isFile(c.absolute(name)), h.isDirectory(c.absolute(name))
 	switch {
 	case name == "":
@@ -89,25 +120,6 @@ func (c *carrier) testFile(flag, name string) (holds, ended bool) {
 			Instead: "Leave out the test: certificates and manifests are not needed here."})
 	}
 	return file || directory, ended
-}
-
-// mkdir records directories, so that test -d finds them. A snapshot can be saved in any directory, made or not.
-func (c *carrier) mkdir(args []string, s streams) bool {
-	var w Wanted
-	h, ended := c.host(w)
-	if !ended {
-		return false
-	}
-	c.status = 0
-	for _, name := range args[flagsEnd(args, 0, "-m --mode"):] {
-		if h.Blocked(c.absolute(name) + "/") {
-			c.complain(&s, 1, "mkdir: cannot create directory '"+name+"': File exists")
-		} else if !strings.HasPrefix(name, "-") {
-			w.Directories = append(w.Directories, c.absolute(name))
-		}
-	}
-	_, ended = c.host(w)
-	return ended
 }
 
 func (c *carrier) cd(args []string) {
@@ -129,23 +141,34 @@ func (w word) hasWildcard() bool {
 	})
 }
 
-// glob replaces a pattern with the snapshots that match it. As in bash, a pattern that matches nothing stays.
+// glob replaces a pattern with the paths that match it. As in bash, a pattern that matches nothing stays.
 func (c *carrier) glob(pattern string) (names []string, ended bool) {
 	if !strings.ContainsAny(pattern, "/.") {
 		return []string{pattern}, true // more likely a key or a sign than a file
 	}
-	h, ended := c.host(Wanted{})
-	for _, file := range slices.Sorted(slices.Values(h.Files)) {
-		if matches, _ := path.Match(c.absolute(pattern), file); !matches { // a bad pattern matches nothing
+	return c.match(pattern)
+}
+
+// match is glob for a word that is known to be a path. It leaves out the standard directories, so that a key such as
+// /* stays what it is.
+func (c *carrier) match(pattern string) (names []string, ended bool) {
+	full := c.absolute(pattern)
+	h, ended := c.files(probe.Question{Path: full})
+	depth, written := strings.Count(full, "/"), strings.Split(strings.TrimSuffix(pattern, "/"), "/")
+	first := slices.IndexFunc(written, func(part string) bool { return strings.Contains(part, "*") })
+	for _, file := range slices.Concat(h.Files, h.Directories) {
+		parts := strings.Split(file, "/")
+		if first < 0 || len(parts) <= depth || len(written)-first > depth {
 			continue
 		}
-		if !path.IsAbs(pattern) && pattern[0] != '~' {
-			file = pattern[:strings.LastIndexByte(pattern, '/')+1] + path.Base(file)
+		parts = parts[:depth+1]
+		file = strings.Join(parts, "/")
+		if matches, _ := path.Match(full, file); matches && !isStandard(file) { // a bad pattern matches nothing
+			names = append(names, strings.Join(slices.Concat(written[:first], parts[depth+1-len(written)+first:]), "/"))
 		}
-		names = append(names, file)
 	}
-	if names == nil {
+	if slices.Sort(names); names == nil {
 		names = []string{pattern}
 	}
-	return names, ended
+	return slices.Compact(names), ended
 }

@@ -57,11 +57,11 @@ func (c *carrier) noteFollow() {
 }
 
 func (c *carrier) journalctl(args []string, s streams) bool {
-	filter, unit, format, pattern, reverse := logFilter{tail: -1}, "etcd", "short", "", false
+	filter, unit, format, pattern, reverse := logFilter{tail: -1}, "", "short", "", false
 	for _, a := range arguments(args, "-u --unit -t --identifier -n --lines -S --since -o --output -g --grep") {
 		switch {
 		case a.is("-u --unit -t --identifier"):
-			unit = a.value
+			unit = strings.TrimSpace(unit + " " + a.value)
 		case a.is("-n --lines") && filter.setTail(a.value), a.is("-S --since") && filter.setSince(a.value):
 		case a.is("-o --output") && slices.Contains([]string{"cat", "short", "short-iso"}, a.value):
 			format = a.value
@@ -75,13 +75,13 @@ func (c *carrier) journalctl(args []string, s streams) bool {
 			return c.refuseFlag("journalctl", a)
 		}
 	}
-	if !strings.HasPrefix(unit, "etcd") {
-		c.refuse(&unsupported.Error{What: "the unit " + unit, Instead: "Use: journalctl -u etcd"})
-		return true
-	}
-	member, h, ended := c.unitMember(unit)
+	member, h, ended := c.unitMember(cmp.Or(unit, "etcd"))
 	if !ended {
 		return false
+	}
+	if member == 0 {
+		c.refuse(&unsupported.Error{What: "the unit " + unit, Instead: "Use: journalctl -u etcd"})
+		return true
 	}
 	a := c.ask(probe.Question{Topic: probe.Logs, Member: member})
 	if a == nil {
@@ -101,7 +101,7 @@ func (c *carrier) journalctl(args []string, s streams) bool {
 			stamp = Date("%FT%T+00:00", l.At)
 		}
 		if format != "cat" {
-			fmt.Fprintf(s.out, "%s %s etcd[%d]: ", strings.TrimSpace(stamp), h.name(member), 1000+l.Incarnation)
+			fmt.Fprintf(s.out, "%s %s etcd[%s]: ", strings.TrimSpace(stamp), h.name(member), processID(l.Incarnation))
 		}
 		s.out.WriteString(c.bounded(l.String()) + "\n")
 	}
@@ -163,15 +163,19 @@ func (c *carrier) containerLogs(runtime string, args []string, s streams) bool {
 // logSources returns the members whose logs are asked for, or complains.
 func (c *carrier) logSources(q *logsQuery, h *Host, s streams) (members []int) {
 	c.status = 0
-	if strings.Contains(q.selector, "etcd") {
+	if strings.HasSuffix(q.selector, "=etcd") && !strings.Contains(q.selector, "!") {
+		if !slices.Contains([]string{"", "kube-system", "openshift-etcd"}, q.namespace) {
+			s.err.WriteString("No resources found in " + q.namespace + " namespace.\n")
+			return nil
+		}
 		for n := range h.Running {
 			members = append(members, n+1)
 		}
 		return members
 	}
-	member, exact := memberOf(q.name, h)
-	if q.selector != "" || q.name != "" && !exact && q.runtime == "kubectl" && !strings.Contains(q.name, "etcd") {
-		c.refuse(&unsupported.Error{What: "the log of " + cmp.Or(q.selector, q.name),
+	member, exact := q.memberFor(h)
+	if q.selector != "" || q.foreign(exact, h) || q.inner != "etcd" && strings.HasPrefix(q.inner, "etcd") {
+		c.refuse(&unsupported.Error{What: "the log of " + strings.TrimSpace(cmp.Or(q.selector, q.name)+" "+q.inner),
 			Instead: "Only etcd's pods have logs, as in: kubectl logs -n kube-system etcd-n1"})
 		return nil
 	}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
@@ -75,4 +76,11 @@ func shellArguments(argv []string) (text string, flags []string, ok bool) {
 
 func isShell(name string) bool {
 	return name == "sh" || name == "bash" || name == "ash" || name == "dash"
+}
+
+// readsScript reports whether a command is a shell that reads its script from standard input, such as bash -s.
+func readsScript(argv []string) bool {
+	return isShell(base(argv[0])) && !slices.ContainsFunc(argv[1:], func(arg string) bool {
+		return !strings.HasPrefix(arg, "-") || strings.Trim(arg, "-seux") != ""
+	})
 }

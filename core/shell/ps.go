@@ -16,9 +16,12 @@ import (
 const etcdImage = "registry.k8s.io/etcd"
 
 // containerID returns the 64 hexadecimal digits that identify a member's container.
-func containerID(member int) (id string) {
+func containerID(member int) string { return hexDigest(rng.Name("container"), uint64(member)) }
+
+// hexDigest makes up 64 hexadecimal digits.
+func hexDigest(seed, number uint64) (id string) {
 	for part := range uint64(4) {
-		id += fmt.Sprintf("%016x", rng.Mix(rng.Name("container"), uint64(member)<<2|part))
+		id += fmt.Sprintf("%016x", rng.Mix(seed, number<<2|part))
 	}
 	return id
 }
@@ -54,7 +57,7 @@ func parsePS(argv []string) (q psQuery, refusal *unsupported.Error) {
 			q.format = value
 		case (isFilter || flag == "-s" || flag == "--state") && (state == "running" || state == "exited"):
 			q.all, q.exitedOnly = state == "exited", state == "exited"
-		case isFilter && (strings.Contains(value, "etcd") || strings.Contains(value, open)):
+		case isFilter && (namesEtcd(value[strings.LastIndexByte(value, '=')+1:]) || strings.Contains(value, open)):
 			q.name = strings.Trim(value[strings.LastIndexByte(value, '=')+1:], "^$")
 		case isFilter:
 			return q, &unsupported.Error{What: "a container other than etcd",

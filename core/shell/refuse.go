@@ -32,7 +32,7 @@ var programs = [...]struct{ names, instead string }{
 	{"dd fallocate", msg.Mark("To write large values, run: load 10/s --val-size 1048576")},
 	{"wget", msg.Mark("Use: curl http://n1:2379/health")},
 	{"scp rsync",
-		msg.Mark("Run the command directly. All machines share their files, and --endpoints=n2 chooses a member.")},
+		msg.Mark("Run the command directly. All machines see every backup, and --endpoints=n2 chooses a member.")},
 	{"service killall pkill", msg.Mark("Use crash n1, restart n1, pause n1 or resume n1.")},
 	{"kill", msg.Mark("To stop a client's command, run: interrupt. To stop a member, run: crash n1")},
 	{"kubeadm", msg.Mark("The members are already running. To start one again, run: restart n1. " +
@@ -42,11 +42,10 @@ var programs = [...]struct{ names, instead string }{
 		msg.Mark("To list the keys, run: etcdctl get '' --prefix --keys-only")},
 	{"ctr", msg.Mark("Use kubectl exec, docker exec or crictl exec.")},
 	{"df", msg.Mark("To see the size of a data directory, run: du -sh /var/lib/etcd")},
-	{"ls find stat", msg.Mark("To list files with their sizes, run: du -ah /var/lib/etcd")},
-	{"rm rmdir", msg.Mark("To empty a member's data directory, run: wipe n1")},
-	{"mv cp ln touch", msg.Mark("Save a backup where you need it, with: etcdctl snapshot save FILE")},
-	{"gzip gunzip tar md5sum sha256sum", msg.Mark("To check a backup, run: etcdutl snapshot status FILE")},
-	{"gcloud aws az gsutil velero", msg.Mark("To back up etcd, run: etcdctl snapshot save backup.db. " +
+	{"find stat", msg.Mark("To list files with their sizes, run: du -ah /var/lib/etcd")},
+	{"ln touch", msg.Mark("Save a backup where you need it, with: etcdctl snapshot save FILE")},
+	{"gzip gunzip tar md5sum", msg.Mark("To check a backup, run: etcdutl snapshot status FILE")},
+	{"gcloud aws az gsutil velero rke2 talosctl", msg.Mark("To back up etcd, run: etcdctl snapshot save backup.db. " +
 		"To check the backup, run: etcdutl snapshot status backup.db")},
 	{"su", msg.Mark("Leave it out: every command already runs as root.")},
 	{"pushd popd", msg.Mark("Use cd.")},
@@ -57,7 +56,7 @@ var programs = [...]struct{ names, instead string }{
 	{"man", msg.Mark("Use: etcdctl --help")},
 	{"iptables tc", msg.Mark("Use split n1 | n2,n3 to partition the network, or latency n1 > n2 80ms to slow a link.")},
 	{"xxd hexdump od strings", msg.Mark("Use: etcdctl get KEY --hex")},
-	{"uuidgen hostname whoami id uname nproc yes openssl mktemp basename dirname", msg.Mark("Write the value itself.")},
+	{"uuidgen whoami id uname nproc yes openssl mktemp basename dirname", msg.Mark("Write the value itself.")},
 	{"vi vim nano emacs", msg.Mark("To change a value, run: etcdctl put KEY VALUE")},
 	{"apt apt-get yum dnf brew", msg.Mark("etcdctl, etcdutl and kubectl are already installed.")},
 	{"helm terraform ansible kustomize", msg.Mark("Pass the manifest to: kubectl apply -f -")},

@@ -213,7 +213,7 @@ func (r *reader) braced(quoted bool) part {
 			p.trim = ""
 		}
 	}
-	for _, op := range []string{":-", ":+", "-", "+"} {
+	for _, op := range []string{":-", ":+", ":?", "-", "+", "?"} {
 		if n > 0 && p.trim == "" && strings.HasPrefix(r.text[r.pos:], op) {
 			p.op = op
 			r.pos += len(op)
@@ -305,7 +305,7 @@ func (r *reader) sum(quoted bool) part {
 	}
 	p := part{kind: sum, quoted: quoted, text: r.text[r.pos+3 : r.pos+n]}
 	trial := p.text
-	if strings.Contains(trial, "$(") || strings.Contains(trial, "`") {
+	if strings.Contains(trial, "$(") || strings.Contains(trial, "${") || strings.Contains(trial, "`") {
 		inner := &reader{text: trial, depth: r.depth, commands: r.commands}
 		p.other, trial = inner.inside(0), ""
 		if r.commands = inner.commands; inner.err != nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 // commandFileHash prints the hash of a file (etcdutl hashkv).
@@ -19,7 +18,7 @@ func (w *World) commandFileHash(c script.FileHash) error {
 	}
 	w.given(c)
 	r := console.Result{Failure: "stat " + c.File + ": no such file or directory"}
-	if b := w.backup(c.File, w.client(from).Nearby().Host); b != nil {
+	if b := w.backup(c.File, w.placeOf(from, w.remote)); b != nil {
 		if h, err := b.Database.Store.HashKV(c.Rev); err != nil {
 			r.Failure = strings.TrimPrefix(err.Error(), "etcdserver: ")
 		} else {
@@ -39,26 +38,26 @@ func (w *World) commandStatus(c script.SnapshotStatus) error {
 	}
 	w.given(c)
 	s := console.FileStatus{File: c.File}
-	if b := w.backup(c.File, w.client(from).Nearby().Host); b != nil {
+	if b := w.backup(c.File, w.placeOf(from, w.remote)); b != nil {
 		s = b.Status()
 	}
 	w.printUtility(from, c, c.Flags, console.Result{Status: &s})
 	return nil
 }
 
-// backup returns a saved snapshot or a member's database file, or nil. Where several machines have a data directory of
-// that name, the one nearby counts.
-func (w *cluster) backup(name string, nearby sim.Host) *files.Backup {
-	dir, isDatabase := strings.CutSuffix(script.AbsolutePath("", name), "/member/snap/db")
-	if b := w.files.Backup(name); b != nil || !isDatabase {
+// backup returns a saved snapshot or a member's database file, or nil.
+func (w *cluster) backup(name string, at place) *files.Backup {
+	if b := w.files.Backup(name); b != nil {
 		return b
 	}
-	_, d := w.dataDir(dir, nearby)
-	if d == nil {
+	h := w.locate(name, at)
+	full := w.realPath(h, name)
+	m := w.tree(h).MemberAt(full)
+	if m == nil || m.Data.Empty() || full != m.Path+files.DatabaseFile {
 		return nil
 	}
-	db, at := d.Database()
-	return &files.Backup{File: name, At: at, Revision: db.Store.Revision(), Unhashed: true, Database: db}
+	b := m.Database(name)
+	return &b
 }
 
 // saved keeps the file if a client has received one.

@@ -21,6 +21,9 @@ type cluster struct {
 
 	logs logs
 
+	changed []directoryChange // by a shell in this turn, and not yet recorded
+	remote  sim.Host          // while a shell's command is carried out: the machine that it was sent to, or 0
+
 	state
 	net      network
 	files    files.Files      // beside the directories that members use

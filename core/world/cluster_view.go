@@ -12,8 +12,8 @@ type clusterView struct{ w *World }
 
 func (v clusterView) Running() []bool {
 	running := make([]bool, len(v.w.members))
-	for i, m := range v.w.members {
-		running[i] = m.Up()
+	for i, h := range v.w.hosts() {
+		running[i] = v.w.hasProcess(h)
 	}
 	return running
 }

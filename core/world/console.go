@@ -93,6 +93,7 @@ func (w *World) carryOutConsole(h sim.Host, out *console.Output) {
 	if out.Cause != 0 {
 		w.cause = out.Cause
 	}
+	w.reportDirectories()
 	for i := 0; i < len(out.Steps); i++ {
 		switch s := out.Steps[i].(type) {
 		case *console.Wake:
@@ -113,8 +114,11 @@ func (w *World) carryOutConsole(h sim.Host, out *console.Output) {
 			printed := client.Event{Kind: client.Printed, Text: s.Text, Code: s.Code}
 			w.record(journal.Record{Kind: journal.AtClient, Where: h, Rule: s.Rule, Client: &printed})
 		case *console.Carry:
+			w.remote = s.Machine
 			err := w.command(s.Command)
+			w.remote = 0
 			next := w.console.Carried(w.consoleIn(h), s, err)
+			w.reportDirectories()
 			out, i = &next, -1 // it was the last step
 		}
 	}

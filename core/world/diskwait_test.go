@@ -66,7 +66,7 @@ func TestDiskFaultsReachTheDatabase(t *testing.T) {
 		"defrag fails on a full disk and the member carries on": oneMember + `disk n1 full
 			defrag
 			run 1s
-			expect c1.exit == 1 and c1.output contains "code = Unknown desc = write n1.etcd/member/snap/db.tmp."
+			expect c1.exit == 1 and c1.output contains "code = Unknown desc = write /var/lib/etcd/member/snap/db.tmp."
 			expect c1.output contains ": no space left on device)"
 			get color
 			run 1s

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/console"
@@ -36,7 +37,7 @@ func (v clusterView) HasQuorum() bool {
 	members, network := v.w.Members(), v.w.Network()
 	from, voters, reached := leader.HostOf(leader.ID()), leader.Conf().Voters, 0
 	for _, id := range voters {
-		to := leader.HostOf(id)
+		to := cmp.Or(leader.HostOf(id), v.w.caller(from, id))
 		if id == leader.ID() || to.IsMember() && to.Number() <= len(members) && responds(members[to.Number()-1]) &&
 			!network.Cut(from, to) && !network.Cut(to, from) {
 			reached++

@@ -36,6 +36,9 @@ func (m *machine) fold(h uint64) uint64 {
 	busy, nanos := m.processor.State()
 	h = rng.Fold(h, uint64(m.up), busy, nanos, uint64(m.drift), rng.Name(m.dir), rng.Bit(m.joined),
 		rng.Name(m.start.String()))
+	if m.dirRemoved {
+		h = rng.Mix(h, 1)
+	}
 	for _, since := range m.links {
 		h = rng.Fold(h, uint64(since))
 	}

@@ -63,11 +63,13 @@ var notHashed = map[string]string{
 	"console.shells.jobs[].session": "by what is left, its exit code and its variables",
 	"console.shells.jobs[].out":     "looked at only", "console.shells.jobs[].err": "looked at only",
 	"console.shells.jobs[].notes": "looked at only",
-	"console.shells.options":      "follow from the commands", "console.shells.directories": "follow from the commands",
+	"console.shells.options":      "follow from the commands", "files.dirs": "follow from the commands",
+	"files.shelf[].Private": "follows from the commands", "files.backups[].origin": "follows from the commands",
+	"changed": "scratch", "remote": "scratch", "console.explained": "looked at only",
 	"sites": "follow from cfg and the commands", "adopted": "follow from the commands",
 	"machines[].flags": "follow from the commands", "logs": "looked at only",
 	"machines[].offset": "only the log reads it", "machines[].driftSince": "only the log reads it",
-	"files.backups[].Unhashed": "never set in a saved backup",
+	"files.backups[].Unhashed": "follows from the commands",
 }
 
 // full is a world in which something of everything is under way.

@@ -18,18 +18,22 @@ import (
 
 // offline finds the directory of a name: the machine that it is of, and what is in it; nil if there is none. Wrong says
 // why nothing can be done to it.
-func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
+func (w *cluster) offline(name string, from place) (h sim.Host, d *etcd.Data, wrong error) {
 	name = path.Clean(name)
-	stopped := func(at sim.Host) bool { return !w.member(at).Up() && script.SamePath(name, w.Directory(at)) }
-	for i, m := range w.members {
-		at := sim.Member(i + 1)
-		if m.Up() && slices.ContainsFunc(w.hosts(), stopped) {
+	stopped := func(at sim.Host) bool { return !w.member(at).Up() && w.isCurrent(at, name) }
+	hosts := w.hosts()
+	if from.remote || stopped(from.host) {
+		hosts = []sim.Host{from.host}
+	}
+	for _, at := range hosts {
+		m := w.member(at)
+		if m.Up() && slices.ContainsFunc(hosts, stopped) {
 			continue // members use the same path, and a stopped one is meant
 		}
 		var found *etcd.Data
-		if s := w.files.Shelved(at, name); s != nil {
+		if s := w.shelved(at, name); s != nil && (!s.Private || at == from.host) {
 			found = &s.Data
-		} else if script.SamePath(name, w.Directory(at)) && !m.Directory().Empty() {
+		} else if w.isCurrent(at, name) && !m.Directory().Empty() {
 			found = m.Directory()
 		}
 		switch {
@@ -38,7 +42,7 @@ func (w *cluster) offline(name string) (h sim.Host, d *etcd.Data, wrong error) {
 			return 0, nil,
 				refuse("%v and %v both have a directory %s. Wipe one of them, or restart it from another directory", h, at,
 					name)
-		case found == m.Directory() && (m.Up() || w.machines[i+1].up != 0):
+		case found == m.Directory() && w.hasProcess(at):
 			return 0, nil, refuse("waiting for the database lock while %v is running is not simulated. "+
 				"Crash the member first, or use etcdctl defrag", at)
 		default:
@@ -92,7 +96,7 @@ func (w *World) etcdutl(c script.Command, by script.Name, dir string, do func(si
 	if err != nil {
 		return err
 	}
-	h, d, err := w.offline(dir)
+	h, d, err := w.offline(dir, w.placeOf(from, w.remote))
 	if err == nil {
 		err = w.refuseIfStalled(h)
 	}
@@ -100,19 +104,15 @@ func (w *World) etcdutl(c script.Command, by script.Name, dir string, do func(si
 		return err
 	}
 	w.given(c)
-	r := console.Result{Failure: do(h, d)}
-	if d == nil && script.SamePath(dir, "/var/lib/etcd") { // it would exist on a real machine
-		r = console.Result{Failure: "/var/lib/etcd", Instead: "Use --data-dir n1.etcd."}
-	}
-	w.printUtility(from, c, script.Flags{}, r)
+	w.printUtility(from, c, script.Flags{}, console.Result{Failure: do(h, d)})
 	return nil
 }
 
 // exchange puts other contents into a directory of a machine.
 func (w *cluster) exchange(h sim.Host, name string, data etcd.Data) {
-	if script.SamePath(name, w.Directory(h)) {
+	if w.isCurrent(h, name) {
 		w.member(h).Directory().Swap(data)
 		return
 	}
-	w.files.Rewrite(h, name, data)
+	w.files.Rewrite(h, w.storedName(h, name), data)
 }

@@ -13,7 +13,9 @@ func (w *cluster) commandMember(c script.Command) error {
 	case script.Crash:
 		return w.toMember(c, c.Member, w.isUp, func(h sim.Host, m *etcd.Member) {
 			w.machine(h).up = 0
-			if m.Up() {
+			if m.Up() && c.Clean {
+				m.Shutdown(w.now, &w.machine(h).links, &w.memberOut)
+			} else if m.Up() {
 				m.Crash(c.Torn, &w.memberOut)
 			}
 		})

@@ -22,8 +22,19 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 	if err != nil {
 		return err
 	}
-	f, target, r := w.founders(c, w.client(from).Nearby().Host)
-	backup := w.backup(c.File, cmp.Or(target, w.client(from).Nearby().Host))
+	at, typed := w.placeOf(from, w.remote), c
+	if at.remote && c.Whole() {
+		c.DataDir = c.Dir() // on one machine, etcdutl's own default applies
+	}
+	f, target, r := w.founders(c, at.host)
+	if r.Failure == "" && at.remote && target != at.host {
+		r = console.Result{Failure: "restoring the member of " + target.String() + " on the machine of " + at.host.String(),
+			Instead: "Give each machine its own --name and --initial-advertise-peer-urls."}
+	}
+	if target != 0 && target.Number() <= len(w.members) {
+		at.host = target
+	}
+	backup := w.backup(c.File, at)
 	if r.Failure == "" && c.Whole() && backup != nil {
 		for i, m := range w.members {
 			if m.Up() || w.machines[i+1].up != 0 {
@@ -39,11 +50,11 @@ func (w *World) commandRestore(c script.SnapshotRestore) error {
 			}
 		}
 	}
-	w.given(c)
+	w.given(typed)
 	if r.Failure == "" {
 		r.Failure = w.restoreTo(c, f, target, backup)
 	}
-	w.printUtility(from, c, c.Flags, r)
+	w.printUtility(from, typed, c.Flags, r)
 	return nil
 }
 
@@ -82,7 +93,7 @@ func (w *cluster) restoreTargets(target sim.Host) []sim.Host {
 
 // restoreTo makes the directories, and returns etcdutl's error.
 func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding, h sim.Host, from *files.Backup) string {
-	if !c.Whole() && (h.Number() > len(w.members) || w.occupied(h, c.Dir())) {
+	if !c.Whole() && (h.Number() > len(w.members) || w.tree(h).Occupied(w.realPath(h, c.Dir()))) {
 		return "data-dir " + strconv.Quote(c.Dir()) + " not empty or could not be read"
 	}
 	switch {
@@ -120,23 +131,18 @@ func (w *cluster) restoreTo(c script.SnapshotRestore, f etcd.Founding, h sim.Hos
 	return ""
 }
 
-// occupied reports whether a machine has something in a directory.
-func (w *cluster) occupied(h sim.Host, dir string) bool {
-	return (script.SamePath(dir, w.Directory(h)) && !w.member(h).Directory().Empty()) ||
-		w.files.Shelved(h, dir) != nil
-}
-
 // litter leaves a directory with what a restore that was broken off has copied.
 func (w *cluster) litter(h sim.Host, dir string) {
-	if !script.SamePath(dir, w.Directory(h)) {
-		w.files.Shelve(files.Directory{Host: h, Name: dir, Data: etcd.EmptyData()})
+	if !w.isCurrent(h, dir) {
+		w.files.Shelve(files.Directory{Host: h, Name: w.storedName(h, dir), Data: etcd.EmptyData(),
+			Private: w.remote != 0})
 	}
 }
 
 // place puts a directory on a machine's disk.
 func (w *cluster) place(h sim.Host, dir string, data etcd.Data) {
-	if !script.SamePath(dir, w.Directory(h)) {
-		w.files.Shelve(files.Directory{Host: h, Name: dir, Data: data})
+	if !w.isCurrent(h, dir) {
+		w.files.Shelve(files.Directory{Host: h, Name: w.storedName(h, dir), Data: data, Private: w.remote != 0})
 		return
 	}
 	w.member(h).Directory().Swap(data)

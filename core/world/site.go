@@ -148,7 +148,7 @@ func (w *cluster) machineNamed(site etcd.Site, dataDir string) sim.Host {
 		return h
 	}
 	for _, h := range w.hosts() {
-		if d := w.files.Shelved(h, cmp.Or(dataDir, site.Name+".etcd")); d != nil && d.Data.Site().Name == site.Name {
+		if d := w.shelved(h, cmp.Or(dataDir, site.Name+".etcd")); d != nil && d.Data.Site().Name == site.Name {
 			return h
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 // commandRestart settles which directory a process is started from, and lets it read its disk.
 func (w *cluster) commandRestart(c script.Restart) error {
+	c = w.withoutRedundantCluster(c)
 	return w.toMember(c, c.Member, w.mayStart(c), func(h sim.Host, m *etcd.Member) {
 		if m.Up() {
 			m.Crash(false, &w.memberOut)
@@ -99,21 +100,14 @@ func (w *cluster) bootstrap(h sim.Host, m *etcd.Member) string {
 	c := w.machine(h).start
 	w.machine(h).start = script.Restart{}
 	switch {
-	case m.Directory().Empty() && m.Disk().Full:
-		return "panic: failed to open database: " + writeFailure(m, w.Directory(h), "db")
-	case !m.Directory().Empty() && c.Force:
+	case m.Directory().Empty():
+		w.machine(h).dirRemoved = false
+		return w.initialize(h, c, m.Directory(), &w.files)
+	case c.Force:
 		m.Directory().ForceNewCluster(w.files.NewHistory())
 		w.observer.ClusterFounded(w.now, m.History())
-	case !m.Directory().Empty():
-		return w.initialCheck(h, m)
-	case c.State == script.New || (c.State == script.AsBefore && !w.machine(h).joined):
-		history := uint32(0) // as all founders
-		if h.Number() > w.cfg.Members || m.Config().Token != w.commonToken() {
-			history = w.files.NewHistory() // of a cluster that nobody else founds
-		}
-		return m.Directory().Found(h, w.founding(h), w.reachable(h), history)
 	default:
-		return m.Directory().Adopt(h, w.reachable(h))
+		return w.initialCheck(h, m)
 	}
 	return ""
 }

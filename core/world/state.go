@@ -92,7 +92,9 @@ type machine struct {
 
 // startup is how the process of a machine is started.
 type startup struct {
-	dir    string         // the directory that it uses; "": the machine's own, n3.etcd
+	dir    string         // the directory that it uses; "": the usual one
 	start  script.Restart // how it is being started
 	joined bool           // its directory was set up for a member that is added: --initial-cluster-state=existing
+
+	dirRemoved bool // the directory itself does not exist
 }

@@ -92,11 +92,14 @@ func (w *cluster) carryOut(h sim.Host, out *sim.Output) {
 				w.cause = w.causesOf(h).OfPayload(s.Payload, last)
 				w.observer.MemberSends(w.member(h), h, s.Payload)
 			}
-			if s.To == 0 || (s.To.IsMember() && s.To.Number() > len(w.members)) {
+			if msg := p.Raft(); msg != nil && p.To == 0 && p.Database() == nil {
+				p.To = w.caller(h, msg.To)
+			}
+			if p.To == 0 || (p.To.IsMember() && p.To.Number() > len(w.members)) {
 				w.net.sendNowhere(&w.state, p)
 				continue
 			}
-			work.Add(&w.preset.Costs, s.To, s.Payload)
+			work.Add(&w.preset.Costs, p.To, s.Payload)
 			w.net.send(&w.state, p)
 		}
 	}
@@ -114,6 +117,17 @@ func (w *cluster) carryOut(h sim.Host, out *sim.Output) {
 		}
 		w.queue.Push(k.At, e)
 	}
+}
+
+// caller returns the machine of a member that has connected to another one, or 0. Raft messages other than snapshots
+// go over the stream that their receiver has opened, so they reach it even at a stale address (rafthttp/stream.go).
+func (w *cluster) caller(to sim.Host, id raft.ID) sim.Host {
+	if n := id.Machine(); n >= 1 && n <= len(w.members) {
+		if m := w.members[n-1]; m.Up() && m.ID() == id && m.Finds(w.member(to), to) {
+			return sim.Member(n)
+		}
+	}
+	return 0
 }
 
 // carry makes the call, or the watch, that a client asks for.

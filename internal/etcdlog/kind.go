@@ -84,6 +84,11 @@ const (
 	ServerError
 	RemoveDataDir
 	WriteFailed
+	SignalReceived
+	TransferStarting
+	TransferFinished
+	TransferFailed
+	ServerClosed
 
 	kinds
 )
@@ -111,9 +116,10 @@ var (
 		"the whole database instead.")
 	aboutHealth = msg.Mark("A health probe failed. The line gives the reason: no leader, an active alarm, or a " +
 		"read that did not finish in time.")
-	aboutStart   = msg.Mark("The process has started. The fields show its identity and its flags.")
-	aboutMembers = msg.Mark("This member has applied a membership change, which may change the size of the quorum.")
-	aboutRemoved = msg.Mark("A member that was removed from the cluster can never rejoin with its old data. Wipe " +
+	aboutStart    = msg.Mark("The process has started. The fields show its identity and its flags.")
+	aboutMembers  = msg.Mark("This member has applied a membership change, which may change the size of the quorum.")
+	aboutShutdown = msg.Mark("The member was asked to stop. A leader transfers its leadership before it exits.")
+	aboutRemoved  = msg.Mark("A member that was removed from the cluster can never rejoin with its old data. Wipe " +
 		"its data directory, add it again with member add, and start it.")
 )
 
@@ -228,8 +234,14 @@ var rows = [kinds]struct {
 	MemberRemoved: {Info, "membership/cluster.go:460", "removed member", aboutMembers},
 	StartFailed: {Fatal, "etcdmain/etcd.go:183", "discovery failed",
 		msg.Mark("The process could not start. Despite the message, this is rarely about discovery: read the error field.")},
-	ServerError:   {Warn, "etcdserver/server.go:860", "server error", aboutRemoved},
-	RemoveDataDir: {Warn, "etcdserver/server.go:861", "data-dir used by this member must be removed", aboutRemoved},
+	ServerError:      {Warn, "etcdserver/server.go:860", "server error", aboutRemoved},
+	RemoveDataDir:    {Warn, "etcdserver/server.go:861", "data-dir used by this member must be removed", aboutRemoved},
+	SignalReceived:   {Info, "osutil/interrupt_unix.go:65", "received signal; shutting down", aboutShutdown},
+	TransferStarting: {Info, "etcdserver/server.go:1257", "leadership transfer starting", aboutShutdown},
+	TransferFinished: {Info, "etcdserver/server.go:1274", "leadership transfer finished", aboutShutdown},
+	ServerClosed:     {Info, "embed/etcd.go:428", "closed etcd server", aboutShutdown},
+	TransferFailed: {Warn, "etcdserver/server.go:1336", "leadership transfer failed",
+		msg.Mark("The leader is shutting down, and no other member has taken over. The others have to hold an election.")},
 	WriteFailed: {Fatal, "etcdserver/raft.go:255", "%s",
 		msg.Mark("The disk is full. etcd exits rather than acknowledge data that it could not write.")},
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/guide"
 	"github.com/etcdscope/etcdscope/web/figure"
 	"github.com/etcdscope/etcdscope/web/link"
@@ -37,6 +38,7 @@ func TestOutputKeepsItsValues(t *testing.T) {
 	} {
 		got := strings.Split(forPeople.ReplaceAllString(output(t, args), ""), "\n")
 		for _, want := range readLines(t, latest+file) {
+			want = strings.Replace(want, `"model":"0.3"`, `"model":"`+version.Model+`"`, 1) // a trace names its model
 			i := slices.Index(got, forPeople.ReplaceAllString(want, ""))
 			if i < 0 {
 				t.Fatalf("etcdscope %s has lost or moved the line %s", args, want)

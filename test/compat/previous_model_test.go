@@ -7,13 +7,16 @@ import (
 	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
 )
 
-// correctedRuns names the runs of model 0.1 that a correction in model 0.2 has changed, and the correction.
+// correctedRuns names the runs of model 0.1 that a correction in a later model has changed, and the correction.
 var correctedRuns = map[string]string{
-	"kube-namespace.etcd": "admission's fields of a pod have no manager; replace --raw does not validate strictly",
-	"kube-old-list.etcd":  "admission's fields of a pod have no manager",
-	"kube-too-large.etcd": "admission's fields of a pod have no manager",
-	"disks.etcd":          "a slow disk delays backend commits",
-	"two-snapshots.etcd":  "a slow disk delays a start and a received snapshot",
+	"kube-namespace.etcd":   "admission's fields of a pod have no manager; replace --raw does not validate strictly",
+	"kube-old-list.etcd":    "admission's fields of a pod have no manager",
+	"kube-too-large.etcd":   "admission's fields of a pod have no manager",
+	"disks.etcd":            "a slow disk delays backend commits",
+	"two-snapshots.etcd":    "a slow disk delays a start and a received snapshot",
+	"kube-restored.etcd":    "a restore's revision bump does not delay the start",
+	"kube-two-leaders.etcd": "the leader election Lease is in kube-system",
+	"wrong-address.etcd":    "a member with a wrong peer URL stays in sync",
 }
 
 // TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the

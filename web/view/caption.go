@@ -190,6 +190,9 @@ func describe(w *world.World, r *journal.Record) sentence {
 func whatFollowsInEtcd(c script.Command) string {
 	switch x := c.(type) {
 	case script.Crash:
+		if x.Clean {
+			return tr.T("It shuts down cleanly. If it is the leader, it hands over first.")
+		}
 		return tr.T("It loses everything in memory. What was on its disk is safe.")
 	case script.Restart:
 		return tr.T("It replays its log from disk, then gets what it missed from the leader.")
@@ -347,6 +350,9 @@ func describeMember(w *world.World, r *journal.Record) sentence {
 	case etcd.Expired:
 		return say("%v gives up on a request that has timed out.", h)
 	case etcd.Crashed:
+		if etcd.WasStopped(e.Text) {
+			return say("%v has shut down.", h).so(afterCrash(w))
+		}
 		return say("%v has crashed.", h).and("What was on its disk is safe.").so(afterCrash(w))
 	case etcd.Started:
 		if r.At == 0 || (w != nil && w.Members()[h.Number()-1].Incarnation() == 1) {

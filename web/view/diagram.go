@@ -282,6 +282,8 @@ func signOf(r *journal.Record) wire.Sign {
 		switch {
 		case e.Kind == etcd.SyncStarted:
 			s.Until = int64(e.Until)
+		case e.Kind == etcd.Crashed && etcd.WasStopped(e.Text):
+			s.Glyph, s.Text = "×", tr.T("shut down")
 		case e.Kind == etcd.Crashed:
 			s.Glyph, s.Text = "×", tr.T("crashed")
 		case e.Kind == etcd.Started && r.At > 0:

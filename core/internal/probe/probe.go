@@ -3,6 +3,7 @@
 package probe
 
 import (
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -14,10 +15,15 @@ type Topic uint8
 // The topics, with the fields of the Question that each uses.
 const (
 	Logs    Topic = iota + 1 // Member
-	Files                    // Path: the files of the data directory that it is in, or that are in it
+	Files                    // Path, From: everything on the machine that From, or else Path, is on
 	Connect                  // Address
 	Get                      // Member, Path with its query, Reads, Tried
 	Machine                  // Name, Address (peer URLs), Path (data directory): where such a member runs
+	Start                    // Member: how its start goes
+	Make                     // Path: a directory
+	Remove                   // Path, with all that is in it
+	Move                     // From, Path
+	Copy                     // From, Path
 )
 
 // Question is asked from the machine of Member, unless it is about that member.
@@ -25,6 +31,7 @@ type Question struct {
 	Topic               Topic
 	Member              int
 	Name, Address, Path string
+	From                string
 	Reads               Reads
 	Tried               bool // the reads have been tried
 }
@@ -38,21 +45,27 @@ type Answer struct {
 	Lines []etcdlog.Line
 	Start uint32 // how often the member has been started
 	Files []File
+	Dirs  []string // each of these and of the files implies its parents
+
+	Refusal *unsupported.Error // of a change to files
 
 	Member  int        // of Connect and Machine; 0 if there is none
 	Refused bool       // the connection is refused
 	Hangs   bool       // the connection gets no response for now
 	Timeout sim.Time   // the member's request timeout
 	Notes   []msg.Text // what the address was taken to mean
-	DataDir string     // of Machine: a restored directory that etcd would use by default
+	DataDir string     // of Machine: a restored directory that etcd would use by default; of Start: one to insist on
+	Failure string     // of Start: the error with which the process exits, after Timeout
 
 	Response Response
 }
 
 // File is a file with an absolute path.
 type File struct {
-	Path string
-	Size int64
+	Path   string
+	Size   int64
+	At     sim.Time // when it was last written
+	Digest uint64   // of a backup's contents; 0 for other files
 }
 
 // Response is an HTTP response, or names a read that must be tried before there can be one.

@@ -1,0 +1,98 @@
+package etcd
+
+import (
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+)
+
+// A clean shutdown, as on SIGTERM (etcdserver/server.go, Stop and TryLeadershipTransferOnShutdown).
+
+const (
+	whyStopped = "it was shut down"
+
+	// killAfter is how long systemd waits for a process to exit before it kills it (TimeoutStopSec).
+	killAfter = 90 * sim.Second
+)
+
+// WasStopped reports whether a process ended by a clean shutdown.
+func WasStopped(why string) bool { return why == whyStopped }
+
+// shutdown is one that is under way.
+type shutdown struct {
+	begun     bool
+	since     sim.Time
+	successor raft.ID // who is to lead next; raft.None once the process no longer waits for that
+}
+
+// Shutdown makes the process exit cleanly. A leader first hands over to the voter that it has been connected to for the
+// longest time. A paused process is resumed, as systemd sends SIGCONT too.
+func (m *Member) Shutdown(now sim.Time, links *Links, out *Output) {
+	if m.Paused() {
+		m.Resume(now, out)
+	}
+	p := m.process
+	if p == nil || p.shutdown.begun {
+		return
+	}
+	t := m.turn(now, out)
+	p.shutdown = shutdown{begun: true, since: now}
+	t.log(etcdlog.SignalReceived).Text("signal", "terminated")
+	if voters := p.loop.node.Conf().Voters; p.loop.holdsOffice() && len(voters) > 1 {
+		p.handOver(&t, longestConnected(voters, t.self.id, links))
+	}
+	if !p.ended {
+		p.continueShutdown(&t)
+	}
+	m.reap()
+}
+
+func longestConnected(voters []raft.ID, self raft.ID, links *Links) (best raft.ID) {
+	for _, id := range voters {
+		if since := links[id.Machine()]; id != self && since >= 0 && (best == raft.None || since < links[best.Machine()]) {
+			best = id
+		}
+	}
+	return best
+}
+
+func (p *process) handOver(t *turn, to raft.ID) {
+	own := t.etcdID(t.self.id)
+	if to == raft.None {
+		t.log(etcdlog.TransferFailed).ID("local-member-id", own).Text("error", "etcdserver: unhealthy cluster")
+		return
+	}
+	t.log(etcdlog.TransferStarting).ID("local-member-id", own).ID("current-leader-member-id", own).
+		ID("transferee-member-id", t.etcdID(to))
+	p.shutdown.successor = to
+	p.loop.node.TransferLeader(to)
+	p.round(t)
+}
+
+// continueShutdown ends the process unless it has something to wait for. It looks again after each heartbeat interval.
+func (p *process) continueShutdown(t *turn) {
+	s, own := &p.shutdown, t.etcdID(t.self.id)
+	switch {
+	case s.successor == raft.None:
+	case p.loop.lead == s.successor:
+		t.log(etcdlog.TransferFinished).From(s.since).ID("local-member-id", own).ID("old-leader-member-id", own).
+			ID("new-leader-member-id", t.etcdID(s.successor)).Span("took", t.now-s.since)
+		s.successor = raft.None
+	case t.now >= s.since+t.self.cfg.RequestTimeout():
+		t.log(etcdlog.TransferFailed).ID("local-member-id", own).
+			Text("error", "etcdserver: request timed out, leader transfer took too long")
+		s.successor = raft.None
+	}
+	switch disk := &t.storage.disk; {
+	case t.now >= s.since+killAfter:
+		p.end(t, false, "")
+	case s.successor != raft.None || disk.Stalled || p.mustWait(t):
+		t.wake(t.now+t.self.cfg.Tick, WakeShutdown)
+	default:
+		if !disk.Full && p.applier.applied != t.storage.backend.index {
+			p.writeBackend(t)
+		}
+		t.log(etcdlog.ServerClosed).Text("name", t.self.cfg.Sites.Of(t.self.host).Name).Text("data-dir", t.self.dataDir)
+		p.end(t, false, whyStopped)
+	}
+}
