@@ -19,7 +19,7 @@ const encryptedPrefix = "k8s:enc:"
 // decode returns the object in a value, or the decoder's error.
 func decode(of kubeapi.Type, kv *mvcc.KeyValue) (o *kubeapi.Object, wrong string) {
 	o, err := of.Read(kv.Value, kv.ModRevision)
-	if err == nil && strings.HasPrefix(strings.TrimSpace(kv.Value[:min(len(kv.Value), 64)]), "{") {
+	if trimmed := strings.TrimSpace(kv.Value); err == nil && (strings.HasPrefix(trimmed, "{") || trimmed == "null") {
 		o.Astray = o.Key() != kv.Key
 		return o, ""
 	}

@@ -233,13 +233,16 @@ func (f *fileCommand) transfer(name, target string, isFile bool, there *Host) bo
 			cannot = "cannot create regular file '" + target + "': "
 		}
 	}
+	inside := strings.HasPrefix(to, strings.TrimSuffix(from, "/")+"/")
 	switch exists := there.isFile(to) || there.isDirectory(to); {
 	case !isFile && topic == probe.Copy && !f.has("arR"):
 		return f.fail("-r not specified; omitting directory '" + name + "'")
 	case from == to:
 		return f.fail("'" + name + "' and '" + target + "' are the same file")
-	case strings.HasPrefix(to, strings.TrimSuffix(from, "/")+"/"):
-		return f.fail("cannot put '" + name + "' into a subdirectory of itself, '" + target + "'")
+	case inside && topic == probe.Move:
+		return f.fail("cannot move '" + name + "' to a subdirectory of itself, '" + target + "'")
+	case inside:
+		return f.fail("cannot copy a directory, '" + name + "', into itself, '" + target + "'")
 	case exists && f.has("n"):
 		return true
 	case !there.isDirectory(path.Dir(to)), isFile && strings.HasSuffix(target, "/"):

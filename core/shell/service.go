@@ -54,7 +54,7 @@ func (c *carrier) systemctl(args []string, s streams) bool {
 		return false
 	}
 	if member == 0 || !slices.Contains([]string{"start", "stop", "restart", "is-active"}, words[0]) {
-		c.refuse(&unsupported.Error{What: "systemctl " + strings.Join(words, " "),
+		c.refuse(&unsupported.Error{What: strings.TrimSpace("systemctl " + strings.Join(words, " ")),
 			Instead: "Use start, stop, restart or is-active with the unit etcd."})
 		return true
 	}

@@ -48,7 +48,15 @@ func TestOutputKeepsItsValues(t *testing.T) {
 	}
 	for _, want := range readLines(t, latest+"output/hashes.txt") {
 		dir := latest + "scripts/"
-		got := output(t, "hash "+dir+want[strings.LastIndex(want, " ")+1:])
+		name := want[strings.LastIndex(want, " ")+1:]
+		if name == "wrong-address.etcd" { // It expects what model 0.4 corrects, so only that expectation may fail.
+			if code, _, stderr := runCLI("hash", dir+name); code != 1 || strings.Count(stderr, name) != 1 ||
+				!strings.Contains(stderr, "n3.value a is 1") {
+				t.Errorf("%s: exit code %d: %s", name, code, stderr)
+			}
+			continue
+		}
+		got := output(t, "hash "+dir+name)
 		if got = strings.Replace(got, dir, "", 1); got != want+"\n" {
 			t.Errorf("got  %swant %s", got, want)
 		}
