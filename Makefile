@@ -24,6 +24,7 @@ RUNS ?= 100
 STEPS ?= 200000
 OPS ?= 5000
 MEMBERS ?= 1
+ETCD ?= 3.6 3.7
 FUZZTIME ?= 20s
 # The time limit for one package's tests. It is only there to catch hangs: Go's default is too short on a busy machine.
 TIMEOUT ?= 60m
@@ -113,6 +114,7 @@ nightly: ## run the long tests with a random seed (SEED=N repeats a run)
 	$(MAKE) --no-print-directory oracle-kube OPS=20000
 	$(MAKE) --no-print-directory oracle-storage
 	$(MAKE) --no-print-directory ctl-lines OPS=50000
+	$(MAKE) --no-print-directory judges ETCD=3.7 JUDGES_3.7=./...
 	$(MAKE) --no-print-directory judges-stress
 	$(MAKE) --no-print-directory browser-stress ROUNDS=3
 
@@ -158,9 +160,18 @@ golden-node: node
 swarm: ## run simulations with random faults and check every safety rule (RUNS=100 SEED=1)
 	$(GO) run ./cmd/etcdscope swarm -runs $(RUNS) -seed $(SEED)
 
+# $(call each-etcd,COMMAND,ARGUMENTS) runs a go command in test/oracle once for each version in ETCD.
+ETCD_FLAGS_3.7 = -modfile=etcd37.mod -tags=etcd37
+each-etcd = cd test/oracle $(foreach v,$(ETCD),&& echo 'etcd $(v):' && $(GO) $(1) $(ETCD_FLAGS_$(v)) $(2))
+
+# The tests that depend on the version. The others run once, and `make nightly` runs all of them on both.
+JUDGES_3.6 = ./...
+JUDGES_3.7 = ./ctl ./lockstep ./metrics ./server ./transcripts
+
 .PHONY: judges
-judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's
-	cd test/oracle && $(GO) vet ./... && $(GO) test -timeout $(TIMEOUT) ./...
+judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's (ETCD="3.6 3.7")
+	cd test/oracle && $(GO) vet ./...
+	cd test/oracle $(foreach v,$(ETCD),&& $(GO) test $(ETCD_FLAGS_$(v)) -timeout $(TIMEOUT) $(JUDGES_$(v)))
 
 .PHONY: judges-stress
 judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)
@@ -178,11 +189,11 @@ oracle-kubectl: ## record the real kubectl's requests and output as test data (O
 
 .PHONY: ctl-lines
 ctl-lines: ## compare our etcdctl with the real one on random command lines (OPS=5000 SEED=1)
-	cd test/oracle && $(GO) test -count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED)
+	$(call each-etcd,test,-count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED))
 
 .PHONY: lockstep
 lockstep: ## give our Raft and etcd's the same inputs and compare after each (STEPS=200000 SEED=1)
-	cd test/oracle && $(GO) run . -steps $(STEPS) -seed $(SEED)
+	$(call each-etcd,run,. -steps $(STEPS) -seed $(SEED))
 
 .PHONY: oracle-reflector
 oracle-reflector: ## compare our reflector, work queue and leader election with client-go's (OPS=5000 SEED=1)
@@ -208,7 +219,7 @@ oracle-storage: ## run Kubernetes' watch cache tests against our API server
 
 .PHONY: oracle
 oracle: ## compare our members with real etcd servers on random requests (OPS=5000 SEED=1 MEMBERS=1)
-	cd test/oracle && $(GO) run ./server/oracle -ops $(OPS) -seed $(SEED) -members $(MEMBERS)
+	$(call each-etcd,run,./server/oracle -ops $(OPS) -seed $(SEED) -members $(MEMBERS))
 
 .PHONY: robustness
 robustness: ## check runs with faults using etcd's robustness validators (RUNS=100 SEED=1)
@@ -432,6 +443,7 @@ tidy: ## format the code, tidy the modules and run the source checks
 	gofmt -w $$(git ls-files '*.go')
 	$(GO) mod tidy
 	@for mod in $$(git ls-files 'test/*/go.mod' ':!test/kubectl'); do (cd $$(dirname $$mod) && $(GO) mod tidy); done
+	cd test/oracle && $(GO) mod tidy -modfile=etcd37.mod
 	$(GO) test ./internal/...
 
 .PHONY: clean

@@ -10,6 +10,7 @@ type Range struct {
 	Key, End string
 	mvcc.RangeOptions
 	Serializable bool // answer from the member's own store, however old
+	Stream       bool // use the RangeStream RPC of etcd 3.7, which responds in chunks
 }
 
 // Put writes a key.

@@ -13,6 +13,10 @@ const (
 	ErrFutureRev     = "etcdserver: mvcc: required revision is a future revision"
 	ErrNoSpace       = "etcdserver: mvcc: database space exceeded"
 
+	ErrStreamSort    = "RangeStream does not support custom sort orders"
+	ErrStreamFilter  = "RangeStream does not support revision filters"
+	ErrStreamUnknown = "unknown method RangeStream for service etcdserverpb.KV"
+
 	ErrLeaseNotFound = "etcdserver: requested lease not found"
 	ErrLeaseExists   = "etcdserver: lease already exists"
 	ErrLeaseTTL      = "etcdserver: too large lease TTL"
@@ -73,6 +77,7 @@ const (
 	Unavailable        Code = "Unavailable"
 	DataLoss           Code = "DataLoss"
 	DeadlineExceeded   Code = "DeadlineExceeded"
+	Unimplemented      Code = "Unimplemented"
 	Unknown            Code = "Unknown"
 )
 
@@ -93,6 +98,7 @@ var codes = [...]struct {
 	{Canceled, []string{ErrWatchCanceled, ErrCanceled}},
 	{Unavailable, []string{ErrTimeout, ErrTimeoutLeaderFailure, ErrTimeoutConnection, ErrTimeoutApplied, ErrNoLeader,
 		ErrLeaderChanged, ErrStopped, ErrUnhealthy, ErrConnection, ErrTimedOut, ErrKeepalive}},
+	{Unimplemented, []string{ErrStreamSort, ErrStreamFilter, ErrStreamUnknown}},
 	{DataLoss, []string{ErrCorrupt}},
 	{DeadlineExceeded, []string{ErrDeadline}},
 }

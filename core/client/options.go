@@ -67,8 +67,14 @@ func (h *channel) received(op *Operation, resp *etcd.Response) *etcd.Response {
 	if h == nil || h.options.MaxRecv == 0 || resp.Err != "" {
 		return resp
 	}
-	if size := api.ReplySize(op.Request.Call, resp.Reply); size > h.options.MaxRecv {
-		return &etcd.Response{ID: resp.ID, Err: api.ReceiveError(size, h.options.MaxRecv), Executed: true}
+	sizes := []int{api.ReplySize(op.Request.Call, resp.Reply)}
+	if r, ok := op.Request.Call.(api.Range); ok && r.Stream {
+		sizes = api.StreamChunks(r, resp.Reply, etcd.DefaultMaxRequestBytes)
+	}
+	for _, size := range sizes {
+		if size > h.options.MaxRecv {
+			return &etcd.Response{ID: resp.ID, Err: api.ReceiveError(size, h.options.MaxRecv), Executed: true}
+		}
 	}
 	return resp
 }

@@ -68,7 +68,6 @@ type Refusal struct {
 type Program struct {
 	root  Command // its commands in the order in which the tool adds them: so cobra suggests them
 	style style
-	etcd  *version.Traits
 }
 
 // style is how a tool prints help and mistakes.
@@ -78,6 +77,7 @@ const (
 	asEtcdctl style = iota
 	asEtcdutl       // as cobra does by itself
 	asKubectl
+	asGroups // etcdctl 3.7: as cobra does, with the commands in groups and the global flags hidden
 )
 
 // Tool is ToolOf for etcd 3.6.
@@ -89,7 +89,7 @@ func ToolOf(name string, v version.Etcd) *Program {
 		return kubectlProgram()
 	}
 	p := etcdTool(name)
-	p.etcd = v.Traits()
+	p.update(v.Traits())
 	return p
 }
 

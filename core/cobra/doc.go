@@ -9,6 +9,6 @@
 // and etcd's pkg/cobrautl/help.go; the names and texts of commands and flags from etcdctl/ctlv3 and etcdutl of etcd
 // 3.6.16, and from k8s.io/kubectl v0.37.2. test/oracle/ctl and test/kubectl have the real tools.
 //
-// Reading order: cobra.go, find.go, parse.go, value.go, usage.go, plainusage.go; etcdctl.go, etcdctlrest.go,
+// Reading order: cobra.go, find.go, parse.go, value.go, usage.go, plainusage.go, later.go; etcdctl.go, etcdctlrest.go,
 // etcdutl.go and kubectl.go are tables.
 package cobra

@@ -1,5 +1,7 @@
 package cobra
 
+import "github.com/etcdscope/etcdscope/core/version"
+
 // etcdctlRest are the commands of etcdctl from get on.
 var etcdctlRest = [...]Command{
 	{
@@ -361,8 +363,11 @@ var etcdctlRest = [...]Command{
 
 // Operations is what etcdctl's txn reads its operations with: a program without a name, with the commands put, get and
 // del (txn_command.go, parseRequestUnion).
-func Operations() *Program {
-	p := Tool("etcdctl")
+func Operations() *Program { return OperationsOf(version.Etcd36) }
+
+// OperationsOf is Operations for any version of etcd.
+func OperationsOf(v version.Etcd) *Program {
+	p := ToolOf("etcdctl", v)
 	var sub []Command
 	for _, c := range p.root.Sub {
 		if name := c.Name(); name == "put" || name == "get" || name == "del" {

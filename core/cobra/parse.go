@@ -48,9 +48,11 @@ func (p *Program) Parse(args []string) (*Parsed, *Refusal) {
 	}
 	switch {
 	case l.Bool("help"), len(at.last().Sub) > 0 && !at.last().Runs:
-		return nil, &Refusal{Stdout: p.usage(at)}
+		return nil, &Refusal{Stdout: p.help(at)}
 	case at.last().Name() == "help":
 		return nil, p.helpAbout(l.Args)
+	case p.style == asGroups && l.Name == "options":
+		return nil, &Refusal{Stdout: p.options()}
 	}
 	if text := at.fits(l); text != "" {
 		if p.style == asKubectl {
@@ -73,6 +75,10 @@ func (p *Program) mistake(at path, text string) *Refusal {
 		r.Stderr += p.usage(at) + "\n" + r.Stderr
 		return r
 	}
+	if p.style == asGroups {
+		r.Stderr += p.usage(at) + "\n"
+		return r
+	}
 	r.Stderr += "\n"
 	r.Stdout = p.usage(at)
 	return r
@@ -82,7 +88,7 @@ func (p *Program) mistake(at path, text string) *Refusal {
 func (p *Program) helpAbout(args []string) *Refusal {
 	at, rest := p.find(args)
 	if words := at.words(rest); len(at) > 1 || len(words) == 0 {
-		return &Refusal{Stdout: p.usage(at)}
+		return &Refusal{Stdout: p.help(at)}
 	}
 	var topics []string
 	for _, a := range args {

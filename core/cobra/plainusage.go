@@ -10,11 +10,7 @@ func plainUsage(at path, local []Flag) string {
 	c := at.last()
 	s := "Usage:"
 	if len(c.Sub) > 0 {
-		s += "\n  " + at.String() + " [command]\n\nAvailable Commands:"
-		for _, sub := range sorted(c.Sub) {
-			const nameWidth = 11 // minNamePadding
-			s += "\n  " + sub.Name() + strings.Repeat(" ", max(0, nameWidth-len(sub.Name()))) + " " + sub.Short
-		}
+		s += "\n  " + at.String() + " [command]\n\nAvailable Commands:" + commandList(c.Sub)
 	} else {
 		s += "\n  " + useLine(at)
 	}
@@ -22,10 +18,26 @@ func plainUsage(at path, local []Flag) string {
 	if inherited := at.inherited(); len(inherited) > 0 {
 		s += "\n\nGlobal Flags:\n" + plainFlags(inherited)
 	}
-	if len(c.Sub) > 0 {
-		s += "\n\nUse \"" + at.String() + " [command] --help\" for more information about a command."
+	return s + moreHelp(at) + "\n"
+}
+
+// commandList lists commands in two columns.
+func commandList(commands []Command) (s string) {
+	width := 11 // minNamePadding
+	for i := range commands {
+		width = max(width, len(commands[i].Name()))
 	}
-	return s + "\n"
+	for _, c := range sorted(commands) {
+		s += "\n  " + c.Name() + strings.Repeat(" ", width-len(c.Name())) + " " + c.Short
+	}
+	return s
+}
+
+func moreHelp(at path) string {
+	if len(at.last().Sub) == 0 {
+		return ""
+	}
+	return "\n\nUse \"" + at.String() + " [command] --help\" for more information about a command."
 }
 
 // plainFlags lists flags in two columns.
@@ -45,7 +57,7 @@ func plainFlags(flags []Flag) string {
 		line += f.Name + types[f.Kind]
 		text := f.Usage
 		switch {
-		case f.Default == "" || (f.Default == "0" && f.Kind != String):
+		case f.Default == "" || (f.Default == "0" || f.Default == "0s" || f.Default == "[]") && f.Kind != String:
 		case f.Kind == String:
 			text += " (default " + strconv.Quote(f.Default) + ")"
 		default:

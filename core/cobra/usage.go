@@ -18,6 +18,9 @@ const (
 func (p *Program) usage(at path) string { return p.usageOf(at, at.local()) }
 
 func (p *Program) usageOf(at path, local []Flag) string {
+	if p.style == asGroups {
+		return groupedUsage(at, local)
+	}
 	if p.style != asEtcdctl {
 		return plainUsage(at, local)
 	}

@@ -273,7 +273,15 @@ func setGates(m *etcd.Config, hashCheck *bool, list string) error {
 		if err != nil {
 			return Pair{"feature-gates", list}.wants("a list such as InitialCorruptCheck=true")
 		}
-		switch name {
+		switch has := m.Version.Traits(); name {
+		case "FastLeaseKeepAlive", "PriorityRequest":
+			if name == "PriorityRequest" && has.PriorityRequest {
+				m.PriorityRequest = on
+			} else if name == "FastLeaseKeepAlive" && has.FastLeaseKeepAlive {
+				m.NoFastKeepAlive = !on
+			} else {
+				return etcdError("unrecognized feature gate: %s", name)
+			}
 		case "InitialCorruptCheck":
 			m.InitialCorruptCheck = on
 		case "CompactHashCheck":

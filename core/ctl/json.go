@@ -16,6 +16,11 @@ import (
 // left out if they are zero, and bytes in base64 (printer_json.go, api/v3/etcdserverpb/rpc.pb.go).
 func (p *printer) json(call api.Call, reply api.Reply) {
 	b, members := reply.Body.(api.MembersReply)
+	if members && p.Hex && p.Version.Traits().HexMemberJSON {
+		_, added := call.(api.MemberAdd)
+		p.hexMemberReply(reply.Header, b, added)
+		return
+	}
 	if _, list := call.(api.MemberList); list && members && p.Hex {
 		p.hexMembers(reply.Header, b)
 		return
@@ -304,11 +309,15 @@ func (j *jsonText) members(h api.Header, b api.MembersReply, added bool) {
 func (j *jsonText) member(m api.MemberInfo) {
 	j.open('{')
 	j.uint("ID", m.ID)
+	j.memberAttributes(m)
+	j.close('}')
+}
+
+func (j *jsonText) memberAttributes(m api.MemberInfo) {
 	j.string("name", m.Name)
 	j.strings("peerURLs", addresses(m.PeerURL))
 	j.strings("clientURLs", addresses(m.ClientURL))
 	j.bool("isLearner", m.Learner)
-	j.close('}')
 }
 
 // addresses returns a member's addresses; none if it has not published any.

@@ -80,8 +80,8 @@ func PrintError(call api.Call, text string, o Options) (stdout, stderr string, e
 // (api/v3rpc/rpctypes/error.go, Error).
 func errorText(text string) string {
 	code := api.CodeOf(text)
-	if code == api.Unknown || text == api.ErrConnection || text == api.ErrTimedOut || text == api.ErrKeepalive ||
-		api.IsSizeError(text) {
+	if code == api.Unknown || code == api.Unimplemented || text == api.ErrConnection || text == api.ErrTimedOut ||
+		text == api.ErrKeepalive || api.IsSizeError(text) {
 		return "rpc error: code = " + string(code) + " desc = " + text
 	}
 	return text

@@ -36,31 +36,47 @@ func (p *printer) grid(header []string, rows [][]string) {
 	for y, row := range rows {
 		for x, text := range row {
 			lines, width := wrap(text)
+			if p.Version.Traits().BoxTables {
+				text = strings.TrimSpace(text)
+				lines, width = []string{text}, utf8.RuneCountInString(text)
+			}
 			cells[y] = append(cells[y], lines)
 			widths[x] = max(widths[x], width)
 		}
 	}
-	p.rule(widths)
-	p.out.WriteByte('|')
+	p.rule(widths, "┌", "┬", "┐")
+	p.out.WriteString(p.bar())
 	for i, text := range header {
 		gap := widths[i] - len(text)
 		text = strings.ToUpper(strings.ReplaceAll(text, "_", " "))
-		p.out.WriteString(" " + strings.Repeat(" ", gap/2) + text + strings.Repeat(" ", gap-gap/2) + " |")
+		p.out.WriteString(" " + strings.Repeat(" ", gap/2) + text + strings.Repeat(" ", gap-gap/2) + " " + p.bar())
 	}
 	p.line()
-	p.rule(widths)
+	p.rule(widths, "├", "┼", "┤")
 	for _, row := range cells {
 		p.row(row, widths)
 	}
-	p.rule(widths)
+	p.rule(widths, "└", "┴", "┘")
 }
 
-func (p *printer) rule(widths []int) {
-	p.out.WriteByte('+')
-	for _, w := range widths {
-		p.out.WriteString(strings.Repeat("-", w+2) + "+")
+// rule prints a horizontal line, with the given joints if the table is drawn in box characters.
+func (p *printer) rule(widths []int, left, joint, right string) {
+	dash := "─"
+	if !p.Version.Traits().BoxTables {
+		dash, left, joint, right = "-", "+", "+", "+"
 	}
-	p.line()
+	parts := make([]string, len(widths))
+	for i, w := range widths {
+		parts[i] = strings.Repeat(dash, w+2)
+	}
+	p.line(left, strings.Join(parts, joint), right)
+}
+
+func (p *printer) bar() string {
+	if p.Version.Traits().BoxTables {
+		return "│"
+	}
+	return "|"
 }
 
 // row prints a row, which has as many lines as its highest cell.
@@ -70,13 +86,13 @@ func (p *printer) row(row [][]string, widths []int) {
 		height = max(height, len(lines))
 	}
 	for y := range height {
-		p.out.WriteByte('|')
+		p.out.WriteString(p.bar())
 		for x, lines := range row {
 			text := ""
 			if y < len(lines) {
 				text = lines[y]
 			}
-			p.out.WriteString(" " + strings.Repeat(" ", widths[x]-utf8.RuneCountInString(text)) + text + " |")
+			p.out.WriteString(" " + strings.Repeat(" ", widths[x]-utf8.RuneCountInString(text)) + text + " " + p.bar())
 		}
 		p.line()
 	}

@@ -115,7 +115,8 @@ func (p *process) apply(t *turn, id uint64, call api.Call) (body api.Body, err s
 	case api.DeleteRange:
 		return p.applier.applyDelete(c), ""
 	case api.Txn:
-		return p.applier.applyTxn(c)
+		body, err = p.applier.applyTxn(c)
+		t.withoutLeases(c, body)
 	case api.Compaction:
 		return nil, p.applyCompaction(t, c)
 	case api.LeaseGrant:

@@ -13,6 +13,9 @@ import (
 func (cfg *Config) check(c api.Call) string {
 	switch c := c.(type) {
 	case api.Range:
+		if c.Stream {
+			return cfg.checkStream(c)
+		}
 		return checkRange(c)
 	case api.Put:
 		return checkPut(c)
@@ -44,6 +47,21 @@ func checkRange(r api.Range) string {
 		return api.ErrEmptyKey
 	case r.SortOrder > mvcc.SortDescend || r.SortTarget > mvcc.SortByValue:
 		return api.ErrSortOption
+	}
+	return ""
+}
+
+// checkStream rejects what RangeStream cannot do, because it reads the keys in order and a chunk at a time.
+func (cfg *Config) checkStream(r api.Range) string {
+	switch err := checkRange(r); {
+	case !cfg.traits().RangeStream:
+		return api.ErrStreamUnknown
+	case err != "":
+		return err
+	case r.SortOrder != mvcc.SortNone && (r.SortOrder != mvcc.SortAscend || r.SortTarget != mvcc.SortByKey):
+		return api.ErrStreamSort
+	case r.MinModRevision|r.MaxModRevision|r.MinCreateRevision|r.MaxCreateRevision != 0:
+		return api.ErrStreamFilter
 	}
 	return ""
 }

@@ -64,11 +64,16 @@ func (p *process) dropRows(t *turn, took sim.Time) {
 	p.compacting = false
 	p.disk.observe(timePause, took)
 	removed, finished := p.applier.store.CompactBatch(cmp.Or(t.self.cfg.CompactionBatch, mvcc.CompactionBatch))
+	p.disk.compacted += int64(removed)
 	p.writeBackend(t)
 	if finished {
 		rev := p.applier.store.FinishedCompactRevision()
-		t.withSizes(t.log(etcdlog.CompactionFinished).From(p.disk.compactFrom).Number("compact-revision", rev).
-			Span("took", t.now-p.disk.compactFrom))
+		l := t.log(etcdlog.CompactionFinished).From(p.disk.compactFrom).Number("compact-revision", rev).
+			Span("took", t.now-p.disk.compactFrom)
+		if t.self.cfg.traits().LogsCompactedKeys {
+			l.Number("number-of-keys-compacted", p.disk.compacted)
+		}
+		t.withSizes(l)
 		p.disk.countCompaction(t.now)
 		t.out.event(Event{Kind: CompactionDone, Revision: rev, Count: removed})
 		p.server.answerPhysical(t, rev)

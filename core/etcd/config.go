@@ -3,6 +3,7 @@ package etcd
 import (
 	"cmp"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
@@ -51,6 +52,9 @@ type Config struct {
 	CompactionPause  sim.Time // --compaction-sleep-interval
 	WarnApply        sim.Time // --warning-apply-duration
 	WarnUnaryRequest sim.Time // --warning-unary-request-duration
+
+	NoFastKeepAlive bool // the feature gate FastLeaseKeepAlive is turned off
+	PriorityRequest bool // the feature gate PriorityRequest
 }
 
 // grpcOverhead is how much more than --max-request-bytes a member's gRPC server accepts.
@@ -60,6 +64,14 @@ func (c *Config) traits() *version.Traits { return c.Version.Traits() }
 
 func (c *Config) maxRequestBytes() int { return cmp.Or(c.MaxRequestBytes, maxRequestBytes) }
 func (c *Config) slowApply() sim.Time  { return cmp.Or(c.WarnApply, slowApply) }
+
+// applyGap returns how many entries may wait to be applied before a call is rejected (etcdserver/util.go).
+func (c *Config) applyGap(call api.Call) raft.Index {
+	if _, revokes := call.(api.LeaseRevoke); revokes && c.PriorityRequest {
+		return 2 * maxApplyGap
+	}
+	return maxApplyGap
+}
 
 // The limits of etcd that a member uses (etcdserver/raft.go, v3_server.go, storage/backend/backend.go).
 const (

@@ -37,6 +37,7 @@ type diskCounters struct {
 	syncFrom    sim.Time // when the running fsync was asked for
 	defragFrom  sim.Time
 	compactFrom sim.Time // when the running compaction began; 0: none runs
+	compacted   int64    // rows that it has removed
 	compactedAt sim.Time // etcd_debugging_mvcc_db_compaction_last; 0: never in this incarnation
 	syncs       histogram
 	commits     histogram
@@ -51,10 +52,12 @@ type callCounters struct {
 	failedProposals uint32 // etcd_server_proposals_failed_total
 	expiredLeases   uint32 // etcd_debugging_server_lease_expired_total
 
-	started [api.Methods]uint32 // grpc_server_started_total
-	handled []handled           // grpc_server_handled_total
-	answers uint32              // all of these
-	bad     uint32              // those that alerts take for failures
+	started [rpcs]uint32 // grpc_server_started_total
+	handled []handled    // grpc_server_handled_total
+	answers uint32       // all of these
+	bad     uint32       // those that alerts take for failures
+
+	durations []duration
 }
 
 // peerCounters count what goes to other members and comes from them.
@@ -278,5 +281,5 @@ func (c *callCounters) countExpiredLease(err string) {
 // countCompaction counts a compaction that has gone through all rows.
 func (c *diskCounters) countCompaction(now sim.Time) {
 	c.observe(timeCompaction, now-c.compactFrom)
-	c.compactFrom, c.compactedAt = 0, now
+	c.compactFrom, c.compacted, c.compactedAt = 0, 0, now
 }

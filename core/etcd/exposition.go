@@ -15,8 +15,8 @@ import (
 // counters only those that are not 0 are printed: etcd prints one for each method and each code.
 //
 // Left out is what the simulator has no true figure for: work that takes no time here (wal_write_duration,
-// range_duration, hash durations, the parts of a commit, index_compaction_pause, snapshot files), sizes of clients'
-// messages (client_grpc_*_bytes_total), connections (active_peers, disconnected_peers_total,
+// range_duration, hash durations, the parts of a commit, index_compaction_pause, snapshot files, watch_send_loop), sizes
+// of clients' messages (client_grpc_*_bytes_total), connections (active_peers, disconnected_peers_total,
 // peer_received_failures_total, server_stream_failures_total), the receiver's view of a snapshot but for its arrival,
 // health checks, features, authentication, and what belongs to Go and to the operating system.
 
@@ -30,6 +30,7 @@ func (m *Member) Exposition(prefix string) string {
 	for _, families := range [...]func(*page, *process){
 		(*page).serverFamilies, (*page).proposalFamilies, (*page).diskFamilies, (*page).mvccFamilies,
 		(*page).compactionFamilies, (*page).leaseFamilies, (*page).peerFamilies, (*page).grpcFamilies,
+		(*page).durationFamilies,
 	} {
 		families(&p, running)
 	}
@@ -252,12 +253,12 @@ func (p *page) proposalFamilies(m *process) {
 
 // byText returns the methods that have a text, in its order.
 func byText(text func(*api.Row) string) (list []api.Method) {
-	for m := api.Method(0); m < api.Methods; m++ {
-		if text(m.Row()) != "" {
+	for m := api.Method(0); m < rpcs; m++ {
+		if text(rpcRow(m)) != "" {
 			list = append(list, m)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b api.Method) int { return strings.Compare(text(a.Row()), text(b.Row())) })
+	slices.SortStableFunc(list, func(a, b api.Method) int { return strings.Compare(text(rpcRow(a)), text(rpcRow(b))) })
 	return list
 }
 

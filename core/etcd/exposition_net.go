@@ -85,7 +85,7 @@ func (p *page) grpcFamilies(m *process) {
 }
 
 func labels(m api.Method) string {
-	row := m.Row()
+	row := rpcRow(m)
 	return `grpc_method="` + row.RPC + `",grpc_service="etcdserverpb.` + row.Service + `",grpc_type="` +
 		string(row.Stream) + `"`
 }

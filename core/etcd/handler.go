@@ -77,6 +77,10 @@ func (s *server) ensureLeadership(t *turn, h handler) {
 		s.ensured(t, h, true)
 		return
 	}
+	if t.self.cfg.traits().DeposedLeaderYields && t.loop.node.Lead() != t.self.id {
+		s.ensured(t, h, false)
+		return
+	}
 	h.round = s.reads.rounds + 1
 	s.handlers.wait(h, forLeadership, t.now+t.self.cfg.RequestTimeout())
 	s.reads.wanted = true
@@ -92,6 +96,8 @@ func (s *server) ensured(t *turn, h handler, leads bool) {
 	case leads && h.req == nil:
 		s.leases.revoking.queue = append(s.leases.revoking.queue, h.leases...)
 		s.revokeNext(t)
+	case leads && t.renewsAtOnce(h.req.Call):
+		s.proceed(t, h)
 	case leads:
 		s.waitApplied(t, h)
 	case h.req != nil && h.rest != nil:

@@ -37,6 +37,8 @@ const (
 	leaseTTL   = histograms + 2 // etcd_debugging_lease_ttl_total
 	timeSync   = histograms + 3 // etcd_disk_wal_fsync_duration_seconds
 	timeCommit = histograms + 4 // etcd_disk_backend_commit_duration_seconds
+
+	timeRequest = histograms + 5 // etcd_server_request_duration_seconds
 )
 
 // bucketsOf has the bounds (storage/wal/metrics.go, storage/backend/metrics.go, storage/mvcc/metrics.go,
@@ -44,7 +46,7 @@ const (
 var bucketsOf = [...]buckets{
 	timeSync: {1_000, 14, 6}, timeCommit: {1_000, 14, 6}, timeSnapshot: {10_000, 17, 6}, timeDefrag: {100_000, 13, 6},
 	timePause: {1, 13, 0}, timeCompaction: {100, 14, 0}, timeTrip: {100, 16, 6}, timeApply: {100, 20, 6},
-	leaseTTL: {1, 24, 0},
+	leaseTTL: {1, 24, 0}, timeRequest: {1_000, 14, 6},
 }
 
 // place returns the bucket of a value: the first bound that is not smaller, or count.

@@ -35,6 +35,13 @@ func (s *server) serveLease(t *turn, req *Request) {
 	}
 }
 
+// renewsAtOnce reports whether the leader may renew a lease without waiting for pending entries: it already knows the
+// lease, so none of them can be its grant. A renewal that another member forwards always waits.
+func (t *turn) renewsAtOnce(call api.Call) bool {
+	c, renews := call.(api.LeaseKeepAlive)
+	return renews && t.self.cfg.traits().FastLeaseKeepAlive && !t.self.cfg.NoFastKeepAlive && t.applier.hasLease(c.ID)
+}
+
 func (s *server) timeToLive(t *turn, h handler, c api.LeaseTimeToLive) {
 	left, err := t.applier.lessor.TimeToLive(t.now, lease.ID(c.ID), c.Keys)
 	switch {

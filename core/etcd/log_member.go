@@ -74,7 +74,7 @@ func (t *turn) logEnd(why string) {
 
 // LogFailedStart logs the error with which a process ends before it has begun.
 func (m *Member) LogFailedStart(now sim.Time, why string, out *Output) {
-	m.self.sampler.Add(&out.Logs, now, etcdlog.StartFailed).Text("error", why)
+	m.self.sampler.Add(&out.Logs, now, etcdlog.StartFailed).By(m.self.cfg.Version).Text("error", why)
 }
 
 // logRaft logs what the Raft library would.

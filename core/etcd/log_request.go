@@ -24,7 +24,7 @@ const (
 
 // log begins a line. It returns nil if sampling drops it.
 func (t *turn) log(kind etcdlog.Kind) *etcdlog.Line {
-	return t.self.sampler.Add(&t.out.Logs, t.now, kind)
+	return t.self.sampler.Add(&t.out.Logs, t.now, kind).By(t.self.cfg.Version)
 }
 
 // step is a part of a traced request.
@@ -82,12 +82,16 @@ func scanTimes(resp *Response) (index, database sim.Time) {
 // logRead logs a read that was slow, including its wait for the leader.
 func (t *turn) logRead(a reader, resp *Response) {
 	index, database := scanTimes(resp)
+	r, isRange := a.req.Call.(api.Range)
+	search := "range keys from in-memory index tree"
+	if t.self.cfg.fromIndex(r) {
+		search, database = "keys only range from in-memory index tree", 0
+	}
 	took := t.now - a.since + index + database
 	if !a.req.Reads() || took <= min(slowTrace, t.self.cfg.slowApply()) {
 		t.logRequest(a.req, resp, a.since, took)
 		return
 	}
-	r, isRange := a.req.Call.(api.Range)
 	if took > t.self.cfg.slowApply() {
 		prefix := "read-only range "
 		if !isRange {
@@ -95,7 +99,7 @@ func (t *turn) logRead(a reader, resp *Response) {
 		}
 		if l := t.log(etcdlog.SlowApply); l != nil {
 			l.From(a.since).Span("took", took).Span("expected-duration", t.self.cfg.slowApply()).Text("prefix", prefix).
-				Text("request", callText(a.req.Call)).Text("response", responseText(a.req.Call, resp))
+				Text("request", t.requestText(a.req.Call)).Text("response", responseText(a.req.Call, resp))
 			if resp.Err != "" {
 				l.Text("error", resp.Err)
 			}
@@ -106,7 +110,7 @@ func (t *turn) logRead(a reader, resp *Response) {
 			return fmt.Sprintf("range_begin:%s; range_end:%s; response_count:%d; response_revision:%d; ",
 				clipped(r.Key), clipped(r.End), keysOf(resp), resp.Header.Revision)
 		}, step{"agreement among raft nodes before linearized reading", t.now - a.since},
-			step{"range keys from in-memory index tree", index}, step{"range keys from bolt db", database})
+			step{search, index}, step{"range keys from bolt db", database})
 	}
 	t.logRequest(a.req, resp, a.since, took)
 }
@@ -151,7 +155,7 @@ func (t *turn) logRequest(req *Request, resp *Response, since, took sim.Time) {
 		Text("response type", "/etcdserverpb."+row.Service+"/"+row.RPC).
 		Number("request count", int64(rng.Bit(!req.Reads()))).Number("request size", int64(api.RequestSize(req.Call))).
 		Number("response count", int64(keysOf(resp))).Number("response size", int64(size)).
-		Text("request content", callText(req.Call))
+		Text("request content", t.requestText(req.Call))
 }
 
 // logApplied logs an entry that was rejected, or that had to wait long for the database.
@@ -212,6 +216,17 @@ func entryText(id uint64, call api.Call) string {
 func fieldName(call api.Call) string {
 	return strings.NewReplacer("lease", "lease_", "deleterange", "delete_range", "compact", "compaction").
 		Replace(strings.ToLower(api.RowOf(call).RPC))
+}
+
+// requestText returns a call as a log line has it by itself, outside an entry.
+func (t *turn) requestText(call api.Call) string {
+	switch call.(type) {
+	case api.Range, api.DeleteRange:
+		if t.self.cfg.traits().TrimmedRequestText {
+			return strings.TrimSuffix(callText(call), " ")
+		}
+	}
+	return callText(call)
 }
 
 // callText returns a call in protobuf's text format. As in etcd's log, a value is replaced by its size.

@@ -13,6 +13,7 @@ import (
 // proposal is one that a member makes of its own accord, with what to do when it has been applied.
 type proposal struct {
 	id       uint64
+	method   api.Method
 	deadline sim.Time
 	asker    *Request // who is answered with resp then; nil: nobody
 	resp     Response
@@ -73,6 +74,7 @@ func (s *server) proposePending(t *turn) {
 func (s *server) proposeOwn(t *turn, c api.Call, e proposal) {
 	s.requests.own++
 	e.id, e.deadline = t.self.ownID(s.requests.own), t.now+t.self.cfg.RequestTimeout()
+	e.method = api.MethodOf(c)
 	s.requests.proposals = append(s.requests.proposals, e)
 	s.propose(t, &Request{ID: e.id, Call: c})
 }
@@ -85,6 +87,7 @@ func (s *server) returned(t *turn, id uint64, err string) {
 			continue
 		}
 		s.requests.proposals = append(s.requests.proposals[:i:i], s.requests.proposals[i+1:]...)
+		s.requests.calls.timeProposal(t, e.method, err != api.ErrProposalDropped, e.deadline)
 		if e.asker != nil {
 			e.resp.Reply = t.applier.reply(t, nil)
 			s.requests.respond(t, e.asker, &e.resp)

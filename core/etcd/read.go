@@ -217,7 +217,11 @@ func (s *server) read(t *turn, a reader) {
 	if err != "" {
 		body = nil
 	}
+	t.withoutLeases(a.req.Call, body)
 	resp.Reply = t.applier.reply(t, body)
+	if r, ok := a.req.Call.(api.Range); ok && r.Stream && err == "" {
+		t.countChunks(r, resp.Reply)
+	}
 	if _, ok := a.req.Call.(api.MemberList); ok {
 		resp.Header.Revision = 0
 	}
@@ -233,6 +237,10 @@ func (s *server) read(t *turn, a reader) {
 // (etcdserver/v3_server.go, Range and Txn; txn/util.go).
 func (s *server) answerRead(t *turn, a reader, resp *Response) {
 	s.requests.respond(t, a.req, resp)
+	if isStream(a.req.Call) { // etcd neither times a stream nor warns about it
+		return
+	}
+	s.requests.calls.timeRead(t, a, resp)
 	t.logRead(a, resp)
 	if a.req.Reads() && t.now-a.since > t.self.cfg.slowApply() {
 		s.requests.calls.slowApplies++

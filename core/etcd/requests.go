@@ -28,7 +28,7 @@ type wait struct {
 func (r *requests) clone() requests {
 	c := *r
 	c.pending, c.waits, c.proposals = slices.Clone(r.pending), slices.Clone(r.waits), slices.Clone(r.proposals)
-	c.calls.handled = slices.Clone(r.calls.handled)
+	c.calls.handled, c.calls.durations = slices.Clone(r.calls.handled), slices.Clone(r.calls.durations)
 	return c
 }
 
@@ -61,6 +61,7 @@ func (r *requests) answer(t *turn, resp Response) wait {
 	w := r.waiter(resp.ID)
 	if w.req != nil {
 		r.respond(t, w.req, &resp)
+		r.calls.timeProposal(t, api.MethodOf(w.req.Call), w.proposed, w.deadline)
 		t.logWrite(w, &resp)
 	}
 	return w
@@ -69,7 +70,7 @@ func (r *requests) answer(t *turn, resp Response) wait {
 // respond sends a response to who asked.
 func (r *requests) respond(t *turn, req *Request, resp *Response) {
 	if !req.Client.IsMember() {
-		r.calls.countEnd(api.MethodOf(req.Call), resp.Err)
+		r.calls.countEnd(rpcOf(req.Call), resp.Err)
 	}
 	t.answer(req, resp)
 }

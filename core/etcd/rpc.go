@@ -9,13 +9,35 @@ import "github.com/etcdscope/etcdscope/core/api"
 var codeNames = [...]api.Code{
 	"OK", api.Canceled, api.DataLoss, api.DeadlineExceeded, api.FailedPrecondition, api.InvalidArgument, api.NotFound,
 	api.OutOfRange,
-	api.ResourceExhausted, api.Unavailable, api.Unknown,
+	api.ResourceExhausted, api.Unavailable, api.Unimplemented, api.Unknown,
 }
 
 const codes = len(codeNames)
 
 // badCodes says which of them etcd's alerts take for a failure (contrib/mixin, etcdHighNumberOfFailedGRPCRequests).
-var badCodes = [codes]bool{2: true, 3: true, 4: true, 8: true, 9: true, 10: true}
+var badCodes = [codes]bool{2: true, 3: true, 4: true, 8: true, 9: true, 11: true}
+
+// The API treats RangeStream as a kind of Range, but gRPC counts it as a method of its own.
+const (
+	rangeStream = api.Methods
+	rpcs        = rangeStream + 1
+)
+
+var rangeStreamRow = api.Row{Service: "KV", RPC: "RangeStream", Stream: api.ServerStream}
+
+func rpcOf(call api.Call) api.Method {
+	if isStream(call) {
+		return rangeStream
+	}
+	return api.MethodOf(call)
+}
+
+func rpcRow(m api.Method) *api.Row {
+	if m == rangeStream {
+		return &rangeStreamRow
+	}
+	return m.Row()
+}
 
 func codePlace(text string) int {
 	if text == "" {
@@ -32,14 +54,14 @@ func codePlace(text string) int {
 
 // countStart counts a request that came in.
 func (c *callCounters) countStart(m api.Method) {
-	if m.Row().Counted() {
+	if rpcRow(m).Counted() {
 		c.started[m]++
 	}
 }
 
 // countEnd counts one that was answered, with etcd's error text or nothing.
 func (c *callCounters) countEnd(m api.Method, text string) {
-	if !m.Row().Counted() {
+	if !rpcRow(m).Counted() {
 		return
 	}
 	place := codePlace(text)

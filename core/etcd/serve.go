@@ -13,15 +13,18 @@ const (
 	maxApplyGap     = 5_000   // entries handed out to be applied and not applied yet, beyond which nothing is taken
 )
 
+// DefaultMaxRequestBytes is the default of --max-request-bytes.
+const DefaultMaxRequestBytes = maxRequestBytes
+
 // serve carries out a client's request, or refuses it.
 func (p *process) serve(t *turn, req *Request, links *Links) {
-	p.server.requests.calls.countStart(api.MethodOf(req.Call))
+	p.server.requests.calls.countStart(rpcOf(req.Call))
 	limit := t.self.cfg.maxRequestBytes() + grpcOverhead
 	if size, over := api.Exceeds(req.Call, limit); over {
 		p.server.requests.reject(t, req, api.ReceiveError(size, limit))
 		return
 	}
-	if p.loop.isLearner(t.self.id) && !api.ServedByLearner(req.Call) {
+	if p.loop.isLearner(t.self.id) && (!api.ServedByLearner(req.Call) || isStream(req.Call)) {
 		p.server.requests.reject(t, req, api.ErrForLearner)
 		return
 	}
@@ -88,7 +91,7 @@ func (s *server) serveWrite(t *turn, req *Request) {
 	err := t.self.cfg.check(req.Call)
 	switch {
 	case err != "":
-	case t.loop.taken > t.applier.applied+maxApplyGap:
+	case t.loop.taken > t.applier.applied+t.self.cfg.applyGap(req.Call):
 		err = api.ErrTooManyRequests
 	}
 	if grant, ok := req.Call.(api.LeaseGrant); ok && grant.ID == 0 {

@@ -108,7 +108,7 @@ func (l Line) movedNotes() []msg.Text {
 	if l.tool() != "etcdctl" || i < 0 || i+1 == len(l.Argv) || l.Argv[i+1] != "restore" && l.Argv[i+1] != "status" {
 		return nil
 	}
-	return []msg.Text{msg.New("etcdctl 3.6 no longer has this command. Run: etcdutl snapshot %s", l.Argv[i+1])}
+	return []msg.Text{msg.New("etcdctl no longer has this command. Run: etcdutl snapshot %s", l.Argv[i+1])}
 }
 
 // tool returns the name of the program, without where it lies.

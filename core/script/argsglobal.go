@@ -116,7 +116,7 @@ func (v *invocation) ignored() {
 	for _, name := range v.Given() {
 		switch name {
 		case "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify", "user", "password",
-			"insecure-discovery", "discovery-srv-name", "debug":
+			"auth-jwt-token", "insecure-discovery", "discovery-srv-name", "debug":
 			list = append(list, "--"+name)
 		}
 	}

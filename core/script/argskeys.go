@@ -18,6 +18,10 @@ func (v *invocation) keys() Command {
 	case "get":
 		c.Call, err = rangeCall(v.Parsed)
 		c.ValueOnly = v.Bool("print-value-only")
+		if r, ok := c.Call.(api.Range); ok && v.traits().RangeStream {
+			r.Stream = v.Bool("stream")
+			c.Call = r
+		}
 	case "del":
 		c.Call, err = deleteCall(v.Parsed)
 		if d, ok := c.Call.(api.DeleteRange); ok {
@@ -76,7 +80,7 @@ func (v *invocation) txn() Command {
 		return c
 	}
 	if ours {
-		t, err := txnOf(v.Args)
+		t, err := txnOf(v.Args, v.line.Version)
 		v.usage(err)
 		c.Call, c.Warned = t.Txn, t.warned
 		return c
@@ -84,7 +88,7 @@ func (v *invocation) txn() Command {
 	if !v.line.Piped {
 		v.wants = TxnInput
 	}
-	var t txn
+	t := txn{version: v.line.Version}
 	asked, err := t.read(v.line.Stdin)
 	if err != nil {
 		v.refusal = &Refusal{Stderr: err.Before + "Error: " + err.Text + "\n", Exit: err.Exit}

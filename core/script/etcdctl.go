@@ -396,7 +396,7 @@ func rangeText(c api.Range) (verb string, args []string, flags string) {
 		flags += " --sort-by " + targets[c.SortTarget]
 	}
 	return "get", args, flags + flagNumber("limit", c.Limit) + flagIf("keys-only", c.KeysOnly) +
-		flagIf("count-only", c.CountOnly) +
+		flagIf("count-only", c.CountOnly) + flagIf("stream", c.Stream) +
 		flagNumber("min-create-rev", c.MinCreateRevision) + flagNumber("max-create-rev", c.MaxCreateRevision) +
 		flagNumber("min-mod-rev", c.MinModRevision) + flagNumber("max-mod-rev", c.MaxModRevision)
 }

@@ -118,7 +118,8 @@ var settings = [...]Setting{
 	{Key: "warning-unary-request-duration", Flag: true, Kind: Span, Default: "300ms", Least: 1, Most: int64(TimeMax),
 		Text: "log a warning when a request takes longer"},
 	{Key: "feature-gates", Flag: true, Kind: Words,
-		Text: "any of InitialCorruptCheck, CompactHashCheck and LeaseCheckpoint, as in CompactHashCheck=true"},
+		Text: "any of InitialCorruptCheck, CompactHashCheck, LeaseCheckpoint and, in 3.7, FastLeaseKeepAlive and " +
+			"PriorityRequest, as in CompactHashCheck=true"},
 }
 
 // entriesMost bounds settings that count entries: a hundred times etcd's.

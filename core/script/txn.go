@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // UsageError is what etcdctl says, to the letter, about a command that it does not send, and the code that it exits
@@ -49,6 +50,8 @@ type txn struct {
 	api.Txn
 	warned []int  // operations, counted through both lists, that delete up to a range end which nobody confirmed
 	said   string // what etcdctl has said of them by then
+
+	version version.Etcd
 }
 
 // read reads the whole, and says how many questions etcdctl has asked by then.
@@ -85,7 +88,7 @@ func (t *txn) line(block int, line string) *UsageError {
 		t.Compare = append(t.Compare, c)
 		return err
 	}
-	l, err := parseOperation(line)
+	l, err := parseOperation(line, t.version)
 	if err != nil {
 		return err
 	}
@@ -210,7 +213,7 @@ func scanQuoted(s string) (text, rest string, err error) {
 
 // parseOperation reads a put, get or del of an interactive transaction. If cobra does not understand it, it prints how
 // it is used, too.
-func parseOperation(line string) (*cobra.Parsed, *UsageError) {
+func parseOperation(line string, v version.Etcd) (*cobra.Parsed, *UsageError) {
 	args, err := argify(line)
 	if err != nil {
 		return nil, err
@@ -218,7 +221,7 @@ func parseOperation(line string) (*cobra.Parsed, *UsageError) {
 	if len(args) < 2 {
 		return nil, usageError(exitInvalidInput, "invalid txn compare request: "+line)
 	}
-	l, no := cobra.Operations().Parse(args)
+	l, no := cobra.OperationsOf(v).Parse(args)
 	if no != nil {
 		wrong := usageError(exitInvalidInput, "invalid txn request: "+line)
 		if _, usage, ok := strings.Cut(no.Stderr, "\nUsage:"); ok {
@@ -442,7 +445,8 @@ func operationsText(word string, ops []api.Call, first int, warned []int) string
 }
 
 // txnOf reads [if COMPARE …] [then OPERATION …] [else OPERATION …].
-func txnOf(args []string) (t txn, err *UsageError) {
+func txnOf(args []string, v version.Etcd) (t txn, err *UsageError) {
+	t.version = v
 	blocks := [...]string{"if", "then", "else"}
 	block := -1
 	for _, a := range args {
@@ -472,7 +476,7 @@ func (t *txn) word(block int, text string) *UsageError {
 	for _, w := range list {
 		args = append(args, w.text)
 	}
-	l, no := cobra.Operations().Parse(args)
+	l, no := cobra.OperationsOf(t.version).Parse(args)
 	if no != nil {
 		return usageError(exitInvalidInput, "invalid txn request: "+text)
 	}

@@ -16,6 +16,7 @@ const (
 func LatestEtcd() Etcd { return Etcd(len(etcds) - 1) }
 
 // Traits are the differences between versions of etcd. Code elsewhere tests a trait, never a version.
+// Only the source positions in log lines are kept elsewhere, with the lines, in internal/etcdlog.
 type Traits struct {
 	Minor   int64  // 6 for etcd 3.6
 	Name    string // as the version setting and "API version" give it
@@ -30,6 +31,22 @@ type Traits struct {
 	// The server.
 
 	NoExperimentalFlags bool // the --experimental-* flags are gone
+	FastLeaseKeepAlive  bool // has this feature gate, on by default: renewing a known lease does not wait for applies
+	PriorityRequest     bool // has this feature gate, off by default: lease revocations tolerate twice the apply backlog
+	DeposedLeaderYields bool // a stalled leader that Raft has deposed fails lease work at once, without a ReadIndex
+	KeysOnlyFromIndex   bool // keys-only reads skip the database, so they return no lease IDs
+	RangeStream         bool // has the RangeStream RPC, and etcdctl get --stream
+	RequestDurations    bool // exports etcd_server_request_duration_seconds
+	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
+	TrimmedRequestText  bool // logs print a range or a deletion without a trailing space
+
+	// etcdctl and etcdutl.
+
+	GroupedHelp   bool // etcdctl has cobra's help in groups, and lists its global flags under "etcdctl options"
+	TokenFlag     bool // etcdctl has --auth-jwt-token
+	LockTimeout   bool // etcdutl has --timeout
+	BoxTables     bool // tables are drawn in Unicode box characters, and long cells are not wrapped
+	HexMemberJSON bool // --hex applies to the JSON of every member command, not only member list
 }
 
 var etcds = [...]Traits{
@@ -37,7 +54,10 @@ var etcds = [...]Traits{
 	Etcd37: {
 		Minor: 7, Name: "3.7", Release: "3.7.5", Cluster: "3.7.0",
 		NumberedReads: true, SparseEntries: true,
-		NoExperimentalFlags: true,
+		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
+		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
+		TrimmedRequestText: true,
+		GroupedHelp:        true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true,
 	},
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/textfile"
 )
@@ -24,6 +25,10 @@ type Import struct {
 	Pairs   []config.Pair     // the settings of a run
 	Used    []config.Pair     // the flags that went into Pairs, in order
 	Ignored []Ignored         // the others, in order
+
+	Version      version.Etcd // that of the image if Tagged, and otherwise the default of a script
+	Tagged       bool
+	Experimental string // the first --experimental-* flag on a command line, without its dashes
 }
 
 // Ignored is a flag that has no effect on the run. Its value is left out, because it may be a secret.
@@ -49,13 +54,29 @@ func Read(text string) (Import, error) {
 		return Import{}, msg.Errorf("No etcd settings were found. Paste a static pod manifest, an etcd config file, " +
 			"a systemd unit, ETCD_* variables or a command line.")
 	}
-	imp := fromMembers(members)
+	var imp Import
+	imp.readVersion(text)
+	imp.add(members)
+	if err := imp.CheckVersion(imp.Version); err != nil {
+		return imp, err
+	}
 	_, err = config.Parse(imp.Pairs)
 	return imp, err
 }
 
 // FromFlags is Read for the flags of one member. The settings may be invalid as a combination.
-func FromFlags(flags map[string]string) Import { return fromMembers([]map[string]string{flags}) }
+func FromFlags(flags map[string]string) (imp Import) {
+	imp.add([]map[string]string{flags})
+	return imp
+}
+
+// CheckVersion fails if a version of etcd would not start with the command line.
+func (imp Import) CheckVersion(v version.Etcd) error {
+	if undefined := v.UndefinedFlag(imp.Experimental); undefined != "" {
+		return msg.Errorf("etcd %v has no experimental flags, and exits with: %s", v, undefined)
+	}
+	return nil
+}
 
 // Line returns the settings as the first line of a script.
 func (imp Import) Line() string {
@@ -66,9 +87,9 @@ func (imp Import) Line() string {
 	return line.String()
 }
 
-// fromMembers applies the first member's flags to all members, and another member's to that member where they differ.
-func fromMembers(members []map[string]string) Import {
-	imp := Import{Flags: members[0]}
+// add applies the first member's flags to all members, and another member's to that member where they differ.
+func (imp *Import) add(members []map[string]string) {
+	imp.Flags = members[0]
 	usable := make([]map[string]string, len(members))
 	for i, flags := range members {
 		usable[i] = imp.sift(flags)
@@ -81,7 +102,13 @@ func fromMembers(members []map[string]string) Import {
 		}
 		imp.setFlags(flags, usable[0], number, i == 0, names != nil)
 	}
-	return imp
+	if imp.Tagged {
+		imp.Pairs = append(imp.Pairs, imp.versionPair())
+	}
+}
+
+func (imp *Import) versionPair() config.Pair {
+	return config.Pair{Key: "version", Value: imp.Version.String()}
 }
 
 // setMembers sets the preset and the size of the cluster, and returns the names in --initial-cluster.
@@ -160,6 +187,8 @@ func (imp *Import) sift(flags map[string]string) map[string]string {
 			value = imp.siftGates(value)
 		}
 		switch {
+		case imp.Version.UndefinedFlag(name) != "": // in a variable or a config file, etcd ignores it too
+			imp.ignore(name, msg.New("this version of etcd no longer has it"))
 		case s == nil:
 			imp.ignore(name, whyIgnored(name))
 		case value == "" || (value == "0" || value == "0s") && s.Least > 0 && etcdDefault(s.Key) == s.Default:
@@ -197,7 +226,7 @@ func reasonOf(err error) msg.Text {
 func (imp *Import) siftGates(list string) string {
 	var kept []string
 	for gate := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' || r == ' ' }) {
-		if _, err := config.Parse([]config.Pair{{Key: "feature-gates", Value: gate}}); err == nil {
+		if _, err := config.Parse([]config.Pair{imp.versionPair(), {Key: "feature-gates", Value: gate}}); err == nil {
 			kept = append(kept, gate)
 		} else {
 			name, _, _ := strings.Cut(gate, "=")

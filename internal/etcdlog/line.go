@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Line is one line of a member's log.
@@ -19,6 +20,7 @@ type Line struct {
 	Record      uint64   // the journal record that led to it, or 0
 	Host        sim.Host
 	Kind        Kind
+	Version     version.Etcd
 	Incarnation uint32 // which start of the member wrote it
 	Message     string
 	Fields      string // JSON members, each with a comma before it
@@ -30,6 +32,14 @@ type Line struct {
 func (l *Line) Format(values ...any) *Line {
 	if l != nil {
 		l.Message = fmt.Sprintf(l.Message, values...)
+	}
+	return l
+}
+
+// By records which version of etcd wrote the line.
+func (l *Line) By(v version.Etcd) *Line {
+	if l != nil {
+		l.Version = v
 	}
 	return l
 }
@@ -101,7 +111,7 @@ func (l *Line) String() string {
 	if strings.HasPrefix(row.caller, "v3@") {
 		logger = `"logger":"raft",`
 	}
-	return `{"level":"` + row.level.String() + `","ts":"` + Timestamp(l.At) + `",` + logger + `"caller":"` + row.caller +
+	return `{"level":"` + row.level.String() + `","ts":"` + Timestamp(l.At) + `",` + logger + `"caller":"` + l.caller() +
 		`","msg":` + Quote(l.Message) + l.Fields + "}"
 }
 

@@ -33,7 +33,7 @@ import (
 )
 
 // model is what the simulator models, as the page says it.
-func model() string { return tr.T("simulates etcd 3.6") }
+func model() string { return tr.T("simulates etcd 3.6 and 3.7") }
 
 // Engine is one person's run. It is used by one goroutine.
 type Engine struct {
@@ -53,6 +53,7 @@ type Engine struct {
 	awaited  []uint64 // commands from the console that are not over: what they print is shown there
 	printed  int      // position in what was printed up to which that has been done
 	typing
+	asked bool   // a tick has come
 	dirty bool   // something changed since the last frame
 	made  making // the last frame
 	now   func() time.Time
@@ -96,12 +97,16 @@ func New(panels []view.Panel) *Engine {
 	e := &Engine{panels: panels, now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.play.speed, e.lens.Lesson = panels[0].ID, wire.Adaptive, lesson.Begin(lesson.FirstMinute)
 	e.lens.Course, e.stage.view = &e.learns.Course, &views.All[0]
-	if err := e.begin(config.Default(), nil); err != nil {
+	e.beginFirst(config.Default())
+	return e
+}
+
+func (e *Engine) beginFirst(cfg config.Config) {
+	if err := e.begin(cfg, nil); err != nil {
 		panic(err) // the default configuration is valid: held by a test
 	}
 	e.skipToElection()
 	e.play.playing = false
-	return e
 }
 
 // begin starts another run.
@@ -145,6 +150,10 @@ func (e *Engine) skipToElection() {
 
 // Tick goes on by the time that has passed, carries out what the person did, and answers.
 func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
+	if t.Latest && !e.asked {
+		e.beginFirst(config.Latest())
+	}
+	e.asked = true
 	t.Full = e.setLanguage(t.Actions) || t.Full
 	defer e.useLanguage()()
 	r := wire.Reply{Version: wire.Version, Seq: t.Seq}

@@ -24,7 +24,8 @@ func (e *Engine) meta(word, rest string) {
 	case "branch":
 		e.branch(rest)
 	case "version":
-		e.printf(wire.LineOut, "etcdscope %s, %s", version.Current, model())
+		e.printf(wire.LineOut, "etcdscope %s, %s", version.Current,
+			tr.T("simulating etcd %s", e.run.Config().Version.Traits().Release))
 	case "measure":
 		e.measure(rest)
 	case "metrics":

@@ -35,7 +35,8 @@ var pictures = []struct {
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not
 // empty.
 func Into(index []byte) ([]byte, error) {
-	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true})
+	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true,
+		Latest: true})
 	model, err := views.Decode(reply.Frame)
 	if err != nil {
 		return nil, fmt.Errorf("poster: %w", err)

@@ -87,7 +87,8 @@ type Panel struct {
 
 func runInfo(w *world.World) wire.Run {
 	c := w.Config()
-	return wire.Run{Preset: c.Preset, Seed: c.Seed, Members: c.Members, Clients: c.Clients, Modified: c.Switched()}
+	return wire.Run{Preset: c.Preset, Seed: c.Seed, Members: c.Members, Clients: c.Clients, Modified: c.Switched(),
+		Etcd: c.Version.String()}
 }
 
 // Catalog returns what is the same for all runs. Model and Version are left to the engine.

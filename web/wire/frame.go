@@ -62,6 +62,7 @@ type Content struct{ Data []byte }
 type Run struct {
 	Title    string
 	Preset   string
+	Etcd     string // the version, such as 3.7
 	Seed     uint64
 	Members  int
 	Clients  int
@@ -74,7 +75,7 @@ type Run struct {
 type Catalog struct {
 	Presets  []Preset // what can be chosen for a fresh run
 	Switches []Rule   // the rules that a fresh run can be without
-	Model    string   // "models etcd 3.6"
+	Model    string   // "simulates etcd 3.6 and 3.7"
 	Version  string   // of the simulator
 	Memory   string   // the default memory budget of a run on this device: "1GiB"
 }

@@ -13,6 +13,7 @@ type Tick struct {
 	Memory  int64 // with Full: the bytes that a run may take on this device, unless it says otherwise; 0: the default
 
 	NoTables bool // the page shows neither a detail table nor the events, so frames leave them out
+	Latest   bool // in the first tick: the first run uses the latest etcd. An embed leaves it unset, and keeps 3.6
 }
 
 // ActionKind says what the person did. Only Do, Undo, Fresh and Open can change the run; all others move the lens.

@@ -65,7 +65,8 @@ func (j *lineJudge) some(t *testing.T) {
 		if r.Refusal != nil {
 			j.refused++
 		}
-		if endlessLine(r) || warns(r) && j.done%warned != 0 {
+		if endlessLine(r) || release.LeaseComparePanics && strings.Contains(l.Stdin, "lease(") ||
+			warns(r) && j.done%warned != 0 {
 			j.skipped++
 			continue
 		}
@@ -267,7 +268,7 @@ func (s *side) grant(r script.Reading, p printed) {
 var idOf = regexp.MustCompile(`"ID" ?: ?"?([0-9a-f]+)|lease ([0-9a-f]{16}) granted`)
 
 // hashes finds the hash that endpoint hashkv prints.
-var hashes = regexp.MustCompile(`(http://n1:2379, |"hash":|"Hash" : |http://n1:2379 \| +)[0-9]+`)
+var hashes = regexp.MustCompile(`(http://n1:2379, |"hash":|"Hash" : |http://n1:2379 [|│] +)[0-9]+`)
 
 // storage is the version of the database, which a new server returns after some seconds only.
 var storage = regexp.MustCompile(`\b3\.[5-7]\.0\b|"storageVersion":"3.[5-7].0",?`)
@@ -284,7 +285,7 @@ func (s *side) alike(line string, p printed) printed {
 	if strings.Contains(line, `"e`) { // endpoint status, however it is shortened
 		p.stdout = storage.ReplaceAllString(p.stdout, "")
 		p.stdout = unlike.ReplaceAllString(p.stdout, "_")
-		p.stdout = regexp.MustCompile(`[ -]+`).ReplaceAllString(p.stdout, " ")
+		p.stdout = regexp.MustCompile(`[ ─-]+`).ReplaceAllString(p.stdout, " ")
 	}
 	for i, id := range s.leases { // as protobuf has it
 		n, _ := strconv.ParseUint(id, 16, 64)

@@ -30,7 +30,7 @@ var forms = [...]form{
 	{"put", "key value", "--lease=lease --prev-kv --ignore-value --ignore-lease", 12},
 	{"put", "key", "--lease=lease --prev-kv --ignore-value --ignore-lease", 3},
 	{"get", "key key?", "--consistency=consistency --order=order --sort-by=sort --limit=number --prefix --from-key " +
-		"--rev=number --keys-only --count-only " +
+		"--rev=number --keys-only --count-only --stream " +
 		"--print-value-only --min-create-rev=number --max-create-rev=number --min-mod-rev=number --max-mod-rev=number", 16},
 	{"del", "key", "--prefix --prev-kv --from-key --range", 4},
 	{"del", "key key", "--range --prev-kv", 1},
@@ -47,7 +47,7 @@ var forms = [...]form{
 	{"endpoint hashkv", "", "--rev=number --cluster", 2}, {"alarm list", "", "", 2}, {"alarm disarm", "", "", 1},
 	{"defrag", "", "--cluster", 1},
 	{"snapshot save", "file", "", 1}, {"check perf", "", "--load=load --prefix=key --auto-compact", 1},
-	{"version", "", "", 1},
+	{"version", "", "", 1}, {"options", "word?", "", 1},
 	{"help", "verb", "", 1}, {"snapshot", "word?", "", 1}, {"member", "word?", "", 1},
 	{"user add", "word", "--no-password", 1},
 	{"role grant-permission", "word word key", "--prefix", 1}, {"auth enable", "", "", 1},
@@ -255,7 +255,7 @@ func (g *lines) stdin(f form) string {
 				"put a", "get", "foo a", "get a --order UP", "put k --ignore-value", "get a --foo",
 				"del k", "del a z", "del a b c", "ge a", "put -5 x", "get a --rev=1", "put a 1 --lease zz",
 				"get a --limit x", "del a --prefix", "get zz", "put a 2 --lease 7b", "get a --prefix --from-key",
-				"get a --consistency s -w json"}) + "\n"
+				"get a --consistency s -w json", "get a --stream", "get k --keys-only"}) + "\n"
 		}
 		if !g.chance(3) {
 			s += "\n"

@@ -31,6 +31,8 @@ func TestOffline(t *testing.T) {
 	for _, line := range []string{
 		"defrag", "defrag --help", "defrag --data-dir DIR", "defrag --data-dir=DIR/ x -w json", "defrag --data-dir nosuch",
 		"defrag --data-dir DIR/member",
+		"defrag --data-dir DIR --timeout 3s", "defrag --data-dir DIR --timeout 3", "--help", "version", "hashkv -h",
+		"snapshot restore -h", "migrate --data-dir DIR --target-version 3.8",
 		"defrag --data-dir=", "defrag --data-dir DIR --force", "migrate", "migrate --data-dir DIR", "migrate -h",
 		"migrate --data-dir DIR --target-version 3",
 		"migrate --data-dir DIR --target-version 3.5.1", "migrate --data-dir DIR --target-version 3.x",

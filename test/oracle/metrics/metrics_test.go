@@ -231,7 +231,7 @@ var equal = []string{
 	"etcd_debugging_mvcc_watcher_total",
 	"etcd_debugging_mvcc_events_total", "etcd_debugging_mvcc_pending_events_total",
 	"etcd_debugging_mvcc_slow_watcher_total",
-	"grpc_server_started_total", "grpc_server_handled_total",
+	"grpc_server_started_total", "grpc_server_handled_total", "etcd_server_request_duration_seconds_count",
 }
 
 // TestCounters gives both the same requests, one after the other, and compares by how much each counter has grown.

@@ -23,6 +23,12 @@ const (
 	ModFile = "go.mod"
 )
 
+// The bugs of this version that the simulator does not reproduce, so the generators avoid them.
+const (
+	TxnReadSplitsMembers = true  // see TestSplit in server
+	LeaseComparePanics   = false // see TestLeaseCompare in ctl
+)
+
 // Messages as they are held.
 type (
 	ConfChangeSingle = raftpb.ConfChangeSingle

@@ -24,6 +24,12 @@ const (
 	ModFile = "etcd37.mod"
 )
 
+// The bugs of this version that the simulator does not reproduce, so the generators avoid them.
+const (
+	TxnReadSplitsMembers = false // see TestSplit in server
+	LeaseComparePanics   = true  // see TestLeaseCompare in ctl
+)
+
 // Messages as they are held.
 type (
 	ConfChangeSingle = *raftpb.ConfChangeSingle

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // generator draws calls. It works in phases and listens to the answers so that it asks for
@@ -355,10 +356,10 @@ func (g *generator) ops(depth int) []api.Call {
 	return ops
 }
 
-// tame takes out of a transaction what etcd 3.6 dies of: see TestDeath. In some runs it may delete without an end and
+// tame takes out of a transaction what etcd dies of: see TestDeath. In some runs it may delete without an end and
 // put, and only keeps nothing of what was there before; in the others it has an end.
 func (g *generator) tame(t api.Txn) api.Txn {
-	if g.group > 1 {
+	if g.group > 1 && release.TxnReadSplitsMembers {
 		readNow(t)
 	}
 	if g.endless {

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 )
@@ -228,7 +229,7 @@ func TestEquals(t *testing.T) {
 	}
 }
 
-// TestDeath shows what the generator keeps from etcd 3.6, whose servers die of it. Both come from a deletion without an
+// TestDeath shows what the generator keeps from etcd, whose servers die of it. Both come from a deletion without an
 // end that one transaction makes before a put of the same key: checkIntervals (api/v3rpc/key.go) takes a range up to
 // "\x00" for an empty one.
 func TestDeath(t *testing.T) {
@@ -305,7 +306,7 @@ func TestTooLong(t *testing.T) {
 
 // TestSplit shows a transaction after which the members of a real group differ for good: ranges are taken out of it at
 // members that answer no client (etcdserver/apply, removeNeedlessRangeReqs), and with them the reason for which the
-// others refuse it.
+// others refuse it. etcd 3.7 has fixed this.
 func TestSplit(t *testing.T) {
 	txn := api.Txn{Success: []api.Call{api.Range{Key: "a", RangeOptions: mvcc.RangeOptions{Revision: 99}},
 		api.Put{Key: "a"}}}
@@ -329,7 +330,11 @@ func TestSplit(t *testing.T) {
 		if err != nil || first.Err != api.ErrFutureRev {
 			t.Errorf("%s, %v", first, err)
 		}
-		for i, want := range []int64{2, 3, 3} {
+		revisions := []int64{2, 2, 2}
+		if release.TxnReadSplitsMembers {
+			revisions = []int64{2, 3, 3}
+		}
+		for i, want := range revisions {
 			if a := after[i]; a.Reply.Header.Revision != want {
 				t.Errorf("n%d: %s", i+1, a)
 			}

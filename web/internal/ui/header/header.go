@@ -73,7 +73,7 @@ func (s Site) detail(line string) any { return h.If(!s.Narrow, menu.Detail(line)
 
 // RunMenu returns the items of the menu that names the run.
 func RunMenu(f *wire.Frame) []h.Node {
-	return h.List(menu.Head(f.Run.Title, widget.PresetName(f.Run.Preset)), runItems())
+	return h.List(menu.Head(f.Run.Title, "etcd "+f.Run.Etcd+" · "+widget.PresetName(f.Run.Preset)), runItems())
 }
 
 func runItems() []h.Node {

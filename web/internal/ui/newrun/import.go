@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/etcdconf"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -47,10 +48,22 @@ func (i Imported) Members() int {
 	return cfg.Members
 }
 
-// Settings returns the settings as key=value, apart from the two that the form has buttons for.
+// Choice returns the version to select: that of the image, or else the latest that accepts the flags.
+func (i Imported) Choice() version.Etcd {
+	if i.Tagged {
+		return i.Version
+	}
+	v := version.LatestEtcd()
+	for v > 0 && i.CheckVersion(v) != nil {
+		v--
+	}
+	return v
+}
+
+// Settings returns the settings as key=value, apart from the three that the form has buttons for.
 func (i Imported) Settings() (list []string) {
 	for _, p := range i.Pairs {
-		if p.Key != "members" && p.Key != "preset" {
+		if p.Key != "members" && p.Key != "preset" && p.Key != "version" {
 			list = append(list, p.Key+"="+p.Value)
 		}
 	}
@@ -83,7 +96,7 @@ func (i Imported) Report() []h.Node {
 	report := h.List(widget.Submit("ok", h.Class("primary"), tr.T("Start this cluster")),
 		h.El("h3", tr.T("Used (%d)", len(i.Used))), used,
 		widget.Note(tr.T("These values become part of the run, and of any link that you share."), " ",
-			tr.T("The simulator always runs etcd 3.6.")))
+			tr.T("You can change the etcd version below.")))
 	if len(reasons) > 0 {
 		report = append(report, h.El("h3", tr.T("Ignored (%d)", len(i.Ignored))), ignored)
 	}
@@ -91,7 +104,7 @@ func (i Imported) Report() []h.Node {
 }
 
 // Check returns what is wrong with the settings that Config has put together.
-func Check(settings string) error {
+func (i Imported) Check(settings string) error {
 	if len(settings) > script.LineBytesMax {
 		return msg.Errorf("The settings are %d bytes long. The limit is %d.", len(settings), script.LineBytesMax)
 	}
@@ -100,6 +113,9 @@ func Check(settings string) error {
 		key, value, _ := strings.Cut(setting, "=")
 		pairs = append(pairs, config.Pair{Key: key, Value: value})
 	}
-	_, err := config.Parse(pairs)
-	return err
+	cfg, err := config.Parse(pairs)
+	if err != nil {
+		return err
+	}
+	return i.CheckVersion(cfg.Version)
 }

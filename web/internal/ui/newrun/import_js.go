@@ -46,6 +46,7 @@ func (d *Dialog) showImport() {
 		form := d.env.El("fresh-form")
 		form.Find(`[name=members][value="`+strconv.Itoa(n)+`"]`).Set("checked", true)
 		form.Find("[name=preset][value=etcd]").Set("checked", true)
+		form.Find(`[name=version][value="`+imported.Choice().String()+`"]`).Set("checked", true)
 	}
 }
 
@@ -56,7 +57,7 @@ func (d *Dialog) accepts(settings string) bool {
 		d.env.Find("fresh-import").Focus()
 		return false
 	}
-	err := Check(settings)
+	err := d.imported().Check(settings)
 	var refusal wire.Refusal
 	if wrong := (*config.Error)(nil); errors.As(err, &wrong) {
 		refusal = wire.Refusal{Setting: wrong.Key, Want: tr.Of(wrong.Wanted())}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -61,6 +62,7 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 		importField(),
 		fieldset(tr.T("Members"), numbers("members", sim.MaxMembers, r.Members)),
 		fieldset(tr.T("Clients"), numbers("clients", sim.MaxClients, r.Clients)),
+		fieldset(tr.T("etcd version"), versions()),
 		fieldset(tr.T("Network, disks and timeouts"), presets),
 		h.El("details", h.El("summary", tr.T("Advanced settings")),
 			widget.Check("checkbox", tr.T("Take a snapshot every 20 entries instead of every 10,000"), false,
@@ -81,6 +83,15 @@ func fieldset(legend string, content h.Node) h.Node {
 func choice(kind, name, value string, checked bool, title, about string) h.Node {
 	return h.El("label", h.Class("choice"), widget.Input(kind, h.Attr("name", name), h.Attr("value", value),
 		h.Flag("checked", checked)), h.El("b", title), h.El("span", about))
+}
+
+func versions() h.Node {
+	row := h.El("div", h.Class("number"))
+	for _, v := range version.Etcds() {
+		row.Add(widget.Check("radio", v.String(), v == version.LatestEtcd(), h.Attr("name", "version"),
+			h.Attr("value", v.String())))
+	}
+	return row
 }
 
 func numbers(name string, most, chosen int) h.Node {

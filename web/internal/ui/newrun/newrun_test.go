@@ -32,3 +32,17 @@ func TestConfig(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestImportChoosesAVersion(t *testing.T) {
+	const old = "etcd --experimental-corrupt-check-time=1m"
+	for text, want := range map[string]string{
+		"etcd --name cp-1": "3.7", old: "3.6", "docker run etcd:v3.5.9 etcd --name cp-1": "3.6",
+	} {
+		if got := Import(text).Choice().String(); got != want {
+			t.Errorf("%s selects %s, want %s", text, got, want)
+		}
+	}
+	if i := Import(old); i.Check("version=3.6") != nil || i.Check("version=3.7") == nil {
+		t.Error("only etcd 3.7 should reject an experimental flag")
+	}
+}
