@@ -21,6 +21,7 @@ type Read struct {
 	Count    int64
 	Some     bool // by what was asked, KVs need not be all in the range
 	NoValues bool
+	NoLeases bool // the response has no lease IDs
 }
 
 // Write is what a request was answered that changes keys by plain operations, all of one revision.
@@ -128,6 +129,9 @@ func (s *Store) judgeKV(r *Read, got *Change) *Violation {
 	is := *want
 	if r.NoValues {
 		is.Value = ""
+	}
+	if r.NoLeases {
+		is.Lease = 0
 	}
 	if is != *got {
 		return s.wrong(r.Client, r.Revision, "the response has %v, but the store had %v", got.describe(), want.describe())

@@ -59,7 +59,7 @@ func (c path) takesNext(arg string) bool {
 		return false
 	}
 	return f == nil || f.Kind != Bool && f.Optional == "" ||
-		f.Name == "help" // cobra adds help when it has found the command
+		f.Name == "help" && !f.Own // cobra adds help when it has found the command, unless the tool has declared it
 }
 
 // words returns the arguments that are neither flags nor their values (stripFlags).

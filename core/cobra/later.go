@@ -32,7 +32,9 @@ func (p *Program) update(has *version.Traits) {
 		return
 	}
 	p.style = asGroups
-	root.Sub = slices.Insert(root.Sub, len(root.Sub)-1, Command{Use: "options", Short: "Show the global command-line flags"})
+	add(&root.Flags, Flag{Name: "help", Short: "h", Own: true})
+	options := Command{Use: "options", Short: "Show the global command-line flags"}
+	root.Sub = slices.Insert(root.Sub, len(root.Sub)-1, options)
 	for i := range root.Sub {
 		if c := &root.Sub[i]; c.Name() == "snapshot" {
 			c.Example = strings.ReplaceAll(c.Example, " wih ", " with ")

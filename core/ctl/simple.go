@@ -161,7 +161,7 @@ func (p *printer) simpleList(reply api.Reply) {
 		}
 	case api.AlarmReply:
 		for _, a := range b.Alarms {
-			p.line(alarmText(a))
+			p.line(p.alarmText(a))
 		}
 	}
 }
@@ -170,13 +170,16 @@ func (p *printer) simpleList(reply api.Reply) {
 var alarmNames = [...]string{api.AlarmNone: "NONE", api.AlarmNoSpace: "NOSPACE", api.AlarmCorrupt: "CORRUPT"}
 
 // alarmText prints an alarm as protobuf's text format does, which leaves out what is zero.
-func alarmText(a api.AlarmInfo) string {
+func (p *printer) alarmText(a api.AlarmInfo) string {
 	s := ""
 	if a.MemberID != 0 {
 		s = "memberID:" + unsigned(a.MemberID) + " "
 	}
 	if a.Alarm != api.AlarmNone {
 		s += "alarm:" + alarmNames[a.Alarm] + " "
+	}
+	if p.Version.Traits().TrimmedProtoText {
+		return strings.TrimSuffix(s, " ")
 	}
 	return s
 }

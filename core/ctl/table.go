@@ -52,7 +52,9 @@ func (p *printer) grid(header []string, rows [][]string) {
 		p.out.WriteString(" " + strings.Repeat(" ", gap/2) + text + strings.Repeat(" ", gap-gap/2) + " " + p.bar())
 	}
 	p.line()
-	p.rule(widths, "├", "┼", "┤")
+	if len(rows) > 0 || !p.Version.Traits().BoxTables {
+		p.rule(widths, "├", "┼", "┤")
+	}
 	for _, row := range cells {
 		p.row(row, widths)
 	}

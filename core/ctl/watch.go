@@ -106,7 +106,8 @@ func (p *printer) jsonWatch(w WatchAnswer) {
 	j.open('{')
 	j.headerFields(w.Header)
 	j.close('}')
-	if w.closed() {
+	hasReason := p.Version.Traits().WatchReason
+	if w.closed() || hasReason && len(w.Events) == 0 {
 		j.field("Events", "null")
 	} else {
 		j.events(w.Events)
@@ -114,6 +115,9 @@ func (p *printer) jsonWatch(w WatchAnswer) {
 	j.field("CompactRevision", text.Decimal(w.CompactRevision))
 	j.field("Canceled", boolean(w.Canceled))
 	j.field("Created", "false")
+	if hasReason {
+		j.field("CancelReason", `""`) // the client reports a reason by closing the watch instead
+	}
 	j.close('}')
 	p.line(string(j))
 }

@@ -201,11 +201,14 @@ func alarmName(a api.AlarmInfo) string { return alarmNames[a.Alarm] + " on " + A
 
 var alarmNames = [...]string{"NONE", "NOSPACE", "CORRUPT"}
 
-// alarmText writes an alarm as etcd's protobuf struct prints itself, space at the end included.
-func alarmText(a api.AlarmInfo) string {
+// alarmText writes an alarm as etcd's protobuf struct prints itself, with the trailing space of etcd 3.6.
+func (t *turn) alarmText(a api.AlarmInfo) string {
 	s := ""
 	if a.MemberID != 0 {
 		s = "memberID:" + strconv.FormatUint(a.MemberID, 10) + " "
 	}
-	return s + "alarm:" + alarmNames[a.Alarm] + " "
+	if s += "alarm:" + alarmNames[a.Alarm]; t.self.cfg.traits().TrimmedProtoText {
+		return s
+	}
+	return s + " "
 }

@@ -67,7 +67,7 @@ func (h *health) health() probe.Response {
 	for _, a := range h.applier.activeAlarms(api.AlarmNone) {
 		if name := alarmNames[a.Alarm]; reason == "" && !slices.Contains(h.query, "exclude="+name) {
 			reason = "ALARM " + name
-			h.log(etcdlog.HealthAlarm).Text("alarm", alarmText(a))
+			h.log(etcdlog.HealthAlarm).Text("alarm", h.alarmText(a))
 		}
 	}
 	switch {

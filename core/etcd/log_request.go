@@ -222,7 +222,7 @@ func fieldName(call api.Call) string {
 func (t *turn) requestText(call api.Call) string {
 	switch call.(type) {
 	case api.Range, api.DeleteRange:
-		if t.self.cfg.traits().TrimmedRequestText {
+		if t.self.cfg.traits().TrimmedProtoText {
 			return strings.TrimSuffix(callText(call), " ")
 		}
 	}

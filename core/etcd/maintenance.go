@@ -56,7 +56,7 @@ func (t *turn) status() api.StatusReply {
 		reply.Errors = append(reply.Errors, api.ErrNoLeader)
 	}
 	for _, a := range t.applier.activeAlarms(api.AlarmNone) {
-		reply.Errors = append(reply.Errors, alarmText(a))
+		reply.Errors = append(reply.Errors, t.alarmText(a))
 	}
 	return reply
 }

@@ -42,6 +42,7 @@ func (j *Judge) read(id uint64, c api.Range, body *api.RangeReply, rev int64) {
 		Client: id, Key: c.Key, End: c.End, Revision: rev, KVs: versions(body.KVs), Count: body.Count, NoValues: c.KeysOnly,
 		Some: c.CountOnly || c.Limit > 0 || o.MinModRevision|o.MaxModRevision|o.MinCreateRevision|o.MaxCreateRevision != 0,
 	}
+	r.NoLeases = j.Version.Traits().KeysOnlyFromIndex && c.KeysOnly && c.SortTarget != mvcc.SortByValue
 	if c.Revision > 0 {
 		r.Revision = c.Revision
 	}

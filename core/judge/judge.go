@@ -13,10 +13,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Judge is the checkers of a run and what they have been shown.
 type Judge struct {
+	Version version.Etcd // decides which fields a response has
+
 	Safety  *check.Safety
 	Store   *check.Store
 	cursors []cursor        // of each machine's member
@@ -46,7 +49,8 @@ func (j *Judge) Add() { j.cursors = append(j.cursors, cursor{}) }
 // Clone returns an independent copy.
 func (j *Judge) Clone() Judge {
 	return Judge{Safety: j.Safety.Clone(), Store: j.Store.Clone(), cursors: append([]cursor(nil), j.cursors...),
-		term: j.term, ended: j.ended, written: j.written, questions: j.questions}
+		Version: j.Version,
+		term:    j.term, ended: j.ended, written: j.written, questions: j.questions}
 }
 
 // Anew begins with a cluster of which nothing is known.

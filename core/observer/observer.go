@@ -18,6 +18,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -50,6 +51,9 @@ func New() Observer {
 	return Observer{judges: judge.New(), soleSince: -1, monitor: monitor.New(),
 		keep: retention{keepAnswers, keepBreakdowns}}
 }
+
+// SetVersion says which version of etcd the responses come from.
+func (o *Observer) SetVersion(v version.Etcd) { o.judges.Version = v }
 
 // Clone returns an independent copy.
 func (o *Observer) Clone() Observer {

@@ -84,7 +84,7 @@ var settings = [...]Setting{
 		Text: "one member's client URLs; by default its peer URL with the port below"},
 	{Key: "initial-cluster-token", Flag: true, Kind: Words, Default: "etcd-cluster",
 		Text: "what the cluster ID is derived from"},
-	{Key: "data-dir", Flag: true, Kind: Words, Default: "n1.etcd", Text: "the data directory"},
+	{Key: "data-dir", Flag: true, Kind: Words, Default: "/var/lib/etcd", Text: "the data directory"},
 	{Key: "heartbeat-interval", Flag: true, Least: 1, Most: electionMost / 5,
 		Text: "milliseconds between heartbeats, in place of the preset's"},
 	{Key: "election-timeout", Flag: true, Least: 1, Most: electionMost,

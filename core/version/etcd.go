@@ -38,7 +38,7 @@ type Traits struct {
 	RangeStream         bool // has the RangeStream RPC, and etcdctl get --stream
 	RequestDurations    bool // exports etcd_server_request_duration_seconds
 	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
-	TrimmedRequestText  bool // logs print a range or a deletion without a trailing space
+	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
 
 	// etcdctl and etcdutl.
 
@@ -47,6 +47,7 @@ type Traits struct {
 	LockTimeout   bool // etcdutl has --timeout
 	BoxTables     bool // tables are drawn in Unicode box characters, and long cells are not wrapped
 	HexMemberJSON bool // --hex applies to the JSON of every member command, not only member list
+	WatchReason   bool // a watch response in JSON has CancelReason, and null for no events
 }
 
 var etcds = [...]Traits{
@@ -56,8 +57,8 @@ var etcds = [...]Traits{
 		NumberedReads: true, SparseEntries: true,
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
-		TrimmedRequestText: true,
-		GroupedHelp:        true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true,
+		TrimmedProtoText: true,
+		GroupedHelp:      true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }
 

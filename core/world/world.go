@@ -63,6 +63,7 @@ func New(cfg config.Config, tape []Timed) (*World, error) {
 func (w *World) populate(fsync *sim.Quantiles) {
 	w.fsync = fsync
 	w.observer = observer.New()
+	w.observer.SetVersion(w.cfg.Version)
 	w.console = console.New(w.cfg.Clients)
 	for i := range w.machines {
 		for k := range w.machines[i].links {

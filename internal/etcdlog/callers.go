@@ -51,6 +51,10 @@ var movedCallers = [...][kinds]string{
 		StartFailed:        "etcdmain/etcd.go:157",
 		ServerError:        "etcdserver/server.go:849",
 		RemoveDataDir:      "etcdserver/server.go:850",
+		TransferStarting:   "etcdserver/server.go:1260",
+		TransferFinished:   "etcdserver/server.go:1277",
+		ServerClosed:       "embed/etcd.go:424",
+		TransferFailed:     "etcdserver/server.go:1339",
 		WriteFailed:        "etcdserver/raft.go:257",
 	},
 }

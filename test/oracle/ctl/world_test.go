@@ -113,7 +113,7 @@ func (s *side) say(line string) string {
 }
 
 // unlike is what of a status depends on when the server last wrote to its file, and what of a lease on the instant.
-var unlike = regexp.MustCompile(`3\.[56]\.0\b|[0-9.]+ kB|[0-9]+%|"dbSize(InUse)?":[0-9]+|"DBSize(InUse)?" : [0-9]+|remaining\([0-9]+s\)|"TTL" : [0-9]+`)
+var unlike = regexp.MustCompile(`3\.[5-7]\.0\b|[0-9.]+ kB|[0-9]+%|"dbSize(InUse)?":[0-9]+|"DBSize(InUse)?" : [0-9]+|remaining\([0-9]+s\)|"TTL" : [0-9]+`)
 
 // plain takes out what has to differ: the leases' ids, which hold the instant of a start, how long things took, and the
 // size of the file.
@@ -123,7 +123,7 @@ func (s *side) plain(line string, p printed) printed {
 		p.stdout = unlike.ReplaceAllString(p.stdout, "_")
 	}
 	if strings.HasPrefix(line, "endpoint") && strings.HasSuffix(line, "table") {
-		p.stdout = regexp.MustCompile(` +|-+`).ReplaceAllString(p.stdout, " ") // columns are as wide as what is in them
+		p.stdout = regexp.MustCompile(` +|-+|─+`).ReplaceAllString(p.stdout, " ") // columns are as wide as what is in them
 	}
 	for i, id := range s.leases {
 		var n int64

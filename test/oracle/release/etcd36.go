@@ -29,6 +29,12 @@ const (
 	LeaseComparePanics   = false // see TestLeaseCompare in ctl
 )
 
+// KeepLeasePanic is what the server dies of in TestDeath.
+const KeepLeasePanic = "unexpected error during txn with writes: applyTxn: failed Put: etcdserver: key not found"
+
+// OneofsLast says that oneof fields are encoded after the others, instead of in the order of their numbers.
+const OneofsLast = false
+
 // Messages as they are held.
 type (
 	ConfChangeSingle = raftpb.ConfChangeSingle
@@ -88,7 +94,8 @@ func Range(kv mvcc.KV, r *etcdserverpb.RangeRequest) (*etcdserverpb.RangeRespons
 }
 
 // Watch adds a watcher to a stream.
-func Watch(s mvcc.WatchStream, id mvcc.WatchID, key, end []byte, rev int64, f ...mvcc.FilterFunc) (mvcc.WatchID, error) {
+func Watch(s mvcc.WatchStream, id mvcc.WatchID, key, end []byte, rev int64,
+	f ...mvcc.FilterFunc) (mvcc.WatchID, error) {
 	return s.Watch(id, key, end, rev, f...)
 }
 

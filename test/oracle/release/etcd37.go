@@ -30,6 +30,12 @@ const (
 	LeaseComparePanics   = true  // see TestLeaseCompare in ctl
 )
 
+// KeepLeasePanic is what the server dies of in TestDeath.
+const KeepLeasePanic = "execute job failed: runtime error: index out of range [0] with length 0"
+
+// OneofsLast says that oneof fields are encoded after the others, instead of in the order of their numbers.
+const OneofsLast = true
+
 // Messages as they are held.
 type (
 	ConfChangeSingle = *raftpb.ConfChangeSingle
@@ -90,7 +96,8 @@ func Range(kv mvcc.KV, r *etcdserverpb.RangeRequest) (*etcdserverpb.RangeRespons
 }
 
 // Watch adds a watcher to a stream.
-func Watch(s mvcc.WatchStream, id mvcc.WatchID, key, end []byte, rev int64, f ...mvcc.FilterFunc) (mvcc.WatchID, error) {
+func Watch(s mvcc.WatchStream, id mvcc.WatchID, key, end []byte, rev int64,
+	f ...mvcc.FilterFunc) (mvcc.WatchID, error) {
 	return s.Watch(context.Background(), id, key, end, rev, f...)
 }
 

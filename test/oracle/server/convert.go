@@ -237,7 +237,7 @@ func (ids memberIDs) memberReply(resp any) (api.Reply, error) {
 			Version: r.Version, StorageVersion: r.StorageVersion, DBSize: r.DbSize, DBSizeInUse: r.DbSizeInUse,
 			DBSizeQuota: r.DbSizeQuota,
 			Leader:      r.Leader, RaftIndex: r.RaftIndex, RaftAppliedIndex: r.RaftAppliedIndex, RaftTerm: r.RaftTerm,
-			Learner: r.IsLearner, Errors: r.Errors,
+			Learner: r.IsLearner, Errors: singleSpaced(r.Errors),
 		}}, nil
 	case *pb.HashKVResponse:
 		return api.Reply{Header: header(r.Header),
@@ -320,4 +320,12 @@ func (ids memberIDs) infos(ms []*pb.Member) []api.MemberInfo {
 		out = append(out, ids.info(m))
 	}
 	return out
+}
+
+// singleSpaced undoes the extra space that protobuf's text format adds in half of all builds.
+func singleSpaced(texts []string) (list []string) {
+	for _, text := range texts {
+		list = append(list, strings.ReplaceAll(text, "  ", " "))
+	}
+	return list
 }

@@ -76,9 +76,10 @@ func discardUnknown(v reflect.Value) {
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if v.Type().Field(i).Name == "XXX_unrecognized" {
-				v.Field(i).SetZero()
-			} else {
+			switch f := v.Type().Field(i); {
+			case f.Name == "XXX_unrecognized" || f.Name == "unknownFields": // the second is not exported
+				reflect.NewAt(f.Type, v.Field(i).Addr().UnsafePointer()).Elem().SetZero()
+			case f.IsExported():
 				discardUnknown(v.Field(i))
 			}
 		}

@@ -240,7 +240,7 @@ func TestDeath(t *testing.T) {
 	}{
 		"a put that keeps the lease of a key that is gone": {
 			[]api.Call{api.Put{Key: "b"}, api.Txn{Success: []api.Call{endless, api.Put{Key: "b", IgnoreLease: true}}}},
-			"etcd dies: unexpected error during txn with writes: applyTxn: failed Put: " + api.ErrKeyNotFound,
+			"etcd dies: " + release.KeepLeasePanic,
 		},
 		"a compaction at the revision that deletes a key and puts it": {
 			[]api.Call{api.Put{Key: "b"}, api.Txn{Success: []api.Call{endless, api.Put{Key: "b"}}}, api.Compaction{Revision: 3},

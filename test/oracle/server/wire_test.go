@@ -93,14 +93,14 @@ func sameWire(t *testing.T, id uint64, call api.Call, want *pb.InternalRaftReque
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !bytes.Equal(ours, theirs) || len(ours) != release.Size(want) {
+	if !release.OneofsLast && !bytes.Equal(ours, theirs) || len(ours) != release.Size(want) {
 		t.Errorf("%s\nours   % x\ntheirs % x", literal(call), ours, theirs)
 	}
 	var read pb.InternalRaftRequest
 	if err := release.Unmarshal(ours, &read); err != nil {
 		t.Errorf("%s: etcd cannot read it: %v", literal(call), err)
 	}
-	if again, err := release.Marshal(&read); err != nil || !bytes.Equal(again, ours) {
+	if again, err := release.Marshal(&read); err != nil || !bytes.Equal(again, theirs) {
 		t.Errorf("%s: read and written again it is % x, %v", literal(call), again, err)
 	}
 	if !reflect.DeepEqual(read.String(), want.String()) {
