@@ -15,8 +15,8 @@ import (
 // counters only those that are not 0 are printed: etcd prints one for each method and each code.
 //
 // Left out is what the simulator has no true figure for: work that takes no time here (wal_write_duration,
-// range_duration, hash durations, the parts of a commit, index_compaction_pause, snapshot files, watch_send_loop), sizes
-// of clients' messages (client_grpc_*_bytes_total), connections (active_peers, disconnected_peers_total,
+// range_duration, hash durations, the parts of a commit, index_compaction_pause, snapshot files, watch_send_loop),
+// sizes of clients' messages (client_grpc_*_bytes_total), connections (active_peers, disconnected_peers_total,
 // peer_received_failures_total, server_stream_failures_total), the receiver's view of a snapshot but for its arrival,
 // health checks, features, authentication, and what belongs to Go and to the operating system.
 

@@ -23,8 +23,6 @@ const (
 	rpcs        = rangeStream + 1
 )
 
-var rangeStreamRow = api.Row{Service: "KV", RPC: "RangeStream", Stream: api.ServerStream}
-
 func rpcOf(call api.Call) api.Method {
 	if isStream(call) {
 		return rangeStream
@@ -34,7 +32,7 @@ func rpcOf(call api.Call) api.Method {
 
 func rpcRow(m api.Method) *api.Row {
 	if m == rangeStream {
-		return &rangeStreamRow
+		return &api.Row{Service: "KV", RPC: "RangeStream", Stream: api.ServerStream}
 	}
 	return m.Row()
 }

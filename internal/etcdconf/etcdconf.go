@@ -102,7 +102,7 @@ func (imp *Import) add(members []map[string]string) {
 		}
 		imp.setFlags(flags, usable[0], number, i == 0, names != nil)
 	}
-	if imp.Tagged {
+	if imp.Version != config.Default().Version {
 		imp.Pairs = append(imp.Pairs, imp.versionPair())
 	}
 }

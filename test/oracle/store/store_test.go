@@ -187,6 +187,11 @@ func (w *twin) read() {
 	if err != nil {
 		return
 	}
+	if release.Version.Traits().KeysOnlyFromIndex && o.KeysOnly && o.SortTarget != ours.SortByValue {
+		for i := range got.KVs {
+			got.KVs[i].Lease = 0 // core/etcd does this, and the server's tests compare it
+		}
+	}
 	list := make([]ours.KeyValue, len(want.Kvs))
 	for i, kv := range want.Kvs {
 		list[i] = ours.KeyValue{Key: string(kv.Key), Value: string(kv.Value), CreateRevision: kv.CreateRevision,

@@ -11,7 +11,7 @@ import (
 // TestEverySettingCanBeChosen holds the form for a new run to the table of settings: a new one needs a place there.
 func TestEverySettingCanBeChosen(t *testing.T) {
 	asked := map[string]bool{"members": true, "clients": true, "preset": true, "seed": true, "off": true,
-		"snapshot-count": true, "catch-up": true} // by fields of their own
+		"snapshot-count": true, "catch-up": true, "version": true} // by fields of their own
 	for _, a := range advanced {
 		asked[a.key] = true
 	}
