@@ -1,5 +1,5 @@
-// What a script adds to the guide: the theme switch, search, and copying a figure's snippet. Pages are complete without
-// it. It loads before the page is painted, so that a chosen theme does not flash.
+// What a script adds to the guide: the theme switch, search, and copying commands and snippets. Pages are complete
+// without it. It loads before the page is painted, so that a chosen theme does not flash.
 'use strict';
 (() => {
   const root = document.documentElement;
@@ -44,9 +44,11 @@
     } catch {
       return; // Plain HTTP has no clipboard. The snippet is selected, ready for Ctrl+C.
     }
-    const label = button.textContent;
+    const label = button.dataset.label ??= button.textContent ?? '';
     button.textContent = button.dataset.done ?? '';
-    button.parentElement?.addEventListener('toggle', () => { button.textContent = label; }, { once: true });
+    const restore = () => { button.textContent = label; };
+    button.addEventListener('blur', restore, { once: true });
+    button.parentElement?.addEventListener('toggle', restore, { once: true });
   }
 
   /**

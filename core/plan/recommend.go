@@ -172,10 +172,7 @@ func (p *Plan) commands(top contents) []Command {
 	// etcdctl gives up after 5 s by default, and real pauses have been up to four times as long as calculated.
 	patience := sim.Time(roundedUp(4*p.defragPause(top), int64(sim.Minute)))
 	defrag := "etcdctl defrag --command-timeout=" + config.Duration(patience)
-	if p.Defrag == 0 {
-		return append(list, Command{msg.Mark("On each member in turn"), defrag})
-	}
-	return append(list, Command{msg.Mark("Crontab, on one member"), "0 3 * * 0 " + defrag + " --cluster"})
+	return append(list, Command{msg.Mark("On each member in turn"), defrag})
 }
 
 func (p *Plan) warnings(file int64) (list []msg.Text) {

@@ -8,13 +8,13 @@ import (
 func TestRecommendation(t *testing.T) {
 	for text, want := range map[string]string{
 		"nodes=50": "3|2|8 GiB|10 GB SSD|2 GiB|Every 5 min|Weekly|--quota-backend-bytes=2147483648|" +
-			"--etcd-compaction-interval=5m --event-ttl=1h|0 3 * * 0 etcdctl defrag --command-timeout=1m --cluster",
+			"--etcd-compaction-interval=5m --event-ttl=1h|etcdctl defrag --command-timeout=1m",
 		"size=large&compaction=never&memory=1Gi": "5|16|64 GiB|30 GB SSD|8 GiB|Every 5 min|When needed|" +
 			"--quota-backend-bytes=8589934592|--etcd-compaction-interval=5m --event-ttl=1h|" +
 			"etcdctl defrag --command-timeout=2m",
 		"size=etcd&writes=5&retention=3h&network=80ms": "3|4|16 GiB|10 GB SSD|2 GiB|Every 1 h|Weekly|" +
 			"--quota-backend-bytes=2147483648 --auto-compaction-mode=periodic --auto-compaction-retention=3h " +
-			"--heartbeat-interval=160 --election-timeout=1600|0 3 * * 0 etcdctl defrag --command-timeout=1m --cluster",
+			"--heartbeat-interval=160 --election-timeout=1600|etcdctl defrag --command-timeout=1m",
 	} {
 		r := Recommend(parsed(t, text))
 		var got []string

@@ -161,7 +161,7 @@ var texts = [...]Text{
 	LeaderAppendsNoop: {"empty-entry",
 		msg.Mark("A new leader appends an empty entry. Committing it also commits every earlier entry."), "Raft §8"},
 	QuorumCommits: {"quorum-commits",
-		msg.Mark("An entry is committed once a quorum, a majority of the voting members, has it on disk."),
+		msg.Mark("An entry of the leader's own term is committed once a majority of the voting members has it on disk."),
 		"Raft §5.3"},
 	FollowerTruncates: {"follower-truncates",
 		msg.Mark("A follower replaces any entries that conflict with the leader's log."), "Raft §5.3"},

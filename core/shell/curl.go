@@ -55,7 +55,7 @@ func (c *carrier) curl(m meant, s streams) bool {
 			c.refuse(&unsupported.Error{What: "a request other than GET", Instead: "To read and write keys, use etcdctl."})
 			return true
 		case !a.is("-k --insecure -L --location --cacert --cert --key -E -X --request -H --header -u --user --noproxy " +
-			"--connect-timeout --compressed --no-progress-meter --retry -4"):
+			"--http1.1 --connect-timeout --compressed --no-progress-meter --retry -4"):
 			return c.refuseFlag("curl", a)
 		}
 	}

@@ -1,6 +1,9 @@
 package diagnose
 
-import "github.com/etcdscope/etcdscope/internal/msg"
+import (
+	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/runbook"
+)
 
 // CauseID is a position in Causes. Of two causes with the same points, the earlier one is ranked first.
 type CauseID uint8
@@ -26,6 +29,7 @@ const (
 	Overloaded
 	RequestTooLarge
 	Compacted
+	WatchCacheExpired
 	LeaseExpired
 	ClockDrift
 	BadFlags
@@ -40,9 +44,10 @@ type Cause struct {
 	ID          string // stable, for programs
 	Title       string
 	Explanation string
-	TellApart   string // what distinguishes it from causes with the same symptoms
-	Checks      []string
+	TellApart   string   // what distinguishes it from causes with the same symptoms
+	Checks      []string // names of blocks in the runbook
 	Fix         string
+	Recipe      *runbook.Recipe // nil if the fix needs none
 	Risks       string
 
 	Scenario     *Scenario // nil if the simulator cannot show it
@@ -53,18 +58,6 @@ type Cause struct {
 // Reference returns the cause's place in the troubleshooting reference, as a URL relative to the guide.
 func (c *Cause) Reference() string { return "errors/#" + c.ID }
 
-// Commands that several causes share. On Kubernetes, /metrics is on port 2381.
-const (
-	checkStatus  = "etcdctl endpoint status --cluster -w table"
-	checkHealth  = "etcdctl endpoint health --cluster"
-	checkMembers = "etcdctl member list -w table"
-	checkAlarms  = "etcdctl alarm list"
-	checkLog     = "journalctl -u etcd -n 100   # or: crictl ps -a --name etcd; crictl logs ID"
-	checkPeer    = "curl -m 3 http://PEER:2380/version   # from each member to each other"
-	checkMetric  = "curl -s http://127.0.0.1:2381/metrics | grep "
-	checkKeys    = "etcdctl get /registry --prefix --keys-only | grep / | cut -d/ -f3 | sort | uniq -c | sort -rn | head"
-)
-
 var down = []CauseID{MemberDown}
 
 // Causes is all causes.
@@ -74,7 +67,7 @@ var Causes = [causeCount]Cause{
 			"also sends heartbeats late, which can cause elections."),
 		TellApart: msg.Mark("A slow network causes the same warnings, and `slow fdatasync` appears only after a full " +
 			"second. The member's fsync histogram decides: its p99 should be under 10 ms."),
-		Checks: []string{checkMetric + "etcd_disk_", "iostat -x 1"},
+		Checks: []string{"disk-metrics", "iostat"},
 		Fix: msg.Mark("Give etcd its own SSD or more provisioned IOPS, and move other heavy I/O away from it. Until then, " +
 			"keep leadership on another member with `etcdctl move-leader`."),
 		Risks: msg.Mark("Move one member at a time. Longer timeouts reduce elections but do not make requests faster. " +
@@ -84,7 +77,7 @@ var Causes = [causeCount]Cause{
 			"packet loss slows down even the smallest request."),
 		TellApart: msg.Mark("A slow disk causes the same warnings. With a slow network, the round-trip histogram is high, " +
 			"fsync is fast, and reads with `--consistency=s` stay fast."),
-		Checks: []string{checkMetric + "peer_round_trip", checkMetric + "wal_fsync", "ping -c 20 PEER"},
+		Checks: []string{"network-metrics", "ping"},
 		Fix: msg.Mark("Repair the link, or move the members closer together. If the distance is intended, set " +
 			"`--heartbeat-interval` to about one round trip and `--election-timeout` to at least ten."),
 		Risks: msg.Mark("Use the same values on all members. A longer election timeout makes every failover take longer.")},
@@ -93,9 +86,10 @@ var Causes = [causeCount]Cause{
 			"but it can now survive one failure fewer."),
 		TellApart: msg.Mark("`connection refused` means that the host is up and nothing listens at that address. Timeouts " +
 			"can also be a partition or a stalled process. The end of the member's own log says why it stopped."),
-		Checks: []string{checkHealth, checkLog, "dmesg -T | grep -i 'out of memory'"},
-		Fix: msg.Mark("Fix what stopped the member, and start it again with its data directory. It catches up by itself. " +
-			"If the machine is gone, remove the member and then add a new one."),
+		Checks: []string{"health", "log", "out-of-memory"},
+		Fix: msg.Mark("Fix what stopped the member, and start it again with its data directory. It catches up by " +
+			"itself. Replace it only if its data or machine is gone."),
+		Recipe: &runbook.Replace,
 		Risks: msg.Mark("Do not restart other members in the meantime. Remove the old member before you add a new one, " +
 			"because adding first raises the quorum.")},
 	QuorumLost: {ID: "quorum-lost", Title: msg.Mark("Quorum is lost"), Scenario: &quorumLostScenario,
@@ -103,9 +97,10 @@ var Causes = [causeCount]Cause{
 			"writes and linearizable reads fail."),
 		TellApart: msg.Mark("A member that is isolated by a partition logs the same. Ask every member for its status on " +
 			"its own host: if any has a leader, the cluster still has a quorum."),
-		Checks: []string{"etcdctl endpoint status -w table   # on each host", checkLog},
-		Fix: msg.Mark("Start the stopped members with their data directories. Only if they are gone for good, restore a " +
-			"snapshot, or start one survivor with `--force-new-cluster`."),
+		Checks: []string{"own-status", "log"},
+		Fix: msg.Mark("Start the stopped members with their data directories. Only if they are gone for good, " +
+			"rebuild the cluster from a surviving member. If none has its data, restore from a backup."),
+		Recipe: &runbook.Survivor,
 		Risks: msg.Mark("Copy the data directories first. A restore loses the writes since the snapshot. " +
 			"`--force-new-cluster` can lose writes too, and splits the cluster if the others are still running.")},
 	Partition: {ID: "partition", Title: msg.Mark("Network partition"), Scenario: &partitionScenario,
@@ -113,7 +108,7 @@ var Causes = [causeCount]Cause{
 			"its clients time out, while a majority on the other side keeps working."),
 		TellApart: msg.Mark("From the isolated member it looks like a lost quorum, and from the others like a member that " +
 			"is down. Compare both sides: an isolated member answers `endpoint status` and keeps starting elections."),
-		Checks: []string{checkStatus, checkPeer},
+		Checks: []string{"own-status", "reach-peer"},
 		Fix: msg.Mark("Restore traffic on the peer port in both directions. Check firewalls, routes, DNS and the MTU. The " +
 			"member rejoins by itself."),
 		Risks: msg.Mark("Do not use `--force-new-cluster` on the isolated member: you would have two clusters. Until it " +
@@ -123,8 +118,7 @@ var Causes = [causeCount]Cause{
 			"and a virtual machine that was paused for a snapshot or a migration."),
 		TellApart: msg.Mark("A stalled leader also logs `likely from slow disk`, but its fsync times are normal. Unlike an " +
 			"isolated member, it logs nothing during the stall."),
-		Checks: []string{"vmstat 1   # see st, si and so", "cat /proc/pressure/cpu /proc/pressure/memory",
-			"ps -o stat,cmd -C etcd"},
+		Checks: []string{"pressure"},
 		Fix: msg.Mark("Reserve CPU and memory for etcd, remove its CPU limit and turn off swap. Do not snapshot or migrate " +
 			"its virtual machine while it runs."),
 		Risks: msg.Mark("A longer `--election-timeout` rides out short stalls, but makes every failover take longer.")},
@@ -133,18 +127,20 @@ var Causes = [causeCount]Cause{
 			"accepts only reads and deletes. Usually history was never compacted, or one kind of object has piled up."),
 		TellApart: msg.Mark("This is etcd's own limit, not a full disk. If little of the file is in use, defragment it " +
 			"and disarm the alarm. If most is in use even after a compaction, the live data is too large."),
-		Checks: []string{checkAlarms, checkStatus, checkKeys},
-		Fix: msg.Mark("Run `etcdctl compact` with the current revision, then `etcdctl defrag` on each member, then " +
-			"`etcdctl alarm disarm`. Afterward, schedule compaction, delete what piled up or raise the quota."),
-		Risks: msg.Mark("Take a snapshot first. Compaction discards history, and defragmentation blocks the member. If you " +
-			"only disarm the alarm, it comes back.")},
+		Checks: []string{"alarms", "status", "count-keys"},
+		Fix: msg.Mark("Compact, defragment each member and disarm the alarm, waiting for each step to finish. " +
+			"Afterward, schedule compaction, delete what piled up or raise the quota."),
+		Recipe: &runbook.NoSpace,
+		Risks: msg.Mark("Compaction discards history, and defragmentation blocks the member. If you only disarm the " +
+			"alarm, it comes back.")},
 	Fragmented: {ID: "fragmented", Title: msg.Mark("The database is fragmented"), Scenario: &fragmentedScenario,
 		Explanation: msg.Mark("Compaction frees pages inside the database file, but the file never shrinks. etcd reuses " +
 			"those pages, yet the quota counts the whole file."),
 		TellApart: msg.Mark("Compare the file's size with the size in use. Fragmentation causes no warnings in the log, " +
 			"and does not explain slow requests."),
-		Checks: []string{checkStatus, checkMetric + "db_total_size"},
-		Fix:    msg.Mark("Run `etcdctl defrag` on one member at a time, with the leader last."),
+		Checks: []string{"status", "size-metrics"},
+		Fix:    msg.Mark("Defragment one member at a time, with the leader last."),
+		Recipe: &runbook.Defragment,
 		Risks: msg.Mark("A member serves no requests while it is being defragmented, and needs disk space for a second " +
 			"copy of the data in use.")},
 	ExpensiveReads: {ID: "expensive-reads", Title: msg.Mark("Expensive reads"), Scenario: &expensiveReadsScenario,
@@ -152,7 +148,7 @@ var Causes = [causeCount]Cause{
 			"memory on the member, and delays other requests."),
 		TellApart: msg.Mark("The slow requests have a high `range_response_count` or `size`. If reads of a single key are " +
 			"just as slow, look at the disk and the network."),
-		Checks: []string{"journalctl -u etcd | grep 'request stats'   # remote is the client", checkKeys},
+		Checks: []string{"request-stats", "count-keys"},
 		Fix: msg.Mark("Find the client, and have it read in pages or use a watch. On Kubernetes, the audit log shows who " +
 			"sends the lists, and API Priority and Fairness can limit them."),
 		Risks: msg.Mark("A throttled controller falls behind. More members do not help if the client keeps using one.")},
@@ -161,9 +157,9 @@ var Causes = [causeCount]Cause{
 			"old ID, because the cluster relies on the log entries and votes that it had stored."),
 		TellApart: msg.Mark("The member exits soon after every start, and is still in the member list. First check that " +
 			"its volume is mounted and that `--data-dir` is right."),
-		Checks: []string{checkMembers, checkHealth, "ls -l /var/lib/etcd/member/wal /var/lib/etcd/member/snap"},
-		Fix: msg.Mark("Run `etcdctl member remove`, move its data directory aside, run `etcdctl member add`, and start it " +
-			"with `--initial-cluster-state=existing`."),
+		Checks: []string{"members", "health", "data-files"},
+		Fix:    msg.Mark("Remove the member and add it again with an empty data directory, which gives it a new ID."),
+		Recipe: &runbook.Replace,
 		Risks: msg.Mark("This needs a healthy majority. Without one, or with a single member, restore a snapshot. Check " +
 			"twice which member's directory you move.")},
 	MemberRemoved: {ID: "member-removed", Title: msg.Mark("A removed member is still in use"), Explains: down,
@@ -172,28 +168,30 @@ var Causes = [causeCount]Cause{
 			"whenever it starts with its old data directory."),
 		TellApart: msg.Mark("Unlike a member that is down, it is missing from the member list. These lines are also normal " +
 			"for a moment after a planned removal."),
-		Checks: []string{checkMembers},
-		Fix: msg.Mark("If the removal was intended, stop the service and take the endpoint out of your clients. Otherwise " +
-			"move its data directory aside, run `etcdctl member add`, and start it with `--initial-cluster-state=existing`."),
-		Risks: msg.Mark("Adding a member raises the quorum before it has started. Add it as a learner to be safe.")},
+		Checks: []string{"members"},
+		Fix: msg.Mark("If the removal was intended, stop the service and take the endpoint out of your clients. " +
+			"Otherwise add it again with an empty data directory."),
+		Recipe: &runbook.Replace,
+		Risks:  msg.Mark("Adding a member raises the quorum before it has started. Add it as a learner to be safe.")},
 	ClusterIDMismatch: {ID: "cluster-id-mismatch", Title: msg.Mark("Members belong to different clusters"),
 		Explains: []CauseID{MemberDown, Partition}, Scenario: &mismatchScenario,
 		Explanation: msg.Mark("A cluster's ID comes from `--initial-cluster` and `--initial-cluster-token` at the first " +
 			"start. A member that began with other values, or was restored alone, is in a cluster of its own."),
 		TellApart: msg.Mark("The network works, since the requests arrive and are rejected. The odd member is the one " +
 			"whose cluster ID differs from the majority's."),
-		Checks: []string{"etcdctl endpoint status -w fields | grep ClusterID   # on each host", checkMembers},
-		Fix: msg.Mark("Stop the odd member and move its data directory aside. Remove it from the real cluster, add it " +
-			"again, and start it with `--initial-cluster-state=existing`."),
+		Checks: []string{"cluster-id", "own-members"},
+		Fix:    msg.Mark("Remove the odd member from the real cluster, and add it again with an empty data directory."),
+		Recipe: &runbook.Replace,
 		Risks: msg.Mark("Correcting the flags is not enough, because the ID is stored with the data. Anything that " +
 			"clients wrote to the odd member is lost.")},
 	MemberNotStarted: {ID: "member-not-started", Title: msg.Mark("A member was added but never started"),
 		Explains: down, Scenario: &notStartedScenario,
 		Explanation: msg.Mark("A voting member counts toward the quorum from the moment it is added. Until it starts, the " +
-			"cluster is as fragile as with a member down. A cluster of one loses its quorum at once."),
+			"cluster is as fragile as with a member down. A learner does not count, but cannot be promoted until it " +
+			"has started and caught up."),
 		TellApart: msg.Mark("The member list shows it as `unstarted`, with no name or client URL. A member that is down " +
 			"has both."),
-		Checks: []string{checkMembers, checkPeer},
+		Checks: []string{"own-members", "reach-peer"},
 		Fix: msg.Mark("Start it with the flags that `etcdctl member add` printed. If it was a mistake or has the wrong " +
 			"peer URL, run `etcdctl member remove`."),
 		Risks: msg.Mark("Removing it needs a quorum. Next time, add members with `--learner`, which does not change the " +
@@ -201,17 +199,19 @@ var Causes = [causeCount]Cause{
 	DiskFull: {ID: "disk-full", Title: msg.Mark("The disk is full"), Explains: down, Scenario: &diskFullScenario,
 		Explanation: msg.Mark("The file system with the data directory has no space left. etcd exits when it cannot write."),
 		TellApart:   msg.Mark("This error comes from the operating system. etcd's own quota says `database space exceeded`."),
-		Checks:      []string{"df -h /var/lib/etcd; df -i /var/lib/etcd", "du -sh /var/lib/etcd/member/*"},
+		Checks:      []string{"disk-space"},
 		Fix:         msg.Mark("Free space or enlarge the volume, and start the member again."),
 		Risks:       msg.Mark("Never delete files in `member/wal` or `member/snap` to make room.")},
 	Corrupt: {ID: "data-corrupt", Title: msg.Mark("Members have different data"), Explains: down,
 		Scenario: &corruptScenario,
 		Explanation: msg.Mark("A corruption check found that one member's database differs from the others'. etcd raises " +
-			"the CORRUPT alarm and rejects writes."),
+			"the CORRUPT alarm and rejects writes, but the damaged member still answers reads."),
 		TellApart: msg.Mark("Compare the members' hashes at the same revision. The one that differs from the majority is " +
 			"damaged."),
-		Checks: []string{checkAlarms, "etcdctl endpoint hashkv --cluster --rev REVISION -w table"},
-		Fix:    msg.Mark("Stop the damaged member, replace it with an empty one, and run `etcdctl alarm disarm`."),
+		Checks: []string{"alarms", "hashes"},
+		Fix: msg.Mark("Stop the damaged member at once. Then disarm the alarm, and replace the member with an " +
+			"empty one."),
+		Recipe: &runbook.Corrupt,
 		Risks:  msg.Mark("Keep a copy of its data directory. If no majority agrees, restore a snapshot instead.")},
 	FrequentElections: {ID: "frequent-elections", Title: msg.Mark("The election timeout is too short"),
 		Scenario: &electionsScenario,
@@ -219,14 +219,14 @@ var Causes = [causeCount]Cause{
 			"still running. Requests fail during each election."),
 		TellApart: msg.Mark("Elections are often only a symptom. Rule out a slow disk, a slow network and a stalled " +
 			"process before you change the timeout."),
-		Checks: []string{checkMetric + "-E 'leader_changes|wal_fsync|peer_round_trip'"},
+		Checks: []string{"election-metrics"},
 		Fix:    msg.Mark("Raise `--election-timeout` and `--heartbeat-interval`, restarting one member at a time."),
 		Risks:  msg.Mark("Use the same values on all members. A longer election timeout makes every failover take longer.")},
 	Overloaded: {ID: "overloaded", Title: msg.Mark("More writes than etcd can apply"), Scenario: &overloadedScenario,
 		Explanation: msg.Mark("Writes arrive faster than a member applies them. They queue up, and beyond 5,000 entries " +
 			"etcd rejects new ones."),
 		TellApart: msg.Mark("The write rate is unusually high. If it is the same as always, look at the disk and the CPU."),
-		Checks:    []string{checkMetric + "-E 'proposals_|mvcc_put_total'", checkKeys},
+		Checks:    []string{"write-metrics", "count-keys"},
 		Fix: msg.Mark("Find the client that writes the most and slow it down. On Kubernetes, consider a separate etcd " +
 			"cluster for Events."),
 		Risks: msg.Mark("More members make writes slower, not faster.")},
@@ -234,21 +234,32 @@ var Causes = [causeCount]Cause{
 		Explanation: msg.Mark("etcd rejects a request above `--max-request-bytes`, which is 1.5 MiB by default. gRPC and " +
 			"the API server have limits of their own."),
 		TellApart: msg.Mark("Only this request fails, and it fails every time. The cluster itself is fine."),
-		Checks:    []string{"wc -c FILE"},
+		Checks:    []string{"file-size"},
 		Fix:       msg.Mark("Split the value, or keep large data outside etcd. As a last resort, raise the limit."),
 		Risks:     msg.Mark("Large requests delay all others, and every version of the value counts toward the quota.")},
 	Compacted: {ID: "history-compacted", Title: msg.Mark("A client fell behind compaction"), Scenario: &compactedScenario,
 		Explanation: msg.Mark("A client read or watched from a revision that compaction has discarded. This is normal " +
 			"after a client has been disconnected for a while."),
 		TellApart: msg.Mark("It is a problem only if one client reports it again and again."),
-		Checks:    []string{checkMetric + "compact_revision"},
+		Checks:    []string{"compaction-metrics"},
 		Fix: msg.Mark("Have the client read the current state and watch from that revision. Kubernetes informers do this " +
 			"by themselves."),
 		Risks: msg.Mark("Keeping more history makes the database larger.")},
+	WatchCacheExpired: {ID: "watch-cache-expired", Title: msg.Mark("A client fell behind the watch cache"),
+		Scenario: &watchCacheScenario,
+		Explanation: msg.Mark("A Kubernetes client resumed a watch from a version that the API server's watch cache no " +
+			"longer has. The cache keeps only recent changes, and starts with none when the API server restarts."),
+		TellApart: msg.Mark("It is a problem only if one client reports it again and again. Check whether the API server " +
+			"has just restarted, or keeps closing watches that are too slow."),
+		Checks: []string{"watch-cache"},
+		Fix: msg.Mark("Have the client list again and watch from there, and ask for bookmarks. Kubernetes " +
+			"informers do both by themselves."),
+		Risks: msg.Mark("Keeping more history in etcd does not help. Many clients that list at once can overload the " +
+			"API server.")},
 	LeaseExpired: {ID: "lease-expired", Title: msg.Mark("A lease expired"), Scenario: &leaseScenario,
 		Explanation: msg.Mark("A client did not renew its lease in time, so etcd deleted the lease and its keys."),
 		TellApart:   msg.Mark("If many clients lose their leases at once, look for an outage of etcd or of the network."),
-		Checks:      []string{"etcdctl lease timetolive ID"},
+		Checks:      []string{"lease"},
 		Fix:         msg.Mark("Have the client grant a new lease, keep it alive and write its keys again."),
 		Risks:       msg.Mark("A longer TTL also keeps the keys and locks of a dead client for longer.")},
 	ClockDrift: {ID: "clock-drift", Title: msg.Mark("Members' clocks differ"),
@@ -257,7 +268,7 @@ var Causes = [causeCount]Cause{
 			"compare."),
 		TellApart: msg.Mark("A stalled member or a slow link can distort the measurement. Real drift stays about the same " +
 			"from line to line."),
-		Checks: []string{"timedatectl; chronyc tracking"},
+		Checks: []string{"clock"},
 		Fix:    msg.Mark("Run NTP on every host."),
 		Risks:  msg.Mark("A sudden jump of the clock can upset other programs on the host.")},
 	BadFlags: {ID: "bad-flags", Title: msg.Mark("A member's flags are wrong"), Explains: down,
@@ -265,7 +276,7 @@ var Causes = [causeCount]Cause{
 		Explanation: msg.Mark("etcd exits at startup if its flags contradict each other, the host or the cluster that it " +
 			"is joining."),
 		TellApart: msg.Mark("The member exits at once, and its last line names the problem."),
-		Checks:    []string{checkLog, checkMembers, "ss -ltnp | grep -E ':(2379|2380)'"},
+		Checks:    []string{"log", "members", "ports"},
 		Fix: msg.Mark("Correct the flag that the error names. A joining member's `--initial-cluster` must list exactly the " +
 			"members and peer URLs in the member list."),
 		Risks: msg.Mark("Change one member at a time, and wait until it is healthy.")},
@@ -274,8 +285,7 @@ var Causes = [causeCount]Cause{
 		Explanation: msg.Mark("A certificate has expired, lacks the host's name or comes from another CA, or one side " +
 			"speaks plain HTTP."),
 		TellApart: msg.Mark("The connection opens and then fails at once. The error names the problem."),
-		Checks: []string{"openssl x509 -in CERT -noout -dates -issuer -ext subjectAltName",
-			"kubeadm certs check-expiration"},
+		Checks:    []string{"certificate", "kubeadm-certificates"},
 		Fix: msg.Mark("Renew or reissue the certificate. Check that clients use `https://` with `--cacert`, `--cert` and " +
 			"`--key`."),
 		Risks: msg.Mark("If you replace the CA, all members and clients must trust both CAs until you are done.")},
@@ -283,7 +293,7 @@ var Causes = [causeCount]Cause{
 		NotSimulated: msg.Mark("The simulator does not cover authentication."),
 		Explanation:  msg.Mark("A client has no credentials, wrong ones, an expired token or too few permissions."),
 		TellApart:    msg.Mark("The cluster is healthy, and other users' requests succeed."),
-		Checks:       []string{"etcdctl auth status", "etcdctl user get USER --detail"},
+		Checks:       []string{"auth"},
 		Fix:          msg.Mark("Give the client valid credentials, and grant its role the keys that it needs."),
 		Risks:        msg.Mark("Turning authentication off lets every client read and change every key.")},
 	Upgrade: {ID: "upgrade", Title: msg.Mark("Incompatible versions"), Explains: down,
@@ -291,7 +301,7 @@ var Causes = [causeCount]Cause{
 		Explanation: msg.Mark("etcd upgrades one minor version at a time. Once all members have upgraded, an older " +
 			"version cannot simply be started again."),
 		TellApart: msg.Mark("Two adjacent minor versions are normal during a rolling upgrade."),
-		Checks:    []string{checkStatus, "etcd --version"},
+		Checks:    []string{"own-status", "version"},
 		Fix:       msg.Mark("Run the cluster's version on this member, then follow etcd's upgrade or downgrade guide."),
 		Risks:     msg.Mark("Take a snapshot before you change versions.")},
 }

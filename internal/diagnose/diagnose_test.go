@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"fmt"
+	"github.com/etcdscope/etcdscope/internal/runbook"
 	"slices"
 	"strings"
 	"testing"
@@ -80,6 +81,7 @@ func TestOneMessageIsEnough(t *testing.T) {
 		"etcdserver: no leader":                                                              "quorum-lost partition ?",
 		"etcdserver: leader changed":                                                         "slow-disk member-down ?",
 		"rpc error: code = ResourceExhausted desc = etcdserver: too many requests":           "overloaded",
+		"too old resource version: 2 (5)":                                                    "watch-cache-expired",
 		"watch chan error: etcdserver: mvcc: required revision has been compacted":           "history-compacted",
 		"Error: etcdserver: requested lease not found":                                       "lease-expired",
 		"dial tcp 127.0.0.1:2379: connect: connection refused":                               "member-down",
@@ -260,7 +262,7 @@ func TestTablesAreComplete(t *testing.T) {
 	clear(seen)
 	for id, c := range Causes {
 		if seen[c.ID] || slices.Contains([]string{c.ID, c.Title, c.Explanation, c.TellApart, c.Fix, c.Risks}, "") ||
-			c.Checks == nil || (c.Scenario == nil) == (c.NotSimulated == "") || reachable[id] < enough {
+			runbook.Join(c.Checks...).Text == "" || (c.Scenario == nil) == (c.NotSimulated == "") || reachable[id] < enough {
 			t.Errorf("cause %d (%s) needs its own ID, all texts, a rule, and either a scenario or a reason", id, c.ID)
 		}
 		seen[c.ID] = true

@@ -289,7 +289,10 @@ var Rules = []Rule{
 		Messages: []string{"etcdserver: request is too large", "message larger than max", "Request entity too large"}},
 	{ID: "compacted", Points: Points{Compacted: 5}, Hint: true, Source: "storage/mvcc/kvstore.go, ErrCompacted",
 		Says:     msg.Mark("A client asked for a revision that has been compacted."),
-		Messages: []string{"required revision has been compacted", "too old resource version"}},
+		Messages: []string{"required revision has been compacted"}},
+	{ID: "too-old", Points: Points{WatchCacheExpired: 5}, Hint: true, Source: "Kubernetes, storage/cacher/watch_cache.go",
+		Says:     msg.Mark("A client asked for a version that the watch cache no longer has."),
+		Messages: []string{"too old resource version"}},
 	{ID: "lease-not-found", Points: Points{LeaseExpired: 5}, Hint: true, Source: "api/v3rpc/rpctypes/error.go",
 		Says: msg.Mark("A client used a lease that no longer exists."), Messages: []string{"requested lease not found"}},
 

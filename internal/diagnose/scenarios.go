@@ -32,7 +32,8 @@ const (
 	readAll   = "sleep 0.5; etcdctl get '' --prefix --endpoints $M | wc -c\n"
 	slowReads = "kubectl -n kube-system logs etcd-$ALIAS --since 4s | " +
 		"awk '/took too long/ {n++} END {print n+0, \"slow reads\"}'\n"
-	fileSize = "$M.metric etcd_mvcc_db_total_size_in_bytes"
+	serverReady = "run until a1.ready within $WAIT\n"
+	fileSize    = "$M.metric etcd_mvcc_db_total_size_in_bytes"
 )
 
 var slowDiskScenario = Scenario{View: "logs",
@@ -155,6 +156,14 @@ var compactedScenario = Scenario{View: "keys",
 	Symptom:  "get /config/color --rev 2\nrun until c1.error contains compacted within $WAIT\n",
 	Fix:      "# Start again from the current state.\nget /config/color\n",
 	Recovery: "run until c1.last == acknowledged within $WAIT\n"}
+
+var watchCacheScenario = Scenario{View: "kubernetes",
+	Fault: "apiserver add\n" + serverReady + "kubectl create configmap settings\nrun 1s\n" +
+		"kubectl create configmap flags\nrun 1s\ncrash a1\nrestart a1\n" + serverReady,
+	Symptom: "kubectl get --raw '/api/v1/configmaps?watch=1&resourceVersion=2' | jq -r .object.message\n" +
+		"run until c1.output contains \"too old resource version\" within $WAIT\n",
+	Fix:      "# List again, and watch from there.\nkubectl get configmaps\n",
+	Recovery: "run until c1.output contains settings within $WAIT\n"}
 
 var leaseScenario = Scenario{View: "keys",
 	Fault:    register + "\n",

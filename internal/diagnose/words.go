@@ -31,8 +31,8 @@ func (r *Report) Headline() msg.Text {
 // Advice says how far the verdict goes, and what other input would help. It may be empty.
 func (r *Report) Advice() msg.Text {
 	var missing []msg.Text
-	for i, part := range [...]msg.Text{msg.New("every member's log"), msg.Raw("`" + checkStatus + "`"),
-		msg.New("every member's `/metrics`")} {
+	for i, part := range [...]msg.Text{msg.New("every member's log"),
+		msg.New("every member's `etcdctl endpoint status -w table`"), msg.New("every member's `/metrics`")} {
 		if [...]int{r.Counts.Log / 3, r.statuses, r.Counts.Metrics}[i] == 0 {
 			missing = append(missing, part)
 		}

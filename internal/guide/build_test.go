@@ -13,6 +13,7 @@ import (
 	"testing/fstest"
 
 	"github.com/etcdscope/etcdscope/internal/diagnose"
+	"github.com/etcdscope/etcdscope/internal/runbook"
 	"github.com/etcdscope/etcdscope/internal/serve"
 )
 
@@ -76,12 +77,13 @@ func TestPages(t *testing.T) {
 			`href="vi/" hreflang="vi"`, "Why etcd needs a majority."},
 		"guide/quorum.html": {"Chapter 2 · 5 min", "at revision 3.", `<svg viewBox`, `href="../#lesson/S3"`,
 			"Split the network", `<section class="g-box"><h2 id="on-a-real-cluster">`, `rel="prev" href="./"`,
-			`rel="next" href="errors/"`, "\n  put color &#39;&amp;lt;red&gt;&#39;\n", `href="../#v=1`},
+			`rel="next" href="errors/"`, "\n  put color &#39;&amp;lt;red&gt;&#39;\n", `href="../#v=1`,
+			"etcdctl endpoint health --cluster\n", runbook.Untested, `">journalctl</a>, <a`},
 		"guide/vi/index.html": {`href="quorum.html#mat-thanh-vien"`, `href="../" hreflang="en"`},
 		"guide/vi/quorum.html": {`<html lang="vi"`, vietnamese.Unreviewed, ">Làm sập một follower</button>", "Đặt lại",
 			"revision là 3.", "Chia cắt mạng", `href="../../#lesson/S4"`, `class="g-box"`},
 		"guide/errors/index.html": {`<h3 id="history-compacted">`, `href="compacted.html"`, `<h3 id="tls">`, "openssl x509"},
-		"guide/errors/compacted.html": {compacted.Fix, compacted.Checks[0], `href="../../#diagnose"`,
+		"guide/errors/compacted.html": {compacted.Fix, runbook.Join(compacted.Checks...).Text, `href="../../#diagnose"`,
 			`href="../quorum.html">Quorum</a>, explains`},
 		"guide/vi/errors/compacted.html": {"Rủi ro đã dịch.", `href="../../../guide.css"`},
 	} {

@@ -11,68 +11,28 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
-// checkFence runs a shell block, and checks the metric names in any code block.
+// checkFence checks the metric names in a code block, and that commands come from the runbook, which is tested.
 func (p *Page) checkFence(f fence) error {
-	if f.language == figureFence {
+	switch {
+	case f.language == figureFence:
 		return nil
+	case f.block == nil && slices.Contains([]string{"sh", "bash", "shell", "console"}, f.language):
+		return p.problem(f.line, "put commands into internal/runbook/blocks, and name them here: sh blocks=NAME")
 	}
-	if f.language != "sh" {
-		return p.checkMetrics(f.body, f.line)
-	}
-	options, err := p.readOptions(f, "after", "fails", "real")
-	if _, onlyReal := options["real"]; err != nil || onlyReal {
-		return errors.Join(err, p.checkMetrics(f.body, f.line))
-	}
-	spec := figure.Spec{View: "console"}
-	if id, after := options["after"]; after {
-		s := p.figure(id)
-		if s == nil {
-			return p.problem(f.line, "the page has no figure %s", id)
-		}
-		spec = s.spec
-	}
-	cluster, err := figure.New(spec)
-	if err != nil {
-		return p.problem(f.line, "starting the cluster: %v", err)
-	}
-	_, fails := options["fails"]
-	list := commands(f)
-	for i, c := range list {
-		expectation := "expect c1.exit == 0"
-		if fails && i == len(list)-1 {
-			expectation = "expect c1.exit > 0 and c1.exit != 125" // The simulator refuses a command with 125.
-		}
-		output, err := cluster.Do(c.body)
-		if err == nil {
-			_, err = cluster.Do(expectation)
-		}
-		if err != nil {
-			return p.problem(c.line, "%v\n%s", err, output)
+	return p.checkMetrics(f.body, f.line)
+}
+
+// checkBlockNames checks that the blocks that a page takes from the runbook exist.
+func (p *Page) checkBlockNames() error {
+	for _, n := range all[*ast.FencedCodeBlock](p.root) {
+		if f := p.fence(n); strings.HasPrefix(f.options, blocksOption) && f.block == nil {
+			return p.problem(f.line, "%s must name blocks of internal/runbook, and have no text of its own", f.options)
 		}
 	}
 	return nil
-}
-
-// commands splits a shell block into commands, each of which may have several lines.
-func commands(f fence) (list []fence) {
-	complete := true
-	for i, line := range strings.Split(f.body, "\n") {
-		if trimmed := strings.TrimSpace(line); complete && (trimmed == "" || trimmed[0] == '#') {
-			continue
-		}
-		if complete {
-			list = append(list, fence{line: f.line + 1 + i})
-		}
-		last := &list[len(list)-1]
-		last.body += line + "\n"
-		_, err := shell.Read(last.body)
-		complete = err == nil && !strings.HasSuffix(line, `\`)
-	}
-	return list
 }
 
 // checkInlineCode checks the commands and metric names in the prose.

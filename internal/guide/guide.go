@@ -44,7 +44,7 @@ func (g *Guide) loadLanguage(l *language) error {
 		return err
 	}
 	var problems []error
-	for _, pattern := range []string{"index.md", "[0-9][0-9]-*.md", "errors/*.md"} {
+	for _, pattern := range []string{"index.md", "[0-9][0-9]-*.md", recipesFile, "errors/*.md"} {
 		sources, _ := fs.Glob(g.module, path.Join(Dir, l.Code, pattern)) // The patterns are valid.
 		for _, source := range sources {
 			p, err := g.readPage(e, source)

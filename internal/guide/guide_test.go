@@ -32,7 +32,8 @@ func TestTheGuideBuilds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"guide/index.html", "guide/errors/index.html"} { // The simulator links to these.
+	for _, name := range []string{"guide/index.html", "guide/errors/index.html", "guide/recipes.html"} {
+		// The simulator links to these.
 		if files[name] == nil {
 			t.Errorf("%s is missing", name)
 		}

@@ -44,9 +44,9 @@ type frame struct {
 	HasFigures bool
 	English    string // the original's URL, if this is a translation
 
-	Home, Reference, Previous, Next *link
-	Chapters, LessonLinks           []link
-	Languages                       []link
+	Home, Recipes, Reference, Previous, Next *link
+	Chapters, LessonLinks                    []link
+	Languages                                []link
 }
 
 func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
@@ -54,7 +54,7 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	f := frame{Page: p, Words: e.language, Root: p.href(""), Search: p.href(e.searchIndex()), Body: body,
 		TabTitle: p.Title + " · " + e.GuideTitle, Absolute: g.absoluteTags(p), IsHome: p.kind == home,
 		IsMessage: p.kind == reference, HasFigures: len(p.figures) > 0,
-		Home: p.linkTo(e.first(home)), Reference: p.linkTo(e.first(referenceIndex))}
+		Home: p.linkTo(e.first(home)), Recipes: p.linkTo(e.first(recipes)), Reference: p.linkTo(e.first(referenceIndex))}
 	switch {
 	case p.kind == home:
 		f.TabTitle = p.Title + " · etcdscope"
@@ -66,7 +66,7 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	for _, c := range e.ofKind(chapter) {
 		f.Chapters = append(f.Chapters, *p.linkTo(c))
 	}
-	order := slices.Concat(e.ofKind(home), e.ofKind(chapter), e.ofKind(referenceIndex))
+	order := slices.Concat(e.ofKind(home), e.ofKind(chapter), e.ofKind(recipes), e.ofKind(referenceIndex))
 	if at := slices.Index(order, p); p.kind == chapter {
 		if at > 0 {
 			f.Previous = p.linkTo(order[at-1])

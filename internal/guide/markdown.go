@@ -2,6 +2,7 @@ package guide
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -13,6 +14,8 @@ import (
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/etcdscope/etcdscope/internal/runbook"
 )
 
 // document is parsed Markdown in which every heading has an ID.
@@ -116,12 +119,24 @@ type fence struct {
 	options  string // the rest of the opening line
 	body     string
 	line     int // of the opening line
+
+	block *runbook.Block // what the body was taken from, if the options name blocks
 }
+
+// blocksOption comes before the names of blocks in the runbook, with commas between them.
+const blocksOption = "blocks="
 
 func (d *document) fence(n *ast.FencedCodeBlock) fence {
 	f := fence{body: string(n.Lines().Value(d.text)), line: d.line(n)}
 	if n.Info != nil {
 		f.language, f.options, _ = strings.Cut(string(n.Info.Segment.Value(d.text)), " ")
+	}
+	if list, named := strings.CutPrefix(f.options, blocksOption); named && f.body == "" {
+		names, known := strings.Split(list, ","), runbook.Names()
+		if !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(known, name) }) {
+			f.block = new(runbook.Join(names...))
+			f.body = f.block.Text + "\n"
+		}
 	}
 	return f
 }

@@ -2,6 +2,7 @@ package guide
 
 import (
 	"cmp"
+	"errors"
 	"io/fs"
 	"path"
 	"regexp"
@@ -16,6 +17,7 @@ type kind int
 const (
 	home kind = iota
 	chapter
+	recipes
 	referenceIndex
 	reference // about one error message
 )
@@ -63,6 +65,8 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 		p.kind, published = chapter, m[2]
 	case published == "errors/index":
 		p.kind = referenceIndex
+	case p.name == recipesFile:
+		p.kind = recipes
 	case published != "index":
 		p.kind = reference
 	}
@@ -83,7 +87,7 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 		p.subject = p.original.subject
 	}
 	p.document = parse(body)
-	return p, p.readFigures()
+	return p, errors.Join(p.readFigures(), p.checkBlockNames())
 }
 
 // readFrontMatter returns the body, with blank lines in place of the front matter so that line numbers stay right.

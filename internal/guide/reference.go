@@ -10,6 +10,7 @@ import (
 	"github.com/chai2010/gettext-go/po"
 
 	"github.com/etcdscope/etcdscope/internal/diagnose"
+	"github.com/etcdscope/etcdscope/internal/runbook"
 )
 
 // generatedText returns the Markdown that follows the author's text in the troubleshooting reference. What it says
@@ -17,6 +18,8 @@ import (
 func (p *Page) generatedText() (string, error) {
 	w := referenceWriter{edition: p.edition}
 	switch p.kind {
+	case recipes:
+		w.recipes()
 	case referenceIndex:
 		w.index()
 	case reference:
@@ -67,8 +70,12 @@ func (w *referenceWriter) page(p *Page) error {
 // remedy writes how to confirm and fix a cause. Label formats the names of these two parts.
 func (w *referenceWriter) remedy(c *diagnose.Cause, label string) {
 	w.paragraph(label+"%s", w.Confirm, w.translate(c.TellApart))
-	w.paragraph("```sh real\n%s\n```", strings.Join(c.Checks, "\n"))
+	w.commands(c.Checks...)
+	w.paragraph(w.NeedsSetup, "../"+recipesFile+"#"+runbook.Setup)
 	w.paragraph(label+"%s", w.Fix, w.translate(c.Fix))
+	if c.Recipe != nil {
+		w.paragraph(w.SeeRecipe, "["+w.translate(c.Recipe.Title)+"](../"+recipesFile+"#"+c.Recipe.ID+")")
+	}
 	w.paragraph("> **%s** %s", w.Risks, w.translate(c.Risks))
 }
 

@@ -107,7 +107,11 @@ func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
 		}
 		code = lines
 	}
-	return `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n", nil
+	code = `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n"
+	if f.block != nil {
+		code = r.page.edition.aroundCommands(code, f.block)
+	}
+	return code, nil
 }
 
 func (r *blocks) figure(f fence) (string, error) {

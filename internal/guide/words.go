@@ -8,14 +8,14 @@ type language struct {
 	Code, Name string
 	Fonts      []string // to preload, so that the text does not reflow
 
-	GuideTitle, ChapterKicker, Minutes, RealCluster          string
-	Skip, Site, Simulator, Guide, Lessons, Diagnose, Theme   string
-	Contents, Chapters, TryLessons, Pager, Previous, Next    string
-	Search, SearchHint, Found, Nothing, SearchFailed, Close  string
-	Embed, EmbedHint, Copy, Copied                           string
-	Unreviewed, Original                                     string
-	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose string
-	Messages, Causes, CauseHeading, SeeAlso                  string
+	GuideTitle, ChapterKicker, Minutes, RealCluster                string
+	Skip, Site, Simulator, Guide, Lessons, Diagnose, Theme         string
+	Contents, Chapters, TryLessons, Pager, Previous, Next          string
+	Search, SearchHint, Found, Nothing, SearchFailed, Close        string
+	Embed, EmbedHint, Copy, Copied                                 string
+	Unreviewed, Original                                           string
+	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose       string
+	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe string
 }
 
 var languages = []*language{english, vietnamese}
@@ -44,6 +44,7 @@ var english = &language{
 		"simulator first. Nothing leaves your browser.",
 
 	Messages: "By message", Causes: "By cause", CauseHeading: "Cause: %s", SeeAlso: "To confirm and fix it, see:",
+	NeedsSetup: "Run these on a member's host, after you have [set up etcdctl](%s).", SeeRecipe: "Step by step: **%s**",
 }
 
 var vietnamese = &language{
@@ -76,6 +77,8 @@ var vietnamese = &language{
 
 	Messages: "Theo thông báo", Causes: "Theo nguyên nhân",
 	CauseHeading: "Nguyên nhân: %s", SeeAlso: "Để xác nhận và khắc phục, hãy xem:",
+	NeedsSetup: "Chạy các lệnh này trên máy của một thành viên, sau khi đã [thiết lập etcdctl](%s).",
+	SeeRecipe:  "Từng bước: **%s**",
 }
 
 // dir is where the language's pages are on the site.

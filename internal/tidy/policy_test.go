@@ -246,10 +246,11 @@ web/class, web/site, web/wire, github.com/coder/websocket              < interna
 web/site                                                               < cmd/etcdscope/...
 internal/bundle, internal/build                                        < internal/bundle/...
 
+internal/runbook < internal/diagnose, internal/guide, cmd/etcdscope/cli, web/internal/ui/diagnose
 # The guide is built natively, from Markdown and the figures' runs.
 github.com/yuin/goldmark/..., go.yaml.in/yaml/v2, golang.org/x/text/... < internal/guide
 github.com/chai2010/gettext-go/..., golang.org/x/sync/errgroup        < internal/guide
-core/script, core/shell, core/text, internal/diagnose, internal/serve < internal/guide
+core/script, core/text, internal/diagnose, internal/serve             < internal/guide
 web/figure, web/raster, web/scene                                     < internal/guide
 internal/guide                                                        < internal/bundle, cmd/devserver
 internal/guide, internal/build, internal/styles                       < internal/guide/preview

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/diagnose"
 	"github.com/etcdscope/etcdscope/internal/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/runbook"
 )
 
 // reportWriter writes a report as text. Everything passes through input.Printable, because much of it is quoted.
@@ -58,6 +59,26 @@ func (w reportWriter) evidence(title string, list []diagnose.Evidence) {
 	}
 }
 
+func (w reportWriter) commands(b runbook.Block) {
+	for _, m := range b.Follows {
+		w.line("     # Our tests do not run " + m.Program + ". See " + m.URL)
+	}
+	for line := range strings.SplitSeq(b.Text, "\n") {
+		w.line("     " + line)
+	}
+}
+
+func (w reportWriter) recipe(r *runbook.Recipe) {
+	w.section("Recipe: "+r.Title, r.When)
+	for i, step := range r.Steps {
+		w.line("")
+		if w.paragraph(fmt.Sprintf("     %d. ", i+1), step.Say); step.Block != "" {
+			w.line("")
+			w.commands(runbook.Join(step.Block))
+		}
+	}
+}
+
 func (w reportWriter) finding(rank int, f *diagnose.Finding) {
 	c := f.Cause
 	w.line("")
@@ -70,11 +91,12 @@ func (w reportWriter) finding(rank int, f *diagnose.Finding) {
 	w.evidence("Evidence against", f.Against)
 	w.section("How to tell it apart", c.TellApart)
 	w.section("Commands to check", "")
-	for _, command := range c.Checks {
-		w.line("     " + command)
-	}
+	w.commands(runbook.Join(c.Checks...))
 	w.section("Usual fix", c.Fix)
 	w.section("Risks", c.Risks)
+	if c.Recipe != nil {
+		w.recipe(c.Recipe)
+	}
 	if w.section("In the simulator", c.NotSimulated); c.Scenario != nil {
 		w.line("     etcdscope diagnose -script " + c.ID + " FILE... | etcdscope run -logs -")
 	}
@@ -160,10 +182,14 @@ func printReportJSON(out io.Writer, r *diagnose.Report) error {
 			"flags": n.Flags, "clientErrors": n.Messages, "notUnderstood": n.Unknown, "warningsWithoutRule": r.Unruled}}
 	for _, f := range r.Findings {
 		c := f.Cause
+		var checks []string
+		for _, name := range c.Checks {
+			checks = append(checks, runbook.Join(name).Text)
+		}
 		report.Causes = append(report.Causes, causeJSON{ID: c.ID, Title: c.Title, Confidence: f.Confidence().String(),
 			Score: f.Score, Tied: f.Tied, Members: append([]string{}, f.Members...), Explanation: c.Explanation,
 			Evidence: evidenceAsJSON(f.Evidence), Against: evidenceAsJSON(f.Against), TellApart: c.TellApart,
-			Checks: c.Checks, Fix: c.Fix, Risks: c.Risks, Simulated: c.Scenario != nil})
+			Checks: checks, Fix: c.Fix, Risks: c.Risks, Simulated: c.Scenario != nil})
 	}
 	encoder := json.NewEncoder(out)
 	encoder.SetIndent("", "  ")

@@ -17,14 +17,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
 
-// collect is the commands whose output helps most.
-const collect = `kubectl -n kube-system logs -l component=etcd --prefix --tail=5000
-journalctl -u etcd --since -1h
-etcdctl endpoint status --cluster -w table
-etcdctl endpoint health --cluster
-etcdctl member list -w table
-etcdctl alarm list
-curl -s http://127.0.0.1:2381/metrics`
+// collect names the blocks whose output helps most.
+var collect = []string{"log", "own-status", "health", "own-members", "alarms", "metrics"}
 
 // example is for visitors who have no cluster at hand.
 const example = `{"level":"warn","ts":"2026-03-02T09:14:07.120Z","msg":"slow fdatasync","took":"1.82s"}
@@ -41,20 +35,11 @@ func step(s action.DiagnoseStep, index int) action.Diagnose {
 	return action.Diagnose{Step: s, Index: index}
 }
 
-// code gives each line an element, so that the style sheet can indent what wraps.
-func code(lines string) h.Node {
-	block := h.El("pre", h.Class("commands"), h.Attr("translate", "no"))
-	for line := range strings.Lines(lines) {
-		block.Add(h.El("span", line))
-	}
-	return block
-}
-
 // Introduction returns what the dialog shows before there is any input.
 func Introduction() []h.Node {
 	return h.List(h.El("div", h.Key("introduction"), h.El("h3", tr.T("What to paste")),
 		h.El("p", tr.T("One error message is enough to start. The more of these you add, from as many members as you can, "+
-			"the better the answer:")), code(collect),
+			"the better the answer:")), commands(collect...),
 		h.El("p", tr.T("Add etcd's manifest or flags, and the simulator will use your settings.")),
 		h.El("p", h.Button(step(action.DiagnoseExample, 0), tr.T("Try an example")))))
 }
@@ -121,11 +106,9 @@ func finding(i int, f *diagnose.Finding, guide string) h.Node {
 		reproduce,
 		evidence(tr.T("Evidence"), f.Evidence), evidence(tr.T("Evidence against"), f.Against),
 		prose(tr.T("How to tell it apart"), c.TellApart),
-		h.El("h4", tr.T("Commands to check")), code(strings.Join(c.Checks, "\n")),
-		prose(tr.T("Usual fix"), c.Fix), prose(tr.T("Risks"), c.Risks),
-		// A new tab keeps what has been pasted.
-		h.If(guide != "", h.El("p", h.El("a", h.Attr("href", guide+c.Reference()), h.Attr("target", "_blank"),
-			tr.T("Read more in the guide")))))
+		h.El("h4", tr.T("Commands to check")), commands(c.Checks...),
+		prose(tr.T("Usual fix"), c.Fix), prose(tr.T("Risks"), c.Risks), recipe(c.Recipe, guide),
+		h.If(guide != "", h.El("p", newTab(guide+c.Reference(), tr.T("Read more in the guide")))))
 }
 
 // evidence shows the lines of the strongest observation, and folds those of the others.

@@ -18,7 +18,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	box := c.Introduce(c.Area, tr.T("Key history"),
-		tr.T("Every write creates a revision. Filled values are current; older ones stay until you compact."))
+		tr.T("Every change creates a revision. Filled values are current; older ones stay until you compact."))
 	g := m.layOut(c, box)
 	bottom := g.rowsBottom() + 6 + float64(len(m.Watchers))*g.watchRow
 	m.drawColumns(c, g, bottom)

@@ -50,7 +50,7 @@ func arrange(box scene.Rect, servers int) (p plane) {
 	serverHeight := 52 + 16*float64(servers-1)
 	if box.W < 560 {
 		width := (box.W - 36) / 2
-		p.etcd = scene.Rect{X: box.X, Y: box.Y, W: box.W, H: 46 + 4*keyRow}
+		p.etcd = scene.Rect{X: box.X, Y: box.Y, W: box.W, H: 46 + 6*keyRow}
 		p.server = scene.Rect{X: box.X + box.W - width, Y: box.Y + p.etcd.H + 22, W: width, H: serverHeight}
 		p.kubectl = scene.Rect{X: box.X, Y: p.server.Y, W: width, H: 52}
 		p.manager = scene.Rect{X: box.X, Y: p.server.Y + serverHeight + 24, W: width + 14, H: 52}
@@ -58,7 +58,8 @@ func arrange(box scene.Rect, servers int) (p plane) {
 		p.nodes = picture.Below(box, p.manager.Y+52+26)
 		return p
 	}
-	card, gap := min(max(box.H/7, 52), 72), min(max(box.H/8, 24), 70)
+	// Even at its smallest, etcd has room for the five keys of a Deployment with three pods.
+	card, gap := min(max(box.H/7, 52), 72), min(max(box.H/8, 44), 70)
 	left, right := picture.Columns(box, 0.52, 0.06*box.W)
 	width := left.W * 0.43
 	p.kubectl = scene.Rect{X: left.X, Y: box.Y, W: width, H: card}

@@ -12,6 +12,12 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
+// healthyBelow has the p99 disk times that etcd's FAQ asks for, in microseconds. Its alerts fire only far above them.
+var healthyBelow = map[string]int64{
+	"etcd_disk_wal_fsync_duration_seconds":      10_000,
+	"etcd_disk_backend_commit_duration_seconds": 25_000,
+}
+
 // Draw implements viewer.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	if c.Figure != nil {
@@ -72,6 +78,8 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 	if near {
 		top = max(top, chart.Alert)
 	}
+	healthy := healthyBelow[chart.Metric]
+	top = max(top, healthy)
 	value := m.value(chart)
 	c.Begin("chart " + chart.Metric)
 	c.Tooltip(chart.About)
@@ -86,7 +94,9 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 		}
 	}
 	c.Lines(picture.Paint{Stroke: picture.Edge, Width: 1}, others...)
+	leftTaken := near
 	if i, peak := m.outlier(chart); i >= 0 && !near {
+		leftTaken = x.At(peak.At) < (x.Start+x.End)/2
 		c.Lines(picture.Paint{Stroke: picture.Bad, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
 		c.Write(max(x.At(peak.At)-6, x.Start+24), min(y.At(peak.Value)+10, y.Start-10), m.Hosts[i],
 			picture.Strong.Sized(12).In(picture.Bad).Right().Haloed())
@@ -95,8 +105,17 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"),
+		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("etcd's alert fires"),
 			picture.Small.In(picture.Bad).Haloed())
+	}
+	if healthy > 0 {
+		at := y.At(healthy)
+		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Muted, Dashed: true})
+		side, style := x.Start+4, picture.Small.Haloed()
+		if leftTaken {
+			side, style = x.End-4, style.Right()
+		}
+		c.WriteIn(side, max(at-9, y.End+10), (x.End-x.Start)/2-8, tr.T("target: %s", text.Span(healthy)), style)
 	}
 }
 

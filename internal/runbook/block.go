@@ -1,0 +1,74 @@
+// Package runbook holds the commands that we tell people to run on a real cluster. The guide and Diagnose both show
+// them from here, and test/oracle/runbook runs the same text against real etcd and in the simulator.
+//
+// A Block is something to paste into bash. A Recipe is a sequence of blocks with instructions.
+package runbook
+
+import (
+	"embed"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Block is some commands to paste into bash on a member's host.
+type Block struct {
+	Name string
+	Text string // without a final newline
+
+	// Follows is empty unless the tests cannot run the block. It then lists the documentation that the block follows.
+	Follows []Manual
+}
+
+// Manual is the documentation of a program.
+type Manual struct{ Program, URL string }
+
+// In these files, a line "-- NAME --" begins a block, which may start with lines "follows PROGRAM URL".
+//
+//go:embed blocks/*.txt
+var files embed.FS
+
+var blocks = sync.OnceValue(func() map[string]Block {
+	all := map[string]Block{}
+	entries, _ := files.ReadDir("blocks") // It is embedded.
+	for _, entry := range entries {
+		content, _ := files.ReadFile("blocks/" + entry.Name())
+		for _, section := range strings.Split(string(content), "\n-- ")[1:] {
+			var b Block
+			b.Name, section, _ = strings.Cut(section, " --\n")
+			for line := range strings.Lines(section) {
+				if words := strings.Fields(line); len(words) == 3 && words[0] == "follows" {
+					b.Follows = append(b.Follows, Manual{words[1], words[2]})
+				} else {
+					b.Text += line
+				}
+			}
+			b.Text = strings.TrimSuffix(b.Text, "\n")
+			all[b.Name] = b
+		}
+	}
+	return all
+})
+
+// Names returns the names of all blocks, sorted.
+func Names() []string { return slices.Sorted(maps.Keys(blocks())) }
+
+// Join returns the named blocks as one. It panics if one does not exist, so names from a file need checking first.
+func Join(names ...string) Block {
+	var texts []string
+	var follows []Manual
+	for _, name := range names {
+		b, found := blocks()[name]
+		if !found {
+			panic("runbook: there is no block " + name)
+		}
+		texts = append(texts, b.Text)
+		for _, m := range b.Follows {
+			if !slices.Contains(follows, m) {
+				follows = append(follows, m)
+			}
+		}
+	}
+	return Block{Name: strings.Join(names, ","), Text: strings.Join(texts, "\n"), Follows: follows}
+}

@@ -1,0 +1,126 @@
+package runbook
+
+import "github.com/etcdscope/etcdscope/internal/msg"
+
+// Recipe is a procedure for a real cluster. Its texts are marked for translation, and have code in backticks.
+type Recipe struct {
+	ID    string // its anchor in the guide
+	Title string
+	When  string // what it is for, and what it needs
+	Steps []Step
+}
+
+// Step is an instruction, and the name of the block to run, if there is one.
+type Step struct{ Say, Block string }
+
+// Page is the URL of the recipes, relative to the guide. Setup is the anchor of its section on setting up etcdctl.
+const Page, Setup = "recipes.html", "setup"
+
+// Untested introduces the links to the documentation that a block follows.
+var Untested = msg.Mark("Not run by our tests, but written from the documentation of:")
+
+// Recipes is all recipes, in the guide's order.
+var Recipes = []*Recipe{&Backup, &Defragment, &NoSpace, &Replace, &Corrupt, &Survivor, &Restore}
+
+// Backup saves a snapshot.
+var Backup = Recipe{ID: "backup", Title: msg.Mark("Take a backup"),
+	When: msg.Mark("Do this at least hourly, and before any upgrade or repair. It needs one running member, but no " +
+		"quorum."),
+	Steps: []Step{
+		{msg.Mark("Save a snapshot in the current directory. Check that the table shows about as many keys as you " +
+			"expect."), "backup"},
+		{msg.Mark("Copy the file off the machine, and protect it, because it has all your Secrets. On Kubernetes, also " +
+			"keep a copy of `/etc/kubernetes/pki`, and of the file or KMS key that " +
+			"`--encryption-provider-config` refers to. Without the encryption keys, nobody can read the restored " +
+			"Secrets."), ""},
+	}}
+
+// Defragment shrinks the database files of a healthy cluster.
+var Defragment = Recipe{ID: "defragment", Title: msg.Mark("Defragment a healthy cluster"),
+	When: msg.Mark("Use this when less than half of a large database file is in use. Each member serves no requests " +
+		"during its turn, and needs disk space for a second copy of its data."),
+	Steps: []Step{
+		{msg.Mark("Run this on any member. It takes one member at a time, with the leader last, and stops if any member " +
+			"is unhealthy. In the final table, `DB SIZE` should be close to `IN USE`."), "defragment"},
+	}}
+
+// NoSpace recovers from a full quota.
+var NoSpace = Recipe{ID: "nospace", Title: msg.Mark("Recover from a full quota"),
+	When: msg.Mark("Use this when the NOSPACE alarm is on. It discards all history, and keeps the current value of " +
+		"every key. All members must be running, so first start or remove any that is down."),
+	Steps: []Step{
+		{msg.Mark("Run this on any member. It saves a backup in the current directory, compacts and defragments each " +
+			"member, disarms the alarm and tries a write. It can take several minutes, and is safe to run again."),
+			"free-space"},
+		{msg.Mark("If the write still fails, or `DB SIZE` is still close to the quota, the live data is too large. Find " +
+			"what has piled up. Delete it, or raise `--quota-backend-bytes` on every member, and then repeat the " +
+			"first step."), "count-keys"},
+	}}
+
+// Replace gives a broken member a new identity and a fresh copy of the data.
+var Replace = Recipe{ID: "replace-member", Title: msg.Mark("Replace a member"),
+	When: msg.Mark("Use this when one member's data or machine is lost or damaged, and the others still have a " +
+		"quorum. The cluster keeps working, and the leader sends the new member its data."),
+	Steps: []Step{
+		{msg.Mark("On the broken member's host, stop etcd."), "stop-etcd"},
+		{msg.Mark("On a healthy member's host, set these to the broken member's name, and to the peer URL that it will " +
+			"have."), "member-values"},
+		{msg.Mark("In the same shell, remove the member and add it again as a learner, which does not count toward the " +
+			"quorum. This saves a backup first."), "add-again"},
+		{msg.Mark("On the broken member's host, move its old data out of the way."), "set-data-aside"},
+		{msg.Mark("There, set `--initial-cluster` to the `ETCD_INITIAL_CLUSTER` that step 3 printed, and " +
+			"`--initial-cluster-state` to `existing`. With kubeadm, the flags are now in " +
+			"`/etc/kubernetes/stopped-etcd.yaml`. Then start etcd."), "start-etcd"},
+		{msg.Mark("On the healthy member's host, promote the learner. This retries for ten minutes while it catches up, " +
+			"and should end with `is healthy` for every member."), "promote"},
+	}}
+
+// Corrupt takes a damaged member out of service.
+var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alarm"),
+	When: msg.Mark("The alarm blocks writes, but the damaged member still answers reads with its wrong data, so act " +
+		"at once."),
+	Steps: []Step{
+		{msg.Mark("Compare the members' hashes. The member that differs from the majority is damaged. If no majority " +
+			"agrees, restore from a backup instead."), "hashes"},
+		{msg.Mark("On the damaged member's host, stop etcd."), "stop-etcd"},
+		{msg.Mark("On a healthy member's host, save a backup, disarm the alarm and try a write."), "disarm"},
+		{msg.Mark("Follow the recipe for replacing a member. Never start the damaged member with its old data."), ""},
+	}}
+
+// Survivor makes a new cluster out of the last member that has its data.
+var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a surviving member"),
+	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data. It " +
+		"keeps every write that reached that member. If the others are only unreachable, it creates a second " +
+		"cluster."),
+	Steps: []Step{
+		{msg.Mark("On Kubernetes, stop the control plane on every node, since its caches may have writes that the " +
+			"survivor missed."), "stop-kubernetes"},
+		{msg.Mark("Stop etcd on every host where it still runs, and make sure that the lost members cannot come back."),
+			"stop-etcd"},
+		{msg.Mark("On the survivor, copy the data. If several members survived, use the one that had the highest `RAFT " +
+			"INDEX`."), "copy-data"},
+		{msg.Mark("Add `--force-new-cluster` to its flags, and start it."), "start-etcd"},
+		{msg.Mark("Check that it is the only member and is healthy. The last line is the number of keys."),
+			"check-survivor"},
+		{msg.Mark("Stop it, remove `--force-new-cluster` and start it again. If the flag stays, the next restart throws " +
+			"out all other members. Then add them one at a time, with the recipe for replacing a member."), ""},
+		{msg.Mark("Start the control plane. Then restart the kubelets and your own controllers, so that they list " +
+			"again."), "start-kubernetes"},
+	}}
+
+// Restore makes a new cluster out of a snapshot.
+var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
+	When: msg.Mark("Use this when no member has good data. Every write since the backup is lost. Finish each step on " +
+		"all hosts before you start the next."),
+	Steps: []Step{
+		{msg.Mark("On Kubernetes, stop the control plane on every node."), "stop-kubernetes"},
+		{msg.Mark("Stop etcd on every host."), "stop-etcd"},
+		{msg.Mark("Copy the same backup to every host, and set these on each. `NAME` is that host's member. `CLUSTER` " +
+			"lists all members with their peer URLs, and is the same everywhere."), "restore-values"},
+		{msg.Mark("Restore on every host. The old data is kept in `/var/lib/etcd-old-…`."), "restore"},
+		{msg.Mark("Start etcd on every host."), "start-etcd"},
+		{msg.Mark("On any host, check that there is one cluster with all its members. The last line is the number of " +
+			"keys."), "check-restore"},
+		{msg.Mark("Start the control plane. Then restart the kubelets and your own controllers, so that they list " +
+			"again."), "start-kubernetes"},
+	}}

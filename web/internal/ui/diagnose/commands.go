@@ -1,0 +1,52 @@
+package diagnose
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+)
+
+// code gives each line an element, so that the style sheet can indent what wraps.
+func code(lines string) h.Node {
+	block := h.El("pre", h.Class("commands"), h.Attr("translate", "no"))
+	for line := range strings.Lines(lines) {
+		block.Add(h.El("span", line))
+	}
+	return block
+}
+
+// newTab returns a link that keeps what has been pasted.
+func newTab(href, text string) h.Node {
+	return h.El("a", h.Attr("href", href), h.Attr("target", "_blank"), text)
+}
+
+// commands returns blocks of the runbook, and says which of their commands are untested.
+func commands(names ...string) []h.Node {
+	b := runbook.Join(names...)
+	note := []any{tr.Lookup(runbook.Untested)}
+	for i, m := range b.Follows {
+		note = append(note, h.If(i > 0, ","), " ", newTab(m.URL, m.Program))
+	}
+	return h.List(code(b.Text), h.If(b.Follows != nil, widget.Note(note...)))
+}
+
+// recipe returns a folded recipe, if there is one.
+func recipe(r *runbook.Recipe, guide string) any {
+	if r == nil {
+		return nil
+	}
+	steps := h.El("ol")
+	for _, s := range r.Steps {
+		step := h.El("li", widget.Inline(tr.Lookup(s.Say)))
+		if s.Block != "" {
+			step.With(commands(s.Block))
+		}
+		steps.Add(step)
+	}
+	return h.El("details", h.Class("recipe"), h.El("summary", tr.T("Recipe: %s", tr.Lookup(r.Title))),
+		h.El("p", widget.Inline(tr.Lookup(r.When)), " ",
+			h.If(guide != "", newTab(guide+runbook.Page+"#"+runbook.Setup, tr.T("Set up etcdctl first.")))), steps)
+}
