@@ -75,7 +75,7 @@ compile:
 test-full: chromium node ## run the rest: differential, browser, install and size tests, and both Go versions
 	@.ci/beside.sh "vet unit-slow" judges
 	@.ci/beside.sh "swarm lockstep oracle robustness" test-browser-rest
-	@$(MAKE) --no-print-directory test-install test-edge
+	@$(MAKE) --no-print-directory runbook test-install test-edge
 	@$(MAKE) --no-print-directory test-webkit test-firefox ONLY='$(WEBKIT_TESTS)'
 	@echo "test-full: all passed"
 
@@ -105,6 +105,7 @@ cover: ## print the statement coverage of each package
 nightly: ## run the long tests with a random seed (SEED=N repeats a run)
 	@echo "nightly: the seed is $(SEED). To repeat this run: make nightly SEED=$(SEED)"
 	$(MAKE) --no-print-directory race cover unit-node unit-slow slow axe test-firefox monkey recipes exports
+	$(MAKE) --no-print-directory runbook ALL=1
 	$(MAKE) --no-print-directory swarm RUNS=10000
 	$(MAKE) --no-print-directory robustness RUNS=1000
 	$(MAKE) --no-print-directory lockstep STEPS=5000000
@@ -172,6 +173,11 @@ JUDGES_3.7 = ./ctl ./lockstep ./metrics ./server ./transcripts
 judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's (ETCD="3.6 3.7")
 	cd test/oracle && $(GO) vet ./...
 	cd test/oracle $(foreach v,$(ETCD),&& $(GO) test $(ETCD_FLAGS_$(v)) -timeout $(TIMEOUT) $(JUDGES_$(v)))
+
+.PHONY: runbook
+runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs every command; ONLY=Restore some)
+	@test/oracle/runbook/tools.sh $(if $(ALL),all)
+	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -run '$(ONLY)' ./runbook $(if $(ALL),-args -all)
 
 .PHONY: judges-stress
 judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)

@@ -22,6 +22,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - run: sudo test/oracle/runbook/tools.sh all
       - run: make nightly
         env:
           SEED: ${{ inputs.seed }}

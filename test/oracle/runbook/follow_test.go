@@ -1,0 +1,75 @@
+//go:build runbook && linux
+
+package runbook
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/runbook"
+)
+
+// progress is an operator's place in a recipe. A test has to take every step, in the recipe's order.
+type progress struct {
+	*operator
+	left []runbook.Step
+}
+
+func (o *operator) follow(r *runbook.Recipe, steps func(*progress)) {
+	o.Helper()
+	p := &progress{o, r.Steps}
+	if steps(p); len(p.left) > 0 {
+		o.Fatalf("the test leaves out the step: %s", p.left[0].Say)
+	}
+}
+
+func (p *progress) next(name string) {
+	p.Helper()
+	if len(p.left) == 0 || p.left[0].Block != name {
+		p.Fatalf("the recipe's next step is not %q: %v", name, p.left)
+	}
+	p.left = p.left[1:]
+}
+
+// paste runs the next step's block on some hosts, and returns the last output.
+func (p *progress) paste(name, pattern string, on ...host) (out string) {
+	p.Helper()
+	p.next(name)
+	text := runbook.Join(name).Text
+	for _, h := range on {
+		if out = p.expect(h, text, true, pattern); strings.HasSuffix(name, "-values") {
+			p.variables[h] = text + "\n"
+		}
+	}
+	return out
+}
+
+// byHand does what the next step says, which has no block or one that is marked as untested.
+func (p *progress) byHand(name string, do func()) {
+	p.Helper()
+	if p.next(name); name != "" && runbook.Join(name).Follows == nil {
+		p.Fatalf("the block %s has to be run, or say which documentation it follows", name)
+	}
+	do()
+}
+
+func (p *progress) stopEtcd(on ...host) {
+	p.Helper()
+	p.byHand("stop-etcd", func() {
+		for _, h := range on {
+			p.stop(h)
+		}
+	})
+}
+
+// startEtcd returns once the members are listening, which is sooner than a person could go on.
+func (p *progress) startEtcd(flags []string, on ...host) {
+	p.Helper()
+	p.byHand("start-etcd", func() {
+		for _, h := range on {
+			p.start(h, flags...)
+		}
+		for _, h := range on {
+			p.status(h)
+		}
+	})
+}

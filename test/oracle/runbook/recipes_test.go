@@ -1,0 +1,261 @@
+//go:build runbook && linux
+
+package runbook
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/runbook"
+)
+
+const threeHealthy = `(?s)(is healthy.*){3}`
+
+func nothing() {}
+
+func (o *operator) awaitAlarm(name string) {
+	o.Helper()
+	o.eventually(cp1, "etcdctl put /config/size "+strings.Repeat("x", 1000)+"; etcdctl alarm list | grep "+name)
+}
+
+// expectSmallFiles checks that every member has given back its space.
+func (o *operator) expectSmallFiles(before int) {
+	o.Helper()
+	for _, h := range hosts {
+		size := o.status(h).DBSize
+		if o.Logf("the file of %s went from %d bytes to %d", h.name(), before, size); size > before/100 {
+			o.Errorf("the file of %s did not shrink enough", h.name())
+		}
+	}
+}
+
+func TestNoSpace(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		quota := o.fill()
+		o.awaitAlarm("NOSPACE")
+		before := o.status(cp1)
+		if _, real := o.cluster.(*realCluster); real && (before.DBSize < quota || before.Header.Revision < 500_000) {
+			o.Fatalf("the database is too small: %+v", before)
+		}
+		o.check(cp1, "alarms", "alarm:NOSPACE")
+		o.check(cp1, "status", "alarm:NOSPACE")
+		o.expect(cp1, "etcdctl put /config/image v2", false, "database space exceeded")
+		o.follow(&runbook.NoSpace, func(p *progress) {
+			p.paste("free-space", threeHealthy, cp2)
+			p.paste("count-keys", `1 namespaces`, cp2)
+		})
+		o.expectSmallFiles(before.DBSize)
+		o.expect(cp2, "etcdutl snapshot status before-compaction-*.db", true, fmt.Sprint(", ", before.Header.Revision, ", "))
+		o.expect(cp2, runbook.Join("free-space").Text, true, threeHealthy) // It is safe to run again.
+		o.write("/config/image", "v2")
+		o.expectOneCluster("v2", hosts...)
+	})
+}
+
+func TestDefragment(t *testing.T) {
+	nightly(t)
+	rehearse(t, func(o *operator) {
+		o.fill()
+		before := o.status(cp1)
+		o.eventually(cp1, fmt.Sprint("etcdctl compact --physical --command-timeout 10m ", before.Header.Revision))
+		for _, h := range hosts {
+			o.await("the compaction has finished", func() bool { return o.status(h).DBSizeInUse < before.DBSize/100 })
+		}
+		o.eventually(cp1, "etcdctl alarm disarm")
+		leader := "https://" + o.leader().address() + ":2379"
+		o.follow(&runbook.Defragment, func(p *progress) {
+			out := p.paste("defragment", threeHealthy, cp1)
+			order := regexp.MustCompile(`Finished defragmenting etcd member\[(.*)\]`).FindAllStringSubmatch(out, -1)
+			if len(order) != 3 || order[2][1] != leader {
+				o.Errorf("the leader, %s, should be the last of three:\n%s", leader, out)
+			}
+		})
+		o.expectSmallFiles(before.DBSize)
+		o.expectOneCluster("v1", hosts...)
+	})
+}
+
+// replace follows the recipe for replacing a member, from cp-1.
+func (o *operator) replace(h host, healthy string) {
+	o.Helper()
+	o.follow(&runbook.Replace, func(p *progress) {
+		p.stopEtcd(h)
+		p.paste("member-values", "", cp1)
+		if h != cp3 { // The example's values are those of cp-3.
+			o.variables[cp1] = fmt.Sprintf("MEMBER=%s PEER_URL=https://%s:2380\n", h.name(), h.address())
+		}
+		out := p.paste("add-again", "added as learner", cp1)
+		p.paste("set-data-aside", "ready", h)
+		members := regexp.MustCompile(`ETCD_INITIAL_CLUSTER="(.*)"`).FindStringSubmatch(out)[1]
+		p.startEtcd([]string{"--initial-cluster=" + members, "--initial-cluster-state=existing"}, h)
+		p.paste("promote", healthy, cp1)
+	})
+}
+
+// settle waits out the five seconds for which etcd refuses membership changes after members have connected.
+func (o *operator) settle() {
+	o.awaitHealth()
+	o.expect(cp1, "sleep 6", true, "")
+}
+
+func TestWipedMember(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		o.settle()
+		o.wipe(cp3)
+		o.eventually(cp1, "etcdctl put /config/image v2")
+		o.check(cp1, "members", `(?s)(started.*){3}`)
+		o.check(cp1, "health", `10.0.0.13:2379 is unhealthy`)
+		o.check(cp3, "data-files", "No such file")
+		o.expect(cp1, runbook.Join("add-again").Text, false, "MEMBER")
+		o.expect(cp2, runbook.Join("set-data-aside").Text, false, "still running")
+		o.expect(cp1, runbook.Join("defragment").Text, false, "unhealthy cluster\n$")
+		o.replace(cp3, threeHealthy)
+		o.expectOneCluster("v2", hosts...)
+	})
+}
+
+func TestCorruptMember(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		o.write("/config/image", "healthy")
+		o.corrupt(cp3, "/config/image", "healthy", "damaged")
+		o.eventually(cp1, "etcdctl alarm list | grep CORRUPT")
+		o.expect(cp1, "sleep 6; etcdctl put /config/image v3", false, "corrupt cluster")
+		o.expect(cp3, "etcdctl get /config/image", true, "damaged")
+		o.expect(cp1, runbook.Join("free-space").Text, false, "CORRUPT ?\n$")
+		o.follow(&runbook.Corrupt, func(p *progress) {
+			out := p.paste("hashes", "", cp1)
+			hash := func(h host) string {
+				return regexp.MustCompile(h.address() + `:2379 [|│] +(\d+)`).FindStringSubmatch(out)[1]
+			}
+			if hash(cp1) != hash(cp2) || hash(cp1) == hash(cp3) {
+				o.Fatalf("only cp-3 should differ:\n%s", out)
+			}
+			p.stopEtcd(cp3)
+			// Let a corruption check that has already heard from cp-3 finish, and an election if cp-3 was the leader.
+			o.eventually(cp1, "sleep 3; etcdctl get /config/image")
+			p.paste("disarm", "OK", cp1)
+			p.byHand("", func() { o.replace(cp3, threeHealthy) })
+		})
+		o.expectOneCluster("healthy", hosts...)
+		o.expect(cp3, "ls /var/lib/etcd-old-*/snap", true, "db")
+	})
+}
+
+func (o *operator) loseQuorum() {
+	o.wipe(cp2)
+	o.wipe(cp3)
+	o.eventually(cp1, "etcdctl endpoint status | grep 'no leader'")
+}
+
+func TestSurvivor(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		o.write("/config/image", "v2")
+		o.loseQuorum()
+		o.check(cp1, "own-status", "etcdserver: no leader")
+		o.check(cp1, "own-members", `(?s)(started.*){3}`)
+		o.follow(&runbook.Survivor, func(p *progress) {
+			p.byHand("stop-kubernetes", nothing)
+			p.stopEtcd(cp1)
+			p.paste("copy-data", "/var/lib/etcd-copy", cp1)
+			p.startEtcd([]string{"--force-new-cluster"}, cp1)
+			p.paste("check-survivor", "(?s)is healthy.*\n2\n$", cp1)
+			p.byHand("", func() {
+				o.expectOneCluster("v2", cp1)
+				o.stop(cp1)
+				o.start(cp1)
+				o.awaitHealth()
+				o.replace(cp2, "is healthy")
+				o.settle()
+				o.replace(cp3, threeHealthy)
+			})
+			p.byHand("start-kubernetes", nothing)
+		})
+		o.expectOneCluster("v2", hosts...)
+	})
+}
+
+// backUp follows the recipe on cp-1, and copies the backup to every host.
+func (o *operator) backUp() {
+	o.Helper()
+	o.follow(&runbook.Backup, func(p *progress) {
+		out := p.paste("backup", "TOTAL KEYS", cp1)
+		p.byHand("", func() { o.distribute(cp1, regexp.MustCompile(`Snapshot saved at (\S+)`).FindStringSubmatch(out)[1]) })
+	})
+}
+
+// restore follows the recipe, with functions that stop and start Kubernetes.
+func (o *operator) restore(stopKubernetes, startKubernetes func()) {
+	o.Helper()
+	o.follow(&runbook.Restore, func(p *progress) {
+		p.byHand("stop-kubernetes", stopKubernetes)
+		p.stopEtcd(hosts...)
+		p.paste("restore-values", "", hosts...)
+		p.paste("restore", "is ready to start", hosts...)
+		p.startEtcd(nil, hosts...)
+		p.paste("check-restore", threeHealthy+`\n[1-9]\d*\n$`, cp2)
+		p.byHand("start-kubernetes", startKubernetes)
+	})
+}
+
+func TestRestore(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		o.backUp()
+		o.write("/config/image", "v2")
+		o.write("/config/owner", "web")
+		before := o.status(cp1).Header
+		o.loseQuorum()
+
+		values, restore := runbook.Join("restore-values").Text+"\n", runbook.Join("restore").Text
+		o.expect(cp1, values+restore, false, "still running")
+		o.stop(cp1)
+		o.expect(cp1, values+"NAME=master-1\n"+restore, false, "master-1 is not in CLUSTER")
+		o.expect(cp1, values+"BACKUP=/root/typo.db\n"+restore, false, "No such file")
+		o.expect(cp1, "ls /var/lib/etcd/member/snap", true, "db") // Nothing has been moved.
+
+		o.restore(nothing, nothing)
+		o.expectOneCluster("v1", hosts...)
+		if after := o.status(cp1).Header; after.Revision <= before.Revision || after.ClusterID == before.ClusterID {
+			o.Errorf("want a new cluster ID and a higher revision than %+v, got %+v", before, after)
+		}
+		o.expect(cp1, fmt.Sprint("etcdctl get /config/image --rev ", before.Revision), false, "has been compacted")
+		o.expect(cp1, "ls /var/lib/etcd-old-*/snap", true, "db")
+		o.write("/config/image", "v3")
+		o.expectOneCluster("v3", hosts...)
+	})
+}
+
+// If each host lists only itself, there are three clusters, and all are healthy. The check has to notice.
+func TestRestoreAsThreeClusters(t *testing.T) {
+	nightly(t)
+	rehearse(t, func(o *operator) {
+		o.backUp()
+		values := runbook.Join("restore-values").Text + "\n"
+		for _, h := range hosts {
+			o.stop(h)
+			alone := fmt.Sprintf("CLUSTER=%s=https://%s:2380\n", h.name(), h.address())
+			o.expect(h, values+alone+runbook.Join("restore").Text, true, "ready")
+		}
+		for _, h := range hosts {
+			o.start(h)
+			o.eventually(h, "etcdctl endpoint health --cluster")
+			o.expect(h, values+runbook.Join("check-restore").Text, false, "Expected 3 members")
+		}
+	})
+}
+
+func TestIsolatedMember(t *testing.T) {
+	rehearse(t, func(o *operator) {
+		o.isolate(cp3)
+		o.eventually(cp3, "etcdctl endpoint status | grep 'no leader'")
+		o.eventually(cp1, "etcdctl put /config/image v2")
+		o.check(cp3, "own-status", "etcdserver: no leader")
+		o.check(cp1, "own-status", `[|│] +[|│] +[|│] +false [|│]\n`) // no errors
+		o.check(cp3, "both-reads", `(?s)/registry/namespaces/default\n.*Error: `)
+		o.variables[cp1] = "PEER=10.0.0.12\n"
+		o.check(cp1, "reach-peer", `"etcdserver":"3\.`)
+		o.variables[cp1] = "PEER=10.0.0.13\n"
+		o.check(cp1, "reach-peer", `curl: \((7|28)\)`)
+	})
+}
