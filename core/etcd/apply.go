@@ -115,7 +115,7 @@ func (p *process) apply(t *turn, id uint64, call api.Call) (body api.Body, err s
 	case api.DeleteRange:
 		return p.applier.applyDelete(c), ""
 	case api.Txn:
-		body, err = p.applier.applyTxn(c)
+		body, err = p.applier.applyTxn(c, t.self.cfg.traits())
 		t.withoutLeases(c, body)
 	case api.Compaction:
 		return nil, p.applyCompaction(t, c)

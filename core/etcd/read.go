@@ -209,7 +209,7 @@ func (s *server) read(t *turn, a reader) {
 			body, count = api.RangeReply{RangeResult: res}, res.Count
 		}
 	case api.Txn:
-		body, err = t.applier.applyTxn(c)
+		body, err = t.applier.applyTxn(c, t.self.cfg.traits())
 	case api.MemberList:
 		body = api.MembersReply{Members: t.applier.cluster.roster(t.loop.node.Conf())}
 	}

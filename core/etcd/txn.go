@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // Carrying out what changes or reads keys (etcdserver/txn/txn.go). A transaction goes in three steps: all conditions,
@@ -90,10 +91,10 @@ func (a *applier) deleteRange(tx *mvcc.WriteTxn, d api.DeleteRange) api.Body {
 }
 
 // applyTxn carries out a transaction. The revision grows by one if it changed anything.
-func (a *applier) applyTxn(t api.Txn) (api.Body, string) {
+func (a *applier) applyTxn(t api.Txn, has *version.Traits) (api.Body, string) {
 	before := a.counters.ops()
 	path := a.decide(t, nil)
-	_, err := a.checkOps(t, path)
+	_, err := a.checkOps(t, path, has)
 	if err == "" && t.ReadOnly() {
 		body, _ := a.execute(nil, t, path)
 		a.counters.endTxn(before)
@@ -181,7 +182,7 @@ func compare(c *api.Compare, kv *mvcc.KeyValue) bool {
 
 // checkOps checks what could fail of the operations that will run, on the state before them. It returns the rest of the
 // path.
-func (a *applier) checkOps(t api.Txn, path []bool) ([]bool, string) {
+func (a *applier) checkOps(t api.Txn, path []bool, has *version.Traits) ([]bool, string) {
 	ops, rest := branch(t, path[0]), path[1:]
 	for _, op := range ops {
 		err := ""
@@ -189,7 +190,11 @@ func (a *applier) checkOps(t api.Txn, path []bool) ([]bool, string) {
 		case api.Range:
 			err = a.checkRevision(c.Revision)
 		case api.Put:
-			if c.IgnoreValue || c.IgnoreLease {
+			if has.TxnChecksLeaseFirst && c.Lease != 0 && !a.hasLease(c.Lease) {
+				err = api.ErrLeaseNotFound
+				break
+			}
+			if c.IgnoreValue || c.IgnoreLease || has.TxnChecksLeaseFirst && c.PrevKV {
 				a.counters.ranges++
 			}
 			if _, found, _ := a.store.Get(c.Key, 0); !found && (c.IgnoreValue || c.IgnoreLease) {
@@ -198,7 +203,7 @@ func (a *applier) checkOps(t api.Txn, path []bool) ([]bool, string) {
 				err = api.ErrLeaseNotFound
 			}
 		case api.Txn:
-			rest, err = a.checkOps(c, rest)
+			rest, err = a.checkOps(c, rest, has)
 		}
 		if err != "" {
 			return rest, err

@@ -36,6 +36,7 @@ type Traits struct {
 	DeposedLeaderYields bool // a stalled leader that Raft has deposed fails lease work at once, without a ReadIndex
 	KeysOnlyFromIndex   bool // keys-only reads skip the database, so they return no lease IDs
 	RangeStream         bool // has the RangeStream RPC, and etcdctl get --stream
+	TxnChecksLeaseFirst bool // a transaction's put reports a missing lease before a missing key
 	RequestDurations    bool // exports etcd_server_request_duration_seconds
 	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
 	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
@@ -57,8 +58,8 @@ var etcds = [...]Traits{
 		NumberedReads: true, SparseEntries: true,
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
-		TrimmedProtoText: true,
-		GroupedHelp:      true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
+		TrimmedProtoText: true, TxnChecksLeaseFirst: true,
+		GroupedHelp: true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }
 

@@ -32,6 +32,8 @@ func TestVersions(t *testing.T) {
 				"restart n1 --experimental-corrupt-check-time 1m"},
 		"etcd with an experimental flag": {"crash n1\netcd --name n1 --experimental-memory-mlock; echo $?",
 			`expect c1.output == "0"`, `expect c1.output == "2"`},
+		"a put with two faults": {`txn then "put color --ignore-value --lease 7b"` + "\nrun 1s",
+			`expect c1.output contains "key not found"`, `expect c1.output contains "lease not found"`},
 		"etcdctl help": {"etcdctl --help",
 			`expect c1.output contains "COMMANDS:"`, `expect c1.output contains "Key-value commands"`},
 		"get --stream": {"put color red\nrun 1s\nget color --stream\nrun 1s",
