@@ -160,8 +160,8 @@ var Causes = [causeCount]Cause{
 		Checks: []string{"members", "health", "data-files"},
 		Fix:    msg.Mark("Remove the member and add it again with an empty data directory, which gives it a new ID."),
 		Recipe: &runbook.Replace,
-		Risks: msg.Mark("This needs a healthy majority. Without one, or with a single member, restore a snapshot. Check " +
-			"twice which member's directory you move.")},
+		Risks: msg.Mark("This needs a healthy majority. Without one, rebuild from a surviving member, and restore a " +
+			"backup only if none has its data. Check twice which member's directory you move.")},
 	MemberRemoved: {ID: "member-removed", Title: msg.Mark("A removed member is still in use"), Explains: down,
 		Scenario: &memberRemovedScenario,
 		Explanation: msg.Mark("Somebody removed this member from the cluster. Its ID is banned for good, so it exits " +

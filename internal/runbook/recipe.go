@@ -62,7 +62,9 @@ var Replace = Recipe{ID: "replace-member", Title: msg.Mark("Replace a member"),
 	When: msg.Mark("Use this when one member's data or machine is lost or damaged, and the others still have a " +
 		"quorum. The cluster keeps working, and the leader sends the new member its data."),
 	Steps: []Step{
-		{msg.Mark("On the broken member's host, stop etcd."), "stop-etcd"},
+		{msg.Mark("On the broken member's host, stop etcd. If the machine is gone, prepare a new one with " +
+			"etcd, its certificates and its own URLs, but don't start it yet. With kubeadm, instead run " +
+			"`etcdctl member remove` and then `kubeadm join --control-plane`, which does all the rest."), "stop-etcd"},
 		{msg.Mark("On a healthy member's host, set these to the broken member's name, and to the peer URL that it will " +
 			"have."), "member-values"},
 		{msg.Mark("In the same shell, remove the member and add it again as a learner, which does not count toward the " +
@@ -71,8 +73,9 @@ var Replace = Recipe{ID: "replace-member", Title: msg.Mark("Replace a member"),
 		{msg.Mark("There, set `--initial-cluster` to the `ETCD_INITIAL_CLUSTER` that step 3 printed, and " +
 			"`--initial-cluster-state` to `existing`. With kubeadm, the flags are now in " +
 			"`/etc/kubernetes/stopped-etcd.yaml`. Then start etcd."), "start-etcd"},
-		{msg.Mark("On the healthy member's host, promote the learner. This retries for ten minutes while it catches up, " +
-			"and should end with `is healthy` for every member."), "promote"},
+		{msg.Mark("Go straight back to the healthy member's host and promote the learner, whose pod is not " +
+			"ready until then. This retries for ten minutes while it catches up, and should end with `is " +
+			"healthy` for every member."), "promote"},
 	}}
 
 // Corrupt takes a damaged member out of service.
@@ -89,23 +92,32 @@ var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alar
 
 // Survivor makes a new cluster out of the last member that has its data.
 var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a surviving member"),
-	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data. It " +
-		"keeps every write that reached that member. If the others are only unreachable, it creates a second " +
-		"cluster."),
+	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data. " +
+		"The last few writes can be lost, even acknowledged ones. If the others are only unreachable, " +
+		"this creates a second cluster."),
 	Steps: []Step{
+		{msg.Mark("If several members survive, choose the one with the highest `RAFT INDEX`."),
+			"own-status"},
 		{msg.Mark("On Kubernetes, stop the control plane on every node, since its caches may have writes that the " +
 			"survivor missed."), "stop-kubernetes"},
 		{msg.Mark("Stop etcd on every host where it still runs, and make sure that the lost members cannot come back."),
 			"stop-etcd"},
-		{msg.Mark("On the survivor, copy the data. If several members survived, use the one that had the highest `RAFT " +
-			"INDEX`."), "copy-data"},
-		{msg.Mark("Add `--force-new-cluster` to its flags, and start it."), "start-etcd"},
-		{msg.Mark("Check that it is the only member and is healthy. The last line is the number of keys."),
+		{msg.Mark("On the survivor, copy the data."), "copy-data"},
+		{msg.Mark("Add `--force-new-cluster` to its flags, which with kubeadm are now in " +
+			"`/etc/kubernetes/stopped-etcd.yaml`, and start it."), "start-etcd"},
+		{msg.Mark("Check that it is the only member and is healthy. The last line is the number of keys. If it " +
+			"reports `Active Alarm(s)`, the alarm came with the data: run `etcdctl alarm disarm`, and check " +
+			"again."),
 			"check-survivor"},
-		{msg.Mark("Stop it, remove `--force-new-cluster` and start it again. If the flag stays, the next restart throws " +
-			"out all other members. Then add them one at a time, with the recipe for replacing a member."), ""},
-		{msg.Mark("Start the control plane. Then restart the kubelets and your own controllers, so that they list " +
-			"again."), "start-kubernetes"},
+		{msg.Mark("Stop it again."),
+			"stop-etcd"},
+		{msg.Mark("Remove `--force-new-cluster`, and start it. If the flag stays, the next restart throws out " +
+			"all other members."),
+			"start-etcd"},
+		{msg.Mark("Add the other members one at a time, with the recipe for replacing a member."),
+			""},
+		{msg.Mark("Start the control plane on every node. Then restart the kubelets and your own controllers, " +
+			"so that they list again."), "start-kubernetes"},
 	}}
 
 // Restore makes a new cluster out of a snapshot.
@@ -117,10 +129,12 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 		{msg.Mark("Stop etcd on every host."), "stop-etcd"},
 		{msg.Mark("Copy the same backup to every host, and set these on each. `NAME` is that host's member. `CLUSTER` " +
 			"lists all members with their peer URLs, and is the same everywhere."), "restore-values"},
-		{msg.Mark("Restore on every host. The old data is kept in `/var/lib/etcd-old-…`."), "restore"},
+		{msg.Mark("Restore on every host. The old data is kept in `/var/lib/etcd-old-…`. If etcd runs as its " +
+			"own user, `/var/lib/etcd` must already belong to that user."), "restore"},
 		{msg.Mark("Start etcd on every host."), "start-etcd"},
-		{msg.Mark("On any host, check that there is one cluster with all its members. The last line is the number of " +
-			"keys."), "check-restore"},
-		{msg.Mark("Start the control plane. Then restart the kubelets and your own controllers, so that they list " +
-			"again."), "start-kubernetes"},
+		{msg.Mark("On any host, check that there is one cluster with all its members. The last line is the " +
+			"number of keys. If it reports `Active Alarm(s)`, the alarm came with the data: run `etcdctl " +
+			"alarm disarm`, and check again."), "check-restore"},
+		{msg.Mark("Start the control plane on every node. Then restart the kubelets and your own controllers, " +
+			"so that they list again."), "start-kubernetes"},
 	}}

@@ -44,7 +44,7 @@ type cluster interface {
 
 	wipe(h host)
 	isolate(h host)
-	fill() (quota int) // fills the quota with history
+	fill() (quota int)                           // fills the quota with history
 	corrupt(damaged host, key, good, bad string) // the two values have the same length
 }
 

@@ -14,6 +14,7 @@ import (
 
 // outcomes has what each command that appears inside a sentence must print. Words in capitals are filled in.
 var outcomes = map[string]string{
+	"etcdctl alarm disarm":                      `^$`,
 	"etcdctl check perf":                        `(?s)Throughput.*Slowest request.*Stddev`,
 	"etcdctl endpoint hashkv --cluster":         `(https://10.0.0.1\d:2379, \d+.*\n){3}`,
 	"etcdctl endpoint health":                   `127.0.0.1:2379 is healthy`,
@@ -35,6 +36,7 @@ var outcomes = map[string]string{
 var (
 	inlineCommand = regexp.MustCompile("`((?:etcdctl|etcdutl|kubectl|curl|fio) [^`]*)`")
 	lessonAdvice  = regexp.MustCompile(`(?s)\n-- (?:real|explain) --\n.*`)
+	stringSeam    = regexp.MustCompile(`" \+\n\s*"`) // between the parts of a Go string
 	// mention matches a command that is only named: words without arguments, perhaps with flags.
 	mention = regexp.MustCompile(`^(\w+(?: [a-z][a-z-]*){0,2})((?: --[a-z-]+(?:=\w+)?)*)$`)
 )
@@ -54,6 +56,7 @@ func inlineCommands(t *testing.T) []string {
 			if must(t, err); strings.HasSuffix(file, ".txt") {
 				text = lessonAdvice.Find(text)
 			}
+			text = stringSeam.ReplaceAll(text, nil)
 			for _, m := range inlineCommand.FindAllSubmatch(text, -1) {
 				found[strings.Join(strings.Fields(string(m[1])), " ")] = true
 			}

@@ -111,6 +111,12 @@ func TestWipedMember(t *testing.T) {
 		o.expect(cp1, runbook.Join("add-again").Text, false, "MEMBER")
 		o.expect(cp2, runbook.Join("set-data-aside").Text, false, "still running")
 		o.expect(cp1, runbook.Join("defragment").Text, false, "unhealthy cluster\n$")
+		o.expect(cp1, "MEMBER=cp-2 PEER_URL=https://10.0.0.12:2380\n"+runbook.Join("add-again").Text, false, "is running")
+
+		// A first attempt, in which the new member never starts, must not look like a success.
+		o.expect(cp1, runbook.Join("member-values", "add-again").Text, true, "added as learner")
+		impatient := strings.Replace(runbook.Join("promote").Text, "seq 120", "seq 1", 1)
+		o.expect(cp1, impatient, false, "still a learner")
 		o.replace(cp3, threeHealthy)
 		o.expectOneCluster("v2", hosts...)
 	})
@@ -153,18 +159,18 @@ func TestSurvivor(t *testing.T) {
 	rehearse(t, func(o *operator) {
 		o.write("/config/image", "v2")
 		o.loseQuorum()
-		o.check(cp1, "own-status", "etcdserver: no leader")
 		o.check(cp1, "own-members", `(?s)(started.*){3}`)
 		o.follow(&runbook.Survivor, func(p *progress) {
+			p.paste("own-status", "(?s)RAFT INDEX.*etcdserver: no leader", cp1)
 			p.byHand("stop-kubernetes", nothing)
 			p.stopEtcd(cp1)
 			p.paste("copy-data", "/var/lib/etcd-copy", cp1)
 			p.startEtcd([]string{"--force-new-cluster"}, cp1)
 			p.paste("check-survivor", "(?s)is healthy.*\n2\n$", cp1)
+			o.expectOneCluster("v2", cp1)
+			p.stopEtcd(cp1)
+			p.startEtcd(nil, cp1)
 			p.byHand("", func() {
-				o.expectOneCluster("v2", cp1)
-				o.stop(cp1)
-				o.start(cp1)
 				o.awaitHealth()
 				o.replace(cp2, "is healthy")
 				o.settle()
@@ -205,13 +211,19 @@ func TestRestore(t *testing.T) {
 		o.write("/config/image", "v2")
 		o.write("/config/owner", "web")
 		before := o.status(cp1).Header
+		values, restore := runbook.Join("restore-values").Text+"\n", runbook.Join("restore").Text
+		o.expect(cp1, values+runbook.Join("check-restore").Text, false, "not the restored data")
 		o.loseQuorum()
 
-		values, restore := runbook.Join("restore-values").Text+"\n", runbook.Join("restore").Text
 		o.expect(cp1, values+restore, false, "still running")
 		o.stop(cp1)
 		o.expect(cp1, values+"NAME=master-1\n"+restore, false, "master-1 is not in CLUSTER")
 		o.expect(cp1, values+"BACKUP=/root/typo.db\n"+restore, false, "No such file")
+		const elsewhere = "/var/lib/etcd/default"
+		if _, real := o.cluster.(*realCluster); real { // The simulator does not nest data directories.
+			o.expect(cp1, "mkdir -p "+elsewhere+"/member\n"+values+restore, false, "is not /var/lib/etcd")
+			o.expect(cp1, "rm -r "+elsewhere, true, "")
+		}
 		o.expect(cp1, "ls /var/lib/etcd/member/snap", true, "db") // Nothing has been moved.
 
 		o.restore(nothing, nothing)
@@ -224,6 +236,42 @@ func TestRestore(t *testing.T) {
 		o.write("/config/image", "v3")
 		o.expectOneCluster("v3", hosts...)
 	})
+}
+
+// A backup keeps the alarms that were on when it was taken.
+func TestRestoreWithAnAlarm(t *testing.T) {
+	nightly(t)
+	rehearse(t, func(o *operator) {
+		o.write("/config/image", "healthy")
+		o.corrupt(cp3, "/config/image", "healthy", "damaged")
+		o.eventually(cp1, "etcdctl alarm list | grep CORRUPT")
+		o.backUp()
+		for _, h := range hosts {
+			o.stop(h)
+			o.expect(h, runbook.Join("restore-values", "restore").Text, true, "ready")
+		}
+		for _, h := range hosts {
+			o.start(h)
+		}
+		check := runbook.Join("restore-values", "check-restore").Text
+		o.eventually(cp1, "etcdctl member list")
+		o.expect(cp1, check, false, `Active Alarm\(s\)`)
+		o.expect(cp1, "etcdctl alarm disarm\n"+check, true, threeHealthy)
+		o.expectOneCluster("healthy", hosts...)
+	})
+}
+
+// The hosts have no kubelet, but the blocks must at least move the right manifests, also when they are pasted twice.
+func TestStaticPodManifests(t *testing.T) {
+	c := newRealCluster(t, "3.7")
+	o := &operator{T: t, cluster: c}
+	const list = "\nls /etc/kubernetes/manifests | xargs"
+	o.expect(cp1, "mkdir /etc/kubernetes/manifests && cd /etc/kubernetes/manifests && "+
+		"touch etcd.yaml kube-{apiserver,controller-manager,scheduler,vip}.yaml", true, "")
+	stop := runbook.Join("stop-kubernetes", "stop-etcd").Text
+	o.expect(cp1, "set -e\n"+stop+"\n"+stop+list, true, "^kube-vip.yaml\n$")
+	o.expect(cp1, "set -e\n"+runbook.Join("start-etcd", "start-etcd", "start-kubernetes").Text+list, true,
+		"^etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml kube-vip.yaml\n$")
 }
 
 // If each host lists only itself, there are three clusters, and all are healthy. The check has to notice.
