@@ -76,3 +76,16 @@ func TestRecordFormats(t *testing.T) {
 		}
 	}
 }
+
+func TestVietnameseHasADecimalComma(t *testing.T) {
+	module := fixture(t)
+	for _, page := range []string{"en/02-quorum.md", "vi/02-quorum.md"} {
+		replace(t, module, page, "{{revision}}", "{{revision:s}}")
+	}
+	files, err := checkAndBuild(module)
+	for name, want := range map[string]string{"guide/quorum.html": "revision 0.0", "guide/vi/quorum.html": "là 0,0"} {
+		if !strings.Contains(string(files[name]), want) {
+			t.Errorf("%s lacks %q: %v", name, want, err)
+		}
+	}
+}

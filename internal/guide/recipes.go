@@ -18,7 +18,7 @@ func (w *referenceWriter) commands(names ...string) {
 func (w *referenceWriter) recipes() {
 	for _, r := range runbook.Recipes {
 		w.paragraph("## %s {#%s}", w.translate(r.Title), r.ID)
-		w.paragraph("%s", w.translate(r.When))
+		w.paragraph("%s [%s](#%s)", w.translate(r.When), w.translate(runbook.SetupFirst), runbook.Setup)
 		for i, step := range r.Steps {
 			if len(r.Steps) == 1 {
 				w.paragraph("%s", w.translate(step.Say))

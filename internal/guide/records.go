@@ -42,6 +42,9 @@ func (p *Page) filledText() (string, error) {
 		if err != nil {
 			problems = append(problems, p.problem(p.lineAt(at[0]), "%s: %v", m[0], err))
 		}
+		if m[2] != "" && p.edition.DecimalComma {
+			value = strings.NewReplacer(",", ".", ".", ",").Replace(value)
+		}
 		end := at[1] + len(unit.Find(p.text[at[1]:]))
 		value = strings.ReplaceAll(value+string(p.text[at[1]:end]), " ", "\u00a0") // A unit stays with its number.
 		filled, done = append(append(filled, p.text[done:at[0]]...), value...), end

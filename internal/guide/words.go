@@ -5,8 +5,9 @@ import "path"
 // language holds the words that the generator adds to the pages. They are not in the page's catalog, which every
 // visitor of the simulator downloads.
 type language struct {
-	Code, Name string
-	Fonts      []string // to preload, so that the text does not reflow
+	Code, Name   string
+	Fonts        []string // to preload, so that the text does not reflow
+	DecimalComma bool     // 1.234,5 instead of 1,234.5
 
 	GuideTitle, ChapterKicker, Minutes, RealCluster                string
 	Skip, Site, Simulator, Guide, Lessons, Diagnose, Theme         string
@@ -44,11 +45,11 @@ var english = &language{
 		"simulator first. Nothing leaves your browser.",
 
 	Messages: "By message", Causes: "By cause", CauseHeading: "Cause: %s", SeeAlso: "To confirm and fix it, see:",
-	NeedsSetup: "Run these on a member's host, after you have [set up etcdctl](%s).", SeeRecipe: "Step by step: **%s**",
+	NeedsSetup: "Run these on a member's host, after you have [set up etcdctl](%s).", SeeRecipe: "Recipe: **%s**. %s",
 }
 
 var vietnamese = &language{
-	Code: "vi", Name: "Tiếng Việt",
+	Code: "vi", Name: "Tiếng Việt", DecimalComma: true,
 	Fonts: []string{"inter-latin.woff2", "inter-vietnamese.woff2", "jetbrains-mono-latin.woff2"},
 
 	GuideTitle: "etcd hoạt động như thế nào", ChapterKicker: "Chương %d · %d phút", Minutes: "%d phút",
@@ -78,7 +79,7 @@ var vietnamese = &language{
 	Messages: "Theo thông báo", Causes: "Theo nguyên nhân",
 	CauseHeading: "Nguyên nhân: %s", SeeAlso: "Để xác nhận và khắc phục, hãy xem:",
 	NeedsSetup: "Chạy các lệnh này trên máy của một thành viên, sau khi đã [thiết lập etcdctl](%s).",
-	SeeRecipe:  "Từng bước: **%s**",
+	SeeRecipe:  "Quy trình: **%s**. %s",
 }
 
 // dir is where the language's pages are on the site.

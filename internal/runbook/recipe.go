@@ -16,6 +16,9 @@ type Step struct{ Say, Block string }
 // Page is the URL of the recipes, relative to the guide. Setup is the anchor of its section on setting up etcdctl.
 const Page, Setup = "recipes.html", "setup"
 
+// SetupFirst is the text of a link to that section.
+var SetupFirst = msg.Mark("Set up etcdctl first.")
+
 // Untested introduces the links to the documentation that a block follows.
 var Untested = msg.Mark("Not run by our tests, but written from the documentation of:")
 

@@ -48,5 +48,5 @@ func recipe(r *runbook.Recipe, guide string) any {
 	}
 	return h.El("details", h.Class("recipe"), h.El("summary", tr.T("Recipe: %s", tr.Lookup(r.Title))),
 		h.El("p", widget.Inline(tr.Lookup(r.When)), " ",
-			h.If(guide != "", newTab(guide+runbook.Page+"#"+runbook.Setup, tr.T("Set up etcdctl first.")))), steps)
+			h.If(guide != "", newTab(guide+runbook.Page+"#"+runbook.Setup, tr.Lookup(runbook.SetupFirst)))), steps)
 }
