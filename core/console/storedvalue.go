@@ -51,8 +51,8 @@ func (t turn) explainValues(p *Printed) {
 	t.explained = append(slices.Clone(t.explained[max(len(t.explained)-explainedMost, 0):]), explained{by.id, secrets})
 	note := msg.New("The simulator stores Kubernetes objects as JSON. In real etcd they are binary protobuf")
 	if secrets {
-		note = msg.New("The simulator stores Secrets as JSON, with their data in base64. In real etcd they are protobuf, " +
-			"and a password is in the clear unless encryption at rest is on")
+		note = msg.New("The simulator stores Secrets as JSON, with their data in base64. Real etcd holds a password in " +
+			"the clear, where grep finds it, unless encryption at rest is on")
 	}
 	t.printShell(&by, shellText{notes: []msg.Text{note}}, false)
 }

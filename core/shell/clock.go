@@ -73,7 +73,7 @@ func (c *carrier) date(args []string, s streams) bool {
 		c.refuse(dateMisused())
 		return true
 	}
-	c.addNote(msg.New("Every run starts on January 1, 2026 at 00:00 UTC"))
+	c.addNote(msg.New("The simulated date starts at January 1, 2026, 00:00 UTC"))
 	return c.call(&Wanted{Date: format}, s)
 }
 

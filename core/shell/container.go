@@ -83,7 +83,8 @@ func (m *meant) contained(name string) bool {
 func (m *meant) ssh(piped bool) bool {
 	n := flagsEnd(m.argv, 1, "-i -o -p -l -F -J")
 	if n == len(m.argv) || n+1 == len(m.argv) && !piped {
-		m.refuse("an interactive ssh session", "Put the command on the same line, as in: ssh n2 journalctl -u etcd")
+		m.refuse("an interactive ssh session", "Put the command on the same line, as in: ssh n2 journalctl -u etcd. "+
+			"For several lines, put them between ssh n2 bash <<'EOF' and EOF.")
 		return false
 	}
 	host := m.argv[n][strings.IndexByte(m.argv[n], '@')+1:]

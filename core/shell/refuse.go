@@ -32,7 +32,7 @@ var programs = [...]struct{ names, instead string }{
 	{"dd fallocate", msg.Mark("To write large values, run: load 10/s --val-size 1048576")},
 	{"wget", msg.Mark("Use: curl http://n1:2379/health")},
 	{"scp rsync",
-		msg.Mark("Run the command directly. All machines see every backup, and --endpoints=n2 chooses a member.")},
+		msg.Mark("All machines see every backup, so there is nothing to copy. To rename one, use cp or mv.")},
 	{"service killall pkill", msg.Mark("Use crash n1, restart n1, pause n1 or resume n1.")},
 	{"kill", msg.Mark("To stop a client's command, run: interrupt. To stop a member, run: crash n1")},
 	{"kubeadm", msg.Mark("The members are already running. To start one again, run: restart n1. " +

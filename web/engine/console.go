@@ -177,6 +177,12 @@ func (e *Engine) printOutcomes() {
 	}
 }
 
+// noted is a note that has been printed. A pasted block gets each note once, however many of its commands cause it.
+type noted struct {
+	command uint64
+	text    string
+}
+
 // printOne prints what a command printed. Before it stands whose it is, and what is known beside: etcdctl itself says
 // no more than "OK".
 func (e *Engine) printOne(p *console.Printed) {
@@ -185,7 +191,10 @@ func (e *Engine) printOne(p *console.Printed) {
 		defer e.printf(wire.LineNote, "%s", hint)
 	}
 	for _, n := range p.Remarks() {
-		e.printf(wire.LineNote, "%s.", tr.Of(n))
+		if note := (noted{p.ID, n.String()}); !slices.Contains(e.noted, note) {
+			e.noted = append(slices.DeleteFunc(e.noted, func(old noted) bool { return old.command != p.ID }), note)
+			e.printf(wire.LineNote, "%s.", tr.Of(n))
+		}
 	}
 	if _, ok := p.Command.(script.Shell); ok {
 		if e.print(*p, stdout, stderr); p.Done && exit != 0 {
@@ -229,7 +238,7 @@ func (e *Engine) print(p console.Printed, stdout, stderr string) {
 
 // resetPrinted forgets what is awaited: the line of history has changed.
 func (e *Engine) resetPrinted() {
-	e.awaited = nil
+	e.awaited, e.noted = nil, nil
 	e.printed = e.run.World().Console().Printed().Len()
 }
 

@@ -51,7 +51,8 @@ type Engine struct {
 	lines    []wire.Line // console lines for the next reply
 	excerpts excerpts
 	awaited  []uint64 // commands from the console that are not over: what they print is shown there
-	printed  int      // position in what was printed up to which that has been done
+	noted    []noted
+	printed  int // position in what was printed up to which that has been done
 	typing
 	asked bool   // a tick has come
 	dirty bool   // something changed since the last frame
@@ -124,7 +125,7 @@ func (e *Engine) begin(cfg config.Config, tape []world.Timed) error {
 	e.learns.Taken = nil
 	e.play = playback{speed: e.play.speed, playing: true, left: true}
 	e.link, e.lin, e.kept = replay{}, linear{}, keeping{begun: true}
-	e.awaited, e.printed, e.typing = nil, 0, typing{}
+	e.awaited, e.noted, e.printed, e.typing = nil, nil, 0, typing{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()
 	e.dirty = true

@@ -61,8 +61,8 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 	return h.List(
 		importField(),
 		fieldset(tr.T("Members"), numbers("members", sim.MaxMembers, r.Members)),
-		fieldset(tr.T("Clients"), numbers("clients", sim.MaxClients, r.Clients)),
-		fieldset(tr.T("etcd version"), versions()),
+		h.El("div", h.Class("side-by-side"), fieldset(tr.T("Clients"), numbers("clients", sim.MaxClients, r.Clients)),
+			fieldset(tr.T("etcd version"), versions())),
 		fieldset(tr.T("Network, disks and timeouts"), presets),
 		h.El("details", h.El("summary", tr.T("Advanced settings")),
 			widget.Check("checkbox", tr.T("Take a snapshot every 20 entries instead of every 10,000"), false,

@@ -134,6 +134,9 @@ func fitting(m *wire.Mark, width float64) string {
 	name := m.Text
 	if line, ok := strings.CutPrefix(name, "shell "); ok && m.Kind == mark.Command {
 		name = strings.TrimPrefix(strings.Trim(line, `"'`), "etcdctl ")
+		if strings.HasPrefix(line, "$'") { // Several lines, quoted with escapes.
+			name = tr.T("script")
+		}
 	}
 	names := []string{name}
 	if words := strings.Fields(name); m.Kind == mark.Command && len(words) > 2 {
