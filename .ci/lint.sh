@@ -63,12 +63,23 @@ plan_go() {
 	done
 }
 
+# The adapter for etcd 3.7 needs its own module file. The linter cannot use -modfile, so it gets a copy of the module.
+lint_etcd37() {
+	local copy=build/lint-etcd37
+	echo "golangci-lint: test/oracle/release with etcd37.mod"
+	echo test/oracle/release/etcd37.go >>"$scratch/covered"
+	rm -rf $copy && mkdir -p $copy && cp -R test/oracle/release $copy/ &&
+		cp test/oracle/etcd37.mod $copy/go.mod && cp test/oracle/etcd37.sum $copy/go.sum &&
+		(cd $copy && "$1" run -c "$scratch/golangci.yml" --build-tags etcd37 ./release)
+}
+
 check_go() {
 	local tool os arch module flag dir packages status=0
 	tool=$(go_tool "$golangci")
 	{ cat .ci/lint/golangci.yml; sed 's/\./\\./g; s/.*/      - ^&$/' "$older"; } >"$scratch/golangci.yml"
 	: >"$scratch/covered"
 	plan_go >"$scratch/plan"
+	lint_etcd37 "$tool" || status=1
 	if new_files '*.go' | grep -vxFf "$scratch/covered"; then
 		echo "no build includes the files above: add their build tag to .ci/lint/golangci.yml"
 		status=1
