@@ -112,7 +112,7 @@ func TestShellUnfinishedLine(t *testing.T) {
 	}
 }
 
-const dateNote = "note: Every run starts on January 1, 2026 at 00:00 UTC\n"
+const dateNote = "note: The simulated date starts at January 1, 2026, 00:00 UTC\n"
 
 // TestShellState shows that variables last, that a failure ends a block, and that what is refused changes nothing.
 func TestShellState(t *testing.T) {
