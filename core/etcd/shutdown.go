@@ -22,7 +22,7 @@ func WasStopped(why string) bool { return why == whyStopped }
 type shutdown struct {
 	begun     bool
 	since     sim.Time
-	successor raft.ID // who is to lead next; raft.None once the process no longer waits for that
+	successor raft.ID // the transfer's target, or raft.None once the transfer has ended
 }
 
 // Shutdown makes the process exit cleanly. A leader first hands over to the voter that it has been connected to for the
