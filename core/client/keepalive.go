@@ -130,6 +130,14 @@ func (b *balancer) Leads(id uint64) sim.Host {
 	return 0
 }
 
+// TaskOf returns the number of the command that a connection belongs to, or 0.
+func (b *balancer) TaskOf(id uint64) uint64 {
+	if x, _ := b.conn(id); x != nil {
+		return x.task
+	}
+	return 0
+}
+
 // Holds reports whether an attempt to connect, or the connection that came of it, is still of use.
 func (b *balancer) Holds(id uint64) bool {
 	_, k := b.conn(id)

@@ -22,6 +22,7 @@ type In struct {
 	Cause   uint64         // of the journal: the record that what follows comes from
 	Cluster Cluster        // nil outside a world
 	Version version.Etcd
+	Machine sim.Host // the member's machine that a shell has sent the command to, or 0
 }
 
 // Given is a command with what its names mean now.

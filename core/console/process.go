@@ -11,6 +11,7 @@ import (
 type process struct {
 	id      uint64 // the number of its command
 	client  sim.Host
+	machine sim.Host // the member's machine that it runs on, or 0 for the client's
 	command script.Command
 	options ctl.Options
 	later   *client.Ask // what it will ask when nobody has interrupted it
@@ -26,7 +27,7 @@ type process struct {
 func (t turn) begin(c script.Command, o ctl.Options) uint64 {
 	t.commands++
 	o.Version = t.Version
-	p := process{id: t.commands, client: t.host(), command: c, options: o}
+	p := process{id: t.commands, client: t.host(), machine: t.Machine, command: c, options: o}
 	if len(script.ExecOf(c)) > 0 {
 		p.environ = t.shells.vars[t.host().Number()].Environment()
 	}
@@ -45,6 +46,14 @@ func (c *Console) process(id uint64) *process {
 		}
 	}
 	return nil
+}
+
+// MachineOf returns the member's machine on which a command runs, by its number, or 0 if it runs on the client's.
+func (c *Console) MachineOf(id uint64) sim.Host {
+	if p := c.process(id); p != nil {
+		return p.machine
+	}
+	return 0
 }
 
 // replace keeps what has changed of one.

@@ -36,7 +36,8 @@ type carrier struct {
 	version   version.Etcd
 	terminal  *strings.Builder // standard error before any redirection
 	abandoned int              // the exit code of a refusal or a failed expansion that is ending the current pipeline
-	member    int              // in whose container commands run; 0 if none
+	member    int              // on whose machine or in whose container commands run; 0 if none
+	subshells int              // that it is within, counting the commands of a pipeline
 	limit     meant            // of a timeout around sh -c
 }
 
@@ -92,10 +93,19 @@ func (c *carrier) items(list []item, in input, out *strings.Builder) bool {
 // apart returns what brings back all that a shell of its own must not change here.
 func (c *carrier) apart() (back func()) {
 	vars, mode, options, tests := c.vars, c.mode, c.options, c.tests
+	c.subshells++
 	return func() {
+		c.subshells--
 		c.vars, c.mode, c.options, c.tests = vars, mode, options, tests
 		c.quits, c.fails, c.spared, c.leaving = false, false, false, stays
 	}
+}
+
+func (c *carrier) apartIf(subshell bool) (back func()) {
+	if subshell {
+		return c.apart()
+	}
+	return func() {}
 }
 
 // pipeline carries out commands, each with the output of the one before it. One that still waits lets what it has
@@ -109,12 +119,10 @@ func (c *carrier) pipeline(p *pipeline, in input, out *strings.Builder) bool {
 		if last {
 			sink = out
 		}
-		back := c.apart()
+		back := c.apartIf(len(p.commands) > 1)
 		done := c.command(&p.commands[i], in, sink, i > 0)
 		ended = ended && done
-		if len(p.commands) > 1 {
-			back()
-		}
+		back()
 		if c.abandoned != 0 {
 			c.status = c.abandoned
 			if !last { // filters keep what they have printed, and never see the end of their input
@@ -195,16 +203,15 @@ func (c *carrier) compound(cmd *command, s streams) (ended bool) {
 	if s.in.rest == nil && s.in.given {
 		s.in.rest = &s.in.text
 	}
-	outer, back := c.err, c.apart()
+	outer, back := c.err, c.apartIf(cmd.subshell)
 	c.err = s.err
 	if cmd.flow != nil {
 		ended = c.flow(cmd.flow, s.in, s.out)
 	} else {
 		ended = c.items(cmd.group, s.in, s.out)
 	}
-	if c.err = outer; cmd.subshell {
-		back()
-	}
+	c.err = outer
+	back()
 	return ended
 }
 

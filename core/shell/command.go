@@ -28,6 +28,7 @@ const (
 	metric        // the name of a metric
 	located       // command -v NAME
 	operated      // curl, journalctl, kubectl logs and the like
+	login         // ssh without a command
 )
 
 // meant is a command without what stood in front of it.
@@ -234,7 +235,7 @@ func flagsEnd(argv []string, n int, values string) int {
 // Environment returns what a command sees of the variables: those that are exported, as NAME=VALUE.
 func (vs Vars) Environment() (env []string) {
 	for _, v := range vs {
-		if v.Exported {
+		if v.Exported && !strings.HasPrefix(v.Name, outerPrefix) {
 			env = append(env, v.Name+"="+v.Value)
 		}
 	}

@@ -79,28 +79,6 @@ func (m *meant) contained(name string) bool {
 	return false
 }
 
-// ssh takes ssh HOST off the front of a command. Like the real one, it has a shell read the rest again.
-func (m *meant) ssh(piped bool) bool {
-	n := flagsEnd(m.argv, 1, "-i -o -p -l -F -J")
-	if n == len(m.argv) || n+1 == len(m.argv) && !piped {
-		m.refuse("an interactive ssh session", "Put the command on the same line, as in: ssh n2 journalctl -u etcd. "+
-			"For several lines, put them between ssh n2 bash <<'EOF' and EOF.")
-		return false
-	}
-	host := m.argv[n][strings.IndexByte(m.argv[n], '@')+1:]
-	text := strings.TrimPrefix(strings.Join(m.argv[n+1:], " "), "-- ")
-	if strings.Contains(text, open) {
-		text = open
-	}
-	m.container, m.env, m.argv = &container{runtime: "ssh", name: host, stdin: true}, nil, []string{"sh", "-c", text}
-	if words := strings.Fields(strings.TrimPrefix(text, "sudo ")); len(words) == 0 {
-		m.argv = []string{"sh"}
-	} else if readsScript(words) {
-		m.argv = words
-	}
-	return true
-}
-
 // enter reads the flags, the container's name and the command.
 func (m *meant) enter(c container, title string, args []string, valued, remote string) bool {
 	m.env = nil // the container does not see the caller's variables
@@ -247,6 +225,10 @@ func (c *carrier) inContainer(m meant, s streams) bool {
 		}
 		if failure := box.unreachable(member, &h); failure != "" {
 			c.complain(&s, 1, failure)
+			return true
+		}
+		if m.kind == login {
+			c.logIn(member, h.name(member))
 			return true
 		}
 		if !exact && box.runtime == "ssh" {

@@ -54,6 +54,8 @@ type file struct {
 	blocks []script.Do
 	errs   script.Errors
 	names  script.Aliases // from the config line
+
+	loggedIn bool // after ssh HOST, only the shell knows where a command such as get KEY runs
 }
 
 // next reads what begins at a line, and returns where the next begins.
@@ -105,7 +107,7 @@ func (f *file) next(i int) int {
 		}
 		return i + n
 	}
-	if n == 1 && bare(p) {
+	if f.loggedIn = f.loggedIn || p.logsIn(); n == 1 && bare(p) && !f.loggedIn {
 		return f.language(i)
 	}
 	return f.shell(i, n)
@@ -169,11 +171,7 @@ func bare(p *Program) bool {
 	if c == nil || len(c.assigns)+len(c.redirects) > 0 {
 		return false
 	}
-	var argv []string
-	for _, w := range c.words {
-		text, _ := w.fixed()
-		argv = append(argv, text)
-	}
+	argv := c.fixedWords()
 	first := argv[0]
 	if first == "kubectl" && strings.Contains(p.text, p.items[0].text+";") { // the language would keep the semicolon
 		return false

@@ -30,7 +30,7 @@ func Line(text string, vars Vars) (script.Reading, error) {
 		return script.Reading{}.WithRemarks(p.Remarks), nil
 	}
 	_, moved := vars.Get(workingDirectory)
-	if c := p.plain(); c != nil && len(flagsOf(vars.Environment())) == 0 && !moved {
+	if c := p.plain(); c != nil && len(flagsOf(vars.Environment())) == 0 && !moved && vars.Login() == 0 {
 		if r, ok, err := c.reading(); ok {
 			return r.WithRemarks(p.Remarks), err
 		}
@@ -51,12 +51,7 @@ func (p *Program) own() bool {
 	if c == nil {
 		return false
 	}
-	var argv []string
-	for _, w := range c.words {
-		text, _ := w.fixed()
-		argv = append(argv, text)
-	}
-	return find(argv, false).kind == language
+	return find(c.fixedWords(), false).kind == language
 }
 
 // plain returns the only command of a program, if it needs no shell: its words are fixed, and nothing is redirected but
@@ -91,16 +86,20 @@ func (p *Program) plain() *command {
 	return c
 }
 
-// reading reads a plain command. ok is false if a shell has to carry it out after all: because there is no such
-// command, because it has only so much time, or because what etcdctl carries out sees variables that are set for this
-// line.
-func (c *command) reading() (r script.Reading, ok bool, err error) {
-	var argv []string
+// fixedWords returns the words of a plain command.
+func (c *command) fixedWords() (argv []string) {
 	for _, w := range c.words {
 		text, _ := w.fixed()
 		argv = append(argv, text)
 	}
-	m := find(argv, false)
+	return argv
+}
+
+// reading reads a plain command. ok is false if a shell has to carry it out after all: because there is no such
+// command, because it has only so much time, or because what etcdctl carries out sees variables that are set for this
+// line.
+func (c *command) reading() (r script.Reading, ok bool, err error) {
+	m := find(c.fixedWords(), false)
 	w := Wanted{Argv: m.argv}
 	switch m.kind {
 	case tool:

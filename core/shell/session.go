@@ -165,7 +165,7 @@ func (s *Session) Next() Step {
 	}
 	var out, err strings.Builder
 	c := &carrier{vars: s.Vars, mode: s.Mode, status: s.Status, answers: s.answers, err: &err, terminal: &err,
-		options: s.Options, version: s.Version}
+		options: s.Options, version: s.Version, member: s.Vars.Login()}
 	ended := c.item(&it, input{}, &out)
 	s.next = outcome{vars: c.vars, mode: c.mode, exit: c.status, quits: c.quits && !c.fails, spared: c.spared,
 		options: c.options}
@@ -197,6 +197,9 @@ func (s *Session) Advance() (failed bool) {
 	case s.Mode == StopsAtLine && s.at < len(items) && items[s.at].line == items[at].line:
 	default:
 		failed = true
+	}
+	if s.next.quits && s.Vars.Login() != 0 {
+		s.Vars, s.next.quits = s.Vars.loggedOut(), false
 	}
 	s.over = failed || s.next.quits
 	return failed

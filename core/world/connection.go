@@ -67,11 +67,21 @@ func (n *network) signal(s *state, g signal) {
 	if g.Kind <= sim.Settings && g.from.Number() == g.to.Number() && n.Takes(g.from, g.to) == 0 {
 		due = min(due, s.now+n.Shortest())
 	}
-	if fate == sim.Pass {
+	if fate == sim.Pass && !n.cutAtMachine(s, &g) {
 		n.pushSignal(s, due, g)
 	} else {
 		n.signalAgain(s, g)
 	}
+}
+
+// cutAtMachine reports whether a command that runs on a member's machine, with ssh or in a container, is connecting to
+// a member that this machine cannot reach.
+func (n *network) cutAtMachine(s *state, g *signal) bool {
+	if g.Kind != sim.Syn || !g.to.IsMember() {
+		return false
+	}
+	from := s.console.MachineOf(s.client(g.Client).TaskOf(g.Conn))
+	return from != 0 && from != g.to && (n.Cut(from, g.to) || n.Cut(g.to, from))
 }
 
 func (n *network) pushSignal(s *state, at sim.Time, g signal) {

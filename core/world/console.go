@@ -69,7 +69,7 @@ func (w *World) printUtility(h sim.Host, c script.Command, f script.Flags, r con
 
 func (w *World) consoleIn(h sim.Host) console.In {
 	return console.In{Now: w.now, Seed: w.cfg.Seed, Client: w.client(h), Request: w.requests + 1,
-		Record: w.journal.Next(), Cause: w.cause, Cluster: clusterView{w}, Version: w.cfg.Version}
+		Record: w.journal.Next(), Cause: w.cause, Cluster: clusterView{w}, Version: w.cfg.Version, Machine: w.remote}
 }
 
 // beside reports whether something goes between two hosts of which none is a member's: what it says is the console's.

@@ -300,6 +300,7 @@ func TestIsolatedMember(t *testing.T) {
 		o.eventually(cp1, "etcdctl put /config/image v2")
 		o.check(cp3, "own-status", "etcdserver: no leader")
 		o.check(cp1, "own-status", `[|│] +[|│] +[|│] +false [|│]\n`) // no errors
+		o.expect(cp3, "etcdctl endpoint status --endpoints https://10.0.0.11:2379", false, "deadline exceeded")
 		o.check(cp3, "both-reads", `(?s)/registry/namespaces/default\n.*Error: `)
 		o.variables[cp1] = "PEER=10.0.0.12\n"
 		o.check(cp1, "reach-peer", `"etcdserver":"3\.`)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/runbook"
 	"github.com/etcdscope/etcdscope/internal/runner"
 )
 
@@ -54,8 +55,7 @@ func (c *simulatedCluster) run(h host, text string) (out string, ok bool) {
 	printed := c.result.World.Console().Printed()
 	first := printed.Len()
 	// A script stops at a line that fails, so the exit code is printed instead.
-	line := fmt.Sprintf("ssh %s bash <<'BLOCK' && echo succeeded || echo failed\n%s\nBLOCK\n", h.name(), text)
-	c.do("%s", line)
+	c.do("ssh %s\nset +e\n%s\n[ $? = 0 ] && echo succeeded || echo failed\nexit", h.name(), text)
 	printed = c.result.World.Console().Printed()
 	for i := first; i < printed.Len(); i++ {
 		p := printed.At(i)
@@ -76,12 +76,17 @@ func (c *simulatedCluster) mustRun(h host, text string) {
 	}
 }
 
+// start does what the guide says about rehearsing: it pastes the block, or gives new flags to restart.
 func (c *simulatedCluster) start(h host, flags ...string) {
 	c.t.Helper()
-	c.mustRun(h, "etcd "+strings.Join(append(memberFlags(h), flags...), " "))
+	if len(flags) == 0 {
+		c.mustRun(h, runbook.Join("start-etcd").Text)
+		return
+	}
+	c.do("restart %s %s", h.name(), strings.Join(flags, " "))
 }
 
-func (c *simulatedCluster) stop(h host) { c.mustRun(h, "systemctl stop etcd") }
+func (c *simulatedCluster) stop(h host) { c.mustRun(h, runbook.Join("stop-etcd").Text) }
 
 func (c *simulatedCluster) wipe(h host) { c.do("crash n%d\nwipe n%[1]d", h) }
 
