@@ -113,11 +113,11 @@ func (t *Timeline) violated(at *Moment, v *check.Violation) {
 // Commanded is shown each command that has been carried out, with the number of its record. It marks those that a
 // person will want to find again.
 func (o *Observer) Commanded(now sim.Time, c script.Command, seq uint64) {
-	kind := mark.Fault
+	kind := mark.Command
 	switch c.(type) {
-	case script.Call, script.Load, script.CheckPerf, script.Shell, script.Campaign, script.ServerAdd, script.InformerAdd,
-		script.ControllerAdd, script.RequestsAdd, script.ToProgram, script.Kubectl, script.ControlPlaneStart:
-		kind = mark.Command
+	case script.Disk, script.Drift, script.Latency, script.Drop, script.Delay, script.Duplicate, script.Deliver,
+		script.Hold, script.Described, script.Wipe, script.Corrupt, script.SnapshotRestore:
+		kind = mark.Fault
 	case script.Crash:
 		kind = mark.Crash
 	case script.Restart:

@@ -6,6 +6,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -23,6 +25,20 @@ func TestWritesAreThinned(t *testing.T) {
 	for i := 1; i < writes.Len(); i++ {
 		if apart := writes.At(i) - writes.At(i-1); apart < line.apart || apart > 2*line.apart {
 			t.Fatalf("%v and %v are kept, and nothing between them", writes.At(i-1), writes.At(i))
+		}
+	}
+}
+
+func TestAClientsCommandIsNotAFault(t *testing.T) {
+	for line, want := range map[string]mark.Kind{"endpoint health": mark.Command, "watch color": mark.Command,
+		"lock migration": mark.Command, "disk n1 stall": mark.Fault, "wipe n1": mark.Fault} {
+		c, err := script.Parse(line)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var o Observer
+		if o.Commanded(0, c, 1); o.timeline.marks.At(0).Kind != want {
+			t.Errorf("%s is marked as %v, want %v", line, o.timeline.marks.At(0).Kind, want)
 		}
 	}
 }

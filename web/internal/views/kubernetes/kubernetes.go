@@ -41,6 +41,17 @@ func usesKubectl(c script.Command) bool {
 	return is || isShell && strings.Contains(shell.Text, "kubectl")
 }
 
+// kubectlLine returns the first line of a command that uses kubectl, without the manifest that it may be given.
+func kubectlLine(c script.Command) string {
+	text := c.String()
+	if shell, is := c.(script.Shell); is {
+		text = shell.Text[strings.LastIndexByte(shell.Text[:strings.Index(shell.Text, "kubectl")], '\n')+1:]
+	}
+	text, _, _ = strings.Cut(text, "\n")
+	text, _, _ = strings.Cut(text, " <<")
+	return strings.TrimSpace(text)
+}
+
 // Model is what the view shows in addition to the frame's API servers.
 type Model struct {
 	Manager, Scheduler, Kubelet bool   // they have been started

@@ -98,9 +98,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 		}
 		j, first := w.Journal(), max(w.Journal().First(), 1)
 		fresh := tracer{began: done[i].At, commands: i + 1}
-		fresh.Command, _, _ = strings.Cut(done[i].Command.String(), "\n")
-		fresh.Command, _, _ = strings.Cut(fresh.Command, " <<") // without the manifest
-		fresh.Command = inspect.Key(fresh.Command)
+		fresh.Command = inspect.Key(kubectlLine(done[i].Command))
 		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
 			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
 		if tried++; j.At(first).At <= fresh.began {
