@@ -192,10 +192,10 @@ var Causes = [causeCount]Cause{
 		TellApart: msg.Mark("The member list shows it as `unstarted`, with no name or client URL. A member that is down " +
 			"has both."),
 		Checks: []string{"own-members", "reach-peer"},
-		Fix: msg.Mark("Start it with the flags that `etcdctl member add` printed. If it was a mistake or has the wrong " +
-			"peer URL, run `etcdctl member remove`."),
-		Risks: msg.Mark("Removing it needs a quorum. Next time, add members with `--learner`, which does not change the " +
-			"quorum.")},
+		Fix: msg.Mark("Start it with the flags that `etcdctl member add` printed. If it is a learner, let it catch up " +
+			"before you promote it. If it was a mistake or has the wrong peer URL, run `etcdctl member remove`."),
+		Risks: msg.Mark("Removing a member needs a quorum, and an unstarted voter may have cost you that. A member " +
+			"added with `--learner` never does.")},
 	DiskFull: {ID: "disk-full", Title: msg.Mark("The disk is full"), Explains: down, Scenario: &diskFullScenario,
 		Explanation: msg.Mark("The file system with the data directory has no space left. etcd exits when it cannot write."),
 		TellApart:   msg.Mark("This error comes from the operating system. etcd's own quota says `database space exceeded`."),
