@@ -113,6 +113,9 @@ func (p *Printed) Remarks() []msg.Text {
 	return p.shell.notes
 }
 
+// Cautions reports whether the output would mislead a reader who overlooks the Remarks.
+func (p *Printed) Cautions() bool { return p.shell != nil && p.shell.caution }
+
 // Text returns what was printed, and if it is Done the exit code.
 func (p *Printed) Text() (stdout, stderr string, exit int) {
 	switch call, _ := p.Command.(script.Call); {

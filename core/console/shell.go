@@ -18,6 +18,7 @@ import (
 type shellText struct {
 	out, err string
 	notes    []msg.Text
+	caution  bool // the output would mislead without the notes
 	exit     int
 	line     int // of the lines, that the exit code is of
 }

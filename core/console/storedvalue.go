@@ -54,7 +54,7 @@ func (t turn) explainValues(p *Printed) {
 		note = msg.New("The simulator stores Secrets as JSON, with their data in base64. Real etcd holds a password in " +
 			"the clear, where grep finds it, unless encryption at rest is on")
 	}
-	t.printShell(&by, shellText{notes: []msg.Text{note}}, false)
+	t.printShell(&by, shellText{notes: []msg.Text{note}, caution: secrets}, false)
 }
 
 // values visits the keys and values in what has been received.

@@ -152,9 +152,7 @@ func (e *Engine) move(a wire.Action) {
 		if p.work.kind == toLesson { // it would be lost
 			return
 		}
-		if p.work.kind == toScriptEnd {
-			e.say(wire.LineNote, "The script was stopped.")
-		}
+		e.reportStoppedScript()
 		p.work, e.lens.Around = work{}, 0
 		p.playing = p.playing && !p.playsOut // the user had not asked it to play
 		p.stepping, p.playsOut, p.reactionBy = a.Kind == wire.Step, false, 0

@@ -122,9 +122,7 @@ func (e *Engine) do(c script.Command) {
 		e.printf(wire.LineErr, "%v: %s", c, sentence(err))
 		return
 	}
-	if e.play.work.kind == toScriptEnd {
-		e.say(wire.LineNote, "The script was stopped.")
-	}
+	e.reportStoppedScript()
 	e.play.work = work{}
 }
 
@@ -190,10 +188,14 @@ func (e *Engine) printOne(p *console.Printed) {
 	if hint := whyNoPods(e.run.World(), stdout); hint != "" {
 		defer e.printf(wire.LineNote, "%s", hint)
 	}
+	kind := wire.LineNote
+	if p.Cautions() {
+		kind = wire.LineCaution
+	}
 	for _, n := range p.Remarks() {
 		if note := (noted{p.ID, n.String()}); !slices.Contains(e.noted, note) {
 			e.noted = append(slices.DeleteFunc(e.noted, func(old noted) bool { return old.command != p.ID }), note)
-			e.printf(wire.LineNote, "%s.", tr.Of(n))
+			e.printf(kind, "%s.", tr.Of(n))
 		}
 	}
 	if _, ok := p.Command.(script.Shell); ok {

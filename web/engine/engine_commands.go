@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,6 +14,14 @@ import (
 // metaWords begin the lines that are about the console and the run, and are no commands of the run. The page clears the
 // console by itself.
 var metaWords = [...]string{"help", "undo", "branch", "clear", "version", "measure", "metrics"}
+
+// shellWords are the shell's commands that help lists, and shellExamples are what it shows for any of them.
+var (
+	shellWords = [...]string{"ssh", "exit", "systemctl", "journalctl", "etcd", "curl", "ls", "du", "mv", "cp", "rm",
+		"grep", "jq"}
+	shellExamples = [...]string{"ssh n2", "journalctl -u etcd | grep elected", "curl http://127.0.0.1:2379/health",
+		"systemctl stop etcd", "ls /var/lib/etcd/member", "exit"}
+)
 
 // meta answers such a line.
 func (e *Engine) meta(word, rest string) {
@@ -52,6 +61,7 @@ func (e *Engine) help(verb string) {
 		}
 		list()
 		e.printf(wire.LinePage, "kubectl: %s", strings.Join(script.AllKubectlCommands(), " · "))
+		e.printf(wire.LinePage, "shell: %s", strings.Join(shellWords[:], " · "))
 		e.say(wire.LinePage, "console: %s", strings.Join(metaWords[:], " · "))
 		e.say(wire.LineNote, "For details, type help and a command, as in: help put. Tab completes, ↑ recalls earlier "+
 			"commands, Ctrl+R searches them, and Esc leaves the console.")
@@ -62,6 +72,14 @@ func (e *Engine) help(verb string) {
 		e.say(wire.LinePage, "Sends requests to a simulated Kubernetes API server. To start one, run: controlplane start")
 		e.printf(wire.LinePage, "  kubectl create configmap app --from-literal=color=blue")
 		e.printf(wire.LinePage, "  kubectl get pods -w")
+		return
+	}
+	if slices.Contains(shellWords[:], verb) {
+		e.say(wire.LinePage, "The console is also a shell, with pipes, variables and loops. It starts on the machine of "+
+			"the first member. To work on another one, log in with ssh, and leave with exit.")
+		for _, example := range shellExamples {
+			e.printf(wire.LinePage, "  %s", example)
+		}
 		return
 	}
 	if verb == "facts" {

@@ -3,6 +3,8 @@ package engine
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/web/view"
 )
 
 func TestABlockGetsEachNoteOnce(t *testing.T) {
@@ -10,5 +12,32 @@ func TestABlockGetsEachNoteOnce(t *testing.T) {
 	out := typeLines(t, "export ETCDCTL_CACERT=/etc/ca.crt", block, block)
 	if n := strings.Count(out, "does not need it: --cacert"); n != 2 {
 		t.Errorf("two blocks got the note %d times:\n%s", n, out)
+	}
+}
+
+func TestTheNoteOnASecretIsACaution(t *testing.T) {
+	s := newSession(t)
+	s.enter("apiserver add\nrun 3s\nkubectl create secret generic db --from-literal=password=hunter2")
+	s.wants("etcdctl get /registry/secrets --prefix | grep -c hunter2", "caution The simulator stores Secrets")
+	s.wants("etcdctl get /registry/namespaces --prefix | wc -l", "info The simulator stores Kubernetes objects")
+}
+
+func TestThePromptNamesTheMachine(t *testing.T) {
+	s := newSession(t)
+	for _, step := range [][2]string{{"ssh n2", "n2"}, {"ssh n9", "n2"}, {"ssh n3", "n3"}, {"exit", "n2"}, {"exit", ""}} {
+		if s.enter(step[0]); view.Project(s.run, s.lens).Login != step[1] {
+			t.Errorf("after %s, want the prompt %q", step[0], step[1])
+		}
+	}
+}
+
+func TestTheShellsExamplesWork(t *testing.T) {
+	s := newSession(t)
+	s.wants("help", "shell: ssh")
+	s.wants("help systemctl", shellExamples[:]...)
+	for _, example := range shellExamples {
+		if got := s.enter(example); strings.Contains(got, "\nerr ") || strings.Contains(got, "exit code") {
+			t.Errorf("the console has\n%s", got)
+		}
 	}
 }

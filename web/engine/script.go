@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -134,6 +135,23 @@ func (e *Engine) reportChecks(s *scriptRun) {
 			e.say(wire.LineErr, "Line %d failed: %s", c.Pos.Line, c.Seen)
 		default:
 			e.say(wire.LineErr, "Failed: %s", c.Seen)
+		}
+	}
+}
+
+// reportStoppedScript says that the running script, if there is one, won't finish, and what load it leaves running.
+func (e *Engine) reportStoppedScript() {
+	if e.play.work.kind != toScriptEnd {
+		return
+	}
+	e.say(wire.LineNote, "The script was stopped.")
+	for _, statement := range e.play.work.script.rest {
+		do, _ := statement.(script.Do)
+		if load, is := do.Command.(script.Load); is {
+			if load.Off() && len(view.Project(e.run, e.lens).Loads) > 0 {
+				e.say(wire.LineNote, "Its load is still running. To stop it, run: %v", load)
+			}
+			return
 		}
 	}
 }

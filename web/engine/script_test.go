@@ -148,6 +148,20 @@ func TestPauseStopsAScript(t *testing.T) {
 	s.wants("expect n1.up", "out ok")
 }
 
+func TestAStoppedScriptSaysWhatLoadItLeaves(t *testing.T) {
+	for typed, want := range map[string]bool{"put color red": true, "load off": false} {
+		s := newSession(t)
+		s.Tick(wire.Tick{Version: wire.Version,
+			Actions: []wire.Action{{Kind: wire.Do, Text: "load 10/s\nrun 24h\nload off", N: 1}}})
+		for s.now() < 2*sim.Second {
+			s.Tick(wire.Tick{Version: wire.Version})
+		}
+		if got := s.enter(typed); strings.Contains(got, "To stop it, run: load off") != want {
+			t.Errorf("after %s, the console has\n%s", typed, got)
+		}
+	}
+}
+
 func TestOneCommandStartsAControlPlane(t *testing.T) {
 	s := newSession(t)
 	s.enter("apiserver add")

@@ -62,6 +62,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		Messages: messages(w, &lens.Pace),
 		Loads:    loads(w, &lens.Pace),
 		Grants:   grants(w),
+		Login:    login(w),
 		Why:      why(run, lens),
 		Timeline: timeline(run, lens.Course),
 	}
@@ -83,6 +84,17 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 type Panel struct {
 	ID      string
 	Project func(run *run.Run, lens Lens) *wire.Content
+}
+
+func login(w *world.World) string {
+	n := w.Console().Vars(sim.Client(1)).Login()
+	if n == 0 {
+		return ""
+	}
+	if names := w.Aliases(); n <= len(names) && names[n-1] != "" {
+		return names[n-1]
+	}
+	return sim.Member(n).String()
 }
 
 func runInfo(w *world.World) wire.Run {

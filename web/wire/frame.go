@@ -18,6 +18,7 @@ type Frame struct {
 	Messages []Message // in flight, held, or just lost
 	Loads    []Load    // steady loads that run
 	Grants   []string  // ids of leases, to write keys with
+	Login    string    // the member whose machine the console is logged in to with ssh, if any
 
 	Opened
 

@@ -160,6 +160,7 @@ const (
 	LinePage
 	LineErr
 	LineNote
+	LineCaution // a note on how the simulator differs from etcd, where the output alone would mislead
 )
 
-func (k LineKind) String() string { return word(k, "in", "out", "text", "err", "info") }
+func (k LineKind) String() string { return word(k, "in", "out", "text", "err", "info", "caution") }

@@ -127,7 +127,7 @@ func (c *Console) Print(lines []wire.Line) {
 	follows := !c.reading
 	for _, l := range lines {
 		follows = follows || l.Kind == wire.LineTyped || l.Kind == wire.LineErr
-		if opens = opens || l.Kind == wire.LinePage; l.Kind == wire.LineErr {
+		if opens = opens || l.Kind == wire.LinePage || l.Kind == wire.LineCaution; l.Kind == wire.LineErr {
 			last = l
 		}
 	}

@@ -63,6 +63,7 @@ func Form(c *wire.Catalog, r *wire.Run) []h.Node {
 		fieldset(tr.T("Members"), numbers("members", sim.MaxMembers, r.Members)),
 		h.El("div", h.Class("side-by-side"), fieldset(tr.T("Clients"), numbers("clients", sim.MaxClients, r.Clients)),
 			fieldset(tr.T("etcd version"), versions())),
+		widget.Note(tr.T("The versions behave almost alike. 3.7 adds streamed reads and drops the experimental flags.")),
 		fieldset(tr.T("Network, disks and timeouts"), presets),
 		h.El("details", h.El("summary", tr.T("Advanced settings")),
 			widget.Check("checkbox", tr.T("Take a snapshot every 20 entries instead of every 10,000"), false,

@@ -137,6 +137,7 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.env.Paint("bar", header.Bar(f, s.course.Drawer.IsOpen(), s.env.Guide()))
 	s.env.Paint("health", header.Health(f))
+	s.env.SetText("login", f.Login)
 	s.env.Paint("differs-row", banner.Differs(f.Run.Warning))
 	if s.banner.Follow(&f.Playback) {
 		s.paintBanner()

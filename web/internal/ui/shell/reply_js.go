@@ -43,7 +43,8 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	s.answerDialogs(r)
 	s.reportFailure(r)
 	for _, l := range r.Lines {
-		if l.Kind != wire.LineTyped && l.Kind != wire.LineNote && env.Host.Get("printed").Truthy() {
+		isOutput := l.Kind != wire.LineTyped && l.Kind != wire.LineNote && l.Kind != wire.LineCaution
+		if isOutput && env.Host.Get("printed").Truthy() {
 			env.Host.Call("printed", cmp.Or(l.Whole, l.Text))
 		}
 	}
