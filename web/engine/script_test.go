@@ -4,6 +4,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -151,6 +152,7 @@ func TestPauseStopsAScript(t *testing.T) {
 func TestAStoppedScriptSaysWhatLoadItLeaves(t *testing.T) {
 	for typed, want := range map[string]bool{"put color red": true, "load off": false} {
 		s := newSession(t)
+		s.Engine.now = steppingClock(time.Millisecond)() // Each tick does little work.
 		s.Tick(wire.Tick{Version: wire.Version,
 			Actions: []wire.Action{{Kind: wire.Do, Text: "load 10/s\nrun 24h\nload off", N: 1}}})
 		for s.now() < 2*sim.Second {
