@@ -265,3 +265,20 @@ func TestTheShellDoesNotGuess(t *testing.T) {
 		}
 	}
 }
+
+func TestACommandThatEndsLateDoesNotChangeTheLogin(t *testing.T) {
+	w := ready(t)
+	paste(t, w, "ssh n2")
+	if err := w.Do(script.Shell{Text: "sleep 1"}); err != nil {
+		t.Fatal(err)
+	}
+	paste(t, w, "exit; ssh n3; sleep 2")
+	if err := w.Do(script.Shell{Text: "sleep 1"}); err != nil {
+		t.Fatal(err)
+	}
+	paste(t, w, "exit")
+	w.Advance(w.Now()+2*sim.Second, 1<<30)
+	if got := paste(t, w, "hostname"); got.stdout != "n1\n" {
+		t.Errorf("got %+v", got)
+	}
+}

@@ -121,6 +121,7 @@ func beyond(text string, printed int) string { return text[min(printed, len(text
 func (t turn) advance(j *job) {
 	line, _ := j.session.Line()
 	j.line = line
+	current := j.session.Vars.Login() == t.shells.vars[j.host.Number()].Login() // a later line may have logged in or out
 	failed := j.session.Advance()
 	if left := j.session.Left(); failed && left > 0 {
 		t.printShell(j, shellText{notes: []msg.Text{msg.Plural(left,
@@ -129,7 +130,7 @@ func (t turn) advance(j *job) {
 			line, j.session.Status, left)}}, false)
 	}
 	j.out, j.err, j.notes = 0, 0, 0
-	if j.number == j.id {
+	if j.number == j.id && current {
 		t.shells.vars[j.host.Number()], t.shells.mode[j.host.Number()] = j.session.Vars, j.session.Mode
 		t.shells.options[j.host.Number()] = j.session.Options
 	}

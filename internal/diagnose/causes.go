@@ -66,7 +66,7 @@ var Causes = [causeCount]Cause{
 		Explanation: msg.Mark("Every write waits for fsync. A member with a slow disk answers late, and as the leader it " +
 			"also sends heartbeats late, which can cause elections."),
 		TellApart: msg.Mark("A slow network causes the same warnings, and `slow fdatasync` appears only after a full " +
-			"second. The member's fsync histogram decides: its p99 should be under 10 ms."),
+			"second. Check the member's fsync histogram, whose p99 should be under 10 ms."),
 		Checks: []string{"disk-metrics", "iostat"},
 		Fix: msg.Mark("Give etcd its own SSD or more provisioned IOPS, and move other heavy I/O away from it. Until then, " +
 			"keep leadership on another member with `etcdctl move-leader`."),
@@ -95,8 +95,8 @@ var Causes = [causeCount]Cause{
 	QuorumLost: {ID: "quorum-lost", Title: msg.Mark("Quorum is lost"), Scenario: &quorumLostScenario,
 		Explanation: msg.Mark("Fewer than a majority of the members are running. They cannot elect a leader, so all " +
 			"writes and linearizable reads fail."),
-		TellApart: msg.Mark("A member that is isolated by a partition logs the same. Ask every member for its status on " +
-			"its own host: if any has a leader, the cluster still has a quorum."),
+		TellApart: msg.Mark("An isolated member logs the same messages. Ask every member for its status on its own host: " +
+			"if any has a leader, the cluster still has a quorum."),
 		Checks: []string{"own-status", "log"},
 		Fix: msg.Mark("Start the stopped members with their data directories. Only if they are gone for good, " +
 			"rebuild the cluster from a surviving member. If none has its data, restore from a backup."),
@@ -194,8 +194,7 @@ var Causes = [causeCount]Cause{
 		Checks: []string{"own-members", "reach-peer"},
 		Fix: msg.Mark("Start it with the flags that `etcdctl member add` printed. If it is a learner, let it catch up " +
 			"before you promote it. If it was a mistake or has the wrong peer URL, run `etcdctl member remove`."),
-		Risks: msg.Mark("Removing a member needs a quorum, and an unstarted voter may have cost you that. A member " +
-			"added with `--learner` never does.")},
+		Risks: msg.Mark("An unstarted voting member can break the quorum that you need to remove it. A learner can't.")},
 	DiskFull: {ID: "disk-full", Title: msg.Mark("The disk is full"), Explains: down, Scenario: &diskFullScenario,
 		Explanation: msg.Mark("The file system with the data directory has no space left. etcd exits when it cannot write."),
 		TellApart:   msg.Mark("This error comes from the operating system. etcd's own quota says `database space exceeded`."),

@@ -27,8 +27,8 @@ var Recipes = []*Recipe{&Backup, &Defragment, &NoSpace, &Replace, &Corrupt, &Sur
 
 // Backup saves a snapshot.
 var Backup = Recipe{ID: "backup", Title: msg.Mark("Take a backup"),
-	When: msg.Mark("Do this at least hourly, and before any upgrade or repair. It needs one running member, but no " +
-		"quorum."),
+	When: msg.Mark("Do this at least hourly, and before any upgrade or repair. It needs no quorum, only one " +
+		"member that still answers."),
 	Steps: []Step{
 		{msg.Mark("Save a snapshot in the current directory. Check that the table shows about as many keys as you " +
 			"expect."), "backup"},
@@ -55,9 +55,10 @@ var NoSpace = Recipe{ID: "nospace", Title: msg.Mark("Recover from a full quota")
 		{msg.Mark("Run this on any member. It saves a backup in the current directory, compacts and defragments each " +
 			"member, disarms the alarm and tries a write. It can take several minutes, and is safe to run again."),
 			"free-space"},
-		{msg.Mark("If the write still fails, or `DB SIZE` is still close to the quota, the live data is too large. Find " +
-			"what has piled up. Delete it, or raise `--quota-backend-bytes` on every member, and then repeat the " +
-			"first step."), "count-keys"},
+		{msg.Mark("If the write still fails, or `DB SIZE` is still close to the quota, the live data is too " +
+			"large. Raise `--quota-backend-bytes` on one member at a time, and repeat the first step. " +
+			"Then find what has piled up, and delete it. Deleting pods, or anything with a finalizer, " +
+			"fails while the alarm is on."), "count-keys"},
 	}}
 
 // Replace gives a broken member a new identity and a fresh copy of the data.
@@ -87,8 +88,8 @@ var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alar
 	When: msg.Mark("The alarm blocks writes, but the damaged member still answers reads with its wrong data, so act " +
 		"at once."),
 	Steps: []Step{
-		{msg.Mark("Compare the members' hashes. The member that differs from the majority is damaged. If no majority " +
-			"agrees, restore from a backup instead."), "hashes"},
+		{msg.Mark("Compare the members. The damaged one differs from the majority in its hash or its revision. " +
+			"If no majority agrees, restore from a backup instead."), "hashes"},
 		{msg.Mark("On the damaged member's host, stop etcd."), "stop-etcd"},
 		{msg.Mark("On a healthy member's host, save a backup, disarm the alarm and try a write."), "disarm"},
 		{msg.Mark("Follow the recipe for replacing a member. Never start the damaged member with its old data."), ""},
@@ -96,32 +97,32 @@ var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alar
 
 // Survivor makes a new cluster out of the last member that has its data.
 var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a surviving member"),
-	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data. " +
-		"The last few writes can be lost, even acknowledged ones. If the others are only unreachable, " +
-		"this creates a second cluster."),
+	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data, " +
+		"even if it no longer answers. The last few writes can be lost, including acknowledged ones. " +
+		"If the others are only unreachable, this creates a second cluster."),
 	Steps: []Step{
-		{msg.Mark("If several members survive, choose the one with the highest `RAFT INDEX`."),
-			"own-status"},
 		{msg.Mark("On Kubernetes, stop the control plane on every node, since its caches may have writes that the " +
 			"survivor missed."), "stop-kubernetes"},
 		{msg.Mark("Stop etcd on every host where it still runs, and make sure that the lost members cannot come back."),
 			"stop-etcd"},
+		{msg.Mark("Check that the survivor's data is readable. If several members survive, go on with the one that " +
+			"has the highest `REVISION`."), "stored-revision"},
 		{msg.Mark("On the survivor, copy the data."), "copy-data"},
 		{msg.Mark("Add `--force-new-cluster` to its flags, which with kubeadm are now in " +
 			"`/etc/kubernetes/stopped-etcd.yaml`, and start it."), "start-etcd"},
 		{msg.Mark("Check that it is the only member and is healthy. The last line is the number of keys. If it " +
-			"reports `Active Alarm(s)`, the alarm came with the data: run `etcdctl alarm disarm`, and check " +
-			"again."),
+			"reports `Active Alarm(s)`, the alarm was carried over from the old cluster. Run `etcdctl " +
+			"alarm disarm`, and check again."),
 			"check-survivor"},
 		{msg.Mark("Stop it again."),
 			"stop-etcd"},
 		{msg.Mark("Remove `--force-new-cluster`, and start it. If the flag stays, the next restart throws out " +
 			"all other members."),
 			"start-etcd"},
-		{msg.Mark("Add the other members one at a time, with the recipe for replacing a member."),
-			""},
-		{msg.Mark("Start the control plane on every node. Then restart the kubelets and your own controllers, " +
-			"so that they list again."), "start-kubernetes"},
+		{msg.Mark("Start the control plane, but with kubeadm only on the survivor's node. Then restart the kubelets " +
+			"and your own controllers, so that they rebuild their caches."), "start-kubernetes"},
+		{msg.Mark("Add the other members one at a time, with the recipe for replacing a member. As each one returns, " +
+			"start the control plane on its node."), ""},
 	}}
 
 // Restore makes a new cluster out of a snapshot.
@@ -137,8 +138,8 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 			"own user, `/var/lib/etcd` must already belong to that user."), "restore"},
 		{msg.Mark("Start etcd on every host."), "start-etcd"},
 		{msg.Mark("On any host, check that there is one cluster with all its members. The last line is the " +
-			"number of keys. If it reports `Active Alarm(s)`, the alarm came with the data: run `etcdctl " +
-			"alarm disarm`, and check again."), "check-restore"},
+			"number of keys. If it reports `Active Alarm(s)`, the alarm was carried over from the old " +
+			"cluster. Run `etcdctl alarm disarm`, and check again."), "check-restore"},
 		{msg.Mark("Start the control plane on every node. Then restart the kubelets and your own controllers, " +
-			"so that they list again."), "start-kubernetes"},
+			"so that they rebuild their caches."), "start-kubernetes"},
 	}}

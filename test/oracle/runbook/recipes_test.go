@@ -160,23 +160,30 @@ func TestSurvivor(t *testing.T) {
 		o.write("/config/image", "v2")
 		o.loseQuorum()
 		o.check(cp1, "own-members", `(?s)(started.*){3}`)
+		o.check(cp1, "own-status", "etcdserver: no leader")
+		o.expect(cp1, runbook.Join("backup").Text, true, "TOTAL KEYS")
+
+		// After a restart, as after a power cut, the survivor no longer answers.
+		o.stop(cp1)
+		o.start(cp1)
+		o.expect(cp1, "sleep 3\n"+runbook.Join("own-status").Text, false, "deadline exceeded")
 		o.follow(&runbook.Survivor, func(p *progress) {
-			p.paste("own-status", "(?s)RAFT INDEX.*etcdserver: no leader", cp1)
 			p.byHand("stop-kubernetes", nothing)
 			p.stopEtcd(cp1)
+			p.paste("stored-revision", `(?s)REVISION.*[|│] +4 [|│]`, cp1)
 			p.paste("copy-data", "/var/lib/etcd-copy", cp1)
 			p.startEtcd([]string{"--force-new-cluster"}, cp1)
 			p.paste("check-survivor", "(?s)is healthy.*\n2\n$", cp1)
 			o.expectOneCluster("v2", cp1)
 			p.stopEtcd(cp1)
 			p.startEtcd(nil, cp1)
+			p.byHand("start-kubernetes", nothing)
 			p.byHand("", func() {
 				o.awaitHealth()
 				o.replace(cp2, "is healthy")
 				o.settle()
 				o.replace(cp3, threeHealthy)
 			})
-			p.byHand("start-kubernetes", nothing)
 		})
 		o.expectOneCluster("v2", hosts...)
 	})
@@ -272,6 +279,11 @@ func TestStaticPodManifests(t *testing.T) {
 	o.expect(cp1, "set -e\n"+stop+"\n"+stop+list, true, "^kube-vip.yaml\n$")
 	o.expect(cp1, "set -e\n"+runbook.Join("start-etcd", "start-etcd", "start-kubernetes").Text+list, true,
 		"^etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml kube-vip.yaml\n$")
+
+	// With no kubelet, moving the manifest stops nothing, and the block has to say so.
+	c.start(cp1)
+	o.eventually(cp1, "pgrep -x etcd")
+	o.expect(cp1, strings.Replace(runbook.Join("stop-etcd").Text, "seq 90", "seq 1", 1), false, "crictl stop")
 }
 
 // If each host lists only itself, there are three clusters, and all are healthy. The check has to notice.

@@ -36,8 +36,7 @@ func Bar(f *wire.Frame, lessons bool, guide string) []h.Node {
 		h.El("div", h.Class("run-state"), runState(f)),
 		widget.Dropdown(action.HealthMenu, h.Class("quiet health only-narrow "+state.tone.String()), state.headline()),
 		widget.Dropdown(action.RunMenu, h.Class("quiet only-wide"),
-			"etcd "+run.Etcd+" · "+tr.N(run.Members, "%d member · seed %d", "%d members · seed %d", run.Members, run.Seed),
-			widget.Caret()),
+			tr.N(run.Members, "%d member · seed %d", "%d members · seed %d", run.Members, run.Seed), widget.Caret()),
 		h.Button(action.Send{Kind: wire.Share}, h.Key("share"), h.Class("only-wide"), tr.T("Share")),
 		widget.Dropdown(action.SettingsMenu, h.Class("quiet square"), h.Label(tr.T("Settings and help")), h.Icon("more")))
 }

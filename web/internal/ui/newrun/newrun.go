@@ -83,7 +83,15 @@ func fieldset(legend string, content h.Node) h.Node {
 
 func choice(kind, name, value string, checked bool, title, about string) h.Node {
 	return h.El("label", h.Class("choice"), widget.Input(kind, h.Attr("name", name), h.Attr("value", value),
-		h.Flag("checked", checked)), h.El("b", title), h.El("span", about))
+		h.Flag("checked", checked)), h.El("b", title), h.El("span", keepUnits(about)))
+}
+
+// keepUnits prevents a line break between a number and its unit.
+func keepUnits(text string) string {
+	for digit := '0'; digit <= '9'; digit++ {
+		text = strings.ReplaceAll(text, string(digit)+" ", string(digit)+"\u00a0")
+	}
+	return text
 }
 
 func versions() h.Node {
