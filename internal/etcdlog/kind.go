@@ -217,11 +217,11 @@ var rows = [kinds]struct {
 		msg.Mark("Members have different data at the same revision. The leader raises the CORRUPT alarm, and the damaged " +
 			"member must be replaced.")},
 
-	HealthNoLeader:    {Warn, "etcdhttp/health.go:213", "serving /health false; no leader", aboutHealth},
-	HealthAlarm:       {Warn, "etcdhttp/health.go:201", "serving /health false due to an alarm", aboutHealth},
-	HealthRange:       {Warn, "etcdhttp/health.go:228", "serving /health false; Range fails", aboutHealth},
-	HealthFailed:      {Warn, "etcdhttp/health.go:102", "/health error", aboutHealth},
-	HealthCheckFailed: {Error, "etcdhttp/health.go:344", "Health check error", aboutHealth},
+	HealthNoLeader:    {Warn, "etcdhttp/health.go:214", "serving /health false; no leader", aboutHealth},
+	HealthAlarm:       {Warn, "etcdhttp/health.go:202", "serving /health false due to an alarm", aboutHealth},
+	HealthRange:       {Warn, "etcdhttp/health.go:229", "serving /health false; Range fails", aboutHealth},
+	HealthFailed:      {Warn, "etcdhttp/health.go:101", "/health error", aboutHealth},
+	HealthCheckFailed: {Error, "etcdhttp/health.go:345", "Health check error", aboutHealth},
 
 	Starting:         {Info, "embed/etcd.go:323", "starting an etcd server", aboutStart},
 	StartingMember:   {Info, "etcdserver/bootstrap.go:499", "starting local member", aboutStart},
