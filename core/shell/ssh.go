@@ -67,7 +67,7 @@ func (c *carrier) logIn(member int, name string) {
 		vars = vars.With(v)
 	}
 	c.vars, c.member, c.status = vars, member, 0
-	c.addNote(msg.New("Commands now run on the machine of %s. To leave, run: exit", name))
+	c.addNote(msg.New("Commands now run on the machine of %s. Type exit to leave", name))
 }
 
 // loggedOut returns the variables as they were before the latest login.

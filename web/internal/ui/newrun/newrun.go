@@ -86,12 +86,12 @@ func choice(kind, name, value string, checked bool, title, about string) h.Node 
 		h.Flag("checked", checked)), h.El("b", title), h.El("span", keepUnits(about)))
 }
 
-// keepUnits prevents a line break between a number and its unit.
+// keepUnits prevents a line break within a range of numbers, or before its unit.
 func keepUnits(text string) string {
 	for digit := '0'; digit <= '9'; digit++ {
 		text = strings.ReplaceAll(text, string(digit)+" ", string(digit)+"\u00a0")
 	}
-	return text
+	return strings.ReplaceAll(text, "–", "–\u2060")
 }
 
 func versions() h.Node {
