@@ -1,8 +1,6 @@
 package client
 
 import (
-	"cmp"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -107,8 +105,8 @@ func (op *Operation) ResultText() msg.Text {
 		switch {
 		case b.Count == 0:
 			return msg.New("not found, revision %d", resp.Header.Revision)
-		case b.Count == 1 && len(b.KVs) == 1:
-			return msg.New("%s, revision %d", cmp.Or(api.Shorten(b.KVs[0].Value), `""`), resp.Header.Revision)
+		case b.Count == 1 && len(b.KVs) == 1 && b.KVs[0].Value != "":
+			return msg.New("%s, revision %d", api.Shorten(b.KVs[0].Value), resp.Header.Revision)
 		}
 		return msg.Plural(b.Count, "%d key, revision %d", "%d keys, revision %d", b.Count, resp.Header.Revision)
 	case api.TxnReply:

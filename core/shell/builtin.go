@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The exit codes of a shell.
@@ -70,6 +71,9 @@ func (c *carrier) dispatch(m meant, env Vars, s streams) bool {
 	case texted:
 		return c.text(m, env, s)
 	case nothing:
+		if len(m.argv) > 0 {
+			c.addNote(msg.New("%s has no effect here", base(m.argv[0])))
+		}
 		c.status = 0
 		return true
 	}

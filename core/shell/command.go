@@ -22,7 +22,7 @@ const (
 	filtered      // grep, cut …
 	builtin       // echo, export …
 	texted        // sh -c TEXT
-	nothing       // only what is ignored, such as sudo
+	nothing       // only what is ignored, such as sudo or chown
 	refused       // known, and not simulated
 	listing       // docker ps, crictl ps
 	metric        // the name of a metric
@@ -121,7 +121,6 @@ func (m *meant) which(piped bool) kind {
 		return language
 	}
 	if strings.Contains(idle, " "+name+" ") || name == "find" && deletesOldFiles(m.argv) {
-		m.addNote(msg.New("%s has no effect here", name))
 		return nothing
 	}
 	if m.refusal = absent(name); m.refusal != nil {
@@ -235,7 +234,7 @@ func flagsEnd(argv []string, n int, values string) int {
 // Environment returns what a command sees of the variables: those that are exported, as NAME=VALUE.
 func (vs Vars) Environment() (env []string) {
 	for _, v := range vs {
-		if v.Exported && !strings.HasPrefix(v.Name, outerPrefix) {
+		if v.Exported && !strings.HasPrefix(v.Name, hiddenPrefix) {
 			env = append(env, v.Name+"="+v.Value)
 		}
 	}

@@ -10,11 +10,11 @@ import (
 
 // Running a command on a member's machine with ssh, or logging in to it.
 
-// A login is stored in the shell's variables, under names that no command can use. loginVariable has the member's
-// number, and the variables of the shell that ran ssh are kept with outerPrefix before their names.
+// Logins are stored in the shell's variables, under names that no command can use. loginVariable has one digit for each
+// login, which is the member's number. The variables of other machines are kept under hiddenPrefix and their digit.
 const (
 	loginVariable = "!login"
-	outerPrefix   = "@"
+	hiddenPrefix  = "@"
 )
 
 // ssh takes ssh HOST off the front of a command. Like the real one, it has a shell read the rest again.
@@ -45,40 +45,46 @@ func (m *meant) ssh(piped bool) bool {
 
 // Login returns the number of the member whose machine the shell is logged in to, or 0.
 func (vs Vars) Login() int {
-	text, _ := vs.Get(loginVariable)
-	member, _ := strconv.Atoi(text)
-	return member
+	logins, _ := vs.Get(loginVariable)
+	if logins == "" {
+		return 0
+	}
+	return int(logins[len(logins)-1] - '0')
 }
 
-// logIn makes the following commands run on a member's machine, with no variables set.
+// logIn makes the following commands run on a member's machine.
 func (c *carrier) logIn(member int, name string) {
 	if c.loops+c.subshells > 0 {
 		c.refuse(&unsupported.Error{What: "logging in from a loop, a pipeline or a subshell",
 			Instead: "Put the command on the same line, as in: ssh n2 journalctl -u etcd"})
 		return
 	}
-	if _, full := c.vars.Get(strings.Repeat(outerPrefix, depthMost) + loginVariable); full {
-		c.refuse(&unsupported.Error{What: "nesting this many logins", Instead: "Leave some with exit."})
-		return
-	}
-	vars := Vars{{Name: loginVariable, Value: strconv.Itoa(member)}}
-	for _, v := range c.vars {
-		v.Name = outerPrefix + v.Name
-		vars = vars.With(v)
-	}
-	c.vars, c.member, c.status = vars, member, 0
+	logins, _ := c.vars.Get(loginVariable)
+	c.vars, c.member, c.status = c.vars.withLogins(logins+strconv.Itoa(member)), member, 0
 	c.addNote(msg.New("Commands now run on the machine of %s. Type exit to leave", name))
 }
 
-// loggedOut returns the variables as they were before the latest login.
-func (vs Vars) loggedOut() (outer Vars) {
-	for _, v := range vs {
-		if name, kept := strings.CutPrefix(v.Name, outerPrefix); kept {
-			v.Name = name
-			outer = append(outer, v)
-		}
+// loggedOut returns the variables after the latest login has ended.
+func (vs Vars) loggedOut() Vars {
+	logins, _ := vs.Get(loginVariable)
+	return vs.withLogins(logins[:len(logins)-1])
+}
+
+// withLogins puts the current machine's variables away, and brings back those of the last login. A machine keeps its
+// variables between logins, as if each had a terminal that stays open.
+func (vs Vars) withLogins(logins string) (next Vars) {
+	if logins != "" {
+		next = Vars{{Name: loginVariable, Value: logins}}
 	}
-	return outer
+	from, to := hiddenPrefix+strconv.Itoa(vs.Login()), hiddenPrefix+strconv.Itoa(next.Login())
+	for _, v := range vs.Without(loginVariable) {
+		if !strings.HasPrefix(v.Name, hiddenPrefix) {
+			v.Name = from + v.Name
+		}
+		v.Name = strings.TrimPrefix(v.Name, to)
+		next = next.With(v)
+	}
+	return next
 }
 
 // logsIn reports whether a program is ssh without a command.

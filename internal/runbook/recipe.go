@@ -79,8 +79,8 @@ var Replace = Recipe{ID: "replace-member", Title: msg.Mark("Replace a member"),
 			"`--initial-cluster-state` to `existing`. With kubeadm, the flags are now in " +
 			"`/etc/kubernetes/stopped-etcd.yaml`. Then start etcd."), "start-etcd"},
 		{msg.Mark("Go straight back to the healthy member's host and promote the learner, whose pod is not " +
-			"ready until then. This retries for ten minutes while it catches up, and should end with `is " +
-			"healthy` for every member."), "promote"},
+			"ready until then. While it catches up, this prints errors and tries again, for up to ten minutes. It " +
+			"should end with `is healthy` for every member."), "promote"},
 	}}
 
 // Corrupt takes a damaged member out of service.
@@ -133,7 +133,7 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 		{msg.Mark("On Kubernetes, stop the control plane on every node."), "stop-kubernetes"},
 		{msg.Mark("Stop etcd on every host."), "stop-etcd"},
 		{msg.Mark("Copy the same backup to every host, and set these on each. `NAME` is that host's member. `CLUSTER` " +
-			"lists all members with their peer URLs, and is the same everywhere."), "restore-values"},
+			"lists all members with their peer URLs, and is the same everywhere. Keep these shells open."), "restore-values"},
 		{msg.Mark("Restore on every host. The old data is kept in `/var/lib/etcd-old-…`. If etcd runs as its " +
 			"own user, `/var/lib/etcd` must already belong to that user."), "restore"},
 		{msg.Mark("Start etcd on every host."), "start-etcd"},

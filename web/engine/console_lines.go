@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -38,6 +39,9 @@ func (e *Engine) printf(kind wire.LineKind, format string, args ...any) {
 // usually takes far less memory.
 func (e *Engine) addLine(kind wire.LineKind, text string, again func() string) wire.Line {
 	l := wire.Line{Kind: kind, Text: excerpt(text)}
+	if kind == wire.LineTyped {
+		l.Login = view.Login(e.run.World())
+	}
 	if x := &e.excerpts; l.Text != text {
 		x.count++
 		x.whole[x.count%excerptsKept] = again

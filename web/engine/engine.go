@@ -16,6 +16,7 @@ package engine
 import (
 	"cmp"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -213,6 +214,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		l.at, r.Moment = e.now(), l.moment(e.here(), e.play.seen().Rate)
 	}
 	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.playing && e.unanswered()
+	r.Running = slices.ContainsFunc(e.play.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
 	p := e.play.seen()
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
 }

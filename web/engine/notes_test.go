@@ -41,3 +41,15 @@ func TestTheShellsExamplesWork(t *testing.T) {
 		}
 	}
 }
+
+func TestTheConsoleKnowsThatACommandIsRunning(t *testing.T) {
+	s := newSession(t)
+	r, _ := s.Tick(wire.Tick{Version: wire.Version, Actions: []wire.Action{{Kind: wire.Do, Text: "sleep 1", N: 1}}})
+	if !r.Running {
+		t.Error("sleep has ended at once")
+	}
+	s.perform()
+	if r, _ = s.Tick(wire.Tick{Version: wire.Version}); r.Running {
+		t.Error("sleep has not ended")
+	}
+}

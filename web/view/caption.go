@@ -1,6 +1,8 @@
 package view
 
 import (
+	"strings"
+
 	"cmp"
 	"math"
 	"slices"
@@ -47,7 +49,7 @@ func caption(w *world.World, course *Course) wire.Caption {
 		}
 		if s := describe(w, r); s.what != "" {
 			if r.Kind == journal.Commanded && course.gave(r.At, r.Command.String()) {
-				s.what = tr.T("The lesson ran: %s", clipTo(r.Command.String(), 70))
+				s.what = tr.T("The lesson ran: %s", clipTo(asTyped(r.Command), 70))
 			}
 			c.Text, c.Next, c.About = s.text(), s.next, about(r)
 			c.Why = wire.Selection{Of: wire.SelectRecord, Number: int64(seq)}
@@ -157,6 +159,14 @@ func quiet(w *world.World) (string, string) {
 		return follow, tr.T("One more failure would stop all writes. Click a member to try it.")
 	}
 	return follow, tr.T("Write a key or crash a member to see how the cluster reacts.")
+}
+
+// asTyped returns a command on one line, without the quotes that a script needs around a shell's text.
+func asTyped(c script.Command) string {
+	if shell, is := c.(script.Shell); is {
+		return strings.Join(strings.Fields(shell.Text), " ")
+	}
+	return c.String()
 }
 
 // describe puts a record into a sentence, if it is not too small for one. w is the world at that moment; without one

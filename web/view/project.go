@@ -62,7 +62,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		Messages: messages(w, &lens.Pace),
 		Loads:    loads(w, &lens.Pace),
 		Grants:   grants(w),
-		Login:    login(w),
+		Login:    Login(w),
 		Why:      why(run, lens),
 		Timeline: timeline(run, lens.Course),
 	}
@@ -86,7 +86,8 @@ type Panel struct {
 	Project func(run *run.Run, lens Lens) *wire.Content
 }
 
-func login(w *world.World) string {
+// Login returns the name of the member whose machine the console is logged in to, or "".
+func Login(w *world.World) string {
 	n := w.Console().Vars(sim.Client(1)).Login()
 	if n == 0 {
 		return ""

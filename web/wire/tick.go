@@ -119,6 +119,7 @@ type Reply struct {
 	Compared    *Compared // answer to Compare
 	Notices     []Notice  // if the Tick asked for them, what has happened since the last one
 	Awaiting    bool      // a command from the console has not played out yet
+	Running     bool      // a command from the console has not ended yet, whether or not the run is playing
 	Fatal       string    // the engine cannot go on: why, and what to do
 }
 
@@ -143,6 +144,8 @@ type Kept struct {
 type Line struct {
 	Kind LineKind
 	Text string
+
+	Login string // of a typed line: the member whose machine the console was logged in to, if any
 
 	Excerpt int    // if Text is cut short: the N of the Share action "output" that returns all of it
 	Bytes   int    // then the length of all of it

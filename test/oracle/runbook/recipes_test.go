@@ -276,7 +276,7 @@ func TestStaticPodManifests(t *testing.T) {
 	o.expect(cp1, "mkdir /etc/kubernetes/manifests && cd /etc/kubernetes/manifests && "+
 		"touch etcd.yaml kube-{apiserver,controller-manager,scheduler,vip}.yaml", true, "")
 	stop := runbook.Join("stop-kubernetes", "stop-etcd").Text
-	o.expect(cp1, "set -e\n"+stop+"\n"+stop+list, true, "^kube-vip.yaml\n$")
+	o.expect(cp1, "set -e\n"+stop+"\n"+stop+list, true, "Stopped.\nkube-vip.yaml\n$")
 	o.expect(cp1, "set -e\n"+runbook.Join("start-etcd", "start-etcd", "start-kubernetes").Text+list, true,
 		"^etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml kube-vip.yaml\n$")
 

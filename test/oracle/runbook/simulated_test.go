@@ -36,7 +36,7 @@ func newSimulatedCluster(t *testing.T, version string) *simulatedCluster {
 func (c *simulatedCluster) do(format string, args ...any) {
 	c.t.Helper()
 	script := fmt.Sprintf(format, args...)
-	list, err := shell.Script(script)
+	list, err := shell.ScriptFor(script, []string{cp1.name(), cp2.name(), cp3.name()})
 	if err != nil {
 		c.t.Fatalf("%v in:\n%s", err, script)
 	}

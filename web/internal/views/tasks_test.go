@@ -351,3 +351,14 @@ func TestDeletedKeysAreNotCountedAsStored(t *testing.T) {
 	u.run("kubectl delete deployment web\nrun 20s")
 	u.sees("/registry/pods/default/web", "and 4 more keys") // The rows are deleted keys, and the namespaces are left.
 }
+
+func TestARestoredClusterShowsItsKeys(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config members=1\nrun until leader\nput color red\nrun 1s\nsnapshot save b.db\nrun 1s\ncrash n1\nrun 1s")
+	if shown := u.shown(); strings.Contains(shown, "term 0") {
+		t.Errorf("with every member down, the view shows: %s", shown)
+	}
+	u.run("rm -r /var/lib/etcd\netcdutl snapshot restore b.db --data-dir /var/lib/etcd --bump-revision 100 " +
+		"--mark-compacted\nrestart n1\nrun 2s\nendpoint health\nrun 1s")
+	u.sees("1 key", "revision 102", "list")
+}

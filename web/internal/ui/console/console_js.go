@@ -21,6 +21,7 @@ type Console struct {
 	scrollback    scrollback
 	expands       bool // a long answer to the last command opens the output
 	reading       bool // the user has scrolled up
+	running       bool // a command has not ended yet
 }
 
 const (
@@ -72,6 +73,18 @@ func (c *Console) Enter(line string) {
 	}
 	c.env.Perform(intent.Typed(line))
 	c.expands = true
+}
+
+// SetRunning makes the prompt say whether a command is still running, because it accepts the next one either way.
+func (c *Console) SetRunning(running bool) {
+	if running == c.running {
+		return
+	}
+	hint := tr.T("Type etcdctl put color blue, or help")
+	if c.running = running; running {
+		hint = tr.T("The last command is still running…")
+	}
+	c.input.SetAttribute("placeholder", hint)
 }
 
 // CommandGiven notes that the next output answers a button, and whether it should open the console if it is long.

@@ -48,7 +48,8 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 		}
 	}
 	for _, l := range s.kept[max(first, s.to-s.lost):] {
-		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0), l.Text)
+		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0),
+			h.If(l.Login != "", h.Attr("data-login", l.Login)), l.Text)
 		if l.Excerpt != 0 {
 			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
 				h.Button(action.Send{Kind: wire.Share, Text: "output", N: int64(l.Excerpt)}, h.Class("link"),

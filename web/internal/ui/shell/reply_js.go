@@ -17,6 +17,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 		s.console.Reset()
 	}
 	s.console.Print(r.Lines)
+	s.console.SetRunning(r.Running)
 	if r.Catalog != nil {
 		s.catalog = *r.Catalog
 	}

@@ -72,6 +72,9 @@ func (m *Model) subtitle(f *wire.Frame, width float64) string {
 		term = max(term, f.Members[i].Term)
 	}
 	quorum := tr.T("Quorum (a majority) is %d of %d members.", inspect.Quorum(m.Voters), m.Voters)
+	if term == 0 { // Every member is down.
+		return quorum
+	}
 	long := quorum + " " + tr.T("This is term %d. Each election starts a term, in a new color.", term)
 	if picture.Note.Width(long) <= width {
 		return long

@@ -136,6 +136,9 @@ func applied(m *etcd.Member) (last Label) {
 		}
 		return putLabel(change.KV.Key, change.KV.Value)
 	}
+	if keys := m.Store().Len(); m.Store().Revision() > 1 { // The change is gone, after a compaction or a restore.
+		return Label{Head: tr.N(keys, "%d key", "%d keys", keys)}
+	}
 	return last
 }
 
@@ -179,6 +182,8 @@ func callLabel(call api.Call) Label {
 			}
 		}
 		return Label{Head: "txn"}
+	case api.Alarm:
+		return Label{"alarm ", [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
 	case api.Publish:
 		return Label{Head: tr.T("%s is up", c.Name)}
 	case api.ClusterVersion:
@@ -209,6 +214,8 @@ func membershipLabel(e *raft.Entry) Label {
 		return Label{"remove ", name}
 	case raft.UpdateNode:
 		return Label{"update ", name}
+	case raft.AddLearner:
+		return Label{"learner ", name}
 	}
 	return Label{"add ", name}
 }
