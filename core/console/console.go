@@ -101,6 +101,9 @@ func (c *Console) Fold(h uint64) uint64 {
 func (p *process) fold(h uint64) uint64 {
 	h = rng.Fold(h, p.id, uint64(p.client), rng.Name(p.command.String()), rng.Bit(p.later != nil), uint64(len(p.changes)),
 		uint64(p.at), uint64(p.warned))
+	if p.machine != 0 {
+		h = rng.Fold(h, uint64(p.machine))
+	}
 	for _, e := range p.environ {
 		h = rng.Fold(h, rng.Name(e))
 	}

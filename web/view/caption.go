@@ -1,11 +1,10 @@
 package view
 
 import (
-	"strings"
-
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
