@@ -53,7 +53,8 @@ var NoSpace = Recipe{ID: "nospace", Title: msg.Mark("Recover from a full quota")
 		"every key. All members must be running, so first start or remove any that is down."),
 	Steps: []Step{
 		{msg.Mark("Run this on any member. It saves a backup in the current directory, compacts and defragments each " +
-			"member, disarms the alarm and tries a write. It can take several minutes, and is safe to run again."),
+			"member, disarms the alarm and tries a write. It can take several minutes, and is safe to run again. The " +
+			"lines with `alarm:NOSPACE` are the alarms that it has cleared."),
 			"free-space"},
 		{msg.Mark("If the write still fails, or `DB SIZE` is still close to the quota, the live data is too " +
 			"large. Raise `--quota-backend-bytes` on one member at a time, and repeat the first step. " +

@@ -173,7 +173,7 @@ func asTyped(c script.Command) string {
 func describe(w *world.World, r *journal.Record) sentence {
 	switch r.Kind {
 	case journal.Commanded:
-		return say("You ran: %s", clipTo(r.Command.String(), 70)).so(whatFollows(r.Command))
+		return say("You ran: %s", clipTo(asTyped(r.Command), 70)).so(whatFollows(r.Command))
 	case journal.Sent:
 		return describeKube(r.Packet)
 	case journal.Ineffective:

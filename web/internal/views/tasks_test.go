@@ -362,3 +362,15 @@ func TestARestoredClusterShowsItsKeys(t *testing.T) {
 		"--mark-compacted\nrestart n1\nrun 2s\nendpoint health\nrun 1s")
 	u.sees("1 key", "revision 102", "list")
 }
+
+func TestTheCaptionQuotesAShellsLine(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("run until leader\nrun 5s\nssh n2")
+	u.sees("You ran: ssh n2")
+}
+
+func TestTheDiskViewShowsTheFileThatIsFull(t *testing.T) {
+	u := open(t, "disk")
+	u.run("config n2.quota-backend-bytes=1000000\nrun until leader\nload 20/s --val-size 10000\nrun 10s")
+	u.sees("NOSPACE alarm", "Database file of n2")
+}

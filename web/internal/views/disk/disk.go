@@ -59,6 +59,9 @@ func (m *Model) Adjust(a action.Adjust) { m.chosen, m.Usage = int(a.Number), ins
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
 	member := inspect.Foremost(w)
+	if i := slices.IndexFunc(w.Members(), hasFullFile); i >= 0 && !hasFullFile(member) {
+		member = w.Members()[i]
+	}
 	m.Files, m.Shown = nil, -1
 	for i, x := range w.Members() {
 		file := File{Member: sim.Member(i + 1).String()}
@@ -105,4 +108,9 @@ func (m *Model) series(w *world.World, gauge etcd.Gauge, present int64) (list []
 	}
 	add(w.Now(), present)
 	return list
+}
+
+// hasFullFile reports whether a member's file is within 1% of its quota. Files differ, and any one raises the alarm.
+func hasFullFile(m *etcd.Member) bool {
+	return m.Up() && m.Quota() > 0 && m.Store().Size() >= m.Quota()-m.Quota()/100
 }
