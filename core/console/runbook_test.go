@@ -282,3 +282,14 @@ func TestACommandThatEndsLateDoesNotChangeTheLogin(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+func TestOnlySSHChangesTheLogin(t *testing.T) {
+	elected := ready(t)
+	for _, text := range []string{"read a '!login' <<< 'x 9'",
+		"docker exec -e '!login=9' etcd etcdctl lock job hostname"} {
+		w := elected.Clone()
+		if got := paste(t, w, text).stdout + paste(t, w, "hostname").stdout; strings.Trim(got, "n1\n") != "" {
+			t.Errorf("%s: got %q", text, got)
+		}
+	}
+}

@@ -103,8 +103,9 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 			m.refuse(title+" "+flag, "Leave the flag out.")
 			return false
 		case flag == "-e" || flag == "--env":
-			key, text, _ := strings.Cut(value, "=")
-			m.env = m.env.With(Var{key, text, true})
+			if key, text, _ := strings.Cut(value, "="); isName(key) {
+				m.env = m.env.With(Var{key, text, true})
+			}
 		case flag == "-w" || flag == "--workdir":
 			c.dir = value
 		case c.runtime == "kubectl" && (flag == "-n" || flag == "--namespace"):

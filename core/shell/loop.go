@@ -31,7 +31,7 @@ func (c *carrier) readLine(args []string, separators string, s streams) {
 	for len(args) > 0 && args[0] == "-r" {
 		args, raw = args[1:], true
 	}
-	if !s.in.given || len(args) == 0 || !isName(args[0]) {
+	if !s.in.given || len(args) == 0 || slices.ContainsFunc(args, func(name string) bool { return !isName(name) }) {
 		c.refuse(&unsupported.Error{What: "this form of read", Instead: "Use: COMMAND | while read -r NAME; do … done"})
 		return
 	}
