@@ -1,4 +1,4 @@
-# `make release` runs GoReleaser with this file, after it has put the site into internal/bundle/site.
+# `make release` runs GoReleaser with this file, after it has put the site into internal/publish/bundle/site.
 version: 2
 project_name: etcdscope
 dist: build/goreleaser

@@ -5,7 +5,7 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN go run ./internal/bundle/mksite dist && cp -R dist/. internal/bundle/site/
+RUN go run ./internal/publish/bundle/mksite dist && cp -R dist/. internal/publish/bundle/site/
 ARG TARGETOS TARGETARCH
 RUN CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
     go build -trimpath -ldflags='-s -w' -o /out/etcdscope ./cmd/etcdscope && mkdir /out/data

@@ -61,7 +61,7 @@ test test-full quick lint: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 G
 # Everything is compiled first, so that the two halves of the tests do not compile the same packages at the same time.
 .PHONY: test
 test: fmt-check chromium node ## run unit tests, golden runs, lessons, compatibility and main browser tests
-	$(GO) build -o /dev/null ./internal/build/mkwasm
+	$(GO) build -o /dev/null ./internal/publish/build/mkwasm
 	@.ci/beside.sh strip compile
 	@.ci/beside.sh unit test-browser-main
 	@echo "test: all passed"
@@ -80,7 +80,7 @@ test-full: chromium node ## run the rest: differential, browser, install and siz
 	@echo "test-full: all passed"
 
 # The packages that `make quick` leaves out.
-SLOW = core/world|core/run|web/link|internal/swarm|internal/build|internal/lessons|cmd/etcdscope/.*|test/compat.*
+SLOW = core/world|core/run|web/link|internal/headless/swarm|internal/publish/build|internal/headless/lessons|cmd/etcdscope/.*|test/compat.*
 
 .PHONY: quick
 quick: fmt-check ## run go vet, the fast packages and the golden runs, for use while you work
@@ -137,7 +137,7 @@ unit:
 .PHONY: unit-slow
 unit-slow: node
 	$(GO) test -timeout $(TIMEOUT) -count=1 $$($(GO) list ./... | grep -E '/$(SLOW_PACKAGES)$$')
-	$(GO) test -timeout $(TIMEOUT) -count=1 ./internal/wasmstrip/strip -args -all-toolchains
+	$(GO) test -timeout $(TIMEOUT) -count=1 ./internal/publish/wasmstrip/strip -args -all-toolchains
 
 # These tests replay runs and compare them, which is slow in Node. They run natively, and the golden hashes show that
 # WebAssembly gives the same results.
@@ -424,11 +424,11 @@ pictures: chromium ## save a screenshot of each state of the page in build/ui/ (
 
 .PHONY: messages
 messages: ## extract the page's messages into static/*.po, and list the untranslated ones
-	@$(GO) run ./internal/catalog/update
+	@$(GO) run ./internal/publish/catalog/update
 
 .PHONY: lessons
 lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
-	@$(GO) test -count=1 ./internal/lessons -run TestLessons -args -rewrite
+	@$(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
 .PHONY: size-record

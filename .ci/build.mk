@@ -11,23 +11,23 @@ run: ## serve the page at http://127.0.0.1:8080, and rebuild and reload when a f
 
 .PHONY: build
 build: ## compile the browser binary into build/
-	$(GO) run ./internal/build/mkwasm build
+	$(GO) run ./internal/publish/build/mkwasm build
 
 .PHONY: strip
 strip: ## build the optimized browser binary that ships, build/app.stripped.wasm
-	$(GO) run ./internal/build/mkwasm -strip build/stripped
+	$(GO) run ./internal/publish/build/mkwasm -strip build/stripped
 	mv build/stripped/app.wasm build/app.stripped.wasm
 	mv build/stripped/wasm_exec.js build/ && rmdir build/stripped
 
 .PHONY: dist
 dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ adds a sitemap and previews)
 	rm -rf dist
-	$(GO) run ./internal/bundle/mksite -url '$(SITE_URL)' dist
+	$(GO) run ./internal/publish/bundle/mksite -url '$(SITE_URL)' dist
 
 .PHONY: single
 single: strip node ## build the simulator as one offline HTML file, build/etcdscope.html
 	rm -rf build/single && mkdir -p build/single
-	$(GO) run ./internal/bundle/mksite -page build/single
+	$(GO) run ./internal/publish/bundle/mksite -page build/single
 	cp build/wasm_exec.js build/single/
 	cp build/app.stripped.wasm build/single/app.wasm
 	node .ci/single.js build/single build/etcdscope.html
@@ -36,9 +36,9 @@ single: strip node ## build the simulator as one offline HTML file, build/etcdsc
 edge: ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
 	cd wasm/edge && $(GO) tool workers-assets-gen -mode=go -o ../../build/edge
 	cp wasm/edge/*.mjs build/edge/
-	toolchain=$$($(GO) run ./internal/build/mkwasm -toolchain) && cd wasm/edge && \
+	toolchain=$$($(GO) run ./internal/publish/build/mkwasm -toolchain) && cd wasm/edge && \
 		env $(JS) $$toolchain $(GO) build -trimpath -ldflags='-s -w' -gcflags=all=-l -o ../../build/edge.wasm .
-	$(GO) run ./internal/wasmstrip -o build/edge/app.wasm build/edge.wasm
+	$(GO) run ./internal/publish/wasmstrip -o build/edge/app.wasm build/edge.wasm
 	@cat build/edge/* | wc -c | \
 		awk '{ print "edge: " $$1 " bytes; Cloudflare allows 63.9 MiB"; exit $$1 > 63.9 * 1024 * 1024 }'
 

@@ -2,15 +2,16 @@
 # lint.sh [go] [js] [types] [browsers] [workflows] [api] runs the named checks, or all, and installs their tools.
 #
 # The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
-# 9bb85aa4, which predate the linters; never add to it.
+# 9bb85aa4, which predate the linters; never add to it. If one of its directories moves, say so in lint/moved.sed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
-older=.ci/lint/older-files.txt
 golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 actionlint=github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
+older=$scratch/older
+sed -f .ci/lint/moved.sed .ci/lint/older-files.txt >"$older"
 
 # new_files PATTERN... prints the matching files that are not in the list, whether or not they are committed.
 new_files() {
@@ -123,8 +124,8 @@ check_workflows() {
 }
 
 check_api() {
-	if git ls-tree -r --name-only 9bb85aa4 | grep -vxFf - "$older"; then
-		echo "$older may only list files of commit 9bb85aa4, which does not have the files above"
+	if git ls-tree -r --name-only 9bb85aa4 | grep -vxFf - .ci/lint/older-files.txt; then
+		echo "older-files.txt may only list files of commit 9bb85aa4, which does not have the files above"
 		return 1
 	fi
 	.ci/apidiff.sh

@@ -13,8 +13,8 @@ if ! command -v goreleaser >/dev/null; then
 fi
 
 scratch=$(mktemp -d)
-trap 'rm -rf "$scratch" internal/bundle/site/*' EXIT
-rm -rf "$out" internal/bundle/site/*
+trap 'rm -rf "$scratch" internal/publish/bundle/site/*' EXIT
+rm -rf "$out" internal/publish/bundle/site/*
 mkdir -p "$out"
 
 cp -R dist "$scratch/site"
@@ -24,7 +24,7 @@ tar --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --for
 
 .ci/pack-npm.sh "$VERSION" dist "$out"
 
-cp -R dist/. internal/bundle/site/
+cp -R dist/. internal/publish/bundle/site/
 goreleaser release --snapshot --clean --parallelism 2 --timeout 2h
 cp build/goreleaser/{*.tar.gz,*.zip,checksums.txt} "$out/"
 ls -l "$out"

@@ -56,7 +56,7 @@ function format(template, ...args) {
 const translator = root => (template, ...args) => format(inUse.get(root)?.entries.get(template) ?? template, ...args);
 
 // Lists the text nodes and attributes of index.html. It runs before the page is mounted, so that nothing that Go paints
-// is ever looked up. internal/catalog/markup.go extracts the same texts.
+// is ever looked up. internal/publish/catalog/markup.go extracts the same texts.
 function textsOf(element) {
   if (element.matches('script, style, noscript, svg, code, kbd, pre, [translate=no]')) return [];
   const attributes = ['title', 'aria-label', 'placeholder'].map(name => element.getAttributeNode(name));

@@ -1,7 +1,7 @@
 // The guide's search. guide.js loads it, and it loads the index, when a reader first opens the dialog.
 
 /**
- * An entry of the index that internal/guide writes.
+ * An entry of the index that internal/publish/guide writes.
  * @typedef {{url: string, page: string, heading?: string, message?: string, text: string}} Section
  * @typedef {{section: Section, title: string, text: string, message: string}} Entry its strings are folded
  */

@@ -1,5 +1,5 @@
 // Fails if the site uses a feature that one of the oldest supported browsers lacks, by MDN's compatibility data.
-// It goes by name, and only knows a name as too new if everything of that name is. Syntax is internal/styles' job.
+// It goes by name, and only knows a name as too new if everything of that name is. Syntax is internal/publish/styles' job.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

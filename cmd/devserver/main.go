@@ -4,7 +4,7 @@
 //
 //	devserver [-addr 127.0.0.1:8080] [-no-watch] [-build=false] [-runs build/runs.db]
 //
-// It listens on the loopback interface only. internal/build compiles and watches, and internal/server answers requests.
+// It listens on the loopback interface only. internal/publish/build compiles and watches, and internal/publish/server answers requests.
 package main
 
 import (
@@ -20,12 +20,12 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/build"
-	"github.com/etcdscope/etcdscope/internal/guide"
-	"github.com/etcdscope/etcdscope/internal/helptext"
-	"github.com/etcdscope/etcdscope/internal/serve"
-	"github.com/etcdscope/etcdscope/internal/server"
-	"github.com/etcdscope/etcdscope/internal/styles"
+	"github.com/etcdscope/etcdscope/cmd/internal/helptext"
+	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
+	"github.com/etcdscope/etcdscope/internal/publish/styles"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
@@ -59,14 +59,14 @@ func run(ctx context.Context, addr, runs string, compile, watch bool) error {
 	if err != nil {
 		return err
 	}
-	listener, err := serve.Listen(addr)
+	listener, err := assets.Listen(addr)
 	if err != nil {
 		return err
 	}
 	out := filepath.Join(root, "build")
-	status := serve.NewStatus()
+	status := assets.NewStatus()
 	// While developing the first picture is made at each request, by the code with which the server was started.
-	pages := serve.New(serve.Config{Static: filepath.Join(root, "static"), Lessons: filepath.Join(root, "lessons"),
+	pages := assets.New(assets.Config{Static: filepath.Join(root, "static"), Lessons: filepath.Join(root, "lessons"),
 		Build: out, Status: status, Reload: watch, Fill: poster.Into, Styles: styles.Of(root).Bundle,
 		Guide: func(name string) ([]byte, error) { return guide.File(os.DirFS(root), name) }})
 	context.AfterFunc(ctx, status.Stop)
@@ -86,7 +86,7 @@ func run(ctx context.Context, addr, runs string, compile, watch bool) error {
 // worker builds, now and whenever a file changes.
 type worker struct {
 	root, out string
-	status    *serve.Status
+	status    *assets.Status
 }
 
 func (w worker) start(ctx context.Context, watch bool) {

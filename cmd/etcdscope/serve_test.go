@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/classtest"
+	"github.com/etcdscope/etcdscope/internal/testkit/classtest"
 )
 
 // TestMain lets the tests start this binary as the real program.

@@ -10,8 +10,8 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/etcdscope/etcdscope/internal/bundle"
-	"github.com/etcdscope/etcdscope/internal/helptext"
+	"github.com/etcdscope/etcdscope/cmd/internal/helptext"
+	"github.com/etcdscope/etcdscope/internal/publish/bundle"
 )
 
 var help = helptext.Command{

@@ -2,7 +2,7 @@ package check
 
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
 )
 
 // leadership is a term and the member that led it.

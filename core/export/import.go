@@ -14,7 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/textfile"
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
 )
 
 // lineBytesMax bounds a line of a trace. The first one has the whole tape: a script, and more of it in JSON.

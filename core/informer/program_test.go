@@ -11,7 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rest"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 )
 
 // program has an informer, or takes part in an election.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 )
 
 // TestMetrics holds the figures after a few requests against what has happened.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 )
 
 // TestAsTheRealOne holds an API server against what Kubernetes' own storage has answered in the same conversations:

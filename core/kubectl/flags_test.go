@@ -12,8 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // Manifests. All but the first name objects that newCluster creates.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // recordings are all of testdata.

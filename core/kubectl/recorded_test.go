@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // recorded is the time of all recordings: objects are 5 s old.

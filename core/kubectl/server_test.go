@@ -3,8 +3,8 @@ package kubectl
 import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // running is a process at an API server of ours.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // TestWhole carries out all lines at our API server. They print what the real ones have printed, but for what chance

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
 )
 
 // File is a lesson that a person takes: a run, a question that the run decides, and a state to bring about. Its texts

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/reflector"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/scripted"
+	"github.com/etcdscope/etcdscope/internal/testkit/scripted"
 )
 
 // TestScenarios: the same requests at the same instants as client-go's reflector, of which the scenarios were recorded

@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
 )
 
 // ServerAdd starts one more Kubernetes API server, on a machine of its own.

@@ -2,7 +2,7 @@
 package version
 
 // Current is the release that this source is or will become, as a semantic version. The first heading of CHANGELOG.md
-// names it too, and a test of internal/tidy compares them.
+// names it too, and a test of test/tidy compares them.
 const Current = "0.2.0"
 
 // Model is the version of the simulated behavior. Links, saved runs, traces and generated scripts record it. Releases

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/headless/swarm"
 )
 
 const ever = 1 << 40 // turns

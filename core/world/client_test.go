@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // TestClients holds runs of some seeds to what they promise.

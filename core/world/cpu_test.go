@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // writesAtLeader returns how many writes a leader of so many members takes a second from a thousand clients, once all

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/shell"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // checkScript runs a script, and fails the test for each line that does not hold.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // staleRead stops where a write is answered, and reads at the leader of before that instant, which does not ask a

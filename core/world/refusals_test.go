@@ -11,7 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // settled is a cluster of three that n1 leads, with one key at revision 2.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/serve"
+	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -22,8 +22,8 @@ func TestDevelopmentServerReloadsAndShowsBuildErrors(t *testing.T) {
 		}
 	}
 	write("one")
-	status := serve.NewStatus()
-	server := httptest.NewServer(serve.New(serve.Config{Static: static, Build: t.TempDir(), Status: status, Reload: true}))
+	status := assets.NewStatus()
+	server := httptest.NewServer(assets.New(assets.Config{Static: static, Build: t.TempDir(), Status: status, Reload: true}))
 	t.Cleanup(server.CloseClientConnections) // the page's stream of events would keep Close waiting
 	p := chromium.Open(t, server.URL, drive.Setting{})
 	p.See("p", "one")

@@ -16,8 +16,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/build"
-	"github.com/etcdscope/etcdscope/internal/build/optimized"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -116,7 +116,7 @@ func installRelease(t *testing.T, root, built string) {
 	dir, overlay := t.TempDir(), map[string]string{}
 	must(t, fs.WalkDir(os.DirFS(built), ".", func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
-			overlay[filepath.Join(root, "internal/bundle/site", name)] = filepath.Join(built, name)
+			overlay[filepath.Join(root, "internal/publish/bundle/site", name)] = filepath.Join(built, name)
 		}
 		return err
 	}))

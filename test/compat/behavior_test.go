@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
 	"github.com/etcdscope/etcdscope/web/figure"
 	"github.com/etcdscope/etcdscope/web/link"
 )

@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/classtest"
-	"github.com/etcdscope/etcdscope/internal/sitetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/classtest"
+	"github.com/etcdscope/etcdscope/internal/testkit/sitetest"
 )
 
 // start runs the worker, and returns its address.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/classtest"
+	"github.com/etcdscope/etcdscope/internal/testkit/classtest"
 )
 
 func fetch(t *testing.T, method, url, body string) (*http.Response, []byte) {

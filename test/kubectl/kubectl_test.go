@@ -16,7 +16,7 @@ import (
 	"k8s.io/kubectl/pkg/cmd"
 	"k8s.io/kubectl/pkg/cmd/util"
 
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // asKubectl is the variable that makes the test binary kubectl.

@@ -16,7 +16,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/recording"
+	"github.com/etcdscope/etcdscope/internal/testkit/recording"
 )
 
 // TestRecord carries out the command lines of one recording, which FILE names, and writes it again. Each has an API

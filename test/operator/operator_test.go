@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/etcdlog"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 func run(t *testing.T, file string) *world.World {
@@ -98,7 +98,7 @@ func TestIncidentsLogTheRealWarnings(t *testing.T) {
 			var warnings []string
 			for _, line := range run(t, "testdata/incidents/"+name+".etcd").Logs() {
 				checkFormat(t, &line)
-				if line.Kind.Level() > etcdlog.Info && !slices.Contains(warnings, line.Message) {
+				if line.Kind.Level() > etcd.LogInfo && !slices.Contains(warnings, line.Message) {
 					warnings = append(warnings, line.Message)
 				}
 			}
@@ -119,7 +119,7 @@ func TestIncidentsLogTheRealWarnings(t *testing.T) {
 
 var caller = regexp.MustCompile(`^[^ ]+\.go:\d+$`)
 
-func checkFormat(t *testing.T, line *etcdlog.Line) {
+func checkFormat(t *testing.T, line *etcd.LogLine) {
 	t.Helper()
 	var fields struct {
 		Caller, Msg, Took string

@@ -6,7 +6,7 @@
 // must keep what the API promises (ordered, unique, atomic, reliable, resumable, bookmarkable). They share no line with
 // core/check, which judges the same runs.
 //
-// Make makes the Run of a seed: the faults of internal/swarm, and requests of every kind that the model knows. Reports
+// Make makes the Run of a seed: the faults of internal/headless/swarm, and requests of every kind that the model knows. Reports
 // puts what the clients saw into the words of the model, Persisted what the members committed. What the model has no
 // word for is left out: deletions of ranges, defragmentation, failed reads, and lease grants whose outcome nobody
 // knows.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -31,11 +31,11 @@ func checkViews(f *lesson.File) error {
 	}
 	for _, name := range names {
 		if words := strings.Fields(name); len(words) > 0 {
-			v := views.Find(words[0])
+			v := registry.Find(words[0])
 			if v == nil {
 				return msg.Errorf("there is no view %q", clip(words[0]))
 			}
-			if _, err := views.Configured(v, words[1:]); err != nil {
+			if _, err := registry.Configured(v, words[1:]); err != nil {
 				return err
 			}
 		}
@@ -52,7 +52,7 @@ func (e *Engine) turnTo(page int, replayed bool) {
 	}
 	words := strings.Fields(t.ViewShown())
 	e.show(words[0])
-	e.stage.models[e.stage.view.ID], _ = views.Configured(e.stage.view, words[1:]) // see checkViews
+	e.stage.models[e.stage.view.ID], _ = registry.Configured(e.stage.view, words[1:]) // see checkViews
 	e.made.view = nil
 	if t.Played < t.Page/2 {
 		t.Playing, t.Performance = true, nil
@@ -92,7 +92,7 @@ func (e *Engine) replayStep() {
 	for there := e.run.SeekTurn(e.learns.stepTurn, portion); !there; {
 		there = e.run.Continue(portion)
 	}
-	e.play.replay = &pace.Replay{From: t.Since, Most: views.ReplayTime(e.stage.view, strings.Fields(t.ViewShown()))}
+	e.play.replay = &pace.Replay{From: t.Since, Most: registry.ReplayTime(e.stage.view, strings.Fields(t.ViewShown()))}
 	e.play.playing, e.play.left, t.Playing = true, true, true
 }
 

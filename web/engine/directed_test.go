@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -51,12 +51,12 @@ func TestDirectedLessons(t *testing.T) {
 func (l *learner) seesWhatIsPointedAt() {
 	l.t.Helper()
 	f := l.tick(0).Frame
-	m, err := views.Decode(f)
+	m, err := registry.Decode(f)
 	if err != nil {
 		l.t.Fatal(err)
 	}
 	for _, size := range []scene.Size{{W: 390, H: 400}, {W: 700, H: 340}, {W: 840, H: 560}} {
-		p := views.Draw(m, f, size, nil)
+		p := registry.Draw(m, f, size, nil)
 		var ids []string
 		for _, s := range p.Shapes {
 			ids = append(ids, s.ID)

@@ -27,8 +27,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -79,7 +79,7 @@ type making struct {
 	frame    time.Time // when
 	panel    time.Time // when there was a frame with the content of the panel
 	timeline wire.Timeline
-	view     *viewer.View // whose model was sent last
+	view     *viewdef.View // whose model was sent last
 }
 
 // frameInterval bounds how often a frame is made while playing.
@@ -98,7 +98,7 @@ var newClock = func() func() time.Time { return time.Now }
 func New(panels []view.Panel) *Engine {
 	e := &Engine{panels: panels, now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.play.speed, e.lens.Lesson = panels[0].ID, wire.Adaptive, lesson.Begin(lesson.FirstMinute)
-	e.lens.Course, e.stage.view = &e.learns.Course, &views.All[0]
+	e.lens.Course, e.stage.view = &e.learns.Course, &registry.All[0]
 	e.beginFirst(config.Default())
 	return e
 }

@@ -6,21 +6,21 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // stage is the view that is shown, and the state of those that have been shown in this run.
 type stage struct {
-	view     *viewer.View
-	models   map[string]viewer.Model
+	view     *viewdef.View
+	models   map[string]viewdef.Model
 	signals  []string // views that a command has concerned since they were last shown
 	noTables bool     // the page shows neither a detail table nor the events
 }
 
-func (s *stage) model() viewer.Model {
+func (s *stage) model() viewdef.Model {
 	if s.models[s.view.ID] == nil {
 		s.models[s.view.ID] = s.view.New()
 	}
@@ -28,18 +28,18 @@ func (s *stage) model() viewer.Model {
 }
 
 // reset forgets everything about the previous run.
-func (s *stage) reset() { s.models, s.signals = map[string]viewer.Model{}, nil }
+func (s *stage) reset() { s.models, s.signals = map[string]viewdef.Model{}, nil }
 
 func (s *stage) adjust(a wire.Action) {
-	if m, ok := s.model().(viewer.Adjustable); ok {
+	if m, ok := s.model().(viewdef.Adjustable); ok {
 		m.Adjust(action.Adjust{Setting: a.Setting, Number: a.N, Text: clip(a.Text)})
 	}
 }
 
 // signal marks the other views that show the effect of a command.
 func (s *stage) signal(c script.Command) {
-	for i := range views.All {
-		if v := &views.All[i]; v != s.view && v.Concerns != nil && v.Concerns(c) && !slices.Contains(s.signals, v.ID) {
+	for i := range registry.All {
+		if v := &registry.All[i]; v != s.view && v.Concerns != nil && v.Concerns(c) && !slices.Contains(s.signals, v.ID) {
 			s.signals = append(s.signals, v.ID)
 		}
 	}
@@ -49,7 +49,7 @@ func (s *stage) signal(c script.Command) {
 // it is.
 func (e *Engine) show(id string) {
 	e.lens.Panel = id
-	if v := views.Find(id); v != nil {
+	if v := registry.Find(id); v != nil {
 		e.stage.view = v
 		e.stage.signals = slices.DeleteFunc(slices.Clone(e.stage.signals), func(id string) bool { return id == v.ID })
 	}
@@ -57,7 +57,7 @@ func (e *Engine) show(id string) {
 
 // shows reports whether there is a view or a detail table with an ID.
 func (e *Engine) shows(id string) bool {
-	return views.Find(id) != nil || slices.ContainsFunc(e.panels, func(p view.Panel) bool { return p.ID == id })
+	return registry.Find(id) != nil || slices.ContainsFunc(e.panels, func(p view.Panel) bool { return p.ID == id })
 }
 
 // shown is the ID that makes a link show the same again.

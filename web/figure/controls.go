@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -173,7 +173,7 @@ func (f *Figure) act(a action.Action) error {
 	case action.Run:
 		return f.typed(a.Script)
 	case action.Adjust:
-		if m, ok := f.model.(viewer.Adjustable); ok {
+		if m, ok := f.model.(viewdef.Adjustable); ok {
 			m.Adjust(a)
 			f.caption = ""
 		}

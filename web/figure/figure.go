@@ -16,8 +16,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -48,14 +48,14 @@ func (m *Mistake) Error() string {
 type Figure struct {
 	spec     Spec
 	catalog  *tr.Catalog
-	view     *viewer.View // nil for the console
+	view     *viewdef.View // nil for the console
 	options  []string
 	controls []string
 	program  *program
 	settings map[string]string // that replace those of the script's config line
 
 	run   *run.Run
-	model viewer.Model
+	model viewdef.Model
 	steps int      // how many have been pressed
 	since sim.Time // when the commands in the transcript began
 	task  *task    // nil if no script is running
@@ -103,8 +103,8 @@ func prepare(spec Spec) (*Figure, error) {
 
 // Views returns the names that a Spec's View can begin with.
 func Views() (ids []string) {
-	for i := range views.All {
-		ids = append(ids, views.All[i].ID)
+	for i := range registry.All {
+		ids = append(ids, registry.All[i].ID)
 	}
 	return append(ids, consoleView)
 }
@@ -114,14 +114,14 @@ const consoleView = "console"
 // show chooses the view and its options.
 func (f *Figure) show(text string) error {
 	id, rest, _ := strings.Cut(strings.Join(strings.Fields(text), " "), " ")
-	v, options := views.Find(id), strings.Fields(rest)
+	v, options := registry.Find(id), strings.Fields(rest)
 	if v == nil && id != consoleView {
 		return &Mistake{Text: tr.T("Unknown view %q. The views are: %s.", id, strings.Join(Views(), ", "))}
 	}
-	var model viewer.Model
+	var model viewdef.Model
 	if v != nil {
 		var err error
-		if model, err = views.Configured(v, options); err != nil {
+		if model, err = registry.Configured(v, options); err != nil {
 			return &Mistake{Text: tr.Error(err)}
 		}
 	} else if len(options) > 0 {
@@ -156,7 +156,7 @@ func (f *Figure) Do(lines string) (output string, err error) {
 func (f *Figure) Link() string {
 	w, cfg := f.run.Head(), f.run.Config()
 	l := link.Run{Model: version.Model, At: w.Now()}
-	l.UI.Panel = cmp.Or(f.view, &views.All[0]).ID
+	l.UI.Panel = cmp.Or(f.view, &registry.All[0]).ID
 	cfg.Memory = 0 // it depends on the reader's machine
 	for _, p := range cfg.Pairs() {
 		l.Config = append(l.Config, link.Pair(p))

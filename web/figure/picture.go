@@ -2,7 +2,7 @@ package figure
 
 import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -39,7 +39,7 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 		c = picture.NewFigure(f.frame(), width, nil, how)
 	} else {
 		f.model.Project(f.run, view.Lens{Pace: f.pace(), Around: f.since})
-		c = views.DrawFigure(f.model, f.frame(), width, f.drawn, how)
+		c = registry.DrawFigure(f.model, f.frame(), width, f.drawn, how)
 		if c.Caption.Text == "" {
 			c.Caption.Text = c.Frame.Caption.Text
 		}

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/view"
 )
@@ -28,13 +28,13 @@ func (f *Figure) replay(turn uint64) {
 	}
 	f.draw(f.width()) // Makes room for the result.
 	f.arrive(f.run.SeekTurn(turn, slice))
-	f.replaying, f.replayed = true, pace.Replay{From: f.run.World().Now(), Most: views.ReplayTime(f.view, f.options)}
+	f.replaying, f.replayed = true, pace.Replay{From: f.run.World().Now(), Most: registry.ReplayTime(f.view, f.options)}
 }
 
 // pass lets wall time pass, and computes until pause says so.
 func (f *Figure) pass(elapsed time.Duration, pause func() bool) {
 	elapsed = min(elapsed, 100*time.Millisecond) // A tab that has slept does not leap.
-	f.player.Clock.Stretch = viewer.Brisk
+	f.player.Clock.Stretch = viewdef.Brisk
 	if f.view != nil {
 		f.player.Clock.Stretch = f.view.Pace
 	}

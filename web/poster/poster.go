@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/engine"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/page"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -37,7 +37,7 @@ var pictures = []struct {
 func Into(index []byte) ([]byte, error) {
 	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true,
 		Latest: true})
-	model, err := views.Decode(reply.Frame)
+	model, err := registry.Decode(reply.Frame)
 	if err != nil {
 		return nil, fmt.Errorf("poster: %w", err)
 	}
@@ -55,10 +55,10 @@ func Into(index []byte) ([]byte, error) {
 }
 
 // drawn is the picture in all its sizes.
-func drawn(model viewer.Model, f *wire.Frame) string {
+func drawn(model viewdef.Model, f *wire.Frame) string {
 	var b strings.Builder
 	for _, p := range pictures {
-		picture := views.Draw(model, f, p.size, nil)
+		picture := registry.Draw(model, f, p.size, nil)
 		fmt.Fprintf(&b, `<svg class="scene %s" viewBox="0 0 %.1f %.1f">`, p.class, picture.Size.W,
 			p.size.H/picture.Scale)
 		shapes := picture.Shapes

@@ -12,7 +12,7 @@ import (
 
 	_ "github.com/ncruces/go-sqlite3/driver"
 
-	"github.com/etcdscope/etcdscope/internal/sitetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/sitetest"
 	"github.com/etcdscope/etcdscope/web/site"
 	"github.com/etcdscope/etcdscope/web/still"
 )

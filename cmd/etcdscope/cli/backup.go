@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/etcdscope/etcdscope/internal/server"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
 )
 
 func backup(args []string, s Streams) int {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/etcdconf"
+	"github.com/etcdscope/etcdscope/internal/ops/etcdconf"
 )
 
 // importConfig prints the first line of a script for the cluster that an etcd configuration describes.

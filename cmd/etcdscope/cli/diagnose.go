@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/etcdscope/etcdscope/internal/diagnose"
-	"github.com/etcdscope/etcdscope/internal/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 
 // diagnoseCluster prints the likely causes of what some files show, or the script that reproduces one.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/etcdscope/etcdscope/internal/diagnose"
-	"github.com/etcdscope/etcdscope/internal/diagnose/input"
-	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // reportWriter writes a report as text. Everything passes through input.Printable, because much of it is quoted.

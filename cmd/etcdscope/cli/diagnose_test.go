@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode"
 
-	"github.com/etcdscope/etcdscope/internal/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 
 const (

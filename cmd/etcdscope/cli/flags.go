@@ -11,8 +11,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/runner"
-	"github.com/etcdscope/etcdscope/internal/textfile"
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // flags makes a set of flags that prints mistakes to the user and leaves the exit code to us.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/internal/helptext"
+	"github.com/etcdscope/etcdscope/cmd/internal/helptext"
 )
 
 const (

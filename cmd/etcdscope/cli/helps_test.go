@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/server"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
 )
 
 // allCommands returns the command lines that have a --help, starting with the program itself.

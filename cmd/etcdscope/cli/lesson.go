@@ -3,7 +3,7 @@ package cli
 import (
 	"fmt"
 
-	"github.com/etcdscope/etcdscope/internal/lessons"
+	"github.com/etcdscope/etcdscope/internal/headless/lessons"
 )
 
 // lessonCheck takes lessons as a person would, and prints what the run said of their options, and what is wrong.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/etcdscope/etcdscope/internal/server"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
 )
 
 // Without --listen the server takes the first free port in this range. The same port on every start matters, because

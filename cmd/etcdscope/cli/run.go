@@ -9,8 +9,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/budget"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/budget"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 // runScript carries out a script and prints what happened, as a transcript or as JSON lines.

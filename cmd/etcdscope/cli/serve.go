@@ -13,8 +13,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/etcdscope/etcdscope/internal/bundle"
-	"github.com/etcdscope/etcdscope/internal/server"
+	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
 )
 
 // serveSite runs the server until it is interrupted.

@@ -13,7 +13,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/server"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
 )
 
 // serveOptions holds the checked flags of `etcdscope serve`.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/headless/swarm"
 )
 
 // swarmRuns searches for broken rules with random runs.

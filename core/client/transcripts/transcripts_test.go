@@ -5,7 +5,7 @@ package transcripts_test
 import (
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/runner/document"
+	"github.com/etcdscope/etcdscope/internal/headless/runner/document"
 )
 
 // TestTranscripts shows what a client does and what it receives.

@@ -5,7 +5,7 @@ package transcripts_test
 import (
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/runner/document"
+	"github.com/etcdscope/etcdscope/internal/headless/runner/document"
 )
 
 // TestTranscripts shows what a member does and in which order, as a person at the page would see it.

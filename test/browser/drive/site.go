@@ -12,12 +12,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/build"
-	"github.com/etcdscope/etcdscope/internal/build/optimized"
-	"github.com/etcdscope/etcdscope/internal/bundle"
-	"github.com/etcdscope/etcdscope/internal/guide"
-	"github.com/etcdscope/etcdscope/internal/serve"
-	"github.com/etcdscope/etcdscope/internal/styles"
+	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
+	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/styles"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
@@ -52,23 +52,23 @@ func Serve(ctx context.Context) (*Site, error) {
 		s.Close()
 		return nil, err
 	}
-	listener, err := serve.Listen("127.0.0.1:0")
+	listener, err := assets.Listen("127.0.0.1:0")
 	if err != nil {
 		s.Close()
 		return nil, err
 	}
 	handler := http.NewServeMux()
-	config := serve.Config{Static: filepath.Join(root, "static"), Build: built,
-		Lessons: filepath.Join(root, "lessons"), Status: serve.NewStatus(), Fill: poster.Into,
+	config := assets.Config{Static: filepath.Join(root, "static"), Build: built,
+		Lessons: filepath.Join(root, "lessons"), Status: assets.NewStatus(), Fill: poster.Into,
 		Styles: styles.Of(root).Bundle,
 		Guide:  func(name string) ([]byte, error) { return guide.File(os.DirFS(root), name) }}
-	handler.Handle("/", serve.New(config))
+	handler.Handle("/", assets.New(config))
 	config.Lessons = filepath.Join(root, "core", "lesson", "testdata")
-	handler.Handle("/"+OpenEnded, http.StripPrefix("/"+strings.TrimSuffix(OpenEnded, "/"), serve.New(config)))
+	handler.Handle("/"+OpenEnded, http.StripPrefix("/"+strings.TrimSuffix(OpenEnded, "/"), assets.New(config)))
 	handler.Handle("/"+OpenEnded+"lessons/{language}/catalog.txt", catalogOf(os.DirFS(config.Lessons)))
 	for _, name := range []string{"pair.html", "pair.css"} { // a document with two pages, under the same rules
-		handler.Handle("/"+name, serve.New(serve.Config{Static: filepath.Join(root, "test", "browser", "testdata"),
-			Build: built, Status: serve.NewStatus()}))
+		handler.Handle("/"+name, assets.New(assets.Config{Static: filepath.Join(root, "test", "browser", "testdata"),
+			Build: built, Status: assets.NewStatus()}))
 	}
 	s.URL = fmt.Sprintf("http://%s/", listener.Addr())
 	s.server = &http.Server{Handler: handler, ReadHeaderTimeout: 5 * time.Second}
@@ -95,7 +95,7 @@ func catalogOf(lessons fs.FS) http.HandlerFunc {
 
 func wasmstrip(ctx context.Context, root, name string, flags ...string) error {
 	cmd := exec.CommandContext(ctx, "go", append(append([]string{"run", "."}, flags...), "-o", name, name)...)
-	cmd.Dir = filepath.Join(root, "internal", "wasmstrip")
+	cmd.Dir = filepath.Join(root, "internal", "publish", "wasmstrip")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("wasmstrip: %w\n%s", err, text)
 	}

@@ -1,4 +1,4 @@
-// Package shipped_test checks the browser binary that ships, after internal/wasmstrip has rewritten it, against native
+// Package shipped_test checks the browser binary that ships, after internal/publish/wasmstrip has rewritten it, against native
 // results. It runs the binary in Node, speaks the page's protocol to it, and opens runs as links. It does so for each
 // tested version of Go, and also checks the binary's size.
 package shipped_test
@@ -22,9 +22,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/build"
-	"github.com/etcdscope/etcdscope/internal/build/optimized"
-	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/headless/swarm"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"

@@ -11,7 +11,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
 
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 	"github.com/etcdscope/etcdscope/test/kube/real"
 )
 

@@ -26,7 +26,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 )
 
 // Player does with the real storage what a kubetest.Player has done with ours.

@@ -24,7 +24,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	ours "github.com/etcdscope/etcdscope/core/reflector"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/scripted"
+	"github.com/etcdscope/etcdscope/internal/testkit/scripted"
 )
 
 // client is what client-go's reflector takes for an API server.

@@ -13,7 +13,7 @@ import (
 	"k8s.io/klog/v2"
 
 	ours "github.com/etcdscope/etcdscope/core/reflector"
-	"github.com/etcdscope/etcdscope/internal/scripted"
+	"github.com/etcdscope/etcdscope/internal/testkit/scripted"
 )
 
 var (

@@ -29,7 +29,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
 )
 
 // store is our API server as the storage that the tests expect. Reads and watches are its own. Writes go to its etcd as

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 )
 
 func main() {

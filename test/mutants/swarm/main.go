@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/headless/swarm"
 )
 
 func main() {

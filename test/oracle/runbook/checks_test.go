@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // check runs a block that only looks. What matters is what it prints, since many report a fault by failing.

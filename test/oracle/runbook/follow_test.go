@@ -5,7 +5,7 @@ package runbook
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // progress is an operator's place in a recipe. A test has to take every step, in the recipe's order.

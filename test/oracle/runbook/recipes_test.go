@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 const threeHealthy = `(?s)(is healthy.*){3}`

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/shell"
-	"github.com/etcdscope/etcdscope/internal/runbook"
-	"github.com/etcdscope/etcdscope/internal/runner"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // simulatedCluster is the simulator, with the names and addresses of the real cluster.

@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/internal/swarm"
+	"github.com/etcdscope/etcdscope/internal/headless/swarm"
 )
 
 // What nobody should ask, and somebody does: what the swarm draws (swarm.Odd), and the same call twice.

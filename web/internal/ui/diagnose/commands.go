@@ -3,7 +3,7 @@ package diagnose
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"

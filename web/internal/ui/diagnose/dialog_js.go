@@ -5,8 +5,8 @@ import (
 	"slices"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/internal/diagnose"
-	"github.com/etcdscope/etcdscope/internal/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"

@@ -8,13 +8,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 )
 
 // Tabs is the state of the tab row.
 type Tabs struct {
-	Views   []*viewer.View // those that are offered
+	Views   []*viewdef.View // those that are offered
 	Current string
 	Signals []string
 
@@ -29,27 +29,27 @@ const phoneTabs = 4
 
 // NewTabs returns the tab row of a page that offers everything.
 func NewTabs() Tabs {
-	t := Tabs{Current: views.All[0].ID, Events: Toggle{Offered: true}, Details: Toggle{Offered: true}}
-	for i := range views.All {
-		t.Views = append(t.Views, &views.All[i])
+	t := Tabs{Current: registry.All[0].ID, Events: Toggle{Offered: true}, Details: Toggle{Offered: true}}
+	for i := range registry.All {
+		t.Views = append(t.Views, &registry.All[i])
 	}
 	return t
 }
 
 // Listed returns the views that have a tab. An occasional view has one while it is shown, or if there are only a few.
-func (t *Tabs) Listed() []*viewer.View {
-	return slices.DeleteFunc(slices.Clone(t.Views), func(v *viewer.View) bool {
+func (t *Tabs) Listed() []*viewdef.View {
+	return slices.DeleteFunc(slices.Clone(t.Views), func(v *viewdef.View) bool {
 		return v.Occasional && v.ID != t.Current && len(t.Views) > phoneTabs
 	})
 }
 
 // onPhone reports whether a phone shows the tab at a position. The current view takes the last place if it has to.
-func (t *Tabs) onPhone(listed []*viewer.View, i int) bool {
-	current := slices.IndexFunc(listed, func(v *viewer.View) bool { return v.ID == t.Current })
+func (t *Tabs) onPhone(listed []*viewdef.View, i int) bool {
+	current := slices.IndexFunc(listed, func(v *viewdef.View) bool { return v.ID == t.Current })
 	return i < phoneTabs-1 || i == max(current, phoneTabs-1)
 }
 
-func (t *Tabs) signal(v *viewer.View) any {
+func (t *Tabs) signal(v *viewdef.View) any {
 	return h.If(slices.Contains(t.Signals, v.ID), dot(""))
 }
 

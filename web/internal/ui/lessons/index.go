@@ -23,7 +23,7 @@ type Index struct {
 	Query, Topic string // what the list is limited to
 }
 
-// Read reads a catalog.txt, which internal/lessons writes.
+// Read reads a catalog.txt, which internal/headless/lessons writes.
 func (x *Index) Read(contents string) {
 	x.all = nil
 	for line := range strings.Lines(contents) {

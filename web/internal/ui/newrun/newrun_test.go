@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/etcdconf"
+	"github.com/etcdscope/etcdscope/internal/ops/etcdconf"
 )
 
 // TestEverySettingCanBeChosen holds the form for a new run to the table of settings: a new one needs a place there.

@@ -3,7 +3,7 @@ package share
 import (
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/internal/textfile"
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"

@@ -12,8 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/help"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -31,7 +31,7 @@ func (s *Shell) expose(tables []sidebar.Table) {
 	for _, t := range tables {
 		names = append(names, t.ID)
 	}
-	for _, v := range views.All {
+	for _, v := range registry.All {
 		if !slices.Contains(names, any(v.ID)) {
 			names = append(names, v.ID)
 		}
@@ -94,17 +94,17 @@ func (s *Shell) allows(a action.Action) bool {
 
 // offer limits the page to some views and tables, and shows the first.
 func (s *Shell) offer(ids []string) {
-	s.tabs.Views = slices.DeleteFunc(header.NewTabs().Views, func(v *viewer.View) bool {
-		return !slices.ContainsFunc(ids, func(id string) bool { return views.Find(id) == v })
+	s.tabs.Views = slices.DeleteFunc(header.NewTabs().Views, func(v *viewdef.View) bool {
+		return !slices.ContainsFunc(ids, func(id string) bool { return registry.Find(id) == v })
 	})
 	s.tabs.Events.Offered, s.tabs.Details.Offered = slices.Contains(ids, "events"), s.sidebar.Offer(ids)
 	s.sidebar.CloseAll()
 	s.sidebar.Unmute()
 	if len(s.tabs.Views) == 0 {
-		s.tabs.Views = []*viewer.View{&views.All[0]}
+		s.tabs.Views = []*viewdef.View{&registry.All[0]}
 	}
 	s.perform(action.Show{ID: s.tabs.Views[0].ID})
-	showable := func(id string) bool { return views.Find(id) != nil || sidebar.Standalone(id) }
+	showable := func(id string) bool { return registry.Find(id) != nil || sidebar.Standalone(id) }
 	if i := slices.IndexFunc(ids, showable); i >= 0 {
 		s.perform(action.Show{ID: ids[i]})
 	}

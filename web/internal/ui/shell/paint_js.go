@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
 	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
-	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -91,7 +91,7 @@ func (s *Shell) paintStage(f *wire.Frame) {
 		return
 	}
 	p := s.stage.Picture()
-	if s.welcome && f.View == views.All[0].ID {
+	if s.welcome && f.View == registry.All[0].ID {
 		s.env.Paint("caption", caption.Welcome())
 		s.env.Paint("tools", caption.WaysIn())
 	} else {
@@ -147,7 +147,7 @@ func (s *Shell) paintHeader(f *wire.Frame) {
 
 func (s *Shell) paintTabs(view string) {
 	t := &s.tabs
-	if offered, current := t.Views, views.Find(view); !slices.Contains(offered, current) {
+	if offered, current := t.Views, registry.Find(view); !slices.Contains(offered, current) {
 		t.Views = append(slices.Clip(offered), current)
 		if s.env.Frame.Lesson.ID == "" { // Only a lesson's view keeps its tab once it is left.
 			defer func() { t.Views = offered }()

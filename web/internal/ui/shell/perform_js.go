@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
 	"github.com/etcdscope/etcdscope/web/internal/ui/share"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
-	"github.com/etcdscope/etcdscope/web/internal/views"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,7 +48,7 @@ func (s *Shell) sent(a action.Action) {
 	case action.Show:
 		if sidebar.Standalone(a.ID) {
 			s.sidebar.OpenTable(a.ID)
-		} else if view := views.Find(a.ID); view != nil {
+		} else if view := registry.Find(a.ID); view != nil {
 			s.sidebar.ViewChosen(view)
 			if s.env.Frame != nil {
 				s.paintTabs(view.ID)

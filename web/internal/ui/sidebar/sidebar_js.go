@@ -8,8 +8,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/internal/ui/intent"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -60,13 +60,13 @@ func (s *Sidebar) ShowsTable() bool { return s.table != "" }
 // Offer limits the tables to some IDs, and reports whether that leaves any.
 func (s *Sidebar) Offer(ids []string) bool {
 	s.offered = slices.DeleteFunc(slices.Clone(s.all), func(t Table) bool {
-		view := views.Find(t.ID)
+		view := registry.Find(t.ID)
 		return !slices.Contains(ids, t.ID) && (view == nil || !slices.Contains(ids, view.ID))
 	})
 	return slices.ContainsFunc(s.offered, func(t Table) bool { return t.ID != diagram })
 }
 
-func (s *Sidebar) choices(view *viewer.View) []Table {
+func (s *Sidebar) choices(view *viewdef.View) []Table {
 	return Choices(slices.DeleteFunc(slices.Clone(s.all), func(t Table) bool {
 		return t.ID != s.table && !slices.ContainsFunc(s.offered, func(o Table) bool { return o.ID == t.ID })
 	}), view, s.table)
@@ -81,7 +81,7 @@ func (s *Sidebar) OpenTable(id string) {
 
 // ToggleTable opens the current view's table, or closes the table that is open.
 func (s *Sidebar) ToggleTable() {
-	view := views.Find(s.env.Frame.View)
+	view := registry.Find(s.env.Frame.View)
 	if s.table != "" {
 		s.table = ""
 		s.env.Ask(wire.Action{Kind: wire.Panel, Text: view.ID})
@@ -97,10 +97,10 @@ func (s *Sidebar) openDefault(choices []Table) {
 }
 
 // ViewChosen keeps an open table useful after a change of view.
-func (s *Sidebar) ViewChosen(view *viewer.View) {
+func (s *Sidebar) ViewChosen(view *viewdef.View) {
 	switch choices := Choices(s.offered, view, ""); {
 	case s.table == "":
-	case views.Find(s.table) == nil && !s.standIn:
+	case registry.Find(s.table) == nil && !s.standIn:
 		s.OpenTable(s.table)
 	case len(choices) > 0:
 		s.openDefault(choices)
@@ -156,7 +156,7 @@ func (s *Sidebar) Follow(f *wire.Frame) {
 		return
 	}
 	s.named = f.Panel
-	switch own := views.Find(f.View).Tables; {
+	switch own := registry.Find(f.View).Tables; {
 	case f.Panel == s.table:
 	case Standalone(f.Panel) && (len(own) == 0 || own[0] != f.Panel):
 		s.table = f.Panel
@@ -177,7 +177,7 @@ func (s *Sidebar) PaintTable(f *wire.Frame) {
 	if s.table == "" || f.Panel != s.table {
 		return
 	}
-	s.env.Paint("tables", TableButtons(s.choices(views.Find(f.View)), s.table))
+	s.env.Paint("tables", TableButtons(s.choices(registry.Find(f.View)), s.table))
 	i := slices.IndexFunc(s.all, func(t Table) bool { return t.ID == s.table })
 	if i < 0 || f.Content == nil || f.Content == s.painted {
 		return

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -31,7 +31,7 @@ func Standalone(id string) bool {
 }
 
 // Choices returns the tables to choose from beside a view: its own, and then those that belong to no view.
-func Choices(all []Table, view *viewer.View, current string) (choices []Table) {
+func Choices(all []Table, view *viewdef.View, current string) (choices []Table) {
 	for _, own := range [...]bool{true, false} {
 		for _, t := range all {
 			general := Standalone(t.ID) && t.ID != "leases" || t.ID == current

@@ -7,8 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/internal/views"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -21,7 +21,7 @@ type Stage struct {
 
 	view    string
 	encoded *wire.Content // the model as it arrived
-	model   viewer.Model
+	model   viewdef.Model
 	picture *picture.Picture // nil before the first frame
 	fitted  fit
 
@@ -87,7 +87,7 @@ func (s *Stage) Paint(f *wire.Frame) error {
 // Draw lays out a frame, for ShowSome to put on the page.
 func (s *Stage) Draw(f *wire.Frame) error {
 	if f.Model != s.encoded {
-		model, err := views.Decode(f)
+		model, err := registry.Decode(f)
 		if err != nil {
 			return err
 		}
@@ -102,7 +102,7 @@ func (s *Stage) Draw(f *wire.Frame) error {
 		previous = nil
 	}
 	const least = 120 // A frame that is hidden has no size at all.
-	s.picture = views.Draw(s.model, f, scene.Size{W: max(s.size.W, 2*least), H: max(s.size.H, least)}, previous)
+	s.picture = registry.Draw(s.model, f, scene.Size{W: max(s.size.W, 2*least), H: max(s.size.H, least)}, previous)
 	if previous != nil && !s.network.animated {
 		s.network.animated = true
 		s.env.El("scene").ToggleClass("animated", true)

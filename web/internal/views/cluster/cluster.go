@@ -16,16 +16,16 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Cluster view.
-var View = viewer.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []string{"log", "start"}, Pace: 100,
-	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []string{"log", "start"}, Pace: 100,
+	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	c.Text = c.Frame.Summary + " " + m.countText()
 	if c.Figure != nil {

@@ -5,7 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
-// Configure implements viewer.Configurable. A figure can show just the network or just the log, and add the count of
+// Configure implements viewdef.Configurable. A figure can show just the network or just the log, and add the count of
 // acknowledgments and the applied values to the log.
 func (m *Model) Configure(option string) bool {
 	return option == "network" || option == "log" || option == "acks" || option == "applied"

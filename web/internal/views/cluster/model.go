@@ -82,7 +82,7 @@ func concerns(c script.Command) bool {
 	return false
 }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w, log := r.World(), view.Log(r, lens)
 	m.Voters, m.Running = len(inspect.Voters(w)), nil

@@ -19,13 +19,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Disk view.
-var View = viewer.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewer.Brisk, Costly: true,
-	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewdef.Brisk, Costly: true,
+	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	return inspect.Calls[api.Compaction](c) || inspect.Calls[api.Defragment](c) || inspect.Calls[api.Alarm](c)
@@ -52,10 +52,10 @@ type File struct {
 	Size, InUse int64 // 0: the member is down
 }
 
-// Adjust implements viewer.Adjustable. The only setting is the member that is shown.
+// Adjust implements viewdef.Adjustable. The only setting is the member that is shown.
 func (m *Model) Adjust(a action.Adjust) { m.chosen, m.Usage = int(a.Number), inspect.Usage{} }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
 	member := inspect.Foremost(w)

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	if m.Shown < 0 || m.Revision <= 1 {
 		m.invite(c)

@@ -5,7 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
 
-// Configure implements viewer.Configurable. A figure can name the member, and add the other parts of the view.
+// Configure implements viewdef.Configurable. A figure can name the member, and add the other parts of the view.
 func (m *Model) Configure(option string) bool {
 	if n := inspect.MemberNumber(option); n > 0 {
 		m.chosen = n

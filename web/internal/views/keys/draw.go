@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
 	if m.Revision <= 1 && len(m.Leases) == 0 {

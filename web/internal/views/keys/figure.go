@@ -6,7 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 )
 
-// Configure implements viewer.Configurable. A figure can show the database file, and only the keys with a prefix.
+// Configure implements viewdef.Configurable. A figure can show the database file, and only the keys with a prefix.
 func (m *Model) Configure(option string) bool {
 	if strings.HasPrefix(option, "/") {
 		m.Prefix = option

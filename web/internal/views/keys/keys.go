@@ -25,13 +25,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Keys view.
-var View = viewer.View{ID: "keys", Title: tr.Mark("Keys"), Tables: []string{"keys", "leases"}, Pace: viewer.Brisk,
-	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "keys", Title: tr.Mark("Keys"), Tables: []string{"keys", "leases"}, Pace: viewdef.Brisk,
+	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	return inspect.Calls[api.Put](c) || inspect.Calls[api.DeleteRange](c) || inspect.Calls[api.Txn](c) ||
@@ -87,7 +87,7 @@ const (
 	setPreview
 )
 
-// Adjust implements viewer.Adjustable.
+// Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
 	switch a.Setting {
 	case setEnd:
@@ -107,7 +107,7 @@ const (
 	watchersMost = 4
 )
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
 	member := inspect.Foremost(w)

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
 	if len(c.Frame.Servers) == 0 {

@@ -2,7 +2,7 @@ package kubernetes
 
 import "github.com/etcdscope/etcdscope/web/internal/picture"
 
-// Configure implements viewer.Configurable. A figure shows the control plane, or the steps of the latest command.
+// Configure implements viewdef.Configurable. A figure shows the control plane, or the steps of the latest command.
 func (m *Model) Configure(option string) bool { return option == "steps" }
 
 func (m *Model) drawFigure(c *picture.Canvas) {

@@ -19,13 +19,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Kubernetes view.
-var View = viewer.View{ID: "kubernetes", Title: tr.Mark("Kubernetes"), Tables: []string{"kubernetes"}, Pace: 30,
-	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "kubernetes", Title: tr.Mark("Kubernetes"), Tables: []string{"kubernetes"}, Pace: 30,
+	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	switch c.(type) {
@@ -113,7 +113,7 @@ const (
 	fewPods = 200
 )
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w, store := r.World(), mvcc.New()
 	m.Full = false

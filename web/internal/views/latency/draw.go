@@ -12,7 +12,7 @@ import (
 
 const summaryHeight = 200.0
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
 	if m.Write.Request == 0 && m.Count == 0 {

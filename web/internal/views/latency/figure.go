@@ -2,7 +2,7 @@ package latency
 
 import "github.com/etcdscope/etcdscope/web/internal/picture"
 
-// Configure implements viewer.Configurable. A figure shows one write, or the summary of the recent ones.
+// Configure implements viewdef.Configurable. A figure shows one write, or the summary of the recent ones.
 func (m *Model) Configure(option string) bool { return option == "summary" }
 
 func (m *Model) drawFigure(c *picture.Canvas) {

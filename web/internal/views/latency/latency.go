@@ -15,13 +15,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Latency view.
-var View = viewer.View{ID: "latency", Title: tr.Mark("Latency"), Pace: 50, Concerns: concerns,
-	New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "latency", Title: tr.Mark("Latency"), Pace: 50, Concerns: concerns,
+	New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	switch c.(type) {
@@ -68,7 +68,7 @@ var resourceOf = [monitor.Stages]int{monitor.Connect: network, monitor.ToMember:
 // recent is the length of the period that is summarized. It ends with the latest write.
 const recent = 10 * sim.Second
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	m.follow(r)

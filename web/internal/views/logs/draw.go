@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -18,7 +18,7 @@ import (
 
 var mono = picture.Code.Sized(12.5)
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.describe(c)
 	if c.Figure != nil {
@@ -119,8 +119,8 @@ func (m *Model) drawFilters(c *picture.Canvas, box scene.Rect) float64 {
 	return c.Choices("level", rest, level, levels)
 }
 
-func ink(level etcdlog.Level) picture.Color {
-	if level == etcdlog.Info {
+func ink(level etcd.LogLevel) picture.Color {
+	if level == etcd.LogInfo {
 		return picture.Muted
 	}
 	return picture.Bad
@@ -166,7 +166,7 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	switch card := (scene.Rect{X: box.X, Y: box.Y + 1, W: box.W, H: box.H - 2}); {
 	case m.Chosen != nil && m.Chosen.ID == row.ID:
 		c.Box(card, 5, picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data})
-	case level > etcdlog.Info:
+	case level > etcd.LogInfo:
 		c.Box(card, 5, picture.Paint{Fill: picture.BadSoft})
 	}
 	x, y := box.X+8, box.Y+13

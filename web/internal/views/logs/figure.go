@@ -5,15 +5,15 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
-// Configure implements viewer.Configurable. A figure can name a member and ask for warnings. A line must contain any
+// Configure implements viewdef.Configurable. A figure can name a member and ask for warnings. A line must contain any
 // other word.
 func (m *Model) Configure(option string) bool {
 	switch n := inspect.MemberNumber(option); {
@@ -27,8 +27,8 @@ func (m *Model) Configure(option string) bool {
 	return true
 }
 
-func (m *Model) passes(line *etcdlog.Line) bool {
-	return (!m.Warnings || line.Kind.Level() > etcdlog.Info) &&
+func (m *Model) passes(line *etcd.LogLine) bool {
+	return (!m.Warnings || line.Kind.Level() > etcd.LogInfo) &&
 		!slices.ContainsFunc(m.words, func(word string) bool { return !strings.Contains(line.Message+line.Fields, word) })
 }
 
@@ -55,7 +55,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		bottom = c.Preformatted(x, bottom, box.W-20, m.withNames(row.Message), mono.Heavy())
 		bottom = c.Preformatted(x, bottom, box.W-20, m.withNames(row.Detail), picture.Tick) + 6
 		paint := picture.Paint{Fill: picture.Panel, Stroke: picture.Rule, Width: 1}
-		if level > etcdlog.Info {
+		if level > etcd.LogInfo {
 			paint = picture.Paint{Fill: picture.BadSoft}
 		}
 		c.Begin("card " + strconv.Itoa(i))

@@ -11,20 +11,20 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Logs view.
-var View = viewer.View{ID: "logs", Title: tr.Mark("Logs"), Occasional: true, Pace: viewer.Brisk, Costly: true,
-	New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "logs", Title: tr.Mark("Logs"), Occasional: true, Pace: viewdef.Brisk, Costly: true,
+	New: func() viewdef.Model { return &Model{} }}
 
 // Model is a window on the members' logs.
 type Model struct {
@@ -53,7 +53,7 @@ type Row struct {
 	At, Since       int64
 	Record          uint64
 	Member          int
-	Kind            etcdlog.Kind
+	Kind            etcd.LogKind
 	Message, Detail string
 	Text            string // the whole line, if it is chosen
 	Count           int    // of its kind, in Frequent
@@ -70,7 +70,7 @@ const (
 // rowsMost is more than the tallest picture has room for.
 const rowsMost = 48
 
-// Adjust implements viewer.Adjustable.
+// Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
 	switch a.Setting {
 	case setMember:
@@ -86,13 +86,13 @@ func (m *Model) Adjust(a action.Adjust) {
 
 // place is where a line is in its member's log.
 type place struct {
-	*etcdlog.Line
+	*etcd.LogLine
 	index int
 }
 
 func (p place) id() string { return p.Host.String() + "." + strconv.Itoa(p.index) }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	m.Members = m.Members[:0]
@@ -165,7 +165,7 @@ func (m *Model) windowEnd(lines []place) int {
 
 func frequent(lines []place) (rows []Row) {
 	for _, p := range slices.Backward(lines) {
-		if p.Kind.Level() == etcdlog.Info {
+		if p.Kind.Level() == etcd.LogInfo {
 			continue
 		}
 		i := slices.IndexFunc(rows, func(r Row) bool { return r.Kind == p.Kind })

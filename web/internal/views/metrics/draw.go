@@ -18,7 +18,7 @@ var healthyBelow = map[string]int64{
 	"etcd_disk_backend_commit_duration_seconds": 25_000,
 }
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	if c.Figure != nil {
 		m.drawFigure(c)

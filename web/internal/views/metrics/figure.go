@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
 
-// Configure implements viewer.Configurable. A figure can name a member, and metrics by the beginnings of their names.
+// Configure implements viewdef.Configurable. A figure can name a member, and metrics by the beginnings of their names.
 func (m *Model) Configure(option string) bool {
 	switch {
 	case inspect.MemberNumber(option) > 0:

@@ -13,13 +13,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Metrics view.
-var View = viewer.View{ID: "metrics", Title: tr.Mark("Metrics"), Tables: []string{"metrics"}, Occasional: true,
-	Pace: viewer.Brisk, Costly: true, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "metrics", Title: tr.Mark("Metrics"), Tables: []string{"metrics"}, Occasional: true,
+	Pace: viewdef.Brisk, Costly: true, New: func() viewdef.Model { return &Model{} }}
 
 // Model is one dashboard.
 type Model struct {
@@ -72,7 +72,7 @@ const (
 	setHost
 )
 
-// Adjust implements viewer.Adjustable.
+// Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
 	if a.Setting == setHost {
 		m.chosen = a.Text
@@ -81,7 +81,7 @@ func (m *Model) Adjust(a action.Adjust) {
 	}
 }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	*m = Model{Dashboard: m.Dashboard, chosen: m.chosen, wanted: m.wanted, From: int64(w.Now()), To: int64(w.Now())}

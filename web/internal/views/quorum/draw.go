@@ -19,7 +19,7 @@ const (
 	noteHeight  = 24.0 // under a member
 )
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	verdict, _ := m.verdict()
 	c.Caption = picture.Caption{Bad: m.spare() < 0, Next: tr.T("Click a member to crash or restart it."),

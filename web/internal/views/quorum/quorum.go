@@ -16,13 +16,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Quorum view.
-var View = viewer.View{ID: "quorum", Title: tr.Mark("Quorum"), Pace: viewer.Brisk,
-	New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Pace: viewdef.Brisk,
+	New: func() viewdef.Model { return &Model{} }}
 
 // Model is what the view shows in addition to the frame's members.
 type Model struct {
@@ -32,7 +32,7 @@ type Model struct {
 	Alarmed   bool     // an alarm blocks writes
 }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	*m = Model{}

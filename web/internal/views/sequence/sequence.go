@@ -13,15 +13,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Sequence view.
-var View = viewer.View{ID: "sequence", Title: tr.Mark("Sequence"), Tables: []string{"diagram"}, Occasional: true,
-	Pace: 60, Costly: true, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "sequence", Title: tr.Mark("Sequence"), Tables: []string{"diagram"}, Occasional: true,
+	Pace: 60, Costly: true, New: func() viewdef.Model { return &Model{} }}
 
 // Model is the messages around an instant.
 type Model struct {
@@ -42,7 +42,7 @@ const (
 	toggleRepeats
 )
 
-// Adjust implements viewer.Adjustable.
+// Adjust implements viewdef.Adjustable.
 func (m *Model) Adjust(a action.Adjust) {
 	switch i := slices.Index(m.Folded, a.Text); {
 	case a.Setting == setAnchor:
@@ -58,7 +58,7 @@ func (m *Model) Adjust(a action.Adjust) {
 	}
 }
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if now := r.World().Now(); now != m.shownAt { // the picture follows time again
 		m.shownAt, m.Anchor = now, 0
@@ -76,7 +76,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 }
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	if c.Figure != nil {
 		m.drawFigure(c)

@@ -22,7 +22,7 @@ type chart struct {
 
 const eventsRoom = 74.0
 
-// Draw implements viewer.Model.
+// Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
 	m.offer(c)
 	if len(m.Direct)+len(m.Caches) == 0 {

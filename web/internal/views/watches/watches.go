@@ -22,14 +22,14 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewer"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Watches view.
-var View = viewer.View{ID: "watches", Title: tr.Mark("Watches"), Tables: []string{"watches"}, Pace: 4 * viewer.Brisk,
-	Concerns: concerns, New: func() viewer.Model { return &Model{} }}
+var View = viewdef.View{ID: "watches", Title: tr.Mark("Watches"), Tables: []string{"watches"}, Pace: 4 * viewdef.Brisk,
+	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	switch c.(type) {
@@ -67,7 +67,7 @@ const (
 	Down
 )
 
-// Adjust implements viewer.Adjustable. The only setting is whether to show the whole history.
+// Adjust implements viewdef.Adjustable. The only setting is whether to show the whole history.
 func (m *Model) Adjust(a action.Adjust) { m.Whole = a.Number != 0 }
 
 const (
@@ -75,7 +75,7 @@ const (
 	eventsMost   = 6
 )
 
-// Project implements viewer.Model.
+// Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w, store := r.World(), mvcc.New()
 	if member := inspect.Foremost(w); member != nil {
@@ -213,5 +213,5 @@ func kubeEvents(store *mvcc.Store, r kubeapi.Resource) (events []inspect.Event) 
 	return events[max(len(events)-eventsMost, 0):]
 }
 
-// Configure implements viewer.Configurable. A figure can list the latest events.
+// Configure implements viewdef.Configurable. A figure can list the latest events.
 func (m *Model) Configure(option string) bool { return option == "events" }

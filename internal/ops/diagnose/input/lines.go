@@ -1,0 +1,83 @@
+package input
+
+import (
+	"bufio"
+	"errors"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
+)
+
+// limited fails once more than BytesMax have been read through all readers that share its total.
+type limited struct {
+	file  io.Reader
+	total *int64
+}
+
+func (l *limited) Read(p []byte) (int, error) {
+	n, err := l.file.Read(p)
+	if *l.total += int64(n); *l.total > BytesMax {
+		return 0, ErrTooLarge
+	}
+	return n, err
+}
+
+// eachLine passes on the lines of a file in any common encoding, as printable UTF-8.
+func eachLine(file io.Reader, do func(string)) error {
+	decoded, err := textfile.NewReader(file)
+	if err != nil {
+		return err
+	}
+	buffered := bufio.NewReaderSize(decoded, lineMax)
+	for {
+		content, err := buffered.ReadSlice('\n')
+		line := strings.TrimSuffix(string(content), "\n")
+		for errors.Is(err, bufio.ErrBufferFull) {
+			_, err = buffered.ReadSlice('\n')
+		}
+		if len(content) > 0 {
+			// A UTF-16 file that follows others in one stream has a byte order mark, and NULs that Printable drops.
+			do(Printable(strings.TrimPrefix(strings.TrimPrefix(line, "\xff\xfe"), "\xfe\xff")))
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+}
+
+// Printable removes what could control a terminal or reorder the text around it: escape sequences, control characters
+// other than tab, and invisible formatting. It reads a byte that is not UTF-8 as Latin-1.
+func Printable(s string) string {
+	i := 0
+	for i < len(s) && (s[i] >= ' ' && s[i] < 0x7f || s[i] == '\t') {
+		i++
+	}
+	if i == len(s) {
+		return s
+	}
+	out := append(make([]byte, 0, len(s)), s[:i]...)
+	for i < len(s) {
+		c, size := utf8.DecodeRuneInString(s[i:])
+		if c == utf8.RuneError && size == 1 {
+			c = rune(s[i])
+		}
+		i += size
+		switch {
+		case c == 0x1b && strings.HasPrefix(s[i:], "["): // a color or a cursor movement, which ends with a letter
+			for i++; i < len(s) && s[i] >= ' ' && s[i] < '@'; i++ {
+			}
+			i++
+		case c == 0xa0:
+			out = append(out, ' ')
+		case c < ' ' && c != '\t', c >= 0x7f && c < 0xa0, c >= 0x200b && c <= 0x200f, c >= 0x2028 && c <= 0x202e,
+			c >= 0x2066 && c <= 0x2069, c == 0xfeff:
+		default:
+			out = utf8.AppendRune(out, c)
+		}
+	}
+	return string(out)
+}

@@ -1,0 +1,162 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
+)
+
+const (
+	membersMax = 64 // that are followed, counting the members that have been replaced over time
+	clusterMax = 9  // as in the simulator
+)
+
+// member is what is known about one member ID.
+type member struct {
+	id, name        string
+	peerURL         string
+	clientURLs      string
+	learner, listed bool                   // listed: it is in the output of member list
+	lines           [eventKinds]input.Line // the latest of each kind of event
+	state           memberState
+}
+
+func (m *member) label() string { return cmp.Or(m.name, m.id) }
+
+// source is a file, or the lines in it that a wrapper attributes to one host or pod. Many warnings don't name the
+// member that wrote them, so they are attributed to the source's member, if it has only one.
+type source struct {
+	origin string
+	member *member
+	mixed  bool  // it holds several members' logs
+	latest int64 // the time of its last line
+}
+
+func (s *source) name() string {
+	if s.member != nil && !s.mixed {
+		return cmp.Or(s.member.name, s.origin, s.member.id)
+	}
+	return s.origin
+}
+
+// roster is the members that the input mentions.
+type roster struct {
+	members  []*member
+	sources  []*source // of the current file
+	voters   int       // as the input states it, or 0
+	statedAt int64
+}
+
+func (r *roster) nextFile() { r.sources = nil }
+
+// get returns the member with an ID. It returns nil for no ID, or if there are too many members.
+func (r *roster) get(id string) *member {
+	for _, m := range r.members {
+		if m.id == id {
+			return m
+		}
+	}
+	if id == "" || id == "0" || len(id) > 16 || len(r.members) == membersMax {
+		return nil
+	}
+	r.members = append(r.members, &member{id: strings.Clone(id)})
+	return r.members[len(r.members)-1]
+}
+
+// observe learns about members from a line, and returns the line's source.
+func (r *roster) observe(e *input.Entry) *source {
+	i := slices.IndexFunc(r.sources, func(s *source) bool { return s.origin == e.Origin })
+	if i < 0 && len(r.sources) == membersMax || !e.Server {
+		return &source{}
+	} else if i < 0 {
+		i, r.sources = len(r.sources), append(r.sources, &source{origin: strings.Clone(e.Origin)})
+	}
+	s := r.sources[i]
+	s.mixed, s.latest = s.mixed || e.At < s.latest-second, e.At // Time goes back where another log begins.
+	if m := r.get(e.Field("local-member-id")); m != nil {
+		s.mixed, s.member = s.mixed || s.member != nil && s.member != m, m
+		if _, name, ok := strings.Cut(e.Field("local-member-attributes"), "{Name:"); ok {
+			name, _, _ = strings.Cut(name, " ")
+			m.name = strings.Clone(name)
+		}
+	}
+	switch e.Message {
+	case "switched to configuration":
+		if e.At >= r.statedAt {
+			r.voters, r.statedAt = len(strings.Fields(e.Field("voters"))), e.At
+		}
+	case "added member":
+		r.locate(e.Field("added-peer-id"), e.Field("added-peer-peer-urls"))
+	case "added remote peer":
+		r.locate(e.Field("remote-peer-id"), e.Field("remote-peer-urls"))
+	case "failed to reach the peer URL":
+		r.locate(e.Field("remote-member-id"), strings.TrimSuffix(e.Field("address"), "/version"))
+	}
+	return s
+}
+
+func (r *roster) locate(id, urls string) {
+	if m := r.get(id); m != nil && m.peerURL == "" {
+		m.peerURL, _, _ = strings.Cut(strings.Clone(urls), ",")
+	}
+}
+
+// complete adds what etcdctl's output and the --initial-cluster flag say.
+func (r *roster) complete(in *input.Reader, initialCluster string) {
+	if len(in.Members) > 0 {
+		r.voters = 0
+	}
+	for _, row := range in.Members {
+		if m := r.get(row.ID); m != nil {
+			m.name, m.clientURLs, m.learner, m.listed = row.Name, row.ClientURLs, row.Learner, true
+			if m.peerURL, _, _ = strings.Cut(row.PeerURLs, ","); !row.Learner {
+				r.voters++
+			}
+		}
+	}
+	for _, row := range in.Statuses {
+		if m := r.get(row.ID); m != nil {
+			m.clientURLs += "," + row.Endpoint
+		}
+	}
+	for _, peer := range peers(initialCluster) {
+		for _, m := range r.members {
+			if m.name == "" && m.peerURL == peer.URL {
+				m.name = peer.Name
+			}
+		}
+	}
+	r.voters = cmp.Or(r.voters, len(peers(initialCluster)))
+}
+
+// serving returns the member that has a client endpoint, or nil.
+func (r *roster) serving(endpoint string) *member {
+	for _, m := range r.members {
+		for url := range strings.SplitSeq(m.clientURLs, ",") {
+			if url != "" && (url == endpoint || strings.HasSuffix(url, "//"+endpoint)) {
+				return m
+			}
+		}
+	}
+	return nil
+}
+
+// at returns the label of the member that has a client endpoint, or else the endpoint.
+func (r *roster) at(endpoint string) string {
+	if m := r.serving(endpoint); m != nil && m.name != "" {
+		return m.name
+	}
+	return endpoint
+}
+
+// size returns the number of voting members: as stated, or else those that the input mentions.
+func (r *roster) size() (n int) {
+	for _, m := range r.members {
+		if !m.state.removed {
+			n++
+		}
+	}
+	return cmp.Or(r.voters, n)
+}

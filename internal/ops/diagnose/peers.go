@@ -1,0 +1,237 @@
+package diagnose
+
+import (
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
+)
+
+// These rules read the replayed timeline.
+
+// stuckAfter is how many elections in a row show that a member is not getting votes. Two can be a split vote.
+const stuckAfter = 4
+
+// leaderless returns a member's series of failed elections, or nil.
+func (s *memberState) leaderless() *campaign {
+	switch {
+	case s.removed:
+	case s.campaign.elections >= stuckAfter, s.campaign.hadLeader && s.campaign.elections >= stuckAfter-1:
+		return &s.campaign
+	case s.pastCampaign.elections >= stuckAfter:
+		return &s.pastCampaign
+	}
+	return nil
+}
+
+// isolated reports whether a member kept calling elections while other members were running without it: they could not
+// reach it, or they elected a leader and kept it.
+func (a *Analysis) isolated(m *member) bool {
+	c := m.state.leaderless()
+	if c == nil {
+		return false
+	}
+	for _, other := range a.roster.members {
+		s := &other.state
+		if other != m && s.leaderless() == nil && s.outage.from == 0 && s.joinedAt > c.from-5*second && s.joinedAt < c.to &&
+			c.hadLeader {
+			return true
+		}
+	}
+	return c.reported
+}
+
+// unreachable returns the members that were still unreachable at the end of the input. It leaves out those that look so
+// only from the wrong side of a partition, and the last moments of a cluster that is being shut down.
+func (a *Analysis) unreachable() (list []*member) {
+	for _, m := range a.roster.members {
+		if a.isolated(m) {
+			return nil
+		}
+		s := &m.state
+		planned := distance(s.outage.from, a.timeline.stoppedAt) < 5*second && a.timeline.end-s.outage.from < 5*second
+		if s.outage.from != 0 && !s.removed && !planned && s.leaderless() != &s.campaign &&
+			(m.listed || len(a.in.Members) == 0) {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// isDown reports whether an outage looks like a process that has exited.
+func (o *outage) isDown() bool {
+	return o.kinds[refused] || o.kinds[dropped] && !o.kinds[unanswered] && !o.kinds[unroutable]
+}
+
+// outage adds a member's outage to the evidence.
+func (e *Evidence) outage(m *member, o *outage) {
+	e.blame(m.label())
+	for _, kind := range [...]eventKind{refused, unroutable, unanswered, dropped, lost} {
+		if o.kinds[kind] {
+			e.quote(m.lines[kind])
+		}
+	}
+	if o.to-o.from >= second {
+		e.Detail = msg.New("for at least %s", text.Span(o.to-o.from))
+	}
+}
+
+func peerDown(a *Analysis, e *Evidence) {
+	for _, m := range a.unreachable() {
+		if m.state.outage.isDown() {
+			e.outage(m, &m.state.outage)
+		}
+	}
+}
+
+func peerUnroutable(a *Analysis, e *Evidence) {
+	for _, m := range a.unreachable() {
+		if o := &m.state.outage; !o.isDown() && (o.kinds[unroutable] || !o.kinds[unanswered]) {
+			e.outage(m, o)
+		}
+	}
+}
+
+// peerSilent also counts an outage that has ended, since a stall leaves few other traces.
+func peerSilent(a *Analysis, e *Evidence) {
+	silent := func(o *outage) bool { return o.kinds[unanswered] && !o.kinds[refused] && !o.kinds[unroutable] }
+	for _, m := range a.unreachable() {
+		if silent(&m.state.outage) {
+			e.outage(m, &m.state.outage)
+		}
+	}
+	for _, m := range a.roster.members {
+		if o := &m.state.pastOutage; silent(o) && !o.kinds[started] && m.state.leaderless() == nil {
+			e.outage(m, o)
+		}
+	}
+}
+
+func peerReturned(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if o := &m.state.pastOutage; o.kinds[dropped] && o.isDown() && m.state.outage.from == 0 && !m.state.removed {
+			e.outage(m, o)
+		}
+	}
+}
+
+func peerNeverJoined(a *Analysis, e *Evidence) {
+	for _, m := range a.unreachable() {
+		if m.state.fresh {
+			e.quote(m.lines[added])
+			e.outage(m, &m.state.outage)
+		}
+	}
+}
+
+func peerNeverProbed(a *Analysis, e *Evidence) {
+	for _, m := range a.unreachable() {
+		if o := &m.state.outage; o.kinds[neverSeen] && !m.state.known && m.clientURLs == "" {
+			e.blame(m.label())
+			e.quote(m.lines[neverSeen])
+		}
+	}
+}
+
+// majorityDown needs the cluster's size to be stated, or some sign of a missing leader. Otherwise the two silent
+// members in one log could be two of five.
+func majorityDown(a *Analysis, e *Evidence) {
+	var down []*member
+	for _, m := range a.unreachable() {
+		if !m.learner && (m.state.outage.isDown() || m.state.outage.kinds[unroutable] && a.roster.voters > 0 &&
+			len(a.in.Statuses) > 1) {
+			down = append(down, m)
+		}
+	}
+	var signs Evidence
+	noElection(a, &signs)
+	size, leaderless := a.roster.size(), len(signs.Lines) > 0 || a.hit("stepped-down").count > 0
+	if len(down) == 0 || 2*(size-len(down)) > size || !leaderless && (a.roster.voters == 0 || len(down) == size) {
+		return
+	}
+	for _, m := range down {
+		if !leaderless && !m.state.outage.kinds[refused] {
+			*e = Evidence{}
+			return
+		}
+		e.outage(m, &m.state.outage)
+	}
+	e.Detail = msg.New("%d of %d members", len(down), max(size, len(down)))
+}
+
+// majorityReturned finds a loss of quorum that has ended: a member had no leader while its peers were down.
+func majorityReturned(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if c := m.state.leaderless(); c == &m.state.pastCampaign && !a.isolated(m) {
+			var found Evidence
+			for _, peer := range a.roster.members {
+				if o := &peer.state.pastOutage; o.from != 0 && o.isDown() && o.from < c.to && o.to > c.from-5*second {
+					found.outage(peer, o)
+				}
+			}
+			if 2*len(found.Members) >= a.roster.size() {
+				*e = found
+			}
+		}
+	}
+}
+
+func noElection(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if c := m.state.leaderless(); c != nil {
+			e.campaign(m, c)
+		}
+	}
+}
+
+func memberIsolated(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if a.isolated(m) {
+			e.campaign(m, m.state.leaderless())
+			e.quote(m.lines[unanswered], m.lines[unroutable], m.lines[refused])
+		}
+	}
+}
+
+func (e *Evidence) campaign(m *member, c *campaign) {
+	e.blame(m.label())
+	e.quote(m.lines[lostLeader], m.lines[campaigned])
+	e.Detail = msg.New("%s elections in %s", count(c.elections), text.Span(c.to-c.from))
+}
+
+// recurs reports whether a member had some kind of event four times within a quarter of an hour, which is what the
+// alert etcdHighNumberOfLeaderChanges counts. An event for which excuses is true starts the count over.
+func (t *timeline) recurs(m *member, kind eventKind, excuses func(eventKind) bool) bool {
+	const often, window = 4, 15 * minute
+	var times []int64
+	for _, e := range t.events {
+		if excuses(e.kind) {
+			times = times[:0]
+		} else if e.kind == kind && e.member == m {
+			if times = append(times, e.at); len(times) >= often && e.at-times[len(times)-often] <= window {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// frequentElections leaves out those that restarts, crashes and transfers explain.
+func frequentElections(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if a.hit("leader-transfer").count < 2 &&
+			a.timeline.recurs(m, lostLeader, func(kind eventKind) bool { return kind <= stopping || kind == refused }) {
+			e.quote(m.lines[lostLeader], m.lines[joined])
+		}
+	}
+}
+
+func restartLoop(a *Analysis, e *Evidence) {
+	for _, m := range a.roster.members {
+		if a.timeline.recurs(m, restarted, func(eventKind) bool { return false }) {
+			e.quote(m.lines[restarted])
+			e.blame(m.label())
+		}
+	}
+}
+
+// crashed finds a panic or a fatal error that no other rule knows.
+func crashed(a *Analysis, e *Evidence) { e.quote(a.crash) }

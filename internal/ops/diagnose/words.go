@@ -1,0 +1,127 @@
+package diagnose
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
+)
+
+// The sentences that the page and the command line share.
+
+// Headline sums up the report in a few words.
+func (r *Report) Headline() msg.Text {
+	switch r.Verdict {
+	case NothingWrong:
+		return msg.New("Nothing wrong found")
+	case Unexplained:
+		return msg.New("No known cause fits these errors")
+	case Unrecognized:
+		return msg.New("Nothing to diagnose")
+	case Undecided:
+		return msg.New("The evidence cannot decide")
+	}
+	if f := &r.Findings[0]; f.Likely {
+		return msg.New("Most likely: %v", msg.Marked(f.Cause.Title))
+	}
+	return msg.New("Possibly: %v", msg.Marked(r.Findings[0].Cause.Title))
+}
+
+// Advice says how far the verdict goes, and what other input would help. It may be empty.
+func (r *Report) Advice() msg.Text {
+	var missing []msg.Text
+	for i, part := range [...]msg.Text{msg.New("every member's log"),
+		msg.New("every member's `etcdctl endpoint status -w table`"), msg.New("every member's `/metrics`")} {
+		if [...]int{r.Counts.Log / 3, r.statuses, r.Counts.Metrics}[i] == 0 {
+			missing = append(missing, part)
+		}
+	}
+	var list []msg.Text
+	switch r.Verdict {
+	case Unrecognized:
+		return msg.New("None of the input looks like etcd's logs, etcdctl's output, metrics, flags or a known error.")
+	case NothingWrong:
+		if list = append(list, msg.New("No rule found a problem in this input.")); len(r.Notes) > 0 {
+			list = append(list, msg.New("The events below also happen in healthy clusters, as long as they are rare."))
+		}
+	case Undecided:
+		var tied []msg.Text
+		for _, f := range r.Findings {
+			if f.Tied {
+				tied = append(tied, msg.Marked(f.Cause.Title))
+			}
+		}
+		list = append(list, msg.New("These causes fit about equally well: %v.", msg.Join(tied, "; ")))
+	}
+	if len(missing) > 0 && (len(r.Findings) == 0 || !r.Findings[0].Likely) {
+		list = append(list, msg.New("For a better answer, add: %v.", msg.Join(missing, ", ")))
+	}
+	return msg.Join(list, " ")
+}
+
+// Coverage says what the input was, and how much of it was not understood.
+func (r *Report) Coverage() msg.Text {
+	c := r.Counts
+	var parts []msg.Text
+	for _, part := range [...]struct {
+		n    int
+		kind string
+	}{{c.Log, msg.Mark("etcd's log")}, {c.Etcdctl, msg.Mark("etcdctl's output")}, {c.Metrics, msg.Mark("metrics")},
+		{c.Flags, msg.Mark("flags")}, {c.Messages, msg.Mark("client errors")}} {
+		if part.n > 0 {
+			parts = append(parts, msg.New("%v (%s)", msg.Marked(part.kind), count(part.n)))
+		}
+	}
+	list := []msg.Text{msg.Plural(c.Total(), "Read %s line.", "Read %s lines.", count(c.Total()))}
+	if parts != nil {
+		list[0] = msg.Plural(c.Total(), "Read %s line: %v.", "Read %s lines: %v.", count(c.Total()), msg.Join(parts, ", "))
+	}
+	if c.Unknown > 0 {
+		list = append(list, msg.Plural(c.Unknown, "%s line (%d%%) was not understood.",
+			"%s lines (%d%%) were not understood.",
+			count(c.Unknown), (100*c.Unknown+c.Total()-1)/c.Total()))
+	} else if c.Total() > 0 {
+		list = append(list, msg.New("All were understood."))
+	}
+	if r.Unruled > 0 {
+		list = append(list, msg.Plural(r.Unruled, "%s warning or error matches no rule.",
+			"%s warnings or errors match no rule.", count(r.Unruled)))
+	}
+	return msg.Join(list, " ")
+}
+
+// Confidence says how well the evidence supports a finding.
+func (f *Finding) Confidence() msg.Text {
+	if f.Likely {
+		return msg.New("likely")
+	}
+	return msg.New("possible")
+}
+
+// Message returns the observation with its members and numbers.
+func (e Evidence) Message() msg.Text {
+	var details []msg.Text
+	if e.Members != nil {
+		details = append(details, msg.Raw(strings.Join(e.Members, ", ")))
+	}
+	if !e.Detail.IsZero() {
+		details = append(details, e.Detail)
+	}
+	if details == nil {
+		return msg.Marked(e.Rule.Says)
+	}
+	return msg.New("%v (%v)", msg.Marked(e.Rule.Says), msg.Join(details, ": "))
+}
+
+// Outlook says what a note would mean if there were more of it.
+func (e Evidence) Outlook() msg.Text {
+	var titles []msg.Text
+	for _, c := range e.Rule.Suggests() {
+		titles = append(titles, msg.Marked(c.Title))
+	}
+	return msg.New("If this keeps happening, consider: %v.", msg.Join(titles, "; "))
+}
+
+// Place returns a line's file and number.
+func Place(l input.Line) string { return l.File + ":" + text.Decimal(int64(l.Number)) }

@@ -1,0 +1,30 @@
+package assets
+
+import (
+	"net/http"
+	"path"
+)
+
+const (
+	// ContentPolicy is the Content-Security-Policy of every page, without frame-ancestors, which differs by page and is
+	// not allowed in a meta element.
+	ContentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; " +
+		"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; object-src 'none'; base-uri 'none'; " +
+		"form-action 'self'"
+
+	// CacheForever is the Cache-Control of a file whose name changes with its content.
+	CacheForever = "public, max-age=31536000, immutable"
+)
+
+// setSecurity sets the security headers for a path. Only embed.html may be framed by other sites.
+func setSecurity(h http.Header, name string) {
+	ancestors := "'self'"
+	if path.Base(name) == "embed.html" {
+		ancestors = "*"
+	}
+	h.Set("Content-Security-Policy", ContentPolicy+"; frame-ancestors "+ancestors)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	// A figure on another site fetches the engine from here. Static files are public, and hold nothing about a visitor.
+	h.Set("Access-Control-Allow-Origin", "*")
+}

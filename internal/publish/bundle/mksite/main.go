@@ -1,0 +1,45 @@
+// Command mksite builds the static site of the checkout into an empty directory. `make dist` runs it.
+//
+//	mksite [-page] [-url URL] DIR
+//
+// The URL is where the site will be published. Without it, the guide has no sitemap entries or preview images.
+// With -page it writes only the page and the lessons, under their own names, as `make single` needs them.
+package main
+
+import (
+	"context"
+	"flag"
+	"log"
+	"net/url"
+	"os"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+)
+
+const bestQuality = 11
+
+func main() {
+	log.SetFlags(0)
+	page := flag.Bool("page", false, "write only the page and the lessons")
+	home := flag.String("url", "", "the site's public `URL`")
+	if flag.Parse(); flag.NArg() != 1 {
+		log.Fatal("usage: mksite [-page] [-url URL] DIR")
+	}
+	if *home != "" {
+		if u, err := url.Parse(*home); err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+			log.Fatalf("mksite: %q is not a URL such as https://example.com/etcd/", *home)
+		}
+		*home = strings.TrimSuffix(*home, "/") + "/"
+	}
+	root, err := build.FindRoot(".")
+	if err == nil && *page {
+		err = bundle.AddPage(root, flag.Arg(0))
+	} else if err == nil {
+		err = bundle.Build(context.Background(), root, flag.Arg(0), *home, bestQuality, os.Stderr)
+	}
+	if err != nil {
+		log.Fatal("mksite: ", err)
+	}
+}

@@ -1,0 +1,68 @@
+package guide
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"sync"
+	"testing"
+)
+
+// The tests in this file are about the real guide. They share it, so that each figure is checked once.
+var loadReal = sync.OnceValues(func() (*Guide, error) { return Load(os.DirFS("../../..")) })
+
+func realGuide(t *testing.T) *Guide {
+	t.Helper()
+	g, err := loadReal()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return g
+}
+
+func TestTheProseIsTrue(t *testing.T) {
+	g := realGuide(t)
+	if err := g.Check(g.Pages...); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestTheGuideBuilds(t *testing.T) {
+	files, err := realGuide(t).Files()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"guide/index.html", "guide/errors/index.html", "guide/recipes.html"} {
+		// The simulator links to these.
+		if files[name] == nil {
+			t.Errorf("%s is missing", name)
+		}
+	}
+}
+
+func TestTheChaptersCoverTheArticle(t *testing.T) {
+	var rows, covered []string
+	for n := range 25 {
+		rows = append(rows, fmt.Sprint("A", n+1))
+	}
+	for _, p := range realGuide(t).Pages {
+		if p.kind == chapter {
+			covered = append(covered, p.Covers...)
+		}
+	}
+	slices.Sort(rows)
+	if covered = slices.Compact(slices.Sorted(slices.Values(covered))); !slices.Equal(covered, rows) {
+		t.Errorf("the chapters cover %v, want A1 to A25", covered)
+	}
+}
+
+func TestEveryPageIsTranslated(t *testing.T) {
+	g := realGuide(t)
+	for _, p := range g.Pages {
+		for _, l := range languages {
+			if g.in(l, p) == nil {
+				t.Errorf("%s has no translation in %s", p.Source, l.Name)
+			}
+		}
+	}
+}

@@ -1,0 +1,130 @@
+package guide
+
+import (
+	"bytes"
+	_ "embed"
+	"fmt"
+	"html"
+	"html/template"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/publish/assets"
+)
+
+// Sitemap is the sitemap's path on the site.
+const Sitemap = "sitemap.xml"
+
+//go:embed layout.html
+var layout string
+
+var templates = template.Must(template.New("").Parse(layout))
+
+// link is a link in the layout.
+type link struct {
+	Href, Text string
+	Mark       string // a chapter's number, a lesson's ID or a language's code
+	Detail     string
+	Minutes    int
+	Current    bool
+}
+
+// frame is what the layout shows around a page's text.
+type frame struct {
+	*Page
+	Words      *language
+	Root       string // the relative URL of the site's root
+	Search     string // that of the search index
+	TabTitle   string
+	Kicker     link
+	Body       template.HTML
+	Absolute   template.HTML // the tags that need the site's URL
+	IsHome     bool
+	IsMessage  bool
+	HasFigures bool
+	English    string // the original's URL, if this is a translation
+
+	Home, Recipes, Reference, Previous, Next *link
+	Chapters, LessonLinks                    []link
+	Languages                                []link
+}
+
+func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
+	e := p.edition
+	f := frame{Page: p, Words: e.language, Root: p.href(""), Search: p.href(e.searchIndex()), Body: body,
+		TabTitle: p.Title + " · " + e.GuideTitle, Absolute: g.absoluteTags(p), IsHome: p.kind == home,
+		IsMessage: p.kind == reference, HasFigures: len(p.figures) > 0,
+		Home: p.linkTo(e.first(home)), Recipes: p.linkTo(e.first(recipes)), Reference: p.linkTo(e.first(referenceIndex))}
+	switch {
+	case p.kind == home:
+		f.TabTitle = p.Title + " · etcdscope"
+	case p.kind == chapter:
+		f.Kicker.Text = fmt.Sprintf(e.ChapterKicker, p.number, p.Minutes())
+	case p.kind == reference && f.Reference != nil:
+		f.Kicker, f.Reference.Current = *f.Reference, true
+	}
+	for _, c := range e.ofKind(chapter) {
+		f.Chapters = append(f.Chapters, *p.linkTo(c))
+	}
+	order := slices.Concat(e.ofKind(home), e.ofKind(chapter), e.ofKind(recipes), e.ofKind(referenceIndex))
+	if at := slices.Index(order, p); p.kind == chapter {
+		if at > 0 {
+			f.Previous = p.linkTo(order[at-1])
+		}
+		if at+1 < len(order) {
+			f.Next = p.linkTo(order[at+1])
+		}
+	}
+	for _, id := range p.Lessons {
+		f.LessonLinks = append(f.LessonLinks, link{Href: p.href("#lesson/" + id), Mark: id, Text: e.lessons[id]})
+	}
+	for _, l := range languages {
+		if other := g.in(l, p); other != nil && other != p {
+			f.Languages = append(f.Languages, link{Href: p.href(other.address()), Mark: l.Code, Text: l.Name})
+		}
+	}
+	if p != p.original {
+		f.English = p.href(p.original.address())
+	}
+	var out bytes.Buffer
+	err := templates.ExecuteTemplate(&out, "page", f)
+	return out.Bytes(), err
+}
+
+func (p *Page) linkTo(target *Page) *link {
+	if target == nil {
+		return nil
+	}
+	l := &link{Href: p.href(target.address()), Text: target.Short, Detail: target.Description, Current: target == p}
+	if target.kind == chapter {
+		l.Mark, l.Minutes = fmt.Sprint(target.number), target.Minutes()
+	}
+	return l
+}
+
+// absoluteTags returns the tags for search engines and link previews that allow no relative URL.
+func (g *Guide) absoluteTags(p *Page) template.HTML {
+	url := func(path string) string { return assets.Home + html.EscapeString(path) }
+	tags := []string{
+		`<link rel="canonical" href="` + url(p.address()) + `">`,
+		`<meta property="og:url" content="` + url(p.address()) + `">`,
+		`<meta property="og:image" content="` + url(p.cardPath()) + `">`,
+		fmt.Sprintf(`<meta property="og:image:width" content="%d">`, cardPixels),
+		fmt.Sprintf(`<meta property="og:image:height" content="%d">`, cardPixels*cardHeight/cardWidth),
+	}
+	for _, l := range languages {
+		if other := g.in(l, p); other != nil {
+			tags = append(tags, `<link rel="alternate" hreflang="`+l.Code+`" href="`+url(other.address())+`">`)
+		}
+	}
+	return template.HTML(assets.NeedsHome(strings.Join(tags, "\n")))
+}
+
+func sitemap(pages []*Page) []byte {
+	urls := "<url><loc>" + assets.Home + "</loc></url>"
+	for _, p := range pages {
+		urls += "\n<url><loc>" + assets.Home + html.EscapeString(p.address()) + "</loc></url>"
+	}
+	return []byte(`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
+		`<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">` + "\n" + assets.NeedsHome(urls) + "\n</urlset>\n")
+}

@@ -1,0 +1,84 @@
+// Command preview checks pages of the guide and builds them, without compiling the simulator. Their figures are
+// therefore drawn but not live; `make run` shows live ones.
+//
+//	preview [-o DIR] [guide/en/02-quorum.md ...]
+//
+// Without arguments it takes all pages. Open the files that it names in a browser.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"log"
+	"os"
+	"path/filepath"
+
+	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/styles"
+)
+
+func main() {
+	log.SetFlags(0)
+	out := flag.String("o", filepath.Join("build", "preview"), "write the pages into this `directory`")
+	flag.Parse()
+	if err := run(*out, flag.Args()); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func run(out string, sources []string) error {
+	root, err := build.FindRoot(".")
+	if err != nil {
+		return err
+	}
+	// A mistake in one page should not keep anyone from working on another.
+	g, loadErr := guide.Load(os.DirFS(root))
+	pages, err := choose(g, root, sources)
+	if err != nil {
+		return errors.Join(loadErr, err)
+	}
+	checkErr := g.Check(pages...)
+	files, buildErr := g.FilesOf(pages...)
+	for _, p := range pages {
+		if files[p.Path] != nil {
+			_, _ = fmt.Printf("%s: %d words, %d min\n", filepath.Join(out, p.Path), p.Words(), p.Minutes())
+		}
+	}
+	assets, err := assets(root)
+	return errors.Join(loadErr, checkErr, buildErr, err, guide.Write(out, files), guide.Write(out, assets))
+}
+
+func choose(g *guide.Guide, root string, sources []string) (pages []*guide.Page, err error) {
+	if len(sources) == 0 {
+		return g.Pages, nil
+	}
+	for _, source := range sources {
+		absolute, err := filepath.Abs(source)
+		if err != nil {
+			return nil, err
+		}
+		name, err := filepath.Rel(root, absolute)
+		if err != nil {
+			return nil, err
+		}
+		p := g.Page(filepath.ToSlash(name))
+		if p == nil {
+			return nil, fmt.Errorf("%s is not a valid page of the guide", source)
+		}
+		pages = append(pages, p)
+	}
+	return pages, nil
+}
+
+// assets returns the style sheet, the fonts and the guide's own scripts.
+func assets(root string) (map[string][]byte, error) {
+	files, err := styles.Of(root).Bundle()
+	for _, name := range []string{"guide.js", "guide-search.js", "icon.svg"} {
+		if err == nil {
+			files[name], err = os.ReadFile(filepath.Join(root, "static", name))
+		}
+	}
+	return files, err
+}

@@ -1,0 +1,126 @@
+package guide
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/chai2010/gettext-go/po"
+
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+)
+
+// generatedText returns the Markdown that follows the author's text in the troubleshooting reference. What it says
+// about a cause comes from the table that Diagnose uses.
+func (p *Page) generatedText() (string, error) {
+	w := referenceWriter{edition: p.edition}
+	switch p.kind {
+	case recipes:
+		w.recipes()
+	case referenceIndex:
+		w.index()
+	case reference:
+		if err := w.page(p); err != nil {
+			return "", err
+		}
+	}
+	return w.text.String(), nil
+}
+
+// messageList is the anchor of the index's list of messages.
+const messageList = "messages"
+
+type referenceWriter struct {
+	*edition
+	text strings.Builder
+}
+
+func (w *referenceWriter) paragraph(format string, args ...any) {
+	w.text.WriteString("\n" + fmt.Sprintf(format, args...) + "\n")
+}
+
+func (w *referenceWriter) page(p *Page) error {
+	for _, id := range p.Causes {
+		at := slices.IndexFunc(diagnose.Causes[:], func(c diagnose.Cause) bool { return c.ID == id })
+		if at < 0 {
+			return p.original.problem(1, "internal/ops/diagnose has no cause %s", id)
+		}
+		c := &diagnose.Causes[at]
+		if len(p.Causes) == 1 {
+			w.remedy(c, "## %s\n\n")
+			continue
+		}
+		w.paragraph("## "+w.CauseHeading+" {#%s}", w.translate(c.Title), c.ID)
+		w.paragraph("%s", w.translate(c.Explanation))
+		w.remedy(c, "**%s.** ")
+	}
+	w.paragraph("## %s", w.LearnMore)
+	for _, c := range w.ofKind(chapter) {
+		if c.name == p.Chapter {
+			w.paragraph(w.ReadChapter, c.number, "["+c.Short+"](../"+c.name+")")
+		}
+	}
+	w.paragraph("%s", w.UseDiagnose)
+	return nil
+}
+
+// remedy writes how to confirm and fix a cause. Label formats the names of these two parts.
+func (w *referenceWriter) remedy(c *diagnose.Cause, label string) {
+	w.paragraph(label+"%s", w.Confirm, w.translate(c.TellApart))
+	w.commands(c.Checks...)
+	w.paragraph(w.NeedsSetup, "../"+recipesFile+"#"+runbook.Setup)
+	w.paragraph(label+"%s", w.Fix, w.translate(c.Fix))
+	if c.Recipe != nil {
+		link := "[" + w.translate(c.Recipe.Title) + "](../" + recipesFile + "#" + c.Recipe.ID + ")"
+		w.paragraph(w.SeeRecipe, link, w.translate(c.Recipe.When))
+	}
+	w.paragraph("> **%s** %s", w.Risks, w.translate(c.Risks))
+}
+
+// index lists the messages, then every cause under its ID, to which Diagnose links.
+func (w *referenceWriter) index() {
+	pages := w.ofKind(reference)
+	slices.SortFunc(pages, func(a, b *Page) int { return cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)) })
+	linkTo := func(p *Page) string { return "[" + p.Title + "](" + path.Base(p.name) + ")" }
+	w.paragraph("## %s {#%s}", w.Messages, messageList)
+	for _, p := range pages {
+		w.paragraph("**%s**\\\n%s", linkTo(p), p.Description)
+	}
+	w.paragraph("## %s", w.Causes)
+	for i := range diagnose.Causes {
+		c := &diagnose.Causes[i]
+		w.paragraph("### %s {#%s}", w.translate(c.Title), c.ID)
+		w.paragraph("%s", w.translate(c.Explanation))
+		var links []string
+		for _, p := range pages {
+			if slices.Contains(p.Causes, c.ID) {
+				links = append(links, "- "+linkTo(p))
+			}
+		}
+		if len(links) == 0 {
+			w.remedy(c, "**%s.** ")
+		} else {
+			w.paragraph("%s\n\n%s", w.SeeAlso, strings.Join(links, "\n"))
+		}
+	}
+}
+
+// readTranslations returns the singular messages of a PO file by their English.
+func readTranslations(catalog []byte) (map[string]string, error) {
+	file, err := po.Load(catalog)
+	if err != nil {
+		return nil, err
+	}
+	translations := map[string]string{}
+	for _, m := range file.Messages {
+		if !m.GetFuzzy() {
+			translations[m.MsgId] = m.MsgStr
+		}
+	}
+	return translations, nil
+}
+
+func (e *edition) translate(message string) string { return cmp.Or(e.translations[message], message) }

@@ -1,0 +1,138 @@
+package guide
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"html"
+	"html/template"
+	"regexp"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	table "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/renderer"
+	"github.com/yuin/goldmark/util"
+
+	"github.com/etcdscope/etcdscope/internal/base/snippet"
+)
+
+// maxUnbrokenCode is the length of inline code that fits a phone's line. Browsers would break a flag at its hyphens.
+const maxUnbrokenCode = 26
+
+// render returns the HTML of a page's text.
+func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (template.HTML, error) {
+	for _, link := range all[*ast.Link](d.root) {
+		href, _ := g.resolve(p, string(link.Destination)) // Check reports broken links.
+		link.Destination = []byte(href)
+	}
+	for _, code := range all[*ast.CodeSpan](d.root) {
+		if len(d.plainText(code)) <= maxUnbrokenCode {
+			code.SetAttributeString("class", []byte("g-unbroken"))
+		}
+	}
+	r := &blocks{page: p, document: d, drawings: drawings}
+	var out bytes.Buffer
+	markdown := newMarkdown(goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(r, 0))))
+	err := markdown.Renderer().Render(&out, d.text, d.root)
+	if r.inBox {
+		out.WriteString("</section>\n")
+	}
+	// Screen readers would announce an empty corner cell as the header of its column.
+	return template.HTML(strings.ReplaceAll(out.String(), "<th></th>", "<td></td>")), err
+}
+
+// blocks renders the nodes for which goldmark's HTML is not enough.
+type blocks struct {
+	page *Page
+	*document
+	drawings map[*sketch]string
+	inBox    bool // the "On a real cluster" section is open
+}
+
+// RegisterFuncs implements goldmark's interface for renderers.
+func (r *blocks) RegisterFuncs(registry renderer.NodeRendererFuncRegisterer) {
+	for kind, render := range map[ast.NodeKind]func(n ast.Node, entering bool) (string, error){
+		ast.KindHeading: r.heading, ast.KindFencedCodeBlock: r.codeBlock, table.KindTable: r.table,
+	} {
+		registry.Register(kind, func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+			markup, err := render(n, entering)
+			_, writeErr := w.WriteString(markup)
+			return ast.WalkContinue, errors.Join(err, writeErr)
+		})
+	}
+}
+
+func (r *blocks) heading(n ast.Node, entering bool) (string, error) {
+	h := n.(*ast.Heading)
+	id, opening, closing := html.EscapeString(headingID(h)), "", ""
+	if len(all[*ast.Link](h)) == 0 { // Links do not nest.
+		opening, closing = `<a class="g-anchor" href="#`+id+`">`, "</a>"
+	}
+	if !entering {
+		return fmt.Sprintf("%s</h%d>\n", closing, h.Level), nil
+	}
+	box := ""
+	if h.Level == 2 && !r.inBox && r.plainText(h) == r.page.edition.RealCluster {
+		box, r.inBox = `<section class="g-box">`, true
+	}
+	return fmt.Sprintf(`%s<h%d id="%s">%s`, box, h.Level, id, opening), nil
+}
+
+// table lets a wide table scroll, also with the keyboard.
+func (r *blocks) table(_ ast.Node, entering bool) (string, error) {
+	if entering {
+		return `<div class="g-table" tabindex="0"><table>`, nil
+	}
+	return "</table></div>\n", nil
+}
+
+// comment matches a comment in an escaped line of shell or YAML, unless it has a quote and so may be part of a string.
+var comment = regexp.MustCompile(`^\s*# .*|\s# [^&\n]*\n`)
+
+func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
+	if !entering {
+		return "", nil
+	}
+	f := r.fence(n.(*ast.FencedCodeBlock))
+	if f.language == figureFence {
+		return r.figure(f)
+	}
+	code := html.EscapeString(f.body)
+	if f.language != "text" { // Output keeps its columns. Anything else wraps, with an indent.
+		var lines string
+		for line := range strings.Lines(code) {
+			lines += `<span class="g-line">` + comment.ReplaceAllString(line, `<span class="g-comment">$0</span>`) + "</span>"
+		}
+		code = lines
+	}
+	code = `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n"
+	if f.block != nil {
+		code = r.page.edition.aroundCommands(code, f.block)
+	}
+	return code, nil
+}
+
+func (r *blocks) figure(f fence) (string, error) {
+	for _, s := range r.page.figures {
+		if s.line != f.line {
+			continue
+		}
+		var out strings.Builder
+		err := templates.ExecuteTemplate(&out, "figure", map[string]any{"Anchor": s.anchor(), "Spec": s.published(),
+			"Drawing": template.HTML(r.drawings[s]), "Snippet": s.snippet(), "Words": r.page.edition.language})
+		return out.String(), err
+	}
+	return "", r.page.problem(f.line, "a recorded value above this figure has several lines")
+}
+
+// snippet returns the element that puts the figure into another page.
+func (s *sketch) snippet() string {
+	spec, lang := s.published(), ""
+	if s.page != s.page.original {
+		lang = s.page.edition.Code
+	}
+	lines := strings.FieldsFunc(spec.Script, func(r rune) bool { return r == '\n' })
+	return snippet.Figure(spec.View, spec.Controls, strings.Join(lines, "\n"), "title", spec.Title, "lang", lang)
+}

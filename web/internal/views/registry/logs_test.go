@@ -1,0 +1,58 @@
+package registry_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFilterTheLogAndFollowALineToItsCause(t *testing.T) {
+	u := open(t, "logs")
+	u.click("Stall a disk")
+	u.sees("The most frequent warning")
+	u.run("run 20s")
+	u.sees("There has been no warning for")
+	u.click("Warnings and errors")
+	u.sees("slow fdatasync")
+	if shown := u.shown(); strings.Contains(shown, "peer became active") {
+		t.Errorf("info lines are shown: %s", shown)
+	}
+	u.click("n1 warn: slow fdatasync")
+	u.sees("This measures the disk directly", `{"level":"warn"`)
+	u.click("Go to when it began")
+	u.sees("There are no warnings", "This measures the disk directly")
+	u.noErrors()
+}
+
+func TestTheLogIsFilteredByMemberAndScrolls(t *testing.T) {
+	u := open(t, "logs")
+	u.run("run until leader\ncrash n2\ncrash n3\nrun 20s")
+	if strings.Contains(u.shown(), "starting an etcd server") {
+		t.Fatal("the first line is already in sight")
+	}
+	for i := 0; u.draw(desktop).Scroll.Up != nil; i++ {
+		if u.perform(u.draw(desktop).Scroll.Up); i > 200 {
+			t.Fatal("scrolling does not end")
+		}
+	}
+	u.sees("starting an etcd server")
+	u.click("Show the newest lines")
+	if u.draw(desktop).Scroll.Down != nil {
+		t.Error("the newest line is not shown")
+	}
+	u.click("n2")
+	if shown := u.shown(); !strings.Contains(shown, "name=n2") || strings.Contains(shown, "prober") {
+		t.Errorf("the log of n2 is: %s", shown)
+	}
+}
+
+func TestFillEtcdWithEventsAndFindThem(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.click("Start the control plane")
+	u.click("Fill etcd with Events")
+	u.sees("etcd is full")
+	u.click("Count keys by resource")
+	if first, _, _ := strings.Cut(u.console[len(u.console)-1], "\n"); !strings.HasSuffix(first, " events") {
+		t.Errorf("the console shows %q", u.console[len(u.console)-1])
+	}
+	u.noErrors()
+}

@@ -1,0 +1,63 @@
+// Package registry lists the views, and connects their two halves. See package viewdef for what a view is.
+package registry
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
+	"github.com/etcdscope/etcdscope/web/internal/views/disk"
+	"github.com/etcdscope/etcdscope/web/internal/views/keys"
+	"github.com/etcdscope/etcdscope/web/internal/views/kubernetes"
+	"github.com/etcdscope/etcdscope/web/internal/views/latency"
+	"github.com/etcdscope/etcdscope/web/internal/views/logs"
+	"github.com/etcdscope/etcdscope/web/internal/views/metrics"
+	"github.com/etcdscope/etcdscope/web/internal/views/quorum"
+	"github.com/etcdscope/etcdscope/web/internal/views/sequence"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/internal/views/watches"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// All lists the views in the order of their tabs. The first is shown at the start.
+var All = []viewdef.View{
+	cluster.View,
+	quorum.View,
+	keys.View,
+	watches.View,
+	disk.View,
+	latency.View,
+	kubernetes.View,
+	sequence.View,
+	metrics.View,
+	logs.View,
+}
+
+// Find returns the view with an ID, or the one that has a detail table with that ID. It returns nil if there is none.
+func Find(id string) *viewdef.View {
+	for i := range All {
+		if v := &All[i]; v.ID == id || slices.Contains(v.Tables, id) {
+			return v
+		}
+	}
+	return nil
+}
+
+// Decode returns the model that a frame carries.
+func Decode(f *wire.Frame) (viewdef.Model, error) {
+	m := Find(f.View).New()
+	return m, wire.Decode(f.Model.Data, m)
+}
+
+// Draw lays out a model for a size in CSS pixels. Previous is what the same view drew last, or nil.
+func Draw(m viewdef.Model, f *wire.Frame, size scene.Size, previous *picture.Picture) *picture.Picture {
+	if name, _, _ := strings.Cut(f.Lesson.View, " "); name != "" && Find(name) == Find(f.View) {
+		return drawStep(m, f, size, previous)
+	}
+	c := picture.NewCanvas(f, size, previous)
+	m.Draw(c)
+	c.Shapes = slices.DeleteFunc(c.Shapes, func(s scene.Shape) bool { return len(s.Body) == 0 })
+	return &c.Picture
+}
