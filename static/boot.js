@@ -305,7 +305,8 @@ async function start() {
     .catch(() => files['app.wasm'] && WebAssembly.compileStreaming(fetch(files['app.wasm'])))
     .then(module => run(worker, module ? { module } : { from: at('app.wasm') }));
   running.catch(() => {});
-  const scripts = Promise.all([script('wasm_exec.js'), script('motion.js'), script('paint.js')]);
+  const scripts = Promise.all([script('wasm_exec.js'), script('motion.js'),
+    import(at('paint.js')).then(({ Paint }) => { window.Paint = Paint; })]);
   scripts.catch(() => {});
   await welcomed;
   progress(t => t('Loading the simulator…'));

@@ -1,7 +1,8 @@
 // What the document around embed.html can ask of it, and receives from it. The address carries the attributes; then a
 // port goes to the document, over which it asks for things (docs/embedding.md has the list). Whatever it asks for, a
 // person could do here by hand, and there is nothing to steal: this page keeps nothing in the browser.
-'use strict';
+import { Events, choice, destination, number, rate } from './element-api.js';
+
 (() => {
   const root = document.body, options = new URLSearchParams(location.search), linked = location.hash;
   let page = null, port = null; // what boot.js made of the body, and the way to the document
@@ -9,16 +10,8 @@
 
   // --- values from outside
 
-  const number = (value, least, most = Infinity) => {
-    if (Number.isFinite(value) && value >= least && value <= most) return value;
-    throw new Error(most < Infinity ? `expected a number from ${least} to ${most}` : `expected a number >= ${least}`);
-  };
   const text = value => {
     if (typeof value !== 'string' || value.length > 1e6) throw new Error('expected a string of at most 1 MB');
-    return value;
-  };
-  const choice = (value, list) => {
-    if (!list.includes(value)) throw new Error(`expected one of ${list.join(', ')}`);
     return value;
   };
   const words = list => text(list).split(/[\s,]+/).filter(Boolean);
@@ -51,17 +44,17 @@
 
   let waiting = null, refusal = ''; // who waits for the engine, and what that has objected meanwhile
   let failure = ''; // why the simulator has stopped for good
-  let leaps = false; // a request takes the run elsewhere: what lies between has not been played
   let unawaited = false; // a command was given without waiting, so it may fail during a later request
   let passesTime = false; // the request is a seek or a step, which such a failure does not concern
-  let span = { from: 0, to: 0 }; // of the run that was opened, ms
+  let loopsFrom = 0; // ms
+  const events = new Events(notify);
 
   // Carries out intents, and resolves when the engine is done with them.
   const perform = (...intents) => new Promise((resolve, reject) => {
     if (failure) throw new Error(failure);
     waiting = () => refusal ? reject(new Error(refusal)) : resolve();
     refusal = '';
-    leaps = intents.some(intent => /^(seek|step|open) /.test(intent));
+    events.leaps = intents.some(intent => /^(seek|step|open) /.test(intent));
     passesTime = intents.some(intent => /^(seek|step) /.test(intent));
     stopped &&= !intents.some(intent => /^(pause|step|open)/.test(intent));
     trusted = true;
@@ -75,13 +68,10 @@
     for (; n < 0; n++) await perform('step -1'); // each has to arrive before the next
   }
 
-  // Goes to a moment: ms, or "1200ms", "1.2s", "step:42", "mark:split".
-  function seek(to) {
-    const [, kind, name] = /^(step|mark):(.+)/.exec(to) || [];
-    if (kind === 'step') return perform(seeking(0)).then(() => step(+name));
-    const mark = kind && page.state().marks.find(m => m.text.includes(name));
-    if (kind && !mark) throw new Error('this run has no event that contains ' + name.slice(0, 40));
-    return perform(seeking(mark ? mark.at : number(parseFloat(to) * (/\ds$/.test(to) ? 1000 : 1), 0)));
+  async function seek(to) {
+    const { at, steps } = await destination(to, page.state);
+    await perform('seek ' + at);
+    await step(steps);
   }
 
   async function scenario(name) {
@@ -107,7 +97,7 @@
     const to = /&(t|z)=/.test(linked) || options.has('scenario') ? page.state().end : 0;
     if (options.has('at')) await seek(options.get('at'));
     else if (to && (plays || options.has('scenario'))) await seek(0);
-    span = { from: page.state().at < to ? page.state().at : 0, to };
+    [loopsFrom, events.end] = [page.state().at < to ? page.state().at : 0, to];
     if (options.has('speed')) await requests.speed(+options.get('speed'));
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches) await perform('play');
   }
@@ -146,9 +136,9 @@
     pause: () => perform('pause'),
     step,
     seek,
-    speed: times => perform(times === 'adaptive' ? times : 'rate ' + Math.round(1e6 * number(times, 0.0001, 100000))),
+    speed: times => perform('rate ' + rate(times)),
     do: (command, wait) => wait === false ? give(command) : playOut(command),
-    open: run => perform('open ' + text(run)).then(() => { span = { from: 0, to: page.state().end }; }),
+    open: run => perform('open ' + text(run)).then(() => { [loopsFrom, events.end] = [0, page.state().end]; }),
     reset: async seed => perform('open ' + await asked(seed)).then(begin),
     trace: async () => (await file('export trace 0')).text(),
     image: kind => file(choice(kind, ['svg', 'png']) === 'svg' ? 'still' : 'pixels'),
@@ -185,33 +175,19 @@
 
   // --- events
 
-  let was = { playing: false, selected: '' }, reported = { at: -1, when: 0 };
-
   // The engine has answered; busy: it has more to do.
   function answered(busy, error, awaits) {
     if (!(awaiting = awaits) && !busy) playedOut?.();
     if (error && waiting && !(unawaited && passesTime)) refusal = error;
     else if (error) notify('error', { text: error });
-    const now = page.state(), { at } = now;
     if (busy) return;
-    if (now.playing !== was.playing) notify(now.playing ? 'play' : 'pause', { at });
-    if (now.selected !== was.selected) notify('select', { at, text: now.selected });
-    if (now.link !== was.link) notify('linkchange', { at, text: now.link });
-    if (at !== reported.at && (!now.playing || performance.now() - reported.when > 100)) {
-      reported = { at, when: performance.now() };
-      notify('time', { at });
-    }
-    const passed = moment => was.playing && !leaps && was.at < moment && moment <= at;
-    const mark = options.has('pause-on-markers') && now.marks.find(m => passed(m.at));
+    const now = page.state(), mark = options.has('pause-on-markers') && now.marks.find(m => events.passed(m.at, now));
     if (mark) ['pause', seeking(mark.at)].forEach(intent => page.perform(intent));
-    else if (passed(span.to)) {
-      notify('ended', { at });
-      if (options.has('loop')) page.perform(seeking(span.from));
-    }
-    was = now;
+    else if (options.has('loop') && events.passed(events.end, now)) page.perform(seeking(loopsFrom));
+    events.leaps ||= Boolean(mark);
+    events.update(now);
     waiting?.();
     waiting = null;
-    leaps = false;
     rest();
   }
 
@@ -220,7 +196,7 @@
   function rest() {
     const seen = inSight && !document.hidden;
     if (output) return; // the document is waiting for it
-    if (seen ? stopped : was.playing) {
+    if (seen ? stopped : events.was.playing) {
       stopped = !seen;
       page.perform(seen ? 'play' : 'pause');
     }

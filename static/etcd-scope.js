@@ -245,7 +245,7 @@
   }
 
   // Frameworks set a property instead of an attribute, if the element has one of that name or if they are told to.
-  const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label']
+  const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label', 'previews']
     .filter(name => !['lang', 'data-controls'].includes(name))
     .map(name => [name.replace(/-(.)/g, (_, c) => c.toUpperCase()), name]));
   for (const [property, name] of Object.entries(properties)) {

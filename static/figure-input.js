@@ -1,6 +1,6 @@
 // Turns what a reader does in a figure into requests for the worker.
 
-/** @typedef {(fields: Record<string, string>, replaces?: string) => void} Act */
+/** @typedef {(tick: import('./figure-worker.js').Tick, control: Element, replaces?: string) => void} Act */
 
 /**
  * @param {HTMLElement} root
@@ -10,22 +10,23 @@ export function listen(root, act) {
   root.addEventListener('click', event => {
     const button = /** @type {Element} */ (event.target).closest('button');
     if (!button || button.ariaDisabled === 'true') return;
-    const { press, spot, reset } = button.dataset;
-    if (press) act({ type: 'press', text: press });
-    else if (spot) act({ type: 'spot', text: spot });
-    else if (reset) act({ type: 'reset' });
-    else if (button.name) act({ type: 'choose', text: button.name, n: button.value }, button.name);
+    const { press, spot, id } = button.dataset, { name, value } = button;
+    if (press) act({ kind: 'press', text: press }, button);
+    else if (spot) act({ kind: 'spot', text: spot }, button);
+    else if (id === 'reset' || id === 'back') act({ kind: id }, button);
+    else if (name) act({ kind: 'choose', text: name, n: Number(value) }, button, '$' + name);
   });
   root.addEventListener('input', event => {
-    const { type, name, value } = /** @type {HTMLInputElement} */ (event.target);
-    if (type === 'range') act({ type: 'choose', text: name, n: value }, name);
+    const input = /** @type {HTMLInputElement} */ (event.target), n = Number(input.value);
+    if (input.dataset.id === 'scrub') act({ kind: 'scrub', n }, input, 'scrub');
+    else if (input.type === 'range') act({ kind: 'choose', text: input.name, n }, input, '$' + input.name);
   });
   root.addEventListener('submit', event => {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    const verb = /** @type {HTMLButtonElement} */ (event.submitter).value, key = String(data.get('key'));
-    if (verb === 'console') act({ type: 'type', text: key });
-    else act({ type: 'request', text: verb, key, value: String(data.get('value') ?? '') });
+    const button = /** @type {HTMLButtonElement} */ (event.submitter), key = String(data.get('key'));
+    if (button.value === 'console') act({ kind: 'do', text: key }, button);
+    else act({ kind: 'request', text: button.value, key, value: String(data.get('value') ?? '') }, button);
   });
   // The page around the figure may have shortcuts, as slide decks and documentation sites do.
   root.addEventListener('keydown', event => {
@@ -49,10 +50,10 @@ function listenToHandle(root, act) {
   let stop = 0;
   /** @param {number} to */
   const move = to => {
-    if (to !== stop) act({ type: 'drag', n: String(stop = to) }, 'handle');
+    if (to !== stop) act({ kind: 'drag', n: stop = to }, root, 'handle');
   };
   const drop = () => {
-    act({ type: 'drop', n: String(stop) });
+    act({ kind: 'drop', n: stop }, root);
     stop = 0;
   };
   root.addEventListener('pointerdown', event => handleOf(event)?.setPointerCapture(event.pointerId));

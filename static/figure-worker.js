@@ -1,8 +1,31 @@
 // The one worker that all figures of a page share. web/figure/sessions.go answers in it.
 
 /**
+ * An action, and what the figure needs to know with it. Its fields are those of figure.Tick and wire.Action in Go.
+ * @typedef {object} Tick
+ * @property {'do' | 'play' | 'pause' | 'rate' | 'seek' | 'step' | 'open' | 'panel' | 'export' | 'back' | 'scrub' |
+ *   'choose' | 'press' | 'request' | 'spot' | 'drag' | 'drop' | 'reset'} [kind] without one, only time passes
+ * @property {string} [text]
+ * @property {number} [n]
+ * @property {'svg' | 'state' | 'trace'} [format]
+ * @property {boolean} [hurried] a command does not play out
+ * @property {{view: string, controls: string, script: string, title: string}} [start]
+ * @property {string} [key]
+ * @property {string} [value]
+ * @property {string} [seed]
+ * @property {string} [size]
+ * @property {number} [elapsed] ms
+ * @property {string} [language]
+ * @property {number} [width]
+ * @property {string} [home]
+ * @property {boolean} [still]
+ * @property {boolean} [quiet]
+ */
+
+/**
  * @typedef {object} Reply
- * @property {string} [html] the figure, if it has changed
+ * @property {string} [patch] instructions for paint.js
+ * @property {number} [root] the number of the figure's element in them, when they start from an empty one
  * @property {boolean} [busy] a command is still running or being replayed
  * @property {boolean} [playing]
  * @property {number} [at] simulated ms
@@ -59,7 +82,7 @@ function start() {
 
 /**
  * @param {number} figure
- * @param {Record<string, string>} fields
+ * @param {Tick | {close: true} | {catalog: string, language: string}} fields
  * @returns {Promise<Reply>}
  */
 export async function send(figure, fields) {
@@ -86,7 +109,7 @@ export async function loadLanguage(tag) {
   const lang = tag.toLowerCase().split('-')[0];
   if (!Object.hasOwn(catalogs, lang)) return 'en';
   if (!languages.has(lang)) {
-    languages.set(lang, fetchText(catalogs[lang]).then(text => send(-1, { type: 'catalog', lang, text })));
+    languages.set(lang, fetchText(catalogs[lang]).then(text => send(-1, { language: lang, catalog: text })));
   }
   return languages.get(lang)?.then(() => lang, () => {
     languages.delete(lang);

@@ -2,10 +2,14 @@
 // The worker runs and draws the figure; this side passes on requests, one at a time, and shows the replies.
 
 // Never await at the top level of a module: Safari then runs all importers but the first too early (WebKit bug 242740).
+import { Events, choice, destination, number, rate } from './element-api.js';
 import { listen } from './figure-input.js';
-import { addFonts, isOnDark, paint, toPNG } from './figure-paint.js';
+import { addFonts, isOnDark, placeControls, toPNG } from './figure-look.js';
+import { Previews, fetchPreviews, handOver } from './figure-previews.js';
 import { fetchText, fileURL, loadLanguage, send } from './figure-worker.js';
+import { Paint } from './paint.js';
 
+/** @typedef {import('./figure-worker.js').Tick} Tick */
 /** @typedef {import('./figure-worker.js').Reply} Reply */
 /** @typedef {HTMLElement & {tell: (type: string, detail: unknown) => void, failed: (error: Error) => void}} Host */
 
@@ -34,38 +38,33 @@ const nextFrame = () => new Promise(resolve => {
   setTimeout(resolve, 250);
 });
 
-/**
- * @param {unknown} value
- * @param {number} least
- * @param {number} most
- */
-function number(value, least, most) {
-  if (typeof value === 'number' && value >= least && value <= most) return String(value);
-  throw new Error(`expected a number from ${least} to ${most}`);
-}
-
 export class Figure {
   #id = ++count;
   #root = document.createElement('div');
+  #painter = Paint();
+  /** @type {Previews | undefined} what is shown until the engine has caught up with the reader */
+  #previews;
+  #prerendered = false;
   #status = document.createElement('div');
   /** @type {Promise<unknown>} */
   #queue = Promise.resolve();
-  /** @type {Map<string, Record<string, string>>} requests that wait, and that a later one may replace */
+  /** @type {Map<string, Tick>} requests that wait, and that a later one may replace */
   #replaceable = new Map();
   #waiting = 0; // actions of the reader, for which a replay is cut short
   #visible = true;
   #looping = false;
   #lang = 'en';
   #failure = '';
+  #link = '';
   #drawnWidth = 0;
   #height = 0;
-  #last = { playing: false, at: -1, link: '', told: 0 };
+  #events = new Events((kind, detail) => this.host.tell(kind, detail));
 
   /** @param {Host} host */
   constructor(host) {
     this.host = host;
     Object.assign(this.#status, { className: 'ef-status', role: 'status' });
-    listen(this.#root, (fields, replaces) => this.#act(fields, replaces));
+    listen(this.#root, (tick, _, replaces) => this.#act(tick, replaces));
     figures.set(host, this);
     visibility.observe(host);
     sizes.observe(host);
@@ -77,14 +76,39 @@ export class Figure {
     this.#inTurn(async () => {
       if (document.readyState === 'loading') await new Promise(done => addEventListener('DOMContentLoaded', done));
       this.#failure = '';
+      const start = { view: this.#attribute('view'), title: this.#attribute('title'),
+        controls: this.#attribute('data-controls') || this.#attribute('controls'), script: this.#script() };
+      await this.#showPreviews([start.view, start.controls, start.script].join(' '));
       this.#lang = await loadLanguage(this.host.closest('[lang]')?.getAttribute('lang') ?? 'en') ?? 'en';
-      await this.#complete({ type: 'start', view: this.#attribute('view'), title: this.#attribute('title'),
-        controls: this.#attribute('data-controls') || this.#attribute('controls'), script: this.#script() });
-      if (this.host.hasAttribute('run')) await this.#complete({ type: 'open', text: this.#attribute('run') });
-      if (this.host.hasAttribute('speed')) await this.#complete({ type: 'speed', n: this.#attribute('speed') });
-      if (this.host.hasAttribute('autoplay') && !reducedMotion.matches) await this.#complete({ type: 'play' });
+      await this.#complete({ start });
+      if (this.host.hasAttribute('run')) await this.#open({ text: this.#attribute('run') });
+      const speed = Number(this.#attribute('speed'));
+      if (speed > 0) await this.#complete({ kind: 'rate', n: 1e6 * speed });
+      if (this.host.hasAttribute('autoplay') && !reducedMotion.matches) await this.#complete({ kind: 'play' });
       this.host.tell('ready', { version: 1 });
     }).catch(error => this.#report(error));
+  }
+
+  /**
+   * The engine's download waits for this, because it would take all of a slow connection.
+   * @param {string} source
+   */
+  async #showPreviews(source) {
+    const address = this.#attribute('previews'), changed = ['run', 'seed', 'nodes'].some(a => this.#attribute(a));
+    if (!address || changed || this.#previews || this.#root.isConnected) return;
+    const [saved] = await Promise.all([fetchPreviews(address, source), styled]);
+    if (!saved) return;
+    this.#prerendered = true;
+    this.#previews = new Previews(saved, this.#home(), (tick, _, replaces) => {
+      this.#act(tick, replaces);
+      this.#announce();
+    });
+    this.#attach(this.#previews.root);
+  }
+
+  /** @param {Tick} tick */
+  async #open(tick) {
+    this.#events.end = (await this.#complete({ kind: 'open', ...tick })).at ?? 0;
   }
 
   close() {
@@ -92,9 +116,10 @@ export class Figure {
     visibility.unobserve(this.host);
     sizes.unobserve(this.host);
     this.#root.remove();
+    this.#previews?.root.remove();
     this.#status.remove();
     this.#visible = false;
-    this.#inTurn(() => send(this.#id, { type: 'close' })).catch(() => {}); // It may never have started.
+    this.#inTurn(() => send(this.#id, { close: true })).catch(() => {}); // It may never have started.
   }
 
   /**
@@ -113,41 +138,34 @@ export class Figure {
    * @returns {Promise<unknown>}
    */
   async #answer(type, value, wait = true) {
-    /** @param {Record<string, string>} [fields] */
-    const request = fields => this.#complete({ type, quiet: 'yes', ...fields });
+    /** @param {Tick} tick */
+    const request = tick => this.#complete({ quiet: true, ...tick });
     switch (type) {
-      case 'do': return (await request({ text: String(value), wait: wait ? '' : 'no' })).output ?? '';
-      case 'link': return fileURL('.') + this.#last.link;
+      case 'do': return (await request({ kind: type, text: String(value), hurried: !wait })).output ?? '';
+      case 'link': return fileURL('.') + this.#link;
       case 'theme': return this.host.setAttribute('theme', value);
-      case 'seek': return this.#seek(value);
-      case 'step': return (await request({ n: number(value, -1000, 1000) })).value;
-      case 'speed': return (await request({ n: value === 'adaptive' ? '0' : number(value, 0.0001, 100000) })).value;
-      case 'reset': return (await request(value === undefined ? {} : { seed: String(value) })).value;
-      case 'panels': return (await request({ type: 'view', text: String(value).split(/[\s,]/)[0] })).value;
+      case 'open': return this.#open({ text: String(value ?? ''), quiet: true });
+      case 'play': case 'pause': return void await request({ kind: type });
+      case 'step': return void await request({ kind: type, n: number(value, -1000, 1000) });
+      case 'speed': return void await request({ kind: 'rate', n: rate(value) });
+      case 'reset': return void await request({ kind: type, ...value !== undefined && { seed: String(value) } });
+      case 'panels': return void await request({ kind: 'panel', text: String(value).split(/[\s,]/)[0] });
+      case 'state': case 'trace': return (await request({ kind: 'export', format: type })).value;
+      case 'seek': {
+        const state = async () => (await request({ kind: 'export', format: 'state' })).value;
+        const { at, steps } = await destination(value, state);
+        await request({ kind: type, n: number(at, 0, 3e13) });
+        return steps ? this.#answer('step', steps) : undefined;
+      }
       case 'lang':
         this.#lang = await loadLanguage(String(value)) ?? 'en';
-        return (await request({ type: 'tick' })).value;
+        return void await request({});
       case 'image': {
-        if (!['svg', 'png'].includes(value)) throw new Error('expected one of svg, png');
-        const svg = (await request()).value;
-        return value === 'png' ? toPNG(svg) : new Blob([svg], { type: 'image/svg+xml' });
+        const isPNG = choice(value, ['svg', 'png']) === 'png';
+        const svg = (await request({ kind: 'export', format: 'svg' })).value;
+        return isPNG ? toPNG(svg) : new Blob([svg], { type: 'image/svg+xml' });
       }
-      default: return (await request({ text: String(value ?? '') })).value;
     }
-  }
-
-  /** @param {number | string} to ms, or "1200ms", "1.2s", "step:42" or "mark:split" */
-  async #seek(to) {
-    const [, kind, name] = /^(step|mark):(.+)/.exec(String(to)) ?? [];
-    let at = kind ? 0 : parseFloat(String(to)) * (/\ds$/.test(String(to)) ? 1000 : 1);
-    if (kind === 'mark') {
-      const { marks } = /** @type {{marks: {at: number, text: string}[]}} */ (await this.#answer('state', ''));
-      const mark = marks.find(m => m.text.includes(name));
-      if (!mark) throw new Error('this run has no event that contains ' + name.slice(0, 40));
-      at = mark.at;
-    }
-    await this.#complete({ type: 'seek', quiet: 'yes', n: number(at, 0, 3e10) });
-    if (kind === 'step') await this.#answer('step', Number(name));
   }
 
   /** @param {boolean} visible */
@@ -157,16 +175,20 @@ export class Figure {
   }
 
   resized() {
-    if (this.#drawnWidth && this.#width() !== this.#drawnWidth) this.#act({ type: 'tick' }, 'resize');
-    if (this.#root.isConnected && this.#height !== this.host.offsetHeight) {
+    if (this.#drawnWidth && this.#width() !== this.#drawnWidth) this.#act({}, 'resize');
+    if (this.#shown().isConnected && this.#height !== this.host.offsetHeight) {
       this.host.tell('resize', { height: this.#height = this.host.offsetHeight });
     }
   }
 
   followTheme() {
     const theme = this.#attribute('theme'), asked = ['light', 'dark', 'projector'].includes(theme);
-    this.#root.dataset.figureScheme = (asked ? theme === 'dark' : isOnDark(this.host)) ? 'dark' : 'light';
+    this.#shown().dataset.figureScheme = (asked ? theme === 'dark' : isOnDark(this.host)) ? 'dark' : 'light';
   }
+
+  #shown() { return this.#previews?.root ?? this.#root; }
+
+  #home() { return this.#attribute('allow-links') === 'false' ? '' : fileURL('.'); }
 
   /** @param {string} name */
   #attribute(name) { return this.host.getAttribute(name) ?? ''; }
@@ -181,7 +203,7 @@ export class Figure {
   #width() {
     const width = this.host.clientWidth - 2;
     if (width <= 0) return this.#drawnWidth || 760; // It is hidden.
-    return !this.host.querySelector('.etcd-figure') ? width : width >= 600 ? 760 : 360;
+    return !this.#prerendered && !this.host.querySelector('.etcd-figure') ? width : width >= 600 ? 760 : 360;
   }
 
   /**
@@ -194,98 +216,126 @@ export class Figure {
     return done;
   }
 
-  /** @type {import('./figure-input.js').Act} */
-  #act(fields, replaces) {
-    if (replaces) {
-      const waits = this.#replaceable.has(replaces);
-      this.#replaceable.set(replaces, fields);
-      if (waits) return;
-    }
-    const byReader = fields.type !== 'tick';
-    this.#waiting += Number(byReader);
+  /**
+   * @param {Tick} tick
+   * @param {string} [replaces] see figure-input.js
+   */
+  #act(tick, replaces) {
+    let latest = replaces && this.#replaceable.get(replaces);
+    if (latest) return void Object.assign(latest, tick);
+    latest = { ...tick };
+    if (replaces) this.#replaceable.set(replaces, latest);
+    else this.#replaceable.clear(); // What comes after this must not take effect before it.
+    const byReader = Number(Boolean(tick.kind));
+    this.#waiting += byReader;
     this.#inTurn(async () => {
-      const latest = this.#replaceable.get(replaces ?? '') ?? fields;
-      this.#replaceable.delete(replaces ?? '');
-      this.#waiting -= Number(byReader);
+      if (replaces && this.#replaceable.get(replaces) === latest) this.#replaceable.delete(replaces);
+      this.#waiting -= byReader;
       await this.#complete(latest);
-      if (!byReader) return;
-      this.#status.textContent = [...this.#root.querySelectorAll('.ef-caption, .ef-output')]
-        .map(element => element.textContent).join(' ');
+      if (byReader) this.#announce();
     }).catch(error => this.#report(error));
+  }
+
+  #announce() {
+    this.#status.textContent = [...this.#shown().querySelectorAll('.ef-loading, .ef-caption, .ef-output')]
+      .map(element => element.textContent).join(' ');
   }
 
   /** @param {Error & {line?: number}} error */
   #report(error) {
-    if (this.#root.isConnected) this.host.tell('error', { text: error.message, line: error.line ?? 0 });
-    else this.host.failed(error);
+    if (this.#root.isConnected || this.#root.firstChild) {
+      return this.host.tell('error', { text: error.message, line: error.line ?? 0 });
+    }
+    if (this.#failure) return;
+    this.#failure = error.message;
+    this.#shown().querySelector('.ef-loading')?.remove();
+    this.#shown().querySelector('.ef-bar')?.setAttribute('inert', '');
+    this.host.failed(error);
   }
 
   /**
    * Sends a request, and then ticks until the figure is done with it.
-   * @param {Record<string, string>} fields
+   * @param {Tick} tick
    */
-  async #complete(fields) {
+  async #complete(tick) {
     if (this.#failure) throw new Error(this.#failure);
-    let reply = await this.#exchange(fields);
+    this.#events.leaps = Boolean(tick.kind);
+    let reply = await this.#exchange(tick);
     for (let before = performance.now(); reply.busy;) {
       if (reply.at !== undefined) await nextFrame();
       const elapsed = performance.now() - before;
       before += elapsed;
-      reply = await this.#exchange({ type: 'tick', elapsed: String(elapsed), quiet: fields.quiet ?? '' });
+      reply = await this.#exchange({ elapsed, quiet: tick.quiet });
     }
-    if (fields.type === 'reset') this.#root.querySelectorAll('input').forEach(e => { e.value = e.defaultValue; });
+    if (tick.kind === 'reset') this.#root.querySelectorAll('input').forEach(e => { e.value = e.defaultValue; });
     this.#keepPlaying();
     return reply;
   }
 
-  /** @param {Record<string, string>} fields */
-  async #exchange(fields) {
-    const still = !this.#visible || document.hidden || this.#waiting > 0 || reducedMotion.matches;
-    const reply = await send(this.#id, { lang: this.#lang, width: String(this.#drawnWidth = this.#width()),
-      home: this.#attribute('allow-links') === 'false' ? '' : fileURL('.'), still: still ? 'yes' : '',
-      seed: this.#attribute('seed'), members: this.#attribute('nodes'), ...fields });
+  /** @param {Tick} tick */
+  async #exchange(tick) {
+    const still = !this.#visible || document.hidden || this.#waiting > 0 || reducedMotion.matches || !!this.#previews;
+    const reply = await send(this.#id, { language: this.#lang, width: this.#drawnWidth = this.#width(),
+      home: this.#home(), still, seed: this.#attribute('seed'), size: this.#attribute('nodes'), ...tick });
     await Promise.all([styled, fontsLoaded]); // Otherwise the text would move when they arrive.
-    if (reply.html) this.#show(reply.html);
-    this.#tell(reply);
+    if (reply.patch !== undefined) this.#show(reply);
+    reply.notices?.forEach(notice => this.host.tell(notice.kind, notice));
+    this.#link = reply.link ?? this.#link;
+    if (reply.at !== undefined) {
+      const { at, playing = false, busy, link } = reply;
+      this.#events.update({ at, playing, link }, playing || busy);
+    }
     if (reply.fatal) this.#failure = reply.error ?? '';
     if (reply.error) throw Object.assign(new Error(reply.error), { line: reply.line });
     return reply;
   }
 
-  /** @param {string} html */
-  #show(html) {
+  /** @param {Reply} reply */
+  #show({ patch, root, fatal }) {
+    if (root) {
+      this.#root.replaceChildren();
+      this.#painter = Paint();
+      this.#painter.root(root, this.#root);
+    }
+    this.#painter.all(patch);
+    placeControls(this.#root);
+    for (const { kind, text, n } of this.#replaceable.values()) { // The reader has moved these sliders further.
+      const slider = this.#root.querySelector(kind === 'scrub' ? '.ef-scrub' : `[type=range][name="${text}"]`);
+      if (slider) /** @type {HTMLInputElement} */ (slider).value = String(n);
+    }
+    const previews = this.#previews?.root;
+    if (this.#root.isConnected || previews && this.#waiting > 0 && !fatal) return;
+    this.#previews = undefined;
+    if (!previews) this.#attach(this.#root);
+    else {
+      handOver(previews, this.#root, () => {
+        previews.remove();
+        this.#attach(this.#root);
+      });
+    }
+  }
+
+  /** @param {HTMLElement} root */
+  #attach(root) {
+    if (figures.get(this.host) !== this) return;
     const shadow = /** @type {ShadowRoot} */ (this.host.shadowRoot);
-    paint(this.#root, html);
-    if (this.#root.isConnected || figures.get(this.host) !== this) return;
     this.followTheme();
     shadow.adoptedStyleSheets = [shadow.adoptedStyleSheets[0], sheet];
     shadow.querySelector('.failure')?.remove();
-    shadow.append(this.#root, this.#status);
+    shadow.append(root, this.#status);
     /** @type {HTMLElement} */ (shadow.querySelector('slot')).hidden = true;
-  }
-
-  /** @param {Reply} reply */
-  #tell({ notices, playing = false, at, link, busy }) {
-    const last = this.#last;
-    notices?.forEach(notice => this.host.tell(notice.kind, notice));
-    if (playing !== last.playing) this.host.tell(playing ? 'play' : 'pause', { at });
-    last.playing = playing;
-    if (at === undefined || (playing || busy) && performance.now() - last.told < 100) return;
-    last.told = performance.now();
-    if (at !== last.at) this.host.tell('time', { at: last.at = at });
-    if (link !== undefined && link !== last.link) this.host.tell('linkchange', { at, text: last.link = link });
   }
 
   /** Lets time pass while the figure is playing and in view. */
   async #keepPlaying() {
     if (this.#looping) return;
     this.#looping = true;
-    for (let before = performance.now(); this.#last.playing && this.#visible;) {
+    for (let before = performance.now(); this.#events.was.playing && this.#visible;) {
       await new Promise(requestAnimationFrame);
       const elapsed = performance.now() - before;
       before += elapsed;
-      await this.#inTurn(() => this.#exchange({ type: 'tick', elapsed: String(elapsed) })).catch(error => {
-        this.#last.playing = false;
+      await this.#inTurn(() => this.#exchange({ elapsed })).catch(error => {
+        this.#events.was.playing = false;
         this.#report(error);
       });
     }

@@ -1,7 +1,6 @@
 // Carries out what web/internal/ui/patch wrote down: all changes of a part of the page in one call. The text's grammar
-// stands there. Each page of the document has a Paint of its own.
-'use strict';
-window.Paint = motion => {
+// stands there. Each page and each figure has a Paint of its own.
+export const Paint = motion => {
   const nodes = [null], template = document.createElement('template');
   // Of a field, what a person sees is a property and not the attribute.
   const own = { value: 1, checked: 1, selected: 1 };

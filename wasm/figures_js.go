@@ -5,8 +5,10 @@ import (
 	"runtime/debug"
 	"sync"
 	"syscall/js"
+	"time"
 
 	"github.com/etcdscope/etcdscope/web/figure"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 var (
@@ -21,7 +23,7 @@ const figureGarbage = 30
 // answerFigure answers a message of static/figure.js. A panic ends only the figure that caused it.
 func answerFigure(data js.Value) {
 	frugal.Do(func() { debug.SetGCPercent(figureGarbage) })
-	var reply figure.Reply
+	reply := figure.Reply{}
 	defer func() {
 		if why := recover(); why != nil {
 			reply = figure.Reply{"error": fmt.Sprint(why), "fatal": true}
@@ -29,10 +31,44 @@ func answerFigure(data js.Value) {
 		reply["request"] = data.Get("request")
 		js.Global().Call("postMessage", map[string]any(reply))
 	}()
-	reply = figures.Handle(data.Get("figure").Int(), func(name string) string {
-		if value := data.Get(name); value.Type() == js.TypeString {
-			return value.String()
-		}
-		return ""
-	})
+	switch id := data.Get("figure").Int(); {
+	case data.Get("catalog").Truthy():
+		figures.AddCatalog(text(data, "language"), text(data, "catalog"))
+	case data.Get("close").Truthy():
+		figures.Close(id)
+	default:
+		reply = figures.Tick(id, figureTick(data))
+	}
+}
+
+// figureTick reads the Tick of static/figure-worker.js.
+func figureTick(data js.Value) figure.Tick {
+	t := figure.Tick{Key: text(data, "key"), Value: text(data, "value"), Seed: text(data, "seed"),
+		Size: text(data, "size"), Elapsed: time.Duration(number(data, "elapsed") * float64(time.Millisecond)),
+		Language: text(data, "language"), Width: number(data, "width"), Home: text(data, "home"),
+		Still: data.Get("still").Truthy(), Quiet: data.Get("quiet").Truthy(),
+		Action: wire.Action{Kind: wire.KindNamed(text(data, "kind")), Text: text(data, "text"),
+			N: int64(number(data, "n")), Format: wire.Format(text(data, "format")), Then: wire.UntilSettled}}
+	if data.Get("hurried").Truthy() {
+		t.Action.Then = wire.Stay
+	}
+	if spec := data.Get("start"); spec.Truthy() {
+		t.Start = &figure.Spec{View: text(spec, "view"), Controls: text(spec, "controls"), Script: text(spec, "script"),
+			Title: text(spec, "title")}
+	}
+	return t
+}
+
+func text(object js.Value, field string) string {
+	if v := object.Get(field); v.Type() == js.TypeString {
+		return v.String()
+	}
+	return ""
+}
+
+func number(object js.Value, field string) float64 {
+	if v := object.Get(field); v.Type() == js.TypeNumber {
+		return v.Float()
+	}
+	return 0
 }

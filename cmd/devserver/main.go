@@ -4,7 +4,8 @@
 //
 //	devserver [-addr 127.0.0.1:8080] [-no-watch] [-build=false] [-runs build/runs.db]
 //
-// It listens on the loopback interface only. internal/publish/build compiles and watches, and internal/publish/server answers requests.
+// It listens on the loopback interface only. internal/publish/build compiles and watches, and internal/publish/server
+// answers requests.
 package main
 
 import (

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/internal/base/msg"
 )
 
@@ -23,6 +24,8 @@ type File struct {
 	Drill    *Drill               // nil: it is not a drill
 	Vary     [][]script.Statement // what to change then; one that begins with a config line is a run of its own
 
+	Controls controls.Set // the sliders and choices of a directed lesson, at the values that it was read with
+
 	Panel   string          // that is opened when the lesson begins: "keys"; "": the log
 	Change  string          // with which the person's run is compared at the end, as core/compare reads it; "": none
 	Changed []script.Expect // what holds at some moment of the run with that change, and never without it
@@ -36,7 +39,10 @@ const bytesMost = 1 << 14
 func Parse(id, text string) (*File, error) { return ParseSeeded(id, text, 1) }
 
 // ParseSeeded is like Parse. The seed chooses the values of a drill's variables.
-func ParseSeeded(id, text string, seed uint64) (*File, error) {
+func ParseSeeded(id, text string, seed uint64) (*File, error) { return ParseWith(id, text, seed, nil) }
+
+// ParseWith is like ParseSeeded, with the lesson's controls moved to where the given ones of the same names are.
+func ParseWith(id, text string, seed uint64, chosen controls.Set) (*File, error) {
 	text, err := script.Decode(text)
 	if err != nil {
 		return nil, err
@@ -46,6 +52,11 @@ func ParseSeeded(id, text string, seed uint64) (*File, error) {
 	}
 	p := parser{file: File{ID: id}}
 	for _, part := range split(text)[1:] {
+		if part.name == "controls" {
+			p.controls(part, chosen)
+		}
+	}
+	for _, part := range split(p.file.Controls.Expand(text))[1:] {
 		if part.name == "drill" {
 			p.drill(part, seed)
 		} else if p.file.Drill != nil {
@@ -67,10 +78,28 @@ func ParseSeeded(id, text string, seed uint64) (*File, error) {
 	if p.errs == nil && (f.Start == nil || !asks || f.Goal.Expr == nil || f.Solution == nil) {
 		p.fail(1, "A section is missing. A lesson needs start, at least two options, goal, and steps or a solution.")
 	}
+	if p.errs == nil && f.Controls != nil && !f.Directed() {
+		p.fail(1, "Only a lesson with steps can have controls.")
+	}
 	if p.errs != nil {
 		return nil, p.errs
 	}
 	return f, nil
+}
+
+func (p *parser) controls(s part, chosen controls.Set) {
+	for i, line := range strings.Split(s.text, "\n") {
+		if _, valid := controls.Parse(line); !isBlank(line) && (!valid || p.file.Controls.Add(line) != nil) {
+			p.fail(s.line+i, "Expected a slider or a choice with a name of its own, as in: %s",
+				"slider $members Members: 1 [3] 5")
+		}
+	}
+	if len(p.file.Controls) > controls.Most {
+		p.fail(s.line, "A lesson can have at most %d controls.", controls.Most)
+	}
+	for _, c := range chosen {
+		p.file.Controls.Choose(c.Name, c.Chosen)
+	}
 }
 
 // part is what stands between two lines such as "-- start --".
@@ -110,6 +139,7 @@ func (p *parser) fail(line int, template string, args ...any) {
 func (p *parser) part(s part) {
 	f := &p.file
 	switch s.name {
+	case "controls": // They are read first.
 	case "start":
 		f.Start = p.script(s, "", 0)
 	case "solution":
@@ -145,8 +175,8 @@ func (p *parser) part(s part) {
 				"There is nothing to compare. Give a change such as off=pre-vote, and its expected results below it.")
 		}
 	default:
-		p.fail(s.line-1, "Unknown section %q. Use start, panel, options, goal, step, golf, stops, solution, vary or "+
-			"compare.", s.name)
+		p.fail(s.line-1, "Unknown section %q. Use start, controls, panel, options, goal, step, golf, stops, solution, "+
+			"vary or compare.", s.name)
 	}
 }
 

@@ -25,6 +25,7 @@ type Prose struct {
 	Real     string // what to use or look at on a real cluster
 	Source   string // where it is written
 	Vary     string // what to change then
+	Labels   string // of the controls, in lines of "English => translation"
 }
 
 // ParseProse reads the texts of a lesson. Its error, of type script.Errors, holds all mistakes with their places.
@@ -41,7 +42,7 @@ func ParseProse(text string) (*Prose, error) {
 	list := split(text)
 	p := &Prose{Title: strings.TrimSpace(list[0].text)}
 	one := map[string]*string{"observe": &p.Observe, "question": &p.Question, "act": &p.Act, "explain": &p.Explain,
-		"source": &p.Source, "vary": &p.Vary, "real": &p.Real}
+		"source": &p.Source, "vary": &p.Vary, "real": &p.Real, "controls": &p.Labels}
 	var errs script.Errors
 	for _, s := range list[1:] {
 		text := strings.TrimSpace(s.text)
@@ -66,13 +67,24 @@ func ParseProse(text string) (*Prose, error) {
 			p.Hints = append(p.Hints, text)
 		default:
 			errs = append(errs, script.NewError(s.line-1, 1, msg.New("Unexpected section %q. Use observe, question, act, "+
-				"explain, real, source or vary once each, or the next option letter, step, result, check, stop or hint.", s.name)))
+				"explain, real, source, vary or controls once each, or the next option letter, step, result, check, stop or "+
+				"hint.", s.name)))
 		}
 	}
 	if errs != nil {
 		return nil, errs
 	}
 	return p, nil
+}
+
+// Label translates a label of the lesson's controls.
+func (p *Prose) Label(english string) string {
+	for line := range strings.Lines(p.Labels) {
+		if from, to, found := strings.Cut(line, "=>"); found && strings.TrimSpace(from) == english {
+			return strings.TrimSpace(to)
+		}
+	}
+	return english
 }
 
 // Fits reports whether there is exactly one text for each option, stop, step and check of a lesson.

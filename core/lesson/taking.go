@@ -1,6 +1,8 @@
 package lesson
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/executor"
 	"github.com/etcdscope/etcdscope/core/world"
 )
@@ -21,6 +23,13 @@ type Taking struct {
 // Take begins a lesson, on a run on which its start has been carried out.
 func Take(f *File) *Taking {
 	return &Taking{file: f, chosen: -1, since: make([]executor.Held, len(f.Options)+len(f.Stops)+1)}
+}
+
+// Clone returns a copy that goes on independently.
+func (t *Taking) Clone() *Taking {
+	clone := *t
+	clone.since = slices.Clone(t.since)
+	return &clone
 }
 
 // Score returns how a level of golf has been played: up to its goal, or so far.

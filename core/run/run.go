@@ -46,6 +46,13 @@ func New(cfg config.Config, tape []world.Timed) (*Run, error) {
 	return r, nil
 }
 
+// Clone returns a run whose only branch is the current one, up to the moment that is shown.
+func (r *Run) Clone() *Run {
+	w := r.world.Clone()
+	only := branch{head: w, frames: r.branches[r.current].framesBefore(w), forked: -1}
+	return &Run{cfg: r.cfg, world: w, most: r.most, branches: []branch{only}}
+}
+
 // World returns the world as it is shown. It may be looked at, not changed; it is valid until the run is moved.
 func (r *Run) World() *world.World { return r.world }
 

@@ -23,7 +23,8 @@ func TestDevelopmentServerReloadsAndShowsBuildErrors(t *testing.T) {
 	}
 	write("one")
 	status := assets.NewStatus()
-	server := httptest.NewServer(assets.New(assets.Config{Static: static, Build: t.TempDir(), Status: status, Reload: true}))
+	server := httptest.NewServer(assets.New(assets.Config{Static: static, Build: t.TempDir(), Status: status,
+		Reload: true}))
 	t.Cleanup(server.CloseClientConnections) // the page's stream of events would keep Close waiting
 	p := chromium.Open(t, server.URL, drive.Setting{})
 	p.See("p", "one")

@@ -6,10 +6,10 @@
 // must keep what the API promises (ordered, unique, atomic, reliable, resumable, bookmarkable). They share no line with
 // core/check, which judges the same runs.
 //
-// Make makes the Run of a seed: the faults of internal/headless/swarm, and requests of every kind that the model knows. Reports
-// puts what the clients saw into the words of the model, Persisted what the members committed. What the model has no
-// word for is left out: deletions of ranges, defragmentation, failed reads, and lease grants whose outcome nobody
-// knows.
+// Make makes the Run of a seed: the faults of internal/headless/swarm, and requests of every kind that the model knows.
+// Reports puts what the clients saw into the words of the model, Persisted what the members committed. What the model
+// has no word for is left out: deletions of ranges, defragmentation, failed reads, and lease grants whose outcome
+// nobody knows.
 //
 // The validators want a *testing.T, so the runs are a test: see `make robustness`.
 //

@@ -20,6 +20,8 @@ const policy = `
 # The ground: rules, random streams, shared lists, protobuf, numbers as text. They know nothing of each other's users.
 core/rule, core/rng, core/chunk, core/pb, core/text < core/...
 core/internal/logline < core/kube, core/workload
+internal/base/... < internal/base/...
+internal/base/controls < core/lesson, web/...
 internal/base/msg < core/..., web/..., internal/..., cmd/...
 github.com/chai2010/gettext-go/... < web/internal/tr, internal/publish/catalog
 internal/publish/catalog < internal/publish/catalog/update
@@ -82,7 +84,7 @@ core/actors < web/engine
 
 # What an operator sees of a member, and the configuration that one brings.
 core/json, core/sim            < core/internal/etcdlog
-core/internal/etcdlog               < core/etcd, core/world, core/shell, core/internal/probe, web/internal/views/logs
+core/internal/etcdlog               < core/etcd, core/world, core/shell, core/internal/probe
 core/sim                       < core/internal/probe
 core/internal/probe            < core/etcd, core/world, core/shell, core/console
 core/json, core/yaml, core/script, internal/base/textfile < internal/ops/etcdconf
@@ -179,24 +181,34 @@ web/wire, web/link, web/view, web/scene                                < web/sti
 web/still                                                              < web/site, cmd/etcdscope/...
 web/scene, golang.org/x/image/...                                      < web/raster
 web/raster                                                             < web/still, cmd/etcdscope/cli
+# The player plays a run for its hosts: the page's engine, a directed lesson, a figure and a still picture.
+core/config, core/mark, core/run, core/sim, core/world, web/link, web/pace, web/view < web/internal/player
+web/internal/action, web/internal/picture, web/internal/views/viewdef                < web/internal/player
+web/internal/player < web/engine, web/internal/directed, web/figure, web/still
+core/lesson, core/sim, web/view, web/internal/views/registry < web/internal/directed
+web/internal/directed < web/engine
+web/internal/ui/h < web/figure, web/poster
+web/internal/ui/options, web/internal/ui/patch, web/internal/ui/widget, core/text < web/figure
 # A figure runs a script and draws one view of it, in the worker or at build time.
 core/api, core/config, core/executor, core/export, core/lesson, core/run, core/script, core/shell < web/figure
 core/sim, core/version, core/world, web/link, web/pace, web/scene, web/view, web/wire < web/figure
 web/internal/views/..., web/internal/action, web/internal/picture, web/internal/tr               < web/figure
 web/figure                                                             < wasm, cmd/etcdscope/..., internal/...
+core/..., web/internal/picture < web/internal/readings
+web/internal/readings < web/view, web/internal/views/...
+web/internal/picture < web/view
 # A view reads a run and draws a picture; the engine runs the first half and the page the second.
 web/internal/tr, web/internal/textsize                                 < web/...
 web/wire                                                               < web/internal/...
 core/text, web/scene, web/internal/action                              < web/internal/picture
 core/..., web/view, web/scene, web/internal/action, web/internal/picture < web/internal/views/...
 web/internal/views/...                                                 < web/internal/views/...
-web/pace                                                               < web/internal/views
-web/internal/views, web/internal/views/viewdef, web/internal/action, web/internal/picture < web/engine, web/page
-web/internal/views, web/internal/picture                               < web/still, web/poster
+web/internal/views/registry, web/internal/views/viewdef, web/internal/action, web/internal/picture < web/engine, web/page
+web/internal/views/registry, web/internal/picture                               < web/still, web/poster
 # The page's features share one DOM layer. Like web/page, they never see a world.
 core/script, core/sim, core/mark, core/text, internal/base/textfile, rsc.io/qr < web/internal/ui/...
 web/scene, web/link, web/class, web/internal/action, web/internal/picture < web/internal/ui/...
-web/internal/views, web/internal/views/viewdef, web/internal/dom           < web/internal/ui/...
+web/internal/views/registry, web/internal/views/viewdef, web/internal/dom           < web/internal/ui/...
 web/internal/views/sequence, web/internal/ui/...                          < web/internal/ui/..., web/page
 core/mark                                                                 < web/internal/action
 web/scene                                                                 < web/internal/dom
@@ -404,6 +416,29 @@ func TestWalls(t *testing.T) {
 	} {
 		if allowed(list, c.what, c.whom) {
 			t.Errorf("the policy lets %s import %s", c.whom, c.what)
+		}
+	}
+}
+
+// layers are the top directories, from the bottom up.
+var layers = []string{"internal/base", "core", "internal/ops", "internal/headless", "web", "wasm", "internal/publish",
+	"internal/testkit", "cmd", "test"}
+
+// TestLayers checks that imports point one way, whatever the policy allows.
+func TestLayers(t *testing.T) {
+	layerOf := func(pkg string) int {
+		return slices.IndexFunc(layers, func(top string) bool { return matches([]string{top + "/..."}, pkg) })
+	}
+	for _, r := range rooms(t) {
+		for _, f := range r.sources() {
+			if layerOf(r.path) < 0 {
+				t.Errorf("%s is in none of the layers", f.path)
+			}
+			for _, name := range importsOf(f) {
+				if what, inside := strings.CutPrefix(name, module); inside && layerOf(what) > layerOf(r.path) {
+					t.Errorf("%s imports %s, which is in a higher layer", f.path, what)
+				}
+			}
 		}
 	}
 }

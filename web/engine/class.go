@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -37,7 +38,7 @@ type leading struct {
 
 // moment returns what those who follow have to hear of where the run is; nil: nothing.
 func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
-	m := wire.Moment{Now: int64(here.At), Rate: min(rate, fastest), Select: here.UI.Select, Panel: here.UI.Panel}
+	m := wire.Moment{Now: int64(here.At), Rate: min(rate, player.Fastest), Select: here.UI.Select, Panel: here.UI.Panel}
 	tape := make([]wire.Command, len(here.Tape))
 	for i, t := range here.Tape {
 		tape[i] = wire.Command{At: int64(t.At), Text: t.Command.String()}
@@ -79,7 +80,7 @@ func (f *following) take(m *wire.Moment) error {
 		if err != nil {
 			return err
 		}
-		if last = max(last, sim.Time(c.At)); last != sim.Time(c.At) || last > horizon {
+		if last = max(last, sim.Time(c.At)); last != sim.Time(c.At) || last > player.Horizon {
 			return msg.Errorf("a command has an invalid time")
 		}
 		tape = append(tape, world.Timed{At: last, Command: command})

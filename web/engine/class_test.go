@@ -9,13 +9,14 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // class is a teacher and a student whose run follows.
 type class struct {
 	t                *testing.T
-	teacher, student *player
+	teacher, student *tester
 	late             []*wire.Moment // on their way
 	told             sim.Time       // up to where the student knew the run before the last frame
 }
@@ -58,12 +59,12 @@ func (c *class) passes(frames int, acts ...wire.Action) {
 func (c *class) agrees(what string) {
 	c.t.Helper()
 	c.passes(1, wire.Action{Kind: wire.Pause})
-	for i := 0; c.teacher.engine.play.work.kind != noWork || c.student.engine.play.playing || len(c.late) > 0; i++ {
+	for i := 0; c.teacher.engine.play.Job != nil || c.student.engine.play.Playing || len(c.late) > 0; i++ {
 		if c.passes(1); i > 5000 {
 			c.t.Fatalf("after %s the student never arrives: %v, the teacher is at %v", what, c.student.now(), c.teacher.now())
 		}
 	}
-	seen := func(p *player) string {
+	seen := func(p *tester) string {
 		w := p.engine.run.World().Clone()
 		w.Advance(w.Now(), 1<<30) // the teacher may stand in the middle of an instant
 		return fmt.Sprintf("%v journal %x state %x", w.Now(), w.Journal().Hash(), w.Hash())
@@ -87,9 +88,9 @@ func TestTheStudentsSeeTheTeachersRun(t *testing.T) {
 		{"an election at the adaptive pace", 600, []wire.Action{play}},
 		{"commands while it plays", 100, []wire.Action{play, do("put a 1"), do("crash n2")}},
 		{"commands while it stands", 1, []wire.Action{do("put b 2"), do("restart n2"), do("put c 3")}},
-		{"playing on, fast", 60, []wire.Action{{Kind: wire.Speed, N: 5 * realTime}, play}},
+		{"playing on, fast", 60, []wire.Action{{Kind: wire.Speed, N: 5 * player.RealTime}, play}},
 		{"rewinding", 1, []wire.Action{{Kind: wire.Seek, N: int64(500 * sim.Millisecond)}}},
-		{"playing the past", 30, []wire.Action{{Kind: wire.Speed, N: realTime}, play}},
+		{"playing the past", 30, []wire.Action{{Kind: wire.Speed, N: player.RealTime}, play}},
 		{"a command in the past", 1, []wire.Action{do("put d 4")}},
 		{"playing the other branch", 60, []wire.Action{play}},
 		{"undo", 1, []wire.Action{{Kind: wire.Undo}}},
@@ -111,7 +112,7 @@ func TestTheStudentsSeeTheTeachersRun(t *testing.T) {
 // TestWhoComesLateSeesTheSame joins in the middle: the first moment is whole.
 func TestWhoComesLateSeesTheSame(t *testing.T) {
 	c := newClass(t)
-	c.passes(100, wire.Action{Kind: wire.Speed, N: realTime}, wire.Action{Kind: wire.Play},
+	c.passes(100, wire.Action{Kind: wire.Speed, N: player.RealTime}, wire.Action{Kind: wire.Play},
 		wire.Action{Kind: wire.Do, Text: "put a 1"})
 	c.student = newPlayer(t)
 	c.student.look, c.late = 10*time.Microsecond, nil

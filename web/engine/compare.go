@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -22,9 +23,9 @@ func (c *comparer) act(e *Engine, a *wire.Action, r *wire.Reply) {
 	switch {
 	case a.Kind == wire.Changes:
 		r.Changes = view.Omissions(e.run)
-	case a.Text == wire.CompareEnd:
+	case a.Kind == wire.EndCompare:
 		*c = comparer{}
-	case a.Text != "":
+	case a.Kind == wire.Compare:
 		r.Compared = &wire.Compared{}
 		if err := c.begin(e, clip(a.Text)); err != nil {
 			r.Compared.Refused = sentence(err)
@@ -59,7 +60,7 @@ func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
 	if m := &e.memory; !c.done && m.read().live > e.budget()*3/4 && m.collect().live > e.budget()/2 {
 		c.comparison.Stop()
 	}
-	for end := e.now().Add(workBudget); !c.done; c.done = c.comparison.Step() {
+	for end := e.now().Add(player.JobBudget); !c.done; c.done = c.comparison.Step() {
 		if !e.now().Before(end) {
 			return &wire.Compared{Percent: min(c.comparison.Percent(), 99)}
 		}
@@ -69,7 +70,7 @@ func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
 	}
 	v := view.Compared(c.comparison, min(at, c.comparison.Until))
 	for i, s := range c.comparison.Sides {
-		l := linkOf(s.Config, s.Tape)
+		l := player.LinkOf(s.Config, s.Tape)
 		l.At, l.UI.Panel = c.comparison.Until, "diagram"
 		v.Sides[i].Link, _ = link.Encode(l) // a run that is too long for a link is not offered
 	}

@@ -123,7 +123,7 @@ func (e *Engine) do(c script.Command) {
 		return
 	}
 	e.reportStoppedScript()
-	e.play.work = work{}
+	e.play.Job = nil
 }
 
 // give carries out a command, and arranges for its output to be printed.
@@ -133,10 +133,10 @@ func (e *Engine) give(c script.Command) error {
 	if err := e.run.Do(c); err != nil {
 		return err
 	}
-	e.link.leave()
-	e.stage.signal(c)
+	e.play.Changed()
+	e.signal(c)
 	if t := e.learns.Taken; t != nil && !t.Done() && t.File().Awaits(c) {
-		e.play.playing = true
+		e.play.Playing = true
 	}
 	if now, _ := e.run.Forks(); len(now) > len(branches) {
 		if of := e.lens.Select.Of; of == wire.SelectMessage || of == wire.SelectRecord {
@@ -165,7 +165,7 @@ func (e *Engine) printOutcomes() {
 	for e.printed = max(e.printed, all.First()); e.printed < all.Len(); e.printed++ {
 		p := all.Ref(e.printed)
 		i := slices.Index(e.awaited, p.ID)
-		if i < 0 && (e.play.work.opens || !e.learns.shows(p.ID, p.At)) {
+		if i < 0 && (e.play.Opening() || !e.learns.shows(p.ID, p.At)) {
 			continue
 		}
 		if _, more := e.run.World().Console().ShellRuns(p.ID); i >= 0 && p.Done && !more {
@@ -221,7 +221,7 @@ func (e *Engine) printOne(p *console.Printed) {
 
 // print shows what a command printed, standard error apart.
 func (e *Engine) print(p console.Printed, stdout, stderr string) {
-	forHost := e.play.awaitsReaction && slices.Contains(e.play.expected, p.ID)
+	forHost := e.playout.then == wire.UntilSettled && slices.Contains(e.playout.expected, p.ID)
 	add := func(kind wire.LineKind, text string, again func() string) {
 		if text = strings.TrimSuffix(text, "\n"); e.addLine(kind, text, again).Excerpt != 0 && forHost {
 			e.lines[len(e.lines)-1].Whole = text

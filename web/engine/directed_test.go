@@ -16,7 +16,7 @@ import (
 func (l *learner) turns() (played time.Duration) {
 	const frame = 100 * time.Millisecond
 	l.arrives(wire.Action{Kind: wire.InLesson, Text: "on"})
-	for ; l.engine.learns.Taken.Playing && played < time.Minute; played += frame {
+	for ; l.engine.busy() && played < time.Minute; played += frame {
 		l.engine.pass(frame)
 	}
 	return played

@@ -4,8 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/link"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -13,7 +12,7 @@ import (
 
 // seedOf returns the seed of a drill: that of the run that the person left, if there is one.
 func seedOf(asked *wire.Lesson) uint64 {
-	if left, err := link.Decode(asked.Run, noScenario); err == nil && asked.Run != "" {
+	if left, err := player.Decode(asked.Run); err == nil && asked.Run != "" {
 		for _, setting := range left.Config {
 			if seed, err := strconv.ParseUint(setting.Value, 10, 64); err == nil && setting.Key == "seed" {
 				return seed
@@ -24,37 +23,31 @@ func seedOf(asked *wire.Lesson) uint64 {
 }
 
 // onCall carries out an action in a drill, and reports whether it has dealt with it.
-func (e *Engine) onCall(a *wire.Action) (done bool) {
-	t := e.learns.Taken
-	if t == nil || t.File().Drill == nil || e.play.work.kind == toLesson {
-		return false
-	}
-	switch verb := a.Text; {
-	case a.Kind == wire.InLesson && (verb == "leave" || verb == "again"):
-		e.play.work, e.play.playing, e.play.speed = work{}, false, wire.Adaptive
+func (e *Engine) onCall(a wire.Action) (done bool) {
+	switch t := e.learns.Taken; {
+	case a.Verb == wire.LessonLeave || a.Verb == wire.LessonRestart:
+		e.play.Job, e.play.Playing, e.play.Speed = nil, false, wire.Adaptive
 		return false
 	case !t.OnCall():
 		return a.Kind == wire.InLesson
-	case a.Kind == wire.InLesson && verb == "on":
-		if t.Chosen() >= 0 && e.play.work.kind == noWork {
-			t.Performance, t.Playing, t.Passed = t.Verify(e.run), true, nil
-			e.learns.verified, e.play.work = len(e.run.World().Commanded()), work{kind: toVerdict}
+	case a.Verb == wire.LessonNext:
+		if t.Chosen() >= 0 && e.play.Job == nil {
+			e.verify()
 		}
-	case a.Kind == wire.InLesson && verb == "show":
+	case a.Verb == wire.LessonSolution:
 		if !t.Playing {
 			e.debrief()
 		}
-	case (a.Kind == wire.Panel || a.Kind == wire.InLesson) && (verb == "logs" || verb == "metrics"):
-		e.show(verb)
+	case a.Verb == wire.LessonLogs || a.Verb == wire.LessonMetrics:
+		e.show(a.Verb.String())
 	case a.Kind == wire.Panel:
+		return a.Text != "logs" && a.Text != "metrics"
 	case a.Kind == wire.Undo, a.Kind == wire.Do && goesBack(a.Text):
 		e.say(wire.LineErr, "A drill has no undo. To try again, start over.")
 	case a.Kind == wire.Do || a.Kind == wire.Paste:
 		return t.Playing
-	case a.Kind == wire.Play, a.Kind == wire.Pause, a.Kind == wire.Speed, a.Kind == wire.Select, a.Kind == wire.Goto,
-		a.Kind == wire.Around, a.Kind >= wire.Seek && a.Kind <= wire.Live:
 	default:
-		return false
+		return a.Kind >= wire.Play && a.Kind <= wire.Select || a.Kind == wire.Goto || a.Kind == wire.Around
 	}
 	return true
 }
@@ -71,24 +64,22 @@ func goesBack(input string) bool {
 
 // keepRealTime keeps the cluster of a drill running, whatever would otherwise pause it.
 func (e *Engine) keepRealTime() {
-	if p := &e.play; e.learns.Taken.OnCall() && p.work.kind == noWork && e.run.World().Broken() == nil {
-		p.playing, p.playsOut, p.speed = true, false, int64(sim.Second)
+	if p := e.play; e.learns.Taken.OnCall() && p.Job == nil && e.run.World().Broken() == nil {
+		p.Playing, e.playout.playing, p.Speed = true, false, player.RealTime
 	}
 }
 
-// continueVerdict computes a slice of the checks with which a drill ends.
-func (e *Engine) continueVerdict() {
-	t := e.learns.Taken
-	e.dirty, e.play.left = true, true
-	for end := e.now().Add(workBudget); !t.Performance.Continue(portion); {
-		if !e.now().Before(end) {
-			return
-		}
-	}
-	t.Given = append(t.Given, e.run.World().Commanded()[e.learns.verified:]...)
-	if e.play.work, t.Playing, t.Passed = (work{}), false, t.Judge(t.Performance); t.Done() {
-		e.debrief()
-	}
+// verify begins the checks with which a drill ends.
+func (e *Engine) verify() {
+	t, given := e.learns.Taken, len(e.run.World().Commanded())
+	t.Performance, t.Playing, t.Passed = t.Verify(e.run), true, nil
+	e.play.Job = &player.Job{Kind: player.Performing, Work: func() bool { return t.Performance.Continue(player.Portion) },
+		Then: func() {
+			t.Given = append(t.Given, e.run.World().Commanded()[given:]...)
+			if t.Playing, t.Passed = false, t.Judge(t.Performance); t.Done() {
+				e.debrief()
+			}
+		}}
 }
 
 // debrief ends a drill, and shows what was hidden.
@@ -97,6 +88,6 @@ func (e *Engine) debrief() {
 	if t.Step, t.Committed = wire.Explain, true; t.Solved() {
 		e.learns.Learn(t.File().ID)
 	}
-	e.play.playing, e.play.speed = false, wire.Adaptive
+	e.play.Playing, e.play.Speed = false, wire.Adaptive
 	e.show(logPanel)
 }

@@ -1,16 +1,10 @@
-// Package engine owns a run and plays it: it turns Ticks into Replies.
+// Package engine is the simulator page's host of a player: it turns Ticks into Replies.
 //
-// It is a plain machine: Tick is called, it answers. In the browser it lives in a worker (wasm/), in tests and tools it
-// runs natively. It keeps the run (core/run), the lens (web/view.Lens), and playback: whether time passes, how
-// fast, and any long computation that is under way, such as opening a link or looking for the next election. Long work
-// is done in slices, one a tick, so that the page always has an answer soon and can show how far it is.
+// In the browser it runs in a worker (wasm/), and in tests and tools it runs natively. web/internal/player has the run
+// and its playback. The engine adds what only the page has: the console, detail tables, saving, lessons, classes and a
+// memory budget.
 //
-// Reading order: engine.go, playback.go, actions.go, stage.go, console.go, engine_commands.go, console_lines.go,
-// prompt.go,
-// script.go, playout.go, hint.go, metrics.go, share.go, replay.go, export.go, keep.go, class.go, lesson.go,
-// linearizable.go, measure.go, memory.go;
-// sessions.go for several engines in one worker, planner.go for what somebody plans, compare.go for runs side by side;
-// language.go for translation; convert.go is for all.
+// Reading order: engine.go, actions.go, playback.go, stage.go, console.go, script.go, playout.go, share.go, lesson.go.
 package engine
 
 import (
@@ -26,6 +20,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/directed"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -38,14 +34,14 @@ func model() string { return tr.T("simulates etcd 3.6 and 3.7") }
 
 // Engine is one person's run. It is used by one goroutine.
 type Engine struct {
-	run    *run.Run
-	panels []view.Panel
-	stage  stage
-	lens   view.Lens
-	events view.EventList
-	play   playback
-	link   replay
-	lin    linear
+	play    *player.Player
+	run     *run.Run // the player's
+	panels  []view.Panel
+	stage   stage
+	lens    view.Lens
+	events  view.EventList
+	playout playout
+	lin     linear
 
 	catalog *tr.Catalog // the language of everything that the engine says
 
@@ -55,15 +51,17 @@ type Engine struct {
 	noted    []noted
 	printed  int // position in what was printed up to which that has been done
 	typing
-	asked bool   // a tick has come
-	dirty bool   // something changed since the last frame
-	made  making // the last frame
-	now   func() time.Time
+	script *scriptRun // that the player's job runs, if its kind is Scripting
+	asked  bool       // a tick has come
+	dirty  bool       // something changed since the last frame
+	made   making     // the last frame
+	now    func() time.Time
 
-	memory memory
-	kept   keeping
-	learns learning
-	beside comparer
+	memory   memory
+	kept     keeping
+	learns   learning
+	directed *directed.Lesson // nil unless the open lesson is one
+	beside   comparer
 	inClass
 }
 
@@ -80,6 +78,7 @@ type making struct {
 	panel    time.Time // when there was a frame with the content of the panel
 	timeline wire.Timeline
 	view     *viewdef.View // whose model was sent last
+	outline  string        // of the frame that had it
 }
 
 // frameInterval bounds how often a frame is made while playing.
@@ -96,36 +95,37 @@ var newClock = func() func() time.Time { return time.Now }
 // New returns an engine with the run that a visitor sees first: time stands still just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
-	e := &Engine{panels: panels, now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
-	e.lens.Panel, e.play.speed, e.lens.Lesson = panels[0].ID, wire.Adaptive, lesson.Begin(lesson.FirstMinute)
-	e.lens.Course, e.stage.view = &e.learns.Course, &registry.All[0]
+	e := &Engine{panels: panels, play: player.New(), now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
+	e.lens.Panel, e.lens.Lesson, e.lens.Course = panels[0].ID, lesson.Begin(lesson.FirstMinute), &e.learns.Course
+	e.play.View, e.play.Rerun = &registry.All[0], e.rerunLesson
+	e.play.Now = func() time.Time { return e.now() }
+	e.play.Note = func(text string) { e.printf(wire.LineNote, "%s", text) }
 	e.beginFirst(config.Default())
 	return e
 }
 
 func (e *Engine) beginFirst(cfg config.Config) {
-	if err := e.begin(cfg, nil); err != nil {
+	if err := e.begin(cfg); err != nil {
 		panic(err) // the default configuration is valid: held by a test
 	}
 	e.skipToElection()
-	e.play.playing = false
 }
 
-// begin starts another run.
-func (e *Engine) begin(cfg config.Config, tape []world.Timed) error {
-	run, err := run.New(cfg, tape)
+// begin starts another run, which is paused.
+func (e *Engine) begin(cfg config.Config) error { return e.begun(e.play.Begin(cfg, nil)) }
+
+// begun forgets everything about the previous run, unless the player has failed to begin another.
+func (e *Engine) begun(err error) error {
 	if err != nil {
 		return err
 	}
-	e.run = run
-	e.stage.reset()
+	e.run, e.stage.signals = e.play.Run, nil
 	e.events.Choose(e.events.Filter, "")
 	e.lens.Select, e.lens.Revision, e.lens.From = wire.Selection{}, 0, ""
 	e.lens.Trace, e.lens.Around = 0, 0
 	e.lens.Lesson.Restart()
-	e.learns.Taken = nil
-	e.play = playback{speed: e.play.speed, playing: true, left: true}
-	e.link, e.lin, e.kept = replay{}, linear{}, keeping{begun: true}
+	e.endLesson()
+	e.playout, e.lin, e.kept = playout{}, linear{}, keeping{begun: true}
 	e.awaited, e.noted, e.printed, e.typing = nil, nil, 0, typing{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()
@@ -170,20 +170,18 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	}
 	e.stage.noTables = t.NoTables
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
-	if e.play.playing { // the diagram follows time again
+	if e.play.Playing { // the diagram follows time again
 		e.lens.Around = 0
 	}
 	for _, a := range t.Actions {
 		e.dirty = true
-		if e.direct(&a) || e.onCall(&a) {
-			continue
+		if a = a.Upgraded(); !e.lessonTakes(a) {
+			e.act(a, &r)
+			e.play.Watch()
 		}
-		if e.learns.refuses(&a, e.run) {
-			e.say(wire.LineNote, "Choose an answer in the lesson first.")
-			continue
-		}
-		e.act(a, &r)
-		pauses(e)
+	}
+	if e.directed != nil {
+		e.directed.Sync()
 	}
 	e.printOutcomes()
 	e.pauseIfAnswered()
@@ -192,11 +190,11 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		e.dirty = true
 	}
 	w := e.run.World()
-	computing := e.play.work.kind == toStepEnd && !e.play.work.opens && len(t.Actions) == 0 // It would show the result.
-	due := !e.play.playing || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= frameInterval
+	// A frame of a step that is being computed would show its result too early.
+	computing := e.directed != nil && e.play.Doing() == player.Performing && !e.play.Opening() && len(t.Actions) == 0
+	due := !e.play.Moving() || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= frameInterval
 	if t.Full || e.dirty && due && !computing {
-		busy := e.play.playing || e.play.work.kind != noWork
-		e.lens.Still = busy && !t.Full && len(t.Actions) == 0 && e.now().Sub(e.made.panel) < chartInterval
+		e.lens.Still = e.busy() && !t.Full && len(t.Actions) == 0 && e.now().Sub(e.made.panel) < chartInterval
 		if t.Full {
 			e.made.timeline = wire.Timeline{}
 			e.events.Choose(e.events.Filter, e.events.Find)
@@ -209,23 +207,22 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	}
 	r.Kept = e.keep(len(t.Actions) > 0)
 	// While a moment is looked for, those who follow stay where they are.
-	if l := &e.leads; l.on && e.play.work.kind == noWork &&
-		(len(t.Actions) > 0 || !e.play.playing || e.now().Sub(l.at) >= momentInterval) {
-		l.at, r.Moment = e.now(), l.moment(e.here(), e.play.seen().Rate)
+	if l := &e.leads; l.on && e.play.Job == nil &&
+		(len(t.Actions) > 0 || !e.play.Moving() || e.now().Sub(l.at) >= momentInterval) {
+		l.at, r.Moment = e.now(), l.moment(e.here(), e.play.Pace().Rate)
 	}
-	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.playing && e.unanswered()
-	r.Running = slices.ContainsFunc(e.play.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
-	p := e.play.seen()
+	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.Playing && e.unanswered()
+	r.Running = slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
+	p := e.play.Pace()
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
 }
 
 func (e *Engine) frame() *wire.Frame {
 	e.judge()
-	e.follow()
-	e.lens.Linear, e.lens.Pace = e.lin.verdict, e.play.seen()
-	f := view.Project(e.run, e.lens)
+	e.lens.Linear = e.lin.verdict
+	f := e.play.Frame(&e.lens)
 	e.project(f)
-	f.Playback = e.playback()
+	e.describe(&f.Playback)
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil
 	}
@@ -235,7 +232,6 @@ func (e *Engine) frame() *wire.Frame {
 	if t := e.learns.Taken; t != nil {
 		f.Run.Title = tr.T("Lesson: %s", t.Prose.Title)
 	}
-	f.Run.Replay, f.Run.Warning = e.link.verdict, e.link.warning()
 	f.Changed, e.made.timeline = wire.TimelineDeltaOf(&e.made.timeline, &f.Timeline), f.Timeline
 	return f
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -16,12 +17,12 @@ import (
 const exportTurns = 50_000
 
 // exported returns the run that a world has had so far as a file for another program.
-func exported(w *world.World, format string, from sim.Time) (wire.File, error) {
-	if format == "script" {
+func exported(w *world.World, format wire.Format, from sim.Time) (wire.File, error) {
+	if format == wire.AsScript {
 		return wire.File{Ending: ".etcd", Text: scriptOf(w)}, nil
 	}
 	write, ending := export.Trace, ".jsonl"
-	if format == "mermaid" {
+	if format == wire.AsMermaid {
 		write, ending = export.Mermaid, ".mmd"
 	}
 	run := export.Of(w)
@@ -41,7 +42,7 @@ func exported(w *world.World, format string, from sim.Time) (wire.File, error) {
 // scriptOf returns the settings of a world and the commands that it has had, a line each.
 func scriptOf(w *world.World) string {
 	var settings script.Config
-	for _, p := range linkOf(w.Config(), nil).Config {
+	for _, p := range player.LinkOf(w.Config(), nil).Config {
 		settings.Pairs = append(settings.Pairs, script.Pair{Key: p.Key, Value: p.Value})
 	}
 	lines := []string{settings.String()}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -40,7 +41,7 @@ func TestTextFromOutsideIsCutShort(t *testing.T) {
 	const most = 5000
 	long := strings.Repeat("k", 4*most)
 	follow := func(m wire.Moment) wire.Action {
-		m.Run = "#v=1&m=" + linkOf(newPerson(t).engine.run.Config(), nil).Model
+		m.Run = "#v=1&m=" + player.LinkOf(newPerson(t).engine.run.Config(), nil).Model
 		return wire.Action{Kind: wire.Follow, Moment: &m}
 	}
 	strange, unknownPanel := lessonOf(t, "S4"), lessonOf(t, "S4")

@@ -25,12 +25,12 @@ type keeping struct {
 // the run is not where the person wants it, and what was kept holds; so it does while the run follows another person's.
 func (e *Engine) keep(acted bool) *wire.Kept {
 	k := &e.kept
-	if e.follows.on || e.play.work.kind != noWork || e.play.playing && !acted && e.now().Sub(k.at) < keepInterval {
+	if e.follows.on || e.play.Job != nil || e.play.Moving() && !acted && e.now().Sub(k.at) < keepInterval {
 		return nil
 	}
 	k.at = e.now()
 	here := e.here()
-	e.stamp(&here)
+	e.play.Stamp(&here)
 	text, err := link.Encode(here)
 	if err != nil {
 		if !k.failed {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -39,7 +40,7 @@ func TestAPlayingRunIsKeptNowAndThen(t *testing.T) {
 	p := newPerson(t)
 	clock := time.Unix(0, 0)
 	p.engine.now = func() time.Time { clock = clock.Add(10 * time.Microsecond); return clock }
-	p.does(wire.Action{Kind: wire.Speed, N: realTime}, wire.Action{Kind: wire.Play})
+	p.does(wire.Action{Kind: wire.Speed, N: player.RealTime}, wire.Action{Kind: wire.Play})
 	links := 0
 	for range 110 {
 		clock = clock.Add(100 * time.Millisecond)

@@ -18,7 +18,7 @@ func (e *Engine) setLanguage(actions []wire.Action) (changed bool) {
 			continue
 		}
 		e.catalog, changed = catalog, true
-		e.lin, e.play.behind, e.made.view = linear{}, "", nil
+		e.lin, e.made.view = linear{}, nil
 	}
 	return changed
 }

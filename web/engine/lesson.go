@@ -9,8 +9,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -32,13 +33,11 @@ type learning struct {
 	rest     int                // how much of it lies behind the lesson's start
 	began    sim.Time           // when the start was over
 	commands uint64             // the number of its last command
-	verified int                // how many commands had been given when the checks of a drill began
-	stepTurn uint64             // the turn at which the last step of a directed lesson began
 }
 
 // preparation is a lesson that has been read. shown lets its own solution be seen.
-func preparation(asked *wire.Lesson, shown bool) (l learning, cfg config.Config, err error) {
-	f, err := lesson.ParseSeeded(asked.ID, asked.Logic, seedOf(asked))
+func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learning, cfg config.Config, err error) {
+	f, err := lesson.ParseWith(asked.ID, asked.Logic, seedOf(asked), chosen)
 	if err != nil {
 		return l, cfg, msg.Errorf("in its script, %v", err)
 	}
@@ -79,7 +78,7 @@ func (l *learning) begin(next learning, r *run.Run) {
 // prepare goes on with what comes before the lesson is shown, for some turns. It reports whether all is done: then the
 // lesson is taken.
 func (l *learning) prepare(r *run.Run) bool {
-	if !l.executor.Continue(portion) {
+	if !l.executor.Continue(player.Portion) {
 		return false
 	}
 	if len(l.script) == l.rest {
@@ -96,10 +95,9 @@ func (l *learning) prepare(r *run.Run) bool {
 	return false
 }
 
-// resume lets the run, on which the lesson's start has been carried out, go on as the person has left it, and returns
-// that run. If their run started differently, the lesson restarts.
-func (l *learning) resume(r *run.Run, here link.Run) (left link.Run, same bool) {
-	left, err := link.Decode(l.asked.Run, noScenario)
+// resumed returns the run as the user left it. If that started differently, the lesson restarts.
+func (l *learning) resumed(here link.Run) (left link.Run, same bool) {
+	left, err := player.Decode(l.asked.Run)
 	same = err == nil && slices.Equal(left.Config, here.Config) && len(left.Tape) >= len(here.Tape)
 	for i := 0; same && i < len(here.Tape); i++ {
 		a, b := &left.Tape[i], &here.Tape[i]
@@ -108,23 +106,16 @@ func (l *learning) resume(r *run.Run, here link.Run) (left link.Run, same bool) 
 	if !same {
 		l.Taken.Choose(-1)
 		l.Taken.Step, l.Taken.Committed = wire.Predict, false
-		return left, false
-	}
-	tape := make([]world.Timed, len(left.Tape))
-	for i, t := range left.Tape {
-		tape[i] = world.Timed(t)
-	}
-	r.Retape(tape, l.began, 0)
-	if left.At < l.began { // The lesson is not shown before its start, and the digest is of that earlier moment.
+	} else if left.At < l.began { // The lesson is not shown before its start, and the digest is of that earlier moment.
 		left.At, left.Hash = l.began, ""
 	}
-	return left, true
+	return left, same
 }
 
-// watch lets the lesson that is taken look at the moment that is shown. It reports whether there is something to see.
-func (l *learning) watch(r *run.Run) bool {
+// Watch implements player.Watcher for a lesson in which the user finds the way to the goal.
+func (l *learning) Watch(r *run.Run) bool {
 	t := l.Taken
-	if t == nil || t.Done() || t.File().Directed() || r.World().Now() < l.began || !t.Watch(r) {
+	if t.Done() || r.World().Now() < l.began || !t.Watch(r) {
 		return false
 	}
 	if t.Done() {
@@ -136,32 +127,18 @@ func (l *learning) watch(r *run.Run) bool {
 // shows reports whether something was printed during the lesson by a command of its start, such as a watch, or
 // of its solution.
 func (l *learning) shows(command uint64, at sim.Time) bool {
-	return l.Taken != nil && l.directed() == nil && l.Taken.File().Drill == nil &&
+	return l.Taken != nil && !l.Taken.File().Directed() && l.Taken.File().Drill == nil &&
 		(command <= l.commands || l.Taken.Shown) && at > l.began
 }
 
-// unseen reports whether the run has a future that the lesson has not looked at: its solution. A leap into that would
-// miss stops, and what the answers claim.
-func (l *learning) unseen() bool { return l.Taken != nil && l.Taken.Shown && !l.Taken.Done() }
-
-// attended is a run that is played while a lesson looks on: after each turn.
-type attended struct {
-	*run.Run
-	lessons *learning
-	paused  bool
-}
-
-func (a *attended) Advance(to sim.Time, turns int) bool {
-	there := a.Run.Advance(to, turns)
-	a.paused = a.paused || a.lessons.watch(a.Run)
-	return there
-}
+// Unseen implements player.Watcher. A leap into the solution would miss stops, and what the answers claim.
+func (l *learning) Unseen() bool { return l.Taken.Shown && !l.Taken.Done() }
 
 // refuses reports whether an action has to wait until an answer is chosen. What lets time pass or changes the run
 // begins the next step.
-func (l *learning) refuses(a *wire.Action, r *run.Run) bool {
+func (l *learning) refuses(a wire.Action, r *run.Run) bool {
 	t := l.Taken
-	if t == nil || t.At() != wire.Predict {
+	if t.At() != wire.Predict {
 		return false
 	}
 	switch a.Kind {
@@ -182,36 +159,4 @@ func (l *learning) refuses(a *wire.Action, r *run.Run) bool {
 	}
 	t.Step, t.Committed = wire.Act, true
 	return false
-}
-
-// do carries out what a person does in the lesson that is taken. It returns a lesson that is to be begun instead, and
-// whether its solution is to be seen.
-func (l *learning) do(verb string, n int) (again *wire.Lesson, shown bool) {
-	t := l.Taken
-	if t == nil {
-		return nil, false
-	}
-	switch verb {
-	case "choose":
-		if n > 0 && n <= len(t.Prose.Options) && !t.Committed {
-			t.Choose(n - 1)
-		}
-	case "on":
-		t.Committed = t.Committed || t.Furthest() > wire.Predict
-		t.Step = min(t.At()+1, t.Furthest())
-	case "back":
-		t.Step = max(t.At(), wire.Act) - 1
-	case "hint":
-		t.Hints = min(t.Hints+1, len(t.Prose.Hints))
-	case "leave":
-		l.Taken = nil
-	case "again", "show":
-		next := l.asked
-		next.Run, next.Step, next.Hints, next.Chosen, next.Page = "", wire.Predict, t.Hints, -1, 0
-		if next.Seed++; verb == "show" {
-			next.Chosen = t.Chosen()
-		}
-		return &next, verb == "show"
-	}
-	return nil, false
 }

@@ -16,12 +16,12 @@ import (
 
 // learner is a person who takes a lesson, and what their browser keeps.
 type learner struct {
-	*player
+	*tester
 	kept string // the link of their run
 }
 
 func (l *learner) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
-	r := l.player.tick(elapsed, acts...)
+	r := l.tester.tick(elapsed, acts...)
 	if r.Kept != nil {
 		l.kept = r.Kept.Link
 	}
@@ -68,7 +68,7 @@ func lessonIn(t *testing.T, dir, id string) *wire.Lesson {
 
 func takes(t *testing.T, asked *wire.Lesson) *learner {
 	t.Helper()
-	l := &learner{player: newPlayer(t)}
+	l := &learner{tester: newPlayer(t)}
 	l.look = time.Microsecond
 	if said, called := l.arrives(wire.Action{Kind: wire.Learn, Lesson: asked}); said != "" || called == "" {
 		t.Fatalf("%q, called %q", said, called)
@@ -187,15 +187,15 @@ func TestTimeGoesOnWhereALessonWaits(t *testing.T) {
 	l := takes(t, lessonOf(t, "S3"))
 	l.says("choose", 2)
 	for _, line := range []string{"crash n3", "get a", "put b 2 --endpoint n2"} {
-		if l.do(line); l.engine.play.playing != strings.HasPrefix(line, "put") {
-			t.Errorf("after %s it plays: %v", line, l.engine.play.playing)
+		if l.do(line); l.engine.play.Playing != strings.HasPrefix(line, "put") {
+			t.Errorf("after %s it plays: %v", line, l.engine.play.Playing)
 		}
 	}
 	l = takes(t, lessonOf(t, "C2"))
 	l.says("choose", 2)
 	for _, line := range []string{"get a --rev 5", "get a --rev 4 --client c2"} {
-		if l.do(line); l.engine.play.playing != strings.HasSuffix(line, "c2") {
-			t.Errorf("after %s it plays: %v", line, l.engine.play.playing)
+		if l.do(line); l.engine.play.Playing != strings.HasSuffix(line, "c2") {
+			t.Errorf("after %s it plays: %v", line, l.engine.play.Playing)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,7 +49,7 @@ func (e *Engine) measure(what string) {
 	w.Advance(w.Now()+sim.Second, 1<<30)
 	turns, from, began := w.Turn(), w.Now(), e.now()
 	for e.now().Sub(began) < measureFor && w.Broken() == nil {
-		w.Advance(horizon, 16*portion)
+		w.Advance(player.Horizon, 16*player.Portion)
 	}
 	seconds := e.now().Sub(began).Seconds()
 	e.printf(wire.LineOut, "%d members, preset %s, %s: %.0f events/s, %.0f times real time", len(w.Members()),

@@ -181,7 +181,7 @@ func (e *Engine) hasMemory() bool {
 func (e *Engine) runFull(u usage) {
 	m := &e.memory
 	m.full = tr.T("paused: the run is using %d MB of its %d MB limit", u.live>>20, e.budget()>>20)
-	e.play.playing, e.play.work = false, work{}
+	e.play.Playing, e.play.Job = false, nil
 	e.say(wire.LineErr, "The run is paused because it is using %d MB of its %d MB memory limit. Nothing is lost: you "+
 		"can still rewind it or share it. To go further, start a new run with a higher memory limit, such as %s.",
 		u.live>>20, e.budget()>>20, config.Size(2*int64(e.budget())))

@@ -148,7 +148,7 @@ func TestLongWayBack(t *testing.T) {
 	shown = e.run.World().Now()
 	tape, done := e.run.Tape()
 	arrive(int64(tape[done-1].At), wire.Action{Kind: wire.Undo})
-	if len(e.run.World().Commanded()) != 0 || e.play.work.kind != noWork {
+	if len(e.run.World().Commanded()) != 0 || e.play.Job != nil {
 		t.Errorf("undone: %v", e.run.World().Commanded())
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -71,7 +72,7 @@ func TestMetricsAreMadeNowAndThen(t *testing.T) {
 // TestWhatCannotBeReadIsMadeNowAndThen: at real time the log and the events come four times a second, at a speed at
 // which they can be read with each frame.
 func TestWhatCannotBeReadIsMadeNowAndThen(t *testing.T) {
-	for _, c := range []struct{ speed, want int64 }{{realTime, 8}, {realTime / 20, 40}} {
+	for _, c := range []struct{ speed, want int64 }{{player.RealTime, 8}, {player.RealTime / 20, 40}} {
 		e := New(panels.Views())
 		now := time.Unix(0, 0)
 		e.now = func() time.Time { return now }

@@ -32,7 +32,7 @@ func watched(t *testing.T, run, commands string, look func(f *wire.Frame)) {
 		}
 		c = strings.NewReplacer("leader", leader, "others", strings.TrimPrefix(others, ",")).Replace(c)
 		p.tick(0, wire.Action{Kind: wire.Do, Text: c}, wire.Action{Kind: wire.Play})
-		for i := 0; i < 400 && (i < 3 || p.engine.play.pace.Traces.Open()); i++ {
+		for i := 0; i < 400 && (i < 3 || !strings.HasPrefix(p.engine.play.Playback().Text, "nothing")); i++ {
 			look(p.tick(100 * time.Millisecond).Frame)
 		}
 	}

@@ -8,26 +8,27 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// player is an engine whose clock the test moves: each look at it takes a while.
-type player struct {
+// tester is an engine whose clock the test moves: each look at it takes a while.
+type tester struct {
 	t      *testing.T
 	engine *Engine
 	clock  time.Time
 	look   time.Duration
 }
 
-func newPlayer(t *testing.T) *player {
-	p := &player{t: t, engine: New(panels.Views())}
+func newPlayer(t *testing.T) *tester {
+	p := &tester{t: t, engine: New(panels.Views())}
 	p.engine.now = func() time.Time { p.clock = p.clock.Add(p.look); return p.clock }
 	return p
 }
 
 // tick lets wall time pass and returns the reply; its frame is there always.
-func (p *player) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
+func (p *tester) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
 	p.t.Helper()
 	p.clock = p.clock.Add(elapsed)
 	r, _ := p.engine.Tick(wire.Tick{Version: wire.Version, Elapsed: int64(elapsed / time.Microsecond), Actions: acts,
@@ -38,10 +39,10 @@ func (p *player) tick(elapsed time.Duration, acts ...wire.Action) wire.Reply {
 	return r
 }
 
-func (p *player) now() sim.Time { return p.engine.run.World().Now() }
+func (p *tester) now() sim.Time { return p.engine.run.World().Now() }
 
 // arrives ticks until no work is under way, and returns what was said, and what the work was called meanwhile.
-func (p *player) arrives(acts ...wire.Action) (said, called string) {
+func (p *tester) arrives(acts ...wire.Action) (said, called string) {
 	p.t.Helper()
 	for range 10_000 {
 		r := p.tick(time.Millisecond, acts...)
@@ -68,11 +69,11 @@ func TestSpeed(t *testing.T) {
 		ticks int
 		want  sim.Time
 	}{
-		{realTime, "real time", 16 * time.Millisecond, 10, 160 * sim.Millisecond},
-		{realTime / 20, "1/20 of real time", 16 * time.Millisecond, 10, 8 * sim.Millisecond},
-		{realTime / 10_000, "1/10000 of real time", time.Millisecond, 95, 9}, // a tenth of a microsecond a tick
-		{10 * realTime, "10× real time", 10 * time.Millisecond, 3, 300 * sim.Millisecond},
-		{realTime, "real time", time.Minute, 1, 100 * sim.Millisecond},
+		{player.RealTime, "real time", 16 * time.Millisecond, 10, 160 * sim.Millisecond},
+		{player.RealTime / 20, "1/20 of real time", 16 * time.Millisecond, 10, 8 * sim.Millisecond},
+		{player.RealTime / 10_000, "1/10000 of real time", time.Millisecond, 95, 9}, // a tenth of a microsecond a tick
+		{10 * player.RealTime, "10× real time", 10 * time.Millisecond, 3, 300 * sim.Millisecond},
+		{player.RealTime, "real time", time.Minute, 1, 100 * sim.Millisecond},
 	} {
 		p := newPlayer(t)
 		p.tick(0, wire.Action{Kind: wire.Speed, N: c.speed})
@@ -96,14 +97,14 @@ func TestSpeed(t *testing.T) {
 // TestBehind: where the machine is too slow for the speed, a tick ends in time and the reply says so.
 func TestBehind(t *testing.T) {
 	p := newPlayer(t)
-	p.tick(0, wire.Action{Kind: wire.Speed, N: 1000 * realTime}, wire.Action{Kind: wire.Play})
-	p.look = tickBudget
+	p.tick(0, wire.Action{Kind: wire.Speed, N: 1000 * player.RealTime}, wire.Action{Kind: wire.Play})
+	p.look = player.PlayBudget
 	r := p.tick(100 * time.Millisecond)
 	for range 3 {
 		from := p.engine.run.World().Turn()
 		r = p.tick(100 * time.Millisecond)
-		if got := p.engine.run.World().Turn() - from; got == 0 || got > 2*portion {
-			t.Errorf("a tick of %v took %d turns", tickBudget, got)
+		if got := p.engine.run.World().Turn() - from; got == 0 || got > 2*player.Portion {
+			t.Errorf("a tick of %v took %d turns", player.PlayBudget, got)
 		}
 	}
 	if !strings.HasSuffix(r.Frame.Playback.Behind, "× the requested speed") {
@@ -115,7 +116,7 @@ func TestBehind(t *testing.T) {
 // that say how far they are.
 func TestSeek(t *testing.T) {
 	p := newPlayer(t)
-	p.look = workBudget
+	p.look = player.JobBudget
 	if _, called := p.arrives(wire.Action{Kind: wire.Seek, N: int64(20 * sim.Second)}); p.now() != 20*sim.Second ||
 		!strings.HasPrefix(called, "simulating: ") {
 		t.Errorf("at %v after %q", p.now(), called)
@@ -173,7 +174,7 @@ func TestJump(t *testing.T) {
 	}
 }
 
-func leaderOf(p *player) string {
+func leaderOf(p *tester) string {
 	for i, m := range p.engine.run.World().Members() {
 		if m == p.engine.run.World().Leader() {
 			return sim.Member(i + 1).String()

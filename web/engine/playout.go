@@ -6,10 +6,19 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/pace"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // A command that is typed while the run is paused plays out: time passes until the command has its answer, and then
 // pauses again. That does not happen while the user is stepping, or in a lesson, which decides for itself when to play.
+type playout struct {
+	then       wire.Then // of the console input that is being carried out
+	stepping   bool      // the user's last move in time was a single step
+	playing    bool      // the run plays only until the expected commands have their answers
+	expected   []uint64  // console commands that will end by themselves
+	serverBy   sim.Time  // until when a new API server is waited for
+	reactionBy sim.Time  // until when the reaction to a fault is
+}
 
 // endsByItself reports whether a command finishes without being interrupted, unlike a watch or a lock.
 func endsByItself(c script.Command) bool {
@@ -27,20 +36,20 @@ const startupMost = 10 * sim.Second
 func (e *Engine) expect(c script.Command, id uint64) {
 	switch c.(type) {
 	case script.ServerAdd, script.ControlPlaneStart:
-		e.play.serverBy = e.run.World().Now() + startupMost
+		e.playout.serverBy = e.run.World().Now() + startupMost
 	}
-	if w := e.run.World(); e.play.awaitsReaction && !e.play.playing {
-		e.play.reactionBy = w.Now() + pace.Reaction(w, c)
+	if w := e.run.World(); e.playout.then == wire.UntilSettled && !e.play.Playing {
+		e.playout.reactionBy = w.Now() + pace.Reaction(w, c)
 	}
 	if id != 0 && endsByItself(c) {
-		e.play.expected = append(e.play.expected, id)
+		e.playout.expected = append(e.playout.expected, id)
 	}
 }
 
 // serverStarts reports whether the newest API server has just been added and cannot serve requests yet.
 func (e *Engine) serverStarts() bool {
 	w := e.run.World()
-	if servers := len(w.Callers()) - len(w.Clients()); servers > 0 && w.Now() < e.play.serverBy {
+	if servers := len(w.Callers()) - len(w.Clients()); servers > 0 && w.Now() < e.playout.serverBy {
 		ready, _ := e.run.Fact(script.Fact{Of: script.Name(sim.Server(servers).String()), Name: "ready"})
 		return ready != "true"
 	}
@@ -49,27 +58,29 @@ func (e *Engine) serverStarts() bool {
 
 // unanswered reports whether a console command that will end is still running.
 func (e *Engine) unanswered() bool {
-	e.play.expected = slices.DeleteFunc(e.play.expected, func(id uint64) bool { return !slices.Contains(e.awaited, id) })
-	return len(e.play.expected) > 0 || e.serverStarts() || e.run.World().Now() < e.play.reactionBy
+	e.playout.expected = slices.DeleteFunc(e.playout.expected,
+		func(id uint64) bool { return !slices.Contains(e.awaited, id) })
+	return len(e.playout.expected) > 0 || e.serverStarts() || e.run.World().Now() < e.playout.reactionBy
 }
 
 // playOut starts playing if the run is paused and a command is waiting for its answer, or has asked for it.
 func (e *Engine) playOut() {
 	e.printOutcomes()
-	p := &e.play
-	switch {
-	case p.stepping || e.learns.Taken != nil || e.follows.on:
-	case p.playsOn:
-		p.playing, p.playsOut = e.run.World().Broken() == nil, false
-	case !p.playing && e.unanswered():
-		p.playing, p.playsOut, p.carry = true, true, 0
+	switch out := &e.playout; {
+	case out.stepping || e.learns.Taken != nil || e.follows.on:
+	case out.then == wire.KeepPlaying:
+		e.play.Playing, out.playing = e.run.World().Broken() == nil, false
+	case !e.play.Playing && e.unanswered():
+		e.play.Playing, out.playing = true, true
 	}
-	p.playsOn = false
+	if e.playout.then == wire.KeepPlaying {
+		e.playout.then = wire.Stay
+	}
 }
 
 // pauseIfAnswered ends what playOut has started.
 func (e *Engine) pauseIfAnswered() {
-	if p := &e.play; p.playsOut && (!p.playing || !e.unanswered()) {
-		p.playing, p.playsOut, e.dirty = false, false, true
+	if e.playout.playing && (!e.play.Playing || !e.unanswered()) {
+		e.play.Playing, e.playout.playing, e.dirty = false, false, true
 	}
 }

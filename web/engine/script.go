@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -71,7 +72,8 @@ func (e *Engine) startScript(text string) {
 		}
 	}
 	s.executor, s.rest = executor.New(consoleRun{e.run, e}), list
-	e.play.work = work{kind: toScriptEnd, script: s}
+	e.script, e.play.Job = s, &player.Job{Kind: player.Scripting, Work: func() bool { return e.continueScript(s) },
+		Then: e.playOut}
 }
 
 // beginScripted starts the new run that a script's config line describes.
@@ -80,43 +82,37 @@ func (e *Engine) beginScripted(list []script.Statement) error {
 	if errs != nil {
 		return errs
 	}
-	playsOn := e.play.playsOn
-	if err := e.begin(cfg, nil); err != nil {
+	then := e.playout.then
+	if err := e.begin(cfg); err != nil {
 		return err
 	}
-	e.play.playing, e.play.playsOn = false, playsOn
+	e.playout.then = then
 	e.say(wire.LineNote, "Started a new run.")
 	return nil
 }
 
-// continueScript runs a slice of the script.
-func (e *Engine) continueScript(s *scriptRun) {
-	e.dirty, e.play.left = true, true
-	turns := portion
-	if e.learns.Taken != nil {
-		turns = 1 // the lesson may pause the run after any turn
+// continueScript runs a portion of the script, and reports whether it has ended.
+func (e *Engine) continueScript(s *scriptRun) (done bool) {
+	if e.play.Watch() {
+		return false
 	}
-	for end := e.now().Add(workBudget); !pauses(e) && e.now().Before(end); {
-		ended := s.executor.Continue(turns)
-		e.printOutcomes()
-		e.reportChecks(s)
-		switch now := e.run.World().Now(); {
-		case !ended:
-		case e.run.World().Broken() != nil && (len(s.rest) == 0 || !isExpectation(s.rest[0])):
-			e.play.work = work{}
-			return
-		case len(s.rest) > 0:
-			s.executor.Begin(s.rest[0])
-			s.rest = s.rest[1:]
-		case s.lastAt > 0 && s.lastAt >= now: // run on until every "at" line has had its time
-			s.executor.Begin(script.Run{For: s.lastAt - now})
-			s.lastAt = 0
-		default:
-			e.play.work = work{}
-			e.playOut()
-			return
-		}
+	ended := s.executor.Continue(e.play.Turns())
+	e.printOutcomes()
+	e.reportChecks(s)
+	switch now := e.run.World().Now(); {
+	case !ended:
+	case e.run.World().Broken() != nil && (len(s.rest) == 0 || !isExpectation(s.rest[0])):
+		e.play.Job = nil
+	case len(s.rest) > 0:
+		s.executor.Begin(s.rest[0])
+		s.rest = s.rest[1:]
+	case s.lastAt > 0 && s.lastAt >= now: // run on until every "at" line has had its time
+		s.executor.Begin(script.Run{For: s.lastAt - now})
+		s.lastAt = 0
+	default:
+		return true
 	}
+	return false
 }
 
 func isExpectation(s script.Statement) bool {
@@ -141,11 +137,11 @@ func (e *Engine) reportChecks(s *scriptRun) {
 
 // reportStoppedScript says that the running script, if there is one, won't finish, and what load it leaves running.
 func (e *Engine) reportStoppedScript() {
-	if e.play.work.kind != toScriptEnd {
+	if e.play.Doing() != player.Scripting {
 		return
 	}
 	e.say(wire.LineNote, "The script was stopped.")
-	for _, statement := range e.play.work.script.rest {
+	for _, statement := range e.script.rest {
 		do, _ := statement.(script.Do)
 		if load, is := do.Command.(script.Load); is {
 			if load.Off() && len(view.Project(e.run, e.lens).Loads) > 0 {

@@ -34,7 +34,7 @@ func (s session) perform(actions ...wire.Action) string {
 		for _, l := range r.Lines {
 			b.WriteString(l.Kind.String() + " " + l.Text + "\n")
 		}
-		if actions = nil; !s.play.playing && s.play.work.kind == noWork {
+		if actions = nil; !s.play.Playing && s.play.Job == nil {
 			return b.String()
 		}
 	}

@@ -15,7 +15,7 @@ func BenchmarkSeek(b *testing.B) {
 	e := New(panels.Views())
 	e.now = time.Now
 	do := func(actions ...wire.Action) {
-		for ; actions != nil || e.play.work.kind != noWork; actions = nil {
+		for ; actions != nil || e.play.Job != nil; actions = nil {
 			e.Tick(wire.Tick{Version: wire.Version, NoTables: true, Actions: actions})
 		}
 	}

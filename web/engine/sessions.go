@@ -49,7 +49,7 @@ func (s *Sessions) Tick(session int, t wire.Tick) (wire.Reply, wire.Motion) {
 	defer e.useLanguage()()
 	r.Planned = s.planner.planned(plans)
 	if t.Notices {
-		r.Notices = append(s.notes[session].Read(e.run, e.lens.Lesson, e.lens.Course), e.link.notices()...)
+		r.Notices = append(s.notes[session].Read(e.run, e.lens.Lesson, e.lens.Course), e.play.LinkNotices()...)
 	}
 	return r, m
 }

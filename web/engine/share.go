@@ -1,11 +1,9 @@
 package engine
 
 import (
-	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -28,80 +26,50 @@ func (e *Engine) open(fragment string, still, saved bool) {
 	case e.lens.Panel == e.panels[0].ID: // who opens a run wants to see it
 		e.show(logPanel)
 	}
-	e.play.playing = false
-	e.link = replay{open: true, made: l, saved: saved}
-	e.play.work = work{kind: toInstant, until: l.At, opens: true}
-	if l.Plays {
-		e.play.speed = wire.Adaptive
-		e.play.work.then = func() {
-			e.seek(l.From)
-			e.play.playing = !still
+	if e.play.Resume(l, saved); l.Plays {
+		job, compare := e.play.Job, e.play.Job.Then
+		e.play.Speed, job.Then = wire.Adaptive, func() {
+			compare()
+			e.play.Seek(l.From)
+			e.play.Playing = !still
 		}
 	}
 }
 
 // beginLink begins the run of a link.
 func (e *Engine) beginLink(fragment string) (link.Run, error) {
-	l, err := link.Decode(fragment, noScenario)
-	if err != nil {
-		return l, err
+	l, err := player.Decode(fragment)
+	if err == nil {
+		err = e.begun(e.play.BeginLink(l))
 	}
-	var settings []config.Pair
-	for _, p := range l.Config {
-		settings = append(settings, config.Pair(p))
-	}
-	cfg, err := config.Parse(settings)
-	if err != nil {
-		return l, err
-	}
-	cfg.Memory = e.run.Config().Memory // it is a matter of this machine
-	tape := make([]world.Timed, len(l.Tape))
-	for i, t := range l.Tape {
-		tape[i] = world.Timed(t)
-	}
-	return l, e.begin(cfg, tape)
+	return l, err
 }
 
-// noScenario knows no scenario: a link holds its whole run.
-func noScenario(string) bool { return false }
-
-// share answers with the link of this moment, or with a file of the run.
-func (e *Engine) share(a wire.Action, r *wire.Reply) {
-	if a.Text == "output" {
-		r.File = e.wholeOutput(int(a.N))
-		return
-	}
-	if a.Text != "" {
-		var err error
-		if r.File, err = exported(e.run.World(), a.Text, sim.Time(a.N)); err != nil {
-			e.say(wire.LineErr, "The export failed: %s.", sentence(err))
-		}
-		return
-	}
+// share returns the link of this moment.
+func (e *Engine) share() string {
 	l := e.here()
-	l.Hash = e.digest()
+	l.Hash = e.play.Digest()
 	text, err := link.Encode(l)
 	if err != nil {
 		e.say(wire.LineErr, "Cannot create a link: %s.", sentence(err))
-		return
 	}
-	r.Link = text
+	return text
 }
 
 // here is the branch that is shown, and its moment, as a link holds them.
 func (e *Engine) here() link.Run {
 	tape, _ := e.run.Tape()
-	l := linkOf(e.run.Config(), tape)
+	l := player.LinkOf(e.run.Config(), tape)
 	l.At, l.UI = e.run.World().Now(), link.Lens{Panel: e.shown(), Select: e.lens.Select.String()}
 	return l
 }
 
 // attend takes the next moment of the run that this one follows; nil ends that, and what is shown is this person's run.
 func (e *Engine) attend(m *wire.Moment) {
-	f, p := &e.follows, &e.play
+	f, p := &e.follows, e.play
 	if m == nil {
 		e.kept.begun = e.kept.begun || f.on
-		p.playing, p.led, p.work, *f = false, 0, work{}, following{}
+		p.Playing, p.Led, p.Job, *f = false, 0, nil, following{}
 		return
 	}
 	err := f.take(m)
@@ -110,7 +78,7 @@ func (e *Engine) attend(m *wire.Moment) {
 		if l, err = e.beginLink(m.Run); err == nil && l.Model != version.Model {
 			err = msg.Errorf("it uses model %s", l.Model)
 		}
-		p.speed = wire.Adaptive
+		p.Speed = wire.Adaptive
 		e.lens.Lesson.Guide(-1)
 	}
 	if err != nil {
@@ -126,10 +94,9 @@ func (e *Engine) attend(m *wire.Moment) {
 		e.show(clip(m.Panel))
 	}
 	f.last = *m
-	f.last.Now = min(max(m.Now, 0), int64(horizon))
+	f.last.Now = min(max(m.Now, 0), int64(player.Horizon))
 	f.rate = max(f.last.Now-int64(e.run.World().Now()), 0) * 1000 / momentTakes.Milliseconds()
-	p.playing, p.led = true, m.Rate
-	if p.work.kind == toInstant { // it may lead too far now
-		p.work = work{}
+	if p.Playing, p.Led = true, max(m.Rate, 0); p.Doing() == player.Seeking { // it may lead too far now
+		p.Job = nil
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -160,7 +161,7 @@ func TestALinkPlays(t *testing.T) {
 	for _, from := range []sim.Time{0, 4 * sim.Second} {
 		for _, still := range []int64{0, 1} {
 			b := newPerson(t)
-			b.does(wire.Action{Kind: wire.Speed, N: realTime})
+			b.does(wire.Action{Kind: wire.Speed, N: player.RealTime})
 			b.does(wire.Action{Kind: wire.Open, Text: link.Playing(shared, from), N: still})
 			f := b.waits().Frame
 			if p := f.Playback; p.Now != int64(from) || p.End != int64(6*sim.Second) || p.Playing != (still == 0) ||
@@ -181,7 +182,7 @@ func TestALinkPlays(t *testing.T) {
 func TestALinkPlaysSlowlyEnough(t *testing.T) {
 	p := newPerson(t)
 	var clock time.Time
-	p.engine.now = func() time.Time { clock = clock.Add(workBudget); return clock } // it is opened in many slices
+	p.engine.now = func() time.Time { clock = clock.Add(player.JobBudget); return clock } // it is opened in many slices
 	p.does(wire.Action{Kind: wire.Open, Text: "#v=1&members=3&a=2000000+put+a+1&t=4000000&play=1999000"})
 	p.waits()
 	p.engine.now = newClock()

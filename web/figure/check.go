@@ -68,8 +68,8 @@ func (f *Figure) check(r *Result, sections []section, recordsSetup bool) error {
 		}
 	}
 	var logs strings.Builder
-	for i := range f.run.World().Members() {
-		log := f.run.World().LogOf(sim.Member(i + 1))
+	for i := range f.play.Run.World().Members() {
+		log := f.play.Run.World().LogOf(sim.Member(i + 1))
 		for k := log.First(); k < log.Len(); k++ {
 			logs.WriteString(log.Ref(k).String() + "\n")
 		}
@@ -80,20 +80,21 @@ func (f *Figure) check(r *Result, sections []section, recordsSetup bool) error {
 
 // assign gives the variables the values that a check section names, and the others their initial ones.
 func (p *program) assign(s section) error {
-	for i := range p.variables {
-		p.variables[i].chosen = p.variables[i].initial
-	}
+	p.variables.Reset()
 	for _, pair := range strings.Split(s.label, "$")[1:] {
 		pair = strings.TrimSpace(pair)
 		name, value, _ := strings.Cut(pair, "=")
-		v := p.variable(name)
-		if v == nil || !slices.Contains(v.values, value) {
+		v := p.variables.Find(name)
+		if v == nil || !slices.Contains(v.Values, value) {
 			return s.mistake("No slider or choice offers $" + pair + ".")
 		}
-		v.chosen = slices.Index(v.values, value)
+		v.Chosen = slices.Index(v.Values, value)
 	}
 	return nil
 }
+
+// Buttons returns how many buttons and steps the script has.
+func (f *Figure) Buttons() int { return len(f.program.buttons) }
 
 // Press runs what the nth button or step of the script does, counting from 0.
 func (f *Figure) Press(n int) error {
@@ -101,10 +102,7 @@ func (f *Figure) Press(n int) error {
 	if n < 0 || n >= len(f.program.buttons) {
 		return &Mistake{Text: "The script does not have that many buttons."}
 	}
-	if f.program.buttons[n].kind == "step" {
-		f.steps++
-	}
-	if err := f.performLines(f.program.buttons[n].lines); err != nil {
+	if err := f.pressSection(f.program.buttons[n]); err != nil {
 		return err
 	}
 	return f.finish()

@@ -20,7 +20,7 @@ type instruction struct {
 // compile reads the lines of a section. Each is a statement of its own, so that one that fails does not stop the rest.
 func (p *program) compile(lines []line, names script.Aliases) (list []instruction, err error) {
 	for i := 0; i < len(lines); i++ {
-		in := instruction{line: line{lines[i].number, strings.TrimSpace(p.expand(lines[i].text))}}
+		in := instruction{line: line{lines[i].number, strings.TrimSpace(p.variables.Expand(lines[i].text))}}
 		word, rest := firstWord(in.text)
 		switch {
 		case word == "" || word[0] == '#':
@@ -33,7 +33,7 @@ func (p *program) compile(lines []line, names script.Aliases) (list []instructio
 		}
 		for i+1 < len(lines) && continues(in.text) {
 			i++
-			in.text += "\n" + p.expand(lines[i].text)
+			in.text += "\n" + p.variables.Expand(lines[i].text)
 		}
 		if text, found := strings.CutSuffix(in.text, "&"); found && !strings.HasSuffix(text, `\`) {
 			in.background = true

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,15 +11,21 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // builtIn are the controls that need no script.
-var builtIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console"}
+var builtIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console",
+	"back", "scrub"}
 
 func (f *Figure) has(control string) bool { return slices.Contains(f.controls, control) }
+
+// offersBack reports whether the figure has a Back button, as every one with steps does.
+func (f *Figure) offersBack() bool {
+	return f.has("back") || slices.ContainsFunc(f.program.buttons, func(s section) bool { return s.kind == "step" })
+}
 
 // button is one of the buttons below the picture.
 type button struct {
@@ -38,7 +45,7 @@ func (f *Figure) buttons(frame *wire.Frame) (list []button) {
 	}
 	steps := 0
 	for i, s := range f.program.buttons {
-		b := button{id: strconv.Itoa(i), label: f.program.expand(s.label)}
+		b := button{id: strconv.Itoa(i), label: f.program.variables.Expand(s.label)}
 		if s.kind == "step" {
 			steps++
 			b.step, b.disabled = steps, steps != f.steps+1
@@ -53,7 +60,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	switch name {
 	case "compact":
 		b.label = tr.T("Compact")
-		if m := f.run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
+		if m := f.play.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
 			b.script = "compaction " + strconv.FormatInt(m.Store().Revision(), 10)
 		}
 	case "defrag":
@@ -68,7 +75,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 				b.label, b.script = tr.T("Restart %s", m.Name), "restart "+m.Name
 			}
 		}
-		if f.view != nil && f.view.ID == "quorum" { // There, the members are the buttons.
+		if f.play.View != nil && f.play.View.ID == "quorum" { // There, the members are the buttons.
 			b.label = ""
 		}
 	case "partition":
@@ -87,7 +94,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	case "load":
 		b.label, b.script = tr.T("Write for 10 seconds"), "load 100/s\nrun 10s\nload off"
 	case "play":
-		if b.label = tr.T("Play"); f.playing {
+		if b.label = tr.T("Play"); f.play.Playing {
 			b.label = tr.T("Pause")
 		}
 	}
@@ -96,17 +103,16 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 
 // press begins what a button does.
 func (f *Figure) press(id string) error {
-	if f.replaying { // The button was offered for the result.
-		f.run.GoLive()
-	}
-	for _, b := range f.buttons(f.frame()) {
+	f.play.Skip() // The button was offered for the result.
+	for _, b := range f.buttons(f.play.Frame(&view.Lens{})) {
 		switch i, err := strconv.Atoi(id); {
 		case b.id != id || b.disabled:
 		case err == nil:
-			f.steps += min(b.step, 1)
-			return f.performLines(f.program.buttons[i].lines)
+			return f.pressSection(f.program.buttons[i])
+		case id == "play" && f.play.Playing:
+			return f.play.Act(wire.Action{Kind: wire.Pause})
 		case id == "play":
-			f.setPlaying(!f.playing)
+			return f.play.Act(wire.Action{Kind: wire.Play})
 		default:
 			return f.typed(b.script)
 		}
@@ -114,9 +120,12 @@ func (f *Figure) press(id string) error {
 	return nil
 }
 
-func (f *Figure) setPlaying(playing bool) {
-	f.playing, f.replaying = playing, false
-	f.player.Begin(f.run.World())
+func (f *Figure) pressSection(s section) error {
+	err := f.performLines(s.lines)
+	if err == nil && s.kind == "step" {
+		f.steps++
+	}
+	return err
 }
 
 // request begins a put, get or del with the text in the key and value fields.
@@ -134,23 +143,11 @@ func (f *Figure) request(verb, key, value string) error {
 	return nil
 }
 
-// choose moves a slider or makes a choice. The run starts over if its setup depends on that.
-func (f *Figure) choose(name string, position int) error {
-	v, before := f.program.variable(name), f.program.expandedSetup()
-	if v == nil || position < 0 || position >= len(v.values) {
-		return nil
-	}
-	if v.chosen = position; f.program.expandedSetup() == before {
-		return nil
-	}
-	return f.start()
-}
-
 // spots returns the parts of a picture that can be clicked: its members, if the crash control was asked for.
 func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	switch {
 	case !f.has("crash"):
-	case f.view.ID == "quorum":
+	case f.play.View.ID == "quorum":
 		return c.Spots
 	case c.Network != nil:
 		for _, m := range c.Frame.Members {
@@ -167,16 +164,57 @@ func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	return spots
 }
 
-// act carries out the action of a spot or of the handle.
-func (f *Figure) act(a action.Action) error {
+// act carries out what a reader or the page around the figure does.
+func (f *Figure) act(a wire.Action) error {
+	switch a.Kind {
+	case wire.Do:
+		err := f.typed(a.Text)
+		if err == nil {
+			f.task.hurried = a.Then == wire.Stay
+		}
+		return err
+	case wire.Press:
+		return f.press(a.Text)
+	case wire.Spot:
+		if i := slices.IndexFunc(f.drawn.Spots, func(s picture.Spot) bool { return s.ID == a.Text }); i >= 0 {
+			return f.obey(f.drawn.Spots[i].Action)
+		}
+	case wire.Drag, wire.Drop:
+		return f.moveHandle(int(a.N), a.Kind == wire.Drop)
+	case wire.Panel:
+		return f.show(a.Text)
+	case wire.Open:
+		return f.open(a.Text)
+	case wire.Step:
+		for range max(a.N, -a.N) {
+			_ = errors.Join(f.play.Act(a), f.finish()) // A move cannot fail.
+		}
+		return f.play.Act(wire.Action{Kind: wire.Pause})
+	}
+	return f.play.Act(a)
+}
+
+func (f *Figure) moveHandle(stop int, drop bool) error {
+	h := f.drawn.Handle
+	switch {
+	case h == nil:
+		return nil
+	case stop < 0 || stop >= len(h.Stops) || drop && h.Stops[stop].Release == nil:
+		return f.obey(h.Cancel)
+	case drop:
+		return f.obey(h.Stops[stop].Release)
+	}
+	return f.obey(h.Stops[stop].Preview)
+}
+
+// obey carries out the action of a spot or of the handle.
+func (f *Figure) obey(a action.Action) error {
 	switch a := a.(type) {
 	case action.Run:
 		return f.typed(a.Script)
 	case action.Adjust:
-		if m, ok := f.model.(viewdef.Adjustable); ok {
-			m.Adjust(a)
-			f.caption = ""
-		}
+		f.caption = ""
+		return f.play.Act(wire.Action{Kind: wire.Adjust, Setting: a.Setting, N: a.Number, Text: a.Text})
 	}
 	return nil
 }

@@ -1,7 +1,7 @@
 // Package figure makes figures for documents: one view, a short script and a few controls.
 //
-// The same code runs a figure in the browser's worker (Sessions) and renders it at build time (HTML and SVG), so a
-// prerendered figure comes alive without moving. docs/embedding.md describes the script.
+// A figure is a host of web/internal/player. The same code runs in the browser's worker (Sessions) and at build time
+// (HTML, SVG and Previews), so a prerendered figure comes alive without moving. docs/embedding.md describes the script.
 package figure
 
 import (
@@ -9,15 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/core/run"
-	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -48,22 +44,25 @@ func (m *Mistake) Error() string {
 type Figure struct {
 	spec     Spec
 	catalog  *tr.Catalog
-	view     *viewdef.View // nil for the console
-	options  []string
 	controls []string
 	program  *program
 	settings map[string]string // that replace those of the script's config line
 
-	run   *run.Run
-	model viewdef.Model
-	steps int      // how many have been pressed
-	since sim.Time // when the commands in the transcript began
-	task  *task    // nil if no script is running
-	transcript
-	playback
+	play *player.Player
+	progress
+	task       *task // the section that is running, or has run last
+	failure    error // of that task, until it has been reported
+	animates   bool  // a task is replayed when it has been computed
+	previewing bool  // every task can be taken back
 
 	drawn   *picture.Picture
-	tallest float64 // of the pictures at this width, so that the controls below stay in place
+	tallest map[float64]float64 // of the pictures at each width, so that the controls below stay in place
+}
+
+// progress is what Back restores, beside the run.
+type progress struct {
+	steps int // how many have been pressed
+	transcript
 }
 
 // New returns a figure whose setup has run. Its error is a *Mistake.
@@ -81,7 +80,7 @@ func New(spec Spec) (*Figure, error) {
 
 // prepare reads a Spec, and runs nothing.
 func prepare(spec Spec) (*Figure, error) {
-	f := &Figure{spec: spec, controls: strings.Fields(strings.ReplaceAll(spec.Controls, ",", " "))}
+	f := &Figure{spec: spec, controls: strings.Fields(strings.ReplaceAll(spec.Controls, ",", " ")), play: player.New()}
 	var err error
 	if f.catalog, err = catalogOf(spec.Catalog); err != nil {
 		return nil, err
@@ -98,6 +97,7 @@ func prepare(spec Spec) (*Figure, error) {
 	if f.program, err = parse(spec.Script); err != nil {
 		return nil, err
 	}
+	f.play.Controls, f.play.Rerun = f.program.variables, f.rerun
 	return f, nil
 }
 
@@ -118,27 +118,36 @@ func (f *Figure) show(text string) error {
 	if v == nil && id != consoleView {
 		return &Mistake{Text: tr.T("Unknown view %q. The views are: %s.", id, strings.Join(Views(), ", "))}
 	}
-	var model viewdef.Model
-	if v != nil {
-		var err error
-		if model, err = registry.Configured(v, options); err != nil {
-			return &Mistake{Text: tr.Error(err)}
-		}
-	} else if len(options) > 0 {
+	if v == nil && len(options) > 0 {
 		return &Mistake{Text: tr.T("The %s view has no option %q.", id, options[0])}
 	}
-	f.view, f.options, f.model, f.drawn, f.spec.View = v, options, model, nil, text
+	if err := f.play.Show(v, options); err != nil {
+		return &Mistake{Text: tr.Error(err)}
+	}
+	f.drawn, f.tallest = nil, map[float64]float64{}
 	return nil
 }
 
-// begin replaces the run.
-func (f *Figure) begin(cfg config.Config, tape []world.Timed) error {
-	r, err := run.New(cfg, tape)
-	if err != nil {
+// begin replaces the run by calling one of the player's methods. A figure that is playing goes on.
+func (f *Figure) begin(replace func() error) error {
+	playing := f.play.Playing
+	if err := replace(); err != nil {
 		return &Mistake{Text: tr.Error(err)}
 	}
-	f.run, f.steps, f.since, f.task, f.transcript, f.replaying = r, 0, 0, nil, transcript{}, false
-	return f.show(f.spec.View)
+	f.play.Playing, f.progress, f.drawn = playing, progress{}, nil
+	return nil
+}
+
+// open replaces the run with that of a link.
+func (f *Figure) open(fragment string) error {
+	l, err := player.Decode(cmp.Or(fragment, "#v=1"))
+	if err == nil {
+		err = f.begin(func() error { return f.play.BeginLink(l) })
+	}
+	if err == nil {
+		f.play.Resume(l, false)
+	}
+	return err
 }
 
 // Do runs commands to their end, and returns what they printed. An exit code other than 0 is not an error.
@@ -147,23 +156,18 @@ func (f *Figure) Do(lines string) (output string, err error) {
 	if err := f.typed(lines); err != nil {
 		return "", err
 	}
-	t := f.task
 	err = f.finish()
-	return f.output(t.first), err
+	return f.output(f.task.first), err
 }
+
+// World returns the figure's run at its end. It may be looked at, but not changed.
+func (f *Figure) World() *world.World { return f.play.Run.Head() }
 
 // Link returns the URL fragment that opens the figure's run in the simulator, or "" if the run is too long for one.
 func (f *Figure) Link() string {
-	w, cfg := f.run.Head(), f.run.Config()
-	l := link.Run{Model: version.Model, At: w.Now()}
-	l.UI.Panel = cmp.Or(f.view, &registry.All[0]).ID
-	cfg.Memory = 0 // it depends on the reader's machine
-	for _, p := range cfg.Pairs() {
-		l.Config = append(l.Config, link.Pair(p))
-	}
-	for _, t := range w.Commanded() {
-		l.Tape = append(l.Tape, link.Timed(t))
-	}
+	w := f.World()
+	l := player.LinkOf(w.Config(), w.Commanded())
+	l.At, l.UI.Panel = w.Now(), cmp.Or(f.play.View, &registry.All[0]).ID
 	fragment, _ := link.Encode(l) // the error means that it is too long
 	return fragment
 }

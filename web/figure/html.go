@@ -8,29 +8,15 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
-
-// markup writes HTML. Every text and attribute value is escaped.
-type markup struct{ strings.Builder }
-
-// open writes a start tag with pairs of attribute names and values. It leaves out those whose value is empty.
-func (m *markup) open(tag string, pairs ...string) {
-	m.WriteString("<" + tag)
-	for i := 0; i+1 < len(pairs); i += 2 {
-		if pairs[i+1] != "" {
-			m.WriteString(" " + pairs[i] + `="` + scene.Escape(pairs[i+1]) + `"`)
-		}
-	}
-	m.WriteString(">")
-}
-
-func (m *markup) element(tag, text string, pairs ...string) {
-	m.open(tag, pairs...)
-	m.WriteString(scene.Escape(text) + "</" + tag + ">")
-}
 
 func when(condition bool, value string) string {
 	if condition {
@@ -42,133 +28,104 @@ func when(condition bool, value string) string {
 // HTML returns the figure as it looks before it comes alive, for figure.css. Home is the simulator's address.
 func (f *Figure) HTML(home string) string {
 	defer speak(f.catalog)()
-	return f.html(home, false, Narrow, Wide)
+	return h.HTML(f.nodes(home, false, Narrow, Wide))
 }
 
-// html draws the picture at each of the widths. Without a home there is no link.
-func (f *Figure) html(home string, live bool, widths ...float64) string {
-	var m markup
+// nodes draws the picture at each of the widths. Without a home there is no link.
+func (f *Figure) nodes(home string, live bool, widths ...float64) []h.Node {
 	var c *picture.Canvas
-	m.open("div", "class", "etcd-figure", "role", "group", "aria-label", cmp.Or(f.spec.Title, tr.T("An etcd cluster")))
+	root := h.El("div", h.Class("etcd-figure"), h.Role("group"), h.Label(cmp.Or(f.spec.Title, tr.T("An etcd cluster"))))
 	for _, width := range widths {
-		if c = f.draw(width); f.view != nil {
-			f.writePicture(&m, c, live)
+		if c = f.draw(width); f.play.View != nil {
+			root.Add(f.stage(c, live))
 		}
 	}
-	if f.view == nil {
-		f.writeTranscript(&m)
-	}
-	if c.Caption.Text != "" {
-		m.element("p", c.Caption.Text, "class", "ef-caption"+when(c.Caption.Bad, " ef-bad"))
-	}
-	m.open("div", "class", "ef-bar"+when(f.replaying, " ef-busy"))
-	disabled := when(!live, "disabled")
-	f.writeVariables(&m, disabled)
-	f.writeFields(&m, disabled)
-	for _, b := range f.buttons(c.Frame) {
-		m.element("button", b.label, "type", "button", "data-id", b.id, "data-press", b.id, "disabled", disabled,
-			"data-step", when(b.step > 0, strconv.Itoa(b.step)), "aria-disabled", when(b.disabled, "true"))
-	}
-	m.open("span", "class", "ef-end")
-	m.element("button", tr.T("Reset"), "type", "button", "data-reset", "true", "disabled", disabled)
-	if home != "" {
-		m.element("a", tr.T("Open in simulator"), "href", home+f.Link(), "target", "_blank", "rel", "noopener")
-	}
-	m.WriteString("</span></div>")
-	if f.view != nil {
-		f.writeTranscript(&m)
-	}
-	return m.String() + "</div>"
+	output, warning := f.outputNode(), c.Frame.Run.Warning
+	root.With(h.If(f.play.View == nil, output),
+		h.If(c.Caption.Text != "", h.El("p", h.Class("ef-caption"+when(c.Caption.Bad, " ef-bad")), c.Caption.Text)),
+		h.If(warning != "", h.El("p", h.Key("warning"), h.Class("ef-warning"), h.Role("alert"), warning)),
+		f.bar(c.Frame, home, h.If(!live, h.Attr("disabled", "disabled"))), h.If(f.play.View != nil, output))
+	return h.List(root)
 }
 
-func (f *Figure) writePicture(m *markup, c *picture.Canvas, live bool) {
-	size := scene.Size{W: c.Size.W, H: f.tallest}
-	width, height := scene.Fixed(size.W, 1), scene.Fixed(size.H, 1)
-	m.open("div", "class", "ef-stage "+cmp.Or(when(size.W < picture.NarrowFigure, "ef-narrow"), "ef-wide"))
-	m.open("svg", "viewBox", "0 0 "+width+" "+height, "role", "img", "aria-label", c.Text)
-	for layer := range scene.Layers {
-		for i := range c.Shapes {
-			if c.Shapes[i].Layer == layer {
-				m.WriteString(scene.Group(&c.Shapes[i]))
-			}
-		}
-	}
-	m.WriteString("</svg>")
+func (f *Figure) stage(c *picture.Canvas, live bool) h.Node {
+	size := scene.Size{W: c.Size.W, H: f.tallest[c.Size.W]}
+	svg := h.El("svg", h.Attr("viewBox", "0 0 "+h.Px(size.W)+" "+h.Px(size.H)), h.Role("img"), h.Label(c.Text))
+	svg.With(h.Still(c.Shapes))
+	stage := h.El("div", h.Class("ef-stage "+cmp.Or(when(size.W < picture.NarrowFigure, "ef-narrow"), "ef-wide")), svg)
 	// A strict content policy forbids style attributes, so the script places these, in percent of the picture.
 	percent := func(v, of float64) string { return scene.Fixed(100*v/of, 2) + " " }
-	box := func(r scene.Rect) string {
-		return percent(r.X, size.W) + percent(r.Y, size.H) + percent(r.W, size.W) + percent(r.H, size.H)
+	box := func(r scene.Rect) any {
+		return h.Attr("data-box", percent(r.X, size.W)+percent(r.Y, size.H)+percent(r.W, size.W)+percent(r.H, size.H))
 	}
 	for _, s := range c.Spots {
-		if live {
-			m.element("button", "", "type", "button", "data-id", s.ID, "data-spot", s.ID, "data-box", box(s.Box),
-				"aria-label", s.Label, "title", s.Label)
-		}
+		stage.With(h.If(live, control(s.ID, h.Attr("data-spot", s.ID), box(s.Box), h.Label(s.Label), h.Title(s.Label))))
 	}
-	if h := c.Handle; live && h != nil && f.has("compact") {
+	if handle := c.Handle; live && handle != nil && f.has("compact") {
 		stops := ""
-		for _, s := range h.Stops {
+		for _, s := range handle.Stops {
 			stops += percent(s.X, size.W)
 		}
-		m.element("div", "", "data-id", "handle", "role", "slider", "tabindex", "0", "data-box", box(h.Box),
-			"data-stops", stops, "aria-label", h.Label, "aria-valuemin", "0", "aria-valuemax", strconv.Itoa(len(h.Stops)-1),
-			"aria-valuenow", strconv.Itoa(h.Current), "aria-valuetext", h.Stops[h.Current].Label)
+		stage.Add(widget.Handle(handle, h.Attr("data-id", "handle"), box(handle.Box), h.Attr("data-stops", stops)))
 	}
-	m.WriteString("</div>")
+	return stage
 }
 
-func (f *Figure) writeVariables(m *markup, disabled string) {
-	for _, v := range f.program.variables {
-		if v.slider {
-			m.open("label", "class", "ef-slider")
-			m.element("span", v.label)
-			m.open("input", "type", "range", "name", v.name, "min", "0", "max", strconv.Itoa(len(v.values)-1),
-				"value", strconv.Itoa(v.chosen), "aria-valuetext", v.names[v.chosen], "disabled", disabled)
-			m.element("b", v.names[v.chosen], "aria-hidden", "true")
-			m.WriteString("</label>")
-			continue
-		}
-		m.open("span", "class", "ef-choice", "role", "group", "aria-label", v.label)
-		m.element("span", v.label)
-		for i, value := range v.names {
-			m.element("button", value, "type", "button", "name", v.name, "value", strconv.Itoa(i),
-				"aria-pressed", strconv.FormatBool(i == v.chosen), "disabled", disabled)
-		}
-		m.WriteString("</span>")
-	}
+// control returns a button that keeps its element, and so the focus, from one picture to the next.
+func control(id string, parts ...any) h.Node {
+	b := h.El("button", h.Key(id), h.Attr("type", "button"), h.Attr("data-id", id))
+	b.With(parts...)
+	b.Unique = true
+	return b
 }
 
-// writeFields writes the controls that the reader types into.
-func (f *Figure) writeFields(m *markup, disabled string) {
-	field := func(name, label, value string) {
-		m.open("input", "name", name, "aria-label", label, "placeholder", label, "value", value, "autocomplete", "off",
-			"autocapitalize", "off", "spellcheck", "false", "maxlength", "2000", "disabled", disabled)
+func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
+	unavailable := h.State("aria-disabled", true)
+	bar := h.El("div", h.Key("bar"), h.Class("ef-bar"+when(f.play.Replaying(), " ef-busy")))
+	for _, c := range f.play.Controls {
+		bar.Add(widget.Control(view.Control(c, func(label string) string { return label }), disabled))
 	}
-	if f.has("put") || f.has("get") || f.has("del") {
-		m.open("form", "class", "ef-request")
-		field("key", tr.T("Key"), f.exampleKey())
-		if f.has("put") {
-			field("value", tr.T("Value"), "green")
-		}
+	bar.With(f.fields(disabled))
+	for _, b := range f.buttons(frame) {
+		bar.Add(control(b.id, h.Attr("data-press", b.id), disabled,
+			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable), b.label))
+	}
+	if position, ok := f.play.Position(); f.has("scrub") {
+		bar.Add(widget.Range(position, wire.ScrubEnd, h.Class("ef-scrub"), h.Attr("data-id", "scrub"),
+			h.Label(tr.T("Moment in the last step")), h.Attr("aria-valuetext", text.Clock(f.play.Run.World().Now())),
+			h.Flag("disabled", !ok)))
+	}
+	bar.Add(h.El("span", h.Class("ef-end"),
+		h.If(f.offersBack(), control("back", disabled, h.If(!f.play.CanGoBack(), unavailable), tr.T("Back"))),
+		control("reset", h.Attr("data-reset", "true"), disabled, tr.T("Reset")),
+		h.If(home != "", h.El("a", h.Attr("href", home+f.Link()), h.Attr("target", "_blank"), h.Attr("rel", "noopener"),
+			tr.T("Open in simulator")))))
+	return bar
+}
+
+// fields returns the controls that the reader types into.
+func (f *Figure) fields(disabled any) (forms []h.Node) {
+	field := func(name, label, value string) h.Node {
+		return h.El("input", h.Attr("name", name), h.Label(label), h.Attr("placeholder", label), h.Attr("value", value),
+			h.Attr("autocomplete", "off"), h.Attr("autocapitalize", "off"), h.Attr("spellcheck", "false"),
+			h.Attr("maxlength", "2000"), disabled)
+	}
+	if slices.ContainsFunc(builtIn[:3], f.has) {
+		form := h.El("form", h.Class("ef-request"), field("key", tr.T("Key"), f.exampleKey()),
+			h.If(f.has("put"), field("value", tr.T("Value"), "green")))
 		for i, label := range []string{tr.T("Write"), tr.T("Read"), tr.T("Delete")} {
-			if verb := builtIn[i]; f.has(verb) {
-				m.element("button", label, "value", verb, "disabled", disabled)
-			}
+			form.With(h.If(f.has(builtIn[i]), h.El("button", h.Attr("value", builtIn[i]), disabled, label)))
 		}
-		m.WriteString("</form>")
+		forms = append(forms, form)
 	}
-	if f.has("console") {
-		m.open("form", "class", "ef-command")
-		field("key", tr.T("Command"), "")
-		m.element("button", tr.T("Run"), "value", "console", "disabled", disabled)
-		m.WriteString("</form>")
-	}
+	return h.List(forms, h.If(f.has("console"), h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
+		h.El("button", h.Attr("value", "console"), disabled, tr.T("Run")))))
 }
 
 // exampleKey returns the key that the setup writes last.
 func (f *Figure) exampleKey() string {
 	for _, l := range slices.Backward(f.program.setup.lines) {
-		c, _ := script.Parse(f.program.expand(l.text))
+		c, _ := script.Parse(f.program.variables.Expand(l.text))
 		if call, ok := c.(script.Call); ok {
 			if put, ok := call.Call.(api.Put); ok {
 				return put.Key
@@ -178,27 +135,18 @@ func (f *Figure) exampleKey() string {
 	return "color"
 }
 
-func (f *Figure) writeTranscript(m *markup) {
-	lines := f.shownTranscript()
-	if len(lines) == 0 {
-		return
-	}
-	m.open("pre", "class", "ef-output", "tabindex", "0", "role", "group", "aria-label", tr.T("Output"))
-	for _, l := range lines {
+func (f *Figure) outputNode() any {
+	pre := h.El("pre", h.Class("ef-output"), h.TabStop(true), h.Role("group"), h.Label(tr.T("Output")))
+	for _, l := range f.shownTranscript() {
 		// A table keeps its columns and scrolls. Other lines wrap.
-		m.element("span", l.text+"\n", "class", "ef-"+l.kind+when(strings.HasPrefix(l.text, "+-") ||
-			strings.HasPrefix(l.text, "| ") || l.kind == "out" && strings.Contains(l.text, "   "), " ef-table"))
+		pre.Add(h.El("span", l.text+"\n", h.Class("ef-"+l.kind+when(strings.HasPrefix(l.text, "+-") ||
+			strings.HasPrefix(l.text, "| ") || l.kind == "out" && strings.Contains(l.text, "   "), " ef-table"))))
 	}
-	m.WriteString("</pre>")
+	return h.If(len(pre.Kids) > 0, pre)
 }
 
-// mistakeHTML shows a mistake in place of the figure.
-func mistakeHTML(e *Mistake) string {
-	var m markup
-	m.open("div", "class", "etcd-figure ef-mistake", "role", "alert")
-	m.element("p", e.Error())
-	if e.Source != "" {
-		m.element("pre", e.Source)
-	}
-	return m.String() + "</div>"
+// mistakeNodes show a mistake in place of the figure.
+func mistakeNodes(e *Mistake) []h.Node {
+	return h.List(h.El("div", h.Class("etcd-figure ef-mistake"), h.Role("alert"), h.El("p", e.Error()),
+		h.If(e.Source != "", h.El("pre", e.Source))))
 }

@@ -1,6 +1,10 @@
 package figure
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/controls"
+)
 
 // Relabel returns a script with other labels on its buttons, steps, sliders and choices, and other captions.
 func Relabel(script string, replace func(label string) string) string {
@@ -10,14 +14,14 @@ func Relabel(script string, replace func(label string) string) string {
 		case "button", "step", "say":
 			l.text = word + " " + replace(rest)
 		case "slider", "choice":
-			if v, ok := parseVariable(rest); ok {
-				label, values := replace(v.label), rest[strings.LastIndex(rest, ": "):]
-				for i, name := range v.names {
-					if name != v.values[i] {
-						values = strings.Replace(values, v.values[i]+" as "+name, v.values[i]+" as "+replace(name), 1)
+			if v, ok := controls.Parse(l.text); ok {
+				label, values := replace(v.Label), rest[strings.LastIndex(rest, ": "):]
+				for i, name := range v.Names {
+					if name != v.Values[i] {
+						values = strings.Replace(values, v.Values[i]+" as "+name, v.Values[i]+" as "+replace(name), 1)
 					}
 				}
-				l.text = word + " $" + v.name + " " + label + values
+				l.text = word + " $" + v.Name + " " + label + values
 			}
 		}
 		lines = append(lines, l.text)

@@ -1,11 +1,10 @@
 package figure
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
-	"github.com/etcdscope/etcdscope/web/view"
-	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // The widths that HTML draws a figure for, in CSS pixels. figure.css chooses between them.
@@ -21,34 +20,21 @@ func (f *Figure) width() float64 {
 	return f.drawn.Size.W
 }
 
-func (f *Figure) frame() *wire.Frame {
-	frame := view.Project(f.run, view.Lens{Pace: f.pace()})
-	frame.Playback.Now, frame.Playback.End = int64(f.run.World().Now()), int64(f.run.Head().Now())
-	frame.Playback.Playing = f.playing || f.replaying
-	return frame
-}
-
 // draw lays out the view for a width.
 func (f *Figure) draw(width float64) *picture.Canvas {
 	width = min(max(width, 280), 1400)
 	if f.drawn != nil && f.drawn.Size.W != width {
-		f.drawn, f.tallest = nil, 0
+		f.drawn = nil
 	}
-	var c *picture.Canvas
-	if how := (picture.Figure{Options: f.options, Draggable: f.has("compact"), Since: int64(f.since)}); f.view == nil {
-		c = picture.NewFigure(f.frame(), width, nil, how)
-	} else {
-		f.model.Project(f.run, view.Lens{Pace: f.pace(), Around: f.since})
-		c = registry.DrawFigure(f.model, f.frame(), width, f.drawn, how)
-		if c.Caption.Text == "" {
-			c.Caption.Text = c.Frame.Caption.Text
-		}
-		c.Spots = f.spots(c)
+	c := f.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{Draggable: f.has("compact")}},
+		f.drawn)
+	if f.play.View != nil {
+		c.Caption.Text, c.Spots = cmp.Or(c.Caption.Text, c.Frame.Caption.Text), f.spots(c)
 	}
-	if f.caption != "" && !c.Frame.Playback.Playing {
+	if f.caption != "" && !f.play.Playing && !f.play.Midway() {
 		c.Caption.Text, c.Caption.Bad = f.caption, false
 	}
-	f.drawn, f.tallest = &c.Picture, max(f.tallest, c.Size.H)
+	f.drawn, f.tallest[width] = &c.Picture, max(f.tallest[width], c.Size.H)
 	return c
 }
 
@@ -78,7 +64,8 @@ func (f *Figure) Picture(width float64) scene.Picture {
 	if f.spec.Title != "" {
 		c.Text = f.spec.Title + " " + c.Text
 	}
-	return scene.Picture{Shapes: c.Shapes, Size: c.Size, Caption: c.Caption.Text, Title: c.Text}
+	shapes, size := scene.Warned(c.Shapes, c.Size, c.Frame.Run.Warning)
+	return scene.Picture{Shapes: shapes, Size: size, Caption: c.Caption.Text, Title: c.Text}
 }
 
 // SVG returns Picture as a file that follows the reader's light or dark theme.

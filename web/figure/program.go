@@ -1,13 +1,11 @@
 package figure
 
 import (
-	"cmp"
-	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -16,7 +14,8 @@ type program struct {
 	setup     section
 	buttons   []section // and steps
 	checks    []section
-	variables []variable
+	variables controls.Set
+	started   string // the setup that the current run began with
 }
 
 // section is a heading such as "button Crash the leader", and the lines below it.
@@ -42,20 +41,6 @@ func (l line) mistake(text string) *Mistake {
 	return &Mistake{Line: l.number, Source: source, Text: text}
 }
 
-// variable is a slider or a choice.
-type variable struct {
-	slider          bool
-	name, label     string
-	values, names   []string // the names are what the reader sees
-	initial, chosen int
-}
-
-// The limits on what a script declares.
-const (
-	valuesMost   = 100
-	controlsMost = 20
-)
-
 func parse(text string) (*program, error) {
 	text, err := script.Decode(text)
 	if err != nil || len(text) > script.ScriptBytesMax {
@@ -79,12 +64,9 @@ func parseLines(lines []line) (*program, error) {
 			p.buttons = append(p.buttons, section{line: l, kind: word, label: rest})
 			current = &p.buttons[len(p.buttons)-1]
 		case "slider", "choice":
-			v, ok := parseVariable(rest)
-			if v.slider = word == "slider"; !ok || p.variable(v.name) != nil {
-				return nil, l.mistake(tr.T("Give it a name of its own, a label and 2 to %d values, as in: %s", valuesMost,
-					word+" $members Members: 1 [3] 5"))
+			if err := p.variables.Add(l.text); err != nil {
+				return nil, l.mistake(tr.Error(err))
 			}
-			p.variables = append(p.variables, v)
 		default:
 			if isCheck(word, rest) {
 				p.checks = append(p.checks, section{line: l, kind: word, label: rest})
@@ -93,8 +75,8 @@ func parseLines(lines []line) (*program, error) {
 				current.lines = append(current.lines, l)
 			}
 		}
-		if len(p.buttons)+len(p.variables) > controlsMost {
-			return nil, l.mistake(tr.T("A figure can have at most %d controls.", controlsMost))
+		if len(p.buttons)+len(p.variables) > controls.Most {
+			return nil, l.mistake(tr.T("A figure can have at most %d controls.", controls.Most))
 		}
 	}
 	return p, nil
@@ -125,87 +107,10 @@ func firstWord(text string) (word, rest string) {
 	return word, strings.TrimSpace(rest)
 }
 
-// parseVariable reads "$name Label: 1 [3] 5", "$name Label: 1..9" or "$name Label: ok, [slow 5 as Five times slower]".
-func parseVariable(text string) (v variable, ok bool) {
-	name, rest := firstWord(text)
-	colon := strings.LastIndex(rest, ": ")
-	if colon < 1 || len(name) < 2 || name[0] != '$' || nameLength(name[1:]) != len(name)-1 {
-		return v, false
-	}
-	v.name, v.label = name[1:], strings.TrimSpace(rest[:colon])
-	words := strings.Fields(rest[colon+1:])
-	if strings.Contains(rest[colon:], ", ") {
-		words = strings.Split(strings.Join(words, " "), ", ")
-	}
-	for _, word := range words {
-		if len(word) > 2 && word[0] == '[' && word[len(word)-1] == ']' {
-			word = word[1 : len(word)-1]
-			if v.initial = slices.Index(v.values, word); v.initial >= 0 { // it is in a range
-				continue
-			}
-			v.initial = len(v.values)
-		}
-		low, high, _ := strings.Cut(word, "..")
-		from, err := strconv.Atoi(low)
-		to, err2 := strconv.Atoi(high)
-		if err != nil || err2 != nil {
-			v.values = append(v.values, word)
-			continue
-		}
-		for ; from <= to && len(v.values) <= valuesMost; from++ {
-			v.values = append(v.values, strconv.Itoa(from))
-		}
-	}
-	for i, value := range v.values {
-		value, name, _ := strings.Cut(value, " as ")
-		v.values[i], v.names = value, append(v.names, cmp.Or(name, value))
-	}
-	v.chosen = v.initial
-	return v, len(v.values) >= 2 && len(v.values) <= valuesMost && v.initial < len(v.values)
-}
-
-// nameLength returns the length of the variable name that a text begins with.
-func nameLength(text string) int {
-	return len(text) - len(strings.TrimLeftFunc(text, func(r rune) bool {
-		return r == '_' || 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
-	}))
-}
-
-func (p *program) variable(name string) *variable {
-	for i := range p.variables {
-		if p.variables[i].name == name {
-			return &p.variables[i]
-		}
-	}
-	return nil
-}
-
-// expand replaces $name and ${name} with the values of the sliders and choices. Other names are left to the shell.
-func (p *program) expand(text string) string {
-	parts := strings.Split(text, "$")
-	for i := 1; i < len(parts); i++ {
-		name, rest := parts[i][:nameLength(parts[i])], parts[i][nameLength(parts[i]):]
-		if inner, braced := strings.CutPrefix(parts[i], "{"); braced && strings.Contains(inner, "}") {
-			name, rest, _ = strings.Cut(inner, "}")
-		}
-		if v := p.variable(name); v != nil {
-			parts[i] = v.values[v.chosen] + rest
-		} else {
-			parts[i] = "$" + parts[i]
-		}
-	}
-	return strings.Join(parts, "")
-}
-
 // expandedSetup is the text that the run depends on.
 func (p *program) expandedSetup() (text string) {
 	for _, l := range p.setup.lines {
-		text += p.expand(l.text) + "\n"
+		text += p.variables.Expand(l.text) + "\n"
 	}
 	return text
-}
-
-// atInitialValues reports whether the script's expect lines apply.
-func (p *program) atInitialValues() bool {
-	return !slices.ContainsFunc(p.variables, func(v variable) bool { return v.chosen != v.initial })
 }

@@ -2,19 +2,36 @@ package figure
 
 import (
 	"errors"
-	"strconv"
 	"strings"
 	"time"
 
+	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/options"
+	"github.com/etcdscope/etcdscope/web/internal/ui/patch"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Request is a message from static/figure.js. It returns the field with a name, or "".
-type Request func(name string) string
+// Tick is a message from static/figure.js: an action, and the wall time that has passed.
+type Tick struct {
+	Start      *Spec // begins the figure, and is followed by a Reset; its Catalog is ignored
+	Action     wire.Action
+	Key, Value string // of a Request
+	Seed, Size string // of a Reset: the seed and the number of members, unless they are the script's
+	Elapsed    time.Duration
 
-// Reply is the answer to a Request, made of values that JavaScript understands.
+	Language string  // one that has been given to AddCatalog
+	Width    float64 // in CSS pixels
+	Home     string  // the simulator's address; without one there is no link
+	Still    bool    // nothing is replayed
+	Quiet    bool    // a mistake is not shown in the figure
+}
+
+// Reply is the answer to a Tick, made of values that JavaScript understands.
 type Reply map[string]any
 
 // Sessions are the figures of one page, which share a worker. The zero value has none.
@@ -25,176 +42,152 @@ type Sessions struct {
 
 type session struct {
 	*Figure
-	notices view.Notices
-	ended   *task // the task that is being replayed
-	html    string
-	broken  bool // its setup has failed
+	notices  view.Notices
+	reported *task       // the last one whose output has been sent
+	sought   uint64      // the turn from which the player is seeking
+	tree     *patch.Tree // what static/paint.js has been told
+	patch    string
+	html     string // for Handle
 }
 
-// workBudget is how long one request may compute, so that the other figures get their turn.
-const workBudget = 30 * time.Millisecond
+// AddCatalog makes the PO file of a language known.
+func (s *Sessions) AddCatalog(language, po string) {
+	if s.catalogs == nil {
+		s.catalogs = map[string]string{}
+	}
+	s.catalogs[language] = po
+}
 
-// Handle carries out a request for a figure, and then lets it work or play for a moment. The reply has the figure's
-// HTML if that has changed, and says whether the figure is busy with a command or playing. Then it wants a "tick".
-func (s *Sessions) Handle(id int, r Request) Reply {
-	if s.open == nil {
-		s.open, s.catalogs = map[int]*session{}, map[string]string{}
+// Close forgets a figure.
+func (s *Sessions) Close(id int) { delete(s.open, id) }
+
+// Tick carries out an action, and then lets the figure work or play for a moment. static/figure-worker.js describes
+// the reply. A figure that is busy or playing wants another tick.
+func (s *Sessions) Tick(id int, t Tick) Reply {
+	reply, f, nodes := s.tick(id, t)
+	if nodes == nil {
+		return reply
 	}
+	if f.tree == nil {
+		f.tree, reply["root"] = patch.NewDiff(&options.Options{}, func(text string) { f.patch = text }).NewTree(false)
+	}
+	f.tree.Paint(nodes)
+	reply["patch"], f.patch = f.patch, ""
+	return reply
+}
+
+// tick also returns how the figure looks, or nil while it is being computed.
+func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node) {
 	var err error
-	switch r("type") {
-	case "catalog":
-		s.catalogs[r("lang")] = r("text")
-		return Reply{}
-	case "close":
-		delete(s.open, id)
-		return Reply{}
-	case "start":
-		s.open[id] = &session{}
-		s.open[id].Figure, err = prepare(Spec{View: r("view"), Controls: r("controls"), Script: r("script"),
-			Title: r("title"), Catalog: s.catalogs[r("lang")]})
+	if s.open == nil {
+		s.open = map[int]*session{}
 	}
-	f := s.open[id]
-	if f == nil {
-		return Reply{"error": "The figure is not running."}
+	if t.Start != nil {
+		s.open[id], t.Start.Catalog, t.Action.Kind = &session{}, s.catalogs[t.Language], wire.Reset
+		s.open[id].Figure, err = prepare(*t.Start)
 	}
-	catalog, _ := catalogOf(s.catalogs[r("lang")]) // One that cannot be read leaves the figure in English.
+	if f, reply = s.open[id], (Reply{}); f == nil {
+		return Reply{"error": "The figure is not running."}, nil, nil
+	}
+	catalog, _ := catalogOf(s.catalogs[t.Language]) // One that cannot be read leaves the figure in English.
 	defer speak(catalog)()
-	reply := Reply{}
+	fatal := err != nil
 	if err == nil {
-		f.catalog = catalog
-		err = f.answer(r, reply)
+		f.catalog, f.animates = catalog, !t.Still
+		fatal, err = f.answer(t, reply)
 	}
 	if mistake := (*Mistake)(nil); errors.As(err, &mistake) {
-		reply["line"] = mistake.Line
-		if f.Figure == nil || f.run == nil || f.broken {
-			delete(s.open, id)
-			reply["html"], reply["error"], reply["fatal"] = mistakeHTML(mistake), err.Error(), true
-			return reply
-		}
-		reply["error"] = mistake.Text
-		if r("quiet") == "" {
+		if reply["line"], reply["error"] = mistake.Line, mistake.Text; fatal {
+			s.Close(id)
+			reply["error"], reply["fatal"] = err.Error(), true
+			return reply, f, mistakeNodes(mistake)
+		} else if !t.Quiet {
 			f.problem = mistake.Text
 		}
 	} else if err != nil {
 		reply["error"] = tr.Error(err)
 	}
-	f.report(r, reply)
-	return reply
+	if reply["busy"], reply["playing"] = f.play.Job != nil || f.play.Replaying(), f.play.Playing; f.play.Job != nil {
+		return reply, f, nil
+	}
+	f.report(reply)
+	return reply, f, f.nodes(t.Home, true, t.Width)
 }
 
-func number(text string) float64 {
-	n, _ := strconv.ParseFloat(text, 64) // what is missing is 0
-	return n
-}
-
-// answer does what a request asks for, and a slice of whatever takes longer.
-func (s *session) answer(r Request, reply Reply) error {
-	if err := s.obey(r, reply); err != nil {
-		return err
+// answer carries out a tick. A mistake in the setup is fatal.
+func (s *session) answer(t Tick, reply Reply) (fatal bool, err error) {
+	p, a := s.play, t.Action
+	if a.Kind == wire.Seek || a.Kind == wire.Open {
+		s.sought = 0
 	}
-	end := time.Now().Add(workBudget)
-	late := func() bool { return time.Now().After(end) }
-	if t := s.task; t != nil {
-		if err := s.work(late); err != nil {
-			s.broken = t.setup
-			return err
-		}
-		if s.task == nil && !t.setup {
-			s.ended = t
-			s.replay(t.fromTurn)
-		}
-	} else {
-		s.pass(time.Duration(number(r("elapsed"))*float64(time.Millisecond)), late)
-	}
-	if s.replaying && r("still") != "" {
-		s.run.GoLive()
-		s.replaying = false
-	}
-	if s.ended != nil && !s.replaying {
-		reply["output"], s.ended = s.output(s.ended.first), nil
-	}
-	return nil
-}
-
-func (s *session) obey(r Request, reply Reply) error {
-	text, n := r("text"), int(number(r("n")))
-	switch r("type") {
-	case "start", "reset":
-		return s.restart(r)
-	case "do", "type":
-		if err := s.typed(text); err != nil {
-			return err
-		}
-		s.task.hurried = r("wait") == "no"
-	case "press":
-		return s.press(text)
-	case "request":
-		return s.request(text, r("key"), r("value"))
-	case "choose":
-		err := s.choose(text, n)
-		s.broken = err != nil
-		return err
-	case "spot":
-		for _, spot := range s.drawn.Spots {
-			if spot.ID == text {
-				return s.act(spot.Action)
-			}
-		}
-	case "drag", "drop":
-		return s.moveHandle(n, r("type") == "drop")
-	case "view":
-		s.tallest = 0
-		return s.show(text)
-	case "tick":
+	switch a.Kind {
+	case wire.Reset:
+		err = s.restart(t)
+	case wire.Request:
+		err = s.request(a.Text, t.Key, t.Value)
+	case wire.Export:
+		reply["value"], err = s.export(a.Format)
 	default:
-		return s.obeyHost(r, reply)
+		err = s.act(a)
 	}
-	return nil
+	if err != nil {
+		return a.Kind == wire.Reset || a.Kind == wire.Choose, err
+	}
+	if s.sought == 0 {
+		s.sought = p.Run.World().Turn()
+	}
+	if p.Doing() == player.Seeking && (p.Run.World().Turn() > s.sought+turnsMost || outOfMemory()) {
+		p.Job = nil
+		return false, &Mistake{Text: tooMuch()}
+	}
+	p.Playing = p.Playing && !outOfMemory()
+	if p.Pass(t.Elapsed); t.Still && p.Replaying() {
+		p.Skip()
+	}
+	if err := s.takeFailure(); err != nil {
+		return s.task.setup, err
+	}
+	if t := s.task; t != s.reported && t.ended && !t.setup && !p.Replaying() {
+		reply["output"], s.reported = s.output(t.first), t
+	}
+	return false, nil
 }
 
-func (s *session) restart(r Request) error {
-	s.settings, s.notices, s.tallest, s.playing = map[string]string{}, view.Notices{}, 0, false
-	for _, name := range []string{"seed", "members"} {
-		if value := strings.TrimSpace(r(name)); value != "" {
+func (s *session) restart(t Tick) error {
+	s.settings, s.notices, s.play.Playing = map[string]string{}, view.Notices{}, false
+	for name, value := range map[string]string{"seed": t.Seed, "members": t.Size} {
+		if value = strings.TrimSpace(value); value != "" {
 			s.settings[name] = value
 		}
 	}
-	for i := range s.program.variables {
-		s.program.variables[i].chosen = s.program.variables[i].initial
-	}
+	clear(s.tallest)
+	s.play.Controls.Reset()
 	return s.start()
 }
 
-func (s *session) moveHandle(stop int, drop bool) error {
-	h := s.drawn.Handle
-	switch {
-	case h == nil:
-		return nil
-	case stop < 0 || stop >= len(h.Stops) || drop && h.Stops[stop].Release == nil:
-		return s.act(h.Cancel)
-	case drop:
-		return s.act(h.Stops[stop].Release)
+func (f *Figure) export(format wire.Format) (any, error) {
+	switch format {
+	case wire.AsState:
+		return f.play.Frame(&view.Lens{}).EmbedState(f.Link()), nil
+	case wire.AsSVG:
+		return f.SVG(f.width()), nil
 	}
-	return s.act(h.Stops[stop].Preview)
+	var trace strings.Builder
+	run := export.Of(f.play.Run.World())
+	run.Turns = 50_000 // a few seconds of work
+	err := export.Trace(&trace, run)
+	return trace.String(), err
 }
 
-// report adds how the figure looks, and what has happened in it.
-func (s *session) report(r Request, reply Reply) {
-	reply["busy"], reply["playing"] = s.task != nil || s.replaying, s.playing
-	if s.task != nil {
-		return
-	}
-	reply["at"] = float64(s.run.World().Now()) / 1000
-	if html := s.Figure.html(r("home"), true, number(r("width"))); html != s.html {
-		s.html, reply["html"] = html, html
-	}
-	if !s.replaying {
+// report adds where the run is, and what has happened in it.
+func (s *session) report(reply Reply) {
+	reply["at"] = float64(s.play.Run.World().Now()) / 1000
+	if !s.play.Replaying() {
 		reply["link"] = s.Link()
 	}
 	var notices []any
-	for _, n := range s.notices.Read(s.run, &lesson.Progress{}, &view.Course{}) {
-		notices = append(notices, map[string]any{"kind": n.Kind.String(), "at": float64(n.At) / 1000, "where": n.Where,
-			"number": n.Number, "text": n.Text})
+	for _, n := range append(s.notices.Read(s.play.Run, &lesson.Progress{}, &view.Course{}), s.play.LinkNotices()...) {
+		notices = append(notices, n.EmbedDetail())
 	}
 	reply["notices"] = notices
 }

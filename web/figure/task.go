@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
@@ -21,9 +22,11 @@ type task struct {
 	rest     []instruction
 	waits    []script.Statement // that let the current command play out; they cannot fail
 	waiting  bool
+	ended    bool
 	reported int // of the executor's checks
 
 	setup    bool
+	slices   int
 	hurried  bool              // commands are given without playing out
 	expects  bool              // a failed expect line is a mistake
 	records  map[string]string // nil: record lines are skipped
@@ -33,7 +36,6 @@ type task struct {
 
 // What a figure may cost. A page can have dozens.
 const (
-	slice     = 512 // turns
 	turnsMost = 20_000_000
 	heapMost  = 1 << 30
 )
@@ -48,21 +50,30 @@ func (f *Figure) start() error {
 	if err != nil {
 		return f.program.blame(err)
 	}
-	if err := f.begin(cfg, nil); err != nil {
+	if err := f.begin(func() error { return f.play.Begin(cfg, nil) }); err != nil {
 		return err
 	}
-	if err := f.program.verify(list, f.run.World().Aliases()); err != nil {
-		f.run = nil // The mistake takes the figure's place.
+	if err := f.program.verify(list, f.play.Run.World().Aliases()); err != nil {
 		return err
 	}
-	f.perform(list)
-	f.task.setup, f.task.expects = true, f.program.atInitialValues() && len(f.settings) == 0
+	f.program.started = f.program.expandedSetup()
+	f.task = &task{executor: executor.New(f.play.Run), rest: list, setup: true,
+		expects: !f.program.variables.Moved() && len(f.settings) == 0}
+	f.play.Job = &player.Job{Kind: player.Preparing, Work: f.work}
 	if !slices.ContainsFunc(list, func(in instruction) bool { return strings.HasPrefix(in.text, "start ") }) {
 		f.task.waits = []script.Statement{script.Do{Command: script.Campaign{Member: "n1"}},
-			script.RunUntil{Goal: script.UntilLeader}, script.Run{For: 2 * pace.ElectionTimeout(f.run.World())}}
+			script.RunUntil{Goal: script.UntilLeader}, script.Run{For: 2 * pace.ElectionTimeout(f.play.Run.World())}}
 		f.task.rest = slices.Insert(list, 0, instruction{line: line{text: "clear"}})
 	}
 	return nil
+}
+
+// rerun starts over if the setup depends on the control that has moved.
+func (f *Figure) rerun() error {
+	if f.program.started == f.program.expandedSetup() {
+		return nil
+	}
+	return f.start()
 }
 
 func (f *Figure) configuration(list []instruction) (config.Config, error) {
@@ -97,48 +108,64 @@ func (f *Figure) typed(text string) error {
 }
 
 func (f *Figure) performLines(lines []line) error {
-	list, err := f.program.compile(lines, f.run.World().Aliases())
+	list, err := f.program.compile(lines, f.play.Run.World().Aliases())
 	if err == nil {
 		f.perform(list)
 	}
 	return err
 }
 
+// perform begins a step of the player.
 func (f *Figure) perform(list []instruction) {
-	if f.replaying {
-		f.replaying = false
-		f.run.GoLive()
+	step, before := player.Step{Work: f.work, Then: f.replay}, f.progress
+	if f.offersBack() || f.previewing {
+		step.Undo = func() { f.progress = before }
 	}
-	w := f.run.World()
-	if f.since = w.Now(); f.view != nil || len(f.entries) > entriesMost {
-		f.entries = nil
+	f.play.Perform(step)
+	if f.transcript = (transcript{}); f.play.View == nil && len(before.entries) <= entriesMost {
+		f.entries = slices.Clone(before.entries)
 	}
-	f.quiet, f.problem, f.caption = false, "", ""
-	f.task = &task{executor: executor.New(f.run), rest: list, fromTurn: w.Turn(), first: len(f.entries)}
+	f.task = &task{executor: executor.New(f.play.Run), rest: list, fromTurn: f.play.Run.World().Turn(),
+		first: len(f.entries)}
+}
+
+func (f *Figure) replay() {
+	if f.animates && f.failure == nil && f.play.View != nil {
+		f.draw(f.width()) // Makes room for the result.
+		f.play.Replay()
+	}
 }
 
 // finish runs the task to its end.
-func (f *Figure) finish() error { return f.work(func() bool { return false }) }
-
-// work runs the task until it ends, or until pause says so.
-func (f *Figure) work(pause func() bool) error {
-	for n := 1; f.task != nil && !pause(); n++ {
-		t := f.task
-		ended := t.executor.Continue(slice)
-		err := t.failure()
-		switch {
-		case err != nil:
-		case f.run.World().Turn()-t.fromTurn > turnsMost || n%64 == 0 && outOfMemory():
-			err = t.current.mistake(tr.T("This is too much to simulate in a figure. Use less load or less time."))
-		case ended:
-			err = f.next()
-		}
-		if err != nil {
-			f.task = nil
-			return err
-		}
+func (f *Figure) finish() error {
+	for f.play.Job != nil {
+		f.play.Pass(0)
 	}
-	return nil
+	return f.takeFailure()
+}
+
+func (f *Figure) takeFailure() (err error) {
+	err, f.failure = f.failure, nil
+	return err
+}
+
+// work runs a portion of the task, and reports whether it has ended or failed.
+func (f *Figure) work() (done bool) {
+	t := f.task
+	ended := t.executor.Continue(player.Portion)
+	t.slices++
+	switch f.failure = t.failure(); {
+	case f.failure != nil:
+	case f.play.Run.World().Turn()-t.fromTurn > turnsMost || t.slices%128 == 0 && outOfMemory():
+		f.failure = t.current.mistake(tooMuch())
+	case ended:
+		f.failure = f.next()
+	}
+	return t.ended || f.failure != nil
+}
+
+func tooMuch() string {
+	return tr.T("This is too much to simulate in a figure. Use less load or less time.")
 }
 
 func outOfMemory() bool {
@@ -168,7 +195,7 @@ func (t *task) failure() error {
 
 // next begins the next statement, or ends the task.
 func (f *Figure) next() error {
-	t, w := f.task, f.run.World()
+	t, w := f.task, f.play.Run.World()
 	if t.waiting = len(t.waits) > 0; t.waiting {
 		t.executor.Begin(t.waits[0])
 		t.waits = t.waits[1:]
@@ -180,7 +207,7 @@ func (f *Figure) next() error {
 		}
 	}
 	if len(t.rest) == 0 {
-		f.task, f.quiet = nil, t.setup
+		t.ended, f.quiet = true, t.setup
 		return nil
 	}
 	in := t.rest[0]
@@ -190,7 +217,7 @@ func (f *Figure) next() error {
 		e := entry{at: w.Now(), command: in.text, id: w.Console().Commands() + 1, printed: w.Console().Printed().Len()}
 		t.executor.Begin(in.statement)
 		if do, is := in.statement.(script.Do); is {
-			if f.run.World().Console().Commands() < e.id {
+			if f.play.Run.World().Console().Commands() < e.id {
 				e.id = 0
 			}
 			f.entries = append(f.entries, e)
@@ -201,16 +228,16 @@ func (f *Figure) next() error {
 			f.entries = append(f.entries, e)
 		}
 	case word == "clear":
-		f.entries, f.since, t.first = nil, w.Now(), 0
+		f.entries, f.play.Since, t.first = nil, w.Now(), 0
 	case word == "record" && t.records != nil:
 		name, what := firstWord(rest)
 		var err error
-		if t.records[name], err = fact.Named(what, f.run.Fact); err != nil {
+		if t.records[name], err = fact.Named(what, f.play.Run.Fact); err != nil {
 			return in.mistake(tr.Error(err))
 		}
 	case word == "say":
 		var err error
-		if f.caption, err = fact.FillIn(rest, f.run.Fact); err != nil {
+		if f.caption, err = fact.FillIn(rest, f.play.Run.Fact); err != nil {
 			return in.mistake(tr.Error(err))
 		}
 	}
@@ -232,7 +259,7 @@ func typedNow(in instruction, now sim.Time) string {
 
 // playOut returns the waits after which a command's effect is complete: it is answered, or the cluster has reacted.
 func (f *Figure) playOut(c script.Command) (waits []script.Statement) {
-	rest := script.Run{For: pace.ElectionTimeout(f.run.World()) / 2} // for the followers to catch up
+	rest := script.Run{For: pace.ElectionTimeout(f.play.Run.World()) / 2} // for the followers to catch up
 	switch c.(type) {
 	case script.Call, script.Health, script.Kubectl, script.CheckPerf:
 		waits = append(waits, script.RunUntil{Goal: script.UntilDone, Within: 2 * sim.Minute})
@@ -242,6 +269,6 @@ func (f *Figure) playOut(c script.Command) (waits []script.Statement) {
 	if category := script.CategoryOf(c.String()); category == script.Kubernetes || category == script.Following {
 		rest.For = max(rest.For, sim.Second/2)
 	}
-	rest.For = max(rest.For, pace.Reaction(f.run.World(), c))
+	rest.For = max(rest.For, pace.Reaction(f.play.Run.World(), c))
 	return append(waits, rest)
 }

@@ -37,7 +37,7 @@ type piece struct {
 
 // printedBy returns what a command has printed up to the instant that is shown.
 func (f *Figure) printedBy(e entry) (pieces []piece) {
-	all := f.run.World().Console().Printed()
+	all := f.play.Run.World().Console().Printed()
 	for i := max(e.printed, all.First()); e.id != 0 && i < all.Len(); i++ {
 		if p := all.Ref(i); p.ID == e.id {
 			stdout, stderr, _ := p.Text()
@@ -49,7 +49,7 @@ func (f *Figure) printedBy(e entry) (pieces []piece) {
 
 // misuse returns what the last command printed if its exit code says that it is not a valid command at all.
 func (f *Figure) misuse() string {
-	e, all := f.entries[len(f.entries)-1], f.run.World().Console().Printed()
+	e, all := f.entries[len(f.entries)-1], f.play.Run.World().Console().Printed()
 	for i := max(e.printed, all.First()); e.id != 0 && i < all.Len(); i++ {
 		const notSimulated, notFound, badArguments = 125, 127, 128
 		if p := all.Ref(i); p.ID == e.id && p.Done {
@@ -75,13 +75,14 @@ func (f *Figure) output(first int) string {
 // shownTranscript returns the lines to show. Below a picture, these are the commands whose output adds something to it.
 func (f *Figure) shownTranscript() (lines []piece) {
 	entries := f.entries
-	if f.view != nil && f.quiet {
+	if f.play.View != nil && f.quiet {
 		entries = entries[max(len(entries)-1, 0):]
 	}
 	for _, e := range entries {
 		printed := shortened(f.printedBy(e))
 		obvious := len(printed) == 0 || len(lines) == 0 && len(printed) == 1 && printed[0].text == "OK"
-		if e.at <= f.run.World().Now() && (f.view == nil || !f.quiet && f.caption == "" && len(entries) <= 3 || !obvious) {
+		wanted := f.play.View == nil || !f.quiet && f.caption == "" && len(entries) <= 3 || !obvious
+		if wanted && e.at <= f.play.Run.World().Now() {
 			lines = append(append(lines, piece{"typed", clipped(e.command, linesMost*lineMost)}), printed...)
 		}
 	}

@@ -39,7 +39,7 @@ func (p *program) undefined(list []instruction) error {
 func (p *program) notDefined(name string) string {
 	var names []string
 	for _, v := range p.variables {
-		names = append(names, "$"+v.name)
+		names = append(names, "$"+v.Name)
 	}
 	if len(names) > 0 {
 		return tr.T("%s is not defined. The script's sliders and choices are: %s.", "$"+name, strings.Join(names, ", "))

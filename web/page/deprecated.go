@@ -18,7 +18,31 @@ import (
 //
 // Deprecated: The page's controls carry typed actions. Build a wire.Action directly.
 func Actions(line string, f *wire.Frame) ([]wire.Action, bool) {
-	return intent.Requests(intent.Parse(line, f), f)
+	list, ok := intent.Requests(intent.Parse(line, f), f)
+	for i, a := range list {
+		list[i] = downgraded(a)
+	}
+	return list, ok
+}
+
+// downgraded reverses wire.Action.Upgraded for what an intent can ask for.
+func downgraded(a wire.Action) wire.Action {
+	switch a.Kind {
+	case wire.Do:
+		if a.N = [...]int64{wire.NoPlayOut, 1, wire.PlayOut, wire.ThenPlay}[a.Then]; !a.Typed && a.Then == wire.Stay {
+			a.N = 0
+		}
+	case wire.FindEvents, wire.EarlierEvents:
+		a.Kind, a.N = wire.Listed, 1+int64(a.Kind-wire.FindEvents)
+	case wire.InLesson:
+		a.Text = a.Verb.String()
+	case wire.Export:
+		a.Kind, a.Text = wire.Share, string(a.Format)
+	case wire.CompareFrom:
+		a.Kind = wire.Compare
+	}
+	a.Typed, a.Then, a.Verb, a.Format = false, wire.Stay, 0, ""
+	return a
 }
 
 // MemberCommand returns the command that a verb means for a member or an API server in its current state: "crash"

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/page"
@@ -61,15 +62,7 @@ func drawn(model viewdef.Model, f *wire.Frame) string {
 		picture := registry.Draw(model, f, p.size, nil)
 		fmt.Fprintf(&b, `<svg class="scene %s" viewBox="0 0 %.1f %.1f">`, p.class, picture.Size.W,
 			p.size.H/picture.Scale)
-		shapes := picture.Shapes
-		for layer := range scene.Layers {
-			for i := range shapes {
-				if shapes[i].Layer == layer {
-					b.WriteString(scene.Group(&shapes[i]))
-				}
-			}
-		}
-		b.WriteString("</svg>")
+		b.WriteString(h.HTML(h.Still(picture.Shapes)) + "</svg>")
 	}
 	return b.String()
 }

@@ -7,6 +7,7 @@ package still
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"runtime/metrics"
@@ -17,6 +18,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/raster"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -34,21 +38,19 @@ type Budget struct {
 // slice is how many turns pass between two looks at the memory. One can write 2 MB.
 const slice = 2_000
 
-// begin returns the run that a link holds, at its first instant.
-func begin(r link.Run) (*run.Run, error) {
-	settings := make([]config.Pair, len(r.Config))
-	for i, p := range r.Config {
-		settings[i] = config.Pair(p)
+// Views returns the IDs of the views that a link's panel can name.
+func Views() (ids []string) {
+	for i := range registry.All {
+		ids = append(ids, registry.All[i].ID)
 	}
-	cfg, err := config.Parse(settings)
-	if err != nil {
-		return nil, err
-	}
-	tape := make([]world.Timed, len(r.Tape))
-	for i, t := range r.Tape {
-		tape[i] = world.Timed(t)
-	}
-	return run.New(cfg, tape)
+	return ids
+}
+
+// Link returns the link to a run and a view of it.
+func Link(cfg config.Config, tape []world.Timed, view string) link.Run {
+	l := player.LinkOf(cfg, tape)
+	l.UI.Panel = view
+	return l
 }
 
 // advance lets a run go on up to a moment, and takes the turns from the budget.
@@ -102,10 +104,11 @@ func Strip(r link.Run, at []sim.Time, size scene.Size, b Budget) (string, error)
 // pictures replays a run and draws it at moments that come one after the other. If the run does not replay
 // as it was recorded, each picture says so.
 func pictures(r link.Run, at []sim.Time, size scene.Size, b Budget) ([]scene.Picture, error) {
-	replayed, err := begin(r)
-	if err != nil {
+	p := player.New()
+	if err := p.BeginLink(r); err != nil {
 		return nil, err
 	}
+	replayed := p.Run
 	var list []scene.Picture
 	differs, compared := r.OtherModel(), r.Hash == ""
 	for _, t := range at {
@@ -118,7 +121,10 @@ func pictures(r link.Run, at []sim.Time, size scene.Size, b Budget) ([]scene.Pic
 		if err := b.advance(replayed, t); err != nil {
 			return nil, err
 		}
-		list = append(list, draw(replayed, r.UI.Panel, size))
+		_ = p.Show(cmp.Or(registry.Find(r.UI.Panel), &registry.All[0]), nil) // It has no options to reject.
+		c := p.Draw(picture.Room{Size: size}, nil)
+		list = append(list, scene.Picture{Shapes: c.Shapes, Size: c.Size, Caption: text.Clock(replayed.World().Now()),
+			Title: c.Text})
 	}
 	// The digest may be of a later moment than the pictures. If that is beyond the budget, the model version decides.
 	if !compared {

@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/controls"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -61,6 +62,15 @@ func (t *Taken) direct(v *wire.Taken) {
 	}
 }
 
+// Control returns a slider or a choice as it is shown, with its labels translated.
+func Control(c controls.Control, translate func(string) string) wire.Control {
+	v := wire.Control{Name: c.Name, Label: translate(c.Label), Slider: c.Slider, Chosen: c.Chosen}
+	for _, name := range c.Names {
+		v.Options = append(v.Options, translate(name))
+	}
+	return v
+}
+
 // directedCard has the texts of the page only, with the facts in them read from the run.
 func (t *Taken) directedCard(get fact.Lookup) *wire.LessonCard {
 	p := t.Prose
@@ -70,6 +80,9 @@ func (t *Taken) directedCard(get fact.Lookup) *wire.LessonCard {
 	}
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.directedStep(), Committed: t.Page > 0,
 		Directed: &wire.Directed{Steps: len(p.Steps), Step: (t.Page + 1) / 2, Playing: t.Playing}}
+	for _, c := range t.File().Controls {
+		v.Controls = append(v.Controls, Control(c, p.Label))
+	}
 	for i, text := range p.Options {
 		v.Options = append(v.Options, wire.LessonOption{Text: text, Chosen: i == t.Chosen(),
 			Held: v.Step == wire.Explain && t.Held(i)})

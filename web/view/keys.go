@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 	"strings"
 
@@ -12,14 +13,14 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 const (
-	keysMost        = 20   // rows of the window
-	revisionColumns = 12   // columns of the window
-	changesMost     = 2000 // that are looked at for it: one transaction may delete any number of keys
+	keysMost        = 20 // rows of the window
+	revisionColumns = 12 // columns of the window
 	pendingMost     = 32
 )
 
@@ -27,9 +28,9 @@ const (
 type grid struct {
 	*wire.Keys
 	store   *mvcc.Store
-	asked   bool                     // a revision was asked for
-	found   map[string]mvcc.KeyValue // what a read of the window is answered
-	changed map[string][]mvcc.Change // within the columns
+	asked   bool                          // a revision was asked for
+	found   map[string]mvcc.KeyValue      // what a read of the window is answered
+	changed map[string][]readings.Version // within the columns
 	waiting []change
 }
 
@@ -90,7 +91,7 @@ func (g *grid) read(rev int64) {
 // fill makes the rows: the keys that exist at the revision, those that changed within the columns, and those about to
 // be written. Of more keys than fit, and if nobody asked for a place among them, only what changes.
 func (g *grid) fill() {
-	g.found, g.changed = map[string]mvcc.KeyValue{}, map[string][]mvcc.Change{}
+	g.found, g.changed = map[string]mvcc.KeyValue{}, map[string][]readings.Version{}
 	var names []string
 	for kv := range g.store.All(g.From, mvcc.FromKey, g.Read) {
 		g.found[kv.Key] = kv
@@ -110,17 +111,13 @@ func (g *grid) fill() {
 		names = append(names, key)
 		return true
 	}
-	n := 0
-	for c := range g.store.Changes(g.First) {
-		if n++; c.Revision.Main > g.Last || n > changesMost {
-			break
-		}
+	for _, c := range readings.Versions(g.store, "", g.First, g.Last) {
 		note(c.KV.Key)
 		g.changed[c.KV.Key] = append(g.changed[c.KV.Key], c)
 	}
 	for _, p := range g.waiting {
 		if p.puts && note(p.key) {
-			g.changed[p.key] = []mvcc.Change{}
+			g.changed[p.key] = []readings.Version{}
 		}
 	}
 	sort.Strings(names)
@@ -160,7 +157,7 @@ func (g *grid) row(key string) wire.KeyRow {
 }
 
 // since returns from where on a key existed before the first of its changes in the window.
-func (g *grid) since(key string, list []mvcc.Change) int64 {
+func (g *grid) since(key string, list []readings.Version) int64 {
 	at := g.Last
 	switch {
 	case len(list) == 0:
@@ -189,20 +186,15 @@ func fateText(fate wire.VersionFate, revision int64) string {
 	return tr.T("compacting to revision %d would remove it", revision)
 }
 
-func (g *grid) version(c *mvcc.Change) wire.KeyVersion {
-	v := wire.KeyVersion{Revision: c.Revision.Main, Number: c.KV.Version}
+func (g *grid) version(c *readings.Version) wire.KeyVersion {
+	v := wire.KeyVersion{Revision: c.Revision.Main, Number: c.KV.Version, Fate: c.Fate}
 	if c.Deleted {
 		v.Title = tr.T("revision %d: %s deleted", v.Revision, legible(c.KV.Key))
 	} else {
 		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, legible(c.KV.Key), clip(c.KV.Value), v.Number)
 	}
 	at := g.Compacted
-	switch {
-	case v.Revision <= at && g.store.Stays(c, at):
-		v.Fate = wire.VersionKept
-	case v.Revision <= at:
-		v.Fate = wire.VersionGoing
-	case g.asked && v.Revision <= g.Read && !g.store.Stays(c, g.Read):
+	if v.Revision > at && g.asked && v.Revision <= g.Read && !g.store.Stays(&c.Change, g.Read) {
 		v.Fate, at = wire.VersionWould, g.Read
 	}
 	if v.Fate != wire.VersionStays {
@@ -226,14 +218,10 @@ func storeOf(w *world.World, selected wire.Selection) (*etcd.Member, sim.Host) {
 			return m, h
 		}
 	}
-	var best *etcd.Member
-	host := sim.Host(0)
-	for i, m := range w.Members() {
-		if m.Up() && (best == nil || m == w.Leader() || (best != w.Leader() && m.Applied() > best.Applied())) {
-			best, host = m, sim.Member(i+1)
-		}
+	if m := readings.Foremost(w); m != nil {
+		return m, sim.Member(slices.Index(w.Members(), m) + 1)
 	}
-	return best, host
+	return nil, 0
 }
 
 // change is what an entry that is not yet applied will do to a key.

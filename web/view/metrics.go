@@ -2,20 +2,21 @@ package view
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
-
-// pointsMost is how many points a line has at most: about as many as it has pixels.
-const pointsMost = 160
 
 // The box that lines are drawn in.
 const (
@@ -36,12 +37,8 @@ func Metrics(run *run.Run, lens Lens) *wire.Metrics {
 		return v
 	}
 	from := all.Ref(all.First()).At
-	var series [][]monitor.Series
-	for i, m := range w.Members() {
-		series = append(series, w.Observer().Monitor().Series(sim.Member(i+1), m.Quota()))
-	}
-	for i := range series[0] {
-		v.Charts = append(v.Charts, chart(w, from, series, h, i))
+	for _, c := range readings.Charts(w, readings.Members(w), h.Number()-1, nil) {
+		v.Charts = append(v.Charts, chart(&c, h.Number()-1, from, w.Now()))
 	}
 	quiet := 0
 	v.Alerts, quiet = alerts(w)
@@ -68,106 +65,58 @@ func measured(w *world.World, selected wire.Selection) sim.Host {
 	return sim.Member(1)
 }
 
-// chart lays one figure of all members out; that of h in front.
-func chart(w *world.World, from sim.Time, series [][]monitor.Series, h sim.Host, which int) wire.Chart {
-	s, m := series[h.Number()-1][which], w.Members()[h.Number()-1]
-	c := wire.Chart{Name: tr.Lookup(s.Name), About: tr.Lookup(s.About), Metric: s.Metric, Now: "–"}
-	top := int64(0)
-	for _, list := range series {
-		if which < len(list) {
-			for _, p := range list[which].Points {
-				top = max(top, p.Value)
-			}
-		}
+// chart lays out a metric in the box, with the line of one member in front.
+func chart(s *readings.Chart, front int, from, to sim.Time) wire.Chart {
+	c, top, alert := wire.Chart{Name: s.Name, About: s.About, Metric: s.Metric, Now: "–"}, int64(0), ""
+	for _, p := range slices.Concat(s.Lines...) {
+		top = max(top, p.Value)
 	}
-	alert := ""
 	if limit := s.Alert; limit > 0 {
-		alert = ", " + tr.T("alert above %s", amount(limit, s.Unit))
+		alert = ", " + tr.T("alert above %s", readings.Amount(limit, s.Unit))
 		if 2*top >= limit {
 			top = max(top, limit+limit/20)
 			c.Limit = fmt.Sprintf("M0 %dH%d", boxHeight-boxHeight*limit/top, boxWidth)
 		}
 	}
-	c.Note = tr.T("max %s", amount(top, s.Unit)) + alert
-	if n := len(s.Points); n > 0 && m.Up() {
-		c.Now = amount(s.Points[n-1].Value, s.Unit)
+	if c.Note = tr.T("max %s", readings.Amount(top, s.Unit)) + alert; s.Current {
+		c.Now = readings.Amount(s.Lines[front][len(s.Lines[front])-1].Value, s.Unit)
 	}
-	var line, others []byte
-	for i, list := range series {
-		if into := &others; which < len(list) {
-			if i == h.Number()-1 {
-				into = &line
-			}
-			*into = path(*into, list[which].Points, from, w.Now(), top)
+	for i, line := range s.Lines {
+		if i == front {
+			c.Line = path(line, from, to, top)
+		} else {
+			c.Others += path(line, from, to, top)
 		}
 	}
-	c.Line, c.Others = string(line), string(others)
 	return c
 }
 
-// path draws a series, with a gap where the member was down. Of many points that fall together the largest is shown: it
-// is the one that hurts.
-func path(b []byte, points []monitor.Point, from, to sim.Time, top int64) []byte {
-	group := (len(points) + pointsMost - 1) / pointsMost
-	span, top := max(to-from, 1), max(top, 1)
-	for i := 0; i < len(points); i += group {
-		best, verb := points[i], byte('L')
-		if i == 0 {
+// path draws a line, with a gap where the member was down.
+func path(line []picture.Sample, from, to sim.Time, top int64) string {
+	var b []byte
+	for i, p := range line {
+		verb := byte('L')
+		if i == 0 || p.Gap {
 			verb = 'M'
 		}
-		for _, p := range points[i:min(i+group, len(points))] {
-			if p.Value > best.Value {
-				best = p
-			}
-			if p.Anew {
-				verb = 'M'
-			}
-		}
-		b = strconv.AppendInt(append(b, verb), int64(boxWidth*(best.At-from)/span), 10)
-		b = strconv.AppendInt(append(b, ' '), boxHeight-boxHeight*best.Value/top, 10)
+		b = strconv.AppendInt(append(b, verb), boxWidth*(p.At-int64(from))/int64(max(to-from, 1)), 10)
+		b = strconv.AppendInt(append(b, ' '), boxHeight-boxHeight*p.Value/max(top, 1), 10)
 	}
-	return b
-}
-
-// amount writes a value in its unit: "12 ms", "1.5 MB", "3.2/s".
-func amount(v int64, u monitor.Unit) string {
-	switch u {
-	case monitor.Micros:
-		return text.Span(sim.Time(v))
-	case monitor.PerSecond:
-		if v >= 10_000 || v%1000 == 0 {
-			return fmt.Sprintf("%d/s", v/1000)
-		}
-		return fmt.Sprintf("%.1f/s", float64(v)/1000)
-	case monitor.Bytes:
-		return text.Size(v)
-	case monitor.BytesPerSecond:
-		return text.Size(v/1000) + "/s"
-	}
-	return fmt.Sprint(v)
+	return string(b)
 }
 
 // alerts returns the alerts that hold, and how many of those that the simulator has the figures for do not.
 func alerts(w *world.World) (list []wire.Alert, quiet int) {
+	all := readings.Alerts(w)
 	for i := range monitor.Alerts {
-		if monitor.Alerts[i].Measured() {
+		rule := &monitor.Alerts[i]
+		holds := func(a readings.Alert) bool { return a.Name == rule.Name && a.Severity == rule.Severity }
+		if rule.Measured() && !slices.ContainsFunc(all, holds) {
 			quiet++
 		}
 	}
-	last := (*monitor.Alert)(nil)
-	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
-		if a.Alert != last { // those of one alert stand together
-			last, quiet = a.Alert, quiet-1
-		}
-		x := wire.Alert{Name: a.Name, Text: tr.T("%s: %s · since %s", a.Severity, tr.Lookup(a.Expr), text.Clock(a.Since)),
-			Firing: a.Firing}
-		if a.Member != 0 {
-			x.Name += " " + a.Member.String()
-		}
-		if !a.Firing {
-			x.Text += " · " + tr.T("fires in %s", text.Span(a.For-(w.Now()-a.Since)))
-		}
-		list = append(list, x)
+	for _, a := range all {
+		list = append(list, wire.Alert{Name: strings.TrimSpace(a.Name + " " + a.Member), Text: a.Text, Firing: a.Firing})
 	}
 	sort.SliceStable(list, func(i, j int) bool { return list[i].Firing && !list[j].Firing })
 	return list, quiet

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -116,7 +117,7 @@ func checkLines(t *testing.T, c *wire.Chart) {
 	}
 	for line := range strings.SplitSeq(strings.TrimPrefix(c.Line+c.Others, "M"), "M") {
 		points, before := strings.Split(line, "L"), -1
-		if len(points) > pointsMost {
+		if len(points) > 160 {
 			t.Errorf("%s has %d points", c.Name, len(points))
 		}
 		for _, p := range points {
@@ -137,12 +138,12 @@ func TestAmount(t *testing.T) {
 		want string
 	}{
 		{7, monitor.Number, "7"}, {1_500, monitor.PerSecond, "1.5/s"}, {2_000, monitor.PerSecond, "2/s"},
-		{1_234_567, monitor.PerSecond, "1234/s"},
+		{1_234_567, monitor.PerSecond, "1,234/s"},
 		{900, monitor.Micros, "900 µs"}, {12_300, monitor.Micros, "12 ms"}, {512, monitor.Bytes, "512 B"},
 		{20_480, monitor.Bytes, "20 kB"},
 		{3 << 19, monitor.Bytes, "1.6 MB"},
 	} {
-		if got := amount(c.v, c.unit); got != c.want {
+		if got := readings.Amount(c.v, c.unit); got != c.want {
 			t.Errorf("%d of unit %d is %q, want %q", c.v, c.unit, got, c.want)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -99,63 +100,19 @@ func endpoint(h sim.Host) string {
 	return h.String()
 }
 
-// What is shown of a watcher, by the group that it is in.
-var (
-	watchStates = [...]wire.WatchState{watch.Synced: wire.WatchSynced, watch.Unsynced: wire.WatchUnsynced,
-		watch.Victim: wire.WatchVictim, watch.Compacted: wire.WatchCompacted}
-	watchStateTones = [...]wire.Tone{watch.Synced: wire.Good, watch.Victim: wire.Bad, watch.Compacted: wire.Bad}
-)
+var watchStateTones = map[wire.WatchState]wire.Tone{wire.WatchSynced: wire.Good, wire.WatchVictim: wire.Bad,
+	wire.WatchCompacted: wire.Bad, wire.WatchResuming: wire.Bad}
 
 func watchOf(w *world.World, c *client.Client, x *client.Watch) wire.Watch {
-	v := wire.Watch{
-		Name: watchName(c.Host, x.ID), Member: endpoint(x.Endpoint), Range: rangeText(x.Request.Key, x.Request.End),
-		Next: x.Next, Resumes: x.Resumes, Err: x.Err, Select: selectWatch(c.Host, x.ID),
-	}
+	v := readings.Watch(w, c, x)
+	v.Name, v.Member, v.Range = watchName(c.Host, x.ID), endpoint(x.Endpoint), rangeText(x.Request.Key, x.Request.End)
 	if x.Watchers > 1 {
 		v.Range = fmt.Sprintf("%s × %d", v.Range, x.Watchers)
 	}
-	switch info, found := watcherOf(w, x); {
-	case x.Ended:
-		v.State = wire.WatchEnded
-		if x.Err != "" {
-			v.Tone = wire.Bad
-		}
-	case found:
-		v.State, v.Next, v.Behind = watchStates[info.Group], info.Next, info.Behind
-		v.Tone = watchStateTones[info.Group]
-	case x.Resumes > 0:
-		v.State, v.Tone = wire.WatchResuming, wire.Bad
+	if v.Tone = watchStateTones[v.State]; x.Ended && x.Err != "" {
+		v.Tone = wire.Bad
 	}
 	return v
-}
-
-// watcherOf finds the watcher that serves a watch. Where many share a stream nobody looks at each of them: how they
-// stand is what the member counts.
-func watcherOf(w *world.World, x *client.Watch) (info watch.WatcherInfo, found bool) {
-	if x.Stream == 0 {
-		return info, false
-	}
-	m := w.Members()[x.Endpoint.Number()-1]
-	if !m.Up() {
-		return info, false
-	}
-	if x.Watchers > 1 {
-		info.Next = x.Next
-		switch n := m.Hub().Counts(); {
-		case n.Victims > 0:
-			info.Group = watch.Victim
-		case n.Slow > 0:
-			info.Group = watch.Unsynced
-		}
-		if info.Group != watch.Synced {
-			info.Behind = max(m.Store().Revision()+1-x.Next, 0)
-		}
-		return info, x.Created
-	}
-	for _, i := range m.Hub().Watchers(x.Stream, m.Store()) {
-		info, found = i, true
-	}
-	return info, found
 }
 
 // rangeText writes a range as a command does.

@@ -79,6 +79,15 @@ type LessonCard struct {
 	Golf              *Golf     // nil: it is no level of golf
 	Directed          *Directed // nil: it is not directed
 	Drill             *Drill    // nil: it is not a drill
+	Controls          []Control
+}
+
+// Control is a slider or a choice of a figure or a lesson.
+type Control struct {
+	Name, Label string
+	Slider      bool
+	Options     []string
+	Chosen      int
 }
 
 // Drill is the state of a drill. The results of its checks are in the card's Goal.

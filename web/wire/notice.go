@@ -10,6 +10,12 @@ type Notice struct {
 	Text   string // the write, the rule that was broken, the goal
 }
 
+// EmbedDetail is the detail of the event that an embed fires.
+func (n Notice) EmbedDetail() map[string]any {
+	return map[string]any{"kind": n.Kind.String(), "at": float64(n.At) / 1000, "where": n.Where, "number": n.Number,
+		"text": n.Text}
+}
+
 // NoticeKind says what happened. Documents know the kinds by their words, which never change.
 type NoticeKind uint8
 

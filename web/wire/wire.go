@@ -5,7 +5,7 @@
 // since the last one; a Reply carries a Frame when what is shown has changed (at most 20 times a second while playing),
 // the console lines that the actions gave, and beside it, as a plain buffer, the motion of the moment (Motion).
 //
-// There are three families of types: Tick and Action (tick.go, selection.go), Frame and its parts (frame.go; store.go,
+// There are three families of types: Tick and Action (tick.go, action.go), Frame and its parts (frame.go; store.go,
 // metrics.go, diagram.go and kubernetes.go for panels, compare.go, tone.go for kinds; ready to be drawn, no arithmetic
 // left but layout), and Motion (motion.go). notice.go is for the document around the page, moment.go for those who
 // follow a run, lesson.go for those who learn, plan.go for those who plan. delta.go leaves out of a Frame what the page

@@ -1,5 +1,5 @@
-// Package cli is the command line of etcdscope: it reads arguments, calls internal/publish/server, internal/headless/runner and
-// internal/headless/swarm, and prints.
+// Package cli is the command line of etcdscope: it reads arguments, calls internal/publish/server,
+// internal/headless/runner and internal/headless/swarm, and prints.
 //
 // Main picks a subcommand; each has a file of its name. All of them take their streams as an argument, so that a test
 // can be their terminal.

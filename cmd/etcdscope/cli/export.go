@@ -12,7 +12,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
-	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
 )
@@ -45,6 +44,7 @@ func exportRun(args []string, s Streams) int {
 	at := f.String("at", "", "comma-separated times to draw, such as 500ms,1s,2s")
 	views := strings.Join(still.Views(), ", ")
 	view := f.String("view", still.Views()[0], "the view that a picture shows: "+views)
+	isFigure := f.Bool("figure", false, "read the script as render does, and press all of its buttons and steps")
 	rest, err := parse(f, args, 1)
 	if err != nil {
 		return usage
@@ -58,7 +58,13 @@ func exportRun(args []string, s Streams) int {
 		fmt.Fprintf(s.Err, "etcdscope: unknown format %q. To list the formats, run: etcdscope export --help\n", *as)
 		return usage
 	}
-	result, code := runFile(rest[0], runner.Options{}, s)
+	var result *runner.Result
+	var code int
+	if *isFigure {
+		result, code = runFigure(rest[0], s)
+	} else {
+		result, code = runFile(rest[0], runner.Options{}, s)
+	}
 	if result == nil {
 		return code
 	}
@@ -101,13 +107,7 @@ var (
 
 // picture draws a run at its end, or at several moments as a strip.
 func picture(out io.Writer, r *export.Run, moments, view string) error {
-	l := link.Run{UI: link.Lens{Panel: view}}
-	for _, p := range r.Config.Pairs() {
-		l.Config = append(l.Config, link.Pair(p))
-	}
-	for _, t := range r.Tape {
-		l.Tape = append(l.Tape, link.Timed(t))
-	}
+	l := still.Link(r.Config, r.Tape, view)
 	if moments == "" {
 		moments = r.To.String()
 	}

@@ -2,12 +2,14 @@ package cli
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
 	"github.com/etcdscope/etcdscope/web/figure"
 	"github.com/etcdscope/etcdscope/web/raster"
 )
@@ -17,7 +19,10 @@ func render(args []string, s Streams) int {
 	f := flags("render", s)
 	view := f.String("view", "cluster", "the view and its options, as in <etcd-scope>: "+
 		strings.Join(figure.Views(), ", "))
-	out := f.String("o", "", "the file to write: NAME.svg or NAME.png (default: SVG on stdout)")
+	out := f.String("o", "", "the file to write: NAME.svg, NAME.png, or NAME.json for the previews that a\n"+
+		"figure shows while its engine loads (default: SVG on stdout)")
+	controls := f.String("controls", "", "the figure's built-in controls, as in <etcd-scope>")
+	title := f.String("title", "", "the figure's name for screen readers")
 	width := f.Int("width", figure.Wide, "the width in CSS pixels, from 280 to 1400; a PNG has twice as many")
 	press := f.Int("press", 0, "how many of the script's buttons and steps to press first")
 	rest, err := parse(f, args, 1)
@@ -26,10 +31,12 @@ func render(args []string, s Streams) int {
 	}
 	extension := strings.ToLower(filepath.Ext(*out))
 	switch {
-	case *out != "" && extension != ".svg" && extension != ".png":
-		err = fmt.Errorf("cannot tell the format of %s. Use a name that ends in .svg or .png", *out)
+	case *out != "" && extension != ".svg" && extension != ".png" && extension != ".json":
+		err = fmt.Errorf("cannot tell the format of %s. Use a name that ends in .svg, .png or .json", *out)
 	case *width < 280 || *width > 1400:
 		err = errors.New("the width must be from 280 to 1400")
+	case *press > 0 && extension == ".json":
+		err = errors.New("previews begin before the first press, so leave out -press")
 	case *press < 0:
 		err = errors.New("-press cannot be negative")
 	}
@@ -39,7 +46,8 @@ func render(args []string, s Streams) int {
 		text, err = read(rest[0], s.In)
 	}
 	if err == nil {
-		picture, err = drawFigure(figure.Spec{View: *view, Script: text}, *press, *width, extension == ".png")
+		spec := figure.Spec{View: *view, Controls: *controls, Title: *title, Script: text}
+		picture, err = drawFigure(spec, *press, *width, extension)
 	}
 	switch {
 	case err != nil:
@@ -48,8 +56,13 @@ func render(args []string, s Streams) int {
 	default:
 		err = os.WriteFile(*out, picture, 0o644)
 	}
+	return figureExit(rest[0], text, err, s)
+}
+
+// figureExit prints what is wrong with a figure's script, if anything, and returns the exit code.
+func figureExit(file, text string, err error, s Streams) int {
 	if mistake := (*figure.Mistake)(nil); errors.As(err, &mistake) && mistake.Line > 0 {
-		_, _ = fmt.Fprintf(s.Err, "%s:%d: %s\n    %s\n", rest[0], mistake.Line+blankLines(text), mistake.Text, mistake.Source)
+		_, _ = fmt.Fprintf(s.Err, "%s:%d: %s\n    %s\n", file, mistake.Line+blankLines(text), mistake.Text, mistake.Source)
 		return bad
 	} else if err != nil {
 		_, _ = fmt.Fprintf(s.Err, "etcdscope: %v\n", err)
@@ -58,24 +71,48 @@ func render(args []string, s Streams) int {
 	return ok
 }
 
+// runFigure plays a figure's script to its end, for export.
+func runFigure(file string, s Streams) (*runner.Result, int) {
+	text, err := read(file, s.In)
+	var f *figure.Figure
+	if err == nil {
+		f, err = pressed(figure.Spec{View: "console", Script: text}, -1)
+	}
+	if err != nil {
+		return nil, figureExit(file, text, err, s)
+	}
+	return &runner.Result{World: f.World()}, ok
+}
+
 // blankLines counts those at the start of a file. A figure numbers its lines from the first that has text.
 func blankLines(text string) int {
 	return strings.Count(text[:len(text)-len(strings.TrimLeft(text, " \t\r\n"))], "\n")
 }
 
-// drawFigure checks all of a script, and draws the figure after some of its buttons.
-func drawFigure(spec figure.Spec, presses, width int, png bool) ([]byte, error) {
+// pressed checks all of a script, and returns the figure after some of its buttons, or after all if presses is -1.
+func pressed(spec figure.Spec, presses int) (*figure.Figure, error) {
 	if _, err := figure.Check(spec); err != nil {
 		return nil, err
 	}
 	f, err := figure.New(spec)
+	if err == nil && presses < 0 {
+		presses = f.Buttons()
+	}
 	for n := 0; err == nil && n < presses; n++ {
 		err = f.Press(n)
 	}
+	return f, err
+}
+
+// drawFigure returns the file that an extension asks for.
+func drawFigure(spec figure.Spec, presses, width int, extension string) ([]byte, error) {
+	f, err := pressed(spec, presses)
 	switch {
 	case err != nil:
 		return nil, err
-	case png:
+	case extension == ".json":
+		return json.Marshal(f.Previews())
+	case extension == ".png":
 		var out bytes.Buffer
 		p := f.Picture(float64(width))
 		err = raster.PNG(&out, p.Shapes, p.Size, 2*width)

@@ -24,7 +24,8 @@ func TestTheRecipesHaveTheSnippetOfTheAwkwardScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	element := Figure("console", "", string(script), "speed", "2")
-	if page, err := os.ReadFile("../../../test/recipes/awkward.md"); err != nil || !strings.Contains(string(page), element) {
+	page, err := os.ReadFile("../../../test/recipes/awkward.md")
+	if err != nil || !strings.Contains(string(page), element) {
 		t.Errorf("awkward.md (%v) lacks\n%s", err, element)
 	}
 	value := strings.ReplaceAll(strings.Split(element, `"`)[5], "\n  ", "\n")

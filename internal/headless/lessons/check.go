@@ -60,6 +60,7 @@ func (l *Lesson) Check() (r Result) {
 	if len(l.Faults) == 0 {
 		l.checkLearners(start, t)
 		l.checkChange(p.run.World())
+		l.checkControls()
 	}
 	l.vary(p)
 	return r

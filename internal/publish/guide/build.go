@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"os"
@@ -19,8 +20,10 @@ func (g *Guide) Files() (map[string][]byte, error) { return g.FilesOf(g.Pages...
 
 // FilesOf returns the files of some pages, with a search index and a sitemap that cover only those. After an error it
 // returns the pages that it could build.
-func (g *Guide) FilesOf(pages ...*Page) (map[string][]byte, error) {
-	b := build{guide: g, files: map[string][]byte{}, drawings: map[*sketch]string{}}
+func (g *Guide) FilesOf(pages ...*Page) (map[string][]byte, error) { return g.build("", pages) }
+
+func (g *Guide) build(only string, pages []*Page) (map[string][]byte, error) {
+	b := build{guide: g, only: only, files: map[string][]byte{}, drawings: map[*sketch]string{}}
 	var checks []func() error
 	for _, p := range pages {
 		for _, s := range p.figures {
@@ -46,18 +49,20 @@ func File(module fs.FS, name string) ([]byte, error) {
 		return nil, err
 	}
 	pages := slices.DeleteFunc(slices.Clone(g.Pages), func(p *Page) bool {
-		return name != p.Path && name != p.cardPath() && name != p.edition.searchIndex()
+		return name != p.Path && name != p.cardPath() && name != p.edition.searchIndex() &&
+			!slices.ContainsFunc(p.figures, func(s *sketch) bool { return s.previewsPath() == name })
 	})
 	if len(pages) == 0 {
 		return nil, fs.ErrNotExist
 	}
-	files, err := g.FilesOf(pages...)
+	files, err := g.build(name, pages)
 	return files[name], err
 }
 
 // build collects the results of FilesOf.
 type build struct {
 	guide    *Guide
+	only     string // the one file that is wanted; "" for all
 	mu       sync.Mutex
 	files    map[string][]byte
 	drawings map[*sketch]string
@@ -102,9 +107,18 @@ func (b *build) draw(s *sketch) error {
 	b.drawings[s] = drawing
 	b.mu.Unlock()
 	if s == s.page.figures[0] {
-		return b.addCard(s.page, f)
+		if err := b.addCard(s.page, f); err != nil {
+			return err
+		}
 	}
-	return nil
+	if b.only != "" && b.only != s.previewsPath() {
+		return nil
+	}
+	previews, err := json.Marshal(f.Previews())
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.files[s.previewsPath()] = previews
+	return err
 }
 
 func (b *build) addCard(p *Page, f *figure.Figure) error {

@@ -126,6 +126,11 @@ func (p *Page) figure(id string) *sketch {
 // anchor is the figure's ID in the HTML, where it must not collide with a heading's.
 func (s *sketch) anchor() string { return "figure-" + s.id }
 
+// previewsPath is where the figure's previews are published, beside its page.
+func (s *sketch) previewsPath() string {
+	return strings.TrimSuffix(s.page.Path, ".html") + "." + s.id + ".previews.json"
+}
+
 // locate adds the file and the line to a figure's error.
 func (s *sketch) locate(err error) error {
 	if mistake, ok := errors.AsType[*figure.Mistake](err); ok {

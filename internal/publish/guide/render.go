@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html"
 	"html/template"
+	"path"
 	"regexp"
 	"strings"
 
@@ -121,7 +122,8 @@ func (r *blocks) figure(f fence) (string, error) {
 		}
 		var out strings.Builder
 		err := templates.ExecuteTemplate(&out, "figure", map[string]any{"Anchor": s.anchor(), "Spec": s.published(),
-			"Drawing": template.HTML(r.drawings[s]), "Snippet": s.snippet(), "Words": r.page.edition.language})
+			"Drawing": template.HTML(r.drawings[s]), "Previews": path.Base(s.previewsPath()),
+			"Snippet": s.snippet(), "Words": r.page.edition.language})
 		return out.String(), err
 	}
 	return "", r.page.problem(f.line, "a recorded value above this figure has several lines")

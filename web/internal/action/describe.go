@@ -102,29 +102,19 @@ func describePopup(p Popup) string {
 	return string(p.Kind)
 }
 
-var sendNames = map[wire.ActionKind]string{wire.Do: "do", wire.Undo: "undo", wire.Play: "play", wire.Pause: "pause",
-	wire.Speed: "rate", wire.Seek: "seek", wire.Step: "step", wire.Jump: "jump", wire.Live: "live", wire.Goto: "goto",
-	wire.Share: "export", wire.ReadAt: "look rev", wire.KeysFrom: "look from", wire.Listed: "list",
-	wire.GuideFrom: "guide", wire.InLesson: "lesson", wire.Compare: "align"}
-
 func describeSend(a Send) string {
-	name := sendNames[a.Kind]
-	switch {
-	case a.Kind == wire.Speed && a.N == wire.Adaptive:
-		return "adaptive"
-	case a.Kind == wire.Share && a.Text == "":
-		return "share"
-	case a.Kind == wire.Listed && a.Text == "":
-		return "earlier"
-	}
+	name := words(wire.KindNames[a.Kind], a.Verb.String(), string(a.Format), a.Text)
 	switch a.Kind {
-	case wire.Speed, wire.Seek, wire.Goto, wire.Share, wire.ReadAt, wire.GuideFrom:
+	case wire.Speed, wire.Seek, wire.Goto, wire.Export, wire.ReadAt, wire.GuideFrom, wire.Choose:
+		if a.Kind == wire.Speed && a.N == wire.Adaptive {
+			return "adaptive"
+		}
 	default:
 		if a.N == 0 {
-			return words(name, a.Text)
+			return name
 		}
 	}
-	return words(name, a.Text, number(a.N), MarkNames[a.Marks])
+	return words(name, number(a.N), MarkNames[a.Marks])
 }
 
 func number(n int64) string { return strconv.FormatInt(n, 10) }

@@ -25,11 +25,13 @@ func Speed(rate int64) Send { return Send{Kind: wire.Speed, N: rate} }
 // Branch shows another branch of the run, counted from 0.
 func Branch(index int) Send { return Send{Kind: wire.Goto, N: int64(index)} }
 
-// InLesson takes one of the steps that wire.InLesson lists.
-func InLesson(step string) Send { return Send{Kind: wire.InLesson, Text: step} }
+// InLesson does something in the open lesson.
+func InLesson(verb wire.LessonVerb) Send { return Send{Kind: wire.InLesson, Verb: verb} }
 
 // Answer chooses an answer in a lesson, counted from 1.
-func Answer(option int) Send { return Send{Kind: wire.InLesson, Text: "choose", N: int64(option)} }
+func Answer(option int) Send {
+	return Send{Kind: wire.InLesson, Verb: wire.LessonAnswer, N: int64(option)}
+}
 
 // Simple is an action without arguments. Its value is its name in the page's JavaScript interface.
 type Simple string

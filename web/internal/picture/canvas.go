@@ -17,6 +17,7 @@ type Canvas struct {
 
 	// Area is what is left to draw in, inside the margins.
 	Area scene.Rect
+	room float64 // the height that a figure may take; 0 if it has no limit
 }
 
 // Narrow is the width below which a view stacks its parts instead of putting them side by side.

@@ -14,22 +14,32 @@ type Figure struct {
 	Options   []string // the words after the view's name
 	Draggable bool     // the reader may move the handle
 	Since     int64    // when the commands that the figure is about began, in µs
+	Point     string   // the ID of a shape to highlight
 }
 
 // NarrowFigure is Narrow for a figure, which has fewer parts.
 const NarrowFigure = 600
 
-// NewFigure returns a canvas for a figure of a width in CSS pixels. Its Area has a height that suits most views.
-func NewFigure(frame *wire.Frame, width float64, previous *Picture, f Figure) *Canvas {
-	c := &Canvas{Frame: frame, Previous: previous, Figure: &f}
-	c.Scale, c.Size.W = 1, width
+// NewFigure returns a canvas for a figure of a size in drawing units. Its Size grows from 0 as the view reaches down.
+func NewFigure(frame *wire.Frame, size scene.Size, previous *Picture, f Figure) *Canvas {
+	c := &Canvas{Frame: frame, Previous: previous, Figure: &f, room: size.H}
+	c.Scale, c.Size.W = 1, size.W
 	side := 20.0
 	if c.IsNarrow() {
 		side = 12
 	}
-	c.Area = scene.Rect{X: side, Y: 14, W: width - 2*side, H: 240}
+	c.Area = scene.Rect{X: side, Y: 14, W: size.W - 2*side, H: 240}
 	c.Begin("ground")
 	return c
+}
+
+// Fits reports whether a figure has to fit a height, as in a lesson. It is then scaled down if it reaches further.
+func (c *Canvas) Fits() bool { return c.room > 0 }
+
+// Stretch returns the height of each of some parts of a figure, where the rest takes a fixed height. That is the usual
+// height, or up to the most if the host has room to spare.
+func (c *Canvas) Stretch(usual, most float64, parts int, rest float64) float64 {
+	return min(max((c.room-2*c.Area.Y-rest)/float64(max(parts, 1)), usual), most)
 }
 
 // Has reports whether the canvas is a figure's that has an option.

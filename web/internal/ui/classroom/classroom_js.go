@@ -47,7 +47,7 @@ func (c *Classroom) functions(methods map[string]func([]js.Value) any) map[strin
 // lead starts to send the run to the room under a term, or stops if the term is zero.
 func (c *Classroom) lead(args []js.Value) any {
 	c.term = uint64(args[0].Int())
-	c.env.Ask(wire.Action{Kind: wire.Lead, N: int64(min(c.term, 1))})
+	c.env.Ask(wire.Action{Kind: wire.Lead, On: c.term > 0})
 	return nil
 }
 
@@ -101,7 +101,7 @@ func (c *Classroom) Notice(acts []wire.Action) {
 	for _, a := range acts {
 		own := a.Kind <= wire.Live
 		switch a.Kind {
-		case wire.Fresh, wire.Open, wire.Goto, wire.Paste, wire.Learn, wire.InLesson:
+		case wire.Fresh, wire.Open, wire.Goto, wire.Paste, wire.Learn, wire.InLesson, wire.Choose:
 			own = true
 		}
 		if own && (c.follows || c.term != 0) {

@@ -85,7 +85,8 @@ type message struct {
 	Moment *wire.Moment   `json:"moment"`
 }
 
-// server hosts a room as internal/publish/server does, but the caller decides when a save begins and when it is durable.
+// server hosts a room as internal/publish/server does, but the caller decides when a save begins and when it is
+// durable.
 type server struct {
 	room           *class.Room
 	saving, stored []byte

@@ -101,7 +101,7 @@ func Result(c *wire.Compared, width float64) []h.Node {
 }
 
 // alignAt continues a comparison, and then shows it from an instant on. At -1, that is where the runs diverge.
-func alignAt(at int64) action.Send { return action.Send{Kind: wire.Compare, N: at} }
+func alignAt(at int64) action.Send { return action.Send{Kind: wire.CompareFrom, N: at} }
 
 func letter(side int) string { return string(rune('A' + side)) }
 

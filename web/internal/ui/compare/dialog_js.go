@@ -19,7 +19,7 @@ type Dialog struct {
 // New returns the closed comparison of a page.
 func New(env *ui.Env) *Dialog {
 	d, dialog := &Dialog{env: env}, env.El("dlg-compare")
-	env.On(dialog, "close", func(dom.Event) { env.Ask(wire.Action{Kind: wire.Compare, Text: wire.CompareEnd}) })
+	env.On(dialog, "close", func(dom.Event) { env.Ask(wire.Action{Kind: wire.EndCompare}) })
 	env.On(env.El("compare-form"), "submit", func(e dom.Event) {
 		e.PreventDefault()
 		d.start(env.El("compare-typed").Field().Value())

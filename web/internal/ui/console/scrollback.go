@@ -52,7 +52,7 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 			h.If(l.Login != "", h.Attr("data-login", l.Login)), l.Text)
 		if l.Excerpt != 0 {
 			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
-				h.Button(action.Send{Kind: wire.Share, Text: "output", N: int64(l.Excerpt)}, h.Class("link"),
+				h.Button(action.Send{Kind: wire.SaveOutput, N: int64(l.Excerpt)}, h.Class("link"),
 					tr.T("Save all %s", text.Size(int64(l.Bytes))))))
 		}
 		nodes = append(nodes, node)

@@ -186,6 +186,20 @@ func Button(a action.Action, parts ...any) Node {
 	return n
 }
 
+// Still returns the shapes of a picture in which no script moves anything, from the lowest layer up.
+func Still(shapes []scene.Shape) []Node {
+	nodes := make([]Node, 0, len(shapes))
+	for layer := range scene.Layers {
+		for _, s := range shapes {
+			if s.Layer == layer {
+				s.At, s.Shift, s.Path = scene.Point{X: s.At.X + s.Shift.X, Y: s.At.Y + s.Shift.Y}, scene.Point{}, nil
+				nodes = append(nodes, Shape(&s))
+			}
+		}
+	}
+	return nodes
+}
+
 // Shape returns a shape of a picture as an SVG group.
 func Shape(s *scene.Shape) Node {
 	n := Node{Tag: "g", Key: s.ID, Kids: make([]Node, 0, len(s.Body)+1), Unique: s.Path == nil}

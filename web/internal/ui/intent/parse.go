@@ -39,25 +39,21 @@ func number(word string) int64 {
 	return n
 }
 
-var plainRequests = map[string]wire.ActionKind{"undo": wire.Undo, "live": wire.Live, "play": wire.Play,
-	"pause": wire.Pause, "ask": wire.Refresh, "share": wire.Share}
-
 // parseRequest reads the intents that are for the engine.
 func parseRequest(verb, rest string) action.Action {
 	first, others, _ := strings.Cut(rest, " ")
 	n := number(first)
-	if kind, ok := plainRequests[verb]; ok {
-		return action.Send{Kind: kind}
-	}
 	switch verb {
+	case "undo", "live", "play", "pause", "ask", "share":
+		return action.Send{Kind: wire.KindNamed(verb)}
 	case "do":
 		return action.Send{Kind: wire.Do, Text: rest}
 	case "typed":
 		return Typed(rest)
 	case "playout":
-		return action.Send{Kind: wire.Do, Text: rest, N: wire.PlayOut}
+		return action.Send{Kind: wire.Do, Text: rest, Typed: true, Then: wire.UntilSettled}
 	case "give":
-		return action.Send{Kind: wire.Do, Text: rest, N: wire.NoPlayOut}
+		return action.Send{Kind: wire.Do, Text: rest, Typed: true}
 	case "select":
 		return machine.Explain(rest)
 	case "visit":
@@ -80,11 +76,11 @@ func parseRequest(verb, rest string) action.Action {
 	case "guide":
 		return action.Send{Kind: wire.GuideFrom, N: n}
 	case "lesson":
-		return action.Send{Kind: wire.InLesson, Text: first, N: number(others)}
+		return action.Send{Kind: wire.InLesson, Verb: wire.VerbNamed(first), N: number(others)}
 	case "export":
-		return action.Send{Kind: wire.Share, Text: first, N: number(others)}
+		return action.Send{Kind: wire.Export, Format: wire.Format(first), N: number(others)}
 	case "align":
-		return action.Send{Kind: wire.Compare, N: n}
+		return action.Send{Kind: wire.CompareFrom, N: n}
 	case "step":
 		return action.Step(n)
 	case "jump":
@@ -116,10 +112,10 @@ func parseRequest(verb, rest string) action.Action {
 func FilterEvents(filter string) action.Send { return action.Send{Kind: wire.Listed, Text: filter} }
 
 // FindEvents returns the request for the events that contain a text.
-func FindEvents(query string) action.Send { return action.Send{Kind: wire.Listed, Text: query, N: 1} }
+func FindEvents(query string) action.Send { return action.Send{Kind: wire.FindEvents, Text: query} }
 
 // EarlierEvents returns the request for events before those that are listed.
-func EarlierEvents() action.Send { return action.Send{Kind: wire.Listed, N: 2} }
+func EarlierEvents() action.Send { return action.Send{Kind: wire.EarlierEvents} }
 
 // parseCommand reads the intents that stand for a command.
 func parseCommand(verb, rest string, f *wire.Frame) action.Action {

@@ -17,7 +17,7 @@ func Requests(a action.Action, f *wire.Frame) (list []wire.Action, ok bool) {
 		return one(a)
 	case action.Run:
 		if a.Play {
-			return one(action.Send{Kind: wire.Do, Text: a.Script, N: wire.ThenPlay})
+			return one(action.Send{Kind: wire.Do, Text: a.Script, Then: wire.KeepPlaying})
 		}
 		return one(Typed(a.Script))
 	case action.Explain:
@@ -48,7 +48,9 @@ func Requests(a action.Action, f *wire.Frame) (list []wire.Action, ok bool) {
 }
 
 // Typed returns the request for console input. The run plays until the input has been answered.
-func Typed(input string) action.Send { return action.Send{Kind: wire.Do, Text: input, N: 1} }
+func Typed(input string) action.Send {
+	return action.Send{Kind: wire.Do, Text: input, Typed: true, Then: wire.UntilAnswered}
+}
 
 func one(a action.Send) ([]wire.Action, bool) { return []wire.Action{wire.Action(a)}, true }
 

@@ -96,10 +96,10 @@ var answers = forDigit("", "", "", 1, 5, func(digit int) action.Action { return 
 // inLesson work during a lesson. Presentation clickers send the page keys.
 var inLesson = []Shortcut{
 	shortcut("", "", action.Continue, "n", "N"),
-	shortcut("", "", action.InLesson("back"), "b", "B"),
-	shortcut("", "", action.InLesson("hint"), "h", "H"),
+	shortcut("", "", action.InLesson(wire.LessonBack), "b", "B"),
+	shortcut("", "", action.InLesson(wire.LessonHint), "h", "H"),
 	shortcut("", "", action.ContinueByPage, "PageDown"),
-	shortcut("", "", action.InLesson("back"), "PageUp"),
+	shortcut("", "", action.InLesson(wire.LessonBack), "PageUp"),
 }
 
 // Press is a key that went down, and where.

@@ -39,10 +39,10 @@ func (x *Index) Card(l *wire.LessonCard, playing bool) []h.Node {
 			h.Button(action.Compare{Change: l.Change}, tr.T("Compare both runs side by side")))))
 	}
 	content.Add(h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		h.Button(action.InLesson("leave"), h.Class("quiet"), tr.T("All lessons")),
+		h.Button(action.InLesson(wire.LessonLeave), h.Class("quiet"), tr.T("All lessons")),
 		h.Button(action.Extra{Name: "transcript", Subject: l.ID}, h.Class("quiet"),
 			h.Title(tr.T("The whole lesson, including its solution")), tr.T("View as text")),
-		h.If(l.Step > wire.Predict, h.Button(action.InLesson("again"), h.Class("quiet"), tr.T("Start over")))))
+		h.If(l.Step > wire.Predict, h.Button(action.InLesson(wire.LessonRestart), h.Class("quiet"), tr.T("Start over")))))
 	return h.List(head(l.Title, progress(l)), content, foot(l, x.next(l.ID)))
 }
 
@@ -139,7 +139,7 @@ func outcome(l *wire.LessonCard) h.Node {
 	case !decided(l):
 		return h.El("div", h.Key("outcome"), h.Class("warn"), h.El("p", tr.T("This run doesn't settle the question. "+
 			"It missed a checkpoint, or it didn't prove exactly one answer.")),
-			h.Button(action.InLesson("show"), tr.T("Do it for me")))
+			h.Button(action.InLesson(wire.LessonSolution), tr.T("Do it for me")))
 	case slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen && o.Held }):
 		return h.El("p", h.Key("outcome"), h.Class("question right"), "✓ "+tr.T("You predicted correctly."))
 	}
@@ -158,14 +158,14 @@ func hints(l *wire.LessonCard) h.Node {
 func foot(l *wire.LessonCard, next *entry) h.Node {
 	row := h.El("div", h.Key("foot"), h.Class("row lesson-foot"),
 		h.If(l.Step > wire.Act || l.Step == wire.Act && l.Golf == nil,
-			h.Button(action.InLesson("back"), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
+			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
 		h.If(l.Step == wire.Act && !l.Done || l.Step == wire.Vary,
 			h.Button(action.HideLesson, h.Key("stage"), h.Class("to-stage"), tr.T("Show the controls"))))
 	onward := func(a action.Action, label string, ready bool) {
 		row.Add(h.Button(a, h.Key("on"), h.Class("primary"), h.If(!ready, h.State("aria-disabled", true)), label,
 			widget.Kbd("N")))
 	}
-	switch on := action.InLesson("on"); {
+	switch on := action.InLesson(wire.LessonNext); {
 	case l.Step == wire.Predict:
 		onward(on, tr.T("Find out"),
 			l.Committed || slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen }))
@@ -173,8 +173,8 @@ func foot(l *wire.LessonCard, next *entry) h.Node {
 		onward(on, tr.T("Check answer"), true)
 	case l.Step == wire.Act:
 		row.With(h.If(len(l.Hints) < l.HintsAll,
-			h.Button(action.InLesson("hint"), h.Key("hint"), tr.T("Hint"), widget.Kbd("H"))),
-			h.Button(action.InLesson("show"), h.Key("show"), tr.T("Do it for me")))
+			h.Button(action.InLesson(wire.LessonHint), h.Key("hint"), tr.T("Hint"), widget.Kbd("H"))),
+			h.Button(action.InLesson(wire.LessonSolution), h.Key("show"), tr.T("Do it for me")))
 	case l.Step == wire.Explain && l.Vary != "":
 		onward(on, tr.T("Continue"), true)
 	case next != nil:

@@ -46,6 +46,12 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 	c := &Course{Drawer: Drawer{env: env}, env: env, keeper: keeper, language: env.Host.Get("language").String(),
 		completed: env.Remembered(completedKey), tourDone: env.Remembered(tourKey)}
 	env.On(env.El("drawer"), "input", c.Drawer.filter)
+	env.On(env.El("drawer"), "change", func(e dom.Event) {
+		if slider := e.Target(); slider.Matches("[type=range]") {
+			position, _ := strconv.ParseInt(slider.Field().Value(), 10, 64) // A browser keeps it a number.
+			env.Ask(wire.Action{Kind: wire.Choose, Text: slider.GetAttribute("name"), N: position})
+		}
+	})
 	if c.tourDone != "" {
 		env.Ask(wire.Action{Kind: wire.DoneSteps, Text: c.tourDone})
 	}
@@ -168,7 +174,7 @@ func (c *Course) begin(logic, prose string) {
 func (c *Course) openFormer(id, run string) {
 	c.env.Remember(lessonPrefix+id, "")
 	c.keeper.ExpectLesson("")
-	c.env.Ask(wire.Action{Kind: wire.Open, Text: run, N: 1, Saved: true})
+	c.env.Ask(wire.Action{Kind: wire.Open, Text: run, Still: true, Saved: true})
 	c.keeper.Inform(tr.T("This lesson has been rewritten since you left it. This is the run that you had. To take the " +
 		"new lesson, choose it again."))
 }

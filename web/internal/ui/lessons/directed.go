@@ -13,8 +13,9 @@ import (
 // directedCard returns one page of a directed lesson. It has one primary button, which always leads on.
 func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	d, content, where := l.Directed, body(l.ID), ""
-	onward, label, ready := action.Action(action.InLesson("on")), tr.T("Continue"), true
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"), quiet(action.InLesson("leave"), tr.T("All lessons")))
+	onward, label, ready := action.Action(action.InLesson(wire.LessonNext)), tr.T("Continue"), true
+	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
+		quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")))
 	switch l.Step {
 	case wire.Predict:
 		where, label = tr.T("Predict"), tr.T("Find out")
@@ -29,7 +30,7 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 		case d.Ahead:
 			class, label = "task", tr.T("Do it for me")
 		default:
-			more.Add(quiet(action.InLesson("replay"), tr.T("Watch again")))
+			more.Add(quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again")))
 			if d.Step == d.Steps {
 				label = tr.T("Check answer")
 			}
@@ -40,20 +41,25 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	default:
 		where = tr.T("Explanation")
 		content.With(verdict(l, tr.T("You predicted correctly:")), paragraph("explanation", l.Explain), realCluster(l.Real))
-		more.With(quiet(action.InLesson("again"), tr.T("Start over")), x.guideLink(l.ID),
+		more.With(quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")), x.guideLink(l.ID),
 			h.If(l.Change != "", quiet(action.Compare{Change: l.Change}, tr.T("Compare"))))
 		if onward, label = action.CloseLessons, tr.T("Explore this cluster"); x.next(l.ID) != nil {
 			more.Add(quiet(onward, tr.T("Explore")))
 			onward, label = action.Lesson{Address: x.next(l.ID).id}, tr.T("Next lesson")
 			if e := x.find(l.ID); e != nil && e.main && !x.next(l.ID).main {
-				onward, label = action.InLesson("leave"), tr.T("Finish the main path")
+				onward, label = action.InLesson(wire.LessonLeave), tr.T("Finish the main path")
 			}
 		}
 	}
-	content.Add(more)
+	knobs := h.El("div", h.Key("controls"), h.Class("lesson-controls"))
+	for _, c := range l.Controls {
+		knobs.Add(widget.Control(c))
+	}
+	content.With(h.If(len(l.Controls) > 0, knobs), more)
 	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where))), content,
 		h.El("div", h.Key("foot"), h.Class("row lesson-foot"),
-			h.If(l.Step > wire.Predict, h.Button(action.InLesson("back"), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
+			h.If(l.Step > wire.Predict,
+				h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
 			primary(onward, label, ready)))
 }
 

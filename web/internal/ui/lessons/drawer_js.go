@@ -52,16 +52,16 @@ func (d *Drawer) Hide() {
 // Close closes the drawer. It ends the lesson too, because nothing would explain anymore why the run pauses.
 func (d *Drawer) Close() {
 	if d.move(""); d.shown.ID != "" { // Any lesson action would make a student stop following the class.
-		d.env.Perform(action.InLesson("leave"))
+		d.env.Perform(action.InLesson(wire.LessonLeave))
 	}
 	d.env.FocusStage()
 }
 
 // Acted follows a step that the user has taken in the lesson.
 func (d *Drawer) Acted(a action.Send) {
-	switch d.leaving = a == action.InLesson("leave"); {
-	case a == action.InLesson("on") && d.shown.Step == wire.Predict && !d.shown.Locked && d.shown.View == "",
-		a == action.InLesson("logs"), a == action.InLesson("metrics"):
+	switch d.leaving = a == action.InLesson(wire.LessonLeave); {
+	case a == action.InLesson(wire.LessonNext) && d.shown.Step == wire.Predict && !d.shown.Locked && d.shown.View == "",
+		a == action.InLesson(wire.LessonLogs), a == action.InLesson(wire.LessonMetrics):
 		d.Hide()
 	case d.IsOpen():
 		d.move(front)
@@ -75,6 +75,8 @@ func (d *Drawer) filter(e dom.Event) {
 		d.index.Query = value
 	case "lesson-topic":
 		d.index.Topic = value
+	default:
+		return
 	}
 	d.fill()
 }

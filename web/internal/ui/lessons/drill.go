@@ -30,8 +30,8 @@ var toolbox = [...]string{
 func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 	content, where := body(l.ID), tr.T("On call")
 	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		h.If(l.Step == wire.Act, quiet(action.InLesson("leave"), tr.T("All lessons"))),
-		quiet(action.InLesson("again"), tr.T("Start over")))
+		h.If(l.Step == wire.Act, quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons"))),
+		quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")))
 	foot := h.El("div", h.Key("foot"), h.Class("row lesson-foot"))
 	if l.Step == wire.Act {
 		tools := h.El("details", h.Key("tools"), h.Class("goal"), h.El("summary", tr.T("Commands you can use")))
@@ -39,17 +39,18 @@ func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 			tools.Add(h.El("p", widget.Inline(tr.Lookup(prose))))
 		}
 		content.With(paragraph("alert", l.Observe), paragraph("task", l.Act), h.El("div", h.Key("views"), h.Class("row"),
-			h.Button(action.InLesson("logs"), tr.T("Logs")), h.Button(action.InLesson("metrics"), tr.T("Metrics"))),
+			h.Button(action.InLesson(wire.LessonLogs), tr.T("Logs")),
+			h.Button(action.InLesson(wire.LessonMetrics), tr.T("Metrics"))),
 			paragraph("question", l.Question), answers(l), tools, hints(l), checks(l.Goal))
-		more.Add(quiet(action.InLesson("show"), tr.T("Give up")))
+		more.Add(quiet(action.InLesson(wire.LessonSolution), tr.T("Give up")))
 		label := tr.T("Check my repair")
 		if l.Drill.Checking {
 			label = tr.T("Checking…")
 		} else if !answered(l) {
 			label = tr.T("Choose a cause first")
 		}
-		foot.With(h.If(len(l.Hints) < l.HintsAll, h.Button(action.InLesson("hint"), h.Key("hint"), tr.T("Hint"))),
-			primary(action.InLesson("on"), label, answered(l) && !l.Drill.Checking))
+		foot.With(h.If(len(l.Hints) < l.HintsAll, h.Button(action.InLesson(wire.LessonHint), h.Key("hint"), tr.T("Hint"))),
+			primary(action.InLesson(wire.LessonNext), label, answered(l) && !l.Drill.Checking))
 	} else {
 		where = tr.T("Debrief")
 		content.With(verdict(l, tr.T("You named the cause:")), checks(l.Goal), paragraph("explanation", l.Explain),
@@ -57,7 +58,7 @@ func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 			h.El("details", h.Key("repair"), h.Class("goal"), h.El("summary", tr.T("One way to repair it")),
 				h.El("pre", h.Class("step-output"), strings.Join(l.Drill.Repair, "\n"))), realCluster(l.Real))
 		more.With(x.guideLink(l.ID))
-		foot.Add(h.Button(action.InLesson("leave"), h.Key("leave"), tr.T("All lessons")))
+		foot.Add(h.Button(action.InLesson(wire.LessonLeave), h.Key("leave"), tr.T("All lessons")))
 		if next := x.next(l.ID); next != nil {
 			foot.Add(primary(action.Lesson{Address: next.id}, tr.T("Next"), true))
 		}

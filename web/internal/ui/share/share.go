@@ -92,9 +92,9 @@ func files(f *wire.Frame, start string) h.Node {
 	}
 	return h.El("details", h.El("summary", tr.T("Pictures and exports")), h.El("div", h.Class("row"),
 		h.Button(action.SaveSVG, tr.T("This view (SVG)")), h.Button(action.SavePNG, tr.T("This view (PNG)")),
-		h.Button(action.Send{Kind: wire.Share, Text: "mermaid", N: from},
+		h.Button(action.Send{Kind: wire.Export, Format: wire.AsMermaid, N: from},
 			tr.T("Sequence diagram from %s (Mermaid)", text.Clock(from))),
-		h.Button(action.Send{Kind: wire.Share, Text: "trace"}, tr.T("Full trace (JSON Lines)"))))
+		h.Button(action.Send{Kind: wire.Export, Format: wire.AsTrace}, tr.T("Full trace (JSON Lines)"))))
 }
 
 // starts returns the instants that a link can play from. It starts a little before an event, to show what led to it.

@@ -27,7 +27,7 @@ func (s *Shell) ready() {
 func (s *Shell) repaint() {
 	if s.env.Frame != nil {
 		s.sidebar.Invalidate()
-		s.schedule.due = allParts
+		s.schedule.due |= allParts
 		s.schedule.paintAll()
 		s.env.Motion.Call("again")
 	}
@@ -36,60 +36,30 @@ func (s *Shell) repaint() {
 
 func (s *Shell) resized() {
 	if s.stage.Measure(); s.env.Frame != nil {
-		s.paintPicture(s.env.Frame)
+		s.drawStage(s.env.Frame)
+		s.schedule.paintMoment()
 		s.env.Motion.Call("again")
 	}
 }
 
-func (s *Shell) paintPicture(f *wire.Frame) bool {
-	err := s.stage.Paint(f)
-	if err != nil {
+// drawStage lays out the view, and leaves the page as it is.
+func (s *Shell) drawStage(f *wire.Frame) {
+	if err := s.stage.Draw(f); err != nil {
 		s.loop.fail(err.Error())
-	}
-	return err == nil
-}
-
-// stageSlice is how long the stage may work in one turn while the run plays, in ms. It finishes the step that it is on.
-const stageSlice = 1.2
-
-// paintSlice takes the picture further, and reports whether it is complete. The stage stays due until it shows f.
-func (s *Shell) paintSlice(f *wire.Frame) bool {
-	start := dom.Now()
-	if s.stage.Unshown() == nil {
-		if err := s.stage.Draw(f); err != nil {
-			s.loop.fail(err.Error())
-			return false
-		}
 	} else {
-		defer func(drawn *wire.Frame) {
-			if drawn != f {
-				s.schedule.due |= 1 << partStage
-			}
-		}(s.stage.Unshown())
-		s.stage.ShowSome()
+		s.schedule.due |= 1 << partMoment
 	}
-	for s.stage.Unshown() != nil {
-		if dom.Now()-start > stageSlice {
-			s.schedule.due |= 1 << partStage
-			return false
-		}
-		s.stage.ShowSome()
-	}
-	return true
 }
 
 // spokenEvery is how often the text alternative is written while the run plays, in ms. Nobody listens faster.
 const spokenEvery = 1000
 
-// paintStage paints the view, and the bar below it, which shows the view's caption and controls.
-func (s *Shell) paintStage(f *wire.Frame) {
-	paint := s.paintPicture
-	if f.Playback.Playing && s.schedule.blank == 0 {
-		paint = s.paintSlice
-	}
-	if !paint(f) {
-		return
-	}
+// paintMoment shows the view that has been drawn, together with everything else that says what is happening in it: the
+// health in the header, the clock and the caption. So they agree however far the page lags behind the engine.
+func (s *Shell) paintMoment(*wire.Frame) {
+	f := s.stage.Show()
+	s.env.Paint("health", header.Health(f))
+	s.timeline.PaintControls(f)
 	p := s.stage.Picture()
 	if s.welcome && f.View == registry.All[0].ID {
 		s.env.Paint("caption", caption.Welcome())
@@ -136,7 +106,6 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.env.Paint("bar", header.Bar(f, s.course.Drawer.IsOpen(), s.env.Guide()))
-	s.env.Paint("health", header.Health(f))
 	s.env.SetText("login", f.Login)
 	s.env.Paint("differs-row", banner.Differs(f.Run.Warning))
 	if s.banner.Follow(&f.Playback) {

@@ -59,10 +59,10 @@ func (s *Shell) sent(a action.Action) {
 	case action.Send:
 		if a.Kind == wire.InLesson {
 			s.course.Drawer.Acted(a)
-			if a == action.InLesson("again") {
+			if a == action.InLesson(wire.LessonRestart) {
 				s.console.Reset()
 			}
-		} else if a.Kind == wire.Share && a.Text != "" {
+		} else if a.Kind == wire.Export {
 			s.env.El("dlg-share").Close() // It would hide an error.
 		}
 	}

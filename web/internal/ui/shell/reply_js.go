@@ -32,8 +32,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 		env.Motion.Call("apply", motion)
 	}
 	for _, n := range r.Notices {
-		env.Host.Call("notice", map[string]any{"kind": n.Kind.String(), "at": float64(n.At) / 1000, "where": n.Where,
-			"number": n.Number, "text": n.Text})
+		env.Host.Call("notice", n.EmbedDetail())
 	}
 	if r.Kept != nil {
 		s.keeper.Keep(r.Kept)
@@ -73,7 +72,10 @@ func (s *Shell) complete(f *wire.Frame, full bool) (ok bool) {
 // the next animation frames. So do the parts of the first frame, each of which creates many elements.
 func (s *Shell) show(f *wire.Frame) {
 	first := s.env.Frame == nil
-	s.env.Frame, s.schedule.due = f, allParts
+	s.env.Frame = f
+	if s.schedule.due |= allParts &^ (1 << partStage); first || s.stage.Outdated(f) {
+		s.schedule.due |= 1 << partStage
+	}
 	s.input.stepped = s.input.stepped || s.loop.asked(wire.Step, wire.Jump)
 	s.sidebar.Follow(f)
 	switch {
@@ -81,6 +83,7 @@ func (s *Shell) show(f *wire.Frame) {
 		s.schedule.paintAll()
 	case first || len(s.loop.sent) > 0:
 		s.schedule.paint(partStage)
+		s.schedule.paintMoment()
 		if s.loop.asked(wire.Panel, wire.Select) {
 			s.schedule.paintAll()
 		}
@@ -123,7 +126,7 @@ func lastError(r *wire.Reply) (message string) {
 // reportFailure shows why a run could not be started or shared.
 func (s *Shell) reportFailure(r *wire.Reply) {
 	starting, message := s.loop.asked(wire.Open, wire.Fresh, wire.Learn), lastError(r)
-	if !starting && !s.loop.asked(wire.Share, wire.Follow) {
+	if !starting && !s.loop.asked(wire.Share, wire.Export, wire.SaveOutput, wire.Follow) {
 		return
 	}
 	if s.loop.asked(wire.Learn) && s.env.Host.Get("begun").Truthy() { // The lesson editor is waiting.

@@ -21,8 +21,8 @@ type schedule struct {
 }
 
 const (
-	partStage = iota
-	partPlayback
+	partStage  = iota // lays out the view
+	partMoment        // shows that
 	partTable
 	partEvents
 	partOverlays
@@ -30,7 +30,7 @@ const (
 	partTimeline
 	partCount
 
-	allParts = 1<<partCount - 1
+	allParts = (1<<partCount - 1) &^ (1 << partMoment) // which becomes due when the stage has been drawn
 )
 
 // budget is how long the parts may take together in one animation frame, in ms. A slower part is painted alone.
@@ -54,8 +54,18 @@ func (s *schedule) paintSome() {
 	}
 }
 
+// paintMoment shows the stage if it has been drawn.
+func (s *schedule) paintMoment() {
+	if s.due>>partMoment&1 != 0 {
+		s.paint(partMoment)
+	}
+}
+
 // next alternates between the stage and the other parts.
 func (s *schedule) next() int {
+	if s.due>>partMoment&1 != 0 {
+		return partMoment
+	}
 	if !s.stageLast && s.due>>partStage&1 != 0 {
 		return partStage
 	}
@@ -68,7 +78,7 @@ func (s *schedule) next() int {
 
 func (s *schedule) paint(part int) {
 	s.due &^= 1 << part
-	if s.stageLast = part == partStage; !s.stageLast {
+	if s.stageLast = part <= partMoment; !s.stageLast {
 		s.turn = part
 	}
 	start := dom.Now()

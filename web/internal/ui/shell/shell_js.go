@@ -66,8 +66,8 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	env.Perform, env.Ask = s.perform, s.ask
 	s.sidebar = sidebar.New(env, tables)
 	s.class = classroom.New(env, func() string { return s.keeper.Link() })
-	s.schedule = schedule{env: env, blank: allParts, ready: s.ready, parts: [...]func(*wire.Frame){
-		partStage: s.paintStage, partPlayback: func(f *wire.Frame) { s.timeline.PaintControls(f) },
+	s.schedule = schedule{env: env, blank: allParts | 1<<partMoment, ready: s.ready, parts: [...]func(*wire.Frame){
+		partStage: s.drawStage, partMoment: s.paintMoment,
 		partTable: s.sidebar.PaintTable, partEvents: s.sidebar.PaintEvents, partOverlays: s.paintOverlays,
 		partHeader: s.paintHeader, partTimeline: func(f *wire.Frame) { s.timeline.Paint(f) }}}
 	s.loop.start(env, &s.schedule, s.sidebar.NeedsTables, s.received)
@@ -107,11 +107,7 @@ func (s *Shell) open(fragment string, saved bool) {
 	if s.course.OpenLink(fragment) {
 		return
 	}
-	request := wire.Action{Kind: wire.Open, Text: fragment, Saved: saved}
-	if s.env.ReducedMotion {
-		request.N = 1
-	}
-	s.ask(request)
+	s.ask(wire.Action{Kind: wire.Open, Text: fragment, Saved: saved, Still: s.env.ReducedMotion})
 }
 
 // ask sends requests to the engine.

@@ -5,13 +5,13 @@ package stage
 import (
 	"math"
 	"slices"
-	"strconv"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/ui/glossary"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -78,11 +78,7 @@ func Slider(handle *picture.Handle) []h.Node {
 	if handle == nil || len(handle.Stops) == 0 {
 		return nil
 	}
-	at := min(max(handle.Current, 0), len(handle.Stops)-1)
-	return h.List(h.El("div", h.Class("handle"), h.Role("slider"), h.TabStop(true), placed(handle.Box),
-		h.Label(handle.Label), h.Title(handle.Label), h.Attr("aria-valuemin", "0"),
-		h.Attr("aria-valuemax", strconv.Itoa(len(handle.Stops)-1)), h.Attr("aria-valuenow", strconv.Itoa(at)),
-		h.Attr("aria-valuetext", handle.Stops[at].Label)))
+	return h.List(widget.Handle(handle, h.Class("handle"), placed(handle.Box), h.Title(handle.Label)))
 }
 
 // nearestStop returns the position of the stop that is nearest to x.

@@ -26,9 +26,8 @@ type Stage struct {
 	fitted  fit
 
 	layers      [scene.Layers]layer
-	unshown     *wire.Frame // drawn, but on the page only up to shownLayers
-	shownLayers int
-	machineStop string // the keys of the buttons that are tab stops
+	frame       *wire.Frame // that the picture is of
+	machineStop string      // the keys of the buttons that are tab stops
 	spotStop    string
 
 	network network
@@ -37,11 +36,12 @@ type Stage struct {
 	scroll  scroll
 }
 
-// layer is the shapes of one layer as they were last painted.
+// layer is the shapes of one layer as they were last drawn.
 type layer struct {
 	region *ui.Region
 	shapes []scene.Shape
 	nodes  []h.Node
+	stale  bool // the page does not have the nodes yet
 }
 
 // fit is what the elements around the shapes depend on.
@@ -75,16 +75,7 @@ func (s *Stage) Picture() *picture.Picture { return s.picture }
 // bar's appearance would change the layout that caused it.
 func (s *Stage) Measure() { s.size = scene.Size{W: s.canvas.OffsetWidth(), H: s.canvas.OffsetHeight()} }
 
-// Paint draws a frame and shows it.
-func (s *Stage) Paint(f *wire.Frame) error {
-	err := s.Draw(f)
-	for err == nil && s.Unshown() != nil {
-		s.ShowSome()
-	}
-	return err
-}
-
-// Draw lays out a frame, for ShowSome to put on the page.
+// Draw lays out a frame, for Show to put on the page.
 func (s *Stage) Draw(f *wire.Frame) error {
 	if f.Model != s.encoded {
 		model, err := registry.Decode(f)
@@ -107,23 +98,28 @@ func (s *Stage) Draw(f *wire.Frame) error {
 		s.network.animated = true
 		s.env.El("scene").ToggleClass("animated", true)
 	}
-	s.fit()
-	s.unshown, s.shownLayers = f, 0
+	for i := range s.layers {
+		s.layers[i].draw(scene.Layer(i), s.picture.Shapes)
+	}
+	s.frame = f
 	return nil
 }
 
-// Unshown returns the frame that has been drawn but is not all on the page yet, if there is one.
-func (s *Stage) Unshown() *wire.Frame { return s.unshown }
-
-// ShowSome puts the next layer of the picture on the page. The controls come with the last one.
-func (s *Stage) ShowSome() {
-	s.layers[s.shownLayers].paint(scene.Layer(s.shownLayers), s.picture.Shapes)
-	if s.shownLayers++; s.shownLayers == len(s.layers) {
-		f := s.unshown
-		s.unshown = nil
-		s.routeMessages(f)
-		s.paintOverlay()
+// Show puts what has been drawn on the page, all at once, and returns its frame.
+func (s *Stage) Show() *wire.Frame {
+	s.fit()
+	for i := range s.layers {
+		s.layers[i].show()
 	}
+	s.routeMessages(s.frame)
+	s.paintOverlay()
+	return s.frame
+}
+
+// Outdated reports whether a frame would change the picture. Most views show only their model, which the engine leaves
+// out of most frames while the run plays fast.
+func (s *Stage) Outdated(f *wire.Frame) bool {
+	return f.Model != s.encoded || s.picture.Network != nil || !f.Playback.Playing
 }
 
 // switchTo clears the stage for another view, whose shapes may have the same IDs.
@@ -132,7 +128,8 @@ func (s *Stage) switchTo(view string) {
 		poster.Remove()
 	}
 	for i := range s.layers {
-		s.layers[i].paint(scene.Layer(i), nil)
+		s.layers[i].draw(scene.Layer(i), nil)
+		s.layers[i].show()
 	}
 	s.forgetMessages()
 	s.view, s.zoom.times, s.drag, s.network.animated = view, 1, drag{}, false
@@ -148,7 +145,7 @@ func (s *Stage) scale() float64 { return s.picture.Scale * s.zoom.times }
 func (s *Stage) fit() {
 	p := s.picture
 	next := fit{size: p.Size, scale: s.scale(), network: p.Network != nil, swipes: p.Scroll != nil,
-		playing: s.env.Frame.Playback.Playing, tall: p.Size.H*p.Scale > s.size.H+1}
+		playing: s.frame.Playback.Playing, tall: p.Size.H*p.Scale > s.size.H+1}
 	if next == s.fitted {
 		return
 	}
@@ -171,8 +168,8 @@ func (s *Stage) fit() {
 	s.env.El("app").Toggle("data-network", next.network)
 }
 
-// paint paints a layer's shapes. It reuses the nodes of those that are unchanged, which most are.
-func (l *layer) paint(which scene.Layer, all []scene.Shape) {
+// draw makes the nodes of a layer's shapes. It reuses those of shapes that are unchanged, which most are.
+func (l *layer) draw(which scene.Layer, all []scene.Shape) {
 	shapes, nodes, same := make([]scene.Shape, 0, len(l.shapes)), make([]h.Node, 0, len(l.shapes)), 0
 	for i := range all {
 		if all[i].Layer != which {
@@ -187,8 +184,14 @@ func (l *layer) paint(which scene.Layer, all []scene.Shape) {
 		shapes = append(shapes, all[i])
 	}
 	if same < max(len(shapes), len(l.shapes)) {
-		l.shapes, l.nodes = shapes, nodes
-		l.region.Paint(nodes)
+		l.shapes, l.nodes, l.stale = shapes, nodes, true
+	}
+}
+
+func (l *layer) show() {
+	if l.stale {
+		l.stale = false
+		l.region.Paint(l.nodes)
 	}
 }
 
@@ -197,7 +200,7 @@ func (s *Stage) paintOverlay() {
 	if allows := s.env.Allows; allows != nil {
 		spots = slices.DeleteFunc(slices.Clone(spots), func(spot picture.Spot) bool { return !allows(spot.Action) })
 	}
-	s.env.Paint("machines", Machines(s.env.Frame, s.picture.Network, s.machineStop))
+	s.env.Paint("machines", Machines(s.frame, s.picture.Network, s.machineStop))
 	s.env.Paint("spots", Spots(spots, s.spotStop))
 	s.env.Paint("handle", Slider(s.picture.Handle))
 	if hadFocus && !s.canvas.Contains(dom.Focused()) { // The spot has moved in the document, or is gone.

@@ -18,17 +18,21 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		network.H += 60
 	}
 	log := scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: 76 + rows*min(46, 190/rows)}
+	stacked := c.IsNarrow() || rows > 3 || c.Fits() && c.Size.W < 860
 	switch {
 	case c.Has("log"):
+		log.H = c.Stretch(log.H, 76+rows*64, 1, 0)
 	case c.Has("network"):
+		network.H = c.Stretch(network.H, 520, 1, -2*c.Area.Y)
 		m.drawNetwork(c, network)
 		c.Size.H = network.H
 		return
-	case c.IsNarrow() || rows > 3 || c.Frame.Lesson.View != "" && c.Size.W < 860: // A lesson has height to spare.
+	case stacked:
+		network.H = c.Stretch(network.H, 460, 1, log.H)
 		m.drawNetwork(c, network)
 		log.Y = network.H
 	default:
-		network.W *= 0.5
+		network.W, network.H = network.W/2, c.Stretch(network.H, 460, 1, -2*c.Area.Y)
 		m.drawNetwork(c, network)
 		log.X, log.Y, log.W = network.W+8, (network.H-log.H)/2, c.Area.X+c.Area.W-network.W-8
 		c.Size.H = network.H

@@ -33,7 +33,7 @@ func (m *Model) writes(perSecond int) string {
 
 func (m *Model) fill(c *picture.Canvas) action.Control {
 	return action.Control{Label: tr.T("Fill the database"), Action: inspect.Elected(c.Frame, m.writes(20),
-		"run until "+m.Files[m.Shown].Member+".alarms > 0 within 10m", "load off", "run 5s")}
+		"run until "+m.Files[m.Shown].Name+".alarms > 0 within 10m", "load off", "run 5s")}
 }
 
 func (m *Model) load(c *picture.Canvas) action.Control {
@@ -54,7 +54,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	largest := m.Files[m.Shown]
 	for _, f := range m.Files {
 		if f.Size > 0 {
-			lines = append(lines, defragment(f.Member))
+			lines = append(lines, defragment(f.Name))
 		}
 		if f.Size > largest.Size*9/8 { // the member that is shown stands for those like it
 			largest = f
@@ -89,7 +89,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	case fragmented:
 		defrag.Primary = true
 		c.Caption = picture.Caption{Bad: m.Alarm, Text: tr.T("%s has %s of free pages, but its file is still %s.",
-			largest.Member, text.Size(free), text.Size(size)),
+			largest.Name, text.Size(free), text.Size(size)),
 			Next: tr.T("The quota applies to the file size. Defragment to give the space back.")}
 	case m.Alarm && size < m.Quota*9/10:
 		last.Primary = true

@@ -17,15 +17,17 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Disk view.
-var View = viewdef.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewdef.Brisk, Costly: true,
-	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
+var View = viewdef.View{ID: "disk", Title: tr.Mark("Disk"), Tables: []string{"stores"}, Pace: viewdef.Brisk,
+	Costly: true, Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
 	return inspect.Calls[api.Compaction](c) || inspect.Calls[api.Defragment](c) || inspect.Calls[api.Alarm](c)
@@ -33,7 +35,7 @@ func concerns(c script.Command) bool {
 
 // Model is the members' database files, one of them in detail.
 type Model struct {
-	Files               []File
+	Files               []wire.Database
 	Shown               int // an index into Files; -1: every member is down
 	Quota               int64
 	Usage               inspect.Usage
@@ -46,39 +48,27 @@ type Model struct {
 	chosen int // a member's number; 0: the foremost
 }
 
-// File is one member's database file.
-type File struct {
-	Member      string
-	Size, InUse int64 // 0: the member is down
-}
-
 // Adjust implements viewdef.Adjustable. The only setting is the member that is shown.
 func (m *Model) Adjust(a action.Adjust) { m.chosen, m.Usage = int(a.Number), inspect.Usage{} }
 
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
-	member := inspect.Foremost(w)
+	member := readings.Foremost(w)
 	if i := slices.IndexFunc(w.Members(), hasFullFile); i >= 0 && !hasFullFile(member) {
 		member = w.Members()[i]
 	}
-	m.Files, m.Shown = nil, -1
-	for i, x := range w.Members() {
-		file := File{Member: sim.Member(i + 1).String()}
-		if x.Up() {
-			if file.Size, file.InUse = x.Store().Size(), x.Store().SizeInUse(); i+1 == m.chosen {
-				member = x
-			}
-		}
-		m.Files = append(m.Files, file)
+	m.Files, m.Shown = view.Databases(r, lens).Rows, -1
+	if n := m.chosen; n > 0 && n <= len(m.Files) && m.Files[n-1].Up {
+		member = w.Members()[n-1]
 	}
 	if member == nil {
 		return
 	}
 	s := member.Store()
-	m.Shown, m.Quota = slices.Index(w.Members(), member), max(member.Quota(), 0)
-	m.Revision, m.Compacted = s.Revision(), max(s.CompactRevision(), 0)
-	_, m.Compacting = s.Compaction()
+	m.Shown, m.Revision = slices.Index(w.Members(), member), s.Revision()
+	file := m.Files[m.Shown]
+	m.Quota, m.Compacted, m.Compacting = file.Max, file.Compacted, file.Note != ""
 	m.Alarm = slices.ContainsFunc(member.Alarms(), func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace })
 	done := w.Commanded()
 	m.Disarmed = !m.Alarm && len(done) > 0 && strings.HasPrefix(done[len(done)-1].Command.String(), "alarm disarm")

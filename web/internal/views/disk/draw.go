@@ -82,7 +82,7 @@ func (m *Model) scale() int64 {
 // drawFile returns where it ends.
 func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 	bottom := box.Y + box.H
-	title := tr.T("Database file of %s", m.Files[m.Shown].Member)
+	title := tr.T("Database file of %s", m.Files[m.Shown].Name)
 	if m.Alarm {
 		label := tr.T("NOSPACE alarm")
 		c.BeginAt("alarm", box.X, box.Y)
@@ -192,19 +192,19 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 	for i, file := range m.Files {
 		row := scene.Rect{X: box.X + float64(i/perColumn)*width, Y: box.Y + float64(i%perColumn)*barRow, W: width - 8,
 			H: barRow}
-		c.BeginAt("member "+file.Member, row.X, row.Y)
+		c.BeginAt("member "+file.Name, row.X, row.Y)
 		if file.Size == 0 {
-			bar(c, row, file.Member, 28, 1, tr.T("down"))
+			bar(c, row, file.Name, 28, 1, tr.T("down"))
 			continue
 		}
 		// Every member has the same current values, whatever it has compacted.
 		parts[0].bytes = min(m.Usage.Current, file.InUse)
 		parts[1].bytes, parts[2].bytes = file.InUse-parts[0].bytes, file.Size-file.InUse
-		bar(c, row, file.Member, 28, m.scale(), text.Size(file.Size), parts[:3]...)
-		c.Clickable("member "+file.Member, row, tr.T("%s: %s, of which %s in use", file.Member, text.Size(file.Size),
-			text.Size(file.InUse)), action.Menu{Title: file.Member, Items: []action.Control{
+		bar(c, row, file.Name, 28, m.scale(), text.Size(file.Size), parts[:3]...)
+		c.Clickable("member "+file.Name, row, tr.T("%s: %s, of which %s in use", file.Name, text.Size(file.Size),
+			text.Size(file.InUse)), action.Menu{Title: file.Name, Items: []action.Control{
 			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},
-			{Label: tr.T("Defragment %s", file.Member), Action: inspect.Play(defragment(file.Member))}}})
+			{Label: tr.T("Defragment %s", file.Name), Action: inspect.Play(defragment(file.Name))}}})
 	}
 	return box.Y + float64(perColumn)*barRow
 }

@@ -22,8 +22,11 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	if file.H = 226; file.W >= 520 {
 		file.H = 190
 	}
+	if trend.H = 226; !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
+		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
+	}
 	y := m.drawFile(c, file)
-	if trend.H = 226; c.Has("trend") {
+	if c.Has("trend") {
 		m.drawTrend(c, trend)
 		y = trend.Y + trend.H
 	}

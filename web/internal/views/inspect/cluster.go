@@ -16,19 +16,6 @@ func Host(w *world.World, m *etcd.Member) sim.Host {
 	return sim.Member(slices.Index(w.Members(), m) + 1)
 }
 
-// Foremost returns the leader, or else the running member that has applied the most. It is nil if all are down.
-func Foremost(w *world.World) (best *etcd.Member) {
-	if leader := w.Leader(); leader != nil {
-		return leader
-	}
-	for _, m := range w.Members() {
-		if m.Up() && (best == nil || m.Applied() > best.Applied()) {
-			best = m
-		}
-	}
-	return best
-}
-
 // Voters returns the IDs of the members that count toward quorum.
 func Voters(w *world.World) []raft.ID {
 	best := w.Leader()

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -77,20 +78,16 @@ func Watchers(w *world.World, store *mvcc.Store) (list []Watcher) {
 }
 
 func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.Store) Watcher {
-	name, id := c.Host.String(), text.Decimal(x.ID)
+	name, id, state := c.Host.String(), text.Decimal(x.ID), readings.Watch(w, c, x)
 	v := Watcher{ID: name + "." + id, Client: name, Count: max(x.Watchers, 1), Subject: subject(x),
-		Select: wire.Selection{Of: wire.SelectWatch, Host: c.Host, Number: x.ID}, Seen: x.Next - 1}
+		Select: state.Select, Seen: x.Next - 1}
 	v.Name = tr.N(v.Count, "watcher %[2]s", "%[1]s watchers on %[2]s", text.Grouped(int64(v.Count)), name)
-	var members []sim.Host
-	for i := range w.Members() {
-		members = append(members, sim.Member(i+1))
-	}
-	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, members)
+	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, readings.Members(w))
 	v.Menu.Stop = "unwatch " + id + " --client " + name
 	switch {
-	case x.Ended:
+	case state.State == wire.WatchEnded:
 		v.Link, v.Menu = Canceled, Commands{}
-	case v.Link == Online && !x.Created && x.Resumes > 0:
+	case v.Link == Online && !x.Created && state.Resumes > 0:
 		v.Link = Reconnecting
 	}
 	if x.Next == 0 {

@@ -13,7 +13,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -23,10 +22,12 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // View is the Keys view.
@@ -110,7 +111,7 @@ const (
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w := r.World()
-	member := inspect.Foremost(w)
+	member := readings.Foremost(w)
 	m.Revision, m.Columns, m.Rows, m.Watchers, m.Leases = 0, nil, nil, nil, nil
 	if member == nil {
 		return
@@ -161,14 +162,9 @@ func (m *Model) window(w *world.World, s *mvcc.Store, last int64) (changes []cha
 	if m.Prefix != "" {
 		first = max(last-changesMost+1, 2)
 	}
-	for c := range s.Changes(first) {
-		if c.Revision.Main > last || len(changes) == changesMost {
-			break
-		}
-		if strings.HasPrefix(c.KV.Key, m.Prefix) {
-			changes = append(changes, change{c.KV.Key, Version{Revision: c.Revision.Main, Value: c.KV.Value,
-				Deleted: c.Deleted, Gone: c.Revision.Main <= m.Compacted && !s.Stays(&c, m.Compacted)}})
-		}
+	for _, c := range readings.Versions(s, m.Prefix, first, last) {
+		changes = append(changes, change{c.KV.Key, Version{Revision: c.Revision.Main, Value: c.KV.Value,
+			Deleted: c.Deleted, Gone: c.Fate == wire.VersionGoing}})
 	}
 	if first < m.Compacted {
 		changes = withRemoved(w, changes, m.Prefix, first, min(last, m.Compacted-1))

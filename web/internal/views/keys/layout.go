@@ -70,7 +70,8 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 		feet++
 	}
 	g.watchRow = 46
-	height := box.H - handleRoom - headRoom - feet*footRoom - float64(len(m.Watchers))*g.watchRow - 12
+	around := handleRoom + headRoom + feet*footRoom + float64(len(m.Watchers))*g.watchRow + 12
+	height := box.H - around
 	if c.Figure != nil {
 		height = figureRows * leastRow
 	}
@@ -85,7 +86,8 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 84, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	if c.Figure != nil {
-		g.width, g.rowHeight = min(g.width, 96), figureRowHeight
+		g.width = min(g.width, 96)
+		g.rowHeight = c.Stretch(figureRowHeight, max(0.75*g.width, figureRowHeight), len(g.rows), around+60)
 	}
 	if !m.marksCompaction(c) {
 		g.top -= handleRoom + 6

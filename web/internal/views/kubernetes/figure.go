@@ -11,6 +11,6 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		c.Reach(m.drawTrace(c, picture.Below(box, box.Y+8)))
 		return
 	}
-	box.H = 340
+	box.H = c.Stretch(340, 520, 1, 0)
 	c.Reach(m.drawPlane(c, box))
 }

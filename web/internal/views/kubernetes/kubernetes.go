@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -117,7 +118,7 @@ const (
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w, store := r.World(), mvcc.New()
 	m.Full = false
-	if member := inspect.Foremost(w); member != nil {
+	if member := readings.Foremost(w); member != nil {
 		store = member.Store()
 		for _, a := range member.Alarms() {
 			m.Full = m.Full || a.Alarm == api.AlarmNoSpace

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -64,7 +65,7 @@ func (m *Model) drawCharts(c *picture.Canvas, box scene.Rect, columnsMost int, h
 	c.Reach(box.Y + float64(rows)*height - 18)
 }
 
-func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
+func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Rect) {
 	top := int64(1)
 	if chart.Unit == monitor.PerSecond || chart.Unit == monitor.BytesPerSecond || chart.Unit == monitor.Micros {
 		top = 1000
@@ -86,7 +87,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(picture.DataInk).Right())
 	c.WriteIn(box.X, box.Y+8, box.W-picture.Title.Width(value)-10, chart.Name, picture.Title)
 	c.WriteIn(box.X, box.Y+27, box.W, chart.Metric, picture.Tick)
-	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, func(v int64) string { return amount(v, chart.Unit) })
+	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, func(v int64) string { return readings.Amount(v, chart.Unit) })
 	var others [][]scene.Point
 	for i, line := range chart.Lines {
 		if i != m.Shown {
@@ -120,7 +121,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *Chart, box scene.Rect) {
 }
 
 // outlier returns the line that rises more than twice as high as the one that is shown, and its peak, or else -1.
-func (m *Model) outlier(chart *Chart) (line int, peak picture.Sample) {
+func (m *Model) outlier(chart *readings.Chart) (line int, peak picture.Sample) {
 	line = -1
 	for _, s := range chart.Lines[m.Shown] {
 		peak.Value = max(peak.Value, 2*s.Value)
@@ -135,29 +136,11 @@ func (m *Model) outlier(chart *Chart) (line int, peak picture.Sample) {
 	return line, peak
 }
 
-func (m *Model) value(chart *Chart) string {
+func (m *Model) value(chart *readings.Chart) string {
 	if line := chart.Lines[m.Shown]; chart.Current {
-		return amount(line[len(line)-1].Value, chart.Unit)
+		return readings.Amount(line[len(line)-1].Value, chart.Unit)
 	}
 	return "–"
-}
-
-func amount(v int64, unit monitor.Unit) string {
-	switch {
-	case v == 0:
-		return "0"
-	case unit == monitor.Micros:
-		return text.Span(v)
-	case unit == monitor.PerSecond && v < 10_000:
-		return text.Fraction(v/100, 10) + "/s"
-	case unit == monitor.PerSecond:
-		return text.Grouped(v/1000) + "/s"
-	case unit == monitor.Bytes:
-		return text.Size(v)
-	case unit == monitor.BytesPerSecond:
-		return text.Size(v/1000) + "/s"
-	}
-	return text.Grouped(v)
 }
 
 func (m *Model) describe(c *picture.Canvas) {

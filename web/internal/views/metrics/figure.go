@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
@@ -30,16 +31,16 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		c.Reach(c.Paragraph(c.Area.X, c.Area.Y, c.Area.W, tr.T("This run has no chart of that metric."), picture.Note))
 		return
 	}
-	position := func(chart Chart) int {
+	position := func(chart readings.Chart) int {
 		return slices.IndexFunc(m.wanted, func(prefix string) bool { return strings.HasPrefix(chart.Metric, prefix) })
 	}
 	if c.Caption.Text = c.Caption.Next; m.wanted != nil {
-		var charts []Chart
+		var charts []readings.Chart
 		for i := range m.wanted {
-			charts = append(charts, slices.DeleteFunc(slices.Clone(m.Charts), func(c Chart) bool { return position(c) != i })...)
+			charts = append(charts, slices.DeleteFunc(slices.Clone(m.Charts), func(c readings.Chart) bool { return position(c) != i })...)
 		}
 		m.Charts = charts
 	}
 	c.Caption.Bad = false
-	m.drawCharts(c, c.Area, min(len(m.Charts), 2), 170)
+	m.drawCharts(c, c.Area, min(len(m.Charts), 2), c.Stretch(170, 340, len(m.Charts), 24))
 }

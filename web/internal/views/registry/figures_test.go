@@ -25,7 +25,8 @@ func checkFigures(t *testing.T, u *user, view string) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			c := picture.NewFigure(u.frame, width, nil, picture.Figure{Options: strings.Fields(options), Draggable: true})
+			c := picture.NewFigure(u.frame, scene.Size{W: width}, nil,
+				picture.Figure{Options: strings.Fields(options), Draggable: true})
 			m.Draw(c)
 			c.Shapes = slices.DeleteFunc(c.Shapes, func(s scene.Shape) bool { return len(s.Body) == 0 })
 			c.Controls, c.Spots = make([]action.Control, 1), nil // A figure has its own.

@@ -51,13 +51,11 @@ func Decode(f *wire.Frame) (viewdef.Model, error) {
 	return m, wire.Decode(f.Model.Data, m)
 }
 
-// Draw lays out a model for a size in CSS pixels. Previous is what the same view drew last, or nil.
+// Draw lays out the model of a frame on the page's stage. A lesson's step has the layout of a figure.
 func Draw(m viewdef.Model, f *wire.Frame, size scene.Size, previous *picture.Picture) *picture.Picture {
-	if name, _, _ := strings.Cut(f.Lesson.View, " "); name != "" && Find(name) == Find(f.View) {
-		return drawStep(m, f, size, previous)
+	room := picture.Room{Size: size, Scrolls: true}
+	if words := strings.Fields(f.Lesson.View); len(words) > 0 && Find(words[0]) == Find(f.View) {
+		room.Figure = &picture.Figure{Options: words[1:], Since: f.Lesson.Since, Point: f.Lesson.Point}
 	}
-	c := picture.NewCanvas(f, size, previous)
-	m.Draw(c)
-	c.Shapes = slices.DeleteFunc(c.Shapes, func(s scene.Shape) bool { return len(s.Body) == 0 })
-	return &c.Picture
+	return &picture.Draw(m.Draw, f, room, previous).Picture
 }

@@ -8,6 +8,7 @@ package viewdef
 import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -29,6 +30,17 @@ type View struct {
 	// Concerns reports whether the view shows the effect of a command. It may be nil.
 	Concerns func(script.Command) bool
 	New      func() Model
+}
+
+// Configured returns a new model of the view, with the options of a figure.
+func (v *View) Configured(options []string) (Model, error) {
+	model := v.New()
+	for _, option := range options {
+		if m, ok := model.(Configurable); !ok || !m.Configure(option) {
+			return nil, msg.Errorf("The %s view has no option %q.", v.ID, option)
+		}
+	}
+	return model, nil
 }
 
 // Brisk is the Pace of a view that shows only the results of an action.

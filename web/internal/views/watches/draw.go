@@ -40,7 +40,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		axis: picture.Axis{Low: m.oldestShown(), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
 	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 104)
 	if c.Figure != nil {
-		h.height, h.axis.End = 50, box.X+box.W-90
+		h.height, h.axis.End = c.Stretch(50, 90, rows, 24+eventsRoom), box.X+box.W-90
 	}
 	if h.stacked {
 		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, max(h.height, 54)

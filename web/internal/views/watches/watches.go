@@ -20,6 +20,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -78,7 +79,7 @@ const (
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w, store := r.World(), mvcc.New()
-	if member := inspect.Foremost(w); member != nil {
+	if member := readings.Foremost(w); member != nil {
 		store = member.Store()
 	}
 	*m = Model{Whole: m.Whole, Revision: store.Revision(), Compacted: max(store.CompactRevision(), 0),

@@ -1,51 +1,10 @@
-// Shows the HTML that the worker sends for a figure. Elements stay in place, so they keep the focus and can glide.
-
-const template = document.createElement('template');
-
-/** @param {Element} element */
-const keyOf = element => element.localName + ' ' + (element.getAttribute('data-id') ?? element.classList[0] ?? '');
+// What a figure needs from the browser to look right: the places of its controls, its theme and its fonts.
 
 /**
- * @param {Element} shown
- * @param {Element} next
- */
-function update(shown, next) {
-  for (const { name } of [...shown.attributes]) {
-    if (name !== 'style' && !next.hasAttribute(name)) shown.removeAttribute(name);
-  }
-  for (const { name, value } of next.attributes) {
-    if (shown.getAttribute(name) !== value) shown.setAttribute(name, value);
-  }
-  if (next.firstElementChild) updateChildren(shown, next);
-  else if (shown.firstElementChild || shown.textContent !== next.textContent) shown.textContent = next.textContent;
-}
-
-/**
- * @param {Element} parent
- * @param {ParentNode} next
- */
-function updateChildren(parent, next) {
-  /** @type {Map<string, Element[]>} */
-  const unused = new Map();
-  for (const child of parent.children) unused.set(keyOf(child), [...unused.get(keyOf(child)) ?? [], child]);
-  const children = [...next.children].map(child => {
-    const shown = unused.get(keyOf(child))?.shift();
-    if (shown && !shown.isEqualNode(child)) update(shown, child);
-    return shown ?? child;
-  });
-  unused.forEach(elements => elements.forEach(element => element.remove()));
-  children.forEach((child, i) => {
-    if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
-  });
-}
-
-/**
+ * Places the controls that lie over the picture. A strict content policy forbids doing that in markup.
  * @param {HTMLElement} root
- * @param {string} html
  */
-export function paint(root, html) {
-  template.innerHTML = html;
-  updateChildren(root, template.content);
+export function placeControls(root) {
   for (const control of /** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll('[data-box]'))) {
     const [left, top, width, height] = (control.dataset.box ?? '').split(' ').map(percent => percent + '%');
     Object.assign(control.style, { left, top, width, height });

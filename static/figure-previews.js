@@ -1,0 +1,135 @@
+// Answers a reader's first presses from saved pictures while the engine loads. web/figure/previews.go makes the file.
+import { listen } from './figure-input.js';
+import { placeControls } from './figure-look.js';
+
+/** @typedef {{pieces: number[], next: Record<string, number>}} State */
+/** @typedef {{version: number, source: string, loading: string, pieces: string[], states: State[]}} Saved */
+
+const bytesMost = 4e6;
+// The file comes from outside, so it may contain only what a figure is made of.
+const tags = /^(div|span|p|pre|b|a|label|form|input|button|svg|g|rect|circle|ellipse|line|path|polygon|text|title)$/;
+const forbidden = /^(on|form|xlink)|^(action|style|src|ping|is|id|popover|autofocus)$/;
+
+/** @param {Element} element */
+const isHarmless = element => tags.test(element.localName) && [...element.attributes].every(({ name, value }) =>
+  !forbidden.test(name) && !value.startsWith('url(') && (name !== 'href' || /^\.\/(#|$)/.test(value)));
+
+/**
+ * Resolves to the previews at an address, unless they are missing, late, damaged or for another script.
+ * @param {string} address
+ * @param {string} source the figure's view, controls and script
+ * @returns {Promise<Saved | undefined>}
+ */
+export async function fetchPreviews(address, source) {
+  try {
+    const response = await fetch(address, { signal: AbortSignal.timeout(5000), priority: 'high' });
+    const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).getReader(), chunks = [];
+    for (let bytes = 0, read; !(read = await reader.read()).done; chunks.push(read.value)) {
+      if ((bytes += read.value.length) > bytesMost) throw new Error('it is larger than 4 MB');
+    }
+    if (!response.ok) throw new Error('the server responded with ' + response.status);
+    /** @type {Saved} */
+    const saved = JSON.parse(await new Blob(chunks).text());
+    if (saved.version !== 1 || saved.source !== source.trim().split(/\s+/).join(' ') || !markupOf(saved, 0)) {
+      throw new Error('it was not made for this figure; run etcdscope render again');
+    }
+    return saved;
+  } catch (error) {
+    console.warn(`etcd-scope: ${address} is not used: ${/** @type {Error} */ (error).message}`);
+  }
+}
+
+/**
+ * @param {Saved} saved
+ * @param {number} state
+ */
+function markupOf(saved, state) {
+  const template = document.createElement('template'), pieces = saved.states[state]?.pieces.map(n => saved.pieces[n]);
+  if (!pieces || pieces.reduce((bytes, piece) => bytes + piece.length, 0) > bytesMost) return;
+  template.innerHTML = pieces.join('');
+  return [...template.content.querySelectorAll('*')].every(isHarmless) ? template.content : undefined;
+}
+
+/**
+ * Replaces what a reader is using with its like, and keeps the focus and what has been typed.
+ * @param {Element} from
+ * @param {ParentNode} to
+ * @param {() => void} replace
+ */
+export function handOver(from, to, replace) {
+  /** @param {Element} e */
+  const name = e => ['data-id', 'name', e.localName === 'button' ? 'value' : ''].map(a => e.getAttribute(a)).join();
+  /** @param {Element} like */
+  const twins = like => [...to.querySelectorAll(like.localName)].filter(e => name(e) === name(like));
+  const { activeElement } = /** @type {ShadowRoot} */ (from.getRootNode());
+  const focused = activeElement && from.contains(activeElement) ? twins(activeElement) : [];
+  const typed = /** @type {NodeListOf<HTMLInputElement>} */ (to.querySelectorAll('form input'));
+  from.querySelectorAll('form input').forEach((field, i) => {
+    if (typed[i]) typed[i].value = /** @type {HTMLInputElement} */ (field).value;
+  });
+  replace();
+  focused.forEach(twin => /** @type {HTMLElement} */ (twin).focus({ preventScroll: true })); // A hidden one declines.
+}
+
+export class Previews {
+  root = document.createElement('div');
+  /** @type {number | undefined} undefined once the reader has asked for something that only the engine can show */
+  #state = 0;
+
+  /**
+   * @param {Saved} saved
+   * @param {string} home the simulator's address, or "" to leave out the link
+   * @param {import('./figure-input.js').Act} act passes each action on to the engine, which catches up later
+   */
+  constructor(saved, home, act) {
+    this.saved = saved;
+    this.home = home;
+    this.root.className = 'ef-preview';
+    this.#show(/** @type {DocumentFragment} */ (markupOf(saved, 0)));
+    listen(this.root, (tick, control, replaces) => {
+      this.#answer([tick.kind, tick.text, tick.n].filter(part => part !== undefined).join(' '), control);
+      act(tick, control, replaces);
+    });
+  }
+
+  /**
+   * @param {string} action
+   * @param {Element} control
+   */
+  #answer(action, control) {
+    if (control.ariaPressed === 'true' && this.#state !== undefined) return;
+    this.#state = action === 'reset' ? 0 : this.saved.states[this.#state ?? -1]?.next[action];
+    const markup = this.#state === undefined ? undefined : markupOf(this.saved, this.#state);
+    if (markup) return this.#show(markup, control);
+    this.#state = undefined;
+    if (control !== this.root) control.setAttribute('aria-busy', 'true');
+    if (this.root.querySelector('.ef-loading')) return;
+    this.root.querySelector('.ef-bar')?.before(Object.assign(document.createElement('p'),
+      { className: 'ef-loading', role: 'status', textContent: this.saved.loading }));
+  }
+
+  /**
+   * @param {DocumentFragment} markup
+   * @param {Element} [control] that has been used
+   */
+  #show(markup, control) {
+    for (const link of markup.querySelectorAll('a')) {
+      if (this.home) link.href = this.home + link.getAttribute('href')?.slice(2);
+      else link.remove();
+    }
+    const bar = control?.matches('[type=range]') && control.closest('.ef-bar'), next = markup.querySelector('.ef-bar');
+    if (!control || !bar || !next) handOver(this.root, markup, () => this.root.replaceChildren(markup));
+    else { // A slider that left the document would drop the pointer, so everything around it is replaced.
+      const twin = /** @type {Element} */ (next.querySelector(`[name="${control.getAttribute('name')}"]`));
+      control.ariaValueText = twin.ariaValueText;
+      for (let kept = control, like = twin; kept.parentElement && kept.parentElement !== this.root;) {
+        const parent = kept.parentElement, siblings = [...like.parentElement?.children ?? []];
+        for (const child of [...parent.children]) if (child !== kept) child.remove();
+        [kept, like] = [parent, /** @type {Element} */ (like.parentElement)];
+        parent.prepend(...siblings.slice(0, siblings.findIndex(e => e.contains(twin))));
+        parent.append(...siblings.slice(siblings.findIndex(e => e.contains(twin)) + 1));
+      }
+    }
+    placeControls(this.root);
+  }
+}

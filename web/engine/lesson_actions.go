@@ -1,0 +1,148 @@
+package engine
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/directed"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// takeLesson begins a lesson, or resumes it where the user left it. With shown, it plays its own solution.
+func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set) {
+	next, cfg, err := preparation(asked, shown, chosen)
+	panel := logPanel
+	switch {
+	case err != nil:
+	case next.next.File().Directed():
+		err = directed.CheckViews(next.next.File())
+	case next.next.File().Drill != nil:
+		panel = "logs"
+	default:
+		if panel = cmp.Or(next.next.File().Panel, panel); !e.shows(panel) {
+			err = msg.Errorf("there is no view %q", clip(panel))
+		}
+	}
+	if err == nil {
+		cfg.Memory = e.run.Config().Memory // It depends on the machine.
+		err = e.begin(cfg)
+	}
+	if err != nil && strings.HasPrefix(asked.ID, "own-") { // It was written on the page.
+		e.say(wire.LineErr, "This lesson cannot be started: %s. Your run is unchanged.", sentence(err))
+	} else if err != nil {
+		e.say(wire.LineErr,
+			"Lesson %s cannot be started: %s. Your run is unchanged. Try reloading the page, which may be out of date.",
+			clip(asked.ID), sentence(err))
+	}
+	if err != nil {
+		return
+	}
+	e.learns.begin(next, e.run)
+	e.play.Controls = slices.Clone(next.next.File().Controls)
+	e.show(logPanel)
+	e.show(panel)
+	e.lens.Lesson.Guide(-1)
+	e.play.Speed, e.play.Job = wire.Adaptive, &player.Job{Kind: player.Preparing, Opens: true,
+		Work: func() bool { return e.learns.prepare(e.run) }, Then: e.showLesson,
+		Label: func() string { return tr.T("preparing the lesson") }}
+}
+
+// showLesson shows a lesson that has been prepared: its solution, where the user left it, or its beginning.
+func (e *Engine) showLesson() {
+	l := &e.learns
+	e.events.Choose(e.events.Filter, e.events.Find) // What is listed already does not say which commands it gave.
+	if l.Taken.File().Directed() {
+		e.directed = &directed.Lesson{Player: e.play, Course: &l.Course,
+			Print: func(kind wire.LineKind, text string) { e.printf(kind, "%s", text) }}
+		e.directed.Open(l.asked.Page)
+		return
+	}
+	if e.play.Watcher = l; l.rest > 0 {
+		e.play.Seek(l.began)
+		e.play.Playing = true
+	} else if l.asked.Run == "" {
+		return
+	} else if left, same := l.resumed(e.here()); same {
+		e.play.Resume(left, true)
+	} else {
+		e.say(wire.LineNote, "The lesson or the simulator's model has changed since you left, so the lesson starts over.")
+	}
+}
+
+// rerunLesson takes a lesson again up to the current page, because one of its controls has moved.
+func (e *Engine) rerunLesson() error {
+	again := e.learns.asked
+	if t := e.learns.Taken; t != nil {
+		again.Page, again.Chosen = t.Page, t.Chosen()
+	}
+	e.takeLesson(&again, false, e.play.Controls)
+	return nil
+}
+
+// endLesson leaves the run to the user.
+func (e *Engine) endLesson() {
+	if p := e.play; e.directed != nil {
+		p.Skip()
+		p.Forget()
+		e.resetPrinted()
+	}
+	e.learns.Taken, e.directed, e.play.Watcher, e.play.Controls = nil, nil, nil, nil
+}
+
+// lessonTakes offers an action to the open lesson first, and reports whether that has dealt with it.
+func (e *Engine) lessonTakes(a wire.Action) bool {
+	switch t := e.learns.Taken; {
+	case t == nil:
+		return false
+	case e.directed != nil:
+		done := e.directed.Act(a)
+		if !done && a.Kind == wire.Do {
+			e.endLesson()
+		}
+		return done
+	case t.File().Drill != nil:
+		return e.onCall(a)
+	case e.learns.refuses(a, e.run):
+		e.say(wire.LineNote, "Choose an answer in the lesson first.")
+		return true
+	}
+	return false
+}
+
+// inLesson carries out what the user does on a lesson's card.
+func (e *Engine) inLesson(a wire.Action) {
+	l, t := &e.learns, e.learns.Taken
+	if t == nil {
+		return
+	}
+	if !t.Committed && e.run.World().Now() < l.began { // The question is about that moment.
+		e.move(wire.Action{Kind: wire.Seek, N: int64(l.began)})
+	}
+	switch a.Verb {
+	case wire.LessonAnswer:
+		if a.N > 0 && a.N <= int64(len(t.Prose.Options)) && !t.Committed {
+			t.Choose(int(a.N) - 1)
+		}
+	case wire.LessonNext:
+		t.Committed = t.Committed || t.Furthest() > wire.Predict
+		t.Step = min(t.At()+1, t.Furthest())
+	case wire.LessonBack:
+		t.Step = max(t.At(), wire.Act) - 1
+	case wire.LessonHint:
+		t.Hints = min(t.Hints+1, len(t.Prose.Hints))
+	case wire.LessonLeave:
+		e.endLesson()
+	case wire.LessonRestart, wire.LessonSolution:
+		next := l.asked
+		next.Run, next.Step, next.Hints, next.Chosen, next.Page = "", wire.Predict, t.Hints, -1, 0
+		if next.Seed++; a.Verb == wire.LessonSolution {
+			next.Chosen = t.Chosen()
+		}
+		e.takeLesson(&next, a.Verb == wire.LessonSolution, nil)
+	}
+}

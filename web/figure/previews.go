@@ -1,0 +1,149 @@
+package figure
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Previews is what a figure shows after its first few presses. As JSON, it lets static/figure-previews.js answer them
+// while the engine is loading.
+type Previews struct {
+	Version int      `json:"version"`
+	Source  string   `json:"source"`  // the view, the controls and the script, with single spaces
+	Loading string   `json:"loading"` // what to say when only the engine can answer
+	Pieces  []string `json:"pieces"`  // of HTML, which the states share
+	States  []State  `json:"states"`  // the first is before any press
+}
+
+// State is one state of a figure.
+type State struct {
+	Pieces []int          `json:"pieces"` // that make up its HTML
+	Next   map[string]int `json:"next"`   // the state that each action leads to, by "kind text n"
+}
+
+// No state is added once there are this many, or once this many turns have been computed for them.
+const (
+	statesMost       = 48
+	previewTurnsMost = 2_000_000
+)
+
+// place identifies a state: the positions of the sliders and choices, and the presses since.
+type place struct{ positions, presses string }
+
+type previewer struct {
+	Previews
+	figure *Figure
+	pieces map[string]int
+	states map[place]int
+	turns  uint64
+}
+
+// Previews plays the steps of a new figure in order, and presses each of its other buttons once. It repeats that for
+// the settings of the sliders and choices, nearest first. The figure is left in any of those states.
+func (f *Figure) Previews() Previews {
+	defer speak(f.catalog)()
+	p := previewer{figure: f, pieces: map[string]int{}, states: map[place]int{}, Previews: Previews{Version: 1,
+		Loading: tr.T("This will run once the simulator has loaded."),
+		Source:  strings.Join(strings.Fields(f.spec.View+" "+f.spec.Controls+" "+f.spec.Script), " ")}}
+	f.previewing = true
+	queue, seen := []controls.Set{slices.Clone(f.play.Controls)}, map[string]bool{positions(f.play.Controls): true}
+	for i := 0; i < len(queue) && p.hasRoom(); i++ {
+		copy(f.play.Controls, queue[i])
+		before, heights := f.play.Run, maps.Clone(f.tallest)
+		if f.rerun() != nil || f.finish() != nil { // The live figure will show the mistake.
+			queue = queue[:i]
+			break
+		} else if f.play.Run != before {
+			p.turns += f.World().Turn()
+		}
+		if p.walk(place{positions: positions(queue[i])}, true); i > 0 {
+			f.tallest = heights
+		}
+		eachMove(queue[i], func(_ string, to controls.Set) {
+			if !seen[positions(to)] && len(queue) < statesMost {
+				queue, seen[positions(to)] = append(queue, to), true
+			}
+		})
+	}
+	for _, from := range queue {
+		p.connect(from)
+	}
+	return p.Previews
+}
+
+func (p *previewer) hasRoom() bool { return len(p.States) < statesMost && p.turns < previewTurnsMost }
+
+func positions(set controls.Set) (text string) {
+	for _, c := range set {
+		text += strconv.Itoa(c.Chosen) + " "
+	}
+	return text
+}
+
+// eachMove visits the settings that differ from one in a single control.
+func eachMove(from controls.Set, visit func(action string, to controls.Set)) {
+	for _, c := range from {
+		for n := range c.Values {
+			if to := slices.Clone(from); to.Choose(c.Name, n) {
+				visit("choose "+c.Name+" "+strconv.Itoa(n), to)
+			}
+		}
+	}
+}
+
+// walk adds the figure's state and, if it is to go on, those that its buttons lead to. It returns the state's number.
+func (p *previewer) walk(at place, goOn bool) int {
+	f, state, n := p.figure, State{Next: map[string]int{}}, len(p.States)
+	for piece := range strings.SplitAfterSeq(h.HTML(f.nodes("./", true, Narrow, Wide)), "</g>") {
+		if _, known := p.pieces[piece]; !known {
+			p.pieces[piece], p.Pieces = len(p.Pieces), append(p.Pieces, piece)
+		}
+		state.Pieces = append(state.Pieces, p.pieces[piece])
+	}
+	p.States, p.states[at] = append(p.States, state), n
+	try := func(action string, isStep bool, begin func() error) {
+		heights, task := maps.Clone(f.tallest), f.task
+		if !goOn || !isStep && at.presses != "" || !p.hasRoom() || begin() != nil || f.task == task {
+			return
+		}
+		from, err := f.task.fromTurn, f.finish()
+		if p.turns += f.World().Turn() - from; err == nil {
+			state.Next[action] = p.walk(place{at.positions, at.presses + action + ";"}, isStep)
+			p.States[state.Next[action]].Next["back"] = n
+		}
+		_ = f.play.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
+		f.tallest = heights
+	}
+	c := f.draw(Wide)
+	for _, b := range f.buttons(c.Frame) {
+		if b.id != "play" {
+			try("press "+b.id, b.step > 0, func() error { return f.press(b.id) })
+		}
+	}
+	for _, s := range c.Spots {
+		try("spot "+s.ID, false, func() error { return f.obey(s.Action) })
+	}
+	return n
+}
+
+// connect adds the moves of the sliders and choices to the states with one setting of them.
+func (p *previewer) connect(from controls.Set) {
+	setup := func(set controls.Set) string {
+		return (&program{setup: p.figure.program.setup, variables: set}).expandedSetup()
+	}
+	eachMove(from, func(action string, to controls.Set) {
+		target, known := p.states[place{positions: positions(to)}]
+		for at, n := range p.states {
+			if known && at.positions == positions(from) && (at.presses == "" || setup(to) != setup(from)) {
+				p.States[n].Next[action] = target
+			}
+		}
+	})
+}

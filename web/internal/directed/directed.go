@@ -1,0 +1,144 @@
+// Package directed hosts a step-by-step lesson on a player. Only the lesson's steps change the run, so every learner
+// sees the run that was tested.
+package directed
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Lesson is a directed lesson whose start has run. view.Direction describes its pages.
+type Lesson struct {
+	Player *player.Player
+	Course *view.Course
+	Print  func(kind wire.LineKind, text string) // to the console
+}
+
+// CheckViews returns what is wrong with the views that a lesson names.
+func CheckViews(f *lesson.File) error {
+	names := []string{f.Panel}
+	for i := range f.Steps {
+		names = append(names, f.Steps[i].View)
+	}
+	for _, name := range names {
+		if words := strings.Fields(name); len(words) > 0 {
+			v := registry.Find(words[0])
+			if v == nil {
+				return msg.Errorf("there is no view %q", words[0])
+			}
+			if _, err := v.Configured(words[1:]); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// Open goes to a page without showing the steps before it.
+func (l *Lesson) Open(page int) {
+	l.Player.Since = l.Player.Run.World().Now()
+	l.turnTo(page, false)
+}
+
+// Sync tells the lesson's card what the player is doing.
+func (l *Lesson) Sync() {
+	p, t := l.Player, l.Course.Taken
+	t.Since, t.Playing = p.Since, p.Doing() == player.Performing || p.Replaying()
+}
+
+func (l *Lesson) turnTo(page int, replayed bool) {
+	p, t := l.Player, l.Course.Taken
+	_ = p.Act(wire.Action{Kind: wire.Live}) // Only Choose can fail.
+	if t.Page = min(max(page, 0), t.LastPage()); t.Chosen() < 0 {
+		t.Page = 0
+	}
+	if t.Played > t.Page/2 {
+		_ = p.Act(wire.Action{Kind: wire.Back})
+	}
+	words := strings.Fields(t.ViewShown())
+	_ = p.Show(registry.Find(words[0]), words[1:]) // See CheckViews.
+	if t.Played < t.Page/2 {
+		l.perform(replayed)
+	} else if t.Page == t.LastPage() {
+		l.Course.Learn(t.File().ID)
+	}
+}
+
+// perform takes the next step.
+func (l *Lesson) perform(replayed bool) {
+	p, t := l.Player, l.Course.Taken
+	taking, played, previous := t.Clone(), t.Played, t.Performance
+	t.Performance = t.Perform(p.Run, played)
+	p.Perform(player.Step{
+		Work: func() bool { return t.Performance.Continue(player.Portion) },
+		Then: func() {
+			if t.Played++; replayed {
+				p.Replay()
+			} else {
+				l.turnTo(t.Page, false)
+			}
+		},
+		Undo: func() { *t.Taking, t.Played, t.Performance = *taking, played, previous },
+	})
+	p.Job.Opens = !replayed
+}
+
+// Act carries out an action, and reports whether it has dealt with it. It leaves the rest to the page.
+func (l *Lesson) Act(a wire.Action) (done bool) {
+	l.Sync()
+	p, t := l.Player, l.Course.Taken
+	computing, next := p.Doing() == player.Performing, t.Next()
+	switch {
+	case a.Verb == wire.LessonLeave, a.Verb == wire.LessonRestart, a.Verb == wire.LessonAnswer && t.Page == 0,
+		a.Kind == wire.Choose:
+		return false
+	case a.Verb == wire.LessonBack || a.Kind == wire.Back:
+		if computing {
+			_ = p.Act(wire.Action{Kind: wire.Back})
+		}
+		l.turnTo(t.Page-1, false)
+	case a.Verb == wire.LessonReplay && !t.Playing && next == nil:
+		p.Replay()
+	case a.Kind == wire.Play && t.Waits():
+		l.Print(wire.LineNote, tr.T("Choose an answer in the lesson first."))
+	case t.Playing && (a.Verb == wire.LessonNext || a.Kind == wire.Play || a.Kind == wire.Pause):
+		p.Skip()
+	case a.Verb == wire.LessonNext || a.Kind == wire.Play:
+		l.turnTo(t.Page+1, true)
+	case a.Kind == wire.Do && next != nil && next.StartsWith(a.Text):
+		l.Print(wire.LineTyped, strings.TrimSpace(a.Text))
+		l.turnTo(t.Page+1, true)
+	case a.Kind == wire.Do && a.Then == wire.UntilSettled: // The embedding page takes over.
+		return false
+	case a.Kind == wire.Do && next != nil && len(next.Commands) > 0:
+		l.Print(wire.LineErr, tr.T("This step's command is: %s", next.Commands[0]))
+	case a.Kind == wire.Do, a.Kind == wire.Paste, a.Kind == wire.Undo:
+		l.Print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, close the lesson."))
+	case a.Kind == wire.Seek, a.Kind == wire.Step, a.Kind == wire.Jump, a.Kind == wire.Live, a.Kind == wire.Scrub:
+		if !computing {
+			l.move(a)
+		}
+	default:
+		return a.Kind == wire.InLesson || a.Kind == wire.Pause || a.Kind == wire.Goto
+	}
+	return true
+}
+
+// move moves through time, but not beyond the steps so far.
+func (l *Lesson) move(a wire.Action) {
+	p := l.Player
+	p.Skip()
+	if a.Kind == wire.Seek && sim.Time(a.N) >= p.Run.Head().Now() || a.Kind == wire.Jump && a.N > 0 ||
+		a.Kind == wire.Step && (a.N > 1 || a.N > 0 && p.Run.Live()) {
+		a = wire.Action{Kind: wire.Live}
+	}
+	_ = p.Act(a)
+}

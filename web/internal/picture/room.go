@@ -1,0 +1,73 @@
+package picture
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Room is the space that a host gives a view.
+type Room struct {
+	Size    scene.Size // in CSS pixels; a figure whose height is 0 is as tall as it needs to be
+	Scrolls bool       // a picture that needs more height may have it; otherwise it is drawn smaller
+	Figure  *Figure    // nil for the whole view
+}
+
+// Draw lays out a view for a room. Every picture is made here. Previous is what the same view drew last, or nil.
+func Draw(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
+	if room.Figure != nil {
+		return drawFigure(view, f, room, previous)
+	}
+	size, c := room.Size, NewCanvas(f, room.Size, previous).fill(view)
+	for tries := 0; !room.Scrolls && tries < 8 && c.Size.H*c.Scale > size.H+0.5; tries++ {
+		size = scene.Size{W: size.W * 1.15, H: size.H * 1.15}
+		c = NewCanvas(f, size, nil).fill(view)
+	}
+	return c
+}
+
+func (c *Canvas) fill(view func(*Canvas)) *Canvas {
+	view(c)
+	for i := 0; c.Figure != nil && i < len(c.Shapes); i++ {
+		s := &c.Shapes[i]
+		if s.ID == c.Figure.Point && s.ID != "" {
+			s.Class += " pointed"
+		}
+		s.Body = slices.DeleteFunc(s.Body, func(e scene.El) bool { // A figure has only the controls that it asks for.
+			return slices.Contains(e.Attrs, scene.Attr{Name: "class", Value: "heal"})
+		})
+	}
+	c.Shapes = slices.DeleteFunc(c.Shapes, func(s scene.Shape) bool { return len(s.Body) == 0 })
+	return c
+}
+
+// drawFigure draws a figure. In a room with a height, it is magnified as far as its layout allows, and the view
+// spreads out over the height that is left.
+func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
+	if !f.Playback.Playing { // A heartbeat that happens to be on its way would look like the subject.
+		still := *f
+		still.Caption.About = nil
+		still.Messages = slices.DeleteFunc(slices.Clone(f.Messages), func(m wire.Message) bool {
+			return m.Class == wire.ClassBeat
+		})
+		f = &still
+	}
+	const leastWidth, leastHeight, leastScale, mostScale = NarrowFigure + 20, 330, 0.7, 3
+	size, scale := room.Size, 1.0
+	if size.H == 0 {
+		return NewFigure(f, size, previous, *room.Figure).fill(view)
+	}
+	scale = min(max(min(size.W/leastWidth, size.H/leastHeight), scale), mostScale)
+	if previous != nil && f.Playback.Playing {
+		scale = min(scale, previous.Scale) // so that it does not flicker between two
+	}
+	for ; ; scale, previous = max(0.94*scale, leastScale), nil {
+		c := NewFigure(f, scene.Size{W: size.W / scale, H: size.H / scale}, previous, *room.Figure).fill(view)
+		if c.Size.H*scale <= size.H+0.5 || scale == leastScale {
+			c.Scale, c.Size.H = scale, max(c.Size.H, size.H/scale)
+			c.Handle, c.Scroll, c.Controls, c.More = nil, nil, nil, nil
+			return c
+		}
+	}
+}
