@@ -450,7 +450,7 @@ tidy: ## format the code, tidy the modules and run the source checks
 	$(GO) mod tidy
 	@for mod in $$(git ls-files 'test/*/go.mod' ':!test/kubectl'); do (cd $$(dirname $$mod) && $(GO) mod tidy); done
 	cd test/oracle && $(GO) mod tidy -modfile=etcd37.mod
-	$(GO) test ./internal/...
+	$(GO) test ./internal/... ./test/tidy
 
 .PHONY: clean
 clean: ## remove build/ and dist/

@@ -57,6 +57,7 @@ export interface EtcdScopeElement extends HTMLElement {
   controls: string | null;
   script: string | null;
   run: string | null;
+  previews: string | null;
   autoplay: boolean;
 
   play(): Promise<null>;

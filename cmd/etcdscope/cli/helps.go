@@ -57,9 +57,11 @@ var helps = map[string]helptext.Command{
 	},
 	"render": {
 		Operands: "FILE",
-		About:    "Draws the script of an <etcd-scope> figure as an SVG or PNG, for a README or a slide.",
-		Note:     stdinNote,
-		Examples: []string{"etcdscope render --view keys -o keys.svg keys.etcd"},
+		About: "Draws the script of an <etcd-scope> figure as an SVG or PNG, for a README or a slide, or saves the " +
+			"previews that let the figure answer while its engine loads.",
+		Note: stdinNote,
+		Examples: []string{"etcdscope render --view keys -o keys.svg keys.etcd",
+			"etcdscope render --view keys -o keys.json keys.etcd"},
 	},
 	"import": {
 		Operands: "FILE",

@@ -23,7 +23,9 @@ func TestRender(t *testing.T) {
 		{"-", "\x1b[32mput a b", bad, "    \uFFFD[32mput a b"},
 		{"-press 2 -", script, usage, "that many buttons"},
 		{"-view raft -", script, usage, "The views are"},
-		{"-o keys.gif -", script, usage, ".svg or .png"},
+		{"-o keys.gif -", script, usage, ".svg, .png or .json"},
+		{"-press 1 -o keys.json -", script, usage, "leave out -press"},
+		{"-controls rewind -", script, usage, "The controls are"},
 		{"-width 10 -", script, usage, "from 280 to 1400"},
 	} {
 		var out strings.Builder

@@ -100,30 +100,28 @@ func (k Kind) Level() Level { return rows[k].level }
 func (k Kind) Explanation() msg.Text { return msg.Marked(rows[k].explanation) }
 
 // Explanations that several kinds share.
-var about = struct {
-	version, mismatch, leader, role, dropped, defrag, snapshot, health, start, members, shutdown, removed string
-}{
-	version: msg.Mark("The leader asks every member for its version every four seconds, and one did not " +
-		"respond. It is down, not started yet, or unreachable."),
-	mismatch: msg.Mark("Two members belong to different clusters, so they reject each other's messages. One was " +
-		"started with another token or member list, or was restored by itself."),
-	leader: msg.Mark("This member now follows a new leader, or has become the leader. One such line per election " +
-		"is normal. Frequent ones point to a slow disk or network."),
-	role: msg.Mark("This member has changed its role. A pre-candidate first checks that it could win, so that " +
-		"it does not disturb a working leader."),
-	dropped: msg.Mark("This member knows no leader, so it cannot pass the request on."),
-	defrag: msg.Mark("Defragmentation rewrites the database file without its free pages. Until it finishes, this " +
-		"member neither reads keys nor applies entries."),
-	snapshot: msg.Mark("A follower needed entries that the leader no longer keeps, so the leader sent it " +
-		"the whole database instead."),
-	health: msg.Mark("A health probe failed. The line gives the reason: no leader, an active alarm, or a " +
-		"read that did not finish in time."),
-	start:    msg.Mark("The process has started. The fields show its identity and its flags."),
-	members:  msg.Mark("This member has applied a membership change, which may change the size of the quorum."),
-	shutdown: msg.Mark("The member was asked to stop. A leader transfers its leadership before it exits."),
-	removed: msg.Mark("A member that was removed from the cluster can never rejoin with its old data. Wipe " +
-		"its data directory, add it again with member add, and start it."),
-}
+const (
+	aboutVersion = "The leader asks every member for its version every four seconds, and one did not " +
+		"respond. It is down, not started yet, or unreachable."
+	aboutMismatch = "Two members belong to different clusters, so they reject each other's messages. One was " +
+		"started with another token or member list, or was restored by itself."
+	aboutLeader = "This member now follows a new leader, or has become the leader. One such line per election " +
+		"is normal. Frequent ones point to a slow disk or network."
+	aboutRole = "This member has changed its role. A pre-candidate first checks that it could win, so that " +
+		"it does not disturb a working leader."
+	aboutDropped = "This member knows no leader, so it cannot pass the request on."
+	aboutDefrag  = "Defragmentation rewrites the database file without its free pages. Until it finishes, this " +
+		"member neither reads keys nor applies entries."
+	aboutSnapshot = "A follower needed entries that the leader no longer keeps, so the leader sent it " +
+		"the whole database instead."
+	aboutHealth = "A health probe failed. The line gives the reason: no leader, an active alarm, or a " +
+		"read that did not finish in time."
+	aboutStart    = "The process has started. The fields show its identity and its flags."
+	aboutMembers  = "This member has applied a membership change, which may change the size of the quorum."
+	aboutShutdown = "The member was asked to stop. A leader transfers its leadership before it exits."
+	aboutRemoved  = "A member that was removed from the cluster can never rejoin with its old data. Wipe " +
+		"its data directory, add it again with member add, and start it."
+)
 
 // rows has etcd 3.6.16's level, caller and message for each kind.
 var rows = [kinds]struct {
@@ -170,32 +168,35 @@ var rows = [kinds]struct {
 		msg.Mark("This member can no longer send to a peer. The cluster keeps working as long as a quorum is connected.")},
 	PeerActive: {Info, "rafthttp/peer_status.go:53", "peer became active",
 		msg.Mark("This member has connected to a peer.")},
-	PeerURLUnreachable: {Warn, "etcdserver/cluster_util.go:261", "failed to reach the peer URL", about.version},
-	VersionUnknown:     {Warn, "etcdserver/cluster_util.go:162", "failed to get version", about.version},
-	ClusterMismatch:    {Warn, "rafthttp/http.go:511", "request cluster ID mismatch", about.mismatch},
+	PeerURLUnreachable: {Warn, "etcdserver/cluster_util.go:261", "failed to reach the peer URL", msg.Mark(aboutVersion)},
+	VersionUnknown:     {Warn, "etcdserver/cluster_util.go:162", "failed to get version", msg.Mark(aboutVersion)},
+	ClusterMismatch:    {Warn, "rafthttp/http.go:511", "request cluster ID mismatch", msg.Mark(aboutMismatch)},
 	IgnoredByPeer: {Warn, "rafthttp/stream.go:652", "request sent was ignored by remote peer due to cluster ID mismatch",
-		about.mismatch},
+		msg.Mark(aboutMismatch)},
 	RejectedRemoved: {Warn, "rafthttp/http.go:405", "rejected stream from remote peer because it was removed",
-		about.removed},
+		msg.Mark(aboutRemoved)},
 
-	ElectedLeader: {Info, "v3@v3.6.0/node.go:370", "raft.node: %x elected leader %x at term %d", about.leader},
-	ChangedLeader: {Info, "v3@v3.6.0/node.go:372", "raft.node: %x changed leader from %x to %x at term %d", about.leader},
+	ElectedLeader: {Info, "v3@v3.6.0/node.go:370", "raft.node: %x elected leader %x at term %d", msg.Mark(aboutLeader)},
+	ChangedLeader: {Info, "v3@v3.6.0/node.go:372", "raft.node: %x changed leader from %x to %x at term %d",
+		msg.Mark(aboutLeader)},
 	LostLeader: {Info, "v3@v3.6.0/node.go:376", "raft.node: %x lost leader %x at term %d",
 		msg.Mark("This member no longer knows a leader. It cannot serve writes or linearizable reads until it finds one.")},
 	ElectionStarted: {Info, "v3@v3.6.0/raft.go:988", "%x is starting a new election at term %d",
 		msg.Mark("This member's election timeout expired without a heartbeat. If the line repeats, the member cannot " +
 			"reach a quorum.")},
-	BecameFollower:     {Info, "v3@v3.6.0/raft.go:897", "%x became follower at term %d", about.role},
-	BecamePreCandidate: {Info, "v3@v3.6.0/raft.go:930", "%x became pre-candidate at term %d", about.role},
-	BecameCandidate:    {Info, "v3@v3.6.0/raft.go:912", "%x became candidate at term %d", about.role},
-	BecameLeader:       {Info, "v3@v3.6.0/raft.go:970", "%x became leader at term %d", about.role},
+	BecameFollower:     {Info, "v3@v3.6.0/raft.go:897", "%x became follower at term %d", msg.Mark(aboutRole)},
+	BecamePreCandidate: {Info, "v3@v3.6.0/raft.go:930", "%x became pre-candidate at term %d", msg.Mark(aboutRole)},
+	BecameCandidate:    {Info, "v3@v3.6.0/raft.go:912", "%x became candidate at term %d", msg.Mark(aboutRole)},
+	BecameLeader:       {Info, "v3@v3.6.0/raft.go:970", "%x became leader at term %d", msg.Mark(aboutRole)},
 	VoteRequested: {Info, "v3@v3.6.0/raft.go:1064", "%x [logterm: %d, index: %d] sent %s request to %x at term %d",
 		msg.Mark("This member asks a peer for its vote. The peer refuses if its own log is more up to date.")},
 	SteppedDown: {Warn, "v3@v3.6.0/raft.go:1275", "%x stepped down to follower since quorum is not active",
 		msg.Mark("The leader heard from fewer than a quorum for a whole election timeout, so it gave up. The other " +
 			"members are down, or it is isolated from them.")},
-	ProposalDropped: {Info, "v3@v3.6.0/raft.go:1717", "%x no leader at term %d; dropping proposal", about.dropped},
-	ReadDropped:     {Info, "v3@v3.6.0/raft.go:1761", "%x no leader at term %d; dropping index reading msg", about.dropped},
+	ProposalDropped: {Info, "v3@v3.6.0/raft.go:1717", "%x no leader at term %d; dropping proposal",
+		msg.Mark(aboutDropped)},
+	ReadDropped: {Info, "v3@v3.6.0/raft.go:1761", "%x no leader at term %d; dropping index reading msg",
+		msg.Mark(aboutDropped)},
 	CommitOutOfRange: {Panic, "v3@v3.6.0/log.go:324", "%s",
 		msg.Mark("The leader remembers entries that this member has lost, because its data directory was emptied. " +
 			"Remove the member, add it again, and start it with an empty directory.")},
@@ -207,41 +208,42 @@ var rows = [kinds]struct {
 		msg.Mark("A committed request was rejected. The error field says why.")},
 	CompactionFinished: {Info, "mvcc/kvstore_compaction.go:70", "finished scheduled compaction",
 		msg.Mark("Old revisions have been deleted. The size in use drops, but the file shrinks only when you defragment.")},
-	Defragmenting: {Info, "backend/backend.go:522", "defragmenting", about.defrag},
-	Defragmented:  {Info, "backend/backend.go:592", "finished defragmenting directory", about.defrag},
+	Defragmenting: {Info, "backend/backend.go:522", "defragmenting", msg.Mark(aboutDefrag)},
+	Defragmented:  {Info, "backend/backend.go:592", "finished defragmenting directory", msg.Mark(aboutDefrag)},
 	DefragFailed: {Warn, "v3rpc/maintenance.go:122", "failed to defragment",
 		msg.Mark("Defragmentation needs free disk space for a second copy of the database.")},
 	SnapshotSaved: {Info, "etcdserver/server.go:2260", "saved snapshot to disk",
 		msg.Mark("This member no longer needs its older log entries to restart. This is routine, and it is not a backup.")},
-	SnapshotSent:    {Info, "rafthttp/snapshot_sender.go:82", "sending database snapshot", about.snapshot},
-	SnapshotApplied: {Info, "etcdserver/server.go:1021", "applied snapshot", about.snapshot},
+	SnapshotSent:    {Info, "rafthttp/snapshot_sender.go:82", "sending database snapshot", msg.Mark(aboutSnapshot)},
+	SnapshotApplied: {Info, "etcdserver/server.go:1021", "applied snapshot", msg.Mark(aboutSnapshot)},
 	HashMismatch: {Error, "etcdserver/corrupt.go:378", "Detected compaction hash mismatch",
 		msg.Mark("Members have different data at the same revision. The leader raises the CORRUPT alarm, and the damaged " +
 			"member must be replaced.")},
 
-	HealthNoLeader:    {Warn, "etcdhttp/health.go:214", "serving /health false; no leader", about.health},
-	HealthAlarm:       {Warn, "etcdhttp/health.go:202", "serving /health false due to an alarm", about.health},
-	HealthRange:       {Warn, "etcdhttp/health.go:229", "serving /health false; Range fails", about.health},
-	HealthFailed:      {Warn, "etcdhttp/health.go:101", "/health error", about.health},
-	HealthCheckFailed: {Error, "etcdhttp/health.go:345", "Health check error", about.health},
+	HealthNoLeader:    {Warn, "etcdhttp/health.go:214", "serving /health false; no leader", msg.Mark(aboutHealth)},
+	HealthAlarm:       {Warn, "etcdhttp/health.go:202", "serving /health false due to an alarm", msg.Mark(aboutHealth)},
+	HealthRange:       {Warn, "etcdhttp/health.go:229", "serving /health false; Range fails", msg.Mark(aboutHealth)},
+	HealthFailed:      {Warn, "etcdhttp/health.go:101", "/health error", msg.Mark(aboutHealth)},
+	HealthCheckFailed: {Error, "etcdhttp/health.go:345", "Health check error", msg.Mark(aboutHealth)},
 
-	Starting:         {Info, "embed/etcd.go:323", "starting an etcd server", about.start},
-	StartingMember:   {Info, "etcdserver/bootstrap.go:499", "starting local member", about.start},
-	RestartingMember: {Info, "etcdserver/bootstrap.go:599", "restarting local member", about.start},
+	Starting:         {Info, "embed/etcd.go:323", "starting an etcd server", msg.Mark(aboutStart)},
+	StartingMember:   {Info, "etcdserver/bootstrap.go:499", "starting local member", msg.Mark(aboutStart)},
+	RestartingMember: {Info, "etcdserver/bootstrap.go:599", "restarting local member", msg.Mark(aboutStart)},
 	Published: {Info, "etcdserver/server.go:1834", "published local member to cluster through raft",
 		msg.Mark("This member has announced its name and client URLs through Raft, and now serves clients.")},
 	PublishFailed: {Warn, "etcdserver/server.go:1844", "failed to publish local member to cluster through raft",
 		msg.Mark("This member has started but cannot reach a quorum, so it does not serve clients yet. It keeps trying.")},
-	MemberAdded:   {Info, "membership/cluster.go:424", "added member", about.members},
-	MemberRemoved: {Info, "membership/cluster.go:460", "removed member", about.members},
+	MemberAdded:   {Info, "membership/cluster.go:424", "added member", msg.Mark(aboutMembers)},
+	MemberRemoved: {Info, "membership/cluster.go:460", "removed member", msg.Mark(aboutMembers)},
 	StartFailed: {Fatal, "etcdmain/etcd.go:183", "discovery failed",
 		msg.Mark("The process could not start. Despite the message, this is rarely about discovery: read the error field.")},
-	ServerError:      {Warn, "etcdserver/server.go:860", "server error", about.removed},
-	RemoveDataDir:    {Warn, "etcdserver/server.go:861", "data-dir used by this member must be removed", about.removed},
-	SignalReceived:   {Info, "osutil/interrupt_unix.go:65", "received signal; shutting down", about.shutdown},
-	TransferStarting: {Info, "etcdserver/server.go:1257", "leadership transfer starting", about.shutdown},
-	TransferFinished: {Info, "etcdserver/server.go:1274", "leadership transfer finished", about.shutdown},
-	ServerClosed:     {Info, "embed/etcd.go:428", "closed etcd server", about.shutdown},
+	ServerError: {Warn, "etcdserver/server.go:860", "server error", msg.Mark(aboutRemoved)},
+	RemoveDataDir: {Warn, "etcdserver/server.go:861", "data-dir used by this member must be removed",
+		msg.Mark(aboutRemoved)},
+	SignalReceived:   {Info, "osutil/interrupt_unix.go:65", "received signal; shutting down", msg.Mark(aboutShutdown)},
+	TransferStarting: {Info, "etcdserver/server.go:1257", "leadership transfer starting", msg.Mark(aboutShutdown)},
+	TransferFinished: {Info, "etcdserver/server.go:1274", "leadership transfer finished", msg.Mark(aboutShutdown)},
+	ServerClosed:     {Info, "embed/etcd.go:428", "closed etcd server", msg.Mark(aboutShutdown)},
 	TransferFailed: {Warn, "etcdserver/server.go:1336", "leadership transfer failed",
 		msg.Mark("The leader is shutting down, and no other member has taken over. The others have to hold an election.")},
 	WriteFailed: {Fatal, "etcdserver/raft.go:255", "%s",

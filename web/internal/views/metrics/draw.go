@@ -87,7 +87,8 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(picture.DataInk).Right())
 	c.WriteIn(box.X, box.Y+8, box.W-picture.Title.Width(value)-10, chart.Name, picture.Title)
 	c.WriteIn(box.X, box.Y+27, box.W, chart.Metric, picture.Tick)
-	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, func(v int64) string { return readings.Amount(v, chart.Unit) })
+	amount := func(v int64) string { return readings.Amount(v, chart.Unit) }
+	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, amount)
 	var others [][]scene.Point
 	for i, line := range chart.Lines {
 		if i != m.Shown {

@@ -37,7 +37,8 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	if c.Caption.Text = c.Caption.Next; m.wanted != nil {
 		var charts []readings.Chart
 		for i := range m.wanted {
-			charts = append(charts, slices.DeleteFunc(slices.Clone(m.Charts), func(c readings.Chart) bool { return position(c) != i })...)
+			elsewhere := func(c readings.Chart) bool { return position(c) != i }
+			charts = append(charts, slices.DeleteFunc(slices.Clone(m.Charts), elsewhere)...)
 		}
 		m.Charts = charts
 	}
