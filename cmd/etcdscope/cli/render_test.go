@@ -21,6 +21,7 @@ func TestRender(t *testing.T) {
 		{"-view keys -width 400 -o " + file + " -", script, ok, ""},
 		{"-", "\n\n" + script + "expect revision == 9", bad, "-:6: This failed: revision is 3"},
 		{"-", "\x1b[32mput a b", bad, "    \uFFFD[32mput a b"},
+		{"-view keys -o " + file + ".json -", script, ok, ""},
 		{"-press 2 -", script, usage, "that many buttons"},
 		{"-view raft -", script, usage, "The views are"},
 		{"-o keys.gif -", script, usage, ".svg, .png or .json"},
@@ -33,6 +34,15 @@ func TestRender(t *testing.T) {
 		if code != c.code || !strings.Contains(out.String(), c.want) {
 			t.Errorf("render %s: exit code %d and %.400s, want %d and %q", c.args, code, &out, c.code, c.want)
 		}
+	}
+	var out strings.Builder
+	streams := Streams{strings.NewReader(script), &out, &out}
+	if Main(strings.Fields("export -as svg -figure -view keys -"), streams) != ok ||
+		!strings.Contains(out.String(), "revision 3: blue") {
+		t.Errorf("export -figure: %.400s", &out)
+	}
+	if data, err := os.ReadFile(file + ".json"); !strings.Contains(string(data), `"next":{"press 0":1}`) {
+		t.Errorf("the previews have no step: %v", err)
 	}
 	data, err := os.ReadFile(file)
 	if err != nil {

@@ -28,6 +28,8 @@ type Picture struct {
 	// Network is the layout of the members, clients and messages if the picture has them. It has the same origin and
 	// units as the picture. The host gives them their menus and reads partition lines with it.
 	Network *scene.Layout
+
+	inset float64 // the space above a figure that is centered in its room
 }
 
 // Caption is a sentence about the view's subject, and a second one that says what follows or what to try.

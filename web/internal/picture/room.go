@@ -1,6 +1,7 @@
 package picture
 
 import (
+	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -43,7 +44,7 @@ func (c *Canvas) fill(view func(*Canvas)) *Canvas {
 }
 
 // drawFigure draws a figure. In a room with a height, it is magnified as far as its layout allows, and the view
-// spreads out over the height that is left.
+// spreads out over the height that is left, or is centered in it.
 func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
 	if !f.Playback.Playing { // A heartbeat that happens to be on its way would look like the subject.
 		still := *f
@@ -65,9 +66,24 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 	for ; ; scale, previous = max(0.94*scale, leastScale), nil {
 		c := NewFigure(f, scene.Size{W: size.W / scale, H: size.H / scale}, previous, *room.Figure).fill(view)
 		if c.Size.H*scale <= size.H+0.5 || scale == leastScale {
+			c = centered(c, view)
 			c.Scale, c.Size.H = scale, max(c.Size.H, size.H/scale)
 			c.Handle, c.Scroll, c.Controls, c.More = nil, nil, nil, nil
 			return c
 		}
 	}
+}
+
+// centered draws a figure again, lower down, if it has left much of its room empty. It does not sink while it plays.
+func centered(c *Canvas, view func(*Canvas)) *Canvas {
+	inset := math.Floor((c.room - c.Size.H) / 2)
+	if c.Previous != nil && c.Frame.Playback.Playing {
+		inset = min(inset, c.Previous.inset)
+	}
+	if inset < 12 || c.Network != nil { // A network fills its room.
+		return c
+	}
+	lower := NewFigure(c.Frame, scene.Size{W: c.Size.W, H: c.room}, c.Previous, *c.Figure)
+	lower.inset, lower.Area.Y = inset, lower.Area.Y+inset
+	return lower.fill(view)
 }

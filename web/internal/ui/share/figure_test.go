@@ -19,6 +19,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
 	"github.com/etcdscope/etcdscope/web/link"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // sharedRun returns the link of a script's run.
@@ -105,14 +106,12 @@ func TestAFigureEndsInTheStateThatWasShared(t *testing.T) {
 			t.Fatal(err)
 		}
 		var page figure.Sessions
-		ask := func(fields map[string]string) figure.Reply {
-			return page.Handle(1, func(name string) string { return fields[name] })
-		}
-		reply := ask(map[string]string{"type": "start", "view": "console", "script": FigureScript(shared)})
+		reply := page.Tick(1, figure.Tick{Start: &figure.Spec{View: "console", Script: FigureScript(shared)}})
 		for reply["busy"] == true {
-			reply = ask(map[string]string{"type": "tick"})
+			reply = page.Tick(1, figure.Tick{Action: wire.Action{Kind: wire.Refresh}})
 		}
-		if reply["error"] != nil || ask(map[string]string{"type": "trace"})["value"] != want.String() {
+		trace := page.Tick(1, figure.Tick{Action: wire.Action{Kind: wire.Export, Format: wire.AsTrace}})["value"]
+		if reply["error"] != nil || trace != want.String() {
 			t.Errorf("SEED=%d: the figure has another trace (error: %v)\n%s", seed, reply["error"], FigureScript(shared))
 		}
 	}

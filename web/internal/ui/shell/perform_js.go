@@ -57,12 +57,13 @@ func (s *Shell) sent(a action.Action) {
 	case action.Compare:
 		s.compare.Expect(a.Change)
 	case action.Send:
-		if a.Kind == wire.InLesson {
+		switch a.Kind {
+		case wire.InLesson:
 			s.course.Drawer.Acted(a)
 			if a == action.InLesson(wire.LessonRestart) {
 				s.console.Reset()
 			}
-		} else if a.Kind == wire.Export {
+		case wire.Export:
 			s.env.El("dlg-share").Close() // It would hide an error.
 		}
 	}

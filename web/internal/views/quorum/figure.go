@@ -9,15 +9,16 @@ import (
 func (m *Model) drawFigure(c *picture.Canvas) {
 	count := float64(len(c.Frame.Members))
 	members, gauge := picture.Columns(c.Area, 0.62, 32)
-	stacked := c.Size.W < 740 || members.W/count < 60
+	stacked := c.Size.W < 740 || c.Fits() || members.W/count < 60
 	if stacked {
 		members = c.Area
 	}
 	perRow := min(len(c.Frame.Members), int(members.W/60))
 	rows := (len(c.Frame.Members) + perRow - 1) / perRow
 	perRow = (len(c.Frame.Members) + rows - 1) / rows
-	step := min(members.W/float64(perRow), 100)
-	radius := min(step/2-6, 34)
+	most := c.Stretch(68, 120, rows, gaugeHeight+float64(rows)*(noteHeight+4)+60) / 2
+	step := min(members.W/float64(perRow), 2*most+32)
+	radius := min(step/2-6, most)
 	rowHeight := 2*radius + noteHeight + 4
 	if stacked {
 		gauge = picture.Below(c.Area, members.Y+float64(rows)*rowHeight+10)

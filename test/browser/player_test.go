@@ -1,0 +1,52 @@
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+func TestALessonHasSlidersAndChoices(t *testing.T) {
+	t.Parallel()
+	s := scope{chromium.Open(t, site.URL+drive.OpenEnded+"#lesson/Q1", drive.Setting{}), t}
+	s.ClickText(".options button", "Yes")
+	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
+	s.ClickText(primaryButton, "Do it for me")
+	s.See(".lesson .result", "is now 0")
+	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=members]').focus(), true)")
+	s.Press(kb.ArrowRight)
+	s.See("#scene", "2 of 4")
+	s.Press(kb.ArrowRight) // The slider has kept the focus.
+	s.See(".lesson .result", "is now 1")
+	s.ClickText(".lesson-controls button", "Fast")
+	s.See(".lesson-controls [aria-pressed=true]", "Fast")
+	s.See("#scene", "3 of 5")
+}
+
+// Every change to the page is checked as it happens, so the header cannot lag behind the stage even for one frame.
+func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
+	t.Parallel()
+	s := led(t, "")
+	s.See("#health", "Healthy")
+	drive.Eval[bool](s.Page, `(() => {
+		window.moments = new Set();
+		const look = () => moments.add([document.getElementById('health').textContent.match(/(\d) of 3 up/)?.[1],
+			3 - document.querySelectorAll('#machines [aria-label*=", down,"]').length].join());
+		new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributes: true,
+			characterData: true });
+		return true;
+	})()`)
+	s.play()
+	s.enter("load 100/s")
+	for range 3 {
+		s.enter("crash n2")
+		s.See("#health", "2 of 3 up")
+		s.enter("restart n2")
+		s.See("#health", "3 of 3 up")
+	}
+	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2 3,3" {
+		t.Errorf("members up, in the header and on the stage: %s", got)
+	}
+}
