@@ -3,7 +3,7 @@ package check
 import (
 	"github.com/etcdscope/etcdscope/core/internal/filler"
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Answers are held to the history. The history is one line of revisions, every answer names its place on it, and

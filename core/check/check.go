@@ -17,7 +17,7 @@ package check
 
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Violation is a rule that was broken, and how.

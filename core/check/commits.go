@@ -2,7 +2,7 @@ package check
 
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // mark says in which term entries were committed: those from an index on, up to the next mark. Leader Completeness

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // shrink returns the positions in the history of few operations of a segment that contradict each other, in the order

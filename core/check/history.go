@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Store judges what members do to their stores and what clients receive, while a run goes on: that all members have one

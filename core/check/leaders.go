@@ -2,7 +2,7 @@ package check
 
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // leadership is a term and the member that led it.

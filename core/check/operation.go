@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Kind is what an operation does to its key.

@@ -5,7 +5,7 @@ import (
 	"sort"
 
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // judgeRevisions judges the revisions of the answers over all keys: no two requests that write have the same one, and

@@ -2,7 +2,7 @@ package check
 
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What clients of Kubernetes know is judged by etcd's history, too: each object is a key, and its resourceVersion is

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Watch is a watch as its client asked for it. To the client it is one watch even if streams under it break and are

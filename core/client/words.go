@@ -3,7 +3,7 @@ package client
 import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Verb names what happened in a word or two, Detail gives the rest: "succeeded", "put a 1: OK, revision 7".

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The settings that bound what a cluster holds, and those of watches: how often idle ones are notified of progress, and

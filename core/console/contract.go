@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/workload"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // In is what a console knows of the instant, and of the client at which something comes in.

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rest"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Requests is a load of requests at an API server.

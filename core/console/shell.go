@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Lines for a shell (script.Shell) are carried out at a client, which keeps its variables. Each command of theirs

@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The simulator stores Kubernetes objects as JSON, so a Secret's data is in base64 and looks protected. A command that

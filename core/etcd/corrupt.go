@@ -2,10 +2,10 @@ package etcd
 
 import (
 	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Members that should hold the same and do not. etcd has three checks (etcdserver/corrupt.go), all of them off unless

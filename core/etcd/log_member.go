@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/compact"
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Log lines about a member's life: its start and end, its role, and work on its database.

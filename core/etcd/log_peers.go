@@ -3,9 +3,9 @@ package etcd
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // Log lines about connections to other members. The simulator sends no probes and opens no streams, so these lines

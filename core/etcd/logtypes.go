@@ -1,6 +1,6 @@
 package etcd
 
-import "github.com/etcdscope/etcdscope/core/internal/etcdlog"
+import "github.com/etcdscope/etcdscope/internal/etcdlog"
 
 // The types of a member's log, for readers outside core.
 type (

@@ -4,10 +4,10 @@ import (
 	"encoding/binary"
 
 	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // reads are the linearizable reads of a member. They go through one loop, which asks for the leader's commit index,

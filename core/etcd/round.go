@@ -1,10 +1,10 @@
 package etcd
 
 import (
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // round carries out Raft's duties until there are none, or an fsync has to be waited for. It is called at the end of

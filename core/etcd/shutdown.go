@@ -1,9 +1,9 @@
 package etcd
 
 import (
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // A clean shutdown, as on SIGTERM (etcdserver/server.go, Stop and TryLeadershipTransferOnShutdown).

@@ -1,10 +1,10 @@
 package etcd
 
 import (
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
 // memorySnapshotCount is after how many applied entries Raft's log is trimmed (etcdserver/server.go).

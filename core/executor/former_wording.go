@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // formerWording lists the refusals that have been reworded. "expect error TEXT" also accepts the former wording, so

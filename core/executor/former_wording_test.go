@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // TestExpectErrorAcceptsFormerWording provokes each reworded refusal and expects the text that older scripts saw.

@@ -3,7 +3,7 @@ package journal
 import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Phrase describes the record for the list of events: a verb of a word or two, then "|", then the rest.

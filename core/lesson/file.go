@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // File is a lesson that a person takes: a run, a question that the run decides, and a state to bring about. Its texts

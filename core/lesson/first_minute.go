@@ -1,6 +1,6 @@
 package lesson
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // aLeader is what most steps need before they can begin.
 func aLeader() Part {

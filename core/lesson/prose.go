@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Prose are the texts of a lesson in one language.

@@ -3,7 +3,7 @@ package monitor
 import (
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // ServerSample is what a Kubernetes API server reported at an instant. Its counters restart with its process.

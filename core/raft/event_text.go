@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // verbs are the kinds as past-tense verbs: "n1 " + verb reads as a sentence's beginning.

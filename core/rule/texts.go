@@ -1,6 +1,6 @@
 package rule
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // The rules. Those before the first blank line can be switched off by a run's configuration (Switchable). Their numbers
 // stand in the hashes of runs and last for ever: a new rule takes the next free one, wherever it stands here, and the

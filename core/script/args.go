@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Refusal is what etcdctl or etcdutl prints when it asks no member anything: because it refuses a line, or because it

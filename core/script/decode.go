@@ -4,8 +4,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Decode returns the text in the contents of a script or lesson file, which may have a byte order mark, be UTF-16, or

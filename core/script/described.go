@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // MessageKinds are the words by which scripts name messages. Unlike numbers they hold for every seed.

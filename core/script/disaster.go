@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Commands for losing members and bringing them back.

@@ -3,7 +3,7 @@ package script
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Error is a mistake in a line. Line and Col count from 1; Col counts characters, not bytes.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // EtcdFlags is a set of etcd's flags in a comparable form: one KEY=VALUE per line, sorted by key.

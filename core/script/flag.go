@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // flag is a row of the table of flags: its names and what its value is.

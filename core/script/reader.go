@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // reader takes words off a line from left to right. The first mistake is kept, and from then on all it returns is

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Statement is a line of a script. String is its canonical text, Where the place it was read from.

@@ -3,7 +3,7 @@ package script
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // suggestVerb returns what to say about a word that is no verb: the verb it was probably meant to be, or what verbs

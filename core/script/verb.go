@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Category groups the verbs in help and documentation.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // outputMost bounds what one item can make of text: a substitution in a substitution can double it.

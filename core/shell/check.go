@@ -6,7 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // checker looks over a program before anything of it is carried out: what there is not, is refused while nothing has

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Which command is meant, whatever stands in front of it.

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Running a command in a member's container: kubectl exec, oc rsh, docker exec, crictl exec and docker run.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Expanding words: variables, substitutions, arithmetic, field splitting and wildcards.

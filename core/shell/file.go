@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // blockMost is how long a block of lines gets before another begins.

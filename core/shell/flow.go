@@ -3,7 +3,7 @@ package shell
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Loops and if. Like all of an item they are carried out from their beginning for each answer.

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // journalctl, and the logs command of kubectl, docker and crictl.

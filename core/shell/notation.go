@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What people paste beside a command: the prompt of a terminal, the mark of a difference, what a word processor made of

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Options are the settings of the set builtin, other than -e, which is a Mode.

@@ -3,7 +3,7 @@ package shell
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What people paste from articles that is not a shell command, and what to type instead.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // The limits of a program: it may come from a stranger.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What of a shell is not simulated, each with what to do instead.

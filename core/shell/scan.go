@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // reader reads a text from left to right. The first mistake is kept and ends the text.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Running a command on a member's machine with ssh, or logging in to it.

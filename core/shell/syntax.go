@@ -1,6 +1,6 @@
 package shell
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // Program is text that has been read. It is never changed.
 type Program struct {

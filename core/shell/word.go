@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // ends are the characters that end a word which no quote holds together.

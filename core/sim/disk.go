@@ -2,7 +2,7 @@ package sim
 
 import (
 	"github.com/etcdscope/etcdscope/core/rng"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Disk is a member's device. It does one fsync at a time; one that is asked for while another runs waits for it. What

@@ -16,7 +16,7 @@ const (
 func LatestEtcd() Etcd { return Etcd(len(etcds) - 1) }
 
 // Traits are the differences between versions of etcd. Code elsewhere tests a trait, never a version.
-// Only the source positions in log lines are kept elsewhere, with the lines, in core/internal/etcdlog.
+// Only the source positions in log lines are kept elsewhere, with the lines, in internal/etcdlog.
 type Traits struct {
 	Minor   int64  // 6 for etcd 3.6
 	Name    string // as the version setting and "API version" give it

@@ -1,6 +1,6 @@
 package watch
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // Verb names what happened in a word or two, Detail gives the rest.
 func (e *Event) Verb() string { return e.Phrase().Verb() }

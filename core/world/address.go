@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Which member a client reaches at an address.

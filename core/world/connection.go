@@ -3,7 +3,7 @@ package world
 import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Clients' connections on the network. What goes over them below the calls is not drawn and has no numbers, but it

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // missingMessage is the refusal of a command such as "drop m17" when no such message is in flight.

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/port"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // network is what lies between the machines: the ways, what a person holds back, and what each machine may send at a

@@ -50,3 +50,16 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 		t.Errorf("members up, in the header and on the stage: %s", got)
 	}
 }
+
+func TestAFigureFiresTheSimulatorsEvents(t *testing.T) {
+	t.Parallel()
+	p, _ := openFigures(t, `<etcd-scope id="one" view="keys" controls="play"></etcd-scope>`, drive.Setting{})
+	drive.Eval[bool](p, `(window.heard = new Set(), ['differs', 'play', 'ended', 'pause'].forEach(
+		kind => one.addEventListener('etcdscope:' + kind, () => heard.add(kind))), true)`)
+	drive.Eval[bool](p, "one.open('"+differingRun+"').then(() => true)")
+	p.Wait("differs", "heard.has('differs')")
+	drive.Eval[bool](p, "one.seek(0).then(() => one.speed(1)).then(() => one.play()).then(() => true)")
+	p.Wait("the run to end", "heard.has('play') && heard.has('ended')")
+	drive.Eval[bool](p, "one.pause().then(() => true)")
+	p.Wait("the pause", "heard.has('pause')")
+}

@@ -53,7 +53,7 @@ func openPreviewed(t *testing.T, edit func(*figure.Previews)) (p *drive.Page, re
 	host := httptest.NewServer(mux)
 	release = sync.OnceFunc(func() { close(released) })
 	t.Cleanup(func() { release(); host.Close() })
-	return chromium.Open(t, host.URL, drive.Setting{Before: figureHelpers + `
+	return chromium.Open(t, host.URL, drive.Setting{RealTime: true, Before: figureHelpers + `
 		AbortSignal.timeout = () => new AbortController().signal;
 		window.warnings = []; console.warn = text => warnings.push(text);`}), release
 }

@@ -3,7 +3,7 @@ package class
 import (
 	"time"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What a class may be. A room that is saved has less than 2 MB: a Durable Object stores 2 MB in one value.

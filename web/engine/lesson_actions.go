@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/directed"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Digest shortens a world's state hash to the form that links hold and the page shows.

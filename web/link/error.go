@@ -3,7 +3,7 @@ package link
 import (
 	"errors"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // What kind of mistake an Error is. A page may offer to reload on ErrNewer, and to open what is there on none.

@@ -3,10 +3,10 @@
 package probe
 
 import (
-	"github.com/etcdscope/etcdscope/core/internal/etcdlog"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Topic is what a question is about.

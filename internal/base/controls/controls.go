@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Most is how many controls a script may declare.

@@ -1,7 +1,7 @@
 package diagnose
 
 import (
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 

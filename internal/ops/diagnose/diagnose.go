@@ -12,7 +12,7 @@ package diagnose
 import (
 	"io"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 

@@ -2,7 +2,7 @@ package diagnose
 
 import (
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // These rules read the replayed timeline.

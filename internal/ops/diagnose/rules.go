@@ -3,7 +3,7 @@ package diagnose
 import (
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
 

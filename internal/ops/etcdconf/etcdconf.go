@@ -12,8 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // BytesMax is the longest text that Read accepts.

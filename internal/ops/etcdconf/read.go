@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/yaml"
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // readMembers returns the flags of each member that a text describes.

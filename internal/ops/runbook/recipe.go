@@ -1,6 +1,6 @@
 package runbook
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // Recipe is a procedure for a real cluster. Its texts are marked for translation, and have code in backticks.
 type Recipe struct {

@@ -7,7 +7,7 @@ import (
 	"github.com/chai2010/gettext-go/plural"
 	"github.com/chai2010/gettext-go/po"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Catalog holds the translations of one language. The nil Catalog is English.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 

@@ -5,7 +5,7 @@ import (
 	"io"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/internal/base/msg"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 )
 

@@ -46,7 +46,7 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 	c := &Course{Drawer: Drawer{env: env}, env: env, keeper: keeper, language: env.Host.Get("language").String(),
 		completed: env.Remembered(completedKey), tourDone: env.Remembered(tourKey)}
 	env.On(env.El("drawer"), "input", c.Drawer.filter)
-	env.On(env.El("drawer"), "change", func(e dom.Event) {
+	env.On(env.El("drawer"), "input", func(e dom.Event) {
 		if slider := e.Target(); slider.Matches("[type=range]") {
 			position, _ := strconv.ParseInt(slider.Field().Value(), 10, 64) // A browser keeps it a number.
 			env.Ask(wire.Action{Kind: wire.Choose, Text: slider.GetAttribute("name"), N: position})

@@ -100,7 +100,7 @@ func (s *Shell) describe(e dom.Event, target dom.Element) keys.Press {
 	}
 	p := keys.Press{Key: e.Key(), Shift: e.ShiftKey(), Ctrl: e.CtrlKey(), Alt: e.AltKey() || e.MetaKey(),
 		Typing:     target.Matches("input:not([type=range]), textarea, select"),
-		Control:    target.Matches("button, a, summary, .side [type=range]"),
+		Control:    target.Matches("button, a, summary, [type=range]") && !target.Is(s.env.El("seek")),
 		Member:     target.GetAttribute("data-m"),
 		LettersOff: !s.input.letters, InDialog: s.env.Root.Find("dialog[open]").Exists(),
 		Lesson: lesson.ID != "", Question: lesson.ID != "" && lesson.Step == wire.Predict,

@@ -1,6 +1,6 @@
 package etcdlog
 
-import "github.com/etcdscope/etcdscope/internal/base/msg"
+import "github.com/etcdscope/etcdscope/internal/msg"
 
 // Level is how serious a line is.
 type Level uint8
