@@ -379,7 +379,7 @@ bench-browser: chromium ## measure loading, frame times, seeking and events per 
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 6h -v -run TestMeasure .
 
 .PHONY: bench-load
-bench-load: chromium node ## measure page load time on slow networks, with and without wasmstrip
+bench-load: chromium node dist ## measure page load time and the guide's first press on slow networks
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestMeasureLoad .
 
 BASELINE ?= 9bb85aa4

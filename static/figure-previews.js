@@ -87,7 +87,8 @@ export class Previews {
     this.root.className = 'ef-preview';
     this.#show(/** @type {DocumentFragment} */ (markupOf(saved, 0)));
     listen(this.root, (tick, control, replaces) => {
-      this.#answer([tick.kind, tick.text, tick.n].filter(part => part !== undefined).join(' '), control);
+      const fields = tick.kind === 'request' ? `\n${tick.key}\n${tick.value}` : '';
+      this.#answer([tick.kind, tick.text, tick.n].filter(part => part !== undefined).join(' ') + fields, control);
       act(tick, control, replaces);
     });
   }

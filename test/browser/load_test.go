@@ -104,8 +104,12 @@ func brotli(t *testing.T, dir string) http.Handler {
 		if !strings.Contains(r.Header.Get("Accept-Encoding"), "br") {
 			t.Errorf("%s is asked for without brotli", name)
 		}
-		w.Header().Set("Content-Encoding", "br")
+		file := filepath.Join(dir, name)
+		if _, err := os.Stat(file + ".br"); err == nil { // Fonts are compressed already.
+			file += ".br"
+			w.Header().Set("Content-Encoding", "br")
+		}
 		w.Header().Set("Content-Type", types[filepath.Ext(name)])
-		http.ServeFile(w, r, filepath.Join(dir, name+".br"))
+		http.ServeFile(w, r, file)
 	})
 }

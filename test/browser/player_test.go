@@ -17,12 +17,12 @@ func TestALessonHasSlidersAndChoices(t *testing.T) {
 	s.See(".lesson .result", "is now 0")
 	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=members]').focus(), true)")
 	s.Press(kb.ArrowRight)
-	s.See("#scene", "2 of 4")
+	s.See("#scene", "quorum: 3")
 	s.Press(kb.ArrowRight) // The slider has kept the focus.
 	s.See(".lesson .result", "is now 1")
 	s.ClickText(".lesson-controls button", "Fast")
 	s.See(".lesson-controls [aria-pressed=true]", "Fast")
-	s.See("#scene", "3 of 5")
+	s.See("#scene", "n5")
 }
 
 // Every change to the page is checked as it happens, so the header cannot lag behind the stage even for one frame.

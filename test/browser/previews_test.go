@@ -64,6 +64,8 @@ func TestAFigureAnswersBeforeItsEngine(t *testing.T) {
 	t.Parallel()
 	p, release := openPreviewed(t, func(*figure.Previews) {})
 	p.Wait("the preview", "says(one, 'revision 2: red')")
+	p.ClickAt(middleOf(p, "one", "[value=put]"))
+	p.Wait("the example write", "says(one, 'revision 3: green')")
 	p.ClickAt(middleOf(p, "one", "[name=first][value='1']"))
 	p.Wait("the choice", "says(one, 'revision 2: pink')")
 	p.ClickAt(middleOf(p, "one", "[data-step='1']"))

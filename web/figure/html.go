@@ -112,7 +112,7 @@ func (f *Figure) fields(disabled any) (forms []h.Node) {
 	}
 	if slices.ContainsFunc(builtIn[:3], f.has) {
 		form := h.El("form", h.Class("ef-request"), field("key", tr.T("Key"), f.exampleKey()),
-			h.If(f.has("put"), field("value", tr.T("Value"), "green")))
+			h.If(f.has("put"), field("value", tr.T("Value"), exampleValue)))
 		for i, label := range []string{tr.T("Write"), tr.T("Read"), tr.T("Delete")} {
 			form.With(h.If(f.has(builtIn[i]), h.El("button", h.Attr("value", builtIn[i]), disabled, label)))
 		}
@@ -121,6 +121,8 @@ func (f *Figure) fields(disabled any) (forms []h.Node) {
 	return h.List(forms, h.If(f.has("console"), h.El("form", h.Class("ef-command"), field("key", tr.T("Command"), ""),
 		h.El("button", h.Attr("value", "console"), disabled, tr.T("Run")))))
 }
+
+const exampleValue = "green"
 
 // exampleKey returns the key that the setup writes last.
 func (f *Figure) exampleKey() string {

@@ -22,10 +22,10 @@ type Previews struct {
 	States  []State  `json:"states"`  // the first is before any press
 }
 
-// State is one state of a figure.
+// State is one state of a figure. An action is named "kind text n", and a request adds its key and value as lines.
 type State struct {
 	Pieces []int          `json:"pieces"` // that make up its HTML
-	Next   map[string]int `json:"next"`   // the state that each action leads to, by "kind text n"
+	Next   map[string]int `json:"next"`   // the state that each action leads to
 }
 
 // No state is added once there are this many, or once this many turns have been computed for them.
@@ -125,6 +125,12 @@ func (p *previewer) walk(at place, goOn bool) int {
 	for _, b := range f.buttons(c.Frame) {
 		if b.id != "play" {
 			try("press "+b.id, b.step > 0, func() error { return f.press(b.id) })
+		}
+	}
+	key, value := f.exampleKey(), when(f.has("put"), exampleValue)
+	for _, verb := range builtIn[:3] {
+		if f.has(verb) {
+			try("request "+verb+"\n"+key+"\n"+value, false, func() error { return f.request(verb, key, value) })
 		}
 	}
 	for _, s := range c.Spots {
