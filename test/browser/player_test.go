@@ -23,6 +23,8 @@ func TestALessonHasSlidersAndChoices(t *testing.T) {
 	s.ClickText(".lesson-controls button", "Fast")
 	s.See(".lesson-controls [aria-pressed=true]", "Fast")
 	s.See("#scene", "n5")
+	s.ClickText(primaryButton, "Check answer")
+	s.See(".lesson .outcome", "With these settings, the answer is: Yes")
 }
 
 // Every change to the page is checked as it happens, so the header cannot lag behind the stage even for one frame.

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -30,6 +31,23 @@ func TestASliderRerunsALessonUpToItsPage(t *testing.T) {
 	}
 }
 
+func TestAPredictionIsAboutTheInitialValues(t *testing.T) {
+	l, five := takes(t, lessonOf(t, "Q1")), wire.Action{Kind: wire.Choose, Text: "members", N: 2}
+	members := func() int { return len(l.engine.run.World().Members()) }
+	if l.arrives(five); members() != 3 || len(l.card().Controls) > 0 {
+		t.Errorf("the question is asked about %d members, with %+v", members(), l.card().Controls)
+	}
+	l.says("choose", 2)
+	l.turns()
+	if l.arrives(five); members() != 5 || !l.card().Directed.Varied {
+		t.Errorf("after the question: %d members, %+v", members(), l.card().Directed)
+	}
+	l.arrives(wire.Action{Kind: wire.InLesson, Verb: wire.LessonBack})
+	if c := l.card(); members() != 3 || c.Directed.Varied || c.Step != wire.Predict || !c.Options[1].Chosen {
+		t.Errorf("back at the question: %d members, %+v", members(), c)
+	}
+}
+
 func TestALessonFillsAProjector(t *testing.T) {
 	for _, id := range []string{"F2", "C2", "F1"} {
 		f := takes(t, lessonIn(t, builtIn, id)).tick(0, wire.Action{Kind: wire.Refresh}).Frame
@@ -47,5 +65,22 @@ func TestALessonFillsAProjector(t *testing.T) {
 				t.Errorf("%s has the foot of its picture at %v of %v", id, s.At.Y, p.Size.H)
 			}
 		}
+	}
+}
+
+func TestAMembersNoteIsNotCutOff(t *testing.T) {
+	l := takes(t, lessonIn(t, builtIn, "S4"))
+	l.says("choose", 1)
+	for range 4 {
+		l.turns()
+	}
+	f := l.tick(0, wire.Action{Kind: wire.Refresh}).Frame
+	m, err := registry.Decode(f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	drawn := fmt.Sprint(registry.Draw(m, f, scene.Size{W: 1370, H: 980}, nil).Shapes)
+	if !strings.Contains(drawn, "steps down") || strings.Contains(drawn, "…") {
+		t.Errorf("the leader's note is missing or cut off: %q", f.Members[0].Note.Brief)
 	}
 }

@@ -103,6 +103,9 @@ func (e *Engine) lessonTakes(a wire.Action) bool {
 		done := e.directed.Act(a)
 		if !done && a.Kind == wire.Do {
 			e.endLesson()
+		} else if t.Page == 0 && t.File().Controls.Moved() { // The question is about their initial values.
+			e.play.Controls.Reset()
+			_ = e.rerunLesson() // It reports its own errors.
 		}
 		return done
 	case t.File().Drill != nil:

@@ -91,9 +91,10 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable), b.label))
 	}
 	if position, ok := f.play.Position(); f.has("scrub") {
-		bar.Add(widget.Range(position, wire.ScrubEnd, h.Class("ef-scrub"), h.Attr("data-id", "scrub"),
-			h.Label(tr.T("Moment in the last step")), h.Attr("aria-valuetext", text.Clock(f.play.Run.World().Now())),
-			h.Flag("disabled", !ok)))
+		now := text.Clock(f.play.Run.World().Now())
+		bar.Add(h.El("label", h.Key("scrub"), h.Class("ef-slider ef-scrub"), h.El("span", tr.T("Rewind")),
+			widget.Range(position, wire.ScrubEnd, h.Attr("data-id", "scrub"), h.Attr("aria-valuetext", now),
+				h.Flag("disabled", !ok)), h.El("b", h.Decorative(), now)))
 	}
 	bar.Add(h.El("span", h.Class("ef-end"),
 		h.If(f.offersBack(), control("back", disabled, h.If(!f.play.CanGoBack(), unavailable), tr.T("Back"))),

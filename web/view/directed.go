@@ -79,9 +79,12 @@ func (t *Taken) directedCard(get fact.Lookup) *wire.LessonCard {
 		return prose
 	}
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.directedStep(), Committed: t.Page > 0,
-		Directed: &wire.Directed{Steps: len(p.Steps), Step: (t.Page + 1) / 2, Playing: t.Playing}}
+		Directed: &wire.Directed{Steps: len(p.Steps), Step: (t.Page + 1) / 2, Playing: t.Playing,
+			Varied: t.File().Controls.Moved()}}
 	for _, c := range t.File().Controls {
-		v.Controls = append(v.Controls, Control(c, p.Label))
+		if t.Page > 0 { // The question is about their initial values.
+			v.Controls = append(v.Controls, Control(c, p.Label))
+		}
 	}
 	for i, text := range p.Options {
 		v.Options = append(v.Options, wire.LessonOption{Text: text, Chosen: i == t.Chosen(),

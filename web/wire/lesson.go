@@ -110,6 +110,7 @@ type Directed struct {
 	Ahead       bool // the step has not finished playing
 	Playing     bool
 	Commands    []Transcript
+	Varied      bool // a slider or a choice has moved, so this is not the run that the user predicted
 }
 
 // Transcript is a command and the lines that it has printed.

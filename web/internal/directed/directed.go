@@ -98,7 +98,7 @@ func (l *Lesson) Act(a wire.Action) (done bool) {
 	computing, next := p.Doing() == player.Performing, t.Next()
 	switch {
 	case a.Verb == wire.LessonLeave, a.Verb == wire.LessonRestart, a.Verb == wire.LessonAnswer && t.Page == 0,
-		a.Kind == wire.Choose:
+		a.Kind == wire.Choose && t.Page > 0:
 		return false
 	case a.Verb == wire.LessonBack || a.Kind == wire.Back:
 		if computing {
@@ -127,7 +127,7 @@ func (l *Lesson) Act(a wire.Action) (done bool) {
 			l.move(a)
 		}
 	default:
-		return a.Kind == wire.InLesson || a.Kind == wire.Pause || a.Kind == wire.Goto
+		return a.Kind == wire.InLesson || a.Kind == wire.Pause || a.Kind == wire.Goto || a.Kind == wire.Choose
 	}
 	return true
 }

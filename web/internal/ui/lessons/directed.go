@@ -89,15 +89,18 @@ func transcript(d *wire.Directed) any {
 // verdict says whether the prediction came true, and what did.
 func verdict(l *wire.LessonCard, right string) h.Node {
 	p := h.El("p", h.Key("outcome"), h.Class("outcome"))
+	varied := l.Directed != nil && l.Directed.Varied
 	for _, o := range l.Options {
-		if o.Held && o.Chosen {
+		if o.Held && varied {
+			p.With(h.El("b", tr.T("With these settings, the answer is:")), " ", widget.Inline(o.Text))
+		} else if o.Held && o.Chosen {
 			p.With(h.El("b", h.Class("right"), "✓ "+right), " ", widget.Inline(o.Text))
 		} else if o.Held {
 			p.With(h.El("b", tr.T("Not quite. The answer is:")), " ", widget.Inline(o.Text))
 		}
 	}
 	for _, o := range l.Options {
-		if o.Chosen && !o.Held {
+		if o.Chosen && !o.Held && !varied {
 			p.Add(h.El("small", tr.T("You chose:"), " ", widget.Inline(o.Text)))
 		}
 	}

@@ -121,6 +121,9 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	left := middle - step*float64(len(m.Voters))/2
 	verdict, color := m.verdict()
 	c.Begin("verdict")
+	if c.Figure != nil && c.Figure.Point == "verdict" { // The outline takes in the blocks.
+		c.Line(left, box.Y+47, 2*middle-left, box.Y+47, picture.Paint{})
+	}
 	c.WriteIn(middle, box.Y+12, box.W, verdict, picture.Title.Sized(22).In(color).Centered())
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
 	missing := slices.DeleteFunc(slices.Clone(m.Voters),
