@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,7 +69,7 @@ func TestALessonFillsAProjector(t *testing.T) {
 	}
 }
 
-func TestAMembersNoteIsNotCutOff(t *testing.T) {
+func TestADeposedLeaderIsDrawnTruly(t *testing.T) {
 	l := takes(t, lessonIn(t, builtIn, "S4"))
 	l.says("choose", 1)
 	for range 4 {
@@ -79,8 +80,12 @@ func TestAMembersNoteIsNotCutOff(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	drawn := fmt.Sprint(registry.Draw(m, f, scene.Size{W: 1370, H: 980}, nil).Shapes)
-	if !strings.Contains(drawn, "steps down") || strings.Contains(drawn, "…") {
+	shapes := registry.Draw(m, f, scene.Size{W: 1370, H: 980}, nil).Shapes
+	if drawn := fmt.Sprint(shapes); !strings.Contains(drawn, "steps down") || strings.Contains(drawn, "…") {
 		t.Errorf("the leader's note is missing or cut off: %q", f.Members[0].Note.Brief)
+	}
+	line := shapes[slices.IndexFunc(shapes, func(s scene.Shape) bool { return s.ID == "commit line" })]
+	if n := strings.Count(fmt.Sprint(line.Body), "{path "); n != 2 {
+		t.Errorf("the commit line has %d parts, so it does not leave out the row with the lost entry", n)
 	}
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -241,7 +242,14 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 	if m.Commit > 0 && len(m.Rows[0].Cells) > 0 {
 		x := g.cell(0, min(max(m.column(g, m.Commit)+1, 0), g.columns)).X - cellGap/2
 		c.BeginAt("commit line", x, g.top)
-		c.Line(x, g.top-2, x, bottom+20, picture.Paint{Stroke: picture.Ink, Width: 2})
+		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
+		for row := range m.Rows {
+			if gap := g.cell(row, 0); m.diverges(row) { // What this row has before the line is not what was committed.
+				c.Line(x, from, x, max(from, gap.Y-2), ink)
+				from = gap.Y + gap.H + 2
+			}
+		}
+		c.Line(x, from, x, bottom+20, ink)
 		label, style := tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5)
 		if x-style.Width(label)-8 >= box.X {
 			c.Write(x-8, bottom+13, label, style.Right())
@@ -255,6 +263,18 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 	c.Begin("count")
 	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
 	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
+}
+
+// diverges reports whether a row has an entry in a place where another entry has been committed.
+func (m *Model) diverges(row int) bool {
+	for i, own := range m.Rows[row].Cells {
+		if (own.State == Writing || own.State == OnDisk) && slices.ContainsFunc(m.Rows, func(other Row) bool {
+			return other.Cells[i].State == Committed && other.Cells[i].Term != own.Term
+		}) {
+			return true
+		}
+	}
+	return false
 }
 
 func (m *Model) countText() string {

@@ -122,7 +122,7 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	verdict, color := m.verdict()
 	c.Begin("verdict")
 	if c.Figure != nil && c.Figure.Point == "verdict" { // The outline takes in the blocks.
-		c.Line(left, box.Y+47, 2*middle-left, box.Y+47, picture.Paint{})
+		c.Box(scene.Rect{X: left, Y: box.Y + 34, W: 2 * (middle - left), H: 26}, 0, picture.Paint{})
 	}
 	c.WriteIn(middle, box.Y+12, box.W, verdict, picture.Title.Sized(22).In(color).Centered())
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
