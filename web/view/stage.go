@@ -73,7 +73,7 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	if v.Role == wire.RoleCandidate || v.Role == wire.RolePreCandidate {
 		v.Votes = tr.T("%d of %d", yes, need)
 	}
-	v.Note = note(&v, yes, need)
+	v.Note = note(&v, yes, need, unannounced(w, h, m))
 	if m.Paused() {
 		v.Role = wire.RolePaused
 	}
@@ -121,8 +121,18 @@ func shownRole(m *etcd.Member) wire.Role {
 	return roleOf(m.Node())
 }
 
+// unannounced names the leader that can reach a member, if the member has yet to learn of it.
+func unannounced(w *world.World, h sim.Host, m *etcd.Member) string {
+	l := w.Leader()
+	if l == nil || l.Paused() || m.Node().Lead() != raft.None || m.Node().Term() > l.Node().Term() ||
+		!slices.Contains(l.Node().Conf().Voters, m.ID()) || w.Network().Cut(sim.Member(l.ID().Machine()), h) {
+		return ""
+	}
+	return hostOf(l.ID())
+}
+
 // note says what a member does beside what its role says: what it waits for, or what keeps it from its work.
-func note(v *wire.Member, votes, need int) wire.Note {
+func note(v *wire.Member, votes, need int, winner string) wire.Note {
 	role, n := v.Role.Text(), wire.Note{}
 	left := text.Span(sim.Time(v.Timer.Timeout - v.Timer.Elapsed))
 	switch {
@@ -130,6 +140,8 @@ func note(v *wire.Member, votes, need int) wire.Note {
 		return wire.Note{Text: wire.RolePaused.Text() + " · " + role, Brief: role, Tone: wire.Bad}
 	case v.Believes:
 		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Bad}
+	case winner != "" && v.Queue == 0:
+		n.Brief = tr.T("waiting for %s", winner)
 	case v.Role == wire.RolePreCandidate || v.Role == wire.RoleCandidate:
 		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:

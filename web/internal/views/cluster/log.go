@@ -245,7 +245,9 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
 		for row := range m.Rows {
 			if gap := g.cell(row, 0); m.diverges(row) { // What this row has before the line is not what was committed.
-				c.Line(x, from, x, max(from, gap.Y-2), ink)
+				if gap.Y-from > gap.H { // There is a row above to draw it beside.
+					c.Line(x, from, x, gap.Y-2, ink)
+				}
 				from = gap.Y + gap.H + 2
 			}
 		}

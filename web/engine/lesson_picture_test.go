@@ -1,0 +1,53 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+func TestALessonFillsAProjector(t *testing.T) {
+	for _, id := range []string{"F2", "C2", "F1"} {
+		f := takes(t, lessonIn(t, builtIn, id)).tick(0, wire.Action{Kind: wire.Refresh}).Frame
+		m, err := registry.Decode(f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		room := scene.Size{W: 1500, H: 900}
+		p := registry.Draw(m, f, room, nil)
+		if p.Scale < 2 || p.Size.W*p.Scale < room.W-1 || p.Size.H*p.Scale > room.H+1 {
+			t.Errorf("%s is %v, magnified %.1f times", id, p.Size, p.Scale)
+		}
+		for _, s := range p.Shapes {
+			if s.ID == "threshold" && s.At.Y < p.Size.H/2 {
+				t.Errorf("%s has the foot of its picture at %v of %v", id, s.At.Y, p.Size.H)
+			}
+		}
+	}
+}
+
+func TestADeposedLeaderIsDrawnTruly(t *testing.T) {
+	l := takes(t, lessonIn(t, builtIn, "S4"))
+	l.says("choose", 1)
+	for range 4 {
+		l.turns()
+	}
+	f := l.tick(0, wire.Action{Kind: wire.Refresh}).Frame
+	m, err := registry.Decode(f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	shapes := registry.Draw(m, f, scene.Size{W: 1370, H: 980}, nil).Shapes
+	if drawn := fmt.Sprint(shapes); !strings.Contains(drawn, "steps down") || strings.Contains(drawn, "…") {
+		t.Errorf("the leader's note is missing or cut off: %q", f.Members[0].Note.Brief)
+	}
+	line := shapes[slices.IndexFunc(shapes, func(s scene.Shape) bool { return s.ID == "commit line" })]
+	if drawn := fmt.Sprint(line.Body); !strings.Contains(drawn, "{path ") || strings.Contains(drawn, "M0 -2L") {
+		t.Errorf("the commit line must start below the first row, which has the lost entry: %s", drawn)
+	}
+}
