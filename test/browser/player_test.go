@@ -24,6 +24,9 @@ func TestALessonHasSlidersAndChoices(t *testing.T) {
 	s.See(".lesson-controls [aria-pressed=true]", "Fast")
 	s.See("#scene", "n5")
 	s.ClickText(primaryButton, "Check answer")
+	s.See(".lesson .outcome", "Not quite. The answer is: No")
+	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=members]').focus(), true)")
+	s.Press(kb.End)
 	s.See(".lesson .outcome", "With these settings, the answer is: Yes")
 }
 

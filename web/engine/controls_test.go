@@ -28,6 +28,22 @@ func TestASliderRerunsALessonUpToItsPage(t *testing.T) {
 	}
 }
 
+func TestAPredictionIsGradedAfterASliderHasMoved(t *testing.T) {
+	l, five := takes(t, lessonOf(t, "Q1")), wire.Action{Kind: wire.Choose, Text: "members", N: 2}
+	l.says("choose", 2)
+	l.turns()
+	l.turns()
+	l.arrives(five)
+	l.arrives(wire.Action{Kind: wire.InLesson, Verb: wire.LessonNext})
+	if c := l.card(); c.Step != wire.Explain || c.Directed.Varied || !c.Options[1].Chosen || !c.Options[1].Held {
+		t.Errorf("the explanation opens with %+v, %+v", c.Options, c.Directed)
+	}
+	l.arrives(five)
+	if c := l.card(); c.Step != wire.Explain || !c.Directed.Varied || !c.Options[0].Held {
+		t.Errorf("with five members, the explanation has %+v, %+v", c.Options, c.Directed)
+	}
+}
+
 func TestAPredictionIsAboutTheInitialValues(t *testing.T) {
 	l, five := takes(t, lessonOf(t, "Q1")), wire.Action{Kind: wire.Choose, Text: "members", N: 2}
 	members := func() int { return len(l.engine.run.World().Members()) }

@@ -100,10 +100,12 @@ func (e *Engine) lessonTakes(a wire.Action) bool {
 	case t == nil:
 		return false
 	case e.directed != nil:
+		page := t.Page
 		done := e.directed.Act(a)
+		predicted := t.Page == 0 || t.Page == t.LastPage() && page != t.Page // The question is asked, or graded.
 		if !done && a.Kind == wire.Do {
 			e.endLesson()
-		} else if t.Page == 0 && t.File().Controls.Moved() { // The question is about their initial values.
+		} else if predicted && t.File().Controls.Moved() { // It is about their initial values.
 			e.play.Controls.Reset()
 			_ = e.rerunLesson() // It reports its own errors.
 		}

@@ -92,7 +92,7 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 	}
 	if position, ok := f.play.Position(); f.has("scrub") {
 		now := text.Clock(f.play.Run.World().Now())
-		bar.Add(h.El("label", h.Key("scrub"), h.Class("ef-slider ef-scrub"), h.El("span", tr.T("Rewind")),
+		bar.Add(h.El("label", h.Key("scrub"), h.Class("ef-slider ef-scrub"), h.El("span", tr.T("Rewind step")),
 			widget.Range(position, wire.ScrubEnd, h.Attr("data-id", "scrub"), h.Attr("aria-valuetext", now),
 				h.Flag("disabled", !ok)), h.El("b", h.Decorative(), now)))
 	}

@@ -92,12 +92,12 @@ func (g *bundle) text(brief bool) string {
 	if n == 1 {
 		return g.name
 	}
+	if brief { // An arrow and a number would look like the name of a member.
+		return g.name + " ×" + strconv.Itoa(n)
+	}
 	arrow := " ← "
 	if g.out {
 		arrow = " → "
-	}
-	if brief {
-		return g.name + arrow + strconv.Itoa(n)
 	}
 	return g.name + arrow + tr.N(n, "%d member", "%d members", n)
 }

@@ -118,7 +118,7 @@ func logRow(w *world.World, h sim.Host, m *etcd.Member, t *wire.Log) wire.LogRow
 	from, to := onItsWay(w, h)
 	for i := t.First; i <= t.Last; i++ {
 		c := cell(w, h, raft.Index(i))
-		if c.Kind == wire.NoEntry && from <= i && i <= to {
+		if c.Kind == wire.NoEntry && m.Up() && from <= i && i <= to {
 			c.Text = tr.T("in flight")
 		}
 		row.Cells = append(row.Cells, c)

@@ -10,25 +10,32 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// A figure's step often ends at the instant of an election, before the new leader's first heartbeat has arrived.
+// justElected returns five members at the instant when one wins, before its first messages have arrived. A figure's
+// step often ends there.
+func justElected(t *testing.T, seed int, fault string) *run.Run {
+	t.Helper()
+	c := config.Default()
+	c.Members, c.Seed = 5, uint64(seed)
+	r, err := run.New(c, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	command, err := script.Parse(fault)
+	if err == nil {
+		err = r.Do(command)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for r.World().Leader() == nil {
+		r.Advance(10*sim.Second, 1)
+	}
+	return r
+}
+
 func TestNoElectionIsAnnouncedOnceOneIsWon(t *testing.T) {
 	for seed := range 20 {
-		c := config.Default()
-		c.Members, c.Seed = 5, uint64(seed)
-		r, err := run.New(c, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		isolate, err := script.Parse("split n5 | n1,n2,n3,n4")
-		if err == nil {
-			err = r.Do(isolate)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		for r.World().Leader() == nil {
-			r.Advance(10*sim.Second, 1)
-		}
+		r := justElected(t, seed, "split n5 | n1,n2,n3,n4")
 		leader := hostOf(r.World().Leader().ID())
 		for _, m := range members(r.World()) {
 			if waits := m.Note.Brief == "waiting for "+leader; waits != (m.Name != leader && m.Name != "n5") {
@@ -38,5 +45,19 @@ func TestNoElectionIsAnnouncedOnceOneIsWon(t *testing.T) {
 				t.Errorf("seed %d: the isolated member says %q", seed, m.Note.Text)
 			}
 		}
+	}
+}
+
+func TestNoEntryIsShownInFlightToAMemberThatIsDown(t *testing.T) {
+	r, inFlight := justElected(t, 1, "crash n5"), map[string]bool{}
+	for end := r.World().Now() + sim.Second; r.World().Now() < end; r.Advance(end, 1) {
+		for _, row := range Log(r, Lens{}).Rows {
+			for _, c := range row.Cells {
+				inFlight[row.Name] = inFlight[row.Name] || c.Text == "in flight"
+			}
+		}
+	}
+	if inFlight["n5"] || !inFlight["n1"] && !inFlight["n2"] {
+		t.Errorf("entries were in flight to %v", inFlight)
 	}
 }
