@@ -31,6 +31,20 @@ func TestALessonFillsAProjector(t *testing.T) {
 	}
 }
 
+// On a phone, a question with four answers leaves this much room for the picture.
+func TestAQuestionsPictureFitsAPhone(t *testing.T) {
+	for _, id := range []string{"S4", "F1", "F2", "C2"} {
+		f := takes(t, lessonIn(t, builtIn, id)).tick(0, wire.Action{Kind: wire.Refresh}).Frame
+		m, err := registry.Decode(f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p := registry.Draw(m, f, scene.Size{W: 390, H: 326}, nil); p.Size.H*p.Scale > 327 || p.Scale < 0.75 {
+			t.Errorf("%s is %.0f px high at a scale of %.2f", id, p.Size.H*p.Scale, p.Scale)
+		}
+	}
+}
+
 func TestADeposedLeaderIsDrawnTruly(t *testing.T) {
 	l := takes(t, lessonIn(t, builtIn, "S4"))
 	l.says("choose", 1)

@@ -59,7 +59,7 @@ func (f *Figure) builtInButton(name string, frame *wire.Frame) (b button) {
 	leader := inspect.Leader(frame)
 	switch name {
 	case "compact":
-		b.label = tr.T("Compact to latest")
+		b.label = tr.T("Compact all")
 		if m := f.play.Run.World().Leader(); m != nil && m.Store().Revision() > max(m.Store().CompactRevision(), 1) {
 			b.script = "compaction " + strconv.FormatInt(m.Store().Revision(), 10)
 		}

@@ -118,7 +118,7 @@ func TestOnlyTheControlsAskedForAppear(t *testing.T) {
 		wantIn(t, start(t, spec).HTML("/"), "!<input", "!drag to compact", "!>Heal<", "!>Click ")
 	}
 	got := buttons(figure.Spec{View: "keys", Controls: "put compact", Script: script + "\nbutton Go\nheal"})
-	if want := []string{"Write", "Compact to latest", "Go", "Reset", "Open in simulator"}; !slices.Equal(got, want) {
+	if want := []string{"Write", "Compact all", "Go", "Reset", "Open in simulator"}; !slices.Equal(got, want) {
 		t.Errorf("the buttons are %q, want %q", got, want)
 	}
 }

@@ -28,6 +28,9 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		c.Size.H = network.H
 		return
 	case stacked:
+		if c.Fits() && c.IsNarrow() && c.Size.W >= 480 && rows <= 3 && len(c.Frame.Servers) == 0 {
+			network.H, log.H = 250, 76+rows*34 // The clients fit beside the members here.
+		}
 		network.H = c.Stretch(network.H, 460, 1, log.H)
 		m.drawNetwork(c, network)
 		log.Y = network.H
