@@ -38,6 +38,8 @@ func downgraded(a wire.Action) wire.Action {
 		a.Text = a.Verb.String()
 	case wire.Export:
 		a.Kind, a.Text = wire.Share, string(a.Format)
+	case wire.SaveOutput:
+		a.Kind, a.Text = wire.Share, "output"
 	case wire.CompareFrom:
 		a.Kind = wire.Compare
 	}

@@ -78,6 +78,9 @@ func parseRequest(verb, rest string) action.Action {
 	case "lesson":
 		return action.Send{Kind: wire.InLesson, Verb: wire.VerbNamed(first), N: number(others)}
 	case "export":
+		if first == "output" {
+			return action.Send{Kind: wire.SaveOutput, N: number(others)}
+		}
 		return action.Send{Kind: wire.Export, Format: wire.Format(first), N: number(others)}
 	case "align":
 		return action.Send{Kind: wire.CompareFrom, N: n}
