@@ -36,6 +36,10 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 	s := led(t, "")
 	s.See("#health", "Healthy")
 	drive.Eval[bool](s.Page, `(() => {
+		// As on a busy CPU, everything seems to take long, so each part of the page gets an animation frame to itself.
+		const now = performance.now.bind(performance);
+		let lag = 0;
+		performance.now = () => now() + (lag += 3);
 		window.moments = new Set();
 		const look = () => moments.add([document.getElementById('health').textContent.match(/(\d) of 3 up/)?.[1],
 			3 - document.querySelectorAll('#machines [aria-label*=", down,"]').length].join());
@@ -51,6 +55,9 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 		s.enter("restart n2")
 		s.See("#health", "3 of 3 up")
 	}
+	drive.Eval[bool](s.Page, `(window.listed = () => +document.body.textContent.match(/Now: ([\d.]+) s/)[1],
+		window.before = listed(), true)`)
+	s.Wait("the events to get their turn, too", "listed() > before + 2")
 	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2 3,3" {
 		t.Errorf("members up, in the header and on the stage: %s", got)
 	}

@@ -43,11 +43,11 @@ func (s *schedule) paintAll() {
 	}
 }
 
-// paintSome paints as much of what is due as fits in an animation frame.
+// paintSome paints as much of what is due as fits in an animation frame, and at least one part.
 func (s *schedule) paintSome() {
-	for start := dom.Now(); s.due != 0; {
+	for start, first := dom.Now(), true; s.due != 0; first = false {
 		part := s.next()
-		if spent := dom.Now() - start; spent > 0 && spent+s.took[part] > budget {
+		if !first && dom.Now()-start+s.took[part] > budget {
 			return
 		}
 		s.paint(part)
@@ -66,11 +66,12 @@ func (s *schedule) next() int {
 	if s.due>>partMoment&1 != 0 {
 		return partMoment
 	}
-	if !s.stageLast && s.due>>partStage&1 != 0 {
+	others := s.due &^ (1 << partStage)
+	if others == 0 || !s.stageLast && s.due != others {
 		return partStage
 	}
 	part := (s.turn + 1) % partCount
-	for s.due>>part&1 == 0 {
+	for others>>part&1 == 0 {
 		part = (part + 1) % partCount
 	}
 	return part
