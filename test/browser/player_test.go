@@ -25,6 +25,7 @@ func TestALessonHasSlidersAndChoices(t *testing.T) {
 	s.See("#scene", "n5")
 	s.ClickText(primaryButton, "Check answer")
 	s.See(".lesson .outcome", "Not quite. The answer is: No")
+	s.See(".lesson .outcome", "Cluster size: 3")
 	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=members]').focus(), true)")
 	s.Press(kb.End)
 	s.See(".lesson .outcome", "With these settings, the answer is: Yes")
@@ -42,7 +43,9 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 		performance.now = () => now() + (lag += 3);
 		window.moments = new Set();
 		const look = () => moments.add([document.getElementById('health').textContent.match(/(\d) of 3 up/)?.[1],
-			3 - document.querySelectorAll('#machines [aria-label*=", down,"]').length].join());
+			3 - document.querySelectorAll('#machines [aria-label*=", down,"]').length,
+			// Phones show the health in a button of its own.
+			new Set([...document.querySelectorAll('.health b')].map(e => e.textContent)).size].join());
 		new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributes: true,
 			characterData: true });
 		return true;
@@ -58,8 +61,8 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 	drive.Eval[bool](s.Page, `(window.listed = () => +document.body.textContent.match(/Now: ([\d.]+) s/)[1],
 		window.before = listed(), true)`)
 	s.Wait("the events to get their turn, too", "listed() > before + 2")
-	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2 3,3" {
-		t.Errorf("members up, in the header and on the stage: %s", got)
+	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2,1 3,3,1" {
+		t.Errorf("members up in the header, on the stage, and different verdicts: %s", got)
 	}
 }
 

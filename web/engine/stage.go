@@ -79,7 +79,7 @@ func (e *Engine) project(f *wire.Frame) {
 	if e.play.Job != nil {
 		lens.Pace.Rate = math.MaxInt64
 	}
-	outline := outlineOf(f, !v.Costly && len(f.Loads) == 0)
+	outline := outlineOf(f, !v.Costly && (len(f.Loads) == 0 || e.run.World().Leader() == nil))
 	if !lens.Still || lens.Pace.Rate < view.Readable && !v.Costly || e.made.view != v || e.made.outline != outline {
 		m := e.play.Model()
 		m.Project(e.run, lens)
@@ -103,7 +103,7 @@ func outlineOf(f *wire.Frame, withLogs bool) string {
 	}
 	for _, m := range f.Members {
 		if b = append(b, byte(m.Role), byte(m.Term)); withLogs {
-			b = append(b, byte(m.Last), byte(m.Commit), byte(m.Applied))
+			b = append(b, byte(m.Last), byte(m.Commit), byte(m.Applied), byte(m.Disk.Entries))
 		}
 	}
 	return string(b)

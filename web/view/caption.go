@@ -481,6 +481,9 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 	case raft.SteppedDown:
 		return say("%v steps down: %s.", h, tr.Lookup(e.Why.String()))
 	case raft.ProposalForwarded:
+		if w != nil && (w.Leader() == nil || w.Leader().ID() != e.Peer) {
+			return say("%v forwards the request to %v, the last leader it heard from.", h, e.Peer)
+		}
 		return say("%v is a follower, so it forwards the request to leader %v.", h, e.Peer)
 	case raft.ProposalAppended:
 		if e.Rule == rule.LeaderAppendsNoop {

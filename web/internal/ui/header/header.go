@@ -20,13 +20,14 @@ type Site struct {
 	Version  string
 }
 
-// Bar returns the header's contents. Lessons says whether the lessons are open, and guide is as in Site.
-func Bar(f *wire.Frame, lessons bool, guide string) []h.Node {
+// Bar returns the header's contents. Shown is the frame on the stage, which may be older than f. Lessons says whether
+// the lessons are open, and guide is as in Site.
+func Bar(f, shown *wire.Frame, lessons bool, guide string) []h.Node {
 	simulator := h.El("span", h.Key("here"), h.Class("here"), tr.T("Simulator"))
 	if lessons {
 		simulator = h.Button(action.CloseLessons, h.Key("leave"), h.Class("quiet"), tr.T("Simulator"))
 	}
-	run, state := &f.Run, summarize(f)
+	run, state := &f.Run, summarize(shown)
 	return h.List(
 		h.El("nav", h.Class("only-wide"), h.Label(tr.T("Site")), simulator,
 			h.If(guide != "", h.El("a", h.Attr("href", guide), tr.T("Guide"))),

@@ -104,6 +104,12 @@ func verdict(l *wire.LessonCard, right string) h.Node {
 			p.Add(h.El("small", tr.T("You chose:"), " ", widget.Inline(o.Text)))
 		}
 	}
+	var settings []string
+	for _, c := range l.Controls {
+		settings = append(settings, c.Label+": "+c.Options[c.Chosen])
+	}
+	p.With(h.If(len(settings) > 0 && !varied,
+		h.El("small", tr.T("The question was about the initial settings (%s).", strings.Join(settings, ", ")))))
 	return p
 }
 

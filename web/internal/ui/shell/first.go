@@ -19,7 +19,7 @@ type Part struct {
 // First returns the parts of the first screen, except for the picture.
 func First(f *wire.Frame) []Part {
 	tabs := header.NewTabs()
-	return []Part{{"bar", header.Bar(f, false, "guide/")}, {"tabs", tabs.List()}, {"more-views", tabs.Overflow()},
+	return []Part{{"bar", header.Bar(f, f, false, "guide/")}, {"tabs", tabs.List()}, {"more-views", tabs.Overflow()},
 		{"health", header.Health(f)}, {"toggles", tabs.Toggles()}, {"summary", h.List(f.Summary)},
 		{"caption", caption.Welcome()}, {"tools", caption.WaysIn()},
 		{"playback", timeline.Playback(&f.Playback)}, {"pace", timeline.Pace(f)}}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -58,7 +59,9 @@ const spokenEvery = 1000
 // health in the header, the clock and the caption. So they agree however far the page lags behind the engine.
 func (s *Shell) paintMoment(*wire.Frame) {
 	f := s.stage.Show()
+	s.shown = f
 	s.env.Paint("health", header.Health(f))
+	s.paintBar()
 	s.timeline.PaintControls(f)
 	p := s.stage.Picture()
 	if s.welcome && f.View == registry.All[0].ID {
@@ -104,8 +107,14 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.input.stepped = false
 }
 
+// paintBar paints the top row, which has the cluster's health on phones.
+func (s *Shell) paintBar() {
+	f := s.env.Frame
+	s.env.Paint("bar", header.Bar(f, cmp.Or(s.shown, f), s.course.Drawer.IsOpen(), s.env.Guide()))
+}
+
 func (s *Shell) paintHeader(f *wire.Frame) {
-	s.env.Paint("bar", header.Bar(f, s.course.Drawer.IsOpen(), s.env.Guide()))
+	s.paintBar()
 	s.env.SetText("login", f.Login)
 	s.env.Paint("differs-row", banner.Differs(f.Run.Warning))
 	if s.banner.Follow(&f.Playback) {

@@ -53,9 +53,10 @@ type Shell struct {
 	input     input
 
 	catalog      wire.Catalog
-	welcome      bool    // the first screen is shown
-	file         string  // the name of the file whose run is being opened
-	summarizedAt float64 // when the text alternative was last written
+	welcome      bool        // the first screen is shown
+	file         string      // the name of the file whose run is being opened
+	shown        *wire.Frame // on the stage
+	summarizedAt float64     // when the text alternative was last written
 }
 
 // Mount takes over the markup in host.root, and adds the page's interface for scripts to host.
