@@ -391,7 +391,7 @@ build/baseline-%/dist:
 .PHONY: bench-baseline
 bench-baseline: chromium node build/baseline-$(BASELINE)/dist ## compare with an older commit (BASELINE=9bb85aa4)
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run 'TestBaseline/$(ONLY)' . \
-		-baseline '$(CURDIR)/build/baseline-$(BASELINE)/dist'
+		-baseline '$(CURDIR)/build/baseline-$(BASELINE)/dist' $(if $(filter 9bb85aa%,$(BASELINE)),-first-baseline)
 
 RAFTSCOPE ?=
 

@@ -14,6 +14,7 @@ import (
 )
 
 var baseline = flag.String("baseline", "", "the dist directory of an older commit, for TestBaseline")
+var firstBaseline = flag.Bool("first-baseline", false, "that commit is the first baseline, which has stricter targets")
 
 // hook gives the benchmarks the interface that boot.js offers an embed, which is the same in both versions.
 const hook = `addEventListener('etcdscope:ready', (e) => { window.host = e.detail; }, true);
@@ -35,6 +36,9 @@ func TestBaseline(t *testing.T) {
 	}
 	dirs := [2]string{*baseline, current}
 	compare := func(name string, rounds int, target float64, measure func(t *testing.T, dir string) float64) {
+		if !*firstBaseline {
+			target = 1
+		}
 		t.Run(name, func(t *testing.T) {
 			var figures [2][]float64
 			for range rounds {
@@ -51,7 +55,7 @@ func TestBaseline(t *testing.T) {
 		})
 	}
 	compare("first-picture", 7, 1, firstPicture)
-	compare("frame-work-p99", 3, 0.6, frameWork)
+	compare("frame-work-p99", 7, 0.6, frameWork)
 	compare("seek-p99", 1, 0.5, seekTime)
 }
 

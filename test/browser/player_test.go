@@ -66,6 +66,28 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 	}
 }
 
+// Under load, the engine leaves the log out of most frames. The clock and the caption must not run ahead of it.
+func TestTheClockMovesOnlyWithTheLog(t *testing.T) {
+	t.Parallel()
+	p := chromium.Open(t, site.URL+"#v=1&preset=etcd&seed=7&a=3000000+load+200/s&t=4000000",
+		drive.Setting{Before: `addEventListener('etcdscope:ready', (e) => { window.host = e.detail; }, true);`})
+	p.Wait("the run", "window.host?.state()?.at === 4000")
+	drive.Eval[bool](p, `(() => {
+		window.lags = new Map(); // for each time on the clock, how many writes the log is short of it
+		new MutationObserver(() => {
+			const now = parseFloat(document.querySelector('#playback .time').textContent);
+			lags.set(now, 200 * now - document.getElementById('scene').textContent.match(/committed through (\d+)/)[1]);
+		}).observe(document.getElementById('playback'), { subtree: true, childList: true, characterData: true });
+		host.perform('rate 1000000');
+		host.perform('play');
+		return true;
+	})()`)
+	p.Wait("twenty moments", "lags.size >= 20")
+	if spread := drive.Eval[float64](p, "Math.max(...lags.values()) - Math.min(...lags.values())"); spread > 8 {
+		t.Errorf("the log was up to %.0f entries behind the clock", spread)
+	}
+}
+
 func TestAFigureFiresTheSimulatorsEvents(t *testing.T) {
 	t.Parallel()
 	p, _ := openFigures(t, `<etcd-scope id="one" view="keys" controls="play"></etcd-scope>`, drive.Setting{})

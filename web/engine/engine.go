@@ -78,7 +78,8 @@ type making struct {
 	panel    time.Time // when there was a frame with the content of the panel
 	timeline wire.Timeline
 	view     *viewdef.View // whose model was sent last
-	outline  string        // of the frame that had it
+	entry    uint64        // the newest log entry at that moment
+	health   []wire.Health // at that moment
 }
 
 // frameInterval bounds how often a frame is made while playing.

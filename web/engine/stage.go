@@ -79,32 +79,40 @@ func (e *Engine) project(f *wire.Frame) {
 	if e.play.Job != nil {
 		lens.Pace.Rate = math.MaxInt64
 	}
-	outline := outlineOf(f, !v.Costly && (len(f.Loads) == 0 || e.run.World().Leader() == nil))
-	if !lens.Still || lens.Pace.Rate < view.Readable && !v.Costly || e.made.view != v || e.made.outline != outline {
+	steady := slices.EqualFunc(f.Health, e.made.health, func(a, b wire.Health) bool { return a.Tone == b.Tone })
+	if !lens.Still || e.made.view != v || !steady || e.followable(f) {
 		m := e.play.Model()
 		m.Project(e.run, lens)
 		data, err := wire.Encode(m)
 		if err != nil {
 			panic(err) // a test encodes every view's model
 		}
-		f.Model, e.made.view, e.made.outline = &wire.Content{Data: data}, v, outline
+		f.Model, e.made.view, e.made.entry, e.made.health = &wire.Content{Data: data}, v, newestEntry(f), f.Health
 	}
 	if !s.noTables && (!fast || !e.lens.Still) {
 		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
 	}
 }
 
-// outlineOf sums up a frame. When that changes, the view's model is sent at once, so that it never contradicts the
-// header or the members that are drawn beside it.
-func outlineOf(f *wire.Frame, withLogs bool) string {
-	var b []byte
-	for _, h := range f.Health {
-		b = append(b, byte(h.Tone))
+// followable reports whether the view is worth renewing in every frame. The page shows a new moment only with a new
+// model, so when the view is held, the caption, the clock and the cluster's health are held with it.
+func (e *Engine) followable(f *wire.Frame) bool {
+	switch v := e.play.View; {
+	case v.Costly || e.play.Job != nil:
+		return false
+	case e.lens.Pace.Rate < view.Readable:
+		return true
+	case !v.Network:
+		return false
 	}
-	for _, m := range f.Members {
-		if b = append(b, byte(m.Role), byte(m.Term)); withLogs {
-			b = append(b, byte(m.Last), byte(m.Commit), byte(m.Applied), byte(m.Disk.Entries))
-		}
+	// Nobody can read a log that grows by more than an entry per frame, but a slow message still has to be drawn.
+	return newestEntry(f) <= e.made.entry+1 ||
+		slices.ContainsFunc(f.Messages, func(m wire.Message) bool { return m.Part != wire.TooBrief })
+}
+
+func newestEntry(f *wire.Frame) (index uint64) {
+	for i := range f.Members {
+		index = max(index, f.Members[i].Last)
 	}
-	return string(b)
+	return index
 }

@@ -54,6 +54,9 @@ func summarize(f *wire.Frame) health {
 	return s
 }
 
+// Verdict returns the cluster's health in a word, which is all that Bar shows of it.
+func Verdict(f *wire.Frame) string { return summarize(f).word }
+
 func (s health) headline() h.Node { return h.El("b", h.El("i", h.Decorative()), s.word) }
 
 // Health returns the button that shows the cluster's health.

@@ -37,18 +37,17 @@ func (s *Shell) repaint() {
 
 func (s *Shell) resized() {
 	if s.stage.Measure(); s.env.Frame != nil {
-		s.drawStage(s.env.Frame)
-		s.schedule.paintMoment()
+		s.schedule.paintStage()
 		s.env.Motion.Call("again")
 	}
 }
 
 // drawStage lays out the view, and leaves the page as it is.
-func (s *Shell) drawStage(f *wire.Frame) {
-	if err := s.stage.Draw(f); err != nil {
+func (s *Shell) drawStage(*wire.Frame) {
+	if err := s.stage.Draw(s.moment); err != nil {
 		s.loop.fail(err.Error())
 	} else {
-		s.schedule.due |= 1 << partMoment
+		s.schedule.due |= afterDrawing
 	}
 }
 
@@ -58,10 +57,12 @@ const spokenEvery = 1000
 // paintMoment shows the view that has been drawn, together with everything else that says what is happening in it: the
 // health in the header, the clock and the caption. So they agree however far the page lags behind the engine.
 func (s *Shell) paintMoment(*wire.Frame) {
-	f := s.stage.Show()
+	previous, f := s.shown, s.stage.Show()
 	s.shown = f
 	s.env.Paint("health", header.Health(f))
-	s.paintBar()
+	if previous == nil || header.Verdict(f) != header.Verdict(previous) {
+		s.paintBar()
+	}
 	s.timeline.PaintControls(f)
 	p := s.stage.Picture()
 	if s.welcome && f.View == registry.All[0].ID {

@@ -72,18 +72,20 @@ func (s *Shell) complete(f *wire.Frame, full bool) (ok bool) {
 // the next animation frames. So do the parts of the first frame, each of which creates many elements.
 func (s *Shell) show(f *wire.Frame) {
 	first := s.env.Frame == nil
-	s.env.Frame = f
-	if s.schedule.due |= allParts &^ (1 << partStage); first || s.stage.Outdated(f) {
+	if s.env.Frame = f; first || f.Model != s.moment.Model {
+		s.moment = f
 		s.schedule.due |= 1 << partStage
+	} else if f.Playback.Playing && f.Playback.Working == "" {
+		return // The rest of the page waits for the view.
 	}
+	s.schedule.due |= allParts &^ (1 << partStage)
 	s.input.stepped = s.input.stepped || s.loop.asked(wire.Step, wire.Jump)
 	s.sidebar.Follow(f)
 	switch {
 	case !first && !f.Playback.Playing:
 		s.schedule.paintAll()
 	case first || len(s.loop.sent) > 0:
-		s.schedule.paint(partStage)
-		s.schedule.paintMoment()
+		s.schedule.paintStage()
 		if s.loop.asked(wire.Panel, wire.Select) {
 			s.schedule.paintAll()
 		}

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"math/bits"
+
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -23,6 +25,7 @@ type schedule struct {
 const (
 	partStage  = iota // lays out the view
 	partMoment        // shows that
+	partSpots         // lays invisible buttons over it
 	partTable
 	partEvents
 	partOverlays
@@ -30,7 +33,8 @@ const (
 	partTimeline
 	partCount
 
-	allParts = (1<<partCount - 1) &^ (1 << partMoment) // which becomes due when the stage has been drawn
+	afterDrawing = 1<<partMoment | 1<<partSpots // become due when the view has been laid out
+	allParts     = (1<<partCount - 1) &^ afterDrawing
 )
 
 // budget is how long the parts may take together in one animation frame, in ms. A slower part is painted alone.
@@ -54,17 +58,17 @@ func (s *schedule) paintSome() {
 	}
 }
 
-// paintMoment shows the stage if it has been drawn.
-func (s *schedule) paintMoment() {
-	if s.due>>partMoment&1 != 0 {
-		s.paint(partMoment)
+// paintStage lays out the view and shows it, without waiting for an animation frame.
+func (s *schedule) paintStage() {
+	for s.paint(partStage); s.due&afterDrawing != 0; {
+		s.paint(s.next())
 	}
 }
 
 // next alternates between the stage and the other parts.
 func (s *schedule) next() int {
-	if s.due>>partMoment&1 != 0 {
-		return partMoment
+	if rest := s.due & afterDrawing; rest != 0 {
+		return bits.TrailingZeros(rest)
 	}
 	others := s.due &^ (1 << partStage)
 	if others == 0 || !s.stageLast && s.due != others {
@@ -79,7 +83,7 @@ func (s *schedule) next() int {
 
 func (s *schedule) paint(part int) {
 	s.due &^= 1 << part
-	if s.stageLast = part <= partMoment; !s.stageLast {
+	if s.stageLast = part <= partSpots; !s.stageLast {
 		s.turn = part
 	}
 	start := dom.Now()

@@ -55,6 +55,7 @@ type Shell struct {
 	catalog      wire.Catalog
 	welcome      bool        // the first screen is shown
 	file         string      // the name of the file whose run is being opened
+	moment       *wire.Frame // the newest frame that came with the view's model
 	shown        *wire.Frame // on the stage
 	summarizedAt float64     // when the text alternative was last written
 }
@@ -67,10 +68,10 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	env.Perform, env.Ask = s.perform, s.ask
 	s.sidebar = sidebar.New(env, tables)
 	s.class = classroom.New(env, func() string { return s.keeper.Link() })
-	s.schedule = schedule{env: env, blank: allParts | 1<<partMoment, ready: s.ready, parts: [...]func(*wire.Frame){
-		partStage: s.drawStage, partMoment: s.paintMoment,
+	s.schedule = schedule{env: env, blank: allParts | afterDrawing, ready: s.ready, parts: [...]func(*wire.Frame){
+		partStage: s.drawStage, partMoment: s.paintMoment, partSpots: func(*wire.Frame) { s.stage.PaintSpots() },
 		partTable: s.sidebar.PaintTable, partEvents: s.sidebar.PaintEvents, partOverlays: s.paintOverlays,
-		partHeader: s.paintHeader, partTimeline: func(f *wire.Frame) { s.timeline.Paint(f) }}}
+		partHeader: s.paintHeader, partTimeline: func(*wire.Frame) { s.timeline.Paint(s.moment) }}}
 	s.loop.start(env, &s.schedule, s.sidebar.NeedsTables, s.received)
 	s.stage = stage.New(env, func(sides [][]string) { s.forms.Preview(sides) })
 	s.menu, s.forms, s.timeline, s.console = menu.New(env), forms.New(env, s.stage), timeline.New(env), console.New(env)

@@ -1,10 +1,12 @@
 package stage
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -20,8 +22,8 @@ type Stage struct {
 	size   scene.Size  // of the canvas, in CSS pixels
 
 	view    string
-	encoded *wire.Content // the model as it arrived
 	model   viewdef.Model
+	catalog *tr.Catalog      // the language that it has been drawn in
 	picture *picture.Picture // nil before the first frame
 	fitted  fit
 
@@ -77,12 +79,14 @@ func (s *Stage) Measure() { s.size = scene.Size{W: s.canvas.OffsetWidth(), H: s.
 
 // Draw lays out a frame, for Show to put on the page.
 func (s *Stage) Draw(f *wire.Frame) error {
-	if f.Model != s.encoded {
+	// A model caches parts of its layout, so it is kept while the run plays and doesn't change it.
+	if !f.Playback.Playing || f.View != s.view || s.catalog != s.env.Catalog ||
+		!bytes.Equal(f.Model.Data, s.frame.Model.Data) {
 		model, err := registry.Decode(f)
 		if err != nil {
 			return err
 		}
-		s.model, s.encoded = model, f.Model
+		s.model, s.catalog = model, s.env.Catalog
 	}
 	if s.size.W == 0 {
 		s.Measure()
@@ -112,14 +116,8 @@ func (s *Stage) Show() *wire.Frame {
 		s.layers[i].show()
 	}
 	s.routeMessages(s.frame)
-	s.paintOverlay()
+	s.paintMachines()
 	return s.frame
-}
-
-// Outdated reports whether a frame would change the picture. Most views show only their model, which the engine leaves
-// out of most frames while the run plays fast.
-func (s *Stage) Outdated(f *wire.Frame) bool {
-	return f.Model != s.encoded || s.picture.Network != nil || !f.Playback.Playing
 }
 
 // switchTo clears the stage for another view, whose shapes may have the same IDs.
@@ -195,12 +193,16 @@ func (l *layer) show() {
 	}
 }
 
-func (s *Stage) paintOverlay() {
+func (s *Stage) paintMachines() {
+	s.env.Paint("machines", Machines(s.frame, s.picture.Network, s.machineStop))
+}
+
+// PaintSpots lays the buttons and the slider over the picture. They are invisible, so they may follow a frame later.
+func (s *Stage) PaintSpots() {
 	spots, hadFocus := s.picture.Spots, s.spotStop != "" && s.env.El("spots").Contains(dom.Focused())
 	if allows := s.env.Allows; allows != nil {
 		spots = slices.DeleteFunc(slices.Clone(spots), func(spot picture.Spot) bool { return !allows(spot.Action) })
 	}
-	s.env.Paint("machines", Machines(s.frame, s.picture.Network, s.machineStop))
 	s.env.Paint("spots", Spots(spots, s.spotStop))
 	s.env.Paint("handle", Slider(s.picture.Handle))
 	if hadFocus && !s.canvas.Contains(dom.Focused()) { // The spot has moved in the document, or is gone.
@@ -214,7 +216,8 @@ func (s *Stage) focused(e dom.Event) {
 	stop := func(current *string, attribute string) {
 		if key := e.Target().GetAttribute(attribute); key != "" && key != *current {
 			*current = key
-			s.paintOverlay()
+			s.paintMachines()
+			s.PaintSpots()
 		}
 	}
 	stop(&s.machineStop, "data-m")

@@ -23,7 +23,7 @@ import (
 
 // View is the Cluster view.
 var View = viewdef.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []string{"log", "start"}, Pace: 100,
-	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
+	Network: true, Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {

@@ -20,7 +20,7 @@ const (
 	cellGap   = 6.0
 )
 
-// drawnLog is the log as it was last drawn. Under load, most frames move only messages.
+// drawnLog is the log as it was last drawn. Most frames change only messages and timers.
 type drawnLog struct {
 	box    scene.Rect
 	shapes []scene.Shape
@@ -101,11 +101,21 @@ func (m *Model) column(g *grid, index uint64) int {
 }
 
 // id identifies an entry's shapes from one frame to the next.
-func (m *Model) id(index uint64) string {
+func (m *Model) id(g *grid, index uint64) string {
 	if m.Racing {
-		return "slot " + text.Decimal(int64(index-m.First))
+		return "slot " + text.Decimal(int64(m.column(g, index)))
 	}
 	return text.Decimal(int64(index))
+}
+
+// begin starts a shape that glides, unless entries race by. No transition would finish then, so the commit line and the
+// colors would never match the entries.
+func (m *Model) begin(c *picture.Canvas, id string, x, y float64) {
+	if m.Racing {
+		c.Begin("racing " + id)
+	} else {
+		c.BeginAt(id, x, y)
+	}
 }
 
 // shown returns the indexes that have a column of their own.
@@ -119,7 +129,7 @@ func (m *Model) shown(g *grid) (indexes []uint64) {
 func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom float64) {
 	if k := m.column(g, m.Count.Entry); m.Count.Entry > m.Commit && k >= 0 && k < g.columns {
 		first := g.cell(0, k)
-		c.BeginAt("pending", first.X, g.top)
+		m.begin(c, "pending", first.X, g.top)
 		c.Box(scene.Rect{X: first.X - 3, Y: g.top - 22, W: first.W + 6, H: bottom - g.top + 24}, 8,
 			picture.Paint{Fill: picture.DataSoft})
 	}
@@ -134,7 +144,7 @@ func (m *Model) drawColumns(c *picture.Canvas, g *grid, corner string, bottom fl
 	}
 	for _, index := range m.shown(g) {
 		cell, number := g.cell(0, m.column(g, index)), text.Decimal(int64(index))
-		c.BeginAt("index "+m.id(index), cell.X, g.top)
+		m.begin(c, "index "+m.id(g, index), cell.X, g.top)
 		c.Write(cell.X+cell.W/2, g.top-10, number, picture.Tick.Centered())
 	}
 }
@@ -169,7 +179,7 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	}
 	for _, index := range m.shown(g) {
 		if cell := row.Cells[index-m.First]; cell.State != Absent {
-			m.drawCell(c, i, index, g.cell(i, m.column(g, index)))
+			m.drawCell(c, g, i, index)
 		}
 	}
 }
@@ -190,7 +200,8 @@ func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {
 	}
 }
 
-func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rect) {
+func (m *Model) drawCell(c *picture.Canvas, g *grid, row int, index uint64) {
+	box := g.cell(row, m.column(g, index))
 	name, cell := m.Rows[row].Name, m.Rows[row].Cells[index-m.First]
 	fill, ink := picture.Term(cell.Term)
 	var label Label
@@ -211,8 +222,8 @@ func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rec
 		paint, ink, state = picture.Paint{Fill: picture.Soft, Stroke: picture.Edge, Width: 1}, picture.Muted,
 			tr.T("in snapshot")
 	}
-	id := name + " entry " + m.id(index)
-	c.BeginAt(id, box.X, box.Y)
+	id := name + " entry " + m.id(g, index)
+	m.begin(c, id, box.X, box.Y)
 	c.Box(box, 7, paint)
 	code, whole := picture.Code.Sized(12).In(ink).Centered(), label.Head+label.Tail
 	x, middle, width := box.X+box.W/2, box.Y+box.H/2, box.W-6
@@ -241,7 +252,7 @@ func (m *Model) drawCell(c *picture.Canvas, row int, index uint64, box scene.Rec
 func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom float64) float64 {
 	if m.Commit > 0 && len(m.Rows[0].Cells) > 0 {
 		x := g.cell(0, min(max(m.column(g, m.Commit)+1, 0), g.columns)).X - cellGap/2
-		c.BeginAt("commit line", x, g.top)
+		m.begin(c, "commit line", x, g.top)
 		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
 		for row := range m.Rows {
 			if gap := g.cell(row, 0); m.diverges(row) { // What this row has before the line is not what was committed.

@@ -24,6 +24,8 @@ type View struct {
 	Occasional bool
 	// Costly views are projected only a few times a second while the run plays.
 	Costly bool
+	// Network views draw the frame's messages and timers, so they change even while the cluster is idle.
+	Network bool
 	// Pace is how long a message takes to arrive at the automatic speed, in percent of the time in the Cluster view.
 	// Views that do not draw messages have no reason to wait for them.
 	Pace int64
