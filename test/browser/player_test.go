@@ -100,3 +100,15 @@ func TestAFigureFiresTheSimulatorsEvents(t *testing.T) {
 	drive.Eval[bool](p, "one.pause().then(() => true)")
 	p.Wait("the pause", "heard.has('pause')")
 }
+
+func TestANarrowEmbedsLinkCoversNoButtonOfALesson(t *testing.T) {
+	t.Parallel()
+	for lesson, last := range map[string]string{"S4": "[data-lesson=explain]", "O1": "[data-on-call=true]"} {
+		p := openEmbed(t, `controls="basic" lesson="`+lesson+`"`)
+		drive.Eval[bool](p, "(one.style.width = '390px', true)")
+		p.WaitInFrame("the page without a picture", `innerWidth <= 390 && (document.querySelector('#app`+last+`') ||
+			document.querySelectorAll('.options button, .lesson-foot .primary').forEach((b) => b.click()))`)
+		p.WaitInFrame("room for the link", `[...document.querySelectorAll('.drawer-head button')].every((b) =>
+			b.getBoundingClientRect().right <= document.querySelector('.way-out').getBoundingClientRect().left)`)
+	}
+}
