@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -304,7 +305,8 @@ func describeClient(w *world.World, r *journal.Record) sentence {
 		case op.Outcome == client.Acknowledged:
 			s := say("%v receives the response: %s.", h, clipTo(result(op), 40))
 			if since, ok := safeSince(w, op); ok { // a phone has room for the first line only
-				return s.and("Safe since %s.", text.Clock(since)).so(tr.T("That is when a quorum had the write on disk."))
+				return s.and("The write was committed at %s.", text.Clock(since)).
+					so(tr.T("That is when a quorum had it on disk."))
 			}
 			return s
 		case op.Outcome == client.Indeterminate:
@@ -524,11 +526,11 @@ func names(w *world.World, h sim.Host, from, to raft.Index) bool {
 		if w == nil || i == 0 {
 			return false
 		}
-		e, ok := entryAt(w.Members()[h.Number()-1], i)
+		e, ok := readings.EntryAt(w.Members()[h.Number()-1], i)
 		if !ok || e.Type != raft.EntryNormal {
 			return false
 		}
-		_, c, err := decodeEntry(&e)
+		_, c, err := readings.DecodeEntry(&e)
 		if _, publish := c.(api.Publish); err != nil || !publish {
 			return false
 		}

@@ -35,9 +35,11 @@ func nameOf(w *world.World, m *etcd.Member) string {
 	return ""
 }
 
-// believes reports whether a member takes itself for the leader although a later term has begun.
+// believes reports whether a member takes itself for the leader although it is being replaced. A later term alone does
+// not show that: without pre-vote, an isolated member raises its term while the leader carries on with its quorum.
 func believes(w *world.World, m *etcd.Member) bool {
-	return m.Leads() && m.Node().Term() < fact.MaxTerm(w)
+	need, _ := quorum(w)
+	return m.Leads() && m.Node().Term() < fact.MaxTerm(w) && (m != w.Leader() || reached(w, m) < need)
 }
 
 // hostOf returns the name of the member with an ID; "" for none.

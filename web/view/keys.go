@@ -238,7 +238,7 @@ func pending(m *etcd.Member) []change {
 		if !ok || e.Type != raft.EntryNormal || len(e.Data) == 0 {
 			continue
 		}
-		if _, call, err := decodeEntry(&e); err == nil {
+		if _, call, err := readings.DecodeEntry(&e); err == nil {
 			list = append(list, changes(call)...)
 		}
 	}

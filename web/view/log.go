@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -83,7 +84,7 @@ func startUp(w *world.World) (begun, same uint64) {
 		}
 	}
 	for longest != nil {
-		e, ok := entryAt(longest, raft.Index(begun+1))
+		e, ok := readings.EntryAt(longest, raft.Index(begun+1))
 		if !ok || !ofStart(&e) {
 			break
 		}
@@ -142,17 +143,9 @@ func onItsWay(w *world.World, h sim.Host) (from, to uint64) {
 	return from, to
 }
 
-// entryAt returns a member's entry; of one that is down, what its disk holds.
-func entryAt(m *etcd.Member, i raft.Index) (raft.Entry, bool) {
-	if m.Up() {
-		return m.Node().EntryAt(i)
-	}
-	return m.Directory().WAL().EntryAt(i)
-}
-
 func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 	m := w.Members()[h.Number()-1]
-	e, ok := entryAt(m, i)
+	e, ok := readings.EntryAt(m, i)
 	c := wire.Cell{Index: uint64(i)}
 	if !ok {
 		if i > 0 && i <= lastIndex(m) {
@@ -162,8 +155,8 @@ func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 		return c
 	}
 	c.Term, c.Kind, c.State = uint64(e.Term), wire.NormalEntry, entryState(w, m, &e)
-	whole, brief := entryWords(&e)
-	c.Text = brief
+	whole, label := entryWords(&e), readings.EntryLabel(&e)
+	c.Text = clipTo(label.Head+label.Tail, cellMost)
 	switch {
 	case e.Type != raft.EntryNormal:
 		c.Kind = wire.ConfEntry
@@ -207,7 +200,7 @@ func committed(w *world.World, e *raft.Entry) bool {
 		if m.Up() {
 			known = m.Node().Commit()
 		}
-		if x, ok := entryAt(m, e.Index); ok && x.Term == e.Term && e.Index <= known {
+		if x, ok := readings.EntryAt(m, e.Index); ok && x.Term == e.Term && e.Index <= known {
 			return true
 		}
 	}

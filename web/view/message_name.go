@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -182,7 +183,7 @@ func entryText(e *raft.Entry) string {
 	case len(e.Data) == 0:
 		return tr.T("new term")
 	}
-	_, c, err := decodeEntry(e)
+	_, c, err := readings.DecodeEntry(e)
 	if err != nil {
 		return tr.T("unreadable")
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
-	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -22,13 +21,7 @@ func justElected(t *testing.T, seed int, fault string) *run.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	command, err := script.Parse(fault)
-	if err == nil {
-		err = r.Do(command)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	give(t, r, fault)
 	for r.World().Leader() == nil {
 		r.Advance(10*sim.Second, 1)
 	}
@@ -71,5 +64,22 @@ func TestACaptionCallsOnlyTheLeaderLeader(t *testing.T) {
 		if strings.Contains(said, "to leader") != (m == w.Leader()) {
 			t.Errorf("with %s as leader: %s", hostOf(w.Leader().ID()), said)
 		}
+	}
+}
+
+func TestAnIsolatedMembersTermDoesNotDeposeTheLeader(t *testing.T) {
+	c, err := config.Parse([]config.Pair{{Key: "pre-vote", Value: "false"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := run.New(c, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	give(t, r, "split n1,n2 | n3")
+	r.Advance(5*sim.Second, 1<<20)
+	all := members(r.World())
+	if leader := all[r.World().Leader().ID().Machine()-1]; leader.Believes || leader.Term >= all[2].Term {
+		t.Errorf("in term %d, the leader says %q, and n3 is in term %d", leader.Term, leader.Note.Text, all[2].Term)
 	}
 }

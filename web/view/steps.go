@@ -70,7 +70,7 @@ func writeStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 		r := j.At(seq)
 		switch {
 		case r.Kind == journal.AtClient && r.Client.Kind == client.Returned && r.Client.Operation.Request.ID == id:
-			if w.Now()-r.At > stepsStay {
+			if w.Now()-r.At > stepsStay || r.Client.Operation.Outcome != client.Acknowledged {
 				return nil
 			}
 			done[5] = true
@@ -101,7 +101,7 @@ func writeStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 // electionStepsFrom follows an election from the record of a member's timeout on.
 func electionStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 	j := w.Journal()
-	done := [len(electionSteps)]bool{true}
+	done, subject := [len(electionSteps)]bool{true}, j.At(from).Where
 	for seq := from + 1; seq < j.Next(); seq++ {
 		r := j.At(seq)
 		if r.Kind != journal.AtMember || r.Member.Kind != etcd.RaftEvent {
@@ -114,8 +114,12 @@ func electionStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 			if w.Now()-r.At > stepsStay {
 				return nil
 			}
-			done[1], done[2], done[3] = true, true, true
+			done[1], done[2], done[3], subject = true, true, true, r.Where
 		}
+	}
+	need, _ := quorum(w)
+	if m := w.Members()[subject.Number()-1]; !m.Up() || m.Paused() || done[3] && (!m.Leads() || reached(w, m) < need) {
+		return nil // A fault has undone what the steps would show as achieved.
 	}
 	return stepList(electionSteps[:], done[:])
 }

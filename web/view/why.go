@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -441,11 +442,11 @@ func whyEntry(w *world.World, h sim.Host, i raft.Index) *wire.Why {
 		return nil
 	}
 	m := w.Members()[h.Number()-1]
-	e, ok := entryAt(m, i)
+	e, ok := readings.EntryAt(m, i)
 	if !ok {
 		return nil
 	}
-	whole, _ := entryWords(&e)
+	whole := entryWords(&e)
 	c := &wire.Why{Title: tr.T("Entry %d of term %d: %s", i, e.Term, whole), At: -1}
 	holders := holding(w, e)
 	need, of := quorum(w)

@@ -1,5 +1,5 @@
-// Package readings reads the store, the watches and the metrics from a world. A view and the detail table beside it
-// both start from these values, so they cannot disagree.
+// Package readings reads the log, the store, the watches and the metrics from a world. A view and the detail table
+// beside it both start from these values, so they cannot disagree.
 package readings
 
 import (

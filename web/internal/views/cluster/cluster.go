@@ -101,6 +101,10 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 			Label: tr.T("no quorum: %d of %d", running, m.Voters)}
 		if region.Quorum {
 			region.Label = tr.T("has quorum: %d of %d", running, m.Voters)
+			leads := func(m wire.Member) bool { return m.Role == wire.RoleLeader && slices.Contains(side, m.Name) }
+			if !slices.ContainsFunc(c.Frame.Members, leads) {
+				region.Label = tr.T("quorum, no leader")
+			}
 		}
 		c.Network.Regions = append(c.Network.Regions, region)
 	}

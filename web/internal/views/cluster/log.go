@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -204,7 +205,7 @@ func (m *Model) drawCell(c *picture.Canvas, g *grid, row int, index uint64) {
 	box := g.cell(row, m.column(g, index))
 	name, cell := m.Rows[row].Name, m.Rows[row].Cells[index-m.First]
 	fill, ink := picture.Term(cell.Term)
-	var label Label
+	var label readings.Label
 	if cell.Term > 0 {
 		label = m.Labels[cell.Label]
 	}

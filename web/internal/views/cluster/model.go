@@ -1,18 +1,11 @@
 package cluster
 
 import (
-	"strings"
-
-	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -25,12 +18,11 @@ type Model struct {
 	First   uint64   // the index of each row's first cell
 	Commit  uint64
 	Rows    []Row
-	Labels  []Label
+	Labels  []readings.Label
 	Count   Count
 	Racing  bool // entries go by too fast to follow, so the cells stay in place and cannot be clicked
 
-	decoder etcd.Twins
-	drawn   drawnLog
+	drawn drawnLog
 }
 
 // Row is one member's log, and the result of applying it.
@@ -39,8 +31,8 @@ type Row struct {
 	Role     wire.Role
 	Term     uint64
 	Cells    []Cell
-	Applied  Label // the last change to its keys
-	Revision int64 // 0: the member is down
+	Applied  readings.Label // the last change to its keys
+	Revision int64          // 0: the member is down
 }
 
 // Cell is one entry of one member.
@@ -62,9 +54,6 @@ const (
 	Committed
 	InSnapshot
 )
-
-// Label says what an entry does, in two parts that can be set on one line or two.
-type Label struct{ Head, Tail string }
 
 // Count counts members toward quorum: acknowledgments of an entry, or votes in an election.
 type Count struct {
@@ -99,12 +88,14 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		for _, cell := range from.Cells {
 			id := [2]uint64{cell.Index, cell.Term}
 			if _, known := labels[id]; !known && cell.Term > 0 {
-				labels[id], m.Labels = len(m.Labels), append(m.Labels, m.label(member, raft.Index(cell.Index)))
+				entry, _ := readings.EntryAt(member, raft.Index(cell.Index))
+				labels[id], m.Labels = len(m.Labels), append(m.Labels, readings.EntryLabel(&entry))
 			}
 			row.Cells = append(row.Cells, Cell{State: stateOf(&cell), Term: cell.Term, Label: labels[id]})
 		}
 		if member.Up() {
-			row.Term, row.Revision, row.Applied = uint64(member.Node().Term()), member.Store().Revision(), applied(member)
+			row.Term, row.Revision = uint64(member.Node().Term()), member.Store().Revision()
+			row.Applied = readings.LastChange(member)
 		}
 		m.Rows = append(m.Rows, row)
 	}
@@ -124,100 +115,6 @@ func stateOf(c *wire.Cell) State {
 		return OnDisk
 	}
 	return Committed
-}
-
-func applied(m *etcd.Member) (last Label) {
-	for change := range m.Store().Changes(m.Store().Revision()) {
-		if change.Deleted {
-			return Label{"del ", inspect.LastSegment(change.KV.Key)}
-		}
-		if strings.HasPrefix(change.KV.Key, "/registry/") && len(change.KV.Value) > 100 {
-			return transactionLabel(change.KV.Key)
-		}
-		return putLabel(change.KV.Key, change.KV.Value)
-	}
-	if keys := m.Store().Len(); m.Store().Revision() > 1 { // The change is gone, after a compaction or a restore.
-		return Label{Head: tr.N(keys, "%d key", "%d keys", keys)}
-	}
-	return last
-}
-
-func putLabel(key, value string) Label {
-	return Label{inspect.LastSegment(key), "=" + inspect.Value(value)}
-}
-
-func (m *Model) label(member *etcd.Member, index raft.Index) Label {
-	entry, _ := member.Directory().WAL().EntryAt(index)
-	if member.Up() {
-		entry, _ = member.Node().EntryAt(index)
-	}
-	if entry.Type != raft.EntryNormal {
-		return membershipLabel(&entry)
-	}
-	if len(entry.Data) == 0 {
-		return Label{Head: tr.T("new leader")}
-	}
-	_, call, err := m.decoder.Decode(&entry)
-	if err != nil {
-		return Label{Head: tr.T("unreadable")}
-	}
-	return callLabel(call)
-}
-
-func callLabel(call api.Call) Label {
-	switch c := call.(type) {
-	case api.Put:
-		return putLabel(c.Key, c.Value)
-	case api.DeleteRange:
-		return Label{"del ", inspect.LastSegment(c.Key)}
-	case api.Compaction:
-		return Label{"compact ", text.Decimal(c.Revision)}
-	case api.Txn:
-		for _, op := range c.Success {
-			switch op := op.(type) {
-			case api.Put:
-				return transactionLabel(op.Key)
-			case api.DeleteRange:
-				return transactionLabel(op.Key)
-			}
-		}
-		return Label{Head: "txn"}
-	case api.Alarm:
-		return Label{"alarm ", [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
-	case api.Publish:
-		return Label{Head: tr.T("%s is up", c.Name)}
-	case api.ClusterVersion:
-		return Label{"version ", c.Version}
-	}
-	return Label{Head: api.RowOf(call).Name}
-}
-
-// transactionLabel names a transaction by the first key that it writes, or by the Kubernetes object that is stored
-// there.
-func transactionLabel(key string) Label {
-	for _, r := range kubeapi.AllResources() {
-		if strings.HasPrefix(key, r.Prefix()) {
-			return Label{r.Names().Singular + " ", inspect.LastSegment(key)}
-		}
-	}
-	return Label{"txn ", inspect.LastSegment(key)}
-}
-
-func membershipLabel(e *raft.Entry) Label {
-	change, err := raft.DecodeConfChange(e)
-	if err != nil || len(change.Changes) == 0 {
-		return Label{Head: tr.T("members")}
-	}
-	name := sim.Member(change.Changes[0].ID.Machine()).String()
-	switch change.Changes[0].Type {
-	case raft.RemoveNode:
-		return Label{"remove ", name}
-	case raft.UpdateNode:
-		return Label{"update ", name}
-	case raft.AddLearner:
-		return Label{"learner ", name}
-	}
-	return Label{"add ", name}
 }
 
 // count returns what the leader has counted for its log. Without a leader it returns the votes of the best candidate.

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -220,7 +221,7 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect, prefixes []inspe
 	gutter, parts := 0.0, m.parts()
 	for i := range prefixes {
 		p := &prefixes[i]
-		if p.Name = inspect.Key(p.Name); p.Name == "" {
+		if p.Name = readings.Key(p.Name); p.Name == "" {
 			p.Name = tr.T("(no prefix)")
 		}
 		gutter = min(max(gutter, picture.Code.Sized(12).Width(p.Name)+10), box.W/2)

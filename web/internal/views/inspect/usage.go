@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
 // Usage says what a store's bytes are spent on. The pages in use are divided in proportion to the sizes of the keys and
@@ -65,7 +66,7 @@ func scan(s *mvcc.Store) []Prefix {
 	var list []Prefix
 	places, last := map[string]int{}, -1
 	of := func(key string) *Prefix {
-		if name := Directory(key); last < 0 || list[last].Name != name {
+		if name := readings.Directory(key); last < 0 || list[last].Name != name {
 			var known bool
 			if last, known = places[name]; !known {
 				last, places[name], list = len(list), len(list), append(list, Prefix{Name: name})

@@ -138,13 +138,13 @@ func covers(from, end, key string) bool {
 func subject(x *client.Watch) string {
 	switch key, end := x.Request.Key, x.Request.End; {
 	case end == "":
-		return tr.T("only key %s", Key(key))
+		return tr.T("only key %s", readings.Key(key))
 	case end == mvcc.FromKey && key <= mvcc.FromKey:
 		return tr.T("all keys")
 	case end == mvcc.PrefixEnd(key):
-		return Key(key) + "*"
+		return readings.Key(key) + "*"
 	}
-	return Key(x.Request.Key) + " …"
+	return readings.Key(x.Request.Key) + " …"
 }
 
 // received returns the newest events that a client has received for a watch.
@@ -154,9 +154,9 @@ func received(c *client.Client, id int64) (events []Event) {
 		r := all.Ref(i)
 		for k := len(r.Message.Events) - 1; r.Watch == id && k >= 0 && len(events) < eventsMost; k-- {
 			change := r.Message.Events[k]
-			e := Event{Revision: change.Revision.Main, Type: "DELETE", Key: Key(change.KV.Key)}
+			e := Event{Revision: change.Revision.Main, Type: "DELETE", Key: readings.Key(change.KV.Key)}
 			if !change.Deleted {
-				e.Type, e.Value = "PUT", Value(change.KV.Value)
+				e.Type, e.Value = "PUT", readings.Value(change.KV.Value)
 			}
 			events = append(events, e)
 		}

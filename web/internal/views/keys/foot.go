@@ -4,8 +4,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -47,7 +47,7 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect) {
 	choices, chosen := []action.Control{{Label: tr.T("latest"), Action: action.Adjust{Setting: setPrefix}}}, 0
 	used := picture.PillWidth(choices[0].Label)
 	for _, p := range m.Usage.Prefixes {
-		label := picture.Strong.FitEnd(inspect.Key(p.Name)+" · "+text.Grouped(int64(p.Keys)), box.W-100)
+		label := picture.Strong.FitEnd(readings.Key(p.Name)+" · "+text.Grouped(int64(p.Keys)), box.W-100)
 		if p.Name == "" || m.Prefix != "" && m.Prefix != p.Name || used+8+picture.PillWidth(label) > box.W {
 			continue
 		}

@@ -205,7 +205,7 @@ func (m *Model) chooseKeys(s *mvcc.Store, changes []change) (keys []string) {
 }
 
 func (m *Model) row(w *world.World, member *etcd.Member, key string, changes []change) Row {
-	s, row := member.Store(), Row{Key: inspect.Key(key)}
+	s, row := member.Store(), Row{Key: readings.Key(key)}
 	if len(key) <= exactMost {
 		row.Exact = key
 	}
@@ -214,7 +214,7 @@ func (m *Model) row(w *world.World, member *etcd.Member, key string, changes []c
 		first, last = m.Columns[0], m.Columns[len(m.Columns)-1]
 	}
 	if kv, found, _ := s.Get(key, max(first-1, m.Compacted)); found && kv.ModRevision < first {
-		row.Versions = append(row.Versions, Version{Revision: kv.ModRevision, Value: inspect.Value(kv.Value)})
+		row.Versions = append(row.Versions, Version{Revision: kv.ModRevision, Value: readings.Value(kv.Value)})
 	}
 	for _, c := range changes {
 		if c.key != key {
@@ -223,7 +223,7 @@ func (m *Model) row(w *world.World, member *etcd.Member, key string, changes []c
 		if n := len(row.Versions); n > 0 {
 			row.Versions[n-1].Until = c.Revision
 		}
-		c.Value = inspect.Value(c.Value)
+		c.Value = readings.Value(c.Value)
 		row.Versions = append(row.Versions, c.Version)
 	}
 	current, exists, _ := s.Get(key, 0) // the newest revision is always readable

@@ -181,7 +181,7 @@ func latestKeys(store *mvcc.Store) (keys []Key) {
 		}
 	}
 	add := func(kv *mvcc.KeyValue) bool {
-		name := inspect.Key(kv.Key)
+		name := readings.Key(kv.Key)
 		if !slices.ContainsFunc(keys, func(k Key) bool { return k.Name == name }) {
 			keys = append(keys, Key{name, kv.ModRevision, kv.Version == 0})
 		}
@@ -225,11 +225,11 @@ func nodes(w *world.World, store *mvcc.Store) (list []Node) {
 			}
 		}
 		for name := range strings.FieldsFuncSeq(names, func(r rune) bool { return r == ',' }) {
-			node(inspect.Key(name))
+			node(readings.Key(name))
 		}
 	}
 	eachPod(w, store, func(o *kubeapi.Object) {
-		n, pod := node(inspect.Key(o.Node)), Pod{inspect.Key(o.Name), inspect.Value(o.Phase)}
+		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
 		if o.Deleting {
 			pod.Phase = "Terminating"
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
 
@@ -98,7 +99,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 		}
 		j, first := w.Journal(), max(w.Journal().First(), 1)
 		fresh := tracer{began: done[i].At, commands: i + 1}
-		fresh.Command = inspect.Key(kubectlLine(done[i].Command))
+		fresh.Command = readings.Key(kubectlLine(done[i].Command))
 		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
 			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
 		if tried++; j.At(first).At <= fresh.began {
@@ -227,8 +228,8 @@ func (t *tracer) withEtcd(r *journal.Record) {
 				key = op.Key
 			}
 			if strings.HasPrefix(key, t.request.Type().Prefix()) && strings.HasSuffix(key, t.request.Name) &&
-				(t.Key == "" || t.Key == inspect.Key(key)) {
-				t.call, t.Key = request.ID, inspect.Key(key)
+				(t.Key == "" || t.Key == readings.Key(key)) {
+				t.call, t.Key = request.ID, readings.Key(key)
 				t.add(Stored, r, t.Key)
 			}
 		}

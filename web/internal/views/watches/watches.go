@@ -209,7 +209,7 @@ func kubeEvents(store *mvcc.Store, r kubeapi.Resource) (events []inspect.Event) 
 			kind = kubeapi.Added
 		}
 		events = append(events,
-			inspect.Event{Revision: c.Revision.Main, Type: kind.String(), Key: inspect.LastSegment(c.KV.Key)})
+			inspect.Event{Revision: c.Revision.Main, Type: kind.String(), Key: readings.LastSegment(c.KV.Key)})
 	}
 	return events[max(len(events)-eventsMost, 0):]
 }

@@ -1,4 +1,4 @@
-package view
+package readings
 
 import (
 	"sync"
@@ -11,10 +11,18 @@ import (
 // decoders keep the strings that large values share, so that drawing a log does not allocate them for every entry.
 var decoders = sync.Pool{New: func() any { return new(etcd.Twins) }}
 
-// decodeEntry returns the request that a normal entry with data proposes. Of a large value, show only the beginning and
+// DecodeEntry returns the request that a normal entry with data proposes. Of a large value, show only the beginning and
 // the length: see etcd.Twins.Decode.
-func decodeEntry(e *raft.Entry) (uint64, api.Call, error) {
+func DecodeEntry(e *raft.Entry) (uint64, api.Call, error) {
 	d := decoders.Get().(*etcd.Twins)
 	defer decoders.Put(d)
 	return d.Decode(e)
+}
+
+// EntryAt returns an entry of a member's log, from its disk if it is down.
+func EntryAt(m *etcd.Member, i raft.Index) (raft.Entry, bool) {
+	if m.Up() {
+		return m.Node().EntryAt(i)
+	}
+	return m.Directory().WAL().EntryAt(i)
 }

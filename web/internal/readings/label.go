@@ -1,0 +1,108 @@
+package readings
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// Label says what an entry does, in two parts that can be set on one line or two.
+type Label struct{ Head, Tail string }
+
+// LastChange labels the last change to a running member's keys.
+func LastChange(m *etcd.Member) (last Label) {
+	for change := range m.Store().Changes(m.Store().Revision()) {
+		if change.Deleted {
+			return Label{"del ", LastSegment(change.KV.Key)}
+		}
+		if strings.HasPrefix(change.KV.Key, "/registry/") && len(change.KV.Value) > 100 {
+			return transactionLabel(change.KV.Key)
+		}
+		return putLabel(change.KV.Key, change.KV.Value)
+	}
+	if keys := m.Store().Len(); m.Store().Revision() > 1 { // The change is gone, after a compaction or a restore.
+		return Label{Head: tr.N(keys, "%d key", "%d keys", keys)}
+	}
+	return last
+}
+
+func putLabel(key, value string) Label {
+	return Label{LastSegment(key), "=" + Value(value)}
+}
+
+// EntryLabel labels an entry of the log.
+func EntryLabel(entry *raft.Entry) Label {
+	if entry.Type != raft.EntryNormal {
+		return membershipLabel(entry)
+	}
+	if len(entry.Data) == 0 {
+		return Label{Head: tr.T("new leader")}
+	}
+	_, call, err := DecodeEntry(entry)
+	if err != nil {
+		return Label{Head: tr.T("unreadable")}
+	}
+	return callLabel(call)
+}
+
+func callLabel(call api.Call) Label {
+	switch c := call.(type) {
+	case api.Put:
+		return putLabel(c.Key, c.Value)
+	case api.DeleteRange:
+		return Label{"del ", LastSegment(c.Key)}
+	case api.Compaction:
+		return Label{"compact ", text.Decimal(c.Revision)}
+	case api.Txn:
+		for _, op := range c.Success {
+			switch op := op.(type) {
+			case api.Put:
+				return transactionLabel(op.Key)
+			case api.DeleteRange:
+				return transactionLabel(op.Key)
+			}
+		}
+		return Label{Head: "txn"}
+	case api.Alarm:
+		return Label{"alarm ", [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
+	case api.Publish:
+		return Label{Head: tr.T("%s is up", c.Name)}
+	case api.ClusterVersion:
+		return Label{"version ", c.Version}
+	}
+	return Label{Head: api.RowOf(call).Name}
+}
+
+// transactionLabel names a transaction by the first key that it writes, or by the Kubernetes object that is stored
+// there.
+func transactionLabel(key string) Label {
+	for _, r := range kubeapi.AllResources() {
+		if strings.HasPrefix(key, r.Prefix()) {
+			return Label{r.Names().Singular + " ", LastSegment(key)}
+		}
+	}
+	return Label{"txn ", LastSegment(key)}
+}
+
+func membershipLabel(e *raft.Entry) Label {
+	change, err := raft.DecodeConfChange(e)
+	if err != nil || len(change.Changes) == 0 {
+		return Label{Head: tr.T("members")}
+	}
+	name := sim.Member(change.Changes[0].ID.Machine()).String()
+	switch change.Changes[0].Type {
+	case raft.RemoveNode:
+		return Label{"remove ", name}
+	case raft.UpdateNode:
+		return Label{"update ", name}
+	case raft.AddLearner:
+		return Label{"learner ", name}
+	}
+	return Label{"add ", name}
+}

@@ -1,0 +1,21 @@
+package inspect
+
+import (
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/script"
+)
+
+// Calls reports whether a command makes a call of type T.
+func Calls[T api.Call](c script.Command) bool {
+	call, _ := c.(script.Call)
+	_, is := call.Call.(T)
+	return is
+}
+
+// MemberNumber returns the number in a member's name such as n2, or 0 if the text is no such name.
+func MemberNumber(name string) int {
+	if len(name) == 2 && name[0] == 'n' && '1' <= name[1] && name[1] <= '9' {
+		return int(name[1] - '0')
+	}
+	return 0
+}
