@@ -19,6 +19,9 @@ type mark struct {
 // lastCommitted returns the index of the last entry that anybody has taken for committed.
 func (s *Safety) lastCommitted() uint64 { return uint64(s.committed.Len()) - 1 }
 
+// Committed returns the highest index that any member has ever committed.
+func (s *Safety) Committed() uint64 { return s.lastCommitted() }
+
 // judgeCommit judges a member's commit index, and takes note of what is newly committed.
 func (s *Safety) judgeCommit(m *member, before View) *Violation {
 	commit := m.view.Commit

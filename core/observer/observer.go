@@ -91,6 +91,15 @@ func (o *Observer) Monitor() *monitor.Monitor { return &o.monitor }
 // Entries returns how many entries of logs the judges remember: no more than the members' disks hold.
 func (o *Observer) Entries() int { return o.judges.Safety.Entries() }
 
+// Committed returns the highest index that has been committed, even if the only member that knew it has crashed. It
+// returns 0 once a restore or a loss of data may have undone commits.
+func (o *Observer) Committed() uint64 {
+	if o.Lost() || o.Restored() {
+		return 0
+	}
+	return o.judges.Safety.Committed()
+}
+
 // MemberAdded makes room for the member of one more machine.
 func (o *Observer) MemberAdded() { o.judges.Add() }
 

@@ -58,7 +58,7 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 		s.enter("restart n2")
 		s.See("#health", "3 of 3 up")
 	}
-	drive.Eval[bool](s.Page, `(window.listed = () => +document.body.textContent.match(/Now: ([\d.]+) s/)[1],
+	drive.Eval[bool](s.Page, `(window.listed = () => parseFloat([...document.querySelectorAll('.ev')].at(-1).textContent),
 		window.before = listed(), true)`)
 	s.Wait("the events to get their turn, too", "listed() > before + 2")
 	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2,1 3,3,1" {
@@ -99,6 +99,16 @@ func TestAFigureFiresTheSimulatorsEvents(t *testing.T) {
 	p.Wait("the run to end", "heard.has('play') && heard.has('ended')")
 	drive.Eval[bool](p, "one.pause().then(() => true)")
 	p.Wait("the pause", "heard.has('pause')")
+}
+
+func TestANarrowEmbedShowsTheWholePictureOfAStep(t *testing.T) {
+	t.Parallel()
+	p := openEmbed(t, `controls="basic" lesson="S4"`)
+	drive.Eval[bool](p, "(one.style.width = '390px', true)")
+	p.WaitInFrame("a step", `innerWidth <= 390 && (document.querySelector('#app[data-lesson=do]') ||
+		document.querySelectorAll('.options button, [data-lesson=predict] .primary').forEach((b) => b.click()))`)
+	p.WaitInFrame("the last log", `document.querySelector('[data-id="row n3"]').getBoundingClientRect().bottom <=
+		document.querySelector('.drawer').getBoundingClientRect().top`)
 }
 
 func TestANarrowEmbedsLinkCoversNoButtonOfALesson(t *testing.T) {

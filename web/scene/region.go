@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -68,7 +69,8 @@ func (l *Layout) placesOf(names []string) (places []Place, together bool) {
 	return places, stretches <= 1
 }
 
-// regionLabels puts each region's label in the free place that is nearest to its members and not nearer to others.
+// regionLabels puts each region's label in the free place that is nearest to its members. A label with no room on
+// its own side is left out, because anywhere else it would describe the wrong members.
 func (d *drawing) regionLabels() {
 	const size, height, step = 12.5, 24.0, 10.0
 	l := d.layout
@@ -89,13 +91,16 @@ func (d *drawing) regionLabels() {
 				if cost >= least {
 					continue
 				}
-				if !slices.Contains(region.Members, l.nearest(at)) {
-					cost += 300
+				if d.covers(box) || l.onClient(box) || !d.within(region, at) {
+					continue
+				}
+				if !l.vacant(box) { // A member's note may appear there and displace it.
+					cost += 150
 				}
 				if cost < least && d.crossesCut(box) {
 					cost += 300
 				}
-				if cost < least && !d.covers(box) && l.vacant(box) {
+				if cost < least {
 					best, least = box, cost
 				}
 			}
@@ -115,13 +120,15 @@ func (d *drawing) regionLabels() {
 	}
 }
 
-// nearest returns the name of the member that is closest to a point.
-func (l *Layout) nearest(p Point) (name string) {
-	least := math.Inf(1)
-	for _, m := range l.Members {
-		if d := distance(p, m.At); d < least {
-			name, least = m.Name, d
-		}
-	}
-	return name
+// within reports whether a point belongs to a region: the nearest member does, and no line of the split is in between.
+func (d *drawing) within(region Region, p Point) bool {
+	nearest := slices.MinFunc(d.layout.Members, func(a, b Place) int {
+		return cmp.Compare(distance(p, a.At), distance(p, b.At))
+	})
+	left := func(a, b, c Point) bool { return (b.X-a.X)*(c.Y-a.Y) < (b.Y-a.Y)*(c.X-a.X) }
+	return slices.Contains(region.Members, nearest.Name) && !slices.ContainsFunc(d.cuts, func(c Path) bool {
+		endless := len(d.cuts) == 1 // One line divides the whole picture, however short it is drawn.
+		return left(c.A, c.B, p) != left(c.A, c.B, nearest.At) &&
+			(endless || left(p, nearest.At, c.A) != left(p, nearest.At, c.B))
+	})
 }

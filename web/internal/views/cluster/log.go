@@ -60,7 +60,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	corner := tr.T("log")
 	if box.H >= rows*leastRow+150 {
 		corner = tr.T("entry")
-		box = c.Heading(box, tr.T("Replicated log"), tr.T("An entry is committed once it is on a majority of disks."))
+		box = c.Heading(box, tr.T("Replicated log"), tr.T("The leader commits an entry once a majority confirms it."))
 	}
 	g := grid{left: box.X + 38, height: min(max((box.H-76)/rows, leastRow), 100)}
 	g.top = box.Y + 22 + max(box.H-76-rows*g.height, 0)/2

@@ -74,12 +74,19 @@ func concerns(c script.Command) bool {
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	w, log := r.World(), view.Log(r, lens)
+	m.Commit, m.Count = w.Observer().Committed(), count(w)
+	if next := m.Count.Entry; next > 0 && next < log.First && lens.Select.Of != wire.SelectEntry {
+		// Under load, the newest entries are only on the leader. Show those at the commit line instead.
+		lens.Select = wire.Selection{Of: wire.SelectEntry, Number: int64(next) + 3}
+		log = view.Log(r, lens)
+	}
 	m.Voters, m.Running = len(inspect.Voters(w)), nil
 	for _, h := range inspect.Running(w) {
 		m.Running = append(m.Running, h.String())
 	}
-	m.Racing = lens.Pace.Rate >= view.Readable && len(m.Rows) > 0 && log.First > m.First+uint64(len(m.Rows[0].Cells))
-	m.First, m.Commit, m.Rows, m.Labels, m.Count = log.First, 0, nil, nil, count(w)
+	const inSight = 5 // entries
+	m.Racing = lens.Pace.Rate >= view.Readable && len(m.Rows) > 0 && log.First > m.First+inSight
+	m.First, m.Rows, m.Labels = log.First, nil, nil
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
 		member := w.Members()[i]
@@ -132,7 +139,8 @@ func count(w *world.World) (t Count) {
 		return t
 	}
 	node := leader.Node()
-	t = Count{Counter: inspect.Host(w, leader).String(), Entry: uint64(min(node.Commit()+1, node.LastIndex()))}
+	next := max(uint64(node.Commit()), w.Observer().Committed()) + 1
+	t = Count{Counter: inspect.Host(w, leader).String(), Entry: min(next, uint64(node.LastIndex()))}
 	for _, id := range node.Conf().Voters {
 		if progress, ok := node.ProgressOf(id); ok && uint64(progress.Match) >= t.Entry {
 			t.Have++

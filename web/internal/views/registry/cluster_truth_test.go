@@ -1,0 +1,53 @@
+package registry_test
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+func TestASidesLabelIsOnThatSide(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("run until leader\nsplit n1,n2 | n3\nrun 1s")
+	drawn := 0
+	for height := 380.0; height <= 640; height += 10 {
+		p := u.draw(scene.Size{W: 390, H: height})
+		top, _ := p.Network.Member("n1")
+		other, _ := p.Network.Member("n2")
+		bottom, _ := p.Network.Member("n3")
+		if math.Abs(top.Y-other.Y) > 1 {
+			continue // The partition's line is not horizontal.
+		}
+		for _, l := range labelsOf(p) {
+			if strings.Contains(l.text, "quorum: ") {
+				drawn++
+				if below := l.box.Y > (top.Y+bottom.Y)/2; below != strings.HasPrefix(l.text, "no") {
+					t.Errorf("at a height of %v, %q is on the other side", height, l.text)
+				}
+			}
+		}
+	}
+	if drawn < 20 {
+		t.Errorf("only %d labels were drawn", drawn)
+	}
+}
+
+func TestACrashDoesNotUndoACommit(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("timeout n1\nrun 1s\nput image v2\nrun until n1.commit == 9 within 1s\ncrash n1")
+	u.sees("committed through 9")
+}
+
+func TestTheLogShowsTheEntryThatHoldsUpTheRest(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nrun 300ms")
+	u.sees("Entry 9 must reach")
+	for _, s := range u.draw(desktop).Shapes {
+		if s.ID == "n1 entry 9" {
+			return
+		}
+	}
+	t.Error("entry 9 is not drawn")
+}
