@@ -225,7 +225,7 @@ func TestTabStopsAreFew(t *testing.T) {
 		{"#table-log", kb.ArrowRight, "Clients"}, {"#table-clients", kb.ArrowLeft, "Log"},
 		{"#spots [tabindex='0']", kb.ArrowDown, ""}, {".hit-m", kb.ArrowRight, ""},
 		{"#tools button", kb.ArrowRight, "Crash leader"},
-		{"#panel .cell[tabindex='0']", kb.ArrowLeft, "a = 1"}, {"#events button[tabindex='0']", kb.ArrowUp, ""},
+		{"#panel .cell[tabindex='0']", kb.ArrowLeft, "a=1"}, {"#events button[tabindex='0']", kb.ArrowUp, ""},
 	} {
 		drive.Eval[bool](s.Page,
 			fmt.Sprintf("(document.querySelector(%q).focus(), window.before = document.activeElement, true)", way.from))

@@ -89,7 +89,7 @@ func (e *Engine) project(f *wire.Frame) {
 		}
 		f.Model, e.made.view, e.made.entry, e.made.health = &wire.Content{Data: data}, v, newestEntry(f), f.Health
 	}
-	if !s.noTables && (!fast || !e.lens.Still || !steady) {
+	if !s.noTables && (!fast || !e.lens.Still) {
 		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
 	}
 }

@@ -398,7 +398,7 @@ func afterSync(w *world.World, h sim.Host, last raft.Index) string {
 		return ""
 	case m.Leads():
 		need, of := quorum(w)
-		return tr.T("A new entry is committed once a quorum (a majority, %d of %d) has it on disk.", need, of)
+		return tr.T("A new entry is committed once a quorum (a majority, %d of %d) confirms it is on disk.", need, of)
 	case w.Leader() != nil && last <= w.Leader().Node().Commit() && lacks(w, h) == 0:
 		return tr.T("It now has every committed entry.")
 	}

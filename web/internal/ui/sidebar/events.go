@@ -54,11 +54,11 @@ func Events(f *wire.Frame) []h.Node {
 				eventParts(e))))
 	}
 	past := sort.Search(len(l.Rows), func(i int) bool { return l.Rows[i].Seq > f.Playback.Seq })
-	now := tr.T("Now: %s", text.Clock(f.Playback.Now))
-	if f.Playback.Playing { // The list is painted after the clock, so a time would disagree with it.
-		now = tr.T("Now")
+	// While the run plays, the list trails the clock a little, so its end is not marked as the present.
+	if !f.Playback.Playing || past < len(rows) {
+		rows = slices.Insert(rows, past, h.El("div", h.Key("now"), h.Class("now-line"), h.Role("listitem"),
+			tr.T("Now: %s", text.Clock(f.Playback.Now))))
 	}
-	rows = slices.Insert(rows, past, h.El("div", h.Key("now"), h.Class("now-line"), h.Role("listitem"), now))
 	return h.List(h.El("div", note, h.El("div", h.Key("list"), h.Role("list"), rows)))
 }
 

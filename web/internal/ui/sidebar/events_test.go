@@ -31,3 +31,13 @@ func TestEventsOnBothSidesOfNow(t *testing.T) {
 		t.Errorf("the filter that is chosen is not marked: %s", got)
 	}
 }
+
+func TestTheEndOfTheListIsThePresentOnlyWhenPaused(t *testing.T) {
+	for _, playing := range []bool{true, false} {
+		f := fixture.Three()
+		f.Playback.Seq, f.Playback.Playing = 1000, playing
+		if marked := strings.Contains(h.HTML(Events(f)), "now-line"); marked == playing {
+			t.Errorf("playing: %v, marked: %v", playing, marked)
+		}
+	}
+}
