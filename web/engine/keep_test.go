@@ -56,3 +56,17 @@ func TestAPlayingRunIsKeptNowAndThen(t *testing.T) {
 		t.Error("the moment at which the run was paused is not kept")
 	}
 }
+
+// A clone would share the journal's memory, which the next seek could then not reuse.
+func TestSavingAfterASeekDoesNotCloneTheWorld(t *testing.T) {
+	p := newPerson(t)
+	p.does(wire.Action{Kind: wire.Seek, N: int64(4 * sim.Second)})
+	p.waits()
+	p.does(wire.Action{Kind: wire.Seek, N: int64(2 * sim.Second)})
+	p.waits()
+	digest := testing.AllocsPerRun(10, func() { p.engine.play.Digest() })
+	clone := testing.AllocsPerRun(10, func() { p.engine.run.World().Clone() })
+	if digest >= clone {
+		t.Errorf("a digest takes %v allocations, and a clone %v", digest, clone)
+	}
+}

@@ -111,8 +111,11 @@ func (p *Player) compare() {
 
 // Digest returns the digest for a link to the moment that is shown. A link leads to the end of its instant.
 func (p *Player) Digest() string {
-	end := p.Run.World().Clone()
-	end.Advance(end.Now(), 1<<30)
+	end := p.Run.World()
+	if next, ok := end.NextTurn(); ok && next <= end.Now() { // A needless clone keeps seeks from reusing the journal.
+		end = end.Clone()
+		end.Advance(end.Now(), 1<<30)
+	}
 	return link.Digest(end.Hash())
 }
 
