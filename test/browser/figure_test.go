@@ -200,3 +200,24 @@ func TestFiguresStartTogether(t *testing.T) {
 	}
 	p.Wait("three pictures", "says(one, 'a at revision 2') && says(two, 'b at revision 2') && says(three, '2 of 3')")
 }
+
+func TestAFiguresScrubberRewindsWithoutMoving(t *testing.T) {
+	t.Parallel()
+	p, _ := openFigures(t, `<etcd-scope id="one" view="quorum" controls="partition scrub">
+		config members=3
+	</etcd-scope>`, drive.Setting{})
+	const scrubber = "part(one, '[data-id=scrub]')"
+	const left = scrubber + ".getBoundingClientRect().left"
+	before := drive.Eval[float64](p, left)
+	p.ClickAt(middleOf(p, "one", ".ef-bar button"))
+	p.Wait("the end of the step",
+		"says(one, '2 of 3 members') && (s => !s.disabled && s.value === s.max)("+scrubber+")")
+	if after := drive.Eval[float64](p, left); after != before {
+		t.Errorf("the scrubber moved from x=%v to x=%v when a button's label changed", before, after)
+	}
+	drive.Eval[bool](p, "("+scrubber+".focus(), true)")
+	p.Press(kb.Home)
+	p.Wait("the moment before the partition", "says(one, '3 of 3 members')")
+	p.Press(kb.End)
+	p.Wait("the end of the step again", "says(one, '2 of 3 members')")
+}
