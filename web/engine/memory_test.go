@@ -128,6 +128,9 @@ func TestLongWayBack(t *testing.T) {
 	arrive := func(to int64, acts ...wire.Action) {
 		t.Helper()
 		r := tick(acts...)
+		if to == 14_000_000 && r.Frame.Playback.Working == "" {
+			t.Fatal("the rewind is too short to show progress")
+		}
 		for i := 0; r.Frame.Playback.Working != ""; i++ {
 			if p := r.Frame.Playback; !strings.HasPrefix(p.Working, "rewinding: ") || p.Now != int64(shown) || i > 1000 {
 				t.Fatalf("on the way to %d it shows %d, %q", to, p.Now, p.Working)

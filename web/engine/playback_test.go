@@ -227,3 +227,18 @@ func TestAdaptive(t *testing.T) {
 		t.Errorf("the speed is %d", r.Frame.Playback.Speed)
 	}
 }
+
+func TestOnlyASlowRewindShowsProgress(t *testing.T) {
+	for perPortion, want := range map[time.Duration]bool{15 * time.Millisecond: false, 100 * time.Millisecond: true} {
+		p, shown := newPlayer(t), false
+		p.arrives(wire.Action{Kind: wire.Seek, N: int64(30 * sim.Second)})
+		p.look = perPortion
+		for to := sim.Second; to < 30*sim.Second; to += sim.Second {
+			_, label := p.arrives(wire.Action{Kind: wire.Seek, N: int64(to)})
+			shown = shown || strings.HasPrefix(label, "rewinding: ")
+		}
+		if shown != want {
+			t.Errorf("at %v per portion, progress shown: %t, want %t", perPortion, shown, want)
+		}
+	}
+}

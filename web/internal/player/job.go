@@ -55,8 +55,8 @@ func (p *Player) within(budget time.Duration) (late func() bool) {
 }
 
 // work continues the job for one budget. It does some work however slow the machine is.
-func (p *Player) work() {
-	j, late := p.Job, p.within(JobBudget)
+func (p *Player) work(budget time.Duration) {
+	j, late := p.Job, p.within(budget)
 	for p.moved = true; !j.Work(); {
 		if p.Job != j || late() {
 			return

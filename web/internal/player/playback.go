@@ -53,7 +53,7 @@ func (p *Player) Pass(elapsed time.Duration) {
 	elapsed = min(elapsed, Longest)
 	switch {
 	case p.Job != nil:
-		p.work()
+		p.work(JobBudget)
 	case p.replay != nil:
 		if p.follow(); p.replay.Pass(&p.pace, p.Run, elapsed, p.within(PlayBudget)) {
 			p.Skip()

@@ -1,6 +1,8 @@
 package player
 
 import (
+	"time"
+
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -8,6 +10,10 @@ import (
 
 // searchMost is how far ahead a mark is looked for.
 const searchMost = 5 * sim.Minute
+
+// quietRewind is how long a rewind may take before it shows progress. For a shorter one, the label would only flicker,
+// and painting it would delay the result.
+const quietRewind = 100 * time.Millisecond
 
 // Seek goes to an instant: at once if it has been computed and is near a keyframe, and otherwise as a job.
 func (p *Player) Seek(to sim.Time) {
@@ -38,7 +44,7 @@ func (p *Player) Rewind(there bool, then func()) {
 			done, whole, _ := p.Run.Travelled()
 			return tr.T("rewinding: %d%%", 100*done/whole)
 		}}
-	p.work()
+	p.work(quietRewind)
 }
 
 func (p *Player) step(forward bool) {
