@@ -52,7 +52,7 @@ func TestDirectedLessonByMouse(t *testing.T) {
 	s.becomes("n1", "down")
 	s.See("#scene .pointed", "")
 	s.ClickText(primaryButton, "Continue")
-	s.ClickText(primaryButton, "Do it for me")
+	s.ClickText(primaryButton, "Run the clock")
 	s.ClickText(primaryButton, "Skip the animation")
 	s.See(".lesson .result", "n2 timed out first")
 	result := s.Text(".lesson .result")
@@ -91,7 +91,8 @@ func TestDirectedLessonByKeyboard(t *testing.T) {
 	s.awaitCluster()
 	for step, last := range []string{"Continue", "Continue", "Check answer"} {
 		s.See(".where", fmt.Sprintf("Step %d of 3", step+1))
-		for _, label := range []string{"Do it for me", "Skip the animation", last} {
+		first := []string{"Do it for me", "Run the clock", "Do it for me"}[step]
+		for _, label := range []string{first, "Skip the animation", last} {
 			s.See(primaryButton, label)
 			s.Press("n")
 		}

@@ -27,6 +27,8 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 		switch {
 		case d.Playing:
 			class, label = "task", tr.T("Skip the animation")
+		case d.Ahead && len(d.Commands) == 0:
+			class, label = "task", tr.T("Run the clock")
 		case d.Ahead:
 			class, label = "task", tr.T("Do it for me")
 		default:
