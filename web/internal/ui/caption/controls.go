@@ -50,11 +50,18 @@ func more(parts ...any) h.Node {
 	return widget.Dropdown(action.ActionsMenu, append(parts, tr.T("More"), widget.Caret())...)
 }
 
+// inEveryMenu reports whether a view's control repeats one of the items that every view has.
+func inEveryMenu(a action.Action) bool {
+	return a == action.Open{Form: action.Put} || a == action.Open{Form: action.Partition} || a == heal
+}
+
+var heal = action.Run{Script: "heal", Play: true}
+
 // Menu returns the items behind the More button: the view's further actions, and then those that every view has.
 func Menu(controls, further []action.Control, narrow bool) []h.Node {
 	var hidden []action.Control
 	for i, c := range controls {
-		if narrow && !fitsNarrow(controls, i) {
+		if narrow && !fitsNarrow(controls, i) && !inEveryMenu(c.Action) {
 			hidden = append(hidden, c)
 		}
 	}
@@ -68,7 +75,7 @@ func Menu(controls, further []action.Control, narrow bool) []h.Node {
 		menu.Group(tr.T("Faults"), menu.Item(tr.T("Crash or restart a member…"), action.Pick{Kind: action.Crash}),
 			menu.Item(tr.T("Pause or resume a member…"), action.Pick{Kind: action.Freeze}),
 			open(tr.T("Partition the network…"), action.Partition),
-			menu.Item(tr.T("Heal the network"), action.Run{Script: "heal", Play: true}),
+			menu.Item(tr.T("Heal the network"), heal),
 			open(tr.T("Messages in flight…"), action.Messages)),
 		menu.Group(tr.T("Cluster"), open(tr.T("Add members or Kubernetes…"), action.Members),
 			open(tr.T("Add load…"), action.Load)))
