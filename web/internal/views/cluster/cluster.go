@@ -40,7 +40,25 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	m.drawNetwork(c, network)
 	m.drawLogOnce(c, log)
+	m.summarize(c)
 	m.offer(c)
+}
+
+// summarize replaces a caption about entries that a load has pushed out of sight, or that pass too quickly to find.
+func (m *Model) summarize(c *picture.Canvas) {
+	about := &c.Frame.Caption
+	inSight := !m.Racing && slices.ContainsFunc(m.drawn.shown, func(i uint64) bool {
+		return about.From <= i && i <= about.To
+	})
+	busy := inspect.Loaded(c.Frame) || m.Count.Waiting >= len(m.drawn.shown)
+	if about.To == 0 || m.Count.Entry == 0 || inSight || !busy {
+		return
+	}
+	c.Caption = picture.Caption{Text: tr.T("The log is committed through entry %d.", m.Commit),
+		Next: tr.T("Only a few entries fit in the picture.")}
+	if n := m.Count.Waiting; n > 0 {
+		c.Caption.Text += " " + tr.N(n, "%d more is waiting for a quorum.", "%d more are waiting for a quorum.", n)
+	}
 }
 
 // divide returns the boxes of the network and of the log.

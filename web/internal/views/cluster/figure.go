@@ -40,7 +40,8 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		log.X, log.Y, log.W = network.W+8, (network.H-log.H)/2, c.Area.X+c.Area.W-network.W-8
 		c.Size.H = network.H
 	}
-	c.Reach(m.drawLog(c, log))
+	bottom, _ := m.drawLog(c, log)
+	c.Reach(bottom)
 	if c.Has("acks") {
 		c.Reach(log.Y + log.H - 6)
 	} else {

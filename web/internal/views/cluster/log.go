@@ -27,14 +27,15 @@ type drawnLog struct {
 	shapes []scene.Shape
 	spots  []picture.Spot
 	bottom float64
+	shown  []uint64 // the entries that have a column
 }
 
 func (m *Model) drawLogOnce(c *picture.Canvas, box scene.Rect) {
 	if m.drawn.box != box {
 		part := &picture.Canvas{Frame: c.Frame}
 		part.Size = c.Size
-		bottom := m.drawLog(part, box)
-		m.drawn = drawnLog{box, part.Shapes, part.Spots, bottom}
+		bottom, shown := m.drawLog(part, box)
+		m.drawn = drawnLog{box, part.Shapes, part.Spots, bottom, shown}
 	}
 	c.Shapes, c.Spots = append(c.Shapes, m.drawn.shapes...), append(c.Spots, m.drawn.spots...)
 	c.Reach(m.drawn.bottom)
@@ -54,8 +55,8 @@ func (g *grid) cell(row, column int) scene.Rect {
 		W: g.width - cellGap, H: g.height - gap}
 }
 
-// drawLog returns where it ends.
-func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
+// drawLog returns where it ends, and which entries it shows.
+func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	rows := float64(len(m.Rows))
 	corner := tr.T("log")
 	if box.H >= rows*leastRow+150 {
@@ -87,7 +88,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) float64 {
 	for i := range m.Rows {
 		m.drawRow(c, &g, i, box)
 	}
-	return m.drawCommit(c, &g, box, bottom)
+	return m.drawCommit(c, &g, box, bottom), m.shown(&g)
 }
 
 // startup reports whether the first column stands for the entries that the members wrote when the cluster began.

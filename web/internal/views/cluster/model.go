@@ -61,6 +61,7 @@ type Count struct {
 	Votes   bool
 	Entry   uint64 // the oldest entry that is not committed, or else the newest one
 	Have    int
+	Waiting int // how many of the leader's entries are not committed
 }
 
 func concerns(c script.Command) bool {
@@ -141,6 +142,7 @@ func count(w *world.World) (t Count) {
 	node := leader.Node()
 	next := max(uint64(node.Commit()), w.Observer().Committed()) + 1
 	t = Count{Counter: inspect.Host(w, leader).String(), Entry: min(next, uint64(node.LastIndex()))}
+	t.Waiting = max(int(node.LastIndex())+1-int(next), 0)
 	for _, id := range node.Conf().Voters {
 		if progress, ok := node.ProgressOf(id); ok && uint64(progress.Match) >= t.Entry {
 			t.Have++

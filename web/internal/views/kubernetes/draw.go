@@ -135,7 +135,7 @@ func (m *Model) drawServers(c *picture.Canvas, box scene.Rect) {
 		case s.Paused:
 			state, item = tr.T("paused"),
 				action.Control{Label: tr.T("Resume %s", s.Name), Action: inspect.Play("resume " + s.Name)}
-		case m.Stranded[s.Name] != "":
+		case !m.Quorum || m.Stranded[s.Name] != "":
 			state = tr.T("no etcd")
 		case !s.Ready:
 			state = tr.T("not ready")

@@ -23,20 +23,20 @@ func invite(c *picture.Canvas) {
 func (m *Model) describe(c *picture.Canvas) {
 	w := &m.Write
 	hint := tr.T("Click a member's row to slow down its disk.")
-	summary := tr.T("p50 is %s and p99 is %s.", text.Span(m.P50), text.Span(m.P99))
+	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
 	switch {
 	case w.Request != 0 && !w.Done:
-		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, text.Span(w.Took)),
+		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, duration(w.Took)),
 			Next: tr.T("It gets its reply after a majority has the write on disk.")}
 	case w.Err != "":
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", text.Span(w.Took)), Next: w.Err}
+		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes/s, p50 is %s and p99 is %s.",
-			text.Grouped(int64(m.PerSecond)), text.Span(m.P50), text.Span(m.P99))}
+			text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
 	default:
 		c.Caption = picture.Caption{Next: hint,
 			Text: tr.T("This write was committed after %s, and the client had its reply after %s.",
-				text.Span(w.Committed), text.Span(w.Took))}
+				duration(w.Committed), duration(w.Took))}
 	}
 	c.Text = c.Caption.Text
 	if m.Count > 1 {

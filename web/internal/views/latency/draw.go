@@ -40,11 +40,19 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 	left, right := picture.Columns(box, 0.56, 48)
 	if c.Size.W < 620 {
 		left, right = box, box
-		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+16, summaryHeight-10
+		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+16, summaryHeight+20
 	}
 	m.drawHistogram(c, left)
 	m.drawSpent(c, right)
 	c.Reach(right.Y + right.H)
+}
+
+// duration keeps a decimal up to 100 ms, where dropping it would make a label disagree with the axis.
+func duration(micros int64) string {
+	if micros >= 10_000 && micros < 100_000 {
+		return text.Decimal(micros/1000) + "." + text.Decimal(micros%1000/100) + " ms"
+	}
+	return text.Span(micros)
 }
 
 // Disk time has one color everywhere in this view, and network time another.
@@ -157,7 +165,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		if b.To < 0 {
 			b.To = w.Elapsed
 		}
-		took := text.Span(b.To - b.From)
+		took := duration(b.To - b.From)
 		names = append([]string{names[0] + " " + took, names[len(names)-1] + " " + took}, names...)
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted

@@ -39,7 +39,8 @@ type Model struct {
 	P50, P99  int64
 	Buckets   []Bucket
 	Spent     [resources]int64 // the mean time on each
-	Forwarded bool             // Spent is for writes that a follower forwarded
+	Direct    int64            // the mean latency of writes sent to the leader; 0: there were none
+	Forwarded int64            // likewise for writes sent to a follower
 	SlowDisks []string
 
 	traced inspect.Moment // when Write was made
@@ -85,18 +86,20 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 // follower's disk, in stages that look like network and apply time, so those count only if there are no others.
 func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time) {
 	var sums [2][resources]int64
-	var counts [2]int64
+	var counts, totals [2]int64
 	for i := done.Len() - 1; i >= done.First() && done.Ref(i).At >= from; i-- {
 		if b := done.Ref(i); b.Changes && b.At <= to {
 			forwarded := min(b.Stages[monitor.Forwarded], 1)
 			counts[forwarded]++
+			totals[forwarded] += int64(b.Latency())
 			for stage, resource := range resourceOf {
 				sums[forwarded][resource] += int64(b.Stages[stage])
 			}
 		}
 	}
+	m.Direct, m.Forwarded = totals[0]/max(counts[0], 1), totals[1]/max(counts[1], 1)
 	which := 0
-	if m.Forwarded = counts[0] == 0; m.Forwarded {
+	if counts[0] == 0 {
 		which = 1
 	}
 	for resource, sum := range sums[which] {

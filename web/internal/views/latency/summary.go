@@ -40,7 +40,7 @@ func (m *Model) drawHistogram(c *picture.Canvas, box scene.Rect) {
 			picture.Paint{Fill: picture.Data})
 	}
 	style := picture.Strong.Sized(12.5)
-	median, tail := "p50 "+text.Span(m.P50), "p99 "+text.Span(m.P99)
+	median, tail := "p50 "+duration(m.P50), "p99 "+duration(m.P99)
 	tailAt := min(x.At(logarithm(m.P99))+4, box.X+box.W-style.Width(tail))
 	medianAt := max(min(x.At(logarithm(m.P50))-4, tailAt-8)-style.Width(median), x.Start+2)
 	tailAt = max(tailAt, medianAt+style.Width(median)+8)
@@ -73,7 +73,7 @@ func (m *Model) bottleneck() (worst int) {
 func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	names, worst := resourceNames(), m.bottleneck()
 	about := tr.T("The mean time per step, for writes sent to the leader.")
-	if m.Forwarded {
+	if m.Direct == 0 {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")
 	}
@@ -82,7 +82,7 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		title = tr.T("Bottleneck: %s", names[worst])
 	}
 	box = c.Heading(box, title, about)
-	gutter, height := min(150, box.W/2), min(box.H/resources, 34)
+	gutter, height := min(150, box.W/2), min(box.H/(resources+2), 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {
 		y, style, color := box.Y+(float64(resource)+0.5)*height, picture.Note, picture.History
@@ -95,6 +95,23 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		c.BeginAt("spent "+names[resource], box.X, y)
 		c.WriteIn(box.X, y, gutter-6, names[resource], style)
 		c.Box(scene.Rect{X: axis.Start, Y: y - 8, W: axis.At(spent) - axis.Start, H: 16}, 3, picture.Paint{Fill: color})
-		c.WriteIn(axis.At(spent)+6, y, box.X+box.W-axis.At(spent)-6, text.Span(spent), style)
+		c.WriteIn(axis.At(spent)+6, y, box.X+box.W-axis.At(spent)-6, duration(spent), style)
 	}
+	m.drawTotals(c, picture.Below(box, box.Y+resources*height+2), gutter)
+}
+
+// drawTotals relates the steps to the histogram, which counts the writes sent to any member.
+func (m *Model) drawTotals(c *picture.Canvas, box scene.Rect, gutter float64) {
+	c.Begin("totals")
+	c.Line(box.X, box.Y, box.X+box.W, box.Y, picture.Paint{Stroke: picture.Rule, Width: 1})
+	y, style := box.Y+11, picture.Strong.Sized(13)
+	row := func(label string, mean int64) {
+		if mean > 0 {
+			c.WriteIn(box.X, y, gutter-6, label, picture.Note)
+			c.Write(box.X+gutter, y, duration(mean), style)
+			y, style = y+18, picture.Note
+		}
+	}
+	row(tr.T("total via the leader"), m.Direct)
+	row(tr.T("total via a follower"), m.Forwarded)
 }

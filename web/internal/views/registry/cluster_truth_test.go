@@ -51,3 +51,22 @@ func TestTheLogShowsTheEntryThatHoldsUpTheRest(t *testing.T) {
 	}
 	t.Error("entry 9 is not drawn")
 }
+
+func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nrun 300ms")
+	named := 0
+	for range 40 {
+		if u.run("run 500us"); u.frame.Caption.From > 20 {
+			named++
+			u.sees("The log is committed through entry 8.", "more are waiting")
+		}
+	}
+	if named == 0 {
+		t.Error("no event was about an entry that is out of sight")
+	}
+
+	u = open(t, "cluster")
+	u.run("timeout n1\nrun 1s\nput image v2\nrun until n1.last == 9 within 1s")
+	u.sees("n1 appends entry 9")
+}

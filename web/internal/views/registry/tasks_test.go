@@ -289,6 +289,14 @@ func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
 	}
 }
 
+func TestAnAPIServerIsNotReadyWithoutAQuorum(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.run("run until leader\ncontrolplane start\nrun 2s\ncrash n2\ncrash n3\nrun 1s")
+	u.sees("a1: no etcd")
+	u.run("restart n2\nrun 20s")
+	u.sees("a1: ready")
+}
+
 func TestKeysAreCountedWhenNoneIsListed(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.run("run until leader\nput color red\nrun 1s\napiserver add --endpoint n2\ncrash a1\nrun 1s")
