@@ -275,9 +275,11 @@ export class Figure {
   /** @param {Tick} tick */
   async #exchange(tick) {
     const still = !this.#visible || document.hidden || this.#waiting > 0 || reducedMotion.matches || !!this.#previews;
+    if (tick.kind) this.#root.ariaBusy = 'true'; // until there is a new picture
     const reply = await send(this.#id, { language: this.#lang, width: this.#drawnWidth = this.#width(),
       home: this.#home(), still, seed: this.#attribute('seed'), size: this.#attribute('nodes'), ...tick });
     await Promise.all([styled, fontsLoaded]); // Otherwise the text would move when they arrive.
+    if (!reply.busy || reply.patch !== undefined) this.#root.ariaBusy = null;
     if (reply.patch !== undefined) this.#show(reply);
     reply.notices?.forEach(notice => this.host.tell(notice.kind, notice));
     this.#link = reply.link ?? this.#link;

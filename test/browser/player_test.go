@@ -45,7 +45,8 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 		const look = () => moments.add([document.getElementById('health').textContent.match(/(\d) of 3 up/)?.[1],
 			3 - document.querySelectorAll('#machines [aria-label*=", down,"]').length,
 			// Phones show the health in a button of its own.
-			new Set([...document.querySelectorAll('.health b')].map(e => e.textContent)).size].join());
+			new Set([...document.querySelectorAll('.health b')].map(e => e.textContent)).size,
+			document.querySelectorAll('#tl-head .playhead').length].join());
 		new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributes: true,
 			characterData: true });
 		return true;
@@ -61,8 +62,8 @@ func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 	drive.Eval[bool](s.Page, `(window.listed = () => parseFloat([...document.querySelectorAll('.ev')].at(-1).textContent),
 		window.before = listed(), true)`)
 	s.Wait("the events to get their turn, too", "listed() > before + 2")
-	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2,1 3,3,1" {
-		t.Errorf("members up in the header, on the stage, and different verdicts: %s", got)
+	if got := drive.Eval[string](s.Page, "[...moments].sort().join(' ')"); got != "2,2,1,1 3,3,1,1" {
+		t.Errorf("members up in the header and on the stage, different verdicts, and playheads: %s", got)
 	}
 }
 
@@ -120,5 +121,23 @@ func TestANarrowEmbedsLinkCoversNoButtonOfALesson(t *testing.T) {
 			document.querySelectorAll('.options button, .lesson-foot .primary').forEach((b) => b.click()))`)
 		p.WaitInFrame("room for the link", `[...document.querySelectorAll('.drawer-head button')].every((b) =>
 			b.getBoundingClientRect().right <= document.querySelector('.way-out').getBoundingClientRect().left)`)
+	}
+}
+
+func TestAFigureShowsThatItIsWorking(t *testing.T) {
+	t.Parallel()
+	p, _ := openFigures(t, `<etcd-scope id="one" view="latency summary">
+		choice $rate Load: [10] 3000
+		get replicas
+		load $rate/s
+		run 2s
+		say The load is $rate.
+		</etcd-scope>`, drive.Setting{})
+	drive.Eval[bool](p, `(window.busy = new Set(), new MutationObserver(([{ target }]) => busy.add(target.ariaBusy))
+		.observe(part(one, '.etcd-figure'), { attributeFilter: ['aria-busy'] }), true)`)
+	p.ClickAt(middleOf(p, "one", "[name=rate][value='1']"))
+	p.Wait("the result", "says(one, 'The load is 3000.')")
+	if got := drive.Eval[string](p, "JSON.stringify([...busy])"); got != `["true",null]` {
+		t.Errorf("aria-busy was %s", got)
 	}
 }

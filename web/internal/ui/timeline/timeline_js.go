@@ -69,6 +69,9 @@ func (t *Timeline) PaintControls(f *wire.Frame) {
 		t.spokenAt = now
 		seek.SetAttribute("aria-valuetext", describe(&f.Timeline, p.Now, p.End/200))
 	}
+	if p.Now > t.scale.To { // The drawing can't wait for its turn, or the playhead would be off its end.
+		t.Paint(f)
+	}
 	t.paintPlayhead(f)
 }
 
