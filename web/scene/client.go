@@ -48,6 +48,9 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	const side = 10
 	w := box.W - 2*side
 	name, uses := tr.T("client %s", c.Name), "→ "+c.Endpoint
+	if c.Others > 0 {
+		uses += " +" + num(float64(c.Others))
+	}
 	if textWidth(name, 13.5, true)+textWidth(uses, 12.5, false)+6 > w {
 		name = c.Name
 	}

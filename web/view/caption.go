@@ -455,7 +455,8 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 		}
 		return s.so(tr.T("Before it starts an election, it checks with a pre-vote that it could win."))
 	case raft.BecameCandidate:
-		return say("%v starts an election for term %d and votes for itself.", h, e.Term)
+		return say("%v starts an election for term %d and votes for itself.", h, e.Term).
+			so(tr.T("A vote counts only once it is on disk, even a member's vote for itself."))
 	case raft.VoteGranted:
 		if e.Pre {
 			return say("%v would vote for %v, since it has no leader either.", h, e.Peer)

@@ -224,6 +224,17 @@ func clients(w *world.World) []wire.Client {
 	return list
 }
 
+// endpointsOf counts the members that operations were sent to.
+func endpointsOf(open []client.Operation) int {
+	var used []sim.Host
+	for i := range open {
+		if h := open[i].Endpoint; h != 0 && !slices.Contains(used, h) {
+			used = append(used, h)
+		}
+	}
+	return len(used)
+}
+
 func clientOf(w *world.World, c *client.Client) wire.Client {
 	v := wire.Client{Name: c.Host.String(), Endpoint: c.Endpoint().String(), Activity: tr.T("idle"), Since: -1}
 	if v.Paused = w.Paused(c.Host); v.Paused {
@@ -241,7 +252,7 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 			v.Endpoint = op.Endpoint.String()
 		}
 		if len(open) > 1 {
-			v.Activity = tr.T("%d requests", len(open))
+			v.Activity, v.Others = tr.T("%d requests", len(open)), max(endpointsOf(open)-1, 0)
 			v.Note = tr.T("oldest %s", text.Span(w.Now()-op.Call))
 		}
 		if w.Now()-op.Call > sim.Second {

@@ -215,6 +215,7 @@ type Client struct {
 	Note     string // "waiting 1.9 s", "acknowledged: revision 12", "indeterminate: …"
 	Tone     Tone
 	Since    int64 // when the running operation began; -1: none runs
+	Others   int   // how many members besides Endpoint have requests from it
 }
 
 // Load is a steady load that a client makes, or the compactor of an API server that runs beside it.

@@ -15,8 +15,8 @@ func Of(f *wire.Frame, own picture.Caption) []h.Node {
 	c := f.Caption
 	switch {
 	case f.Playback.Opening:
-		return h.List(h.El("div", h.Class("say opening"), h.El("p", tr.T("Replaying this run: %s.", f.Playback.Working)),
-			h.El("p", h.Class("next"), tr.T("The picture will stop at the moment that was shared."))))
+		return h.List(h.El("div", h.Class("say opening"), h.El("p", tr.T("Opening this run (%s).", f.Playback.Working)),
+			h.El("p", h.Class("next"), tr.T("It is being replayed from the beginning."))))
 	case own.Text != "":
 		c = wire.Caption{Text: own.Text, Next: own.Next, Guide: c.Guide}
 	}

@@ -57,7 +57,8 @@ func (m *Model) summarize(c *picture.Canvas) {
 	c.Caption = picture.Caption{Text: tr.T("The log is committed through entry %d.", m.Commit),
 		Next: tr.T("Only a few entries fit in the picture.")}
 	if n := m.Count.Waiting; n > 0 {
-		c.Caption.Text += " " + tr.N(n, "%d more is waiting for a quorum.", "%d more are waiting for a quorum.", n)
+		c.Caption.Text = tr.N(n, "The log is committed through entry %d, and %d more is waiting for a quorum.",
+			"The log is committed through entry %d, and %d more are waiting for a quorum.", m.Commit, n)
 	}
 }
 

@@ -301,8 +301,27 @@ func (m *Model) countText() string {
 		return tr.T("%s has %d of the %d votes it needs.", t.Counter, t.Have, need)
 	case t.Entry > m.Commit && need == 1:
 		return tr.T("Entry %d is not on disk yet.", t.Entry)
+	case t.Entry > m.Commit && m.disksWith(t.Entry) >= need && t.Have < need:
+		return tr.T("Entry %d is on %d disks, but %s knows of only %d.", t.Entry, m.disksWith(t.Entry), t.Counter,
+			t.Have)
 	case t.Entry > m.Commit:
 		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
 	}
 	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
+}
+
+// disksWith counts the running voters whose rows show the leader's entry at an index as on disk.
+func (m *Model) disksWith(index uint64) (n int) {
+	leader := slices.IndexFunc(m.Rows, func(r Row) bool { return r.Name == m.Count.Counter })
+	at := int(index) - int(m.First)
+	if leader < 0 || at < 0 || at >= len(m.Rows[leader].Cells) {
+		return 0
+	}
+	for _, row := range m.Rows {
+		cell := row.Cells[at]
+		if cell.State == OnDisk && cell.Term == m.Rows[leader].Cells[at].Term && slices.Contains(m.Running, row.Name) {
+			n++
+		}
+	}
+	return n
 }

@@ -91,6 +91,13 @@ func (m *Model) offer(c *picture.Canvas) {
 }
 
 func (t *Trace) sentence(s *Step) string {
+	if s.Unconfirmed {
+		return t.confirmed(s) + " " + tr.T("More writes are unconfirmed.")
+	}
+	return t.confirmed(s)
+}
+
+func (t *Trace) confirmed(s *Step) string {
 	switch s.Kind {
 	case Asked:
 		return tr.T("kubectl sends the API server a request: %s.", s.Detail)

@@ -35,6 +35,8 @@ type Step struct {
 	Detail string
 	Count  int
 	Failed bool
+	// Unconfirmed means that writes to further pods have no outcome. The picture shows those that etcd has stored.
+	Unconfirmed bool
 }
 
 // StepKind says what happened in a Step.
@@ -68,7 +70,7 @@ type tracer struct {
 	asked    exchange
 	call     uint64 // the API server's request to etcd
 	counted  []string
-	pending  map[exchange]write // the components' requests that have no answer yet
+	pending  map[exchange]write // the components' requests whose outcome is unknown
 }
 
 // exchange identifies a request and its response.
@@ -111,6 +113,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 	}
 	if t.request != nil {
 		t.readOn(w.Journal())
+		t.markUnconfirmed()
 		t.Overdue = t.step(Answered) == nil && w.Now() > t.began+answerExpected
 	}
 	t.read = now
@@ -159,8 +162,8 @@ func (t *tracer) sent(r *journal.Record) {
 			if s.Failed = p.Code == 0 || p.Code >= 400; s.Failed && p.Status != nil {
 				s.Detail += " " + p.Status.Message
 			}
-		} else if w, ok := t.pending[x]; ok {
-			if delete(t.pending, x); p.Code != 0 && p.Code < 400 {
+		} else if w, ok := t.pending[x]; ok && p.Code != 0 && p.Code < 500 {
+			if delete(t.pending, x); p.Code < 400 {
 				t.succeeded(&w.sent, w.request)
 			}
 		}
@@ -198,17 +201,36 @@ func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
 	t.pending[exchange{r.Packet.From, p.ID}] = write{*r, p}
 }
 
-// succeeded counts a component's write. One that fails or gets no answer has not changed what the picture shows.
+var stepOf = [parts]StepKind{Manager: Reconciled, Scheduler: Scheduled, Kubelet: Started}
+
+func podID(p *kubeapi.Request) string { return string(rune('0'+senderOf(p))) + p.Name }
+
+// isNewPod reports whether a write is to a pod that its sender's step has not counted.
+func (t *tracer) isNewPod(p *kubeapi.Request) bool {
+	return p.Resource == kubeapi.Pods && (p.Name == "" || !slices.Contains(t.counted, podID(p)))
+}
+
+func (t *tracer) markUnconfirmed() {
+	for i := range t.Steps {
+		t.Steps[i].Unconfirmed = false
+	}
+	for x := range t.pending {
+		p := t.pending[x].request
+		if s := t.step(stepOf[senderOf(p)]); s != nil && !s.Unconfirmed {
+			s.Unconfirmed = t.isNewPod(p)
+		}
+	}
+}
+
+// succeeded counts a component's write.
 func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
-	sender := senderOf(p)
-	s := t.add(map[Part]StepKind{Manager: Reconciled, Scheduler: Scheduled, Kubelet: Started}[sender], r, "")
-	id := string(rune('0'+sender)) + p.Name
-	if p.Resource == kubeapi.Pods && (p.Name == "" || !slices.Contains(t.counted, id)) {
+	s := t.add(stepOf[senderOf(p)], r, "")
+	if t.isNewPod(p) {
 		if s.Count == 0 {
 			s.At, s.Record = int64(r.At-t.began), r.Seq
 		}
 		if s.Count++; len(t.counted) < fewPods {
-			t.counted = append(t.counted, id)
+			t.counted = append(t.counted, podID(p))
 		}
 	}
 	if p.Resource == kubeapi.Pods && p.Verb == kubeapi.Delete {

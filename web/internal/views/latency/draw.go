@@ -140,7 +140,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 		c.BeginAt("commit", x, top)
 		c.Line(x, top+height, x, bottom+20, picture.Paint{Stroke: picture.Good, Width: 2.5})
 		if !c.WriteFirst(x+8, bottom+13, axis.End-x-8, style, label) {
-			c.WriteIn(x-8, bottom+13, x-8-box.X, label, style.Right())
+			c.WriteFirst(x-8, bottom+13, x-8-box.X, style.Right(), label, tr.T("committed"))
 		}
 	}
 	for i, host := range hosts {

@@ -72,7 +72,6 @@ const recent = 10 * sim.Second
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
-	m.follow(r)
 	m.SlowDisks = nil
 	for i, member := range w.Members() {
 		if d := member.Disk(); d.Slow > 1 || d.Stalled {
@@ -80,6 +79,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		}
 	}
 	m.summarize(w)
+	m.follow(r)
 }
 
 // breakDown averages the stages of the writes that went straight to the leader. A forwarded write also waits for the

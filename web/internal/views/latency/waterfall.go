@@ -70,8 +70,28 @@ func (m *Model) follow(r *run.Run) {
 		return
 	}
 	if first := w.Journal().At(max(w.Journal().First(), 1)); first != nil && first.At <= op.Call {
-		m.Write, m.traced = trace(w, op), now
+		m.Write, m.traced = trace(w, m.typical(w, op, max(first.At, op.Call-sim.Second))), now
 	}
+}
+
+// typical replaces a load's write with the one since a time that is closest to the median. The latest write to have
+// settled is usually one of the fastest. A failure stays, and so does a write among too few to have a useful median.
+func (m *Model) typical(w *world.World, best *client.Operation, since sim.Time) *client.Operation {
+	const enough = 20
+	usual := func(op *client.Operation) bool { return op.Request.Load != 0 && op.Request.Changes() && op.Err == "" }
+	if !usual(best) || m.Count < enough {
+		return best
+	}
+	off := func(op *client.Operation) int64 {
+		return max(int64(op.Return-op.Call)-m.P50, m.P50-int64(op.Return-op.Call))
+	}
+	history, settled := w.Observer().History(), best.Return
+	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost); i-- {
+		if op := history.Ref(i); usual(op) && op.Call >= since && op.Return <= settled && off(op) < off(best) {
+			best = op
+		}
+	}
+	return best
 }
 
 // chooseWrite returns the user's write that is under way, or else the latest write that has an outcome. Under load it

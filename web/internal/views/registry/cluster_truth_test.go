@@ -59,7 +59,7 @@ func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 	for range 40 {
 		if u.run("run 500us"); u.frame.Caption.From > 20 {
 			named++
-			u.sees("The log is committed through entry 8.", "more are waiting")
+			u.sees("The log is committed through entry 8,", "more are waiting")
 		}
 	}
 	if named == 0 {
@@ -69,4 +69,22 @@ func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 	u = open(t, "cluster")
 	u.run("timeout n1\nrun 1s\nput image v2\nrun until n1.last == 9 within 1s")
 	u.sees("n1 appends entry 9")
+}
+
+func TestTheLogSaysWhyAnEntryOnEveryDiskIsNotCommitted(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ncut n2 > n1\ncut n3 > n1\nput image v2\nrun 200ms")
+	u.sees("Entry 9 is on 3 disks, but n1 knows of only 1.")
+}
+
+func TestTheCaptionSaysWhyACandidateHasNoVotesYet(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("timeout n1\nrun until n1.role == candidate within 1s")
+	u.sees("has 0 of the 2 votes", "counts only once it is on disk")
+}
+
+func TestAClientShowsThatItUsesSeveralMembers(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("timeout n1\nrun 1s\nload 500/s\nrun 1s")
+	u.sees(" +2")
 }

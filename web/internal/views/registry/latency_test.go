@@ -5,6 +5,9 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/views/latency"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 )
 
 // millis returns the duration that is shown after a text.
@@ -34,6 +37,22 @@ func TestTheLatencyStepsAddUpToTheMeanThatIsShown(t *testing.T) {
 		}
 		if load == "load 200/s" && u.millis("total via a follower") < u.millis("p50") {
 			t.Errorf("neither mean accounts for the p50 in: %s", u.shown())
+		}
+	}
+}
+
+func TestUnderLoadTheWriteThatIsShownIsTypical(t *testing.T) {
+	u := open(t, "latency")
+	u.run("timeout n1\nrun 1s\nload 1000/s")
+	for range 3 {
+		u.run("run 2500ms")
+		decoded, err := registry.Decode(u.frame)
+		m, ok := decoded.(*latency.Model)
+		if !ok {
+			t.Fatal(err)
+		}
+		if ratio := float64(m.Write.Took) / float64(m.P50); math.Abs(ratio-1) > 0.1 {
+			t.Errorf("the write took %.2f times the median", ratio)
 		}
 	}
 }

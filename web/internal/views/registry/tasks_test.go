@@ -297,6 +297,23 @@ func TestAnAPIServerIsNotReadyWithoutAQuorum(t *testing.T) {
 	u.sees("a1: ready")
 }
 
+func TestAStepThatLagsBehindThePodsSaysSo(t *testing.T) {
+	u := open(t, "kubernetes")
+	u.run("run until leader\ncontrolplane start\nrun 2s")
+	u.run("kubectl create deployment web --image=nginx --replicas=3")
+	lagged := false
+	for range 400 {
+		u.run("run 1ms")
+		if shown := u.shown(); strings.Contains(shown, "of 3 pods") && !strings.Contains(shown, "creates 3 pods") {
+			lagged = true
+			u.sees("More writes are unconfirmed.")
+		}
+	}
+	if u.run("run 10s"); !lagged || strings.Contains(u.shown(), "unconfirmed") {
+		t.Errorf("lagged: %v; in the end: %s", lagged, u.shown())
+	}
+}
+
 func TestKeysAreCountedWhenNoneIsListed(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.run("run until leader\nput color red\nrun 1s\napiserver add --endpoint n2\ncrash a1\nrun 1s")
