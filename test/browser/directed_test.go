@@ -50,6 +50,7 @@ func TestDirectedLessonByMouse(t *testing.T) {
 	s.ClickText(primaryButton, "Do it for me")
 	s.See(".lesson .result", "Nothing has happened") // The animation ends by itself.
 	s.becomes("n1", "down")
+	s.Gone(`#machines [aria-label*="term 0"]`, "")
 	s.See("#scene .pointed", "")
 	s.ClickText(primaryButton, "Continue")
 	s.ClickText(primaryButton, "Run the clock")

@@ -134,10 +134,12 @@ func TestAFigureShowsThatItIsWorking(t *testing.T) {
 		say The load is $rate.
 		</etcd-scope>`, drive.Setting{})
 	drive.Eval[bool](p, `(window.busy = new Set(), new MutationObserver(([{ target }]) => busy.add(target.ariaBusy))
-		.observe(part(one, '.etcd-figure'), { attributeFilter: ['aria-busy'] }), true)`)
+		.observe(part(one, '.etcd-figure').parentNode, { attributeFilter: ['aria-busy'] }), true)`)
 	p.ClickAt(middleOf(p, "one", "[name=rate][value='1']"))
 	p.Wait("the result", "says(one, 'The load is 3000.')")
 	if got := drive.Eval[string](p, "JSON.stringify([...busy])"); got != `["true",null]` {
 		t.Errorf("aria-busy was %s", got)
 	}
+	drive.Eval[string](p, "part(one, '.etcd-figure').parentNode.ariaBusy = 'true'")
+	p.Wait("the picture to fade", "getComputedStyle(part(one, 'svg')).opacity < 0.5")
 }

@@ -27,6 +27,9 @@ func Role(m *wire.Member) string {
 
 // MemberLabel describes a member for screen readers.
 func MemberLabel(m *wire.Member) string {
+	if !m.Up { // The frame has no term or commit index for it.
+		return list(m.Name, Role(m), m.Note.Brief, tr.T("last index %d", m.Last))
+	}
 	queue := ""
 	if m.Queue > 0 {
 		queue = tr.N(m.Queue, "%d proposal waiting", "%d proposals waiting", m.Queue)

@@ -252,8 +252,13 @@ func (m *Model) drawCell(c *picture.Canvas, g *grid, row int, index uint64) {
 
 // drawCommit draws the commit line and what has been counted toward moving it. It returns where that ends.
 func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom float64) float64 {
-	if m.Commit > 0 && len(m.Rows[0].Cells) > 0 {
-		x := g.cell(0, min(max(m.column(g, m.Commit)+1, 0), g.columns)).X - cellGap/2
+	switch {
+	case m.Commit == 0 || len(m.Rows[0].Cells) == 0:
+	case m.column(g, m.Commit) < -1: // The line is out of sight.
+		c.Begin("commit pointer")
+		c.WriteIn(box.X, bottom+13, box.W, "← "+tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5))
+	default:
+		x := g.cell(0, min(m.column(g, m.Commit)+1, g.columns)).X - cellGap/2
 		m.begin(c, "commit line", x, g.top)
 		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
 		for row := range m.Rows {

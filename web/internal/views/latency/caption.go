@@ -24,6 +24,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	w := &m.Write
 	hint := tr.T("Click a member's row to slow down its disk.")
 	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
+	ofAll := false
 	switch {
 	case w.Request != 0 && !w.Done:
 		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, duration(w.Took)),
@@ -31,6 +32,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	case w.Err != "":
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
+		ofAll = true
 		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes/s, p50 is %s and p99 is %s.",
 			text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
 	default:
@@ -40,7 +42,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if m.Count > 1 {
-		c.Text += " " + summary + " " + tr.T("Bottleneck: %s", resourceNames()[m.bottleneck()]) + "."
+		summary += " " + tr.T("Bottleneck: %s", resourceNames()[m.bottleneck()]) + "."
+		if c.Text += " " + summary; ofAll {
+			c.Text = summary
+		}
 	}
 }
 

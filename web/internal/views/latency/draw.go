@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -106,7 +107,14 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	if w.Request == 0 {
 		return c.Heading(box, tr.T("Where one write spends its time"), tr.T("Write a key to see it here.")).Y
 	}
-	box = c.Introduce(box, tr.T("Where one write spends its time"),
+	title := tr.T("Where one write spends its time")
+	if inspect.Loaded(c.Frame) { // Many others have been sent since.
+		title = tr.T("Your write, sent at %s", text.Clock(w.Sent))
+		if w.OfLoad {
+			title = tr.T("One write of the load, sent at %s", text.Clock(w.Sent))
+		}
+	}
+	box = c.Introduce(box, title,
 		tr.T("The leader commits as soon as a majority has the write on disk. It doesn't wait for the rest."))
 	hosts, names := []string{w.Client}, []string{tr.T("client %s", w.Client)}
 	if w.Leader != "" {

@@ -18,6 +18,8 @@ import (
 type Waterfall struct {
 	Request   uint64 // 0: there is none
 	Client    string
+	Sent      int64 // on the run's clock
+	OfLoad    bool
 	Leader    string
 	Bars      []Bar
 	Committed int64 // 0: not yet
@@ -69,9 +71,17 @@ func (m *Model) follow(r *run.Run) {
 	if op == nil || m.Write.Request != 0 && m.Write.Done && op.Request.Load != 0 && since < holdFor {
 		return
 	}
-	if first := w.Journal().At(max(w.Journal().First(), 1)); first != nil && first.At <= op.Call {
-		m.Write, m.traced = trace(w, m.typical(w, op, max(first.At, op.Call-sim.Second))), now
+	if first := remembered(w); first <= op.Call {
+		m.Write, m.traced = trace(w, m.typical(w, op, max(first, op.Call-sim.Second))), now
 	}
+}
+
+// remembered returns the time of the journal's oldest record.
+func remembered(w *world.World) sim.Time {
+	if first := w.Journal().At(max(w.Journal().First(), 1)); first != nil {
+		return first.At
+	}
+	return w.Now()
 }
 
 // typical replaces a load's write with the one since a time that is closest to the median. The latest write to have
@@ -111,6 +121,9 @@ func chooseWrite(w *world.World) (latest *client.Operation) {
 		if !op.Request.Changes() || op.Purpose.Routine() {
 			continue
 		}
+		if latest != nil && op.Request.Load != 0 && op.Call < remembered(w) {
+			break
+		}
 		if op.Request.Load == 0 || w.Now()-op.Return > 2*(op.Return-op.Call) {
 			return op
 		}
@@ -133,6 +146,7 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	j, end := w.Journal(), w.Now()
 	t := tracer{op: op, inFlight: map[uint64]int{}, Waterfall: Waterfall{Request: op.Request.ID, Err: op.Err,
 		Client: op.Request.Client.String(), Voters: len(inspect.Voters(w)), Done: op.Outcome != client.Waiting,
+		Sent: int64(op.Call), OfLoad: op.Request.Load != 0,
 		Took: int64(w.Now() - op.Call), Elapsed: int64(w.Now() - op.Call)}}
 	if t.Done {
 		t.Took, end = int64(op.Return-op.Call), op.Return+settlesWithin

@@ -88,3 +88,9 @@ func TestAClientShowsThatItUsesSeveralMembers(t *testing.T) {
 	u.run("timeout n1\nrun 1s\nload 500/s\nrun 1s")
 	u.sees(" +2")
 }
+
+func TestACommitLineThatIsOutOfSightIsPointedTo(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nrun 300ms\ncrash n1")
+	u.sees("← committed through 8")
+}

@@ -4,10 +4,12 @@ import (
 	"math"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/web/internal/views/latency"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // millis returns the duration that is shown after a text.
@@ -41,18 +43,36 @@ func TestTheLatencyStepsAddUpToTheMeanThatIsShown(t *testing.T) {
 	}
 }
 
+// latencyAfter opens the view only after a script has run. Otherwise it would hold on to a write from whichever frames
+// happened to be drawn on the way.
+func latencyAfter(t *testing.T, script string) *user {
+	u := open(t, "quorum")
+	u.run("timeout n1\nrun 1s\n" + script)
+	u.send(wire.Action{Kind: wire.Panel, Text: "latency"})
+	return u
+}
+
 func TestUnderLoadTheWriteThatIsShownIsTypical(t *testing.T) {
-	u := open(t, "latency")
-	u.run("timeout n1\nrun 1s\nload 1000/s")
-	for range 3 {
-		u.run("run 2500ms")
-		decoded, err := registry.Decode(u.frame)
+	for _, span := range []string{"2s", "3s", "4s"} {
+		decoded, err := registry.Decode(latencyAfter(t, "load 1000/s\nrun "+span).frame)
 		m, ok := decoded.(*latency.Model)
 		if !ok {
 			t.Fatal(err)
 		}
 		if ratio := float64(m.Write.Took) / float64(m.P50); math.Abs(ratio-1) > 0.1 {
-			t.Errorf("the write took %.2f times the median", ratio)
+			t.Errorf("after %s, the write took %.2f times the median", span, ratio)
 		}
+	}
+}
+
+func TestUnderLoadTheWriteThatIsShownIsDated(t *testing.T) {
+	u := latencyAfter(t, "put image v2\nrun 1s")
+	u.run("load 100/s\nrun 500ms")
+	u.sees("Your write, sent at 1.")
+
+	u = latencyAfter(t, "load 5000/s\nrun 3800ms")
+	u.sees("One write of the load, sent at 4.")
+	if spoken := u.draw(desktop).Text; strings.Count(spoken, "p50") != 1 {
+		t.Errorf("a screen reader says: %s", spoken)
 	}
 }
