@@ -43,7 +43,7 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 	}
 	if late > 0 {
 		v.Value, v.Brief, v.Tone = tr.T("%s too old", text.Grouped(int64(late))), tr.T("too old"), wire.Bad
-		v.Detail = tr.T("The API server's cache no longer has the events they missed, so they must relist.")
+		v.Detail = tr.T("The API server's cache doesn't reach back to their resourceVersion, so they must relist.")
 	}
 	return v
 }
