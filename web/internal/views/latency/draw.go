@@ -111,7 +111,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	if inspect.Loaded(c.Frame) { // Many others have been sent since.
 		title = tr.T("Your write, sent at %s", text.Clock(w.Sent))
 		if w.OfLoad {
-			title = tr.T("One write of the load, sent at %s", text.Clock(w.Sent))
+			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}
 	box = c.Introduce(box, title,

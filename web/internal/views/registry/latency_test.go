@@ -71,7 +71,7 @@ func TestUnderLoadTheWriteThatIsShownIsDated(t *testing.T) {
 	u.sees("Your write, sent at 1.")
 
 	u = latencyAfter(t, "load 5000/s\nrun 3800ms")
-	u.sees("One write of the load, sent at 4.")
+	u.sees("A sample write, sent at 4.")
 	if spoken := u.draw(desktop).Text; strings.Count(spoken, "p50") != 1 {
 		t.Errorf("a screen reader says: %s", spoken)
 	}
