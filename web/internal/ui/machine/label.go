@@ -44,12 +44,12 @@ func ServerLabel(s *wire.Server) string {
 	if s.Up {
 		version = tr.T("%s at resourceVersion %d", s.Resource, s.Version)
 	}
-	return list(tr.T("%s, API server, connected to %s", s.Name, s.Endpoint), version, s.Note.Text)
+	return list(tr.T("%s, API server, endpoint %s", s.Name, s.Endpoint), version, s.Note.Text)
 }
 
 // ClientLabel describes a client for screen readers.
 func ClientLabel(c *wire.Client) string {
-	return list(tr.T("%s, client, connected to %s", c.Name, c.Endpoint), c.Activity, c.Note)
+	return list(tr.T("%s, client, endpoint %s", c.Name, c.Endpoint), c.Activity, c.Note)
 }
 
 func list(facts ...string) string {

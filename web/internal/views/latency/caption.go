@@ -33,7 +33,7 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		ofAll = true
-		c.Caption = picture.Caption{Next: hint, Text: tr.T("At %s writes/s, p50 is %s and p99 is %s.",
+		c.Caption = picture.Caption{Next: hint, Text: tr.T("Now %s writes/s. Over the last 10 s, p50 is %s and p99 is %s.",
 			text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
 	default:
 		c.Caption = picture.Caption{Next: hint,

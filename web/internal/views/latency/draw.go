@@ -173,8 +173,11 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		if b.To < 0 {
 			b.To = w.Elapsed
 		}
-		took := duration(b.To - b.From)
-		names = append([]string{names[0] + " " + took, names[len(names)-1] + " " + took}, names...)
+		took := " " + duration(b.To-b.From)
+		if b.From < free { // Part of the bar is hidden, so its length would contradict the number.
+			took = ""
+		}
+		names = append([]string{names[0] + took, names[len(names)-1] + took}, names...)
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
 			names = append([]string{tr.T("%s: nobody waits for it", names[1]), tr.T("nobody waits for it"),

@@ -68,11 +68,18 @@ func (m *Model) follow(r *run.Run) {
 	if op == nil || !later {
 		m.Write = Waterfall{}
 	}
-	if op == nil || m.Write.Request != 0 && m.Write.Done && op.Request.Load != 0 && since < holdFor {
+	if op == nil {
+		return
+	}
+	changed := sim.Time(0) // A write from before the latest command does not show its effect.
+	if done := w.Commanded(); len(done) > 0 && done[len(done)-1].At <= op.Call {
+		changed = done[len(done)-1].At
+	}
+	if m.Write.Done && op.Request.Load != 0 && since < holdFor && m.Write.Sent >= int64(changed) {
 		return
 	}
 	if first := remembered(w); first <= op.Call {
-		m.Write, m.traced = trace(w, m.typical(w, op, max(first, op.Call-sim.Second))), now
+		m.Write, m.traced = trace(w, m.typical(w, op, max(first, changed, op.Call-sim.Second))), now
 	}
 }
 
