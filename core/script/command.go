@@ -41,6 +41,9 @@ const (
 	DiskFull  DiskState = "full"  // nothing can be written: the process ends at its next write
 )
 
+// All stands for every member in a Disk, and as both ends of a Latency.
+const All Name = "all"
+
 // Disk changes how a member's disk does.
 type Disk struct {
 	Member Name
@@ -160,6 +163,9 @@ func (c Latency) String() string {
 	takes := byItself
 	if c.Takes != 0 {
 		takes = c.Takes.String()
+	}
+	if c.From == All {
+		return "latency all " + takes
 	}
 	return "latency " + link(c.From, c.To, c.Both) + " " + takes
 }

@@ -42,6 +42,7 @@ var flags = [...]flag{
 	{name: "--key-size", kind: aNumber, want: msg.Mark("a number of bytes")},
 	{name: "--val-size", kind: aNumber, want: msg.Mark("a number of bytes")},
 	{name: "--key-space-size", kind: aNumber, want: msg.Mark("a number of keys")},
+	{name: "--update", kind: aText, want: msg.Mark("a key")},
 	{name: "--hot", kind: aShare, want: msg.Mark("a percentage such as 10%")},
 	{name: "--reads", kind: aShare, want: msg.Mark("a percentage such as 70%")},
 	{name: "--auto-sync", kind: aTime, want: msg.Mark("a duration such as 30s")},

@@ -22,6 +22,7 @@ type Load struct {
 	AutoSync  sim.Time // how often it asks for the list of members and goes on with those; 0: never
 	Client    Name     // empty: the world chooses
 	Endpoint  Name     // empty: the client's own
+	Update    string   // the only key, whose values are v1, v2 and so on; empty: numbered keys
 }
 
 // LoadKeySpace is how many keys a load has that does not say.
@@ -42,6 +43,9 @@ func (c Load) String() string {
 	}
 	if c.PerSecond != 0 {
 		s += " " + strconv.Itoa(c.PerSecond) + "/s"
+	}
+	if c.Update != "" {
+		s += " --update " + quote(c.Update)
 	}
 	s += loadFlag("clients", c.Clients, "") + loadFlag("key-size", c.KeySize, "") + loadFlag("val-size", c.ValSize, "") +
 		loadFlag("key-space-size", c.KeySpace, "") + loadFlag("hot", c.Hot, "%") + loadFlag("reads", c.Reads, "%")
@@ -68,18 +72,20 @@ func (r *reader) load(o options) Load {
 		ValSize: r.atMost(o, "--val-size", LoadValSizeMax), KeySpace: r.atMost(o, "--key-space-size", LoadKeySpaceMax),
 		Hot: int(o.number("--hot")), Reads: int(o.number("--reads")),
 		Serial: o.text("--consistency") == "s", AutoSync: sim.Time(o.number("--auto-sync")), Client: Name(o.text("--client")),
-		Endpoint: Name(o.text("--endpoint")),
+		Endpoint: Name(o.text("--endpoint")), Update: o.text("--update"),
 	}
 	col := r.column()
 	if !o.has("--clients") || len(r.words) > 0 {
 		c.PerSecond = r.rate()
 	}
-	bytes := max(c.PerSecond, c.Clients) * (c.KeySize + c.ValSize)
+	bytes := max(c.PerSecond, c.Clients) * (c.KeySize + c.ValSize + len(c.Update))
 	switch {
 	case c.Off() && len(o) > 0 && (len(o) > 1 || !o.has("--client")):
 		r.fail(o.col(), "These flags only apply when you start a load. The only flag of load off is --client.")
 	case c.Serial && c.Reads == 0:
 		r.fail(o.find("--consistency").col, "--consistency only applies to reads. Add --reads with a percentage.")
+	case o.has("--update") && (c.Update == "" || c.KeySize+c.ValSize+c.KeySpace+c.Hot > 0):
+		r.fail(o.find("--update").col, "--update needs a key, and cannot be combined with --hot or the size flags.")
 	case bytes > LoadBytesMax:
 		r.fail(col, "This load would write %d bytes per second, or at once. The limit is %d.", bytes, LoadBytesMax)
 	}

@@ -145,10 +145,22 @@ func (r *reader) path() (p struct {
 // byItself is what a latency is called that no command has changed.
 const byItself = "default"
 
-// latency reads FROM > TO or A - B, and a time or default.
+// all takes the word that stands for every member, if it is next.
+func (r *reader) all() bool {
+	found := r.peek(string(All))
+	if found {
+		r.next("")
+	}
+	return found
+}
+
+// latency reads FROM > TO, A - B or all, and a time or default.
 func (r *reader) latency() Latency {
-	way := r.path()
-	c := Latency{From: way.From, To: way.To, Both: way.Both}
+	c := Latency{From: All, To: All, Both: true}
+	if !r.all() {
+		way := r.path()
+		c = Latency{From: way.From, To: way.To, Both: way.Both}
+	}
 	if r.peek(byItself) {
 		r.next("")
 		return c
@@ -221,7 +233,10 @@ func (r *reader) number(want string, most uint64) int64 {
 
 // disk reads MEMBER ok|slow N|stall|full.
 func (r *reader) disk() Disk {
-	c := Disk{Member: r.member()}
+	c := Disk{Member: All}
+	if !r.all() {
+		c.Member = r.member()
+	}
 	w, ok := r.next(msg.Mark("ok, slow, stall or full"))
 	c.State = DiskState(w.text)
 	switch c.State {

@@ -343,9 +343,10 @@ var verbs = [...]Verb{
 		Help:     msg.Mark("Makes a member's election timeout expire immediately."),
 		Examples: []string{"timeout n2"}, args: []kind{aMember},
 	}, {
-		Name: "disk", Category: Processes, Usage: "disk MEMBER ok|slow N|stall|full",
+		Name: "disk", Category: Processes, Usage: "disk MEMBER|all ok|slow N|stall|full",
 		Help:     msg.Mark("Slows down, stalls or fills a member's disk, or restores it to normal."),
-		Examples: []string{"disk n1 slow 20", "disk n1 stall", "disk n1 full", "disk n1 ok"}, args: []kind{aMember, aDisk},
+		Examples: []string{"disk n1 slow 20", "disk n1 stall", "disk n1 full", "disk n1 ok", "disk all slow 10"},
+		args:     []kind{aMember, aDisk},
 	}, {
 		Name: "drift", Category: Processes, Usage: "drift MEMBER PERCENT",
 		Help:     msg.Mark("Makes a member's clock run fast or slow."),
@@ -363,11 +364,11 @@ var verbs = [...]Verb{
 		Help:     msg.Mark("Restores a link that was blocked with cut."),
 		Examples: []string{"mend n1 > n2", "mend n1 - n2"}, args: []kind{aPlace, aArrow, aPlace},
 	}, {
-		Name: "latency", Category: Network, Usage: "latency FROM > TO TIME|default, or latency A - B TIME|default",
-		Help: msg.Mark("Sets the latency between two hosts, in one direction (>) or both (-). Use default to restore the " +
-			"normal " +
-			"latency."),
-		Examples: []string{"latency n1 > n2 80ms", "latency n1 - n2 default", "latency a1 - c2 200ms"},
+		Name: "latency", Category: Network,
+		Usage: "latency FROM > TO TIME|default, or latency A - B TIME|default, or latency all TIME|default",
+		Help: msg.Mark("Sets the latency between two hosts, in one direction (>) or both (-), or between all " +
+			"members. Use default to restore the normal latency."),
+		Examples: []string{"latency n1 > n2 80ms", "latency n1 - n2 default", "latency a1 - c2 200ms", "latency all 20ms"},
 		args:     []kind{aPlace, aArrow, aPlace, aLatency},
 	}, {
 		Name: "heal", Category: Network, Usage: "heal",
@@ -396,18 +397,18 @@ var verbs = [...]Verb{
 	}, {
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
-			"[--consistency l|s] " +
+			"[--update KEY] [--consistency l|s] " +
 			"[--auto-sync TIME] [--client c1] [--endpoint n2], or load off [--client c1]",
 		Help: msg.Mark("Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent " +
 			"requests " +
-			"(--clients), or both. Use load off to stop it."),
+			"(--clients), or both. With --update, it writes v1, v2 and so on to one key. Use load off to stop it."),
 		Examples: []string{"load 1000/s", "load --clients 25", "load 150/s --clients 50 --key-size 256 --val-size 1024",
 			"load 500/s --key-space-size 1000 --hot 10% --reads 70% --consistency s --client c2", "load 100/s --auto-sync 30s",
-			"load off"},
+			"load 1/s --update image", "load off"},
 		args: []kind{aRate},
 		flags: []string{"--clients", "--key-size", "--val-size", "--key-space-size", "--hot", "--reads", "--consistency",
 			"--auto-sync", "--client",
-			"--endpoint"},
+			"--endpoint", "--update"},
 	}, {
 		Name: "compactor start", Category: Workload, Usage: "compactor start [--interval TIME] [--client c1]",
 		Help: msg.Mark("Starts periodic compaction from a client, as the Kubernetes API server does. If several clients " +

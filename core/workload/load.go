@@ -29,6 +29,7 @@ type load struct {
 	options    client.Options
 	values     filler.Pool
 	count      int    // requests so far
+	updates    int    // values written with --update, by this load and the earlier ones
 	under      int    // how many have no outcome, those included that go out at this instant
 	spare      bool   // the clock asked for one when all clients were busy: it goes out with the next answer
 	generation uint32 // counts commands: events of an earlier one are ignored
@@ -64,7 +65,7 @@ func (g *generator) Command(in In, c script.Command, to []client.Endpoint) (out 
 
 // set begins a load, or with an empty one ends what there is.
 func (g *generator) set(in In, l load, out *Output) {
-	l.generation = g.load.generation + 1
+	l.generation, l.updates = g.load.generation+1, g.load.updates
 	out.EndSync = g.load.AutoSync != 0
 	g.load = l
 	next := Wake{Kind: wakeLoad, Owner: l.generation, Clock: l.PerSecond > 0}
@@ -150,9 +151,13 @@ func (l *load) next(seed uint64, h sim.Host) api.Call {
 	if l.Hot > 0 {
 		n = l.warm(chance)
 	}
-	key := pad(l.prefix, strconv.Itoa(n), l.KeySize)
+	key := cmp.Or(l.Update, pad(l.prefix, strconv.Itoa(n), l.KeySize))
 	if l.Reads > 0 && chance.At(int64(4*l.count), 100) < l.Reads {
 		return api.Range{Key: key, Serializable: l.Serial}
+	}
+	if l.Update != "" {
+		l.updates++
+		return api.Put{Key: key, Value: "v" + strconv.Itoa(l.updates)}
 	}
 	return api.Put{Key: key, Value: l.value()}
 }
@@ -191,6 +196,9 @@ func (l *load) hash() uint64 {
 	c, to := &l.Load, uint64(len(l.to))
 	for _, e := range l.to {
 		to = rng.Fold(to, uint64(e.Host), rng.Name(e.Name))
+	}
+	if c.Update != "" || l.updates > 0 {
+		to = rng.Fold(to, rng.Name(c.Update), uint64(l.updates))
 	}
 	return rng.Fold(rng.Name(l.prefix), to, uint64(l.count), uint64(l.under),
 		rng.Bit(l.spare)|rng.Bit(l.noDeadline)<<1, uint64(l.generation),

@@ -35,17 +35,16 @@ func (n *network) command(s *state, c script.Command) error {
 			n.Remove(func(r sim.Rule) bool { return r.Only(from, to, sim.Drop) })
 		})
 	case script.Latency:
+		if c.From == script.All {
+			n.delayAll(s, c)
+			return nil
+		}
 		return n.eachWay(s, c, c.From, c.To, c.Both, func(from, to sim.Host) error {
 			if n.Takes(from, to) == c.Takes {
 				return refuse("%v > %v already has that latency", from, to)
 			}
 			return nil
-		}, func(from, to sim.Host) {
-			n.Remove(func(r sim.Rule) bool { return r.Only(from, to, sim.Pass) })
-			if c.Takes != 0 {
-				n.Add(sim.Rule{From: from.Bit(), To: to.Bit(), Takes: c.Takes, Name: c.String()})
-			}
-		})
+		}, func(from, to sim.Host) { n.setLatency(c, from, to) })
 	case script.Heal:
 		cuts := func(r sim.Rule) bool { return r.Fate == sim.Drop }
 		if !slices.ContainsFunc(n.Rules(), cuts) {
@@ -56,6 +55,26 @@ func (n *network) command(s *state, c script.Command) error {
 		n.relink(s)
 	}
 	return nil
+}
+
+func (n *network) setLatency(c script.Latency, from, to sim.Host) {
+	n.Remove(func(r sim.Rule) bool { return r.Only(from, to, sim.Pass) })
+	if c.Takes != 0 {
+		n.Add(sim.Rule{From: from.Bit(), To: to.Bit(), Takes: c.Takes, Name: c.String()})
+	}
+}
+
+// delayAll sets the latency of every link between members.
+func (n *network) delayAll(s *state, c script.Latency) {
+	s.given(c)
+	for from := range s.members {
+		for to := range s.members {
+			if from != to {
+				n.setLatency(c, sim.Member(from+1), sim.Member(to+1))
+			}
+		}
+	}
+	n.relink(s)
 }
 
 // eachWay does something to one or both directions of a link, if the condition allows it for at least one.

@@ -20,11 +20,7 @@ func (w *cluster) commandMember(c script.Command) error {
 			}
 		})
 	case script.Disk:
-		return w.toMember(c, c.Member, anyState, func(_ sim.Host, m *etcd.Member) {
-			m.SetDisk(w.now, func(d *sim.Disk) {
-				d.Slow, d.Stalled, d.Full = c.Factor, c.State == script.DiskStall, c.State == script.DiskFull
-			}, &w.memberOut)
-		})
+		return w.commandDisk(c)
 	case script.Drift:
 		return w.toMember(c, c.Member, anyState, func(h sim.Host, _ *etcd.Member) {
 			w.machine(h).setDrift(w.now, c.Percent)
@@ -35,6 +31,25 @@ func (w *cluster) commandMember(c script.Command) error {
 		return w.toMember(c, c.Member, isPaused, func(_ sim.Host, m *etcd.Member) { m.Resume(w.now, &w.memberOut) })
 	case script.Campaign:
 		return w.toMember(c, c.Member, mayCampaign, func(_ sim.Host, m *etcd.Member) { m.Campaign(w.now, &w.memberOut) })
+	}
+	return nil
+}
+
+func (w *cluster) commandDisk(c script.Disk) error {
+	set := func(_ sim.Host, m *etcd.Member) {
+		m.SetDisk(w.now, func(d *sim.Disk) {
+			d.Slow, d.Stalled, d.Full = c.Factor, c.State == script.DiskStall, c.State == script.DiskFull
+		}, &w.memberOut)
+	}
+	if c.Member != script.All {
+		return w.toMember(c, c.Member, anyState, set)
+	}
+	w.given(c)
+	for i := range w.members {
+		h := sim.Member(i + 1)
+		w.memberOut.Reset()
+		set(h, w.member(h))
+		w.carryOutMember(h)
 	}
 	return nil
 }
