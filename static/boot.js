@@ -348,11 +348,12 @@ async function start() {
       }),
       figures: () => single || once('etcd-scope.js').catch(() => {}), // without it, Share has no preview
       classroom: async () => (await attend(host)).open(),
+      present: async () => (await attend(host)).present(true),
       fail: (what, todo) => fail(root, () => [what, todo]), sketch, save, shorten: run => shorten(host.translate, run),
     };
     if (part(root, 'fatal').hidden) statuses.delete(root);
-    // The guide links to these two. They name no run, so they leave the address before the page reads it.
-    const tool = host.address && { '#diagnose': 'diagnose', '#lessons': 'drawer' }[location.hash];
+    // The guide links to these. They name no run, so they leave the address before the page reads it.
+    const tool = host.address && { '#diagnose': 'diagnose', '#lessons': 'drawer', '#drills': 'drills' }[location.hash];
     if (tool) history.replaceState(history.state, '', location.pathname + location.search);
     const unmount = window.etcdscope.mount(host); // and it gives host what the document can ask of the page
     if (tool) {

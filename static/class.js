@@ -616,6 +616,6 @@
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
     arrive();
     noticeLesson();
-    return { open: () => dialog(...me && !seen.ended ? invitation() : opening()) };
+    return { open: () => dialog(...me && !seen.ended ? invitation() : opening()), present: presenter.present };
   };
 })();

@@ -301,3 +301,6 @@ func (a *Actor) Fold(h uint64) uint64 {
 	}
 	return sim.FoldAll(sim.FoldAll(h, a.informers), a.loops)
 }
+
+// Nodes returns the nodes of its Config. They are not to be changed.
+func (a *Actor) Nodes() []string { return a.cfg.Nodes }

@@ -27,6 +27,8 @@ type Followed struct {
 	Version  int64 // the last that it has received; 0: none
 	Objects  int
 	Synced   bool // it has had all objects at least once
+
+	Before, Listed int64 // as in informer.Informer.Listed
 }
 
 // Programs returns what runs at a client against API servers, in the order in which it was started.
@@ -62,7 +64,8 @@ func (c *Console) Programs(h sim.Host) (list []Program) {
 }
 
 func (p *Program) follow(i *informer.Informer) {
-	p.Follows = append(p.Follows, Followed{i.Of().Resource, i.Version(), i.Objects().Len(), i.Synced()})
+	before, listed := i.Listed()
+	p.Follows = append(p.Follows, Followed{i.Of().Resource, i.Version(), i.Objects().Len(), i.Synced(), before, listed})
 }
 
 // LastKubectl returns what the newest line at a client that has ended printed last, if that was a line of kubectl; nil:

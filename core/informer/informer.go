@@ -1,6 +1,8 @@
 package informer
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/reflector"
 	"github.com/etcdscope/etcdscope/core/rest"
@@ -28,6 +30,9 @@ type Informer struct {
 	synced    bool
 	counts    Counts
 	err       string // of the last round that ended with one
+
+	// For display only, so Fold leaves them out.
+	seen, before, listed int64
 }
 
 // Counts is what an informer has counted.
@@ -57,6 +62,10 @@ func (i *Informer) Synced() bool { return i.synced }
 
 // Version returns the last resourceVersion that it received; 0: none.
 func (i *Informer) Version() int64 { return i.reflector.Version() }
+
+// Listed returns the version at which it last got all objects, and the one that it had reached before, or 0. It has
+// not received the events between the two.
+func (i *Informer) Listed() (before, at int64) { return i.before, i.listed }
 
 // Phase returns what it is about.
 func (i *Informer) Phase() reflector.Phase { return i.reflector.Phase() }
@@ -122,7 +131,9 @@ func (i *Informer) take(now sim.Time, r *reflector.Output, c *rest.Client, out *
 		list = changes(i.objects, r.Replace.Objects)
 		i.objects, i.synced = r.Replace.Objects, true
 		i.counts.States++
+		i.before, i.listed = i.seen, r.Replace.Version
 	}
+	i.seen = cmp.Or(i.Version(), i.seen)
 	for j := range r.Events {
 		e := &r.Events[j]
 		if e.Object == nil {

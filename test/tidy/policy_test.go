@@ -254,6 +254,8 @@ internal/publish/wasmstrip/...                                                 <
 internal/publish/build/..., github.com/gofrs/flock                             < internal/publish/build/...
 internal/publish/build/optimized                                               < internal/publish/bundle
 core/script, core/version, internal/headless/runner, internal/publish/assets             < internal/publish/bundle
+# The gallery has pictures of its runs.
+core/sim, web/scene, web/still < internal/publish/bundle
 web/link, github.com/andybalholm/brotli, golang.org/x/sync/errgroup    < internal/publish/bundle
 web/class, web/site, web/wire, github.com/coder/websocket              < internal/testkit/classtest
 web/site                                                               < cmd/etcdscope/...

@@ -33,6 +33,10 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 		e.undo()
 	case wire.Fresh:
 		e.fresh(a.Text, r)
+	case wire.Example:
+		if e.beginExample(int(a.N)) == nil {
+			e.play.Playing = !a.Still
+		}
 	case wire.Open:
 		e.open(a.Text, a.Still, a.Saved)
 	case wire.Share:

@@ -37,9 +37,9 @@ func (e *Engine) input(text string, typed bool) {
 		e.startScript(text)
 		return
 	}
-	if typed && forSimulator(text) {
+	if forSimulator(text) && (typed || e.playout.then == wire.KeepPlaying) {
 		for line := range strings.Lines(text) {
-			e.input(strings.TrimSuffix(line, "\n"), true)
+			e.input(strings.TrimSuffix(line, "\n"), typed)
 		}
 		return
 	}
@@ -129,8 +129,9 @@ func (e *Engine) do(c script.Command) {
 // give carries out a command, and arranges for its output to be printed.
 func (e *Engine) give(c script.Command) error {
 	branches, _ := e.run.Forks()
+	done := e.yieldTo(c)
 	last := e.run.World().Console().Commands()
-	if err := e.run.Do(c); err != nil {
+	if err := e.run.Do(c); err != nil && !done {
 		return err
 	}
 	e.play.Changed()

@@ -93,7 +93,7 @@ const chartInterval = 250 * time.Millisecond
 // newClock returns the clock that limits how long a tick computes. Tests replace it with a fake one.
 var newClock = func() func() time.Time { return time.Now }
 
-// New returns an engine with the run that a visitor sees first: time stands still just before the first election. It
+// New returns an engine with the run that an embed shows first: time stands still just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
 	e := &Engine{panels: panels, play: player.New(), now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
@@ -153,7 +153,12 @@ func (e *Engine) skipToElection() {
 
 // Tick goes on by the time that has passed, carries out what the person did, and answers.
 func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
-	if t.Latest && !e.asked {
+	switch {
+	case e.asked:
+	case t.Page:
+		e.lens.Sliders = true
+		_ = e.beginExample(config.Default().Members) // That number is valid.
+	case t.Latest:
 		e.beginFirst(config.Latest())
 	}
 	e.asked = true
@@ -187,7 +192,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	e.printOutcomes()
 	e.pauseIfAnswered()
 	e.keepRealTime()
-	for e.lens.Lesson.Watch(e.run) {
+	for (!e.lens.Sliders || e.lens.Lesson.Guided() != nil) && e.lens.Lesson.Watch(e.run) { // The example is no tour.
 		e.dirty = true
 	}
 	w := e.run.World()
@@ -224,10 +229,11 @@ func (e *Engine) frame() *wire.Frame {
 	f := e.play.Frame(&e.lens)
 	e.project(f)
 	e.describe(&f.Playback)
+	f.Run.Example = e.isExample()
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil
 	}
-	if f.Run.Title = tr.T("Your cluster"); e.follows.on {
+	if f.Run.Title = tr.T("This run"); e.follows.on {
 		f.Run.Title = tr.T("The teacher's cluster")
 	}
 	if t := e.learns.Taken; t != nil {

@@ -70,7 +70,7 @@ func (e *Engine) help(verb string) {
 	if verb == "kubectl" {
 		e.printf(wire.LinePage, "kubectl %s …", strings.Join(script.AllKubectlCommands(), "|"))
 		e.say(wire.LinePage, "Sends requests to a simulated Kubernetes API server. To start one, run: controlplane start")
-		e.printf(wire.LinePage, "  kubectl create configmap app --from-literal=color=blue")
+		e.printf(wire.LinePage, "  kubectl create configmap app --from-literal=image=v2")
 		e.printf(wire.LinePage, "  kubectl get pods -w")
 		return
 	}

@@ -61,7 +61,7 @@ func TestADeposedLeaderIsDrawnTruly(t *testing.T) {
 		t.Errorf("the leader's note is missing or cut off: %q", f.Members[0].Note.Brief)
 	}
 	line := shapes[slices.IndexFunc(shapes, func(s scene.Shape) bool { return s.ID == "commit line" })]
-	if drawn := fmt.Sprint(line.Body); !strings.Contains(drawn, "{path ") || strings.Contains(drawn, "M0 -2L") {
-		t.Errorf("the commit line must start below the first row, which has the lost entry: %s", drawn)
+	if drawn := fmt.Sprint(line.Body); strings.Count(drawn, "{path ") != 2 {
+		t.Errorf("the commit line must leave a gap for the row that has the lost entry: %s", drawn)
 	}
 }

@@ -120,7 +120,8 @@ func things(l *scene.Layout, shapes []scene.Shape) (taken, pills map[string]scen
 				pills[sh.ID] = scene.Rect{X: x, Y: y, W: number(e, "width"), H: 31}
 			case sh.Layer == scene.LayerMessages:
 				names += e.Text + "\n"
-			case sh.Layer < scene.LayerMessages && e.Tag == "text" && attribute(e, "transform") == "" && sh.Class != "client":
+			case sh.Layer < scene.LayerMessages && e.Tag == "text" && attribute(e, "transform") == "" &&
+				!strings.HasPrefix(sh.Class, "client"):
 				w := textsize.Font{Size: number(e, "font-size")}.Width(e.Text)
 				if attribute(e, "text-anchor") == "middle" {
 					x -= w / 2

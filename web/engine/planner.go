@@ -53,6 +53,10 @@ func recommended(in plan.Input) wire.PlanRecommendation {
 	for _, c := range r.Choices {
 		out.Choices = append(out.Choices, wire.PlanChoice{What: tr.Lookup(c.What), Value: tr.Of(c.Value), Why: tr.Of(c.Why)})
 	}
+	if in.Plan.Quota != r.Plan.Quota {
+		out.Warnings = append(out.Warnings,
+			tr.T("The chart and the details use the quota in the form, not the recommended one."))
+	}
 	for _, c := range r.Commands {
 		out.Commands = append(out.Commands, wire.PlanCommand{For: tr.Lookup(c.For), Text: c.Text})
 	}

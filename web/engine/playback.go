@@ -96,7 +96,7 @@ func (e *Engine) describe(v *wire.Playback) {
 	if e.memory.thinning {
 		v.Working, v.Opening = tr.T("low on memory, dropping old history"), false
 	}
-	if tape, done := e.run.Tape(); done > 0 {
+	if tape, done := e.run.Tape(); done > 0 && !e.isExample() {
 		v.CanUndo = tape[done-1].Command.String()
 	}
 }

@@ -73,7 +73,9 @@ func (e *Engine) startScript(text string) {
 	}
 	s.executor, s.rest = executor.New(consoleRun{e.run, e}), list
 	e.script, e.play.Job = s, &player.Job{Kind: player.Scripting, Work: func() bool { return e.continueScript(s) },
-		Then: e.playOut}
+		Then: e.playOut, Label: func() string {
+			return tr.T("running the script: step %d of %d", max(len(list)-len(s.rest), 1), len(list))
+		}}
 }
 
 // beginScripted starts the new run that a script's config line describes.

@@ -33,6 +33,8 @@ func (e *Engine) open(fragment string, still, saved bool) {
 			e.play.Seek(l.From)
 			e.play.Playing = !still
 		}
+	} else if saved && e.isExample() {
+		e.play.Playing = !still
 	}
 }
 

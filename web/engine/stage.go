@@ -91,6 +91,7 @@ func (e *Engine) project(f *wire.Frame) {
 	}
 	if !s.noTables && (!fast || !e.lens.Still) {
 		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
+		e.creditExample(f.Events)
 	}
 }
 

@@ -63,7 +63,7 @@ func TestTheLogGlidesOnlyWhileItCanBeRead(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, s := range registry.Draw(model, f, scene.Size{W: 1300, H: 520}, nil).Shapes {
-			glides = glides || strings.Contains(s.Class, "glide")
+			glides = glides || strings.Contains(s.ID, " entry ") && strings.Contains(s.Class, "glide")
 		}
 		if glides != want {
 			t.Errorf("at %s writes/s, the log glides: %v", rate, glides)

@@ -125,7 +125,7 @@ func (c *Clock) knot(now sim.Time, s *Traces) {
 		if c.step*c.rate < second {
 			c.step = (second + c.rate - 1) / c.rate
 		}
-	case s.Open():
+	case s.Own():
 		k := int64(0)
 		if c.waited >= still {
 			k = min((c.waited-still)/twice+1, doublings)

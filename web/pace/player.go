@@ -102,7 +102,7 @@ func (p *Player) Text() string {
 	switch {
 	case len(p.Traces.hops) > 0 && c.rate > 0 && c.rate < second/2:
 		return fmt.Sprintf("slowed to 1/%d, so that you can follow", (second+c.rate/2)/c.rate)
-	case p.Traces.Open() && len(p.Traces.hops) == 0 && c.waited > still:
+	case p.Traces.Own() && len(p.Traces.hops) == 0 && c.waited > still:
 		return fmt.Sprintf("waiting, at %d× real time", int64(c.span)/c.step)
 	case p.Traces.Open() && len(p.Traces.hops) == 0:
 		return "waiting, in real time"

@@ -8,6 +8,8 @@ import (
 // trace is what belongs together. A trace without hops waits; one that waits for nothing is over.
 type trace struct {
 	open     bool
+	sample   bool // see sample.go
+	dropped  bool
 	moved    sim.Time // when something of it moved last
 	election bool     // until a new leader's first entry is committed
 	asks     int      // requests without an outcome
@@ -52,7 +54,8 @@ func (s *trace) holds(first, last raft.Index) bool {
 // over reports whether nothing is left to happen, provided that no hop is under way. Led says that a member leads and
 // reaches a majority: who stood for election beside it, and lost, waits for nothing.
 func (s *trace) over(led bool) bool {
-	return s.asks == 0 && s.watches == 0 && s.lacking == 0 && s.programs == 0 && (!s.election || led && s.leader == 0)
+	return s.dropped ||
+		s.asks == 0 && s.watches == 0 && s.lacking == 0 && s.programs == 0 && (!s.election || led && s.leader == 0)
 }
 
 // confirmed takes note that a watch has begun, or has ended before.

@@ -24,6 +24,9 @@ const catchUpMost = 12
 // Traces knows, of a run that goes on, which traces are open and which of their hops are under way. The zero value
 // knows nothing yet.
 type Traces struct {
+	Samples bool // also follow some writes of a load that updates one key
+
+	rested  sim.Time // when a trace was last open
 	next    uint64   // the first record that has not been read
 	now     sim.Time // up to when they have been
 	members int
@@ -48,17 +51,20 @@ func From(w *world.World) Traces {
 		of: map[uint64]*trace{}, asked: map[uint64]*trace{}, revision: map[int64]*trace{}}
 	s.led = inCharge(w)
 	s.Read(w)
-	s.led = inCharge(w)
+	s.led, s.rested = inCharge(w), 0
+	if done := w.Commanded(); len(done) > 0 {
+		s.rested = done[len(done)-1].At
+	}
 	return s
 }
 
 // Open reports whether a trace is open.
 func (s *Traces) Open() bool { return len(s.open) > 0 }
 
-// Own is the same as Open.
-//
-// Deprecated: Background traffic is not followed, so every trace is the user's own.
-func (s *Traces) Own() bool { return s.Open() }
+// Own reports whether a trace other than a sample is open.
+func (s *Traces) Own() bool {
+	return slices.ContainsFunc(s.open, func(t *trace) bool { return !t.sample })
+}
 
 // Hops returns the hops of traces that are under way.
 func (s *Traces) Hops() []*Hop { return s.hops }
@@ -81,6 +87,7 @@ func (s *Traces) Read(w *world.World) bool {
 	}
 	s.landed(s.now)
 	s.gaveUp(w)
+	s.dropSample()
 	s.end(s.now)
 	return s.changed
 }
@@ -117,7 +124,7 @@ func (s *Traces) record(w *world.World, r *journal.Record) {
 			s.reunited(w, t)
 		}
 	case journal.AtClient:
-		t = s.atClient(r, t)
+		t = s.atClient(w, r, t)
 	case journal.Sent:
 		t = s.sent(r, t)
 	case journal.Received, journal.Lost, journal.Held:
@@ -216,6 +223,9 @@ func (s *Traces) remember(seq uint64, t *trace) {
 
 // add takes in a hop that begins.
 func (s *Traces) add(h *Hop, from, to sim.Host) {
+	if h.trace.dropped {
+		return
+	}
 	t := s.begin(h.trace)
 	pair := from
 	if pair == t.leader || pair == t.reader || !pair.IsMember() {
@@ -278,6 +288,7 @@ func (s *Traces) end(now sim.Time) {
 	}
 	kept := s.open[:0]
 	for _, t := range s.open {
+		s.rested = now
 		if t.open = t.moved == now && s.moves(t) || !t.over(s.led != 0) && now-t.moved <= patience; t.open {
 			kept = append(kept, t)
 		} else {
@@ -339,12 +350,15 @@ func reach(w *world.World, h sim.Host) (n int) {
 }
 
 // atClient follows requests to their outcome.
-func (s *Traces) atClient(r *journal.Record, t *trace) *trace {
+func (s *Traces) atClient(w *world.World, r *journal.Record, t *trace) *trace {
 	switch e := r.Client; e.Kind {
 	case client.Called:
 		id := e.Operation.Request.ID
-		if t == nil || e.Operation.Request.Load != 0 {
-			return nil // background traffic never slows the run down
+		if e.Operation.Request.Load != 0 {
+			t = s.sample(w, r)
+		}
+		if t == nil {
+			return nil
 		}
 		s.begin(t).asks++
 		s.asked[id] = t

@@ -37,7 +37,7 @@ var pictures = []struct {
 // empty.
 func Into(index []byte) ([]byte, error) {
 	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true,
-		Latest: true})
+		Page: true})
 	model, err := registry.Decode(reply.Frame)
 	if err != nil {
 		return nil, fmt.Errorf("poster: %w", err)

@@ -75,7 +75,7 @@ func TestText(t *testing.T) {
 		e.Text = "O"
 		return e
 	}
-	at := paint(t, text("x=0;y=36;text-anchor=middle;paint-order=stroke;stroke=var(--t2);stroke-width=6"))
+	at := paint(t, text("x=0;y=36;text-anchor=middle;paint-order=stroke;stroke=#E69F00;stroke-width=6"))
 	if at(0, 0) != (color.RGBA{0xff, 0xff, 0xff, 0xff}) {
 		t.Errorf("an O is full: %v", at(0, 0))
 	}

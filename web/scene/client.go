@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -16,18 +15,11 @@ func (d *drawing) clients() {
 		if !ok {
 			continue
 		}
-		s := Shape{ID: c.Name, Layer: LayerMembers, Class: "client", At: Point{box.X, box.Y},
+		s := Shape{ID: c.Name, Layer: LayerMembers, Class: "client glide", At: Point{box.X, box.Y},
 			Title: c.Activity + " " + c.Note}
-		edge, width, ink := "var(--line)", "1.4", "var(--ink-2)"
-		switch {
-		case c.Tone == wire.Bad:
-			edge, ink = "var(--danger)", "var(--danger-ink)"
-		case c.Tone == wire.Good:
-			ink = "var(--ok)"
-		case c.Since >= 0:
-			edge, width, ink = "var(--accent)", "2", "var(--accent-ink)"
-		}
-		if d.selected == c.Name || slices.Contains(d.frame.Caption.About, c.Name) {
+		edge, ink := clientColors(c)
+		width := "1.5"
+		if d.selected == c.Name {
 			edge, width = "var(--accent)", "2.6"
 		}
 		if c.Many {
@@ -44,12 +36,28 @@ func (d *drawing) clients() {
 	}
 }
 
+func clientColors(c *wire.Client) (edge, ink string) {
+	switch {
+	case c.Tone == wire.Bad:
+		return "var(--danger)", "var(--danger-ink)"
+	case c.Tone == wire.Warn:
+		return "var(--warn)", "var(--warn)"
+	case c.Watches:
+		return "var(--watch)", "var(--watch)"
+	case c.Since >= 0:
+		return "var(--accent)", "var(--accent-ink)"
+	case c.Tone == wire.Good:
+		return "var(--line)", "var(--ok)"
+	}
+	return "var(--line)", "var(--ink-2)"
+}
+
 func clientLines(c *wire.Client, box Rect, ink string) []El {
 	const side = 10
 	w := box.W - 2*side
 	name, uses := tr.T("client %s", c.Name), "→ "+c.Endpoint
 	if c.Others > 0 {
-		uses += " +" + num(float64(c.Others))
+		uses = "→ " + tr.N(c.Others+1, "%d member", "%d members", c.Others+1)
 	}
 	if textWidth(name, 13.5, true)+textWidth(uses, 12.5, false)+6 > w {
 		name = c.Name
@@ -70,11 +78,10 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 		note = outcome // there is no room for a useful part of the reason
 	}
 	if box.H < 60 {
-		second := note
-		if second == "" {
-			second = c.Activity
-		}
-		return append(out, label(side, 37, fit(second, 12, false, w), "font-size", "12", "fill", ink))
+		indent := textWidth(c.Name, 12, true) + 4
+		return []El{label(7, 19, c.Name, "font-size", "12", "font-weight", "700", "fill", "var(--ink)"),
+			label(7+indent, 19, fit(c.Activity, 12, false, box.W-10-indent), "font-size", "12", "fill", "var(--ink)"),
+			label(7, 37, fit(note, 12, false, box.W-10), "font-size", "12", "fill", ink)}
 	}
 	return append(out, label(side, 40, fit(c.Activity, 12.5, false, w), "font-size", "12.5", "fill", "var(--ink)"),
 		label(side, 59, fit(note, 12.5, false, w), "font-size", "12.5", "fill", ink))

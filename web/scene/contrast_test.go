@@ -26,9 +26,11 @@ var contrasts = []struct {
 	{4.5, "--error", "--error-soft --panel"},
 	{4.5, "--on-accent", "--accent"},
 	{4.5, "--panel", "--ink"}, // tips
-	{4.5, "--on-term", "--t1 --t2 --t3 --t4 --t5"},
-	{4.5, "--on-t6", "--t6"},
-	{3, "--accent --danger --edge --t6", "--panel"},
+	{4.5, "--ink --ink-2", "--t1 --t2 --t3 --t4 --t5 --t6"},
+	{4.5, "--on-leader", "--leader"},
+	{4.5, "--warn", "--warn-soft --panel --bg --danger-soft --ok-soft"},
+	{4.5, "--panel", "--disk"},
+	{3, "--accent --danger --edge --leader", "--panel"},
 }
 
 func TestTheStyleSheetHasThePalette(t *testing.T) {

@@ -2,10 +2,9 @@
 //
 // The same Frame and Size give the same shapes in a browser, in a test and in a still; only a pill of a message prefers
 // to stay where the Layout remembers it. The page paints the shapes into its SVG and touches only what changed; SVG
-// writes the same shapes as a file. There are three steps: Arrange says where everything stands (layout.go), Draw says
-// what it looks like (draw.go, member.go, client.go, server.go, link.go, cut.go, region.go, message.go, bundle.go, of
-// what
-// shape.go and text.go measure), and SVG writes it down (svg.go), or Strip
+// writes the same shapes as a file. There are three steps: Arrange says where everything stands (layout.go, sides.go),
+// Draw says what it looks like (draw.go, member.go, client.go, server.go, link.go, region.go, message.go,
+// bundle.go, of what shape.go and text.go measure), and SVG writes it down (svg.go), or Strip
 // several of them (strip.go). Groups (stroke.go) reads a line that a person drew
 // across the picture. Colours are CSS variables (palette.go), so that light and dark are the same drawing.
 package scene

@@ -24,19 +24,21 @@ func namesOf(f *wire.Frame) (members, clients, servers []string) {
 	return members, clients, servers
 }
 
-// Draw is the picture of a frame in a layout, in painting order: what comes later lies above.
+// Draw is the picture of a frame in a layout, in painting order: what comes later lies above. If the frame has
+// another partition than the layout, it first moves the members to their sides.
 func Draw(f *wire.Frame, l *Layout) []Shape {
-	d := drawing{frame: f, layout: l, selected: selected(f), cuts: l.cutLines(f.Groups)}
+	l.follow(f.Groups)
+	d := drawing{frame: f, layout: l, selected: selected(f)}
 	d.shades()
 	d.headings()
 	d.links()
 	d.clientLinks()
-	d.latencies()
 	d.members()
 	d.servers()
 	d.clients()
-	d.cut()
 	d.regionLabels()
+	d.cut()
+	d.latencies()
 	d.messages()
 	return d.shapes
 }

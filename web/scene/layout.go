@@ -2,7 +2,7 @@ package scene
 
 import "math"
 
-// Layout says where everything stands. It depends on names and size only, so that nothing moves while a run plays.
+// Layout says where everything stands. It depends only on the names, the size and the sides of a partition.
 // Lengths are in units of the drawing, of which Scale make a CSS pixel.
 type Layout struct {
 	Size    Size
@@ -17,8 +17,11 @@ type Layout struct {
 	Servers []Dial  // of Kubernetes' API, between the clients and the members
 	Dial    float64 // radius of their rings
 
-	Regions []Region // the sides of a partition, set by the caller before each Draw
+	Regions  []Region           // the sides of a partition, set by the caller before each Draw
+	Holdings map[string]Holding // by member, likewise
 
+	groups [][]string // the partition that it is laid out for
+	panels []panel
 	top    float64          // nothing is drawn above it
 	tiers  bool             // each tier has a heading
 	beside bool             // the lines of API servers are beside them, not below
@@ -61,7 +64,8 @@ const (
 	edge        = 8.0 // between a member's lines and the edge of the picture
 	clear       = 6.0 // around a circle: the stroke of its timer, and a gap
 	heading     = 18.0
-	widest      = 1.9 // how much wider than high the members stand at most
+	tallLabel   = 44.0 // has room for a value and a note
+	widest      = 1.9  // how much wider than high the members stand at most
 )
 
 // Arrange places members clockwise on an ellipse, and clients beside or above them, with the API servers between. Size
@@ -78,6 +82,10 @@ func (l *Layout) arrange(members, clients, servers []string) {
 	l.Small = l.Size.W < smallWidth || height < smallHeight
 	l.Narrow = l.Size.W < narrowBelow && l.Size.W < 1.6*height
 	l.tiers = len(servers) > 0
+	if sides := Sides(members, l.groups); len(sides) > 1 {
+		l.arrangeSides(sides, members, clients, servers)
+		return
+	}
 	free := l.placeServers(servers, l.placeClients(clients, len(members)))
 	for l.R = l.largest(len(members)); l.R > least && !l.placeMembers(members, free); l.R-- {
 		if l.R < cramped && !l.Bare {
@@ -125,7 +133,7 @@ func (l *Layout) placeClients(names []string, members int) Rect {
 			l.Clients = append(l.Clients, Box{name, Rect{x + float64(i)*(w+gap), free.Y - 6, w, h}})
 		}
 		used := h
-		if l.Size.H > 290 {
+		if l.Size.H > 280 {
 			used += 34 // for the name of a request on its short way
 		}
 		return Rect{free.X, free.Y + used, free.W, free.H - used}
@@ -185,12 +193,12 @@ func (l *Layout) labelSize(members int) (w, h float64) {
 	switch {
 	case l.Bare:
 		return 0, 0
-	case l.Small:
+	case l.Small && (members > 3 || l.R < 36 || l.Narrow && l.Size.H < 340):
 		return 112, 18
-	case members > 4:
-		return 124, 34
+	case members > 4 || l.Small:
+		return 124, tallLabel
 	}
-	return 140, 34
+	return 140, tallLabel
 }
 
 // ring places members at equal distances along an ellipse, and stretches it until they touch the sides of a box. There
@@ -210,17 +218,9 @@ func (l *Layout) ring(names []string, in Rect) []Place {
 	if l.Narrow {
 		start, first = 1.5*math.Pi, n-1 // the first stands left of the gap
 	}
-	lo, hi := Point{1, 1}, Point{-1, -1}
 	list := make([]Place, n)
-	for i := range list {
-		a := start + math.Pi*float64(2*((i+first)%n)+1)/float64(n)
-		p := Point{math.Cos(a), math.Sin(a)}
-		list[i] = Place{Name: names[i], At: p}
-		lo, hi = Point{min(lo.X, p.X), min(lo.Y, p.Y)}, Point{max(hi.X, p.X), max(hi.Y, p.Y)}
-	}
-	for i := range list {
-		p := &list[i].At
-		p.X, p.Y = in.X+in.W*share(p.X, lo.X, hi.X), in.Y+in.H*share(p.Y, lo.Y, hi.Y)
+	for i, at := range around(n, start+math.Pi*float64(2*first+1)/float64(n), in) {
+		list[i] = Place{Name: names[i], At: at}
 	}
 	return list
 }

@@ -65,6 +65,9 @@ func (l *Layout) once(k tie, draw func() Shape) Shape {
 func (d *drawing) link(a, b Place) {
 	k := tie{from: a.Name, to: b.Name, beats: d.beats(a.Name, b.Name) || d.beats(b.Name, a.Name),
 		busy: d.busy(a.Name, b.Name), cut: d.cutBy(a.Name, b.Name), back: d.cutBy(b.Name, a.Name)}
+	if k.cut == wire.CutBySplit {
+		return
+	}
 	if len(d.layout.Members) > 5 && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
 		return // among many members, idle links would only be a tangle
 	}
@@ -74,19 +77,15 @@ func (d *drawing) link(a, b Place) {
 func lineOf(k tie, a, b Point) Shape {
 	mid := between(a, b, 0.5)
 	s := Shape{ID: k.from + "-" + k.to, Layer: LayerLinks, Class: "link"}
-	if k.beats {
-		s.Class = "link beats"
-	}
-	ink := "var(--line)"
-	if k.busy {
-		ink = "var(--edge)"
+	width := "0.6"
+	if k.busy || k.beats || k.cut != wire.NotCut || k.back != wire.NotCut {
+		width = "1.6"
 	}
 	for _, half := range []struct {
 		to  Point
 		cut wire.Cut
 	}{{b, k.cut}, {a, k.back}} {
-		line := el("line", "x1", num(mid.X), "y1", num(mid.Y), "x2", num(half.to.X), "y2", num(half.to.Y),
-			"stroke", ink, "stroke-width", "2")
+		line := el("path", "d", segment(mid, half.to), "stroke", "var(--edge)", "stroke-width", width)
 		if half.cut != wire.NotCut {
 			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
 		}
@@ -152,8 +151,8 @@ func (d *drawing) cutBy(from, to string) wire.Cut {
 	return wire.NotCut
 }
 
-// clientLinks draws a line from each client to the member that it talks to, dotted while it asks nothing; among many
-// members that line would be one too many. API servers and their clients always have theirs.
+// clientLinks draws a line from each client to the member that it talks to. Among many members, only a client that is
+// waiting has one. API servers and their clients always have theirs.
 func (d *drawing) clientLinks() {
 	for i := range d.frame.Servers {
 		d.tierLink(d.frame.Servers[i].Name, d.frame.Servers[i].Endpoint)
@@ -165,12 +164,14 @@ func (d *drawing) clientLinks() {
 			continue
 		}
 		p := d.layout.clientPath(c.Name, c.Endpoint)
-		if p == nil || c.Since < 0 && len(d.layout.Members) > 4 {
+		cut := d.cutBy(c.Name, c.Endpoint) != wire.NotCut
+		if p == nil || c.Since < 0 && (cut || !c.Watches && c.Tone == wire.Plain || len(d.layout.Members) > 5) {
 			continue
 		}
-		line := el("path", "d", curve(p), "fill", "none", "stroke", "var(--edge)", "stroke-width", "1.6")
-		if c.Since < 0 {
-			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "1 6"}, Attr{"stroke-linecap", "round"})
+		edge, _ := clientColors(c)
+		line := el("path", "d", curve(p), "fill", "none", "stroke", edge, "stroke-width", "1.6")
+		if cut {
+			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
 		}
 		d.add(Shape{ID: c.Name + "-link", Layer: LayerLinks, Class: "link", Body: []El{line}})
 	}
@@ -195,7 +196,12 @@ func (d *drawing) tierLink(from, to string) {
 
 // latencies says what a person has set, at the ways that it is about: "200 ms", or for one direction "→ n2 80 ms".
 func (d *drawing) latencies() {
+	n := len(d.layout.Members)
 	for _, w := range d.frame.Slow {
+		if d.cutBy(w.From, w.To) == wire.CutBySplit ||
+			n > 3 && len(d.frame.Slow) >= n*(n-1) && !d.beats(w.From, w.To) && !d.beats(w.To, w.From) {
+			continue // When every link is slow, the leader's are enough to show it.
+		}
 		text := "→ " + w.To + " " + w.Takes
 		if slices.Contains(d.frame.Slow, wire.Way{From: w.To, To: w.From, Takes: w.Takes}) {
 			if w.From > w.To {
@@ -205,7 +211,11 @@ func (d *drawing) latencies() {
 		}
 		if at, ok := d.layout.textAt(w.From, w.To); ok {
 			width := textWidth(text, 12, false)
-			d.taken = append(d.taken, Rect{at.X - width/2, at.Y - 8, width, 16})
+			box := Rect{at.X - width/2, at.Y - 8, width, 16}
+			if slices.ContainsFunc(d.taken, box.Overlaps) && len(d.frame.Slow) >= n*(n-1) {
+				continue
+			}
+			d.taken = append(d.taken, box)
 			d.add(Shape{ID: LinkID(w.From, w.To) + "-latency", Layer: LayerLinks, Class: "latency", Body: []El{
 				middle(rim(label(at.X, at.Y+4, text, "font-size", "12", "fill", "var(--ink-2)")))}})
 		}
@@ -265,7 +275,7 @@ func (l *Layout) findPath(client, member string) *Path {
 	for i, a := range from {
 		for k, b := range to {
 			for _, bend := range []float64{0, 24, -24, 48, -48, 80, -80, 120, -120, 170, -170, 230, -230} {
-				if math.Abs(bend) > distance(a, b) {
+				if math.Abs(bend) > distance(a, b) || !l.tiers && math.Abs(bend) > distance(a, b)/2 {
 					break // a short way would become a loop
 				}
 				p := &Path{A: a, B: b, C: shifted(between(a, b, 0.5), a, b, bend)}
@@ -324,6 +334,10 @@ func (l *Layout) touched(p *Path, own string) float64 {
 		}
 	}
 	return cost
+}
+
+func segment(a, b Point) string {
+	return "M" + num(a.X) + " " + num(a.Y) + "L" + num(b.X) + " " + num(b.Y)
 }
 
 func curve(p *Path) string {

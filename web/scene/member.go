@@ -1,13 +1,14 @@
 package scene
 
 import (
+	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// members draws the members. Shape and words show the role; the color shows the term.
+// members draws the members. Only the leader is filled.
 func (d *drawing) members() {
 	for i := range d.frame.Members {
 		m := &d.frame.Members[i]
@@ -16,11 +17,12 @@ func (d *drawing) members() {
 			continue
 		}
 		p := &d.layout.Members[k]
-		s := Shape{ID: m.Name, Layer: LayerMembers, Class: "member " + m.Role.String(), At: p.At}
+		s := Shape{ID: m.Name, Layer: LayerMembers, Class: "member " + m.Role.String() + " glide", At: p.At}
 		r := d.layout.R
-		s.Body = append(s.Body, d.halo(m.Name, r+6))
+		s.Body = append(s.Body, d.halo(m.Name, r+3))
 		s.Body = append(s.Body, portrait(m, r)...)
-		s.Body = append(s.Body, d.notes(m, p)...)
+		tag, rest := d.holding(*p)
+		s.Body = append(append(s.Body, tag...), d.notes(m, &rest)...)
 		d.add(s)
 	}
 }
@@ -72,36 +74,38 @@ func outline(m *wire.Member, r float64) []El {
 func timer(m *wire.Member, r float64) []El {
 	ink, fill := "none", "0 200"
 	if m.Timer.Timeout > 0 && m.Up {
-		ink, fill = "var(--ink-2)", num(100*min(1, float64(m.Timer.Elapsed)/float64(m.Timer.Timeout)))+" 200"
+		ink, fill = "var(--edge)", num(100*min(1, float64(m.Timer.Elapsed)/float64(m.Timer.Timeout)))+" 200"
+		if m.Believes {
+			ink = "var(--warn)"
+		}
 	}
-	return []El{el("circle", "data-timer", m.Name, "r", num(r-1), "fill", "none", "stroke", ink, "stroke-width", "4",
+	return []El{el("circle", "data-timer", m.Name, "r", num(r-1), "fill", "none", "stroke", ink, "stroke-width", "3.5",
 		"pathLength", "100", "stroke-dasharray", fill, "transform", "rotate(-90)")}
 }
 
-// body is the member itself: leader a filled disc (with a broken rim when it leads in its own belief only),
+// body is the member itself: leader a filled disc (unless it has been replaced),
 // follower a plain circle, candidate dashed, pre-candidate dotted, learner square, down grey.
 func body(m *wire.Member, r float64) []El {
-	term, in := TermFill(m.Term), r-min(8.5, r/4)
+	const navy = "var(--leader)"
+	in := r - min(7, r/5)
 	if !m.Up {
 		return []El{el("circle", "r", num(in), "fill", "var(--soft)", "stroke", "var(--ink-3)", "stroke-width", "1.6",
 			"stroke-dasharray", "2 4")}
 	}
-	plain := el("circle", "r", num(in), "fill", "var(--panel)", "stroke", term, "stroke-width", "4.5")
+	plain := el("circle", "r", num(in), "fill", "var(--panel)", "stroke", navy, "stroke-width", "2.5")
 	switch m.Role {
 	case wire.RoleLeader:
-		disc := el("circle", "r", num(in+2), "fill", term, "stroke", "var(--ink)", "stroke-width", "2")
-		if m.Believes {
-			disc.Attrs = append(disc.Attrs, Attr{"stroke-dasharray", "4 4"})
+		if !m.Believes {
+			return []El{el("circle", "r", num(in), "fill", navy, "stroke", navy, "stroke-width", "2.5")}
 		}
-		return []El{disc}
 	case wire.RoleCandidate:
 		plain.Attrs = append(plain.Attrs, Attr{"stroke-dasharray", "9 6"})
 	case wire.RolePreCandidate:
-		plain.Attrs = append(plain.Attrs, Attr{"stroke-dasharray", "0.1 8"}, Attr{"stroke-linecap", "round"})
+		plain.Attrs = append(plain.Attrs, Attr{"stroke-dasharray", "0.1 5"}, Attr{"stroke-linecap", "round"})
 	case wire.RoleLearner:
 		s := in * 0.86
 		return []El{el("rect", "x", num(-s), "y", num(-s), "width", num(2*s), "height", num(2*s), "rx", "7",
-			"fill", "var(--panel)", "stroke", term, "stroke-width", "4.5")}
+			"fill", "var(--panel)", "stroke", navy, "stroke-width", "2.5")}
 	}
 	return []El{plain}
 }
@@ -112,8 +116,8 @@ func inside(m *wire.Member, r float64) []El {
 	switch {
 	case !m.Up:
 		ink, roleInk = "var(--ink-2)", "var(--danger-ink)"
-	case m.Role == wire.RoleLeader:
-		ink, roleInk = TermInk(m.Term), TermInk(m.Term)
+	case m.Role == wire.RoleLeader && !m.Believes:
+		ink, roleInk = "var(--on-leader)", "var(--on-leader)"
 	}
 	size := min(max(r*0.46, 12), 24)
 	out := []El{middle(label(0, size*0.36, m.Name, "font-size", num(size), "font-weight", "700", "fill", ink))}
@@ -130,10 +134,18 @@ func inside(m *wire.Member, r float64) []El {
 	return out
 }
 
-func roleOf(m *wire.Member) string { return tr.Lookup(m.Role.String()) }
+func roleOf(m *wire.Member) string {
+	if m.Role == wire.RoleLeader && m.Believes {
+		return tr.T("old leader")
+	}
+	if m.Role == wire.RolePreCandidate {
+		return tr.T("pre-vote")
+	}
+	return m.Role.Text()
+}
 
 func roleFits(m *wire.Member, r float64) bool {
-	return r >= 36 && !m.Standing.Outside() && textWidth(roleOf(m), 12, false) <= 2*(r-8.5)-16
+	return r >= 36 && !m.Standing.Outside() && textWidth(roleOf(m), 12, false) <= 2*math.Sqrt((r-8)*(r-8)-19*19)
 }
 
 // notes are the lines beside a member, with a rim so that a link behind them does not cross them out. No pill covers
@@ -163,6 +175,8 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 	ink, widest := "var(--ink-2)", 0.0
 	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() {
 		ink = "var(--danger-ink)"
+	} else if m.Note.Tone == wire.Warn {
+		ink = "var(--warn)"
 	}
 	isAlias := func(line int) bool { return line == 0 && m.Alias != "" }
 	for i := range lines {
@@ -173,9 +187,6 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		return nil
 	}
 	box, x, anchor := labelBox(p, widest, lineHeight*float64(len(lines)))
-	if m.Role == wire.RolePreCandidate && d.crossesCut(box) {
-		return nil // its side's label says that it cannot win
-	}
 	d.taken = append(d.taken, box)
 	out := make([]El, len(lines))
 	for i, line := range lines {
@@ -183,7 +194,7 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		if isAlias(i) {
 			style = []string{"font-size", num(size), "fill", "var(--ink)", "text-anchor", anchor, "font-weight", "700"}
 		}
-		out[i] = rim(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, style...))
+		out[i] = rimmed(label(x-p.At.X, box.Y-p.At.Y+lineHeight*float64(i)+12.5, line, style...), d.layout.groundAt(p.At))
 	}
 	return out
 }
@@ -210,8 +221,10 @@ func middle(e El) El {
 	return e
 }
 
-func rim(e El) El {
-	e.Attrs = append(e.Attrs, Attr{"paint-order", "stroke"}, Attr{"stroke", "var(--bg)"}, Attr{"stroke-width", "4"},
+func rim(e El) El { return rimmed(e, "var(--bg)") }
+
+func rimmed(e El, ground string) El {
+	e.Attrs = append(e.Attrs, Attr{"paint-order", "stroke"}, Attr{"stroke", ground}, Attr{"stroke-width", "4"},
 		Attr{"stroke-linejoin", "round"})
 	return e
 }

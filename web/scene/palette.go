@@ -6,8 +6,8 @@ import "strings"
 type Variable struct{ Name, Light, Dark string }
 
 // Palette is every colour that a drawing uses. The page's style sheet defines the same variables (a test compares
-// them); a still carries them itself. Terms cycle through six colours of Okabe and Ito; --danger is kept for cuts and
-// violations.
+// them); a still carries them itself. Terms alternate between cool tints. Warm colors are kept for trouble: amber
+// for what is slow or stale, and red for what has failed.
 var Palette = []Variable{
 	{"--panel", "#fff", "#161b22"},
 	{"--ink", "#14181f", "#e8edf4"},
@@ -16,26 +16,31 @@ var Palette = []Variable{
 	{"--line", "#dfe3e9", "#2a323d"},
 	{"--edge", "#8a94a3", "#66717f"},
 	{"--soft", "#eef1f5", "#1d242d"},
-	{"--accent", "#0072B2", "#56B4E9"},
-	{"--accent-soft", "#e3f0f8", "#14303f"},
-	{"--accent-ink", "#00609a", "#7cc6f0"},
+	{"--accent", "#0b66b8", "#56B4E9"},
+	{"--accent-soft", "#e3eefa", "#14303f"},
+	{"--accent-ink", "#0a5ca6", "#7cc6f0"},
 	{"--on-accent", "#fff", "#08131b"},
-	{"--danger", "#D55E00", "#ff8a3d"},
-	{"--danger-ink", "#a84300", "#ff9a57"},
+	{"--danger", "#c0341d", "#ff7b6e"},
+	{"--danger-ink", "#b8301a", "#ff8f86"},
 	{"--on-danger", "#fff", "#1a0d04"},
-	{"--ok", "#00795a", "#3ecf9f"},
-	{"--ok-soft", "#e4f4ee", "#12291f"},
+	{"--ok", "#0a7750", "#3ecf9f"},
+	{"--ok-soft", "#e0f3ea", "#12291f"},
 	{"--bg", "#f6f7f9", "#0e1116"},
-	{"--danger-soft", "#fdf0e7", "#2c1d12"},
-	{"--history", "#b3d5ea", "#2b5570"},
+	{"--danger-soft", "#fdebe7", "#33191a"},
+	{"--history", "#b4d2ee", "#2b5570"},
 	{"--watch", "#7445b8", "#c3a6f5"},
 	{"--watch-soft", "#eee8f9", "#272040"},
-	{"--t1", "#56B4E9", "#56B4E9"},
-	{"--t2", "#E69F00", "#E69F00"},
-	{"--t3", "#009E73", "#009E73"},
-	{"--t4", "#CC79A7", "#CC79A7"},
-	{"--t5", "#F0E442", "#F0E442"},
-	{"--t6", "#0072B2", "#2079b3"},
+	{"--leader", "#1f2f4d", "#c5d4ee"},
+	{"--on-leader", "#fff", "#101a2e"},
+	{"--warn", "#8f5400", "#f2b84b"},
+	{"--warn-soft", "#ffe7b8", "#3d2e0e"},
+	{"--disk", "#0b6478", "#5cc4d6"},
+	{"--t1", "#d3e4f7", "#213a5a"},
+	{"--t2", "#dde3ee", "#2b3546"},
+	{"--t3", "#c6e6ee", "#17434e"},
+	{"--t4", "#d3e4f7", "#213a5a"},
+	{"--t5", "#dde3ee", "#2b3546"},
+	{"--t6", "#c6e6ee", "#17434e"},
 }
 
 const termColours = 6
@@ -56,16 +61,8 @@ func TermFill(term uint64) string {
 	return "var(--t" + string(rune('0'+TermSlot(term))) + ")"
 }
 
-// TermInk is the colour of text upon TermFill: dark on all but the last, which is a deep blue.
-func TermInk(term uint64) string {
-	switch TermSlot(term) {
-	case 0:
-		return "var(--ink)"
-	case termColours:
-		return "#fff"
-	}
-	return "#10151c"
-}
+// TermInk is the color of text on TermFill.
+func TermInk(uint64) string { return "var(--ink)" }
 
 // style is the palette as a style sheet, for a picture that stands alone.
 func style() string {

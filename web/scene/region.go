@@ -2,9 +2,9 @@ package scene
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -13,12 +13,13 @@ type Region struct {
 	Members []string // other names are ignored
 	Label   string
 	Quorum  bool
+	Brief   string // replaces a Label that does not fit
 }
 
 // ArrangeIn lays out a frame at its natural size, in a box that starts at the left edge of a larger picture.
 func ArrangeIn(f *wire.Frame, box Rect) *Layout {
 	members, clients, servers := namesOf(f)
-	l := &Layout{Scale: 1, Size: Size{box.W, box.Y + box.H}, top: box.Y}
+	l := &Layout{Scale: 1, Size: Size{box.W, box.Y + box.H}, top: box.Y, groups: f.Groups}
 	l.arrange(members, clients, servers)
 	return l
 }
@@ -29,106 +30,123 @@ func (l *Layout) Suits(f *wire.Frame, box Rect) bool {
 		len(l.Members) == len(f.Members) && len(l.Clients) == len(f.Clients) && len(l.Servers) == len(f.Servers)
 }
 
-// shades draws the areas of the regions: a thick outline around the members, if they are neighbors on the ring.
-// Otherwise that would cover members of another side, so each member gets a disc of its own.
+// regionOf returns what the caller has said about a panel's side, or nil.
+func (l *Layout) regionOf(p *panel) *Region {
+	for i := range l.Regions {
+		if slices.Contains(l.Regions[i].Members, p.members[0]) {
+			return &l.Regions[i]
+		}
+	}
+	return nil
+}
+
+func (r *Region) colors() (fill, ink string) {
+	switch {
+	case r == nil:
+		return "var(--soft)", "var(--ink-2)"
+	case r.Quorum:
+		return "var(--ok-soft)", "var(--ok)"
+	}
+	return "var(--danger-soft)", "var(--danger-ink)"
+}
+
+// groundAt returns the color behind a point.
+func (l *Layout) groundAt(at Point) string {
+	for i := range l.panels {
+		if p := &l.panels[i]; p.near(at, 1) {
+			fill, _ := l.regionOf(p).colors()
+			return fill
+		}
+	}
+	return "var(--bg)"
+}
+
+// shades draws the panels of a partition's sides.
 func (d *drawing) shades() {
-	for _, region := range d.layout.Regions {
-		places, together := d.layout.placesOf(region.Members)
-		if len(places) == 0 {
-			continue
-		}
-		fill, r := "var(--danger-soft)", d.layout.R+min(16, d.layout.R/3)
-		if region.Quorum {
-			fill = "var(--ok-soft)"
-		}
-		s := Shape{ID: "side " + places[0].Name, Layer: LayerLinks, Class: "partition-side"}
-		outline := ""
-		for _, p := range places {
-			outline += "L" + num(p.At.X) + " " + num(p.At.Y)
-			s.Body = append(s.Body, el("circle", "cx", num(p.At.X), "cy", num(p.At.Y), "r", num(r), "fill", fill))
-		}
-		if together && len(places) > 1 {
-			s.Body = append(s.Body, el("path", "d", "M"+outline[1:]+"z", "fill", fill, "stroke", fill,
-				"stroke-width", num(2*r), "stroke-linejoin", "round"))
-		}
-		d.add(s)
+	for i := range d.layout.panels {
+		p := &d.layout.panels[i]
+		fill, _ := d.layout.regionOf(p).colors()
+		d.add(Shape{ID: "side " + p.members[0], Layer: LayerLinks, Class: "partition-side glide", At: Point{p.X, p.Y},
+			Body: []El{el("rect", "width", num(p.W), "height", num(p.H), "rx", num(min(20, p.W/8)), "fill", fill)}})
 	}
 }
 
-// placesOf returns the places of some members, and whether they form one stretch of the ring.
-func (l *Layout) placesOf(names []string) (places []Place, together bool) {
-	stretches := 0
-	for i, p := range l.Members {
-		if slices.Contains(names, p.Name) {
-			places = append(places, p)
-			if !slices.Contains(names, l.Members[(i+1)%len(l.Members)].Name) {
-				stretches++
-			}
-		}
-	}
-	return places, stretches <= 1
-}
-
-// regionLabels puts each region's label in the free place that is nearest to its members. A label with no room on
-// its own side is left out, because anywhere else it would describe the wrong members.
+// regionLabels writes at the top of each panel whether its side has quorum.
 func (d *drawing) regionLabels() {
-	const size, height, step = 12.5, 24.0, 10.0
-	l := d.layout
-	for _, region := range l.Regions {
-		places, _ := l.placesOf(region.Members)
-		if len(places) == 0 {
+	for i := range d.layout.panels {
+		p := &d.layout.panels[i]
+		region := d.layout.regionOf(p)
+		fill, ink := region.colors()
+		if sideOf(d.frame.Groups, p.members[0]) == len(d.frame.Groups) {
+			region = &Region{Label: tr.T("reaches all sides")}
+		}
+		if region == nil {
 			continue
 		}
-		width, center := textWidth(region.Label, size, true)+16, Point{}
-		for _, p := range places {
-			center = Point{center.X + p.At.X/float64(len(places)), center.Y + p.At.Y/float64(len(places))}
+		text, size := region.Label, 15.0
+		if textWidth(text, size, true) > p.W-20 {
+			size = 12.5
 		}
-		best, least := Rect{}, math.Inf(1)
-		for x := 4.0; x+width < l.Size.W; x += step {
-			for y := l.top + 4; y+height < l.Size.H; y += step {
-				box, at := Rect{x, y, width, height}, Point{x + width/2, y + height/2}
-				cost := distance(at, center)
-				if cost >= least {
-					continue
-				}
-				if d.covers(box) || l.onClient(box) || !d.within(region, at) {
-					continue
-				}
-				if !l.vacant(box) { // A member's note may appear there and displace it.
-					cost += 150
-				}
-				if cost < least && d.crossesCut(box) {
-					cost += 300
-				}
-				if cost < least {
-					best, least = box, cost
-				}
-			}
+		if textWidth(text, size, true) > p.W-8 {
+			text = fit(cmp.Or(region.Brief, text), size, true, p.W)
 		}
-		if math.IsInf(least, 1) {
-			continue
-		}
-		ink := "var(--danger-ink)"
-		if region.Quorum {
-			ink = "var(--ok)"
-		}
-		d.taken = append(d.taken, best)
-		d.add(Shape{ID: "side label " + places[0].Name, Layer: LayerCut, Class: "partition-side",
-			At: Point{best.X, best.Y}, Body: []El{
-				el("rect", "width", num(width), "height", num(height), "rx", "6", "fill", "var(--panel)", "stroke", ink),
-				middle(label(width/2, 16.5, region.Label, "font-size", num(size), "font-weight", "600", "fill", ink))}})
+		at, width := Point{p.X + p.W/2, p.Y + 23}, textWidth(text, size, true)
+		d.taken = append(d.taken, Rect{at.X - width/2, at.Y - 14, width, 18})
+		d.add(Shape{ID: "side label " + p.members[0], Layer: LayerCut, Class: "partition-side glide", At: at, Body: []El{
+			middle(rimmed(label(0, 0, text, "font-size", num(size), "font-weight", "600", "fill", ink), fill))}})
 	}
 }
 
-// within reports whether a point belongs to a region: the nearest member does, and no line of the split is in between.
-func (d *drawing) within(region Region, p Point) bool {
-	nearest := slices.MinFunc(d.layout.Members, func(a, b Place) int {
-		return cmp.Compare(distance(p, a.At), distance(p, b.At))
-	})
-	left := func(a, b, c Point) bool { return (b.X-a.X)*(c.Y-a.Y) < (b.Y-a.Y)*(c.X-a.X) }
-	return slices.Contains(region.Members, nearest.Name) && !slices.ContainsFunc(d.cuts, func(c Path) bool {
-		endless := len(d.cuts) == 1 // One line divides the whole picture, however short it is drawn.
-		return left(c.A, c.B, p) != left(c.A, c.B, nearest.At) &&
-			(endless || left(p, nearest.At, c.A) != left(p, nearest.At, c.B))
+const cutID = "cut"
+
+// cutLines returns the lines between the panels.
+func (l *Layout) cutLines() (lines [][2]Point) {
+	half := l.panelGap() / 2
+	for i := 1; i < len(l.panels); i++ {
+		switch p, before := l.panels[i], l.panels[i-1]; {
+		case sideOf(l.groups, p.members[0]) == len(l.groups):
+		case p.Y == before.Y:
+			lines = append(lines, [2]Point{{p.X - half, p.Y}, {p.X - half, p.Y + p.H}})
+		default:
+			lines = append(lines, [2]Point{{p.X, p.Y - half}, {before.X + before.W, p.Y - half}})
+		}
+	}
+	return lines
+}
+
+// cut draws the lines of a partition, with a button that heals it.
+func (d *drawing) cut() {
+	lines, way := d.layout.cutLines(), ""
+	if len(lines) == 0 {
+		return
+	}
+	for _, line := range lines {
+		way += segment(line[0], line[1])
+	}
+	d.add(Shape{ID: cutID, Layer: LayerCut, Class: "cut", Title: tr.T("Heal the partition"), Body: append([]El{
+		el("path", "d", way, "fill", "none", "stroke", "var(--danger)", "stroke-width", "2.6", "stroke-dasharray", "5 7",
+			"stroke-linecap", "round")}, d.healPill(lines[0])...)})
+}
+
+// healPill puts the button as near the middle of a line as it can without covering anything.
+func (d *drawing) healPill(line [2]Point) []El {
+	text := tr.T("Heal")
+	w, h := textWidth(text, 12.5, true)+22, 26.0
+	for _, t := range [...]float64{0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.9, 0.1, 0.97} {
+		at := between(line[0], line[1], t)
+		if box := (Rect{at.X - w/2, at.Y - h/2, w, h}); d.layout.vacant(box) && !d.covers(box) {
+			d.taken = append(d.taken, box)
+			return []El{el("rect", "class", "heal", "x", num(box.X), "y", num(box.Y), "width", num(w), "height", num(h),
+				"rx", "13", "fill", "var(--danger-ink)"), middle(label(at.X, at.Y+4.4, text, "class", "heal",
+				"font-size", "12.5", "font-weight", "600", "fill", "var(--on-danger)"))}
+		}
+	}
+	return nil
+}
+
+// vacant reports whether a box is clear of the members, their labels and the clients.
+func (l *Layout) vacant(r Rect) bool {
+	return !l.onClient(r) && !slices.ContainsFunc(l.Members, func(m Place) bool {
+		return r.near(m.At, l.R+clear) || r.Overlaps(m.Label)
 	})
 }

@@ -180,35 +180,6 @@ func TestHealPillCoversNothing(t *testing.T) {
 	}
 }
 
-// The line of a split crosses the links that it cuts, and no other.
-func TestTheLineOfASplitCrossesWhatItCuts(t *testing.T) {
-	for _, size := range stages[:4] {
-		for n := 2; n <= 9; n++ {
-			l := Arrange(names("n", n), names("c", 2), nil, size)
-			for first := 1; first < n; first++ {
-				for end := first + 1; end <= n; end++ {
-					all := names("n", n)
-					side := all[first:end]
-					rest := append(append([]string{}, all[:first]...), all[end:]...)
-					lines := l.cutLines([][]string{rest, side})
-					for i, a := range l.Members {
-						for _, b := range l.Members[:i] {
-							crossed := false
-							for _, line := range lines {
-								crossed = crossed || crossings([]Point{line.A, line.B}, a.At, b.At) > 0
-							}
-							if cut := slices.Contains(side, a.Name) != slices.Contains(side, b.Name); cut != crossed {
-								t.Fatalf("%d members, %v, %v cut off: %s–%s is cut %v, crossed %v", n, size, side, a.Name, b.Name,
-									cut, crossed)
-							}
-						}
-					}
-				}
-			}
-		}
-	}
-}
-
 func TestAStrokePartsTheMembers(t *testing.T) {
 	l := Arrange(names("n", 5), names("c", 2), nil, stages[0])
 	n1, _ := l.Member("n1")

@@ -98,7 +98,6 @@ type Attr struct{ Name, Value string }
 
 // drawing collects the shapes of one frame.
 type drawing struct {
-	cuts     []Path // the lines of a split
 	frame    *wire.Frame
 	layout   *Layout
 	selected string

@@ -30,8 +30,9 @@ const captionReach = 1500
 const quietAfter = 400 * sim.Millisecond
 
 // caption says in plain words what happened last. It is made from records, so that it never shows things in an order in
-// which they did not happen: a leader, for one, sends an entry while it writes it to its own disk.
-func caption(w *world.World, course *Course) wire.Caption {
+// which they did not happen: a leader, for one, sends an entry while it writes it to its own disk. While the run
+// plays fast, it leaves out background writes.
+func caption(w *world.World, course *Course, fast bool) wire.Caption {
 	if b := w.Broken(); b != nil {
 		return wire.Caption{Text: tr.T("The run stopped because the rule %v was violated.", b.Rule),
 			Next: tr.Of(b.Explanation())}
@@ -42,10 +43,14 @@ func caption(w *world.World, course *Course) wire.Caption {
 		c.Play = tr.T("see what happens")
 	}
 	oldest := max(j.First(), j.Next()-min(j.Next(), captionReach))
+	_, background := readings.Background(w)
 	for seq := j.Next() - 1; seq >= oldest && seq > 0; seq-- {
 		r := j.At(seq)
 		if r == nil || (w.Now()-r.At > quietAfter && c.Steps == nil) {
 			break
+		}
+		if fast && background != 0 && ofEveryWrite(r) {
+			continue
 		}
 		if s := describe(w, r); s.what != "" {
 			if r.Kind == journal.Commanded && course.gave(r.At, r.Command.String()) {
@@ -143,7 +148,9 @@ func quiet(w *world.World) (string, string) {
 			tr.T("To recover, compact the history, defragment each member, then disarm the alarm.")
 	}
 	follow := tr.T("%s is the leader.", nameOf(w, m))
-	if !slices.ContainsFunc(w.InFlight(), func(f world.Flight) bool { return class(f.Packet) != wire.ClassBeat }) {
+	if writes := backgroundText(w); writes != "" {
+		follow += " " + writes
+	} else if !slices.ContainsFunc(w.InFlight(), func(f world.Flight) bool { return class(f.Packet) != wire.ClassBeat }) {
 		follow = tr.T("%s is the leader. The cluster is idle except for heartbeats.", nameOf(w, m))
 	}
 	if n := reached(w, m); n < of {
@@ -154,6 +161,9 @@ func quiet(w *world.World) (string, string) {
 	}
 	if last := lastAnswer(w); last != "" {
 		return last, follow
+	}
+	if slow := healthOfHardware(w); slow.Tone == wire.Warn {
+		return follow, slow.Detail
 	}
 	if reached(w, m) == need && need < of {
 		return follow, tr.T("One more failure would stop all writes. Click a member to try it.")
@@ -218,6 +228,9 @@ func whatFollowsInEtcd(c script.Command) string {
 	case script.Heal:
 		return tr.T("All members can reach each other again.")
 	case script.Disk:
+		if x.Member == script.All {
+			break
+		}
 		switch x.State {
 		case script.DiskSlow:
 			return tr.T("Every write to its disk takes %d times as long.", x.Factor)

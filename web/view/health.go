@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -11,18 +12,50 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // health says how the cluster does in five facts, always in the same order; with API servers a sixth is of their
-// clients.
+// clients. The last is about slow disks or links, if there are any.
 func health(w *world.World) []wire.Health {
 	list := []wire.Health{healthOfMembers(w), healthOfLeader(w), healthOfWrites(w), healthOfAlarms(w), healthOfRules(w)}
 	if all := followers(w); len(all) > 0 {
 		list = append(list, healthOfFollowers(w, all))
 	}
+	if slow := healthOfHardware(w); slow.Tone == wire.Warn {
+		list = append(list, slow)
+	}
 	return list
+}
+
+// healthOfHardware reports faulty disks, or else links whose round trip takes longer than the heartbeat interval.
+func healthOfHardware(w *world.World) wire.Health {
+	v := wire.Health{ID: "hardware", Label: tr.T("Hardware:"), Panel: "latency"}
+	var names []string
+	for i, m := range w.Members() {
+		if trouble := readings.DiskTrouble(w, m); m.Up() && trouble != "" && cmp.Or(v.Brief, trouble) == trouble {
+			v.Brief, names = trouble, append(names, sim.Member(i+1).String())
+		}
+	}
+	if len(names) > 2 {
+		names = []string{tr.N(len(names), "%d member", "%d members", len(names))}
+	}
+	if names != nil {
+		v.Value, v.Tone = tr.T("%s on %s", v.Brief, strings.Join(names, ", ")), wire.Warn
+		v.Detail = tr.T("Every write has to wait for a quorum of disks.")
+		return v
+	}
+	for i, m := range w.Members() {
+		for k := range i {
+			if a, b := sim.Member(i+1), sim.Member(k+1); w.Network().Takes(a, b)+w.Network().Takes(b, a) > m.Config().Tick {
+				v.Value, v.Brief, v.Tone = tr.T("slow network"), tr.T("slow network"), wire.Warn
+				v.Detail = tr.T("A round trip between members takes longer than the heartbeat interval.")
+			}
+		}
+	}
+	return v
 }
 
 // healthOfFollowers says who could not go on watching from where it is.
@@ -127,6 +160,8 @@ func healthOfWrites(w *world.World) wire.Health {
 	case reached(w, m) < need:
 		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a quorum"), wire.Bad
 		v.Detail = tr.T("%s cannot reach a quorum of %d, so it cannot commit writes.", nameOf(w, m), need)
+	case m.Disk().Stalled || writing(w) < need:
+		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a stalled disk"), wire.Bad
 	case alarmed(m, api.AlarmNoSpace):
 		v.Value, v.Tone = tr.T("rejected"), wire.Bad
 		v.Detail = tr.T("The database is over its quota. Compact, defragment, then disarm the alarm.")
@@ -138,6 +173,16 @@ func healthOfWrites(w *world.World) wire.Health {
 		v.Brief = tr.T("no writes")
 	}
 	return v
+}
+
+// writing counts the running voters whose disks have not stalled.
+func writing(w *world.World) (n int) {
+	for _, id := range conf(w).Voters {
+		if runs(w, id) && !w.Members()[id.Machine()-1].Disk().Stalled {
+			n++
+		}
+	}
+	return n
 }
 
 // reached counts the voters that a leader can exchange messages with, itself included.

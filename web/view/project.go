@@ -28,6 +28,7 @@ type Lens struct {
 	Pace     Pace
 	Lesson   *lesson.Progress // how far the person is in the first minute; nil: it is not offered
 	Course   *Course          // the lessons; nil: there are none
+	Sliders  bool             // the host can show a view's sliders
 }
 
 // Pace is how fast time passes before a person's eyes, and what they follow.
@@ -54,7 +55,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 	f := &wire.Frame{
 		Run:      runInfo(w),
 		Health:   health(w),
-		Caption:  caption(w, lens.Course),
+		Caption:  caption(w, lens.Course, len(lens.Pace.Hops) == 0 && lens.Pace.Rate >= Readable),
 		Members:  members(w),
 		Clients:  clients(w),
 		Servers:  servers(w),

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/client"
@@ -10,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -74,6 +76,9 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 		v.Votes = tr.T("%d of %d", yes, need)
 	}
 	v.Note = note(&v, yes, need, unannounced(w, h, m))
+	if trouble := readings.DiskTrouble(w, m); trouble != "" && v.Note.Brief == "" {
+		v.Note = wire.Note{Text: v.Note.Text + " · " + trouble, Brief: trouble, Tone: wire.Warn}
+	}
 	if m.Paused() {
 		v.Role = wire.RolePaused
 	}
@@ -139,13 +144,13 @@ func note(v *wire.Member, votes, need int, winner string) wire.Note {
 	case v.Paused:
 		return wire.Note{Text: wire.RolePaused.Text() + " · " + role, Brief: role, Tone: wire.Bad}
 	case v.Believes:
-		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Bad}
+		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Warn}
 	case winner != "" && v.Queue == 0:
 		n.Brief = tr.T("waiting for %s", winner)
 	case v.Role == wire.RolePreCandidate || v.Role == wire.RoleCandidate:
 		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:
-		n = wire.Note{Brief: tr.N(v.Queue, "%d request waiting", "%d requests waiting", v.Queue), Tone: wire.Bad}
+		n = wire.Note{Brief: tr.N(v.Queue, "%d request waiting", "%d requests waiting", v.Queue), Tone: wire.Warn}
 	case v.Role == wire.RoleFollower && v.Leader == "":
 		n.Brief = tr.T("election in %s", left)
 	default:
@@ -253,10 +258,10 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		}
 		if len(open) > 1 {
 			v.Activity, v.Others = tr.T("%d requests", len(open)), max(endpointsOf(open)-1, 0)
-			v.Note = tr.T("oldest %s", text.Span(w.Now()-op.Call))
+			v.Note = tr.T("waiting up to %s", text.Span(w.Now()-op.Call))
 		}
 		if w.Now()-op.Call > sim.Second {
-			v.Tone = wire.Bad
+			v.Tone = wire.Warn
 		}
 		return v
 	}
@@ -269,6 +274,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 	}
 	if op != nil {
 		v.Activity = op.Asked()
+		if op.Endpoint != 0 {
+			v.Endpoint = op.Endpoint.String()
+		}
 		v.Note, v.Tone = result(op), wire.Good
 		if op.Outcome != client.Acknowledged {
 			v.Note, v.Tone = outcomes[op.Outcome].Text()+": "+op.Err, wire.Bad
@@ -294,6 +302,7 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 	}
 	s := watchOf(w, c, x)
 	v.Activity, v.Note, v.Tone = "watch "+s.Range, s.State.Text(), s.Tone
+	v.Watches, v.Endpoint = true, cmp.Or(s.Member, v.Endpoint)
 	switch {
 	case s.Err != "":
 		v.Note = s.Err
@@ -383,8 +392,9 @@ func loads(w *world.World, p *Pace) []wire.Load {
 	for i := range w.Clients() {
 		h := sim.Client(i + 1)
 		if l := load(w, h); l != "" {
+			command := workload.LoadOf(w.Console().Workloads(h))
 			list = append(list, wire.Load{Client: h.String(), Text: l, Followed: p.followed(w.Clients()[i]),
-				PerSecond: workload.LoadOf(w.Console().Workloads(h)).PerSecond})
+				PerSecond: command.PerSecond, Update: command.Update})
 		}
 		if every := workload.CompactorOf(w.Console().Workloads(h)); every > 0 {
 			list = append(list, wire.Load{Client: h.String(), Compacts: true, Text: tr.T("every %s", text.Span(every))})

@@ -133,7 +133,7 @@ func TestAFullDatabaseSaysWhatToDo(t *testing.T) {
 		}
 		r.Advance(r.World().Now()+sim.Second, 1<<20)
 	}
-	if c := caption(r.World(), nil); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "compact") {
+	if c := caption(r.World(), nil, false); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "compact") {
 		t.Errorf("the caption says %q, and %q", c.Text, c.Next)
 	}
 }

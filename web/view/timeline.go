@@ -29,7 +29,7 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 	marks := h.Observer().Timeline().Marks()
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
-		shown := wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq,
+		shown := wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq, Label: markLabel(m),
 			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)}
 		if shown.Text != m.Text {
 			shown.English = m.Text

@@ -98,7 +98,7 @@ func captionsText(run *run.Run, until sim.Time) string {
 	var b strings.Builder
 	last := ""
 	for ok := true; ok && run.World().Now() < until; ok = run.Step() {
-		c := caption(run.World(), nil)
+		c := caption(run.World(), nil, false)
 		done := ""
 		for _, s := range c.Steps {
 			done += map[wire.StepState]string{wire.Done: "✓", wire.Current: "›", wire.ToCome: "·"}[s.State]

@@ -15,7 +15,7 @@ type Action struct {
 	Setting int64      // Adjust: which one
 	Typed   bool       // Do: somebody is at the console, and can be asked for more input
 	Then    Then       // Do
-	Still   bool       // Open: the run does not play by itself
+	Still   bool       // Open, Example: the run does not play by itself
 	On      bool       // Lead
 	Verb    LessonVerb // InLesson
 	Format  Format     // Export
@@ -79,6 +79,9 @@ const (
 	Drag    // N: the stop at which its handle is held
 	Drop    // N: and at which it is released
 	Reset   // starts a figure over
+
+	Example // N: how many members; starts the example that the page opens with
+	Skip    // goes to the end of what is being shown in slow motion
 )
 
 // KindNames are the names by which JavaScript and markup refer to kinds.
@@ -87,7 +90,7 @@ var KindNames = map[ActionKind]string{Do: "do", Undo: "undo", Play: "play", Paus
 	ReadAt: "look rev", KeysFrom: "look from", Listed: "list", GuideFrom: "guide", InLesson: "lesson", Refresh: "ask",
 	EarlierEvents: "earlier", Export: "export", SaveOutput: "export output", CompareFrom: "align", Back: "back",
 	Scrub: "scrub", Choose: "choose", Press: "press", Request: "request", Spot: "spot", Drag: "drag", Drop: "drop",
-	Reset: "reset"}
+	Reset: "reset", Example: "example", Skip: "skip"}
 
 // KindNamed returns the kind with one of KindNames, or else Refresh.
 func KindNamed(name string) ActionKind {

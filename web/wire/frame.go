@@ -70,6 +70,7 @@ type Run struct {
 	Modified []string // names of the rules that are switched off
 	Replay   Replay   // whether the state of the link that was opened was met
 	Warning  string   // with ReplayDiffers: what to tell the reader, wherever the run is shown
+	Example  bool     // it is the example that the page opens with, and the user has not changed it
 }
 
 // Catalog is what never changes.
@@ -101,6 +102,8 @@ type Playback struct {
 	Full    string // why no more time passes (memory is short), else ""
 	Hash    string // of the state shown
 	CanUndo string // the command that Undo would take back, else ""
+	Rate    int64  // simulated µs per wall second at this moment; 0 while paused
+	CanSkip bool   // the effects of a command are being followed
 }
 
 // Pill is a short fact in the status line. Label is quiet, Value is strong: {"quorum", "2 of 3"}.
@@ -215,6 +218,7 @@ type Client struct {
 	Note     string // "waiting 1.9 s", "acknowledged: revision 12", "indeterminate: …"
 	Tone     Tone
 	Since    int64 // when the running operation began; -1: none runs
+	Watches  bool  // Activity is a watch
 	Others   int   // how many members besides Endpoint have requests from it
 }
 
@@ -225,6 +229,7 @@ type Load struct {
 	PerSecond int    // the rate that a load asks for; 0: as fast as it is answered
 	Text      string // "1000/s", "every 5 min"
 	Followed  string // what the pace lets a person see of it: "1 of 38 requests followed"; "": all or nothing
+	Update    string // the only key that it writes, if there is one
 }
 
 // Network is what a person does to the ways of messages.
@@ -422,4 +427,5 @@ type Mark struct {
 	Yours bool // a command that is no fault, and that the person gave
 	// English is set if Text is a translation. Embeds seek to a mark by its English text in every language.
 	English string
+	Label   string // says in a few words what happened
 }

@@ -12,6 +12,7 @@ type Tick struct {
 
 	NoTables bool // the page shows neither a detail table nor the events, so frames leave them out
 	Latest   bool // in the first tick: the first run uses the latest etcd. An embed leaves it unset, and keeps 3.6
+	Page     bool // in the first tick: the host is the full page, which opens on the example and has sliders
 }
 
 // Reply answers a Tick.

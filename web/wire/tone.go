@@ -13,9 +13,10 @@ const (
 	Good
 	Bad
 	Quiet
+	Warn // slow or stale, but not failed
 )
 
-func (t Tone) String() string { return word(t, "", "good", "bad", "quiet") }
+func (t Tone) String() string { return word(t, "", "good", "bad", "quiet", "warn") }
 
 // StepState says how far a step of an operation is.
 type StepState uint8

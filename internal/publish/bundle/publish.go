@@ -31,7 +31,7 @@ var (
 	reference = regexp.MustCompile(`"(\.\./)*[\w.-]+"|'(\./)?[\w.-]+'|\([\w.-]+\.woff2\)`)
 	// onlineOnly matches the files that the service worker leaves out: what crawlers read, the example runs, and the
 	// figures' previews, which are of no use once the engine is cached.
-	onlineOnly = regexp.MustCompile(`^(gallery|scenarios|sitemap)\.|\.(png|previews\.json)$`)
+	onlineOnly = regexp.MustCompile(`^(gallery|scenarios|sitemap)[.-]|\.(png|previews\.json)$`)
 )
 
 // Publish prepares the files in dir for any static host, at any path. It puts a content hash into every name that

@@ -1,11 +1,9 @@
 package bundle
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"html/template"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -60,12 +58,8 @@ func WriteScenarios(scripts, file string) error {
 	if err != nil {
 		return err
 	}
-	var page bytes.Buffer
 	dir := filepath.Dir(file)
-	if err := scenarioPage.Execute(&page, map[string]any{"Scripts": list, "Lessons": lessonsIn(dir)}); err != nil {
-		return err
-	}
-	return errors.Join(os.WriteFile(file, page.Bytes(), 0o644),
+	return errors.Join(writeGallery(file, list, lessonsIn(dir)),
 		os.WriteFile(filepath.Join(dir, "scenarios.json"), data, 0o644))
 }
 
@@ -82,19 +76,29 @@ func lessonsIn(dir string) (list []scenario) {
 	return list
 }
 
-// readScenario runs a script, because a link holds timed commands and not the conditions that the script waits for.
 func readScenario(file string) (scenario, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return scenario{}, err
 	}
-	statements, errs := script.ParseScript(string(text))
+	run, err := record(string(text))
+	if err != nil {
+		return scenario{}, err
+	}
+	fragment, err := link.Encode(run)
+	return scenario{Name: strings.TrimSuffix(filepath.Base(file), ".etcd"), About: about(string(text)),
+		Run: link.Playing(fragment, 0)}, err
+}
+
+// record runs a script, because a link holds timed commands and not the conditions that the script waits for.
+func record(text string) (link.Run, error) {
+	statements, errs := script.ParseScript(text)
 	if errs != nil {
-		return scenario{}, errs
+		return link.Run{}, errs
 	}
 	r, err := runner.Begin(statements, runner.Options{})
 	if err != nil {
-		return scenario{}, err
+		return link.Run{}, err
 	}
 	w := r.Run().World
 	run := link.Run{Model: version.Model, At: w.Now()}
@@ -105,9 +109,7 @@ func readScenario(file string) (scenario, error) {
 	for _, c := range w.Commanded() {
 		run.Tape = append(run.Tape, link.Timed(c))
 	}
-	fragment, err := link.Encode(run)
-	return scenario{Name: strings.TrimSuffix(filepath.Base(file), ".etcd"), About: about(string(text)),
-		Run: link.Playing(fragment, 0)}, err
+	return run, nil
 }
 
 // about is the comment at the head of a script, without the line that names the version.
@@ -124,31 +126,3 @@ func about(text string) string {
 	}
 	return strings.Join(words, " ")
 }
-
-// scenarioPage is published as gallery.html. Other sites link to its anchors.
-var scenarioPage = template.Must(template.New("").Parse(`<!doctype html>
-<html lang="en" class="g-page">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta name="description" content="Example runs of etcd and Kubernetes that you can play in the simulator or embed.">
-<title>Example runs · etcdscope</title>
-<link rel="icon" href="icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="guide.css">
-</head>
-<body class="g-body">
-<header class="g-header"><a class="g-brand" href="./">etcdscope</a><a class="g-tool" href="guide/">Guide</a></header>
-<div class="g-columns"><main class="g-text">
-<h1>Example runs</h1>
-<p>For live figures with explanations, read <a href="guide/">How etcd works</a>.</p>
-<p>Each link below plays a run in the simulator. To embed one, write
-<code>&lt;etcd-scope scenario="NAME"&gt;</code>, or <code>lesson="NAME"</code> for a lesson.</p>
-{{template "list" .Scripts}}{{with .Lessons}}<h2 id="lessons">Lessons</h2>{{template "list" .}}{{end}}
-</main></div>
-</body>
-</html>
-{{define "list"}}<ul>{{range .}}
-<li id="{{.Name}}"><a href="./{{.Run}}">{{.Name}}</a>: {{.About}}
-{{- range .Aliases}}<span id="{{.}}"></span>{{end}}</li>{{end}}
-</ul>{{end}}`))

@@ -24,7 +24,14 @@ func TestScenariosHaveAnAnchorAndARun(t *testing.T) {
 		"gallery.html": {`id="kube-first-write"><a href="./#v=1`, "One &lt;b&gt;write&lt;/b&gt;.", "put&#43;a&#43;",
 			"&amp;play=0", `id="S4"><a href="./#lesson/S4"`, `href="guide/"`,
 			`can still write?<span id="D1"></span><span id="D2"></span></li>`},
-		"scenarios.json": {`"kube-first-write":"#v=1`},
+		"gallery-split.svg":       {"3 of 5: has quorum", "image = v3", "stale", "never committed"},
+		"gallery-scale.svg":       {"4 of 4 pods are running"},
+		"gallery-outage.svg":      {"no quorum", "waiting 4"},
+		"gallery-failover.svg":    {"new leader", "image = v2"},
+		"gallery-watcher.svg":     {"was compacted"},
+		"gallery-full.svg":        {"NOSPACE alarm"},
+		"gallery-leader-disk.svg": {"Bottleneck: leader"},
+		"scenarios.json":          {`"kube-first-write":"#v=1`},
 	} {
 		text, err := os.ReadFile(filepath.Join(out, name))
 		for _, want := range wanted {

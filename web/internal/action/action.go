@@ -68,9 +68,11 @@ type Menu struct {
 
 // Control is a labeled action: a button or a menu item.
 type Control struct {
-	Label   string
-	Action  Action
-	Primary bool // it is the most likely next step
+	Label    string
+	Action   Action
+	Primary  bool // it is the most likely next step
+	Disabled bool // it does not apply now, but keeps its place
+	Pinned   bool // even a phone shows it as a button
 }
 
 func (Run) isAction()     {}

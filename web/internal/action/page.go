@@ -62,6 +62,8 @@ const (
 	Help          Simple = "help"
 	Tour          Simple = "start"
 	Classroom     Simple = "class"
+	Present       Simple = "present"
+	CloseWelcome  Simple = "welcomed"
 
 	FocusConsole Simple = "console"
 	TogglePrompt Simple = "prompt"
@@ -82,6 +84,7 @@ const (
 	SaveCSV  Simple = "csv"
 
 	OpenLessons    Simple = "drawer"
+	OpenDrills     Simple = "drills"
 	CloseLessons   Simple = "drawer close"
 	HideLesson     Simple = "drawer back"
 	Continue       Simple = "onward"
@@ -90,6 +93,11 @@ const (
 
 // All carries out several actions in order.
 type All []Action
+
+// Example starts the example run with a number of members.
+func Example(members int, still bool) Send {
+	return Send{Kind: wire.Example, N: int64(members), Still: still}
+}
 
 // Nudge moves through time by an amount, in µs.
 type Nudge int64
@@ -152,6 +160,7 @@ const (
 	LinkMenu     PopupKind = "link"
 	ActionsMenu  PopupKind = "actions"
 	ToolsMenu    PopupKind = "tools"
+	SiteMenu     PopupKind = "site" // the navigation on a phone
 	RunMenu      PopupKind = "run"
 	SettingsMenu PopupKind = "settings"
 	ViewsMenu    PopupKind = "views"

@@ -56,6 +56,11 @@ func (c *Canvas) BeginAt(id string, x, y float64) {
 	c.shape().Class, c.shape().At = "glide", scene.Point{X: x, Y: y}
 }
 
+// BeginMoving is BeginAt for a shape that is somewhere else in every frame.
+func (c *Canvas) BeginMoving(id string, at scene.Point) {
+	c.Shapes = append(c.Shapes, scene.Shape{ID: id, Layer: scene.LayerMessages, Class: "glide moving", At: at})
+}
+
 func (c *Canvas) shape() *scene.Shape { return &c.Shapes[len(c.Shapes)-1] }
 
 // Tooltip gives the current shape a tooltip.

@@ -22,6 +22,12 @@ const (
 	Watch     Color = "var(--watch)"
 	WatchSoft Color = "var(--watch-soft)"
 
+	Leader   Color = "var(--leader)" // and the outlines of the other members
+	OnLeader Color = "var(--on-leader)"
+	Disk     Color = "var(--disk)"
+
+	Slow     Color = "var(--warn)" // or stale
+	SlowSoft Color = "var(--warn-soft)"
 	Good     Color = "var(--ok)"
 	GoodSoft Color = "var(--ok-soft)"
 	Bad      Color = "var(--danger-ink)"

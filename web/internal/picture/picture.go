@@ -24,6 +24,7 @@ type Picture struct {
 	Spots    []Spot
 	Handle   *Handle
 	Scroll   *Scroll
+	Sliders  []Slider
 
 	// Network is the layout of the members, clients and messages if the picture has them. It has the same origin and
 	// units as the picture. The host gives them their menus and reads partition lines with it.
@@ -67,3 +68,11 @@ type Stop struct {
 // Scroll lets the wheel, a vertical swipe and the up and down keys move through something that is longer than the
 // picture. A nil action means that there is nothing more in that direction.
 type Scroll struct{ Up, Down action.Action }
+
+// Slider is a setting of the run. The view leaves its box empty, and the host puts a range input there.
+type Slider struct {
+	Box          scene.Rect
+	Label, Value string
+	Stops        []action.Control
+	Current      int // the stop that is nearest to the value
+}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Heading draws a title and an explanation at the top of a box, and returns the rest of the box.
@@ -117,7 +118,19 @@ func (c *Canvas) Cross(x, y float64) {
 		[]scene.Point{{X: x - 4, Y: y - 4}, {X: x + 4, Y: y + 4}}, []scene.Point{{X: x - 4, Y: y + 4}, {X: x + 4, Y: y - 4}})
 }
 
-// Term returns the color of a Raft term, and that of text on it.
-func Term(term uint64) (fill, ink Color) {
-	return Color(scene.TermFill(term)), Color(scene.TermInk(term))
+// Term returns the tint of a Raft term.
+func Term(term uint64) Color { return Color(scene.TermFill(term)) }
+
+// Member draws a member as a circle with its name. Only the leader is filled.
+func (c *Canvas) Member(x, y, radius float64, name string, role wire.Role) {
+	paint, ink := Paint{Fill: Panel, Stroke: Leader, Width: 2}, Ink
+	switch role {
+	case wire.RoleLeader:
+		paint.Fill, ink = Leader, OnLeader
+	case wire.RoleDown, wire.RolePaused:
+		paint, ink = Paint{Fill: Soft, Stroke: Bad, Dashed: true}, Muted
+	default:
+	}
+	c.Circle(x, y, radius, paint)
+	c.Write(x, y, name, Strong.Sized(min(max(radius*0.7, 12), 15)).In(ink).Centered())
 }

@@ -21,7 +21,7 @@ type Job struct {
 	Opens bool               // it leads to the first moment that the user is meant to see
 	Work  func() (done bool) // does about a Portion
 	Then  func()             // may be nil; is not called if the job is abandoned
-	Label func() string      // says how far it is; nil for a script
+	Label func() string      // says how far it is; may be nil
 }
 
 // Kind says what a Job does.

@@ -78,6 +78,24 @@ func (p *Player) Pass(elapsed time.Duration) {
 	}
 }
 
+func (p *Player) canSkip() bool {
+	return p.Playing && p.Job == nil && p.Led == 0 && p.Speed == wire.Adaptive && p.pace.Traces.Own()
+}
+
+// skipAhead plays what is being followed to its end, as fast as possible. It gives up after a simulated minute.
+func (p *Player) skipAhead() {
+	ahead, limit := p.pace, p.Run.World().Now()+sim.Minute // Frames restart the player's own pace during a job.
+	p.moved = true
+	over := func() bool {
+		return !p.Playing || !ahead.Traces.Own() || p.Run.World().Now() >= limit || p.Run.World().Broken() != nil
+	}
+	p.Job = &Job{Kind: Seeking, Label: func() string { return tr.T("skipping ahead") }, Work: func() bool {
+		turns := 0
+		ahead.Pass(watched{p.Run, p}, time.Second, func() bool { turns++; return turns > Portion || over() })
+		return over()
+	}}
+}
+
 // PlayAt plays at a fixed speed, but not beyond an instant. It returns how far the run should have come, and has.
 func (p *Player) PlayAt(speed int64, elapsed time.Duration, limit sim.Time) (asked, had sim.Time) {
 	from, due := p.Run.World().Now(), min(elapsed, Longest).Microseconds()*speed+p.carry
@@ -115,6 +133,7 @@ func (p *Player) follow() {
 	} else {
 		p.pace.Traces.Read(p.Run.World())
 	}
+	p.pace.Traces.Samples = p.View != nil && p.View.Network && p.Speed == wire.Adaptive
 }
 
 // Pace returns how fast time passes for the viewer, and which messages are being followed.
@@ -138,7 +157,7 @@ func (p *Player) Playback() wire.Playback {
 	w := p.Run.World()
 	v := wire.Playback{Now: int64(w.Now()), End: int64(p.Run.Head().Now()), Seq: w.Journal().Next() - 1, Turn: w.Turn(),
 		Playing: p.Moving() || p.Doing() == Scripting, Speed: p.Speed, Text: p.speedText(), Live: p.Run.Live(),
-		Opening: p.Opening()}
+		Opening: p.Opening(), Rate: p.Pace().Rate, CanSkip: p.canSkip()}
 	if p.had < 0.9*p.asked {
 		v.Behind = tr.T("%.2g× the requested speed", p.had/p.asked)
 	}

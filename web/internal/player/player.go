@@ -68,6 +68,10 @@ func (p *Player) Act(a wire.Action) error {
 		if p.Controls.Choose(a.Text, int(a.N)) {
 			return p.Rerun()
 		}
+	case wire.Skip:
+		if p.canSkip() {
+			p.skipAhead()
+		}
 	case wire.Back:
 		p.back()
 	case wire.Scrub:

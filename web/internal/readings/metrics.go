@@ -20,6 +20,7 @@ type Chart struct {
 	From                int64              // the time of its first sample
 	Lines               [][]picture.Sample // by host
 	Current             bool               // the last sample of the host in front is its present value
+	Live                []bool             // likewise for each host
 }
 
 // Members returns the hosts of all members.
@@ -46,12 +47,13 @@ func Charts(w *world.World, hosts []sim.Host, front int, prefixes []string) (cha
 			continue
 		}
 		c := Chart{Name: tr.Lookup(s.Name), About: tr.Lookup(s.About), Metric: s.Metric, Unit: s.Unit, Alert: s.Alert,
-			From: int64(w.Now()), Lines: make([][]picture.Sample, len(hosts))}
+			From: int64(w.Now()), Lines: make([][]picture.Sample, len(hosts)), Live: make([]bool, len(hosts))}
 		for i, all := range series {
 			if k < len(all) && len(all[k].Points) > 0 {
 				points := all[k].Points
 				c.From, c.Lines[i] = min(c.From, int64(points[0].At)), thinned(points)
-				c.Current = c.Current || i == front && points[len(points)-1].At >= source.Looked()
+				c.Live[i] = points[len(points)-1].At >= source.Looked()
+				c.Current = c.Live[front]
 			}
 		}
 		charts = append(charts, c)

@@ -2,6 +2,8 @@
 package caption
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -17,6 +19,9 @@ func Of(f *wire.Frame, own picture.Caption) []h.Node {
 	case f.Playback.Opening:
 		return h.List(h.El("div", h.Class("say opening"), h.El("p", tr.T("Opening this run (%s).", f.Playback.Working)),
 			h.El("p", h.Class("next"), tr.T("It is being replayed from the beginning."))))
+	case f.Playback.Working != "" && f.Playback.Playing && f.Lesson.ID == "":
+		c = wire.Caption{Text: cmp.Or(own.Text, c.Text), Next: tr.T("Fast-forwarding (%s). Press Pause to stop here.",
+			f.Playback.Working)}
 	case own.Text != "":
 		c = wire.Caption{Text: own.Text, Next: own.Next, Guide: c.Guide}
 	}

@@ -15,6 +15,9 @@ const narrowControls = 2
 
 // fitsNarrow reports whether a narrow page shows a control. It always shows the primary one.
 func fitsNarrow(controls []action.Control, i int) bool {
+	if controls[i].Pinned {
+		return true
+	}
 	if primary := slices.IndexFunc(controls, func(c action.Control) bool { return c.Primary }); primary >= narrowControls {
 		return i == primary || i < narrowControls-1
 	}
@@ -33,6 +36,7 @@ func Controls(controls []action.Control) (buttons []h.Node) {
 		}
 		_, opensMenu := c.Action.(action.Menu)
 		buttons = append(buttons, h.Button(c.Action, h.Class(class), c.Label,
+			h.If(c.Disabled, h.State("aria-disabled", true)),
 			h.If(opensMenu, h.Attr("aria-haspopup", "menu")), h.If(opensMenu, widget.Caret())))
 	}
 	return toolbar(append(buttons, more()))
@@ -61,7 +65,7 @@ var heal = action.Run{Script: "heal", Play: true}
 func Menu(controls, further []action.Control, narrow bool) []h.Node {
 	var hidden []action.Control
 	for i, c := range controls {
-		if narrow && !fitsNarrow(controls, i) && !inEveryMenu(c.Action) {
+		if narrow && !c.Disabled && !fitsNarrow(controls, i) && !inEveryMenu(c.Action) {
 			hidden = append(hidden, c)
 		}
 	}

@@ -80,7 +80,7 @@ func (c *Console) SetRunning(running bool) {
 	if running == c.running {
 		return
 	}
-	hint := tr.T("Type etcdctl put color blue, or help")
+	hint := tr.T("Type etcdctl put replicas 5, or help")
 	if c.running = running; running {
 		hint = tr.T("The last command is still running…")
 	}

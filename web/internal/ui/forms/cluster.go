@@ -1,8 +1,10 @@
 package forms
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -58,18 +60,20 @@ func Pick(f *wire.Frame, kind action.FaultKind) []h.Node {
 // Load returns the form for steady writes and for periodic compaction.
 func Load(f *wire.Frame) []h.Node {
 	var running []h.Node
+	var stops []string
 	var compactor *wire.Load
 	rates := map[int]bool{}
 	for i, l := range f.Loads {
 		if l.Compacts {
 			compactor = &f.Loads[i]
 		} else {
+			stops = append(stops, "load off --client "+l.Client)
 			running, rates[l.PerSecond] = append(running, widget.Note(l.Client+": "+l.Text)), true
 		}
 	}
 	writes := h.El("div", h.Class("row"),
-		h.Button(action.Run{Script: "load off"}, h.State("aria-pressed", running == nil), tr.T("Off")))
-	for _, rate := range []int{10, 100, 1000} {
+		h.Button(play(cmp.Or(strings.Join(stops, "\n"), "load off")), h.State("aria-pressed", running == nil), tr.T("Off")))
+	for _, rate := range []int{10, 100, 1000, 5000} {
 		writes.Add(h.Button(play("load "+strconv.Itoa(rate)+"/s"), h.State("aria-pressed", rates[rate]),
 			tr.T("%s writes/s", text.Grouped(int64(rate)))))
 	}

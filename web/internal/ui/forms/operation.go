@@ -23,8 +23,8 @@ type Operation struct {
 }
 
 // Example is what the form is filled with at first.
-var Example = Operation{Key: "color", Value: "blue", TTL: "30",
-	If: `value("color") = "blue"`, Then: "put color green", Else: "get color"}
+var Example = Operation{Key: "replicas", Value: "5", TTL: "30",
+	If: `value("replicas") = "5"`, Then: "put replicas 6", Else: "get replicas"}
 
 // Verbs are the commands that the request forms stand for.
 var Verbs = map[action.Form]string{action.Put: "put", action.Get: "get", action.Delete: "del", action.Watch: "watch",

@@ -2,8 +2,10 @@
 package header
 
 import (
+	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -18,6 +20,7 @@ type Site struct {
 	Guide    string // the address of the guide, if the site has one
 	Language string
 	Version  string
+	Still    bool // the user prefers reduced motion
 }
 
 // Bar returns the header's contents. Shown is the frame on the stage, which may be older than f. Lessons says whether
@@ -33,11 +36,15 @@ func Bar(f, shown *wire.Frame, lessons bool, guide string) []h.Node {
 			h.If(guide != "", h.El("a", h.Attr("href", guide), tr.T("Guide"))),
 			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(lessons, h.Attr("aria-current", "true")),
 				tr.T("Lessons")),
-			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Tools"), widget.Caret())),
+			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), tr.T("Drills")),
+			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Your cluster"), widget.Caret())),
+		widget.Dropdown(action.SiteMenu, h.Class("quiet only-narrow"), tr.T("Menu"), widget.Caret()),
 		h.El("div", h.Class("run-state"), runState(f)),
 		widget.Dropdown(action.HealthMenu, h.Class("quiet health only-narrow "+state.tone.String()), state.headline()),
 		widget.Dropdown(action.RunMenu, h.Class("quiet only-wide"),
-			tr.N(run.Members, "%d member · seed %d", "%d members · seed %d", run.Members, run.Seed), widget.Caret()),
+			tr.N(run.Members, "%d member", "%d members", run.Members), widget.Caret()),
+		h.Button(action.Present, h.Key("present"), h.Class("quiet present"), h.Title(tr.T("Present on a projector")),
+			tr.T("Present")),
 		h.Button(action.Send{Kind: wire.Share}, h.Key("share"), h.Class("only-wide"), tr.T("Share")),
 		widget.Dropdown(action.SettingsMenu, h.Class("quiet square"), h.Label(tr.T("Settings and help")), h.Icon("more")))
 }
@@ -60,25 +67,37 @@ func runState(f *wire.Frame) (pills []h.Node) {
 	return pills
 }
 
-// ToolsMenu returns the items of the Tools menu.
-func ToolsMenu(s Site) []h.Node {
+// ToolsMenu returns the tools for real clusters.
+func ToolsMenu() []h.Node {
 	return h.List(
-		menu.Item(tr.T("Compare"), action.Compare{}, s.detail(tr.T("Replay this run with one change"))),
-		menu.Item(tr.T("Diagnose"), action.Diagnose{}, s.detail(tr.T("Find out what is wrong with a real cluster"))),
-		menu.Item(tr.T("Your own cluster"), action.NewRun, s.detail(tr.T("Start a run with your manifest or flags"))),
-		menu.Item(tr.T("Capacity planner"), action.Plan{}, s.detail(tr.T("Size etcd for a Kubernetes cluster"))),
-		menu.Item(tr.T("Class"), action.Classroom, s.detail(tr.T("Present, or let students follow along"))))
+		menu.Item(tr.T("Diagnose"), action.Diagnose{}, menu.Detail(tr.T("Find out what is wrong with a real cluster"))),
+		menu.Item(tr.T("Capacity planner"), action.Plan{}, menu.Detail(tr.T("Size etcd for a Kubernetes cluster"))),
+		menu.Item(tr.T("Import your settings"), action.NewRun, menu.Detail(tr.T("Start a run with your manifest or flags"))))
 }
 
-func (s Site) detail(line string) any { return h.If(!s.Narrow, menu.Detail(line)) }
+// SiteMenu returns the navigation for a page that has no room for it in the header.
+func SiteMenu(s Site) []h.Node {
+	guide := h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Guide), tr.T("Guide")))
+	return h.List(menu.Group("", guide, menu.Item(tr.T("Lessons"), action.OpenLessons),
+		menu.Item(tr.T("Drills"), action.OpenDrills)), menu.Group(tr.T("Your cluster"), ToolsMenu()))
+}
 
 // RunMenu returns the items of the menu that names the run.
-func RunMenu(f *wire.Frame) []h.Node {
-	return h.List(menu.Head(f.Run.Title, "etcd "+f.Run.Etcd+" · "+widget.PresetName(f.Run.Preset)), runItems())
+func RunMenu(f *wire.Frame, s Site) []h.Node {
+	about := "etcd " + f.Run.Etcd + " · " + widget.PresetName(f.Run.Preset) + " · " + tr.T("seed %d", f.Run.Seed)
+	return h.List(menu.Head(f.Run.Title, about), runItems(s))
 }
 
-func runItems() []h.Node {
-	return h.List(menu.Item(tr.T("New run…"), action.NewRun), menu.Item(tr.T("Saved runs…"), action.SavedRuns))
+func runItems(s Site) []h.Node {
+	sizes := menu.Row(tr.T("New cluster of"))
+	for n := 1; n <= sim.MaxMembers; n += 2 {
+		sizes.Add(menu.Item(strconv.Itoa(n), action.Example(n, s.Still), h.Label(tr.N(n, "%d member", "%d members", n))))
+	}
+	return h.List(sizes, menu.Item(tr.T("New run…"), action.NewRun), menu.Item(tr.T("Saved runs…"), action.SavedRuns),
+		h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false),
+			h.Attr("href", strings.SplitAfter(s.Guide, "guide/")[0]+"../gallery.html"),
+			tr.T("Example runs"))),
+		menu.Item(tr.T("Compare with one change…"), action.Compare{}))
 }
 
 // SettingsMenu returns the items of the last menu in the header.
@@ -87,12 +106,12 @@ func SettingsMenu(s Site) []h.Node {
 	for _, l := range widget.Languages {
 		languages.Add(menu.Choice(l.Name, action.Language{Code: l.Code}, l.Code == s.Language, h.Attr("lang", l.Code)))
 	}
-	guide := h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Guide), tr.T("Guide")))
 	return h.List(
-		h.If(s.Narrow, h.List(menu.Group("", guide, menu.Item(tr.T("Lessons"), action.OpenLessons), ToolsMenu(s)),
-			menu.Group("", runItems(), menu.Item(tr.T("Share"), action.Send{Kind: wire.Share})))),
+		h.If(s.Narrow, menu.Group("", runItems(s), menu.Item(tr.T("Share"), action.Send{Kind: wire.Share}))),
 		menu.Group("", menu.Shortcut(tr.T("Help"), action.Help, ""), menu.Item(tr.T("Take the guided tour"), action.Tour),
 			menu.Item(tr.T("Switch between light and dark"), action.ToggleTheme),
 			menu.Shortcut(tr.T("Full screen"), action.Fullscreen, "")),
+		menu.Group("", h.If(!s.Narrow, menu.Item(tr.T("Present on a projector"), action.Present)),
+			menu.Item(tr.T("Teach or join a class…"), action.Classroom)),
 		languages, h.El("div", h.Class("version"), h.Role("presentation"), s.Version))
 }

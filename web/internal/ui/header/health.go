@@ -39,13 +39,19 @@ func summarize(f *wire.Frame) health {
 	if alarms := facts["alarms"]; alarms.Tone == wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = alarms.Value
 	}
+	slow := facts["hardware"].Tone == wire.Warn
+	if slow && !anyBad {
+		s.details[1] = facts["hardware"].Value
+	} else if slow && facts["alarms"].Tone != wire.Bad && machine.Leader(f) != "" {
+		s.details[0] = facts["hardware"].Value
+	}
 	switch writable := facts["writes"].Tone == wire.Good; {
 	case facts["rules"].Tone == wire.Bad:
 		s.word = tr.T("Safety violation")
-	case writable && !anyBad:
+	case writable && !anyBad && !slow:
 		s.word, s.tone = tr.T("Healthy"), wire.Good
 	case writable:
-		s.word = tr.T("Degraded")
+		s.word, s.tone = tr.T("Degraded"), wire.Warn
 	case anyBad:
 		s.word = tr.T("Can't write")
 	default:

@@ -32,7 +32,7 @@ func Page(letters bool) []h.Node {
 			"Type help there, or press Tab to complete.")),
 		h.El("p", h.Class("row"), h.Button(action.Tour, tr.T("Take the guided tour")), widget.LanguageButtons()),
 		h.El("h3", tr.T("Reading the Cluster view")), h.El("div", h.Class("shapes"), legend()),
-		widget.Note(tr.T("A member's color stands for its term. The arc around it is its election timeout: when the arc "+
+		widget.Note(tr.T("Only the leader is filled. The arc around a member is its election timeout: when the arc "+
 			"closes, the member starts an election. Click a message to drop, delay, hold or duplicate it. Click the end of "+
 			"a link to block it.")),
 		h.El("h3", tr.T("Keyboard shortcuts")), shortcuts(false),

@@ -68,6 +68,17 @@ func (d *Drawer) Acted(a action.Send) {
 	}
 }
 
+// ListDrills switches the list to the drills, which leaves any open lesson, or back from them to the main path.
+func (d *Drawer) ListDrills(on bool) {
+	if on {
+		if d.index.Topic, d.index.Query = drills, ""; d.shown.ID != "" {
+			d.env.Perform(action.InLesson(wire.LessonLeave))
+		}
+	} else if d.index.Topic == drills {
+		d.index.Topic = ""
+	}
+}
+
 // filter follows the search field and the topic.
 func (d *Drawer) filter(e dom.Event) {
 	switch value := e.Target().Field().Value(); d.env.NameOf(e.Target()) {

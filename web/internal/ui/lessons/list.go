@@ -10,23 +10,30 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
 
+const drills = "drills"
+
 // topics are those of core/lesson, with their names.
 var topics = [...][2]string{{"", tr.Mark("Main path")}, {"quorum", tr.Mark("Quorum and elections")},
 	{"replication", tr.Mark("Replication")}, {"reads", tr.Mark("Reads and revisions")}, {"watches", tr.Mark("Watches")},
 	{"storage", tr.Mark("Compaction and size")}, {"kubernetes", "Kubernetes"}, {"performance", tr.Mark("Performance")},
-	{"operations", tr.Mark("Operations")}, {"leases", tr.Mark("Leases and locks")}, {"drills", tr.Mark("On-call drills")},
+	{"operations", tr.Mark("Operations")}, {"leases", tr.Mark("Leases and locks")}, {drills, tr.Mark("On-call drills")},
 	{"puzzles", tr.Mark("Puzzles")}}
 
 // List returns the drawer's contents while no lesson is open: the main path, or what a search or a topic finds.
 func (x *Index) List() []h.Node {
 	content, next, onPath := body("list"), x.next(""), x.Query == "" && x.Topic == ""
-	content.With(h.El("p", h.Key("about"),
-		tr.T("Predict what a cluster will do, then find out. The main path takes about an hour.")))
+	title, about := tr.T("Lessons"),
+		tr.T("Predict what a cluster will do, then find out. The main path takes about an hour.")
+	if x.Topic == drills {
+		title, about, next = tr.T("Drills"), tr.T("You are on call. Find out what is wrong with the cluster, and fix it."),
+			nil
+	}
+	content.With(h.El("p", h.Key("about"), about))
 	if next != nil {
 		content.Add(h.El("div", h.Key("next"),
 			h.Button(action.Lesson{Address: next.id}, h.Class("primary"), tr.T("Start: %s", next.title))))
 	}
-	isOpenDrill := func(e entry) bool { return slices.Contains(e.topics, "drills") && !x.done(&e) }
+	isOpenDrill := func(e entry) bool { return slices.Contains(e.topics, drills) && !x.done(&e) }
 	if i := slices.IndexFunc(x.all, isOpenDrill); i >= 0 {
 		content.Add(h.El("div", h.Key("drill"), h.Button(action.Lesson{Address: x.all[i].id}, tr.T("Try an on-call drill"))))
 	}
@@ -49,7 +56,7 @@ func (x *Index) List() []h.Node {
 			h.Button(action.Extra{Name: "results"}, tr.T("My results")),
 			h.Button(action.Extra{Name: "edit"}, tr.T("Write a lesson"))),
 		h.El("div", h.Key("languages"), widget.LanguageButtons()))
-	return h.List(head(tr.T("Lessons"), nil), content)
+	return h.List(head(title, nil), content)
 }
 
 func (x *Index) row(e *entry, number int, next bool) h.Node {

@@ -39,7 +39,7 @@ func (d *Dialog) OpenAddress() {
 
 // Open opens the planner with a plan, or else with the last one.
 func (d *Dialog) Open(plan string) {
-	d.env.Ask(wire.Action{Kind: wire.Plan, Text: cmp.Or(plan, d.plan.Text, "size=medium")})
+	d.env.Ask(wire.Action{Kind: wire.Plan, Text: cmp.Or(plan, d.plan.Text, typical("medium"))})
 	d.env.El("dlg-plan").ShowModal()
 	d.narrow = d.env.El("plan-result").Box().X <= d.env.El("plan-form").Box().X
 }

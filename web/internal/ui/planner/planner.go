@@ -17,7 +17,7 @@ const Prefix = "#plan="
 // Form returns the fields of a plan, without their values. With folded, its groups start closed.
 func Form(p *wire.Planned, folded bool) []h.Node {
 	size := func(name, label string) h.Node {
-		return h.Button(action.Plan{Text: "size=" + name}, h.Attr("aria-pressed", strconv.FormatBool(name == p.Size)), label)
+		return h.Button(action.Plan{Text: typical(name)}, h.Attr("aria-pressed", strconv.FormatBool(name == p.Size)), label)
 	}
 	nodes := h.List(widget.Note(tr.T("Start from a typical size, and change what differs.")),
 		h.El("div", h.Class("row"), h.Role("group"), h.Label(tr.T("Typical sizes")), size("small", tr.T("Small")),
@@ -33,4 +33,13 @@ func Form(p *wire.Planned, folded bool) []h.Node {
 		nodes = append(nodes, h.El("details", h.Flag("open", !folded), h.El("summary", heading), group))
 	}
 	return nodes
+}
+
+// typical returns the plan for a size, with the quota that is recommended for it. The medium preset has a larger one,
+// which links and the command line keep.
+func typical(size string) string {
+	if size == "medium" {
+		return "size=medium&quota=2GiB"
+	}
+	return "size=" + size
 }

@@ -59,7 +59,12 @@ func (d *Dialog) SaveLink() {
 func (d *Dialog) Copy(name string) {
 	field := d.env.Find(name).Field()
 	field.Select()
+	button := d.env.Trigger
 	report := func(copied bool) {
+		if copied && button.Exists() {
+			button.SetAttribute("data-copied", tr.T("Copied."))
+			d.env.NewTimer(func() { button.RemoveAttribute("data-copied") }).Start(2000)
+		}
 		message := tr.T("The text is selected. Press Ctrl+C to copy it.")
 		if copied {
 			message = tr.T("Copied.")

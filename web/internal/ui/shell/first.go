@@ -3,10 +3,14 @@
 package shell
 
 import (
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/ui/caption"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
 	"github.com/etcdscope/etcdscope/web/internal/ui/timeline"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -18,9 +22,16 @@ type Part struct {
 
 // First returns the parts of the first screen, except for the picture.
 func First(f *wire.Frame) []Part {
+	var controls []action.Control
+	if f.Model != nil {
+		if m, err := registry.Decode(f); err == nil {
+			controls = registry.Draw(m, f, scene.Size{W: 1440, H: 600}, nil).Controls
+		}
+	}
 	tabs := header.NewTabs()
 	return []Part{{"bar", header.Bar(f, f, false, "guide/")}, {"tabs", tabs.List()}, {"more-views", tabs.Overflow()},
 		{"health", header.Health(f)}, {"toggles", tabs.Toggles()}, {"summary", h.List(f.Summary)},
-		{"caption", caption.Welcome()}, {"tools", caption.WaysIn()},
+		{"welcome", header.Welcome("guide/")}, {"caption", caption.Of(f, picture.Caption{})},
+		{"tools", caption.Controls(controls)},
 		{"playback", timeline.Playback(&f.Playback)}, {"pace", timeline.Pace(f)}}
 }

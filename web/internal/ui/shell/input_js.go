@@ -55,7 +55,7 @@ func (s *Shell) listen() {
 func (s *Shell) clicked(e dom.Event) {
 	s.input.byPointer = e.ByPointer()
 	control := e.Target().Closest("[data-a]")
-	if !control.Exists() {
+	if !control.Exists() || control.Matches(".tools [aria-disabled]") {
 		return
 	}
 	a := s.env.ActionOf(control)

@@ -96,7 +96,7 @@ func (l *loop) send(now float64) {
 	t := wire.Tick{Version: wire.Version, Seq: l.seq, Full: l.wantsAll, Actions: l.queue, Notices: l.env.Options.Notices,
 		NoTables: !l.needsTables()}
 	if l.seq == 1 {
-		t.Memory, t.Latest = thisDevice().memoryBudget(), l.env.Options.Storage // An embed has no storage.
+		t.Memory, t.Page = thisDevice().memoryBudget(), l.env.Options.Storage // An embed has no storage.
 	} else if !l.idle {
 		t.Elapsed = int64(min(longestTick, max(0, (now-l.sentAt)*1000)))
 	}

@@ -57,16 +57,18 @@ func (s *Shell) openPopup(p action.Popup) {
 func (s *Shell) menuItems(p action.Popup, narrow bool) []h.Node {
 	f := s.env.Frame
 	site := func() header.Site {
-		return header.Site{Narrow: narrow, Guide: s.env.Guide(), Language: s.course.Language(),
+		return header.Site{Narrow: narrow, Guide: s.env.Guide(), Language: s.course.Language(), Still: s.env.ReducedMotion,
 			Version: "etcdscope " + s.catalog.Version + " · " + s.catalog.Model}
 	}
 	switch p.Kind {
 	case action.ActionsMenu:
 		return caption.Menu(s.controls(), s.stage.Picture().More, narrow)
 	case action.ToolsMenu:
-		return header.ToolsMenu(site())
+		return header.ToolsMenu()
+	case action.SiteMenu:
+		return header.SiteMenu(site())
 	case action.RunMenu:
-		return header.RunMenu(f)
+		return header.RunMenu(f, site())
 	case action.SettingsMenu:
 		return header.SettingsMenu(site())
 	case action.ViewsMenu:

@@ -65,13 +65,8 @@ func (s *Shell) paintMoment(*wire.Frame) {
 	}
 	s.timeline.PaintControls(f)
 	p := s.stage.Picture()
-	if s.welcome && f.View == registry.All[0].ID {
-		s.env.Paint("caption", caption.Welcome())
-		s.env.Paint("tools", caption.WaysIn())
-	} else {
-		s.env.Paint("caption", caption.Of(f, p.Caption))
-		s.env.Paint("tools", caption.Controls(s.controls()))
-	}
+	s.env.Paint("caption", caption.Of(f, p.Caption))
+	s.env.Paint("tools", caption.Controls(s.controls()))
 	if now := dom.Now(); !f.Playback.Playing || now-s.summarizedAt > spokenEvery {
 		s.summarizedAt = now
 		s.env.SetText("summary", p.Text)
@@ -116,6 +111,10 @@ func (s *Shell) paintBar() {
 
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.paintBar()
+	if s.welcome = s.welcome && f.Run.Example && !s.course.Drawer.IsOpen(); s.welcome {
+		s.env.Paint("welcome", header.Welcome(s.env.Guide()))
+	}
+	s.env.El("welcome").Show(s.welcome)
 	s.env.SetText("login", f.Login)
 	s.env.Paint("differs-row", banner.Differs(f.Run.Warning))
 	if s.banner.Follow(&f.Playback) {

@@ -141,6 +141,8 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.Help:          s.openHelp,
 		action.Tour:          s.openTour,
 		action.Classroom:     func() { env.Host.Call("classroom") },
+		action.Present:       func() { env.Host.Call("present") },
+		action.CloseWelcome:  func() { s.welcome = false; env.FocusStage() },
 
 		action.FocusConsole: s.console.Focus,
 		action.TogglePrompt: s.console.TogglePrompt,
@@ -160,7 +162,8 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.SavePNG:  func() { share.SavePNG(env, s.stage.SVG()) },
 		action.SaveCSV:  s.planner.SaveCSV,
 
-		action.OpenLessons:    s.openLessons,
+		action.OpenLessons:    func() { s.openLessons(false) },
+		action.OpenDrills:     func() { s.openLessons(true) },
 		action.CloseLessons:   drawer.Close,
 		action.HideLesson:     drawer.Hide,
 		action.Continue:       func() { drawer.Continue(false) },
@@ -200,13 +203,17 @@ func (s *Shell) openTour() {
 	if s.course.Drawer.IsOpen() {
 		s.course.Drawer.Close()
 	}
+	if run := s.env.Frame.Run; run.Example { // The tour begins before the first election.
+		s.ask(wire.Action{Kind: wire.Fresh, Text: "preset=etcd version=" + run.Etcd}, wire.Action{Kind: wire.Pause})
+	}
 	s.sidebar.OpenTable(sidebar.Tour)
 }
 
-func (s *Shell) openLessons() {
+func (s *Shell) openLessons(drills bool) {
 	if s.env.IsNarrow() { // There is no room for both.
 		s.sidebar.CloseAll()
 	}
+	s.course.Drawer.ListDrills(drills)
 	s.course.Open()
 }
 

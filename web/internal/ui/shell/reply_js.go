@@ -13,7 +13,7 @@ import (
 // received handles an answer from the engine.
 func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	env := s.env
-	if s.loop.asked(wire.Learn) {
+	if s.loop.asked(wire.Learn, wire.Example) {
 		s.console.Reset()
 	}
 	s.console.Print(r.Lines)

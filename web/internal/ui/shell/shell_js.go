@@ -90,8 +90,12 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.expose(tables)
 
 	s.welcome = o.Storage // An embed has its own context.
-	if !s.keeper.OpenAddress() && o.Run != "" {
+	switch {
+	case s.keeper.OpenAddress():
+	case o.Run != "":
 		s.open(o.Run, false)
+	case o.Storage && !env.ReducedMotion:
+		s.loop.ask(wire.Action{Kind: wire.Play})
 	}
 	s.planner.OpenAddress()
 	return s
@@ -105,7 +109,7 @@ func (s *Shell) Unmount() {
 
 // open opens the run or the lesson of a link. It doesn't start playing for a user who prefers reduced motion.
 func (s *Shell) open(fragment string, saved bool) {
-	s.welcome = false
+	s.welcome = s.welcome && saved
 	if s.course.OpenLink(fragment) {
 		return
 	}
@@ -122,9 +126,8 @@ func (s *Shell) ask(requests ...wire.Action) {
 		switch r.Kind {
 		case wire.Open, wire.Learn, wire.Follow:
 			s.sidebar.Unmute()
-			s.welcome = false
-		case wire.Do, wire.Play, wire.Seek, wire.Step, wire.Jump, wire.Fresh, wire.GuideFrom:
-			s.welcome = false
+		case wire.Example:
+			s.keeper.ExpectNewRun()
 		}
 	}
 	s.class.Notice(requests)

@@ -95,8 +95,11 @@ func (s *Stage) pressed(e dom.Event) {
 	if s.picture == nil || s.picture.Network == nil || e.Mouse().Button() != 0 {
 		return
 	}
-	if s.network.drawing {
+	if s.network.drawing || s.invitesStroke(e) {
 		e.Capture(s.env.El("scene"))
+		if !s.network.drawing {
+			s.network.onStroke(nil)
+		}
 		s.network.stroke = []scene.Point{s.inPicture(e.Point())}
 		return
 	}
@@ -119,6 +122,14 @@ func (s *Stage) pressed(e dom.Event) {
 		s.env.FocusStage()
 		s.env.Perform(action.Popup{Kind: action.LinkMenu, Subject: shape.From, To: shape.To})
 	}
+}
+
+// invitesStroke reports whether a mouse may start a partition line without the form. That is so on the background of
+// the network, on a page where the user is free to experiment, which is where there are sliders.
+func (s *Stage) invitesStroke(e dom.Event) bool {
+	at, size := s.inPicture(e.Point()), s.picture.Network.Size
+	return !e.ByTouch() && s.zoom.times == 1 && s.picture.Sliders != nil && at.X < size.W && at.Y < size.H &&
+		!e.Target().Closest(".msg, .arrow, .heal").Exists()
 }
 
 func (s *Stage) shape(id string) *scene.Shape {
@@ -145,7 +156,10 @@ func (s *Stage) extendStroke(e dom.Event) {
 		path += h.Px(at.X) + " " + h.Px(at.Y) + " "
 	}
 	s.env.El("stroke").SetAttribute("d", path)
-	n.onStroke(s.picture.Network.Groups(n.stroke))
+	const deliberate = 80 // A shorter line may be a click with an unsteady hand.
+	if n.drawing || distance(n.stroke[0], n.stroke[len(n.stroke)-1]) > deliberate {
+		n.onStroke(s.picture.Network.Groups(n.stroke))
+	}
 }
 
 func (s *Stage) dropStroke() {

@@ -5,6 +5,7 @@ package stage
 import (
 	"math"
 	"slices"
+	"strconv"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -79,6 +80,16 @@ func Slider(handle *picture.Handle) []h.Node {
 		return nil
 	}
 	return h.List(widget.Handle(handle, h.Class("handle"), placed(handle.Box), h.Title(handle.Label)))
+}
+
+// Sliders returns the inputs of a picture's sliders.
+func Sliders(sliders []picture.Slider) (nodes []h.Node) {
+	for i, s := range sliders {
+		nodes = append(nodes, h.El("label", h.Class("dial"), placed(s.Box), h.El("span", s.Label),
+			h.El("b", h.Decorative(), s.Value),
+			widget.Range(s.Current, len(s.Stops)-1, h.Attr("name", strconv.Itoa(i)), h.Attr("aria-valuetext", s.Value))))
+	}
+	return nodes
 }
 
 // nearestStop returns the position of the stop that is nearest to x.

@@ -36,6 +36,7 @@ type Stage struct {
 	zoom    zoom
 	drag    drag
 	scroll  scroll
+	thumb   *thumb
 }
 
 // layer is the shapes of one layer as they were last drawn.
@@ -48,10 +49,10 @@ type layer struct {
 
 // fit is what the elements around the shapes depend on.
 type fit struct {
-	size                     scene.Size
-	scale                    float64
-	network, swipes, playing bool
-	tall                     bool
+	size            scene.Size
+	scale           float64
+	network, swipes bool
+	tall            bool
 }
 
 // New returns the stage of a page. OnStroke receives the sides that a partition line makes while it is being drawn.
@@ -67,6 +68,7 @@ func New(env *ui.Env, onStroke func(sides [][]string)) *Stage {
 	s.listenToZoom()
 	s.listenToHandle()
 	s.listenToScroll()
+	s.listenToSliders()
 	return s
 }
 
@@ -143,7 +145,7 @@ func (s *Stage) scale() float64 { return s.picture.Scale * s.zoom.times }
 func (s *Stage) fit() {
 	p := s.picture
 	next := fit{size: p.Size, scale: s.scale(), network: p.Network != nil, swipes: p.Scroll != nil,
-		playing: s.frame.Playback.Playing, tall: p.Size.H*p.Scale > s.size.H+1}
+		tall: p.Size.H*p.Scale > s.size.H+1}
 	if next == s.fitted {
 		return
 	}
@@ -152,7 +154,6 @@ func (s *Stage) fit() {
 	drawing.SetAttribute("viewBox", "0 0 "+h.Px(p.Size.W)+" "+h.Px(p.Size.H))
 	drawing.SetPixels("width", p.Size.W*next.scale)
 	drawing.SetPixels("height", p.Size.H*next.scale)
-	drawing.ToggleClass("playing", next.playing)
 	s.env.El("overlay").SetStyle("scale", scene.Fixed(next.scale, 4))
 	s.canvas.ToggleClass("tall", next.tall)
 	s.canvas.ToggleClass("zoomed", zoomed)
@@ -163,7 +164,6 @@ func (s *Stage) fit() {
 		s.canvas.RemoveAttribute("tabindex")
 	}
 	s.env.El("unzoom").Show(zoomed)
-	s.env.El("app").Toggle("data-network", next.network)
 }
 
 // draw makes the nodes of a layer's shapes. It reuses those of shapes that are unchanged, which most are.
@@ -205,6 +205,7 @@ func (s *Stage) PaintSpots() {
 	}
 	s.env.Paint("spots", Spots(spots, s.spotStop))
 	s.env.Paint("handle", Slider(s.picture.Handle))
+	s.paintSliders()
 	if hadFocus && !s.canvas.Contains(dom.Focused()) { // The spot has moved in the document, or is gone.
 		s.env.FocusStage()
 		s.env.El("spots").Find("[tabindex='0']").FocusInPlace()

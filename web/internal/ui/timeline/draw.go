@@ -38,10 +38,13 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 }
 
 func fill(span wire.Span) string {
-	if span.Leader == "" {
-		return "var(--edge)"
+	switch {
+	case span.Leader != "":
+		return "var(--history)"
+	case span.From == 0: // The cluster is starting.
+		return "var(--line)"
 	}
-	return scene.TermFill(span.Term)
+	return "var(--danger)"
 }
 
 func band(x, width float64, color string) h.Node {
@@ -68,14 +71,27 @@ func writes(instants []int64, s Scale) h.Node {
 	return h.El("path", h.Key("writes"), h.Class("writes"), h.Attr("d", path.String()))
 }
 
+// ticks labels round instants on a linear scale, and otherwise those at which the scale changes.
 func ticks(s Scale) (nodes []h.Node) {
-	step, lines := s.tickStep(90), ""
-	for at := (s.From + step - 1) / step * step; at <= s.To; at += step {
+	var instants []int64
+	step := second / 10
+	if len(s.knots) > 2 {
+		for _, k := range s.knots {
+			instants = append(instants, k.at)
+		}
+	} else {
+		step = s.tickStep(90)
+		for at := (s.From + step - 1) / step * step; at <= s.To; at += step {
+			instants = append(instants, at)
+		}
+	}
+	lines, free, previous := "", 0.0, ""
+	for _, at := range instants {
 		x, words := s.X(at), tickLabel(at, step)
 		width := labelFont.Width(words)
-		lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
-		if x+width/2 <= s.Width {
-			nodes = append(nodes, label(max(0, x-width/2), ticksAt, words))
+		if left := min(max(0, x-width/2), s.Width-width); left >= free && words != previous {
+			lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
+			nodes, free, previous = append(nodes, label(left, ticksAt, words)), left+width+14, words
 		}
 	}
 	return append(nodes, h.El("path", h.Attr("d", lines)))
@@ -111,17 +127,14 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 			}
 		}
 	}
-	previous := ""
+	named := labeled(shown, s)
 	for i, m := range shown {
-		x, end := s.X(m.At), s.Width
-		if i+1 < len(shown) {
-			end = s.X(shown[i+1].At)
-		}
 		class, _ := markClass(m.Kind)
-		group, top := h.El("g", h.Class(class)), bandTop-3
-		if words := fitting(m, end-x-12); words != "" && words != previous {
-			group.Add(label(x+5, labelsAt, words))
-			top, previous = 3, words
+		group, x := h.El("g", h.Class(class)), s.X(m.At)
+		top := bandTop - 3
+		if named[i] {
+			group.Add(label(x+5, labelsAt, m.Label))
+			top = 3
 		}
 		group.Add(h.El("path", h.Attr("d", vertical(x, top, bandTop+bandHeight+3))))
 		nodes = append(nodes, group)
@@ -129,26 +142,22 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 	return nodes
 }
 
-// fitting returns an event's name if it fits a width. A command may lose its flags and all but its first argument.
-func fitting(m *wire.Mark, width float64) string {
-	name := m.Text
-	if line, ok := strings.CutPrefix(name, "shell "); ok && m.Kind == mark.Command {
-		name = strings.TrimPrefix(strings.Trim(line, `"'`), "etcdctl ")
-		if strings.HasPrefix(line, "$'") { // Several lines, quoted with escapes.
-			name = tr.T("script")
+// labeled chooses the events whose labels fit, starting with the most important and the newest.
+func labeled(shown []*wire.Mark, s Scale) []bool {
+	named := make([]bool, len(shown))
+	var taken []scene.Rect
+	for rank := 3; rank >= 0; rank-- {
+		for i, m := range slices.Backward(shown) {
+			if _, own := markClass(m.Kind); own != rank {
+				continue
+			}
+			box := scene.Rect{X: s.X(m.At), W: labelFont.Width(m.Label) + 11, H: 1}
+			if named[i] = box.X+box.W <= s.Width+6 && !slices.ContainsFunc(taken, box.Overlaps); named[i] {
+				taken = append(taken, box)
+			}
 		}
 	}
-	names := []string{name}
-	if words := strings.Fields(name); m.Kind == mark.Command && len(words) > 2 {
-		plain, _, _ := strings.Cut(name, " --")
-		names = append(names, plain, words[0]+" "+words[1])
-	}
-	for _, name := range names {
-		if labelFont.Width(name) <= width {
-			return name
-		}
-	}
-	return ""
+	return named
 }
 
 // forks marks where other branches leave the one that is shown.
@@ -214,6 +223,8 @@ func describe(t *wire.Timeline, at, reach int64) string {
 	for _, span := range t.Spans {
 		if span.From <= at && at < span.To && span.Leader != "" {
 			parts = append(parts, tr.T("term %d, leader %s", span.Term, span.Leader))
+		} else if span.From <= at && at < span.To {
+			parts = append(parts, tr.T("no leader"))
 		}
 	}
 	if m := nearest(t, at, reach); m != nil {

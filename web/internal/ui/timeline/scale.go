@@ -2,8 +2,12 @@
 package timeline
 
 import (
+	"math"
+	"sort"
+
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 const second = int64(sim.Second)
@@ -11,11 +15,18 @@ const second = int64(sim.Second)
 // Window is the stretch of a run that the timeline shows, in µs. The zero value shows the whole run.
 type Window struct{ From, To int64 }
 
-// Scale maps instants to positions. It is linear, so equal lengths are equal durations.
+// Scale maps instants to positions. A zoomed scale is linear. That of the whole run is linear only from one event to
+// the next, and shortens long waits.
 type Scale struct {
 	Window
 	Width float64 // in pixels
 	whole int64   // the end of the window that shows everything
+	knots []knot  // from one end to the other
+}
+
+type knot struct {
+	at int64
+	x  float64
 }
 
 const (
@@ -23,24 +34,54 @@ const (
 	shortestWindow = second / 1000
 )
 
-// NewScale lays out a run that has been simulated up to end. The whole window grows in steps, so that the timeline
+// NewScale lays out a run as far as it has been simulated. The whole window grows in steps, so that the timeline
 // doesn't shift in every frame.
-func NewScale(end int64, shown Window, width float64) Scale {
-	s := Scale{Window: shown, Width: width, whole: shortestWhole}
-	for s.whole < end+end/20 {
-		s.whole += s.whole / 2
+func NewScale(t *wire.Timeline, shown Window, width float64) Scale {
+	s := Scale{Window: shown, Width: width, knots: []knot{{}}}
+	extend := func(to int64) {
+		const brief = 200_000.0 // µs; shorter stretches are about proportional
+		if last := s.knots[len(s.knots)-1]; to > last.at {
+			s.knots = append(s.knots, knot{to, last.x + math.Log1p(float64(to-last.at)/brief)})
+		}
 	}
-	if shown.To <= shown.From || shown.From >= s.whole {
-		s.Window = Window{0, s.whole}
+	for i := range t.Marks {
+		extend(t.Marks[i].At)
+	}
+	last := s.knots[len(s.knots)-1].at
+	rest := max(shortestWhole, min(last, 2*second))
+	for rest < (t.End-last)*21/20 {
+		rest += rest / 2
+	}
+	s.whole = last + rest
+	if shown.From < shown.To && shown.From < s.whole {
+		s.knots = []knot{{shown.From, 0}, {shown.To, width}}
+		return s
+	}
+	extend(s.whole)
+	s.Window = Window{0, s.whole}
+	for i := range s.knots {
+		s.knots[i].x *= max(width, 1) / s.knots[len(s.knots)-1].x
 	}
 	return s
 }
 
+// stretch returns the first two neighboring knots of which the second is past something, or else the last two.
+func (s Scale) stretch(past func(knot) bool) (a, b knot) {
+	i := sort.Search(len(s.knots)-2, func(i int) bool { return past(s.knots[i+1]) })
+	return s.knots[i], s.knots[i+1]
+}
+
 // X returns the position of an instant. It may be outside the timeline.
-func (s Scale) X(at int64) float64 { return float64(at-s.From) / float64(s.To-s.From) * s.Width }
+func (s Scale) X(at int64) float64 {
+	a, b := s.stretch(func(k knot) bool { return k.at > at })
+	return a.x + (b.x-a.x)*float64(at-a.at)/float64(b.at-a.at)
+}
 
 // At returns the instant at a position.
-func (s Scale) At(x float64) int64 { return s.From + int64(x/max(s.Width, 1)*float64(s.To-s.From)) }
+func (s Scale) At(x float64) int64 {
+	a, b := s.stretch(func(k knot) bool { return k.x > x })
+	return a.at + int64((x-a.x)/(b.x-a.x)*float64(b.at-a.at))
+}
 
 // Shows reports whether an instant is in the window.
 func (s Scale) Shows(at int64) bool { return s.From <= at && at <= s.To }

@@ -26,7 +26,8 @@ type Timeline struct {
 
 // drawn is what makes the timeline worth drawing again at once.
 type drawn struct {
-	scale                  Scale
+	window                 Window
+	width                  float64
 	marks, spans, branches int
 }
 
@@ -87,12 +88,12 @@ func (t *Timeline) Paint(f *wire.Frame) {
 		return
 	}
 	p := &f.Playback
-	t.scale = NewScale(f.Timeline.End, t.shown, t.scale.Width)
+	t.scale = NewScale(&f.Timeline, t.shown, t.scale.Width)
 	if p.Playing && !t.scale.Shows(p.Now) { // A zoomed timeline follows the playhead.
 		t.shown = t.scale.Span(p.Now, t.scale.To-t.scale.From)
-		t.scale = NewScale(f.Timeline.End, t.shown, t.scale.Width)
+		t.scale = NewScale(&f.Timeline, t.shown, t.scale.Width)
 	}
-	next := drawn{t.scale, len(f.Timeline.Marks), len(f.Timeline.Spans), len(f.Branches)}
+	next := drawn{t.scale.Window, t.scale.Width, len(f.Timeline.Marks), len(f.Timeline.Spans), len(f.Branches)}
 	if now := dom.Now(); !p.Playing || next != t.drawn || now-t.drawnAt > redrawEvery {
 		t.drawn, t.drawnAt, t.drawnEnd = next, now, f.Timeline.End
 		t.env.Paint("tl-run", Draw(f, t.scale))

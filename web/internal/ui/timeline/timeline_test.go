@@ -13,7 +13,7 @@ import (
 const oneSecond = 1_000_000
 
 func TestTheScaleIsProportional(t *testing.T) {
-	s := NewScale(12*oneSecond, Window{}, 1000)
+	s := NewScale(&wire.Timeline{End: 12 * oneSecond}, Window{}, 1000)
 	if one, eight := s.X(oneSecond), s.X(11*oneSecond)-s.X(3*oneSecond); math.Abs(eight-8*one) > 0.01 {
 		t.Errorf("one second takes %.1f px and eight take %.1f", one, eight)
 	}
@@ -23,7 +23,8 @@ func TestTheScaleIsProportional(t *testing.T) {
 	if s.X(12*oneSecond) >= 1000 {
 		t.Error("no room is left for the run to go on")
 	}
-	if near := NewScale(12*oneSecond, s.Span(oneSecond, oneSecond), 1000); near.X(2*oneSecond) < 999 {
+	if near := NewScale(&wire.Timeline{End: 12 * oneSecond}, s.Span(oneSecond, oneSecond),
+		1000); near.X(2*oneSecond) < 999 {
 		t.Errorf("zoomed to one second, it takes %.0f of 1000 px", near.X(2*oneSecond))
 	}
 }
@@ -31,8 +32,8 @@ func TestTheScaleIsProportional(t *testing.T) {
 func TestTickLabelsDoNotRepeat(t *testing.T) {
 	label := regexp.MustCompile(`>([^<]+)</text>`)
 	for end := int64(1000); end < 20_000*oneSecond; end *= 3 {
-		whole := NewScale(end, Window{}, 900)
-		for _, s := range []Scale{whole, NewScale(end, whole.Span(end/2, end/100), 900)} {
+		whole := NewScale(&wire.Timeline{End: end}, Window{}, 900)
+		for _, s := range []Scale{whole, NewScale(&wire.Timeline{End: end}, whole.Span(end/2, end/100), 900)} {
 			seen := map[string]bool{}
 			for _, m := range label.FindAllStringSubmatch(h.HTML(ticks(s)), -1) {
 				if seen[m[1]] {
@@ -56,11 +57,26 @@ func TestBranchesPartWhereTheLaterOneBegan(t *testing.T) {
 
 func TestTheBandFollowsThePlayhead(t *testing.T) {
 	line := &wire.Timeline{End: oneSecond, Spans: []wire.Span{{To: oneSecond, Term: 2, Leader: "n1"}}}
-	s := NewScale(line.End, Window{}, 1000)
+	s := NewScale(&wire.Timeline{End: line.End}, Window{}, 1000)
 	bands := func() int { return strings.Count(h.HTML(Playhead(line, line.End, oneSecond, s)), "<rect") }
 	before := bands()
 	line.End += oneSecond / 10
 	if after := bands(); after != before+1 {
 		t.Errorf("%d rectangles before the run grew and %d after", before, after)
+	}
+}
+
+func TestIdleTimeLeavesRoomForEvents(t *testing.T) {
+	line := &wire.Timeline{End: 3600 * oneSecond, Marks: []wire.Mark{{At: 600 * oneSecond, Label: "n1 crashed"},
+		{At: 601_500_000, Label: "n2 elected"}}}
+	s := NewScale(line, Window{}, 900)
+	if drawn := h.HTML(marks(line.Marks, s)); !strings.Contains(drawn, "n1 crashed") ||
+		!strings.Contains(drawn, "n2 elected") {
+		t.Errorf("an hour of idle time has pushed out a label: %s", drawn)
+	}
+	for at := int64(1); at < line.End; at += at/100 + 1 {
+		if back := s.At(s.X(at)); back < at-1 || back > at+1 {
+			t.Fatalf("%d µs comes back as %d", at, back)
+		}
 	}
 }

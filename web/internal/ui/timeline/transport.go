@@ -35,11 +35,21 @@ func Playback(p *wire.Playback) []h.Node {
 func Pace(f *wire.Frame) []h.Node {
 	p := &f.Playback
 	speed := tr.T("Speed: %s", multiple(p.Speed))
-	return h.List(h.If(!p.Live, iconButton(action.Send{Kind: wire.Live}, "next", tr.T("Go to the end"))),
+	switch {
+	case p.Speed != wire.Adaptive || p.Rate == 0:
+	case p.Rate < second/2:
+		speed = tr.T("Slow motion")
+	case p.Rate > second:
+		speed = tr.T("Fast-forward")
+	}
+	skip := h.Button(action.Send{Kind: wire.Skip}, h.Key("skip"), h.Class("quiet to-result"),
+		h.Flag("disabled", !p.CanSkip),
+		h.Title(tr.T("Skip to the result")), tr.T("Skip"))
+	return h.List(skip, h.If(!p.Live, iconButton(action.Send{Kind: wire.Live}, "next", tr.T("Go to the end"))),
 		h.If(p.CanUndo != "", iconButton(action.Send{Kind: wire.Undo}, "undo", tr.T("Undo %s", p.CanUndo))),
 		h.If(len(f.Branches) > 1, widget.Dropdown(action.BranchMenu, h.Class("quiet only-wide"),
 			tr.T("Branch %d of %d", f.Branch+1, len(f.Branches)), widget.Caret())),
-		widget.Dropdown(action.SpeedMenu, h.Class("quiet only-wide"), h.Title(p.Text), speed, widget.Caret()),
+		widget.Dropdown(action.SpeedMenu, h.Class("quiet only-wide speed"), h.Title(p.Text), speed, widget.Caret()),
 		h.Button(action.TogglePrompt, h.Key("prompt"), h.Class("quiet square to-console only-narrow"),
 			h.Label(tr.T("Console")), h.Icon("console")))
 }

@@ -1,11 +1,5 @@
 // Package cluster is the Cluster view: members, clients and messages, next to the replicated log.
 //
-//	Cluster                        Replicated log
-//	[c1]---(n1)                    index   9      10   |  11       applied
-//	       /  \                    n1    [a=1]  [b=2]  | [a=3]     b=2
-//	    (n3)--(n2)                 n2    [a=1]  [b=2]  | [    ]    b=2
-//	                                committed through 10  ●○|○ 1 of the 2 needed
-//
 // On a narrow picture the log is below the members.
 package cluster
 
@@ -33,15 +27,27 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	network, log := m.divide(c)
-	if !c.IsNarrow() && network.H > 330 {
+	if !c.IsNarrow() && network.H > 480 && len(c.Frame.Groups) == 0 {
 		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
-			m.subtitle(c.Frame, network.W-c.Area.X))
+			m.subtitle())
 		network = picture.Below(network, rest.Y-12)
+	}
+	m.terse = m.Tuning != nil && network.W == c.Size.W
+	if m.Tuning != nil && (network.H > 340 || network.W == c.Size.W) {
+		box := scene.Rect{X: c.Area.X, W: network.W - 2*c.Area.X, H: slidersHeight - 6}
+		if network.W < c.Size.W {
+			network.H -= slidersHeight + 6
+			box.Y = network.Y + network.H
+		} else {
+			box.Y = log.Y + log.H - 22
+			c.Reach(box.Y + box.H - 10)
+		}
+		m.Tuning.offerSliders(c, box)
 	}
 	m.drawNetwork(c, network)
 	m.drawLogOnce(c, log)
 	m.summarize(c)
-	m.offer(c)
+	c.Controls = controls(c.Frame, m.Repairs)
 }
 
 // summarize replaces a caption about entries that a load has pushed out of sight, or that pass too quickly to find.
@@ -66,9 +72,9 @@ func (m *Model) summarize(c *picture.Canvas) {
 func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 	size := c.Size
 	if size.W >= 620 && size.W > 1.2*size.H {
-		share := 0.5
+		share := min(max(0.52, 630/size.W), 0.62)
 		if len(c.Frame.Servers) > 0 || len(c.Frame.Members) > 5 {
-			share = 0.56
+			share = max(share, 0.56)
 		}
 		network = scene.Rect{W: size.W * share, H: size.H}
 		left := network.W + c.Area.X*0.75
@@ -76,8 +82,14 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 		return network, scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}
 	}
 	rows := float64(len(c.Frame.Members))
-	logHeight := min(rows*50, max(rows*leastRow, 0.26*size.H)) + 70
+	logHeight := min(rows*50, max(rows*leastRow, 0.16*size.H)) + logMargins
+	if m.Tuning != nil {
+		size.H -= slidersHeight - 34
+	}
 	least := 230 + 12*rows
+	if sides := float64(len(c.Frame.Groups)); sides > 0 {
+		least, logHeight = least+12*rows, logHeight+(sides-1)*sideGap
+	}
 	if len(c.Frame.Servers) > 0 {
 		least += 70
 	}
@@ -85,24 +97,16 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
 }
 
-func (m *Model) subtitle(f *wire.Frame, width float64) string {
-	term := uint64(0)
-	for i := range f.Members {
-		term = max(term, f.Members[i].Term)
+func (m *Model) subtitle() string {
+	if m.Voters == 1 {
+		return tr.T("With one member, any failure stops the cluster.")
 	}
-	quorum := tr.T("Quorum (a majority) is %d of %d members.", inspect.Quorum(m.Voters), m.Voters)
-	if term == 0 { // Every member is down.
-		return quorum
-	}
-	long := quorum + " " + tr.T("This is term %d. Each election starts a term, in a new color.", term)
-	if picture.Note.Width(long) <= width {
-		return long
-	}
-	return quorum + " " + tr.T("This is term %d.", term)
+	return tr.T("A write needs a quorum: %d of the %d voting members.", inspect.Quorum(m.Voters), m.Voters)
 }
 
 // drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.
 func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
+	box.H -= 10 // for the legend
 	if c.Previous != nil && c.Previous.Network != nil && c.Previous.Network.Suits(c.Frame, box) {
 		c.Network = c.Previous.Network
 	} else {
@@ -117,41 +121,34 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 			}
 		}
 		region := scene.Region{Members: side, Quorum: running >= inspect.Quorum(m.Voters),
-			Label: tr.T("no quorum: %d of %d", running, m.Voters)}
+			Label: tr.T("%d of %d: no quorum", running, m.Voters), Brief: tr.T("no quorum")}
 		if region.Quorum {
-			region.Label = tr.T("has quorum: %d of %d", running, m.Voters)
-			leads := func(m wire.Member) bool { return m.Role == wire.RoleLeader && slices.Contains(side, m.Name) }
-			if !slices.ContainsFunc(c.Frame.Members, leads) {
-				region.Label = tr.T("quorum, no leader")
-			}
+			region.Label, region.Brief = tr.T("%d of %d: has quorum", running, m.Voters), tr.T("has quorum")
 		}
 		c.Network.Regions = append(c.Network.Regions, region)
 	}
-	c.Shapes = append(c.Shapes, scene.Draw(c.Frame, c.Network)...)
-}
-
-// offer chooses the buttons. A fault's button turns into the one that undoes it.
-func (m *Model) offer(c *picture.Canvas) {
-	f := c.Frame
-	crash := action.Control{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader")}
-	if leader := inspect.Leader(f); leader != nil {
-		crash.Action = inspect.Play("crash " + leader.Name)
-	}
-	partition := action.Control{Label: tr.T("Partition"), Action: action.Open{Form: action.Partition}}
-	if len(f.Groups)+len(f.Links) > 0 {
-		partition = action.Control{Label: tr.T("Heal network"), Action: inspect.Play("heal")}
-	}
-	c.Controls = []action.Control{
-		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true}, crash, partition}
-	for i := range f.Members {
-		if member := &f.Members[i]; !member.Up && member.Standing == wire.IsMember {
-			restart := action.Control{Label: tr.T("Restart %s", member.Name), Action: inspect.Play("restart " + member.Name)}
-			if inspect.Leader(f) == nil {
-				c.Controls[1] = restart
-			} else {
-				c.Controls = append(c.Controls, restart)
+	c.Network.Holdings = map[string]scene.Holding{}
+	for i := range m.Rows {
+		if row := &m.Rows[i]; row.Holding.Text != "" {
+			c.Network.Holdings[row.Name] = row.Holding
+			if row.Holding.Stale {
+				c.Text += " " + tr.T("%s is stale: %s.", row.Name, row.Holding.Text)
 			}
-			break
 		}
 	}
+	c.Shapes = append(c.Shapes, scene.Draw(c.Frame, c.Network)...)
+	if len(c.Network.Holdings) > 0 && !c.Network.NamesKeys() {
+		legend := tr.T("Each member shows its revision.")
+		if m.Key != "" {
+			legend = tr.T("Each member shows its value of “%s”.", m.Key)
+		}
+		c.Begin("legend")
+		c.WriteIn(box.W/2, box.Y+box.H, box.W-16, legend, picture.Small.Centered())
+	}
+}
+
+func controls(f *wire.Frame, repairs []string) []action.Control {
+	return []action.Control{{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true},
+		inspect.CrashLeader(f), {Label: tr.T("Partition"), Action: action.Open{Form: action.Partition}},
+		inspect.RepairAll(f, repairs)}
 }

@@ -15,13 +15,13 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	rows := float64(len(c.Frame.Members))
 	network := scene.Rect{W: c.Size.W, H: 250 + 14*rows}
 	if len(c.Frame.Servers) > 0 {
-		network.H += 60
+		network.H += 44
 	}
-	log := scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: 76 + rows*min(46, 190/rows)}
+	log := scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: logMargins + rows*min(46, 190/rows)}
 	stacked := c.IsNarrow() || rows > 3 || c.Fits() && c.Size.W < 860
 	switch {
 	case c.Has("log"):
-		log.H = c.Stretch(log.H, 76+rows*64, 1, 0)
+		log.H = c.Stretch(log.H, logMargins+rows*64, 1, 0)
 	case c.Has("network"):
 		network.H = c.Stretch(network.H, 520, 1, -2*c.Area.Y)
 		m.drawNetwork(c, network)
@@ -29,7 +29,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		return
 	case stacked:
 		if c.Fits() && c.IsNarrow() && c.Size.W >= 480 && rows <= 3 && len(c.Frame.Servers) == 0 {
-			network.H, log.H = 250, 76+rows*34 // The clients fit beside the members here.
+			network.H, log.H = 244, logMargins+rows*30 // The clients fit beside the members here.
 		}
 		network.H = c.Stretch(network.H, 460, 1, log.H)
 		m.drawNetwork(c, network)

@@ -1,12 +1,14 @@
 package cluster
 
 import (
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -20,8 +22,12 @@ type Model struct {
 	Rows    []Row
 	Labels  []readings.Label
 	Count   Count
-	Racing  bool // entries go by too fast to follow, so the cells stay in place and cannot be clicked
+	Racing  bool   // entries go by too fast to follow, so the cells stay in place and cannot be clicked
+	Key     string // whose values the members show; "" for their revisions
+	Repairs []string
+	Tuning  *Tuning // nil if there are no sliders
 
+	terse bool // the sliders take the place of the count of acknowledgments
 	drawn drawnLog
 }
 
@@ -29,7 +35,9 @@ type Model struct {
 type Row struct {
 	Name     string
 	Role     wire.Role
-	Term     uint64
+	Last     uint64 // where its log ends
+	Doomed   int    // how many of its entries conflict with committed ones
+	Holding  scene.Holding
 	Cells    []Cell
 	Applied  readings.Label // the last change to its keys
 	Revision int64          // 0: the member is down
@@ -74,6 +82,7 @@ func concerns(c script.Command) bool {
 
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, lens view.Lens) {
+	fast := lens.Pace.Rate >= view.Readable
 	w, log := r.World(), view.Log(r, lens)
 	m.Commit, m.Count = w.Observer().Committed(), count(w)
 	if next := m.Count.Entry; next > 0 && next < log.First && lens.Select.Of != wire.SelectEntry {
@@ -86,12 +95,22 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Running = append(m.Running, h.String())
 	}
 	const inSight = 5 // entries
-	m.Racing = lens.Pace.Rate >= view.Readable && len(m.Rows) > 0 && log.First > m.First+inSight
+	m.Racing = fast && len(m.Rows) > 0 && log.First > m.First+inSight
 	m.First, m.Rows, m.Labels = log.First, nil, nil
+	key := keyInQuestion(w)
+	held := holdings(w, key)
+	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w), nil
+	if lens.Sliders && (lens.Course == nil || lens.Course.Taken == nil) {
+		m.Tuning = tuning(w)
+	}
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
 		member := w.Members()[i]
-		row := Row{Name: from.Name, Role: from.Role}
+		row := Row{Name: from.Name, Role: from.Role, Holding: held[i]}
+		row.Last, row.Doomed = logEnd(w, member)
+		if from.Stale && row.Role == wire.RoleLeader {
+			row.Role = wire.RoleFollower
+		}
 		m.Commit = max(m.Commit, from.Commit)
 		for _, cell := range from.Cells {
 			id := [2]uint64{cell.Index, cell.Term}
@@ -102,11 +121,33 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 			row.Cells = append(row.Cells, Cell{State: stateOf(&cell), Term: cell.Term, Label: labels[id]})
 		}
 		if member.Up() {
-			row.Term, row.Revision = uint64(member.Node().Term()), member.Store().Revision()
+			row.Revision = member.Store().Revision()
 			row.Applied = readings.LastChange(member)
 		}
 		m.Rows = append(m.Rows, row)
 	}
+}
+
+// logEnd returns a member's last index, and how many entries at the end of its log can never be committed. Those are
+// the ones from the first that differs from a committed entry.
+func logEnd(w *world.World, m *etcd.Member) (last uint64, doomed int) {
+	end, _ := m.Directory().WAL().Synced()
+	if m.Up() {
+		end = m.Node().LastIndex()
+	}
+	for _, other := range w.Members() {
+		if !other.Up() {
+			continue
+		}
+		for i := min(end-raft.Index(doomed), other.Node().Commit()); i > 0; i-- {
+			own, has := readings.EntryAt(m, i)
+			if committed, known := other.Node().EntryAt(i); !has || !known || own.Term == committed.Term {
+				break
+			}
+			doomed = int(end-i) + 1
+		}
+	}
+	return uint64(end), doomed
 }
 
 func stateOf(c *wire.Cell) State {

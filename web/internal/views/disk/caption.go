@@ -65,23 +65,19 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	compact := action.Control{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision)}
 	defrag := action.Control{Label: tr.T("Defragment"), Action: inspect.Play(strings.Join(lines, " && "))}
-	last := m.fill(c)
-	if m.Alarm {
-		last = action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm")}
-	} else if inspect.Loaded(c.Frame) {
-		last = m.load(c)
-	}
+	fill := m.fill(c)
+	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm"), Disabled: !m.Alarm}
+	fill.Disabled = m.Alarm
 
 	size, free := largest.Size, largest.Size-largest.InUse
-	fragmented, historic := free > size/4 && free > 32<<10, m.Usage.History > size/4 && m.Revision > m.Compacted
+	fragmented, historic := free > size/4 && free > 32<<10, 3*m.Usage.History > m.Usage.Current && m.Revision > m.Compacted
 	switch {
 	case m.Compacting:
 		c.Caption = picture.Caption{Text: tr.T("Compaction is turning history into free pages."),
 			Next: tr.T("The file stays the same size.")}
 	case m.Disarmed && size < m.Quota*9/10:
-		last = action.Control{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: true}
 		c.Caption = picture.Caption{Text: tr.T("The alarm is off, so writes work again."),
-			Next: tr.T("Write a key to check.")}
+			Next: tr.T("To check, choose More, then Write a key.")}
 	case m.Alarm && historic:
 		compact.Primary = true
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),
@@ -92,7 +88,7 @@ func (m *Model) describe(c *picture.Canvas) {
 			largest.Name, text.Size(free), text.Size(size)),
 			Next: tr.T("The quota applies to the file size. Defragment to give the space back.")}
 	case m.Alarm && size < m.Quota*9/10:
-		last.Primary = true
+		disarm.Primary = true
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The file is down to %s, but writes still fail.", text.Size(size)),
 			Next: tr.T("The alarm stays on until you disarm it.")}
 	case m.Alarm:
@@ -105,9 +101,6 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Caption = picture.Caption{Text: tr.T("The file is %s, and the quota is %s. There is no alarm.", text.Size(size),
 			m.quota()), Next: tr.T("Old values take up space until you compact.")}
 	}
-	c.Controls = []action.Control{compact, defrag, last}
-	if !inspect.Loaded(c.Frame) || m.Alarm {
-		c.More = []action.Control{m.load(c)}
-	}
+	c.Controls, c.More = []action.Control{fill, compact, defrag, disarm}, []action.Control{m.load(c)}
 	c.Text = c.Caption.Text + " " + strings.Join(sizes, ", ") + "."
 }

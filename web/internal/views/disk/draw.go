@@ -25,7 +25,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if c.Figure != nil {
 		m.drawFigure(c)
 	} else if c.IsNarrow() {
-		y := m.drawFile(c, scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: 290})
+		y := m.drawFile(c, scene.Rect{X: c.Area.X, Y: c.Area.Y, W: c.Area.W, H: 320})
 		box := picture.Below(c.Area, y+14)
 		box.H = 210
 		m.drawTrend(c, box)
@@ -34,7 +34,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	} else {
 		left, right := picture.Columns(c.Area, 0.58, 56)
 		lower := max(bars(min(len(m.Files), 5)), bars(len(prefixes)))
-		left.H = max(left.H-lower-20, 230)
+		left.H = max(left.H-lower-20, 270)
 		right.H = left.H
 		m.drawFile(c, left)
 		m.drawTrend(c, right)
@@ -51,11 +51,13 @@ type part struct {
 	paint picture.Paint
 }
 
-func (m *Model) parts() [4]part {
+func (m *Model) parts() [5]part {
 	file := m.Files[m.Shown]
 	return [...]part{
 		{tr.T("current values"), m.Usage.Current, picture.Paint{Fill: picture.Data, Stroke: picture.Data}},
 		{tr.T("history"), m.Usage.History, picture.Paint{Fill: picture.History, Stroke: picture.History}},
+		{tr.T("overhead"), max(file.InUse-m.Usage.Current-m.Usage.History, 0),
+			picture.Paint{Fill: picture.Rule, Stroke: picture.Rule}},
 		{tr.T("free pages"), file.Size - file.InUse, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1}},
 		{tr.T("left until quota"), max(m.Quota-file.Size, 0), picture.Paint{Fill: picture.Edge}},
 	}
@@ -77,7 +79,11 @@ func (m *Model) scale() int64 {
 	if m.Quota > 0 && largest >= m.Quota/16 { // large enough to be seen on the scale of the quota
 		return max(m.Quota, largest)
 	}
-	return picture.RoundUp(largest)
+	scale := int64(4096)
+	for scale < largest {
+		scale += scale / 4
+	}
+	return scale
 }
 
 // drawFile returns where it ends.
@@ -91,11 +97,12 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		title = picture.Title.Fit(title, box.W-picture.PillWidth(label)-8)
 	}
 	box = c.Heading(box, title, tr.T("Compaction frees pages inside the file. Only defragmentation shrinks the file."))
-	perRow, parts := 4, m.parts()
-	if box.W < 520 {
-		perRow = 2
+	box = m.drawGauge(c, box)
+	perRow, parts := 5, m.parts()
+	if box.W < 600 {
+		perRow = 3
 	}
-	legend := float64(len(parts)/perRow) * 46
+	legend := float64((len(parts)+perRow-1)/perRow) * 46
 	height := box.H - legend - 30
 	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
 	columns, rows := int(box.W/step), max(int(height/step), 2)
@@ -108,6 +115,9 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		end := min(int(math.Round(float64(bytes)/cell)), columns*rows)
 		if p.bytes > 0 && m.Files[m.Shown].Size > 0 {
 			end = min(max(end, filled+1), columns*rows) // nothing that exists is invisible
+		}
+		if i == len(parts)-1 && m.scale() < m.Quota { // It is far more than the grid could show.
+			end = filled
 		}
 		var squares [][]scene.Point
 		for ; filled < end; filled++ {
@@ -126,12 +136,45 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		if i == len(parts)-1 {
 			swatch = scene.Rect{X: x + 5, Y: y + 7, W: 6, H: 6}
 		}
-		c.Box(swatch, 2, p.paint)
-		c.WriteIn(x+24, y+10, width-28, p.name, picture.Note)
-		c.WriteIn(x+24, y+31, width-28, text.Size(p.bytes), picture.Title.Sized(19))
+		if i < len(parts)-1 || m.scale() >= m.Quota {
+			c.Box(swatch, 2, p.paint)
+		}
+		c.WriteIn(x+20, y+10, width-21, p.name, picture.Small)
+		c.WriteIn(x+20, y+31, width-21, text.Size(p.bytes), picture.Title.Sized(19))
 	}
-	c.WriteIn(box.X, box.Y+float64(rows)*step+10, box.W, tr.T("Each square is %s.", text.Size(int64(cell))), picture.Small)
+	note := tr.T("Each square is %s.", text.Size(int64(cell)))
+	if m.scale() < m.Quota {
+		note = tr.T("The file, magnified. Each square is %s.", text.Size(int64(cell)))
+	}
+	c.WriteFirst(box.X, box.Y+float64(rows)*step+10, box.W, picture.Small,
+		note+" "+tr.T("Overhead is metadata and the unused parts of pages."), picture.Small.Fit(note, box.W))
 	return bottom
+}
+
+// drawGauge draws the file's share of the quota, and returns the rest of the box.
+func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) scene.Rect {
+	if m.Quota <= 0 {
+		return box
+	}
+	size, color := m.Files[m.Shown].Size, picture.Data
+	percent := (100*size + m.Quota/2) / m.Quota
+	label := tr.T("%d%% of the quota", percent)
+	switch {
+	case percent == 0:
+		label = tr.T("under 1%% of the quota")
+	case percent >= 100:
+		color = picture.Bad
+	case percent >= 80:
+		color = picture.Slow
+	}
+	track := scene.Rect{X: box.X, Y: box.Y - 2, W: box.W - picture.Strong.Width(tr.T("under 1%% of the quota")) - 10,
+		H: 14}
+	c.BeginAt("gauge", box.X, box.Y)
+	c.Box(track, 4, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1})
+	c.Write(track.X+track.W+10, box.Y+5, label, picture.Strong)
+	track.W = max(picture.Axis{High: m.Quota, End: track.W}.At(size), 2)
+	c.Box(track, 4, picture.Paint{Fill: color})
+	return picture.Below(box, box.Y+24)
 }
 
 func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
@@ -153,7 +196,7 @@ func (m *Model) drawTrend(c *picture.Canvas, box scene.Rect) {
 			tr.T("quota, %s: writes stop here", m.quota()), tr.T("quota"))
 	}
 	left := box.X
-	for i, name := range []string{tr.T("file size"), tr.T("in use (values and history)")} {
+	for i, name := range []string{tr.T("file size"), tr.T("in use (all but free pages)")} {
 		c.Line(left, box.Y, left+16, box.Y,
 			[]picture.Paint{{Stroke: picture.Ink, Width: 2.5}, {Stroke: picture.Data, Width: 2}}[i])
 		c.WriteFirst(left+22, box.Y, box.X+box.W-left-22, picture.Note, name, tr.T("in use"))
@@ -198,10 +241,9 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 			bar(c, row, file.Name, 28, 1, tr.T("down"))
 			continue
 		}
-		// Every member has the same current values, whatever it has compacted.
-		parts[0].bytes = min(m.Usage.Current, file.InUse)
-		parts[1].bytes, parts[2].bytes = file.InUse-parts[0].bytes, file.Size-file.InUse
-		bar(c, row, file.Name, 28, m.scale(), text.Size(file.Size), parts[:3]...)
+		parts[3].bytes = file.Size - file.InUse
+		bar(c, row, file.Name, 28, m.scale(), text.Size(file.Size),
+			part{bytes: file.InUse, paint: picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data}}, parts[3])
 		c.Clickable("member "+file.Name, row, tr.T("%s: %s, of which %s in use", file.Name, text.Size(file.Size),
 			text.Size(file.InUse)), action.Menu{Title: file.Name, Items: []action.Control{
 			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},

@@ -15,12 +15,12 @@ func (m *Model) Configure(option string) bool {
 }
 
 func (m *Model) drawFigure(c *picture.Canvas) {
-	file, trend := c.Area, picture.Below(c.Area, c.Area.Y+240)
+	file, trend := c.Area, picture.Below(c.Area, c.Area.Y+264)
 	if c.Has("trend") && !c.IsNarrow() {
 		file, trend = picture.Columns(c.Area, 0.55, 32)
 	}
-	if file.H = 226; file.W >= 520 {
-		file.H = 190
+	if file.H = 250; file.W >= 600 {
+		file.H = 214
 	}
 	if trend.H = 226; !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
 		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
@@ -28,7 +28,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	y := m.drawFile(c, file)
 	if c.Has("trend") {
 		m.drawTrend(c, trend)
-		y = trend.Y + trend.H
+		y = max(y, trend.Y+trend.H)
 	}
 	if c.Has("members") {
 		y = m.drawMembers(c, picture.Below(c.Area, y+12))

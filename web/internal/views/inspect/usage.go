@@ -8,17 +8,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
-// Usage says what a store's bytes are spent on. The pages in use are divided in proportion to the sizes of the keys and
-// values, so each share includes its part of the page overhead.
+// Usage counts the bytes of a store's keys and values. The rest of the pages in use is overhead.
 type Usage struct {
 	Current, History int64 // bytes of the newest versions, and of all others
 	Prefixes         []Prefix
 
 	revision int64 // at the last scan
 	rows     int
-	changed  int64    // since then, at the last update
-	steady   int      // updates for which that has been the same
-	scanned  []Prefix // in bytes of keys and values
+	changed  int64 // since then, at the last update
+	steady   int   // updates for which that has been the same
 }
 
 // Prefix is the share of the keys in one Directory.
@@ -29,7 +27,6 @@ type Prefix struct {
 }
 
 const (
-	rowOverhead   = 48 // bytes for a revision, its metadata and its place in a page
 	prefixesMost  = 8
 	steadyUpdates = 8
 	cheapRows     = 5000 // a store with no more is scanned whenever it has changed
@@ -44,20 +41,12 @@ func (u *Usage) Update(s *mvcc.Store, moving bool) {
 		u.changed, u.steady = changed, 0
 	}
 	if changed > 0 && (!moving || u.steady > steadyUpdates || s.Rows() <= cheapRows || changed*10 > int64(s.Rows())) {
-		u.revision, u.rows, u.scanned = s.Revision(), s.Rows(), scan(s)
-	}
-	total := int64(0)
-	for _, p := range u.scanned {
-		total += p.Current + p.History
-	}
-	scale := float64(s.SizeInUse()) / float64(max(total, 1))
-	u.Current, u.History, u.Prefixes = s.SizeInUse(), 0, nil
-	for i, p := range u.scanned {
-		p.Current, p.History = int64(float64(p.Current)*scale), int64(float64(p.History)*scale)
-		u.Current, u.History = u.Current-p.History, u.History+p.History
-		if i < prefixesMost {
-			u.Prefixes = append(u.Prefixes, p)
+		all := scan(s)
+		u.revision, u.rows, u.Current, u.History = s.Revision(), s.Rows(), 0, 0
+		for _, p := range all {
+			u.Current, u.History = u.Current+p.Current, u.History+p.History
 		}
+		u.Prefixes = all[:min(len(all), prefixesMost)]
 	}
 }
 
@@ -75,10 +64,10 @@ func scan(s *mvcc.Store) []Prefix {
 		return &list[last]
 	}
 	for kv := range s.Versions(0) {
-		of(kv.Key).History += int64(len(kv.Key) + len(kv.Value) + rowOverhead)
+		of(kv.Key).History += int64(len(kv.Key) + len(kv.Value))
 	}
 	for kv := range s.All(mvcc.FromKey, mvcc.FromKey, 0) {
-		p, size := of(kv.Key), int64(len(kv.Key)+len(kv.Value)+rowOverhead)
+		p, size := of(kv.Key), int64(len(kv.Key)+len(kv.Value))
 		p.Keys, p.Current, p.History = p.Keys+1, p.Current+size, p.History-size
 	}
 	slices.SortStableFunc(list, func(a, b Prefix) int { return cmp.Compare(b.Current+b.History, a.Current+a.History) })

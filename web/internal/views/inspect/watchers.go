@@ -21,9 +21,11 @@ type Watcher struct {
 	Client  string
 	Name    string // "watcher c2", "scheduler"
 	Subject string // what it watches
+	Key     string // one that it watches, unless that is every key or a very long one
 	Count   int
 	Link    Link
 	Since   int64   // the first revision that it asked for
+	Before  int64   // where it was before it listed again at Since; 0: it has not
 	Seen    int64   // it has every event up to this revision
 	Missing int     // events after Seen, counted up to CountedMost
 	Missed  []int64 // the revisions of the first of them
@@ -83,6 +85,9 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 		Select: state.Select, Seen: x.Next - 1}
 	v.Name = tr.N(v.Count, "watcher %[2]s", "%[1]s watchers on %[2]s", text.Grouped(int64(v.Count)), name)
 	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, readings.Members(w))
+	if key := x.Request.Key; key > mvcc.FromKey && len(key) < 200 {
+		v.Key = key
+	}
 	v.Menu.Stop = "unwatch " + id + " --client " + name
 	switch {
 	case state.State == wire.WatchEnded:

@@ -14,9 +14,7 @@ func (m *Model) offer(c *picture.Canvas) {
 	c.Controls = []action.Control{
 		{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}, Primary: m.Revision > 1},
 		{Label: tr.T("Add watcher"), Action: inspect.Play(inspect.AddWatcher(c.Frame))},
-	}
-	if m.Revision > max(m.Compacted, 1) {
-		c.Controls = append(c.Controls, action.Control{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision)})
+		{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision), Disabled: m.Revision <= max(m.Compacted, 1)},
 	}
 	c.More = []action.Control{{Label: tr.T("Write a key that expires in 10 s"), Action: inspect.Elected(c.Frame,
 		`etcdctl put session web-1 --lease "$(etcdctl lease grant 10 | cut -d' ' -f2)"`)}}
@@ -49,7 +47,7 @@ func (m *Model) describe(c *picture.Canvas, g *grid) {
 }
 
 func (m *Model) caption(state string) picture.Caption {
-	hint := tr.T("Click a revision number to read the keys as they were. Drag the red handle to compact.")
+	hint := tr.T("Click a revision number to read the keys as they were. Drag the handle to compact.")
 	switch last := m.Last; {
 	case m.Preview > 0:
 		return picture.Caption{Text: tr.T("Compacting at revision %d removes the crossed-out values.", m.Preview),

@@ -40,8 +40,8 @@ func (m *Model) invite(c *picture.Canvas) {
 		return
 	}
 	var lines []string
-	for _, write := range []string{"put color red", "put size S", "put color blue", "put owner web", "del owner",
-		"put color green", "put size XL"} {
+	for _, write := range []string{"put release v1", "put size S", "put release v2", "put owner web", "del owner",
+		"put release v3", "put size XL"} {
 		lines = append(lines, write, "run until done")
 	}
 	c.Invitation(c.Area, tr.T("etcd remembers every value"),
@@ -108,8 +108,8 @@ func (m *Model) drawCompaction(c *picture.Canvas, g *grid, bottom float64) {
 	}
 	width := picture.PillWidth(label)
 	c.BeginAt("compaction point", x, y)
-	c.Line(x, y, x, bottom, picture.Paint{Stroke: picture.Bad, Width: 2.5, Dashed: at == 0 || m.Preview > 0})
-	pill := c.Pill(min(max(x-width/2, 4), c.Size.W-width-4), y, label, picture.Paint{Fill: picture.Bad}, picture.Panel)
+	c.Line(x, y, x, bottom, picture.Paint{Stroke: picture.Muted, Width: 2.5, Dashed: at == 0 || m.Preview > 0})
+	pill := c.Pill(min(max(x-width/2, 4), c.Size.W-width-4), y, label, picture.Paint{Fill: picture.Muted}, picture.Panel)
 
 	c.Handle = &picture.Handle{Box: pill, Label: tr.T("Compaction point"), Cancel: cancel,
 		Stops: []picture.Stop{{X: place(m.Compacted), Label: tr.T("Don't compact"), Preview: cancel}}}
@@ -155,6 +155,7 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, row *Row, y float64) {
 		c.Clickable(id, scene.Rect{X: g.box.X - 4, Y: y - height/2, W: gutter + 8, H: height}, row.Key, row.menu())
 		if !c.IsNarrow() && c.Figure == nil {
 			plus := scene.Rect{X: g.right() + 12, Y: y - height/2, W: 52, H: height}
+			c.BeginAt("write "+row.Key, plus.X, y)
 			c.Box(plus, 7, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true})
 			c.Write(plus.X+plus.W/2, y, "+", picture.Note.Sized(17).Centered())
 			c.Clickable("write "+row.Key, plus, tr.T("Write a new value to %s", row.Key),

@@ -91,30 +91,12 @@ func (m *Model) drawOverview(c *picture.Canvas, g *grid, box scene.Rect) {
 	}
 }
 
-// drawFile draws what the database file holds. The bar is short and states its size, so that it isn't read against the
-// revision axis.
+// drawFile gives the sizes in words. A bar would be read against the revision axis.
 func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) {
-	size := text.Size(m.FileSize)
-	c.Write(box.X, box.Y+box.H/2, size, picture.Strong)
-	indent := picture.Strong.Width(size) + 10
-	box.X, box.W = box.X+indent, min(box.W-indent, 440)
-	axis, from := picture.Axis{High: m.FileSize, Start: box.X, End: box.X + box.W}, int64(0)
-	for _, part := range []struct {
-		bytes int64
-		paint picture.Paint
-		ink   picture.Color
-		names []string
-	}{
-		{m.Usage.Current, picture.Paint{Fill: picture.Data}, picture.OnData,
-			[]string{tr.T("current values"), tr.T("current")}},
-		{m.Usage.History, picture.Paint{Fill: picture.History}, picture.Ink, []string{tr.T("history")}},
-		{m.FileSize - m.Usage.Current - m.Usage.History, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true},
-			picture.Muted, []string{tr.T("free pages: reused, returned only by defrag"), tr.T("free pages"), tr.T("free")}},
-	} {
-		left, right := axis.At(from), axis.At(from+part.bytes)
-		from += part.bytes
-		c.Box(scene.Rect{X: left, Y: box.Y, W: right - left - 2, H: box.H}, 5, part.paint)
-		c.WriteFirst(left+8, box.Y+box.H/2, right-left-14, picture.Small.In(part.ink), part.names...)
-	}
+	current, history, file := text.Size(m.Usage.Current), text.Size(m.Usage.History), text.Size(m.FileSize)
+	brief := tr.T("%s current, %s history, %s file", current, history, file)
+	c.WriteFirst(box.X, box.Y+box.H/2, box.W, picture.Body.Sized(13),
+		tr.T("%s of current keys and values and %s of history, in a file of %s", current, history, file), brief,
+		tr.T("%s current, %s history", current, history), file)
 	c.Clickable("file", box, tr.T("Show the Disk view"), action.Show{ID: "disk"})
 }

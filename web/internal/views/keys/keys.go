@@ -55,6 +55,7 @@ type Model struct {
 	Scrolled            bool // the user has moved the window since that request
 
 	end       int64 // the last revision of the window; 0: the newest
+	held      int64 // the last revision of the window, as it was last projected
 	previewed int   // how many commands the run had when the preview was last moved; -1: not counted yet
 }
 
@@ -130,6 +131,10 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if m.end > 0 {
 		last = min(m.end, last)
 	}
+	if m.Preview > 0 && m.held > 0 { // The columns stay under the pointer.
+		last = min(m.held, last)
+	}
+	m.held = last
 	changes := m.window(w, s, last)
 	for _, key := range m.chooseKeys(s, changes) {
 		m.Rows = append(m.Rows, m.row(w, member, key, changes))

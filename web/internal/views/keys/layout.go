@@ -36,6 +36,9 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	if len(m.Watchers)+len(m.Leases) > 0 || !c.IsNarrow() {
 		gutter = 92
 	}
+	for i := 0; i < len(m.Watchers) && !c.IsNarrow(); i++ {
+		gutter = max(gutter, picture.Small.Width(m.Watchers[i].Subject)+12)
+	}
 	for i := range m.Rows {
 		gutter = max(gutter, picture.Code.Width(m.Rows[i].Key)+16)
 		if l := m.Rows[i].Lease; l != nil {

@@ -1,94 +1,14 @@
 package kubernetes
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
-	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
-
-func start(c *picture.Canvas) action.Control {
-	return action.Control{Label: tr.T("Start the control plane"),
-		Action: inspect.Elected(c.Frame, "controlplane start", inspect.AwaitServer, "run 1s")}
-}
-
-func invite(c *picture.Canvas) {
-	c.Invitation(c.Area, tr.T("Kubernetes keeps everything in etcd"),
-		tr.T("Start an API server, the controllers and three nodes. Then follow a kubectl command to etcd and back."),
-		start(c))
-	c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
-		Next: tr.T("In the console, the command for this is: controlplane start")}
-}
-
-const deployment = `kubectl apply -f - <<EOF
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 3
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: nginx, image: nginx}]}
-EOF`
-
-// flood fills a small quota, because the default one would take hours.
-const flood = `config preset=etcd quota=2MiB
-run until leader
-controlplane start
-` + inspect.AwaitServer + `
-requests add create events 200/s
-run until n1.alarms > 0 within 2m
-requests remove
-run 1s`
-
-func (m *Model) complete() bool { return m.Manager && m.Scheduler && m.Kubelet }
-
-func (m *Model) offer(c *picture.Canvas) {
-	if !m.complete() {
-		c.Controls = []action.Control{start(c)}
-		c.Controls[0].Primary = len(c.Frame.Servers) > 0
-	}
-	if len(c.Frame.Servers) == 0 {
-		return
-	}
-	if m.Deployment == "" {
-		c.Controls = append(c.Controls,
-			action.Control{Label: tr.T("Deploy 3 pods"), Action: inspect.Play(deployment), Primary: m.complete()})
-	} else {
-		var sizes []action.Control
-		for _, n := range []int{0, 1, 3, 6, 30} {
-			sizes = append(sizes, action.Control{Label: tr.N(n, "%d pod", "%d pods", n),
-				Action: inspect.Play("kubectl scale deployment " + m.Deployment + " --replicas=" + strconv.Itoa(n))})
-		}
-		c.Controls = append(c.Controls,
-			action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: m.Deployment, Items: sizes}, Primary: m.complete()})
-		c.More = []action.Control{
-			{Label: tr.T("Delete deployment"), Action: inspect.Play("kubectl delete deployment " + m.Deployment)}}
-	}
-	list := func(command string) action.Run { return action.Run{Script: command, Play: true, Output: true} }
-	c.Controls = append(c.Controls, action.Control{Label: tr.T("List pods"), Action: list("kubectl get pods -o wide")})
-	c.More = append(c.More,
-		action.Control{Label: tr.T("List the keys in etcd"), Action: list("get /registry/ --prefix --keys-only --limit 50")},
-		action.Control{Label: tr.T("Add an API server"), Action: inspect.Play("apiserver add")},
-		action.Control{Label: tr.T("Fill etcd with Events (new run)"), Action: inspect.Play(flood)})
-	count := action.Control{Label: tr.T("Count keys by resource"), Primary: m.Full,
-		Action: list("etcdctl get /registry --prefix --keys-only | grep / | cut -d/ -f3 | sort | uniq -c | sort -rn")}
-	if m.Full {
-		c.Controls = []action.Control{count, {Label: tr.T("Show the database file"), Action: action.Show{ID: "disk"}}}
-	} else {
-		c.More = append(c.More, count)
-	}
-	if m.Unreported {
-		c.More = append(c.More, action.Control{Label: tr.T("Turn on Events and Nodes"),
-			Action: inspect.Play("controlplane start --events --register-nodes")})
-	}
-}
 
 func (t *Trace) sentence(s *Step) string {
 	if s.Unconfirmed {
@@ -153,11 +73,33 @@ func (m *Model) outage(servers []wire.Server) picture.Caption {
 	return caption
 }
 
-func (m *Model) describe(c *picture.Canvas) {
+// stageTexts say what happens in each stage, and why.
+var stageTexts = [stages][2]string{
+	{tr.Mark("kubectl's request is on its way through the API server."), tr.Mark("Only the API server talks to etcd.")},
+	{tr.Mark("The write is on its way to etcd's leader."),
+		tr.Mark("The leader puts every write in order, in the Raft log.")},
+	{tr.Mark("The write is in the leader's log, and has to reach a quorum of disks."),
+		tr.Mark("kubectl gets its answer once etcd has committed the write.")},
+	{tr.Mark("The write is committed. Each member now applies it to its store."),
+		tr.Mark("That gives it a revision, which Kubernetes calls the resourceVersion.")},
+	{tr.Mark("A watch brings the change back to the API server's cache."),
+		tr.Mark("From there it goes to every component that watches it.")},
+	{tr.Mark("The controller manager has to make the number of pods match."),
+		tr.Mark("It updates the ReplicaSet and then the pods. Each is another write to etcd.")},
+	{tr.Mark("A new pod is waiting for the scheduler to pick its node."),
+		tr.Mark("The scheduler's choice is another write to etcd.")},
+	{tr.Mark("A pod is waiting for its node's kubelet."),
+		tr.Mark("A pod's status changes once its kubelet's report is stored in etcd.")},
+}
+
+func (m *Model) describe(c *picture.Canvas, p *progress) {
 	total, running := m.pods()
 	state := tr.N(total, "%d of %d pod is running.", "%d of %d pods are running.", running, total)
 	outage := m.outage(c.Frame.Servers)
-	switch steps := m.Trace.Steps; {
+	switch {
+	case len(m.Servers) == 0:
+		c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
+			Next: tr.T("Start it to follow a kubectl command through etcd, until a pod runs.")}
 	case !m.Quorum:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd has no quorum, so nothing in Kubernetes can change."),
 			Next: tr.T("Pods that are already running keep running.")}
@@ -165,29 +107,30 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Caption = outage
 	case m.Full:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd is full, so the API server can't write anything."),
-			Next: tr.T("Count the keys by resource to find out what filled it.")}
+			Next: tr.T("To find out what filled it, choose More, then Count keys by resource.")}
 	case !m.complete():
 		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
-	case running < total:
-		c.Caption = picture.Caption{Text: state,
-			Next: tr.T("A pod is shown as Running once its kubelet's report is stored in etcd.")}
-	case total > 0:
-		c.Caption = picture.Caption{Text: state,
-			Next: tr.T("The API server saved each change in etcd, and a watch told the next component.")}
-	case m.Trace.Overdue:
+	case p.failed:
+		c.Caption = picture.Caption{Bad: true, Text: tr.T("The request failed."), Next: readings.Key(m.Command.Output)}
+	case m.Trace.Overdue && p.current <= InStore:
 		c.Caption = picture.Caption{Bad: true,
 			Text: tr.T("The API server did not answer the request within %s.", text.Span(answerExpected)),
 			Next: tr.T("The console shows what kubectl reports.")}
-	case len(steps) > 0 && steps[len(steps)-1].Kind < Answered:
-		c.Caption = picture.Caption{Text: tr.T("The request is on its way to etcd."),
-			Next: tr.T("kubectl gets its answer once etcd has committed the write.")}
+	case p.current < stages:
+		c.Caption = picture.Caption{Text: tr.Lookup(stageTexts[p.current][0]), Next: tr.Lookup(stageTexts[p.current][1])}
+		if p.obstacle != "" {
+			c.Caption.Next = tr.T("It is held up (%s). Running pods are not affected.", p.obstacle)
+		}
+	case total > 0:
+		c.Caption = picture.Caption{Text: state,
+			Next: tr.T("Select any part to crash it, slow it down or cut it off. Then scale again.")}
 	case m.Deployment != "":
 		c.Caption = picture.Caption{Text: tr.T("The Deployment is stored in etcd. It has no pods at the moment."),
 			Next: tr.T("The controller manager creates the pods that a Deployment asks for.")}
 	default:
 		c.Caption = picture.Caption{Text: tr.T("The control plane is running, with no pods."),
-			Next: tr.T("Deploy some, or type a kubectl command below.")}
+			Next: tr.T("Press Scale to deploy some, or type a kubectl command below.")}
 	}
 	parts := []string{c.Caption.Text}
 	for i := range m.Trace.Steps {

@@ -1,13 +1,10 @@
-// Package kubernetes is the Kubernetes view: the control plane around etcd, the pods on their nodes, and the way of the
-// latest kubectl command to its key and back.
-//
-//	[kubectl]---[API server]---[etcd          ]     1 kubectl asks …
-//	   [controllers] | [scheduler] [/registry/…]     2 the API server writes …
-//	[node1 ▪ ]   [node2 ▪ ]   [node3 ▪ ]            3 etcd commits …
+// Package kubernetes is the Kubernetes view. It follows the latest kubectl command through the API server, each
+// member's log, disk and store, the watch cache, the controllers and the kubelets, until a pod runs.
 package kubernetes
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/actors"
@@ -19,13 +16,14 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
 // View is the Kubernetes view.
-var View = viewdef.View{ID: "kubernetes", Title: tr.Mark("Kubernetes"), Tables: []string{"kubernetes"}, Pace: 30,
+var View = viewdef.View{ID: "kubernetes", Title: tr.Mark("Kubernetes"), Tables: []string{"kubernetes"}, Pace: 50,
 	Concerns: concerns, New: func() viewdef.Model { return &Model{} }}
 
 func concerns(c script.Command) bool {
@@ -55,22 +53,28 @@ func kubectlLine(c script.Command) string {
 
 // Model is what the view shows in addition to the frame's API servers.
 type Model struct {
-	Manager, Scheduler, Kubelet bool   // they have been started
-	Unreported                  bool   // some of them write no Events or Nodes
-	Full                        bool   // etcd has a NOSPACE alarm
-	Nodes                       []Node // pods that have no node yet are on the one without a name
-	Keys                        []Key  // the most recently written first
-	Stored                      int    // how many keys there are
-	Deployment                  string // one in the default namespace, for the buttons
-	Quorum                      bool
-	Connected, Voters           int
-	Stranded                    map[string]string // API servers that can use no member of the quorum, with their endpoints
-	Revision                    int64
-	Trace                       Trace
-	Busy                        [parts]bool // messages are traveling between the part and the API server
+	Command           Command
+	Servers           []Server
+	Components        []Component
+	Log               cluster.Model
+	Stores            []Store // by member
+	Flights           []Flight
+	Unreported        bool   // some components write no Events or Nodes
+	Full              bool   // etcd has a NOSPACE alarm
+	Nodes             []Node // pods that have no node yet are on the one without a name
+	Stored            int    // how many keys there are
+	Deployment        string // one in the default namespace, for the buttons
+	Pod               string // likewise
+	Wanted, Owned     int    // the pods that Deployments ask for, and those that their ReplicaSets have
+	Quorum            bool
+	Connected, Voters int
+	Stranded          map[string]string // API servers that can use no member of the quorum, with their endpoints
+	Revision          int64
+	Trace             Trace
 
-	podsAt int64 // the revision that Nodes was read at
-	tracer tracer
+	commands int   // that the run had when Nodes was read
+	podsAt   int64 // the revision that Nodes was read at
+	tracer   tracer
 }
 
 // Part is a component that talks to the API server.
@@ -79,7 +83,6 @@ type Part uint8
 // The parts.
 const (
 	Kubectl Part = iota
-	Etcd
 	Manager
 	Scheduler
 	Kubelet
@@ -99,17 +102,9 @@ type Pod struct {
 	Phase string // as kubectl prints it
 }
 
-// Key is a key under /registry/.
-type Key struct {
-	Name     string
-	Revision int64
-	Deleted  bool
-}
-
 const (
 	podsMost  = 6 // per node
 	nodesMost = 6
-	keysMost  = 8
 	// Pods are parsed again after each change, unless the run plays and has more. Then it is after 1% of them.
 	fewPods = 200
 )
@@ -125,7 +120,6 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		}
 	}
 	c := w.Console()
-	m.Manager, m.Scheduler = c.HasController(actors.Manager), c.HasController(actors.Scheduler)
 	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
 	m.Voters, m.Connected = len(inspect.Voters(w)), len(inspect.Connected(w))
 	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
@@ -133,20 +127,39 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if m.Quorum {
 		m.Stranded = stranded(w)
 	}
-	m.Keys, m.Stored, m.Deployment = latestKeys(store), store.Len(), ""
-	prefix := kubeapi.Deployments.Key("default", "")
+	pods, _ := m.pods()
+	changes, commands := max(m.Revision-m.podsAt, m.podsAt-m.Revision), len(w.Commanded())
+	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || commands != m.commands {
+		m.readDeployments(store)
+		m.Nodes, m.podsAt, m.commands = m.readPods(w, store), m.Revision, commands
+	}
+	m.Log.Project(r, view.Lens{Pace: lens.Pace})
+	m.Stored, m.Trace, m.Components, m.Servers = store.Len(), m.tracer.follow(r), components(w), servers(w)
+	m.Command, m.Stores, m.Flights = latestCommand(w, &m.tracer), stores(w, m.tracer.key), m.flights(w, lens.Pace)
+}
+
+// plainName reports whether a name can go into a command as it is.
+func plainName(name string) bool {
+	return strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") == ""
+}
+
+func (m *Model) readDeployments(store *mvcc.Store) {
+	m.Deployment, m.Wanted = "", 0
+	prefix := kubeapi.Deployments.Prefix()
 	for kv := range store.All(prefix, mvcc.PrefixEnd(prefix), 0) {
-		if name := kv.Key[len(prefix):]; strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-.") == "" {
+		if name, ok := strings.CutPrefix(kv.Key, prefix+"default/"); ok && m.Deployment == "" && plainName(name) {
 			m.Deployment = name
 		}
-		break
+		n, _ := replicas(kv.Value)
+		m.Wanted += n
 	}
-	pods, _ := m.pods()
-	changes, kubelet := max(m.Revision-m.podsAt, m.podsAt-m.Revision), c.HasController(actors.Kubelet)
-	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || kubelet != m.Kubelet {
-		m.Nodes, m.podsAt, m.Kubelet = nodes(w, store), m.Revision, kubelet
-	}
-	m.Trace, m.Busy = m.tracer.follow(r), busy(w)
+}
+
+// replicas reads spec.replicas from a stored object, in which the spec comes before the status.
+func replicas(object string) (n int, ok bool) {
+	_, rest, _ := strings.Cut(object, `"replicas":`)
+	n, err := strconv.Atoi(rest[:max(strings.IndexAny(rest, ",}"), 0)])
+	return n, err == nil
 }
 
 func stranded(w *world.World) map[string]string {
@@ -172,36 +185,9 @@ func (m *Model) pods() (total, running int) {
 	return total, running
 }
 
-// latestKeys leaves out Leases, which are renewed all the time.
-func latestKeys(store *mvcc.Store) (keys []Key) {
-	var recent []*mvcc.KeyValue
-	for kv := range store.Versions(max(store.Revision()-500, 1)) {
-		if strings.HasPrefix(kv.Key, "/registry/") && !strings.HasPrefix(kv.Key, kubeapi.Leases.Prefix()) {
-			recent = append(recent, kv)
-		}
-	}
-	add := func(kv *mvcc.KeyValue) bool {
-		name := readings.Key(kv.Key)
-		if !slices.ContainsFunc(keys, func(k Key) bool { return k.Name == name }) {
-			keys = append(keys, Key{name, kv.ModRevision, kv.Version == 0})
-		}
-		return len(keys) < keysMost
-	}
-	for _, kv := range slices.Backward(recent) {
-		if !add(kv) {
-			return keys
-		}
-	}
-	for kv := range store.All("/registry/", mvcc.PrefixEnd("/registry/"), 0) {
-		if !add(&kv) {
-			break
-		}
-	}
-	return keys
-}
-
-// nodes returns the nodes that have a kubelet or a pod.
-func nodes(w *world.World, store *mvcc.Store) (list []Node) {
+// readPods counts the pods, and returns the nodes that have a kubelet or a pod.
+func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
+	m.Owned, m.Pod = 0, ""
 	node := func(name string) *Node {
 		i := slices.IndexFunc(list, func(n Node) bool { return n.Name == name })
 		if i < 0 && len(list) == nodesMost {
@@ -232,6 +218,11 @@ func nodes(w *world.World, store *mvcc.Store) (list []Node) {
 		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
 		if o.Deleting {
 			pod.Phase = "Terminating"
+		} else if o.Owner.Kind == "ReplicaSet" {
+			m.Owned++
+		}
+		if !o.Deleting && o.Namespace == "default" && plainName(o.Name) {
+			m.Pod = o.Name
 		}
 		if n.Total++; pod.Phase == "Running" {
 			n.Running++
@@ -260,22 +251,6 @@ func eachPod(w *world.World, store *mvcc.Store, visit func(*kubeapi.Object)) {
 			visit(o)
 		}
 	}
-}
-
-// busy finds the parts that have a request or an answer in flight.
-func busy(w *world.World) (is [parts]bool) {
-	for _, flight := range w.InFlight() {
-		switch p := flight.Payload.(type) {
-		case *kubeapi.Request:
-			if p.Verb >= kubeapi.Create && p.Resource != kubeapi.Leases {
-				is[senderOf(p)] = true
-			}
-		default:
-			is[Etcd] = is[Etcd] || flight.From.IsServer() && flight.To.IsMember() || flight.From.IsMember() &&
-				flight.To.IsServer()
-		}
-	}
-	return is
 }
 
 // senderOf tells which part has made a write. They can all run on one client, so it goes by what is written.

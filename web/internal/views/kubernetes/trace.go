@@ -1,15 +1,19 @@
 package kubernetes
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
@@ -20,8 +24,10 @@ type Trace struct {
 	Steps     []Step
 	Key       string // that it wrote
 	Revision  int64
-	Overdue   bool // there was no answer within answerExpected
-	Uncertain bool // the request failed after the API server had sent the write to etcd
+	Overdue   bool          // there was no answer within answerExpected
+	Uncertain bool          // the request failed after the API server had sent the write to etcd
+	Entry     uint64        // of the write in the Raft log
+	Passed    [stages]int64 // µs since the command was given, up to InStore; 0: not yet
 }
 
 // answerExpected is far longer than a write takes in a working cluster.
@@ -30,7 +36,7 @@ const answerExpected = 10 * sim.Second
 // Step is one stage of a Trace.
 type Step struct {
 	Kind   StepKind
-	At     int64 // µs since the request was sent
+	At     int64 // µs since the command was given
 	Record uint64
 	Detail string
 	Count  int
@@ -55,7 +61,7 @@ const (
 )
 
 const (
-	tracedFor    = 30 * sim.Second
+	tracedFor    = 10 * sim.Minute
 	commandsMost = 5 // that are tried, going back, to find one that wrote something
 )
 
@@ -69,6 +75,8 @@ type tracer struct {
 	request  *kubeapi.Request
 	asked    exchange
 	call     uint64 // the API server's request to etcd
+	key      string // Key, in full
+	applied  int64  // the write's revision, even if the API server has not learned it
 	counted  []string
 	pending  map[exchange]write // the components' requests whose outcome is unknown
 }
@@ -96,7 +104,7 @@ func (t *tracer) follow(r *run.Run) Trace {
 		if i < t.commands && t.request != nil {
 			break
 		}
-		if !usesKubectl(done[i].Command) {
+		if c := done[i].Command; !usesKubectl(c) || strings.HasPrefix(c.String(), "kubectl get ") {
 			continue
 		}
 		j, first := w.Journal(), max(w.Journal().First(), 1)
@@ -105,14 +113,14 @@ func (t *tracer) follow(r *run.Run) Trace {
 		fresh.next = first + uint64(sort.Search(int(j.Next()-first),
 			func(k int) bool { return j.At(first+uint64(k)).At >= fresh.began }))
 		if tried++; j.At(first).At <= fresh.began {
-			if fresh.readOn(j); fresh.request != nil {
+			if fresh.readOn(w); fresh.request != nil {
 				*t = fresh
 				break
 			}
 		}
 	}
 	if t.request != nil {
-		t.readOn(w.Journal())
+		t.readOn(w)
 		t.markUnconfirmed()
 		t.Overdue = t.step(Answered) == nil && w.Now() > t.began+answerExpected
 	}
@@ -121,16 +129,46 @@ func (t *tracer) follow(r *run.Run) Trace {
 }
 
 // sentWithin is how long after a command its write has to be sent. Later ones are the controllers' own.
-const sentWithin = 2 * sim.Second
+const sentWithin = 60 * sim.Second
 
-func (t *tracer) readOn(j *journal.Journal) {
+func (t *tracer) readOn(w *world.World) {
+	j := w.Journal()
 	for t.next = max(t.next, j.First()); t.next < j.Next(); t.next++ {
 		r := j.At(t.next)
 		if r.At > t.began+tracedFor || t.request == nil && r.At > t.began+sentWithin {
 			return
 		}
-		if r.Kind == journal.Sent {
+		switch {
+		case r.Kind == journal.Sent:
 			t.sent(r)
+		case r.Kind == journal.AtMember && t.call != 0 && t.Passed[InStore] == 0:
+			t.atMember(w.Members()[r.Where.Number()-1], r)
+		}
+	}
+}
+
+// atMember follows the write through Raft.
+func (t *tracer) atMember(m *etcd.Member, r *journal.Record) {
+	e := &r.Member
+	pass := func(s Stage) { t.Passed[s] = cmp.Or(t.Passed[s], int64(r.At-t.began)) }
+	switch {
+	case e.Kind == etcd.Applied && e.Request == t.call && e.Text == "":
+		t.applied = e.Revision
+		pass(InStore)
+	case e.Kind == etcd.RaftEvent && (e.Raft.Kind == raft.ProposalAppended || e.Raft.Kind == raft.EntriesCommitted):
+		for i := e.Raft.Index; i <= e.Raft.Last; i++ {
+			entry, ok := readings.EntryAt(m, i)
+			if !ok || entry.Type != raft.EntryNormal || len(entry.Data) == 0 {
+				continue
+			}
+			if id, _, _ := readings.DecodeEntry(&entry); id != t.call {
+				continue
+			}
+			if t.Entry = uint64(i); e.Raft.Kind == raft.ProposalAppended {
+				pass(InLog)
+			} else {
+				pass(OnDisks)
+			}
 		}
 	}
 }
@@ -168,8 +206,8 @@ func (t *tracer) sent(r *journal.Record) {
 			}
 		}
 	case *kubeapi.Frame:
-		if t.Revision != 0 && slices.ContainsFunc(p.Events,
-			func(e kubeapi.Event) bool { return e.Object != nil && e.Object.Version == t.Revision }) {
+		if t.applied != 0 && slices.ContainsFunc(p.Events,
+			func(e kubeapi.Event) bool { return e.Object != nil && e.Object.Version == t.applied }) {
 			t.add(Notified, r, "")
 		}
 	default:
@@ -187,12 +225,12 @@ func (t *tracer) requested(r *journal.Record, p *kubeapi.Request) {
 	if t.request == nil {
 		// A deletion does not name its sender, but kubectl's has no precondition, unlike those of controllers.
 		if sender == Kubectl || p.Verb == kubeapi.Delete && p.UID == "" {
-			t.request, t.asked, t.began = p, exchange{r.Packet.From, p.ID}, r.At
+			t.request, t.asked = p, exchange{r.Packet.From, p.ID}
 			t.add(Asked, r, p.Verb.String()+" "+p.Type().Names().Kind)
 		}
 		return
 	}
-	if t.Revision == 0 || p.Resource.OnDemand() || sender == Kubectl || sender == Manager && p.Sub == "status" {
+	if t.applied == 0 || p.Resource.OnDemand() || sender == Kubectl || sender == Manager && p.Sub == "status" {
 		return
 	}
 	if t.pending == nil {
@@ -240,20 +278,10 @@ func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
 
 func (t *tracer) withEtcd(r *journal.Record) {
 	if request := r.Packet.Request(); request != nil && t.Revision == 0 && r.Packet.From.IsServer() {
-		txn, _ := request.Call.(api.Txn)
-		for _, op := range txn.Success {
-			key := ""
-			switch op := op.(type) {
-			case api.Put:
-				key = op.Key
-			case api.DeleteRange:
-				key = op.Key
-			}
-			if strings.HasPrefix(key, t.request.Type().Prefix()) && strings.HasSuffix(key, t.request.Name) &&
-				(t.Key == "" || t.Key == readings.Key(key)) {
-				t.call, t.Key = request.ID, readings.Key(key)
-				t.add(Stored, r, t.Key)
-			}
+		if key := writtenKey(request.Call); strings.HasPrefix(key, t.request.Type().Prefix()) &&
+			strings.HasSuffix(key, t.request.Name) && cmp.Or(t.key, key) == key {
+			t.call, t.key, t.Key, t.applied = request.ID, key, readings.Key(key), 0
+			t.Passed = [stages]int64{Requested: t.add(Stored, r, t.Key).At}
 		}
 	}
 	if response := r.Packet.Response(); response != nil && t.call != 0 && response.ID == t.call && r.Packet.To.IsServer() {

@@ -1,8 +1,6 @@
 package latency
 
 import (
-	"strings"
-
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -15,14 +13,14 @@ func invite(c *picture.Canvas) {
 	c.Invitation(c.Area, tr.T("Why a write takes as long as it does"),
 		tr.T("A write crosses the network and has to reach a majority of disks before the client gets its reply."),
 		action.Control{Label: tr.T("Time some writes"), Action: inspect.Elected(c.Frame, "load 50/s", "run 3s", "load off",
-			"run until quiet", "put color red")})
+			"run until quiet", "put release v1")})
 	c.Caption = picture.Caption{Text: tr.T("Nothing has been written yet."),
 		Next: tr.T("Try the example, or write your own key.")}
 }
 
 func (m *Model) describe(c *picture.Canvas) {
 	w := &m.Write
-	hint := tr.T("Click a member's row to slow down its disk.")
+	hint := tr.T("Select a member's row to slow down its disk.")
 	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
 	ofAll := false
 	switch {
@@ -33,8 +31,12 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		ofAll = true
-		c.Caption = picture.Caption{Next: hint, Text: tr.T("Now %s writes/s. Over the last 10 s, p50 is %s and p99 is %s.",
-			text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
+		c.Caption = picture.Caption{Next: hint,
+			Text: tr.T("Writes complete at %s/s. For the recent ones, p50 is %s and p99 is %s.",
+				text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
+	case w.heldUp():
+		c.Caption = picture.Caption{Next: tr.T("The leader can't act on a commit until its own fsync ends."),
+			Text: tr.T("A quorum had this write after %s, but the reply took %s.", duration(w.Committed), duration(w.Took))}
 	default:
 		c.Caption = picture.Caption{Next: hint,
 			Text: tr.T("This write was committed after %s, and the client had its reply after %s.",
@@ -52,7 +54,7 @@ func (m *Model) describe(c *picture.Canvas) {
 // change runs a fault or its repair. Without a load it then writes a key, so that the effect can be seen.
 func change(f *wire.Frame, lines ...string) action.Action {
 	if !inspect.Loaded(f) {
-		lines = append(lines, "put color blue")
+		lines = append(lines, "put release v2")
 	}
 	return inspect.Elected(f, lines...)
 }
@@ -66,33 +68,22 @@ func diskMenu(f *wire.Frame, member string) action.Menu {
 
 func (m *Model) offer(c *picture.Canvas) {
 	f := c.Frame
-	var followers, all, links []string
+	follower := ""
 	for i := range f.Members {
-		name := f.Members[i].Name
-		if all = append(all, name); f.Members[i].Role != wire.RoleLeader {
-			followers = append(followers, name)
-		}
-		for k := range i {
-			links = append(links, f.Members[k].Name+" - "+name)
+		if f.Members[i].Role == wire.RoleFollower {
+			follower = f.Members[i].Name
 		}
 	}
-	each := func(template string, names []string) action.Action {
-		var lines []string
-		for _, name := range names {
-			lines = append(lines, strings.Replace(template, "#", name, 1))
-		}
-		return change(f, lines...)
-	}
-	disks := []action.Control{{Label: tr.T("Slow down every disk"), Action: each("disk # slow 5", all)}}
-	if len(followers) > 0 {
+	disks := []action.Control{{Label: tr.T("Slow down every disk"), Action: change(f, "disk all slow 5")}}
+	if follower != "" {
 		disks = append(disks, action.Control{Label: tr.T("Slow down one follower's disk"),
-			Action: each("disk # slow 5", followers[len(followers)-1:])})
+			Action: change(f, "disk "+follower+" slow 5")})
 	}
 	if len(m.SlowDisks) > 0 {
-		disks = append(disks, action.Control{Label: tr.T("Restore every disk"), Action: each("disk # ok", m.SlowDisks)})
+		disks = append(disks, action.Control{Label: tr.T("Restore every disk"), Action: change(f, "disk all ok")})
 	}
 	loads := []action.Control{}
-	for _, rate := range []int64{100, 1000, 5000} {
+	for _, rate := range []int64{10, 100, 1000, 5000} {
 		loads = append(loads, action.Control{Label: tr.T("%s writes a second", text.Grouped(rate)),
 			Action: inspect.Elected(f, "load "+text.Decimal(rate)+"/s")})
 	}
@@ -104,11 +95,11 @@ func (m *Model) offer(c *picture.Canvas) {
 		{Label: tr.T("Load"), Action: action.Menu{Items: loads}},
 		{Label: tr.T("Disks"), Action: action.Menu{Items: disks}},
 	}
-	if len(links) > 0 {
+	if len(f.Members) > 1 {
 		c.Controls = append(c.Controls, action.Control{Label: tr.T("Network"), Action: action.Menu{
 			Title: tr.T("One-way latency between members"), Items: []action.Control{
-				{Label: tr.T("1 ms: neighboring data centers"), Action: each("latency # 1ms", links)},
-				{Label: tr.T("30 ms: across a continent"), Action: each("latency # 30ms", links)},
-				{Label: tr.T("Normal"), Action: each("latency # default", links)}}}})
+				{Label: tr.T("1 ms: neighboring data centers"), Action: change(f, "latency all 1ms")},
+				{Label: tr.T("30 ms: across a continent"), Action: change(f, "latency all 30ms")},
+				{Label: tr.T("Normal"), Action: change(f, "latency all default")}}}})
 	}
 }

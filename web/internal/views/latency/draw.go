@@ -56,40 +56,37 @@ func duration(micros int64) string {
 	return text.Span(micros)
 }
 
-// Disk time has one color everywhere in this view, and network time another.
-const (
-	diskColor picture.Color = "var(--t2)"
-	onDisk    picture.Color = "#10151c"
-)
-
 func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 	p, ink = picture.Paint{Fill: picture.History}, picture.Ink
 	switch b.Step {
 	case Connect:
-		return p, ink, []string{tr.T("open a connection"), tr.T("connect")}
+		return p, ink, []string{tr.T("waits for a connection"), tr.T("connecting")}
 	case Request:
 		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("request")}
 	case Reply:
 		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("reply")}
 	case Fsync:
-		return picture.Paint{Fill: diskColor}, onDisk, []string{tr.T("write to disk (fsync)"), "fsync"}
+		return picture.Paint{Fill: picture.Disk}, picture.Panel, []string{tr.T("write to disk (fsync)"), "fsync"}
 	case DiskQueue:
-		return picture.Paint{Fill: picture.Panel, Stroke: diskColor}, ink,
-			[]string{tr.T("waits for the disk"), tr.T("queued")}
+		return picture.Paint{Fill: picture.Panel, Stroke: picture.Disk}, ink,
+			[]string{tr.T("waits for the disk"), tr.T("disk busy")}
+	case Busy:
+		return picture.Paint{Fill: picture.Panel, Stroke: picture.Disk}, ink, []string{tr.T("finishes another fsync first"),
+			tr.T("disk busy")}
 	case Forward:
 		return p, ink, []string{tr.T("forward to the leader"), tr.T("forward")}
 	case Append:
-		return p, ink, []string{tr.T("network"), tr.T("net")}
+		return p, ink, []string{tr.T("network")}
 	case Ack:
 		return p, ink, []string{tr.T("ack")}
 	}
-	return p, ink, []string{tr.T("learns of the commit"), tr.T("commit")}
+	return p, ink, []string{tr.T("waits to apply the commit"), tr.T("waits")}
 }
 
 // span returns the length of the time axis. It shows a slow follower's end only if that leaves room for the rest.
 func (w *Waterfall) span() int64 {
 	if !w.Done {
-		return picture.RoundUp(max(w.Took*5/4, 20_000))
+		return picture.RoundUp(max(w.Took*5/4, 2_000))
 	}
 	end := w.Took
 	for _, b := range w.Bars {
@@ -114,8 +111,11 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}
-	box = c.Introduce(box, title,
-		tr.T("The leader commits as soon as a majority has the write on disk. It doesn't wait for the rest."))
+	about := tr.T("The reply waits for a quorum of disks, and for those of the leader and the client's member.")
+	if w.Connected > 0 {
+		about += " " + tr.T("Not shown: %s to connect.", duration(w.Connected))
+	}
+	box = c.Introduce(box, title, about)
 	hosts, names := []string{w.Client}, []string{tr.T("client %s", w.Client)}
 	if w.Leader != "" {
 		hosts, names = append(hosts, w.Leader), append(names, tr.T("leader %s", w.Leader))
@@ -142,25 +142,38 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	c.Begin("axis")
 	c.TickLabels(axis, box.Y+8, ticks, picture.Duration)
 	c.GridLines(axis, top-2, bottom, ticks)
-	if w.Committed > 0 {
-		x, style := axis.At(w.Committed), picture.Strong.In(picture.Good)
-		label := tr.T("committed: on %d of %d disks", w.Acks, w.Voters)
-		c.BeginAt("commit", x, top)
-		c.Line(x, top+height, x, bottom+20, picture.Paint{Stroke: picture.Good, Width: 2.5})
-		if !c.WriteFirst(x+8, bottom+13, axis.End-x-8, style, label) {
-			c.WriteFirst(x-8, bottom+13, x-8-box.X, style.Right(), label, tr.T("committed"))
-		}
-	}
+	w.drawCommit(c, box, axis, top+height, bottom)
 	for i, host := range hosts {
 		row := scene.Rect{X: box.X, Y: top + float64(i)*height, W: box.W, H: height}
 		c.BeginAt("row "+host, row.X, row.Y)
 		c.WriteIn(row.X, row.Y+height/2, gutter-6, names[i], picture.Strong)
 		w.drawBars(c, host, axis, row)
 		if i > 0 {
+			if w.Done && !slices.ContainsFunc(w.Bars, func(b Bar) bool { return b.Host == host && b.To != b.From }) {
+				c.WriteIn(axis.Start+4, row.Y+height/2, axis.End-axis.Start, tr.T("has not received it"), picture.Small.Haloed())
+			}
 			c.Clickable(host, row, tr.T("Change the disk of %s", host), diskMenu(c.Frame, host))
 		}
 	}
 	return bottom + 24
+}
+
+// drawCommit marks where the write takes effect. Followers can form a quorum while the leader is still in an fsync,
+// but etcd neither applies nor announces a commit until that ends.
+func (w *Waterfall) drawCommit(c *picture.Canvas, box scene.Rect, axis picture.Axis, top, bottom float64) {
+	at, label := w.Committed, tr.T("committed: on %d of %d disks", w.Acks, w.Voters)
+	if w.heldUp() {
+		at, label = w.Applied, tr.T("the commit takes effect after the leader's fsync")
+	}
+	if at == 0 {
+		return
+	}
+	x, style := axis.At(at), picture.Strong.In(picture.Good)
+	c.BeginAt("commit", x, top)
+	c.Line(x, top, x, bottom+20, picture.Paint{Stroke: picture.Good, Width: 2.5})
+	if !c.WriteFirst(x+8, bottom+13, axis.End-x-8, style, label) {
+		c.WriteFirst(x-8, bottom+13, x-8-box.X, style.Right(), label, tr.T("commit takes effect"), tr.T("commit"))
+	}
 }
 
 func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, row scene.Rect) {
@@ -219,12 +232,12 @@ func (w *Waterfall) nextBar(after *Bar, axis picture.Axis) float64 {
 	return x
 }
 
-// awaits reports whether the reply has to wait for a member's disk, because the client talks to that member.
+// awaits reports whether the reply has to wait for a member's disk, because it leads or the client talks to it.
 func (w *Waterfall) awaits(host string) bool {
 	for _, b := range w.Bars {
 		if b.Host == host && b.Step == Forward {
 			return true
 		}
 	}
-	return false
+	return host == w.Leader
 }

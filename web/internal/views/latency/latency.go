@@ -7,6 +7,9 @@
 package latency
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/run"
@@ -38,8 +41,8 @@ type Model struct {
 	PerSecond int
 	P50, P99  int64
 	Buckets   []Bucket
-	Spent     [resources]int64 // the mean time on each
-	Direct    int64            // the mean latency of writes sent to the leader; 0: there were none
+	Spent     [resources]int64 // by a typical write
+	Direct    int64            // the typical latency of writes sent to the leader; 0: there were none
 	Forwarded int64            // likewise for writes sent to a follower
 	SlowDisks []string
 
@@ -82,29 +85,39 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	m.follow(r)
 }
 
-// breakDown averages the stages of the writes that went straight to the leader. A forwarded write also waits for the
+// breakDown finds the stages of a typical write that went straight to the leader. A forwarded write also waits for the
 // follower's disk, in stages that look like network and apply time, so those count only if there are no others.
 func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time) {
-	var sums [2][resources]int64
-	var counts, totals [2]int64
-	for i := done.Len() - 1; i >= done.First() && done.Ref(i).At >= from; i-- {
+	var writes [2][]*monitor.Breakdown
+	stride := 1 + m.Count/500
+	for i, n := done.Len()-1, 0; i >= done.First() && done.Ref(i).At >= from; i-- {
 		if b := done.Ref(i); b.Changes && b.At <= to {
-			forwarded := min(b.Stages[monitor.Forwarded], 1)
-			counts[forwarded]++
-			totals[forwarded] += int64(b.Latency())
-			for stage, resource := range resourceOf {
-				sums[forwarded][resource] += int64(b.Stages[stage])
+			if n++; n/sim.MaxMembers%stride == 0 { // in runs, because clients take the members in turn
+				forwarded := min(b.Stages[monitor.Forwarded], 1)
+				writes[forwarded] = append(writes[forwarded], b)
 			}
 		}
 	}
-	m.Direct, m.Forwarded = totals[0]/max(counts[0], 1), totals[1]/max(counts[1], 1)
-	which := 0
-	if counts[0] == 0 {
-		which = 1
+	m.Direct = 0
+	if m.Spent, m.Forwarded = typicalStages(writes[1]); writes[0] != nil {
+		m.Spent, m.Direct = typicalStages(writes[0])
 	}
-	for resource, sum := range sums[which] {
-		m.Spent[resource] = sum / max(counts[which], 1)
+}
+
+// typicalStages averages the writes from p40 to p50. A mean of all would be ruled by a few slow ones.
+func typicalStages(writes []*monitor.Breakdown) (spent [resources]int64, total int64) {
+	slices.SortFunc(writes, func(a, b *monitor.Breakdown) int { return cmp.Compare(a.Latency(), b.Latency()) })
+	writes = writes[len(writes)*2/5 : (len(writes)+1)/2]
+	for _, b := range writes {
+		for stage, resource := range resourceOf {
+			spent[resource] += int64(b.Stages[stage])
+		}
 	}
+	for i := range spent {
+		spent[i] /= int64(max(len(writes), 1))
+		total += spent[i]
+	}
+	return spent, total
 }
 
 func (m *Model) summarize(w *world.World) {
@@ -116,7 +129,7 @@ func (m *Model) summarize(w *world.World) {
 			end = b.At
 		}
 	}
-	window := all.Window(max(end-recent, 0), max(end, 0), false)
+	window := all.Window(max(end-recent, lastTuned(w, end)), max(end, 0), false)
 	if window.Count == 0 {
 		return
 	}
@@ -131,4 +144,17 @@ func (m *Model) summarize(w *world.World) {
 		}
 		from = to
 	}
+}
+
+// lastTuned returns when a disk or a link last changed before an instant, or 0. Earlier writes had another bottleneck.
+func lastTuned(w *world.World, before sim.Time) sim.Time {
+	for _, done := range slices.Backward(w.Commanded()) {
+		switch done.Command.(type) {
+		case script.Disk, script.Latency:
+			if done.At < before {
+				return done.At
+			}
+		}
+	}
+	return 0
 }

@@ -72,22 +72,18 @@ func (m *Model) bottleneck() (worst int) {
 
 func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	names, worst := resourceNames(), m.bottleneck()
-	about := tr.T("The mean time per step, for writes sent to the leader.")
+	about := tr.T("The steps of a typical write that is sent to the leader.")
 	if m.Direct == 0 {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")
 	}
-	title := tr.T("Bottleneck on average: %s", names[worst])
-	if picture.Title.Width(title) > box.W {
-		title = tr.T("Bottleneck: %s", names[worst])
-	}
-	box = c.Heading(box, title, about)
+	box = c.Heading(box, tr.T("Bottleneck: %s", names[worst]), about)
 	gutter, height := min(150, box.W/2), min(box.H/(resources+2), 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {
 		y, style, color := box.Y+(float64(resource)+0.5)*height, picture.Note, picture.History
 		if resource == leaderDisk {
-			color = diskColor
+			color = picture.Disk
 		}
 		if resource == worst {
 			style = picture.Strong.Sized(13)

@@ -14,7 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
 
-// Waterfall is one write. Its times are in µs since the client made the call.
+// Waterfall is one write. Its times are in µs since the client sent it, or made the call if it has not.
 type Waterfall struct {
 	Request   uint64 // 0: there is none
 	Client    string
@@ -23,6 +23,8 @@ type Waterfall struct {
 	Leader    string
 	Bars      []Bar
 	Committed int64 // 0: not yet
+	Applied   int64 // when the leader acted on the commit; 0: not yet
+	Connected int64 // how long it took to open a connection before that
 	Acks      int   // the disks that had the entry then
 	Voters    int
 	Took      int64 // so far, if it has no outcome yet
@@ -52,6 +54,7 @@ const (
 	Ack
 	Notify // the leader tells the client's member that the entry is committed
 	Reply
+	Busy // the entry is committed, but the leader has to finish an fsync of later ones
 )
 
 const (
@@ -172,7 +175,32 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 			t.landed(r)
 		}
 	}
+	t.omitConnection()
 	return t.Waterfall
+}
+
+// omitConnection starts the time at the request. Long-running clients open their connection only once.
+func (w *Waterfall) omitConnection() {
+	if w.Bars[0].To < 0 {
+		return
+	}
+	w.Connected, w.Bars = w.Bars[0].To, w.Bars[1:]
+	times := []*int64{&w.Committed, &w.Applied, &w.Took, &w.Elapsed}
+	for i := range w.Bars {
+		times = append(times, &w.Bars[i].From, &w.Bars[i].To)
+	}
+	for _, at := range times {
+		if *at > 0 {
+			*at -= w.Connected
+		}
+	}
+}
+
+// heldUp reports whether the leader's own disk has kept it from acting on the followers' quorum.
+func (w *Waterfall) heldUp() bool {
+	return w.Committed > 0 && slices.ContainsFunc(w.Bars, func(b Bar) bool {
+		return b.Host == w.Leader && (b.Step == Fsync || b.Step == Busy) && (b.To < 0 || b.To > w.Committed)
+	})
 }
 
 // entryOf returns the index of a request's log entry, or 0 if it has none yet.
@@ -229,11 +257,17 @@ func (t *tracer) atMember(r *journal.Record) {
 		t.begin(r.Where, Fsync, r.At)
 	case e.Kind == etcd.SyncDone && e.Index != 0 && covers(e.Index, e.Last):
 		t.end(r.Where, Fsync, r.At)
+	case e.Kind == etcd.SyncDone && t.Committed > 0 && t.Applied == 0 && r.Where.String() == t.Leader:
+		t.begin(r.Where, Busy, t.op.Call+sim.Time(t.Committed))
+		t.end(r.Where, Busy, r.At)
 	case e.Kind == etcd.Crashed:
 		t.end(r.Where, DiskQueue, r.At)
 		t.end(r.Where, Fsync, r.At)
 	case e.Kind == etcd.Applied && e.Request == t.Request:
 		t.end(r.Where, Notify, r.At)
+		if t.Applied == 0 && r.Where.String() == t.Leader {
+			t.Applied = int64(r.At - t.op.Call)
+		}
 	case e.Kind != etcd.RaftEvent:
 	case e.Raft.Kind == raft.ProposalAppended && covers(e.Raft.Index, e.Raft.Last):
 		t.Leader = r.Where.String()

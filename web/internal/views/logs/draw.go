@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -61,18 +60,11 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Text += " " + m.label(row) + "."
 	}
 	f := c.Frame
-	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s")}}
-	for _, member := range f.Members {
-		switch name := picture.Strong.Fit(cmp.Or(member.Alias, member.Name), 90); {
-		case !member.Up && member.Standing == wire.IsMember:
-			c.Controls[0] = action.Control{Label: tr.T("Restart %s", name),
-				Action: inspect.Play("restart " + member.Name)}
-		case member.Up && member.Name == "n1":
-			c.Controls = append(c.Controls, action.Control{Label: tr.T("Stall a disk"),
-				Action: inspect.Elected(f, "disk n1 stall", "put color red --endpoint n1", "run 500ms",
-					"get color --endpoint n1", "run 2500ms", "disk n1 ok", "run 1s")})
-		}
-	}
+	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s")},
+		{Label: tr.T("Stall a disk"), Disabled: !f.Members[0].Up,
+			Action: inspect.Elected(f, "disk n1 stall", "put release v1 --endpoint n1", "run 500ms",
+				"get release --endpoint n1", "run 2500ms", "disk n1 ok", "run 1s")},
+		inspect.RepairAll(f, m.Repairs)}
 	c.More = []action.Control{{Label: tr.T("Print in the console"), Action: action.Run{Output: true,
 		Script: "kubectl logs -n kube-system etcd-n" + strconv.Itoa(max(m.Member, 1)) + " --tail 20"}}}
 }

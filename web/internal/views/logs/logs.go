@@ -18,6 +18,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
 )
@@ -28,6 +29,7 @@ var View = viewdef.View{ID: "logs", Title: tr.Mark("Logs"), Occasional: true, Pa
 
 // Model is a window on the members' logs.
 type Model struct {
+	Repairs  []string
 	Members  []Member
 	Member   int  // whose lines are shown; 0: everyone's
 	Warnings bool // only warnings and errors are shown
@@ -120,6 +122,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		}
 		m.choose = ""
 	}
+	m.Repairs = inspect.Repairs(r.World())
 }
 
 func (m *Model) filtered(w *world.World) (lines []place) {

@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
@@ -11,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // healthyBelow has the p99 disk times that etcd's FAQ asks for, in microseconds. Its alerts fire only far above them.
@@ -25,21 +27,26 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawFigure(c)
 		return
 	}
-	var pages, hosts []action.Control
+	var pages []action.Control
 	for i, d := range dashboards {
 		pages = append(pages, action.Control{Label: tr.Lookup(d.title),
 			Action: action.Adjust{Setting: setDashboard, Number: int64(i)}})
+	}
+	hosts, chosen := []action.Control{{Label: tr.T("worst"), Action: action.Adjust{Setting: setHost}}}, 0
+	if m.Picked {
+		chosen = m.Shown + 1
 	}
 	for _, name := range m.Hosts {
 		hosts = append(hosts, action.Control{Label: name, Action: action.Adjust{Setting: setHost, Text: name}})
 	}
 	y := c.Choices("dashboard", c.Area, m.Dashboard, pages)
 	picker := picture.Below(c.Area, y+8)
-	if width := float64(len(hosts)) * (picture.PillWidth("n8") + 8); c.Area.W > width+560 {
+	width := picture.PillWidth(hosts[0].Label) + 8 + float64(len(m.Hosts))*(picture.PillWidth("n8")+8)
+	if c.Area.W > width+560 {
 		picker = scene.Rect{X: c.Area.X + c.Area.W - width + 8, Y: c.Area.Y, W: width}
 	}
-	if len(hosts) > 1 {
-		y = c.Choices("host", picker, m.Shown, hosts)
+	if len(m.Hosts) > 1 {
+		y = c.Choices("host", picker, chosen, hosts)
 	}
 	box := picture.Below(c.Area, y+18)
 	m.describe(c)
@@ -81,17 +88,22 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	}
 	healthy := healthyBelow[chart.Metric]
 	top = max(top, healthy)
+	front, color := m.front(chart), picture.DataInk
 	value := m.value(chart)
+	if now, _ := present(chart, front); healthy > 0 && now > healthy || chart.Alert > 0 && now >= chart.Alert {
+		color = picture.Slow
+	}
 	c.Begin("chart " + chart.Metric)
 	c.Tooltip(chart.About)
-	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(picture.DataInk).Right())
+	c.Write(box.X+box.W, box.Y+8, value, picture.Title.In(color).Right())
 	c.WriteIn(box.X, box.Y+8, box.W-picture.Title.Width(value)-10, chart.Name, picture.Title)
 	c.WriteIn(box.X, box.Y+27, box.W, chart.Metric, picture.Tick)
 	amount := func(v int64) string { return readings.Amount(v, chart.Unit) }
+	box.W -= namesWidth
 	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, amount)
 	var others [][]scene.Point
 	for i, line := range chart.Lines {
-		if i != m.Shown {
+		if i != front {
 			others = append(others, picture.Curve(line, x, y)...)
 		}
 	}
@@ -99,11 +111,12 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	leftTaken := near
 	if i, peak := m.outlier(chart); i >= 0 && !near {
 		leftTaken = x.At(peak.At) < (x.Start+x.End)/2
-		c.Lines(picture.Paint{Stroke: picture.Bad, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
+		c.Lines(picture.Paint{Stroke: picture.Ink, Width: 1.5, Round: true}, picture.Curve(chart.Lines[i], x, y)...)
 		c.Write(max(x.At(peak.At)-6, x.Start+24), min(y.At(peak.Value)+10, y.Start-10), m.Hosts[i],
-			picture.Strong.Sized(12).In(picture.Bad).Right().Haloed())
+			picture.Strong.Sized(12).Right().Haloed())
 	}
-	c.Lines(picture.Paint{Stroke: picture.Data, Width: 2.5, Round: true}, picture.Curve(chart.Lines[m.Shown], x, y)...)
+	c.Lines(picture.Paint{Stroke: color, Width: 2.5, Round: true}, picture.Curve(chart.Lines[front], x, y)...)
+	m.nameLines(c, chart, x, y, color)
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
@@ -124,7 +137,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 // outlier returns the line that rises more than twice as high as the one that is shown, and its peak, or else -1.
 func (m *Model) outlier(chart *readings.Chart) (line int, peak picture.Sample) {
 	line = -1
-	for _, s := range chart.Lines[m.Shown] {
+	for _, s := range chart.Lines[m.front(chart)] {
 		peak.Value = max(peak.Value, 2*s.Value)
 	}
 	for i := range chart.Lines {
@@ -135,13 +148,6 @@ func (m *Model) outlier(chart *readings.Chart) (line int, peak picture.Sample) {
 		}
 	}
 	return line, peak
-}
-
-func (m *Model) value(chart *readings.Chart) string {
-	if line := chart.Lines[m.Shown]; chart.Current {
-		return readings.Amount(line[len(line)-1].Value, chart.Unit)
-	}
-	return "–"
 }
 
 func (m *Model) describe(c *picture.Canvas) {
@@ -163,14 +169,17 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if len(m.Hosts) > 0 {
-		c.Caption.Next = tr.T("The blue lines and the numbers are for %s. Thin lines are the others.", m.Hosts[m.Shown])
+		c.Caption.Next = tr.T("Each chart leads with the member that stands out most, or else with %s.", m.Hosts[m.Shown])
+		if m.Picked || len(m.Hosts) == 1 {
+			c.Caption.Next = tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
+		}
 	}
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}
-	load := action.Control{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"), Primary: true}
-	if inspect.Loaded(c.Frame) {
-		load = action.Control{Label: tr.T("Stop load"), Action: inspect.StopLoad(c.Frame)}
-	}
-	c.Controls = []action.Control{load, {Label: tr.T("Skip 1 minute"), Action: inspect.Play("run 1m")}}
+	heavy := slices.ContainsFunc(c.Frame.Loads, func(l wire.Load) bool { return !l.Compacts && l.Update == "" })
+	c.Controls = []action.Control{{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"),
+		Disabled: heavy},
+		{Label: tr.T("Stop load"), Action: inspect.StopLoad(c.Frame), Disabled: !inspect.Loaded(c.Frame)},
+		{Label: tr.T("Skip 1 minute"), Action: inspect.Play("run 1m")}}
 }

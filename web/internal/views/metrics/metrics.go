@@ -21,7 +21,8 @@ var View = viewdef.View{ID: "metrics", Title: tr.Mark("Metrics"), Tables: []stri
 type Model struct {
 	Dashboard int
 	Hosts     []string
-	Shown     int // the host whose line is in front
+	Shown     int  // the host whose line is in front
+	Picked    bool // by the user. Otherwise each chart leads with its worst line
 	From, To  int64
 	Charts    []readings.Chart
 	Alerts    []readings.Alert
@@ -76,7 +77,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		}
 	}
 	if i := slices.Index(m.Hosts, m.chosen); i >= 0 {
-		m.Shown = i
+		m.Shown, m.Picked = i, true
 	}
 	if m.wanted != nil {
 		wanted = m.wanted

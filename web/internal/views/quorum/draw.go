@@ -85,7 +85,7 @@ func (m *Model) margin() string {
 }
 
 func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius, room float64) {
-	paint, ink := picture.Paint{Fill: picture.GoodSoft, Stroke: picture.Good, Width: 4}, picture.Ink
+	paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader, Width: 2.5}, picture.Ink
 	note, noteInk := tr.Lookup(member.Role.String()), picture.Muted
 	label, command := tr.T("Crash %s", member.Name), "crash "
 	switch {
@@ -99,7 +99,7 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 	case member.Role == wire.RoleCandidate || member.Role == wire.RolePreCandidate:
 		note = tr.T("electing")
 	case member.Role == wire.RoleLeader:
-		paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
+		paint.Fill, ink = picture.Leader, picture.OnLeader
 	}
 	if member.Standing == wire.Awaited {
 		note, noteInk = tr.T("not started"), picture.Bad
@@ -184,28 +184,15 @@ func (m *Model) drawSizes(c *picture.Canvas, box scene.Rect) {
 }
 
 func (m *Model) offer(c *picture.Canvas) {
-	var repairs []string
 	victim := "" // followers go first, so that the leader is seen to lose its quorum
-	for i := range c.Frame.Members {
-		switch member := &c.Frame.Members[i]; {
-		case !member.Up && member.Standing == wire.IsMember:
-			repairs = append(repairs, "restart "+member.Name)
-		case member.Paused:
-			repairs = append(repairs, "resume "+member.Name)
-		case slices.Contains(m.Connected, member.Name) && (victim == "" || member.Name != m.Leader):
-			victim = member.Name
+	for _, name := range m.Connected {
+		if victim == "" || name != m.Leader {
+			victim = name
 		}
 	}
-	if len(c.Frame.Groups)+len(c.Frame.Links) > 0 {
-		repairs = append(repairs, "heal")
-	}
-	if victim != "" {
-		c.Controls = append(c.Controls,
-			action.Control{Label: tr.T("Crash a member"), Action: inspect.Play("crash " + victim), Primary: m.spare() >= 0})
-	}
-	if len(repairs) > 0 {
-		c.Controls = append(c.Controls,
-			action.Control{Label: tr.T("Bring all back"), Action: inspect.Play(repairs...), Primary: m.spare() < 0})
-	}
-	c.Controls = append(c.Controls, action.Control{Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}})
+	repair := inspect.RepairAll(c.Frame, m.Repairs)
+	repair.Primary = m.spare() < 0 && !repair.Disabled
+	c.Controls = []action.Control{{Label: tr.T("Crash a member"), Action: inspect.Play("crash " + victim),
+		Primary: m.spare() >= 0, Disabled: victim == ""},
+		repair, {Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}}}
 }

@@ -26,6 +26,7 @@ var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Pace: viewdef.Br
 
 // Model is what the view shows in addition to the frame's members.
 type Model struct {
+	Repairs   []string
 	Voters    []string
 	Connected []string // the largest group of voters that can work together
 	Leader    string   // the leader, if it is in that group
@@ -45,6 +46,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if leader := w.Leader(); leader != nil && slices.Contains(m.Connected, inspect.Host(w, leader).String()) {
 		m.Leader, m.Alarmed = inspect.Host(w, leader).String(), len(leader.Alarms()) > 0
 	}
+	m.Repairs = inspect.Repairs(r.World())
 }
 
 // resize returns the action that starts a new run of another size.

@@ -1,7 +1,6 @@
 package registry_test
 
 import (
-	"math"
 	"strings"
 	"testing"
 
@@ -11,26 +10,16 @@ import (
 func TestASidesLabelIsOnThatSide(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("run until leader\nsplit n1,n2 | n3\nrun 1s")
-	drawn := 0
 	for height := 380.0; height <= 640; height += 10 {
 		p := u.draw(scene.Size{W: 390, H: height})
-		top, _ := p.Network.Member("n1")
-		other, _ := p.Network.Member("n2")
-		bottom, _ := p.Network.Member("n3")
-		if math.Abs(top.Y-other.Y) > 1 {
-			continue // The partition's line is not horizontal.
-		}
-		for _, l := range labelsOf(p) {
-			if strings.Contains(l.text, "quorum: ") {
-				drawn++
-				if below := l.box.Y > (top.Y+bottom.Y)/2; below != strings.HasPrefix(l.text, "no") {
-					t.Errorf("at a height of %v, %q is on the other side", height, l.text)
-				}
+		for name, want := range map[string]string{"n1": "has quorum", "n3": "no quorum"} {
+			side, label := boxOf(shapeOf(p, "side "+name), 0), shapeOf(p, "side label "+name)
+			at, _ := p.Network.Member(name)
+			if !strings.Contains(textOf(label), want) || !side.Overlaps(scene.Rect{X: at.X, Y: at.Y}) ||
+				!side.Overlaps(scene.Rect{X: label.At.X, Y: label.At.Y}) {
+				t.Errorf("at a height of %v, %s is not on the side that says %q", height, name, want)
 			}
 		}
-	}
-	if drawn < 20 {
-		t.Errorf("only %d labels were drawn", drawn)
 	}
 }
 
@@ -86,7 +75,7 @@ func TestTheCaptionSaysWhyACandidateHasNoVotesYet(t *testing.T) {
 func TestAClientShowsThatItUsesSeveralMembers(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("timeout n1\nrun 1s\nload 500/s\nrun 1s")
-	u.sees(" +2")
+	u.sees("→ 3 members")
 }
 
 func TestACommitLineThatIsOutOfSightIsPointedTo(t *testing.T) {

@@ -47,7 +47,7 @@ func TestTheLogIsFilteredByMemberAndScrolls(t *testing.T) {
 
 func TestFillEtcdWithEventsAndFindThem(t *testing.T) {
 	u := open(t, "kubernetes")
-	u.click("Start the control plane")
+	u.click("Start Kubernetes")
 	u.click("Fill etcd with Events")
 	u.sees("etcd is full")
 	u.click("Count keys by resource")

@@ -24,12 +24,12 @@ import (
 // All lists the views in the order of their tabs. The first is shown at the start.
 var All = []viewdef.View{
 	cluster.View,
-	quorum.View,
+	kubernetes.View,
 	keys.View,
 	watches.View,
 	disk.View,
 	latency.View,
-	kubernetes.View,
+	quorum.View,
 	sequence.View,
 	metrics.View,
 	logs.View,

@@ -24,16 +24,17 @@ func TestLoseQuorumAndRegainIt(t *testing.T) {
 	u.sees("Writes succeed", "One more failure")
 	u.click("Crash a member")
 	u.sees("No quorum", "2 of 5")
-	u.click("Bring all back")
+	u.click("Repair all")
 	u.sees("Writes succeed", "5 of 5")
 	u.noErrors()
 }
 
 func TestCrashTheLeaderFromTheFirstScreen(t *testing.T) {
 	u := open(t, "cluster")
+	u.run("run until leader\nrun 1s")
 	u.click("Crash leader")
-	u.sees("This is term 3", "down")
-	u.click("Restart")
+	u.sees("term 3", "down")
+	u.click("Repair all")
 	u.sees("safe on 3 of 3")
 	u.noErrors()
 }
@@ -43,7 +44,7 @@ func TestReadThePastAndDragToCompact(t *testing.T) {
 	u.click("Write some example keys")
 	u.click("Read the keys at revision 3")
 	u.sees("A read at revision 3")
-	if !slices.Contains(u.console, "color\nred\nsize\nS") {
+	if !slices.Contains(u.console, "release\nv1\nsize\nS") {
 		t.Errorf("the console does not show the read: %q", u.console)
 	}
 	stop := u.draw(desktop).Handle.Stops[3]
@@ -53,7 +54,7 @@ func TestReadThePastAndDragToCompact(t *testing.T) {
 		t.Errorf("the handle is at stop %d", h.Current)
 	}
 	u.perform(stop.Release)
-	u.sees("compacted at 5", "red")
+	u.sees("compacted at 5", "v1")
 	u.noErrors()
 	u.click("Read the keys at revision 3")
 	u.sees("Revision 3 can't be read", "required revision has been compacted")
@@ -114,7 +115,7 @@ func TestInformersFallOutOfTheCache(t *testing.T) {
 	u.click("Update pods", "For 3 minutes")
 	u.sees("410 Gone")
 	u.click("1,000 informers", "Reconnect")
-	u.sees("Every watcher is up to date")
+	u.sees("Every watcher is up to date", "relisted at", "got no events")
 	u.click("Restart API server")
 	u.noErrors()
 }
@@ -145,23 +146,23 @@ func TestSlowDisksBecomeTheBottleneck(t *testing.T) {
 	u.click("Load", "100 writes")
 	u.click("Disks", "Slow down every disk")
 	u.run("run 10s")
-	u.sees("Bottleneck on average: leader's disk")
+	u.sees("Bottleneck: leader's disk")
 	u.click("Disks", "Restore")
 	u.click("Network", "30 ms")
 	u.run("run 10s")
-	u.sees("Bottleneck on average: waiting for followers")
+	u.sees("Bottleneck: waiting for followers")
 }
 
-func TestGetThreePodsRunning(t *testing.T) {
+func TestGetPodsRunning(t *testing.T) {
 	u := open(t, "kubernetes")
-	u.click("Start the control plane")
-	u.click("Deploy 3 pods")
-	u.sees("3 of 3 pods are running", "kubectl apply", "/registry/deployments/default/web", "(201)")
+	u.click("Start Kubernetes")
+	u.sees("4 of 4 pods are running", "web: 4 replicas", "/registry/deployments/default/web")
+	u.click("Delete a pod")
 	u.click("List pods")
-	u.sees("kubectl apply")
+	u.sees("4 of 4 pods are running", "get pods")
 	u.click("Scale", "1 pod")
 	u.run("run 40s")
-	u.sees("1 of 1 pod", "deletes 2 pods")
+	u.sees("1 of 1 pod", "deletes 3 pods")
 	u.click("Delete deployment")
 	u.run("run 40s")
 	u.sees("with no pods", "delete Deployment")
@@ -241,11 +242,11 @@ func TestAPhoneShowsWhatCompactionRemoved(t *testing.T) {
 	u.click("Write some example keys")
 	u.run("compaction 4\nrun until done")
 	drawn := func() string { return u.draw(scene.Size{W: 390, H: 500}).Text }
-	if got := drawn(); !strings.Contains(got, "color at revision 4") || strings.Contains(got, "size at revision 8") {
+	if got := drawn(); !strings.Contains(got, "release at revision 4") || strings.Contains(got, "size at revision 8") {
 		t.Errorf("the window is not at the compaction point: %s", got)
 	}
-	u.run("put color pink\nrun until done")
-	if got := drawn(); !strings.Contains(got, "color at revision 9") {
+	u.run("put release v4\nrun until done")
+	if got := drawn(); !strings.Contains(got, "release at revision 9") {
 		t.Errorf("the window has not gone back to the newest revision: %s", got)
 	}
 }
@@ -304,7 +305,7 @@ func TestAStepThatLagsBehindThePodsSaysSo(t *testing.T) {
 	lagged := false
 	for range 400 {
 		u.run("run 1ms")
-		if shown := u.shown(); strings.Contains(shown, "of 3 pods") && !strings.Contains(shown, "creates 3 pods") {
+		if shown := u.shown(); strings.Contains(shown, "has 3") && !strings.Contains(shown, "creates 3 pods") {
 			lagged = true
 			u.sees("More writes are unconfirmed.")
 		}
@@ -370,13 +371,6 @@ func TestTheQuotaIsDrawnOnlyIfTheChartReachesIt(t *testing.T) {
 	}
 }
 
-func TestDeletedKeysAreNotCountedAsStored(t *testing.T) {
-	u := open(t, "kubernetes")
-	u.run("run until leader\ncontrolplane start\nrun 3s\nkubectl create deployment web --image=nginx --replicas=6\nrun 5s")
-	u.run("kubectl delete deployment web\nrun 20s")
-	u.sees("/registry/pods/default/web", "and 4 more keys") // The rows are deleted keys, and the namespaces are left.
-}
-
 func TestARestoredClusterShowsItsKeys(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("config members=1\nrun until leader\nput color red\nrun 1s\nsnapshot save b.db\nrun 1s\ncrash n1\nrun 1s")
@@ -385,7 +379,7 @@ func TestARestoredClusterShowsItsKeys(t *testing.T) {
 	}
 	u.run("rm -r /var/lib/etcd\netcdutl snapshot restore b.db --data-dir /var/lib/etcd --bump-revision 100 " +
 		"--mark-compacted\nrestart n1\nrun 2s\nendpoint health\nrun 1s")
-	u.sees("1 key", "revision 102", "list")
+	u.sees("= red", "list")
 }
 
 func TestTheCaptionQuotesAShellsLine(t *testing.T) {

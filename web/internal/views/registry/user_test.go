@@ -72,6 +72,9 @@ func (u *user) shown() string {
 	if p.Caption.Text == "" {
 		parts = append(parts, u.frame.Caption.Text, u.frame.Caption.Next)
 	}
+	if u.frame.View == "kubernetes" { // Its steps are spelled out for screen readers, and in a figure.
+		parts = append(parts, p.Text)
+	}
 	for _, l := range labelsOf(p) {
 		parts = append(parts, l.text)
 	}
@@ -100,7 +103,7 @@ func (u *user) click(labels ...string) {
 next:
 	for _, label := range labels {
 		for _, c := range offered {
-			if strings.HasPrefix(c.Label, label) {
+			if strings.HasPrefix(c.Label, label) && !c.Disabled {
 				if menu, is := c.Action.(action.Menu); is {
 					offered = menu.Items
 				} else {

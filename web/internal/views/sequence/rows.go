@@ -8,7 +8,7 @@ import (
 
 const (
 	hopHeight = 30.0 // of a typical message between members
-	leastRow  = 7.0  // from one instant to the next, however soon
+	leastRow  = 12.0 // from one instant to the next, however soon
 	mostRow   = 44.0 // and however late
 	idleHops  = 12   // a longer gap is labeled as idle
 )

@@ -87,7 +87,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if len(d.Arrows)+len(d.Signs) == 0 {
 		c.Invitation(c.Area, tr.T("Every message, in order"),
 			tr.T("Each host has a lane, and each message is an arrow from one lane to another. Time runs down."),
-			action.Control{Label: tr.T("Elect a leader and write a key"), Action: inspect.Elected(c.Frame, "put color red")})
+			action.Control{Label: tr.T("Elect a leader and write a key"), Action: inspect.Elected(c.Frame, "put release v1")})
 		return
 	}
 	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")

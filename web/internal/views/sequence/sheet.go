@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -34,6 +33,7 @@ type sheet struct {
 	top, bottom float64 // of the window
 	offset      float64 // from a row's distance to its place in the picture
 	labels      []scene.Rect
+	lines       []line
 }
 
 func (s *sheet) placeLanes(box scene.Rect) {
@@ -87,12 +87,16 @@ func (s *sheet) instants() (list []int64) {
 // reserve claims the room for a label, unless it is taken or outside the window.
 func (s *sheet) reserve(x, y, width float64) (scene.Rect, bool) {
 	r := scene.Rect{X: x, Y: y - 8, W: width, H: 16}
-	if x < s.box.X || x+width > s.box.X+s.box.W || r.Y < s.top-2 || r.Y+r.H > s.bottom+2 ||
-		slices.ContainsFunc(s.labels, r.Overlaps) {
+	if !s.isFree(r) {
 		return r, false
 	}
 	s.labels = append(s.labels, r)
 	return r, true
+}
+
+func (s *sheet) isFree(r scene.Rect) bool {
+	return r.X >= s.box.X && r.X+r.W <= s.box.X+s.box.W && r.Y >= s.top-2 && r.Y+r.H <= s.bottom+2 &&
+		!slices.ContainsFunc(s.labels, r.Overlaps)
 }
 
 // draw lets the most important labels claim their room first.
@@ -110,6 +114,7 @@ func (s *sheet) draw() {
 			s.drawArrow(a)
 		}
 	}
+	s.labelArrows()
 	arrows := len(s.Shapes)
 	s.drawTimes()
 	for i := range s.Lanes {
@@ -175,7 +180,7 @@ func (s *sheet) laneTitle(lane *wire.Lane) string {
 	return title
 }
 
-// drawLane draws a member's lane in the color of its term, and thick while it leads.
+// drawLane draws a member's lane thick while it leads.
 func (s *sheet) drawLane(i int) {
 	lane, x := &s.Lanes[i], s.x[i]
 	s.Begin("lane " + lane.Name)
@@ -206,11 +211,10 @@ func (s *sheet) drawLane(i int) {
 		if to <= from {
 			continue
 		}
-		color, _ := picture.Term(state.Term)
-		paint := picture.Paint{Stroke: color, Width: 4}
+		paint := picture.Paint{Stroke: picture.Edge, Width: 2}
 		switch state.Role {
 		case wire.RoleLeader:
-			paint.Width = 12
+			paint = picture.Paint{Stroke: picture.Leader, Width: 8}
 		case wire.RoleDown, wire.RolePaused:
 			paint = picture.Paint{Stroke: picture.Bad, Width: 4, Dashed: true}
 		}
@@ -270,77 +274,6 @@ func (s *sheet) visit(box scene.Rect, label string, at int64, selection wire.Sel
 	if s.live {
 		s.Clickable(selection.String(), scene.Rect{X: box.X - 3, Y: box.Y - 2, W: box.W + 6, H: box.H + 4}, label,
 			action.Visit{At: min(at, s.End), Selection: selection})
-	}
-}
-
-func arrowColor(a *wire.Arrow) picture.Color {
-	switch {
-	case a.Fate == wire.Lost:
-		return picture.Bad
-	case a.Class == wire.ClassAck:
-		return picture.Good
-	case a.Class == wire.ClassWatch:
-		return picture.Watch
-	case a.Class == wire.ClassAppend || a.Class == wire.ClassClient:
-		return picture.DataInk
-	}
-	return picture.Muted
-}
-
-func (s *sheet) drawArrow(a *wire.Arrow) {
-	from := scene.Point{X: s.x[s.lane(a.From)], Y: s.y(a.Sent)}
-	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(max(a.Due, a.Sent))}
-	side := math.Copysign(8, to.X-from.X)
-	from.X, to.X = from.X+side, to.X-side
-	if a.Fate != wire.Underway { // it stops short of the lane
-		to = scene.Point{X: from.X + (to.X-from.X)*0.8, Y: max(to.Y, from.Y+leastRow)}
-	}
-	if to.Y < s.top || from.Y > s.bottom {
-		return
-	}
-	along := func(share float64) scene.Point {
-		return scene.Point{X: from.X + (to.X-from.X)*share, Y: from.Y + (to.Y-from.Y)*share}
-	}
-	first, last := 0.0, 1.0
-	if drop := to.Y - from.Y; drop > 0 {
-		first, last = max((s.top-from.Y)/drop, 0), min((s.bottom-from.Y)/drop, 1)
-	}
-	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
-	if a.Chosen {
-		paint.Width = 3.5
-	}
-	selection := wire.Selection{Of: wire.SelectMessage, Number: int64(a.ID)}
-	s.Begin(selection.String())
-	s.Tooltip(a.Text)
-	s.Lines(paint, []scene.Point{along(first), along(last)})
-	if last == 1 && a.Fate == wire.Lost {
-		s.Cross(to.X, to.Y)
-	} else if length := math.Hypot(to.X-from.X, to.Y-from.Y); last == 1 && length > 0 {
-		dx, dy := (to.X-from.X)/length, (to.Y-from.Y)/length
-		s.Lines(picture.Paint{Fill: paint.Stroke}, []scene.Point{to,
-			{X: to.X - 10*dx + 4*dy, Y: to.Y - 10*dy - 4*dx}, {X: to.X - 10*dx - 4*dy, Y: to.Y - 10*dy + 4*dx}})
-	}
-
-	more, style := "", picture.Small.In(paint.Stroke).Haloed().Centered()
-	if a.More > 0 {
-		more = " ×" + strconv.Itoa(a.More+1)
-	}
-	for _, label := range []string{a.Label + more, a.Short + more} {
-		width := style.Width(label)
-		// The label goes between two lanes, as near to the receiver as there is room, and above the line.
-		for lane, way := s.lane(a.To), -int(math.Copysign(1, side)); lane != s.lane(a.From); lane += way {
-			x := (s.x[lane] + s.x[lane+way]) / 2
-			share := (x - from.X) / (to.X - from.X)
-			if share < first || share > last || width > math.Abs(s.x[lane]-s.x[lane+way])-14 {
-				continue
-			}
-			y := along(share).Y - 8 - min(width/2*(to.Y-from.Y)/math.Abs(to.X-from.X), 6)
-			if box, free := s.reserve(x-width/2, y, width); free {
-				s.Write(x, y, label, style)
-				s.visit(box, label+": "+a.Text, (a.Sent+max(a.Due, a.Sent))/2, selection)
-				return
-			}
-		}
 	}
 }
 

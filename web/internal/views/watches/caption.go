@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -15,8 +17,8 @@ func invite(c *picture.Canvas) {
 		tr.T("Instead of polling, a client opens a watch and etcd sends it every change in order. "+
 			"This is how Kubernetes components find out what to do."),
 		action.Control{Label: tr.T("Start a watch and write some keys"), Action: inspect.Elected(c.Frame,
-			inspect.AddWatcher(c.Frame), "run 1s", "put color red", "run until done", "put size S", "run until done",
-			"put color blue")})
+			inspect.AddWatcher(c.Frame), "run 1s", "put release v1", "run until done", "put size S", "run until done",
+			"put release v2")})
 	c.Caption = picture.Caption{Text: tr.T("No client is watching yet."), Next: tr.T("Try the example, or add a watcher.")}
 }
 
@@ -36,9 +38,19 @@ func (m *Model) offer(c *picture.Canvas) {
 	f := c.Frame
 	last := f.Clients[len(f.Clients)-1].Name
 	write := action.Control{Label: tr.T("Write keys"), Primary: len(m.Direct) > 0, Action: inspect.Elected(f,
-		"etcdctl put color green; etcdctl put size XL; etcdctl put color pink")}
+		"etcdctl put release v3; etcdctl put size XL; etcdctl put release v4")}
+	if len(m.Direct) > 0 && m.Direct[0].Key != "" { // Other keys would not reach this watcher.
+		var lines []string
+		for i := range int64(3) {
+			lines = append(lines,
+				script.Call{Call: api.Put{Key: m.Direct[0].Key, Value: fmt.Sprint("v", m.Revision+1+i)}}.String(), "run 100ms")
+		}
+		write.Action = inspect.Elected(f, lines...)
+	}
+	reconnect := action.Control{Label: tr.T("Reconnect"), Action: inspect.Play(), Disabled: true}
 	add := action.Control{Label: tr.T("Add watcher"), Action: inspect.Play(inspect.AddWatcher(f))}
-	third := action.Control{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision)}
+	third := action.Control{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision),
+		Disabled: m.Revision <= max(m.Compacted, 1)}
 	c.More = []action.Control{{Label: tr.T("Add 1,000 watchers"),
 		Action: inspect.Play(inspect.AddWatcher(f) + " --watchers 1000")}}
 	if len(m.Caches) == 0 {
@@ -69,16 +81,17 @@ func (m *Model) offer(c *picture.Canvas) {
 		switch w := &m.Direct[i]; {
 		case len(m.Caches) > 0 || w.Menu.Reconnect == "":
 		case w.Gone:
-			write.Primary = false
-			third = action.Control{Label: tr.T("Reconnect"), Action: inspect.Play(w.Menu.Reconnect), Primary: true}
+			write.Primary, reconnect.Primary = false, true
 		case w.Missing > 0:
 			write.Primary, third.Primary = false, true
 		}
 	}
-	c.Controls = []action.Control{write, add}
-	if len(m.Caches) > 0 || m.Revision > max(m.Compacted, 1) || third.Primary {
-		c.Controls = append(c.Controls, third)
-	}
+	m.each(func(w *inspect.Watcher, _ *Cache) {
+		if w.Menu.Reconnect != "" {
+			reconnect.Action, reconnect.Disabled = inspect.Play(w.Menu.Reconnect), false
+		}
+	})
+	c.Controls = []action.Control{write, add, third, reconnect}
 	zoom := action.Control{Label: tr.T("Zoom out to the whole history"), Action: action.Adjust{Number: 1}}
 	if m.Whole {
 		zoom = action.Control{Label: tr.T("Zoom in on recent revisions"), Action: action.Adjust{}}

@@ -1,6 +1,7 @@
 package watches
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -37,8 +38,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	box := c.Introduce(c.Area, tr.T("Who has seen what"), about)
 	h := &chart{Canvas: c, box: box, y: box.Y + 24, stacked: c.IsNarrow(),
-		axis: picture.Axis{Low: m.oldestShown(), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
-	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 104)
+		axis: picture.Axis{Low: m.oldestShown(c), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
+	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 150)
 	if c.Figure != nil {
 		h.height, h.axis.End = c.Stretch(50, 90, rows, 24+eventsRoom), box.X+box.W-90
 	}
@@ -71,12 +72,15 @@ func (m *Model) Draw(c *picture.Canvas) {
 }
 
 // oldestShown zooms in on the stretch in which something is happening.
-func (m *Model) oldestShown() int64 {
+func (m *Model) oldestShown(c *picture.Canvas) int64 {
 	oldest := m.Revision - 20
+	if c.Figure == nil {
+		oldest = m.Revision - eventsMost // so that their cards fit under their revisions
+	}
 	note := func(watchers []inspect.Watcher) {
 		for i := range watchers {
 			if watchers[i].Seen > 0 {
-				oldest = min(oldest, watchers[i].Seen)
+				oldest = min(oldest, cmp.Or(watchers[i].Before, watchers[i].Seen))
 			}
 		}
 	}
@@ -198,6 +202,7 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		y += 6
 	}
 	h.Line(min(h.axis.At(w.Since), x), y, x, y, picture.Paint{Stroke: color, Width: 3.5, Round: true})
+	h.relist(w, y)
 	for _, e := range w.Events {
 		if e.Revision >= h.axis.Low && h.axis.High-h.axis.Low <= 60 {
 			h.Circle(h.axis.At(e.Revision), y, 4.5, picture.Paint{Fill: color})
@@ -229,6 +234,19 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.Clickable(w.ID, scene.Rect{X: h.box.X, Y: top + 1, W: h.box.W, H: h.height - 2}, w.Name+": "+status, w.Actions())
 }
 
+// relist marks the stretch that a client has skipped by listing everything again.
+func (h *chart) relist(w *inspect.Watcher, y float64) {
+	if w.Before == 0 || w.Before >= w.Since {
+		return
+	}
+	from, to := h.axis.At(w.Before), h.axis.At(w.Since)
+	h.Line(from, y, to, y, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true})
+	h.Circle(from, y, 4.5, picture.Paint{Fill: picture.Watch})
+	h.Box(scene.Rect{X: to - 3, Y: y - 12, W: 6, H: 24}, 2, picture.Paint{Fill: picture.Watch})
+	h.WriteFirst(to-12, y+9, to-12-h.axis.Start, picture.Small.Right().Haloed(),
+		tr.T("relisted at %d, and got no events between %d and then", w.Since, w.Before), tr.T("relisted at %d", w.Since))
+}
+
 // drawEvents lists the latest events as cards, the newest at the right. It returns where they end.
 func (m *Model) drawEvents(h *chart) float64 {
 	if len(m.Events) == 0 || h.Figure != nil && !h.Has("events") {
@@ -246,14 +264,19 @@ func (m *Model) drawEvents(h *chart) float64 {
 	fit := max(int(room/165), 2)
 	width := room / float64(fit)
 	events := m.Events[max(len(m.Events)-fit, 0):]
+	events = slices.DeleteFunc(slices.Clone(events), func(e inspect.Event) bool { return e.Revision < h.axis.Low })
 	// If there is room, each card goes under its revision.
 	pitch := min(h.axis.At(h.axis.Low+1)-h.axis.Start, 200)
-	aligned := !h.stacked && pitch >= 125 && len(events) == len(slices.CompactFunc(slices.Clone(events),
+	aligned := !h.stacked && pitch >= 115 && len(events) == len(slices.CompactFunc(slices.Clone(events),
 		func(a, b inspect.Event) bool { return a.Revision == b.Revision }))
 	for i, e := range events {
-		card := scene.Rect{X: left + float64(i)*width, Y: top, W: width - 8, H: 44}
+		card := scene.Rect{X: left + float64(fit-len(events)+i)*width, Y: top, W: width - 8, H: 44}
 		if aligned {
 			card.X, card.W = h.axis.At(e.Revision)-pitch/2+4, pitch-8
+		}
+		if !h.stacked {
+			h.BeginAt("tie "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
+			h.Line(h.axis.At(e.Revision), h.y, card.X+card.W/2, top, picture.Paint{Stroke: picture.Watch, Width: 1})
 		}
 		h.BeginAt("event "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
 		h.Box(card, 7, picture.Paint{Fill: picture.WatchSoft})

@@ -159,7 +159,7 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 				}
 				x := inspect.Watcher{ID: c.Host.String() + " program " + text.Decimal(int64(p.Number)) + " " + v.Resource,
 					Client: c.Host.String(), Name: tr.T("%s on %s", p.Name, c.Host), Subject: v.Resource, Count: p.Count,
-					Seen: f.Version, Select: wire.Selection{Of: wire.SelectHost, Host: c.Host}}
+					Seen: f.Version, Since: f.Listed, Before: f.Before, Select: wire.Selection{Of: wire.SelectHost, Host: c.Host}}
 				if p.Count > 1 {
 					x.Name = tr.T("%s informers on %s", text.Grouped(int64(p.Count)), c.Host)
 				}

@@ -1,0 +1,120 @@
+package bundle
+
+import (
+	"bytes"
+	_ "embed"
+	"errors"
+	"fmt"
+	"html/template"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/link"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/still"
+)
+
+// exhibit is a run that the gallery shows with a picture of its end. Its link skips the setup and plays the action.
+type exhibit struct {
+	ID, Title, About            string
+	view, config, setup, action string // semicolons separate the lines of a script
+}
+
+const (
+	twoWrites = "put replicas 3;run 1s;put image v1;run 1s"
+	threePods = "controlplane start;run 2s;kubectl create deployment web --image=nginx --replicas=3;run 5s"
+)
+
+var exhibits = []exhibit{
+	{"scale", "From kubectl to a running pod", "One command, and every write that it sets off in etcd.",
+		"kubernetes", "", threePods, "kubectl scale deployment web --replicas=4;run 5s"},
+	{"outage", "Kubernetes without a quorum", "Two members crash. kubectl hangs, and the pods keep running.",
+		"kubernetes", "", threePods, "crash n2;crash n3;kubectl scale deployment web --replicas=4;run 4s"},
+	{"failover", "The leader crashes", "The others elect a new one, and no write is lost.",
+		"cluster", "", twoWrites, "crash n1;run 3s;put image v2 --endpoint n2;run 1s"},
+	{"split", "A write on the wrong side", "The old leader accepts a write that it can never commit.",
+		"cluster", "members=5", twoWrites,
+		"split n1,n2,c1 | n3,n4,n5,c2;put image v2 --endpoint n1;run 3s;put image v3 --client c2 --endpoint n3;run 1s"},
+	{"history", "What compaction keeps", "Old values go, unless a later read could still need them.",
+		"keys", "", twoWrites, "put image v2;run 1s;put replicas 5;run 1s;put image v3;run 1s;compaction 5;run 1s"},
+	{"watcher", "A watcher falls behind", "It loses its connection, and the history that it needs is compacted.",
+		"watches", "", "watch image --client c2;run 1s;" + twoWrites + ";split c2 | n1,n2,n3,c1;run 30s",
+		"put image v2;run 1s;put image v3;run 1s;put image v4;run 1s;compaction 6;run 1s"},
+	{"full", "The database fills up", "Twenty keys are enough, if nothing compacts their history.",
+		"disk", "quota=16MiB", twoWrites, "load 100/s --val-size 20000 --key-space-size 20;run 9s;load off;run 1s"},
+	{"leader-disk", "A slow disk on the leader", "The followers are fast, but the write waits all the same.",
+		"latency", "", twoWrites, "disk n1 slow 10;load 20/s --endpoint n1;run 5s"},
+	{"culprit", "Find the slow member", "Writes still succeed. The metrics show which disk is in trouble.",
+		"metrics", "", "load 20/s --endpoint n1;run 5s", "disk n2 slow 200;run 8s"},
+}
+
+// publish writes the exhibit's picture into a directory, and returns the fragment of its link.
+func (e *exhibit) publish(dir string) (string, error) {
+	setup := strings.ReplaceAll("config preset=etcd "+e.config+";run 100ms;timeout n1;run 1s;"+e.setup+";", ";", "\n")
+	before, err := record(setup)
+	if err != nil {
+		return "", err
+	}
+	run, err := record(setup + strings.ReplaceAll(e.action, ";", "\n"))
+	if err != nil {
+		return "", err
+	}
+	run.UI.Panel = e.view
+	svg, err := still.SVG(run, run.At, scene.Size{W: 1060, H: 500},
+		still.Budget{Turns: math.MaxInt, Bytes: math.MaxUint64})
+	if err != nil {
+		return "", err
+	}
+	fragment, err := link.Encode(run)
+	return link.Playing(fragment, before.At-sim.Second/2), errors.Join(err,
+		os.WriteFile(filepath.Join(dir, "gallery-"+e.ID+".svg"), []byte(svg), 0o644))
+}
+
+// topics group the scenarios by their names. Each goes to the first one that matches.
+var topics = [...][2]string{
+	{"Kubernetes", "^kube-|api-server"}, {"Backups and disasters", "^disaster-|restore|hashkv"},
+	{"Compaction and size", "compaction|defrag|quota|limits"}, {"Watches", "watch|progress"},
+	{"Leases and locks", "lease|keep-alive|lock|^elect$|sleeping"}, {"Load and latency", "load|latency|disks"},
+	{"Raft, clients and faults", ""},
+}
+
+//go:embed gallery.html
+var galleryPage string
+
+// writeGallery writes the page and its pictures. Other sites link to its anchors.
+func writeGallery(file string, scripts, lessons []scenario) error {
+	type group struct {
+		Title string
+		List  []scenario
+	}
+	var groups []group
+	for _, topic := range topics {
+		g, names := group{Title: topic[0]}, regexp.MustCompile(topic[1])
+		var rest []scenario
+		for _, s := range scripts {
+			if names.MatchString(s.Name) {
+				g.List = append(g.List, s)
+			} else {
+				rest = append(rest, s)
+			}
+		}
+		groups, scripts = append(groups, g), rest
+	}
+	links := make([]string, len(exhibits))
+	for i := range exhibits {
+		var err error
+		if links[i], err = exhibits[i].publish(filepath.Dir(file)); err != nil {
+			return fmt.Errorf("%s: %w", exhibits[i].ID, err)
+		}
+	}
+	var page bytes.Buffer
+	if err := template.Must(template.New("").Parse(galleryPage)).Execute(&page,
+		map[string]any{"Exhibits": exhibits, "Links": links, "Groups": groups, "Lessons": lessons}); err != nil {
+		return err
+	}
+	return os.WriteFile(file, page.Bytes(), 0o644)
+}

@@ -1,0 +1,93 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/executor"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// exampleScript sets up the run that the page opens with. It leaves c1 to the visitor, and ends just before a write.
+const exampleScript = `run until leader
+run 300ms
+put replicas 3 --client c2
+run 20ms
+put canary on --client c2
+run 20ms
+del canary --client c2
+run 20ms
+watch image --client c3
+load 1/s --update image --client c2
+run 2600ms
+`
+
+var exampleStatements, _ = script.ParseScript(exampleScript) // A test runs it.
+
+// beginExample starts the example with etcd's default timings.
+func (e *Engine) beginExample(members int) error {
+	cfg := config.Latest()
+	cfg.Members, cfg.Clients, cfg.Preset = members, 3, "etcd"
+	if err := e.begin(cfg); err != nil {
+		return err
+	}
+	x := executor.New(e.run)
+	for _, s := range exampleStatements {
+		for x.Begin(s); !x.Continue(player.Portion); {
+		}
+	}
+	return nil
+}
+
+// afterExample returns the commands that follow the example's, and reports whether the run begins with those.
+func (e *Engine) afterExample() (rest []world.Timed, ok bool) {
+	rest, _ = e.run.Tape()
+	for _, s := range exampleStatements {
+		if do, is := s.(script.Do); is {
+			if len(rest) == 0 || rest[0].Command.String() != do.Command.String() {
+				return nil, false
+			}
+			rest = rest[1:]
+		}
+	}
+	return rest, true
+}
+
+// isExample reports whether the run has the example's commands and no others. That also holds after a reload.
+func (e *Engine) isExample() bool {
+	rest, ok := e.afterExample()
+	return ok && len(rest) == 0
+}
+
+// yieldTo stops the example's writes before the user's first request or load, which they would soon push out of
+// sight. They go on during faults, whose effects they show. It reports whether that was all that the command asks for.
+func (e *Engine) yieldTo(c script.Command) (done bool) {
+	load, isLoad := c.(script.Load)
+	switch c.(type) {
+	case script.Call, script.Shell, script.Load, script.CheckPerf, script.ServerAdd, script.ControlPlaneStart:
+	default:
+		return false
+	}
+	rest, ok := e.afterExample()
+	tuned := slices.ContainsFunc(rest, func(t world.Timed) bool { _, is := t.Command.(script.Load); return is })
+	if !ok || tuned || load.Client == "c2" || e.run.Do(script.Load{Client: "c2"}) != nil {
+		return false
+	}
+	e.say(wire.LineNote, "The example's background writes have stopped. A slider in the Cluster view starts them again.")
+	return isLoad && load.Off()
+}
+
+// creditExample keeps the list of events from saying that the user gave the example's commands.
+func (e *Engine) creditExample(events *wire.Events) {
+	rest, ok := e.afterExample()
+	tape, _ := e.run.Tape()
+	for i := 0; ok && events != nil && i < len(events.Rows); i++ {
+		if row := &events.Rows[i]; row.Own && row.At <= int64(tape[len(tape)-len(rest)-1].At) {
+			row.Where = tr.T("setup")
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// drawCommit draws the commit line and what has been counted toward moving it. It returns where that ends. The
+// line leaves out the rows that do not have the committed entries before it.
+func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom float64) float64 {
+	switch {
+	case m.Commit == 0 || len(m.Rows[0].Cells) == 0:
+	case m.column(g, m.Commit) < -1: // The line is out of sight.
+		c.Begin("commit pointer")
+		c.WriteIn(box.X, bottom+13, box.W, "← "+tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5))
+	default:
+		x := g.cell(0, min(m.column(g, m.Commit)+1, g.columns)).X - cellGap/2
+		m.begin(c, "commit line", x, g.top)
+		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
+		for _, row := range g.order {
+			if gap := g.cell(row, 0); m.Rows[row].Doomed > 0 || m.Rows[row].Last < m.First+uint64(g.skip) && !m.startup(g) {
+				if gap.Y-from > gap.H { // There is a row above to draw it beside.
+					c.Line(x, from, x, gap.Y-2, ink)
+				}
+				from = gap.Y + gap.H + 2
+			}
+		}
+		c.Line(x, from, x, bottom+20, ink)
+		label, style := tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5)
+		if x-style.Width(label)-8 >= box.X {
+			c.Write(x-8, bottom+13, label, style.Right())
+		} else {
+			c.WriteIn(x+8, bottom+13, box.X+box.W-x-8, label, style)
+		}
+	}
+	if m.Count.Counter == "" || m.terse || c.Figure != nil && !c.Has("acks") {
+		return bottom + 24
+	}
+	c.Begin("count")
+	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
+}
+
+func (m *Model) countText() string {
+	t, need := &m.Count, inspect.Quorum(m.Voters)
+	switch {
+	case t.Counter == "":
+		return ""
+	case t.Votes:
+		return tr.T("%s has %d of the %d votes it needs.", t.Counter, t.Have, need)
+	case t.Entry > m.Commit && need == 1:
+		return tr.T("Entry %d is not on disk yet.", t.Entry)
+	case t.Entry > m.Commit && m.disksWith(t.Entry) >= need && t.Have < need:
+		return tr.T("Entry %d is on %d disks, but %s knows of only %d.", t.Entry, m.disksWith(t.Entry), t.Counter,
+			t.Have)
+	case t.Entry > m.Commit:
+		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
+	}
+	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
+}
+
+// disksWith counts the running voters whose rows show the leader's entry at an index as on disk.
+func (m *Model) disksWith(index uint64) (n int) {
+	leader := slices.IndexFunc(m.Rows, func(r Row) bool { return r.Name == m.Count.Counter })
+	at := int(index) - int(m.First)
+	if leader < 0 || at < 0 || at >= len(m.Rows[leader].Cells) {
+		return 0
+	}
+	for _, row := range m.Rows {
+		cell := row.Cells[at]
+		if cell.State == OnDisk && cell.Term == m.Rows[leader].Cells[at].Term && slices.Contains(m.Running, row.Name) {
+			n++
+		}
+	}
+	return n
+}

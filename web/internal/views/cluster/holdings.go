@@ -1,0 +1,119 @@
+package cluster
+
+import (
+	"sort"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// keyInQuestion returns the key of the user's latest request. A background load's key takes over once they have given
+// another command. It returns "" if there is neither.
+func keyInQuestion(w *world.World) (key string) {
+	at := sim.Time(-1)
+	consider := func(op *client.Operation) {
+		if k := keyOf(op.Request.Call); k != "" && op.Call >= at && op.Request.Load == 0 && !op.Purpose.Routine() &&
+			!op.Request.Client.IsServer() {
+			key, at = k, op.Call
+		}
+	}
+	history := w.Observer().History()
+	for i := max(history.First(), history.Len()-64); i < history.Len(); i++ {
+		consider(history.Ref(i))
+	}
+	for _, c := range w.Clients() {
+		for _, op := range c.Open() {
+			consider(&op)
+		}
+	}
+	if load, h := readings.Background(w); h != 0 {
+		if done := w.Commanded(); done[len(done)-1].At > at || w.Now()-at > focusLasts {
+			return load.Update
+		}
+	}
+	return key
+}
+
+// focusLasts is how long a request keeps the focus from a background load. The pace returns to that load then too.
+const focusLasts = 10 * sim.Second
+
+// keyOf returns the key of a call that is about just one.
+func keyOf(call api.Call) string {
+	switch c := call.(type) {
+	case api.Put:
+		return c.Key
+	case api.Range:
+		if c.End == "" && c.Key != "health" { // etcdctl endpoint health reads that one.
+			return c.Key
+		}
+	case api.DeleteRange:
+		if c.End == "" {
+			return c.Key
+		}
+	}
+	return ""
+}
+
+// holdings reads a key from each running member's store. Without a key, it reads their revisions.
+func holdings(w *world.World, key string) []scene.Holding {
+	list := make([]scene.Holding, len(w.Members()))
+	var newest *etcd.Member
+	for _, m := range w.Members() {
+		if m.Up() && (newest == nil || m.Store().Revision() > newest.Store().Revision()) {
+			newest = m
+		}
+	}
+	if newest == nil || key == "" && newest.Store().Revision() <= 1 {
+		return list
+	}
+	_, current := read(newest, key)
+	for i, m := range w.Members() {
+		if !m.Up() {
+			continue
+		}
+		held, revision := read(m, key)
+		held.Stale = revision != current && (m.Paused() || !inspect.Linked(w, sim.Member(i+1), inspect.Host(w, newest)) ||
+			m.Store().Revision() < settled(w, newest))
+		list[i] = held
+	}
+	return list
+}
+
+// read returns what a member holds, and the revision that identifies it.
+func read(m *etcd.Member, key string) (scene.Holding, int64) {
+	if revision := m.Store().Revision(); key == "" {
+		return scene.Holding{Text: tr.T("revision %d", revision), Value: text.Decimal(revision)}, revision
+	}
+	kv, found, _ := m.Store().Get(key, 0) // The current revision can always be read.
+	if !found {
+		return scene.Holding{Text: tr.T("%s not set", readings.LastSegment(key)), Value: tr.T("unset")}, 0
+	}
+	value := readings.Value(kv.Value)
+	return scene.Holding{Text: readings.LastSegment(key) + " = " + value, Value: value}, kv.ModRevision
+}
+
+// settled returns the revision that a member had 100 ms ago. Followers always apply a write a little later than the
+// leader, which is no reason to call them stale.
+func settled(w *world.World, m *etcd.Member) int64 {
+	j, host := w.Journal(), inspect.Host(w, m)
+	skip := sort.Search(int(j.Next()-j.First()), func(i int) bool {
+		r := j.At(j.First() + uint64(i))
+		return r != nil && r.At > w.Now()-100*sim.Millisecond
+	})
+	for seq := j.First() + uint64(skip); seq < j.Next(); seq++ {
+		if r := j.At(seq); r.Kind == journal.AtMember && r.Where == host && r.Member.Kind == etcd.Applied &&
+			r.Member.Revision > 0 {
+			return r.Member.Revision - 1
+		}
+	}
+	return m.Store().Revision()
+}

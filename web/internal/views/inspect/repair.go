@@ -1,0 +1,72 @@
+package inspect
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// CrashLeader returns the button that crashes the leader.
+func CrashLeader(f *wire.Frame) action.Control {
+	c := action.Control{Label: tr.T("Crash leader"), Action: Play("crash leader"), Disabled: true}
+	if leader := Leader(f); leader != nil {
+		c.Action, c.Disabled = Play("crash "+leader.Name), false
+	}
+	return c
+}
+
+// Repairs returns the commands that end the faults of the members' disks, clocks and processes. It does not bring back
+// a member that has lost its data.
+func Repairs(w *world.World) (lines []string) {
+	if slices.ContainsFunc(w.Members(), func(m *etcd.Member) bool {
+		d := m.Disk()
+		return d.Slow > 1 || d.Stalled || d.Full
+	}) {
+		lines = append(lines, "disk all ok")
+	}
+	conf := membership(w).Conf()
+	for i, m := range w.Members() {
+		h := sim.Member(i + 1)
+		if w.Drift(h) != 0 {
+			lines = append(lines, "drift "+h.String()+" 0%")
+		}
+		_, starting := w.Starting(h)
+		belongs := slices.Contains(conf.Voters, m.ID()) || slices.Contains(conf.Learners, m.ID())
+		if m.Paused() {
+			lines = append(lines, "resume "+h.String())
+		} else if !m.Up() && !starting && belongs && !m.Directory().Empty() {
+			lines = append(lines, "restart "+h.String())
+		}
+	}
+	return lines
+}
+
+// RepairAll returns the button that repairs the network, the API servers and the clients, and then runs Repairs.
+func RepairAll(f *wire.Frame, repairs []string) action.Control {
+	var lines []string
+	add := func(needed bool, line string) {
+		if needed && !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	add(len(f.Links) > 0, "heal")
+	for _, way := range f.Slow {
+		peers := MemberNumber(way.From) > 0 && MemberNumber(way.To) > 0
+		add(peers, "latency all default")
+		add(!peers, "latency "+way.From+" > "+way.To+" default")
+	}
+	for i := range f.Servers {
+		add(!f.Servers[i].Up, "restart "+f.Servers[i].Name)
+		add(f.Servers[i].Paused, "resume "+f.Servers[i].Name)
+	}
+	for i := range f.Clients {
+		add(f.Clients[i].Paused, "resume "+f.Clients[i].Name)
+	}
+	lines = append(lines, repairs...)
+	return action.Control{Label: tr.T("Repair all"), Action: Play(lines...), Disabled: lines == nil, Pinned: true}
+}

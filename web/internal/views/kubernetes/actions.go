@@ -1,0 +1,160 @@
+package kubernetes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// flood fills a small quota, because the default one would take hours.
+const flood = `config preset=etcd quota=2MiB
+run until leader
+controlplane start
+` + inspect.AwaitServer + `
+requests add create events 200/s
+run until n1.alarms > 0 within 2m
+requests remove
+run 1s`
+
+func (m *Model) complete() bool {
+	return find(m.Components, Manager, "") != nil && find(m.Components, Scheduler, "") != nil &&
+		find(m.Components, Kubelet, "") != nil
+}
+
+func item(label string, lines ...string) action.Control {
+	return action.Control{Label: label, Action: inspect.Play(lines...)}
+}
+
+func (m *Model) offer(c *picture.Canvas) {
+	f := c.Frame
+	var sizes []action.Control
+	for _, n := range [...]int{0, 1, 3, 4, 5, 6, 30} {
+		command := "kubectl scale deployment " + m.Deployment
+		if m.Deployment == "" {
+			command = "kubectl create deployment web --image=nginx"
+		}
+		if n != m.Wanted {
+			sizes = append(sizes, item(tr.N(n, "%d pod", "%d pods", n), command+" --replicas="+strconv.Itoa(n)))
+		}
+	}
+	first := action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: cmp.Or(m.Deployment, "web"), Items: sizes}}
+	if len(f.Servers) == 0 {
+		first = action.Control{Label: tr.T("Start Kubernetes"),
+			Action: inspect.Elected(f, action.KubernetesExample(len(f.Clients)))}
+	} else if !m.complete() {
+		first = item(tr.T("Start the control plane"), "controlplane start")
+	}
+	remove, repairs := item(tr.T("Delete a pod"), "kubectl delete pod "+m.Pod+" --wait=false"), slices.Clone(m.Log.Repairs)
+	first.Primary, remove.Disabled = true, m.Pod == ""
+	for i := range m.Components {
+		if repair := m.Components[i].Repair; repair != "" && !slices.Contains(repairs, repair) {
+			repairs = append(repairs, repair)
+		}
+	}
+	c.Controls = []action.Control{first, remove, inspect.CrashLeader(f), inspect.RepairAll(f, repairs)}
+	if len(f.Servers) > 0 {
+		m.offerMore(c)
+	}
+}
+
+func (m *Model) offerMore(c *picture.Canvas) {
+	list := func(label, command string) action.Control {
+		return action.Control{Label: label, Action: action.Run{Script: command, Play: true, Output: true}}
+	}
+	c.More = []action.Control{list(tr.T("List pods"), "kubectl get pods -o wide"),
+		list(tr.T("List the keys in etcd"), "get /registry/ --prefix --keys-only --limit 50"),
+		list(tr.T("Count keys by resource"),
+			"etcdctl get /registry --prefix --keys-only | grep / | cut -d/ -f3 | sort | uniq -c | sort -rn"),
+		item(tr.T("Add an API server"), "apiserver add"), item(tr.T("Fill etcd with Events (new run)"), flood)}
+	if m.Deployment != "" {
+		c.More = append(c.More, item(tr.T("Delete deployment"), "kubectl delete deployment "+m.Deployment))
+	}
+	if m.Unreported {
+		c.More = append(c.More, item(tr.T("Turn on Events and Nodes"), "controlplane start --events --register-nodes"))
+	}
+}
+
+// linkItems slow down or cut the links from a host to its peers, or restore them.
+func linkItems(f *wire.Frame, host string, peers ...string) (items []action.Control) {
+	var cuts, mends, delays, restores []string
+	for _, peer := range peers {
+		pair := host + " - " + peer
+		if cuts = append(cuts, "cut "+pair); slices.Contains(f.Links, wire.Link{From: host, To: peer, By: wire.CutBySplit}) {
+			return []action.Control{item(tr.T("Heal the network"), "heal")}
+		} else if cut(f, host, peer) {
+			mends = append(mends, "mend "+pair)
+		}
+		if delays = append(delays, "latency "+pair+" 300ms"); slowed(f, host, peer) {
+			restores = append(restores, "latency "+pair+" default")
+		}
+	}
+	if cuts == nil {
+		return nil
+	}
+	items = []action.Control{item(tr.T("Slow down the network of %s", host), delays...),
+		item(tr.T("Cut off %s", host), cuts...)}
+	if restores != nil {
+		items[0] = item(tr.T("Restore its network"), restores...)
+	}
+	if mends != nil {
+		items[1] = item(tr.T("Reconnect"), mends...)
+	}
+	return items
+}
+
+func processItem(name string, up, paused bool) action.Control {
+	switch {
+	case !up:
+		return item(tr.T("Restart %s", name), "restart "+name)
+	case paused:
+		return item(tr.T("Resume %s", name), "resume "+name)
+	}
+	return item(tr.T("Crash %s", name), "crash "+name)
+}
+
+func serverMenu(f *wire.Frame, s *wire.Server, members []string) action.Menu {
+	return action.Menu{Title: tr.T("API server %s", s.Name),
+		Items: append([]action.Control{processItem(s.Name, s.Up, s.Paused)}, linkItems(f, s.Name, members...)...)}
+}
+
+func (m *Model) memberMenu(f *wire.Frame, i int) action.Menu {
+	member := &f.Members[i]
+	disk := "disk " + member.Name
+	items := []action.Control{processItem(member.Name, member.Up, member.Paused),
+		item(tr.T("Slow down its disk"), disk+" slow 500"), item(tr.T("Stall its disk"), disk+" stall")}
+	if m.Stores[i].Trouble != "" {
+		items = append(items, item(tr.T("Restore its disk"), disk+" ok"))
+	}
+	var peers []string
+	for k := range f.Members {
+		if k != i {
+			peers = append(peers, f.Members[k].Name)
+		}
+	}
+	return action.Menu{Title: member.Name + " · " + member.Role.Text(),
+		Items: append(items, linkItems(f, member.Name, peers...)...)}
+}
+
+// menu names the component's host, because network faults affect everything that runs there.
+func (c *Component) menu(f *wire.Frame) action.Menu {
+	name := cardOf(c.Part, "")
+	if c.Part == Kubelet {
+		name = tr.T("kubelet on %s", strings.Join(c.Nodes, ", "))
+	}
+	if c.Link == inspect.Canceled {
+		return action.Menu{Title: name, Items: []action.Control{item(tr.T("Restart"), c.Repair)}}
+	}
+	items := []action.Control{item(tr.T("Crash"), c.Crash), item(tr.T("Pause"), c.Pause)}
+	if c.Pause == "" {
+		items[1] = item(tr.T("Resume"), c.Repair)
+	}
+	return action.Menu{Title: tr.T("%s (shares the network of %s)", name, c.Client),
+		Items: append(items, linkItems(f, c.Client, c.Server)...)}
+}

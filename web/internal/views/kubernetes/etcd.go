@@ -1,0 +1,114 @@
+package kubernetes
+
+import (
+	"math"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// columns returns the parts of a member's row: its circle, its log, its disk and its store.
+func columns(row scene.Rect) (member, log, disk, store scene.Rect) {
+	height := min(row.H-4, 52)
+	row.Y, row.H = center(row).Y-height/2, height
+	member, log, disk, store = row, row, row, row
+	member.W, disk.W, store.W = min(height, row.W*0.095), row.W*0.13, max(row.W*0.24, 104)
+	store.X = right(row) - store.W
+	disk.X = store.X - disk.W
+	log.X = right(member) + row.W*0.02
+	log.W = disk.X - log.X
+	return member, log, disk, store
+}
+
+func (m *Model) drawEtcd(c *picture.Canvas, l *layout) {
+	box, edge, style := l.etcd, picture.Leader, picture.Tick
+	state := m.Trace.Key
+	if !m.Quorum {
+		edge, state, style = picture.Bad, tr.T("%d of %d: no quorum", m.Connected, m.Voters), picture.Strong.In(picture.Bad)
+	}
+	c.Begin("etcd")
+	c.Box(box, 14, picture.Paint{Fill: picture.Panel, Stroke: edge})
+	y := l.rows[0].Y - 7
+	c.Write(box.X+14, (box.Y+y)/2-2, "etcd", picture.Title.Sized(16))
+	c.Write(right(box)-12, (box.Y+y)/2-2, style.FitEnd(state, box.W-70), style.Right())
+	_, log, disk, store := columns(l.rows[0])
+	c.Write(center(log).X, y, tr.T("Raft log"), picture.Small.Centered())
+	c.Write(center(disk).X, y, tr.T("disk"), picture.Small.Centered())
+	c.Write(center(store).X, y, tr.T("store"), picture.Small.Centered())
+}
+
+func (m *Model) drawMember(c *picture.Canvas, i int, box scene.Rect) {
+	row, y := &m.Log.Rows[i], center(box).Y
+	member, log, disk, store := columns(box)
+	c.Begin("member " + row.Name)
+	c.Line(right(member), y, store.X, y, picture.Paint{Stroke: picture.Rule})
+	c.Member(center(member).X, y, member.W/2, row.Name, row.Role)
+	drawDisk(c, disk, m.Stores[i].Trouble, c.Frame.Members[i].Disk.Syncing)
+	paint, note := picture.Paint{Fill: picture.Panel, Stroke: picture.Rule}, picture.Small
+	value, revision := m.Stores[i].Value, tr.T("revision %d", row.Revision)
+	switch leader := inspect.Leader(c.Frame); {
+	case row.Role == wire.RoleDown || row.Role == wire.RolePaused:
+		paint, note, revision = picture.Paint{Fill: picture.BadSoft}, note.In(picture.Bad).Heavy(), row.Role.Text()
+	case leader != nil && cut(c.Frame, leader.Name, row.Name):
+		paint, note, revision = picture.Paint{Fill: picture.BadSoft}, note.In(picture.Bad).Heavy(),
+			tr.T("cut off from %s", leader.Name)
+	case row.Holding.Stale:
+		paint, revision = picture.Paint{Fill: picture.SlowSoft, Stroke: picture.Slow}, tr.T("behind, at %d", row.Revision)
+	}
+	c.Box(store, 8, paint)
+	twoLines(c, store, picture.Strong.Sized(12.5).FitEnd(value, store.W-6), picture.Strong.Sized(12.5), revision, note)
+	c.Clickable(row.Name, box, row.Name+", "+row.Role.Text(), m.memberMenu(c.Frame, i))
+
+	slots := across(log, min(max(int(log.W/100), 2), 4), 5)
+	skip := max(len(row.Cells)-len(slots), 0)
+	if at := int(m.Log.Count.Entry) - int(m.Log.First); m.Log.Count.Entry > m.Log.Commit && at >= 0 {
+		skip = min(skip, at) // The entry that holds up the others stays in sight.
+	}
+	for k, cell := range row.Cells[skip:min(skip+len(slots), len(row.Cells))] {
+		if cell.State != cluster.Absent {
+			m.Log.DrawCell(c, slots[k], i, m.Log.First+uint64(skip+k), k)
+		}
+	}
+}
+
+// twoLines centers two lines in a box, or only the first one that is not empty if the box is low.
+func twoLines(c *picture.Canvas, box scene.Rect, first string, style picture.Style, second string, note picture.Style) {
+	switch at := center(box); {
+	case first == "":
+		c.WriteIn(at.X, at.Y, box.W-4, second, note.Centered())
+	case box.H < 32:
+		c.WriteIn(at.X, at.Y, box.W-4, first, style.Centered())
+	default:
+		c.WriteIn(at.X, at.Y-8, box.W-4, first, style.Centered())
+		c.WriteIn(at.X, at.Y+8, box.W-4, second, note.Centered())
+	}
+}
+
+// drawDisk draws a cylinder, which is filled during an fsync.
+func drawDisk(c *picture.Canvas, box scene.Rect, trouble string, syncing bool) {
+	at, r, paint := center(box), min(box.H/3.4, 14), picture.Paint{Fill: picture.Panel, Stroke: picture.Leader}
+	label, style := "", picture.Small.Heavy().Centered()
+	switch {
+	case trouble != "":
+		paint, label, style = picture.Paint{Fill: picture.SlowSoft, Stroke: picture.Slow}, trouble, style.In(picture.Slow)
+	case syncing:
+		paint.Fill, label, style = picture.History, "fsync", style.In(picture.DataInk)
+	}
+	arc := func(y, from, to float64) (points []scene.Point) {
+		for turn := from; turn <= to; turn++ {
+			sin, cos := math.Sincos(turn * math.Pi / 8)
+			points = append(points, scene.Point{X: at.X + r*cos, Y: y + r*sin/3})
+		}
+		return points
+	}
+	c.Lines(paint, append(arc(at.Y+r*0.6, 0, 8), arc(at.Y-r*0.6, 8, 16)...))
+	c.Lines(paint, arc(at.Y-r*0.6, 0, 16))
+	if word, _, _ := strings.Cut(label, " "); box.H >= 34 {
+		c.WriteFirst(at.X, at.Y+r+8, box.W, style, label, word)
+	}
+}

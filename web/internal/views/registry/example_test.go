@@ -1,0 +1,119 @@
+package registry_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// openPage opens a view on the run that the page starts with.
+func openPage(t *testing.T, id string) *user {
+	u := &user{t: t, engine: engine.New([]view.Panel{{ID: "log"}})}
+	u.engine.Tick(wire.Tick{Version: wire.Version, Page: true, NoTables: true})
+	u.send(wire.Action{Kind: wire.Panel, Text: id})
+	return u
+}
+
+func TestEveryViewShowsTheExampleInCoolColors(t *testing.T) {
+	for _, v := range registry.All {
+		u := openPage(t, v.ID)
+		for _, size := range sizes {
+			p := u.draw(size)
+			checkLegible(t, p, size)
+			if drawn := fmt.Sprint(p.Shapes); shapeOf(p, "invitation").ID != "" ||
+				regexp.MustCompile("--warn|--danger").MatchString(drawn) {
+				t.Errorf("%s is empty or has a warm color at %v", v.ID, size)
+			}
+		}
+	}
+}
+
+func TestASliderShowsTheStopThatWasChosen(t *testing.T) {
+	u := openPage(t, "cluster")
+	for i, slider := range u.draw(desktop).Sliders {
+		for k := range slices.Backward(slider.Stops) {
+			stop := u.draw(desktop).Sliders[i].Stops[k]
+			run, _ := stop.Action.(action.Run)
+			u.run(run.Script)
+			if now := u.draw(desktop).Sliders[i]; now.Current != k || now.Value != stop.Label ||
+				!slices.Contains(u.console, run.Script) {
+				t.Errorf("after %q, %s is at stop %d, %s", run.Script, now.Label, now.Current, now.Value)
+			}
+		}
+	}
+	if len(u.console) < 20 || open(t, "cluster").draw(desktop).Sliders != nil {
+		t.Error("the page must have sliders, and an embed must not")
+	}
+}
+
+func TestButtonsStayAndRepairAllRepairsEverything(t *testing.T) {
+	labels := func(u *user) (all []string) {
+		for _, c := range u.draw(desktop).Controls {
+			all = append(all, c.Label)
+		}
+		return all
+	}
+	for _, v := range registry.All {
+		u := openPage(t, v.ID)
+		before := labels(u)
+		u.run("crash n3\npause n1\ndisk n2 stall\nsplit n1 | n2,n3\nlatency all 1s\nlatency c1 > n1 1s\ndrift n1 +9%\nrun 3s")
+		if after := labels(u); !slices.Equal(before, after) {
+			t.Errorf("the buttons of %s change from %q to %q", v.ID, before, after)
+		}
+		u.send(wire.Action{Kind: wire.Panel, Text: "cluster"})
+		u.click("Repair all")
+		if u.noErrors(); header.Verdict(u.frame) != "Healthy" || !u.draw(desktop).Controls[3].Disabled {
+			t.Fatalf("something is still broken: %v", u.frame.Health)
+		}
+	}
+}
+
+func TestSlowHardwareIsNotHealthy(t *testing.T) {
+	for fault, want := range map[string]string{"disk n2 slow 50": "Degraded", "disk n1 stall": "Degraded",
+		"latency all 250ms": "Degraded", "latency all 1ms": "Healthy", "disk all stall": "Can't write",
+		"disk n3 stall": "Can't write"} {
+		u := openPage(t, "cluster")
+		if u.run(fault); header.Verdict(u.frame) != want {
+			t.Errorf("after %s, the cluster is %s", fault, header.Verdict(u.frame))
+		}
+	}
+}
+
+func TestBackgroundWritesOutlastFaultsButNotRequests(t *testing.T) {
+	for command, loads := range map[string]int{"crash n1": 1, "put replicas 5": 0, "load off": 0, "load 100/s": 1,
+		"load 2/s --update image --client c2\nput replicas 5": 1} {
+		u := openPage(t, "cluster")
+		if u.run(command + "\nrun 1s"); len(u.frame.Loads) != loads || u.frame.Run.Example {
+			t.Errorf("after %q, the loads are %v", command, u.frame.Loads)
+		}
+	}
+}
+
+func TestACommandIsStuckAtThePartThatIsBroken(t *testing.T) {
+	for _, c := range [][4]string{
+		{"API server a1", "Crash", "Request", "failed"}, {"kubectl", "Cut off", "Request", "cut off"},
+		{"n1", "Cut off", "Request", "no etcd"}, {"Controller manager", "Crash", "Controller", "down"},
+		{"Scheduler", "Pause", "Scheduler", "paused"}, {"node2", "Crash", "Kubelet", "down"},
+	} {
+		u := openPage(t, "kubernetes")
+		u.click("Start Kubernetes")
+		u.click(c[0], c[1])
+		u.click("Scale", "6 pods")
+		if got := textOf(shapeOf(u.draw(desktop), "stage "+c[2])); !strings.Contains(got, c[3]) {
+			t.Errorf("%v: the stage says %s in: %s", c, got, u.shown())
+		}
+		u.click("Repair all")
+		u.send(wire.Action{Kind: wire.Do, Text: "run 70s"})
+		u.click("Scale", "5 pods")
+		u.sees("5 of 5 pods are running")
+	}
+}

@@ -1,0 +1,58 @@
+package scene
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/textsize"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// Holding is what a member's store has for the key in question.
+type Holding struct {
+	Text  string // "image = v2"
+	Value string // "v2", for where there is little room
+	Stale bool
+}
+
+// NamesKeys reports whether the members' labels have room for a Holding's Text. If not, the caller should say which
+// key the values belong to.
+func (l *Layout) NamesKeys() bool { return len(l.Members) > 0 && l.Members[0].Label.H >= tallLabel }
+
+// holding draws a member's value in its label, or else on its rim. It returns the room that is left for notes.
+func (d *drawing) holding(p Place) ([]El, Place) {
+	held, ok := d.layout.Holdings[p.Name]
+	if !ok {
+		return nil, p
+	}
+	font, r := textsize.Font{Size: 12, Bold: true, Mono: true}, d.layout.R
+	text := font.Fit(held.Value, 2*r+4)
+	box := Rect{p.At.X - font.Width(text)/2 - 4, p.At.Y + max(r-13, 8), font.Width(text) + 8, 17}
+	if d.layout.NamesKeys() {
+		const height = 26
+		if text = held.Text; font.Width(text) > p.Label.W-8 {
+			text = font.Fit(held.Value, p.Label.W-8)
+			if key, _, ok := strings.Cut(held.Text, " = "); ok && font.Width("k…="+text) <= p.Label.W-8 {
+				text = font.Fit(key, p.Label.W-8-font.Width("="+text)) + "=" + text
+			}
+		}
+		box, _, _ = labelBox(&p, min(font.Width(text)+18, p.Label.W), height)
+		if p.Label.H -= height + 1; p.Side != Above {
+			box.Y, p.Label.Y = p.Label.Y, p.Label.Y+height+1
+		}
+	}
+	d.taken = append(d.taken, box)
+	x, y, fill, edge := box.X-p.At.X, box.Y-p.At.Y, "var(--panel)", "var(--edge)"
+	if held.Stale {
+		fill, edge = "var(--warn-soft)", "var(--warn)"
+	}
+	tag := []El{el("rect", "x", num(x), "y", num(y), "width", num(box.W), "height", num(box.H), "rx", "6", "fill", fill,
+		"stroke", edge), middle(label(x+box.W/2, y+box.H/2+4.3, text, "class", "mono", "font-size", "12",
+		"font-weight", "600", "fill", "var(--ink)"))}
+	if held.Stale && r >= cramped {
+		word := tr.T("stale")
+		w, top := textWidth(word, 12, true)+10, -max(r, 24)-2
+		tag = append(tag, el("rect", "x", num(-w/2), "y", num(top), "width", num(w), "height", "16", "rx", "8", "fill", edge),
+			middle(label(0, top+12.2, word, "font-size", "12", "font-weight", "600", "fill", "var(--panel)")))
+	}
+	return tag, p
+}

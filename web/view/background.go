@@ -1,0 +1,34 @@
+package view
+
+import (
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// ofEveryWrite reports whether a record is of a kind that background writes produce all the time.
+func ofEveryWrite(r *journal.Record) bool {
+	switch e := &r.Member; {
+	case r.Kind == journal.AtClient:
+		return r.Client.Kind == client.WatchReceived
+	case r.Kind != journal.AtMember:
+		return r.Kind == journal.Lost
+	case e.Kind == etcd.RaftEvent:
+		k := e.Raft.Kind
+		return k == raft.ProposalForwarded || k == raft.ProposalAppended || k == raft.Appended || k == raft.EntriesCommitted
+	default:
+		return e.Kind == etcd.SyncDone || e.Kind == etcd.Applied || e.Kind == etcd.AwaitsLeader || e.Kind == etcd.Expired
+	}
+}
+
+// backgroundText describes the background writes, if there are any.
+func backgroundText(w *world.World) string {
+	if l, h := readings.Background(w); h != 0 {
+		return tr.T("Client %v keeps updating the key “%s”.", h, clipTo(readings.Key(l.Update), 24))
+	}
+	return ""
+}

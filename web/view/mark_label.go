@@ -1,0 +1,67 @@
+package view
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// markLabels put commands into words. In a pattern, * is a word that the label repeats and _ is any other. The first
+// pattern that matches the beginning of a command applies.
+var markLabels = [...][2]string{
+	{"stop *", tr.Mark("%s stopped")}, {"crash *", tr.Mark("%s crashed")},
+	{"restart *", tr.Mark("%s restarted")}, {"pause *", tr.Mark("%s paused")}, {"resume *", tr.Mark("%s resumed")},
+	{"timeout *", tr.Mark("%s timed out")}, {"wipe *", tr.Mark("%s wiped")}, {"drift *", tr.Mark("clock drift on %s")},
+	{"split", tr.Mark("partition")}, {"heal", tr.Mark("network healed")},
+	{"cut", tr.Mark("link cut")}, {"mend", tr.Mark("link restored")},
+	{"latency all default", tr.Mark("delay removed")}, {"latency _ _ _ default", tr.Mark("delay removed")},
+	{"latency", tr.Mark("network delay")},
+	{"disk _ ok", tr.Mark("disk restored")}, {"disk _ slow", tr.Mark("slow disk")},
+	{"disk _ stall", tr.Mark("stalled disk")}, {"disk _ full", tr.Mark("full disk")},
+	{"load off", tr.Mark("load stopped")}, {"load --clients", tr.Mark("load started")}, {"load *", tr.Mark("load of %s")},
+	{"put *", tr.Mark("write to %s")}, {"get *", tr.Mark("read of %s")}, {"del *", tr.Mark("delete of %s")},
+	{"watch *", tr.Mark("watch on %s")}, {"txn", tr.Mark("transaction")}, {"compaction", tr.Mark("compaction")},
+	{"defrag", tr.Mark("defragmentation")}, {"drop", tr.Mark("message dropped")}, {"hold", tr.Mark("message held")},
+	{"delay", tr.Mark("message delayed")}, {"deliver", tr.Mark("message delivered")},
+	{"duplicate", tr.Mark("message duplicated")}, {"controlplane", tr.Mark("Kubernetes started")},
+	{"apiserver add", tr.Mark("API server added")}, {"shell", tr.Mark("script")},
+}
+
+// markLabel names an event on the timeline. A command without a pattern goes by its first words, as in "kubectl scale".
+func markLabel(m *observer.Mark) string {
+	words := strings.Fields(m.Text[:min(len(m.Text), 200)])
+	switch {
+	case m.Kind == mark.Violation:
+		return tr.T("Safety violation")
+	case m.Kind == mark.Election:
+		return tr.T("%s elected", words[0])
+	}
+	for _, row := range markLabels {
+		if subjects, ok := matchWords(row[0], words); ok {
+			return fmt.Sprintf(tr.Lookup(row[1]), subjects...)
+		}
+	}
+	if m.Kind != mark.Command {
+		return markText(m)
+	}
+	name, _, _ := strings.Cut(strings.Join(words[:min(len(words), 2)], " "), " -")
+	return name
+}
+
+func matchWords(pattern string, words []string) (subjects []any, ok bool) {
+	for want := range strings.SplitSeq(pattern, " ") {
+		switch {
+		case len(words) == 0:
+			return nil, false
+		case want == "*":
+			subjects = append(subjects, clipTo(words[0], 20))
+		case want != "_" && want != words[0]:
+			return nil, false
+		}
+		words = words[1:]
+	}
+	return subjects, true
+}
