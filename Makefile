@@ -400,6 +400,11 @@ bench-embed: chromium node ## compare the memory of figures with RaftScope's (RA
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . \
 		-raftscope '$(RAFTSCOPE)'
 
+.PHONY: bench-idle
+bench-idle: chromium node ## compare the first screen's CPU time with RaftScope's (RAFTSCOPE=a full checkout)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestFirstScreenBesideRaftscope . \
+		-raftscope '$(RAFTSCOPE)'
+
 .PHONY: bench-edge
 bench-edge: test-edge ## measure the worker's CPU time per preview image
 	cd test/edge && $(GO) test -run '^$$' -bench . -benchtime 200x ./...
@@ -415,7 +420,11 @@ load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middl
 ##@ Maintain
 
 .PHONY: screenshot
-screenshot: chromium ## retake the README's screenshots
+screenshot: chromium ## retake the README's screenshots and its animation (needs ImageMagick)
+	rm -rf build/frames && mkdir -p build/frames
+	cd test/browser && $(GO) run ./screenshot -frames ../../build/frames
+	convert -delay 10 build/frames/*.png \( +clone -set delay 250 \) -crop 1280x546+0+86 +repage +dither \
+		-layers Optimize docs/kubernetes.gif
 	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
 
 .PHONY: pictures

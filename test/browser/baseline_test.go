@@ -35,9 +35,9 @@ func TestBaseline(t *testing.T) {
 		t.Fatal(err)
 	}
 	dirs := [2]string{*baseline, current}
-	compare := func(name string, rounds int, target float64, measure func(t *testing.T, dir string) float64) {
-		if !*firstBaseline {
-			target = 1
+	compare := func(name string, rounds int, first, target float64, measure func(t *testing.T, dir string) float64) {
+		if *firstBaseline {
+			target = first
 		}
 		t.Run(name, func(t *testing.T) {
 			var figures [2][]float64
@@ -54,9 +54,9 @@ func TestBaseline(t *testing.T) {
 			}
 		})
 	}
-	compare("first-picture", 7, 1, firstPicture)
-	compare("frame-work-p99", 7, 0.6, frameWork)
-	compare("seek-p99", 1, 0.5, seekTime)
+	compare("first-picture", 7, 1, 1, firstPicture)
+	compare("frame-work-p99", 7, 0.6, 0.75, frameWork)
+	compare("seek-p99", 1, 0.5, 1, seekTime)
 }
 
 // firstPicture is the time until the prerendered picture has been painted, over 1.6 Mbit/s with a cold cache.

@@ -16,7 +16,7 @@ func openClass(t *testing.T) (teacher scope, address string) {
 	t.Helper()
 	teacher = led(t, three)
 	teacher.Expect("/api/classes") // this server knows none
-	teacher.choose("tools", "class")
+	teacher.choose("settings", "class")
 	teacher.ClickText("dialog[open] button", "Open a class")
 	teacher.See("dialog[open] .code", "")
 	address = drive.Eval[string](teacher.Page, `document.querySelector('dialog[open] .linkbox input').value`)
@@ -121,7 +121,7 @@ func TestPresenting(t *testing.T) {
 	s := led(t, three)
 	s.command("put /mine 1")
 	s.happened("succeeded")
-	s.choose("tools", "class")
+	s.choose("settings", "class")
 	s.ClickText("dialog[open] button", "Present")
 	s.See(".keys-now", "Next event")
 	for _, hidden := range []string{"#timeline", "#events", "#panel", "#tools"} {

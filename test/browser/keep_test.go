@@ -13,7 +13,7 @@ import (
 // the same moment. The other run is then in the list, and opens from there.
 func TestARunSurvivesReloadAndBack(t *testing.T) {
 	t.Parallel()
-	s := led(t, "")
+	s := led(t, three)
 	s.command("put /mine 1")
 	s.happened("succeeded")
 	at := s.now()
@@ -44,7 +44,7 @@ func TestARunSurvivesReloadAndBack(t *testing.T) {
 // TestMyRuns names a run, deletes it, takes that back, and opens it from the list.
 func TestMyRuns(t *testing.T) {
 	t.Parallel()
-	s := led(t, "")
+	s := led(t, three)
 	s.command("put /mine 1")
 	s.happened("succeeded")
 	s.Wait("the address to follow", `location.hash.includes('put+/mine+1')`)
@@ -73,7 +73,7 @@ func TestMyRuns(t *testing.T) {
 // reload the branch is there, and the line that was left is in the list of runs.
 func TestBranchesSurviveAReload(t *testing.T) {
 	t.Parallel()
-	s := led(t, "")
+	s := led(t, three)
 	at := s.now()
 	s.command("put /first 1")
 	s.happened("succeeded")

@@ -39,21 +39,21 @@ func TestTheConsoleLeavesRoomForTheStage(t *testing.T) {
 	}
 }
 
-func TestMembersKeepTheirPlaces(t *testing.T) {
+func TestFormsAndCardsCoverNothing(t *testing.T) {
 	t.Parallel()
-	s := open(t, three+"&a=500000+put+color+blue&t=530000", drive.Setting{})
+	s := open(t, three+"&a=500000+put+image+v2&t=530000", drive.Setting{})
 	s.See("#transport .time", "0.530")
-	places := func() [3]rect {
-		s.Settle()
-		return [3]rect{s.rect("[data-m=n1]"), s.rect("[data-m=n2]"), s.rect("[data-m=n3]")}
-	}
-	want := places()
+	button := s.rect("#tools button")
 	for _, step := range [][2]string{{"Events", "#events"}, {"Details", "#panel"}, {"Why?", "#why"},
 		{"Write a key", "#sheet"}, {"Partition", "#split-form"}} {
 		s.ClickText("main button", step[0])
 		s.See(step[1], "")
-		if got := places(); got != want {
-			t.Errorf("%s moves the members from %v to %v", step[0], want, got)
+		s.Settle()
+		if stage, over := s.rect("#scene"), s.rect(step[1]); over.X < stage.X+stage.W-1 && over.Y < stage.Y+stage.H-1 {
+			t.Errorf("%s, at %v, covers the picture at %v", step[0], over, stage)
+		}
+		if now := s.rect("#tools button"); now != button {
+			t.Errorf("%s moves the buttons from %v to %v", step[0], button, now)
 		}
 	}
 }
@@ -61,16 +61,15 @@ func TestMembersKeepTheirPlaces(t *testing.T) {
 func TestTheWaysIn(t *testing.T) {
 	t.Parallel()
 	for label, outcome := range map[string][2]string{
-		"Watch a write":          {"#scene", "OK, revision 2"},
-		"Break the cluster":      {"#health", "2 of 3 up"},
-		"See it with Kubernetes": {"#app[data-view=kubernetes] #scene", "web-"},
+		"Follow a kubectl command": {"#app[data-view=kubernetes] #scene", "web: 4 replicas"},
+		"Fix an outage":            {"#drawer", "You are on call"},
 	} {
 		t.Run(label, func(t *testing.T) {
 			s := open(t, "", drive.Setting{})
-			s.See("#caption", "Kubernetes")
-			s.ClickText("#tools button", label)
+			s.See("#welcome", "Kubernetes")
+			s.ClickText("#welcome button", label)
 			s.See(outcome[0], outcome[1])
-			s.Gone("#caption .welcome", "")
+			s.Gone("#welcome", "")
 		})
 	}
 }

@@ -14,7 +14,7 @@ func TestCompare(t *testing.T) {
 	t.Parallel()
 	s := open(t, eventful, drive.Setting{})
 	s.See("#transport .time", "2.000")
-	s.choose("tools", "compare")
+	s.choose("run", "compare")
 	s.See(".variant", "without put /a 2") // It opens with a suggestion.
 	s.Type("#compare-typed", "members=99\r")
 	s.See(".compared [role=alert]", "members")

@@ -34,7 +34,7 @@ func TestALessonHasSlidersAndChoices(t *testing.T) {
 // Every change to the page is checked as it happens, so the header cannot lag behind the stage even for one frame.
 func TestTheHeaderAndTheStageShowOneMoment(t *testing.T) {
 	t.Parallel()
-	s := led(t, "")
+	s := led(t, three)
 	s.See("#health", "Healthy")
 	drive.Eval[bool](s.Page, `(() => {
 		// As on a busy CPU, everything seems to take long, so each part of the page gets an animation frame to itself.

@@ -189,7 +189,7 @@ func TestServeLosesNothing(t *testing.T) {
 		}
 	}
 
-	teacher.choose("tools", "class")
+	teacher.choose("settings", "class")
 	teacher.ClickText("dialog[open] button", "Forget")
 	teacher.ClickText("dialog[open] button.primary", "Forget")
 	teacher.Reload()
@@ -205,7 +205,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	t.Parallel()
 	server := newSchool(t)
 	first := server.open(server.home+five, drive.Setting{})
-	first.choose("tools", "class")
+	first.choose("settings", "class")
 	first.ClickText("dialog[open] button", "Open a class")
 	first.See("dialog[open] svg.qr", "")
 	const link = `document.querySelector('dialog[open] .linkbox input').value`
@@ -248,7 +248,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	server.args = append(server.args, "--data", t.TempDir())
 	server.start()
 	other.See(".class p", "There is no class")
-	other.choose("tools", "class")
+	other.choose("settings", "class")
 	other.See("dialog[open] li", "Return to the class")
 }
 

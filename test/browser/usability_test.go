@@ -94,8 +94,8 @@ var tasks = []struct {
 		v.press("button", "Partition")
 		v.press("check box", "n3")
 		v.Press(kb.Enter)
-		v.press("button", "Heal network")
-		v.Gone(roles["button"], "Heal network")
+		v.press("button", "Repair all")
+		v.reads("3 of 3 up")
 	}},
 	{"Make a client watch a key.", func(v visitor) {
 		v.press("button", "More")

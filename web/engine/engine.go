@@ -76,6 +76,7 @@ type typing struct {
 type making struct {
 	frame    time.Time // when
 	panel    time.Time // when there was a frame with the content of the panel
+	turn     uint64
 	timeline wire.Timeline
 	view     *viewdef.View // whose model was sent last
 	entry    uint64        // the newest log entry at that moment
@@ -198,7 +199,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	w := e.run.World()
 	// A frame of a step that is being computed would show its result too early.
 	computing := e.directed != nil && e.play.Doing() == player.Performing && !e.play.Opening() && len(t.Actions) == 0
-	due := !e.play.Moving() || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= frameInterval
+	due := !e.play.Moving() || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= e.frameGap()
 	if t.Full || e.dirty && due && !computing {
 		e.lens.Still = e.busy() && !t.Full && len(t.Actions) == 0 && e.now().Sub(e.made.panel) < chartInterval
 		if t.Full {
@@ -208,7 +209,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 			r.Catalog.Model, r.Catalog.Version = model(), version.Current
 			r.Catalog.Memory = config.Size(cmp.Or(e.memory.device, config.DefaultMemory))
 		}
-		r.Frame = e.frame()
+		r.Frame, e.made.turn = e.frame(), w.Turn()
 		e.dirty, e.made.frame = e.run.Looking() || !t.NoTables && e.events.Reading(), e.now()
 	}
 	r.Kept = e.keep(len(t.Actions) > 0)
@@ -221,6 +222,15 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	r.Running = slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
 	p := e.play.Pace()
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
+}
+
+// frameGap returns how long the last frame stays while the run plays. The first screen may be left running for long,
+// so it saves the frames in which nothing has happened. Its messages and timers move without them.
+func (e *Engine) frameGap() time.Duration {
+	if e.play.View.Network && e.made.turn == e.run.World().Turn() && e.isExample() {
+		return chartInterval
+	}
+	return frameInterval
 }
 
 func (e *Engine) frame() *wire.Frame {

@@ -23,7 +23,7 @@ del canary --client c2
 run 20ms
 watch image --client c3
 load 1/s --update image --client c2
-run 2600ms
+run 3600ms
 `
 
 var exampleStatements, _ = script.ParseScript(exampleScript) // A test runs it.

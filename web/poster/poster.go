@@ -26,11 +26,11 @@ var pictures = []struct {
 	class string
 	size  scene.Size
 }{
-	{"large", scene.Size{W: 1920, H: 761}},  // 1920 × 1080
-	{"desk", scene.Size{W: 1440, H: 621}},   // 1440 × 900
-	{"laptop", scene.Size{W: 1280, H: 473}}, // 1280 × 720
-	{"low", scene.Size{W: 960, H: 295}},     // 960 × 600
-	{"phone", scene.Size{W: 390, H: 555}},   // 390 × 844
+	{"large", scene.Size{W: 1920, H: 679}},  // 1920 × 1080
+	{"desk", scene.Size{W: 1440, H: 549}},   // 1440 × 900
+	{"laptop", scene.Size{W: 1280, H: 417}}, // 1280 × 720
+	{"low", scene.Size{W: 960, H: 239}},     // 960 × 600
+	{"phone", scene.Size{W: 390, H: 503}},   // 390 × 844
 }
 
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not

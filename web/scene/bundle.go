@@ -58,9 +58,13 @@ func (d *drawing) bundles() bundles {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b bundle) int { return cmp.Compare(len(b.of), len(a.of)) })
+	most := fewPills
+	if len(d.frame.Loads) > 0 {
+		most = 2
+	}
 	for _, g := range all {
 		g.of = slices.DeleteFunc(g.of, func(m *wire.Message) bool { return b.has[m.ID] })
-		if _, was := d.layout.pills[g.id()]; len(g.of) == 0 || len(g.of) == 1 && !was || len(b.pills) == fewPills {
+		if _, was := d.layout.pills[g.id()]; len(g.of) == 0 || len(g.of) == 1 && !was || len(b.pills) == most {
 			continue
 		}
 		for _, m := range g.of {

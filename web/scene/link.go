@@ -168,9 +168,13 @@ func (d *drawing) clientLinks() {
 		if p == nil || c.Since < 0 && (cut || !c.Watches && c.Tone == wire.Plain || len(d.layout.Members) > 5) {
 			continue
 		}
+		if served := d.layout.clientPath(c.Name, c.Served); served != nil {
+			d.add(Shape{ID: c.Name + "-served", Layer: LayerLinks, Class: "link", Body: []El{
+				el("path", "d", curve(served), "fill", "none", "stroke", "var(--ok)", "stroke-width", "2")}})
+		}
 		edge, _ := clientColors(c)
 		line := el("path", "d", curve(p), "fill", "none", "stroke", edge, "stroke-width", "1.6")
-		if cut {
+		if cut || c.Tone == wire.Warn || c.Tone == wire.Bad {
 			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
 		}
 		d.add(Shape{ID: c.Name + "-link", Layer: LayerLinks, Class: "link", Body: []El{line}})

@@ -93,7 +93,8 @@ func (d *drawing) regionLabels() {
 		at, width := Point{p.X + p.W/2, p.Y + 23}, textWidth(text, size, true)
 		d.taken = append(d.taken, Rect{at.X - width/2, at.Y - 14, width, 18})
 		d.add(Shape{ID: "side label " + p.members[0], Layer: LayerCut, Class: "partition-side glide", At: at, Body: []El{
-			middle(rimmed(label(0, 0, text, "font-size", num(size), "font-weight", "600", "fill", ink), fill))}})
+			el("rect", "x", num(-width/2), "y", "-15", "width", num(width), "height", "21", "fill", fill),
+			middle(label(0, 0, text, "font-size", num(size), "font-weight", "600", "fill", ink))}})
 	}
 }
 

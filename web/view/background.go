@@ -32,3 +32,11 @@ func backgroundText(w *world.World) string {
 	}
 	return ""
 }
+
+// backgroundInSplit explains why some background writes hang during a partition, and can be committed out of order.
+func backgroundInSplit(w *world.World) string {
+	if l, h := readings.Background(w); h != 0 && l.Endpoint == "" {
+		return tr.T("%v uses the members in turn. Its writes to the other side hang, and may be committed late.", h)
+	}
+	return ""
+}

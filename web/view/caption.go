@@ -157,7 +157,8 @@ func quiet(w *world.World) (string, string) {
 		follow = tr.T("%s is the leader. With %d of %d members, the cluster still has a quorum.", nameOf(w, m), n, of)
 	}
 	if len(w.Network().Sides()) > 1 && reached(w, m) < of {
-		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)), lastAnswer(w)
+		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)),
+			cmp.Or(lastAnswer(w), backgroundInSplit(w))
 	}
 	if last := lastAnswer(w); last != "" {
 		return last, follow

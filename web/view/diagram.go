@@ -274,7 +274,7 @@ func signOf(r *journal.Record) wire.Sign {
 		if r.Client.Kind != client.Returned || r.Client.Operation.Outcome == client.Acknowledged {
 			return s // its answer says it
 		}
-		s.Glyph, s.Text = "×", tr.T("no response")
+		s.Glyph, s.Text = "×", tr.T("an earlier request got no response")
 		if r.Client.Operation.Outcome == client.Failed {
 			s.Text = tr.T("failed")
 		}

@@ -3,6 +3,7 @@ package view
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -257,11 +258,14 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 			v.Endpoint = op.Endpoint.String()
 		}
 		if len(open) > 1 {
-			v.Activity, v.Others = tr.T("%d requests", len(open)), max(endpointsOf(open)-1, 0)
-			v.Note = tr.T("waiting up to %s", text.Span(w.Now()-op.Call))
+			v.Activity, v.Others = tr.T("%d waiting", len(open)), max(endpointsOf(open)-1, 0)
+			v.Note = tr.T("for up to %s", text.Span(w.Now()-op.Call))
 		}
 		if w.Now()-op.Call > sim.Second {
 			v.Tone = wire.Warn
+			if last := lastServed(w, c.Host, op.Call); last != 0 && last != op.Endpoint {
+				v.Served = last.String()
+			}
 		}
 		return v
 	}
@@ -306,6 +310,9 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 	switch {
 	case s.Err != "":
 		v.Note = s.Err
+		if x.Ended && w.Leader() != nil && strings.HasSuffix(s.Err, "no leader") {
+			v.Note = tr.T("ended in an outage")
+		}
 	case s.State == wire.WatchSynced && received.Len() == 0:
 		v.Note = tr.T("no events yet")
 	case s.State == wire.WatchSynced && x.Next > 1:
@@ -323,6 +330,17 @@ func lastReturned(w *world.World, h sim.Host) *client.Operation {
 		}
 	}
 	return nil
+}
+
+// lastServed returns the member that has most recently answered a request that a client made after an instant, or 0.
+func lastServed(w *world.World, h sim.Host, after sim.Time) sim.Host {
+	hist := w.Observer().History()
+	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-64); i-- {
+		if op := hist.Ref(i); op.Request.Client == h && op.Call > after && op.Outcome == client.Acknowledged {
+			return op.Endpoint
+		}
+	}
+	return 0
 }
 
 // links lists the directions that a rule cuts.

@@ -217,9 +217,10 @@ type Client struct {
 	Activity string // "put /pods/pod1", or "idle"
 	Note     string // "waiting 1.9 s", "acknowledged: revision 12", "indeterminate: …"
 	Tone     Tone
-	Since    int64 // when the running operation began; -1: none runs
-	Watches  bool  // Activity is a watch
-	Others   int   // how many members besides Endpoint have requests from it
+	Since    int64  // when the running operation began; -1: none runs
+	Watches  bool   // Activity is a watch
+	Served   string // a member that has answered later requests while the one at Endpoint hangs
+	Others   int    // how many members besides Endpoint have requests from it
 }
 
 // Load is a steady load that a client makes, or the compactor of an API server that runs beside it.

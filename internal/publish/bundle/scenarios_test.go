@@ -30,7 +30,7 @@ func TestScenariosHaveAnAnchorAndARun(t *testing.T) {
 		"gallery-failover.svg":    {"new leader", "image = v2"},
 		"gallery-watcher.svg":     {"was compacted"},
 		"gallery-full.svg":        {"NOSPACE alarm"},
-		"gallery-leader-disk.svg": {"Bottleneck: leader"},
+		"gallery-leader-disk.svg": {"Longest step: leader"},
 		"scenarios.json":          {`"kube-first-write":"#v=1`},
 	} {
 		text, err := os.ReadFile(filepath.Join(out, name))

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -17,14 +18,12 @@ import (
 
 // The runs of the README's pictures. The simulator may have changed since they were chosen, so look at the result.
 const (
-	moment = "#v=1&members=5&clients=2&preset=article&seed=7&a=300000+put+color+red;500000+put+size+S;" +
-		"700000+split+n4,n5+%7C+n1,n2,n3;705000+put+color+blue+--client+c1+--endpoint+n5;" +
-		"1400000+put+color+green+--client+c2+--endpoint+n2&t=2100000&panel=cluster"
+	moment = "#v=1&members=5&clients=2&preset=etcd&seed=1&a=100000+timeout+n1;1000000+put+replicas+3;" +
+		"2000000+put+image+v1;3000000+split+n1,n2,c1+%7C+n3,n4,n5,c2;3005000+put+image+v2+--client+c1+--endpoint+n1;" +
+		"5500000+put+image+v3+--client+c2+--endpoint+n3&t=6100000&panel=cluster"
 	compacted = "#v=1&members=3&clients=2&preset=article&seed=8&a=400000+watch+%22%22+--prefix+--client+c2;" +
 		"1000000+put+image+v1;1500000+put+replicas+3;2000000+put+image+v2;2500000+put+owner+web;3000000+del+owner;" +
 		"3500000+put+image+v3;4000000+put+replicas+5;4500000+compaction+7&t=5000000"
-	deployed = "#v=1&members=3&clients=2&preset=article&seed=8&a=500000+controlplane+start;" +
-		"3000000+kubectl+create+deployment+web+--image%3Dnginx+--replicas%3D3&t=6000000"
 )
 
 func main() {
@@ -34,8 +33,12 @@ func main() {
 	fragment := flag.String("run", moment, "the `link` to open")
 	all := flag.String("all", "", "take pictures of all states into this `folder` instead")
 	only := flag.String("only", "", "with -all: of those whose name has this `text` in it")
+	frames := flag.String("frames", "", "write the frames of the README's animation into this `folder` instead")
 	flag.Parse()
 	s := state{link: *fragment, setting: drive.Setting{Dark: *dark, Phone: *phone}}
+	if *frames != "" {
+		s, *out = animation(*frames), filepath.Join(*frames, "last.png")
+	}
 	if err := run(*all, *only, *out, s); err != nil {
 		fmt.Fprintln(os.Stderr, "screenshot:", err)
 		os.Exit(1)

@@ -42,20 +42,20 @@ func choose(p *drive.Page, menu, item string) {
 }
 
 func compare(p *drive.Page) {
-	choose(p, "tools", "compare")
+	choose(p, "run", "compare")
 	p.Type("#compare-typed", "without 2\r")
 	p.See(".three", "")
 }
 
 func present(p *drive.Page) {
-	choose(p, "tools", "class")
+	choose(p, "settings", "class")
 	p.ClickText("dialog[open] button", "Present on a projector")
 }
 
 // ask puts a question to a class, on the projector.
 func ask(p *drive.Page) {
 	p.Expect("/api/classes") // this server knows none
-	choose(p, "tools", "class")
+	choose(p, "settings", "class")
 	p.ClickText("dialog[open] button", "Open a class")
 	p.ClickText("dialog[open] button", "Done")
 	p.ClickText(".class button", "Ask a question")
@@ -138,7 +138,6 @@ func states() map[string]state {
 	}
 	all["screenshot"] = state{link: moment}
 	all["screenshot-keys"] = state{link: compacted, do: tab("keys")}
-	all["screenshot-kubernetes"] = state{link: deployed, do: tab("kubernetes")}
 	all["diagram-causes"] = state{link: replaced + "&select=o1", do: func(p *drive.Page) {
 		p.ClickText("#why summary", "Chain of causes")
 		p.ClickText("#why button", "Show as a sequence diagram")

@@ -93,7 +93,7 @@ func runItems(s Site) []h.Node {
 	for n := 1; n <= sim.MaxMembers; n += 2 {
 		sizes.Add(menu.Item(strconv.Itoa(n), action.Example(n, s.Still), h.Label(tr.N(n, "%d member", "%d members", n))))
 	}
-	return h.List(sizes, menu.Item(tr.T("New run…"), action.NewRun), menu.Item(tr.T("Saved runs…"), action.SavedRuns),
+	return h.List(menu.Item(tr.T("New run…"), action.NewRun), sizes, menu.Item(tr.T("Saved runs…"), action.SavedRuns),
 		h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false),
 			h.Attr("href", strings.SplitAfter(s.Guide, "guide/")[0]+"../gallery.html"),
 			tr.T("Example runs"))),

@@ -57,6 +57,9 @@ func summarize(f *wire.Frame) health {
 	default:
 		s.word, s.tone = tr.T("Starting"), wire.Plain
 	}
+	if len(f.Servers) > 0 { // It says nothing about the controllers or the pods.
+		s.word = "etcd: " + s.word
+	}
 	return s
 }
 

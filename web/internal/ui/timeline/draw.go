@@ -104,6 +104,8 @@ func markClass(kind mark.Kind) (class string, rank int) {
 		return "fault", 3
 	case mark.Crash, mark.Split, mark.Fault, mark.Pause:
 		return "fault", 2
+	case mark.Heal, mark.Restart, mark.Resume:
+		return "command", 2
 	case mark.Election:
 		return "election", 0
 	}
@@ -122,7 +124,7 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 		case last < 0 || s.X(m.At)-s.X(shown[last].At) >= apart:
 			shown = append(shown, m)
 		default:
-			if _, other := markClass(shown[last].Kind); rank > other {
+			if _, other := markClass(shown[last].Kind); rank >= other {
 				shown[last] = m
 			}
 		}

@@ -29,7 +29,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	network, log := m.divide(c)
 	if !c.IsNarrow() && network.H > 480 && len(c.Frame.Groups) == 0 {
 		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
-			m.subtitle())
+			m.subtitle(network.W-c.Area.X))
 		network = picture.Below(network, rest.Y-12)
 	}
 	m.terse = m.Tuning != nil && network.W == c.Size.W
@@ -51,7 +51,17 @@ func (m *Model) Draw(c *picture.Canvas) {
 }
 
 // summarize replaces a caption about entries that a load has pushed out of sight, or that pass too quickly to find.
+// It also explains a store that is far behind its own log.
 func (m *Model) summarize(c *picture.Canvas) {
+	const backlog = 20 // entries
+	for i := range m.Rows {
+		if x := &c.Frame.Members[i]; m.Rows[i].Holding.Stale && x.Note.Tone == wire.Warn && x.Commit > x.Applied+backlog {
+			c.Caption = picture.Caption{Text: tr.T("%s has applied only %d of %d committed entries to its store.", x.Name,
+				x.Applied, x.Commit),
+				Next: tr.T("A slow disk also holds up applying, so the store falls behind the log.")}
+			return
+		}
+	}
 	about := &c.Frame.Caption
 	inSight := !m.Racing && slices.ContainsFunc(m.drawn.shown, func(i uint64) bool {
 		return about.From <= i && i <= about.To
@@ -97,11 +107,16 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
 }
 
-func (m *Model) subtitle() string {
+func (m *Model) subtitle(width float64) string {
 	if m.Voters == 1 {
 		return tr.T("With one member, any failure stops the cluster.")
 	}
-	return tr.T("A write needs a quorum: %d of the %d voting members.", inspect.Quorum(m.Voters), m.Voters)
+	quorum := tr.T("A write needs a quorum: %d of the %d voting members.", inspect.Quorum(m.Voters), m.Voters)
+	long := quorum + " " + tr.T("If a gray arc closes, an election starts a new term.")
+	if picture.Note.Width(long) <= width {
+		return long
+	}
+	return quorum
 }
 
 // drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.

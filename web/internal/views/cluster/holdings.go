@@ -1,12 +1,14 @@
 package cluster
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -38,6 +40,11 @@ func keyInQuestion(w *world.World) (key string) {
 	if load, h := readings.Background(w); h != 0 {
 		if done := w.Commanded(); done[len(done)-1].At > at || w.Now()-at > focusLasts {
 			return load.Update
+		}
+	}
+	for _, done := range slices.Backward(w.Commanded()) {
+		if _, isLoad := done.Command.(script.Load); isLoad && done.At > at { // That request is buried under other writes.
+			return ""
 		}
 	}
 	return key

@@ -214,7 +214,7 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	c.Member(box.X+17, middle, min(17, g.height/2-1.5), row.Name, row.Role)
 	if shown := m.shown(g); len(shown) > 0 && !m.startup(g) && row.Last > 0 &&
 		row.Cells[shown[0]-m.First].State == Absent {
-		row.drawBehind(c, first.X, middle, g.width*float64(g.columns)-2*cellGap)
+		row.DrawBehind(c, first.X, middle, g.width*float64(g.columns)-2*cellGap)
 	}
 	if m.startup(g) {
 		c.Box(first, 7, picture.Paint{Fill: picture.Soft, Stroke: picture.Rule, Width: 1})
@@ -235,11 +235,11 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	}
 }
 
-// drawBehind says where a log ends that has no entry in sight.
-func (r *Row) drawBehind(c *picture.Canvas, x, y, width float64) {
+// DrawBehind says where a log ends that has no entry in sight.
+func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 	ends, style := "← "+tr.T("Its log ends at entry %d.", r.Last), picture.Note.Haloed()
 	if r.Doomed == 0 {
-		c.WriteIn(x, y, width, ends, style)
+		c.WriteFirst(x, y, width, style, ends, style.Fit("← "+tr.T("ends at entry %d", r.Last), width))
 		return
 	}
 	doomed := tr.N(r.Doomed, "%d entry will be discarded.", "%d entries will be discarded.", r.Doomed)

@@ -54,7 +54,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	largest := m.Files[m.Shown]
 	for _, f := range m.Files {
 		if f.Size > 0 {
-			lines = append(lines, defragment(f.Name))
+			lines = append(lines, defragment(f.Name), "run until done within 3m")
 		}
 		if f.Size > largest.Size*9/8 { // the member that is shown stands for those like it
 			largest = f
@@ -63,8 +63,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	for _, p := range m.parts() {
 		sizes = append(sizes, p.name+": "+text.Size(p.bytes))
 	}
-	compact := action.Control{Label: tr.T("Compact"), Action: inspect.Compact(m.Revision)}
-	defrag := action.Control{Label: tr.T("Defragment"), Action: inspect.Play(strings.Join(lines, " && "))}
+	compact := action.Control{Label: tr.T("Compact"), Action: inspect.Play(
+		"compaction "+text.Decimal(m.Revision)+" --physical --command-timeout=2m", "run until done within 3m")}
+	defrag := action.Control{Label: tr.T("Defragment"), Action: inspect.Play(lines...)}
 	fill := m.fill(c)
 	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm"), Disabled: !m.Alarm}
 	fill.Disabled = m.Alarm

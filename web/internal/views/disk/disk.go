@@ -65,6 +65,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if member == nil {
 		return
 	}
+	if hasFullFile(member) { // It stays in sight during the recovery.
+		m.chosen = slices.Index(w.Members(), member) + 1
+	}
 	s := member.Store()
 	m.Shown, m.Revision = slices.Index(w.Members(), member), s.Revision()
 	file := m.Files[m.Shown]

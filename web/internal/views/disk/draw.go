@@ -236,7 +236,7 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 	for i, file := range m.Files {
 		row := scene.Rect{X: box.X + float64(i/perColumn)*width, Y: box.Y + float64(i%perColumn)*barRow, W: width - 8,
 			H: barRow}
-		c.BeginAt("member "+file.Name, row.X, row.Y)
+		c.Begin("member " + file.Name)
 		if file.Size == 0 {
 			bar(c, row, file.Name, 28, 1, tr.T("down"))
 			continue
@@ -271,7 +271,7 @@ func (m *Model) drawPrefixes(c *picture.Canvas, box scene.Rect, prefixes []inspe
 	for i, p := range prefixes {
 		row := scene.Rect{X: box.X, Y: box.Y + float64(i)*barRow, W: box.W, H: barRow}
 		parts[0].bytes, parts[1].bytes = p.Current, p.History
-		c.BeginAt("prefix "+p.Name, row.X, row.Y)
+		c.Begin("prefix " + p.Name)
 		c.Tooltip(tr.N(p.Keys, "%s key", "%s keys", text.Grouped(int64(p.Keys))))
 		bar(c, row, p.Name, gutter, prefixes[0].Current+prefixes[0].History, text.Size(p.Current+p.History), parts[:2]...)
 	}

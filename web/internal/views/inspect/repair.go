@@ -1,9 +1,12 @@
 package inspect
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -41,6 +44,25 @@ func Repairs(w *world.World) (lines []string) {
 			lines = append(lines, "resume "+h.String())
 		} else if !m.Up() && !starting && belongs && !m.Directory().Empty() {
 			lines = append(lines, "restart "+h.String())
+		}
+	}
+	return append(lines, lostWatches(w)...)
+}
+
+// lostWatches returns the commands of the watches that ended because their member had no leader. Each starts again at
+// the leader, so they have to wait until there is one.
+func lostWatches(w *world.World) (lines []string) {
+	for _, c := range w.Clients() {
+		all := c.Watches()
+		if w.Leader() == nil || len(all) == 0 || !strings.HasSuffix(all[len(all)-1].Err, "no leader") {
+			continue
+		}
+		for _, done := range slices.Backward(w.Commanded()) {
+			if watch, is := done.Command.(script.Watch); is && cmp.Or(string(watch.Client), "c1") == c.Host.String() {
+				watch.Endpoint = script.Name(Host(w, w.Leader()).String())
+				lines = append(lines, watch.String())
+				break
+			}
 		}
 	}
 	return lines

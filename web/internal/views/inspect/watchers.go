@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -24,6 +25,7 @@ type Watcher struct {
 	Key     string // one that it watches, unless that is every key or a very long one
 	Count   int
 	Link    Link
+	Err     string  // why it was canceled
 	Since   int64   // the first revision that it asked for
 	Before  int64   // where it was before it listed again at Since; 0: it has not
 	Seen    int64   // it has every event up to this revision
@@ -64,14 +66,14 @@ const CountedMost = 1000
 // eventsMost is how many received events a Watcher lists.
 const eventsMost = 24
 
-// Watchers returns the watches that clients have on etcd itself, including those that compaction has canceled.
+// Watchers returns the watches that clients have on etcd itself, including those that etcd has canceled.
 func Watchers(w *world.World, store *mvcc.Store) (list []Watcher) {
 	for _, c := range w.Clients() {
 		all := c.Watches()
 		for i := range all {
 			x := &all[i]
 			superseded := i+1 < len(all) // a canceled watch stays in sight until its client starts another
-			if !x.Hidden() && (!x.Ended || x.Err == api.ErrCompacted && !superseded) {
+			if !x.Hidden() && (!x.Ended || x.Err != "" && !superseded) {
 				list = append(list, watcherOf(w, c, x, store))
 			}
 		}
@@ -91,7 +93,10 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	v.Menu.Stop = "unwatch " + id + " --client " + name
 	switch {
 	case state.State == wire.WatchEnded:
-		v.Link, v.Menu = Canceled, Commands{}
+		v.Link, v.Menu, v.Err = Canceled, Commands{}, x.Err
+		if again := lostWatches(w); again != nil {
+			v.Menu.Reconnect = strings.Join(again, "\n")
+		}
 	case v.Link == Online && !x.Created && state.Resumes > 0:
 		v.Link = Reconnecting
 	}
@@ -109,7 +114,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 		}
 	}
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
-	v.Gone = x.Ended || !x.Created && v.Seen+1 < store.CompactRevision()
+	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
 	v.CountMissing(store, func(key string) bool { return covers(x.Request.Key, x.Request.End, key) })
 	if v.Missing == 0 && !v.Gone && v.Link <= Slow {
 		v.Seen = max(v.Seen, store.Revision())
@@ -245,7 +250,7 @@ func (v *Watcher) Status() string {
 	return tr.T("up to date")
 }
 
-// AddWatcher returns the command that watches every key from the last client, so that c1 stays free for writes.
+// AddWatcher returns the command that watches every key from the second client, so that c1 stays free for writes.
 func AddWatcher(f *wire.Frame) string {
-	return `watch "" --prefix --client ` + f.Clients[len(f.Clients)-1].Name
+	return `watch "" --prefix --client ` + f.Clients[min(len(f.Clients)-1, 1)].Name
 }

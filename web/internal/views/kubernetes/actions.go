@@ -81,8 +81,8 @@ func (m *Model) offerMore(c *picture.Canvas) {
 	}
 }
 
-// linkItems slow down or cut the links from a host to its peers, or restore them.
-func linkItems(f *wire.Frame, host string, peers ...string) (items []action.Control) {
+// linkItems slow down or cut the links from a host to its peers, or restore them. Who names what runs there.
+func linkItems(f *wire.Frame, who, host string, peers ...string) (items []action.Control) {
 	var cuts, mends, delays, restores []string
 	for _, peer := range peers {
 		pair := host + " - " + peer
@@ -98,8 +98,8 @@ func linkItems(f *wire.Frame, host string, peers ...string) (items []action.Cont
 	if cuts == nil {
 		return nil
 	}
-	items = []action.Control{item(tr.T("Slow down the network of %s", host), delays...),
-		item(tr.T("Cut off %s", host), cuts...)}
+	items = []action.Control{item(tr.T("Slow down the network of %s", who), delays...),
+		item(tr.T("Cut off %s", who), cuts...)}
 	if restores != nil {
 		items[0] = item(tr.T("Restore its network"), restores...)
 	}
@@ -121,7 +121,8 @@ func processItem(name string, up, paused bool) action.Control {
 
 func serverMenu(f *wire.Frame, s *wire.Server, members []string) action.Menu {
 	return action.Menu{Title: tr.T("API server %s", s.Name),
-		Items: append([]action.Control{processItem(s.Name, s.Up, s.Paused)}, linkItems(f, s.Name, members...)...)}
+		Items: append([]action.Control{processItem(s.Name, s.Up, s.Paused)}, append(linkItems(f, s.Name, s.Name, members...),
+			item(tr.T("Add an API server"), "apiserver add"))...)}
 }
 
 func (m *Model) memberMenu(f *wire.Frame, i int) action.Menu {
@@ -139,11 +140,26 @@ func (m *Model) memberMenu(f *wire.Frame, i int) action.Menu {
 		}
 	}
 	return action.Menu{Title: member.Name + " · " + member.Role.Text(),
-		Items: append(items, linkItems(f, member.Name, peers...)...)}
+		Items: append(items, linkItems(f, member.Name, member.Name, peers...)...)}
 }
 
-// menu names the component's host, because network faults affect everything that runs there.
-func (c *Component) menu(f *wire.Frame) action.Menu {
+// sharing names everything that runs on a client, because network faults affect all of it.
+func (m *Model) sharing(client string) string {
+	var names []string
+	if m.Command.Client == client {
+		names = []string{"kubectl"}
+	}
+	for i := range m.Components {
+		if c := &m.Components[i]; c.Client == client && c.Part == Kubelet {
+			names = append(names, c.Nodes...)
+		} else if c.Client == client {
+			names = append(names, cardOf(c.Part, ""))
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+func (m *Model) componentMenu(f *wire.Frame, c *Component) action.Menu {
 	name := cardOf(c.Part, "")
 	if c.Part == Kubelet {
 		name = tr.T("kubelet on %s", strings.Join(c.Nodes, ", "))
@@ -155,6 +171,6 @@ func (c *Component) menu(f *wire.Frame) action.Menu {
 	if c.Pause == "" {
 		items[1] = item(tr.T("Resume"), c.Repair)
 	}
-	return action.Menu{Title: tr.T("%s (shares the network of %s)", name, c.Client),
-		Items: append(items, linkItems(f, c.Client, c.Server)...)}
+	return action.Menu{Title: name,
+		Items: append(items, linkItems(f, m.sharing(c.Client), c.Client, c.Server)...)}
 }

@@ -52,23 +52,25 @@ func (t *Trace) confirmed(s *Step) string {
 	return tr.N(s.Count, "The controller manager creates %d pod.", "The controller manager creates %d pods.", s.Count)
 }
 
-// outage explains why no API server can serve although etcd has a quorum. Its text is empty if one can.
-func (m *Model) outage(servers []wire.Server) picture.Caption {
-	caption := picture.Caption{Bad: true, Text: tr.T("No API server is responding, so nothing in Kubernetes can change."),
-		Next: tr.T("Pods that are already running keep running.")}
+// outage explains why the API server that kubectl uses cannot serve although etcd has a quorum. Its text is empty if
+// it can.
+func (m *Model) outage(servers []wire.Server) (caption picture.Caption) {
 	for i := range servers {
-		s := &servers[i]
-		if !s.Up || s.Paused {
-			continue
+		switch s := &servers[i]; {
+		case s.Name != m.Command.Server:
+		case !s.Up || s.Paused:
+			caption.Text = tr.T("API server %s is not responding, so its clients can't change anything.", s.Name)
+			caption.Next = tr.T("Pods that are already running keep running.")
+		case m.Stranded[s.Name] != "":
+			caption.Text = tr.N(1+strings.Count(m.Stranded[s.Name], ","),
+				"etcd has a quorum, but %s uses only %s, which is down or cut off.",
+				"etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name, m.Stranded[s.Name])
+			caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
+				"on its own machine.")
 		}
-		if m.Stranded[s.Name] == "" {
-			return picture.Caption{}
-		}
-		caption.Text = tr.N(1+strings.Count(m.Stranded[s.Name], ","),
-			"etcd has a quorum, but %s uses only %s, which is down or cut off.",
-			"etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name, m.Stranded[s.Name])
-		caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
-			"on its own machine.")
+	}
+	if caption.Bad = true; len(servers) > 1 {
+		caption.Next = tr.T("The simulator has no load balancer, so clients don't move to another API server.")
 	}
 	return caption
 }
@@ -86,9 +88,9 @@ var stageTexts = [stages][2]string{
 		tr.Mark("From there it goes to every component that watches it.")},
 	{tr.Mark("The controller manager has to make the number of pods match."),
 		tr.Mark("It updates the ReplicaSet and then the pods. Each is another write to etcd.")},
-	{tr.Mark("A new pod is waiting for the scheduler to pick its node."),
+	{tr.Mark("The scheduler has to pick a node for each new pod."),
 		tr.Mark("The scheduler's choice is another write to etcd.")},
-	{tr.Mark("A pod is waiting for its node's kubelet."),
+	{tr.Mark("Each node's kubelet has to start or stop its pods."),
 		tr.Mark("A pod's status changes once its kubelet's report is stored in etcd.")},
 }
 
@@ -111,13 +113,13 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	case !m.complete():
 		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
 			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
-	case p.failed:
+	case p.failed && m.Command.Latest:
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The request failed."), Next: readings.Key(m.Command.Output)}
-	case m.Trace.Overdue && p.current <= InStore:
+	case m.Trace.Overdue && p.current <= InStore && !p.failed:
 		c.Caption = picture.Caption{Bad: true,
 			Text: tr.T("The API server did not answer the request within %s.", text.Span(answerExpected)),
 			Next: tr.T("The console shows what kubectl reports.")}
-	case p.current < stages:
+	case p.current < stages && !p.failed:
 		c.Caption = picture.Caption{Text: tr.Lookup(stageTexts[p.current][0]), Next: tr.Lookup(stageTexts[p.current][1])}
 		if p.obstacle != "" {
 			c.Caption.Next = tr.T("It is held up (%s). Running pods are not affected.", p.obstacle)

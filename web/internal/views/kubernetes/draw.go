@@ -113,7 +113,8 @@ func (m *Model) drawKubectl(c *picture.Canvas, box scene.Rect) {
 	y := wrapped(c, in, strings.TrimPrefix(x.Line, "kubectl "), picture.Code.Sized(12), lines-2)
 	wrapped(c, picture.Below(in, y+1), outcome, picture.Small.In(color).Heavy(), lines-int((y-in.Y)/16+0.5))
 	if len(m.Servers) > 0 {
-		c.Clickable("kubectl", box, "kubectl", action.Menu{Title: "kubectl", Items: linkItems(c.Frame, x.Client, x.Server)})
+		c.Clickable("kubectl", box, "kubectl",
+			action.Menu{Title: "kubectl", Items: linkItems(c.Frame, m.sharing(x.Client), x.Client, x.Server)})
 	}
 }
 
@@ -197,7 +198,7 @@ func (m *Model) drawComponent(c *picture.Canvas, id string, box scene.Rect, titl
 		paint = active
 	}
 	if x != nil {
-		c.Clickable(id, box, title, x.menu(c.Frame))
+		c.Clickable(id, box, title, m.componentMenu(c.Frame, x))
 	}
 	return card(c, id, box, title, paint), style
 }
@@ -234,9 +235,15 @@ func (n *Node) drawPods(c *picture.Canvas, box scene.Rect) {
 		row.H = min(row.H, 50)
 		slots = append(slots, across(row, max(int(box.W/84), 1), 6)...)
 	}
-	if box.H = slots[0].H; n.Total > min(len(slots), len(n.Pods)) {
+	if n.Total > min(len(slots), len(n.Pods)) {
+		state := tr.T("all Running")
+		if n.Leaving > 0 {
+			state = tr.T("%d Terminating", n.Leaving)
+		} else if n.Running < n.Total {
+			state = tr.T("%d Pending", n.Total-n.Running)
+		}
 		drawPod(c, "pods on "+n.Name, box, tr.N(n.Total, "%s pod", "%s pods", text.Grouped(int64(n.Total))),
-			tr.T("%s running", text.Grouped(int64(n.Running))), n.Running == n.Total)
+			state, n.Running == n.Total)
 		return
 	}
 	for i, pod := range n.Pods {

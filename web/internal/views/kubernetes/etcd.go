@@ -61,13 +61,20 @@ func (m *Model) drawMember(c *picture.Canvas, i int, box scene.Rect) {
 		paint, revision = picture.Paint{Fill: picture.SlowSoft, Stroke: picture.Slow}, tr.T("behind, at %d", row.Revision)
 	}
 	c.Box(store, 8, paint)
-	twoLines(c, store, picture.Strong.Sized(12.5).FitEnd(value, store.W-6), picture.Strong.Sized(12.5), revision, note)
+	if _, brief, ok := strings.Cut(value, ": "); ok && picture.Strong.Sized(12.5).Width(value) > store.W-4 {
+		value = brief
+	}
+	twoLines(c, store, value, picture.Strong.Sized(12.5), revision, note)
 	c.Clickable(row.Name, box, row.Name+", "+row.Role.Text(), m.memberMenu(c.Frame, i))
 
 	slots := across(log, min(max(int(log.W/100), 2), 4), 5)
 	skip := max(len(row.Cells)-len(slots), 0)
 	if at := int(m.Log.Count.Entry) - int(m.Log.First); m.Log.Count.Entry > m.Log.Commit && at >= 0 {
 		skip = min(skip, at) // The entry that holds up the others stays in sight.
+	}
+	if len(row.Cells) > 0 && row.Last > 0 && row.Cells[skip].State == cluster.Absent {
+		c.Box(log, 8, picture.Paint{Fill: picture.Ground})
+		row.DrawBehind(c, log.X+6, y, log.W-8)
 	}
 	for k, cell := range row.Cells[skip:min(skip+len(slots), len(row.Cells))] {
 		if cell.State != cluster.Absent {

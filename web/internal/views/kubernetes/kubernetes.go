@@ -91,9 +91,9 @@ const (
 
 // Node is a machine with its pods.
 type Node struct {
-	Name           string
-	Pods           []Pod // the first few
-	Total, Running int
+	Name                    string
+	Pods                    []Pod // the first few
+	Total, Running, Leaving int
 }
 
 // Pod is a pod.
@@ -218,6 +218,7 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
 		if o.Deleting {
 			pod.Phase = "Terminating"
+			n.Leaving++
 		} else if o.Owner.Kind == "ReplicaSet" {
 			m.Owned++
 		}

@@ -26,6 +26,7 @@ type Command struct {
 	Waited          sim.Time
 	Running, Failed bool
 	Traced          bool // the Trace is about it
+	Latest          bool // no other command has followed it
 }
 
 func latestCommand(w *world.World, t *tracer) Command {
@@ -35,6 +36,7 @@ func latestCommand(w *world.World, t *tracer) Command {
 			continue
 		}
 		c.Line, c.Waited, c.Traced = readings.Key(kubectlLine(done.Command)), w.Now()-done.At, t.commands == i+1
+		c.Latest = i+1 == len(w.Commanded())
 		printed := w.Console().Printed()
 		for k := printed.Len() - 1; k >= max(printed.First(), printed.Len()-64) && printed.Ref(k).At >= done.At; k-- {
 			if p := printed.Ref(k); p.Command != nil && p.Command.String() == done.Command.String() && c.Output == "" {

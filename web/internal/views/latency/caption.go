@@ -21,6 +21,9 @@ func invite(c *picture.Canvas) {
 func (m *Model) describe(c *picture.Canvas) {
 	w := &m.Write
 	hint := tr.T("Select a member's row to slow down its disk.")
+	if m.Count > 1 && m.Slowest != "" {
+		hint = m.slowestText() + ". " + tr.T("A member replies only once it has applied the write itself.")
+	}
 	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
 	ofAll := false
 	switch {
@@ -44,7 +47,7 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if m.Count > 1 {
-		summary += " " + tr.T("Bottleneck: %s", resourceNames()[m.bottleneck()]) + "."
+		summary += " " + tr.T("Longest step: %s", resourceNames()[m.bottleneck()]) + "."
 		if c.Text += " " + summary; ofAll {
 			c.Text = summary
 		}

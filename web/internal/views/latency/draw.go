@@ -65,6 +65,8 @@ func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("request")}
 	case Reply:
 		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("reply")}
+	case Unanswered:
+		return picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad}, picture.Bad, []string{tr.T("no response")}
 	case Fsync:
 		return picture.Paint{Fill: picture.Disk}, picture.Panel, []string{tr.T("write to disk (fsync)"), "fsync"}
 	case DiskQueue:
@@ -111,7 +113,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}
-	about := tr.T("The reply waits for a quorum of disks, and for those of the leader and the client's member.")
+	about := tr.T("A write waits for a quorum of disks, for the leader's, and for that of the member it was sent to.")
 	if w.Connected > 0 {
 		about += " " + tr.T("Not shown: %s to connect.", duration(w.Connected))
 	}
@@ -150,7 +152,11 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 		w.drawBars(c, host, axis, row)
 		if i > 0 {
 			if w.Done && !slices.ContainsFunc(w.Bars, func(b Bar) bool { return b.Host == host && b.To != b.From }) {
-				c.WriteIn(axis.Start+4, row.Y+height/2, axis.End-axis.Start, tr.T("has not received it"), picture.Small.Haloed())
+				note := tr.T("has not received it")
+				if !c.Frame.Members[inspect.MemberNumber(host)-1].Up {
+					note = tr.T("down")
+				}
+				c.WriteIn(axis.Start+4, row.Y+height/2, axis.End-axis.Start, note, picture.Small.Haloed())
 			}
 			c.Clickable(host, row, tr.T("Change the disk of %s", host), diskMenu(c.Frame, host))
 		}
@@ -193,7 +199,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		names = append([]string{names[0] + took, names[len(names)-1] + took}, names...)
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
-			names = append([]string{tr.T("%s: nobody waits for it", names[1]), tr.T("nobody waits for it"),
+			names = append([]string{tr.T("%s: not needed for this write", names[1]), tr.T("not needed for this write"),
 				tr.T("not needed")}, names...)
 		}
 		b.From, free = max(b.From, free), max(free, b.To)

@@ -36,15 +36,17 @@ func concerns(c script.Command) bool {
 
 // Model is one write in detail, and the recent ones in summary. Times are in µs.
 type Model struct {
-	Write     Waterfall
-	Count     int
-	PerSecond int
-	P50, P99  int64
-	Buckets   []Bucket
-	Spent     [resources]int64 // by a typical write
-	Direct    int64            // the typical latency of writes sent to the leader; 0: there were none
-	Forwarded int64            // likewise for writes sent to a follower
-	SlowDisks []string
+	Write      Waterfall
+	Count      int
+	PerSecond  int
+	P50, P99   int64
+	Buckets    []Bucket
+	Spent      [resources]int64 // by a typical write
+	Direct     int64            // the typical latency of writes sent to the leader; 0: there were none
+	Forwarded  int64            // likewise for writes sent to a follower
+	SlowDisks  []string
+	Slowest    string // a member whose clients wait far longer than the others, if there is one
+	SlowestP50 int64
 
 	traced inspect.Moment // when Write was made
 }
@@ -83,6 +85,9 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
+	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
+		m.Count = 0
+	}
 }
 
 // breakDown finds the stages of a typical write that went straight to the leader. A forwarded write also waits for the
@@ -135,6 +140,7 @@ func (m *Model) summarize(w *world.World) {
 	}
 	m.Count, m.P50, m.P99 = window.Count, int64(window.Percentile(50)), int64(window.Percentile(99))
 	m.PerSecond = all.Window(max(w.Now()-sim.Second, 0), w.Now(), false).Count
+	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
 	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
 	for i, from := 3*8, sim.Time(0); from < window.Most; i++ {
@@ -157,4 +163,22 @@ func lastTuned(w *world.World, before sim.Time) sim.Time {
 		}
 	}
 	return 0
+}
+
+// findSlowest compares the members by the median latency of the writes that were sent to them.
+func (m *Model) findSlowest(w *world.World, since sim.Time) {
+	const enough, farLonger = 3, 5
+	history, took := w.Observer().History(), make([][]sim.Time, len(w.Members()))
+	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
+		history.Ref(i).Return >= since; i-- {
+		if op := history.Ref(i); op.Request.Changes() && op.Err == "" && op.Endpoint.IsMember() {
+			took[op.Endpoint.Number()-1] = append(took[op.Endpoint.Number()-1], op.Return-op.Call)
+		}
+	}
+	m.Slowest, m.SlowestP50 = "", farLonger*m.P50
+	for i, list := range took {
+		if slices.Sort(list); len(list) >= enough && int64(list[len(list)/2]) > m.SlowestP50 {
+			m.Slowest, m.SlowestP50 = sim.Member(i+1).String(), int64(list[len(list)/2])
+		}
+	}
 }

@@ -77,7 +77,11 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")
 	}
-	box = c.Heading(box, tr.T("Bottleneck: %s", names[worst]), about)
+	title := tr.T("Longest step: %s", names[worst])
+	if m.Slowest != "" {
+		title, about = m.slowestText(), tr.T("The others are much faster, and have these steps:")
+	}
+	box = c.Heading(box, title, about)
 	gutter, height := min(150, box.W/2), min(box.H/(resources+2), 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {
@@ -109,5 +113,11 @@ func (m *Model) drawTotals(c *picture.Canvas, box scene.Rect, gutter float64) {
 		}
 	}
 	row(tr.T("total via the leader"), m.Direct)
-	row(tr.T("total via a follower"), m.Forwarded)
+	if m.Slowest == "" {
+		row(tr.T("total via a follower"), m.Forwarded)
+	}
+}
+
+func (m *Model) slowestText() string {
+	return tr.T("Writes sent to %s take %s", m.Slowest, duration(m.SlowestP50))
 }

@@ -55,6 +55,7 @@ const (
 	Notify // the leader tells the client's member that the entry is committed
 	Reply
 	Busy // the entry is committed, but the leader has to finish an fsync of later ones
+	Unanswered
 )
 
 const (
@@ -174,6 +175,9 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 		case journal.Received, journal.Lost:
 			t.landed(r)
 		}
+	}
+	if i := t.find(op.Request.Client, Request); t.Err != "" && i >= 0 && t.find(op.Request.Client, Reply) < 0 {
+		t.Bars = append(t.Bars, Bar{t.Client, Unanswered, max(t.Bars[i].From, t.Bars[i].To), t.Took})
 	}
 	t.omitConnection()
 	return t.Waterfall

@@ -55,6 +55,9 @@ func (m *Model) describe(c *picture.Canvas) {
 			c.Caption.Text, c.Caption.Next = tr.T("There has been no warning for %s.", text.Span(m.Quiet)), c.Caption.Text
 		}
 	}
+	if inspect.Leader(c.Frame) == nil && inspect.Loaded(c.Frame) {
+		c.Caption.Next = tr.T("There is no leader. Under load, the lines that say so are buried among failed requests.")
+	}
 	c.Text = c.Caption.Text
 	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
 		c.Text += " " + m.label(row) + "."

@@ -90,7 +90,9 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	top = max(top, healthy)
 	front, color := m.front(chart), picture.DataInk
 	value := m.value(chart)
-	if now, _ := present(chart, front); healthy > 0 && now > healthy || chart.Alert > 0 && now >= chart.Alert {
+	if now, live := present(chart, front); live && now == 0 && chart.Metric == hasLeader {
+		color = picture.Bad
+	} else if healthy > 0 && now > healthy || chart.Alert > 0 && now >= chart.Alert {
 		color = picture.Slow
 	}
 	c.Begin("chart " + chart.Metric)
@@ -120,7 +122,7 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("etcd's alert fires"),
+		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"),
 			picture.Small.In(picture.Bad).Haloed())
 	}
 	if healthy > 0 {

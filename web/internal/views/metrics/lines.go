@@ -10,6 +10,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
+// hasLeader is the one metric of which less is worse.
+const hasLeader = "etcd_server_has_leader"
+
 // present returns a host's value now, if it has one.
 func present(chart *readings.Chart, host int) (int64, bool) {
 	if line := chart.Lines[host]; chart.Live[host] {
@@ -27,7 +30,7 @@ func (m *Model) front(chart *readings.Chart) int {
 	for i := range chart.Lines {
 		value, live := present(chart, i)
 		worse := value > worst
-		if chart.Metric == "etcd_server_has_leader" {
+		if chart.Metric == hasLeader {
 			worse = value < worst
 		}
 		if live && !m.Picked && (worse || !known) {

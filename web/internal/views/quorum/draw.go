@@ -129,11 +129,11 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	missing := slices.DeleteFunc(slices.Clone(m.Voters),
 		func(name string) bool { return slices.Contains(m.Connected, name) })
 	for i, name := range slices.Concat(m.Connected, missing) {
-		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Dashed: true}, picture.Muted
+		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Bad, Dashed: true}, picture.Bad
 		if i < len(m.Connected) {
 			paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
 			if m.spare() < 0 {
-				paint.Fill = picture.Bad
+				paint, ink = picture.Paint{Fill: picture.GoodSoft, Stroke: picture.Good}, picture.Ink
 			}
 		}
 		block := scene.Rect{X: left + float64(i)*step + 4, Y: box.Y + 34, W: step - 8, H: 26}

@@ -117,3 +117,34 @@ func TestACommandIsStuckAtThePartThatIsBroken(t *testing.T) {
 		u.sees("5 of 5 pods are running")
 	}
 }
+
+func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
+	const (
+		split  = "split n1,n2 | n3\nrun 8s"
+		slow   = "load 500/s\ndisk n2 slow 100\nrun 5s"
+		outage = "load 100/s\nrun 2s\ncrash n2\ncrash n1\nrun 8s"
+	)
+	for _, c := range []struct{ view, script, says, not string }{
+		{"cluster", split, "uses the members in turn", "etcdserver: no leader"},
+		{"cluster", "load 100/s\nrun 100ms", "follower revision", "canary not set"},
+		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
+		{"latency", slow, "Writes sent to n2 take", "Longest step"},
+		{"latency", outage, "no response", "p50"},
+		{"sequence", outage, "n2 · down", "n2 · follower"},
+		{"kubernetes", "crash n2\n" + action.KubernetesExample(3), "Its log ends at entry", "not started"},
+	} {
+		u := openPage(t, "quorum")
+		u.run(c.script)
+		u.send(wire.Action{Kind: wire.Panel, Text: c.view})
+		if u.sees(c.says); strings.Contains(u.shown(), c.not) {
+			t.Errorf("%s says %q after %q", c.view, c.not, c.script)
+		}
+	}
+}
+
+func TestRepairAllRestartsAWatchThatLostItsLeader(t *testing.T) {
+	u := openPage(t, "cluster")
+	u.run("split n1,n2 | n3\nrun 8s")
+	u.click("Repair all")
+	u.sees("watch image at revision")
+}

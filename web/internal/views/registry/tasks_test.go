@@ -115,7 +115,7 @@ func TestInformersFallOutOfTheCache(t *testing.T) {
 	u.click("Update pods", "For 3 minutes")
 	u.sees("410 Gone")
 	u.click("1,000 informers", "Reconnect")
-	u.sees("Every watcher is up to date", "relisted at", "got no events")
+	u.sees("only by relisting", "relisted at", "skipping the events")
 	u.click("Restart API server")
 	u.noErrors()
 }
@@ -142,15 +142,15 @@ func TestSlowDisksBecomeTheBottleneck(t *testing.T) {
 	u := open(t, "latency")
 	u.click("Time some writes")
 	u.click("Disks", "Slow down one follower")
-	u.sees("nobody waits for it")
+	u.sees("not needed")
 	u.click("Load", "100 writes")
 	u.click("Disks", "Slow down every disk")
 	u.run("run 10s")
-	u.sees("Bottleneck: leader's disk")
+	u.sees("Longest step: leader's disk")
 	u.click("Disks", "Restore")
 	u.click("Network", "30 ms")
 	u.run("run 10s")
-	u.sees("Bottleneck: waiting for followers")
+	u.sees("Longest step: waiting for followers")
 }
 
 func TestGetPodsRunning(t *testing.T) {
@@ -263,21 +263,21 @@ func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
 
 func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 	u := open(t, "kubernetes")
-	u.run("run until leader\ncontrolplane start\napiserver add\nrun 3s\ncut a1 > n1")
+	u.run("run until leader\ncontrolplane start\napiserver add\nrun 3s\nlatency a1 > n1 5s")
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create namespace web"})
 	u.run("run 1s")
 	u.sees("on its way")
 	u.send(wire.Action{Kind: wire.Do, Text: "pause a1\nrun 10s"})
-	u.sees("did not answer the request within 10 s")
+	u.sees("a1 is not responding")
 }
 
 func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
-	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is down", "No API server is responding"
+	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is down", "a1 is not responding"
 	for fault, want := range map[string]string{
 		"crash n1": stranded, "pause n1": stranded, "split n1 | n2,n3": stranded, "cut a1 > n1": stranded,
 		"crash a1": down, "pause a1": down,
 		"crash n2":                "The control plane is running",
-		"apiserver add\ncrash n1": "The control plane is running",
+		"apiserver add\ncrash n1": "no load balancer",
 	} {
 		t.Run(fault, func(t *testing.T) {
 			u := open(t, "kubernetes")

@@ -14,7 +14,7 @@ import (
 
 func arrowColor(a *wire.Arrow) picture.Color {
 	switch {
-	case a.Fate == wire.Lost:
+	case a.Fate == wire.Lost || a.Negative && a.Class == wire.ClassClient:
 		return picture.Bad
 	case a.Class == wire.ClassAck:
 		return picture.Good

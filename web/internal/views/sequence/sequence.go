@@ -6,6 +6,7 @@ package sequence
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -71,6 +72,13 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Diagram.Arrows = slices.DeleteFunc(m.Diagram.Arrows,
 			func(a wire.Arrow) bool { return a.Repeat && !a.Chosen && a.Fate == wire.Underway })
 	}
+	for i := range m.Diagram.Lanes { // A member that crashed long ago has no event here to say so.
+		lane := &m.Diagram.Lanes[i]
+		if n := inspect.MemberNumber(lane.Name); n > 0 && n <= len(r.World().Members()) && m.Anchor == 0 &&
+			lane.States == nil && !r.World().Members()[n-1].Up() {
+			lane.States = []wire.LaneState{{Role: wire.RoleDown}}
+		}
+	}
 	if m.Anchor == 0 {
 		m.Anchor = int64(lens.Around)
 	}
@@ -91,6 +99,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")
+	if faults := faultsOf(c.Frame); faults != "" {
+		about += " " + tr.T("Faults now: %s.", faults)
+	}
 	if d.Only != "" {
 		about = tr.T("Only what led to: %s", d.Only)
 	}
@@ -128,6 +139,28 @@ func (m *Model) Draw(c *picture.Canvas) {
 		}
 		c.Controls = append(c.Controls, way)
 	}
+}
+
+// faultsOf lists the faults, which may have begun long before the messages that are in sight.
+func faultsOf(f *wire.Frame) string {
+	var faults, sides []string
+	for i := range f.Members {
+		if m := &f.Members[i]; !m.Up && m.Standing == wire.IsMember || m.Paused {
+			faults = append(faults, m.Name+" "+m.Role.Text())
+		}
+	}
+	for _, fact := range f.Health {
+		if fact.Tone == wire.Warn {
+			faults = append(faults, fact.Value)
+		}
+	}
+	for _, side := range f.Groups {
+		sides = append(sides, strings.Join(side, " "))
+	}
+	if sides != nil {
+		faults = append(faults, tr.T("partition")+" "+strings.Join(sides, " | "))
+	}
+	return strings.Join(faults, "; ")
 }
 
 func (m *Model) offer(c *picture.Canvas) {

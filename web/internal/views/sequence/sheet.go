@@ -105,6 +105,11 @@ func (s *sheet) draw() {
 	if s.live {
 		s.drawInstant(s.Now, s.clock(s.Now))
 	}
+	for i := range s.Signs { // No label may lie under a disk write's box.
+		if sign, lane := &s.Signs[i], s.lane(s.Signs[i].Where); sign.Until > 0 && lane >= 0 {
+			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: s.y(sign.At), W: 16, H: s.y(sign.Until) - s.y(sign.At)})
+		}
+	}
 	for i := range s.Signs {
 		s.drawSign(&s.Signs[i])
 	}
@@ -221,7 +226,8 @@ func (s *sheet) drawLane(i int) {
 		s.Line(x, from, x, to, paint)
 		if state.Term > 0 && (k == 0 || state.Term != lane.States[k-1].Term) && !s.isFolded(lane.Name) {
 			label := tr.T("term %d", state.Term)
-			if _, free := s.reserve(x+10, from+10, picture.Small.Width(label)); free {
+			if box, free := s.reserve(x+10, from+10, picture.Small.Width(label)); free &&
+				!slices.ContainsFunc(s.lines, func(l line) bool { return l.crosses(box) }) {
 				s.Write(x+10, from+10, label, picture.Small.Haloed())
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/text"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -36,7 +38,7 @@ func (m *Model) each(visit func(*inspect.Watcher, *Cache)) {
 
 func (m *Model) offer(c *picture.Canvas) {
 	f := c.Frame
-	last := f.Clients[len(f.Clients)-1].Name
+	host := f.Clients[min(len(f.Clients)-1, 1)].Name
 	write := action.Control{Label: tr.T("Write keys"), Primary: len(m.Direct) > 0, Action: inspect.Elected(f,
 		"etcdctl put release v3; etcdctl put size XL; etcdctl put release v4")}
 	if len(m.Direct) > 0 && m.Direct[0].Key != "" { // Other keys would not reach this watcher.
@@ -55,7 +57,7 @@ func (m *Model) offer(c *picture.Canvas) {
 		Action: inspect.Play(inspect.AddWatcher(f) + " --watchers 1000")}}
 	if len(m.Caches) == 0 {
 		c.More = append(c.More, action.Control{Label: tr.T("Add a Kubernetes API server with 1,000 informers"),
-			Action: inspect.Elected(f, "apiserver add", inspect.AwaitServer, "informer add pods --count 1000 --client "+last,
+			Action: inspect.Elected(f, "apiserver add", inspect.AwaitServer, "informer add pods --count 1000 --client "+host,
 				"kubectl run web --image=nginx")})
 	} else {
 		cache := &m.Caches[0]
@@ -70,7 +72,7 @@ func (m *Model) offer(c *picture.Canvas) {
 				{Label: tr.T("For 5 seconds"), Action: updates(5)},
 				{Label: tr.T("For 3 minutes, more than the cache keeps"), Action: updates(180)}}}}
 		add = action.Control{Label: tr.T("Add informers"),
-			Action: inspect.Play("informer add " + cache.Resource + " --count 1000 --client " + last)}
+			Action: inspect.Play("informer add " + cache.Resource + " --count 1000 --client " + host)}
 		third = action.Control{Label: tr.T("Restart API server"),
 			Action: inspect.Play("crash "+cache.Server, "run 2s", "restart "+cache.Server)}
 		if cache.State == Down {
@@ -127,6 +129,10 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 		}
 		return picture.Caption{Bad: true, Next: next,
 			Text: tr.T("%s missed history: it needs revision %d, which was compacted.", w.Client, w.Seen+1)}, 5
+	case w.Link == inspect.Canceled:
+		return picture.Caption{Bad: true, Text: tr.T("etcd canceled the watch of %s, which has to start a new one.",
+			w.Client),
+			Next: tr.T("The error was: %s", w.Err)}, 4
 	case w.Link == inspect.Offline && w.Missing > 0:
 		next := tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs.")
 		if cache != nil {
@@ -143,6 +149,10 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 	case w.Missing > 0 || w.Link > inspect.Slow:
 		return picture.Caption{Text: tr.T("%s has not received the latest events yet.", w.Client),
 			Next: tr.T("They arrive in order, and none is skipped.")}, 2
+	case w.Before > 0 && w.Before < w.Since:
+		return picture.Caption{Text: tr.T("%s is up to date again, but only by relisting.", w.Client),
+			Next: tr.N(w.Count, "That took %s list of every object.", "That took %s lists of every object.",
+				text.Grouped(int64(w.Count)))}, 2
 	}
 	return picture.Caption{Text: tr.T("Every watcher is up to date."),
 		Next: tr.T("Click a watcher to disconnect it or slow it down.")}, 1

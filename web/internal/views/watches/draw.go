@@ -44,7 +44,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		h.height, h.axis.End = c.Stretch(50, 90, rows, 24+eventsRoom), box.X+box.W-90
 	}
 	if h.stacked {
-		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, max(h.height, 54)
+		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, min(max(h.height, 54), 76)
 	}
 
 	ticks := h.axis.Ticks(picture.Small.Width(text.Decimal(m.Revision)) + 44)
@@ -244,7 +244,7 @@ func (h *chart) relist(w *inspect.Watcher, y float64) {
 	h.Circle(from, y, 4.5, picture.Paint{Fill: picture.Watch})
 	h.Box(scene.Rect{X: to - 3, Y: y - 12, W: 6, H: 24}, 2, picture.Paint{Fill: picture.Watch})
 	h.WriteFirst(to-12, y+9, to-12-h.axis.Start, picture.Small.Right().Haloed(),
-		tr.T("relisted at %d, and got no events between %d and then", w.Since, w.Before), tr.T("relisted at %d", w.Since))
+		tr.T("relisted at %d, skipping the events after %d", w.Since, w.Before), tr.T("relisted at %d", w.Since))
 }
 
 // drawEvents lists the latest events as cards, the newest at the right. It returns where they end.
@@ -264,17 +264,17 @@ func (m *Model) drawEvents(h *chart) float64 {
 	fit := max(int(room/165), 2)
 	width := room / float64(fit)
 	events := m.Events[max(len(m.Events)-fit, 0):]
-	events = slices.DeleteFunc(slices.Clone(events), func(e inspect.Event) bool { return e.Revision < h.axis.Low })
 	// If there is room, each card goes under its revision.
 	pitch := min(h.axis.At(h.axis.Low+1)-h.axis.Start, 200)
-	aligned := !h.stacked && pitch >= 115 && len(events) == len(slices.CompactFunc(slices.Clone(events),
-		func(a, b inspect.Event) bool { return a.Revision == b.Revision }))
+	aligned := !h.stacked && events[0].Revision >= h.axis.Low && pitch >= 115 &&
+		len(events) == len(slices.CompactFunc(slices.Clone(events),
+			func(a, b inspect.Event) bool { return a.Revision == b.Revision }))
 	for i, e := range events {
 		card := scene.Rect{X: left + float64(fit-len(events)+i)*width, Y: top, W: width - 8, H: 44}
 		if aligned {
 			card.X, card.W = h.axis.At(e.Revision)-pitch/2+4, pitch-8
 		}
-		if !h.stacked {
+		if !h.stacked && e.Revision >= h.axis.Low {
 			h.BeginAt("tie "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
 			h.Line(h.axis.At(e.Revision), h.y, card.X+card.W/2, top, picture.Paint{Stroke: picture.Watch, Width: 1})
 		}

@@ -1,0 +1,67 @@
+package browser
+
+import (
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+func TestTheExamplePlaysUnlessMotionIsReduced(t *testing.T) {
+	t.Parallel()
+	for _, reduced := range []bool{false, true} {
+		s := open(t, "", drive.Setting{ReducedMotion: reduced})
+		for range 2 {
+			s.See("#welcome", "Try to break it")
+			s.See("#scene", "image = v")
+			s.Advance(time.Second)
+			if drive.Eval[bool](s.Page, playing) == reduced {
+				t.Errorf("reduced motion: %v, and so is playing", reduced)
+			}
+			s.Reload()
+			s.awaitCluster()
+		}
+	}
+}
+
+func TestSlidersEchoTheirCommands(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{})
+	s.Click(".dial:last-child input")
+	s.said("disk all slow")
+	s.See("#health", "slow disk")
+	s.Press(kb.Home)
+	s.said("disk all ok")
+	s.Press(kb.ArrowRight)
+	s.See(".dial", "6.5 ms")
+	s.ClickText("#tools button", "Repair all")
+	s.Wait("the thumb to return", `document.querySelector('.dial:last-child input').value === '0'`)
+}
+
+func TestALineAcrossTheNetworkSplitsIt(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{ReducedMotion: true})
+	n2 := s.rect("[data-m=n2]")
+	x := n2.X - 50
+	s.Drag(drive.Point{X: x, Y: n2.Y - 130}, drive.Point{X: x, Y: n2.Y}, drive.Point{X: x, Y: n2.Y + 200})
+	s.See("#scene", "1 of 3: no quorum")
+	s.See("#scene [data-id=n2]", "stale")
+}
+
+func TestAPhoneHasTheWholeNavigation(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{Phone: true})
+	s.Tap("header button", "Menu")
+	s.See("#menu", "Diagnose")
+	s.Tap("#menu button", "Drills")
+	s.See("#drawer", "You are on call")
+}
+
+func TestPresentIsInTheHeader(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.ClickText("header button", "Present")
+	s.See(".keys-now", "Stop presenting")
+}

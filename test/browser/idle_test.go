@@ -1,0 +1,66 @@
+//go:build measure
+
+package browser
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// TestFirstScreenBesideRaftscope compares the CPU time of the two pages while they run untouched for 30 s.
+func TestFirstScreenBesideRaftscope(t *testing.T) {
+	if *raftscope == "" {
+		t.Skip("run make bench-idle RAFTSCOPE=DIR")
+	}
+	dir, err := site.Dist(t.Context(), 5, false)
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	must(t, err)
+	var seconds [2][]float64
+	for range 3 {
+		for i, h := range []http.Handler{zipped(*raftscope), brotli(t, dir)} {
+			t.Run("", func(t *testing.T) {
+				server := httptest.NewServer(h)
+				t.Cleanup(server.Close)
+				p := chromium.Open(t, server.URL+"/", drive.Setting{RealTime: true})
+				p.Wait("the cluster", `document.querySelector('#servers .server, #app[data-state=ready]')`)
+				time.Sleep(playedFor)
+				before := browserCPU()
+				time.Sleep(30 * time.Second)
+				sum := 0.0
+				for process, now := range browserCPU() {
+					sum += now - before[process]
+				}
+				seconds[i] = append(seconds[i], sum)
+			})
+		}
+	}
+	ratio := quantile(seconds[1], 0.5) / quantile(seconds[0], 0.5)
+	t.Logf("measure: %.1f s of CPU time against raftscope's %.1f s, ratio %.2f", seconds[1], seconds[0], ratio)
+	if ratio > 0.5 {
+		t.Error("the target is 0.5")
+	}
+}
+
+// browserCPU returns the CPU seconds of each of the browser's processes, with all of its threads.
+func browserCPU() map[string]float64 {
+	seconds := map[string]float64{}
+	processes, _ := filepath.Glob("/proc/[0-9]*") // The pattern is valid.
+	for _, p := range processes {
+		stat, _ := os.ReadFile(p + "/stat") // It may have ended.
+		_, rest, _ := strings.Cut(string(stat), ") ")
+		if f := strings.Fields(rest); len(f) > 12 && isOurs(f[1]) {
+			user, _ := strconv.ParseFloat(f[11], 64)
+			system, _ := strconv.ParseFloat(f[12], 64)
+			seconds[p] = (user + system) / 100
+		}
+	}
+	return seconds
+}
