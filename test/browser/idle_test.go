@@ -22,7 +22,9 @@ func TestFirstScreenBesideRaftscope(t *testing.T) {
 	}
 	dir, err := site.Dist(t.Context(), 5, false)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
-	must(t, err)
+	if err != nil {
+		t.Fatal(err)
+	}
 	var seconds [2][]float64
 	for range 3 {
 		for i, h := range []http.Handler{zipped(*raftscope), brotli(t, dir)} {

@@ -234,8 +234,8 @@ func TestTabStopsAreFew(t *testing.T) {
 			fmt.Sprintf("document.activeElement !== before && document.activeElement.textContent.includes(%q)", way.to))
 	}
 	s.Press("2", kb.ModifierAlt)
-	s.Wait("the second tab", `document.getElementById('tab-quorum').getAttribute('aria-selected') === 'true'`)
+	s.Wait("the second tab", `document.getElementById('tab-kubernetes').getAttribute('aria-selected') === 'true'`)
 }
 
 // mostStops is how often the Tab key may stop on its way round the page.
-const mostStops = 33
+const mostStops = 33 + 5 // Drills, Present and the three sliders

@@ -20,8 +20,9 @@ func TestTheStageDominatesTheFirstScreen(t *testing.T) {
 	}
 	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, a, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
-	if len(controls) > 28 {
-		t.Errorf("%d controls outside the stage, want at most 28: %q", len(controls), controls)
+	const most = 28 + 4 + 3 // the simulator's own; the banner's; Drills, Present and Skip
+	if len(controls) > most {
+		t.Errorf("%d controls outside the stage, want at most %d: %q", len(controls), most, controls)
 	}
 }
 

@@ -15,7 +15,7 @@ func TestSplitByLine(t *testing.T) {
 	s.said("split")
 	s.splitStands(t)
 
-	s.ClickText("#tools button", "Heal")
+	s.ClickText("#tools button", "Repair all")
 	s.said("heal")
 	s.Wait("no cut link", `document.querySelectorAll('#scene .arrow.split').length === 0`)
 }

@@ -56,3 +56,16 @@ func TestPlanRecommends(t *testing.T) {
 		t.Errorf("the form has a quota of %q and %q pods, want 8GiB and no number", quota, pods)
 	}
 }
+
+func TestPlanLeadsWithItsAnswerAndConfirmsACopy(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{Before: `Object.defineProperty(navigator, 'clipboard', { value: { writeText: async () => {} } })`})
+	s.choose("tools", "plan")
+	s.See("#plan-result .choices b", "2 GiB")
+	s.See("#plan-result figcaption", "(2 GiB)")
+	if s.rect("#plan-verdict").Y > s.rect("#plan-result").Y {
+		t.Error("the verdict is below the details")
+	}
+	s.ClickText("#plan-result button", "Copy")
+	s.See("#plan-result [data-copied]", "")
+}

@@ -21,9 +21,8 @@ func TestChooseMembersPresetAndSeed(t *testing.T) {
 		s.ClickText("#dlg-fresh button", "Start")
 		s.Wait("the members", fmt.Sprintf("document.querySelectorAll('.hit-m').length === %d", members))
 		s.See("#health", fmt.Sprintf("%d of %d", members, members))
-		s.See("header", "seed 42")
 		s.Click("[data-a='menu run']")
-		s.See("#menu", "etcd")
+		s.See("#menu", "seed 42")
 		s.Press(kb.Escape)
 	}
 }

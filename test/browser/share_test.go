@@ -94,7 +94,7 @@ func TestALongRunIsSharedAsAFile(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const done = `document.getElementById('scene').textContent.includes('3 requests')`
+	const done = `document.getElementById('scene').textContent.includes('3 waiting')`
 	chosen := open(t, "", drive.Setting{})
 	chosen.choose("run", "runs")
 	chosen.Choose("#dlg-runs button", "Open a file", file)

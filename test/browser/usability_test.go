@@ -52,8 +52,7 @@ var tasks = []struct {
 	text string
 	do   func(v visitor)
 }{
-	{"Let the cluster elect a leader, and find out which member won.", func(v visitor) {
-		v.press("button", "Play")
+	{"Find out which member is the leader.", func(v visitor) {
 		v.reads("leader n")
 	}},
 	{"Write a key, and say at what point it became durable.", func(v visitor) {
@@ -115,7 +114,7 @@ var tasks = []struct {
 	}},
 	{"Undo your last action.", func(v visitor) {
 		v.press("button", "Undo")
-		v.reads("No client is watching")
+		v.Gone("#scene text", "only key color")
 	}},
 	{"Find out whether any safety rule was violated.", func(v visitor) {
 		v.press("button", "Checks")

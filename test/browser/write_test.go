@@ -19,14 +19,6 @@ func TestThreeMembersElectALeaderWithinASecond(t *testing.T) {
 	s.See("#health", "3 of 3 up")
 }
 
-func TestVisitorSeesAnElectionAtOnce(t *testing.T) {
-	t.Parallel()
-	s := open(t, "", drive.Setting{})
-	if at := s.electedAt(func() { s.Click("#transport [data-a=toggle]") }); at > 1000 {
-		t.Errorf("a leader at %d ms, want within 1000", at)
-	}
-}
-
 // steps is the way of a write, in the verbs of the journal, from the answer back to the call.
 var steps = []string{"received", "sent", "applied", "committed", "received", "sent", "synced", "is writing",
 	"appended", "proposed", "received", "sent", "requested", "command"}

@@ -79,6 +79,8 @@ func (d *diagram) assume(w *world.World) {
 				s.Role = wire.RoleLeader
 			}
 			l.States = []wire.LaneState{s}
+		} else if len(l.States) == 0 && standing(w, sim.Member(i+1), m) == wire.IsMember {
+			l.States = []wire.LaneState{{Role: wire.RoleDown}}
 		}
 	}
 }
@@ -185,7 +187,7 @@ func become(l *wire.Lane, r *journal.Record) {
 	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.BecameCandidate:
 		s.Role = wire.RoleCandidate
 	}
-	if s.Role != was.Role || s.Term != was.Term {
+	if len(l.States) == 0 || s.Role != was.Role || s.Term != was.Term {
 		l.States = append(l.States, s)
 	}
 }

@@ -79,11 +79,21 @@ func (l *loop) stop() {
 func (l *loop) tick(now float64) {
 	l.requested = false
 	if !l.stopped && !l.waiting && l.wanted() {
-		l.send(now)
+		if l.resting(now) {
+			l.wake()
+		} else {
+			l.send(now)
+		}
 	}
 	if l.schedule.paintSome(); l.schedule.due != 0 {
 		l.wake()
 	}
+}
+
+// resting reports whether to skip an animation frame. The first screen may be left running for long, so it makes do
+// with 30 a second.
+func (l *loop) resting(now float64) bool {
+	return now-l.sentAt < 28 && len(l.queue) == 0 && l.env.Frame != nil && l.env.Frame.Run.Example
 }
 
 func (l *loop) wanted() bool {

@@ -91,10 +91,10 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 		c.Line(network.W, c.Area.Y, network.W, size.H-c.Area.Y, picture.Paint{Stroke: picture.Rule, Width: 1})
 		return network, scene.Rect{X: left, Y: c.Area.Y, W: c.Area.X + c.Area.W - left, H: c.Area.H}
 	}
-	rows := float64(len(c.Frame.Members))
+	rows, reserved := float64(len(c.Frame.Members)), 0.0
 	logHeight := min(rows*50, max(rows*leastRow, 0.16*size.H)) + logMargins
 	if m.Tuning != nil {
-		size.H -= slidersHeight - 34
+		reserved = slidersHeight - 34
 	}
 	least := 230 + 12*rows
 	if sides := float64(len(c.Frame.Groups)); sides > 0 {
@@ -103,7 +103,7 @@ func (m *Model) divide(c *picture.Canvas) (network, log scene.Rect) {
 	if len(c.Frame.Servers) > 0 {
 		least += 70
 	}
-	network = scene.Rect{W: size.W, H: max(size.H-logHeight-10, min(least, size.H))}
+	network = scene.Rect{W: size.W, H: max(size.H-logHeight-reserved-10, min(least, size.H))}
 	return network, scene.Rect{X: c.Area.X, Y: network.H, W: c.Area.W, H: logHeight}
 }
 
@@ -121,7 +121,10 @@ func (m *Model) subtitle(width float64) string {
 
 // drawNetwork keeps the previous layout if it can, because that remembers where the messages' labels were.
 func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
-	box.H -= 10 // for the legend
+	legible := box.H > 160
+	if legible {
+		box.H -= 10 // for the legend
+	}
 	if c.Previous != nil && c.Previous.Network != nil && c.Previous.Network.Suits(c.Frame, box) {
 		c.Network = c.Previous.Network
 	} else {
@@ -152,7 +155,7 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 		}
 	}
 	c.Shapes = append(c.Shapes, scene.Draw(c.Frame, c.Network)...)
-	if len(c.Network.Holdings) > 0 && !c.Network.NamesKeys() {
+	if legible && len(c.Network.Holdings) > 0 && !c.Network.NamesKeys() {
 		legend := tr.T("Each member shows its revision.")
 		if m.Key != "" {
 			legend = tr.T("Each member shows its value of “%s”.", m.Key)

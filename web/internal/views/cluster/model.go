@@ -96,7 +96,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	const inSight = 5 // entries
 	m.Racing = fast && len(m.Rows) > 0 && log.First > m.First+inSight
-	m.First, m.Rows, m.Labels = log.First, nil, nil
+	m.First, m.Rows, m.Labels, m.drawn = log.First, nil, nil, drawnLog{}
 	key := keyInQuestion(w)
 	held := holdings(w, key)
 	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w), nil

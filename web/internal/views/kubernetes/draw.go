@@ -26,7 +26,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	if c.Figure != nil {
-		box.H = c.Stretch(480, 720, 1, 0)
+		box.H = c.Stretch(380, 720, 1, 0)
 	}
 	arrange := arrangeStacked
 	if box.W >= 880 {

@@ -135,7 +135,7 @@ func chooseWrite(w *world.World) (latest *client.Operation) {
 		if latest != nil && op.Request.Load != 0 && op.Call < remembered(w) {
 			break
 		}
-		if op.Request.Load == 0 || w.Now()-op.Return > 2*(op.Return-op.Call) {
+		if op.Request.Load == 0 || op.Err != "" || w.Now()-op.Return > 2*(op.Return-op.Call) {
 			return op
 		}
 		if latest == nil {

@@ -21,7 +21,7 @@ import (
 )
 
 // View is the Quorum view.
-var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Pace: viewdef.Brisk,
+var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Occasional: true, Pace: viewdef.Brisk,
 	New: func() viewdef.Model { return &Model{} }}
 
 // Model is what the view shows in addition to the frame's members.

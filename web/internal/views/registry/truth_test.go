@@ -65,7 +65,7 @@ func TestClusterAgreesWithTheStoresAndLogs(t *testing.T) {
 					continue
 				}
 				m.check("position", cell.At.X == m.shape("index", index).At.X &&
-					cell.At.X < line.At.X == (index <= commit), cell.ID)
+					cell.At.X < line.At.X == (index <= commit), cell.ID, textOf(line), commit)
 				own, _ := x.Node().EntryAt(index)
 				if other, has := newest.Node().EntryAt(index); has && index <= newest.Node().Commit() {
 					m.check("conflict", own.Term != other.Term == strings.Contains(textOf(cell), "never committed"), cell.ID)

@@ -72,13 +72,6 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Diagram.Arrows = slices.DeleteFunc(m.Diagram.Arrows,
 			func(a wire.Arrow) bool { return a.Repeat && !a.Chosen && a.Fate == wire.Underway })
 	}
-	for i := range m.Diagram.Lanes { // A member that crashed long ago has no event here to say so.
-		lane := &m.Diagram.Lanes[i]
-		if n := inspect.MemberNumber(lane.Name); n > 0 && n <= len(r.World().Members()) && m.Anchor == 0 &&
-			lane.States == nil && !r.World().Members()[n-1].Up() {
-			lane.States = []wire.LaneState{{Role: wire.RoleDown}}
-		}
-	}
 	if m.Anchor == 0 {
 		m.Anchor = int64(lens.Around)
 	}
