@@ -32,6 +32,9 @@ func TestFirstScreenBesideRaftscope(t *testing.T) {
 				server := httptest.NewServer(h)
 				t.Cleanup(server.Close)
 				p := chromium.Open(t, server.URL+"/", drive.Setting{RealTime: true})
+				if i == 0 {
+					p.Expect("favicon.ico") // It has none.
+				}
 				p.Wait("the cluster", `document.querySelector('#servers .server, #app[data-state=ready]')`)
 				time.Sleep(playedFor)
 				before := browserCPU()

@@ -59,7 +59,8 @@ func TestPlanRecommends(t *testing.T) {
 
 func TestPlanLeadsWithItsAnswerAndConfirmsACopy(t *testing.T) {
 	t.Parallel()
-	s := open(t, three, drive.Setting{Before: `Object.defineProperty(navigator, 'clipboard', { value: { writeText: async () => {} } })`})
+	s := open(t, three, drive.Setting{Before: `Object.defineProperty(navigator, 'clipboard',
+		{ value: { writeText: async () => {} } })`})
 	s.choose("tools", "plan")
 	s.See("#plan-result .choices b", "2 GiB")
 	s.See("#plan-result figcaption", "(2 GiB)")
