@@ -37,10 +37,10 @@ var markLabels = [...][2]string{
 // markLabel names an event on the timeline. A command without a pattern goes by its first words, as in "kubectl scale".
 func markLabel(m *observer.Mark) string {
 	words := strings.Fields(m.Text[:min(len(m.Text), 200)])
-	switch {
-	case m.Kind == mark.Violation:
+	switch m.Kind {
+	case mark.Violation:
 		return tr.T("Safety violation")
-	case m.Kind == mark.Election:
+	case mark.Election:
 		return tr.T("%s elected", words[0])
 	}
 	for _, row := range markLabels {

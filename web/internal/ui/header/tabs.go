@@ -33,6 +33,9 @@ func NewTabs() Tabs {
 	for i := range registry.All {
 		t.Views = append(t.Views, &registry.All[i])
 	}
+	// Kubernetes comes second, so that it has a tab on a phone too.
+	k := slices.Index(t.Views, registry.Find("kubernetes"))
+	t.Views[1], t.Views[k] = t.Views[k], t.Views[1]
 	return t
 }
 

@@ -21,15 +21,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// All lists the views in the order of their tabs. The first is shown at the start.
+// All lists the views in the order that the public API reports. The first is shown at the start.
 var All = []viewdef.View{
 	cluster.View,
-	kubernetes.View,
+	quorum.View,
 	keys.View,
 	watches.View,
 	disk.View,
 	latency.View,
-	quorum.View,
+	kubernetes.View,
 	sequence.View,
 	metrics.View,
 	logs.View,
