@@ -420,11 +420,11 @@ load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middl
 ##@ Maintain
 
 .PHONY: screenshot
-screenshot: chromium ## retake the README's screenshots and its animation (needs ImageMagick)
+screenshot: chromium ## retake the README's screenshots and its animation (needs ImageMagick and Gifsicle)
 	rm -rf build/frames && mkdir -p build/frames
 	cd test/browser && $(GO) run ./screenshot -frames ../../build/frames
-	convert -delay 10 build/frames/*.png \( +clone -set delay 250 \) -crop 1280x546+0+86 +repage +dither \
-		-layers Optimize docs/kubernetes.gif
+	mogrify -crop 1280x540+0+86 +repage +dither -format gif build/frames/*.png
+	gifsicle -O3 --colors 256 --loopcount --delay 10 build/frames/*.gif -o docs/kubernetes.gif
 	cd test/browser && $(GO) run ./screenshot -all ../../docs -only screenshot
 
 .PHONY: pictures
