@@ -94,7 +94,7 @@ const chartInterval = 250 * time.Millisecond
 // newClock returns the clock that limits how long a tick computes. Tests replace it with a fake one.
 var newClock = func() func() time.Time { return time.Now }
 
-// New returns an engine with the run that an embed shows first: time stands still just before the first election. It
+// New returns an engine with the run that an embed shows first, paused just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
 	e := &Engine{panels: panels, play: player.New(), now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
