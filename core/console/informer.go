@@ -31,6 +31,7 @@ type Label struct {
 	ID     int64  // counts those of the client from 1
 	Server sim.Host
 	Paused bool
+	Link   Link
 }
 
 // Informers returns the informers of a client. They are not to be changed.
@@ -162,5 +163,5 @@ func (a *Controller) Clone() does { return &Controller{a.Actor.Clone(), a.Label}
 func (a *Controller) Fold(h uint64) uint64 { return a.Actor.Fold(a.Label.fold(h)) }
 
 func (l *Label) fold(h uint64) uint64 {
-	return rng.Fold(h, uint64(l.ID), uint64(l.Server), rng.Bit(l.Paused))
+	return rng.Fold(h, uint64(l.ID), uint64(l.Server), rng.Bit(l.Paused)|uint64(l.Link)<<1)
 }

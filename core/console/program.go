@@ -198,6 +198,10 @@ func (t running) toPrograms(c script.ToProgram) error {
 		if l == nil || p.client != t.host() || l.Is != c.Of || c.ID != 0 && c.ID != l.ID {
 			continue
 		}
+		if link := slices.Index(linkVerbs[:], c.Do); link >= 0 {
+			l.Link, why = Link(link), nil
+			continue
+		}
 		if pauses := c.Do == "pause"; c.Do != "remove" && l.Paused == pauses {
 			switch {
 			case why != nil && pauses:

@@ -21,6 +21,8 @@ type Timeline struct {
 	// instants at which writes were acknowledged, so far apart that there are at most writesMost
 	writes chunk.List[sim.Time]
 	apart  sim.Time
+
+	availability chunk.List[Availability]
 }
 
 // writesMost is how many instants of writes are kept: more than are ever drawn.
@@ -80,6 +82,7 @@ func (t *Timeline) Leaderless(now sim.Time) sim.Time {
 func (t *Timeline) clone() Timeline {
 	c := *t
 	c.spans, c.marks, c.writes = t.spans.Clone(), t.marks.Clone(), t.writes.Clone()
+	c.availability = t.availability.Clone()
 	return c
 }
 

@@ -92,7 +92,7 @@ var requestVerbs = [...]string{"get", "list", "create", "update", "delete"}
 // all of these if ID is 0.
 type ToProgram struct {
 	Of     string // informer, controller or requests
-	Do     string // remove, pause or resume
+	Do     string // remove, pause or resume; for a controller, also cut, slow or mend
 	ID     int64
 	Client Name
 }

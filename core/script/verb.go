@@ -488,6 +488,18 @@ var verbs = [...]Verb{
 		Help:     msg.Mark("Resumes a client's paused controllers."),
 		Examples: []string{"controller resume", "controller resume 2 --client c2"}, flags: []string{"--client"},
 	}, {
+		Name: "controller cut", Category: Kubernetes, Usage: "controller cut [NUMBER] [--client c1]",
+		Help:     msg.Mark("Cuts a controller off from its API server, as if it had a machine of its own. It keeps running."),
+		Examples: []string{"controller cut", "controller cut 2 --client c2"}, flags: []string{"--client"},
+	}, {
+		Name: "controller slow", Category: Kubernetes, Usage: "controller slow [NUMBER] [--client c1]",
+		Help:     msg.Mark("Delays each message between a controller and its API server by 300 ms."),
+		Examples: []string{"controller slow", "controller slow 2 --client c2"}, flags: []string{"--client"},
+	}, {
+		Name: "controller mend", Category: Kubernetes, Usage: "controller mend [NUMBER] [--client c1]",
+		Help:     msg.Mark("Restores a controller's network after controller cut or controller slow."),
+		Examples: []string{"controller mend", "controller mend 2 --client c2"}, flags: []string{"--client"},
+	}, {
 		Name: "requests add", Category: Kubernetes,
 		Usage: "requests add get|list|create|update|delete RESOURCE N/s [--size N] [--resource-version N] [--server a1] " +
 			"[--client c1]",

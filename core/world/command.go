@@ -9,6 +9,7 @@ import (
 
 // command carries out a command. It checks first and changes nothing if it returns an error.
 func (w *World) command(c script.Command) error {
+	defer w.noteObstacle()
 	c = script.For(c, w.cfg.Version)
 	if script.ServerOf(c) != "" {
 		return w.commandClient(c)

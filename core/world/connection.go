@@ -63,7 +63,7 @@ func (n *network) signalFrom(s *state, h sim.Host, x *sim.Send) {
 }
 
 func (n *network) signal(s *state, g signal) {
-	fate, due := n.Route(s.now, g.from, g.to)
+	fate, due := n.route(s, s.now, &journal.Packet{From: g.from, To: g.to, Conn: g.Conn})
 	if g.Kind <= sim.Settings && g.from.Number() == g.to.Number() && n.Takes(g.from, g.to) == 0 {
 		due = min(due, s.now+n.Shortest())
 	}

@@ -53,7 +53,9 @@ func (w *World) Commanded() []Timed { return w.tape[:w.pos] }
 func (w *World) InFlight() []Flight { return w.net.inFlight(&w.state) }
 
 // Leader returns the member that leads the highest term; nil if nobody leads.
-func (w *World) Leader() *etcd.Member {
+func (w *World) Leader() *etcd.Member { return w.newestLeader() }
+
+func (w *cluster) newestLeader() *etcd.Member {
 	var best *etcd.Member
 	for _, m := range w.members {
 		if m.Leads() && !w.observer.Outside(m) && (best == nil || m.Node().Term() > best.Node().Term()) {

@@ -1,9 +1,11 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/port"
 	"github.com/etcdscope/etcdscope/core/rule"
@@ -35,7 +37,7 @@ func (n *network) send(s *state, p journal.Packet) {
 	if p.Database() == nil {
 		leaves = max(n.lines[p.From].Transmit(s.now, p.Bytes()), n.ports.Answer(s.now, &p))
 	}
-	fate, due := n.Route(leaves, p.From, p.To)
+	fate, due := n.route(s, leaves, &p)
 	if p.Database() != nil {
 		due += p.Copying()
 	}
@@ -50,6 +52,20 @@ func (n *network) send(s *state, p journal.Packet) {
 		n.hold(s, &p)
 	}
 	s.cause = cause
+}
+
+// route is Route, with the faults of the controller that a packet is from or for.
+func (n *network) route(s *state, at sim.Time, p *journal.Packet) (sim.Fate, sim.Time) {
+	fate, due := n.Route(at, p.From, p.To)
+	if beside(p.From, p.To) {
+		switch s.console.LinkOf(p.Conn, p.Payload) {
+		case console.LinkCut:
+			fate = sim.Drop
+		case console.LinkSlow:
+			due += 300 * sim.Millisecond
+		}
+	}
+	return fate, due
 }
 
 // sendNowhere is what becomes of a message to an address at which no machine of the run listens: the sender cannot
@@ -68,7 +84,7 @@ func (n *network) sendNowhere(s *state, p journal.Packet) {
 // lose is what a cut does to a packet.
 func (n *network) lose(s *state, p *journal.Packet) {
 	r, _ := n.CutBy(p.From, p.To)
-	s.record(journal.Record{Kind: journal.Lost, Rule: p.CutRule(), Packet: p, Text: r.Name})
+	s.record(journal.Record{Kind: journal.Lost, Rule: p.CutRule(), Packet: p, Text: cmp.Or(r.Name, "controller cut")})
 	n.reportCut(s, p)
 }
 

@@ -36,6 +36,9 @@ func (w *cluster) carryOutMember(h sim.Host) {
 		o.Recorded(e, seq)
 		w.judged(w.observer.MemberEvent(w.moment(), h, e, seq))
 		w.reconnect(h, e)
+		if affectsObstacle(e) {
+			w.noteObstacle()
+		}
 	}
 	if len(out.Logs) > 0 {
 		w.keepLogs(h, out, w.cause)

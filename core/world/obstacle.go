@@ -1,0 +1,54 @@
+package world
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+)
+
+// Obstacle returns what would keep a write that is sent to the leader now from succeeding.
+func (w *World) Obstacle() observer.Obstacle { return w.obstacle() }
+
+func (w *cluster) obstacle() observer.Obstacle {
+	leader := w.newestLeader()
+	if leader == nil || leader.Paused() {
+		return observer.NoLeader
+	}
+	voters, from := leader.Conf().Voters, sim.Member(leader.ID().Machine())
+	reached, writing := 0, 0
+	for i, m := range w.members {
+		if slices.Contains(voters, m.ID()) && (m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))) {
+			if reached++; !m.Disk().Stalled {
+				writing++
+			}
+		}
+	}
+	switch alarms := leader.Alarms(); {
+	case reached <= len(voters)/2:
+		return observer.NoQuorum
+	case leader.Disk().Stalled || writing <= len(voters)/2:
+		return observer.StalledDisk
+	case slices.ContainsFunc(alarms, func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace }):
+		return observer.NoSpaceAlarm
+	case len(alarms) > 0:
+		return observer.CorruptAlarm
+	}
+	return observer.NoObstacle
+}
+
+func (w *cluster) noteObstacle() { w.observer.NoteObstacle(w.now, w.obstacle()) }
+
+// affectsObstacle reports whether an event can change the obstacle. Any command can too.
+func affectsObstacle(e *etcd.Event) bool {
+	switch e.Kind {
+	case etcd.Started, etcd.Crashed, etcd.Configured, etcd.AlarmRaised, etcd.AlarmCleared:
+		return true
+	case etcd.RaftEvent:
+		return e.Raft.Kind == raft.BecameLeader || e.Raft.Kind == raft.BecameFollower || e.Raft.Kind == raft.SteppedDown
+	}
+	return false
+}
