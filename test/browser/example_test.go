@@ -65,3 +65,31 @@ func TestPresentIsInTheHeader(t *testing.T) {
 	s.ClickText("header button", "Present")
 	s.See(".keys-now", "Stop presenting")
 }
+
+func TestTheTimelineTurnsRedAsSoonAsQuorumIsLost(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{ReducedMotion: true})
+	s.wants("do crash n1\ncrash n2\nrun 200ms")
+	s.See("#timeline", "n1 crashed, n2 crashed")
+	s.See("#health", "leader n3")
+	s.Wait("the outage", `!!document.querySelector('#tl-run rect[fill="var(--danger)"]')`)
+}
+
+// A browser gives a hidden tab no animation frames, but still runs its timers.
+func TestAHiddenTabAsksNothingOfTheEngine(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{})
+	ticks := func() int {
+		drive.Eval[int](s.Page, "window.ticks = 0")
+		s.Advance(time.Second)
+		return drive.Eval[int](s.Page, "ticks")
+	}
+	drive.Eval[bool](s.Page, `(window.post = Worker.prototype.postMessage,
+		Worker.prototype.postMessage = function (...args) { window.ticks++; post.apply(this, args); }, true)`)
+	shown := ticks()
+	drive.Eval[bool](s.Page, "(window.requestAnimationFrame = () => 0, true)")
+	ticks() // One frame has been requested already.
+	if hidden := ticks(); shown == 0 || hidden != 0 {
+		t.Errorf("the engine gets %d ticks a second while the tab is shown, and %d while it is hidden", shown, hidden)
+	}
+}

@@ -58,6 +58,8 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	name, uses := tr.T("client %s", c.Name), "→ "+c.Endpoint
 	if c.Others > 0 {
 		uses = "→ " + tr.N(c.Others+1, "%d member", "%d members", c.Others+1)
+	} else if c.Served != "" {
+		uses += ", " + c.Served
 	}
 	if textWidth(name, 13.5, true)+textWidth(uses, 12.5, false)+6 > w {
 		name = c.Name

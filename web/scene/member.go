@@ -138,9 +138,6 @@ func roleOf(m *wire.Member) string {
 	if m.Role == wire.RoleLeader && m.Believes {
 		return tr.T("old leader")
 	}
-	if m.Role == wire.RolePreCandidate {
-		return tr.T("pre-vote")
-	}
 	return m.Role.Text()
 }
 

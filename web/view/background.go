@@ -1,9 +1,12 @@
 package view
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -39,4 +42,10 @@ func backgroundInSplit(w *world.World) string {
 		return tr.T("%v uses the members in turn. Its writes to the other side hang, and may be committed late.", h)
 	}
 	return ""
+}
+
+// faultUnderLoad reports whether a load goes on during an outage or a partition, which matters more than its writes.
+func faultUnderLoad(w *world.World) bool {
+	return (w.Obstacle() != observer.NoObstacle || len(w.Network().Sides()) > 1) && !anyWaiting(w) &&
+		slices.ContainsFunc(w.Clients(), func(c *client.Client) bool { return load(w, c.Host) != "" })
 }

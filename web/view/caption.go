@@ -44,12 +44,13 @@ func caption(w *world.World, course *Course, fast bool) wire.Caption {
 	}
 	oldest := max(j.First(), j.Next()-min(j.Next(), captionReach))
 	_, background := readings.Background(w)
+	terse := fast && background != 0 || faultUnderLoad(w)
 	for seq := j.Next() - 1; seq >= oldest && seq > 0; seq-- {
 		r := j.At(seq)
 		if r == nil || (w.Now()-r.At > quietAfter && c.Steps == nil) {
 			break
 		}
-		if fast && background != 0 && ofEveryWrite(r) {
+		if terse && ofEveryWrite(r) {
 			continue
 		}
 		if s := describe(w, r); s.what != "" {

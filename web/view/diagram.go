@@ -34,6 +34,7 @@ type diagram struct {
 	sent    map[uint64]int  // places in Arrows, by the ids of messages
 	others  [sim.Hosts]bool // who is no member and takes part
 	said    map[[2]sim.Host]position
+	replies map[uint64]int // places in Arrows, by the IDs of the requests that they answer
 }
 
 // Diagram returns the messages of a branch around the moment that is shown, also those that lie ahead.
@@ -51,13 +52,14 @@ func Diagram(run *run.Run, lens Lens) *wire.Diagram {
 		d.around(cmp.Or(lens.Around, w.Now()))
 	}
 	d.assume(w)
+	d.nameLateReplies(w)
 	d.order()
 	d.bundle()
 	return d.Diagram
 }
 
 func newDiagram(w *world.World, j *journal.Journal) *diagram {
-	d := &diagram{journal: j, sent: map[uint64]int{}, said: map[[2]sim.Host]position{},
+	d := &diagram{journal: j, sent: map[uint64]int{}, said: map[[2]sim.Host]position{}, replies: map[uint64]int{},
 		Diagram: &wire.Diagram{Now: int64(w.Now()), Hop: int64(w.Preset().Peer[1].At)}}
 	d.addMembers(w)
 	return d
@@ -74,13 +76,14 @@ func (d *diagram) addMembers(w *world.World) {
 func (d *diagram) assume(w *world.World) {
 	for i, m := range w.Members() {
 		if l := &d.Lanes[i]; len(l.States) == 0 && m.Up() {
-			s := wire.LaneState{Role: wire.RoleFollower, Term: uint64(m.Node().Term())}
-			if w.Leader() == m {
-				s.Role = wire.RoleLeader
-			}
-			l.States = []wire.LaneState{s}
+			l.States = []wire.LaneState{{Role: shownRole(m), Term: uint64(m.Node().Term())}}
 		} else if len(l.States) == 0 && standing(w, sim.Member(i+1), m) == wire.IsMember {
 			l.States = []wire.LaneState{{Role: wire.RoleDown}}
+		}
+		for k, s := range d.Lanes[i].States {
+			if s.Role == wire.RoleFollower && shownRole(m) == wire.RoleLearner {
+				d.Lanes[i].States[k].Role = wire.RoleLearner
+			}
 		}
 	}
 }
@@ -103,6 +106,7 @@ func (d *diagram) around(at sim.Time) {
 	from, to := max(first, side(middle-1, -1)/diagramGrid*diagramGrid), side(middle, 1)
 	d.Earlier, d.Later = from > first, to < next
 	d.states(from)
+	d.takeRunningSyncs(from)
 	for seq := from; seq < to; seq++ {
 		if r := j.At(seq); !routine(r) || confirmsRead(r) {
 			d.take(r)
@@ -186,6 +190,8 @@ func become(l *wire.Lane, r *journal.Record) {
 		s.Role = wire.RoleLeader
 	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.BecameCandidate:
 		s.Role = wire.RoleCandidate
+	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.BecamePreCandidate:
+		s.Role = wire.RolePreCandidate
 	}
 	if len(l.States) == 0 || s.Role != was.Role || s.Term != was.Term {
 		l.States = append(l.States, s)
@@ -209,6 +215,9 @@ func (d *diagram) take(r *journal.Record) {
 		d.others[r.Packet.From], d.others[r.Packet.To] = true, true
 		a := wire.Arrow{Message: message(r.Packet), Repeat: d.repeats(r.Packet)}
 		a.Due = int64(r.Until)
+		if reply := r.Packet.Response(); reply != nil && !r.Packet.To.IsMember() {
+			d.replies[reply.ID] = len(d.Arrows)
+		}
 		d.Arrows = append(d.Arrows, a)
 	}
 	i, ok := d.sent[r.Packet.ID]
@@ -276,14 +285,16 @@ func signOf(r *journal.Record) wire.Sign {
 		if r.Client.Kind != client.Returned || r.Client.Operation.Outcome == client.Acknowledged {
 			return s // its answer says it
 		}
-		s.Glyph, s.Text = "×", tr.T("an earlier request got no response")
-		if r.Client.Operation.Outcome == client.Failed {
+		s.Glyph, s.Text = "×", tr.T("%s: no reply", clipMiddle(asks(r.Client.Operation.Request.Call), 18))
+		if r.Client.Operation.Outcome == client.Failed || r.Client.Operation.Response != nil {
 			s.Text = tr.T("failed")
 		}
 	case journal.AtMember:
 		switch {
 		case e.Kind == etcd.SyncStarted:
-			s.Until = int64(e.Until)
+			if s.Until = int64(e.Until); s.Until == 0 {
+				s.Glyph, s.Text = "‖", tr.T("fsync stalled")
+			}
 		case e.Kind == etcd.Crashed && etcd.WasStopped(e.Text):
 			s.Glyph, s.Text = "×", tr.T("shut down")
 		case e.Kind == etcd.Crashed:

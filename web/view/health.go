@@ -3,11 +3,14 @@ package view
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -18,7 +21,7 @@ import (
 )
 
 // health says how the cluster does in five facts, always in the same order; with API servers a sixth is of their
-// clients. The last is about slow disks or links, if there are any.
+// clients. The last is about slow disks or links, or a lagging member, if there are any.
 func health(w *world.World) []wire.Health {
 	list := []wire.Health{healthOfMembers(w), healthOfLeader(w), healthOfWrites(w), healthOfAlarms(w), healthOfRules(w)}
 	if all := followers(w); len(all) > 0 {
@@ -26,8 +29,33 @@ func health(w *world.World) []wire.Health {
 	}
 	if slow := healthOfHardware(w); slow.Tone == wire.Warn {
 		list = append(list, slow)
+	} else if name := lagging(w); name != "" {
+		behind := tr.T("%s is catching up", name)
+		list = append(list, wire.Health{ID: "lag", Value: behind, Brief: behind, Tone: wire.Warn, Panel: "stores",
+			Detail: tr.T("Until it has caught up, its watches and serializable reads are stale.")})
 	}
 	return list
+}
+
+// lagging names a member that the leader can reach, but that lacks a write from before the latest repair, or one that
+// is over a second old.
+func lagging(w *world.World) string {
+	leader, since := w.Leader(), w.Now()-sim.Second
+	marks := w.Observer().Timeline().Marks()
+	for i := marks.Len() - 1; i >= 0 && marks.Ref(i).At > since; i-- {
+		if m := marks.Ref(i); mark.Faults.Has(m.Kind) {
+			since = max(since, m.At-readings.Settles)
+		}
+	}
+	for i, m := range w.Members() {
+		if leader != nil && m.Up() && !m.Paused() && m.Store().Revision() < leader.Store().Revision() &&
+			slices.Contains(leader.Conf().Voters, m.ID()) &&
+			!w.Network().Cut(sim.Member(leader.ID().Machine()), sim.Member(i+1)) &&
+			m.Store().Revision() < readings.RevisionAt(w, leader, since) {
+			return nameOf(w, m)
+		}
+	}
+	return ""
 }
 
 // healthOfHardware reports faulty disks, or else links whose round trip takes longer than the heartbeat interval.
@@ -153,19 +181,19 @@ func healthOfWrites(w *world.World) wire.Health {
 		Detail: tr.T("A write is safe once a quorum has it on disk.")}
 	need, _ := quorum(w)
 	m := w.Leader()
-	switch {
-	case m == nil || m.Paused():
+	switch w.Obstacle() {
+	case observer.NoLeader:
 		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a leader"), wire.Plain
 		v.Detail = tr.T("Writes and linearizable reads need a leader.")
-	case reached(w, m) < need:
+	case observer.NoQuorum:
 		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a quorum"), wire.Bad
 		v.Detail = tr.T("%s cannot reach a quorum of %d, so it cannot commit writes.", nameOf(w, m), need)
-	case m.Disk().Stalled || writing(w) < need:
+	case observer.StalledDisk:
 		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a stalled disk"), wire.Bad
-	case alarmed(m, api.AlarmNoSpace):
+	case observer.NoSpaceAlarm:
 		v.Value, v.Tone = tr.T("rejected"), wire.Bad
 		v.Detail = tr.T("The database is over its quota. Compact, defragment, then disarm the alarm.")
-	case alarmed(m, api.AlarmCorrupt):
+	case observer.CorruptAlarm:
 		v.Value, v.Rest, v.Tone = tr.T("rejected"), tr.T("a member is corrupt"), wire.Bad
 		v.Detail = tr.T("One member's data differs from the others'. Replace it, then disarm the alarm.")
 	}
@@ -173,16 +201,6 @@ func healthOfWrites(w *world.World) wire.Health {
 		v.Brief = tr.T("no writes")
 	}
 	return v
-}
-
-// writing counts the running voters whose disks have not stalled.
-func writing(w *world.World) (n int) {
-	for _, id := range conf(w).Voters {
-		if runs(w, id) && !w.Members()[id.Machine()-1].Disk().Stalled {
-			n++
-		}
-	}
-	return n
 }
 
 // reached counts the voters that a leader can exchange messages with, itself included.

@@ -24,6 +24,8 @@ var markLabels = [...][2]string{
 	{"load off", tr.Mark("load stopped")}, {"load --clients", tr.Mark("load started")}, {"load *", tr.Mark("load of %s")},
 	{"put *", tr.Mark("write to %s")}, {"get *", tr.Mark("read of %s")}, {"del *", tr.Mark("delete of %s")},
 	{"controller remove", tr.Mark("component crashed")}, {"controller pause", tr.Mark("component paused")},
+	{"controller cut", tr.Mark("link cut")}, {"controller slow", tr.Mark("network delay")},
+	{"controller mend", tr.Mark("link restored")},
 	{"controller", tr.Mark("component started")}, {"informer add", tr.Mark("informers started")},
 	{"requests add", tr.Mark("load started")}, {"requests remove", tr.Mark("load stopped")},
 	{`watch ""`, tr.Mark("watch on all keys")}, {`get ""`, tr.Mark("read of all keys")},

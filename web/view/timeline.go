@@ -1,9 +1,12 @@
 package view
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -17,7 +20,7 @@ const (
 // timeline paints the whole branch, the part behind the instant shown included.
 func timeline(run *run.Run, course *Course) wire.Timeline {
 	h := run.Head()
-	t := wire.Timeline{End: int64(h.Now())}
+	t := wire.Timeline{End: int64(h.Now()), Outages: outages(h)}
 	spans := h.Observer().Timeline().Spans(h.Now())
 	for _, s := range spans[max(len(spans)-marksMost, 0):] {
 		leader := ""
@@ -31,6 +34,10 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 		m := marks.Ref(i)
 		shown := wire.Mark{At: int64(m.At), Kind: m.Kind, Text: markText(m), Seq: m.Seq, Label: markLabel(m),
 			Yours: m.Kind == mark.Command && !course.gave(m.At, m.Text)}
+		if i+1 < marks.Len() && marks.Ref(i+1).At == m.At && strings.HasPrefix(m.Text, "load off") &&
+			strings.HasPrefix(marks.Ref(i+1).Text, "load ") {
+			shown.Label = markLabel(marks.Ref(i + 1)) // One load replaces another.
+		}
 		if shown.Text != m.Text {
 			shown.English = m.Text
 		}
@@ -46,3 +53,23 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 
 // markText labels a mark: with its command, or with what happened.
 func markText(m *observer.Mark) string { return clipTo(tr.Of(m), commandMost) }
+
+var obstacleNames = [...]string{observer.NoLeader: tr.Mark("no leader"), observer.NoQuorum: tr.Mark("no quorum"),
+	observer.StalledDisk: tr.Mark("stalled disk"), observer.NoSpaceAlarm: tr.Mark("NOSPACE alarm"),
+	observer.CorruptAlarm: tr.Mark("CORRUPT alarm")}
+
+// outages leaves out the time before the first election.
+func outages(w *world.World) (list []wire.Outage) {
+	all := w.Observer().Timeline().Availability()
+	for i := max(all.Len()-marksMost, 1); i < all.Len(); i++ {
+		a, to := all.At(i), w.Now()
+		if i+1 < all.Len() {
+			to = all.At(i + 1).From
+		}
+		if a.Obstacle != observer.NoObstacle {
+			list = append(list, wire.Outage{From: int64(a.From), To: int64(to), Why: tr.Lookup(obstacleNames[a.Obstacle]),
+				Alarm: a.Obstacle >= observer.NoSpaceAlarm})
+		}
+	}
+	return list
+}

@@ -35,24 +35,26 @@ func (d Delta[T]) Apply(from []T) ([]T, bool) {
 
 // TimelineDelta is a Timeline as what changes in the one that was sent before.
 type TimelineDelta struct {
-	End    int64
-	Spans  Delta[Span]
-	Marks  Delta[Mark]
-	Writes Delta[int64]
+	End     int64
+	Spans   Delta[Span]
+	Marks   Delta[Mark]
+	Writes  Delta[int64]
+	Outages Delta[Outage]
 }
 
 // TimelineDeltaOf returns what changes from a timeline to another.
 func TimelineDeltaOf(from, to *Timeline) TimelineDelta {
 	return TimelineDelta{to.End, DeltaOf(from.Spans, to.Spans), DeltaOf(from.Marks, to.Marks),
-		DeltaOf(from.Writes, to.Writes)}
+		DeltaOf(from.Writes, to.Writes), DeltaOf(from.Outages, to.Outages)}
 }
 
 // Apply returns the timeline; false if it is not a change of this one.
 func (d *TimelineDelta) Apply(from *Timeline) (to Timeline, ok bool) {
-	var spans, marks, writes bool
+	var spans, marks, writes, outages bool
 	to.End = d.End
 	to.Spans, spans = d.Spans.Apply(from.Spans)
 	to.Marks, marks = d.Marks.Apply(from.Marks)
 	to.Writes, writes = d.Writes.Apply(from.Writes)
-	return to, spans && marks && writes
+	to.Outages, outages = d.Outages.Apply(from.Outages)
+	return to, spans && marks && writes && outages
 }

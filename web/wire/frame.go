@@ -410,6 +410,15 @@ type Timeline struct {
 	Spans  []Span
 	Marks  []Mark
 	Writes []int64 // instants of writes, thinned when there are many
+
+	Outages []Outage
+}
+
+// Outage is a stretch of time in which the cluster could not write.
+type Outage struct {
+	From, To int64
+	Why      string
+	Alarm    bool // no command marks its beginning
 }
 
 // Span is a stretch of time under one leader, or under none.

@@ -10,7 +10,7 @@ type language struct {
 	DecimalComma bool     // 1.234,5 instead of 1,234.5
 
 	GuideTitle, ChapterKicker, Minutes, RealCluster                string
-	Skip, Site, Simulator, Guide, Lessons, Diagnose, Theme         string
+	Skip, Site, Simulator, Guide, Lessons, Drills, Diagnose, Theme string
 	Contents, Chapters, TryLessons, Pager, Previous, Next          string
 	Search, SearchHint, Found, Nothing, SearchFailed, Close        string
 	Embed, EmbedHint, Copy, Copied                                 string
@@ -28,7 +28,7 @@ var english = &language{
 	RealCluster: "On a real cluster",
 
 	Skip: "Skip to the text", Site: "Site", Simulator: "Simulator", Guide: "Guide", Lessons: "Lessons",
-	Diagnose: "Diagnose", Theme: "Switch between light and dark",
+	Drills: "Drills", Diagnose: "Diagnose", Theme: "Switch between light and dark",
 
 	Contents: "Contents", Chapters: "Chapters", TryLessons: "Practice in the simulator",
 	Pager: "Previous and next chapter", Previous: "Previous", Next: "Next",
@@ -56,7 +56,7 @@ var vietnamese = &language{
 	RealCluster: "Trên cụm thật",
 
 	Skip: "Chuyển đến nội dung", Site: "Trang web", Simulator: "Trình mô phỏng", Guide: "Hướng dẫn", Lessons: "Bài học",
-	Diagnose: "Chẩn đoán", Theme: "Chuyển giữa giao diện sáng và tối",
+	Drills: "Diễn tập", Diagnose: "Chẩn đoán", Theme: "Chuyển giữa giao diện sáng và tối",
 
 	Contents: "Mục lục", Chapters: "Các chương", TryLessons: "Thực hành trong trình mô phỏng",
 	Pager: "Chương trước và chương sau", Previous: "Trước", Next: "Tiếp theo",

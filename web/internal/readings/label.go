@@ -1,6 +1,7 @@
 package readings
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -13,13 +14,16 @@ import (
 )
 
 // Label says what an entry does, in two parts that can be set on one line or two.
-type Label struct{ Head, Tail string }
+type Label struct {
+	Head, Tail string
+	Status     string // of the Kubernetes object that it writes
+}
 
 // LastChange labels the last change to a running member's keys.
 func LastChange(m *etcd.Member) (last Label) {
 	for change := range m.Store().Changes(m.Store().Revision()) {
 		if change.Deleted {
-			return Label{"del ", LastSegment(change.KV.Key)}
+			return Label{Head: "del ", Tail: LastSegment(change.KV.Key)}
 		}
 		if strings.HasPrefix(change.KV.Key, "/registry/") && len(change.KV.Value) > 100 {
 			return transactionLabel(change.KV.Key)
@@ -33,7 +37,7 @@ func LastChange(m *etcd.Member) (last Label) {
 }
 
 func putLabel(key, value string) Label {
-	return Label{LastSegment(key), "=" + Value(value)}
+	return Label{Head: LastSegment(key), Tail: "=" + Value(value)}
 }
 
 // EntryLabel labels an entry of the log.
@@ -56,25 +60,29 @@ func callLabel(call api.Call) Label {
 	case api.Put:
 		return putLabel(c.Key, c.Value)
 	case api.DeleteRange:
-		return Label{"del ", LastSegment(c.Key)}
+		return Label{Head: "del ", Tail: LastSegment(c.Key)}
 	case api.Compaction:
-		return Label{"compact ", text.Decimal(c.Revision)}
+		return Label{Head: "compact ", Tail: text.Decimal(c.Revision)}
 	case api.Txn:
 		for _, op := range c.Success {
 			switch op := op.(type) {
 			case api.Put:
-				return transactionLabel(op.Key)
+				label := transactionLabel(op.Key)
+				label.Status = objectStatus(op.Key, op.Value)
+				return label
 			case api.DeleteRange:
-				return transactionLabel(op.Key)
+				label := transactionLabel(op.Key)
+				label.Status = tr.T("deleted")
+				return label
 			}
 		}
 		return Label{Head: "txn"}
 	case api.Alarm:
-		return Label{"alarm ", [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
+		return Label{Head: "alarm ", Tail: [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
 	case api.Publish:
 		return Label{Head: tr.T("%s is up", c.Name)}
 	case api.ClusterVersion:
-		return Label{"version ", c.Version}
+		return Label{Head: "version ", Tail: c.Version}
 	}
 	return Label{Head: api.RowOf(call).Name}
 }
@@ -84,10 +92,33 @@ func callLabel(call api.Call) Label {
 func transactionLabel(key string) Label {
 	for _, r := range kubeapi.AllResources() {
 		if strings.HasPrefix(key, r.Prefix()) {
-			return Label{r.Names().Singular + " ", LastSegment(key)}
+			return Label{Head: r.Names().Singular + " ", Tail: LastSegment(key)}
 		}
 	}
-	return Label{"txn ", LastSegment(key)}
+	return Label{Head: "txn ", Tail: LastSegment(key)}
+}
+
+// Field returns the first number or plain string with a name in a stored object, or "". The spec precedes the status.
+func Field(object, name string) string {
+	_, rest, _ := strings.Cut(object, `"`+name+`":`)
+	return strings.Trim(rest[:max(strings.IndexAny(rest, ",}"), 0)], `"`)
+}
+
+// objectStatus tells the successive writes to a pod, a Deployment or a ReplicaSet apart.
+func objectStatus(key, object string) string {
+	is := func(r kubeapi.Resource) bool { return strings.HasPrefix(key, r.Prefix()) }
+	field := func(name string) string { return Key(Field(object, name)) }
+	switch {
+	case (is(kubeapi.Deployments) || is(kubeapi.ReplicaSets)) && Field(object, "replicas") != "":
+		return tr.T("%s of %s ready", Key(cmp.Or(Field(object, "readyReplicas"), "0")), field("replicas"))
+	case !is(kubeapi.Pods) || Field(object, "phase") == "":
+		return ""
+	case Field(object, "deletionTimestamp") != "":
+		return "Terminating"
+	case field("phase") == "Pending" && Field(object, "nodeName") != "":
+		return "→ " + field("nodeName")
+	}
+	return field("phase")
 }
 
 func membershipLabel(e *raft.Entry) Label {
@@ -98,11 +129,11 @@ func membershipLabel(e *raft.Entry) Label {
 	name := sim.Member(change.Changes[0].ID.Machine()).String()
 	switch change.Changes[0].Type {
 	case raft.RemoveNode:
-		return Label{"remove ", name}
+		return Label{Head: "remove ", Tail: name}
 	case raft.UpdateNode:
-		return Label{"update ", name}
+		return Label{Head: "update ", Tail: name}
 	case raft.AddLearner:
-		return Label{"learner ", name}
+		return Label{Head: "learner ", Tail: name}
 	}
-	return Label{"add ", name}
+	return Label{Head: "add ", Tail: name}
 }

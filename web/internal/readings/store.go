@@ -3,10 +3,14 @@
 package readings
 
 import (
+	"slices"
+	"sort"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -53,4 +57,23 @@ func Versions(s *mvcc.Store, prefix string, first, last int64) (list []Version) 
 		list = append(list, v)
 	}
 	return list
+}
+
+// Settles is how long a follower may lack a write without being stale. It always applies it later than the leader.
+const Settles = 100 * sim.Millisecond
+
+// RevisionAt returns the revision that a running member had at a recent instant.
+func RevisionAt(w *world.World, m *etcd.Member, at sim.Time) int64 {
+	j, host := w.Journal(), sim.Member(slices.Index(w.Members(), m)+1)
+	skip := sort.Search(int(j.Next()-j.First()), func(i int) bool {
+		r := j.At(j.First() + uint64(i))
+		return r != nil && r.At > at
+	})
+	for seq := j.First() + uint64(skip); seq < j.Next(); seq++ {
+		if r := j.At(seq); r.Kind == journal.AtMember && r.Where == host && r.Member.Kind == etcd.Applied &&
+			r.Member.Revision > 0 {
+			return r.Member.Revision - 1
+		}
+	}
+	return m.Store().Revision()
 }

@@ -1,6 +1,7 @@
 package header
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -39,11 +40,12 @@ func summarize(f *wire.Frame) health {
 	if alarms := facts["alarms"]; alarms.Tone == wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = alarms.Value
 	}
-	slow := facts["hardware"].Tone == wire.Warn
+	warning := cmp.Or(facts["hardware"], facts["lag"])
+	slow := warning.Tone == wire.Warn
 	if slow && !anyBad {
-		s.details[1] = facts["hardware"].Value
+		s.details[1] = warning.Value
 	} else if slow && facts["alarms"].Tone != wire.Bad && machine.Leader(f) != "" {
-		s.details[0] = facts["hardware"].Value
+		s.details[0] = warning.Value
 	}
 	switch writable := facts["writes"].Tone == wire.Good; {
 	case facts["rules"].Tone == wire.Bad:

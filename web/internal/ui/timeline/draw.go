@@ -5,12 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -33,9 +31,16 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 			spans.Add(band(from, max(1, to-from-1), fill(span)))
 		}
 	}
+	for _, o := range t.Outages {
+		if from, to := max(0, s.X(o.From)), min(s.Width, s.X(o.To)); to > from {
+			spans.Add(band(from, max(1, to-from-1), outageColor))
+		}
+	}
 	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s)),
-		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(t.Marks, s)), forks(f, s))
+		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(events(t), s)), forks(f, s))
 }
+
+const outageColor = "var(--danger)"
 
 func fill(span wire.Span) string {
 	switch {
@@ -44,7 +49,7 @@ func fill(span wire.Span) string {
 	case span.From == 0: // The cluster is starting.
 		return "var(--line)"
 	}
-	return "var(--danger)"
+	return outageColor
 }
 
 func band(x, width float64, color string) h.Node {
@@ -97,71 +102,6 @@ func ticks(s Scale) (nodes []h.Node) {
 	return append(nodes, h.El("path", h.Attr("d", lines)))
 }
 
-// markClass orders the kinds of events by how much they deserve a label.
-func markClass(kind mark.Kind) (class string, rank int) {
-	switch kind {
-	case mark.Violation:
-		return "fault", 3
-	case mark.Crash, mark.Split, mark.Fault, mark.Pause:
-		return "fault", 2
-	case mark.Heal, mark.Restart, mark.Resume:
-		return "command", 2
-	case mark.Election:
-		return "election", 0
-	}
-	return "command", 1
-}
-
-// marks draws the run's events. Of those that would touch, the most important one is drawn. A label is shown whole or
-// not at all; the tooltip names every event.
-func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
-	const apart = 5 // pixels
-	var shown []*wire.Mark
-	for i := range all {
-		m, last := &all[i], len(shown)-1
-		switch _, rank := markClass(m.Kind); {
-		case !s.Shows(m.At):
-		case last < 0 || s.X(m.At)-s.X(shown[last].At) >= apart:
-			shown = append(shown, m)
-		default:
-			if _, other := markClass(shown[last].Kind); rank >= other {
-				shown[last] = m
-			}
-		}
-	}
-	named := labeled(shown, s)
-	for i, m := range shown {
-		class, _ := markClass(m.Kind)
-		group, x := h.El("g", h.Class(class)), s.X(m.At)
-		top := bandTop - 3
-		if named[i] {
-			group.Add(label(x+5, labelsAt, m.Label))
-			top = 3
-		}
-		group.Add(h.El("path", h.Attr("d", vertical(x, top, bandTop+bandHeight+3))))
-		nodes = append(nodes, group)
-	}
-	return nodes
-}
-
-// labeled chooses the events whose labels fit, starting with the most important and the newest.
-func labeled(shown []*wire.Mark, s Scale) []bool {
-	named := make([]bool, len(shown))
-	var taken []scene.Rect
-	for rank := 3; rank >= 0; rank-- {
-		for i, m := range slices.Backward(shown) {
-			if _, own := markClass(m.Kind); own != rank {
-				continue
-			}
-			box := scene.Rect{X: s.X(m.At), W: labelFont.Width(m.Label) + 11, H: 1}
-			if named[i] = box.X+box.W <= s.Width+6 && !slices.ContainsFunc(taken, box.Overlaps); named[i] {
-				taken = append(taken, box)
-			}
-		}
-	}
-	return named
-}
-
 // forks marks where other branches leave the one that is shown.
 func forks(f *wire.Frame, s Scale) h.Node {
 	path := ""
@@ -189,7 +129,11 @@ func Playhead(t *wire.Timeline, now, drawnEnd int64, s Scale) (nodes []h.Node) {
 	const seam = 4 // covers the rounded end of the band
 	from, to := max(0, s.X(drawnEnd)-seam), min(s.Width, s.X(t.End))
 	if t.End > drawnEnd && to > from && len(t.Spans) > 0 {
-		nodes = h.List(band(from, to-from, fill(t.Spans[len(t.Spans)-1])))
+		color := fill(t.Spans[len(t.Spans)-1])
+		if n := len(t.Outages); n > 0 && t.Outages[n-1].To == t.End {
+			color = outageColor
+		}
+		nodes = h.List(band(from, to-from, color))
 	}
 	return h.List(nodes, h.If(s.Shows(now), h.El("path", h.Class("playhead"),
 		h.Attr("d", vertical(s.X(now), bandTop-3, bandTop+bandHeight+3)))))
@@ -229,8 +173,18 @@ func describe(t *wire.Timeline, at, reach int64) string {
 			parts = append(parts, tr.T("no leader"))
 		}
 	}
+	for _, o := range t.Outages {
+		if o.From <= at && at < o.To && !slices.Contains(parts, o.Why) {
+			parts = append(parts, o.Why)
+		}
+	}
+	const partsMost = 7
 	if m := nearest(t, at, reach); m != nil {
-		parts = append(parts, m.Text)
+		for i := range t.Marks {
+			if other := &t.Marks[i]; other == m || other.At == m.At && len(parts) < partsMost {
+				parts = append(parts, other.Text)
+			}
+		}
 	}
 	return strings.Join(parts, " · ")
 }

@@ -44,8 +44,8 @@ func NewScale(t *wire.Timeline, shown Window, width float64) Scale {
 			s.knots = append(s.knots, knot{to, last.x + math.Log1p(float64(to-last.at)/brief)})
 		}
 	}
-	for i := range t.Marks {
-		extend(t.Marks[i].At)
+	for _, m := range events(t) {
+		extend(m.At)
 	}
 	last := s.knots[len(s.knots)-1].at
 	rest := max(shortestWhole, min(last, 2*second))

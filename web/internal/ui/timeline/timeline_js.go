@@ -93,7 +93,8 @@ func (t *Timeline) Paint(f *wire.Frame) {
 		t.shown = t.scale.Span(p.Now, t.scale.To-t.scale.From)
 		t.scale = NewScale(&f.Timeline, t.shown, t.scale.Width)
 	}
-	next := drawn{t.scale.Window, t.scale.Width, len(f.Timeline.Marks), len(f.Timeline.Spans), len(f.Branches)}
+	next := drawn{t.scale.Window, t.scale.Width, len(f.Timeline.Marks), len(f.Timeline.Spans) + len(f.Timeline.Outages),
+		len(f.Branches)}
 	if now := dom.Now(); !p.Playing || next != t.drawn || now-t.drawnAt > redrawEvery {
 		t.drawn, t.drawnAt, t.drawnEnd = next, now, f.Timeline.End
 		t.env.Paint("tl-run", Draw(f, t.scale))

@@ -80,3 +80,15 @@ func TestIdleTimeLeavesRoomForEvents(t *testing.T) {
 		}
 	}
 }
+
+func TestSimultaneousEventsAndAlarmsAreNamed(t *testing.T) {
+	line := wire.Timeline{End: 9 * oneSecond,
+		Marks:   []wire.Mark{{At: oneSecond, Label: "n1 crashed"}, {At: oneSecond, Label: "n2 crashed"}},
+		Outages: []wire.Outage{{From: 8 * oneSecond, To: 9 * oneSecond, Why: "NOSPACE alarm", Alarm: true}}}
+	drawn := h.HTML(Draw(&wire.Frame{Timeline: line}, NewScale(&line, Window{}, 900)))
+	for _, want := range []string{"n1 crashed, n2 crashed", "NOSPACE alarm", outageColor} {
+		if !strings.Contains(drawn, want) {
+			t.Errorf("%q is missing from %s", want, drawn)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -56,6 +57,12 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 	switch {
 	case whole == "":
 		c.WriteIn(x, middle, width, state, note)
+	case label.Status != "" && box.H >= 34:
+		code = note.In(ink).Heavy()
+		if !c.WriteFirst(x, middle-8, width, code, whole, label.Head+Shortened(label.Tail, code, 0)) {
+			c.WriteIn(x, middle-8, width, strings.TrimSpace(label.Head), code)
+		}
+		c.WriteIn(x, middle+9, width, cmp.Or(state, label.Status), note)
 	case state != "" && box.H >= 34:
 		c.WriteIn(x, middle-8, width, whole, code)
 		c.WriteIn(x, middle+9, width, state, note)

@@ -2,12 +2,10 @@ package cluster
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -89,7 +87,7 @@ func holdings(w *world.World, key string) []scene.Holding {
 		}
 		held, revision := read(m, key)
 		held.Stale = revision != current && (m.Paused() || !inspect.Linked(w, sim.Member(i+1), inspect.Host(w, newest)) ||
-			m.Store().Revision() < settled(w, newest))
+			m.Store().Revision() < readings.RevisionAt(w, newest, w.Now()-readings.Settles))
 		list[i] = held
 	}
 	return list
@@ -106,21 +104,4 @@ func read(m *etcd.Member, key string) (scene.Holding, int64) {
 	}
 	value := readings.Value(kv.Value)
 	return scene.Holding{Text: readings.LastSegment(key) + " = " + value, Value: value}, kv.ModRevision
-}
-
-// settled returns the revision that a member had 100 ms ago. Followers always apply a write a little later than the
-// leader, which is no reason to call them stale.
-func settled(w *world.World, m *etcd.Member) int64 {
-	j, host := w.Journal(), inspect.Host(w, m)
-	skip := sort.Search(int(j.Next()-j.First()), func(i int) bool {
-		r := j.At(j.First() + uint64(i))
-		return r != nil && r.At > w.Now()-100*sim.Millisecond
-	})
-	for seq := j.First() + uint64(skip); seq < j.Next(); seq++ {
-		if r := j.At(seq); r.Kind == journal.AtMember && r.Where == host && r.Member.Kind == etcd.Applied &&
-			r.Member.Revision > 0 {
-			return r.Member.Revision - 1
-		}
-	}
-	return m.Store().Revision()
 }

@@ -243,7 +243,8 @@ func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 		return
 	}
 	doomed := tr.N(r.Doomed, "%d entry will be discarded.", "%d entries will be discarded.", r.Doomed)
-	c.WriteFirst(x, y, width, style.In(picture.Bad), ends+" "+doomed, style.Fit("← "+doomed, width))
+	c.WriteFirst(x, y, width, style.In(picture.Bad), "← "+tr.N(r.Doomed, "Its log ends with %d entry that will be discarded.",
+		"Its log ends with %d entries that will be discarded.", r.Doomed), style.Fit("← "+doomed, width))
 }
 
 func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {

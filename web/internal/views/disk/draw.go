@@ -162,6 +162,8 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) scene.Rect {
 	switch {
 	case percent == 0:
 		label = tr.T("under 1%% of the quota")
+	case percent == 100 && size > m.Quota:
+		label, color = tr.T("just over the quota"), picture.Bad
 	case percent >= 100:
 		color = picture.Bad
 	case percent >= 80:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -46,6 +47,12 @@ func Repairs(w *world.World) (lines []string) {
 			lines = append(lines, "restart "+h.String())
 		}
 	}
+	for _, c := range w.Clients() {
+		if slices.ContainsFunc(w.Console().Controllers(c.Host),
+			func(x *console.Controller) bool { return x.Link != console.LinkOK }) {
+			lines = append(lines, "controller mend --client "+c.Host.String())
+		}
+	}
 	return append(lines, lostWatches(w)...)
 }
 
@@ -60,6 +67,9 @@ func lostWatches(w *world.World) (lines []string) {
 		for _, done := range slices.Backward(w.Commanded()) {
 			if watch, is := done.Command.(script.Watch); is && cmp.Or(string(watch.Client), "c1") == c.Host.String() {
 				watch.Endpoint = script.Name(Host(w, w.Leader()).String())
+				if next := all[len(all)-1].Next; next >= w.Leader().Store().CompactRevision() {
+					watch.Rev = next // so that it misses nothing
+				}
 				lines = append(lines, watch.String())
 				break
 			}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -25,6 +26,7 @@ type Watcher struct {
 	Key     string // one that it watches, unless that is every key or a very long one
 	Count   int
 	Link    Link
+	Member  string  // that serves it, if it watches etcd itself
 	Err     string  // why it was canceled
 	Since   int64   // the first revision that it asked for
 	Before  int64   // where it was before it listed again at Since; 0: it has not
@@ -57,6 +59,11 @@ const (
 	Canceled
 )
 
+// With returns the worse of a client's link and that of one of its programs.
+func (l Link) With(own console.Link) Link {
+	return max(l, [...]Link{console.LinkOK: Online, console.LinkSlow: Slow, console.LinkCut: Offline}[own])
+}
+
 // Commands are the scripts that act on a watcher. Those that do not apply are empty.
 type Commands struct{ Disconnect, Reconnect, SlowDown, SpeedUp, Resume, Stop string }
 
@@ -84,7 +91,7 @@ func Watchers(w *world.World, store *mvcc.Store) (list []Watcher) {
 func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.Store) Watcher {
 	name, id, state := c.Host.String(), text.Decimal(x.ID), readings.Watch(w, c, x)
 	v := Watcher{ID: name + "." + id, Client: name, Count: max(x.Watchers, 1), Subject: subject(x),
-		Select: state.Select, Seen: x.Next - 1}
+		Select: state.Select, Seen: x.Next - 1, Member: state.Member}
 	v.Name = tr.N(v.Count, "watcher %[2]s", "%[1]s watchers on %[2]s", text.Grouped(int64(v.Count)), name)
 	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, readings.Members(w))
 	if key := x.Request.Key; key > mvcc.FromKey && len(key) < 200 {
@@ -231,6 +238,9 @@ func (v *Watcher) Actions() action.Menu {
 
 // LinkText names the state of the watcher's connection.
 func (v *Watcher) LinkText() string {
+	if v.Link == Online && v.Member != "" {
+		return tr.T("connected to %s", v.Member)
+	}
 	return [...]string{Online: tr.T("connected"), Slow: tr.T("slow network"), Paused: tr.T("paused"),
 		Offline: tr.T("disconnected"), Reconnecting: tr.T("reconnecting"), Canceled: tr.T("watch canceled")}[v.Link]
 }
@@ -240,6 +250,8 @@ func (v *Watcher) Status() string {
 	switch {
 	case v.Gone:
 		return tr.T("missed history")
+	case v.Link == Canceled && v.Missing > 0 && v.Missing < CountedMost:
+		return tr.N(v.Missing, "canceled; missed %d event", "canceled; missed %d events", v.Missing)
 	case v.Missing >= CountedMost:
 		return tr.T("%s+ events behind", text.Grouped(CountedMost))
 	case v.Missing > 0:

@@ -84,9 +84,9 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 		}
 	}
 	g.dropEmptyColumns(m)
-	g.width = min(room/float64(g.cells()), 130)
+	g.width = min(room/float64(g.cells()), 170)
 	slices.SortStableFunc(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
-	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 84, 1.1*g.width)
+	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 112, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	if c.Figure != nil {
 		g.width = min(g.width, 96)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -41,7 +42,7 @@ func (m *Model) offer(c *picture.Canvas) {
 			command = "kubectl create deployment web --image=nginx"
 		}
 		if n != m.Wanted {
-			sizes = append(sizes, item(tr.N(n, "%d pod", "%d pods", n), command+" --replicas="+strconv.Itoa(n)))
+			sizes = append(sizes, item(tr.N(n, "%d pod", "%d pods", n), command+" --replicas="+strconv.Itoa(n)+m.serverFlag(f)))
 		}
 	}
 	first := action.Control{Label: tr.T("Scale"), Action: action.Menu{Title: cmp.Or(m.Deployment, "web"), Items: sizes}}
@@ -51,7 +52,8 @@ func (m *Model) offer(c *picture.Canvas) {
 	} else if !m.complete() {
 		first = item(tr.T("Start the control plane"), "controlplane start")
 	}
-	remove, repairs := item(tr.T("Delete a pod"), "kubectl delete pod "+m.Pod+" --wait=false"), slices.Clone(m.Log.Repairs)
+	remove := item(tr.T("Delete a pod"), "kubectl delete pod "+m.Pod+" --wait=false"+m.serverFlag(f))
+	repairs := slices.Clone(m.Log.Repairs)
 	first.Primary, remove.Disabled = true, m.Pod == ""
 	for i := range m.Components {
 		if repair := m.Components[i].Repair; repair != "" && !slices.Contains(repairs, repair) {
@@ -167,10 +169,33 @@ func (m *Model) componentMenu(f *wire.Frame, c *Component) action.Menu {
 	if c.Link == inspect.Canceled {
 		return action.Menu{Title: name, Items: []action.Control{item(tr.T("Restart"), c.Repair)}}
 	}
-	items := []action.Control{item(tr.T("Crash"), c.Crash), item(tr.T("Pause"), c.Pause)}
-	if c.Pause == "" {
+	do := func(label, verb string) action.Control { return item(label, "controller "+verb+c.Which) }
+	items := []action.Control{do(tr.T("Crash"), "remove"), do(tr.T("Pause"), "pause"),
+		do(tr.T("Slow down its network"), "slow"), do(tr.T("Cut off"), "cut")}
+	if c.Repair != "" {
 		items[1] = item(tr.T("Resume"), c.Repair)
 	}
-	return action.Menu{Title: name,
-		Items: append(items, linkItems(f, m.sharing(c.Client), c.Client, c.Server)...)}
+	switch {
+	case cut(f, c.Client, c.Server) || slowed(f, c.Client, c.Server):
+		items = append(items[:2], linkItems(f, m.sharing(c.Client), c.Client, c.Server)...)
+	case c.Own == console.LinkSlow:
+		items[2] = do(tr.T("Restore its network"), "mend")
+	case c.Own == console.LinkCut:
+		items[3] = do(tr.T("Reconnect"), "mend")
+	}
+	for i := range f.Servers {
+		if server := f.Servers[i].Name; server != c.Server {
+			items = append(items, item(tr.T("Restart it with API server %s", server), "controller remove"+c.Which,
+				c.Start+" --server "+server))
+		}
+	}
+	return action.Menu{Title: name, Items: items}
+}
+
+// serverFlag points kubectl at an API server that works, if its usual one does not.
+func (m *Model) serverFlag(f *wire.Frame) string {
+	if i := slices.IndexFunc(f.Servers, func(s wire.Server) bool { return m.serverTrouble(&s) == "" }); i > 0 {
+		return " --server=https://" + f.Servers[i].Name + ":6443"
+	}
+	return ""
 }

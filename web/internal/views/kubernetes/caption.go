@@ -70,7 +70,7 @@ func (m *Model) outage(servers []wire.Server) (caption picture.Caption) {
 		}
 	}
 	if caption.Bad = true; len(servers) > 1 {
-		caption.Next = tr.T("The simulator has no load balancer, so clients don't move to another API server.")
+		caption.Next = tr.T("The simulator has no load balancer. Select a component to move it to another API server.")
 	}
 	return caption
 }
@@ -122,7 +122,7 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	case p.current < stages && !p.failed:
 		c.Caption = picture.Caption{Text: tr.Lookup(stageTexts[p.current][0]), Next: tr.Lookup(stageTexts[p.current][1])}
 		if p.obstacle != "" {
-			c.Caption.Next = tr.T("It is held up (%s). Running pods are not affected.", p.obstacle)
+			c.Caption.Next = tr.T("A fault is in the way (%s).", p.obstacle) + " " + state
 		}
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,

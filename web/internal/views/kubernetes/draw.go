@@ -231,9 +231,10 @@ func (m *Model) drawNode(c *picture.Canvas, n *Node, box scene.Rect, p *progress
 // drawPods draws each pod if there is room, and otherwise counts them.
 func (n *Node) drawPods(c *picture.Canvas, box scene.Rect) {
 	var slots []scene.Rect
-	for _, row := range down(box, max(int(box.H/38), 1), 4) {
-		row.H = min(row.H, 50)
-		slots = append(slots, across(row, max(int(box.W/84), 1), 6)...)
+	columns := max(int(box.W/96), 1)
+	for _, row := range down(box, max(min(int(box.H/38), (n.Total+columns-1)/columns), 1), 4) {
+		row.H = min(row.H, 54)
+		slots = append(slots, across(row, columns, 6)...)
 	}
 	if n.Total > min(len(slots), len(n.Pods)) {
 		state := tr.T("all Running")

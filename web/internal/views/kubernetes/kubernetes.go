@@ -155,10 +155,9 @@ func (m *Model) readDeployments(store *mvcc.Store) {
 	}
 }
 
-// replicas reads spec.replicas from a stored object, in which the spec comes before the status.
+// replicas reads spec.replicas from a stored object.
 func replicas(object string) (n int, ok bool) {
-	_, rest, _ := strings.Cut(object, `"replicas":`)
-	n, err := strconv.Atoi(rest[:max(strings.IndexAny(rest, ",}"), 0)])
+	n, err := strconv.Atoi(readings.Field(object, "replicas"))
 	return n, err == nil
 }
 

@@ -140,11 +140,14 @@ func stores(w *world.World, key string) []Store {
 
 // Component is a controller manager, a scheduler or a kubelet that has been started.
 type Component struct {
-	Part                 Part
-	Nodes                []string
-	Client, Server       string
-	Link                 inspect.Link // Canceled: its process has ended
-	Crash, Pause, Repair string       // commands
+	Part           Part
+	Nodes          []string
+	Client, Server string
+	Link           inspect.Link // Canceled: its process has ended
+	Own            console.Link // the part of Link that it does not share with its client
+	Which          string       // the arguments that name it in a command
+	Start          string       // the command that starts another like it, without --server
+	Repair         string       // the command that resumes or restarts it
 
 	number uint32
 }
@@ -163,9 +166,10 @@ func components(w *world.World) (list []Component) {
 		for i, x := range w.Console().Controllers(h) {
 			which := " " + text.Decimal(x.ID) + " --client " + h.String()
 			c := Component{Part: partNamed[x.Kind().String()], Nodes: x.Nodes(), Client: h.String(), Server: x.Server.String(),
-				Crash: "controller remove" + which, Pause: "controller pause" + which, number: programs[i].Number}
-			if c.Link, _ = inspect.Connection(w, h, x.Server, []sim.Host{x.Server}); x.Paused {
-				c.Link, c.Pause, c.Repair = inspect.Paused, "", "controller resume"+which
+				Own: x.Link, Which: which, Start: startCommand(w, x, h), number: programs[i].Number}
+			c.Link, _ = inspect.Connection(w, h, x.Server, []sim.Host{x.Server})
+			if c.Link = c.Link.With(x.Link); x.Paused {
+				c.Link, c.Repair = inspect.Paused, "controller resume"+which
 			}
 			if x.Works() && c.Link <= inspect.Slow {
 				list = append(list, c)
@@ -191,6 +195,22 @@ func components(w *world.World) (list []Component) {
 		}
 	}
 	return list
+}
+
+func startCommand(w *world.World, x *console.Controller, client sim.Host) string {
+	start := script.ControllerAdd{Kind: x.Kind().String(), Nodes: cmp.Or(strings.Join(x.Nodes(), ","), script.Nodes)}
+	for _, done := range w.Commanded() {
+		switch c := done.Command.(type) {
+		case script.ControllerAdd:
+			if c.Kind == start.Kind && c.Nodes == start.Nodes {
+				start = c
+			}
+		case script.ControlPlaneStart:
+			start.Reports = script.Reports(x.Kind().Reportable(actors.Reports(c.Reports)))
+		}
+	}
+	start.Flagged = script.Flagged{Client: script.Name(client.String())}
+	return start.String()
 }
 
 // find returns the component for a part, or nil. A kubelet has to be that of a node, unless the node is "".

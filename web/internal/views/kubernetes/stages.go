@@ -96,9 +96,11 @@ func (m *Model) obstacle(f *wire.Frame, s Stage) string {
 	case Placed:
 		check("scheduler", find(m.Components, Scheduler, ""))
 	case Runs:
+		stuck := map[string][]string{} // nodes, by their trouble
 		for _, n := range m.Nodes {
-			if n.Running < n.Total {
-				check(tr.T("kubelet on %s", n.Name), find(m.Components, Kubelet, n.Name))
+			if c := find(m.Components, Kubelet, n.Name); n.Running < n.Total {
+				stuck[c.trouble()] = append(stuck[c.trouble()], n.Name)
+				check(strings.Join(stuck[c.trouble()], ", "), c)
 			}
 		}
 	default:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -39,7 +40,7 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 		switch all[e] = r; {
 		case cut(f, e.from, host) || !up:
 			c.Lines(picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true}, r)
-		case slowed(f, e.from, host):
+		case slowed(f, e.from, host) || color == picture.Slow:
 			c.Lines(picture.Paint{Stroke: picture.Slow, Width: 2}, r)
 		default:
 			whole = append(whole, func() { c.Lines(paint, r) })
@@ -70,8 +71,11 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 		}
 		watches := func(part Part, node string, card scene.Rect) {
 			if x := find(m.Components, part, node); x != nil && x.Server == name {
-				r := l.toCard(i, card)
-				connect(ends{from: name, to: cardOf(part, node)}, x.Client, r, picture.Watch, up)
+				r, color := l.toCard(i, card), picture.Watch
+				if x.Own == console.LinkSlow {
+					color = picture.Slow
+				}
+				connect(ends{from: name, to: cardOf(part, node)}, x.Client, r, color, up && x.Own != console.LinkCut)
 				if part == Kubelet { // The messages of a kubelet for several nodes stay on the bus.
 					all[ends{from: name, to: cardOf(part, "")}] = r[:len(r)-1]
 				}

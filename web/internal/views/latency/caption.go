@@ -1,6 +1,8 @@
 package latency
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -30,12 +32,17 @@ func (m *Model) describe(c *picture.Canvas) {
 	case w.Request != 0 && !w.Done:
 		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, duration(w.Took)),
 			Next: tr.T("It gets its reply after a majority has the write on disk.")}
+	case m.Failed > 1:
+		c.Caption = picture.Caption{Bad: true, Next: cmp.Or(w.Err, tr.T("The charts show only the writes that succeeded.")),
+			Text: tr.T("In the last second, %s writes failed and %s succeeded.", text.Grouped(int64(m.Failed)),
+				text.Grouped(int64(m.PerSecond)))}
 	case w.Err != "":
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		ofAll = true
 		c.Caption = picture.Caption{Next: hint,
-			Text: tr.T("Writes complete at %s/s. For the recent ones, p50 is %s and p99 is %s.",
+			Text: tr.N(m.PerSecond, "%s write completed in the last second. p50 is %s and p99 is %s.",
+				"%s writes completed in the last second. p50 is %s and p99 is %s.",
 				text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
 	case w.heldUp():
 		c.Caption = picture.Caption{Next: tr.T("The leader can't act on a commit until its own fsync ends."),
@@ -47,7 +54,11 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if m.Count > 1 {
-		summary += " " + tr.T("Longest step: %s", resourceNames()[m.bottleneck()]) + "."
+		cause := tr.T("Longest step: %s", resourceNames()[m.bottleneck()])
+		if m.Slowest != "" {
+			cause = m.slowestText()
+		}
+		summary += " " + cause + "."
 		if c.Text += " " + summary; ofAll {
 			c.Text = summary
 		}

@@ -44,7 +44,11 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+16, summaryHeight+20
 	}
 	m.drawHistogram(c, left)
-	m.drawSpent(c, right)
+	if m.Slowest != "" {
+		m.drawMedians(c, right)
+	} else {
+		m.drawSpent(c, right)
+	}
 	c.Reach(right.Y + right.H)
 }
 
@@ -52,6 +56,9 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 func duration(micros int64) string {
 	if micros >= 10_000 && micros < 100_000 {
 		return text.Decimal(micros/1000) + "." + text.Decimal(micros%1000/100) + " ms"
+	}
+	if micros >= 1_000_000 { // Span rounds down, which would turn nearly all of a 5 s timeout into 4.9 s.
+		micros += 50_000
 	}
 	return text.Span(micros)
 }
@@ -67,6 +74,9 @@ func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 		return picture.Paint{Fill: picture.Data}, picture.OnData, []string{tr.T("reply")}
 	case Unanswered:
 		return picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad}, picture.Bad, []string{tr.T("no response")}
+	case Leaderless:
+		return picture.Paint{Fill: picture.SlowSoft, Stroke: picture.Slow}, ink,
+			[]string{tr.T("waits for a leader"), tr.T("no leader")}
 	case Fsync:
 		return picture.Paint{Fill: picture.Disk}, picture.Panel, []string{tr.T("write to disk (fsync)"), "fsync"}
 	case DiskQueue:
@@ -113,7 +123,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}
-	about := tr.T("A write waits for a quorum of disks, for the leader's, and for that of the member it was sent to.")
+	about := tr.T("The client gets its reply once a quorum of members has the write on disk.")
 	if w.Connected > 0 {
 		about += " " + tr.T("Not shown: %s to connect.", duration(w.Connected))
 	}
@@ -137,7 +147,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 			gutter, names[0], names[1] = 56, tr.T("client"), tr.T("leader")
 		}
 	}
-	top, height := box.Y+22, min(max((box.H-48)/float64(len(hosts)), 24), 64)
+	top, height := box.Y+22, min(max((box.H-48)/float64(len(hosts)), 24), 88)
 	bottom := top + height*float64(len(hosts))
 	axis := picture.Axis{High: w.span(), Start: box.X + gutter, End: box.X + box.W}
 	ticks := axis.Ticks(72)
@@ -155,6 +165,8 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 				note := tr.T("has not received it")
 				if !c.Frame.Members[inspect.MemberNumber(host)-1].Up {
 					note = tr.T("down")
+				} else if host == w.Receiver {
+					note = tr.T("received it, but did not add it to the log")
 				}
 				c.WriteIn(axis.Start+4, row.Y+height/2, axis.End-axis.Start, note, picture.Small.Haloed())
 			}
@@ -203,7 +215,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 				tr.T("not needed")}, names...)
 		}
 		b.From, free = max(b.From, free), max(free, b.To)
-		thickness := min(row.H-4, 38)
+		thickness := min(row.H-4, max(38, 0.6*row.H))
 		box := scene.Rect{X: axis.At(b.From), Y: row.Y + (row.H-thickness)/2, W: axis.At(b.To) - axis.At(b.From) - 1,
 			H: thickness}
 		if box.W <= 0 {

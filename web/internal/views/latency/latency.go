@@ -47,8 +47,16 @@ type Model struct {
 	SlowDisks  []string
 	Slowest    string // a member whose clients wait far longer than the others, if there is one
 	SlowestP50 int64
+	Medians    []Median
+	Failed     int // writes that failed or timed out in the last second
 
 	traced inspect.Moment // when Write was made
+}
+
+// Median is the median latency of the writes that were sent to a member.
+type Median struct {
+	Member string
+	Took   int64
 }
 
 // Bucket counts the writes that took more than From and at most To.
@@ -85,6 +93,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
+	m.Failed = recentFailures(w)
 	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
 		m.Count = 0
 	}
@@ -167,7 +176,7 @@ func lastTuned(w *world.World, before sim.Time) sim.Time {
 
 // findSlowest compares the members by the median latency of the writes that were sent to them.
 func (m *Model) findSlowest(w *world.World, since sim.Time) {
-	const enough, farLonger = 3, 5
+	const enough = 3
 	history, took := w.Observer().History(), make([][]sim.Time, len(w.Members()))
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
 		history.Ref(i).Return >= since; i-- {
@@ -175,10 +184,33 @@ func (m *Model) findSlowest(w *world.World, since sim.Time) {
 			took[op.Endpoint.Number()-1] = append(took[op.Endpoint.Number()-1], op.Return-op.Call)
 		}
 	}
-	m.Slowest, m.SlowestP50 = "", farLonger*m.P50
+	m.Slowest, m.SlowestP50, m.Medians = "", 0, nil
 	for i, list := range took {
-		if slices.Sort(list); len(list) >= enough && int64(list[len(list)/2]) > m.SlowestP50 {
-			m.Slowest, m.SlowestP50 = sim.Member(i+1).String(), int64(list[len(list)/2])
+		if slices.Sort(list); len(list) >= enough {
+			m.Medians = append(m.Medians, Median{sim.Member(i + 1).String(), int64(list[len(list)/2])})
 		}
 	}
+	for _, median := range m.Medians {
+		if median.Took > max(m.SlowestP50, farLonger*m.fastest()) {
+			m.Slowest, m.SlowestP50 = median.Member, median.Took
+		}
+	}
+}
+
+// farLonger is the factor by which a member has to be slower than the fastest to stand out.
+const farLonger = 5
+
+func (m *Model) fastest() int64 {
+	return slices.MinFunc(m.Medians, func(a, b Median) int { return cmp.Compare(a.Took, b.Took) }).Took
+}
+
+// recentFailures counts the writes that have failed or timed out in the last second.
+func recentFailures(w *world.World) (n int) {
+	history := w.Observer().History()
+	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > w.Now()-sim.Second; i-- {
+		if op := history.Ref(i); op.Err != "" && op.Request.Changes() {
+			n++
+		}
+	}
+	return n
 }

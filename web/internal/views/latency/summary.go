@@ -77,11 +77,7 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")
 	}
-	title := tr.T("Longest step: %s", names[worst])
-	if m.Slowest != "" {
-		title, about = m.slowestText(), tr.T("The others are much faster, and have these steps:")
-	}
-	box = c.Heading(box, title, about)
+	box = c.Heading(box, tr.T("Longest step: %s", names[worst]), about)
 	gutter, height := min(150, box.W/2), min(box.H/(resources+2), 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {
@@ -92,12 +88,32 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		if resource == worst {
 			style = picture.Strong.Sized(13)
 		}
-		c.BeginAt("spent "+names[resource], box.X, y)
-		c.WriteIn(box.X, y, gutter-6, names[resource], style)
-		c.Box(scene.Rect{X: axis.Start, Y: y - 8, W: axis.At(spent) - axis.Start, H: 16}, 3, picture.Paint{Fill: color})
-		c.WriteIn(axis.At(spent)+6, y, box.X+box.W-axis.At(spent)-6, duration(spent), style)
+		drawAmount(c, box, axis, y, names[resource], spent, style, color)
 	}
 	m.drawTotals(c, picture.Below(box, box.Y+resources*height+2), gutter)
+}
+
+// drawMedians compares the writes by the member that they were sent to.
+func (m *Model) drawMedians(c *picture.Canvas, box scene.Rect) {
+	box = c.Heading(box, m.slowestText(), tr.T("The median latency, by the member that the client sent the write to."))
+	height := min(box.H/float64(len(m.Medians)), 44)
+	axis := picture.Axis{High: m.SlowestP50, Start: box.X + 64, End: box.X + box.W - 62}
+	for i, median := range m.Medians {
+		style, color := picture.Note, picture.Data
+		if median.Took > farLonger*m.fastest() {
+			style, color = picture.Strong.Sized(13), picture.Slow
+		}
+		drawAmount(c, box, axis, box.Y+(float64(i)+0.5)*height, tr.T("via %s", median.Member), median.Took, style, color)
+	}
+}
+
+func drawAmount(c *picture.Canvas, box scene.Rect, axis picture.Axis, y float64, name string, micros int64,
+	style picture.Style, color picture.Color) {
+	end := axis.At(micros)
+	c.BeginAt("spent "+name, box.X, y)
+	c.WriteIn(box.X, y, axis.Start-box.X-6, name, style)
+	c.Box(scene.Rect{X: axis.Start, Y: y - 7, W: end - axis.Start, H: 14}, 3, picture.Paint{Fill: color})
+	c.WriteIn(end+6, y, box.X+box.W-end-6, duration(micros), style)
 }
 
 // drawTotals relates the steps to the histogram, which counts the writes sent to any member.
@@ -113,9 +129,7 @@ func (m *Model) drawTotals(c *picture.Canvas, box scene.Rect, gutter float64) {
 		}
 	}
 	row(tr.T("total via the leader"), m.Direct)
-	if m.Slowest == "" {
-		row(tr.T("total via a follower"), m.Forwarded)
-	}
+	row(tr.T("total via a follower"), m.Forwarded)
 }
 
 func (m *Model) slowestText() string {

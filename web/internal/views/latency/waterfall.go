@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
 
@@ -21,6 +22,7 @@ type Waterfall struct {
 	Sent      int64 // on the run's clock
 	OfLoad    bool
 	Leader    string
+	Receiver  string // the member that the request has reached
 	Bars      []Bar
 	Committed int64 // 0: not yet
 	Applied   int64 // when the leader acted on the commit; 0: not yet
@@ -56,6 +58,7 @@ const (
 	Reply
 	Busy // the entry is committed, but the leader has to finish an fsync of later ones
 	Unanswered
+	Leaderless // the member holds the request until it knows a leader
 )
 
 const (
@@ -179,6 +182,10 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	if i := t.find(op.Request.Client, Request); t.Err != "" && i >= 0 && t.find(op.Request.Client, Reply) < 0 {
 		t.Bars = append(t.Bars, Bar{t.Client, Unanswered, max(t.Bars[i].From, t.Bars[i].To), t.Took})
 	}
+	if t.Done {
+		t.end(op.Endpoint, Leaderless, op.Return)
+		t.end(op.Endpoint, Forward, op.Return)
+	}
 	t.omitConnection()
 	return t.Waterfall
 }
@@ -215,14 +222,14 @@ func entryOf(w *world.World, request, from uint64) raft.Index {
 			return r.Member.Index
 		}
 	}
-	var decoder etcd.Twins
-	for _, m := range w.Members() {
-		if !m.Up() || !m.Leads() {
-			continue
+	for _, m := range w.Members() { // The leader that appended it may have stepped down or crashed.
+		last, _ := m.Directory().WAL().Synced()
+		if m.Up() {
+			last = m.Node().LastIndex()
 		}
-		for i := m.Applied() + 1; i <= min(m.Node().LastIndex(), m.Applied()+searchedMost); i++ {
-			if e, ok := m.Node().EntryAt(i); ok && e.Type == raft.EntryNormal && len(e.Data) > 0 {
-				if id, _, err := decoder.Decode(&e); err == nil && id == request {
+		for i := m.Applied() + 1; i <= min(last, m.Applied()+searchedMost); i++ {
+			if e, ok := readings.EntryAt(m, i); ok && e.Type == raft.EntryNormal && len(e.Data) > 0 {
+				if id, _, err := readings.DecodeEntry(&e); err == nil && id == request {
 					return i
 				}
 			}
@@ -254,7 +261,10 @@ func (t *tracer) atMember(r *journal.Record) {
 	e := &r.Member
 	covers := func(first, last raft.Index) bool { return t.entry != 0 && first <= t.entry && t.entry <= last }
 	switch {
+	case e.Kind == etcd.AwaitsLeader && e.Request == t.Request:
+		t.begin(r.Where, Leaderless, r.At)
 	case e.Kind == etcd.Proposed && e.Request == t.Request && t.Leader == "":
+		t.end(r.Where, Leaderless, r.At)
 		t.begin(r.Where, Forward, r.At)
 	case e.Kind == etcd.SyncStarted && e.Index != 0 && covers(e.Index, e.Last):
 		t.end(r.Where, DiskQueue, r.At)
@@ -309,6 +319,9 @@ func (t *tracer) sent(r *journal.Record) {
 func (t *tracer) landed(r *journal.Record) {
 	if i, ok := t.inFlight[r.Packet.ID]; ok {
 		t.Bars[i].To = int64(r.At - t.op.Call)
+		if t.Bars[i].Step == Request && r.Kind == journal.Received {
+			t.Receiver = r.Packet.To.String()
+		}
 		if t.Bars[i].Step == Append && r.Kind == journal.Received {
 			t.begin(r.Packet.To, DiskQueue, r.At)
 		}

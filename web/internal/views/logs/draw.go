@@ -55,9 +55,6 @@ func (m *Model) describe(c *picture.Canvas) {
 			c.Caption.Text, c.Caption.Next = tr.T("There has been no warning for %s.", text.Span(m.Quiet)), c.Caption.Text
 		}
 	}
-	if inspect.Leader(c.Frame) == nil && inspect.Loaded(c.Frame) {
-		c.Caption.Next = tr.T("There is no leader. Under load, the lines that say so are buried among failed requests.")
-	}
 	c.Text = c.Caption.Text
 	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
 		c.Text += " " + m.label(row) + "."
@@ -174,6 +171,11 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 		x, y = box.X+8, y+17
 	}
 	right := box.X + box.W - 8
+	if row.Repeats > 0 {
+		count, style := strconv.Itoa(row.Repeats+1)+"×", mono.Heavy().In(picture.Bad)
+		c.Write(x, y, count, style)
+		x += style.Width(count) + 8
+	}
 	message := mono.Fit(m.withNames(row.Message), right-x)
 	c.Write(x, y, message, mono)
 	if x += mono.Width(message) + 14; right-x > 90 {

@@ -59,6 +59,7 @@ type Row struct {
 	Message, Detail string
 	Text            string // the whole line, if it is chosen
 	Count           int    // of its kind, in Frequent
+	Repeats         int    // as in place
 }
 
 // The settings.
@@ -89,7 +90,8 @@ func (m *Model) Adjust(a action.Adjust) {
 // place is where a line is in its member's log.
 type place struct {
 	*etcd.LogLine
-	index int
+	index   int
+	repeats int // how many similar lines just before it are left out
 }
 
 func (p place) id() string { return p.Host.String() + "." + strconv.Itoa(p.index) }
@@ -104,7 +106,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if m.Member < 0 || m.Member > len(m.Members) {
 		m.Member = 0
 	}
-	lines := m.filtered(w)
+	all := m.filtered(w)
+	lines := folded(all)
 	end := m.windowEnd(lines)
 	start := max(end-rowsMost, 0)
 	m.Rows, m.Older, m.Newer = m.Rows[:0], start, len(lines)-end
@@ -116,9 +119,9 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		m.Quiet = min(m.Quiet, int64(w.Now())-row.At)
 	}
 	if m.choose != "" {
-		if i := slices.IndexFunc(lines, func(p place) bool { return p.id() == m.choose }); i >= 0 {
-			row := rowOf(lines[i])
-			row.Text, m.Chosen = lines[i].String(), &row
+		if i := slices.IndexFunc(all, func(p place) bool { return p.id() == m.choose }); i >= 0 {
+			row := rowOf(all[i])
+			row.Text, m.Chosen = all[i].String(), &row
 		}
 		m.choose = ""
 	}
@@ -130,12 +133,27 @@ func (m *Model) filtered(w *world.World) (lines []place) {
 		log := w.LogOf(sim.Member(n))
 		for i := log.First(); i < log.Len() && (m.Member == 0 || m.Member == n); i++ {
 			if line := log.Ref(i); m.passes(line) {
-				lines = append(lines, place{line, i})
+				lines = append(lines, place{LogLine: line, index: i})
 			}
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b place) int { return cmp.Compare(a.At, b.At) })
 	return lines
+}
+
+// folded keeps only the last line of each burst of a member's warning, which under load would bury all other lines.
+func folded(lines []place) (kept []place) {
+	const gap = 200 * sim.Millisecond
+	for _, p := range lines {
+		for i := len(kept) - 1; i >= 0 && p.At-kept[i].At < gap && p.Kind.Level() > etcd.LogInfo; i-- {
+			if last := kept[i]; last.Host == p.Host && last.Kind == p.Kind && (last.At < p.At || last.repeats > 0) {
+				p.repeats, kept = last.repeats+1, slices.Delete(kept, i, i+1)
+				break
+			}
+		}
+		kept = append(kept, p)
+	}
+	return kept
 }
 
 // windowEnd applies any scrolling, and returns the position after the last line to show. The window ends at an
@@ -175,7 +193,7 @@ func frequent(lines []place) (rows []Row) {
 		if i < 0 {
 			i, rows = len(rows), append(rows, rowOf(p))
 		}
-		rows[i].Count++
+		rows[i].Count += 1 + p.repeats
 	}
 	slices.SortStableFunc(rows, func(a, b Row) int { return b.Count - a.Count })
 	return rows
@@ -187,7 +205,7 @@ var telling = []string{"took", "duration", "time spent", "exceeded-duration", "c
 
 func rowOf(p place) Row {
 	row := Row{ID: p.id(), At: int64(p.At), Since: int64(p.Since), Record: p.Record, Member: p.Host.Number(), Kind: p.Kind,
-		Message: p.Message}
+		Message: p.Message, Repeats: p.repeats}
 	fields, _ := json.Parse("{" + strings.TrimPrefix(p.Fields, ",") + "}") // without fields, the row has no detail
 	for _, name := range telling {
 		if value := strings.TrimSpace(fields.Get(name).Text); value != "" {

@@ -176,6 +176,9 @@ func (m *Model) describe(c *picture.Canvas) {
 			c.Caption.Next = tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
 		}
 	}
+	if len(m.Alerts) > 0 { // Its metric may be on another dashboard.
+		c.Caption.Next = m.Alerts[max(slices.IndexFunc(m.Alerts, func(a readings.Alert) bool { return a.Firing }), 0)].Text
+	}
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}

@@ -96,8 +96,8 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 		noteInk, label, command = picture.Bad, tr.T("Resume %s", member.Name), "resume "
 	case slices.Contains(m.Voters, member.Name) && !slices.Contains(m.Connected, member.Name):
 		paint.Stroke, paint.Fill, note, noteInk = picture.Bad, picture.BadSoft, tr.T("isolated"), picture.Bad
-	case member.Role == wire.RoleCandidate || member.Role == wire.RolePreCandidate:
-		note = tr.T("electing")
+	case member.Role == wire.RolePreCandidate && room < picture.Body.Width(note)+2:
+		note = tr.T("pre-vote")
 	case member.Role == wire.RoleLeader:
 		paint.Fill, ink = picture.Leader, picture.OnLeader
 	}

@@ -103,6 +103,7 @@ func TestACommandIsStuckAtThePartThatIsBroken(t *testing.T) {
 		{"API server a1", "Crash", "Request", "failed"}, {"kubectl", "Cut off", "Request", "cut off"},
 		{"n1", "Cut off", "Request", "no etcd"}, {"Controller manager", "Crash", "Controller", "down"},
 		{"Scheduler", "Pause", "Scheduler", "paused"}, {"node2", "Crash", "Kubelet", "down"},
+		{"node2", "Cut off", "Kubelet", "node2: cut off"}, {"Scheduler", "Cut off", "Scheduler", "cut off"},
 	} {
 		u := openPage(t, "kubernetes")
 		u.click("Start Kubernetes")
@@ -130,7 +131,21 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
 		{"latency", slow, "Writes sent to n2 take", "Longest step"},
 		{"latency", outage, "no response", "p50"},
+		{"latency", outage, "waits for a leader 5.0 s", "has not received"},
+		{"latency", outage, "100 writes failed and 0 succeeded", "4.9 s"},
+		{"latency", "crash n1\ncrash n2\nload 1/s\nrun 5500ms", "leader n3", "forward to the leader"},
+		{"cluster", outage, "Quorum is lost", "the request has to wait"},
+		{"latency", slow, "via n2", "leader's disk"},
 		{"sequence", outage, "n2 · down", "n2 · follower"},
+		{"sequence", outage, "n3 · pre-candidate", "n3 · follower"},
+		{"quorum", outage, "pre-candidate", "electing"},
+		{"sequence", outage, "error after 7.0 s (put /load/", "etcdserver:"},
+		{"sequence", "load 500/s\nrun 1s\ndisk n2 slow 1000\nrun 200ms", "ms fsync", "stalled"},
+		{"logs", outage, "is starting a new election", "No warnings"},
+		{"watches", split, "canceled; missed 5 events", "…"},
+		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s", "4 of 4 ready", "Pending"},
+		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s\ncontroller cut --client c3\n" +
+			"kubectl scale deployment web --replicas=6\nrun 3s", "node2, node3: cut off", "node1, node2"},
 		{"kubernetes", "crash n2\n" + action.KubernetesExample(3), "Its log ends at entry", "not started"},
 	} {
 		u := openPage(t, "quorum")
@@ -147,4 +162,77 @@ func TestRepairAllRestartsAWatchThatLostItsLeader(t *testing.T) {
 	u.run("split n1,n2 | n3\nrun 8s")
 	u.click("Repair all")
 	u.sees("watch image at revision")
+}
+
+func TestACanceledWatchResumesWithoutAGap(t *testing.T) {
+	u := openPage(t, "watches")
+	u.run("split n1,n2 | n3\nrun 4s\nload off --client c2\nput image last --endpoint n1\nrun 4s")
+	for _, c := range u.draw(desktop).Controls {
+		if c.Primary != (c.Label == "Reconnect") {
+			t.Errorf("%s: highlighted is %v", c.Label, c.Primary)
+		}
+	}
+	u.click("Reconnect")
+	u.sees("image=last")
+}
+
+func TestAStaleMemberIsNotHealthy(t *testing.T) {
+	u := openPage(t, "cluster")
+	u.run("split n1 | n2,n3\nrun 4s")
+	if u.send(wire.Action{Kind: wire.Do, Text: "heal"}); header.Verdict(u.frame) != "Degraded" {
+		t.Errorf("the cluster is %s before n1 has caught up", header.Verdict(u.frame))
+	}
+	if u.run("run 500ms"); header.Verdict(u.frame) != "Healthy" {
+		t.Errorf("the cluster stays %s", header.Verdict(u.frame))
+	}
+}
+
+func TestOneNodeCanLoseItsNetworkAlone(t *testing.T) {
+	for _, fault := range []string{"Cut off", "Slow down"} {
+		u := openPage(t, "kubernetes")
+		u.click("Start Kubernetes")
+		u.click("node2", fault)
+		u.run("kubectl scale deployment web --replicas=6\nrun 50ms")
+		if got := textOf(shapeOf(u.draw(desktop), "stage Kubelet")); !strings.Contains(got, "node2: ") {
+			t.Errorf("after %s, the stage says %s", fault, got)
+		}
+		if u.run("run 5s"); fault == "Cut off" {
+			u.sees("5 of 6 pods are running")
+		}
+		u.click("Repair all")
+		u.run("run 10s")
+		u.sees("6 of 6 pods are running")
+	}
+}
+
+func TestComponentsMoveToAnotherAPIServer(t *testing.T) {
+	for _, start := range []string{action.KubernetesExample(3), "controlplane start --events --register-nodes"} {
+		u := openPage(t, "kubernetes")
+		u.run(start + "\napiserver add\nrun 5s\ncrash a1")
+		parts := []string{"Controller manager", "Scheduler", "node1"}
+		if strings.Contains(start, "node2") {
+			parts = append(parts, "node2", "node3")
+		}
+		for _, part := range parts {
+			u.click(part, "Restart it with API server a2")
+		}
+		u.click("Scale", "6 pods")
+		u.sees("6 of 6 pods are running")
+	}
+}
+
+func TestTheTimelineShowsWhenWritesCouldNotSucceed(t *testing.T) {
+	for fault, why := range map[string]string{"crash n1\ncrash n2": "no quorum", "split n3 | n1,n2": "no quorum",
+		"disk all stall": "stalled disk", "pause n3": "no leader", "crash n1": "", "disk n1 stall": "",
+		"config quota=1MiB\nrun until leader\nload 50/s --val-size 50000\nrun 3s": "NOSPACE alarm"} {
+		u := openPage(t, "quorum")
+		u.run(fault + "\nrun 100ms")
+		line, got := &u.frame.Timeline, ""
+		if len(line.Outages) > 0 {
+			got = line.Outages[0].Why
+		}
+		if got != why {
+			t.Errorf("after %q, the outages are %v", fault, line.Outages)
+		}
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -86,6 +87,9 @@ func (s *sheet) labelArrows() {
 		l, more := &s.lines[i], ""
 		if l.More > 0 {
 			more = " ×" + strconv.Itoa(l.More+1)
+		}
+		if s.y(l.Sent) < s.top { // Its visible part may begin at another lane.
+			more += ", " + tr.T("from %s", l.From)
 		}
 		style := picture.Small.In(arrowColor(l.Arrow)).Centered()
 		word, _, _ := strings.Cut(l.Short, " ")

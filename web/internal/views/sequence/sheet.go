@@ -78,7 +78,10 @@ func (s *sheet) instants() (list []int64) {
 	}
 	for i := range s.Signs {
 		if sign := &s.Signs[i]; !s.isFolded(sign.Where) {
-			list = append(list, sign.At, max(sign.At, sign.Until))
+			list = append(list, max(sign.At, sign.Until))
+			if !s.Earlier || len(s.Arrows) == 0 || sign.At >= s.Arrows[0].Sent { // Otherwise it began above the top.
+				list = append(list, sign.At)
+			}
 		}
 	}
 	return list
@@ -267,7 +270,11 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture.Style) {
 	label = style.Fit(label, s.box.W/2)
 	width := style.Width(label)
-	for _, left := range []float64{x + 13, x - 13 - width} {
+	sides := []float64{x + 13, x - 13 - width}
+	if x == s.x[0] { // No arrow passes to the left of the first lane.
+		slices.Reverse(sides)
+	}
+	for _, left := range sides {
 		if box, free := s.reserve(left, y, width); free {
 			s.Write(left, y, label, style)
 			s.visit(box, label+": "+sign.Title, sign.At, sign.Select)

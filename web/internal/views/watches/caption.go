@@ -82,7 +82,7 @@ func (m *Model) offer(c *picture.Canvas) {
 	for i := range m.Direct { // the next step toward missing history stands out
 		switch w := &m.Direct[i]; {
 		case len(m.Caches) > 0 || w.Menu.Reconnect == "":
-		case w.Gone:
+		case w.Gone, w.Link == inspect.Canceled:
 			write.Primary, reconnect.Primary = false, true
 		case w.Missing > 0:
 			write.Primary, third.Primary = false, true

@@ -3,6 +3,7 @@ package watches
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -39,7 +40,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	box := c.Introduce(c.Area, tr.T("Who has seen what"), about)
 	h := &chart{Canvas: c, box: box, y: box.Y + 24, stacked: c.IsNarrow(),
 		axis: picture.Axis{Low: m.oldestShown(c), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
-	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 150)
+	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 190)
 	if c.Figure != nil {
 		h.height, h.axis.End = c.Stretch(50, 90, rows, 24+eventsRoom), box.X+box.W-90
 	}
@@ -111,6 +112,10 @@ func (h *chart) row(depth int, name, detail string) (y, thickness float64) {
 	}
 	y = top + h.height/2
 	h.WriteIn(x, y-9, h.axis.Start-x-14, name, picture.Strong)
+	if first, second, ok := strings.Cut(detail, " · "); ok && h.height >= 70 {
+		detail = first
+		h.WriteIn(x, y+26, h.axis.Start-x-14, second, picture.Note)
+	}
 	h.WriteIn(x, y+9, h.axis.Start-x-14, detail, picture.Note)
 	return y, min(h.height-10, 44)
 }
@@ -197,6 +202,8 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
 	if w.Gone {
 		color, status = picture.Bad, ifGone
+	} else if w.Link == inspect.Canceled {
+		color = picture.Bad
 	}
 	if h.stacked {
 		y += 6
@@ -249,35 +256,34 @@ func (h *chart) relist(w *inspect.Watcher, y float64) {
 
 // drawEvents lists the latest events as cards, the newest at the right. It returns where they end.
 func (m *Model) drawEvents(h *chart) float64 {
-	if len(m.Events) == 0 || h.Figure != nil && !h.Has("events") {
+	if len(m.Events) == 0 || m.Events[len(m.Events)-1].Revision < h.axis.Low || h.Figure != nil && !h.Has("events") {
 		return h.y
 	}
 	top, left := h.y+22, h.axis.Start
 	h.BeginAt("events", 0, top)
 	if h.stacked {
 		left, top = h.box.X, top+4
-		h.WriteIn(left, top-12, h.box.W, tr.T("Latest events"), picture.Note)
+		h.WriteIn(left, top-12, h.box.W, tr.T("Events delivered"), picture.Note)
 	} else {
-		h.WriteIn(h.box.X, top+22, 200, tr.T("Latest events"), picture.Note)
+		h.WriteIn(h.box.X, top+22, 124, tr.T("Events delivered"), picture.Note)
 	}
 	room := h.box.X + h.box.W - left + 8
 	fit := max(int(room/165), 2)
 	width := room / float64(fit)
-	events := m.Events[max(len(m.Events)-fit, 0):]
-	// If there is room, each card goes under its revision.
-	pitch := min(h.axis.At(h.axis.Low+1)-h.axis.Start, 200)
-	aligned := !h.stacked && events[0].Revision >= h.axis.Low && pitch >= 115 &&
-		len(events) == len(slices.CompactFunc(slices.Clone(events),
-			func(a, b inspect.Event) bool { return a.Revision == b.Revision }))
-	for i, e := range events {
-		card := scene.Rect{X: left + float64(fit-len(events)+i)*width, Y: top, W: width - 8, H: 44}
-		if aligned {
-			card.X, card.W = h.axis.At(e.Revision)-pitch/2+4, pitch-8
-		}
-		if !h.stacked && e.Revision >= h.axis.Low {
+	if pitch := h.axis.At(h.axis.Low+1) - h.axis.Start; !h.stacked && pitch >= 100 {
+		width, fit = min(pitch, 200), eventsMost
+	}
+	limit := left + room // Each card is under its revision, unless a newer card is in the way.
+	for _, e := range slices.Backward(m.Events[max(len(m.Events)-fit, 0):]) {
+		card := scene.Rect{X: limit - width, Y: top, W: width - 8, H: 44}
+		if x := h.axis.At(e.Revision); !h.stacked {
+			if card.X = min(card.X, x-card.W/2); e.Revision < h.axis.Low || card.X < left-100 {
+				break
+			}
 			h.BeginAt("tie "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
-			h.Line(h.axis.At(e.Revision), h.y, card.X+card.W/2, top, picture.Paint{Stroke: picture.Watch, Width: 1})
+			h.Line(x, h.y, card.X+card.W/2, top, picture.Paint{Stroke: picture.Watch, Width: 1})
 		}
+		limit = card.X
 		h.BeginAt("event "+text.Decimal(e.Revision)+" "+e.Key, card.X, card.Y)
 		h.Box(card, 7, picture.Paint{Fill: picture.WatchSoft})
 		h.WriteIn(card.X+10, top+13, card.W-16, tr.T("%s · rev %d", e.Type, e.Revision),

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/kube/cache"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/mvcc"
@@ -164,6 +165,9 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 					x.Name = tr.T("%s informers on %s", text.Grouped(int64(p.Count)), c.Host)
 				}
 				place(&x, w, c.Host, server, serving)
+				if own := w.Console().LinkOf(uint64(p.Number)<<32, nil); own != console.LinkOK {
+					x.Link, x.Menu.Reconnect = x.Link.With(own), "controller mend --client "+x.Client
+				}
 				if serving == nil {
 					x.CountMissing(store, prefixed(resource))
 				}

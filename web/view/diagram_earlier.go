@@ -1,0 +1,60 @@
+package view
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// takeRunningSyncs adds the disk writes that began before the diagram's first record and had not ended by then.
+func (d *diagram) takeRunningSyncs(from uint64) {
+	var found [sim.Hosts]bool
+	for seq, missing := from, len(d.Lanes); seq > max(d.journal.First(), 1) && missing > 0; seq-- {
+		r := d.journal.At(seq - 1)
+		if kind := r.Member.Kind; r.Kind == journal.AtMember && !found[r.Where] &&
+			(kind == etcd.SyncStarted || kind == etcd.SyncDone || kind == etcd.Crashed) {
+			if found[r.Where], missing = true, missing-1; kind == etcd.SyncStarted && r.Member.Until > 0 {
+				d.Signs = slices.Insert(d.Signs, 0, signOf(r))
+			}
+		}
+	}
+}
+
+// nameLateReplies says which request a reply belongs to, if the client has sent another one since. Otherwise it would
+// look like a quick reply to that one.
+func (d *diagram) nameLateReplies(w *world.World) {
+	const searched = 10_000 // operations
+	rename := func(op *client.Operation) {
+		i, ok := d.replies[op.Request.ID]
+		if !ok {
+			return
+		}
+		delete(d.replies, op.Request.ID)
+		a := &d.Arrows[i]
+		waited := a.Due - int64(op.Call)
+		if waited < 40*d.Hop || !slices.ContainsFunc(d.Arrows[:i], func(b wire.Arrow) bool {
+			return b.From == a.To && b.Sent > int64(op.Call)+waited/2
+		}) {
+			return
+		}
+		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
+		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
+	}
+	for _, c := range w.Callers() {
+		open := c.Open()
+		for i := range open {
+			rename(&open[i])
+		}
+	}
+	history := w.Observer().History()
+	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched) && len(d.replies) > 0; i-- {
+		rename(history.Ref(i))
+	}
+}
