@@ -35,7 +35,7 @@ const (
 // Alerts are the mixin's. Where a rule speaks of each method or each peer, all of a member's are taken together here.
 var Alerts = [...]Alert{
 	{Name: "etcdMembersDown",
-		Expr: msg.Mark("a member is down, or sends to one fail more than once per 100 s (over 2 min)"),
+		Expr: msg.Mark("a member is down, or messages to it fail more than once per 100 s (over 2 min)"),
 		For:  20 * sim.Minute, Severity: "warning", whole: membersDown},
 	{Name: "etcdInsufficientMembers", Expr: msg.Mark("fewer than a quorum of members are up"), For: 3 * sim.Minute,
 		Severity: "critical", whole: noQuorum},

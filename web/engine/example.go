@@ -77,7 +77,9 @@ func (e *Engine) yieldTo(c script.Command) (done bool) {
 	if !ok || tuned || load.Client == "c2" || e.run.Do(script.Load{Client: "c2"}) != nil {
 		return false
 	}
-	e.say(wire.LineNote, "The example's background writes have stopped. A slider in the Cluster view starts them again.")
+	if !isLoad || load.Off() {
+		e.say(wire.LineNote, "The example's background writes have stopped.")
+	}
 	return isLoad && load.Off()
 }
 

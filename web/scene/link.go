@@ -68,6 +68,9 @@ func (d *drawing) link(a, b Place) {
 	if k.cut == wire.CutBySplit {
 		return
 	}
+	if len(d.layout.panels) > 0 && d.layout.R <= cramped && k.cut == wire.NotCut && k.back == wire.NotCut {
+		return // Lines through a row of members would look like a chain.
+	}
 	if len(d.layout.Members) > 5 && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
 		return // among many members, idle links would only be a tangle
 	}

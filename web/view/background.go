@@ -44,8 +44,10 @@ func backgroundInSplit(w *world.World) string {
 	return ""
 }
 
-// faultUnderLoad reports whether a load goes on during an outage or a partition, which matters more than its writes.
+// faultUnderLoad reports whether a load goes on without a quorum or in a partition, which matters more than its writes.
 func faultUnderLoad(w *world.World) bool {
-	return (w.Obstacle() != observer.NoObstacle || len(w.Network().Sides()) > 1) && !anyWaiting(w) &&
+	obstacle := w.Obstacle()
+	return (obstacle == observer.NoLeader || obstacle == observer.NoQuorum || len(w.Network().Sides()) > 1) &&
+		!anyWaiting(w) &&
 		slices.ContainsFunc(w.Clients(), func(c *client.Client) bool { return load(w, c.Host) != "" })
 }

@@ -168,7 +168,8 @@ func quiet(w *world.World) (string, string) {
 		return follow, slow.Detail
 	}
 	if reached(w, m) == need && need < of {
-		return follow, tr.T("One more failure would stop all writes. Click a member to try it.")
+		return follow, cmp.Or(readings.Unanswered(w),
+			tr.T("One more failure would stop all writes. Click a member to try it."))
 	}
 	return follow, tr.T("Write a key or crash a member to see how the cluster reacts.")
 }

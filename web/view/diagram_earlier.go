@@ -46,6 +46,9 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		}
 		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
 		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
+		if op.Outcome == client.Indeterminate && op.Response == nil {
+			a.Label = tr.T("%s, for a request abandoned after %s", a.Short, text.Span(op.Return-op.Call))
+		}
 	}
 	for _, c := range w.Callers() {
 		open := c.Open()

@@ -311,10 +311,13 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 	case s.Err != "":
 		v.Note = s.Err
 		if x.Ended && w.Leader() != nil && strings.HasSuffix(s.Err, "no leader") {
-			v.Note = tr.T("ended in an outage")
+			v.Note = tr.T("canceled by etcd")
 		}
 	case s.State == wire.WatchSynced && received.Len() == 0:
 		v.Note = tr.T("no events yet")
+	case s.State == wire.WatchSynced && x.Next > 1 && x.Endpoint.IsMember() && w.Members()[x.Endpoint.Number()-1].Up() &&
+		w.Members()[x.Endpoint.Number()-1].Store().Revision() > x.Next+20 && w.Now()-at > sim.Second:
+		v.Note = tr.T("no new events") // Its old revision would look like lag.
 	case s.State == wire.WatchSynced && x.Next > 1:
 		v.Note = tr.T("at revision %d", x.Next-1)
 	}

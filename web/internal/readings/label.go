@@ -110,13 +110,13 @@ func objectStatus(key, object string) string {
 	field := func(name string) string { return Key(Field(object, name)) }
 	switch {
 	case (is(kubeapi.Deployments) || is(kubeapi.ReplicaSets)) && Field(object, "replicas") != "":
-		return tr.T("%s of %s ready", Key(cmp.Or(Field(object, "readyReplicas"), "0")), field("replicas"))
+		return tr.T("%s/%s ready", Key(cmp.Or(Field(object, "readyReplicas"), "0")), field("replicas"))
 	case !is(kubeapi.Pods) || Field(object, "phase") == "":
 		return ""
 	case Field(object, "deletionTimestamp") != "":
 		return "Terminating"
 	case field("phase") == "Pending" && Field(object, "nodeName") != "":
-		return "→ " + field("nodeName")
+		return "→" + field("nodeName")
 	}
 	return field("phase")
 }

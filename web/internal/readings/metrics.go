@@ -107,13 +107,14 @@ func Amount(v int64, unit monitor.Unit) string {
 type Alert struct {
 	Name, Severity, Member string
 	Firing                 bool
-	Text                   string // its severity and condition, since when that has held, and when it will fire
+	Due                    sim.Time // when it fires
+	Text                   string   // its severity and condition, since when that has held, and when it will fire
 }
 
 // Alerts returns those whose conditions hold.
 func Alerts(w *world.World) (list []Alert) {
 	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
-		x := Alert{Name: a.Name, Severity: a.Severity, Firing: a.Firing,
+		x := Alert{Name: a.Name, Severity: a.Severity, Firing: a.Firing, Due: a.Since + a.For,
 			Text: tr.T("%s: %s · since %s", a.Severity, tr.Lookup(a.Expr), text.Clock(a.Since))}
 		if a.Member != 0 {
 			x.Member = a.Member.String()

@@ -57,7 +57,8 @@ func (t *Tabs) signal(v *viewdef.View) any {
 }
 
 func dot(class string) h.Node {
-	return h.El("i", h.Class("signal "+class), h.El("span", h.Class("sr"), " "+tr.T("(changed by your last commands)")))
+	return h.El("i", h.Class("signal "+class), h.Attr("title", tr.T("(changed by your last commands)")),
+		h.El("span", h.Class("sr"), " "+tr.T("(changed by your last commands)")))
 }
 
 // List returns the tabs.

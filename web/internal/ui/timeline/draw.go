@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -36,7 +37,7 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 			spans.Add(band(from, max(1, to-from-1), outageColor))
 		}
 	}
-	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s)),
+	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s, t.Outages...)),
 		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(events(t), s)), forks(f, s))
 }
 
@@ -77,7 +78,8 @@ func writes(instants []int64, s Scale) h.Node {
 }
 
 // ticks labels round instants on a linear scale, and otherwise those at which the scale changes.
-func ticks(s Scale) (nodes []h.Node) {
+// Short ticks at equal intervals show where time is compressed. An outage that has room is named.
+func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
 	var instants []int64
 	step := second / 10
 	if len(s.knots) > 2 {
@@ -91,12 +93,31 @@ func ticks(s Scale) (nodes []h.Node) {
 		}
 	}
 	lines, free, previous := "", 0.0, ""
+	if len(s.knots) > 2 {
+		even := Scale{Window: s.Window, knots: []knot{{s.From, 0}, {s.To, max(s.Width, 1)}}}
+		for at, every := s.From, even.tickStep(14); at <= s.To; at += every {
+			lines += vertical(s.X(at), bandTop+bandHeight+1, bandTop+bandHeight+3)
+		}
+	}
+	var taken []scene.Rect
 	for _, at := range instants {
 		x, words := s.X(at), tickLabel(at, step)
 		width := labelFont.Width(words)
 		if left := min(max(0, x-width/2), s.Width-width); left >= free && words != previous {
 			lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
 			nodes, free, previous = append(nodes, label(left, ticksAt, words)), left+width+14, words
+			taken = append(taken, scene.Rect{X: left - 4, W: width + 8, H: 1})
+		}
+	}
+	for i := 0; i < len(outages); i++ {
+		from, words := max(s.X(outages[i].From), 0), tr.T("no writes")
+		for i+1 < len(outages) && outages[i+1].From == outages[i].To {
+			i++
+		}
+		to, width := min(s.X(outages[i].To), s.Width), labelFont.Width(words)
+		if box := (scene.Rect{X: (from + to - width) / 2, W: width, H: 1}); to-from > width &&
+			!slices.ContainsFunc(taken, box.Overlaps) {
+			nodes = append(nodes, h.El("g", h.Class("fault"), label(box.X, ticksAt, words)))
 		}
 	}
 	return append(nodes, h.El("path", h.Attr("d", lines)))

@@ -59,10 +59,12 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 		c.WriteIn(x, middle, width, state, note)
 	case label.Status != "" && box.H >= 34:
 		code = note.In(ink).Heavy()
-		if !c.WriteFirst(x, middle-8, width, code, whole, label.Head+Shortened(label.Tail, code, 0)) {
-			c.WriteIn(x, middle-8, width, strings.TrimSpace(label.Head), code)
+		if !c.WriteFirst(x, middle-8, width, code, whole, label.Head+Shortened(label.Tail, code, 0),
+			strings.TrimSpace(label.Head)) {
+			c.WriteIn(x, middle-8, width, strings.TrimSpace(strings.Replace(label.Head, "deployment", "deploy", 1)), code)
 		}
-		c.WriteIn(x, middle+9, width, cmp.Or(state, label.Status), note)
+		first, _, _ := strings.Cut(label.Status, " ")
+		c.WriteFirst(x, middle+9, width, note, cmp.Or(state, label.Status), note.Fit(cmp.Or(state, first), width))
 	case state != "" && box.H >= 34:
 		c.WriteIn(x, middle-8, width, whole, code)
 		c.WriteIn(x, middle+9, width, state, note)

@@ -53,7 +53,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 // summarize replaces a caption about entries that a load has pushed out of sight, or that pass too quickly to find.
 // It also explains a store that is far behind its own log.
 func (m *Model) summarize(c *picture.Canvas) {
-	const backlog = 20 // entries
+	const backlog = 5 // entries
 	for i := range m.Rows {
 		if x := &c.Frame.Members[i]; m.Rows[i].Holding.Stale && x.Note.Tone == wire.Warn && x.Commit > x.Applied+backlog {
 			c.Caption = picture.Caption{Text: tr.T("%s has applied only %d of %d committed entries to its store.", x.Name,
@@ -112,7 +112,7 @@ func (m *Model) subtitle(width float64) string {
 		return tr.T("With one member, any failure stops the cluster.")
 	}
 	quorum := tr.T("A write needs a quorum: %d of the %d voting members.", inspect.Quorum(m.Voters), m.Voters)
-	long := quorum + " " + tr.T("If a gray arc closes, an election starts a new term.")
+	long := quorum + " " + tr.T("Gray arcs are election timers, which heartbeats reset.")
 	if picture.Note.Width(long) <= width {
 		return long
 	}

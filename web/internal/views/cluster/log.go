@@ -62,7 +62,11 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	corner := tr.T("log")
 	if box.H >= rows*leastRow+180 {
 		corner = tr.T("entry")
-		box = c.Heading(box, tr.T("Replicated log"), tr.T("The leader commits an entry once a majority confirms it."))
+		about := tr.T("The leader commits an entry once a majority confirms it.")
+		if long := about + " " + tr.T("Each new leader starts a new term."); picture.Note.Width(long) <= box.W {
+			about = long
+		}
+		box = c.Heading(box, tr.T("Replicated log"), about)
 	}
 	var names []string
 	for i := range m.Rows {
@@ -243,8 +247,9 @@ func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 		return
 	}
 	doomed := tr.N(r.Doomed, "%d entry will be discarded.", "%d entries will be discarded.", r.Doomed)
-	c.WriteFirst(x, y, width, style.In(picture.Bad), "← "+tr.N(r.Doomed, "Its log ends with %d entry that will be discarded.",
-		"Its log ends with %d entries that will be discarded.", r.Doomed), style.Fit("← "+doomed, width))
+	c.WriteFirst(x, y, width, style.In(picture.Bad),
+		"← "+tr.N(r.Doomed, "Its log ends with %d entry that will be discarded.",
+			"Its log ends with %d entries that will be discarded.", r.Doomed), style.Fit("← "+doomed, width))
 }
 
 func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {

@@ -118,6 +118,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 				entry, _ := readings.EntryAt(member, raft.Index(cell.Index))
 				labels[id], m.Labels = len(m.Labels), append(m.Labels, readings.EntryLabel(&entry))
 			}
+			if synced, _ := member.Directory().WAL().Synced(); cell.State == wire.Committed && cell.Index > uint64(synced) {
+				cell.State = wire.Written // The others have committed it without this member's disk.
+			}
 			row.Cells = append(row.Cells, Cell{State: stateOf(&cell), Term: cell.Term, Label: labels[id]})
 		}
 		if member.Up() {

@@ -147,7 +147,7 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		note = tr.T("The file, magnified. Each square is %s.", text.Size(int64(cell)))
 	}
 	c.WriteFirst(box.X, box.Y+float64(rows)*step+10, box.W, picture.Small,
-		note+" "+tr.T("Overhead is metadata and the unused parts of pages."), picture.Small.Fit(note, box.W))
+		note+" "+tr.T("Overhead is each revision's metadata and the unused parts of pages."), picture.Small.Fit(note, box.W))
 	return bottom
 }
 
@@ -229,7 +229,7 @@ func bar(c *picture.Canvas, row scene.Rect, name string, gutter float64, scale i
 
 // drawMembers compares the members' files, in two columns if there are many. It returns where it ends.
 func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
-	box = c.Heading(box, tr.T("Each member has its own file"), "")
+	box = c.Heading(box, tr.T("Size of each member's file"), "")
 	box.Y -= 4
 	perColumn, width, parts := len(m.Files), box.W, m.parts()
 	if perColumn > 5 {

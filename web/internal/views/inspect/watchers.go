@@ -123,7 +123,8 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
 	v.CountMissing(store, func(key string) bool { return covers(x.Request.Key, x.Request.End, key) })
-	if v.Missing == 0 && !v.Gone && v.Link <= Slow {
+	complete := v.Seen >= store.CompactRevision() && store.Revision()-v.Seen < CountedMost // the count is exact
+	if v.Missing == 0 && !v.Gone && (v.Link <= Slow || v.Link == Canceled && complete) {
 		v.Seen = max(v.Seen, store.Revision())
 	}
 	return v
@@ -155,7 +156,7 @@ func covers(from, end, key string) bool {
 func subject(x *client.Watch) string {
 	switch key, end := x.Request.Key, x.Request.End; {
 	case end == "":
-		return tr.T("only key %s", readings.Key(key))
+		return tr.T("key “%s”", readings.Key(key))
 	case end == mvcc.FromKey && key <= mvcc.FromKey:
 		return tr.T("all keys")
 	case end == mvcc.PrefixEnd(key):

@@ -1,6 +1,7 @@
 package keys
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -68,5 +69,5 @@ func (m *Model) caption(state string) picture.Caption {
 	case last.Kind == Write && last.Revision == m.Revision:
 		return picture.Caption{Text: tr.T("The write created revision %d.", last.Revision), Next: hint}
 	}
-	return picture.Caption{Text: state, Next: hint}
+	return picture.Caption{Text: state, Next: cmp.Or(m.Unanswered, hint)}
 }

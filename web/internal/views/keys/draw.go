@@ -141,6 +141,9 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, row *Row, y float64) {
 		c.WriteIn(g.box.X, y+8, gutter, row.Lease.text(), picture.Small)
 	}
 	versions := g.visible(row)
+	if last := row.Versions[len(row.Versions)-1]; len(versions) == 0 && last.Deleted && g.before(last.Revision) {
+		c.WriteIn(g.left+8, y, g.width-10, tr.T("deleted"), picture.Small)
+	}
 	for _, v := range versions {
 		if v.Deleted || v.removedAt(m.Preview) {
 			continue

@@ -52,7 +52,8 @@ type Model struct {
 	FileSize            int64
 	Preview             int64 // where the compaction handle is being held; 0: nowhere
 	Last                Request
-	Scrolled            bool // the user has moved the window since that request
+	Unanswered          string // explains gaps in the values of a load
+	Scrolled            bool   // the user has moved the window since that request
 
 	end       int64 // the last revision of the window; 0: the newest
 	held      int64 // the last revision of the window, as it was last projected
@@ -119,6 +120,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	s := member.Store()
 	m.Revision, m.Compacted, m.Keys, m.FileSize = s.Revision(), max(s.CompactRevision(), 0), s.Len(), s.Size()
+	m.Unanswered = readings.Unanswered(w)
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	if last := lastRequest(w); last != m.Last {
 		m.Last, m.Scrolled = last, false

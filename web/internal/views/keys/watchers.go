@@ -38,6 +38,9 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 	}
 	status, end := picture.Strong.Sized(12.5).In(picture.Watch).Haloed(), g.box.X+g.box.W
 	wordings, x := []string{w.Status()}, cursor+16
+	if w.Link == inspect.Canceled {
+		status = status.In(picture.Bad)
+	}
 	if w.Gone {
 		lost := max(g.middle(w.Seen+1), cursor+26)
 		c.Line(cursor, y, lost, y, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -122,7 +123,10 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	case p.current < stages && !p.failed:
 		c.Caption = picture.Caption{Text: tr.Lookup(stageTexts[p.current][0]), Next: tr.Lookup(stageTexts[p.current][1])}
 		if p.obstacle != "" {
-			c.Caption.Next = tr.T("A fault is in the way (%s).", p.obstacle) + " " + state
+			c.Caption.Text, c.Caption.Next = tr.T("The change is held up (%s).", p.obstacle)+" "+state, c.Caption.Text
+			if p.current == OnDisks && m.Connected < m.Voters && m.Connected == inspect.Quorum(m.Voters) {
+				c.Caption.Next = tr.T("With only %d of %d members, a quorum needs every remaining disk.", m.Connected, m.Voters)
+			}
 		}
 	case total > 0:
 		c.Caption = picture.Caption{Text: state,

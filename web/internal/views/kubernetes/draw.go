@@ -2,6 +2,7 @@ package kubernetes
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -154,6 +155,9 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 		key = readings.LastSegment(s.Writing)
 	} else if s.Waiting {
 		fill, style, doing = picture.DataSoft, style.In(picture.DataInk).Heavy(), tr.T("reading from etcd")
+	} else if m.Command.Server != state.Name &&
+		!slices.ContainsFunc(m.Components, func(x Component) bool { return x.Server == state.Name }) {
+		doing = tr.T("no component uses it")
 	}
 	title := tr.T("API server %s", state.Name)
 	in := card(c, state.Name, box, title, paint)
@@ -236,10 +240,19 @@ func (n *Node) drawPods(c *picture.Canvas, box scene.Rect) {
 		row.H = min(row.H, 54)
 		slots = append(slots, across(row, columns, 6)...)
 	}
-	if n.Total > min(len(slots), len(n.Pods)) {
+	crowded := n.Total > min(len(slots), len(n.Pods))
+	if crowded && columns > 1 && n.Running > 0 && n.Running < n.Total {
+		halves := across(box, 2, 6)
+		drawPod(c, "running on "+n.Name, halves[0], tr.N(n.Running, "%s pod", "%s pods", text.Grouped(int64(n.Running))),
+			"Running", true)
+		box, n = halves[1], &Node{Name: n.Name, Total: n.Total - n.Running, Leaving: n.Leaving}
+	}
+	if crowded {
 		state := tr.T("all Running")
 		if n.Leaving > 0 {
 			state = tr.T("%d Terminating", n.Leaving)
+		} else if n.Running == 0 {
+			state = "Pending"
 		} else if n.Running < n.Total {
 			state = tr.T("%d Pending", n.Total-n.Running)
 		}

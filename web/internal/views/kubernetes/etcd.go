@@ -37,7 +37,7 @@ func (m *Model) drawEtcd(c *picture.Canvas, l *layout) {
 	c.Write(box.X+14, (box.Y+y)/2-2, "etcd", picture.Title.Sized(16))
 	c.Write(right(box)-12, (box.Y+y)/2-2, style.FitEnd(state, box.W-70), style.Right())
 	_, log, disk, store := columns(l.rows[0])
-	c.Write(center(log).X, y, tr.T("Raft log"), picture.Small.Centered())
+	c.WriteFirst(center(log).X, y, log.W, picture.Small.Centered(), tr.T("Raft log, newest last"), tr.T("Raft log"))
 	c.Write(center(disk).X, y, tr.T("disk"), picture.Small.Centered())
 	c.Write(center(store).X, y, tr.T("store"), picture.Small.Centered())
 }

@@ -108,7 +108,11 @@ func (r route) along(share float64) scene.Point {
 // serverParts returns the boxes of a server's current write and of its watch cache.
 func serverParts(card scene.Rect) (write, cache scene.Rect) {
 	if card.H < 170 {
-		both := down(scene.Rect{X: card.X + 6, Y: card.Y + 26, W: card.W - 12, H: card.H - 31}, 2, 3)
+		title := 26.0
+		if card.H >= 110 {
+			title = 34
+		}
+		both := down(scene.Rect{X: card.X + 6, Y: card.Y + title, W: card.W - 12, H: card.H - title - 5}, 2, 3)
 		return both[0], both[1]
 	}
 	write = scene.Rect{X: card.X + 12, Y: card.Y + 52, W: card.W - 24, H: card.H * 0.22}

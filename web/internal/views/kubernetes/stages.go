@@ -188,7 +188,7 @@ func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 			radius, paint, style = 11, picture.Paint{Fill: soft, Stroke: color, Width: 2.5}, picture.Strong
 			detail, small = note, small.In(color).Heavy()
 		case s < p.current && p.passed[s] > 0:
-			paint, style, detail = picture.Paint{Fill: picture.Data}, picture.Body, tr.T("at %s", text.Span(p.passed[s]))
+			paint, style, detail = picture.Paint{Fill: picture.Data}, picture.Body, tr.T("after %s", text.Span(p.passed[s]))
 		}
 		c.BeginAt("stage "+stageNames[s], x(s), y)
 		c.Circle(x(s), y, radius, paint)
@@ -196,10 +196,14 @@ func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 		case step >= 76:
 			c.WriteFirst(x(s), y+24, step-2, style.Centered(), name, strings.Fields(name)[0])
 			_, brief, _ := strings.Cut(detail, ": ")
+			if s != p.current {
+				brief = text.Span(p.passed[s])
+			}
 			if !c.WriteFirst(x(s), y+42, step-2, small.Centered(), detail, cmp.Or(brief, detail)) {
 				c.WriteIn(x(s), y+42, step-2, tr.T("waiting"), small.Centered())
 			}
 		case s == reached:
+			name = tr.T("Step %d: %s", s+1, name)
 			label := style.Fit(strings.TrimSuffix(name+" · "+detail, " · "), box.W)
 			half := style.Width(label) / 2
 			c.Write(min(max(x(s), box.X+half), box.X+box.W-half), y+23, label, style.Centered())

@@ -39,7 +39,7 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 		paint := picture.Paint{Stroke: color, Width: 2}
 		switch all[e] = r; {
 		case cut(f, e.from, host) || !up:
-			c.Lines(picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true}, r)
+			c.Lines(picture.Paint{Stroke: picture.Bad, Width: 1.5, Dashed: true}, r)
 		case slowed(f, e.from, host) || color == picture.Slow:
 			c.Lines(picture.Paint{Stroke: picture.Slow, Width: 2}, r)
 		default:

@@ -25,6 +25,8 @@ func (m *Model) describe(c *picture.Canvas) {
 	hint := tr.T("Select a member's row to slow down its disk.")
 	if m.Count > 1 && m.Slowest != "" {
 		hint = m.slowestText() + ". " + tr.T("A member replies only once it has applied the write itself.")
+	} else if m.Unanswered != "" && len(m.SlowDisks) == 0 {
+		hint = m.Unanswered + " " + tr.T("The charts show only the writes that succeeded.")
 	}
 	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
 	ofAll := false
@@ -38,6 +40,10 @@ func (m *Model) describe(c *picture.Canvas) {
 				text.Grouped(int64(m.PerSecond)))}
 	case w.Err != "":
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
+	case (inspect.Loaded(c.Frame) || w.Request == 0) && m.PerSecond < 5 && m.Count > 1:
+		ofAll = true
+		c.Caption = picture.Caption{Next: hint, Text: tr.T("Of the last %s writes, p50 is %s and p99 is %s.",
+			text.Grouped(int64(m.Count)), duration(m.P50), duration(m.P99))}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		ofAll = true
 		c.Caption = picture.Caption{Next: hint,

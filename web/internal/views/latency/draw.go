@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 const summaryHeight = 200.0
@@ -54,6 +55,9 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 
 // duration keeps a decimal up to 100 ms, where dropping it would make a label disagree with the axis.
 func duration(micros int64) string {
+	if micros >= 1000 && micros < 9950 {
+		micros += 50
+	}
 	if micros >= 10_000 && micros < 100_000 {
 		return text.Decimal(micros/1000) + "." + text.Decimal(micros%1000/100) + " ms"
 	}
@@ -92,7 +96,7 @@ func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 	case Ack:
 		return p, ink, []string{tr.T("ack")}
 	}
-	return p, ink, []string{tr.T("waits to apply the commit"), tr.T("waits")}
+	return p, ink, []string{tr.T("learns of the commit and applies it"), tr.T("apply")}
 }
 
 // span returns the length of the time axis. It shows a slow follower's end only if that leaves room for the rest.
@@ -123,7 +127,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}
-	about := tr.T("The client gets its reply once a quorum of members has the write on disk.")
+	about := tr.T("A member replies once a quorum has the write on disk and it has applied the write itself.")
 	if w.Connected > 0 {
 		about += " " + tr.T("Not shown: %s to connect.", duration(w.Connected))
 	}
@@ -134,7 +138,10 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	}
 	for i := range c.Frame.Members {
 		if name := c.Frame.Members[i].Name; name != w.Leader {
-			hosts, names = append(hosts, name), append(names, tr.T("follower %s", name))
+			hosts, names = append(hosts, name), append(names, name)
+			if c.Frame.Members[i].Role == wire.RoleFollower {
+				names[len(names)-1] = tr.T("follower %s", name)
+			}
 		}
 	}
 	if w.Leader == "" {
@@ -179,7 +186,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 // drawCommit marks where the write takes effect. Followers can form a quorum while the leader is still in an fsync,
 // but etcd neither applies nor announces a commit until that ends.
 func (w *Waterfall) drawCommit(c *picture.Canvas, box scene.Rect, axis picture.Axis, top, bottom float64) {
-	at, label := w.Committed, tr.T("committed: on %d of %d disks", w.Acks, w.Voters)
+	at, label := w.Committed, tr.T("committed: %d of %d confirmed", w.Acks, w.Voters)
 	if w.heldUp() {
 		at, label = w.Applied, tr.T("the commit takes effect after the leader's fsync")
 	}
@@ -224,6 +231,10 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		c.BeginAt(host+" step "+strconv.Itoa(int(b.Step)), box.X, box.Y)
 		c.Tooltip(names[0])
 		c.Box(box, 5, paint)
+		if b.To > axis.High && box.W > 40 { // It goes on beyond the axis.
+			c.Write(box.X+box.W-5, box.Y+box.H/2, "→", picture.Strong.In(ink).Right())
+			box.W -= 20
+		}
 		label := box
 		if x := axis.At(w.Committed); paint.Fill == "" && x > box.X { // clear of the commit line
 			label.X, label.W = x, box.X+box.W-x

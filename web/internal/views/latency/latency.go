@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -48,6 +49,7 @@ type Model struct {
 	Slowest    string // a member whose clients wait far longer than the others, if there is one
 	SlowestP50 int64
 	Medians    []Median
+	Unanswered string
 	Failed     int // writes that failed or timed out in the last second
 
 	traced inspect.Moment // when Write was made
@@ -93,7 +95,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
-	m.Failed = recentFailures(w)
+	m.Failed, m.Unanswered = recentFailures(w), readings.Unanswered(w)
 	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
 		m.Count = 0
 	}

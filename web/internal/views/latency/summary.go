@@ -77,7 +77,7 @@ func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")
 	}
-	box = c.Heading(box, tr.T("Longest step: %s", names[worst]), about)
+	box = c.Heading(box, tr.T("Usually the longest step: %s", names[worst]), about)
 	gutter, height := min(150, box.W/2), min(box.H/(resources+2), 34)
 	axis := picture.Axis{High: m.Spent[worst], Start: box.X + gutter, End: box.X + box.W - 62}
 	for resource, spent := range m.Spent {

@@ -50,7 +50,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	if len(m.Frequent) > 0 {
 		top := m.Frequent[0]
 		c.Caption = picture.Caption{Text: tr.T("The most frequent warning is “%s”.", headline(top.Message)),
-			Next: tr.T("Select a line to see what it means.")}
+			Next: strings.SplitAfter(tr.Of(top.Kind.Explanation()), ". ")[0]}
+		if top.Count == 1 {
+			c.Caption.Text = tr.T("The latest warning is “%s”.", headline(top.Message))
+		}
 		if m.Quiet >= int64(10*sim.Second) {
 			c.Caption.Text, c.Caption.Next = tr.T("There has been no warning for %s.", text.Span(m.Quiet)), c.Caption.Text
 		}
@@ -60,7 +63,8 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Text += " " + m.label(row) + "."
 	}
 	f := c.Frame
-	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s")},
+	c.Controls = []action.Control{{Label: tr.T("Crash leader"), Action: inspect.Elected(f, "crash leader", "run 10s"),
+		Disabled: inspect.Leader(f) == nil && len(m.Repairs)+len(f.Links) > 0},
 		{Label: tr.T("Stall a disk"), Disabled: !f.Members[0].Up,
 			Action: inspect.Elected(f, "disk n1 stall", "put release v1 --endpoint n1", "run 500ms",
 				"get release --endpoint n1", "run 2500ms", "disk n1 ok", "run 1s")},

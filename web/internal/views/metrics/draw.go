@@ -171,13 +171,13 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if len(m.Hosts) > 0 {
-		c.Caption.Next = tr.T("Each chart leads with the member that stands out most, or else with %s.", m.Hosts[m.Shown])
+		c.Caption.Next = tr.T("In each chart, the thick line and the number are for the member that is worst off.")
 		if m.Picked || len(m.Hosts) == 1 {
 			c.Caption.Next = tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
 		}
 	}
 	if len(m.Alerts) > 0 { // Its metric may be on another dashboard.
-		c.Caption.Next = m.Alerts[max(slices.IndexFunc(m.Alerts, func(a readings.Alert) bool { return a.Firing }), 0)].Text
+		c.Caption.Next = m.Alerts[0].Text
 	}
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."

@@ -26,7 +26,7 @@ func present(chart *readings.Chart, host int) (int64, bool) {
 func (m *Model) front(chart *readings.Chart) int {
 	front := m.Shown
 	worst, known := present(chart, front)
-	worst += worst / 2
+	worst += worst / 10
 	for i := range chart.Lines {
 		value, live := present(chart, i)
 		worse := value > worst
@@ -35,6 +35,15 @@ func (m *Model) front(chart *readings.Chart) int {
 		}
 		if live && !m.Picked && (worse || !known) {
 			front, worst, known = i, value, true
+		}
+	}
+	if worst == 0 && !m.Picked && chart.Metric != hasLeader { // All are quiet now, so it is the one that has been highest.
+		for i, line := range chart.Lines {
+			for _, s := range line {
+				if s.Value > worst && (chart.Live[i] || !known) {
+					front, worst = i, s.Value
+				}
+			}
 		}
 	}
 	return front

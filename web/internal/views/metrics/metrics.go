@@ -2,6 +2,7 @@
 package metrics
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/run"
@@ -79,10 +80,16 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if i := slices.Index(m.Hosts, m.chosen); i >= 0 {
 		m.Shown, m.Picked = i, true
 	}
+	m.Alerts = readings.Alerts(w)
+	if m.Dashboard == 0 && slices.ContainsFunc(m.Alerts,
+		func(a readings.Alert) bool { return a.Name == "etcdHighCommitDurations" }) { // It replaces the database size.
+		wanted = append(slices.Clone(wanted[:len(wanted)-1]), "etcd_disk_backend_commit")
+	}
 	if m.wanted != nil {
 		wanted = m.wanted
 	}
-	m.Charts, m.Alerts = readings.Charts(w, hosts, m.Shown, wanted), readings.Alerts(w)
+	m.Charts = readings.Charts(w, hosts, m.Shown, wanted)
+	slices.SortStableFunc(m.Alerts, func(a, b readings.Alert) int { return cmp.Compare(a.Due, b.Due) })
 	for i := range m.Charts {
 		m.From = min(m.From, m.Charts[i].From)
 	}

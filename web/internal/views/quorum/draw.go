@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,6 +25,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	verdict, _ := m.verdict()
 	c.Caption = picture.Caption{Bad: m.spare() < 0, Next: tr.T("Click a member to crash or restart it."),
 		Text: tr.T("%d of %d members are up and connected. Quorum is %d.", len(m.Connected), len(m.Voters), m.need())}
+	if c.Figure == nil && m.spare() >= 0 {
+		c.Caption.Next = cmp.Or(m.Unanswered, c.Caption.Next)
+	}
 	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
 	m.offer(c)
 	if c.Figure != nil {
@@ -69,6 +73,8 @@ func (m *Model) verdict() (string, picture.Color) {
 		return tr.T("Electing a leader"), picture.Ink
 	case m.Alarmed:
 		return tr.T("An alarm blocks writes"), picture.Bad
+	case m.Stalled:
+		return tr.T("A stalled disk blocks writes"), picture.Bad
 	}
 	return tr.T("Writes succeed"), picture.Good
 }
@@ -101,6 +107,9 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 	case member.Role == wire.RoleLeader:
 		paint.Fill, ink = picture.Leader, picture.OnLeader
 	}
+	if trouble := m.Slow[member.Name]; trouble != "" {
+		note, noteInk = trouble, picture.Slow
+	}
 	if member.Standing == wire.Awaited {
 		note, noteInk = tr.T("not started"), picture.Bad
 	} else if member.Standing.Outside() {
@@ -128,7 +137,7 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
 	missing := slices.DeleteFunc(slices.Clone(m.Voters),
 		func(name string) bool { return slices.Contains(m.Connected, name) })
-	for i, name := range slices.Concat(m.Connected, missing) {
+	for i, name := range slices.Concat(m.fastestFirst(), missing) {
 		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Bad, Dashed: true}, picture.Bad
 		if i < len(m.Connected) {
 			paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
@@ -145,6 +154,17 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	c.BeginAt("threshold", x, box.Y)
 	c.Line(x, box.Y+28, x, box.Y+66, picture.Paint{Stroke: picture.Ink, Width: 2})
 	c.Write(x, box.Y+76, tr.T("quorum: %d", m.need()), picture.Strong.Centered())
+}
+
+// fastestFirst orders the connected members so that the leader and the healthy disks make up the quorum.
+func (m *Model) fastestFirst() []string {
+	rank := func(name string) int {
+		if name == m.Leader {
+			return -1
+		}
+		return len(m.Slow[name])
+	}
+	return slices.SortedStableFunc(slices.Values(m.Connected), func(a, b string) int { return rank(a) - rank(b) })
 }
 
 // drawSizes draws the table of cluster sizes. A column starts a cluster of its size.

@@ -146,11 +146,11 @@ func TestSlowDisksBecomeTheBottleneck(t *testing.T) {
 	u.click("Load", "100 writes")
 	u.click("Disks", "Slow down every disk")
 	u.run("run 10s")
-	u.sees("Longest step: leader's disk")
+	u.sees("longest step: leader's disk")
 	u.click("Disks", "Restore")
 	u.click("Network", "30 ms")
 	u.run("run 10s")
-	u.sees("Longest step: waiting for followers")
+	u.sees("longest step: waiting for followers")
 }
 
 func TestGetPodsRunning(t *testing.T) {

@@ -243,7 +243,7 @@ func TestKubernetesAgreesWithTheStores(t *testing.T) {
 					}
 				}
 			}
-			if strings.Contains(textOf(m.shape("stage Quorum on disk")), "|at ") {
+			if strings.Contains(textOf(m.shape("stage Quorum on disk")), "|after ") {
 				entry := modelOf[kubernetes.Model](m).Trace.Entry
 				m.check("commit", entry > 0 && entry <= m.w.Observer().Committed(), entry)
 			}

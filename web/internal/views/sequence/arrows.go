@@ -45,6 +45,9 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	if drop := to.Y - from.Y; drop > 0 {
 		first, last = max((s.top-from.Y)/drop, 0), min((s.bottom-from.Y)/drop, 1)
 	}
+	if first > 0 && to.Y < s.top+20 { // Only its tip would show.
+		return
+	}
 	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
 	if a.Chosen {
 		paint.Width = 3.5
@@ -93,7 +96,11 @@ func (s *sheet) labelArrows() {
 		}
 		style := picture.Small.In(arrowColor(l.Arrow)).Centered()
 		word, _, _ := strings.Cut(l.Short, " ")
-		for _, label := range [...]string{l.Label + more, l.Short + more, word} {
+		whole := l.Label
+		if l.Short == tr.T("event") { // On its own, "PUT image" looks like a request.
+			whole = tr.T("watch event: %s", whole)
+		}
+		for _, label := range [...]string{whole + more, l.Short + more, word} {
 			width := style.Width(label) + 6
 			if width > l.width()/2 && label != l.Short+more && label != word {
 				continue

@@ -39,16 +39,22 @@ type sheet struct {
 func (s *sheet) placeLanes(box scene.Rect) {
 	s.box = box
 	open, room := 0.0, box.W-timesWidth
+	weight := func(lane int) float64 { // On a phone, the members need the room for their labels.
+		if box.W < 480 && len(s.Lanes) <= 6 && strings.HasPrefix(s.Lanes[lane].Name, "c") {
+			return 0.4
+		}
+		return 1
+	}
 	for i := range s.Lanes {
 		if s.isFolded(s.Lanes[i].Name) {
 			room -= foldedWidth
 		} else {
-			open++
+			open += weight(i)
 		}
 	}
 	left := box.X + timesWidth
 	for i := range s.Lanes {
-		width := room / max(open, 1)
+		width := room * weight(i) / max(open, 1)
 		if s.isFolded(s.Lanes[i].Name) {
 			width = foldedWidth
 		}
@@ -199,7 +205,8 @@ func (s *sheet) drawLane(i int) {
 	}
 	if pitch >= 22 || i%2 == 0 {
 		style := picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered()
-		if s.isFolded(lane.Name) || !s.WriteFirst(x, s.top-16, pitch-12, style, s.laneTitle(lane)) {
+		if s.isFolded(lane.Name) || s.box.W < 480 && strings.HasPrefix(lane.Name, "c") ||
+			!s.WriteFirst(x, s.top-16, pitch-12, style, s.laneTitle(lane)) {
 			s.Write(x, s.top-16, lane.Name, style)
 		}
 	}
@@ -268,6 +275,10 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 
 // label writes beside a lane, on whichever side is free.
 func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture.Style) {
+	if reach := style.Width(label) + 13; s.lane(sign.Where) >= 0 &&
+		slices.ContainsFunc(s.x, func(lane float64) bool { return lane != x && math.Abs(lane-x) < reach }) {
+		label = sign.Where + ": " + label // It may cover another lane.
+	}
 	label = style.Fit(label, s.box.W/2)
 	width := style.Width(label)
 	sides := []float64{x + 13, x - 13 - width}

@@ -130,9 +130,13 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 		return picture.Caption{Bad: true, Next: next,
 			Text: tr.T("%s missed history: it needs revision %d, which was compacted.", w.Client, w.Seen+1)}, 5
 	case w.Link == inspect.Canceled:
+		next := tr.T("The error was: %s", w.Err)
+		if strings.HasSuffix(w.Err, "no leader") {
+			next = tr.T("The member that served it had lost contact with the leader (%s).", w.Err)
+		}
 		return picture.Caption{Bad: true, Text: tr.T("etcd canceled the watch of %s, which has to start a new one.",
 			w.Client),
-			Next: tr.T("The error was: %s", w.Err)}, 4
+			Next: next}, 4
 	case w.Link == inspect.Offline && w.Missing > 0:
 		next := tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs.")
 		if cache != nil {

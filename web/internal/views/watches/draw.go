@@ -76,7 +76,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 func (m *Model) oldestShown(c *picture.Canvas) int64 {
 	oldest := m.Revision - 20
 	if c.Figure == nil {
-		oldest = m.Revision - eventsMost // so that their cards fit under their revisions
+		oldest = m.Revision - eventsMost*3/4 // so that their cards fit under their revisions
 	}
 	note := func(watchers []inspect.Watcher) {
 		for i := range watchers {
@@ -147,8 +147,12 @@ func (m *Model) drawHistory(h *chart) {
 	h.Box(kept, 7, picture.Paint{Fill: picture.History})
 	h.WriteFirst(gone.X+gone.W/2, y, gone.W-12, picture.Note.Centered(),
 		tr.T("compaction deleted the history before revision %d", m.Compacted), tr.T("compacted"))
+	more := ""
+	if max(m.Compacted, 1) < h.axis.Low {
+		more = "← "
+	}
 	h.WriteFirst(kept.X+12, y, kept.W-18, picture.Strong,
-		tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
+		more+tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
 }
 
 func (h *chart) cache(c *Cache, root float64) {
@@ -260,12 +264,16 @@ func (m *Model) drawEvents(h *chart) float64 {
 		return h.y
 	}
 	top, left := h.y+22, h.axis.Start
+	title := tr.T("Latest events")
+	if m.Recipient != "" {
+		title = tr.T("Received by %s", m.Recipient)
+	}
 	h.BeginAt("events", 0, top)
 	if h.stacked {
 		left, top = h.box.X, top+4
-		h.WriteIn(left, top-12, h.box.W, tr.T("Events delivered"), picture.Note)
+		h.WriteIn(left, top-12, h.box.W, title, picture.Note)
 	} else {
-		h.WriteIn(h.box.X, top+22, 124, tr.T("Events delivered"), picture.Note)
+		h.WriteIn(h.box.X, top+22, 124, title, picture.Note)
 	}
 	room := h.box.X + h.box.W - left + 8
 	fit := max(int(room/165), 2)

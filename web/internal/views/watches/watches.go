@@ -47,6 +47,7 @@ type Model struct {
 	Direct              []inspect.Watcher // that watch etcd itself
 	Caches              []Cache
 	Events              []inspect.Event // the newest that anybody watches, oldest first
+	Recipient           string          // of Events, unless it is an API server
 	Whole               bool            // the axis starts at revision 1
 }
 
@@ -74,7 +75,7 @@ func (m *Model) Adjust(a action.Adjust) { m.Whole = a.Number != 0 }
 
 const (
 	watchersMost = 8 // of one kind
-	eventsMost   = 6
+	eventsMost   = 8
 )
 
 // Project implements viewdef.Model.
@@ -97,7 +98,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	for i := range m.Direct {
 		v := &m.Direct[i]
 		if n := len(v.Events); n > 0 && (len(m.Events) == 0 || v.Events[n-1].Revision > m.Events[len(m.Events)-1].Revision) {
-			m.Events = v.Events[max(n-eventsMost, 0):]
+			m.Events, m.Recipient = v.Events[max(n-eventsMost, 0):], v.Client
 		}
 		m.Revision = max(m.Revision, v.Seen)
 	}
