@@ -168,7 +168,8 @@ func (d *drawing) clientLinks() {
 		}
 		p := d.layout.clientPath(c.Name, c.Endpoint)
 		cut := d.cutBy(c.Name, c.Endpoint) != wire.NotCut
-		if p == nil || c.Since < 0 && (cut || !c.Watches && c.Tone == wire.Plain || len(d.layout.Members) > 5) {
+		if p == nil || c.Others > 1 || c.Since < 0 && (cut || !c.Watches && c.Tone == wire.Plain ||
+			len(d.layout.Members) > 5) {
 			continue
 		}
 		if served := d.layout.clientPath(c.Name, c.Served); served != nil {

@@ -138,12 +138,14 @@ func roleOf(m *wire.Member) string {
 	if m.Role == wire.RoleLeader && m.Believes {
 		return tr.T("old leader")
 	}
+	if m.Role == wire.RolePreCandidate {
+		return tr.T("pre-vote")
+	}
 	return m.Role.Text()
 }
 
 func roleFits(m *wire.Member, r float64) bool {
-	return r >= 36 && !m.Standing.Outside() && textWidth(roleOf(m), 12, false) <= 2*math.Sqrt((r-8)*(r-8)-19*19) &&
-		m.Role != wire.RolePreCandidate
+	return r >= 36 && !m.Standing.Outside() && textWidth(roleOf(m), 12, false) <= 2*math.Sqrt((r-8)*(r-8)-19*19)
 }
 
 // notes are the lines beside a member, with a rim so that a link behind them does not cross them out. No pill covers

@@ -59,7 +59,8 @@ func lookOf(m *wire.Message) (k look, dash string) {
 func (d *drawing) messages() {
 	b := d.bundles()
 	kept := map[string]Point{}
-	var pills []Shape // above the arrows
+	var pills []Shape             // above the arrows
+	named := map[[2]string]bool{} // Under load, each direction of a link has one pill at most.
 	for i := range b.pills {
 		pills = append(pills, d.bundle(&b.pills[i], kept)...)
 	}
@@ -72,7 +73,9 @@ func (d *drawing) messages() {
 			continue
 		}
 		s := Shape{ID: MessageID(m.ID), Layer: LayerMessages, Class: "msg " + m.Class.String(), Title: m.Text, Message: m.ID}
-		if m.Part != wire.Unrelated && !b.has[m.ID] && (m.Fate != wire.Lost || d.layout.few()) {
+		way := [2]string{m.From, m.To}
+		if m.Part != wire.Unrelated && !b.has[m.ID] && !named[way] && (m.Fate != wire.Lost || d.layout.few()) {
+			named[way] = len(d.frame.Loads) > 0
 			if d.pill(&s, m, kept) {
 				pills = append(pills, s)
 				continue

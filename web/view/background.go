@@ -1,16 +1,16 @@
 package view
 
 import (
-	"slices"
-
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // ofEveryWrite reports whether a record is of a kind that background writes produce all the time.
@@ -39,15 +39,20 @@ func backgroundText(w *world.World) string {
 // backgroundInSplit explains why some background writes hang during a partition, and can be committed out of order.
 func backgroundInSplit(w *world.World) string {
 	if l, h := readings.Background(w); h != 0 && l.Endpoint == "" {
-		return tr.T("%v uses the members in turn. Its writes to the other side hang, and may be committed late.", h)
+		return tr.T("%v uses the members in turn. Its writes to cut-off members hang, and are lost or committed late.", h)
 	}
 	return ""
 }
 
-// faultUnderLoad reports whether a load goes on without a quorum or in a partition, which matters more than its writes.
+// faultUnderLoad reports whether a load goes on during a fault, which matters more than any one of its writes. With
+// slow hardware, the steps of a light load are still worth following.
 func faultUnderLoad(w *world.World) bool {
-	obstacle := w.Obstacle()
-	return (obstacle == observer.NoLeader || obstacle == observer.NoQuorum || len(w.Network().Sides()) > 1) &&
-		!anyWaiting(w) &&
-		slices.ContainsFunc(w.Clients(), func(c *client.Client) bool { return load(w, c.Host) != "" })
+	const heavy = 50 // writes a second
+	rate, obstacle := 0, w.Obstacle()
+	for _, c := range w.Clients() {
+		rate += workload.LoadOf(w.Console().Workloads(c.Host)).PerSecond
+	}
+	return rate > 0 && !anyWaiting(w) && (obstacle == observer.NoLeader || obstacle == observer.NoQuorum ||
+		len(w.Network().Sides()) > 1 ||
+		rate >= heavy && obstacle == observer.NoObstacle && healthOfHardware(w).Tone == wire.Warn)
 }

@@ -165,7 +165,7 @@ func quiet(w *world.World) (string, string) {
 		return last, follow
 	}
 	if slow := healthOfHardware(w); slow.Tone == wire.Warn {
-		return follow, slow.Detail
+		return follow, cmp.Or(readings.Unanswered(w), slow.Detail)
 	}
 	if reached(w, m) == need && need < of {
 		return follow, cmp.Or(readings.Unanswered(w),
@@ -511,6 +511,11 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 		return say("%v appends %s to its log.", h, entries(e.Index, e.Last)).
 			so(tr.T("The leader writes to its own disk and replicates to the followers at the same time."))
 	case raft.Appended:
+		if w != nil {
+			if _, writing := w.Members()[h.Number()-1].Directory().WAL().Synced(); writing != 0 && writing < e.Index {
+				return say("%v receives %s while its disk is still busy.", h, entries(e.Index, e.Last))
+			}
+		}
 		return say("%v receives %s and starts writing to disk.", h, entries(e.Index, e.Last))
 	case raft.Truncated:
 		return say("%v discards %s to match the leader's log.", h, entries(e.Index, e.Last)).

@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"github.com/andybalholm/brotli"
+	"github.com/evanw/esbuild/pkg/api"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
@@ -98,6 +99,12 @@ func (p *publisher) publish(name string, referrers []string) (published string, 
 			err = errors.Join(err, otherErr)
 			return slices.Concat(quoted[:1], []byte(up+renamed), quoted[len(quoted)-1:])
 		})
+	}
+	if name == "boot.js" { // The first picture has to wait for it.
+		result := api.Transform(string(content), api.TransformOptions{MinifyWhitespace: true, MinifyIdentifiers: true})
+		if content = result.Code; len(result.Errors) > 0 {
+			return "", fmt.Errorf("%s: %s", name, result.Errors[0].Text)
+		}
 	}
 	if ext == ".html" {
 		content = []byte(strings.NewReplacer(

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// Unanswered describes the writes that have waited unusually long, or else those that have recently timed out. It
+// Unanswered describes the writes that have waited unusually long, and those that have recently timed out. It
 // returns "" if there are none. Such writes are in neither the store nor the latency figures.
 func Unanswered(w *world.World) string {
 	const long, recent, searched = 100 * sim.Millisecond, 10 * sim.Second, 2000
@@ -33,10 +33,12 @@ func Unanswered(w *world.World) string {
 			}
 		}
 	}
+	waiting := ""
 	if count > 0 {
-		return tr.N(count, "%s write sent to %s is still waiting for a reply.",
+		waiting = tr.N(count, "%s write sent to %s is still waiting for a reply.",
 			"%s writes sent to %s are still waiting for a reply.", text.Grouped(int64(count)), strings.Join(members, ", "))
 	}
+	count, members = 0, nil
 	history := w.Observer().History()
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched) &&
 		history.Ref(i).Return > w.Now()-recent; i-- {
@@ -44,8 +46,11 @@ func Unanswered(w *world.World) string {
 			add(op)
 		}
 	}
-	if count == 0 {
-		return ""
+	switch {
+	case count == 0:
+		return waiting
+	case waiting != "":
+		return waiting + " " + tr.T("Earlier ones got none.")
 	}
 	return tr.T("Some of the recent writes to %s got no reply.", strings.Join(members, ", "))
 }

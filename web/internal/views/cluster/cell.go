@@ -18,13 +18,15 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 	name, cell := m.Rows[row].Name, m.Rows[row].Cells[index-m.First]
 	fill, ink, note := picture.Term(cell.Term), picture.Ink, picture.Small.Centered()
 	var label readings.Label
-	if cell.Term > 0 {
+	if cell.Term > 0 && !m.Racing {
 		label = m.Labels[cell.Label]
 	}
 	paint, state := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader}, ""
 	switch cell.State {
 	case Committed:
-		paint = picture.Paint{Fill: fill}
+		if paint = (picture.Paint{Fill: fill}); m.Racing {
+			state = tr.T("committed")
+		}
 	case OnDisk:
 		state = tr.T("on disk")
 	case Writing:

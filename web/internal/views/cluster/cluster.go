@@ -55,10 +55,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 func (m *Model) summarize(c *picture.Canvas) {
 	const backlog = 5 // entries
 	for i := range m.Rows {
-		if x := &c.Frame.Members[i]; m.Rows[i].Holding.Stale && x.Note.Tone == wire.Warn && x.Commit > x.Applied+backlog {
+		if x := &c.Frame.Members[i]; m.Rows[i].Holding.Stale && m.Rows[i].SlowDisk && x.Commit > x.Applied+backlog {
 			c.Caption = picture.Caption{Text: tr.T("%s has applied only %d of %d committed entries to its store.", x.Name,
 				x.Applied, x.Commit),
-				Next: tr.T("A slow disk also holds up applying, so the store falls behind the log.")}
+				Next: tr.T("Its slow disk also delays the writes sent to it, so they can be committed after newer ones.")}
 			return
 		}
 	}
@@ -72,6 +72,9 @@ func (m *Model) summarize(c *picture.Canvas) {
 	}
 	c.Caption = picture.Caption{Text: tr.T("The log is committed through entry %d.", m.Commit),
 		Next: tr.T("Only a few entries fit in the picture.")}
+	if m.Racing {
+		c.Caption.Next = tr.T("Entries go by too fast to read. Pause to see what they contain.")
+	}
 	if n := m.Count.Waiting; n > 0 {
 		c.Caption.Text = tr.N(n, "The log is committed through entry %d, and %d more is waiting for a quorum.",
 			"The log is committed through entry %d, and %d more are waiting for a quorum.", m.Commit, n)

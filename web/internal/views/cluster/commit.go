@@ -42,7 +42,12 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 	}
 	c.Begin("count")
 	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
-	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
+	words := m.countText()
+	if long := words + " " + tr.T("Not every entry creates a revision."); c.Figure == nil && m.Count.Entry > 0 &&
+		m.Key == "" && picture.Note.Width(long) < box.X+box.W-x {
+		words = long
+	}
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, words, picture.Note)
 }
 
 func (m *Model) countText() string {
@@ -60,7 +65,7 @@ func (m *Model) countText() string {
 	case t.Entry > m.Commit:
 		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
 	}
-	return tr.T("Entry %d is safe on %d of %d disks.", t.Entry, t.Have, m.Voters)
+	return tr.T("Entry %d is committed: %d of %d confirmed it.", t.Entry, t.Have, m.Voters)
 }
 
 // disksWith counts the running voters whose rows show the leader's entry at an index as on disk.

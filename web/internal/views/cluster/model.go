@@ -22,7 +22,7 @@ type Model struct {
 	Rows    []Row
 	Labels  []readings.Label
 	Count   Count
-	Racing  bool   // entries go by too fast to follow, so the cells stay in place and cannot be clicked
+	Racing  bool   // entries go by too fast to follow, so the cells stay in place and show only their state
 	Key     string // whose values the members show; "" for their revisions
 	Repairs []string
 	Tuning  *Tuning // nil if there are no sliders
@@ -38,6 +38,7 @@ type Row struct {
 	Last     uint64 // where its log ends
 	Doomed   int    // how many of its entries conflict with committed ones
 	Holding  scene.Holding
+	SlowDisk bool
 	Cells    []Cell
 	Applied  readings.Label // the last change to its keys
 	Revision int64          // 0: the member is down
@@ -106,7 +107,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	labels := map[[2]uint64]int{}
 	for i, from := range log.Rows {
 		member := w.Members()[i]
-		row := Row{Name: from.Name, Role: from.Role, Holding: held[i]}
+		row := Row{Name: from.Name, Role: from.Role, Holding: held[i], SlowDisk: readings.DiskTrouble(w, member) != ""}
 		row.Last, row.Doomed = logEnd(w, member)
 		if from.Stale && row.Role == wire.RoleLeader {
 			row.Role = wire.RoleFollower

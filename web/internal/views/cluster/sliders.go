@@ -97,7 +97,7 @@ func loadSlider(f *wire.Frame) (s picture.Slider) {
 		s.Value = tr.T("max")
 	}
 	addStop(&s, true, "0", append(others, "load off --client "+string(load.Client))...)
-	for _, load.PerSecond = range [...]int{1, 2, 5, 10, 100, 1000, 5000} {
+	for _, load.PerSecond = range [...]int{1, 2, 5, 10, 100, 500, 1000, 5000} {
 		addStop(&s, total >= load.PerSecond, text.Grouped(int64(load.PerSecond)), append(others, load.String())...)
 	}
 	return s

@@ -40,16 +40,13 @@ func (m *Model) describe(c *picture.Canvas) {
 				text.Grouped(int64(m.PerSecond)))}
 	case w.Err != "":
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
-	case (inspect.Loaded(c.Frame) || w.Request == 0) && m.PerSecond < 5 && m.Count > 1:
-		ofAll = true
-		c.Caption = picture.Caption{Next: hint, Text: tr.T("Of the last %s writes, p50 is %s and p99 is %s.",
-			text.Grouped(int64(m.Count)), duration(m.P50), duration(m.P99))}
 	case inspect.Loaded(c.Frame) || w.Request == 0:
 		ofAll = true
 		c.Caption = picture.Caption{Next: hint,
-			Text: tr.N(m.PerSecond, "%s write completed in the last second. p50 is %s and p99 is %s.",
-				"%s writes completed in the last second. p50 is %s and p99 is %s.",
-				text.Grouped(int64(m.PerSecond)), duration(m.P50), duration(m.P99))}
+			Text: tr.T("For recent writes, p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))}
+		if m.PerSecond > 1 {
+			c.Caption.Text += " " + tr.T("%s completed in the last second.", text.Grouped(int64(m.PerSecond)))
+		}
 	case w.heldUp():
 		c.Caption = picture.Caption{Next: tr.T("The leader can't act on a commit until its own fsync ends."),
 			Text: tr.T("A quorum had this write after %s, but the reply took %s.", duration(w.Committed), duration(w.Took))}

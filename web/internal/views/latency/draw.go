@@ -96,7 +96,7 @@ func (b *Bar) look() (p picture.Paint, ink picture.Color, names []string) {
 	case Ack:
 		return p, ink, []string{tr.T("ack")}
 	}
-	return p, ink, []string{tr.T("learns of the commit and applies it"), tr.T("apply")}
+	return p, ink, []string{tr.T("waits to learn of the commit and apply it"), tr.T("waits")}
 }
 
 // span returns the length of the time axis. It shows a slow follower's end only if that leaves room for the rest.
@@ -216,6 +216,9 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 			took = ""
 		}
 		names = append([]string{names[0] + took, names[len(names)-1] + took}, names...)
+		if b.Step == Notify {
+			names = slices.Insert(names, 1, tr.T("awaits commit"))
+		}
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
 			names = append([]string{tr.T("%s: not needed for this write", names[1]), tr.T("not needed for this write"),

@@ -48,7 +48,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if len(m.Hosts) > 1 {
 		y = c.Choices("host", picker, chosen, hosts)
 	}
-	box := picture.Below(c.Area, y+18)
+	box := picture.Below(c.Area, y+30)
+	c.Begin("scraped")
+	c.WriteIn(box.X, y+14, box.W, tr.T("Metrics were last scraped at %s.", text.Clock(m.Scraped)), picture.Small)
 	m.describe(c)
 	if len(m.Hosts) == 0 {
 		c.Invitation(box, tr.T("Kubernetes isn't running yet."),
@@ -119,6 +121,9 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	}
 	c.Lines(picture.Paint{Stroke: color, Width: 2.5, Round: true}, picture.Curve(chart.Lines[front], x, y)...)
 	m.nameLines(c, chart, x, y, color)
+	if note := m.caveat(c.Frame, chart); note != "" && c.Figure == nil {
+		c.WriteIn(x.Start+6, (y.Start+y.End)/2, x.End-x.Start+namesWidth-8, note, picture.Small.Haloed())
+	}
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
@@ -134,6 +139,21 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 		}
 		c.WriteIn(side, max(at-9, y.End+10), (x.End-x.Start)/2-8, tr.T("target: %s", text.Span(healthy)), style)
 	}
+}
+
+// caveat explains a chart that looks better than the cluster is.
+func (m *Model) caveat(f *wire.Frame, chart *readings.Chart) string {
+	leaderless := slices.ContainsFunc(f.Members, func(x wire.Member) bool { return x.Up && x.Leader == "" })
+	front := m.front(chart)
+	switch now, _ := present(chart, front); {
+	case chart.Metric == "etcd_server_proposals_pending" && leaderless && inspect.Loaded(f):
+		return tr.T("Writes that wait for a leader don't count.")
+	case chart.Metric == hasLeader && now == 1 && slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
+		return s.Leader == "" && s.From > m.From && s.From < m.To
+	}):
+		return tr.T("It stays 1 until an election timeout expires.")
+	}
+	return ""
 }
 
 // outlier returns the line that rises more than twice as high as the one that is shown, and its peak, or else -1.
@@ -171,7 +191,10 @@ func (m *Model) describe(c *picture.Canvas) {
 	}
 	c.Text = c.Caption.Text
 	if len(m.Hosts) > 0 {
-		c.Caption.Next = tr.T("In each chart, the thick line and the number are for the member that is worst off.")
+		c.Caption.Next = tr.T("The thick line and the number are for the leader, unless another member is clearly worse.")
+		if m.Dashboard == serverDashboard {
+			c.Caption.Next = ""
+		}
 		if m.Picked || len(m.Hosts) == 1 {
 			c.Caption.Next = tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
 		}

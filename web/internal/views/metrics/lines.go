@@ -5,13 +5,17 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// hasLeader is the one metric of which less is worse.
 const hasLeader = "etcd_server_has_leader"
+
+func lessIsWorse(chart *readings.Chart) bool {
+	return chart.Metric == hasLeader || chart.Metric == "etcd_mvcc_put_total"
+}
 
 // present returns a host's value now, if it has one.
 func present(chart *readings.Chart, host int) (int64, bool) {
@@ -26,18 +30,22 @@ func present(chart *readings.Chart, host int) (int64, bool) {
 func (m *Model) front(chart *readings.Chart) int {
 	front := m.Shown
 	worst, known := present(chart, front)
-	worst += worst / 10
+	if lessIsWorse(chart) {
+		worst -= worst / 10
+	} else {
+		worst += worst / 10
+	}
 	for i := range chart.Lines {
 		value, live := present(chart, i)
 		worse := value > worst
-		if chart.Metric == hasLeader {
+		if lessIsWorse(chart) {
 			worse = value < worst
 		}
 		if live && !m.Picked && (worse || !known) {
 			front, worst, known = i, value, true
 		}
 	}
-	if worst == 0 && !m.Picked && chart.Metric != hasLeader { // All are quiet now, so it is the one that has been highest.
+	if worst == 0 && !m.Picked && !lessIsWorse(chart) { // All are quiet now, so it is the one that has been highest.
 		for i, line := range chart.Lines {
 			for _, s := range line {
 				if s.Value > worst && (chart.Live[i] || !known) {
@@ -81,7 +89,25 @@ func (m *Model) nameLines(c *picture.Canvas, chart *readings.Chart, x, y picture
 		brief := tr.T("others")
 		if len(names) == len(m.Hosts) {
 			brief = tr.T("all")
+			m.namePeak(c, chart, x, y, style)
 		}
 		c.WriteFirst(x.End+5, at, namesWidth-4, style, strings.Join(names, " "), style.Fit(brief, namesWidth-4))
+	}
+}
+
+// namePeak names the thick line where it was far above the others, since they all end together.
+func (m *Model) namePeak(c *picture.Canvas, chart *readings.Chart, x, y picture.Axis, style picture.Style) {
+	highest := func(host int) picture.Sample {
+		return slices.MaxFunc(chart.Lines[host], func(a, b picture.Sample) int { return cmp.Compare(a.Value, b.Value) })
+	}
+	front := m.front(chart)
+	peak := highest(front)
+	for i := range chart.Lines {
+		if i != front && 2*highest(i).Value >= peak.Value {
+			return
+		}
+	}
+	if len(chart.Lines) > 1 && chart.Unit != monitor.Micros { // Those charts have other labels there.
+		c.Write(max(x.At(peak.At)-6, x.Start+24), y.At(peak.Value), m.Hosts[front], style.Right().Haloed())
 	}
 }

@@ -25,6 +25,7 @@ type Model struct {
 	Shown     int  // the host whose line is in front
 	Picked    bool // by the user. Otherwise each chart leads with its worst line
 	From, To  int64
+	Scraped   int64
 	Charts    []readings.Chart
 	Alerts    []readings.Alert
 
@@ -80,7 +81,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if i := slices.Index(m.Hosts, m.chosen); i >= 0 {
 		m.Shown, m.Picked = i, true
 	}
-	m.Alerts = readings.Alerts(w)
+	m.Alerts, m.Scraped = readings.Alerts(w), int64(w.Observer().Monitor().Looked())
 	if m.Dashboard == 0 && slices.ContainsFunc(m.Alerts,
 		func(a readings.Alert) bool { return a.Name == "etcdHighCommitDurations" }) { // It replaces the database size.
 		wanted = append(slices.Clone(wanted[:len(wanted)-1]), "etcd_disk_backend_commit")

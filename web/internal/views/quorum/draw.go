@@ -28,6 +28,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 	if c.Figure == nil && m.spare() >= 0 {
 		c.Caption.Next = cmp.Or(m.Unanswered, c.Caption.Next)
 	}
+	if c.Figure == nil && m.spare() < 0 &&
+		slices.ContainsFunc(c.Frame.Members, func(x wire.Member) bool { return x.Role == wire.RolePreCandidate }) {
+		c.Caption.Next = tr.T("A pre-candidate keeps asking for votes, but can't win without a quorum.")
+	}
 	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
 	m.offer(c)
 	if c.Figure != nil {
@@ -75,6 +79,8 @@ func (m *Model) verdict() (string, picture.Color) {
 		return tr.T("An alarm blocks writes"), picture.Bad
 	case m.Stalled:
 		return tr.T("A stalled disk blocks writes"), picture.Bad
+	case m.Split:
+		return tr.T("Writes succeed on one side"), picture.Good
 	}
 	return tr.T("Writes succeed"), picture.Good
 }

@@ -35,6 +35,7 @@ type Model struct {
 	Slow       map[string]string // what is wrong with each member's disk
 	Unanswered string
 	Stalled    bool // a disk blocks writes
+	Split      bool // some running voters are outside that group
 	Alarmed    bool // an alarm blocks writes
 }
 
@@ -52,6 +53,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if leader := w.Leader(); leader != nil && slices.Contains(m.Connected, inspect.Host(w, leader).String()) {
 		m.Leader, m.Alarmed = inspect.Host(w, leader).String(), len(leader.Alarms()) > 0
 	}
+	m.Split = len(inspect.Running(w)) > len(m.Connected)
 	m.Repairs, m.Stalled = inspect.Repairs(w), w.Obstacle() == observer.StalledDisk
 }
 

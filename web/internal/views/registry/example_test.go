@@ -143,6 +143,8 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"quorum", "disk n3 stall", "A stalled disk blocks writes", "Writes succeed"},
 		{"metrics", outage, "etcdNoLeader", "etcdMembersDown"},
 		{"metrics", slow, "etcd_disk_backend_commit", "database size"},
+		{"metrics", outage, "Writes that wait for a leader don't count", "It stays 1"},
+		{"quorum", split, "Writes succeed on one side", "Click a member"},
 		{"latency", slow, "via n2", "leader's disk"},
 		{"sequence", outage, "n2 · down", "n2 · follower"},
 		{"sequence", outage, "n3 · pre-candidate", "n3 · follower"},
@@ -242,5 +244,21 @@ func TestTheTimelineShowsWhenWritesCouldNotSucceed(t *testing.T) {
 		if got != why {
 			t.Errorf("after %q, the outages are %v", fault, line.Outages)
 		}
+	}
+}
+
+func TestABurstOfMessagesHasFewLabels(t *testing.T) {
+	u := openPage(t, "cluster")
+	u.run("load 500/s --update image --client c2\ndisk n2 slow 100\nrun 1s")
+	bursts := 0
+	for range 1500 {
+		if u.run("run 200us"); len(u.frame.Messages) > 12 {
+			if bursts++; strings.Count(u.shown(), "append ") > 2 {
+				t.Fatalf("more than one append to each follower is labeled: %s", u.shown())
+			}
+		}
+	}
+	if bursts == 0 {
+		t.Error("the slow member never forwarded a burst of writes")
 	}
 }

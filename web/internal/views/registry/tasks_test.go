@@ -35,7 +35,7 @@ func TestCrashTheLeaderFromTheFirstScreen(t *testing.T) {
 	u.click("Crash leader")
 	u.sees("term 3", "down")
 	u.click("Repair all")
-	u.sees("safe on 3 of 3")
+	u.sees("3 of 3 confirmed")
 	u.noErrors()
 }
 

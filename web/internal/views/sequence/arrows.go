@@ -122,9 +122,10 @@ func (s *sheet) labelArrows() {
 // that is too short to carry it.
 func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
 	least, slack, lift := math.Inf(1), l.width()-width-24, 0.0
-	if slack < 0 {
-		slack, lift = 0, 11
+	if slack < -18 {
+		lift = 11
 	}
+	slack = max(slack, 0)
 	for step := -5.0; step <= 5 && l.width() >= 12; step++ {
 		x := (l.from.X+l.to.X)/2 + slack*step/10
 		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, math.Abs(step)
@@ -133,7 +134,9 @@ func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
 		}
 		for i := range s.lines {
 			if other := &s.lines[i]; other != l && other.crosses(box) {
-				cost += 10
+				if cost += 10; lift > 0 { // It would seem to name that arrow.
+					cost = math.Inf(1)
+				}
 			}
 		}
 		if slices.ContainsFunc(s.x, func(lane float64) bool { return math.Abs(lane-x) < width/2+9 }) {

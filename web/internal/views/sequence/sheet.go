@@ -152,7 +152,7 @@ func (s *sheet) drawInstant(at int64, label string) {
 		return
 	}
 	s.BeginAt("instant", 0, y)
-	s.Line(s.box.X, y, s.box.X+s.box.W, y, picture.Paint{Stroke: picture.Data, Width: 2})
+	s.Line(s.x[0], y, s.box.X+s.box.W, y, picture.Paint{Stroke: picture.Data, Width: 1})
 	if box, free := s.reserve(s.box.X, y, style.Width(label)+12); free {
 		s.Box(scene.Rect{X: box.X, Y: y - 9, W: box.W, H: 18}, 4, picture.Paint{Fill: picture.Data})
 		s.Write(box.X+6, y, label, style)

@@ -1,6 +1,7 @@
 package watches
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -132,7 +133,7 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 	case w.Link == inspect.Canceled:
 		next := tr.T("The error was: %s", w.Err)
 		if strings.HasSuffix(w.Err, "no leader") {
-			next = tr.T("The member that served it had lost contact with the leader (%s).", w.Err)
+			next = tr.T("The member that served it was left without a leader (%s).", w.Err)
 		}
 		return picture.Caption{Bad: true, Text: tr.T("etcd canceled the watch of %s, which has to start a new one.",
 			w.Client),
@@ -159,5 +160,5 @@ func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption
 				text.Grouped(int64(w.Count)))}, 2
 	}
 	return picture.Caption{Text: tr.T("Every watcher is up to date."),
-		Next: tr.T("Click a watcher to disconnect it or slow it down.")}, 1
+		Next: cmp.Or(m.Unanswered, tr.T("Click a watcher to disconnect it or slow it down."))}, 1
 }

@@ -152,7 +152,8 @@ func (m *Model) drawHistory(h *chart) {
 		more = "← "
 	}
 	h.WriteFirst(kept.X+12, y, kept.W-18, picture.Strong,
-		more+tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
+		more+tr.T("history kept: revisions %d to %d", max(m.Compacted, 1), m.Revision),
+		tr.T("history kept: %d to %d", max(m.Compacted, 1), m.Revision), tr.T("history kept"), tr.T("kept"))
 }
 
 func (h *chart) cache(c *Cache, root float64) {
@@ -266,7 +267,7 @@ func (m *Model) drawEvents(h *chart) float64 {
 	top, left := h.y+22, h.axis.Start
 	title := tr.T("Latest events")
 	if m.Recipient != "" {
-		title = tr.T("Received by %s", m.Recipient)
+		title = tr.T("Latest for %s", m.Recipient)
 	}
 	h.BeginAt("events", 0, top)
 	if h.stacked {

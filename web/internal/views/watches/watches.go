@@ -48,6 +48,7 @@ type Model struct {
 	Caches              []Cache
 	Events              []inspect.Event // the newest that anybody watches, oldest first
 	Recipient           string          // of Events, unless it is an API server
+	Unanswered          string          // explains gaps in the values of a load
 	Whole               bool            // the axis starts at revision 1
 }
 
@@ -85,7 +86,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		store = member.Store()
 	}
 	*m = Model{Whole: m.Whole, Revision: store.Revision(), Compacted: max(store.CompactRevision(), 0),
-		Direct: merged(inspect.Watchers(w, store))}
+		Direct: merged(inspect.Watchers(w, store)), Unanswered: readings.Unanswered(w)}
 	for _, server := range inspect.Servers(w) {
 		for _, resource := range resourcesToShow(w, server) {
 			c := cacheOf(w, server, resource, store)
