@@ -19,10 +19,10 @@ import (
 	"strings"
 
 	"github.com/andybalholm/brotli"
-	"github.com/evanw/esbuild/pkg/api"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/styles"
 )
 
 const serviceWorker = "offline.js"
@@ -100,11 +100,8 @@ func (p *publisher) publish(name string, referrers []string) (published string, 
 			return slices.Concat(quoted[:1], []byte(up+renamed), quoted[len(quoted)-1:])
 		})
 	}
-	if name == "boot.js" { // The first picture has to wait for it.
-		result := api.Transform(string(content), api.TransformOptions{MinifyWhitespace: true, MinifyIdentifiers: true})
-		if content = result.Code; len(result.Errors) > 0 {
-			return "", fmt.Errorf("%s: %s", name, result.Errors[0].Text)
-		}
+	if name == "boot.js" && err == nil { // The first picture has to wait for it.
+		content, err = styles.MinifyScript(name, content)
 	}
 	if ext == ".html" {
 		content = []byte(strings.NewReplacer(

@@ -66,7 +66,7 @@ func TestNamesChangeWithWhatAFileRefersTo(t *testing.T) {
 	if boot == bootName.FindString(two("index.html")) || one("offline.js") == two("offline.js") {
 		t.Error("a new browser binary did not rename the script that loads it, or renew the service worker")
 	}
-	if !regexp.MustCompile(`^load\('app\.[0-9a-f]{10}\.wasm', "embed.html"\)$`).MatchString(one(boot)) {
+	if !regexp.MustCompile(`^load\("app\.[0-9a-f]{10}\.wasm","embed.html"\);\n$`).MatchString(one(boot)) {
 		t.Errorf("the script is %s", one(boot))
 	}
 	if worker := one("offline.js"); !strings.Contains(worker, boot) || !strings.Contains(worker, "lessons/S1.txt") ||

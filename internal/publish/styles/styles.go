@@ -1,4 +1,5 @@
-// Package styles bundles and minifies the site's style sheets from their files in static/styles.
+// Package styles bundles and minifies the site's style sheets from their files in static/styles. It also minifies
+// the script that starts the page.
 package styles
 
 import (
