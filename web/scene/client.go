@@ -56,7 +56,9 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	const side = 10
 	w := box.W - 2*side
 	name, uses := tr.T("client %s", c.Name), "→ "+c.Endpoint
-	if c.Others > 0 {
+	if c.Rotates && !c.Watches {
+		uses = "→ " + tr.T("any member")
+	} else if c.Others > 0 {
 		uses = "→ " + tr.N(c.Others+1, "%d member", "%d members", c.Others+1)
 	} else if c.Served != "" {
 		uses += ", " + c.Served
@@ -73,15 +75,18 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	}
 	note := c.Note
 	if textWidth(note, 12.5, false) > w {
-		note = strings.TrimPrefix(note, "etcdserver: ")
+		note = strings.Replace(strings.Replace(note, "etcdserver: ", "", 1), "mvcc: ", "", 1)
 	}
 	if outcome, _, found := strings.Cut(note, ": "); found && textWidth(note, 12.5, false) > w &&
 		textWidth(outcome, 12.5, false) > w/2 {
 		note = outcome // there is no room for a useful part of the reason
 	}
 	if box.H < 60 {
-		indent := textWidth(c.Name, 12, true) + 4
-		return []El{label(7, 19, c.Name, "font-size", "12", "font-weight", "700", "fill", "var(--ink)"),
+		if name = tr.T("client %s", c.Name) + ":"; textWidth(name+c.Activity, 12, true) > w || box.W < 150 {
+			name = c.Name + ":"
+		}
+		indent := textWidth(name, 12, true) + 4
+		return []El{label(7, 19, name, "font-size", "12", "font-weight", "700", "fill", "var(--ink)"),
 			label(7+indent, 19, fit(c.Activity, 12, false, box.W-10-indent), "font-size", "12", "fill", "var(--ink)"),
 			label(7, 37, fit(note, 12, false, box.W-10), "font-size", "12", "fill", ink)}
 	}

@@ -50,7 +50,7 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 		"font-weight", "600", "fill", "var(--ink)"))}
 	if held.Stale && r >= cramped {
 		word := tr.T("stale")
-		w, top := textWidth(word, 12, true)+10, -max(r, 24)-2
+		w, top := textWidth(word, 12, true)+10, -max(r, 28)-2
 		tag = append(tag, el("rect", "x", num(-w/2), "y", num(top), "width", num(w), "height", "16", "rx", "8", "fill", edge),
 			middle(label(0, top+12.2, word, "font-size", "12", "font-weight", "600", "fill", "var(--panel)")))
 	}

@@ -161,7 +161,13 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 	if !d.layout.few() || d.layout.Size.W < smallWidth {
 		names = names[1:]
 	}
+	unlinked := slices.ContainsFunc(d.frame.Clients, func(c wire.Client) bool {
+		return c.Name == m.From && c.Rotates && (c.Others > 1 || c.Endpoint != m.To)
+	})
 	for i, text := range names {
+		if unlinked { // No line shows where it goes.
+			text += " → " + m.To
+		}
 		switch m.Fate {
 		case wire.Held:
 			text = "‖ " + text

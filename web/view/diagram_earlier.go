@@ -44,10 +44,12 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		}) {
 			return
 		}
+		reply := a.Short
 		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
 		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
 		if op.Outcome == client.Indeterminate && op.Response == nil {
 			a.Label = tr.T("%s, for a request abandoned after %s", a.Short, text.Span(op.Return-op.Call))
+			a.Short = tr.T("%s (too late)", reply)
 		}
 	}
 	for _, c := range w.Callers() {

@@ -46,8 +46,8 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v.Last = uint64(last)
 	if !m.Up() {
 		v.Standing = standing(w, h, m)
-		v.Note.Brief = tr.N(last, "%d entry on disk", "%d entries on disk", last)
-		v.Note.Text = wire.RoleDown.Text() + " · " + v.Note.Brief
+		v.Note.Brief = tr.N(last, "%d entry kept", "%d entries kept", last)
+		v.Note.Text = wire.RoleDown.Text() + " · " + tr.N(last, "%d entry on disk", "%d entries on disk", last)
 		if at, ok := w.Starting(h); ok {
 			v.Note.Brief = tr.T("starts in %s", text.Span(at-w.Now()))
 			v.Note.Text = v.Note.Brief
@@ -247,6 +247,8 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		v.Activity, v.Note, v.Tone = tr.T("paused"), tr.T("messages are queued"), wire.Bad
 		return v
 	}
+	l := workload.LoadOf(w.Console().Workloads(c.Host))
+	v.Rotates = !l.Off() && l.Endpoint == "" && len(w.Members()) > 1
 	open := c.Open()
 	if len(open) > 0 {
 		op := &open[0]
@@ -264,7 +266,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		if w.Now()-op.Call > sim.Second {
 			v.Tone = wire.Warn
 			if last := lastServed(w, c.Host, op.Call); last != 0 && last != op.Endpoint {
-				v.Served = last.String()
+				if v.Served = last.String(); v.Rotates {
+					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("others succeed")
+				}
 			}
 		}
 		return v

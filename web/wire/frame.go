@@ -221,6 +221,7 @@ type Client struct {
 	Watches  bool   // Activity is a watch
 	Served   string // a member that has answered later requests while the one at Endpoint hangs
 	Others   int    // how many members besides Endpoint have requests from it
+	Rotates  bool   // its load goes to the members in turn
 }
 
 // Load is a steady load that a client makes, or the compactor of an API server that runs beside it.

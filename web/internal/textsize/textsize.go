@@ -53,7 +53,7 @@ func (f Font) Fit(text string, width float64) string {
 		// "in 4…" would misstate "in 407 ms", so a number goes whole.
 		const digits = "0123456789.,"
 		before := strings.TrimRight(kept, digits)
-		if strings.HasSuffix(before, " ") && strings.ContainsRune(digits, runes[n]) {
+		if strings.HasSuffix(before, " ") && strings.ContainsRune(digits, runes[n]) || strings.HasSuffix(before, "=") {
 			kept = before
 		}
 		return strings.TrimRight(kept, " ·") + "…"

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -46,9 +47,11 @@ type flag struct {
 	rank   int
 	chief  string   // the label of the most important event
 	labels []string // of all of them, without repeats
+	load   string   // of the last one that sets the load
 
-	text string // what fits, if anything does
-	left float64
+	text  string // what fits, if anything does
+	left  float64
+	above bool
 }
 
 func flagsOf(all []wire.Mark, s Scale) (flags []flag) {
@@ -64,6 +67,9 @@ func flagsOf(all []wire.Mark, s Scale) (flags []flag) {
 		f := &flags[len(flags)-1]
 		if class, rank := markClass(m.Kind); rank >= f.rank {
 			f.class, f.rank, f.chief = class, rank, m.Label
+		}
+		if strings.HasPrefix(cmp.Or(m.English, m.Text), "load ") {
+			f.load = m.Label
 		}
 		if !slices.Contains(f.labels, m.Label) {
 			f.labels = append(f.labels, m.Label)
@@ -84,28 +90,38 @@ func (f *flag) wordings() []string {
 	return []string{all, brief, f.chief + ", …"}
 }
 
-// placeLabels gives room to the most important and the newest events first. A label goes to the right of its flag, or
-// to the left at the end of the timeline.
+// placeLabels gives room to the most important and the newest events first.
 func placeLabels(flags []flag, width float64) {
 	var taken []scene.Rect
+	hidesLoad := func(f flag) bool { return !strings.Contains(f.text, f.load) }
 	for rank := 3; rank >= 0; rank-- {
 		for i := len(flags) - 1; i >= 0; i-- {
-			f := &flags[i]
-			if f.rank != rank {
-				continue
-			}
-			for _, words := range f.wordings() {
-				box := scene.Rect{X: f.x, W: labelFont.Width(words) + 11, H: 1}
-				if box.X+box.W > width+6 {
-					box.X -= box.W
-				}
-				if box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
-					f.text, f.left, taken = words, box.X+5, append(taken, box)
-					break
-				}
+			// A load would seem to be still running if the one that replaced it had no label.
+			if f := &flags[i]; f.rank == rank && (rank > 1 || f.load == "" || !slices.ContainsFunc(flags[i+1:], hidesLoad)) {
+				taken = f.place(taken, width)
 			}
 		}
 	}
+}
+
+// place puts the label to the right of the flag, or to the left at the end of the timeline, or above it if neither
+// side is wide enough. It returns the room that is taken then.
+func (f *flag) place(taken []scene.Rect, width float64) []scene.Rect {
+	for _, words := range f.wordings() {
+		box := scene.Rect{X: f.x, W: labelFont.Width(words) + 11, H: 1}
+		if box.X+box.W > width+6 {
+			box.X -= box.W
+		}
+		above := box.X < 0
+		if above {
+			box.X = min(max(f.x-box.W/2, 0), width+6-box.W)
+		}
+		if box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
+			f.text, f.left, f.above = words, box.X+5, above
+			return append(taken, box)
+		}
+	}
+	return taken
 }
 
 // marks draws the run's events. A label is shown whole or not at all; the tooltip names every event.
@@ -116,7 +132,9 @@ func marks(all []wire.Mark, s Scale) (nodes []h.Node) {
 		group, top := h.El("g", h.Class(f.class)), bandTop-3
 		if f.text != "" {
 			group.Add(label(f.left, labelsAt, f.text))
-			top = 3
+			if !f.above {
+				top = 3
+			}
 		}
 		group.Add(h.El("path", h.Attr("d", vertical(f.x, top, bandTop+bandHeight+3))))
 		nodes = append(nodes, group)

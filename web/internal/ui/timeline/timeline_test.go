@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -89,6 +90,19 @@ func TestSimultaneousEventsAndAlarmsAreNamed(t *testing.T) {
 	for _, want := range []string{"n1 crashed, n2 crashed", "NOSPACE alarm", outageColor} {
 		if !strings.Contains(drawn, want) {
 			t.Errorf("%q is missing from %s", want, drawn)
+		}
+	}
+}
+
+func TestANarrowTimelineNamesTheFaultAndNoOutdatedLoad(t *testing.T) {
+	line := &wire.Timeline{End: 10 * oneSecond, Marks: []wire.Mark{
+		{At: oneSecond, Kind: mark.Command, Text: "load 1/s", Label: "1/s"},
+		{At: 5 * oneSecond, Kind: mark.Command, Text: "load 500/s", Label: "load of 500/s"},
+		{At: 5 * oneSecond, Kind: mark.Fault, Label: "slow disk on n2"}}}
+	for width := 130.0; width < 900; width += 10 {
+		drawn := h.HTML(marks(line.Marks, NewScale(line, Window{}, width)))
+		if !strings.Contains(drawn, "slow disk") || strings.Contains(drawn, "1/s") && !strings.Contains(drawn, "500/s") {
+			t.Errorf("at %v px: %s", width, drawn)
 		}
 	}
 }

@@ -31,6 +31,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 		rest := c.Heading(scene.Rect{X: c.Area.X, Y: c.Area.Y, W: network.W - c.Area.X, H: network.H}, tr.T("Cluster"),
 			m.subtitle(network.W-c.Area.X))
 		network = picture.Below(network, rest.Y-12)
+	} else if !c.IsNarrow() && network.H > 480 {
+		network = picture.Below(network, 12)
 	}
 	m.terse = m.Tuning != nil && network.W == c.Size.W
 	if m.Tuning != nil && (network.H > 340 || network.W == c.Size.W) {
@@ -159,7 +161,7 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 	}
 	c.Shapes = append(c.Shapes, scene.Draw(c.Frame, c.Network)...)
 	if legible && len(c.Network.Holdings) > 0 && !c.Network.NamesKeys() {
-		legend := tr.T("Each member shows its revision.")
+		legend := tr.T("Each member shows the last entry that it applied.")
 		if m.Key != "" {
 			legend = tr.T("Each member shows its value of “%s”.", m.Key)
 		}

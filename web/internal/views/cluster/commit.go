@@ -21,6 +21,9 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 		x := g.cell(0, min(m.column(g, m.Commit)+1, g.columns)).X - cellGap/2
 		m.begin(c, "commit line", x, g.top)
 		from, ink := g.top-2, picture.Paint{Stroke: picture.Ink, Width: 2}
+		if m.column(g, m.Commit)+1 >= g.columns { // At the edge, it can lead to its label without crossing a row.
+			c.Line(x, from, x, bottom, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true})
+		}
 		for _, row := range g.order {
 			if gap := g.cell(row, 0); m.Rows[row].Doomed > 0 || m.Rows[row].Last < m.First+uint64(g.skip) && !m.startup(g) {
 				if gap.Y-from > gap.H { // There is a row above to draw it beside.
@@ -42,12 +45,7 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 	}
 	c.Begin("count")
 	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
-	words := m.countText()
-	if long := words + " " + tr.T("Not every entry creates a revision."); c.Figure == nil && m.Count.Entry > 0 &&
-		m.Key == "" && picture.Note.Width(long) < box.X+box.W-x {
-		words = long
-	}
-	return c.Paragraph(x, bottom+29, box.X+box.W-x, words, picture.Note)
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
 }
 
 func (m *Model) countText() string {

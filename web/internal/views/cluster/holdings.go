@@ -68,7 +68,8 @@ func keyOf(call api.Call) string {
 	return ""
 }
 
-// holdings reads a key from each running member's store. Without a key, it reads their revisions.
+// holdings reads a key from each running member's store. Without a key, it reads how much of the log
+// they have applied. Their revisions would look like a lag beside the log, because not every entry creates one.
 func holdings(w *world.World, key string) []scene.Holding {
 	list := make([]scene.Holding, len(w.Members()))
 	var newest *etcd.Member
@@ -95,8 +96,8 @@ func holdings(w *world.World, key string) []scene.Holding {
 
 // read returns what a member holds, and the revision that identifies it.
 func read(m *etcd.Member, key string) (scene.Holding, int64) {
-	if revision := m.Store().Revision(); key == "" {
-		return scene.Holding{Text: tr.T("revision %d", revision), Value: text.Decimal(revision)}, revision
+	if applied := int64(m.Applied()); key == "" {
+		return scene.Holding{Text: tr.T("applied %d", applied), Value: text.Decimal(applied)}, m.Store().Revision()
 	}
 	kv, found, _ := m.Store().Get(key, 0) // The current revision can always be read.
 	if !found {

@@ -201,6 +201,9 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 	id := "version " + text.Decimal(v.Revision) + " " + row.Key
 	c.BeginAt(id, box.X, box.Y)
 	c.Box(box, 7, paint)
+	if style.Width(value) > box.W-4 {
+		style.Mono, style.Size = false, 12 // It is narrower.
+	}
 	c.WriteIn(box.X+box.W/2, box.Y+box.H/2, box.W-4, value, style)
 	if point := max(m.Preview, m.Compacted); !removed && v.Revision < point && !g.before(point) {
 		x := box.X + box.W + 6

@@ -217,7 +217,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		}
 		names = append([]string{names[0] + took, names[len(names)-1] + took}, names...)
 		if b.Step == Notify {
-			names = slices.Insert(names, 1, tr.T("awaits commit"))
+			names = slices.Insert(names, 1, tr.T("learns of the commit"))
 		}
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted

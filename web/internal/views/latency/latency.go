@@ -61,7 +61,7 @@ type Median struct {
 	Took   int64
 }
 
-// Bucket counts the writes that took more than From and at most To.
+// Bucket counts the writes that took at least From and less than To.
 type Bucket struct {
 	From, To int64
 	Count    int
@@ -154,9 +154,9 @@ func (m *Model) summarize(w *world.World) {
 	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
 	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
-	for i, from := 3*8, sim.Time(0); from < window.Most; i++ {
+	for i, from := 3*8, sim.Time(0); from <= window.Most; i++ {
 		to := sim.Time(8+i%8) << (i / 8)
-		if n := window.Between(from, to); n > 0 {
+		if n := window.Between(from-1, to-1); n > 0 {
 			m.Buckets = append(m.Buckets, Bucket{int64(max(from, to/2)), int64(to), n})
 		}
 		from = to

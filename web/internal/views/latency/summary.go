@@ -72,7 +72,7 @@ func (m *Model) bottleneck() (worst int) {
 
 func (m *Model) drawSpent(c *picture.Canvas, box scene.Rect) {
 	names, worst := resourceNames(), m.bottleneck()
-	about := tr.T("The steps of a typical write that is sent to the leader.")
+	about := tr.T("A typical write to the leader, not the one above.")
 	if m.Direct == 0 {
 		about = tr.T("Forwarding and applying include the follower's own disk and network.")
 		names[network] = tr.T("forwarding")

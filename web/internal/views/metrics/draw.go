@@ -103,8 +103,13 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	c.WriteIn(box.X, box.Y+8, box.W-picture.Title.Width(value)-10, chart.Name, picture.Title)
 	c.WriteIn(box.X, box.Y+27, box.W, chart.Metric, picture.Tick)
 	amount := func(v int64) string { return readings.Amount(v, chart.Unit) }
-	box.W -= namesWidth
-	x, y := c.Plot(picture.Below(box, box.Y+40), m.From, m.To, top, amount)
+	plot := picture.Below(box, box.Y+40)
+	if note := m.caveat(c.Frame, chart); note != "" && c.Figure == nil {
+		c.WriteIn(box.X, box.Y+44, box.W, note, picture.Small.In(picture.Ink))
+		plot = picture.Below(box, box.Y+57)
+	}
+	plot.W -= namesWidth
+	x, y := c.Plot(plot, m.From, m.To, top, amount)
 	var others [][]scene.Point
 	for i, line := range chart.Lines {
 		if i != front {
@@ -121,9 +126,6 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	}
 	c.Lines(picture.Paint{Stroke: color, Width: 2.5, Round: true}, picture.Curve(chart.Lines[front], x, y)...)
 	m.nameLines(c, chart, x, y, color)
-	if note := m.caveat(c.Frame, chart); note != "" && c.Figure == nil {
-		c.WriteIn(x.Start+6, (y.Start+y.End)/2, x.End-x.Start+namesWidth-8, note, picture.Small.Haloed())
-	}
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
@@ -151,7 +153,7 @@ func (m *Model) caveat(f *wire.Frame, chart *readings.Chart) string {
 	case chart.Metric == hasLeader && now == 1 && slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
 		return s.Leader == "" && s.From > m.From && s.From < m.To
 	}):
-		return tr.T("It stays 1 until an election timeout expires.")
+		return tr.T("This metric can miss a short outage.")
 	}
 	return ""
 }
@@ -205,7 +207,9 @@ func (m *Model) describe(c *picture.Canvas) {
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}
-	heavy := slices.ContainsFunc(c.Frame.Loads, func(l wire.Load) bool { return !l.Compacts && l.Update == "" })
+	heavy := slices.ContainsFunc(c.Frame.Loads, func(l wire.Load) bool {
+		return !l.Compacts && (l.Update == "" || l.PerSecond >= 100)
+	})
 	c.Controls = []action.Control{{Label: tr.T("Start load"), Action: inspect.Elected(c.Frame, "load 100/s"),
 		Disabled: heavy},
 		{Label: tr.T("Stop load"), Action: inspect.StopLoad(c.Frame), Disabled: !inspect.Loaded(c.Frame)},

@@ -91,6 +91,8 @@ func (m *Model) margin() string {
 		return tr.N(-spare, "%d more member must come back.", "%d more members must come back.", -spare)
 	case spare == 0:
 		return tr.T("One more failure stops all writes.")
+	case len(m.Connected) == len(m.Voters):
+		return tr.N(spare, "The cluster can lose %d member.", "The cluster can lose %d members.", spare)
 	default:
 		return tr.N(spare, "The cluster can lose %d more member.", "The cluster can lose %d more members.", spare)
 	}

@@ -75,7 +75,7 @@ func TestTheCaptionSaysWhyACandidateHasNoVotesYet(t *testing.T) {
 func TestAClientShowsThatItUsesSeveralMembers(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("timeout n1\nrun 1s\nload 500/s\nrun 1s")
-	u.sees("→ 3 members")
+	u.sees("→ any member")
 }
 
 func TestACommitLineThatIsOutOfSightIsPointedTo(t *testing.T) {

@@ -127,7 +127,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 	)
 	for _, c := range []struct{ view, script, says, not string }{
 		{"cluster", split, "uses the members in turn", "etcdserver: no leader"},
-		{"cluster", "load 100/s\nrun 100ms", "follower revision", "canary not set"},
+		{"cluster", "load 100/s\nrun 100ms", "follower applied", "canary not set"},
 		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
 		{"latency", slow, "Writes sent to n2 take", "longest step"},
 		{"latency", outage, "no response", "p50"},
@@ -143,7 +143,12 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"quorum", "disk n3 stall", "A stalled disk blocks writes", "Writes succeed"},
 		{"metrics", outage, "etcdNoLeader", "etcdMembersDown"},
 		{"metrics", slow, "etcd_disk_backend_commit", "database size"},
-		{"metrics", outage, "Writes that wait for a leader don't count", "It stays 1"},
+		{"metrics", outage, "Writes that wait for a leader don't count", "short outage"},
+		{"metrics", "crash n3\nrun 5s", "can miss a short outage", "don't count"},
+		{"cluster", split, "others succeed", "for up to"},
+		{"cluster", slow, "any member", "c1 → n2"},
+		{"quorum", "run 1s", "can lose 1 member", "1 more"},
+		{"sequence", outage, "gave up after 5.0 s", "no reply"},
 		{"quorum", split, "Writes succeed on one side", "Click a member"},
 		{"latency", slow, "via n2", "leader's disk"},
 		{"sequence", outage, "n2 · down", "n2 · follower"},

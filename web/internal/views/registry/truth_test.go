@@ -158,6 +158,16 @@ func TestLatencyAgreesWithTheJournal(t *testing.T) {
 		if model.Count > 1 && model.Direct*model.Forwarded == 0 {
 			m.check("bottleneck", slices.Max(model.Spent[:]) <= model.P50*11/10, model.Spent, model.P50)
 		}
+		below, through, rank := 0, 0, (model.Count+1)/2
+		for _, b := range model.Buckets {
+			if b.To <= model.P50 {
+				below += b.Count
+			}
+			if b.From <= model.P50 {
+				through += b.Count
+			}
+		}
+		m.check("median's bar", rank == 0 || below < rank && rank <= through, model.P50, model.Buckets)
 		line, request := m.shape("commit"), m.shape("c1 step", latency.Request)
 		m.check("connection", request.ID == "" || m.shape("c1 step", latency.Connect).ID == "")
 		if !w.Done || w.Err != "" || line.ID == "" {

@@ -265,12 +265,12 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 		s.Box(scene.Rect{X: x - 8, Y: s.clipped(y), W: 16, H: s.clipped(end) - s.clipped(y)}, 3,
 			picture.Paint{Fill: picture.Panel, Stroke: color})
 		if middle := (s.clipped(y) + s.clipped(end)) / 2; end-y > 30 {
-			s.label(sign, x, middle, "fsync "+text.Span(sign.Until-sign.At), picture.Small.Haloed())
+			s.label(sign, x, middle, "fsync "+text.Span(sign.Until-sign.At), picture.Small)
 		}
 		return
 	}
 	s.Circle(x, y, 6, picture.Paint{Fill: color, Stroke: picture.Ground})
-	s.label(sign, x, y, sign.Text, picture.Strong.Sized(12).In(color).Haloed())
+	s.label(sign, x, y, sign.Text, picture.Strong.Sized(12).In(color))
 }
 
 // label writes beside a lane, on whichever side is free.
@@ -286,7 +286,12 @@ func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture
 		slices.Reverse(sides)
 	}
 	for _, left := range sides {
+		y := y
+		if left > x && x == s.x[0] && sign.Until == 0 { // An arrow may begin at the dot.
+			y -= 9
+		}
 		if box, free := s.reserve(left, y, width); free {
+			s.Box(scene.Rect{X: left - 2, Y: y - 7, W: width + 4, H: 14}, 4, picture.Paint{Fill: picture.Ground})
 			s.Write(left, y, label, style)
 			s.visit(box, label+": "+sign.Title, sign.At, sign.Select)
 			return
