@@ -77,15 +77,20 @@ func clientLines(c *wire.Client, box Rect, ink string) []El {
 	if textWidth(note, 12.5, false) > w {
 		note = strings.Replace(strings.Replace(note, "etcdserver: ", "", 1), "mvcc: ", "", 1)
 	}
-	if outcome, _, found := strings.Cut(note, ": "); found && textWidth(note, 12.5, false) > w &&
-		textWidth(outcome, 12.5, false) > w/2 {
-		note = outcome // there is no room for a useful part of the reason
+	if outcome, reason, found := strings.Cut(note, ": "); found && textWidth(note, 12.5, false) > w {
+		if outcome == tr.T("failed") { // The color says that.
+			if note = reason; reason == "database space exceeded" && textWidth(note, 12, false) > w {
+				note = outcome + ": NOSPACE"
+			}
+		} else if textWidth(outcome, 12.5, false) > w/2 {
+			note = outcome // there is no room for a useful part of the reason
+		}
 	}
 	if box.H < 60 {
 		if name = tr.T("client %s", c.Name) + ":"; textWidth(name+c.Activity, 12, true) > w || box.W < 150 {
 			name = c.Name + ":"
 		}
-		indent := textWidth(name, 12, true) + 4
+		indent := 1.15*textWidth(name, 12, true) + 1 // An exported picture may get a wider font.
 		return []El{label(7, 19, name, "font-size", "12", "font-weight", "700", "fill", "var(--ink)"),
 			label(7+indent, 19, fit(c.Activity, 12, false, box.W-10-indent), "font-size", "12", "fill", "var(--ink)"),
 			label(7, 37, fit(note, 12, false, box.W-10), "font-size", "12", "fill", ink)}

@@ -71,7 +71,10 @@ func (d *drawing) link(a, b Place) {
 	if len(d.layout.panels) > 0 && d.layout.R <= cramped && k.cut == wire.NotCut && k.back == wire.NotCut {
 		return // Lines through a row of members would look like a chain.
 	}
-	if len(d.layout.Members) > 5 && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
+	few := len(d.layout.Members) <= 5 || slices.ContainsFunc(d.frame.Groups, func(side []string) bool {
+		return len(side) <= 4 && slices.Contains(side, a.Name)
+	})
+	if !few && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
 		return // among many members, idle links would only be a tangle
 	}
 	d.add(d.layout.once(k, func() Shape { return lineOf(k, a.At, b.At) }))

@@ -166,7 +166,7 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 	})
 	for i, text := range names {
 		if unlinked { // No line shows where it goes.
-			text += " → " + m.To
+			text = m.From + " → " + m.To + ": " + text
 		}
 		switch m.Fate {
 		case wire.Held:

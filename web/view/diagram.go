@@ -6,6 +6,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -285,7 +286,8 @@ func signOf(r *journal.Record) wire.Sign {
 		if r.Client.Kind != client.Returned || r.Client.Operation.Outcome == client.Acknowledged {
 			return s // its answer says it
 		}
-		s.Glyph, s.Text = "×", tr.T("gave up after %s", text.Span(r.At-r.Client.Operation.Call))
+		s.Glyph, s.Text = "×", tr.T("gives up on a %s old %s", text.Span(r.At-r.Client.Operation.Call),
+			api.RowOf(r.Client.Operation.Request.Call).Name)
 		if r.Client.Operation.Outcome == client.Failed || r.Client.Operation.Response != nil {
 			s.Text = tr.T("failed")
 		}

@@ -3,6 +3,7 @@ package view
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -48,8 +49,8 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
 		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
 		if op.Outcome == client.Indeterminate && op.Response == nil {
-			a.Label = tr.T("%s, for a request abandoned after %s", a.Short, text.Span(op.Return-op.Call))
-			a.Short = tr.T("%s (too late)", reply)
+			a.Short = tr.T("late %s, for a %s old %s", reply, text.Span(waited), api.RowOf(op.Request.Call).Name)
+			a.Label = tr.T("%s that %s has given up on", a.Short, a.To)
 		}
 	}
 	for _, c := range w.Callers() {

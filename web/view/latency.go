@@ -65,9 +65,9 @@ func wait(w *world.World, reads bool) *wire.Wait {
 func bars(v *wire.Wait, h *monitor.Histogram) {
 	var counts []int
 	most, first, last := 0, sim.Time(0), sim.Time(0)
-	for i := 4 * 4; last < h.Most; i++ {
+	for i := 4 * 4; last <= h.Most; i++ {
 		end := sim.Time(4+i%4) << (i / 4)
-		if n := h.Between(last, end); n > 0 || len(counts) > 0 {
+		if n := h.Between(last-1, end-1); n > 0 || len(counts) > 0 {
 			if len(counts) == 0 {
 				first = last
 			}

@@ -267,7 +267,7 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 			v.Tone = wire.Warn
 			if last := lastServed(w, c.Host, op.Call); last != 0 && last != op.Endpoint {
 				if v.Served = last.String(); v.Rotates {
-					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("others succeed")
+					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("the rest succeed")
 				}
 			}
 		}
@@ -324,6 +324,12 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 		v.Note = tr.T("no new events") // Its old revision would look like lag.
 	case s.State == wire.WatchSynced && x.Next > 1:
 		v.Note = tr.T("at revision %d", x.Next-1)
+		load, _ := readings.Background(w) // The members then show this key's value, so that is easier to compare.
+		if last := received.Ref(received.Len() - 1); last.Watch == x.ID && len(last.Message.Events) > 0 {
+			if e := last.Message.Events[len(last.Message.Events)-1]; !e.Deleted && e.KV.Key == load.Update {
+				v.Note = tr.T("received %s", readings.Value(e.KV.Value))
+			}
+		}
 	}
 	return true
 }

@@ -1,10 +1,12 @@
 package timeline
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -37,8 +39,27 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 			spans.Add(band(from, max(1, to-from-1), outageColor))
 		}
 	}
+	spans.Add(partitions(t.Marks, s))
 	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s, t.Outages...)),
 		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(events(t), s)), forks(f, s))
+}
+
+// partitions draws a dashed line along the band while the network is split, which can be long after writes resume.
+func partitions(all []wire.Mark, s Scale) h.Node {
+	path, end := "", s.Width
+	for i := len(all) - 1; i >= 0; i-- {
+		m := &all[i]
+		split := m.Kind == mark.Split && strings.HasPrefix(cmp.Or(m.English, m.Text), "split")
+		if !split && m.Kind != mark.Heal {
+			continue
+		}
+		x := min(max(s.X(m.At), 0), s.Width)
+		if split && x < end {
+			path += "M" + h.Px(x) + " " + h.Px(bandTop-1.5) + "H" + h.Px(end)
+		}
+		end = x
+	}
+	return h.El("g", h.Class("fault"), h.El("path", h.Attr("d", path), h.Attr("stroke-dasharray", "4 3")))
 }
 
 const outageColor = "var(--danger)"

@@ -80,7 +80,8 @@ func flagsOf(all []wire.Mark, s Scale) (flags []flag) {
 
 func (f *flag) wordings() []string {
 	const listedMost = 3
-	all, brief := strings.Join(f.labels, ", "), tr.T("%s and %d more", f.chief, len(f.labels)-1)
+	all, more := strings.Join(f.labels, ", "), len(f.labels)-1
+	brief := tr.N(more, "%s and %d more event", "%s and %d more events", f.chief, more)
 	switch {
 	case len(f.labels) == 1:
 		return f.labels

@@ -106,3 +106,14 @@ func TestANarrowTimelineNamesTheFaultAndNoOutdatedLoad(t *testing.T) {
 		}
 	}
 }
+
+func TestAPartitionIsMarkedUntilItHeals(t *testing.T) {
+	all := []wire.Mark{{At: oneSecond, Kind: mark.Split, Text: "split n1 | n2,n3"},
+		{At: 2 * oneSecond, Kind: mark.Election}, {At: 4 * oneSecond, Kind: mark.Heal, Text: "heal"}}
+	s := NewScale(&wire.Timeline{End: 9 * oneSecond}, Window{}, 900)
+	for n, end := range map[int]float64{2: 900, 3: s.X(4 * oneSecond)} {
+		if drawn := h.HTML(h.List(partitions(all[:n], s))); !strings.Contains(drawn, "H"+h.Px(end)+`"`) {
+			t.Errorf("the line does not end at %v: %s", end, drawn)
+		}
+	}
+}

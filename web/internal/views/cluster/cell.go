@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -41,6 +42,10 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 		paint, note = picture.Paint{Fill: picture.Panel, Stroke: picture.Bad, Dashed: true}, note.In(picture.Bad)
 		if state = tr.T("never committed"); note.Width(state) > box.W-6 {
 			state = tr.T("conflicts")
+		}
+	} else if cell.State == Committed && slices.Contains(m.Rejected, index) {
+		if state, note = tr.T("rejected"), note.In(picture.Bad); box.H < 34 {
+			label = readings.Label{}
 		}
 	} else if cell.Term > 0 && cell.Term != m.termAt(index) {
 		state = tr.T("term %d", cell.Term)

@@ -62,6 +62,8 @@ func (m *Model) countText() string {
 			t.Have)
 	case t.Entry > m.Commit:
 		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
+	case slices.Contains(m.Rejected, t.Entry):
+		return tr.T("Entry %d is in the log, but the store rejected it.", t.Entry)
 	}
 	return tr.T("Entry %d is committed: %d of %d confirmed it.", t.Entry, t.Have, m.Voters)
 }

@@ -246,10 +246,9 @@ func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 		c.WriteFirst(x, y, width, style, ends, style.Fit("← "+tr.T("ends at entry %d", r.Last), width))
 		return
 	}
-	doomed := tr.N(r.Doomed, "%d entry will be discarded.", "%d entries will be discarded.", r.Doomed)
-	c.WriteFirst(x, y, width, style.In(picture.Bad),
-		"← "+tr.N(r.Doomed, "Its log ends with %d entry that will be discarded.",
-			"Its log ends with %d entries that will be discarded.", r.Doomed), style.Fit("← "+doomed, width))
+	doomed := "← " + tr.N(r.Doomed, "%d unconfirmed entry will be discarded.",
+		"%d unconfirmed entries will be discarded.", r.Doomed)
+	c.WriteFirst(x, y, width, style.In(picture.Bad), doomed, style.Fit("← "+tr.T("%d unconfirmed", r.Doomed), width))
 }
 
 func (r *Row) drawApplied(c *picture.Canvas, card scene.Rect) {

@@ -1,7 +1,11 @@
 package cluster
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -15,17 +19,18 @@ import (
 
 // Model is what the view shows in addition to the frame's members, clients and messages.
 type Model struct {
-	Voters  int
-	Running []string // the voters that are up and not paused
-	First   uint64   // the index of each row's first cell
-	Commit  uint64
-	Rows    []Row
-	Labels  []readings.Label
-	Count   Count
-	Racing  bool   // entries go by too fast to follow, so the cells stay in place and show only their state
-	Key     string // whose values the members show; "" for their revisions
-	Repairs []string
-	Tuning  *Tuning // nil if there are no sliders
+	Voters   int
+	Running  []string // the voters that are up and not paused
+	First    uint64   // the index of each row's first cell
+	Commit   uint64
+	Rows     []Row
+	Labels   []readings.Label
+	Count    Count
+	Racing   bool     // entries go by too fast to follow, so the cells stay in place and show only their state
+	Key      string   // whose values the members show; "" for how far they have applied the log
+	Rejected []uint64 // committed entries that changed nothing, because applying them gave an error
+	Repairs  []string
+	Tuning   *Tuning // nil if there are no sliders
 
 	terse bool // the sliders take the place of the count of acknowledgments
 	drawn drawnLog
@@ -98,6 +103,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	const inSight = 5 // entries
 	m.Racing = fast && len(m.Rows) > 0 && log.First > m.First+inSight
 	m.First, m.Rows, m.Labels, m.drawn = log.First, nil, nil, drawnLog{}
+	m.Rejected = rejected(w, m.First)
 	key := keyInQuestion(w)
 	held := holdings(w, key)
 	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w), nil
@@ -130,6 +136,30 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		}
 		m.Rows = append(m.Rows, row)
 	}
+}
+
+// rejected returns the entries from an index on that could not be applied, as far as the journal still has them.
+func rejected(w *world.World, first uint64) (indexes []uint64) {
+	newest := slices.MaxFunc(w.Members(), func(a, b *etcd.Member) int { return cmp.Compare(applied(a), applied(b)) })
+	j, host := w.Journal(), inspect.Host(w, newest)
+	for seq := j.Next(); seq > max(j.First(), 1) && applied(newest) >= first; seq-- {
+		if r := j.At(seq - 1); r.Where == host && r.Kind == journal.AtMember && r.Member.Kind == etcd.Applied {
+			if r.Member.Text != "" {
+				indexes = append(indexes, uint64(r.Member.Index))
+			}
+			if uint64(r.Member.Index) <= first {
+				break
+			}
+		}
+	}
+	return indexes
+}
+
+func applied(m *etcd.Member) uint64 {
+	if !m.Up() {
+		return 0
+	}
+	return uint64(m.Applied())
 }
 
 // logEnd returns a member's last index, and how many entries at the end of its log can never be committed. Those are

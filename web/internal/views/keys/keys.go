@@ -50,7 +50,8 @@ type Model struct {
 	Leases              []Lease // that have no keys
 	Usage               inspect.Usage
 	FileSize            int64
-	Preview             int64 // where the compaction handle is being held; 0: nowhere
+	Member              string // whose store this is
+	Preview             int64  // where the compaction handle is being held; 0: nowhere
 	Last                Request
 	Unanswered          string // explains gaps in the values of a load
 	Scrolled            bool   // the user has moved the window since that request
@@ -119,8 +120,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		return
 	}
 	s := member.Store()
+	m.Member = inspect.Host(w, member).String()
 	m.Revision, m.Compacted, m.Keys, m.FileSize = s.Revision(), max(s.CompactRevision(), 0), s.Len(), s.Size()
-	m.Unanswered = readings.Unanswered(w)
+	m.Unanswered = readings.Gaps(w)
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	if last := lastRequest(w); last != m.Last {
 		m.Last, m.Scrolled = last, false

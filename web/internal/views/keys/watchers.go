@@ -25,6 +25,10 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 	if g.before(w.Seen) && !g.earlier {
 		cursor = g.left + 8
 	}
+	behind := g.earlier && g.before(w.Seen+1) && !w.Gone // It may not have seen the values of the first column.
+	if behind {
+		cursor = g.left
+	}
 	c.BeginAt("watcher "+w.ID, g.box.X, y)
 	if !c.WriteFirst(g.box.X, y-8, gutter, picture.Strong, w.Name) {
 		c.WriteIn(g.box.X, y-8, gutter, w.Name, picture.Small.In(picture.Ink))
@@ -38,6 +42,9 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 	}
 	status, end := picture.Strong.Sized(12.5).In(picture.Watch).Haloed(), g.box.X+g.box.W
 	wordings, x := []string{w.Status()}, cursor+16
+	if behind {
+		wordings = []string{tr.T("at revision %d", w.Seen) + ": " + w.Status(), "← " + w.Status()}
+	}
 	if w.Link == inspect.Canceled {
 		status = status.In(picture.Bad)
 	}

@@ -97,7 +97,8 @@ var stageTexts = [stages][2]string{
 
 func (m *Model) describe(c *picture.Canvas, p *progress) {
 	total, running := m.pods()
-	state := tr.N(total, "%d of %d pod is running.", "%d of %d pods are running.", running, total)
+	wanted := total + max(m.Wanted-m.Owned, 0)
+	state := tr.N(wanted, "%d of %d pod is running.", "%d of %d pods are running.", running, wanted)
 	outage := m.outage(c.Frame.Servers)
 	switch {
 	case len(m.Servers) == 0:

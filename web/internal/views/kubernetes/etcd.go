@@ -47,6 +47,9 @@ func (m *Model) drawMember(c *picture.Canvas, i int, box scene.Rect) {
 	member, log, disk, store := columns(box)
 	c.Begin("member " + row.Name)
 	c.Line(right(member), y, store.X, y, picture.Paint{Stroke: picture.Rule})
+	if i > 0 && cut(c.Frame, m.Log.Rows[i-1].Name, row.Name) {
+		c.Line(box.X, box.Y, right(box), box.Y, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
+	}
 	c.Member(center(member).X, y, member.W/2, row.Name, row.Role)
 	drawDisk(c, disk, m.Stores[i].Trouble, c.Frame.Members[i].Disk.Syncing)
 	paint, note := picture.Paint{Fill: picture.Panel, Stroke: picture.Rule}, picture.Small
@@ -55,8 +58,7 @@ func (m *Model) drawMember(c *picture.Canvas, i int, box scene.Rect) {
 	case row.Role == wire.RoleDown || row.Role == wire.RolePaused:
 		paint, note, revision = picture.Paint{Fill: picture.BadSoft}, note.In(picture.Bad).Heavy(), row.Role.Text()
 	case leader != nil && cut(c.Frame, leader.Name, row.Name):
-		paint, note, revision = picture.Paint{Fill: picture.BadSoft}, note.In(picture.Bad).Heavy(),
-			tr.T("cut off from %s", leader.Name)
+		paint, note, revision = picture.Paint{Fill: picture.BadSoft}, note.In(picture.Bad).Heavy(), tr.T("cut off")
 	case row.Holding.Stale:
 		paint, revision = picture.Paint{Fill: picture.SlowSoft, Stroke: picture.Slow}, tr.T("behind, at %d", row.Revision)
 	}

@@ -125,20 +125,24 @@ func (m *Model) etcdObstacle(f *wire.Frame, server string) string {
 	if inspect.Leader(f) == nil {
 		return tr.T("no leader")
 	}
-	healthy, slow := m.Connected, ""
+	var slow []string // the members' troubles
+	needed, last := false, ""
 	k := slices.IndexFunc(f.Servers, func(s wire.Server) bool { return s.Name == server })
 	for i := range m.Log.Rows {
 		if row := &m.Log.Rows[i]; m.Stores[i].Trouble != "" && slices.Contains(m.Log.Running, row.Name) {
-			healthy, slow = healthy-1, tr.T("%s on %s", m.Stores[i].Trouble, row.Name)
-			if row.Role == wire.RoleLeader || k >= 0 && slices.Equal(m.Servers[k].Members, []string{row.Name}) {
-				return slow
-			}
+			slow, last = append(slow, m.Stores[i].Trouble), row.Name
+			needed = needed || row.Role == wire.RoleLeader || k >= 0 && slices.Equal(m.Servers[k].Members, []string{row.Name})
 		}
 	}
-	if healthy < inspect.Quorum(m.Voters) {
-		return slow
+	switch {
+	case slow == nil || !needed && m.Connected-len(slow) >= inspect.Quorum(m.Voters):
+		return ""
+	case len(slow) == 1:
+		return tr.T("%s on %s", slow[0], last)
+	case slices.Min(slow) == slices.Max(slow):
+		return tr.N(len(slow), "%d member", "%d members", len(slow)) + ": " + slow[0]
 	}
-	return ""
+	return tr.T("%d faulty disks", len(slow))
 }
 
 func (m *Model) serverTrouble(s *wire.Server) string {

@@ -3,6 +3,7 @@ package latency
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -165,7 +166,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	for i, host := range hosts {
 		row := scene.Rect{X: box.X, Y: top + float64(i)*height, W: box.W, H: height}
 		c.BeginAt("row "+host, row.X, row.Y)
-		c.WriteIn(row.X, row.Y+height/2, gutter-6, names[i], picture.Strong)
+		m.nameRow(c, host, names[i], row, gutter)
 		w.drawBars(c, host, axis, row)
 		if i > 0 {
 			if w.Done && !slices.ContainsFunc(w.Bars, func(b Bar) bool { return b.Host == host && b.To != b.From }) {
@@ -183,12 +184,24 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	return bottom + 24
 }
 
+func (m *Model) nameRow(c *picture.Canvas, host, name string, row scene.Rect, width float64) {
+	y := row.Y + row.H/2
+	if slices.Contains(m.SlowDisks, host) && row.H >= 32 {
+		c.WriteFirst(row.X, y+8, width, picture.Small.In(picture.Slow), tr.T("slow disk"))
+		y -= 8
+	}
+	c.WriteIn(row.X, y, width-6, name, picture.Strong)
+}
+
 // drawCommit marks where the write takes effect. Followers can form a quorum while the leader is still in an fsync,
 // but etcd neither applies nor announces a commit until that ends.
 func (w *Waterfall) drawCommit(c *picture.Canvas, box scene.Rect, axis picture.Axis, top, bottom float64) {
 	at, label := w.Committed, tr.T("committed: %d of %d confirmed", w.Acks, w.Voters)
 	if w.heldUp() {
-		at, label = w.Applied, tr.T("the commit takes effect after the leader's fsync")
+		at = w.Applied
+		if !slices.ContainsFunc(w.Bars, func(b Bar) bool { return b.Step == Busy }) {
+			label = tr.T("the commit takes effect after the leader's fsync")
+		}
 	}
 	if at == 0 {
 		return
@@ -221,8 +234,8 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		}
 		if b.Step >= Append && b.Step <= Ack && w.Committed > 0 && b.To > w.Committed && !w.awaits(host) {
 			paint, ink = picture.Paint{Stroke: picture.Edge, Width: 1}, picture.Muted
-			names = append([]string{tr.T("%s: not needed for this write", names[1]), tr.T("not needed for this write"),
-				tr.T("not needed")}, names...)
+			names = append([]string{tr.T("%s: not needed for this write", names[1]),
+				strings.TrimSpace(took + " " + tr.T("(not needed)")), tr.T("not needed")}, names...)
 		}
 		b.From, free = max(b.From, free), max(free, b.To)
 		thickness := min(row.H-4, max(38, 0.6*row.H))
@@ -243,7 +256,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 			label.X, label.W = x, box.X+box.W-x
 		}
 		style, y := picture.Strong.Sized(12), box.Y+box.H/2
-		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) {
+		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) && b.Step != Busy {
 			end := box.X + box.W + 4
 			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), names[len(names)-1])
 		}
@@ -253,7 +266,7 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 // nextBar returns where the next bar in the same row begins, or else the end of the axis.
 func (w *Waterfall) nextBar(after *Bar, axis picture.Axis) float64 {
 	x := axis.End
-	if after.To < w.Committed && after.Host != w.Client {
+	if after.To <= w.Committed && after.Host != w.Client {
 		x = axis.At(w.Committed)
 	}
 	for _, b := range w.Bars {

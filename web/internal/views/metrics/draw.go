@@ -129,7 +129,10 @@ func (m *Model) drawChart(c *picture.Canvas, chart *readings.Chart, box scene.Re
 	if near {
 		at := y.At(chart.Alert)
 		c.Line(x.Start, at, x.End, at, picture.Paint{Stroke: picture.Bad, Dashed: true})
-		c.WriteIn(x.Start+4, min(at+10, y.Start-10), x.End-x.Start, tr.T("alert threshold"),
+		if at += 10; at > y.Start-8 {
+			at -= 20
+		}
+		c.WriteIn(x.Start+4, at, x.End-x.Start, tr.T("alert threshold"),
 			picture.Small.In(picture.Bad).Haloed())
 	}
 	if healthy > 0 {

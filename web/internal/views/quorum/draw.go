@@ -109,7 +109,7 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 	case member.Paused:
 		noteInk, label, command = picture.Bad, tr.T("Resume %s", member.Name), "resume "
 	case slices.Contains(m.Voters, member.Name) && !slices.Contains(m.Connected, member.Name):
-		paint.Stroke, paint.Fill, note, noteInk = picture.Bad, picture.BadSoft, tr.T("isolated"), picture.Bad
+		paint.Stroke, paint.Fill, note, noteInk = picture.Bad, picture.BadSoft, tr.T("cut off"), picture.Bad
 	case member.Role == wire.RolePreCandidate && room < picture.Body.Width(note)+2:
 		note = tr.T("pre-vote")
 	case member.Role == wire.RoleLeader:

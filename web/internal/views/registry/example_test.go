@@ -145,16 +145,19 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"metrics", slow, "etcd_disk_backend_commit", "database size"},
 		{"metrics", outage, "Writes that wait for a leader don't count", "short outage"},
 		{"metrics", "crash n3\nrun 5s", "can miss a short outage", "don't count"},
-		{"cluster", split, "others succeed", "for up to"},
+		{"cluster", split, "the rest succeed", "for up to"},
 		{"cluster", slow, "any member", "c1 → n2"},
+		{"quorum", "load 100/s\nrun 1s\nsplit n1,n2 | n3\nrun 4s", "sent to n3 are still waiting", "n1, n2"},
+		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s\ndisk all slow 200\n" +
+			"kubectl scale deployment web --replicas=9\nrun 1500ms", "3 members: slow disk). 4 of 9 pods", "on n1"},
 		{"quorum", "run 1s", "can lose 1 member", "1 more"},
-		{"sequence", outage, "gave up after 5.0 s", "no reply"},
+		{"sequence", outage, "gives up on a 5.0 s old put", "no reply"},
 		{"quorum", split, "Writes succeed on one side", "Click a member"},
 		{"latency", slow, "via n2", "leader's disk"},
 		{"sequence", outage, "n2 · down", "n2 · follower"},
 		{"sequence", outage, "n3 · pre-candidate", "n3 · follower"},
 		{"quorum", outage, "pre-candidate", "electing"},
-		{"sequence", outage, "error after 7.0 s, for a request abandoned after 5.0 s", "etcdserver:"},
+		{"sequence", outage, "late error, for a 7.0 s old put", "etcdserver:"},
 		{"sequence", "load 500/s\nrun 1s\ndisk n2 slow 1000\nrun 200ms", "ms fsync", "stalled"},
 		{"logs", outage, "is starting a new election", "No warnings"},
 		{"watches", split, "canceled; missed 5 events", "…"},
@@ -176,7 +179,7 @@ func TestRepairAllRestartsAWatchThatLostItsLeader(t *testing.T) {
 	u := openPage(t, "cluster")
 	u.run("split n1,n2 | n3\nrun 8s")
 	u.click("Repair all")
-	u.sees("watch image at revision")
+	u.sees("watch image received v")
 }
 
 func TestACanceledWatchResumesWithoutAGap(t *testing.T) {
@@ -265,5 +268,13 @@ func TestABurstOfMessagesHasFewLabels(t *testing.T) {
 	}
 	if bursts == 0 {
 		t.Error("the slow member never forwarded a burst of writes")
+	}
+}
+
+func TestAnEntryThatCouldNotBeAppliedIsMarked(t *testing.T) {
+	u := openPage(t, "cluster")
+	u.send(wire.Action{Kind: wire.Do, Text: "put image v8\nrun 1s\nput image v9 --lease 1234\nrun 1s"})
+	if shown := u.shown(); strings.Count(shown, "image=v9 rejected") != 3 || strings.Contains(shown, "v8 rejected") {
+		t.Errorf("only the write with an unknown lease must be marked, on every member: %s", shown)
 	}
 }

@@ -106,7 +106,7 @@ func TestKeysAgreesWithTheStore(t *testing.T) {
 		}
 		store := readings.Foremost(m.w).Store()
 		current, history := bytesOf(store)
-		m.says("size", m.shape("foot database"), "|"+current+" of current keys and values and "+history)
+		m.says("size", m.shape("foot database"), ": "+current+" of current keys and values and "+history)
 		for kv := range store.Versions(0) {
 			if column := m.shape("revision", kv.ModRevision); column.ID != "" && kv.Version > 0 {
 				cell := m.shape("version", kv.ModRevision, kv.Key)

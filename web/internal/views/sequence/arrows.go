@@ -45,7 +45,7 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	if drop := to.Y - from.Y; drop > 0 {
 		first, last = max((s.top-from.Y)/drop, 0), min((s.bottom-from.Y)/drop, 1)
 	}
-	if first > 0 && to.Y < s.top+20 { // Only its tip would show.
+	if first > 0 && to.Y < s.top+mostRow { // Its end alone would seem to come from the wrong lane.
 		return
 	}
 	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
@@ -58,6 +58,7 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	s.Lines(paint, []scene.Point{along(first), along(last)})
 	if last == 1 && a.Fate == wire.Lost {
 		s.Cross(to.X, to.Y)
+		s.labels = append(s.labels, scene.Rect{X: to.X - 9, Y: to.Y - 9, W: 18, H: 18})
 	} else if length := math.Hypot(to.X-from.X, to.Y-from.Y); last == 1 && length > 0 {
 		dx, dy := (to.X-from.X)/length, (to.Y-from.Y)/length
 		s.Lines(picture.Paint{Fill: paint.Stroke}, []scene.Point{to,
@@ -95,7 +96,10 @@ func (s *sheet) labelArrows() {
 			more += ", " + tr.T("from %s", l.From)
 		}
 		style := picture.Small.In(arrowColor(l.Arrow)).Centered()
-		word, _, _ := strings.Cut(l.Short, " ")
+		word, _, found := strings.Cut(l.Short, ", ")
+		if !found {
+			word, _, _ = strings.Cut(l.Short, " ")
+		}
 		whole := l.Label
 		if l.Short == tr.T("event") { // On its own, "PUT image" looks like a request.
 			whole = tr.T("watch event: %s", whole)
@@ -145,6 +149,10 @@ func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
 		if cost < least {
 			best, least, ok = box, cost, true
 		}
+	}
+	if !ok && l.Fate == wire.Lost { // There is room beyond its cross.
+		best = scene.Rect{X: l.to.X + math.Copysign(width/2+10, l.to.X-l.from.X) - width/2, Y: l.to.Y - 7, W: width, H: 14}
+		return best, s.isFree(best)
 	}
 	return best, ok
 }

@@ -32,7 +32,7 @@ func rowsOf(instants []int64, hop, zoom int64) rows {
 		}
 		r.y = append(r.y, r.height)
 	}
-	r.height += mostRow * 0.6
+	r.height += mostRow * 0.7
 	return r
 }
 

@@ -113,20 +113,29 @@ func (s *sheet) draw() {
 	start := len(s.Shapes)
 	if s.live {
 		s.drawInstant(s.Now, s.clock(s.Now))
-	}
-	for i := range s.Signs { // No label may lie under a disk write's box.
-		if sign, lane := &s.Signs[i], s.lane(s.Signs[i].Where); sign.Until > 0 && lane >= 0 {
-			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: s.y(sign.At), W: 16, H: s.y(sign.Until) - s.y(sign.At)})
+		later := "↓ " + tr.T("still to come")
+		if y := s.y(s.Now) + 20; s.y(s.Now) >= s.top && s.offset+s.rows.height > y+mostRow/2 {
+			if _, free := s.reserve(s.box.X, y, picture.Small.Width(later)); free {
+				s.Write(s.box.X, y, later, picture.Small.In(picture.DataInk).Haloed())
+			}
 		}
 	}
-	for i := range s.Signs {
-		s.drawSign(&s.Signs[i])
+	for i := range s.Signs { // No label may lie under a dot or a disk write's box.
+		if sign, lane := &s.Signs[i], s.lane(s.Signs[i].Where); lane >= 0 {
+			top, end := s.y(sign.At), s.y(sign.Until)
+			if sign.Until == 0 {
+				top, end = top-5, top+5
+			}
+			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: top, W: 16, H: end - top})
+		}
 	}
-	marks := len(s.Shapes)
 	for i := range s.Arrows {
 		if a := &s.Arrows[i]; s.shows(a) {
 			s.drawArrow(a)
 		}
+	}
+	for i := range s.Signs {
+		s.drawSign(&s.Signs[i])
 	}
 	s.labelArrows()
 	arrows := len(s.Shapes)
@@ -134,7 +143,7 @@ func (s *sheet) draw() {
 	for i := range s.Lanes {
 		s.drawLane(i)
 	}
-	s.Shapes = slices.Concat(s.Shapes[:start], s.Shapes[arrows:], s.Shapes[marks:arrows], s.Shapes[start:marks])
+	s.Shapes = slices.Concat(s.Shapes[:start], s.Shapes[arrows:], s.Shapes[start:arrows])
 }
 
 // clock writes an instant, to a tenth of a millisecond if messages are so fast that it takes that to tell them apart.
@@ -240,61 +249,6 @@ func (s *sheet) drawLane(i int) {
 				!slices.ContainsFunc(s.lines, func(l line) bool { return l.crosses(box) }) {
 				s.Write(x+10, from+10, label, picture.Small.Haloed())
 			}
-		}
-	}
-}
-
-// drawSign draws what happened at one host: a box for as long as a disk write took, or a labeled dot.
-func (s *sheet) drawSign(sign *wire.Sign) {
-	x, y, end := s.box.X+timesWidth, s.y(sign.At), s.y(max(sign.At, sign.Until))
-	if i := s.lane(sign.Where); i >= 0 {
-		x = s.x[i]
-	}
-	if s.isFolded(sign.Where) || end < s.top || y > s.bottom {
-		return
-	}
-	color := map[wire.Tone]picture.Color{wire.Good: picture.Good, wire.Bad: picture.Bad}[sign.Tone]
-	if sign.Chosen {
-		color = picture.DataInk
-	} else if color == "" {
-		color = picture.Ink
-	}
-	s.Begin(sign.Select.String())
-	s.Tooltip(sign.Title)
-	if sign.Until > 0 {
-		s.Box(scene.Rect{X: x - 8, Y: s.clipped(y), W: 16, H: s.clipped(end) - s.clipped(y)}, 3,
-			picture.Paint{Fill: picture.Panel, Stroke: color})
-		if middle := (s.clipped(y) + s.clipped(end)) / 2; end-y > 30 {
-			s.label(sign, x, middle, "fsync "+text.Span(sign.Until-sign.At), picture.Small)
-		}
-		return
-	}
-	s.Circle(x, y, 6, picture.Paint{Fill: color, Stroke: picture.Ground})
-	s.label(sign, x, y, sign.Text, picture.Strong.Sized(12).In(color))
-}
-
-// label writes beside a lane, on whichever side is free.
-func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture.Style) {
-	if reach := style.Width(label) + 13; s.lane(sign.Where) >= 0 &&
-		slices.ContainsFunc(s.x, func(lane float64) bool { return lane != x && math.Abs(lane-x) < reach }) {
-		label = sign.Where + ": " + label // It may cover another lane.
-	}
-	label = style.Fit(label, s.box.W/2)
-	width := style.Width(label)
-	sides := []float64{x + 13, x - 13 - width}
-	if x == s.x[0] { // No arrow passes to the left of the first lane.
-		slices.Reverse(sides)
-	}
-	for _, left := range sides {
-		y := y
-		if left > x && x == s.x[0] && sign.Until == 0 { // An arrow may begin at the dot.
-			y -= 9
-		}
-		if box, free := s.reserve(left, y, width); free {
-			s.Box(scene.Rect{X: left - 2, Y: y - 7, W: width + 4, H: 14}, 4, picture.Paint{Fill: picture.Ground})
-			s.Write(left, y, label, style)
-			s.visit(box, label+": "+sign.Title, sign.At, sign.Select)
-			return
 		}
 	}
 }

@@ -213,7 +213,7 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	if h.stacked {
 		y += 6
 	}
-	h.Line(min(h.axis.At(w.Since), x), y, x, y, picture.Paint{Stroke: color, Width: 3.5, Round: true})
+	h.Line(min(h.axis.At(w.Since), x), y, x, y, picture.Paint{Stroke: picture.Watch, Width: 3.5, Round: true})
 	h.relist(w, y)
 	for _, e := range w.Events {
 		if e.Revision >= h.axis.Low && h.axis.High-h.axis.Low <= 60 {

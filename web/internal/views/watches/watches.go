@@ -86,7 +86,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		store = member.Store()
 	}
 	*m = Model{Whole: m.Whole, Revision: store.Revision(), Compacted: max(store.CompactRevision(), 0),
-		Direct: merged(inspect.Watchers(w, store)), Unanswered: readings.Unanswered(w)}
+		Direct: merged(inspect.Watchers(w, store)), Unanswered: readings.Gaps(w)}
 	for _, server := range inspect.Servers(w) {
 		for _, resource := range resourcesToShow(w, server) {
 			c := cacheOf(w, server, resource, store)
