@@ -135,7 +135,7 @@ var rows = [kinds]struct {
 	Trace: {Info, "traceutil/trace.go:172", "trace[%d] %s",
 		msg.Mark("A request took more than 100 ms. The steps show where the time went.")},
 	RequestStats: {Warn, "v3rpc/interceptor.go:202", "request stats",
-		msg.Mark("A client waited a long time for this request. The line shows which request was slow, but not why.")},
+		msg.Mark("A request took a long time, and may have failed. The line shows which request, but not why.")},
 	SlowSync: {Warn, "wal/wal.go:845", "slow fdatasync",
 		msg.Mark("One write to the write-ahead log took more than a second. This measures the disk directly. A healthy " +
 			"disk needs less than 10 ms.")},

@@ -165,9 +165,6 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 		return c.Name == m.From && c.Rotates && (c.Others > 1 || c.Endpoint != m.To)
 	})
 	for i, text := range names {
-		if unlinked { // No line shows where it goes.
-			text = m.From + " → " + m.To + ": " + text
-		}
 		switch m.Fate {
 		case wire.Held:
 			text = "‖ " + text
@@ -184,7 +181,10 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 		if !ok {
 			continue
 		}
-		kept[s.ID] = shift
+		if kept[s.ID] = shift; unlinked { // The client has no line to that member.
+			d.add(Shape{ID: m.From + "-to-" + m.To, Layer: LayerLinks, Class: "link", Body: []El{
+				el("path", "d", curve(line), "fill", "none", "stroke", "var(--accent)", "stroke-width", "1.2")}})
+		}
 		s.Path, s.At, s.Shift = &p, at, shift
 		s.Body = pillBody(m, text, w, beak(w, angle(line.A, line.B), shift), d.selected == s.ID)
 		d.taken = append(d.taken, Rect{at.X + shift.X - w/2, at.Y + shift.Y - pillHeight/2, w, pillHeight})

@@ -148,7 +148,10 @@ func note(v *wire.Member, votes, need int, winner string) wire.Note {
 		n = wire.Note{Brief: tr.T("steps down in %s", left), Tone: wire.Warn}
 	case winner != "" && v.Queue == 0:
 		n.Brief = tr.T("waiting for %s", winner)
-	case v.Role == wire.RolePreCandidate || v.Role == wire.RoleCandidate:
+	case v.Role == wire.RolePreCandidate:
+		missing := max(need-votes, 1)
+		n.Brief = tr.N(missing, "%d pre-vote short", "%d pre-votes short", missing)
+	case v.Role == wire.RoleCandidate:
 		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:
 		n = wire.Note{Brief: tr.N(v.Queue, "%d request waiting", "%d requests waiting", v.Queue), Tone: wire.Warn}
@@ -267,7 +270,7 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 			v.Tone = wire.Warn
 			if last := lastServed(w, c.Host, op.Call); last != 0 && last != op.Endpoint {
 				if v.Served = last.String(); v.Rotates {
-					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("the rest succeed")
+					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("but %v answers", last)
 				}
 			}
 		}

@@ -40,6 +40,7 @@ func Unanswered(w *world.World) string {
 			}
 		}
 	}
+	all := late
 	if slices.Contains(stuck[:], true) { // The others have only lost writes in an election, and work again.
 		late = stuck
 	}
@@ -55,7 +56,10 @@ func Unanswered(w *world.World) string {
 	members, count := list(late[:])
 	sentence := tr.N(count, "%s write sent to %s is still waiting for a reply.",
 		"%s writes sent to %s are still waiting for a reply.", text.Grouped(int64(count)), members)
-	switch {
+	switch _, total := list(all[:]); {
+	case total > count:
+		return sentence + " " + tr.N(total-count, "So is %s older one elsewhere.", "So are %s older ones elsewhere.",
+			text.Grouped(int64(total-count)))
 	case count > 0 && earlier != "":
 		return sentence + " " + tr.T("Earlier ones got none in time.")
 	case count > 0:

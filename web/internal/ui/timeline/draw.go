@@ -105,7 +105,9 @@ func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
 	step := second / 10
 	if len(s.knots) > 2 {
 		for _, k := range s.knots {
-			instants = append(instants, k.at)
+			if k.at < s.To || s.Width >= 300 { // On a phone, the end's label would seem to be the playhead's.
+				instants = append(instants, k.at)
+			}
 		}
 	} else {
 		step = s.tickStep(90)

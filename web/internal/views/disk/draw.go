@@ -96,7 +96,8 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		c.Pill(box.X+box.W-picture.PillWidth(label), box.Y+6, label, picture.Paint{Fill: picture.Bad}, picture.Panel)
 		title = picture.Title.Fit(title, box.W-picture.PillWidth(label)-8)
 	}
-	box = c.Heading(box, title, tr.T("Compaction frees history and its overhead. Only defragmentation shrinks the file."))
+	box = c.Heading(box, title,
+		tr.T("Compaction frees the pages that hold history. Only defragmentation shrinks the file."))
 	box = m.drawGauge(c, box)
 	perRow, parts := 5, m.parts()
 	if box.W < 600 {

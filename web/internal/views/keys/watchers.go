@@ -27,7 +27,7 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 	}
 	behind := g.earlier && g.before(w.Seen+1) && !w.Gone // It may not have seen the values of the first column.
 	if behind {
-		cursor = g.left
+		cursor = g.left + 16
 	}
 	c.BeginAt("watcher "+w.ID, g.box.X, y)
 	if !c.WriteFirst(g.box.X, y-8, gutter, picture.Strong, w.Name) {
@@ -43,7 +43,7 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 	status, end := picture.Strong.Sized(12.5).In(picture.Watch).Haloed(), g.box.X+g.box.W
 	wordings, x := []string{w.Status()}, cursor+16
 	if behind {
-		wordings = []string{tr.T("at revision %d", w.Seen) + ": " + w.Status(), "← " + w.Status()}
+		wordings = []string{tr.T("at revision %d", w.Seen) + ": " + w.Status(), w.Status()}
 	}
 	if w.Link == inspect.Canceled {
 		status = status.In(picture.Bad)
@@ -62,7 +62,11 @@ func (m *Model) drawWatcher(c *picture.Canvas, g *grid, w *inspect.Watcher, y fl
 		c.WriteIn(end, y+16, end-g.left, w.Status(), status.Right())
 	}
 	c.BeginAt("cursor "+w.ID, cursor, y)
-	c.Circle(cursor, y, 8, picture.Paint{Fill: picture.Watch, Stroke: picture.Ground, Width: 2})
+	if behind {
+		c.Write(cursor, y, "←", picture.Title.In(picture.Watch).Centered())
+	} else {
+		c.Circle(cursor, y, 8, picture.Paint{Fill: picture.Watch, Stroke: picture.Ground, Width: 2})
+	}
 	c.Clickable("watcher "+w.ID, scene.Rect{X: g.box.X - 4, Y: y - g.watchRow/2 + 2, W: g.box.W + 8, H: g.watchRow - 4},
 		w.Name+": "+w.Status(), w.Actions())
 }

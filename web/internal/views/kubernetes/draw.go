@@ -198,6 +198,8 @@ func (m *Model) drawComponent(c *picture.Canvas, id string, box scene.Rect, titl
 		paint.Stroke, style = picture.Slow, style.In(picture.Slow).Heavy()
 	case x.Link != inspect.Online:
 		paint, style = broken, style.In(picture.Bad).Heavy()
+	case x.Part != Kubelet && m.blocked(c.Frame, x) != "":
+		paint.Stroke, style = picture.Slow, style.In(picture.Slow).Heavy()
 	case busy:
 		paint = active
 	}
@@ -210,8 +212,8 @@ func (m *Model) drawComponent(c *picture.Canvas, id string, box scene.Rect, titl
 func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
 	x := find(m.Components, Manager, "")
 	in, style := m.drawComponent(c, cardOf(Manager, ""), l.manager, "Controller manager", x, p.current == Controlled)
-	c.WriteIn(in.X, in.Y+8, in.W, cmp.Or(x.trouble(), tr.N(m.Wanted, "wants %d pod, has %d", "wants %d pods, has %d",
-		m.Wanted, m.Owned)), style)
+	c.WriteIn(in.X, in.Y+8, in.W, cmp.Or(m.blocked(c.Frame, x),
+		tr.N(m.Wanted, "%d pod wanted, %d in etcd", "%d pods wanted, %d in etcd", m.Wanted, m.Owned)), style)
 
 	x, state := find(m.Components, Scheduler, ""), tr.T("nothing to place")
 	in, style = m.drawComponent(c, cardOf(Scheduler, ""), l.scheduler, "Scheduler", x, p.current == Placed)
@@ -219,7 +221,7 @@ func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
 	if waiting.Total > 0 {
 		state = tr.N(waiting.Total, "%d pod has no node yet", "%d pods have no node yet", waiting.Total)
 	}
-	if c.WriteIn(in.X, in.Y+8, in.W, cmp.Or(x.trouble(), state), style); in.H >= 50 {
+	if c.WriteIn(in.X, in.Y+8, in.W, cmp.Or(m.blocked(c.Frame, x), state), style); in.H >= 50 {
 		waiting.drawPods(c, picture.Below(in, in.Y+20))
 	}
 }

@@ -159,6 +159,16 @@ func (m *Model) serverTrouble(s *wire.Server) string {
 	return ""
 }
 
+// blocked says what keeps a component from its work, whether the fault is its own or its API server's.
+func (m *Model) blocked(f *wire.Frame, c *Component) string {
+	if c.trouble() == "" && slices.ContainsFunc(f.Servers, func(s wire.Server) bool {
+		return s.Name == c.Server && (!s.Up || s.Paused || !m.Quorum || m.Stranded[s.Name] != "")
+	}) {
+		return tr.T("can't write through %s", c.Server)
+	}
+	return c.trouble()
+}
+
 // longWait is when a command starts to feel slow.
 const longWait = 250 * sim.Millisecond
 

@@ -305,7 +305,7 @@ func TestAStepThatLagsBehindThePodsSaysSo(t *testing.T) {
 	lagged := false
 	for range 400 {
 		u.run("run 1ms")
-		if shown := u.shown(); strings.Contains(shown, "has 3") && !strings.Contains(shown, "creates 3 pods") {
+		if shown := u.shown(); strings.Contains(shown, "3 in etcd") && !strings.Contains(shown, "creates 3 pods") {
 			lagged = true
 			u.sees("More writes are unconfirmed.")
 		}

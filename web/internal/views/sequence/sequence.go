@@ -92,6 +92,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")
+	if c.Size.W < 480 { // Labels are shorter there.
+		about = tr.T("Time runs down. Arrows are messages. Boxes are disk writes, with how long they take.")
+	}
 	if faults := faultsOf(c.Frame); faults != "" {
 		about += " " + tr.T("Faults now: %s.", faults)
 	}

@@ -217,7 +217,7 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.relist(w, y)
 	for _, e := range w.Events {
 		if e.Revision >= h.axis.Low && h.axis.High-h.axis.Low <= 60 {
-			h.Circle(h.axis.At(e.Revision), y, 4.5, picture.Paint{Fill: color})
+			h.Circle(h.axis.At(e.Revision), y, 4.5, picture.Paint{Fill: picture.Watch})
 		}
 	}
 	if w.Gone {
