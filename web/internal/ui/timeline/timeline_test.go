@@ -96,8 +96,9 @@ func TestSimultaneousEventsAndAlarmsAreNamed(t *testing.T) {
 
 func TestANarrowTimelineNamesTheFaultAndNoOutdatedLoad(t *testing.T) {
 	line := &wire.Timeline{End: 10 * oneSecond, Marks: []wire.Mark{
-		{At: oneSecond, Kind: mark.Command, Text: "load 1/s", Label: "1/s"},
+		{At: 0, Kind: mark.Command, Text: "load 1/s", Label: "1/s"},
 		{At: 5 * oneSecond, Kind: mark.Command, Text: "load 500/s", Label: "load of 500/s"},
+		{At: 5 * oneSecond, Kind: mark.Command, Label: "write to a key with a very long name"},
 		{At: 5 * oneSecond, Kind: mark.Fault, Label: "slow disk on n2"}}}
 	for width := 130.0; width < 900; width += 10 {
 		drawn := h.HTML(marks(line.Marks, NewScale(line, Window{}, width)))
