@@ -45,11 +45,12 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		}) {
 			return
 		}
+		reply := a.Short
 		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
 		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
 		if op.Outcome == client.Indeterminate && op.Response == nil {
-			a.Short = tr.T("%s, for an older %s", a.Short, api.RowOf(op.Request.Call).Name)
-			a.Label = tr.T("%s that %s has given up on", a.Short, a.To)
+			a.Short = tr.T("%s old %s: %s, after %s gave up", text.Span(waited), api.RowOf(op.Request.Call).Name, reply, a.To)
+			a.Label = a.Short
 		}
 	}
 	for _, c := range w.Callers() {

@@ -264,13 +264,13 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		}
 		if len(open) > 1 {
 			v.Activity, v.Others = tr.T("%d waiting", len(open)), max(endpointsOf(open)-1, 0)
-			v.Note = tr.T("for up to %s", text.Span(w.Now()-op.Call))
+			v.Note = tr.T("oldest: %s", text.Span(w.Now()-op.Call))
 		}
 		if w.Now()-op.Call > sim.Second {
 			v.Tone = wire.Warn
 			if last := lastServed(w, c.Host, op.Call); last != 0 && last != op.Endpoint {
 				if v.Served = last.String(); v.Rotates {
-					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("but %v answers", last)
+					v.Activity, v.Note = tr.T("%d waiting", len(open)), tr.T("some succeed")
 				}
 			}
 		}

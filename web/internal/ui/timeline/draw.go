@@ -126,7 +126,11 @@ func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
 	for _, at := range instants {
 		x, words := s.X(at), tickLabel(at, step)
 		width := labelFont.Width(words)
-		if left := min(max(0, x-width/2), s.Width-width); left >= free && words != previous {
+		left, least := min(max(0, x-width/2), s.Width-width), free
+		if slices.ContainsFunc(outages, func(o wire.Outage) bool { return o.To == at }) && free-8 <= min(x, s.Width-width) {
+			left, least = max(left, free-8), 0 // Without its end, a short outage on a stretched scale would look long.
+		}
+		if left >= least && words != previous {
 			lines += vertical(x, bandTop+bandHeight+2, bandTop+bandHeight+5)
 			nodes, free, previous = append(nodes, label(left, ticksAt, words)), left+width+14, words
 			taken = append(taken, scene.Rect{X: left - 4, W: width + 8, H: 1})

@@ -54,7 +54,7 @@ func (m *Model) countText() string {
 	case t.Counter == "":
 		return ""
 	case t.Votes:
-		return tr.T("%s has %d of the %d votes it needs.", t.Counter, t.Have, need)
+		return tr.T("%s has %d of the %d votes it needs to lead.", t.Counter, t.Have, need)
 	case t.Entry > m.Commit && need == 1:
 		return tr.T("Entry %d is not on disk yet.", t.Entry)
 	case t.Entry > m.Commit && m.disksWith(t.Entry) >= need && t.Have < need:

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -122,8 +123,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		for _, cell := range from.Cells {
 			id := [2]uint64{cell.Index, cell.Term}
 			if _, known := labels[id]; !known && cell.Term > 0 {
-				entry, _ := readings.EntryAt(member, raft.Index(cell.Index))
-				labels[id], m.Labels = len(m.Labels), append(m.Labels, readings.EntryLabel(&entry))
+				labels[id], m.Labels = len(m.Labels), append(m.Labels, labelAt(member, raft.Index(cell.Index)))
 			}
 			if synced, _ := member.Directory().WAL().Synced(); cell.State == wire.Committed && cell.Index > uint64(synced) {
 				cell.State = wire.Written // The others have committed it without this member's disk.
@@ -136,6 +136,22 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		}
 		m.Rows = append(m.Rows, row)
 	}
+}
+
+// labelAt labels an entry. A full member raises its alarm for every write, which must not look like the first time.
+func labelAt(m *etcd.Member, index raft.Index) readings.Label {
+	const searched = 20 // entries
+	read := func(i raft.Index) readings.Label {
+		entry, _ := readings.EntryAt(m, i)
+		return readings.EntryLabel(&entry)
+	}
+	label, raise := read(index), readings.Label{Head: "alarm ", Tail: "raise"}
+	for i := index - 1; label == raise && i > 0 && i+searched > index && read(i).Tail != "disarm"; i-- {
+		if read(i) == raise {
+			label.Tail = tr.T("again")
+		}
+	}
+	return label
 }
 
 // rejected returns the entries from an index on that could not be applied, as far as the journal still has them.

@@ -219,7 +219,7 @@ func (m *Model) drawControllers(c *picture.Canvas, l *layout, p *progress) {
 	in, style = m.drawComponent(c, cardOf(Scheduler, ""), l.scheduler, "Scheduler", x, p.current == Placed)
 	waiting := &m.Nodes[0]
 	if waiting.Total > 0 {
-		state = tr.N(waiting.Total, "%d pod has no node yet", "%d pods have no node yet", waiting.Total)
+		state = tr.T("%d unscheduled in etcd", waiting.Total)
 	}
 	if c.WriteIn(in.X, in.Y+8, in.W, cmp.Or(m.blocked(c.Frame, x), state), style); in.H >= 50 {
 		waiting.drawPods(c, picture.Below(in, in.Y+20))

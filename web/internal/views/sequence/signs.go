@@ -30,6 +30,11 @@ func (s *sheet) drawSign(sign *wire.Sign) {
 	if sign.Until > 0 {
 		s.Box(scene.Rect{X: x - 8, Y: s.clipped(y), W: 16, H: s.clipped(end) - s.clipped(y)}, 3,
 			picture.Paint{Fill: picture.Panel, Stroke: color})
+		if y < s.top || len(s.rows.instants) > 0 && sign.At < s.rows.instants[0] { // It began earlier, so its top is open.
+			s.Box(scene.Rect{X: x - 10, Y: s.clipped(y) - 2, W: 20, H: 5}, 0, picture.Paint{Fill: picture.Ground})
+			s.Lines(picture.Paint{Stroke: color}, []scene.Point{{X: x - 4, Y: s.clipped(y) + 10}, {X: x, Y: s.clipped(y) + 5},
+				{X: x + 4, Y: s.clipped(y) + 10}})
+		}
 		if middle := (s.clipped(y) + s.clipped(end)) / 2; end-y > 30 {
 			s.label(sign, x, middle, "fsync "+text.Span(sign.Until-sign.At), picture.Small)
 		}
