@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -74,7 +75,7 @@ func (e *Engine) project(f *wire.Frame) {
 	}
 	lens := e.lens
 	if e.directed != nil {
-		lens.Around = e.play.Since
+		lens.Around = cmp.Or(e.play.Since, e.run.World().Now())
 	}
 	if e.play.Job != nil {
 		lens.Pace.Rate = math.MaxInt64

@@ -136,7 +136,8 @@ func quiet(w *world.World) (string, string) {
 			tr.T("Election timeouts are randomized, so two members rarely start at the same time.")
 	case m == nil && mostConnected(w) < need:
 		return tr.T("Quorum is lost. With only %d of %d members, no write can be committed.", mostConnected(w), of),
-			cmp.Or(lastTimeout(w), tr.T("Default reads fail too, until %d members are up and can reach each other.", need))
+			cmp.Or(lastTimeout(w),
+				tr.T("Reads fail too (unless serializable), until %d members are up and can reach each other.", need))
 	case m == nil:
 		return tr.T("There is no leader, so the cluster cannot accept writes."),
 			tr.T("To elect one, %d of the %d members must be up and able to reach each other.", need, of)

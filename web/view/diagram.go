@@ -286,8 +286,8 @@ func signOf(r *journal.Record) wire.Sign {
 		if r.Client.Kind != client.Returned || r.Client.Operation.Outcome == client.Acknowledged {
 			return s // its answer says it
 		}
-		s.Glyph, s.Text = "×", tr.T("gives up on a %s old %s", text.Span(r.At-r.Client.Operation.Call),
-			api.RowOf(r.Client.Operation.Request.Call).Name)
+		s.Glyph, s.Text = "×", tr.T("%s sent %s ago times out", api.RowOf(r.Client.Operation.Request.Call).Name,
+			text.Span(r.At-r.Client.Operation.Call))
 		if r.Client.Operation.Outcome == client.Failed || r.Client.Operation.Response != nil {
 			s.Text = tr.T("failed")
 		}

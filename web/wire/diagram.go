@@ -42,4 +42,5 @@ type Sign struct {
 	Tone      Tone
 	Select    Selection
 	Chosen    bool
+	Waits     bool `json:",omitempty"` // it is a wait for the fsyncs of other entries
 }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -83,6 +84,7 @@ func (p *Player) Draw(room picture.Room, previous *picture.Picture) *picture.Can
 	f := p.Frame(&lens)
 	if room.Figure != nil {
 		room.Figure.Options, room.Figure.Since = p.Options, int64(p.Since)
+		lens.Around = cmp.Or(p.Since, p.Run.World().Now())
 	}
 	if p.View == nil {
 		return picture.Draw(func(*picture.Canvas) {}, f, room, nil)

@@ -58,8 +58,8 @@ func Unanswered(w *world.World) string {
 		"%s writes sent to %s are still waiting for a reply.", text.Grouped(int64(count)), members)
 	switch _, total := list(all[:]); {
 	case total > count:
-		return sentence + " " + tr.N(total-count, "So is %s older one elsewhere.", "So are %s older ones elsewhere.",
-			text.Grouped(int64(total-count)))
+		return sentence + " " + tr.N(total-count, "%s earlier write is waiting at another member.",
+			"%s earlier writes are waiting at other members.", text.Grouped(int64(total-count)))
 	case count > 0 && earlier != "":
 		return sentence + " " + tr.T("Earlier ones got none in time.")
 	case count > 0:

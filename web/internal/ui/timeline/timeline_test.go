@@ -118,3 +118,13 @@ func TestAPartitionIsMarkedUntilItHeals(t *testing.T) {
 		}
 	}
 }
+
+func TestANarrowTimelineSaysWhenAnOutageEnded(t *testing.T) {
+	line := wire.Timeline{End: 16 * oneSecond, Outages: []wire.Outage{{From: 5 * oneSecond, To: 6 * oneSecond}},
+		Marks: []wire.Mark{{At: oneSecond}, {At: 5 * oneSecond}, {At: 6 * oneSecond}}}
+	for width := 170.0; width < 400; width += 10 {
+		if drawn := h.HTML(h.List(ticks(NewScale(&line, Window{}, width), line.Outages...))); !strings.Contains(drawn, ">6") {
+			t.Errorf("at %v px: %s", width, drawn)
+		}
+	}
+}

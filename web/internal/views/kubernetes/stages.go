@@ -140,7 +140,7 @@ func (m *Model) etcdObstacle(f *wire.Frame, server string) string {
 	case len(slow) == 1:
 		return tr.T("%s on %s", slow[0], last)
 	case slices.Min(slow) == slices.Max(slow):
-		return tr.N(len(slow), "%d member", "%d members", len(slow)) + ": " + slow[0]
+		return tr.T("%s on %s", slow[0], tr.N(len(slow), "%d member", "%d members", len(slow)))
 	}
 	return tr.T("%d faulty disks", len(slow))
 }

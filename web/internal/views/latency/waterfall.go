@@ -168,7 +168,7 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	first := max(j.First(), 1)
 	first += uint64(sort.Search(int(j.Next()-first), func(i int) bool { return j.At(first+uint64(i)).At >= op.Call }))
 	t.begin(op.Request.Client, Connect, op.Call)
-	t.entry = entryOf(w, op.Request.ID, first)
+	t.entry = readings.EntryOf(w, op.Request.ID, first)
 	for seq := first; seq < j.Next() && j.At(seq).At <= end; seq++ {
 		switch r := j.At(seq); r.Kind {
 		case journal.AtMember:
@@ -212,30 +212,6 @@ func (w *Waterfall) heldUp() bool {
 	return w.Committed > 0 && slices.ContainsFunc(w.Bars, func(b Bar) bool {
 		return b.Host == w.Leader && (b.Step == Fsync || b.Step == Busy) && (b.To < 0 || b.To > w.Committed)
 	})
-}
-
-// entryOf returns the index of a request's log entry, or 0 if it has none yet.
-func entryOf(w *world.World, request, from uint64) raft.Index {
-	j := w.Journal()
-	for seq := from; seq < j.Next(); seq++ {
-		if r := j.At(seq); r.Kind == journal.AtMember && r.Member.Kind == etcd.Applied && r.Member.Request == request {
-			return r.Member.Index
-		}
-	}
-	for _, m := range w.Members() { // The leader that appended it may have stepped down or crashed.
-		last, _ := m.Directory().WAL().Synced()
-		if m.Up() {
-			last = m.Node().LastIndex()
-		}
-		for i := m.Applied() + 1; i <= min(last, m.Applied()+searchedMost); i++ {
-			if e, ok := readings.EntryAt(m, i); ok && e.Type == raft.EntryNormal && len(e.Data) > 0 {
-				if id, _, err := readings.DecodeEntry(&e); err == nil && id == request {
-					return i
-				}
-			}
-		}
-	}
-	return 0
 }
 
 func (t *tracer) find(h sim.Host, step Step) int {

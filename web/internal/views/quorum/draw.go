@@ -30,7 +30,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	if c.Figure == nil && m.spare() < 0 &&
 		slices.ContainsFunc(c.Frame.Members, func(x wire.Member) bool { return x.Role == wire.RolePreCandidate }) {
-		c.Caption.Next = tr.T("Default reads fail too. A pre-candidate keeps asking for votes, but can't win.")
+		c.Caption.Next = tr.T("Reads fail too (unless serializable). A pre-candidate keeps asking for votes, but can't win.")
 	}
 	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
 	m.offer(c)

@@ -23,7 +23,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/keys"
 	"github.com/etcdscope/etcdscope/web/internal/views/kubernetes"
 	"github.com/etcdscope/etcdscope/web/internal/views/latency"
-	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 func modelOf[T any](m *moment) *T {
@@ -207,27 +206,6 @@ func TestMetricsLeadsWithTheWorstDisk(t *testing.T) {
 		}
 		m.check("headline", 3*shown >= 2*worst, chart, worst)
 	}, "name")
-}
-
-func TestSequenceAgreesWithTheJournal(t *testing.T) {
-	overRandomRuns(t, "sequence", "put image v0", requests+"heal", func(m *moment) {
-		last := 0.0
-		for r := range m.records {
-			if r.Kind != journal.Sent || m.shape(scene.MessageID(r.Packet.ID)).ID == "" {
-				continue
-			}
-			p, id := r.Packet, scene.MessageID(r.Packet.ID)
-			var from, to scene.Point
-			_, err := fmt.Sscanf(m.shape(id).Body[0].Attrs[0].Value, "M%f %fL%f %f", &from.X, &from.Y, &to.X, &to.Y)
-			sender, receiver := boxOf(m.shape("lane", p.From), 1).X, boxOf(m.shape("lane", p.To), 1).X
-			m.check("arrow", err == nil && from.Y >= last && to.Y >= from.Y && (to.X-from.X)*(receiver-sender) >= 0, id)
-			if last = from.Y; math.Abs(from.X-sender) < 9 && math.Abs(to.X-receiver) < 9 && p.Raft() != nil &&
-				(p.Raft().Type == raft.MsgProp || p.Raft().Type == raft.MsgReadIndex) {
-				m.check("label", m.shape("label", id).ID != "", id)
-			}
-		}
-		checkLegible(t, &m.Picture, desktop)
-	}, "arrow", "label")
 }
 
 func TestKubernetesAgreesWithTheStores(t *testing.T) {

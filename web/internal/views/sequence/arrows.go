@@ -27,27 +27,24 @@ func arrowColor(a *wire.Arrow) picture.Color {
 	return picture.Muted
 }
 
+// arrival returns when an arrow ends. One that is lost at once still gets a row of its own.
+func arrival(a *wire.Arrow) int64 { return max(a.Due, a.Sent+1) }
+
 func (s *sheet) drawArrow(a *wire.Arrow) {
 	from := scene.Point{X: s.x[s.lane(a.From)], Y: s.y(a.Sent)}
-	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(max(a.Due, a.Sent))}
+	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(arrival(a))}
 	side := math.Copysign(8, to.X-from.X)
 	from.X, to.X = from.X+side, to.X-side
 	if a.Fate != wire.Underway { // it stops short of the lane
-		to = scene.Point{X: from.X + (to.X-from.X)*0.8, Y: max(to.Y, from.Y+leastRow)}
+		to.X -= math.Copysign(min(s.pitch, math.Abs(to.X-from.X))/5, side)
 	}
 	if to.Y < s.top || from.Y > s.bottom {
 		return
 	}
-	along := func(share float64) scene.Point {
-		return scene.Point{X: from.X + (to.X-from.X)*share, Y: from.Y + (to.Y-from.Y)*share}
-	}
-	first, last := 0.0, 1.0
-	if drop := to.Y - from.Y; drop > 0 {
-		first, last = max((s.top-from.Y)/drop, 0), min((s.bottom-from.Y)/drop, 1)
-	}
-	if first > 0 && to.Y < s.top+mostRow { // Its end alone would seem to come from the wrong lane.
+	if from.Y < s.top && to.Y < s.top+labelRow { // Its end alone would seem to come from the wrong lane.
 		return
 	}
+	path, arrives := s.route(from, to), to.Y <= s.bottom
 	paint := picture.Paint{Stroke: arrowColor(a), Dashed: a.Fate != wire.Underway || s.live && a.Sent > s.Now}
 	if a.Chosen {
 		paint.Width = 3.5
@@ -55,22 +52,39 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	selection := wire.Selection{Of: wire.SelectMessage, Number: int64(a.ID)}
 	s.Begin(selection.String())
 	s.Tooltip(a.Text)
-	s.Lines(paint, []scene.Point{along(first), along(last)})
-	if last == 1 && a.Fate == wire.Lost {
+	s.Lines(paint, path)
+	if arrives && a.Fate == wire.Lost {
 		s.Cross(to.X, to.Y)
 		s.labels = append(s.labels, scene.Rect{X: to.X - 9, Y: to.Y - 9, W: 18, H: 18})
-	} else if length := math.Hypot(to.X-from.X, to.Y-from.Y); last == 1 && length > 0 {
-		dx, dy := (to.X-from.X)/length, (to.Y-from.Y)/length
-		s.Lines(picture.Paint{Fill: paint.Stroke}, []scene.Point{to,
-			{X: to.X - 10*dx + 4*dy, Y: to.Y - 10*dy - 4*dx}, {X: to.X - 10*dx - 4*dy, Y: to.Y - 10*dy + 4*dx}})
+	} else if arrives {
+		s.Lines(picture.Paint{Fill: paint.Stroke},
+			[]scene.Point{to, {X: to.X - side, Y: to.Y - 4}, {X: to.X - side, Y: to.Y + 4}})
 	}
-	s.lines = append(s.lines, line{a, along(first), along(last)})
+	if arrives {
+		s.lines = append(s.lines, line{nil, path[0], path[1]})
+	}
+	s.lines = append(s.lines, line{a, path[len(path)-2], path[len(path)-1]})
 }
 
-// line is the visible part of an arrow.
+// route returns the visible part of an arrow. It drops to the time of its arrival and then runs level, so that each
+// message has a row of its own: straight arrows to a near and a far lane would lie on top of each other. An arrow that
+// ends below the window is straight, to show where it is heading.
+func (s *sheet) route(from, to scene.Point) []scene.Point {
+	at := func(end scene.Point, y float64) scene.Point {
+		return scene.Point{X: from.X + (end.X-from.X)*(y-from.Y)/max(end.Y-from.Y, 1), Y: y}
+	}
+	if to.Y > s.bottom {
+		return []scene.Point{at(to, s.clipped(from.Y)), at(to, s.bottom)}
+	}
+	run := min((to.Y-from.Y)*s.pitch/400, s.pitch/3, math.Abs(to.X-from.X)/3)
+	bend := scene.Point{X: from.X + math.Copysign(run, to.X-from.X), Y: to.Y}
+	return []scene.Point{at(bend, s.clipped(from.Y)), bend, to}
+}
+
+// line is a straight part of an arrow.
 type line struct {
-	*wire.Arrow
-	from, to scene.Point
+	*wire.Arrow // nil: this part carries no label
+	from, to    scene.Point
 }
 
 func (l *line) width() float64 { return math.Abs(l.to.X - l.from.X) }
@@ -89,10 +103,13 @@ func (s *sheet) labelArrows() {
 	slices.SortStableFunc(s.lines, func(a, b line) int { return cmp.Compare(a.width(), b.width()) })
 	for i := range s.lines {
 		l, more := &s.lines[i], ""
+		if l.Arrow == nil {
+			continue
+		}
 		if l.More > 0 {
 			more = " ×" + strconv.Itoa(l.More+1)
 		}
-		if s.y(l.Sent) < s.top { // Its visible part may begin at another lane.
+		if s.y(l.Sent) < s.top && l.from.Y != l.to.Y { // Its visible part may begin at another lane.
 			more += ", " + tr.T("from %s", l.From)
 		}
 		style := picture.Small.In(arrowColor(l.Arrow)).Centered()
@@ -104,17 +121,19 @@ func (s *sheet) labelArrows() {
 		if l.Short == tr.T("event") { // On its own, "PUT image" looks like a request.
 			whole = tr.T("watch event: %s", whole)
 		}
-		for _, label := range [...]string{whole + more, l.Short + more, word} {
-			width := style.Width(label) + 6
-			if width > l.width()/2 && label != l.Short+more && label != word {
+		for k, label := range [...]string{whole + more, l.Short + more, word} {
+			width := style.Width(label) + 4
+			if k == 0 && width > l.width()*0.6 || label != word && width > l.width()-12 && l.Fate != wire.Lost {
 				continue
 			}
 			if box, ok := s.placeOn(l, width); ok {
 				selection := wire.Selection{Of: wire.SelectMessage, Number: int64(l.ID)}
 				s.labels = append(s.labels, box)
 				s.Begin("label " + selection.String())
-				s.Box(box, 4, picture.Paint{Fill: picture.Ground})
-				s.Write(box.X+box.W/2, box.Y+box.H/2, label, style)
+				if l.crosses(box) {
+					s.Box(box, 4, picture.Paint{Fill: picture.Ground})
+				}
+				s.Write(box.X+box.W/2, box.Y+box.H/2, label, style.Haloed())
 				s.visit(box, label+": "+l.Text, (l.Sent+max(l.Due, l.Sent))/2, selection)
 				break
 			}
@@ -126,19 +145,24 @@ func (s *sheet) labelArrows() {
 // that is too short to carry it.
 func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
 	least, slack, lift := math.Inf(1), l.width()-width-24, 0.0
-	if slack < -18 {
-		lift = 11
+	if slack < -12 {
+		lift = 10
 	}
 	slack = max(slack, 0)
-	for step := -5.0; step <= 5 && l.width() >= 12; step++ {
+	inward := math.Copysign(min(s.pitch, l.width())/2, l.from.X-l.to.X)
+	wanted := l.to.X + inward // near the end that tells it from others of its kind
+	if l.Class == wire.ClassAck {
+		wanted = l.from.X - inward
+	}
+	for step := -5.0; step <= 5 && l.width() >= 12; step += 0.5 {
 		x := (l.from.X+l.to.X)/2 + slack*step/10
-		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, math.Abs(step)
+		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, 5*math.Abs(x-wanted)/l.width()
 		if !s.isFree(box) {
 			continue
 		}
 		for i := range s.lines {
 			if other := &s.lines[i]; other != l && other.crosses(box) {
-				if cost += 10; lift > 0 { // It would seem to name that arrow.
+				if cost += 10; lift > 0 && other.Arrow != nil { // It would seem to name that arrow.
 					cost = math.Inf(1)
 				}
 			}

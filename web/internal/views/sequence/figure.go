@@ -18,7 +18,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	d.Signs = slices.DeleteFunc(d.Signs, func(s wire.Sign) bool { return s.At < since })
 	s := &sheet{Canvas: c, Diagram: d, live: c.Frame.Playback.Playing}
 	s.placeLanes(c.Area)
-	s.rows = rowsOf(append(s.instants(), since), d.Hop, 0)
+	s.rows = rowsOf(append(s.instants(), instant{at: since}), d.Hop, 0)
 	s.window(c.Area.Y+namesHeight, min(max(s.rows.height, 60), figureMost), 0)
 	s.draw()
 	c.Reach(s.bottom)

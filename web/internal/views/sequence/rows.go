@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sort"
@@ -8,7 +9,8 @@ import (
 
 const (
 	hopHeight = 30.0 // of a typical message between members
-	leastRow  = 12.0 // from one instant to the next, however soon
+	labelRow  = 17.0 // between instants that have labels
+	leastRow  = 8.0  // from one instant to the next, however soon
 	mostRow   = 44.0 // and however late
 	idleHops  = 12   // a longer gap is labeled as idle
 )
@@ -21,16 +23,28 @@ type rows struct {
 	hop      int64
 }
 
-func rowsOf(instants []int64, hop, zoom int64) rows {
-	slices.Sort(instants)
-	r := rows{instants: slices.Compact(instants), height: 20, hop: max(hop, 1)}
-	stretch := math.Pow(1.5, float64(zoom))
-	for i, at := range r.instants {
-		if i > 0 {
-			natural := float64(at-r.instants[i-1]) * hopHeight * stretch / float64(r.hop)
-			r.height += math.Round(min(max(natural, leastRow*min(stretch, 1)), mostRow*max(stretch, 0.75)))
+// instant is a time at which something is drawn.
+type instant struct {
+	at      int64
+	labeled bool
+}
+
+func rowsOf(instants []instant, hop int64, zoom float64) rows {
+	slices.SortFunc(instants, func(a, b instant) int { return cmp.Compare(a.at, b.at) })
+	r := rows{height: 20, hop: max(hop, 1)}
+	stretch, label, labelAt := math.Pow(1.5, zoom), 0.0, int64(-1)
+	for i, next := range instants {
+		if i == 0 || next.at != instants[i-1].at {
+			if i > 0 {
+				natural := float64(next.at-instants[i-1].at) * hopHeight * stretch / float64(r.hop)
+				r.height += math.Round(min(max(natural, leastRow*min(2*stretch, 1)), mostRow*max(stretch, 0.75)))
+			}
+			r.instants, r.y = append(r.instants, next.at), append(r.y, r.height)
 		}
-		r.y = append(r.y, r.height)
+		if next.labeled && next.at != labelAt {
+			r.height = max(r.height, label+labelRow)
+			r.y[len(r.y)-1], label, labelAt = r.height, r.height, next.at
+		}
 	}
 	r.height += mostRow * 0.7
 	return r

@@ -5,6 +5,7 @@
 package sequence
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,6 +32,8 @@ type Model struct {
 	Zoom    int64 // steps of one and a half times; 0 is normal
 	Folded  []string
 	Repeats bool // also show the messages that say nothing new
+	One     followed
+	All     bool // show all messages even under load
 
 	shownAt sim.Time
 }
@@ -41,6 +44,8 @@ const (
 	setZoom
 	toggleLane
 	toggleRepeats
+	toggleAll
+	stepWrite
 )
 
 // Adjust implements viewdef.Adjustable.
@@ -52,6 +57,10 @@ func (m *Model) Adjust(a action.Adjust) {
 		m.Zoom = min(max(a.Number, -3), 5)
 	case a.Setting == toggleRepeats:
 		m.Repeats = !m.Repeats
+	case a.Setting == toggleAll:
+		m.All = !m.All
+	case a.Setting == stepWrite:
+		m.One.step = cmp.Compare(a.Number, 0)
 	case i >= 0:
 		m.Folded = slices.Delete(m.Folded, i, i+1)
 	case len(m.Folded) < int(sim.Hosts):
@@ -63,6 +72,13 @@ func (m *Model) Adjust(a action.Adjust) {
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if now := r.World().Now(); now != m.shownAt { // the picture follows time again
 		m.shownAt, m.Anchor = now, 0
+	}
+	if lens.Trace != 0 || lens.Around != 0 {
+		m.One = followed{}
+	} else if m.One.update(r, lens); m.showsOne() {
+		m.Diagram = m.One.write.Diagram
+		m.Diagram.Now = int64(m.shownAt)
+		return
 	}
 	if m.Anchor != 0 {
 		lens.Around = sim.Time(m.Anchor)
@@ -76,6 +92,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Anchor = int64(lens.Around)
 	}
 }
+
+func (m *Model) showsOne() bool { return m.One.Entry != 0 && !m.All }
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
@@ -91,20 +109,18 @@ func (m *Model) Draw(c *picture.Canvas) {
 			action.Control{Label: tr.T("Elect a leader and write a key"), Action: inspect.Elected(c.Frame, "put release v1")})
 		return
 	}
+	if m.showsOne() {
+		m.drawWrite(c)
+		return
+	}
 	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")
-	if c.Size.W < 480 { // Labels are shorter there.
-		about = tr.T("Time runs down. Arrows are messages. Boxes are disk writes, with how long they take.")
-	}
-	if faults := faultsOf(c.Frame); faults != "" {
-		about += " " + tr.T("Faults now: %s.", faults)
-	}
 	if d.Only != "" {
 		about = tr.T("Only what led to: %s", d.Only)
 	}
-	box := c.Heading(c.Area, tr.T("Messages in order"), about)
+	box := m.heading(c, tr.T("Messages in order"), about)
 	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, live: true}
 	s.placeLanes(box)
-	zoom := m.Zoom
+	zoom := float64(m.Zoom)
 	if box.H < 480 { // so that a whole write fits
 		zoom--
 	}
@@ -135,6 +151,23 @@ func (m *Model) Draw(c *picture.Canvas) {
 		}
 		c.Controls = append(c.Controls, way)
 	}
+}
+
+// heading also names the faults, and under load switches between one write and all messages.
+func (m *Model) heading(c *picture.Canvas, title, about string) scene.Rect {
+	if faults := faultsOf(c.Frame); faults != "" && m.Diagram.Only == "" {
+		about += " " + tr.T("Faults now: %s.", faults)
+	}
+	if m.One.Entry != 0 {
+		label := tr.T("Show all messages")
+		if m.All {
+			label = tr.T("Show one write")
+		}
+		width := picture.PillWidth(label)
+		c.Choices("scope", scene.Rect{X: c.Area.X + c.Area.W - width, Y: c.Area.Y - 5, W: width}, -1,
+			[]action.Control{{Label: label, Action: action.Adjust{Setting: toggleAll}}})
+	}
+	return c.Heading(c.Area, title, about)
 }
 
 // faultsOf lists the faults, which may have begun long before the messages that are in sight.
@@ -186,7 +219,7 @@ func Pair(a, b *wire.Diagram, width float64, differ int64) (*picture.Picture, *p
 
 func aligned(width float64, marked int64, diagrams ...*wire.Diagram) (pictures []*picture.Picture) {
 	var sheets []*sheet
-	var instants []int64
+	var instants []instant
 	hop := diagrams[0].Hop
 	for _, d := range diagrams {
 		s := &sheet{Canvas: picture.NewCanvas(nil, scene.Size{W: width, H: 1}, nil), Diagram: d}
@@ -194,7 +227,7 @@ func aligned(width float64, marked int64, diagrams ...*wire.Diagram) (pictures [
 		sheets, instants, hop = append(sheets, s), append(instants, s.instants()...), min(hop, d.Hop)
 	}
 	if marked >= 0 {
-		instants = append(instants, marked)
+		instants = append(instants, instant{at: marked})
 	}
 	shared := rowsOf(instants, hop, 0)
 	for _, s := range sheets {

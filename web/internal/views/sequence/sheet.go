@@ -25,10 +25,12 @@ type sheet struct {
 	*picture.Canvas
 	*wire.Diagram
 	folded []string
-	live   bool // it shows the present moment and can be clicked
+	live   bool  // it shows the present moment and can be clicked
+	zero   int64 // if it shows one write, when that was sent: times count from there
 
 	box         scene.Rect
 	x           []float64 // of the lanes
+	pitch       float64   // between two members' lanes
 	rows        rows
 	top, bottom float64 // of the window
 	offset      float64 // from a row's distance to its place in the picture
@@ -38,7 +40,11 @@ type sheet struct {
 
 func (s *sheet) placeLanes(box scene.Rect) {
 	s.box = box
-	open, room := 0.0, box.W-timesWidth
+	times := timesWidth
+	if s.zero != 0 {
+		times = 44
+	}
+	open, room := 0.0, box.W-times
 	weight := func(lane int) float64 { // On a phone, the members need the room for their labels.
 		if box.W < 480 && len(s.Lanes) <= 6 && strings.HasPrefix(s.Lanes[lane].Name, "c") {
 			return 0.4
@@ -52,7 +58,8 @@ func (s *sheet) placeLanes(box scene.Rect) {
 			open += weight(i)
 		}
 	}
-	left := box.X + timesWidth
+	left := box.X + times
+	s.pitch = room / max(open, 1)
 	for i := range s.Lanes {
 		width := room * weight(i) / max(open, 1)
 		if s.isFolded(s.Lanes[i].Name) {
@@ -76,17 +83,17 @@ func (s *sheet) lane(name string) int {
 }
 
 // instants returns those at which something is drawn.
-func (s *sheet) instants() (list []int64) {
+func (s *sheet) instants() (list []instant) {
 	for i := range s.Arrows {
 		if a := &s.Arrows[i]; s.shows(a) {
-			list = append(list, a.Sent, max(a.Sent, a.Due))
+			list = append(list, instant{at: a.Sent}, instant{arrival(a), true})
 		}
 	}
 	for i := range s.Signs {
 		if sign := &s.Signs[i]; !s.isFolded(sign.Where) {
-			list = append(list, max(sign.At, sign.Until))
+			list = append(list, instant{max(sign.At, sign.Until), sign.Until == 0})
 			if !s.Earlier || len(s.Arrows) == 0 || sign.At >= s.Arrows[0].Sent { // Otherwise it began above the top.
-				list = append(list, sign.At)
+				list = append(list, instant{at: sign.At})
 			}
 		}
 	}
@@ -111,7 +118,7 @@ func (s *sheet) isFree(r scene.Rect) bool {
 // draw lets the most important labels claim their room first.
 func (s *sheet) draw() {
 	start := len(s.Shapes)
-	if s.live {
+	if s.live && (s.zero == 0 || s.Now < s.rows.instant(s.rows.height)) {
 		s.drawInstant(s.Now, s.clock(s.Now))
 		later := "↓ " + tr.T("still to come")
 		if y := s.y(s.Now) + 20; s.y(s.Now) >= s.top && s.offset+s.rows.height > y+mostRow/2 {
@@ -125,6 +132,8 @@ func (s *sheet) draw() {
 			top, end := s.y(sign.At), s.y(sign.Until)
 			if sign.Until == 0 {
 				top, end = top-5, top+5
+			} else {
+				s.drawSync(sign)
 			}
 			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: top, W: 16, H: end - top})
 		}
@@ -138,6 +147,9 @@ func (s *sheet) draw() {
 		s.drawSign(&s.Signs[i])
 	}
 	s.labelArrows()
+	for i := range s.Signs {
+		s.labelSync(&s.Signs[i])
+	}
 	arrows := len(s.Shapes)
 	s.drawTimes()
 	for i := range s.Lanes {
@@ -149,6 +161,9 @@ func (s *sheet) draw() {
 // clock writes an instant, to a tenth of a millisecond if messages are so fast that it takes that to tell them apart.
 func (s *sheet) clock(at int64) string {
 	const millisecond, second = 1000, 1_000_000
+	if s.zero != 0 {
+		return text.Span(at - s.zero)
+	}
 	if s.rows.hop >= millisecond || at >= 100*second {
 		return text.Clock(at)
 	}
@@ -161,7 +176,7 @@ func (s *sheet) drawInstant(at int64, label string) {
 		return
 	}
 	s.BeginAt("instant", 0, y)
-	s.Line(s.x[0], y, s.box.X+s.box.W, y, picture.Paint{Stroke: picture.Data, Width: 1})
+	s.Line(s.x[0], y, s.box.X+s.box.W, y, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true})
 	if box, free := s.reserve(s.box.X, y, style.Width(label)+12); free {
 		s.Box(scene.Rect{X: box.X, Y: y - 9, W: box.W, H: 18}, 4, picture.Paint{Fill: picture.Data})
 		s.Write(box.X+6, y, label, style)
@@ -200,6 +215,9 @@ func (s *sheet) laneTitle(lane *wire.Lane) string {
 			title = lane.Name + " · " + state.Role.Text()
 		}
 	}
+	if s.box.W < 480 {
+		return strings.Replace(title, " ·", "", 1)
+	}
 	return title
 }
 
@@ -214,8 +232,11 @@ func (s *sheet) drawLane(i int) {
 	}
 	if pitch >= 22 || i%2 == 0 {
 		style := picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered()
+		if s.box.W < 480 {
+			style = style.Sized(12)
+		}
 		if s.isFolded(lane.Name) || s.box.W < 480 && strings.HasPrefix(lane.Name, "c") ||
-			!s.WriteFirst(x, s.top-16, pitch-12, style, s.laneTitle(lane)) {
+			!s.WriteFirst(x, s.top-16, s.pitch-4, style, s.laneTitle(lane)) {
 			s.Write(x, s.top-16, lane.Name, style)
 		}
 	}
@@ -243,7 +264,8 @@ func (s *sheet) drawLane(i int) {
 			paint = picture.Paint{Stroke: picture.Bad, Width: 4, Dashed: true}
 		}
 		s.Line(x, from, x, to, paint)
-		if state.Term > 0 && (k == 0 || state.Term != lane.States[k-1].Term) && !s.isFolded(lane.Name) {
+		if state.Term > 0 && (k == 0 && s.zero == 0 || k > 0 && state.Term != lane.States[k-1].Term) &&
+			!s.isFolded(lane.Name) {
 			label := tr.T("term %d", state.Term)
 			if box, free := s.reserve(x+10, from+10, picture.Small.Width(label)); free &&
 				!slices.ContainsFunc(s.lines, func(l line) bool { return l.crosses(box) }) {
