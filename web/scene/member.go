@@ -173,7 +173,7 @@ func (d *drawing) notes(m *wire.Member, p *Place) []El {
 		lines = append([]string{m.Alias}, lines...)[:min(len(lines)+1, room)]
 	}
 	ink, widest := "var(--ink-2)", 0.0
-	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() {
+	if m.Note.Tone == wire.Bad || !m.Up && !m.Standing.Outside() && !roleFits(m, d.layout.R) {
 		ink = "var(--danger-ink)"
 	} else if m.Note.Tone == wire.Warn {
 		ink = "var(--warn)"

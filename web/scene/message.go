@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -164,6 +165,9 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 	unlinked := slices.ContainsFunc(d.frame.Clients, func(c wire.Client) bool {
 		return c.Name == m.From && c.Rotates && (c.Others > 1 || c.Endpoint != m.To)
 	})
+	if unlinked || d.layout.Size.W < smallWidth && strings.HasPrefix(m.From, "c") { // It may pass other members.
+		names = []string{m.Short + " → " + m.To, m.Short}
+	}
 	for i, text := range names {
 		switch m.Fate {
 		case wire.Held:

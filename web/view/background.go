@@ -1,11 +1,14 @@
 package view
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -38,8 +41,13 @@ func backgroundText(w *world.World) string {
 
 // backgroundInSplit explains why some background writes hang during a partition, and can be committed out of order.
 func backgroundInSplit(w *world.World) string {
-	if l, h := readings.Background(w); h != 0 && l.Endpoint == "" {
-		return tr.T("%v uses the members in turn. Its writes to cut-off members hang, and are lost or committed late.", h)
+	for _, c := range w.Clients() {
+		l := workload.LoadOf(w.Console().Workloads(c.Host))
+		if l.PerSecond > 0 && l.Endpoint == "" &&
+			!slices.ContainsFunc(w.Network().Sides(), func(side sim.Set) bool { return side&c.Host.Bit() != 0 }) {
+			return tr.T("%v still reaches each side. Its writes to cut-off members hang, and are lost or committed late.",
+				c.Host)
+		}
 	}
 	return ""
 }

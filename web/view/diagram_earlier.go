@@ -49,7 +49,7 @@ func (d *diagram) nameLateReplies(w *world.World) {
 		a.Short = tr.T("%s after %s", a.Short, text.Span(waited))
 		a.Label = a.Short + " (" + clipMiddle(asks(op.Request.Call), nameMost) + ")"
 		if op.Outcome == client.Indeterminate && op.Response == nil {
-			a.Short = tr.T("late %s, for a %s sent %s ago", reply, api.RowOf(op.Request.Call).Name, text.Span(waited))
+			a.Short = tr.T("%s for an older %s, sent %s ago", reply, api.RowOf(op.Request.Call).Name, text.Span(waited))
 			a.Label = a.Short
 		}
 	}

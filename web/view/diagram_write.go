@@ -11,16 +11,17 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Write is the messages and disk writes of one acknowledged put.
+// Write is the messages and disk writes of one put.
 type Write struct {
 	wire.Diagram
-	Entry   raft.Index
-	Settled bool // every member that was sent the entry has acknowledged it
+	Entry   raft.Index // 0: it has none
+	Settled bool       // every member that was sent the entry has acknowledged it
 }
 
 // writeTracer picks one write's records from the journal.
@@ -38,9 +39,12 @@ type writeTracer struct {
 	}
 }
 
-// DiagramOfWrite follows an acknowledged put. It returns nil if the journal no longer has all of it.
+// DiagramOfWrite follows a put that has succeeded or failed. It returns nil if the journal no longer has all of it.
 func DiagramOfWrite(r *run.Run, op *client.Operation, chosen wire.Selection) *Write {
-	const followedFor = 5 * sim.Second // after the reply
+	end := op.Return
+	if op.Err == "" {
+		end += 5 * sim.Second // for a slow follower
+	}
 	w := r.Head()
 	if j := w.Journal(); j.At(max(j.First(), 1)).At >= op.Call {
 		w = r.World()
@@ -51,13 +55,16 @@ func DiagramOfWrite(r *run.Run, op *client.Operation, chosen wire.Selection) *Wr
 		return j.At(first+uint64(i)).At >= op.Call
 	}))
 	t := writeTracer{diagram: newDiagram(w, j), op: op, entry: readings.EntryOf(w, op.Request.ID, from)}
-	if from == first || t.entry == 0 || w.Now() < op.Return {
+	if from == first || w.Now() < op.Return {
 		return nil
 	}
 	t.chosen, t.End = chosen, int64(r.Head().Now())
 	t.states(from)
-	for seq := from; seq < j.Next() && j.At(seq).At <= op.Return+followedFor; seq++ {
+	for seq := from; seq < j.Next() && j.At(seq).At <= end; seq++ {
 		t.consider(j.At(seq))
+	}
+	if len(t.Arrows) == 0 { // The client has never connected.
+		return nil
 	}
 	t.assume(w)
 	t.order()
@@ -84,21 +91,31 @@ func (t *writeTracer) consider(r *journal.Record) {
 			m.arrived = cmp.Or(m.arrived, r.At)
 		}
 		t.take(r)
+	case r.Kind == journal.AtClient && r.Client.Kind == client.Returned && t.op.Response == nil &&
+		r.Client.Operation.Request.ID == t.op.Request.ID:
+		t.takeSign(r, tr.T("gives up"))
 	case r.Kind != journal.AtMember:
+	case e.Kind == etcd.AwaitsLeader && e.Request == t.op.Request.ID:
+		t.takeSign(r, tr.T("waits for a leader"))
 	case e.Kind == etcd.SyncStarted && covered:
 		t.takeStep(r)
 	case e.Kind == etcd.SyncStarted && r.At != m.busyUntil:
 		m.busyFrom = r.At
 	case e.Kind == etcd.SyncDone && !covered:
 		m.busyUntil, m.lastSync = r.At, r.Seq
-	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.EntriesCommitted && !t.committed && e.Raft.Last >= t.entry:
+	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.EntriesCommitted && !t.committed && t.entry != 0 &&
+		e.Raft.Last >= t.entry:
 		t.committed, m.arrived = true, r.At
-		sign := signOf(r)
-		sign.Text, sign.Chosen = tr.T("committed"), sign.Select == t.chosen
-		t.Signs = append(t.Signs, sign)
+		t.takeSign(r, tr.T("committed"))
 	case r.At <= t.op.Return:
 		become(t.lane(r.Where), r)
 	}
+}
+
+func (t *writeTracer) takeSign(r *journal.Record, label string) {
+	sign := signOf(r)
+	sign.Text, sign.Title, sign.Chosen = label, text.Clock(r.At)+" · "+recordTitle(r), sign.Select == t.chosen
+	t.Signs = append(t.Signs, sign)
 }
 
 // takeStep adds a message or an fsync, and the time that it had to wait for the disk to finish other entries.
@@ -123,13 +140,16 @@ func (t *writeTracer) partOf(p *journal.Packet) (label string, belongs bool) {
 		return "OK", p.Response().ID == id
 	case p.Response() != nil:
 		return "", p.Response().ID == id
-	case p.ServerMessage() != nil && p.ServerMessage().Message != nil:
+	case p.ServerMessage() != nil && p.ServerMessage().Message != nil && t.op.Err == "":
 		for _, e := range p.ServerMessage().Message.Events {
 			if e.KV.ModRevision == t.op.Response.Header.Revision {
 				return "", true
 			}
 		}
 	case m == nil:
+	case m.Type == raft.MsgPreVote || m.Type == raft.MsgVote: // The first few show why a write finds no leader.
+		return "", t.op.Err != "" && p.From == t.op.Endpoint && len(t.Arrows) > 0 &&
+			(len(t.Arrows) < 6 || t.Arrows[len(t.Arrows)-1].Sent == int64(p.Sent))
 	case m.Type == raft.MsgProp && !t.committed:
 		return tr.T("forward"), slices.ContainsFunc(m.Entries, func(e raft.Entry) bool {
 			request, _, err := readings.DecodeEntry(&e)

@@ -34,14 +34,27 @@ func Draw(f *wire.Frame, s Scale) []h.Node {
 			spans.Add(band(from, max(1, to-from-1), fill(span)))
 		}
 	}
-	for _, o := range t.Outages {
+	outages := joined(t.Outages)
+	for _, o := range outages {
 		if from, to := max(0, s.X(o.From)), min(s.Width, s.X(o.To)); to > from {
 			spans.Add(band(from, max(1, to-from-1), outageColor))
 		}
 	}
 	spans.Add(partitions(t.Marks, s))
-	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s, t.Outages...)),
+	return h.List(spans, writes(t.Writes, s), h.El("g", h.Key("ticks"), h.Class("ticks"), ticks(s, outages...)),
 		h.El("g", h.Key("marks"), h.ID("tl-marks"), marks(events(t), s)), forks(f, s))
+}
+
+// joined merges outages that follow each other without a break.
+func joined(outages []wire.Outage) (list []wire.Outage) {
+	for _, o := range outages {
+		if n := len(list); n > 0 && list[n-1].To == o.From {
+			list[n-1].To = o.To
+		} else {
+			list = append(list, o)
+		}
+	}
+	return list
 }
 
 // partitions draws a dashed line along the band while the network is split, which can be long after writes resume.
@@ -136,15 +149,14 @@ func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
 			taken = append(taken, scene.Rect{X: left - 4, W: width + 8, H: 1})
 		}
 	}
-	for i := 0; i < len(outages); i++ {
-		from, words := max(s.X(outages[i].From), 0), tr.T("no writes")
-		for i+1 < len(outages) && outages[i+1].From == outages[i].To {
-			i++
-		}
-		to, width := min(s.X(outages[i].To), s.Width), labelFont.Width(words)
-		if box := (scene.Rect{X: (from + to - width) / 2, W: width, H: 1}); to-from > width &&
-			!slices.ContainsFunc(taken, box.Overlaps) {
-			nodes = append(nodes, h.El("g", h.Class("fault"), label(box.X, ticksAt, words)))
+	for _, o := range outages { // The scale is uneven, so a band's width does not tell how long it lasted.
+		from, to, lasted := max(s.X(o.From), 0), min(s.X(o.To), s.Width), text.Span(o.To-o.From)
+		for _, words := range []string{tr.T("no writes for %s", lasted), tr.T("%s outage", lasted)} {
+			width := labelFont.Width(words)
+			box := scene.Rect{X: min((from+to-width)/2, s.Width-width), W: width, H: 1}
+			if to-from > width*0.6 && box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {
+				nodes, taken = append(nodes, h.El("g", h.Class("fault"), label(box.X, ticksAt, words))), append(taken, box)
+			}
 		}
 	}
 	return append(nodes, h.El("path", h.Attr("d", lines)))

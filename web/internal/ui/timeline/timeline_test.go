@@ -128,3 +128,12 @@ func TestANarrowTimelineSaysWhenAnOutageEnded(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOutageSaysHowLongItLastedInAll(t *testing.T) {
+	line := wire.Timeline{End: 9 * oneSecond, Marks: []wire.Mark{{At: oneSecond}},
+		Outages: []wire.Outage{{From: oneSecond, To: 2 * oneSecond}, {From: 2 * oneSecond, To: 9 * oneSecond}}}
+	drawn := h.HTML(Draw(&wire.Frame{Timeline: line}, NewScale(&line, Window{}, 900)))
+	if !strings.Contains(drawn, "no writes for 8.0 s") {
+		t.Error(drawn)
+	}
+}

@@ -53,6 +53,8 @@ func (m *Model) countText() string {
 	switch {
 	case t.Counter == "":
 		return ""
+	case t.Pre:
+		return tr.T("%s needs %d pre-votes to start an election, and has %d.", t.Counter, need, t.Have)
 	case t.Votes:
 		return tr.T("%s has %d of the %d votes it needs to lead.", t.Counter, t.Have, need)
 	case t.Entry > m.Commit && need == 1:
@@ -63,7 +65,7 @@ func (m *Model) countText() string {
 	case t.Entry > m.Commit:
 		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
 	case slices.Contains(m.Rejected, t.Entry):
-		return tr.T("Entry %d is in the log, but the store rejected it.", t.Entry)
+		return tr.T("Entry %d is committed, but applying it failed, so it changed nothing.", t.Entry)
 	}
 	return tr.T("Entry %d is committed: %d of %d confirmed it.", t.Entry, t.Have, m.Voters)
 }

@@ -74,6 +74,7 @@ const (
 type Count struct {
 	Counter string // the leader or the candidate; "": nobody is counting
 	Votes   bool
+	Pre     bool   // the votes are pre-votes
 	Entry   uint64 // the oldest entry that is not committed, or else the newest one
 	Have    int
 	Waiting int // how many of the leader's entries are not committed
@@ -225,7 +226,8 @@ func count(w *world.World) (t Count) {
 				continue
 			}
 			if votes, _, _ := m.Node().VoteCount(); t.Counter == "" || votes > t.Have {
-				t = Count{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes}
+				t = Count{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes,
+					Pre: m.Node().Role() == raft.PreCandidate}
 			}
 		}
 		return t

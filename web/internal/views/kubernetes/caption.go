@@ -1,6 +1,7 @@
 package kubernetes
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -55,7 +56,8 @@ func (t *Trace) confirmed(s *Step) string {
 
 // outage explains why the API server that kubectl uses cannot serve although etcd has a quorum. Its text is empty if
 // it can.
-func (m *Model) outage(servers []wire.Server) (caption picture.Caption) {
+func (m *Model) outage(f *wire.Frame) (caption picture.Caption) {
+	servers := f.Servers
 	for i := range servers {
 		switch s := &servers[i]; {
 		case s.Name != m.Command.Server:
@@ -63,9 +65,11 @@ func (m *Model) outage(servers []wire.Server) (caption picture.Caption) {
 			caption.Text = tr.T("API server %s is not responding, so its clients can't change anything.", s.Name)
 			caption.Next = tr.T("Pods that are already running keep running.")
 		case m.Stranded[s.Name] != "":
-			caption.Text = tr.N(1+strings.Count(m.Stranded[s.Name], ","),
-				"etcd has a quorum, but %s uses only %s, which is down or cut off.",
-				"etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name, m.Stranded[s.Name])
+			caption.Text = tr.T("etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name,
+				m.Stranded[s.Name])
+			if fault := m.endpointFault(f, s); fault != "" {
+				caption.Text = tr.T("etcd has a quorum, but %s uses only %s, which is %s.", s.Name, m.Stranded[s.Name], fault)
+			}
 			caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
 				"on its own machine.")
 		}
@@ -99,7 +103,7 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	total, running := m.pods()
 	wanted := total + max(m.Wanted-m.Owned, 0)
 	state := tr.N(wanted, "%d of %d pod is running.", "%d of %d pods are running.", running, wanted)
-	outage := m.outage(c.Frame.Servers)
+	outage := m.outage(c.Frame)
 	switch {
 	case len(m.Servers) == 0:
 		c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
@@ -148,4 +152,18 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 		}
 	}
 	c.Text = strings.Join(parts, " ")
+}
+
+// endpointFault says what is wrong with a stranded API server's member, if it has only one.
+func (m *Model) endpointFault(f *wire.Frame, s *wire.Server) string {
+	i := slices.IndexFunc(f.Members, func(x wire.Member) bool { return x.Name == m.Stranded[s.Name] })
+	switch {
+	case i < 0:
+		return ""
+	case !f.Members[i].Up || f.Members[i].Paused:
+		return f.Members[i].Role.Text()
+	case cut(f, s.Name, f.Members[i].Name):
+		return tr.T("unreachable")
+	}
+	return tr.T("cut off from the others")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -74,6 +75,7 @@ type Model struct {
 
 	commands int   // that the run had when Nodes was read
 	podsAt   int64 // the revision that Nodes was read at
+	unseen   bool  // Nodes has a pod that its kubelet can't know about yet
 	tracer   tracer
 }
 
@@ -129,7 +131,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	pods, _ := m.pods()
 	changes, commands := max(m.Revision-m.podsAt, m.podsAt-m.Revision), len(w.Commanded())
-	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || commands != m.commands {
+	if changes > 0 && (lens.Pace.Rate == 0 || pods <= fewPods || changes*100 > int64(pods)) || commands != m.commands ||
+		m.unseen && (lens.Pace.Rate == 0 || pods <= fewPods) {
 		m.readDeployments(store)
 		m.Nodes, m.podsAt, m.commands = m.readPods(w, store), m.Revision, commands
 	}
@@ -186,7 +189,7 @@ func (m *Model) pods() (total, running int) {
 
 // readPods counts the pods, and returns the nodes that have a kubelet or a pod.
 func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
-	m.Owned, m.Pod = 0, ""
+	m.Owned, m.Pod, m.unseen = 0, "", false
 	node := func(name string) *Node {
 		i := slices.IndexFunc(list, func(n Node) bool { return n.Name == name })
 		if i < 0 && len(list) == nodesMost {
@@ -215,6 +218,9 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 	}
 	eachPod(w, store, func(o *kubeapi.Object) {
 		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
+		if o.Node != "" && o.Phase == "Pending" && len(n.Pods) < podsMost && !bindingCached(w, o) {
+			pod.Phase, m.unseen = tr.T("only in etcd"), true
+		}
 		if o.Deleting {
 			pod.Phase = "Terminating"
 			n.Leaving++
@@ -232,6 +238,19 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 		}
 	})
 	return list
+}
+
+// bindingCached reports whether a pod's node has reached a watch cache. If one is down, it may have.
+func bindingCached(w *world.World, pod *kubeapi.Object) bool {
+	return slices.ContainsFunc(inspect.Servers(w), func(h sim.Host) bool {
+		s, _ := w.Console().Server(h)
+		if !s.Running() {
+			return true
+		}
+		objects := s.Cache(kubeapi.Pods).Objects()
+		cached := objects.Get(pod.Namespace, pod.Name)
+		return cached != nil && cached.Node != ""
+	})
 }
 
 // eachPod visits the pods that etcd has. An API server's cache saves parsing those that it has at the same version.

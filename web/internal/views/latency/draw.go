@@ -124,7 +124,9 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	title := tr.T("Where one write spends its time")
 	if inspect.Loaded(c.Frame) { // Many others have been sent since.
 		title = tr.T("Your write, sent at %s", text.Clock(w.Sent))
-		if w.OfLoad {
+		if w.OfLoad && w.Receiver != "" {
+			title = tr.T("A sample write, sent to %s at %s", w.Receiver, text.Clock(w.Sent))
+		} else if w.OfLoad {
 			title = tr.T("A sample write, sent at %s", text.Clock(w.Sent))
 		}
 	}

@@ -132,7 +132,7 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 			H: 2 * radius}, Action: inspect.Play(command + member.Name)})
 }
 
-// drawGauge draws one block per voter, with a line where quorum is reached.
+// drawGauge draws one block per voter, with a bracket under as many as make a quorum.
 func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	middle, step := box.X+box.W/2, min(box.W/float64(len(m.Voters)), 64)
 	left := middle - step*float64(len(m.Voters))/2
@@ -158,10 +158,11 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 		c.Box(block, 5, paint)
 		c.WriteFirst(block.X+block.W/2, block.Y+block.H/2, block.W-2, picture.Strong.Sized(12).In(ink).Centered(), name)
 	}
-	x := left + float64(m.need())*step
-	c.BeginAt("threshold", x, box.Y)
-	c.Line(x, box.Y+28, x, box.Y+66, picture.Paint{Stroke: picture.Ink, Width: 2})
-	c.Write(x, box.Y+76, tr.T("quorum: %d", m.need()), picture.Strong.Centered())
+	from, to, y := left+4, left+float64(m.need())*step-4, box.Y+67
+	c.BeginAt("threshold", to, box.Y)
+	c.Lines(picture.Paint{Stroke: picture.Ink}, []scene.Point{{X: from, Y: y - 4}, {X: from, Y: y}, {X: to, Y: y},
+		{X: to, Y: y - 4}})
+	c.Write((from+to)/2, y+10, tr.T("quorum: %d", m.need()), picture.Strong.Centered())
 }
 
 // fastestFirst orders the connected members so that the leader and the healthy disks make up the quorum.

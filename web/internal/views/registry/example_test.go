@@ -101,7 +101,7 @@ func TestBackgroundWritesOutlastFaultsButNotRequests(t *testing.T) {
 func TestACommandIsStuckAtThePartThatIsBroken(t *testing.T) {
 	for _, c := range [][4]string{
 		{"API server a1", "Crash", "Request", "failed"}, {"kubectl", "Cut off", "Request", "cut off"},
-		{"n1", "Cut off", "Request", "no etcd"}, {"Controller manager", "Crash", "Controller", "down"},
+		{"n1", "Cut off", "Request", "can't write"}, {"Controller manager", "Crash", "Controller", "down"},
 		{"Scheduler", "Pause", "Scheduler", "paused"}, {"node2", "Crash", "Kubelet", "down"},
 		{"node2", "Cut off", "Kubelet", "node2: cut off"}, {"Scheduler", "Cut off", "Scheduler", "cut off"},
 	} {
@@ -126,7 +126,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		outage = "load 100/s\nrun 2s\ncrash n2\ncrash n1\nrun 8s"
 	)
 	for _, c := range []struct{ view, script, says, not string }{
-		{"cluster", split, "uses the members in turn", "etcdserver: no leader"},
+		{"cluster", split, "still reaches each side", "etcdserver: no leader"},
 		{"cluster", "load 100/s\nrun 100ms", "follower applied", "canary not set"},
 		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
 		{"latency", slow, "Writes sent to n2 take", "longest step"},
@@ -155,13 +155,16 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"cluster", "config quota=1MiB\nrun until leader\nload 50/s --val-size 50000\nrun 3s\nload off\nrun 1s",
 			"alarm again", "alarm raise"},
 		{"quorum", "run 1s", "can lose 1 member", "1 more"},
-		{"sequence", outage, "put sent 5.0 s ago times out", "no reply"},
+		{"sequence", outage, "timed out after 5.0 s", "older put"},
+		{"sequence", outage, "waits for a leader", "fsync"},
+		{"sequence", split, "cut off", "One write"},
+		{"cluster", outage, "needs 2 pre-votes", "to lead"},
 		{"quorum", split, "Writes succeed on one side", "Click a member"},
 		{"latency", slow, "via n2", "leader's disk"},
 		{"sequence", outage, "n2 · down", "n2 · follower"},
 		{"sequence", outage, "n3 · pre-candidate", "n3 · follower"},
 		{"quorum", outage, "pre-candidate", "electing"},
-		{"sequence", outage, "late error, for a put sent 7.0 s ago", "etcdserver:"},
+		{"sequence", split, "error for an older put, sent 7.0 s ago", "etcdserver:"},
 		{"logs", outage, "is starting a new election", "No warnings"},
 		{"watches", split, "canceled; missed 5 events", "…"},
 		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s", "4/4 ready", "Pending"},

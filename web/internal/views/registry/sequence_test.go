@@ -54,7 +54,7 @@ func TestSequenceAgreesWithTheJournal(t *testing.T) {
 func TestSequenceShowsAllOfOneWriteUnderLoad(t *testing.T) {
 	overRandomRuns(t, "sequence", "load 60/s", faults, func(m *moment) {
 		one := modelOf[sequence.Model](m).One
-		if one.Entry == 0 {
+		if one.Member == "" || one.Failed {
 			return
 		}
 		var request uint64

@@ -272,9 +272,10 @@ func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 }
 
 func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
-	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is down", "a1 is not responding"
+	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is ", "a1 is not responding"
 	for fault, want := range map[string]string{
-		"crash n1": stranded, "pause n1": stranded, "split n1 | n2,n3": stranded, "cut a1 > n1": stranded,
+		"crash n1": stranded + "down.", "pause n1": stranded + "paused",
+		"split n1 | n2,n3": stranded + "cut off", "cut a1 > n1": stranded + "unreachable",
 		"crash a1": down, "pause a1": down,
 		"crash n2":                "The control plane is running",
 		"apiserver add\ncrash n1": "no load balancer",
@@ -293,7 +294,7 @@ func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
 func TestAnAPIServerIsNotReadyWithoutAQuorum(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.run("run until leader\ncontrolplane start\nrun 2s\ncrash n2\ncrash n3\nrun 1s")
-	u.sees("a1: no etcd")
+	u.sees("a1: can't write")
 	u.run("restart n2\nrun 20s")
 	u.sees("a1: ready")
 }

@@ -226,6 +226,11 @@ func TestKubernetesAgreesWithTheStores(t *testing.T) {
 				for kv := range x.Store().All("/registry/pods/", "/registry/pods0", 0) {
 					o, _ := kubeapi.ReadObject(kubeapi.Pods, kv.Value, kv.ModRevision)
 					if pod := m.shape("pod", o.Name); o.Node != "" && pod.ID != "" && !o.Deleting {
+						server, _ := m.w.Console().Server(sim.Server(1))
+						objects := server.Cache(kubeapi.Pods).Objects()
+						if seen := objects.Get(o.Namespace, o.Name); o.Phase == "Pending" && (seen == nil || seen.Node == "") {
+							o.Phase = "only in etcd"
+						}
 						m.says("pod", pod, o.Phase)
 						m.check("node", boxOf(m.shape("node", o.Node), 0).Overlaps(boxOf(pod, 0)), o.Name)
 					}

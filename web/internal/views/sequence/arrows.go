@@ -28,11 +28,17 @@ func arrowColor(a *wire.Arrow) picture.Color {
 }
 
 // arrival returns when an arrow ends. One that is lost at once still gets a row of its own.
-func arrival(a *wire.Arrow) int64 { return max(a.Due, a.Sent+1) }
+func (s *sheet) arrival(a *wire.Arrow) int64 {
+	if a.Due > a.Sent {
+		return a.Due
+	}
+	apart := s.lane(a.To) - s.lane(a.From)
+	return a.Sent + int64(max(apart, -apart))
+}
 
 func (s *sheet) drawArrow(a *wire.Arrow) {
 	from := scene.Point{X: s.x[s.lane(a.From)], Y: s.y(a.Sent)}
-	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(arrival(a))}
+	to := scene.Point{X: s.x[s.lane(a.To)], Y: s.y(s.arrival(a))}
 	side := math.Copysign(8, to.X-from.X)
 	from.X, to.X = from.X+side, to.X-side
 	if a.Fate != wire.Underway { // it stops short of the lane
@@ -98,9 +104,15 @@ func (l *line) crosses(r scene.Rect) bool {
 	return left < right && min(l.at(left), l.at(right)) < r.Y+r.H && max(l.at(left), l.at(right)) > r.Y
 }
 
-// labelArrows writes each arrow's name on it. The shortest go first, because they have the fewest places for one.
+// labelArrows writes each arrow's name on it. Errors go first, then the shortest, which have the fewest places.
 func (s *sheet) labelArrows() {
-	slices.SortStableFunc(s.lines, func(a, b line) int { return cmp.Compare(a.width(), b.width()) })
+	rank := func(l line) float64 {
+		if l.Arrow != nil && l.Negative {
+			return 0
+		}
+		return l.width()
+	}
+	slices.SortStableFunc(s.lines, func(a, b line) int { return cmp.Compare(rank(a), rank(b)) })
 	for i := range s.lines {
 		l, more := &s.lines[i], ""
 		if l.Arrow == nil {
@@ -126,7 +138,7 @@ func (s *sheet) labelArrows() {
 			if k == 0 && width > l.width()*0.6 || label != word && width > l.width()-12 && l.Fate != wire.Lost {
 				continue
 			}
-			if box, ok := s.placeOn(l, width); ok {
+			if box, ok := s.placeOn(l, width, label == word); ok {
 				selection := wire.Selection{Of: wire.SelectMessage, Number: int64(l.ID)}
 				s.labels = append(s.labels, box)
 				s.Begin("label " + selection.String())
@@ -142,8 +154,8 @@ func (s *sheet) labelArrows() {
 }
 
 // placeOn finds the free place for a label that hides the fewest lanes and other arrows. The label goes above an arrow
-// that is too short to carry it.
-func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
+// that is too short to carry it. Only as a last resort does it cover a disk write.
+func (s *sheet) placeOn(l *line, width float64, lastResort bool) (best scene.Rect, ok bool) {
 	least, slack, lift := math.Inf(1), l.width()-width-24, 0.0
 	if slack < -12 {
 		lift = 10
@@ -158,7 +170,9 @@ func (s *sheet) placeOn(l *line, width float64) (best scene.Rect, ok bool) {
 		x := (l.from.X+l.to.X)/2 + slack*step/10
 		box, cost := scene.Rect{X: x - width/2, Y: l.at(x) - 7 - lift, W: width, H: 14}, 5*math.Abs(x-wanted)/l.width()
 		if !s.isFree(box) {
-			continue
+			if cost += 100; !lastResort || lift > 0 || !s.isUnlabeled(box) {
+				continue
+			}
 		}
 		for i := range s.lines {
 			if other := &s.lines[i]; other != l && other.crosses(box) {

@@ -32,6 +32,7 @@ type Model struct {
 	Zoom    int64 // steps of one and a half times; 0 is normal
 	Folded  []string
 	Repeats bool // also show the messages that say nothing new
+	CutOff  cutOff
 	One     followed
 	All     bool // show all messages even under load
 
@@ -73,6 +74,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	if now := r.World().Now(); now != m.shownAt { // the picture follows time again
 		m.shownAt, m.Anchor = now, 0
 	}
+	m.CutOff = cutOffIn(r.World())
 	if lens.Trace != 0 || lens.Around != 0 {
 		m.One = followed{}
 	} else if m.One.update(r, lens); m.showsOne() {
@@ -93,7 +95,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 }
 
-func (m *Model) showsOne() bool { return m.One.Entry != 0 && !m.All }
+func (m *Model) showsOne() bool { return m.One.Member != "" && !m.All }
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
@@ -113,12 +115,12 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawWrite(c)
 		return
 	}
-	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and numbers are log entries.")
+	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and bare numbers are log entries.")
 	if d.Only != "" {
 		about = tr.T("Only what led to: %s", d.Only)
 	}
 	box := m.heading(c, tr.T("Messages in order"), about)
-	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, live: true}
+	s := &sheet{Canvas: c, Diagram: d, folded: m.Folded, cutOff: m.CutOff, live: true}
 	s.placeLanes(box)
 	zoom := float64(m.Zoom)
 	if box.H < 480 { // so that a whole write fits
@@ -158,13 +160,13 @@ func (m *Model) heading(c *picture.Canvas, title, about string) scene.Rect {
 	if faults := faultsOf(c.Frame); faults != "" && m.Diagram.Only == "" {
 		about += " " + tr.T("Faults now: %s.", faults)
 	}
-	if m.One.Entry != 0 {
+	if m.One.Member != "" {
 		label := tr.T("Show all messages")
 		if m.All {
 			label = tr.T("Show one write")
 		}
 		width := picture.PillWidth(label)
-		c.Choices("scope", scene.Rect{X: c.Area.X + c.Area.W - width, Y: c.Area.Y - 5, W: width}, -1,
+		c.Choices("scope", scene.Rect{X: c.Area.X + c.Area.W - width, Y: c.Area.Y - 7, W: width}, -1,
 			[]action.Control{{Label: label, Action: action.Adjust{Setting: toggleAll}}})
 	}
 	return c.Heading(c.Area, title, about)

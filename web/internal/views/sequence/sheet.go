@@ -25,6 +25,7 @@ type sheet struct {
 	*picture.Canvas
 	*wire.Diagram
 	folded []string
+	cutOff cutOff
 	live   bool  // it shows the present moment and can be clicked
 	zero   int64 // if it shows one write, when that was sent: times count from there
 
@@ -35,6 +36,7 @@ type sheet struct {
 	top, bottom float64 // of the window
 	offset      float64 // from a row's distance to its place in the picture
 	labels      []scene.Rect
+	syncs       []scene.Rect // the boxes of disk writes
 	lines       []line
 }
 
@@ -86,7 +88,7 @@ func (s *sheet) lane(name string) int {
 func (s *sheet) instants() (list []instant) {
 	for i := range s.Arrows {
 		if a := &s.Arrows[i]; s.shows(a) {
-			list = append(list, instant{at: a.Sent}, instant{arrival(a), true})
+			list = append(list, instant{at: a.Sent}, instant{s.arrival(a), true})
 		}
 	}
 	for i := range s.Signs {
@@ -111,6 +113,10 @@ func (s *sheet) reserve(x, y, width float64) (scene.Rect, bool) {
 }
 
 func (s *sheet) isFree(r scene.Rect) bool {
+	return s.isUnlabeled(r) && !slices.ContainsFunc(s.syncs, r.Overlaps)
+}
+
+func (s *sheet) isUnlabeled(r scene.Rect) bool {
 	return r.X >= s.box.X && r.X+r.W <= s.box.X+s.box.W && r.Y >= s.top-2 && r.Y+r.H <= s.bottom+2 &&
 		!slices.ContainsFunc(s.labels, r.Overlaps)
 }
@@ -127,15 +133,11 @@ func (s *sheet) draw() {
 			}
 		}
 	}
-	for i := range s.Signs { // No label may lie under a dot or a disk write's box.
-		if sign, lane := &s.Signs[i], s.lane(s.Signs[i].Where); lane >= 0 {
-			top, end := s.y(sign.At), s.y(sign.Until)
-			if sign.Until == 0 {
-				top, end = top-5, top+5
-			} else {
-				s.drawSync(sign)
-			}
-			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: top, W: 16, H: end - top})
+	for i := range s.Signs {
+		if sign, lane := &s.Signs[i], s.lane(s.Signs[i].Where); sign.Until > 0 {
+			s.drawSync(sign)
+		} else if lane >= 0 { // No label may lie under its dot.
+			s.labels = append(s.labels, scene.Rect{X: s.x[lane] - 8, Y: s.y(sign.At) - 5, W: 16, H: 10})
 		}
 	}
 	for i := range s.Arrows {
@@ -152,9 +154,7 @@ func (s *sheet) draw() {
 	}
 	arrows := len(s.Shapes)
 	s.drawTimes()
-	for i := range s.Lanes {
-		s.drawLane(i)
-	}
+	s.drawLanes()
 	s.Shapes = slices.Concat(s.Shapes[:start], s.Shapes[arrows:], s.Shapes[start:arrows])
 }
 
@@ -199,77 +199,6 @@ func (s *sheet) drawTimes() {
 			if _, free := s.reserve(s.box.X, y, picture.Small.Width(label)); free {
 				s.Write(s.box.X, y, label, picture.Small)
 				last, said = y, label
-			}
-		}
-	}
-}
-
-// laneTitle names a lane by the role that it has at the bottom of the window, or now if that is earlier.
-func (s *sheet) laneTitle(lane *wire.Lane) string {
-	title := lane.Name
-	if strings.HasPrefix(title, "c") {
-		return tr.T("client %s", title)
-	}
-	for _, state := range lane.States {
-		if s.y(state.From) <= s.bottom && (!s.live || state.From <= s.Now) {
-			title = lane.Name + " · " + state.Role.Text()
-		}
-	}
-	if s.box.W < 480 {
-		return strings.Replace(title, " ·", "", 1)
-	}
-	return title
-}
-
-// drawLane draws a member's lane thick while it leads.
-func (s *sheet) drawLane(i int) {
-	lane, x := &s.Lanes[i], s.x[i]
-	s.Begin("lane " + lane.Name)
-	s.Line(x, s.top, x, s.bottom, picture.Paint{Stroke: picture.Edge})
-	pitch := s.box.W - timesWidth
-	if len(s.Lanes) > 1 {
-		pitch /= float64(len(s.Lanes))
-	}
-	if pitch >= 22 || i%2 == 0 {
-		style := picture.Strong.Sized(min(max(pitch/3, 12), 15)).Centered()
-		if s.box.W < 480 {
-			style = style.Sized(12)
-		}
-		if s.isFolded(lane.Name) || s.box.W < 480 && strings.HasPrefix(lane.Name, "c") ||
-			!s.WriteFirst(x, s.top-16, s.pitch-4, style, s.laneTitle(lane)) {
-			s.Write(x, s.top-16, lane.Name, style)
-		}
-	}
-	if s.live && pitch >= foldedWidth {
-		label := tr.T("Hide the messages of %s", lane.Name)
-		if s.isFolded(lane.Name) {
-			label = tr.T("Show the messages of %s", lane.Name)
-		}
-		s.Clickable("lane "+lane.Name, scene.Rect{X: x - foldedWidth/2, Y: s.top - 29, W: foldedWidth, H: 26}, label,
-			action.Adjust{Setting: toggleLane, Text: lane.Name})
-	}
-	for k, state := range lane.States {
-		from, to := s.clipped(s.y(state.From)), s.bottom
-		if k+1 < len(lane.States) {
-			to = s.clipped(s.y(lane.States[k+1].From))
-		}
-		if to <= from {
-			continue
-		}
-		paint := picture.Paint{Stroke: picture.Edge, Width: 2}
-		switch state.Role {
-		case wire.RoleLeader:
-			paint = picture.Paint{Stroke: picture.Leader, Width: 8}
-		case wire.RoleDown, wire.RolePaused:
-			paint = picture.Paint{Stroke: picture.Bad, Width: 4, Dashed: true}
-		}
-		s.Line(x, from, x, to, paint)
-		if state.Term > 0 && (k == 0 && s.zero == 0 || k > 0 && state.Term != lane.States[k-1].Term) &&
-			!s.isFolded(lane.Name) {
-			label := tr.T("term %d", state.Term)
-			if box, free := s.reserve(x+10, from+10, picture.Small.Width(label)); free &&
-				!slices.ContainsFunc(s.lines, func(l line) bool { return l.crosses(box) }) {
-				s.Write(x+10, from+10, label, picture.Small.Haloed())
 			}
 		}
 	}

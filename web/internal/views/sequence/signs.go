@@ -42,7 +42,7 @@ func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture
 	label = style.Fit(label, s.box.W*0.6)
 	best, least, width := scene.Rect{}, math.Inf(1), style.Width(label)
 	for _, left := range []float64{x + 11, x - 11 - width} {
-		for _, shift := range []float64{0, -8, 8, -16, 16} {
+		for _, shift := range []float64{0, 9, -9, 16, -16} {
 			box, cost := scene.Rect{X: left, Y: y + shift - 7, W: width, H: 14}, math.Abs(shift)
 			for i := range s.lines {
 				if s.lines[i].crosses(box) {
@@ -51,7 +51,7 @@ func (s *sheet) label(sign *wire.Sign, x, y float64, label string, style picture
 					}
 				}
 			}
-			beside := math.Abs(shift) <= max(8, (s.y(sign.Until)-s.y(sign.At))/2)
+			beside := math.Abs(shift) <= max(9, (s.y(sign.Until)-s.y(sign.At))/2)
 			if cost < least && beside && s.isFree(box) {
 				best, least = box, cost
 			}

@@ -35,7 +35,9 @@ func (s *sheet) drawSync(sign *wire.Sign) {
 	}
 	s.Begin(sign.Select.String())
 	s.Tooltip(sign.Title)
-	s.Box(scene.Rect{X: x - 8, Y: top, W: 16, H: end - top}, 3, syncPaint(sign))
+	box := scene.Rect{X: x - 8, Y: top, W: 16, H: end - top}
+	s.syncs = append(s.syncs, box)
+	s.Box(box, 3, syncPaint(sign))
 	if s.y(sign.At) < s.top || sign.At < s.rows.instants[0] {
 		s.Box(scene.Rect{X: x - 10, Y: top - 2, W: 20, H: 5}, 0, picture.Paint{Fill: picture.Ground})
 		s.Lines(picture.Paint{Stroke: signColor(sign)},
@@ -61,11 +63,11 @@ func (s *sheet) labelSync(sign *wire.Sign) {
 		return
 	}
 	best, least, width := scene.Rect{}, math.Inf(1), picture.Small.Width(took)+8
-	for y := top; y+16 <= end; y += 2 {
+	for y := top; y+16 <= end && width < s.pitch; y += 2 {
 		tag := scene.Rect{X: x - width/2, Y: y, W: width, H: 16}
 		around := scene.Rect{X: tag.X, Y: y - 4, W: width, H: 24}
 		if off := math.Abs(y + 8 - (top+end)/2); off < least && tag.X+width+3 <= s.Size.W &&
-			!slices.ContainsFunc(s.labels, func(r scene.Rect) bool { return r.X != x-8 && r.Overlaps(tag) }) &&
+			!slices.ContainsFunc(s.labels, tag.Overlaps) &&
 			!slices.ContainsFunc(s.lines, func(l line) bool { return l.Arrow != nil && l.crosses(around) }) {
 			best, least = tag, off
 		}

@@ -28,9 +28,12 @@ const (
 
 // followed is the one write that is shown under load.
 type followed struct {
-	Entry  uint64 // 0: there is none
-	Member string
-	Took   int64
+	Member   string // that it was sent to; "": there is no write
+	Entry    uint64
+	Failed   bool
+	TimedOut bool
+
+	Took int64
 
 	write    *view.Write
 	op       client.Operation
@@ -41,16 +44,17 @@ type followed struct {
 	step     int      // the user has asked for an earlier (-1) or a later (1) write
 }
 
-// recentPuts returns the puts that were sent and acknowledged since the latest command, newest first. If that command
-// was a request, nothing else counts for a while.
+// recentPuts returns the puts that were sent since the latest command and have succeeded, or in an outage failed,
+// newest first. If that command was a request, nothing else counts for a while.
 func recentPuts(w *world.World) (puts []*client.Operation) {
 	rate := 0
 	for _, c := range w.Clients() {
 		rate += workload.LoadOf(w.Console().Workloads(c.Host)).PerSecond
 	}
-	if rate < busyRate || w.Obstacle() == observer.NoLeader || w.Obstacle() == observer.NoQuorum {
+	if rate < busyRate {
 		return nil
 	}
+	outage := w.Obstacle() == observer.NoLeader || w.Obstacle() == observer.NoQuorum
 	history, since := w.Observer().History(), w.Commanded()[len(w.Commanded())-1].At
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
 		history.Ref(i).Return > w.Now()-recentWithin; i-- {
@@ -59,7 +63,7 @@ func recentPuts(w *world.World) (puts []*client.Operation) {
 		if own {
 			puts = nil
 		}
-		if _, put := op.Request.Call.(api.Put); put && op.Outcome == client.Acknowledged && op.Err == "" && op.Call >= since {
+		if _, put := op.Request.Call.(api.Put); put && (op.Err != "") == outage && op.Call >= since {
 			puts = append(puts, op)
 		}
 		if own {
@@ -112,7 +116,7 @@ func neighbor(puts []*client.Operation, at, way int) *client.Operation {
 
 // choose goes back until it finds a write that the slowest follower has finished too.
 func (f *followed) choose(r *run.Run, puts []*client.Operation, lens view.Lens) {
-	f.write, f.Entry = nil, 0
+	f.write, f.Member = nil, ""
 	for i := 0; i < len(puts) && (f.write == nil || !f.write.Settled); i = 4*i + 2 {
 		f.show(r, puts[i], lens)
 	}
@@ -121,34 +125,46 @@ func (f *followed) choose(r *run.Run, puts []*client.Operation, lens view.Lens) 
 func (f *followed) show(r *run.Run, op *client.Operation, lens view.Lens) {
 	if write := view.DiagramOfWrite(r, op, lens.Select); write != nil {
 		*f = followed{Entry: uint64(write.Entry), Member: op.Endpoint.String(), Took: int64(op.Return) - write.Arrows[0].Sent,
+			Failed: op.Err != "", TimedOut: op.Response == nil,
 			write: write, op: *op, selected: lens.Select, seen: f.seen, commands: len(r.World().Commanded())}
 	}
 }
 
 // spans reports whether an instant is between the write's first and last message.
 func (f *followed) spans(at sim.Time) bool {
-	return at >= f.op.Call && slices.ContainsFunc(f.write.Arrows, func(a wire.Arrow) bool { return a.Due >= int64(at) })
+	return at >= f.op.Call && (at < f.op.Return ||
+		slices.ContainsFunc(f.write.Arrows, func(a wire.Arrow) bool { return a.Due >= int64(at) }))
 }
 
 // drawWrite draws the whole write, at the largest scale that fits.
 func (m *Model) drawWrite(c *picture.Canvas) {
 	f := &m.One
+	title := tr.T("One write of many")
 	about := tr.T("It was sent to %s and took %s. Time runs down, not to scale. Boxes are disk writes.",
 		f.Member, text.Span(f.Took))
-	if slices.ContainsFunc(m.Diagram.Signs, func(s wire.Sign) bool { return s.Waits }) {
-		about += " " + tr.T("Dashed boxes are waits for a busy disk.")
+	if f.Failed {
+		title = tr.T("One unsuccessful write")
+		about = tr.T("It was sent to %s and failed after %s. Time runs down, not to scale.", f.Member, text.Span(f.Took))
 	}
-	if d := &m.Diagram; len(c.Frame.Members) > 5 {
+	if f.TimedOut {
+		about = tr.T("It was sent to %s and timed out after %s, so its outcome is unknown. Time runs down, not to scale.",
+			f.Member, text.Span(f.Took))
+	}
+	if slices.ContainsFunc(m.Diagram.Signs, func(s wire.Sign) bool { return s.Waits }) {
+		about += " " + tr.T("Dashed boxes are waits: a member handles one batch at a time.")
+	}
+	if d := &m.Diagram; len(c.Frame.Members) > 5 && !f.Failed {
 		about += " " + tr.T("Commit messages that no client waits for are left out.")
 		d.Arrows = slices.DeleteFunc(slices.Clone(d.Arrows), func(a wire.Arrow) bool {
 			return a.Short == tr.T("commit") &&
 				!slices.ContainsFunc(d.Arrows, func(b wire.Arrow) bool { return b.From == a.To && b.To != a.From })
 		})
 	}
-	box := m.heading(c, tr.T("One write of many"), about)
-	s := &sheet{Canvas: c, Diagram: &m.Diagram, folded: m.Folded, live: true, zero: m.Diagram.Arrows[0].Sent}
+	box := m.heading(c, title, about)
+	s := &sheet{Canvas: c, Diagram: &m.Diagram, folded: m.Folded, cutOff: m.CutOff, live: true,
+		zero: m.Diagram.Arrows[0].Sent}
 	s.placeLanes(box)
-	room, zoom, unit := box.H-namesHeight, 3.0, max(s.Hop, f.Took/idleHops)
+	room, zoom, unit := box.H-namesHeight, 5.0, max(s.Hop, f.Took/idleHops+1)
 	for zoom > -4 && rowsOf(s.instants(), unit, zoom).height > room {
 		zoom -= 0.25
 	}
