@@ -72,7 +72,7 @@ func (s *Shell) clicked(e dom.Event) {
 
 func (s *Shell) pressed(e dom.Event) {
 	target, key := e.Target(), e.Key()
-	if key == "Escape" {
+	if key == "Escape" || key == "Enter" || key == " " { // Pressing a button can change its title.
 		s.env.El("tip").Show(false)
 	} else if key == "Tab" || strings.HasPrefix(key, "Arrow") {
 		s.input.byPointer = false

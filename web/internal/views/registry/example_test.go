@@ -284,3 +284,18 @@ func TestAnEntryThatCouldNotBeAppliedIsMarked(t *testing.T) {
 		t.Errorf("only the write with an unknown lease must be marked, on every member: %s", shown)
 	}
 }
+
+func TestAPodIsOnlyInEtcdUntilItsNodeCanKnowAboutIt(t *testing.T) {
+	u := openPage(t, "kubernetes")
+	u.run(action.KubernetesExample(3) + "\nrun 5s\ndisk n1 slow 200\nkubectl scale deployment web --replicas=5")
+	await := func(shown bool) {
+		for step := 0; strings.Contains(u.shown(), "only in etcd") != shown; step++ {
+			if u.run("run 20ms"); step == 500 {
+				t.Fatal(u.shown())
+			}
+		}
+	}
+	await(true)
+	await(false)
+	u.sees("4 of 5 pods")
+}

@@ -1,19 +1,24 @@
 package registry_test
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/views/sequence"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -100,7 +105,7 @@ func TestSequenceStepsThroughWritesAndKeepsOneThatIsInspected(t *testing.T) {
 			u.click("Earlier")
 		}
 	}
-	u.sees("sent to n2", "waits ", "committed")
+	u.sees("sent to n2", "waits ", "committed", "n2 can apply it")
 	before := heading()
 	if u.click("forward"); heading() != before {
 		t.Errorf("a click on a message replaced %q with %q", before, heading())
@@ -132,4 +137,22 @@ func TestSequenceLeavesTheTopOfAnEarlierFsyncOpen(t *testing.T) {
 		}
 	}
 	t.Errorf("n2's fsync is missing or closed: %s", u.shown())
+}
+
+func TestSequenceKeepsItsWriteWhenTheRunIsPaused(t *testing.T) {
+	p, m := player.New(), &sequence.Model{}
+	statements, _ := script.ParseScript("load 500/s")
+	if err := errors.Join(p.Begin(config.Config{Members: 3, Clients: 1, Seed: 1, Preset: "etcd"}, nil),
+		p.Run.Do(statements[0].(script.Do).Command)); err != nil {
+		t.Fatal(err)
+	}
+	after := func(wait, rate sim.Time) uint64 {
+		p.Run.Advance(p.Run.World().Now()+wait, math.MaxInt)
+		m.Project(p.Run, view.Lens{Pace: view.Pace{Rate: int64(rate)}})
+		return m.One.Entry
+	}
+	playing, paused, moved := after(4*sim.Second, sim.Second), after(sim.Second/4, 0), after(sim.Second/4, 0)
+	if playing == 0 || paused != playing || moved == paused {
+		t.Errorf("it shows entry %d while playing, %d when paused and %d after a seek", playing, paused, moved)
+	}
 }

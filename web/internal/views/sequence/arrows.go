@@ -44,7 +44,7 @@ func (s *sheet) drawArrow(a *wire.Arrow) {
 	if a.Fate != wire.Underway { // it stops short of the lane
 		to.X -= math.Copysign(min(s.pitch, math.Abs(to.X-from.X))/5, side)
 	}
-	if to.Y < s.top || from.Y > s.bottom {
+	if to.Y < s.top || to.Y > s.bottom && from.Y > s.bottom-2*labelRow {
 		return
 	}
 	if from.Y < s.top && to.Y < s.top+labelRow { // Its end alone would seem to come from the wrong lane.
@@ -135,7 +135,7 @@ func (s *sheet) labelArrows() {
 		}
 		for k, label := range [...]string{whole + more, l.Short + more, word} {
 			width := style.Width(label) + 4
-			if k == 0 && width > l.width()*0.6 || label != word && width > l.width()-12 && l.Fate != wire.Lost {
+			if k == 0 && width > l.width()-30 || label != word && width > l.width()-12 && l.Fate != wire.Lost {
 				continue
 			}
 			if box, ok := s.placeOn(l, width, label == word); ok {

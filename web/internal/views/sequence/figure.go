@@ -23,5 +23,5 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	s.draw()
 	c.Reach(s.bottom)
 	c.Text = s.text()
-	c.Caption.Text = tr.T("Time runs down. Arrows are messages, boxes are disk writes, and bare numbers are log entries.")
+	c.Caption.Text = tr.T("Time runs down. Arrows are messages and boxes are disk writes. Appends carry log entries.")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -80,6 +81,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	} else if m.One.update(r, lens); m.showsOne() {
 		m.Diagram = m.One.write.Diagram
 		m.Diagram.Now = int64(m.shownAt)
+		m.One.Inside, m.One.Unanswered = m.shownAt < m.One.op.Return, readings.Unanswered(r.World())
 		return
 	}
 	if m.Anchor != 0 {
@@ -115,7 +117,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		m.drawWrite(c)
 		return
 	}
-	about := tr.T("Time runs down. Arrows are messages, boxes are disk writes, and bare numbers are log entries.")
+	about := tr.T("Time runs down. Arrows are messages and boxes are disk writes. Appends carry log entries.")
 	if d.Only != "" {
 		about = tr.T("Only what led to: %s", d.Only)
 	}

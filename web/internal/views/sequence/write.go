@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -28,10 +29,12 @@ const (
 
 // followed is the one write that is shown under load.
 type followed struct {
-	Member   string // that it was sent to; "": there is no write
-	Entry    uint64
-	Failed   bool
-	TimedOut bool
+	Member     string // that it was sent to; "": there is no write
+	Entry      uint64
+	Failed     bool
+	TimedOut   bool
+	Inside     bool   // the present moment is one of its steps
+	Unanswered string // about other writes
 
 	Took int64
 
@@ -39,6 +42,7 @@ type followed struct {
 	op       client.Operation
 	selected wire.Selection
 	seen     inspect.Moment
+	rate     int64    // of playback, at that moment
 	commands int      // how many had been given when it was chosen
 	shownFor sim.Time // on the wall clock
 	step     int      // the user has asked for an earlier (-1) or a later (1) write
@@ -78,8 +82,9 @@ func (f *followed) update(r *run.Run, lens view.Lens) {
 	w, now := r.World(), inspect.Now(r)
 	passed, later := now.Since(f.seen)
 	_, earlier := f.seen.Since(now)
-	if f.seen = now; lens.Pace.Rate > 0 && later {
-		f.shownFor += passed * sim.Second / sim.Time(lens.Pace.Rate)
+	rate := cmp.Or(lens.Pace.Rate, f.rate) // Pausing must not replace the write.
+	if f.seen, f.rate = now, lens.Pace.Rate; rate > 0 && later {
+		f.shownFor += passed * sim.Second / sim.Time(rate)
 	} else if passed != 0 {
 		f.shownFor = readingTime
 	}
@@ -126,7 +131,7 @@ func (f *followed) show(r *run.Run, op *client.Operation, lens view.Lens) {
 	if write := view.DiagramOfWrite(r, op, lens.Select); write != nil {
 		*f = followed{Entry: uint64(write.Entry), Member: op.Endpoint.String(), Took: int64(op.Return) - write.Arrows[0].Sent,
 			Failed: op.Err != "", TimedOut: op.Response == nil,
-			write: write, op: *op, selected: lens.Select, seen: f.seen, commands: len(r.World().Commanded())}
+			write: write, op: *op, selected: lens.Select, seen: f.seen, rate: f.rate, commands: len(r.World().Commanded())}
 	}
 }
 
@@ -159,6 +164,10 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 			return a.Short == tr.T("commit") &&
 				!slices.ContainsFunc(d.Arrows, func(b wire.Arrow) bool { return b.From == a.To && b.To != a.From })
 		})
+	}
+	if !f.Failed && !f.Inside && len(c.Frame.Groups) == 0 { // The latest event would be about another write.
+		c.Caption = picture.Caption{Next: f.Unanswered,
+			Text: tr.T("Once a quorum has this write on disk, %s can apply it and reply.", f.Member)}
 	}
 	box := m.heading(c, title, about)
 	s := &sheet{Canvas: c, Diagram: &m.Diagram, folded: m.Folded, cutOff: m.CutOff, live: true,
