@@ -29,7 +29,9 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 			state = tr.T("committed")
 		}
 	case OnDisk:
-		state = tr.T("on disk")
+		if state = tr.T("on disk"); m.Count.Votes && c.Figure == nil && note.Width(tr.T("unconfirmed")) <= box.W-4 {
+			state = tr.T("unconfirmed") // Without a leader, it may never be committed.
+		}
 	case Writing:
 		paint.Dashed, state = true, tr.T("writing")
 	case InFlight:

@@ -65,7 +65,7 @@ func (m *Model) countText() string {
 	case t.Entry > m.Commit:
 		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
 	case slices.Contains(m.Rejected, t.Entry):
-		return tr.T("Entry %d is committed, but applying it failed, so it changed nothing.", t.Entry)
+		return tr.T("Entry %d is committed, but the store rejected its request.", t.Entry)
 	}
 	return tr.T("Entry %d is committed: %d of %d confirmed it.", t.Entry, t.Have, m.Voters)
 }

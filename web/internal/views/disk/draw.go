@@ -57,7 +57,7 @@ func (m *Model) parts() [5]part {
 		{tr.T("current values"), m.Usage.Current, picture.Paint{Fill: picture.Data, Stroke: picture.Data}},
 		{tr.T("history"), m.Usage.History, picture.Paint{Fill: picture.History, Stroke: picture.History}},
 		{tr.T("overhead"), max(file.InUse-m.Usage.Current-m.Usage.History, 0),
-			picture.Paint{Fill: picture.Rule, Stroke: picture.Rule}},
+			picture.Paint{Fill: picture.Edge, Stroke: picture.Edge}},
 		{tr.T("free pages"), file.Size - file.InUse, picture.Paint{Fill: picture.Panel, Stroke: picture.Edge, Width: 1}},
 		{tr.T("left until quota"), max(m.Quota-file.Size, 0), picture.Paint{Fill: picture.Edge}},
 	}

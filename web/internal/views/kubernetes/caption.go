@@ -109,7 +109,8 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 		c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
 			Next: tr.T("Start it to follow a kubectl command through etcd, until a pod runs.")}
 	case !m.Quorum:
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd has no quorum, so nothing in Kubernetes can change."),
+		c.Caption = picture.Caption{Bad: true,
+			Text: tr.T("etcd has no quorum, so nothing can change, and kubectl get fails too."),
 			Next: tr.T("Pods that are already running keep running.") + " " +
 				tr.T("Real controllers soon lose their Leases and exit.")}
 	case outage.Text != "":

@@ -149,6 +149,7 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 	paint, fill, style, doing, key := plain, picture.Soft, picture.Note.Sized(12.5), state.Name+": "+tr.T("ready"), ""
 	if trouble := m.serverTrouble(state); trouble != "" {
 		paint, fill, style, doing = broken, picture.BadSoft, style.In(picture.Bad).Heavy(), state.Name+": "+trouble
+		paint.Dashed = !state.Up || state.Paused
 	} else if s.Writing != "" {
 		resource, _, _ := strings.Cut(s.Writing, "/")
 		fill, style, doing = picture.DataSoft, style.In(picture.DataInk).Heavy(), tr.T("writing %s", resource)

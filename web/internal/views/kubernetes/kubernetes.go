@@ -75,7 +75,7 @@ type Model struct {
 
 	commands int   // that the run had when Nodes was read
 	podsAt   int64 // the revision that Nodes was read at
-	unseen   bool  // Nodes has a pod that its kubelet can't know about yet
+	unseen   bool  // Nodes has a pod that the scheduler or its kubelet can't know about yet
 	tracer   tracer
 }
 
@@ -218,7 +218,7 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 	}
 	eachPod(w, store, func(o *kubeapi.Object) {
 		n, pod := node(readings.Key(o.Node)), Pod{readings.Key(o.Name), readings.Value(o.Phase)}
-		if o.Node != "" && o.Phase == "Pending" && len(n.Pods) < podsMost && !bindingCached(w, o) {
+		if o.Phase == "Pending" && len(n.Pods) < podsMost && !isCached(w, o) {
 			pod.Phase, m.unseen = tr.T("only in etcd"), true
 		}
 		if o.Deleting {
@@ -240,8 +240,8 @@ func (m *Model) readPods(w *world.World, store *mvcc.Store) (list []Node) {
 	return list
 }
 
-// bindingCached reports whether a pod's node has reached a watch cache. If one is down, it may have.
-func bindingCached(w *world.World, pod *kubeapi.Object) bool {
+// isCached reports whether a pod and its node have reached a watch cache. If one is down, they may have.
+func isCached(w *world.World, pod *kubeapi.Object) bool {
 	return slices.ContainsFunc(inspect.Servers(w), func(h sim.Host) bool {
 		s, _ := w.Console().Server(h)
 		if !s.Running() {
@@ -249,7 +249,7 @@ func bindingCached(w *world.World, pod *kubeapi.Object) bool {
 		}
 		objects := s.Cache(kubeapi.Pods).Objects()
 		cached := objects.Get(pod.Namespace, pod.Name)
-		return cached != nil && cached.Node != ""
+		return cached != nil && cached.Node == pod.Node
 	})
 }
 

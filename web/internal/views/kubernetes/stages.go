@@ -152,7 +152,7 @@ func (m *Model) serverTrouble(s *wire.Server) string {
 	case s.Paused:
 		return tr.T("paused")
 	case !m.Quorum || m.Stranded[s.Name] != "":
-		return tr.T("can't write")
+		return tr.T("etcd unavailable")
 	case !s.Ready:
 		return tr.T("not ready")
 	}

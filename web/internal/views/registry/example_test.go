@@ -101,7 +101,7 @@ func TestBackgroundWritesOutlastFaultsButNotRequests(t *testing.T) {
 func TestACommandIsStuckAtThePartThatIsBroken(t *testing.T) {
 	for _, c := range [][4]string{
 		{"API server a1", "Crash", "Request", "failed"}, {"kubectl", "Cut off", "Request", "cut off"},
-		{"n1", "Cut off", "Request", "can't write"}, {"Controller manager", "Crash", "Controller", "down"},
+		{"n1", "Cut off", "Request", "etcd unavailable"}, {"Controller manager", "Crash", "Controller", "down"},
 		{"Scheduler", "Pause", "Scheduler", "paused"}, {"node2", "Crash", "Kubelet", "down"},
 		{"node2", "Cut off", "Kubelet", "node2: cut off"}, {"Scheduler", "Cut off", "Scheduler", "cut off"},
 	} {
@@ -158,6 +158,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"sequence", outage, "timed out after 5.0 s", "older put"},
 		{"sequence", outage, "waits for a leader", "fsync"},
 		{"sequence", split, "cut off", "One write"},
+		{"cluster", outage, "unconfirmed", "=303 on disk"},
 		{"cluster", outage, "needs 2 pre-votes", "to lead"},
 		{"quorum", split, "Writes succeed on one side", "Click a member"},
 		{"latency", slow, "via n2", "leader's disk"},

@@ -294,7 +294,7 @@ func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
 func TestAnAPIServerIsNotReadyWithoutAQuorum(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.run("run until leader\ncontrolplane start\nrun 2s\ncrash n2\ncrash n3\nrun 1s")
-	u.sees("a1: can't write")
+	u.sees("a1: etcd unavailable")
 	u.run("restart n2\nrun 20s")
 	u.sees("a1: ready")
 }

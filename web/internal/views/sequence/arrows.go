@@ -142,7 +142,7 @@ func (s *sheet) labelArrows() {
 				selection := wire.Selection{Of: wire.SelectMessage, Number: int64(l.ID)}
 				s.labels = append(s.labels, box)
 				s.Begin("label " + selection.String())
-				if l.crosses(box) {
+				if l.crosses(box) || box.Y+box.H/2 == l.to.Y {
 					s.Box(box, 4, picture.Paint{Fill: picture.Ground})
 				}
 				s.Write(box.X+box.W/2, box.Y+box.H/2, label, style.Haloed())

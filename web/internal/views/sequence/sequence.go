@@ -168,6 +168,7 @@ func (m *Model) heading(c *picture.Canvas, title, about string) scene.Rect {
 			label = tr.T("Show one write")
 		}
 		width := picture.PillWidth(label)
+		title = picture.Title.Fit(title, c.Area.W-width-6)
 		c.Choices("scope", scene.Rect{X: c.Area.X + c.Area.W - width, Y: c.Area.Y - 7, W: width}, -1,
 			[]action.Control{{Label: label, Action: action.Adjust{Setting: toggleAll}}})
 	}

@@ -148,10 +148,11 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 	about := tr.T("It was sent to %s and took %s. Time runs down, not to scale. Boxes are disk writes.",
 		f.Member, text.Span(f.Took))
 	if f.Failed {
-		title = tr.T("One unsuccessful write")
+		title = tr.T("One write that failed")
 		about = tr.T("It was sent to %s and failed after %s. Time runs down, not to scale.", f.Member, text.Span(f.Took))
 	}
 	if f.TimedOut {
+		title = tr.T("One write that timed out")
 		about = tr.T("It was sent to %s and timed out after %s, so its outcome is unknown. Time runs down, not to scale.",
 			f.Member, text.Span(f.Took))
 	}
