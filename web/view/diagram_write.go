@@ -97,6 +97,7 @@ func (t *writeTracer) consider(r *journal.Record) {
 	case r.Kind != journal.AtMember:
 	case e.Kind == etcd.AwaitsLeader && e.Request == t.op.Request.ID:
 		t.takeSign(r, tr.T("waits for a leader"))
+		t.Signs[len(t.Signs)-1].Tone = wire.Bad
 	case e.Kind == etcd.SyncStarted && covered:
 		t.takeStep(r)
 	case e.Kind == etcd.SyncStarted && r.At != m.busyUntil:

@@ -151,7 +151,7 @@ func ticks(s Scale, outages ...wire.Outage) (nodes []h.Node) {
 	}
 	for _, o := range outages { // The scale is uneven, so a band's width does not tell how long it lasted.
 		from, to, lasted := max(s.X(o.From), 0), min(s.X(o.To), s.Width), text.Span(o.To-o.From)
-		for _, words := range []string{tr.T("no writes for %s", lasted), tr.T("%s outage", lasted)} {
+		for _, words := range []string{tr.T("no writes for %s", lasted), tr.T("outage of %s", lasted)} {
 			width := labelFont.Width(words)
 			box := scene.Rect{X: min((from+to-width)/2, s.Width-width), W: width, H: 1}
 			if to-from > width*0.6 && box.X >= 0 && !slices.ContainsFunc(taken, box.Overlaps) {

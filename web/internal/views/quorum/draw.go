@@ -89,6 +89,8 @@ func (m *Model) margin() string {
 	switch spare := m.spare(); {
 	case spare < 0:
 		return tr.N(-spare, "%d more member must come back.", "%d more members must come back.", -spare)
+	case spare == 0 && m.Split:
+		return tr.T("One failure on the larger side stops all writes.")
 	case spare == 0:
 		return tr.T("One more failure stops all writes.")
 	case len(m.Connected) == len(m.Voters):
