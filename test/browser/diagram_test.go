@@ -54,7 +54,9 @@ func TestTheSequenceScrolls(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := open(t, long, drive.Setting{Phone: name == "swipe"})
 			s.See("#transport .time", "1.200")
-			s.See(".spot", "")
+			s.See("#scene", "One write of many")
+			s.ClickText(".spot", "Show all messages")
+			s.See("#scene", "Messages in order")
 			before := drive.Eval[string](s.Page, drawn)
 			scrollUp(s, s.At("#canvas", ""))
 			s.Wait("earlier messages", fmt.Sprintf("%s !== %q", drawn, before))
