@@ -58,8 +58,8 @@ func Unanswered(w *world.World) string {
 		"%s writes sent to %s are still waiting for a reply.", text.Grouped(int64(count)), members)
 	switch _, total := list(all[:]); {
 	case total > count:
-		return sentence + " " + tr.N(total-count, "%s more went to a member that has since recovered.",
-			"%s more went to members that have since recovered.", text.Grouped(int64(total-count)))
+		return sentence + " " + tr.N(total-count, "Another %s, sent earlier to a different member, is waiting too.",
+			"Another %s, sent earlier to other members, are waiting too.", text.Grouped(int64(total-count)))
 	case count > 0 && earlier != "":
 		return sentence + " " + tr.T("Earlier ones got none in time.")
 	case count > 0:

@@ -81,8 +81,9 @@ func (m *Model) describe(c *picture.Canvas) {
 			Next: tr.T("To check, choose More, then Write a key.")}
 	case m.Alarm && historic:
 		compact.Primary = true
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),
-			Next: tr.T("To recover: compact, then defragment, then disarm the alarm.")}
+		c.Caption = picture.Caption{Bad: true,
+			Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes, except deletes."),
+			Next: tr.T("To recover: compact, defragment each member, then disarm the alarm.")}
 	case fragmented:
 		defrag.Primary = true
 		c.Caption = picture.Caption{Bad: m.Alarm, Text: tr.T("%s has %s of free pages, but its file is still %s.",
@@ -93,7 +94,8 @@ func (m *Model) describe(c *picture.Canvas) {
 		c.Caption = picture.Caption{Bad: true, Text: tr.T("The file is down to %s, but writes still fail.", text.Size(size)),
 			Next: tr.T("The alarm stays on until you disarm it.")}
 	case m.Alarm:
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes."),
+		c.Caption = picture.Caption{Bad: true,
+			Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes, except deletes."),
 			Next: tr.T("Most of it is current data. Delete keys, then compact, defragment and disarm the alarm.")}
 	case m.Wrote:
 		c.Caption = picture.Caption{Text: tr.T("The write succeeded. The file is %s.", text.Size(size)),
