@@ -102,9 +102,12 @@ window.Learn = (host, part) => {
     const section = (title, pattern, list) => texts(pattern).length > 0 && [title && el('h3', null, title),
       list ? el('ol', null, texts(pattern).map(text => el('li', null, text)))
         : texts(pattern).map(text => el('p', null, text))];
+    const solution = (logic.get('solution') ?? '').replace(/^expect .*\n?/gm, '')
+      .replace(/^run (until )?(.*?)( within \S+)?$/gm,
+        (_, until, what) => `# ${until ? t('Wait until: %s', what) : t('Wait %s', what)}`);
     dialog(prose.get(''), el('div', { class: 'transcript' },
       section(t('Predict'), /^(observe|question)$/), section('', /^[A-Z]$/, true), section(t('Try it'), /^act$/),
-      section(t('Hints'), /^hint /, true), el('h3', null, t('A solution')), el('pre', null, logic.get('solution')),
+      section(t('Hints'), /^hint /, true), el('h3', null, t('A solution')), el('pre', null, solution),
       section(t('What you see'), /^stop /, true), section(t('Explanation'), /^(explain|real|source)$/),
       section(t('Go further'), /^vary$/)),
     foot(done(), button(t('Print'), () => print())));

@@ -26,6 +26,9 @@ type File struct {
 
 	Controls controls.Set // the sliders and choices of a directed lesson, at the values that it was read with
 
+	Meters    []Meter    // that a directed lesson shows under its view
+	Challenge *Challenge // that ends it; may be nil
+
 	Panel   string          // that is opened when the lesson begins: "keys"; "": the log
 	Change  string          // with which the person's run is compared at the end, as core/compare reads it; "": none
 	Changed []script.Expect // what holds at some moment of the run with that change, and never without it
@@ -80,6 +83,9 @@ func ParseWith(id, text string, seed uint64, chosen controls.Set) (*File, error)
 	}
 	if p.errs == nil && f.Controls != nil && !f.Directed() {
 		p.fail(1, "Only a lesson with steps can have controls.")
+	}
+	if c := f.Challenge; p.errs == nil && c != nil && (!f.Directed() || !c.complete()) {
+		p.fail(c.Setup.Line, "A challenge needs steps before it, a goal, a solution and a mistake. A slider needs a trial.")
 	}
 	if p.errs != nil {
 		return nil, p.errs
@@ -147,6 +153,12 @@ func (p *parser) part(s part) {
 	case "step":
 		step := p.scene(s)
 		f.Steps, f.Solution = append(f.Steps, step), append(f.Solution, step.Script...)
+	case "meters":
+		p.meters(s)
+	case "challenge":
+		p.challenge(s)
+	case "challenge trial", "challenge solution", "challenge mistake":
+		p.challengePart(s)
 	case "vary":
 		if list := p.script(s, "", 0); list != nil {
 			f.Vary = append(f.Vary, list)
@@ -176,7 +188,7 @@ func (p *parser) part(s part) {
 		}
 	default:
 		p.fail(s.line-1, "Unknown section %q. Use start, controls, panel, options, goal, step, golf, stops, solution, "+
-			"vary or compare.", s.name)
+			"vary, compare, meters or challenge.", s.name)
 	}
 }
 

@@ -26,6 +26,10 @@ type Prose struct {
 	Source   string // where it is written
 	Vary     string // what to change then
 	Labels   string // of the controls, in lines of "English => translation"
+
+	Challenge string   // its task
+	Notes     []string // one for each of its note and fail lines
+	Solved    string   // what there is to learn from its solution
 }
 
 // ParseProse reads the texts of a lesson. Its error, of type script.Errors, holds all mistakes with their places.
@@ -42,7 +46,8 @@ func ParseProse(text string) (*Prose, error) {
 	list := split(text)
 	p := &Prose{Title: strings.TrimSpace(list[0].text)}
 	one := map[string]*string{"observe": &p.Observe, "question": &p.Question, "act": &p.Act, "explain": &p.Explain,
-		"source": &p.Source, "vary": &p.Vary, "real": &p.Real, "controls": &p.Labels}
+		"source": &p.Source, "vary": &p.Vary, "real": &p.Real, "controls": &p.Labels, "challenge": &p.Challenge,
+		"solved": &p.Solved}
 	var errs script.Errors
 	for _, s := range list[1:] {
 		text := strings.TrimSpace(s.text)
@@ -63,12 +68,14 @@ func ParseProse(text string) (*Prose, error) {
 			p.Results = append(p.Results, text)
 		case "check " + strconv.Itoa(len(p.Checks)+1):
 			p.Checks = append(p.Checks, text)
+		case "note " + strconv.Itoa(len(p.Notes)+1):
+			p.Notes = append(p.Notes, text)
 		case "hint " + strconv.Itoa(len(p.Hints)+1):
 			p.Hints = append(p.Hints, text)
 		default:
 			errs = append(errs, script.NewError(s.line-1, 1, msg.New("Unexpected section %q. Use observe, question, act, "+
-				"explain, real, source, vary or controls once each, or the next option letter, step, result, check, stop or "+
-				"hint.", s.name)))
+				"explain, real, source, vary, controls, challenge or solved once each, or the next option letter, step, "+
+				"result, check, stop, note or hint.", s.name)))
 		}
 	}
 	if errs != nil {
@@ -77,7 +84,7 @@ func ParseProse(text string) (*Prose, error) {
 	return p, nil
 }
 
-// Label translates a label of the lesson's controls.
+// Label translates a label of the lesson's controls or meters.
 func (p *Prose) Label(english string) string {
 	for line := range strings.Lines(p.Labels) {
 		if from, to, found := strings.Cut(line, "=>"); found && strings.TrimSpace(from) == english {
@@ -91,6 +98,9 @@ func (p *Prose) Label(english string) string {
 func (p *Prose) Fits(f *File) bool {
 	if d := f.Drill; d != nil {
 		return d.Cause < len(p.Options) && len(p.Checks) == len(d.Checks())
+	}
+	if c := f.Challenge; c != nil && len(p.Notes) != len(c.notes) {
+		return false
 	}
 	return len(p.Options) == len(f.Options) && len(p.Stops) == len(f.Stops) && len(p.Steps) == len(f.Steps) &&
 		len(p.Results) == len(f.Steps)

@@ -32,22 +32,35 @@ func TestDirectedLessons(t *testing.T) {
 		}
 		t.Run(asked.ID, func(t *testing.T) {
 			l := takes(t, asked)
+			prose := l.engine.learns.Taken.Prose
+			l.seesWhatIsSaid(l.quoted(prose.Observe + prose.Question))
+			last := l.outcome()
 			for l.says("choose", 1); l.card().Step != wire.Explain; {
 				if played := l.turns(); played > 15*time.Second {
 					t.Fatalf("step %d plays for %v", l.card().Directed.Step, played)
 				}
 				l.seesWhatIsPointedAt()
+				if c := l.card(); c.Step == wire.Act && !c.Directed.Ahead {
+					l.seesWhatIsSaid(append(l.quoted(prose.Results[c.Directed.Step-1]), named(c)...))
+					if l.outcome() == last {
+						t.Errorf("step %d looks like the one before", c.Directed.Step)
+					}
+					last = l.outcome()
+				}
 			}
 			held := slices.DeleteFunc(l.card().Options, func(o wire.LessonOption) bool { return !o.Held })
 			if learned := l.tick(0).Frame.Lesson.Learned; len(held) != 1 || learned != asked.ID {
 				t.Errorf("the run proves %v, and %q is completed", held, learned)
+			}
+			if strings.Contains(asked.Logic, "\npath ") {
+				l.solvesTheChallenge()
 			}
 		})
 	}
 }
 
 // seesWhatIsPointedAt draws the page on a phone, in a narrow embed and on a projector. The picture must fit, and have
-// the shape that the step highlights.
+// the shapes that the page highlights or offers.
 func (l *learner) seesWhatIsPointedAt() {
 	l.t.Helper()
 	f := l.tick(0).Frame
@@ -61,10 +74,16 @@ func (l *learner) seesWhatIsPointedAt() {
 		for _, s := range p.Shapes {
 			ids = append(ids, s.ID)
 		}
-		if f.Lesson.Point != "" && !slices.Contains(ids, f.Lesson.Point) {
-			l.t.Errorf("page %d at %v: %q is not among %q", f.Lesson.Page, size, f.Lesson.Point, ids)
+		wanted := strings.Split(f.Lesson.Point, ", ")
+		for _, offer := range f.Card.Directed.Offers {
+			wanted = append(wanted, "offer "+offer.Shape)
 		}
-		if tall := p.Size.H * p.Scale; tall > size.H+1 && !f.Lesson.Done {
+		for _, id := range wanted {
+			if id != "" && !slices.Contains(ids, id) {
+				l.t.Errorf("page %d at %v: %q is not among %q", f.Lesson.Page, size, id, ids)
+			}
+		}
+		if tall := p.Size.H * p.Scale; tall > size.H+1 && f.Lesson.Step != wire.Explain {
 			l.t.Errorf("page %d at %v: the picture is %.0f px tall", f.Lesson.Page, size, tall)
 		}
 	}

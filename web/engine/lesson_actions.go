@@ -102,8 +102,8 @@ func (e *Engine) lessonTakes(a wire.Action) bool {
 	case e.directed != nil:
 		page := t.Page
 		done := e.directed.Act(a)
-		predicted := t.Page == 0 || t.Page == t.LastPage() && page != t.Page // The question is asked, or graded.
-		if !done && a.Kind == wire.Do {
+		predicted := t.Page == 0 || t.Page >= t.LastPage() && page != t.Page // The question is asked, or graded.
+		if !done && a.Kind == wire.Do && a.Then == wire.UntilSettled {
 			e.endLesson()
 		} else if predicted && t.File().Controls.Moved() { // It is about their initial values.
 			e.play.Controls.Reset()

@@ -61,11 +61,13 @@ func sideOf(groups [][]string, name string) int {
 // arrangeSides gives each side a panel. A client that is on one side goes in its panel if there is room.
 func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []string) {
 	height := l.Size.H - l.top
-	l.Narrow = l.Narrow || height >= 400 && !l.tiers
+	roomy := height >= 400 || height >= 265 && len(members) <= 3 && len(sides) == 2 &&
+		!slices.ContainsFunc(clients, func(c string) bool { return sideOf(l.groups, c) == len(l.groups) })
+	l.Narrow = l.Narrow || roomy && !l.tiers
 	outside := slices.Clone(clients)
 	for _, side := range sides {
 		p, group := panel{members: side}, sideOf(l.groups, side[0])
-		if len(sides) == 2 && !l.tiers && height >= 400 && group < len(l.groups) {
+		if len(sides) == 2 && !l.tiers && roomy && group < len(l.groups) {
 			p.clients = slices.DeleteFunc(slices.Clone(clients), func(c string) bool { return sideOf(l.groups, c) != group })
 			p.clients = p.clients[:min(len(p.clients), 2)]
 			outside = slices.DeleteFunc(outside, func(c string) bool { return slices.Contains(p.clients, c) })
@@ -73,6 +75,9 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 		l.panels = append(l.panels, p)
 	}
 	free := l.placeServers(servers, l.placeClients(outside, len(members)))
+	if len(outside) == 0 && !l.tiers { // Nothing is beside the panels, so they are centered.
+		free.X = (l.Size.W - free.W) / 2
+	}
 	if len(outside) > 0 && l.Narrow && !l.tiers { // The panels' labels leave room for requests.
 		top := l.Clients[0].Y + l.Clients[0].H + 14
 		free.Y, free.H = top, free.Y+free.H-top
@@ -143,7 +148,7 @@ func (l *Layout) fillPanels(label Size) bool {
 	for _, p := range l.panels {
 		top := panelTitle
 		if len(p.clients) > 0 {
-			top += 52*float64(len(p.clients)) + 24
+			top += 52*float64(len(p.clients)) + min(max(p.H-260, 4), 24)
 		}
 		centers := Rect{p.X + panelPad + cell.W/2, p.Y + top + out, p.W - 2*panelPad - cell.W, p.H - top - cell.H - 2}
 		points := polygon(len(p.members), centers, cell)
@@ -166,7 +171,7 @@ func polygon(n int, box Rect, cell Size) []Point {
 	w, h := min(box.W, most), min(box.H, most)
 	box = Rect{box.X + (box.W-w)/2, box.Y + (box.H-h)/2, w, h}
 	start := -math.Pi / 2
-	if n == 4 || n%2 == 0 && w/cell.W > h/cell.H {
+	if n == 4 || n%2 == 0 && w/cell.W > h/cell.H || n == 2 && w > 1.3*cell.W {
 		start -= math.Pi / float64(n)
 	}
 	return around(n, start, box)

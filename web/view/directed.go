@@ -1,22 +1,42 @@
 package view
 
 import (
+	"cmp"
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Direction is how far a person is in a directed lesson. Page 0 is the question. Each step has two pages, one before it
-// has played and one after. The last page is the explanation.
+// has played and one after. Then come the explanation and, if there is one, the challenge.
 type Direction struct {
 	Page        int
 	Played      int                 // steps
 	Performance *lesson.Performance // of the last of them
 	Since       sim.Time            // when that began
 	Playing     bool                // it is being computed or replayed
+
+	Earlier []lesson.Given // the commands of the steps before that one
+	Printed int            // the position in the console's output when it began
+	Before  []wire.Meter   // at that time
+
+	// Of the challenge, whose setup counts as a step.
+	Attempt  lesson.Attempt
+	Moves    int
+	Lessons  int  // how many of Earlier are not the learner's
+	Position int  // of its slider
+	Revealed bool // the moves are those of the solution
 }
+
+// Challenged reports whether the page is that of the challenge.
+func (t *Taken) Challenged() bool { return t.Page > t.LastPage() }
 
 // LastPage returns the page of the explanation.
 func (t *Taken) LastPage() int { return 2*len(t.File().Steps) + 1 }
@@ -32,6 +52,9 @@ func (t *Taken) Next() *lesson.Scene {
 // ViewShown returns the view of the page, with its options.
 func (t *Taken) ViewShown() string {
 	f := t.File()
+	if t.Challenged() && f.Challenge.Setup.View != "" {
+		return f.Challenge.Setup.View
+	}
 	for i := min((t.Page+1)/2, len(f.Steps)) - 1; i >= 0; i-- {
 		if f.Steps[i].View != "" {
 			return f.Steps[i].View
@@ -49,15 +72,17 @@ func (t *Taken) directedStep() wire.LessonStep {
 		return wire.Predict
 	case t.LastPage():
 		return wire.Explain
+	case t.LastPage() + 1:
+		return wire.Vary
 	}
 	return wire.Act
 }
 
 func (t *Taken) direct(v *wire.Taken) {
-	v.Page, v.View, v.Since, v.Done = t.Page, t.ViewShown(), int64(t.Since), t.Page == t.LastPage()
+	v.Page, v.View, v.Since, v.Done = t.Page, t.ViewShown(), int64(t.Since), t.Page >= t.LastPage()
 	if next := t.Next(); next != nil {
 		v.Point = next.Target
-	} else if t.Page > 0 && !t.Playing {
+	} else if v.Step == wire.Act && !t.Playing {
 		v.Point = t.File().Steps[t.Played-1].Point
 	}
 }
@@ -72,17 +97,20 @@ func Control(c controls.Control, translate func(string) string) wire.Control {
 }
 
 // directedCard has the texts of the page only, with the facts in them read from the run.
-func (t *Taken) directedCard(get fact.Lookup) *wire.LessonCard {
-	p := t.Prose
+func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
+	p, get := t.Prose, func(f script.Fact) (string, bool) { return fact.Of(r.Head(), f) }
 	filled := func(prose string) string {
 		prose, _ = fact.FillIn(prose, get) // `etcdscope lesson check` reports a fact that does not exist
 		return prose
 	}
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.directedStep(), Committed: t.Page > 0,
 		Directed: &wire.Directed{Steps: len(p.Steps), Step: (t.Page + 1) / 2, Playing: t.Playing,
-			Varied: t.File().Controls.Moved()}}
+			Varied: t.File().Controls.Moved(), Recent: t.recent(r.World().Now()), Meters: t.Meters(r)}}
+	if t.File().Challenge != nil {
+		v.Directed.Challenge = &wire.Challenge{}
+	}
 	for _, c := range t.File().Controls {
-		if t.Page > 0 { // The question is about their initial values.
+		if t.Page > 0 && !t.Challenged() { // The question is about their initial values.
 			v.Controls = append(v.Controls, Control(c, p.Label))
 		}
 	}
@@ -95,16 +123,65 @@ func (t *Taken) directedCard(get fact.Lookup) *wire.LessonCard {
 		v.Observe, v.Question = filled(p.Observe), filled(p.Question)
 	case v.Step == wire.Explain:
 		v.Explain, v.Real, v.Change = filled(p.Explain), p.Real, t.File().Change
+	case t.Challenged():
+		t.challengeCard(v, filled)
 	case t.Next() != nil || t.Playing:
 		v.Act, d.Ahead = p.Steps[d.Step-1], true
 		for _, command := range t.File().Steps[d.Step-1].Commands {
-			d.Commands = append(d.Commands, wire.Transcript{Command: command})
+			d.Commands = append(d.Commands, cmdtext.Describe(command))
+		}
+		if !t.Playing {
+			d.Offers = []wire.Offer{{Shape: cmp.Or(t.Next().Target, wire.Terminal)}}
+			if len(d.Commands) > 0 {
+				d.Offers[0].Transcript = d.Commands[0]
+			}
 		}
 	default:
 		v.Act = filled(p.Results[d.Step-1])
 		for _, g := range t.Performance.Given {
-			d.Commands = append(d.Commands, wire.Transcript{Command: g.Text, Output: t.Performance.Output(g)})
+			d.Commands = append(d.Commands, t.transcript(g))
 		}
 	}
 	return v
+}
+
+func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
+	c, p, d, a := t.File().Challenge, t.Prose, v.Directed, t.Attempt
+	v.Act, v.Hints, v.HintsAll = filled(p.Challenge), p.Hints[:t.Hints], len(p.Hints)
+	if c.Slider != nil {
+		v.Controls = []wire.Control{Control(*c.Slider, p.Label)}
+		v.Controls[0].Chosen = t.Position
+	}
+	for _, offer := range c.Offers {
+		command := filled(offer.Command)
+		if name, is := strings.CutPrefix(command, "crash "); is && filled("{"+name+".up}") == "false" {
+			command = "restart " + name
+		}
+		d.Offers = append(d.Offers, wire.Offer{Shape: offer.Shape, Transcript: cmdtext.Describe(command)})
+	}
+	if d.Challenge.Moves = t.Moves; t.Playing {
+		return
+	}
+	d.Commands = d.Recent
+	d.Challenge.Solved, d.Challenge.Failed, d.Challenge.Shown = a.Solved, a.Failed, t.Revealed
+	if a.Solved {
+		d.Challenge.Note, d.Offers = filled(p.Solved), nil
+	} else if a.Note > 0 {
+		d.Challenge.Note = filled(p.Notes[a.Note-1])
+	}
+}
+
+// Meters reads the lesson's meters at the moment that is shown.
+func (t *Taken) Meters(r *run.Run) (meters []wire.Meter) {
+	for i, m := range t.File().Meters {
+		meter := wire.Meter{Label: t.Prose.Label(m.Label)}
+		if meter.Value, _ = fact.FillIn(m.Value, r.Fact); strings.Contains(meter.Value, "none") {
+			meter.Value = ""
+		}
+		if t.Before != nil && (!t.Challenged() || t.Moves > 0) {
+			meter.Before = t.Before[i].Value
+		}
+		meters = append(meters, meter)
+	}
+	return meters
 }

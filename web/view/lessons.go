@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -131,7 +130,7 @@ func (t *Taken) task() string {
 
 func (t *Taken) card(run *run.Run) *wire.LessonCard {
 	if t.File().Directed() {
-		return t.directedCard(func(f script.Fact) (string, bool) { return fact.Of(run.Head(), f) })
+		return t.directedCard(run)
 	}
 	if t.File().Drill != nil {
 		return t.drillCard(run)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -285,6 +286,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 	}
 	if op != nil {
 		v.Activity = op.Asked()
+		if get, is := op.Request.Call.(api.Range); is && get.Serializable {
+			v.Activity = tr.T("%s, serializable", v.Activity)
+		}
 		if op.Endpoint != 0 {
 			v.Endpoint = op.Endpoint.String()
 		}

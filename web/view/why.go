@@ -422,7 +422,7 @@ func whyClient(w *world.World, h sim.Host) *wire.Why {
 		cite(c, rule.ClientTimeout)
 	} else if v.Note != "" {
 		c.Text = append(c.Text, v.Activity+": "+v.Note+".")
-		if op := lastReturned(w, h); op != nil && op.Asked() == v.Activity {
+		if op := lastReturned(w, h); op != nil && strings.HasPrefix(v.Activity, op.Asked()) {
 			if since, ok := safeSince(w, op); ok {
 				c.Text = append(c.Text, safeText(since))
 			}

@@ -128,15 +128,18 @@ const (
 	LessonReplay                         // shows the last step again
 	LessonLogs                           // of a drill
 	LessonMetrics                        // likewise
+	LessonSkip                           // ends the animation of a step, and does nothing if it has ended
+	LessonReset                          // takes back all moves of a challenge
 )
 
 func (v LessonVerb) String() string {
-	return word(v, "", "choose", "on", "back", "hint", "again", "leave", "show", "replay", "logs", "metrics")
+	return word(v, "", "choose", "on", "back", "hint", "again", "leave", "show", "replay", "logs", "metrics",
+		"skip", "reset")
 }
 
 // VerbNamed reverses LessonVerb.String. It returns 0 for an unknown name.
 func VerbNamed(name string) LessonVerb {
-	v := LessonMetrics
+	v := LessonReset
 	for v > 0 && v.String() != name {
 		v--
 	}

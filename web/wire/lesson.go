@@ -53,7 +53,7 @@ type Taken struct {
 	// Of a directed lesson.
 	View  string // the view and its options; "": the lesson is not directed
 	Page  int
-	Point string // the ID of the shape that is highlighted
+	Point string // the IDs of the shapes that the page is about, separated by commas
 	Since int64  // when the last step began, in µs
 }
 
@@ -88,21 +88,6 @@ type Control struct {
 	Slider      bool
 	Options     []string
 	Chosen      int
-}
-
-// Directed is the page of a directed lesson. Its text is in the card's Act.
-type Directed struct {
-	Step, Steps int  // from 1
-	Ahead       bool // the step has not finished playing
-	Playing     bool
-	Commands    []Transcript
-	Varied      bool // a slider or a choice has moved, so this is not the run that the user predicted
-}
-
-// Transcript is a command and the lines that it has printed.
-type Transcript struct {
-	Command string
-	Output  []string
 }
 
 // Condition is a part of a goal, as a script writes it.

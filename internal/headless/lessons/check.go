@@ -61,6 +61,7 @@ func (l *Lesson) Check() (r Result) {
 		l.checkLearners(start, t)
 		l.checkChange(p.run.World())
 		l.checkControls()
+		l.checkChallenge(p.run.World())
 	}
 	l.vary(p)
 	return r

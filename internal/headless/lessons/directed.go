@@ -18,6 +18,11 @@ func (p *player) direct() *lesson.Taking {
 		p.quote(func(text *lesson.Prose) string { return text.Results[i] })
 	}
 	p.quote(func(text *lesson.Prose) string { return text.Explain })
+	for _, m := range l.Meters {
+		if _, err := fact.FillIn(m.Value, p.run.Fact); err != nil {
+			l.fault(l.Path, script.Pos{Line: 1, Col: 1}, "the meter %q quotes something that is not a fact: %v", m.Label, err)
+		}
+	}
 	return t
 }
 
@@ -61,7 +66,13 @@ const (
 // checkDirectedProse demands that a directed lesson or a drill has all its texts, and that they fit on the page.
 func (l *Lesson) checkDirectedProse(p *lesson.Prose, english bool, say func(format string, args ...any)) {
 	if !p.Fits(l.File) {
-		say("there must be one text for each option and check, and a step and a result for each step")
+		say("there must be one text for each option, check and note, and a step and a result for each step")
+	}
+	var challenge []string
+	if l.Challenge != nil {
+		if challenge = slices.Concat([]string{p.Challenge, p.Solved}, p.Notes, p.Hints); len(p.Hints) == 0 {
+			say("a challenge needs a hint")
+		}
 	}
 	for _, c := range [...]struct {
 		name  string
@@ -71,6 +82,7 @@ func (l *Lesson) checkDirectedProse(p *lesson.Prose, english bool, say func(form
 		{"title", []string{p.Title}, titleMost}, {"question", []string{p.Observe + p.Question}, questionMost},
 		{"option", p.Options, optionMost}, {"step", p.Steps, stepMost}, {"result", p.Results, resultMost},
 		{"explanation", []string{p.Explain}, explainMost}, {"section real", []string{p.Real}, realMost},
+		{"text of the challenge", challenge, resultMost},
 	} {
 		if !english {
 			c.most += c.most / 5

@@ -1,13 +1,15 @@
-// Package directed hosts a step-by-step lesson on a player. Only the lesson's steps change the run, so every learner
-// sees the run that was tested.
+// Package directed hosts a step-by-step lesson on a player. Up to its challenge, only the lesson's steps change the
+// run, so every learner sees the run that was tested.
 package directed
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -27,6 +29,9 @@ func CheckViews(f *lesson.File) error {
 	names := []string{f.Panel}
 	for i := range f.Steps {
 		names = append(names, f.Steps[i].View)
+	}
+	if f.Challenge != nil {
+		names = append(names, f.Challenge.Setup.View)
 	}
 	for _, name := range names {
 		if words := strings.Fields(name); len(words) > 0 {
@@ -57,38 +62,65 @@ func (l *Lesson) Sync() {
 func (l *Lesson) turnTo(page int, replayed bool) {
 	p, t := l.Player, l.Course.Taken
 	_ = p.Act(wire.Action{Kind: wire.Live}) // Only Choose can fail.
-	if t.Page = min(max(page, 0), t.LastPage()); t.Chosen() < 0 {
+	last := t.LastPage()
+	if t.File().Challenge != nil {
+		last++
+	}
+	if t.Page, t.Hints = min(max(page, 0), last), 0; t.Chosen() < 0 {
 		t.Page = 0
 	}
-	if t.Played > t.Page/2 {
+	for t.Played > t.Page/2 && p.CanGoBack() {
 		_ = p.Act(wire.Action{Kind: wire.Back})
 	}
 	words := strings.Fields(t.ViewShown())
 	_ = p.Show(registry.Find(words[0]), words[1:]) // See CheckViews.
 	if t.Played < t.Page/2 {
-		l.perform(replayed)
-	} else if t.Page == t.LastPage() {
+		l.step(replayed && !t.Challenged())
+	} else if t.Page >= t.LastPage() {
 		l.Course.Learn(t.File().ID)
 	}
 }
 
-// perform takes the next step.
-func (l *Lesson) perform(replayed bool) {
+// step takes the next step, or sets up the challenge.
+func (l *Lesson) step(replayed bool) {
 	p, t := l.Player, l.Course.Taken
-	taking, played, previous := t.Clone(), t.Played, t.Performance
-	t.Performance = t.Perform(p.Run, played)
-	p.Perform(player.Step{
-		Work: func() bool { return t.Performance.Continue(player.Portion) },
-		Then: func() {
-			if t.Played++; replayed {
-				p.Replay()
-			} else {
-				l.turnTo(t.Page, false)
-			}
-		},
-		Undo: func() { *t.Taking, t.Played, t.Performance = *taking, played, previous },
+	var scene *lesson.Scene
+	if f := t.File(); t.Played < len(f.Steps) {
+		scene = &f.Steps[t.Played]
+	} else if scene = &f.Challenge.Setup; f.Challenge.Slider != nil {
+		t.Position = f.Challenge.Slider.Initial
+	}
+	l.perform(scene, func() {
+		t.Lessons = len(t.Earlier) + len(t.Performance.Given)
+		if t.Played++; replayed {
+			p.Replay()
+		} else {
+			l.turnTo(t.Page, false)
+		}
 	})
 	p.Job.Opens = !replayed
+}
+
+// perform computes a scene in such a way that Back undoes it.
+func (l *Lesson) perform(scene *lesson.Scene, then func()) {
+	p, t := l.Player, l.Course.Taken
+	taking, before := t.Clone(), t.Direction
+	p.Perform(player.Step{Work: func() bool { return t.Performance.Continue(player.Portion) }, Then: then,
+		Undo: func() {
+			before.Page = t.Page
+			*t.Taking, t.Direction = *taking, before
+		}})
+	if t.Performance != nil {
+		t.Earlier = slices.Concat(t.Earlier, t.Performance.Given)
+	}
+	t.Printed, t.Before = p.Run.World().Console().Printed().Len(), t.Meters(p.Run)
+	t.Performance = t.Play(p.Run, scene)
+}
+
+// begins reports whether console input is a step's first command, as the script has it or as the page shows it.
+func begins(step *lesson.Scene, input string) bool {
+	return step.StartsWith(input) || len(step.Commands) > 0 &&
+		cmdtext.Describe(strings.Join(strings.Fields(input), " ")).Shown == cmdtext.Describe(step.Commands[0]).Shown
 }
 
 // Act carries out an action, and reports whether it has dealt with it. It leaves the rest to the page.
@@ -97,6 +129,12 @@ func (l *Lesson) Act(a wire.Action) (done bool) {
 	p, t := l.Player, l.Course.Taken
 	computing, next := p.Doing() == player.Performing, t.Next()
 	switch {
+	case a.Verb == wire.LessonSkip:
+		p.Skip()
+	case a.Kind == wire.Do && a.Then != wire.UntilSettled && strings.HasPrefix(a.Text+" ", "help ") &&
+		!strings.ContainsAny(a.Text, "\r\n"):
+		return false
+	case t.Challenged() && l.inChallenge(a):
 	case a.Verb == wire.LessonLeave, a.Verb == wire.LessonRestart, a.Verb == wire.LessonAnswer && t.Page == 0,
 		a.Kind == wire.Choose && t.Page > 0:
 		return false
@@ -111,15 +149,16 @@ func (l *Lesson) Act(a wire.Action) (done bool) {
 		l.Print(wire.LineNote, tr.T("Choose an answer in the lesson first."))
 	case t.Playing && (a.Verb == wire.LessonNext || a.Kind == wire.Play || a.Kind == wire.Pause):
 		p.Skip()
+	case a.Kind == wire.Play && t.Page >= t.LastPage():
 	case a.Verb == wire.LessonNext || a.Kind == wire.Play:
 		l.turnTo(t.Page+1, true)
-	case a.Kind == wire.Do && next != nil && next.StartsWith(a.Text):
+	case a.Kind == wire.Do && next != nil && begins(next, a.Text):
 		l.Print(wire.LineTyped, strings.TrimSpace(a.Text))
 		l.turnTo(t.Page+1, true)
 	case a.Kind == wire.Do && a.Then == wire.UntilSettled: // The embedding page takes over.
 		return false
 	case a.Kind == wire.Do && next != nil && len(next.Commands) > 0:
-		l.Print(wire.LineErr, tr.T("This step's command is: %s", next.Commands[0]))
+		l.Print(wire.LineErr, tr.T("This step's command is: %s", cmdtext.Typeable(cmdtext.Describe(next.Commands[0]))))
 	case a.Kind == wire.Do, a.Kind == wire.Paste, a.Kind == wire.Undo:
 		l.Print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, close the lesson."))
 	case a.Kind == wire.Seek, a.Kind == wire.Step, a.Kind == wire.Jump, a.Kind == wire.Live, a.Kind == wire.Scrub:

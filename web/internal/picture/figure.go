@@ -14,7 +14,9 @@ type Figure struct {
 	Options   []string // the words after the view's name
 	Draggable bool     // the reader may move the handle
 	Since     int64    // when the commands that the figure is about began, in µs
-	Point     string   // the ID of a shape to highlight
+
+	// Foot returns the height that the host keeps for itself at the bottom, at a width. It may be nil.
+	Foot func(width float64) float64
 }
 
 // NarrowFigure is Narrow for a figure, which has fewer parts.
@@ -47,9 +49,10 @@ func (c *Canvas) Has(option string) bool {
 	return c.Figure != nil && slices.Contains(c.Figure.Options, option)
 }
 
-// Introduce is Heading for the heading of a whole view. In a figure, the text around it does that.
+// Introduce is Heading for the heading of a whole view. In a figure, the text around it does that, and a lesson
+// needs only the title.
 func (c *Canvas) Introduce(box scene.Rect, title, explanation string) scene.Rect {
-	if c.Figure != nil {
+	if c.Figure != nil && !c.Fits() {
 		return box
 	}
 	return c.Heading(box, title, explanation)

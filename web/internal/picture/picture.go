@@ -25,6 +25,7 @@ type Picture struct {
 	Handle   *Handle
 	Scroll   *Scroll
 	Sliders  []Slider
+	Mentions []Mention
 
 	// Network is the layout of the members, clients and messages if the picture has them. It has the same origin and
 	// units as the picture. The host gives them their menus and reads partition lines with it.
@@ -75,4 +76,11 @@ type Slider struct {
 	Label, Value string
 	Stops        []action.Control
 	Current      int // the stop that is nearest to the value
+}
+
+// Mention is a name or a value that is both in a lesson's text and in its picture.
+type Mention struct {
+	Text            string
+	Fill, Edge, Ink Color
+	Boxes           []scene.Rect // everywhere that it is drawn
 }

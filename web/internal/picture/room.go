@@ -32,9 +32,6 @@ func (c *Canvas) fill(view func(*Canvas)) *Canvas {
 	view(c)
 	for i := 0; c.Figure != nil && i < len(c.Shapes); i++ {
 		s := &c.Shapes[i]
-		if s.ID == c.Figure.Point && s.ID != "" {
-			s.Class += " pointed"
-		}
 		s.Body = slices.DeleteFunc(s.Body, func(e scene.El) bool { // A figure has only the controls that it asks for.
 			return slices.Contains(e.Attrs, scene.Attr{Name: "class", Value: "heal"})
 		})
@@ -54,7 +51,11 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		})
 		f = &still
 	}
-	const leastWidth, leastHeight, leastScale, mostScale = NarrowFigure + 20, 330, 0.7, 3
+	const leastHeight, leastScale, mostScale = 330, 0.7, 3
+	leastWidth := NarrowFigure + 20.0
+	if f.View == "cluster" && len(f.Servers) > 0 { // They are a third column.
+		leastWidth += 200
+	}
 	size, scale := room.Size, 1.0
 	if size.H == 0 {
 		return NewFigure(f, size, previous, *room.Figure).fill(view)
@@ -64,11 +65,17 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		scale = min(scale, previous.Scale) // so that it does not flicker between two
 	}
 	for ; ; scale, previous = max(0.94*scale, leastScale), nil {
-		c := NewFigure(f, scene.Size{W: size.W / scale, H: size.H / scale}, previous, *room.Figure).fill(view)
-		if c.Size.H*scale <= size.H+0.5 || scale == leastScale {
+		foot := 0.0
+		if room.Figure.Foot != nil {
+			foot = room.Figure.Foot(size.W / scale)
+		}
+		c := NewFigure(f, scene.Size{W: size.W / scale, H: max(size.H/scale-foot, 1)}, previous, *room.Figure).fill(view)
+		if (c.Size.H+foot)*scale <= size.H+0.5 || scale == leastScale {
 			c = centered(c, view)
-			c.Scale, c.Size.H = scale, max(c.Size.H, size.H/scale)
-			c.Handle, c.Scroll, c.Controls, c.More = nil, nil, nil, nil
+			c.Scale, c.Size.H = scale, max(c.Size.H+foot, size.H/scale)
+			if c.Scroll, c.Controls, c.More = nil, nil, nil; !room.Figure.Draggable {
+				c.Handle = nil
+			}
 			return c
 		}
 	}

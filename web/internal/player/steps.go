@@ -74,6 +74,13 @@ func (p *Player) Replay() {
 	}
 }
 
+// ReplayBriefly is Replay for a viewer who is waiting to make the next move.
+func (p *Player) ReplayBriefly() {
+	if p.Replay(); p.replay != nil {
+		p.replay.Most = pace.BriskReplay
+	}
+}
+
 // Replaying reports whether the last step is being replayed.
 func (p *Player) Replaying() bool { return p.replay != nil }
 

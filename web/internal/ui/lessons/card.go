@@ -139,7 +139,7 @@ func outcome(l *wire.LessonCard) h.Node {
 	case !decided(l):
 		return h.El("div", h.Key("outcome"), h.Class("warn"), h.El("p", tr.T("This run doesn't settle the question. "+
 			"It missed a checkpoint, or it didn't prove exactly one answer.")),
-			h.Button(action.InLesson(wire.LessonSolution), tr.T("Do it for me")))
+			h.Button(action.InLesson(wire.LessonSolution), tr.T("Show me")))
 	case slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen && o.Held }):
 		return h.El("p", h.Key("outcome"), h.Class("question right"), "✓ "+tr.T("You predicted correctly."))
 	}
@@ -161,24 +161,24 @@ func foot(l *wire.LessonCard, next *entry) h.Node {
 			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
 		h.If(l.Step == wire.Act && !l.Done || l.Step == wire.Vary,
 			h.Button(action.HideLesson, h.Key("stage"), h.Class("to-stage"), tr.T("Show the controls"))))
-	onward := func(a action.Action, label string, ready bool) {
+	lead := func(a action.Action, label string, ready bool) {
 		row.Add(h.Button(a, h.Key("on"), h.Class("primary"), h.If(!ready, h.State("aria-disabled", true)), label,
 			widget.Kbd("N")))
 	}
 	switch on := action.InLesson(wire.LessonNext); {
 	case l.Step == wire.Predict:
-		onward(on, tr.T("Find out"),
+		lead(on, tr.T("Find out"),
 			l.Committed || slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen }))
 	case l.Step == wire.Act && l.Done:
-		onward(on, tr.T("Check answer"), true)
+		lead(on, tr.T("Check answer"), true)
 	case l.Step == wire.Act:
 		row.With(h.If(len(l.Hints) < l.HintsAll,
 			h.Button(action.InLesson(wire.LessonHint), h.Key("hint"), tr.T("Hint"), widget.Kbd("H"))),
-			h.Button(action.InLesson(wire.LessonSolution), h.Key("show"), tr.T("Do it for me")))
+			h.Button(action.InLesson(wire.LessonSolution), h.Key("show"), tr.T("Show me")))
 	case l.Step == wire.Explain && l.Vary != "":
-		onward(on, tr.T("Continue"), true)
+		lead(on, tr.T("Continue"), true)
 	case next != nil:
-		onward(action.Lesson{Address: next.id}, tr.T("Next: %s", next.title), true)
+		lead(action.Lesson{Address: next.id}, tr.T("Next: %s", next.title), true)
 	}
 	return row
 }

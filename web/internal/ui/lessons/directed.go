@@ -4,65 +4,131 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/board"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// directedCard returns one page of a directed lesson. It has one primary button, which always leads on.
+// page is the parts of one page of a directed lesson.
+type page struct {
+	where   string
+	content []any
+	buttons []h.Node // the last is the primary one, which always leads on
+	more    []any
+}
+
+// directedCard returns one page of a directed lesson.
 func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
-	d, content, where := l.Directed, body(l.ID), ""
-	onward, label, ready := action.Action(action.InLesson(wire.LessonNext)), tr.T("Continue"), true
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")))
+	var p page
 	switch l.Step {
 	case wire.Predict:
-		where, label = tr.T("Predict"), tr.T("Find out")
-		ready = answered(l)
-		content.With(paragraph("observe", l.Observe), paragraph("question", l.Question), answers(l))
+		p = page{where: tr.T("Predict"), buttons: h.List(primary(onward, tr.T("Find out"), answered(l))),
+			content: []any{x.colored("observe", l.Observe), x.colored("question", l.Question), answers(l)}}
 	case wire.Act:
-		where = tr.T("Step %d of %d", d.Step, d.Steps)
-		class := "result"
-		switch {
-		case d.Playing:
-			class, label = "task", tr.T("Skip the animation")
-		case d.Ahead && len(d.Commands) == 0:
-			class, label = "task", tr.T("Run the clock")
-		case d.Ahead:
-			class, label = "task", tr.T("Do it for me")
-		default:
-			more.Add(quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again")))
-			if d.Step == d.Steps {
-				label = tr.T("Check answer")
-			}
+		p = x.stepPage(l)
+	case wire.Explain:
+		p = x.explanationPage(l)
+	case wire.Vary:
+		p = x.challengePage(l)
+	}
+	content := body(l.ID)
+	content.With(p.content...)
+	if place, of := x.place(l.ID); place > 0 {
+		p.where = tr.T("Lesson %d of %d", place, of) + " · " + p.where
+	}
+	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
+		quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")))
+	more.With(p.more...)
+	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), p.where))), content,
+		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), h.If(l.Step > wire.Predict,
+			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))), p.buttons), more,
+		// It lies over the picture, where no other button takes its place when the animation ends.
+		h.If(l.Directed.Playing && l.Step == wire.Act,
+			h.Button(action.InLesson(wire.LessonSkip), h.Key("skip"), h.Class("skip-animation"), tr.T("Skip the animation"))))
+}
+
+var onward = action.InLesson(wire.LessonNext)
+
+func (x *Index) stepPage(l *wire.LessonCard) page {
+	d, class, label := l.Directed, "task", tr.T("Continue")
+	p := page{where: tr.T("Step %d of %d", d.Step, d.Steps)}
+	if !d.Ahead {
+		if class = "result"; d.Step == d.Steps {
+			label = tr.T("Check answer")
 		}
-		content.With(h.El("div", h.Key("says"), h.Attr("aria-live", "polite"), paragraph(class, l.Act)), transcript(d),
-			h.If(d.Ahead && !d.Playing && len(d.Commands) == 1,
-				h.El("p", h.Key("typing"), h.Class("note typing"), tr.T("You can also type this in the console below."))))
+		p.more = []any{quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again"))}
+	}
+	p.content = []any{h.El("div", h.Key("says"), h.Attr("aria-live", "polite"), x.colored(class, l.Act))}
+	if p.buttons = h.List(primary(onward, label, !d.Playing)); len(d.Offers) > 0 {
+		p.content, p.buttons = append(p.content, yourTurn(d.Offers[0])), h.List(showMe(onward))
+	}
+	p.content = append(p.content, controls(l), h.If(!d.Ahead, transcript(d)))
+	return p
+}
+
+// yourTurn says how to take a step.
+func yourTurn(o wire.Offer) h.Node {
+	how := tr.T("Press what is outlined in the picture.")
+	switch name := o.Shape[strings.LastIndex(o.Shape, " ")+1:]; {
+	case o.Shape == board.Handle:
+		how = tr.T("Drag the outlined handle to that revision.")
+	case o.Shape == wire.Terminal:
+		how = tr.T("Press the button under the picture.")
+	case board.IsMachine(name) || name == "kubectl":
+		how = tr.T("Press %s in the picture.", name)
+	}
+	return h.El("p", h.Key("turn"), h.Class("your-turn"), h.El("b", tr.T("Your turn.")), " ", how,
+		h.If(o.Command != "", h.El("span", h.Class("typing"),
+			widget.Inline(tr.T("Or type `%s` in the console.", cmdtext.Typeable(o.Transcript))))))
+}
+
+// showMe is the primary button where the learner should rather act. It looks like any other.
+func showMe(a action.Action) h.Node {
+	return h.Button(a, h.Key("on"), h.Class("primary show-me"), tr.T("Show me"), widget.Kbd("N"))
+}
+
+func (x *Index) explanationPage(l *wire.LessonCard) page {
+	p := page{where: tr.T("Explanation"),
+		content: []any{verdict(l, tr.T("You predicted correctly:")), paragraph("explanation", l.Explain),
+			realCluster(l.Real), controls(l)},
+		more: []any{quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")), x.guideLink(l.ID),
+			h.If(l.Change != "", quiet(action.Compare{Change: l.Change}, tr.T("Compare")))}}
+	if l.Directed.Challenge == nil {
+		x.finish(&p, l.ID)
+	} else {
+		p.buttons = h.List(primary(onward, tr.T("Try the challenge"), true))
+	}
+	return p
+}
+
+// after returns what follows a lesson.
+func (x *Index) after(id string) (a action.Action, label string) {
+	switch e, next := x.find(id), x.next(id); {
+	case next == nil:
+		return action.CloseLessons, tr.T("Explore this cluster")
+	case e != nil && e.main && !next.main:
+		return action.InLesson(wire.LessonLeave), tr.T("Finish the main path")
 	default:
-		where = tr.T("Explanation")
-		content.With(verdict(l, tr.T("You predicted correctly:")), paragraph("explanation", l.Explain), realCluster(l.Real))
-		more.With(quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")), x.guideLink(l.ID),
-			h.If(l.Change != "", quiet(action.Compare{Change: l.Change}, tr.T("Compare"))))
-		if onward, label = action.CloseLessons, tr.T("Explore this cluster"); x.next(l.ID) != nil {
-			more.Add(quiet(onward, tr.T("Explore")))
-			onward, label = action.Lesson{Address: x.next(l.ID).id}, tr.T("Next lesson")
-			if e := x.find(l.ID); e != nil && e.main && !x.next(l.ID).main {
-				onward, label = action.InLesson(wire.LessonLeave), tr.T("Finish the main path")
-			}
-		}
+		return action.Lesson{Address: next.id}, tr.T("Next lesson")
 	}
-	knobs := h.El("div", h.Key("controls"), h.Class("lesson-controls"))
+}
+
+// finish makes a page the last of its lesson.
+func (x *Index) finish(p *page, id string) {
+	a, label := x.after(id)
+	p.buttons = append(p.buttons, primary(a, label, true))
+	p.more = append(p.more, h.If(x.next(id) != nil, quiet(action.CloseLessons, tr.T("Explore"))))
+}
+
+func controls(l *wire.LessonCard) any {
+	list := h.El("div", h.Key("controls"), h.Class("lesson-controls"))
 	for _, c := range l.Controls {
-		knobs.Add(widget.Control(c))
+		list.Add(widget.Control(c))
 	}
-	content.With(h.If(len(l.Controls) > 0, knobs), more)
-	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where))), content,
-		h.El("div", h.Key("foot"), h.Class("row lesson-foot"),
-			h.If(l.Step > wire.Predict,
-				h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))),
-			primary(onward, label, ready)))
+	return h.If(len(l.Controls) > 0, list)
 }
 
 func quiet(a action.Action, label string) h.Node { return h.Button(a, h.Class("quiet"), label) }
@@ -80,12 +146,16 @@ func (x *Index) guideLink(id string) any {
 	return h.El("a", h.Attr("href", x.Guide+e.guide), h.Attr("target", "_blank"), tr.T("Read in the guide"))
 }
 
+// transcript has the commands that the picture shows, as text that can be copied and with their whole output.
 func transcript(d *wire.Directed) any {
-	list := h.El("pre", h.Key("transcript"), h.Class("step-output"))
+	list := h.El("pre", h.Class("step-output"))
 	for _, c := range d.Commands {
-		list.With(h.El("b", c.Command), h.If(len(c.Output) > 0, h.El("span", strings.Join(c.Output, "\n"))))
+		if !c.Event || c.Output != nil {
+			list.With(h.El("b", c.Shown), h.If(len(c.Output) > 0, h.El("span", strings.Join(c.Output, "\n"))))
+		}
 	}
-	return h.If(len(d.Commands) > 0, list)
+	return h.If(len(list.Kids) > 0,
+		h.El("details", h.Key("transcript"), h.Class("full-output"), h.El("summary", tr.T("Commands and output")), list))
 }
 
 // verdict says whether the prediction came true, and what did.

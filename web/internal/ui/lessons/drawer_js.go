@@ -1,10 +1,12 @@
 package lessons
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -107,6 +109,16 @@ func (d *Drawer) Continue(byPage bool) {
 		d.env.Perform(action.TogglePlay) // to the next checkpoint
 	default:
 		d.env.Perform(action.OpenLessons)
+	}
+}
+
+// Color gives the names and values in a lesson's text the colors of the picture.
+func (d *Drawer) Color(mentions []picture.Mention) {
+	same := slices.EqualFunc(d.index.Mentions, mentions, func(a, b picture.Mention) bool {
+		return a.Text == b.Text && a.Fill == b.Fill && a.Edge == b.Edge && a.Ink == b.Ink
+	})
+	if d.index.Mentions = mentions; !same && d.env.Frame.Card != nil {
+		d.fill()
 	}
 }
 

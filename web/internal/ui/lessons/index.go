@@ -4,6 +4,8 @@ package lessons
 import (
 	"slices"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
 )
 
 // entry is a lesson in the list.
@@ -21,6 +23,8 @@ type Index struct {
 	Guide     string // the guide's address; "" if the site has none
 
 	Query, Topic string // what the list is limited to
+
+	Mentions []picture.Mention // of the picture beside the open lesson
 }
 
 // Read reads a catalog.txt, which internal/headless/lessons writes.
@@ -70,4 +74,16 @@ func (x *Index) matches(e *entry) bool {
 	missing := func(word string) bool { return !strings.Contains(e.words, word) }
 	return (x.Topic == "" || slices.Contains(e.topics, x.Topic)) &&
 		!slices.ContainsFunc(strings.Fields(strings.ToLower(x.Query)), missing)
+}
+
+// place returns a lesson's number on the main path, or 0, and the length of that path.
+func (x *Index) place(id string) (place, of int) {
+	for i := range x.all {
+		if e := &x.all[i]; e.main {
+			if of++; e.answersTo(id) {
+				place = of
+			}
+		}
+	}
+	return place, of
 }

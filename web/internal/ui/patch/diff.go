@@ -140,11 +140,29 @@ func (p *Diff) create(parent, before int, next []*mounted, nodes []h.Node, svg b
 	}
 	p.out = append(p.out, 0)
 	p.ids(next)
-	for i := range nodes {
-		if css, ok := nodes[i].Get("style"); ok {
-			p.set(next[i].id, "style", css)
+	p.style(next)
+}
+
+// style sets the styles of new elements and their descendants, which their markup has left out.
+func (p *Diff) style(list []*mounted) {
+	for _, m := range list {
+		if css, ok := m.node.Get("style"); ok {
+			p.set(m.id, "style", css)
+		}
+		if anyStyled(m.node.Kids) {
+			p.unfold(m)
+			p.style(m.kids)
 		}
 	}
+}
+
+func anyStyled(nodes []h.Node) bool {
+	for i := range nodes {
+		if _, ok := nodes[i].Get("style"); ok || anyStyled(nodes[i].Kids) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *Diff) ids(list []*mounted) {

@@ -29,6 +29,12 @@ func (s *Shell) openMenu(a action.Action) bool {
 // activate handles a click on a machine.
 func (s *Shell) activate(name string) {
 	switch fault := s.forms.Picking(); {
+	case s.env.Frame.Lesson.View != "": // A lesson offers only its own commands.
+		for _, spot := range s.stage.Picture().Spots {
+			if spot.ID == name {
+				s.perform(spot.Action)
+			}
+		}
 	case s.stage.EndsLongPress(name):
 	case fault != "" && machine.Member(s.env.Frame, name) != nil:
 		s.perform(action.Fault{Kind: fault, Machine: name})

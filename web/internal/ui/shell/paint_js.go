@@ -65,6 +65,7 @@ func (s *Shell) paintMoment(*wire.Frame) {
 	}
 	s.timeline.PaintControls(f)
 	p := s.stage.Picture()
+	s.course.Drawer.Color(p.Mentions)
 	s.env.Paint("caption", caption.Of(f, p.Caption))
 	s.env.Paint("tools", caption.Controls(s.controls()))
 	if now := dom.Now(); !f.Playback.Playing || now-s.summarizedAt > spokenEvery {

@@ -37,6 +37,7 @@ type Stage struct {
 	drag    drag
 	scroll  scroll
 	thumb   *thumb
+	lit     string // the ID of the mention that is highlighted
 }
 
 // layer is the shapes of one layer as they were last drawn.
@@ -69,6 +70,7 @@ func New(env *ui.Env, onStroke func(sides [][]string)) *Stage {
 	s.listenToHandle()
 	s.listenToScroll()
 	s.listenToSliders()
+	s.listenToMentions()
 	return s
 }
 
@@ -106,6 +108,9 @@ func (s *Stage) Draw(f *wire.Frame) error {
 	}
 	for i := range s.layers {
 		s.layers[i].draw(scene.Layer(i), s.picture.Shapes)
+	}
+	if s.frame != nil && s.frame.Lesson != f.Lesson {
+		s.light("")
 	}
 	s.frame = f
 	return nil

@@ -6,9 +6,9 @@ import (
 )
 
 // Configure implements viewdef.Configurable. A figure can show just the network or just the log, and add the count of
-// acknowledgments and the applied values to the log.
+// acknowledgments and the applied values to the log. A clock below the network times the leaders.
 func (m *Model) Configure(option string) bool {
-	return option == "network" || option == "log" || option == "acks" || option == "applied"
+	return option == "network" || option == "log" || option == "acks" || option == "applied" || option == "clock"
 }
 
 func (m *Model) drawFigure(c *picture.Canvas) {
@@ -21,7 +21,14 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	stacked := c.IsNarrow() || rows > 3 || c.Fits() && c.Size.W < 860
 	switch {
 	case c.Has("log"):
-		log.H = c.Stretch(log.H, logMargins+rows*64, 1, 0)
+		log.H = c.Stretch(log.H, logMargins+rows*84, 1, 0)
+	case c.Has("clock"):
+		network.H = c.Stretch(network.H, 520, 1, clockHeight-2*c.Area.Y)
+		noteTimers(c)
+		m.drawNetwork(c, network)
+		drawClock(c, picture.Below(c.Area, network.H))
+		c.Size.H = network.H + clockHeight
+		return
 	case c.Has("network"):
 		network.H = c.Stretch(network.H, 520, 1, -2*c.Area.Y)
 		m.drawNetwork(c, network)
@@ -30,6 +37,9 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	case stacked:
 		if c.Fits() && c.IsNarrow() && c.Size.W >= 480 && rows <= 3 && len(c.Frame.Servers) == 0 {
 			network.H, log.H = 244, logMargins+rows*30 // The clients fit beside the members here.
+			if len(c.Frame.Groups) > 0 {
+				network.H = 280
+			}
 		}
 		network.H = c.Stretch(network.H, 460, 1, log.H)
 		m.drawNetwork(c, network)

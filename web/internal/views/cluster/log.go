@@ -99,6 +99,9 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	if c.Figure == nil { // The model has no more while the run plays fast.
 		g.columns = min(g.columns, mostCells)
 	}
+	if c.Fits() { // A lesson has few entries, which should fill the picture.
+		g.columns = min(g.columns, max(len(m.Rows[0].Cells)+2, 3))
+	}
 	g.width = room / float64(g.columns)
 	g.skip = max(len(m.Rows[0].Cells)-g.columns, 0)
 	if at := int(m.Count.Entry) - int(m.First); m.Count.Entry > m.Commit && at >= 0 {
@@ -212,9 +215,6 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 	row, first := &m.Rows[i], g.cell(i, 0)
 	middle := first.Y + first.H/2
 	c.BeginAt("row "+row.Name, box.X, first.Y)
-	if c.Frame.Lesson.Point == "row "+row.Name { // so that the highlight goes around the entries too
-		c.Box(scene.Rect{X: box.X, Y: first.Y + 3, W: box.W, H: first.H - 6}, 0, picture.Paint{})
-	}
 	c.Member(box.X+17, middle, min(17, g.height/2-1.5), row.Name, row.Role)
 	if shown := m.shown(g); len(shown) > 0 && !m.startup(g) && row.Last > 0 &&
 		row.Cells[shown[0]-m.First].State == Absent {

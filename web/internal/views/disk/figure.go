@@ -25,6 +25,11 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	if trend.H = 226; !c.IsNarrow() && !c.Has("members") && !c.Has("prefixes") {
 		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
 	}
+	if c.Fits() && !c.Has("trend") {
+		file.H = c.Stretch(file.H, 400, 1, 24)
+	} else if c.Fits() && c.IsNarrow() {
+		trend.H = c.Stretch(145, trend.H, 1, 264)
+	}
 	y := m.drawFile(c, file)
 	if c.Has("trend") {
 		m.drawTrend(c, trend)

@@ -132,7 +132,7 @@ func (v *Version) removedAt(revision int64) bool {
 }
 
 func (m *Model) drawRow(c *picture.Canvas, g *grid, row *Row, y float64) {
-	id, gutter, height := "key "+row.Key, g.left-g.box.X-10, min(g.rowHeight-6, 46)
+	id, gutter, height := "key "+row.Key, g.left-g.box.X-10, min(g.rowHeight-6, g.cell)
 	c.BeginAt(id, g.box.X, y)
 	if row.Lease == nil {
 		c.Write(g.box.X, y, picture.Code.FitEnd(row.Key, gutter), picture.Code)
@@ -201,10 +201,20 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 	id := "version " + text.Decimal(v.Revision) + " " + row.Key
 	c.BeginAt(id, box.X, box.Y)
 	c.Box(box, 7, paint)
+	y := box.Y + box.H/2
+	if box.H > 50 {
+		if large := style.Sized(min(box.H/3.4, 30)); !v.Deleted && large.Width(value) < box.W-10 {
+			style = large
+		}
+		if c.WriteFirst(box.X+box.W/2, y+style.Size/2+5, box.W-2, picture.Small.In(style.Color).Centered(),
+			v.states(removed, paint.Fill == picture.Good)...) {
+			y -= 8
+		}
+	}
 	if style.Width(value) > box.W-4 {
 		style.Mono, style.Size = false, 12 // It is narrower.
 	}
-	c.WriteIn(box.X+box.W/2, box.Y+box.H/2, box.W-4, value, style)
+	c.WriteIn(box.X+box.W/2, y, box.W-4, value, style)
 	if point := max(m.Preview, m.Compacted); !removed && v.Revision < point && !g.before(point) {
 		x := box.X + box.W + 6
 		c.WriteFirst(x, box.Y+box.H/2-12, g.edge(point)-x-4, picture.Small,
@@ -214,6 +224,21 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 		c.Clickable(id, box, label,
 			action.Explain{Selection: wire.Selection{Of: wire.SelectKeyVersion, Key: row.Exact, Number: v.Revision}})
 	}
+}
+
+// states says what has become of a version, at several lengths.
+func (v *Version) states(removed, read bool) []string {
+	switch {
+	case removed:
+		return []string{tr.T("compacted"), tr.T("gone")}
+	case v.Deleted:
+		return []string{tr.T("tombstone")}
+	case read:
+		return []string{tr.T("returned")}
+	case v.Until == 0:
+		return []string{tr.T("current")}
+	}
+	return []string{tr.T("old, still stored"), tr.T("old")}
 }
 
 func (r *Row) menu() action.Menu {

@@ -15,6 +15,7 @@ const (
 	headRoom   = 32.0 // of the revision numbers
 	footRoom   = 38.0 // of each line below the grid
 	leastRow   = 32.0
+	titleRoom  = 32.0 // in a lesson
 )
 
 // grid is the part of the window that fits the picture, and where it is.
@@ -27,6 +28,7 @@ type grid struct {
 	width     float64 // of a column
 	top       float64 // of the first row
 	rowHeight float64
+	cell      float64 // the greatest height of a value
 	watchRow  float64 // the height of a watcher's row
 }
 
@@ -88,9 +90,11 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	slices.SortStableFunc(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 112, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
-	if c.Figure != nil {
-		g.width = min(g.width, 96)
-		g.rowHeight = c.Stretch(figureRowHeight, max(0.75*g.width, figureRowHeight), len(g.rows), around+60)
+	if g.cell = 46; c.Fits() {
+		g.rowHeight = c.Stretch(figureRowHeight, max(1.2*g.width, 90), len(g.rows), around-feet*footRoom+titleRoom)
+		g.cell = max(0.72*g.rowHeight, g.cell)
+	} else if c.Figure != nil {
+		g.width, g.rowHeight = min(g.width, 96), figureRowHeight
 	}
 	if !m.marksCompaction(c) {
 		g.top -= handleRoom + 6

@@ -45,9 +45,11 @@ func (m *Model) Draw(c *picture.Canvas) {
 	for i := range nodes {
 		m.drawNode(c, &nodes[i], l.nodes[i], &p)
 	}
-	m.drawStages(c, l.stages, &p)
+	if c.Reach(l.stages.Y - 4); !c.Fits() { // A lesson lists its commands there.
+		m.drawStages(c, l.stages, &p)
+		c.Reach(bottom(l.stages) - 4)
+	}
 	m.drawMessages(c, all)
-	c.Reach(bottom(l.stages) - 4)
 }
 
 // machines returns the nodes to draw. Before there are any, those are the ones that the control plane would start.

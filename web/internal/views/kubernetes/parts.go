@@ -36,13 +36,16 @@ func latestCommand(w *world.World, t *tracer) Command {
 			continue
 		}
 		c.Line, c.Waited, c.Traced = readings.Key(kubectlLine(done.Command)), w.Now()-done.At, t.commands == i+1
+		var forgiven bool // A script lets the command fail, which hides its exit code.
+		c.Line, forgiven = strings.CutSuffix(c.Line, " || true")
 		c.Latest = i+1 == len(w.Commanded())
 		printed := w.Console().Printed()
 		for k := printed.Len() - 1; k >= max(printed.First(), printed.Len()-64) && printed.Ref(k).At >= done.At; k-- {
 			if p := printed.Ref(k); p.Command != nil && p.Command.String() == done.Command.String() && c.Output == "" {
 				stdout, stderr, exit := p.Text()
 				line, _, _ := strings.Cut(strings.TrimSpace(stderr+stdout), "\n")
-				c.Output, c.Failed = strings.Join(strings.Fields(line[:min(len(line), 300)]), " "), c.Failed || exit != 0
+				c.Output, c.Failed = strings.Join(strings.Fields(line[:min(len(line), 300)]), " "), c.Failed || exit != 0 ||
+					forgiven && stderr != ""
 				if c.Client = p.Client.String(); p.Server != 0 {
 					c.Server = p.Server.String()
 				}

@@ -154,12 +154,12 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 	if c.Size.W < 480 {
 		gutter, names = 30, slices.Clone(hosts)
 		if w.Leader != "" {
-			gutter, names[0], names[1] = 56, tr.T("client"), tr.T("leader")
+			gutter, names[0], names[1] = 72, tr.T("client"), tr.T("leader %s", w.Leader)
 		}
 	}
 	top, height := box.Y+22, min(max((box.H-48)/float64(len(hosts)), 24), 88)
 	bottom := top + height*float64(len(hosts))
-	axis := picture.Axis{High: w.span(), Start: box.X + gutter, End: box.X + box.W}
+	axis := picture.Axis{High: max(w.span(), m.Axis), Start: box.X + gutter, End: box.X + box.W}
 	ticks := axis.Ticks(72)
 	c.Begin("axis")
 	c.TickLabels(axis, box.Y+8, ticks, picture.Duration)

@@ -1,18 +1,40 @@
 package latency
 
-import "github.com/etcdscope/etcdscope/web/internal/picture"
+import (
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+)
 
 // Configure implements viewdef.Configurable. A figure shows one write, or the summary of the recent ones.
-func (m *Model) Configure(option string) bool { return option == "summary" }
+// An option such as 100ms fixes the length of the write's time axis.
+func (m *Model) Configure(option string) bool {
+	digits, timed := strings.CutSuffix(option, "ms")
+	if n, err := strconv.ParseUint(digits, 10, 16); err == nil && timed {
+		m.Axis = int64(n) * 1000
+		return true
+	}
+	return option == "summary"
+}
 
 func (m *Model) drawFigure(c *picture.Canvas) {
 	if c.Has("summary") && m.Count > 1 {
-		m.drawSummary(c, c.Area, c.Stretch(180, 300, 1, 140))
+		height := 180.0
+		if c.Fits() && c.IsNarrow() { // The charts are stacked.
+			height = c.Stretch(120, 200, 2, 140)
+		} else {
+			height = c.Stretch(height, 300, 1, 140)
+		}
+		m.drawSummary(c, c.Area, height)
 		m.describe(c)
 		return
 	}
 	box := c.Area
-	box.H = 48 + c.Stretch(38, 64, 1+len(c.Frame.Members), 110)*float64(1+len(c.Frame.Members))
+	box.H = 48 + c.Stretch(38, 84, 1+len(c.Frame.Members), 80)*float64(1+len(c.Frame.Members))
+	if c.Fits() {
+		box.H += 32 // for the title
+	}
 	c.Reach(m.drawWaterfall(c, box))
 	alone := *m
 	alone.Count = min(m.Count, 1) // The caption is about this write.

@@ -37,6 +37,8 @@ func concerns(c script.Command) bool {
 
 // Model is one write in detail, and the recent ones in summary. Times are in µs.
 type Model struct {
+	Axis int64 // the least length of the waterfall's time axis, in µs
+
 	Write      Waterfall
 	Count      int
 	PerSecond  int

@@ -136,13 +136,10 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 
 // drawGauge draws one block per voter, with a bracket under as many as make a quorum.
 func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
-	middle, step := box.X+box.W/2, min(box.W/float64(len(m.Voters)), 64)
+	middle, step := box.X+box.W/2, min(box.W/float64(len(m.Voters)), c.Stretch(64, 145, 1, 0))
 	left := middle - step*float64(len(m.Voters))/2
 	verdict, color := m.verdict()
 	c.Begin("verdict")
-	if c.Figure != nil && c.Figure.Point == "verdict" { // The outline takes in the blocks.
-		c.Box(scene.Rect{X: left, Y: box.Y + 34, W: 2 * (middle - left), H: 26}, 0, picture.Paint{})
-	}
 	c.WriteIn(middle, box.Y+12, box.W, verdict, picture.Title.Sized(22).In(color).Centered())
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
 	missing := slices.DeleteFunc(slices.Clone(m.Voters),

@@ -16,12 +16,12 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	perRow := min(len(c.Frame.Members), int(members.W/60))
 	rows := (len(c.Frame.Members) + perRow - 1) / perRow
 	perRow = (len(c.Frame.Members) + rows - 1) / rows
-	most := c.Stretch(68, 120, rows, gaugeHeight+float64(rows)*(noteHeight+4)+60) / 2
+	most := c.Stretch(68, 150, rows, gaugeHeight+float64(rows)*(noteHeight+4)+60) / 2
 	step := min(members.W/float64(perRow), 2*most+32)
 	radius := min(step/2-6, most)
 	rowHeight := 2*radius + noteHeight + 4
 	if stacked {
-		gauge = picture.Below(c.Area, members.Y+float64(rows)*rowHeight+10)
+		gauge = picture.Below(c.Area, members.Y+float64(rows)*rowHeight+c.Stretch(10, 40, 1, 300))
 	} else {
 		c.Line(gauge.X-16, gauge.Y, gauge.X-16, gauge.Y+gaugeHeight, picture.Paint{Stroke: picture.Rule, Width: 1})
 		members.Y += (gaugeHeight - rowHeight + 8) / 2

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
 	"github.com/etcdscope/etcdscope/web/internal/views/disk"
@@ -51,11 +52,10 @@ func Decode(f *wire.Frame) (viewdef.Model, error) {
 	return m, wire.Decode(f.Model.Data, m)
 }
 
-// Draw lays out the model of a frame on the page's stage. A lesson's step has the layout of a figure.
+// Draw lays out the model of a frame on the page's stage. A directed lesson has a layout of its own.
 func Draw(m viewdef.Model, f *wire.Frame, size scene.Size, previous *picture.Picture) *picture.Picture {
-	room := picture.Room{Size: size, Scrolls: true}
 	if words := strings.Fields(f.Lesson.View); len(words) > 0 && Find(words[0]) == Find(f.View) {
-		room.Figure = &picture.Figure{Options: words[1:], Since: f.Lesson.Since, Point: f.Lesson.Point}
+		return board.Draw(m.Draw, words[1:], f, size, previous)
 	}
-	return &picture.Draw(m.Draw, f, room, previous).Picture
+	return &picture.Draw(m.Draw, f, picture.Room{Size: size, Scrolls: true}, previous).Picture
 }

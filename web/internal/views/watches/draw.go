@@ -42,10 +42,14 @@ func (m *Model) Draw(c *picture.Canvas) {
 		axis: picture.Axis{Low: m.oldestShown(c), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
 	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 190)
 	if c.Figure != nil {
-		h.height, h.axis.End = c.Stretch(50, 90, rows, 24+eventsRoom), box.X+box.W-90
+		rest := h.y - c.Area.Y
+		if c.Has("events") {
+			rest += eventsRoom
+		}
+		h.height, h.axis.End = c.Stretch(50, 140, rows, rest), box.X+box.W-90
 	}
 	if h.stacked {
-		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, min(max(h.height, 54), 76)
+		h.axis.Start, h.axis.End, h.height = box.X+24, box.X+box.W-10, min(max(h.height, 54), c.Stretch(76, 110, 1, 0))
 	}
 
 	ticks := h.axis.Ticks(picture.Small.Width(text.Decimal(m.Revision)) + 44)
@@ -205,6 +209,9 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.BeginAt("watcher "+w.ID, 0, top)
 	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
 	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
+	if h.Fits() && (w.Missing > 0 || w.Gone || h.axis.High-h.axis.Low > 8) { // The axis is too coarse to read it off.
+		h.Write(min(x, h.box.X+h.box.W-20), y+26, tr.T("at %d", w.Seen), picture.Small.Centered().Haloed())
+	}
 	if w.Gone {
 		color, status = picture.Bad, ifGone
 	} else if w.Link == inspect.Canceled {
@@ -241,9 +248,21 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		}
 		h.Write(left, y-17, status, style.Haloed())
 	}
+	if h.Fits() && w.Count > 1 && h.height >= 70 {
+		h.crowd(w.Count, y+14)
+	}
 	h.BeginAt("cursor "+w.ID, x, y)
 	h.Circle(x, y, 9, picture.Paint{Fill: color, Stroke: picture.Ground, Width: 2})
 	h.Clickable(w.ID, scene.Rect{X: h.box.X, Y: top + 1, W: h.box.W, H: h.height - 2}, w.Name+": "+status, w.Actions())
+}
+
+// crowd draws a dot for each of the watchers that share a row, unless there are too many to count.
+func (h *chart) crowd(count int, top float64) {
+	const perRow, most = 34, 102
+	pitch := (h.axis.End - h.axis.Start - 36) / perRow
+	for i := 0; i < count && count <= most; i++ {
+		h.Circle(h.axis.Start+12+float64(i%perRow)*pitch, top+float64(i/perRow)*7, 2.5, picture.Paint{Fill: picture.Watch})
+	}
 }
 
 // relist marks the stretch that a client has skipped by listing everything again.
@@ -255,7 +274,7 @@ func (h *chart) relist(w *inspect.Watcher, y float64) {
 	h.Line(from, y, to, y, picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true})
 	h.Circle(from, y, 4.5, picture.Paint{Fill: picture.Watch})
 	h.Box(scene.Rect{X: to - 3, Y: y - 12, W: 6, H: 24}, 2, picture.Paint{Fill: picture.Watch})
-	h.WriteFirst(to-12, y+9, to-12-h.axis.Start, picture.Small.Right().Haloed(),
+	h.WriteFirst(to-12, y+12, to-12-h.axis.Start, picture.Small.Right().Haloed(),
 		tr.T("relisted at %d, skipping the events after %d", w.Since, w.Before), tr.T("relisted at %d", w.Since))
 }
 

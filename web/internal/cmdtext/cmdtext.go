@@ -1,0 +1,86 @@
+// Package cmdtext words a script's commands for a learner. A client's command is shown as one would type it on a real
+// cluster. A command that only the simulator has is put into words, so that nobody mistakes it for a real one.
+package cmdtext
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Describe returns a command as it is shown.
+func Describe(written string) wire.Transcript {
+	t := wire.Transcript{Command: written}
+	line, client := without(written, "--client")
+	t.Client = cmp.Or(client, "c1")
+	bare := strings.TrimPrefix(line, "etcdctl ")
+	first, _, _ := strings.Cut(bare, " | ")
+	if t.Shown = inWords(bare, t.Client); t.Shown != "" {
+		t.Event = true
+		return t
+	}
+	switch command, _ := script.Parse(first); command.(type) { // What it can't read is for the shell.
+	case script.Call, script.Health, script.Watch, script.Lock, script.Elect, script.KeepAlive:
+		line = "etcdctl " + withRealArguments(first) + bare[len(first):]
+	case script.SnapshotRestore:
+		line = "etcdutl " + bare + " …"
+	}
+	if t.Shown = line; !strings.Contains(line, " | ") {
+		if rest, size := without(line, "--size"); size != "" {
+			t.Shown = rest + " ‹" + tr.T("%s of data", mebibytes(size)) + "›"
+		}
+	}
+	return t
+}
+
+// Typeable returns what to type into the console for a command.
+func Typeable(t wire.Transcript) string {
+	if t.Event || strings.ContainsAny(t.Shown, "‹…") {
+		return t.Command
+	}
+	return t.Shown
+}
+
+// without removes a flag from a line, and returns its value.
+func without(line, flag string) (rest, value string) {
+	for _, separator := range []string{" ", "="} {
+		if before, after, found := strings.Cut(line, " "+flag+separator); found {
+			value, _, _ = strings.Cut(after, " ")
+			return before + after[len(value):], value
+		}
+	}
+	return line, ""
+}
+
+func mebibytes(size string) string {
+	digits, kibi := strings.CutSuffix(size, "Ki")
+	n, err := strconv.ParseFloat(digits, 64)
+	if kibi {
+		n *= 1024
+	}
+	if err != nil || n < 1<<20 {
+		return size + "B"
+	}
+	return strconv.FormatFloat(n/(1<<20), 'f', 1, 64) + " MiB"
+}
+
+// withRealArguments replaces the names that the simulator accepts in place of addresses and IDs.
+func withRealArguments(line string) string {
+	line, endpoint := without(line, "--endpoint")
+	for _, verb := range []string{"move-leader n", "member remove n", "member promote n"} {
+		if number, is := strings.CutPrefix(line, verb); is && len(number) == 1 {
+			line = strings.TrimSuffix(verb, "n") + "‹" + tr.T("ID of %s", "n"+number) + "›"
+		}
+	}
+	if strings.HasPrefix(line, "member add ") && !strings.Contains(line, "--peer-urls") {
+		line += " --peer-urls …"
+	}
+	if endpoint != "" {
+		line += " --endpoints " + endpoint + ":2379"
+	}
+	return line
+}

@@ -1,0 +1,106 @@
+package cmdtext
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Wait returns the line for time that has passed.
+func Wait(span sim.Time) wire.Transcript {
+	return wire.Transcript{Event: true, Shown: tr.T("Wait %s", text.Span(span))}
+}
+
+// inWords describes a command that only the simulator has. It returns "" for any other.
+func inWords(line, client string) string {
+	if strings.HasPrefix(line, "txn if ") || strings.HasPrefix(line, "txn then ") { // etcdctl reads it from stdin.
+		body, _, _ := strings.Cut(strings.TrimPrefix(line[len("txn "):], "then "), " | ")
+		return tr.T("Transaction: %s", strings.NewReplacer("' '", ", ", "'", "").Replace(body))
+	}
+	command, _ := script.Parse(line) // What it can't read is for the shell.
+	return cmp.Or(fault(command, line), workload(command, line, client))
+}
+
+func fault(command script.Command, line string) string {
+	switch c := command.(type) {
+	case script.Crash:
+		return tr.T("Crash %s", c.Member)
+	case script.Restart:
+		return tr.T("Restart %s", strings.TrimSpace(strings.TrimPrefix(line, "restart")))
+	case script.Pause:
+		return tr.T("Freeze %s", c.Member)
+	case script.Resume:
+		return tr.T("Resume %s", c.Member)
+	case script.Campaign:
+		return tr.T("Let %s time out", c.Member)
+	case script.Heal:
+		return tr.T("Heal the network")
+	case script.Split:
+		if len(c.Groups) != 2 {
+			return line
+		}
+		return tr.T("Cut off %s from %s", list(c.Groups[0]), list(c.Groups[1]))
+	case script.Cut:
+		if c.Both {
+			return tr.T("Cut off %s from %s", c.To, c.From)
+		}
+		return tr.T("Block messages from %s to %s", c.From, c.To)
+	case script.Mend:
+		return tr.T("Reconnect %s to %s", c.To, c.From)
+	case script.Drop:
+		return tr.T("Drop a message: %s", strings.ReplaceAll(strings.TrimPrefix(line, "drop "), ">", "→"))
+	case script.Disk:
+		return cmp.Or(map[script.DiskState]string{script.DiskOK: tr.T("Fix %s's disk", c.Member),
+			script.DiskSlow:  tr.T("Make %s's disk %d× slower", c.Member, c.Factor),
+			script.DiskStall: tr.T("Stall %s's disk", c.Member)}[c.State], line)
+	}
+	return ""
+}
+
+func list(names []script.Name) string {
+	var all []string
+	for _, name := range names {
+		all = append(all, string(name))
+	}
+	return strings.Join(all, ", ")
+}
+
+func workload(command script.Command, line, client string) string {
+	switch c := command.(type) {
+	case script.Watch:
+		if c.NoDelete { // Only the Go client has this filter.
+			return tr.T("%s watches %s, without deletes", client, c.Key)
+		}
+	case script.Unwatch:
+		return tr.T("Stop %s's watch", client)
+	case script.ServerAdd:
+		return tr.T("Add an API server")
+	case script.CompactorStart:
+		return tr.T("Start the compactor")
+	case script.InformerAdd:
+		return tr.N(c.Count, "Start %s informer for %s", "Start %s informers for %s", text.Grouped(int64(c.Count)),
+			c.Resource)
+	case script.RequestsAdd:
+		return tr.T("Start a load: %s %s, %d per second", c.Verb, c.Resource, c.PerSecond)
+	case script.ToProgram:
+		return cmp.Or(map[string]string{"requests remove": tr.T("Stop the load"),
+			"informer pause":  tr.T("Pause %s's informer", client),
+			"informer resume": tr.T("Resume %s's informer", client)}[line], line)
+	case script.Load:
+		switch {
+		case c.Reads > 0:
+			return line
+		case c.PerSecond > 0:
+			return tr.N(c.PerSecond, "Send %d write per second", "Send %d writes per second", c.PerSecond)
+		case c.Clients > 0:
+			return tr.N(c.Clients, "Keep %d client writing", "Keep %d clients writing", c.Clients)
+		}
+		return tr.T("Stop the load")
+	}
+	return ""
+}

@@ -1,0 +1,70 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+const clockHeight = 100.0
+
+// noteTimers says when each follower will time out, while there is no leader to reset its timer.
+func noteTimers(c *picture.Canvas) {
+	f := *c.Frame
+	f.Members, c.Frame = slices.Clone(f.Members), &f
+	for i := range f.Members {
+		if m := &f.Members[i]; inspect.Leader(&f) == nil && m.Role == wire.RoleFollower && m.Timer.Timeout > 0 {
+			m.Note.Brief = tr.T("times out in %s", text.Span(max(m.Timer.Timeout-m.Timer.Elapsed, 0)))
+		}
+	}
+}
+
+// drawClock draws who has led on a time axis whose zero is the moment when the cluster last lost its leader.
+func drawClock(c *picture.Canvas, box scene.Rect) {
+	now := c.Frame.Playback.Now
+	spans := slices.DeleteFunc(slices.Clone(c.Frame.Timeline.Spans), func(s wire.Span) bool { return s.From > now })
+	zero := now
+	for i := 1; i < len(spans); i++ {
+		if spans[i-1].Leader != "" {
+			zero = spans[i].From
+		}
+	}
+	length := max(int64(2500*sim.Millisecond), (now-zero)*6/5)
+	axis := picture.Axis{Low: -length / 3, High: length, Start: box.X, End: box.X + box.W}
+	track := scene.Rect{X: box.X, Y: box.Y + 26, W: box.W, H: 38}
+	c.Begin("clock")
+	c.Box(track, 6, picture.Paint{Fill: picture.Soft})
+	ticks := slices.DeleteFunc(axis.Ticks(64), func(t int64) bool { return t < 0 || t == length })
+	c.TickLabels(axis, track.Y+track.H+12, ticks, picture.Duration)
+	for _, s := range spans {
+		bar, to := track, min(s.To, now)
+		if to-zero <= axis.Low {
+			continue
+		}
+		bar.X = axis.At(max(s.From-zero, axis.Low))
+		if bar.W = max(axis.At(to-zero)-bar.X, 2); s.Leader == "" {
+			c.Box(bar, 4, picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad})
+			if label := tr.T("no leader for %s ms", text.Grouped((to-s.From)/1000)); s.From == zero {
+				c.Write(bar.X, box.Y+12, label, picture.Title.Sized(17).In(picture.Bad))
+				c.Text += " " + label + "."
+			}
+			continue
+		}
+		c.Box(bar, 4, picture.Paint{Fill: picture.Leader})
+		x, style := bar.X+bar.W/2, picture.Strong.Sized(12).In(picture.OnLeader).Centered()
+		leads, term := tr.T("%s leads", s.Leader), tr.T("term %d", s.Term)
+		if max(style.Width(leads), style.Width(term)) > bar.W-4 {
+			if x, style = bar.X+bar.W+6, picture.Strong.Sized(12); to < now {
+				continue
+			}
+		}
+		c.Write(x, bar.Y+12, leads, style)
+		c.Write(x, bar.Y+27, term, style)
+	}
+}

@@ -1,0 +1,73 @@
+package view
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// How much of a command's output a frame carries.
+const (
+	outputLinesMost = 60
+	outputWidthMost = 400
+)
+
+func (t *Taken) transcript(g lesson.Given) wire.Transcript {
+	line := cmdtext.Describe(g.Text)
+	if g.Refused != "" {
+		line.Output, line.Failed = []string{g.Refused}, true
+		return line
+	}
+	output := t.Performance.Output(g)
+	for _, text := range output[:min(len(output), outputLinesMost)] {
+		line.Output = append(line.Output, clipTo(text, outputWidthMost))
+	}
+	if more := len(output) - outputLinesMost; more > 0 {
+		line.Output = append(line.Output, tr.N(more, "(%d more line)", "(%d more lines)", more))
+	}
+	ended, failed := t.Performance.Outcome(g)
+	line.Waiting, line.Failed = g.ID != 0 && !ended && !line.Event && output == nil, failed
+	return line
+}
+
+// recent returns what has been done in the last step up to a moment, or in the challenge so far.
+func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
+	if t.Performance == nil || t.Challenged() && t.Moves == 0 {
+		return nil
+	}
+	if t.Challenged() && t.File().Challenge.Slider == nil {
+		for _, g := range slices.Concat(t.Earlier[t.Lessons:], t.Performance.Given) {
+			if g.At <= now {
+				lines = append(lines, t.transcript(g))
+			}
+		}
+		return lines
+	}
+	since := t.Since
+	wait := func(until sim.Time) { // The time that a request takes is not a wait.
+		const noticeable, long = 500 * sim.Millisecond, 70 * sim.Second
+		if n := len(lines); until-since > long || until-since >= noticeable && (n == 0 || lines[n-1].Event) {
+			lines = append(lines, cmdtext.Wait(until-since))
+		}
+		since = until
+	}
+	for _, g := range t.Performance.Given {
+		if g.At <= now {
+			wait(g.At)
+			lines = append(lines, t.transcript(g))
+		}
+	}
+	wait(now)
+	for _, g := range t.Earlier {
+		g.Printed = t.Printed
+		if line := t.transcript(g); line.Output != nil && g.Refused == "" {
+			line.Earlier = true
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
