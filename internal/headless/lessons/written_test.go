@@ -39,13 +39,19 @@ func written(t *testing.T, list []*Lesson) {
 		files[filepath.Join(language, "catalog.txt")] = Catalog(list, filepath.Base(language))
 	}
 	for name, want := range files {
-		if *rewrite {
-			if err := os.WriteFile(name, []byte(want), 0o644); err != nil {
-				t.Error(err)
-			}
-		} else if got, err := os.ReadFile(name); err != nil || string(got) != want {
-			t.Errorf("%s is not what the lessons make it: run `make lessons`, and read the diff", name)
+		checkGenerated(t, name, want)
+	}
+}
+
+// checkGenerated compares a generated file with what it should hold, or writes it under -rewrite.
+func checkGenerated(t *testing.T, name, want string) {
+	t.Helper()
+	if *rewrite {
+		if err := os.WriteFile(name, []byte(want), 0o644); err != nil {
+			t.Error(err)
 		}
+	} else if got, err := os.ReadFile(name); err != nil || string(got) != want {
+		t.Errorf("%s is not what the lessons make it: run `make lessons`, and read the diff", name)
 	}
 }
 
