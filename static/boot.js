@@ -396,17 +396,18 @@ const extra = (host, what, ...args) => host.spoken.then(() => (['edit', 'own'].i
 // What a class needs comes when there is one.
 function inClass() {
   try {
-    return sessionStorage.getItem('etcdscope.class') ||
+    return sessionStorage.getItem('etcdscope.class') || localStorage.getItem('etcdscope.agenda') ||
       Object.keys(localStorage).some(name => /^etcdscope\.class\.\w+\.teacher$/.test(name));
   } catch { return false; }
 }
 const attend = host => host.attends ||= Promise.all([
-  ...['class-outbox.js', 'class-memory.js', 'class-results.js', 'class-assignment.js', 'class-connection.js']
-    .map(name => import(at(name))),
+  ...['class-outbox.js', 'class-memory.js', 'class-results.js', 'class-assignment.js', 'class-connection.js',
+    'class-question.js', 'class-plans.js', 'class-agenda.js'].map(name => import(at(name))),
   later('class.js', 'present.js'),
-]).then(([{ Outbox }, memory, { resultsCSV }, tasks, connections]) => {
+]).then(([{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, plans, { Agenda }]) => {
   const find = id => part(host.root, id);
-  return window.Classroom(host, find, window.Presenter(host, find), { Outbox, memory, resultsCSV, tasks, connections });
+  return window.Classroom(host, find, window.Presenter(host, find),
+    { Outbox, memory, resultsCSV, tasks, connections, questions, plans, Agenda });
 });
 
 const begin = () => start().catch(e => failAll(t => [e.message + '.',

@@ -20,7 +20,7 @@
   }
 
   // The question that is put, for the teacher or a student.
-  function question(t, seen, teacher, say, choose) {
+  function question(t, seen, teacher, say, choose, { situation, heading }, onward) {
     const q = seen.question, all = (seen.counts || []).reduce((sum, n) => sum + n, 0), open = !teacher && !seen.shown;
     const option = (text, i) => button([
       el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
@@ -29,10 +29,12 @@
         el('progress', { max: all || 1, value: seen.counts[i], 'aria-hidden': 'true' })),
     ], open ? () => choose(i) : null,
     { 'aria-pressed': String(seen.chosen === i), 'aria-disabled': !open && 'true' });
-    return [el('h2', null, q.text), el('div', { class: 'options' }, q.options.map(option)),
+    return [situation && el('p', { class: 'situation' }, situation), el('h2', null, heading),
+      el('div', { class: 'options' }, q.options.map(option)),
       teacher && el('div', { class: 'row' },
         !seen.shown && [el('span', { class: 'note' }, t('%d of %d have answered', all, Math.max(all, seen.students))),
           button(t('Show the answers'), () => say('reveal'), main)],
+        onward && all > 0 && button(t('Run the lesson'), onward, seen.shown && main),
         button(t('Close the question'), () => say('ask')))];
   }
 
@@ -76,7 +78,8 @@
 
   // --- a page's part in a class
 
-  window.Classroom = (host, part, presenter, { Outbox, memory, resultsCSV, tasks, connections }) => {
+  window.Classroom = (host, part, presenter, modules) => {
+    const { Outbox, memory, resultsCSV, tasks, connections, questions, Agenda } = modules;
     const { toServer, toWindow, asRoom, isHere, newCode, newKey } = connections;
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
@@ -285,6 +288,19 @@
     const bar = el('section', { class: 'class foldable' },
       brief, el('div', { class: 'row full' }, state, doing), asked, delivered, spoken);
     let unfolded = false; // the user has asked to see the rest
+    const teaching = () => Boolean(me?.teacher && me.since && !seen.ended);
+    const agenda = Agenda(host, part, modules, {
+      role: () => teaching() ? 'teacher' : host.attending() ? 'student' : 'none',
+      canAsk: () => isPredicting() && (!seen.question || Boolean(tasks.assignmentOf(seen.question))),
+      ask: () => askFromLesson(poll),
+      closeQuestion: () => teaching() && seen.question && act('ask'),
+      send: lesson => poll(tasks.questionFor(lesson)),
+      wasSent: lesson => [...me.assignments, ...me.outbox.map(request => request.question)]
+        .some(sent => tasks.assignmentOf(sent)?.id === lesson.id),
+      linkFor: link => [qrCode(link), linkbox(t, link), loopbackWarning()],
+      projector: close => projector(close),
+      fill,
+    });
     part('bars').append(bar);
     host.root.addEventListener('etcdscope:language', show);
 
@@ -298,11 +314,13 @@
       bar.toggleAttribute('data-unfolded', unfolded);
       bar.toggleAttribute('data-unanswered', polling && !me.teacher && !seen.shown && chosen === undefined);
       fill(state, status(t, me, seen));
-      fill(asked, task ? assigned(task) : polling && question(t, { ...seen, chosen }, me.teacher, act, choose));
+      fill(asked, task ? assigned(task) : polling && question(t, { ...seen, chosen }, me.teacher, act, choose,
+        questions.split(seen.question), isLessonsPoll() && runLesson));
       fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen, polling));
       fill(spoken, task ? task.title : seen.question && inWords(t, seen));
       fill(doing, actions());
       fill(brief, summary(task, polling, chosen !== undefined));
+      agenda.show();
     }
 
     // The one thing that matters most now, and the button that unfolds the rest.
@@ -312,8 +330,9 @@
           { ...!unfolded && set, 'aria-expanded': String(unfolded) })];
       if (unfolded || !me || seen.lost || seen.ended) return line(status(t, me, seen));
       if (seen.outcome) return line(seen.outcome);
-      if (polling && (me.teacher || seen.shown)) return line(seen.question.text, t('Results'));
-      if (polling && !answered) return line(el('b', null, seen.question.text), t('Answer'), main);
+      const heading = polling && questions.split(seen.question).heading;
+      if (polling && (me.teacher || seen.shown)) return line(heading, t('Results'));
+      if (polling && !answered) return line(el('b', null, heading), t('Answer'), main);
       const taking = tallies().findLast(isOpen), finished = taking && hasFinished(taking);
       if (polling) return line([finished ? `✓ ${t('Finished')} · ` : '', delivery(t, me, seen, true).at(-1)]);
       if (me.teacher) return line(task ? finishedCount(task) : status(t, me, seen));
@@ -379,7 +398,8 @@
       }
       show();
     }
-    new MutationObserver(noticeLesson).observe(part('app'), { attributeFilter: ['data-finished', 'data-taking'] });
+    new MutationObserver(noticeLesson).observe(part('app'),
+      { attributeFilter: ['data-finished', 'data-taking', 'data-lesson'] });
 
     async function assigning() {
       const [catalog] = await host.read([`lessons/${host.language}/catalog.txt`]).catch(() => []);
@@ -388,8 +408,7 @@
       const all = tasks.assignable(catalog);
       const groups = { main: t('Main path'), drills: t('On-call drills'), other: t('More lessons') };
       dialog(t('Send a lesson'), form(data => {
-        say('ask', { question: tasks.questionFor(all.find(task => task.id === data.get('lesson'))) });
-        close();
+        poll(tasks.questionFor(all.find(task => task.id === data.get('lesson'))));
       }, el('select', { name: 'lesson', 'aria-label': t('Lesson'), autofocus: true },
         Object.entries(groups).map(([group, label]) => el('optgroup', { label },
           all.filter(task => task.group === group).map(task => el('option', { value: task.id },
@@ -418,7 +437,8 @@
         button(t('Sent lessons (%d)', me.assignments.length), () => dialog(...sentLessons()));
       if (seen.ended) return [button(t('Download results'), download, main), lessons, sent,
         button(t('Close'), () => end(''))];
-      if (me.teacher) return [button(t('Ask a question'), () => dialog(...asking())),
+      if (me.teacher) return [planButton(),
+        button(t('Ask a question'), () => askFromLesson(question => dialog(...confirming(question)))),
         button(t('Send a lesson'), assigning), lessons, sent,
         button(t('Code'), () => dialog(...invitation()))];
       const teaches = () => taught().find(m => m.code === me.code);
@@ -456,11 +476,13 @@
 
     const { dialog, close } = Dialog(part, 'class');
     const done = () => button(t('Done'), close, { ...main, autofocus: true });
-    const projector = () => [button(t('Present on a projector'), () => { close(); presenter.present(true); }),
-      button(t('Notes'), () => { close(); presenter.notes(counts); })];
+    const projector = (leave = close) => [
+      button(t('Present on a projector'), () => { leave(); presenter.present(true); }),
+      button(t('Notes'), () => { leave(); presenter.notes(() => [...agenda.notes(), ...counts()].join('\n')); })];
     // Only the teacher's notes have them before everybody sees them.
-    const counts = () => seen.question && seen.counts
-      ? seen.question.options.map((option, i) => `${option}: ${seen.counts[i]}`).join(' · ') : '';
+    const counts = () => seen.question && seen.counts ? ['', ...seen.question.options.map((option, i) =>
+      `${option}: ${seen.counts[i]}${seen.question.right === i ? ' ✓ ' + t('correct') : ''}`)] : [];
+    const planButton = () => button(t('Class plans'), () => { close(); agenda.pick(); }, { 'data-plans': true });
 
     function opening(wrong) {
       const join = form(data => {
@@ -472,7 +494,7 @@
         note(t('Open a class, and everyone who joins sees your run as you play it. They can explore on their own, ' +
           'answer your questions and send you their runs. Nobody needs an account.')),
         el('div', { class: 'row', 'data-teacher-tools': true },
-          button(t('Open a class'), open, { ...main, autofocus: true }), projector()), join,
+          button(t('Open a class'), open, { ...main, autofocus: true }), planButton(), projector()), join,
         note(t('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.')),
         taught().length > 0 && [el('h3', null, t('Your classes')),
           el('ul', { class: 'sent' }, taught().map(earlier))],
@@ -533,23 +555,51 @@
     const ending = () => [t('End the class?'),
       el('p', null, t('Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
         'and you can download them as a CSV file.')),
-      foot(button(t('End the class'), () => { close(); say('close'); }, main),
+      foot(button(t('End the class'), () => { close(); agenda.stop(); say('close'); }, main),
         button(t('Cancel'), close, { autofocus: true }))];
 
-    function asking() {
-      // The question of the lesson that the teacher takes stands there already.
-      const lesson = what => [...part('drawer').querySelectorAll(what)].map(e => e.textContent);
-      const options = lesson('.options span');
+    function poll(question) {
+      close();
+      if (teaching()) say('ask', { question });
+    }
+
+    const isPredicting = () => part('app').dataset.lesson === 'predict';
+    const isLessonsPoll = () => isPredicting() && questions.shownIn(part('drawer'))?.text === seen.question.text;
+
+    // Passes on the open lesson's question if its answer is known. Otherwise the teacher fills in the form.
+    async function askFromLesson(known) {
+      const { taking, lesson } = part('app').dataset;
+      let question = taking && lesson !== 'explain' && questions.shownIn(part('drawer'));
+      if (question) question = await questions.withAnswer(host, taking, question);
+      if (question?.right >= 0) known(question); else dialog(...asking(question));
+    }
+
+    // The most popular answer becomes the lesson's prediction.
+    function runLesson() {
+      host.perform('lesson choose ' + (seen.counts.indexOf(Math.max(...seen.counts)) + 1));
+      host.perform('lesson on');
+      unfolded = false;
+      act('ask');
+    }
+
+    const confirming = question => [t('Ask the lesson’s question'),
+      el('p', null, el('b', null, questions.split(question).heading)),
+      el('ol', { class: 'poll-options' }, question.options.map(option => el('li', null, option))),
+      note(t('The lesson knows the correct answer. It stays hidden until you show the answers.')),
+      foot(button(t('Ask the class'), () => poll(question), { ...main, autofocus: true }),
+        button(t('Write my own'), () => dialog(...asking())), button(t('Cancel'), close))];
+
+    function asking(draft) {
+      const options = draft?.options ?? [];
       const answer = i => el('div', { class: 'row' },
         field(t('Answer %d', i + 1), { name: 'option', maxlength: 120, required: i < 2, value: options[i] }),
         el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), t('correct')));
       return [t('Ask a question'), form(data => {
         const all = data.getAll('option').map(text => text.trim()), right = all[data.get('right') ?? -1];
         const given = all.filter(Boolean);
-        say('ask', { question: { text: data.get('text'), options: given, right: given.indexOf(right) } });
-        close();
+        poll({ text: data.get('text'), options: given, right: given.indexOf(right) });
       }, field(t('Question'), { name: 'text', maxlength: 200, required: true, autofocus: true,
-        value: lesson('.question')[0] }),
+        value: draft && questions.split(draft).heading }),
       [0, 1, 2, 3, 4].map(answer),
       note(t('Students do not see the correct answer or the results until you show them.')),
       foot(el('button', main, t('Ask the class')), button(t('Cancel'), close)))];

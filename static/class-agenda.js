@@ -1,0 +1,184 @@
+// Lets a teacher pick a class plan and step through it, with or without a class. The page may be on a projector, so the
+// points to make appear only on request and in the notes.
+
+/**
+ * @typedef {import('./class-plans.js').Plan} Plan
+ * @typedef {import('./class-plans.js').Step} Step
+ *
+ * @typedef {object} Classroom what the agenda needs from class.js
+ * @property {() => 'teacher' | 'student' | 'none'} role
+ * @property {() => boolean} canAsk the lesson shows its question, and no poll is open
+ * @property {() => void} ask
+ * @property {() => void} closeQuestion
+ * @property {(step: Step) => void} send
+ * @property {(step: Step) => boolean} wasSent
+ * @property {(link: string) => unknown[]} linkFor a QR code and a link to copy
+ * @property {(close: () => void) => unknown[]} projector the buttons for presenting and for the notes
+ * @property {(box: HTMLElement, ...nodes: unknown[]) => void} fill
+ */
+
+/**
+ * @param {import('./class-question.js').Host} host
+ * @param {(id: string) => HTMLElement} part
+ * @param {{plans: typeof import('./class-plans.js'), tasks: typeof import('./class-assignment.js')}} modules
+ * @param {Classroom} classroom
+ */
+export function Agenda(host, part, { plans, tasks }, classroom) {
+  const { el, button, main, foot, note, parts, Dialog, Storage } = Reflect.get(window, 'Nodes');
+  const t = host.translate, { dialog, close } = Dialog(part, 'agenda');
+  const summary = el('div', { class: 'agenda-step', role: 'status' });
+  const [overview, task, arrows] = ['overview', 'task', 'arrows'].map(name => el('div', { class: 'agenda-' + name }));
+  const bar = el('section', { class: 'agenda', hidden: true }, overview, summary, task, arrows);
+  /** @type {Plan[]} */
+  let all = [];
+  let place = host.storage ? plans.recall() : null;
+
+  function current() {
+    const plan = all.find(plan => plan.id === place?.plan), index = place?.step ?? 0;
+    return plan?.steps[index] && classroom.role() !== 'student' ? { plan, index, step: plan.steps[index] } : null;
+  }
+
+  /** Fetches the plans in the page's language, and reports whether that worked. */
+  async function load() {
+    const { language } = host;
+    const [text, catalog] = await host.read([`lessons/${language}/plans.txt`, `lessons/${language}/catalog.txt`])
+      .catch(() => []);
+    if (text && language === host.language) all = plans.parse(parts(text), tasks.assignable(catalog), t('Quiz'));
+    show();
+    return Boolean(text);
+  }
+
+  /** @param {import('./class-plans.js').Place | null} next */
+  function setPlace(next) {
+    place = next;
+    if (host.storage) plans.remember(place);
+    show();
+  }
+
+  /** @param {Plan} plan @param {number} index */
+  function goTo(plan, index) {
+    if (!plan.steps[index]) return;
+    close();
+    classroom.closeQuestion();
+    setPlace({ plan: plan.id, step: index });
+    open(plan.steps[index]);
+  }
+
+  /** @param {number} steps */
+  function move(steps) {
+    const now = current();
+    if (now) goTo(now.plan, now.index + steps);
+  }
+
+  function stop() {
+    close();
+    setPlace(null);
+  }
+
+  /** @param {Step} step */
+  function open({ id, kind }) {
+    const { taking } = part('app').dataset;
+    if (kind === 'drill') {
+      host.perform('drills'); // Students who follow the teacher into a drill would see its hidden fault.
+    } else if (kind === 'quiz') {
+      if (taking) host.perform('lesson leave');
+      host.perform('drawer');
+    } else if (taking === id) {
+      host.perform('lesson again');
+    } else {
+      Storage(host).remember('lesson.' + id, ''); // A lesson that was rehearsed would open at its answer.
+      host.perform('take ' + id);
+    }
+  }
+
+  /** @param {Step} step */
+  const minutes = step => t('%d–%d min', step.from, step.to);
+  /** @param {Step} step */
+  const who = step => ({ students: t('On their own'), pairs: t('In pairs') })[step.who] ?? t('Together');
+  const quizHelp = () => t('Students: open Lessons, and scroll down to “Take the quiz”.');
+
+  /** @param {Step} step */
+  const showLink = step => dialog(step.title,
+    classroom.linkFor(host.home + (step.kind === 'quiz' ? '#lessons' : '#lesson/' + step.id)),
+    step.kind === 'quiz' && note(quizHelp()), foot(button(t('Done'), close, { ...main, autofocus: true })));
+
+  /**
+   * Returns what the teacher does in a step. A button can outlive its step, so it looks the step up when pressed.
+   * @param {Step} step
+   */
+  function taskOf(step) {
+    /** @param {string} label @param {(step: Step) => void} action */
+    const offer = (label, action) => button(label, () => action(current()?.step ?? step), main);
+    const teaching = classroom.role() === 'teacher';
+    if (step.who === 'together') {
+      if (part('app').dataset.taking !== step.id) return offer(t('Open the lesson'), open);
+      return teaching && classroom.canAsk() && offer(t('Ask this question'), classroom.ask);
+    }
+    if (!teaching) return offer(t('Show the link'), showLink);
+    if (step.kind === 'quiz') return el('span', { class: 'quiz-help' }, quizHelp());
+    return classroom.wasSent(step) ? el('span', null, '✓ ', t('Lesson sent'))
+      : offer(t('Send to the class'), classroom.send);
+  }
+
+  function show() {
+    const now = current();
+    bar.hidden = !now;
+    if (!now) return;
+    const { plan, index, step } = now, last = index + 1 === plan.steps.length;
+    const focused = bar.contains(document.activeElement);
+    bar.setAttribute('aria-label', t('Class plan'));
+    classroom.fill(overview, button(t('Plan · %d of %d', index + 1, plan.steps.length), pick,
+      { 'aria-haspopup': 'dialog' }));
+    const inLesson = part('app').dataset.taking === step.id; // It shows its own title.
+    classroom.fill(summary, el('b', null, inLesson ? plan.title : step.title), ' ',
+      el('span', null, minutes(step), ' · ', who(step)));
+    classroom.fill(task, taskOf(step));
+    classroom.fill(arrows, button(t('Previous'), () => move(-1), { 'aria-disabled': index === 0 && 'true' }),
+      last ? button(t('Finish'), stop) : button(t('Next'), () => move(1)));
+    if (focused && !bar.contains(document.activeElement)) overview.firstChild.focus();
+  }
+
+  /** @param {Plan} plan */
+  function outline(plan) {
+    const now = current(), following = now?.plan === plan;
+    const steps = plan.steps.map((step, i) => el('li', null, button([
+      el('span', null, minutes(step)), el('b', null, step.title), el('span', null, who(step)),
+      el('small', null, step.point),
+    ], step === now?.step ? close : () => goTo(plan, i), { 'aria-current': step === now?.step && 'step' })));
+    dialog(t('Class plans'),
+      el('div', { class: 'agenda-plans' }, all.map(other => button(other.title, () => outline(other),
+        { 'aria-pressed': String(other === plan), autofocus: other === plan }))),
+      note(plan.needs), el('ol', { class: 'agenda-steps' }, steps),
+      el('label', { class: 'check' }, el('input', { type: 'checkbox' }),
+        t('Show the points to make (they give away answers)')),
+      following ? foot(button(t('Done'), close, main), button(t('Leave the plan'), stop), classroom.projector(close))
+        : foot(button(t('Start this plan'), () => goTo(plan, 0), main), button(t('Cancel'), close)));
+  }
+
+  async function pick() {
+    if (all.length > 0 || await load()) return outline(current()?.plan ?? all[0]);
+    return dialog(t('Class plans'), el('p', { class: 'warn', role: 'alert' },
+      t('Couldn\'t load the class plans. Check your connection and try again.')), foot(button(t('Close'), close)));
+  }
+
+  /** Returns the lines for the teacher's private notes. */
+  function notes() {
+    const now = current(), next = now?.plan.steps[now.index + 1];
+    if (!now) return [];
+    return [`${minutes(now.step)} · ${now.step.title}`, t('Point to make: %s', now.step.point),
+      ...next ? [t('Up next: %s', next.title)] : []];
+  }
+
+  // A lesson's "Next lesson" button, which a clicker also presses, follows the plan instead of the main path.
+  part('drawer').addEventListener('click', event => {
+    const now = current(), target = /** @type {Element} */ (event.target);
+    if (!now || now.step.id !== part('app').dataset.taking || !now.plan.steps[now.index + 1] ||
+      !target.closest('[data-a^="take "]')) return;
+    event.stopPropagation();
+    move(1);
+  }, true);
+  host.root.addEventListener('etcdscope:language', () => (place || all.length > 0) && load());
+  part('bars').append(bar);
+  if (place) load();
+  return { show, pick, stop, notes };
+}
