@@ -15,10 +15,12 @@ func TestLessons(t *testing.T) {
 		t.Fatal(list, err)
 	}
 	t.Cleanup(func() { written(t, list) }) // when all have been taken
-	for _, l := range list {
+	results := make([]Result, len(list))
+	t.Cleanup(func() { writtenAnswers(t, list, results) })
+	for i, l := range list {
 		t.Run(l.ID, func(t *testing.T) {
 			t.Parallel()
-			l.Check()
+			results[i] = l.Check()
 			for _, fault := range l.Faults {
 				t.Error(fault)
 			}
