@@ -19,6 +19,7 @@ type Program struct {
 	Count   int    // so many are alike
 	Follows []Followed
 	Load    *actors.LoadCounts // of a load of requests; nil: it is none
+	Paused  bool
 }
 
 // Followed is how far a program has followed the objects of a resource.
@@ -28,7 +29,8 @@ type Followed struct {
 	Objects  int
 	Synced   bool // it has had all objects at least once
 
-	Before, Listed int64 // as in informer.Informer.Listed
+	Before, Listed int64  // as in informer.Informer.Listed
+	Namespace      string // "": all
 }
 
 // Programs returns what runs at a client against API servers, in the order in which it was started.
@@ -37,7 +39,7 @@ func (c *Console) Programs(h sim.Host) (list []Program) {
 		if p.client != h {
 			continue
 		}
-		v := Program{Number: p.number, Server: p.way.Server(), Count: 1}
+		v := Program{Number: p.number, Server: p.way.Server(), Count: 1, Paused: p.paused()}
 		switch x := p.does.(type) {
 		case *Informer:
 			v.Name, v.Count = "informer", max(x.Of().Clients, 1)
@@ -65,7 +67,8 @@ func (c *Console) Programs(h sim.Host) (list []Program) {
 
 func (p *Program) follow(i *informer.Informer) {
 	before, listed := i.Listed()
-	p.Follows = append(p.Follows, Followed{i.Of().Resource, i.Version(), i.Objects().Len(), i.Synced(), before, listed})
+	p.Follows = append(p.Follows, Followed{i.Of().Resource, i.Version(), i.Objects().Len(), i.Synced(), before, listed,
+		i.Of().Namespace})
 }
 
 // LastKubectl returns what the newest line at a client that has ended printed last, if that was a line of kubectl; nil:

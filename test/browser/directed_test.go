@@ -47,14 +47,14 @@ func TestDirectedLessonByMouse(t *testing.T) {
 	s.ClickText(".options button", "Less than 400 ms")
 	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
 	s.See(".where", "Step 1 of 3")
-	s.ClickText(primaryButton, "Do it for me")
+	s.Click("[data-spot=n1]")
 	s.See(".lesson .result", "Nothing has happened") // The animation ends by itself.
 	s.becomes("n1", "down")
 	s.Gone(`#machines [aria-label*="term 0"]`, "")
 	s.See("#scene .pointed", "")
 	s.ClickText(primaryButton, "Continue")
-	s.ClickText(primaryButton, "Run the clock")
-	s.ClickText(primaryButton, "Skip the animation")
+	s.Click("[data-spot=terminal]")
+	s.Click(".skip-animation")
 	s.See(".lesson .result", "n2 timed out first")
 	result := s.Text(".lesson .result")
 
@@ -64,7 +64,7 @@ func TestDirectedLessonByMouse(t *testing.T) {
 	s.See(".lesson .result", result)
 	s.becomes("n2", "leader")
 	s.ClickText(primaryButton, "Continue")
-	s.ClickText(primaryButton, "Do it for me")
+	s.ClickText(primaryButton, "Show me")
 	s.ClickText(primaryButton, "Check answer")
 	s.See(".lesson .outcome", "Not quite. The answer is: A second or two")
 	s.See(".lesson .real", "--election-timeout")
@@ -92,13 +92,18 @@ func TestDirectedLessonByKeyboard(t *testing.T) {
 	s.awaitCluster()
 	for step, last := range []string{"Continue", "Continue", "Check answer"} {
 		s.See(".where", fmt.Sprintf("Step %d of 3", step+1))
-		first := []string{"Do it for me", "Run the clock", "Do it for me"}[step]
-		for _, label := range []string{first, "Skip the animation", last} {
-			s.See(primaryButton, label)
-			s.Press("n")
-		}
+		s.See(primaryButton, "Show me")
+		s.Press("n")
+		s.See(".lesson .result", "")
+		s.See(primaryButton, last)
+		s.Press("n")
 	}
 	s.See(".lesson .outcome", "You predicted correctly")
+	s.Press("n")
+	s.See(".lesson .challenge", "power off")
+	s.See("[data-spot=n3]", "")
+	s.Press("n")
+	s.See(".attempt .solved", "Here is one way")
 	s.Press("n")
 	s.See(".lesson h2", "Which side of a network partition")
 	s.ClickText(".lesson button", "All lessons")

@@ -188,6 +188,11 @@ web/internal/action, web/internal/picture, web/internal/views/viewdef           
 web/internal/player < web/engine, web/internal/directed, web/figure, web/still
 core/lesson, core/sim, web/view, web/internal/views/registry < web/internal/directed
 web/internal/directed < web/engine
+core/fact < web/internal/directed
+core/script, core/sim, core/text < web/internal/cmdtext
+web/internal/cmdtext < web/view, web/internal/directed, web/internal/ui/lessons
+web/scene, web/internal/action, web/internal/picture < web/internal/board
+web/internal/board < web/internal/views/registry, web/internal/ui/lessons
 web/internal/ui/h < web/figure, web/poster
 web/internal/ui/options, web/internal/ui/patch, web/internal/ui/widget, core/text < web/figure
 # A figure runs a script and draws one view of it, in the worker or at build time.

@@ -88,7 +88,7 @@ func TestAChallengeSurvivesBadInputAndUndo(t *testing.T) {
 	if line := l.card().Directed.Recent[0]; !line.Failed || !strings.Contains(line.Output[0], "already running") {
 		t.Errorf("a refused command shows as %+v", line)
 	}
-	if !l.tries(typedMove("put replicas 5")).Failed || l.tries(typedMove("undo")).Failed {
+	if !l.tries(typedMove("put image v2")).Failed || l.tries(typedMove("undo")).Failed {
 		t.Error("undo does not take back a fatal move")
 	}
 	l.says("back", 0)

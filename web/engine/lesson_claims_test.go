@@ -130,3 +130,22 @@ func TestNoExampleValueIsAColor(t *testing.T) {
 		}
 	}
 }
+
+func TestPicturesDoNotContradictTheirSteps(t *testing.T) {
+	for _, c := range []struct {
+		id   string
+		page int
+		want string
+	}{
+		{"S1", 8, `image=v1.*image=v1.*image=v1`}, // in every log, though newer entries follow
+		{"D9", 4, `waiting….*Resume n1.*→ v2`},
+		{"T14", 2, `configmaps · paused`},
+		{"T15", 2, `pods in quiet.*up to date`}, // Changes in other namespaces are not events that it has missed.
+		{"F12", 2, `get pods \| Unable to connect`},
+	} {
+		all := labels(at(t, c.id, c.page).picture(scene.Size{W: 390, H: 560}), func(*scene.Shape) bool { return true })
+		if !regexp.MustCompile(c.want).MatchString(all) {
+			t.Errorf("%s, page %d: %s", c.id, c.page, all)
+		}
+	}
+}

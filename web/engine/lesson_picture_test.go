@@ -57,7 +57,7 @@ func TestADeposedLeaderIsDrawnTruly(t *testing.T) {
 		t.Fatal(err)
 	}
 	shapes := registry.Draw(m, f, scene.Size{W: 1370, H: 980}, nil).Shapes
-	if drawn := fmt.Sprint(shapes); !strings.Contains(drawn, "steps down") || strings.Contains(drawn, "…") {
+	if drawn := fmt.Sprint(shapes); !strings.Contains(drawn, "thinks it leads") || strings.Contains(drawn, "…") {
 		t.Errorf("the leader's note is missing or cut off: %q", f.Members[0].Note.Brief)
 	}
 	line := shapes[slices.IndexFunc(shapes, func(s scene.Shape) bool { return s.ID == "commit line" })]

@@ -55,14 +55,23 @@ func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
 		}
 		since = until
 	}
-	for _, g := range t.Performance.Given {
-		if g.At <= now {
-			wait(g.At)
-			lines = append(lines, t.transcript(g))
+	late := slices.Clip(t.Earlier) // Their answers come after the commands that were given in the meantime.
+	for i, g := range t.Performance.Given {
+		if g.At > now {
+			break
 		}
+		wait(g.At)
+		line := t.transcript(g)
+		if rest := t.Performance.Given[i+1:]; len(rest) > 0 && line.Output != nil &&
+			len(t.Performance.Output(lesson.Given{ID: g.ID, Printed: rest[0].Printed})) == len(line.Output) {
+			line.Output, line.Waiting, late = nil, !line.Event, append(late, g)
+		}
+		lines = append(lines, line)
 	}
-	wait(now)
-	for _, g := range t.Earlier {
+	if wait(now); lines == nil {
+		lines = append(lines, cmdtext.Wait(max(now-t.Since, 0)))
+	}
+	for _, g := range late {
 		g.Printed = t.Printed
 		if line := t.transcript(g); line.Output != nil && g.Refused == "" {
 			line.Earlier = true

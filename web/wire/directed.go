@@ -23,7 +23,7 @@ type Transcript struct {
 	Event           bool   // only the simulator has this command
 	Client          string
 	Waiting, Failed bool
-	Earlier         bool // it was given in an earlier step
+	Earlier         bool // other commands have been given before its answer came
 }
 
 // Meter is a number from the run, and what it was before the last step.

@@ -4,6 +4,7 @@ package board
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -29,7 +30,7 @@ func Draw(view func(*picture.Canvas), options []string, f *wire.Frame, size scen
 		return metersHeight(d.Meters, box.W) + layOutTerminal(f, d, box.W).height()
 	}
 	c := picture.Draw(view, f, picture.Room{Size: size, Figure: &picture.Figure{Options: options, Since: f.Lesson.Since,
-		Draggable: offered(d, Handle) != nil, Foot: foot}}, previous)
+		Draggable: offered(d, Handle) != nil, Wider: wider(f, options), Foot: foot}}, previous)
 	words := Mentioned(f.Card)
 	c.Shapes = dim(c.Shapes, f.Lesson.Point, words)
 	box := column(c.Size.W)
@@ -40,6 +41,17 @@ func Draw(view func(*picture.Canvas), options []string, f *wire.Frame, size scen
 	mention(c, words)
 	offer(c, d)
 	return &c.Picture
+}
+
+// wider returns the room for a view's extra column, if it has one.
+func wider(f *wire.Frame, options []string) float64 {
+	switch {
+	case slices.Contains(options, "summary"), slices.Contains(options, "trend"), f.View == "cluster" && len(f.Servers) > 0:
+		return 200
+	case f.View == "watches":
+		return 60
+	}
+	return 0
 }
 
 // column returns the left edge and the width of what is below the view.

@@ -16,7 +16,7 @@ func metersHeight(meters []wire.Meter, width float64) float64 {
 	if inline(meters, width) {
 		return 34 + gap
 	}
-	return float64(labelLines(meters, width))*picture.Small.LineHeight() + 40 + gap
+	return float64(labelLines(meters, width))*picture.Small.LineHeight() + 37 + gap
 }
 
 // inline reports whether the only meter has room for its label beside its value.
@@ -48,13 +48,16 @@ func drawMeters(c *picture.Canvas, meters []wire.Meter, box scene.Rect) {
 				before = m.Before + " → "
 			}
 		}
+		if style.Width(value) > tile.W-8 {
+			style = style.Sized(12.5)
+		}
 		value = style.Fit(value, tile.W-8)
 		x, y := tile.X+(tile.W-old.Width(before)-style.Width(value))/2, tile.Y+tile.H-18
 		if inline(meters, box.W) {
 			x += picture.Note.Width(m.Label)/2 + 6
 			c.Write(x-12, y+1, m.Label+":", picture.Note.Right())
 		} else {
-			c.Paragraph(tile.X+tile.W/2, tile.Y+6, tile.W-12, m.Label, picture.Small.Centered())
+			c.Paragraph(tile.X+tile.W/2, tile.Y+4, tile.W-12, m.Label, picture.Small.Centered())
 		}
 		c.Write(x, y+1, before, old)
 		c.Write(x+old.Width(before), y, value, style)

@@ -62,15 +62,15 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		if line.Event {
 			t.add(line.Shown, picture.Body, 2)
 		} else {
-			prompt := "$"
+			prompt, style, most := "$", code, outputMost
 			if len(f.Clients) > 1 {
 				prompt = line.Client + " $"
 			}
 			if line.Earlier {
-				prompt = tr.T("earlier:") + " " + prompt
+				prompt, style, most = tr.T("Answer to")+" "+prompt, code.In(picture.Muted), 1
 			}
 			t.add(prompt, code.In(picture.Muted), 1)
-			t.add(line.Shown, code, outputMost)
+			t.add(line.Shown, style, most)
 		}
 		t.answer(&line)
 		joins = line.Event && line.Output == nil

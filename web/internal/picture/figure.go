@@ -14,6 +14,7 @@ type Figure struct {
 	Options   []string // the words after the view's name
 	Draggable bool     // the reader may move the handle
 	Since     int64    // when the commands that the figure is about began, in µs
+	Wider     float64  // how much more width than usual it needs before it is magnified
 
 	// Foot returns the height that the host keeps for itself at the bottom, at a width. It may be nil.
 	Foot func(width float64) float64

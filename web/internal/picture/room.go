@@ -52,10 +52,7 @@ func drawFigure(view func(*Canvas), f *wire.Frame, room Room, previous *Picture)
 		f = &still
 	}
 	const leastHeight, leastScale, mostScale = 330, 0.7, 3
-	leastWidth := NarrowFigure + 20.0
-	if f.View == "cluster" && len(f.Servers) > 0 { // They are a third column.
-		leastWidth += 200
-	}
+	leastWidth := NarrowFigure + 20 + room.Figure.Wider
 	size, scale := room.Size, 1.0
 	if size.H == 0 {
 		return NewFigure(f, size, previous, *room.Figure).fill(view)

@@ -44,6 +44,8 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 		paint, note = picture.Paint{Fill: picture.Panel, Stroke: picture.Bad, Dashed: true}, note.In(picture.Bad)
 		if state = tr.T("never committed"); note.Width(state) > box.W-6 {
 			state = tr.T("conflicts")
+		} else if c.Fits() && cell.Term != m.termAt(index) { // The band above it names another term.
+			state = note.Fit(tr.T("term %d, lost", cell.Term), box.W-4)
 		}
 	} else if cell.State == Committed && slices.Contains(m.Rejected, index) {
 		if state, note = tr.T("rejected"), note.In(picture.Bad); box.H < 34 {

@@ -7,23 +7,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 const clockHeight = 100.0
-
-// noteTimers says when each follower will time out, while there is no leader to reset its timer.
-func noteTimers(c *picture.Canvas) {
-	f := *c.Frame
-	f.Members, c.Frame = slices.Clone(f.Members), &f
-	for i := range f.Members {
-		if m := &f.Members[i]; inspect.Leader(&f) == nil && m.Role == wire.RoleFollower && m.Timer.Timeout > 0 {
-			m.Note.Brief = tr.T("times out in %s", text.Span(max(m.Timer.Timeout-m.Timer.Elapsed, 0)))
-		}
-	}
-}
 
 // drawClock draws who has led on a time axis whose zero is the moment when the cluster last lost its leader.
 func drawClock(c *picture.Canvas, box scene.Rect) {

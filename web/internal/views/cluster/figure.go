@@ -1,6 +1,9 @@
 package cluster
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
@@ -12,6 +15,9 @@ func (m *Model) Configure(option string) bool {
 }
 
 func (m *Model) drawFigure(c *picture.Canvas) {
+	if c.Fits() || c.Has("clock") {
+		m.annotate(c)
+	}
 	rows := float64(len(c.Frame.Members))
 	network := scene.Rect{W: c.Size.W, H: 250 + 14*rows}
 	if len(c.Frame.Servers) > 0 {
@@ -24,7 +30,6 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		log.H = c.Stretch(log.H, logMargins+rows*84, 1, 0)
 	case c.Has("clock"):
 		network.H = c.Stretch(network.H, 520, 1, clockHeight-2*c.Area.Y)
-		noteTimers(c)
 		m.drawNetwork(c, network)
 		drawClock(c, picture.Below(c.Area, network.H))
 		c.Size.H = network.H + clockHeight
@@ -54,7 +59,24 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	c.Reach(bottom)
 	if c.Has("acks") {
 		c.Reach(log.Y + log.H - 6)
+	} else if c.Fits() && !c.Has("log") && !c.IsNarrow() {
+		m.drawMajority(c, log.Y+log.H-8)
+		c.Reach(log.Y + log.H)
 	} else {
 		c.Reach(log.Y + log.H - 30)
 	}
+}
+
+// lastWrite returns the position of the newest entry for the key in question, which a lesson keeps in sight. Without
+// one, it returns the number of entries.
+func (m *Model) lastWrite() int {
+	for i := range slices.Backward(m.Rows[0].Cells) {
+		for k := range m.Rows {
+			if cell := m.Rows[k].Cells[i]; cell.Term > 0 &&
+				strings.HasPrefix(m.Labels[cell.Label].Head+m.Labels[cell.Label].Tail, m.Key+"=") {
+				return i
+			}
+		}
+	}
+	return len(m.Rows[0].Cells)
 }

@@ -82,6 +82,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 			c.BeginAt("log cut "+side[0], box.X, bottom)
 			c.Line(box.X, bottom+sideGap/2, box.X+box.W, bottom+sideGap/2, picture.Paint{Stroke: picture.Bad, Width: 2,
 				Dashed: true})
+			c.Shapes[len(c.Shapes)-1].Layer = scene.LayerCut // above the shaded column
 			bottom += sideGap
 		}
 		for _, name := range side {
@@ -106,6 +107,9 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	g.skip = max(len(m.Rows[0].Cells)-g.columns, 0)
 	if at := int(m.Count.Entry) - int(m.First); m.Count.Entry > m.Commit && at >= 0 {
 		g.skip = min(g.skip, max(at-1, 0)) // the entry that holds up all later ones stays in sight
+	}
+	if c.Fits() && m.Count.Entry <= m.Commit {
+		g.skip = min(g.skip, m.lastWrite())
 	}
 
 	m.drawColumns(c, &g, corner, bottom)

@@ -45,6 +45,7 @@ type Row struct {
 	Doomed   int    // how many of its entries conflict with committed ones
 	Holding  scene.Holding
 	SlowDisk bool
+	Starting bool // it serves no clients yet
 	Cells    []Cell
 	Applied  readings.Label // the last change to its keys
 	Revision int64          // 0: the member is down
@@ -116,6 +117,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for i, from := range log.Rows {
 		member := w.Members()[i]
 		row := Row{Name: from.Name, Role: from.Role, Holding: held[i], SlowDisk: readings.DiskTrouble(w, member) != ""}
+		row.Starting = member.Up() && !member.Serving()
 		row.Last, row.Doomed = logEnd(w, member)
 		if from.Stale && row.Role == wire.RoleLeader {
 			row.Role = wire.RoleFollower

@@ -100,13 +100,18 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		tr.T("Compaction frees the pages that hold history. Only defragmentation shrinks the file."))
 	box = m.drawGauge(c, box)
 	perRow, parts := 5, m.parts()
-	if box.W < 600 {
+	if box.W < 600 && (!c.Fits() || box.W < 560) {
 		perRow = 3
 	}
 	legend := float64((len(parts)+perRow-1)/perRow) * 46
 	height := box.H - legend - 30
 	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
 	columns, rows := int(box.W/step), max(int(height/step), 2)
+	if c.Fits() { // A square stands for as many bytes in every step of a lesson, whatever room is left.
+		if columns, rows = 40, 7; height > box.W/3 {
+			columns, rows = 28, 10
+		}
+	}
 	step = min(box.W/float64(columns), height/float64(rows))
 	cell := float64(m.scale()) / float64(columns*rows)
 
@@ -122,7 +127,7 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		}
 		var squares [][]scene.Point
 		for ; filled < end; filled++ {
-			x, y, side := box.X+float64(filled%columns)*step+1, box.Y+float64(filled/columns)*step+1, step-5
+			x, y, side := box.X+float64(filled%columns)*step+1, box.Y+float64(filled/columns)*step+1, max(step-5, 0.64*step)
 			if i == len(parts)-1 { // not part of the file
 				x, y, side = x+side/3, y+side/3, side/3
 			}

@@ -55,7 +55,11 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	if c.Figure != nil {
 		after, least = after*float64(min(len(m.Watchers), 1)), least-10
 	}
-	g.left = box.X + min(gutter, 0.27*box.W)
+	share := 0.27
+	if c.Fits() {
+		after, share = after/2, 0.38
+	}
+	g.left = box.X + min(gutter, share*box.W)
 	room := box.X + box.W - after - g.left
 	fit := max(int(room/least), 2)
 	g.columns = m.Columns

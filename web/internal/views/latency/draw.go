@@ -44,6 +44,10 @@ func (m *Model) drawSummary(c *picture.Canvas, box scene.Rect, height float64) {
 	if c.Size.W < 620 {
 		left, right = box, box
 		left.H, right.Y, right.H = summaryHeight, box.Y+summaryHeight+16, summaryHeight+20
+		if c.Fits() {
+			left.H = c.Stretch(125, 240, 1, right.H+16)
+			right.Y = box.Y + left.H + 16
+		}
 	}
 	m.drawHistogram(c, left)
 	if m.Slowest != "" {

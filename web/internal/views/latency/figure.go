@@ -20,13 +20,7 @@ func (m *Model) Configure(option string) bool {
 
 func (m *Model) drawFigure(c *picture.Canvas) {
 	if c.Has("summary") && m.Count > 1 {
-		height := 180.0
-		if c.Fits() && c.IsNarrow() { // The charts are stacked.
-			height = c.Stretch(120, 200, 2, 140)
-		} else {
-			height = c.Stretch(height, 300, 1, 140)
-		}
-		m.drawSummary(c, c.Area, height)
+		m.drawSummary(c, c.Area, c.Stretch(180, 400, 1, 40))
 		m.describe(c)
 		return
 	}

@@ -144,7 +144,11 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 	c.WriteIn(middle, box.Y+96, box.W, m.margin(), picture.Body.In(picture.Muted).Centered())
 	missing := slices.DeleteFunc(slices.Clone(m.Voters),
 		func(name string) bool { return slices.Contains(m.Connected, name) })
-	for i, name := range slices.Concat(m.fastestFirst(), missing) {
+	order := m.fastestFirst()
+	if c.Fits() { // The blocks are about as wide as the members above them.
+		order = m.Connected
+	}
+	for i, name := range slices.Concat(order, missing) {
 		paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Bad, Dashed: true}, picture.Bad
 		if i < len(m.Connected) {
 			paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel

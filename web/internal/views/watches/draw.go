@@ -53,6 +53,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 
 	ticks := h.axis.Ticks(picture.Small.Width(text.Decimal(m.Revision)) + 44)
+	ticks = slices.DeleteFunc(ticks, func(revision int64) bool { return revision > m.Revision })
 	c.Begin("axis")
 	c.TickLabels(h.axis, box.Y+8, ticks, text.Decimal)
 	if !h.stacked {
@@ -143,7 +144,11 @@ func (m *Model) drawHistory(h *chart) {
 		}
 	}
 	h.BeginAt("etcd", 0, h.y)
-	y, thickness := h.row(0, "etcd", tr.N(watches, "feeds %s watch", "feeds %s watches", text.Grouped(int64(watches))))
+	feeds := tr.N(watches, "feeds %s watch", "feeds %s watches", text.Grouped(int64(watches)))
+	if len(m.Caches) == 1 && len(m.Direct) == 0 { // The watches for other resources are not drawn.
+		feeds = tr.T("feeds 1 watch for %s", m.Caches[0].Resource)
+	}
+	y, thickness := h.row(0, "etcd", feeds)
 	edge := min(h.axis.At(m.Compacted), h.axis.End-6)
 	gone := scene.Rect{X: h.axis.Start, Y: y - thickness/2, W: edge - h.axis.Start - 2, H: thickness}
 	kept := scene.Rect{X: edge, Y: gone.Y, W: h.axis.End - edge, H: thickness}
@@ -213,7 +218,9 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		h.Write(min(x, h.box.X+h.box.W-20), y+26, tr.T("at %d", w.Seen), picture.Small.Centered().Haloed())
 	}
 	if w.Gone {
-		color, status = picture.Bad, ifGone
+		if color, status = picture.Bad, ifGone; w.Link == inspect.Offline && h.Fits() { // It has received no error.
+			status = tr.T("too far behind to resume")
+		}
 	} else if w.Link == inspect.Canceled {
 		color = picture.Bad
 	}
@@ -249,7 +256,7 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		h.Write(left, y-17, status, style.Haloed())
 	}
 	if h.Fits() && w.Count > 1 && h.height >= 70 {
-		h.crowd(w.Count, y+14)
+		h.crowd(w.Count, x, y+15)
 	}
 	h.BeginAt("cursor "+w.ID, x, y)
 	h.Circle(x, y, 9, picture.Paint{Fill: color, Stroke: picture.Ground, Width: 2})
@@ -257,11 +264,11 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 }
 
 // crowd draws a dot for each of the watchers that share a row, unless there are too many to count.
-func (h *chart) crowd(count int, top float64) {
-	const perRow, most = 34, 102
-	pitch := (h.axis.End - h.axis.Start - 36) / perRow
+func (h *chart) crowd(count int, x, top float64) {
+	const perRow, most, pitch = 20, 100, 5.5
+	left := min(x-8, h.box.X+h.box.W-perRow*pitch)
 	for i := 0; i < count && count <= most; i++ {
-		h.Circle(h.axis.Start+12+float64(i%perRow)*pitch, top+float64(i/perRow)*7, 2.5, picture.Paint{Fill: picture.Watch})
+		h.Circle(left+float64(i%perRow)*pitch, top+float64(i/perRow)*pitch, 2, picture.Paint{Fill: picture.Watch})
 	}
 }
 

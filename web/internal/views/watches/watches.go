@@ -170,7 +170,13 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 				if own := w.Console().LinkOf(uint64(p.Number)<<32, nil); own != console.LinkOK {
 					x.Link, x.Menu.Reconnect = x.Link.With(own), "controller mend --client "+x.Client
 				}
-				if serving == nil {
+				if p.Paused {
+					x.Link = max(x.Link, inspect.Paused)
+				}
+				if f.Namespace != "" {
+					x.Subject = tr.T("%s in %s", v.Resource, f.Namespace)
+					x.CountMissing(store, func(key string) bool { return strings.HasPrefix(key, resource.Prefix()+f.Namespace+"/") })
+				} else if serving == nil {
 					x.CountMissing(store, prefixed(resource))
 				}
 				v.Watchers = append(v.Watchers, x)

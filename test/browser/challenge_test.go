@@ -1,0 +1,74 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// resume opens a lesson where a learner has left it.
+func resume(t *testing.T, id string, page int, setting drive.Setting) scope {
+	t.Helper()
+	s := open(t, "", setting)
+	drive.Eval[string](s.Page, fmt.Sprintf(`localStorage['etcdscope.lesson.%s'] = '%d 0'`, id, page))
+	s.wants("take " + id)
+	s.See("#app[data-directed=true] .where", "")
+	s.Gone(".opening", "")
+	return s
+}
+
+func TestAChallengeByTouch(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "F2", 8, drive.Setting{Phone: true})
+	choose := func(spot, item, verdict string) {
+		t.Helper()
+		s.Settle()
+		s.Tap("[data-spot="+spot+"]", "")
+		s.Tap("#menu button", item)
+		s.See("#app", verdict)
+	}
+	choose("n2", "Crash n2", "Press Reset")
+	s.Tap(".lesson-foot button", "Reset")
+	s.becomes("n2", "leader")
+	s.Tap(".lesson-foot button", "Hint")
+	s.See(".hints", "follower first")
+	choose("n3", "move-leader", "Commands and output")
+	choose("n2", "Crash n2", "Solved")
+}
+
+func TestAChallengeWithASlider(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "D12", 8, drive.Setting{})
+	s.See("#scene", "disconnected")
+	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=away]').focus(), true)")
+	s.Press(kb.End)
+	s.See(".attempt", "would fail")
+	s.Press(kb.ArrowLeft)
+	s.See(".ef-slider b", "120 s")
+	s.Press(kb.ArrowLeft)
+	s.See(".attempt .solved", "Solved")
+}
+
+func TestAStepByDraggingTheHandle(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "C2", 1, drive.Setting{})
+	s.Settle()
+	s.Drag(s.At(".handle", ""), s.shape("revision 4"))
+	s.See(".lesson .result", "is gone")
+}
+
+func TestTheTextAndThePicturePointAtEachOther(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "D4", 2, drive.Setting{})
+	s.See(".lesson .named", "v1")
+	s.Wait("v1 to have the color of its tag", `getComputedStyle([...document.querySelectorAll('.named')].pop())
+		.backgroundColor === getComputedStyle(document.querySelector('#scene [data-id=n1] rect')).fill`)
+	s.ClickText(".lesson .named", "v1")
+	s.See("#scene .mention[data-lit]", "")
+	s.Settle()
+	s.ClickAt(s.shape("n1"))
+	s.See(".named[data-lit]", "n1")
+}

@@ -1,0 +1,23 @@
+package cmdtext
+
+import "testing"
+
+func TestCommandsAreShownAsOnARealCluster(t *testing.T) {
+	for written, want := range map[string]string{
+		"put image v2 --client c2 --endpoint n2": "c2 $ etcdctl put image v2 --endpoints n2:2379",
+		"etcdctl get image --rev 3":              "c1 $ etcdctl get image --rev 3",
+		"kubectl --client=c2 get pods":           "c2 $ kubectl get pods",
+		"member remove n4":                       "c1 $ etcdctl member remove ‹ID of n4›",
+		"put report --size 1258291":              "c1 $ etcdctl put report ‹1.2 MiB of data›",
+		"split n1,c1 | n2,n3":                    "Cut off n1, c1 from n2, n3",
+		"load --clients 10 --client c2":          "Keep 10 clients writing",
+	} {
+		line := Describe(written)
+		if !line.Event {
+			line.Shown = line.Client + " $ " + line.Shown
+		}
+		if line.Shown != want {
+			t.Errorf("%q is shown as %q", written, line.Shown)
+		}
+	}
+}

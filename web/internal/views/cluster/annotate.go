@@ -1,0 +1,56 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// annotate rewords the members' notes for a lesson, which has no caption to say why they behave as they do.
+func (m *Model) annotate(c *picture.Canvas) {
+	f := *c.Frame
+	f.Members, f.Clients, c.Frame = slices.Clone(f.Members), slices.Clone(f.Clients), &f
+	leader := inspect.Leader(&f)
+	for i := range f.Members {
+		switch x := &f.Members[i]; {
+		case !x.Up:
+		case x.Believes:
+			x.Note.Brief = tr.T("thinks it leads")
+		case x.Paused:
+		case m.Rows[i].Starting && len(f.Groups) > 0:
+			x.Note = wire.Note{Brief: tr.T("stuck starting up"), Tone: wire.Bad}
+		case x.Role == wire.RolePreCandidate && len(f.Groups) > 0:
+			x.Note.Brief = tr.T("has no leader")
+		case !c.Has("clock") || x.Role != wire.RoleFollower:
+		case leader == nil && x.Timer.Timeout > 0:
+			x.Note.Brief = tr.T("times out in %s", text.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0)))
+		case leader != nil && x.Vote == leader.Name && x.Term == leader.Term:
+			x.Note.Brief = tr.T("voted for %s", x.Vote)
+		}
+		for k := range f.Clients {
+			if x, held := &f.Clients[k], m.Rows[i].Holding; held.Stale && x.Endpoint == m.Rows[i].Name &&
+				strings.HasPrefix(x.Note, held.Value+",") {
+				x.Tone = wire.Warn // It has read the stale value.
+			}
+		}
+	}
+}
+
+// drawMajority says whether the members that are up are enough. A partition has labels of its own.
+func (m *Model) drawMajority(c *picture.Canvas, y float64) {
+	up := len(m.Running)
+	if up == m.Voters || len(c.Frame.Groups) > 0 {
+		return
+	}
+	label, color := tr.T("%d of %d are up: a majority", up, m.Voters), picture.Good
+	if up < inspect.Quorum(m.Voters) {
+		label, color = tr.T("%d of %d: no quorum", up, m.Voters), picture.Bad
+	}
+	c.Begin("majority")
+	c.Write(c.Size.W/2, y, label, picture.Strong.In(color).Centered())
+}
