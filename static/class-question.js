@@ -28,7 +28,9 @@ export function shownIn(drawer) {
   const [question] = texts('.question'), options = texts('.options button > span:first-of-type');
   if (drawer.hidden || !question || options.length < 2) return null;
   const text = [...texts('.observe'), question].join('\n');
-  return { text: new Blob([text]).size > questionBytesMax ? question : text, options, right: -1 };
+  // A drill's cause depends on its variation, so its card has the answer.
+  const right = Number(drawer.querySelector('[data-right]')?.getAttribute('data-right') ?? -1);
+  return { text: new Blob([text]).size > questionBytesMax ? question : text, options, right };
 }
 
 /** @param {Question} question */
@@ -45,6 +47,7 @@ export function split({ text }) {
  * @returns {Promise<Question>}
  */
 export async function withAnswer(host, id, question) {
+  if (question.right >= 0) return question;
   const [answers, prose] = await host.read(['lessons/quiz/answers.txt', `lessons/${host.language}/${id}.txt`])
     .catch(() => ['', '']);
   const letter = answers.split(/\r?\n/).find(line => line.startsWith(id + ' '))?.split(' ')[1];

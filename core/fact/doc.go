@@ -4,5 +4,5 @@
 //	if value, ok := fact.Of(w, script.Fact{Name: "value", Key: "a"}); ok { … }
 //
 // The names of the facts are core/script's. fact.go has those of etcd, kubernetes.go those of API servers and their
-// clients, metrics.go finds a figure by its name in Prometheus.
+// clients, metrics.go finds a figure by its name in Prometheus. ledger.go notices when an acknowledged write is lost.
 package fact

@@ -242,10 +242,9 @@ func TestAxeOfLessons(t *testing.T) {
 
 func (s scope) judgeDrill(id string) {
 	s.wants("take " + id)
-	s.See("#app[data-on-call=true] .alert", "")
+	s.See("#app[data-on-call=true][data-drill=working] .alert", "")
 	s.wants("lesson hint")
-	s.ClickText(".lesson summary", "")
-	s.judged(id+" on call", "main")
+	s.judged(id+" on call", "#page")
 	s.wants("lesson show")
 	s.See(".lesson .moves", "")
 	s.judged(id+" in its debrief", "main")

@@ -117,3 +117,17 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 	student.See(".assignment", secondPlanned)
 	teacher.See(".agenda", "Lesson sent")
 }
+
+func TestAPollKnowsTheCauseOfThisVariation(t *testing.T) {
+	t.Parallel()
+	teacher, _ := openClass(t)
+	teacher.wants("take O4")
+	teacher.See(".lesson .options", "")
+	teacher.ClickText(".class button", "Ask a question")
+	teacher.See("dialog[open]", "The lesson knows the correct answer")
+	teacher.Press(kb.Enter)
+	teacher.ClickText(".class button", "Show the answers")
+	teacher.wants("lesson show")
+	teacher.Wait("the poll to agree with the debrief", `document.querySelector('.class :has(> .right)')?.textContent
+		.includes(document.querySelector('.outcome')?.textContent.split('is: ')[1])`)
+}

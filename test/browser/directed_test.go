@@ -145,7 +145,7 @@ func TestDrill(t *testing.T) {
 	s.See("#app[data-on-call=true] .alert", "above 60% of its quota")
 	revealing := []string{"#app[data-view=cluster]", "#timeline", "[data-a='menu health']", "#tabs"}
 	for _, view := range []string{"metrics", "logs"} {
-		s.Click(".lesson [data-a='lesson " + view + "']")
+		s.Click("[data-a='pane " + view + "']")
 		s.See("#app[data-view="+view+"]", "")
 		s.wants("panel cluster")
 		s.Settle()

@@ -11,6 +11,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+var drillIDs = strings.Fields("O1 O2 O3 O4 O5 O6 O7 O8 O9")
+
 func onCallIn(t *testing.T, id string, seed uint64) *learner {
 	t.Helper()
 	asked := lessonIn(t, builtIn, id)
@@ -70,7 +72,7 @@ func (l *learner) moves() (fault, yours []string) {
 
 func TestDrillHidesItsFault(t *testing.T) {
 	l := onCallIn(t, "O1", 1)
-	l.types("put /config/color red")
+	l.types("put /app/version v2")
 	for _, c := range []struct{ asked, want string }{
 		{"metrics", "metrics"}, {"logs", "logs"}, {logPanel, "logs"}, {"disk", "logs"},
 	} {
@@ -123,33 +125,20 @@ func TestDrillNeedsTheRightCause(t *testing.T) {
 
 func TestResumedDrillKeepsItsSeed(t *testing.T) {
 	l := onCallIn(t, "O1", 7)
-	l.types("put /config/color red")
+	l.types("put /app/version v2")
 	asked := lessonIn(t, builtIn, "O1")
 	asked.Seed, asked.Run = 8, l.kept
 	back := takes(t, asked)
 	given := back.engine.run.World().Commanded()
 	if seed, last := back.drill().Fill("$seed"), given[len(given)-1].Command.String(); seed != "7" ||
-		!strings.Contains(last, "/config/color") || !back.tick(0).Frame.Lesson.OnCall {
+		!strings.Contains(last, "/app/version") || !back.tick(0).Frame.Lesson.OnCall {
 		t.Errorf("the resumed drill has seed %s, and its last command is %q", seed, last)
-	}
-}
-
-// TestDrillNoticesLostWrites restores a cluster that has lost its quorum from the old backup, and from the survivor.
-func TestDrillNoticesLostWrites(t *testing.T) {
-	for file, want := range map[string][]bool{"backup.db": {true, false}, "rescue.db": {true, true}} {
-		l := onCallIn(t, "O5", 1)
-		d := l.drill()
-		l.types(d.Fill("etcdctl snapshot save rescue.db --endpoints=$left:2379"), d.Fill("crash $left"),
-			"etcdutl snapshot restore "+file, "restart n1", "restart n2", "restart n3")
-		if passed := l.handsBack(d.Cause); !slices.Equal(passed, want) {
-			t.Errorf("after restoring %s, the checks are %v, want %v", file, passed, want)
-		}
 	}
 }
 
 // TestDebriefListsEachFault gives up on each drill.
 func TestDebriefListsEachFault(t *testing.T) {
-	for _, id := range strings.Fields("O1 O2 O3 O4 O5 O6 O7 O8 O9") {
+	for _, id := range drillIDs {
 		l := onCallIn(t, id, 1)
 		state := l.says("show", 0)
 		fault, yours := l.moves()
@@ -159,4 +148,117 @@ func TestDebriefListsEachFault(t *testing.T) {
 			t.Errorf("%s lists the fault %q and the user's commands %q: %+v", id, fault, yours, l.card())
 		}
 	}
+}
+
+// TestDrillsVaryInMoreThanTheirLeader demands that knowing the leader never tells you the repair.
+func TestDrillsVaryInMoreThanTheirLeader(t *testing.T) {
+	for _, id := range drillIDs {
+		for _, leader := range []string{"n1", "n2", "n3"} {
+			repairs := map[string]bool{}
+			for _, d := range variations(t, id) {
+				if d.Fill("$lead") == leader {
+					repairs[strings.Join(d.Repair.Commands, "; ")] = true
+				}
+			}
+			if len(repairs) < 2 {
+				t.Errorf("%s, with %s as the leader, has only these repairs: %v", id, leader, repairs)
+			}
+		}
+	}
+}
+
+func TestStartingOverChangesTheFault(t *testing.T) {
+	l := onCallIn(t, "O2", 1)
+	for range 12 {
+		was := l.drill().Fault.Commands
+		l.arrives(wire.Action{Kind: wire.InLesson, Verb: wire.LessonRestart})
+		if slices.Equal(l.drill().Fault.Commands, was) {
+			t.Fatalf("the fault is %q again", was)
+		}
+	}
+}
+
+func TestOpeningDrillShowsProgressAndNoFault(t *testing.T) {
+	p := newPlayer(t)
+	p.look = 10 * time.Millisecond
+	var shown []int
+	f := p.tick(0, wire.Action{Kind: wire.Learn, Lesson: lessonIn(t, builtIn, "O5")}).Frame
+	for ; f.Playback.Opening; f = p.tick(time.Millisecond).Frame {
+		if !f.Lesson.OnCall || f.Card == nil || f.Card.Observe == "" || !f.Card.Drill.Opening {
+			t.Fatalf("while the drill opens, it is %+v with the card %+v", f.Lesson, f.Card)
+		}
+		shown = append(shown, f.Card.Drill.Percent)
+	}
+	if shown = slices.Compact(shown); len(shown) < 3 || !slices.IsSorted(shown) || f.Card.Drill.Opening {
+		t.Errorf("the progress was %v, and the drill is %+v", shown, f.Card.Drill)
+	}
+}
+
+// TestEffortSurvivesAReload fails the checks once. That costs their 38 seconds, but their commands are not the user's.
+func TestEffortSurvivesAReload(t *testing.T) {
+	l := onCallIn(t, "O3", 7)
+	l.types("etcdctl alarm list")
+	l.handsBack(0)
+	l.types("etcdctl defrag --cluster")
+	l.says("hint", 0) // Any action saves the run.
+	asked := lessonIn(t, builtIn, "O3")
+	asked.Run = l.kept
+	for i, l := range []*learner{l, takes(t, asked)} {
+		l.handsBack(0)
+		l.do("get /config/image")
+		if d := l.card().Drill; d.Seed != 7 || d.Effort != (wire.Effort{Seconds: 3 + 38 + 3, Commands: 2}) {
+			t.Errorf("after %d reloads, the drill is %+v", i, d)
+		}
+	}
+}
+
+func TestGivingUpSurvivesAReload(t *testing.T) {
+	l := onCallIn(t, "O3", 7)
+	asked := lessonIn(t, builtIn, "O3")
+	if asked.Step = l.says("show", 0).Step; !takes(t, asked).tick(0).Frame.Lesson.OnCall {
+		t.Error("a new attempt opens in the debrief")
+	}
+	asked.Run = l.kept
+	if c := takes(t, asked).card(); c.Step != wire.Explain || c.Done {
+		t.Errorf("the resumed drill is %+v", c)
+	}
+}
+
+// TestEveryCauseCanBeRepaired types each solution, while the ledger follows every turn.
+func TestEveryCauseCanBeRepaired(t *testing.T) {
+	for _, id := range drillIDs {
+		seen := map[int]bool{}
+		for i, d := range variations(t, id) {
+			if seen[d.Cause] {
+				continue
+			}
+			seen[d.Cause] = true
+			l := onCallIn(t, id, uint64(i+1))
+			l.says("hint", 0)
+			l.says("hint", 0)
+			for _, command := range d.Repair.Commands {
+				l.do(command)
+				l.waits(6)
+			}
+			passed := l.handsBack(d.Cause)
+			c := l.card()
+			if slices.Contains(passed, false) || strings.ContainsAny(c.Explain+c.Real+c.Hints[1], "[$\n") {
+				t.Errorf("%s with seed %d: the checks are %v, in %+v, %+v", id, i+1, passed, c, c.Drill)
+			}
+		}
+	}
+}
+
+// variations returns a drill with each seed from 1 on.
+func variations(t *testing.T, id string) (list []*lesson.Drill) {
+	t.Helper()
+	logic := lessonIn(t, builtIn, id).Logic
+	for seed := range uint64(40) {
+		f, err := lesson.ParseSeeded(id, logic, seed+1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		list = append(list, f.Drill)
+	}
+	return list
 }

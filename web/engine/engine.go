@@ -239,6 +239,7 @@ func (e *Engine) frame() *wire.Frame {
 	f := e.play.Frame(&e.lens)
 	e.project(f)
 	e.describe(&f.Playback)
+	e.describeDrill(f)
 	f.Run.Example = e.isExample()
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil

@@ -33,11 +33,13 @@ type learning struct {
 	rest     int                // how much of it lies behind the lesson's start
 	began    sim.Time           // when the start was over
 	commands uint64             // the number of its last command
+	shift    shift
 }
 
 // preparation is a lesson that has been read. shown lets its own solution be seen.
 func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learning, cfg config.Config, err error) {
-	f, err := lesson.ParseWith(asked.ID, asked.Logic, seedOf(asked), chosen)
+	seed := seedOf(asked)
+	f, err := lesson.ParseWith(asked.ID, asked.Logic, seed, chosen)
 	if err != nil {
 		return l, cfg, msg.Errorf("in its script, %v", err)
 	}
@@ -59,9 +61,9 @@ func preparation(asked *wire.Lesson, shown bool, chosen controls.Set) (l learnin
 		t.Committed = !f.Directed()
 	}
 	if f.Drill != nil {
-		t.Step, t.Committed = wire.Act, false
+		t.Step, t.Committed, t.Prose = wire.Act, false, f.Drill.Narrate(p)
 	}
-	l = learning{asked: *asked, next: t, script: f.Start}
+	l = learning{asked: *asked, next: t, script: f.Start, shift: shift{seed: seed}}
 	if shown {
 		t.Step, t.Shown, l.asked.Run, l.rest = wire.Act, true, "", len(f.Solution)+1
 		l.script = slices.Concat(f.Start, f.Solution, []script.Statement{f.Goal})
@@ -87,6 +89,9 @@ func (l *learning) prepare(r *run.Run) bool {
 	if len(l.script) == 0 {
 		l.next.Given = slices.Clone(r.World().Commanded())
 		l.next.StartCommands = len(l.next.Given)
+		if d := l.next.File().Drill; d != nil {
+			l.shift.ledger = d.Ledger(r.World())
+		}
 		l.Taken, l.next, l.executor = l.next, nil, nil
 		return true
 	}
@@ -103,7 +108,8 @@ func (l *learning) resumed(here link.Run) (left link.Run, same bool) {
 		a, b := &left.Tape[i], &here.Tape[i]
 		same = a.At == b.At && a.Command.String() == b.Command.String()
 	}
-	if !same {
+	l.shift.rewritten, l.shift.ended = !same && err == nil, same && l.asked.Step == wire.Explain
+	if l.shift.resumesAt = left.At; !same {
 		l.Taken.Choose(-1)
 		l.Taken.Step, l.Taken.Committed = wire.Predict, false
 	} else if left.At < l.began { // The lesson is not shown before its start, and the digest is of that earlier moment.
@@ -115,6 +121,9 @@ func (l *learning) resumed(here link.Run) (left link.Run, same bool) {
 // Watch implements player.Watcher for a lesson in which the user finds the way to the goal.
 func (l *learning) Watch(r *run.Run) bool {
 	t := l.Taken
+	if t.OnCall() {
+		l.shift.ledger.Follow(r.World())
+	}
 	if t.Done() || r.World().Now() < l.began || !t.Watch(r) {
 		return false
 	}

@@ -145,7 +145,7 @@ func (e *Engine) inLesson(a wire.Action) {
 	case wire.LessonRestart, wire.LessonSolution:
 		next := l.asked
 		next.Run, next.Step, next.Hints, next.Chosen, next.Page = "", wire.Predict, t.Hints, -1, 0
-		if next.Seed++; a.Verb == wire.LessonSolution {
+		if a.Verb == wire.LessonSolution {
 			next.Chosen = t.Chosen()
 		}
 		e.takeLesson(&next, a.Verb == wire.LessonSolution, nil)

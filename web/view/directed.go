@@ -29,7 +29,7 @@ type Direction struct {
 
 	// Of the challenge, whose setup counts as a step.
 	Attempt  lesson.Attempt
-	Moves    int
+	Tried    int  // moves
 	Lessons  int  // how many of Earlier are not the learner's
 	Position int  // of its slider
 	Revealed bool // the moves are those of the solution
@@ -159,7 +159,7 @@ func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
 		}
 		d.Offers = append(d.Offers, wire.Offer{Shape: offer.Shape, Transcript: cmdtext.Describe(command)})
 	}
-	if d.Challenge.Moves = t.Moves; t.Playing {
+	if d.Challenge.Moves = t.Tried; t.Playing {
 		return
 	}
 	d.Commands = d.Recent
@@ -178,7 +178,7 @@ func (t *Taken) Meters(r *run.Run) (meters []wire.Meter) {
 		if meter.Value, _ = fact.FillIn(m.Value, r.Fact); strings.Contains(meter.Value, "none") {
 			meter.Value = ""
 		}
-		if t.Before != nil && (!t.Challenged() || t.Moves > 0) {
+		if t.Before != nil && (!t.Challenged() || t.Tried > 0) {
 			meter.Before = t.Before[i].Value
 		}
 		meters = append(meters, meter)

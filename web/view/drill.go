@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -16,7 +18,7 @@ func (t *Taken) drillCard(r *run.Run) *wire.LessonCard {
 	p, d := t.Prose, t.File().Drill
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.At(), Observe: p.Observe, Question: p.Question,
 		Act: p.Act, Hints: p.Hints[:t.Hints], HintsAll: len(p.Hints), Committed: !t.OnCall(), Done: t.Done(),
-		Drill: &wire.Drill{Checking: t.Playing}}
+		Drill: &wire.Drill{Checking: t.Playing, Cause: t.File().Drill.Cause}}
 	for i, text := range p.Options {
 		v.Options = append(v.Options,
 			wire.LessonOption{Text: text, Chosen: i == t.Chosen(), Held: v.Committed && i == d.Cause})
@@ -28,16 +30,31 @@ func (t *Taken) drillCard(r *run.Run) *wire.LessonCard {
 		return v
 	}
 	v.Explain, v.Real, v.Drill.Repair = d.Fill(p.Explain), p.Real, d.Repair.Commands
-	course, faultEnds := Course{Taken: t}, t.StartCommands
-	for i, c := range r.Head().Commanded() {
-		text, yours := c.Command.String(), i >= faultEnds
-		if i < faultEnds-len(d.Fault.Commands) || yours && course.gave(c.At, text) {
+	v.Drill.Moves = t.Moves(r)
+	return v
+}
+
+// Moves returns the commands of a drill's fault, and those that the user has given since.
+func (t *Taken) Moves(r *run.Run) (list []wire.DrillMove) {
+	d := t.File().Drill
+	tape, _ := r.Tape()
+	for i, c := range tape {
+		yours := i >= t.StartCommands
+		if i < t.StartCommands-len(d.Fault.Commands) {
+			continue
+		}
+		text := c.Command.String()
+		checks := func(s script.Statement) bool {
+			do, is := s.(script.Do)
+			return is && do.Command.String() == text
+		}
+		if yours && slices.ContainsFunc(d.Verify.Script, checks) { // A resumed run doesn't say who gave a command.
 			continue
 		}
 		if line, is := c.Command.(script.Shell); is {
 			text = line.Text
 		}
-		v.Drill.Moves = append(v.Drill.Moves, wire.DrillMove{At: int64(c.At), Command: text, Yours: yours})
+		list = append(list, wire.DrillMove{At: int64(c.At), Command: text, Yours: yours})
 	}
-	return v
+	return list
 }

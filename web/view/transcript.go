@@ -36,7 +36,7 @@ func (t *Taken) transcript(g lesson.Given) wire.Transcript {
 
 // recent returns what has been done in the last step up to a moment, or in the challenge so far.
 func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
-	if t.Performance == nil || t.Challenged() && t.Moves == 0 {
+	if t.Performance == nil || t.Challenged() && t.Tried == 0 {
 		return nil
 	}
 	if t.Challenged() && t.File().Challenge.Slider == nil {

@@ -11,6 +11,8 @@ type Lesson struct {
 	Hints  int    // that they have seen
 	Page   int    // of a directed lesson
 	Seed   uint64 // of a drill that is not resumed
+
+	Repaired *Effort // of a drill that is resumed in its debrief; nil: the user gave up
 }
 
 // LessonStep is a step of a lesson.

@@ -26,6 +26,25 @@ func (l *Lesson) checkDrill() Result {
 	return r
 }
 
+// narrations returns a lesson's texts as learners see them, which for a drill depends on its cause.
+func (l *Lesson) narrations(p *lesson.Prose) (list []*lesson.Prose) {
+	if l.Drill == nil {
+		return []*lesson.Prose{p}
+	}
+	seen := map[int]bool{}
+	for seed := uint64(1); seed <= drillSeeds; seed++ {
+		f, err := lesson.ParseSeeded(l.ID, l.text, seed)
+		if err != nil || seen[f.Drill.Cause] { // checkDrill reports the error.
+			continue
+		}
+		if seen[f.Drill.Cause] = true; p.Fits(l.File) && !p.Fits(f) {
+			l.fault(l.Path, f.Start[0].Where(), "cause %c lacks the text of its option or of a check", 'A'+f.Drill.Cause)
+		}
+		list = append(list, f.Drill.Narrate(p))
+	}
+	return list
+}
+
 // takeDrill reports whether doing nothing passes. Whatever else is wrong is a fault.
 func (l *Lesson) takeDrill(f *lesson.File) (idle bool) {
 	p := l.begin(slices.Concat(f.Start, f.Solution, f.Drill.Verify.Script))
@@ -33,7 +52,7 @@ func (l *Lesson) takeDrill(f *lesson.File) (idle bool) {
 		return false
 	}
 	p.play(f.Start)
-	t := lesson.Take(f)
+	t, ledger := lesson.Take(f), f.Drill.Ledger(p.run.World())
 	untouched := t.Verify(l.playOn(p.run.World().Clone(), nil).run)
 	for !untouched.Continue(portion) {
 	}
@@ -42,6 +61,9 @@ func (l *Lesson) takeDrill(f *lesson.File) (idle bool) {
 	}
 	p.play(f.Solution)
 	p.perform(lesson.Take(f).Verify(p.run))
+	if lost, _ := ledger.Lost(p.run.World()); lost != nil {
+		l.fault(l.Path, f.Solution[0].Where(), "the solution loses an acknowledged write of %s", lost[0])
+	}
 	p.end()
 	return t.Done()
 }

@@ -24,7 +24,9 @@ func (l *Lesson) checkProse() {
 		p := l.Prose[path]
 		say := func(format string, args ...any) { l.fault(path, script.Pos{Line: 1, Col: 1}, format, args...) }
 		if l.Directed() || l.Drill != nil {
-			l.checkDirectedProse(p, filepath.Base(filepath.Dir(path)) == "en", say)
+			for _, p := range l.narrations(p) {
+				l.checkDirectedProse(p, filepath.Base(filepath.Dir(path)) == "en", say)
+			}
 			continue
 		}
 		for _, c := range [...]struct{ name, text string }{{"title", p.Title}, {"observe", p.Observe},

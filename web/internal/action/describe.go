@@ -64,6 +64,12 @@ func Describe(a Action) string {
 		return "pick " + a.Machine
 	case Type:
 		return "enter " + a.Line
+	case Draft:
+		return "draft " + a.Line
+	case Pane:
+		return "pane " + string(a)
+	case Aim:
+		return "aim " + a.Member
 	case OpenSaved:
 		return "reopen " + a.ID
 	case DeleteSaved:

@@ -67,7 +67,7 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 				prompt = line.Client + " $"
 			}
 			if line.Earlier {
-				prompt, style, most = tr.T("Answer to")+" "+prompt, code.In(picture.Muted), 1
+				prompt, style, most = strings.TrimSuffix(tr.T("Answer to")+" "+prompt, " $")+":", code.In(picture.Muted), 1
 			}
 			t.add(prompt, code.In(picture.Muted), 1)
 			t.add(line.Shown, style, most)

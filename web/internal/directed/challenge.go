@@ -23,7 +23,7 @@ func (l *Lesson) inChallenge(a wire.Action) bool {
 	case a.Verb == wire.LessonReset:
 		l.takeBack(0)
 	case a.Kind == wire.Undo, a.Kind == wire.Do && input == "undo":
-		l.takeBack(t.Moves - 1)
+		l.takeBack(t.Tried - 1)
 	case a.Verb == wire.LessonSolution:
 		l.takeBack(0)
 		l.try(c.Solution, true)
@@ -36,7 +36,7 @@ func (l *Lesson) inChallenge(a wire.Action) bool {
 	case input == "":
 	case p.Doing() == player.Performing:
 		l.Print(wire.LineErr, tr.T("The last command is still running. Wait for it, or press Reset."))
-	case t.Moves == movesMost:
+	case t.Tried == movesMost:
 		l.Print(wire.LineErr, tr.T("A challenge takes at most %d commands. Press Reset to start again.", movesMost))
 	default:
 		if a.Typed {
@@ -49,7 +49,7 @@ func (l *Lesson) inChallenge(a wire.Action) bool {
 
 // takeBack undoes moves until a number of them are left.
 func (l *Lesson) takeBack(left int) {
-	for l.Course.Taken.Moves > max(left, 0) {
+	for l.Course.Taken.Tried > max(left, 0) {
 		_ = l.Player.Act(wire.Action{Kind: wire.Back}) // Only Choose can fail.
 	}
 }
@@ -78,7 +78,7 @@ func (l *Lesson) try(moves []string, revealed bool) {
 			p.ReplayBriefly()
 		}
 	})
-	if t.Moves, t.Revealed = t.Moves+1, t.Revealed || revealed; position >= 0 {
+	if t.Tried, t.Revealed = t.Tried+1, t.Revealed || revealed; position >= 0 {
 		t.Position = position
 	}
 }

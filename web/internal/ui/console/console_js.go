@@ -22,11 +22,14 @@ type Console struct {
 	expands       bool // a long answer to the last command opens the output
 	reading       bool // the user has scrolled up
 	running       bool // a command has not ended yet
+	docked        bool // it is a pane of a drill
 }
 
 const (
 	inputRows = 8  // the most that the prompt shows at once
 	minHeight = 60 // of the output, in pixels; the style sheet sets the maximum
+
+	characterWidth = 7.8 // in pixels
 )
 
 // New returns the console of a page.
@@ -40,6 +43,7 @@ func New(env *ui.Env) *Console {
 	})
 	env.On(c.output, "scroll", func(dom.Event) { c.scrolled() })
 	env.On(env.El("dlg-paste"), "close", c.pasted)
+	env.OnResize(c.output, c.resized)
 	grip := env.El("grip")
 	env.On(grip, "pointerdown", func(e dom.Event) { e.Capture(grip) })
 	env.On(grip, "pointermove", func(e dom.Event) {
@@ -71,19 +75,28 @@ func (c *Console) Enter(line string) {
 	if line != "" {
 		c.history.Add(line)
 	}
+	c.reveal()
 	c.env.Perform(intent.Typed(line))
 	c.expands = true
 }
 
 // SetRunning makes the prompt say whether a command is still running, because it accepts the next one either way.
 func (c *Console) SetRunning(running bool) {
-	if running == c.running {
-		return
+	if running != c.running {
+		c.running = running
+		c.showHint()
 	}
+}
+
+func (c *Console) showHint() {
 	hint := tr.T("Type etcdctl put replicas 5, or help")
-	if c.running = running; running {
+	if c.running {
 		hint = tr.T("The last command is still running…")
+	} else if c.docked {
+		hint = tr.T("Type a command, or help")
 	}
+	c.output.SetAttribute("data-hint", tr.T("This shell is connected to the cluster. Choose a command from the list, "+
+		"or type one below."))
 	c.input.SetAttribute("placeholder", hint)
 }
 
@@ -118,6 +131,9 @@ func (c *Console) set(line string) {
 
 func (c *Console) fit() {
 	c.input.SetAttribute("rows", strconv.Itoa(min(1+strings.Count(c.input.Field().Value(), "\n"), inputRows)))
+	for rows := 2; c.docked && rows <= inputRows && c.input.Unseen().H > 1; rows++ { // Long lines wrap there.
+		c.input.SetAttribute("rows", strconv.Itoa(rows))
+	}
 }
 
 // Complete types what the completions have in common, and lists them if there are several.
@@ -126,6 +142,7 @@ func (c *Console) Complete(completions []string) {
 		c.set(completed(c.input.Field().Value(), completions))
 	}
 	if len(completions) > 1 {
+		c.reveal()
 		c.Print([]wire.Line{{Kind: wire.LineNote, Text: strings.Join(completions, "\n")}})
 		c.showOutput(true)
 	}
@@ -173,6 +190,7 @@ func (c *Console) scrolled() {
 
 func (c *Console) catchUp() {
 	hadNotice := c.scrollback.from > 0
+	c.scrollback.width = c.width()
 	nodes, dropped := c.scrollback.catchUp()
 	for range dropped {
 		c.output.Find("div").Remove()
@@ -231,13 +249,16 @@ func (c *Console) TogglePrompt() {
 func (c *Console) Leave() {
 	c.showOutput(false)
 	c.env.SetState("prompt", "")
-	c.env.FocusStage()
+	if c.env.FocusStage(); c.docked { // The stage may be hidden.
+		c.env.El("panes").Find("[aria-pressed=true]").FocusInPlace()
+	}
 }
 
 // ToggleOutput opens or closes the output.
 func (c *Console) ToggleOutput() { c.showOutput(c.output.Hidden()) }
 
 func (c *Console) showOutput(open bool) {
+	open = open || c.docked
 	c.catchUp()
 	c.reading = false
 	c.output.Show(open)
@@ -249,7 +270,6 @@ func (c *Console) showOutput(open bool) {
 
 // measure says how much of the longest line is out of sight.
 func (c *Console) measure() {
-	const characterWidth = 7.8
 	n := int(c.output.Unseen().W / characterWidth)
 	c.env.El("wider").Show(n > 0)
 	c.env.SetText("wider", tr.N(n, "%d more character", "%d more characters", n))

@@ -23,6 +23,7 @@ type scrollback struct {
 	size     int // of their texts
 	lost     int // the position of kept[0]
 	from, to int // the positions of the lines that are shown
+	width    int // in characters, that new tables have to fit; 0: any
 }
 
 // add keeps some lines. They are shown by the next call of catchUp.
@@ -49,7 +50,12 @@ func (s *scrollback) catchUp() (nodes []h.Node, dropped int) {
 	}
 	for _, l := range s.kept[max(first, s.to-s.lost):] {
 		node := h.El("div", h.Class(l.Kind.String()), h.Flag("data-excerpt", l.Excerpt != 0),
-			h.If(l.Login != "", h.Attr("data-login", l.Login)), l.Text)
+			h.If(l.Login != "", h.Attr("data-login", l.Login)))
+		if s.width > 0 && l.Kind == wire.LineOut {
+			node.With(fitted(l.Text, s.width))
+		} else {
+			node.With(l.Text)
+		}
 		if l.Excerpt != 0 {
 			node.Add(h.El("span", h.Class("rest"), tr.T("This output is cut short."), " ",
 				h.Button(action.Send{Kind: wire.SaveOutput, N: int64(l.Excerpt)}, h.Class("link"),

@@ -17,6 +17,7 @@ import (
 // Course fetches lessons, and remembers how far the user is in each.
 type Course struct {
 	Drawer Drawer
+	Desk   Desk
 
 	env      *ui.Env
 	keeper   *saved.Keeper
@@ -27,6 +28,7 @@ type Course struct {
 
 	shown     wire.Taken
 	progress  string // in the open lesson, as it was last remembered
+	left      string // the link of the run that the open drill was asked to resume
 	completed string
 	tourDone  string
 	tourUse   string
@@ -45,6 +47,7 @@ const (
 func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 	c := &Course{Drawer: Drawer{env: env}, env: env, keeper: keeper, language: env.Host.Get("language").String(),
 		completed: env.Remembered(completedKey), tourDone: env.Remembered(tourKey)}
+	c.Desk.env = env
 	env.On(env.El("drawer"), "input", c.Drawer.filter)
 	env.On(env.El("drawer"), "input", func(e dom.Event) {
 		if slider := e.Target(); slider.Matches("[type=range]") {
@@ -164,13 +167,17 @@ func (c *Course) begin(logic, prose string) {
 		c.openFormer(id, l.Run)
 		return
 	}
-	if len(step) == 1 {
+	if strings.Contains(logic, "-- drill --") {
+		c.recallResult(l)
+		c.meetRival(l, step)
+		c.left = l.Run
+	} else if len(step) == 1 {
 		l.Step = wire.LessonStep(step[0] - '1')
 	}
 	c.env.Ask(wire.Action{Kind: wire.Learn, Lesson: l})
 }
 
-// openFormer opens the run that the user left in a lesson before it was directed, so that it is not lost.
+// openFormer opens the run that the user left in a lesson before it was rewritten, so that it is not lost.
 func (c *Course) openFormer(id, run string) {
 	c.env.Remember(lessonPrefix+id, "")
 	c.keeper.ExpectLesson("")
@@ -204,28 +211,34 @@ func (c *Course) Paint(f *wire.Frame) {
 	extra := c.extra
 	c.extra = nil
 	c.env.Perform(extra)
+	c.Desk.paint(f)
+	if f.Lesson.OnCall && f.Lesson.ID == "" { // The alert can be read while the drill is prepared.
+		c.Drawer.move(front)
+		c.Drawer.fill()
+	}
 	c.Drawer.paint(f)
 	c.paintTour(f)
 	was, l := c.shown, f.Lesson
-	if l.ID != "" || !f.Playback.Opening { // The rest of the page stays hidden between two lessons.
+	if l.ID != "" || l.OnCall || !f.Playback.Opening { // The rest of the page stays hidden between two lessons.
 		c.env.SetState("directed", strconv.FormatBool(l.View != ""))
 	}
 	if c.shown = l; l == was {
 		return
 	}
-	step, address := "", ""
+	id, step, address := l.ID, "", ""
 	if l.ID != "" {
 		step, address = l.Step.String(), saved.LessonPrefix+l.ID+"/"+strconv.Itoa(int(l.Step)+1)
+	} else if l.OnCall {
+		id, step = f.Card.ID, f.Card.Step.String()
 	}
 	c.Lock()
 	c.env.SetState("lesson", step)
-	c.env.SetState("on-call", strconv.FormatBool(l.OnCall))
 	c.env.SetState("restricted", strconv.FormatBool(l.Restricted))
 	finished := ""
 	if l.Done && !l.Shown {
 		finished = c.Drawer.index.FileOf(l.ID)
 	}
-	c.env.SetState("taking", c.Drawer.index.FileOf(l.ID))
+	c.env.SetState("taking", c.Drawer.index.FileOf(id))
 	c.env.SetState("finished", finished) // static/class.js tells the teacher.
 	if l.Learned != c.completed {
 		c.completed = l.Learned
@@ -267,6 +280,13 @@ func (c *Course) RememberProgress(f *wire.Frame) {
 	if l.ID == "" || l.Shown || f.Playback.Working != "" {
 		return
 	}
+	if f.Card != nil && f.Card.Drill != nil && f.Card.Drill.Rewritten {
+		if left := c.left; left != "" {
+			c.left, c.progress = "", ""
+			c.openFormer(l.ID, left)
+		}
+		return
+	}
 	progress := fmt.Sprintf("%d %d %d %s", l.Step, l.Chosen, l.Hints, c.keeper.Link())
 	if l.View != "" {
 		progress = fmt.Sprintf("%d %d", l.Page, l.Chosen)
@@ -274,5 +294,6 @@ func (c *Course) RememberProgress(f *wire.Frame) {
 	if progress != c.progress {
 		c.progress = progress
 		c.env.Remember(lessonPrefix+l.ID, progress)
+		c.rememberResult(f.Card)
 	}
 }

@@ -62,8 +62,7 @@ func (d *Drawer) Close() {
 // Acted follows a step that the user has taken in the lesson.
 func (d *Drawer) Acted(a action.Send) {
 	switch d.leaving = a == action.InLesson(wire.LessonLeave); {
-	case a == action.InLesson(wire.LessonNext) && d.shown.Step == wire.Predict && !d.shown.Locked && d.shown.View == "",
-		a == action.InLesson(wire.LessonLogs), a == action.InLesson(wire.LessonMetrics):
+	case a == action.InLesson(wire.LessonNext) && d.shown.Step == wire.Predict && !d.shown.Locked && d.shown.View == "":
 		d.Hide()
 	case d.IsOpen():
 		d.move(front)

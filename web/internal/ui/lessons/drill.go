@@ -12,88 +12,86 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// toolbox is the same in every drill, so that it gives nothing away.
-var toolbox = [...]string{
-	tr.Mark("Look: `etcdctl endpoint status --cluster -w table`, `etcdctl endpoint health --cluster`, " +
-		"`etcdctl alarm list`, `etcdctl member list`, `kubectl logs etcd-n1 --tail 5`. " +
-		"`etcdctl endpoint status -w fields` includes the current revision. " +
-		"etcdctl talks to n1, unless you add `--endpoints n2:2379`."),
-	tr.Mark("Repair etcd with etcdctl: `compaction REVISION`, `defrag`, `alarm disarm`, `member remove ID`, " +
-		"`member add n1`, `member update`, `snapshot save FILE`, `snapshot restore FILE`. For details, type `help defrag`."),
-	tr.Mark("Stop or start a member: `crash n1`, `restart n1`. Erase its data: `wipe n1`. " +
-		"Start one that was added again: `restart n1 --initial-cluster-state existing`."),
-	tr.Mark("Replace a disk: `disk n1 ok`. Unblock one direction of a link: `mend n1 > n2`. Stop the workload that " +
-		"client c3 sends to Kubernetes: `requests remove --client c3`."),
+// drillPage is what a drill's card needs to know that the engine doesn't.
+type drillPage struct {
+	home  string // the address that links lead to
+	rival rival  // counts only in the variation that it names
 }
 
 // drillCard returns the alert and the answer form of a drill, or its debrief.
 func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
-	content, where := body(l.ID), tr.T("On call")
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		h.If(l.Step == wire.Act, quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons"))),
-		quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")))
-	foot := h.El("div", h.Key("foot"), h.Class("row lesson-foot"))
-	if l.Step == wire.Act {
-		tools := h.El("details", h.Key("tools"), h.Class("goal"), h.El("summary", tr.T("Commands you can use")))
-		for _, prose := range toolbox {
-			tools.Add(h.El("p", widget.Inline(tr.Lookup(prose))))
-		}
-		content.With(paragraph("alert", l.Observe), paragraph("task", l.Act), h.El("div", h.Key("views"), h.Class("row"),
-			h.Button(action.InLesson(wire.LessonLogs), tr.T("Logs")),
-			h.Button(action.InLesson(wire.LessonMetrics), tr.T("Metrics"))),
-			paragraph("question", l.Question), answers(l), tools, hints(l), checks(l.Goal))
-		more.Add(quiet(action.InLesson(wire.LessonSolution), tr.T("Give up")))
-		label := tr.T("Check my repair")
-		if l.Drill.Checking {
-			label = tr.T("Checking…")
-		} else if !answered(l) {
-			label = tr.T("Choose a cause first")
-		}
-		foot.With(h.If(len(l.Hints) < l.HintsAll, h.Button(action.InLesson(wire.LessonHint), h.Key("hint"), tr.T("Hint"))),
-			primary(action.InLesson(wire.LessonNext), label, answered(l) && !l.Drill.Checking))
-	} else {
-		where = tr.T("Debrief")
-		content.With(verdict(l, tr.T("You named the cause:")), checks(l.Goal), paragraph("explanation", l.Explain),
-			moves(l.Drill.Moves),
-			h.El("details", h.Key("repair"), h.Class("goal"), h.El("summary", tr.T("One way to repair it")),
-				h.El("pre", h.Class("step-output"), strings.Join(l.Drill.Repair, "\n"))), realCluster(l.Real))
-		more.With(x.guideLink(l.ID))
-		foot.Add(h.Button(action.InLesson(wire.LessonLeave), h.Key("leave"), tr.T("All lessons")))
-		if next := x.next(l.ID); next != nil {
-			foot.Add(primary(action.Lesson{Address: next.id}, tr.T("Next"), true))
-		}
+	if l.Step != wire.Act {
+		return x.debrief(l)
 	}
-	content.Add(more)
-	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where))), content, foot)
+	d, content := l.Drill, body(l.ID)
+	content.With(h.If(x.drill.rival.seed == d.Seed, h.El("p", h.Key("rival"), h.Class("to-beat"),
+		tr.T("A colleague fixed this same outage. The result to beat:"), " ", h.El("b", effort(x.drill.rival.Effort)))),
+		paragraph("alert", l.Observe), paragraph("task", l.Act))
+	where, foot := tr.T("On call"), h.El("div", h.Key("foot"), h.Class("row lesson-foot"))
+	if d.Opening {
+		content.Add(waiting(tr.T("Setting up the cluster…"), d.Percent))
+		return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where))), content)
+	}
+	causes := answers(l)
+	causes.With(h.Attr("data-right", strconv.Itoa(l.Drill.Cause))) // for static/class-question.js
+	content.With(paragraph("question", l.Question), causes, hints(l), checks(l),
+		h.El("div", h.Key("more"), h.Class("row lesson-more"),
+			quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")),
+			quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")),
+			quiet(action.InLesson(wire.LessonSolution), tr.T("Give up"))))
+	label := tr.T("Check my repair")
+	if d.Checking {
+		label = tr.T("Checking… %d%%", d.Percent)
+	} else if !answered(l) {
+		label = tr.T("Choose a cause first")
+	}
+	foot.With(h.If(len(l.Hints) < l.HintsAll, h.Button(action.InLesson(wire.LessonHint), h.Key("hint"), tr.T("Hint"))),
+		primary(action.InLesson(wire.LessonNext), label, answered(l) && !d.Checking))
+	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where+" · "+effort(d.Effort)))), content, foot)
+}
+
+func waiting(label string, percent int) h.Node {
+	return h.El("div", h.Key("opening"), h.Class("setting-up"), h.El("p", h.Role("status"), label),
+		widget.Bar(tr.T("Progress"), int64(percent), 100))
 }
 
 func answered(l *wire.LessonCard) bool {
 	return slices.ContainsFunc(l.Options, func(o wire.LessonOption) bool { return o.Chosen })
 }
 
-func checks(results []wire.Condition) h.Node {
+func checks(l *wire.LessonCard) h.Node {
 	list := h.El("div", h.Key("checks"), h.Class("checks"), h.Role("status"))
-	for _, c := range results {
+	for _, c := range l.Goal {
 		mark := h.El("b", h.Class("wrong"), "✕ "+tr.T("Failed:"))
 		if c.Met {
 			mark = h.El("b", h.Class("right"), "✓")
 		}
 		list.Add(h.El("p", mark, " ", widget.Inline(c.Text)))
 	}
+	if lost := l.Drill.Lost; len(lost) > 0 {
+		const named = 3
+		keys := strings.Join(lost[:min(len(lost), named)], ", ")
+		if len(lost) > named {
+			keys += ", …"
+		}
+		list.Add(widget.Note(
+			tr.N(len(lost), "%d key is missing a write (%s).", "%d keys are missing writes (%s).", len(lost), keys),
+			h.If(l.Drill.LostForGood, " "+tr.T("The cluster has accepted newer writes since, so no restore can fix this. "+
+				"Start over to try again."))))
+	}
 	return list
 }
 
-// moves lists the fault and the person's commands. Each one takes the views to its moment.
-func moves(all []wire.DrillMove) h.Node {
-	list := h.El("div", h.Key("moves"), h.Class("moves"),
-		widget.Note(tr.T("Choose a moment, then press Play to see it in any view.")))
-	for _, m := range all {
-		who := tr.T("Fault")
-		if m.Yours {
-			who = tr.T("You")
-		}
-		list.Add(h.Button(action.Seek(m.At), h.Class("quiet"),
-			h.El("small", strconv.FormatInt(m.At/1e6, 10)+" s · "+who), h.El("code", m.Command)))
+// paneTabs returns the buttons that choose a pane. An embed may have left the console out.
+func paneTabs(current action.Pane, console bool) (list []h.Node) {
+	add := func(pane action.Pane, label string) {
+		list = append(list, h.Button(pane, h.Key(string(pane)), h.State("aria-pressed", pane == current), label))
 	}
+	if add(action.AlertPane, tr.T("Alert")); console {
+		add(action.CommandsPane, tr.T("Commands"))
+		add(action.ConsolePane, tr.T("Console"))
+	}
+	add(action.LogsPane, tr.T("Logs"))
+	add(action.MetricsPane, tr.T("Metrics"))
 	return list
 }

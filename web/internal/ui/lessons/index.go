@@ -25,6 +25,7 @@ type Index struct {
 	Query, Topic string // what the list is limited to
 
 	Mentions []picture.Mention // of the picture beside the open lesson
+	drill    drillPage
 }
 
 // Read reads a catalog.txt, which internal/headless/lessons writes.

@@ -37,9 +37,6 @@ const (
 	writeAfter = 500  // ms for which changes are gathered; browsers limit how often a page may write its history
 	maxAddress = 4000 // characters; a longer address is of no use to anyone who copies it
 	lastKey    = "run"
-
-	// LessonPrefix starts the fragment of a link to a lesson.
-	LessonPrefix = "#lesson/"
 )
 
 // NewKeeper returns the keeper of a page. Open opens a link, and inform shows a notice.

@@ -23,7 +23,7 @@ type input struct {
 }
 
 // arrowGroups are the groups of buttons that are one tab stop each. The arrow keys move within them.
-const arrowGroups = "[role=tablist], .tools, .chips, .log, .events"
+const arrowGroups = "[role=tablist], .tools, .tool-groups, .chips, .log, .events"
 
 func (s *Shell) listen() {
 	env := s.env
@@ -134,7 +134,7 @@ func (s *Shell) moveInGroup(e dom.Event) bool {
 	buttons := slices.DeleteFunc(group.FindAll("button"), func(b dom.Element) bool { return !b.Rendered() })
 	next := buttons[(slices.IndexFunc(buttons, target.Is)+int(toward.X+toward.Y)+len(buttons))%len(buttons)]
 	next.Focus()
-	if !group.Matches(".tools") {
+	if !group.Matches(".tools, .tool-groups") {
 		s.perform(s.env.ActionOf(next))
 	}
 	return true

@@ -95,6 +95,12 @@ func (s *Shell) performLocally(a action.Action) {
 		s.offer(a.IDs)
 	case action.Type:
 		s.console.Enter(a.Line)
+	case action.Draft:
+		s.console.Draft(a)
+	case action.Pane:
+		s.course.Desk.Show(a)
+	case action.Aim:
+		s.course.Desk.Aim(a.Member)
 	case action.OpenLink:
 		s.open(a.Fragment, false)
 	case action.OpenSaved:

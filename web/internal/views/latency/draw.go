@@ -264,6 +264,9 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		style, y := picture.Strong.Sized(12), box.Y+box.H/2
 		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) && b.Step != Busy {
 			end := box.X + box.W + 4
+			if x := axis.At(w.Took) + 40; c.Fits() && b.Step == Fsync && b.To <= w.Took && x < axis.End-110 {
+				c.WriteFirst(x, y, axis.End-x, style.In(picture.Disk).Haloed(), names...) // A fixed axis leaves room there.
+			}
 			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), names[len(names)-1])
 		}
 	}

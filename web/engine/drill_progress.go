@@ -1,0 +1,48 @@
+package engine
+
+import (
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// describeDrill adds to a frame how far a drill has come. One that is being prepared already shows its alert and counts
+// as on call, because the timeline and the cluster's health would give its fault away.
+func (e *Engine) describeDrill(f *wire.Frame) {
+	l, s := &e.learns, &e.learns.shift
+	if t := l.next; t.OnCall() && e.play.Doing() == player.Preparing {
+		all := len(t.File().Start)
+		f.Lesson.OnCall = true
+		f.Card = &wire.LessonCard{ID: t.File().ID, Title: t.Prose.Title, Step: wire.Act, Observe: t.Prose.Observe,
+			Act: t.Prose.Act, Drill: &wire.Drill{Seed: s.seed, Opening: true, Percent: 100 * (all - len(l.script)) / (all + 1)}}
+		return
+	}
+	if f.Card == nil || f.Card.Drill == nil {
+		return
+	}
+	t, d := l.Taken, f.Card.Drill
+	switch {
+	case e.play.Opening():
+		d.Opening, d.Percent = true, int(100*e.run.World().Now()/max(s.resumesAt, l.began, 1))
+	case t.Playing:
+		d.Percent = 100 * len(t.Performance.Checks()) / len(t.Prose.Checks)
+	case t.OnCall():
+		e.measureEffort()
+	}
+	d.Seed, d.Rewritten, d.Effort, d.Lost, d.LostForGood = s.seed, s.rewritten, s.effort, s.lost, s.lostForGood
+}
+
+// measureEffort reads the effort off the run, so that it survives a reload and doesn't depend on the machine's speed.
+// The time includes checks that have failed.
+func (e *Engine) measureEffort() {
+	l, s, w := &e.learns, &e.learns.shift, e.run.World()
+	if s.effort.Seconds = int((w.Now() - l.began) / sim.Second); s.counted == len(w.Commanded()) {
+		return
+	}
+	s.counted, s.effort.Commands = len(w.Commanded()), 0
+	for _, m := range l.Taken.Moves(e.run) {
+		if m.Yours {
+			s.effort.Commands++
+		}
+	}
+}

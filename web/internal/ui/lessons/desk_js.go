@@ -1,0 +1,80 @@
+package lessons
+
+import (
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/ui"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Desk is the workspace of someone on call: the choice of pane, and the list of commands.
+type Desk struct {
+	env    *ui.Env
+	pane   action.Pane // "": nobody is on call
+	member string
+	phase  string
+}
+
+// Show brings a pane to the front.
+func (d *Desk) Show(pane action.Pane) {
+	switch d.pane = pane; pane {
+	case action.LogsPane:
+		d.env.Perform(action.InLesson(wire.LessonLogs))
+	case action.MetricsPane:
+		d.env.Perform(action.InLesson(wire.LessonMetrics))
+	default:
+	}
+	d.fill()
+}
+
+// Aim fills a member's name into the commands.
+func (d *Desk) Aim(member string) {
+	d.member = member
+	d.fill()
+}
+
+// paint opens and closes the workspace as a drill goes on.
+func (d *Desk) paint(f *wire.Frame) {
+	phase := ""
+	switch {
+	case f.Card == nil || f.Card.Drill == nil:
+	case f.Card.Drill.Opening:
+		phase = "opening"
+	case f.Lesson.OnCall:
+		phase = "working"
+	default:
+		phase = "debrief"
+	}
+	if phase == d.phase && !f.Lesson.OnCall {
+		return
+	}
+	d.phase = phase
+	d.env.SetState("drill", phase)
+	d.env.SetState("on-call", strconv.FormatBool(f.Lesson.OnCall))
+	if !f.Lesson.OnCall {
+		d.pane = ""
+	} else if d.pane == "" || phase == "opening" {
+		d.pane, d.member = action.AlertPane, "n1"
+	}
+	d.fill()
+}
+
+func (d *Desk) fill() {
+	if d.env.SetState("pane", string(d.pane)); d.pane == "" {
+		return
+	}
+	console := d.env.El("console").Rendered()
+	d.env.El("toolbox").Show(console)
+	d.env.Paint("toolbox", commandList(d.member))
+	d.env.Paint("panes", paneTabs(d.pane, console))
+	// The style sheet hides the tab of a pane that is always in sight at this width.
+	if tab := d.env.El("panes").Find("[aria-pressed=true]"); tab.Exists() && tab.Rendered() {
+		return
+	}
+	if d.pane = action.ConsolePane; !console {
+		d.pane = action.LogsPane
+	}
+	d.env.SetState("pane", string(d.pane))
+	d.env.Paint("panes", paneTabs(d.pane, console))
+}

@@ -1,0 +1,86 @@
+package lessons
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+)
+
+// tool is a command that a drill offers. In its line, @ is the chosen member, and the blank is for the user to fill in.
+type tool struct{ purpose, line, blank string }
+
+// toolbox is the same in every drill, so that it gives nothing away. A drill has no undo, so a click runs only the
+// commands that leave the cluster as it is.
+var toolbox = [...]struct {
+	title string
+	runs  bool
+	tools []tool
+}{
+	{tr.Mark("Investigate"), true, []tool{
+		{tr.Mark("Leader, sizes and indexes"), "etcdctl endpoint status --cluster -w table", ""},
+		{tr.Mark("Health and response times"), "etcdctl endpoint health --cluster", ""},
+		{tr.Mark("Member IDs and URLs"), "etcdctl member list -w table", ""},
+		{tr.Mark("Active alarms"), "etcdctl alarm list", ""},
+		{tr.Mark("Key count and revision"), "etcdctl get / --prefix --count-only -w fields", ""},
+		{tr.Mark("Hashes of the data"), "etcdctl endpoint hashkv --cluster -w table", ""},
+		{tr.Mark("End of the member's log"), "kubectl logs etcd-@ --tail 5", ""},
+		{tr.Mark("Traffic from its peers"), "curl -s http://@:2379/metrics | grep 'received.*From'", ""},
+		{tr.Mark("Connect etcdctl to this member only"), "export ETCDCTL_ENDPOINTS=@:2379", ""},
+	}},
+	{tr.Mark("Free up space"), false, []tool{
+		{tr.Mark("Discard old revisions"), "etcdctl compaction REVISION", "REVISION"},
+		{tr.Mark("Shrink the member's file"), "etcdctl defrag --endpoints=@:2379", ""},
+		{tr.Mark("Clear all alarms"), "etcdctl alarm disarm", ""},
+		{tr.Mark("Delete keys"), "etcdctl del --prefix PREFIX", "PREFIX"},
+		{tr.Mark("Stop c3's Kubernetes workload"), "requests remove --client c3", ""},
+	}},
+	{tr.Mark("Change the membership"), false, []tool{
+		{tr.Mark("Remove the member (real etcdctl needs its ID)"), "etcdctl member remove @", ""},
+		{tr.Mark("Add it"), "etcdctl member add @ --peer-urls=http://@:2380", ""},
+		{tr.Mark("Start it after adding it"), "restart @ --initial-cluster-state existing", ""},
+		{tr.Mark("Change its peer URL"), "etcdctl member update @ --peer-urls=http://@:PORT", "PORT"},
+	}},
+	{tr.Mark("Work on the machine"), false, []tool{
+		{tr.Mark("Stop etcd"), "crash @", ""},
+		{tr.Mark("Start etcd"), "restart @", ""},
+		{tr.Mark("Erase the data directory"), "wipe @", ""},
+		{tr.Mark("Replace the disk"), "disk @ ok", ""},
+		{tr.Mark("Unblock its link to a peer"), "mend @ - PEER", "PEER"},
+	}},
+	{tr.Mark("Back up and restore"), false, []tool{
+		{tr.Mark("Save the member's data"), "etcdctl snapshot save --endpoints=@:2379 FILE", "FILE"},
+		{tr.Mark("Inspect a snapshot"), "etcdutl snapshot status -w table FILE", "FILE"},
+		{tr.Mark("Restore every member"), "etcdutl snapshot restore FILE", "FILE"},
+	}},
+}
+
+// commandList returns the toolbox, with a member's name filled in.
+func commandList(member string) []h.Node {
+	members := h.El("div", h.Class("chips aim"), h.Role("toolbar"), h.Label(tr.T("Member")),
+		h.El("span", h.Decorative(), tr.T("Member")))
+	for _, name := range [...]string{"n1", "n2", "n3", "n4"} {
+		members.Add(h.Button(action.Aim{Member: name}, h.State("aria-pressed", name == member),
+			h.TabStop(name == member), name))
+	}
+	groups := h.El("div", h.Class("tool-groups"))
+	for _, group := range toolbox {
+		list := h.El("div", h.Role("toolbar"), h.Attr("aria-orientation", "vertical"), h.Label(tr.Lookup(group.title)))
+		effect := tr.T("fills in the prompt")
+		if group.runs {
+			effect = tr.T("runs right away")
+		}
+		for i, t := range group.tools {
+			line := strings.ReplaceAll(t.line, "@", member)
+			var a action.Action = action.Draft{Line: line, Blank: t.blank}
+			if group.runs {
+				a = action.Type{Line: line}
+			}
+			list.Add(h.Button(a, h.TabStop(i == 0), h.El("span", tr.Lookup(t.purpose)), " ", widget.Inline("`"+line+"`")))
+		}
+		groups.With(h.El("h3", tr.Lookup(group.title), " ", h.El("small", effect)), list)
+	}
+	return h.List(members, groups)
+}
