@@ -42,7 +42,7 @@ func TestAChallengeByTouch(t *testing.T) {
 func TestAChallengeWithASlider(t *testing.T) {
 	t.Parallel()
 	s := resume(t, "D12", 8, drive.Setting{})
-	s.See("#scene", "disconnected")
+	s.See(".lesson [name=away]", "")
 	drive.Eval[bool](s.Page, "(document.querySelector('.lesson [name=away]').focus(), true)")
 	s.Press(kb.End)
 	s.See(".attempt", "would fail")
@@ -56,7 +56,7 @@ func TestAStepByDraggingTheHandle(t *testing.T) {
 	t.Parallel()
 	s := resume(t, "C2", 1, drive.Setting{})
 	s.Settle()
-	s.Drag(s.At(".handle", ""), s.shape("revision 4"))
+	s.Drag(s.At(".handle", ""), s.middleOf("revision 4"))
 	s.See(".lesson .result", "is gone")
 }
 
@@ -69,6 +69,14 @@ func TestTheTextAndThePicturePointAtEachOther(t *testing.T) {
 	s.ClickText(".lesson .named", "v1")
 	s.See("#scene .mention[data-lit]", "")
 	s.Settle()
-	s.ClickAt(s.shape("n1"))
+	s.ClickAt(s.middleOf("n1"))
 	s.See(".named[data-lit]", "n1")
+}
+
+// middleOf returns the middle of a shape's first label. A lesson's shapes let clicks through to what is behind them.
+func (s scope) middleOf(id string) drive.Point {
+	return drive.Eval[drive.Point](s.Page, `(() => {
+		const r = document.querySelector('#scene [data-id="`+id+`"] text').getBoundingClientRect();
+		return {X: r.x + r.width / 2, Y: r.y + r.height / 2};
+	})()`)
 }

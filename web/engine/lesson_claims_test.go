@@ -139,6 +139,7 @@ func TestPicturesDoNotContradictTheirSteps(t *testing.T) {
 	}{
 		{"S1", 8, `image=v1.*image=v1.*image=v1`}, // in every log, though newer entries follow
 		{"D9", 4, `waiting….*Resume n1.*→ v2`},
+		{"T12", 0, `informer \| –`}, // There is none yet.
 		{"T14", 2, `configmaps · paused`},
 		{"T15", 2, `pods in quiet.*up to date`}, // Changes in other namespaces are not events that it has missed.
 		{"F12", 2, `get pods \| Unable to connect`},

@@ -148,6 +148,9 @@ func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
 func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
 	c, p, d, a := t.File().Challenge, t.Prose, v.Directed, t.Attempt
 	v.Act, v.Hints, v.HintsAll = filled(p.Challenge), p.Hints[:t.Hints], len(p.Hints)
+	if t.Played <= len(t.File().Steps) { // It is still being set up.
+		return
+	}
 	if c.Slider != nil {
 		v.Controls = []wire.Control{Control(*c.Slider, p.Label)}
 		v.Controls[0].Chosen = t.Position
@@ -175,7 +178,13 @@ func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
 func (t *Taken) Meters(r *run.Run) (meters []wire.Meter) {
 	for i, m := range t.File().Meters {
 		meter := wire.Meter{Label: t.Prose.Label(m.Label)}
-		if meter.Value, _ = fact.FillIn(m.Value, r.Fact); strings.Contains(meter.Value, "none") {
+		known := true
+		meter.Value, _ = fact.FillIn(m.Value, func(f script.Fact) (string, bool) {
+			value, ok := r.Fact(f)
+			known = known && ok
+			return value, ok
+		})
+		if !known {
 			meter.Value = ""
 		}
 		if t.Before != nil && (!t.Challenged() || t.Tried > 0) {

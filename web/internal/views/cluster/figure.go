@@ -46,6 +46,10 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 				network.H = 280
 			}
 		}
+		crowded := func(side []string) bool { return slices.Contains(side, "c1") && slices.Contains(side, "c2") }
+		if c.Fits() && !c.IsNarrow() && slices.ContainsFunc(c.Frame.Groups, crowded) {
+			network.H += 44 // Its clients are stacked.
+		}
 		network.H = c.Stretch(network.H, 460, 1, log.H)
 		m.drawNetwork(c, network)
 		log.Y = network.H

@@ -108,7 +108,7 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 	step := min(max(math.Sqrt(box.W*height/330), 14), 30)
 	columns, rows := int(box.W/step), max(int(height/step), 2)
 	if c.Fits() { // A square stands for as many bytes in every step of a lesson, whatever room is left.
-		if columns, rows = 40, 7; height > box.W/4 {
+		if columns, rows = 35, 8; c.IsNarrow() && height > box.W/3 {
 			columns, rows = 28, 10
 		}
 	}

@@ -232,7 +232,7 @@ func (v *Version) states(removed, read bool) []string {
 	case removed:
 		return []string{tr.T("compacted"), tr.T("gone")}
 	case v.Deleted:
-		return []string{tr.T("tombstone")}
+		return []string{"(" + tr.T("tombstone") + ")"}
 	case read:
 		return []string{tr.T("returned")}
 	case v.Until == 0:

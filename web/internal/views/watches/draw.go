@@ -40,6 +40,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	box := c.Introduce(c.Area, tr.T("Who has seen what"), about)
 	h := &chart{Canvas: c, box: box, y: box.Y + 24, stacked: c.IsNarrow(),
 		axis: picture.Axis{Low: m.oldestShown(c), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
+	if m.Revision == 1 {
+		h.axis.Low, h.axis.High = 0, 1
+	}
 	h.height = min(max((box.H-24-eventsRoom)/float64(rows), 42), 190)
 	if c.Figure != nil {
 		rest := h.y - c.Area.Y
@@ -53,7 +56,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 
 	ticks := h.axis.Ticks(picture.Small.Width(text.Decimal(m.Revision)) + 44)
-	ticks = slices.DeleteFunc(ticks, func(revision int64) bool { return revision > m.Revision })
+	ticks = slices.DeleteFunc(ticks, func(revision int64) bool { return revision == 0 })
 	c.Begin("axis")
 	c.TickLabels(h.axis, box.Y+8, ticks, text.Decimal)
 	if !h.stacked {
@@ -67,7 +70,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	root := h.y
 	m.drawHistory(h)
 	for i := range m.Direct {
-		h.branch(m.Direct[i].ID, root, 1)
+		h.branch(m.Direct[i].ID, root, 1, m.Direct[i].Link)
 		h.watcher(&m.Direct[i], 1, m.Compacted, m.Revision, tr.T("revision %d was compacted", m.Direct[i].Seen+1))
 	}
 	for i := range m.Caches {
@@ -126,14 +129,17 @@ func (h *chart) row(depth int, name, detail string) (y, thickness float64) {
 }
 
 // branch draws the line from the row at parent to the next row, which is fed by it.
-func (h *chart) branch(id string, parent float64, depth int) {
+func (h *chart) branch(id string, parent float64, depth int, link inspect.Link) {
 	x, from, to, reach := h.box.X+float64(depth)*20-14, parent+h.height/2+20, h.y+h.height/2-9, 9.0
 	if h.stacked {
 		x, from, to, reach = h.box.X+float64(depth)*10-8, parent+22, h.y+10, 5
 	}
 	h.Begin("branch " + id)
-	h.Lines(picture.Paint{Stroke: picture.Edge, Width: 1},
-		[]scene.Point{{X: x, Y: from}, {X: x, Y: to}, {X: x + reach, Y: to}})
+	paint := picture.Paint{Stroke: picture.Edge, Width: 1}
+	if link == inspect.Offline {
+		paint = picture.Paint{Stroke: picture.Bad, Dashed: true}
+	}
+	h.Lines(paint, []scene.Point{{X: x, Y: from}, {X: x, Y: to}, {X: x + reach, Y: to}})
 }
 
 func (m *Model) drawHistory(h *chart) {
@@ -170,7 +176,7 @@ func (h *chart) cache(c *Cache, root float64) {
 	for i := range c.Watchers {
 		clients += c.Watchers[i].Count
 	}
-	h.branch(id, root, 1)
+	h.branch(id, root, 1, inspect.Online)
 	h.BeginAt("cache "+id, 0, top)
 	y, thickness := h.row(1, tr.T("API server %s", c.Server),
 		tr.N(clients, "caches %s for %s client", "caches %s for %s clients", c.Resource, text.Grouped(int64(clients))))
@@ -193,7 +199,7 @@ func (h *chart) cache(c *Cache, root float64) {
 		}
 	}
 	for i := range c.Watchers {
-		h.branch(c.Watchers[i].ID, top, 2)
+		h.branch(c.Watchers[i].ID, top, 2, c.Watchers[i].Link)
 		h.watcher(&c.Watchers[i], 2, c.Oldest, c.Newest, tr.T("410 Gone: it must list again"))
 	}
 }
