@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/lesson"
@@ -22,8 +21,11 @@ type Direction struct {
 	Performance *lesson.Performance // of the last of them
 	Since       sim.Time            // when that began
 	Playing     bool                // it is being computed or replayed
+}
 
-	Earlier []lesson.Given // the commands of the steps before that one
+// Practice is what the steps of a directed lesson and the moves of its challenge have left behind.
+type Practice struct {
+	Earlier []lesson.Given // the commands of the steps before the last
 	Printed int            // the position in the console's output when it began
 	Before  []wire.Meter   // at that time
 
@@ -143,35 +145,6 @@ func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
 		}
 	}
 	return v
-}
-
-func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
-	c, p, d, a := t.File().Challenge, t.Prose, v.Directed, t.Attempt
-	v.Act, v.Hints, v.HintsAll = filled(p.Challenge), p.Hints[:t.Hints], len(p.Hints)
-	if t.Played <= len(t.File().Steps) { // It is still being set up.
-		return
-	}
-	if c.Slider != nil {
-		v.Controls = []wire.Control{Control(*c.Slider, p.Label)}
-		v.Controls[0].Chosen = t.Position
-	}
-	for _, offer := range c.Offers {
-		command := filled(offer.Command)
-		if name, is := strings.CutPrefix(command, "crash "); is && filled("{"+name+".up}") == "false" {
-			command = "restart " + name
-		}
-		d.Offers = append(d.Offers, wire.Offer{Shape: offer.Shape, Transcript: cmdtext.Describe(command)})
-	}
-	if d.Challenge.Moves = t.Tried; t.Playing {
-		return
-	}
-	d.Commands = d.Recent
-	d.Challenge.Solved, d.Challenge.Failed, d.Challenge.Shown = a.Solved, a.Failed, t.Revealed
-	if a.Solved {
-		d.Challenge.Note, d.Offers = filled(p.Solved), nil
-	} else if a.Note > 0 {
-		d.Challenge.Note = filled(p.Notes[a.Note-1])
-	}
 }
 
 // Meters reads the lesson's meters at the moment that is shown.

@@ -30,6 +30,7 @@ type Taken struct {
 	Given     []world.Timed // the commands of its start, and of its solution if that is shown
 	commands  []string
 	Direction
+	Practice
 
 	StartCommands int    // how many of Given are those of the start
 	Passed        []bool // the checks of a drill, when they last ran

@@ -104,11 +104,11 @@ func (l *Lesson) step(replayed bool) {
 // perform computes a scene in such a way that Back undoes it.
 func (l *Lesson) perform(scene *lesson.Scene, then func()) {
 	p, t := l.Player, l.Course.Taken
-	taking, before := t.Clone(), t.Direction
+	taking, before, practice := t.Clone(), t.Direction, t.Practice
 	p.Perform(player.Step{Work: func() bool { return t.Performance.Continue(player.Portion) }, Then: then,
 		Undo: func() {
 			before.Page = t.Page
-			*t.Taking, t.Direction = *taking, before
+			*t.Taking, t.Direction, t.Practice = *taking, before, practice
 		}})
 	if t.Performance != nil {
 		t.Earlier = slices.Concat(t.Earlier, t.Performance.Given)

@@ -26,7 +26,10 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		file.H, trend.H = c.Stretch(file.H, 360, 1, 24), c.Stretch(trend.H, 360, 1, 0)
 	}
 	if c.Fits() && !c.Has("trend") {
-		file.H = c.Stretch(file.H, 360, 1, 0)
+		file.H = c.Stretch(214, 310, 1, 0)
+		if c.IsNarrow() {
+			file.H = c.Stretch(250, 340, 1, 0)
+		}
 	} else if c.Fits() && c.IsNarrow() {
 		trend.H = c.Stretch(145, trend.H, 1, 264)
 	}
