@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/web/internal/board"
+	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,6 +49,7 @@ func (l *learner) solvesTheChallenge() {
 			}
 			state = l.tries(a)
 		}
+		l.seesWhatIsPointedAt()
 		if state.Solved != (i == len(c.Mistakes)) || state.Note == "" {
 			l.t.Errorf("%q ends with %+v", moves, state)
 		}
@@ -63,6 +65,9 @@ func TestAnyCommandsThatReachTheGoalCount(t *testing.T) {
 	for id, lines := range map[string][]string{
 		"D4":  {"split n1,n2,c1 | n3,c2", "etcdctl get image --consistency=s | tail -1"},
 		"T2":  {"disk n2 slow 4", "etcdctl put owner web --endpoints n2:2379"},
+		"D8":  {"compaction 6", "watch image --rev 7", "watch image --rev 6"},
+		"C1":  {"get image --rev 7", `etcdctl get "" --prefix --rev 7 -w json`},
+		"F2":  {"stop n2"},
 		"T12": {"apiserver add"},
 		"F12": {"restart n3", `kubectl patch deployment web -p '{"spec":{"replicas":2}}'`},
 	} {
@@ -94,5 +99,33 @@ func TestAChallengeSurvivesBadInputAndUndo(t *testing.T) {
 	l.says("back", 0)
 	if l.card().Step != wire.Explain || l.engine.run.World().Hash() != at(t, "S1", 9).engine.run.World().Hash() {
 		t.Error("Back does not return to the lesson's own run")
+	}
+}
+
+func TestDeletingEverythingIsNoRepair(t *testing.T) {
+	if state := at(t, "C7", challengePage).tries(typedMove(`del "" --prefix`)); !state.Failed {
+		t.Errorf("it ends with %+v", state)
+	}
+}
+
+func TestAStepAcceptsOtherSpellings(t *testing.T) {
+	for _, c := range []struct {
+		id   string
+		page int
+		line string
+	}{{"D4", 7, "restart n1"}, {"C2", 3, "etcdctl get size"}, {"D3", 1, "etcdctl --endpoints=n1:2379 put image v1"}} {
+		l := at(t, c.id, c.page)
+		if l.tries(typedMove(c.line)); l.card().Directed.Ahead {
+			t.Errorf("%s does not accept %s", c.id, c.line)
+		}
+	}
+}
+
+func TestOnlyTheKeysThatWereReadAreMarked(t *testing.T) {
+	l := at(t, "C1", challengePage)
+	l.tries(typedMove("get image --rev 7"))
+	all := labels(l.picture(desktopStage), func(*scene.Shape) bool { return true })
+	if strings.Count(all, "returned") != 1 {
+		t.Error(all)
 	}
 }

@@ -32,6 +32,8 @@ func (t *Taken) challengeCard(v *wire.LessonCard, filled func(string) string) {
 	if a.Solved {
 		d.Challenge.Note, d.Offers = filled(p.Solved), nil
 	} else if a.Note > 0 {
-		d.Challenge.Note = filled(p.Notes[a.Note-1])
+		if d.Challenge.Note = filled(p.Notes[a.Note-1]); a.Failed {
+			d.Offers = nil
+		}
 	}
 }

@@ -5,6 +5,7 @@ package board
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -94,7 +95,7 @@ func offer(c *picture.Canvas, d *wire.Directed) {
 		}
 		c.Begin("offer " + shape.ID)
 		margin := 3.0
-		if body.round() && IsMachine(shape.ID) { // clear of its election timer
+		if strings.HasPrefix(shape.Class, "member") { // clear of its election timer
 			margin = 11
 		}
 		c.Box(grown(body.box, margin), body.radius+margin, picture.Paint{Stroke: picture.Data, Width: 2.5})

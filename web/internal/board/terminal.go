@@ -11,11 +11,12 @@ import (
 )
 
 const (
-	lineHeight = 19.0
-	padding    = 9.0
-	linesMost  = 7
-	outputMost = 3 // lines of each command
-	promptRoom = 36.0
+	lineHeight     = 19.0
+	padding        = 9.0
+	linesMost      = 7
+	outputMost     = 3 // lines of each command
+	challengeLines = 3
+	promptRoom     = 36.0
 )
 
 // terminal is the latest commands and their answers, broken into lines.
@@ -49,6 +50,10 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 	} else if f.Lesson.Step != wire.Vary {
 		return t
 	}
+	kept := linesMost
+	if f.Lesson.Step == wire.Vary { // The view must not move between two clicks.
+		kept, t.least = challengeLines, challengeLines
+	}
 	joins := false // Events in a row share a line.
 	for _, line := range d.Recent {
 		if width < picture.NarrowFigure-40 && drawnByView(f, &line) {
@@ -72,14 +77,10 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 			t.add(prompt, code.In(picture.Muted), 1)
 			t.add(line.Shown, style, most)
 		}
-		t.answer(&line)
+		t.answer(&line, min(outputMost, kept-1))
 		joins = line.Event && line.Output == nil
 	}
-	most := linesMost
-	if t.prompt != "" {
-		most -= 2
-	}
-	t.lines = t.lines[max(len(t.lines)-most, 0):]
+	t.lines = t.lines[max(len(t.lines)-kept, 0):]
 	return t
 }
 
@@ -89,7 +90,7 @@ func drawnByView(f *wire.Frame, line *wire.Transcript) bool {
 		f.Lesson.View == "kubernetes" && strings.HasPrefix(line.Shown, "kubectl ") && (line.Failed || len(line.Output) < 2)
 }
 
-func (t *terminal) answer(line *wire.Transcript) {
+func (t *terminal) answer(line *wire.Transcript, most int) {
 	text, style := "→ "+strings.Join(line.Output, " · "), code.Heavy()
 	switch {
 	case line.Waiting:
@@ -98,6 +99,8 @@ func (t *terminal) answer(line *wire.Transcript) {
 		text, style = "→ "+tr.T("no such key"), picture.Strong.In(picture.Muted)
 	case line.Output == nil:
 		return
+	case strings.HasPrefix(line.Output[0], "+--") || strings.HasPrefix(line.Output[0], "┌"):
+		text, style = "→ "+tr.T("a table: see “Commands and output”"), picture.Note
 	case line.Failed:
 		style = style.In(picture.Bad)
 	case line.Output[0] == "OK":
@@ -107,7 +110,7 @@ func (t *terminal) answer(line *wire.Transcript) {
 	if t.x+style.Width(text) > t.width {
 		t.newLine()
 	}
-	t.add(text, style, outputMost)
+	t.add(text, style, most)
 }
 
 func (t *terminal) newLine() { t.lines, t.x = append(t.lines, nil), 0 }
@@ -116,6 +119,9 @@ func (t *terminal) newLine() { t.lines, t.x = append(t.lines, nil), 0 }
 func (t *terminal) add(text string, style picture.Style, most int) {
 	left := t.x
 	lines := style.Wrap(text, t.width-left)
+	if strings.Join(lines, " ") != text { // A word is too long, which is usually a URL or JSON.
+		lines = style.Wrap(strings.NewReplacer("?", " ?", `,"`, `, "`).Replace(text), t.width-left)
+	}
 	for i, line := range lines[:min(len(lines), most)] {
 		if i > 0 {
 			t.newLine()
@@ -139,7 +145,7 @@ func (t *terminal) height() float64 {
 		return 0
 	case t.prompt == "":
 		return t.cardHeight() + gap
-	case t.lines == nil:
+	case t.least == 0:
 		return 2*lineHeight + 2*padding + gap
 	}
 	return t.cardHeight() + promptRoom + 2*gap + 4
@@ -154,11 +160,13 @@ func (t *terminal) draw(c *picture.Canvas, box scene.Rect) {
 				c.Write(box.X+padding+3+s.x, box.Y+box.H/2+(float64(i)-float64(len(t.lines)-1)/2)*lineHeight, s.text, s.style)
 			}
 		}
-		box.Y += box.H
 	} else if t.least > 0 && len(c.Frame.Card.Directed.Recent) == 0 {
 		c.Begin("no commands")
 		c.Box(box, 10, picture.Paint{Stroke: picture.Rule, Width: 1, Dashed: true})
 		c.WriteIn(box.X+box.W/2, box.Y+box.H/2, box.W, tr.T("What you do appears here."), picture.Small.Centered())
+	}
+	if t.least > 0 {
+		box.Y += box.H
 	}
 	if t.prompt != "" {
 		style := code.Heavy().In(picture.DataInk).Centered()

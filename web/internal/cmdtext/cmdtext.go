@@ -45,6 +45,21 @@ func Typeable(t wire.Transcript) string {
 	return t.Shown
 }
 
+// Same reports whether two lines ask for the same thing, wherever they send it and however they print the answer.
+func Same(a, b string) bool {
+	essence := func(line string) string {
+		line = strings.Replace(" "+strings.Join(strings.Fields(line), " "), " --print-value-only", "", 1)
+		for _, flag := range []string{"--client", "--endpoints", "--endpoint"} {
+			line, _ = without(line, flag)
+		}
+		if command, err := script.Parse(strings.TrimPrefix(line, " etcdctl")); err == nil && command != nil {
+			return command.String()
+		}
+		return line
+	}
+	return essence(a) == essence(b)
+}
+
 // without removes a flag from a line, and returns its value.
 func without(line, flag string) (rest, value string) {
 	for _, separator := range []string{" ", "="} {

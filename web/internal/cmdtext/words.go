@@ -29,6 +29,9 @@ func inWords(line, client string) string {
 func fault(command script.Command, line string) string {
 	switch c := command.(type) {
 	case script.Crash:
+		if c.Clean {
+			return tr.T("Stop %s gracefully", c.Member)
+		}
 		return tr.T("Crash %s", c.Member)
 	case script.Restart:
 		return tr.T("Restart %s", strings.TrimSpace(strings.TrimPrefix(line, "restart")))

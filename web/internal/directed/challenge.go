@@ -36,6 +36,8 @@ func (l *Lesson) inChallenge(a wire.Action) bool {
 	case input == "":
 	case p.Doing() == player.Performing:
 		l.Print(wire.LineErr, tr.T("The last command is still running. Wait for it, or press Reset."))
+	case t.Attempt.Failed:
+		l.Print(wire.LineErr, tr.T("Press Reset to try again."))
 	case t.Tried == movesMost:
 		l.Print(wire.LineErr, tr.T("A challenge takes at most %d commands. Press Reset to start again.", movesMost))
 	default:

@@ -117,10 +117,10 @@ func (l *Lesson) perform(scene *lesson.Scene, then func()) {
 	t.Performance = t.Play(p.Run, scene)
 }
 
-// begins reports whether console input is a step's first command, as the script has it or as the page shows it.
+// begins reports whether console input is one of a step's commands.
 func begins(step *lesson.Scene, input string) bool {
-	return step.StartsWith(input) || len(step.Commands) > 0 &&
-		cmdtext.Describe(strings.Join(strings.Fields(input), " ")).Shown == cmdtext.Describe(step.Commands[0]).Shown
+	return step.StartsWith(input) ||
+		slices.ContainsFunc(step.Commands, func(c string) bool { return cmdtext.Same(c, input) })
 }
 
 // Act carries out an action, and reports whether it has dealt with it. It leaves the rest to the page.

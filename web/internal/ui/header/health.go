@@ -52,6 +52,10 @@ func summarize(f *wire.Frame) health {
 		s.word = tr.T("Safety violation")
 	case writable && !anyBad && !slow:
 		s.word, s.tone = tr.T("Healthy"), wire.Good
+	case writable && !slow && !slices.ContainsFunc(f.Health, func(h wire.Health) bool {
+		return h.Tone == wire.Bad && h.ID != "followers"
+	}):
+		s.word, s.tone = tr.T("Watch behind"), wire.Warn // etcd itself is fine.
 	case writable:
 		s.word, s.tone = tr.T("Degraded"), wire.Warn
 	case anyBad:

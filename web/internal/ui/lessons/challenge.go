@@ -22,7 +22,7 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 	case c.Failed:
 		news.Add(h.El("p", h.Class("failed"), note, " ", h.El("b", tr.T("Press Reset to try again."))))
 	case c.Note != "":
-		news.Add(h.El("p", h.El("b", tr.T("Not yet.")), " ", note))
+		news.Add(h.El("p", note))
 	}
 	p := page{where: tr.T("Challenge"), content: []any{
 		h.El("div", h.Key("turn"), h.Class("your-turn"), x.colored("challenge", l.Act), h.El("small", how)),

@@ -19,7 +19,7 @@ func (x *Index) colored(class, prose string) h.Node {
 		switch n := x.mention(piece); {
 		case i%2 == 0:
 			p.With(x.names(piece))
-		case n >= 0:
+		case n >= 0 && !strings.HasPrefix(piece, "-"):
 			p.Add(x.chip("code", n))
 		default:
 			p.With(widget.Inline("`" + piece + "`"))

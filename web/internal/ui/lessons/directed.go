@@ -100,7 +100,7 @@ func (x *Index) explanationPage(l *wire.LessonCard) page {
 		x.finish(&p, l.ID)
 	} else {
 		p.buttons = h.List(primary(onward, tr.T("Try the challenge"), true))
-p.more = append(p.more, quiet(x.after(l.ID)))
+		p.more = append(p.more, quiet(x.after(l.ID)))
 	}
 	return p
 }

@@ -18,7 +18,8 @@ type Drawer struct {
 	index   Index
 	place   string // front, back, or "" while it is closed
 	shown   wire.Taken
-	leaving bool // the user is leaving the lesson for the list
+	note    string // on the last move of a challenge
+	leaving bool   // the user is leaving the lesson for the list
 }
 
 // The places of the drawer, as the style sheet knows them.
@@ -153,6 +154,10 @@ func (d *Drawer) paint(f *wire.Frame) {
 		d.fill()
 	}
 	var news dom.Element
+	noted := d.note
+	if l.View != "" && l.Step == wire.Vary {
+		d.note = f.Card.Directed.Challenge.Note
+	}
 	switch {
 	case !d.IsOpen():
 	case l.ID != was.ID || l.Step != was.Step:
@@ -164,6 +169,8 @@ func (d *Drawer) paint(f *wire.Frame) {
 		news = d.body().Find(".checks")
 	case l.Hints > was.Hints:
 		news = d.body().Find(".hints > :last-child")
+	case d.note != noted && f.Card.Controls == nil: // Scrolling would move a slider under the finger.
+		news = d.body().Find(".attempt p")
 	case advanced:
 		news = d.body().Find(".stops > :last-child")
 	}

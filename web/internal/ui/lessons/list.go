@@ -24,6 +24,9 @@ func (x *Index) List() []h.Node {
 	content, next, onPath := body("list"), x.next(""), x.Query == "" && x.Topic == ""
 	title, about := tr.T("Lessons"),
 		tr.T("Predict what a cluster will do, then find out. The main path takes about an hour.")
+	if len(x.all) > 0 && !slices.ContainsFunc(x.all, func(e entry) bool { return e.main && !x.done(&e) }) {
+		about = "✓ " + tr.T("You have finished the main path. Put it to use in a drill, or go deeper into a topic.")
+	}
 	if x.Topic == drills {
 		title, about, next = tr.T("Drills"), tr.T("You are on call. Find out what is wrong with the cluster, and fix it."),
 			nil

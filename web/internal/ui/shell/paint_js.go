@@ -59,6 +59,9 @@ const spokenEvery = 1000
 func (s *Shell) paintMoment(*wire.Frame) {
 	previous, f := s.shown, s.stage.Show()
 	s.shown = f
+	if previous != nil && f.Lesson.View != "" && f.Lesson.Since != previous.Lesson.Since {
+		s.console.Reset() // What it said was about the step before.
+	}
 	s.env.Paint("health", header.Health(f))
 	if previous == nil || header.Verdict(f) != header.Verdict(previous) {
 		s.paintBar()

@@ -15,6 +15,17 @@ import (
 func (m *Model) annotate(c *picture.Canvas) {
 	f := *c.Frame
 	f.Members, f.Clients, c.Frame = slices.Clone(f.Members), slices.Clone(f.Clients), &f
+	f.Servers = slices.Clone(f.Servers)
+	for i := range f.Servers {
+		if s := &f.Servers[i]; s.Up && s.Note.Tone != wire.Bad {
+			s.Note = wire.Note{Text: tr.T("watch cache"), Brief: tr.T("watch cache")}
+		}
+	}
+	for i := range f.Clients {
+		if x := &f.Clients[i]; len(f.Servers) > 0 && x.Activity == tr.T("idle") { // It has not used its etcd endpoint.
+			x.Endpoint = f.Servers[0].Name
+		}
+	}
 	leader := inspect.Leader(&f)
 	for i := range f.Members {
 		switch x := &f.Members[i]; {

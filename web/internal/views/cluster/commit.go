@@ -17,6 +17,9 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 	case m.column(g, m.Commit) < -1: // The line is out of sight.
 		c.Begin("commit pointer")
 		c.WriteIn(box.X, bottom+13, box.W, "← "+tr.T("committed through %d", m.Commit), picture.Strong.Sized(12.5))
+	case c.Fits() && m.column(g, m.Commit) >= g.columns:
+		c.Begin("commit pointer")
+		c.Write(box.X+box.W, bottom+13, tr.T("committed through %d", m.Commit)+" →", picture.Strong.Sized(12.5).Right())
 	default:
 		x := g.cell(0, min(m.column(g, m.Commit)+1, g.columns)).X - cellGap/2
 		m.begin(c, "commit line", x, g.top)

@@ -122,7 +122,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	}
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
-	v.CountMissing(store, func(key string) bool { return covers(x.Request.Key, x.Request.End, key) })
+	v.CountMissing(store, func(key string) bool { return Covers(x.Request.Key, x.Request.End, key) })
 	complete := v.Seen >= store.CompactRevision() && store.Revision()-v.Seen < CountedMost // the count is exact
 	if v.Missing == 0 && !v.Gone && (v.Link <= Slow || v.Link == Canceled && complete) {
 		v.Seen = max(v.Seen, store.Revision())
@@ -146,7 +146,8 @@ func (v *Watcher) CountMissing(store *mvcc.Store, matches func(key string) bool)
 	}
 }
 
-func covers(from, end, key string) bool {
+// Covers reports whether a key is in the range of a request.
+func Covers(from, end, key string) bool {
 	if end == "" {
 		return key == from
 	}

@@ -193,7 +193,8 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 		if !v.Deleted { // a struck-out "deleted" would read as "restored"
 			style = style.Struck()
 		}
-	case !v.Deleted && v.Revision <= read && (v.Until == 0 || read < v.Until):
+	case !v.Deleted && v.Revision <= read && (v.Until == 0 || read < v.Until) &&
+		inspect.Covers(m.Last.Key, m.Last.End, row.Exact):
 		paint, style = picture.Paint{Fill: picture.Good}, style.In(picture.Panel)
 	case !v.Deleted && v.Until == 0:
 		paint, style = picture.Paint{Fill: picture.Data}, style.In(picture.OnData)

@@ -71,6 +71,7 @@ type Request struct {
 	Kind     RequestKind
 	Revision int64
 	Err      string
+	Key, End string // of an OldRead
 }
 
 // RequestKind is what a Request did.
@@ -99,7 +100,7 @@ func lastRequest(w *world.World) Request {
 		switch c := op.Request.Call.(type) {
 		case api.Range:
 			if c.Revision > 0 {
-				r.Kind, r.Revision = OldRead, c.Revision
+				r.Kind, r.Revision, r.Key, r.End = OldRead, c.Revision, c.Key, c.End
 			}
 		case api.Compaction:
 			r.Kind, r.Revision = Compaction, c.Revision

@@ -37,7 +37,11 @@ func (m *Model) Draw(c *picture.Canvas) {
 		about = tr.T("One watch on etcd feeds the API server's cache. The cache feeds every client.")
 		rows += 1 + len(m.Caches[i].Watchers)
 	}
-	box := c.Introduce(c.Area, tr.T("Who has seen what"), about)
+	title := tr.T("Who has seen what")
+	if c.Fits() { // A narrow axis has no name.
+		title = tr.T("Who has seen which revision")
+	}
+	box := c.Introduce(c.Area, title, about)
 	h := &chart{Canvas: c, box: box, y: box.Y + 24, stacked: c.IsNarrow(),
 		axis: picture.Axis{Low: m.oldestShown(c), High: max(m.Revision, 2), Start: box.X + 230, End: box.X + box.W - 120}}
 	if m.Revision == 1 {
@@ -220,7 +224,8 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.BeginAt("watcher "+w.ID, 0, top)
 	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
 	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
-	if h.Fits() && (w.Missing > 0 || w.Gone || h.axis.High-h.axis.Low > 8) { // The axis is too coarse to read it off.
+	coarse := h.axis.High-h.axis.Low > 8 && (w.Before == 0 || w.Since != w.Seen) // A relist has a label of its own.
+	if h.Fits() && (w.Missing > 0 || w.Gone || coarse) {
 		h.Write(min(x, h.box.X+h.box.W-20), y+26, tr.T("at %d", w.Seen), picture.Small.Centered().Haloed())
 	}
 	if w.Gone {
