@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/web/internal/board"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -124,8 +125,10 @@ func TestAStepAcceptsOtherSpellings(t *testing.T) {
 func TestOnlyTheKeysThatWereReadAreMarked(t *testing.T) {
 	l := at(t, "C1", challengePage)
 	l.tries(typedMove("get image --rev 7"))
-	all := labels(l.picture(desktopStage), func(*scene.Shape) bool { return true })
-	if strings.Count(all, "returned") != 1 {
+	all := labels(l.picture(desktopStage), func(s *scene.Shape) bool {
+		return slices.Contains(s.Body[0].Attrs, scene.Attr{Name: "fill", Value: string(picture.Good)})
+	})
+	if !strings.Contains(all, "v3") || strings.Contains(all, "5") {
 		t.Error(all)
 	}
 }

@@ -2,6 +2,7 @@ package board
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
@@ -54,7 +55,8 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 	if f.Lesson.Step == wire.Vary { // The view must not move between two clicks.
 		kept, t.least = challengeLines, challengeLines
 	}
-	joins := false // Events in a row share a line.
+	var starts []int // the lines on which a command begins
+	joins := false   // Events in a row share a line.
 	for _, line := range d.Recent {
 		if width < picture.NarrowFigure-40 && drawnByView(f, &line) {
 			continue
@@ -62,6 +64,7 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		if line.Event && joins && t.x+picture.Body.Width(line.Shown)+24 <= t.width {
 			t.add("·", picture.Note, 1)
 		} else {
+			starts = append(starts, len(t.lines))
 			t.newLine()
 		}
 		if line.Event {
@@ -80,7 +83,11 @@ func layOutTerminal(f *wire.Frame, d *wire.Directed, width float64) *terminal {
 		t.answer(&line, min(outputMost, kept-1))
 		joins = line.Event && line.Output == nil
 	}
-	t.lines = t.lines[max(len(t.lines)-kept, 0):]
+	first := max(len(t.lines)-kept, 0)
+	if i, _ := slices.BinarySearch(starts, first); i < len(starts) {
+		first = starts[i]
+	}
+	t.lines = t.lines[first:]
 	return t
 }
 

@@ -16,7 +16,12 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 	news := h.El("div", h.Key("news"), h.Class("attempt"), h.Role("status"))
 	switch note := widget.Inline(c.Note); {
 	case c.Solved && c.Shown:
-		news.Add(h.El("p", h.Class("solved"), h.El("b", tr.T("Here is one way.")), " ", note))
+		moves := h.El("ol")
+		for _, move := range l.Directed.Commands {
+			moves.Add(h.El("li", h.If(move.Event, move.Shown), h.If(!move.Event, h.El("code", move.Shown))))
+		}
+		news.With(h.El("p", h.Class("solved"), h.El("b", tr.T("Here is one way.")), " ", note),
+			h.If(len(l.Controls) == 0, moves))
 	case c.Solved:
 		news.Add(h.El("p", h.Class("solved"), h.El("b", "✓ "+tr.T("Solved.")), " ", note))
 	case c.Failed:

@@ -198,6 +198,9 @@ func (h *chart) cache(c *Cache, root float64) {
 		style := picture.Strong.In(picture.Watch)
 		wordings := []string{tr.T("watch cache: a watch can resume from %d to %d", c.Oldest, c.Newest),
 			tr.T("watch cache: %d to %d", c.Oldest, c.Newest), tr.T("watch cache")}
+		if h.Fits() { // A lesson quotes the numbers, so they go beside a short bar.
+			wordings = wordings[:2]
+		}
 		if !h.WriteFirst(window.X+12, y, window.W-18, style, wordings...) {
 			h.WriteFirst(window.X-8, y, window.X-8-h.axis.Start, style.Right().Haloed(), wordings...)
 		}
@@ -224,8 +227,8 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.BeginAt("watcher "+w.ID, 0, top)
 	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
 	x, color, status := h.axis.At(w.Seen), picture.Watch, w.Status()
-	coarse := h.axis.High-h.axis.Low > 8 && (w.Before == 0 || w.Since != w.Seen) // A relist has a label of its own.
-	if h.Fits() && (w.Missing > 0 || w.Gone || coarse) {
+	labeled := w.Before > 0 && w.Before < w.Since && w.Since == w.Seen // by its relist
+	if coarse := h.axis.High-h.axis.Low > 8; h.Fits() && !labeled && (w.Missing > 0 || w.Gone || coarse) {
 		h.Write(min(x, h.box.X+h.box.W-20), y+26, tr.T("at %d", w.Seen), picture.Small.Centered().Haloed())
 	}
 	if w.Gone {
