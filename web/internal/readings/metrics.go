@@ -52,13 +52,24 @@ func Charts(w *world.World, hosts []sim.Host, front int, prefixes []string) (cha
 			if k < len(all) && len(all[k].Points) > 0 {
 				points := all[k].Points
 				c.From, c.Lines[i] = min(c.From, int64(points[0].At)), thinned(points)
-				c.Live[i] = points[len(points)-1].At >= source.Looked()
+				last := points[len(points)-1]
+				c.Live[i] = last.At >= source.Looked() || s.Unit == monitor.Micros && stillSlow(w, hosts[i], last)
 				c.Current = c.Live[front]
 			}
 		}
 		charts = append(charts, c)
 	}
 	return charts
+}
+
+// stillSlow reports whether a member's last p99 still describes it. A very slow disk can go several scrapes without
+// finishing a write, and those scrapes have no p99. So the slower the last one was, the longer it counts.
+func stillSlow(w *world.World, h sim.Host, last monitor.Point) bool {
+	if !h.IsMember() {
+		return false
+	}
+	m, age := w.Members()[h.Number()-1], w.Observer().Monitor().Looked()-last.At
+	return m.Up() && m.Disk().Slow > 1 && age < min(20*sim.Time(last.Value), 15*sim.Second)
 }
 
 // pointsMost is about half as many as a chart is wide.

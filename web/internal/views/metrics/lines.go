@@ -67,21 +67,45 @@ func (m *Model) value(chart *readings.Chart) string {
 
 const namesWidth = 44.0
 
-// nameLines writes the hosts' names where their lines end. Lines that end together share a label.
-func (m *Model) nameLines(c *picture.Canvas, chart *readings.Chart, x, y picture.Axis, color picture.Color) {
-	end := func(host int) float64 { return y.At(chart.Lines[host][len(chart.Lines[host])-1].Value) }
-	var rest []int
+// ending is a label for lines that end together.
+type ending struct {
+	at    float64
+	hosts []int
+}
+
+// endings returns a chart's labels from top to bottom. A line that is visibly several times higher than the next gets
+// its own label, even if an earlier peak has squeezed them together.
+func endings(chart *readings.Chart, y picture.Axis) (list []ending) {
+	const labelHeight, visible, several = 14, 2, 4
+	end := func(host int) int64 { return chart.Lines[host][len(chart.Lines[host])-1].Value }
+	var live []int
 	for i := range chart.Lines {
 		if chart.Live[i] {
-			rest = append(rest, i)
+			live = append(live, i)
 		}
 	}
-	slices.SortStableFunc(rest, func(a, b int) int { return cmp.Compare(end(a), end(b)) })
-	for len(rest) > 0 {
+	slices.SortStableFunc(live, func(a, b int) int { return cmp.Compare(end(b), end(a)) })
+	for _, host := range live {
+		at, last := y.At(end(host)), len(list)-1
+		if last < 0 || at >= list[last].at+labelHeight ||
+			at >= list[last].at+visible && end(list[last].hosts[0]) > several*end(host) {
+			list, last = append(list, ending{at: at}), last+1
+		}
+		list[last].hosts = append(list[last].hosts, host)
+	}
+	for i := len(list) - 2; i >= 0; i-- {
+		list[i].at = min(list[i].at, list[i+1].at-labelHeight)
+	}
+	return list
+}
+
+// nameLines writes the hosts' names where their lines end.
+func (m *Model) nameLines(c *picture.Canvas, chart *readings.Chart, x, y picture.Axis, color picture.Color) {
+	for _, label := range endings(chart, y) {
 		var names []string
-		at, style := end(rest[0]), picture.Small
-		for ; len(rest) > 0 && end(rest[0]) < at+14; rest = rest[1:] {
-			if names = append(names, m.Hosts[rest[0]]); rest[0] == m.front(chart) {
+		style := picture.Small
+		for _, host := range label.hosts {
+			if names = append(names, m.Hosts[host]); host == m.front(chart) {
 				style = style.In(color).Heavy()
 			}
 		}
@@ -91,7 +115,7 @@ func (m *Model) nameLines(c *picture.Canvas, chart *readings.Chart, x, y picture
 			brief = tr.T("all")
 			m.namePeak(c, chart, x, y, style)
 		}
-		c.WriteFirst(x.End+5, at, namesWidth-4, style, strings.Join(names, " "), style.Fit(brief, namesWidth-4))
+		c.WriteFirst(x.End+5, label.at, namesWidth-4, style, strings.Join(names, " "), style.Fit(brief, namesWidth-4))
 	}
 }
 

@@ -194,8 +194,12 @@ func TestMetricsLeadsWithTheWorstDisk(t *testing.T) {
 	overRandomRuns(t, "metrics", "load 10/s", "disk n# slow 30;disk all ok", func(m *moment) {
 		chart, source, worst, shown := textOf(m.shape("chart", metric)), m.w.Observer().Monitor(), int64(0), int64(0)
 		for _, h := range readings.Members(m.w) {
+			counts := func(at sim.Time, p99 int64) bool { // A slow disk must not drop out between two of its fsyncs.
+				age, slow := source.Looked()-at, m.w.Members()[h.Number()-1].Disk().Slow > 1
+				return age <= 0 || slow && age < min(20*sim.Time(p99), 15*sim.Second)
+			}
 			for _, s := range source.Series(h, 0) {
-				if n := len(s.Points); s.Metric == metric && n > 0 && s.Points[n-1].At >= source.Looked() {
+				if n := len(s.Points); s.Metric == metric && n > 0 && counts(s.Points[n-1].At, s.Points[n-1].Value) {
 					value := s.Points[n-1].Value
 					if worst = max(worst, value); strings.HasPrefix(chart, "|"+h.String()+": "+text.Span(value)+"|") {
 						shown = value
