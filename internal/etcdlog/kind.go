@@ -96,13 +96,16 @@ const (
 // Level returns the level of the lines of a kind.
 func (k Kind) Level() Level { return rows[k].level }
 
+// Exits reports whether the line says why etcd is about to exit.
+func (k Kind) Exits() bool { return k.Level() >= Panic || k == ServerError }
+
 // Explanation says in plain words what a line of this kind means.
 func (k Kind) Explanation() msg.Text { return msg.Marked(rows[k].explanation) }
 
 // Explanations that several kinds share.
 const (
-	aboutVersion = "The leader asks every member for its version every four seconds, and one did not " +
-		"respond. It is down, not started yet, or unreachable."
+	aboutVersion = "The leader regularly asks every member for its version, and one did not respond. " +
+		"It is down, not started yet, or unreachable."
 	aboutMismatch = "Two members belong to different clusters, so they reject each other's messages. One was " +
 		"started with another token or member list, or was restored by itself."
 	aboutLeader = "This member now follows a new leader, or has become the leader. One such line per election " +

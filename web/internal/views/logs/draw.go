@@ -130,17 +130,23 @@ func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
 	for _, member := range m.Members {
 		names = min(max(names, mono.Heavy().Width(member.Name)), 120)
 	}
-	room := max(int(box.H/height), 3)
-	rows := m.Rows[max(len(m.Rows)-room, 0):]
+	room := 0
+	for left := box.H; room < len(m.Rows); room++ {
+		if left -= height + m.reasonHeight(m.Rows[len(m.Rows)-1-room], box.W); left < 0 && room >= 3 {
+			break
+		}
+	}
+	rows := m.Rows[len(m.Rows)-room:]
 	if len(rows) == 0 {
 		c.Begin("empty")
 		c.Paragraph(box.X, box.Y+8, box.W, tr.T("No line matches these filters."), picture.Note)
 		return
 	}
+	line := scene.Rect{X: box.X, Y: box.Y, W: box.W}
 	for i, row := range rows {
-		line := scene.Rect{X: box.X, Y: box.Y + float64(i)*height, W: box.W, H: height}
+		line.Y, line.H = line.Y+line.H, height+m.reasonHeight(row, box.W)
 		m.drawRow(c, "row "+strconv.Itoa(i), row, line, names)
-		c.Reach(line.Y + height - 10)
+		c.Reach(line.Y + line.H - 10)
 	}
 	c.Scroll = &picture.Scroll{}
 	if hidden := m.Older + len(m.Rows) - len(rows); hidden > 0 {
@@ -149,10 +155,18 @@ func (m *Model) drawRows(c *picture.Canvas, box scene.Rect) {
 			Action: action.Adjust{Setting: scrollBy, Number: int64(min(hidden, room))}})
 	}
 	if m.Newer > 0 {
-		c.Scroll.Down = action.Adjust{Setting: scrollBy, Number: -int64(max(room/3, 1))}
+		c.Scroll.Down = action.Adjust{Setting: scrollBy, Number: -int64(max(box.H/height/3, 1))}
 		c.Controls = append(c.Controls, action.Control{Label: tr.T("Show the newest lines"), Primary: true,
 			Action: action.Adjust{Setting: scrollBy, Number: -int64(m.Newer) - 1<<20}})
 	}
+}
+
+// reasonHeight is the extra height of a row that says why a member exited. Such a row shows its whole detail.
+func (m *Model) reasonHeight(row Row, width float64) float64 {
+	if row.Detail == "" || !row.Kind.Exits() {
+		return 0
+	}
+	return float64(len(picture.Tick.Wrap(m.withNames(row.Detail), width-16))) * picture.Tick.LineHeight()
 }
 
 // drawRow draws a line's time, member and level, and its message beside them or, in a tall row, below.
@@ -171,7 +185,8 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	c.WriteIn(x, y, names+1, m.name(row), mono.Heavy())
 	x += names + 12
 	c.Write(x, y, level.String(), mono.In(ink(level)))
-	if x += 48; box.H > 30 {
+	reason := m.reasonHeight(row, box.W)
+	if x += 48; box.H-reason > 30 {
 		x, y = box.X+8, y+17
 	}
 	right := box.X + box.W - 8
@@ -182,7 +197,9 @@ func (m *Model) drawRow(c *picture.Canvas, id string, row Row, box scene.Rect, n
 	}
 	message := mono.Fit(m.withNames(row.Message), right-x)
 	c.Write(x, y, message, mono)
-	if x += mono.Width(message) + 14; right-x > 90 {
+	if x += mono.Width(message) + 14; reason > 0 {
+		c.Paragraph(box.X+8, y+9, box.W-16, m.withNames(row.Detail), picture.Tick)
+	} else if right-x > 90 {
 		c.WriteIn(x, y, right-x, m.withNames(row.Detail), picture.Tick)
 	}
 	c.Clickable(id, box, m.label(row), action.Adjust{Setting: choose, Text: row.ID})
@@ -234,9 +251,12 @@ func (m *Model) drawChosen(c *picture.Canvas, box scene.Rect) float64 {
 	if row.Since == row.At && row.Record != 0 {
 		cause.Selection = wire.Selection{Of: wire.SelectRecord, Number: int64(row.Record)}
 	}
-	y = c.Choices("chosen", picture.Below(box, y+12), 0, []action.Control{
-		{Label: tr.T("Go to when it began (%s)", text.Clock(row.Since)), Action: cause},
-		{Label: tr.T("Close"), Action: action.Adjust{Setting: choose}}})
+	buttons := []action.Control{{Label: tr.T("Go to when it began (%s)", text.Clock(row.Since)), Action: cause},
+		{Label: tr.T("Close"), Action: action.Adjust{Setting: choose}}}
+	if c.Frame.Lesson.OnCall { // A drill can't go back in time.
+		buttons = buttons[1:]
+	}
+	y = c.Choices("chosen", picture.Below(box, y+12), 0, buttons)
 	c.Begin("chosen line")
 	y = c.Paragraph(box.X, y+14, box.W, tr.T("The whole line, one field per row:"), picture.Note) + 4
 	for field := range strings.SplitSeq(strings.ReplaceAll(row.Text, `,"`, ",\n\""), "\n") {

@@ -3,6 +3,8 @@ package registry_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 func TestFilterTheLogAndFollowALineToItsCause(t *testing.T) {
@@ -55,4 +57,32 @@ func TestFillEtcdWithEventsAndFindThem(t *testing.T) {
 		t.Errorf("the console shows %q", u.console[len(u.console)-1])
 	}
 	u.noErrors()
+}
+
+func TestTheLogOffersNoTimeTravelOnCall(t *testing.T) {
+	u := open(t, "logs")
+	u.click("Stall a disk")
+	u.click("n1 warn: slow fdatasync")
+	u.frame.Lesson.OnCall = true
+	if u.sees("Close"); strings.Contains(u.shown(), "Go to when") {
+		t.Error("the button is offered")
+	}
+}
+
+func TestTheLogShowsAllOfWhyAMemberExited(t *testing.T) {
+	for fault, want := range map[string]string{"wipe n2": "has already been bootstrapped",
+		"member remove n2 --endpoint n1": "permanently removed from the cluster"} {
+		u := open(t, "logs")
+		u.run("timeout n1\nrun 6s\ncrash n2\n" + fault + "\nrun 5s\nrestart n2\nrun 5s")
+		u.click("n2")
+		for _, width := range []float64{390, 714} {
+			shown := ""
+			for _, l := range labelsOf(u.draw(scene.Size{W: width, H: 700})) {
+				shown += l.text + " "
+			}
+			if !strings.Contains(shown, want) {
+				t.Errorf("at a width of %v, the log is: %s", width, shown)
+			}
+		}
+	}
 }
