@@ -151,6 +151,8 @@ func (e *Engine) give(c script.Command) error {
 	if e.run.World().Console().Commands() > last {
 		id = last + 1 // a shell's own commands have numbers behind it
 		e.awaited = append(e.awaited, id)
+	} else if e.learns.Taken.OnCall() { // It prints nothing, and the views that would show its effect are hidden.
+		e.say(wire.LineNote, "Done. Check the cluster to see the effect.")
 	}
 	e.expect(c, id)
 	return nil
@@ -216,8 +218,12 @@ func (e *Engine) printOne(p *console.Printed) {
 	if p.Done && exit != 0 {
 		hint += " · " + tr.T("exit code %d", exit)
 	}
-	e.printf(wire.LineNote, "%s", hint)
+	heading := noted{p.ID, hint}
+	if _, kubectl := p.Command.(script.Kubectl); !kubectl || heading != e.heading { // kubectl prints line by line.
+		e.printf(wire.LineNote, "%s", hint)
+	}
 	e.print(*p, stdout, stderr)
+	e.heading = heading
 }
 
 // print shows what a command printed, standard error apart.

@@ -47,7 +47,7 @@ func (e *Engine) addLine(kind wire.LineKind, text string, again func() string) w
 		x.whole[x.count%excerptsKept] = again
 		l.Excerpt, l.Bytes = x.count, len(text)
 	}
-	e.lines = append(e.lines, l)
+	e.lines, e.heading = append(e.lines, l), noted{}
 	return l
 }
 

@@ -33,10 +33,11 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 }
 
 // measureEffort reads the effort off the run, so that it survives a reload and doesn't depend on the machine's speed.
-// The time includes checks that have failed.
+// The time that the checks take doesn't count.
 func (e *Engine) measureEffort() {
 	l, s, w := &e.learns, &e.learns.shift, e.run.World()
-	if s.effort.Seconds = int((w.Now() - l.began) / sim.Second); s.counted == len(w.Commanded()) {
+	took := max(w.Now()-l.began-l.Taken.CheckTime(e.run), 0)
+	if s.effort.Seconds = int(took / sim.Second); s.counted == len(w.Commanded()) {
 		return
 	}
 	s.counted, s.effort.Commands = len(w.Commanded()), 0

@@ -194,7 +194,7 @@ func TestOpeningDrillShowsProgressAndNoFault(t *testing.T) {
 	}
 }
 
-// TestEffortSurvivesAReload fails the checks once. That costs their 38 seconds, but their commands are not the user's.
+// TestEffortSurvivesAReload fails the checks once. Neither their 38 seconds nor their commands count.
 func TestEffortSurvivesAReload(t *testing.T) {
 	l := onCallIn(t, "O3", 7)
 	l.types("etcdctl alarm list")
@@ -206,7 +206,7 @@ func TestEffortSurvivesAReload(t *testing.T) {
 	for i, l := range []*learner{l, takes(t, asked)} {
 		l.handsBack(0)
 		l.do("get /config/image")
-		if d := l.card().Drill; d.Seed != 7 || d.Effort != (wire.Effort{Seconds: 3 + 38 + 3, Commands: 2}) {
+		if d := l.card().Drill; d.Seed != 7 || d.Effort != (wire.Effort{Seconds: 3 + 3, Commands: 2}) {
 			t.Errorf("after %d reloads, the drill is %+v", i, d)
 		}
 	}

@@ -49,7 +49,8 @@ type Engine struct {
 	excerpts excerpts
 	awaited  []uint64 // commands from the console that are not over: what they print is shown there
 	noted    []noted
-	printed  int // position in what was printed up to which that has been done
+	heading  noted // of the output that the console ends with, if it ends with any
+	printed  int   // position in what was printed up to which that has been done
 	typing
 	script *scriptRun // that the player's job runs, if its kind is Scripting
 	asked  bool       // a tick has come

@@ -43,6 +43,9 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 		}
 		t.Marks = append(t.Marks, shown)
 	}
+	if course != nil {
+		t.Marks = foldChecks(t.Marks, course.Taken.checkSpans(run))
+	}
 	writes := h.Observer().Timeline().Writes()
 	step := max(writes.Len()/writesMost, 1)
 	for i := 0; i < writes.Len(); i += step {

@@ -91,7 +91,7 @@ func (c *Console) SetRunning(running bool) {
 func (c *Console) showHint() {
 	hint := tr.T("Type etcdctl put replicas 5, or help")
 	if c.running {
-		hint = tr.T("The last command is still running…")
+		hint = tr.T("A command is still running…")
 	} else if c.docked {
 		hint = tr.T("Type a command, or help")
 	}

@@ -1,0 +1,96 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/core/lesson"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// reads gives a command, and returns what the console shows within some seconds, and whether it then says "running".
+func (l *learner) reads(command string, seconds sim.Time) (shown string, running bool) {
+	end := l.now() + seconds*sim.Second
+	for r := l.tick(0, wire.Action{Kind: wire.Do, Text: command, N: 1}); ; r = l.tick(100 * time.Millisecond) {
+		for _, line := range r.Lines {
+			shown += line.Text + "\n"
+		}
+		if l.now() >= end {
+			return shown, r.Running
+		}
+	}
+}
+
+func TestDeletingManyEvents(t *testing.T) {
+	const command = "kubectl delete events --all -A"
+	seed := 1 + slices.IndexFunc(variations(t, "O7"), func(d *lesson.Drill) bool {
+		return strings.Contains(d.Fault.Commands[0], "events 10/s")
+	})
+	l := onCallIn(t, "O7", uint64(seed))
+	l.types("requests remove --client c3")
+	shown, running := l.reads(command, 2)
+	if n := strings.Count(shown, "c1 · "+command); n != 1 || strings.Count(shown, "deleted") < 2 || !running {
+		t.Errorf("the command is named %d times, and running is %v", n, running)
+	}
+	if shown, _ = l.reads("etcdctl alarm list", 2); !strings.Contains(shown, "NOSPACE \nc1 · "+command) {
+		t.Errorf("after another command's output, the console shows %q", shown)
+	}
+	if _, running = l.reads("", 50); running { // After its last line, kubectl checks that each Event is gone.
+		t.Error("the command does not end")
+	}
+}
+
+func TestSilentCommandsAreConfirmedOnCall(t *testing.T) {
+	for id, commands := range map[string][]string{
+		"O6": {"mend n1 - n2", "mend n2 - n3", "disk n1 ok", "crash n2", "restart n2"},
+		"O7": {"requests remove --client c3"},
+	} {
+		l := onCallIn(t, id, 1)
+		for _, command := range commands {
+			if shown, _ := l.reads(command, 1); !strings.HasPrefix(shown, command+"\nDone.") {
+				t.Errorf("%s shows %q", id, shown)
+			}
+		}
+		for _, command := range []string{"etcdctl alarm list", "restart n7"} {
+			if shown, _ := l.reads(command, 1); strings.Contains(shown, "Done.") {
+				t.Errorf("%s shows %q", id, shown)
+			}
+		}
+	}
+}
+
+func TestTimelineTellsChecksFromTheUsersCommands(t *testing.T) {
+	l := onCallIn(t, "O1", 1)
+	began := int64(l.now())
+	l.handsBack(0)
+	l.types("etcdctl alarm list")
+	l.says("hint", 0) // Any action saves the run.
+	asked := lessonIn(t, builtIn, "O1")
+	asked.Run = l.kept
+	for i, l := range []*learner{l, takes(t, asked)} {
+		l.says("show", 0)
+		var labels []string
+		for _, m := range l.tick(0).Frame.Timeline.Marks {
+			if m.At > began && !strings.HasSuffix(m.Label, "elected") {
+				if labels = append(labels, m.Label); m.Yours != (m.Label == "alarm list") {
+					t.Errorf("after %d reloads, the timeline has %+v", i, m)
+				}
+			}
+		}
+		if !slices.Equal(labels, []string{"repair checked", "alarm list"}) {
+			t.Errorf("after %d reloads, the timeline has %q", i, labels)
+		}
+	}
+}
+
+func TestAFailedCheckMentionsTheAlarm(t *testing.T) {
+	for _, id := range []string{"O2", "O7", "O8"} {
+		l := onCallIn(t, id, 1)
+		if l.handsBack(0); l.card().Goal[0].Met || !strings.Contains(l.card().Goal[0].Text, "alarm") {
+			t.Errorf("%s has the checks %+v", id, l.card().Goal)
+		}
+	}
+}
