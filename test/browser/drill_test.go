@@ -95,6 +95,21 @@ func TestDrillCommandsByKeyboard(t *testing.T) {
 	s.fills("#lines", 0.7)
 }
 
+func TestNextDrillStartsAtTheTopOfItsCommands(t *testing.T) {
+	t.Parallel()
+	s := openDrill(t, site.URL+fragmentedN2, drive.Setting{})
+	s.Wait("the list to scroll", `[document.querySelector('.tool-groups')].every((el) =>
+		(el.scrollTop = 300, el.scrollTop > 0))`)
+	s.wants("take O7")
+	s.See("#app[data-drill=working] .options", "ConfigMaps")
+	s.Wait("the top of the list", `document.querySelector('.tool-groups').scrollTop === 0`)
+	s.See("#bar [aria-current]", "Drills")
+	s.See(".aim button", "n4 (spare)")
+	s.fills(".aim", 0)
+	s.ClickText("#toolbox button", "Count keys by resource")
+	s.See("#lines div", "4 namespaces")
+}
+
 func TestDrillLinksKeepTheRunThatWasLeft(t *testing.T) {
 	t.Parallel()
 	s := openDrill(t, site.URL+"#lesson/O3/seed=<b>&seconds=-1", drive.Setting{})

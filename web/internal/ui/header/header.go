@@ -30,13 +30,14 @@ func Bar(f, shown *wire.Frame, lessons bool, guide string) []h.Node {
 	if lessons {
 		simulator = h.Button(action.CloseLessons, h.Key("leave"), h.Class("quiet"), tr.T("Simulator"))
 	}
+	drill, current := f.Lesson.OnCall || f.Card != nil && f.Card.Drill != nil, h.Attr("aria-current", "true")
 	run, state := &f.Run, summarize(shown)
 	return h.List(
 		h.El("nav", h.Class("only-wide"), h.Label(tr.T("Site")), simulator,
 			h.If(guide != "", h.El("a", h.Attr("href", guide), tr.T("Guide"))),
-			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(lessons, h.Attr("aria-current", "true")),
+			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(lessons && !drill, current),
 				tr.T("Lessons")),
-			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), tr.T("Drills")),
+			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), h.If(drill, current), tr.T("Drills")),
 			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Your cluster"), widget.Caret())),
 		widget.Dropdown(action.SiteMenu, h.Class("quiet only-narrow"), tr.T("Menu"), widget.Caret()),
 		h.El("div", h.Class("run-state"), runState(f)),

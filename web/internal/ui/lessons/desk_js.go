@@ -49,6 +49,7 @@ func (d *Desk) paint(f *wire.Frame) {
 	if phase == d.phase && !f.Lesson.OnCall {
 		return
 	}
+	begins := phase != d.phase && f.Lesson.OnCall
 	d.phase = phase
 	d.env.SetState("drill", phase)
 	d.env.SetState("on-call", strconv.FormatBool(f.Lesson.OnCall))
@@ -56,6 +57,9 @@ func (d *Desk) paint(f *wire.Frame) {
 		d.pane = ""
 	} else if d.pane == "" || phase == "opening" {
 		d.pane, d.member = action.AlertPane, "n1"
+	}
+	if begins { // A new list starts at the top. The old one can't be scrolled while its pane is hidden.
+		d.env.Paint("toolbox", nil)
 	}
 	d.fill()
 }

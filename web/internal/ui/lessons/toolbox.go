@@ -25,6 +25,8 @@ var toolbox = [...]struct {
 		{tr.Mark("Member IDs and URLs"), "etcdctl member list -w table", ""},
 		{tr.Mark("Active alarms"), "etcdctl alarm list", ""},
 		{tr.Mark("Key count and revision"), "etcdctl get / --prefix --count-only -w fields", ""},
+		{tr.Mark("Count keys by resource"),
+			"etcdctl get /registry --prefix --keys-only | grep . | cut -d/ -f3 | sort | uniq -c", ""},
 		{tr.Mark("Hashes of the data"), "etcdctl endpoint hashkv --cluster -w table", ""},
 		{tr.Mark("End of the member's log"), "kubectl logs etcd-@ --tail 5", ""},
 		{tr.Mark("Traffic from its peers"), "curl -s http://@:2379/metrics | grep 'received.*From'", ""},
@@ -62,8 +64,12 @@ func commandList(member string) []h.Node {
 	members := h.El("div", h.Class("chips aim"), h.Role("toolbar"), h.Label(tr.T("Member")),
 		h.El("span", h.Decorative(), tr.T("Member")))
 	for _, name := range [...]string{"n1", "n2", "n3", "n4"} {
+		label := name
+		if name == "n4" {
+			label = tr.T("%s (spare)", name)
+		}
 		members.Add(h.Button(action.Aim{Member: name}, h.State("aria-pressed", name == member),
-			h.TabStop(name == member), name))
+			h.TabStop(name == member), label))
 	}
 	groups := h.El("div", h.Class("tool-groups"))
 	for _, group := range toolbox {
