@@ -83,6 +83,9 @@ func TestDirectedLessonByKeyboard(t *testing.T) {
 	s.See(".lesson .task", "Crash the leader")
 	s.Press("n")
 	s.See(".lesson .result", "Nothing has happened")
+	s.Press("1") // It must not rewind the picture.
+	s.Settle()
+	s.becomes("n1", "down")
 	s.Press("b")
 	s.See(".lesson .task", "Crash the leader")
 	s.isNot("n1", "down")

@@ -103,8 +103,9 @@ func (s *Shell) describe(e dom.Event, target dom.Element) keys.Press {
 		Control:    target.Matches("button, a, summary, [type=range]") && !target.Is(s.env.El("seek")),
 		Member:     target.GetAttribute("data-m"),
 		LettersOff: !s.input.letters, InDialog: s.env.Root.Find("dialog[open]").Exists(),
-		Lesson: lesson.ID != "", Question: lesson.ID != "" && lesson.Step == wire.Predict,
-		Scrolls: target.Matches(".panel, .events, .lines")}
+		Lesson:   lesson.ID != "",
+		Question: lesson.ID != "" && lesson.Step == wire.Predict || lesson.View != "", // A late digit must not seek.
+		Scrolls:  target.Matches(".panel, .events, .lines")}
 	if p.Key == " " { // As in video players, a mouse user doesn't look at where the focus is.
 		p.Control = target.Matches("button, summary") && !s.input.byPointer
 	}

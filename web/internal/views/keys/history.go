@@ -71,7 +71,7 @@ type Request struct {
 	Kind     RequestKind
 	Revision int64
 	Err      string
-	Key, End string // of an OldRead
+	Key, End string // of the values that an OldRead has returned
 }
 
 // RequestKind is what a Request did.
@@ -100,7 +100,9 @@ func lastRequest(w *world.World) Request {
 		switch c := op.Request.Call.(type) {
 		case api.Range:
 			if c.Revision > 0 {
-				r.Kind, r.Revision, r.Key, r.End = OldRead, c.Revision, c.Key, c.End
+				if r.Kind, r.Revision = OldRead, c.Revision; !c.KeysOnly && !c.CountOnly {
+					r.Key, r.End = c.Key, c.End
+				}
 			}
 		case api.Compaction:
 			r.Kind, r.Revision = Compaction, c.Revision
