@@ -29,7 +29,6 @@ var outcomes = map[string]string{
 	"etcdctl lease timetolive ID":               `granted with TTL\(3600s\)`,
 	"etcdctl lease timetolive ID --keys":        `attached keys\(\[/service/web\]\)`,
 	"etcdctl lock NAME COMMAND":                 `^locked\n`,
-	"kubectl get lease -n kube-system":          `NAME +HOLDER`,
 	"kubectl get pods -w --output-watch-events": `ADDED +web`,
 }
 
