@@ -13,7 +13,7 @@ import (
 
 const clockHeight = 100.0
 
-// drawClock draws who has led on a time axis whose zero is the moment when the cluster last lost its leader.
+// drawClock draws the leaders on a time axis whose zero is the moment when the cluster last lost its leader.
 func drawClock(c *picture.Canvas, box scene.Rect) {
 	now := c.Frame.Playback.Now
 	spans := slices.DeleteFunc(slices.Clone(c.Frame.Timeline.Spans), func(s wire.Span) bool { return s.From > now })
