@@ -253,11 +253,11 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 		for k, c := range labelPlaces {
 			p := Place{m.Name, m.At, l.labelAt(m.At, c.side, w, h), c.side}
 			p.Label.Y += c.up * (10 - h/2)
-			if !l.freeForLabel(i, p.Label) {
+			if !l.freeForLabel(i, p.Label) || l.few() && l.rivals(&p) > 0 { // Smaller circles are better.
 				continue
 			}
 			text, _, _ := labelBox(&p, 0.6*w, min(h, 36)) // what is there most of the time
-			if cost := float64(l.through(text)) + 0.05*float64(k); cost < least {
+			if cost := float64(l.through(text)+10*l.rivals(&p)) + 0.05*float64(k); cost < least {
 				best, least = p, cost
 			}
 		}
@@ -265,6 +265,17 @@ func (l *Layout) placeLabels(w, h float64) float64 {
 		total += least
 	}
 	return total
+}
+
+// rivals counts the other members that are so close to a label that it could be read as theirs.
+func (l *Layout) rivals(p *Place) (n int) {
+	text, _, _ := labelBox(p, 0.6*p.Label.W, p.Label.H)
+	for _, m := range l.Members {
+		if m.Name != p.Name && text.near(m.At, l.R+3*clearance) {
+			n++
+		}
+	}
+	return n
 }
 
 // labelPlaces are where a member's lines may be: on which side, and whether above or below its middle there.

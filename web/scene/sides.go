@@ -156,9 +156,13 @@ func (l *Layout) fillPanels(label Size) bool {
 			points = lattice(len(points), columns, centers)
 		}
 		fits = fits && centers.W >= 0 && centers.H >= 0 && spaced(points, cell)
+		w := label.W
+		if len(points) == 1 && !l.Bare { // It has the panel to itself.
+			w = max(w, min(p.W-2*panelPad, 180))
+		}
 		for i, at := range points {
 			l.Members = append(l.Members, Place{Name: p.members[i], At: at,
-				Label: Rect{at.X - label.W/2, at.Y + out + 2, label.W, label.H}})
+				Label: Rect{at.X - w/2, at.Y + out + 2, w, label.H}})
 		}
 	}
 	return fits

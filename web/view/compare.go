@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -26,6 +28,9 @@ const (
 func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	v := &wire.Compared{Percent: 100, Parts: -1, Figures: comparedFigures(c),
 		Note: tr.T("Measured over %s with the same seed. Small differences may be random.", text.Span(c.Until))}
+	if slices.ContainsFunc(c.Sides, func(s *compare.Side) bool { return unanswered(s) > 0 }) {
+		v.Note += " " + tr.T("Latency counts only the requests that succeeded.")
+	}
 	if c.Cut {
 		v.Note += " " + tr.T("A longer comparison would take too much time or memory.")
 	}
@@ -134,7 +139,8 @@ func comparedFigures(c *compare.Comparison) []wire.ComparedFigure {
 		for i, f := range s.Figures() {
 			cell := wire.Pill{Value: figureText(f)}
 			if less, more := min(f.Value, first[i].Value), max(f.Value, first[i].Value); more-less > more/alikeWithin &&
-				(!f.Span || less > 0) && (whole || i == len(first)-1) {
+				(!f.Span || less > 0) && (whole || i == len(first)-1) &&
+				(!strings.HasSuffix(f.Name, " latency") || unanswered(s) == unanswered(c.Sides[0])) {
 				if cell.Tone = wire.Bad; cmp.Compare(f.Value, first[i].Value) == f.Better {
 					cell.Tone = wire.Good
 				}
@@ -143,6 +149,22 @@ func comparedFigures(c *compare.Comparison) []wire.ComparedFigure {
 		}
 	}
 	return rows
+}
+
+// unanswered counts the requests that a run's latencies leave out. Runs that differ in it can't be ranked by latency,
+// because a timeout would look better than a slow answer.
+func unanswered(s *compare.Side) int {
+	w := s.Run.Head()
+	outcomes := w.Observer().Outcomes()
+	n := int(outcomes[client.Failed] + outcomes[client.Indeterminate])
+	for _, c := range w.Clients() {
+		for _, op := range c.Open() {
+			if w.Now()-op.Call > sim.Second {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 func figureText(f compare.Figure) string {

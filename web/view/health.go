@@ -21,13 +21,17 @@ import (
 )
 
 // health says how the cluster does in five facts, always in the same order; with API servers a sixth is of their
-// clients. The last is about slow disks or links, or a lagging member, if there are any.
+// clients. The last is about a full database, slow disks or links, or a lagging member, if there are any.
 func health(w *world.World) []wire.Health {
 	list := []wire.Health{healthOfMembers(w), healthOfLeader(w), healthOfWrites(w), healthOfAlarms(w), healthOfRules(w)}
 	if all := followers(w); len(all) > 0 {
 		list = append(list, healthOfFollowers(w, all))
 	}
-	if slow := healthOfHardware(w); slow.Tone == wire.Warn {
+	if i := slices.IndexFunc(w.Members(), overQuota); i >= 0 && w.Obstacle() == observer.NoObstacle {
+		full := tr.T("%v is over its quota", sim.Member(i+1))
+		list = append(list, wire.Health{ID: "quota", Value: full, Brief: full, Tone: wire.Warn, Panel: "stores",
+			Detail: tr.T("The next write will raise the NOSPACE alarm. Compact, then defragment every member.")})
+	} else if slow := healthOfHardware(w); slow.Tone == wire.Warn {
 		list = append(list, slow)
 	} else if name := lagging(w); name != "" {
 		behind := tr.T("%s is catching up", name)
@@ -36,6 +40,8 @@ func health(w *world.World) []wire.Health {
 	}
 	return list
 }
+
+func overQuota(m *etcd.Member) bool { return m.Up() && m.Quota() > 0 && m.Store().Size() >= m.Quota() }
 
 // lagging names a member that the leader can reach, but that lacks a write from before the latest repair, or one that
 // is over a second old.
@@ -181,7 +187,11 @@ func healthOfWrites(w *world.World) wire.Health {
 		Detail: tr.T("A write is safe once a quorum has it on disk.")}
 	need, _ := quorum(w)
 	m := w.Leader()
-	switch w.Obstacle() {
+	obstacle := w.Obstacle()
+	if obstacle == observer.NoObstacle && m != nil && overQuota(m) { // The next write raises the alarm.
+		obstacle = observer.NoSpaceAlarm
+	}
+	switch obstacle {
 	case observer.NoLeader:
 		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a leader"), wire.Plain
 		v.Detail = tr.T("Writes and linearizable reads need a leader.")

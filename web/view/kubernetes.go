@@ -1,8 +1,10 @@
 package view
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/kube/cache"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -90,7 +92,9 @@ func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 	list := w.Console().Programs(h)
 	if len(list) == 0 {
 		last := w.Console().LastKubectl(h)
-		if last == nil {
+		if last == nil || slices.ContainsFunc(w.Clients()[h.Number()-1].Watches(), func(x client.Watch) bool {
+			return x.Since >= last.At
+		}) {
 			return false
 		}
 		stdout, stderr, exit := last.Text()
@@ -231,6 +235,6 @@ func ringNote(v *wire.Server, r cache.Ring) wire.Note {
 	case r.Len == 0:
 		return wire.Note{Text: tr.T("no events yet"), Brief: tr.T("no events yet")}
 	}
-	brief := tr.T("caches %d–%d", r.Oldest+1, r.Newest)
-	return wire.Note{Text: brief + ": " + countEvents(r.Len), Brief: brief}
+	brief := tr.T("cache: %d to %d", r.Oldest, r.Newest)
+	return wire.Note{Text: brief + ", " + countEvents(r.Len), Brief: brief}
 }

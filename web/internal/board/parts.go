@@ -59,6 +59,13 @@ func partsOf(s *scene.Shape) (parts []part) {
 func bodyOf(s *scene.Shape) (body part) {
 	if parts := partsOf(s); parts != nil {
 		body = parts[0]
+		for _, p := range parts[1:] { // A stack of cards is drawn from back to front.
+			if p.text == "" && p.box.W == parts[0].box.W && p.box.X < body.box.X && p.box.Y < body.box.Y &&
+				p.box.Overlaps(body.box) {
+				body.box = scene.Rect{X: p.box.X, Y: p.box.Y, W: body.box.W + body.box.X - p.box.X,
+					H: body.box.H + body.box.Y - p.box.Y}
+			}
+		}
 	}
 	if body.text != "" {
 		body.box, body.radius = grown(body.box, 2), 4

@@ -2,6 +2,7 @@
 package header
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -23,31 +24,50 @@ type Site struct {
 	Still    bool // the user prefers reduced motion
 }
 
-// Bar returns the header's contents. Shown is the frame on the stage, which may be older than f. Lessons says whether
-// the lessons are open, and guide is as in Site.
-func Bar(f, shown *wire.Frame, lessons bool, guide string) []h.Node {
+// Section is the part of the site that the user is in.
+type Section int
+
+// The sections.
+const (
+	Simulator Section = iota
+	Lessons
+	Drills
+)
+
+// Bar returns the header's contents. Shown is the frame on the stage, which may be older than f. Guide is as in Site.
+func Bar(f, shown *wire.Frame, section Section, guide string) []h.Node {
 	simulator := h.El("span", h.Key("here"), h.Class("here"), tr.T("Simulator"))
-	if lessons {
+	if section != Simulator {
 		simulator = h.Button(action.CloseLessons, h.Key("leave"), h.Class("quiet"), tr.T("Simulator"))
 	}
-	drill, current := f.Lesson.OnCall || f.Card != nil && f.Card.Drill != nil, h.Attr("aria-current", "true")
-	run, state := &f.Run, summarize(shown)
+	current, state, members := h.Attr("aria-current", "true"), summarize(shown), memberCount(f)
 	return h.List(
 		h.El("nav", h.Class("only-wide"), h.Label(tr.T("Site")), simulator,
 			h.If(guide != "", h.El("a", h.Attr("href", guide), tr.T("Guide"))),
-			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(lessons && !drill, current),
+			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(section == Lessons, current),
 				tr.T("Lessons")),
-			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), h.If(drill, current), tr.T("Drills")),
+			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), h.If(section == Drills, current),
+				tr.T("Drills")),
 			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Your cluster"), widget.Caret())),
 		widget.Dropdown(action.SiteMenu, h.Class("quiet only-narrow"), tr.T("Menu"), widget.Caret()),
 		h.El("div", h.Class("run-state"), runState(f)),
 		widget.Dropdown(action.HealthMenu, h.Class("quiet health only-narrow "+state.tone.String()), state.headline()),
 		widget.Dropdown(action.RunMenu, h.Class("quiet only-wide"),
-			tr.N(run.Members, "%d member", "%d members", run.Members), widget.Caret()),
+			tr.N(members, "%d member", "%d members", members), widget.Caret()),
 		h.Button(action.Present, h.Key("present"), h.Class("quiet present"), h.Title(tr.T("Present on a projector")),
 			tr.T("Present")),
 		h.Button(action.Send{Kind: wire.Share}, h.Key("share"), h.Class("only-wide"), tr.T("Share")),
 		widget.Dropdown(action.SettingsMenu, h.Class("quiet square"), h.Label(tr.T("Settings and help")), h.Icon("more")))
+}
+
+// memberCount returns the cluster's current size, or its initial size if the frame does not show the members.
+func memberCount(f *wire.Frame) (n int) {
+	for i := range f.Members {
+		if s := f.Members[i].Standing; s != wire.Removed && s != wire.StandsBy {
+			n++
+		}
+	}
+	return cmp.Or(n, f.Run.Members)
 }
 
 // runState returns what is unusual about the run.

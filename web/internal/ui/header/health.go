@@ -40,7 +40,7 @@ func summarize(f *wire.Frame) health {
 	if alarms := facts["alarms"]; alarms.Tone == wire.Bad && machine.Leader(f) != "" {
 		s.details[0] = alarms.Value
 	}
-	warning := cmp.Or(facts["hardware"], facts["lag"])
+	warning := cmp.Or(facts["quota"], facts["hardware"], facts["lag"])
 	slow := warning.Tone == wire.Warn
 	if slow && !anyBad {
 		s.details[1] = warning.Value

@@ -31,6 +31,13 @@ const (
 // IsOpen reports whether the drawer is open, though perhaps hidden.
 func (d *Drawer) IsOpen() bool { return d.place != "" }
 
+// ShowsDrills reports whether a drill or the list of drills is open.
+func (d *Drawer) ShowsDrills() bool {
+	f := d.env.Frame
+	return f.Lesson.OnCall || f.Card != nil && f.Card.Drill != nil ||
+		d.IsOpen() && f.Lesson.ID == "" && d.index.Topic == drills
+}
+
 func (d *Drawer) move(place string) {
 	d.place = place
 	d.env.SetState("drawer", place)
@@ -88,6 +95,7 @@ func (d *Drawer) filter(e dom.Event) {
 		d.index.Query = value
 	case "lesson-topic":
 		d.index.Topic = value
+		d.env.Perform(action.Send{Kind: wire.Refresh}) // The header highlights either Lessons or Drills.
 	default:
 		return
 	}

@@ -29,7 +29,8 @@ func First(f *wire.Frame) []Part {
 		}
 	}
 	tabs := header.NewTabs()
-	return []Part{{"bar", header.Bar(f, f, false, "guide/")}, {"tabs", tabs.List()}, {"more-views", tabs.Overflow()},
+	return []Part{{"bar", header.Bar(f, f, header.Simulator, "guide/")}, {"tabs", tabs.List()},
+		{"more-views", tabs.Overflow()},
 		{"health", header.Health(f)}, {"toggles", tabs.Toggles()}, {"summary", h.List(f.Summary)},
 		{"welcome", header.Welcome("guide/")}, {"caption", caption.Of(f, picture.Caption{})},
 		{"tools", caption.Controls(controls)},

@@ -110,8 +110,13 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 
 // paintBar paints the top row, which has the cluster's health on phones.
 func (s *Shell) paintBar() {
-	f := s.env.Frame
-	s.env.Paint("bar", header.Bar(f, cmp.Or(s.shown, f), s.course.Drawer.IsOpen(), s.env.Guide()))
+	f, section := s.env.Frame, header.Simulator
+	if s.course.Drawer.ShowsDrills() {
+		section = header.Drills
+	} else if s.course.Drawer.IsOpen() {
+		section = header.Lessons
+	}
+	s.env.Paint("bar", header.Bar(f, cmp.Or(s.shown, f), section, s.env.Guide()))
 }
 
 func (s *Shell) paintHeader(f *wire.Frame) {

@@ -34,7 +34,7 @@ func (m *Model) annotate(c *picture.Canvas) {
 			x.Note.Brief = tr.T("thinks it leads")
 		case x.Paused:
 		case m.Rows[i].Starting && len(f.Groups) > 0:
-			x.Note = wire.Note{Brief: tr.T("can't start alone"), Tone: wire.Bad}
+			x.Note = wire.Note{Brief: tr.T("startup needs quorum"), Tone: wire.Bad}
 		case x.Role == wire.RolePreCandidate && len(f.Groups) > 0:
 			x.Note.Brief = tr.T("has no leader")
 		case !c.Has("clock") || x.Role != wire.RoleFollower:

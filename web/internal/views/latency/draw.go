@@ -174,6 +174,7 @@ func (m *Model) drawWaterfall(c *picture.Canvas, box scene.Rect) float64 {
 		c.BeginAt("row "+host, row.X, row.Y)
 		m.nameRow(c, host, names[i], row, gutter)
 		w.drawBars(c, host, axis, row)
+		w.drawHeldAck(c, host, axis, row)
 		if i > 0 {
 			if w.Done && !slices.ContainsFunc(w.Bars, func(b Bar) bool { return b.Host == host && b.To != b.From }) {
 				note := tr.T("has not received it")
@@ -270,6 +271,29 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), names[len(names)-1])
 		}
 	}
+}
+
+// heldAck returns when a follower's ack reached a leader that was still in its own fsync, or 0.
+func (w *Waterfall) heldAck(host string) int64 {
+	i := slices.IndexFunc(w.Bars, func(b Bar) bool { return b.Host == host && b.Step == Ack })
+	if i < 0 || !w.heldUp() || w.awaits(host) || w.Bars[i].To < 0 || w.Bars[i].To > w.Committed {
+		return 0
+	}
+	return w.Bars[i].To
+}
+
+// drawHeldAck shows why a quorum of fast followers does not help a slow leader.
+func (w *Waterfall) drawHeldAck(c *picture.Canvas, host string, axis picture.Axis, row scene.Rect) {
+	acked := w.heldAck(host)
+	from, to, y := axis.At(acked)+36, axis.At(w.Applied)-4, row.Y+row.H/2 // after the ack's own label
+	if acked == 0 || to-from < 100 || row.H < 32 {
+		return
+	}
+	c.BeginAt(host+" held", from, y)
+	c.Line(from-32, y+10, to, y+10, picture.Paint{Stroke: picture.Slow, Dashed: true})
+	c.WriteFirst((from+to)/2, y-2, to-from, picture.Strong.Sized(12).In(picture.Slow).Centered().Haloed(),
+		tr.T("confirmed, but the leader is busy with its own disk"), tr.T("confirmed, but the leader is busy"),
+		tr.T("leader is busy"))
 }
 
 // nextBar returns where the next bar in the same row begins, or else the end of the axis.

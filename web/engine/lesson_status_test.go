@@ -1,0 +1,54 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+func (l *learner) drawn() string {
+	return labels(l.picture(desktopStage), func(*scene.Shape) bool { return true })
+}
+
+func TestDisarmingAFullDatabaseIsNotHealthy(t *testing.T) {
+	l := at(t, "C7", challengePage)
+	writable := func() bool {
+		return slices.ContainsFunc(l.engine.frame().Health, func(h wire.Health) bool {
+			return h.ID == "writes" && h.Tone == wire.Good
+		})
+	}
+	if l.tries(typedMove("alarm disarm")); writable() {
+		t.Error("writes are said to be available above the quota")
+	}
+	if l.tries(wire.Action{Kind: wire.InLesson, Verb: wire.LessonSolution}); !writable() {
+		t.Error("writes are said to fail after the repair")
+	}
+}
+
+func TestAClientShowsItsNewestCommand(t *testing.T) {
+	l := at(t, "T12", challengePage)
+	for _, c := range [][2]string{{"etcdctl watch image", "watch image"}, {"kubectl get pods", "get pods"}} {
+		l.tries(typedMove(c[0]))
+		if got := l.engine.frame().Clients[0].Activity; !strings.Contains(got, c[1]) {
+			t.Errorf("after %s, c1 shows %q", c[0], got)
+		}
+	}
+}
+
+func TestTheViewsAgreeOnTheCachedRevisions(t *testing.T) {
+	watches, cluster := at(t, "T12", 4).drawn(), at(t, "T12", challengePage).engine.frame().Servers[0].Note.Brief
+	if !strings.Contains(watches, "1 to 7") || !strings.Contains(cluster, "1 to 7") {
+		t.Errorf("Watches: %s\nCluster: %s", watches, cluster)
+	}
+}
+
+func TestFollowersWaitOnlyForASlowLeader(t *testing.T) {
+	for page, want := range map[int]int{2: 0, 4: 2, 6: 0} {
+		if all := at(t, "T2", page).drawn(); strings.Count(all, "leader is busy") != want {
+			t.Errorf("page %d: %s", page, all)
+		}
+	}
+}
