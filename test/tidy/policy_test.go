@@ -187,7 +187,7 @@ core/config, core/mark, core/run, core/sim, core/world, web/link, web/pace, web/
 web/internal/action, web/internal/picture, web/internal/views/viewdef                < web/internal/player
 web/internal/player < web/engine, web/internal/directed, web/figure, web/still
 core/lesson, core/sim, web/view, web/internal/views/registry < web/internal/directed
-web/internal/directed < web/engine
+web/internal/directed, web/internal/budget < web/engine
 core/fact < web/internal/directed
 core/script, core/sim, core/text < web/internal/cmdtext
 web/internal/cmdtext < web/view, web/internal/directed, web/internal/ui/lessons

@@ -4,28 +4,18 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/web/internal/budget"
 	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Every engine in these tests has its own fake clock, so a tick does the same work on any machine.
-func init() { newClock = steppingClock(10 * time.Microsecond) }
-
-// steppingClock makes clocks that advance by one step each time they are read.
-func steppingClock(step time.Duration) func() func() time.Time {
-	return func() func() time.Time {
-		now := time.Unix(0, 0)
-		return func() time.Time {
-			now = now.Add(step)
-			return now
-		}
-	}
-}
+func init() { budget.NewClock = budget.Stepping(10 * time.Microsecond) }
 
 func TestWorkAdvancesWhenEveryTickIsOverBudget(t *testing.T) {
-	usual := newClock
-	t.Cleanup(func() { newClock = usual })
-	newClock = steppingClock(time.Second)
+	usual := budget.NewClock
+	t.Cleanup(func() { budget.NewClock = usual })
+	budget.NewClock = budget.Stepping(time.Second)
 
 	t.Run("lesson", func(t *testing.T) {
 		f, _ := settle(t, New(panels.Views()), wire.Action{Kind: wire.Learn, Lesson: lessonOf(t, "S4")})

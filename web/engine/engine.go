@@ -20,6 +20,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/budget"
 	"github.com/etcdscope/etcdscope/web/internal/directed"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -92,13 +93,11 @@ const frameInterval = 50 * time.Millisecond
 // view.Readable on.
 const chartInterval = 250 * time.Millisecond
 
-// newClock returns the clock that limits how long a tick computes. Tests replace it with a fake one.
-var newClock = func() func() time.Time { return time.Now }
-
 // New returns an engine with the run that an embed shows first, paused just before the first election. It
 // shows the first of the panels.
 func New(panels []view.Panel) *Engine {
-	e := &Engine{panels: panels, play: player.New(), now: newClock(), memory: memory{read: readUsage, gc: runtime.GC}}
+	e := &Engine{panels: panels, play: player.New(), now: budget.NewClock(),
+		memory: memory{read: readUsage, gc: runtime.GC}}
 	e.lens.Panel, e.lens.Lesson, e.lens.Course = panels[0].ID, lesson.Begin(lesson.FirstMinute), &e.learns.Course
 	e.play.View, e.play.Rerun = &registry.All[0], e.rerunLesson
 	e.play.Now = func() time.Time { return e.now() }

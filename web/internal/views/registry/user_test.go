@@ -3,9 +3,11 @@ package registry_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdscope/etcdscope/web/engine"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/budget"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -133,3 +135,5 @@ func (u *user) perform(a action.Action) {
 		u.t.Fatalf("the test cannot perform %#v", a)
 	}
 }
+
+func init() { budget.NewClock = budget.Stepping(time.Microsecond) }
