@@ -80,6 +80,9 @@ func (c *Console) LastKubectl(h sim.Host) *Printed {
 			if _, is := p.Command.(script.Kubectl); is {
 				return p
 			}
+			if p.shell != nil { // kubectl may have been part of a pipeline.
+				return p.shell.kubectl
+			}
 			return nil
 		}
 	}

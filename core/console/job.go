@@ -35,6 +35,7 @@ type job struct {
 	failure         string   // of exec: why it cannot be carried out
 	line            int      // the last that was carried out
 	cause           uint64   // what it does next comes from this record
+	kubectl         *Printed // the end of its latest command, if that was kubectl
 }
 
 func (s *shells) find(number uint64) (job, bool) {

@@ -20,7 +20,8 @@ type shellText struct {
 	notes    []msg.Text
 	caution  bool // the output would mislead without the notes
 	exit     int
-	line     int // of the lines, that the exit code is of
+	line     int      // of the lines, that the exit code is of
+	kubectl  *Printed // as in job
 }
 
 // lines lets the client's shell carry out a text.
@@ -161,7 +162,7 @@ func (t turn) end(j *job) {
 		return
 	}
 	if j.number == j.id {
-		t.printShell(j, shellText{exit: j.session.Status, line: j.line}, true)
+		t.printShell(j, shellText{exit: j.session.Status, line: j.line, kubectl: j.kubectl}, true)
 		return
 	}
 	if above, ok := t.shells.find(j.id); ok && above.joins && !t.shells.background(j.id) {
@@ -258,7 +259,11 @@ func (t turn) toShell(p *Printed) bool {
 		out, err, exit := p.Text()
 		j.session.Answered(shell.Answer{Out: out, Err: err, Exit: exit, Ended: p.Done})
 		if p.Done {
-			j.waits, j.until = 0, 0
+			j.waits, j.until, j.kubectl = 0, 0, nil
+			if _, is := p.Command.(script.Kubectl); is {
+				last := *p
+				j.kubectl = &last
+			}
 		}
 		j.cause = t.Cause
 		t.shells.put(j)

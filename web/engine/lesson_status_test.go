@@ -30,7 +30,8 @@ func TestDisarmingAFullDatabaseIsNotHealthy(t *testing.T) {
 
 func TestAClientShowsItsNewestCommand(t *testing.T) {
 	l := at(t, "T12", challengePage)
-	for _, c := range [][2]string{{"etcdctl watch image", "watch image"}, {"kubectl get pods", "get pods"}} {
+	for _, c := range [][2]string{{"etcdctl watch image", "watch image"}, {"kubectl get pods", "get pods"},
+		{"kubectl get nodes | wc -l", "get nodes"}, {"kubectl get pods; etcdctl get size", "get size"}} {
 		l.tries(typedMove(c[0]))
 		if got := l.engine.frame().Clients[0].Activity; !strings.Contains(got, c[1]) {
 			t.Errorf("after %s, c1 shows %q", c[0], got)
@@ -49,6 +50,19 @@ func TestFollowersWaitOnlyForASlowLeader(t *testing.T) {
 	for page, want := range map[int]int{2: 0, 4: 2, 6: 0} {
 		if all := at(t, "T2", page).drawn(); strings.Count(all, "leader is busy") != want {
 			t.Errorf("page %d: %s", page, all)
+		}
+	}
+}
+
+func TestPicturesNameVotesLocksAndOldTerms(t *testing.T) {
+	for _, c := range []struct {
+		id, want string
+		times    int
+	}{{"T7", "voted for itself", 3}, {"F14", "locked", 3}, {"F11", "term 2", 4}} {
+		l := at(t, c.id, 2)
+		all := labels(l.picture(scene.Size{W: 880, H: 420}), func(*scene.Shape) bool { return true })
+		if strings.Count(all, c.want) < c.times {
+			t.Errorf("%s should say %q %d times: %s", c.id, c.want, c.times, all)
 		}
 	}
 }

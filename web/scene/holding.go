@@ -29,10 +29,14 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 	box := Rect{p.At.X - font.Width(text)/2 - 4, p.At.Y + max(r-13, 8), font.Width(text) + 8, 17}
 	if d.layout.NamesKeys() {
 		const height = 26
-		if text = held.Text; font.Width(text) > p.Label.W-8 {
-			text = font.Fit(held.Value, p.Label.W-8)
-			if key, _, ok := strings.Cut(held.Text, " = "); ok && font.Width("k…="+text) <= p.Label.W-8 {
-				text = font.Fit(key, p.Label.W-8-font.Width("="+text)) + "=" + text
+		room := p.Label.W - 8
+		for _, m := range d.layout.Members { // Equal values must be shortened alike.
+			room = min(room, m.Label.W-8)
+		}
+		if text = held.Text; font.Width(text) > room {
+			text = font.Fit(held.Value, room)
+			if key, _, ok := strings.Cut(held.Text, " = "); ok && font.Width("k…="+text) <= room {
+				text = font.Fit(key, room-font.Width("="+text)) + "=" + text
 			}
 		}
 		box, _, _ = labelBox(&p, min(font.Width(text)+18, p.Label.W), height)

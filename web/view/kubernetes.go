@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -98,9 +99,11 @@ func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 			return false
 		}
 		stdout, stderr, exit := last.Text()
-		v.Activity, v.Tone = clipTo(last.Command.String(), activityMost), wire.Good
+		v.Activity, v.Tone = clipTo(cmdtext.Describe(last.Command.String()).Shown, activityMost), wire.Good
 		v.Note, _, _ = strings.Cut(strings.TrimSpace(stdout+stderr), "\n")
-		v.Note = clipTo(v.Note, activityMost)
+		if v.Note = clipTo(v.Note, activityMost); exit == 0 && (v.Note == "" || v.Note[0] == '{') {
+			v.Note = tr.T("OK")
+		}
 		if exit != 0 {
 			v.Tone = wire.Bad
 		}

@@ -56,7 +56,11 @@ func dim(shapes []scene.Shape, point string, words []string) (all []scene.Shape)
 			if body := bodyOf(s); body.text == "" && body.fill != "" { // Lines behind it must not show through.
 				back := picture.Canvas{}
 				back.Begin("behind " + s.ID)
-				back.Box(body.box, body.radius, picture.Paint{Fill: picture.Ground})
+				for _, p := range partsOf(s) {
+					if p.text == "" && p.fill != "" {
+						back.Box(p.box, p.radius, picture.Paint{Fill: picture.Ground})
+					}
+				}
 				all = append(all, back.Shapes...)
 			}
 		}

@@ -9,6 +9,7 @@ func TestCommandsAreShownAsOnARealCluster(t *testing.T) {
 		"kubectl --client=c2 get pods":           "c2 $ kubectl get pods",
 		"member remove n4":                       "c1 $ etcdctl member remove ‹ID of n4›",
 		"put report --size 1258291":              "c1 $ etcdctl put report ‹1.2 MiB of data›",
+		"drop append n1 > n3":                    "Drop a message: append n1 → n3",
 		"split n1,c1 | n2,n3":                    "Cut off n1, c1 from n2, n3",
 		"load --clients 10 --client c2":          "Keep 10 clients writing",
 	} {

@@ -55,7 +55,10 @@ func fault(command script.Command, line string) string {
 		return tr.T("Block messages from %s to %s", c.From, c.To)
 	case script.Mend:
 		return tr.T("Reconnect %s to %s", c.To, c.From)
-	case script.Drop:
+	case script.Drop, script.Described:
+		if !strings.HasPrefix(line, "drop ") {
+			return line
+		}
 		return tr.T("Drop a message: %s", strings.ReplaceAll(strings.TrimPrefix(line, "drop "), ">", "→"))
 	case script.Disk:
 		return cmp.Or(map[script.DiskState]string{script.DiskOK: tr.T("Fix %s's disk", c.Member),

@@ -62,7 +62,13 @@ func (f Font) Fit(text string, width float64) string {
 
 // FitEnd shortens a text at its start, for keys, which differ at their ends.
 func (f Font) FitEnd(text string, width float64) string {
-	return f.shorten(text, width, func(runes []rune, n int) string { return "…" + string(runes[len(runes)-n:]) })
+	return f.shorten(text, width, func(runes []rune, n int) string {
+		kept := string(runes[len(runes)-n:])
+		if i := strings.IndexByte(kept, '/'); i > 0 && i < len(kept)/3 && runes[max(len(runes)-n-1, 0)] != '/' {
+			kept = kept[i:] // The end of a path segment is only noise.
+		}
+		return "…" + kept
+	})
 }
 
 func (f Font) shorten(text string, width float64, keep func(runes []rune, n int) string) string {

@@ -37,6 +37,10 @@ func (m *Model) annotate(c *picture.Canvas) {
 			x.Note = wire.Note{Brief: tr.T("startup needs quorum"), Tone: wire.Bad}
 		case x.Role == wire.RolePreCandidate && len(f.Groups) > 0:
 			x.Note.Brief = tr.T("has no leader")
+		case c.Has("votes") && x.Vote == x.Name:
+			x.Note.Brief = tr.T("voted for itself")
+		case c.Has("votes") && x.Vote != "":
+			x.Note.Brief = tr.T("voted for %s", x.Vote)
 		case !c.Has("clock") || x.Role != wire.RoleFollower:
 		case leader == nil && x.Timer.Timeout > 0:
 			x.Note.Brief = tr.T("times out in %s", text.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0)))

@@ -82,6 +82,8 @@ func (m *Model) DrawCell(c *picture.Canvas, box scene.Rect, row int, index uint6
 	case code.Width(whole) > width && label.Tail != "" && box.H >= 34:
 		c.WriteIn(x, middle-8, width, strings.TrimSpace(label.Head), code)
 		c.WriteIn(x, middle+8, width, Shortened(label.Tail, code, width), code)
+	case cell.Term != m.termAt(index) && !m.Rows[row].doomedAt(index): // The band above it names another term.
+		c.WriteFirst(x, middle, width, code, state+": "+whole, state, code.Fit(whole, width))
 	default:
 		c.WriteIn(x, middle, width, whole, code)
 	}

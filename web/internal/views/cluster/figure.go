@@ -11,11 +11,11 @@ import (
 // Configure implements viewdef.Configurable. A figure can show just the network or just the log, and add the count of
 // acknowledgments and the applied values to the log. A clock below the network times the leaders.
 func (m *Model) Configure(option string) bool {
-	return option == "network" || option == "log" || option == "acks" || option == "applied" || option == "clock"
+	return slices.Contains([]string{"network", "log", "acks", "applied", "clock", "votes"}, option)
 }
 
 func (m *Model) drawFigure(c *picture.Canvas) {
-	if c.Fits() || c.Has("clock") {
+	if c.Fits() || c.Has("clock") || c.Has("votes") {
 		m.annotate(c)
 	}
 	rows := float64(len(c.Frame.Members))

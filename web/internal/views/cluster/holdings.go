@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -102,6 +104,10 @@ func read(m *etcd.Member, key string) (scene.Holding, int64) {
 	kv, found, _ := m.Store().Get(key, 0) // The current revision can always be read.
 	if !found {
 		return scene.Holding{Text: tr.T("%s not set", readings.LastSegment(key)), Value: tr.T("unset")}, 0
+	}
+	if lock, is := strings.CutSuffix(key, "/"+strconv.FormatInt(int64(kv.Lease), 16)); is && kv.Lease != 0 &&
+		readings.Value(kv.Value) == `""` { // This is how etcdctl lock names its keys.
+		return scene.Holding{Text: tr.T("%s locked", readings.LastSegment(lock)), Value: tr.T("locked")}, kv.ModRevision
 	}
 	value := readings.Value(kv.Value)
 	return scene.Holding{Text: readings.LastSegment(key) + " = " + value, Value: value}, kv.ModRevision
