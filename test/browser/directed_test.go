@@ -234,6 +234,7 @@ type screen struct {
 var screens = []screen{
 	{"phone", "", drive.Setting{Phone: true}},
 	{"laptop", "", drive.Setting{Size: drive.Size{W: 1280, H: 720}}},
+	{"projector", "", drive.Setting{Size: drive.Size{W: 1280, H: 720}}},
 	{"embed", "embed.html?controls=basic", drive.Setting{Size: drive.Size{W: 700, H: 720}}},
 }
 
@@ -260,6 +261,10 @@ func checkFit(t *testing.T, on screen, language string, lessons []listedLesson) 
 	s := open(t, on.page, on.setting)
 	s.wants("language " + language)
 	s.Wait(language, "document.documentElement.lang === '"+language+"'")
+	if on.name == "projector" {
+		s.wants("present")
+		s.See("[data-present] #app", "")
+	}
 	for _, l := range lessons {
 		s.wants("take " + l.id)
 		s.everyPage(l, func(page string) {

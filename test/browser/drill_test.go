@@ -110,6 +110,17 @@ func TestNextDrillStartsAtTheTopOfItsCommands(t *testing.T) {
 	s.See("#lines div", "4 namespaces")
 }
 
+func TestTheHeaderNamesTheListThatIsOpen(t *testing.T) {
+	t.Parallel()
+	s := open(t, "", drive.Setting{})
+	s.ClickText("header button", "Drills")
+	s.See("#bar [aria-current]", "Drills")
+	s.Click("#lesson-query")
+	s.Press(kb.Tab)
+	s.Press(kb.Home)
+	s.See("#bar [aria-current]", "Lessons")
+}
+
 func TestDrillLinksKeepTheRunThatWasLeft(t *testing.T) {
 	t.Parallel()
 	s := openDrill(t, site.URL+"#lesson/O3/seed=<b>&seconds=-1", drive.Setting{})
