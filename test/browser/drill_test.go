@@ -45,9 +45,11 @@ func TestDrillByItsListOfCommands(t *testing.T) {
 			s.fills("#lines", 0.7)
 
 			pane("Commands")
+			s.ClickText("#toolbox button", "this member only") // The other commands must work with the variable set.
+			pane("Commands")
 			s.Click("[data-a='aim n2']")
 			s.ClickText("#toolbox button", "defrag")
-			s.Wait("the draft", `document.activeElement.value === 'etcdctl defrag --endpoints=n2:2379'`)
+			s.Wait("the draft", `document.activeElement.value === 'ETCDCTL_ENDPOINTS=n2:2379 etcdctl defrag'`)
 			s.Press(kb.Enter)
 			s.See("#lines div", "Finished defragmenting")
 			pane("Alert")
@@ -56,7 +58,7 @@ func TestDrillByItsListOfCommands(t *testing.T) {
 			s.See(".drill-result", "You beat your colleague")
 			result := s.Text(".drill-result dd")
 			address := drive.Eval[string](s.Page, `document.getElementById('drill-link').value`)
-			if !regexp.MustCompile(`#lesson/O3/seed=7&seconds=\d+&commands=2$`).MatchString(address) {
+			if !regexp.MustCompile(`#lesson/O3/seed=7&seconds=\d+&commands=3$`).MatchString(address) {
 				t.Fatalf("the link is %s", address)
 			}
 			if phone {
@@ -70,7 +72,7 @@ func TestDrillByItsListOfCommands(t *testing.T) {
 
 			s.Reload()
 			s.See(".drill-result dd", result)
-			s.See(".moves button", "defrag --endpoints n2")
+			s.See(".moves button", "defrag")
 
 			colleague := openDrill(t, address, drive.Setting{})
 			colleague.See(".to-beat", result)

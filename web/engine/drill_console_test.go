@@ -94,3 +94,15 @@ func TestAFailedCheckMentionsTheAlarm(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheSlowDiskLogsSlowFdatasync(t *testing.T) {
+	for i, d := range variations(t, "O1") {
+		l := onCallIn(t, "O1", uint64(i+1))
+		for _, member := range []string{"n1", "n2", "n3"} {
+			shown, _ := l.reads("kubectl logs etcd-"+member+" | grep fdatasync", 1)
+			if slow := strings.Contains(d.Fault.Commands[0], member); slow != strings.Contains(shown, "slow fdatasync") {
+				t.Errorf("after %s, %s logs %q", d.Fault.Commands[0], member, shown)
+			}
+		}
+	}
+}

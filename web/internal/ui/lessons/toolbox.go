@@ -13,7 +13,7 @@ import (
 type tool struct{ purpose, line, blank string }
 
 // toolbox is the same in every drill, so that it gives nothing away. A drill has no undo, so a click runs only the
-// commands that leave the cluster as it is.
+// commands that leave the cluster as it is. None has --endpoints, which etcdctl rejects once the variable is exported.
 var toolbox = [...]struct {
 	title string
 	runs  bool
@@ -34,7 +34,7 @@ var toolbox = [...]struct {
 	}},
 	{tr.Mark("Free up space"), false, []tool{
 		{tr.Mark("Discard old revisions"), "etcdctl compaction REVISION", "REVISION"},
-		{tr.Mark("Shrink the member's file"), "etcdctl defrag --endpoints=@:2379", ""},
+		{tr.Mark("Shrink the member's file"), "ETCDCTL_ENDPOINTS=@:2379 etcdctl defrag", ""},
 		{tr.Mark("Clear all alarms"), "etcdctl alarm disarm", ""},
 		{tr.Mark("Delete keys"), "etcdctl del --prefix PREFIX", "PREFIX"},
 		{tr.Mark("Stop c3's Kubernetes workload"), "requests remove --client c3", ""},
@@ -43,7 +43,8 @@ var toolbox = [...]struct {
 		{tr.Mark("Remove the member (real etcdctl needs its ID)"), "etcdctl member remove @", ""},
 		{tr.Mark("Add it"), "etcdctl member add @ --peer-urls=http://@:2380", ""},
 		{tr.Mark("Start it after adding it"), "restart @ --initial-cluster-state existing", ""},
-		{tr.Mark("Change its peer URL"), "etcdctl member update @ --peer-urls=http://@:PORT", "PORT"},
+		{tr.Mark("Change its peer URL (real etcdctl needs its ID)"),
+			"etcdctl member update @ --peer-urls=http://@:PORT", "PORT"},
 	}},
 	{tr.Mark("Work on the machine"), false, []tool{
 		{tr.Mark("Stop etcd"), "crash @", ""},
@@ -53,9 +54,9 @@ var toolbox = [...]struct {
 		{tr.Mark("Unblock its link to a peer"), "mend @ - PEER", "PEER"},
 	}},
 	{tr.Mark("Back up and restore"), false, []tool{
-		{tr.Mark("Save the member's data"), "etcdctl snapshot save --endpoints=@:2379 FILE", "FILE"},
+		{tr.Mark("Save the member's data"), "ETCDCTL_ENDPOINTS=@:2379 etcdctl snapshot save FILE", "FILE"},
 		{tr.Mark("Inspect a snapshot"), "etcdutl snapshot status -w table FILE", "FILE"},
-		{tr.Mark("Restore every member"), "etcdutl snapshot restore FILE", "FILE"},
+		{tr.Mark("Restore every member (real etcdutl restores just one)"), "etcdutl snapshot restore FILE", "FILE"},
 	}},
 }
 

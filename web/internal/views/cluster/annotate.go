@@ -29,6 +29,8 @@ func (m *Model) annotate(c *picture.Canvas) {
 	leader := inspect.Leader(&f)
 	for i := range f.Members {
 		switch x := &f.Members[i]; {
+		case !x.Up && m.Rows[i].Doomed > 0: // "Kept" would contradict the entry that is marked as lost.
+			x.Note.Brief = tr.N(int(x.Last), "%d entry on disk", "%d entries on disk", x.Last)
 		case !x.Up:
 		case x.Believes:
 			x.Note.Brief = tr.T("thinks it leads")
