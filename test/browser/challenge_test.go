@@ -80,3 +80,16 @@ func (s scope) middleOf(id string) drive.Point {
 		return {X: r.x + r.width / 2, Y: r.y + r.height / 2};
 	})()`)
 }
+
+func TestTheMenuLeavesAChallengeReadable(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "D3", 10, drive.Setting{Phone: true})
+	s.See(".lesson .challenge", "")
+	s.Settle()
+	s.Tap("[data-spot=terminal]", "")
+	s.See("#menu button", "Transaction")
+	if !drive.Eval[bool](s.Page, `document.getElementById('menu').getBoundingClientRect().bottom <=
+		document.querySelector('.your-turn').getBoundingClientRect().top`) {
+		t.Error("the menu covers the task")
+	}
+}

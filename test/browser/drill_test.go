@@ -115,8 +115,10 @@ func TestNextDrillStartsAtTheTopOfItsCommands(t *testing.T) {
 func TestTheHeaderNamesTheListThatIsOpen(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
+	s.wants("pause") // Otherwise the next frame would repaint the header anyway.
 	s.ClickText("header button", "Drills")
 	s.See("#bar [aria-current]", "Drills")
+	s.Settle()
 	s.Click("#lesson-query")
 	s.Press(kb.Tab)
 	s.Press(kb.Home)

@@ -80,7 +80,9 @@ func Result(c *wire.Compared, width float64) []h.Node {
 		return widget.Simulating(c.Percent)
 	}
 	verdict, differ := tr.T("The two runs are identical."), int64(-1)
-	if c.Parts >= 0 {
+	if c.Parts == 0 {
+		verdict = tr.T("The runs diverge from the start.")
+	} else if c.Parts > 0 {
 		verdict = tr.T("The runs diverge at %s.", text.Clock(c.Parts))
 	}
 	if c.Parts >= c.At && (c.Next == 0 || c.Parts < c.Next) {

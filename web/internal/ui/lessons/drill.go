@@ -62,7 +62,7 @@ func answered(l *wire.LessonCard) bool {
 func checks(l *wire.LessonCard) h.Node {
 	list := h.El("div", h.Key("checks"), h.Class("checks"), h.Role("status"))
 	for _, c := range l.Goal {
-		mark := h.El("b", h.Class("wrong"), "✕ "+tr.T("Failed:"))
+		mark := h.El("b", h.Class("wrong"), "✕ "+tr.T("Not true yet:"))
 		if c.Met {
 			mark = h.El("b", h.Class("right"), "✓")
 		}

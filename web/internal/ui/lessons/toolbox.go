@@ -50,7 +50,7 @@ var toolbox = [...]struct {
 		{tr.Mark("Stop etcd"), "crash @", ""},
 		{tr.Mark("Start etcd"), "restart @", ""},
 		{tr.Mark("Erase the data directory"), "wipe @", ""},
-		{tr.Mark("Replace the disk"), "disk @ ok", ""},
+		{tr.Mark("Repair the disk, keeping its data"), "disk @ ok", ""},
 		{tr.Mark("Unblock its link to a peer"), "mend @ - PEER", "PEER"},
 	}},
 	{tr.Mark("Back up and restore"), false, []tool{

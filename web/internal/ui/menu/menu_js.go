@@ -77,6 +77,9 @@ func (m *Menu) OpenBeside(popup action.Popup, items func() []h.Node, subject sce
 		if box.Overlaps(subject) {
 			covered = 100
 		}
+		if task := m.env.El("drawer").Find(".your-turn"); task.Exists() && box.Overlaps(task.Box()) {
+			covered += 10 // The learner needs it in order to choose.
+		}
 		for _, other := range m.env.El("machines").FindAll("button") {
 			if box.Overlaps(other.Box()) {
 				covered++

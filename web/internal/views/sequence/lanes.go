@@ -23,7 +23,7 @@ func (s *sheet) laneTitle(lane *wire.Lane) string {
 		return tr.T("client %s", title)
 	}
 	for _, state := range lane.States {
-		if s.y(state.From) <= s.bottom && (!s.live || state.From <= s.Now) {
+		if s.y(state.From) <= s.bottom && state.From <= s.Now {
 			title = lane.Name + " · " + state.Role.Text()
 		}
 	}
