@@ -54,7 +54,9 @@ func (m *Menu) OpenFrom(popup action.Popup, items func() []h.Node) {
 	if at.X+size.W > page.X+page.W-gap {
 		at.X = anchor.X + anchor.W - size.W
 	}
-	if at.Y+size.H > page.Y+page.H-gap && anchor.Y-page.Y > page.H/2 {
+	task := m.env.El("drawer").Find(".your-turn") // A learner needs to read it in order to choose.
+	hidesTask := task.Exists() && m.within(at, size, page).Overlaps(task.Box()) && anchor.Y-page.Y > size.H+2*gap
+	if hidesTask || at.Y+size.H > page.Y+page.H-gap && anchor.Y-page.Y > page.H/2 {
 		at.Y = anchor.Y - gap - size.H
 	}
 	m.moveTo(at)
@@ -76,9 +78,6 @@ func (m *Menu) OpenBeside(popup action.Popup, items func() []h.Node, subject sce
 		covered := 0
 		if box.Overlaps(subject) {
 			covered = 100
-		}
-		if task := m.env.El("drawer").Find(".your-turn"); task.Exists() && box.Overlaps(task.Box()) {
-			covered += 10 // The learner needs it in order to choose.
 		}
 		for _, other := range m.env.El("machines").FindAll("button") {
 			if box.Overlaps(other.Box()) {
