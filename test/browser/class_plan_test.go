@@ -106,7 +106,7 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 	// The class bar offers the same question, and moving on closes it.
 	teacher.ClickText(".class button", "Ask a question")
 	teacher.See("dialog[open]", "The lesson knows the correct answer")
-	teacher.Press(kb.Enter)
+	teacher.ClickText("dialog[open] button", "Ask the class")
 	teacher.ClickText(".class button", "Show the answers")
 	student.See(".class button:has(.right)", "two members")
 	teacher.ClickText(".agenda button", "Next")

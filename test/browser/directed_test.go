@@ -161,7 +161,7 @@ func TestDrill(t *testing.T) {
 	s.See(primaryButton+"[aria-disabled=true]", "Choose a cause first")
 	s.ClickText(".options button", "mostly free pages")
 	s.ClickText(primaryButton, "Check my repair")
-	s.See(".checks p", "Not true yet: Every database file is below half")
+	s.See(".checks p", "Not met: Every database file is below half")
 
 	s.enter("etcdctl defrag --cluster")
 	s.Wait("three members to be defragmented",

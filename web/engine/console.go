@@ -151,11 +151,18 @@ func (e *Engine) give(c script.Command) error {
 	if e.run.World().Console().Commands() > last {
 		id = last + 1 // a shell's own commands have numbers behind it
 		e.awaited = append(e.awaited, id)
-	} else if e.learns.Taken.OnCall() { // It prints nothing, and the views that would show its effect are hidden.
-		e.say(wire.LineNote, "Done. Check the cluster to see the effect.")
+	} else {
+		e.confirmOnCall()
 	}
 	e.expect(c, id)
 	return nil
+}
+
+// confirmOnCall follows a command that prints nothing, because a drill hides the views that would show its effect.
+func (e *Engine) confirmOnCall() {
+	if e.learns.Taken.OnCall() {
+		e.say(wire.LineNote, "Done. Check the cluster to see the effect.")
+	}
 }
 
 // printOutcomes prints in the console what etcdctl prints for the commands that came from it.
@@ -188,6 +195,12 @@ type noted struct {
 // no more than "OK".
 func (e *Engine) printOne(p *console.Printed) {
 	stdout, stderr, exit := p.Text()
+	if line, is := p.Command.(script.Shell); is && p.Done && exit == 0 {
+		inner, _ := script.Parse(line.Text) // After an export, the shell runs these too.
+		if _, silent := inner.(script.ToProgram); silent {
+			e.confirmOnCall()
+		}
+	}
 	if hint := whyNoPods(e.run.World(), stdout); hint != "" {
 		defer e.printf(wire.LineNote, "%s", hint)
 	}

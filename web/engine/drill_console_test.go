@@ -106,3 +106,14 @@ func TestOnlyTheSlowDiskLogsSlowFdatasync(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAlarmDoesNotCountAsStoppingTheGrowth(t *testing.T) {
+	l := onCallIn(t, "O7", 1)
+	l.types("export ETCDCTL_ENDPOINTS=n1:2379")
+	if l.handsBack(0); l.card().Goal[1].Met {
+		t.Errorf("%q holds before any repair", l.card().Goal[1].Text)
+	}
+	if shown, _ := l.reads("requests remove --client c3", 1); !strings.Contains(shown, "Done.") {
+		t.Errorf("after a failed check, a repair shows %q", shown)
+	}
+}

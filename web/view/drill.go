@@ -2,11 +2,13 @@ package view
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/mark"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -119,6 +121,8 @@ func (t *Taken) Moves(r *run.Run) (list []wire.DrillMove) {
 		}
 		if line, is := c.Command.(script.Shell); is {
 			text = line.Text
+		} else if strings.HasPrefix(cmdtext.Describe(text).Shown, "etcdctl ") {
+			text = "etcdctl " + text
 		}
 		list = append(list, wire.DrillMove{At: int64(c.At), Command: text, Yours: yours})
 	}

@@ -247,6 +247,7 @@ func healthOfAlarms(w *world.World) wire.Health {
 			names, more = append(names, alarmNames[a.Alarm]), append(more, "")
 		}
 	}
+	onlyAlerts := names == nil
 	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
 		if !a.Firing {
 			continue
@@ -266,6 +267,10 @@ func healthOfAlarms(w *world.World) wire.Health {
 		v.Detail += strings.TrimSpace(names[i]+" "+more[i]) + ". "
 	}
 	v.Detail += tr.T("Metrics were last scraped at %s.", text.Clock(w.Observer().Monitor().Looked()))
+	if onlyAlerts {
+		v.Label = tr.T("Alerts")
+		v.Detail += " " + tr.T("This is a Prometheus alert, not an etcd alarm. It can outlast its cause by some minutes.")
+	}
 	if len(names) > 1 {
 		v.Rest = strings.TrimSpace(tr.T("%s and %d more", v.Rest, len(names)-1))
 	}

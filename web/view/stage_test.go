@@ -94,7 +94,7 @@ func TestAlertsSayWhere(t *testing.T) {
 	if leader.Value == "n1" || leader.Value == "none" {
 		t.Fatalf("leader: %+v", leader)
 	}
-	if alarms.Value != "etcdNoLeader" || !strings.HasPrefix(alarms.Rest, "on n1 since 3.") {
+	if alarms.Label != "Alerts" || alarms.Value != "etcdNoLeader" || !strings.HasPrefix(alarms.Rest, "on n1 since 3.") {
 		t.Errorf("alarms: %+v", alarms)
 	}
 }

@@ -34,7 +34,8 @@ func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 	}
 	causes := answers(l)
 	causes.With(h.Attr("data-right", strconv.Itoa(l.Drill.Cause))) // for static/class-question.js
-	content.With(paragraph("question", l.Question), causes, hints(l), checks(l),
+	content.With(paragraph("question", l.Question), causes, hints(l),
+		h.If(len(l.Goal) > 0, widget.Note(h.Key("checked"), tr.T("At your last check:"))), checks(l),
 		h.El("div", h.Key("more"), h.Class("row lesson-more"),
 			quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")),
 			quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")),
@@ -62,7 +63,7 @@ func answered(l *wire.LessonCard) bool {
 func checks(l *wire.LessonCard) h.Node {
 	list := h.El("div", h.Key("checks"), h.Class("checks"), h.Role("status"))
 	for _, c := range l.Goal {
-		mark := h.El("b", h.Class("wrong"), "✕ "+tr.T("Not true yet:"))
+		mark := h.El("b", h.Class("wrong"), "✕ "+tr.T("Not met:"))
 		if c.Met {
 			mark = h.El("b", h.Class("right"), "✓")
 		}

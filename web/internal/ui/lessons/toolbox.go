@@ -27,6 +27,7 @@ var toolbox = [...]struct {
 		{tr.Mark("Key count and revision"), "etcdctl get / --prefix --count-only -w fields", ""},
 		{tr.Mark("Count keys by resource"),
 			"etcdctl get /registry --prefix --keys-only | grep . | cut -d/ -f3 | sort | uniq -c", ""},
+		{tr.Mark("List the keys"), "etcdctl get / --prefix --keys-only | grep .", ""},
 		{tr.Mark("Hashes of the data"), "etcdctl endpoint hashkv --cluster -w table", ""},
 		{tr.Mark("End of the member's log"), "kubectl logs etcd-@ --tail 5", ""},
 		{tr.Mark("Traffic from its peers"), "curl -s http://@:2379/metrics | grep 'received.*From'", ""},
