@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -66,7 +67,7 @@ func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
 		}
 	}
 	if at < 0 && c.lesson > 0 {
-		at = c.lesson
+		at = max(c.lesson, firstOtherOutcome(c.comparison))
 	}
 	v := view.Compared(c.comparison, min(at, c.comparison.Until))
 	for i, s := range c.comparison.Sides {
@@ -75,4 +76,30 @@ func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
 		v.Sides[i].Link, _ = link.Encode(l) // a run that is too long for a link is not offered
 	}
 	return v
+}
+
+// firstOtherOutcome returns when the user made the first request that succeeded in only one of the runs, or 0.
+func firstOtherOutcome(c *compare.Comparison) (at sim.Time) {
+	type call struct {
+		at   sim.Time
+		by   sim.Host
+		text string
+	}
+	succeeded := map[call]bool{}
+	for side, s := range c.Sides {
+		history := s.Run.Head().Observer().History()
+		for i := history.First(); i < history.Len(); i++ {
+			op := history.Ref(i)
+			if op.Request.Load != 0 || op.Request.Client.IsServer() {
+				continue
+			}
+			id, ok := call{op.Call, op.Request.Client, op.Asked()}, op.Outcome == client.Acknowledged
+			if side == 0 {
+				succeeded[id] = ok
+			} else if first, both := succeeded[id]; both && first != ok && (at == 0 || op.Call < at) {
+				at = op.Call
+			}
+		}
+	}
+	return at
 }

@@ -66,3 +66,14 @@ func TestPicturesNameVotesLocksAndOldTerms(t *testing.T) {
 		}
 	}
 }
+
+func TestALessonsComparisonOpensOnTheWriteThatFailed(t *testing.T) {
+	l := at(t, "F1", 7)
+	v := l.tick(0, wire.Action{Kind: wire.Compare, Text: "members=5"}).Compared
+	for v.Percent < 100 {
+		v = l.tick(0, wire.Action{Kind: wire.CompareFrom, N: -1}).Compared
+	}
+	if second := l.engine.run.World().Observer().History().Ref(1); v.At != int64(second.Call) {
+		t.Errorf("it opens at %d, and %s is at %d", v.At, second.Asked(), second.Call)
+	}
+}

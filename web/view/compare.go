@@ -31,6 +31,7 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 	if slices.ContainsFunc(c.Sides, func(s *compare.Side) bool { return unanswered(s) > 0 }) {
 		v.Note += " " + tr.T("Latency counts only the requests that succeeded.")
 	}
+	v.Note += " " + tr.T("The time without a leader includes startup.")
 	if c.Cut {
 		v.Note += " " + tr.T("A longer comparison would take too much time or memory.")
 	}
@@ -48,9 +49,6 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 		i := slices.IndexFunc(tape, func(t world.Timed) bool { return t.At > 0 })
 		if at = parts; i >= 0 && c.Sides[0].Config != c.Sides[1].Config {
 			at = min(max(at, tape[i].At), c.Until)
-			if call, found := firstOtherOutcome(c); found {
-				at = call
-			}
 		}
 	}
 	v.At, v.Moments = int64(at), moments(c)
@@ -73,32 +71,6 @@ func Compared(c *compare.Comparison, at sim.Time) *wire.Compared {
 		v.Next = int64(to) + 1
 	}
 	return v
-}
-
-// firstOtherOutcome returns when the user made the first request that succeeded in only one of the runs.
-func firstOtherOutcome(c *compare.Comparison) (at sim.Time, found bool) {
-	type call struct {
-		at   sim.Time
-		by   sim.Host
-		text string
-	}
-	succeeded := map[call]bool{}
-	for side, s := range c.Sides {
-		history := s.Run.Head().Observer().History()
-		for i := history.First(); i < history.Len(); i++ {
-			op := history.Ref(i)
-			if op.Request.Load != 0 || op.Request.Client.IsServer() {
-				continue
-			}
-			id, ok := call{op.Call, op.Request.Client, op.Asked()}, op.Outcome == client.Acknowledged
-			if side == 0 {
-				succeeded[id] = ok
-			} else if first, both := succeeded[id]; both && first != ok && (!found || op.Call < at) {
-				at, found = op.Call, true
-			}
-		}
-	}
-	return at, found
 }
 
 func firstLeader(s *compare.Side) sim.Host {

@@ -33,9 +33,6 @@ func TestATimeoutIsNotBetterThanASlowAnswer(t *testing.T) {
 		for done := false; !done; {
 			done = c.Step()
 		}
-		if at, differs := firstOtherOutcome(c); differs != (want == wire.Plain) || differs && at != 5*sim.Second {
-			t.Errorf("%q: the outcomes first differ at %d (%v)", disks, at, differs)
-		}
 		rows := map[string]wire.Pill{}
 		for _, row := range comparedFigures(c) {
 			rows[row.Name] = row.Values[1]

@@ -35,10 +35,10 @@ var toolbox = [...]struct {
 	}},
 	{tr.Mark("Free up space"), false, []tool{
 		{tr.Mark("Discard old revisions"), "etcdctl compaction REVISION", "REVISION"},
-		{tr.Mark("Shrink the member's file"), "ETCDCTL_ENDPOINTS=@:2379 etcdctl defrag", ""},
-		{tr.Mark("Clear all alarms"), "etcdctl alarm disarm", ""},
-		{tr.Mark("Delete keys"), "etcdctl del --prefix PREFIX", "PREFIX"},
-		{tr.Mark("Stop c3's Kubernetes workload"), "requests remove --client c3", ""},
+		{tr.Mark("Shrink its file (blocks the member)"), "ETCDCTL_ENDPOINTS=@:2379 etcdctl defrag", ""},
+		{tr.Mark("Clear all alarms (prints those it cleared)"), "etcdctl alarm disarm", ""},
+		{tr.Mark("Delete keys (save a snapshot first)"), "etcdctl del --prefix PREFIX", "PREFIX"},
+		{tr.Mark("Stop client c3's workload (simulator only)"), "requests remove --client c3", ""},
 	}},
 	{tr.Mark("Change the membership"), false, []tool{
 		{tr.Mark("Remove the member (real etcdctl needs its ID)"), "etcdctl member remove @", ""},
