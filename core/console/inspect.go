@@ -74,16 +74,27 @@ func (p *Program) follow(i *informer.Informer) {
 // LastKubectl returns what the newest line at a client that has ended printed last, if that was a line of kubectl; nil:
 // it was not, or it is not among what is remembered of the latest.
 func (c *Console) LastKubectl(h sim.Host) *Printed {
+	if p := c.lastEnded(h); p != nil {
+		if _, is := p.Command.(script.Kubectl); is {
+			return p
+		}
+	}
+	return nil
+}
+
+// LastShellKubectl is like LastKubectl, for a shell line such as a pipeline whose last request came from kubectl.
+func (c *Console) LastShellKubectl(h sim.Host) *Printed {
+	if p := c.lastEnded(h); p != nil && p.shell != nil {
+		return p.shell.kubectl
+	}
+	return nil
+}
+
+func (c *Console) lastEnded(h sim.Host) *Printed {
 	const reach = 64
 	for i := c.printed.Len() - 1; i >= max(c.printed.First(), c.printed.Len()-reach); i-- {
 		if p := c.printed.Ref(i); p.Client == h && p.Done {
-			if _, is := p.Command.(script.Kubectl); is {
-				return p
-			}
-			if p.shell != nil { // kubectl may have been part of a pipeline.
-				return p.shell.kubectl
-			}
-			return nil
+			return p
 		}
 	}
 	return nil

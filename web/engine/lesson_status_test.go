@@ -77,3 +77,11 @@ func TestALessonsComparisonOpensOnTheWriteThatFailed(t *testing.T) {
 		t.Errorf("it opens at %d, and %s is at %d", v.At, second.Asked(), second.Call)
 	}
 }
+
+func TestLastKubectlIgnoresPipelines(t *testing.T) {
+	l := at(t, "T12", challengePage)
+	l.tries(typedMove("kubectl get pods | wc -l"))
+	if w := l.engine.run.World(); w.Console().LastKubectl(w.Clients()[0].Host) != nil {
+		t.Error("programs rely on nil for a shell line")
+	}
+}

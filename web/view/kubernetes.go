@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -92,7 +93,7 @@ const activityMost = 120
 func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 	list := w.Console().Programs(h)
 	if len(list) == 0 {
-		last := w.Console().LastKubectl(h)
+		last := cmp.Or(w.Console().LastKubectl(h), w.Console().LastShellKubectl(h))
 		if last == nil || slices.ContainsFunc(w.Clients()[h.Number()-1].Watches(), func(x client.Watch) bool {
 			return x.Since >= last.At
 		}) {
