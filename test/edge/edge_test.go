@@ -6,18 +6,17 @@ import (
 	"bufio"
 	"flag"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/classtest"
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/internal/testkit/sitetest"
 )
 
@@ -42,12 +41,7 @@ func launchWithBackup(t testing.TB, more ...string) (home string, stop func() ti
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	port := strconv.Itoa(l.Addr().(*net.TCPAddr).Port)
-	l.Close()
+	port := ports.Port()
 	cmd := exec.Command("node", append([]string{"worker.js", dir, port}, more...)...)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()

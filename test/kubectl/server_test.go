@@ -2,9 +2,6 @@ package kubectl
 
 import (
 	"context"
-	"fmt"
-	"net"
-	"net/url"
 	"testing"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -14,6 +11,8 @@ import (
 	"k8s.io/apiserver/pkg/storage/storagebackend"
 	"k8s.io/client-go/rest"
 	kastesting "k8s.io/kubernetes/cmd/kube-apiserver/app/testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 // firstRevision is so large that no other number in a recording has as many digits as a resourceVersion.
@@ -47,7 +46,7 @@ func startEtcd(t *testing.T) *embed.Etcd {
 	cfg.Dir = t.TempDir()
 	cfg.UnsafeNoFsync = true
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
-	cfg.ListenPeerUrls, cfg.ListenClientUrls = []url.URL{free(t)}, []url.URL{free(t)}
+	cfg.ListenPeerUrls, cfg.ListenClientUrls = ports.URLs(), ports.URLs()
 	cfg.AdvertisePeerUrls, cfg.AdvertiseClientUrls = cfg.ListenPeerUrls, cfg.ListenClientUrls
 	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name)
 	cfg.MaxTxnOps = 1 << 20
@@ -67,13 +66,4 @@ func startEtcd(t *testing.T) *embed.Etcd {
 		t.Fatal(err)
 	}
 	return e
-}
-
-func free(t *testing.T) url.URL {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = l.Close() }()
-	return url.URL{Scheme: "http", Host: fmt.Sprint(l.Addr())}
 }

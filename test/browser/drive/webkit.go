@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -16,6 +15,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 // webKit is WebKitGTK, which is Safari's engine. Its driver speaks classic WebDriver (https://w3.org/TR/webdriver2) and
@@ -81,10 +82,7 @@ func (s *webKitSession) start(w webKit, dark bool, complain func(string)) (err e
 	}
 	s.display = ":" + display.Text()
 
-	port, err := freePort()
-	if err != nil {
-		return err
-	}
+	port := ports.Port()
 	driver := exec.CommandContext(w.ctx, w.driver, "--host=127.0.0.1", "--port="+port)
 	driver.Env = append(os.Environ(), "DISPLAY="+s.display, "GDK_BACKEND=x11", "HOME="+s.home, "NO_AT_BRIDGE=1",
 		"WEBKIT_DISABLE_DMABUF_RENDERER=1", "LIBGL_ALWAYS_SOFTWARE=1", "GSETTINGS_BACKEND=memory")
@@ -130,15 +128,6 @@ func (s *webKitSession) run(cmd *exec.Cmd) (*bufio.Scanner, error) {
 	}
 	s.processes = append(s.processes, cmd)
 	return bufio.NewScanner(out), nil
-}
-
-func freePort() (string, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
-	_, port, err := net.SplitHostPort(listener.Addr().String())
-	return port, errors.Join(err, listener.Close())
 }
 
 // connect waits for the driver to listen, and has it start the browser.

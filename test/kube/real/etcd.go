@@ -6,8 +6,6 @@ package real
 
 import (
 	"context"
-	"net"
-	"net/url"
 	"os"
 	"strconv"
 	"time"
@@ -16,6 +14,8 @@ import (
 	"go.etcd.io/etcd/client/v3/kubernetes"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 // Etcd is a lone member with a client.
@@ -34,35 +34,18 @@ func NewEtcd() (*Etcd, error) {
 	cfg := embed.NewConfig()
 	cfg.Dir, cfg.UnsafeNoFsync, cfg.LogLevel = dir, true, "panic"
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
-	peer, client, err := ports()
-	if err != nil {
-		return nil, err
-	}
-	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = []url.URL{peer}, []url.URL{peer}
-	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = []url.URL{client}, []url.URL{client}
+	peer, client := ports.URLs(), ports.URLs()
+	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = peer, peer
+	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = client, client
 	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name)
 	e := &Etcd{dir: dir}
 	if e.server, err = embed.StartEtcd(cfg); err != nil {
 		return nil, err
 	}
 	<-e.server.Server.ReadyNotify()
-	e.Client, err = kubernetes.New(clientv3.Config{Endpoints: []string{client.String()}, DialTimeout: time.Minute,
+	e.Client, err = kubernetes.New(clientv3.Config{Endpoints: []string{client[0].String()}, DialTimeout: time.Minute,
 		Logger: zap.NewNop()})
 	return e, err
-}
-
-// ports returns two addresses that nobody listens at.
-func ports() (a, b url.URL, err error) {
-	var free [2]url.URL
-	for i := range free {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return a, b, err
-		}
-		defer l.Close()
-		free[i] = url.URL{Scheme: "http", Host: l.Addr().String()}
-	}
-	return free[0], free[1], nil
 }
 
 // Put writes a key as another client of etcd.

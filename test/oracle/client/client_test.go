@@ -17,6 +17,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
@@ -314,7 +315,8 @@ func TestMembers(t *testing.T) {
 	c := found(t, 3)
 	admin := dial(t, c.members[1].Client)
 	defer admin.Close()
-	s := &server{settings: settings{Name: "n4", Dir: t.TempDir(), Client: free(t), Peer: free(t), State: "existing"}}
+	s := &server{settings: settings{Name: "n4", Dir: t.TempDir(),
+		Client: ports.Address(), Peer: ports.Address(), State: "existing"}}
 	s.Cluster = c.members[0].Cluster + ",n4=http://" + s.Peer
 	c.await("the member is added", func(ctx context.Context) bool {
 		_, err := admin.MemberAddAsLearner(ctx, []string{"http://" + s.Peer})

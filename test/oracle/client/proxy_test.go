@@ -4,6 +4,8 @@ import (
 	"net"
 	"sync"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 // state is what a proxy does with what comes.
@@ -29,7 +31,7 @@ type proxy struct {
 }
 
 func newProxy(t *testing.T, to string) *proxy {
-	p := &proxy{t: t, address: free(t), to: to, pairs: map[net.Conn]bool{}}
+	p := &proxy{t: t, address: ports.Address(), to: to, pairs: map[net.Conn]bool{}}
 	p.changed = sync.NewCond(&p.mu)
 	p.listen()
 	t.Cleanup(func() { p.set(refuses) })

@@ -6,18 +6,17 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"net"
 	"net/url"
 	"os"
 	"os/exec"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"go.etcd.io/etcd/etcdctl/v3/ctlv3"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
@@ -98,7 +97,8 @@ func found(t *testing.T, members int) *cluster {
 	c := &cluster{t: t}
 	var list []string
 	for i := range members {
-		s := &server{settings: settings{Name: fmt.Sprintf("n%d", i+1), Dir: t.TempDir(), Client: free(t), Peer: free(t)}}
+		s := &server{settings: settings{Name: fmt.Sprintf("n%d", i+1), Dir: t.TempDir(),
+			Client: ports.Address(), Peer: ports.Address()}}
 		list = append(list, s.Name+"=http://"+s.Peer)
 		c.members = append(c.members, s)
 	}
@@ -108,26 +108,6 @@ func found(t *testing.T, members int) *cluster {
 	}
 	c.await("a leader", func(ctx context.Context) bool { return c.led(ctx, c.members[0]) })
 	return c
-}
-
-// ports counts the addresses that were given out.
-var ports atomic.Int64
-
-// free returns an address that nobody listens on, now or by chance later: a proxy that refuses comes back to it. Its
-// port lies below those that systems give to whoever names none (from 32768 on).
-func free(t *testing.T) string {
-	t.Helper()
-	const first, many = 20_000, 10_000
-	for range many {
-		port := first + (int64(os.Getpid())*100+ports.Add(1))%many
-		l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port))
-		if err == nil {
-			defer l.Close()
-			return l.Addr().String()
-		}
-	}
-	t.Fatal("no port is free")
-	return ""
 }
 
 func (c *cluster) start(s *server) {

@@ -13,7 +13,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"net"
 	"net/url"
 	"os"
 	"os/exec"
@@ -26,6 +25,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/embed"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 func main() {
@@ -79,7 +80,7 @@ type cluster struct {
 func start(dir string, n int) *cluster {
 	var urls, peers, names []string
 	for i := range n {
-		urls, peers = append(urls, "http://"+free()), append(peers, "http://"+free())
+		urls, peers = append(urls, "http://"+ports.Address()), append(peers, "http://"+ports.Address())
 		names = append(names, fmt.Sprintf("n%d=%s", i, peers[i]))
 	}
 	c := &cluster{}
@@ -124,13 +125,6 @@ func member(args []string) {
 	_, err = embed.StartEtcd(cfg)
 	check(err)
 	select {}
-}
-
-func free() string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	check(err)
-	defer l.Close()
-	return l.Addr().String()
 }
 
 func (c *cluster) load(writes, clients, value int) {

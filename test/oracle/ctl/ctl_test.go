@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/ctl"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
@@ -104,7 +105,7 @@ func TestMembers(t *testing.T) {
 // TestPromotion adds a learner that runs, and makes it a voter as soon as the leader lets it. It has a cluster of its
 // own: etcd lets nobody remove a voter that it has known for a few seconds only.
 func TestPromotion(t *testing.T) {
-	shared, own := member, free()
+	shared, own := member, ports.URLs()
 	first, err := start("n1", t.TempDir(), own, "n1="+own[0].String(), embed.ClusterStateFlagNew)
 	if err != nil {
 		t.Fatal(err)
@@ -112,7 +113,7 @@ func TestPromotion(t *testing.T) {
 	member = first
 	defer func() { member = shared }()
 	defer first.Close()
-	peer := free()
+	peer := ports.URLs()
 	joining = peer[0].String()
 	check(t, "member add n2 --learner")
 	cluster := "n1=" + member.Config().AdvertisePeerUrls[0].String() + ",n2=" + peer[0].String()

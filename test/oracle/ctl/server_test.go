@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
-	"net"
 	"net/url"
 	"os"
 	"os/exec"
@@ -23,6 +21,7 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 )
 
@@ -46,7 +45,7 @@ func TestMain(m *testing.M) {
 	}
 	dir, err := os.MkdirTemp("", "etcdctl")
 	if err == nil {
-		peer := free()
+		peer := ports.URLs()
 		member, err = start("n1", dir, peer, "n1="+peer[0].String(), embed.ClusterStateFlagNew)
 	}
 	if err != nil {
@@ -67,7 +66,7 @@ func start(name, dir string, peer []url.URL, cluster, state string) (*embed.Etcd
 	cfg.UnsafeNoFsync = true
 	cfg.WatchProgressNotifyInterval = 100 * time.Millisecond
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
-	client := free()
+	client := ports.URLs()
 	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = client, client
 	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = peer, peer
 	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainUnaryInterceptor(seen.unary),
@@ -82,23 +81,6 @@ func start(name, dir string, peer []url.URL, cluster, state string) (*embed.Etcd
 	case <-time.After(await.Patience):
 		return nil, errors.New("etcd does not get ready")
 	}
-}
-
-// loopback is an address of this machine that nobody else uses: of 127.0.0.1 another process may take a port before
-// etcd does.
-var loopback = fmt.Sprintf("127.%d.%d.%d", 64+rand.IntN(128), rand.IntN(256), 1+rand.IntN(254))
-
-// free returns an address that nobody listens on.
-func free() []url.URL {
-	l, err := net.Listen("tcp", loopback+":0")
-	if err != nil { // not every system has more than one
-		l, err = net.Listen("tcp", "127.0.0.1:0")
-	}
-	if err != nil {
-		panic(err)
-	}
-	defer l.Close()
-	return []url.URL{{Scheme: "http", Host: l.Addr().String()}}
 }
 
 func endpoint() string { return member.Config().ListenClientUrls[0].String() }

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
@@ -63,7 +64,7 @@ func real(t *testing.T, seen *recorder) *embed.Etcd {
 	cfg.TickMs, cfg.ElectionMs = 10, 100
 	cfg.UnsafeNoFsync = true
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
-	cfg.ListenClientUrls, cfg.ListenPeerUrls = free(), free()
+	cfg.ListenClientUrls, cfg.ListenPeerUrls = ports.URLs(), ports.URLs()
 	cfg.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: "n1:2380"}}
 	cfg.AdvertiseClientUrls = []url.URL{{Scheme: "http", Host: "n1:2379"}}
 	cfg.InitialCluster = "n1=http://n1:2380"

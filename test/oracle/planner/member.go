@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +16,8 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/backoff"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/ports"
 )
 
 // patience is how long anything may take before the check gives up.
@@ -33,15 +34,10 @@ type member struct {
 
 // newMember returns a member that has not been started, with its directory in another.
 func newMember(name, in string) *member {
-	m := &member{name: name, dir: filepath.Join(in, name), url: freeAddress(), peer: freeAddress()}
+	m := &member{name: name, dir: filepath.Join(in, name),
+		url: "http://" + ports.Address(), peer: "http://" + ports.Address()}
 	m.Client = m.connect()
 	return m
-}
-
-func freeAddress() string {
-	l := must(net.Listen("tcp", "127.0.0.1:0"))
-	defer l.Close()
-	return "http://" + l.Addr().String()
 }
 
 // connect returns a client that tries again soon, so that its waiting is not taken for the member's.
