@@ -19,30 +19,6 @@
     if (at >= 0) (box.querySelectorAll('button')[at] || box.querySelector('button'))?.focus({ preventScroll: true });
   }
 
-  // The question that is put, for the teacher or a student.
-  function question(t, seen, teacher, say, choose, { situation, heading }, onward) {
-    const q = seen.question, all = (seen.counts || []).reduce((sum, n) => sum + n, 0), open = !teacher && !seen.shown;
-    const option = (text, i) => button([
-      el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
-      seen.shown && q.right === i && el('b', { class: 'right' }, '✓ ', t('correct')),
-      seen.shown && el('span', { class: 'share' }, t('%d of %d', seen.counts[i], all),
-        el('progress', { max: all || 1, value: seen.counts[i], 'aria-hidden': 'true' })),
-    ], open ? () => choose(i) : null,
-    { 'aria-pressed': String(seen.chosen === i), 'aria-disabled': !open && 'true' });
-    return [situation && el('p', { class: 'situation' }, situation), el('h2', null, heading),
-      el('div', { class: 'options' }, q.options.map(option)),
-      teacher && el('div', { class: 'row' },
-        !seen.shown && [el('span', { class: 'note' }, t('%d of %d have answered', all, Math.max(all, seen.students))),
-          button(t('Show the answers'), () => say('reveal'), main)],
-        onward && all > 0 && button(t('Run the lesson'), onward, seen.shown && main),
-        button(t('Close the question'), () => say('ask')))];
-  }
-
-  const inWords = (t, seen) => `${seen.question.text} ` + seen.question.options.map((option, i) => [
-    `${i + 1}: ${option}`, seen.shown && t('answers: %d', seen.counts[i]),
-    seen.shown && seen.question.right === i && t('correct'),
-  ].filter(Boolean).join(', ')).join('. ');
-
   // Makes the class's code bold in a sentence.
   const withCode = (code, text) => text.split(code).flatMap((piece, i) => [i > 0 && el('b', null, code), piece]);
 
@@ -79,7 +55,7 @@
   // --- a page's part in a class
 
   window.Classroom = (host, part, presenter, modules) => {
-    const { Outbox, memory, resultsCSV, tasks, connections, questions, Agenda } = modules;
+    const { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, Agenda } = modules;
     const { toServer, toWindow, asRoom, isHere, newCode, newKey } = connections;
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
@@ -314,10 +290,10 @@
       bar.toggleAttribute('data-unfolded', unfolded);
       bar.toggleAttribute('data-unanswered', polling && !me.teacher && !seen.shown && chosen === undefined);
       fill(state, status(t, me, seen));
-      fill(asked, task ? assigned(task) : polling && question(t, { ...seen, chosen }, me.teacher, act, choose,
-        questions.split(seen.question), isLessonsPoll() && runLesson));
+      fill(asked, task ? assigned(task) : polling && polls.draw({ ...seen, chosen }, me.teacher,
+        isLessonsPoll() && runLesson));
       fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen, polling));
-      fill(spoken, task ? task.title : seen.question && inWords(t, seen));
+      fill(spoken, task ? task.title : seen.question && polls.inWords(seen));
       fill(doing, actions());
       fill(brief, summary(task, polling, chosen !== undefined));
       agenda.show();
@@ -438,7 +414,7 @@
       if (seen.ended) return [button(t('Download results'), download, main), lessons, sent,
         button(t('Close'), () => end(''))];
       if (me.teacher) return [planButton(),
-        button(t('Ask a question'), () => askFromLesson(question => dialog(...confirming(question)))),
+        button(t('Ask a question'), () => askFromLesson(polls.confirm)),
         button(t('Send a lesson'), assigning), lessons, sent,
         button(t('Code'), () => dialog(...invitation()))];
       const teaches = () => taught().find(m => m.code === me.code);
@@ -455,10 +431,11 @@
     }
 
     async function download() {
-      const { code } = me, { polls, runs } = tasks.withLessons([...seen.polls, ...seen.question ? [seen] : []],
+      const { code } = me, results = tasks.withLessons([...seen.polls, ...seen.question ? [seen] : []],
         seen.runs, me.assignments, seen.progress);
       const [quizKey] = await host.read(['lessons/quiz/key.txt']).catch(() => ['']);
-      host.save(new Blob([resultsCSV(polls, runs, host.home, quizKey)], { type: 'text/csv' }), `class-${code}.csv`);
+      host.save(new Blob([resultsCSV(results.polls, results.runs, host.home, quizKey)], { type: 'text/csv' }),
+        `class-${code}.csv`);
     }
 
     // A digit answers, unless somebody writes or has switched such keys off.
@@ -475,6 +452,7 @@
     // --- dialogs: one, with what it is for at the moment
 
     const { dialog, close } = Dialog(part, 'class');
+    const polls = Polls(host, questions, { ask: poll, act, choose, dialog, close });
     const done = () => button(t('Done'), close, { ...main, autofocus: true });
     const projector = (leave = close) => [
       button(t('Present on a projector'), () => { leave(); presenter.present(true); }),
@@ -569,9 +547,10 @@
     // Passes on the open lesson's question if its answer is known. Otherwise the teacher fills in the form.
     async function askFromLesson(known) {
       const { taking, lesson } = part('app').dataset;
-      let question = taking && lesson !== 'explain' && questions.shownIn(part('drawer'));
-      if (question) question = await questions.withAnswer(host, taking, question);
-      if (question?.right >= 0) known(question); else dialog(...asking(question));
+      const question = taking && lesson !== 'explain' && questions.shownIn(part('drawer'));
+      const right = question ? await new Promise(host.solve) : -1;
+      if (part('app').dataset.taking !== taking) return; // The teacher has moved on meanwhile.
+      if (right >= 0) known({ ...question, right }); else polls.write(question || null);
     }
 
     // The most popular answer becomes the lesson's prediction.
@@ -580,29 +559,6 @@
       host.perform('lesson on');
       unfolded = false;
       act('ask');
-    }
-
-    const confirming = question => [t('Ask the lesson’s question'),
-      el('p', null, el('b', null, questions.split(question).heading)),
-      el('ol', { class: 'poll-options' }, question.options.map(option => el('li', null, option))),
-      note(t('The lesson knows the correct answer. It stays hidden until you show the answers.')),
-      foot(button(t('Ask the class'), () => poll(question), { ...main, autofocus: true }),
-        button(t('Write my own'), () => dialog(...asking())), button(t('Cancel'), close))];
-
-    function asking(draft) {
-      const options = draft?.options ?? [];
-      const answer = i => el('div', { class: 'row' },
-        field(t('Answer %d', i + 1), { name: 'option', maxlength: 120, required: i < 2, value: options[i] }),
-        el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), t('correct')));
-      return [t('Ask a question'), form(data => {
-        const all = data.getAll('option').map(text => text.trim()), right = all[data.get('right') ?? -1];
-        const given = all.filter(Boolean);
-        poll({ text: data.get('text'), options: given, right: given.indexOf(right) });
-      }, field(t('Question'), { name: 'text', maxlength: 200, required: true, autofocus: true,
-        value: draft && questions.split(draft).heading }),
-      [0, 1, 2, 3, 4].map(answer),
-      note(t('Students do not see the correct answer or the results until you show them.')),
-      foot(el('button', main, t('Ask the class')), button(t('Cancel'), close)))];
     }
 
     const sending = () => [t('Send my run'), form(data => {

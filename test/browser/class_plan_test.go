@@ -118,6 +118,31 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 	teacher.See(".agenda", "Lesson sent")
 }
 
+func TestAPollKnowsTheAnswerOfATeachersOwnLesson(t *testing.T) {
+	t.Parallel()
+	teacher, _ := openClass(t)
+	teacher.Click("header [data-a=drawer]")
+	teacher.ClickText("#drawer button", "Write a lesson")
+	teacher.See("dialog[open] textarea", "")
+	var files []any
+	for _, name := range []string{"S4.txt", "en/S4.txt"} {
+		text, err := os.ReadFile("../../core/lesson/testdata/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, text)
+	}
+	drive.Eval[bool](teacher.Page, fmt.Sprintf(
+		`[%q, %q].every((text, i) => document.querySelectorAll('dialog[open] textarea')[i].value = text)`, files...))
+	teacher.ClickText("dialog[open] button", "Try it")
+	teacher.See(".lesson .options", "")
+	teacher.ClickText(".class button", "Ask a question")
+	teacher.See("dialog[open]", "The lesson knows the correct answer")
+	teacher.Press(kb.Enter)
+	teacher.ClickText(".class button", "Show the answers")
+	teacher.See(".class .options button:first-child .right", "correct")
+}
+
 func TestAPollKnowsTheCauseOfThisVariation(t *testing.T) {
 	t.Parallel()
 	teacher, _ := openClass(t)

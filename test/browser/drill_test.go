@@ -85,6 +85,20 @@ func TestDrillByItsListOfCommands(t *testing.T) {
 	}
 }
 
+func TestADrillShowsWhereEtcdctlConnects(t *testing.T) {
+	t.Parallel()
+	s := openDrill(t, site.URL+fragmentedN2, drive.Setting{})
+	s.Click("[data-a='aim n2']")
+	s.ClickText("#toolbox button", "this member only")
+	s.See("#endpoints", "n2:2379")
+	s.ClickText("#endpoints button", "Unset")
+	s.Gone("#endpoints *", "")
+	s.enter("export ETCDCTL_ENDPOINTS=n3:2379")
+	s.See("#endpoints", "n3:2379")
+	s.ClickText(".lesson button", "Give up")
+	s.Gone("#endpoints *", "")
+}
+
 func TestDrillCommandsByKeyboard(t *testing.T) {
 	t.Parallel()
 	s := openDrill(t, site.URL+fragmentedN2, drive.Setting{})

@@ -80,6 +80,8 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 		e.learns.Learn(strings.Fields(clip(a.Text))...)
 	case wire.InLesson:
 		e.inLesson(a)
+	case wire.Solve:
+		r.Solved = e.solve()
 	case wire.Learn:
 		if a.Lesson != nil {
 			e.takeLesson(a.Lesson, false, nil)

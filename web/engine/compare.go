@@ -57,8 +57,7 @@ func (c *comparer) begin(e *Engine, change string) (err error) {
 
 // goOn works for a while. At the end it shows the runs from an instant on.
 func (c *comparer) goOn(e *Engine, at sim.Time) *wire.Compared {
-	// It ends before the person's run would have to drop its history.
-	if m := &e.memory; !c.done && m.read().live > e.budget()*3/4 && m.collect().live > e.budget()/2 {
+	if !c.done && e.shortOfMemory() {
 		c.comparison.Stop()
 	}
 	for end := e.now().Add(player.JobBudget); !c.done; c.done = c.comparison.Step() {

@@ -29,6 +29,11 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 	case t.OnCall():
 		e.measureEffort()
 	}
+	for _, v := range e.run.World().Console().Vars(sim.Client(1)) {
+		if v.Name == "ETCDCTL_ENDPOINTS" && v.Exported {
+			d.Endpoints = v.Value
+		}
+	}
 	d.Seed, d.Rewritten, d.Effort, d.Lost, d.LostForGood = s.seed, s.rewritten, s.effort, s.lost, s.lostForGood
 }
 

@@ -64,6 +64,7 @@ type Engine struct {
 	learns   learning
 	directed *directed.Lesson // nil unless the open lesson is one
 	beside   comparer
+	solver   *solver // nil unless it is at work
 	inClass
 }
 

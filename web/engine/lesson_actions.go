@@ -91,7 +91,7 @@ func (e *Engine) endLesson() {
 		p.Forget()
 		e.resetPrinted()
 	}
-	e.learns.Taken, e.directed, e.play.Watcher, e.play.Controls = nil, nil, nil, nil
+	e.learns.Taken, e.directed, e.play.Watcher, e.play.Controls, e.solver = nil, nil, nil, nil, nil
 }
 
 // lessonTakes offers an action to the open lesson first, and reports whether that has dealt with it.

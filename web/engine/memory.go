@@ -88,6 +88,11 @@ func (e *Engine) budget() uint64 {
 	return uint64(cfg.MemoryBudget())
 }
 
+// shortOfMemory reports whether work beside the user's run has to stop, so that the run keeps its history.
+func (e *Engine) shortOfMemory() bool {
+	return e.memory.read().live > e.budget()*3/4 && e.memory.collect().live > e.budget()/2
+}
+
 // How much garbage the runtime lets come up before it collects, in percent of what is alive. What a tab has taken once
 // it keeps, so garbage counts as much as history does, and a large heap has little of it; that costs some speed under
 // load. Of a small heap garbage is no matter, but collecting it often costs a third of the time.

@@ -82,6 +82,7 @@ const (
 
 	Example // N: how many members; starts the example that the page opens with
 	Skip    // goes to the end of what is being shown in slow motion
+	Solve   // works on finding the open lesson's right option; the Reply has Solved
 )
 
 // KindNames are the names by which JavaScript and markup refer to kinds.

@@ -13,6 +13,8 @@ type Drill struct {
 	Rewritten bool   // the run that the user left started differently, so it was not resumed
 	Effort    Effort // so far, or until the drill ended
 
+	Endpoints string // ETCDCTL_ENDPOINTS in the user's shell, if it is exported
+
 	Lost        []string // the keys that lacked an acknowledged write when the checks last ran
 	LostForGood bool     // no repair can bring them all back
 }

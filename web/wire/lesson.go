@@ -104,6 +104,12 @@ type Golf struct {
 	Forbidden    string // a verb that was used and is not allowed; "": none
 }
 
+// Solved is how far the search for the open lesson's right option has come.
+type Solved struct {
+	Done  bool // if not, another Solve continues it
+	Right int  // the option, from 0; -1 if the lesson's solution does not prove exactly one
+}
+
 // LessonOption is an answer that a person may choose.
 type LessonOption struct {
 	Text   string

@@ -32,6 +32,7 @@ type Reply struct {
 	Planned     *Planned  // answer to Plan
 	Changes     []Choice  // answer to Changes
 	Compared    *Compared // answer to Compare
+	Solved      *Solved   // answer to Solve
 	Notices     []Notice  // if the Tick asked for them, what has happened since the last one
 	Awaiting    bool      // a command from the console has not played out yet
 	Running     bool      // a command from the console has not ended yet, whether or not the run is playing

@@ -15,12 +15,10 @@ func TestLessons(t *testing.T) {
 		t.Fatal(list, err)
 	}
 	t.Cleanup(func() { written(t, list) }) // when all have been taken
-	results := make([]Result, len(list))
-	t.Cleanup(func() { writtenAnswers(t, list, results) })
-	for i, l := range list {
+	for _, l := range list {
 		t.Run(l.ID, func(t *testing.T) {
 			t.Parallel()
-			results[i] = l.Check()
+			l.Check()
 			for _, fault := range l.Faults {
 				t.Error(fault)
 			}

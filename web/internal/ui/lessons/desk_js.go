@@ -36,13 +36,13 @@ func (d *Desk) Aim(member string) {
 
 // paint opens and closes the workspace as a drill goes on.
 func (d *Desk) paint(f *wire.Frame) {
-	phase := ""
+	phase, endpoints := "", ""
 	switch {
 	case f.Card == nil || f.Card.Drill == nil:
 	case f.Card.Drill.Opening:
 		phase = "opening"
 	case f.Lesson.OnCall:
-		phase = "working"
+		phase, endpoints = "working", f.Card.Drill.Endpoints
 	default:
 		phase = "debrief"
 	}
@@ -53,6 +53,7 @@ func (d *Desk) paint(f *wire.Frame) {
 	d.phase = phase
 	d.env.SetState("drill", phase)
 	d.env.SetState("on-call", strconv.FormatBool(f.Lesson.OnCall))
+	d.env.Paint("endpoints", endpointsNotice(endpoints))
 	if !f.Lesson.OnCall {
 		d.pane = ""
 	} else if d.pane == "" || phase == "opening" {

@@ -2,7 +2,6 @@ package lessons
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -32,9 +31,7 @@ func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 		content.Add(waiting(tr.T("Setting up the cluster…"), d.Percent))
 		return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), where))), content)
 	}
-	causes := answers(l)
-	causes.With(h.Attr("data-right", strconv.Itoa(l.Drill.Cause))) // for static/class-question.js
-	content.With(paragraph("question", l.Question), causes, hints(l),
+	content.With(paragraph("question", l.Question), answers(l), hints(l),
 		h.If(len(l.Goal) > 0, widget.Note(h.Key("checked"), tr.T("At your last check:"))), checks(l),
 		h.El("div", h.Key("more"), h.Class("row lesson-more"),
 			quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")),

@@ -61,6 +61,16 @@ var toolbox = [...]struct {
 	}},
 }
 
+// endpointsNotice reminds the user of an exported ETCDCTL_ENDPOINTS. Once it has scrolled away, a member that is down
+// would otherwise look like a cluster that is down.
+func endpointsNotice(endpoints string) []h.Node {
+	if endpoints == "" {
+		return nil
+	}
+	return h.List(h.El("span", "ETCDCTL_ENDPOINTS="+endpoints),
+		h.Button(action.Type{Line: "unset ETCDCTL_ENDPOINTS"}, h.Class("small"), tr.T("Unset")))
+}
+
 // commandList returns the toolbox, with a member's name filled in.
 func commandList(member string) []h.Node {
 	members := h.El("div", h.Class("chips aim"), h.Role("toolbar"), h.Label(tr.T("Member")),

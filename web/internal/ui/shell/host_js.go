@@ -23,6 +23,10 @@ func (s *Shell) expose(tables []sidebar.Table) {
 	env.Host.Set("perform", env.Callback(func(line js.Value) { s.perform(intent.Parse(line.String(), env.Frame)) }))
 	env.Host.Set("state", env.Func(func([]js.Value) any { return s.state() }))
 	env.Host.Set("useCatalog", env.Callback(func(po js.Value) { s.useCatalog(po.String()) }))
+	env.Host.Set("solve", env.Callback(func(then js.Value) {
+		s.solved = then // It replaces an earlier one, so that a second click doesn't ask the class twice.
+		s.ask(wire.Action{Kind: wire.Solve})
+	}))
 	env.Host.Set("restrict", env.Callback(func(js.Value) {
 		env.Allows = s.allows
 		s.repaint()

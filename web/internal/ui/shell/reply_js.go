@@ -114,6 +114,11 @@ func (s *Shell) answerDialogs(r *wire.Reply) {
 	if r.Compared != nil {
 		s.compare.Show(r.Compared)
 	}
+	if r.Solved != nil && r.Solved.Done {
+		s.solved.Invoke(r.Solved.Right)
+	} else if r.Solved != nil {
+		s.ask(wire.Action{Kind: wire.Solve})
+	}
 }
 
 func lastError(r *wire.Reply) (message string) {

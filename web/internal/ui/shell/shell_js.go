@@ -57,6 +57,7 @@ type Shell struct {
 	file         string      // the name of the file whose run is being opened
 	moment       *wire.Frame // the newest frame that came with the view's model
 	shown        *wire.Frame // on the stage
+	solved       js.Value    // the script's function that waits for the lesson's right option
 	summarizedAt float64     // when the text alternative was last written
 }
 

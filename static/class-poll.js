@@ -1,0 +1,88 @@
+// Draws a poll in the class's bar, and the dialogs in which a teacher asks one.
+
+/**
+ * @typedef {import('./class-question.js').Question} Question
+ *
+ * @typedef {object} Poll what the room has said about the open question
+ * @property {Question} question
+ * @property {number[]} counts the answers per option; students get them only once they are shown
+ * @property {boolean} shown
+ * @property {number} students
+ * @property {number} [chosen]
+ *
+ * @typedef {object} Classroom what polls need from class.js
+ * @property {(question: Question) => void} ask
+ * @property {(kind: string) => void} act sends a request about the open question
+ * @property {(option: number) => void} choose
+ * @property {(...contents: unknown[]) => void} dialog
+ * @property {() => void} close
+ */
+
+/**
+ * @param {import('./class-question.js').Host} host
+ * @param {typeof import('./class-question.js')} questions
+ * @param {Classroom} classroom
+ */
+export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
+  const { el, button, main, field, foot, note, form } = Reflect.get(window, 'Nodes');
+  const t = host.translate;
+
+  /**
+   * @param {Poll} poll
+   * @param {boolean} teacher
+   * @param {(() => void) | false} runLesson tries the most popular answer, if the question is the open lesson's
+   */
+  function draw({ question, counts = [], shown, students, chosen }, teacher, runLesson) {
+    const all = counts.reduce((sum, n) => sum + n, 0), open = !teacher && !shown;
+    const { situation, heading } = split(question);
+    const options = question.options.map((text, i) => button([
+      el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
+      shown && question.right === i && el('b', { class: 'right' }, '✓ ', t('correct')),
+      shown && el('span', { class: 'share' }, t('%d of %d', counts[i], all),
+        el('progress', { max: all || 1, value: counts[i], 'aria-hidden': 'true' })),
+    ], open ? () => choose(i) : null, { 'aria-pressed': String(chosen === i), 'aria-disabled': !open && 'true' }));
+    return [situation && el('p', { class: 'situation' }, situation), el('h2', null, heading),
+      el('div', { class: 'options' }, options),
+      teacher && el('div', { class: 'row' },
+        !shown && [el('span', { class: 'note' }, t('%d of %d have answered', all, Math.max(all, students))),
+          button(t('Show the answers'), () => act('reveal'), main)],
+        runLesson && all > 0 && button(t('Run the lesson'), runLesson, shown && main),
+        button(t('Close the question'), () => act('ask')))];
+  }
+
+  /** @param {Poll} poll */
+  const inWords = ({ question, counts, shown }) => `${question.text} ` + question.options.map((option, i) => [
+    `${i + 1}: ${option}`, shown && t('answers: %d', counts[i]), shown && question.right === i && t('correct'),
+  ].filter(Boolean).join(', ')).join('. ');
+
+  /**
+   * Offers a lesson's question, whose answer is known.
+   * @param {Question} question
+   */
+  const confirm = question => dialog(t('Ask the lesson’s question'),
+    el('p', null, el('b', null, split(question).heading)),
+    el('ol', { class: 'poll-options' }, question.options.map(option => el('li', null, option))),
+    note(t('The lesson knows the correct answer. It stays hidden until you show the answers.')),
+    foot(button(t('Ask the class'), () => ask(question), { ...main, autofocus: true }),
+      button(t('Write my own'), () => write(null)), button(t('Cancel'), close)));
+
+  /** @param {FormData} data */
+  function submit(data) {
+    const all = data.getAll('option').map(text => String(text).trim()), options = all.filter(Boolean);
+    ask({ text: String(data.get('text')), options, right: options.indexOf(all[Number(data.get('right') ?? -1)]) });
+  }
+
+  /** @param {Question | null} draft */
+  function write(draft) {
+    const answers = [0, 1, 2, 3, 4].map(i => el('div', { class: 'row' },
+      field(t('Answer %d', i + 1), { name: 'option', maxlength: 120, required: i < 2, value: draft?.options[i] }),
+      el('label', { class: 'check' }, el('input', { type: 'radio', name: 'right', value: i }), t('correct'))));
+    dialog(t('Ask a question'), form(submit,
+      field(t('Question'), { name: 'text', maxlength: 200, required: true, autofocus: true,
+        value: draft ? split(draft).heading : undefined }),
+      answers, note(t('Students do not see the correct answer or the results until you show them.')),
+      foot(el('button', main, t('Ask the class')), button(t('Cancel'), close))));
+  }
+
+  return { draw, inWords, confirm, write };
+}
