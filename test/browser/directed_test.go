@@ -113,6 +113,44 @@ func TestDirectedLessonByKeyboard(t *testing.T) {
 	s.See(".map .done", leaderCrash)
 }
 
+// A slider runs the lesson again from its start, which must happen out of sight.
+func TestALessonsSliderDoesNotFlash(t *testing.T) {
+	t.Parallel()
+	s := open(t, "#lesson/F2", drive.Setting{})
+	s.ClickText(".options button", "A second or two")
+	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
+	s.ClickText(primaryButton, "Show me")
+	s.See(".lesson .result", "Nothing has happened")
+	s.becomes("n1", "down")
+	drive.Eval[bool](s.Page, `(() => {
+		const scene = document.getElementById('scene'), size = scene.getAttribute('viewBox');
+		window.flashed = false;
+		new MutationObserver(() => {
+			flashed ||= scene.getAttribute('viewBox') !== size || !scene.textContent.includes('down');
+		}).observe(scene, {subtree: true, attributes: true, childList: true, characterData: true});
+		document.querySelector('.lesson [type=range]').focus();
+		return true;
+	})()`)
+	s.Press(kb.ArrowRight)
+	s.See("#app[data-staging=false][data-taking=F2] .lesson", "1.5 s")
+	if drive.Eval[bool](s.Page, `flashed`) {
+		t.Error("another picture was shown in between")
+	}
+}
+
+// Shapes of the same name would glide from one lesson's places to the other's, through everything in their way.
+func TestALessonStartsWithNewShapes(t *testing.T) {
+	t.Parallel()
+	s := open(t, "#lesson/S1", drive.Setting{})
+	s.See("#app[data-taking=S1] #scene .member", "n1")
+	drive.Eval[bool](s.Page, `(window.member = document.querySelector('#scene .member'), true)`)
+	s.wants("take F1")
+	s.See("#app[data-taking=F1] #scene .member", "n4")
+	if drive.Eval[bool](s.Page, `member.isConnected`) {
+		t.Error("a member of the last lesson is still in the picture")
+	}
+}
+
 func TestFindALesson(t *testing.T) {
 	t.Parallel()
 	s := open(t, "#lessons", drive.Setting{})

@@ -93,6 +93,7 @@ func (e *Engine) goAlong(elapsed time.Duration) {
 // describe adds what only the page needs to the state of playback.
 func (e *Engine) describe(v *wire.Playback) {
 	v.Hash, v.Full = link.Digest(e.run.World().Hash()), e.memory.full
+	v.Staging = e.play.Opening() && (e.directed != nil || e.learns.next != nil && e.learns.next.File().Directed())
 	if e.memory.thinning {
 		v.Working, v.Opening = tr.T("low on memory, dropping old history"), false
 	}

@@ -93,6 +93,7 @@ type Playback struct {
 	Turn    uint64 // how many events have happened
 	Working string // long work that is under way: "computing 43 %", else ""
 	Opening bool   // that work replays a link: what is shown is not yet its moment
+	Staging bool   // it sets up a page of a directed lesson, so the page keeps the picture that it has
 	Playing bool
 	Speed   int64  // simulated µs per wall second that were asked for, FlatOut or Adaptive
 	Text    string // "1/40 of real time", "real time", "60× real time"

@@ -72,7 +72,7 @@ func (s *Shell) complete(f *wire.Frame, full bool) (ok bool) {
 // the next animation frames. So do the parts of the first frame, each of which creates many elements.
 func (s *Shell) show(f *wire.Frame) {
 	first := s.env.Frame == nil
-	if s.env.Frame = f; first || f.Model != s.moment.Model {
+	if s.env.Frame = f; first || f.Model != s.moment.Model && !f.Playback.Staging {
 		s.moment = f
 		s.schedule.due |= 1 << partStage
 	} else if f.Playback.Playing && f.Playback.Working == "" {

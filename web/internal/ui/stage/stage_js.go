@@ -96,7 +96,7 @@ func (s *Stage) Draw(f *wire.Frame) error {
 		s.Measure()
 	}
 	previous := s.picture
-	if f.View != s.view {
+	if f.View != s.view || f.Lesson.ID != s.frame.Lesson.ID {
 		s.switchTo(f.View)
 		previous = nil
 	}
@@ -127,7 +127,7 @@ func (s *Stage) Show() *wire.Frame {
 	return s.frame
 }
 
-// switchTo clears the stage for another view, whose shapes may have the same IDs.
+// switchTo clears the stage for another view or lesson, whose shapes may have the same IDs.
 func (s *Stage) switchTo(view string) {
 	if poster := s.env.Find("first"); poster.Exists() {
 		poster.Remove()
