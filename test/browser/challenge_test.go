@@ -15,8 +15,7 @@ func resume(t *testing.T, id string, page int, setting drive.Setting) scope {
 	s := open(t, "", setting)
 	drive.Eval[string](s.Page, fmt.Sprintf(`localStorage['etcdscope.lesson.%s'] = '%d 0'`, id, page))
 	s.wants("take " + id)
-	s.See("#app[data-directed=true] .where", "")
-	s.Gone(".opening", "")
+	s.See("#app[data-directed=true][data-staging=false] .where", "")
 	return s
 }
 
@@ -37,6 +36,13 @@ func TestAChallengeByTouch(t *testing.T) {
 	s.See(".hints", "follower first")
 	choose("n3", "move-leader", "Commands and output")
 	choose("n2", "Crash n2", "Solved")
+}
+
+func TestAChallengeShowsAllOfALongAnswer(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "F1", 8, drive.Setting{})
+	s.enter("etcdctl member list")
+	s.See(".full-output[open] .step-output", "http://n4:2379")
 }
 
 func TestAChallengeWithASlider(t *testing.T) {

@@ -63,7 +63,7 @@ func TestDrillByItsListOfCommands(t *testing.T) {
 			}
 			if phone {
 				s.fills("#drawer-body", 0.7)
-				s.Tap(".moves button", "Fault")
+				s.Tap(".moves button", "Earlier")
 				s.See("#stage", "")
 				s.fills(".tab-row", 0)
 				s.Tap("#to-lesson", "")

@@ -155,6 +155,9 @@ func (e *Engine) give(c script.Command) error {
 		e.confirmOnCall()
 	}
 	e.expect(c, id)
+	if caution := e.learns.Taken.Caution(c); caution != "" {
+		e.printf(wire.LineCaution, "%s", caution)
+	}
 	return nil
 }
 

@@ -31,6 +31,25 @@ func TestALessonFillsAProjector(t *testing.T) {
 	}
 }
 
+func TestTheWatchCacheKeepsItsLabelAsItMoves(t *testing.T) {
+	asked := lessonIn(t, builtIn, "D12")
+	asked.Chosen, asked.Page = 0, challengePage
+	l := takes(t, asked)
+	for position := range l.card().Controls[0].Options {
+		l.tries(wire.Action{Kind: wire.Choose, Text: "away", N: int64(position)})
+		f := l.tick(0, wire.Action{Kind: wire.Refresh}).Frame
+		m, err := registry.Decode(f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, room := range []scene.Size{{W: 390, H: 400}, {W: 880, H: 620}, {W: 994, H: 804}, {W: 1400, H: 980}} {
+			if drawn := fmt.Sprint(registry.Draw(m, f, room, nil).Shapes); !strings.Contains(drawn, "cache: ") {
+				t.Errorf("at position %d and size %v, the cache has no label", position, room)
+			}
+		}
+	}
+}
+
 // On a phone, a question with four answers leaves this much room for the picture.
 func TestAQuestionsPictureFitsAPhone(t *testing.T) {
 	for _, id := range []string{"S4", "F1", "F2", "C2"} {

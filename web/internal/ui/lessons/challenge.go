@@ -29,9 +29,12 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 	case c.Note != "":
 		news.Add(h.El("p", note))
 	}
+	// The picture has room for two lines of output, and a learner who asks for a list needs all of it.
+	last := len(l.Directed.Commands) - 1
+	cutOff := !c.Solved && last >= 0 && len(l.Directed.Commands[last].Output) > 2
 	p := page{where: tr.T("Challenge"), content: []any{
 		h.El("div", h.Key("turn"), h.Class("your-turn"), x.colored("challenge", l.Act), h.El("small", how)),
-		controls(l), news, h.If(!c.Solved, hints(l)), transcript(l.Directed)}}
+		controls(l), news, h.If(!c.Solved, hints(l)), transcript(l.Directed, cutOff)}}
 	p.buttons = h.List(h.Button(action.InLesson(wire.LessonReset), h.Key("reset"),
 		h.If(c.Moves == 0, h.State("aria-disabled", true)), tr.T("Reset")))
 	if c.Solved {

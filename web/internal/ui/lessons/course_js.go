@@ -219,9 +219,7 @@ func (c *Course) Paint(f *wire.Frame) {
 	c.Drawer.paint(f)
 	c.paintTour(f)
 	was, l := c.shown, f.Lesson
-	if l.ID != "" || l.OnCall || !f.Playback.Opening { // The rest of the page stays hidden between two lessons.
-		c.env.SetState("directed", strconv.FormatBool(l.View != ""))
-	}
+	c.env.SetState("directed", strconv.FormatBool(l.View != "" || f.Playback.Staging))
 	c.env.SetState("staging", strconv.FormatBool(f.Playback.Staging))
 	if c.shown = l; l == was {
 		return

@@ -64,7 +64,7 @@ func moves(all []wire.DrillMove) h.Node {
 		widget.Note(tr.T("This is the cluster's clock, which also ran before the alert and during checks."), " ",
 			tr.T("Choose a moment, then press Play to see it in any view.")))
 	for _, m := range all {
-		who := h.El("b", tr.T("Fault"))
+		who := h.El("b", tr.T("Earlier"))
 		if m.Yours {
 			who = h.El("span", tr.T("You"))
 		}

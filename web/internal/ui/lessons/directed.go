@@ -65,7 +65,7 @@ func (x *Index) stepPage(l *wire.LessonCard) page {
 	if p.buttons = h.List(primary(onward, label, !d.Playing)); len(d.Offers) > 0 {
 		p.content, p.buttons = append(p.content, yourTurn(d.Offers[0])), h.List(showMe(onward))
 	}
-	p.content = append(p.content, controls(l), h.If(!d.Ahead, transcript(d)))
+	p.content = append(p.content, controls(l), h.If(!d.Ahead, transcript(d, false)))
 	return p
 }
 
@@ -148,15 +148,15 @@ func (x *Index) guideLink(id string) any {
 }
 
 // transcript has the commands that the picture shows, as text that can be copied and with their whole output.
-func transcript(d *wire.Directed) any {
+func transcript(d *wire.Directed, open bool) any {
 	list := h.El("pre", h.Class("step-output"))
 	for _, c := range d.Commands {
 		if !c.Event || c.Output != nil {
 			list.With(h.El("b", c.Shown), h.If(len(c.Output) > 0, h.El("span", strings.Join(c.Output, "\n"))))
 		}
 	}
-	return h.If(len(list.Kids) > 0,
-		h.El("details", h.Key("transcript"), h.Class("full-output"), h.El("summary", tr.T("Commands and output")), list))
+	return h.If(len(list.Kids) > 0, h.El("details", h.Key("transcript"), h.Class("full-output"),
+		h.If(open, h.Attr("open", "")), h.El("summary", tr.T("Commands and output")), list))
 }
 
 // verdict says whether the prediction came true, and what did.

@@ -266,7 +266,8 @@ func (w *Waterfall) drawBars(c *picture.Canvas, host string, axis picture.Axis, 
 		if !c.WriteFirst(label.X+label.W/2, y, label.W-6, style.In(ink).Centered(), names...) && b.Step != Busy {
 			end := box.X + box.W + 4
 			if x := axis.At(w.Took) + 40; c.Fits() && b.Step == Fsync && b.To <= w.Took && x < axis.End-110 {
-				c.WriteFirst(x, y, axis.End-x, style.In(picture.Disk).Haloed(), names...) // A fixed axis leaves room there.
+				// A fixed axis leaves room there. Without the arrow, the fsync would seem to come after the reply.
+				c.WriteFirst(x, y, axis.End-x, style.In(picture.Disk).Haloed(), "← "+names[0], "← "+names[1], "← fsync")
 			}
 			c.WriteFirst(end, y, w.nextBar(&b, axis)-end-2, style.In(picture.Muted).Haloed(), names[len(names)-1])
 		}

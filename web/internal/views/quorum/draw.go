@@ -72,7 +72,7 @@ func (m *Model) spare() int { return len(m.Connected) - m.need() }
 func (m *Model) verdict() (string, picture.Color) {
 	switch {
 	case m.spare() < 0:
-		return tr.T("No quorum: writes fail"), picture.Bad
+		return tr.T("No quorum: writes time out"), picture.Bad
 	case m.Leader == "":
 		return tr.T("Electing a leader"), picture.Ink
 	case m.Alarmed:

@@ -199,7 +199,7 @@ func (h *chart) cache(c *Cache, root float64) {
 		wordings := []string{tr.T("watch cache: a watch can resume from %d to %d", c.Oldest, c.Newest),
 			tr.T("watch cache: %d to %d", c.Oldest, c.Newest), tr.T("watch cache")}
 		if h.Fits() { // A lesson quotes the numbers, so they go beside a short bar.
-			wordings = wordings[:2]
+			wordings[2] = tr.T("cache: %d to %d", c.Oldest, c.Newest)
 		}
 		if !h.WriteFirst(window.X+12, y, window.W-18, style, wordings...) {
 			h.WriteFirst(window.X-8, y, window.X-8-h.axis.Start, style.Right().Haloed(), wordings...)
