@@ -108,6 +108,9 @@ func (p *parser) drillPart(s part) {
 // Ledger begins to follow the writes that the repair must keep. Call it when the start has run.
 func (d *Drill) Ledger(w *world.World) *fact.Ledger { return fact.NewLedger(w, d.keep) }
 
+// Keeps reports whether the last check is about the writes that the repair must keep.
+func (d *Drill) Keeps() bool { return len(d.keep) > 0 }
+
 // Verify begins to check whether the cluster of a drill is repaired.
 func (t *Taking) Verify(r executor.Run) *Performance { return t.perform(r, &t.file.Drill.Verify) }
 

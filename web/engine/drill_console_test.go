@@ -64,6 +64,22 @@ func TestAPlainDefragIsCautionedOnCall(t *testing.T) {
 	}
 }
 
+func TestAFailedReadIsNotCalledALoss(t *testing.T) {
+	l := onCallIn(t, "O1", 1)
+	l.types("crash n1")
+	l.types("crash n2")
+	if passed := l.handsBack(0); passed[len(passed)-1] || !l.card().Drill.Unread {
+		t.Errorf("without a quorum, the checks give %v and %+v", passed, l.card().Drill)
+	}
+	l.types("restart n1")
+	l.types("restart n2")
+	l.reads("", 10)
+	l.reads("etcdctl del /config/image", 5)
+	if l.handsBack(0); l.card().Drill.Unread || l.card().Drill.Lost == nil {
+		t.Errorf("a key is gone, but the checks give %+v", l.card().Drill)
+	}
+}
+
 func TestSilentCommandsAreConfirmedOnCall(t *testing.T) {
 	for id, commands := range map[string][]string{
 		"O6": {"mend n1 - n2", "mend n2 - n3", "disk n1 ok", "crash n2", "restart n2"},

@@ -34,6 +34,7 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 			d.Endpoints = v.Value
 		}
 	}
+	d.Unread = t.File().Drill.Keeps() && len(t.Passed) > 0 && !t.Passed[len(t.Passed)-1] && s.lost == nil
 	d.Seed, d.Rewritten, d.Effort, d.Lost, d.LostForGood = s.seed, s.rewritten, s.effort, s.lost, s.lostForGood
 }
 

@@ -29,7 +29,7 @@ func (t *Taken) Caution(c script.Command) string {
 		return ""
 	}
 	return tr.T("Here this covers every member. On a real cluster it covers only the one that etcdctl connects to, so " +
-		"repeat it for each.")
+		"repeat it for each, or add --cluster.")
 }
 
 func (t *Taken) drillCard(r *run.Run) *wire.LessonCard {

@@ -147,7 +147,7 @@ func locate(word string, parts []part) (at part, rank int) {
 	if i < 0 {
 		return at, -1
 	}
-	at = part{radius: 3, box: grown(scene.Rect{X: label.box.X + label.font.Width(label.text[:i]), Y: label.box.Y,
+	at = part{radius: 3, box: grown(scene.Rect{X: label.box.X + label.font.Offset(label.text[:i]), Y: label.box.Y,
 		W: label.font.Width(word), H: label.box.H}, 1)}
 	for _, p := range slices.Backward(parts) {
 		if p.text == "" && p.box.Overlaps(at.box) {

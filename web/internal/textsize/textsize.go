@@ -17,6 +17,12 @@ var advances = [95]uint8{
 	55, 43, 33, 43, 66,
 }
 
+// spare is the margin that Width leaves.
+const spare = 1.03
+
+// Offset returns where a text that begins with a prefix continues. It has no margin, which would add up along a line.
+func (f Font) Offset(prefix string) float64 { return f.Width(prefix) / spare }
+
 // Width returns the width of a text in Inter or JetBrains Mono, with a margin for rounding and for fallback fonts.
 func (f Font) Width(text string) float64 {
 	hundredths := 0
@@ -36,7 +42,7 @@ func (f Font) Width(text string) float64 {
 			hundredths += 60
 		}
 	}
-	margin := 1.03
+	margin := spare
 	if f.Bold && !f.Mono {
 		margin = 1.09
 	}

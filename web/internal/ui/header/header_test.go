@@ -15,3 +15,11 @@ func TestTheHeaderCountsTheCurrentMembers(t *testing.T) {
 		t.Error(bar)
 	}
 }
+
+func TestALateWatchIsNotBlamedOnEtcd(t *testing.T) {
+	f := &wire.Frame{Servers: []wire.Server{{}},
+		Health: []wire.Health{{ID: "writes", Tone: wire.Good}, {ID: "followers", Tone: wire.Bad}}}
+	if got := Verdict(f); got != "Watch behind" {
+		t.Errorf("the header says %q", got)
+	}
+}

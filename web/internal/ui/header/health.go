@@ -55,7 +55,8 @@ func summarize(f *wire.Frame) health {
 	case writable && !slow && !slices.ContainsFunc(f.Health, func(h wire.Health) bool {
 		return h.Tone == wire.Bad && h.ID != "followers"
 	}):
-		s.word, s.tone = tr.T("Watch behind"), wire.Warn // etcd itself is fine.
+		s.word, s.tone = tr.T("Watch behind"), wire.Warn
+		return s // etcd itself is fine, so the word must not get its name.
 	case writable:
 		s.word, s.tone = tr.T("Degraded"), wire.Warn
 	case anyBad:

@@ -221,6 +221,9 @@ func (c *Course) Paint(f *wire.Frame) {
 	was, l := c.shown, f.Lesson
 	c.env.SetState("directed", strconv.FormatBool(l.View != "" || f.Playback.Staging))
 	c.env.SetState("staging", strconv.FormatBool(f.Playback.Staging))
+	if f.Playback.Staging {
+		c.env.El("stage").SetAttribute("data-wait", tr.T("Setting up the cluster…"))
+	}
 	if c.shown = l; l == was {
 		return
 	}

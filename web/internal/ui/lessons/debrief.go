@@ -61,8 +61,7 @@ func (p drillPage) result(l *wire.LessonCard) h.Node {
 // moves lists the fault and the user's commands. Each one takes the views to its moment.
 func moves(all []wire.DrillMove) h.Node {
 	list := h.El("div", h.Key("moves"), h.Class("moves"),
-		widget.Note(tr.T("This is the cluster's clock, which also ran before the alert and during checks."), " ",
-			tr.T("Choose a moment, then press Play to see it in any view.")))
+		widget.Note(tr.T("This is what happened, by the cluster's clock. Choose a line to replay the outage from there.")))
 	for _, m := range all {
 		who := h.El("b", tr.T("Earlier"))
 		if m.Yours {

@@ -66,6 +66,9 @@ func checks(l *wire.LessonCard) h.Node {
 		}
 		list.Add(h.El("p", mark, " ", widget.Inline(c.Text)))
 	}
+	if l.Drill.Unread { // Otherwise a read that timed out would look like a reason to restore a backup.
+		list.Add(widget.Note(tr.T("The data couldn't be read back, but that doesn't mean that it is lost.")))
+	}
 	if lost := l.Drill.Lost; len(lost) > 0 {
 		const named = 3
 		keys := strings.Join(lost[:min(len(lost), named)], ", ")

@@ -25,6 +25,7 @@ type Stage struct {
 	model   viewdef.Model
 	catalog *tr.Catalog      // the language that it has been drawn in
 	picture *picture.Picture // nil before the first frame
+	drawnIn scene.Size       // the canvas's size at that time
 	fitted  fit
 
 	layers      [scene.Layers]layer
@@ -102,10 +103,12 @@ func (s *Stage) Draw(f *wire.Frame) error {
 	}
 	const least = 120 // A frame that is hidden has no size at all.
 	s.picture = registry.Draw(s.model, f, scene.Size{W: max(s.size.W, 2*least), H: max(s.size.H, least)}, previous)
-	if previous != nil && !s.network.animated {
+	// A lesson's text takes its room after the first picture, which should not glide into place.
+	if previous != nil && !s.network.animated && s.size == s.drawnIn {
 		s.network.animated = true
 		s.env.El("scene").ToggleClass("animated", true)
 	}
+	s.drawnIn = s.size
 	for i := range s.layers {
 		s.layers[i].draw(scene.Layer(i), s.picture.Shapes)
 	}

@@ -39,7 +39,11 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 		if bar.W = max(axis.At(to-zero)-bar.X, 2); s.Leader == "" {
 			c.Box(bar, 4, picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad})
 			if label := tr.T("no leader for %s ms", text.Grouped((to-s.From)/1000)); s.From == zero {
-				c.Write(bar.X, box.Y+12, label, picture.Title.Sized(17).In(picture.Bad))
+				ink := picture.Bad
+				if to < now && to-s.From < int64(10*sim.Millisecond) { // A handover is no outage.
+					ink = picture.Good
+				}
+				c.Write(bar.X, box.Y+12, label, picture.Title.Sized(17).In(ink))
 				c.Text += " " + label + "."
 			}
 			continue
