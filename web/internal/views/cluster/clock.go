@@ -42,6 +42,9 @@ func drawClock(c *picture.Canvas, box scene.Rect) {
 				ink := picture.Bad
 				if to < now && to-s.From < int64(10*sim.Millisecond) { // A handover is no outage.
 					ink = picture.Good
+					if to-s.From < int64(sim.Millisecond) {
+						label = tr.T("no leader for under 1 ms")
+					}
 				}
 				c.Write(bar.X, box.Y+12, label, picture.Title.Sized(17).In(ink))
 				c.Text += " " + label + "."
