@@ -32,7 +32,7 @@ export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
    * @param {boolean} teacher
    * @param {(() => void) | false} runLesson tries the most popular answer, if the question is the open lesson's
    */
-  function draw({ question, counts = [], shown, students, chosen }, teacher, runLesson) {
+  function contents({ question, counts = [], shown, students, chosen }, teacher, runLesson) {
     const all = counts.reduce((sum, n) => sum + n, 0), open = !teacher && !shown;
     const { situation, heading } = split(question);
     const options = question.options.map((text, i) => button([
@@ -84,5 +84,5 @@ export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
       foot(el('button', main, t('Ask the class')), button(t('Cancel'), close))));
   }
 
-  return { draw, inWords, confirm, write };
+  return { contents, inWords, confirm, write };
 }

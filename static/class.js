@@ -290,7 +290,7 @@
       bar.toggleAttribute('data-unfolded', unfolded);
       bar.toggleAttribute('data-unanswered', polling && !me.teacher && !seen.shown && chosen === undefined);
       fill(state, status(t, me, seen));
-      fill(asked, task ? assigned(task) : polling && polls.draw({ ...seen, chosen }, me.teacher,
+      fill(asked, task ? assigned(task) : polling && polls.contents({ ...seen, chosen }, me.teacher,
         isLessonsPoll() && runLesson));
       fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen, polling));
       fill(spoken, task ? task.title : seen.question && polls.inWords(seen));

@@ -1,3 +1,5 @@
+//go:build !js
+
 // Package ports reserves TCP ports for test servers whose address must be known before they start.
 //
 // Listening on port 0 and closing the listener reserves nothing: the kernel may give the same port to the next caller,
