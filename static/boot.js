@@ -402,12 +402,14 @@ function inClass() {
 }
 const attend = host => host.attends ||= Promise.all([
   ...['class-outbox.js', 'class-memory.js', 'class-results.js', 'class-assignment.js', 'class-connection.js',
-    'class-question.js', 'class-poll.js', 'class-plans.js', 'class-agenda.js'].map(name => import(at(name))),
+    'class-question.js', 'class-poll.js', 'class-plans.js', 'class-agenda.js', 'class-entry.js', 'class-work.js',
+    'class-status.js'].map(name => import(at(name))),
   later('class.js', 'present.js'),
-]).then(([{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda }]) => {
+]).then(([{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda },
+  { Entry }, { Work }, wording]) => {
   const find = id => part(host.root, id);
   return window.Classroom(host, find, window.Presenter(host, find),
-    { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda });
+    { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
 });
 
 const begin = () => start().catch(e => failAll(t => [e.message + '.',

@@ -8,7 +8,7 @@
 
   // --- nodes
 
-  const { el, button, main, field, foot, note, form, linkbox, Dialog } = window.Nodes;
+  const { el, button, main, Dialog } = window.Nodes;
 
   // Shows other nodes in a box, if they differ. The focus stays where it was.
   function fill(box, ...nodes) {
@@ -19,43 +19,11 @@
     if (at >= 0) (box.querySelectorAll('button')[at] || box.querySelector('button'))?.focus({ preventScroll: true });
   }
 
-  // Makes the class's code bold in a sentence.
-  const withCode = (code, text) => text.split(code).flatMap((piece, i) => [i > 0 && el('b', null, code), piece]);
-
-  function status(t, me, seen) {
-    const code = (me ?? seen.resumable)?.code, entered = 'asked' in seen;
-    if (!me) return seen.why || code && withCode(code, t('You were teaching class %s', code));
-    if (seen.ended) return withCode(code, t('Class %s · ended', code));
-    if (seen.lost) return entered ? t('Lost the connection to the class. Reconnecting…')
-      : withCode(code, t('Class %s is not responding. Trying again…', code));
-    if (!entered) return withCode(code, t('Joining class %s…', code));
-    if (!me.teacher) return me.explores ? t('Exploring on your own') : t('Following the teacher');
-    return withCode(code, seen.students === 1 ? t('Class %s · 1 student', code)
-      : t('Class %s · %d students', code, seen.students));
-  }
-
-  const queued = (t, kind) => ({
-    choose: t('Your answer is queued and will be sent when the connection is back.'),
-    send: t('Your run is queued and will be sent when the connection is back.'),
-    finish: t('Your teacher will see that you finished when the connection is back.'),
-    close: t('The class will end when the connection is back.'),
-  })[kind] ?? t('Your change is queued and will be sent when the connection is back.');
-
-  // What has become of the page's requests. Nothing is called received while it is still in the outbox.
-  function delivery(t, me, seen, asked) {
-    if (!me) return [];
-    const waiting = me.outbox.map(request => request.kind);
-    const texts = [seen.outcome,
-      asked && seen.chosen !== undefined && !waiting.includes('choose') && t('Your answer is counted.'),
-      me.delivered && !waiting.includes('send') && t('The teacher has your run.'),
-      ...waiting.map(kind => seen.lost ? queued(t, kind) : t('Sending…'))];
-    return [...new Set(texts)].filter(Boolean).map(text => el('span', null, text));
-  }
-
   // --- a page's part in a class
 
   window.Classroom = (host, part, presenter, modules) => {
-    const { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, Agenda } = modules;
+    const { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, Agenda, Entry, Work } = modules;
+    const { status, delivery, withCode } = modules.wording;
     const { toServer, toWindow, asRoom, isHere, newCode, newKey } = connections;
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
@@ -237,10 +205,10 @@
       try {
         const res = await fetch(new URL('api/classes', host.server), { method: 'POST' });
         if (res.ok) made = { ...await res.json(), local: false };
-        else if (res.status >= 429) return dialog(...opening(t('The server is busy. Try again in a minute.')));
+        else if (res.status >= 429) return entry.opening(t('The server is busy. Try again in a minute.'));
       } catch { /* there is no server: the windows of this machine are the class */ }
       enter({ ...made, teacher: true, leads: true, term: Date.now(), since: Date.now() });
-      dialog(...invitation());
+      entry.invitation(me);
     }
 
     function explore(on) {
@@ -273,7 +241,7 @@
       send: lesson => poll(tasks.questionFor(lesson)),
       wasSent: lesson => [...me.assignments, ...me.outbox.map(request => request.question)]
         .some(sent => tasks.assignmentOf(sent)?.id === lesson.id),
-      linkFor: link => [qrCode(link), linkbox(t, link), loopbackWarning()],
+      linkFor: link => entry.linkFor(link),
       projector: close => projector(close),
       fill,
     });
@@ -332,28 +300,21 @@
       ? el('span', null, finishedCount(task), task.names.length > 0 && ': ' + task.names.join(', '))
       : hasFinished(task) ? el('span', null, '✓ ', t('Finished'))
         : isOpen(task) ? el('span', null, t('In progress'))
-          : button(t('Start'), () => dialog(...starting(task)),
+          : button(t('Start'), () => work.starting(task, me.name),
             { ...main, 'aria-label': t('Start: %s', task.title) });
 
     const assigned = task => el('div', { class: 'row assignment' },
       el('b', null, me.teacher || isOpen(task) || hasFinished(task) ? task.title : t('New lesson: %s', task.title)),
       standing(task), me.teacher && button(t('Close'), () => act('ask')));
 
-    const sentLessons = () => [t('Sent lessons'), note(t('A lesson can be finished until the class ends.')),
-      el('ul', { class: 'sent' }, tallies().map(task => el('li', null, el('b', null, task.title), standing(task)))),
-      foot(done(), me.teacher && button(t('Download results'), download))];
-
-    const starting = task => [task.title, form(data => {
-      close();
+    function start(task, name) {
       if (!me) return; // The class has ended meanwhile.
-      me.name = data.get('name').trim();
+      me.name = name;
       unfolded = false;
       explore(true);
       host.perform('take ' + task.id);
       if (finished === task.id) reportFinished(task.id); // The lesson is open at its end already.
-    }, field(t('Your name (optional)'), { name: 'name', maxlength: 30, autofocus: true, value: me.name }),
-    note(t('The teacher sees your name when you have finished.')),
-    foot(el('button', main, t('Start')), button(t('Cancel'), close)))];
+    }
 
     function reportFinished(id) {
       for (const assignment of me.assignments.filter(a => tasks.assignmentOf(a)?.id === id)) {
@@ -377,22 +338,6 @@
     new MutationObserver(noticeLesson).observe(part('app'),
       { attributeFilter: ['data-finished', 'data-taking', 'data-lesson'] });
 
-    async function assigning() {
-      const [catalog] = await host.read([`lessons/${host.language}/catalog.txt`]).catch(() => []);
-      if (!catalog) return dialog(t('Send a lesson'), el('p', { class: 'warn', role: 'alert' },
-        t('Couldn\'t load the list of lessons. Check your connection and try again.')), foot(done()));
-      const all = tasks.assignable(catalog);
-      const groups = { main: t('Main path'), drills: t('On-call drills'), other: t('More lessons') };
-      dialog(t('Send a lesson'), form(data => {
-        poll(tasks.questionFor(all.find(task => task.id === data.get('lesson'))));
-      }, el('select', { name: 'lesson', 'aria-label': t('Lesson'), autofocus: true },
-        Object.entries(groups).map(([group, label]) => el('optgroup', { label },
-          all.filter(task => task.group === group).map(task => el('option', { value: task.id },
-            `${task.title} (${task.id})`))))),
-      note(t('Students take it at their own pace, and you see who has finished.')),
-      foot(el('button', main, t('Send to the class')), button(t('Cancel'), close))));
-    }
-
     // Buttons outlive the state that they were made from, so this reads the question's number when one is pressed.
     const act = (kind, what) => say(kind, { ...what, asked: seen.asked, askID: seen.askID });
 
@@ -407,22 +352,22 @@
       if (!me) return [seen.resumable && button(t('Return to the class'), () => resume(seen.resumable), main),
         button(t('Close'), dismiss)];
       if (me.teacher && !me.since) return []; // The room has not accepted the key yet.
-      const sent = runs > 0 && button(t('Students’ runs (%d)', runs), () => dialog(...sentRuns()));
+      const sent = runs > 0 && button(t('Students’ runs (%d)', runs), work.sentRuns);
       const inBar = !me.teacher && tasks.assignmentOf(seen.question) ? 1 : 0;
       const lessons = me.assignments.length > inBar &&
-        button(t('Sent lessons (%d)', me.assignments.length), () => dialog(...sentLessons()));
+        button(t('Sent lessons (%d)', me.assignments.length), () => work.sentLessons(tallies(), me.teacher));
       if (seen.ended) return [button(t('Download results'), download, main), lessons, sent,
         button(t('Close'), () => end(''))];
       if (me.teacher) return [planButton(),
         button(t('Ask a question'), () => askFromLesson(polls.confirm)),
-        button(t('Send a lesson'), assigning), lessons, sent,
-        button(t('Code'), () => dialog(...invitation()))];
+        button(t('Send a lesson'), work.assigning), lessons, sent,
+        button(t('Code'), () => entry.invitation(me))];
       const teaches = () => taught().find(m => m.code === me.code);
       return [me.local === false && teaches() && button(t('Continue as the teacher'), () => resume(teaches())),
         lessons,
         !me.explores ? button(t('Explore on my own'), () => explore(true))
           : [button(t('Back to the class'), () => explore(false), main),
-            button(t('Send my run'), () => dialog(...sending()))]];
+            button(t('Send my run'), work.sending)]];
     }
 
     function choose(choice) {
@@ -453,7 +398,6 @@
 
     const { dialog, close } = Dialog(part, 'class');
     const polls = Polls(host, questions, { ask: poll, act, choose, dialog, close });
-    const done = () => button(t('Done'), close, { ...main, autofocus: true });
     const projector = (leave = close) => [
       button(t('Present on a projector'), () => { leave(); presenter.present(true); }),
       button(t('Notes'), () => { leave(); presenter.notes(() => [...agenda.notes(), ...counts()].join('\n')); })];
@@ -462,79 +406,17 @@
       `${option}: ${seen.counts[i]}${seen.question.right === i ? ' ✓ ' + t('correct') : ''}`)] : [];
     const planButton = () => button(t('Class plans'), () => { close(); agenda.pick(); }, { 'data-plans': true });
 
-    function opening(wrong) {
-      const join = form(data => {
-        close();
-        location.hash = 'class=' + data.get('code').trim().toUpperCase();
-      }, el('div', { class: 'row' }, field(t('Class code'), { name: 'code', pattern: '\\s*\\w{5}\\s*', required: true,
-        autocomplete: 'off', autocapitalize: 'characters' }), el('button', null, t('Join'))));
-      return [t('Class'), wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
-        note(t('Open a class, and everyone who joins sees your run as you play it. They can explore on their own, ' +
-          'answer your questions and send you their runs. Nobody needs an account.')),
-        el('div', { class: 'row', 'data-teacher-tools': true },
-          button(t('Open a class'), open, { ...main, autofocus: true }), planButton(), projector()), join,
-        note(t('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.')),
-        taught().length > 0 && [el('h3', null, t('Your classes')),
-          el('ul', { class: 'sent' }, taught().map(earlier))],
-        foot(button(t('Close'), close))];
+    const work = Work(host, tasks, { ask: poll, start, standing, download, dialog, close, runs: () => seen.runs,
+      sendRun: name => host.send(name, wants.link()) });
+    const entry = Entry(host, { taught, open, resume, forget, planButton, projector, dialog, close,
+      qrSVG: link => wants.drawn(link), leave: () => end(''), finish: () => { agenda.stop(); say('close'); } });
+
+    function forget(membership) {
+      if (me?.code === membership.code) end('');
+      memory.forget(membership);
+      seen.resumable = null;
+      show();
     }
-
-    const earlier = m => el('li', null, el('span', null, el('b', null, m.code), ' ',
-      new Date(m.since).toLocaleString(host.language, { dateStyle: 'medium', timeStyle: 'short' })),
-    el('span', { class: 'row' },
-      button(m.ended ? t('Results') : t('Return to the class'), () => { close(); resume(m); }),
-      button(t('Forget'), () => dialog(...forgetting(m)))));
-
-    const forgetting = m => [t('Forget this class?'),
-      el('p', null, t('This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
-        'class or download its results.')),
-      foot(button(t('Forget'), () => {
-        if (me?.code === m.code) end('');
-        memory.forget(m);
-        seen.resumable = null;
-        show();
-        dialog(...opening());
-      }, main),
-      button(t('Cancel'), () => dialog(...opening()), { autofocus: true }))];
-
-    function qrCode(link) {
-      const drawn = el('div', { class: 'drawn' });
-      drawn.innerHTML = wants.drawn(link); // the page writes it
-      return drawn;
-    }
-
-    const loopbackWarning = () => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(host.home).hostname) &&
-      el('p', { class: 'warn' },
-        t('Only this computer can open this link. To let phones join, restart the server with:'),
-        ' ', el('code', null, 'etcdscope serve --classroom'));
-
-    function invitation() {
-      const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
-      return [me.teacher ? t('Your class') : t('Class'), el('p', { class: 'code' }, me.code),
-        !me.local && qrCode(link), linkbox(t, link),
-        !me.local && loopbackWarning(),
-        note(me.local ? t('This site has no class server, so only other tabs and windows of this browser can join. ' +
-          'The class lasts as long as this page is open.') : t('Students can open the link, or enter the code.')),
-        me.teacher && !me.local && note(t('Save the teacher link if you may need to continue on another device.')),
-        me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
-          !me.local && button(t('Teacher link'), () => dialog(...teacherLink()))),
-        foot(done(), me.teacher ? button(t('End the class'), () => dialog(...ending()))
-          : button(t('Leave the class'), () => { close(); end(''); }))];
-    }
-
-    function teacherLink() {
-      const link = `${host.home}#class=${me.code}&key=${me.key}`;
-      return [t('Teacher link'), el('p', null, t('Open this link on any device to continue as the teacher or to ' +
-        'download the results. Anyone who has it can control the class, so keep it off the projector.')),
-      el('details', null, el('summary', null, t('Show the link')), qrCode(link), linkbox(t, link)),
-      loopbackWarning(), foot(done())];
-    }
-
-    const ending = () => [t('End the class?'),
-      el('p', null, t('Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
-        'and you can download them as a CSV file.')),
-      foot(button(t('End the class'), () => { close(); agenda.stop(); say('close'); }, main),
-        button(t('Cancel'), close, { autofocus: true }))];
 
     function poll(question) {
       close();
@@ -559,32 +441,6 @@
       host.perform('lesson on');
       unfolded = false;
       act('ask');
-    }
-
-    const sending = () => [t('Send my run'), form(data => {
-      host.send(data.get('name'), wants.link());
-      close();
-    }, field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true }),
-    note(t('The teacher gets your run as it is now, including all of your commands.')),
-    foot(el('button', main, t('Send my run')), button(t('Cancel'), close)))];
-
-    function sentRuns() {
-      const names = seen.runs.map((run, i) => (run.name || t('Run %d', i + 1)) +
-        (run.link.startsWith('#results=') ? ' · ' + t('results') : ''));
-      const list = seen.runs.map((run, i) => el('li', null,
-        el('label', null, el('input', { type: 'checkbox', name: 'pair', value: i }), names[i]),
-        button(t('Open'), () => { close(); host.perform('open ' + run.link); },
-          { 'aria-label': t('Open: %s', names[i]) })));
-      const hint = el('p', { class: 'note', role: 'status' }, t('Open one for the class, or select two to compare.'));
-      const frame = i => el('figure', null, el('figcaption', null, names[i]), el('iframe', { title: names[i],
-        src: new URL('embed.html', host.server) + '?controls=basic#' + seen.runs[i].link.replace(/^#/, '') }));
-      return [t('Students’ runs'), form(data => {
-        const two = data.getAll('pair');
-        if (two.length !== 2) hint.textContent = t('Select two runs.');
-        else dialog(t('Side by side'), el('div', { class: 'beside' }, two.map(frame)),
-          foot(done(), button(t('Back to the list'), () => dialog(...sentRuns()))));
-      }, hint, el('ul', { class: 'sent' }, list),
-      foot(done(), !host.single && el('button', null, t('Side by side')), button(t('Download results'), download)))];
     }
 
     // --- a link to a class, or the reload of a page that is in one
@@ -622,6 +478,6 @@
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
     arrive();
     noticeLesson();
-    return { open: () => dialog(...me && !seen.ended ? invitation() : opening()), present: presenter.present };
+    return { open: () => me && !seen.ended ? entry.invitation(me) : entry.opening(), present: presenter.present };
   };
 })();

@@ -7,8 +7,8 @@ import { Element, FormData, storage } from './dom.mjs';
 
 const source = name => readFileSync(`${globalThis.process.argv[2]}/${name}.js`, 'utf8');
 const scripts = ['nodes', 'class'].map(name => new vm.Script(source(name), { filename: name + '.js' }));
-const modules = ['outbox', 'memory', 'results', 'assignment', 'connection', 'question', 'poll', 'plans', 'agenda']
-  .map(name => ['class-' + name, source('class-' + name)]);
+const modules = ['outbox', 'memory', 'results', 'assignment', 'connection', 'question', 'poll', 'plans', 'agenda',
+  'entry', 'work', 'status'].map(name => ['class-' + name, source('class-' + name)]);
 const catalog = Array.from({ length: 99 }, (_, i) => `L${i}\tmain\t\t\t\t\tLesson ${i}`).join('\n');
 const showKind = 1; // class.Show
 
@@ -85,12 +85,12 @@ class Page {
       await module.evaluate();
       return module.namespace;
     }));
-    const [{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda }] =
-      namespaces;
+    const [{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda },
+      { Entry }, { Work }, wording] = namespaces;
     for (const script of scripts) script.runInContext(context);
     this.host = this.#host();
     context.Classroom(this.host, id => this.parts[id], {},
-      { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda });
+      { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
   }
 
   unload(crashed) {

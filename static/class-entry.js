@@ -1,0 +1,110 @@
+// The dialogs in which people open, join, leave and end a class.
+
+/**
+ * @typedef {import('./class-memory.js').Membership & {local?: boolean}} Membership
+ *
+ * @typedef {object} Classroom what these dialogs need from class.js
+ * @property {() => Membership[]} taught the classes that this browser remembers teaching
+ * @property {() => void} open
+ * @property {(membership: Membership) => void} resume
+ * @property {(membership: Membership) => void} forget
+ * @property {() => void} leave
+ * @property {() => void} finish ends the class for everyone
+ * @property {(link: string) => string} qrSVG
+ * @property {() => unknown} planButton
+ * @property {() => unknown[]} projector the buttons for presenting and for the notes
+ * @property {(...contents: unknown[]) => void} dialog
+ * @property {() => void} close
+ */
+
+/**
+ * @param {import('./class-question.js').Host} host
+ * @param {Classroom} classroom
+ */
+export function Entry(host, classroom) {
+  const { taught, open, resume, forget, leave, finish, qrSVG, planButton, projector, dialog, close } = classroom;
+  const { el, button, main, field, foot, note, form, linkbox } = Reflect.get(window, 'Nodes');
+  const t = host.translate;
+  const done = () => button(t('Done'), close, { ...main, autofocus: true });
+
+  /** @param {FormData} data */
+  function join(data) {
+    close();
+    location.hash = 'class=' + String(data.get('code')).trim().toUpperCase();
+  }
+
+  /** @param {string} [wrong] why the last attempt to open a class failed */
+  function opening(wrong) {
+    dialog(t('Class'), wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
+      note(t('Open a class, and everyone who joins sees your run as you play it. They can explore on their own, ' +
+        'answer your questions and send you their runs. Nobody needs an account.')),
+      el('div', { class: 'row', 'data-teacher-tools': true },
+        button(t('Open a class'), open, { ...main, autofocus: true }), planButton(), projector()),
+      form(join, el('div', { class: 'row' }, field(t('Class code'), { name: 'code', pattern: '\\s*\\w{5}\\s*',
+        required: true, autocomplete: 'off', autocapitalize: 'characters' }), el('button', null, t('Join')))),
+      note(t('A code lets you join as a student. To return as the teacher on a new device, open your teacher link.')),
+      taught().length > 0 && [el('h3', null, t('Your classes')), el('ul', { class: 'sent' }, taught().map(earlier))],
+      foot(button(t('Close'), close)));
+  }
+
+  /** @param {Membership} m */
+  const earlier = m => el('li', null,
+    el('span', null, el('b', null, m.code), ' ',
+      new Date(m.since).toLocaleString(host.language, { dateStyle: 'medium', timeStyle: 'short' })),
+    el('span', { class: 'row' },
+      button(m.ended ? t('Results') : t('Return to the class'), () => { close(); resume(m); }),
+      button(t('Forget'), () => forgetting(m))));
+
+  /** @param {Membership} m */
+  const forgetting = m => dialog(t('Forget this class?'),
+    el('p', null, t('This browser will lose the teacher’s key. Without the teacher link, you cannot return to the ' +
+      'class or download its results.')),
+    foot(button(t('Forget'), () => { forget(m); opening(); }, main),
+      button(t('Cancel'), () => opening(), { autofocus: true })));
+
+  /** @param {string} link */
+  function qrCode(link) {
+    const drawn = el('div', { class: 'drawn' });
+    drawn.innerHTML = qrSVG(link); // The page generates this markup itself.
+    return drawn;
+  }
+
+  const loopbackWarning = () => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(host.home).hostname) &&
+    el('p', { class: 'warn' }, t('Only this computer can open this link. To let phones join, restart the server with:'),
+      ' ', el('code', null, 'etcdscope serve --classroom'));
+
+  /** @param {string} link */
+  const linkFor = link => [qrCode(link), linkbox(t, link), loopbackWarning()];
+
+  /** @param {Membership} me */
+  function invitation(me) {
+    const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
+    dialog(me.teacher ? t('Your class') : t('Class'), el('p', { class: 'code' }, me.code),
+      me.local ? linkbox(t, link) : linkFor(link),
+      note(me.local ? t('This site has no class server, so only other tabs and windows of this browser can join. ' +
+        'The class lasts as long as this page is open.') : t('Students can open the link, or enter the code.')),
+      me.teacher && !me.local && note(t('Save the teacher link if you may need to continue on another device.')),
+      me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
+        !me.local && button(t('Teacher link'), () => teacherLink(me))),
+      foot(done(), me.teacher ? button(t('End the class'), ending)
+        : button(t('Leave the class'), () => { close(); leave(); })));
+  }
+
+  /** @param {Membership} me */
+  function teacherLink({ code, key }) {
+    const link = `${host.home}#class=${code}&key=${key}`;
+    dialog(t('Teacher link'),
+      el('p', null, t('Open this link on any device to continue as the teacher or to ' +
+        'download the results. Anyone who has it can control the class, so keep it off the projector.')),
+      el('details', null, el('summary', null, t('Show the link')), qrCode(link), linkbox(t, link)),
+      loopbackWarning(), foot(done()));
+  }
+
+  const ending = () => dialog(t('End the class?'),
+    el('p', null, t('Students will be disconnected and cannot rejoin. Their runs and answers are kept for 30 days, ' +
+      'and you can download them as a CSV file.')),
+    foot(button(t('End the class'), () => { close(); finish(); }, main),
+      button(t('Cancel'), close, { autofocus: true })));
+
+  return { opening, invitation, linkFor };
+}
