@@ -201,6 +201,17 @@ func Writes(c Call) bool {
 	return RowOf(c).Mutates
 }
 
+// Inquires reports whether a call only fetches information about the cluster, so that it has no effect to be unsure of.
+func Inquires(c Call) bool {
+	switch c := c.(type) {
+	case MemberList, Status, HashKV, Snapshot, LeaseTimeToLive, LeaseLeases:
+		return true
+	case Alarm:
+		return c.Action == AlarmGet
+	}
+	return false
+}
+
 // Serializable reports whether a call asks for what the member that answers has, however old.
 func Serializable(c Call) bool {
 	switch c := c.(type) {

@@ -22,6 +22,11 @@ func (s *Safety) lastCommitted() uint64 { return uint64(s.committed.Len()) - 1 }
 // Committed returns the highest index that any member has ever committed.
 func (s *Safety) Committed() uint64 { return s.lastCommitted() }
 
+// IsCommitted reports whether the entry with an index and a term is among the committed ones that it still remembers.
+func (s *Safety) IsCommitted(index, term uint64) bool {
+	return has(&s.committed, index) && s.committed.At(int(index)).term == term
+}
+
 // judgeCommit judges a member's commit index, and takes note of what is newly committed.
 func (s *Safety) judgeCommit(m *member, before View) *Violation {
 	commit := m.view.Commit

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -42,6 +43,15 @@ type Operation struct {
 	channel    uint64   // that it goes over
 	conn       uint64   // that it is on its way over; 0: none
 	stream     uint64   // the connection that it went over last, or is to go over if that is still ready; 0: any
+}
+
+// Reported returns the outcome to show to people. Outcome calls an unanswered inquiry such as a member list
+// indeterminate, and is part of a run's digest; to a person, that request simply failed.
+func (o *Operation) Reported() Outcome {
+	if o.Outcome == Indeterminate && api.Inquires(o.Request.Call) {
+		return Failed
+	}
+	return o.Outcome
 }
 
 // isWaiting reports whether an operation waits for a ready connection.

@@ -44,7 +44,7 @@ func (e *Event) Phrase() msg.Text {
 }
 
 func (op *Operation) outcomeText() msg.Text {
-	switch op.Outcome {
+	switch op.Reported() {
 	case Acknowledged:
 		return msg.New("succeeded|%s: %v", op.Asked(), op.ResultText())
 	case Failed:

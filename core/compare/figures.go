@@ -59,7 +59,7 @@ func (s *Side) Figures() []Figure {
 			elections++
 		}
 	}
-	outcomes := w.Observer().Outcomes()
+	outcomes := w.Observer().Reported()
 	return []Figure{
 		{msg.Mark("Failures tolerated"), int64(s.Config.Members-1) / 2, false, +1},
 		{msg.Mark("Time without a leader"), leaderless, true, -1},

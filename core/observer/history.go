@@ -11,6 +11,7 @@ import (
 type history struct {
 	chunk.List[client.Operation]
 	outcomes [client.Outcomes]int // of all, those that were dropped included
+	reported [client.Outcomes]int // the same, by Operation.Reported
 	byClient [sim.MaxClients][client.Outcomes]int
 	recent   []client.Operation // of a keyframe: the newest, which the list holds no more
 	newest   [sim.Hosts]place   // by client, of what somebody has asked for
@@ -39,10 +40,14 @@ func (h *history) add(op *client.Operation, keep int) {
 	h.Append(*op)
 	h.cut(keep)
 	h.outcomes[op.Outcome]++
+	h.reported[op.Reported()]++
 	if c := op.Request.Client; c.IsClient() && !op.Purpose.Routine() {
 		h.byClient[c.Number()-1][op.Outcome]++
 	}
 }
+
+// Reported counts the operations that have ended, by the outcome that is shown to people.
+func (o *Observer) Reported() [client.Outcomes]int { return o.history.reported }
 
 // OutcomesOf counts the operations of a client that have an outcome and are not a matter of routine.
 func (o *Observer) OutcomesOf(h sim.Host) [client.Outcomes]int {

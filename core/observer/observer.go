@@ -100,6 +100,11 @@ func (o *Observer) Committed() uint64 {
 	return o.judges.Safety.Committed()
 }
 
+// IsCommitted reports whether an entry is known to have been committed, with the same limits as Committed.
+func (o *Observer) IsCommitted(index, term uint64) bool {
+	return index <= o.Committed() && o.judges.Safety.IsCommitted(index, term)
+}
+
 // MemberAdded makes room for the member of one more machine.
 func (o *Observer) MemberAdded() { o.judges.Add() }
 

@@ -36,6 +36,28 @@ func TestAChallengeByTouch(t *testing.T) {
 	s.See(".hints", "follower first")
 	choose("n3", "move-leader", "Commands and output")
 	choose("n2", "Crash n2", "Solved")
+	s.See(`#scene text[fill^="var(--ok"]`, "no leader for") // A handover is not drawn as an outage.
+}
+
+func TestSkippingAnAnimationOnAPhone(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "S1", 7, drive.Setting{Phone: true})
+	s.Tap(primaryButton, "Show me")
+	at := s.At(".skip-animation", "")
+	s.Wait("the button to be clear of the picture", `document.querySelector('.skip-animation').getBoundingClientRect().top >=
+		document.querySelector('.stage').getBoundingClientRect().bottom`)
+	s.Tap(".skip-animation", "")
+	s.See(".lesson .result", "survived")
+	if drive.Eval[bool](s.Page, fmt.Sprintf(`!!document.elementFromPoint(%v, %v).closest('button, a')`, at.X, at.Y)) {
+		t.Error("a late tap would press another button")
+	}
+}
+
+func TestALessonAboutAPIServersShowsNoLogIndexes(t *testing.T) {
+	t.Parallel()
+	s := resume(t, "T12", 0, drive.Setting{})
+	s.See("#scene", "watch cache")
+	s.Gone("#scene", "applied")
 }
 
 func TestAChallengeShowsAllOfALongAnswer(t *testing.T) {

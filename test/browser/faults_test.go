@@ -42,7 +42,7 @@ func TestTwoOfThreeDownIsNoQuorum(t *testing.T) {
 			s.becomes(name, "down")
 		}
 	}
-	s.See("#health", "Can't write")
+	s.See("#health", "Unavailable")
 	s.See("#health", "1 of 3")
 	s.command("put a 1")
 	s.untilSeen("#health", "no leader")

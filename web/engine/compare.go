@@ -1,8 +1,11 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compare"
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/player"
@@ -49,10 +52,22 @@ func (c *comparer) begin(e *Engine, change string) (err error) {
 	base.Tape, _ = e.run.Tape()
 	other, err := base.With(change)
 	if err == nil {
+		base.Name += changedFrom(base.Config, other.Config)
 		until := min(max(e.run.Head().Now(), base.Settled(), other.Settled()), script.TimeMax)
 		c.comparison, err = compare.New(until, base, other)
 	}
 	return err
+}
+
+// changedFrom lists the original values of the settings that a variant changes, such as ", members=4".
+func changedFrom(base, other config.Config) (list string) {
+	changed := other.Pairs()
+	for _, p := range base.Pairs() {
+		if !slices.Contains(changed, p) {
+			list += ", " + p.Key + "=" + p.Value
+		}
+	}
+	return list
 }
 
 // goOn works for a while. At the end it shows the runs from an instant on.

@@ -154,3 +154,29 @@ func TestAnAlarmDoesNotCountAsStoppingTheGrowth(t *testing.T) {
 		t.Errorf("after a failed check, a repair shows %q", shown)
 	}
 }
+
+func TestOnlyARequestWithAnEffectHasAnUnknownOutcome(t *testing.T) {
+	for command, unknown := range map[string]bool{"member list": false, "alarm list": false, "put image v2": true,
+		"compaction 2": true} {
+		l := onCallIn(t, "O3", 1)
+		l.types("split n1 | n2 | n3")
+		shown, _ := l.reads("etcdctl "+command, 12)
+		if strings.Contains(shown, "outcome unknown") != unknown || strings.Contains(shown, "· failed") == unknown {
+			t.Errorf("without a quorum, the console shows %q", shown)
+		}
+	}
+}
+
+func TestTheDebriefExplainsAnAlertThatOutlastsTheRepair(t *testing.T) {
+	l := onCallIn(t, "O6", 1)
+	l.do("load 1/s --key-space-size 2 --client c3 --endpoint n2") // n2 is the member without a leader.
+	l.do("run 6m")
+	l.waits(1)
+	if l.card().Drill.Alert != "" {
+		t.Error("an alert is called a leftover before the repair")
+	}
+	l.types(l.drill().Repair.Commands...)
+	if l.handsBack(l.drill().Cause); l.card().Drill.Alert != "etcdHighNumberOfFailedGRPCRequests" {
+		t.Errorf("the debrief has %+v", l.card().Drill)
+	}
+}

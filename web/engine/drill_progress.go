@@ -34,6 +34,13 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 			d.Endpoints = v.Value
 		}
 	}
+	if w := e.run.World(); f.Card.Done {
+		for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
+			if a.Firing && d.Alert == "" {
+				d.Alert = a.Name
+			}
+		}
+	}
 	d.Unread = t.File().Drill.Keeps() && len(t.Passed) > 0 && !t.Passed[len(t.Passed)-1] && s.lost == nil
 	d.Seed, d.Rewritten, d.Effort, d.Lost, d.LostForGood = s.seed, s.rewritten, s.effort, s.lost, s.lostForGood
 }

@@ -181,7 +181,7 @@ func (d *drawing) pill(s *Shape, m *wire.Message, kept map[string]Point) bool {
 			continue
 		}
 		at := p.Along(progress(m, d.frame.Playback.Now))
-		shift, ok := d.place(s.ID, at, w, angle(line.A, line.B))
+		shift, ok := d.place(m, at, w, line)
 		if !ok {
 			continue
 		}
@@ -214,10 +214,11 @@ func travel(line *Path, w, gap float64) (p Path, room bool) {
 
 // place finds where a pill covers nothing, near to where it would be on its line: how far along the line and beside it.
 // It prefers where the pill was.
-func (d *drawing) place(id string, at Point, w, turn float64) (Point, bool) {
-	sin, cos := math.Sincos(turn * math.Pi / 180)
+func (d *drawing) place(m *wire.Message, at Point, w float64, line *Path) (Point, bool) {
+	sin, cos := math.Sincos(angle(line.A, line.B) * math.Pi / 180)
 	free := func(p Point) bool {
-		return !d.covers(Rect{at.X + p.X - w/2, at.Y + p.Y - pillHeight/2, w, pillHeight})
+		center := Point{at.X + p.X, at.Y + p.Y}
+		return !d.covers(Rect{center.X - w/2, center.Y - pillHeight/2, w, pillHeight}) && !d.strays(m, center)
 	}
 	var best Point
 	least := math.Inf(1)
@@ -229,10 +230,28 @@ func (d *drawing) place(id string, at Point, w, turn float64) (Point, bool) {
 			best, least = p, o.cost
 		}
 	}
-	if was, ok := d.layout.pills[id]; ok && free(was) && math.Hypot(was.X, was.Y) < least+stay {
+	if was, ok := d.layout.pills[MessageID(m.ID)]; ok && free(was) && math.Hypot(was.X, was.Y) < least+stay {
 		return was, true
 	}
 	return best, !math.IsInf(least, 1)
+}
+
+// strays reports whether a message between members, drawn at a point, would seem to travel on another link.
+func (d *drawing) strays(m *wire.Message, at Point) bool {
+	from, sent := d.layout.Member(m.From)
+	to, received := d.layout.Member(m.To)
+	own := toSegment(at, from, to)
+	if !sent || !received || own <= lane { // Where links cross, a pill on its own link is on another one too.
+		return false
+	}
+	for i, a := range d.layout.Members {
+		for _, b := range d.layout.Members[:i] {
+			if toSegment(at, a.At, b.At) < own-1 {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // stay is by how much another place has to be nearer to a pill's line for the pill to leave its own.

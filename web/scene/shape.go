@@ -161,6 +161,12 @@ func between(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y 
 
 func distance(a, b Point) float64 { return math.Hypot(b.X-a.X, b.Y-a.Y) }
 
+// toSegment returns the distance from a point to the line between a and b.
+func toSegment(p, a, b Point) float64 {
+	dx, dy := b.X-a.X, b.Y-a.Y
+	return distance(p, between(a, b, min(max(((p.X-a.X)*dx+(p.Y-a.Y)*dy)/max(dx*dx+dy*dy, 1e-9), 0), 1)))
+}
+
 // towards is the point d away from a in the direction of b.
 func towards(a, b Point, d float64) Point {
 	n := distance(a, b)

@@ -326,9 +326,9 @@ func describeClient(w *world.World, r *journal.Record) sentence {
 					so(tr.T("That is when a quorum had it on disk."))
 			}
 			return s
-		case op.Outcome == client.Indeterminate:
+		case op.Reported() == client.Indeterminate:
 			if !op.Request.Changes() {
-				return say("%v gets no response.", h).so(tr.T("The request was a read, so it is safe to retry."))
+				return say("%v gets no response.", h).so(tr.T("The request may still take effect."))
 			}
 			return say("%v gets no response, so the outcome of its write is unknown.", h).
 				so(tr.T("The entry may be in a member's log and could still be committed."))

@@ -32,7 +32,7 @@ func Clients(run *run.Run, _ Lens) *wire.History {
 	for i := hist.Len() - 1; i >= hist.First() && i >= hist.Len()-opsMost; i-- {
 		v.Rows = append(v.Rows, op(hist.Ref(i)))
 	}
-	counts := w.Observer().Outcomes()
+	counts := w.Observer().Reported()
 	v.Acknowledged, v.Failed, v.Indeterminate = counts[client.Acknowledged], counts[client.Failed],
 		counts[client.Indeterminate]
 	for i := range w.Clients() {
@@ -52,7 +52,7 @@ var outcomes = [...]wire.Outcome{client.Waiting: wire.Waiting, client.Acknowledg
 func op(o *client.Operation) wire.Op {
 	v := wire.Op{
 		ID: o.Request.ID, Client: o.Request.Client.String(), Endpoint: endpoint(o.Endpoint), Text: o.Asked(),
-		Call: int64(o.Call), Return: int64(o.Return), Outcome: outcomes[o.Outcome], Answer: result(o),
+		Call: int64(o.Call), Return: int64(o.Return), Outcome: outcomes[o.Reported()], Answer: result(o),
 		Select: wire.Selection{Of: wire.SelectOperation, Number: int64(o.Request.ID)},
 	}
 	if o.Outcome == client.Waiting {
@@ -78,9 +78,9 @@ func notificationRow(w *world.World, r *client.Received) wire.Op {
 // Outcome says how an operation ended, with the response if it succeeded.
 func Outcome(o *client.Operation) string {
 	if o.Outcome == client.Acknowledged {
-		return outcomes[o.Outcome].Text() + ": " + result(o)
+		return outcomes[o.Reported()].Text() + ": " + result(o)
 	}
-	return outcomes[o.Outcome].Text()
+	return outcomes[o.Reported()].Text()
 }
 
 // result describes the response to an operation.

@@ -95,7 +95,8 @@ func healthOfHardware(w *world.World) wire.Health {
 // healthOfFollowers says who could not go on watching from where it is.
 func healthOfFollowers(w *world.World, all []follower) wire.Health {
 	v := wire.Health{ID: "followers", Label: tr.T("Watches"), Value: tr.T("OK"), Brief: tr.T("OK"), Tone: wire.Good,
-		Panel: "kubernetes", Detail: tr.T("Every watch could resume from its API server's cache.")}
+		Panel: "kubernetes", Word: tr.T("Watch behind"),
+		Detail: tr.T("Every watch could resume from its API server's cache.")}
 	late := 0
 	for i := range all {
 		f := &all[i]
@@ -210,6 +211,9 @@ func healthOfWrites(w *world.World) wire.Health {
 	if v.Tone != wire.Good {
 		v.Brief = tr.T("no writes")
 	}
+	if obstacle == observer.NoLeader || obstacle == observer.NoQuorum || obstacle == observer.CorruptAlarm {
+		v.Word = tr.T("Unavailable") // Reads fail too.
+	}
 	return v
 }
 
@@ -268,7 +272,7 @@ func healthOfAlarms(w *world.World) wire.Health {
 	}
 	v.Detail += tr.T("Metrics were last scraped at %s.", text.Clock(w.Observer().Monitor().Looked()))
 	if onlyAlerts {
-		v.Label = tr.T("Alerts")
+		v.Label, v.Word = tr.T("Alerts"), tr.T("Alert firing")
 		v.Detail += " " + tr.T("This is a Prometheus alert, not an etcd alarm. It can outlast its cause by some minutes.")
 	}
 	if len(names) > 1 {

@@ -193,8 +193,11 @@ func entryState(w *world.World, m *etcd.Member, e *raft.Entry) wire.EntryState {
 	return wire.Written
 }
 
-// committed reports whether any member knows, or has on its disk, that an entry is committed.
+// committed reports whether an entry has been committed, even if every member that knew it has crashed since.
 func committed(w *world.World, e *raft.Entry) bool {
+	if w.Observer().IsCommitted(uint64(e.Index), uint64(e.Term)) {
+		return true
+	}
 	for _, m := range w.Members() {
 		known := m.Directory().WAL().Committed()
 		if m.Up() {

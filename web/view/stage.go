@@ -294,7 +294,7 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		}
 		v.Note, v.Tone = result(op), wire.Good
 		if op.Outcome != client.Acknowledged {
-			v.Note, v.Tone = outcomes[op.Outcome].Text()+": "+op.Err, wire.Bad
+			v.Note, v.Tone = outcomes[op.Reported()].Text()+": "+op.Err, wire.Bad
 		}
 	}
 	return v

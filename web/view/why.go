@@ -519,7 +519,7 @@ func whyOperation(run *run.Run, id uint64) *wire.Why {
 		return nil
 	}
 	o := &r.Client.Operation
-	c := &wire.Why{Title: fmt.Sprintf("%s: %s", o.Asked(), outcomes[o.Outcome].Text()), At: int64(r.At), Record: r.Seq,
+	c := &wire.Why{Title: fmt.Sprintf("%s: %s", o.Asked(), outcomes[o.Reported()].Text()), At: int64(r.At), Record: r.Seq,
 		Causes: causes(run, r.Cause)}
 	c.Text = append(c.Text, outcomeText(o))
 	if since, ok := safeSince(run.World(), o); ok {
@@ -543,13 +543,13 @@ func outcomeText(o *client.Operation) string {
 	switch {
 	case o.Outcome == client.Acknowledged:
 		return tr.T("The client received: %s.", result(o))
-	case o.Outcome == client.Failed:
+	case o.Reported() == client.Failed:
 		return tr.T("The request failed with: %s. It definitely had no effect.", result(o))
 	case o.Outcome == client.Indeterminate && o.Request.Changes():
 		return tr.T("The request failed with: %s. The client cannot tell whether the write happened or will still happen.",
 			result(o))
 	case o.Outcome == client.Indeterminate:
-		return tr.T("The request failed with: %s. It was a read, so it is safe to retry.", result(o))
+		return tr.T("The request failed with: %s. The client cannot tell whether it took effect.", result(o))
 	}
 	return tr.T("The client is still waiting for a response.")
 }

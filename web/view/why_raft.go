@@ -57,9 +57,9 @@ func clientMeaning(e *client.Event) string {
 		return tr.T("A client can send a request to any member. A follower involves the leader when it needs to.")
 	case client.Returned:
 		switch {
-		case op.Outcome == client.Indeterminate:
+		case op.Reported() == client.Indeterminate:
 			return tr.T("The client cannot tell whether the request or the response was lost.")
-		case op.Outcome == client.Failed:
+		case op.Reported() == client.Failed:
 			return tr.T("The request had no effect.")
 		case op.Outcome == client.Acknowledged && op.Request.Changes():
 			return tr.T("The member responds after it has applied the entry, which happens once a quorum has it on disk.")

@@ -18,6 +18,8 @@ type Drill struct {
 	Lost        []string // the keys that lacked an acknowledged write when the checks last ran
 	LostForGood bool     // no repair can bring them all back
 	Unread      bool     // the check for them failed although no write was found missing
+
+	Alert string // one that still fires although the checks have passed
 }
 
 // Effort is what it took to repair a cluster.

@@ -18,7 +18,7 @@ func TestTheHeaderCountsTheCurrentMembers(t *testing.T) {
 
 func TestALateWatchIsNotBlamedOnEtcd(t *testing.T) {
 	f := &wire.Frame{Servers: []wire.Server{{}},
-		Health: []wire.Health{{ID: "writes", Tone: wire.Good}, {ID: "followers", Tone: wire.Bad}}}
+		Health: []wire.Health{{ID: "writes", Tone: wire.Good}, {ID: "followers", Tone: wire.Bad, Word: "Watch behind"}}}
 	if got := Verdict(f); got != "Watch behind" {
 		t.Errorf("the header says %q", got)
 	}

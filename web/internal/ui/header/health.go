@@ -22,13 +22,17 @@ type health struct {
 }
 
 func summarize(f *wire.Frame) health {
-	facts, anyBad := map[string]wire.Health{}, false
+	facts := map[string]wire.Health{}
+	var bad []wire.Health
 	everLed := slices.ContainsFunc(f.Timeline.Spans, func(s wire.Span) bool {
 		return s.Leader != "" && s.From <= f.Playback.Now
 	})
 	for _, fact := range f.Health { // It is no fault to lack a leader during the first election.
-		facts[fact.ID], anyBad = fact, anyBad || fact.Tone == wire.Bad && (everLed || fact.ID != "leader")
+		if facts[fact.ID] = fact; fact.Tone == wire.Bad && (everLed || fact.ID != "leader") {
+			bad = append(bad, fact)
+		}
 	}
+	anyBad := len(bad) > 0
 	s := health{tone: wire.Bad, details: []string{tr.T("no leader")}}
 	if leader := machine.Leader(f); leader != "" {
 		s.details[0] = tr.T("leader %s", leader)
@@ -52,15 +56,13 @@ func summarize(f *wire.Frame) health {
 		s.word = tr.T("Safety violation")
 	case writable && !anyBad && !slow:
 		s.word, s.tone = tr.T("Healthy"), wire.Good
-	case writable && !slow && !slices.ContainsFunc(f.Health, func(h wire.Health) bool {
-		return h.Tone == wire.Bad && h.ID != "followers"
-	}):
-		s.word, s.tone = tr.T("Watch behind"), wire.Warn
-		return s // etcd itself is fine, so the word must not get its name.
+	case writable && !slow && len(bad) == 1 && bad[0].Word != "":
+		s.word, s.tone = bad[0].Word, wire.Warn
+		return s // etcd itself may be fine, so the word must not get its name.
 	case writable:
 		s.word, s.tone = tr.T("Degraded"), wire.Warn
 	case anyBad:
-		s.word = tr.T("Can't write")
+		s.word = cmp.Or(facts["writes"].Word, tr.T("Can't write"))
 	default:
 		s.word, s.tone = tr.T("Starting"), wire.Plain
 	}

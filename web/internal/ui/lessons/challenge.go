@@ -29,7 +29,7 @@ func (x *Index) challengePage(l *wire.LessonCard) page {
 	case c.Note != "":
 		news.Add(h.El("p", note))
 	}
-	// The picture has room for two lines of output, and a learner who asks for a list needs all of it.
+	// The picture shows only two lines of output, so longer output is repeated here in full.
 	last := len(l.Directed.Commands) - 1
 	cutOff := !c.Solved && last >= 0 && len(l.Directed.Commands[last].Output) > 2
 	p := page{where: tr.T("Challenge"), content: []any{

@@ -45,7 +45,7 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), p.where))), content,
 		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), h.If(l.Step > wire.Predict,
 			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))), p.buttons), more,
-		// It lies over the picture, where no other button takes its place when the animation ends.
+		// The style sheet puts it where no other button takes its place when the animation ends.
 		h.If(l.Directed.Playing && l.Step == wire.Act,
 			h.Button(action.InLesson(wire.LessonSkip), h.Key("skip"), h.Class("skip-animation"), tr.T("Skip the animation"))))
 }

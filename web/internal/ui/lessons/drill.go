@@ -69,6 +69,10 @@ func checks(l *wire.LessonCard) h.Node {
 	if l.Drill.Unread { // Otherwise a read that timed out would look like a reason to restore a backup.
 		list.Add(widget.Note(tr.T("The data couldn't be read back, but that doesn't mean that it is lost.")))
 	}
+	if l.Drill.Alert != "" {
+		list.Add(widget.Note(tr.T("%s is still firing. Alerts look back over several minutes, so they can outlast "+
+			"their cause.", l.Drill.Alert)))
+	}
 	if lost := l.Drill.Lost; len(lost) > 0 {
 		const named = 3
 		keys := strings.Join(lost[:min(len(lost), named)], ", ")

@@ -151,8 +151,11 @@ func (m *Model) drawNetwork(c *picture.Canvas, box scene.Rect) {
 		c.Network.Regions = append(c.Network.Regions, region)
 	}
 	c.Network.Holdings = map[string]scene.Holding{}
+	// In a lesson, a log index beside an API server's revision would look like a mismatch.
+	distracts := c.Fits() && m.Key == "" && len(c.Frame.Servers) > 0 &&
+		!slices.ContainsFunc(m.Rows, func(r Row) bool { return r.Holding.Stale })
 	for i := range m.Rows {
-		if row := &m.Rows[i]; row.Holding.Text != "" {
+		if row := &m.Rows[i]; row.Holding.Text != "" && !distracts {
 			c.Network.Holdings[row.Name] = row.Holding
 			if row.Holding.Stale {
 				c.Text += " " + tr.T("%s is stale: %s.", row.Name, row.Holding.Text)

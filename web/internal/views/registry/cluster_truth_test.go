@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/web/internal/ui/header"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 func TestASidesLabelIsOnThatSide(t *testing.T) {
@@ -82,4 +84,26 @@ func TestACommitLineThatIsOutOfSightIsPointedTo(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nrun 300ms\ncrash n1")
 	u.sees("← committed through 8")
+}
+
+func TestAnEntryStaysCommittedWhenAllWhoKnewItCrash(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("timeout n1\nrun 1s\ncrash n3\nput image v2\nrun until n1.commit == 9 within 1s\ncrash n1\ncrash n2")
+	if shown := u.shown(); strings.Contains(shown, "image=v2 on disk") {
+		t.Errorf("the entry looks uncommitted: %s", shown)
+	}
+	u = open(t, "cluster")
+	u.send(wire.Action{Kind: wire.Do, Text: "timeout n1\nrun 1s\nsplit n1 | n2,n3\nput image v2 --endpoint n1\nrun 100ms\n" +
+		"crash n1\nrun 5s\ncrash n2\ncrash n3"})
+	u.sees("image=v2 term 2") // Another entry was committed at its index.
+}
+
+func TestTheHeaderSaysWhetherReadsFailToo(t *testing.T) {
+	for fault, want := range map[string]string{"crash n2\ncrash n3": "Unavailable", "crash n1": "Unavailable",
+		"disk all stall": "Can't write"} {
+		u := open(t, "cluster")
+		if u.run("timeout n1\nrun 1s\n" + fault); header.Verdict(u.frame) != want {
+			t.Errorf("after %q, the header says %s", fault, header.Verdict(u.frame))
+		}
+	}
 }
