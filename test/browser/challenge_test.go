@@ -41,11 +41,12 @@ func TestAChallengeByTouch(t *testing.T) {
 
 func TestSkippingAnAnimationOnAPhone(t *testing.T) {
 	t.Parallel()
-	s := resume(t, "S1", 7, drive.Setting{Phone: true})
+	s := resume(t, "S1", 9, drive.Setting{Phone: true})
 	s.Tap(primaryButton, "Show me")
 	at := s.At(".skip-animation", "")
-	s.Wait("the button to be clear of the picture", `document.querySelector('.skip-animation').getBoundingClientRect().top >=
-		document.querySelector('.stage').getBoundingClientRect().bottom`)
+	if stage := s.rect(".stage"); s.rect(".skip-animation").Y < stage.Y+stage.H {
+		t.Error("the button covers the picture")
+	}
 	s.Tap(".skip-animation", "")
 	s.See(".lesson .result", "survived")
 	if drive.Eval[bool](s.Page, fmt.Sprintf(`!!document.elementFromPoint(%v, %v).closest('button, a')`, at.X, at.Y)) {

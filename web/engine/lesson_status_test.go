@@ -76,6 +76,9 @@ func TestALessonsComparisonOpensOnTheWriteThatFailed(t *testing.T) {
 	if second := l.engine.run.World().Observer().History().Ref(1); v.At != int64(second.Call) {
 		t.Errorf("it opens at %d, and %s is at %d", v.At, second.Asked(), second.Call)
 	}
+	if v.Sides[0].Name != "your run, members=4" {
+		t.Errorf("the first side is called %q", v.Sides[0].Name)
+	}
 }
 
 func TestLastKubectlIgnoresPipelines(t *testing.T) {
@@ -83,5 +86,17 @@ func TestLastKubectlIgnoresPipelines(t *testing.T) {
 	l.tries(typedMove("kubectl get pods | wc -l"))
 	if w := l.engine.run.World(); w.Console().LastKubectl(w.Clients()[0].Host) != nil {
 		t.Error("programs rely on nil for a shell line")
+	}
+}
+
+func TestAPhoneNamesTheMissingKeyAndKeepsATimersUnit(t *testing.T) {
+	for _, c := range []struct {
+		id, want string
+		page     int
+	}{{"D3", "no size", 6}, {"F2", "timer: 965 ms", 2}} {
+		all := labels(at(t, c.id, c.page).picture(scene.Size{W: 390, H: 520}), func(*scene.Shape) bool { return true })
+		if !strings.Contains(all, c.want) {
+			t.Errorf("%s should say %q: %s", c.id, c.want, all)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 type Holding struct {
 	Text  string // "image = v2"
 	Value string // "v2", for where there is little room
+	Short string // "no image": preferred to Value if it fits, because it names the key; may be ""
 	Stale bool
 }
 
@@ -26,6 +27,9 @@ func (d *drawing) holding(p Place) ([]El, Place) {
 	}
 	font, r := textsize.Font{Size: 12, Bold: true, Mono: true}, d.layout.R
 	text := font.Fit(held.Value, 2*r+4)
+	if held.Short != "" && font.Width(held.Short) <= 2*r+12 {
+		text = held.Short
+	}
 	box := Rect{p.At.X - font.Width(text)/2 - 4, p.At.Y + max(r-13, 8), font.Width(text) + 8, 17}
 	if d.layout.NamesKeys() {
 		const height = 26

@@ -33,7 +33,8 @@ func TestAMessageIsDrawnNearestToItsOwnLink(t *testing.T) {
 					f.Members[i].Note.Brief = "voted"
 				}
 				l := ArrangeIn(f, Rect{W: w, H: h})
-				l.Holdings = map[string]Holding{"n2": {Text: "v1", Value: "v1"}, "n3": {Text: "unset", Value: "unset", Stale: true}}
+				l.Holdings = map[string]Holding{"n2": {Text: "v1", Value: "v1"},
+					"n3": {Text: "unset", Value: "unset", Stale: true}}
 				n1, n2, n3 := l.Members[0].At, l.Members[1].At, l.Members[2].At
 				for _, s := range Draw(f, l) {
 					at := Point{s.At.X + s.Shift.X, s.At.Y + s.Shift.Y}

@@ -67,7 +67,8 @@ func checks(l *wire.LessonCard) h.Node {
 		list.Add(h.El("p", mark, " ", widget.Inline(c.Text)))
 	}
 	if l.Drill.Unread { // Otherwise a read that timed out would look like a reason to restore a backup.
-		list.Add(widget.Note(tr.T("The data couldn't be read back, but that doesn't mean that it is lost.")))
+		list.Add(widget.Note(tr.T("The cluster didn't return the data, but that doesn't mean that it is lost. " +
+			"Get reads working, then check again.")))
 	}
 	if l.Drill.Alert != "" {
 		list.Add(widget.Note(tr.T("%s is still firing. Alerts look back over several minutes, so they can outlast "+

@@ -45,7 +45,10 @@ func (m *Model) annotate(c *picture.Canvas) {
 			x.Note.Brief = tr.T("voted for %s", x.Vote)
 		case !c.Has("clock") || x.Role != wire.RoleFollower:
 		case leader == nil && x.Timer.Timeout > 0:
-			x.Note.Brief = tr.T("times out in %s", text.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0)))
+			left := text.Span(max(x.Timer.Timeout-x.Timer.Elapsed, 0))
+			if x.Note.Brief = tr.T("times out in %s", left); c.IsNarrow() {
+				x.Note.Brief = tr.T("timer: %s", left)
+			}
 		case leader != nil && x.Vote == leader.Name && x.Term == leader.Term:
 			x.Note.Brief = tr.T("voted for %s", x.Vote)
 		}

@@ -103,7 +103,8 @@ func read(m *etcd.Member, key string) (scene.Holding, int64) {
 	}
 	kv, found, _ := m.Store().Get(key, 0) // The current revision can always be read.
 	if !found {
-		return scene.Holding{Text: tr.T("%s not set", readings.LastSegment(key)), Value: tr.T("unset")}, 0
+		name := readings.LastSegment(key)
+		return scene.Holding{Text: tr.T("%s not set", name), Short: tr.T("no %s", name), Value: tr.T("unset")}, 0
 	}
 	if lock, is := strings.CutSuffix(key, "/"+strconv.FormatInt(int64(kv.Lease), 16)); is && kv.Lease != 0 &&
 		readings.Value(kv.Value) == `""` { // This is how etcdctl lock names its keys.

@@ -93,8 +93,8 @@ func TestAnEntryStaysCommittedWhenAllWhoKnewItCrash(t *testing.T) {
 		t.Errorf("the entry looks uncommitted: %s", shown)
 	}
 	u = open(t, "cluster")
-	u.send(wire.Action{Kind: wire.Do, Text: "timeout n1\nrun 1s\nsplit n1 | n2,n3\nput image v2 --endpoint n1\nrun 100ms\n" +
-		"crash n1\nrun 5s\ncrash n2\ncrash n3"})
+	u.send(wire.Action{Kind: wire.Do, Text: "timeout n1\nrun 1s\nsplit n1 | n2,n3\nput image v2 --endpoint n1\n" +
+		"run 100ms\ncrash n1\nrun 5s\ncrash n2\ncrash n3"})
 	u.sees("image=v2 term 2") // Another entry was committed at its index.
 }
 
