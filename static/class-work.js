@@ -60,10 +60,11 @@ export function Work(host, tasks, { ask, start, standing, sendRun, runs, downloa
     field(t('Your name (optional)'), { name: 'name', maxlength: 30, autofocus: true, value: name }),
     note(t('The teacher sees your name when you have finished.')), submitOrCancel(t('Start'))));
 
-  const sending = () => dialog(t('Send my run'), form(
+  /** @param {string} [name] */
+  const sending = name => dialog(t('Send my run'), form(
     /** @param {FormData} data */
     data => { sendRun(String(data.get('name'))); close(); },
-    field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true }),
+    field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true, value: name }),
     note(t('The teacher gets your run as it is now, including all of your commands.')),
     submitOrCancel(t('Send my run'))));
 

@@ -260,7 +260,7 @@
       fill(state, status(t, me, seen));
       fill(asked, task ? assigned(task) : polling && polls.contents({ ...seen, chosen }, me.teacher,
         isLessonsPoll() && runLesson));
-      fill(delivered, task && !seen.lost && !seen.outcome ? [] : delivery(t, me, seen, polling));
+      fill(delivered, task && !seen.lost && !seen.outcome && !me.delivered ? [] : delivery(t, me, seen, polling));
       fill(spoken, task ? task.title : seen.question && polls.inWords(seen));
       fill(doing, actions());
       fill(brief, summary(task, polling, chosen !== undefined));
@@ -367,7 +367,7 @@
         lessons,
         !me.explores ? button(t('Explore on my own'), () => explore(true))
           : [button(t('Back to the class'), () => explore(false), main),
-            button(t('Send my run'), work.sending)]];
+            button(t('Send my run'), () => work.sending(me.name))]];
     }
 
     function choose(choice) {

@@ -41,7 +41,7 @@ func TestAChallengeByTouch(t *testing.T) {
 
 func TestSkippingAnAnimationOnAPhone(t *testing.T) {
 	t.Parallel()
-	s := resume(t, "S1", 9, drive.Setting{Phone: true})
+	s := resume(t, "S1", 7, drive.Setting{Phone: true})
 	s.Tap(primaryButton, "Show me")
 	at := s.At(".skip-animation", "")
 	if stage := s.rect(".stage"); s.rect(".skip-animation").Y < stage.Y+stage.H {

@@ -100,3 +100,16 @@ func TestClassLeavesAPhoneToItsDrill(t *testing.T) {
 	student.See(".class .brief", "Your answer is counted")
 	showsDrill("after the answer", 50)
 }
+
+func TestARunSentDuringALessonIsConfirmed(t *testing.T) {
+	t.Parallel()
+	teacher, address := openClass(t)
+	student := teacher.joins(address, drive.Setting{})
+	teacher.sendsLesson("F2")
+	student.startsLesson(leaderCrash, "Ann")
+	student.ClickText(".class button", "Send my run")
+	student.ClickText("dialog[open] button", "Send my run")
+	teacher.ClickText(".class button", "Students’ runs (1)")
+	teacher.See("dialog[open] li", "Ann")
+	student.See(".class .delivery", "The teacher has your run")
+}

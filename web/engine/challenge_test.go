@@ -98,7 +98,7 @@ func TestAChallengeSurvivesBadInputAndUndo(t *testing.T) {
 		t.Error("undo does not take back a fatal move")
 	}
 	l.says("back", 0)
-	if l.card().Step != wire.Explain || l.engine.run.World().Hash() != at(t, "S1", 11).engine.run.World().Hash() {
+	if l.card().Step != wire.Explain || l.engine.run.World().Hash() != at(t, "S1", 9).engine.run.World().Hash() {
 		t.Error("Back does not return to the lesson's own run")
 	}
 }

@@ -179,4 +179,8 @@ func TestTheDebriefExplainsAnAlertThatOutlastsTheRepair(t *testing.T) {
 	if l.handsBack(l.drill().Cause); l.card().Drill.Alert != "etcdHighNumberOfFailedGRPCRequests" {
 		t.Errorf("the debrief has %+v", l.card().Drill)
 	}
+	l.do("run 8m")
+	if l.tick(time.Second); !l.card().Drill.Moved {
+		t.Errorf("the checks' leader changes are not explained: %+v", l.card().Drill)
+	}
 }

@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -40,6 +43,8 @@ func (e *Engine) describeDrill(f *wire.Frame) {
 				d.Alert = a.Name
 			}
 		}
+		d.Moved = d.Alert == "etcdHighNumberOfLeaderChanges" && slices.ContainsFunc(t.File().Drill.Verify.Commands,
+			func(c string) bool { return strings.Contains(c, "move-leader") })
 	}
 	d.Unread = t.File().Drill.Keeps() && len(t.Passed) > 0 && !t.Passed[len(t.Passed)-1] && s.lost == nil
 	d.Seed, d.Rewritten, d.Effort, d.Lost, d.LostForGood = s.seed, s.rewritten, s.effort, s.lost, s.lostForGood

@@ -137,7 +137,7 @@ func TestPicturesDoNotContradictTheirSteps(t *testing.T) {
 		page int
 		want string
 	}{
-		{"S1", 10, `image=v1.*image=v1.*image=v1`}, // in every log, though newer entries follow
+		{"S1", 8, `image=v1.*image=v1.*image=v1`}, // in every log, though newer entries follow
 		{"D9", 4, `waiting….*Resume n1.*→ v2`},
 		{"T12", 0, `informer \| –`}, // There is none yet.
 		{"T14", 2, `configmaps · paused`},

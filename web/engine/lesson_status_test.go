@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -98,5 +99,27 @@ func TestAPhoneNamesTheMissingKeyAndKeepsATimersUnit(t *testing.T) {
 		if !strings.Contains(all, c.want) {
 			t.Errorf("%s should say %q: %s", c.id, c.want, all)
 		}
+	}
+}
+
+func TestACrashIsSeenBeforeTheRestart(t *testing.T) {
+	l := at(t, "S1", 7)
+	l.says("on", 0)
+	frames := 0
+	for range 40 {
+		if !l.tick(50 * time.Millisecond).Frame.Members[1].Up {
+			frames++
+		}
+	}
+	if frames < 20 || frames == 40 {
+		t.Errorf("n2 is down in %d of 40 frames", frames)
+	}
+}
+
+func TestEventsAreNotDrawnInAWatchCache(t *testing.T) {
+	l := at(t, "T12", challengePage)
+	l.tries(typedMove("informer add events --count 500 --client c2"))
+	if resource := l.tick(0).Frame.Servers[0].Resource; resource != "pods" {
+		t.Errorf("the cache shows %s", resource)
 	}
 }

@@ -1,8 +1,10 @@
 package pace
 
 import (
+	"slices"
 	"time"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 )
@@ -41,12 +43,42 @@ func (r bounded) Advance(to sim.Time, turns int) bool {
 	return r.Recording.Advance(to, turns)
 }
 
+// crashShown is how long a replay stays on a crash that would otherwise be over before anyone has seen it.
+const crashShown = 1200 * time.Millisecond
+
+// quickRestart returns when a member restarts, if the replay begins with a crash and a restart. Otherwise it returns 0.
+func (r *Replay) quickRestart(head *world.World) (restart sim.Time) {
+	const atOnce = 250 * sim.Millisecond
+	for _, done := range slices.Backward(head.Commanded()) {
+		if done.At < r.From {
+			break
+		}
+		switch done.Command.(type) {
+		case script.Restart:
+			if done.At <= r.From+atOnce {
+				restart = done.At
+			}
+		case script.Crash:
+			if done.At < restart {
+				return restart
+			}
+		}
+	}
+	return 0
+}
+
 // Pass plays at the adaptive pace, but hurries so as to end in time. The beginning is hurried least, because that is
 // where a command has its effect. It computes until stop says so, and reports whether the replay has ended.
 func (r *Replay) Pass(p *Player, recording Recording, elapsed time.Duration, stop func() bool) (ended bool) {
 	const turns = 256
 	run := bounded{recording}
 	r.shown += elapsed
+	if restart := r.quickRestart(recording.Head()); restart > 0 && r.shown < crashShown && r.Most != BriskReplay {
+		for !run.Advance(restart-1, turns) && !stop() {
+		}
+		p.Begin(run.World())
+		return false
+	}
 	timersRun := r.Most == LongReplay && run.World().Leader() == nil && r.shown < ShortReplay
 	if len(p.Traces.Hops()) == 0 && !timersRun { // There is nothing to follow.
 		elapsed *= 12

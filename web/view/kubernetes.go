@@ -202,7 +202,7 @@ func mostFollowed(w *world.World, all []follower, server sim.Host) kubeapi.Resou
 		}
 	}
 	for i := range all {
-		if f := &all[i]; f.server == server {
+		if f := &all[i]; f.server == server && f.Resource != kubeapi.Events { // A real API server doesn't cache Events.
 			if counts[f.Resource] += f.count; counts[f.Resource] > counts[best] {
 				best = f.Resource
 			}

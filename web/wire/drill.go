@@ -20,6 +20,7 @@ type Drill struct {
 	Unread      bool     // the check for them failed although no write was found missing
 
 	Alert string // one that still fires although the checks have passed
+	Moved bool   // it is the alert for leader changes, and the checks moved the leader
 }
 
 // Effort is what it took to repair a cluster.

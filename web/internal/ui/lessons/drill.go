@@ -70,7 +70,9 @@ func checks(l *wire.LessonCard) h.Node {
 		list.Add(widget.Note(tr.T("The cluster didn't return the data, but that doesn't mean that it is lost. " +
 			"Get reads working, then check again.")))
 	}
-	if l.Drill.Alert != "" {
+	if l.Drill.Moved {
+		list.Add(widget.Note(tr.T("%s is firing because the checks moved the leader on purpose.", l.Drill.Alert)))
+	} else if l.Drill.Alert != "" {
 		list.Add(widget.Note(tr.T("%s is still firing. Alerts look back over several minutes, so they can outlast "+
 			"their cause.", l.Drill.Alert)))
 	}
