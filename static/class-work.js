@@ -64,7 +64,8 @@ export function Work(host, tasks, { ask, start, standing, sendRun, runs, downloa
   const sending = name => dialog(t('Send my run'), form(
     /** @param {FormData} data */
     data => { sendRun(String(data.get('name'))); close(); },
-    field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true, value: name }),
+    field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true,
+      value: name }),
     note(t('The teacher gets your run as it is now, including all of your commands.')),
     submitOrCancel(t('Send my run'))));
 
