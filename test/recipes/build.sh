@@ -40,7 +40,7 @@ for tool in "$@"; do
 		mkdir -p site && cp still.svg site
 		conda python3 -m markdown -f site/index.html README.md ;;
 	*)
-		npm install --prefer-offline --no-package-lock --no-fund --no-audit --loglevel=error
+		npm ci --prefer-offline --no-fund --no-audit --loglevel=error
 		npm run --if-present build
 		;;
 	esac
