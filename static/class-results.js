@@ -35,7 +35,7 @@ const score = (answers, key) => answers && answers.length === key.length
  * @param {string} quizKey the content of lessons/quiz/key.txt; without it, the quiz scores are left empty
  */
 export function resultsCSV(polls, runs, home, quizKey) {
-  const key = quizKey.split('\n').filter(line => line.trim() && !line.startsWith('#'))
+  const key = quizKey.split(/\r?\n/).filter(line => line.trim() && !line.startsWith('#'))
     .map(line => line.split(' ').indexOf('right'));
   /** @type {Row[]} */
   const rows = polls.flatMap(({ question, counts }) => question.options.map((answer, i) => ({

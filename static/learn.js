@@ -5,7 +5,7 @@ window.Learn = (host, part) => {
   const { el, button, main, field, foot, note, form, linkbox, parts } = window.Nodes;
   const { dialog, close } = window.Nodes.Dialog(part, 'learn'), { remembered, remember } = window.Nodes.Storage(host);
   const t = host.translate;
-  const lines = text => text.split('\n').filter(line => line.trim() && line[0] !== '#');
+  const lines = text => text.split(/\r?\n/).filter(line => line.trim() && line[0] !== '#');
   const inline = text => text.split('`').map((piece, i) => i % 2 ? el('code', null, piece) : piece);
   const done = () => button(t('Close'), close);
 
@@ -102,7 +102,7 @@ window.Learn = (host, part) => {
     const section = (title, pattern, list) => texts(pattern).length > 0 && [title && el('h3', null, title),
       list ? el('ol', null, texts(pattern).map(text => el('li', null, text)))
         : texts(pattern).map(text => el('p', null, text))];
-    const solution = (logic.get('solution') ?? '').replace(/^expect .*\n?/gm, '')
+    const solution = (logic.get('solution') ?? '').replace(/^expect .*\r?\n?/gm, '')
       .replace(/^run (until )?(.*?)( within \S+)?$/gm,
         (_, until, what) => `# ${until ? t('Wait until: %s', what) : t('Wait %s', what)}`);
     dialog(prose.get(''), el('div', { class: 'transcript' },

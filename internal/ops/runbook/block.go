@@ -34,22 +34,31 @@ var blocks = sync.OnceValue(func() map[string]Block {
 	entries, _ := files.ReadDir("blocks") // It is embedded.
 	for _, entry := range entries {
 		content, _ := files.ReadFile("blocks/" + entry.Name())
-		for _, section := range strings.Split(string(content), "\n-- ")[1:] {
-			var b Block
-			b.Name, section, _ = strings.Cut(section, " --\n")
-			for line := range strings.Lines(section) {
-				if words := strings.Fields(line); len(words) == 3 && words[0] == "follows" {
-					b.Follows = append(b.Follows, Manual{words[1], words[2]})
-				} else {
-					b.Text += line
-				}
-			}
-			b.Text = strings.TrimSuffix(b.Text, "\n")
+		for _, b := range parseBlocks(string(content)) {
 			all[b.Name] = b
 		}
 	}
 	return all
 })
+
+func parseBlocks(text string) []Block {
+	text = strings.ReplaceAll(text, "\r\n", "\n")
+	var list []Block
+	for _, section := range strings.Split(text, "\n-- ")[1:] {
+		name, body, _ := strings.Cut(section, " --\n")
+		b := Block{Name: name}
+		for line := range strings.Lines(body) {
+			if words := strings.Fields(line); len(words) == 3 && words[0] == "follows" {
+				b.Follows = append(b.Follows, Manual{words[1], words[2]})
+			} else {
+				b.Text += line
+			}
+		}
+		b.Text = strings.TrimSuffix(b.Text, "\n")
+		list = append(list, b)
+	}
+	return list
+}
 
 // Names returns the names of all blocks, sorted.
 func Names() []string { return slices.Sorted(maps.Keys(blocks())) }

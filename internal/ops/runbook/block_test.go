@@ -3,6 +3,7 @@ package runbook
 import (
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"testing"
 )
@@ -21,5 +22,13 @@ func TestNoBlockPipesIntoAQuietGrep(t *testing.T) {
 		if line := regexp.MustCompile(`[^|]\|\s*grep -\w*q.*`).Find(text); line != nil {
 			t.Errorf("%s:%s", file, line)
 		}
+	}
+}
+
+func TestBlocksWithCRLF(t *testing.T) {
+	got := parseBlocks("About\r\n-- one --\r\nfollows k3s URL\r\nls \\\r\n  -l\r\n-- two --\r\npwd\r\n")
+	want := []Block{{Name: "one", Text: "ls \\\n  -l", Follows: []Manual{{"k3s", "URL"}}}, {Name: "two", Text: "pwd"}}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -151,3 +151,13 @@ func TestOneFileIsTheSameAsInTheWholeBuild(t *testing.T) {
 		t.Errorf("a missing page: %v", err)
 	}
 }
+
+func TestMetricListWithCRLF(t *testing.T) {
+	original := metricList
+	t.Cleanup(func() { metricList = original })
+
+	metricList = strings.ReplaceAll(original, "\n", "\r\n")
+	if err := new(Page).checkMetrics("etcd_server_has_leader", 1); err != nil {
+		t.Error(err)
+	}
+}

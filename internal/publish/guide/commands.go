@@ -82,7 +82,8 @@ var (
 func (p *Page) checkMetrics(code string, line int) error {
 	var problems []error
 	for _, name := range metricName.FindAllString(code, -1) {
-		if !slices.ContainsFunc(strings.Split(metricList, "\n"), func(metric string) bool {
+		if !slices.ContainsFunc(strings.Split(metricList, "\n"), func(line string) bool {
+			metric := strings.TrimSpace(line)
 			suffix, extends := strings.CutPrefix(name, metric)
 			return extends && slices.Contains([]string{"", "_bucket", "_sum", "_count"}, suffix) ||
 				strings.HasSuffix(name, "_") && strings.HasPrefix(metric, name)

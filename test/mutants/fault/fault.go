@@ -58,6 +58,7 @@ func Load(dir string, names []string) ([]Fault, error) {
 
 // Parse reads a fault.
 func Parse(name, text string) (Fault, error) {
+	text = strings.ReplaceAll(text, "\r\n", "\n")
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	if len(lines) < 3 {
 		return Fault{}, fmt.Errorf("%s: want a sentence, a file and lines of it", name)

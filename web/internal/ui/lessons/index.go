@@ -32,7 +32,7 @@ type Index struct {
 func (x *Index) Read(contents string) {
 	x.all = nil
 	for line := range strings.Lines(contents) {
-		if w := strings.Split(strings.TrimSuffix(line, "\n"), "\t"); len(w) == 8 {
+		if w := strings.Split(strings.TrimRight(line, "\r\n"), "\t"); len(w) == 8 {
 			x.all = append(x.all, entry{id: w[0], main: w[1] == "main", minutes: w[2], topics: strings.Fields(w[3]),
 				replaces: strings.Fields(w[4]), guide: w[5], title: w[6],
 				words: strings.ToLower(w[0] + " " + w[3] + " " + w[6] + " " + w[7])})

@@ -31,7 +31,8 @@ const (
 )
 
 func moment(name string) string {
-	for paragraph := range strings.SplitSeq(recorded, "\n\n") {
+	text := strings.ReplaceAll(recorded, "\r\n", "\n")
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
 		if pages, found := strings.CutPrefix(paragraph, name+"\n"); found {
 			return strings.ReplaceAll(pages, "\n", "")
 		}
