@@ -1,5 +1,6 @@
 # Republishes the site when a release is published. A release event runs on the tag, but the site is built from main,
-# and by default only main may deploy to the github-pages environment, so this starts pages.yml there.
+# and by default only main may deploy to the github-pages environment, so this starts test.yml there, which calls
+# pages.yml if the tests pass.
 name: pages-release
 on:
   release:
@@ -11,6 +12,6 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - run: gh workflow run pages.yml --ref main --repo "$GITHUB_REPOSITORY"
+      - run: gh workflow run test.yml --ref main --repo "$GITHUB_REPOSITORY"
         env:
           GH_TOKEN: ${{ github.token }}

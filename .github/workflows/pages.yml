@@ -1,24 +1,22 @@
 # Publishes the static site on GitHub Pages. In the repository's settings, set Pages > Source to "GitHub Actions".
+# test.yml calls it after the tests have passed on main.
 name: pages
 on:
-  push:
-    branches: [main]
-  workflow_dispatch: # pages-release.yml uses this, too
+  workflow_call:
 permissions:
   contents: read
   pages: read # for the site's URL
-concurrency:
-  group: pages
-  cancel-in-progress: false
 jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
+        with:
+          cache: pages
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: make dist
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
@@ -35,7 +33,7 @@ jobs:
           done
         env:
           GH_TOKEN: ${{ github.token }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
   deploy:
