@@ -18,7 +18,11 @@ archives:
     format_overrides:
       - goos: windows
         formats: [zip]
-    files: [README.md, LICENSE]
+    files:
+      - README.md
+      - LICENSE
+      - src: build/notices.txt # written by .ci/release.sh
+        strip_parent: true
 
 checksum:
   name_template: checksums.txt

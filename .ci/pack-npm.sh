@@ -6,7 +6,7 @@ out=$(cd "$3" && pwd)
 package=$(mktemp -d)
 trap 'rm -rf "$package"' EXIT
 
-cp -R "$root/npm/." "$root/LICENSE" "$package/"
+cp -R "$root/npm/." "$root/LICENSE" "$2/notices.txt" "$package/"
 cp -R "$2" "$package/site"
 # The site that embeds the simulator has its own compression and headers.
 find "$package/site" \( -name '*.br' -o -name '*.gz' -o -name _headers \) -delete

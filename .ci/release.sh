@@ -24,6 +24,7 @@ tar --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --for
 
 .ci/pack-npm.sh "$VERSION" dist "$out"
 
+go run ./internal/publish/build/mknotices >build/notices.txt
 cp -R dist/. internal/publish/bundle/site/
 goreleaser release --snapshot --clean --parallelism 2 --timeout 2h
 cp build/goreleaser/{*.tar.gz,*.zip,checksums.txt} "$out/"

@@ -40,10 +40,9 @@ window.etcdscopeFiles = (async packed => {
   return files;
 })(${JSON.stringify(packed)});`;
 
-// The licenses of the fonts and of hash-wasm have to travel with them.
 const styles = read('etcdscope.css').toString().replace(/url\("?([\w.-]+\.woff2)"?\)/g,
-  (_, name) => `url(data:font/woff2;base64,${read(name).toString('base64')})`) +
-  `/* ${read('font-licenses.txt')}\n${read('snapshot-sha256-license.txt')} */`;
+  (_, name) => `url(data:font/woff2;base64,${read(name).toString('base64')})`);
+const notices = `<script type="text/plain" id="license-notices">\n${inline(read('notices.txt'))}</script>`;
 
 // The guide is a site of its own, so the one file has no links to it.
 const html = read('index.html').toString()
@@ -51,7 +50,7 @@ const html = read('index.html').toString()
   .replace('href="icon.svg"', () => `href="data:image/svg+xml;base64,${read('icon.svg').toString('base64')}"`)
   .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${styles}</style>`)
   .replace('<script src="boot.js" data-bytes=""></script>', () => `<script>${inline(read('boot.js'))}</script>`)
-  .replace('</body>', () => `<script>${inline(unpack)}</script></body>`);
+  .replace('</body>', () => `<script>${inline(unpack)}</script>${notices}</body>`);
 if (/(src|href)="[\w.-]+\.(js|css|wasm|svg)"/.test(html)) throw new Error('the page still refers to another file');
 fs.writeFileSync(out, html);
 console.log(`${out}: ${(html.length / 1e6).toFixed(1)} MB`);

@@ -29,7 +29,8 @@ func TestDist(t *testing.T) {
 	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|^(.*/)?(index\.html|embed\.html|etcd-scope\.js|offline\.js))` +
 		`(\.br|\.gz)?$`)
 	for _, name := range files {
-		if !hashed.MatchString(name) && filepath.Base(name) != "lessons" && filepath.Base(name) != "_headers" {
+		notices := strings.HasPrefix(filepath.Base(name), "notices.txt")
+		if !hashed.MatchString(name) && !notices && filepath.Base(name) != "lessons" && filepath.Base(name) != "_headers" {
 			t.Errorf("%s has no hash in its name", filepath.Base(name))
 		}
 	}

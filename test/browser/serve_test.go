@@ -2,7 +2,6 @@ package browser
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/csv"
 	"io"
 	"log"
@@ -21,6 +20,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/etcdscope/etcdscope/internal/publish/bundle"
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
@@ -356,15 +356,14 @@ func TestPageOpenedAsAFile(t *testing.T) {
 	chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{}).See("#fatal-text", "etcdscope serve")
 }
 
-// TestHeadersFileFitsCloudflare checks the real site against the limit of 100 rules.
+// TestHeadersFileFitsCloudflare checks the real site against Cloudflare's limits, including the engine's size.
 func TestHeadersFileFitsCloudflare(t *testing.T) {
 	t.Parallel()
 	dir, err := site.Published()
 	if err != nil {
 		t.Fatal(err)
 	}
-	headers, err := os.ReadFile(filepath.Join(dir, "_headers"))
-	if rules := bytes.Count(headers, []byte("\n/")) + 1; err != nil || rules > 100 {
-		t.Errorf("_headers has %d rules: %v", rules, err)
+	if err := bundle.CheckCloudflare(os.DirFS(dir), t.Output()); err != nil {
+		t.Error(err)
 	}
 }

@@ -1,4 +1,5 @@
 // Package build compiles the browser binary with a tested toolchain, and notices when it has to be compiled again.
+// It also collects the license notices of what is compiled in.
 //
 // Watch polls modification times, because that needs no dependency and a tree of this
 // size is walked in a few milliseconds.
@@ -63,6 +64,15 @@ func (t Toolchain) Binaries() []Binary {
 	return all
 }
 
+// packages returns the main package of each binary.
+func (t Toolchain) packages() []string {
+	var packages []string
+	for _, b := range t.Binaries() {
+		packages = append(packages, b.Package)
+	}
+	return packages
+}
+
 // Compile builds the binaries into out and puts Go's wasm_exec.js beside them. The error of a build that failed is
 // what the compiler said.
 func (t Toolchain) Compile(ctx context.Context, out string) error {
@@ -108,9 +118,7 @@ func (t Toolchain) Inputs(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, b := range t.Binaries() {
-		args = append(args, b.Package)
-	}
+	args = append(args, t.packages()...)
 	list := []string{"list", "-deps", "-export", "-f", "{{.ImportPath}} {{.BuildID}} {{.DefaultGODEBUG}}"}
 	packages, err := t.run(ctx, append(list, args...)...)
 	return fmt.Sprintln(t.Version, args, string(packages)), err

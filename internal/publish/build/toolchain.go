@@ -74,12 +74,19 @@ func (t Toolchain) matches(name string) bool {
 	return version.Lang(release) == version.Lang(name)
 }
 
-// run runs the go command for the browser's platform. If it fails, the error holds what it printed.
+// command prepares the go command for the browser's platform, unless t.env selects another.
+func (t Toolchain) command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = t.root
+	cmd.Env = slices.Concat(os.Environ(), []string{"GOOS=js", "GOARCH=wasm", "GOWORK=off"}, t.env)
+	return cmd
+}
+
+// run runs the go command. If it fails, the error holds what it printed.
 func (t Toolchain) run(ctx context.Context, args ...string) ([]byte, error) {
 	var stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir, cmd.Stderr = t.root, &stderr
-	cmd.Env = slices.Concat(os.Environ(), []string{"GOOS=js", "GOARCH=wasm", "GOWORK=off"}, t.env)
+	cmd := t.command(ctx, args...)
+	cmd.Stderr = &stderr
 	output, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("go %s failed:\n%s", args[0], indent(stderr.Bytes(), err))

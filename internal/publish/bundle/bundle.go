@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
 	"github.com/etcdscope/etcdscope/internal/publish/styles"
@@ -47,6 +48,7 @@ func Build(ctx context.Context, root, dir, home string, quality int, progress io
 }
 
 // AddPage copies static/ and lessons/ into dir, bundles the style sheet, and draws the first picture into index.html.
+// It also writes the license notices, which every form of the site has to include.
 func AddPage(root, dir string) error {
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "static"))); err != nil {
 		return err
@@ -54,11 +56,22 @@ func AddPage(root, dir string) error {
 	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS(filepath.Join(root, "lessons"))); err != nil {
 		return err
 	}
+	if err := addNotices(root, dir); err != nil {
+		return err
+	}
 	files, err := styles.Of(root).Bundle()
 	for name, content := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), content, 0o644))
 	}
 	return errors.Join(err, os.RemoveAll(filepath.Join(dir, styles.Dir)), WritePoster(filepath.Join(dir, "index.html")))
+}
+
+func addNotices(root, dir string) error {
+	notices, err := build.SiteNotices(context.Background(), root)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, build.NoticesFile), notices, 0o644)
 }
 
 // WritePoster draws the first picture into a copy of index.html, in place.

@@ -22,6 +22,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/styles"
 )
 
@@ -75,7 +76,8 @@ type publisher struct {
 
 // keepsName reports whether something outside the site knows the name, or the page computes it, as for lessons.
 func keepsName(name string) bool {
-	return assets.IsPage(name) || name == "etcd-scope.js" || name == serviceWorker || strings.Contains(name, "/")
+	return assets.IsPage(name) || name == "etcd-scope.js" || name == serviceWorker || name == build.NoticesFile ||
+		strings.Contains(name, "/")
 }
 
 // publish returns the published name of a file. The files it refers to are published first, because their names are
@@ -148,7 +150,7 @@ func (p *publisher) listFilesInServiceWorker() error {
 }
 
 // headers returns the _headers file for Cloudflare and Netlify. Cloudflare joins the values when two rules set the
-// same header, so no two rules here do. It allows 100 rules.
+// same header, so no two rules here do.
 func (p *publisher) headers() []byte {
 	text := "/*\n  Content-Security-Policy: " + assets.ContentPolicy +
 		"\n  X-Content-Type-Options: nosniff\n  Referrer-Policy: no-referrer\n  Access-Control-Allow-Origin: *\n"

@@ -29,6 +29,7 @@ func published(t *testing.T, wasm string, more map[string]string) (dir string, e
 		"guide/vi/a.html": `<script src="../../boot.js"></script><p title="boot.js">`,
 		"guide/a.png":     "image",
 		"snapshot.wasm":   "only for those who open one",
+		"notices.txt":     "licenses",
 		"sitemap.xml":     "<urlset/>",
 		"lessons/S1.txt":  "lesson",
 	}, more} {
@@ -79,6 +80,7 @@ func TestNamesChangeWithWhatAFileRefersTo(t *testing.T) {
 		t.Errorf("a page in a directory is %s", page)
 	}
 	one("sitemap.xml") // Crawlers know this name.
+	one("notices.txt") // The npm package and the manual know this one.
 }
 
 func TestFilesThatReferToEachOtherAreAnError(t *testing.T) {

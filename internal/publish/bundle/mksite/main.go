@@ -1,9 +1,10 @@
 // Command mksite builds the static site of the checkout into an empty directory. `make dist` runs it.
 //
-//	mksite [-page] [-url URL] DIR
+//	mksite [-page] [-cloudflare] [-url URL] DIR
 //
 // The URL is where the site will be published. Without it, the guide has no sitemap entries or preview images.
 // With -page it writes only the page and the lessons, under their own names, as `make single` needs them.
+// With -cloudflare it fails if the site exceeds one of Cloudflare's limits.
 package main
 
 import (
@@ -23,9 +24,10 @@ const bestQuality = 11
 func main() {
 	log.SetFlags(0)
 	page := flag.Bool("page", false, "write only the page and the lessons")
+	cloudflare := flag.Bool("cloudflare", false, "fail if the site exceeds one of Cloudflare's limits")
 	home := flag.String("url", "", "the site's public `URL`")
 	if flag.Parse(); flag.NArg() != 1 {
-		log.Fatal("usage: mksite [-page] [-url URL] DIR")
+		log.Fatal("usage: mksite [-page] [-cloudflare] [-url URL] DIR")
 	}
 	if *home != "" {
 		if u, err := url.Parse(*home); err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
@@ -41,5 +43,11 @@ func main() {
 	}
 	if err != nil {
 		log.Fatal("mksite: ", err)
+	}
+
+	if *cloudflare {
+		if err := bundle.CheckCloudflare(os.DirFS(flag.Arg(0)), os.Stderr); err != nil {
+			log.Fatalf("mksite: %v\nTo build for another host, run: make dist CLOUDFLARE=false", err)
+		}
 	}
 }
