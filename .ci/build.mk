@@ -2,15 +2,22 @@
 
 VERSION = $(shell sed -n 's/^const Current = "\(.*\)"/\1/p' core/version/version.go)
 WRANGLER = cd wasm/edge && npx --yes wrangler@4
+# `make dist CLOUDFLARE=false` accepts a site that exceeds Cloudflare's limits.
+CLOUDFLARE = true
 
 ##@ Build, serve and publish
 
+# `go build -v` names each package that it compiles. The loop prints a dot for each, and lets other lines through.
 .PHONY: run
-run: ## serve the page at http://127.0.0.1:8080, and rebuild and reload when a file changes
-	$(GO) run ./cmd/devserver
+run: ## serve the page at http://127.0.0.1:8080, and rebuild when a file changes (DEBUG=1 keeps line numbers)
+	@echo "Building the server. The first build takes a minute or two."
+	@set -o pipefail; $(GO) build -v -o build/ ./cmd/devserver 2>&1 | while IFS= read -r line; do \
+		case $$line in *[[:space:]]*) printf '\n%s' "$$line" ;; *) printf . ;; esac; \
+	done; status=$$?; echo; exit $$status
+	@build/devserver $(if $(filter 1,$(DEBUG)),--debug)
 
 .PHONY: build
-build: ## compile the browser binary into build/
+build: ## compile the debugging build of the browser binary into build/
 	$(GO) run ./internal/publish/build/mkwasm build
 
 .PHONY: strip
@@ -22,7 +29,7 @@ strip: ## build the optimized browser binary that ships, build/app.stripped.wasm
 .PHONY: dist
 dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ adds a sitemap and previews)
 	rm -rf dist
-	$(GO) run ./internal/publish/bundle/mksite -url '$(SITE_URL)' dist
+	$(GO) run ./internal/publish/bundle/mksite -cloudflare=$(CLOUDFLARE) -url '$(SITE_URL)' dist
 
 .PHONY: single
 single: strip node ## build the simulator as one offline HTML file, build/etcdscope.html
@@ -39,7 +46,7 @@ edge: ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
 	toolchain=$$($(GO) run ./internal/publish/build/mkwasm -toolchain) && cd wasm/edge && \
 		env $(JS) $$toolchain $(GO) build -trimpath -ldflags='-s -w' -gcflags=all=-l -o ../../build/edge.wasm .
 	$(GO) run ./internal/publish/wasmstrip -o build/edge/app.wasm build/edge.wasm
-	@cat build/edge/* | wc -c | \
+	@set -o pipefail; cat build/edge/* | wc -c | \
 		awk '{ print "edge: " $$1 " bytes; Cloudflare allows 63.9 MiB"; exit $$1 > 63.9 * 1024 * 1024 }'
 
 .PHONY: deploy

@@ -1,8 +1,8 @@
 // Command devserver is `etcdscope serve` for a checkout: it compiles the browser binary, serves it with static/, and
 // when a file changes compiles again and lets the open pages reload. A build error is printed here and shown on the
-// page.
+// page. The binary is the optimized one that ships, unless -debug is given.
 //
-//	devserver [-addr 127.0.0.1:8080] [-no-watch] [-build=false] [-runs build/runs.db]
+//	devserver [-addr 127.0.0.1:8080] [-debug] [-no-watch] [-build=false] [-runs build/runs.db]
 //
 // It listens on the loopback interface only. internal/publish/build compiles and watches, and internal/publish/server
 // answers requests.
@@ -19,7 +19,6 @@ import (
 	"os/signal"
 	"path/filepath"
 	"syscall"
-	"time"
 
 	"github.com/etcdscope/etcdscope/cmd/internal/helptext"
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
@@ -34,11 +33,13 @@ var help = helptext.Command{
 	Name: "devserver",
 	About: "Serves the simulator from this checkout. When a file changes, it rebuilds the browser binary and reloads " +
 		"the open pages. It listens only on a loopback address.",
-	Examples: []string{"go run ./cmd/devserver", "go run ./cmd/devserver --addr 127.0.0.1:9000 --no-watch"},
+	Examples: []string{"go run ./cmd/devserver", "go run ./cmd/devserver --debug",
+		"go run ./cmd/devserver --addr 127.0.0.1:9000 --no-watch"},
 }
 
 var (
 	addr    = flag.String("addr", "", "loopback `ADDRESS` to listen on (default 127.0.0.1:8080, or any free port)")
+	debug   = flag.Bool("debug", false, "serve the debugging build: it runs slower, but its panics have line numbers")
 	noWatch = flag.Bool("no-watch", false, "do not rebuild or reload when a file changes")
 	compile = flag.Bool("build", true, "compile first; --build=false serves build/ as it is")
 	runs    = flag.String("runs", "", "SQLite `FILE` with the shared runs and classes (default build/runs.db)")
@@ -49,18 +50,18 @@ func main() {
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *addr, *runs, *compile, !*noWatch); err != nil {
+	if err := run(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, "devserver:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, addr, runs string, compile, watch bool) error {
+func run(ctx context.Context) error {
 	root, err := build.FindRoot(".")
 	if err != nil {
 		return err
 	}
-	listener, err := assets.Listen(addr)
+	listener, err := assets.Listen(*addr)
 	if err != nil {
 		return err
 	}
@@ -68,55 +69,18 @@ func run(ctx context.Context, addr, runs string, compile, watch bool) error {
 	status := assets.NewStatus()
 	// While developing the first picture is made at each request, by the code with which the server was started.
 	pages := assets.New(assets.Config{Static: filepath.Join(root, "static"), Lessons: filepath.Join(root, "lessons"),
-		Build: out, Status: status, Reload: watch, Fill: poster.Into, Styles: styles.Of(root).Bundle,
+		Build: out, Status: status, Reload: !*noWatch, Fill: poster.Into, Styles: styles.Of(root).Bundle,
 		Guide: func(name string) ([]byte, error) { return guide.File(os.DirFS(root), name) }})
 	context.AfterFunc(ctx, status.Stop)
-	s, err := server.New(ctx, server.Config{Database: cmp.Or(runs, filepath.Join(out, "runs.db")), ShareDatabase: true,
+	s, err := server.New(ctx, server.Config{Database: cmp.Or(*runs, filepath.Join(out, "runs.db")), ShareDatabase: true,
 		Pages: pages, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))})
 	if err != nil {
 		return err
 	}
 	fmt.Printf("etcdscope is at http://%s/\n", listener.Addr())
-	if compile {
+	if *compile {
 		status.Begin()
-		go worker{root: root, out: out, status: status}.start(ctx, watch)
+		go builder{root: root, out: out, debug: *debug, status: status}.start(ctx, !*noWatch)
 	}
 	return errors.Join(s.Serve(ctx, listener, nil), s.Close())
-}
-
-// worker builds, now and whenever a file changes.
-type worker struct {
-	root, out string
-	status    *assets.Status
-}
-
-func (w worker) start(ctx context.Context, watch bool) {
-	w.build(ctx)
-	if !watch {
-		return
-	}
-	ticker := time.NewTicker(300 * time.Millisecond)
-	defer ticker.Stop()
-	build.Watch(ctx, w.root, ticker.C, func(c build.Change) {
-		if !c.Code {
-			w.status.Touch()
-			return
-		}
-		w.status.Begin()
-		w.build(ctx)
-	})
-}
-
-func (w worker) build(ctx context.Context) {
-	began := time.Now()
-	err := build.Compile(ctx, w.root, w.out)
-	if ctx.Err() != nil {
-		return
-	}
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "\n%v\n\n", err)
-	} else {
-		fmt.Printf("built in %.1f s\n", time.Since(began).Seconds())
-	}
-	w.status.End(err)
 }

@@ -34,6 +34,8 @@ func TestDevelopmentServerReloadsAndShowsBuildErrors(t *testing.T) {
 	p.See("p", "two")
 
 	status.Begin()
+	status.Progress("Linking")
+	p.See("#dev-build", "Linking")
 	status.End(errors.New("x.go:1:2: undefined: y"))
 	p.See("#dev-build", "undefined: y")
 	p.See("p", "two")

@@ -201,9 +201,13 @@ func TestEventsAnnounceEachBuild(t *testing.T) {
 	if !building.Building || building.Version == touched.Version {
 		t.Errorf("while building: %+v", building)
 	}
+	status.Progress("Linking")
+	if linking := nextState(t, lines); linking.Step != "Linking" || linking.Version != building.Version {
+		t.Errorf("after a step: %+v, was %+v", linking, building)
+	}
 	status.End(errors.New("no good"))
 	failed := nextState(t, lines)
-	if failed.Building || failed.Error != "no good" {
+	if failed.Building || failed.Step != "" || failed.Error != "no good" {
 		t.Errorf("after a failed build: %+v", failed)
 	}
 	status.Touch()

@@ -10,6 +10,7 @@ import (
 type State struct {
 	Version  string // of what is served: a page that was loaded with another one should reload
 	Building bool
+	Step     string // what the running build is doing
 	Error    string // of the last build, "" if it went well
 }
 
@@ -55,11 +56,20 @@ func (s *Status) Begin() {
 	s.announce()
 }
 
+// Progress says what the running build is doing.
+func (s *Status) Progress(step string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.state.Step = step
+	s.announce()
+}
+
 // End says how the build went.
 func (s *Status) End(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.state.Building = false
+	s.state.Step = ""
 	s.state.Error = ""
 	if err != nil {
 		s.state.Error = err.Error()

@@ -26,6 +26,9 @@ import (
 // cacheEntries is how many binaries the cache keeps: enough for a few branches with each tested toolchain.
 const cacheEntries = 8
 
+// ErrSourcesChanged means that a file was saved during the build, so the result was discarded.
+var ErrSourcesChanged = errors.New("the sources changed while the browser binary was being built; try again")
+
 // Build writes the binaries and wasm_exec.js of the module at root into out, with a tested toolchain if it can get one.
 func Build(ctx context.Context, root, out string, warnings io.Writer) error {
 	toolchain, err := build.FindToolchain(ctx, root, warnings)
@@ -95,7 +98,7 @@ func addEntry(ctx context.Context, toolchain build.Toolchain, entry string) erro
 		return err
 	}
 	if key != filepath.Base(entry) {
-		return errors.New("the sources changed while the browser binary was being built; try again")
+		return ErrSourcesChanged
 	}
 	return os.Rename(scratch, entry)
 }
