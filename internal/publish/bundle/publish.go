@@ -32,8 +32,8 @@ var (
 	// reference matches a file name in quotes or in CSS's url(), which is how the site's files refer to each other.
 	reference = regexp.MustCompile(`"(\.\./)*[\w.-]+"|'(\./)?[\w.-]+'|\([\w.-]+\.woff2\)`)
 	// onlineOnly matches the files that the service worker leaves out: what crawlers read, the example runs, the
-	// snapshot inspector, and the figures' previews, which are of no use once the engine is cached.
-	onlineOnly = regexp.MustCompile(`^(gallery|scenarios|sitemap|snapshot)[.-]|\.(png|previews\.json)$`)
+	// license notices, the snapshot inspector, and the figures' previews, which are of no use once the engine is cached.
+	onlineOnly = regexp.MustCompile(`^(gallery|notices|scenarios|sitemap|snapshot)[.-]|\.(png|previews\.json)$`)
 )
 
 // Publish prepares the files in dir for any static host, at any path. It puts a content hash into every name that
