@@ -169,3 +169,20 @@ func TestLinksOfTheLesson(t *testing.T) {
 		}
 	}
 }
+
+// The warning of a class that was recorded with another model lasts until the teacher sends a current run.
+func TestAClassOfAnotherModelIsFollowedWithAWarning(t *testing.T) {
+	c := newClass(t)
+	c.late[0].Run = regexp.MustCompile(`&m=[^&]*`).ReplaceAllString(c.late[0].Run, "&m=0.3")
+	c.passes(10, wire.Action{Kind: wire.Do, Text: "put color red"})
+	c.agrees("a command")
+	if got := c.student.tick(0).Frame.Run.Warning; !strings.Contains(got, "may differ") {
+		t.Errorf("the warning is %q", got)
+	}
+
+	c.passes(1, wire.Action{Kind: wire.Lead, On: true})
+	c.agrees("the teacher's reload")
+	if got := c.student.tick(0).Frame.Run.Warning; got != "" {
+		t.Errorf("the warning %q stays", got)
+	}
+}

@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"github.com/etcdscope/etcdscope/core/version"
-	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -77,8 +75,9 @@ func (e *Engine) attend(m *wire.Moment) {
 	err := f.take(m)
 	if err == nil && m.Run != "" {
 		var l link.Run
-		if l, err = e.beginLink(m.Run); err == nil && l.Model != version.Model {
-			err = msg.Errorf("it uses model %s", l.Model)
+		l, err = e.beginLink(m.Run)
+		if err == nil {
+			p.CheckModel(l)
 		}
 		p.Speed = wire.Adaptive
 		e.lens.Lesson.Guide(-1)

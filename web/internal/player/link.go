@@ -58,6 +58,14 @@ func (p *Player) Resume(l link.Run, saved bool) {
 	p.Job.Opens = true
 }
 
+// CheckModel warns that the run may differ if another model version recorded it. It is for a run that has no digest
+// because it is still growing, such as a teacher's.
+func (p *Player) CheckModel(l link.Run) {
+	if l.OtherModel() {
+		p.opened = recording{made: link.Run{Model: l.Model}, verdict: wire.ReplayDiffers}
+	}
+}
+
 // recording is a link that has been opened, and whether it replays as it was recorded.
 type recording struct {
 	made                  link.Run
