@@ -9,6 +9,8 @@
 // stops, with its run.
 'use strict';
 const home = new URL('.', document.currentScript.src || location).href, bytes = +document.currentScript.dataset.bytes;
+const bootName = /boot\.[0-9a-f]{10}\.js/; // Its hash covers every script and binary that this one loads.
+const build = document.currentScript.src.match(bootName)?.[0]; // Only a published site has one.
 let files = {}; // where the others are, by name, if they came with the document (`make single`)
 const at = file => files[file] || new URL(file, home).href;
 const idOf = (root, id) => root.dataset.name ? root.dataset.name + '-' + id : id;
@@ -105,8 +107,8 @@ async function speak(host, language) {
       catalog = inUse.get(root)?.language === language ? inUse.get(root) : await fetchCatalog(language);
   } catch {
     const t = host.translate;
-    return host.perform('warn ' + t('The translation could not be loaded. Check your connection, then choose the ' +
-      'language again.'));
+    return warnNotLoaded(host,
+      t('The translation could not be loaded. Check your connection, then choose the language again.'));
   }
   if (host.language !== language || !catalog && !inUse.get(root)) return;
   useCatalog(root, catalog);
@@ -138,11 +140,56 @@ function fail(root, say) {
 }
 const failAll = say => [...pages.keys()].forEach(root => fail(root, say));
 
+/**
+ * Reports whether the site has been replaced since this page was loaded, and if so offers a reload. It never reloads by
+ * itself, because the user may be presenting, or reading something that is not saved.
+ * @returns {Promise<boolean>}
+ */
+async function checkForUpdate() {
+  if (!build) return false;
+  const smallestPage = await fetch(at('embed.html'), { cache: 'no-store' }).then(res => res.text()).catch(() => '');
+  const latest = smallestPage.match(bootName)?.[0];
+  if (!latest || latest === build) return false;
+
+  for (const root of pages.keys()) {
+    const savesRun = 'address' in root.dataset && 'storage' in root.dataset;
+    if (savesRun && !updateDismissed) part(root, 'update').hidden = false;
+  }
+  return true;
+}
+let updateDismissed = false;
+const checkOnReturn = () => document.hidden || checkForUpdate();
+
+/**
+ * Says why a file did not load. Once the site has been replaced the file is gone, and trying again cannot help.
+ * @param {{translate: (template: string) => string}} host
+ * @param {string} otherwise what to say if the site is unchanged
+ * @returns {Promise<string>}
+ */
+async function whyNotLoaded({ translate: t }, otherwise) {
+  updateDismissed = false;
+  return await checkForUpdate() ? t('To use this feature, reload the page and get the new version.') : otherwise;
+}
+
+/**
+ * @param {{translate: (template: string) => string, perform: (intent: string) => void}} host
+ * @param {string} otherwise
+ */
+async function warnNotLoaded(host, otherwise) {
+  host.perform('warn ' + await whyNotLoaded(host, otherwise));
+}
+
 // Makes a page of a root, as far as that can be done yet.
 function adopt(root) {
   pages.set(root, null);
   markupTexts.set(root, [root, ...root === document.body ? document.querySelectorAll('head title') : []]
     .flatMap(textsOf));
+  part(root, 'update-reload').addEventListener('click', () => location.reload());
+  part(root, 'update-later').addEventListener('click', () => {
+    updateDismissed = true;
+    part(root, 'update').hidden = true;
+    part(root, 'stage').focus();
+  });
   part(root, 'fatal-retry').addEventListener('click', () => location.reload());
   part(root, 'fatal-fresh').addEventListener('click', () => {
     history.replaceState(null, '', location.pathname);
@@ -341,18 +388,21 @@ async function start() {
       translate: translator(root), lookup: message => inUse.get(root)?.entries.get(message) ?? message,
       read: names => Promise.all(names.map(async name => {
         if (name.includes('/own-')) return (await editor(host)).read(name);
-        const res = await fetch(at(name));
+        const res = await fetch(at(name), { cache: 'no-cache' });
         if (!res.ok) throw new Error(res.status);
         return res.text();
-      })),
+      })).finally(() => {
+        if (host.storage) checkForUpdate(); // Lessons keep their names, so these may belong to a newer build.
+      }),
+      checkForUpdate, whyNotLoaded: otherwise => whyNotLoaded(host, otherwise),
       extra: (...args) => extra(host, ...args),
       file: intent => new Promise(got => { // that an intent would save
         host.save = file => { host.save = save; got(file); };
         host.perform(intent);
       }),
       figures: () => single || once('etcd-scope.js').catch(() => {}), // without it, Share has no preview
-      classroom: async () => (await attend(host)).open(),
-      present: async () => (await attend(host)).present(true),
+      classroom: async () => (await attend(host))?.open(),
+      present: async () => (await attend(host))?.present(true),
       fail: (what, todo) => fail(root, () => [what, todo]), sketch, save, shorten: run => shorten(host.translate, run),
     };
     if (part(root, 'fatal').hidden) statuses.delete(root);
@@ -374,6 +424,7 @@ async function start() {
       const come = () => (location.hash.startsWith('#class=') || inClass()) && attend(host);
       addEventListener('hashchange', come);
       come();
+      document.addEventListener('visibilitychange', checkOnReturn);
     }
     root.dispatchEvent(new CustomEvent('etcdscope:ready', { detail: host }));
     return unmount;
@@ -401,8 +452,8 @@ const inspector = host => import(at('snapshot.js')).then(({ Inspector }) => {
 const openers = { edit: editor, own: editor, snapshot: inspector };
 const extra = (host, what, ...args) => host.spoken.then(() => (openers[what] ?? learn)(host))
   .then(script => script[what](...args))
-  .catch(({ message }) => host.perform('warn ' + (message.endsWith('.') ? message
-    : host.translate('Loading failed (%s). Check your connection, then try again.', message))));
+  .catch(({ message }) => warnNotLoaded(host, message.endsWith('.') ? message
+    : host.translate('Loading failed (%s). Check your connection, then try again.', message)));
 
 // What a class needs comes when there is one.
 function inClass() {
@@ -421,6 +472,9 @@ const attend = host => host.attends ||= Promise.all([
   const find = id => part(host.root, id);
   return window.Classroom(host, find, window.Presenter(host, find),
     { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
+}, () => {
+  host.attends = undefined;
+  warnNotLoaded(host, host.translate('The class could not be loaded. Check your connection, then reload the page.'));
 });
 
 const begin = () => start().catch(e => failAll(t => [e.message + '.',

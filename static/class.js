@@ -52,6 +52,7 @@
         open: () => {
           clearTimeout(timer);
           outbox.setOnline(false);
+          if (seen.lost) host.checkForUpdate?.(); // The server may have restarted for an upgrade.
           seen.entering = true;
           keep(); // Another tab may have delivered or replaced what this one has queued.
           transmit({ kind: 'enter', key: me.key });

@@ -28,6 +28,7 @@
     .failure{margin:0;padding:14px 20px;border:1px solid #d55e00;border-radius:var(--etcd-radius,12px);
       background:#d55e0014;font:14px/1.5 var(--etcd-font,system-ui,sans-serif);overflow-wrap:anywhere;
       text-align:left;white-space:pre-line}.failure b{display:block}
+    .failure button{display:block;margin-top:8px;padding:6px 12px;font:inherit;cursor:pointer}
     slot:not([data-empty])+.failure{margin-top:8px}slot[data-empty]:has(+.failure){position:absolute;opacity:0}
     iframe{position:absolute;inset:0;width:100%;height:100%;border:0}iframe:not([data-ready]){visibility:hidden}
     :host>button{position:absolute;inset:0;margin:auto;width:max-content;max-width:90%;height:52px;padding:0 24px;
@@ -56,6 +57,20 @@
     for (const el of document.querySelectorAll('etcd-scope')) if (el.frame) el.failed(new Error(directive));
   });
 
+  const outdated = 'It has been updated since this page was opened.';
+
+  /**
+   * Reports whether the site now has another build, whose files have other names. Asking also renews the browser's copy
+   * of this script, which a reload alone might not.
+   * @returns {Promise<boolean>}
+   */
+  async function isOutdated() {
+    const latest = await fetch(new URL('etcd-scope.js', home), { cache: 'reload' })
+      .then(response => response.text()).catch(() => '');
+    const name = latest.match(/figure\.[0-9a-f]{10}\.js/)?.[0];
+    return Boolean(name) && name !== 'figure.js'; // The build puts the hash into this name too.
+  }
+
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
   async function diagnose(error, isFigure) {
     const policy = needs => "This page's Content Security Policy blocks it. Add these sources to it. If a " +
@@ -80,6 +95,7 @@
     ].filter(Boolean);
     if (needs.length) return policy(blocked.has('font-src') ? [...needs, 'font-src ' + source] : needs);
     if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
+    if (await isOutdated()) return outdated;
     if (!response) return `${origin} must send this CORS header with its files:\nAccess-Control-Allow-Origin: *`;
     if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;
     return `${error.message.trim().replace(/\.$/, '')}. Reload the page to try again.`;
@@ -206,6 +222,12 @@
       note.setAttribute('role', 'alert');
       note.append(document.createElement('b'), text);
       note.firstChild.textContent = 'The etcd simulator did not load.';
+      if (text === outdated) {
+        const reload = document.createElement('button');
+        reload.textContent = 'Reload the page';
+        reload.onclick = () => location.reload();
+        note.append(reload);
+      }
       this.shadowRoot.querySelectorAll('iframe, .failure').forEach(e => e.remove());
       this.shadowRoot.querySelector('slot').after(note);
       if (!this.isFigure) this.style.height = '';

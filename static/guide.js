@@ -30,7 +30,11 @@
     dialog.querySelector('input')?.select();
     searchReady ??= import(new URL('guide-search.js', site).href).then(search => search.attach(dialog)).catch(() => {
       searchReady = undefined;
-      dialog.querySelector('[role=status]')?.replaceChildren(dialog.dataset.failed ?? '');
+      const reload = document.createElement('button');
+      reload.className = 'g-button';
+      reload.textContent = dialog.dataset.reload ?? '';
+      reload.onclick = () => location.reload();
+      dialog.querySelector('[role=status]')?.replaceChildren(dialog.dataset.failed ?? '', ' ', reload);
     });
   }
 

@@ -1,33 +1,78 @@
-// The service worker: once the page has been open, it opens without a network. `make dist` writes the list of files
-// into it, so that a new build is a new worker. It is used when no page of the old one is open any more: what is shown
-// and what computes it are always of one build.
+// The service worker, which lets the site open without a network. `make dist` writes the list of files into it, so each
+// build has its own worker and its own cache.
+//
+// A file with a hash in its name never changes, and comes from a cache. Pages and lessons keep their names, so they
+// come from the network whenever it answers. That is how a reload gets a new build.
 'use strict';
 const files = [], version = '';
 const { scope } = self.registration, cacheName = `etcdscope ${version} ${scope}`;
+const hashed = /\.[0-9a-f]{10}\.\w+$/;
+
+// How long to wait for a slow network before using the cache, in ms. A reload asks for the latest, so it waits longer.
+const timeout = 2000;
+const reloadTimeout = 20000;
 
 // Some hosts redirect /embed.html to /embed. A browser refuses a redirected response from a service worker when it
 // loads a page, so the cache gets a copy that is not marked as redirected.
 async function store(cache, file) {
-  const response = await fetch(file, { cache: /\.[0-9a-f]{10}\.\w+$/.test(file) ? 'default' : 'no-cache' });
+  const response = await fetch(file, { cache: hashed.test(file) ? 'default' : 'no-cache' });
   if (!response.ok) throw new Error(`${file}: status ${response.status}`);
   await cache.put(file, response.redirected ? new Response(response.body, response) : response);
 }
 
-self.addEventListener('install', e => e.waitUntil(
-  caches.open(cacheName).then(cache => Promise.all(files.map(file => store(cache, file))))));
+async function install() {
+  const cache = await caches.open(cacheName);
+  await Promise.all(files.map(file => store(cache, file)));
+  await self.skipWaiting(); // Otherwise the previous worker stays until its last tab is closed.
+}
 
-// One host may have several copies of the site, such as pinned versions. Each deletes only its own old caches.
-self.addEventListener('activate', e => e.waitUntil((async () => {
-  for (const name of await caches.keys()) {
-    const old = name.startsWith('etcdscope ') && name !== cacheName && await caches.match(scope, { cacheName: name });
-    if (old) await caches.delete(name);
+// The previous build's cache stays, because open tabs may still load scripts from it. One host may have several copies
+// of the site, such as pinned versions, and each deletes only its own caches.
+async function deleteOldCaches() {
+  const older = [];
+  for (const name of await caches.keys()) { // oldest first
+    const ours = name.startsWith('etcdscope ') && await caches.match(scope, { cacheName: name });
+    if (ours && name !== cacheName) older.push(name);
   }
-})()));
+  await Promise.all(older.slice(0, -1).map(name => caches.delete(name)));
+}
 
-self.addEventListener('fetch', e => {
-  if (e.request.method !== 'GET') return;
-  const find = address => caches.match(address, { cacheName, ignoreSearch: true });
-  const page = e.request.url.replace(/[?#].*/, '').replace(/\/$/, '/index') + '.html';
-  const asPage = () => e.request.mode === 'navigate' && find(page);
-  e.respondWith(find(e.request).then(kept => kept || asPage()).then(kept => kept || fetch(e.request)));
+/**
+ * Finds a file of this build. A page's address may leave out ".html" or "index.html".
+ * @param {Request} request
+ * @returns {Promise<Response | undefined>}
+ */
+async function findCached(request) {
+  const options = { cacheName, ignoreSearch: true };
+  const exact = await caches.match(request, options);
+  if (exact || request.mode !== 'navigate') return exact;
+
+  const page = request.url.replace(/[?#].*/, '').replace(/\/$/, '/index') + '.html';
+  return caches.match(page, options);
+}
+
+/** @param {Request} request */
+async function networkFirst(request) {
+  const cached = await findCached(request);
+  if (!cached) return fetch(request);
+
+  const reloading = request.mode === 'navigate' && ['no-cache', 'reload'].includes(request.cache);
+  const timedOut = new Promise(resolve => setTimeout(resolve, reloading ? reloadTimeout : timeout));
+  const fetched = fetch(request, { cache: 'no-cache' }).catch(() => undefined);
+  const response = await Promise.race([fetched, timedOut]);
+  return response && response.status < 400 ? response : cached;
+}
+
+/** @param {Request} request */
+async function cacheFirst(request) {
+  return await caches.match(request) ?? fetch(request);
+}
+
+self.addEventListener('install', event => event.waitUntil(install()));
+self.addEventListener('activate', event => event.waitUntil(deleteOldCaches()));
+self.addEventListener('fetch', event => {
+  const { request } = event;
+  if (request.method !== 'GET') return;
+  if (request.cache === 'no-store' && request.mode !== 'navigate') return; // The page is asking what the server has.
+  event.respondWith(hashed.test(request.url) ? cacheFirst(request) : networkFirst(request));
 });

@@ -11,6 +11,8 @@
  * @property {() => {playing: boolean} | null} state
  * @property {(intent: string) => void} perform
  * @property {() => string} guide
+ * @property {() => Promise<boolean>} checkForUpdate offers a reload if the site has been replaced
+ * @property {(otherwise: string) => Promise<string>} whyNotLoaded
  * @property {(rehearsal: object) => void} rehearse
  *
  * @typedef {object} Site
@@ -95,6 +97,15 @@ export function Inspector(host, { find, at, catalog }) {
     else find('snapshot-progress').setAttribute('value', String(percent));
   }
 
+  /**
+   * @param {Reading} reading
+   * @param {string} reason
+   */
+  async function notLoaded(reading, reason) {
+    const why = await host.whyNotLoaded(t('Loading failed (%s). Check your connection, then try again.', reason));
+    if (pending === reading) settle(why);
+  }
+
   /** @param {File | Promise<File>} chosen */
   async function read(chosen) {
     settle();
@@ -102,16 +113,14 @@ export function Inspector(host, { find, at, catalog }) {
     const reading = pending = { workers: [], paint: Reflect.get(window, 'Paint')(), queue: [], busy: true };
     dialog.dataset.state = 'reading';
     showProgress(t('Loading the snapshot reader…'));
-    const loaded = await Promise.all([chosen, compile()]).catch(({ message }) => {
-      if (pending === reading) settle(t('Loading failed (%s). Check your connection, then try again.', message));
-    });
+    const loaded = await Promise.all([chosen, compile()]).catch(({ message }) => notLoaded(reading, message));
     if (!loaded || pending !== reading) return;
     const [file, [module, sha256]] = loaded, reader = reading.workers[0] = new Worker(at('worker.js'));
     const stopped = (/** @type {string} */ why) => {
       if (shown === reading) forget();
       settle(t('The reader stopped (%s). The browser may be out of memory, so try `etcdscope inspect`.', why));
     };
-    reader.onerror = e => stopped(e.message ?? 'worker');
+    reader.onerror = e => e.message ? stopped(e.message) : notLoaded(reading, 'worker');
     reader.onmessage = (/** @type {MessageEvent<Reply>} */ { data }) => {
       if (reading !== pending && reading !== shown) return;
       if (data.module) post(reading, '', file);
@@ -132,7 +141,10 @@ export function Inspector(host, { find, at, catalog }) {
   function verify(reading, file, module) {
     const worker = reading.workers[1] = new Worker(at('snapshot-checksum.js'));
     worker.onmessage = ({ data }) => send(data, reading);
-    worker.onerror = () => send('verified -1', reading);
+    worker.onerror = () => {
+      send('verified -1', reading);
+      host.checkForUpdate();
+    };
     worker.postMessage({ file, sha256: module });
   }
 

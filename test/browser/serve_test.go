@@ -102,6 +102,7 @@ func (s *school) open(address string, setting drive.Setting) scope {
 	setting.Before += catchDownloads
 	p := scope{chromium.Blank(s.t, setting), s.t}
 	p.Expect("/api/classes") // Connections fail while the server is down.
+	p.Expect("/embed.html")  // So does a check for a new version.
 	p.Go(address)
 	p.awaitCluster()
 	return p

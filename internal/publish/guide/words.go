@@ -12,7 +12,7 @@ type language struct {
 	GuideTitle, ChapterKicker, Minutes, RealCluster                  string
 	Skip, Site, Simulator, Guide, Lessons, Drills, Diagnose, Theme   string
 	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next string
-	Search, SearchHint, Found, Nothing, SearchFailed, Close          string
+	Search, SearchHint, Found, Nothing, SearchFailed, Reload, Close  string
 	Embed, EmbedHint, Copy, Copied                                   string
 	Unreviewed, Original                                             string
 	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose         string
@@ -34,8 +34,9 @@ var english = &language{
 	Pager: "Previous and next chapter", Previous: "Previous", Next: "Next",
 
 	Search: "Search", SearchHint: "Search, or paste an error message", Found: "Results: %d",
-	Nothing: "Nothing found. Try fewer words.", SearchFailed: "Search could not be loaded. Check your connection.",
-	Close: "Close",
+	Nothing: "Nothing found. Try fewer words.", Reload: "Reload the page",
+	SearchFailed: "Search could not be loaded. You may be offline, or the guide may have been updated.",
+	Close:        "Close",
 
 	Embed: "Embed", EmbedHint: "Paste this into your page to show the live figure.", Copy: "Copy", Copied: "Copied",
 
@@ -63,7 +64,8 @@ var vietnamese = &language{
 
 	Search: "Tìm kiếm", SearchHint: "Tìm kiếm, hoặc dán thông báo lỗi", Found: "Kết quả: %d",
 	Nothing:      "Không tìm thấy gì. Hãy thử dùng ít từ hơn.",
-	SearchFailed: "Không tải được chức năng tìm kiếm. Hãy kiểm tra kết nối.", Close: "Đóng",
+	SearchFailed: "Không tải được chức năng tìm kiếm. Có thể bạn đang mất mạng, hoặc tài liệu vừa được cập nhật.",
+	Reload:       "Tải lại trang", Close: "Đóng",
 
 	Embed: "Nhúng", EmbedHint: "Dán đoạn này vào trang của bạn để hiển thị hình tương tác.", Copy: "Sao chép",
 	Copied: "Đã sao chép",
