@@ -241,6 +241,9 @@ func (e *Engine) frame() *wire.Frame {
 	e.project(f)
 	e.describe(&f.Playback)
 	e.describeDrill(f)
+	if f.Card != nil {
+		f.Card.Rewritten = e.learns.rewritten()
+	}
 	f.Run.Example = e.isExample()
 	if f.Playback.Opening { // what flies past on the way to a link's moment would only cover names
 		f.Messages = nil

@@ -118,6 +118,11 @@ func (l *learning) resumed(here link.Run) (left link.Run, same bool) {
 	return left, same
 }
 
+// rewritten reports whether the user had worked on a run that the lesson could not resume.
+func (l *learning) rewritten() bool {
+	return l.shift.rewritten && l.Taken != nil && (l.Taken.OnCall() || l.asked.Step > wire.Predict)
+}
+
 // Watch implements player.Watcher for a lesson in which the user finds the way to the goal.
 func (l *learning) Watch(r *run.Run) bool {
 	t := l.Taken

@@ -82,6 +82,8 @@ type LessonCard struct {
 	Directed          *Directed // nil: it is not directed
 	Drill             *Drill    // nil: it is not a drill
 	Controls          []Control
+
+	Rewritten bool // the lesson now starts differently, so the run that the user left was not resumed
 }
 
 // Control is a slider or a choice of a figure or a lesson.

@@ -48,6 +48,11 @@ func (l *List) Remove(kind Kind) {
 	l.messages = slices.DeleteFunc(l.messages, func(m message) bool { return m.kind == kind })
 }
 
+// Withdraw removes a message that is no longer true.
+func (l *List) Withdraw(words string) {
+	l.messages = slices.DeleteFunc(l.messages, func(m message) bool { return m.text == words })
+}
+
 // Dismiss removes the message at a position.
 func (l *List) Dismiss(index int) {
 	if index < len(l.messages) {

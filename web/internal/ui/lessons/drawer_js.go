@@ -20,6 +20,8 @@ type Drawer struct {
 	shown   wire.Taken
 	note    string // on the last move of a challenge
 	leaving bool   // the user is leaving the lesson for the list
+
+	preparing bool // it shows the alert of a drill that has not started yet
 }
 
 // The places of the drawer, as the style sheet knows them.
@@ -147,15 +149,25 @@ func (d *Drawer) fill() {
 // paint shows the user's progress, and scrolls to what is new.
 func (d *Drawer) paint(f *wire.Frame) {
 	was, l := d.shown, f.Lesson
+	if l.ID == "" && l.OnCall { // The alert can be read while the drill is prepared.
+		d.preparing = true
+		d.move(front)
+		d.fill()
+		return
+	}
 	if l.ID == "" && f.Playback.Opening { // What is being opened may be a lesson.
 		return
 	}
+
+	// Not every frame is painted, so another run can replace a drill that was only ever seen being prepared.
+	hadLesson := was.ID != "" || d.preparing
+	d.preparing = false
 	d.shown, d.index.Completed = l, strings.Fields(l.Learned)
 	advanced := l.Stops > was.Stops || l.Done && !was.Done
 	switch {
 	case l.ID != "" && (l.ID != was.ID || advanced):
 		d.move(front)
-	case l.ID == "" && was.ID != "" && !d.leaving: // Another run was opened.
+	case l.ID == "" && hadLesson && !d.leaving: // Another run was opened.
 		d.move("")
 	}
 	if d.leaving = d.leaving && l.ID != ""; l.ID != "" || l != was {
