@@ -16,7 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
-// These tests compare values, and not only names, with what the programs of e9c03cfa produced.
+// These tests compare values, and not only names, with what the programs of the later baselines produced.
 
 func output(t *testing.T, args string) string {
 	t.Helper()
@@ -27,18 +27,21 @@ func output(t *testing.T, args string) string {
 	return stdout
 }
 
-func TestOutputKeepsItsValues(t *testing.T) {
-	const small = latest + "scripts/small.etcd"
+func TestOutputKeepsItsValues(t *testing.T) { forLaterBaselines(t, checkOutputValues) }
+
+func checkOutputValues(t *testing.T, dir string) {
+	small := dir + "scripts/small.etcd"
+	model := regexp.MustCompile(`"model":"[^"]*"`)
 	forPeople := regexp.MustCompile(`,"(verb|detail)":"(\\.|[^"\\])*"`)
 	for args, file := range map[string]string{
-		"run -json " + small:                    "trace.jsonl",
-		"export -as elle " + small:              "output/small.elle",
-		"run -metrics n1 " + small:              "output/small.metrics",
-		"config " + latest + "output/etcd.yaml": "output/config.etcd",
+		"run -json " + small:                 "trace.jsonl",
+		"export -as elle " + small:           "output/small.elle",
+		"run -metrics n1 " + small:           "output/small.metrics",
+		"config " + dir + "output/etcd.yaml": "output/config.etcd",
 	} {
 		got := strings.Split(forPeople.ReplaceAllString(output(t, args), ""), "\n")
-		for _, want := range readLines(t, latest+file) {
-			want = strings.Replace(want, `"model":"0.3"`, `"model":"`+version.Model+`"`, 1) // a trace names its model
+		for _, want := range readLines(t, dir+file) {
+			want = model.ReplaceAllString(want, `"model":"`+version.Model+`"`) // a trace names its model
 			i := slices.Index(got, forPeople.ReplaceAllString(want, ""))
 			if i < 0 {
 				t.Fatalf("etcdscope %s has lost or moved the line %s", args, want)
@@ -46,18 +49,19 @@ func TestOutputKeepsItsValues(t *testing.T) {
 			got = got[i+1:]
 		}
 	}
-	for _, want := range readLines(t, latest+"output/hashes.txt") {
-		dir := latest + "scripts/"
+	for _, want := range readLines(t, dir+"output/hashes.txt") {
+		scripts := dir + "scripts/"
 		name := want[strings.LastIndex(want, " ")+1:]
-		if name == "wrong-address.etcd" { // It expects what model 0.4 corrects, so only that expectation may fail.
-			if code, _, stderr := runCLI("hash", dir+name); code != 1 || strings.Count(stderr, name) != 1 ||
+		// This script expects what model 0.4 corrects, so only that expectation may fail.
+		if dir == second && name == "wrong-address.etcd" {
+			if code, _, stderr := runCLI("hash", scripts+name); code != 1 || strings.Count(stderr, name) != 1 ||
 				!strings.Contains(stderr, "n3.value a is 1") {
 				t.Errorf("%s: exit code %d: %s", name, code, stderr)
 			}
 			continue
 		}
-		got := output(t, "hash "+dir+name)
-		if got = strings.Replace(got, dir, "", 1); got != want+"\n" {
+		got := output(t, "hash "+scripts+name)
+		if got = strings.Replace(got, scripts, "", 1); got != want+"\n" {
 			t.Errorf("got  %swant %s", got, want)
 		}
 	}
@@ -75,7 +79,7 @@ func readCSV(t *testing.T, text string) [][]string {
 func TestPlanKeepsItsRowsAndNamesThem(t *testing.T) {
 	var ids []string
 	for args, file := range map[string]string{"-size small": "plan-small.csv", "-size etcd -defrag 1h": "plan-etcd.csv"} {
-		got, want := readCSV(t, output(t, "plan -csv "+args)), readCSV(t, read(t, latest+"output/"+file))
+		got, want := readCSV(t, output(t, "plan -csv "+args)), readCSV(t, read(t, second+"output/"+file))
 		if len(got) < len(want) || !slices.Equal(got[0], append(want[0], "id")) {
 			t.Fatalf("%s: %d rows with the columns %q", args, len(got), got[0])
 		}
@@ -105,9 +109,11 @@ func TestPlanKeepsItsRowsAndNamesThem(t *testing.T) {
 	}
 }
 
-func TestDiagnoseKeepsItsKeysAndItsCause(t *testing.T) {
-	_, got, _ := runCLI("diagnose", "-json", latest+"output/nospace.txt")
-	want, firstID := read(t, latest+"output/nospace.json"), regexp.MustCompile(`"id": ?"([^"]*)"`)
+func TestDiagnoseKeepsItsKeysAndItsCause(t *testing.T) { forLaterBaselines(t, checkDiagnosis) }
+
+func checkDiagnosis(t *testing.T, dir string) {
+	_, got, _ := runCLI("diagnose", "-json", dir+"output/nospace.txt")
+	want, firstID := read(t, dir+"output/nospace.json"), regexp.MustCompile(`"id": ?"([^"]*)"`)
 	if id := firstID.FindStringSubmatch(got); id == nil || id[1] != firstID.FindStringSubmatch(want)[1] {
 		t.Errorf("the first cause is %q", id)
 	}
@@ -119,14 +125,25 @@ func TestDiagnoseKeepsItsKeysAndItsCause(t *testing.T) {
 	}
 }
 
+func TestInspectKeepsItsKeys(t *testing.T) {
+	keys := jsonKeys(t, output(t, "inspect -json ../../static/snapshot-sample.bin"))
+	for _, key := range jsonKeys(t, read(t, third+"output/inspect.json")) {
+		if !slices.Contains(keys, key) {
+			t.Errorf("inspect -json has lost %s", key)
+		}
+	}
+}
+
 // figures.json has each script with the link of its run after the setup, and then after each button.
-func TestFigureScriptsGiveTheSameRuns(t *testing.T) {
+func TestFigureScriptsGiveTheSameRuns(t *testing.T) { forLaterBaselines(t, checkFigures) }
+
+func checkFigures(t *testing.T, dir string) {
 	var figures []struct {
 		Name string
 		figure.Spec
 		Links []string
 	}
-	if err := json.Unmarshal([]byte(read(t, latest+"figures.json")), &figures); err != nil || len(figures) == 0 {
+	if err := json.Unmarshal([]byte(read(t, dir+"figures.json")), &figures); err != nil || len(figures) == 0 {
 		t.Fatalf("%d figures: %v", len(figures), err)
 	}
 	runOf := func(fragment string) link.Run {
@@ -153,8 +170,10 @@ func TestFigureScriptsGiveTheSameRuns(t *testing.T) {
 	}
 }
 
-func TestDirectedLessonAndDrillAreStillValid(t *testing.T) {
-	if got := output(t, "lesson check "+latest+"lessons/F2.txt "+latest+"lessons/O1.txt"); !strings.Contains(got, "O1") {
+func TestDirectedLessonAndDrillAreStillValid(t *testing.T) { forLaterBaselines(t, checkLessonFiles) }
+
+func checkLessonFiles(t *testing.T, dir string) {
+	if got := output(t, "lesson check "+dir+"lessons/F2.txt "+dir+"lessons/O1.txt"); !strings.Contains(got, "O1") {
 		t.Errorf("the drill was not checked: %s", got)
 	}
 }
@@ -164,7 +183,7 @@ func TestGuideKeepsItsURLs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range readLines(t, latest+"guide-pages.txt") {
+	for _, path := range linesOf(t, "guide-pages.txt", laterBaselines...) {
 		if !slices.ContainsFunc(g.Pages, func(p *guide.Page) bool { return p.Path == path }) {
 			t.Errorf("%s is gone", path)
 		}

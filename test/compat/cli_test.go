@@ -22,7 +22,7 @@ func TestCommandsKeepTheirFlags(t *testing.T) {
 		"uint": {" N", "18446744073709551615"}, "URL": {" URL", "https://example.com/etcd/"},
 		"IPS": {" IPS", "10.0.0.0/8,::1"},
 	}
-	for _, line := range append(readLines(t, baseline+"flags.txt"), readLines(t, latest+"flags.txt")...) {
+	for _, line := range linesOf(t, "flags.txt", baseline, second, third) {
 		f := strings.Fields(line)
 		_, stdout, stderr := runCLI(f[0], "-h")
 		for _, flag := range f[1:] {

@@ -2,6 +2,8 @@ package compat_test
 
 import (
 	"os"
+	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,8 +15,28 @@ import (
 const (
 	oldest   = "testdata/8be34ec/"
 	baseline = "testdata/9bb85aa4/"
-	latest   = "testdata/e9c03cfa/"
+	second   = "testdata/e9c03cfa/"
+	third    = "testdata/f3611e96/"
 )
+
+// laterBaselines have the same kinds of files: values as well as names, and work that was left halfway.
+var laterBaselines = []string{second, third}
+
+func forLaterBaselines(t *testing.T, check func(t *testing.T, dir string)) {
+	for _, dir := range laterBaselines {
+		t.Run(filepath.Base(dir), func(t *testing.T) { check(t, dir) })
+	}
+}
+
+// linesOf returns the distinct lines that a file has in some directories.
+func linesOf(t *testing.T, name string, dirs ...string) (lines []string) {
+	t.Helper()
+	for _, dir := range dirs {
+		lines = append(lines, readLines(t, dir+name)...)
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
+}
 
 // mustReplay reports whether a run of the baseline must still replay exactly. A corrected run must open, and either
 // replay exactly or be flagged.

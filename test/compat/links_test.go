@@ -21,24 +21,32 @@ type opened struct {
 
 func openLink(t *testing.T, fragment string) opened {
 	t.Helper()
+	return openWith(t, wire.Action{Kind: wire.Open, Text: fragment, N: 1})
+}
+
+// openWith gives a new engine an action, and ticks until the run is ready to be seen.
+func openWith(t *testing.T, action wire.Action) opened {
+	t.Helper()
 	var o opened
-	e, actions := engine.New(panels.Views()), []wire.Action{{Kind: wire.Open, Text: fragment, N: 1}}
+	e, actions := engine.New(panels.Views()), []wire.Action{action}
 	for range 100_000 {
 		r, _ := e.Tick(wire.Tick{Version: wire.Version, Full: true, Actions: actions})
 		for _, line := range r.Lines {
 			o.console += line.Text + "\n"
 		}
-		if actions = nil; r.Frame.Playback.Working == "" {
+		actions = nil
+		catchingUp := action.Kind == wire.Follow && r.Frame.Playback.Playing
+		if r.Frame.Playback.Working == "" && !catchingUp {
 			o.frame, o.kept = r.Frame, r.Kept
 			return o
 		}
 	}
-	t.Fatalf("%.80s does not finish opening", fragment)
+	t.Fatalf("%v %.80s does not finish opening", action.Kind, action.Text)
 	return o
 }
 
 func TestLinksOpenWithAllTheirCommands(t *testing.T) {
-	for _, dir := range []string{oldest, baseline, latest} {
+	for _, dir := range []string{oldest, baseline, second, third} {
 		for _, l := range readLinks(t, dir) {
 			o := openLink(t, l.fragment)
 			if o.kept == nil || o.kept.Commands != l.commands {
@@ -50,13 +58,14 @@ func TestLinksOpenWithAllTheirCommands(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, c := range run.Tape {
-				if _, refused := c.Command.(script.Refused); refused {
+				_, refused := c.Command.(script.Refused)
+				if refused && dir != third { // Its runs include commands that etcdctl is meant to refuse.
 					t.Errorf("%s%s: etcdctl now refuses %s", dir, l.name, c.Command)
 				}
 			}
 			exact := o.frame.Run.Replay == wire.ReplayExact
 			flagged := strings.Contains(o.frame.Run.Warning, "model has changed")
-			if exact == flagged || !exact && (dir == latest || dir == baseline && mustReplay(l.name)) {
+			if exact == flagged || !exact && (dir == second || dir == third || dir == baseline && mustReplay(l.name)) {
 				t.Errorf("%s%s replays %q with the warning %q", dir, l.name, o.frame.Run.Replay, o.frame.Run.Warning)
 			}
 			// These two pick messages by number.
@@ -103,7 +112,7 @@ func TestStoredCommandsKeepTheirMeaning(t *testing.T) {
 
 // An embed names a scenario of the gallery, which is made from the scripts.
 func TestScenariosKeepTheirNames(t *testing.T) {
-	names := append(readLines(t, baseline+"scenario-names.txt"), readLines(t, latest+"scenario-names.txt")...)
+	names := linesOf(t, "scenario-names.txt", baseline, second, third)
 	for _, name := range names {
 		if _, err := os.Stat("../scripts/" + name + ".etcd"); err != nil {
 			t.Errorf("embeds with scenario=%q would break: %v", name, err)
