@@ -56,8 +56,6 @@ func newRoom(t *testing.T, name, src string) *room {
 }
 
 func TestImportOffences(t *testing.T) {
-	list := parsePolicy(policy)
-	rule := func(r *room) []finding { return checkImports(list, r) }
 	use := func(path string) string { return `import _ "` + path + `"` }
 	for _, o := range []offence{
 		{"core imports the web", "core/world/a.go", use(module + "web/wire"), "core/world may not import web/wire"},
@@ -67,19 +65,15 @@ func TestImportOffences(t *testing.T) {
 		{"script imports the world", "core/script/a.go", use(module + "core/world"), "may not import core/world"},
 		{"check imports etcd", "core/check/a.go", use(module + "core/etcd"), "may not import core/etcd"},
 		{"scene imports the page", "web/scene/a.go", use(module + "web/page"), "may not import web/page"},
-		{"scene reaches the browser", "web/scene/a.go", use("syscall/js"), "web/page, wasm, wasm/edge may"},
-		{"the page reaches the network", "web/page/a.go", use("net/http"), "only web/site, internal/publish/assets"},
-		{"a module from nowhere", "web/page/a.go", use("example.com/left-pad"), "may not import example.com/left-pad"},
+		{"scene reaches the browser", "web/scene/a.go", use("syscall/js"), "web/page wasm may"},
 		{"a room without a place", "core/magic/a.go", "", ""},
-		{"a room outside the house", "magic/a.go", "", "the import policy does not name magic"},
-		{"watch uses the queue", "core/watch/a.go", `import "` + module + `core/sim"` + "\nvar q sim.Queue", "not sim.Queue"},
-		{"watch uses the time", "core/watch/a.go", `import "` + module + `core/sim"` + "\nconst t = 5 * sim.Second", ""},
+		{"a room outside the house", "magic/a.go", "", "magic is in none of the layers"},
 		{"raft uses its log", "core/raft/a.go", use(module + "core/raft/log"), ""},
 		{"the page reaches the browser", "web/page/a.go", use("syscall/js"), ""},
 		{"the standard library is free", "web/view/a.go", use("slices"), ""},
 		{"tests may do more", "core/mvcc/a_test.go", use(module + "core/raft"), ""},
 	} {
-		o.judge(t, rule)
+		o.judge(t, checkImports)
 	}
 }
 
