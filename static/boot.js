@@ -378,7 +378,10 @@ async function start() {
     const single = Boolean(files['app.wasm']), published = root.dataset.home;
     const path = single ? location.pathname : location.pathname.replace(/\/(embed|index)(\.html)?$/, '/');
     const here = own('address') ? location.origin + path : home;
+    const removal = new AbortController();
+    root.addEventListener('etcdscope:removed', () => removal.abort(), { once: true });
     const host = {
+      signal: removal.signal, // for listeners outside the root, which would keep a removed page alive
       root, worker, session: sessions++, name, run, notices: own('notices'),
       notice: detail => root.dispatchEvent(new CustomEvent('etcdscope:notice', { detail })),
       address: own('address'), storage: own('storage'), letters: own('letters'),
@@ -422,7 +425,7 @@ async function start() {
     host.speak(host.language);
     if (host.storage) {
       const come = () => (location.hash.startsWith('#class=') || inClass()) && attend(host);
-      addEventListener('hashchange', come);
+      addEventListener('hashchange', come, { signal: host.signal });
       come();
       document.addEventListener('visibilitychange', checkOnReturn);
     }

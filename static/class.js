@@ -459,17 +459,25 @@
         if (membership) resume(membership); else enter({ code, key: newKey() });
       }
     }
-    addEventListener('hashchange', arrive);
-    addEventListener('pagehide', () => { if (me) { line?.save?.(); keep(false); disconnect(); } });
+    function suspend() {
+      if (!me) return;
+      line?.save?.();
+      keep(false);
+      disconnect();
+    }
+    const { signal } = host;
+    signal.addEventListener('abort', suspend);
+    addEventListener('hashchange', arrive, { signal });
+    addEventListener('pagehide', suspend, { signal });
     addEventListener('storage', () => { // Another tab may have queued or delivered something.
       if (!isRemembered()) return;
       outbox.merge(memory.recall(me));
       show();
-    });
-    addEventListener('pageshow', e => { if (e.persisted && me) connect(); });
+    }, { signal });
+    addEventListener('pageshow', e => { if (e.persisted && me) connect(); }, { signal });
     document.addEventListener('visibilitychange', () => { // a phone that wakes up does not wait
       if (!document.hidden && me && seen.lost) connect();
-    });
+    }, { signal });
     let reloaded = null;
     try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
     // A tab that led goes on leading only if it has its run back, or has opened a link to another one.

@@ -40,7 +40,6 @@
   // The attributes that the frame reads in its address.
   const passed = ['scenario', 'seed', 'nodes', 'at', 'speed', 'autoplay', 'loop', 'pause-on-markers', 'controls',
     'panels', 'actions', 'theme', 'lang', 'allow-links'];
-  const answers = new Map(); // by the number of the request
   let requests = 0;
 
   // --- why something did not load
@@ -237,6 +236,7 @@
     // greeted takes the port that the simulator sends when it is ready.
     greeted(port, value) {
       this.port = port;
+      const answers = this.answers = new Map(); // by the number of the request
       port.onmessage = ({ data }) => {
         if (data.value?.kind === 'resize') this.measure();
         if (data.type === 'notice') return this.tell(data.value.kind, data.value);
@@ -260,7 +260,7 @@
       }
       if (!this.port) return Promise.reject(new Error('the simulator is not ready: wait for etcdscope:ready'));
       const id = ++requests;
-      const answer = new Promise((resolve, reject) => answers.set(id, { resolve, reject }));
+      const answer = new Promise((resolve, reject) => this.answers.set(id, { resolve, reject }));
       this.port.postMessage({ id, type, value, wait });
       return answer;
     }

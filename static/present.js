@@ -26,7 +26,7 @@ window.Presenter = (host, part) => {
   }
   document.addEventListener('fullscreenchange', () => {
     if (!document.fullscreenElement && !keys.hidden) present(false);
-  });
+  }, { signal: host.signal });
   host.root.addEventListener('keydown', e => {
     if (e.key !== 'Escape' || keys.hidden || e.target.closest('dialog')) return;
     e.stopImmediatePropagation();
@@ -58,7 +58,7 @@ window.Presenter = (host, part) => {
       host.perform(step);
     };
     const timer = setInterval(() => {
-      if (w.closed) return clearInterval(timer);
+      if (w.closed || host.signal.aborted) return clearInterval(timer);
       now.textContent = part('transport').querySelector('.time').textContent + ': ' +
         part('caption').querySelector('.say p').textContent;
       also.textContent = more();

@@ -14,7 +14,7 @@ chromium)
   Ubuntu:  sudo snap install chromium
   Fedora:  sudo dnf install chromium
   macOS:   brew install --cask chromium
-or name it: CHROMIUM=/path/to/chrome make test'
+or name it: CHROMIUM=/path/to/chrome make test-browser'
 	;;
 firefox)
 	title=Firefox package=firefox-esr

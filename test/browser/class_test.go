@@ -14,7 +14,12 @@ import (
 // openClass opens a class for the windows of this browser, and returns the teacher's page and the address of the class.
 func openClass(t *testing.T) (teacher scope, address string) {
 	t.Helper()
-	teacher = led(t, three)
+	return openClassWith(t, led(t, three))
+}
+
+// openClassWith is openClass for a page that is already open.
+func openClassWith(t *testing.T, teacher scope) (_ scope, address string) {
+	t.Helper()
 	teacher.Expect("/api/classes") // this server knows none
 	teacher.choose("settings", "class")
 	teacher.ClickText("dialog[open] button", "Open a class")

@@ -357,8 +357,9 @@ func TestAPageComesAndGoes(t *testing.T) {
 		document.body.append(Object.assign(document.createElement('div'), { className: 'etcdscope' })), true)`)
 	last := instance{left.Page, t, "right"}
 	last.Wait("the page that came back", last.root()+`?.querySelector('[data-m=n5]')`)
-	last.play(true)
 	left.Wait("the page that was never there", `document.querySelector('#overlay [data-m=n3]')`)
+	left.Wait("all pages to be in place", `!document.querySelector('.app:not([data-state=ready])')`)
+	last.play(true)
 	left.play(false)
 	last.play(false)
 	last.does(left, "a crash", last.crashByMouse)

@@ -102,6 +102,9 @@ const (
 	garbageRoom  = 64 << 20 // bytes of garbage up to which there may be more than the least
 )
 
+// firstScreenGarbage is the percentage for the first screen, which computes little and may be left open all day.
+const firstScreenGarbage = 30
+
 // seekRoom is how much garbage may come up while somebody goes back and forth in the past, in sixteenths of the budget:
 // that of about two hundred seeks. One that waits for a collection is ten times slower than others; it can wait until
 // nobody asks for anything (Rest).
@@ -138,9 +141,13 @@ func (e *Engine) limit() {
 func (u *usage) alive() uint64 { return u.goal * 100 / uint64(100+garbage) }
 
 // adapt sets the percentage for time that passes.
-func (m *memory) adapt(u usage) {
+func (m *memory) adapt(u usage, firstScreen bool) {
 	m.seeking = false
-	setGarbage(garbagePercent(u.alive()))
+	percent := garbagePercent(u.alive())
+	if firstScreen {
+		percent = min(percent, firstScreenGarbage)
+	}
+	setGarbage(percent)
 }
 
 // makeRoom sets it for seeks, in a run that has so many bytes.
@@ -161,7 +168,7 @@ func (e *Engine) hasMemory() bool {
 	}
 	m.look = e.now().Add(lookInterval)
 	part, u := e.budget()/16, m.read()
-	m.adapt(u)
+	m.adapt(u, e.isExample())
 	m.collected = min(m.collected, u.heap) // the runtime has collected meanwhile
 	if !m.thinning && m.full == "" && (u.used < collectAbove*part || u.heap < m.collected+worthwhile*part) {
 		return true

@@ -187,3 +187,16 @@ func TestGarbage(t *testing.T) {
 		tick(wire.Action{Kind: wire.Live})
 	}
 }
+
+func TestTheFirstScreenKeepsLittleGarbage(t *testing.T) {
+	e, tick := slow(t)
+	defer e.limit()
+	e.memory.read = func() usage { return usage{goal: 1 << 20} }
+	tick(wire.Action{Kind: wire.Example, N: 3})
+	for range 20 {
+		tick()
+	}
+	if garbage > 50 {
+		t.Errorf("the heap may grow by %d%% between collections", garbage)
+	}
+}

@@ -99,6 +99,14 @@ func (p *Page) Advance(d time.Duration) {
 	}
 }
 
+// Animate draws many frames in one call to the browser, which is faster than Advance. It moves only this page.
+func (p *Page) Animate(frames int, interval time.Duration) {
+	p.t.Helper()
+	const script = "(async () => { for (let i = 0; i < %d; i++) await testClock.step(%f); })()"
+	_, err := p.tab.eval(fmt.Sprintf(script, frames, 1000*interval.Seconds()), 2*patience)
+	p.do(err)
+}
+
 // Settle gives the page the few frames that it needs to adapt to a change of its layout.
 func (p *Page) Settle() {
 	p.t.Helper()

@@ -151,14 +151,19 @@ function connectFrames(methods, sleep) {
     calls.delete(call);
     return result === true;
   };
-  return (method, ...args) => Promise.all([...frames].filter(([frame]) => !frame.closed)
-    .map(([frame, calls]) => callFrame(frame, calls, method, args)));
+  return (method, ...args) => {
+    for (const frame of frames.keys()) {
+      if (frame.closed) frames.delete(frame);
+    }
+    return Promise.all([...frames].map(([frame, calls]) => callFrame(frame, calls, method, args)));
+  };
 }
 
 /** Takes over the clock of a document and offers it as window.testClock. The lengths of the steps are in ms. */
 function controlDocument({ date, frameStep, idleStep }) {
   if (window.testClock) return;
   const realTimeout = setTimeout.bind(window), realFrame = requestAnimationFrame.bind(window);
+  const realClear = clearTimeout.bind(window);
   const sleep = (ms, value) => new Promise(done => realTimeout(done, ms, value));
   const clock = replaceClock(date), pending = trackOperations(clock);
 
@@ -229,7 +234,13 @@ function controlDocument({ date, frameStep, idleStep }) {
       for (const animation of document.getAnimations()) {
         if (Number.isFinite(animation.effect.getComputedTiming().endTime)) animation.finish();
       }
-      await new Promise(realFrame);
+      // A browser may withhold frames from a window that it considers covered. Measuring an element still lays it out.
+      let fallback;
+      await new Promise(done => {
+        realFrame(done);
+        fallback = realTimeout(done, 20000);
+      });
+      realClear(fallback);
       await methods.settle();
     },
   };

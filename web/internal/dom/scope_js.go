@@ -8,6 +8,8 @@ type Scope struct {
 	abort     js.Value
 	functions []js.Func
 	observers []js.Value
+	timers    []*Timer
+	closed    bool
 }
 
 // NewScope returns a scope that calls enter before each of its callbacks.
@@ -44,6 +46,22 @@ func (s *Scope) Once(do func(js.Value)) (f js.Func) {
 	return f
 }
 
+// Await calls one of two functions when a promise settles, unless the scope has been closed by then.
+func (s *Scope) Await(promise js.Value, fulfilled, rejected func(js.Value)) {
+	settled := js.Global().Get("Promise").Call("allSettled", []any{promise})
+	settled.Call("then", s.Once(func(results js.Value) {
+		if s.closed {
+			return
+		}
+		result := results.Index(0)
+		if result.Get("status").String() == "fulfilled" {
+			fulfilled(result.Get("value"))
+		} else {
+			rejected(result.Get("reason"))
+		}
+	}))
+}
+
 // On listens to an element.
 func (s *Scope) On(e Element, event string, do func(Event)) { s.OnValue(e.Value, event, do) }
 
@@ -63,8 +81,12 @@ func (s *Scope) OnResize(e Element, do func()) {
 	s.observers = append(s.observers, observer)
 }
 
-// Close ends all listeners and releases all callbacks.
+// Close ends all listeners and timers, and releases all callbacks.
 func (s *Scope) Close() {
+	s.closed = true
+	for _, timer := range s.timers {
+		timer.Stop()
+	}
 	s.abort.Call("abort")
 	for _, observer := range s.observers {
 		observer.Call("disconnect")
@@ -82,7 +104,9 @@ type Timer struct {
 
 // NewTimer returns a timer that is not running.
 func (s *Scope) NewTimer(do func()) *Timer {
-	return &Timer{callback: s.Callback(func(js.Value) { do() })}
+	timer := &Timer{callback: s.Callback(func(js.Value) { do() })}
+	s.timers = append(s.timers, timer)
+	return timer
 }
 
 // Start starts the timer, or starts it over.

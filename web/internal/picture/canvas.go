@@ -12,7 +12,7 @@ import (
 type Canvas struct {
 	Picture
 	Frame    *wire.Frame
-	Previous *Picture // what the same view drew last, or nil
+	Previous *Picture // what the same view drew last, or nil; set only while the view draws
 	Figure   *Figure  // nil in the simulator
 
 	// Area is what is left to draw in, inside the margins.

@@ -17,9 +17,19 @@ type Room struct {
 
 // Draw lays out a view for a room. Every picture is made here. Previous is what the same view drew last, or nil.
 func Draw(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
+	draw := drawWhole
 	if room.Figure != nil {
-		return drawFigure(view, f, room, previous)
+		draw = drawFigure
 	}
+	c := draw(view, f, room, previous)
+
+	// A host keeps the picture, and with it the canvas. This link would chain together every picture ever drawn.
+	c.Previous = nil
+	return c
+}
+
+// drawWhole draws a whole view, and shrinks it until it fits unless the room scrolls.
+func drawWhole(view func(*Canvas), f *wire.Frame, room Room, previous *Picture) *Canvas {
 	size, c := room.Size, NewCanvas(f, room.Size, previous).fill(view)
 	for tries := 0; !room.Scrolls && tries < 8 && c.Size.H*c.Scale > size.H+0.5; tries++ {
 		size = scene.Size{W: size.W * 1.15, H: size.H * 1.15}

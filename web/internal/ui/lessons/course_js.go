@@ -28,7 +28,7 @@ type Course struct {
 
 	shown     wire.Taken
 	progress  string // in the open lesson, as it was last remembered
-	left      string // the link of the run that the open drill was asked to resume
+	left      string // the link of the run that the open lesson was asked to resume
 	completed string
 	tourDone  string
 	tourUse   string
@@ -92,8 +92,7 @@ func (c *Course) Open() {
 
 // fetch reads files, and passes either their texts or the browser's error message on.
 func (c *Course) fetch(got func(texts js.Value), failed func(why string), names ...any) {
-	c.env.Host.Call("read", names).Call("then", c.env.Callback(got),
-		c.env.Callback(func(err js.Value) { failed(err.Get("message").String()) }))
+	c.env.Await(c.env.Host.Call("read", names), got, func(err js.Value) { failed(err.Get("message").String()) })
 }
 
 func (c *Course) fetchIndex() {
@@ -170,10 +169,10 @@ func (c *Course) begin(logic, prose string) {
 	if strings.Contains(logic, "-- drill --") {
 		c.recallResult(l)
 		c.meetRival(l, step)
-		c.left = l.Run
 	} else if len(step) == 1 {
 		l.Step = wire.LessonStep(step[0] - '1')
 	}
+	c.left = l.Run
 	c.env.Ask(wire.Action{Kind: wire.Learn, Lesson: l})
 }
 
@@ -182,8 +181,13 @@ func (c *Course) openFormer(id, run string) {
 	c.env.Remember(lessonPrefix+id, "")
 	c.keeper.ExpectLesson("")
 	c.env.Ask(wire.Action{Kind: wire.Open, Text: run, Still: true, Saved: true})
-	c.keeper.Inform(tr.T("This lesson has been rewritten since you left it. This is the run that you had. To take the " +
-		"new lesson, choose it again."))
+	c.keeper.Inform(RewrittenNotice())
+}
+
+// RewrittenNotice explains why a run has opened in place of a lesson.
+func RewrittenNotice() string {
+	return tr.T("This lesson has been rewritten since you left it. This is the run that you had. To take the " +
+		"new lesson, choose it again.")
 }
 
 func (c *Course) failed(id, why string) {
@@ -212,10 +216,6 @@ func (c *Course) Paint(f *wire.Frame) {
 	c.extra = nil
 	c.env.Perform(extra)
 	c.Desk.paint(f)
-	if f.Lesson.OnCall && f.Lesson.ID == "" { // The alert can be read while the drill is prepared.
-		c.Drawer.move(front)
-		c.Drawer.fill()
-	}
 	c.Drawer.paint(f)
 	c.paintTour(f)
 	was, l := c.shown, f.Lesson
@@ -282,7 +282,7 @@ func (c *Course) RememberProgress(f *wire.Frame) {
 	if l.ID == "" || l.Shown || f.Playback.Working != "" {
 		return
 	}
-	if f.Card != nil && f.Card.Drill != nil && f.Card.Drill.Rewritten {
+	if f.Card != nil && f.Card.Rewritten {
 		if left := c.left; left != "" {
 			c.left, c.progress = "", ""
 			c.openFormer(l.ID, left)

@@ -40,7 +40,7 @@ func (k *Keeper) askToPersist() {
 		return
 	}
 	k.askedToPersist = true
-	settled := k.env.Callback(func(answer js.Value) {
+	settled := k.env.Once(func(answer js.Value) {
 		k.list.persistent = answer.Equal(js.ValueOf(true)) // A rejection passes an error instead.
 		k.paintList()
 	})

@@ -69,7 +69,7 @@ func (d *Dialog) Copy(name string) {
 	report := func(copied bool) {
 		if copied && button.Exists() {
 			button.SetAttribute("data-copied", tr.T("Copied."))
-			d.env.NewTimer(func() { button.RemoveAttribute("data-copied") }).Start(2000)
+			js.Global().Call("setTimeout", d.env.Once(func(js.Value) { button.RemoveAttribute("data-copied") }), 2000)
 		}
 		message := tr.T("The text is selected. Press Ctrl+C to copy it.")
 		if copied {

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/lessons"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -15,6 +16,8 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	env := s.env
 	if s.loop.asked(wire.Learn, wire.Example) {
 		s.console.Reset()
+		s.banner.Withdraw(lessons.RewrittenNotice())
+		s.paintBanner()
 	}
 	s.console.Print(r.Lines)
 	s.console.SetRunning(r.Running)

@@ -89,6 +89,7 @@ class Page {
       { Entry }, { Work }, wording] = namespaces;
     for (const script of scripts) script.runInContext(context);
     this.host = this.#host();
+    this.host.signal = new AbortController().signal;
     context.Classroom(this.host, id => this.parts[id], {},
       { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
   }
