@@ -1,8 +1,9 @@
-# Run `make` to list the targets. A target's help is the text after "##" on its line, and "##@" starts a section.
+# `make` lists the everyday targets, and `make help-all` the rest. A target's help is the text after "##" on its line,
+# and "##@" starts a section.
 # A target that needs a missing tool says how to install it.
 
-SHELL := bash
-.SHELLFLAGS := -euo pipefail -c
+# The flags are not in .SHELLFLAGS, which macOS's make 3.81 ignores.
+SHELL := bash -euo pipefail
 .DEFAULT_GOAL := help
 # Targets share build/, and the Go tools already use every CPU. .ci/beside.sh runs the ones that overlap well.
 .NOTPARALLEL:
@@ -31,65 +32,26 @@ TIMEOUT ?= 60m
 ROUNDS ?= 20
 LOOPS ?= 4
 
+EVERYDAY = run test lint test-browser test-full stages tidy messages lessons transcripts pictures dist release clean \
+	help-all
+
 .PHONY: help
 help:
+	@for target in $(EVERYDAY); do \
+		awk -F ':.*## ' -v target=$$target '$$1 == target {printf "  %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST); \
+	done
+
+.PHONY: help-all
+help-all: ## list every target: single stages, differential tests, benchmarks and deployment
 	@awk -F ':.*## ' '/^##@ /{printf "\n%s\n", substr($$0, 5)} \
-		/^[a-z-]+:.*## /{printf "  %-17s %s\n", $$1, $$2}' .ci/build.mk Makefile
+		/^[a-z-]+:.*## /{printf "  %-17s %s\n", $$1, $$2}' $(filter .ci/%,$(MAKEFILE_LIST)) Makefile
 
-include .ci/build.mk
+include .ci/build.mk .ci/tiers.mk .ci/bench.mk
 
-##@ Test
-
-# `make test` and `make test-full` divide the tests by the two patterns below. One target takes what a pattern matches
-# and the other takes the rest, so every test runs in exactly one of them.
-SLOW_PACKAGES = test/compat/(shipped|wording)
-MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
-	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
-	DirectedLessonByMouse VisitorDoesTheTasks WriteByFormAndFollowIt
-MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
-
-# From an empty cache, most of a test run is compilation. These flags make it cheaper, and the targets that CI runs
-# together all use them, so that they share Go's cache. They do not affect the browser binary, which has its own.
-#   - The compiler spends a third of its time collecting garbage unless it may use more memory.
-#   - Inlining costs another third, and pays for itself only in the packages where tests spend their time.
-#   - Test binaries are linked without debug information anyway, and `make vet` runs go vet.
-INLINED = runtime internal/... bytes cmp math/bits slices strings sync/... unicode/utf8 \
-	github.com/etcdscope/etcdscope/core/... github.com/ncruces/...
-test test-full quick lint: export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
-	'-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
-
-# Everything is compiled first, so that the two halves of the tests do not compile the same packages at the same time.
-.PHONY: test
-test: fmt-check chromium node ## run unit tests, golden runs, lessons, compatibility and main browser tests
-	$(GO) build -o /dev/null ./internal/publish/build/mkwasm
-	@.ci/beside.sh strip compile
-	@.ci/beside.sh unit test-browser-main
-	@echo "test: all passed"
-
-# Unlike go build, this links no programs.
-.PHONY: compile
-compile:
-	$(GO) list -export ./... >/dev/null
-
-.PHONY: test-full
-test-full: chromium node ## run the rest: differential, browser, install and size tests, and both Go versions
-	@.ci/beside.sh "vet unit-slow promql" judges
-	@.ci/beside.sh "swarm lockstep oracle robustness" test-browser-rest
-	@$(MAKE) --no-print-directory runbook test-install test-edge
-	@$(MAKE) --no-print-directory test-webkit test-firefox ONLY='$(WEBKIT_TESTS)'
-	@echo "test-full: all passed"
-
-# The packages that `make quick` leaves out.
-SLOW = core/world|core/run|web/link|internal/headless/swarm|internal/publish/build|internal/headless/lessons|cmd/etcdscope/.*|test/compat.*
-
-.PHONY: quick
-quick: fmt-check ## run go vet, the fast packages and the golden runs, for use while you work
-	$(GO) vet ./...
-	$(GO) test $$($(GO) list ./... | grep -Ev '/($(SLOW))$$')
-	$(GO) test -run 'TestGolden' ./core/world
+##@ Single checks
 
 .PHONY: lint
-lint: node ## run the linters and the API check (ONLY="go js types browsers workflows api" for some)
+lint: node ## run the linters and the API check (ONLY="go js types browsers workflows api"; TIER=full)
 	@.ci/lint.sh $(ONLY)
 
 .PHONY: race
@@ -101,24 +63,6 @@ cover: ## print the statement coverage of each package
 	$(GO) test -timeout $(TIMEOUT) -cover ./core/... ./web/... ./internal/... | \
 		awk '/coverage:/{print $$2, $$5}' | column -t
 
-.PHONY: nightly
-nightly: ## run the long tests with a random seed (SEED=N repeats a run)
-	@echo "nightly: the seed is $(SEED). To repeat this run: make nightly SEED=$(SEED)"
-	$(MAKE) --no-print-directory race cover unit-node unit-slow slow axe test-firefox monkey recipes exports
-	$(MAKE) --no-print-directory runbook ALL=1
-	$(MAKE) --no-print-directory swarm RUNS=10000
-	$(MAKE) --no-print-directory robustness RUNS=1000
-	$(MAKE) --no-print-directory lockstep STEPS=5000000
-	$(MAKE) --no-print-directory oracle OPS=100000
-	$(MAKE) --no-print-directory oracle OPS=20000 MEMBERS=3
-	$(MAKE) --no-print-directory oracle-reflector OPS=500000
-	$(MAKE) --no-print-directory oracle-kube OPS=20000
-	$(MAKE) --no-print-directory oracle-storage
-	$(MAKE) --no-print-directory ctl-lines OPS=50000
-	$(MAKE) --no-print-directory judges ETCD=3.7 JUDGES_3.7=./...
-	$(MAKE) --no-print-directory judges-stress
-	$(MAKE) --no-print-directory browser-stress ROUNDS=3
-
 .PHONY: fmt-check
 fmt-check:
 	@unformatted=$$(gofmt -l $$(git ls-files '*.go')); \
@@ -126,18 +70,9 @@ fmt-check:
 
 .PHONY: vet
 vet:
-	$(GO) vet ./...
+	$(GO) vet -tags node,full ./...
 	$(JS) $(GO) vet ./wasm $(addprefix ./,$(sort $(dir $(wildcard */*/*_js.go))))
 	cd test/browser && $(GO) vet -tags axe,install,measure,monkey,recipes ./...
-
-.PHONY: unit
-unit:
-	$(GO) test -timeout $(TIMEOUT) $(or $(PKG),$$($(GO) list ./... | grep -Ev '/$(SLOW_PACKAGES)$$'))
-
-.PHONY: unit-slow
-unit-slow: node
-	$(GO) test -timeout $(TIMEOUT) -count=1 $$($(GO) list ./... | grep -E '/$(SLOW_PACKAGES)$$')
-	$(GO) test -timeout $(TIMEOUT) -count=1 ./internal/publish/wasmstrip/strip -args -all-toolchains
 
 # These tests replay runs and compare them, which is slow in Node. They run natively, and the golden hashes show that
 # WebAssembly gives the same results.
@@ -149,7 +84,7 @@ unit-node: node ## run the simulator's tests as WebAssembly in Node
 
 .PHONY: determinism
 determinism: golden-node ## check that runs give the same hashes natively and in Node
-	$(GO) test -timeout $(TIMEOUT) -count=1 -run 'TestGolden|TestDeterminism' ./core/world
+	TIER=full $(GO) test -timeout $(TIMEOUT) -count=1 -run 'TestGolden|TestDeterminism' ./core/world
 
 .PHONY: golden-node
 golden-node: node
@@ -242,12 +177,6 @@ fuzz: ## run every fuzz test (FUZZTIME=20s each)
 		done; \
 	done
 
-# `make test` runs the fuzz tests only on their saved inputs, so that its result is repeatable.
-.PHONY: slow
-slow: ## run every fuzz test for 3 s, then ablation and mutants
-	$(MAKE) --no-print-directory fuzz FUZZTIME=3s
-	$(MAKE) --no-print-directory ablation mutants
-
 ##@ Browser tests and other checks
 
 BROWSER_TEST = mkdir -p build && cd test/browser && \
@@ -256,6 +185,12 @@ BROWSER_TEST = mkdir -p build && cd test/browser && \
 .PHONY: test-browser
 test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects some)
 	$(BROWSER_TEST) -run '$(ONLY)' ./...
+
+# .ci/run takes the tests that this pattern matches, and `make test-full` takes the rest.
+MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
+	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
+	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt
+MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
 .PHONY: test-browser-main
 test-browser-main: chromium
@@ -310,7 +245,7 @@ recipes: chromium node ## build and open each recipe in docs/embedding.md (needs
 exports: node ## check exported runs with the real Mermaid and EDN parsers
 	@mkdir -p build
 	$(GO) build -o build/etcdscope ./cmd/etcdscope
-	cd test/exports && npm install --no-fund --no-audit --no-package-lock && \
+	cd test/exports && npm ci --no-fund --no-audit && \
 		node read.js ../../build/etcdscope ../scripts/*.etcd
 
 .PHONY: promql
@@ -328,108 +263,19 @@ test-install: chromium node ## install the program and the npm package outside t
 
 .PHONY: test-edge
 test-edge: node edge ## run the server tests against the worker, in Cloudflare's runtime
-	cd test/edge && npm install --no-fund --no-audit --no-package-lock && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
+	cd test/edge && npm ci --no-fund --no-audit && $(GO) test -timeout $(TIMEOUT) -count=1 ./...
 
 .PHONY: size
 size: ## fail if the browser binary has outgrown its recorded size, with each tested Go version
-	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
+	TIER=full $(GO) test -tags node -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped
 
 .PHONY: ablation
 ablation: ## disable each protocol rule in turn, and check that the expected failure follows
 	$(GO) run ./test/ablation
 
 .PHONY: mutants
-mutants: ## plant bugs one at a time, and report which test catches each
-	$(GO) run ./test/mutants
-
-##@ Measure and explore
-
-.PHONY: bench
-bench: ## measure simulation and page speed, and compare our components with the real ones
-	$(GO) run ./cmd/etcdscope bench
-	$(MAKE) --no-print-directory bench-raft bench-store bench-watch bench-kube
-	$(MAKE) --no-print-directory bench-browser
-
-.PHONY: article
-article: ## compare the claims behind the `article` preset with the simulator's results
-	$(GO) run ./cmd/etcdscope article
-
-.PHONY: planner-check
-planner-check: ## compare the planner with a real etcd and with etcd's published figures (4 minutes)
-	cd test/oracle && $(GO) run ./planner
-
-.PHONY: bench-go
-bench-go: ## run the Go benchmarks of core/ and web/
-	$(GO) test -run '^$$' -bench . -benchmem ./core/... ./web/...
-
-.PHONY: bench-raft
-bench-raft: ## compare our Raft's commits per second with etcd's
-	cd test/oracle && $(GO) run ./bench
-
-.PHONY: bench-store
-bench-store: ## compare our store's speed and memory with etcd's, up to a million keys
-	cd test/oracle && $(GO) run ./store/bench
-
-.PHONY: bench-watch
-bench-watch: ## compare our watch throughput and memory with etcd's, for 1 to 10,000 watchers
-	cd test/oracle && $(GO) run ./watch/bench
-
-.PHONY: bench-kube
-bench-kube: ## compare our watch cache's throughput and memory with Kubernetes'
-	cd test/kube && $(GO) run ./bench
-
-.PHONY: bench-browser
-bench-browser: chromium ## measure loading, frame times, seeking and events per second in Chromium
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 6h -v -run TestMeasure .
-
-build/snapshots/%.db:
-	mkdir -p $(@D) && cd test/oracle && $(GO) run ./snapshot/make $(SNAPSHOT_$*) '$(CURDIR)/$@'
-SNAPSHOT_million = -keys 1000000 -max-value 1000
-SNAPSHOT_huge = -keys 800000 -bytes 8589934592
-SNAPSHOTS ?= big million
-
-.PHONY: bench-snapshot
-bench-snapshot: chromium $(SNAPSHOTS:%=build/snapshots/%.db) ## time reading snapshots (needs etcdutl; SNAPSHOTS=huge)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run TestSnapshotSpeed . -snapshots '$(SNAPSHOTS)'
-
-.PHONY: bench-load
-bench-load: chromium node dist ## measure page load time and the guide's first press on slow networks
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestMeasureLoad .
-
-BASELINE ?= 9bb85aa4
-
-build/baseline-%/dist:
-	rm -rf $(@D) && mkdir -p $(@D) && git archive $* | tar -x -C $(@D)
-	$(MAKE) -C $(@D) dist
-
-.PHONY: bench-baseline
-bench-baseline: chromium node build/baseline-$(BASELINE)/dist ## compare with an older commit (BASELINE=9bb85aa4)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run 'TestBaseline/$(ONLY)' . \
-		-baseline '$(CURDIR)/build/baseline-$(BASELINE)/dist' $(if $(filter 9bb85aa%,$(BASELINE)),-first-baseline)
-
-RAFTSCOPE ?=
-
-.PHONY: bench-embed
-bench-embed: chromium node ## compare the memory of figures with RaftScope's (RAFTSCOPE=a full checkout)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestEmbedsBesideRaftscope . \
-		-raftscope '$(RAFTSCOPE)'
-
-.PHONY: bench-idle
-bench-idle: chromium node ## compare the first screen's CPU time with RaftScope's (RAFTSCOPE=a full checkout)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestFirstScreenBesideRaftscope . \
-		-raftscope '$(RAFTSCOPE)'
-
-.PHONY: bench-edge
-bench-edge: test-edge ## measure the worker's CPU time per preview image
-	cd test/edge && $(GO) test -run '^$$' -bench . -benchtime 200x ./...
-
-STUDENTS ?= 300
-LASTS ?= 5m
-
-.PHONY: load-class
-load-class: ## measure a class on `etcdscope serve`, with a kill -9 in the middle (STUDENTS=300 LASTS=5m)
-	$(GO) test -count=1 -timeout 0 -v -run TestClassSurvivesKill ./cmd/etcdscope -args \
-		-students $(STUDENTS) -lasts $(LASTS) -slowest 250ms
+mutants: ## plant bugs one at a time, and report which test catches each (ONLY=vote-twice)
+	TIER=full GOGC=400 $(GO) run ./test/mutants $(ONLY)
 
 ##@ Maintain
 
@@ -451,12 +297,12 @@ messages: ## extract the page's messages into static/*.po, and list the untransl
 
 .PHONY: lessons
 lessons: ## check every lesson, and regenerate the lesson index and docs/coverage.md
-	@$(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
+	@TIER=full $(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
 .PHONY: size-record
 size-record: ## record the browser binary's size; say in the commit message why the size changed
-	$(GO) test -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
+	TIER=full $(GO) test -tags node -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite
 
 .PHONY: transcripts
 transcripts: ## regenerate the expected output of transcript tests, and show the diff to review

@@ -1,10 +1,16 @@
 #!/usr/bin/env bash
-# Fails if the exported Go API has changed incompatibly since either baseline, in the native or the js/wasm build.
+# Fails if the exported Go API has changed incompatibly since the latest baseline, which includes the earlier ones.
+# TIER=full compares it with each of them, and in the js/wasm build too.
 # Packages under internal/ are not part of the promise: see docs/compatibility.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-baselines=(9bb85aa413a5da42f9d1f793770ca4902b69fe12 e9c03cfa9f7879d0652a1a628d3801c0e76048d2)
+baselines=(f3611e960131a48a03320b35a44734c29f5880ab)
+targets=("$(go env GOHOSTOS)/$(go env GOHOSTARCH)")
+if [ "${TIER:-}" = full ]; then
+	baselines+=(e9c03cfa9f7879d0652a1a628d3801c0e76048d2 9bb85aa413a5da42f9d1f793770ca4902b69fe12)
+	targets+=(js/wasm)
+fi
 tool=golang.org/x/exp/cmd/apidiff@v0.0.0-20261211212107-2c960c75c82f
 module=$(go list -m)
 cache=$PWD/.cache/apidiff/${tool##*@}-$(go env GOVERSION)
@@ -23,7 +29,7 @@ mkdir -p "$cache"
 [ -x "$cache/apidiff" ] || GOBIN=$cache go install "$tool"
 
 status=0
-for target in "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" js/wasm; do
+for target in "${targets[@]}"; do
 	export GOOS=${target%/*} GOARCH=${target#*/}
 	"$cache/apidiff" -m -w "$work/new.api" "$module"
 	for baseline in "${baselines[@]}"; do

@@ -3,14 +3,12 @@
 # wait most of their time; what computes uses it. The output of TARGETS comes at the end, whole.
 #
 # At nice 5 a process gets a quarter of a core that other work wants. At 19 it would get a fiftieth, and a test
-# would time out. NICE sets another priority.
+# would time out.
 set -uo pipefail
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-priority=${NICE:-5}
-unset NICE # It does not apply to the targets' own uses of this script.
 # shellcheck disable=SC2086 # several targets
-nice -n "$priority" make --no-print-directory $1 >"$log" 2>&1 &
+nice -n 5 make --no-print-directory $1 >"$log" 2>&1 &
 make --no-print-directory "$2"
 first=$?
 wait $!

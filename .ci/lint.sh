@@ -3,6 +3,9 @@
 #
 # The source linters check every file that is not listed in lint/older-files.txt. That list holds the files of commit
 # 9bb85aa4, which predate the linters; never add to it. If one of its directories moves, say so in lint/moved.sed.
+#
+# Checks that compile a dependency graph of their own run only if their files differ from the commit LINT_BASE: other
+# modules, other operating systems and the workflows. TIER=full runs them regardless.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
@@ -12,6 +15,15 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 older=$scratch/older
 sed -f .ci/lint/moved.sed .ci/lint/older-files.txt >"$older"
+
+# The default base is where this branch left main, or the previous commit if that is HEAD.
+base=${LINT_BASE:-$(git merge-base HEAD^ origin/main 2>/dev/null || true)}
+
+# due PATH... succeeds if the paths or the linters' settings have changed, or if git cannot tell.
+due() {
+	[ "${TIER:-}" = full ] || ! git diff --quiet "$base" -- "$@" .ci/lint/golangci.yml 2>/dev/null ||
+		[ -n "$(git ls-files --others --exclude-standard -- "$@")" ]
+}
 
 # new_files PATTERN... prints the matching files that are not in the list, whether or not they are committed.
 new_files() {
@@ -48,14 +60,21 @@ compiled() {
 # plan_go prints "GOOS GOARCH MODULE FLAG PACKAGE" for each package with a new file and each platform to lint it on:
 # this machine's, and any other that compiles additional files of the package.
 plan_go() {
-	local dir module platform files flag
+	local dir module platform files flag host
+	host=$(go env GOHOSTOS GOHOSTARCH | xargs)
 	for dir in $(new_files '*.go' | xargs -r -n1 dirname | sort -u); do
 		module=$(module_of "$dir")
-		for platform in "$(go env GOHOSTOS GOHOSTARCH | xargs)" "js wasm" "linux amd64" "darwin arm64" "windows amd64"; do
+		if [ "$module" != . ] && ! due "$module"; then
+			printf '%s\n' "$dir"/*.go >>"$scratch/covered"
+			continue
+		fi
+		for platform in "$host" "js wasm" "linux amd64" "darwin arm64" "windows amd64"; do
+			printf '%s\n' "$dir"/*.go | grep -vxFf "$scratch/covered" >/dev/null || break
 			# shellcheck disable=SC2086 # two words
-			files=$(compiled $platform "$dir")
-			[ -n "$files" ] && grep -qvxFf "$scratch/covered" <<<"$files" || continue
+			files=$(compiled $platform "$dir" | grep -vxFf "$scratch/covered") || continue
 			echo "$files" >>"$scratch/covered"
+			# shellcheck disable=SC2086 # several files
+			[ "$platform" = "$host" ] || [ "$platform" = "js wasm" ] || due $files || continue
 			# Shared code that only the browser's files call looks unused everywhere else.
 			flag=--enable=unused
 			if [ "$platform" != "js wasm" ] && compgen -G "$dir/*_js.go" >/dev/null; then flag=--disable=unused; fi
@@ -67,15 +86,25 @@ plan_go() {
 # The adapter for etcd 3.7 needs its own module file. The linter cannot use -modfile, so it gets a copy of the module.
 lint_etcd37() {
 	local copy=build/lint-etcd37
-	echo "golangci-lint: test/oracle/release with etcd37.mod"
 	echo test/oracle/release/etcd37.go >>"$scratch/covered"
+	due test/oracle/release test/oracle/etcd37.mod || return 0
+	echo "golangci-lint: test/oracle/release with etcd37.mod"
 	rm -rf $copy && mkdir -p $copy && cp -R test/oracle/release $copy/ &&
 		cp test/oracle/etcd37.mod $copy/go.mod && cp test/oracle/etcd37.sum $copy/go.sum &&
 		(cd $copy && "$1" run -c "$scratch/golangci.yml" --build-tags etcd37 ./release)
 }
 
+# goflags GOOS MODULE prints the flags with which that code has already been compiled, so that Go's cache has it.
+goflags() {
+	if [ "$1 $2" = "js ." ]; then
+		echo "-trimpath $(sed -n "s/^[^#].*/'-gcflags=&'/p" wasm/build.txt | tr '\n' ' ')"
+	else
+		go env GOFLAGS
+	fi
+}
+
 check_go() {
-	local tool os arch module flag dir packages status=0
+	local tool flags os arch module flag dir packages status=0
 	tool=$(go_tool "$golangci")
 	{ cat .ci/lint/golangci.yml; sed 's/\./\\./g; s/.*/      - ^&$/' "$older"; } >"$scratch/golangci.yml"
 	: >"$scratch/covered"
@@ -89,7 +118,9 @@ check_go() {
 		echo "golangci-lint: module $module for $os/$arch"
 		packages=()
 		while read -r _ _ _ _ dir; do packages+=("$dir"); done < <(grep -F "$os $arch $module $flag " "$scratch/plan")
-		(cd "$module" && GOOS=$os GOARCH=$arch "$tool" run -c "$scratch/golangci.yml" "$flag" "${packages[@]}") || status=1
+		flags=$(goflags "$os" "$module")
+		(cd "$module" && GOOS=$os GOARCH=$arch GOFLAGS=$flags GOGC=400 GOMEMLIMIT=4GiB \
+			"$tool" run -c "$scratch/golangci.yml" "$flag" "${packages[@]}") || status=1
 	done < <(cut -d' ' -f1-4 "$scratch/plan" | sort -u)
 	return $status
 }
@@ -119,6 +150,7 @@ check_browsers() {
 
 check_workflows() {
 	local tool
+	due .github || return 0
 	tool=$(go_tool "$actionlint")
 	"$tool"
 }

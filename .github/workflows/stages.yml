@@ -49,15 +49,13 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           cache: ${{ matrix.stage }}
-      - if: matrix.stage == 'full-browsers'
+      - if: endsWith(matrix.stage, '-browsers')
         run: |
           sudo test/browser/browser.sh webkit
           sudo test/browser/browser.sh firefox
       - if: matrix.stage == 'full-runbook'
-        run: sudo test/oracle/runbook/tools.sh
-      - if: matrix.stage == 'nightly-runbook'
         run: sudo test/oracle/runbook/tools.sh all
-      - if: matrix.stage == 'nightly-recipes'
+      - if: matrix.stage == 'full-recipes'
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/check"
 	"github.com/etcdscope/etcdscope/core/rule"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // The verbs of a history. Times are in milliseconds; the key is "a" unless on says otherwise.

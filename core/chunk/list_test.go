@@ -7,6 +7,8 @@ import (
 	"weak"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // twin is a list beside a plain slice that must hold the same.

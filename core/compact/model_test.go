@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // moment is the revision of the store from an instant on.

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // hands are what somebody may do while clients lock and elect.

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 	"pgregory.net/rapid"
 )
 

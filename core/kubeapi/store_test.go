@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // TestStoreModel: a store holds what a map holds, in the order of keys, and looks the same whatever led to it.

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 const (

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 	"pgregory.net/rapid"
 )
 

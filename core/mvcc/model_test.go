@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // model is the store without any idea: the list of all changes, searched from its start for every question. Of a

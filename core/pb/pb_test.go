@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // TestSize counts the bytes that the standard library writes.

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // drawValue draws a valid value of a field, from some value up. Small values are as likely as large ones.

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/rng"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // TestQueueModel holds the heap to a plain list that is sorted by instant and then by turn of arrival, clones included.

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/rng"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // pair is an item with something beside its key.

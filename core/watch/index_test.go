@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // listed is a watcher in a plain list, which is what the index must find.

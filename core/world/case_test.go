@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/swarm"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 const ever = 1 << 40 // turns
@@ -29,7 +30,7 @@ func begin(t *testing.T, c swarm.Case) *world.World {
 func TestCloneIsAnotherWorld(t *testing.T) {
 	o := swarm.Default()
 	o.For = 8 * sim.Second
-	for seed := range uint64(12) {
+	for seed := range tier.Choose[uint64](3, 12) {
 		c := swarm.Generate(seed+100, o)
 		whole := begin(t, c)
 		whole.Advance(c.End, ever)

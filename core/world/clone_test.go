@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // moments is a life in which something of everything is under way at one time or another: loads, streams that go on and
@@ -121,7 +122,7 @@ func shows(w *World) string {
 // moment be what a world is that was never cloned.
 func TestClonesShareNothing(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(moments), "\n")
-	for seed := range uint64(3) {
+	for seed := range tier.Choose[uint64](1, 3) {
 		cfg := config.Config{Members: 3, Clients: 4, Preset: "etcd", Seed: seed + 1, SnapshotCount: 150, CatchUp: 40}
 		random := rng.New(seed, "clones")
 		worlds := make([]*World, 2) // cloned again and again, never cloned

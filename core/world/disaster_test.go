@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // disaster is a run in which everything that a machine can lose is lost and brought back.
@@ -106,7 +107,7 @@ var lines = []string{
 // was lost by hand, and goes on.
 func TestChaos(t *testing.T) {
 	lost := 0
-	for seed := range uint64(150) {
+	for seed := range tier.Choose[uint64](50, 150) {
 		r := rng.New(seed, "chaos")
 		c := config.Default()
 		c.Preset, c.Seed, c.SnapshotCount, c.CatchUp = "etcd", seed, 20, 5

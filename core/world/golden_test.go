@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 const (
@@ -102,7 +103,7 @@ func ranOnce(t *testing.T, file string) ran {
 
 // TestDeterminism runs each script, and then its config, seed and tape without the script: both are the same run.
 func TestDeterminism(t *testing.T) {
-	for _, file := range scripts(t) {
+	for _, file := range tier.Every(6, scripts(t)) {
 		first := ranOnce(t, file)
 		again, err := world.New(first.config, first.tape)
 		if err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,14 +25,14 @@ type judge struct {
 	found   *regexp.Regexp // its groups say what was found, and where it says so, in which run
 }
 
-// judges are asked in this order: the swarm knows least of how things are done, the tests most.
+// judges are asked in this order. A package's own tests come first, because they need the least compiling.
 var judges = []judge{
+	{"tests", ".", "", tests, "", regexp.MustCompile(`(?m)^\s*--- FAIL: (?P<what>\S+)`)},
 	{"swarm", ".", "./test/mutants/swarm", nothing, "core/",
 		regexp.MustCompile(`(?m)^seed (?P<run>\d+): (?P<what>[a-z-]+):`)},
 	{"lockstep", "test/oracle", ".", words("-steps", "100000"), "core/raft/",
 		regexp.MustCompile(`(?m)(?P<what>\d+ divergences)$`)},
 	{"scripts", ".", "./test/mutants/scripts", scripts, "core/", regexp.MustCompile(`(?m)^script (?P<what>\S+):`)},
-	{"tests", ".", "", tests, "", regexp.MustCompile(`(?m)^\s*--- FAIL: (?P<what>\S+)`)},
 }
 
 func nothing(*fault.Fault) []string { return nil }
@@ -49,11 +50,7 @@ func scripts(*fault.Fault) []string {
 
 // tests are those of the package that the fault is in, without the one of the hashes.
 func tests(f *fault.Fault) []string {
-	list := []string{"test", "-timeout", "0", "-skip", "Golden"}
-	if f == nil {
-		return append(list, "./core/...", "./web/view")
-	}
-	return append(list, "./"+path.Dir(f.File)+"/...")
+	return []string{"test", "-failfast", "-count=1", "-skip", "Golden", "./" + path.Dir(f.File) + "/..."}
 }
 
 // patience is how long a judge may take: a fault can make it run for ever, which is noticed, too. It is learned from
@@ -69,49 +66,51 @@ type panel struct {
 	takes map[string]time.Duration
 }
 
-// warmUp asks all judges without any fault: none may find something.
-func (p *panel) warmUp() error {
+// task identifies what a judge runs for a fault.
+func (j *judge) task(f *fault.Fault) string { return fmt.Sprint(j.name, j.args(f)) }
+
+// warmUp runs each task that the faults need, without any fault. None may find anything.
+func (p *panel) warmUp(faults []fault.Fault) error {
 	p.takes = map[string]time.Duration{}
-	for i := range judges {
-		begun := time.Now()
-		what := p.judge(&judges[i], nil, 0)
-		p.takes[judges[i].name] = max(patienceFactor*time.Since(begun), patienceLeast)
-		if what != "" {
-			return fmt.Errorf("without any fault: %s", what)
+	for _, f := range faults {
+		for _, j := range judges {
+			if !strings.HasPrefix(f.File, j.sees) || p.takes[j.task(&f)] > 0 {
+				continue
+			}
+			begun := time.Now()
+			if out, err := j.run(p.dir, &f, time.Hour); err != nil {
+				return fmt.Errorf("%s fails without any fault: %w\n%s", j.name, err, out)
+			}
+			p.takes[j.task(&f)] = max(patienceFactor*time.Since(begun), patienceLeast)
 		}
 	}
 	return nil
 }
 
 // ask returns what the judges say who find a fault: the first one only, unless all are to be asked.
-func (p *panel) ask(f *fault.Fault, all bool) (found []string) {
-	for i := range judges {
-		j := &judges[i]
+func (p *panel) ask(f *fault.Fault, all bool) (found []string, err error) {
+	for _, j := range judges {
 		if !strings.HasPrefix(f.File, j.sees) {
 			continue
 		}
-		if what := p.judge(j, f, p.takes[j.name]); what != "" {
-			found = append(found, what)
-			if !all {
-				break
-			}
+		out, err := j.run(p.dir, f, p.takes[j.task(f)])
+		if errors.Is(err, errBuild) {
+			return nil, fmt.Errorf("%w: %s", err, out)
+		}
+		if err == nil {
+			continue
+		}
+		found = append(found, j.finding(out, err))
+		if !all {
+			break
 		}
 	}
-	return found
+	return found, nil
 }
 
-// judge returns what a judge finds within a time, 0 for any; empty if nothing.
-func (p *panel) judge(j *judge, f *fault.Fault, within time.Duration) string {
-	ctx, cancel := context.Background(), context.CancelFunc(func() {})
-	if within > 0 {
-		ctx, cancel = context.WithTimeout(ctx, within)
-	}
-	defer cancel()
-	out, err := j.run(ctx, p.dir, f)
-	switch {
-	case err == nil:
-		return ""
-	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+// finding summarizes why a judge has failed.
+func (j *judge) finding(out []byte, err error) string {
+	if errors.Is(err, context.DeadlineExceeded) || bytes.Contains(out, []byte("panic: test timed out")) {
 		return j.name + " (never ends)"
 	}
 	m := j.found.FindSubmatch(out)
@@ -125,29 +124,35 @@ func (p *panel) judge(j *judge, f *fault.Fault, within time.Duration) string {
 	return fmt.Sprintf("%s (%s)", j.name, what)
 }
 
-// run builds and runs the judge. It is not left to "go run": when go is killed, the program that it has started is not.
-func (j *judge) run(ctx context.Context, dir string, f *fault.Fault) ([]byte, error) {
-	where, program := filepath.Join(dir, j.where), "go"
-	if j.program != "" {
-		program = filepath.Join(dir, "judge-"+j.name)
-		build := exec.Command("go", "build", "-o", program, j.program)
-		build.Dir = where
-		if out, err := build.CombinedOutput(); err != nil {
-			return out, err
+// errBuild marks a fault that says nothing about the judges.
+var errBuild = errors.New("does not compile")
+
+// run builds and runs the judge. The time limit never applies to go itself, because a program that go has started
+// would outlive it.
+func (j *judge) run(dir string, f *fault.Fault, within time.Duration) ([]byte, error) {
+	where := filepath.Join(dir, j.where)
+	if j.program == "" {
+		test := exec.Command("go", append(j.args(f), "-timeout", within.String())...)
+		test.Dir = where
+		out, err := test.CombinedOutput()
+		if bytes.Contains(out, []byte("[build failed]")) || bytes.Contains(out, []byte("[setup failed]")) {
+			return out, errBuild
 		}
+		return out, err
 	}
+
+	program := filepath.Join(dir, "judge-"+j.name)
+	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, j.program)
+	build.Dir = where
+	if out, err := build.CombinedOutput(); err != nil {
+		return out, errBuild
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), within)
+	defer cancel()
 	c := exec.CommandContext(ctx, program, j.args(f)...)
 	c.Dir = where
 	c.WaitDelay = time.Second
-	return c.CombinedOutput()
-}
-
-// compiles returns an error if the tree does not: such a fault says nothing about the judges.
-func compiles(dir string) error {
-	c := exec.Command("go", "build", "./core/...", "./web/view")
-	c.Dir = dir
-	if out, err := c.CombinedOutput(); err != nil {
-		return fmt.Errorf("does not compile: %s", out)
-	}
-	return nil
+	out, err := c.CombinedOutput()
+	return out, errors.Join(err, ctx.Err())
 }

@@ -1,7 +1,7 @@
 // Command mutants shows that the judges of this project can fail. Each file in faults is a small fault of the kind that
 // a tired person makes: in Raft, in a member, the store, watches, leases, clients, the network, the world, or in what
 // the page shows of them. One after the other is put into a copy of the tree, and the judges who can see it look for
-// it: the swarm in 200 runs, the lockstep with etcd's Raft, the scripts, the tests of its package. A line says which
+// it: the tests of its package, the swarm in 200 runs, the lockstep with etcd's Raft, the scripts. A line says which
 // judge found what, the swarm in which run. Its last line is "mutants: N faults, M caught".
 //
 //	go run ./test/mutants            stops at the first judge that catches a fault
@@ -45,7 +45,7 @@ func run(all bool, names []string) error {
 		return err
 	}
 	p := panel{dir: dir}
-	if err := p.warmUp(); err != nil {
+	if err := p.warmUp(faults); err != nil {
 		return err
 	}
 	caught := 0
@@ -74,9 +74,7 @@ func (p *panel) try(f *fault.Fault, all bool) (found []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err = compiles(p.dir); err == nil {
-		found = p.ask(f, all)
-	}
+	found, err = p.ask(f, all)
 	if undoErr := undo(); err == nil {
 		err = undoErr
 	}

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 

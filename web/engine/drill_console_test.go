@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -133,7 +134,8 @@ func TestAFailedCheckMentionsTheAlarm(t *testing.T) {
 }
 
 func TestOnlyTheSlowDiskLogsSlowFdatasync(t *testing.T) {
-	for i, d := range variations(t, "O1") {
+	all := variations(t, "O1")
+	for i, d := range tier.Choose(all[:3], all) {
 		l := onCallIn(t, "O1", uint64(i+1))
 		for _, member := range []string{"n1", "n2", "n3"} {
 			shown, _ := l.reads("kubectl logs etcd-"+member+" | grep fdatasync", 1)

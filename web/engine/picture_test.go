@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -153,7 +154,7 @@ func number(e *scene.El, name string) float64 {
 // now and then there is an arrow without a name. Nothing stands at the edge.
 func TestNoPillCoversAnything(t *testing.T) {
 	for _, preset := range []string{"article", "wan"} {
-		for members := 3; members <= 9; members += 2 {
+		for members := 3; members <= tier.Choose(5, 9); members += 2 {
 			for _, commands := range []string{"put /pods/pod1 nginx", "crash leader", "split leader|others;put a 1;heal"} {
 				run := fmt.Sprintf("members=%d clients=2 preset=%s seed=8", members, preset)
 				judgePills(t, run, commands, max(members-3, 0))

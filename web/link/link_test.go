@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 func known(scenario string) bool { return scenario != "nowhere" }
@@ -147,7 +148,7 @@ func longRun(n int) Run {
 }
 
 func TestLongRunsArePacked(t *testing.T) {
-	for _, n := range []int{1, 20, 45, 100, CommandsMax} {
+	for _, n := range []int{1, 20, 45, 100, tier.Choose(1000, CommandsMax)} {
 		r := longRun(n)
 		checkWayBack(t, r)
 		text := must(Encode(r))

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
 
@@ -162,7 +163,7 @@ func TestPromises(t *testing.T) {
 	} {
 		for _, preset := range config.Presets {
 			for members := 3; members <= 9; members += 2 {
-				for seed := uint64(1); seed <= 4; seed++ {
+				for seed := uint64(1); seed <= tier.Choose[uint64](1, 4); seed++ {
 					cfg := config.Default()
 					cfg.Members, cfg.Preset, cfg.Seed = members, preset.Name, seed
 					s := show(t, cfg, time.Millisecond, c.commands...)

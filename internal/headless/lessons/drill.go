@@ -10,10 +10,13 @@ import (
 // drillSeeds is on how many seeds a drill is taken.
 const drillSeeds = 20
 
+// playedSeeds is how many of those are played to the end. The quick tier of tests lowers it.
+var playedSeeds uint64 = drillSeeds
+
 // checkDrill takes a drill on each seed: its solution must pass every check, and doing nothing must fail one.
 func (l *Lesson) checkDrill() Result {
 	r := Result{Right: string(rune('A' + l.Drill.Cause))}
-	for seed := uint64(1); seed <= drillSeeds && len(l.Faults) == 0; seed++ {
+	for seed := uint64(1); seed <= playedSeeds && len(l.Faults) == 0; seed++ {
 		f, err := lesson.ParseSeeded(l.ID, l.text, seed)
 		if l.mistakes(l.Path, err); err == nil {
 			r.Idle = l.takeDrill(f) || r.Idle

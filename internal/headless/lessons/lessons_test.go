@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // TestLessons takes every lesson: its solution reaches the goal and each stop, doing nothing does not, and the run
@@ -14,6 +16,8 @@ func TestLessons(t *testing.T) {
 	if err != nil || len(list) == 0 {
 		t.Fatal(list, err)
 	}
+	playedSeeds = tier.Choose[uint64](3, drillSeeds)
+	t.Cleanup(func() { playedSeeds = drillSeeds })
 	t.Cleanup(func() { written(t, list) }) // when all have been taken
 	for _, l := range list {
 		t.Run(l.ID, func(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 func eachLine(text string, change func(string) string) (changed string) {
@@ -95,7 +97,7 @@ func TestCuttingNeverMakesAWrongCauseLikely(t *testing.T) {
 			inputs[archive+"/"+name] = c
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(inputs)) {
+	for _, name := range tier.Every(6, slices.Sorted(maps.Keys(inputs))) {
 		c := inputs[name]
 		wrong := map[string]bool{}
 		files := slices.Concat(c.logs, c.others)

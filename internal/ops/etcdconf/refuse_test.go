@@ -79,3 +79,26 @@ func TestWhatEtcdAccepts(t *testing.T) {
 		}
 	}
 }
+
+// Each of these is the valid neighbor of something that TestRefusals rejects.
+func TestValidFlagsAreNotRefused(t *testing.T) {
+	for _, flags := range []string{
+		"--listen-client-urls=http://localhost:2379 --advertise-client-urls=http://localhost:2379",
+		"--listen-peer-urls=http://localhost:2380",
+		"--listen-peer-urls=http://127.0.0.1:2380,http://[::1]:2380",
+		"--listen-metrics-urls=http://0.0.0.0:2381",
+		"--listen-peer-urls=unix://cp-1:2380",
+		"--advertise-client-urls=http://cp-1.invalid:2379",
+		"--initial-cluster-state=new",
+		"--initial-cluster-state=existing",
+		"--auto-compaction-mode=periodic --auto-compaction-retention=30m",
+		"--auto-compaction-mode=revision --auto-compaction-retention=1000",
+		"--heartbeat-interval=200 --election-timeout=1000",
+		"--backend-batch-interval=5ms",
+		"--pre-vote=false",
+	} {
+		if imp, err := Read("etcd --name cp-1 " + flags); err != nil || len(imp.Refusals) > 0 {
+			t.Errorf("%s: refused with %v (%v)", flags, imp.Refusals, err)
+		}
+	}
+}

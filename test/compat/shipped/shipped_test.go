@@ -1,3 +1,5 @@
+//go:build node
+
 // Package shipped_test checks the browser binary that ships, after internal/publish/wasmstrip has rewritten it, against
 // native results. It runs the binary in Node, speaks the page's protocol to it, and opens runs as links. It does so for
 // each tested version of Go, and also checks the binary's size.
@@ -8,7 +10,6 @@ import (
 	"cmp"
 	"encoding/base64"
 	"errors"
-	"flag"
 	"fmt"
 	goversion "go/version"
 	"io"
@@ -25,12 +26,11 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/swarm"
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/test/compat/internal/ledger"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
-
-var swarmRuns = flag.Uint64("runs", 20, "how many swarm runs to compare")
 
 // worker is the engine of the shipped binary, running in Node.
 type worker struct {
@@ -39,13 +39,13 @@ type worker struct {
 }
 
 // forEachToolchain builds the binary with each tested version of Go, and runs test on the directory that holds
-// app.wasm and wasm_exec.js.
+// app.wasm and wasm_exec.js. Outside the full tier, it uses only the first version.
 func forEachToolchain(t *testing.T, test func(t *testing.T, goVersion, dir string)) {
 	root, err := build.FindRoot(".")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range build.Tested {
+	for _, name := range tier.Choose(build.Tested[:1], build.Tested) {
 		goVersion := goversion.Lang(name)
 		t.Run(goVersion, func(t *testing.T) {
 			dir := t.TempDir()
@@ -150,7 +150,7 @@ func matchesNative(t *testing.T, goVersion, dir string) {
 		if err != nil {
 			t.Fatalf("SEED: %v", err)
 		}
-		for seed := first; seed < first+*swarmRuns; seed++ {
+		for seed := first; seed < first+tier.Choose[uint64](3, 20); seed++ {
 			c := swarm.Generate(seed, options)
 			// The swarm also writes values that are too long for a link, or for the page's console.
 			tape := slices.DeleteFunc(c.Tape(), func(c world.Timed) bool {

@@ -9,13 +9,9 @@ import (
 	"strings"
 )
 
-// parts are what the judges need of the tree.
-var parts = []string{"go.mod", "go.sum", "core", "internal", "web", "test/oracle", "test/mutants", "test/scripts"}
-
-// CopyTree copies these parts, as they are in the working directory, to another one. What git ignores stays behind.
+// CopyTree copies the tree, as it is in the working directory, to another one. What git ignores stays behind.
 func CopyTree(from, to string) error {
-	c := exec.Command("git",
-		append([]string{"ls-files", "-z", "--cached", "--others", "--exclude-standard", "--"}, parts...)...)
+	c := exec.Command("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
 	c.Dir = from
 	var complaint bytes.Buffer
 	c.Stderr = &complaint

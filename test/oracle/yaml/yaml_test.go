@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/yaml"
+	_ "github.com/etcdscope/etcdscope/internal/testkit/fixedseed"
 )
 
 // texts are those that are something else without quotes, or need a style of their own.

@@ -1,10 +1,11 @@
+//go:build node
+
 package strip
 
 import (
 	"bytes"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"log"
 	"os"
@@ -14,9 +15,8 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
-
-var allToolchains = flag.Bool("all-toolchains", false, "run the tests once for each tested version of Go")
 
 var (
 	// goVersion names the toolchain that compiles testdata/program.
@@ -28,9 +28,8 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	flag.Parse()
 	versions := build.Tested
-	if !*allToolchains {
+	if !tier.Full() {
 		toolchain, err := build.FindToolchain(context.Background(), ".", os.Stderr)
 		if err != nil {
 			log.Fatal(err)

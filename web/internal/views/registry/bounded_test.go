@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/engine"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -103,7 +104,7 @@ func TestExampleButtonsInPairs(t *testing.T) {
 	if len(ids) < 6 {
 		t.Fatalf("only %v have an example", ids)
 	}
-	for _, first := range ids {
+	for _, first := range tier.Every(4, ids) {
 		for _, second := range ids {
 			if first == second {
 				continue

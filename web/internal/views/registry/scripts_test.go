@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -15,7 +16,7 @@ func TestEveryViewIsLegibleInEveryExampleRun(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("there are no scripts: %v", err)
 	}
-	for _, file := range files {
+	for _, file := range tier.Every(8, files) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			script, err := os.ReadFile(file)
