@@ -2,6 +2,7 @@ package world
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/console"
@@ -36,6 +37,9 @@ func (v clusterView) HasQuorum() bool {
 	}
 	members, network := v.w.Members(), v.w.Network()
 	from, voters, reached := leader.HostOf(leader.ID()), leader.Conf().Voters, 0
+	if !from.IsMember() || from.Number() > len(members) { // The leader's own peer URL leads nowhere.
+		from = sim.Member(slices.Index(members, leader) + 1)
+	}
 	for _, id := range voters {
 		to := cmp.Or(leader.HostOf(id), v.w.caller(from, id))
 		if id == leader.ID() || to.IsMember() && to.Number() <= len(members) && responds(members[to.Number()-1]) &&
