@@ -56,7 +56,7 @@ func TestBaseline(t *testing.T) {
 	}
 	compare("first-picture", 7, 1, 1, firstPicture)
 	compare("frame-work-p99", 7, 0.6, 0.75, frameWork)
-	compare("seek-p99", 1, 0.5, 1, seekTime)
+	t.Run("seek", func(t *testing.T) { compareSeeks(t, dirs) })
 }
 
 // firstPicture is the time until the prerendered picture has been painted, over 1.6 Mbit/s with a cold cache.
@@ -97,18 +97,34 @@ func frameWork(t *testing.T, dir string) float64 {
 	return quantile(frames, 0.99)
 }
 
-// seekTime is the time from asking for a moment to its frame, in an hour of 5 members at 100 writes/s. No moment is
-// visited twice, and the engine gets no pause to collect garbage in.
-func seekTime(t *testing.T, dir string) float64 {
-	page := openLoaded(t, dir, 5, 100, time.Hour)
-	var figures []float64
-	for i := range int64(500) {
-		figures = append(figures, drive.Eval[float64](page,
-			fmt.Sprintf("ask('seek %d')", (i*7919%997+1)*time.Hour.Microseconds()/1000)))
+// compareSeeks times seeks from the request to the frame, in an hour of 5 members at 100 writes/s. The two versions
+// take turns, so that other work on the machine slows both alike. No moment is visited twice.
+func compareSeeks(t *testing.T, dirs [2]string) {
+	var pages [2]*drive.Page
+	for i, dir := range dirs {
+		pages[i] = openLoaded(t, dir, 5, 100, time.Hour)
 	}
-	drive.Eval[float64](page, "ask('typed measure memory')")
-	t.Logf("p50 %.0f ms, p90 %.0f ms, p95 %.0f ms, p98 %.0f ms, worst %.0f ms; %s", quantile(figures, 0.5),
-		quantile(figures, 0.9), quantile(figures, 0.95), quantile(figures, 0.98), quantile(figures, 1),
-		drive.Eval[string](page, `document.getElementById('lines').lastElementChild.textContent`))
-	return quantile(figures, 0.99)
+	var took [2][]float64
+	for n := range int64(500) {
+		seek := fmt.Sprintf("ask('seek %d')", (n*7919%997+1)*time.Hour.Microseconds()/1000)
+		for i, page := range pages {
+			took[i] = append(took[i], drive.Eval[float64](page, seek))
+		}
+	}
+
+	targets := map[float64]float64{0.5: 1, 0.99: 1}
+	if *firstBaseline {
+		targets[0.99] = 0.5
+	}
+	for q, target := range targets {
+		old, now := quantile(took[0], q), quantile(took[1], q)
+		t.Logf("measure: seek p%.0f: %.1f ms against the baseline's %.1f ms, ratio %.2f", 100*q, now, old, now/old)
+		if now > target*old {
+			t.Errorf("the p%.0f of seeks misses its target of %.2f", 100*q, target)
+		}
+	}
+	for _, page := range pages {
+		drive.Eval[float64](page, "ask('typed measure memory')")
+		t.Log(drive.Eval[string](page, `document.getElementById('lines').lastElementChild.textContent`))
+	}
 }
