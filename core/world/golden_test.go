@@ -77,7 +77,7 @@ func TestGoldenHashes(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got.String() != string(want) {
-		t.Errorf("hashes have changed; docs/compatibility.md says when they may, and what to do then\ngot\n%swant\n%s",
+		t.Errorf("hashes have changed; CONTRIBUTING.md says when they may, and what to do then\ngot\n%swant\n%s",
 			got.String(), want)
 	}
 }

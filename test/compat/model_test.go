@@ -49,7 +49,7 @@ func (s modelState) violations() []string {
 			found = append(found, fmt.Sprintf("the recorded run of %s no longer opens: %v", e.Name, err))
 		} else if changed {
 			found = append(found, fmt.Sprintf("the run of %s has changed within model %s. A new feature must not change a "+
-				"run that does not use it. If this corrects the model, raise version.Model: see docs/compatibility.md",
+				"run that does not use it. If this corrects the model, raise version.Model: see CONTRIBUTING.md",
 				e.Name, s.model))
 		}
 	}

@@ -40,7 +40,7 @@ func TestEveryBlockIsRunOrMarked(t *testing.T) {
 }
 
 func TestChecksOfEtcd(t *testing.T) {
-	nightly(t)
+	optional(t)
 	rehearse(t, func(o *operator) {
 		o.check(cp1, "status", `(?s)IS LEADER.*(10.0.0.1\d:2379.*){3}`)
 		o.check(cp1, "cluster-id", `"ClusterID" : \d+\n"Revision" : 3`)
@@ -66,7 +66,7 @@ func TestChecksOfEtcd(t *testing.T) {
 
 // The simulator has neither these programs nor authentication.
 func TestChecksOfTheHost(t *testing.T) {
-	nightly(t)
+	optional(t)
 	onReal(t, func(t *testing.T, c *realCluster) {
 		o := newOperator(t, c)
 		o.variables[cp1] = "PEER=10.0.0.12 NAME=localhost ETCD_USER=web FILE=value\nprintf 12345 >value\n"

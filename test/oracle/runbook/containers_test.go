@@ -36,7 +36,7 @@ func inContainers(id, variables string, names ...string) string {
 }
 
 func TestCorruptContainer(t *testing.T) {
-	nightly(t)
+	optional(t)
 	onReal(t, func(t *testing.T, c *realCluster) {
 		o := newOperator(t, c)
 		o.expect(cp1, inContainers("docker", "", "health", "status"), true, threeHealthy+`(IS LEADER.*){3}`)
@@ -67,7 +67,7 @@ func TestCorruptContainer(t *testing.T) {
 }
 
 func TestSurvivingContainer(t *testing.T) {
-	nightly(t)
+	optional(t)
 	onReal(t, func(t *testing.T, c *realCluster) {
 		o := newOperator(t, c)
 		o.loseQuorum()

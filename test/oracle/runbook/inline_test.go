@@ -80,7 +80,7 @@ func TestEveryInlineCommandHasAnOutcome(t *testing.T) {
 }
 
 func TestInlineCommands(t *testing.T) {
-	nightly(t)
+	optional(t)
 	onReal(t, func(t *testing.T, c *realCluster) {
 		o := newOperator(t, c).forKubernetes()
 		o.startAPIServer("--etcd-compaction-interval=0")

@@ -45,7 +45,7 @@ func (o *operator) forKubernetes() *operator {
 }
 
 func TestKubernetes(t *testing.T) {
-	nightly(t)
+	optional(t)
 	onReal(t, func(t *testing.T, c *realCluster) {
 		o := newOperator(t, c).forKubernetes()
 		stop := o.startAPIServer()

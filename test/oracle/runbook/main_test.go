@@ -70,7 +70,7 @@ func buildPrograms() error {
 		"k8s.io/kubernetes/cmd/kube-apiserver", "k8s.io/kubernetes/cmd/kubectl")
 }
 
-func nightly(t *testing.T) {
+func optional(t *testing.T) {
 	t.Helper()
 	if !*all {
 		t.Skip("runs with -all")

@@ -194,7 +194,7 @@ func (o *operator) encrypt(restart func()) {
 
 // This starts an API server 14 times, so it runs on only one version of etcd.
 func TestEncryptSecrets(t *testing.T) {
-	nightly(t)
+	optional(t)
 	c := newRealCluster(t, "3.7")
 	const keepHistory = "--etcd-compaction-interval=0"
 	o, written := newOperator(t, c).forKubernetes(), 0

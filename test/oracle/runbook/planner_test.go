@@ -13,7 +13,7 @@ import (
 
 // The real programs must start with the planner's flags, and its command must work.
 func TestPlanner(t *testing.T) {
-	nightly(t)
+	optional(t)
 	for _, workload := range []string{"size=large", "size=etcd&writes=5&retention=3h&network=80ms"} {
 		t.Run(workload, func(t *testing.T) {
 			in, err := plan.ParseInput(workload)

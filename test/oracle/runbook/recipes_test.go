@@ -55,7 +55,7 @@ func TestNoSpace(t *testing.T) {
 }
 
 func TestDefragment(t *testing.T) {
-	nightly(t)
+	optional(t)
 	rehearse(t, func(o *operator) {
 		o.fill()
 		before := o.status(cp1)
@@ -78,7 +78,7 @@ func TestDefragment(t *testing.T) {
 }
 
 func TestCompact(t *testing.T) {
-	nightly(t)
+	optional(t)
 	rehearse(t, func(o *operator) {
 		const threeCompacted = `(?s)(is compacted to revision.*){3}`
 		o.fill()
@@ -277,7 +277,7 @@ func TestRestore(t *testing.T) {
 
 // A backup keeps the alarms that were on when it was taken.
 func TestRestoreWithAnAlarm(t *testing.T) {
-	nightly(t)
+	optional(t)
 	rehearse(t, func(o *operator) {
 		o.write("/config/image", "healthy")
 		o.corrupt(cp3, "/config/image", "healthy", "damaged")
@@ -319,7 +319,7 @@ func TestStaticPodManifests(t *testing.T) {
 
 // If each host lists only itself, there are three clusters, and all are healthy. The check has to notice.
 func TestRestoreAsThreeClusters(t *testing.T) {
-	nightly(t)
+	optional(t)
 	rehearse(t, func(o *operator) {
 		o.backUp()
 		values := runbook.Join("restore-values").Text + "\n"
