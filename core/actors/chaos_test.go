@@ -9,12 +9,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/testkit/kubetest"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // TestChaos: whatever happens to the API server, its caches, the managers and the network, in the end as many pods run
 // as were wanted last, on all nodes, and nothing else is left.
 func TestChaos(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range tier.Choose[uint64](2, 6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { chaos(t, seed) })
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/swarm"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 const ever = 1 << 40 // turns
@@ -23,7 +24,7 @@ func cases(t *testing.T, n int) []swarm.Case {
 	o := swarm.Default()
 	o.For = 8 * sim.Second
 	var list []swarm.Case
-	for seed := range uint64(n) {
+	for seed := range uint64(tier.Choose((n+2)/3, n)) {
 		list = append(list, swarm.Generate(seed+100, o))
 	}
 	return list

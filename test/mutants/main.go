@@ -13,6 +13,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -51,6 +52,10 @@ func run(all bool, names []string) error {
 	caught := 0
 	for _, f := range faults {
 		found, err := p.try(&f, all)
+		if errors.Is(err, errBuild) {
+			fmt.Printf("%-28s %v\n", f.Name, err)
+			continue
+		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
@@ -63,7 +68,7 @@ func run(all bool, names []string) error {
 	}
 	fmt.Printf("mutants: %d faults, %d caught\n", len(faults), caught)
 	if caught < len(faults) {
-		return fmt.Errorf("%d faults went unnoticed", len(faults)-caught)
+		return fmt.Errorf("%d faults went unnoticed or did not compile", len(faults)-caught)
 	}
 	return nil
 }

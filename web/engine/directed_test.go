@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -25,7 +26,7 @@ func (l *learner) turns() (played time.Duration) {
 // TestDirectedLessons takes every directed lesson as the page does.
 func TestDirectedLessons(t *testing.T) {
 	files, _ := filepath.Glob(builtIn + "*.txt") // The pattern is valid.
-	for _, file := range files {
+	for _, file := range tier.Every(5, files) {
 		asked := lessonIn(t, builtIn, strings.TrimSuffix(filepath.Base(file), ".txt"))
 		if !strings.Contains(asked.Logic, "-- step --") {
 			continue

@@ -3,6 +3,8 @@ package engine
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 // TestDrillNoticesLostWrites includes losses that the load has overwritten, and false alarms.
@@ -14,7 +16,7 @@ func TestDrillNoticesLostWrites(t *testing.T) {
 		start   = "; restart n1; restart n2; restart n3; "
 		compact = "etcdctl compaction $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')"
 	)
-	for _, c := range []struct {
+	for _, c := range tier.Every(3, []struct {
 		name, id, commands string
 		lost, forGood      bool
 	}{
@@ -32,7 +34,7 @@ func TestDrillNoticesLostWrites(t *testing.T) {
 		{"a key that was put back", "O3", "del /config/replicas; put /config/replicas 3", false, false},
 		{"the user's own key", "O3", "put /config/probe 1; del /config/probe", false, false},
 		{"writes that timed out", "O3", "disk all stall; ; ; ; ; disk all ok; " + compact, false, false},
-	} {
+	}) {
 		l := onCallIn(t, c.id, 1)
 		l.types(strings.Split(l.drill().Fill(c.commands), "; ")...)
 		asked := lessonIn(t, builtIn, c.id)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -152,7 +153,7 @@ func TestDebriefListsEachFault(t *testing.T) {
 
 // TestDrillsVaryInMoreThanTheirLeader demands that knowing the leader never tells you the repair.
 func TestDrillsVaryInMoreThanTheirLeader(t *testing.T) {
-	for _, id := range drillIDs {
+	for _, id := range tier.Every(4, drillIDs) {
 		for _, leader := range []string{"n1", "n2", "n3"} {
 			repairs := map[string]bool{}
 			for _, d := range variations(t, id) {
@@ -226,7 +227,7 @@ func TestGivingUpSurvivesAReload(t *testing.T) {
 
 // TestEveryCauseCanBeRepaired types each solution, while the ledger follows every turn.
 func TestEveryCauseCanBeRepaired(t *testing.T) {
-	for _, id := range drillIDs {
+	for _, id := range tier.Every(4, drillIDs) {
 		seen := map[int]bool{}
 		for i, d := range variations(t, id) {
 			if seen[d.Cause] {

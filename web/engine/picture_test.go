@@ -161,7 +161,7 @@ func TestNoPillCoversAnything(t *testing.T) {
 			}
 		}
 	}
-	for _, members := range []int{1, 3, 5} {
+	for _, members := range tier.Choose([]int{3}, []int{1, 3, 5}) {
 		judgePills(t, fmt.Sprintf("members=%d clients=3 preset=article seed=8", members), "apiserver add;apiserver add;"+
 			"informer add pods --count 1000 --client c2;kubectl create deployment web --image=nginx;"+
 			"kubectl run one --image=nginx;kubectl get pods;crash a1;kubectl get pods", 3)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -29,7 +30,7 @@ func TestEveryLessonKnowsItsAnswer(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatal("no lessons", err)
 	}
-	for _, path := range paths {
+	for _, path := range tier.Every(5, paths) {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)

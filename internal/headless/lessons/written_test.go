@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the files that are made of the lessons")
@@ -31,7 +32,10 @@ func written(t *testing.T, list []*Lesson) {
 			t.Errorf("no lesson has the rule %s", id)
 		}
 	}
-	files := map[string]string{"../../../docs/coverage.md": Table(list)}
+	files := map[string]string{}
+	if tier.Full() { // The table counts what happens in every variation of a drill.
+		files["../../../docs/coverage.md"] = Table(list)
+	}
 	first, _ := filepath.Glob(dir + "/*/S1.txt")
 	for _, file := range first {
 		language := filepath.Dir(file)

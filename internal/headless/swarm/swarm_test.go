@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 )
 
 func options(t *testing.T, runs int) Options {
@@ -79,12 +80,12 @@ func TestRepairedAsByHand(t *testing.T) {
 // comes upon, joint-consensus a change of several members, which there is no command for yet; pre-vote and check-quorum
 // keep a cluster available, not safe.
 func TestAblation(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range tier.Every(4, []struct {
 		off   rule.ID
 		seeds int // enough to find it several times over; the test ends with the first find
 	}{
-		{rule.PersistBeforeReply, 300}, {rule.LogMatchingCheck, 150}, {rule.ElectionRestriction, 60}, {rule.TermStepDown, 60},
-	} {
+		{rule.ElectionRestriction, 60}, {rule.PersistBeforeReply, 300}, {rule.LogMatchingCheck, 150}, {rule.TermStepDown, 60},
+	}) {
 		t.Run(c.off.String(), func(t *testing.T) {
 			o := options(t, c.seeds)
 			o.Off = rule.Set(0).With(c.off)

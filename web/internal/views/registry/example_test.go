@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/engine"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
@@ -267,6 +268,9 @@ func TestABurstOfMessagesHasFewLabels(t *testing.T) {
 	u.run("load 500/s --update image --client c2\ndisk n2 slow 100\nrun 1s")
 	bursts := 0
 	for range 1500 {
+		if !tier.Full() && bursts >= 10 {
+			break
+		}
 		if u.run("run 200us"); len(u.frame.Messages) > 12 {
 			if bursts++; strings.Count(u.shown(), "append ") > 2 {
 				t.Fatalf("more than one append to each follower is labeled: %s", u.shown())

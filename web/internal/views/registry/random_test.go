@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -69,7 +71,11 @@ func overRandomRuns(t *testing.T, id, setup, commands string, look func(*moment)
 	t.Parallel()
 	first, _ := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
 	met, choices := map[string]int{}, strings.Split(commands, ";")
+	unmet := func(name string) bool { return met[name] == 0 }
 	for seed := first; seed < first+12; seed++ {
+		if !tier.Full() && seed >= first+2 && !slices.ContainsFunc(required, unmet) {
+			break
+		}
 		random, p := rand.New(rand.NewPCG(seed, 0)), player.New()
 		if err := p.Begin(config.Config{Members: 3, Clients: 2, Seed: seed, Preset: []string{"etcd", "article"}[seed%2]},
 			nil); err != nil {

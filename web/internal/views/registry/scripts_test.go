@@ -16,7 +16,7 @@ func TestEveryViewIsLegibleInEveryExampleRun(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("there are no scripts: %v", err)
 	}
-	for _, file := range tier.Every(8, files) {
+	for _, file := range tier.Every(16, files) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			script, err := os.ReadFile(file)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/textsize"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -68,7 +69,7 @@ func TestStates(t *testing.T) {
 			u := open(t, s.view)
 			u.run(s.script)
 			u.sees(s.says...)
-			for _, size := range sizes {
+			for _, size := range tier.Every(2, sizes) {
 				p := u.draw(size)
 				checkLegible(t, p, size)
 				if *out != "" {
