@@ -16,7 +16,7 @@ GO_TEST = GOGC=400 $(GO) test -timeout $(TIMEOUT)
 #   - Inlining costs another third, and pays for itself only in the packages where tests spend their time.
 #   - Test binaries are linked without debug information anyway, and `make vet` runs go vet.
 INLINED = runtime internal/... bytes cmp math/bits slices strings sync/... unicode/utf8 \
-	github.com/etcdscope/etcdscope/core/... github.com/ncruces/...
+	github.com/etcdscope/etcdscope/core/...
 test ci lint mutants $(STAGES): export GOFLAGS += -vet=off '-toolexec=env GOGC=1000 GOMEMLIMIT=2GiB' \
 	'-gcflags=all=-dwarf=false -l' $(INLINED:%=-gcflags=%=-dwarf=false)
 
