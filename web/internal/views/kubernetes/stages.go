@@ -47,6 +47,10 @@ func (m *Model) progress(f *wire.Frame) (p progress) {
 		p.failed, p.obstacle = m.Command.Failed, m.obstacle(f, Requested)
 		return p
 	}
+	refused := slices.ContainsFunc(t.Steps, func(s Step) bool { return s.Kind == Answered && s.Failed })
+	if refused && !m.Command.Traced && t.Passed[InStore] == 0 { // The trace is of an earlier command, which is over.
+		return progress{current: stages}
+	}
 	p.passed = t.Passed
 	answered := len(t.Steps) == 0
 	for _, s := range t.Steps {

@@ -304,3 +304,13 @@ func TestAPodIsOnlyInEtcdUntilItsNodeCanKnowAboutIt(t *testing.T) {
 	await(false)
 	u.sees("4 of 5 pods")
 }
+
+func TestAReadDoesNotReviveAFailedWrite(t *testing.T) {
+	u := openPage(t, "kubernetes")
+	u.run("controlplane start\nrun 1s\nkubectl create deployment web --image=nginx\nrun 5s")
+	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create deployment web --image=nginx -n missing"})
+	u.send(wire.Action{Kind: wire.Do, Text: "run 1s"})
+	u.sees("The request failed")
+	u.send(wire.Action{Kind: wire.Do, Text: "kubectl get pods\nrun 1s"})
+	u.sees("1 of 1 pod is running")
+}
