@@ -1,7 +1,5 @@
 //go:build full
 
-// Package wording_test proves that messages can be reworded: it compiles the simulator with all of them changed, and
-// checks that no hash moves and that a trace in the original wording still imports.
 package wording_test
 
 import (
