@@ -50,7 +50,11 @@ func scripts(*fault.Fault) []string {
 
 // tests are those of the package that the fault is in, without the one of the hashes.
 func tests(f *fault.Fault) []string {
-	return []string{"test", "-failfast", "-count=1", "-skip", "Golden", "./" + path.Dir(f.File) + "/..."}
+	dir := path.Dir(f.File)
+	if dir == "web/internal/readings" { // It is tested through the tables that use it.
+		dir = "web/view"
+	}
+	return []string{"test", "-failfast", "-count=1", "-skip", "Golden", "./" + dir + "/..."}
 }
 
 // patience is how long a judge may take: a fault can make it run for ever, which is noticed, too. It is learned from
