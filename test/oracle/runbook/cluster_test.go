@@ -195,6 +195,8 @@ func (o *operator) expectOneCluster(image string, members ...host) {
 	o.Helper()
 	var want string
 	for _, h := range members {
+		// A member serves clients once it has published its client URL. Until then, health checks leave it out.
+		o.eventually(h, "etcdctl get /config/image")
 		want += fmt.Sprintf("started, %s, https://%s:2380, https://%[2]s:2379, false\n", h.name(), h.address())
 	}
 	want += image + "\n"
