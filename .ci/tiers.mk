@@ -37,7 +37,7 @@ ci-native:
 	$(GO_TEST) -tags node -count=1 $(NODE_PACKAGES)
 	$(SUBMAKE) swarm lockstep RUNS=20 STEPS=20000 ETCD=3.6
 
-test-full: ## run everything that .ci/run leaves out, stage by stage (needs Linux; takes over an hour)
+test-full: ## run everything that .ci/run leaves out, stage by stage (needs Linux; takes hours)
 	@.ci/stages.sh $(STAGES)
 
 stages: ## name the stages of test-full, each of which is a target
