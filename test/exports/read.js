@@ -5,7 +5,7 @@ import { parseEDNString } from 'edn-data';
 import mermaid from 'mermaid';
 
 const [program, ...scripts] = process.argv.slice(2);
-const none = /too long|nothing that could be shown/;
+const none = /too long|nothing to export happened/;
 
 function exported(script, format) {
   const run = spawnSync(program, ['export', '-as', format, script], { encoding: 'utf8', maxBuffer: 1 << 30 });
