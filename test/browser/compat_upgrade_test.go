@@ -167,6 +167,25 @@ func TestCompatRewrittenDrillsOpenTheirRuns(t *testing.T) {
 	}
 }
 
+func TestCompatAnswersStayWithTheirQuestions(t *testing.T) {
+	t.Parallel()
+	s := compatOpen(t, compatFile(t, "../e9c03cfa/storage.json"), three, drive.Setting{})
+	for merged, into := range map[string]string{"D15": "D3", "F13": "F9", "T1": "T2", "T9": "F2"} {
+		stored := "localStorage['etcdscope.lesson." + into + "']"
+		drive.Eval[bool](s.Page, "delete "+stored)
+		s.wants("take " + merged)
+		s.See("#app[data-taking="+into+"] .question", "")
+		s.Gone(".options [aria-pressed=true]", "")
+
+		s.wants("lesson choose 1")
+		s.wants("lesson on")
+		s.Wait("the page to be stored", stored+" === '1 0'")
+	}
+
+	s.Reload()
+	s.See(".where", "Step 1")
+}
+
 func TestCompatUnfinishedWorkContinues(t *testing.T) {
 	t.Parallel()
 	s := compatOpen(t, compatFile(t, "../f3611e96/storage.json"), "#lesson/O1", drive.Setting{})

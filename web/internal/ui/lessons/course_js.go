@@ -152,7 +152,7 @@ func (c *Course) begin(logic, prose string) {
 	l, progress := &wire.Lesson{ID: id, Logic: logic, Prose: prose, Chosen: -1}, c.progress
 	l.Seed = 1 + uint64(js.Global().Get("Math").Call("random").Float()*1e6)
 	if id != c.shown.ID {
-		progress = c.env.Remembered(lessonPrefix + id)
+		progress = c.env.Remembered(c.progressKey(id))
 	}
 	fields := strings.Fields(progress)
 	number := func(i int) int { n, _ := strconv.Atoi(fields[i]); return n } // The engine checks the ranges.
@@ -176,9 +176,21 @@ func (c *Course) begin(logic, prose string) {
 	c.env.Ask(wire.Action{Kind: wire.Learn, Lesson: l})
 }
 
+// progressKey returns the name under which progress in a lesson is stored. A directed lesson that was merged shares
+// its replacement's, because an answer under its own name was given to another question.
+func (c *Course) progressKey(id string) string {
+	switch id {
+	case "D15", "F13", "T1", "T9":
+		if hasRun := strings.Contains(c.env.Remembered(lessonPrefix+id), "#"); !hasRun {
+			id = c.Drawer.index.FileOf(id)
+		}
+	}
+	return lessonPrefix + id
+}
+
 // openFormer opens the run that the user left in a lesson before it was rewritten, so that it is not lost.
 func (c *Course) openFormer(id, run string) {
-	c.env.Remember(lessonPrefix+id, "")
+	c.env.Remember(c.progressKey(id), "")
 	c.keeper.ExpectLesson("")
 	c.env.Ask(wire.Action{Kind: wire.Open, Text: run, Still: true, Saved: true})
 	c.keeper.Inform(RewrittenNotice())
@@ -295,7 +307,7 @@ func (c *Course) RememberProgress(f *wire.Frame) {
 	}
 	if progress != c.progress {
 		c.progress = progress
-		c.env.Remember(lessonPrefix+l.ID, progress)
+		c.env.Remember(c.progressKey(l.ID), progress)
 		c.rememberResult(f.Card)
 	}
 }
