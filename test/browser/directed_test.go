@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -327,5 +328,19 @@ func TestTheMainPathFits(t *testing.T) {
 				return !l.main || !on.setting.Phone && l.id != "S1" && l.id != "D12"
 			}))
 		})
+	}
+}
+
+// The home page's run is there until the lesson's files arrive, but the reader did not ask for it.
+func TestNothingIsAnnouncedWhileALessonLoads(t *testing.T) {
+	t.Parallel()
+	const lessonNeverArrives = `{ const real = fetch;
+		window.fetch = (url, ...rest) => String(url).includes('S4.txt') ? new Promise(() => {}) : real(url, ...rest); }`
+	s := open(t, "#lesson/S4", drive.Setting{Before: lessonNeverArrives})
+	s.Advance(3 * time.Second) // Announcements are two seconds apart, and need a new frame.
+	s.wants("panel keys")
+	s.See("#app[data-view=keys]", "")
+	if said := drive.Eval[string](s.Page, "document.getElementById('live').textContent"); said != "" {
+		t.Errorf("a screen reader says %q", said)
 	}
 }

@@ -102,7 +102,8 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 	if alert := s.announcer.Alert(f); alert != "" {
 		s.env.SetText("alert", alert)
 	}
-	if sentence := s.announcer.Sentence(int64(dom.Now()), f, s.input.stepped); sentence != "" {
+	sentence := s.announcer.Sentence(int64(dom.Now()), f, s.input.stepped)
+	if sentence != "" && !s.course.Busy() { // A lesson that is loading is about to replace this run.
 		s.env.SetText("live", sentence)
 	}
 	s.input.stepped = false
