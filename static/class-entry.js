@@ -70,7 +70,9 @@ export function Entry(host, classroom) {
   }
 
   const loopbackWarning = () => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(host.home).hostname) &&
-    el('p', { class: 'warn' }, t('Only this computer can open this link. To let phones join, restart the server with:'),
+    el('p', { class: 'warn' },
+      t('Only this computer can open this link. To let phones join, restart the server with this command. It opens ' +
+        'a separate class, so use the teacher link that it prints:'),
       ' ', el('code', null, 'etcdscope serve --classroom'));
 
   /** @param {string} link */
@@ -83,7 +85,8 @@ export function Entry(host, classroom) {
       me.local ? linkbox(t, link) : linkFor(link),
       note(me.local ? t('This site has no class server, so only other tabs and windows of this browser can join. ' +
         'The class lasts as long as this page is open.') : t('Students can open the link, or enter the code.')),
-      me.teacher && !me.local && note(t('Save the teacher link if you may need to continue on another device.')),
+      me.teacher && !me.local && note(t('A class ends after 8 hours, or 30 minutes without you, so keep this page ' +
+        'open and awake during breaks. Save the teacher link to continue on another device.')),
       me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),
         !me.local && button(t('Teacher link'), () => teacherLink(me))),
       foot(done(), me.teacher ? button(t('End the class'), ending)

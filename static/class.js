@@ -256,8 +256,10 @@
       const answer = me?.outbox.find(r => r.kind === 'choose' && r.asked === seen.asked && r.askID === seen.askID);
       const chosen = answer?.choice ?? seen.chosen;
       part('app').toggleAttribute('data-asked', polling);
+      const unanswered = polling && !me.teacher && !seen.shown && chosen === undefined;
+      part('app').toggleAttribute('data-exploring', polling && !unanswered && Boolean(me.explores));
       bar.toggleAttribute('data-unfolded', unfolded);
-      bar.toggleAttribute('data-unanswered', polling && !me.teacher && !seen.shown && chosen === undefined);
+      bar.toggleAttribute('data-unanswered', unanswered);
       fill(state, status(t, me, seen));
       fill(asked, task ? assigned(task) : polling && polls.contents({ ...seen, chosen }, me.teacher,
         isLessonsPoll() && runLesson));

@@ -113,3 +113,19 @@ func TestARunSentDuringALessonIsConfirmed(t *testing.T) {
 	teacher.See("dialog[open] li", "Ann")
 	student.See(".class .delivery", "The teacher has your run")
 }
+
+func TestAnsweredQuestionMakesRoomToExplore(t *testing.T) {
+	t.Parallel()
+	teacher, address := openClass(t)
+	student := teacher.joins(address, drive.Setting{Phone: true})
+	student.ClickText(".class button", "Explore on my own")
+	teacher.asks("Can we lose a rack?", "yes", "no")
+	student.ClickText(".class .options button", "yes")
+	student.See("#tools", "Write a key")
+	student.Gone(".class .options", "")
+
+	student.ClickText(".brief button", "Details")
+	student.See(".class [aria-pressed=true]", "yes")
+	student.ClickText(".class button", "Back to the class")
+	student.See(".class p", "Following the teacher")
+}

@@ -67,7 +67,7 @@ func locate(o *serveOptions, bound *net.TCPAddr, lan []net.IP) (at location, err
 		return at, nil
 	case bound.IP.IsLoopback():
 		return at, errors.New("students cannot reach a loopback address; leave out --listen, or pass your proxy's " +
-			"address as --public-url")
+			"address as --public-url. To rehearse, leave out --classroom and open a class in the page")
 	case bound.IP.IsUnspecified() && len(lan) == 0:
 		return at, errors.New("this computer has no network address; connect to the classroom's network, or pass " +
 			"--public-url")
