@@ -219,6 +219,7 @@ func TestAxeOfLessons(t *testing.T) {
 	for language, setting := range map[string]drive.Setting{"en": {}, "vi": {Phone: true, Dark: true}} {
 		run := func(name, path string, look func(s scope)) {
 			t.Run(language+"/"+name, func(t *testing.T) {
+				t.Parallel()
 				s := open(t, path, setting)
 				s.include(axe)
 				s.wants("language " + language)
@@ -232,19 +233,24 @@ func TestAxeOfLessons(t *testing.T) {
 			s.judged("the list", "main")
 		})
 		run("open-ended", drive.OpenEnded, func(s scope) { s.judgeOpenEnded("S4") })
+		var directed []listedLesson
 		for _, l := range catalog(t, language) {
-			run(l.id, "", func(s scope) {
-				switch l.topics {
-				case "puzzles":
-					s.judgeOpenEnded(l.id)
-				case "drills":
-					s.judgeDrill(l.id)
-				default:
-					s.wants("take " + l.id)
-					s.everyPage(l, func(page string) { s.judged(l.id+", "+page, "main") })
-				}
-			})
+			switch l.topics {
+			case "puzzles":
+				run(l.id, "", func(s scope) { s.judgeOpenEnded(l.id) })
+			case "drills":
+				run(l.id, "", func(s scope) { s.judgeDrill(l.id) })
+			default:
+				directed = append(directed, l)
+			}
 		}
+		// These share a page, because loading it and axe-core costs more than checking a lesson.
+		run("directed", "", func(s scope) {
+			for _, l := range directed {
+				s.wants("take " + l.id)
+				s.everyPage(l, func(page string) { s.judged(l.id+", "+page, "main") })
+			}
+		})
 	}
 }
 
