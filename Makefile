@@ -223,8 +223,7 @@ INPUTS ?= 10000
 
 .PHONY: monkey
 monkey: chromium ## send random clicks, touches, keys and commands to the page (INPUTS=10000 SEED=1)
-	cd test/browser && $(GO) test -tags monkey -timeout 0 -count=1 -v -run TestMonkey . \
-		-inputs $(INPUTS) -inputs-seed $(SEED)
+	$(BROWSER_TEST) -tags monkey -timeout 0 -v -run TestMonkey . -inputs $(INPUTS) -inputs-seed $(SEED)
 
 AXE = axe-core@4.14.1
 

@@ -123,7 +123,8 @@ func (m *monkey) kept() {
 	m.t.Helper()
 	const mark = "put /monkey 1"
 	const yours = `(document.getElementById('event-box').hidden && document.querySelector('[data-a=events]').click(),
-		document.querySelector('[data-a="list yours"]')?.click(),
+		document.querySelector('[data-a="list yours"]:not([aria-pressed=true])')?.click(),
+		document.querySelector('#events .earlier')?.click(),
 		document.getElementById('events').textContent)`
 	const ready = `((input, find) => { // what was being typed or looked for is given up
 		find.value = '';
@@ -133,9 +134,10 @@ func (m *monkey) kept() {
 		return true;
 	})(document.getElementById('input'), document.getElementById('find'))`
 	m.Press(kb.Escape + kb.Escape + kb.Escape)
-	// The last inputs may still play or pause: it has to stand still for a while.
-	for m.Advance(2 * time.Second); drive.Eval[bool](m.Page, playing); m.Advance(2 * time.Second) {
-		m.Click("#transport [data-a=toggle]")
+	m.stop()
+	if !m.Sees("#input", "") { // A phone shows the console on demand.
+		m.wants("prompt")
+		m.See("#input", "")
 	}
 	drive.Eval[bool](m.Page, ready)
 	m.Press(kb.Enter + kb.Enter + kb.Enter) // empty lines end what was left open: txn has three lists
@@ -145,4 +147,17 @@ func (m *monkey) kept() {
 	m.Reload()
 	m.awaitCluster()
 	m.Wait("the run with the command", fmt.Sprintf("%s.includes('/monkey')", yours))
+}
+
+// stop pauses the run, and checks that it stays paused: the last inputs may still start it.
+func (m *monkey) stop() {
+	m.t.Helper()
+	for range 4 {
+		m.Advance(2 * time.Second)
+		if !drive.Eval[bool](m.Page, playing) {
+			return
+		}
+		m.wants("pause") // A click would miss the button on a page that a pinch has zoomed.
+	}
+	m.t.Fatal("Pause does not stop the run")
 }
