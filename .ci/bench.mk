@@ -80,9 +80,9 @@ bench-idle: chromium node ## compare the first screen's CPU time with RaftScope'
 MINUTES ?= 60
 
 .PHONY: bench-soak
-bench-soak: chromium ## measure the home page's memory over time (MINUTES=60; REAL_TIME=1 waits that long)
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 0 -v -run TestSoak . \
-		-minutes $(MINUTES) $(if $(REAL_TIME),-real-time)
+bench-soak: chromium ## measure the home page's memory over time (MINUTES=60; FAST=1 uses a virtual clock)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 0 -v -run Test$(if $(FAST),Fast)Soak . \
+		-minutes $(MINUTES)
 
 .PHONY: bench-edge
 bench-edge: test-edge ## measure the worker's CPU time per preview image

@@ -156,6 +156,7 @@ func zipped(dir string) http.Handler {
 type load struct {
 	busy   float64 // ms of a processor, of their main threads
 	memory float64 // MB, shared pages by their share
+	data   float64 // MB, resident and not backed by a file. Unlike memory, it does not depend on other browsers.
 }
 
 // renderers adds up the processes that show documents, as Linux counts them.
@@ -170,12 +171,8 @@ func renderers(t *testing.T) (sum load) {
 		if err != nil || !bytes.Contains(line, []byte("--type=renderer")) || !isOurs(filepath.Base(p)) {
 			continue
 		}
-		memory, _ := os.ReadFile(p + "/smaps_rollup") // it may have ended meanwhile
-		_, pss, _ := strings.Cut(string(memory), "\nPss:")
-		if f := strings.Fields(pss); len(f) > 0 {
-			kb, _ := strconv.ParseFloat(f[0], 64)
-			sum.memory += kb / 1e3
-		}
+		sum.memory += megabytes(p+"/smaps_rollup", "Pss")
+		sum.data += megabytes(p+"/status", "RssAnon") + megabytes(p+"/status", "RssShmem")
 		thread, _ := os.ReadFile(p + "/task/" + filepath.Base(p) + "/stat")
 		_, rest, _ := strings.Cut(string(thread), ") ")
 		if f := strings.Fields(rest); len(f) > 12 {
@@ -185,6 +182,15 @@ func renderers(t *testing.T) (sum load) {
 		}
 	}
 	return sum
+}
+
+// megabytes reads a size from a file in /proc. It returns 0 if the process has ended.
+func megabytes(file, field string) float64 {
+	text, _ := os.ReadFile(file)
+	_, rest, _ := strings.Cut(string(text), "\n"+field+":")
+	number, _, _ := strings.Cut(rest, "kB")
+	kb, _ := strconv.ParseFloat(strings.TrimSpace(number), 64)
+	return kb / 1e3
 }
 
 // isOurs reports whether a process descends from this one, and not from another browser on the machine.

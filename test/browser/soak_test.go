@@ -4,48 +4,58 @@ package browser
 
 import (
 	"flag"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-var (
-	soakMinutes  = flag.Int("minutes", 60, "how long TestSoak leaves the home page running")
-	soakRealTime = flag.Bool("real-time", false, "TestSoak waits, instead of drawing the same frames as fast as it can")
-)
+var soakMinutes = flag.Int("minutes", 60, "how long the home page is left running")
 
-// TestSoak leaves the home page running, and measures the memory of its renderer, which includes the worker.
+// TestSoak leaves the home page running in real time.
 func TestSoak(t *testing.T) {
-	const mostAdded = 50 // MB, after the second minute
-	s := open(t, "", drive.Setting{Before: exposeGo, RealTime: *soakRealTime})
-	var start, peak float64
-	for minute := 1; minute <= *soakMinutes; minute++ {
-		s.leaveForAMinute()
-		memory := renderers(t).memory
-		if minute <= 2 {
-			start = memory
-			peak = memory
-		}
-		peak = max(peak, memory)
-		t.Logf("minute %d: the renderer has %.0f MB, and the page's WebAssembly %.0f MB; the run is at %s", minute,
-			memory, drive.Eval[float64](s.Page, "go.mem.byteLength / 1e6"), s.Text("#transport .time"))
-	}
+	const mostAdded = 50 // MB, from the second minute to the end of the first hour
+	s := open(t, "", drive.Setting{Before: exposeGo, RealTime: true})
+	memory := s.soak(func() { time.Sleep(time.Minute) })
 
-	t.Logf("measure: from %.0f MB to a peak of %.0f MB, ratio %.2f", start, peak, peak/start)
-	if !drive.Eval[bool](s.Page, playing) {
-		t.Error("the run has stopped")
-	}
-	if peak-start > mostAdded {
-		t.Errorf("the page has added %.0f MB, and the limit is %d MB", peak-start, mostAdded)
+	firstHour := memory[:min(len(memory), 60)]
+	if added := slices.Max(firstHour[1:]) - firstHour[1]; added > mostAdded {
+		t.Errorf("the page has added %.0f MB, and the limit is %d MB", added, mostAdded)
 	}
 }
 
-func (s scope) leaveForAMinute() {
-	if *soakRealTime {
-		time.Sleep(time.Minute)
-		return
-	}
+// TestFastSoak draws the same frames as fast as it can, to see whether the page lasts a day. It overstates the growth,
+// because V8 enlarges its heap when garbage comes faster.
+func TestFastSoak(t *testing.T) {
 	const framesPerSecond = 30
-	s.Animate(60*framesPerSecond, time.Second/framesPerSecond)
+	s := open(t, "", drive.Setting{Before: exposeGo})
+	s.soak(func() { s.Animate(60*framesPerSecond, time.Second/framesPerSecond) })
+}
+
+// soak checks that the run keeps playing. It returns the renderer's memory after each minute, with that of the worker.
+func (s scope) soak(passAMinute func()) (memory []float64) {
+	if *soakMinutes < 3 {
+		s.t.Fatal("the first two minutes do not count, so ask for at least three")
+	}
+	for minute := 1; minute <= *soakMinutes; minute++ {
+		before := s.Text("#transport .time")
+		passAMinute()
+		now := s.Text("#transport .time")
+		if now == before || !drive.Eval[bool](s.Page, playing) {
+			s.t.Fatalf("minute %d: the run has stopped at %s", minute, now)
+		}
+
+		used := renderers(s.t).data
+		if used == 0 {
+			s.t.Fatal("the renderer is not in /proc")
+		}
+		memory = append(memory, used)
+		s.t.Logf("minute %d: the renderer has %.0f MB, and the page's WebAssembly %.0f MB; the run is at %s", minute,
+			used, drive.Eval[float64](s.Page, "go.mem.byteLength / 1e6"), now)
+	}
+
+	start, peak := memory[1], slices.Max(memory[1:])
+	s.t.Logf("measure: from %.0f MB to a peak of %.0f MB, ratio %.2f", start, peak, peak/start)
+	return memory
 }
