@@ -5,6 +5,7 @@ import (
 	"syscall/js"
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/base/heap"
 	"github.com/etcdscope/etcdscope/web/engine"
 	"github.com/etcdscope/etcdscope/web/page"
 	"github.com/etcdscope/etcdscope/web/panels"
@@ -12,6 +13,9 @@ import (
 )
 
 func main() {
+	js.Global().Set("etcdscopeLiveObjects", js.FuncOf(func(js.Value, []js.Value) any { // for finding leaks
+		return heap.LiveObjects()
+	}))
 	if js.Global().Get("document").Truthy() {
 		page.Serve(panels.Pages())
 		return

@@ -24,15 +24,18 @@ type count struct {
 
 func census(p *drive.Page) []count {
 	p.Settle()
-	objects := drive.Eval[int](p, "window.etcdscope?.liveObjects() ?? 0") // Figures have no Go on this thread.
+	objects := drive.Eval[int](p, "window.etcdscopeLiveObjects?.() ?? 0") // Figures have no Go on this thread.
 	references := drive.Eval[int](p, "window.etcdscope ? go._ids.size : 0")
 	retained := p.Retained()
+	workerGo, workerJavaScript := p.RetainedByWorker("etcdscopeLiveObjects()")
 	return []count{
 		{"Go objects", objects, 100},
 		{"references from Go to JavaScript", references, 1},
 		{"JavaScript objects", retained.Objects, 20},
 		{"DOM nodes", retained.Nodes, 20},
 		{"event listeners", retained.Listeners, 0},
+		{"worker's Go objects", workerGo, 40},
+		{"worker's JavaScript objects", workerJavaScript, 20},
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
-	"github.com/etcdscope/etcdscope/internal/base/heap"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
 	"github.com/etcdscope/etcdscope/web/internal/ui/shell"
@@ -31,9 +30,6 @@ func Serve(panels []Panel) {
 			return nil
 		})
 		return unmount
-	}))
-	js.Global().Get("etcdscope").Set("liveObjects", js.FuncOf(func(js.Value, []js.Value) any { // for finding leaks
-		return heap.LiveObjects()
 	}))
 	select {}
 }

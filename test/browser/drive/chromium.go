@@ -7,6 +7,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/chromedp/cdproto"
@@ -125,6 +126,7 @@ type chromiumTab struct {
 	ctx      context.Context
 	cancel   context.CancelFunc
 	complain func(string)
+	worker   atomic.Pointer[chromiumTab] // the first one
 }
 
 func (t *chromiumTab) close() { t.cancel() }
@@ -337,7 +339,9 @@ func (t *chromiumTab) join(id target.ID) {
 	}))
 	if err := chromedp.Do(ctx); err != nil {
 		cancel()
+		return
 	}
+	t.worker.CompareAndSwap(nil, &chromiumTab{ctx: ctx})
 }
 
 func console(e *runtime.EventConsoleAPICalled) string {

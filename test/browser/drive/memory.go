@@ -48,6 +48,32 @@ func (p *Page) Retained() Retained {
 	return r
 }
 
+// RetainedByWorker evaluates a count in the page's first worker, and then counts the worker's JavaScript objects. Like
+// Retained, it reports nothing outside Chromium.
+func (p *Page) RetainedByWorker(expression string) (count, objects int) {
+	p.t.Helper()
+	tab, isChromium := p.tab.(*chromiumTab)
+	if !isChromium {
+		return 0, 0
+	}
+	worker := tab.worker.Load()
+	if worker == nil {
+		p.t.Fatalf("the page has no worker")
+	}
+
+	err := worker.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) (err error) {
+		if count, err = chromedp.Run(ctx, chromedp.Evaluate[int](expression)); err != nil {
+			return err
+		}
+		objects, err = countObjects(ctx, target)
+		return err
+	}))
+	if err != nil {
+		p.t.Fatalf("counting what the worker retains: %v", err)
+	}
+	return count, objects
+}
+
 func countObjects(ctx context.Context, target *chromedp.Target) (int, error) {
 	prototype, err := cdp.Call(ctx, target, runtime.Evaluate, runtime.EvaluateParams{Expression: "Object.prototype"})
 	if err != nil {
