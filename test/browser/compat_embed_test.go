@@ -7,14 +7,20 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// TestEmbedsBehaveAsRecorded compares what each call returns, fires and leaves behind with what it did at e9c03cfa.
+// TestEmbedsBehaveAsRecorded compares what each call returns, fires and leaves behind with the baselines.
 func TestEmbedsBehaveAsRecorded(t *testing.T) {
 	t.Parallel()
+	for _, commit := range []string{"e9c03cfa", "f3611e96"} {
+		t.Run(commit, func(t *testing.T) { checkEmbeds(t, compatFile(t, "../"+commit+"/embed.json")) })
+	}
+}
+
+func checkEmbeds(t *testing.T, recording string) {
 	var recorded []struct {
 		Attributes json.RawMessage
 		Notes      []string
 	}
-	if err := json.Unmarshal([]byte(compatFile(t, "../e9c03cfa/embed.json")), &recorded); err != nil || len(recorded) < 2 {
+	if err := json.Unmarshal([]byte(recording), &recorded); err != nil || len(recorded) < 2 {
 		t.Fatalf("%d recordings: %v", len(recorded), err)
 	}
 	p := openBare(t, "<script>"+compatFile(t, "../e9c03cfa/embed.js")+"</script>")

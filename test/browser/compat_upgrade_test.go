@@ -127,6 +127,21 @@ func TestCompatOldTabOffersAReload(t *testing.T) {
 	s.See("dialog[open] button", "Open a class")
 }
 
+func TestCompatOldGuideSearchOffersAReload(t *testing.T) {
+	t.Parallel()
+	p := chromium.Open(t, site.URL+"guide/errors/", drive.Setting{})
+	p.Expect("404")
+
+	drive.Eval[string](p, "document.getElementById('search').dataset.index = 'of-an-old-build.json'")
+	p.Press("/")
+	p.ClickText("#search [role=status] button", "Reload")
+	p.Wait("the reload", "performance.getEntriesByType('navigation')[0].type === 'reload'")
+	p.Wait("the scripts", "document.readyState === 'complete'")
+	p.Press("/")
+	p.Press("etcdserver: leader changed")
+	p.See("#search li:first-child b", "etcdserver: leader changed")
+}
+
 func TestCompatOldFigureOffersAReload(t *testing.T) {
 	t.Parallel()
 	host, replace := replaceableSite(t)

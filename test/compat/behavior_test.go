@@ -77,34 +77,32 @@ func readCSV(t *testing.T, text string) [][]string {
 }
 
 func TestPlanKeepsItsRowsAndNamesThem(t *testing.T) {
-	var ids []string
 	for args, file := range map[string]string{"-size small": "plan-small.csv", "-size etcd -defrag 1h": "plan-etcd.csv"} {
-		got, want := readCSV(t, output(t, "plan -csv "+args)), readCSV(t, read(t, second+"output/"+file))
-		if len(got) < len(want) || !slices.Equal(got[0], append(want[0], "id")) {
-			t.Fatalf("%s: %d rows with the columns %q", args, len(got), got[0])
-		}
-		for i := range want {
-			if !slices.Equal(got[i][:4], want[i][:4]) { // The fifth is a sentence.
-				t.Fatalf("%s: row %d is %q, want %q", args, i, got[i], want[i])
-			}
-		}
-		var own []string
+		got := readCSV(t, output(t, "plan -csv "+args))
+		forLaterBaselines(t, func(t *testing.T, dir string) {
+			checkPlan(t, got, readCSV(t, read(t, dir+"output/"+file)))
+		})
+
+		var ids []string
 		for _, row := range got[1:] {
-			if slices.Contains(own, row[5]) || row[5] == "" {
+			if slices.Contains(ids, row[5]) || row[5] == "" {
 				t.Errorf("%s: %q has no ID of its own", args, row)
 			}
-			own = append(own, row[5])
+			ids = append(ids, row[5])
 		}
-		ids = append(ids, own...)
 	}
-	for id := range strings.FieldsSeq(`write_rate write_latency_p50 write_latency_p99 read_rate read_latency_p50
-		read_latency_p99 wal_iops leader_cpu watch_fan_out database_size database_in_use defrag_pause member_memory
-		restart_time snapshot_transfer_time leader_crash_outage list_memory database_size_after_0s
-		database_in_use_after_0s recommended_members recommended_cpus recommended_memory recommended_disk_size
-		recommended_disk_iops recommended_disk_throughput recommended_quota recommended_compaction_interval
-		recommended_defrag_interval`) {
-		if !slices.Contains(ids, id) {
-			t.Errorf("no row has the ID %s", id)
+}
+
+func checkPlan(t *testing.T, got, want [][]string) {
+	const sentence = 4 // This column may be reworded, except for its heading.
+	if len(got) < len(want) || len(got[0]) < len(want[0]) {
+		t.Fatalf("%d rows with the columns %q", len(got), got[0])
+	}
+	for i, row := range want {
+		for column, cell := range row {
+			if got[i][column] != cell && (column != sentence || i == 0) {
+				t.Fatalf("row %d is %q, want %q", i, got[i], row)
+			}
 		}
 	}
 }

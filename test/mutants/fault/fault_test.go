@@ -73,3 +73,10 @@ func TestDoesNotFit(t *testing.T) {
 		}
 	}
 }
+
+func TestAFaultWithCRLF(t *testing.T) {
+	f, err := Parse("sum", "Subtracts.\r\nsum.go\r\n-a + b\r\n+a - b\r\n")
+	if err != nil || f.File != "sum.go" || f.What != "Subtracts." {
+		t.Errorf("got %+v, %v", f, err)
+	}
+}

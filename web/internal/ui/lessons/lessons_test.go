@@ -47,3 +47,11 @@ D2|other|3|quorum|||Four|vote
 		t.Errorf("a merged lesson is in %s", list.FileOf("F7"))
 	}
 }
+
+func TestACatalogWithCRLF(t *testing.T) {
+	var list Index
+	list.Read("S1\tmain\t2\tquorum\t\t\tOne\tdisk\r\n")
+	if got := list.find("S1"); got == nil || got.words != "s1 quorum one disk" {
+		t.Errorf("got %+v", got)
+	}
+}
