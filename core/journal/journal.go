@@ -37,6 +37,11 @@ func (j *Journal) Counted() Journal {
 // Keep sets how many records are kept from now on, and drops the older ones.
 func (j *Journal) Keep(n int) {
 	j.keep = n
+	j.Trim(n)
+}
+
+// Trim drops all but the newest n records. Unlike Keep, it lets the journal grow again.
+func (j *Journal) Trim(n int) {
 	if j.records.Len()-j.records.First() > n {
 		j.records.DropFront(j.records.Len() - n)
 	}

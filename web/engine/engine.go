@@ -177,6 +177,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		e.limit()
 	}
 	e.stage.noTables = t.NoTables
+	e.trimExample()
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
 	if e.play.Playing { // the diagram follows time again
 		e.lens.Around = 0

@@ -63,6 +63,17 @@ func (e *Engine) isExample() bool {
 	return ok && len(rest) == 0
 }
 
+// exampleRecords is about four minutes of the example as it plays. Older records are recomputed on demand.
+const exampleRecords = 1 << 12
+
+// trimExample keeps a page that is left running from filling its whole journal with heartbeats. Call it before time
+// passes, so that no record is dropped unread.
+func (e *Engine) trimExample() {
+	if e.isExample() {
+		e.run.World().Journal().Trim(exampleRecords)
+	}
+}
+
 // yieldTo stops the example's writes before the user's first request or load, which they would soon push out of
 // sight. They go on during faults, whose effects they show. It reports whether that was all that the command asks for.
 func (e *Engine) yieldTo(c script.Command) (done bool) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -42,5 +43,30 @@ func TestSkipGoesToTheResult(t *testing.T) {
 	}
 	if f.Health[1].Tone == wire.Bad || f.Playback.Now > 8_000_000 || !f.Playback.Playing {
 		t.Errorf("at %d µs, the leader is %s", f.Playback.Now, f.Health[1].Value)
+	}
+}
+
+func TestTheExampleKeepsFewRecordsUntilTheUserActs(t *testing.T) {
+	p := newPlayer(t)
+	p.tick(0, wire.Action{Kind: wire.Example, N: 3}, wire.Action{Kind: wire.Speed, N: 100 * player.RealTime})
+	keptAfterTwoMinutes := func() uint64 {
+		for range 12 {
+			p.tick(100*time.Millisecond, wire.Action{Kind: wire.Play})
+		}
+		p.tick(0)
+		journal := p.engine.run.World().Journal()
+		return journal.Next() - journal.First()
+	}
+
+	if kept := keptAfterTwoMinutes(); kept != exampleRecords {
+		t.Errorf("the example keeps %d records, want %d", kept, exampleRecords)
+	}
+	if p.engine.run.Record(100) == nil {
+		t.Error("a dropped record is not recomputed")
+	}
+
+	p.tick(0, wire.Action{Kind: wire.Do, Text: "crash n1"})
+	if kept := keptAfterTwoMinutes(); kept < 2*exampleRecords {
+		t.Errorf("the user's run keeps only %d records", kept)
 	}
 }
