@@ -17,7 +17,7 @@ func (d *drawing) clients() {
 		}
 		s := Shape{ID: c.Name, Layer: LayerMembers, Class: "client glide", At: Point{box.X, box.Y},
 			Title: c.Activity + " " + c.Note}
-		edge, ink := clientColors(c)
+		edge, ink := d.clientColors(c)
 		width := "1.5"
 		if d.selected == c.Name {
 			edge, width = "var(--accent)", "2.6"
@@ -36,11 +36,17 @@ func (d *drawing) clients() {
 	}
 }
 
-func clientColors(c *wire.Client) (edge, ink string) {
+// readStale reports whether a client's last answer is the stale value that its member holds.
+func (d *drawing) readStale(c *wire.Client) bool {
+	held := d.layout.Holdings[c.Endpoint]
+	return held.Stale && strings.HasPrefix(c.Note, held.Value+",")
+}
+
+func (d *drawing) clientColors(c *wire.Client) (edge, ink string) {
 	switch {
 	case c.Tone == wire.Bad:
 		return "var(--danger)", "var(--danger-ink)"
-	case c.Tone == wire.Warn:
+	case c.Tone == wire.Warn || d.readStale(c):
 		return "var(--warn)", "var(--warn)"
 	case c.Watches:
 		return "var(--watch)", "var(--watch)"

@@ -179,7 +179,7 @@ func (d *drawing) clientLinks() {
 			d.add(Shape{ID: c.Name + "-served", Layer: LayerLinks, Class: "link", Body: []El{
 				el("path", "d", curve(served), "fill", "none", "stroke", "var(--ok)", "stroke-width", "2")}})
 		}
-		edge, _ := clientColors(c)
+		edge, _ := d.clientColors(c)
 		if edge == "var(--line)" && len(d.frame.Groups) > 0 { // That would vanish on the tint of a partition's side.
 			edge = "var(--edge)"
 		}

@@ -74,6 +74,7 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 		}
 		l.panels = append(l.panels, p)
 	}
+	l.lineUp(outside)
 	free := l.placeServers(servers, l.placeClients(outside, len(members)))
 	if len(outside) == 0 && !l.tiers { // Nothing is beside the panels, so they are centered.
 		free.X = (l.Size.W - free.W) / 2
@@ -84,6 +85,9 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 	}
 	l.Centre = Point{free.X + free.W/2, free.Y + free.H/2}
 	l.fitSides(free, len(members))
+	if l.Narrow && !l.tiers {
+		l.slideToSides()
+	}
 	slices.SortFunc(l.Members, func(a, b Place) int {
 		return slices.Index(members, a.Name) - slices.Index(members, b.Name)
 	})
@@ -92,6 +96,37 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 		for i, name := range p.clients {
 			l.Clients = append(l.Clients, Box{name, Rect{p.X + (p.W-w)/2, p.Y + panelTitle + 4 + float64(i)*52, w, 46}})
 		}
+	}
+}
+
+// panelOf returns the index of the panel whose side a client is on, or -1 if the client reaches all sides.
+func (l *Layout) panelOf(client string) int {
+	side := sideOf(l.groups, client)
+	if side == len(l.groups) {
+		return -1
+	}
+	return slices.IndexFunc(l.panels, func(p panel) bool { return sideOf(l.groups, p.members[0]) == side })
+}
+
+// lineUp orders the clients that are outside the panels by their sides. A column is next to the first side only, so
+// they form a row above the panels if any belongs to another.
+func (l *Layout) lineUp(clients []string) {
+	if l.tiers || !slices.ContainsFunc(clients, func(c string) bool { return l.panelOf(c) > 0 }) {
+		return
+	}
+	l.Narrow = true
+	slices.SortStableFunc(clients, func(a, b string) int { return max(l.panelOf(a), 0) - max(l.panelOf(b), 0) })
+}
+
+// slideToSides moves each client in the row to the right until it is above its side, as far as the next one allows.
+func (l *Layout) slideToSides() {
+	end := l.Size.W - margin
+	for i := len(l.Clients) - 1; i >= 0; i-- {
+		c := &l.Clients[i]
+		if p := l.panelOf(c.Name); p > 0 {
+			c.X = max(c.X, min(l.panels[p].X+l.panels[p].W, end)-c.W)
+		}
+		end = c.X - panelPad
 	}
 }
 

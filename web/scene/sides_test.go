@@ -3,6 +3,7 @@ package scene
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -59,5 +60,33 @@ func TestMembersReturnWhenAPartitionHeals(t *testing.T) {
 	f.Groups = nil
 	if Draw(f, l); !slices.Equal(l.Members, before) || l.Clients[0].Name != "c1" {
 		t.Errorf("the members are at %v, want %v", l.Members, before)
+	}
+}
+
+func TestAClientIsNotDrawnAcrossTheCut(t *testing.T) {
+	for _, size := range []Size{{750, 550}, {710, 250}, {710, 190}, {390, 436}, {390, 250}, {390, 200}} {
+		for _, groups := range [][][]string{
+			{{"n1", "c1"}, {"n2", "n3", "c2", "c3"}},
+			{{"n1", "c2"}, {"n2", "n3"}},
+			{{"n1", "c3"}, {"n2", "c2"}, {"n3", "c1"}},
+			{{"n1", "c1", "c2"}, {"n2", "n3", "c3"}},
+			{{"n1", "n2", "c1"}, {"n3", "n4", "n5", "c2", "c3"}},
+		} {
+			f := ring(strings.Count(fmt.Sprint(groups), "n"), 3)
+			f.Groups = groups
+			l := ArrangeIn(f, Rect{W: size.W, H: size.H})
+			boxes := map[string]Rect{}
+			for _, m := range l.Members {
+				boxes[m.Name] = Rect{m.At.X - l.R, m.At.Y - l.R, 2 * l.R, 2 * l.R}
+			}
+			for _, c := range l.Clients {
+				boxes[c.Name] = c.Rect
+				i := l.panelOf(c.Name)
+				if i >= 0 && (c.X > l.panels[i].X+l.panels[i].W || c.X+c.W < l.panels[i].X) {
+					t.Errorf("%v, %v: %s is neither in nor above its side", size, groups, c.Name)
+				}
+			}
+			apart(t, fmt.Sprint(size, groups), boxes, l.Size)
+		}
 	}
 }

@@ -62,12 +62,6 @@ func (m *Model) annotate(c *picture.Canvas) {
 		case leader != nil && x.Vote == leader.Name && x.Term == leader.Term:
 			x.Note.Brief = tr.T("voted for %s", x.Vote)
 		}
-		for k := range f.Clients {
-			if x, held := &f.Clients[k], m.Rows[i].Holding; held.Stale && x.Endpoint == m.Rows[i].Name &&
-				strings.HasPrefix(x.Note, held.Value+",") {
-				x.Tone = wire.Warn // It has read the stale value.
-			}
-		}
 	}
 }
 

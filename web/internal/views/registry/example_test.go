@@ -314,3 +314,19 @@ func TestAReadDoesNotReviveAFailedWrite(t *testing.T) {
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl get pods\nrun 1s"})
 	u.sees("1 of 1 pod is running")
 }
+
+func TestAStaleReadDoesNotLookLikeASuccess(t *testing.T) {
+	u := openPage(t, "cluster")
+	readsInGreen := func() bool {
+		u.run("get flag --consistency s --endpoints n1\nrun 200ms")
+		return strings.Contains(fmt.Sprint(shapeOf(u.draw(desktop), "c1")), "var(--ok)")
+	}
+	u.run("put flag on\nrun 1s")
+	if !readsInGreen() {
+		t.Error("a current value is not green")
+	}
+	u.run("split n1 | n2,n3\nrun 4s\nput flag off --endpoints n3\nrun 1s")
+	if readsInGreen() {
+		t.Error("a stale value is green")
+	}
+}
