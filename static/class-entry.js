@@ -81,10 +81,13 @@ export function Entry(host, classroom) {
   /** @param {Membership} me */
   function invitation(me) {
     const link = host.home + (me.local === false ? 'c/' : '#class=') + me.code;
-    dialog(me.teacher ? t('Your class') : t('Class'), el('p', { class: 'code' }, me.code),
-      me.local ? linkbox(t, link) : linkFor(link),
-      note(me.local ? t('This site has no class server, so only other tabs and windows of this browser can join. ' +
-        'The class lasts as long as this page is open.') : t('Students can open the link, or enter the code.')),
+    const whoCanJoin = me.local
+      ? note(t('This site has no class server, so only other tabs and windows of this browser can join. ' +
+        'The class lasts as long as this page is open.'))
+      : loopbackWarning() || note(t('Students can open the link, or enter the code.'));
+    dialog(me.teacher ? t('Your class') : t('Class'),
+      el('div', { class: 'invitation' }, el('p', { class: 'code' }, me.code), !me.local && qrCode(link)),
+      linkbox(t, link), whoCanJoin,
       me.teacher && !me.local && note(t('A class ends after 8 hours, or 30 minutes without you, so keep this page ' +
         'open and awake during breaks. Save the teacher link to continue on another device.')),
       me.teacher && el('div', { class: 'row', 'data-teacher-tools': true }, projector(),

@@ -42,6 +42,7 @@
       front.replaceChildren(el('h2', { id, tabindex: -1 }, title), ...nodes.flat(9).filter(Boolean));
       if (!front.open) front.showModal();
       (front.querySelector('[autofocus]') || front.firstChild).focus();
+      if (front.querySelector('.foot [autofocus]')) front.scrollTop = 0; // Focusing it has scrolled to the end.
     }
     return { dialog, close: () => front.close() };
   }

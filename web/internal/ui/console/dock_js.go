@@ -36,7 +36,7 @@ func (c *Console) reveal() {
 
 // resized keeps the latest output in sight when the console's pane appears or changes its size.
 func (c *Console) resized() {
-	if c.docked && !c.reading {
+	if !c.reading && (c.docked || !c.output.Hidden()) {
 		c.showOutput(true)
 	}
 }
