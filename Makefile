@@ -211,7 +211,7 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 
 # `make test-full` also runs these main paths in WebKit and Firefox.
 CROSS_BROWSER_TESTS = FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
-	GuideFiguresComeAlive DirectedLessonByMouse AClass\b Diagnose\b Snapshot\b
+	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

@@ -27,6 +27,7 @@ func startInjectingProxy(complain func(string)) *injectingProxy {
 	forward := &httputil.ReverseProxy{
 		Transport: &http.Transport{},
 		Rewrite: func(r *httputil.ProxyRequest) {
+			r.Out.URL.Scheme = "http" // WebKit may ask for a ws: URL instead of a tunnel.
 			r.Out.URL.Host = net.JoinHostPort("127.0.0.1", r.In.URL.Port())
 			r.Out.Header.Del("Accept-Encoding")
 		},
