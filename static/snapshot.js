@@ -42,6 +42,42 @@
  */
 
 /**
+ * @param {FileSystemDirectoryEntry} folder
+ * @param {string} path
+ * @returns {Promise<File[]>} the file at a path, or nothing
+ */
+function fileAt(folder, path) {
+  return new Promise(resolve => {
+    const missing = () => resolve([]);
+    folder.getFile(path, {}, entry => {
+      /** @type {FileSystemFileEntry} */ (entry).file(file => resolve([file]), missing);
+    }, missing);
+  });
+}
+
+/**
+ * Looks in the same places as snapshot.FindDatabase.
+ * @param {FileSystemDirectoryEntry} folder
+ * @returns {Promise<File[]>}
+ */
+async function databasesIn(folder) {
+  for (const path of ['member/snap/db', 'snap/db', 'db']) {
+    const found = await fileAt(folder, path);
+    if (found.length) return found;
+  }
+  const reader = folder.createReader();
+  const found = [];
+  for (;;) {
+    /** @type {FileSystemEntry[]} */
+    const batch = await new Promise(resolve => reader.readEntries(resolve, () => resolve([])));
+    if (!batch.length) return found;
+    for (const child of batch) {
+      if (child.isDirectory) found.push(...await fileAt(folder, `${child.name}/member/snap/db`));
+    }
+  }
+}
+
+/**
  * @param {Host} host
  * @param {Site} site
  */
@@ -131,6 +167,14 @@ export function Inspector(host, { find, at, catalog }) {
       else answered(reading, data);
     };
     reader.postMessage({ module });
+  }
+
+  /** @param {FileSystemDirectoryEntry} folder */
+  async function readFolder(folder) {
+    const found = await databasesIn(folder);
+    if (found.length === 1) read(found[0]);
+    else if (found.length) settle(t('%s has several data directories. Drop one of them.', folder.name));
+    else settle(t('%s has no `member/snap/db` that you can read. Drop a snapshot or a data directory.', folder.name));
   }
 
   /**
@@ -234,7 +278,9 @@ export function Inspector(host, { find, at, catalog }) {
     if (!e.dataTransfer?.files.length) return;
     e.preventDefault();
     e.stopPropagation(); // The page would open it as a run.
-    read(e.dataTransfer.files[0]);
+    const entry = [...e.dataTransfer.items].find(item => item.kind === 'file')?.webkitGetAsEntry();
+    if (entry?.isDirectory) readFolder(/** @type {FileSystemDirectoryEntry} */ (entry));
+    else read(e.dataTransfer.files[0]);
   });
   const stepBack = (/** @type {Event} */ e) => {
     if (!pending && !panel.firstChild) return;

@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
+	"github.com/etcdscope/etcdscope/internal/ops/snapshot"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/filetype"
 )
 
@@ -66,7 +67,12 @@ func parseAround(f *flag.FlagSet, args []string) (files []string, err error) {
 
 // isDataFile reports whether a file is one for `etcdscope inspect`. It leaves pipes alone, which can be read only once.
 func isDataFile(name string) bool {
-	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+	info, err := os.Stat(name)
+	if err == nil && info.IsDir() {
+		_, err := snapshot.FindDatabase(os.DirFS(name))
+		return err == nil
+	}
+	if err != nil || !info.Mode().IsRegular() {
 		return false
 	}
 	file, err := os.Open(name)
@@ -92,7 +98,7 @@ func analyze(files []string, stdin io.Reader) (*diagnose.Report, error) {
 		case err != nil:
 			return nil, err
 		case info == nil:
-		case info.IsDir():
+		case info.IsDir() && !isDataFile(name):
 			return nil, fmt.Errorf("%s is a directory. To read its files, give %s/*", name, strings.TrimRight(name, `/\`))
 		case isDataFile(name): // This comes before the limit, which most snapshots exceed.
 			return nil, fmt.Errorf("%s: %w", name, errDataFile)

@@ -90,8 +90,9 @@ var helps = map[string]helptext.Command{
 	},
 	"inspect": {
 		Operands: "FILE",
-		About: "Checks an etcd snapshot or a member/snap/db file, also as .gz or .zip, and shows what fills it. It never " +
-			"writes to the file or locks it, and exits with 1 if it is damaged or has a CORRUPT alarm.",
+		About: "Checks an etcd snapshot or data directory, also in a .gz, .tar, .tar.gz or .zip, and shows what fills it. " +
+			"It never writes or locks anything, so etcd can keep running. It exits with 1 if the database is damaged or has " +
+			"a CORRUPT alarm.",
 		Note: "The limits are 32 GiB, 10 million keys and 100 million revisions.",
 		Examples: []string{"etcdscope inspect etcd.db", "etcdscope inspect etcd.db --find coredns",
 			"etcdscope inspect etcd.db --key /registry/namespaces/shop --raw > shop.bin"},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/advice"
@@ -76,17 +77,25 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 	info, err := os.Stat(name)
 	if err != nil {
 		return false, err
-	} else if !info.Mode().IsRegular() {
-		return false, fmt.Errorf("%s is not a regular file. Give a snapshot, or member/snap/db in a data directory", name)
+	}
+	if info.IsDir() {
+		inside, err := snapshot.FindDatabase(os.DirFS(name))
+		if err != nil {
+			return false, fmt.Errorf("cannot read %s: %w", name, err)
+		}
+		return in.run(filepath.Join(name, inside))
+	}
+	if !info.Mode().IsRegular() {
+		return false, fmt.Errorf("%s is not a regular file. Give a snapshot or a data directory", name)
 	}
 	file, err := os.Open(name)
 	if err != nil {
 		return false, err
 	}
 	defer func() { _ = file.Close() }() // It was only read.
-	o := snapshot.Options{Unpacked: snapshot.IsCompressed(file)}
+	var o snapshot.Options
 	content, size := file, info.Size()
-	if o.Unpacked {
+	if snapshot.IsArchive(file) {
 		if content, err = os.CreateTemp("", "etcdscope-"); err != nil {
 			return false, fmt.Errorf("cannot unpack %s: %w. Set TMPDIR, or unpack it yourself", name, err)
 		}
@@ -96,7 +105,7 @@ func (in *inspection) run(name string) (damaged bool, err error) {
 		}
 		defer func() { _ = content.Close() }()
 		in.status("Unpacking…")
-		if o.Damage, err = snapshot.Unpack(content, file, size, snapshot.MaxBytes); err == nil {
+		if o.Archive, err = snapshot.Unpack(content, file, size, snapshot.MaxBytes); err == nil {
 			size, err = content.Seek(0, io.SeekEnd)
 		}
 	}
@@ -147,6 +156,9 @@ func (in *inspection) read(file io.ReaderAt, size int64, o snapshot.Options) (*s
 func (in *inspection) print(name string, db *snapshot.DB) error {
 	if (in.key != "" || in.find != "") && db.Damage != nil {
 		reportWriter{in.Err}.paragraph("Warning: ", db.Damage[0].String()+" "+advice.Coverage(db).String())
+	}
+	if (in.key != "" || in.find != "") && db.Archive != nil && db.Archive.Others > 0 {
+		reportWriter{in.Err}.paragraph("", advice.Origin(db).String())
 	}
 	switch w := (reportWriter{in.Out}); {
 	case in.key != "":

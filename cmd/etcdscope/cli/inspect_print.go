@@ -31,6 +31,7 @@ func (w reportWriter) snapshot(name string, db *snapshot.DB) {
 	w.line(r.Finding.String())
 	w.line(fmt.Sprintf("%s: %s, revision %s, live keys: %s", object.EscapeText(name), advice.FileSize(db),
 		text.Grouped(db.Revision), text.Grouped(db.Total.LiveKeys)))
+	w.paragraph("", advice.Origin(db).String())
 	for _, d := range db.Damage {
 		w.paragraph("  - ", d.String())
 	}
@@ -79,8 +80,8 @@ func (w reportWriter) space(s snapshot.Space) {
 }
 
 func (w reportWriter) contents(db *snapshot.DB) {
-	rest, groups := db.Split("", 10)
-	if groups == nil {
+	groups, rest := db.Overview()
+	if len(db.Keys) == 0 {
 		return
 	}
 	if db.CountsNames() {
@@ -94,11 +95,23 @@ func (w reportWriter) contents(db *snapshot.DB) {
 	}
 	for _, g := range groups {
 		row(object.Label(g.Prefix), g)
-		rest.Remove(g)
 	}
 	if rest.Keys > 0 {
-		row("everything else", rest)
+		row(nameOfRest(rest, len(groups)), rest)
 	}
+}
+
+// nameOfRest says where the keys are that have no row of their own.
+func nameOfRest(rest snapshot.Group, rows int) string {
+	switch {
+	case rest.Prefix == "" && rows == 0:
+		return "all keys; no prefix stands out"
+	case rest.Prefix == "":
+		return "smaller prefixes and keys"
+	case rows == 0:
+		return object.Label(rest.Prefix)
+	}
+	return "the rest of " + object.Label(rest.Prefix)
 }
 
 func (w reportWriter) keys(title string, db *snapshot.DB, keys []*snapshot.Key) {

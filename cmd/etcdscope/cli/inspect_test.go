@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"unicode"
 
 	"github.com/gofrs/flock"
@@ -105,5 +106,24 @@ func TestInspect(t *testing.T) {
 	}
 	if after, err := os.ReadFile(file); err != nil || !bytes.Equal(after, content) {
 		t.Errorf("the file has changed: %v", err)
+	}
+}
+
+// dataDirectory returns a directory that has a database as member/snap/db.
+func dataDirectory(t *testing.T, b *snapshottest.Builder) string {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, fstest.MapFS{"member/snap/db": {Data: b.Bytes(t)}}); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func TestInspectNamesThePrefixOfManySmallKeys(t *testing.T) {
+	dir := dataDirectory(t, (&snapshottest.Builder{}).Fill("/app/sessions/", 900, 900, 100))
+	for _, command := range []string{"inspect", "diagnose"} {
+		if code, out, errs := terminal("", command, dir); code != ok || !strings.Contains(out, "900  /app/sessions/\n") {
+			t.Errorf("%s: got %d: %s%s", command, code, out, errs)
+		}
 	}
 }

@@ -26,9 +26,12 @@ func FuzzRead(f *testing.F) {
 	for _, file := range append(compressed(f, fuzzSeed(f, false)), fuzzSeed(f, true), (&builder{PageSize: 512}).Bytes(f)) {
 		f.Add(file)
 	}
+	for _, file := range archives(f, "member/wal/0.wal", wal, "member/snap/db", string(fuzzSeed(f, false))) {
+		f.Add(file)
+	}
 	f.Fuzz(func(t *testing.T, file []byte) {
 		filetype.IsData(filetype.Head(bytes.NewReader(file)))
-		if r, out := bytes.NewReader(file), (bytes.Buffer{}); snapshot.IsCompressed(r) {
+		if r, out := bytes.NewReader(file), (bytes.Buffer{}); snapshot.IsArchive(r) {
 			_, _ = snapshot.Unpack(&out, r, r.Size(), 1<<20)
 			file = out.Bytes()
 		}

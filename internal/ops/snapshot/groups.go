@@ -170,12 +170,13 @@ func (db *DB) Split(prefix string, most int) (all Group, groups []Group) {
 func (db *DB) descend(prefix string, most int) (all Group, groups []Group) {
 	const maxSkipped = 16
 	for skipped := 0; ; skipped++ {
-		all, groups = db.split(prefix, most, func(name string) string {
-			if _, resource := db.Resource(name); db.Kubernetes && len(resource) > len(prefix) {
-				return resource
+		all, groups = db.split(prefix, max(most, tableRows), db.byFolder(prefix, nil))
+		if !db.Kubernetes && (groups == nil || isScattered(all, groups)) {
+			if stems := db.commonStems(prefix); stems != nil {
+				all, groups = db.split(prefix, most, db.byFolder(prefix, stems))
 			}
-			return folder(name, len(prefix))
-		})
+		}
+		groups = groups[:min(most, len(groups))]
 		if groups == nil { // There are too many, as with a prefix for each user. Go by the next character instead.
 			all, groups = db.split(prefix, most, func(name string) string {
 				if _, size := utf8.DecodeRuneInString(name[len(prefix):]); size > 0 {
@@ -188,6 +189,21 @@ func (db *DB) descend(prefix string, most int) (all Group, groups []Group) {
 			return all, groups
 		}
 		prefix = groups[0].Prefix
+	}
+}
+
+// byFolder returns a function that names a key's group under a prefix: its resource, one of some stems, or its folder.
+func (db *DB) byFolder(prefix string, stems []string) func(name string) string {
+	return func(name string) string {
+		if _, resource := db.Resource(name); db.Kubernetes && len(resource) > len(prefix) {
+			return resource
+		}
+		for _, stem := range stems {
+			if strings.HasPrefix(name, stem) {
+				return stem
+			}
+		}
+		return folder(name, len(prefix))
 	}
 }
 

@@ -1,15 +1,10 @@
 package snapshot
 
 import (
-	"archive/zip"
 	"bytes"
-	"cmp"
-	"compress/flate"
-	"compress/gzip"
 	"crypto/sha256"
 	"errors"
 	"io"
-	"slices"
 
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/filetype"
@@ -55,71 +50,13 @@ func notADatabase(t filetype.Type, size int64) error {
 		return msg.Errorf("it is a `.snap` file, which holds Raft's metadata and no v3 keys. Open the file `db` beside it")
 	case filetype.SQLite:
 		return msg.Errorf("it is a SQLite database, which k3s uses in place of etcd by default. Open it with `sqlite3`")
-	case filetype.Gzip, filetype.Zip, filetype.OtherArchive:
+	case filetype.Gzip, filetype.Zip, filetype.Tar, filetype.OtherArchive:
 		return msg.Errorf("it is an archive. Unpack it, and open the snapshot inside")
 	}
 	if size == 0 {
 		return errEmpty
 	}
 	return msg.Errorf("it is not an etcd snapshot, or it is encrypted. To make one, run `etcdctl snapshot save backup.db`")
-}
-
-// IsCompressed reports whether a file needs Unpack.
-func IsCompressed(file io.ReaderAt) bool {
-	t := typeOf(file)
-	return t == filetype.Gzip || t == filetype.Zip
-}
-
-// Unpack writes the content of a gzip file, or the largest file in a zip, and fails with ErrTooLarge above a limit. If
-// the archive breaks off, it writes what there is and returns the damage, for Options.
-func Unpack(to io.Writer, file io.ReaderAt, size, limit int64) (damage msg.Text, err error) {
-	var content io.Reader
-	if typeOf(file) == filetype.Gzip {
-		content, err = gzip.NewReader(io.NewSectionReader(file, 0, size))
-	} else if content, err = largestInZip(file, size, limit); errors.Is(err, zip.ErrFormat) {
-		content, err = firstInZip(file, size)
-		damage = msg.New("The compressed file is cut off or damaged.")
-	}
-	var written int64
-	if err == nil {
-		written, err = io.Copy(to, io.LimitReader(content, limit+1))
-	}
-	var corrupt flate.CorruptInputError
-	broken := errors.As(err, &corrupt) || slices.ContainsFunc([]error{io.EOF, io.ErrUnexpectedEOF, gzip.ErrChecksum,
-		gzip.ErrHeader, zip.ErrChecksum, zip.ErrFormat, zip.ErrAlgorithm}, func(e error) bool { return errors.Is(err, e) })
-	switch {
-	case written > limit:
-		return damage, ErrTooLarge
-	case broken && written == 0:
-		return damage, errArchive
-	case errors.Is(err, gzip.ErrHeader): // Padding follows the content, which gunzip ignores too.
-		return damage, nil
-	case broken:
-		return msg.New("The compressed file is cut off or damaged."), nil
-	}
-	return damage, err
-}
-
-func largestInZip(file io.ReaderAt, size, limit int64) (io.Reader, error) {
-	archive, err := zip.NewReader(file, size)
-	if err != nil || len(archive.File) == 0 {
-		return nil, cmp.Or(err, zip.ErrFormat)
-	}
-	largest := slices.MaxFunc(archive.File, func(a, b *zip.File) int {
-		return cmp.Compare(a.UncompressedSize64, b.UncompressedSize64)
-	})
-	if largest.UncompressedSize64 > uint64(limit) {
-		return nil, ErrTooLarge
-	}
-	return largest.Open()
-}
-
-// firstInZip reads a zip that has lost its table of contents, which is at the end.
-func firstInZip(file io.ReaderAt, size int64) (io.Reader, error) {
-	var header [30]byte
-	_, err := file.ReadAt(header[:], 0)
-	start := int64(len(header)) + int64(header[26]) + int64(header[27])<<8 + int64(header[28]) + int64(header[29])<<8
-	return flate.NewReader(io.NewSectionReader(file, start, max(size-start, 0))), err
 }
 
 // Checksum is the state of the SHA-256 that `etcdctl snapshot save` appends to a snapshot.

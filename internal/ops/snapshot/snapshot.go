@@ -18,7 +18,8 @@ import (
 // DB is a database that has been read. It is not safe for concurrent use.
 type DB struct {
 	FileBytes, PageSize int64
-	Unpacked            bool // FileBytes is not the size of the file that the user has
+	Archive             *Archive // that it was unpacked from, or nil
+	Live                bool     // etcd wrote to the file while it was being read
 	Checksum            Checksum
 	Damage              []msg.Text
 	Incomplete          bool // part of the tree is unreadable, so the totals are not those of the whole database
@@ -49,8 +50,7 @@ type DB struct {
 
 // Options are the optional arguments of Read.
 type Options struct {
-	Unpacked bool
-	Damage   msg.Text // from Unpack
+	Archive *Archive // from Unpack
 
 	// Progress is told about how much of the file has been read. Its error ends the reading.
 	Progress func(done int64) error
@@ -62,6 +62,13 @@ func Read(file io.ReaderAt, size int64, o Options) (*DB, error) {
 	if size > MaxBytes {
 		return nil, ErrTooLarge
 	}
+	if HasChecksum(size) || o.Archive != nil {
+		return readOnce(file, size, o)
+	}
+	return readLive(file, size, o)
+}
+
+func readOnce(file io.ReaderAt, size int64, o Options) (*DB, error) {
 	f, err := bolt.Open(file, size)
 	if errors.Is(err, bolt.ErrNoHeader) {
 		err = notADatabase(typeOf(file), size)
@@ -76,22 +83,23 @@ func Read(file io.ReaderAt, size int64, o Options) (*DB, error) {
 		}
 	}
 	db := &DB{FileBytes: size, PageSize: f.PageSize, Checksum: Absent, Revision: 1, file: f, index: newIndex(),
-		Unpacked: o.Unpacked, source: file, Pages: make([]Page, len(f.Uses))}
+		Archive: o.Archive, source: file, Pages: make([]Page, len(f.Uses))}
 	otherPages, err := db.readBuckets()
 	if f.Progress = nil; err != nil {
 		return nil, err
 	}
-	if now, err := bolt.Open(file, size); f.ProblemCount > 0 && err == nil && now.Transaction != f.Transaction {
-		return nil, bolt.ErrChanged // A running etcd has reused pages, which only looks like damage.
-	}
 	db.Revision = max(db.Revision, db.CompactRevision)
 	db.index.finish()
 	db.checkRevisions()
-	db.listDamage(o.Damage)
+	db.listDamage()
 	db.addUp()
 	db.measure(otherPages)
 	return db, nil
 }
+
+const keyBucket = "key"
+
+var errWrongRoot = errors.New("the root page belongs to another tree")
 
 // readBuckets reads every tree. It returns how many pages all but the keys would take after defragmentation.
 func (db *DB) readBuckets() (pages int64, err error) {
@@ -100,6 +108,10 @@ func (db *DB) readBuckets() (pages int64, err error) {
 	var names []string
 	var buckets []bolt.Bucket
 	whole, err := f.Walk(f.Root, func(n *bolt.Node) error {
+		if n.Len() > 0 && !n.Entry(0).IsBucket && !n.Entry(n.Len()-1).IsBucket {
+			db.reportEntry(n.Entry(0))
+			return errWrongRoot
+		}
 		if len(names)+n.Len() > maxBuckets {
 			return errNotEtcd
 		}
@@ -110,7 +122,10 @@ func (db *DB) readBuckets() (pages int64, err error) {
 		}
 		return nil
 	})
-	if err == nil && whole && f.ProblemCount == 0 && !slices.Contains(names, "key") {
+	if errors.Is(err, errWrongRoot) { // The rest of that tree is left for salvage.
+		err = nil
+	}
+	if err == nil && whole && f.ProblemCount == 0 && !slices.Contains(names, keyBucket) {
 		if !slices.Contains(names, "members_removed") {
 			return 0, errNotEtcd
 		}
@@ -118,7 +133,7 @@ func (db *DB) readBuckets() (pages int64, err error) {
 	}
 	keysConnected := false
 	for i := 0; i < len(names) && err == nil; i++ {
-		if names[i] == "key" {
+		if names[i] == keyBucket {
 			keysConnected, err = f.Walk(buckets[i], db.addLeaf)
 			continue
 		}
@@ -140,11 +155,28 @@ func (db *DB) readBuckets() (pages int64, err error) {
 	if err == nil {
 		err = f.CheckFreelist()
 	}
-	if err == nil && !keysConnected {
+	if err == nil && (!keysConnected || db.isTorn()) {
+		if keysConnected { // Salvage may fill the gaps that checkRevisions would find.
+			f.Report(msg.New("The tree leads to only a small part of the file."))
+		}
 		err = db.salvage()
 	}
 	db.sortMembers()
 	return pages + max(root.Pages(), 1), err
+}
+
+// isTorn reports whether the tree is faulty and leads to hardly any of the file. That happens in a copy of a running
+// member's file, where the page of the keys' root has been reused for another node.
+func (db *DB) isTorn() bool {
+	lacksRevisions := int64(db.index.rows.Len()) < db.Revision-max(db.CompactRevision, 1)
+	if HasChecksum(db.FileBytes) || db.file.ProblemCount == 0 && !lacksRevisions {
+		return false
+	}
+	var reached int64
+	for _, r := range db.index.runs {
+		reached += int64(r.size)
+	}
+	return 10*reached < int64(len(db.Pages))*db.PageSize
 }
 
 func (db *DB) reportEntry(e bolt.Entry) {
@@ -168,10 +200,10 @@ func (db *DB) checkRevisions() {
 	}
 }
 
-func (db *DB) listDamage(archive msg.Text) {
+func (db *DB) listDamage() {
 	f, add := db.file, func(t ...msg.Text) { db.Damage = append(db.Damage, t...) }
-	if !archive.IsZero() {
-		add(archive)
+	if db.Archive != nil && db.Archive.Broken {
+		add(msg.New("The archive is cut off or damaged."))
 	}
 	extra := db.FileBytes - f.Pages*f.PageSize
 	switch {

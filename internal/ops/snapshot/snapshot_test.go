@@ -130,15 +130,15 @@ func TestCompressed(t *testing.T) {
 		}
 		for _, size := range []int{len(file), len(file) / 2} {
 			var out bytes.Buffer
-			damage, err := snapshot.Unpack(&out, bytes.NewReader(file[:size]), int64(size), snapshot.MaxBytes)
-			if whole := size == len(file); err != nil || damage.IsZero() != whole || out.Len() < len(content)/4 ||
+			archive, err := snapshot.Unpack(&out, bytes.NewReader(file[:size]), int64(size), snapshot.MaxBytes)
+			if whole := size == len(file); err != nil || archive.Broken == whole || out.Len() < len(content)/4 ||
 				!bytes.HasPrefix(content, out.Bytes()) || whole && out.Len() != len(content) {
-				t.Errorf("%d bytes of archive %d: got %d bytes, %q and %v", size, i, out.Len(), damage, err)
+				t.Errorf("%d bytes of archive %d: got %d bytes, %+v and %v", size, i, out.Len(), archive, err)
 			}
 		}
 		padded := bytes.NewReader(append(bytes.Clone(file), make([]byte, 512)...))
-		if damage, err := snapshot.Unpack(io.Discard, padded, padded.Size(), 1<<30); err != nil || !damage.IsZero() {
-			t.Errorf("archive %d with padding: %q, %v", i, damage, err)
+		if archive, err := snapshot.Unpack(io.Discard, padded, padded.Size(), 1<<30); err != nil || archive.Broken {
+			t.Errorf("archive %d with padding: %+v, %v", i, archive, err)
 		}
 		_, err := snapshot.Unpack(io.Discard, bytes.NewReader(file), int64(len(file)), 1000)
 		if !errors.Is(err, snapshot.ErrTooLarge) {
@@ -163,6 +163,8 @@ func TestSplit(t *testing.T) {
 		{(&builder{}).Fill("user:", 3, 3, 50).Fill("lock:", 1, 2, 50), "", "user: 150, lock: 100"},
 		{(&builder{}).Put("/prod/namespaces/kube-system", "").Fill("/prod/example.com/widgets/w", 1, 1, 500), "",
 			"/prod/example.com/widgets/ 500, /prod/namespaces/ 0"},
+		{(&builder{}).Fill("/app/job-", 300, 300, 50).Fill("/app/user", 200, 200, 50).Put("/app/config", "on"), "",
+			"/app/job- 15000, /app/user 10000, /app/config 2"},
 		{users, "", "/users/0 170000, /users/1 170000, /users/2 170000"},
 	} {
 		_, groups := snapshottest.Read(t, c.b.Bytes(t)).Split(c.prefix, 3)

@@ -66,10 +66,25 @@ func (r *Report) FreesSpace() bool {
 
 // FileSize returns the size of the file.
 func FileSize(db *snapshot.DB) msg.Text {
-	if db.Unpacked {
+	if db.Archive != nil {
 		return msg.New("%s unpacked", byteSize(db.FileBytes))
 	}
 	return byteSize(db.FileBytes).Text()
+}
+
+// Origin says which file in an archive was read, or that etcd was running. It may be empty.
+func Origin(db *snapshot.DB) msg.Text {
+	switch a := db.Archive; {
+	case db.Live:
+		return msg.New("etcd is writing to this file, so the report lacks its latest writes.")
+	case a == nil || a.Path == "":
+		return msg.Text{}
+	case a.Others > 0:
+		return msg.New("This is `%s`, the largest of %d databases in the archive. Unpack it to check the others.",
+			code(a.Path), a.Others+1)
+	default:
+		return msg.New("This is `%s` in the archive.", code(a.Path))
+	}
 }
 
 // For draws the conclusions.
@@ -117,15 +132,26 @@ func (r *Report) findDamage() {
 			"from another member and check it, then replace the damaged member."))
 		return
 	}
-	r.step(msg.New("If this is a copy, compare its size and its `sha256sum` with the original's. A copy of " +
-		"`member/snap/db` can also be damaged because etcd was running."))
+	switch {
+	case r.db.Live:
+		r.Finding = msg.New("This running member's database is damaged.")
+		r.step(msg.New("etcd's writes do not explain the damage, because it was still there when the file was read " +
+			"again. Take a snapshot from another member and check it, then replace this member."))
+		return
+	case r.db.MayBeTorn():
+		r.Finding = msg.New("This file is damaged, or was copied while etcd was writing to it.")
+		r.step(msg.New("A copy or an archive of a running member's file is often unusable, although the member is fine. " +
+			"To check the member, run `etcdscope inspect` on its data directory, which is safe while it runs."))
+	default:
+		r.step(msg.New("If this is a copy, compare its size and its `sha256sum` with the original's."))
+	}
 	r.step(msg.New("If the cluster still runs, take a new snapshot and check it. Otherwise, try an older backup."))
 	if r.db.Incomplete {
 		r.step(msg.New("If a stopped member's own file is damaged and the others have a quorum, replace that member."))
 	} else {
 		r.step(msg.New("Keep this file, because every key in it can still be read. As a last resort, restore it with " +
 			"`--skip-hash-check`, but a changed value would go unnoticed."))
-		if r.db.Unpacked {
+		if r.db.Archive != nil {
 			r.step(msg.New("A restore needs the unpacked file. If `gunzip` fails, `gzip -dc` still writes what it can."))
 		}
 	}

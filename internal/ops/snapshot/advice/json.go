@@ -19,6 +19,9 @@ type reportJSON struct {
 	Incomplete bool              `json:"incomplete"`
 	Checksum   snapshot.Checksum `json:"checksum"`
 
+	ArchivePath    string `json:"archivePath"`
+	OtherDatabases int    `json:"otherDatabases"`
+
 	FileBytes          int64    `json:"fileBytes"`
 	PageSize           int64    `json:"pageSize"`
 	StorageVersion     string   `json:"storageVersion"`
@@ -63,6 +66,9 @@ func (r *Report) WriteJSON(out io.Writer) error {
 		Members: len(db.Members), Alarms: []string{}, Leases: db.Leases, KeysWithLease: db.KeysWithLease,
 		UnencryptedSecrets: r.secrets.plain, Bytes: db.Space, Total: db.Total, ByResource: map[string]*snapshot.Totals{},
 		MostWritten: keysAsJSON(db.MostWritten(listed)), Largest: keysAsJSON(db.Largest(listed))}
+	if a := db.Archive; a != nil {
+		report.ArchivePath, report.OtherDatabases = object.Escape(a.Path), a.Others
+	}
 	for _, p := range r.Patterns {
 		report.Patterns = append(report.Patterns, p.ID)
 	}

@@ -54,6 +54,7 @@ type File struct {
 	Progress func(bytes int64) error
 
 	source   io.ReaderAt
+	onClaim  func(page int64, node []byte) error // may be nil
 	freelist uint64
 	window   []byte // the pages that were read last
 	first    int64  // of those pages

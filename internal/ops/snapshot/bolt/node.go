@@ -149,6 +149,9 @@ func (f *File) claim(id uint64, ahead func() int64) (Node, error) {
 	}
 	f.Uses[id] = Used
 	n.data, err = f.pages(first, n.span, ahead)
+	if err == nil && f.onClaim != nil {
+		err = f.onClaim(first, n.data)
+	}
 	return n, err
 }
 
@@ -160,7 +163,7 @@ func (f *File) reject(n Node, problem msg.Text) {
 }
 
 // ErrChanged means that the file no longer has what it had when it was walked.
-var ErrChanged = msg.Errorf("the file has changed since it was opened. Open a copy that nothing writes to")
+var ErrChanged = msg.Errorf("the file has changed since it was opened. Open it again, or open a snapshot")
 
 // Leaf reads a leaf again, given the Offset and the Size that it had in a walk.
 func (f *File) Leaf(offset, size int64) (*Node, error) {

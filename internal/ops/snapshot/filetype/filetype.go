@@ -32,6 +32,7 @@ const (
 	SQLite
 	Gzip
 	Zip
+	Tar
 	OtherArchive
 )
 
@@ -51,7 +52,9 @@ func Of(head []byte) Type {
 		return Gzip
 	case at(0, "PK\x03\x04"):
 		return Zip
-	case at(257, "ustar"), at(0, "\x28\xb5\x2f\xfd"), at(0, "\xfd7zXZ\x00"), at(0, "BZh") && at(4, "1AY&SY"):
+	case at(257, "ustar"):
+		return Tar
+	case at(0, "\x28\xb5\x2f\xfd"), at(0, "\xfd7zXZ\x00"), at(0, "BZh") && at(4, "1AY&SY"):
 		return OtherArchive
 	case at(1, "\x00\x00\x00\x00\x00\x00") && at(8, "\x08\x04"): // a short record with a checksum
 		return WAL
@@ -63,10 +66,30 @@ func Of(head []byte) Type {
 	return Unknown
 }
 
-// IsData reports whether a file is a snapshot or another of a cluster's data files, whether or not it is compressed.
+// IsData reports whether a file is a snapshot or another of a cluster's data files, or an archive that starts with one
+// or with a data directory.
 func IsData(head []byte) bool {
-	t := Of(unpacked(head))
-	return t >= Bolt && t <= SQLite
+	content := unpacked(head)
+	t := Of(content)
+	if t == Tar {
+		return namesMember(content) || hasBoltBlock(content)
+	}
+	return t >= Bolt && t <= SQLite || Of(head) == Zip && namesMember(head)
+}
+
+func namesMember(headers []byte) bool {
+	return bytes.Contains(headers, []byte("member/\x00")) || bytes.Contains(headers, []byte("member/snap")) ||
+		bytes.Contains(headers, []byte("member/wal"))
+}
+
+func hasBoltBlock(tar []byte) bool {
+	const block = 512
+	for at := block; at < len(tar); at += block {
+		if Of(tar[at:]) == Bolt {
+			return true
+		}
+	}
+	return false
 }
 
 // unpacked returns the start of a gzip file's content, or of the first file in a zip. The standard library's zip

@@ -11,7 +11,8 @@ import (
 
 const chunkBytes = 4 << 20
 
-var errUnreadable = msg.Errorf("it may be a folder, or it may have been moved or changed")
+var errUnreadable = msg.Errorf("it has changed or moved, or you may not read it. A browser cannot read the file of a " +
+	"running member, so use `etcdscope inspect` or a snapshot for that")
 
 func array(b []byte) js.Value {
 	a := js.Global().Get("Uint8Array").New(len(b))

@@ -88,10 +88,10 @@ func progress(label string, total int64) func(done int64) error {
 
 func read(file js.Value) (_ *snapshot.DB, err error) {
 	content := newBlob(file)
-	o := snapshot.Options{Unpacked: snapshot.IsCompressed(content)}
-	if o.Unpacked {
+	var o snapshot.Options
+	if snapshot.IsArchive(content) {
 		var unpacked blobWriter
-		o.Damage, err = snapshot.Unpack(&unpacked, &readAhead{blob: content,
+		o.Archive, err = snapshot.Unpack(&unpacked, &readAhead{blob: content,
 			progress: progress(tr.T("Unpacking…"), content.size)}, content.size, maxUnpacked)
 		if errors.Is(err, snapshot.ErrTooLarge) {
 			err = errUnpackFirst
@@ -113,5 +113,4 @@ func read(file js.Value) (_ *snapshot.DB, err error) {
 	return db, err
 }
 
-var errUnpackFirst = msg.Errorf("it is too large to unpack in the browser. Unpack it with `gunzip` or `unzip`, and " +
-	"open the result")
+var errUnpackFirst = msg.Errorf("it is too large to unpack in the browser. Unpack it yourself, and open the result")
