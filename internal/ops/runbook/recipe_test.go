@@ -1,0 +1,86 @@
+package runbook
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"testing"
+)
+
+func TestEveryBlockHasAHost(t *testing.T) {
+	for _, r := range Recipes {
+		for i, step := range r.Steps {
+			if (step.Block == "") != (step.Host == "") {
+				t.Errorf("step %d of %s has the block %q and the host %q", i+1, r.ID, step.Block, step.Host)
+			}
+		}
+	}
+}
+
+func TestWithoutKubernetes(t *testing.T) {
+	kubernetes := regexp.MustCompile(`(?i:kube|control plane|API server|\bpods?\b|crictl|/registry|\bnode)|Secret`)
+	reference := regexp.MustCompile(`steps? (?:\d+ to )?(\d+)`)
+	for _, r := range Recipes {
+		plain := r.WithoutKubernetes()
+		if (plain == nil) != (r == &RenewCertificates || r == &EncryptSecrets) {
+			t.Fatalf("%s became %v", r.ID, plain)
+		}
+		if plain == nil {
+			continue
+		}
+
+		text := plain.When
+		for _, step := range plain.Steps {
+			text += "\n" + step.Host + "\n" + step.Say
+			if step.Block != "" {
+				text += "\n" + Join(step.Block).Text
+			}
+		}
+		if word := kubernetes.FindString(text); word != "" {
+			t.Errorf("%s still says %q", r.ID, word)
+		}
+		for _, m := range reference.FindAllStringSubmatch(text, -1) {
+			n, _ := strconv.Atoi(m[1])
+			if plain.Steps[n-1].Block != PlainBlock(r.Steps[n-1].Block) {
+				t.Errorf("in %s, %q now means another step", r.ID, m[0])
+			}
+		}
+	}
+}
+
+// versions returns a recipe and the distributions' own versions of it, by name.
+func versions(usual *Recipe) map[string]*Recipe {
+	all := map[string]*Recipe{"kubeadm": usual}
+	for _, d := range Distributions {
+		if r := d.Recipe(usual); r != nil {
+			all[d.Name] = r
+		}
+	}
+	return all
+}
+
+func TestDestructive(t *testing.T) {
+	for _, usual := range Recipes {
+		want := slices.Contains([]*Recipe{&Replace, &Corrupt, &Survivor, &Restore}, usual)
+		for name, r := range versions(usual) {
+			if r.Destructive != want || want && !r.WithoutKubernetes().Destructive {
+				t.Errorf("%s of %s: want Destructive to be %v", r.ID, name, want)
+			}
+		}
+	}
+}
+
+func TestRestoreTriesTheBackupFirst(t *testing.T) {
+	restores := regexp.MustCompile(`etcdutl snapshot restore`)
+	for name, r := range versions(&Restore) {
+		first := slices.IndexFunc(r.Steps, func(s Step) bool {
+			return s.Block != "choose-revision" && s.Block != "restore-values"
+		})
+		if !restores.MatchString(Join(r.Steps[first].Block).Text) {
+			t.Errorf("%s begins with %s", name, r.Steps[first].Block)
+		}
+		if r.Steps[0].Block != "choose-revision" && !slices.Contains(r.Steps, restartClients) {
+			t.Errorf("%s neither chooses a revision nor warns that it can go backward", name)
+		}
+	}
+}
