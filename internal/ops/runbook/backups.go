@@ -36,9 +36,9 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 				"any that a client has seen, or watches can silently miss writes. This takes it from the clock, so " +
 				"check the date that it prints. Run it only once, and use the result for all members.")},
 		{Host: everyHost, Block: "restore-values",
-			Say: msg.Mark("Copy the same backup to every host. On each, paste the `REVISION=` line from step 1, " +
-				"and set these. `NAME` is that host's member. `CLUSTER` lists all members with their peer URLs, and " +
-				"is the same everywhere. Keep these shells open.")},
+			Say: msg.Mark("Copy the same backup to every host. On each, paste the `REVISION=` line that step 1 " +
+				"printed, and set these. `NAME` is that host's member. `CLUSTER` lists all members with their peer " +
+				"URLs, and is the same everywhere. Keep these shells open.")},
 		{Host: everyHost, Block: "restore",
 			Say: msg.Mark("Restore into a new directory on every host. This proves that the backup restores, and " +
 				"leaves etcd and its data alone. Go on only if the table shows about as many keys as you expect, " +

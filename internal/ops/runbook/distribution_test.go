@@ -29,6 +29,7 @@ etcdctl() {
 }
 systemctl() { echo "${STATE-active}"; [[ ${STATE-active} == active ]]; }
 pgrep() { return 1; }
+[() { [[ $* != '! -d /var/lib/rancher/'* ]] && builtin [ "$@"; } # The server has data.
 mv() { echo DESTROYED; }
 kubectl() { fails "$@" && return 1; case $1 in delete) echo DESTROYED ;; set) echo "${SETTING-}" ;; esac; }
 `

@@ -16,6 +16,9 @@ var (
 
 // PlainBlock returns the name of the block that takes another's place on an etcd that is not Kubernetes'.
 func PlainBlock(name string) string {
+	if equivalents[name] == "metrics" {
+		return "plain/metrics"
+	}
 	if _, found := blocks()["plain/"+name]; found {
 		return "plain/" + name
 	}

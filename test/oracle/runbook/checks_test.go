@@ -76,6 +76,10 @@ func TestChecksOfTheHost(t *testing.T) {
 		o.check(cp1, "pressure", `(?s) si +so .* st\b.*some avg10.*\n[SR]\S* +etcd\n`)
 		o.check(cp1, "disk-space", `(?s)Use%.*IUse%.*member/snap.*member/wal`)
 		o.check(cp1, "ports", `10.0.0.11:2380 .*"etcd"`)
+		o.check(cp1, "open-files", `^Max open files +\d+ .*\nOpen now: [1-9]\d+\n$`)
+		o.check(cp1, "plain/connect", `^$`)
+		o.check(cp1, "plain/count-keys", `1 /config/image\n`)
+		o.check(cp1, "plain/version", `"etcdserver":"3\.`)
 		o.check(cp1, "resolve", `localhost`)
 		o.check(cp1, "addresses", `10\.0\.0\.11/`)
 		o.check(cp1, "owners", `(?s)drwx------.*member/wal.*OPTIONS.*rw`)
@@ -84,6 +88,15 @@ func TestChecksOfTheHost(t *testing.T) {
 		o.eventually(cp1, "etcdctl user add web --no-password")
 		o.check(cp1, "auth", `(?s)Authentication Status: false.*User: web`)
 		o.watch("watch-keys", "etcdctl put /registry/pods/default/web running", "/registry/pods/default/web\r\n")
+
+		o.variables[cp1] = "FILE=$ETCDCTL_CERT\n"
+		o.check(cp1, "plain/certificate", `(?s)notAfter=.*IP Address:10.0.0.11`)
+		o.stop(cp1)
+		o.start(cp1, "--listen-client-urls=http://127.0.0.1:2379")
+		o.variables[cp1] = "unset ${!ETCDCTL_*}\n"
+		o.status(cp1)
+		o.check(cp1, "plain/metrics", `etcd_server_has_leader 1`)
+		o.check(cp1, "plain/version", `"etcdserver":"3\.`)
 	})
 }
 

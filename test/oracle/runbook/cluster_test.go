@@ -53,8 +53,9 @@ var addressInText = regexp.MustCompile(
 
 // checkAddresses returns an error if a text names a host that is not the test's own.
 func checkAddresses(text string) error {
-	own := []string{"127.0.0.1", "localhost"}
-	text = strings.ReplaceAll(text, "${PEER:?}", cp2.address()) // The assignment to PEER is checked too.
+	own := []string{"127.0.0.1", "localhost", spareAddress}
+	text = strings.NewReplacer("unix://", "", "#*://", "").Replace(text) // a socket's file, and a pattern in bash
+	text = strings.ReplaceAll(text, "${PEER:?}", cp2.address())          // The assignment to PEER is checked too.
 	for _, h := range hosts {
 		own = append(own, h.name(), h.address())
 	}
@@ -82,6 +83,18 @@ type operator struct {
 	cluster
 	variables map[host]string // the assignments that have been pasted into each host's shell
 	seen      []string
+	login     string // what every shell begins with once authentication is on
+
+	subject       *runbook.Recipe // what TestRepeat is testing
+	round         round           // empty outside TestRepeat
+	followed      []string        // the IDs of the recipes that have been finished
+	interruptions int
+}
+
+// real returns the cluster if it is a real one, and otherwise nil.
+func (o *operator) real() *realCluster {
+	c, _ := o.cluster.(*realCluster)
+	return c
 }
 
 // newOperator starts the cluster and writes some keys.
@@ -98,13 +111,18 @@ func newOperator(t *testing.T, c cluster, flags ...string) *operator {
 
 // onReal runs a test on each version of etcd.
 func onReal(t *testing.T, test func(*testing.T, *realCluster)) {
+	t.Parallel()
 	for _, version := range slices.Sorted(maps.Keys(modules)) {
-		t.Run(version, func(t *testing.T) { test(t, newRealCluster(t, version)) })
+		t.Run(version, func(t *testing.T) {
+			t.Parallel()
+			test(t, newRealCluster(t, version))
+		})
 	}
 }
 
 // rehearse runs a test on each version of etcd, then in the simulator, and compares what the operator saw.
 func rehearse(t *testing.T, test func(*operator)) {
+	t.Parallel()
 	for _, version := range slices.Sorted(maps.Keys(modules)) {
 		var want []string
 		t.Run(version+"/real", func(t *testing.T) {
@@ -125,7 +143,7 @@ func rehearse(t *testing.T, test func(*operator)) {
 // try runs text in a shell that has been set up as the guide says.
 func (o *operator) try(h host, text string) (string, bool) {
 	o.Helper()
-	return o.run(h, runbook.Join("connect").Text+"\n"+o.variables[h]+text)
+	return o.run(h, runbook.Join("connect").Text+"\n"+o.login+o.variables[h]+text)
 }
 
 // eventually repeats text until it succeeds, and returns its output.

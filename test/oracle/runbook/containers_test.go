@@ -4,6 +4,7 @@ package runbook
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
@@ -77,16 +78,21 @@ func TestSurvivingContainer(t *testing.T) {
 		o.stop(cp1)
 		o.expect(cp1, inContainers("docker", "DATA_DIR=/var/lib/etcd", "copy"), true, "")
 		o.distribute(cp1, "survivor.db")
+		revision := chosenRevision.FindString(o.eventually(cp1, runbook.Join("choose-revision").Text))
 		for _, h := range hosts {
 			values := fmt.Sprintf("NAME=%s PEER_URL=https://%s:2380 CLUSTER=%s\n", h.name(), h.address(), initialCluster)
+			values += revision + "\n"
 			if h == cp1 { // The snapshot has the same data as the copy.
 				o.expect(h, inContainers("docker", values+"FILE=snapshot.db", "restore"), true, "restored snapshot")
 			} else {
 				o.expect(h, inContainers("docker", values+"mv backup.db survivor.db", "restore-copy"), true, "restored snapshot")
 			}
-			o.start(h, "--data-dir=/root/restored-"+h.name())
+			o.expect(h, inContainers("docker", values, "restore-copy"), false, "choose a new REVISION")
+			o.start(h, "--data-dir=/root/restored-"+h.name()+"-"+strings.TrimPrefix(revision, "REVISION="))
 		}
 		o.awaitHealth()
 		o.expectOneCluster("v1", hosts...)
+		o.expect(cp1, inContainers("docker", revision, "check-restore"), true, "has the restored data")
+		o.expect(cp1, inContainers("docker", revision+"; ((REVISION++))", "check-restore"), false, "has the old data")
 	})
 }

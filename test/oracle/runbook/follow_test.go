@@ -11,15 +11,17 @@ import (
 // progress is an operator's place in a recipe. A test has to take every step, in the recipe's order.
 type progress struct {
 	*operator
-	left []runbook.Step
+	recipe *runbook.Recipe
+	left   []runbook.Step
 }
 
 func (o *operator) follow(r *runbook.Recipe, steps func(*progress)) {
 	o.Helper()
-	p := &progress{o, r.Steps}
+	p := &progress{operator: o, recipe: r, left: r.Steps}
 	if steps(p); len(p.left) > 0 {
 		o.Fatalf("the test leaves out the step: %s", p.left[0].Say)
 	}
+	o.followed = append(o.followed, r.ID)
 }
 
 func (p *progress) next(name string) {
@@ -36,7 +38,14 @@ func (p *progress) paste(name, pattern string, on ...host) (out string) {
 	p.next(name)
 	text := runbook.Join(name).Text
 	for _, h := range on {
-		if out = p.expect(h, text, true, pattern); strings.HasSuffix(name, "-values") {
+		if p.round == interrupted {
+			p.interrupt(h, text)
+		}
+		out = p.expect(h, text, true, pattern)
+		if p.round == firstTime && p.recipe == p.subject {
+			p.expectSample(name, out)
+		}
+		if strings.HasSuffix(name, "-values") {
 			p.variables[h] = text + "\n"
 		}
 	}
@@ -69,7 +78,8 @@ func (p *progress) startEtcd(flags []string, on ...host) {
 			p.start(h, flags...)
 		}
 		for _, h := range on {
-			p.status(h)
+			// A learner refuses to check passwords, which also shows that it is listening.
+			p.eventually(h, "etcdctl endpoint status || etcdctl endpoint status 2>&1 | grep 'not supported for learner'")
 		}
 	})
 }

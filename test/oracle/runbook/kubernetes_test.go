@@ -33,9 +33,14 @@ func (o *operator) startAPIServerOn(h host, flags ...string) (stop func()) {
 		"--disable-admission-plugins=ServiceAccount"}, flags...)...)
 	o.eventually(h, "kubectl get --raw /readyz && kubectl get namespace default")
 	return func() {
-		c.machines[h].do(o.T, "pkill -KILL -x kube-apiserver")
+		o.stopAPIServer(h)
 		_ = server.Wait()
 	}
+}
+
+func (o *operator) stopAPIServer(h host) {
+	o.Helper()
+	o.eventually(h, "! pkill -KILL -x kube-apiserver") // The host sees only its own processes.
 }
 
 // forKubernetes removes the key that stands in for a namespace in the other tests.

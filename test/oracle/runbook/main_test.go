@@ -21,6 +21,8 @@ var modules = map[string]string{"3.6": "go.mod", "3.7": "etcd37.mod"}
 const insideVariable = "RUNBOOK_INSIDE"
 
 func TestMain(m *testing.M) {
+	// The tests mostly wait, so more of them can run than there are CPUs. The command line can override this.
+	_ = flag.Set("test.parallel", "4") // The flag exists.
 	flag.Parse()
 	if os.Getenv(insideVariable) != "" {
 		os.Exit(m.Run())

@@ -17,26 +17,6 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
-func TestAddMember(t *testing.T) {
-	rehearse(t, func(o *operator) {
-		o.settle()
-		o.expect(cp1, runbook.Join("member-values", "add-learner").Text, false, "already has that name")
-		o.stop(cp3)
-		o.eventually(cp1, "etcdctl member remove $(etcdctl member list | grep cp-3 | cut -d, -f1)")
-		o.write("/config/image", "v2")
-		o.follow(&runbook.AddMember, func(p *progress) {
-			p.paste("set-data-aside", "ready", cp3)
-			p.paste("member-values", "", cp1)
-			out := p.paste("add-learner", "added as learner", cp1)
-			members := regexp.MustCompile(`ETCD_INITIAL_CLUSTER="(.*)"`).FindStringSubmatch(out)[1]
-			p.startEtcd([]string{"--initial-cluster=" + members, "--initial-cluster-state=existing"}, cp3)
-			p.paste("promote", threeHealthy, cp1)
-			p.byHand("", nothing)
-		})
-		o.expectOneCluster("v2", hosts...)
-	})
-}
-
 // install puts a version of etcd first in a host's path.
 func (c *realCluster) install(h host, version string) {
 	c.t.Helper()
@@ -47,6 +27,7 @@ func (c *realCluster) install(h host, version string) {
 }
 
 func TestUpgrade(t *testing.T) {
+	t.Parallel()
 	c := newRealCluster(t, "3.6")
 	o, wait := newOperator(t, c), runbook.Join("await-members").Text
 	awaitVersion := func(h host, pattern string) {
@@ -87,11 +68,11 @@ func TestUpgrade(t *testing.T) {
 	o.expect(cp1, "etcd --data-dir /var/lib/etcd", false, `3\.7\.0\S* is not supported`)
 }
 
-// reissue gives every host a certificate that expires at the start of a year.
-func (c *realCluster) reissue(year int) {
+// reissue gives some hosts a certificate that expires at the start of a year.
+func (c *realCluster) reissue(year int, on ...host) {
 	c.t.Helper()
-	for _, m := range c.machines {
-		pki := m.file("/etc/kubernetes/pki/etcd/")
+	for _, h := range on {
+		pki := c.machines[h].file("/etc/kubernetes/pki/etcd/")
 		ca, err := tls.LoadX509KeyPair(pki+"ca.crt", pki+"ca.key")
 		must(c.t, err)
 		old, err := tls.LoadX509KeyPair(pki+"server.crt", pki+"server.key")
@@ -101,33 +82,6 @@ func (c *realCluster) reissue(year int) {
 		must(c.t, err)
 		must(c.t, os.WriteFile(pki+"server.crt", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600))
 	}
-}
-
-// The test issues the certificates in kubeadm's place.
-func TestExpiredCertificates(t *testing.T) {
-	onReal(t, func(t *testing.T, c *realCluster) {
-		o := newOperator(t, c)
-		c.reissue(2001)
-		o.check(cp1, "served-certificate", "notAfter=.* 2001")
-		o.check(cp1, "health", "certificate has expired")
-
-		// Connections that are already open keep the quorum alive, until members restart.
-		o.eventually(cp1, "curl -f http://127.0.0.1:2381/readyz")
-		for _, h := range []host{cp2, cp3} {
-			c.signal(h, "KILL")
-			o.start(h)
-		}
-		o.eventually(cp1, "curl -sS http://127.0.0.1:2381/metrics | grep 'has_leader 0'")
-		o.follow(&runbook.RenewCertificates, func(p *progress) {
-			p.byHand("kubeadm-certificates", nothing)
-			p.byHand("renew-certificates", func() { c.reissue(2999) })
-			p.paste("await-members", threeHealthy, cp1)
-			p.paste("served-certificate", "notAfter=.* 2999", hosts...)
-			p.byHand("restart-kubernetes", nothing)
-			p.byHand("", nothing)
-		})
-		o.expectOneCluster("v1", hosts...)
-	})
 }
 
 // With no kubelet, functions stand in for the API server. The manifests must be back however the block ends.
@@ -164,24 +118,25 @@ func TestStoppingKubernetesWaitsForTheControllers(t *testing.T) {
 
 const encryptionFile = "/etc/kubernetes/pki/encryption.json"
 
-// encrypt follows the recipe for API servers on cp-1 and cp-2, with a function that restarts them.
-func (o *operator) encrypt(restart func()) {
+// encrypt follows the recipe for API servers on cp-1 and perhaps cp-2, with a function that restarts them.
+func (o *operator) encrypt(restart func(), nodes ...host) {
 	o.Helper()
+	last := nodes[len(nodes)-1]
 	machines, retire := o.cluster.(*realCluster).machines, runbook.Join("retire-encryption-key").Text
 	o.follow(&runbook.EncryptSecrets, func(p *progress) {
-		p.paste("new-encryption-key", "The new key", cp1)
-		o.expect(cp1, runbook.Join("new-encryption-key").Text, false, "already there")
+		p.paste("new-encryption-key", "new key is", cp1)
+		o.expect(cp1, runbook.Join("new-encryption-key").Text, true, "already there")
 		keys, err := os.ReadFile(machines[cp1].file(encryptionFile))
 		must(o.T, err)
-		must(o.T, os.WriteFile(machines[cp2].file(encryptionFile), keys, 0o600))
+		must(o.T, os.WriteFile(machines[last].file(encryptionFile), keys, 0o600))
 		p.byHand("restart-kubernetes", restart)
-		o.check(cp2, "compare-encryption-keys", p.paste("compare-encryption-keys", `json\n\w{64} `, cp1))
+		o.check(last, "compare-encryption-keys", p.paste("compare-encryption-keys", `json\n\w{64} `, cp1))
 		o.expect(cp1, retire, false, "not first")
-		p.paste("use-encryption-key", "is first", cp1, cp2, cp2) // It is safe to run again.
+		p.paste("use-encryption-key", "is first", nodes...)
 		p.byHand("restart-kubernetes", restart)
 		o.expect(cp1, retire, false, "(?s)default/database.*do not use the new key")
 		p.paste("rewrite-secrets", "secret/database ", cp1)
-		p.paste("retire-encryption-key", "All Secrets use key-", cp1, cp2)
+		p.paste("retire-encryption-key", "All Secrets use key-", nodes...)
 		p.byHand("restart-kubernetes", restart)
 		p.paste("compact", "is compacted", cp1)
 		p.paste("defragment", threeHealthy, cp1)
@@ -189,12 +144,13 @@ func (o *operator) encrypt(restart func()) {
 	})
 	o.check(cp1, "secret-encryption", `^ +\d+ k8s:enc:secretbox:v1:key-\d+\n$`)
 	o.expect(cp1, "stat -c %a "+encryptionFile+"*", true, "^(600\n)+$")
-	o.expect(cp2, "kubectl get secret database -o jsonpath={.data.password} | base64 -d", true, "^hunter2$")
+	o.expect(last, "kubectl get secret database -o jsonpath={.data.password} | base64 -d", true, "^hunter2$")
 }
 
 // This starts an API server 14 times, so it runs on only one version of etcd.
 func TestEncryptSecrets(t *testing.T) {
 	optional(t)
+	t.Parallel()
 	c := newRealCluster(t, "3.7")
 	const keepHistory = "--etcd-compaction-interval=0"
 	o, written := newOperator(t, c).forKubernetes(), 0
@@ -223,7 +179,7 @@ func TestEncryptSecrets(t *testing.T) {
 		o.expect(cp1, "etcdctl get /registry/secrets/default/webhook --print-value-only", true, "^k8s:enc:secretbox:")
 	}
 	o.check(cp1, "secret-encryption", "^ +2 not encrypted\n$")
-	o.encrypt(restart)
+	o.encrypt(restart, cp1, cp2)
 	applyAgain()
 	o.expect(cp1, "grep -l hunter2 *.db", true, `^before-compaction-\d+\.db\n$`)
 	for _, h := range hosts {
@@ -231,11 +187,63 @@ func TestEncryptSecrets(t *testing.T) {
 	}
 
 	oldKey := strings.TrimSpace(o.expect(cp1, "grep -o 'key-[0-9]*' "+encryptionFile, true, ""))
-	o.encrypt(restart)
+	o.encrypt(restart, cp1, cp2)
 	applyAgain()
 	o.expect(cp1, "grep -l "+oldKey+" /var/lib/etcd/member/snap/db "+encryptionFile+"*", true, `^(\S+\.old-\w+\n)+$`)
 	o.expect(cp1, "kubectl delete secrets --all\n"+runbook.Join("retire-encryption-key").Text, false, "No Secrets found")
 	o.expect(cp1, `sed -i 's/"secrets"/&, "configmaps"/' `+encryptionFile+"\n"+
 		runbook.Join("retire-encryption-key").Text, false, "Other resources")
 	o.expect(cp1, "rm "+encryptionFile+"\n"+runbook.Join("new-encryption-key").Text, false, "keys in use are not in")
+}
+
+func TestAddMember(t *testing.T) { rehearse(t, addMemberScenario) }
+
+func addMemberScenario(o *operator) {
+	o.settle()
+	o.expect(cp1, runbook.Join("member-values", "add-learner").Text, false, "already has that name")
+	o.stop(cp3)
+	o.eventually(cp1, "etcdctl member remove $(etcdctl member list | grep cp-3 | cut -d, -f1)")
+	o.write("/config/image", "v2")
+	o.follow(&runbook.AddMember, func(p *progress) {
+		p.paste("set-data-aside", "ready", cp3)
+		p.paste("member-values", "", cp1)
+		out := p.paste("add-learner", "added as learner", cp1)
+		members := regexp.MustCompile(`ETCD_INITIAL_CLUSTER="(.*)"`).FindStringSubmatch(out)[1]
+		p.startEtcd([]string{"--initial-cluster=" + members, "--initial-cluster-state=existing"}, cp3)
+		p.paste("promote", threeHealthy, cp1)
+		p.byHand("", nothing)
+	})
+	o.expectOneCluster("v2", hosts...)
+}
+
+// certificatesScenario issues the certificates in kubeadm's place.
+func certificatesScenario(o *operator) {
+	c := o.real()
+	c.reissue(2001, hosts...)
+	o.check(cp1, "served-certificate", "notAfter=.* 2001")
+	o.check(cp1, "health", "certificate has expired")
+
+	// Connections that are already open keep the quorum alive, until members restart.
+	o.eventually(cp1, "curl -f http://127.0.0.1:2381/readyz")
+	for _, h := range []host{cp2, cp3} {
+		c.signal(h, "KILL")
+		o.start(h)
+	}
+	o.eventually(cp1, "curl -sS http://127.0.0.1:2381/metrics | grep 'has_leader 0'")
+	o.follow(&runbook.RenewCertificates, func(p *progress) {
+		p.byHand("kubeadm-certificates", nothing)
+		p.byHand("renew-certificates", func() {
+			if o.round == interrupted { // The operator gets only as far as the first node, and later starts over.
+				c.reissue(2098, cp1)
+				o.interruptions++
+				o.check(cp1, "served-certificate", "notAfter=.* 2098")
+			}
+			c.reissue(2099, hosts...)
+		})
+		p.paste("await-members", threeHealthy, cp1)
+		p.paste("served-certificate", "notAfter=.* 2099", hosts...)
+		p.byHand("restart-kubernetes", nothing)
+		p.byHand("", nothing)
+	})
+	o.expectOneCluster("v1", hosts...)
 }

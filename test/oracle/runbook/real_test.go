@@ -25,6 +25,7 @@ import (
 // realCluster is etcd's own programs.
 type realCluster struct {
 	t        *testing.T
+	version  string
 	hub      *namespaces
 	machines map[host]*namespaces
 	running  map[host]*exec.Cmd
@@ -37,7 +38,7 @@ func newRealCluster(t *testing.T, version string) *realCluster {
 	if *all {
 		directories += " " + programs("kubernetes")
 	}
-	c := &realCluster{t: t, running: map[host]*exec.Cmd{}, logs: t.TempDir()}
+	c := &realCluster{t: t, version: version, running: map[host]*exec.Cmd{}, logs: t.TempDir()}
 	c.hub, c.machines = newNetwork(t, directories)
 	t.Cleanup(func() {
 		for _, h := range hosts {

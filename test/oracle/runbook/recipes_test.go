@@ -31,6 +31,15 @@ func (o *operator) expectSmallFiles(before int) {
 	}
 }
 
+func (o *operator) expectLeaderLast(out string) {
+	o.Helper()
+	leader := "https://" + o.leader().address() + ":2379"
+	order := regexp.MustCompile(`Finished defragmenting etcd member\[(.*)\]`).FindAllStringSubmatch(out, -1)
+	if len(order) != 3 || order[2][1] != leader {
+		o.Errorf("the leader, %s, should be the last of three:\n%s", leader, out)
+	}
+}
+
 func TestNoSpace(t *testing.T) {
 	rehearse(t, func(o *operator) {
 		quota := o.fill()
@@ -64,14 +73,7 @@ func TestDefragment(t *testing.T) {
 			o.await("the compaction has finished", func() bool { return o.status(h).DBSizeInUse < before.DBSize/100 })
 		}
 		o.eventually(cp1, "etcdctl alarm disarm")
-		leader := "https://" + o.leader().address() + ":2379"
-		o.follow(&runbook.Defragment, func(p *progress) {
-			out := p.paste("defragment", threeHealthy, cp1)
-			order := regexp.MustCompile(`Finished defragmenting etcd member\[(.*)\]`).FindAllStringSubmatch(out, -1)
-			if len(order) != 3 || order[2][1] != leader {
-				o.Errorf("the leader, %s, should be the last of three:\n%s", leader, out)
-			}
-		})
+		o.follow(&runbook.Defragment, func(p *progress) { o.expectLeaderLast(p.paste("defragment", threeHealthy, cp1)) })
 		o.expectSmallFiles(before.DBSize)
 		o.expectOneCluster("v1", hosts...)
 	})
@@ -108,6 +110,7 @@ func (o *operator) replace(h host, healthy string) {
 	o.Helper()
 	o.follow(&runbook.Replace, func(p *progress) {
 		p.stopEtcd(h)
+		o.eventually(cp1, "etcdctl get /config/image") // It may have been the leader.
 		p.paste("member-values", "", cp1)
 		if h != cp3 { // The example's values are those of cp-3.
 			o.variables[cp1] = fmt.Sprintf("MEMBER=%s PEER_URL=https://%s:2380\n", h.name(), h.address())
@@ -141,7 +144,7 @@ func TestWipedMember(t *testing.T) {
 
 		// A first attempt, in which the new member never starts, must not look like a success.
 		o.expect(cp1, runbook.Join("member-values", "add-again").Text, true, "added as learner")
-		impatient := strings.Replace(runbook.Join("promote").Text, "seq 120", "seq 1", 1)
+		impatient := strings.Replace(runbook.Join("member-values", "promote").Text, "seq 120", "seq 1", 1)
 		o.expect(cp1, impatient, false, "still a learner")
 		o.replace(cp3, threeHealthy)
 		o.expectOneCluster("v2", hosts...)
@@ -158,144 +161,10 @@ func (o *operator) expectOnlyLastHashDiffers(out string) {
 	}
 }
 
-func TestCorruptMember(t *testing.T) {
-	rehearse(t, func(o *operator) {
-		o.write("/config/image", "healthy")
-		o.corrupt(cp3, "/config/image", "healthy", "damaged")
-		o.eventually(cp1, "etcdctl alarm list | grep CORRUPT")
-		o.expect(cp1, "sleep 6; etcdctl put /config/image v3", false, "corrupt cluster")
-		o.expect(cp3, "etcdctl get /config/image", true, "damaged")
-		o.expect(cp1, runbook.Join("free-space").Text, false, "CORRUPT ?\n$")
-		o.follow(&runbook.Corrupt, func(p *progress) {
-			o.expectOnlyLastHashDiffers(p.paste("hashes", "", cp1))
-			p.stopEtcd(cp3)
-			// Let a corruption check that has already heard from cp-3 finish, and an election if cp-3 was the leader.
-			o.eventually(cp1, "sleep 3; etcdctl get /config/image")
-			p.paste("disarm", "OK", cp1)
-			p.byHand("", func() { o.replace(cp3, threeHealthy) })
-		})
-		o.expectOneCluster("healthy", hosts...)
-		o.expect(cp3, "ls /var/lib/etcd-old-*/snap", true, "db")
-	})
-}
-
 func (o *operator) loseQuorum() {
 	o.wipe(cp2)
 	o.wipe(cp3)
 	o.eventually(cp1, "etcdctl endpoint status | grep 'no leader'")
-}
-
-func TestSurvivor(t *testing.T) {
-	rehearse(t, func(o *operator) {
-		o.write("/config/image", "v2")
-		o.loseQuorum()
-		o.check(cp1, "own-members", `(?s)(started.*){3}`)
-		o.check(cp1, "own-status", "etcdserver: no leader")
-		o.expect(cp1, runbook.Join("backup").Text, true, "TOTAL KEYS")
-
-		// After a restart, as after a power cut, the survivor no longer answers.
-		o.stop(cp1)
-		o.start(cp1)
-		o.expect(cp1, "sleep 3\n"+runbook.Join("own-status").Text, false, "deadline exceeded")
-		o.follow(&runbook.Survivor, func(p *progress) {
-			p.byHand("stop-kubernetes", nothing)
-			p.stopEtcd(cp1)
-			p.paste("stored-revision", `(?s)REVISION.*[|│] +4 [|│]`, cp1)
-			p.paste("copy-data", "/var/lib/etcd-copy", cp1)
-			p.startEtcd([]string{"--force-new-cluster"}, cp1)
-			p.paste("check-survivor", "(?s)is healthy.*\n2\n$", cp1)
-			o.expectOneCluster("v2", cp1)
-			p.stopEtcd(cp1)
-			p.startEtcd(nil, cp1)
-			p.byHand("start-kubernetes", nothing)
-			p.byHand("", func() {
-				o.awaitHealth()
-				o.replace(cp2, "is healthy")
-				o.settle()
-				o.replace(cp3, threeHealthy)
-			})
-		})
-		o.expectOneCluster("v2", hosts...)
-	})
-}
-
-// backUp follows the recipe on cp-1, and copies the backup to every host.
-func (o *operator) backUp() {
-	o.Helper()
-	o.follow(&runbook.Backup, func(p *progress) {
-		out := p.paste("backup", "TOTAL KEYS", cp1)
-		p.byHand("", func() { o.distribute(cp1, regexp.MustCompile(`Snapshot saved at (\S+)`).FindStringSubmatch(out)[1]) })
-	})
-}
-
-// restore follows the recipe, with functions that stop and start Kubernetes.
-func (o *operator) restore(stopKubernetes, startKubernetes func()) {
-	o.Helper()
-	o.follow(&runbook.Restore, func(p *progress) {
-		p.byHand("stop-kubernetes", stopKubernetes)
-		p.stopEtcd(hosts...)
-		p.paste("restore-values", "", hosts...)
-		p.paste("restore", "is ready to start", hosts...)
-		p.startEtcd(nil, hosts...)
-		p.paste("check-restore", threeHealthy+`\n[1-9]\d*\n$`, cp2)
-		p.byHand("start-kubernetes", startKubernetes)
-	})
-}
-
-func TestRestore(t *testing.T) {
-	rehearse(t, func(o *operator) {
-		o.backUp()
-		o.write("/config/image", "v2")
-		o.write("/config/owner", "web")
-		before := o.status(cp1).Header
-		values, restore := runbook.Join("restore-values").Text+"\n", runbook.Join("restore").Text
-		o.expect(cp1, values+runbook.Join("check-restore").Text, false, "not the restored data")
-		o.loseQuorum()
-
-		o.expect(cp1, values+restore, false, "still running")
-		o.stop(cp1)
-		o.expect(cp1, values+"NAME=master-1\n"+restore, false, "master-1 is not in CLUSTER")
-		o.expect(cp1, values+"BACKUP=/root/typo.db\n"+restore, false, "No such file")
-		const elsewhere = "/var/lib/etcd/default"
-		if _, real := o.cluster.(*realCluster); real { // The simulator does not nest data directories.
-			o.expect(cp1, "mkdir -p "+elsewhere+"/member\n"+values+restore, false, "is not /var/lib/etcd")
-			o.expect(cp1, "rm -r "+elsewhere, true, "")
-		}
-		o.expect(cp1, "ls /var/lib/etcd/member/snap", true, "db") // Nothing has been moved.
-
-		o.restore(nothing, nothing)
-		o.expectOneCluster("v1", hosts...)
-		if after := o.status(cp1).Header; after.Revision <= before.Revision || after.ClusterID == before.ClusterID {
-			o.Errorf("want a new cluster ID and a higher revision than %+v, got %+v", before, after)
-		}
-		o.expect(cp1, fmt.Sprint("etcdctl get /config/image --rev ", before.Revision), false, "has been compacted")
-		o.expect(cp1, "ls /var/lib/etcd-old-*/snap", true, "db")
-		o.write("/config/image", "v3")
-		o.expectOneCluster("v3", hosts...)
-	})
-}
-
-// A backup keeps the alarms that were on when it was taken.
-func TestRestoreWithAnAlarm(t *testing.T) {
-	optional(t)
-	rehearse(t, func(o *operator) {
-		o.write("/config/image", "healthy")
-		o.corrupt(cp3, "/config/image", "healthy", "damaged")
-		o.eventually(cp1, "etcdctl alarm list | grep CORRUPT")
-		o.backUp()
-		for _, h := range hosts {
-			o.stop(h)
-			o.expect(h, runbook.Join("restore-values", "restore").Text, true, "ready")
-		}
-		for _, h := range hosts {
-			o.start(h)
-		}
-		check := runbook.Join("restore-values", "check-restore").Text
-		o.eventually(cp1, "etcdctl member list")
-		o.expect(cp1, check, false, `Active Alarm\(s\)`)
-		o.expect(cp1, "etcdctl alarm disarm\n"+check, true, threeHealthy)
-		o.expectOneCluster("healthy", hosts...)
-	})
 }
 
 // The hosts have no kubelet, but the blocks must at least move the right manifests, also when they are pasted twice.
@@ -307,7 +176,8 @@ func TestStaticPodManifests(t *testing.T) {
 		"touch etcd.yaml kube-{apiserver,controller-manager,scheduler,vip}.yaml", true, "")
 	stop := runbook.Join("stop-kubernetes", "stop-etcd").Text
 	o.expect(cp1, "set -e\n"+stop+"\n"+stop+list, true, "Stopped.\nkube-vip.yaml\n$")
-	o.expect(cp1, "set -e\n"+runbook.Join("start-etcd", "start-etcd", "start-kubernetes").Text+list, true,
+	o.expect(cp1, "set -e\n"+runbook.Join("start-etcd", "start-etcd", "start-kubernetes", "start-kubernetes").Text+
+		list, true,
 		"^If .* restart the kubelet.\n"+
 			"etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml kube-vip.yaml\n$")
 
@@ -315,25 +185,6 @@ func TestStaticPodManifests(t *testing.T) {
 	c.start(cp1)
 	o.eventually(cp1, "pgrep -x etcd")
 	o.expect(cp1, strings.Replace(runbook.Join("stop-etcd").Text, "seq 90", "seq 1", 1), false, "crictl stop")
-}
-
-// If each host lists only itself, there are three clusters, and all are healthy. The check has to notice.
-func TestRestoreAsThreeClusters(t *testing.T) {
-	optional(t)
-	rehearse(t, func(o *operator) {
-		o.backUp()
-		values := runbook.Join("restore-values").Text + "\n"
-		for _, h := range hosts {
-			o.stop(h)
-			alone := fmt.Sprintf("CLUSTER=%s=https://%s:2380\n", h.name(), h.address())
-			o.expect(h, values+alone+runbook.Join("restore").Text, true, "ready")
-		}
-		for _, h := range hosts {
-			o.start(h)
-			o.eventually(h, "etcdctl endpoint health --cluster")
-			o.expect(h, values+runbook.Join("check-restore").Text, false, "Expected 3 members")
-		}
-	})
 }
 
 func TestIsolatedMember(t *testing.T) {
@@ -350,4 +201,68 @@ func TestIsolatedMember(t *testing.T) {
 		o.variables[cp1] = "PEER=10.0.0.13\n"
 		o.check(cp1, "reach-peer", `curl: \((7|28)\)`)
 	})
+}
+
+func TestCorruptMember(t *testing.T) { rehearse(t, corruptScenario) }
+
+func corruptScenario(o *operator) {
+	o.write("/config/image", "healthy")
+	o.corrupt(cp3, "/config/image", "healthy", "damaged")
+	o.eventually(cp1, "etcdctl alarm list | grep CORRUPT")
+	o.expect(cp1, "sleep 6; etcdctl put /config/image v3", false, "corrupt cluster")
+	o.expect(cp3, "etcdctl get /config/image", true, "damaged")
+	o.expect(cp1, runbook.Join("free-space").Text, false, "CORRUPT ?\n$")
+	o.follow(&runbook.Corrupt, func(p *progress) {
+		o.expectOnlyLastHashDiffers(p.paste("hashes", "", cp1))
+		p.stopEtcd(cp3)
+		// Let a corruption check that has already heard from cp-3 finish, and an election if cp-3 was the leader.
+		o.eventually(cp1, "sleep 3; etcdctl get /config/image")
+		p.paste("disarm", "OK", cp1)
+		p.byHand("", func() { o.replace(cp3, threeHealthy) })
+	})
+	o.expectOneCluster("healthy", hosts...)
+	o.expect(cp3, "ls /var/lib/etcd-old-*/snap", true, "db")
+}
+
+func TestSurvivor(t *testing.T) { rehearse(t, survivorScenario) }
+
+func survivorScenario(o *operator) {
+	o.write("/config/image", "v2")
+	revision := o.status(cp1).Header.Revision
+	login := o.login
+	if login != "" {
+		o.useRootCertificate()
+	}
+	o.loseQuorum()
+	if login != "" {
+		o.expect(cp1, login+runbook.Join("backup").Text, false, "deadline exceeded")
+	}
+	o.check(cp1, "own-members", `(?s)(started.*){3}`)
+	o.check(cp1, "own-status", "etcdserver: no leader")
+	o.expect(cp1, runbook.Join("backup").Text, true, "(?s)TOTAL KEYS.*may be stale")
+	o.login = login
+
+	// After a restart, as after a power cut, the survivor no longer answers.
+	o.stop(cp1)
+	o.start(cp1)
+	o.expect(cp1, "sleep 3\n"+runbook.Join("own-status").Text, false, "deadline exceeded")
+	o.follow(&runbook.Survivor, func(p *progress) {
+		p.byHand("stop-kubernetes", nothing)
+		p.stopEtcd(cp1)
+		p.paste("stored-revision", fmt.Sprintf(`(?s)REVISION.*[|│] +%d [|│]`, revision), cp1)
+		p.paste("copy-data", "/var/lib/etcd-copy", cp1)
+		p.startEtcd([]string{"--force-new-cluster"}, cp1)
+		p.paste("check-survivor", "(?s)is healthy.*\n2\n$", cp1)
+		o.expectOneCluster("v2", cp1)
+		p.stopEtcd(cp1)
+		p.startEtcd(nil, cp1)
+		p.byHand("start-kubernetes", nothing)
+		p.byHand("", func() {
+			o.awaitHealth()
+			o.replace(cp2, "is healthy")
+			o.settle()
+			o.replace(cp3, threeHealthy)
+		})
+	})
+	o.expectOneCluster("v2", hosts...)
 }
