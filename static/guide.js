@@ -100,7 +100,16 @@
     }
   }
 
+  // A URL such as recipes.html#restore stands for that recipe's own page.
+  function forward() {
+    const link = document.getElementById(location.hash.slice(1));
+    if (link instanceof HTMLAnchorElement && link.matches('.g-forward')) location.replace(link.href);
+  }
+
+  addEventListener('hashchange', forward);
+
   document.addEventListener('DOMContentLoaded', () => {
+    forward();
     layOutTheRest();
     const home = document.body.dataset.home ?? site.href; // A server writes its public URL there.
     for (const host of document.querySelectorAll('.g-host')) host.textContent = home;

@@ -102,6 +102,19 @@ func TestGuideSearchAndLinks(t *testing.T) {
 	s.See("#drawer", "Which side of a network partition")
 }
 
+func TestGuideForwardsToARecipe(t *testing.T) {
+	t.Parallel()
+	s := scope{chromium.Open(t, site.URL+"guide/recipes.html#restore", drive.Setting{Phone: true}), t}
+	s.See("h1", "Restore from a backup")
+	s.See("#step-1", "On one host only")
+	s.See(".g-output", "REVISION=")
+	if drive.Eval[bool](s.Page, "document.documentElement.scrollWidth > document.documentElement.clientWidth") {
+		t.Error("the page scrolls sideways")
+	}
+	s.ClickText("main a", "Set up etcdctl first.")
+	s.See("#setup", "Before you start")
+}
+
 func TestGuideFiguresFitAPhone(t *testing.T) {
 	t.Parallel()
 	// The prerendered figures are the same size as the live ones, so none has to start.
@@ -120,7 +133,8 @@ func TestGuideFiguresFitAPhone(t *testing.T) {
 				main.innerHTML = new DOMParser().parseFromString(html, 'text/html').querySelector('main').innerHTML;
 				await document.fonts.ready;
 				const room = innerHeight - box(document.querySelector('.g-header')).height;
-				return [...main.querySelectorAll('figure')].filter(f => box(f.querySelector('.ef-bar')).bottom - box(f).top > room)
+				return [...main.querySelectorAll('.g-figure')]
+					.filter(f => box(f.querySelector('.ef-bar')).bottom - box(f).top > room)
 					.map(f => f.id);
 			})`, page))
 			if len(tooTall) > 0 {

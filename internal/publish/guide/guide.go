@@ -14,6 +14,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // Dir is the guide's directory, both in the repository and on the site.
@@ -53,6 +55,13 @@ func (g *Guide) loadLanguage(l *language) error {
 				continue
 			}
 			g.Pages, e.pages = append(g.Pages, p), append(e.pages, p)
+		}
+	}
+	if e.first(recipes) != nil {
+		for _, r := range runbook.Recipes {
+			p := g.recipePage(e, r)
+			g.Pages = append(g.Pages, p)
+			e.pages = append(e.pages, p)
 		}
 	}
 	return errors.Join(problems...)

@@ -47,6 +47,7 @@ type frame struct {
 	Absolute   template.HTML // the tags that need the site's URL
 	IsHome     bool
 	IsMessage  bool
+	IsRecipe   bool
 	HasFigures bool
 	English    string // the original's URL, if this is a translation
 
@@ -59,13 +60,16 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	e := p.edition
 	f := frame{Page: p, Words: e.language, Root: p.href(""), Search: p.href(e.searchIndex()), Body: body,
 		TabTitle: p.Title + " · " + e.GuideTitle, Absolute: g.absoluteTags(p), IsHome: p.kind == home,
-		IsMessage: p.kind == reference, HasFigures: len(p.figures) > 0,
+		IsMessage: p.kind == reference, IsRecipe: p.kind == recipe, HasFigures: len(p.figures) > 0,
 		Home: p.linkTo(e.first(home)), Recipes: p.linkTo(e.first(recipes)), Reference: p.linkTo(e.first(referenceIndex))}
 	switch {
 	case p.kind == home:
 		f.TabTitle = p.Title + " · etcdscope"
 	case p.kind == chapter:
 		f.Kicker.Text = fmt.Sprintf(e.ChapterKicker, p.number, p.Minutes())
+	case p.kind == recipe:
+		f.Kicker = *f.Recipes
+		f.Recipes.Current = true
 	case p.kind == reference && f.Reference != nil:
 		f.Kicker, f.Reference.Current = *f.Reference, true
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"net/url"
 	"path"
 	"slices"
@@ -38,6 +39,9 @@ func (g *Guide) resolve(p *Page, link string) (string, error) {
 	if u.Path != "" {
 		source = path.Join(path.Dir(p.Source), u.Path)
 	}
+	if recipe := g.Page(source + "#" + u.Fragment); recipe != nil {
+		return p.href(recipe.address()), nil
+	}
 	target := g.Page(source)
 	if target == nil {
 		if _, err := fs.Stat(g.module, source); err != nil {
@@ -58,7 +62,7 @@ func (g *Guide) resolve(p *Page, link string) (string, error) {
 	return p.href(target.address()) + "#" + anchor, err
 }
 
-// anchors returns the IDs of a page's headings and figures.
+// anchors returns the IDs of a page's headings, figures and links to recipes.
 func (p *Page) anchors() (ids []string) {
 	generated, _ := p.generatedText() // Building the page reports the error.
 	for _, h := range all[*ast.Heading](parse(string(p.text) + generated).root) {
@@ -67,5 +71,5 @@ func (p *Page) anchors() (ids []string) {
 	for _, s := range p.figures {
 		ids = append(ids, s.anchor())
 	}
-	return ids
+	return append(ids, slices.Sorted(maps.Keys(p.recipeAnchors(p.document)))...)
 }

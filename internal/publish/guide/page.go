@@ -18,11 +18,12 @@ const (
 	home kind = iota
 	chapter
 	recipes
+	recipe
 	referenceIndex
 	reference // about one error message
 )
 
-// Page is one Markdown file.
+// Page is one Markdown file, or one of the runbook's recipes.
 type Page struct {
 	Source string // "guide/vi/02-quorum.md"
 	Path   string // "guide/vi/quorum.html"

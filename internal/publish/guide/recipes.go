@@ -1,35 +1,90 @@
 package guide
 
 import (
+	"cmp"
 	"fmt"
 	"html"
+	"path"
+	"slices"
 	"strings"
 
+	"github.com/yuin/goldmark/ast"
+
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook/output"
 )
 
-// recipesFile is the page to which the runbook's recipes are added.
+// recipesFile is the page that lists the runbook's recipes.
 const recipesFile = "recipes.md"
+
+// outputOption marks a text block as the output of the commands above it.
+const outputOption = "output"
 
 func (w *referenceWriter) commands(names ...string) {
 	w.paragraph("```sh %s%s\n```", blocksOption, strings.Join(names, ","))
 }
 
-func (w *referenceWriter) recipes() {
-	for _, r := range runbook.Recipes {
-		w.paragraph("## %s {#%s}", w.translate(r.Title), r.ID)
-		w.paragraph("%s [%s](#%s)", w.translate(r.When), w.translate(runbook.SetupFirst), runbook.Setup)
-		for i, step := range r.Steps {
-			if len(r.Steps) == 1 {
-				w.paragraph("%s", w.translate(step.Say))
-			} else {
-				w.paragraph("**%d.** %s", i+1, w.translate(step.Say))
-			}
-			if step.Block != "" {
-				w.commands(step.Block)
-			}
+// recipePage generates a recipe's page. Its source is called "recipes.md#ID", which is how other pages link to it.
+func (g *Guide) recipePage(e *edition, r *runbook.Recipe) *Page {
+	w := referenceWriter{edition: e}
+	w.recipe(r)
+
+	name := recipesFile + "#" + r.ID
+	p := &Page{Source: path.Join(Dir, e.Code, name), Path: path.Join(e.dir(), r.URL()), name: name, kind: recipe,
+		edition: e, document: parse(w.text.String())}
+	p.Title = e.translate(r.Title)
+	p.Short = p.Title
+	firstSentence, _, _ := strings.Cut(e.translate(r.When), ". ")
+	p.Description = strings.TrimSuffix(firstSentence, ".") + "."
+	p.original = cmp.Or(g.in(english, p), p)
+	return p
+}
+
+func (w *referenceWriter) recipe(r *runbook.Recipe) {
+	w.paragraph("%s", w.translate(r.When))
+	if r.Destructive {
+		w.paragraph("> **%s** %s", w.Risks, w.Destructive)
+	}
+	w.paragraph("[%s](%s#%s) %s", w.translate(runbook.SetupFirst), recipesFile, runbook.Setup, w.HowToPaste)
+	if slices.ContainsFunc(r.Steps, func(s runbook.Step) bool { return s.Block == "stop-kubernetes" }) {
+		w.paragraph("%s", w.NoKubernetes)
+	}
+
+	for i, step := range r.Steps {
+		heading := fmt.Sprintf(w.Step, i+1)
+		if step.Host != "" {
+			heading += " *" + w.translate(step.Host) + "*"
+		}
+		w.paragraph("## %s {#step-%d}", heading, i+1)
+		w.paragraph("%s", w.translate(step.Say))
+		if step.Block != "" {
+			w.commands(step.Block)
+		}
+		if sample := output.Of(step.Block); sample != "" {
+			w.paragraph("```text %s\n%s```", outputOption, sample)
 		}
 	}
+}
+
+// recipeAnchors returns the links to the recipes in the list of recipes, by the ID of each. They are the targets of
+// URLs such as recipes.html#restore, and static/guide.js follows them.
+func (p *Page) recipeAnchors(d *document) map[string]*ast.Link {
+	if p.kind != recipes {
+		return nil
+	}
+	links := map[string]*ast.Link{}
+	for _, link := range all[*ast.Link](d.root) {
+		id := strings.TrimPrefix(string(link.Destination), "#")
+		if slices.ContainsFunc(runbook.Recipes, func(r *runbook.Recipe) bool { return r.ID == id }) {
+			links[id] = link
+		}
+	}
+	return links
+}
+
+// aroundOutput labels the HTML of a block's output.
+func (e *edition) aroundOutput(code string) string {
+	return `<figure class="g-output"><figcaption>` + e.Output + "</figcaption>" + code + "</figure>\n"
 }
 
 // aroundCommands adds a button to the HTML of a block, and says which of its commands are untested.

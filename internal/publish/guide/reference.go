@@ -18,8 +18,6 @@ import (
 func (p *Page) generatedText() (string, error) {
 	w := referenceWriter{edition: p.edition}
 	switch p.kind {
-	case recipes:
-		w.recipes()
 	case referenceIndex:
 		w.index()
 	case reference:

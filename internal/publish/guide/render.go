@@ -25,6 +25,10 @@ const maxUnbrokenCode = 26
 // render returns the HTML of a page's text.
 func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (template.HTML, error) {
 	d.colorNames()
+	for id, link := range p.recipeAnchors(d) {
+		link.SetAttributeString("id", []byte(id))
+		link.SetAttributeString("class", []byte("g-forward"))
+	}
 	for _, link := range all[*ast.Link](d.root) {
 		href, _ := g.resolve(p, string(link.Destination)) // Check reports broken links.
 		link.Destination = []byte(href)
@@ -112,6 +116,9 @@ func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
 	code = `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n"
 	if f.block != nil {
 		code = r.page.edition.aroundCommands(code, f.block)
+	}
+	if f.options == outputOption {
+		code = r.page.edition.aroundOutput(code)
 	}
 	return code, nil
 }

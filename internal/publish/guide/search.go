@@ -21,6 +21,10 @@ type section struct {
 func sections(p *Page, d *document) []section {
 	address := "./" + strings.TrimPrefix(p.address(), p.edition.dir()+"/")
 	list := []section{{URL: address, Page: p.Title, Message: p.Message, Text: p.Description}}
+	if p.kind == recipe { // Nobody should land in the middle of one.
+		list[0].Text = d.plainText(d.root)
+		return list
+	}
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
 		// The reference's generated sections repeat from page to page, and its index names each cause once.
 		if p.kind == reference && d.line(n) > p.lineAt(len(p.text)) {

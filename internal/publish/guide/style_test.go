@@ -71,7 +71,7 @@ func TestVietnameseFollowsTheGlossary(t *testing.T) {
 	g := realGuide(t)
 	files, _ := fs.Glob(g.module, "lessons/vi/*.txt")
 	for _, p := range g.Pages {
-		if p.edition.language == vietnamese {
+		if p.edition.language == vietnamese && p.kind != recipe { // A recipe's text is in the catalog.
 			files = append(files, p.Source)
 			for _, number := range regexp.MustCompile(` [1-9]\d*,\d{3}\b`).FindAllString(p.plainText(p.root), -1) {
 				t.Errorf("%s: in%s, the comma reads as a decimal mark", p.Source, number)

@@ -17,6 +17,7 @@ type language struct {
 	Unreviewed, Original                                             string
 	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose         string
 	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe   string
+	Step, Output, HowToPaste, Destructive, NoKubernetes              string
 }
 
 var languages = []*language{english, vietnamese}
@@ -47,6 +48,13 @@ var english = &language{
 
 	Messages: "By message", Causes: "By cause", CauseHeading: "Cause: %s", SeeAlso: "To confirm and fix it, see:",
 	NeedsSetup: "Run these on a member's host, after you have [set up etcdctl](%s).", SeeRecipe: "Recipe: **%s**. %s",
+
+	Step: "Step %d", Output: "Expected output",
+	HowToPaste: "Paste each block whole, and stop if it ends with an error that its step doesn't mention. The output " +
+		"below is from our tests on etcd 3.7, without log lines and retries. Your names and numbers will differ.",
+	Destructive: "This recipe discards data or members, so read it to the end first. It assumes kubeadm or systemd, " +
+		"with the data in `/var/lib/etcd`. On k3s, RKE2, OpenShift or Talos, use the distribution's own procedure.",
+	NoKubernetes: "Without Kubernetes, stop and start your applications where a step names the control plane.",
 }
 
 var vietnamese = &language{
@@ -82,6 +90,14 @@ var vietnamese = &language{
 	CauseHeading: "Nguyên nhân: %s", SeeAlso: "Để xác nhận và khắc phục, hãy xem:",
 	NeedsSetup: "Chạy các lệnh này trên máy của một thành viên, sau khi đã [thiết lập etcdctl](%s).",
 	SeeRecipe:  "Quy trình: **%s**. %s",
+
+	Step: "Bước %d", Output: "Kết quả mong đợi",
+	HowToPaste: "Hãy dán nguyên cả khối, và dừng lại nếu nó kết thúc bằng một lỗi mà bước đó không nhắc tới. Kết quả " +
+		"bên dưới lấy từ bộ kiểm thử trên etcd 3.7, đã bỏ các dòng log và các lần thử lại. Tên và số của bạn sẽ khác.",
+	Destructive: "Quy trình này loại bỏ dữ liệu hoặc thành viên, nên hãy đọc hết trước khi làm. Nó giả định bạn dùng " +
+		"kubeadm hoặc systemd, với dữ liệu ở `/var/lib/etcd`. Trên k3s, RKE2, OpenShift hoặc Talos, hãy dùng quy trình " +
+		"riêng của bản phân phối.",
+	NoKubernetes: "Nếu không dùng Kubernetes, hãy dừng và khởi động ứng dụng của bạn ở các bước nói về control plane.",
 }
 
 // dir is where the language's pages are on the site.

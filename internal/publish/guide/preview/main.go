@@ -13,6 +13,7 @@ import (
 	"log"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
@@ -68,6 +69,11 @@ func choose(g *guide.Guide, root string, sources []string) (pages []*guide.Page,
 			return nil, fmt.Errorf("%s is not a valid page of the guide", source)
 		}
 		pages = append(pages, p)
+		for _, generated := range g.Pages {
+			if strings.HasPrefix(generated.Source, p.Source+"#") {
+				pages = append(pages, generated)
+			}
+		}
 	}
 	return pages, nil
 }

@@ -29,11 +29,22 @@ func NewTab(href, text string) h.Node {
 
 // Commands returns a block of the runbook, and says if its commands are untested.
 func Commands(b runbook.Block, parts ...any) []h.Node {
+	return h.List(Code(b.Text, parts...), Untested(b))
+}
+
+// Untested returns one note with the documentation that some blocks follow, or nothing if the tests run them all.
+func Untested(blocks ...runbook.Block) []h.Node {
 	note := []any{tr.Lookup(runbook.Untested)}
-	for i, m := range b.Follows {
-		note = append(note, h.If(i > 0, ","), " ", NewTab(m.URL, m.Program))
+	listed := map[runbook.Manual]bool{}
+	for _, b := range blocks {
+		for _, m := range b.Follows {
+			if !listed[m] {
+				note = append(note, h.If(len(listed) > 0, ","), " ", NewTab(m.URL, m.Program))
+				listed[m] = true
+			}
+		}
 	}
-	return h.List(Code(b.Text, parts...), h.If(b.Follows != nil, widget.Note(note...)))
+	return h.List(h.If(len(listed) > 0, widget.Note(note...)))
 }
 
 // CopyButton returns a button that copies the text of an element.
@@ -46,7 +57,8 @@ func SetupLink(guide string) h.Node {
 	return NewTab(guide+runbook.Page+"#"+runbook.Setup, tr.Lookup(runbook.SetupFirst))
 }
 
-// Steps returns a recipe without its title. The IDs of its blocks begin with a prefix.
+// Steps returns a recipe without its title. The IDs of its blocks begin with a prefix. The caller has to add
+// the note from Untested, so that it appears only once on the page.
 func Steps(prefix string, r *runbook.Recipe, cautions []string, setup any) []h.Node {
 	before := h.El("p")
 	for _, caution := range cautions {
@@ -57,7 +69,8 @@ func Steps(prefix string, r *runbook.Recipe, cautions []string, setup any) []h.N
 		step := h.El("li", widget.Inline(tr.Lookup(s.Say)))
 		if s.Block != "" {
 			id := prefix + "-step-" + strconv.Itoa(i)
-			step.With(Commands(runbook.Join(s.Block), h.ID(id)), CopyButton(id, tr.T("step %d", i+1)))
+			step.With(h.If(s.Host != "", widget.Note(tr.Lookup(s.Host))))
+			step.With(Code(runbook.Join(s.Block).Text, h.ID(id)), CopyButton(id, tr.T("step %d", i+1)))
 		}
 		steps.Add(step)
 	}

@@ -1,0 +1,40 @@
+package guide
+
+import (
+	"html"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook/output"
+)
+
+func TestEachRecipeHasAPage(t *testing.T) {
+	g := realGuide(t)
+	for _, l := range languages {
+		list := g.Page(path.Join(l.dir(), runbook.Page))
+		files, err := g.FilesOf(append(list.edition.ofKind(recipe), list)...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		expect := func(file, want string) {
+			t.Helper()
+			if !strings.Contains(html.UnescapeString(string(files[file])), want) {
+				t.Errorf("%s lacks %q", file, want)
+			}
+		}
+
+		for _, r := range runbook.Recipes {
+			page := path.Join(l.dir(), r.URL())
+			expect(list.Path, `<a href="`+r.URL()+`" id="`+r.ID+`"`)
+			expect(l.searchIndex(), `"./`+r.URL()+`"`)
+			expect(Sitemap, page)
+			expect(page, `href="../recipes.html#setup"`)
+			for _, step := range r.Steps {
+				expect(page, list.edition.translate(step.Host))
+				expect(page, output.Of(step.Block))
+			}
+		}
+	}
+}
