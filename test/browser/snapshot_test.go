@@ -1,6 +1,8 @@
 package browser
 
 import (
+	"archive/tar"
+	"bytes"
 	"compress/gzip"
 	"errors"
 	"io"
@@ -14,6 +16,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/fstest"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -100,17 +103,50 @@ func TestSnapshot(t *testing.T) {
 	s.Wait("Back to lead to the report", "document.querySelector('#dlg-snapshot').open")
 }
 
-func TestSnapshotFailures(t *testing.T) {
-	t.Parallel()
+func unpackedSample(t *testing.T) []byte {
+	t.Helper()
 	packed, err := os.ReadFile(sampleSnapshot(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	unpacker, _ := gzip.NewReader(strings.NewReader(string(packed)))
 	content, err := io.ReadAll(unpacker)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
+func TestSnapshotInADataDirectory(t *testing.T) {
+	t.Parallel()
+	files := fstest.MapFS{"default.etcd/member/snap/db": {Data: unpackedSample(t)}, "default.etcd/member/wal/0.wal": {}}
+	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "etcd.tar")
+	var packed bytes.Buffer
+	w := tar.NewWriter(&packed)
+	if err := errors.Join(os.CopyFS(dir, files), w.AddFS(files), w.Close(),
+		os.WriteFile(archive, packed.Bytes(), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, three, drive.Setting{})
+	s.Drop(s.At("#stage", ""), archive)
+	s.See(".snap-finding", "This is default.etcd/member/snap/db in the archive.")
+
+	if browser := os.Getenv("BROWSER"); browser == "firefox" || browser == "webkit" {
+		return // Their drivers cannot drop a folder.
+	}
+	s.Drop(s.At(".snap-finding h3", ""), filepath.Dir(archive))
+	s.See("#snapshot-error", "has no member/snap/db")
+	s.Drop(s.At(".snap-finding h3", ""), dir)
+	s.Gone(".snap-finding", "in the archive")
+	s.See(".snap-state", "The file is intact")
+}
+
+func TestSnapshotFailures(t *testing.T) {
+	t.Parallel()
+	content := unpackedSample(t)
 	changed, sqlite := filepath.Join(t.TempDir(), "changed"), filepath.Join(t.TempDir(), "<b>state")
 	content[len(content)-5000]++ // in a free page, so that only the checksum can tell
-	if err := errors.Join(err, os.WriteFile(changed, content, 0o600),
+	if err := errors.Join(os.WriteFile(changed, content, 0o600),
 		os.WriteFile(sqlite, []byte("SQLite format 3\x00"), 0o600)); err != nil {
 		t.Fatal(err)
 	}

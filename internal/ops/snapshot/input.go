@@ -20,7 +20,7 @@ const (
 
 // ErrTooLarge means that a file is over one of the limits.
 var ErrTooLarge = msg.Errorf("it is over the limit of 32 GiB, 10 million keys, 1 GiB of key names or 100 million " +
-	"revisions. Use `etcdutl snapshot status` to check it")
+	"revisions. To check it, restore it on a test machine")
 
 var errNotEtcd = msg.Errorf("it is a bbolt database, but not etcd's. Programs such as containerd use the same format")
 

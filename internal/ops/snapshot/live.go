@@ -32,7 +32,7 @@ func readLive(file io.ReaderAt, size int64, o Options) (*DB, error) {
 			return db, nil
 		}
 
-		found := msg.Strings(db.Damage)
+		found := msg.Strings(db.file.Problems)
 		if attempt == 1 {
 			lasting = slices.Clone(found)
 		}

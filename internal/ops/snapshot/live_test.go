@@ -126,24 +126,24 @@ func TestWritesDoNotHideDamage(t *testing.T) {
 	}
 }
 
+// A copy has the meta pages of one commit, and other pages as later commits have reused them.
 func TestATornCopySaysSoAndKeepsItsKeys(t *testing.T) {
-	m, torn := startMember(t), 0
-	for commits := range 24 {
-		metas := must(os.ReadFile(m.file.Name()))[:2048]
-		m.write(2 + commits%5)
-		copied := must(os.ReadFile(m.file.Name()))
-		copy(copied, metas)
-
-		db := snapshottest.Read(t, copied)
-		blamesCopy := strings.Contains(advice.For(db).Finding.String(), "copied while")
-		if blamesCopy != (db.Damage != nil) || db.Total.LiveKeys < memberKeys*9/10 {
-			t.Errorf("copy %d: got %d keys and %v", commits, db.Total.LiveKeys, db.Damage)
-		}
-		if blamesCopy {
-			torn++
-		}
+	m := startMember(t)
+	tx := must(m.db.Begin(false))
+	root, keysRoot := int(tx.Cursor().Bucket().Root()), int(tx.Bucket([]byte("key")).Root())
+	if err := tx.Rollback(); err != nil {
+		t.Fatal(err)
 	}
-	if torn == 0 {
-		t.Error("no copy was torn")
+	whole := must(os.ReadFile(m.file.Name()))
+	lastLeaf := bytes.Index(whole, []byte("/app/1499")) / 1024
+
+	for reused, content := range map[int]int{root: keysRoot, keysRoot: lastLeaf} {
+		const idBytes = 8
+		copied := bytes.Clone(whole)
+		copy(copied[reused*1024+idBytes:], whole[content*1024:][idBytes:1024])
+		db := snapshottest.Read(t, copied)
+		if !strings.Contains(advice.For(db).Finding.String(), "copied while") || db.Total.LiveKeys < memberKeys-5 {
+			t.Errorf("page %d: got %d keys and %v", reused, db.Total.LiveKeys, db.Damage)
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/object"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -44,16 +45,34 @@ func (s *Session) listLevel() {
 
 // Panel returns the side panel, which is empty while it is closed.
 func (s *Session) Panel() []h.Node {
-	switch r := s.report.Recipe; {
+	switch r := s.report.FittedRecipe(); {
 	case s.key != nil:
 		return s.keyPanel()
 	case s.results != nil:
 		return s.resultsPanel()
 	case s.recipe && r != nil:
-		return h.List(panelHead(tr.Lookup(r.Title)), h.El("div", h.Class("recipe"),
-			recipes.Steps("snapshot", r, s.report.Cautions(), h.If(s.Guide != "", recipes.SetupLink(s.Guide)))))
+		return h.List(panelHead(tr.Lookup(r.Title)), h.El("div", h.Class("recipe"), h.If(s.db.AuthEnabled, login()),
+			recipes.Steps("snapshot", r, s.report.Cautions(), h.If(s.Guide != "", recipes.SetupLink(s.Guide))),
+			untested(r)))
 	}
 	return nil
+}
+
+func untested(r *runbook.Recipe) []h.Node {
+	var names []string
+	for _, step := range r.Steps {
+		if step.Block != "" {
+			names = append(names, step.Block)
+		}
+	}
+	return recipes.Untested(runbook.Join(names...))
+}
+
+func login() []h.Node {
+	const id = "snapshot-login"
+	return h.List(h.El("p", widget.Inline(tr.T("Authentication is on, so etcdctl needs `--user root`. Paste this by "+
+		"itself into each shell that you use, and it applies to every command."))),
+		recipes.Code(runbook.Join("authenticate").Text, h.ID(id)), recipes.CopyButton(id, tr.T("Authentication")))
 }
 
 func panelHead(title any) h.Node {

@@ -92,7 +92,8 @@ func (s *Session) checks() h.Node {
 	}
 	return section("snap-checks", tr.T("Is it a good backup?"), "", h.El("p", prose(s.report.Verdict()), " ",
 		h.If(s.Guide != "" && s.db.Damage == nil,
-			recipes.NewTab(s.Guide+runbook.Page+"#"+runbook.Restore.ID, tr.T("How to restore")))), list)
+			h.List(recipes.NewTab(s.Guide+runbook.Restore.URL(), tr.T("How to restore")), " · ",
+				recipes.NewTab(s.Guide+runbook.RecoverObject.URL(), tr.Lookup(runbook.RecoverObject.Title))))), list)
 }
 
 func (s *Session) patterns() any {

@@ -104,3 +104,13 @@ func TestChecksumArrivesLater(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRecipeLogsInIfAuthenticationIsOn(t *testing.T) {
+	for enabled, want := range map[string]bool{"\x00": false, "\x01": true} {
+		s := New("db", snapshottest.Read(t, example().Set("auth", "authEnabled", enabled).Bytes(t)))
+		s.Do("recipe")
+		if got := h.HTML(s.Panel()); strings.Contains(got, "ETCDCTL_USER=") != want {
+			t.Errorf("with authentication %v, got %s", want, got)
+		}
+	}
+}

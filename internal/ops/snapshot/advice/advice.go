@@ -55,8 +55,19 @@ func (r *Report) Cautions() (cautions []string) {
 		cautions = append(cautions, msg.Mark("Your cluster has only one member, so etcd is unavailable while it "+
 			"defragments."))
 	}
+	if !r.db.Kubernetes {
+		return append(cautions, msg.Mark("These commands need bash, jq and etcdctl."))
+	}
 	return append(cautions, msg.Mark("These commands need bash, jq and etcdctl. On Talos or OpenShift, use the "+
 		"distribution's own procedure."))
+}
+
+// FittedRecipe returns the recipe as it is shown, which has Kubernetes' steps only for Kubernetes' data.
+func (r *Report) FittedRecipe() *runbook.Recipe {
+	if r.db.Kubernetes {
+		return r.Recipe
+	}
+	return r.Recipe.WithoutKubernetes()
 }
 
 // FreesSpace reports whether the recipe makes the file smaller.

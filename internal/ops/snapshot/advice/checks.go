@@ -67,7 +67,8 @@ func (r *Report) Verdict() msg.Text {
 	case r.manyAreGone():
 		return msg.New("It is intact. Check that its deleted keys were meant to go, and restore it on a test machine.")
 	}
-	return msg.New("Yes, as far as the file can show. To be sure, restore it on a test machine.")
+	return msg.New("Yes, as far as the file can show. It is stale if its member was cut off from the others. To be " +
+		"sure, restore it on a test machine.")
 }
 
 // age uses the timestamps of the last objects that were written, because etcd stores none.
