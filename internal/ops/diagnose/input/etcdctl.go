@@ -36,6 +36,14 @@ type Member struct {
 	Learner              bool
 }
 
+// Hash is a row of etcdctl endpoint hashkv. Revisions that the version or the format does not print are 0.
+type Hash struct {
+	Line                Line
+	Endpoint            string
+	Value               int64
+	Revision, Compacted int64
+}
+
 const noLeader = "etcdserver: no leader"
 
 // etcdctlText reads a line of etcdctl's table or simple format. A row is recognized by its cells rather than by the
@@ -105,6 +113,9 @@ func (r *Reader) row(l Line, cells []string) bool {
 		cells[i] = strings.TrimSpace(cells[i])
 	}
 	switch {
+	case isHashRow(cells):
+		return r.addHash(Hash{Line: l, Endpoint: cells[0], Value: integer(cells[1]),
+			Revision: integer(strings.Join(cells[2:], ""))})
 	case len(cells) < 3:
 		return false
 	case len(cells) >= 4 && isID(cells[0]) && (cells[1] == "started" || cells[1] == "unstarted"):
@@ -135,6 +146,23 @@ func (r *Reader) row(l Line, cells []string) bool {
 	r.addStatus(Status{Line: l, Endpoint: cells[0], ID: cells[1], Version: cells[2], Size: sizes[0], InUse: sizes[1],
 		Quota: sizes[2], Leader: role > 0 && cells[role] == "true", Index: numbers[1], Applied: numbers[2]},
 		strings.Join(errors, ", "))
+	return true
+}
+
+// isHashRow reports whether a row has an endpoint, a 32-bit hash and perhaps a revision.
+func isHashRow(cells []string) bool {
+	if len(cells) < 2 || len(cells) > 4 || strings.Contains(cells[0], " ") {
+		return false
+	}
+	colon, numbers := strings.LastIndexByte(cells[0], ':'), strings.Join(cells[1:], "")
+	return colon > 0 && digits(cells[0][colon+1:]) >= 4 && len(cells[1]) >= 5 && digits(numbers) == len(numbers)
+}
+
+func (r *Reader) addHash(h Hash) bool {
+	if len(r.Hashes) < recordMax {
+		h.Line = h.Line.Quote()
+		r.Hashes = append(r.Hashes, h)
+	}
 	return true
 }
 
@@ -169,6 +197,10 @@ func (r *Reader) etcdctlJSON(l Line, s string) (ok bool) {
 			Quota: status.number("dbSizeQuota"), Leader: leader == id, NoLeader: leader == "" || leader == "0",
 			Index: status.number("raftIndex"), Applied: status.number("raftAppliedIndex"),
 			Revision: header.number("revision")}, status.text("errors"))
+	case o.raw("HashKV") != "":
+		hash := members(o.raw("HashKV"))
+		r.addHash(Hash{l, o.text("Endpoint"), hash.number("hash"), hash.number("hash_revision"),
+			hash.number("compact_revision")})
 	case o.raw("health") != "":
 		r.addHealth(Health{l, o.text("endpoint"), o.text("health") == "true", Duration(o.text("took")),
 			o.text("error") + o.text("reason")})

@@ -3,7 +3,8 @@
 // Each line is recognized by its shape, so the parts can come in any order and without file names. Log lines are passed
 // on one at a time and are not kept. Everything else is small, and is collected in the Reader.
 //
-// Reading order: input.go, lines.go, join.go, wrapper.go, entry.go, older.go, etcdctl.go, metrics.go, json.go.
+// Reading order: input.go, lines.go, array.go, join.go, wrapper.go, stamp.go, entry.go, older.go, etcdctl.go,
+// metrics.go, json.go.
 package input
 
 import (
@@ -18,7 +19,7 @@ import (
 const (
 	BytesMax = 256_000_000 // of all files together
 
-	lineMax   = 1 << 20 // the rest of a longer line is skipped
+	lineMax   = 1 << 20 // the rest of a longer line is skipped, unless it is a JSON array
 	blockMax  = 1 << 18 // of a manifest, or of a JSON value that spans lines
 	recordMax = 2000    // rows or series of one kind
 	quoteMax  = 500
@@ -72,6 +73,7 @@ type Reader struct {
 	Statuses   []Status
 	Healths    []Health
 	Members    []Member
+	Hashes     []Hash
 	Gauges     map[string][]Gauge
 	Histograms []*Histogram
 	Quantiles  []Quantile
@@ -87,6 +89,7 @@ type Reader struct {
 	value   pending               // a JSON value that spans lines
 	depth   int                   // of its open brackets
 	block   pending
+	array   array
 	pieces  []Line // of a JSON line that may have been wrapped
 	span    spanning
 	command string
@@ -117,8 +120,12 @@ func (r *Reader) Read(name string, file io.Reader) error {
 	line := Line{File: Printable(name)}
 	err := eachLine(&limited{file, &r.bytes}, func(content string) {
 		line.Number, line.Text = line.Number+1, content
-		r.rejoin(line)
+		r.take(line)
+	}, func(more string) {
+		line.Text = more
+		r.scanArray(line)
 	})
+	r.endArray()
 	r.release()
 	if rest := r.partial; rest != "" {
 		r.partial, line.Text = "", rest
@@ -135,11 +142,11 @@ func (r *Reader) Read(name string, file io.Reader) error {
 func (r *Reader) line(l Line) {
 	content := withoutMarkdown(strings.TrimSpace(l.Text))
 	if r.depth > 0 && (strings.HasPrefix(content, `{"level"`) || r.value.text.Len() > blockMax ||
-		content != "" && !strings.ContainsAny(content[:1], `"{}[]-0123456789tfn`)) {
+		!continuesJSON(content)) {
 		r.endValue() // It was cut off.
 	}
 	switch {
-	case r.depth > 0 || content == "{" || content == "[" || content == "[{":
+	case r.depth > 0 || content == "{":
 		r.value.add(l)
 		if r.depth += nesting(content); r.depth <= 0 {
 			r.endValue()
@@ -188,19 +195,20 @@ func (r *Reader) classify(l Line, content string) *int {
 		if !e.Server {
 			count = &r.Counts.Messages
 		}
-		if rest := e.rest; rest != "" { // The file before it had no final newline.
+		if rest := strings.TrimLeft(e.rest, ",] "); rest != "" { // The file before it had no final newline.
 			l.Text = rest
 			if r.classify(l, rest) == nil {
 				r.Counts.Unknown++
 			}
 		}
 		return count
-	case content[0] == '{' && r.etcdctlJSON(l, content), r.etcdctlText(l, content), r.talos(l, content):
+	case content[0] == '{' && r.etcdctlJSON(l, content), r.etcdctlText(l, content), r.talos(l, content),
+		r.etcdctlV2(l, content):
 		r.inPanic = false
 		return &r.Counts.Etcdctl
 	case r.query(l, content), r.metric(l, content):
 		return &r.Counts.Metrics
-	case r.inPanic && isStackFrame(content), hasPrefix(content, "goroutine ") && strings.HasSuffix(content, "]:"):
+	case r.inPanic && isStackFrame(content), startsTrace(content):
 		r.inPanic = true // The line before the trace may have been left out.
 		e.Message = content
 		r.OnFrame(e)
@@ -215,6 +223,12 @@ func (r *Reader) classify(l Line, content string) *int {
 		return &r.Counts.Messages
 	}
 	return nil
+}
+
+// startsTrace reports whether a line can only be part of a stack trace: its heading, or a call in etcd's code.
+func startsTrace(content string) bool {
+	isCall := strings.HasSuffix(content, ")") && hasPrefix(content, "go.etcd.io/etcd/", "github.com/coreos/etcd/")
+	return isCall || hasPrefix(content, "goroutine ") && strings.HasSuffix(content, "]:")
 }
 
 func isStackFrame(content string) bool {
@@ -250,13 +264,15 @@ func (r *Reader) endBlock() {
 }
 
 // settle counts lines that are either configuration or unknown.
-func (r *Reader) settle(p *pending) {
-	if r.OnBlock(p.text.String(), p.first[0]) {
-		r.Counts.Flags += p.count
-		return
+func (r *Reader) settle(p *pending) { *r.otherKind(p.text.String(), p.first) += p.count }
+
+// otherKind returns the counter for a text that is either configuration or unknown, given its first lines.
+func (r *Reader) otherKind(content string, first []Line) *int {
+	if r.OnBlock(content, first[0]) {
+		return &r.Counts.Flags
 	}
-	r.Counts.Unknown += p.count
-	r.Unknown = append(r.Unknown, p.first[:min(len(p.first), examples-len(r.Unknown))]...)
+	r.Unknown = append(r.Unknown, first[:min(len(first), examples-len(r.Unknown))]...)
+	return &r.Counts.Unknown
 }
 
 func hasPrefix(s string, prefixes ...string) bool {

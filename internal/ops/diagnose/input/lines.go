@@ -24,8 +24,9 @@ func (l *limited) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// eachLine passes on the lines of a file in any common encoding, as printable UTF-8.
-func eachLine(file io.Reader, do func(string)) error {
+// eachLine passes on the lines of a file in any common encoding, as printable UTF-8. What a line has beyond lineMax
+// goes to overflow, in pieces.
+func eachLine(file io.Reader, do, overflow func(string)) error {
 	decoded, err := textfile.NewReader(file)
 	if err != nil {
 		return err
@@ -34,12 +35,13 @@ func eachLine(file io.Reader, do func(string)) error {
 	for {
 		content, err := buffered.ReadSlice('\n')
 		line := strings.TrimSuffix(string(content), "\n")
-		for errors.Is(err, bufio.ErrBufferFull) {
-			_, err = buffered.ReadSlice('\n')
-		}
 		if len(content) > 0 {
 			// A UTF-16 file that follows others in one stream has a byte order mark, and NULs that Printable drops.
 			do(Printable(strings.TrimPrefix(strings.TrimPrefix(line, "\xff\xfe"), "\xfe\xff")))
+		}
+		for errors.Is(err, bufio.ErrBufferFull) {
+			content, err = buffered.ReadSlice('\n')
+			overflow(Printable(string(content)))
 		}
 		if errors.Is(err, io.EOF) {
 			return nil

@@ -27,12 +27,11 @@ func (r *Reader) unwrap(e *Entry, s string) (content string, whole bool) {
 		case strings.HasPrefix(first, "[pod/"): // kubectl logs --prefix
 			e.Origin, _, _ = strings.Cut(first[len("[pod/"):], "/")
 			s = rest
+		case len(first) == 1 && isLeveled(s): // capnslog without its time, which looks like Compose
 		case strings.HasPrefix(strings.TrimLeft(rest, " "), "| ") && first != "|" && first != "│": // docker compose logs
 			e.Origin, s = first, strings.TrimLeft(rest, " ")[2:]
 		default:
-			if s, more = unwrapDated(e, s); s == before {
-				s = unwrapLoosely(e, s)
-			}
+			s, more = unwrapText(e, s)
 		}
 		if more && len(r.partial) < lineMax {
 			r.partial += s
@@ -49,7 +48,18 @@ func (r *Reader) unwrap(e *Entry, s string) (content string, whole bool) {
 	return s, true
 }
 
-// unwrapJSON reads a line of Docker's json-file driver or of journalctl -o json.
+// unwrapText removes one prefix that is not marked by its first word.
+func unwrapText(e *Entry, s string) (content string, more bool) {
+	if rest := withoutStamp(s); rest != s && rest != "" {
+		return rest, false
+	}
+	if content, more = unwrapDated(e, s); content != s {
+		return content, more
+	}
+	return unwrapLoosely(e, s), false
+}
+
+// unwrapJSON reads a line of Docker's json-file driver or of journalctl -o json, or a record that a log store exports.
 func unwrapJSON(e *Entry, s string) (content string, more bool) {
 	if inner, ok := strings.CutPrefix(s, `{"log":"{"`); ok { // Copying it has removed the backslashes.
 		inner, _, _ = strings.Cut(inner, `\n","stream"`)
@@ -67,6 +77,14 @@ func unwrapJSON(e *Entry, s string) (content string, more bool) {
 		e.At, e.Origin = o.number("__REALTIME_TIMESTAMP"), o.text("_HOSTNAME")
 		e.Server = o.text("SYSLOG_IDENTIFIER") == "etcd"
 		return o.text("MESSAGE"), false
+	}
+	isExported := o.raw("timestamp") != "" || o.raw("@timestamp") != "" || o.raw("_source") != ""
+	if isExported && o.raw("msg") == "" && o.raw("error") == "" {
+		for _, key := range [...]string{"_source", "jsonPayload", "textPayload", "line", "message", "@message"} {
+			if line := o.text(key); line != "" {
+				return line, false
+			}
+		}
 	}
 	return s, false
 }
@@ -113,6 +131,9 @@ func unwrapLoosely(e *Entry, s string) string {
 	if address, rest, ok := strings.Cut(s, ": "); ok && strings.Count(address, ".") == 3 &&
 		strings.Trim(address, "0123456789.") == "" {
 		return rest
+	}
+	if i := ownTime(s, prefixMax); i > 0 {
+		return s[i:]
 	}
 	if _, _, isDated := dated(s); !isDated {
 		for _, level := range [...]string{" C | ", " E | ", " W | "} {
