@@ -22,6 +22,7 @@ func diagnoseCluster(args []string, s Streams) int {
 	f := flags("diagnose", s)
 	asJSON := f.Bool("json", false, "print the report as JSON")
 	cause := f.String("script", "", "print a script that shows the `CAUSE` and its fix in the simulator: an id, or top")
+	confirmed := f.String("cause", "", "print the whole fix for the cause with this `ID`, once you have confirmed it")
 	anonymous := f.Bool("anonymous", false, "leave member names and addresses out of the script")
 	files, err := parseAround(f, args)
 	if errors.Is(err, flag.ErrHelp) {
@@ -42,6 +43,10 @@ func diagnoseCluster(args []string, s Streams) int {
 	report, err := analyze(files, s.In)
 	switch {
 	case err != nil:
+	case *confirmed != "" && (*asJSON || *cause != ""):
+		err = errors.New("--cause cannot be combined with --json or --script")
+	case *confirmed != "":
+		err = printCause(s.Out, report, *confirmed)
 	case *cause != "":
 		err = printScript(s.Out, report, *cause, !*anonymous)
 	case *asJSON:

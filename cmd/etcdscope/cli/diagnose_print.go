@@ -60,58 +60,54 @@ func (w reportWriter) evidence(title string, list []diagnose.Evidence) {
 	}
 }
 
-func (w reportWriter) commands(b runbook.Block) {
-	for _, m := range b.Follows {
-		w.line("     # Our tests do not run " + m.Program + ". See " + m.URL)
+func (w reportWriter) cause(rank int, f *diagnose.Finding) {
+	w.heading(fmt.Sprintf("%d. %s (%s, %v)", rank, f.Cause.Title, f.Cause.ID, f.Confidence()))
+	w.paragraph("   Affected: ", strings.Join(f.Members, ", "))
+	w.paragraph("   ", f.Cause.Explanation)
+}
+
+// checks writes those that the report does not have yet.
+func (w *commandWriter) checks(list []runbook.Block) {
+	list = slices.DeleteFunc(slices.Clone(list), func(b runbook.Block) bool { return slices.Contains(w.written, b.Text) })
+	if len(list) > 0 {
+		w.section("Commands to check", "")
 	}
-	for line := range strings.SplitSeq(b.Text, "\n") {
-		w.line("     " + line)
+	for _, b := range list {
+		w.commands(b)
 	}
 }
 
-func (w reportWriter) recipe(r *runbook.Recipe, cautions []string) {
-	w.section("Recipe: "+r.Title, strings.Join(cautions, " ")+" "+r.When)
-	if slices.Contains(runbook.Recipes, r) {
-		w.line("")
-		w.paragraph("     ", "First set up etcdctl in bash, on a member's host. These are kubeadm's certificates, so change "+
-			"the paths if yours are elsewhere. Without TLS, run only the last line.")
-		w.line("")
-		w.commands(runbook.Join("connect"))
-		w.line("")
-		w.paragraph("     ", "etcdctl now talks to 127.0.0.1:2379. Run `etcdctl member list`, and stop unless it shows the "+
-			"cluster that you mean. For another address, add `--endpoints` to each etcdctl command that has none.")
-	}
-	for i, step := range r.Steps {
-		w.line("")
-		if w.paragraph(fmt.Sprintf("     %d. ", i+1), step.Say); step.Block != "" {
-			w.line("")
-			w.commands(runbook.Join(step.Block))
-		}
-	}
+// alternative writes a second guess: why it is listed, and how to decide.
+func (w *commandWriter) alternative(f *diagnose.Finding) {
+	strongest := f.Evidence[0]
+	w.paragraph("   Evidence: ", strongest.Message().String()+" See "+diagnose.Place(strongest.Lines[0])+".")
+	w.section("How to tell it apart", f.Cause.TellApart)
+	w.section("To decide, run", "")
+	w.commands(f.Advice.Checks[0])
+	w.paragraph("   ", f.Advice.Look)
+	w.ifConfirmed(f)
 }
 
-func (w reportWriter) finding(rank int, f *diagnose.Finding) {
+// ifConfirmed says where to find a fix that the report leaves out.
+func (w *commandWriter) ifConfirmed(f *diagnose.Finding) {
+	says := "Add `--cause " + f.Cause.ID + "` to see the whole fix."
+	if r := f.Advice.Recipe; r != nil && !w.ownSetup {
+		says += fmt.Sprintf(" The recipe %q is also at /guide/%s in `etcdscope serve`.", r.Title, r.URL())
+	}
+	w.section("Once you have confirmed it", says)
+}
+
+func (w *commandWriter) finding(f *diagnose.Finding, confirmed bool) {
 	c := f.Cause
-	w.line("")
-	w.line(fmt.Sprintf("%d. %s (%s, %v)", rank, c.Title, c.ID, f.Confidence()))
-	if f.Members != nil {
-		w.paragraph("   Affected: ", strings.Join(f.Members, ", "))
-	}
-	w.paragraph("   ", c.Explanation)
 	w.evidence("Evidence", f.Evidence)
 	w.evidence("Evidence against", f.Against)
 	w.section("How to tell it apart", c.TellApart)
-	if checks := f.Advice.Checks; rank > 1 || len(checks) > 1 {
-		w.section("Commands to check", "")
-		for i, b := range checks {
-			if rank > 1 || i > 0 { // The first cause's first check leads the report.
-				w.commands(b)
-			}
-		}
-	}
+	w.checks(f.Advice.Checks)
 	w.section("Usual fix", f.Advice.Fix)
 	w.section("Risks", f.Advice.Risks)
-	if f.Advice.Recipe != nil {
+	if f.Advice.Withheld && !confirmed {
+		w.ifConfirmed(f)
+	} else if f.Advice.Recipe != nil {
 		w.recipe(f.Advice.Recipe, f.Advice.Cautions)
 	}
 	if w.section("In the simulator", c.NotSimulated); c.Scenario != nil {
@@ -120,8 +116,26 @@ func (w reportWriter) finding(rank int, f *diagnose.Finding) {
 	w.section("In the guide", "Run `etcdscope serve` and open /guide/"+c.Reference())
 }
 
+func writerFor(out io.Writer, r *diagnose.Report) *commandWriter {
+	return &commandWriter{reportWriter: reportWriter{out}, kubernetes: r.Kubernetes, needsLogin: r.NeedsLogin,
+		ownSetup: r.Distribution != nil}
+}
+
+// printCause prints one finding with its whole fix, for a reader who has confirmed it.
+func printCause(out io.Writer, r *diagnose.Report, id string) error {
+	i := slices.IndexFunc(r.Findings, func(f diagnose.Finding) bool { return f.Cause.ID == id })
+	if i < 0 {
+		return fmt.Errorf("%q is not among the causes found in this input. Leave out --cause to list them", id)
+	}
+	w := writerFor(out, r)
+	w.cause(i+1, &r.Findings[i])
+	w.finding(&r.Findings[i], true)
+	w.noteUntested()
+	return nil
+}
+
 func printReport(out io.Writer, r *diagnose.Report) {
-	w := reportWriter{out}
+	w := writerFor(out, r)
 	w.line(r.Headline().String() + ".")
 	w.paragraph("", r.Sentence().String()+" "+r.Advice().String())
 	if r.Verdict == diagnose.NothingWrong {
@@ -137,7 +151,13 @@ func printReport(out io.Writer, r *diagnose.Report) {
 		w.paragraph("   ", look.String())
 	}
 	for i := range r.Findings {
-		w.finding(i+1, &r.Findings[i])
+		f := &r.Findings[i]
+		w.cause(i+1, f)
+		if i == 0 || f.Likely {
+			w.finding(f, false)
+		} else {
+			w.alternative(f)
+		}
 	}
 	if len(r.Notes) > 0 {
 		w.line("")
@@ -147,14 +167,16 @@ func printReport(out io.Writer, r *diagnose.Report) {
 		w.paragraph("  - ", e.Message().String()+" "+e.Outlook().String())
 		w.quotes("      ", e.Lines[:1])
 	}
-	if len(r.Remarks) > 0 {
-		w.line("")
-		w.line("Other warnings and errors")
+	if len(r.Remarks) > 0 && len(r.Findings) == 0 {
+		w.heading("What the warnings and errors mean")
+	} else if len(r.Remarks) > 0 {
+		w.heading("Other warnings and errors")
 	}
 	for _, remark := range r.Remarks {
 		w.paragraph("  - ", remark.Message().String())
 		w.quotes("      ", []input.Line{remark.Line})
 	}
+	w.noteUntested()
 	w.line("")
 	w.paragraph("", r.Coverage().String())
 	w.quotes("  ", r.Unknown)
@@ -171,6 +193,7 @@ type (
 
 		Next         string        `json:"next"`
 		Distribution string        `json:"distribution"`
+		Kubernetes   bool          `json:"kubernetes"`
 		Messages     []messageJSON `json:"messages"`
 	}
 	messageJSON struct {
@@ -226,7 +249,7 @@ func printReportJSON(out io.Writer, r *diagnose.Report) error {
 	n := r.Counts
 	report := reportJSON{Causes: []causeJSON{}, Verdict: r.Verdict, Notes: evidenceAsJSON(r.Notes),
 		Summary:  strings.TrimSpace(r.Headline().String() + ". " + r.Sentence().String() + " " + r.Advice().String()),
-		Messages: []messageJSON{},
+		Messages: []messageJSON{}, Kubernetes: r.Kubernetes,
 		Lines: map[string]int{"total": n.Total(), "log": n.Log, "etcdctl": n.Etcdctl, "metrics": n.Metrics,
 			"flags": n.Flags, "clientErrors": n.Messages, "notUnderstood": n.Unknown, "warningsWithoutRule": r.Unruled}}
 	next, _ := r.Next()

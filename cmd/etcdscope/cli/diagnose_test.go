@@ -42,6 +42,9 @@ func TestDiagnose(t *testing.T) {
 		{threeMembers, []string{"-", "-json"}, ok, `"causes": [],`},
 		{"hello", nil, ok, "Nothing to diagnose."},
 		{"x509: certificate has expired", nil, ok, "The simulator does not cover TLS."},
+		{overQuota, []string{"-cause", "tls"}, usage, "not among the causes"},
+		{overQuota, []string{"-cause", "no-space", "-json"}, usage, "cannot be combined"},
+		{overQuota + "etcdserver: user name is empty", nil, ok, "ETCDCTL_USER="},
 		{"", []string{"-h"}, ok, "Usage: etcdscope diagnose"},
 		{"", []string{"-jsno"}, usage, "not defined"},
 		{"", []string{dir}, usage, "is a directory"},
@@ -91,6 +94,24 @@ func TestDiagnoseIsSafeOnATerminal(t *testing.T) {
 		_, out, errs := terminal(in, append([]string{"diagnose"}, args...)...)
 		if out+errs == "" || strings.ContainsFunc(out+errs, func(c rune) bool { return c != '\n' && !unicode.IsPrint(c) }) {
 			t.Errorf("%q: got %q", args, out+errs)
+		}
+	}
+}
+
+func TestDiagnoseWithholdsADestructiveRecipeForAGuess(t *testing.T) {
+	for pasted, destructive := range map[string]string{
+		"Error: context deadline exceeded":         "--force-new-cluster",
+		"Error from server: etcdserver: no leader": "--force-new-cluster",
+		"k3s[9]: etcdserver: no leader":            "--cluster-reset",
+	} {
+		_, out, _ := terminal(pasted, "diagnose")
+		if strings.Contains(out, destructive) || !strings.Contains(out, "--cause quorum-lost") ||
+			!strings.Contains(out, "endpoint status") || strings.Count(out, "\n") > 80 {
+			t.Errorf("%s: got:\n%s", pasted, out)
+		}
+		_, out, _ = terminal(pasted, "diagnose", "--cause", "quorum-lost")
+		if !strings.Contains(out, destructive) || strings.Count(out, "tests do not run") != 1 {
+			t.Errorf("%s, once confirmed: got:\n%s", pasted, out)
 		}
 	}
 }

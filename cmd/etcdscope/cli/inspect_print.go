@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/advice"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/object"
@@ -47,6 +48,10 @@ func (w reportWriter) snapshot(name string, db *snapshot.DB) {
 	for _, c := range r.Checks {
 		w.paragraph(fmt.Sprintf("  %-16s", c.Name), c.Says.String())
 	}
+	if db.Damage == nil {
+		w.paragraph("  ", "To restore all of it or only one key, run `etcdscope serve` and open /guide/"+
+			runbook.Restore.URL()+" or /guide/"+runbook.RecoverObject.URL()+".")
+	}
 	w.space(db.Space)
 	w.contents(db)
 	w.keys("Most written keys", db, db.MostWritten(5))
@@ -58,7 +63,9 @@ func (w reportWriter) snapshot(name string, db *snapshot.DB) {
 		w.paragraph("  - ", p.Says.String())
 	}
 	if r.Recipe != nil {
-		w.recipe(r.Recipe, r.Cautions())
+		commands := commandWriter{reportWriter: w, kubernetes: db.Kubernetes, needsLogin: db.AuthEnabled}
+		commands.recipe(r.FittedRecipe(), r.Cautions())
+		commands.noteUntested()
 	}
 }
 

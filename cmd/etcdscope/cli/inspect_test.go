@@ -127,3 +127,13 @@ func TestInspectNamesThePrefixOfManySmallKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestInspectFitsItsRecipeToTheCluster(t *testing.T) {
+	for enabled, want := range map[string]bool{"\x00": false, "\x01": true} {
+		b := (&snapshottest.Builder{Free: 2 << 20}).Put("/apisix/routes/1", "{}").Set("auth", "authEnabled", enabled)
+		_, out, _ := terminal("", "inspect", dataDirectory(t, b))
+		if strings.Contains(out, "ETCDCTL_USER=") != want || strings.Contains(out, "/etc/kubernetes") {
+			t.Errorf("with authentication %v, got:\n%s", want, out)
+		}
+	}
+}

@@ -14,6 +14,7 @@ type Advice struct {
 	Fix, Risks string
 	Recipe     *runbook.Recipe // or nil
 	Cautions   []string        // to read before the recipe
+	Withheld   bool            // the recipe is destructive and the cause uncertain, so its steps are not shown unasked
 }
 
 // situation is what limits the ways to repair a cluster.
@@ -97,6 +98,10 @@ func (r *Report) advise(f *Finding) Advice {
 			checks, advice.Look = []string{x.check}, x.look
 		}
 	}
+	if r.application && advice.Fix == fromBackup.fix {
+		advice.Fix = msg.Mark("The input shows only one member. If there are others, add their member list, because " +
+			"it is better to replace this member. If there are none, restore a snapshot.")
+	}
 	d := r.Distribution
 	r.chooseChecks(&advice, checks)
 	// A distribution's fix is written for the usual form of the cause, and the usual recipe.
@@ -107,11 +112,40 @@ func (r *Report) advise(f *Finding) Advice {
 	if !f.Likely {
 		advice.Cautions = append(advice.Cautions, msg.Mark("The cause is not certain, so confirm it first."))
 	}
-	if d == nil {
+	switch {
+	case d != nil:
+	case r.Kubernetes:
 		advice.Cautions = append(advice.Cautions, msg.Mark("These steps are for kubeadm or a systemd unit, with the data "+
 			"in `/var/lib/etcd`. If something else manages your etcd, such as k0s or an operator, use its procedure."))
+	default:
+		advice.Recipe = advice.Recipe.WithoutKubernetes()
+		advice.Cautions = append(advice.Cautions, forSystemd)
+		if !r.application {
+			advice.Cautions = append(advice.Cautions, ownerUnknown)
+		}
 	}
+	advice.Withheld = !f.Likely && advice.Recipe != nil && advice.Recipe.Destructive
 	return advice
+}
+
+var (
+	forSystemd = msg.Mark("These steps are for a systemd unit, with the data in `/var/lib/etcd`. If a Helm " +
+		"chart or an operator manages your etcd, use its procedure.")
+	ownerUnknown = msg.Mark("Nothing in the input shows that this is Kubernetes' etcd. If it is, the steps " +
+		"differ, so add etcd's manifest to the input or follow the recipe in the guide.")
+)
+
+// check returns the block that a check takes in this cluster, like Distribution.Check. Most checks say what to do both
+// with and without Kubernetes, so they stay as they are while the owner is unknown.
+func (r *Report) check(name string) (_ runbook.Block, same bool) {
+	switch {
+	case r.Distribution != nil || r.Kubernetes:
+	case name == "kubeadm-certificates":
+		return runbook.Block{}, false
+	case r.application || name == "count-keys" || name == "version":
+		name = runbook.PlainBlock(name)
+	}
+	return r.Distribution.Check(name)
 }
 
 // chooseChecks adds the checks that the distribution can run. Those that the input has already answered come last.
@@ -120,7 +154,7 @@ func (r *Report) chooseChecks(advice *Advice, names []string) {
 	advice.Look = ""
 	for _, answered := range [...]bool{false, true} {
 		for i, name := range names {
-			block, same := r.Distribution.Check(name)
+			block, same := r.check(name)
 			if r.answered[name] != answered || block.Text == "" ||
 				slices.ContainsFunc(advice.Checks, func(b runbook.Block) bool { return b.Text == block.Text }) {
 				continue
@@ -135,7 +169,7 @@ func (r *Report) chooseChecks(advice *Advice, names []string) {
 		}
 	}
 	if advice.Checks == nil {
-		block, _ := r.Distribution.Check("log")
+		block, _ := r.check("log")
 		advice.Checks = append(advice.Checks, block)
 	}
 }
@@ -166,9 +200,12 @@ type distribution struct {
 	lines int // that have been searched
 }
 
+// searchedLines is how many lines are searched for a product's marks. They show early or not at all, and searching
+// every line would be slow.
+const searchedLines = 2000
+
 func (d *distribution) observe(line string) {
-	const linesMax = 2000 // A distribution shows at once or not at all, and searching every line would be slow.
-	if d.lines++; d.lines > linesMax {
+	if d.lines++; d.lines > searchedLines {
 		return
 	}
 	for _, candidate := range runbook.Distributions {

@@ -102,7 +102,8 @@ func TestDistributionsGetTheirOwnPaths(t *testing.T) {
 		for i := range Causes {
 			f := Finding{Cause: &Causes[i]}
 			f.Advice = (&Report{Distribution: d, hasPeers: true}).advise(&f)
-			if (f.Advice.Recipe == nil) != (f.Cause.Recipe == nil) || f.Advice.Checks[0].Text == "" {
+			wantsRecipe := f.Cause.Recipe != nil && f.Cause.Recipe != &runbook.ChangeAddress // They have a fix in words.
+			if (f.Advice.Recipe != nil) != wantsRecipe || f.Advice.Checks[0].Text == "" {
 				t.Errorf("%s has no recipe or no check for %s", d.ID, f.Cause.ID)
 			}
 			for _, word := range append(foreign[d.ID], "/etc/kubernetes/pki", "manifests/etcd.yaml", "stopped-etcd",
@@ -143,5 +144,40 @@ func TestAMissingLineIsNotEvidence(t *testing.T) {
 func TestALineThatIsEvidenceIsNotAlsoANote(t *testing.T) {
 	if r := diagnose(t, logged(1, "info", "received signal; shutting down")); len(r.Findings) != 1 || len(r.Notes) != 0 {
 		t.Errorf("got %v, and %d notes", ids(r), len(r.Notes))
+	}
+}
+
+func TestKubernetesStepsNeedEvidence(t *testing.T) {
+	for context, want := range map[string]bool{
+		"":                                      false,
+		pastes(t)["app-etcd-no-leader"].logs[0]: false,
+		"$ kubectl -n shop logs etcd-0":         false,
+		"[pod/etcd-0/etcd] kubelet: probe failed":         false,
+		"dial cilium-etcd-client.kube-system.svc:2379":    false,
+		"get /registry/my-service/10.0.0.1":               false,
+		"Error from server: etcdserver: no leader":        true,
+		"$ kubectl -n kube-system logs etcd-cp-1":         true,
+		"--cert-file=/etc/kubernetes/pki/etcd/server.crt": true,
+		`key:"/registry/leases/apisix/ingress-leader"`:    true,
+	} {
+		r := diagnose(t, context+"\netcdserver: no leader")
+		if got := strings.Contains(told(r.Findings...), "control plane"); got != want || r.Kubernetes != want {
+			t.Errorf("%q: the advice is about the control plane: %v", context, got)
+		}
+	}
+}
+
+func TestAnApplicationGetsNoKubernetesCommands(t *testing.T) {
+	for _, r := range []Report{{hasPeers: true}, {quorumLost: true}, {Cluster: Cluster{Size: 1}}} {
+		r.application = true
+		for i := range Causes {
+			f := Finding{Cause: &Causes[i]}
+			f.Advice = r.advise(&f)
+			for _, word := range []string{"control plane", "kubeadm", "/etc/kubernetes", "/registry"} {
+				if strings.Contains(told(f), word) {
+					t.Errorf("the advice for %s has %q", f.Cause.ID, word)
+				}
+			}
+		}
 	}
 }

@@ -44,6 +44,7 @@ const (
 	KilledExternally
 	V2API
 	EtcdUnreachable
+	FileLimit
 	causeCount
 )
 
@@ -125,7 +126,8 @@ var Causes = [causeCount]Cause{
 			"rebuild the cluster from a surviving member. If none has its data, restore from a backup."),
 		Recipe: &runbook.Survivor,
 		Risks: msg.Mark("Copy the data directories first. A restore loses the writes since the snapshot. " +
-			"Rebuilding from a survivor can lose writes too, and splits the cluster if the others are still running.")},
+			"etcd's documentation strongly discourages rebuilding from a survivor, which can lose writes too, and " +
+			"splits the cluster if the others are still running.")},
 	Partition: {ID: "partition", Title: msg.Mark("Network partition"), Scenario: &partitionScenario,
 		Sentence: msg.Mark("The network has cut a member off from its peers."),
 		Explanation: msg.Mark("A member is running but cannot exchange messages with the others. It has no leader, so " +
@@ -165,8 +167,8 @@ var Causes = [causeCount]Cause{
 			"finish. If it is still full, raise the quota and repeat. Then delete what piled up. Outside Kubernetes, " +
 			"also schedule compaction."),
 		Recipe: &runbook.NoSpace,
-		Risks: msg.Mark("Compaction discards history, and defragmentation blocks the member. If you only disarm the " +
-			"alarm, it comes back.")},
+		Risks: msg.Mark("Compaction discards history, and defragmentation blocks the member. If you only " +
+			"disarm the alarm, it comes back. A write that failed with this error may still have been applied.")},
 	Fragmented: {ID: "fragmented", Title: msg.Mark("The database is fragmented"), Scenario: &fragmentedScenario,
 		Sentence: msg.Mark("Most of the database file is free space."),
 		Explanation: msg.Mark("Compaction frees pages inside the database file, but the file never shrinks. etcd reuses " +
@@ -192,10 +194,12 @@ var Causes = [causeCount]Cause{
 		Risks: msg.Mark("A throttled controller falls behind. More members do not help if the client keeps using one.")},
 	DataLost: {ID: "data-lost", Title: msg.Mark("A member lost its data"), Scenario: &dataLostScenario,
 		Sentence: msg.Mark("A member's data directory is missing or damaged."),
-		Explanation: msg.Mark("A member's data directory was deleted, damaged or rolled back. If it has peers, it cannot " +
-			"rejoin them under its old ID, because they rely on the log entries and votes that it had stored."),
-		TellApart: msg.Mark("The member exits soon after every start, and is still in the member list."),
-		Checks:    []string{"members", "health", "data-files"},
+		Explanation: msg.Mark("A member's data directory was deleted, damaged or rolled back. If it has peers, it " +
+			"must not rejoin them under its old ID, because they rely on the log entries and votes that it had " +
+			"stored."),
+		TellApart: msg.Mark("The member is still in the member list, and usually exits soon after it starts. If " +
+			"the leader has changed meanwhile, it can rejoin without an error, which does not make that safe."),
+		Checks: []string{"members", "health", "data-files"},
 		Look: msg.Mark("Run it against another member, if there is one. If a majority of the listed members still " +
 			"work, the leader can send this one the data."),
 		Fix: msg.Mark("First check that the volume is mounted and that `--data-dir` is right. If the data is really gone " +
@@ -221,8 +225,9 @@ var Causes = [causeCount]Cause{
 		Sentence: msg.Mark("The members do not all belong to the same cluster."),
 		Explanation: msg.Mark("A cluster's ID comes from `--initial-cluster` and `--initial-cluster-token` at the first " +
 			"start. A member that was started or restored with other values is in a cluster of its own."),
-		TellApart: msg.Mark("The network works, since the requests arrive and are rejected."),
-		Checks:    []string{"cluster-id", "own-members"},
+		TellApart: msg.Mark("The network works, since the requests arrive and are rejected. If this began when a " +
+			"member joined, it probably had old data or lacked `--initial-cluster-state existing`."),
+		Checks: []string{"cluster-id", "own-members"},
 		Look: msg.Mark("Members with the same ID are one cluster. A new, empty one has a low revision, " +
 			"even if it has most of the members. A restore can raise the revision, so also read a recent key on each, " +
 			"with `--consistency=s`."),
@@ -453,6 +458,7 @@ var Causes = [causeCount]Cause{
 		Look:   msg.Mark("Run it on the member's host. Its peer URL must have one of these addresses."),
 		Fix: msg.Mark("The simplest fix is to give the host its old address back. Otherwise, run `etcdctl " +
 			"member update` with the new peer URL, change the member's flags, and reissue its certificates."),
+		Recipe: &runbook.ChangeAddress,
 		Risks: msg.Mark("Updating a member needs a quorum. If most members have moved, rebuild the cluster " +
 			"from one of them. Use fixed addresses or DNS names afterward.")},
 	KilledExternally: {ID: "killed-externally", Title: msg.Mark("Something else stopped etcd"), Scenario: &killedScenario,
@@ -493,4 +499,18 @@ var Causes = [causeCount]Cause{
 			"client's endpoints, its certificates and the firewall."),
 		Risks: msg.Mark("Restarting the client does not help. Do not delete or restore any data until you " +
 			"know the cause.")},
+	FileLimit: {ID: "file-limit", Title: msg.Mark("Too many open files"),
+		NotSimulated: msg.Mark("The simulator does not model the limit on open files."),
+		Sentence:     msg.Mark("etcd is running out of file descriptors."),
+		Explanation: msg.Mark("Every connection and every open file takes a file descriptor. Near its limit etcd " +
+			"stops accepting clients, and it exits if it cannot create a WAL or snapshot file."),
+		TellApart: msg.Mark("New connections hang or fail while existing ones still work. The disk has space, and " +
+			"the data is intact."),
+		Checks: []string{"open-files", "log"},
+		Look: msg.Mark("A limit of a few thousand is too low. If it is high and the count keeps growing, a " +
+			"client is leaking connections. No output means that etcd is not running."),
+		Fix: msg.Mark("Raise the limit, for example with `LimitNOFILE=65536` in the systemd unit or " +
+			"`--ulimit nofile=65536` in Docker, and restart etcd. Have clients reuse their connections."),
+		Risks: msg.Mark("Restart one member at a time. If a client leaks connections, a higher limit only " +
+			"delays the failure.")},
 }

@@ -60,7 +60,9 @@ func isToolError(e *input.Entry) bool {
 }
 
 func isEtcdClient(e *input.Entry) bool {
-	return !isCanceled(e) && (!e.Server || strings.Contains(e.Field("error"), ":2379")) && concernsEtcd(e)
+	toClientPort := strings.Contains(e.Field("error"), ":2379") || strings.Contains(e.Message, "port=2379")
+	isAPIError := strings.Contains(problem(e), "etcdserver: context")
+	return !isCanceled(e) && (!e.Server || toClientPort || isAPIError) && concernsEtcd(e)
 }
 
 // isEtcdProcess reports whether a line from the kernel, systemd or the kubelet is about the process that runs etcd.
@@ -77,7 +79,8 @@ func isAboutContainer(e *input.Entry) bool { return mentionsEtcd(e.Message) || i
 // isStatusField reports whether a line is a field of a container's status, which does not name the container.
 func isStatusField(e *input.Entry) bool {
 	return strings.HasPrefix(strings.ToLower(strings.Trim(e.Message, `"`)), "reason") ||
-		containsAny(e.Message, "Exit Code:", "exitCode:", `"OOMKilled": true`, "sandbox changed") || e.Message == "OOMKilled"
+		containsAny(e.Message, "Exit Code:", "exitCode:", `"OOMKilled": true`, `"OOMKilled":true`, "sandbox changed") ||
+		e.Message == "OOMKilled"
 }
 
 // problem returns a line's error, or else its message.
@@ -94,6 +97,15 @@ func isFileAccess(e *input.Entry) bool {
 		"auth: permission denied",
 		"PermissionDenied", "check file permission", "dial tcp", "publickey") &&
 		containsAny(e.Message+e.Field("error"), "/", `\`, "open ", "mkdir ", "directory", "avc:")
+}
+
+// isMembersFileLimit reports whether it is a member that has run out of open files, rather than one of its clients.
+func isMembersFileLimit(e *input.Entry) bool {
+	return e.Server || isAboutEtcd(e) && containsAny(e.Message, "accept", "member/", "/proc/self/fd", "etcd process")
+}
+
+func isOthersFileLimit(e *input.Entry) bool {
+	return concernsEtcd(e) && !isMembersFileLimit(e) && !containsAny(e.Message, "inotify", "fsnotify")
 }
 
 // isFullVolume leaves out read-only images, which are always full.
@@ -144,14 +156,6 @@ func isFatalLearnerCheck(e *input.Entry) bool {
 	return !strings.Contains(e.Message, "configuration change") && e.Level != "warn"
 }
 
-// isResponseLimit reports whether gRPC's limit is the 2 GiB that etcd sends at most, or the 4 MiB that most client
-// libraries receive by default. The error is the same as for a request.
-func isResponseLimit(e *input.Entry) bool {
-	s := problem(e)
-	return strings.Contains(s, " 2147483647)") ||
-		strings.Contains(s, "eceived message") && strings.Contains(s, " 4194304)")
-}
-
-func isRequestLimit(e *input.Entry) bool { return !isResponseLimit(e) }
-
 func lacksTLSError(e *input.Entry) bool { return !containsAny(problem(e), "tls: ", "x509: ") }
+
+func showsAuthIsOn(l input.Line) bool { return !containsAny(l.Text, "not enabled", "name not found") }

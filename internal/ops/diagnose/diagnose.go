@@ -7,7 +7,8 @@
 //
 // Reading order: diagnose.go, rules.go and its tables, causes.go, match.go, routine.go, rank.go, forms.go, advice.go,
 // members.go, timeline.go, then the files that implement rules (context.go, peers.go, process.go, latency.go,
-// status.go), explain.go, scenarios.go, reproduce.go and words.go.
+// status.go), those with one topic's rules and forms (limits.go, joins.go, cross.go, divergence.go), explain.go,
+// scenarios.go, reproduce.go and words.go.
 package diagnose
 
 import (
@@ -32,6 +33,8 @@ type Analysis struct {
 
 	exit         exit
 	distribution distribution
+	owner        owner
+	dials        dials
 
 	aboutEtcd bool // some line so far has been
 	ordinary  int  // lines in which a member reports nothing wrong
@@ -53,6 +56,7 @@ func New() *Analysis {
 // Read reads a file. Its name labels quoted lines, and is never evidence.
 func (a *Analysis) Read(name string, file io.Reader) error {
 	a.roster.nextFile()
+	a.owner.lines = 0
 	return a.in.Read(name, file)
 }
 
@@ -81,11 +85,14 @@ type Report struct {
 	Health       []input.Line          // that show a working cluster
 	Distribution *runbook.Distribution // nil if the input shows none
 	Cluster      Cluster
+	Kubernetes   bool // the input shows that this etcd holds a Kubernetes cluster's data
+	NeedsLogin   bool // it shows that authentication is on
 
-	answered   map[string]bool // the checks whose output the input has
-	quorumLost bool
-	hasPeers   bool // although the size may be unknown
-	statuses   int  // rows of endpoint status
+	application bool            // it shows that the data is another program's
+	answered    map[string]bool // the checks whose output the input has
+	quorumLost  bool
+	hasPeers    bool // although the size may be unknown
+	statuses    int  // rows of endpoint status
 }
 
 // Finding is a cause that the evidence supports.
@@ -123,13 +130,18 @@ type Space struct{ Size, InUse, Quota int64 }
 func (a *Analysis) Report() *Report {
 	a.roster.complete(&a.in, a.config.flags["initial-cluster"])
 	a.timeline.replay(&a.roster, a.in.Statuses)
-	a.distribution.lines = 0
+	a.distribution.lines, a.owner.lines = 0, 0
 	for _, command := range a.in.Commands {
 		a.distribution.observe(command)
+		a.owner.observe(command)
 	}
 	evidence := a.evidence()
 	r := &Report{Counts: a.in.Counts, Unknown: a.in.Unknown, Remarks: a.remarks, Unruled: a.unruled, Health: a.health(),
 		Cluster: a.cluster(), Distribution: a.distribution.found, statuses: len(a.in.Statuses)}
+	r.Kubernetes = a.owner.kubernetes || isKubernetes(r.Distribution)
+	r.application = a.owner.application && !r.Kubernetes
+	r.NeedsLogin = slices.ContainsFunc(a.hit("auth").lines, showsAuthIsOn)
+
 	// Starting a member again is no answer to a fatal error, so an unexplained one is the result.
 	crashed := a.exit.line.Text != "" && !a.exit.explained
 	answering, _ := a.leadership()

@@ -220,7 +220,7 @@ func TestSizes(t *testing.T) {
 const isHealthy = "https://10.0.0.1:2379 is healthy: successfully committed proposal: took = 9ms\n"
 
 func TestInputThatSaysNothingIsNotCalledHealthy(t *testing.T) {
-	listenerFailed := logged(1, "error", "setting up serving from embedded etcd failed.", "error", "too many open files")
+	listenerFailed := logged(1, "error", "setting up serving from embedded etcd failed.", "error", "no buffer space")
 	probed := func(at float64) string { return logged(at, "warn", "rejected connection", "error", "EOF") }
 	for content, want := range map[string]Verdict{
 		"":                                  Unrecognized,
@@ -287,6 +287,13 @@ func TestTablesAreComplete(t *testing.T) {
 		for _, id := range m.Suggests {
 			if !slices.ContainsFunc(Causes[:], func(c Cause) bool { return c.ID == id }) {
 				t.Errorf("the meaning %s suggests %s, which is not a cause", m.ID, id)
+			}
+		}
+	}
+	for _, x := range forms {
+		for _, name := range x.checks {
+			if !slices.Contains(runbook.Names(), name) {
+				t.Errorf("the check %s is not a block", name)
 			}
 		}
 	}

@@ -35,12 +35,19 @@ var cutOff = messages.Meaning{ID: "cut-off",
 	Says: msg.Mark("The line is cut off, and what is left of it is not enough. Copy the whole line; with journalctl, " +
 		"add `--no-pager`.")}
 
+var experimentalIgnored = messages.Meaning{ID: "experimental-ignored",
+	Says: msg.Mark("etcd ignores this experimental setting, so what it turned on is now off. etcd 3.7 " +
+		"has none of them, and ignores those in a config file without a warning. Use the flag or feature gate " +
+		"that replaced it.")}
+
 // meaningOf returns what a member's message means, or nil.
 func meaningOf(e *input.Entry) *messages.Meaning {
 	message := strings.TrimPrefix(strings.TrimPrefix(e.Message, "panic: "), "[WARNING] ")
 	switch m, reason := messages.Lookup(message), e.Field("error"); {
 	case m != nil && m.ID == "stopping" && reason != "" && !containsAny(reason, "closed", "stopped", "cancel", "EOF"):
 		return meaningWithID("listener-failed") // etcd logs the same when a listener ends for any other reason.
+	case m != nil && m.Harmless && strings.HasPrefix(e.Field("environment-variable"), "ETCD_EXPERIMENTAL_"):
+		return &experimentalIgnored
 	case m != nil:
 		return m
 	case strings.HasPrefix(message, "Deprecated "): // etcd 3.4 prints this without its logger.
@@ -49,7 +56,7 @@ func meaningOf(e *input.Entry) *messages.Meaning {
 	if containsAny(message, "grpc: Server.", "http2Server.", "addrConn.", "transport: loopyWriter") {
 		return &grpcNoise
 	}
-	return nil
+	return messages.LookupError(problem(e)) // Many clients log in the same format as etcd.
 }
 
 func meaningWithID(id string) *messages.Meaning {
@@ -121,6 +128,9 @@ func (a *Analysis) suggestions() (list []Evidence) {
 		}
 		rule := &Rule{ID: "message-" + r.Meaning.ID, Says: r.Meaning.Says, Source: "etcd's log", Hint: !r.Fatal,
 			Unusual: true}
+		if r.Meaning.Refusal {
+			rule.Source = "api/v3rpc/rpctypes/error.go"
+		}
 		for id := range causeCount {
 			if slices.Contains(r.Meaning.Suggests, Causes[id].ID) {
 				if rule.Points[id] = enough; r.Fatal {

@@ -15,12 +15,21 @@ type form struct {
 
 	title, sentence, explanation, look, fix, risks string
 
+	checks   []string
+	noRecipe bool
+
 	scenario     *Scenario
 	notSimulated string // takes the usual scenario away
 }
 
 // forms is all special cases. The first one that applies is used.
-var forms = []form{
+var forms = slices.Concat(generalForms, limitForms, joinForms, divergenceForms)
+
+var generalForms = []form{
+	{cause: FileLimit, applies: citing("open-files-elsewhere"),
+		sentence: msg.Mark("etcd or one of its clients has run out of file descriptors.")},
+	{cause: EtcdUnreachable, applies: citing("unlisted-address"),
+		sentence: msg.Mark("A client uses an address that is not in the member list.")},
 	{cause: NoSpace, applies: func(f *Finding) bool { return f.Evidence[0].Rule.Points[NoSpace] < decisive },
 		title:    msg.Mark("The database is nearly full"),
 		sentence: msg.Mark("The database is close to its quota, at which etcd rejects writes.")},
@@ -83,6 +92,11 @@ func quoting(phrases ...string) func(*Finding) bool {
 	}
 }
 
+// citing returns a test of whether a finding's strongest evidence comes from one of some rules.
+func citing(rules ...string) func(*Finding) bool {
+	return func(f *Finding) bool { return slices.Contains(rules, f.Evidence[0].Rule.ID) }
+}
+
 // specialize gives a finding its own copy of its cause, if the evidence shows a special case.
 func (f *Finding) specialize() {
 	for _, x := range forms {
@@ -93,6 +107,12 @@ func (f *Finding) specialize() {
 			c.Look, c.Risks = cmp.Or(x.look, c.Look), cmp.Or(x.risks, c.Risks)
 			if x.scenario != nil || x.notSimulated != "" {
 				c.Scenario, c.NotSimulated = x.scenario, x.notSimulated
+			}
+			if x.checks != nil {
+				c.Checks = x.checks
+			}
+			if x.noRecipe {
+				c.Recipe = nil
 			}
 			f.Cause = &c
 			return

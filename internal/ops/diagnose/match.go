@@ -109,6 +109,7 @@ func distance(a, b int64) int64 { return max(a-b, b-a) }
 // entry takes in a log line or a line of free text, and reports whether it is known to be about etcd.
 func (a *Analysis) entry(e *input.Entry) (known bool) {
 	a.distribution.observe(e.Line.Text)
+	a.owner.observe(e.Line.Text)
 	if isForeign(e) {
 		return false
 	}
@@ -137,6 +138,8 @@ func (a *Analysis) entry(e *input.Entry) (known bool) {
 	}
 	if e.Server {
 		a.observe(e)
+	} else if known {
+		a.dials.observe(e)
 	}
 	if isFatal(e) && a.exit.line.Text == "" {
 		a.exit.line = e.Line.Quote()
@@ -157,6 +160,9 @@ func (a *Analysis) entry(e *input.Entry) (known bool) {
 		if !a.exit.explained || !isFatal(e) {
 			a.remark(e, meaningOf(e))
 		}
+		return true
+	case messages.LookupError(problem(e)) != nil:
+		a.remark(e, messages.LookupError(problem(e)))
 		return true
 	case isCanceled(e):
 		a.remark(e, &grpcNoise)

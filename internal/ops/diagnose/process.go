@@ -19,7 +19,7 @@ type exit struct {
 // observeFrame looks for code that reads the database or the WAL in a stack trace.
 func (x *exit) observeFrame(e *input.Entry) {
 	if x.frame.Text == "" && e.Program != "containerd" && containsAny(e.Message, "bbolt.(", "bolt.(", "bbolt._assert",
-		"bbolt/internal", "mvcc.bytesToRev",
+		"bbolt/internal", "mvcc.bytesToRev", "ecoverSnapshotBackend(", "mvcc.(*store).restore(",
 		"mvcc.BytesToRev", "mvcc.restoreIntoIndex", "wal.(*WAL).ReadAll") {
 		x.frame = e.Line.Quote()
 	}

@@ -13,7 +13,7 @@ const (
 
 // stops lists the causes that stop a member, or keep it from starting.
 var stops = []CauseID{DataLost, MemberRemoved, DiskFull, Corrupt, BadFlags, Upgrade, PermissionDenied, OutOfMemory,
-	AddressChanged}
+	AddressChanged, FileLimit}
 
 // roots lists the causes of which a cause can be only the symptom. A specific cause beats its symptom.
 var roots = [causeCount][]CauseID{
@@ -26,8 +26,9 @@ var roots = [causeCount][]CauseID{
 	Partition:        {ClusterIDMismatch, DNS, TLS, AddressChanged},
 	MemberNotStarted: slices.Concat(stops, []CauseID{DNS, TLS, LearnerStuck}),
 	KilledExternally: slices.Concat(stops, []CauseID{SlowDisk, QuorumLost, NoSpace}),
-	BadFlags:         {DNS, PermissionDenied, DiskFull},
-	DataLost:         {PermissionDenied, DiskFull, OutOfMemory},
+	BadFlags:         {DNS, PermissionDenied, DiskFull, FileLimit},
+	DataLost:         {PermissionDenied, DiskFull, OutOfMemory, FileLimit},
+	DNS:              {FileLimit},
 	LearnerStuck:     {Upgrade},
 }
 

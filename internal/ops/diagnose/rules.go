@@ -48,4 +48,5 @@ func (r *Rule) Suggests() (list []*Cause) {
 }
 
 // Rules is all rules.
-var Rules = slices.Concat(memberRules, availabilityRules, latencyRules, clientRules, monitoringRules)
+var Rules = slices.Concat(memberRules, availabilityRules, latencyRules, clientRules, monitoringRules, limitRules,
+	joinRules, crossRules, divergenceRules)

@@ -73,7 +73,7 @@ var latencyRules = []Rule{
 	{ID: "huge-response", Points: Points{ExpensiveReads: 9}, Source: "etcdserver/api/v3rpc/grpc.go",
 		Says: msg.Mark("The response to a read was too large to send."), Messages: []string{"failed to encode response"}},
 	{ID: "response-limit", Points: Points{ExpensiveReads: 9}, Ambiguous: true, When: isResponseLimit,
-		Source: "etcdserver/api/v3rpc/grpc.go, maxSendBytes", Messages: []string{"message larger than max"},
+		Source: "etcdserver/api/v3rpc/grpc.go, maxSendBytes", Messages: []string{overGRPCLimit, overJavaLimit},
 		Says: msg.Mark("A response was over gRPC's size limit.")},
 	{ID: "steady-delay", Points: Points{SlowNetwork: 3}, Find: steadyDelay, Source: "etcdserver/txn/util.go",
 		Says: msg.Mark("The slow requests took nearly the same time, as a fixed round trip would cause.")},

@@ -65,10 +65,4 @@ var monitoringRules = []Rule{
 	{ID: "token", Points: Points{BadFlags: 9}, Source: "k3s, pkg/cluster/storage.go",
 		Says:     msg.Mark("A k3s or RKE2 server needs the token that its data was created with, and was given another."),
 		Messages: []string{"encrypted with different token"}},
-	{ID: "stale-member", Points: Points{MemberDown: 4, DataLost: 4}, Hint: true, Unusual: true,
-		Source: "k3s, pkg/etcd/etcd.go, join; etcdserver/api/membership/cluster.go",
-		Says: msg.Mark("A server could not join, because the member list still has an old member with its name or " +
-			"address."),
-		Messages: []string{"duplicate node name found", "Peer URLs already exists",
-			"member already exists with the same peer"}},
 }

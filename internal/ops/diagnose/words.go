@@ -19,6 +19,9 @@ func (r *Report) Headline() msg.Text {
 	case Inconclusive:
 		return msg.New("Not enough to tell")
 	case Unexplained:
+		if r.isRefusal() {
+			return msg.New("etcd refused a request")
+		}
 		return msg.New("No known cause fits these errors")
 	case Unrecognized:
 		return msg.New("Nothing to diagnose")
@@ -31,6 +34,11 @@ func (r *Report) Headline() msg.Text {
 	return msg.New("Possibly: %v", msg.Marked(r.Findings[0].Cause.Title))
 }
 
+// isRefusal reports whether the worst that the input shows is an error of the API that points to no cause.
+func (r *Report) isRefusal() bool {
+	return r.Verdict == Unexplained && len(r.Remarks) > 0 && r.Remarks[0].Meaning != nil && r.Remarks[0].Meaning.Refusal
+}
+
 // Sentence says what the input shows.
 func (r *Report) Sentence() msg.Text {
 	switch r.Verdict {
@@ -41,6 +49,9 @@ func (r *Report) Sentence() msg.Text {
 	case Unexplained:
 		if len(r.Remarks) > 0 && r.Remarks[0].Fatal {
 			return msg.New("The process exited with a fatal error. Find its reason before you start it again.")
+		}
+		if r.isRefusal() {
+			return msg.New("The error is about that request, and does not by itself show a fault in the cluster.")
 		}
 		return msg.New("Something reported a problem, but these lines do not say what caused it.")
 	case Unrecognized:
@@ -64,10 +75,10 @@ func (r *Report) Next() (_ runbook.Block, look msg.Text) {
 		}
 		return r.Findings[0].Advice.Checks[0], look
 	case r.Verdict == Inconclusive:
-		block, _ := r.Distribution.Check("health")
+		block, _ := r.check("health")
 		return block, look
-	case r.Verdict == Unexplained:
-		block, _ := r.Distribution.Check("log")
+	case r.Verdict == Unexplained && !r.isRefusal():
+		block, _ := r.check("log")
 		return block, msg.New("The lines just before the first error often have its reason.")
 	}
 	return runbook.Block{}, look
@@ -104,7 +115,7 @@ func (r *Report) Advice() msg.Text {
 	} else if len(r.Findings) > 0 && r.Findings[0].Thin {
 		list = append(list, msg.New("The evidence is thin. This is the most common cause of such messages."))
 	}
-	if len(missing) > 0 && (len(r.Findings) == 0 || !r.Findings[0].Likely) {
+	if len(missing) > 0 && !r.isRefusal() && (len(r.Findings) == 0 || !r.Findings[0].Likely) {
 		list = append(list, msg.New("For a better answer, add: %v.", msg.Join(missing, ", ")))
 	}
 	if list == nil {

@@ -1,4 +1,5 @@
-// Package messages checks that Diagnose knows every warning, error and panic in the source of etcd, Raft and bbolt.
+// Package messages checks that Diagnose knows every warning, error and panic in the source of etcd, Raft and bbolt,
+// and every error of etcd's API.
 //
 // By default it reads the modules that this module selects. To check another release, name its directories:
 //

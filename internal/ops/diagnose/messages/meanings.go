@@ -65,7 +65,7 @@ var Meanings = []Meaning{
 	{ID: "publish-failed",
 		Says: msg.Mark("A starting member could not commit its name and client URLs through Raft, usually because it " +
 			"cannot reach a quorum. It keeps trying, and is not ready until it succeeds.")},
-	{ID: "file-descriptors",
+	{ID: "file-descriptors", Suggests: []string{"file-limit"},
 		Says: msg.Mark("etcd's limit on open files is too low or nearly used up. At the limit, it can neither accept " +
 			"connections nor open files.")},
 	{ID: "monitoring-failed",

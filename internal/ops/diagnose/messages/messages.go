@@ -15,6 +15,7 @@ type Meaning struct {
 	ID       string
 	Says     string   // what happened and whether it matters, marked for translation, with code in backticks
 	Harmless bool     // it is normal at startup, at shutdown or in a healthy cluster, or only remarks on a setting
+	Refusal  bool     // it is an error that the API returns
 	Suggests []string // the IDs of the causes that the message points to, whatever its error field says
 }
 

@@ -25,7 +25,7 @@ func (v *View) finding() h.Node {
 	}
 	more := h.El("details", h.Key("more"), h.El("summary", tr.T("How to tell it from similar causes")), prose(c.TellApart))
 	for _, b := range advice.Checks[1:] {
-		more.With(recipes.Commands(b))
+		more.With(recipes.Code(b.Text))
 	}
 	return h.El("div", h.Key(c.ID), h.Class("cause"),
 		h.El("div", h.Class("sketch"), widget.Picture(sketch.Draw(f, v.Report.Cluster, v.Width)),
@@ -34,7 +34,7 @@ func (v *View) finding() h.Node {
 		evidence(tr.T("Evidence"), f.Evidence), evidence(tr.T("Evidence against"), f.Against),
 		h.El("h4", tr.T("Usual fix")), prose(advice.Fix),
 		h.El("p", h.Class("risks"), h.El("b", tr.T("Risks")+". "), widget.Inline(tr.Lookup(advice.Risks))),
-		recipe(advice.Recipe, advice.Cautions, v.setupLink()), more,
+		v.recipe(advice), more, recipes.Untested(v.blocks(advice)...),
 		h.If(v.Guide != "", h.El("p", recipes.NewTab(v.Guide+c.Reference(), tr.T("Read more in the guide")))))
 }
 
@@ -59,7 +59,7 @@ func (v *View) next(b runbook.Block, look msg.Text) h.Node {
 	return h.El("section", h.Key("next"), h.Class("next"),
 		h.El("div", h.Class("row"), h.El("h4", h.Class("grow"), title),
 			recipes.CopyButton("diagnose-next", title)),
-		recipes.Commands(b, h.ID("diagnose-next")), note)
+		recipes.Code(b.Text, h.ID("diagnose-next")), note)
 }
 
 // reproduce returns the button that opens the fault in the simulator, with its script folded beside it.
@@ -123,13 +123,4 @@ func split(line string, phrases []string) (before, key, after string) {
 		}
 	}
 	return line, "", ""
-}
-
-// recipe returns a folded recipe, if there is one.
-func recipe(r *runbook.Recipe, cautions []string, setup any) any {
-	if r == nil {
-		return nil
-	}
-	return h.El("details", h.Class("recipe"), h.El("summary", tr.T("Recipe: %s", tr.Lookup(r.Title))),
-		recipes.Steps("diagnose", r, cautions, setup))
 }

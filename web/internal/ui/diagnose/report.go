@@ -98,6 +98,7 @@ func (v *View) Result() (nodes []h.Node) {
 		nodes = append(nodes, v.finding(), others(r))
 	case next.Text != "":
 		nodes = append(nodes, others(r), v.next(next, look))
+		nodes = append(nodes, recipes.Untested(next)...)
 	case r.Verdict == diagnose.NothingWrong:
 		nodes = append(nodes, h.El("div", h.Key("health"), h.El("h4", tr.T("Evidence")), quotes(r.Health)), others(r))
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 )
 
@@ -51,5 +52,20 @@ func TestResults(t *testing.T) {
 	}
 	if got := render(t, "x509: certificate has expired"); strings.Contains(got, "diagnose reproduce") {
 		t.Errorf("a TLS problem is offered for reproduction: %s", got)
+	}
+}
+
+func TestADestructiveRecipeWaitsForALikelyCause(t *testing.T) {
+	const damaged = "member a1 has already been bootstrapped"
+	for _, c := range []struct{ pasted, want, not string }{
+		{"etcdserver: no leader", `href="guide/recipes/force-new-cluster.html"`, "--force-new-cluster"},
+		{"k3s[9]: etcdserver: no leader", "once you have confirmed", "guide/recipes/"},
+		{damaged, "Recipe: Replace a member", "/etc/kubernetes"},
+		{damaged + "\n/etc/kubernetes/pki/etcd/ca.crt", "stopped-etcd.yaml", "confirm the cause"},
+	} {
+		got := render(t, c.pasted)
+		if !strings.Contains(got, c.want) || strings.Contains(got, c.not) || strings.Count(got, runbook.Untested) != 1 {
+			t.Errorf("%q: want %q, one note on untested commands and no %q in %s", c.pasted, c.want, c.not, got)
+		}
 	}
 }

@@ -67,6 +67,7 @@ var faults = map[diagnose.CauseID]fault{
 	diagnose.DNS:             {path, broken, tr.Mark("name not found"), false},
 	diagnose.V2API:           {path, broken, tr.Mark("/v2: not found"), false},
 	diagnose.AddressChanged:  {path, broken, tr.Mark("old address"), false},
+	diagnose.FileLimit:       {path, broken, tr.Mark("no more connections"), false},
 	diagnose.Overloaded:      {path, flood, tr.Mark("writes queue up"), true},
 	diagnose.RequestTooLarge: {path, bulkIn, tr.Mark("too large"), false},
 	diagnose.ExpensiveReads:  {path, bulkOut, tr.Mark("huge responses"), true},
