@@ -54,7 +54,8 @@ var english = &language{
 		"below is from our tests on etcd 3.7, without log lines and retries. Your names and numbers will differ.",
 	Destructive: "This recipe discards data or members, so read it to the end first. It assumes kubeadm or systemd, " +
 		"with the data in `/var/lib/etcd`. On k3s, RKE2, OpenShift or Talos, use the distribution's own procedure.",
-	NoKubernetes: "Without Kubernetes, stop and start your applications where a step names the control plane.",
+	NoKubernetes: "Without Kubernetes, stop and start your applications in place of the control plane, and skip " +
+		"anything about kubeadm, kubelets or Secrets.",
 }
 
 var vietnamese = &language{
@@ -97,7 +98,8 @@ var vietnamese = &language{
 	Destructive: "Quy trình này loại bỏ dữ liệu hoặc thành viên, nên hãy đọc hết trước khi làm. Nó giả định bạn dùng " +
 		"kubeadm hoặc systemd, với dữ liệu ở `/var/lib/etcd`. Trên k3s, RKE2, OpenShift hoặc Talos, hãy dùng quy trình " +
 		"riêng của bản phân phối.",
-	NoKubernetes: "Nếu không dùng Kubernetes, hãy dừng và khởi động ứng dụng của bạn ở các bước nói về control plane.",
+	NoKubernetes: "Nếu không dùng Kubernetes, hãy dừng và khởi động ứng dụng của bạn thay cho control plane, và " +
+		"bỏ qua những gì nói về kubeadm, kubelet hay Secret.",
 }
 
 // dir is where the language's pages are on the site.

@@ -4,4 +4,7 @@
 // The tests move into namespaces of their own, which have no route to anywhere. There, each member gets a host like
 // those that kubeadm sets up, so that the text runs unchanged: a name from cp-1 to cp-3, an address from 10.0.0.11 to
 // 10.0.0.13, certificates in /etc/kubernetes/pki/etcd and a volume at /var/lib/etcd.
+//
+// TestRepeat follows every recipe twice, then with each block interrupted, and then with authentication on. A new
+// recipe needs an entry in its scenarios.
 package runbook
