@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
@@ -34,9 +35,11 @@ func (r *Report) Headline() msg.Text {
 	return msg.New("Possibly: %v", msg.Marked(r.Findings[0].Cause.Title))
 }
 
-// isRefusal reports whether the worst that the input shows is an error of the API that points to no cause.
+// isRefusal reports whether the only trouble in the input is errors of the API that point to no cause.
 func (r *Report) isRefusal() bool {
-	return r.Verdict == Unexplained && len(r.Remarks) > 0 && r.Remarks[0].Meaning != nil && r.Remarks[0].Meaning.Refusal
+	isWorse := func(x Remark) bool { return x.Fatal || !x.IsHarmless() && (x.Meaning == nil || !x.Meaning.Refusal) }
+	return r.Verdict == Unexplained && len(r.Remarks) > 0 && !r.Remarks[0].IsHarmless() &&
+		!slices.ContainsFunc(r.Remarks, isWorse)
 }
 
 // Sentence says what the input shows.
@@ -110,9 +113,13 @@ func (r *Report) Advice() msg.Text {
 		}
 		list = append(list, msg.New("These causes fit about equally well: %v.", msg.Join(tied, "; ")))
 	}
-	if len(r.Findings) > 0 && r.Findings[0].Thin && len(r.Findings) > 1 {
+	switch {
+	case len(r.Findings) == 0 || !r.Findings[0].Thin:
+	case r.Findings[0].Cause.Index() == Corrupt:
+		list = append(list, msg.New("The first is rare, but serious enough to rule out."))
+	case len(r.Findings) > 1:
 		list = append(list, msg.New("The evidence is thin, so the causes are ranked by how common they are."))
-	} else if len(r.Findings) > 0 && r.Findings[0].Thin {
+	default:
 		list = append(list, msg.New("The evidence is thin. This is the most common cause of such messages."))
 	}
 	if len(missing) > 0 && !r.isRefusal() && (len(r.Findings) == 0 || !r.Findings[0].Likely) {

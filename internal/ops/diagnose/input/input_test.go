@@ -254,11 +254,12 @@ func TestTheLimitCoversAllFiles(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	for _, seed := range []string{jsonLine, `{"msg":"a\u001b[2J\u009b\u202e\u12","level":"x"}`, "\x1b]0;title\a\x1b[",
 		"| a:1 | 1 | 3.6 | 1 kB |\n| | x |", "Jan 2 15:04:05+07", "2026-03-02 09:14:07 W | ", `[{"Status":{"header":[`,
+		"[\n" + jsonLine + ",\n\"\"]", "3/2/2026 9:14:07 PM+01", "a1: peerURLs=b", "a:2379, 12345, 6",
 		"|", "raft2026/03/02 09:14:07 INFO: ", WALFsync + `_bucket{le="1e400"} 1`, `{"log":"{\"log\":\"\"}"}`} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, content string) {
-		r := &Reader{OnBlock: func(string, Line) bool { return false }}
+		r := &Reader{OnBlock: func(string, Line) bool { return false }, OnFrame: func(*Entry) {}}
 		r.OnEntry = func(e *Entry) bool {
 			shown := e.Message + e.Origin + e.Field("error") + e.Line.Quote().Text
 			if strings.ContainsFunc(shown, func(c rune) bool { return unicode.IsControl(c) && c != '\t' || c == 0x202e }) {

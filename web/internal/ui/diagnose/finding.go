@@ -27,6 +27,11 @@ func (v *View) finding() h.Node {
 	for _, b := range advice.Checks[1:] {
 		more.With(recipes.Code(b.Text))
 	}
+	untested := recipes.Untested(v.blocks(advice)...)
+	if advice.Checks[0].Follows == nil && (advice.Recipe == nil || v.onlyLinks(advice)) { // It is about folded checks.
+		more.With(untested)
+		untested = nil
+	}
 	return h.El("div", h.Key(c.ID), h.Class("cause"),
 		h.El("div", h.Class("sketch"), widget.Picture(sketch.Draw(f, v.Report.Cluster, v.Width)),
 			h.El("div", h.Class("explained"), prose(c.Explanation), v.reproduce(f))),
@@ -34,7 +39,7 @@ func (v *View) finding() h.Node {
 		evidence(tr.T("Evidence"), f.Evidence), evidence(tr.T("Evidence against"), f.Against),
 		h.El("h4", tr.T("Usual fix")), prose(advice.Fix),
 		h.El("p", h.Class("risks"), h.El("b", tr.T("Risks")+". "), widget.Inline(tr.Lookup(advice.Risks))),
-		v.recipe(advice), more, recipes.Untested(v.blocks(advice)...),
+		v.recipe(advice), more, untested,
 		h.If(v.Guide != "", h.El("p", recipes.NewTab(v.Guide+c.Reference(), tr.T("Read more in the guide")))))
 }
 

@@ -99,6 +99,8 @@ func (v *View) Result() (nodes []h.Node) {
 	case next.Text != "":
 		nodes = append(nodes, others(r), v.next(next, look))
 		nodes = append(nodes, recipes.Untested(next)...)
+	case r.Verdict == diagnose.Unexplained:
+		nodes = append(nodes, others(r))
 	case r.Verdict == diagnose.NothingWrong:
 		nodes = append(nodes, h.El("div", h.Key("health"), h.El("h4", tr.T("Evidence")), quotes(r.Health)), others(r))
 	}
