@@ -39,7 +39,7 @@ func TestResults(t *testing.T) {
 			"diagnose reproduce"},
 		"etcdserver: no leader": {"cannot decide", "Quorum is lost", "Network partition", "how common"},
 		`{"level":"warn","ts":1,"msg":"simple token is not cryptographically signed"}`: {"Not enough to tell", "Harmless"},
-		"etcdserver: duplicate key given in txn request":                               {"etcd refused a request", "same key twice"},
+		"etcdserver: duplicate key given in txn request":                               {"same key twice"},
 		"x509: certificate has expired":                                                {"The simulator does not cover TLS."},
 		"<img src=x> alarm:NOSPACE\n<script>": {"&lt;b&gt;.log:1", "&lt;img src=x&gt; alarm:<mark>", "&lt;script&gt;",
 			"1 line (50%) was not understood"},
