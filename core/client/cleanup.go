@@ -1,10 +1,6 @@
 package client
 
-import (
-	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/core/sim"
-)
+import "github.com/etcdscope/etcdscope/core/sim"
 
 // settle looks after what an input may have left: processes that have ended, and the next wake.
 func (c *Client) settle(now sim.Time, out *Output) {
@@ -35,9 +31,7 @@ func (c *Client) tidy(now sim.Time, out *Output) {
 func (c *Client) exit(now sim.Time, id uint64, out *Output) {
 	for i := 0; i < len(c.open); {
 		if op := &c.open[i]; op.Purpose.Task == id {
-			op.Err = api.ErrCanceled
-			op.abandon()
-			c.finish(i, now, rule.None, out)
+			c.cancelCall(i, now, out)
 		} else {
 			i++
 		}

@@ -101,10 +101,16 @@ func (c *Client) Fold(h uint64) uint64 {
 // Open returns the operations that have no outcome yet, oldest first. They are not to be changed.
 func (c *calls) Open() []Operation { return c.open }
 
-// Call begins an operation: the call that was asked for, which the request holds.
+// Call begins an operation: the call that was asked for, which the request holds. It fills in the request's metadata.
 func (c *Client) Call(now sim.Time, req *etcd.Request, a Ask, out *Output) {
 	h := c.channel(now, &a, out)
 	op := Operation{Request: req, Call: now, Return: a.deadline(now), After: a.After, Purpose: a.Purpose}
+	if op.Return != never {
+		req.Deadline = op.Return
+	}
+	// The Go client's stream of keep-alives always requires a leader (client/v3/lease.go, NewLeaseFromLeaseClient).
+	req.RequireLeader = a.Options.RequireLeader || a.Part == keep
+	req.OpenStream = a.stream != 0
 	op.once, op.channel, op.stream = a.Once, h.id, a.stream
 	if len(h.conns) == 1 {
 		op.only = h.conns[0].to.Host
@@ -199,6 +205,9 @@ func (c *Client) onAttempt(now sim.Time, i int, resp *etcd.Response, out *Output
 func (c *Client) repeats(op *Operation, resp *etcd.Response) bool {
 	if resp.Err == "" || op.once || op.Attempts >= attemptMost-1 {
 		return false
+	}
+	if _, renews := op.Request.Call.(api.LeaseKeepAlive); renews && resp.ID != 0 && resp.Err != api.ErrForLearner {
+		return false // KeepAliveOnce tries again only if its connection broke (client/v3/lease.go).
 	}
 	switch api.CodeOf(resp.Err) {
 	case api.Unavailable:

@@ -5,7 +5,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -48,6 +47,7 @@ func (c *Client) Interrupt(now sim.Time, id uint64, out *Output) bool {
 			d.interrupt()
 		}
 	}
+	c.killCall(id)
 	c.settle(now, out)
 	return any
 }
@@ -59,7 +59,17 @@ func (c *Client) Kill(now sim.Time, id uint64, out *Output) {
 			d.die()
 		}
 	}
+	c.killCall(id)
 	c.settle(now, out)
+}
+
+// killCall ends a command that is a single call, such as put or txn.
+func (c *Client) killCall(id uint64) {
+	for i := range c.open {
+		if p := c.open[i].Purpose; id != 0 && p.Task == id && p.Part == whole {
+			c.exits = append(c.exits, id)
+		}
+	}
 }
 
 func (d *step) die() {
@@ -100,9 +110,7 @@ func (d *step) cancel() {
 			i++
 			continue
 		}
-		op.Err = api.ErrCanceled
-		op.abandon()
-		d.c.finish(i, d.now, rule.None, d.out)
+		d.c.cancelCall(i, d.now, d.out)
 		i = 0
 	}
 	for i := range d.c.hidden {

@@ -76,9 +76,28 @@ func (o *Operation) abandon() {
 	}
 }
 
+// cancelCall ends an open operation whose caller has lost interest.
+func (c *Client) cancelCall(i int, now sim.Time, out *Output) {
+	c.open[i].Err = api.ErrCanceled
+	c.open[i].abandon()
+	c.finish(i, now, rule.None, out)
+}
+
+// cancelAtMember tells the member that is working on an operation, if any, that nobody waits for it anymore.
+func (c *Client) cancelAtMember(op *Operation, out *Output) {
+	if op.conn == 0 {
+		return
+	}
+	if _, k := c.conn(op.conn); k != nil {
+		s := &sim.Signal{Kind: sim.Cancel, Client: c.Host, Conn: k.id, Incarnation: k.incarnation, Request: op.Request.ID}
+		out.Send(orderStreams, sim.Send{To: k.to.Host, Conn: k.id, Incarnation: k.incarnation, Signal: s})
+	}
+}
+
 func (c *Client) finish(i int, now sim.Time, why rule.ID, out *Output) {
 	op := c.open[i]
 	op.Return = now
+	c.cancelAtMember(&op, out)
 	if op.again != 0 {
 		c.retries--
 	}

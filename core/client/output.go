@@ -60,7 +60,7 @@ type Output struct {
 const (
 	orderSignals  = iota
 	orderRequests // *etcd.Request
-	orderStreams  // *etcd.ClientMessage
+	orderStreams  // *etcd.ClientMessage, and cancellations, which must not overtake their requests
 )
 
 func (o *Output) watch(k EventKind, why rule.ID, w *Watch, text string) {

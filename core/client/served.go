@@ -1,8 +1,8 @@
 package client
 
 import (
-	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/rule"
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -19,10 +19,14 @@ func (s *subscriptions) served(ref uint64) *Watch {
 	return nil
 }
 
-// CancelServed ends a watch that its API server wants no more.
+// CancelServed ends a watch or a call that its API server wants no more.
 func (c *Client) CancelServed(now sim.Time, ref uint64, out *Output) {
 	if w := c.served(ref); w != nil {
 		c.hangUp(w, out)
+	}
+	asked := func(op Operation) bool { return op.Purpose.Part == Served && op.Purpose.Ref == ref }
+	if i := slices.IndexFunc(c.open, asked); i >= 0 {
+		c.cancelCall(i, now, out)
 	}
 	c.settle(now, out)
 }
@@ -39,9 +43,7 @@ func (c *Client) ProgressServed(now sim.Time, ref uint64, out *Output) {
 // StopServer ends an API server's process with its connections. What it has asked for may still be done.
 func (c *Client) StopServer(now sim.Time, out *Output) {
 	for len(c.open) > 0 {
-		c.open[0].Err = api.ErrCanceled
-		c.open[0].abandon()
-		c.finish(0, now, rule.None, out)
+		c.cancelCall(0, now, out)
 	}
 	for i := range c.hidden {
 		if w := &c.hidden[i]; !w.Ended {

@@ -75,7 +75,7 @@ func (d recipe) wakeAt(at sim.Time) { d.out.wake(at) }
 // round returns the first instant of a clock that began at from, not before at.
 func round(from, every, at sim.Time) sim.Time { return from + (max(at-from, 0)+every-1)/every*every }
 
-func (d recipe) reapAt() sim.Time { return round(d.keep.began, reapRound, d.keep.deadline+1) }
+func (d recipe) reapAt() sim.Time { return round(d.keep.began, reapRound, d.keep.deadline) }
 func (d recipe) sendAt() sim.Time { return round(d.keep.stream, keepRound, d.keep.due+1) }
 
 // renew sends a keep-alive over the stream, which stays on its connection while that holds.

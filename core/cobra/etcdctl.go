@@ -34,6 +34,7 @@ var etcdctlFlags = [...]Flag{
 		Usage: "set the output format (fields, json, protobuf, simple, table)"},
 	{Name: "client", Kind: String, Own: true},
 	{Name: "endpoint", Kind: String, Own: true},
+	{Name: "require-leader", Kind: Bool, Own: true},
 }
 
 // etcdctlFirst are the commands of etcdctl up to endpoint, in alphabetical order (etcdctl/ctlv3/command).

@@ -38,6 +38,7 @@ type Config struct {
 	AutoCompaction compact.Setting // --auto-compaction-mode and -retention; the zero one is etcd's default, off
 	ProgressNotify sim.Time        // --watch-progress-notify-interval; 0 is etcd's default, ten minutes
 	SharedPort     bool            // answers go ahead of watches, as where gRPC shared its port with HTTP; see core/world
+	TCPBackoff     bool            // a healed link between members stays silent until TCP tries again
 
 	// Flags are etcd's own flags, for all members or for one. They take precedence over the fields above.
 	Flags script.EtcdFlags
@@ -323,7 +324,7 @@ func (c *Config) set(p Pair) (err error) {
 		c.SnapshotCount, err = strconv.ParseUint(p.Value, 10, 32)
 	case "catch-up":
 		c.CatchUp, err = strconv.ParseUint(p.Value, 10, 32)
-	case "limits", "quota", "memory", "auto-compaction", "progress-notify", "client-port":
+	case "limits", "quota", "memory", "auto-compaction", "progress-notify", "client-port", "tcp-backoff":
 		return c.setLimit(p)
 	case "initial-corrupt-check", "corrupt-check-time", "compact-hash-check", "compact-hash-check-time":
 		return c.Checks.set(p)
@@ -375,6 +376,7 @@ func (c *Config) Hash() uint64 {
 	// Later settings are folded in like this one, so that runs without them keep their digests.
 	h = rng.Optional(h, 0, rng.Bit(c.SharedPort))
 	h = rng.Optional(h, 1, uint64(c.Version))
+	h = rng.Optional(h, rng.Name("tcp-backoff"), rng.Bit(c.TCPBackoff))
 	for _, p := range c.Latencies.pairs() {
 		h = rng.Fold(h, rng.Name(p.Key+"="+p.Value))
 	}

@@ -77,6 +77,11 @@ func (c *Config) setLimit(p Pair) (err error) {
 		if c.ProgressNotify, err = sim.ParseTime(p.Value); err != nil {
 			err = p.wants("a duration such as 5s")
 		}
+	case "tcp-backoff":
+		c.TCPBackoff, err = strconv.ParseBool(p.Value)
+		if err != nil {
+			err = p.wants("true or false")
+		}
 	case "client-port":
 		if c.SharedPort = p.Value == portShared; !c.SharedPort && p.Value != "own" {
 			err = p.wants("own or shared")
@@ -106,6 +111,9 @@ func (c Config) limits() (pairs []Pair) {
 	}
 	if c.SharedPort {
 		pairs = append(pairs, Pair{"client-port", portShared})
+	}
+	if c.TCPBackoff {
+		pairs = append(pairs, Pair{"tcp-backoff", "true"})
 	}
 	return pairs
 }

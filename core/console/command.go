@@ -223,8 +223,18 @@ func (t turn) unwatch(process uint64) {
 func (t turn) interrupt() error {
 	waiting, shells := t.unconfirmed(), t.shells.at(t.host())
 	t.interruptShells()
-	if !t.interruptKubectl(0) && len(t.Client.Tasks())+len(waiting) == 0 && !shells {
+	var calls []uint64
+	for _, p := range t.processes {
+		if t.callsAlone(p.id) {
+			calls = append(calls, p.id)
+		}
+	}
+	if !t.interruptKubectl(0) && len(t.Client.Tasks())+len(waiting)+len(calls) == 0 && !shells {
 		return msg.Errorf("%v has no lock, election or keep-alive to interrupt", t.host())
+	}
+	for _, id := range calls {
+		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
+		t.endProcess(id, true)
 	}
 	for _, id := range waiting {
 		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
@@ -312,6 +313,13 @@ func (t turn) endProcess(process uint64, kills bool) {
 	}))
 }
 
+// callsAlone reports whether a process is waiting for its only call, as put does.
+func (t turn) callsAlone(process uint64) bool {
+	return slices.ContainsFunc(t.Client.Open(), func(op client.Operation) bool {
+		return op.Purpose == client.Purpose{Task: process}
+	})
+}
+
 // interruptShells ends what the client's shells carry out, as Ctrl-C does.
 func (t turn) interruptShells() {
 	for _, j := range t.shells.jobs {
@@ -322,6 +330,9 @@ func (t turn) interruptShells() {
 		t.remove(j.waits)
 		t.interruptKubectl(j.waits)
 		t.unwatch(j.waits)
+		if j.waits != 0 && t.callsAlone(j.waits) {
+			t.endProcess(j.waits, true)
+		}
 		switch {
 		case j.exec:
 			t.unwatch(j.id)

@@ -55,6 +55,8 @@ const (
 	HashesDiffer      // Text: which of etcd's checks failed, and who differs
 	DirectoryChanged  // Text: what the member will be started from, or what was emptied
 	DefragFailed      // Text: the error
+	Withdrawn         // Request: its client gave up before it was proposed, so it never will be
+	Abandoned         // Request: its client gave up after it was proposed
 )
 
 // Event is something that happened at a member, with its reason.

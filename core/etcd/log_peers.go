@@ -24,10 +24,11 @@ const (
 
 // PeerView is what a member would find at another machine.
 type PeerView struct {
-	Reach   Reach
-	Cluster uint64   // of the member there, if it is another cluster
-	Caller  uint64   // the ID of that member, if it connects to this one
-	Skew    sim.Time // between the two clocks
+	Reach    Reach
+	Cluster  uint64   // of the member there, if it is another cluster
+	Caller   uint64   // the ID of that member, if it connects to this one
+	Skew     sim.Time // between the two clocks
+	TimedOut bool     // the stream from there has been silent for too long
 }
 
 // connection is what a member has logged about one peer.
@@ -54,10 +55,10 @@ func (m *Member) LogPeers(now sim.Time, views *[sim.MaxMembers + 1]PeerView, out
 		x, known := p.peers.peer(raft.OnMachine(machine, 0)), m.Knows(who.number)
 		t.logMismatch(&x.connection, who, view, known)
 		if !known {
-			t.logStreams(&x.connection, who, ConnRefused)
+			t.logStreams(&x.connection, who, ConnRefused, false)
 			continue
 		}
-		t.logStreams(&x.connection, who, view.Reach)
+		t.logStreams(&x.connection, who, view.Reach, view.TimedOut)
 		t.logProbe(x, who, view)
 		t.logVersion(&x.connection, who, view.Reach)
 	}
@@ -75,8 +76,8 @@ func (t *turn) logRejectedPeer(removed raft.ID) {
 		ID("remote-peer-id-from", t.etcdID(removed))
 }
 
-// logStreams logs streams that open or close. In etcd 3.6 they have no read timeout, so lost packets close none.
-func (t *turn) logStreams(c *connection, who *identity, reach Reach) {
+// logStreams logs streams that open or close.
+func (t *turn) logStreams(c *connection, who *identity, reach Reach, timedOut bool) {
 	if reach == Connects {
 		c.troubled = 0
 	} else if c.troubled == 0 {
@@ -86,14 +87,20 @@ func (t *turn) logStreams(c *connection, who *identity, reach Reach) {
 	case reach == Connects && !c.open:
 		c.open = true
 		t.log(etcdlog.PeerActive).ID("peer-id", who.id)
-	case reach != Connects && reach != Hangs && c.open:
+	case reach != Connects && (reach != Hangs || timedOut) && c.open:
 		c.open = false
+		readError := "EOF"
+		failure := "failed to dial " + hex(who.id) + " on stream Message (" + dialError(who, ConnRefused) + ")"
+		if reach == Hangs {
+			_, address, _ := strings.Cut(firstURL(who), "://")
+			readError = "read tcp " + address + ": i/o timeout"
+			failure = "failed to read " + hex(who.id) + " on stream Message (" + readError + ")"
+		}
 		for _, stream := range []string{"stream MsgApp v2", "stream Message"} {
 			t.log(etcdlog.StreamLost).Text("stream-reader-type", stream).ID("local-member-id", t.etcdID(t.self.id)).
-				ID("remote-peer-id", who.id).Text("error", "EOF")
+				ID("remote-peer-id", who.id).Text("error", readError)
 		}
-		t.log(etcdlog.PeerInactive).ID("peer-id", who.id).
-			Text("error", "failed to dial "+hex(who.id)+" on stream Message ("+dialError(who, ConnRefused)+")")
+		t.log(etcdlog.PeerInactive).ID("peer-id", who.id).Text("error", failure)
 	}
 }
 

@@ -117,7 +117,7 @@ func (t *turn) logRead(a reader, resp *Response) {
 
 // logWrite logs a write that a client has waited long for.
 func (t *turn) logWrite(w wait, resp *Response) {
-	since := w.deadline - t.self.cfg.RequestTimeout()
+	since := w.since
 	if took := t.now - since; took > slowTrace && resp.Err == "" {
 		operation, detail := "", fmt.Sprintf("response_revision:%d; ", resp.Header.Revision)
 		switch c := w.req.Call.(type) {

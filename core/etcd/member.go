@@ -39,6 +39,7 @@ func (m *Member) input(now sim.Time, in *input, out *Output) {
 	switch p := m.process; {
 	case p == nil:
 	case p.paused:
+		in.since = now
 		p.inbox = append(p.inbox, in.kept())
 	default:
 		t := m.turn(now, out)
@@ -146,7 +147,7 @@ func (m *Member) Taken(now sim.Time, id watch.StreamID, out *Output) {
 	m.input(now, &input{kind: inTaken, stream: id}, out)
 }
 
-// Signal takes a Preface or a Ping.
+// Signal takes a Preface, a Ping or a Cancel.
 func (m *Member) Signal(now sim.Time, s *sim.Signal, out *Output) {
 	m.input(now, &input{kind: inSignal, signal: s}, out)
 }
@@ -202,10 +203,10 @@ func (m *Member) Pause(out *Output) {
 	out.event(Event{Kind: Paused, Rule: rule.PausedProcess})
 }
 
-// Resume lets a paused process go on. It finds one tick in its ticker, and all that arrived, in order.
+// Resume lets a paused process go on. It finds one tick in its ticker, and what has arrived meanwhile.
 func (m *Member) Resume(now sim.Time, out *Output) {
 	p := m.process
-	held := p.inbox
+	held := m.self.cfg.afterPause(now, p.inbox)
 	p.paused, p.inbox = false, nil
 	out.event(Event{Kind: Resumed, Rule: rule.PausedProcess, Count: len(held)})
 	m.Tick(now, out)

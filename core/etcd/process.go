@@ -197,6 +197,9 @@ func (p *process) tick(t *turn) {
 	p.server.autoCompact(t)
 	p.server.checkHashes(t)
 	p.streams.sampleLeader(t)
+	if p.loop.lead == raft.None && p.streams.hub.Leaderless() {
+		p.server.closeKeepAlives(t)
+	}
 	p.round(t)
 }
 
@@ -218,6 +221,12 @@ func (p *process) receive(t *turn, msg *raft.Message, db *Database) {
 	from.received += p.applier.cluster.wireSize(msg, db)
 	if db != nil {
 		from.snapsReceived++
+	}
+	if queue := &p.server.requests.forwarded; msg.Type == raft.MsgProp && p.loop.node.Lead() == raft.None {
+		if len(*queue) < maxForwarded {
+			*queue = append(*queue, msg)
+		}
+		return
 	}
 	// Raft returns an error only for proposals that it drops; the sender gets no answer, as in etcd.
 	_ = p.loop.node.Step(*msg)

@@ -60,14 +60,19 @@ func hand(t *turn, req *Request) error {
 
 // proposePending hands on the writes that waited for a leader, once there is one.
 func (s *server) proposePending(t *turn) {
-	if len(s.requests.pending) == 0 || t.loop.node.Lead() == raft.None {
+	if len(s.requests.pending)+len(s.requests.forwarded) == 0 || t.loop.node.Lead() == raft.None {
 		return
 	}
 	pending := s.requests.pending
 	s.requests.pending = nil
 	for _, req := range pending {
-		s.propose(t, req)
+		if req.overdue(t.now) { // Its client is paused or cut off, and could not cancel it.
+			s.cancelWrite(t, req.ID)
+		} else {
+			s.propose(t, req)
+		}
 	}
+	s.stepForwarded(t)
 }
 
 // proposeOwn proposes a call of the member's own.
@@ -136,6 +141,12 @@ func (s *server) expire(t *turn, links *Links) {
 	s.requests.expiry = false
 	for len(s.requests.waits) > 0 && s.requests.waits[0].deadline <= t.now {
 		w := s.requests.waits[0]
+		if api.RowOf(w.req.Call).Conf && !w.req.Client.IsMember() && !w.req.overdue(t.now) {
+			// Only its client's deadline ends a member change (etcdserver/server.go, configure).
+			w.deadline = t.now + t.self.cfg.RequestTimeout()
+			s.requests.waits = append(s.requests.waits[1:], w)
+			continue
+		}
 		resp := Response{ID: w.req.ID, Reply: t.applier.reply(t, nil), Err: api.ErrTimeout, Executed: true}
 		if w.proposed {
 			resp.Err = whyTimedOut(t, &w, links)
@@ -153,7 +164,7 @@ func (s *server) expire(t *turn, links *Links) {
 // whyTimedOut returns the probable reason why a proposal was not applied in time (etcdserver/server.go,
 // parseProposeCtxErr).
 func whyTimedOut(t *turn, w *wait, links *Links) string {
-	start := w.deadline - t.self.cfg.RequestTimeout()
+	start := w.since
 	lost := t.loop.electedAt - 2*t.self.electionTimeout()
 	if t.loop.electedAt != 0 && start > lost && start < t.loop.electedAt {
 		return api.ErrTimeoutLeaderFailure

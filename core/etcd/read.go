@@ -233,10 +233,15 @@ func (s *server) read(t *turn, a reader) {
 	s.answerRead(t, a, &resp)
 }
 
-// answerRead answers a read, and counts it if it took long: etcd's warnings of that include the wait for the leader
-// (etcdserver/v3_server.go, Range and Txn; txn/util.go).
+// answerRead answers a read.
 func (s *server) answerRead(t *turn, a reader, resp *Response) {
 	s.requests.respond(t, a.req, resp)
+	s.measureRead(t, a, resp)
+}
+
+// measureRead counts and logs a read that took long. etcd's warnings include the wait for the leader
+// (etcdserver/v3_server.go, Range and Txn; txn/util.go).
+func (s *server) measureRead(t *turn, a reader, resp *Response) {
 	if isStream(a.req.Call) { // etcd neither times a stream nor warns about it
 		return
 	}

@@ -11,7 +11,13 @@ type Request struct {
 	Client sim.Host
 	Call   api.Call
 	Load   uint32 // 0, or which of its client's loads made it
+
+	Deadline      sim.Time // the client's, which gRPC sends along; 0: there is none
+	RequireLeader bool     // a member without a leader rejects it
+	OpenStream    bool     // it is a keep-alive on a stream that has carried one before
 }
+
+func (r *Request) overdue(now sim.Time) bool { return r.Deadline != 0 && now >= r.Deadline }
 
 // Changes reports whether the request changes keys.
 func (r *Request) Changes() bool { return api.Writes(r.Call) }

@@ -4,23 +4,26 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
 // requests are those of clients that wait for their entry, and the member's own proposals.
 type requests struct {
-	pending   []*Request // proposals that wait for a leader
-	waits     []wait     // requests that the member has not answered, oldest first
-	expiry    bool       // a WakeExpire is under way
-	proposals []proposal // the member's own
-	own       uint32     // counts them, in this incarnation
+	pending   []*Request      // proposals that wait for a leader
+	forwarded []*raft.Message // likewise, from other members
+	waits     []wait          // requests that the member has not answered, oldest first
+	expiry    bool            // a WakeExpire is under way
+	proposals []proposal      // the member's own
+	own       uint32          // counts them, in this incarnation
 	calls     callCounters
 }
 
 // wait is a request that a client waits for.
 type wait struct {
 	req      *Request
+	since    sim.Time
 	deadline sim.Time
 	proposed bool
 }
@@ -28,6 +31,7 @@ type wait struct {
 func (r *requests) clone() requests {
 	c := *r
 	c.pending, c.waits, c.proposals = slices.Clone(r.pending), slices.Clone(r.waits), slices.Clone(r.proposals)
+	c.forwarded = slices.Clone(r.forwarded)
 	c.calls.handled, c.calls.durations = slices.Clone(r.calls.handled), slices.Clone(r.calls.durations)
 	return c
 }
@@ -36,6 +40,7 @@ func (r *requests) fold(h uint64) uint64 {
 	for i := range r.waits {
 		h = rng.Fold(h, r.waits[i].req.ID, uint64(r.waits[i].deadline))
 	}
+	h = rng.Optional(h, 0, uint64(len(r.forwarded)))
 	return rng.Fold(h, uint64(len(r.waits)), uint64(len(r.pending)), uint64(len(r.proposals)), uint64(r.own),
 		rng.Bit(r.expiry))
 }
@@ -86,7 +91,7 @@ func (r *requests) armExpiry(t *turn) {
 func (r *requests) forget(req *Request) {
 	for i, p := range r.pending {
 		if p == req {
-			r.pending = append(r.pending[:i:i], r.pending[i+1:]...)
+			r.pending = slices.Delete(r.pending, i, i+1)
 			return
 		}
 	}
@@ -104,7 +109,7 @@ func (r *requests) reply(t *turn, req *Request, body api.Body) {
 
 // await lets a request wait for its answer for as long as a member works on one.
 func (r *requests) await(t *turn, req *Request) {
-	r.waits = append(r.waits, wait{req: req, deadline: t.now + t.self.cfg.RequestTimeout()})
+	r.waits = append(r.waits, wait{req: req, since: t.now, deadline: t.now + t.self.cfg.RequestTimeout()})
 	r.armExpiry(t)
 }
 

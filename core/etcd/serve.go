@@ -28,6 +28,10 @@ func (p *process) serve(t *turn, req *Request, links *Links) {
 		p.server.requests.reject(t, req, api.ErrForLearner)
 		return
 	}
+	if p.lacksLeaderFor(req) {
+		p.server.rejectLeaderless(t, req)
+		return
+	}
 	p.handle(t, req, links)
 }
 

@@ -65,6 +65,10 @@ func (e *Event) requestText() msg.Text {
 		return msg.New("proposed|%v", e.request(e.Text))
 	case Refused:
 		return msg.New("rejected|%v: %s", e.request(""), e.Text)
+	case Withdrawn:
+		return msg.New("dropped|%v, because its client gave up before it was proposed", e.request(""))
+	case Abandoned:
+		return msg.New("stopped waiting|for %v, because its client gave up", e.request(""))
 	case Expired:
 		return msg.New("gave up|on %v: %s", e.request(""), e.Text)
 	case Applied:

@@ -15,7 +15,7 @@ type Ask struct {
 	Call     api.Call         // Answered brings the outcome
 	Deadline sim.Time         // nobody waits for that any longer; 0: there is no such time
 	Watch    *watch.Request   // on a stream that requires a leader; Watched and WatchEnded bring what comes of it
-	Cancel   uint64           // the ask whose watch ends
+	Cancel   uint64           // the ask whose watch or call ends
 	Progress uint64           // the ask whose watch is to say how far it is
 }
 

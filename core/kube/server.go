@@ -97,6 +97,9 @@ func (s *Server) Receive(now sim.Time, p sim.Payload, out *Output) {
 		s.settle(now, c.req.Type(), out)
 	case *kubeapi.Hangup:
 		if i := slices.IndexFunc(s.calls, func(c *call) bool { return c.req.ID == p.ID }); i >= 0 {
+			if c := s.calls[i]; c.ask != 0 { // The call to etcd has the request's context.
+				out.Asks = append(out.Asks, Ask{Resource: c.req.Resource, Cancel: c.ask})
+			}
 			s.calls = slices.Delete(s.calls, i, i+1)
 		}
 		if t := s.streams.find(p.ID); t != nil {

@@ -98,6 +98,9 @@ const (
 	UpdateOfNewest      ID = 83
 	ViewHasEachChange   ID = 84
 	BookmarkIsReached   ID = 85
+
+	ClientCancels         ID = 86
+	RequestRequiresLeader ID = 87
 )
 
 var texts = [...]Text{
@@ -192,7 +195,9 @@ var texts = [...]Text{
 		"Raft §5.6; etcd etcdserver/bootstrap.go"},
 	UnsyncedLost: {"unsynced-lost", msg.Mark("A crash loses everything that was not synced to disk."),
 		"etcd server/storage/wal"},
-	LinkCut: {"link-cut", msg.Mark("Messages cannot cross a partition or a cut link."),
+	LinkCut: {"link-cut",
+		msg.Mark("Messages cannot cross a partition or a cut link. If their connection outlasts the fault, requests and " +
+			"forwarded writes arrive afterward."),
 		"docs/fidelity.md, network"},
 	MessageFault: {"message-fault", msg.Mark("A command decided what happens to this message."),
 		"docs/fidelity.md, network"},
@@ -202,6 +207,13 @@ var texts = [...]Text{
 	ClientTimeout: {"client-timeout",
 		msg.Mark("A client that gets no response before its deadline cannot tell whether its write happened."),
 		"etcd client/v3; docs/fidelity.md, clients"},
+	ClientCancels: {"client-cancels",
+		msg.Mark("When a client gives up, its member drops a write that is still waiting for a leader. A write that has " +
+			"been proposed can still be committed."),
+		"etcd v3_server.go processInternalRaftRequestOnce"},
+	RequestRequiresLeader: {"request-requires-leader",
+		msg.Mark("If a request requires a leader, a member that has none rejects it instead of waiting for an election."),
+		"etcd v3rpc/interceptor.go; clientv3.WithRequireLeader"},
 	RevisionPerWrite: {"revision-per-write",
 		msg.Mark("Each transaction that changes the store increments the revision by one."),
 		"etcd mvcc/kvstore_txn.go"},

@@ -14,6 +14,7 @@ type Connection struct {
 	DialTimeout      sim.Time // negative: none
 	KeepaliveTime    sim.Time // negative: no keepalive pings
 	KeepaliveTimeout sim.Time
+	RequireLeader    bool // --require-leader, which stands for the Go client's WithRequireLeader
 }
 
 // The defaults of etcdctl, and what gRPC makes of keepalive settings.
@@ -29,6 +30,7 @@ const minMemberSendLimit = 1024
 
 // connection reads the flags of a Connection.
 func (v *invocation) connection() (c Connection) {
+	c.RequireLeader = v.Bool("require-leader")
 	send, recv := v.Number("max-request-bytes"), v.Number("max-recv-bytes")
 	c.MaxSend, c.MaxRecv = int(max(send, 0)), int(max(recv, 0))
 	if recv > 0 && send > recv {
@@ -94,5 +96,5 @@ func (c Connection) flags() string {
 	duration("dial-timeout", c.DialTimeout)
 	duration("keepalive-time", c.KeepaliveTime)
 	duration("keepalive-timeout", c.KeepaliveTimeout)
-	return b.String()
+	return b.String() + flagIf("require-leader", c.RequireLeader)
 }

@@ -59,6 +59,8 @@ var settings = [...]Setting{
 		Most: int64(10 * sim.Minute), Text: "time between progress notifications (--watch-progress-notify-interval)"},
 	{Key: "client-port", Kind: Words, Default: "own",
 		Text: "own (gRPC only), or shared with HTTP as in early etcd 3.5, where large responses delay watches"},
+	{Key: "tcp-backoff", Kind: Switch, Default: "false",
+		Text: "after a partition heals, members wait for TCP's next retransmission, as on a real network"},
 	{Key: "initial-corrupt-check", Flag: true, Kind: Switch, Default: "false",
 		Text: "check for corruption at startup (--feature-gates=InitialCorruptCheck=true)"},
 	{Key: "corrupt-check-time", Flag: true, Kind: Span, Default: "0", Most: int64(TimeMax),

@@ -18,6 +18,7 @@ const (
 	Ping                       // from the client: gRPC's keepalive
 	Pong
 	Closed // the process with the number Incarnation has ended, and its connections with it
+	Cancel // from the client: it no longer waits for Request (HTTP/2's RST_STREAM, or the end of the connection)
 )
 
 // Signal is one of them. It is immutable.
@@ -26,4 +27,5 @@ type Signal struct {
 	Client      Host
 	Conn        uint64 // the client's number for the connection; of a Closed 0
 	Incarnation uint32 // of the member's process
+	Request     uint64 // of a Cancel
 }

@@ -39,6 +39,7 @@ type Traits struct {
 	TxnChecksLeaseFirst bool // a transaction's put reports a missing lease before a missing key
 	RequestDurations    bool // exports etcd_server_request_duration_seconds
 	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
+	PeerReadTimeout     bool // a stream from another member is closed after five seconds of silence
 	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
 
 	// etcdctl and etcdutl.
@@ -58,7 +59,7 @@ var etcds = [...]Traits{
 		NumberedReads: true, SparseEntries: true,
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
-		TrimmedProtoText: true, TxnChecksLeaseFirst: true,
+		TrimmedProtoText: true, TxnChecksLeaseFirst: true, PeerReadTimeout: true,
 		GroupedHelp: true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }

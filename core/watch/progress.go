@@ -113,6 +113,9 @@ func (h *Hub) answer(s *stream, id int64, slot int32, why string, store *mvcc.St
 	out.event(Event{Kind: ProgressSent, Rule: rule.WatchBookmarkable, Stream: s.id, Watch: id, Revision: store.Revision()})
 }
 
+// Leaderless reports whether the member has had no leader for so long that streams which require one are closed.
+func (h *Hub) Leaderless() bool { return h.noLeader >= MaxNoLeader }
+
 // SampleLeader is the look that a member takes once per election timeout whether it has a leader. At the third in a row
 // that finds none, streams that require one are closed.
 //
@@ -122,7 +125,7 @@ func (h *Hub) SampleLeader(has bool, out *Output) {
 		h.noLeader = 0
 		return
 	}
-	if h.noLeader++; h.noLeader < MaxNoLeader || h.requiring == 0 {
+	if h.noLeader++; !h.Leaderless() || h.requiring == 0 {
 		return
 	}
 	for _, e := range append([]streamEntry(nil), h.byID...) {

@@ -76,6 +76,9 @@ func (w *cluster) relay(p *journal.Packet) {
 		return
 	}
 	w.record(journal.Record{Kind: journal.Received, Where: p.To, Packet: p})
+	if w.member(p.From).Up() {
+		w.net.idle[p.To.Number()] |= p.From.Bit()
+	}
 	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, p.Payload, nil, out) })
 }
 

@@ -32,6 +32,8 @@ const (
 	evUnacked                  // host, conn, cause: data has not been acknowledged for long; ok: it never will
 	evYielded                  // packet: the first of a connection's watches that waited for answers
 	evSaving                   // host, packet, wake.Incarnation, cause, conn: a received snapshot is being saved
+	evStream                   // a stalled stream between members times out or resumes
+	evDial                     // packet: a member tries to connect, to forward this request
 )
 
 type event struct {
@@ -104,6 +106,10 @@ func (w *World) happen(e *event) {
 		}
 	case evStart:
 		w.startDue(e)
+	case evStream:
+		w.net.relink(&w.state)
+	case evDial:
+		w.dialDue(e.packet)
 	case evSaving:
 		w.savingSnapshot(e)
 	}

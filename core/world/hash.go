@@ -18,6 +18,12 @@ func (w *World) Hash() uint64 {
 	for _, p := range w.net.held {
 		h = rng.Fold(h, p.Hash())
 	}
+	for i := range w.net.stalls {
+		h = w.net.stalls[i].fold(h)
+	}
+	for i, peers := range w.net.idle {
+		h = rng.Optional(h, uint64(i), uint64(peers))
+	}
 	for i := range w.machines {
 		h = w.machines[i].fold(h)
 	}
@@ -58,6 +64,7 @@ func (e event) hash() uint64 {
 	if s := e.signal; s != nil {
 		h = rng.Fold(h, uint64(s.from), uint64(s.to), uint64(s.Kind), uint64(s.Client), s.Conn, uint64(s.Incarnation),
 			uint64(s.waited))
+		h = rng.Optional(h, 0, s.Request)
 	}
 	return h
 }

@@ -88,6 +88,7 @@ func (w *cluster) peerView(now sim.Time, from, to sim.Host) (v etcd.PeerView) {
 	switch v.Skew = max(skew, -skew); {
 	case other.Paused() || w.net.Cut(from, to) || w.net.Cut(to, from):
 		v.Reach = etcd.Hangs
+		v.TimedOut = other.Up() && w.machine(from).links[to.Number()] < 0
 	case w.machine(from).links[to.Number()] >= 0:
 	case other.Up() && other.ClusterID() != m.ClusterID():
 		v.Reach, v.Cluster = etcd.OtherCluster, other.ClusterID()

@@ -21,6 +21,11 @@ type network struct {
 	held    []*journal.Packet   // replaced, never written in place
 	lines   [sim.Hosts]sim.Line // by host
 	ports   port.Ports
+	stalls  []stall
+	idle    [sim.MaxMembers + 1]sim.Set // by member: the members to which it has an idle HTTP connection
+
+	readTimeout bool // the trait PeerReadTimeout
+	backoff     bool // the setting tcp-backoff
 }
 
 // send puts a packet on the network.
@@ -57,6 +62,9 @@ func (n *network) send(s *state, p journal.Packet) {
 // route is Route, with the faults of the controller that a packet is from or for.
 func (n *network) route(s *state, at sim.Time, p *journal.Packet) (sim.Fate, sim.Time) {
 	fate, due := n.Route(at, p.From, p.To)
+	if n.backsOff(p) {
+		fate = sim.Drop
+	}
 	if beside(p.From, p.To) {
 		switch s.console.LinkOf(p.Conn, p.Payload) {
 		case console.LinkCut:
@@ -84,7 +92,13 @@ func (n *network) sendNowhere(s *state, p journal.Packet) {
 // lose is what a cut does to a packet.
 func (n *network) lose(s *state, p *journal.Packet) {
 	r, _ := n.CutBy(p.From, p.To)
+	if n.backsOff(p) {
+		r.Name = "tcp-backoff"
+	}
 	s.record(journal.Record{Kind: journal.Lost, Rule: p.CutRule(), Packet: p, Text: cmp.Or(r.Name, "controller cut")})
+	if p.Raft() != nil {
+		n.keepLost(s, p)
+	}
 	n.reportCut(s, p)
 }
 
@@ -107,8 +121,10 @@ func (n *network) reportCut(s *state, p *journal.Packet) {
 	case !p.From.IsMember():
 		n.unacknowledged(s, p.From, p.Conn)
 		n.resend(s, p)
-	case !p.To.IsMember(), p.BetweenMembers() && p.Resent < resendMost:
+	case !p.To.IsMember():
 		n.resend(s, p)
+	case p.BetweenMembers():
+		n.resendForwarded(s, p)
 	}
 }
 
@@ -167,21 +183,6 @@ func (n *network) takeOff(s *state, f func(*journal.Packet) bool) {
 func (n *network) silence(s *state) {
 	n.takeOff(s, func(p *journal.Packet) bool { return p.Raft() != nil })
 	s.queue.Reschedule(func(_ sim.Time, e *event) (sim.Time, bool) { return -1, e.kind == evReport })
-}
-
-// relink records which members are connected to each other: both run, each finds the other, and neither way is cut.
-func (n *network) relink(s *state) {
-	for i, a := range s.members {
-		for k, b := range s.members {
-			from, to := sim.Member(i+1), sim.Member(k+1)
-			since := &s.machines[i+1].links[k+1]
-			if !a.Up() || !b.Up() || !a.Finds(b, to) || !b.Finds(a, from) || n.Cut(from, to) || n.Cut(to, from) {
-				*since = -1
-			} else if *since < 0 {
-				*since = s.now
-			}
-		}
-	}
 }
 
 // reaches reports whether a machine can ask a member: it answers, and neither way is cut.

@@ -56,6 +56,8 @@ func New(cfg config.Config, tape []Timed) (*World, error) {
 	}
 	w.net.Network = sim.NewNetwork(cfg.Seed, peer, toClient)
 	w.net.ports = port.New(cfg.SharedPort)
+	w.net.readTimeout = cfg.Version.Traits().PeerReadTimeout
+	w.net.backoff = cfg.TCPBackoff
 	w.populate(fsync)
 	return w, nil
 }
@@ -114,7 +116,7 @@ func (w *cluster) reconnect(h sim.Host, e *etcd.Event) {
 		w.machine(h).processor.Clear()
 		w.net.relink(&w.state)
 		w.logPeers(w.now, w.cause)
-	case etcd.Configured:
+	case etcd.Configured, etcd.Paused, etcd.Resumed:
 		w.net.relink(&w.state)
 	}
 }
@@ -144,6 +146,7 @@ func (w *World) Clone() *World {
 func (w *World) cloneState() *World {
 	c := *w
 	c.twins = nil
+	c.net.stalls = slices.Clone(w.net.stalls)
 	c.queue = w.queue.Clone()
 	c.tape = w.tape[:len(w.tape):len(w.tape)]
 	c.members, c.clients = sim.CloneAll(w.members), sim.CloneAll(w.clients)

@@ -31,6 +31,7 @@ var advanced = [...]struct{ key, label string }{
 	{"memory", tr.Mark("Memory for this run")},
 	{"progress-notify", tr.Mark("Watch progress interval")},
 	{"client-port", tr.Mark("Client port")},
+	{"tcp-backoff", tr.Mark("TCP backoff after a partition")},
 	{"corrupt-check-time", tr.Mark("Corruption check interval")},
 	{"initial-corrupt-check", tr.Mark("Corruption check at startup")},
 	{"compact-hash-check", tr.Mark("Compaction hash check")},
