@@ -58,7 +58,7 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 			Say: msg.Mark("On any host, check that there is one cluster with all its members, and that each has " +
 				"the restored data. The last line is the number of keys. If it reports `Active Alarm(s)`, the alarm " +
 				"was carried over from the old cluster. Run `etcdctl alarm disarm`, and check again.")},
-		{kubernetesOnly: true,
+		{See: &EncryptSecrets, kubernetesOnly: true,
 			Say: msg.Mark("If the backup is from before you turned on encryption at rest or changed its key, the " +
 				"API servers need the old encryption configuration to read its Secrets. On every node, keep a copy " +
 				"of the current file, and put back one that has the backup's key, or the `identity` provider if it " +

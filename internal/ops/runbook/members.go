@@ -51,8 +51,9 @@ var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alar
 			Say: msg.Mark("On the damaged member's host, stop etcd.")},
 		{Host: healthyHost, Block: "disarm",
 			Say: msg.Mark("On a healthy member's host, save a backup, disarm the alarm and try a write.")},
-		{Say: msg.Mark("Follow the recipe for replacing a member. Never start the damaged member with its old " +
-			"data.")},
+		{See: &Replace,
+			Say: msg.Mark("Follow the recipe for replacing a member. Never start the damaged member with its old " +
+				"data.")},
 	}}
 
 // Survivor makes a new cluster out of the last member that has its data.
@@ -92,8 +93,9 @@ var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a s
 			Say: msg.Mark("Start the control plane, but with kubeadm only on the survivor's node. Then restart " +
 				"the kubelets and your own controllers, so that they rebuild their caches."),
 			plainSay: startClients},
-		{Say: msg.Mark("Add the other members one at a time, with the recipe for replacing a member. As each " +
-			"one returns, start the control plane on its node."),
+		{See: &Replace,
+			Say: msg.Mark("Add the other members one at a time, with the recipe for replacing a member. As each " +
+				"one returns, start the control plane on its node."),
 			plainSay: msg.Mark("Add the other members one at a time, with the recipe for replacing a member.")},
 	}}
 

@@ -40,7 +40,7 @@ func (r *Recipe) WithoutKubernetes() *Recipe {
 		if step.kubernetesOnly {
 			continue
 		}
-		s := Step{Say: cmp.Or(step.plainSay, step.Say)}
+		s := Step{Say: cmp.Or(step.plainSay, step.Say), See: step.See}
 		if s.Say != stopClients && s.Say != startClients {
 			s.Block = PlainBlock(step.Block)
 			s.Host = step.Host

@@ -22,6 +22,8 @@ type Step struct {
 	Block string
 	Host  string // where the block runs, such as "On every member's host"; a distribution's step may leave it to Say
 
+	See *Recipe // another recipe that Say refers to, or nil
+
 	kubernetesOnly bool
 	plainSay       string // replaces Say without Kubernetes
 }

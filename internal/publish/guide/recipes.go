@@ -57,6 +57,9 @@ func (w *referenceWriter) recipe(r *runbook.Recipe) {
 		}
 		w.paragraph("## %s {#step-%d}", heading, i+1)
 		w.paragraph("%s", w.translate(step.Say))
+		if step.See != nil {
+			w.paragraph(w.SeeRecipe, w.recipeLink("", step.See), "")
+		}
 		if step.Block != "" {
 			w.commands(step.Block)
 		}
@@ -64,6 +67,11 @@ func (w *referenceWriter) recipe(r *runbook.Recipe) {
 			w.paragraph("```text %s\n%s```", outputOption, sample)
 		}
 	}
+}
+
+// recipeLink returns a link in Markdown. Up leads from the page's source to the directory of recipesFile.
+func (w *referenceWriter) recipeLink(up string, r *runbook.Recipe) string {
+	return "[" + w.translate(r.Title) + "](" + up + recipesFile + "#" + r.ID + ")"
 }
 
 // recipeAnchors returns the links to the recipes in the list of recipes, by the ID of each. They are the targets of

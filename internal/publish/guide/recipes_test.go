@@ -25,6 +25,7 @@ func TestEachRecipeHasAPage(t *testing.T) {
 			}
 		}
 
+		expect(path.Join(l.dir(), runbook.Corrupt.URL()), `href="replace-member.html"`)
 		for _, r := range runbook.Recipes {
 			page := path.Join(l.dir(), r.URL())
 			expect(list.Path, `<a href="`+r.URL()+`" id="`+r.ID+`"`)

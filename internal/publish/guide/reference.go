@@ -96,8 +96,7 @@ func (w *referenceWriter) remedy(c *diagnose.Cause, label string) {
 	w.paragraph(w.NeedsSetup, "../"+recipesFile+"#"+runbook.Setup)
 	w.paragraph(label+"%s", w.Fix, w.translate(c.Fix))
 	if c.Recipe != nil {
-		link := "[" + w.translate(c.Recipe.Title) + "](../" + recipesFile + "#" + c.Recipe.ID + ")"
-		w.paragraph(w.SeeRecipe, link, w.translate(c.Recipe.When))
+		w.paragraph(w.SeeRecipe, w.recipeLink("../", c.Recipe), w.translate(c.Recipe.When))
 	}
 	w.paragraph("> **%s** %s", w.Risks, w.translate(c.Risks))
 }
