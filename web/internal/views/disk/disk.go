@@ -1,7 +1,7 @@
 // Package disk is the Disk view: what fills the database file, and how close it is to its quota.
 //
-// The grid shows one member's file. The model knows how many bytes are current data, history and free pages, but not
-// which page holds which, so the cells are grouped in that order.
+// The grid shows one member's file, with the free pages where the model has them. The model does not know which of the
+// other pages hold history and which hold current values, so those squares are grouped by kind.
 package disk
 
 import (
@@ -36,7 +36,8 @@ func concerns(c script.Command) bool {
 // Model is the members' database files, one of them in detail.
 type Model struct {
 	Files               []wire.Database
-	Shown               int // an index into Files; -1: every member is down
+	FreeMaps            [][]uint8 // for each file, from mvcc.Store.FreeMap
+	Shown               int       // an index into Files; -1: every member is down
 	Quota               int64
 	Usage               inspect.Usage
 	Revision, Compacted int64
@@ -61,6 +62,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		}
 	}
 	m.Files, m.Shown = view.Databases(r, lens).Rows, -1
+	m.FreeMaps = freeMaps(w)
 	if n := m.chosen; n > 0 && n <= len(m.Files) && m.Files[n-1].Up {
 		member = w.Members()[n-1]
 	}
@@ -84,6 +86,17 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
+}
+
+func freeMaps(w *world.World) [][]uint8 {
+	maps := make([][]uint8, len(w.Members()))
+	for i, member := range w.Members() {
+		maps[i] = []uint8{0}
+		if member.Up() {
+			maps[i] = member.Store().FreeMap(freeMapLength)
+		}
+	}
+	return maps
 }
 
 // series returns a gauge over time, up to its present value. It leaves out the samples between equal ones.

@@ -62,6 +62,15 @@ func (m *Model) parts() [5]part {
 	}
 }
 
+func (m *Model) partOf(e extent) part {
+	p := part{name: tr.T("in use"), paint: picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data}}
+	if e.free {
+		p = m.parts()[freePart]
+	}
+	p.bytes = e.to - e.from
+	return p
+}
+
 // quota writes the quota in the unit of the other sizes, and as it was configured.
 func (m *Model) quota() string { return tr.Size(m.Quota) + " (" + config.Size(m.Quota) + ")" }
 
@@ -114,20 +123,15 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 	step = min(box.W/float64(columns), height/float64(rows))
 	cell := float64(m.scale()) / float64(columns*rows)
 
-	filled, bytes := 0, int64(0)
+	grid := m.grid(columns * rows)
 	for i, p := range parts {
-		bytes += p.bytes
-		end := min(int(math.Round(float64(bytes)/cell)), columns*rows)
-		if p.bytes > 0 && m.Files[m.Shown].Size > 0 {
-			end = min(max(end, filled+1), columns*rows) // nothing that exists is invisible
-		}
-		if i == len(parts)-1 && m.scale() < m.Quota { // It is far more than the grid could show.
-			end = filled
-		}
 		var squares [][]scene.Point
-		for ; filled < end; filled++ {
-			x, y, side := box.X+float64(filled%columns)*step+1, box.Y+float64(filled/columns)*step+1, max(step-5, 0.64*step)
-			if i == len(parts)-1 { // not part of the file
+		for at, owner := range grid {
+			if owner != i {
+				continue
+			}
+			x, y, side := box.X+float64(at%columns)*step+1, box.Y+float64(at/columns)*step+1, max(step-5, 0.64*step)
+			if i == remainingPart { // not part of the file
 				x, y, side = x+side/3, y+side/3, side/3
 			}
 			squares = append(squares,
@@ -138,10 +142,10 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) float64 {
 		width := box.W / float64(perRow)
 		x, y := box.X+float64(i%perRow)*width, bottom-legend+float64(i/perRow)*46
 		swatch := scene.Rect{X: x + 1, Y: y + 3, W: 14, H: 14}
-		if i == len(parts)-1 {
+		if i == remainingPart {
 			swatch = scene.Rect{X: x + 5, Y: y + 7, W: 6, H: 6}
 		}
-		if i < len(parts)-1 || m.scale() >= m.Quota {
+		if i < remainingPart || m.scale() >= m.Quota {
 			c.Box(swatch, 2, p.paint)
 		}
 		c.WriteIn(x+20, y+10, width-21, p.name, picture.Small)
@@ -236,7 +240,7 @@ func bar(c *picture.Canvas, row scene.Rect, name string, gutter float64, scale i
 func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 	box = c.Heading(box, tr.T("Size of each member's file"), "")
 	box.Y -= 4
-	perColumn, width, parts := len(m.Files), box.W, m.parts()
+	perColumn, width := len(m.Files), box.W
 	if perColumn > 5 {
 		perColumn, width = (perColumn+1)/2, box.W/2
 	}
@@ -248,9 +252,11 @@ func (m *Model) drawMembers(c *picture.Canvas, box scene.Rect) float64 {
 			bar(c, row, file.Name, 28, 1, tr.T("down"))
 			continue
 		}
-		parts[3].bytes = file.Size - file.InUse
-		bar(c, row, file.Name, 28, m.scale(), tr.Size(file.Size),
-			part{bytes: file.InUse, paint: picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data}}, parts[3])
+		var parts []part
+		for _, e := range m.extents(i, row.W*float64(file.Size)/float64(m.scale())) {
+			parts = append(parts, m.partOf(e))
+		}
+		bar(c, row, file.Name, 28, m.scale(), tr.Size(file.Size), parts...)
 		c.Clickable("member "+file.Name, row, tr.T("%s: %s, of which %s in use", file.Name, tr.Size(file.Size),
 			tr.Size(file.InUse)), action.Menu{Title: file.Name, Items: []action.Control{
 			{Label: tr.T("Show its file"), Action: action.Adjust{Number: int64(i + 1)}},

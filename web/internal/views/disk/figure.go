@@ -75,22 +75,37 @@ func (m *Model) drawFiles(c *picture.Canvas) float64 {
 		middle := y + height/2
 		c.Begin("member " + f.Name)
 		c.Member(c.Area.X+17, middle, 17, f.Name, c.Frame.Members[i].Role)
-		fill := func(from, to int64, name string, paint picture.Paint, ink picture.Color) {
-			box := scene.Rect{X: axis.At(from), Y: y, W: axis.At(to) - axis.At(from), H: height}
-			c.BeginAt(f.Name+" "+name, box.X, box.Y)
-			c.Box(box, 5, paint)
-			c.WriteFirst(box.X+box.W/2, middle, box.W-6, picture.Strong.Sized(12.5).In(ink).Centered(), name)
-		}
 		if f.Size == 0 {
 			c.Write(axis.Start, middle, tr.T("down"), picture.Strong.In(picture.Bad))
 		} else {
-			fill(f.InUse, f.Size, tr.T("free pages"), m.parts()[3].paint, picture.Muted)
-			fill(0, f.InUse, tr.T("in use"), picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data},
-				picture.DataInk)
+			c.BeginAt(f.Name+" file", axis.Start, y)
+			m.drawExtents(c, m.extents(i, axis.At(f.Size)-axis.Start), axis, y, height)
 			c.BeginAt(f.Name+" size", axis.At(f.Size), y)
 			c.Write(axis.At(f.Size)+8, middle, tr.Size(f.Size), picture.Strong)
 		}
 		y += pitch
 	}
-	return y - pitch + height
+
+	c.Begin("legend") // Scattered extents have no room for their names.
+	legend := c.Legend(y + 4)
+	for _, p := range []part{m.partOf(extent{}), m.partOf(extent{free: true})} {
+		legend.Swatch(p.paint, p.name)
+	}
+	return legend.Bottom()
+}
+
+// drawExtents draws a file as a bar, and names each kind of extent in the first one that has room.
+func (m *Model) drawExtents(c *picture.Canvas, extents []extent, axis picture.Axis, top, height float64) {
+	named := map[string]bool{}
+	for _, e := range extents {
+		p, style := m.partOf(e), picture.Strong.Sized(12.5).In(picture.DataInk).Centered()
+		if e.free {
+			style = style.In(picture.Muted)
+		}
+		box := scene.Rect{X: axis.At(e.from), Y: top, W: axis.At(e.to) - axis.At(e.from), H: height}
+		c.Box(box, 2, p.paint)
+		if !named[p.name] {
+			named[p.name] = c.WriteFirst(box.X+box.W/2, top+height/2, box.W-6, style, p.name)
+		}
+	}
 }

@@ -124,7 +124,8 @@ func TestDiagramsSayWhatHappened(t *testing.T) {
 			"|down|follower|Time runs", "|follower|follower|"},
 		{"one request", "sequence", "client-rtt=10ms / put image v1 / clear / get image --consistency s", "|0|", "2.0"},
 		{"one file shrinks", "disk files", " / load 100/s --key-space-size 5 --val-size 20000 / run 1s / load off / " +
-			"compaction 90 / defrag --endpoints n1:2379", "|n2|free pages|in use|", "|n1|free pages|"},
+			"compaction 90 / defrag --endpoints n1:2379",
+			"|n2|free pages|2.2 MB|n3|free pages|in use|2.2 MB|in use|free pages|", "|n1|free pages|"},
 		{"without the log", "kubernetes brief", " / controlplane start / kubectl create deployment web --image=nginx / " +
 			"run 4s", "|web: 1 replica|", "Raft log"},
 		{"translated event", "watches events", " / apiserver add / informer add configmaps / kubectl create configmap web",
