@@ -85,7 +85,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	m.drawHistory(h)
 	for i := range m.Direct {
 		h.branch(m.Direct[i].ID, root, 1, m.Direct[i].Link)
-		h.watcher(&m.Direct[i], 1, m.Compacted, m.Revision, tr.T("revision %d was compacted", m.Direct[i].Seen+1))
+		h.watcher(&m.Direct[i], 1, m.Compacted, m.Revision,
+			tr.T("revision %d was compacted", m.Direct[i].Seen+1), tr.T("too old"))
 	}
 	for i := range m.Caches {
 		h.cache(&m.Caches[i], root)
@@ -219,7 +220,7 @@ func (h *chart) cache(c *Cache, root float64) {
 	}
 	for i := range c.Watchers {
 		h.branch(c.Watchers[i].ID, top, 2, c.Watchers[i].Link)
-		h.watcher(&c.Watchers[i], 2, c.Oldest, c.Newest, tr.T("410 Gone: it must list again"))
+		h.watcher(&c.Watchers[i], 2, c.Oldest, c.Newest, tr.T("410 Gone: it must list again"), "410 Gone")
 	}
 }
 
@@ -233,8 +234,9 @@ func (c *Cache) trouble() string {
 	return tr.T("filling its cache from etcd")
 }
 
-// watcher draws a client's position in a source that holds the revisions from oldest to newest.
-func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifGone string) {
+// watcher draws a client's position in a source that holds the revisions from oldest to newest. The
+// wordings for a client that has missed history go from the longest to the shortest.
+func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifGone ...string) {
 	top := h.y
 	h.BeginAt("watcher "+w.ID, 0, top)
 	y, _ := h.row(depth, w.Name, w.Subject+" · "+w.LinkText())
@@ -246,12 +248,10 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		h.Write(x, y+23, tr.T("at %d", w.Seen), picture.Small.Centered().Haloed())
 	}
 	if w.Gone {
-		if color, status = picture.Bad, ifGone; w.Link == inspect.Offline && h.Figure != nil { // It has received no error.
-			status = tr.T("too far behind to resume")
-			if depth == 2 && !h.Fits() {
-				status = tr.T("too far behind to resume (410 Gone)")
-			}
+		if w.Link == inspect.Offline && h.Figure != nil { // It has received no error.
+			ifGone = []string{tr.T("too far behind to resume"), tr.T("too far behind"), tr.T("too old")}
 		}
+		color, status = picture.Bad, ifGone[0]
 	} else if w.Link == inspect.Canceled {
 		color = picture.Bad
 	}
@@ -265,9 +265,9 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 			h.Circle(h.axis.At(e.Revision), y, 4.5, picture.Paint{Fill: picture.Watch})
 		}
 	}
-	end := x
 	if w.Gone {
-		end = max(h.axis.At(oldest), min(x+22, h.axis.End))
+		end := max(h.axis.At(oldest), min(x+22, h.axis.End))
+		h.resumable(h.axis.At(oldest), h.axis.At(newest), y)
 		h.Line(x, y, end, y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
 		h.Cross(min(max((x+end)/2, x+22), end), y) // The events in between are gone, not the oldest that is left.
 	} else if w.Missing > 0 {
@@ -279,7 +279,9 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		}
 	}
 	style, right := picture.Strong.Sized(12.5).In(color), h.box.X+h.box.W
-	if (w.Missing > 0 && !w.Gone) || !h.WriteFirst(end+16, y, right-end-16, style, status) {
+	if w.Gone {
+		h.writeBefore(h.axis.At(oldest), x, y-17, style.Haloed(), ifGone)
+	} else if w.Missing > 0 || !h.WriteFirst(x+16, y, right-x-16, style, status) {
 		status = style.Fit(status, right-h.axis.Start)
 		left := x + 14
 		if left+style.Width(status) > right-24 {
@@ -293,6 +295,28 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 	h.BeginAt("cursor "+w.ID, x, y)
 	h.Circle(x, y, 9, picture.Paint{Fill: color, Stroke: picture.Ground, Width: 2})
 	h.Clickable(w.ID, scene.Rect{X: h.box.X, Y: top + 1, W: h.box.W, H: h.height - 2}, w.Name+": "+status, w.Actions())
+}
+
+// resumable marks the range that a watcher would have to be in to resume.
+func (h *chart) resumable(from, to, y float64) {
+	const rise, margin = 7, 28 // The margin leaves room for the cross.
+	h.Lines(picture.Paint{Stroke: picture.Watch},
+		[]scene.Point{{X: from, Y: y - rise}, {X: from, Y: y + rise}, {X: to, Y: y + rise}, {X: to, Y: y - rise}})
+	h.WriteFirst((from+to)/2, y-3, to-from-2*margin, picture.Small.In(picture.Watch).Centered(),
+		tr.T("a watch can resume in this range"), tr.T("can resume here"))
+}
+
+// writeBefore labels the watcher at x with the first wording that ends before edge. Beyond the edge, the label would
+// seem to describe the revisions that are still there.
+func (h *chart) writeBefore(edge, x, y float64, style picture.Style, wordings []string) {
+	left, right := h.axis.Start-12, edge-4
+	if h.stacked {
+		left = h.box.X + 16
+	}
+	for len(wordings) > 1 && style.Width(wordings[0]) > right-left {
+		wordings = wordings[1:]
+	}
+	h.Write(max(min(x-8, right-style.Width(wordings[0])), left), y, wordings[0], style)
 }
 
 // crowd draws a dot for each of the watchers that share a row, unless there are too many to count.
