@@ -40,7 +40,7 @@ type card struct {
 }
 
 func (s *sheet) x(at sim.Time) float64 {
-	return s.axis.At(int64(min(at, s.now, s.world.Now()) - s.origin))
+	return s.position(min(at, s.now, s.world.Now()))
 }
 
 // Draw implements viewdef.Model.
@@ -51,10 +51,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	length := cmp.Or(m.length, max(m.world.Now()-m.origin, sim.Millisecond))
 	s.axis = picture.Axis{High: int64(length), Start: c.Area.X + gutter, End: c.Area.X + c.Area.W}
-	bottom, ticks := s.arrange(c.Area.Y+26), s.axis.TimeTicks(max(c.Area.W/10, 48))
-	c.Begin("axis")
-	c.TickLabels(s.axis, c.Area.Y+6, ticks, picture.Duration)
-	c.GridLines(s.axis, c.Area.Y+18, bottom, ticks)
+	bottom := s.arrange(c.Area.Y + 26)
+	s.drawAxis(bottom)
 	s.cards = slices.DeleteFunc(s.cards, func(k card) bool { return k.Call > m.now })
 	s.drawConnectors()
 	c.Text = tr.T("A timeline.")
@@ -86,6 +84,17 @@ func (m *Model) Draw(c *picture.Canvas) {
 			picture.Note)
 	}
 	c.Reach(bottom)
+}
+
+func (s *sheet) drawAxis(bottom float64) {
+	s.Begin("axis")
+	if s.zoomed() {
+		s.drawZoomedAxis(bottom)
+		return
+	}
+	ticks := s.axis.TimeTicks(max(s.Area.W/10, 48))
+	s.TickLabels(s.axis, s.Area.Y+6, ticks, picture.Duration)
+	s.GridLines(s.axis, s.Area.Y+18, bottom, ticks)
 }
 
 func (s *sheet) name(l *lane) string {
@@ -127,6 +136,11 @@ func (s *sheet) name(l *lane) string {
 
 // arrange places the lanes, and returns where they end. A client's cards are on the side that faces away from the keys.
 func (s *sheet) arrange(y float64) float64 {
+	gap := laneGap
+	if s.zoomed() {
+		y += zoomHeading
+		gap += hopRoom
+	}
 	firstKey := slices.IndexFunc(s.lanes, func(l lane) bool { return l.key != "" })
 	for i := range s.lanes {
 		l, band := &s.lanes[i], scene.Rect{X: s.axis.Start, Y: y, W: s.axis.End - s.axis.Start, H: bandHeight}
@@ -161,7 +175,7 @@ func (s *sheet) arrange(y float64) float64 {
 			}
 			s.cards = append(s.cards, k)
 		}
-		s.bands, y = append(s.bands, band), y+band.H+extra+laneGap
+		s.bands, y = append(s.bands, band), y+band.H+extra+gap
 	}
 	return y
 }
@@ -179,7 +193,7 @@ func (s *sheet) cardsOf(lane int) (cards []card, height float64) {
 		}
 		answer, _ := s.answer(q, s.world.Now())
 		box := scene.Rect{W: max(picture.Small.Width(s.question(q)), label.Width(answer)) + 14, H: cardHeight - 4}
-		x, right := s.axis.At(int64(q.Call-s.origin)), s.Size.W-4-box.W
+		x, right := s.position(q.Call), s.Size.W-4-box.W
 		row := slices.IndexFunc(ends, func(end float64) bool { return end <= min(x-4, right) })
 		if row < 0 {
 			row, ends = len(ends), append(ends, 4)

@@ -53,7 +53,7 @@ func (s *sheet) quote(l *lane, band scene.Rect) (box scene.Rect, lines []string)
 	for _, line := range lines {
 		box.W = max(box.W, quoted.Width(line)+20)
 	}
-	box.X = max(min(s.axis.At(int64(l.first.At-s.origin))-box.W/2, s.axis.End-box.W), s.Area.X)
+	box.X = max(min(s.position(l.first.At)-box.W/2, s.axis.End-box.W), s.Area.X)
 	box.Y, box.H = band.Y+band.H+4, float64(len(lines))*quoted.LineHeight()+10
 	return box, lines
 }

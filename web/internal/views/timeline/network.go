@@ -46,6 +46,7 @@ func isCutOff(w *world.World, m *etcd.Member) bool {
 }
 
 func slowestLinks(w *world.World) (s state) {
+	slowest, all := 0, len(w.Members())*(len(w.Members())-1)/2
 	for i := range w.Members() {
 		for k := range i {
 			a, b := sim.Member(k+1), sim.Member(i+1)
@@ -53,10 +54,15 @@ func slowestLinks(w *world.World) (s state) {
 			case delay < int64(noticeable):
 			case delay > s.number:
 				s = state{phase: delayed, text: a.String() + "–" + b.String(), number: delay}
+				slowest = 1
 			case delay == s.number:
 				s.text += ", " + a.String() + "–" + b.String()
+				slowest++
 			}
 		}
+	}
+	if slowest == all && all > 1 {
+		s.phase = congested
 	}
 	return s
 }

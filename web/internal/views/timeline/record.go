@@ -24,6 +24,7 @@ type recording struct {
 	lanes    []lane
 	requests []request
 	arrows   []arrow
+	hops     []hop
 	discard  mark        // when a member first dropped entries that conflict with the leader's
 	lease    lease.Lease // the first that was granted
 	holder   sim.Host    // the client that asked for it
@@ -88,6 +89,7 @@ const (
 	alive
 	ended
 	delayed
+	congested // all links are equally slow
 	diskHealthy
 	diskSlow
 	slowSync
@@ -119,6 +121,7 @@ func (r *recording) extend(to sim.Time) {
 				r.noteSymptoms(x)
 				r.noteLeadership(x)
 				r.noteCheck(x)
+				r.noteHop(x)
 			}
 		}
 		r.full = w.Turn() > turnsMost || len(r.requests) > requestsMost

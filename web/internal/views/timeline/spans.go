@@ -112,6 +112,7 @@ func (s *sheet) drawLegend(y float64) float64 {
 	}
 	s.drawLeadership(legend)
 	s.drawCheck(legend)
+	s.drawHops(legend)
 	if s.IsNarrow() && !s.Fits() && slices.ContainsFunc(s.lanes, func(l lane) bool { return l.kind == roleLane }) {
 		return max(legend.Bottom(), s.Legend(y+picture.LegendRow).Bottom()) // A second row must not move the controls.
 	}
@@ -181,6 +182,8 @@ func look(l *lane, x state) (picture.Paint, picture.Color, []string) {
 	case delayed:
 		return fill(picture.SlowSoft, picture.Slow, tr.T("%s is slow: a message takes %s", x.text, tr.Span(x.number)),
 			tr.T("%s slow", x.text), tr.T("slow"))
+	case congested:
+		return fill(picture.SlowSoft, picture.Slow, tr.T("slow: a message takes %s", tr.Span(x.number)), tr.T("slow"))
 	case diskHealthy:
 		return outline, picture.Muted, []string{tr.T("OK")}
 	case diskSlow:

@@ -24,6 +24,7 @@ var View = viewdef.View{ID: "timeline", Diagram: true, Pace: viewdef.Brisk,
 // Model is the lanes that a figure has asked for, and their recording.
 type Model struct {
 	length sim.Time // of the axis; 0 for as long as the run
+	zoom   sim.Time // how much of its start is magnified
 	asked  []subject
 	now    sim.Time
 	*recording
@@ -55,13 +56,18 @@ const (
 
 const lanesMost = 12
 
-// Configure implements viewdef.Configurable. An option is the length of the axis, or the next lane.
+// Configure implements viewdef.Configurable. An option is the length of the axis, a zoom, or the next lane.
 func (m *Model) Configure(option string) bool {
 	if length, ok := inspect.Duration(option); ok {
 		m.length = length
 		return true
 	}
 	name, key, _ := strings.Cut(option, ":")
+	if name == "zoom" {
+		length, ok := inspect.Duration(key)
+		m.zoom = length
+		return ok
+	}
 	s := subject{key: key}
 	switch n := inspect.MemberNumber(name); {
 	case n > 0 || name == "members":
