@@ -112,7 +112,14 @@ judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server
 .PHONY: runbook
 runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs every command; ONLY=Restore some)
 	@test/oracle/runbook/tools.sh $(if $(ALL),all)
-	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -run '$(ONLY)' ./runbook $(if $(ALL),-args -all)
+	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -run '$(ONLY)' -skip TestFaults \
+		./runbook $(if $(ALL),-args -all)
+
+.PHONY: faults
+faults: ## check real etcd under faults against its recordings (ONLY=3.7/leader; RECORD=12 records that many runs)
+	@test/oracle/runbook/tools.sh all
+	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 10 -run 'TestFaults/$(ONLY)' \
+		./runbook $(if $(RECORD),-args -record $(RECORD))
 
 .PHONY: judges-stress
 judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)

@@ -1,7 +1,7 @@
 # The three tiers of tests, which CONTRIBUTING.md describes, and the nightly run. The Makefile includes this file.
 
-STAGES = full-unit full-lint full-chromium full-browsers full-explore full-etcd full-runbook full-kube full-install \
-	full-recipes full-mutants
+STAGES = full-unit full-lint full-chromium full-browsers full-explore full-etcd full-runbook full-faults full-kube \
+	full-install full-recipes full-mutants
 NIGHTLY_STAGES = nightly-race nightly-wasm nightly-fuzz nightly-swarm nightly-etcd nightly-kube nightly-browsers \
 	nightly-stress
 .PHONY: test ci ci-native test-full nightly stages nightly-stages $(STAGES) $(NIGHTLY_STAGES)
@@ -69,6 +69,8 @@ full-etcd: judges lockstep oracle robustness ## the comparisons with etcd 3.6 an
 
 full-runbook: ## every command that we give to operators, on real servers
 	$(SUBMAKE) runbook ALL=1
+
+full-faults: faults ## what clients of real servers see during faults
 
 full-kube: oracle-kube ## the comparisons with Kubernetes
 	cd test/kube && $(GO) test -timeout $(TIMEOUT) -count=1 ./...

@@ -53,7 +53,7 @@ jobs:
         run: |
           sudo test/browser/browser.sh webkit
           sudo test/browser/browser.sh firefox
-      - if: matrix.stage == 'full-runbook'
+      - if: matrix.stage == 'full-runbook' || matrix.stage == 'full-faults'
         run: sudo test/oracle/runbook/tools.sh all
       - if: matrix.stage == 'full-recipes'
         uses: mamba-org/setup-micromamba@v3

@@ -1,6 +1,7 @@
 package actors
 
 import (
+	"encoding/base64"
 	"slices"
 	"strconv"
 	"strings"
@@ -120,6 +121,13 @@ func (l *Load) object(now sim.Time, r kubeapi.Type, name string) string {
 		return o.With(json.String(data), "metadata", "annotations", "data").Compact()
 	case kubeapi.Nodes:
 		return nodeObject(now, name, 1+l.turns%254).With(json.String(data), "metadata", "annotations", "data").Compact()
+	case kubeapi.ConfigMaps, kubeapi.Secrets:
+		if r.Resource == kubeapi.Secrets {
+			data = base64.StdEncoding.EncodeToString([]byte(data))
+		}
+		if data != "" {
+			return json.Fill(`{"apiVersion":"v1","kind":$,"metadata":{"name":$},"data":{"data":$}}`, r.Names().Kind, name, data)
+		}
 	case kubeapi.Services:
 		spec = `,"spec":{"ports":[{"port":80}]}`
 	case kubeapi.Pods:

@@ -47,6 +47,16 @@ func (s *shells) find(number uint64) (job, bool) {
 	return job{}, false
 }
 
+// jobOf returns the job under which a note about a process is printed: the one that waits for it, or else its own.
+func (t turn) jobOf(process uint64) *job {
+	for _, j := range t.shells.jobs {
+		if j.waits == process {
+			return &j
+		}
+	}
+	return &job{id: process, host: t.host()}
+}
+
 // put keeps a job.
 func (s *shells) put(j job) {
 	list := make([]job, 0, len(s.jobs)+1)

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // kubectlLine is a kubectl that has not exited.
@@ -110,6 +111,11 @@ func (k *kubectlLine) outcome(p *program, t turn, o *rest.Outcome, out *rest.Out
 func (k *kubectlLine) take(p *program, t turn, o kubectl.Output, out *rest.Output) {
 	if strings.Contains(o.Stderr, "server "+defaultServer+" was refused") {
 		o.Stderr += "etcdscope: this run has no API server. To start one, run: apiserver add\n"
+	}
+	if o.WithoutServer && o.Stdout != "" {
+		note := msg.New("This run has no API server, so a real kubectl would fail. The simulator shows etcd's own pods " +
+			"anyway, because runbooks use them to reach etcdctl. For everything else, run: controlplane start")
+		t.printShell(t.jobOf(k.process), shellText{notes: []msg.Text{note}, caution: true}, false)
 	}
 	if o.Stdout+o.Stderr != "" || o.Done {
 		t.print(k.process, Printed{text: &script.Refusal{Stdout: o.Stdout, Stderr: o.Stderr, Exit: o.Exit}, Done: o.Done,

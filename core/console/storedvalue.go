@@ -39,12 +39,7 @@ func (t turn) explainValues(p *Printed) {
 	if !objects {
 		return
 	}
-	by := job{id: p.ID, host: t.host()}
-	for _, j := range t.shells.jobs {
-		if j.waits == p.ID {
-			by = j
-		}
-	}
+	by := t.jobOf(p.ID)
 	if slices.Contains(t.explained, explained{by.id, true}) || slices.Contains(t.explained, explained{by.id, secrets}) {
 		return
 	}
@@ -54,7 +49,7 @@ func (t turn) explainValues(p *Printed) {
 		note = msg.New("The simulator stores Secrets as JSON, with their data in base64. Real etcd holds a password in " +
 			"the clear, where grep finds it, unless encryption at rest is on")
 	}
-	t.printShell(&by, shellText{notes: []msg.Text{note}, caution: secrets}, false)
+	t.printShell(by, shellText{notes: []msg.Text{note}, caution: secrets}, false)
 }
 
 // values visits the keys and values in what has been received.

@@ -28,7 +28,8 @@ type process struct {
 	incoming   []incoming
 	compacting bool // a wake for the next batch of a compaction is under way
 
-	shutdown shutdown
+	shutdown      shutdown
+	fastForwarded bool
 
 	paused bool
 	inbox  []input // what arrived while the process was paused

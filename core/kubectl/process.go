@@ -44,6 +44,8 @@ type Output struct {
 	Stderr  string
 	Done    bool
 	Exit    int
+
+	WithoutServer bool // it has looked up etcd's pods although the run has no API server
 }
 
 // event is what comes to a process: one of its fields.
@@ -232,6 +234,7 @@ func (p *Process) send(r kubeapi.Request, then func(p *Process, r *kubeapi.Respo
 		}
 	}
 	if a := p.answerWithoutServer(&r); a != nil {
+		p.out.WithoutServer = true
 		p.next(p, event{response: a})
 		return
 	}

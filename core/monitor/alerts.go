@@ -87,7 +87,10 @@ type AlertState struct {
 	Member sim.Host // 0: it is about the whole cluster
 	Since  sim.Time // since when the condition holds
 	Firing bool     // it has held for long enough; else Prometheus calls the alert pending
+	Past   bool     // the condition holds only because of what happened before the last ten seconds
 }
+
+const recentWindow = 10 * sim.Second
 
 // Standing is what the alerts have to know of a member that it does not count.
 type Standing struct {
@@ -128,7 +131,7 @@ func (m *Monitor) holding(members []Standing) (list []AlertState) {
 			}
 		}
 		for k := 1; k <= n && a.member != nil; k++ {
-			if s, ok := m.state(a, &scope{m, members, sim.Member(k), m.Samples(sim.Member(k))}); ok {
+			if s, ok := m.state(a, &scope{m, members, sim.Member(k), m.Samples(sim.Member(k)), false}); ok {
 				list = append(list, s)
 			}
 		}
@@ -150,6 +153,8 @@ func (m *Monitor) state(a *Alert, about *scope) (s AlertState, ok bool) {
 		s = AlertState{Alert: a, Member: h, Since: first.Ref(first.Len() - 1 - k).At}
 		ok = true
 	}
+	about.recent = true
+	s.Past = ok && !holds(about, 0)
 	return s, ok
 }
 
@@ -160,12 +165,16 @@ type scope struct {
 	members []Standing
 	host    sim.Host
 	samples *chunk.List[Sample]
+	recent  bool // rates cover only the recentWindow
 }
 
 func (s *scope) ago(k int) *Sample { return s.samples.Ref(s.samples.Len() - 1 - k) }
 
 // before returns the oldest sample that is within a window before the k-th.
 func (s *scope) before(k int, window sim.Time) *Sample {
+	if s.recent {
+		window = recentWindow
+	}
 	since := s.ago(k).At - window
 	lo, hi := 0, s.samples.Len()-1-k
 	for lo < hi {
@@ -242,7 +251,7 @@ func growth(s *scope, k int) bool {
 // each visits the members of the cluster at the k-th sample. Who was taken out is not missed.
 func (s *scope) each(k int, visit func(*scope)) {
 	for i := range s.monitor.targets {
-		one := scope{s.monitor, s.members, sim.Member(i + 1), &s.monitor.targets[i].samples}
+		one := scope{s.monitor, s.members, sim.Member(i + 1), &s.monitor.targets[i].samples, s.recent}
 		if k < one.samples.Len() && s.members[i].Known {
 			visit(&one)
 		}

@@ -14,7 +14,7 @@ func past(t *testing.T, minutes int, fill func(minute int, s *Sample)) *scope {
 	t.Helper()
 	m := New()
 	m.targets = make([]target, 1)
-	s := &scope{&m, []Standing{{Quota: etcd.DefaultQuota, Known: true}}, sim.Member(1), &m.targets[0].samples}
+	s := &scope{&m, []Standing{{Quota: etcd.DefaultQuota, Known: true}}, sim.Member(1), &m.targets[0].samples, false}
 	for i := range minutes {
 		x := Sample{At: sim.Time(i) * sim.Minute, Up: true}
 		fill(i, &x)

@@ -21,9 +21,6 @@ func (w *World) Hash() uint64 {
 	for i := range w.net.stalls {
 		h = w.net.stalls[i].fold(h)
 	}
-	for i, peers := range w.net.idle {
-		h = rng.Optional(h, uint64(i), uint64(peers))
-	}
 	for i := range w.machines {
 		h = w.machines[i].fold(h)
 	}

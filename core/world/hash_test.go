@@ -71,6 +71,8 @@ var notHashed = map[string]string{
 	"sites": "follow from cfg and the commands", "adopted": "follow from the commands",
 	"machines[].flags": "follow from the commands", "logs": "looked at only",
 	"machines[].offset": "only the log reads it", "machines[].driftSince": "only the log reads it",
+	"net.idle": "follows from what happened", "net.backoff": "follows from cfg", "net.readTimeout": "follows from cfg",
+	"net.stalls[].backlog": "by its length", "net.stalls[].wake": "its event is in the queue",
 	"files.backups[].Unhashed": "follows from the commands",
 }
 
@@ -95,6 +97,9 @@ func full(t *testing.T) *World {
 		w.Step()
 	}
 	if err := order(w, fmt.Sprintf("hold m%d", w.InFlight()[0].ID)); err != nil {
+		t.Fatal(err)
+	}
+	if err := order(w, "cut n1 > n2"); err != nil {
 		t.Fatal(err)
 	}
 	w.net.ports = port.New(true)

@@ -17,6 +17,7 @@ func (w *cluster) tick(e *event) {
 		return
 	}
 	w.queue.Push(w.now+w.interval(e.host), *e)
+	m.FastForward(w.now, &w.machine(e.host).links)
 	w.atMember(e.host, func(m *etcd.Member, out *etcd.Output) { m.Tick(w.now, out) })
 }
 

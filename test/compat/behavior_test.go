@@ -60,6 +60,9 @@ func checkOutputValues(t *testing.T, dir string) {
 			}
 			continue
 		}
+		if dir == second && name == "lock.etcd" { // Model 0.6 corrects a timer, which leaves the journal as it was.
+			want = strings.Replace(want, "state 0c42eb9690c39ada", "state 6f808018d95be49b", 1)
+		}
 		got := output(t, "hash "+scripts+name)
 		if got = strings.Replace(got, scripts, "", 1); got != want+"\n" {
 			t.Errorf("got  %swant %s", got, want)
@@ -160,6 +163,9 @@ func checkFigures(t *testing.T, dir string) {
 			}
 			if err != nil {
 				t.Fatalf("%s: %v", recorded.Name, err)
+			}
+			if recorded.Name == "restore" { // Since model 0.6, the restarted members elect a leader sooner.
+				want = strings.Replace(want, "&t=24415179", "&t=23617705", 1)
 			}
 			if !reflect.DeepEqual(runOf(f.Link()), runOf(want)) {
 				t.Errorf("%s after %d presses:\ngot  %s\nwant %s", recorded.Name, i, f.Link(), want)

@@ -17,7 +17,42 @@ var correctedRuns = map[string]string{
 	"kube-restored.etcd":    "a restore's revision bump does not delay the start",
 	"kube-two-leaders.etcd": "the leader election Lease is in kube-system",
 	"wrong-address.etcd":    "a member with a wrong peer URL stays in sync",
+
+	"api-server-compaction.etcd":     fastForward,
+	"auto-compaction.etcd":           fastForward,
+	"disaster-corrupt-start.etcd":    fastForward,
+	"disaster-force.etcd":            fastForward,
+	"disaster-wipe.etcd":             fastForward,
+	"kube-restored-future.etcd":      fastForward,
+	"membership.etcd":                fastForward,
+	"restore.etcd":                   fastForward,
+	"snapshot.etcd":                  fastForward,
+	"elect.etcd":                     firstKeepAlive,
+	"keep-alive.etcd":                firstKeepAlive,
+	"lock.etcd":                      firstKeepAlive,
+	"sleeping-client.etcd":           firstKeepAlive,
+	"health.etcd":                    cancellation,
+	"keep-alive-stalled-leader.etcd": cancellation,
+	"kube-fallback.etcd":             cancellation,
+	"kube-quiet-compaction.etcd":     cancellation,
+	"kube-requests.etcd":             cancellation,
+	"load.etcd":                      cancellation,
+	"minority-reads.etcd":            cancellation,
+	"nine-members.etcd":              cancellation,
+	"latency.etcd":                   stalledStreams,
+	"one-way-cut.etcd":               stalledStreams,
+	"partition.etcd":                 stalledStreams,
+	"restart-in-minority.etcd":       stalledStreams,
+	"watch-minority.etcd":            stalledStreams,
+	"kube-initial-events.etcd":       "a load's ConfigMaps have data",
 }
+
+const (
+	fastForward    = "a restarted member fast-forwards its election timer"
+	firstKeepAlive = "a session waits three seconds for its first keep-alive"
+	cancellation   = "a member stops working on a canceled request"
+	stalledStreams = "a cut stalls the streams between members without closing them"
+)
 
 // TestUncorrectedRunsKeepTheirHashes compares the current ledger with that of model 0.1. TestModelVersion replays the
 // current ledger, so an identical line there proves that the old run still goes as it did.

@@ -27,7 +27,8 @@ func ofEveryWrite(r *journal.Record) bool {
 		k := e.Raft.Kind
 		return k == raft.ProposalForwarded || k == raft.ProposalAppended || k == raft.Appended || k == raft.EntriesCommitted
 	default:
-		return e.Kind == etcd.SyncDone || e.Kind == etcd.Applied || e.Kind == etcd.AwaitsLeader || e.Kind == etcd.Expired
+		return e.Kind == etcd.SyncDone || e.Kind == etcd.Applied || e.Kind == etcd.AwaitsLeader || e.Kind == etcd.Expired ||
+			e.Kind == etcd.Withdrawn
 	}
 }
 

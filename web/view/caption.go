@@ -330,7 +330,7 @@ func describeClient(w *world.World, r *journal.Record) sentence {
 				return say("%v gets no response.", h).so(tr.T("The request may still take effect."))
 			}
 			return say("%v gets no response, so the outcome of its write is unknown.", h).
-				so(tr.T("The entry may be in a member's log and could still be committed."))
+				so(tr.T("If a member has already proposed it, it can still be committed."))
 		default:
 			return say("%v gets an error: %s", h, clipTo(op.Err, 70))
 		}
@@ -374,6 +374,9 @@ func describeMember(w *world.World, r *journal.Record) sentence {
 			return sentence{} // a member publishes its name when it starts: nobody waits for that
 		}
 		return say("%v has no leader, so the request has to wait.", h)
+	case etcd.Withdrawn:
+		return say("%v drops a write whose client has given up.", h).
+			so(tr.T("It was still waiting for a leader, so it will never be applied."))
 	case etcd.Expired:
 		return say("%v gives up on a request that has timed out.", h)
 	case etcd.Crashed:
@@ -472,7 +475,7 @@ func describeRaft(w *world.World, h sim.Host, e *raft.Event) sentence {
 		return s.so(tr.T("Before it starts an election, it checks with a pre-vote that it could win."))
 	case raft.BecameCandidate:
 		return say("%v starts an election for term %d and votes for itself.", h, e.Term).
-			so(tr.T("A vote counts only once it is on disk, even a member's vote for itself."))
+			so(tr.T("It saves that vote to disk before it asks the others for theirs."))
 	case raft.VoteGranted:
 		if e.Pre {
 			return say("%v would vote for %v, since it has no leader either.", h, e.Peer)

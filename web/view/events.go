@@ -232,7 +232,7 @@ func tone(r *journal.Record) wire.Tone {
 	case journal.AtMember:
 		switch r.Member.Kind {
 		case etcd.Crashed, etcd.NotStarted, etcd.HashesDiffer, etcd.Expired, etcd.AlarmRaised, etcd.LeaseExpired,
-			etcd.DefragFailed:
+			etcd.DefragFailed, etcd.Withdrawn:
 			return wire.Bad
 		case etcd.AlarmCleared:
 			return wire.Good

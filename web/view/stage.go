@@ -71,7 +71,7 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	v.Believes, v.Queue = believes(w, m), m.Pending()
 	v.Disk = disk(w, m)
 	v.Timer.Elapsed, v.Timer.Timeout = timer(w, h, m)
-	yes, _, _ := n.VoteCount()
+	yes := readings.Votes(m)
 	need, _ := quorum(w)
 	if v.Role == wire.RoleCandidate || v.Role == wire.RolePreCandidate {
 		v.Votes = tr.T("%d of %d", yes, need)

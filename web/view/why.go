@@ -103,7 +103,10 @@ func explain(r *journal.Record) string {
 			"it times out.")
 	case etcd.Applied:
 		return tr.T("Every member applies the same entries in the same order, so their stores stay identical.")
-	case etcd.Expired:
+	case etcd.Withdrawn:
+		return tr.T("The write never reached Raft, so it will not be applied. The client cannot know that, because it saw " +
+			"only a timeout.")
+	case etcd.Expired, etcd.Abandoned:
 		return tr.T("The request timed out, and its outcome is unknown: the entry may be in a member's log and could still " +
 			"be committed.")
 	case etcd.Crashed:

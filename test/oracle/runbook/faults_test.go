@@ -171,11 +171,11 @@ func (r *faultRun) follow() faults.Results {
 	return results
 }
 
-// dropRules has the nftables matches of each network fault. A bare TCP acknowledgment has at most 80 bytes.
+// dropRules has the nftables matches of each network fault. A bare acknowledgment has no PSH and at most 80 bytes.
 var dropRules = map[faults.Action][]string{
 	faults.Isolate:     {"ip saddr %s", "ip daddr %s"},
-	faults.Mute:        {"ip saddr %s ip length > 80"},
-	faults.Deafen:      {"ip daddr %s ip length > 80"},
+	faults.Mute:        {"ip saddr %s ip length > 80", "ip saddr %s tcp flags psh"},
+	faults.Deafen:      {"ip daddr %s ip length > 80", "ip daddr %s tcp flags psh"},
 	faults.DropPackets: {"ip saddr %s"},
 }
 

@@ -5,7 +5,7 @@ set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 
 needed=(unshare:util-linux nsenter:util-linux ip:iproute2 pgrep:procps jq:jq curl:curl openssl:openssl)
-if [ "${1:-}" = all ]; then needed+=(fio:fio iostat:sysstat ping:iputils-ping script:bsdutils); fi
+if [ "${1:-}" = all ]; then needed+=(fio:fio iostat:sysstat ping:iputils-ping script:bsdutils nft:nftables); fi
 
 missing=()
 for pair in "${needed[@]}"; do

@@ -117,20 +117,24 @@ func Amount(v int64, unit monitor.Unit) string {
 type Alert struct {
 	Name, Severity, Member string
 	Firing                 bool
+	Past                   bool     // its cause is over
 	Due                    sim.Time // when it fires
-	Text                   string   // its severity and condition, since when that has held, and when it will fire
+	Text                   string   // its severity and condition, since when that has held, and when it would fire
 }
 
 // Alerts returns those whose conditions hold.
 func Alerts(w *world.World) (list []Alert) {
 	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
-		x := Alert{Name: a.Name, Severity: a.Severity, Firing: a.Firing, Due: a.Since + a.For,
+		x := Alert{Name: a.Name, Severity: a.Severity, Firing: a.Firing, Past: a.Past, Due: a.Since + a.For,
 			Text: tr.T("%s: %s · since %s", a.Severity, tr.Lookup(a.Expr), tr.Clock(a.Since))}
 		if a.Member != 0 {
 			x.Member = a.Member.String()
 		}
+		if a.Past {
+			x.Text += " · " + tr.T("not in the last 10 s")
+		}
 		if !a.Firing {
-			x.Text += " · " + tr.T("fires in %s", tr.Span(a.For-(w.Now()-a.Since)))
+			x.Text += " · " + tr.T("fires if that still holds in %s", tr.Span(a.For-(w.Now()-a.Since)))
 		}
 		list = append(list, x)
 	}

@@ -253,7 +253,7 @@ func count(w *world.World) (t Count) {
 			if !m.Up() || m.Node().Role() != raft.Candidate && m.Node().Role() != raft.PreCandidate {
 				continue
 			}
-			if votes, _, _ := m.Node().VoteCount(); t.Counter == "" || votes > t.Have {
+			if votes := readings.Votes(m); t.Counter == "" || votes > t.Have {
 				t = Count{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes,
 					Pre: m.Node().Role() == raft.PreCandidate}
 			}

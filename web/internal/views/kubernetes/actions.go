@@ -50,7 +50,7 @@ func (m *Model) offer(c *picture.Canvas) {
 		first = action.Control{Label: tr.T("Start Kubernetes"),
 			Action: inspect.Elected(f, action.KubernetesExample(len(f.Clients)))}
 	} else if !m.complete() {
-		first = item(tr.T("Start the control plane"), "controlplane start")
+		first = item(tr.T("Start the control plane"), "controlplane start --register-nodes")
 	}
 	remove := item(tr.T("Delete a pod"), "kubectl delete pod "+m.Pod+" --wait=false"+m.serverFlag(f))
 	repairs := slices.Clone(m.Log.Repairs)

@@ -77,6 +77,7 @@ type tracer struct {
 	call     uint64 // the API server's request to etcd
 	key      string // Key, in full
 	applied  int64  // the write's revision, even if the API server has not learned it
+	canceled bool   // the API server has stopped, or kubectl has hung up
 	counted  []string
 	chain    chain
 	pending  map[exchange]write // the components' requests whose outcome is unknown
@@ -142,6 +143,8 @@ func (t *tracer) readOn(w *world.World) {
 		switch {
 		case r.Kind == journal.Sent:
 			t.sent(r)
+		case r.Kind == journal.AtClient && r.Client.Operation.Err == api.ErrCanceled:
+			t.canceled = t.canceled || r.Client.Operation.Request.ID == t.call
 		case r.Kind == journal.AtMember && t.call != 0 && t.Passed[InStore] == 0:
 			t.atMember(w.Members()[r.Where.Number()-1], r)
 		}
@@ -215,7 +218,7 @@ func (t *tracer) sent(r *journal.Record) {
 			t.add(Notified, r, "")
 		}
 	default:
-		if t.request != nil && t.step(Answered) == nil { // A later write to the key is someone else's.
+		if t.request != nil && t.step(Answered) == nil && !t.canceled { // A later write to the key is someone else's.
 			t.withEtcd(r)
 		}
 	}

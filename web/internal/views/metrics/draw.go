@@ -192,9 +192,12 @@ func (m *Model) describe(c *picture.Canvas) {
 	case len(firing) > 0:
 		c.Caption = picture.Caption{Bad: true, Text: tr.N(len(firing), "%d alert is firing: %s.",
 			"%d alerts are firing, including %s.", len(firing), firing[0])}
+	case slices.ContainsFunc(m.Alerts, func(a readings.Alert) bool { return !a.Past }):
+		c.Caption.Text = tr.N(len(pending), "No alert is firing, but %d is pending: %s.",
+			"No alert is firing, but %d are pending, including %s.", len(pending), pending[0])
 	case len(pending) > 0:
-		c.Caption.Text = tr.N(len(pending), "%d alert will fire if this continues: %s.",
-			"%d alerts will fire if this continues, including %s.", len(pending), pending[0])
+		c.Caption.Text = tr.N(len(pending), "No alert is firing. %d is still pending because of earlier events: %s.",
+			"No alert is firing. %d are still pending because of earlier events, including %s.", len(pending), pending[0])
 	}
 	c.Text = c.Caption.Text
 	if len(m.Hosts) > 0 {

@@ -68,10 +68,10 @@ func TestTheLogSaysWhyAnEntryOnEveryDiskIsNotCommitted(t *testing.T) {
 	u.sees("Entry 9 is on 3 disks, but n1 knows of only 1.")
 }
 
-func TestTheCaptionSaysWhyACandidateHasNoVotesYet(t *testing.T) {
+func TestACandidateThatVotesForItselfHasOneVote(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("timeout n1\nrun until n1.role == candidate within 1s")
-	u.sees("has 0 of the 2 votes", "counts only once it is on disk")
+	u.sees("votes for itself", "1 vote, needs 2", "has 1 of the 2 votes")
 }
 
 func TestAClientShowsThatItUsesSeveralMembers(t *testing.T) {
