@@ -223,22 +223,32 @@ func (t turn) unwatch(process uint64) {
 func (t turn) interrupt() error {
 	waiting, shells := t.unconfirmed(), t.shells.at(t.host())
 	t.interruptShells()
+	if !t.interruptKubectl(0) && len(t.Client.Tasks())+len(waiting) == 0 && !shells {
+		return t.interruptCalls()
+	}
+	for _, id := range waiting {
+		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
+	}
+	t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Interrupt(now, 0, out) }))
+	return nil
+}
+
+// interruptCalls ends the commands that are waiting for a single call. It applies only if nothing else is running,
+// because scripts that release a lock with "interrupt" expect their pending writes to finish.
+func (t turn) interruptCalls() error {
 	var calls []uint64
 	for _, p := range t.processes {
 		if t.callsAlone(p.id) {
 			calls = append(calls, p.id)
 		}
 	}
-	if !t.interruptKubectl(0) && len(t.Client.Tasks())+len(waiting)+len(calls) == 0 && !shells {
+	if len(calls) == 0 {
 		return msg.Errorf("%v has no lock, election or keep-alive to interrupt", t.host())
 	}
+
 	for _, id := range calls {
 		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
 		t.endProcess(id, true)
 	}
-	for _, id := range waiting {
-		t.print(id, Printed{text: &script.Refusal{Exit: exitKilled}, Done: true})
-	}
-	t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.Interrupt(now, 0, out) }))
 	return nil
 }

@@ -109,8 +109,12 @@ func (k *kubectlLine) outcome(p *program, t turn, o *rest.Outcome, out *rest.Out
 
 // take does what the process wants.
 func (k *kubectlLine) take(p *program, t turn, o kubectl.Output, out *rest.Output) {
-	if strings.Contains(o.Stderr, "server "+defaultServer+" was refused") {
+	if strings.Contains(o.Stderr, defaultServer+" was refused") || strings.Contains(o.Stderr, "dial tcp "+defaultServer) {
 		o.Stderr += "etcdscope: this run has no API server. To start one, run: apiserver add\n"
+	}
+	if strings.Contains(o.Stderr, `namespaces "default" not found`) {
+		note := msg.New("An API server creates the default namespace just after it starts. If it is new, try again.")
+		t.printShell(t.jobOf(k.process), shellText{notes: []msg.Text{note}, caution: true}, false)
 	}
 	if o.WithoutServer && o.Stdout != "" {
 		note := msg.New("This run has no API server, so a real kubectl would fail. The simulator shows etcd's own pods " +

@@ -40,17 +40,34 @@ const (
 )
 
 func TestEtcdPodsWithoutAPIServer(t *testing.T) {
+	const note = "note: This run has no API server, so a real kubectl would fail. The simulator shows etcd's own pods " +
+		"anyway, because runbooks use them to reach etcdctl. For everything else, run: controlplane start\n"
 	runKubectlSteps(t, ready(t), []kubectlStep{
-		{nil, "kubectl get pods -n kube-system -l component=etcd -o name", etcdPods},
-		{nil, "oc get pods -n openshift-etcd -l etcd=true -o name", etcdPods},
-		{nil, "kubectl get pods -A -l k8s-app=etcd --no-headers | grep -c openshift-etcd", "3\n"},
-		{nil, "kubectl get pods -A | grep -c etcd", "3\n"},
+		{nil, "kubectl get pods -n kube-system -l component=etcd -o name", note + etcdPods},
+		{nil, "oc get pods -n openshift-etcd -l etcd=true -o name", note + etcdPods},
+		{nil, "kubectl get pods -A -l k8s-app=etcd --no-headers | grep -c openshift-etcd", note + "3\n"},
+		{nil, "kubectl get pods -A | grep -c etcd", note + "3\n"},
 		{nil, "kubectl get pods -n kube-system -l component=dns -o name", ""},
-		{nil, "kubectl get pods -n kube-system --field-selector=spec.nodeName=n2 -o name", "pod/etcd-n2\n"},
+		{nil, "kubectl get pods -n kube-system --field-selector=spec.nodeName=n2 -o name", note + "pod/etcd-n2\n"},
 		{nil, "kubectl get pod -n kube-system etcd-n9", `…pods "etcd-n9" not found`},
-		{[]string{"crash n2"}, etcdReadiness, "True False True\n"},
+		{[]string{"crash n2"}, etcdReadiness, note + "True False True\n"},
 		{[]string{"split n1,n2 | n3"}, "kubectl get pods -n kube-system",
 			"err: Error from server: etcdserver: request timed out\nexit 1\n"},
+	})
+}
+
+func TestKubectlExplainsAMissingOrNewAPIServer(t *testing.T) {
+	w := ready(t)
+	for _, line := range []string{"get pods", "create configmap settings", "create deployment web --image=nginx"} {
+		runKubectlSteps(t, w, []kubectlStep{{nil, "kubectl " + line, "…this run has no API server"}})
+	}
+
+	if err := order(w, "apiserver add"); err != nil {
+		t.Fatal(err)
+	}
+	runKubectlSteps(t, w, []kubectlStep{
+		{nil, "kubectl create configmap settings", "…If it is new, try again."},
+		{nil, "kubectl create configmap settings", "configmap/settings created\n"},
 	})
 }
 

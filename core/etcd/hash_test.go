@@ -10,10 +10,11 @@ import (
 
 // notHashed are the numbers and flags of a member that its digest leaves out.
 var notHashed = map[string]string{
-	"self.host":            "the world's: it says in which order the members' digests stand",
-	"self.id":              "whose directory it is: hashed with that",
-	"applier.blockedSince": "only the log reads it",
-	"process.ended":        "false between inputs",
+	"self.host":             "the world's: it says in which order the members' digests stand",
+	"self.id":               "whose directory it is: hashed with that",
+	"applier.blockedSince":  "only the log reads it",
+	"process.ended":         "false between inputs",
+	"process.fastForwarded": "its effect, the election timer, is hashed; the flag would make unchanged saved runs differ",
 }
 
 // TestHashSeesEachField changes each number and each flag of a member and of its parts, and must see the digest change.

@@ -93,7 +93,10 @@ func (t *turn) logStreams(c *connection, who *identity, reach Reach, timedOut bo
 		failure := "failed to dial " + hex(who.id) + " on stream Message (" + dialError(who, ConnRefused) + ")"
 		if reach == Hangs {
 			_, address, _ := strings.Cut(firstURL(who), "://")
-			readError = "read tcp " + address + ": i/o timeout"
+			readError = "read tcp " + address + ": read: connection timed out" // TCP's keep-alives went unanswered.
+			if t.self.cfg.traits().PeerReadTimeout {
+				readError = "read tcp " + address + ": i/o timeout"
+			}
 			failure = "failed to read " + hex(who.id) + " on stream Message (" + readError + ")"
 		}
 		for _, stream := range []string{"stream MsgApp v2", "stream Message"} {

@@ -208,7 +208,8 @@ var verbs = [...]Verb{
 		etcdctl: true,
 	}, {
 		Name: "interrupt", Category: Following, Usage: "interrupt [--client c1]",
-		Help:     msg.Mark("Interrupts a client's waiting requests, locks, elections and keep-alives, like Ctrl-C."),
+		Help: msg.Mark("Interrupts a client's locks, elections and keep-alives, like Ctrl-C. " +
+			"If it has none, cancels its pending requests."),
 		Examples: []string{"interrupt", "interrupt --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "member list", Category: Membership, Usage: "member list [--consistency l|s]" + commonUsage,

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
@@ -29,6 +30,7 @@ func (a *asker) ask(w *world.World, random *rng.Stream, f script.Flags) script.C
 	call := func(c api.Call) script.Command { return script.Call{Call: c, Flags: f} }
 	switch n := random.Intn(100); {
 	case a.writes == 0:
+		f.Timeout = sim.Minute // The validators require the first write to succeed, and slow disks delay the start.
 		return call(a.put())
 	case a.blind():
 		return a.watchAll()

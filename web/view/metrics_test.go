@@ -54,7 +54,7 @@ func TestMetrics(t *testing.T) {
 	}
 	var shown []string
 	for _, a := range m.Alerts {
-		shown = append(shown, fmt.Sprintf("%s firing=%v left=%v", a.Name, a.Firing, strings.Contains(a.Text, " · fires in ")))
+		shown = append(shown, fmt.Sprintf("%s firing=%v left=%v", a.Name, a.Firing, strings.Contains(a.Text, "It fires if ")))
 	}
 	want := []string{
 		"etcdNoLeader n1 firing=true left=false", "etcdMembersDown firing=false left=true",

@@ -99,7 +99,7 @@ var quorumLostScenario = Scenario{Peers: true, View: "quorum",
 	Symptom: "run until leaders == 0 within $WAIT\nput /config/image v2 --endpoint $PEER\n" +
 		"expect leaders == 0 for $WAIT\n",
 	Fix:      "restart $DOWN\n",
-	Recovery: "run until leaders == 1 within $WAIT\n" + caughtUp}
+	Recovery: "run until $PEER.leader != none within $WAIT\n" + caughtUp}
 
 var partitionScenario = Scenario{Peers: true,
 	Shows: msg.Mark("One member is cut off. It has no leader, and its client's write is stuck."),

@@ -126,15 +126,15 @@ type Alert struct {
 func Alerts(w *world.World) (list []Alert) {
 	for _, a := range w.Observer().Alerts(w.Now(), w.Members()) {
 		x := Alert{Name: a.Name, Severity: a.Severity, Firing: a.Firing, Past: a.Past, Due: a.Since + a.For,
-			Text: tr.T("%s: %s · since %s", a.Severity, tr.Lookup(a.Expr), tr.Clock(a.Since))}
+			Text: tr.T("%s, since %s: %s.", a.Severity, tr.Clock(a.Since), tr.Lookup(a.Expr))}
 		if a.Member != 0 {
 			x.Member = a.Member.String()
 		}
-		if a.Past {
-			x.Text += " · " + tr.T("not in the last 10 s")
-		}
-		if !a.Firing {
-			x.Text += " · " + tr.T("fires if that still holds in %s", tr.Span(a.For-(w.Now()-a.Since)))
+		switch {
+		case a.Past:
+			x.Text += " " + tr.T("This has stopped, but the rule still counts it.")
+		case !a.Firing:
+			x.Text += " " + tr.T("It fires if that still holds in %s.", tr.Span(x.Due-w.Now()))
 		}
 		list = append(list, x)
 	}

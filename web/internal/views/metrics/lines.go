@@ -54,7 +54,24 @@ func (m *Model) front(chart *readings.Chart) int {
 			}
 		}
 	}
+	if chart.Metric == hasLeader && worst > 0 && !m.Picked { // All have a leader now, so show the past outage.
+		for i, line := range chart.Lines {
+			if chart.Live[i] && timeAtZero(line) > 2*timeAtZero(chart.Lines[front]) {
+				front = i
+			}
+		}
+	}
 	return front
+}
+
+// timeAtZero returns how long a line was measured to be zero.
+func timeAtZero(line []picture.Sample) (total int64) {
+	for i := 1; i < len(line); i++ {
+		if line[i-1].Value == 0 && !line[i].Gap {
+			total += line[i].At - line[i-1].At
+		}
+	}
+	return total
 }
 
 func (m *Model) value(chart *readings.Chart) string {

@@ -3,6 +3,7 @@ package metrics
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/run"
@@ -92,8 +93,16 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		wanted = m.wanted
 	}
 	m.Charts = readings.Charts(w, hosts, m.Shown, wanted)
-	slices.SortStableFunc(m.Alerts, func(a, b readings.Alert) int { return cmp.Compare(a.Due, b.Due) })
+	slices.SortStableFunc(m.Alerts, func(a, b readings.Alert) int { return cmp.Compare(due(a), due(b)) })
 	for i := range m.Charts {
 		m.From = min(m.From, m.Charts[i].From)
 	}
+}
+
+// due orders alerts by urgency. A pending one whose cause is over comes last.
+func due(a readings.Alert) int64 {
+	if a.Past && !a.Firing {
+		return math.MaxInt64
+	}
+	return int64(a.Due)
 }

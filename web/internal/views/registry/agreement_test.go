@@ -59,3 +59,9 @@ func TestAPendingAlertSaysWhetherItsCauseIsOver(t *testing.T) {
 	u.run("run 5m")
 	u.sees("None of etcd's recommended alerts is firing.")
 }
+
+func TestHasLeaderLeadsWithTheMemberThatSawTheOutage(t *testing.T) {
+	u := openPage(t, "metrics")
+	u.run("split n1,n2 | n3\nrun 30s\nheal\nrun 5s")
+	u.sees("n3: 1 has leader")
+}

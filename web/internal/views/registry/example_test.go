@@ -167,7 +167,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"sequence", outage, "n3 · pre-candidate", "n3 · follower"},
 		{"quorum", outage, "pre-candidate", "electing"},
 		{"sequence", "split n1,n2 | n3\nrun 3s\nput image v9 --endpoint n3 --command-timeout 20s\nrun 7100ms",
-			"error for an older put, sent 7.0 s ago", "etcdserver:"},
+			"sent 5.0 s ago times out", "older put"},
 		{"logs", outage, "is starting a new election", "No warnings"},
 		{"watches", split, "canceled; missed 5 events", "…"},
 		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s", "4/4 ready", "Pending"},
@@ -182,6 +182,14 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 			t.Errorf("%s says %q after %q", c.view, c.not, c.script)
 		}
 	}
+}
+
+func TestALateReplyNamesItsRequest(t *testing.T) {
+	u := openPage(t, "sequence")
+	u.run("crash n1\nput image v7 --endpoint n2\nrun 100ms\nlatency n2 > c1 300ms\npause n2")
+	u.run("put image v8 --endpoint n2 --command-timeout 1s\nrun 900ms\nput image v9 --endpoint n2\nresume n2")
+	u.send(wire.Action{Kind: wire.Do, Text: "run 400ms"}) // The first put times out while its reply is on the way.
+	u.sees("for an older put, sent 1.2 s ago")
 }
 
 func TestRepairAllRestartsAWatchThatLostItsLeader(t *testing.T) {

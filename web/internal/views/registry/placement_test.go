@@ -94,6 +94,11 @@ func TestAZoomShowsWhatMillisecondsDecide(t *testing.T) {
 		t.Error("a write that was replicated is marked as lost")
 	}
 
+	wide := pictureAt(t, 760, view, late)
+	if labelBox(t, wide, "put replicas").X < labelBox(t, wide, "5 ms").X {
+		t.Error("the card with the outcome is shown long before the reply")
+	}
+
 	moved := labelBox(t, pictureAt(t, 360, view, late), "down").X - labelBox(t, pictureAt(t, 360, view, early), "down").X
 	if moved < 10 {
 		t.Errorf("the crash moves by only %.1f px on a phone", moved)

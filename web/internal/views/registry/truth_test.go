@@ -181,12 +181,26 @@ func TestLatencyAgreesWithTheJournal(t *testing.T) {
 			if r.Kind == journal.AtMember && r.Where.String() == w.Leader && r.Member.Kind == etcd.Applied &&
 				r.Member.Request == w.Request {
 				const applying = 200 // µs
-				want := min(zero+perMicro*float64(int64(r.At)-w.Sent-w.Connected), desktop.W-32)
+				want := min(zero+perMicro*float64(int64(m.tookEffect(r))-w.Sent-w.Connected), desktop.W-32)
 				m.check("commit", math.Abs(line.At.X-want) < 2+applying*perMicro, line.At.X, want, *w)
 				break
 			}
 		}
 	}, "commit", "bottleneck")
+}
+
+// tookEffect returns when a leader first acted on the commit of an entry that it has applied. It tells the followers
+// before it applies the entry if a backend commit on a slow disk is in the way.
+func (m *moment) tookEffect(applied *journal.Record) sim.Time {
+	for r := range m.records {
+		if r.Kind != journal.Sent || r.Packet.From != applied.Where {
+			continue
+		}
+		if message := r.Packet.Raft(); message != nil && message.Commit >= applied.Member.Index {
+			return min(r.At, applied.At)
+		}
+	}
+	return applied.At
 }
 
 func TestMetricsLeadsWithTheWorstDisk(t *testing.T) {

@@ -193,7 +193,7 @@ func (s *sheet) cardsOf(lane int) (cards []card, height float64) {
 		}
 		answer, _ := s.answer(q, s.world.Now())
 		box := scene.Rect{W: max(picture.Small.Width(s.question(q)), label.Width(answer)) + 14, H: cardHeight - 4}
-		x, right := s.position(q.Call), s.Size.W-4-box.W
+		x, right := s.position(s.cardTime(q)), s.Size.W-4-box.W
 		row := slices.IndexFunc(ends, func(end float64) bool { return end <= min(x-4, right) })
 		if row < 0 {
 			row, ends = len(ends), append(ends, 4)
@@ -231,6 +231,7 @@ func (s *sheet) drawConnectors() {
 	for i := range s.cards {
 		k := &s.cards[i]
 		from, to := s.ends(k)
+		from.X = s.x(s.cardTime(k.request))
 		_, color := s.answer(k.request, s.now)
 		s.Lines(picture.Paint{Stroke: color, Width: 2},
 			[]scene.Point{{X: from.X, Y: k.box.Y + k.box.H/2}, from, {X: to.X, Y: from.Y}, to})

@@ -143,7 +143,8 @@ func look(l *lane, x state) (picture.Paint, picture.Color, []string) {
 			[]string{tr.T("learner")}
 	case superseded:
 		return picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data, Width: 1, Dashed: true}, picture.Ink,
-			[]string{tr.T("%s, with %s waiting in its log", pair, brief(x.next)), tr.T("%s in its log", brief(x.next)), value}
+			[]string{tr.T("%s, with %s waiting in its log", pair, brief(x.next)), tr.T("%s in its log", brief(x.next)),
+				tr.T("log: %s", brief(x.next))}
 	case deleted:
 		outline.Dashed = true
 		return outline, picture.Muted, []string{tr.T("deleted")}

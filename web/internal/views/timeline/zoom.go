@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -68,6 +69,15 @@ func (s *sheet) position(at sim.Time) float64 {
 		return magnified.At(elapsed)
 	}
 	return rest.At(elapsed)
+}
+
+// cardTime returns the instant that a request's card points at. A magnified request is long, so its card is at the
+// reply, which would otherwise seem to come before its cause.
+func (s *sheet) cardTime(q *request) sim.Time {
+	if s.zoomed() && q.Outcome != client.Waiting && q.Return <= min(s.now, s.origin+s.zoom) {
+		return q.Return
+	}
+	return q.Call
 }
 
 // drawZoomedAxis draws both scales, and the break between them.

@@ -266,10 +266,9 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 		}
 	}
 	if w.Gone {
-		end := max(h.axis.At(oldest), min(x+22, h.axis.End))
+		end := max(h.axis.At(oldest), x)
 		h.resumable(h.axis.At(oldest), h.axis.At(newest), y)
 		h.Line(x, y, end, y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
-		h.Cross(min(max((x+end)/2, x+22), end), y) // The events in between are gone, not the oldest that is left.
 	} else if w.Missing > 0 {
 		h.Line(x, y, max(h.axis.At(newest), x), y, picture.Paint{Stroke: color, Width: 2, Dashed: true})
 		for _, revision := range w.Missed {
@@ -299,7 +298,7 @@ func (h *chart) watcher(w *inspect.Watcher, depth int, oldest, newest int64, ifG
 
 // resumable marks the range that a watcher would have to be in to resume.
 func (h *chart) resumable(from, to, y float64) {
-	const rise, margin = 7, 28 // The margin leaves room for the cross.
+	const rise, margin = 7, 12
 	h.Lines(picture.Paint{Stroke: picture.Watch},
 		[]scene.Point{{X: from, Y: y - rise}, {X: from, Y: y + rise}, {X: to, Y: y + rise}, {X: to, Y: y - rise}})
 	h.WriteFirst((from+to)/2, y-3, to-from-2*margin, picture.Small.In(picture.Watch).Centered(),
