@@ -27,9 +27,9 @@ var Backup = Recipe{ID: "backup", Title: msg.Mark("Take a backup"),
 // Restore makes a new cluster out of a snapshot.
 var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 	Destructive: true,
-	When: msg.Mark("Use this when no member has good data. Every write since the backup is lost. Finish each step " +
-		"on all hosts before you start the next. To restore again, even from the same backup, start over from the " +
-		"first step."),
+	When: msg.Mark("Use this when no member has good data. Every write since the backup is lost, so if a member " +
+		"still answers, first save a snapshot of its current data too. Finish each step on all hosts before you " +
+		"start the next. To restore again, even from the same backup, start over from the first step."),
 	Steps: []Step{
 		{Host: oneHost, Block: "choose-revision",
 			Say: msg.Mark("Choose the revision at which the restored cluster will start. It must be higher than " +
@@ -42,7 +42,14 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 		{Host: everyHost, Block: "restore",
 			Say: msg.Mark("Restore into a new directory on every host. This proves that the backup restores, and " +
 				"leaves etcd and its data alone. Go on only if the table shows about as many keys as you expect, " +
-				"and the last line is the same on all hosts.")},
+				"and the last line is the same on all hosts. A copy of `member/snap/db` has no checksum and can " +
+				"lack the latest writes. To use one, add `--skip-hash-check` after `etcdutl snapshot restore`.")},
+		{Host: anyHost, Block: "backup-keys", kubernetesOnly: true,
+			Say: msg.Mark("On Kubernetes, before you stop anything, check that you still have the backup's " +
+				"encryption keys. Without them, nobody can read the restored Secrets. This lists their names. " +
+				"Look for them in the file that the API server's `--encryption-provider-config` names, and in " +
+				"older copies of it, such as `/etc/kubernetes/pki/encryption.json.old-…`. With KMS, the old key " +
+				"must still be enabled there.")},
 		{Host: everyNode, Block: "stop-kubernetes",
 			Say:      msg.Mark("On Kubernetes, stop the control plane on every node."),
 			plainSay: stopClients},
@@ -58,20 +65,28 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 			Say: msg.Mark("On any host, check that there is one cluster with all its members, and that each has " +
 				"the restored data. The last line is the number of keys. If it reports `Active Alarm(s)`, the alarm " +
 				"was carried over from the old cluster. Run `etcdctl alarm disarm`, and check again.")},
-		{See: &EncryptSecrets, kubernetesOnly: true,
-			Say: msg.Mark("If the backup is from before you turned on encryption at rest or changed its key, the " +
-				"API servers need the old encryption configuration to read its Secrets. On every node, keep a copy " +
-				"of the current file, and put back one that has the backup's key, or the `identity` provider if it " +
-				"was not encrypted. The recipe for encrypting Secrets saves these as " +
-				"`/etc/kubernetes/pki/encryption.json.old-…`. The restored Secrets stay unencrypted, or keep the " +
-				"old key, until you follow that recipe again. It reuses the newest key in that file, so follow it " +
-				"twice if you had retired that key. The restore also rolls back the `kubeadm-config` ConfigMap, so " +
-				"once the API server is up, check that `apiServer.extraArgs` still has " +
-				"`encryption-provider-config`, or the next upgrade will drop the flag.")},
+		{kubernetesOnly: true,
+			Say: msg.Mark("If you have turned on encryption at rest or changed its key since the backup, keep a " +
+				"copy of the current encryption configuration on every node. Then put back one that has the " +
+				"backup's keys, and the `identity` provider if any Secrets were not encrypted.")},
 		{Host: everyNode, Block: "start-kubernetes",
 			Say: msg.Mark("Start the control plane on every node. Then restart the kubelets and your own " +
 				"controllers, so that they rebuild their caches."),
 			plainSay: startClients},
+		{See: &EncryptSecrets, kubernetesOnly: true,
+			Say: msg.Mark("If you put back an old encryption configuration, follow the recipe for encrypting " +
+				"Secrets again. It reuses the newest key in the file, so follow it twice if you had retired that " +
+				"key. Also check that `apiServer.extraArgs` in the restored `kubeadm-config` ConfigMap has " +
+				"`encryption-provider-config`, or the next upgrade will drop the flag.")},
+		{Host: everyHost, Block: "list-old-data",
+			Say: msg.Mark("List the old data. If you need to undo the restore, choose the directory with the " +
+				"highest revision below this restore's `REVISION`, and start over from step 1 with a copy of its " +
+				"`snap/db` as the backup. That loses the writes since the restore. Don't just move the " +
+				"directories back, because the revision would go backward.")},
+		{Host: everyHost, Block: "delete-old-data",
+			Say: msg.Mark("Days later, once your applications work and you have a new backup, delete each old " +
+				"directory. It may be the only copy of the writes that the restore discarded. Keep the empty " +
+				"`/var/lib/etcd-used-…` directories, which stop a revision from being used twice.")},
 	}}
 
 // RecoverObject copies one key from a backup into a running cluster.
@@ -91,13 +106,17 @@ var RecoverObject = Recipe{ID: "recover-object", Title: msg.Mark("Recover one de
 			plainSay: msg.Mark("Copy a backup from before the deletion to a member's host, and set these.")},
 		{Host: sameHost, Block: "read-object",
 			Say: msg.Mark("Read the key from the backup into `recovered.json`. This runs a temporary etcd that is " +
-				"not on the network, so it needs the `etcd` program from your release, and disk space for a copy of " +
-				"the backup. If the key isn't there, it lists those with a similar name.")},
+				"not on the network, so it needs the `etcd` program from your release, and disk space for a copy " +
+				"of the backup. If the key isn't there, it lists those with a similar name. A copy of " +
+				"`member/snap/db` has no checksum and can lack the latest writes. To use one, add " +
+				"`--skip-hash-check` after `etcdutl snapshot restore`.")},
 		{Host: sameHost, Block: "check-object", kubernetesOnly: true,
-			Say: msg.Mark("For a Kubernetes object, check that it is encrypted like the others of its kind, " +
-				"because one object that the API server can't decrypt breaks every list that includes it. If this " +
-				"fails, go on only once every API server's encryption configuration has the backup's key, or " +
-				"`identity` if it was not encrypted.")},
+			Say: msg.Mark("For a Kubernetes object, compare the name of its encryption key with that of another " +
+				"object of its kind, because one object that the API server can't decrypt breaks every list that " +
+				"includes it. If they differ, or there is no other object, read the file that " +
+				"`--encryption-provider-config` names on every API server. Go on only once it has the backup's " +
+				"key for this resource. An unencrypted object needs the `identity` provider instead, unless no " +
+				"encryption is configured for its resource.")},
 		{Host: sameHost, Block: "put-object",
 			Say: msg.Mark("Write the key back. This never overwrites a key that exists. Afterward, delete " +
 				"`recovered.json` if the value is secret.")},

@@ -135,13 +135,21 @@ var AddMember = Recipe{ID: "add-member", Title: msg.Mark("Add a member"),
 
 // ChangeAddress moves a member, with its data, to another address.
 var ChangeAddress = Recipe{ID: "change-address", Title: msg.Mark("Change a member's address"),
-	When: msg.Mark("Use this when a member keeps its data, but gets a new IP address or host name. The cluster " +
-		"needs a quorum, so move one member at a time. If a majority has already moved, give them their old " +
-		"addresses back first, or restore from a backup with the new URLs."),
+	When: msg.Mark("Use this when a member keeps its data, but gets a new IP address, host name or peer port. The " +
+		"cluster needs a quorum, so move one member at a time. If the quorum is already lost, give the members " +
+		"their old addresses back first. If you can't, take a fresh snapshot of the member with the highest " +
+		"revision, and restore it with the new URLs. If that member doesn't answer, stop it and use a copy of its " +
+		"`member/snap/db`."),
 	Steps: []Step{
-		{Say: msg.Mark("With TLS, first give the member server and peer certificates that list both its old " +
-			"and its new address. The other members reject a peer whose certificate lacks the address that it " +
-			"connects from.")},
+		{Host: movingHost, Block: "certificate-values",
+			Say: msg.Mark("Without TLS, or if only the port changes, skip to step 3. Otherwise, set `PKI` to the " +
+				"directory with the member's `server` and `peer` certificates and keys, and `SAN` to `IP:` and " +
+				"the new address, or `DNS:` and the new name.")},
+		{Host: movingHost, Block: "extend-certificates",
+			Say: msg.Mark("Add the new address to both certificates, because the other members reject a peer whose " +
+				"certificate lacks the address that it connects from. They keep their keys and old addresses, and " +
+				"expire at about the same time as before. This needs `ca.crt` and `ca.key` in that directory. If " +
+				"your CA is elsewhere, have it issue certificates with both addresses instead.")},
 		{Host: healthyHost, Block: "address-values",
 			Say: msg.Mark("On a healthy member's host, set these to the name of the member that moves, and to its " +
 				"new peer URL.")},
@@ -160,8 +168,9 @@ var ChangeAddress = Recipe{ID: "change-address", Title: msg.Mark("Change a membe
 				"`--initial-advertise-peer-urls`, `--listen-client-urls` and `--advertise-client-urls`. Then start " +
 				"etcd.")},
 		{Host: healthyHost, Block: "check-address",
-			Say: msg.Mark("Back in the first shell, wait until the member answers at its new peer URL and all " +
-				"members are healthy. This tries for several minutes. Check both of its addresses in the table.")},
+			Say: msg.Mark("Back in the shell on the healthy member's host, wait until the member answers at its new " +
+				"peer URL and all members are healthy. This tries for several minutes. Check both of its " +
+				"addresses in the table.")},
 		{Say: msg.Mark("Give the new address to your clients, backups and monitoring. For an API server, it " +
 			"goes in `--etcd-servers`. This recipe moves only etcd: the node's kubelet and API server have " +
 			"addresses and certificates of their own."),

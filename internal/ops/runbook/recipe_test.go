@@ -1,9 +1,12 @@
 package runbook
 
 import (
+	"io/fs"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 )
 
@@ -81,6 +84,33 @@ func TestRestoreTriesTheBackupFirst(t *testing.T) {
 		}
 		if r.Steps[0].Block != "choose-revision" && !slices.Contains(r.Steps, restartClients) {
 			t.Errorf("%s neither chooses a revision nor warns that it can go backward", name)
+		}
+	}
+}
+
+func TestRestoreAsksForTheKeysBeforeItStopsAnything(t *testing.T) {
+	for _, step := range Restore.Steps {
+		if strings.Contains(step.Say, "encryption keys") {
+			return
+		}
+		if strings.HasPrefix(step.Block, "stop-") {
+			t.Fatalf("%s comes first", step.Block)
+		}
+	}
+}
+
+func TestLessonsQualifyAFixedBump(t *testing.T) {
+	lessons := os.DirFS("../../../lessons")
+	names, err := fs.Glob(lessons, "*.txt")
+	if err != nil || names == nil {
+		t.Fatalf("found no lessons: %v", err)
+	}
+	for _, name := range names {
+		script, _ := fs.ReadFile(lessons, name)
+		prose, _ := fs.ReadFile(lessons, "en/"+name)
+		text := string(script) + string(prose)
+		if strings.Contains(text, "--bump-revision") && !strings.Contains(text, "backward") {
+			t.Errorf("%s does not say that a fixed bump can move the revision backward", name)
 		}
 	}
 }

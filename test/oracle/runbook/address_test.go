@@ -3,6 +3,7 @@
 package runbook
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
@@ -18,10 +19,11 @@ func changeAddressScenario(o *operator) {
 		address = cp3.address()
 	}
 	flags := strings.Fields(strings.ReplaceAll(strings.Join(memberFlags(cp3), " "), cp3.address(), address))
+	flags = append(flags, "--peer-cert-file="+pki+"peer.crt", "--peer-key-file="+pki+"peer.key")
 	before := o.status(cp3).Header
 
 	o.follow(&runbook.ChangeAddress, func(p *progress) {
-		p.byHand("", nothing) // The certificate has both addresses.
+		p.extendCertificates()
 		p.paste("address-values", "", cp1)
 		o.variables[cp1] = strings.ReplaceAll(o.variables[cp1], spareAddress, address)
 		o.expect(cp1, "MEMBER=cp-4\n"+runbook.Join("update-address").Text, false, "no member is named cp-4")
@@ -44,4 +46,24 @@ func changeAddressScenario(o *operator) {
 	if after := o.status(cp3).Header; after.MemberID != before.MemberID || after.ClusterID != before.ClusterID {
 		o.Errorf("the member was %+v, and is %+v", before, after)
 	}
+}
+
+// extendCertificates takes the steps that add the spare address to cp-3's certificates.
+func (p *progress) extendCertificates() {
+	p.Helper()
+	extend := runbook.Join("extend-certificates").Text
+	p.paste("certificate-values", "", cp3)
+	switch p.round {
+	case firstTime:
+		p.check(cp3, "plain/certificate-values", "^$")
+		p.expect(cp3, "cd $PKI && cp server.crt peer.crt && cp server.key peer.key", true, "")
+
+		const digest = "sha256sum $PKI/*.crt"
+		before := p.expect(cp3, digest, true, "")
+		p.expect(cp3, "SAN=IP:typo\n"+extend, false, "typo")
+		p.expect(cp3, digest, true, regexp.QuoteMeta(before))
+	case interrupted: // The address is there by now, so a name gives the block something to change.
+		p.variables[cp3] += "SAN=DNS:cp-3\n"
+	}
+	p.paste("extend-certificates", "(?s)(10.0.0.13, IP Address:"+spareAddress+"(, DNS:cp-3)?\n.*){2}", cp3)
 }

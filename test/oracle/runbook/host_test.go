@@ -81,12 +81,15 @@ func (n *namespaces) do(t *testing.T, format string, args ...any) {
 // file returns the path at which we can open one of the host's files.
 func (n *namespaces) file(path string) string { return fmt.Sprintf("/proc/%d/root%s", n.pid, path) }
 
+// pki is the directory of etcd's certificates on each host.
+const pki = "/etc/kubernetes/pki/etcd/"
+
 // certificates makes etcd's certificates as kubeadm does, except that all hosts share them.
 const certificates = `cd /etc/kubernetes/pki/etcd
 new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
 $new -subj /CN=etcd-ca -keyout ca.key -out ca.crt
 $new -subj /CN=etcd -keyout server.key -out server.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE \
-	-addext subjectAltName=DNS:localhost,IP:127.0.0.1,IP:10.0.0.11,IP:10.0.0.12,IP:10.0.0.13,IP:` + spareAddress
+	-addext subjectAltName=DNS:localhost,IP:127.0.0.1,IP:10.0.0.11,IP:10.0.0.12,IP:10.0.0.13`
 
 // newNetwork returns a switch and the hosts that are connected to it.
 func newNetwork(t *testing.T, directories string) (hub *namespaces, machines map[host]*namespaces) {
@@ -104,7 +107,6 @@ func newNetwork(t *testing.T, directories string) (hub *namespaces, machines map
 		}
 		hub.do(t, "ip link set dev %s master bridge0 up", h.name())
 		m.do(t, "ip address add %s/24 dev eth0; ip link set dev eth0 up", h.address())
-		const pki = "/etc/kubernetes/pki/etcd"
 		must(t, os.CopyFS(m.file(pki), os.DirFS(hub.file(pki))))
 	}
 	return hub, machines

@@ -22,7 +22,7 @@ func (o *operator) startAPIServer(flags ...string) (stop func()) {
 
 func (o *operator) startAPIServerOn(h host, flags ...string) (stop func()) {
 	o.Helper()
-	const pki, home = "/etc/kubernetes/pki/etcd/", "/root/.kube/"
+	const home = "/root/.kube/"
 	c := o.cluster.(*realCluster)
 	c.machines[h].do(o.T, "%s", kubeconfig)
 	server := c.background(h, append([]string{"kube-apiserver", "--bind-address=127.0.0.1",

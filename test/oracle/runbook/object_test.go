@@ -57,11 +57,10 @@ func TestRecoverUnusualKeys(t *testing.T) {
 		o.expect(cp1, `set -e
 			{ printf -- '-"\0'; head -c 1000000 /dev/urandom; echo; } | etcdctl put '/a "binary" value'
 			etcdctl put /empty ''
-			etcdctl put /leased up --lease $(etcdctl lease grant 600 | cut -d' ' -f2)
-			etcdctl put /registry/secrets/default/old k8s:enc:secretbox:v1:key-1:data`, true, "")
+			etcdctl put /leased up --lease $(etcdctl lease grant 600 | cut -d' ' -f2)`, true, "")
 		o.backUp()
 		recovery := func(key string) string {
-			return "set -e; BACKUP=backup.db KEY=" + key + "\n" + runbook.Join("read-object", "check-object", "put-object").Text
+			return "set -e; BACKUP=backup.db KEY=" + key + "\n" + runbook.Join("read-object", "put-object").Text
 		}
 		for _, key := range []string{`'/a "binary" value'`, "/empty"} {
 			digest := "etcdctl get " + key + " | sha256sum"
@@ -76,9 +75,32 @@ func TestRecoverUnusualKeys(t *testing.T) {
 		o.expect(cp1, recovery("/typo/image"), false, "Similar keys:\n/config/image\n")
 		o.expect(cp1, runbook.Join("put-object").Text, false, "recovered.json") // The earlier key's file is gone.
 		o.expect(cp1, recovery("/leased"), false, "had a lease")
+	})
+}
 
-		o.eventually(cp1, "etcdctl del /registry/secrets/default/old")
-		o.write("/registry/secrets/default/new", "k8s:enc:secretbox:v1:key-2:data")
-		o.expect(cp1, recovery("/registry/secrets/default/old"), false, "encryption differs")
+func TestCheckObjectSaysOnlyWhatItKnows(t *testing.T) {
+	optional(t)
+	const oldKey, newKey = "k8s:enc:secretbox:v1:key-1:data", "k8s:enc:secretbox:v1:key-2:data"
+	const same, differs, unknown = "They match", "encryption differs", "no other object"
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		for _, x := range []struct{ key, value, liveKey, liveValue, want string }{
+			{"secrets/default/db", "plain", "pods/default/web", "plain", unknown},
+			{"secrets/default/db", oldKey, "pods/default/web", "plain", unknown},
+			{"secrets/default/db", oldKey, "secrets/default/db", oldKey, unknown},
+			{"example.com/tokens/ci", "plain", "example.com/apps/web", "plain", unknown},
+			{"services/specs/default/web", "plain", "services/endpoints/default/web", "plain", unknown},
+			{"secrets/default/db", oldKey, "secrets/shop/tls", newKey, differs},
+			{"secrets/default/db", "plain", "secrets/shop/tls", newKey, differs},
+			{"secrets/default/db", oldKey, "secrets/shop/tls", oldKey, same},
+			{"example.com/tokens/ci", oldKey, "example.com/tokens/web", oldKey, same},
+		} {
+			o.variables[cp1] = "KEY=/registry/" + x.key + "\n"
+			o.write("$KEY", x.value)
+			o.expect(cp1, "etcdctl get $KEY -w json | jq '.kvs[0]' >recovered.json", true, "")
+			o.expect(cp1, "etcdctl del /registry/ --prefix", true, "")
+			o.write("/registry/"+x.liveKey, x.liveValue)
+			o.expect(cp1, runbook.Join("check-object").Text, x.want == same, x.want)
+		}
 	})
 }

@@ -14,8 +14,8 @@ import (
 
 var recordOutput = flag.Bool("record-output", false, "save what blocks print on etcd 3.7, if they have no sample yet")
 
-// chatter matches the programs' log lines.
-var chatter = regexp.MustCompile(`(?m)^(\{"level":|\S+\t(info|warn)\t).*\n`)
+// chatter matches the programs' log lines, and those of openssl, which differ between its versions.
+var chatter = regexp.MustCompile(`(?m)^(\{"level":|\S+\t(info|warn)\t|Certificate request self-signature|subject=).*\n`)
 
 // retries matches everything up to a block's last failed attempt.
 var retries = regexp.MustCompile(`(?s)^.*(Error: |Connection refused)[^\n]*\n`)

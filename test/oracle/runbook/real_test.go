@@ -75,7 +75,6 @@ func (c *realCluster) background(h host, args ...string) *exec.Cmd {
 
 func (c *realCluster) start(h host, flags ...string) {
 	c.t.Helper()
-	const pki = "/etc/kubernetes/pki/etcd/"
 	args := append([]string{"etcd", "--listen-metrics-urls=http://127.0.0.1:2381"}, memberFlags(h)...)
 	for _, side := range []string{"--", "--peer-"} {
 		args = append(args, side+"client-cert-auth", side+"trusted-ca-file="+pki+"ca.crt",

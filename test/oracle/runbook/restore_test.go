@@ -42,6 +42,11 @@ func (o *operator) restore(stopKubernetes, startKubernetes func()) {
 			o.variables[h] += revision + "\n"
 		}
 		p.paste("restore", "Restored as", hosts...)
+		if o.real() != nil {
+			p.paste("backup-keys", "^(Found no|k8s:enc:)", cp1)
+		} else {
+			p.next("backup-keys") // The simulator has no encryption.
+		}
 		p.byHand("stop-kubernetes", stopKubernetes)
 		p.stopEtcd(hosts...)
 		p.paste("use-restored", "is ready to start", hosts...)
@@ -49,6 +54,59 @@ func (o *operator) restore(stopKubernetes, startKubernetes func()) {
 		p.paste("check-restore", threeHealthy+`\n[1-9]\d*\n$`, cp2)
 		p.byHand("", nothing)
 		p.byHand("start-kubernetes", startKubernetes)
+		p.byHand("", nothing)
+		p.paste("list-old-data", "", hosts...)
+		p.deleteOldData()
+	})
+}
+
+// deleteOldData takes the last step in TestRepeat. The other tests put it off, as the recipe advises.
+func (p *progress) deleteOldData() {
+	p.Helper()
+	if p.subject != &runbook.Restore {
+		p.next("delete-old-data")
+		return
+	}
+	p.expect(cp1, runbook.Join("delete-old-data").Text, false, "OLD")
+	p.variables[cp1] += "OLD=" + p.expect(cp1, oldestData, true, `^\d+\n$`)
+	p.paste("delete-old-data", "Deleted|There is no", cp1)
+	p.expect(cp1, "ls /var/lib/etcd-old-$OLD", false, "No such file")
+}
+
+// oldestData prints the number in the name of a host's first old directory.
+const oldestData = "ls -d /var/lib/etcd-old-* | head -n 1 | cut -d- -f3"
+
+// The old directory's snap/db has no checksum, so this also covers what the recipes say about such a file.
+func TestUndoRestore(t *testing.T) {
+	optional(t)
+	withoutHash := strings.NewReplacer("etcdutl snapshot restore", "etcdutl snapshot restore --skip-hash-check")
+	onReal(t, func(t *testing.T, c *realCluster) {
+		o := newOperator(t, c)
+		o.backUp()
+		o.write("/config/image", "v2")
+		o.restore(nothing, nothing)
+		o.expectOneCluster("v1", hosts...)
+		before := o.status(cp1)
+
+		o.expect(cp1, "cp /var/lib/etcd-old-*/snap/db old.db", true, "")
+		o.distribute(cp1, "old.db")
+		read := runbook.Join("plain/object-values", "read-object").Text
+		o.expect(cp1, read, false, "missing hash")
+		o.expect(cp1, withoutHash.Replace(read), true, "Found")
+
+		values := o.restoreValues()
+		restore := values + runbook.Join("restore", "use-restored").Text
+		for _, h := range hosts {
+			o.stop(h)
+			o.expect(h, restore, false, "missing hash")
+			o.expect(h, withoutHash.Replace(restore), true, "ready")
+		}
+		o.expect(cp1, "OLD=$("+oldestData+")\n"+runbook.Join("delete-old-data").Text, false, "Error")
+		for _, h := range hosts {
+			o.start(h)
+		}
+		o.expectOneCluster("v2", hosts...)
+		o.expectNewCluster(before)
 	})
 }
 
@@ -79,6 +137,8 @@ func TestRestore(t *testing.T) {
 		o.expectNewCluster(before)
 		o.expect(cp1, fmt.Sprint("etcdctl get /config/image --rev ", before.Header.Revision), false, "has been compacted")
 		o.expect(cp1, "ls /var/lib/etcd-old-*/snap", true, "db")
+		o.check(cp1, "list-old-data", "(?s)^/var/lib/etcd-old-.*REVISION")
+		o.expect(cp1, "OLD=$("+oldestData+")\n"+runbook.Join("delete-old-data").Text, true, "Deleted")
 		o.write("/config/image", "v3")
 		o.expectOneCluster("v3", hosts...)
 		o.restoreAgain("v1")
@@ -153,7 +213,9 @@ func (o *operator) restoreAgain(image string) {
 func restoreScenario(o *operator) {
 	switch o.round {
 	case firstTime:
+		o.write("/registry/secrets/default/db", "k8s:enc:secretbox:v1:key-1:data")
 		o.backUp()
+		o.expect(cp1, "BACKUP=typo.db\n"+runbook.Join("backup-keys").Text, false, "No such file or directory\n$")
 		o.expect(cp1, "cp backup.db older.db", true, "")
 		o.write("/config/image", "v2")
 		o.backUp()
