@@ -33,6 +33,7 @@ func (w reportWriter) snapshot(name string, db *snapshot.DB) {
 	w.line(fmt.Sprintf("%s: %s, revision %s, live keys: %s", object.EscapeText(name), advice.FileSize(db),
 		text.Grouped(db.Revision), text.Grouped(db.Total.LiveKeys)))
 	w.paragraph("", advice.Origin(db).String())
+	w.paragraph("", advice.Scope(db).String())
 	for _, d := range db.Damage {
 		w.paragraph("  - ", d.String())
 	}
@@ -54,7 +55,7 @@ func (w reportWriter) snapshot(name string, db *snapshot.DB) {
 	}
 	w.space(db.Space)
 	w.contents(db)
-	w.keys("Most written keys", db, db.MostWritten(5))
+	w.keys("Most written keys, counting deletions", db, db.MostWritten(5))
 	w.keys("Largest values", db, db.Largest(5))
 	if len(r.OtherPatterns()) > 0 {
 		w.heading("Also worth knowing")

@@ -4,6 +4,7 @@ package cli
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"os"
@@ -134,6 +135,28 @@ func TestInspectFitsItsRecipeToTheCluster(t *testing.T) {
 		_, out, _ := terminal("", "inspect", dataDirectory(t, b))
 		if strings.Contains(out, "ETCDCTL_USER=") != want || strings.Contains(out, "/etc/kubernetes") {
 			t.Errorf("with authentication %v, got:\n%s", want, out)
+		}
+	}
+}
+
+func TestInspectStatesTheLimitsOfAMembersFile(t *testing.T) {
+	backup := (&snapshottest.Builder{}).Put("/image", "v1").Delete("/image").Put("/image", "v2").Bytes(t)
+	dir := t.TempDir()
+	files := fstest.MapFS{"backup.db": {Data: backup}, "member/snap/db": {Data: backup[:len(backup)-sha256.Size]}}
+	if err := os.CopyFS(dir, files); err != nil {
+		t.Fatal(err)
+	}
+
+	for path, want := range map[string]bool{dir: true, filepath.Join(dir, "backup.db"): false} {
+		_, out, _ := terminal("", "inspect", path)
+		out = strings.Join(strings.Fields(out), " ")
+		for _, phrase := range []string{"write-ahead log", "WAL Not read", "recipes reject this file"} {
+			if strings.Contains(out, phrase) != want {
+				t.Errorf("%s: want %q to be there: %v\n%s", path, phrase, want, out)
+			}
+		}
+		if !strings.Contains(out, "counting deletions") {
+			t.Errorf("the number of revisions is not explained:\n%s", out)
 		}
 	}
 }

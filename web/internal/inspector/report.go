@@ -62,6 +62,7 @@ func (s *Session) finding() h.Node {
 		h.El("p", object.EscapeText(s.name), " · ", tr.Of(advice.FileSize(db)), " · ", keyCount(db.Total.LiveKeys), " · ",
 			tr.T("revision %s", tr.Grouped(db.Revision)), " · ", tr.T("read in your browser, never uploaded")),
 		h.If(!advice.Origin(db).IsZero(), h.El("p", prose(advice.Origin(db)))),
+		h.If(!advice.Scope(db).IsZero(), h.El("p", prose(advice.Scope(db)))),
 		h.If(db.Damage != nil, damage), h.If(!advice.Coverage(db).IsZero(), h.El("p", tr.Of(advice.Coverage(db)))))
 }
 

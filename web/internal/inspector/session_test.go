@@ -1,6 +1,7 @@
 package inspector
 
 import (
+	"crypto/sha256"
 	"html"
 	"math"
 	"math/rand/v2"
@@ -111,6 +112,19 @@ func TestTheRecipeLogsInIfAuthenticationIsOn(t *testing.T) {
 		s.Do("recipe")
 		if got := h.HTML(s.Panel()); strings.Contains(got, "ETCDCTL_USER=") != want {
 			t.Errorf("with authentication %v, got %s", want, got)
+		}
+	}
+}
+
+func TestMembersFileWithARecreatedKey(t *testing.T) {
+	value := strings.Repeat("x", 200)
+	backup := (&snapshottest.Builder{}).Put("/config/image", value).Delete("/config/image").
+		Put("/config/image", value).Put("/config/image", value).Bytes(t)
+	s := New("db", snapshottest.Read(t, backup[:len(backup)-sha256.Size]))
+	s.Width = 1376
+	for _, want := range []string{"write-ahead log", "recipes reject this file", "3 values of about 2", "and 1 deletion"} {
+		if !strings.Contains(page(s), want) {
+			t.Errorf("the page does not say %q", want)
 		}
 	}
 }

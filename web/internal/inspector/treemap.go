@@ -192,13 +192,23 @@ func (s *Session) tile(i int, size scene.Size) []h.Node {
 
 // callout names a key that makes up much of the picture.
 func (s *Session) callout(t tile, k *snapshot.Key) h.Node {
-	values, name := int64(k.Revisions-k.Tombstones), s.nameWithin(s.level().all.Prefix, k.Name)
+	name := s.nameWithin(s.level().all.Prefix, k.Name)
 	if t.Only == nil {
 		name = s.nameWithin(t.Prefix, k.Name)
 	}
 	return button(do("key", k.ID), h.Class("snap-callout"),
 		style("left:%.2f%%;top:%.2f%%;max-width:%.2f%%", t.box.X+t.box.W/2, t.box.Y+t.box.H/2, 0.92*t.box.W),
 		h.If(t.Keys > 1, h.El("small", tr.T("%s of this is one key", advice.Percent(k.StoredBytes, t.Stored)))),
-		keyName(name), h.El("span", tr.N(values, "%s revision of %s", "%s revisions of about %s",
-			tr.Grouped(values), tr.Size(k.StoredBytes/max(values, 1)))))
+		keyName(name), h.El("span", describeRevisions(k)))
+}
+
+// describeRevisions counts a key's values and deletions, which add up to its stored revisions.
+func describeRevisions(k *snapshot.Key) string {
+	count := int64(k.Revisions - k.Tombstones)
+	size := tr.Size(k.StoredBytes / max(count, 1))
+	values := tr.N(count, "%s value of %s", "%s values of about %s", tr.Grouped(count), size)
+	if k.Tombstones == 0 {
+		return values
+	}
+	return tr.N(k.Tombstones, "%s and %s deletion", "%s and %s deletions", values, tr.Grouped(int64(k.Tombstones)))
 }

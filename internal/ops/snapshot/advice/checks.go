@@ -56,7 +56,9 @@ func (r *Report) Verdict() msg.Text {
 	case db.Total.LiveKeys == 0:
 		return msg.New("Only if the cluster is meant to be empty.")
 	case db.Checksum == snapshot.Absent:
-		return msg.New("Only as a last resort. Take backups with `etcdctl snapshot save`.")
+		return msg.New("Only as a last resort, because it can lack the latest writes. If etcd still runs, use " +
+			"`etcdctl snapshot save` instead. The recipes reject this file unless you add `--skip-hash-check` " +
+			"after `etcdutl snapshot restore`.")
 	case db.Checksum == snapshot.Unchecked:
 		return msg.New("It is readable, but its checksum has not been verified.")
 	case r.deletion.keys > 0:
@@ -103,12 +105,26 @@ func Coverage(db *snapshot.DB) msg.Text {
 	return msg.Text{}
 }
 
+// isMembersFile reports whether the file looks like member/snap/db. A snapshot that was cut off has no checksum either.
+func isMembersFile(db *snapshot.DB) bool {
+	return db.Checksum == snapshot.Absent && (db.Damage == nil || db.MayBeTorn())
+}
+
+// Scope says what the report cannot tell about a member. It is empty for a snapshot.
+func Scope(db *snapshot.DB) msg.Text {
+	if !isMembersFile(db) {
+		return msg.Text{}
+	}
+	return msg.New("Only the database was read, not the write-ahead log (WAL), so this does not show that " +
+		"the member can start.")
+}
+
 func (r *Report) check() {
 	for _, c := range []struct {
 		name msg.Text
 		says func() (msg.Text, State)
-	}{{msg.New("Checksum"), r.checksum}, {msg.New("Structure"), r.tree}, {msg.New("Alarms"), r.alarms},
-		{msg.New("Taken"), r.age}, {msg.New("Deleted keys"), r.deleted},
+	}{{msg.New("Checksum"), r.checksum}, {msg.New("Structure"), r.tree}, {msg.Raw("WAL"), r.wal},
+		{msg.New("Alarms"), r.alarms}, {msg.New("Taken"), r.age}, {msg.New("Deleted keys"), r.deleted},
 		{msg.New("Version"), r.version}, {msg.New("Revision"), r.revision}, {msg.New("Members"), r.members},
 		{msg.New("Leases"), r.leases}, {msg.Raw("Secrets"), r.encryption}, {msg.New("Authentication"), r.auth},
 		{msg.New("Server token"), r.token}} {
@@ -129,15 +145,21 @@ func (r *Report) checksum() (msg.Text, State) {
 	case r.db.Damage != nil:
 		return msg.New("None found."), Neutral
 	}
-	return msg.New("None, as in a copy of `member/snap/db`, so a changed value would go unnoticed. Such a copy can lack " +
-		"the last writes, and restoring it needs `--skip-hash-check`."), Notable
+	return msg.New("None, as in a copy of `member/snap/db`, so a changed value would go unnoticed."), Notable
 }
 
 func (r *Report) tree() (msg.Text, State) {
 	if r.db.Incomplete {
 		return msg.New("Damaged or incomplete."), Failed
 	}
-	return msg.New("Consistent. Every page is in place, and every stored revision can be read."), Passed
+	return msg.New("Every page of the database is in place, and every stored revision can be read."), Passed
+}
+
+func (r *Report) wal() (msg.Text, State) {
+	if !isMembersFile(r.db) {
+		return msg.Text{}, Neutral
+	}
+	return msg.New("Not read. If the member won't start, give its log to Diagnose."), Notable
 }
 
 func (r *Report) alarms() (msg.Text, State) {
