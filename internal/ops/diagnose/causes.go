@@ -452,15 +452,18 @@ var Causes = [causeCount]Cause{
 		Sentence:     msg.Mark("A member's IP address is no longer the one in etcd's configuration."),
 		Explanation: msg.Mark("Each member's address is in its flags, in its certificates and in the cluster's " +
 			"member list. None of these follows when DHCP, a move or a new container gives the host another address."),
-		TellApart: msg.Mark("The member worked before, and the address in the error is not one that the host has " +
+		TellApart: msg.Mark("The member worked before, and the address or port in the error is not one that it has " +
 			"now. If it never worked, the flag is simply wrong."),
 		Checks: []string{"addresses", "own-members"},
 		Look:   msg.Mark("Run it on the member's host. Its peer URL must have one of these addresses."),
-		Fix: msg.Mark("The simplest fix is to give the host its old address back. Otherwise, run `etcdctl " +
-			"member update` with the new peer URL, change the member's flags, and reissue its certificates."),
+		Fix: msg.Mark("The simplest fix is to give the member its old address and port back. Otherwise, run " +
+			"`etcdctl member update` with the new peer URL, and change the member's flags. A new IP address or " +
+			"host name must also be in its certificates."),
 		Recipe: &runbook.ChangeAddress,
-		Risks: msg.Mark("Updating a member needs a quorum. If most members have moved, rebuild the cluster " +
-			"from one of them. Use fixed addresses or DNS names afterward.")},
+		Risks: msg.Mark("Updating a member needs a quorum. Without one, give the members their old addresses " +
+			"back. Before you try anything else, take a fresh snapshot or copy each stopped member's data, " +
+			"because restoring an older backup loses every write since. Use fixed addresses or DNS names " +
+			"afterward.")},
 	KilledExternally: {ID: "killed-externally", Title: msg.Mark("Something else stopped etcd"), Scenario: &killedScenario,
 		Sentence: msg.Mark("Another program told etcd to stop."),
 		Explanation: msg.Mark("etcd did not crash. It received a signal, from systemd, a person, or a kubelet whose " +

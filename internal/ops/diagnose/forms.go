@@ -30,6 +30,14 @@ var generalForms = []form{
 		sentence: msg.Mark("etcd or one of its clients has run out of file descriptors.")},
 	{cause: EtcdUnreachable, applies: citing("unlisted-address"),
 		sentence: msg.Mark("A client uses an address that is not in the member list.")},
+	{cause: AddressChanged, applies: citing("advertised-elsewhere"), checks: []string{"own-members"},
+		sentence: msg.Mark("A member's peer URL differs from the one in the cluster's member list."),
+		explanation: msg.Mark("The other members connect to the host and port in the member list. Changing a " +
+			"member's flags does not update that list."),
+		look: msg.Mark("Compare the member's peer URL, including its port, with its " +
+			"`--initial-advertise-peer-urls`. They must be the same.")},
+	{cause: AddressChanged, applies: citing("peer-url-differs"),
+		sentence: msg.Mark("A member's address or name differs from the one in the cluster's member list.")},
 	{cause: NoSpace, applies: func(f *Finding) bool { return f.Evidence[0].Rule.Points[NoSpace] < decisive },
 		title:    msg.Mark("The database is nearly full"),
 		sentence: msg.Mark("The database is close to its quota, at which etcd rejects writes.")},

@@ -94,3 +94,29 @@ func TestAnIgnoredExperimentalSettingIsNotHarmless(t *testing.T) {
 		}
 	}
 }
+
+func TestChangedPeerURL(t *testing.T) {
+	const moved, other = "2adb321f4fcc4895", "a6d2206f9b107408"
+	peerLog := logged(1, "info", "added member", "local-member-id", other, "added-peer-id", moved,
+		"added-peer-peer-urls", "http://10.0.0.3:2380") +
+		logged(9, "warn", "peer became inactive (message send to peer failed)", "peer-id", moved,
+			"error", "dial tcp 10.0.0.3:2380: connect: connection refused")
+	for _, address := range []string{"10.0.0.3:2390", "10.0.0.3:23800", "10.0.0.4:2380", "110.0.0.3:2380"} {
+		r := diagnose(t, peerLog+logged(9, "info", "now serving peer/client/metrics", "local-member-id", moved,
+			"initial-advertise-peer-urls", "http://"+address))
+		if first(r) != "address-changed" || strings.Contains(answer(r), "IP address") {
+			t.Errorf("%s: got %s", address, answer(r))
+			continue
+		}
+
+		advice := r.advise(&r.Findings[0])
+		if !strings.Contains(advice.Checks[0].Text, "member list") {
+			t.Errorf("%s: the first check is %s", address, advice.Checks[0].Name)
+		}
+		for _, text := range []string{advice.Risks, advice.Recipe.When} {
+			if !strings.Contains(text, "fresh snapshot") || strings.Contains(text, "rebuild") {
+				t.Errorf("%s: unsafe advice for a lost quorum: %s", address, text)
+			}
+		}
+	}
+}

@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"strings"
+	"unicode"
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 )
@@ -43,13 +44,23 @@ func advertisedElsewhere(a *Analysis, e *Evidence) {
 	for _, m := range a.roster.members {
 		host := m.peerURL[strings.LastIndexByte(m.peerURL, '/')+1:]
 		for _, kind := range [...]eventKind{refused, unroutable} {
-			if host != "" && m.advertisedURLs != "" && !strings.Contains(m.advertisedURLs, host) &&
+			if host != "" && m.advertisedURLs != "" && !hasHost(m.advertisedURLs, host) &&
 				strings.Contains(m.lines[kind].Text, host) {
 				e.quote(m.advertised, m.lines[kind])
 				e.blame(m.label())
 			}
 		}
 	}
+}
+
+// hasHost reports whether a list of URLs has exactly this host and port.
+func hasHost(urls, host string) bool {
+	for _, rest := range strings.Split(urls, "/"+host)[1:] {
+		if rest == "" || !unicode.IsDigit(rune(rest[0])) {
+			return true
+		}
+	}
+	return false
 }
 
 // endsInShutdown reports whether the input ends as several members are stopped together.
