@@ -71,22 +71,39 @@ func file(s *sketch) {
 	bar := scene.Rect{X: margin, Y: 44, W: scale * float64(space.Size), H: 46}
 	s.Write(margin, 24, sized(tr.T("Database file"), space.Size), picture.Strong)
 	if space.InUse > 0 {
-		s.Box(bar, 6, picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data})
+		s.pages(bar, float64(space.InUse)/float64(space.Size))
 		s.Write(margin, 106, sized(tr.T("in use"), space.InUse), picture.Strong.In(picture.DataInk))
 		free := sized(tr.T("free pages"), space.Size-space.InUse)
 		s.Write(max(bar.X+bar.W, 230), 106, free, picture.Note.Right())
 		s.Write(max(bar.X+bar.W, 230), 124, tr.T("They count toward the quota."), picture.Note.Right())
 		s.Reach(128)
-		bar.W = scale * float64(space.InUse)
 	} else {
+		s.Box(bar, 6, picture.Paint{Fill: picture.Data})
 		s.Write(margin, 106, tr.T("current values, history and free pages"), picture.Note)
 	}
-	if s.Box(bar, 6, picture.Paint{Fill: picture.Data}); space.Quota > 0 {
+	if space.Quota > 0 {
 		x := margin + scale*float64(space.Quota)
 		s.Line(x, 34, x, 98, picture.Paint{Stroke: picture.Bad, Width: 3, Round: true})
 		s.Write(max(x, 300), 24, sized(tr.T("quota"), space.Quota), picture.Strong.In(picture.Bad).Right())
 	}
 	s.Reach(116)
+}
+
+// pages draws a file of which a share is in use. Compaction frees pages wherever they are, so used and free runs
+// alternate. Only the share is measured, and the positions are an illustration.
+func (s *sketch) pages(file scene.Rect, share float64) {
+	// Each run has these percentages of the used pages and of the free ones.
+	runs := [...]struct{ used, free float64 }{{14, 12}, {6, 16}, {18, 7}, {8, 11}, {12, 18}, {5, 9}, {21, 9}, {16, 18}}
+	usedWidth := file.W * min(share, 1)
+	freeWidth := file.W - usedWidth
+
+	s.Box(file, 0, picture.Paint{Fill: picture.DataSoft, Stroke: picture.Data})
+	box := file
+	for _, run := range runs {
+		box.W = usedWidth * run.used / 100
+		s.Box(box, 0, picture.Paint{Fill: picture.Data})
+		box.X += box.W + freeWidth*run.free/100
+	}
 }
 
 // history draws a row of revisions, and a client that asks for one that is gone.

@@ -3,8 +3,11 @@ package sketch
 import (
 	"flag"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -54,5 +57,20 @@ func TestPicturesClaimOnlyWhatIsKnown(t *testing.T) {
 		if !strings.Contains(c.svg, c.want) || strings.Contains(c.svg, c.not) {
 			t.Errorf("want %q and not %q in %s", c.want, c.not, c.svg)
 		}
+	}
+}
+
+func TestUsedPagesAreSpreadOverTheFile(t *testing.T) {
+	const width = 600
+	box := regexp.MustCompile(`<rect[^>]* x="([\d.]+)"[^>]* width="([\d.]+)"`)
+	var used, end float64
+	for _, m := range box.FindAllStringSubmatch(draw(diagnose.Fragmented, 3, width), -1)[1:] { // The first is the file.
+		x, _ := strconv.ParseFloat(m[1], 64)
+		w, _ := strconv.ParseFloat(m[2], 64)
+		used += w
+		end = max(end, x+w)
+	}
+	if share := used / (width - 2*margin); math.Abs(share-0.4) > 0.01 || end < 0.8*width {
+		t.Errorf("the used pages take %.2f of the file, and end at %.0f", share, end)
 	}
 }
