@@ -186,8 +186,8 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 
 func TestALateReplyNamesItsRequest(t *testing.T) {
 	u := openPage(t, "sequence")
-	u.run("crash n1\nput image v7 --endpoint n2\nrun 100ms\nlatency n2 > c1 300ms\npause n2")
-	u.run("put image v8 --endpoint n2 --command-timeout 1s\nrun 900ms\nput image v9 --endpoint n2\nresume n2")
+	u.run("disk n2 stall\nput image v8 --endpoint n2 --command-timeout 1s\nrun 800ms")
+	u.run("put image v9 --endpoint n2\nrun 100ms\nlatency n2 > c1 300ms\ndisk n2 ok")
 	u.send(wire.Action{Kind: wire.Do, Text: "run 400ms"}) // The first put times out while its reply is on the way.
 	u.sees("for an older put, sent 1.2 s ago")
 }
