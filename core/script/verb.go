@@ -275,8 +275,7 @@ var verbs = [...]Verb{
 			"[--data-dir DIR] [--skip-hash-check] [--bump-revision N --mark-compacted] " +
 			"[--client c1]",
 		Help: msg.Mark("Restores a snapshot into the data directory of a new cluster's member. With no flags, it restores " +
-			"every " +
-			"member."),
+			"every member. The bump is added to the snapshot's revision, so a second restore needs a larger one."),
 		Examples: []string{"snapshot restore backup.db",
 			"snapshot restore backup.db --bump-revision 1000000 --mark-compacted",
 			"snapshot restore backup.db --name n1 --data-dir n1.new --initial-cluster n1=http://n1:2380 " +
@@ -373,7 +372,8 @@ var verbs = [...]Verb{
 		args:     []kind{aPlace, aArrow, aPlace, aLatency},
 	}, {
 		Name: "heal", Category: Network, Usage: "heal",
-		Help:     msg.Mark("Heals all partitions and restores all cut links."),
+		Help: msg.Mark("Heals all partitions and restores all cut links. This takes effect at once, " +
+			"unless tcp-backoff is set."),
 		Examples: []string{"heal"},
 	}, {
 		Name: "drop", Category: Messages, Usage: "drop MESSAGE",
@@ -520,7 +520,8 @@ var verbs = [...]Verb{
 		Examples: []string{"requests remove", "requests remove 2 --client c2"}, flags: []string{"--client"},
 	}, {
 		Name: "config", Category: Scripting, Usage: "config KEY=VALUE …",
-		Help:     msg.Mark("Configures the run. It must be the first line of the script."),
+		Help: msg.Mark("Configures the run. It must be the first line of the script. The default preset, " +
+			"article, has fast elections. Use preset=etcd for etcd's own timeouts."),
 		Examples: []string{"config members=3 clients=2 preset=article seed=7"},
 	}, {
 		Name: "run", Category: Scripting,

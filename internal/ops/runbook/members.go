@@ -41,8 +41,8 @@ var Replace = Recipe{ID: "replace-member", Title: msg.Mark("Replace a member"),
 // Corrupt takes a damaged member out of service.
 var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alarm"),
 	Destructive: true,
-	When: msg.Mark("The alarm blocks writes, but the damaged member still answers reads with its wrong data, so act " +
-		"at once."),
+	When: msg.Mark("The damaged member still answers reads with its wrong data, so act at once. Writes are blocked " +
+		"only if etcd has noticed the damage and raised the alarm."),
 	Steps: []Step{
 		{Host: anyHost, Block: "hashes",
 			Say: msg.Mark("Compare the members. The damaged one differs from the majority in its hash or its " +

@@ -30,7 +30,8 @@ var Compact = Recipe{ID: "compact", Title: msg.Mark("Compact and defragment"),
 // NoSpace recovers from a full quota.
 var NoSpace = Recipe{ID: "nospace", Title: msg.Mark("Recover from a full quota"),
 	When: msg.Mark("Use this when the NOSPACE alarm is on. It discards all history, and keeps the current value of " +
-		"every key. All members must be running, so first start or remove any that is down."),
+		"every key. All members must be running, so first start or remove any that is down. A learner can't be " +
+		"defragmented, so promote or remove it."),
 	Steps: []Step{
 		{Host: anyHost, Block: "free-space",
 			Say: msg.Mark("Run this on any member. It saves a backup in the current directory, compacts and " +

@@ -20,7 +20,7 @@ inside() {
   shift; set -- "${@//\/bitnami\/etcd/$PWD}"
   if [[ $* == *--endpoints* ]]; then env "$@"; else env ETCDCTL_ENDPOINTS="$url" "$@"; fi
 }
-docker() { case $1 in exec) inside "${@:4}" ;; cp) cp "${2#*:}" "$3" ;; esac; }
+docker() { case $1 in exec) inside "${@:4}" ;; cp) cp "${2#*:}" "$3" ;; ps) echo "${RUNNING:-}" ;; esac; }
 kubectl() {
   case $1 in exec) inside "$2" "${@:4}" ;; cp) cp "/var/lib/etcd${2#*/data}" "$3" ;; *) echo "kubectl $*" ;; esac
 }
@@ -52,11 +52,12 @@ func TestCorruptContainer(t *testing.T) {
 		}
 		o.stop(cp3)
 		o.eventually(cp1, "sleep 6; etcdctl get /config/image")
-		o.expect(cp1, inContainers("docker", "NAME=cp-3 PEER_URL=https://10.0.0.13:2380", "disarm", "add-again"), true,
-			`STATE="existing"`)
+		const broken = "BROKEN=cp-3 NAME=cp-3 PEER_URL=https://10.0.0.13:2380"
+		o.expect(cp1, inContainers("docker", broken, "disarm", "add-again"), true, `STATE="existing"`)
 		o.wipe(cp3)
 		o.start(cp3, "--initial-cluster-state=existing")
 		o.settle()
+		o.expect(cp1, inContainers("docker", broken+" RUNNING=cp-3", "add-again"), false, "is running")
 		o.expectOneCluster("healthy", hosts...)
 
 		o.stop(cp3)
