@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -61,9 +62,15 @@ func (w reportWriter) evidence(title string, list []diagnose.Evidence) {
 }
 
 func (w reportWriter) cause(rank int, f *diagnose.Finding) {
-	w.heading(fmt.Sprintf("%d. %s (%s, %v)", rank, f.Cause.Title, f.Cause.ID, f.Confidence()))
+	w.heading(fmt.Sprintf("%d. %s (%s, %v)", rank, f.Cause.Title, f.Cause.ID, f.Status()))
 	w.paragraph("   Affected: ", strings.Join(f.Members, ", "))
-	w.paragraph("   ", f.Cause.Explanation)
+	if f.Recovery == nil {
+		w.paragraph("   ", f.Cause.Explanation)
+		return
+	}
+	w.section("Signs of recovery", f.Recovery.Why)
+	w.quotes("         ", f.Recovery.Lines)
+	w.section("During the fault", f.Cause.Explanation)
 }
 
 // checks writes those that the report does not have yet.
@@ -94,7 +101,7 @@ func (w *commandWriter) ifConfirmed(f *diagnose.Finding) {
 	if r := f.Advice.Recipe; r != nil && !w.ownSetup {
 		says += fmt.Sprintf(" The recipe %q is also at /guide/%s in `etcdscope serve`.", r.Title, r.URL())
 	}
-	w.section("Once you have confirmed it", says)
+	w.section(cmp.Or(f.Advice.OnlyIf, "Once you have confirmed it"), says)
 }
 
 func (w *commandWriter) finding(f *diagnose.Finding, confirmed bool) {
@@ -103,9 +110,12 @@ func (w *commandWriter) finding(f *diagnose.Finding, confirmed bool) {
 	w.evidence("Evidence against", f.Against)
 	w.section("How to tell it apart", c.TellApart)
 	w.checks(f.Advice.Checks)
-	w.section("Usual fix", f.Advice.Fix)
-	w.section("Risks", f.Advice.Risks)
-	if f.Advice.Withheld && !confirmed {
+	isOver := f.Recovery != nil
+	if !isOver || confirmed {
+		w.section("Usual fix", f.Advice.Fix)
+		w.section("Risks", f.Advice.Risks)
+	}
+	if (f.Advice.Withheld || isOver) && !confirmed {
 		w.ifConfirmed(f)
 	} else if f.Advice.Recipe != nil {
 		w.recipe(f.Advice.Recipe, f.Advice.Cautions)
@@ -219,6 +229,12 @@ type (
 		Fix         string         `json:"fix"`
 		Risks       string         `json:"risks"`
 		Simulated   bool           `json:"simulated"`
+		Recovery    *recoveryJSON  `json:"recovery,omitempty"`
+	}
+	recoveryJSON struct {
+		Text   string     `json:"text"`
+		Logged bool       `json:"logged"`
+		Lines  []lineJSON `json:"lines"`
 	}
 	evidenceJSON struct {
 		Rule   string     `json:"rule"`
@@ -241,6 +257,17 @@ func evidenceAsJSON(list []diagnose.Evidence) []evidenceJSON {
 			x.Lines = append(x.Lines, lineJSON(l))
 		}
 		out = append(out, x)
+	}
+	return out
+}
+
+func recoveryAsJSON(r *diagnose.Recovery) *recoveryJSON {
+	if r == nil {
+		return nil
+	}
+	out := &recoveryJSON{Text: r.Why, Logged: r.Logged}
+	for _, l := range r.Lines {
+		out.Lines = append(out.Lines, lineJSON(l))
 	}
 	return out
 }
@@ -273,7 +300,8 @@ func printReportJSON(out io.Writer, r *diagnose.Report) error {
 			Score: f.Score, Tied: f.Tied, Thin: f.Thin, Members: append([]string{}, f.Members...),
 			Explanation: c.Explanation,
 			Evidence:    evidenceAsJSON(f.Evidence), Against: evidenceAsJSON(f.Against), TellApart: c.TellApart,
-			Checks: checks, Fix: f.Advice.Fix, Risks: f.Advice.Risks, Simulated: c.Scenario != nil})
+			Checks: checks, Fix: f.Advice.Fix, Risks: f.Advice.Risks, Simulated: c.Scenario != nil,
+			Recovery: recoveryAsJSON(f.Recovery)})
 	}
 	encoder := json.NewEncoder(out)
 	encoder.SetIndent("", "  ")

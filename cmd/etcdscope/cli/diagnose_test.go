@@ -115,3 +115,15 @@ func TestDiagnoseWithholdsADestructiveRecipeForAGuess(t *testing.T) {
 		}
 	}
 }
+
+func TestDiagnoseWithholdsTheRecipeForAFaultThatIsOver(t *testing.T) {
+	const pasted = overQuota + "| a:2379 | a1 | 3.6.16 | 2 MB | true | false | 2 | 9 | 9 | |\n"
+	for flag, want := range map[string]string{"-": "May be over", "-json": `"recovery"`, "-cause=no-space": "Recipe: "} {
+		var out strings.Builder
+		diagnoseCluster([]string{flag}, Streams{In: strings.NewReader(pasted), Out: &out, Err: &out})
+		got := out.String()
+		if !strings.Contains(got, want) || flag == "-" && strings.Contains(got, "Recipe: ") {
+			t.Errorf("%s: want %q, and the recipe only on request, in %s", flag, want, got)
+		}
+	}
+}

@@ -14,7 +14,8 @@ type Advice struct {
 	Fix, Risks string
 	Recipe     *runbook.Recipe // or nil
 	Cautions   []string        // to read before the recipe
-	Withheld   bool            // the recipe is destructive and the cause uncertain, so its steps are not shown unasked
+	Withheld   bool            // the recipe may do needless harm, so its steps are not shown unasked
+	OnlyIf     string          // when to use a withheld recipe, or "" for once the cause is confirmed
 }
 
 // situation is what limits the ways to repair a cluster.
@@ -108,6 +109,7 @@ func (r *Report) advise(f *Finding) Advice {
 	if fix := d.Fix(c.ID); fix != "" && advice.Recipe == c.Recipe && c.Fix == Causes[c.Index()].Fix {
 		advice.Fix = fix
 	}
+	rebuilds := advice.Recipe == &runbook.Survivor
 	advice.Recipe = d.Recipe(advice.Recipe)
 	if !f.Likely {
 		advice.Cautions = append(advice.Cautions, msg.Mark("The cause is not certain, so confirm it first."))
@@ -125,6 +127,13 @@ func (r *Report) advise(f *Finding) Advice {
 		}
 	}
 	advice.Withheld = !f.Likely && advice.Recipe != nil && advice.Recipe.Destructive
+	switch {
+	case f.Recovery != nil:
+		r.confirmRecovery(&advice, c.Index())
+	case rebuilds && f.Likely: // No input can show that the members will never return.
+		advice.Withheld = advice.Recipe != nil
+		advice.OnlyIf = msg.Mark("Last resort, only if the members are gone for good")
+	}
 	return advice
 }
 

@@ -74,6 +74,7 @@ func TestCapturesOfRealClusters(t *testing.T) {
 			if first(r) != c.want || r.Counts.Unknown > 0 || (r.Verdict == NothingWrong) != (c.want == "") {
 				t.Errorf("%s/%s: got %s: %v; not understood: %v", archive, name, r.Verdict, ids(r), r.Unknown)
 			}
+			checkCurrent(t, name, r)
 			rand.New(rand.NewPCG(1, 2)).Shuffle(len(files), func(i, j int) { files[i], files[j] = files[j], files[i] })
 			if one := diagnose(t, strings.Join(files, "")); first(one) != c.want {
 				t.Errorf("%s/%s, shuffled into one stream: got %v", archive, name, ids(one))
@@ -95,8 +96,9 @@ func TestFaultsOfHostsAndCertificates(t *testing.T) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		c := all[name]
-		if r := diagnose(t, slices.Concat(c.logs, c.others)...); first(r) != c.want ||
-			(r.Verdict == NothingWrong) != (c.want == "") {
+		r := diagnose(t, slices.Concat(c.logs, c.others)...)
+		checkCurrent(t, name, r)
+		if first(r) != c.want || (r.Verdict == NothingWrong) != (c.want == "") {
 			t.Errorf("%s: got %s: %v", name, r.Verdict, ids(r))
 		}
 	}
@@ -124,7 +126,9 @@ func pastes(t testing.TB) map[string]*capture {
 
 func TestPastes(t *testing.T) {
 	for name, c := range pastes(t) {
-		if r := diagnose(t, c.logs...); first(r) != c.want {
+		r := diagnose(t, c.logs...)
+		checkCurrent(t, name, r)
+		if first(r) != c.want {
 			t.Errorf("%s: got %s: %v, want %s", name, r.Verdict, ids(r), c.want)
 		}
 	}

@@ -8,7 +8,7 @@
 // Reading order: diagnose.go, rules.go and its tables, causes.go, match.go, routine.go, rank.go, forms.go, advice.go,
 // members.go, timeline.go, then the files that implement rules (context.go, peers.go, process.go, latency.go,
 // status.go), those with one topic's rules and forms (limits.go, joins.go, cross.go, divergence.go), explain.go,
-// scenarios.go, reproduce.go and words.go.
+// repairs.go, recovery.go, scenarios.go, reproduce.go and words.go.
 package diagnose
 
 import (
@@ -28,6 +28,7 @@ type Analysis struct {
 	roster   roster
 	timeline timeline
 	latency  latency
+	repairs  repairs
 	config   configuration
 	sizes    database // as last logged
 
@@ -76,7 +77,7 @@ const (
 // Report is the result of an analysis.
 type Report struct {
 	Verdict      Verdict
-	Findings     []Finding  // best first
+	Findings     []Finding  // best first, but current faults before those that are over
 	Notes        []Evidence // observations that support none of the findings
 	Counts       input.Counts
 	Unknown      []input.Line          // the first lines that were not understood
@@ -99,10 +100,11 @@ type Report struct {
 type Finding struct {
 	Cause    *Cause
 	Score    int
-	Likely   bool     // the evidence is strong, and fits no other cause as well
-	Tied     bool     // it is one of the causes between which the evidence cannot decide
-	Thin     bool     // it rests only on messages that many causes produce
-	Members  []string // the affected members, by name if that is known
+	Likely   bool      // the evidence is strong, and fits no other cause as well
+	Tied     bool      // it is one of the causes between which the evidence cannot decide
+	Thin     bool      // it rests only on messages that many causes produce
+	Members  []string  // the affected members, by name if that is known
+	Recovery *Recovery // nil unless the fault seems to be over
 	Advice   Advice
 	Evidence []Evidence
 	Against  []Evidence
@@ -152,7 +154,8 @@ func (a *Analysis) Report() *Report {
 		r.Findings, r.Notes = nil, nil
 		r.rank(evidence, func(CauseID) bool { return true })
 	}
-	r.quorumLost = weigh(QuorumLost, evidence).solid > strong+2
+	a.markRecoveries(r, evidence)
+	r.quorumLost = weigh(QuorumLost, evidence).solid > strong+2 && !r.isOver(QuorumLost)
 	r.hasPeers = a.roster.size() > 1 || len(a.timeline.events) > 0 && a.hit("peer-connection").count > 0 ||
 		a.hit("bootstrapped").count+a.hit("log-lost").count+a.hit("alert-down").count > 0
 	if r.hasPeers && r.Cluster.Size == 1 { // kubeadm gives its first member only its own name.

@@ -78,11 +78,13 @@ type hit struct {
 	times     []int64 // of the first occasions
 	isPlaced  bool    // one of the lines is clearly about etcd
 	isServers bool    // a member wrote one of the lines
+	episode   episode
 }
 
 func (h *hit) add(rule *Rule, e *input.Entry, writer *source) {
 	const timesMax = 200
 	h.count, h.isServers = h.count+1, h.isServers || e.Server
+	h.episode.add(e, writer.author)
 	h.isPlaced = h.isPlaced || isAboutEtcd(e)
 	if n := len(h.times); n == 0 || n < timesMax && distance(h.times[n-1], e.At) >= burstGap {
 		h.times = append(h.times, e.At)
@@ -183,6 +185,7 @@ func soundsWrong(s string) bool {
 
 // observe passes a member's log line to the parts that follow the cluster's state.
 func (a *Analysis) observe(e *input.Entry) {
+	a.repairs.observe(e, &a.roster)
 	switch e.Message {
 	case "starting an etcd server":
 		a.config.startup(e)

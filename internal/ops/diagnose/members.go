@@ -23,6 +23,8 @@ type member struct {
 	learner, listed bool                   // listed: it is in the output of member list
 	lines           [eventKinds]input.Line // the latest of each kind of event
 	state           memberState
+	logged          memberState // where the logs end, whatever the tables say
+	published       moment
 }
 
 func (m *member) label() string { return cmp.Or(m.name, m.id) }
@@ -32,6 +34,7 @@ func (m *member) label() string { return cmp.Or(m.name, m.id) }
 type source struct {
 	origin string
 	member *member
+	author author
 	mixed  bool  // it holds several members' logs
 	latest int64 // the time of its last line
 }
@@ -82,6 +85,10 @@ func (r *roster) observe(e *input.Entry) *source {
 		i, r.sources = len(r.sources), append(r.sources, &source{origin: strings.Clone(e.Origin)})
 	}
 	s := r.sources[i]
+	if e.At < s.latest-second {
+		s.author = author{}
+	}
+	s.author.observe(e)
 	s.mixed, s.latest = s.mixed || e.At < s.latest-second, e.At // Time goes back where another log begins.
 	if m := r.get(e.Field("local-member-id")); m != nil {
 		s.mixed, s.member = s.mixed || s.member != nil && s.member != m, m

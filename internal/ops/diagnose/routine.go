@@ -12,15 +12,22 @@ import (
 // longLog is how many ordinary lines show that a log was not picked line by line.
 const longLog = 50
 
+// aftermath is how long a start or a stop disturbs a cluster.
+const aftermath = 15 * second
+
 // health returns the lines that show a working cluster, or nil if there are none or if any endpoint has a problem.
 func (a *Analysis) health() []input.Line {
-	with, without := a.leadership()
-	failed := slices.ContainsFunc(a.in.Healths, func(h input.Health) bool { return !h.Healthy }) ||
-		slices.ContainsFunc(a.in.Statuses, func(s input.Status) bool { return s.Failed })
-	if failed || without.Lines != nil {
+	if a.hasFailedCheck() {
 		return nil
 	}
+	with, _ := a.leadership()
 	return with.Lines
+}
+
+func (a *Analysis) hasFailedCheck() bool {
+	_, without := a.leadership()
+	return without.Lines != nil || slices.ContainsFunc(a.in.Healths, func(h input.Health) bool { return !h.Healthy }) ||
+		slices.ContainsFunc(a.in.Statuses, func(s input.Status) bool { return s.Failed })
 }
 
 func (a *Analysis) isHealthy() bool { return a.health() != nil }
@@ -46,10 +53,7 @@ const (
 
 // standingOf weighs weak evidence against what the rest of the input shows.
 func (a *Analysis) standingOf(e *Evidence, h *hit) standing {
-	const (
-		aftermath = 15 * second // how long a start or a stop disturbs a cluster
-		strays    = 2           // occasions within burstWindow
-	)
+	const strays = 2 // occasions within burstWindow
 	if !e.hint || e.Rule.Unusual {
 		return counts
 	}

@@ -31,7 +31,7 @@ var availabilityRules = []Rule{
 		Says: msg.Mark("A member has no leader, and cannot reach these peers.")},
 	{ID: "majority-returned", Points: Points{QuorumLost: 8}, Find: majorityReturned,
 		Source: "go.etcd.io/raft, quorum/majority.go",
-		Says:   msg.Mark("There was no leader while a majority was down. The members have since come back.")},
+		Says:   msg.Mark("There was no leader while a majority was down.")},
 	{ID: "peer-connection", Points: Points{MemberDown: 1, Partition: 1, ProcessStalled: 1}, Hint: true,
 		Source: "etcdserver/api/rafthttp/stream.go", Says: msg.Mark("Connections between members failed."),
 		Messages: []string{"lost TCP streaming connection", "peer became inactive", "prober detected unhealthy status",

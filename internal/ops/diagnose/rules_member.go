@@ -5,7 +5,7 @@ import "github.com/etcdscope/etcdscope/internal/msg"
 // memberRules are about one member's files, flags, identity and host. Most of these messages have one meaning.
 var memberRules = []Rule{
 	{ID: "nospace", Points: Points{NoSpace: decisive}, Source: "etcdserver/server.go, applyEntryNormal",
-		Says: msg.Mark("The database has exceeded its quota, and etcd rejects writes."),
+		Says: msg.Mark("The database exceeded its quota, and etcd rejected writes."),
 		Messages: []string{"database space exceeded", "NOSPACE", "exceeded backend quota", "etcdserver: no space",
 			"ALARM NOSPACE"}},
 	{ID: "enospc", Points: Points{DiskFull: decisive}, Local: true, When: concernsEtcd,

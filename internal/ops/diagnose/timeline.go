@@ -224,6 +224,9 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 			s.campaign.missed = s.campaign.elections > 0
 		}
 	}
+	for _, m := range r.members {
+		m.logged = m.state
+	}
 	for _, row := range statuses {
 		if m := r.get(row.ID); m != nil && !row.NoLeader {
 			t.endedByStatus = t.endedByStatus || m.state.outage.from != 0

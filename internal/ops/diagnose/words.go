@@ -14,6 +14,9 @@ import (
 
 // Headline sums up the report in a few words.
 func (r *Report) Headline() msg.Text {
+	if r.leadsWithRecovery() {
+		return r.Findings[0].RecoveryHeadline()
+	}
 	switch r.Verdict {
 	case NothingWrong:
 		return msg.New("Nothing wrong found")
@@ -33,6 +36,29 @@ func (r *Report) Headline() msg.Text {
 		return msg.New("Most likely: %v", msg.Marked(f.Cause.Title))
 	}
 	return msg.New("Possibly: %v", msg.Marked(r.Findings[0].Cause.Title))
+}
+
+func (r *Report) leadsWithRecovery() bool {
+	return len(r.Findings) > 0 && r.Findings[0].Recovery != nil
+}
+
+// RecoveryHeadline names a fault that has a Recovery.
+func (f *Finding) RecoveryHeadline() msg.Text {
+	if f.Recovery.Logged {
+		return msg.New("Appears to be over: %v", msg.Marked(f.Cause.Title))
+	}
+	return msg.New("May be over: %v", msg.Marked(f.Cause.Title))
+}
+
+// Status is a finding's confidence, and whether it is over.
+func (f *Finding) Status() msg.Text {
+	switch {
+	case f.Recovery == nil:
+		return f.Confidence()
+	case f.Recovery.Logged:
+		return msg.New("%v, appears to be over", f.Confidence())
+	}
+	return msg.New("%v, may be over", f.Confidence())
 }
 
 // isRefusal reports whether the only trouble in the input is errors of the API that point to no cause.
@@ -60,14 +86,19 @@ func (r *Report) Sentence() msg.Text {
 	case Unrecognized:
 		return msg.New("None of the input looks like etcd's logs, etcdctl's output, metrics, flags or a known error.")
 	}
-	if r.Verdict == Undecided {
+	if r.Verdict == Undecided && !r.leadsWithRecovery() {
 		return msg.New("One possibility: %v", r.Findings[0].Sentence())
 	}
 	return r.Findings[0].Sentence()
 }
 
-// Sentence says what is wrong.
-func (f *Finding) Sentence() msg.Text { return msg.Marked(f.Cause.Sentence) }
+// Sentence says what is wrong, or why it seems to be over.
+func (f *Finding) Sentence() msg.Text {
+	if f.Recovery != nil {
+		return msg.Marked(f.Recovery.Why)
+	}
+	return msg.Marked(f.Cause.Sentence)
+}
 
 // Next returns the command that would help most, and how to read its output. The block is empty if none is needed.
 func (r *Report) Next() (_ runbook.Block, look msg.Text) {
@@ -103,6 +134,11 @@ func (r *Report) Advice() msg.Text {
 	case NothingWrong, Inconclusive:
 		if len(r.Notes) > 0 {
 			list = append(list, msg.New("The events below also happen in healthy clusters, as long as they are rare."))
+		}
+	case Found:
+		if f := &r.Findings[0]; f.Cause.Index() == QuorumLost && f.Recovery == nil {
+			list = append(list, msg.New("First bring the stopped members back with their data directories. That loses "+
+				"no data, and the cluster recovers by itself."))
 		}
 	case Undecided:
 		var tied []msg.Text

@@ -11,6 +11,7 @@ import (
 type Entry struct {
 	Line    Line
 	At      int64  // µs since 1970
+	Dated   bool   // At is from the log line itself, rather than a wrapper or a guess
 	Origin  string // the host or pod that a wrapper names
 	Level   string // in lower case, or "". Only etcd's own lines are "fatal".
 	Program string // that a syslog wrapper names
@@ -92,6 +93,7 @@ func (e *Entry) parseJSON(s string) bool {
 	}
 	e.Level, e.Cut = strings.ToLower(e.Field("level")), e.rest == "" && !strings.HasSuffix(s, "}")
 	ts := e.Field("ts")
+	e.Dated = ts != ""
 	if at, _, ok := dated(ts); ok {
 		e.At = at
 	} else if ts != "" {
@@ -114,6 +116,7 @@ func (e *Entry) parseText(s string) bool {
 	if end := strings.IndexAny(rest, ": \t"); rest[end] == ':' && !strings.Contains(s[:len(s)-len(rest)], "/") {
 		return false // Python logs like Raft, but with hyphens in the date.
 	}
+	e.Dated = ok
 	if rest[1] == ' ' { // W | etcdserver: text
 		e.Level = map[byte]string{'C': "fatal", 'E': "error", 'W': "warn", 'N': "info", 'I': "info", 'D': "debug"}[rest[0]]
 		e.Message = rest[4:]

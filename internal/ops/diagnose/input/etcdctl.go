@@ -16,7 +16,8 @@ type Status struct {
 	Size, InUse, Quota int64
 	Leader, NoLeader   bool // it is the leader; it knows of none
 	Index, Applied     int64
-	Revision           int64
+	Revision, Term     int64
+	ListsErrors        bool // the row would show an alarm, unlike one that is cut off or from before etcd 3.4
 }
 
 // Health is a row of etcdctl endpoint health.
@@ -143,8 +144,13 @@ func (r *Reader) row(l Line, cells []string) bool {
 	}
 	sizes, numbers = append(sizes, 0, 0, 0), append(numbers, 0, 0, 0)
 	role := slices.IndexFunc(cells, func(cell string) bool { return cell == "true" || cell == "false" })
+	errorsEnd := role + 5 // after the learner flag, the term and two indexes
+	if strings.ContainsAny(l.Text, "|│") {
+		errorsEnd++ // the closing border
+	}
 	r.addStatus(Status{Line: l, Endpoint: cells[0], ID: cells[1], Version: cells[2], Size: sizes[0], InUse: sizes[1],
-		Quota: sizes[2], Leader: role > 0 && cells[role] == "true", Index: numbers[1], Applied: numbers[2]},
+		Quota: sizes[2], Leader: role > 0 && cells[role] == "true", Index: numbers[1], Applied: numbers[2],
+		Term: numbers[0], ListsErrors: numbers[2] > 0 && errorsEnd < len(cells)},
 		strings.Join(errors, ", "))
 	return true
 }
@@ -196,6 +202,7 @@ func (r *Reader) etcdctlJSON(l Line, s string) (ok bool) {
 			Version: status.text("version"), Size: status.number("dbSize"), InUse: status.number("dbSizeInUse"),
 			Quota: status.number("dbSizeQuota"), Leader: leader == id, NoLeader: leader == "" || leader == "0",
 			Index: status.number("raftIndex"), Applied: status.number("raftAppliedIndex"),
+			Term: status.number("raftTerm"), ListsErrors: status.number("raftAppliedIndex") > 0,
 			Revision: header.number("revision")}, status.text("errors"))
 	case o.raw("HashKV") != "":
 		hash := members(o.raw("HashKV"))

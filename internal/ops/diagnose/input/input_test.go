@@ -133,7 +133,7 @@ func TestEncodings(t *testing.T) {
 
 func TestStatusOfEachVersionAndFormat(t *testing.T) {
 	old := Status{Endpoint: "https://10.0.0.1:2379", ID: "8e9e05c52164694d", Version: "3.4.16", Size: 25e6, Leader: true,
-		Index: 154, Applied: 153}
+		Index: 154, Applied: 153, Term: 2, ListsErrors: true}
 	current := old
 	current.Version, current.InUse, current.Quota, current.Leader, current.NoLeader = "3.6.5", 7.7e6, 2.1e9, false, true
 	asJSON := old

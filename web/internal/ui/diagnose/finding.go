@@ -32,13 +32,20 @@ func (v *View) finding() h.Node {
 		more.With(untested)
 		untested = nil
 	}
-	return h.El("div", h.Key(c.ID), h.Class("cause"),
-		h.El("div", h.Class("sketch"), widget.Picture(sketch.Draw(f, v.Report.Cluster, v.Width)),
-			h.El("div", h.Class("explained"), prose(c.Explanation), v.reproduce(f))),
-		v.next(advice.Checks[0], look),
-		evidence(tr.T("Evidence"), f.Evidence), evidence(tr.T("Evidence against"), f.Against),
-		h.El("h4", tr.T("Usual fix")), prose(advice.Fix),
-		h.El("p", h.Class("risks"), h.El("b", tr.T("Risks")+". "), widget.Inline(tr.Lookup(advice.Risks))),
+
+	picture := h.El("div", h.Class("sketch"), widget.Picture(sketch.Draw(f, v.Report.Cluster, v.Width)),
+		h.El("div", h.Class("explained"), prose(c.Explanation), v.reproduce(f)))
+	next := v.next(advice.Checks[0], look)
+	opening := h.List(picture, next)
+	fix := h.List(h.El("h4", tr.T("Usual fix")), prose(advice.Fix),
+		h.El("p", h.Class("risks"), h.El("b", tr.T("Risks")+". "), widget.Inline(tr.Lookup(advice.Risks))))
+	if f.Recovery != nil { // At the top, the picture would pass for the cluster's present state.
+		opening = h.List(next, h.El("h4", tr.T("Signs of recovery")), quotes(f.Recovery.Lines),
+			h.El("details", h.Key("during"), h.El("summary", tr.T("During the fault")), picture, fix))
+		fix = nil
+	}
+	return h.El("div", h.Key(c.ID), h.Class("cause"), opening,
+		evidence(tr.T("Evidence"), f.Evidence), evidence(tr.T("Evidence against"), f.Against), fix,
 		v.recipe(advice), more, untested,
 		h.If(v.Guide != "", h.El("p", recipes.NewTab(v.Guide+c.Reference(), tr.T("Read more in the guide")))))
 }

@@ -22,13 +22,18 @@ func (v *View) recipe(a diagnose.Advice) any {
 		return nil
 	}
 	title := tr.Lookup(a.Recipe.Title)
+	if v.onlyLinks(a) && a.OnlyIf != "" {
+		return h.El("p", tr.Lookup(a.OnlyIf), ": ", recipes.NewTab(v.Guide+a.Recipe.URL(), title))
+	}
 	if v.onlyLinks(a) {
 		return h.El("p", tr.T("This recipe can lose data, so confirm the cause first:"), " ",
 			recipes.NewTab(v.Guide+a.Recipe.URL(), title))
 	}
 
 	summary := tr.T("Recipe: %s", title)
-	if a.Withheld {
+	if a.OnlyIf != "" {
+		summary = tr.Lookup(a.OnlyIf) + ": " + title
+	} else if a.Withheld {
 		summary = tr.T("Only once you have confirmed the cause: %s", title)
 	}
 	login := h.List(h.El("p", widget.Inline(tr.T("Authentication is on, so etcdctl needs `--user root`. Paste this by "+

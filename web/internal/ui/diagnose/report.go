@@ -75,6 +75,10 @@ func (v *View) Verdict() []h.Node {
 		if v.Chosen > 0 && !f.Tied {
 			headline = tr.T("Also found: %s", tr.Lookup(f.Cause.Title))
 		}
+		if f.Recovery != nil {
+			headline = tr.Of(f.RecoveryHeadline())
+			tone = string(diagnose.Inconclusive)
+		}
 	}
 	return h.List(h.El("p", h.Class("headline "+tone), headline), h.El("h3", sentence))
 }
@@ -89,7 +93,7 @@ func (v *View) Result() (nodes []h.Node) {
 		choices := h.El("div", h.Key("choices"), h.Class("choices"), h.Role("group"), h.Label(tr.T("Causes")))
 		for i, f := range r.Findings {
 			choices.Add(h.Button(step(action.DiagnoseShow, i), h.State("aria-pressed", i == v.Chosen),
-				tr.Lookup(f.Cause.Title), " ", h.El("small", tr.Of(f.Confidence()))))
+				tr.Lookup(f.Cause.Title), " ", h.El("small", tr.Of(f.Status()))))
 		}
 		nodes = append(nodes, choices)
 	}

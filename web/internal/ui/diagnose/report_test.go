@@ -70,3 +70,12 @@ func TestADestructiveRecipeWaitsForALikelyCause(t *testing.T) {
 		}
 	}
 }
+
+func TestAFaultThatIsOverFoldsItsPictureAndLinksItsRecipe(t *testing.T) {
+	got := render(t, "etcdserver: no space\n| a:2379 | a1 | 3.6.16 | 2 MB | true | false | 2 | 9 | 9 | |\n")
+	opening, rest, _ := strings.Cut(got, "During the fault")
+	if !strings.Contains(opening, "May be over") || strings.Contains(opening, "sketch") ||
+		!strings.Contains(rest, "guide/recipes/") || strings.Contains(rest, "Recipe: ") {
+		t.Errorf("got %s", got)
+	}
+}
