@@ -74,7 +74,7 @@ func (a *Analysis) leaderReturned(id CauseID, fault episode) *Recovery {
 	if !a.isSettled() && (id != QuorumLost || !a.hasQuorumSince(latest.logged.joinedAt)) {
 		return nil
 	}
-	return fromLogs(msg.Mark("Later log lines show that the members that had no leader found one."),
+	return fromLogs(msg.Mark("Later log lines show that the members have a leader again."),
 		a.soundTable(), latest.lines[joined])
 }
 
@@ -272,6 +272,9 @@ func (r *Report) confirmRecovery(advice *Advice, id CauseID) {
 	case NoSpace:
 		name = "alarms"
 		look = msg.Mark("Run this now to confirm. If it lists no alarm, etcd accepts writes again.")
+	case DataLost:
+		look = msg.Mark("Run this now to confirm that every member is healthy. If a member came back empty under its " +
+			"old ID, replace it anyway, because it has forgotten its votes and the writes that it acknowledged.")
 	case ClusterIDMismatch, Corrupt: // Every member can pass a health check with these.
 		name = Causes[id].Checks[0]
 		look = msg.Mark("Run this now to confirm. If all members agree, this fault needs no more repair.")

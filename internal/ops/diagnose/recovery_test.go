@@ -111,3 +111,13 @@ func TestALostQuorumLeadsWithTheSafeFix(t *testing.T) {
 		t.Errorf("got %v: %v; withheld: %t", r.Headline(), r.Advice(), f.Advice.Withheld)
 	}
 }
+
+func TestAWipedMemberIsNotClearedByItsHealthAlone(t *testing.T) {
+	r := diagnose(t, logged(100, "info", "starting an etcd server", "name", "n3")+
+		logged(100, "fatal", "member c3 has already been bootstrapped")+
+		logged(200, "info", "published local member to cluster through raft", "local-member-id", "c3",
+			"local-member-attributes", "{Name:n3 ClientURLs:[]}"))
+	if look := r.Findings[0].Advice.Look; !strings.Contains(look, "under its old ID") {
+		t.Errorf("got %q", look)
+	}
+}
