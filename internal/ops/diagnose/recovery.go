@@ -231,7 +231,7 @@ func (a *Analysis) markRecoveries(r *Report, evidence []Evidence) {
 func (a *Analysis) addLaterFaults(r *Report, evidence []Evidence) {
 	repaired := max(a.repairs.published.at, a.repairs.defragmented.at, a.timeline.end)
 	since := slices.DeleteFunc(slices.Clone(evidence), func(e Evidence) bool {
-		return a.hit(e.Rule.ID).episode.last <= repaired+aftermath
+		return a.episodeOfRule(e.Rule).last <= repaired+aftermath
 	})
 	var later Report
 	later.rank(since, r.lists)

@@ -121,3 +121,13 @@ func TestAWipedMemberIsNotClearedByItsHealthAlone(t *testing.T) {
 		t.Errorf("got %q", look)
 	}
 }
+
+func TestAMessageWithoutARuleIsCurrent(t *testing.T) {
+	healed := quorumLoss(100, 2) + statusAt(3, "a1", "b2", "c3")
+	for _, before := range []string{"", healed} {
+		r := diagnose(t, before+"Error: etcdserver: root user does not exist\n")
+		if r.isOver(Auth) || before == "" && first(r) != "auth" {
+			t.Errorf("got %v: %v", ids(r), r.Headline())
+		}
+	}
+}

@@ -113,7 +113,7 @@ func (a *Analysis) episodeOf(f *Finding) (all episode, past bool) {
 			return all, false
 		}
 
-		p := a.hit(e.Rule.ID).episode
+		p := a.episodeOfRule(e.Rule)
 		all.extend(p.first)
 		all.extend(p.last)
 		all.undated = all.undated || p.undated
@@ -125,6 +125,15 @@ func (a *Analysis) episodeOf(f *Finding) (all episode, past bool) {
 		}
 	}
 	return all, true
+}
+
+// episodeOfRule returns when a rule matched. That is unknown for the rules that suggestions derives from messages.
+func (a *Analysis) episodeOfRule(rule *Rule) episode {
+	i := slices.IndexFunc(a.hits, func(h hit) bool { return h.id == rule.ID })
+	if i < 0 {
+		return episode{undated: true}
+	}
+	return a.hits[i].episode
 }
 
 // soundTable returns the rows of a status table in which every member follows one leader. It returns nil if the table
