@@ -10,8 +10,8 @@ var Backup = Recipe{ID: "backup", Title: msg.Mark("Take a backup"),
 	Steps: []Step{
 		{Host: anyHost, Block: "backup",
 			Say: msg.Mark("Save a snapshot in the current directory. Check that the table shows about as many " +
-				"keys as you expect. If it ends with a warning, keep the file, and take another backup on a healthy " +
-				"member. In a scheduled job, alert on that warning.")},
+				"keys as you expect. If it ends with a warning, keep the file, and take another backup on a " +
+				"healthy member. In a scheduled job, alert on warnings and failures.")},
 		{Say: msg.Mark("Copy the file off the machine, and protect it, because it has all your Secrets. On " +
 			"Kubernetes, also keep a copy of `/etc/kubernetes/pki`, and of the file or KMS key that " +
 			"`--encryption-provider-config` refers to. Without the encryption keys, nobody can read the " +
@@ -21,7 +21,8 @@ var Backup = Recipe{ID: "backup", Title: msg.Mark("Take a backup"),
 		{Host: backupHost, Block: "check-backup",
 			Say: msg.Mark("Check that the copy restores. This needs disk space for a second copy, and doesn't " +
 				"touch the cluster. `etcdutl snapshot status` alone is not enough, because it doesn't verify the " +
-				"file's checksum.")},
+				"file's checksum. Neither command shows whether the member's data was already damaged. `etcdscope " +
+				"inspect` reports a CORRUPT alarm in the file.")},
 	}}
 
 // Restore makes a new cluster out of a snapshot.
@@ -37,8 +38,9 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 				"check the date that it prints. Run it only once, and use the result for all members.")},
 		{Host: everyHost, Block: "restore-values",
 			Say: msg.Mark("Copy the same backup to every host. On each, paste the `REVISION=` line that step 1 " +
-				"printed, and set these. `NAME` is that host's member. `CLUSTER` lists all members with their peer " +
-				"URLs, and is the same everywhere. Keep these shells open.")},
+				"printed, and set these. `NAME` is that host's member. `CLUSTER` lists all members with their " +
+				"peer URLs, and is the same everywhere. Keep these shells open. After a corruption, choose a " +
+				"backup from before the damage: `etcdscope inspect` should report no CORRUPT alarm in it.")},
 		{Host: everyHost, Block: "restore",
 			Say: msg.Mark("Restore into a new directory on every host. This proves that the backup restores, and " +
 				"leaves etcd and its data alone. Go on only if the table shows about as many keys as you expect, " +
@@ -63,8 +65,11 @@ var Restore = Recipe{ID: "restore", Title: msg.Mark("Restore from a backup"),
 			Say: msg.Mark("Start etcd on every host.")},
 		{Host: anyHost, Block: "check-restore",
 			Say: msg.Mark("On any host, check that there is one cluster with all its members, and that each has " +
-				"the restored data. The last line is the number of keys. If it reports `Active Alarm(s)`, the alarm " +
-				"was carried over from the old cluster. Run `etcdctl alarm disarm`, and check again.")},
+				"the restored data. The last line is the number of keys. If it reports `Active Alarm(s)`, the " +
+				"alarm was carried over from the old cluster. For NOSPACE, run `etcdctl alarm disarm`, and check " +
+				"again. CORRUPT means that this data may be wrong, even if all members now agree. Disarm it only " +
+				"if you know that the data came from an undamaged member. Otherwise, restore a backup from before " +
+				"the damage.")},
 		{kubernetesOnly: true,
 			Say: msg.Mark("If you have turned on encryption at rest or changed its key since the backup, keep a " +
 				"copy of the current encryption configuration on every node. Then put back one that has the " +

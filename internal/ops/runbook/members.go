@@ -59,10 +59,13 @@ var Corrupt = Recipe{ID: "corrupt", Title: msg.Mark("Recover from a CORRUPT alar
 // Survivor makes a new cluster out of the last member that has its data.
 var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a surviving member"),
 	Destructive: true,
-	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its data, even " +
-		"if it no longer answers. The last few writes can be lost, including acknowledged ones. If the others are " +
-		"only unreachable, this creates a second cluster. etcd's recovery guide strongly discourages " +
-		"`--force-new-cluster`, so restore from a backup instead if you have one that is recent enough."),
+	When: msg.Mark("Use this only when a majority of the members is gone for good, and one still has its " +
+		"data, even if it no longer answers. Every write that it missed is lost, even if it was " +
+		"acknowledged, so keep any data that the others still have. The revision can go backward, so " +
+		"clients must discard the revisions that they have saved, or their watches will silently miss " +
+		"writes. If the others are only unreachable, this creates a second cluster. etcd's recovery guide " +
+		"strongly discourages `--force-new-cluster`, so restore from a backup instead if you have one " +
+		"that is recent enough."),
 	Steps: []Step{
 		{Host: everyNode, Block: "stop-kubernetes",
 			Say: msg.Mark("On Kubernetes, stop the control plane on every node, since its caches may have writes " +
@@ -72,8 +75,10 @@ var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a s
 			Say: msg.Mark("Stop etcd on every host where it still runs, and make sure that the lost members " +
 				"cannot come back.")},
 		{Host: survivorHost, Block: "stored-revision",
-			Say: msg.Mark("Check that the survivor's data is readable. If several members survive, go on with the " +
-				"one that has the highest `REVISION`.")},
+			Say: msg.Mark("Check that the survivor's data is readable. If several members survive, go on with " +
+				"the one that has the highest `REVISION`. If your newest backup has a higher one, restore that " +
+				"instead. If there are no `.wal` files, this recipe won't work, so restore from a copy of " +
+				"`snap/db`.")},
 		{Host: survivorHost, Block: "copy-data",
 			Say: msg.Mark("On the survivor, copy the data.")},
 		{Host: survivorHost, Block: "start-etcd",
@@ -81,9 +86,11 @@ var Survivor = Recipe{ID: "force-new-cluster", Title: msg.Mark("Rebuild from a s
 				"`/etc/kubernetes/stopped-etcd.yaml`, and start it."),
 			plainSay: msg.Mark("Add `--force-new-cluster` to its flags, and start it.")},
 		{Host: survivorHost, Block: "check-survivor",
-			Say: msg.Mark("Check that it is the only member and is healthy. The last line is the number of keys. " +
-				"If it reports `Active Alarm(s)`, the alarm was carried over from the old cluster. Run `etcdctl " +
-				"alarm disarm`, and check again.")},
+			Say: msg.Mark("Check that it is the only member and is healthy. The last line is the number of " +
+				"keys. If it reports `Active Alarm(s)`, the alarm was carried over from the old cluster. For " +
+				"NOSPACE, run `etcdctl alarm disarm`, and check again. CORRUPT means that this data may be wrong, " +
+				"even if all members now agree. Disarm it only if you know that the data came from an undamaged " +
+				"member. Otherwise, restore a backup from before the damage.")},
 		{Host: survivorHost, Block: "stop-etcd",
 			Say: msg.Mark("Stop it again.")},
 		{Host: survivorHost, Block: "start-etcd",

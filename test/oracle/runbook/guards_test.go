@@ -50,3 +50,9 @@ func TestFreeingSpaceExplainsALearner(t *testing.T) {
 		o.expectOneCluster("v1", hosts...)
 	})
 }
+
+func TestASurvivorNeedsItsWAL(t *testing.T) {
+	o := newOperator(t, newRealCluster(t, "3.7"))
+	o.stop(cp1)
+	o.expect(cp1, "rm -r /var/lib/etcd/member/wal\n"+runbook.Join("stored-revision").Text, false, "No such file")
+}

@@ -70,7 +70,7 @@ func TestRecoverUnusualKeys(t *testing.T) {
 		}
 
 		o.write("/config/image", "v2")
-		o.expect(cp1, recovery("/config/image"), false, "Its change was kept")
+		o.expect(cp1, recovery("/config/image"), false, "which was kept")
 		o.expectOneCluster("v2", hosts...)
 		o.expect(cp1, recovery("/typo/image"), false, "Similar keys:\n/config/image\n")
 		o.expect(cp1, runbook.Join("put-object").Text, false, "recovered.json") // The earlier key's file is gone.

@@ -212,6 +212,7 @@ func corruptScenario(o *operator) {
 	o.expect(cp1, "sleep 6; etcdctl put /config/image v3", false, "corrupt cluster")
 	o.expect(cp3, "etcdctl get /config/image", true, "damaged")
 	o.expect(cp1, runbook.Join("free-space").Text, false, "CORRUPT ?\n$")
+	o.expect(cp3, runbook.Join("backup").Text, true, "WARNING: a CORRUPT alarm")
 	o.follow(&runbook.Corrupt, func(p *progress) {
 		o.expectOnlyLastHashDiffers(p.paste("hashes", "", cp1))
 		p.stopEtcd(cp3)
@@ -246,6 +247,7 @@ func survivorScenario(o *operator) {
 	o.stop(cp1)
 	o.start(cp1)
 	o.expect(cp1, "sleep 3\n"+runbook.Join("own-status").Text, false, "deadline exceeded")
+	o.expect(cp1, runbook.Join("backup").Text, false, "deadline exceeded")
 	o.follow(&runbook.Survivor, func(p *progress) {
 		p.byHand("stop-kubernetes", nothing)
 		p.stopEtcd(cp1)
