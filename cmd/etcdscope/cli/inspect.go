@@ -157,6 +157,10 @@ func (in *inspection) print(name string, db *snapshot.DB) error {
 	if (in.key != "" || in.find != "") && db.Damage != nil {
 		reportWriter{in.Err}.paragraph("Warning: ", db.Damage[0].String()+" "+advice.Coverage(db).String())
 	}
+	if (in.key != "" || in.find != "") && db.HasAlarm("CORRUPT") {
+		reportWriter{in.Err}.paragraph("Warning: ", "The CORRUPT alarm was on, so this file may have the wrong data. "+
+			"Compare it with the other members before you rely on it.")
+	}
 	if (in.key != "" || in.find != "") && db.Archive != nil && db.Archive.Others > 0 {
 		reportWriter{in.Err}.paragraph("", advice.Origin(db).String())
 	}

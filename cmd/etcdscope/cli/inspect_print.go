@@ -184,6 +184,9 @@ func (in *inspection) printKey(db *snapshot.DB) error {
 	}
 	w.heading(fmt.Sprint("Revision ", record.Revision))
 	w.value(advice.Show(record, in.reveal), in.reveal)
+	if record.Deleted && len(versions) > 1 {
+		w.line(fmt.Sprintf("  To read the value before the deletion, use --rev %d.", versions[len(versions)-2].Revision))
+	}
 	return nil
 }
 

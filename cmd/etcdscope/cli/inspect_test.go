@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -83,6 +84,7 @@ func TestInspect(t *testing.T) {
 		{[]string{file, "--key", secret, "--show-secret"}, ok, "private-password", ""},
 		{[]string{file, "--key", "/image", "--rev", "2", "--raw"}, ok, "v1", "\n"},
 		{[]string{file, "--key", "/image", "--raw"}, usage, "deleted at revision 4", ""},
+		{[]string{file, "--key", "/image"}, ok, "use --rev 3.", ""},
 		{[]string{file, "--key", "/image", "--rev", "1"}, usage, "only from revision 2", ""},
 		{[]string{file, "--key", "image"}, usage, "use --find", ""},
 		{[]string{file, "--key", secret, "-json"}, usage, "only one of", ""},
@@ -157,6 +159,39 @@ func TestInspectStatesTheLimitsOfAMembersFile(t *testing.T) {
 		}
 		if !strings.Contains(out, "counting deletions") {
 			t.Errorf("the number of revisions is not explained:\n%s", out)
+		}
+	}
+}
+
+func TestInspectSaysFirstHowToReadDeletedValues(t *testing.T) {
+	for _, c := range []struct {
+		keys, deleted int
+		want          bool
+	}{{12, 12, true}, {30, 30, true}, {100, 12, false}, {2, 1, false}} {
+		b := &snapshottest.Builder{Free: 2 << 20}
+		for i := range c.keys {
+			b.Put(fmt.Sprint("/app/", i), "v1")
+		}
+		for i := range c.deleted {
+			b.Delete(fmt.Sprint("/app/", i))
+		}
+		_, out, _ := terminal("", "inspect", dataDirectory(t, b))
+		first, _, _ := strings.Cut(out, "\n  2. ")
+		first = strings.Join(strings.Fields(first), " ")
+		for _, command := range []string{"get KEY --rev ", "--key KEY --rev "} {
+			if strings.Contains(first, fmt.Sprint(command, c.keys+1)) != c.want {
+				t.Errorf("%+v, looking for %q in: %s", c, command, first)
+			}
+		}
+	}
+}
+
+func TestInspectWarnsOfACorruptAlarmWhenReadingKeys(t *testing.T) {
+	dir := dataDirectory(t, (&snapshottest.Builder{}).Put("/image", "v1").Set("alarm", "\x08\x01\x10\x02", ""))
+	for _, args := range []string{"--key /image", "--key /image --raw", "--find image"} {
+		code, out, errs := terminal("", append([]string{"inspect", dir}, strings.Fields(args)...)...)
+		if code != bad || !strings.Contains(errs, "CORRUPT") || strings.HasSuffix(args, "--raw") && out != "v1" {
+			t.Errorf("%s: got %d, stdout %q, stderr %q", args, code, out, errs)
 		}
 	}
 }

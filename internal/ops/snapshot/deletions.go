@@ -24,7 +24,12 @@ type Deletion struct {
 const deleteScore, leastScore = 20, 20 * 20
 
 // Deletions returns the largest bursts, in the order in which they happened.
-func (db *DB) Deletions(most int) []Deletion {
+func (db *DB) Deletions(most int) []Deletion { return db.deletions(most, leastScore) }
+
+// LargestDeletion returns the largest burst, even one of only two keys, or the zero value.
+func (db *DB) LargestDeletion() Deletion { return cmp.Or(db.deletions(1, 2*deleteScore)...) }
+
+func (db *DB) deletions(most int, threshold int64) []Deletion {
 	if db.Total.Tombstones == 0 {
 		return nil
 	}
@@ -32,7 +37,7 @@ func (db *DB) Deletions(most int) []Deletion {
 	var burst Deletion
 	var score int64
 	end := func() {
-		if burst.score >= leastScore {
+		if burst.score >= threshold {
 			top.add(burst)
 		}
 		burst, score = Deletion{}, 0

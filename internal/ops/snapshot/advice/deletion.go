@@ -50,10 +50,37 @@ func (r *Report) deleted() (msg.Text, State) {
 		"At least %s, which stay deleted after a restore. Search for `deleted` to list them.", grouped(n)), Neutral
 }
 
+// isRecoverableLoss reports whether a burst is large for this database and has not been compacted.
+// A burst that is only a minor part of all the deleted keys is taken for churn.
+func (r *Report) isRecoverableLoss(b snapshot.Deletion) bool {
+	isLarge := b.Keys > 0 && 4*b.Keys >= r.db.Total.LiveKeys-r.db.KeysWithLease
+	isChurn := r.manyAreGone() && 2*b.Keys < r.deletedKeys()
+	return isLarge && !isChurn && b.After >= r.db.CompactRevision
+}
+
+func describeBurst(b snapshot.Deletion) msg.Text {
+	if len(b.Prefix) > 1 {
+		return msg.New("%s keys were deleted after revision %d, mainly in `%s`.", grouped(b.Keys), b.After, code(b.Prefix))
+	}
+	return msg.New("%s keys were deleted after revision %d.", grouped(b.Keys), b.After)
+}
+
+func howToRead(b snapshot.Deletion) msg.Text {
+	return msg.New("You can still read the deleted values from this file with "+
+		"`etcdscope inspect FILE --key KEY --rev %d`, or from the cluster with `etcdctl get KEY --rev %d` "+
+		"until it compacts.", b.After, b.After)
+}
+
 // warnOfDeletion puts its step before any that would compact.
 func (r *Report) warnOfDeletion() {
 	if r.deletion.keys == 0 {
-		if r.manyAreGone() {
+		if b := r.db.LargestDeletion(); r.isRecoverableLoss(b) {
+			r.Steps = slices.Insert(r.Steps, 0, msg.Join([]msg.Text{
+				describeBurst(b),
+				howToRead(b),
+				msg.New("If you need any deleted keys back, recover them before you compact."),
+			}, " "))
+		} else if r.manyAreGone() {
 			r.Steps = slices.Insert(r.Steps, 0, msg.New("%s keys were deleted or expired, which may be routine. If you "+
 				"need any back, keep this file and recover them first, because compaction discards their values.",
 				grouped(r.deletedKeys())))
@@ -63,12 +90,7 @@ func (r *Report) warnOfDeletion() {
 	var sentences []msg.Text
 	say := func(t msg.Text) { sentences = append(sentences, t) }
 	for _, b := range r.deletion.bursts {
-		if len(b.Prefix) > 1 {
-			say(msg.New("%s keys were deleted after revision %d, mainly in `%s`.", grouped(b.Keys), b.After,
-				code(b.Prefix)))
-		} else {
-			say(msg.New("%s keys were deleted after revision %d.", grouped(b.Keys), b.After))
-		}
+		say(describeBurst(b))
 		if b.After < r.db.CompactRevision {
 			say(msg.New("That revision has been compacted, so getting them back takes an older backup."))
 		} else if b.Changed > 0 {
@@ -87,10 +109,11 @@ func (r *Report) warnOfDeletion() {
 			grouped(others)))
 	}
 	if r.deletion.readable {
+		last := r.deletion.bursts[len(r.deletion.bursts)-1]
+		say(howToRead(last))
 		say(msg.New("If the deletion was a mistake, keep this file and recover the keys first, because the next "+
 			"compaction discards their values. Restore the file on a test machine without `--bump-revision` or "+
-			"`--mark-compacted`, and read at the revision before the deletion, as with `--rev=%d`.",
-			r.deletion.bursts[len(r.deletion.bursts)-1].After))
+			"`--mark-compacted`, and read at the revision before the deletion, as with `--rev=%d`.", last.After))
 	}
 	says := msg.Join(sentences, " ")
 	r.Steps = slices.Insert(r.Steps, 0, says)
