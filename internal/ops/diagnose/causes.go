@@ -217,7 +217,9 @@ var Causes = [causeCount]Cause{
 		Checks: []string{"members"},
 		Look:   msg.Mark("Run it against a member that works. The removed member is missing from the list."),
 		Fix: msg.Mark("If the removal was intended, stop the service and take the endpoint out of your clients. " +
-			"Otherwise add it again with an empty data directory."),
+			"Otherwise, move its data directory aside and keep it: after a rebuild with `--force-new-cluster`, it " +
+			"may hold the only copy of writes that the survivor missed. Then add the member again with an empty " +
+			"data directory."),
 		Recipe: &runbook.Replace,
 		Risks:  msg.Mark("Adding a member raises the quorum before it has started. Add it as a learner to be safe.")},
 	ClusterIDMismatch: {ID: "cluster-id-mismatch", Title: msg.Mark("Members belong to different clusters"),

@@ -84,11 +84,24 @@ func (r *Report) rank(evidence []Evidence, ruledOut func(CauseID) bool) {
 		}
 	}
 	r.decide(chosen, counted)
+	r.putLostDataFirst()
 	for _, e := range evidence {
 		supports := func(c candidate) bool { return e.Rule.Points[c.cause] > 0 }
 		if len(e.Rule.Suggests()) > 0 && !r.quotes(e) && (e.standing != counts || !slices.ContainsFunc(chosen, supports)) {
 			r.Notes = append(r.Notes, e)
 		}
+	}
+}
+
+// putLostDataFirst moves a likely loss of data above a loss of quorum that is only possible.
+// The usual fix for a lost quorum assumes that the data is intact.
+func (r *Report) putLostDataFirst() {
+	f := r.Findings
+	if r.Verdict != Found || len(f) < 2 {
+		return
+	}
+	if f[0].Cause.Index() == QuorumLost && !f[0].Likely && f[1].Cause.Index() == DataLost && f[1].Likely {
+		f[0], f[1] = f[1], f[0]
 	}
 }
 

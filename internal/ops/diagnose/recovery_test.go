@@ -131,3 +131,35 @@ func TestAMessageWithoutARuleIsCurrent(t *testing.T) {
 		}
 	}
 }
+
+func TestMembersFromBeforeARestoreAreNotDown(t *testing.T) {
+	peer := func(at float64, id, url string) string {
+		return logged(at, "info", "added remote peer", "remote-peer-id", id, "remote-peer-urls", url) +
+			logged(at, "info", "peer became active", "peer-id", id)
+	}
+	const url = "http://10.0.0.2:2380"
+	before := peer(10, "b2", url) + every(5, 6, unhealthy("b2", connectionRefused))
+	for _, c := range []struct {
+		name, after string
+		down        bool
+	}{
+		{"restored", peer(200, "e5", url), false},
+		{"another address", peer(200, "e5", "http://10.0.0.5:2380"), true},
+		{"old cluster still running", peer(200, "e5", url) + unhealthy("b2", connectionRefused)(300), true},
+		{"down after the restore", peer(200, "e5", url) + unhealthy("e5", connectionRefused)(300), true},
+	} {
+		if r := diagnose(t, before+c.after); r.lists(MemberDown) != c.down {
+			t.Errorf("%s: got %v", c.name, ids(r))
+		}
+	}
+}
+
+func TestLostDataComesBeforeAPossibleLossOfQuorum(t *testing.T) {
+	r := diagnose(t, every(2, 8, func(at float64) string {
+		return campaigns(at) + unhealthy("b2", connectionRefused)(at) + unhealthy("c3", connectionRefused)(at) +
+			logged(at, "warn", "failed to publish local member to cluster through raft")
+	})+logged(200, "panic", "a1 state.commit 51 is out of range [0, 5]"))
+	if first(r) != "data-lost" || !r.lists(QuorumLost) {
+		t.Errorf("got %v", ids(r))
+	}
+}

@@ -15,7 +15,7 @@ var memberRules = []Rule{
 	{ID: "df", Points: Points{DiskFull: 5}, Hint: true, Unusual: true, When: isFullVolume, Source: "df",
 		Says: msg.Mark("A file system is full."), Messages: []string{"100% /"}},
 	{ID: "log-lost", Points: Points{DataLost: decisive}, Local: true, Source: "go.etcd.io/raft, log.go, commitTo",
-		Says: msg.Mark("The leader expects a member to have log entries that it no longer has."),
+		Says: msg.Mark("A member's Raft log is missing entries that the leader or its own saved state says it should have."),
 		Messages: []string{"Was the raft log corrupted, truncated, or lost?", "tocommit(", "is out of range [",
 			"cannot use none as id"}},
 	{ID: "bootstrapped", Points: Points{DataLost: decisive}, Local: true, Source: "etcdserver/bootstrap.go",

@@ -224,6 +224,7 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 			s.campaign.missed = s.campaign.elections > 0
 		}
 	}
+	t.retireReplaced(r)
 	for _, m := range r.members {
 		m.logged = m.state
 	}
@@ -232,6 +233,29 @@ func (t *timeline) replay(r *roster, statuses []input.Status) {
 			t.endedByStatus = t.endedByStatus || m.state.outage.from != 0
 			m.state.endCampaign()
 			m.state.endOutage(0)
+		}
+	}
+}
+
+// retireReplaced treats a member as removed once peers look for another ID at its address.
+// A restore can give every member a new ID, and logs no removal of the old ones.
+func (t *timeline) retireReplaced(r *roster) {
+	mentioned, dialed := map[*member]int64{}, map[*member]int64{}
+	for _, e := range t.events {
+		mentioned[e.member] = e.at
+		if e.kind == contacted || e.kind == refused {
+			dialed[e.member] = e.at
+		}
+	}
+	for _, old := range r.members {
+		isInTable := old.listed || old.clientURLs != ""
+		if isInTable || old.peerURL == "" {
+			continue
+		}
+		for _, successor := range r.members {
+			if successor.peerURL == old.peerURL && dialed[successor] > mentioned[old] {
+				old.state.removed = true
+			}
 		}
 	}
 }

@@ -137,8 +137,8 @@ func (r *Report) Advice() msg.Text {
 		}
 	case Found:
 		if f := &r.Findings[0]; f.Cause.Index() == QuorumLost && f.Recovery == nil {
-			list = append(list, msg.New("First bring the stopped members back with their data directories. That loses "+
-				"no data, and the cluster recovers by itself."))
+			list = append(list, msg.New("First bring the stopped members back with their data directories. If those "+
+				"are intact, no data is lost, and the cluster recovers by itself."))
 		}
 	case Undecided:
 		var tied []msg.Text
