@@ -1,7 +1,7 @@
 // What the document around embed.html can ask of it, and receives from it. The address carries the attributes; then a
 // port goes to the document, over which it asks for things (docs/embedding.md has the list). Whatever it asks for, a
 // person could do here by hand, and there is nothing to steal: this page keeps nothing in the browser.
-import { Events, choice, destination, number, rate } from './element-api.js';
+import { Events, choice, destination, number, rate } from './element/api.js';
 
 (() => {
   const root = document.body, options = new URLSearchParams(location.search), linked = location.hash;

@@ -20,7 +20,7 @@ var (
 // never returns memory, and figures compute little.
 const figureGarbage = 30
 
-// answerFigure answers a message of static/figure.js. A panic ends only the figure that caused it.
+// answerFigure answers a message of static/figure/figure.js. A panic ends only the figure that caused it.
 func answerFigure(data js.Value) {
 	frugal.Do(func() { debug.SetGCPercent(figureGarbage) })
 	reply := figure.Reply{}
@@ -41,7 +41,7 @@ func answerFigure(data js.Value) {
 	}
 }
 
-// figureTick reads the Tick of static/figure-worker.js.
+// figureTick reads the Tick of static/figure/worker.js.
 func figureTick(data js.Value) figure.Tick {
 	t := figure.Tick{Key: text(data, "key"), Value: text(data, "value"), Seed: text(data, "seed"),
 		Size: text(data, "size"), Elapsed: time.Duration(number(data, "elapsed") * float64(time.Millisecond)),

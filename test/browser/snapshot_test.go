@@ -25,7 +25,7 @@ import (
 
 func sampleSnapshot(t *testing.T) string {
 	t.Helper()
-	file, err := filepath.Abs("../../static/snapshot-sample.bin")
+	file, err := filepath.Abs("../../static/snapshot/sample.bin")
 	if err != nil {
 		t.Fatal(err)
 	}

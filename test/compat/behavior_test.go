@@ -127,7 +127,7 @@ func checkDiagnosis(t *testing.T, dir string) {
 }
 
 func TestInspectKeepsItsKeys(t *testing.T) {
-	keys := jsonKeys(t, output(t, "inspect -json ../../static/snapshot-sample.bin"))
+	keys := jsonKeys(t, output(t, "inspect -json ../../static/snapshot/sample.bin"))
 	for _, key := range jsonKeys(t, read(t, third+"output/inspect.json")) {
 		if !slices.Contains(keys, key) {
 			t.Errorf("inspect -json has lost %s", key)

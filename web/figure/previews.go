@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Previews is what a figure shows after its first few presses. As JSON, it lets static/figure-previews.js answer them
+// Previews is what a figure shows after its first few presses. As JSON, it lets static/figure/previews.js answer them
 // while the engine is loading.
 type Previews struct {
 	Version int      `json:"version"`

@@ -16,7 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Tick is a message from static/figure.js: an action, and the wall time that has passed.
+// Tick is a message from static/figure/figure.js: an action, and the wall time that has passed.
 type Tick struct {
 	Start      *Spec // begins the figure, and is followed by a Reset; its Catalog is ignored
 	Action     wire.Action
@@ -61,7 +61,7 @@ func (s *Sessions) AddCatalog(language, po string) {
 // Close forgets a figure.
 func (s *Sessions) Close(id int) { delete(s.open, id) }
 
-// Tick carries out an action, and then lets the figure work or play for a moment. static/figure-worker.js describes
+// Tick carries out an action, and then lets the figure work or play for a moment. static/figure/worker.js describes
 // the reply. A figure that is busy or playing wants another tick.
 func (s *Sessions) Tick(id int, t Tick) Reply {
 	reply, f, nodes := s.tick(id, t)

@@ -7,7 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
-// page stands for static/figure.js with one figure.
+// page stands for static/figure/figure.js with one figure.
 type page struct {
 	t        *testing.T
 	sessions figure.Sessions

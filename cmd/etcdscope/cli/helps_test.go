@@ -79,7 +79,7 @@ func TestHelpExamplesWork(t *testing.T) {
 }
 
 func enterDirectoryWithExampleFiles(t *testing.T) {
-	const sample = "static/snapshot-sample.bin"
+	const sample = "static/snapshot/sample.bin"
 	files := map[string]string{
 		"failover.etcd": "config members=3\nrun until leader within 5s\ncrash leader\nrun 2s\n",
 		"keys.etcd":     "put color red\n",

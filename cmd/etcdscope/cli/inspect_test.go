@@ -26,7 +26,7 @@ import (
 func TestInspectSample(t *testing.T) {
 	scratch := t.TempDir()
 	t.Setenv("TMPDIR", scratch)
-	code, out, errs := terminal("", "inspect", "../../../static/snapshot-sample.bin", "-json")
+	code, out, errs := terminal("", "inspect", "../../../static/snapshot/sample.bin", "-json")
 	var got, want map[string]any
 	truth, err := os.ReadFile("testdata/snapshot-sample.json")
 	if err := errors.Join(err, json.Unmarshal(truth, &want), json.Unmarshal([]byte(out), &got)); err != nil || code != ok {

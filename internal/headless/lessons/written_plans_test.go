@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// classPlan is a section of plans.txt, which static/class-plans.js reads for the page.
+// classPlan is a section of plans.txt, which static/class/plans.js reads for the page.
 type classPlan struct {
 	id, title, needs string
 	steps            []planStep

@@ -75,7 +75,7 @@ func (w *referenceWriter) recipeLink(up string, r *runbook.Recipe) string {
 }
 
 // recipeAnchors returns the links to the recipes in the list of recipes, by the ID of each. They are the targets of
-// URLs such as recipes.html#restore, and static/guide.js follows them.
+// URLs such as recipes.html#restore, and static/guide/guide.js follows them.
 func (p *Page) recipeAnchors(d *document) map[string]*ast.Link {
 	if p.kind != recipes {
 		return nil

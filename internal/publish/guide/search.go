@@ -8,7 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// section is an entry of the search index, which static/guide-search.js reads.
+// section is an entry of the search index, which static/search/search.js reads.
 type section struct {
 	URL     string `json:"url"` // relative to the index
 	Page    string `json:"page"`

@@ -1,5 +1,5 @@
 // Package inspector is the page for a real snapshot. It runs in a worker, in a binary of its own that only people who
-// open a snapshot download, and static/snapshot.js shows what it renders.
+// open a snapshot download, and static/snapshot/snapshot.js shows what it renders.
 package inspector
 
 import (

@@ -1,6 +1,6 @@
 // Answers a reader's first presses from saved pictures while the engine loads. web/figure/previews.go makes the file.
-import { listen } from './figure-input.js';
-import { placeControls } from './figure-look.js';
+import { listen } from './input.js';
+import { placeControls } from './look.js';
 
 /** @typedef {{pieces: number[], next: Record<string, number>}} State */
 /** @typedef {{version: number, source: string, loading: string, pieces: string[], states: State[]}} Saved */
@@ -88,7 +88,7 @@ export class Previews {
   /**
    * @param {Saved} saved
    * @param {string} home the simulator's address, or "" to leave out the link
-   * @param {import('./figure-input.js').Act} act passes each action on to the engine, which catches up later
+   * @param {import('./input.js').Act} act passes each action on to the engine, which catches up later
    */
   constructor(saved, home, act) {
     this.saved = saved;

@@ -2,15 +2,15 @@
 // The worker runs and draws the figure; this side passes on requests, one at a time, and shows the replies.
 
 // Never await at the top level of a module: Safari then runs all importers but the first too early (WebKit bug 242740).
-import { Events, choice, destination, number, rate } from './element-api.js';
-import { listen } from './figure-input.js';
-import { addFonts, isOnDark, placeControls, toPNG } from './figure-look.js';
-import { Previews, fetchPreviews, handOver, twins } from './figure-previews.js';
-import { fetchText, fileURL, loadLanguage, send } from './figure-worker.js';
-import { Paint } from './paint.js';
+import { Events, choice, destination, number, rate } from '../element/api.js';
+import { listen } from './input.js';
+import { addFonts, isOnDark, placeControls, toPNG } from './look.js';
+import { Previews, fetchPreviews, handOver, twins } from './previews.js';
+import { fetchText, fileURL, loadLanguage, send } from './worker.js';
+import { Paint } from '../paint.js';
 
-/** @typedef {import('./figure-worker.js').Tick} Tick */
-/** @typedef {import('./figure-worker.js').Reply} Reply */
+/** @typedef {import('./worker.js').Tick} Tick */
+/** @typedef {import('./worker.js').Reply} Reply */
 /**
  * @typedef {HTMLElement & {tell: (type: string, detail: unknown) => void, failed: (error: Error) => void,
  *   earlyPresses: Set<Element>}} Host

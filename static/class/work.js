@@ -1,11 +1,11 @@
 // The dialogs in which work changes hands: the teacher sends lessons, and students send their runs.
 
 /**
- * @typedef {import('./class-assignment.js').Tally} Tally
- * @typedef {import('./class-assignment.js').SentRun} SentRun
+ * @typedef {import('./assignment.js').Tally} Tally
+ * @typedef {import('./assignment.js').SentRun} SentRun
  *
  * @typedef {object} Classroom what these dialogs need from class.js
- * @property {(question: import('./class-question.js').Question) => void} ask
+ * @property {(question: import('./question.js').Question) => void} ask
  * @property {(task: Tally, name: string) => void} start
  * @property {(task: Tally) => unknown} standing how far a lesson has come, or the button that starts it
  * @property {(name: string) => void} sendRun
@@ -16,8 +16,8 @@
  */
 
 /**
- * @param {import('./class-question.js').Host & {server: string, single: boolean}} host
- * @param {typeof import('./class-assignment.js')} tasks
+ * @param {import('./question.js').Host & {server: string, single: boolean}} host
+ * @param {typeof import('./assignment.js')} tasks
  * @param {Classroom} classroom
  */
 export function Work(host, tasks, { ask, start, standing, sendRun, runs, download, dialog, close }) {

@@ -1,7 +1,7 @@
 // Words the state of a class for its bar.
 
 /**
- * @typedef {import('./class-question.js').Host['translate']} Translate
+ * @typedef {import('./question.js').Host['translate']} Translate
  *
  * @typedef {object} Me this page's part in the class
  * @property {string} code

@@ -1,6 +1,6 @@
 // Turns what a reader does in a figure into requests for the worker.
 
-/** @typedef {(tick: import('./figure-worker.js').Tick, control: Element, replaces?: string) => void} Act */
+/** @typedef {(tick: import('./worker.js').Tick, control: Element, replaces?: string) => void} Act */
 
 /**
  * @param {HTMLElement} root

@@ -1,7 +1,7 @@
 // The dialogs in which people open, join, leave and end a class.
 
 /**
- * @typedef {import('./class-memory.js').Membership & {local?: boolean}} Membership
+ * @typedef {import('./memory.js').Membership & {local?: boolean}} Membership
  *
  * @typedef {object} Classroom what these dialogs need from class.js
  * @property {() => Membership[]} taught the classes that this browser remembers teaching
@@ -18,7 +18,7 @@
  */
 
 /**
- * @param {import('./class-question.js').Host} host
+ * @param {import('./question.js').Host} host
  * @param {Classroom} classroom
  */
 export function Entry(host, classroom) {

@@ -2,8 +2,8 @@
 // points to make appear only on request and in the notes.
 
 /**
- * @typedef {import('./class-plans.js').Plan} Plan
- * @typedef {import('./class-plans.js').Step} Step
+ * @typedef {import('./plans.js').Plan} Plan
+ * @typedef {import('./plans.js').Step} Step
  *
  * @typedef {object} Classroom what the agenda needs from class.js
  * @property {() => 'teacher' | 'student' | 'none'} role
@@ -18,9 +18,9 @@
  */
 
 /**
- * @param {import('./class-question.js').Host} host
+ * @param {import('./question.js').Host} host
  * @param {(id: string) => HTMLElement} part
- * @param {{plans: typeof import('./class-plans.js'), tasks: typeof import('./class-assignment.js')}} modules
+ * @param {{plans: typeof import('./plans.js'), tasks: typeof import('./assignment.js')}} modules
  * @param {Classroom} classroom
  */
 export function Agenda(host, part, { plans, tasks }, classroom) {
@@ -48,7 +48,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
     return Boolean(text);
   }
 
-  /** @param {import('./class-plans.js').Place | null} next */
+  /** @param {import('./plans.js').Place | null} next */
   function setPlace(next) {
     place = next;
     if (host.storage) plans.remember(place);

@@ -1,7 +1,7 @@
 // Draws a poll in the class's bar, and the dialogs in which a teacher asks one.
 
 /**
- * @typedef {import('./class-question.js').Question} Question
+ * @typedef {import('./question.js').Question} Question
  *
  * @typedef {object} Poll what the room has said about the open question
  * @property {Question} question
@@ -19,8 +19,8 @@
  */
 
 /**
- * @param {import('./class-question.js').Host} host
- * @param {typeof import('./class-question.js')} questions
+ * @param {import('./question.js').Host} host
+ * @param {typeof import('./question.js')} questions
  * @param {Classroom} classroom
  */
 export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
