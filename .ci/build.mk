@@ -32,12 +32,10 @@ dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ ad
 	$(GO) run ./internal/publish/bundle/mksite -cloudflare=$(CLOUDFLARE) -url '$(SITE_URL)' dist
 
 .PHONY: single
-single: strip node ## build the simulator as one offline HTML file, build/etcdscope.html
-	rm -rf build/single && mkdir -p build/single
-	$(GO) run ./internal/publish/bundle/mksite -page build/single
-	cp build/snapshot.wasm build/wasm_exec.js build/single/
-	cp build/app.stripped.wasm build/single/app.wasm
-	node .ci/single.js build/single build/etcdscope.html
+single: ## build the simulator, the lessons and the tools as one offline HTML file, build/etcdscope.html
+	rm -rf build/single
+	$(GO) run ./internal/publish/build/mkwasm -strip build/single
+	$(GO) run ./internal/publish/bundle/mksite -single build/etcdscope.html build/single
 
 .PHONY: edge
 edge: ## build the Cloudflare worker into build/edge/ (docs/hosting.md)

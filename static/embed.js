@@ -2,6 +2,7 @@
 // port goes to the document, over which it asks for things (docs/embedding.md has the list). Whatever it asks for, a
 // person could do here by hand, and there is nothing to steal: this page keeps nothing in the browser.
 import { Events, choice, destination, number, rate } from './element/api.js';
+import { languages } from './site/settings.js';
 
 (() => {
   const root = document.body, options = new URLSearchParams(location.search), linked = location.hash;
@@ -143,7 +144,7 @@ import { Events, choice, destination, number, rate } from './element/api.js';
     trace: async () => (await file('export trace 0')).text(),
     image: kind => file(choice(kind, ['svg', 'png']) === 'svg' ? 'still' : 'pixels'),
     theme: name => page.theme(choice(name, ['auto', 'light', 'dark', 'projector']).replace('auto', '')),
-    lang: name => perform('language ' + choice(name, ['en', ...Object.keys(catalogs)])).then(() => page.spoken),
+    lang: name => perform('language ' + choice(name, languages)).then(() => page.spoken),
     panels: list => {
       const names = words(list).map(name => choice(name, [...page.panels, 'events', 'timeline', 'console']));
       root.dataset.shows = names.join(' ');

@@ -10,7 +10,8 @@
 // the attributes are, and what a script can do with the element.
 //
 // With a view attribute the element is a figure instead, which figure.js shows without a frame.
-'use strict';
+import { fileURL } from './site/files.js';
+
 (() => {
   if (customElements.get('etcd-scope')) return; // the document has the script twice
   const home = new URL('.', document.currentScript.src).href;
@@ -67,7 +68,7 @@
     const latest = await fetch(new URL('etcd-scope.js', home), { cache: 'reload' })
       .then(response => response.text()).catch(() => '');
     const name = latest.match(/figure\.[0-9a-f]{10}\.js/)?.[0];
-    return Boolean(name) && name !== 'figure.js'; // The build puts the hash into this name too.
+    return Boolean(name) && !fileURL('figure.js').endsWith(name);
   }
 
   // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
@@ -78,10 +79,10 @@
     if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
     const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
     const compiles = await WebAssembly.instantiate(empty).then(() => true, () => false);
-    const url = new URL('figure.js', home);
+    const url = fileURL('figure.js');
     const get = mode => fetch(url, { mode, cache: 'no-store' }).catch(() => null);
     const response = await get('cors'), reachable = response || await get('no-cors');
-    await new FontFace('probe', `url("${new URL('inter-latin.woff2', home)}")`).load().catch(() => null);
+    await new FontFace('probe', `url("${fileURL('inter-latin.woff2')}")`).load().catch(() => null);
     await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
     if (blocked.has('require-trusted-types-for')) {
       return 'Figures do not work on a page that requires Trusted Types. In etcdscope, copy the code under ' +
@@ -183,7 +184,7 @@
       if (this.isFigure) {
         this.shadowRoot.querySelector('button')?.remove();
         this.acceptEarlyPresses(true);
-        this.figure = import(new URL('figure.js', home).href).then(({ Figure }) => new Figure(this));
+        this.figure = import(fileURL('figure.js')).then(({ Figure }) => new Figure(this));
         return this.figure.catch(e => this.failed(e));
       }
       this.measure();

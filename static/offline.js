@@ -4,7 +4,7 @@
 // A file with a hash in its name never changes, and comes from a cache. Pages and lessons keep their names, so they
 // come from the network whenever it answers. That is how a reload gets a new build.
 'use strict';
-const files = [], version = '';
+const files = CACHED_FILES, version = CACHE_VERSION;
 const { scope } = self.registration, cacheName = `etcdscope ${version} ${scope}`;
 const hashed = /\.[0-9a-f]{10}\.\w+$/;
 

@@ -2,8 +2,9 @@
 // compile a function when it is first called, so the page finds done what the engine has called. What is compiled is
 // the fetched answer itself and no copy: for one without an address Chromium makes up a name from all its bytes, 20 ms
 // on each side. From then on Go answers the messages.
-'use strict';
-importScripts(new URL('wasm_exec.js', self.home || location).href); // A figure on another site sets home.
+import { fileURL } from './site/files.js';
+
+if (!self.Go) importScripts(fileURL('wasm_exec.js')); // The single file puts it before this script.
 
 async function fetched(address) {
   const res = await fetch(address);

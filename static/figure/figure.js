@@ -6,7 +6,8 @@ import { Events, choice, destination, number, rate } from '../element/api.js';
 import { listen } from './input.js';
 import { addFonts, isOnDark, placeControls, toPNG } from './look.js';
 import { Previews, fetchPreviews, handOver, twins } from './previews.js';
-import { fetchText, fileURL, loadLanguage, send } from './worker.js';
+import { fetchText, fileURL } from '../site/files.js';
+import { loadLanguage, send } from './worker.js';
 import { Paint } from '../paint.js';
 
 /** @typedef {import('./worker.js').Tick} Tick */

@@ -1,4 +1,5 @@
 // The one worker that all figures of a page share. web/figure/sessions.go answers in it.
+import { fetchText, fileURL } from '../site/files.js';
 
 /**
  * An action, and what the figure needs to know with it. Its fields are those of figure.Tick and wire.Action in Go.
@@ -37,9 +38,6 @@
  * @property {number} [line] of the script
  * @property {boolean} [fatal] the figure cannot go on
  */
-
-/** @param {string} name */
-export const fileURL = name => new URL(name, import.meta.url).href;
 
 /** @type {Promise<Worker> | undefined} */
 let starting;
@@ -89,13 +87,6 @@ export async function send(figure, fields) {
   const worker = await (starting ??= start()), request = ++requests;
   worker.postMessage({ ...fields, figure, request });
   return new Promise((resolve, reject) => pending.set(request, { resolve, reject }));
-}
-
-/** @param {string} name */
-export async function fetchText(name) {
-  const response = await fetch(fileURL(name));
-  if (!response.ok) throw new Error(`${name}: the server responded with ${response.status}`);
-  return response.text();
 }
 
 /** @type {Record<string, string>} */

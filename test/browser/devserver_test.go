@@ -2,6 +2,7 @@ package browser
 
 import (
 	"errors"
+	"io/fs"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -23,7 +24,8 @@ func TestDevelopmentServerReloadsAndShowsBuildErrors(t *testing.T) {
 	}
 	write("one")
 	status := assets.NewStatus()
-	server := httptest.NewServer(assets.New(assets.Config{Static: static, Build: t.TempDir(), Status: status,
+	read := os.DirFS(static).(fs.ReadFileFS).ReadFile
+	server := httptest.NewServer(assets.New(assets.Config{File: read, Build: t.TempDir(), Status: status,
 		Reload: true}))
 	t.Cleanup(server.CloseClientConnections) // the page's stream of events would keep Close waiting
 	p := chromium.Open(t, server.URL, drive.Setting{})

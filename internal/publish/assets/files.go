@@ -32,17 +32,14 @@ var encodings = []struct{ name, suffix string }{{"br", ".br"}, {"gzip", ".gz"}}
 func Files(files fs.FS, edit Edit) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		setSecurity(w.Header(), r.URL.Path)
-		if r.Method != http.MethodGet && r.Method != http.MethodHead {
-			w.Header().Set("Allow", "GET, HEAD")
-			http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
+		if refuseMethod(w, r) {
 			return
 		}
 		name := path.Join(".", path.Clean("/"+r.URL.Path))
 		info, err := fs.Stat(files, name)
 		if err == nil && info.IsDir() {
 			if !strings.HasSuffix(r.URL.Path, "/") {
-				w.Header().Set("Location", path.Base(name)+"/") // Relative, so that it works under a sub-path.
-				w.WriteHeader(http.StatusMovedPermanently)
+				redirectToDirectory(w, name)
 				return
 			}
 			name = path.Join(name, "index.html")
@@ -67,6 +64,21 @@ func Files(files fs.FS, edit Edit) http.Handler {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 		}
 	})
+}
+
+// refuseMethod answers a request that does not read, and reports whether it did.
+func refuseMethod(w http.ResponseWriter, r *http.Request) bool {
+	if r.Method == http.MethodGet || r.Method == http.MethodHead {
+		return false
+	}
+	w.Header().Set("Allow", "GET, HEAD")
+	http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
+	return true
+}
+
+func redirectToDirectory(w http.ResponseWriter, name string) {
+	w.Header().Set("Location", path.Base(name)+"/") // Relative, so that it works under a sub-path.
+	w.WriteHeader(http.StatusMovedPermanently)
 }
 
 func sendPage(w http.ResponseWriter, r *http.Request, files fs.FS, name string, edit Edit) error {

@@ -12,6 +12,10 @@ const (
 		"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; object-src 'none'; base-uri 'none'; " +
 		"form-action 'self'"
 
+	// MetaPolicy protects the pages on hosts that cannot send headers, such as GitHub Pages.
+	MetaPolicy = `<meta http-equiv="Content-Security-Policy" content="` + ContentPolicy + `">
+<meta name="referrer" content="no-referrer">`
+
 	// CacheForever is the Cache-Control of a file whose name changes with its content.
 	CacheForever = "public, max-age=31536000, immutable"
 )

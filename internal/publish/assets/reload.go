@@ -6,23 +6,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"path"
 )
 
 //go:embed reload.js
 var reloadScript []byte
 
-// complete fills in a page of static/ and adds the reloading script. The script gets the version that the page belongs
-// to: what changes while the page loads is then seen, too.
-func (s *server) complete(name string, page []byte) (_ []byte, err error) {
-	if s.Fill != nil && path.Base(name) == "index.html" {
-		if page, err = s.Fill(page); err != nil {
-			return nil, err
-		}
-	}
-	return s.withReload(page), nil
-}
-
+// withReload adds the reloading script to a page. The script gets the version that the page belongs to: what changes
+// while the page loads is then seen, too.
 func (s *server) withReload(page []byte) []byte {
 	if !s.Reload {
 		return page

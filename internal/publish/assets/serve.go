@@ -1,6 +1,6 @@
 // Package assets answers requests for the site's static files.
 //
-// Files serves a built site. New serves a checkout for development: the files of static/, the two products of the
+// Files serves a built site. New serves a checkout for development: the generated files, the products of the
 // build, and a stream of events on which open pages reload. Status is shared with whoever builds; Listen finds a port.
 package assets
 
@@ -15,35 +15,32 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 )
 
 // Config says what is served.
 type Config struct {
-	Static  string                             // folder of the page's own files
-	Lessons string                             // folder that is served as /lessons/; "": the one in Static
-	Build   string                             // folder that holds app.wasm and wasm_exec.js
-	Status  *Status                            // of the build
-	Fill    func(index []byte) ([]byte, error) // completes index.html; nil: it is served as it is
-	Styles  func() (map[string][]byte, error)  // bundles the style sheet and its fonts, by name; nil: they are in Static
-	Guide   func(name string) ([]byte, error)  // builds a file of the guide, or returns fs.ErrNotExist; may be nil
-	Reload  bool                               // pages reload themselves when what is served changes
+	File   func(name string) ([]byte, error) // generates a file of the site, or returns fs.ErrNotExist
+	Build  string                            // folder that holds the browser binaries and wasm_exec.js
+	Status *Status                           // of the build
+	Reload bool                              // pages reload themselves when what is served changes
 }
 
 // Where the reloading script and its events are; no file of static/ may have this prefix.
 const devPrefix = "/_dev/"
 
+// binary matches the products of the build.
+var binary = regexp.MustCompile(`^/([a-z]+\.wasm|wasm_exec\.js)$`)
+
 type server struct {
 	Config
-	events, static, built, lessons http.Handler
+	events, built http.Handler
 }
 
 // New returns the handler of the site.
 func New(c Config) http.Handler {
-	s := &server{Config: c, events: events(c.Status), built: Files(os.DirFS(c.Build), nil)}
-	s.static = Files(os.DirFS(c.Static), s.complete)
-	s.lessons = http.StripPrefix("/lessons", Files(os.DirFS(c.Lessons), nil))
-	return s
+	return &server{Config: c, events: events(c.Status), built: Files(os.DirFS(c.Build), nil)}
 }
 
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -51,16 +48,10 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case strings.HasPrefix(name, devPrefix):
 		w.Header().Set("Cache-Control", "no-cache")
 		s.serveDev(w, r, name)
-	case name == "/app.wasm" || name == "/snapshot.wasm" || name == "/wasm_exec.js":
+	case binary.MatchString(name):
 		s.serveBuilt(w, r, name)
-	case s.Styles != nil && (path.Dir(name) == "/" && path.Ext(name) == ".css" || path.Ext(name) == ".woff2"):
-		s.serveStyles(w, r, name)
-	case s.Guide != nil && strings.HasPrefix(name+"/", "/guide/"):
-		s.serveGuide(w, r, name)
-	case s.Lessons != "" && strings.HasPrefix(name, "/lessons/"):
-		s.lessons.ServeHTTP(w, r)
 	default:
-		s.static.ServeHTTP(w, r)
+		s.serveGenerated(w, r, name)
 	}
 }
 
@@ -76,39 +67,27 @@ func (s *server) serveDev(w http.ResponseWriter, r *http.Request, name string) {
 	}
 }
 
-// serveStyles bundles the style sheet for each request, which takes a few milliseconds.
-func (s *server) serveStyles(w http.ResponseWriter, r *http.Request, name string) {
-	files, err := s.Styles()
-	content, found := files[path.Base(name)]
-	if err == nil && !found {
-		http.NotFound(w, r)
+// serveGenerated generates a file for the request. A mistake in its source takes the page's place.
+func (s *server) serveGenerated(w http.ResponseWriter, r *http.Request, name string) {
+	setSecurity(w.Header(), name)
+	if refuseMethod(w, r) {
 		return
 	}
-	if err == nil {
-		setSecurity(w.Header(), name)
-		w.Header().Set("Content-Type", contentType(name))
-		w.Header().Set("Cache-Control", "no-cache")
-		err = send(w, r, bytes.NewReader(content), "", false)
-	}
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-	}
-}
-
-// serveGuide builds a file of the guide for each request. A mistake in its source takes the page's place.
-func (s *server) serveGuide(w http.ResponseWriter, r *http.Request, name string) {
 	if strings.HasSuffix(r.URL.Path, "/") {
-		name += "/index.html"
+		name = path.Join(name, "index.html")
 	} else if path.Ext(name) == "" {
-		http.Redirect(w, r, name+"/", http.StatusFound)
-		return
+		if _, err := s.File(name[1:] + "/index.html"); err == nil {
+			redirectToDirectory(w, name)
+			return
+		}
+		name += ".html"
 	}
-	content, err := s.Guide(name[1:])
+
+	content, err := s.File(name[1:])
 	if errors.Is(err, fs.ErrNotExist) {
 		http.NotFound(w, r)
 		return
 	}
-	setSecurity(w.Header(), name)
 	w.Header().Set("Cache-Control", "no-cache")
 	if err != nil {
 		w.Header().Set("Content-Type", contentType(".html"))
@@ -120,7 +99,7 @@ func (s *server) serveGuide(w http.ResponseWriter, r *http.Request, name string)
 		content = s.withReload(SetHome(content, "http://"+r.Host+"/"))
 	}
 	w.Header().Set("Content-Type", contentType(name))
-	_, _ = w.Write(content)
+	_ = send(w, r, bytes.NewReader(content), "", false) // Reading from memory cannot fail.
 }
 
 // serveBuilt waits for a build that is running, so that a reload in its middle gets the new binary.

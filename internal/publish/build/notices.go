@@ -59,12 +59,14 @@ func collectNotices(ctx context.Context, root string, systems []string) ([]byte,
 		}
 	}
 
-	static, err := fs.Glob(os.DirFS(root), "static/*-license*.txt")
+	err := filepath.WalkDir(filepath.Join(root, "static"), func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && strings.Contains(entry.Name(), "-license") {
+			files[entry.Name()] = name
+		}
+		return err
+	})
 	if err != nil {
 		return nil, err
-	}
-	for _, name := range static {
-		files[path.Base(name)] = filepath.Join(root, name)
 	}
 	return files.render(filepath.Join(root, "LICENSE"))
 }

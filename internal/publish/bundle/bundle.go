@@ -6,34 +6,41 @@ package bundle
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
-	"github.com/etcdscope/etcdscope/internal/publish/assets"
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
-	"github.com/etcdscope/etcdscope/internal/publish/guide"
-	"github.com/etcdscope/etcdscope/internal/publish/styles"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
+	"github.com/etcdscope/etcdscope/internal/publish/pages"
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
 // Build writes the site for the module at root into the empty directory dir, and names each step on progress.
 // Quality is the Brotli level, from 1 to 11. Home is the site's URL, or "" if that is not known yet.
 func Build(ctx context.Context, root, dir, home string, quality int, progress io.Writer) error {
+	binaries, err := os.MkdirTemp("", "etcdscope-binaries-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(binaries) }()
+
+	var d *Draft
 	steps := []struct {
 		name string
 		run  func() error
 	}{
-		{"Compiling the simulator to WebAssembly", func() error { return optimized.Build(ctx, root, dir, progress) }},
-		{"Adding the page and the lessons", func() error { return AddPage(root, dir) }},
-		{"Drawing the guide", func() error {
-			return errors.Join(AddGuide(root, dir, home),
-				WriteScenarios(filepath.Join(root, "test", "scripts"), filepath.Join(dir, "gallery.html")))
+		{"Compiling the simulator to WebAssembly", func() error { return optimized.Build(ctx, root, binaries, progress) }},
+		{"Adding the pages and the lessons", func() (err error) {
+			d, err = NewDraft(root, binaries)
+			return err
 		}},
-		{"Compressing", func() error { return Publish(dir, quality) }},
+		{"Drawing the guide", func() error { return d.AddReference() }},
+		{"Compressing", func() error { return d.Publish(dir, home, quality) }},
 	}
 	for i, step := range steps {
 		if err := ctx.Err(); err != nil {
@@ -47,32 +54,70 @@ func Build(ctx context.Context, root, dir, home string, quality int, progress io
 	return nil
 }
 
-// AddPage copies static/ and lessons/ into dir, bundles the style sheet, and draws the first picture into index.html.
-// It also writes the license notices, which every form of the site has to include.
-func AddPage(root, dir string) error {
-	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "static"))); err != nil {
-		return err
-	}
-	if err := os.CopyFS(filepath.Join(dir, "lessons"), os.DirFS(filepath.Join(root, "lessons"))); err != nil {
-		return err
-	}
-	if err := addNotices(root, dir); err != nil {
-		return err
-	}
-	files, err := styles.Of(root).Bundle()
-	for name, content := range files {
-		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), content, 0o644))
-	}
-	return errors.Join(err, os.RemoveAll(filepath.Join(dir, styles.Dir)), WritePoster(filepath.Join(dir, "index.html")))
+// Draft is a site that has not been written yet.
+type Draft struct {
+	root   string
+	bundle *frontend.Bundle
+	site   *pages.Site
+	files  map[string][]byte
 }
 
-func addNotices(root, dir string) error {
-	notices, err := build.SiteNotices(context.Background(), root)
+// NewDraft builds the simulator, the lessons and the tools. Binaries is the directory with the compiler's results.
+func NewDraft(root, binaries string) (*Draft, error) {
+	return draft(root, binaries, frontend.Published)
+}
+
+func draft(root, binaries string, mode frontend.Mode) (*Draft, error) {
+	compiled, err := readDir(binaries)
+	if err != nil {
+		return nil, err
+	}
+	bundle, err := frontend.Build(root, mode, compiled)
+	if err != nil {
+		return nil, err
+	}
+	site, err := pages.New(os.DirFS(root), bundle)
+	if err != nil {
+		return nil, err
+	}
+	files, err := site.AppFiles()
+	if err != nil {
+		return nil, err
+	}
+	// Every form of the site has to include the license notices.
+	files[build.NoticesFile], err = build.SiteNotices(context.Background(), root)
+	return &Draft{root: root, bundle: bundle, site: site, files: files}, err
+}
+
+func readDir(dir string) (map[string][]byte, error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for _, entry := range entries {
+		files[entry.Name()], err = os.ReadFile(filepath.Join(dir, entry.Name()))
+		if err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// AddReference adds the guide and the example runs, which take most of the time.
+func (d *Draft) AddReference() error {
+	reference, err := d.site.ReferenceFiles()
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, build.NoticesFile), notices, 0o644)
+	maps.Copy(d.files, reference)
+
+	gallery, err := galleryFiles(d.site.Layout(), filepath.Join(d.root, "test", "scripts"), lessonsIn(d.root))
+	maps.Copy(d.files, gallery)
+	return err
 }
+
+func (d *Draft) names() []string { return slices.Sorted(maps.Keys(d.files)) }
 
 // WritePoster draws the first picture into a copy of index.html, in place.
 func WritePoster(file string) error {
@@ -84,22 +129,4 @@ func WritePoster(file string) error {
 		return err
 	}
 	return os.WriteFile(file, page, 0o644)
-}
-
-// AddGuide writes the guide and the sitemap into dir. If home is "", `etcdscope serve` can fill in their URLs later.
-func AddGuide(root, dir, home string) error {
-	g, err := guide.Load(os.DirFS(root))
-	if err != nil {
-		return err
-	}
-	files, err := g.Files()
-	if err != nil {
-		return err
-	}
-	for name, content := range files {
-		if home != "" && assets.IsPage(name) {
-			files[name] = assets.SetHome(content, home)
-		}
-	}
-	return guide.Write(dir, files)
 }

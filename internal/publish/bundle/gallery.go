@@ -1,18 +1,14 @@
 package bundle
 
 import (
-	"bytes"
 	_ "embed"
-	"errors"
 	"fmt"
-	"html/template"
 	"math"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -52,8 +48,8 @@ var exhibits = []exhibit{
 		"metrics", "", "load 20/s --endpoint n1;run 5s", "disk n2 slow 200;run 8s"},
 }
 
-// publish writes the exhibit's picture into a directory, and returns the fragment of its link.
-func (e *exhibit) publish(dir string) (string, error) {
+// publish adds the exhibit's picture to files, and returns the fragment of its link.
+func (e *exhibit) publish(files map[string][]byte) (string, error) {
 	setup := strings.ReplaceAll("config preset=etcd "+e.config+";run 100ms;timeout n1;run 1s;"+e.setup+";", ";", "\n")
 	before, err := record(setup)
 	if err != nil {
@@ -69,9 +65,9 @@ func (e *exhibit) publish(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	files["gallery-"+e.ID+".svg"] = []byte(svg)
 	fragment, err := link.Encode(run)
-	return link.Playing(fragment, before.At-sim.Second/2), errors.Join(err,
-		os.WriteFile(filepath.Join(dir, "gallery-"+e.ID+".svg"), []byte(svg), 0o644))
+	return link.Playing(fragment, before.At-sim.Second/2), err
 }
 
 // topics group the scenarios by their names. Each goes to the first one that matches.
@@ -85,8 +81,10 @@ var topics = [...][2]string{
 //go:embed gallery.html
 var galleryPage string
 
-// writeGallery writes the page and its pictures. Other sites link to its anchors.
-func writeGallery(file string, scripts, lessons []scenario) error {
+const galleryPath = "gallery.html"
+
+// addGallery adds the page and its pictures. Other sites link to its anchors.
+func addGallery(files map[string][]byte, site *layout.Site, scripts, lessons []scenario) (err error) {
 	type group struct {
 		Title string
 		List  []scenario
@@ -106,15 +104,13 @@ func writeGallery(file string, scripts, lessons []scenario) error {
 	}
 	links := make([]string, len(exhibits))
 	for i := range exhibits {
-		var err error
-		if links[i], err = exhibits[i].publish(filepath.Dir(file)); err != nil {
+		if links[i], err = exhibits[i].publish(files); err != nil {
 			return fmt.Errorf("%s: %w", exhibits[i].ID, err)
 		}
 	}
-	var page bytes.Buffer
-	if err := template.Must(template.New("").Parse(galleryPage)).Execute(&page,
-		map[string]any{"Exhibits": exhibits, "Links": links, "Groups": groups, "Lessons": lessons}); err != nil {
-		return err
-	}
-	return os.WriteFile(file, page.Bytes(), 0o644)
+	page := layout.Page{Path: galleryPath, Section: galleryPath, Title: "Example runs", Styles: []string{"guide.css"},
+		Description: "Example runs of etcd and Kubernetes that you can play in the simulator or embed."}
+	files[galleryPath], err = site.Render(page, galleryPage,
+		map[string]any{"Exhibits": exhibits, "Links": links, "Groups": groups, "Lessons": lessons})
+	return err
 }

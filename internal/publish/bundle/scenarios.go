@@ -14,6 +14,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -32,9 +35,21 @@ type scenario struct {
 // WriteScenarios runs a directory of scripts and writes two lists of them: a page of links, and next to it
 // scenarios.json, in which <etcd-scope scenario="NAME"> looks them up.
 func WriteScenarios(scripts, file string) error {
-	files, err := filepath.Glob(filepath.Join(scripts, "*.etcd"))
+	dir := filepath.Dir(file)
+	files, err := galleryFiles(&layout.Site{Bundle: &frontend.Bundle{}}, scripts, lessonsIn(dir))
 	if err != nil {
 		return err
+	}
+	page := files[galleryPath]
+	delete(files, galleryPath)
+	return errors.Join(os.WriteFile(file, page, 0o644), guide.Write(dir, files))
+}
+
+// galleryFiles returns the gallery, its pictures and scenarios.json.
+func galleryFiles(site *layout.Site, scripts string, lessons []scenario) (map[string][]byte, error) {
+	files, err := filepath.Glob(filepath.Join(scripts, "*.etcd"))
+	if err != nil {
+		return nil, err
 	}
 	list := make([]scenario, len(files))
 	var group errgroup.Group
@@ -48,7 +63,7 @@ func WriteScenarios(scripts, file string) error {
 		})
 	}
 	if err := group.Wait(); err != nil {
-		return err
+		return nil, err
 	}
 	runs := map[string]string{}
 	for _, s := range list {
@@ -56,11 +71,10 @@ func WriteScenarios(scripts, file string) error {
 	}
 	data, err := json.Marshal(runs)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	dir := filepath.Dir(file)
-	return errors.Join(writeGallery(file, list, lessonsIn(dir)),
-		os.WriteFile(filepath.Join(dir, "scenarios.json"), data, 0o644))
+	output := map[string][]byte{"scenarios.json": data}
+	return output, addGallery(output, site, list, lessons)
 }
 
 // lessonsIn returns the lessons of the site in dir, which may have none.

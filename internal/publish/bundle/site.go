@@ -2,6 +2,7 @@ package bundle
 
 import (
 	"context"
+	"crypto/sha256"
 	"embed"
 	"encoding/json"
 	"errors"
@@ -79,7 +80,7 @@ func buildAtomically(ctx context.Context, root, dir string, progress io.Writer) 
 func ownSources() (name string, find func(context.Context) (string, error), err error) {
 	// Only `go install PACKAGE@VERSION` records a checksum for the main module.
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Sum != "" {
-		return info.Main.Version + "-" + shortHash([]byte(info.Main.Sum)),
+		return fmt.Sprintf("%s-%.5x", info.Main.Version, sha256.Sum256([]byte(info.Main.Sum))),
 			func(ctx context.Context) (string, error) { return moduleDir(ctx, info.Main) }, nil
 	}
 	_, thisFile, _, _ := runtime.Caller(0)

@@ -1,6 +1,6 @@
 // Package catalog keeps the gettext catalogs in static/ in step with the source.
 //
-// It extracts messages from Go (source.go), scripts (script.go) and index.html (markup.go), merges them into a PO file
+// It extracts messages from Go (source.go), scripts (script.go) and HTML (markup.go), merges them into a PO file
 // (update.go), and checks that a PO file translates each of them correctly (check.go).
 package catalog
 
@@ -42,7 +42,7 @@ func Extract(tree fs.FS) ([]Message, error) {
 		case !entry.IsDir():
 			return x.static(tree, name)
 		case !slices.Contains([]string{"core", "internal", "static", "wasm", "web"}, top),
-			slices.Contains([]string{"testdata", "node_modules"}, entry.Name()):
+			slices.Contains([]string{"testdata", "node_modules", "vendor"}, entry.Name()):
 			return fs.SkipDir
 		}
 		return x.goPackage(tree, name)
@@ -51,18 +51,23 @@ func Extract(tree fs.FS) ([]Message, error) {
 }
 
 func (x *extractor) static(tree fs.FS, name string) error {
-	if name != "static/index.html" && (path.Dir(name) != "static" || path.Ext(name) != ".js") {
+	isScript := strings.HasPrefix(name, "static/") && path.Ext(name) == ".js"
+	if !isScript && path.Ext(name) != ".html" {
 		return nil
 	}
 	source, err := fs.ReadFile(tree, name)
 	if err != nil {
 		return err
 	}
-	if path.Ext(name) == ".js" {
+	switch {
+	case isScript:
 		x.script(name, string(source))
-		return nil
+	case name == "static/index.html" || name == "static/embed.html":
+		return x.markup(name, templateAction.ReplaceAllString(string(source), ""))
+	default:
+		return x.template(name, string(source))
 	}
-	return x.markup(name, string(source))
+	return nil
 }
 
 var letter = regexp.MustCompile(`\pL`)

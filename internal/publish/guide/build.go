@@ -42,12 +42,8 @@ func (g *Guide) build(only string, pages []*Page) (map[string][]byte, error) {
 	return b.files, errors.Join(problems...)
 }
 
-// File builds one published file of a module's guide, for the development server.
-func File(module fs.FS, name string) ([]byte, error) {
-	g, err := Load(module)
-	if err != nil {
-		return nil, err
-	}
+// File builds one published file, for the development server.
+func (g *Guide) File(name string) ([]byte, error) {
 	pages := slices.DeleteFunc(slices.Clone(g.Pages), func(p *Page) bool {
 		return name != p.Path && name != p.cardPath() && name != p.edition.searchIndex() &&
 			!slices.ContainsFunc(p.figures, func(s *sketch) bool { return s.previewsPath() == name })

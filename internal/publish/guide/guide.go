@@ -16,6 +16,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
 )
 
 // Dir is the guide's directory, both in the repository and on the site.
@@ -26,11 +28,21 @@ type Guide struct {
 	Pages []*Page // by language, and in reading order within each
 
 	module fs.FS
+	site   *layout.Site
 }
 
 // Load reads the guide of a module. It also uses the module's lessons and catalogs.
 func Load(module fs.FS) (*Guide, error) {
-	g := &Guide{module: module}
+	site, err := layout.New(module, &frontend.Bundle{})
+	if err != nil {
+		return nil, err
+	}
+	return LoadFor(module, site)
+}
+
+// LoadFor is Load for a site whose files may have hashes in their names.
+func LoadFor(module fs.FS, site *layout.Site) (*Guide, error) {
+	g := &Guide{module: module, site: site}
 	var problems []error
 	for _, l := range languages {
 		if err := g.loadLanguage(l); err != nil {
@@ -74,20 +86,17 @@ type edition struct {
 	catalog string            // the text of its PO file, which English does not have
 	lessons map[string]string // titles by ID
 
-	translations map[string]string // the catalog's, by their English
+	site *layout.Site
 }
 
 func (g *Guide) newEdition(l *language) (*edition, error) {
-	e := &edition{language: l, lessons: map[string]string{}}
+	e := &edition{language: l, site: g.site, lessons: map[string]string{}}
 	if l != english {
 		catalog, err := fs.ReadFile(g.module, "static/"+l.Code+".po")
 		if err != nil {
 			return nil, err
 		}
 		e.catalog = string(catalog)
-		if e.translations, err = readTranslations(catalog); err != nil {
-			return nil, fmt.Errorf("static/%s.po: %w", l.Code, err)
-		}
 	}
 	index, err := fs.ReadFile(g.module, "lessons/"+l.Code+"/index.txt")
 	for line := range strings.Lines(string(index)) {

@@ -1,29 +1,31 @@
 package guide
 
 import (
-	"bytes"
 	_ "embed"
 	"fmt"
 	"html"
 	"html/template"
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
 )
 
 // Sitemap is the sitemap's path on the site.
 const Sitemap = "sitemap.xml"
 
 //go:embed layout.html
-var layout string
+var pageTemplate string
 
-var templates = template.Must(template.New("").Parse(layout))
+//go:embed figure.html
+var figureTemplate string
+
+var templates = template.Must(template.New("figure").Parse(figureTemplate))
 
 // link is a link in the layout.
 type link struct {
 	Href, Text string
-	Mark       string // a chapter's number, a lesson's ID or a language's code
+	Mark       string // a chapter's number or a lesson's ID
 	Detail     string
 	Minutes    int
 	Current    bool
@@ -39,12 +41,8 @@ type part struct {
 type frame struct {
 	*Page
 	Words      *language
-	Root       string // the relative URL of the site's root
-	Search     string // that of the search index
-	TabTitle   string
 	Kicker     link
 	Body       template.HTML
-	Absolute   template.HTML // the tags that need the site's URL
 	IsHome     bool
 	IsMessage  bool
 	IsRecipe   bool
@@ -53,18 +51,20 @@ type frame struct {
 
 	Home, Recipes, Reference, Previous, Next *link
 	Parts                                    []part
-	LessonLinks, Languages                   []link
+	LessonLinks                              []link
 }
 
 func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	e := p.edition
-	f := frame{Page: p, Words: e.language, Root: p.href(""), Search: p.href(e.searchIndex()), Body: body,
-		TabTitle: p.Title + " · " + e.GuideTitle, Absolute: g.absoluteTags(p), IsHome: p.kind == home,
+	page := layout.Page{Path: p.Path, Section: Dir + "/", Title: p.Title, Series: e.GuideTitle,
+		Description: p.Description, Card: p.cardPath(), Language: e.Code, Editions: map[string]string{},
+		Styles: []string{"guide.css"}}
+	f := frame{Page: p, Words: e.language, Body: body, IsHome: p.kind == home,
 		IsMessage: p.kind == reference, IsRecipe: p.kind == recipe, HasFigures: len(p.figures) > 0,
 		Home: p.linkTo(e.first(home)), Recipes: p.linkTo(e.first(recipes)), Reference: p.linkTo(e.first(referenceIndex))}
 	switch {
 	case p.kind == home:
-		f.TabTitle = p.Title + " · etcdscope"
+		page.Series = ""
 	case p.kind == chapter:
 		f.Kicker.Text = fmt.Sprintf(e.ChapterKicker, p.number, p.Minutes())
 	case p.kind == recipe:
@@ -93,16 +93,14 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 		f.LessonLinks = append(f.LessonLinks, link{Href: p.href("#lesson/" + id), Mark: id, Text: e.lessons[id]})
 	}
 	for _, l := range languages {
-		if other := g.in(l, p); other != nil && other != p {
-			f.Languages = append(f.Languages, link{Href: p.href(other.address()), Mark: l.Code, Text: l.Name})
+		if other := g.in(l, p); other != nil {
+			page.Editions[l.Code] = other.address()
 		}
 	}
 	if p != p.original {
 		f.English = p.href(p.original.address())
 	}
-	var out bytes.Buffer
-	err := templates.ExecuteTemplate(&out, "page", f)
-	return out.Bytes(), err
+	return g.site.Render(page, pageTemplate, f)
 }
 
 func (p *Page) linkTo(target *Page) *link {
@@ -114,24 +112,6 @@ func (p *Page) linkTo(target *Page) *link {
 		l.Mark, l.Minutes = fmt.Sprint(target.number), target.Minutes()
 	}
 	return l
-}
-
-// absoluteTags returns the tags for search engines and link previews that allow no relative URL.
-func (g *Guide) absoluteTags(p *Page) template.HTML {
-	url := func(path string) string { return assets.Home + html.EscapeString(path) }
-	tags := []string{
-		`<link rel="canonical" href="` + url(p.address()) + `">`,
-		`<meta property="og:url" content="` + url(p.address()) + `">`,
-		`<meta property="og:image" content="` + url(p.cardPath()) + `">`,
-		fmt.Sprintf(`<meta property="og:image:width" content="%d">`, cardPixels),
-		fmt.Sprintf(`<meta property="og:image:height" content="%d">`, cardPixels*cardHeight/cardWidth),
-	}
-	for _, l := range languages {
-		if other := g.in(l, p); other != nil {
-			tags = append(tags, `<link rel="alternate" hreflang="`+l.Code+`" href="`+url(other.address())+`">`)
-		}
-	}
-	return template.HTML(assets.NeedsHome(strings.Join(tags, "\n")))
 }
 
 func sitemap(pages []*Page) []byte {

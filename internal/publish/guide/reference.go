@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/chai2010/gettext-go/po"
-
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
@@ -130,21 +128,7 @@ func (w *referenceWriter) index() {
 }
 
 // readTranslations returns the singular messages of a PO file by their English.
-func readTranslations(catalog []byte) (map[string]string, error) {
-	file, err := po.Load(catalog)
-	if err != nil {
-		return nil, err
-	}
-	translations := map[string]string{}
-	for _, m := range file.Messages {
-		if !m.GetFuzzy() {
-			translations[m.MsgId] = m.MsgStr
-		}
-	}
-	return translations, nil
-}
-
-func (e *edition) translate(message string) string { return cmp.Or(e.translations[message], message) }
+func (e *edition) translate(message string) string { return e.site.Translate(e.Code, message) }
 
 // checkReference checks that a reference page's figure produces its message or, if it has none, that it quotes it.
 func (g *Guide) checkReference(p *Page) error {

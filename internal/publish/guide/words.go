@@ -10,10 +10,8 @@ type language struct {
 	DecimalComma bool     // 1.234,5 instead of 1,234.5
 
 	GuideTitle, ChapterKicker, Minutes, RealCluster                  string
-	Skip, Site, Simulator, Guide, Lessons, Drills, Diagnose, Theme   string
 	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next string
-	Search, SearchHint, Found, Nothing, SearchFailed, Reload, Close  string
-	Embed, EmbedHint, Copy, Copied                                   string
+	Embed, EmbedHint, Copy, Copied, Close                            string
 	Unreviewed, Original                                             string
 	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose         string
 	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe   string
@@ -28,18 +26,11 @@ var english = &language{
 	GuideTitle: "How etcd works", ChapterKicker: "Chapter %d · %d min", Minutes: "%d min",
 	RealCluster: "On a real cluster",
 
-	Skip: "Skip to the text", Site: "Site", Simulator: "Simulator", Guide: "Guide", Lessons: "Lessons",
-	Drills: "Drills", Diagnose: "Diagnose", Theme: "Switch between light and dark",
-
 	Contents: "Contents", Chapters: "Chapters", Reference: "Reference", TryLessons: "Practice in the simulator",
 	Pager: "Previous and next chapter", Previous: "Previous", Next: "Next",
 
-	Search: "Search", SearchHint: "Search, or paste an error message", Found: "Results: %d",
-	Nothing: "Nothing found. Try fewer words.", Reload: "Reload the page",
-	SearchFailed: "Search could not be loaded. You may be offline, or the guide may have been updated.",
-	Close:        "Close",
-
 	Embed: "Embed", EmbedHint: "Paste this into your page to show the live figure.", Copy: "Copy", Copied: "Copied",
+	Close: "Close",
 
 	Confirm: "How to confirm it", Fix: "How to fix it", Risks: "Be careful.", LearnMore: "Learn more",
 	ReadChapter: "Chapter %d, %s, explains the background.",
@@ -65,19 +56,11 @@ var vietnamese = &language{
 	GuideTitle: "etcd hoạt động như thế nào", ChapterKicker: "Chương %d · %d phút", Minutes: "%d phút",
 	RealCluster: "Trên cụm thật",
 
-	Skip: "Chuyển đến nội dung", Site: "Trang web", Simulator: "Trình mô phỏng", Guide: "Hướng dẫn", Lessons: "Bài học",
-	Drills: "Diễn tập", Diagnose: "Chẩn đoán", Theme: "Chuyển giữa giao diện sáng và tối",
-
 	Contents: "Mục lục", Chapters: "Các chương", Reference: "Tra cứu", TryLessons: "Thực hành trong trình mô phỏng",
 	Pager: "Chương trước và chương sau", Previous: "Trước", Next: "Tiếp theo",
 
-	Search: "Tìm kiếm", SearchHint: "Tìm kiếm, hoặc dán thông báo lỗi", Found: "Kết quả: %d",
-	Nothing:      "Không tìm thấy gì. Hãy thử dùng ít từ hơn.",
-	SearchFailed: "Không tải được chức năng tìm kiếm. Có thể bạn đang mất mạng, hoặc tài liệu vừa được cập nhật.",
-	Reload:       "Tải lại trang", Close: "Đóng",
-
 	Embed: "Nhúng", EmbedHint: "Dán đoạn này vào trang của bạn để hiển thị hình tương tác.", Copy: "Sao chép",
-	Copied: "Đã sao chép",
+	Copied: "Đã sao chép", Close: "Đóng",
 
 	Unreviewed: "Bản dịch này do mô hình ngôn ngữ viết và chưa được người bản ngữ nào xem lại.",
 	Original:   "Đọc bản gốc tiếng Anh.",

@@ -16,9 +16,6 @@ import (
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/publish/bundle"
-	"github.com/etcdscope/etcdscope/internal/publish/guide"
-	"github.com/etcdscope/etcdscope/internal/publish/styles"
-	"github.com/etcdscope/etcdscope/web/poster"
 )
 
 // OpenEnded is the path, below Site.URL, of the same site with the lessons of core/lesson/testdata. They have hints,
@@ -58,17 +55,24 @@ func Serve(ctx context.Context) (*Site, error) {
 		return nil, err
 	}
 	handler := http.NewServeMux()
-	config := assets.Config{Static: filepath.Join(root, "static"), Build: built,
-		Lessons: filepath.Join(root, "lessons"), Status: assets.NewStatus(), Fill: poster.Into,
-		Styles: styles.Of(root).Bundle,
-		Guide:  func(name string) ([]byte, error) { return guide.File(os.DirFS(root), name) }}
-	handler.Handle("/", assets.New(config))
-	config.Lessons = filepath.Join(root, "core", "lesson", "testdata")
-	handler.Handle("/"+OpenEnded, http.StripPrefix("/"+strings.TrimSuffix(OpenEnded, "/"), assets.New(config)))
-	handler.Handle("/"+OpenEnded+"lessons/{language}/catalog.txt", catalogOf(os.DirFS(config.Lessons)))
+	status := assets.NewStatus()
+	generate := pages.Develop(root, os.DirFS(root), status)
+	serve := func(file func(string) ([]byte, error)) http.Handler {
+		return assets.New(assets.Config{File: file, Build: built, Status: status})
+	}
+	handler.Handle("/", serve(generate))
+
+	openEnded := os.DirFS(filepath.Join(root, "core", "lesson", "testdata"))
+	withOpenEnded := serve(func(name string) ([]byte, error) {
+		if lesson, ok := strings.CutPrefix(name, "lessons/"); ok && strings.HasSuffix(name, ".txt") {
+			return fs.ReadFile(openEnded, lesson)
+		}
+		return generate(name)
+	})
+	handler.Handle("/"+OpenEnded, http.StripPrefix("/"+strings.TrimSuffix(OpenEnded, "/"), withOpenEnded))
+	handler.Handle("/"+OpenEnded+"lessons/{language}/catalog.txt", catalogOf(openEnded))
 	for _, name := range []string{"pair.html", "pair.css"} { // a document with two pages, under the same rules
-		handler.Handle("/"+name, assets.New(assets.Config{Static: filepath.Join(root, "test", "browser", "testdata"),
-			Build: built, Status: assets.NewStatus()}))
+		handler.Handle("/"+name, assets.Files(os.DirFS(filepath.Join(root, "test", "browser", "testdata")), nil))
 	}
 	s.URL = fmt.Sprintf("http://%s/", listener.Addr())
 	s.server = &http.Server{Handler: handler, ReadHeaderTimeout: 5 * time.Second}
@@ -109,19 +113,26 @@ func (s *Site) Dist(ctx context.Context, effort int, joined bool) (string, error
 	if err != nil {
 		return "", err
 	}
-	dir, err := s.files(root)
+	dir, err := os.MkdirTemp("", "etcdscope-dist-")
+	if err != nil {
+		return "", err
+	}
+	binaries := s.built
+	if joined {
+		binaries = filepath.Join(dir, "joined")
+		defer os.RemoveAll(binaries)
+		if err := build.Compile(ctx, root, binaries); err != nil {
+			return dir, err
+		}
+		if err := wasmstrip(ctx, root, filepath.Join(binaries, "app.wasm"), "-join"); err != nil {
+			return dir, err
+		}
+	}
+	draft, err := bundle.NewDraft(root, binaries)
 	if err != nil {
 		return dir, err
 	}
-	if joined {
-		if err := build.Compile(ctx, root, dir); err != nil {
-			return dir, err
-		}
-		if err := wasmstrip(ctx, root, filepath.Join(dir, "app.wasm"), "-join"); err != nil {
-			return dir, err
-		}
-	}
-	return dir, bundle.Publish(dir, effort)
+	return dir, draft.Publish(dir, "", effort)
 }
 
 // Published returns a folder with the site as `make dist` makes it, but without the guide. Tests share it.
@@ -154,32 +165,15 @@ func (s *Site) Single(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	dir, err := s.files(root)
-	if err != nil {
-		return dir, err
-	}
-	return dir, script(ctx, root, "single.js", dir, filepath.Join(dir, "single.html"))
-}
-
-// script runs one of the scripts that publish the site.
-func script(ctx context.Context, root, name string, args ...string) error {
-	cmd := exec.CommandContext(ctx, "node", append([]string{filepath.Join(root, ".ci", name)}, args...)...)
-	if text, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", name, err, text)
-	}
-	return nil
-}
-
-// files puts everything that is published into a new folder, under its own names.
-func (s *Site) files(root string) (string, error) {
-	dir, err := os.MkdirTemp("", "etcdscope-dist-")
+	page, err := bundle.Single(root, s.built)
 	if err != nil {
 		return "", err
 	}
-	if err := os.CopyFS(dir, os.DirFS(s.built)); err != nil {
-		return dir, err
+	dir, err := os.MkdirTemp("", "etcdscope-single-")
+	if err != nil {
+		return "", err
 	}
-	return dir, bundle.AddPage(root, dir)
+	return dir, os.WriteFile(filepath.Join(dir, "single.html"), page, 0o644)
 }
 
 // Close stops serving and removes what was built.

@@ -160,8 +160,6 @@ const (
 	AdvancedMenu PopupKind = "advanced" // a member's disk, clock and membership
 	LinkMenu     PopupKind = "link"
 	ActionsMenu  PopupKind = "actions"
-	ToolsMenu    PopupKind = "tools"
-	SiteMenu     PopupKind = "site" // the navigation on a phone
 	RunMenu      PopupKind = "run"
 	SettingsMenu PopupKind = "settings"
 	ViewsMenu    PopupKind = "views"

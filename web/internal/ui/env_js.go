@@ -59,11 +59,21 @@ func NewEnv(host js.Value, o options.Options) *Env {
 
 // Guide returns the address of the guide in the page's language, or "" if the site has no guide.
 func (e *Env) Guide() string {
-	guide, language := e.Root.GetAttribute("data-guide"), e.Host.Get("language").String()
-	if guide == "" || language == "en" {
-		return guide
+	if !e.Host.Get("inSite").Truthy() || e.Host.Get("single").Truthy() {
+		return ""
 	}
-	return guide + language + "/"
+	if language := e.Host.Get("language").String(); language != "en" {
+		return e.PageURL("guide/" + language + "/")
+	}
+	return e.PageURL("guide/")
+}
+
+// PageURL returns the URL of one of the site's pages, given its path, such as "lessons/".
+func (e *Env) PageURL(path string) string {
+	if !e.Host.Get("pageURL").Truthy() { // Another program has made the host.
+		return e.Options.Home + path
+	}
+	return e.Host.Call("pageURL", path).String()
 }
 
 // El returns an element of index.html.

@@ -1,9 +1,10 @@
 // Command mksite builds the static site of the checkout into an empty directory. `make dist` runs it.
 //
-//	mksite [-page] [-cloudflare] [-url URL] DIR
+//	mksite [-cloudflare] [-url URL] DIR
+//	mksite -single FILE DIR
 //
 // The URL is where the site will be published. Without it, the guide has no sitemap entries or preview images.
-// With -page it writes only the page and the lessons, under their own names, as `make single` needs them.
+// With -single it writes the one file of `make single`, from the browser binaries in DIR.
 // With -cloudflare it fails if the site exceeds one of Cloudflare's limits.
 package main
 
@@ -23,11 +24,11 @@ const bestQuality = 11
 
 func main() {
 	log.SetFlags(0)
-	page := flag.Bool("page", false, "write only the page and the lessons")
+	single := flag.String("single", "", "write everything into this `FILE`")
 	cloudflare := flag.Bool("cloudflare", false, "fail if the site exceeds one of Cloudflare's limits")
 	home := flag.String("url", "", "the site's public `URL`")
 	if flag.Parse(); flag.NArg() != 1 {
-		log.Fatal("usage: mksite [-page] [-cloudflare] [-url URL] DIR")
+		log.Fatal("usage: mksite [-single FILE] [-cloudflare] [-url URL] DIR")
 	}
 	if *home != "" {
 		if u, err := url.Parse(*home); err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
@@ -36,8 +37,8 @@ func main() {
 		*home = strings.TrimSuffix(*home, "/") + "/"
 	}
 	root, err := build.FindRoot(".")
-	if err == nil && *page {
-		err = bundle.AddPage(root, flag.Arg(0))
+	if err == nil && *single != "" {
+		err = writeSingle(root, flag.Arg(0), *single)
 	} else if err == nil {
 		err = bundle.Build(context.Background(), root, flag.Arg(0), *home, bestQuality, os.Stderr)
 	}
@@ -50,4 +51,13 @@ func main() {
 			log.Fatalf("mksite: %v\nTo build for another host, run: make dist CLOUDFLARE=false", err)
 		}
 	}
+}
+
+func writeSingle(root, binaries, file string) error {
+	page, err := bundle.Single(root, binaries)
+	if err != nil {
+		return err
+	}
+	log.Printf("%s: %.1f MB", file, float64(len(page))/1e6)
+	return os.WriteFile(file, page, 0o644)
 }

@@ -16,8 +16,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/publish/build"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
-	"github.com/etcdscope/etcdscope/internal/publish/styles"
 )
 
 func main() {
@@ -36,6 +36,9 @@ func run(out string, sources []string) error {
 	}
 	// A mistake in one page should not keep anyone from working on another.
 	g, loadErr := guide.Load(os.DirFS(root))
+	if g == nil {
+		return loadErr
+	}
 	pages, err := choose(g, root, sources)
 	if err != nil {
 		return errors.Join(loadErr, err)
@@ -47,8 +50,12 @@ func run(out string, sources []string) error {
 			_, _ = fmt.Printf("%s: %d words, %d min\n", filepath.Join(out, p.Path), p.Words(), p.Minutes())
 		}
 	}
-	assets, err := assets(root)
-	return errors.Join(loadErr, checkErr, buildErr, err, guide.Write(out, files), guide.Write(out, assets))
+	bundle, err := frontend.Build(root, frontend.Development, nil)
+	if err != nil {
+		return err
+	}
+	delete(bundle.Files, frontend.Element) // It would report the missing engine in each figure.
+	return errors.Join(loadErr, checkErr, buildErr, guide.Write(out, files), guide.Write(out, bundle.Files))
 }
 
 func choose(g *guide.Guide, root string, sources []string) (pages []*guide.Page, err error) {
@@ -76,15 +83,4 @@ func choose(g *guide.Guide, root string, sources []string) (pages []*guide.Page,
 		}
 	}
 	return pages, nil
-}
-
-// assets returns the style sheet, the fonts and the guide's own scripts.
-func assets(root string) (map[string][]byte, error) {
-	files, err := styles.Of(root).Bundle()
-	for _, name := range []string{"guide.js", "guide-search.js", "icon.svg"} {
-		if err == nil {
-			files[name], err = os.ReadFile(filepath.Join(root, "static", name))
-		}
-	}
-	return files, err
 }

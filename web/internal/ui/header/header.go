@@ -1,4 +1,5 @@
-// Package header is the two rows above the stage: the site's navigation, and the view tabs with the cluster's health.
+// Package header is what the simulator shows above the stage: the run's controls, the view tabs and the cluster's
+// health. The site's own header is in internal/publish/layout.
 package header
 
 import (
@@ -17,41 +18,28 @@ import (
 
 // Site is what the header's menus depend on besides the frame.
 type Site struct {
-	Narrow   bool   // the header has no room for its buttons, so the last menu holds them
-	Guide    string // the address of the guide, if the site has one
+	Narrow   bool // the header has no room for its buttons, so the last menu holds them
+	InSite   bool // the site's header is above the page, with the theme, the language and the links
+	Home     string
 	Language string
 	Version  string
 	Still    bool // the user prefers reduced motion
 }
 
-// Section is the part of the site that the user is in.
-type Section int
-
-// The sections.
-const (
-	Simulator Section = iota
-	Lessons
-	Drills
-)
-
-// Bar returns the header's contents. Shown is the frame on the stage, which may be older than f. Guide is as in Site.
-func Bar(f, shown *wire.Frame, section Section, guide string) []h.Node {
-	simulator := h.El("span", h.Key("here"), h.Class("here"), tr.T("Simulator"))
-	if section != Simulator {
-		simulator = h.Button(action.CloseLessons, h.Key("leave"), h.Class("quiet"), tr.T("Simulator"))
-	}
-	current, state, members := h.Attr("aria-current", "true"), summarize(shown), memberCount(f)
+// Bar returns the simulator's part of the header. Shown is the frame on the stage, which may be older than f.
+func Bar(f, shown *wire.Frame) []h.Node {
+	state := summarize(shown)
 	return h.List(
-		h.El("nav", h.Class("only-wide"), h.Label(tr.T("Site")), simulator,
-			h.If(guide != "", h.El("a", h.Attr("href", guide), tr.T("Guide"))),
-			h.Button(action.OpenLessons, h.Key("lessons"), h.Class("quiet"), h.If(section == Lessons, current),
-				tr.T("Lessons")),
-			h.Button(action.OpenDrills, h.Key("drills"), h.Class("quiet"), h.If(section == Drills, current),
-				tr.T("Drills")),
-			widget.Dropdown(action.ToolsMenu, h.Class("quiet"), tr.T("Your cluster"), widget.Caret())),
-		widget.Dropdown(action.SiteMenu, h.Class("quiet only-narrow"), tr.T("Menu"), widget.Caret()),
 		h.El("div", h.Class("run-state"), runState(f)),
 		widget.Dropdown(action.HealthMenu, h.Class("quiet health only-narrow "+state.tone.String()), state.headline()),
+		RunControls(f))
+}
+
+// RunControls returns the buttons that concern the whole run. The style sheet shows them beside the tabs if there is
+// room, and otherwise in the header.
+func RunControls(f *wire.Frame) h.Node {
+	members := memberCount(f)
+	return h.El("div", h.Key("run"), h.Class("run-controls"),
 		widget.Dropdown(action.RunMenu, h.Class("quiet only-wide"),
 			tr.N(members, "%d member", "%d members", members), widget.Caret()),
 		h.Button(action.Present, h.Key("present"), h.Class("quiet present"), h.Title(tr.T("Present on a projector")),
@@ -88,23 +76,6 @@ func runState(f *wire.Frame) (pills []h.Node) {
 	return pills
 }
 
-// ToolsMenu returns the tools for real clusters.
-func ToolsMenu() []h.Node {
-	return h.List(
-		menu.Item(tr.T("Diagnose"), action.Diagnose{}, menu.Detail(tr.T("Find out what is wrong with a real cluster"))),
-		menu.Item(tr.T("Inspect a snapshot"), action.Extra{Name: "snapshot"},
-			menu.Detail(tr.T("Check a backup, and see what fills it"))),
-		menu.Item(tr.T("Capacity planner"), action.Plan{}, menu.Detail(tr.T("Size etcd for a Kubernetes cluster"))),
-		menu.Item(tr.T("Import your settings"), action.Import, menu.Detail(tr.T("Start a run with your manifest or flags"))))
-}
-
-// SiteMenu returns the navigation for a page that has no room for it in the header.
-func SiteMenu(s Site) []h.Node {
-	guide := h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Guide), tr.T("Guide")))
-	return h.List(menu.Group("", guide, menu.Item(tr.T("Lessons"), action.OpenLessons),
-		menu.Item(tr.T("Drills"), action.OpenDrills)), menu.Group(tr.T("Your cluster"), ToolsMenu()))
-}
-
 // RunMenu returns the items of the menu that names the run.
 func RunMenu(f *wire.Frame, s Site) []h.Node {
 	about := "etcd " + f.Run.Etcd + " · " + widget.PresetName(f.Run.Preset) + " · " + tr.T("seed %d", f.Run.Seed)
@@ -117,24 +88,31 @@ func runItems(s Site) []h.Node {
 		sizes.Add(menu.Item(strconv.Itoa(n), action.Example(n, s.Still), h.Label(tr.N(n, "%d member", "%d members", n))))
 	}
 	return h.List(menu.Item(tr.T("New run…"), action.NewRun), sizes, menu.Item(tr.T("Saved runs…"), action.SavedRuns),
-		h.If(s.Guide != "", h.El("a", h.Role("menuitem"), h.TabStop(false),
-			h.Attr("href", strings.SplitAfter(s.Guide, "guide/")[0]+"../gallery.html"),
-			tr.T("Example runs"))),
 		menu.Item(tr.T("Compare with one change…"), action.Compare{}))
 }
 
 // SettingsMenu returns the items of the last menu in the header.
 func SettingsMenu(s Site) []h.Node {
-	languages := menu.Group("")
-	for _, l := range widget.Languages {
-		languages.Add(menu.Choice(l.Name, action.Language{Code: l.Code}, l.Code == s.Language, h.Attr("lang", l.Code)))
-	}
 	return h.List(
 		h.If(s.Narrow, menu.Group("", runItems(s), menu.Item(tr.T("Share"), action.Send{Kind: wire.Share}))),
 		menu.Group("", menu.Shortcut(tr.T("Help"), action.Help, ""), menu.Item(tr.T("Take the guided tour"), action.Tour),
-			menu.Item(tr.T("Switch between light and dark"), action.ToggleTheme),
 			menu.Shortcut(tr.T("Full screen"), action.Fullscreen, "")),
-		menu.Group("", h.If(!s.Narrow, menu.Item(tr.T("Present on a projector"), action.Present)),
-			menu.Item(tr.T("Teach or join a class…"), action.Classroom)),
-		languages, h.El("div", h.Class("version"), h.Role("presentation"), s.Version))
+		h.If(!s.InSite, siteItems(s)),
+		h.El("div", h.Class("version"), h.Role("presentation"), s.Version))
+}
+
+// siteItems stand in for the site's header in an embed.
+func siteItems(s Site) []h.Node {
+	link := func(label, path string) h.Node {
+		return h.El("a", h.Role("menuitem"), h.TabStop(false), h.Attr("href", s.Home+path), h.Attr("target", "_blank"), label)
+	}
+	settings := menu.Group("", menu.Item(tr.T("Switch between light and dark"), action.ToggleTheme))
+	for _, l := range widget.Languages {
+		settings.Add(menu.Choice(l.Name, action.Language{Code: l.Code}, l.Code == s.Language, h.Attr("lang", l.Code)))
+	}
+	return h.List(
+		menu.Group("", link(tr.T("Lessons"), "lessons/"), link(tr.T("Drills"), "drills/"),
+			h.If(!s.Narrow, menu.Item(tr.T("Present on a projector"), action.Present)),
+			menu.Item(tr.T("Teach or join a class"), action.Classroom)),
+		settings)
 }

@@ -7,15 +7,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
 
-// Welcome returns the banner of the first screen. Guide is as in Site.
-func Welcome(guide string) []h.Node {
+// Welcome returns the banner of the first screen. It takes the URLs of the drills and the guide, if there is one.
+func Welcome(drills, guide string) []h.Node {
 	kubectl := action.All{action.Show{ID: "kubernetes"}, action.Run{Play: true, Script: action.KubernetesExample(3)}}
 	return h.List(
 		h.El("div", h.El("h2", tr.T("This is etcd, the database behind Kubernetes. Try to break it.")),
 			h.El("p", tr.T("It is simulated in your browser."), " ",
 				h.El("span", h.Class("by-mouse"), tr.T("Click a member to crash it, or drag a line across the network.")))),
 		h.Button(kubectl, h.Class("way"), tr.T("Follow a kubectl command")),
-		h.Button(action.OpenDrills, h.Class("way"), tr.T("Fix an outage")),
+		h.El("a", h.Class("way"), h.Attr("href", drills), tr.T("Fix an outage")),
 		h.If(guide != "", h.El("a", h.Class("way"), h.Attr("href", guide), tr.T("Read the guide"))),
 		widget.Close(action.CloseWelcome, tr.T("Close the introduction")))
 }

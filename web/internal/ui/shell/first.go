@@ -29,10 +29,11 @@ func First(f *wire.Frame) []Part {
 		}
 	}
 	tabs := header.NewTabs()
-	return []Part{{"bar", header.Bar(f, f, header.Simulator, "guide/")}, {"tabs", tabs.List()},
+	return []Part{{"bar", header.Bar(f, f)}, {"tabs", tabs.List()},
 		{"more-views", tabs.Overflow()},
-		{"health", header.Health(f)}, {"toggles", tabs.Toggles()}, {"summary", h.List(f.Summary)},
-		{"welcome", header.Welcome("guide/")}, {"caption", caption.Of(f, picture.Caption{})},
+		{"health", header.Health(f)}, {"toggles", append(tabs.Toggles(), header.RunControls(f))},
+		{"summary", h.List(f.Summary)},
+		{"welcome", header.Welcome("./drills/", "./guide/")}, {"caption", caption.Of(f, picture.Caption{})},
 		{"tools", caption.Controls(controls)},
 		{"playback", timeline.Playback(&f.Playback)}, {"pace", timeline.Pace(f)}}
 }

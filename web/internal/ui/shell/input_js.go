@@ -77,6 +77,9 @@ func (s *Shell) pressed(e dom.Event) {
 	} else if key == "Tab" || strings.HasPrefix(key, "Arrow") {
 		s.input.byPointer = false
 	}
+	if target.Closest(".site-menu[open], .site-item").Exists() && (key == " " || strings.HasPrefix(key, "Arrow")) {
+		return
+	}
 	if s.menu.Key(e) || s.moveInGroup(e) {
 		return
 	}

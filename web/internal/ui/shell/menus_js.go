@@ -63,16 +63,13 @@ func (s *Shell) openPopup(p action.Popup) {
 func (s *Shell) menuItems(p action.Popup, narrow bool) []h.Node {
 	f := s.env.Frame
 	site := func() header.Site {
-		return header.Site{Narrow: narrow, Guide: s.env.Guide(), Language: s.course.Language(), Still: s.env.ReducedMotion,
+		return header.Site{Narrow: narrow, InSite: s.env.Host.Get("inSite").Truthy(), Home: s.env.PageURL(""),
+			Language: s.course.Language(), Still: s.env.ReducedMotion,
 			Version: "etcdscope " + s.catalog.Version + " · " + s.catalog.Model}
 	}
 	switch p.Kind {
 	case action.ActionsMenu:
 		return caption.Menu(s.controls(), s.stage.Picture().More, narrow)
-	case action.ToolsMenu:
-		return header.ToolsMenu()
-	case action.SiteMenu:
-		return header.SiteMenu(site())
 	case action.RunMenu:
 		return header.RunMenu(f, site())
 	case action.SettingsMenu:

@@ -111,19 +111,13 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 
 // paintBar paints the top row, which has the cluster's health on phones.
 func (s *Shell) paintBar() {
-	f, section := s.env.Frame, header.Simulator
-	if s.course.Drawer.ShowsDrills() {
-		section = header.Drills
-	} else if s.course.Drawer.IsOpen() {
-		section = header.Lessons
-	}
-	s.env.Paint("bar", header.Bar(f, cmp.Or(s.shown, f), section, s.env.Guide()))
+	s.env.Paint("bar", header.Bar(s.env.Frame, cmp.Or(s.shown, s.env.Frame)))
 }
 
 func (s *Shell) paintHeader(f *wire.Frame) {
 	s.paintBar()
 	if s.welcome = s.welcome && f.Run.Example && !s.course.Drawer.IsOpen(); s.welcome {
-		s.env.Paint("welcome", header.Welcome(s.env.Guide()))
+		s.env.Paint("welcome", header.Welcome(s.env.PageURL("drills/"), s.env.Guide()))
 	}
 	s.env.El("welcome").Show(s.welcome)
 	s.env.SetText("login", f.Login)
@@ -146,7 +140,7 @@ func (s *Shell) paintTabs(view string) {
 	t.Events.Open, t.Details.Open = s.sidebar.ShowsEvents(), s.sidebar.ShowsTable()
 	s.env.Paint("tabs", t.List())
 	s.env.Paint("more-views", t.Overflow())
-	s.env.Paint("toggles", t.Toggles())
+	s.env.Paint("toggles", append(t.Toggles(), header.RunControls(s.env.Frame)))
 	if stage, tab := s.env.El("stage"), s.env.Options.ID("tab-"+view); stage.GetAttribute("aria-labelledby") != tab {
 		stage.SetAttribute("aria-labelledby", tab)
 	}

@@ -1,0 +1,42 @@
+package frontend
+
+// Each table maps a file's name in the site's root, without a hash, to its source in static/.
+
+// modules are the scripts that pages load. Shared code, and what they import dynamically, goes into further files.
+var modules = map[string]string{
+	"boot.js":   "simulator/boot.js",
+	"embed.js":  "embed.js",
+	"search.js": "search/search.js",
+}
+
+// wholeModules are not split, because other sites load them and cannot preload their imports.
+var wholeModules = map[string]string{
+	"figure.js": "figure/figure.js",
+}
+
+// classicScripts are the workers, and the scripts that have to run before a page is painted.
+var classicScripts = map[string]string{
+	Element:                "etcd-scope.js",
+	"guide.js":             "guide/guide.js",
+	"site.js":              "site/site.js",
+	"snapshot-checksum.js": "snapshot/checksum.js",
+	"worker.js":            "worker.js",
+}
+
+var styleSheets = map[string]string{
+	"etcdscope.css": "styles/etcdscope.css",
+	"figure.css":    "styles/figure.css",
+	"guide.css":     "styles/guide.css",
+}
+
+// copies are published as they are.
+var copies = map[string]string{
+	"icon.svg":                        "icon.svg",
+	"inter-latin.woff2":               "styles/fonts/inter-latin.woff2",
+	"inter-vietnamese.woff2":          "styles/fonts/inter-vietnamese.woff2",
+	"jetbrains-mono-latin.woff2":      "styles/fonts/jetbrains-mono-latin.woff2",
+	"jetbrains-mono-vietnamese.woff2": "styles/fonts/jetbrains-mono-vietnamese.woff2",
+	"snapshot-sample.bin":             "snapshot/sample.bin",
+	"snapshot-sha256.wasm":            "snapshot/sha256.wasm",
+	"vi.po":                           "vi.po",
+}

@@ -1,0 +1,118 @@
+// Package pages generates the site's pages. It builds each file on demand, so that the development server can answer
+// with one and a release can have them all.
+package pages
+
+import (
+	"errors"
+	"io/fs"
+	"maps"
+	"runtime"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
+	"github.com/etcdscope/etcdscope/internal/publish/guide"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
+)
+
+// Site is all pages of a module.
+type Site struct {
+	module fs.FS
+	layout *layout.Site
+	guide  func() (*guide.Guide, error)
+
+	pages    []layout.Page                     // other than the guide's
+	builders map[string]func() ([]byte, error) // by path
+}
+
+// New lists the pages of a module, without building any.
+func New(module fs.FS, bundle *frontend.Bundle) (*Site, error) {
+	shared, err := layout.New(module, bundle)
+	if err != nil {
+		return nil, err
+	}
+	s := &Site{module: module, layout: shared, builders: map[string]func() ([]byte, error){}}
+	s.guide = sync.OnceValues(func() (*guide.Guide, error) { return guide.LoadFor(module, shared) })
+
+	return s, errors.Join(
+		s.addSimulator(),
+		s.addLessonFiles(),
+	)
+}
+
+// add adds a file, which is built at most once.
+func (s *Site) add(name string, build func() ([]byte, error)) {
+	s.builders[name] = sync.OnceValues(build)
+}
+
+// addPage adds a page. Body returns the template and the data for layout.Site.Render.
+func (s *Site) addPage(p layout.Page, body func() (source string, data any, err error)) {
+	s.pages = append(s.pages, p)
+	s.add(p.Path, func() ([]byte, error) {
+		source, data, err := body()
+		if err != nil {
+			return nil, err
+		}
+		return s.layout.Render(p, source, data)
+	})
+}
+
+// addLessonFiles publishes lessons/ as it is.
+func (s *Site) addLessonFiles() error {
+	return fs.WalkDir(s.module, "lessons", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			s.add(name, func() ([]byte, error) { return fs.ReadFile(s.module, name) })
+		}
+		return err
+	})
+}
+
+// File returns one file of the site, or fs.ErrNotExist.
+func (s *Site) File(name string) ([]byte, error) {
+	if content, found := s.layout.Bundle.Files[name]; found {
+		return content, nil
+	}
+	if build := s.builders[name]; build != nil {
+		return build()
+	}
+	if !strings.HasPrefix(name, guide.Dir+"/") {
+		return nil, fs.ErrNotExist
+	}
+	g, err := s.guide()
+	if err != nil {
+		return nil, err
+	}
+	return g.File(name)
+}
+
+// AppFiles returns the bundle, the simulator, the lessons and the tools. The single file has only these.
+func (s *Site) AppFiles() (map[string][]byte, error) {
+	files := maps.Clone(s.layout.Bundle.Files)
+	var mu sync.Mutex
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for name, build := range s.builders {
+		group.Go(func() error {
+			content, err := build()
+			mu.Lock()
+			defer mu.Unlock()
+			files[name] = content
+			return err
+		})
+	}
+	return files, group.Wait()
+}
+
+// ReferenceFiles returns the rest of the site, which takes much longer to build.
+func (s *Site) ReferenceFiles() (map[string][]byte, error) {
+	g, err := s.guide()
+	if err != nil {
+		return nil, err
+	}
+	return g.Files()
+}
+
+// Layout returns the layout of the site's pages.
+func (s *Site) Layout() *layout.Site { return s.layout }

@@ -1,0 +1,82 @@
+// Loads the features that few visitors need when one is first used.
+import '../nodes.js';
+
+/** @typedef {import('./host.js').Host} Host */
+/** @typedef {import('./screen.js').Screen} Screen */
+
+/**
+ * @param {Host} host
+ * @param {Screen} screen
+ */
+export async function loadEditor(host, screen) {
+  await import('../editor.js');
+  host.editor ??= Reflect.get(window, 'Editor')(host, screen.part);
+  return host.editor;
+}
+
+/**
+ * @param {Host} host
+ * @param {Screen} screen
+ */
+async function loadQuiz(host, screen) {
+  await import('../learn.js');
+  host.learn ??= Reflect.get(window, 'Learn')(host, screen.part);
+  return host.learn;
+}
+
+/**
+ * @param {Host} host
+ * @param {Screen} screen
+ * @param {'edit' | 'own' | 'quiz' | 'results' | 'transcript'} name
+ * @param {...string} args
+ */
+export async function openExtra(host, screen, name, ...args) {
+  const load = name === 'edit' || name === 'own' ? loadEditor : loadQuiz;
+  try {
+    await host.spoken;
+    const feature = await load(host, screen);
+    await feature[name](...args);
+  } catch (error) {
+    const { message } = /** @type {Error} */ (error);
+    const isOurSentence = message.endsWith('.') && !(error instanceof TypeError);
+    const problem = isOurSentence ? message
+      : host.translate('Loading failed (%s). Check your connection, then reload the page.', message);
+    host.perform('warn ' + await screen.whyNotLoaded(problem));
+  }
+}
+
+/**
+ * @param {Host} host
+ * @param {Screen} screen
+ * @returns {Promise<import('../class/classroom.js').Classroom | undefined>}
+ */
+export function loadClass(host, screen) {
+  async function failed() {
+    host.attends = undefined;
+    const problem = host.translate('The class could not be loaded. Check your connection, then reload the page.');
+    host.perform('warn ' + await screen.whyNotLoaded(problem));
+  }
+  host.attends ??= import('../class/classroom.js').then(module => module.createClassroom(host, screen.part), failed);
+  return host.attends;
+}
+
+function hasClass() {
+  if (location.hash.startsWith('#class=')) return true;
+  try {
+    return sessionStorage.getItem('etcdscope.class') || localStorage.getItem('etcdscope.agenda') ||
+      Object.keys(localStorage).some(key => /^etcdscope\.class\.\w+\.teacher$/.test(key));
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Loads the class as soon as there is one to join or resume.
+ * @param {Host} host
+ * @param {Screen} screen
+ */
+export function watchForClass(host, screen) {
+  const check = () => hasClass() && loadClass(host, screen);
+  addEventListener('hashchange', check, { signal: screen.signal });
+  check();
+}

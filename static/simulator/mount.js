@@ -1,0 +1,67 @@
+// Makes a simulator of an element of the class etcdscope, its root. These attributes say what it takes for itself:
+//
+//   data-name      prefixes its IDs and storage keys; only one root of a document may have none
+//   data-run       the fragment of the link that it opens
+//   data-address   it keeps its run in the document's address and history
+//   data-storage   it saves runs, progress and preferences in the browser
+//   data-letters   single-key shortcuts work until the user turns them off
+//   data-notices   it dispatches what happens in the run as events
+//   data-language  its language, instead of the user's
+import { onLanguage } from '../site/settings.js';
+import { attachCommands } from './commands.js';
+import { loadEngine, Unsupported } from './engine.js';
+import { watchForClass } from './features.js';
+import { createHost } from './host.js';
+import { fillMarkup } from './markup.js';
+import { Screen } from './screen.js';
+
+/** @type {Map<HTMLElement, AbortController>} */
+const removals = new Map();
+
+/** @param {HTMLElement} root */
+export const isMounted = root => removals.has(root);
+
+/** Stops the simulators whose roots have left the document. One that comes back starts afresh. */
+export function unmountRemoved() {
+  for (const [root, removal] of removals) {
+    if (root.isConnected) continue;
+    removals.delete(root);
+    root.dispatchEvent(new CustomEvent('etcdscope:removed'));
+    removal.abort();
+    root.textContent = '';
+  }
+}
+
+/**
+ * Resolves to the simulator's host once the engine has loaded. If it rejects, the root shows the reason.
+ * @param {HTMLElement} root if it is empty, it gets the markup of index.html
+ */
+export async function mount(root) {
+  const removal = new AbortController();
+  const { signal } = removal;
+  removals.set(root, removal);
+
+  if (root.dataset.run || 'address' in root.dataset && /^#(\w+=|lesson\/)/.test(location.hash)) root.dataset.opens = '';
+  if (!root.querySelector('.app')) await fillMarkup(root, signal);
+  const screen = new Screen(root, signal);
+  const engine = await loadEngine(screen).catch(error => {
+    screen.fail(error instanceof Unsupported ? error.say : t => [error.message + '.',
+      navigator.onLine ? t('Check your connection and try again.') : t('You are offline. Reconnect, then try again.')]);
+    throw error;
+  });
+  signal.throwIfAborted();
+
+  const host = createHost(screen, engine.worker);
+  screen.handOver();
+  if (host.site) attachCommands(host, screen);
+  const unmount = engine.mount(host);
+  signal.addEventListener('abort', () => unmount());
+
+  host.speak(host.language);
+  onLanguage(code => {
+    if (code !== host.language) screen.whenReady.then(() => host.perform('language ' + code));
+  }, signal);
+  if (host.storage) watchForClass(host, screen);
+  root.dispatchEvent(new CustomEvent('etcdscope:ready', { detail: host }));
+  return host;
+}

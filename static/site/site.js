@@ -1,0 +1,44 @@
+// What every page runs before it is painted, so that neither the theme nor the language flashes.
+import { forwardOldLink } from './forward.js';
+import { attachHeader } from './header.js';
+import {
+  language, onLanguage, pageTranslations, recall, remember, showLanguage, showTheme, supportedLanguage,
+} from './settings.js';
+import { textsOf, translateTexts } from './texts.js';
+
+const html = document.documentElement;
+const hasFixedLanguage = html.hasAttribute('data-fixed-language');
+
+function applySettings() {
+  showTheme(recall('theme'));
+  if (!hasFixedLanguage) showLanguage(supportedLanguage(recall('language')));
+}
+
+// The simulator translates its own markup, except for the site's header inside it.
+function translatePage() {
+  const parts = [html, ...document.querySelectorAll('.app .site-header')];
+  const texts = parts.flatMap(part => textsOf(part, '.app, .fatal, .bar'));
+  const apply = () => translateTexts(texts, pageTranslations());
+  onLanguage(apply);
+  apply();
+}
+
+function start() {
+  if (!hasFixedLanguage) translatePage();
+  attachHeader();
+}
+
+forwardOldLink();
+addEventListener('popstate', event => {
+  if (forwardOldLink()) event.stopImmediatePropagation();
+});
+
+// Someone who arrives at a translation of the guide stays in that language on the other pages.
+if (hasFixedLanguage && language() !== 'en' && !recall('language')) remember('language', language());
+applySettings();
+addEventListener('pageshow', event => {
+  if (event.persisted) applySettings();
+});
+
+if (document.readyState === 'loading') document.addEventListener('readystatechange', start, { once: true });
+else start();
