@@ -5,6 +5,7 @@ package frontend
 // modules are the scripts that pages load. Shared code, and what they import dynamically, goes into further files.
 var modules = map[string]string{
 	"boot.js":   "simulator/boot.js",
+	"course.js": "lessons/list.js",
 	"embed.js":  "embed.js",
 	"search.js": "search/search.js",
 }
@@ -24,6 +25,7 @@ var classicScripts = map[string]string{
 }
 
 var styleSheets = map[string]string{
+	"course.css":    "styles/course.css",
 	"etcdscope.css": "styles/etcdscope.css",
 	"figure.css":    "styles/figure.css",
 	"guide.css":     "styles/guide.css",

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/etcdscope/etcdscope/internal/publish/course"
 	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
@@ -21,6 +22,7 @@ import (
 type Site struct {
 	module fs.FS
 	layout *layout.Site
+	course course.Course
 	guide  func() (*guide.Guide, error)
 
 	pages    []layout.Page                     // other than the guide's
@@ -34,6 +36,11 @@ func New(module fs.FS, bundle *frontend.Bundle) (*Site, error) {
 		return nil, err
 	}
 	s := &Site{module: module, layout: shared, builders: map[string]func() ([]byte, error){}}
+	s.course, err = course.Load(module)
+	if err != nil {
+		return nil, err
+	}
+	s.addLists()
 	s.guide = sync.OnceValues(func() (*guide.Guide, error) { return guide.LoadFor(module, shared) })
 
 	return s, errors.Join(

@@ -20,7 +20,7 @@ type shot struct {
 // shots show the situation that a lesson asks about, but not its answer, and a drill's symptom, but not its cause.
 // A lesson that isn't listed gets a row of its members.
 var shots = map[string]shot{
-	"C1":  {subject: history, steps: 2},
+	"C1":  {subject: history, steps: 1},
 	"C2":  {subject: history},
 	"C4":  {subject: history},
 	"C5":  {subject: history},
@@ -29,7 +29,7 @@ var shots = map[string]shot{
 	"C8":  {subject: quotas},
 	"C9":  {subject: network, commands: 1},
 	"C10": {subject: history, steps: 1},
-	"D3":  {subject: logs, steps: 2},
+	"D3":  {subject: network, steps: 2},
 	"D4":  {subject: values, steps: 1},
 	"D6":  {subject: sides, commands: 1},
 	"D8":  {subject: history, steps: 1},
