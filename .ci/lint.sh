@@ -25,9 +25,9 @@ due() {
 		[ -n "$(git ls-files --others --exclude-standard -- "$@")" ]
 }
 
-# new_files PATTERN... prints the matching files that are not in the list, whether or not they are committed.
+# new_files PATTERN... prints the matching files that are neither in the list nor vendored, committed or not.
 new_files() {
-	git ls-files --cached --others --exclude-standard -- "$@" | { grep -vxFf "$older" || true; } |
+	git ls-files --cached --others --exclude-standard -- "$@" ':!*/vendor/*' | { grep -vxFf "$older" || true; } |
 		while read -r file; do if [ -f "$file" ]; then echo "$file"; fi; done
 }
 

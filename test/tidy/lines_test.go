@@ -27,7 +27,7 @@ func TestLinesAreShort(t *testing.T) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(in.paths)) {
 		if !slices.Contains([]string{".go", ".md", ".js", ".css", ".html", ".sh", ".etcd"}, path.Ext(name)) ||
-			strings.Contains(name, "testdata/") {
+			strings.Contains(name, "testdata/") || strings.Contains(name, "/vendor/") {
 			continue
 		}
 		src, err := os.ReadFile(filepath.Join(root, name))
