@@ -1,21 +1,23 @@
 // Opens the search dialog. It opens at once, so that nothing typed is lost while its code and the index load.
 import { fileURL } from '../site/files.js';
-
-/** @type {Promise<void> | undefined} */
-let ready;
+import { text } from './texts.js';
 
 /** @param {HTMLDialogElement} dialog */
-function open(dialog) {
+async function open(dialog) {
+  const status = dialog.querySelector('[role=status]');
   if (!dialog.open) dialog.showModal();
   dialog.querySelector('input')?.select();
-  ready ??= import(fileURL('search.js')).then(search => search.attach(dialog)).catch(() => {
-    ready = undefined;
+  status?.replaceChildren(text('loading'));
+  try {
+    const search = await import(fileURL('search.js'));
+    await search.refresh();
+  } catch {
     const reload = document.createElement('button');
     reload.className = 'g-button';
-    reload.textContent = dialog.dataset.reload ?? '';
+    reload.textContent = text('reload');
     reload.onclick = () => location.reload();
-    dialog.querySelector('[role=status]')?.replaceChildren(dialog.dataset.failed ?? '', ' ', reload);
-  });
+    status?.replaceChildren(text('failed'), ' ', reload);
+  }
 }
 
 export function attachSearch() {

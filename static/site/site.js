@@ -17,7 +17,7 @@ function applySettings() {
 // The simulator translates its own markup, except for the site's header inside it.
 function translatePage() {
   const parts = [html, ...document.querySelectorAll('.app .site-header')];
-  const texts = parts.flatMap(part => textsOf(part, '.app, .fatal, .bar'));
+  const texts = parts.flatMap(part => textsOf(part, '.app, .fatal, .bar, .g-columns[lang]'));
   const apply = () => translateTexts(texts, pageTranslations());
   onLanguage(apply);
   apply();

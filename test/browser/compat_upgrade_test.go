@@ -132,7 +132,7 @@ func TestCompatOldGuideSearchOffersAReload(t *testing.T) {
 	p := chromium.Open(t, site.URL+"guide/errors/", drive.Setting{})
 	p.Expect("404")
 
-	drive.Eval[string](p, "document.getElementById('search').dataset.index = 'of-an-old-build.json'")
+	drive.Eval[bool](p, "(window.fetch = fetch.bind(window, 'of-an-old-build.json'), true)")
 	p.Press("/")
 	p.ClickText("#search [role=status] button", "Reload")
 	p.Wait("the reload", "performance.getEntriesByType('navigation')[0].type === 'reload'")

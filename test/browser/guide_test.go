@@ -89,17 +89,15 @@ func TestGuideSearchAndLinks(t *testing.T) {
 	s.Press(kb.ArrowDown + kb.Enter)
 	s.See("h1", "etcdserver: leader changed")
 
-	s.ClickText(".g-header a", "English")
+	s.Click(".site-language summary")
+	s.ClickText(".site-language a", "English")
 	s.ClickText("figcaption button", "Embed")
 	s.See(":popover-open code", `<script src="`+site.URL+`etcd-scope.js"`)
 	s.Press(kb.Escape)
-	s.ClickText(".g-header a", "Diagnose")
-	s.See("#dlg-diagnose[open]", "What to paste")
-	s.Press(kb.Escape)
-	s.ClickText("header a", "Guide")
+	s.ClickText(".site-links a", "Lessons")
+	s.See(".course", "Which side of a network partition")
+	s.ClickText(".site-links a", "Guide")
 	s.See("h1", "How etcd works")
-	s.ClickText(".g-header a", "Lessons")
-	s.See("#drawer", "Which side of a network partition")
 }
 
 func TestGuideForwardsToARecipe(t *testing.T) {
@@ -123,7 +121,7 @@ func TestGuideFiguresFitAPhone(t *testing.T) {
 		s := scope{chromium.Open(t, site.URL+dir+"errors/", setting), t}
 		s.See("main", "no leader")
 		pages := drive.Eval[[]string](s.Page, `[...new Set([...document.querySelectorAll('#contents a, main a')]
-			.filter(a => !a.closest('.g-site') && a.href.startsWith(new URL('..', location))).map(a => a.pathname))]`)
+			.filter(a => !a.closest('.site-header') && a.href.startsWith(new URL('..', location))).map(a => a.pathname))]`)
 		if len(pages) < 60 {
 			t.Fatalf("chapters or error pages are missing from %v", pages)
 		}
@@ -132,7 +130,7 @@ func TestGuideFiguresFitAPhone(t *testing.T) {
 				const main = document.querySelector('main'), box = e => e.getBoundingClientRect();
 				main.innerHTML = new DOMParser().parseFromString(html, 'text/html').querySelector('main').innerHTML;
 				await document.fonts.ready;
-				const room = innerHeight - box(document.querySelector('.g-header')).height;
+				const room = innerHeight - box(document.querySelector('.site-header')).height;
 				return [...main.querySelectorAll('.g-figure')]
 					.filter(f => box(f.querySelector('.ef-bar')).bottom - box(f).top > room)
 					.map(f => f.id);

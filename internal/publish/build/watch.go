@@ -14,7 +14,7 @@ import (
 type Change struct{ Code bool }
 
 // sources are the folders and files of which the page is made.
-var sources = []string{"core", "web", "internal", "wasm", "static", "lessons", "guide", "go.mod", "go.sum"}
+var sources = []string{"core", "web", "internal", "wasm", "static", "lessons", "guide", "docs", "go.mod", "go.sum"}
 
 // Watch looks at the sources at each tick and calls changed when they differ from the last time and have held still for
 // one tick: an editor or a checkout writes many files, and one build for all is enough. It returns when ctx ends.
@@ -59,7 +59,7 @@ func look(root string) fingerprint {
 				return nil
 			}
 			sum := static
-			if name != "static" && name != "lessons" && name != "guide" {
+			if name != "static" && name != "lessons" && name != "guide" && name != "docs" {
 				if !isCode(path) {
 					return nil
 				}

@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
+	"github.com/etcdscope/etcdscope/internal/publish/pages"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -26,25 +28,34 @@ const (
 )
 
 var exhibits = []exhibit{
-	{"scale", "From kubectl to a running pod", "One command, and every write that it sets off in etcd.",
+	{"scale", msg.Mark("From kubectl to a running pod"),
+		msg.Mark("One command, and every write that it sets off in etcd."),
 		"kubernetes", "", threePods, "kubectl scale deployment web --replicas=4;run 5s"},
-	{"outage", "Kubernetes without a quorum", "Two members crash. kubectl hangs, and the pods keep running.",
+	{"outage", msg.Mark("Kubernetes without a quorum"),
+		msg.Mark("Two members crash. kubectl hangs, and the pods keep running."),
 		"kubernetes", "", threePods, "crash n2;crash n3;kubectl scale deployment web --replicas=4;run 4s"},
-	{"failover", "The leader crashes", "The others elect a new one, and no write is lost.",
+	{"failover", msg.Mark("The leader crashes"),
+		msg.Mark("The others elect a new one, and no write is lost."),
 		"cluster", "", twoWrites, "crash n1;run 3s;put image v2 --endpoint n2;run 1s"},
-	{"split", "A write on the wrong side", "The old leader accepts a write that it can never commit.",
+	{"split", msg.Mark("A write on the wrong side"),
+		msg.Mark("The old leader accepts a write that it can never commit."),
 		"cluster", "members=5", twoWrites,
 		"split n1,n2,c1 | n3,n4,n5,c2;put image v2 --endpoint n1;run 3s;put image v3 --client c2 --endpoint n3;run 1s"},
-	{"history", "What compaction keeps", "Old values go, unless a later read could still need them.",
+	{"history", msg.Mark("What compaction keeps"),
+		msg.Mark("Old values go, unless a later read could still need them."),
 		"keys", "", twoWrites, "put image v2;run 1s;put replicas 5;run 1s;put image v3;run 1s;compaction 5;run 1s"},
-	{"watcher", "A watcher falls behind", "It loses its connection, and the history that it needs is compacted.",
+	{"watcher", msg.Mark("A watcher falls behind"),
+		msg.Mark("It loses its connection, and the history that it needs is compacted."),
 		"watches", "", "watch image --client c2;run 1s;" + twoWrites + ";split c2 | n1,n2,n3,c1;run 30s",
 		"put image v2;run 1s;put image v3;run 1s;put image v4;run 1s;compaction 6;run 1s"},
-	{"full", "The database fills up", "Twenty keys are enough, if nothing compacts their history.",
+	{"full", msg.Mark("The database fills up"),
+		msg.Mark("Twenty keys are enough, if nothing compacts their history."),
 		"disk", "quota=16MiB", twoWrites, "load 100/s --val-size 20000 --key-space-size 20;run 9s;load off;run 1s"},
-	{"leader-disk", "A slow disk on the leader", "The followers are fast, but the write waits all the same.",
+	{"leader-disk", msg.Mark("A slow disk on the leader"),
+		msg.Mark("The followers are fast, but the write waits all the same."),
 		"latency", "", twoWrites, "disk n1 slow 10;load 20/s --endpoint n1;run 5s"},
-	{"culprit", "Find the slow member", "Writes still succeed. The metrics show which disk is in trouble.",
+	{"culprit", msg.Mark("Find the slow member"),
+		msg.Mark("Writes still succeed. The metrics show which disk is in trouble."),
 		"metrics", "", "load 20/s --endpoint n1;run 5s", "disk n2 slow 200;run 8s"},
 }
 
@@ -72,16 +83,19 @@ func (e *exhibit) publish(files map[string][]byte) (string, error) {
 
 // topics group the scenarios by their names. Each goes to the first one that matches.
 var topics = [...][2]string{
-	{"Kubernetes", "^kube-|api-server"}, {"Backups and disasters", "^disaster-|restore|hashkv"},
-	{"Compaction and size", "compaction|defrag|quota|limits"}, {"Watches", "watch|progress"},
-	{"Leases and locks", "lease|keep-alive|lock|^elect$|sleeping"}, {"Load and latency", "load|latency|disks"},
-	{"Raft, clients and faults", ""},
+	{"Kubernetes", "^kube-|api-server"},
+	{msg.Mark("Backups and disasters"), "^disaster-|restore|hashkv"},
+	{msg.Mark("Compaction and size"), "compaction|defrag|quota|limits"},
+	{msg.Mark("Watches"), "watch|progress"},
+	{msg.Mark("Leases and locks"), "lease|keep-alive|lock|^elect$|sleeping"},
+	{msg.Mark("Load and latency"), "load|latency|disks"},
+	{msg.Mark("Raft, clients and faults"), ""},
 }
 
 //go:embed gallery.html
 var galleryPage string
 
-const galleryPath = "gallery.html"
+const galleryPath = pages.GalleryPath
 
 // addGallery adds the page and its pictures. Other sites link to its anchors.
 func addGallery(files map[string][]byte, site *layout.Site, scripts, lessons []scenario) (err error) {
@@ -108,9 +122,7 @@ func addGallery(files map[string][]byte, site *layout.Site, scripts, lessons []s
 			return fmt.Errorf("%s: %w", exhibits[i].ID, err)
 		}
 	}
-	page := layout.Page{Path: galleryPath, Section: galleryPath, Title: "Example runs", Styles: []string{"guide.css"},
-		Description: "Example runs of etcd and Kubernetes that you can play in the simulator or embed."}
-	files[galleryPath], err = site.Render(page, galleryPage,
+	files[galleryPath], err = site.Render(pages.Gallery(), galleryPage,
 		map[string]any{"Exhibits": exhibits, "Links": links, "Groups": groups, "Lessons": lessons})
 	return err
 }

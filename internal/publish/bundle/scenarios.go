@@ -27,7 +27,7 @@ const maxParallelRuns = 4
 type scenario struct {
 	Name  string // "leader-crash"
 	About string
-	Run   string // the fragment of a link that plays it
+	Run   string // the fragment of a link that plays it, or a lesson's address
 
 	Aliases []string // the IDs of the lessons that were merged into it
 }
@@ -79,13 +79,19 @@ func galleryFiles(site *layout.Site, scripts string, lessons []scenario) (map[st
 
 // lessonsIn returns the lessons of the site in dir, which may have none.
 func lessonsIn(dir string) (list []scenario) {
-	const id, replaces, title = 0, 4, 6 // the columns of the catalog
+	const id, topic, replaces, title = 0, 3, 4, 6 // the columns of the catalog
 	catalog, _ := os.ReadFile(filepath.Join(dir, "lessons", "en", "catalog.txt"))
 	for line := range strings.Lines(string(catalog)) {
-		if row := strings.Split(line, "\t"); len(row) > title {
-			list = append(list, scenario{Name: row[id], About: row[title], Run: "#lesson/" + row[id],
-				Aliases: strings.Fields(row[replaces])})
+		row := strings.Split(line, "\t")
+		if len(row) <= title {
+			continue
 		}
+		section := "lessons/"
+		if row[topic] == "drills" {
+			section = "drills/"
+		}
+		list = append(list, scenario{Name: row[id], About: row[title], Run: section + row[id] + "/",
+			Aliases: strings.Fields(row[replaces])})
 	}
 	return list
 }

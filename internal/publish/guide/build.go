@@ -16,10 +16,9 @@ import (
 )
 
 // Files returns all published files by their paths on the site.
-func (g *Guide) Files() (map[string][]byte, error) { return g.FilesOf(g.Pages...) }
+func (g *Guide) Files() (map[string][]byte, error) { return g.FilesOf(g.allPages()...) }
 
-// FilesOf returns the files of some pages, with a search index and a sitemap that cover only those. After an error it
-// returns the pages that it could build.
+// FilesOf returns the files of some pages. After an error it returns the pages that it could build.
 func (g *Guide) FilesOf(pages ...*Page) (map[string][]byte, error) { return g.build("", pages) }
 
 func (g *Guide) build(only string, pages []*Page) (map[string][]byte, error) {
@@ -38,14 +37,13 @@ func (g *Guide) build(only string, pages []*Page) (map[string][]byte, error) {
 		problems = append(problems, b.edition(slices.DeleteFunc(slices.Clone(pages),
 			func(p *Page) bool { return p.edition.language != l })))
 	}
-	b.files[Sitemap] = sitemap(pages)
 	return b.files, errors.Join(problems...)
 }
 
 // File builds one published file, for the development server.
 func (g *Guide) File(name string) ([]byte, error) {
-	pages := slices.DeleteFunc(slices.Clone(g.Pages), func(p *Page) bool {
-		return name != p.Path && name != p.cardPath() && name != p.edition.searchIndex() &&
+	pages := slices.DeleteFunc(g.allPages(), func(p *Page) bool {
+		return name != p.Path && name != p.cardPath() && !slices.Contains(p.images(), name) &&
 			!slices.ContainsFunc(p.figures, func(s *sketch) bool { return s.previewsPath() == name })
 	})
 	if len(pages) == 0 {
@@ -82,14 +80,10 @@ func (b *build) edition(pages []*Page) error {
 		return err
 	}
 	var problems []error
-	var index []section
 	for _, p := range pages {
-		sections, err := b.addPage(p)
-		index, problems = append(index, sections...), append(problems, err)
+		problems = append(problems, b.addPage(p))
 	}
-	var err error
-	b.files[pages[0].edition.searchIndex()], err = encodeIndex(index)
-	return errors.Join(append(problems, err)...)
+	return errors.Join(problems...)
 }
 
 // draw keeps only the figure's HTML, because its run can take a lot of memory.
@@ -118,10 +112,10 @@ func (b *build) draw(s *sketch) error {
 }
 
 func (b *build) addCard(p *Page, f *figure.Figure) error {
-	if p != p.original {
+	if p != p.original || b.only != "" && b.only != p.cardPath() {
 		return nil
 	}
-	image, err := card(p, f)
+	image, err := p.drawCard(f)
 	if err != nil {
 		return p.problem(1, "drawing the preview image: %v", err)
 	}
@@ -131,21 +125,30 @@ func (b *build) addCard(p *Page, f *figure.Figure) error {
 	return nil
 }
 
-func (b *build) addPage(p *Page) ([]section, error) {
+func (b *build) addPage(p *Page) error {
 	d, err := b.guide.complete(p)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	body, err := b.guide.render(p, d, b.drawings)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	for _, image := range p.images() {
+		b.files[image], err = fs.ReadFile(b.guide.module, image)
+		if err != nil {
+			return p.problem(1, "%v", err)
+		}
 	}
 	b.files[p.Path], err = b.guide.layOut(p, body)
-	return sections(p, d), err
+	return err
 }
 
 // complete returns a page's text with its recorded values and its generated sections.
 func (g *Guide) complete(p *Page) (*document, error) {
+	if p.kind == manual { // Its braces are not placeholders.
+		return parse(string(p.text)), nil
+	}
 	text, err := p.filledText()
 	if err != nil {
 		return nil, err

@@ -2,8 +2,6 @@ package guide
 
 import (
 	"bytes"
-	"encoding/json"
-	"encoding/xml"
 	"errors"
 	"image/png"
 	"io/fs"
@@ -15,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/search"
 )
 
 // fixture returns a module with the guide in testdata, whose chapter is padded to five minutes at the end of a line.
@@ -74,16 +73,16 @@ func TestPages(t *testing.T) {
 	compacted := diagnose.Causes[diagnose.Compacted]
 	for name, wanted := range map[string][]string{
 		"guide/index.html": {`href="quorum.html#losing-members"`, `href="errors/"`, `href="../guide.css"`,
-			`href="vi/" hreflang="vi"`, "Why etcd needs a majority."},
-		"guide/quorum.html": {"Chapter 2 · 5 min", "at revision 3.", `<svg viewBox`, `href="../#lesson/S3"`,
+			`href="../guide/vi/" hreflang="vi"`, "Why etcd needs a majority."},
+		"guide/quorum.html": {"Chapter 2 · 5 min", "at revision 3.", `<svg viewBox`, `href="../lessons/S3/"`,
 			"Split the network", `<section class="g-box"><h2 id="on-a-real-cluster">`, `rel="prev" href="./"`,
 			`rel="next" href="errors/"`, "\n  put color &#39;&amp;lt;red&gt;&#39;\n", `href="../#v=1`,
 			"etcdctl endpoint health --cluster\n", runbook.Untested, `">journalctl</a>, <a`},
 		"guide/vi/index.html": {`href="quorum.html#mat-thanh-vien"`, `href="../" hreflang="en"`},
 		"guide/vi/quorum.html": {`<html lang="vi"`, vietnamese.Unreviewed, ">Làm sập một follower</button>", "Đặt lại",
-			"revision là 3.", "Chia cắt mạng", `href="../../#lesson/S4"`, `class="g-box"`},
+			"revision là 3.", "Chia cắt mạng", `href="../../lessons/S4/"`, `class="g-box"`},
 		"guide/errors/index.html": {`<h3 id="history-compacted">`, `href="compacted.html"`, `<h3 id="tls">`, "openssl x509"},
-		"guide/errors/compacted.html": {compacted.Fix, runbook.Join(compacted.Checks...).Text, `href="../../#diagnose"`,
+		"guide/errors/compacted.html": {compacted.Fix, runbook.Join(compacted.Checks...).Text, `href="../../diagnose/"`,
 			`href="../quorum.html">Quorum</a>, explains`},
 		"guide/vi/errors/compacted.html": {"Rủi ro đã dịch.", `href="../../../guide.css"`},
 	} {
@@ -113,41 +112,41 @@ func TestAbsoluteURLsWaitForTheSitesAddress(t *testing.T) {
 	if c, err := png.DecodeConfig(bytes.NewReader(files["guide/quorum.png"])); c.Width != 1200 || c.Height != 630 {
 		t.Errorf("the preview image is %d×%d: %v", c.Width, c.Height, err)
 	}
-	for want, text := range map[int][]byte{0: files[Sitemap], 9: assets.SetHome(files[Sitemap], site)} {
-		var sitemap struct {
-			URLs []string `xml:"url>loc"`
-		}
-		if err := xml.Unmarshal(text, &sitemap); err != nil || len(sitemap.URLs) != want {
-			t.Errorf("the sitemap has %q, want %d URLs: %v", sitemap.URLs, want, err)
-		}
-	}
 }
 
 func TestSearchIndex(t *testing.T) {
-	var index []section
-	if err := json.Unmarshal(built(t)["guide/search.json"], &index); err != nil {
+	g, err := Load(fixture(t))
+	if err != nil {
 		t.Fatal(err)
 	}
-	byURL := map[string]section{}
+	index, err := g.SearchEntries("en")
+	if err != nil {
+		t.Fatal(err)
+	}
+	byURL := map[string]search.Entry{}
 	for _, s := range index {
 		byURL[s.URL] = s
 	}
-	if s := byURL["./quorum.html#losing-members"]; s.Text != "The store is then at revision 3. Quorum 3 2" {
+	if s := byURL["guide/quorum.html#losing-members"]; s.Text != "The store is then at revision 3. Quorum 3 2" {
 		t.Errorf("a section is %+v", s)
 	}
-	if s := byURL["./errors/compacted.html"]; s.Message != "required revision has been compacted" {
+	if s := byURL["guide/errors/compacted.html"]; s.Message != "required revision has been compacted" {
 		t.Errorf("an error's page is %+v", s)
 	}
 }
 
 func TestOneFileIsTheSameAsInTheWholeBuild(t *testing.T) {
-	module, files := fixture(t), built(t)
-	for _, name := range []string{"guide/vi/quorum.html", "guide/quorum.png", "guide/vi/search.json"} {
-		if got, err := File(module, name); err != nil || !bytes.Equal(got, files[name]) {
+	files := built(t)
+	g, err := Load(fixture(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"guide/vi/quorum.html", "guide/quorum.png"} {
+		if got, err := g.File(name); err != nil || !bytes.Equal(got, files[name]) {
 			t.Errorf("%s differs: %v", name, err)
 		}
 	}
-	if _, err := File(module, "guide/missing.html"); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := g.File("guide/missing.html"); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a missing page: %v", err)
 	}
 }

@@ -15,6 +15,10 @@ const maxDescription = 160 // characters that search engines show
 func (g *Guide) Check(pages ...*Page) error {
 	var jobs []func() error
 	for _, p := range pages {
+		if p.kind == manual {
+			jobs = append(jobs, func() error { return g.checkLinks(p) })
+			continue
+		}
 		jobs = append(jobs, func() error { return errors.Join(p.checkForm(), g.checkLinks(p), p.checkInlineCode()) })
 		if p != p.original {
 			jobs = append(jobs, p.checkTranslation)

@@ -66,10 +66,7 @@ func (p *Page) readFigure(f fence) error {
 		return p.problem(f.line, "the page already has a figure %s", s.id)
 	case p == p.original:
 		s.spec = figure.Spec{View: options["view"], Controls: options["controls"], Script: f.body}
-		s.check = sync.OnceValues(func() (figure.Result, error) {
-			result, err := figure.Check(s.spec)
-			return result, s.locate(err)
-		})
+		s.prepareCheck()
 	default:
 		if err := s.translate(f); err != nil {
 			return err
@@ -78,6 +75,13 @@ func (p *Page) readFigure(f fence) error {
 	s.spec.Title = options["title"]
 	p.figures = append(p.figures, s)
 	return nil
+}
+
+func (s *sketch) prepareCheck() {
+	s.check = sync.OnceValues(func() (figure.Result, error) {
+		result, err := figure.Check(s.spec)
+		return result, s.locate(err)
+	})
 }
 
 // translate takes the script from the English figure, and its labels from lines of "English => translation".

@@ -1,10 +1,11 @@
-// Package guide builds the guide "How etcd works" and its troubleshooting reference from the Markdown in guide/.
+// Package guide builds the guide "How etcd works" and its troubleshooting reference from the Markdown in guide/, and
+// the manual from that in docs/.
 //
 // Load reads and parses all pages, which takes milliseconds. Files runs their figures, draws them into the HTML and
 // returns what is published. Check tests what a page claims. The source format is described in guide/README.md.
 //
 // Reading order: guide.go, page.go, markdown.go, figure.go, build.go, render.go, layout.go, then reference.go,
-// search.go, card.go and check.go.
+// lookup.go, manual.go, search.go, card.go and check.go.
 package guide
 
 import (
@@ -25,7 +26,8 @@ const Dir = "guide"
 
 // Guide is all pages in all languages.
 type Guide struct {
-	Pages []*Page // by language, and in reading order within each
+	Pages  []*Page // by language, and in reading order within each
+	Manual []*Page // its contents, and then the pages in that order
 
 	module fs.FS
 	site   *layout.Site
@@ -58,7 +60,8 @@ func (g *Guide) loadLanguage(l *language) error {
 		return err
 	}
 	var problems []error
-	for _, pattern := range []string{"index.md", "[0-9][0-9]-*.md", recipesFile, "errors/*.md"} {
+	patterns := []string{"index.md", "[0-9][0-9]-*.md", recipesFile, "errors/*.md", logMessagesFile, termsFile}
+	for _, pattern := range patterns {
 		sources, _ := fs.Glob(g.module, path.Join(Dir, l.Code, pattern)) // The patterns are valid.
 		for _, source := range sources {
 			p, err := g.readPage(e, source)
@@ -68,6 +71,9 @@ func (g *Guide) loadLanguage(l *language) error {
 			}
 			g.Pages, e.pages = append(g.Pages, p), append(e.pages, p)
 		}
+	}
+	if l == english {
+		problems = append(problems, g.loadManual(e))
 	}
 	if e.first(recipes) != nil {
 		for _, r := range runbook.Recipes {
@@ -118,9 +124,19 @@ func (e *edition) first(k kind) *Page {
 	return nil
 }
 
+func (g *Guide) allPages() []*Page { return slices.Concat(g.Pages, g.Manual) }
+
+// Addresses returns the URLs of all pages, relative to the site's root.
+func (g *Guide) Addresses() (list []string) {
+	for _, p := range g.allPages() {
+		list = append(list, p.address())
+	}
+	return list
+}
+
 // Page returns the page that has a source file or a published path, both relative to the module, or nil.
 func (g *Guide) Page(name string) *Page {
-	for _, p := range g.Pages {
+	for _, p := range g.allPages() {
 		if p.Source == name || p.Path == name {
 			return p
 		}

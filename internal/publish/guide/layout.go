@@ -3,16 +3,13 @@ package guide
 import (
 	_ "embed"
 	"fmt"
-	"html"
 	"html/template"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/yuin/goldmark/ast"
+
 	"github.com/etcdscope/etcdscope/internal/publish/layout"
 )
-
-// Sitemap is the sitemap's path on the site.
-const Sitemap = "sitemap.xml"
 
 //go:embed layout.html
 var pageTemplate string
@@ -43,55 +40,66 @@ type frame struct {
 	Words      *language
 	Kicker     link
 	Body       template.HTML
+	Class      string // of <main>
 	IsHome     bool
 	IsMessage  bool
-	IsRecipe   bool
+	IsManual   bool
 	HasFigures bool
 	English    string // the original's URL, if this is a translation
 
-	Home, Recipes, Reference, Previous, Next *link
-	Parts                                    []part
-	LessonLinks                              []link
+	Home, Previous, Next *link
+	Parts                []part
+	Sections             []link // of this page, if the contents list them
+	References           []link
+	LessonLinks          []link
 }
 
+var mainClasses = map[kind]string{recipe: "g-recipe", terms: "g-lookup", logMessages: "g-lookup", manual: "g-manual"}
+
+// listedIn is the kind of the page that lists those of another kind.
+var listedIn = map[kind]kind{recipe: recipes, reference: referenceIndex}
+
 func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
-	e := p.edition
-	page := layout.Page{Path: p.Path, Section: Dir + "/", Title: p.Title, Series: e.GuideTitle,
-		Description: p.Description, Card: p.cardPath(), Language: e.Code, Editions: map[string]string{},
+	page := layout.Page{Path: p.Path, Title: p.Title, Description: p.Description, Card: p.cardPath(),
 		Styles: []string{"guide.css"}}
-	f := frame{Page: p, Words: e.language, Body: body, IsHome: p.kind == home,
-		IsMessage: p.kind == reference, IsRecipe: p.kind == recipe, HasFigures: len(p.figures) > 0,
-		Home: p.linkTo(e.first(home)), Recipes: p.linkTo(e.first(recipes)), Reference: p.linkTo(e.first(referenceIndex))}
-	switch {
-	case p.kind == home:
-		page.Series = ""
-	case p.kind == chapter:
-		f.Kicker.Text = fmt.Sprintf(e.ChapterKicker, p.number, p.Minutes())
-	case p.kind == recipe:
-		f.Kicker = *f.Recipes
-		f.Recipes.Current = true
-	case p.kind == reference && f.Reference != nil:
-		f.Kicker, f.Reference.Current = *f.Reference, true
+	f := &frame{Page: p, Words: p.edition.language, Body: body, Class: mainClasses[p.kind], IsHome: p.kind == home,
+		IsMessage: p.kind == reference, IsManual: p.kind == manual, HasFigures: len(p.figures) > 0}
+	if f.IsManual {
+		g.placeInManual(&page, f)
+	} else {
+		g.placeInGuide(&page, f)
 	}
-	for _, c := range e.ofKind(chapter) {
-		if c.Part != "" || f.Parts == nil {
-			f.Parts = append(f.Parts, part{Title: c.Part})
-		}
-		last := &f.Parts[len(f.Parts)-1]
-		last.Chapters = append(last.Chapters, *p.linkTo(c))
+	return g.site.Render(page, pageTemplate, f)
+}
+
+// placeInManual leaves the page's language open, so that the header around the English text follows the setting.
+func (g *Guide) placeInManual(page *layout.Page, f *frame) {
+	p, contents := f.Page, g.Manual[0]
+	page.Section = ManualDir + "/"
+	f.Home = p.linkTo(contents)
+	f.listParts(g.Manual[1:])
+	if p == contents {
+		return
 	}
-	order := slices.Concat(e.ofKind(home), e.ofKind(chapter), e.ofKind(recipes), e.ofKind(referenceIndex))
-	if at := slices.Index(order, p); p.kind == chapter {
-		if at > 0 {
-			f.Previous = p.linkTo(order[at-1])
-		}
-		if at+1 < len(order) {
-			f.Next = p.linkTo(order[at+1])
+
+	page.Series = contents.Title
+	f.Kicker = *f.Home
+	f.linkNeighbors(g.Manual)
+	for _, h := range all[*ast.Heading](p.root) {
+		if h.Level == 2 {
+			f.Sections = append(f.Sections, link{Href: "#" + headingID(h), Text: p.plainText(h)})
 		}
 	}
-	for _, id := range p.Lessons {
-		f.LessonLinks = append(f.LessonLinks, link{Href: p.href("#lesson/" + id), Mark: id, Text: e.lessons[id]})
+}
+
+func (g *Guide) placeInGuide(page *layout.Page, f *frame) {
+	p, e := f.Page, f.edition
+	page.Section = Dir + "/"
+	page.Language = e.Code
+	if p.kind != home {
+		page.Series = e.GuideTitle
 	}
+	page.Editions = map[string]string{}
 	for _, l := range languages {
 		if other := g.in(l, p); other != nil {
 			page.Editions[l.Code] = other.address()
@@ -100,7 +108,46 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	if p != p.original {
 		f.English = p.href(p.original.address())
 	}
-	return g.site.Render(page, pageTemplate, f)
+
+	f.Home = p.linkTo(e.first(home))
+	f.listParts(e.ofKind(chapter))
+	references := slices.Concat(e.ofKind(recipes), e.ofKind(referenceIndex), e.ofKind(logMessages), e.ofKind(terms))
+	for _, target := range references {
+		l := *p.linkTo(target)
+		if listedIn[p.kind] == target.kind {
+			f.Kicker = l
+			l.Current = true
+		}
+		f.References = append(f.References, l)
+	}
+
+	if p.kind == chapter {
+		f.Kicker.Text = fmt.Sprintf(e.ChapterKicker, p.number, p.Minutes())
+		f.linkNeighbors(slices.Concat(e.ofKind(home), e.ofKind(chapter), references))
+	}
+	for _, id := range p.Lessons {
+		f.LessonLinks = append(f.LessonLinks, link{Href: p.href(g.lessonAddress(id)), Mark: id, Text: e.lessons[id]})
+	}
+}
+
+func (f *frame) listParts(chapters []*Page) {
+	for _, c := range chapters {
+		if c.Part != "" || f.Parts == nil {
+			f.Parts = append(f.Parts, part{Title: c.Part})
+		}
+		last := &f.Parts[len(f.Parts)-1]
+		last.Chapters = append(last.Chapters, *f.linkTo(c))
+	}
+}
+
+func (f *frame) linkNeighbors(order []*Page) {
+	at := slices.Index(order, f.Page)
+	if at > 0 {
+		f.Previous = f.linkTo(order[at-1])
+	}
+	if at+1 < len(order) {
+		f.Next = f.linkTo(order[at+1])
+	}
 }
 
 func (p *Page) linkTo(target *Page) *link {
@@ -112,13 +159,4 @@ func (p *Page) linkTo(target *Page) *link {
 		l.Mark, l.Minutes = fmt.Sprint(target.number), target.Minutes()
 	}
 	return l
-}
-
-func sitemap(pages []*Page) []byte {
-	urls := "<url><loc>" + assets.Home + "</loc></url>"
-	for _, p := range pages {
-		urls += "\n<url><loc>" + assets.Home + html.EscapeString(p.address()) + "</loc></url>"
-	}
-	return []byte(`<?xml version="1.0" encoding="UTF-8"?>` + "\n" +
-		`<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">` + "\n" + assets.NeedsHome(urls) + "\n</urlset>\n")
 }

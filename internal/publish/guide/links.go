@@ -13,8 +13,11 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// repository is where readers find the module's other files, such as the manual.
+// repository is where readers find the module's other files, such as the source code.
 const repository = "https://github.com/etcdscope/etcdscope/blob/main/"
+
+// sitePages are the site's other pages that Markdown can link to.
+var sitePages = []string{"/", "/lessons/", "/drills/", "/diagnose/", "/snapshot/", "/planner/"}
 
 // resolve turns a link in a page's source into one that works on the site, under any path prefix. If the link is
 // broken, it also returns an error.
@@ -29,11 +32,14 @@ func (g *Guide) resolve(p *Page, link string) (string, error) {
 		return link, checkColor(u.Opaque)
 	case u.Scheme != "" || u.Host != "":
 		return link, errors.New("links to other sites start with https://")
-	case u.Path == "/": // the simulator
-		if id, isLesson := strings.CutPrefix(u.Fragment, "lesson/"); isLesson && p.edition.lessons[id] == "" {
+	case u.Path == "/" && strings.HasPrefix(u.Fragment, "lesson/"):
+		id := strings.TrimPrefix(u.Fragment, "lesson/")
+		if p.edition.lessons[id] == "" {
 			err = fmt.Errorf("there is no lesson %s", id)
 		}
-		return p.href(link[1:]), err
+		return p.href(g.lessonAddress(id)), err
+	case slices.Contains(sitePages, u.Path):
+		return p.href(link[1:]), nil
 	}
 	source := p.Source
 	if u.Path != "" {
@@ -60,6 +66,15 @@ func (g *Guide) resolve(p *Page, link string) (string, error) {
 		return "#" + anchor, err
 	}
 	return p.href(target.address()) + "#" + anchor, err
+}
+
+// lessonAddress returns the URL of a lesson or a drill, relative to the site's root.
+func (g *Guide) lessonAddress(id string) string {
+	logic, _ := fs.ReadFile(g.module, "lessons/"+id+".txt") // Check reports unknown lessons.
+	if strings.Contains(string(logic), "-- drill --") {
+		return "drills/" + id + "/"
+	}
+	return "lessons/" + id + "/"
 }
 
 // anchors returns the IDs of a page's headings, figures and links to recipes.

@@ -21,6 +21,9 @@ const (
 	recipe
 	referenceIndex
 	reference // about one error message
+	terms
+	logMessages
+	manual
 )
 
 // Page is one Markdown file, or one of the runbook's recipes.
@@ -69,6 +72,10 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 		p.kind = referenceIndex
 	case p.name == recipesFile:
 		p.kind = recipes
+	case p.name == termsFile:
+		p.kind = terms
+	case p.name == logMessagesFile:
+		p.kind = logMessages
 	case published != "index":
 		p.kind = reference
 	}

@@ -29,8 +29,6 @@ func TestEachRecipeHasAPage(t *testing.T) {
 		for _, r := range runbook.Recipes {
 			page := path.Join(l.dir(), r.URL())
 			expect(list.Path, `<a href="`+r.URL()+`" id="`+r.ID+`"`)
-			expect(l.searchIndex(), `"./`+r.URL()+`"`)
-			expect(Sitemap, page)
 			expect(page, `href="../recipes.html#setup"`)
 			for _, step := range r.Steps {
 				expect(page, list.edition.translate(step.Host))

@@ -18,6 +18,10 @@ func (p *Page) generatedText() (string, error) {
 	switch p.kind {
 	case referenceIndex:
 		w.index()
+	case terms:
+		w.terms()
+	case logMessages:
+		w.logMessages()
 	case reference:
 		if err := w.page(p); err != nil {
 			return "", err

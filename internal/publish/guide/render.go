@@ -8,6 +8,7 @@ import (
 	"html/template"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark"
@@ -21,6 +22,9 @@ import (
 
 // maxUnbrokenCode is the length of inline code that fits a phone's line. Browsers would break a flag at its hyphens.
 const maxUnbrokenCode = 26
+
+// maxNarrowCell is the length of text that is still readable in a narrow column.
+const maxNarrowCell = 100
 
 // render returns the HTML of a page's text.
 func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (template.HTML, error) {
@@ -36,6 +40,11 @@ func (g *Guide) render(p *Page, d *document, drawings map[*sketch]string) (templ
 	for _, code := range all[*ast.CodeSpan](d.root) {
 		if len(d.plainText(code)) <= maxUnbrokenCode {
 			code.SetAttributeString("class", []byte("g-unbroken"))
+		}
+	}
+	for _, cell := range all[*table.TableCell](d.root) {
+		if p.kind == manual && len(d.plainText(cell)) > maxNarrowCell {
+			cell.SetAttributeString("class", []byte("g-prose"))
 		}
 	}
 	r := &blocks{page: p, document: d, drawings: drawings}
@@ -116,6 +125,10 @@ func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
 	code = `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n"
 	if f.block != nil {
 		code = r.page.edition.aroundCommands(code, f.block)
+	}
+	if slices.ContainsFunc(r.page.figures, func(s *sketch) bool { return r.page.kind == manual && s.line == f.line }) {
+		live, err := r.figure(f)
+		return code + live, err
 	}
 	if f.options == outputOption {
 		code = r.page.edition.aroundOutput(code)

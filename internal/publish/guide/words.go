@@ -9,13 +9,13 @@ type language struct {
 	Fonts        []string // to preload, so that the text does not reflow
 	DecimalComma bool     // 1.234,5 instead of 1,234.5
 
-	GuideTitle, ChapterKicker, Minutes, RealCluster                  string
-	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next string
-	Embed, EmbedHint, Copy, Copied, Close                            string
-	Unreviewed, Original                                             string
-	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose         string
-	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe   string
-	Step, Output, HowToPaste, Destructive, NoKubernetes              string
+	GuideTitle, ChapterKicker, Minutes, RealCluster                     string
+	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next    string
+	Embed, EmbedHint, Copy, Copied, Close                               string
+	Unreviewed, Original                                                string
+	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose            string
+	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe      string
+	Step, Output, HowToPaste, Destructive, NoKubernetes, PossibleCauses string
 }
 
 var languages = []*language{english, vietnamese}
@@ -34,10 +34,11 @@ var english = &language{
 
 	Confirm: "How to confirm it", Fix: "How to fix it", Risks: "Be careful.", LearnMore: "Learn more",
 	ReadChapter: "Chapter %d, %s, explains the background.",
-	UseDiagnose: "Paste your logs into [Diagnose](/#diagnose) to see which cause fits them, and to try the fix in the " +
+	UseDiagnose: "Paste your logs into [Diagnose](/diagnose/) to see which cause fits them, and to try the fix in the " +
 		"simulator first. Nothing leaves your browser.",
 
-	Messages: "By message", Causes: "By cause", CauseHeading: "Cause: %s", SeeAlso: "To confirm and fix it, see:",
+	PossibleCauses: "Possible causes:",
+	Messages:       "By message", Causes: "By cause", CauseHeading: "Cause: %s", SeeAlso: "To confirm and fix it, see:",
 	NeedsSetup: "Run these on a member's host, after you have [set up etcdctl](%s).", SeeRecipe: "Recipe: **%s**. %s",
 
 	Step: "Step %d", Output: "Expected output",
@@ -67,10 +68,11 @@ var vietnamese = &language{
 
 	Confirm: "Cách xác nhận", Fix: "Cách khắc phục", Risks: "Hãy cẩn thận.", LearnMore: "Tìm hiểu thêm",
 	ReadChapter: "Chương %d, %s, giải thích kiến thức nền.",
-	UseDiagnose: "Dán log của bạn vào [Chẩn đoán](/#diagnose) để xem nguyên nhân nào phù hợp, và thử cách khắc phục " +
+	UseDiagnose: "Dán log của bạn vào [Chẩn đoán](/diagnose/) để xem nguyên nhân nào phù hợp, và thử cách khắc phục " +
 		"trong trình mô phỏng trước. Không có dữ liệu nào rời khỏi trình duyệt của bạn.",
 
-	Messages: "Theo thông báo", Causes: "Theo nguyên nhân",
+	PossibleCauses: "Nguyên nhân có thể:",
+	Messages:       "Theo thông báo", Causes: "Theo nguyên nhân",
 	CauseHeading: "Nguyên nhân: %s", SeeAlso: "Để xác nhận và khắc phục, hãy xem:",
 	NeedsSetup: "Chạy các lệnh này trên máy của một thành viên, sau khi đã [thiết lập etcdctl](%s).",
 	SeeRecipe:  "Quy trình: **%s**. %s",
@@ -92,5 +94,3 @@ func (l *language) dir() string {
 	}
 	return path.Join(Dir, l.Code)
 }
-
-func (l *language) searchIndex() string { return path.Join(l.dir(), "search.json") }

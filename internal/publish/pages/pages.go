@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/etcdscope/etcdscope/internal/publish/card"
 	"github.com/etcdscope/etcdscope/internal/publish/course"
 	"github.com/etcdscope/etcdscope/internal/publish/frontend"
 	"github.com/etcdscope/etcdscope/internal/publish/guide"
@@ -25,8 +26,9 @@ type Site struct {
 	course course.Course
 	guide  func() (*guide.Guide, error)
 
-	pages    []layout.Page                     // other than the guide's
-	builders map[string]func() ([]byte, error) // by path
+	pages             []layout.Page                     // other than the guide's
+	builders          map[string]func() ([]byte, error) // by path
+	referenceBuilders map[string]func() ([]byte, error) // for what AppFiles leaves out
 }
 
 // New lists the pages of a module, without building any.
@@ -36,11 +38,14 @@ func New(module fs.FS, bundle *frontend.Bundle) (*Site, error) {
 		return nil, err
 	}
 	s := &Site{module: module, layout: shared, builders: map[string]func() ([]byte, error){}}
+	s.referenceBuilders = map[string]func() ([]byte, error){}
 	s.course, err = course.Load(module)
 	if err != nil {
 		return nil, err
 	}
 	s.addLists()
+	s.addIndexes()
+	s.register(Gallery())
 	s.guide = sync.OnceValues(func() (*guide.Guide, error) { return guide.LoadFor(module, shared) })
 
 	return s, errors.Join(
@@ -54,9 +59,21 @@ func (s *Site) add(name string, build func() ([]byte, error)) {
 	s.builders[name] = sync.OnceValues(build)
 }
 
+// addReference is add for a file that belongs to ReferenceFiles.
+func (s *Site) addReference(name string, build func() ([]byte, error)) {
+	s.referenceBuilders[name] = sync.OnceValues(build)
+}
+
+// register puts a page into the sitemap and the search, and adds its preview image.
+func (s *Site) register(p layout.Page) {
+	s.pages = append(s.pages, p)
+	s.addReference(p.Card, func() ([]byte, error) { return s.drawCard(&p) })
+}
+
 // addPage adds a page. Body returns the template and the data for layout.Site.Render.
 func (s *Site) addPage(p layout.Page, body func() (source string, data any, err error)) {
-	s.pages = append(s.pages, p)
+	p.Card = card.Path(p.Path)
+	s.register(p)
 	s.add(p.Path, func() ([]byte, error) {
 		source, data, err := body()
 		if err != nil {
@@ -84,7 +101,10 @@ func (s *Site) File(name string) ([]byte, error) {
 	if build := s.builders[name]; build != nil {
 		return build()
 	}
-	if !strings.HasPrefix(name, guide.Dir+"/") {
+	if build := s.referenceBuilders[name]; build != nil {
+		return build()
+	}
+	if !strings.HasPrefix(name, guide.Dir+"/") && !strings.HasPrefix(name, guide.ManualDir+"/") {
 		return nil, fs.ErrNotExist
 	}
 	g, err := s.guide()
@@ -97,10 +117,14 @@ func (s *Site) File(name string) ([]byte, error) {
 // AppFiles returns the bundle, the simulator, the lessons and the tools. The single file has only these.
 func (s *Site) AppFiles() (map[string][]byte, error) {
 	files := maps.Clone(s.layout.Bundle.Files)
+	return files, buildInto(files, s.builders)
+}
+
+func buildInto(files map[string][]byte, builders map[string]func() ([]byte, error)) error {
 	var mu sync.Mutex
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for name, build := range s.builders {
+	for name, build := range builders {
 		group.Go(func() error {
 			content, err := build()
 			mu.Lock()
@@ -109,7 +133,7 @@ func (s *Site) AppFiles() (map[string][]byte, error) {
 			return err
 		})
 	}
-	return files, group.Wait()
+	return group.Wait()
 }
 
 // ReferenceFiles returns the rest of the site, which takes much longer to build.
@@ -118,7 +142,11 @@ func (s *Site) ReferenceFiles() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return g.Files()
+	files, err := g.Files()
+	if err != nil {
+		return nil, err
+	}
+	return files, buildInto(files, s.referenceBuilders)
 }
 
 // Layout returns the layout of the site's pages.

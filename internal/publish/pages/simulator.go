@@ -27,8 +27,8 @@ func (s *Site) addSimulator() error {
 		Path:   "index.html",
 		Title:  "etcdscope",
 		Series: msg.Mark("an interactive etcd simulator"),
-		Description: "An interactive simulator of etcd, the database behind Kubernetes. " +
-			"Write keys, break the cluster, ask why.",
+		Description: msg.Mark("An interactive simulator of etcd, the database behind Kubernetes. " +
+			"Write keys, break the cluster, ask why."),
 	}, firstScreen)
 	s.add("embed.html", func() ([]byte, error) { return s.embedPage(firstScreen) })
 	return nil

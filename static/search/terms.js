@@ -1,0 +1,23 @@
+// Turns text into the terms that search compares.
+
+export const wordPattern = /[\p{L}\p{M}\p{N}]+/gu;
+
+const stopWords = new Set('a an and are can do does for how i in is it my of on s the to what when why'.split(' '));
+
+/** @param {string} text */
+export const words = text => text.match(wordPattern) ?? [];
+
+/**
+ * Returns text in lower case and without diacritics.
+ * @param {string} text
+ */
+export const fold = text => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').replaceAll('đ', 'd');
+
+/**
+ * Returns a word without its English ending, so that "expired" finds "expires", or null if it is too common to help.
+ * @param {string} word
+ */
+export function toTerm(word) {
+  if (stopWords.has(word.toLowerCase())) return null;
+  return fold(word).replace(/^(.{2,}[^s])s$/, '$1').replace(/^(.{4,})(?:ing|ed|e)$/, '$1');
+}
