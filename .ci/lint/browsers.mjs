@@ -51,7 +51,8 @@ const checks = [
   ['*_js.go', /\.(?:Call|Get|Set)\("(\w+)"/g, members],
 ];
 for (const [pattern, names, forbidden] of checks) {
-  for (const file of execFileSync('git', ['ls-files', pattern], { encoding: 'utf8' }).trim().split('\n')) {
+  const files = execFileSync('git', ['ls-files', pattern, ':!*/vendor/*'], { encoding: 'utf8' });
+  for (const file of files.trim().split('\n')) {
     const used = [...readFileSync(file, 'utf8').matchAll(names)].flatMap(match => match.slice(1));
     for (const name of new Set(used.filter(name => forbidden.has(name)))) {
       console.error(`${file}: ${name} is newer than the oldest supported browsers`);

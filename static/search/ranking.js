@@ -10,6 +10,7 @@ import { fold, toTerm, words } from './terms.js';
  * @property {string} kind
  * @property {string} page
  * @property {string} [heading]
+ * @property {string} [keywords] count as part of the title
  * @property {string} [message] the error messages that it explains, one per line
  * @property {string} text
  * @property {string} [hidden] more text to match, such as the answer of a lesson
@@ -29,7 +30,7 @@ const exactWeight = 1.5; // of an entry whose title is the query
  * Short entries score high by nature, but a reader usually wants the page that explains the subject.
  * @type {Record<string, number>}
  */
-const kindWeights = { page: 1.3, recipe: 1.15, error: 0.85, term: 0.8, manual: 0.6, lesson: 0.6, drill: 0.5,
+const kindWeights = { page: 1.3, recipe: 1.15, error: 0.85, term: 0.9, manual: 0.6, lesson: 0.6, drill: 0.5,
   message: 0.35 };
 
 /**
@@ -65,9 +66,9 @@ export class Index {
    */
   static async of(entries) {
     const index = new Index();
-    const documents = entries.map(({ page, heading, text, hidden = '' }, id) => ({
+    const documents = entries.map(({ page, heading, keywords = '', text, hidden = '' }, id) => ({
       id,
-      title: heading ?? page,
+      title: `${heading ?? page} ${keywords}`,
       context: heading && page,
       text: `${text} ${hidden}`,
     }));
@@ -127,7 +128,7 @@ export class Index {
       let weight = kindWeights[entry.kind] ?? 1;
       if (!entry.heading) weight *= pageWeight;
       if (phrase(title) === wanted) weight *= exactWeight;
-      const content = [title, entry.text, entry.hidden].join(' ');
+      const content = [title, entry.keywords, entry.text, entry.hidden].join(' ');
       if (phrase(content).includes(wanted)) weight *= phraseWeight;
       return { entry, terms, score: score * weight };
     });

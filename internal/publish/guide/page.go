@@ -51,8 +51,9 @@ type frontMatter struct {
 
 // subject is the part of the front matter that a translation takes from its original.
 type subject struct {
-	Covers  []string // rows of the article's checklist
-	Lessons []string
+	Covers   []string // rows of the article's checklist
+	Lessons  []string
+	Keywords []string // that search treats as part of the title
 
 	Message string   // of a reference page: the text that its figure produces, or that its first block shows
 	Causes  []string // IDs from internal/ops/diagnose, the most common first

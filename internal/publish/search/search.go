@@ -25,13 +25,14 @@ const (
 
 // Entry is a page, or one of its sections.
 type Entry struct {
-	URL     string `json:"url"` // relative to the site's root
-	Kind    Kind   `json:"kind"`
-	Page    string `json:"page"`
-	Heading string `json:"heading,omitempty"` // empty for the start of a page
-	Message string `json:"message,omitempty"` // a pasted log line that contains one of its lines finds the entry
-	Text    string `json:"text"`
-	Hidden  string `json:"hidden,omitempty"` // more text to match, which is not for excerpts
+	URL      string `json:"url"` // relative to the site's root
+	Kind     Kind   `json:"kind"`
+	Page     string `json:"page"`
+	Heading  string `json:"heading,omitempty"`  // empty for the start of a page
+	Keywords string `json:"keywords,omitempty"` // count as part of the title
+	Message  string `json:"message,omitempty"`  // a pasted log line that contains one of its lines finds the entry
+	Text     string `json:"text"`
+	Hidden   string `json:"hidden,omitempty"` // more text to match, which is not for excerpts
 }
 
 // Encode returns an index that is published at a path, with its URLs made relative to that.
