@@ -196,7 +196,7 @@
       me = null;
       seen = { runs: [], why };
       if (clearAddress && location.hash.startsWith('#class='))
-        history.replaceState(history.state, '', location.pathname);
+        history.replaceState(history.state, '', location.pathname + location.search);
       keep();
       show();
     }
@@ -484,7 +484,7 @@
     try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
     // A tab that led goes on leading only if it has its run back, or has opened a link to another one.
     const hasRun = performance.getEntriesByType('navigation')[0]?.type !== 'navigate' ||
-      /^#(v=|own=|lesson\/)/.test(location.hash);
+      /^#(v=|own=|lesson\/)/.test(location.hash) || Boolean(host.site && host.currentPage());
     if (reloaded) enter({ ...reloaded, leads: Boolean(reloaded.leads) && hasRun });
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
     arrive();

@@ -78,11 +78,8 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
   /** @param {Step} step */
   function open({ id, kind }) {
     const { taking } = part('app').dataset;
-    if (kind === 'drill') {
-      host.perform('drills'); // Students who follow the teacher into a drill would see its hidden fault.
-    } else if (kind === 'quiz') {
+    if (kind === 'drill' || kind === 'quiz') { // Students who follow the teacher into a drill would see its fault.
       if (taking) host.perform('lesson leave');
-      host.perform('drawer');
     } else if (taking === id) {
       host.perform('lesson again');
     } else {
@@ -99,8 +96,8 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
 
   /** @param {Step} step */
   const showLink = step => dialog(step.title,
-    classroom.linkFor(host.home + (step.kind === 'quiz' ? '#lessons' : '#lesson/' + step.id)),
-    step.kind === 'quiz' && note(quizHelp()), foot(button(t('Done'), close, { ...main, autofocus: true })));
+    classroom.linkFor(host.home + (step.kind === 'quiz' ? '#quiz' : '#lesson/' + step.id)),
+    foot(button(t('Done'), close, { ...main, autofocus: true })));
 
   /**
    * Returns what the teacher does in a step. A button can outlive its step, so it looks the step up when pressed.

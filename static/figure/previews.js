@@ -1,11 +1,10 @@
 // Answers a reader's first presses from saved pictures while the engine loads. web/figure/previews.go makes the file.
+import { fetchSaved, joinPieces } from '../previews/saved.js';
 import { listen } from './input.js';
 import { placeControls } from './look.js';
 
-/** @typedef {{pieces: number[], next: Record<string, number>}} State */
-/** @typedef {{version: number, source: string, loading: string, pieces: string[], states: State[]}} Saved */
+/** @typedef {import('../previews/saved.js').Saved} Saved */
 
-const bytesMost = 4e6;
 // The file comes from outside, so it may contain only what a figure is made of.
 const tags = /^(div|span|p|pre|b|a|label|form|input|button|svg|g|rect|circle|ellipse|line|path|polygon|text|title)$/;
 const forbidden = /^(on|form|xlink)|^(action|style|src|ping|is|id|popover|autofocus)$/;
@@ -22,14 +21,7 @@ const isHarmless = element => tags.test(element.localName) && [...element.attrib
  */
 export async function fetchPreviews(address, source) {
   try {
-    const response = await fetch(address, { signal: AbortSignal.timeout(5000), priority: 'high' });
-    const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).getReader(), chunks = [];
-    for (let bytes = 0, read; !(read = await reader.read()).done; chunks.push(read.value)) {
-      if ((bytes += read.value.length) > bytesMost) throw new Error('it is larger than 4 MB');
-    }
-    if (!response.ok) throw new Error('the server responded with ' + response.status);
-    /** @type {Saved} */
-    const saved = JSON.parse(await new Blob(chunks).text());
+    const saved = await fetchSaved(address, AbortSignal.timeout(5000));
     if (saved.version !== 1 || saved.source !== source.trim().split(/\s+/).join(' ') || !markupOf(saved, 0)) {
       throw new Error('it was not made for this figure; run etcdscope render again');
     }
@@ -44,10 +36,8 @@ export async function fetchPreviews(address, source) {
  * @param {number} state
  */
 function markupOf(saved, state) {
-  const template = document.createElement('template'), pieces = saved.states[state]?.pieces.map(n => saved.pieces[n]);
-  if (!pieces || pieces.reduce((bytes, piece) => bytes + piece.length, 0) > bytesMost) return;
-  template.innerHTML = pieces.join('');
-  return [...template.content.querySelectorAll('*')].every(isHarmless) ? template.content : undefined;
+  const markup = joinPieces(saved, state);
+  return markup && [...markup.querySelectorAll('*')].every(isHarmless) ? markup : undefined;
 }
 
 /**

@@ -2,6 +2,7 @@
 // attributes of such an element.
 import { keepOffline } from '../site/update.js';
 import { isMounted, mount, unmountRemoved } from './mount.js';
+import { forwardToLesson } from './place.js';
 
 function mountAll() {
   for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.etcdscope'))) {
@@ -14,4 +15,4 @@ new MutationObserver(changes => {
   unmountRemoved();
   mountAll();
 }).observe(document, { childList: true, subtree: true });
-mountAll();
+if (!forwardToLesson()) mountAll();

@@ -3,6 +3,7 @@ import { fetchCatalog } from '../site/catalog.js';
 import { currentPage, fileURL, isSingleFile, loadScript, pageURL, publicURL, save } from '../site/files.js';
 import { supportedLanguage } from '../site/settings.js';
 import { loadClass, loadEditor, openExtra } from './features.js';
+import { showPlace } from './place.js';
 
 /** @typedef {import('./screen.js').Screen} Screen */
 
@@ -125,7 +126,7 @@ export function createHost(screen, worker) {
     storage: 'storage' in dataset,
     letters: 'letters' in dataset,
     notices: 'notices' in dataset,
-    site: screen.inSite && root === document.body,
+    site: screen.isSitePage,
     inSite: screen.inSite,
     single: isSingleFile,
 
@@ -134,6 +135,7 @@ export function createHost(screen, worker) {
     embed: isSingleFile ? fileURL('embed.html') : publicURL('embed.html'),
     pageURL,
     currentPage,
+    showPlace,
 
     language: screen.preferredLanguage(),
     translate: screen.translate,

@@ -7,12 +7,14 @@
 //   data-letters   single-key shortcuts work until the user turns them off
 //   data-notices   it dispatches what happens in the run as events
 //   data-language  its language, instead of the user's
+import { isSingleFile } from '../site/files.js';
 import { onLanguage } from '../site/settings.js';
 import { attachCommands } from './commands.js';
 import { loadEngine, Unsupported } from './engine.js';
 import { watchForClass } from './features.js';
 import { createHost } from './host.js';
 import { fillMarkup } from './markup.js';
+import { opensAnotherRun, Previews } from './previews.js';
 import { Screen } from './screen.js';
 
 /** @type {Map<HTMLElement, AbortController>} */
@@ -41,9 +43,12 @@ export async function mount(root) {
   const { signal } = removal;
   removals.set(root, removal);
 
-  if (root.dataset.run || 'address' in root.dataset && /^#(\w+=|lesson\/)/.test(location.hash)) root.dataset.opens = '';
   if (!root.querySelector('.app')) await fillMarkup(root, signal);
   const screen = new Screen(root, signal);
+  root.toggleAttribute('data-opens', opensAnotherRun(screen));
+  const hasPreviews = screen.isSitePage && !isSingleFile && !root.hasAttribute('data-opens');
+  const previews = hasPreviews ? new Previews(screen) : undefined;
+
   const engine = await loadEngine(screen).catch(error => {
     screen.fail(error instanceof Unsupported ? error.say : t => [error.message + '.',
       navigator.onLine ? t('Check your connection and try again.') : t('You are offline. Reconnect, then try again.')]);
@@ -53,6 +58,7 @@ export async function mount(root) {
 
   const host = createHost(screen, engine.worker);
   screen.handOver();
+  previews?.handOver(host);
   if (host.site) attachCommands(host, screen);
   const unmount = engine.mount(host);
   signal.addEventListener('abort', () => unmount());

@@ -1,5 +1,6 @@
 // What a simulator shows without Go: its markup in the user's language, loading progress, failures and updates.
 import { fetchCatalog, translator } from '../site/catalog.js';
+import { pageURL } from '../site/files.js';
 import { language, onLanguage, recall, showLanguage, showTheme, supportedLanguage } from '../site/settings.js';
 import { format, textsOf, translateTexts } from '../site/texts.js';
 import { isOutdated } from '../site/update.js';
@@ -28,6 +29,7 @@ export class Screen {
     this.signal = signal;
     /** The document is one of the site's pages, whose header sets the theme and the language. */
     this.inSite = Boolean(document.querySelector('.site-header'));
+    this.isSitePage = this.inSite && root === document.body;
 
     const title = root === document.body && !this.inSite ? document.querySelectorAll('head title') : [];
     this.#texts = [this.part('app'), this.part('fatal'), ...title].flatMap(part => textsOf(part, '.site-header'));
@@ -61,7 +63,10 @@ export class Screen {
     };
     part('fatal-retry').onclick = () => location.reload();
     part('fatal-fresh').onclick = () => {
-      history.replaceState(null, '', location.pathname);
+      try {
+        sessionStorage.removeItem('etcdscope.own');
+      } catch { /* Then nothing is stored. */ }
+      history.replaceState(null, '', this.isSitePage ? pageURL('') : location.pathname);
       location.reload();
     };
     onLanguage(() => this.#translateWhileLoading(), signal);

@@ -202,6 +202,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	// A frame of a step that is being computed would show its result too early.
 	computing := e.directed != nil && e.play.Doing() == player.Performing && !e.play.Opening() && len(t.Actions) == 0
 	due := !e.play.Moving() || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= e.frameGap()
+	due = due || e.kept.begun && e.play.Job == nil // The page needs the frame to know which lesson a new run is.
 	if t.Full || e.dirty && due && !computing {
 		e.lens.Still = e.busy() && !t.Full && len(t.Actions) == 0 && e.now().Sub(e.made.panel) < chartInterval
 		if t.Full {

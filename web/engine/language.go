@@ -12,7 +12,7 @@ func (e *Engine) setLanguage(actions []wire.Action) (changed bool) {
 		if a.Kind != wire.Language {
 			continue
 		}
-		catalog, err := tr.Parse(a.Text)
+		catalog, err := tr.Shared(a.Text)
 		if err != nil {
 			e.printf(wire.LineErr, "The translation could not be loaded: %v", err)
 			continue

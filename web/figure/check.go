@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // Result is what Check has seen.
@@ -22,7 +23,7 @@ func Check(spec Spec) (Result, error) {
 	if err != nil {
 		return r, err
 	}
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	if err := f.check(&r, f.program.buttons, true); err != nil {
 		return r, err
 	}
@@ -98,7 +99,7 @@ func (f *Figure) Buttons() int { return len(f.program.buttons) }
 
 // Press runs what the nth button or step of the script does, counting from 0.
 func (f *Figure) Press(n int) error {
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	if n < 0 || n >= len(f.program.buttons) {
 		return &Mistake{Text: "The script does not have that many buttons."}
 	}

@@ -75,7 +75,7 @@ func New(spec Spec) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	if err := f.start(); err != nil {
 		return nil, err
 	}
@@ -86,10 +86,10 @@ func New(spec Spec) (*Figure, error) {
 func prepare(spec Spec) (*Figure, error) {
 	f := &Figure{spec: spec, controls: strings.Fields(strings.ReplaceAll(spec.Controls, ",", " ")), play: player.New()}
 	var err error
-	if f.catalog, err = catalogOf(spec.Catalog); err != nil {
+	if f.catalog, err = tr.Shared(spec.Catalog); err != nil {
 		return nil, err
 	}
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	for _, name := range f.controls {
 		if !slices.Contains(builtIn, name) {
 			return nil, &Mistake{Text: tr.T("Unknown control %q. The controls are: %s.", name, strings.Join(builtIn, ", "))}
@@ -173,7 +173,7 @@ func (f *Figure) open(fragment string) error {
 
 // Do runs commands to their end, and returns what they printed. An exit code other than 0 is not an error.
 func (f *Figure) Do(lines string) (output string, err error) {
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	if err := f.typed(lines); err != nil {
 		return "", err
 	}

@@ -27,7 +27,7 @@ func when(condition bool, value string) string {
 
 // HTML returns the figure as it looks before it comes alive, for figure.css. Home is the simulator's address.
 func (f *Figure) HTML(home string) string {
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	return h.HTML(f.nodes(home, false, Narrow, Wide))
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
@@ -41,7 +42,7 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 // Picture draws the figure without its controls, for a width in CSS pixels: the view, its caption and the output.
 // web/raster turns it into a PNG; importing that here would put its fonts into the browser binary.
 func (f *Figure) Picture(width float64) scene.Picture {
-	defer speak(f.catalog)()
+	defer tr.Hold(f.catalog)()
 	c := f.draw(width)
 	f.drawn = nil
 	y := max(c.Size.H, c.Area.Y)

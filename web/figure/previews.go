@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/web/internal/pieces"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -40,7 +41,7 @@ type place struct{ positions, presses string }
 type previewer struct {
 	Previews
 	figure *Figure
-	pieces map[string]int
+	pieces pieces.Table
 	states map[place]int
 	turns  uint64
 }
@@ -48,8 +49,8 @@ type previewer struct {
 // Previews plays the steps of a new figure in order, and presses each of its other buttons once. It repeats that for
 // the settings of the sliders and choices, nearest first. The figure is left in any of those states.
 func (f *Figure) Previews() Previews {
-	defer speak(f.catalog)()
-	p := previewer{figure: f, pieces: map[string]int{}, states: map[place]int{}, Previews: Previews{Version: 1,
+	defer tr.Hold(f.catalog)()
+	p := previewer{figure: f, states: map[place]int{}, Previews: Previews{Version: 1,
 		Loading: tr.T("This will run once the simulator has loaded."),
 		Source:  strings.Join(strings.Fields(f.spec.View+" "+f.spec.Controls+" "+f.spec.Script), " ")}}
 	f.previewing = true
@@ -75,6 +76,7 @@ func (f *Figure) Previews() Previews {
 	for _, from := range queue {
 		p.connect(from)
 	}
+	p.Pieces = p.pieces.All
 	return p.Previews
 }
 
@@ -101,12 +103,7 @@ func eachMove(from controls.Set, visit func(action string, to controls.Set)) {
 // walk adds the figure's state and, if it is to go on, those that its buttons lead to. It returns the state's number.
 func (p *previewer) walk(at place, goOn bool) int {
 	f, state, n := p.figure, State{Next: map[string]int{}}, len(p.States)
-	for piece := range strings.SplitAfterSeq(h.HTML(f.nodes("./", true, Narrow, Wide)), "</g>") {
-		if _, known := p.pieces[piece]; !known {
-			p.pieces[piece], p.Pieces = len(p.Pieces), append(p.Pieces, piece)
-		}
-		state.Pieces = append(state.Pieces, p.pieces[piece])
-	}
+	state.Pieces = p.pieces.Add(h.HTML(f.nodes("./", true, Narrow, Wide)))
 	p.States, p.states[at] = append(p.States, state), n
 	try := func(action string, isStep bool, begin func() error) {
 		heights, task := maps.Clone(f.tallest), f.task

@@ -89,8 +89,8 @@ func (s *Sessions) tick(id int, t Tick) (reply Reply, f *session, nodes []h.Node
 	if f, reply = s.open[id], (Reply{}); f == nil {
 		return Reply{"error": "The figure is not running."}, nil, nil
 	}
-	catalog, _ := catalogOf(s.catalogs[t.Language]) // One that cannot be read leaves the figure in English.
-	defer speak(catalog)()
+	catalog, _ := tr.Shared(s.catalogs[t.Language]) // One that cannot be read leaves the figure in English.
+	defer tr.Hold(catalog)()
 	fatal := err != nil
 	if err == nil {
 		f.catalog, f.animates = catalog, !t.Still

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -19,14 +20,17 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
+// canvas is a size that a picture is drawn in.
+type canvas struct {
+	class string
+	size  scene.Size
+}
+
 // pictures are the sizes of the canvas that the cluster is laid out for, in CSS pixels, by the classes with which the
 // style sheet chooses the one that fits best. They are the canvas's own sizes in the windows named; a browser test
 // compares them.
-var pictures = []struct {
-	class string
-	size  scene.Size
-}{
-	{"large", scene.Size{W: 1920, H: 679}},  // 1920 × 1080
+var pictures = []canvas{
+	{"large", scene.Size{W: 1920, H: 687}},  // 1920 × 1080
 	{"desk", scene.Size{W: 1440, H: 549}},   // 1440 × 900
 	{"laptop", scene.Size{W: 1280, H: 417}}, // 1280 × 720
 	{"low", scene.Size{W: 960, H: 239}},     // 960 × 600
@@ -36,13 +40,26 @@ var pictures = []struct {
 // Into fills the first picture into the text of index.html. It fails when an element that it fills is not there or not
 // empty.
 func Into(index []byte) ([]byte, error) {
+	defer tr.Hold(nil)()
 	reply, _ := engine.New(panels.Views()).Tick(wire.Tick{Version: wire.Version, Full: true, NoTables: true,
 		Page: true})
-	model, err := registry.Decode(reply.Frame)
+	parts, err := partsOf(reply.Frame, pictures)
 	if err != nil {
 		return nil, fmt.Errorf("poster: %w", err)
 	}
-	parts := append(page.First(panels.Pages(), reply.Frame), page.Part{ID: "first", HTML: drawn(model, reply.Frame)})
+	return fill(index, parts)
+}
+
+// partsOf returns the parts of the page for a frame, with its picture in several sizes.
+func partsOf(f *wire.Frame, sizes []canvas) ([]page.Part, error) {
+	model, err := registry.Decode(f)
+	if err != nil {
+		return nil, err
+	}
+	return append(page.First(panels.Pages(), f), page.Part{ID: "first", HTML: drawn(model, f, sizes)}), nil
+}
+
+func fill(index []byte, parts []page.Part) ([]byte, error) {
 	for _, p := range parts {
 		_, rest, found := bytes.Cut(index, []byte(` id="`+p.ID+`"`))
 		_, inside, _ := bytes.Cut(rest, []byte(">"))
@@ -56,9 +73,9 @@ func Into(index []byte) ([]byte, error) {
 }
 
 // drawn is the picture in all its sizes.
-func drawn(model viewdef.Model, f *wire.Frame) string {
+func drawn(model viewdef.Model, f *wire.Frame, sizes []canvas) string {
 	var b strings.Builder
-	for _, p := range pictures {
+	for _, p := range sizes {
 		picture := registry.Draw(model, f, p.size, nil)
 		fmt.Fprintf(&b, `<svg class="scene %s" viewBox="0 0 %.1f %.1f">`, p.class, picture.Size.W,
 			p.size.H/picture.Scale)

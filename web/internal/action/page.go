@@ -85,7 +85,7 @@ const (
 	SaveCSV  Simple = "csv"
 
 	OpenLessons    Simple = "drawer"
-	OpenDrills     Simple = "drills"
+	ListLessons    Simple = "lessons"
 	CloseLessons   Simple = "drawer close"
 	HideLesson     Simple = "drawer back"
 	Continue       Simple = "onward"

@@ -160,7 +160,7 @@ func (l *Lesson) Act(a wire.Action) (done bool) {
 	case a.Kind == wire.Do && next != nil && len(next.Commands) > 0:
 		l.Print(wire.LineErr, tr.T("This step's command is: %s", cmdtext.Typeable(cmdtext.Describe(next.Commands[0]))))
 	case a.Kind == wire.Do, a.Kind == wire.Paste, a.Kind == wire.Undo:
-		l.Print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, close the lesson."))
+		l.Print(wire.LineErr, tr.T("The lesson controls this cluster. To try commands of your own, choose Explore."))
 	case a.Kind == wire.Seek, a.Kind == wire.Step, a.Kind == wire.Jump, a.Kind == wire.Live, a.Kind == wire.Scrub:
 		if !computing {
 			l.move(a)

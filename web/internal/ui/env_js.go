@@ -76,6 +76,18 @@ func (e *Env) PageURL(path string) string {
 	return e.Host.Call("pageURL", path).String()
 }
 
+// IsSitePage reports whether the page is the site's home page or one of its lessons, rather than embedded.
+func (e *Env) IsSitePage() bool { return e.Host.Get("site").Truthy() }
+
+// Visit goes to another page of the site. An embedded page opens it in a new tab.
+func (e *Env) Visit(path string) {
+	if e.IsSitePage() {
+		js.Global().Get("location").Call("assign", e.PageURL(path))
+	} else {
+		js.Global().Call("open", e.PageURL(path), "_blank", "noopener")
+	}
+}
+
 // El returns an element of index.html.
 func (e *Env) El(name string) dom.Element {
 	el, known := e.elements[name]
@@ -118,11 +130,20 @@ func (e *Env) FocusStage() { e.El("stage").FocusInPlace() }
 // Warn shows an error above the stage.
 func (e *Env) Warn(message string) { e.Perform(action.Warn{Text: message}) }
 
-// Remembered returns a preference, or "" if there is none or storage is forbidden.
-func (e *Env) Remembered(name string) (value string) {
+// Lifetime is how long the browser stores something.
+type Lifetime string
+
+// The lifetimes.
+const (
+	Browser Lifetime = "localStorage"
+	Tab     Lifetime = "sessionStorage"
+)
+
+// Stored returns a stored value, or "" if there is none or storage is forbidden.
+func (e *Env) Stored(l Lifetime, name string) (value string) {
 	if e.Options.Storage {
 		dom.Try(func() {
-			if v := dom.Storage("localStorage").Call("getItem", e.Options.StorageKey(name)); v.Truthy() {
+			if v := dom.Storage(string(l)).Call("getItem", e.Options.StorageKey(name)); v.Truthy() {
 				value = v.String()
 			}
 		})
@@ -130,12 +151,18 @@ func (e *Env) Remembered(name string) (value string) {
 	return value
 }
 
-// Remember stores a preference. If storage is full or forbidden, the preference lasts as long as the page.
-func (e *Env) Remember(name, value string) {
+// Store stores a value, unless storage is full or forbidden.
+func (e *Env) Store(l Lifetime, name, value string) {
 	if e.Options.Storage {
-		dom.Try(func() { dom.Storage("localStorage").Call("setItem", e.Options.StorageKey(name), value) })
+		dom.Try(func() { dom.Storage(string(l)).Call("setItem", e.Options.StorageKey(name), value) })
 	}
 }
+
+// Remembered returns a preference, or "".
+func (e *Env) Remembered(name string) string { return e.Stored(Browser, name) }
+
+// Remember stores a preference. If that fails, the preference lasts as long as the page.
+func (e *Env) Remember(name, value string) { e.Store(Browser, name, value) }
 
 // Save offers a file for download.
 func (e *Env) Save(file js.Value, extension string) {

@@ -23,6 +23,11 @@ type Console struct {
 	reading       bool // the user has scrolled up
 	running       bool // a command has not ended yet
 	docked        bool // it is a pane of a drill
+
+	session  Session
+	attached bool // the output belongs to the session
+	unstored bool
+	storing  *dom.Timer
 }
 
 const (
@@ -35,6 +40,8 @@ const (
 // New returns the console of a page.
 func New(env *ui.Env) *Console {
 	c := &Console{env: env, input: env.El("input"), output: env.El("lines")}
+	c.storing = env.NewTimer(c.store)
+	env.OnWindow("pagehide", func(dom.Event) { c.store() })
 	env.On(c.input, "keydown", c.key)
 	env.On(c.input, "input", func(dom.Event) { c.fit() })
 	env.On(env.El("prompt"), "submit", func(e dom.Event) {
@@ -162,6 +169,7 @@ func (c *Console) Print(lines []wire.Line) {
 		}
 	}
 	c.scrollback.add(lines)
+	c.changed()
 	c.env.El("output-toggle").Show(true)
 	c.showLast(last)
 	long := (last.Excerpt != 0 || strings.Contains(last.Text, "\n")) &&
@@ -217,6 +225,7 @@ func (c *Console) showLast(l wire.Line) {
 func (c *Console) Clear() {
 	c.output.SetTextContent("")
 	c.scrollback, c.reading = scrollback{}, false
+	c.changed()
 	c.ForgetLast()
 }
 

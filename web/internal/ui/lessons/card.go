@@ -39,7 +39,7 @@ func (x *Index) Card(l *wire.LessonCard, playing bool) []h.Node {
 			h.Button(action.Compare{Change: l.Change}, tr.T("Compare both runs side by side")))))
 	}
 	content.Add(h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		h.Button(action.InLesson(wire.LessonLeave), h.Class("quiet"), tr.T("All lessons")),
+		x.Lists.allLessons(),
 		h.Button(action.Extra{Name: "transcript", Subject: l.ID}, h.Class("quiet"),
 			h.Title(tr.T("The whole lesson, including its solution")), tr.T("View as text")),
 		h.If(l.Step > wire.Predict, h.Button(action.InLesson(wire.LessonRestart), h.Class("quiet"), tr.T("Start over")))))

@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall/js"
@@ -26,12 +27,14 @@ type Course struct {
 	extra    action.Action
 	listed   string // the language of the index that has been loaded
 
-	shown     wire.Taken
-	progress  string // in the open lesson, as it was last remembered
-	left      string // the link of the run that the open lesson was asked to resume
-	completed string
-	tourDone  string
-	tourUse   string
+	shown      wire.Taken
+	painted    bool   // before that, the page may have the attributes of a prerendered lesson
+	progress   string // in the open lesson, as it was last remembered
+	progressIn string // the ID of that lesson
+	left       string // the link of the run that the open lesson was asked to resume
+	completed  string
+	tourDone   string
+	tourUse    string
 }
 
 // The names under which progress is remembered.
@@ -48,7 +51,9 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 	c := &Course{Drawer: Drawer{env: env}, env: env, keeper: keeper, language: env.Host.Get("language").String(),
 		completed: env.Remembered(completedKey), tourDone: env.Remembered(tourKey)}
 	c.Desk.env = env
-	env.On(env.El("drawer"), "input", c.Drawer.filter)
+	c.Desk.phase = env.El("app").GetAttribute("data-prerendered") // It differs from any phase, so it is painted over.
+	c.Drawer.index.Lists = Lists{Lessons: env.PageURL("lessons/"), Drills: env.PageURL("drills/"),
+		NewTab: !env.IsSitePage()}
 	env.On(env.El("drawer"), "input", func(e dom.Event) {
 		if slider := e.Target(); slider.Matches("[type=range]") {
 			position, _ := strconv.ParseInt(slider.Field().Value(), 10, 64) // A browser keeps it a number.
@@ -72,9 +77,8 @@ func (c *Course) SetLanguage(code string) {
 	c.language = code
 	c.env.Remember(languageKey, code)
 	c.env.Host.Call("speak", code)
-	c.fetchIndex()
-	if c.shown.ID != "" {
-		c.Start(c.shown.ID)
+	if f := c.env.Frame; f.Card != nil && !c.Busy() {
+		c.Start(f.Card.ID)
 	}
 }
 
@@ -84,21 +88,35 @@ func (c *Course) Repaint() { c.Drawer.fill() }
 // Busy reports whether a lesson is being fetched.
 func (c *Course) Busy() bool { return c.fetching != "" }
 
-// Open opens the drawer.
-func (c *Course) Open() {
-	c.Drawer.open()
-	c.fetchIndex()
+// Resumed reports whether the open lesson continues a run that the user had left.
+func (c *Course) Resumed() bool { return c.left != "" }
+
+// Place returns where a frame is on the site.
+func (c *Course) Place(f *wire.Frame) saved.Place {
+	l := &f.Lesson
+	if l.ID == "" {
+		return saved.Place{Title: tr.T("etcdscope · an interactive etcd simulator")}
+	}
+	p := c.placeOf(l.ID, f.Card.Title)
+	switch {
+	case f.Card.Drill != nil || l.Step == wire.Predict:
+	case l.View != "":
+		p.State = pagePrefix + strconv.Itoa(l.Page)
+	default:
+		p.State = strconv.Itoa(int(l.Step) + 1)
+	}
+	return p
+}
+
+const pagePrefix = "page="
+
+func (c *Course) placeOf(id, title string) saved.Place {
+	return saved.Place{Lesson: id, Page: c.Drawer.index.pageOf(id), Title: title + " · etcdscope"}
 }
 
 // fetch reads files, and passes either their texts or the browser's error message on.
 func (c *Course) fetch(got func(texts js.Value), failed func(why string), names ...any) {
 	c.env.Await(c.env.Host.Call("read", names), got, func(err js.Value) { failed(err.Get("message").String()) })
-}
-
-func (c *Course) fetchIndex() {
-	c.withIndex(func() {}, func(string) {
-		c.env.Warn(tr.T("Couldn't load the list of lessons. Check your connection and try again."))
-	})
 }
 
 // withIndex fetches the list of lessons in the page's language, unless it is there.
@@ -120,14 +138,18 @@ func (c *Course) withIndex(then func(), failed func(why string)) {
 
 // OpenLink opens a link to a lesson or to results, and reports whether it is one.
 func (c *Course) OpenLink(fragment string) bool {
-	kind, _, _ := strings.Cut(fragment, "=")
+	c.fetching = ""
 	if address, ok := strings.CutPrefix(fragment, saved.LessonPrefix); ok {
 		c.Start(address)
-	} else if kind != "#own" && kind != "#results" {
-		return false
-	} else if c.extra = (action.Extra{Name: kind[1:], Subject: fragment}); c.env.Frame != nil {
-		c.Paint(c.env.Frame)
+		return true
 	}
+	kind, _, _ := strings.Cut(fragment, "=")
+	if kind != "#own" && kind != "#results" {
+		return false
+	}
+	c.keeper.CancelNewRun()
+	c.extra = action.Extra{Name: kind[1:], Subject: fragment}
+	c.env.Ask(wire.Action{Kind: wire.Refresh})
 	return true
 }
 
@@ -135,7 +157,6 @@ func (c *Course) OpenLink(fragment string) bool {
 func (c *Course) Start(address string) {
 	id, _, _ := strings.Cut(address, "/")
 	c.fetching = address
-	c.keeper.ExpectLesson(saved.LessonPrefix + address)
 	load := func() {
 		file := c.Drawer.index.FileOf(id) + ".txt"
 		c.fetch(func(texts js.Value) {
@@ -151,8 +172,11 @@ func (c *Course) begin(logic, prose string) {
 	id, step, _ := strings.Cut(c.fetching, "/")
 	l, progress := &wire.Lesson{ID: id, Logic: logic, Prose: prose, Chosen: -1}, c.progress
 	l.Seed = 1 + uint64(js.Global().Get("Math").Call("random").Float()*1e6)
-	if id != c.shown.ID {
+	if id != c.shown.ID || id != c.progressIn {
 		progress = c.env.Remembered(c.progressKey(id))
+	}
+	if early := c.env.Host.Get("earlyProgress"); early.Truthy() && c.env.Frame == nil {
+		progress = early.String()
 	}
 	fields := strings.Fields(progress)
 	number := func(i int) int { n, _ := strconv.Atoi(fields[i]); return n } // The engine checks the ranges.
@@ -171,8 +195,12 @@ func (c *Course) begin(logic, prose string) {
 		c.meetRival(l, step)
 	} else if len(step) == 1 {
 		l.Step = wire.LessonStep(step[0] - '1')
+	} else if page, ok := strings.CutPrefix(step, pagePrefix); ok {
+		l.Page, _ = strconv.Atoi(page) // A damaged number opens the first page.
 	}
 	c.left = l.Run
+	title, _, _ := strings.Cut(prose, "\n")
+	c.keeper.EnterLesson(c.placeOf(id, strings.TrimSpace(title)))
 	c.env.Ask(wire.Action{Kind: wire.Learn, Lesson: l})
 }
 
@@ -191,7 +219,6 @@ func (c *Course) progressKey(id string) string {
 // openFormer opens the run that the user left in a lesson before it was rewritten, so that it is not lost.
 func (c *Course) openFormer(id, run string) {
 	c.env.Remember(c.progressKey(id), "")
-	c.keeper.ExpectLesson("")
 	c.env.Ask(wire.Action{Kind: wire.Open, Text: run, Still: true, Saved: true})
 	c.keeper.Inform(RewrittenNotice())
 }
@@ -208,15 +235,14 @@ func (c *Course) failed(id, why string) {
 	case strings.HasPrefix(id, "own-"):
 		message = tr.T("This lesson isn't stored in this browser. Ask its author for a link to it.")
 	case why == "404":
-		message = tr.T("There is no lesson %s. Choose another one.", id)
-		c.Open()
+		message = tr.T("There is no lesson %s. Choose another one under Lessons.", id)
 	case !dom.Navigator().Get("onLine").Bool():
 		message = tr.T("Couldn't load lesson %s because you are offline. Reconnect and try again.", id)
 	}
 	c.fetching = ""
-	c.keeper.ExpectLesson("")
 	c.keeper.CancelNewRun()
 	c.env.Warn(message)
+	c.env.Ask(wire.Action{Kind: wire.Refresh}) // The page may have been waiting for the lesson.
 	if c.env.Host.Get("answered").Truthy() && c.env.Frame != nil {
 		c.env.Host.Call("answered", false, message)
 	}
@@ -236,12 +262,14 @@ func (c *Course) Paint(f *wire.Frame) {
 	if f.Playback.Staging {
 		c.env.El("stage").SetAttribute("data-wait", tr.T("Setting up the cluster…"))
 	}
-	if c.shown = l; l == was {
+	c.shown = l
+	if l == was && c.painted {
 		return
 	}
-	id, step, address := l.ID, "", ""
+	c.painted = true
+	id, step := l.ID, ""
 	if l.ID != "" {
-		step, address = l.Step.String(), saved.LessonPrefix+l.ID+"/"+strconv.Itoa(int(l.Step)+1)
+		step = l.Step.String()
 	} else if l.OnCall {
 		id, step = f.Card.ID, f.Card.Step.String()
 	}
@@ -256,14 +284,22 @@ func (c *Course) Paint(f *wire.Frame) {
 	c.env.SetState("finished", finished) // static/class.js tells the teacher.
 	if l.Learned != c.completed {
 		c.completed = l.Learned
-		c.env.Remember(completedKey, l.Learned)
+		c.rememberCompleted()
 	}
 	if best, err := strconv.Atoi(c.env.Remembered(golfPrefix + l.ID)); l.Faults > 0 && (err != nil || l.Faults < best) {
 		c.env.Remember(golfPrefix+l.ID, strconv.Itoa(l.Faults))
 	}
-	if (l.ID != was.ID || l.Step != was.Step) && !c.Busy() {
-		c.keeper.ShowLesson(address)
+}
+
+// rememberCompleted adds to the stored list, to which another tab may have added too.
+func (c *Course) rememberCompleted() {
+	all := strings.Fields(c.env.Remembered(completedKey))
+	for id := range strings.FieldsSeq(c.completed) {
+		if !slices.Contains(all, id) {
+			all = append(all, id)
+		}
 	}
+	c.env.Remember(completedKey, strings.Join(all, " "))
 }
 
 // paintTour highlights the control that the guided tour asks for.
@@ -291,7 +327,7 @@ func (c *Course) Lock() {
 // RememberProgress stores how far the user is in the open lesson.
 func (c *Course) RememberProgress(f *wire.Frame) {
 	l := &f.Lesson
-	if l.ID == "" || l.Shown || f.Playback.Working != "" {
+	if l.ID == "" || l.Shown || f.Playback.Working != "" || c.keeper.Arriving() {
 		return
 	}
 	if f.Card != nil && f.Card.Rewritten {
@@ -301,12 +337,10 @@ func (c *Course) RememberProgress(f *wire.Frame) {
 		}
 		return
 	}
-	progress := fmt.Sprintf("%d %d %d %s", l.Step, l.Chosen, l.Hints, c.keeper.Link())
-	if l.View != "" {
-		progress = fmt.Sprintf("%d %d", l.Page, l.Chosen)
-	}
-	if progress != c.progress {
+	progress := Progress(l, c.keeper.Link())
+	if progress != c.progress || l.ID != c.progressIn {
 		c.progress = progress
+		c.progressIn = l.ID
 		c.env.Remember(c.progressKey(l.ID), progress)
 		c.rememberResult(f.Card)
 	}

@@ -24,8 +24,7 @@ func (x *Index) debrief(l *wire.LessonCard) []h.Node {
 		h.El("details", h.Key("repair"), h.Class("goal"), h.El("summary", tr.T("One way to repair it")), repair),
 		realCluster(l.Real), h.El("div", h.Key("more"), h.Class("row lesson-more"),
 			quiet(action.InLesson(wire.LessonRestart), tr.T("Try another variation")), x.guideLink(l.ID)))
-	foot := h.El("div", h.Key("foot"), h.Class("row lesson-foot"),
-		h.Button(action.InLesson(wire.LessonLeave), h.Key("leave"), tr.T("All lessons")))
+	foot := h.El("div", h.Key("foot"), h.Class("row lesson-foot"), x.Lists.allDrills())
 	if next := x.next(l.ID); next != nil {
 		foot.Add(primary(action.Lesson{Address: next.id}, tr.T("Next"), true))
 	}

@@ -39,9 +39,9 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	if place, of := x.place(l.ID); place > 0 {
 		p.where = tr.T("Lesson %d of %d", place, of) + " · " + p.where
 	}
-	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
-		quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")))
+	more := h.El("div", h.Key("more"), h.Class("row lesson-more"), x.Lists.allLessons())
 	more.With(p.more...)
+	more.With(h.If(l.Step > wire.Predict, quiet(explore, tr.T("Explore"))))
 	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), p.where))), content,
 		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), h.If(l.Step > wire.Predict,
 			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))), p.buttons), more,
@@ -50,7 +50,10 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 			h.Button(action.InLesson(wire.LessonSkip), h.Key("skip"), h.Class("skip-animation"), tr.T("Skip the animation"))))
 }
 
-var onward = action.InLesson(wire.LessonNext)
+var (
+	onward  = action.InLesson(wire.LessonNext)
+	explore = action.InLesson(wire.LessonLeave) // leaves the lesson's cluster to the user
+)
 
 func (x *Index) stepPage(l *wire.LessonCard) page {
 	d, class, label := l.Directed, "task", tr.T("Continue")
@@ -109,9 +112,9 @@ func (x *Index) explanationPage(l *wire.LessonCard) page {
 func (x *Index) after(id string) (a action.Action, label string) {
 	switch e, next := x.find(id), x.next(id); {
 	case next == nil:
-		return action.CloseLessons, tr.T("Explore this cluster")
+		return explore, tr.T("Explore this cluster")
 	case e != nil && e.main && !next.main:
-		return action.InLesson(wire.LessonLeave), tr.T("Finish the main path")
+		return action.ListLessons, tr.T("Finish the main path")
 	default:
 		return action.Lesson{Address: next.id}, tr.T("Next lesson")
 	}
@@ -121,7 +124,6 @@ func (x *Index) after(id string) (a action.Action, label string) {
 func (x *Index) finish(p *page, id string) {
 	a, label := x.after(id)
 	p.buttons = append(p.buttons, primary(a, label, true))
-	p.more = append(p.more, h.If(x.next(id) != nil, quiet(action.CloseLessons, tr.T("Explore"))))
 }
 
 func controls(l *wire.LessonCard) any {

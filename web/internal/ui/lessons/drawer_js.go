@@ -12,16 +12,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Drawer shows the lessons. On a narrow page it covers the action bar, so it can be hidden until the user wants it.
+// Drawer shows the open lesson. On a narrow page it covers the action bar, so it can be hidden until the user wants it.
 type Drawer struct {
-	env     *ui.Env
-	index   Index
-	place   string // front, back, or "" while it is closed
-	shown   wire.Taken
-	note    string // on the last move of a challenge
-	leaving bool   // the user is leaving the lesson for the list
-
-	preparing bool // it shows the alert of a drill that has not started yet
+	env   *ui.Env
+	index Index
+	place string // front, back, or "" while it is closed
+	shown wire.Taken
+	note  string // on the last move of a challenge
 }
 
 // The places of the drawer, as the style sheet knows them.
@@ -33,20 +30,14 @@ const (
 // IsOpen reports whether the drawer is open, though perhaps hidden.
 func (d *Drawer) IsOpen() bool { return d.place != "" }
 
-// ShowsDrills reports whether a drill or the list of drills is open.
-func (d *Drawer) ShowsDrills() bool {
-	f := d.env.Frame
-	return f.Lesson.OnCall || f.Card != nil && f.Card.Drill != nil ||
-		d.IsOpen() && f.Lesson.ID == "" && d.index.Topic == drills
-}
-
 func (d *Drawer) move(place string) {
 	d.place = place
 	d.env.SetState("drawer", place)
 	d.env.El("drawer").Show(place != "")
 }
 
-func (d *Drawer) open() {
+// Open brings the drawer to the front.
+func (d *Drawer) Open() {
 	d.move(front)
 	d.fill()
 	d.body().FocusInPlace()
@@ -71,37 +62,14 @@ func (d *Drawer) Close() {
 
 // Acted follows a step that the user has taken in the lesson.
 func (d *Drawer) Acted(a action.Send) {
-	switch d.leaving = a == action.InLesson(wire.LessonLeave); {
+	switch {
+	case a == action.InLesson(wire.LessonLeave):
+		d.env.FocusStage()
 	case a == action.InLesson(wire.LessonNext) && d.shown.Step == wire.Predict && !d.shown.Locked && d.shown.View == "":
 		d.Hide()
 	case d.IsOpen():
 		d.move(front)
 	}
-}
-
-// ListDrills switches the list to the drills, which leaves any open lesson, or back from them to the main path.
-func (d *Drawer) ListDrills(on bool) {
-	if on {
-		if d.index.Topic, d.index.Query = drills, ""; d.shown.ID != "" {
-			d.env.Perform(action.InLesson(wire.LessonLeave))
-		}
-	} else if d.index.Topic == drills {
-		d.index.Topic = ""
-	}
-}
-
-// filter follows the search field and the topic.
-func (d *Drawer) filter(e dom.Event) {
-	switch value := e.Target().Field().Value(); d.env.NameOf(e.Target()) {
-	case "lesson-query":
-		d.index.Query = value
-	case "lesson-topic":
-		d.index.Topic = value
-		d.env.Perform(action.Send{Kind: wire.Refresh}) // The header highlights either Lessons or Drills.
-	default:
-		return
-	}
-	d.fill()
 }
 
 func (d *Drawer) body() dom.Element { return d.env.Find("drawer-body") }
@@ -117,8 +85,8 @@ func (d *Drawer) Continue(byPage bool) {
 		primary.Click()
 	case d.shown.Step == wire.Act && !d.shown.Done:
 		d.env.Perform(action.TogglePlay) // to the next checkpoint
-	default:
-		d.env.Perform(action.OpenLessons)
+	case d.env.Frame.Card != nil:
+		d.Open()
 	}
 }
 
@@ -133,16 +101,9 @@ func (d *Drawer) Color(mentions []picture.Mention) {
 }
 
 func (d *Drawer) fill() {
-	if !d.IsOpen() {
-		return
-	}
-	f := d.env.Frame
-	d.index.Guide = d.env.Guide()
-	inLesson := f != nil && f.Card != nil
-	if d.env.El("drawer").ToggleClass("lesson", inLesson); inLesson {
+	if f := d.env.Frame; d.IsOpen() && f != nil && f.Card != nil {
+		d.index.Guide = d.env.Guide()
 		d.env.Paint("drawer", d.index.Card(f.Card, f.Playback.Playing))
-	} else {
-		d.env.Paint("drawer", d.index.List())
 	}
 }
 
@@ -150,7 +111,6 @@ func (d *Drawer) fill() {
 func (d *Drawer) paint(f *wire.Frame) {
 	was, l := d.shown, f.Lesson
 	if l.ID == "" && l.OnCall { // The alert can be read while the drill is prepared.
-		d.preparing = true
 		d.move(front)
 		d.fill()
 		return
@@ -159,20 +119,15 @@ func (d *Drawer) paint(f *wire.Frame) {
 		return
 	}
 
-	// Not every frame is painted, so another run can replace a drill that was only ever seen being prepared.
-	hadLesson := was.ID != "" || d.preparing
-	d.preparing = false
 	d.shown, d.index.Completed = l, strings.Fields(l.Learned)
 	advanced := l.Stops > was.Stops || l.Done && !was.Done
 	switch {
 	case l.ID != "" && (l.ID != was.ID || advanced):
 		d.move(front)
-	case l.ID == "" && hadLesson && !d.leaving: // Another run was opened.
+	case l.ID == "" && !d.env.El("drawer").Hidden():
 		d.move("")
 	}
-	if d.leaving = d.leaving && l.ID != ""; l.ID != "" || l != was {
-		d.fill()
-	}
+	d.fill()
 	var news dom.Element
 	noted := d.note
 	if l.View != "" && l.Step == wire.Vary {

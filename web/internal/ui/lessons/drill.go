@@ -34,7 +34,7 @@ func (x *Index) drillCard(l *wire.LessonCard) []h.Node {
 	content.With(paragraph("question", l.Question), answers(l), hints(l),
 		h.If(len(l.Goal) > 0, widget.Note(h.Key("checked"), tr.T("At your last check:"))), checks(l),
 		h.El("div", h.Key("more"), h.Class("row lesson-more"),
-			quiet(action.InLesson(wire.LessonLeave), tr.T("All lessons")),
+			x.Lists.allDrills(),
 			quiet(action.InLesson(wire.LessonRestart), tr.T("Start over")),
 			quiet(action.InLesson(wire.LessonSolution), tr.T("Give up"))))
 	label := tr.T("Check my repair")

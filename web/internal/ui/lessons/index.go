@@ -1,19 +1,20 @@
-// Package lessons is the drawer beside the stage, which shows the list of lessons or the one that is open.
+// Package lessons is the drawer beside the stage, which shows the open lesson or drill.
 package lessons
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // entry is a lesson in the list.
 type entry struct {
-	id, minutes, guide, title string
-	main                      bool     // it is on the main path
-	topics, replaces          []string // replaces: the IDs of the lessons that were merged into it
-	words                     string   // what a search looks in, in lower case
+	id, guide, title string
+	main             bool     // it is on the main path
+	topics, replaces []string // replaces: the IDs of the lessons that were merged into it
 }
 
 // Index is all lessons in their order, and the IDs of those that the user has completed.
@@ -21,8 +22,7 @@ type Index struct {
 	all       []entry
 	Completed []string
 	Guide     string // the guide's address; "" if the site has none
-
-	Query, Topic string // what the list is limited to
+	Lists     Lists
 
 	Mentions []picture.Mention // of the picture beside the open lesson
 	drill    drillPage
@@ -33,9 +33,8 @@ func (x *Index) Read(contents string) {
 	x.all = nil
 	for line := range strings.Lines(contents) {
 		if w := strings.Split(strings.TrimRight(line, "\r\n"), "\t"); len(w) == 8 {
-			x.all = append(x.all, entry{id: w[0], main: w[1] == "main", minutes: w[2], topics: strings.Fields(w[3]),
-				replaces: strings.Fields(w[4]), guide: w[5], title: w[6],
-				words: strings.ToLower(w[0] + " " + w[3] + " " + w[6] + " " + w[7])})
+			x.all = append(x.all, entry{id: w[0], main: w[1] == "main", topics: strings.Fields(w[3]),
+				replaces: strings.Fields(w[4]), guide: w[5], title: w[6]})
 		}
 	}
 }
@@ -71,10 +70,24 @@ func (x *Index) next(after string) *entry {
 	return nil
 }
 
-func (x *Index) matches(e *entry) bool {
-	missing := func(word string) bool { return !strings.Contains(e.words, word) }
-	return (x.Topic == "" || slices.Contains(e.topics, x.Topic)) &&
-		!slices.ContainsFunc(strings.Fields(strings.ToLower(x.Query)), missing)
+// pageOf returns the path of a lesson's page on the site, or "" for one of the user's own.
+func (x *Index) pageOf(id string) string {
+	switch e := x.find(id); {
+	case e == nil:
+		return ""
+	case slices.Contains(e.topics, "drills"):
+		return "drills/" + e.id + "/"
+	default:
+		return "lessons/" + e.id + "/"
+	}
+}
+
+// Progress returns how far the user is in a lesson, as the browser stores it. Run is the link of the lesson's run.
+func Progress(l *wire.Taken, run string) string {
+	if l.View != "" {
+		return fmt.Sprintf("%d %d", l.Page, l.Chosen)
+	}
+	return fmt.Sprintf("%d %d %d %s", l.Step, l.Chosen, l.Hints, run)
 }
 
 // place returns a lesson's number on the main path, or 0, and the length of that path.

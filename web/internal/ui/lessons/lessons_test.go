@@ -22,24 +22,13 @@ func TestAQuestionThatTheRunDoesNotDecide(t *testing.T) {
 	}
 }
 
-func TestTheListOfLessons(t *testing.T) {
+func TestTheOrderOfLessons(t *testing.T) {
 	list := Index{Completed: []string{"F7", "D1"}}
 	list.Read(strings.ReplaceAll(`S1|main|2|quorum|F7||One|disk
 S2|main|2|watches|||Two|gap
 D1|other|3|watches|||Three|disk
 D2|other|3|quorum|||Four|vote
 `, "|", "\t"))
-	for _, c := range [][3]string{{"", "", "One Two"}, {"DISK", "", "One Three"}, {"", "quorum", "One Four"},
-		{"disk", "watches", "Three"}, {"four vote", "", "Four"}, {"nothing", "", ""}} {
-		list.Query, list.Topic = c[0], c[1]
-		page := h.HTML(list.List())
-		_, rows, _ := strings.Cut(page, "<ol")
-		for _, title := range []string{"One", "Two", "Three", "Four"} {
-			if strings.Contains(rows, title) != strings.Contains(c[2], title) || !strings.Contains(page, "Start: Two") {
-				t.Fatalf("%q lists %s", c, page)
-			}
-		}
-	}
 	if next := list.next("S2"); next.id != "D2" || list.next("D2") != nil {
 		t.Errorf("after S2 comes %+v", next)
 	}
@@ -51,7 +40,7 @@ D2|other|3|quorum|||Four|vote
 func TestACatalogWithCRLF(t *testing.T) {
 	var list Index
 	list.Read("S1\tmain\t2\tquorum\t\t\tOne\tdisk\r\n")
-	if got := list.find("S1"); got == nil || got.words != "s1 quorum one disk" {
+	if got := list.find("S1"); got == nil || got.title != "One" {
 		t.Errorf("got %+v", got)
 	}
 }

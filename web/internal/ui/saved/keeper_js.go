@@ -27,17 +27,16 @@ type Keeper struct {
 	push     bool        // the next run gets its own history entry
 	changed  bool        // since it was written
 	timer    *dom.Timer
-	lesson   string // the fragment of the open lesson, which the address shows instead of the run
+
+	place     Place
+	arriving  bool // the history entry belongs to a run that has not begun yet
+	isExample bool // the user has not touched the current run
 
 	list           list
 	askedToPersist bool
 }
 
-const (
-	writeAfter = 500  // ms for which changes are gathered; browsers limit how often a page may write its history
-	maxAddress = 4000 // characters; a longer address is of no use to anyone who copies it
-	lastKey    = "run"
-)
+const writeAfter = 500 // ms for which changes are gathered; browsers limit how often a page may write its history
 
 // NewKeeper returns the keeper of a page. Open opens a link, and inform shows a notice.
 func NewKeeper(env *ui.Env, open func(fragment string, saved bool), inform func(string)) *Keeper {
@@ -55,68 +54,21 @@ func NewKeeper(env *ui.Env, open func(fragment string, saved bool), inform func(
 	k.db.open()
 	env.OnWindow("pagehide", func(dom.Event) { k.write() })
 	env.OnWindow("beforeprint", func(dom.Event) {
-		env.SetText("printed", dom.Location("origin")+dom.Location("pathname")+k.current.Link)
+		env.SetText("printed", env.Options.Home+k.current.Link)
 	})
-	env.OnWindow("popstate", func(dom.Event) { k.OpenAddress() }) // At hashchange, a timer may have rewritten the entry.
-	env.OnWindow("hashchange", func(dom.Event) {
-		if !history().Get("state").Truthy() && runInAddress() == "" && !strings.HasPrefix(dom.Location("hash"), "#class=") {
-			k.record(false) // The link leads to a place on the page, so the run continues.
-		}
-	})
+	env.OnWindow("popstate", func(dom.Event) { k.traversed() }) // At hashchange, a timer may have rewritten the entry.
 	return k
 }
-
-func history() js.Value { return js.Global().Get("history") }
 
 func newID() string {
 	return strconv.FormatInt(time.Now().UnixMilli(), 36) + strconv.FormatInt(int64(dom.Random()*1e6), 36)
 }
 
-// runInAddress returns the address's fragment, unless it names a place on the page, a class or a plan.
-func runInAddress() string {
-	hash := dom.Location("hash")
-	if len(hash) < 2 || strings.HasPrefix(hash, "#class=") || strings.HasPrefix(hash, "#plan=") ||
-		dom.ByID(hash[1:]).Exists() {
-		return ""
-	}
-	return hash
-}
+// Arriving reports whether the address names a run that has not begun yet.
+func (k *Keeper) Arriving() bool { return k.arriving }
 
-// OpenAddress opens the run of the current history entry or of the address, and reports whether there is one.
-func (k *Keeper) OpenAddress() bool {
-	if !k.env.Options.Address {
-		return false
-	}
-	fragment, saved := runInAddress(), k.readHistory()
-	if saved && !strings.HasPrefix(fragment, LessonPrefix) {
-		fragment = k.next.Link
-	}
-	if fragment != "" {
-		k.open(fragment, saved)
-	}
-	return fragment != ""
-}
-
-// readHistory makes the run of the current history entry the next one. Browsers ignore changes to the entry while they
-// leave a page, so what the tab wrote last may be newer.
-func (k *Keeper) readHistory() bool {
-	state := history().Get("state")
-	if !state.Truthy() || state.Get("etcdscope").Type() != js.TypeString {
-		return false
-	}
-	var ok bool
-	if k.next, ok = parse(state.Get("etcdscope").String()); !ok {
-		k.next = run{Link: state.Get("etcdscope").String()} // Earlier versions stored only the link.
-		return true
-	}
-	dom.Try(func() {
-		last, ok := parse(dom.Storage("sessionStorage").Call("getItem", k.env.Options.StorageKey(lastKey)).String())
-		if ok && last.family() == k.next.family() {
-			k.next = last
-		}
-	})
-	return true
-}
+// RunID identifies the current run, whatever is added to it.
+func (k *Keeper) RunID() string { return k.current.family() }
 
 // Link returns the fragment of the current run's link.
 func (k *Keeper) Link() string { return k.current.Link }
@@ -125,26 +77,40 @@ func (k *Keeper) Link() string { return k.current.Link }
 func (k *Keeper) ExpectNewRun() { k.push = true }
 
 // CancelNewRun forgets the run that was expected, because the engine has rejected it.
-func (k *Keeper) CancelNewRun() { k.next, k.push = run{}, false }
-
-// ExpectLesson makes the address name a lesson from its next change on. An empty fragment ends that.
-func (k *Keeper) ExpectLesson(fragment string) { k.lesson = fragment }
-
-// ShowLesson is ExpectLesson, and changes the address at once.
-func (k *Keeper) ShowLesson(fragment string) {
-	k.lesson = fragment
-	k.record(false)
+func (k *Keeper) CancelNewRun() {
+	k.next = run{}
+	k.push = false
+	k.arriving = false
 }
 
-// Keep takes the current state of the run from the engine.
-func (k *Keeper) Keep(kept *wire.Kept) {
-	if !k.env.Options.Address {
-		return
+// Follow takes the run's place and, unless kept is nil, its new state. It reports whether a lesson has ended.
+func (k *Keeper) Follow(kept *wire.Kept, place Place) (moved bool) {
+	switch {
+	case !k.env.Options.Address:
+		return false
+	case kept != nil && (kept.New || k.current.ID == ""):
+		k.begin(kept, place)
+		return false
+	case k.arriving:
+		return false
 	}
-	if kept.New {
-		k.begin(kept)
-		return
+
+	moved = place.Lesson != k.place.Lesson
+	if moved {
+		k.write()
 	}
+	if place != k.place {
+		k.moveTo(place)
+		k.record(moved)
+	}
+	if kept != nil {
+		k.update(kept)
+	}
+	return moved
+}
+
+func (k *Keeper) update(kept *wire.Kept) {
+	k.isExample = k.env.Frame.Run.Example
 	if kept.Branch != k.branch {
 		k.write()
 		k.branches[k.branch] = k.current
@@ -162,17 +128,19 @@ func (k *Keeper) Keep(kept *wire.Kept) {
 	}
 }
 
-func (k *Keeper) begin(kept *wire.Kept) {
-	if k.push {
-		k.write()
-	} else if k.changed {
-		k.store() // Back has already left the run's history entry.
-	}
+func (k *Keeper) begin(kept *wire.Kept, place Place) {
+	k.write()
+	k.push = !k.arriving && (k.push || place.Lesson != k.place.Lesson)
+	k.arriving = false
+	k.isExample = k.env.Frame.Run.Example
+	k.moveTo(place)
+
 	k.current, k.next = k.next, run{}
 	id := cmp.Or(k.current.ID, newID())
 	k.current.ID, k.current.Link = id, kept.Link
 	k.branch, k.branches, k.changed = kept.Branch, map[int]run{}, false
 	k.record(k.push)
+	k.rememberOwn()
 	k.push = false
 	k.db.read(id, func(found []run) {
 		if len(found) == 1 && k.current.ID == id {
@@ -186,7 +154,20 @@ func (k *Keeper) write() {
 		k.changed = false
 		k.store()
 		k.record(false)
+		k.rememberOwn()
 	}
+}
+
+// rememberOwn notes the run that the home page returns to.
+func (k *Keeper) rememberOwn() {
+	if k.place.Lesson != "" || !k.env.IsSitePage() {
+		return
+	}
+	own := ""
+	if !k.isExample {
+		own = k.current.String()
+	}
+	k.env.Store(ui.Tab, ownKey, own)
 }
 
 // store writes the run to the database, if it has any commands.
@@ -199,30 +180,7 @@ func (k *Keeper) store() {
 	if !strings.Contains(dom.Navigator().Get("userAgent").String(), "Firefox/") {
 		k.askToPersist()
 	}
-	dom.Try(func() {
-		dom.Storage("sessionStorage").Call("setItem", k.env.Options.StorageKey(lastKey), k.current.String())
-	})
-}
-
-// record writes the run to the current history entry, or to a new one. The address follows while the run is paused.
-func (k *Keeper) record(push bool) {
-	if !k.env.Options.Address {
-		return
-	}
-	address, follows := dom.Location("href"), k.current.About != "" && k.env.Frame != nil && !k.env.Frame.Playback.Playing
-	if follows || push || k.lesson != "" || strings.Contains(address, LessonPrefix) {
-		address = dom.Location("pathname")
-	}
-	if k.lesson != "" {
-		address += k.lesson
-	} else if follows && len(k.current.Link) <= maxAddress {
-		address += k.current.Link
-	}
-	method := "replaceState"
-	if push {
-		method = "pushState"
-	}
-	dom.Try(func() { history().Call(method, map[string]any{"etcdscope": k.current.String()}, "", address) })
+	k.env.Store(ui.Tab, lastKey, k.current.String())
 }
 
 // Inform shows a notice about a run that is being opened. Unlike a warning, it stays once the run is open.

@@ -16,9 +16,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// LessonPrefix starts the fragment of a link to a lesson.
-const LessonPrefix = "#lesson/"
-
 // run is a run as the browser keeps it.
 type run struct {
 	ID    string // of the run, and after "-" of this version of it; "" in the list for the current run

@@ -17,6 +17,7 @@ type loop struct {
 	env         *ui.Env
 	schedule    *schedule
 	needsTables func() bool
+	held        func() bool // the first tick has to wait; may be nil
 	onReply     func(r *wire.Reply, motion js.Value)
 
 	queue    []wire.Action
@@ -98,6 +99,9 @@ func (l *loop) resting(now float64) bool {
 
 func (l *loop) wanted() bool {
 	f := l.env.Frame
+	if f == nil && l.held != nil && l.held() {
+		return false
+	}
 	return l.wantsAll || len(l.queue) > 0 || f != nil && (f.Playback.Playing || f.Playback.Working != "")
 }
 

@@ -26,7 +26,7 @@ func (s *Shell) ready() {
 
 // repaint paints the current frame again, because something other than the run has changed.
 func (s *Shell) repaint() {
-	if s.env.Frame != nil {
+	if s.moment != nil {
 		s.sidebar.Invalidate()
 		s.schedule.due |= allParts
 		s.schedule.paintAll()
@@ -36,7 +36,7 @@ func (s *Shell) repaint() {
 }
 
 func (s *Shell) resized() {
-	if s.stage.Measure(); s.env.Frame != nil {
+	if s.stage.Measure(); s.moment != nil {
 		s.schedule.paintStage()
 		s.env.Motion.Call("again")
 	}

@@ -26,7 +26,7 @@ func (s *Shell) perform(a action.Action) {
 		if requests, ok := intent.Requests(a, s.env.Frame); ok {
 			s.ask(requests...)
 			s.sent(a)
-		} else if s.env.Frame != nil && !s.openMenu(a) {
+		} else if s.moment != nil && !s.openMenu(a) {
 			s.performLocally(a)
 			s.paintHeader(s.env.Frame)
 		}
@@ -114,7 +114,6 @@ func (s *Shell) performLocally(a action.Action) {
 	case action.Copy:
 		s.share.Copy(a.Field)
 	case action.Lesson:
-		s.keeper.ExpectNewRun()
 		s.course.Start(a.Address)
 	case action.Extra:
 		s.env.Host.Call("extra", a.Name, s.course.Language(), a.Subject)
@@ -169,9 +168,9 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.SavePNG:  func() { share.SavePNG(env, s.stage.SVG()) },
 		action.SaveCSV:  s.planner.SaveCSV,
 
-		action.OpenLessons:    func() { s.openLessons(false) },
-		action.OpenDrills:     func() { s.openLessons(true) },
-		action.CloseLessons:   drawer.Close,
+		action.OpenLessons:    s.openLessons,
+		action.ListLessons:    func() { env.Visit("lessons/") },
+		action.CloseLessons:   s.closeLesson,
 		action.HideLesson:     drawer.Hide,
 		action.Continue:       func() { drawer.Continue(false) },
 		action.ContinueByPage: func() { drawer.Continue(true) },
@@ -214,14 +213,6 @@ func (s *Shell) openTour() {
 		s.ask(wire.Action{Kind: wire.Fresh, Text: "preset=etcd version=" + run.Etcd}, wire.Action{Kind: wire.Pause})
 	}
 	s.sidebar.OpenTable(sidebar.Tour)
-}
-
-func (s *Shell) openLessons(drills bool) {
-	if s.env.IsNarrow() { // There is no room for both.
-		s.sidebar.CloseAll()
-	}
-	s.course.Drawer.ListDrills(drills)
-	s.course.Open()
 }
 
 func (s *Shell) toggleTheme() {

@@ -15,6 +15,7 @@ import (
 func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	env := s.env
 	if s.loop.asked(wire.Learn, wire.Example) {
+		s.console.Detach()
 		s.console.Reset()
 		s.banner.Withdraw(lessons.RewrittenNotice())
 		s.paintBanner()
@@ -37,9 +38,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	for _, n := range r.Notices {
 		env.Host.Call("notice", n.EmbedDetail())
 	}
-	if r.Kept != nil {
-		s.keeper.Keep(r.Kept)
-	}
+	s.followPlace(r)
 	s.diagnose.Follow(r)
 	s.course.RememberProgress(env.Frame)
 	s.class.Lead(r.Moment)
@@ -74,8 +73,12 @@ func (s *Shell) complete(f *wire.Frame, full bool) (ok bool) {
 // show paints a frame: all of it if the run is paused, and otherwise what the user is waiting for. The rest follows in
 // the next animation frames. So do the parts of the first frame, each of which creates many elements.
 func (s *Shell) show(f *wire.Frame) {
-	first := s.env.Frame == nil
-	if s.env.Frame = f; first || f.Model != s.moment.Model && !f.Playback.Staging {
+	first := s.moment == nil
+	s.env.Frame = f
+	if first && f.Playback.Opening && !f.Lesson.OnCall && s.env.El("app").HasAttribute("data-early") {
+		return // The saved picture stays until the live one has caught up with it.
+	}
+	if first || f.Model != s.moment.Model && !f.Playback.Staging {
 		s.moment = f
 		s.schedule.due |= 1 << partStage
 	} else if f.Playback.Playing && f.Playback.Working == "" {

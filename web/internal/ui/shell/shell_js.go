@@ -78,6 +78,9 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.menu, s.forms, s.timeline, s.console = menu.New(env), forms.New(env, s.stage), timeline.New(env), console.New(env)
 	s.keeper = saved.NewKeeper(env, s.open, func(notice string) { s.say(banner.Notice, notice) })
 	s.course = lessons.NewCourse(env, s.keeper)
+	if env.IsSitePage() { // Otherwise the example would flash up before a lesson.
+		s.loop.held = s.course.Busy
+	}
 	s.share, s.newRun = share.NewDialog(env), newrun.New(env, s.keeper.ExpectNewRun)
 	s.planner, s.compare = planner.New(env), compare.New(env)
 	s.diagnose = diagnose.New(env, s.keeper.ExpectNewRun)

@@ -20,7 +20,7 @@ func Tour(s *wire.Start, _ *wire.Frame) []h.Node {
 	return h.List(h.El("div", h.Key("tour"), h.Class("start"),
 		h.El("p", tr.T("etcd keeps its data on several members that must agree on every change. "+
 			"These steps show how, in about a minute.")), list,
-		h.El("p", h.Button(action.OpenLessons, tr.T("Continue with the lessons")))))
+		h.El("p", h.Button(action.ListLessons, tr.T("Continue with the lessons")))))
 }
 
 func tourStep(i int, s *wire.StartStep) h.Node {

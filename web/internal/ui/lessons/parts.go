@@ -1,0 +1,32 @@
+package lessons
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+)
+
+// Lists says where the pages that list the lessons are.
+type Lists struct {
+	Lessons, Drills string // URLs
+	NewTab          bool   // the simulator is embedded
+}
+
+func (l Lists) link(url, label string) h.Node {
+	return h.El("a", h.Class("to-list"), h.Attr("href", url), h.If(l.NewTab, h.Attr("target", "_blank")), label)
+}
+
+func (l Lists) allLessons() h.Node { return l.link(l.Lessons, tr.T("All lessons")) }
+func (l Lists) allDrills() h.Node  { return l.link(l.Drills, tr.T("All drills")) }
+
+// body returns the part that scrolls. It can take the focus, so that keys scroll it.
+func body(key string) h.Node {
+	return h.El("div", h.Key(key), h.ID("drawer-body"), h.Class("drawer-body"), h.TabStop(true), h.Role("group"),
+		h.Attr("aria-labelledby", "drawer-title"))
+}
+
+func head(title string, below []h.Node) h.Node {
+	return h.El("div", h.Key("head"), h.Class("drawer-head"), h.El("h2", h.ID("drawer-title"), title),
+		widget.Close(action.CloseLessons, tr.T("Close the lesson")), below)
+}
