@@ -43,3 +43,11 @@ func TestSearchFollowsTheLanguage(t *testing.T) {
 	p.Press(kb.Enter)
 	p.See("#step-1", "Bước 1")
 }
+
+func TestManualExamplesAreLive(t *testing.T) {
+	t.Parallel()
+	s := scope{chromium.Open(t, site.URL+"docs/embedding.html", drive.Setting{}), t}
+	s.See("#contents [aria-current]", "Embedding")
+	s.awaitFigure(0)
+	s.awaitFigure(1)
+}
