@@ -2,8 +2,10 @@
 // port goes to the document, over which it asks for things (docs/embedding.md has the list). Whatever it asks for, a
 // person could do here by hand, and there is nothing to steal: this page keeps nothing in the browser.
 import { Events, choice, destination, number, rate } from './element/api.js';
+import { showNamedPage } from './element/pages.js';
 import { languages } from './site/settings.js';
 
+showNamedPage();
 (() => {
   const root = document.body, options = new URLSearchParams(location.search), linked = location.hash;
   let page = null, port = null; // what boot.js made of the body, and the way to the document

@@ -92,7 +92,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
   const minutes = step => t('%d–%d min', step.from, step.to);
   /** @param {Step} step */
   const who = step => ({ students: t('On their own'), pairs: t('In pairs') })[step.who] ?? t('Together');
-  const quizHelp = () => t('Students: open Lessons, and scroll down to “Take the quiz”.');
+  const quizHelp = () => t('Students: open Lessons, and choose “Take the quiz”.');
 
   /** @param {Step} step */
   const showLink = step => dialog(step.title,

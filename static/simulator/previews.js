@@ -67,7 +67,9 @@ export class Previews {
 
   /** @param {MouseEvent} event */
   #clicked(event) {
-    const button = /** @type {Element} */ (event.target).closest('[data-a]');
+    const target = /** @type {Element} */ (event.target);
+    const takesStep = target.closest('.first') && this.#screen.root.querySelector('.your-turn');
+    const button = takesStep ? this.#button('lesson on') : target.closest('[data-a]');
     if (!button) return;
     event.stopPropagation();
     if (button.matches('[aria-disabled=true]') && this.#waiting.length === 0) return;
@@ -86,8 +88,8 @@ export class Previews {
     event.preventDefault();
     event.stopPropagation();
     const sheet = this.#screen.part('sheet');
-    const values = fieldsOf(sheet).filter(field => field.type !== 'checkbox' || field.checked).map(field => field.value);
-    const action = [event.type, ...values].join('\n');
+    const filled = fieldsOf(sheet).filter(field => field.type !== 'checkbox' || field.checked);
+    const action = [event.type, ...filled.map(field => field.value)].join('\n');
     if (action === 'submit') return; // Nothing is selected.
 
     if (event.type === 'submit' || this.#next(action) !== undefined) {
@@ -141,6 +143,7 @@ export class Previews {
     for (const contents of joinPieces(saved, number)?.children ?? []) {
       part(contents.getAttribute('data-part') ?? '').replaceChildren(...contents.childNodes);
     }
+    part('drawer').querySelector('.lesson-controls')?.setAttribute('inert', '');
     sheet.hidden = !state.form;
     sheet.setAttribute('aria-label', sheet.querySelector('h2')?.textContent ?? '');
     if (state.step) part('app').dataset.lesson = state.step;

@@ -1,8 +1,9 @@
 // What every page runs before it is painted, so that neither the theme nor the language flashes.
+import { isSingleFile } from './files.js';
 import { forwardOldLink } from './forward.js';
 import { attachHeader } from './header.js';
 import {
-  language, onLanguage, pageTranslations, recall, remember, showLanguage, showTheme, supportedLanguage,
+  language, onLanguage, pageTranslations, recall, remember, showLanguage, showTheme, supportedLanguage, t,
 } from './settings.js';
 import { textsOf, translateTexts } from './texts.js';
 
@@ -23,7 +24,15 @@ function translatePage() {
   apply();
 }
 
+// The simulator's modules cannot say this themselves, because they do not load from a file.
+function explainFileURL() {
+  document.getElementById('fatal')?.removeAttribute('hidden');
+  document.getElementById('fatal-text')?.append(t('Browsers do not run this page from a file.'), ' ',
+    t('Run “etcdscope serve”, or put this folder on a web server.'));
+}
+
 function start() {
+  if (location.protocol === 'file:' && !isSingleFile) explainFileURL();
   if (!hasFixedLanguage) translatePage();
   attachHeader();
 }

@@ -1,6 +1,7 @@
 package poster
 
 import (
+	"bytes"
 	"fmt"
 	"html"
 	"maps"
@@ -67,6 +68,9 @@ func (p *previewer) addLessonPage(f *wire.Frame) int {
 		index.Mentions = registry.Draw(model, f, lessonPictures[0].size, nil).Mentions
 	}
 	parts = append(parts, page.Part{ID: "drawer", HTML: h.HTML(index.Card(f.Card, false))})
+	if f.Lesson.OnCall {
+		parts = append(parts, page.Part{ID: "toolbox", HTML: h.HTML(lessons.CommandList("n1"))})
+	}
 
 	s := state{Step: f.Card.Step.String()}
 	if f.Lesson.View != "" && f.Lesson.Chosen >= 0 {
@@ -81,6 +85,7 @@ func layOutLesson(index []byte, f *wire.Frame) []byte {
 		f.Card.ID, f.Card.Step, f.Lesson.View != "")
 	if f.Lesson.OnCall {
 		app += ` data-drill="opening" data-on-call="true" data-pane="alert"`
+		index = bytes.Replace(index, []byte(`id="toolbox"`), []byte(`id="toolbox" inert`), 1)
 	}
 	return []byte(strings.NewReplacer(
 		`id="app"`, app,

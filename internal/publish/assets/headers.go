@@ -3,6 +3,7 @@ package assets
 import (
 	"net/http"
 	"path"
+	"slices"
 )
 
 const (
@@ -20,10 +21,14 @@ const (
 	CacheForever = "public, max-age=31536000, immutable"
 )
 
-// setSecurity sets the security headers for a path. Only embed.html may be framed by other sites.
+// frameable lists what other sites may put in a frame: the embed, and the pages that its fragment can name. None of them
+// can change a run, a class or progress that the browser has stored.
+var frameable = []string{"embed.html", "diagnose", "snapshot", "planner", "lessons", "drills"}
+
+// setSecurity sets the security headers for a path.
 func setSecurity(h http.Header, name string) {
 	ancestors := "'self'"
-	if path.Base(name) == "embed.html" {
+	if slices.Contains(frameable, path.Base(name)) {
 		ancestors = "*"
 	}
 	h.Set("Content-Security-Policy", ContentPolicy+"; frame-ancestors "+ancestors)

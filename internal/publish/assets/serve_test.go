@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -19,12 +20,13 @@ func site(t *testing.T, reload bool) (http.Handler, *Status) {
 	static, built := t.TempDir(), t.TempDir()
 	write(t, static, "index.html", "<!doctype html><body><p>hello</p></body>")
 	write(t, static, "embed.html", "<!doctype html><p>embedded")
+	write(t, static, "drills/index.html", "<p>drills")
 	write(t, static, "style.css", "p{}")
 	write(t, static, "lessons/one.txtar", "-- script --")
 	write(t, built, "app.wasm", "\x00asm")
 	write(t, built, "wasm_exec.js", "class Go {}")
 	status := NewStatus()
-	return New(Config{Static: static, Build: built, Status: status, Reload: reload}), status
+	return New(Config{File: os.DirFS(static).(fs.ReadFileFS).ReadFile, Build: built, Status: status, Reload: reload}), status
 }
 
 func write(t *testing.T, dir, name, text string) {
@@ -61,7 +63,7 @@ func TestTypesAndCodes(t *testing.T) {
 		{"/wasm_exec.js", 200, "text/javascript; charset=utf-8"},
 		{"/style.css", 200, "text/css; charset=utf-8"},
 		{"/lessons/one.txtar", 200, "text/plain; charset=utf-8"},
-		{"/lessons", 301, ""},
+		{"/drills", 301, ""},
 		{"/lessons/", 404, ""},
 		{"/nothing", 404, ""},
 		{"/../serve_test.go", 404, ""},
@@ -162,7 +164,7 @@ func TestRequestWaitsForTheBuild(t *testing.T) {
 
 func TestMissingBuildSaysWhy(t *testing.T) {
 	status := NewStatus()
-	h := New(Config{Static: t.TempDir(), Build: t.TempDir(), Status: status})
+	h := New(Config{File: os.DirFS(t).(fs.ReadFileFS).ReadFile.TempDir(), Build: t.TempDir(), Status: status})
 	if w := get(h, "/app.wasm"); w.Code != 503 || !strings.Contains(w.Body.String(), "make build") {
 		t.Errorf("%d %s", w.Code, w.Body)
 	}

@@ -63,9 +63,9 @@ func (d *Draft) addServiceWorker() (err error) {
 func (d *Draft) headers() []byte {
 	text := "/*\n  Content-Security-Policy: " + assets.ContentPolicy +
 		"\n  X-Content-Type-Options: nosniff\n  Referrer-Policy: no-referrer\n  Access-Control-Allow-Origin: *\n"
-	// Only embed.html may be framed by other sites. Cloudflare serves NAME.html as /NAME.
-	for _, page := range []string{"/", "/index.html", "/gallery", "/gallery.html", "/guide/*", "/docs/*", "/lessons/*",
-		"/drills/*", "/diagnose/*", "/snapshot/*", "/planner/*"} {
+	// These may not be framed by other sites; see package assets. Cloudflare serves NAME.html as /NAME.
+	for _, page := range []string{"/", "/index.html", "/gallery", "/gallery.html", "/guide/*", "/docs/*",
+		"/lessons/:id/*", "/drills/:id/*"} {
 		text += page + "\n  X-Frame-Options: SAMEORIGIN\n"
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.bundle.Files)) {

@@ -3,51 +3,44 @@ package bundle
 import (
 	"bytes"
 	"io"
+	"maps"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"github.com/andybalholm/brotli"
 
 	"github.com/etcdscope/etcdscope/internal/publish/assets"
+	"github.com/etcdscope/etcdscope/internal/publish/frontend"
+	"github.com/etcdscope/etcdscope/internal/publish/pages"
 )
 
-// published publishes a small site with the given browser binary, and returns its directory.
-func published(t *testing.T, wasm string, more map[string]string) (dir string, err error) {
+// mustPublish publishes the home page, the embed and stand-ins for the rest, with the given browser binary.
+func mustPublish(t *testing.T, wasm string) (dir string, read func(name string) string) {
 	t.Helper()
-	files := fstest.MapFS{}
-	for _, set := range []map[string]string{{
-		"index.html":      `<meta charset="utf-8"><body data-offline=""><script src="boot.js" data-bytes=""></script>`,
-		"boot.js":         `load('app.wasm', "embed.html")`,
-		"app.wasm":        wasm,
-		"embed.html":      `<meta charset="utf-8">`,
-		"offline.js":      `const files = [], version = '';`,
-		"guide/vi/a.html": `<script src="../../boot.js"></script><p title="boot.js">`,
-		"guide/a.png":     "image",
-		"snapshot.wasm":   "only for those who open one",
-		"notices.txt":     "licenses",
-		"sitemap.xml":     "<urlset/>",
-		"lessons/S1.txt":  "lesson",
-	}, more} {
-		for name, text := range set {
-			files[name] = &fstest.MapFile{Data: []byte(text)}
+	const root = "../../.."
+	b, err := frontend.Build(root, frontend.Published, map[string][]byte{"app.wasm": []byte(wasm), "snapshot.wasm": {1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	site, err := pages.New(os.DirFS(root), b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &Draft{bundle: b, files: maps.Clone(b.Files)}
+	for _, name := range []string{"guide/vi/a.html", "guide/a.png", "en.previews.json", "snapshot/index.html"} {
+		d.files[name] = []byte("content")
+	}
+	for _, name := range []string{"index.html", "embed.html", "lessons/S1.txt"} {
+		if d.files[name], err = site.File(name); err != nil {
+			t.Fatal(err)
 		}
 	}
 	dir = t.TempDir()
-	if err := os.CopyFS(dir, files); err != nil {
-		t.Fatal(err)
-	}
-	return dir, Publish(dir, 1)
-}
-
-func mustPublish(t *testing.T, wasm string) (dir string, read func(name string) string) {
-	t.Helper()
-	dir, err := published(t, wasm, nil)
-	if err != nil {
+	if err := d.Publish(dir, "", 1); err != nil {
 		t.Fatal(err)
 	}
 	return dir, func(name string) string {
@@ -61,31 +54,20 @@ func mustPublish(t *testing.T, wasm string) (dir string, read func(name string) 
 
 var bootName = regexp.MustCompile(`boot\.[0-9a-f]{10}\.js`)
 
-func TestNamesChangeWithWhatAFileRefersTo(t *testing.T) {
+func TestTheServiceWorkerListsWhatIsNeededOffline(t *testing.T) {
 	_, one := mustPublish(t, "one")
 	_, two := mustPublish(t, "two")
-	boot := bootName.FindString(one("index.html"))
-	if boot == bootName.FindString(two("index.html")) || one("offline.js") == two("offline.js") {
-		t.Error("a new browser binary did not rename the script that loads it, or renew the service worker")
+	worker := one("offline.js")
+	if worker == two("offline.js") {
+		t.Error("a new browser binary did not renew the service worker")
 	}
-	if !regexp.MustCompile(`^load\("app\.[0-9a-f]{10}\.wasm","embed.html"\);\n$`).MatchString(one(boot)) {
-		t.Errorf("the script is %s", one(boot))
-	}
-	if worker := one("offline.js"); !strings.Contains(worker, boot) || !strings.Contains(worker, "lessons/S1.txt") ||
-		!strings.Contains(worker, "guide/vi/a.html") || strings.Contains(worker, ".png") ||
-		strings.Contains(worker, "snapshot") {
-		t.Errorf("the service worker is %s", worker)
-	}
-	if page := one("guide/vi/a.html"); page != `<script src="../../`+boot+`"></script><p title="boot.js">` {
-		t.Errorf("a page in a directory is %s", page)
-	}
-	one("sitemap.xml") // Crawlers know this name.
-	one("notices.txt") // The npm package and the manual know this one.
-}
-
-func TestFilesThatReferToEachOtherAreAnError(t *testing.T) {
-	if _, err := published(t, "", map[string]string{"a.js": `'b.js'`, "b.js": `'a.js'`}); err == nil {
-		t.Error("no error")
+	for pattern, want := range map[string]bool{
+		bootName.FindString(one("index.html")): true, "lessons/S1.txt": true, "guide/vi/a.html": true,
+		"snapshot/index.html": true, `\.png`: false, `previews\.json`: false, `snapshot\.\w+\.wasm`: false,
+	} {
+		if got := regexp.MustCompile(pattern).MatchString(worker); got != want {
+			t.Errorf("%s is listed: %t", pattern, got)
+		}
 	}
 }
 
@@ -104,7 +86,8 @@ func TestStaticHostsGetThePolicy(t *testing.T) {
 			t.Errorf("%q is missing from:\n%s", want, headers)
 		}
 	}
-	if strings.Contains(headers, "embed") || strings.Contains(headers, "offline") {
+	if strings.Contains(headers, "/embed\n") || strings.Contains(headers, "/embed.html") ||
+		strings.Contains(headers, "offline") {
 		t.Errorf("embed.html must stay frameable, and the service worker must not be cached:\n%s", headers)
 	}
 }

@@ -28,7 +28,8 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 			"top-level-await":                 false, // WebKit bug 242740
 			"regexp-unicode-property-escapes": true,  // esbuild asks for the latest version of Unicode.
 		},
-		Define: map[string]string{"PUBLISHED_NAMES": literal(b.names), "BINARY_SIZES": literal(b.sizes)},
+		LogOverride: map[string]api.LogLevel{"unsupported-regexp": api.LogLevelError}, // It cannot rewrite those.
+		Define:      map[string]string{"PUBLISHED_NAMES": literal(b.names), "BINARY_SIZES": literal(b.sizes)},
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		output := strings.TrimSuffix(b.Name(name), path.Ext(name))

@@ -2,67 +2,66 @@ package frontend
 
 import (
 	"bytes"
-	"os"
-	"path/filepath"
+	"path"
 	"regexp"
-	"strings"
 	"testing"
-
-	"github.com/evanw/esbuild/pkg/api"
 )
 
-func TestTheBundleHoldsEverythingThatItRefersTo(t *testing.T) {
-	files, err := Of("../../..").Bundle()
+func published(t *testing.T, wasm string) *Bundle {
+	t.Helper()
+	b, err := Build("../../..", Published, map[string][]byte{"app.wasm": []byte(wasm)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	css := string(files["etcdscope.css"])
-	fonts := regexp.MustCompile(`url\("?(?:\./)?([^")]+\.woff2)`).FindAllStringSubmatch(css, -1)
-	if len(fonts) == 0 || strings.Contains(css, "@import") {
-		t.Fatalf("the stylesheet is not bundled: %.200s", css)
+	return b
+}
+
+func TestTheBundleHoldsEverythingThatItRefersTo(t *testing.T) {
+	b := published(t, "wasm")
+	reference := regexp.MustCompile(`[\w-]+\.[0-9a-f]{10}\.\w+`)
+	for name, content := range b.Files {
+		if name != Element && !reference.MatchString(name) {
+			t.Errorf("%s has no hash", name)
+		}
+		if extension := path.Ext(name); extension != ".js" && extension != ".css" {
+			continue
+		}
+		for _, other := range reference.FindAll(content, -1) {
+			if b.Files[string(other)] == nil {
+				t.Errorf("%s refers to %s, which is missing", name, other)
+			}
+		}
 	}
-	for _, font := range fonts {
-		if len(files[font[1]]) == 0 {
-			t.Errorf("%s is missing", font[1])
+	if !bytes.Contains(b.Files[b.Name("etcdscope.css")], []byte(b.Name("inter-latin.woff2"))) {
+		t.Error("the style sheet does not name its font")
+	}
+}
+
+func TestNamesChangeWithWhatAFileRefersTo(t *testing.T) {
+	one, again, two := published(t, "one"), published(t, "one"), published(t, "two")
+	if Hash(one.Files) != Hash(again.Files) {
+		t.Error("the same sources give another build")
+	}
+	if one.Name("boot.js") == two.Name("boot.js") || one.Name("guide.css") != two.Name("guide.css") {
+		t.Error("a new binary must rename the scripts, and not the style sheets")
+	}
+	for name, content := range one.Files {
+		if other := two.Files[name]; other != nil && name != Element && !bytes.Equal(content, other) {
+			t.Errorf("%s changes under the same name", name)
 		}
 	}
 }
 
 func TestTheSheetsNeedNoNewerBrowser(t *testing.T) {
-	files, err := Of("../../..").Bundle()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range sheets {
-		if found := regexp.MustCompile(`.{0,30}(light-dark\(|&).{0,30}`).Find(files[name]); found != nil {
+	b := published(t, "wasm")
+	for name := range styleSheets {
+		if found := regexp.MustCompile(`(light-dark\(|&).{0,30}`).Find(b.Files[b.Name(name)]); found != nil {
 			t.Errorf("%s has light-dark() or nesting: %s", name, found)
 		}
 	}
 	for _, css := range []string{"a{color-scheme:light dark}", "a{color:light-dark(var(--a,rgb(0 0 0)),#fff)}"} {
 		if lowered, err := lowerLightDark(css); err == nil {
 			t.Errorf("%s is accepted, as %s", css, lowered)
-		}
-	}
-}
-
-// Scripts are published as they are written. esbuild refuses, or rewrites, syntax that the oldest browsers lack.
-func TestTheScriptsNeedNoNewerBrowser(t *testing.T) {
-	names, _ := filepath.Glob("../../../static/*.js")
-	if len(names) == 0 {
-		t.Fatal("there are no scripts")
-	}
-	for _, name := range names {
-		source, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		old := api.Transform(string(source), api.TransformOptions{Engines: oldestBrowsers,
-			Supported: map[string]bool{
-				"top-level-await":                 false, // WebKit bug 242740
-				"regexp-unicode-property-escapes": true,  // esbuild asks for the latest version of Unicode
-			}})
-		if len(old.Errors) > 0 || !bytes.Equal(old.Code, api.Transform(string(source), api.TransformOptions{}).Code) {
-			t.Errorf("%s uses syntax that is too new %s", name, api.FormatMessages(old.Errors, api.FormatMessagesOptions{}))
 		}
 	}
 }

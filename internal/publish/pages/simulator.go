@@ -3,6 +3,7 @@ package pages
 import (
 	"bytes"
 	"errors"
+	"html"
 	"html/template"
 	"io/fs"
 	"strings"
@@ -15,13 +16,17 @@ import (
 	"github.com/etcdscope/etcdscope/web/poster"
 )
 
-// addSimulator adds the home page, and the page that other sites put in a frame.
+// addSimulator adds the home page, the lessons, and the page that other sites put in a frame.
 func (s *Site) addSimulator() error {
 	markup, err := fs.ReadFile(s.module, "static/index.html")
 	if err != nil {
 		return err
 	}
-	firstScreen := sync.OnceValues(func() ([]byte, error) { return poster.Into(markup) })
+	var lessons []string
+	for _, l := range s.course {
+		s.addLesson(l, markup)
+		lessons = append(lessons, l.Address())
+	}
 
 	s.addSimulatorPage(layout.Page{
 		Path:   "index.html",
@@ -29,28 +34,44 @@ func (s *Site) addSimulator() error {
 		Series: msg.Mark("an interactive etcd simulator"),
 		Description: msg.Mark("An interactive simulator of etcd, the database behind Kubernetes. " +
 			"Write keys, break the cluster, ask why."),
-	}, firstScreen)
-	s.add("embed.html", func() ([]byte, error) { return s.embedPage(firstScreen) })
+		Attributes: template.HTMLAttr(`data-lessons="` + html.EscapeString(strings.Join(lessons, " ")) + `" `),
+	}, markup, "")
+	s.add("embed.html", func() ([]byte, error) { return s.embedPage(markup) })
 	return nil
 }
 
 // simulatorBody puts the site's header in the place of the simulator's own, whose controls go into its slot.
 const simulatorBody = `{{.Before}}{{header}}{{.After}}{{define "slot"}}{{.Controls}}{{end}}`
 
-// addSimulatorPage adds a page whose body is the simulator. Screen returns index.html with its first screen drawn in.
-func (s *Site) addSimulatorPage(p layout.Page, screen func() ([]byte, error)) {
+// addSimulatorPage adds a page whose body is the simulator. The lesson is "" on the home page.
+func (s *Site) addSimulatorPage(p layout.Page, markup []byte, lesson string) {
 	p.Class = "etcdscope-alone"
-	p.Attributes = `class="etcdscope" data-address data-storage data-letters`
+	p.Attributes += `class="etcdscope" data-address data-storage data-letters`
 	p.HoldsHeader = true
 	p.Styles = []string{"etcdscope.css"}
 	p.Scripts = []string{"boot.js"}
+	p.Messages = []string{"Browsers do not run this page from a file.",
+		"Run “etcdscope serve”, or put this folder on a web server."}
+
+	screens := map[string]func() (screen, error){}
+	for _, l := range layout.Languages {
+		prerender := sync.OnceValues(func() (screen, error) { return s.prerender(markup, lesson, l.Code) })
+		screens[l.Code] = prerender
+		if s.layout.Bundle.Mode == frontend.SingleFile { // It has the engine from the start.
+			continue
+		}
+		s.add(p.Address()+l.Code+".previews.json", func() ([]byte, error) {
+			first, err := prerender()
+			return first.previews, err
+		})
+	}
 
 	s.addPage(p, func() (string, any, error) {
-		markup, err := screen()
+		first, err := screens["en"]()
 		if err != nil {
 			return "", nil, err
 		}
-		before, rest, _ := strings.Cut(string(markup), "<header>")
+		before, rest, _ := strings.Cut(string(first.markup), "<header>")
 		controls, after, found := strings.Cut(rest, "</header>")
 		if !found {
 			return "", nil, errors.New("static/index.html has no <header>")
@@ -60,9 +81,39 @@ func (s *Site) addSimulatorPage(p layout.Page, screen func() ([]byte, error)) {
 	})
 }
 
+// screen is what a page shows before the engine has loaded.
+type screen struct{ markup, previews []byte }
+
+func (s *Site) prerender(markup []byte, lesson, language string) (first screen, err error) {
+	var catalog []byte
+	if language != "en" {
+		catalog, err = fs.ReadFile(s.module, "static/"+language+".po")
+		if err != nil {
+			return first, err
+		}
+	}
+	lessons, err := fs.ReadFile(s.module, "lessons/"+language+"/catalog.txt")
+	if err != nil {
+		return first, err
+	}
+
+	page := poster.Screen{Catalog: string(catalog), Lessons: string(lessons), Root: "./"}
+	if lesson != "" {
+		page.Lesson, err = s.readLesson(lesson, language)
+		if err != nil {
+			return first, err
+		}
+		if s.layout.Bundle.Mode != frontend.SingleFile {
+			page.Root = "../../"
+		}
+	}
+	first.markup, first.previews, err = page.Prerender(markup)
+	return first, err
+}
+
 // embedPage is the one page without the layout, because it is part of someone else's.
-func (s *Site) embedPage(screen func() ([]byte, error)) ([]byte, error) {
-	markup, err := screen()
+func (s *Site) embedPage(empty []byte) ([]byte, error) {
+	markup, err := poster.Into(empty)
 	if err != nil {
 		return nil, err
 	}

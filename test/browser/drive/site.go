@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -66,6 +67,9 @@ func Serve(ctx context.Context) (*Site, error) {
 	withOpenEnded := serve(func(name string) ([]byte, error) {
 		if lesson, ok := strings.CutPrefix(name, "lessons/"); ok && strings.HasSuffix(name, ".txt") {
 			return fs.ReadFile(openEnded, lesson)
+		}
+		if strings.HasPrefix(name, "lessons/S") { // Some of them have no page on the real site.
+			return generate("lessons/S1/" + path.Base(name))
 		}
 		return generate(name)
 	})

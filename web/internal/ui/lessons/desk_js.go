@@ -71,7 +71,7 @@ func (d *Desk) fill() {
 	}
 	console := d.env.El("console").Rendered()
 	d.env.El("toolbox").Show(console)
-	d.env.Paint("toolbox", commandList(d.member))
+	d.env.Paint("toolbox", CommandList(d.member))
 	d.env.Paint("panes", paneTabs(d.pane, console))
 	// The style sheet hides the tab of a pane that is always in sight at this width.
 	if tab := d.env.El("panes").Find("[aria-pressed=true]"); tab.Exists() && tab.Rendered() {

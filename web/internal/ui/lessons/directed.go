@@ -41,7 +41,7 @@ func (x *Index) directedCard(l *wire.LessonCard) []h.Node {
 	}
 	more := h.El("div", h.Key("more"), h.Class("row lesson-more"), x.Lists.allLessons())
 	more.With(p.more...)
-	more.With(h.If(l.Step > wire.Predict, quiet(explore, tr.T("Explore"))))
+	more.Add(quiet(explore, tr.T("Explore")))
 	return h.List(head(l.Title, h.List(h.El("small", h.Class("where"), p.where))), content,
 		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), h.If(l.Step > wire.Predict,
 			h.Button(action.InLesson(wire.LessonBack), h.Key("back"), tr.T("Back"), widget.Kbd("B"))), p.buttons), more,

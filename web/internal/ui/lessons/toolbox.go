@@ -71,8 +71,8 @@ func endpointsNotice(endpoints string) []h.Node {
 		h.Button(action.Type{Line: "unset ETCDCTL_ENDPOINTS"}, h.Class("small"), tr.T("Unset")))
 }
 
-// commandList returns the toolbox, with a member's name filled in.
-func commandList(member string) []h.Node {
+// CommandList returns the toolbox, with a member's name filled in.
+func CommandList(member string) []h.Node {
 	members := h.El("div", h.Class("chips aim"), h.Role("toolbar"), h.Label(tr.T("Member")),
 		h.El("span", h.Decorative(), tr.T("Member")))
 	for _, name := range [...]string{"n1", "n2", "n3", "n4"} {

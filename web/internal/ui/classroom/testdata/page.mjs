@@ -8,7 +8,7 @@ import { Element, FormData, storage } from './dom.mjs';
 const source = name => readFileSync(`${globalThis.process.argv[2]}/${name}.js`, 'utf8');
 const scripts = ['nodes', 'class'].map(name => new vm.Script(source(name), { filename: name + '.js' }));
 const modules = ['outbox', 'memory', 'results', 'assignment', 'connection', 'question', 'poll', 'plans', 'agenda',
-  'entry', 'work', 'status'].map(name => ['class-' + name, source('class-' + name)]);
+  'entry', 'work', 'status'].map(name => ['class/' + name, source('class/' + name)]);
 const catalog = Array.from({ length: 99 }, (_, i) => `L${i}\tmain\t\t\t\t\tLesson ${i}`).join('\n');
 const showKind = 1; // class.Show
 
@@ -106,7 +106,7 @@ class Page {
       localStorage, sessionStorage: tab.sessionStorage, URL, Blob, FormData, random, now: () => network.now,
       crypto: { getRandomValues: bytes => bytes.map(() => random() * 256) },
       performance: { getEntriesByType: () => [{ type }] },
-      location: { pathname: '/', get hash() { return tab.hash; } },
+      location: { pathname: '/', search: '', get hash() { return tab.hash; } },
       history: { replaceState(_state, _title, address) { tab.hash = address.replace('/', ''); } },
       document: { createElement: tag => new Element(tag), addEventListener() {} },
       addEventListener(name, listener) { page.listeners[name] = listener; },
