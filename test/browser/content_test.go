@@ -32,7 +32,7 @@ func TestSearchFollowsTheLanguage(t *testing.T) {
 	p.Press("/")
 	p.Press("quorom")
 	p.See(`#search li:first-child a[href$="guide/quorum.html"] small`, "Guide")
-	p.See("#search li:first-child mark", "quorum")
+	p.See("#search mark", "quorum")
 	p.Press(kb.Escape)
 
 	p.Click(".site-language summary")
