@@ -22,7 +22,7 @@ func TestScenariosHaveAnAnchorAndARun(t *testing.T) {
 	}
 	for name, wanted := range map[string][]string{
 		"gallery.html": {`id="kube-first-write"><a href="./#v=1`, "One &lt;b&gt;write&lt;/b&gt;.", "put&#43;a&#43;",
-			"&amp;play=0", `id="S4"><a href="./lessons/S4/"`, `href="guide/"`,
+			"&amp;play=0", `id="S4"><a href="./lessons/S4/"`, `href="./guide/"`,
 			`can still write?<span id="D1"></span><span id="D2"></span></li>`},
 		"gallery-split.svg":       {"3 of 5: has quorum", "image = v3", "stale", "never committed"},
 		"gallery-scale.svg":       {"4 of 4 pods are running"},
