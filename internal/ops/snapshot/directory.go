@@ -9,7 +9,8 @@ import (
 )
 
 // FindDatabase returns the path of the database in a data directory. The directory may also be its member or snap
-// directory, or its parent, as with /var/lib/etcd/default.etcd. static/snapshot/snapshot.js does the same for a dropped folder.
+// directory, or its parent, as with /var/lib/etcd/default.etcd. static/snapshot/snapshot.js
+// does the same for a dropped folder.
 func FindDatabase(dir fs.FS) (string, error) {
 	for _, name := range []string{"member/snap/db", "snap/db", "db"} {
 		info, err := fs.Stat(dir, name)

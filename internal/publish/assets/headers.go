@@ -21,8 +21,8 @@ const (
 	CacheForever = "public, max-age=31536000, immutable"
 )
 
-// frameable lists what other sites may put in a frame: the embed, and the pages that its fragment can name. None of them
-// can change a run, a class or progress that the browser has stored.
+// frameable lists what other sites may put in a frame: the embed, and the pages that its fragment can name. None of
+// them can change a run, a class or progress that the browser has stored.
 var frameable = []string{"embed.html", "diagnose", "snapshot", "planner", "lessons", "drills"}
 
 // setSecurity sets the security headers for a path.

@@ -26,8 +26,10 @@ func site(t *testing.T, reload bool) (http.Handler, *Status) {
 	write(t, built, "app.wasm", "\x00asm")
 	write(t, built, "wasm_exec.js", "class Go {}")
 	status := NewStatus()
-	return New(Config{File: os.DirFS(static).(fs.ReadFileFS).ReadFile, Build: built, Status: status, Reload: reload}), status
+	return New(Config{File: filesIn(static), Build: built, Status: status, Reload: reload}), status
 }
+
+func filesIn(dir string) func(string) ([]byte, error) { return os.DirFS(dir).(fs.ReadFileFS).ReadFile }
 
 func write(t *testing.T, dir, name, text string) {
 	t.Helper()
@@ -164,7 +166,7 @@ func TestRequestWaitsForTheBuild(t *testing.T) {
 
 func TestMissingBuildSaysWhy(t *testing.T) {
 	status := NewStatus()
-	h := New(Config{File: os.DirFS(t).(fs.ReadFileFS).ReadFile.TempDir(), Build: t.TempDir(), Status: status})
+	h := New(Config{File: filesIn(t.TempDir()), Build: t.TempDir(), Status: status})
 	if w := get(h, "/app.wasm"); w.Code != 503 || !strings.Contains(w.Body.String(), "make build") {
 		t.Errorf("%d %s", w.Code, w.Body)
 	}
