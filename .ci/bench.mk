@@ -51,8 +51,9 @@ bench-snapshot: chromium $(SNAPSHOTS:%=build/snapshots/%.db) ## time reading sna
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 2h -v -run TestSnapshotSpeed . -snapshots '$(SNAPSHOTS)'
 
 .PHONY: bench-load
-bench-load: chromium node dist ## measure page load time and the guide's first press on slow networks
-	cd test/browser && $(GO) test -tags measure -count=1 -timeout 30m -v -run TestMeasureLoad .
+bench-load: chromium dist build/baseline-f3611e96/dist ## measure first answers on slow networks (ONLY=ToFirstUse)
+	cd test/browser && $(GO) test -tags measure -count=1 -timeout 1h -v -run 'TestMeasureLoad$(ONLY)' . \
+		-baseline '$(CURDIR)/build/baseline-f3611e96/dist'
 
 BASELINE ?= 9bb85aa4
 

@@ -1,3 +1,3 @@
 // Command wasm is the one binary that the browser loads. It runs twice: where there is a document it is the page, in a
-// worker it is the engine. boot.js and worker.js in static/ start the two.
+// worker it is the engine. simulator/engine.js and worker.js in static/ start the two.
 package main

@@ -14,7 +14,7 @@
  * @typedef {{plan: string, step: number}} Place
  */
 
-const storageKey = 'etcdscope.agenda'; // boot.js looks for it too
+const storageKey = 'etcdscope.agenda'; // simulator/features.js looks for it too
 const keptFor = 8 * 3600 * 1000; // the longest class, in ms
 
 /**

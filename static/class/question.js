@@ -3,7 +3,7 @@
 /**
  * @typedef {{text: string, options: string[], right: number}} Question as in web/class; right is -1 if unknown
  *
- * @typedef {object} Host the page, as boot.js describes it
+ * @typedef {object} Host the page, as simulator/host.js describes it
  * @property {HTMLElement} root
  * @property {string} home
  * @property {string} language

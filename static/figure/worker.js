@@ -1,5 +1,6 @@
 // The one worker that all figures of a page share. web/figure/sessions.go answers in it.
 import { fetchText, fileURL } from '../site/files.js';
+import { supportedLanguage } from '../site/settings.js';
 
 /**
  * An action, and what the figure needs to know with it. Its fields are those of figure.Tick and wire.Action in Go.
@@ -89,18 +90,15 @@ export async function send(figure, fields) {
   return new Promise((resolve, reject) => pending.set(request, { resolve, reject }));
 }
 
-/** @type {Record<string, string>} */
-const catalogs = { vi: 'vi.po' };
-
 /**
  * Gives the worker a translation, once. It resolves to the language that figures can then ask for.
  * @param {string} tag such as "vi-VN"
  */
 export async function loadLanguage(tag) {
-  const lang = tag.toLowerCase().split('-')[0];
-  if (!Object.hasOwn(catalogs, lang)) return 'en';
+  const lang = supportedLanguage(tag || 'en');
+  if (lang === 'en') return lang;
   if (!languages.has(lang)) {
-    languages.set(lang, fetchText(catalogs[lang]).then(text => send(-1, { language: lang, catalog: text })));
+    languages.set(lang, fetchText(lang + '.po').then(text => send(-1, { language: lang, catalog: text })));
   }
   return languages.get(lang)?.then(() => lang, () => {
     languages.delete(lang);

@@ -98,8 +98,8 @@ func brotli(t *testing.T, dir string) http.Handler {
 		".svg": "image/svg+xml", ".wasm": "application/wasm"}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := strings.TrimPrefix(r.URL.Path, "/")
-		if name == "" {
-			name = "index.html"
+		if strings.HasSuffix(r.URL.Path, "/") {
+			name += "index.html"
 		}
 		if !strings.Contains(r.Header.Get("Accept-Encoding"), "br") {
 			t.Errorf("%s is asked for without brotli", name)

@@ -415,3 +415,14 @@ func (s scope) wants(intent string) {
 		document.getElementById('app').append(b); b.click(); b.remove(); return true })()`, intent))
 	s.Advance(time.Millisecond) // one frame, as after a click
 }
+
+// navigate clicks on a link of the site's header, such as "lessons/" or "#class", and opens its menu first.
+func (s scope) navigate(path string) {
+	s.t.Helper()
+	s.Wait("the header", `/^\w+:/.test(document.querySelector('.site-brand').getAttribute('href'))`)
+	link := fmt.Sprintf("a[href=%q]", drive.Eval[string](s.Page, "document.querySelector('.site-brand').href")+path)
+	if !s.Sees(".site-links > "+link, "") {
+		s.Click(".site-menu:has(" + link + ") summary")
+	}
+	s.Click(".site-header nav " + link)
+}

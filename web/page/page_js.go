@@ -14,7 +14,7 @@ import (
 // Page is one page in a browser.
 type Page struct{ shell *shell.Shell }
 
-// Serve provides window.etcdscope.mount, with which static/boot.js mounts pages. It does not return.
+// Serve provides window.etcdscope.mount, with which static/simulator mounts pages. It does not return.
 func Serve(panels []Panel) {
 	debug.SetGCPercent(400) // The heap is small, so an occasional collection costs less than one every second.
 	js.Global().Get("etcdscope").Set("mount", js.FuncOf(func(_ js.Value, args []js.Value) any {
@@ -34,7 +34,7 @@ func Serve(panels []Panel) {
 	select {}
 }
 
-// Mount takes over the markup in host.root. Host is the object that static/boot.js provides.
+// Mount takes over the markup in host.root. Host is the object that static/simulator provides.
 func Mount(host js.Value, panels []Panel, o Options) *Page {
 	list := make([]sidebar.Table, len(panels))
 	for i, p := range panels {

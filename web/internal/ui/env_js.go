@@ -20,7 +20,7 @@ type Env struct {
 	*dom.Scope
 	Options options.Options
 	Root    dom.Element
-	Host    js.Value // what static/boot.js provides, and where the page leaves its own interface
+	Host    js.Value // what static/simulator provides, and where the page leaves its own interface
 	Motion  js.Value // this page's instance of static/motion.js
 	Diff    *patch.Diff
 

@@ -60,6 +60,7 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 			env.Ask(wire.Action{Kind: wire.Choose, Text: slider.GetAttribute("name"), N: position})
 		}
 	})
+	env.OnWindow("pagehide", func(dom.Event) { c.progressIn = "" }) // Another page may continue the lesson.
 	if c.tourDone != "" {
 		env.Ask(wire.Action{Kind: wire.DoneSteps, Text: c.tourDone})
 	}
@@ -99,7 +100,7 @@ func (c *Course) Place(f *wire.Frame) saved.Place {
 	}
 	p := c.placeOf(l.ID, f.Card.Title)
 	switch {
-	case f.Card.Drill != nil || l.Step == wire.Predict:
+	case f.Card.Drill != nil:
 	case l.View != "":
 		p.State = pagePrefix + strconv.Itoa(l.Page)
 	default:

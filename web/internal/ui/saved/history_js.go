@@ -41,6 +41,11 @@ func (k *Keeper) traversed() {
 	}
 }
 
+// isBehind reports whether the browser may have stored a later state of the current place.
+func (k *Keeper) isBehind() bool {
+	return k.place.Lesson != "" || k.runOfEntry().At > k.current.At
+}
+
 // page returns the path that the address has on the site.
 func (k *Keeper) page() string {
 	if !k.env.IsSitePage() {

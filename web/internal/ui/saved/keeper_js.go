@@ -56,6 +56,12 @@ func NewKeeper(env *ui.Env, open func(fragment string, saved bool), inform func(
 	env.OnWindow("beforeprint", func(dom.Event) {
 		env.SetText("printed", env.Options.Home+k.current.Link)
 	})
+	env.OnWindow("pageshow", func(e dom.Event) {
+		// While this page was in the back/forward cache, another one may have continued its run or lesson.
+		if e.Get("persisted").Truthy() && env.IsSitePage() && k.isBehind() {
+			k.OpenAddress()
+		}
+	})
 	env.OnWindow("popstate", func(dom.Event) { k.traversed() }) // At hashchange, a timer may have rewritten the entry.
 	return k
 }

@@ -12,7 +12,7 @@ type Place struct {
 	Lesson string // the ID of the open lesson or drill
 	Page   string // its path, such as "lessons/S1/"; "" for a lesson of the user's own
 	Title  string
-	State  string // "page=3" in a directed lesson, or the number of the step in any other; "" at the start
+	State  string // "page=3" in a directed lesson, or the number of the step in any other; "" in a drill
 }
 
 // Fragment returns what the address needs besides the page. Without onSite the path does not change, as in an embed.

@@ -153,7 +153,7 @@ func Stages(stages []wire.Stage) h.Node {
 		legend)
 }
 
-// Language is a language of the page, with its own name for itself. static/boot.js knows the catalogs.
+// Language is a language of the page, with its own name for itself. static/site/settings.js lists the same ones.
 type Language struct{ Code, Name string }
 
 // Languages lists the languages.

@@ -122,7 +122,7 @@ class Page {
     };
   }
 
-  // Stands in for static/boot.js and classroom_js.go.
+  // Stands in for static/simulator and classroom_js.go.
   #host() {
     return {
       root: new Element('div'), home: 'http://school.test/', server: 'http://school.test/', language: 'en',

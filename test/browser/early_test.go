@@ -1,0 +1,102 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// openEarly opens a page of the simulator whose engine does not arrive until load is called.
+func openEarly(t *testing.T, path, before string) (s scope, load func()) {
+	t.Helper()
+	host := newToolHost(t)
+	s = scope{chromium.Open(t, host.url+path, drive.Setting{RealTime: true, ReducedMotion: true, Before: before}), t}
+	s.See("#app[data-early]", "")
+	return s, func() {
+		host.release()
+		s.awaitCluster()
+	}
+}
+
+func TestTheEngineContinuesFromASavedPicture(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		presses []string
+		shows   string
+	}{
+		"crash":     {[]string{"[data-a^='do crash']"}, "down"},
+		"write":     {[]string{"[data-a='op put']", "#sheet [type=submit]"}, "replicas=5"},
+		"partition": {[]string{"[data-a=splitter]", "#sheet [value=n3]", "#sheet [type=submit]"}, "no quorum"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, load := openEarly(t, "", "")
+			s.Gone("#first svg", c.shows)
+			for _, selector := range c.presses {
+				s.Click(selector)
+			}
+			s.See("#first svg", c.shows)
+			saved := s.Text("#health") + s.Text("#transport .time")
+
+			load()
+			s.See("#scene", c.shows)
+			if live := s.Text("#health") + s.Text("#transport .time"); live != saved {
+				t.Errorf("the saved picture says %q, but the live page %q", saved, live)
+			}
+		})
+	}
+}
+
+func TestAWriteOfOnesOwnWaitsForTheEngine(t *testing.T) {
+	t.Parallel()
+	s, load := openEarly(t, "", "")
+	s.Click("[data-a='op put']")
+	s.Type("#op-value", "42")
+	s.Click("#sheet [type=submit]")
+	s.See("#waiting", "once the simulator has loaded")
+	load()
+	s.said("put replicas 42")
+}
+
+func TestALessonIsAnsweredBeforeTheEngine(t *testing.T) {
+	t.Parallel()
+	s, load := openEarly(t, "#lesson/S1", "Storage.prototype.setItem = () => { throw new Error('blocked'); };")
+	s.Press("2")
+	s.See(".options [aria-pressed=true]", "two members")
+	s.Click(".lesson-foot .primary")
+	s.See(".where", "Step 1")
+	s.Click(".lesson-foot .primary")
+
+	load()
+	s.See(".lesson .result", "n3 is down")
+	s.Wait("the address", "location.href.endsWith('/lessons/S1/#page=2')")
+}
+
+func TestALessonIsTranslatedBeforeTheEngine(t *testing.T) {
+	t.Parallel()
+	s, _ := openEarly(t, "lessons/S1/", "localStorage['etcdscope.language'] = 'vi';")
+	s.See(".options button", "thành viên")
+	s.See(".site-links a[aria-current=true]", "Bài học")
+}
+
+func TestCompatFragmentsLeadToTheirPages(t *testing.T) {
+	t.Parallel()
+	for fragment, want := range map[string]string{
+		"#lessons": "lessons/", "#drills": "drills/", "#diagnose": "diagnose/", "#snapshot": "snapshot/",
+		"#plan=size=small": "planner/#plan=size=small", "#lesson/S4/1": "lessons/S4/", "#lesson/S3": "lessons/F1/",
+		"#lesson/O3/seed=7&seconds=95&commands=4": "drills/O3/",
+	} {
+		t.Run(fragment, func(t *testing.T) {
+			p := chromium.Open(t, site.URL+"drills/", drive.Setting{})
+			drive.Eval[bool](p, fmt.Sprintf("location.replace(%q), window.leaving = true", site.URL+fragment))
+			p.Wait(want, fmt.Sprintf("!window.leaving && location.href.startsWith(%q)", site.URL+want))
+		})
+	}
+}
+
+func TestCompatAnEmbedShowsAPlan(t *testing.T) {
+	t.Parallel()
+	p := chromium.Open(t, site.URL+"embed.html#plan=size=small", drive.Setting{RealTime: true})
+	p.Wait("the plan", "frames[0]?.document.getElementById('plan-verdict')?.textContent.includes('fits')")
+}
