@@ -30,10 +30,18 @@ const restAfter = 400 * time.Millisecond
 // does not return.
 func serve(s *engine.Sessions) {
 	rest := time.AfterFunc(restAfter, s.Rest)
+	answerPlanner := page.Planner(func(t wire.Tick) wire.Reply {
+		reply, _ := s.Tick(0, t) // The planner's page has the worker to itself.
+		return reply
+	})
 	js.Global().Call("addEventListener", "message", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		data := args[0].Get("data")
 		if data.Get("figure").Truthy() {
 			answerFigure(data)
+			return nil
+		}
+		if !data.Get("plan").IsUndefined() {
+			answerPlanner(data)
 			return nil
 		}
 		session := data.Get("session").Int()

@@ -6,6 +6,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
+	"github.com/etcdscope/etcdscope/web/internal/ui/planner"
+	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 	"github.com/etcdscope/etcdscope/web/internal/ui/shell"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -32,6 +34,13 @@ func Serve(panels []Panel) {
 		return unmount
 	}))
 	select {}
+}
+
+// Planner returns a worker's handler for the messages of the capacity planner's page. Tick reaches an engine.
+func Planner(tick func(wire.Tick) wire.Reply) func(request js.Value) {
+	session := planner.Session{Tick: tick}
+	page := remote.NewPage()
+	return func(request js.Value) { session.Answer(page, request) }
 }
 
 // Mount takes over the markup in host.root. Host is the object that static/boot.js provides.

@@ -55,11 +55,16 @@ func Compile(ctx context.Context, root, out string) error {
 // Binary is a WebAssembly program of the site.
 type Binary struct{ File, Package string }
 
-// Binaries returns those that the module has. The snapshot reader is separate, so that only its users download it.
+// Binaries returns those that the module has. The tools are separate, so that only their users download them.
 func (t Toolchain) Binaries() []Binary {
-	all := []Binary{{"app.wasm", "./wasm"}, {"snapshot.wasm", "./web/internal/inspector/worker"}}
-	if !exists(filepath.Join(t.root, all[1].Package)) {
-		return all[:1]
+	all := []Binary{{"app.wasm", "./wasm"}}
+	for _, tool := range []Binary{
+		{"diagnose.wasm", "./web/internal/ui/diagnose/worker"},
+		{"snapshot.wasm", "./web/internal/inspector/worker"},
+	} {
+		if exists(filepath.Join(t.root, tool.Package)) {
+			all = append(all, tool)
+		}
 	}
 	return all
 }

@@ -80,10 +80,6 @@ func Describe(a Action) string {
 		return "take " + a.Address
 	case Extra:
 		return words("extra", a.Name, a.Subject)
-	case Plan:
-		return words("plan", a.Text)
-	case Diagnose:
-		return words("diagnose", string(a.Step))
 	case Compare:
 		return words("compare", a.Change)
 	case OpenLink, OpenCompared:

@@ -82,7 +82,9 @@ const (
 	SaveLink Simple = "save"
 	SaveSVG  Simple = "still"
 	SavePNG  Simple = "pixels"
-	SaveCSV  Simple = "csv"
+
+	ApplyFix            Simple = "fix"
+	DismissIllustration Simple = "illustration close"
 
 	OpenLessons    Simple = "drawer"
 	OpenDrills     Simple = "drills"
@@ -189,33 +191,8 @@ type Copy struct{ Field string }
 // Lesson starts or resumes a lesson. The address is its ID, optionally followed by a slash and a step.
 type Lesson struct{ Address string }
 
-// Extra opens the quiz, the results, a transcript, the lesson editor or the snapshot inspector, which load on demand.
+// Extra opens the quiz, the results, a transcript or the lesson editor, which load on demand.
 type Extra struct{ Name, Subject string }
-
-// Plan opens the capacity planner. An empty plan resumes the last one.
-type Plan struct{ Text string }
-
-// Diagnose opens the Diagnose dialog, or takes a step in it.
-type Diagnose struct {
-	Step  DiagnoseStep
-	Index int // of the file or the finding that the step is about
-}
-
-// DiagnoseStep says what a Diagnose does.
-type DiagnoseStep string
-
-// The steps.
-const (
-	DiagnoseOpen      DiagnoseStep = ""
-	DiagnoseChoose    DiagnoseStep = "choose" // files
-	DiagnoseExample   DiagnoseStep = "example"
-	DiagnoseClear     DiagnoseStep = "clear"
-	DiagnoseRemove    DiagnoseStep = "remove"    // a file
-	DiagnoseShow      DiagnoseStep = "show"      // a finding
-	DiagnoseReproduce DiagnoseStep = "reproduce" // the finding that is shown
-	DiagnoseFix       DiagnoseStep = "fix"
-	DiagnoseDismiss   DiagnoseStep = "dismiss" // the label of a reproduction
-)
 
 // Compare opens the comparison of the run with a changed copy. An empty change asks for a suggestion.
 type Compare struct{ Change string }
@@ -252,8 +229,6 @@ func (DeleteSaved) isAction()  {}
 func (Copy) isAction()         {}
 func (Lesson) isAction()       {}
 func (Extra) isAction()        {}
-func (Plan) isAction()         {}
-func (Diagnose) isAction()     {}
 func (Compare) isAction()      {}
 func (OpenCompared) isAction() {}
 func (Language) isAction()     {}

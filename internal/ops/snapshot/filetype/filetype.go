@@ -7,6 +7,7 @@ import (
 	"compress/flate"
 	"encoding/binary"
 	"io"
+	"strings"
 )
 
 // HeadBytes is how much of a file the functions of this package want to see.
@@ -75,6 +76,12 @@ func IsData(head []byte) bool {
 		return namesMember(content) || hasBoltBlock(content)
 	}
 	return t >= Bolt && t <= SQLite || Of(head) == Zip && namesMember(head)
+}
+
+// IsForInspector reports whether a file that was dropped elsewhere belongs in the snapshot inspector. Its name counts
+// too, because its start may be damaged.
+func IsForInspector(name string, head []byte) bool {
+	return strings.HasSuffix(name, ".db") || IsData(head)
 }
 
 func namesMember(headers []byte) bool {

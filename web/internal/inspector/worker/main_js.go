@@ -10,66 +10,47 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot"
 	"github.com/etcdscope/etcdscope/web/internal/inspector"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/ui/options"
-	"github.com/etcdscope/etcdscope/web/internal/ui/patch"
+	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 )
 
 // maxUnpacked is how large a compressed file's content may be. Unlike a plain file, it has to fit into memory.
 const maxUnpacked = 1 << 30
 
-type message = map[string]any
-
-func post(m message) { js.Global().Call("postMessage", m) }
-
 type worker struct {
-	session       *inspector.Session
-	diff          *patch.Diff
-	report, panel *patch.Tree
-	patch         string // that the page has yet to get
+	session *inspector.Session
+	page    *remote.Page
 }
 
 func main() {
 	debug.SetGCPercent(30) // Most of the heap is the index, and WebAssembly never gives memory back.
-	var w worker
-	js.Global().Call("addEventListener", "message", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		request := args[0].Get("data")
-		go func() { post(w.answer(request)) }() // The page sends nothing more until it has the answer.
-		return nil
-	}))
-	select {}
+	w := worker{page: remote.NewPage()}
+	remote.Serve(func(request js.Value) {
+		w.page.Send(w.answer(request)) // The page sends nothing more until it has the answer.
+	})
 }
 
-func (w *worker) answer(request js.Value) message {
-	reply := message{}
-	if po := request.Get("catalog"); !po.IsUndefined() {
-		catalog, _ := tr.Parse(po.String()) // The page has reported any error, and nil is English.
-		tr.Use(catalog)
-	}
+func (w *worker) answer(request js.Value) remote.Message {
+	reply := remote.Message{}
 	if file := request.Get("file"); file.Truthy() {
 		name := file.Get("name").String()
 		db, err := read(file)
 		if err != nil {
-			return message{"error": tr.T("Couldn't read %s: %s.", name, tr.Error(err))}
+			return remote.Message{"error": tr.T("Couldn't read %s: %s.", name, tr.Error(err))}
 		}
 		w.session = inspector.New(name, db)
-		w.diff = patch.NewDiff(&options.Options{Name: request.Get("page").String()}, func(p string) { w.patch += p })
-		var report, panel int
-		w.report, report = w.diff.NewTree(false)
-		w.panel, panel = w.diff.NewTree(false)
-		reply["roots"] = []any{report, panel}
 	}
 	s := w.session
 	s.Width, s.Guide = max(request.Get("width").Float(), 200), request.Get("guide").String()
 	effect := s.Do(request.Get("line").String())
-	w.report.Paint(s.Report())
-	w.panel.Paint(s.Panel())
-	w.diff.Flush()
-	reply["patch"], reply["focus"], w.patch = w.patch, effect.Focus, ""
+	w.page.Paint("snapshot-report", s.Report())
+	w.page.Paint("snapshot-panel", s.Panel())
+	reply["focus"] = effect.Focus
 	if effect.FileName != "" {
 		reply["save"] = js.Global().Get("File").New([]any{array(effect.File)}, effect.FileName)
 	}
 	if r := effect.Rehearsal; r != nil {
-		reply["rehearsal"] = message{"script": r.Script, "fix": r.Fix, "shows": r.Shows, "fixed": r.Fixed}
+		reply["rehearsal"] = remote.Message{"view": "disk", "script": r.Script, "fix": r.Fix, "shows": r.Shows,
+			"fixed": r.Fixed}
 	}
 	return reply
 }
@@ -80,7 +61,7 @@ func progress(label string, total int64) func(done int64) error {
 	return func(done int64) error {
 		if percent := 100 * done / max(total, 1); percent != shown {
 			shown = percent
-			post(message{"status": label, "percent": percent})
+			remote.Post(remote.Message{"status": label, "percent": percent})
 		}
 		return nil
 	}
@@ -102,7 +83,7 @@ func read(file js.Value) (_ *snapshot.DB, err error) {
 		content = unpacked.blob()
 	}
 	if snapshot.HasChecksum(content.size) {
-		post(message{"verify": content.value})
+		remote.Post(remote.Message{"verify": content.value})
 	}
 	o.Progress = progress(tr.T("Reading…"), content.size)
 	db, err := snapshot.Read(content, content.size, o)

@@ -7,11 +7,11 @@ import (
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
-	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/diagnose/sketch"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/recipes"
+	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
 
@@ -82,10 +82,10 @@ func (v *View) reproduce(f *diagnose.Finding) any {
 	}
 	private := v.Report.Cluster.Reproduce(f, !v.Named).Script != r.Script
 	return h.El("div", h.Class("reproduce"),
-		h.Button(step(action.DiagnoseReproduce, 0), h.Class("primary"), tr.T("Reproduce in the simulator")),
+		remote.Button("reproduce", h.Class("primary"), tr.T("Reproduce in the simulator")),
 		h.El("details", h.El("summary", tr.T("Show the script")),
 			h.El("p", tr.T("This injects a typical fault into a cluster like yours. The script becomes the run, so it will "+
-				"be in the address bar, in saved runs and in links that you share. Nothing else that you pasted will.")),
+				"be in any link that you share from it. Nothing else that you pasted will.")),
 			h.If(private, h.El("p", widget.Check("checkbox", tr.T("Use my member names and addresses"), v.Named,
 				h.ID("diagnose-named")))),
 			recipes.Code(r.Script), h.El("p", tr.T("The fix, which you can apply afterward")), recipes.Code(r.Fix)))

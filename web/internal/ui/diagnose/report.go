@@ -1,58 +1,23 @@
-// Package diagnose is the dialog that finds likely causes in a real cluster's logs, status and metrics, and the row
-// above the stage that labels a reproduction of one.
+// Package diagnose renders the likely causes of a real cluster's trouble for the Diagnose page. It runs in a worker, in
+// a binary of its own, and static/diagnose shows what it renders.
 //
-// What the user pastes stays in this package. Only a reproduction's script is ever sent to the engine, and it has
-// names or addresses only if the user has asked for that.
+// What the user pastes stays in that worker. Only a reproduction's script is ever sent to the engine, and it has names
+// or addresses only if the user has asked for that.
 package diagnose
 
 import (
+	"strconv"
+
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose/input"
-	"github.com/etcdscope/etcdscope/internal/ops/runbook"
-	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/recipes"
+	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 )
 
-// collect names the blocks whose output helps most.
-var collect = []string{"log", "own-status", "health", "own-members", "alarms", "metrics"}
-
-func step(s action.DiagnoseStep, index int) action.Diagnose {
-	return action.Diagnose{Step: s, Index: index}
-}
-
-// Introduction returns what the dialog shows before there is any input.
-func Introduction() []h.Node {
-	cards := h.El("div", h.Class("samples"))
-	for i, s := range samples {
-		cards.Add(h.Button(step(action.DiagnoseExample, i), h.El("b", tr.Lookup(s.symptom)), " ",
-			h.El("small", tr.Lookup(s.source))))
-	}
-	return h.List(h.El("div", h.Key("introduction"), h.El("h3", tr.T("Paste what you see, and get the likely cause.")),
-		h.El("h4", tr.T("Or try a sample")), cards, h.El("h4", tr.T("What to paste")),
-		h.El("p", tr.T("One error message is enough to start. The more of these you add, from as many members as you can, "+
-			"the better the answer:")), recipes.Commands(runbook.Join(collect...)),
-		h.El("p", tr.T("Add etcd's manifest or flags, and the simulator will use your settings."))))
-}
-
-// File is a file that has been added, or a long text that has been pasted.
-type File struct {
-	Name string
-	Size int64
-}
-
-// Files returns the list of files.
-func Files(files []File) (rows []h.Node) {
-	for i, f := range files {
-		rows = append(rows, h.El("li", h.El("span", h.Attr("translate", "no"), f.Name), h.El("small", tr.Size(f.Size)),
-			widget.Close(step(action.DiagnoseRemove, i), tr.T("Remove %s", f.Name))))
-	}
-	return rows
-}
-
-// View is a report as the dialog shows it.
+// View is a report as the page shows it.
 type View struct {
 	Report *diagnose.Report
 	Chosen int     // the finding that is shown
@@ -92,7 +57,7 @@ func (v *View) Result() (nodes []h.Node) {
 	if len(r.Findings) > 1 {
 		choices := h.El("div", h.Key("choices"), h.Class("choices"), h.Role("group"), h.Label(tr.T("Causes")))
 		for i, f := range r.Findings {
-			choices.Add(h.Button(step(action.DiagnoseShow, i), h.State("aria-pressed", i == v.Chosen),
+			choices.Add(remote.Button("show "+strconv.Itoa(i), h.State("aria-pressed", i == v.Chosen),
 				tr.Lookup(f.Cause.Title), " ", h.El("small", tr.Of(f.Status()))))
 		}
 		nodes = append(nodes, choices)
@@ -141,21 +106,4 @@ func others(r *diagnose.Report) h.Node {
 			h.El("summary", title), trouble)),
 		h.If(len(harmless.Kids) > 0, h.El("details", h.Key("harmless"), h.Flag("open", isAll && len(trouble.Kids) == 0),
 			h.El("summary", tr.T("Harmless warnings (%d)", len(harmless.Kids))), harmless)))
-}
-
-// Label returns the row that says what the current run is. Shows is marked for translation.
-func Label(shows string, fixed, ofSnapshot bool) []h.Node {
-	back := action.Control{Label: tr.T("Show the diagnosis"), Action: action.Diagnose{}}
-	if ofSnapshot {
-		back = action.Control{Label: tr.T("Show the report"), Action: action.Extra{Name: "snapshot"}}
-	}
-	words := tr.T("%s This is an illustration, not a replay.", tr.Lookup(shows))
-	if fixed || ofSnapshot {
-		words = tr.Lookup(shows)
-	}
-	return h.List(h.El("div", h.El("p", words),
-		h.If(!fixed, h.Button(step(action.DiagnoseFix, 0), h.Key("fix"), h.Class("small primary"), tr.T("Apply the fix"))),
-		h.Button(action.Show{ID: "logs"}, h.Key("logs"), h.Class("small"), tr.T("Show the logs")),
-		h.Button(back.Action, h.Key("back"), h.Class("small"), back.Label),
-		widget.Close(step(action.DiagnoseDismiss, 0), tr.T("Dismiss"))))
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdscope/etcdscope/internal/ops/diagnose"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/sample"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 )
@@ -20,13 +21,13 @@ func render(t *testing.T, pasted string) string {
 }
 
 func TestSamplesLeadWithTheirCauseThenTheCommandThenTheEvidence(t *testing.T) {
-	for _, s := range samples {
-		got, at := render(t, s.text()), 0
-		for _, part := range []string{"Most likely", "<h3>", "<svg", "Run this next", ">Evidence<", "errors/#" + s.cause,
+	for _, s := range sample.All {
+		got, at := render(t, s.Text()), 0
+		for _, part := range []string{"Most likely", "<h3>", "<svg", "Run this next", ">Evidence<", "errors/#" + s.Cause,
 			"All were understood"} {
 			next := strings.Index(got[at:], part)
 			if next < 0 {
-				t.Fatalf("%s: want %q after the first %d bytes of %s", s.cause, part, at, got)
+				t.Fatalf("%s: want %q after the first %d bytes of %s", s.Cause, part, at, got)
 			}
 			at += next
 		}
@@ -35,8 +36,8 @@ func TestSamplesLeadWithTheirCauseThenTheCommandThenTheEvidence(t *testing.T) {
 
 func TestResults(t *testing.T) {
 	for pasted, wants := range map[string][]string{
-		samples[0].text(): {"Most likely: Slow disk", "cp-2", "up to 2.3 s", "Slowest fsync", "<mark>slow fdatasync</mark>",
-			"diagnose reproduce"},
+		sample.All[0].Text(): {"Most likely: Slow disk", "cp-2", "up to 2.3 s", "Slowest fsync", "<mark>slow fdatasync</mark>",
+			`data-do="reproduce"`},
 		"etcdserver: no leader": {"cannot decide", "Quorum is lost", "Network partition", "how common"},
 		`{"level":"warn","ts":1,"msg":"simple token is not cryptographically signed"}`: {"Not enough to tell", "Harmless"},
 		"etcdserver: duplicate key given in txn request":                               {"same key twice"},
@@ -51,7 +52,7 @@ func TestResults(t *testing.T) {
 			}
 		}
 	}
-	if got := render(t, "x509: certificate has expired"); strings.Contains(got, "diagnose reproduce") {
+	if got := render(t, "x509: certificate has expired"); strings.Contains(got, `data-do="reproduce"`) {
 		t.Errorf("a TLS problem is offered for reproduction: %s", got)
 	}
 }

@@ -91,10 +91,6 @@ func runState(f *wire.Frame) (pills []h.Node) {
 // ToolsMenu returns the tools for real clusters.
 func ToolsMenu() []h.Node {
 	return h.List(
-		menu.Item(tr.T("Diagnose"), action.Diagnose{}, menu.Detail(tr.T("Find out what is wrong with a real cluster"))),
-		menu.Item(tr.T("Inspect a snapshot"), action.Extra{Name: "snapshot"},
-			menu.Detail(tr.T("Check a backup, and see what fills it"))),
-		menu.Item(tr.T("Capacity planner"), action.Plan{}, menu.Detail(tr.T("Size etcd for a Kubernetes cluster"))),
 		menu.Item(tr.T("Import your settings"), action.Import, menu.Detail(tr.T("Start a run with your manifest or flags"))))
 }
 

@@ -172,13 +172,6 @@ func parsePage(verb, rest string) action.Action {
 		return action.Extra{Name: first, Subject: others}
 	case "copy":
 		return action.Copy{Field: rest}
-	case "diagnose": // The other steps need the state that their buttons were made for.
-		if step := action.DiagnoseStep(rest); step == action.DiagnoseChoose || step == action.DiagnoseClear {
-			return action.Diagnose{Step: step}
-		}
-		return action.Diagnose{}
-	case "plan":
-		return action.Plan{Text: rest}
 	case "compare":
 		return action.Compare{Change: rest}
 	case "language":

@@ -1,45 +1,43 @@
-// Package planner is the capacity planner's dialog.
+// Package planner renders the capacity planner's results. It runs in the engine's worker, and natively for the plan
+// that the page comes with. The form belongs to static/planner.
 package planner
 
 import (
-	"strconv"
-
-	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Prefix starts the fragment of a link to a plan.
-const Prefix = "#plan="
+// Session shows one plan after another.
+type Session struct {
+	Tick func(wire.Tick) wire.Reply // reaches the engine
 
-// Form returns the fields of a plan, without their values. With folded, its groups start closed.
-func Form(p *wire.Planned, folded bool) []h.Node {
-	size := func(name, label string) h.Node {
-		return h.Button(action.Plan{Text: typical(name)}, h.Attr("aria-pressed", strconv.FormatBool(name == p.Size)), label)
-	}
-	nodes := h.List(widget.Note(tr.T("Start from a typical size, and change what differs.")),
-		h.El("div", h.Class("row"), h.Role("group"), h.Label(tr.T("Typical sizes")), size("small", tr.T("Small")),
-			size("medium", tr.T("Medium")), size("large", tr.T("Large")), size("etcd", tr.T("No Kubernetes"))))
-	for from, to := 0, 0; from < len(p.Fields); from = to {
-		heading := p.Fields[from].Heading
-		group := h.El("div", h.Class("settings"), h.Role("group"), h.Label(heading))
-		for to = from; to == from || to < len(p.Fields) && p.Fields[to].Heading == ""; to++ {
-			f := p.Fields[to]
-			group.Add(h.El("label", h.El("span", f.Label, h.If(f.Note != "", h.El("small", f.Note))),
-				widget.Setting(f.Key, h.ID("plan-"+f.Key), h.If(f.Automatic, h.Attr("placeholder", f.Value)))))
-		}
-		nodes = append(nodes, h.El("details", h.Flag("open", !folded), h.El("summary", heading), group))
-	}
-	return nodes
+	Verdict, Result []h.Node
+
+	previous wire.Planned // the last plan that was simulated to its end
 }
 
-// typical returns the plan for a size, with the quota that is recommended for it. The medium preset has a larger one,
-// which links and the command line keep.
-func typical(size string) string {
-	if size == "medium" {
-		return "size=medium&quota=2GiB"
+// Step begins a plan, or goes on with the current one if plan is empty. It updates Verdict and Result, and returns the
+// engine's answer. The plan needs more steps until it is refused or has reached 100 percent.
+func (s *Session) Step(plan string) *wire.Planned {
+	p := s.ask(wire.Action{Kind: wire.Plan, Text: plan}).Planned
+	switch {
+	case p.Refused.Setting != "":
+		s.Verdict = h.List(widget.Result(p.Verdict))
+	case p.Percent == 100:
+		s.Verdict = verdict(p)
+		s.Result = result(p, s.previous.Rows)
+		s.previous = *p
+	case plan != "":
+		p.Rows, p.Advice = s.previous.Rows, s.previous.Advice // They stay, dimmed, so that the page does not jump.
+		s.Verdict = widget.Simulating(0)
+		s.Result = result(p, s.previous.Rows)
+	default:
+		s.Verdict = widget.Simulating(p.Percent)
 	}
-	return "size=" + size
+	return p
+}
+
+func (s *Session) ask(a wire.Action) wire.Reply {
+	return s.Tick(wire.Tick{Version: wire.Version, NoTables: true, Actions: []wire.Action{a}})
 }

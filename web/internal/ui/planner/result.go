@@ -7,27 +7,27 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/remote"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Verdict says whether the machines in the form can carry the workload.
-func Verdict(p *wire.Planned) []h.Node {
+// verdict says whether the machines in the form can carry the workload.
+func verdict(p *wire.Planned) []h.Node {
 	tight := slices.ContainsFunc(p.Rows, func(r wire.PlanRow) bool { return r.Tight })
 	return h.List(h.El("div", h.If(tight, h.Class("tight")),
 		h.El("small", tr.T("With the machines and maintenance in the form")), widget.Result(p.Verdict)))
 }
 
-// Result returns the recommendation, the size over time and the details. Until the plan has been simulated, the details
+// result returns the recommendation, the size over time and the details. Until the plan has been simulated, the details
 // are those of the previous plan. After that, they show the previous values where these differ.
-func Result(p *wire.Planned, previous []wire.PlanRow, home string) []h.Node {
+func result(p *wire.Planned, previous []wire.PlanRow) []h.Node {
 	if len(p.Recommended.Choices) == 0 {
 		return nil
 	}
 	nodes := h.List(recommendation(&p.Recommended), growth(&p.Growth))
 	if len(p.Rows) > 0 {
-		nodes = append(nodes, details(p, previous),
-			h.El("h3", tr.T("Link to this plan")), widget.Copyable("plan-link", tr.T("Link to this plan"), home+Prefix+p.Text))
+		nodes = append(nodes, details(p, previous))
 	}
 	return nodes
 }
@@ -38,7 +38,7 @@ func recommendation(r *wire.PlanRecommendation) h.Node {
 		choices.Add(h.El("div", h.El("dt", c.What), h.El("dd", h.El("b", c.Value), h.El("small", c.Why))))
 	}
 	// The button stays when it has been used, so that it keeps the keyboard's focus.
-	use := h.Button(action.Plan{Text: r.Text}, h.ID("plan-use"), h.Attr("aria-disabled", strconv.FormatBool(r.Text == "")),
+	use := remote.Button("plan "+r.Text, h.ID("plan-use"), h.Attr("aria-disabled", strconv.FormatBool(r.Text == "")),
 		h.If(r.Text == "", tr.T("The form has these settings")), h.If(r.Text != "", tr.T("Use these settings")))
 	section := h.El("section", h.Class("recommended"),
 		h.El("div", h.Class("heading"), h.El("div", h.El("h3", tr.T("Recommendation")), widget.Note(r.For)), use), choices)

@@ -4,6 +4,7 @@ import (
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/ops/snapshot/filetype"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
@@ -39,13 +40,18 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 	if dialog := env.Root.Find("dialog[open]"); dialog.Exists() {
 		dialog.Close() // It would hide an error.
 	}
-	env.Sniff(file, func(isSnapshot bool) {
-		if isSnapshot {
-			env.Inspect(file)
+	sniff := env.Once(func(result js.Value) {
+		var head []byte
+		if !result.Get("byteLength").IsUndefined() {
+			head = dom.Bytes(result)
+		}
+		if filetype.IsForInspector(file.Get("name").String(), head) {
+			env.Host.Call("extra", "snapshot", "", file)
 		} else {
 			readRun(env, file, open)
 		}
 	})
+	file.Call("slice", 0, filetype.HeadBytes).Call("arrayBuffer").Call("then", sniff, sniff)
 }
 
 func readRun(env *ui.Env, file js.Value, open func(name, fragment string)) {

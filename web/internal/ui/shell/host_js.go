@@ -22,7 +22,6 @@ func (s *Shell) expose(tables []sidebar.Table) {
 	env := s.env
 	env.Host.Set("perform", env.Callback(func(line js.Value) { s.perform(intent.Parse(line.String(), env.Frame)) }))
 	env.Host.Set("state", env.Func(func([]js.Value) any { return s.state() }))
-	env.Host.Set("guide", env.Func(func([]js.Value) any { return env.Guide() }))
 	env.Host.Set("useCatalog", env.Callback(func(po js.Value) { s.useCatalog(po.String()) }))
 	env.Host.Set("solve", env.Callback(func(then js.Value) {
 		s.solved = then // It replaces an earlier one, so that a second click doesn't ask the class twice.

@@ -118,10 +118,6 @@ func (s *Shell) performLocally(a action.Action) {
 		s.course.Start(a.Address)
 	case action.Extra:
 		s.env.Host.Call("extra", a.Name, s.course.Language(), a.Subject)
-	case action.Plan:
-		s.planner.Open(a.Text)
-	case action.Diagnose:
-		s.diagnose.Do(a)
 	case action.Language:
 		s.course.SetLanguage(a.Code)
 	case action.Dismiss:
@@ -167,7 +163,9 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.SaveLink: s.share.SaveLink,
 		action.SaveSVG:  func() { share.SaveSVG(env, s.stage.SVG()) },
 		action.SavePNG:  func() { share.SavePNG(env, s.stage.SVG()) },
-		action.SaveCSV:  s.planner.SaveCSV,
+
+		action.ApplyFix:            s.label.ApplyFix,
+		action.DismissIllustration: s.label.Dismiss,
 
 		action.OpenLessons:    func() { s.openLessons(false) },
 		action.OpenDrills:     func() { s.openLessons(true) },

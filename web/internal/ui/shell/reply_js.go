@@ -40,7 +40,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 	if r.Kept != nil {
 		s.keeper.Keep(r.Kept)
 	}
-	s.diagnose.Follow(r)
+	s.label.Follow(r)
 	s.course.RememberProgress(env.Frame)
 	s.class.Lead(r.Moment)
 	s.answerDialogs(r)
@@ -107,9 +107,6 @@ func (s *Shell) answerDialogs(r *wire.Reply) {
 	}
 	if s.loop.asked(wire.Complete) {
 		s.console.Complete(r.Completions)
-	}
-	if r.Planned != nil {
-		s.planner.Show(r.Planned)
 	}
 	if s.loop.asked(wire.Changes) {
 		s.compare.Open(&s.catalog, r.Changes)

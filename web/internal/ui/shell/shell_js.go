@@ -11,14 +11,13 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/ui/classroom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/compare"
 	"github.com/etcdscope/etcdscope/web/internal/ui/console"
-	"github.com/etcdscope/etcdscope/web/internal/ui/diagnose"
 	"github.com/etcdscope/etcdscope/web/internal/ui/forms"
 	"github.com/etcdscope/etcdscope/web/internal/ui/header"
+	"github.com/etcdscope/etcdscope/web/internal/ui/illustration"
 	"github.com/etcdscope/etcdscope/web/internal/ui/lessons"
 	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
 	"github.com/etcdscope/etcdscope/web/internal/ui/newrun"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
-	"github.com/etcdscope/etcdscope/web/internal/ui/planner"
 	"github.com/etcdscope/etcdscope/web/internal/ui/saved"
 	"github.com/etcdscope/etcdscope/web/internal/ui/share"
 	"github.com/etcdscope/etcdscope/web/internal/ui/sidebar"
@@ -44,9 +43,8 @@ type Shell struct {
 	class     *classroom.Classroom
 	share     *share.Dialog
 	newRun    *newrun.Dialog
-	planner   *planner.Dialog
 	compare   *compare.Dialog
-	diagnose  *diagnose.Dialog
+	label     *illustration.Label
 	tabs      header.Tabs
 	banner    banner.List
 	announcer caption.Announcer
@@ -79,8 +77,8 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.keeper = saved.NewKeeper(env, s.open, func(notice string) { s.say(banner.Notice, notice) })
 	s.course = lessons.NewCourse(env, s.keeper)
 	s.share, s.newRun = share.NewDialog(env), newrun.New(env, s.keeper.ExpectNewRun)
-	s.planner, s.compare = planner.New(env), compare.New(env)
-	s.diagnose = diagnose.New(env, s.keeper.ExpectNewRun)
+	s.compare = compare.New(env)
+	s.label = illustration.New(env)
 	share.ListenForFiles(env, func(name, fragment string) {
 		s.file = name
 		s.keeper.ExpectNewRun()
@@ -98,7 +96,6 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	case o.Storage && !env.ReducedMotion:
 		s.loop.ask(wire.Action{Kind: wire.Play})
 	}
-	s.planner.OpenAddress()
 	return s
 }
 
