@@ -1,0 +1,111 @@
+package pages
+
+import (
+	"errors"
+	"html/template"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/etcdscope/etcdscope/core/plan"
+	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/internal/ops/diagnose/sample"
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
+	"github.com/etcdscope/etcdscope/internal/publish/layout"
+	"github.com/etcdscope/etcdscope/web/poster"
+)
+
+// defaultPlan is the medium size with the quota that is recommended for it. The preset has a larger one, which links
+// and the command line keep.
+const defaultPlan = "size=medium&quota=2GiB"
+
+// addTools adds the pages for real clusters.
+func (s *Site) addTools() error {
+	return errors.Join(
+		s.addTool("diagnose", diagnoseData, layout.Page{
+			Title: msg.Mark("Diagnose your cluster"),
+			Description: "Paste etcd's logs, etcdctl output, metrics or an error message, and get the likely cause, " +
+				"the evidence and the fix. Nothing leaves your browser.",
+		}),
+		s.addTool("snapshot", func() (any, error) { return nil, nil }, layout.Page{
+			Title: msg.Mark("Inspect a snapshot"),
+			Description: "See what fills an etcd snapshot, check a backup for damage, and read any key in it. " +
+				"The file never leaves your browser.",
+		}),
+		s.addTool("planner", plannerData, layout.Page{
+			Title: msg.Mark("Capacity planner"),
+			Description: "Size etcd for a Kubernetes cluster: CPUs, memory, disks, quota, compaction and " +
+				"defragmentation, checked against each limit.",
+		}),
+	)
+}
+
+// addTool adds a page whose folder, script and style sheet all have one name.
+func (s *Site) addTool(name string, data func() (any, error), p layout.Page) error {
+	parts, err := fs.ReadFile(s.module, "static/tools/parts.html")
+	if err != nil {
+		return err
+	}
+	body, err := fs.ReadFile(s.module, "static/"+name+"/page.html")
+	if err != nil {
+		return err
+	}
+
+	p.Path = name + "/index.html"
+	p.Section = name + "/"
+	p.Styles = []string{name + ".css"}
+	p.Scripts = []string{name + ".js"}
+	s.addPage(p, func() (string, any, error) {
+		values, err := data()
+		return string(parts) + string(body), values, err
+	})
+	return nil
+}
+
+func diagnoseData() (any, error) {
+	collect := runbook.Join("log", "own-status", "health", "own-members", "alarms", "metrics")
+	return map[string]any{
+		"Samples":  sample.All,
+		"Commands": slices.Collect(strings.Lines(collect.Text)),
+		"Untested": runbook.Untested,
+		"Manuals":  collect.Follows,
+	}, nil
+}
+
+// plannerData simulates the default plan only once, because it depends on no file.
+var plannerData = sync.OnceValues(func() (any, error) {
+	input, err := plan.ParseInput(defaultPlan)
+	if err != nil {
+		return nil, err
+	}
+	verdict, result, err := poster.Plan(defaultPlan)
+	return map[string]any{
+		"Plan":    defaultPlan,
+		"Groups":  planForm(&input),
+		"Verdict": template.HTML(verdict),
+		"Result":  template.HTML(result),
+	}, err
+})
+
+type planGroup struct {
+	Heading string
+	Fields  []planField
+}
+
+type planField struct {
+	Key, Label, Note, Value string
+	Automatic               bool // it follows the size of the cluster
+}
+
+func planForm(input *plan.Input) (groups []planGroup) {
+	for i := range plan.Fields {
+		f := &plan.Fields[i]
+		if f.Heading != "" {
+			groups = append(groups, planGroup{Heading: f.Heading})
+		}
+		group := &groups[len(groups)-1]
+		group.Fields = append(group.Fields, planField{f.Key, f.Label, f.Note, f.Text(input.Plan), input.Automatic(f)})
+	}
+	return groups
+}

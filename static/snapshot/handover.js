@@ -1,0 +1,55 @@
+// Takes a snapshot that was dropped on another page to the inspector.
+//
+// A File cannot outlive its document without being stored, so the inspector opens in a new tab and asks its opener for
+// the file. Browsers only open a tab on a click, which is why the user is asked first.
+import { pageURL } from '../site/files.js';
+import { element } from '../tools/elements.js';
+
+const request = 'etcdscope:snapshot';
+
+/** The single HTML file has no origin that a message could name. */
+const ownOrigin = location.protocol === 'file:' ? '*' : location.origin;
+
+/**
+ * @param {MessageEvent} event
+ * @param {Window | null} sender
+ */
+const isFrom = (event, sender) => event.source === sender && (ownOrigin === '*' || event.origin === ownOrigin);
+
+/** @param {File} file */
+function openInspector(file) {
+  const inspector = open(pageURL('snapshot/'));
+  if (!inspector) return;
+  addEventListener('message', function answer(event) {
+    if (!isFrom(event, inspector) || event.data !== request) return;
+    removeEventListener('message', answer);
+    inspector.postMessage(file, ownOrigin);
+  });
+}
+
+/**
+ * @param {File} file
+ * @param {HTMLElement} parent of the dialog
+ * @param {(template: string, ...args: unknown[]) => string} t
+ */
+export function offerInspector(file, parent, t) {
+  const title = t('Open this file in the snapshot inspector?');
+  const dialog = element('dialog', { className: 'snapshot-offer', onclose: () => dialog.remove() },
+    element('h2', {}, title),
+    element('p', {}, t('%s looks like etcd data. It opens in a new tab, and is never uploaded.', file.name)),
+    element('form', { method: 'dialog', className: 'row' },
+      element('button', { className: 'primary', onclick: () => openInspector(file) }, t('Open the inspector')),
+      element('button', {}, t('Cancel'))));
+  dialog.setAttribute('aria-label', title);
+  parent.append(dialog);
+  dialog.showModal();
+}
+
+/** @param {(file: File) => void} take is called if the page that opened this one has a file for it */
+export function receiveSnapshot(take) {
+  if (!window.opener) return;
+  addEventListener('message', event => {
+    if (isFrom(event, window.opener) && event.data instanceof File) take(event.data);
+  });
+  window.opener.postMessage(request, '*'); // It reveals nothing, and naming an origin logs an error for other openers.
+}
