@@ -40,8 +40,7 @@ var opened = []struct{ intent, seen string }{
 	{"op lease", "#sheet"}, {"op compaction", "#sheet"}, {"splitter", "#sheet"}, {"loader", "#sheet"},
 	{"adder", "#sheet"}, {"flight", "#sheet"}, {"target crash", "#sheet"},
 	{"runs", "#dlg-runs[open]"}, {"fresh", "#dlg-fresh[open]"}, {"share", "#dlg-share[open]"}, {"help", "#dlg-help[open]"},
-	{"diagnose", "#dlg-diagnose[open]"}, {"extra snapshot", "#dlg-snapshot[open]"},
-	{"class", "dialog[open] form"}, {"plan", "#dlg-plan[open] table"}, {"extra quiz", "dialog[open] .asks"},
+	{"class", "dialog[open] form"}, {"extra quiz", "dialog[open] .asks"},
 	{"open #results=000000000000/111111111111/S1,G1:2", "dialog[open] .answers"},
 	{"extra transcript G1", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .both"},
 }
@@ -93,14 +92,6 @@ func TestAxe(t *testing.T) {
 				s.Press(kb.Escape)
 				s.Gone(o.seen, "")
 			}
-			s.wants("extra snapshot")
-			s.Click("#snapshot-sample")
-			s.See(".snap-state.passed", "")
-			s.judged("a snapshot", "#dlg-snapshot")
-			s.Click(".snap-callout")
-			s.See(".snap-value", "")
-			s.judged("a key in a snapshot", "#snapshot-panel")
-			s.ClickText(".snap-toolbar button", "Close")
 			s.wants("drawer")
 			s.See("#drawer .map", "")
 			s.judged("the map of lessons", "html")
@@ -115,6 +106,40 @@ func TestAxe(t *testing.T) {
 			s.See("#lines", "")
 			s.judged("the console", "#console")
 		})
+	}
+}
+
+// TestAxeTools looks at Diagnose, the snapshot inspector and the planner, before and after they are used.
+func TestAxeTools(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatalf("axe-core: %v; run it with make axe", err)
+	}
+	for name, setting := range map[string]drive.Setting{"light": {}, "dark": {Dark: true}, "phone": {Phone: true},
+		"forced colors": {ForcedColors: true}} {
+		for _, tool := range toolUses {
+			t.Run(name+"/"+tool.page, func(t *testing.T) {
+				s := openTool(t, tool.page+"/", setting)
+				s.include(axe)
+				s.judged("the first screen", "html")
+				tool.use(s)
+				s.See(tool.answer, tool.english)
+				drive.Eval[bool](s.Page, `document.querySelectorAll('main details').forEach(e => e.open = true) ||
+					scrollTo(0, 0) === undefined`)
+				s.judged("an answer", "html")
+
+				switch tool.page {
+				case "diagnose":
+					s.Click("[data-do=reproduce]")
+					s.See("#illustration", "")
+					s.judged("a reproduction", "html")
+				case "snapshot":
+					s.Click(".snap-callout")
+					s.See(".snap-value", "")
+					s.judged("a key", "#snapshot-panel")
+				}
+			})
+		}
 	}
 }
 

@@ -81,7 +81,7 @@ func TestCompatLinksToPagesOpen(t *testing.T) {
 	t.Parallel()
 	want := map[string][2]string{
 		"results": {".scores", "7 of 12"}, "lesson": {"#drawer .question", ""},
-		"plan": {"#plan-nodes", ""}, "own": {".lesson h2", "Who leads next?"},
+		"plan": {"#plan-result", "For 50 nodes"}, "own": {".lesson h2", "Who leads next?"},
 	}
 	for line := range strings.Lines(compatFile(t, "pages.txt")) {
 		kind, fragment, _ := strings.Cut(strings.TrimSpace(line), " ")

@@ -107,7 +107,7 @@ func TestCompatOldTabOffersAReload(t *testing.T) {
 	s.awaitCluster()
 
 	replace()
-	for _, intent := range []string{"class", "extra quiz en", "extra edit", "extra snapshot"} {
+	for _, intent := range []string{"class", "extra quiz en", "extra edit"} {
 		s.wants(intent)
 		s.See("#banner", "reload the page and get the new version")
 		s.Click("#banner button")

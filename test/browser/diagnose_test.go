@@ -22,14 +22,15 @@ func TestDiagnose(t *testing.T) {
 	if err := os.WriteFile(file, []byte(members), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s := open(t, three, drive.Setting{})
-	s.choose("tools", "diagnose")
+	host := newToolHost(t)
+	host.release()
+	s := scope{chromium.Open(t, host.url+"diagnose/", drive.Setting{}), t}
 	s.Type("#diagnose-text", "etcdserver: no leader")
 	s.See("#diagnose-verdict", "The evidence cannot decide")
 	s.ClickText("#diagnose-result .choices button", "Network partition")
 	s.See("#diagnose-verdict", "cut a member off")
-	s.Click("[data-a='diagnose clear']")
-	s.See("#diagnose-result", "What to paste")
+	s.Click("[data-do='clear']")
+	s.See("#diagnose-start", "What to paste")
 
 	s.Drop(s.At("#diagnose-text", ""), file)
 	s.See("#diagnose-verdict", "Not enough to tell")
@@ -42,7 +43,7 @@ func TestDiagnose(t *testing.T) {
 	s.See("#diagnose-files", "pasted text")
 	s.See("#diagnose-verdict", "Possibly: A member is down")
 	s.See("#diagnose-result", "Read 2,003 lines")
-	s.See("#diagnose-result a[href='guide/errors/#member-down']", "Read more in the guide")
+	s.See("#diagnose-result a[href$='/guide/errors/#member-down']", "Read more in the guide")
 	s.See("#diagnose-result .quotes", "<img src=x>")
 
 	s.See("#diagnose-result .sketch svg", "would leave 2 of 3")
@@ -52,19 +53,62 @@ func TestDiagnose(t *testing.T) {
 	s.Gone("#diagnose-result .reproduce", "cp-2")
 	s.Click("#diagnose-named")
 	s.See("#diagnose-result", "cp-2=https://10.0.0.2:2380")
-	const named = `document.querySelector('main').textContent.includes('cp-2')`
-	if drive.Eval[bool](s.Page, named) {
-		t.Error("the run has the members' names before it was opened")
-	}
 
-	s.Click("[data-a='diagnose reproduce']")
+	s.Click("[data-do='reproduce']")
 	s.See("#illustration", "One member has crashed")
 	s.See("#health", "2 of 3 up")
-	s.Wait("the members' names", named)
+	s.Wait("the members' names", "document.getElementById('app').textContent.includes('cp-2')")
 	s.Wait("the focus to be beside the fix", "document.activeElement.id === 'illustration'")
-	s.Click("[data-a='diagnose fix']")
+	s.Click("[data-a=fix]")
 	s.See("#illustration", "has caught up")
 	s.See("#health", "3 of 3 up")
+	host.checkPrivate(s, `cp-2|10\.0\.0`)
 	s.enter("config members=5")
 	s.Wait("the label to go with its run", "document.getElementById('illustration').hidden")
+}
+
+func TestDiagnoseKeepsItsInputDuringAReproduction(t *testing.T) {
+	t.Parallel()
+	const pasted = "etcdserver: mvcc: database space exceeded"
+	s := openTool(t, "diagnose/", drive.Setting{})
+	s.Type("#diagnose-text", pasted)
+	s.Click("[data-do=reproduce]")
+	s.See("#illustration", "This is an illustration")
+	s.Wait("an address and a title", "location.hash === '#reproduction' && document.title.startsWith('Reproduction')")
+	s.Click("[data-a=fix]")
+
+	s.travel(-1)
+	s.Wait("the focus and the title to return",
+		"document.activeElement.matches('[data-do=reproduce]') && document.title.startsWith('Diagnose')")
+	if got := s.value("diagnose-text"); got != pasted {
+		t.Errorf("after Back, the input is %q", got)
+	}
+	s.travel(1)
+	s.See("#illustration", "Show the logs")
+	s.Gone("[data-a=fix]", "")
+
+	s.Click("#reproduction-back")
+	s.Click("[data-do=clear]")
+	s.travel(1)
+	s.See("#reproduction-gone", "never saved")
+	s.ClickText(".samples button", "kubectl hangs")
+	s.Click("[data-do=reproduce]")
+	s.See("[data-a=fix]", "")
+
+	s.Reload()
+	s.See("#reproduction-gone", "never saved")
+	s.Wait("the address of Diagnose", "location.hash === ''")
+}
+
+func TestDiagnoseAsksBeforeLosingTheUsersInput(t *testing.T) {
+	t.Parallel()
+	s := openTool(t, "diagnose/", drive.Setting{})
+	s.Click(".samples button")
+	if s.asksBeforeLeaving() {
+		t.Error("the page asks although it has only a sample")
+	}
+	s.Type("#diagnose-text", "no leader")
+	if !s.asksBeforeLeaving() {
+		t.Error("the input would be lost without a question")
+	}
 }

@@ -73,6 +73,15 @@ func TestSingle(t *testing.T) {
 	s := scope{chromium.Open(t, "file://"+filepath.ToSlash(filepath.Join(dir, "single.html")), drive.Setting{}), t}
 	s.awaitCluster()
 	s.untilLed()
-	s.Drop(s.At("#stage", ""), sampleSnapshot(t))
-	s.See(".snap-state", "The file is intact")
+	for _, tool := range toolUses {
+		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
+		s.Wait("the tool's script", "document.querySelector('script[type=module]')")
+		tool.use(s)
+		s.See(tool.answer, tool.english)
+		if tool.page == "snapshot" {
+			s.See(".snap-state", "The file is intact")
+			s.ClickText(".snap-advice button", "Rehearse")
+			s.See("#illustration", "same shares")
+		}
+	}
 }

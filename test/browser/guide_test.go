@@ -94,7 +94,7 @@ func TestGuideSearchAndLinks(t *testing.T) {
 	s.See(":popover-open code", `<script src="`+site.URL+`etcd-scope.js"`)
 	s.Press(kb.Escape)
 	s.ClickText(".g-header a", "Diagnose")
-	s.See("#dlg-diagnose[open]", "What to paste")
+	s.See("#diagnose-start", "What to paste")
 	s.Press(kb.Escape)
 	s.ClickText("header a", "Guide")
 	s.See("h1", "How etcd works")

@@ -110,11 +110,11 @@ func TestMeasureLessons(t *testing.T) {
 
 // TestMeasurePlan times the planner's answers, the first in a page that has just come.
 func TestMeasurePlan(t *testing.T) {
-	s := open(t, three, drive.Setting{RealTime: true})
+	s := openTool(t, "planner/", drive.Setting{RealTime: true})
 	for _, plan := range []string{"size=medium", "size=small", "size=large", "size=etcd", "members=9",
 		"size=large&events=24h&quota=100GiB", "changes=5000&pod-size=1000kB"} {
 		began := time.Now()
-		s.wants("plan " + plan)
+		drive.Eval[string](s.Page, "location.hash = 'plan="+plan+"'")
 		s.See("#plan-verdict progress", "")
 		s.See("#plan-verdict h3", "")
 		t.Logf("measure: %s is answered in %.1f s (5)", plan, time.Since(began).Seconds())

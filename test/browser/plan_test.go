@@ -11,16 +11,16 @@ import (
 // link leads to the same plan.
 func TestPlan(t *testing.T) {
 	t.Parallel()
-	s := open(t, three, drive.Setting{})
-	s.choose("tools", "plan")
+	s := openTool(t, "planner/", drive.Setting{})
 	s.See("#plan-verdict", "This cluster fits")
-	s.Click("#plan-form [data-a='plan size=small']")
+	s.Click("#plan-form [data-do='plan size=small']")
 	s.Wait("the small plan", `document.getElementById('plan-nodes').value === '50'`)
 	s.See("#plan-verdict", "This cluster fits")
 	s.See("#plan-result .choices", "10 GB SSD")
 	if drive.Eval[bool](s.Page, `document.querySelector('#plan-result .pill') !== null`) {
 		t.Error("a limit is called the closest although none is near")
 	}
+	s.Click("details:has(#plan-quota) summary")
 	s.Type("#plan-quota", "1\t")
 	s.See("#plan-form .wrong", "Expected a value from 64MiB to 100GiB")
 	s.Type("#plan-quota", "64 MiB\t")
@@ -29,12 +29,12 @@ func TestPlan(t *testing.T) {
 	s.See("#plan-result figcaption", "Quota")
 
 	link := drive.Eval[string](s.Page, `document.getElementById('plan-link').value`)
-	other := open(t, strings.TrimPrefix(link, site.URL), drive.Setting{})
+	other := openTool(t, strings.TrimPrefix(link, site.URL), drive.Setting{})
 	other.See("#plan-verdict", "only just. Database size")
 	if got := drive.Eval[string](other.Page, `document.getElementById('plan-quota').value`); got != "64MiB" {
 		t.Errorf("the link leads to a quota of %s", got)
 	}
-	other = open(t, "#plan=nodes=x", drive.Setting{})
+	other = openTool(t, "planner/#plan=nodes=x", drive.Setting{})
 	other.See("#plan-verdict", "nodes must be a value from 0")
 	other.See("#plan-form button", "Small")
 }
@@ -43,7 +43,7 @@ func TestPlan(t *testing.T) {
 // settings can be put into the form.
 func TestPlanRecommends(t *testing.T) {
 	t.Parallel()
-	s := open(t, "#plan=size=small&members=2&quota=1Gi", drive.Setting{})
+	s := openTool(t, "planner/#plan=size=small&members=2&quota=1Gi", drive.Setting{})
 	s.See("#plan-result .recommended", "For 50 nodes, 1,000 pods and 4 pod updates/s.")
 	s.Type("#plan-nodes", "2k\t")
 	s.See("#plan-result .recommended", "For 2,000 nodes, 40,000 pods and 160 pod updates/s.")
@@ -59,9 +59,8 @@ func TestPlanRecommends(t *testing.T) {
 
 func TestPlanLeadsWithItsAnswerAndConfirmsACopy(t *testing.T) {
 	t.Parallel()
-	s := open(t, three, drive.Setting{Before: `Object.defineProperty(navigator, 'clipboard',
+	s := openTool(t, "planner/", drive.Setting{Before: `Object.defineProperty(navigator, 'clipboard',
 		{ value: { writeText: async () => {} } })`})
-	s.choose("tools", "plan")
 	s.See("#plan-result .choices b", "2 GiB")
 	s.See("#plan-result figcaption", "(2 GiB)")
 	if s.rect("#plan-verdict").Y > s.rect("#plan-result").Y {
@@ -69,4 +68,40 @@ func TestPlanLeadsWithItsAnswerAndConfirmsACopy(t *testing.T) {
 	}
 	s.ClickText("#plan-result button", "Copy")
 	s.See("#plan-result [data-copied]", "")
+}
+
+func TestPlanComesWithItsResults(t *testing.T) {
+	t.Parallel()
+	host := newToolHost(t)
+	s := scope{chromium.Open(t, host.url+"planner/", drive.Setting{RealTime: true}), t}
+	s.See("#plan-verdict", "This cluster fits")
+	prerendered := s.Text("#plan-result")
+	if got := host.binaries(); got != "" {
+		t.Errorf("the page loads %s before it is used", got)
+	}
+
+	s.ClickText("#plan-sizes button", "Medium")
+	s.See("#tool-progress", "")
+	host.release()
+	s.See("#plan-verdict", "This cluster fits")
+	if simulated := s.Text("#plan-result"); simulated != prerendered {
+		t.Errorf("the page came with\n%s\nbut the engine says\n%s", prerendered, simulated)
+	}
+}
+
+func TestPlanIsInTheAddress(t *testing.T) {
+	t.Parallel()
+	s := openTool(t, "planner/", drive.Setting{})
+	entries := drive.Eval[int](s.Page, "history.length")
+	s.Type("#plan-nodes", "70\t")
+	s.Reload()
+	s.See("#plan-result", "For 70 nodes")
+	if drive.Eval[int](s.Page, "history.length") != entries {
+		t.Error("a change has added a history entry")
+	}
+
+	drive.Eval[string](s.Page, "location.hash = 'plan=size=small'")
+	s.See("#plan-result", "For 50 nodes")
+	s.travel(-1)
+	s.See("#plan-result", "For 70 nodes")
 }

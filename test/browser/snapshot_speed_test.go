@@ -65,14 +65,14 @@ func TestSnapshotSpeed(t *testing.T) {
 			add("inspect / etcdutl", cli/status)
 			add("without the hash / etcdutl", run("without the hash", program, "inspect", "--skip-hash-check")/status)
 			t.Run(name, func(t *testing.T) {
-				p := chromium.Open(t, site.URL+"#snapshot", drive.Setting{RealTime: true, Before: snapshotTimes})
+				p := chromium.Open(t, site.URL+"snapshot/", drive.Setting{RealTime: true, Before: snapshotTimes})
 				at := p.At(".snap-drop b", "")
 				time.Sleep(2 * time.Second) // The reader loads while a person looks for the file.
 				before, most := browserMegabytes(), 0.0
 				for p.Drop(at, file); !drive.Eval[bool](p, "'verified' in times"); time.Sleep(500 * time.Millisecond) {
 					if most = max(most, browserMegabytes()); drive.Eval[bool](p,
 						"Boolean(document.querySelector('.snap-error:not(:empty), .snap-state.failed'))") {
-						t.Fatal(p.Text("#dlg-snapshot"))
+						t.Fatal(p.Text("#inspector"))
 					}
 				}
 				times := drive.Eval[map[string]float64](p, "times")

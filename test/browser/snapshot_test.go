@@ -6,15 +6,10 @@ import (
 	"compress/gzip"
 	"errors"
 	"io"
-	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -35,25 +30,10 @@ func sampleSnapshot(t *testing.T) string {
 // TestSnapshot goes from a real snapshot to one of its Secrets, and on to the rehearsal. Nothing may leak on the way.
 func TestSnapshot(t *testing.T) {
 	t.Parallel()
-	target, _ := url.Parse(site.URL)
-	var requests sync.Map
-	proxy := httputil.NewSingleHostReverseProxy(target)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		requests.Store(r.Method+" "+r.RequestURI, true)
-		proxy.ServeHTTP(w, r)
-	}))
-	t.Cleanup(server.Close)
-	s := scope{chromium.Open(t, server.URL+"/"+three, drive.Setting{}), t}
-	s.awaitCluster()
-	s.choose("tools", "diagnose")
-	for request := range requests.Range {
-		if strings.Contains(request.(string), "snapshot") {
-			t.Errorf("%s, before there was a snapshot", request)
-		}
-	}
-	requests.Clear()
-
-	s.Drop(s.At("#diagnose-text", ""), sampleSnapshot(t))
+	host := newToolHost(t)
+	host.release()
+	s := scope{chromium.Open(t, host.url+"snapshot/", drive.Setting{}), t}
+	s.Drop(s.At(".snap-drop", ""), sampleSnapshot(t))
 	s.See(".snap-finding", "One ConfigMap's history is 53% of this database.")
 	s.See(".snap-state", "The file is intact")
 	s.Click(".snap-callout")
@@ -81,26 +61,34 @@ func TestSnapshot(t *testing.T) {
 	s.ClickText(".snap-advice button", "Rehearse")
 	s.See("#illustration", "same shares")
 	s.See("#scene", "/busy/")
-	s.Click("[data-a='diagnose fix']")
+	s.Click("[data-a=fix]")
 	s.See("#caption", "The file is 7")
-	kept := drive.Eval[string](s.Page, `JSON.stringify([location.href, history.state, { ...localStorage },
-		{ ...sessionStorage }, document.cookie, document.querySelector('main').textContent])`)
-	if leak := regexp.MustCompile(`autoscaler|billing|node group|snapshot-sample`).FindString(kept); leak != "" {
-		t.Errorf("%q has left the inspector: %s", leak, kept)
+	const secrets = `autoscaler|billing|node group|sample`
+	host.checkPrivate(s, secrets)
+	if leak := regexp.MustCompile(secrets).FindString(s.Text("#app main")); leak != "" {
+		t.Errorf("%q is in the rehearsal", leak)
 	}
-	ownFile := regexp.MustCompile(
-		`^GET /((snapshot(-checksum|-sha256)?|worker|wasm_exec)\.(js|wasm)|icon\.svg|[\w-]+\.woff2)$`)
-	for request := range requests.Range {
-		if !ownFile.MatchString(request.(string)) {
-			t.Errorf("an unexpected request: %s", request)
-		}
+	if !s.asksBeforeLeaving() {
+		t.Error("the snapshot would be lost without a question")
 	}
-	s.ClickText("#illustration button", "Show the report")
+
+	s.travel(-1)
 	s.See(".snap-crumbs", "secrets")
-	s.ClickText(".snap-toolbar button", "Close")
-	s.Wait("the report to close", "!document.querySelector('#dlg-snapshot').open")
-	drive.Eval[bool](s.Page, "history.back() === undefined")
-	s.Wait("Back to lead to the report", "document.querySelector('#dlg-snapshot').open")
+	s.travel(1)
+	s.See("#caption", "The file is 7")
+}
+
+func TestSnapshotDroppedElsewhereOpensInANewTab(t *testing.T) {
+	t.Parallel()
+	setting := drive.Setting{RealTime: true,
+		Before: "{ const open = window.open; window.open = url => window.opened = open(url); }"}
+	for page, target := range map[string]string{"diagnose/": "#diagnose-text", three: "[data-state=ready] #stage"} {
+		s := scope{chromium.Open(t, site.URL+page, setting), t}
+		s.Drop(s.At(target, ""), sampleSnapshot(t))
+		s.ClickText("dialog[open] button", "Open the inspector")
+		s.Wait("the report in the new tab", "window.opened?.document.querySelector('.snap-state.passed')")
+		drive.Eval[bool](s.Page, "opened.close() === undefined")
+	}
 }
 
 func unpackedSample(t *testing.T) []byte {
@@ -127,15 +115,15 @@ func TestSnapshotInADataDirectory(t *testing.T) {
 		os.WriteFile(archive, packed.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	s := open(t, three, drive.Setting{})
-	s.Drop(s.At("#stage", ""), archive)
+	s := openTool(t, "snapshot/", drive.Setting{})
+	s.Drop(s.At(".snap-drop", ""), archive)
 	s.See(".snap-finding", "This is default.etcd/member/snap/db in the archive.")
 
 	if browser := os.Getenv("BROWSER"); browser == "firefox" || browser == "webkit" {
 		return // Their drivers cannot drop a folder.
 	}
 	s.Drop(s.At(".snap-finding h3", ""), filepath.Dir(archive))
-	s.See("#snapshot-error", "has no member/snap/db")
+	s.See("#tool-error", "has no member/snap/db")
 	s.Drop(s.At(".snap-finding h3", ""), dir)
 	s.Gone(".snap-finding", "in the archive")
 	s.See(".snap-state", "The file is intact")
@@ -151,15 +139,15 @@ func TestSnapshotFailures(t *testing.T) {
 		t.Fatal(err)
 	}
 	// While hold is set, a worker never gets its file, so there is time to cancel.
-	s := open(t, three, drive.Setting{Before: `const { postMessage: post, terminate } = Worker.prototype;
+	s := openTool(t, "snapshot/", drive.Setting{Before: `const { postMessage: post, terminate } = Worker.prototype;
 		Worker.prototype.postMessage = function (data, ...rest) {
 			if (window.hold && data.file) window.held = this; else post.call(this, data, ...rest);
 		};
 		Worker.prototype.terminate = function () { this.ended = true; terminate.call(this); };`})
-	s.Drop(s.At("#stage", ""), changed)
+	s.Drop(s.At(".snap-drop", ""), changed)
 	s.See(".snap-damage", "The checksum does not match")
 	s.Drop(s.At(".snap-finding h3", ""), sqlite)
-	s.See("#snapshot-error", "<b>state: it is a SQLite database")
+	s.See("#tool-error", "<b>state: it is a SQLite database")
 	s.See(".snap-finding", "changed")
 
 	drive.Eval[bool](s.Page, "window.hold = true")

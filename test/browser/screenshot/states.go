@@ -30,7 +30,7 @@ const (
 )
 
 // planned is the link to a plan, whose results showPlan waits for.
-const planned = "#plan=size=medium"
+const planned = "planner/"
 
 func showPlan(p *drive.Page) { p.See("#plan-result table", "") }
 

@@ -77,7 +77,7 @@ func login() []h.Node {
 
 func panelHead(title any) h.Node {
 	return h.El("div", h.Key("head"), h.Class("snap-panel-head"), h.El("h3", h.TabStop(false), title),
-		button(do("close", ""), h.Class("quiet square"), h.Label(tr.T("Close the panel")), h.Icon("close")))
+		button(do("close", ""), h.Class("quiet square"), h.Label(tr.T("Close the panel")), "✕"))
 }
 
 func (s *Session) resultsPanel() []h.Node {

@@ -1,4 +1,4 @@
-// Command worker is snapshot.wasm. It answers the messages of static/snapshot/snapshot.js, which describes them.
+// Command worker is snapshot.wasm. It answers the messages of static/snapshot/reading.js, which describes them.
 package main
 
 import (
