@@ -24,7 +24,7 @@ build: ## compile the debugging build of the browser binary into build/
 strip: ## build the optimized browser binary that ships, build/app.stripped.wasm
 	$(GO) run ./internal/publish/build/mkwasm -strip build/stripped
 	mv build/stripped/app.wasm build/app.stripped.wasm
-	mv build/stripped/snapshot.wasm build/stripped/wasm_exec.js build/ && rmdir build/stripped
+	mv build/stripped/*.wasm build/stripped/wasm_exec.js build/ && rmdir build/stripped
 
 .PHONY: dist
 dist: ## build the static site into dist/ (SITE_URL=https://example.com/etcd/ adds a sitemap and previews)

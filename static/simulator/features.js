@@ -27,11 +27,23 @@ async function loadQuiz(host, screen) {
 /**
  * @param {Host} host
  * @param {Screen} screen
- * @param {'edit' | 'own' | 'quiz' | 'results' | 'transcript'} name
- * @param {...string} args
+ */
+async function loadHandover(host, screen) {
+  const { offerInspector } = await import('../snapshot/handover.js');
+  return { snapshot: (/** @type {File} */ file) => offerInspector(file, screen.part('page'), host.translate) };
+}
+
+/** @type {Record<string, (host: Host, screen: Screen) => Promise<any>>} */
+const loaders = { edit: loadEditor, own: loadEditor, snapshot: loadHandover };
+
+/**
+ * @param {Host} host
+ * @param {Screen} screen
+ * @param {'edit' | 'own' | 'quiz' | 'results' | 'snapshot' | 'transcript'} name
+ * @param {...(string | File)} args
  */
 export async function openExtra(host, screen, name, ...args) {
-  const load = name === 'edit' || name === 'own' ? loadEditor : loadQuiz;
+  const load = loaders[name] ?? loadQuiz;
   try {
     await host.spoken;
     const feature = await load(host, screen);

@@ -16,15 +16,19 @@ const ownOrigin = location.protocol === 'file:' ? '*' : location.origin;
  */
 const isFrom = (event, sender) => event.source === sender && (ownOrigin === '*' || event.origin === ownOrigin);
 
-/** @param {File} file */
+/**
+ * @param {File} file
+ * @returns {boolean} whether the browser allowed it
+ */
 function openInspector(file) {
   const inspector = open(pageURL('snapshot/'));
-  if (!inspector) return;
+  if (!inspector) return false;
   addEventListener('message', function answer(event) {
     if (!isFrom(event, inspector) || event.data !== request) return;
     removeEventListener('message', answer);
     inspector.postMessage(file, ownOrigin);
   });
+  return true;
 }
 
 /**
@@ -34,11 +38,19 @@ function openInspector(file) {
  */
 export function offerInspector(file, parent, t) {
   const title = t('Open this file in the snapshot inspector?');
+  const text = element('p', {}, t('%s looks like etcd data. It opens in a new tab, and is never uploaded.', file.name));
+  /** @param {Event} event */
+  function accept(event) {
+    if (openInspector(file)) return;
+    event.preventDefault();
+    text.textContent = t('The browser blocked the new tab. Open %s and drop the file there.', pageURL('snapshot/'));
+  }
+
   const dialog = element('dialog', { className: 'snapshot-offer', onclose: () => dialog.remove() },
     element('h2', {}, title),
-    element('p', {}, t('%s looks like etcd data. It opens in a new tab, and is never uploaded.', file.name)),
+    text,
     element('form', { method: 'dialog', className: 'row' },
-      element('button', { className: 'primary', onclick: () => openInspector(file) }, t('Open the inspector')),
+      element('button', { className: 'primary', onclick: accept }, t('Open the inspector')),
       element('button', {}, t('Cancel'))));
   dialog.setAttribute('aria-label', title);
   parent.append(dialog);

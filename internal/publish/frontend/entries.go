@@ -7,6 +7,10 @@ var modules = map[string]string{
 	"boot.js":   "simulator/boot.js",
 	"embed.js":  "embed.js",
 	"search.js": "search/search.js",
+
+	"diagnose.js": "diagnose/diagnose.js",
+	"planner.js":  "planner/planner.js",
+	"snapshot.js": "snapshot/snapshot.js",
 }
 
 // wholeModules are not split, because other sites load them and cannot preload their imports.
@@ -27,6 +31,10 @@ var styleSheets = map[string]string{
 	"etcdscope.css": "styles/etcdscope.css",
 	"figure.css":    "styles/figure.css",
 	"guide.css":     "styles/guide.css",
+
+	"diagnose.css": "styles/diagnose.css",
+	"planner.css":  "styles/planner.css",
+	"snapshot.css": "styles/snapshot.css",
 }
 
 // copies are published as they are.

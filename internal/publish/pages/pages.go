@@ -39,6 +39,7 @@ func New(module fs.FS, bundle *frontend.Bundle) (*Site, error) {
 	return s, errors.Join(
 		s.addSimulator(),
 		s.addLessonFiles(),
+		s.addTools(),
 	)
 }
 

@@ -1,6 +1,6 @@
 // Command mkwasm builds the checkout's browser binary for the Makefile.
 //
-//	mkwasm DIR          writes app.wasm and snapshot.wasm, as compiled, and wasm_exec.js into DIR
+//	mkwasm DIR          writes the binaries, as compiled, and wasm_exec.js into DIR
 //	mkwasm -strip DIR   writes them as they ship, after internal/publish/wasmstrip
 //	mkwasm -toolchain   prints the GOTOOLCHAIN that other WebAssembly builds should use, if any
 package main

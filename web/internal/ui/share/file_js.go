@@ -46,7 +46,7 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 			head = dom.Bytes(result)
 		}
 		if filetype.IsForInspector(file.Get("name").String(), head) {
-			env.Host.Call("extra", "snapshot", "", file)
+			env.Host.Call("extra", "snapshot", file)
 		} else {
 			readRun(env, file, open)
 		}
