@@ -107,7 +107,10 @@ function answered(reading, reply) {
   cover();
   moveFocus(isFirst ? '.snap-finding h3' : reply.focus);
   if (reply.save) save(reply.save, reply.save.name);
-  if (reply.rehearsal) rehearsal.open(reply.rehearsal);
+  if (reply.rehearsal) {
+    rehearsal.open(reply.rehearsal);
+    if (panel.firstChild) reading.send('close'); // It may show a Secret.
+  }
 }
 
 /** @param {string} [selector] */

@@ -10,12 +10,11 @@ import { hideError, showError } from './status.js';
 
 /** @typedef {import('../simulator/host.js').Host} Host */
 
-/** Adds the simulator's style sheet before the page's own, which has to override the rules that they share. */
 function loadStyles() {
   return new Promise((resolve, reject) => {
     const onerror = () => reject(new Error('etcdscope.css'));
     const href = fileURL('etcdscope.css');
-    document.head.prepend(element('link', { rel: 'stylesheet', href, onload: resolve, onerror }));
+    document.head.append(element('link', { rel: 'stylesheet', href, onload: resolve, onerror }));
   });
 }
 
@@ -28,6 +27,7 @@ async function mountSimulator() {
   find('reproduction-place').append(root);
   try {
     const host = await mount(root);
+    root.querySelector('header')?.setAttribute('role', 'none'); // The site's header is the page's only banner.
     await Promise.all([host.whenReady, host.spoken]);
     return host;
   } catch (error) {
