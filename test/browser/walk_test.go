@@ -110,6 +110,9 @@ func (w *walker) traverse(by int) {
 		history.go(%d), true`, by))
 	w.Wait("the other entry", "!window.leaving")
 	w.at += by
+	if v := w.here(); v.page == 0 { // Its address names no page, so the lesson resumes.
+		v.page = w.progress[v.path]
+	}
 }
 
 func (w *walker) followHeader() {

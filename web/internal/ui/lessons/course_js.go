@@ -100,7 +100,7 @@ func (c *Course) Place(f *wire.Frame) saved.Place {
 	}
 	p := c.placeOf(l.ID, f.Card.Title)
 	switch {
-	case f.Card.Drill != nil:
+	case f.Card.Drill != nil || l.Step == wire.Predict:
 	case l.View != "":
 		p.State = pagePrefix + strconv.Itoa(l.Page)
 	default:
