@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+	generator "github.com/etcdscope/etcdscope/internal/publish/pages"
 )
 
 // OpenEnded is the path, below Site.URL, of the same site with the lessons of core/lesson/testdata. They have hints,
@@ -57,7 +58,7 @@ func Serve(ctx context.Context) (*Site, error) {
 	}
 	handler := http.NewServeMux()
 	status := assets.NewStatus()
-	generate := pages.Develop(root, os.DirFS(root), status)
+	generate := generator.Develop(root, os.DirFS(root), status)
 	serve := func(file func(string) ([]byte, error)) http.Handler {
 		return assets.New(assets.Config{File: file, Build: built, Status: status})
 	}
