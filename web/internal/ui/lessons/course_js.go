@@ -60,6 +60,7 @@ func NewCourse(env *ui.Env, keeper *saved.Keeper) *Course {
 			env.Ask(wire.Action{Kind: wire.Choose, Text: slider.GetAttribute("name"), N: position})
 		}
 	})
+	env.OnWindow("pagehide", func(dom.Event) { c.progressIn = "" }) // Another page may continue the lesson.
 	if c.tourDone != "" {
 		env.Ask(wire.Action{Kind: wire.DoneSteps, Text: c.tourDone})
 	}
