@@ -80,7 +80,7 @@ func TestSitemapListsEachKindOfPage(t *testing.T) {
 		t.Errorf("without the site's URL, the sitemap lists %q", listed)
 	}
 	listed := urls(assets.SetHome(text, home))
-	for _, want := range []string{"", "lessons/", "gallery.html", "docs/", "guide/vi/recipes/backup.html"} {
+	for _, want := range []string{"", "lessons/S1/", "planner/", "gallery.html", "docs/", "guide/vi/quorum.html"} {
 		if !slices.Contains(listed, home+want) {
 			t.Errorf("the sitemap lacks /%s", want)
 		}
