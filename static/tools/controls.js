@@ -36,6 +36,7 @@ async function copy(source, button) {
  * @param {(verb: string, argument: string, button: HTMLButtonElement) => void} perform
  */
 export function onCommand(perform) {
+  find('content').dataset.listening = ''; // Tests wait for it.
   find('content').addEventListener('click', event => {
     const button = /** @type {Element} */ (event.target).closest('button');
     const command = button?.dataset.do ?? button?.dataset.a;

@@ -75,7 +75,7 @@ func TestSingle(t *testing.T) {
 	s.untilLed()
 	for _, tool := range toolUses {
 		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
-		s.Wait("the tool's script", "document.querySelector('script[type=module]')")
+		s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")
 		tool.use(s)
 		s.See(tool.answer, tool.english)
 		if tool.page == "snapshot" {

@@ -104,7 +104,7 @@ var toolUses = []struct {
 	vietnamese     string
 }{
 	{"diagnose", "diagnose.wasm", func(s scope) { s.ClickText(".samples button", "Requests are slow") },
-		"#diagnose-verdict", "up to 2.3 s", "2,3"},
+		"#diagnose-verdict", "disk is too slow", "quá chậm"},
 	{"snapshot", "snapshot-sha256.wasm snapshot.wasm", func(s scope) { s.Click("#snapshot-sample") },
 		".snap-finding", "53% of this database", "chiếm 53%"},
 	{"planner", "app.wasm", func(s scope) {
