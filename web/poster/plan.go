@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/web/engine"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/planner"
 	"github.com/etcdscope/etcdscope/web/panels"
@@ -12,6 +13,7 @@ import (
 
 // Plan simulates a plan such as "size=small", and returns the HTML that the planner's page shows for it.
 func Plan(plan string) (verdict, result string, err error) {
+	defer tr.Hold(nil)()
 	sessions := engine.NewSessions(panels.Views())
 	session := planner.Session{Tick: func(t wire.Tick) wire.Reply {
 		reply, _ := sessions.Tick(0, t)

@@ -21,6 +21,9 @@ const (
 	recipe
 	referenceIndex
 	reference // about one error message
+	terms
+	logMessages
+	manual
 )
 
 // Page is one Markdown file, or one of the runbook's recipes.
@@ -48,8 +51,9 @@ type frontMatter struct {
 
 // subject is the part of the front matter that a translation takes from its original.
 type subject struct {
-	Covers  []string // rows of the article's checklist
-	Lessons []string
+	Covers   []string // rows of the article's checklist
+	Lessons  []string
+	Keywords []string // that search treats as part of the title
 
 	Message string   // of a reference page: the text that its figure produces, or that its first block shows
 	Causes  []string // IDs from internal/ops/diagnose, the most common first
@@ -69,6 +73,10 @@ func (g *Guide) readPage(e *edition, source string) (*Page, error) {
 		p.kind = referenceIndex
 	case p.name == recipesFile:
 		p.kind = recipes
+	case p.name == termsFile:
+		p.kind = terms
+	case p.name == logMessagesFile:
+		p.kind = logMessages
 	case published != "index":
 		p.kind = reference
 	}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -16,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/publish/build"
 	"github.com/etcdscope/etcdscope/internal/publish/build/optimized"
 	"github.com/etcdscope/etcdscope/internal/publish/bundle"
+	generator "github.com/etcdscope/etcdscope/internal/publish/pages"
 )
 
 // OpenEnded is the path, below Site.URL, of the same site with the lessons of core/lesson/testdata. They have hints,
@@ -56,7 +58,7 @@ func Serve(ctx context.Context) (*Site, error) {
 	}
 	handler := http.NewServeMux()
 	status := assets.NewStatus()
-	generate := pages.Develop(root, os.DirFS(root), status)
+	generate := generator.Develop(root, os.DirFS(root), status)
 	serve := func(file func(string) ([]byte, error)) http.Handler {
 		return assets.New(assets.Config{File: file, Build: built, Status: status})
 	}
@@ -66,6 +68,9 @@ func Serve(ctx context.Context) (*Site, error) {
 	withOpenEnded := serve(func(name string) ([]byte, error) {
 		if lesson, ok := strings.CutPrefix(name, "lessons/"); ok && strings.HasSuffix(name, ".txt") {
 			return fs.ReadFile(openEnded, lesson)
+		}
+		if strings.HasPrefix(name, "lessons/S") { // Some of them have no page on the real site.
+			return generate("lessons/S1/" + path.Base(name))
 		}
 		return generate(name)
 	})

@@ -87,7 +87,7 @@ const (
 	DismissIllustration Simple = "illustration close"
 
 	OpenLessons    Simple = "drawer"
-	OpenDrills     Simple = "drills"
+	ListLessons    Simple = "lessons"
 	CloseLessons   Simple = "drawer close"
 	HideLesson     Simple = "drawer back"
 	Continue       Simple = "onward"
