@@ -49,8 +49,10 @@ export function showFields(fields) {
   for (const input of inputs.filter(input => !unfinished.has(input))) {
     const field = fields.find(({ key }) => key === input.name);
     const value = field && !field.automatic ? field.value : '';
-    if (input.value !== value) input.value = value; // Setting it would undo the selection that Tab has made.
     input.placeholder = field?.automatic ? field.value : '';
+    if (input.value === value) continue;
+    input.value = value;
+    if (input === document.activeElement) input.select(); // The user is about to type, and would append to it.
   }
 }
 

@@ -10,6 +10,8 @@ import { hideError, showError } from './status.js';
 
 /** @typedef {import('../simulator/host.js').Host} Host */
 
+const skipLink = document.querySelector('.site-skip');
+
 function loadStyles() {
   return new Promise((resolve, reject) => {
     const onerror = () => reject(new Error('etcdscope.css'));
@@ -113,6 +115,7 @@ export class Reproduction {
   #show() {
     this.#left = { scroll: scrollY, focused: document.activeElement };
     find('content').hidden = true;
+    skipLink?.setAttribute('href', '#reproduction-title');
     find('reproduction-place').hidden = false;
     this.#setTitle();
     scrollTo(0, 0);
@@ -128,6 +131,7 @@ export class Reproduction {
 
     place.hidden = true;
     find('content').hidden = false;
+    skipLink?.setAttribute('href', '#content');
     this.#setTitle();
     scrollTo(0, this.#left.scroll);
     if (this.#left.focused instanceof HTMLElement) this.#left.focused.focus({ preventScroll: true });
@@ -146,7 +150,6 @@ export class Reproduction {
     const link = /** @type {Element} */ (event.target).closest('a[href^="#"]');
     if (!this.shown || !(link instanceof HTMLAnchorElement)) return;
     event.preventDefault();
-    const id = link.hash === '#content' ? 'reproduction-title' : link.hash.slice(1);
-    document.getElementById(id)?.focus();
+    document.getElementById(link.hash.slice(1))?.focus();
   }
 }
