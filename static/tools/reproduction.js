@@ -24,7 +24,6 @@ function loadStyles() {
 async function mountSimulator() {
   const [{ mount, unmountRemoved }] = await Promise.all([import('../simulator/mount.js'), loadStyles()]);
   const root = element('div', { className: 'etcdscope' });
-  root.dataset.opens = '';
   root.dataset.letters = '';
   find('reproduction-place').append(root);
   try {
