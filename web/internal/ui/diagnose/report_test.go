@@ -36,8 +36,8 @@ func TestSamplesLeadWithTheirCauseThenTheCommandThenTheEvidence(t *testing.T) {
 
 func TestResults(t *testing.T) {
 	for pasted, wants := range map[string][]string{
-		sample.All[0].Text(): {"Most likely: Slow disk", "cp-2", "up to 2.3 s", "Slowest fsync", "<mark>slow fdatasync</mark>",
-			`data-do="reproduce"`},
+		sample.All[0].Text(): {"Most likely: Slow disk", "cp-2", "up to 2.3 s", "Slowest fsync",
+			"<mark>slow fdatasync</mark>", `data-do="reproduce"`},
 		"etcdserver: no leader": {"cannot decide", "Quorum is lost", "Network partition", "how common"},
 		`{"level":"warn","ts":1,"msg":"simple token is not cryptographically signed"}`: {"Not enough to tell", "Harmless"},
 		"etcdserver: duplicate key given in txn request":                               {"same key twice"},
