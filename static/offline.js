@@ -22,7 +22,12 @@ async function store(cache, file) {
 
 async function install() {
   const cache = await caches.open(cacheName);
-  await Promise.all(files.map(file => store(cache, file)));
+  // A few downloads at a time leave a slow connection free for the visitor, who is likely to need the engine next.
+  const queue = [...new Set([...files.filter(file => file.startsWith('app.')), ...files])];
+  await store(cache, queue.shift());
+  await Promise.all([1, 2, 3].map(async () => {
+    while (queue.length > 0) await store(cache, queue.shift());
+  }));
   await self.skipWaiting(); // Otherwise the previous worker stays until its last tab is closed.
 }
 

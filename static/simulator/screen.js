@@ -125,7 +125,7 @@ export class Screen {
    * @param {string} id
    * @param {(t: Translate) => string} say
    */
-  #setStatus(id, say) {
+  #display(id, say) {
     this.#showStatus = () => { this.part(id).textContent = say(this.translate); };
     this.#showStatus();
   }
@@ -135,7 +135,7 @@ export class Screen {
    * @param {number} share of the download, or 0 if that is unknown
    */
   showProgress(say, share = 0) {
-    if (this.part('fatal').hidden) this.#setStatus('progress-text', say);
+    if (this.part('fatal').hidden) this.#display('progress-text', say);
     const bar = /** @type {HTMLProgressElement} */ (this.part('progress'));
     bar.hidden = !share;
     bar.value = 100 * share;
@@ -146,7 +146,7 @@ export class Screen {
     if (this.signal.aborted) return;
     this.part('app').dataset.state = 'failed';
     this.part('loading').hidden = true;
-    this.#setStatus('fatal-text', t => say(t).join(' '));
+    this.#display('fatal-text', t => say(t).join(' '));
     this.part('fatal').hidden = false;
     this.root.dispatchEvent(new CustomEvent('etcdscope:failed', { detail: say(format)[0] }));
   }

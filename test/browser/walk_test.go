@@ -20,7 +20,7 @@ var (
 // pageTitles has the start of the title of each page that a walk visits.
 var pageTitles = map[string]string{
 	"": "etcdscope · an interactive", "lessons/": "Lessons", "drills/": "On-call drills", "guide/": "How etcd works",
-	"diagnose/": "Diagnose", "snapshot/": "Inspect", "planner/": "Capacity", "docs/": "Manual",
+	"diagnose/": "Diagnose", "snapshot/": "Inspect", "planner/": "Capacity", "docs/": "The etcdscope manual",
 	"lessons/S1/": "When is a write", "lessons/F1/": "How many members", "drills/O4/": "A member won't start",
 }
 
@@ -105,8 +105,8 @@ func (w *walker) arrive(path string) {
 }
 
 func (w *walker) traverse(by int) {
-	drive.Eval[bool](w.Page, fmt.Sprintf(`window.leaving = true;
-		for (const type of ['popstate', 'pageshow']) addEventListener(type, () => { leaving = false; });
+	drive.Eval[bool](w.Page, fmt.Sprintf(`window.leaving = true,
+		['popstate', 'pageshow'].forEach(type => addEventListener(type, () => { leaving = false; })),
 		history.go(%d), true`, by))
 	w.Wait("the other entry", "!window.leaving")
 	w.at += by
