@@ -196,7 +196,7 @@ test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects
 # .ci/run takes the tests that this pattern matches, and `make test-full` takes the rest.
 MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
 	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
-	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt
+	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt ALessonIsAnsweredBeforeTheEngine
 MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
 .PHONY: test-browser-main
@@ -218,7 +218,8 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 
 # `make test-full` also runs these main paths in WebKit and Firefox.
 CROSS_BROWSER_TESTS = FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
-	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b
+	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
+	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit
@@ -231,6 +232,12 @@ INPUTS ?= 10000
 .PHONY: monkey
 monkey: chromium ## send random clicks, touches, keys and commands to the page (INPUTS=10000 SEED=1)
 	$(BROWSER_TEST) -tags monkey -timeout 0 -v -run TestMonkey . -inputs $(INPUTS) -inputs-seed $(SEED)
+
+WALKS ?= 6
+
+.PHONY: walks
+walks: chromium ## take random walks over the site, with Back, Forward, reloads and new tabs (WALKS=6 SEED=1)
+	$(BROWSER_TEST) -run TestRandomWalks . -walks $(WALKS) -walk-steps 45
 
 AXE = axe-core@4.14.1
 
