@@ -484,9 +484,11 @@
     try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
     // A tab that led goes on leading only if it has its run back, or has opened a link to another one.
     const hasRun = performance.getEntriesByType('navigation')[0]?.type !== 'navigate' ||
-      /^#(v=|own=|lesson\/)/.test(location.hash) || Boolean(host.site && host.currentPage());
+      /^#(v=|own=|lesson\/)/.test(location.hash) ||
+      Boolean(host.site && !location.hash && 'opens' in host.root.dataset);
     if (reloaded) enter({ ...reloaded, leads: Boolean(reloaded.leads) && hasRun });
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
+    if (me && !me.ended && host.site && host.currentPage()) host.explores(); // The user has gone to a lesson's page.
     arrive();
     noticeLesson();
     return { open: () => me && !seen.ended ? entry.invitation(me) : entry.opening(), present: presenter.present };

@@ -55,6 +55,15 @@ function pressedInMenu(event) {
   event.stopPropagation();
 }
 
+/** Only the simulator shows a class, so the other pages offer the way back to it. */
+function linkToClass() {
+  const link = document.querySelector('.site-class');
+  try {
+    const membership = JSON.parse(sessionStorage.getItem('etcdscope.class') ?? 'null');
+    link?.toggleAttribute('hidden', !membership || Boolean(membership.ended));
+  } catch { /* Without storage, a class does not outlast its page. */ }
+}
+
 export function attachHeader() {
   const header = document.querySelector('.site-header');
   if (!(header instanceof HTMLElement)) return;
@@ -70,5 +79,7 @@ export function attachHeader() {
   document.addEventListener('keyup', ({ target }) => closeMenus(/** @type {Node} */ (target)));
   onLanguage(followLanguage);
   followLanguage();
+  addEventListener('pageshow', linkToClass);
+  linkToClass();
   attachSearch();
 }
