@@ -1,7 +1,6 @@
 package poster
 
 import (
-	"bytes"
 	"fmt"
 	"html"
 	"maps"
@@ -20,7 +19,7 @@ import (
 // lessonPictures are like pictures, for the canvas beside a lesson's text.
 var lessonPictures = []canvas{
 	{"large desk laptop low", scene.Size{W: 940, H: 680}},
-	{"phone", scene.Size{W: 390, H: 425}},
+	{"phone", scene.Size{W: 390, H: 320}},
 }
 
 // addLesson adds a lesson's question, each answer to it, and the first step's instruction. Of a drill it adds only the
@@ -69,7 +68,8 @@ func (p *previewer) addLessonPage(f *wire.Frame) int {
 	}
 	parts = append(parts, page.Part{ID: "drawer", HTML: h.HTML(index.Card(f.Card, false))})
 	if f.Lesson.OnCall {
-		parts = append(parts, page.Part{ID: "toolbox", HTML: h.HTML(lessons.CommandList("n1"))})
+		parts = append(parts, page.Part{ID: "toolbox", HTML: h.HTML(lessons.CommandList("n1"))},
+			page.Part{ID: "panes", HTML: h.HTML(lessons.PaneTabs(action.AlertPane, true))})
 	}
 
 	s := state{Step: f.Card.Step.String()}
@@ -85,10 +85,11 @@ func layOutLesson(index []byte, f *wire.Frame) []byte {
 		f.Card.ID, f.Card.Step, f.Lesson.View != "")
 	if f.Lesson.OnCall {
 		app += ` data-drill="opening" data-on-call="true" data-pane="alert"`
-		index = bytes.Replace(index, []byte(`id="toolbox"`), []byte(`id="toolbox" inert`), 1)
 	}
 	return []byte(strings.NewReplacer(
 		`id="app"`, app,
+		`id="toolbox"`, `id="toolbox" inert`,
+		`id="panes"`, `id="panes" inert`,
 		`id="welcome"`, `id="welcome" hidden`,
 		`aria-label="Lessons" hidden`, `aria-label="Lessons"`,
 		`<h1>etcdscope</h1>`, "<h1>"+html.EscapeString(f.Card.Title)+"</h1>",

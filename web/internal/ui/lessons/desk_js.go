@@ -72,7 +72,7 @@ func (d *Desk) fill() {
 	console := d.env.El("console").Rendered()
 	d.env.El("toolbox").Show(console)
 	d.env.Paint("toolbox", CommandList(d.member))
-	d.env.Paint("panes", paneTabs(d.pane, console))
+	d.env.Paint("panes", PaneTabs(d.pane, console))
 	// The style sheet hides the tab of a pane that is always in sight at this width.
 	if tab := d.env.El("panes").Find("[aria-pressed=true]"); tab.Exists() && tab.Rendered() {
 		return
@@ -81,5 +81,5 @@ func (d *Desk) fill() {
 		d.pane = action.LogsPane
 	}
 	d.env.SetState("pane", string(d.pane))
-	d.env.Paint("panes", paneTabs(d.pane, console))
+	d.env.Paint("panes", PaneTabs(d.pane, console))
 }

@@ -90,8 +90,8 @@ func checks(l *wire.LessonCard) h.Node {
 	return list
 }
 
-// paneTabs returns the buttons that choose a pane. An embed may have left the console out.
-func paneTabs(current action.Pane, console bool) (list []h.Node) {
+// PaneTabs returns the buttons that choose a pane. An embed may have left the console out.
+func PaneTabs(current action.Pane, console bool) (list []h.Node) {
 	add := func(pane action.Pane, label string) {
 		list = append(list, h.Button(pane, h.Key(string(pane)), h.State("aria-pressed", pane == current), label))
 	}
