@@ -476,7 +476,16 @@
       outbox.merge(memory.recall(me));
       show();
     }, { signal });
-    addEventListener('pageshow', e => { if (e.persisted && me) connect(); }, { signal });
+    addEventListener('pageshow', e => {
+      if (!e.persisted) return;
+      try {
+        if ((sessionStorage.getItem(name) ?? 'null') !== JSON.stringify(me)) { // Another page has carried the class on.
+          me = null;
+          location.reload();
+        }
+      } catch { /* storage is forbidden */ }
+      if (me) connect();
+    }, { signal });
     document.addEventListener('visibilitychange', () => { // a phone that wakes up does not wait
       if (!document.hidden && me && seen.lost) connect();
     }, { signal });

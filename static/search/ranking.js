@@ -24,6 +24,8 @@ const maxQueryWords = 40;
 const fieldWeights = { title: 3, context: 0.7, text: 1 };
 const pageWeight = 1.5; // of a page's start, relative to its sections
 const phraseWeight = 2; // of an entry that has the query's words in a row
+const missingWeight = 0.5; // for each of the query's words that an entry lacks
+const passingWeight = 0.4; // of an entry that has none of them in its title
 const exactWeight = 1.5; // of an entry whose title is the query
 
 /**
@@ -32,16 +34,6 @@ const exactWeight = 1.5; // of an entry whose title is the query
  */
 const kindWeights = { page: 1.3, recipe: 1.15, error: 0.85, term: 0.9, manual: 0.6, lesson: 0.6, drill: 0.5,
   message: 0.35 };
-
-/**
- * The ways to match, from the strictest. The first that finds anything is used.
- * @type {import('./vendor/minisearch.js').SearchOptions[]}
- */
-const attempts = [
-  { combineWith: 'AND' },
-  { combineWith: 'AND', fuzzy: term => term.length > 3 && 0.25 },
-  { combineWith: 'OR' },
-];
 
 /** @param {string} text */
 const phrase = text => words(text).map(toTerm).filter(Boolean).join(' ');
@@ -110,11 +102,10 @@ export class Index {
   /** @param {string} query */
   #matching(query) {
     const start = words(query).slice(0, maxQueryWords).join(' ');
-    for (const options of attempts) {
-      const hits = this.#engine.search(start, options);
-      if (hits.length > 0) return this.#weigh(hits, phrase(start));
-    }
-    return [];
+    /** @param {string} term */
+    const isMisspelled = term => term.length > 3 && this.#engine.search(term).length === 0;
+    const hits = this.#engine.search(start, { fuzzy: term => isMisspelled(term) && 0.25 });
+    return this.#weigh(hits, phrase(start));
   }
 
   /**
@@ -122,10 +113,13 @@ export class Index {
    * @param {string} wanted the query's terms
    */
   #weigh(hits, wanted) {
-    const results = hits.slice(0, 5 * maxResults).map(({ id, score, terms }) => {
+    const results = hits.slice(0, 5 * maxResults).map(({ id, score, terms, queryTerms, match }) => {
       const entry = this.#entries[id];
       const title = entry.heading ?? entry.page;
       let weight = kindWeights[entry.kind] ?? 1;
+      weight *= missingWeight ** (wanted.split(' ').length - queryTerms.length);
+      const isInTitle = Object.values(match).some(fields => fields.includes('title'));
+      if (!isInTitle) weight *= passingWeight;
       if (!entry.heading) weight *= pageWeight;
       if (phrase(title) === wanted) weight *= exactWeight;
       const content = [title, entry.keywords, entry.text, entry.hidden].join(' ');

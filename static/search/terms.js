@@ -2,7 +2,15 @@
 
 export const wordPattern = /[\p{L}\p{M}\p{N}]+/gu;
 
-const stopWords = new Set('a an and are can do does for how i in is it my of on s the to what when why'.split(' '));
+const stopWords = new Set(`a an and are can do does for how i in is it much my of on our s should the to use uses we
+  what when which why`.split(/\s+/));
+
+/** Other words for what the site calls by one name, without their endings. */
+const synonyms = new Map(Object.entries({
+  cert: 'certificat', cours: 'teach', datacenter: 'zone', db: 'databas', defrag: 'defragment',
+  defragmentation: 'defragment', lectur: 'teach', node: 'member', ram: 'memory', ssl: 'tl', train: 'teach',
+  workshop: 'teach',
+}));
 
 /** @param {string} text */
 export const words = text => text.match(wordPattern) ?? [];
@@ -19,5 +27,6 @@ export const fold = text => text.toLowerCase().normalize('NFD').replace(/\p{M}/g
  */
 export function toTerm(word) {
   if (stopWords.has(word.toLowerCase())) return null;
-  return fold(word).replace(/^(.{2,}[^s])s$/, '$1').replace(/^(.{4,})(?:ing|ed|e)$/, '$1');
+  const stem = fold(word).replace(/^(.{2,}[^s])s$/, '$1').replace(/^(.{4,})(?:ing|ed|e)$/, '$1');
+  return synonyms.get(stem) ?? stem;
 }

@@ -13,6 +13,9 @@ import { fileURL, isSingleFile, loadScript } from '../site/files.js';
 // @ts-expect-error internal/publish/frontend defines it.
 const binaryBytes = BINARY_SIZES['app.wasm'] ?? 0;
 
+// At first the fonts and pictures share the connection, so an estimate would be far too long.
+const settlingSeconds = 3;
+
 /** @type {Set<Screen>} */
 const screens = new Set();
 /** @type {Promise<Engine> | undefined} */
@@ -45,7 +48,7 @@ function showDownload({ got, packed, sent, took }) {
 
       const done = megabytes(share * (sent || total));
       const all = megabytes(sent || total);
-      if (took <= 0.5 || !secondsLeft) return t('Loading the simulator: %s of %s MB', done, all);
+      if (took < settlingSeconds || !secondsLeft) return t('Loading the simulator: %s of %s MB', done, all);
       return t('Loading the simulator: %s of %s MB, about %d s left', done, all, secondsLeft);
     }, share);
   }

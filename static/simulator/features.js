@@ -89,6 +89,6 @@ function hasClass() {
  */
 export function watchForClass(host, screen) {
   const check = () => hasClass() && loadClass(host, screen);
-  addEventListener('hashchange', check, { signal: screen.signal });
+  for (const type of ['hashchange', 'pageshow']) addEventListener(type, check, { signal: screen.signal });
   check();
 }

@@ -19,6 +19,11 @@ func TestAClassContinuesAcrossPages(t *testing.T) {
 	student.Click(".site-class a")
 	student.See(".class p", "Following the teacher")
 
+	teacher.travel(-2)
+	student.Wait("the teacher's run from before", "document.querySelectorAll('.hit-m').length === 3")
+	teacher.travel(2)
+	student.See("#scene", "n4")
+
 	teacher.navigate("")
 	student.Wait("the teacher's own run", "document.querySelectorAll('.hit-m').length === 3")
 

@@ -186,3 +186,13 @@ func TestAClassOfAnotherModelIsFollowedWithAWarning(t *testing.T) {
 		t.Errorf("the warning %q stays", got)
 	}
 }
+
+func TestStudentsDoNotSeeTheTeachersDrill(t *testing.T) {
+	l := takes(t, lessonIn(t, builtIn, "O4"))
+	if r := l.tick(0, wire.Action{Kind: wire.Lead, On: true}); r.Moment != nil {
+		t.Errorf("the class gets the drill's run: %+v", r.Moment)
+	}
+	if r := l.tick(0, wire.Action{Kind: wire.InLesson, Verb: wire.LessonLeave}); r.Moment == nil || r.Moment.Run == "" {
+		t.Errorf("after the drill, the class gets %+v", r.Moment)
+	}
+}

@@ -216,8 +216,9 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		e.dirty, e.made.frame = e.run.Looking() || !t.NoTables && e.events.Reading(), e.now()
 	}
 	r.Kept = e.keep(len(t.Actions) > 0)
-	// While a moment is looked for, those who follow stay where they are.
-	if l := &e.leads; l.on && e.play.Job == nil &&
+	// While a moment is looked for, those who follow stay where they are. So they do during a drill, whose run would
+	// show them its hidden fault.
+	if l := &e.leads; l.on && e.play.Job == nil && !e.learns.Taken.OnCall() &&
 		(len(t.Actions) > 0 || !e.play.Moving() || e.now().Sub(l.at) >= momentInterval) {
 		l.at, r.Moment = e.now(), l.moment(e.here(), e.play.Pace().Rate)
 	}

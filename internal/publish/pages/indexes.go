@@ -42,6 +42,9 @@ func (s *Site) searchIndex(name, code string) ([]byte, error) {
 				Page: s.layout.Translate(code, p.Title), Text: s.layout.Translate(code, p.Description)})
 		}
 	}
+	for _, dialog := range [][2]string{{"#quiz", "Take the quiz"}, {"#tour", "Take the guided tour"}} {
+		entries = append(entries, search.Entry{URL: dialog[0], Kind: search.Page, Page: s.layout.Translate(code, dialog[1])})
+	}
 	return search.Encode(name, entries)
 }
 
