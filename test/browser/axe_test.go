@@ -33,7 +33,7 @@ const findings = `Promise.allSettled(document.getAnimations()
 var opened = []struct{ intent, seen string }{
 	{"menu n1", "#menu [role=menuitem]"}, {"menu n1 more", "#menu [role=menuitem]"}, {"menu c1", "#menu [role=menuitem]"},
 	{"menu a1", "#menu [role=menuitem]"},
-	{"menu n1>n2", "#menu [role=menuitem]"}, {"menu actions", "#menu button"}, {"menu tools", "#menu button"},
+	{"menu n1>n2", "#menu [role=menuitem]"}, {"menu actions", "#menu button"},
 	{"menu run", "#menu button"}, {"menu settings", "#menu button"}, {"menu views", "#menu button"},
 	{"menu health", "#menu button"}, {"menu time", "#menu button"}, {"menu speed", "#menu button"},
 	{"op put", "#sheet"}, {"op get", "#sheet"}, {"op del", "#sheet"}, {"op txn", "#sheet"}, {"op watch", "#sheet"},
@@ -92,10 +92,6 @@ func TestAxe(t *testing.T) {
 				s.Press(kb.Escape)
 				s.Gone(o.seen, "")
 			}
-			s.wants("drawer")
-			s.See("#drawer .map", "")
-			s.judged("the map of lessons", "html")
-			s.wants("drawer close")
 			s.wants("compare")
 			s.Type("#compare-typed", "members=5\r")
 			s.See(".three", "")
@@ -141,6 +137,61 @@ func TestAxeTools(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestAxeOfTheSite looks at the pages that need no engine, in both languages, and at what the header opens.
+func TestAxeOfTheSite(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatalf("axe-core: %v; run it with make axe", err)
+	}
+	const progress = `localStorage['etcdscope.learned'] = 'S1 O1'; localStorage['etcdscope.lesson.F2'] = '3 1';`
+	for language, setting := range map[string]drive.Setting{"en": {}, "vi": {Phone: true, Dark: true}} {
+		setting.Before = fmt.Sprintf("%s localStorage['etcdscope.language'] = %q;", progress, language)
+		setting.RealTime = true
+		run := func(path string, look func(s scope)) {
+			t.Run(language+"/"+path, func(t *testing.T) {
+				t.Parallel()
+				withoutEngine := newToolHost(t)
+				s := scope{chromium.Open(t, withoutEngine.url+path, setting), t}
+				s.include(axe)
+				look(s)
+			})
+		}
+
+		for _, path := range []string{"docs/", "docs/cli.html"} {
+			run(path, func(s scope) { s.judged("the manual", "html") })
+		}
+		for _, path := range []string{"", "lessons/", "lessons/F1/", "drills/O4/"} {
+			run(path, func(s scope) {
+				s.See("html[lang="+language+"] :is(#app[data-early], .course)", "")
+				s.judged("the page", "html")
+			})
+		}
+		run("drills/", func(s scope) {
+			s.See("html[lang="+language+"] "+doneCard, "")
+			s.judged("the list", "html")
+			s.judgeHeader()
+		})
+	}
+}
+
+func (s scope) judgeHeader() {
+	for _, menu := range []string{".site-links details:first-of-type", ".site-links details:last-of-type",
+		".site-language", ".site-all"} {
+		if !s.Sees(menu, "") { // A phone has only the last one.
+			continue
+		}
+		s.Click(menu + " summary")
+		s.See(menu+"[open]", "")
+		s.judged(menu, ".site-header")
+		s.Press(kb.Escape)
+	}
+
+	s.Click("#open-search")
+	s.Type("#search input", "leader")
+	s.See("#search ol", "leader")
+	s.judged("search", "#search")
 }
 
 // TestAxeGuests looks at the page as it is in other documents.
@@ -234,8 +285,7 @@ func TestAxeOfAClass(t *testing.T) {
 	student.judged("the answers", ".class")
 }
 
-// TestAxeOfLessons looks at the list and at every page of each lesson: in English on a desktop, and in Vietnamese on a
-// dark phone.
+// TestAxeOfLessons looks at every page of each lesson: in English on a desktop, and in Vietnamese on a dark phone.
 func TestAxeOfLessons(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
 	if err != nil {
@@ -252,11 +302,6 @@ func TestAxeOfLessons(t *testing.T) {
 				look(s)
 			})
 		}
-		run("list", "", func(s scope) {
-			s.wants("drawer")
-			s.See(".map button", "")
-			s.judged("the list", "main")
-		})
 		run("open-ended", drive.OpenEnded, func(s scope) { s.judgeOpenEnded("S4") })
 		var directed []listedLesson
 		for _, l := range catalog(t, language) {

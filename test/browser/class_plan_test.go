@@ -21,7 +21,7 @@ const (
 func opensPlans(t *testing.T) scope {
 	t.Helper()
 	s := led(t, three)
-	s.choose("settings", "class")
+	s.navigate("#class")
 	s.ClickText("dialog[open] button", "Class plans")
 	return s
 }
@@ -121,8 +121,7 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 func TestAPollKnowsTheAnswerOfATeachersOwnLesson(t *testing.T) {
 	t.Parallel()
 	teacher, _ := openClass(t)
-	teacher.Click("header [data-a=drawer]")
-	teacher.ClickText("#drawer button", "Write a lesson")
+	teacher.navigate("#write")
 	teacher.See("dialog[open] textarea", "")
 	var files []any
 	for _, name := range []string{"S4.txt", "en/S4.txt"} {

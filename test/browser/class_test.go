@@ -21,7 +21,7 @@ func openClass(t *testing.T) (teacher scope, address string) {
 func openClassWith(t *testing.T, teacher scope) (_ scope, address string) {
 	t.Helper()
 	teacher.Expect("/api/classes") // this server knows none
-	teacher.choose("settings", "class")
+	teacher.navigate("#class")
 	teacher.ClickText("dialog[open] button", "Open a class")
 	teacher.See("dialog[open] .code", "")
 	address = drive.Eval[string](teacher.Page, `document.querySelector('dialog[open] .linkbox input').value`)
@@ -71,9 +71,10 @@ func TestAClass(t *testing.T) {
 	teacher.command("put /mine 1")
 	teacher.happened("succeeded")
 	student.same(teacher)
-	student.Click("header [data-a=drawer]") // a look at the lessons is no act of their own
-	student.ClickText("#drawer button", "Close the lessons")
-	student.Gone("#drawer", "")
+	student.navigate("lessons/") // a look at the lessons is no act of their own
+	student.See(".course-card", "")
+	student.navigate("")
+	student.awaitCluster()
 	student.See(".class p", "Following the teacher")
 
 	teacher.asks("Which side can write?", "left", "right")
@@ -126,7 +127,7 @@ func TestPresenting(t *testing.T) {
 	s := led(t, three)
 	s.command("put /mine 1")
 	s.happened("succeeded")
-	s.choose("settings", "class")
+	s.navigate("#class")
 	s.ClickText("dialog[open] button", "Present")
 	s.See(".keys-now", "Next event")
 	for _, hidden := range []string{"#timeline", "#events", "#panel", "#tools"} {

@@ -55,7 +55,7 @@ func TestCompatPageWorksWithoutASecureContext(t *testing.T) {
 	s.See("#dlg-runs li", "1 command")
 	s.See("#dlg-runs .note", "may delete")
 	s.Press(kb.Escape)
-	s.Click("header [data-a=share]")
+	s.Click(".run-controls [data-a=share]")
 	s.ClickText("#dlg-share button", "Copy: Link")
 	s.See("#copied", "Copied.")
 	s.Wait("the link to be copied", `copiedText.includes('put+color+red')`)

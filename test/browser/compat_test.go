@@ -62,9 +62,9 @@ func TestCompatStorageOpens(t *testing.T) {
 	s.view("cluster")
 	s.becomes("n2", "down")
 
-	s.Click("header [data-a=drawer]")
-	s.See("#drawer .map .done", "How long is etcd down when the leader crashes?") // S2 was merged into it.
-	s.ClickText("#drawer button", "My results")
+	s.navigate("lessons/")
+	s.See(doneCard, "How long is etcd down when the leader crashes?") // S2 was merged into it.
+	s.followLink("My results")
 	s.See(".scores", "7 of 12")
 	s.Press(kb.Escape)
 	s.wants("take S4")

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -41,8 +42,8 @@ func replaceableSite(t *testing.T) (host *httptest.Server, replace func()) {
 	var replaced atomic.Bool
 	host = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := path.Clean(r.URL.Path)
-		if name == "/" {
-			name = "/index.html"
+		if strings.HasSuffix(r.URL.Path, "/") {
+			name = path.Join(name, "index.html")
 		}
 		renaming := replaced.Load() && (path.Ext(name) == ".js" || path.Ext(name) == ".html")
 		if renaming {
@@ -66,7 +67,7 @@ func replaceableSite(t *testing.T) (host *httptest.Server, replace func()) {
 
 func TestCompatReloadGetsTheNewBuild(t *testing.T) {
 	t.Parallel()
-	const bootScript = `document.querySelector('script[src^=boot]').src`
+	const bootScript = `document.querySelector('script[src*=boot]').src`
 	host, replace := replaceableSite(t)
 	s := scope{chromium.Open(t, host.URL+"/"+three, drive.Setting{}), t}
 	s.Wait("the service worker", "navigator.serviceWorker.ready.then(r => r.active.state === 'activated')")
@@ -170,7 +171,7 @@ func TestCompatRewrittenDrillsOpenTheirRuns(t *testing.T) {
 	for _, id := range []string{"O1", "O3"} {
 		s.wants("take " + id)
 		s.See("#banner", "This lesson has been rewritten")
-		s.Wait("the run that was left", `history.state.etcdscope.includes('/app/note') && !location.hash.includes('lesson')`)
+		s.Wait("the run that was left", `history.state.etcdscope.includes('/app/note') && !/lesson|drills/.test(location)`)
 		s.Gone("#drawer", "")
 
 		// The drill now starts afresh. Interrupting its setup replaces it before it is ever painted, whatever the timing.

@@ -40,8 +40,8 @@ func catalog(t *testing.T, language string) (all []listedLesson) {
 func TestDirectedLessonByMouse(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	s.ClickText("header button", "Lessons")
-	s.ClickText(".map button", leaderCrash)
+	s.navigate("lessons/")
+	s.followLink(leaderCrash)
 	s.See("#app[data-directed=true] .question", "n1 crashes")
 	s.See(primaryButton+"[aria-disabled=true]", "Find out")
 	s.Gone("#tools", "")
@@ -69,8 +69,8 @@ func TestDirectedLessonByMouse(t *testing.T) {
 	s.ClickText(primaryButton, "Check answer")
 	s.See(".lesson .outcome", "Not quite. The answer is: A second or two")
 	s.See(".lesson .real", "--election-timeout")
-	s.ClickText(".lesson button", "All lessons")
-	s.See(".map .done", leaderCrash)
+	s.ClickText(".lesson a", "All lessons")
+	s.See(doneCard, leaderCrash)
 }
 
 // TestDirectedLessonByKeyboard opens F2 by the ID of a lesson that was merged into it.
@@ -110,8 +110,8 @@ func TestDirectedLessonByKeyboard(t *testing.T) {
 	s.See(".attempt .solved", "Here is one way")
 	s.Press("n")
 	s.See(".lesson h2", "Which side of a network partition")
-	s.ClickText(".lesson button", "All lessons")
-	s.See(".map .done", leaderCrash)
+	s.ClickText(".lesson a", "All lessons")
+	s.See(doneCard, leaderCrash)
 }
 
 // A slider runs the lesson again from its start, which must happen out of sight.
@@ -154,30 +154,29 @@ func TestALessonStartsWithNewShapes(t *testing.T) {
 
 func TestFindALesson(t *testing.T) {
 	t.Parallel()
-	s := open(t, "#lessons", drive.Setting{})
+	s := scope{chromium.Open(t, site.URL+"lessons/", drive.Setting{}), t}
 	all := catalog(t, "en")
-	lists := func(what string, belongs func(listedLesson) bool) {
+	lists := func(cards string, belongs func(listedLesson) bool) {
 		t.Helper()
 		var want []string
 		for _, l := range all {
 			if belongs(l) {
-				want = append(want, "take "+l.id)
+				want = append(want, l.id)
 			}
 		}
-		s.Wait(what, fmt.Sprintf(`[...document.querySelectorAll('.map button')].map((b) => b.dataset.a).join() === %q`,
-			strings.Join(want, ",")))
+		s.Wait(fmt.Sprint(want, " in ", cards), fmt.Sprintf(
+			`[...document.querySelectorAll(%q)].map((a) => a.href.split('/').at(-2)).join() === %q`,
+			cards, strings.Join(want, ",")))
 	}
-	lists("the main path", func(l listedLesson) bool { return l.main })
-	s.Type("#lesson-query", "WATCH bookmarks for?")
-	lists("what has all the words", func(l listedLesson) bool { return l.id == "T15" })
-	s.Press(kb.Tab)
-	s.Press(kb.End)
-	s.See("#drawer [role=status]", "No lesson matches")
-	s.Type("#lesson-query", kb.Backspace)
-	lists("the last topic", func(l listedLesson) bool { return l.topics == "puzzles" })
-	s.Press(kb.Tab)
-	s.Press(kb.Home + kb.ArrowDown)
-	lists("the first topic", func(l listedLesson) bool { return strings.Contains(l.topics, "quorum") })
+	lists(".course-card[data-number]", func(l listedLesson) bool { return l.main })
+	lists("#puzzles ~ ol a", func(l listedLesson) bool { return l.topics == "puzzles" })
+	lists("#quorum + ol a", func(l listedLesson) bool { return !l.main && strings.HasPrefix(l.topics, "quorum") })
+
+	s.Click("#open-search")
+	s.Type("#search input", "WATCH bookmarks for?")
+	s.See("#search a[href$='lessons/T15/']", "")
+	s.Type("#search input", "zzzzqq")
+	s.See("#search [role=status]", "Nothing found")
 }
 
 // TestDrill fails the checks once, repairs the cluster, and reads the debrief. The repair works for any seed.

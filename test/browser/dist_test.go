@@ -52,12 +52,30 @@ func TestDist(t *testing.T) {
 	s.Reload()
 	s.awaitCluster()
 	s.untilLed()
+	s.navigate("lessons/")
+	s.startLeaderCrash()
+	s.navigate("diagnose/")
+	s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")
+	diagnose := toolUses[0]
+	diagnose.use(s)
+	s.See(diagnose.answer, diagnose.english)
+
 	for _, path := range asked {
 		name, ok := strings.CutPrefix(path, "/docs/sim/")
 		if !ok || name != "" && !hashed.MatchString(name) && !strings.HasPrefix(name, "lessons/") {
 			t.Errorf("the page asks for %s", path)
 		}
 	}
+}
+
+// startLeaderCrash opens a lesson from the list, and takes its first step, which needs the engine.
+func (s scope) startLeaderCrash() {
+	s.t.Helper()
+	s.followLink(leaderCrash)
+	s.ClickText(".options button", "A second or two")
+	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
+	s.ClickText(primaryButton, "Show me")
+	s.See(".lesson .result", "Nothing has happened")
 }
 
 // TestSingle opens the one file that `make single` makes, as a document of this machine.
@@ -73,6 +91,15 @@ func TestSingle(t *testing.T) {
 	s := scope{chromium.Open(t, "file://"+filepath.ToSlash(filepath.Join(dir, "single.html")), drive.Setting{}), t}
 	s.awaitCluster()
 	s.untilLed()
+
+	s.navigate("?page=lessons/")
+	s.startLeaderCrash()
+	s.Reload()
+	s.awaitCluster()
+	s.See(".lesson .result", "Nothing has happened")
+	drive.Eval[bool](s.Page, "(history.back(), true)")
+	s.See(".course-card[data-state=started]", leaderCrash)
+
 	for _, tool := range toolUses {
 		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
 		s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")

@@ -119,7 +119,7 @@ func TestNextDrillStartsAtTheTopOfItsCommands(t *testing.T) {
 	s.wants("take O7")
 	s.See("#app[data-drill=working] .options", "ConfigMaps")
 	s.Wait("the top of the list", `document.querySelector('.tool-groups').scrollTop === 0`)
-	s.See("#bar [aria-current]", "Drills")
+	s.See(currentSection, "Drills")
 	s.See(".aim button", "n4 (spare)")
 	s.fills(".aim", 0)
 	s.ClickText("#toolbox button", "Count keys by resource")
@@ -129,14 +129,10 @@ func TestNextDrillStartsAtTheTopOfItsCommands(t *testing.T) {
 func TestTheHeaderNamesTheListThatIsOpen(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	s.wants("pause") // Otherwise the next frame would repaint the header anyway.
-	s.ClickText("header button", "Drills")
-	s.See("#bar [aria-current]", "Drills")
-	s.Settle()
-	s.Click("#lesson-query")
-	s.Press(kb.Tab)
-	s.Press(kb.Home)
-	s.See("#bar [aria-current]", "Lessons")
+	s.navigate("drills/")
+	s.See(currentSection, "Drills")
+	s.navigate("lessons/")
+	s.See(currentSection, "Lessons")
 }
 
 func TestDrillLinksKeepTheRunThatWasLeft(t *testing.T) {
@@ -166,7 +162,7 @@ func TestCompatDrillThatStartedDifferently(t *testing.T) {
 	s.wants("take O1")
 	s.See("#banner", "This lesson has been rewritten")
 	s.See("#transport .time", "54.006")
-	s.Wait("the run that was left", `history.state.etcdscope.includes('/app/note') && !location.hash.includes('lesson')`)
+	s.Wait("the run that was left", `history.state.etcdscope.includes('/app/note') && !/lesson|drills/.test(location)`)
 	s.wants("take O1")
 	s.See("#app[data-drill=working] .where", "0 commands")
 }

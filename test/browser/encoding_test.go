@@ -35,9 +35,7 @@ func TestARunSavedAsUTF16Opens(t *testing.T) {
 func TestALessonSavedAsUTF16Opens(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
-	s.Click("header [data-a=drawer]")
-	s.See("#drawer .map", "")
-	s.ClickText("#drawer button", "Write a lesson")
+	s.navigate("#write")
 	s.Choose("dialog[open] button", "Open files", savedOnWindows(t, "lesson.txt", "-- start --\nput màu đỏ\n"))
 	s.Wait("the lesson's text", `document.querySelector('dialog[open] textarea').value === '-- start --\nput màu đỏ\n'`)
 }

@@ -53,16 +53,16 @@ func TestALineAcrossTheNetworkSplitsIt(t *testing.T) {
 func TestAPhoneHasTheWholeNavigation(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{Phone: true})
-	s.Tap("header button", "Menu")
-	s.See("#menu", "Diagnose")
-	s.Tap("#menu button", "Drills")
-	s.See("#drawer", "You are on call")
+	s.Tap(".site-header summary", "Menu")
+	s.See(".site-popup a", "Diagnose")
+	s.Tap(".site-popup a", "Drills")
+	s.See(".course", "You are on call")
 }
 
 func TestPresentIsInTheHeader(t *testing.T) {
 	t.Parallel()
 	s := open(t, three, drive.Setting{})
-	s.ClickText("header button", "Present")
+	s.ClickText(".run-controls button", "Present")
 	s.See(".keys-now", "Stop presenting")
 }
 

@@ -34,9 +34,9 @@ func TestARunSurvivesReloadAndBack(t *testing.T) {
 	s.choose("run", "fresh")
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.ClickText("#dlg-fresh button", "Start")
-	s.See("header", "5 members")
+	s.See(".run-controls", "5 members")
 	drive.Eval[bool](s.Page, "history.back() === undefined")
-	s.See("header", "3 members")
+	s.See(".run-controls", "3 members")
 	s.Wait("the run before", kept)
 	there("going back")
 }

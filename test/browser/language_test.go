@@ -6,11 +6,11 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// speak chooses a language in the settings menu, and waits for the one that its catalog names.
+// speak chooses a language in the site's header, and waits for the one that its catalog names.
 func (s scope) speak(chosen, named string) {
 	s.t.Helper()
-	s.Click("header [data-a='menu settings']")
-	s.Click("#menu [lang=" + chosen + "]")
+	s.Click(".site-menu:has([data-language]) summary")
+	s.Click(".site-header [data-language=" + chosen + "]")
 	s.Wait("the language "+named, `document.documentElement.lang === '`+named+`'`)
 }
 
@@ -98,14 +98,15 @@ const pseudo = `{
 }`
 
 // outOfReach names the main controls that a pointer cannot get at.
-const outOfReach = `[...document.querySelectorAll(':is(header, #tools, .tab-row, #transport) button')].filter(b => {
+const outOfReach = `[...document.querySelectorAll(
+	':is(header, #tools, .tab-row, #transport) :is(button, .site-item)')].filter(b => {
 	if (!b.checkVisibility({ visibilityProperty: true })) return false;
 	for (let e = b; e; e = e.parentElement) {
 		if (getComputedStyle(e).overflowX === 'auto') b.scrollIntoView({ block: 'nearest', inline: 'center' });
 	}
 	const { x, y, width, height } = b.getBoundingClientRect();
 	return !b.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-}).map(b => b.dataset.a)`
+}).map(b => b.dataset.a ?? b.className)`
 
 // TestPseudoLocales shows the page with long texts, from right to left, and with markup in every translation.
 func TestPseudoLocales(t *testing.T) {

@@ -63,12 +63,12 @@ func TestTheWaysIn(t *testing.T) {
 	t.Parallel()
 	for label, outcome := range map[string][2]string{
 		"Follow a kubectl command": {"#app[data-view=kubernetes] #scene", "web: 4 replicas"},
-		"Fix an outage":            {"#drawer", "You are on call"},
+		"Fix an outage":            {".course", "You are on call"},
 	} {
 		t.Run(label, func(t *testing.T) {
 			s := open(t, "", drive.Setting{})
 			s.See("#welcome", "Kubernetes")
-			s.ClickText("#welcome button", label)
+			s.ClickText("#welcome .way", label)
 			s.See(outcome[0], outcome[1])
 			s.Gone("#welcome", "")
 		})

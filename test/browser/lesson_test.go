@@ -8,13 +8,11 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
-// TestLesson takes an open-ended lesson with the mouse alone, from the list to its goal. The prediction is wrong, and
+// TestLesson takes an open-ended lesson with the mouse alone, from its start to its goal. The prediction is wrong, and
 // leads on all the same. Meanwhile the person leaves, and comes back; then the page is loaded again.
 func TestLesson(t *testing.T) {
 	t.Parallel()
-	n := open(t, drive.OpenEnded, drive.Setting{})
-	n.ClickText("header button", "Lessons")
-	n.ClickText("#drawer button", "Who leads, and why?")
+	n := open(t, drive.OpenEnded+"#lesson/S2", drive.Setting{})
 	n.See("#drawer .question", "Who")
 	n.Wait("the cluster to be locked", `document.querySelector('#tools').inert && document.querySelector('#prompt').inert`)
 	n.ClickText("#drawer .options button", "n3")
@@ -27,16 +25,20 @@ func TestLesson(t *testing.T) {
 	n.Wait("the run to pause by itself", "!"+playing)
 	at := n.now()
 
-	n.ClickText("#drawer button", "All lessons")
-	n.ClickText("#drawer button", "Tiếng Việt")
-	n.ClickText("#drawer button", "Ai làm leader, và vì sao?")
+	// The list has the site's lessons, so those of the test data are opened by their addresses.
+	visit := func(id, language string) {
+		n.Click("#drawer .to-list")
+		n.See(".course-card[data-state]", "")
+		n.speak(language, language)
+		n.Go(site.URL + drive.OpenEnded + "#lesson/" + id)
+		n.awaitCluster()
+	}
+	visit("S2", "vi")
+	n.See("#drawer h2", "Ai làm leader, và vì sao?")
 	n.See("#drawer .stops li", "")
-	n.Click("#drawer [data-a='lesson leave']")
-	n.ClickText("#drawer button", "English")
-	n.ClickText("#drawer button", "Lose a member")
+	visit("S3", "en")
 	n.See("#drawer .question", "How many")
-	n.ClickText("#drawer button", "All lessons")
-	n.ClickText("#drawer button", "Who leads, and why?")
+	visit("S2", "en")
 	n.See("#drawer .stops li", "")
 	if now := n.now(); now != at {
 		t.Errorf("who comes back is at %d ms, and left at %d ms", now, at)
@@ -51,12 +53,10 @@ func TestLesson(t *testing.T) {
 	n.ClickText("#drawer button", "Check answer")
 	n.See("#drawer .options button:nth-child(2)", "This happened")
 	n.See("#drawer .options [aria-pressed=true]", "Not in this run")
-	n.ClickText("#drawer button", "All lessons")
-	n.See("#drawer .map .done", "Who leads, and why?")
+	n.ClickText("#drawer a", "All lessons")
+	n.See(doneCard+"[data-ids~=S2]", "")
 	n.Reload()
-	n.awaitCluster()
-	n.Click("header [data-a=drawer]")
-	n.See("#drawer .map .done", "Who leads, and why?")
+	n.See(doneCard+"[data-ids~=S2]", "")
 }
 
 // TestLessonByKeyboard takes a lesson that the address names, with keys alone.
@@ -92,7 +92,7 @@ func TestLessonByKeyboard(t *testing.T) {
 	n.See("#drawer", "Heal the network")
 	n.Press("n")
 	n.See("#drawer h2", "What a compaction keeps")
-	n.Wait("the address to say so", `location.hash === '#lesson/C2/1'`)
+	n.Wait("the address to say so", `location.href.endsWith('/lessons/C2/')`)
 }
 
 // TestAClickerShowsAllOfAnExplanation: on a low screen Page Down scrolls before it leads on.
@@ -128,7 +128,9 @@ func TestLessonThatIsNotThere(t *testing.T) {
 	s := scope{chromium.Open(t, site.URL+"#lesson/S99", drive.Setting{}), t}
 	s.Expect("404")
 	s.See("#banner", "There is no lesson S99")
-	s.See("#drawer .map", "Which side of a network partition")
+	s.awaitCluster()
+	s.navigate("lessons/")
+	s.See(".course-card", "Which side of a network partition")
 }
 
 // TestLessonTellsItsGoal: the document around an embedded lesson hears that its goal was reached.
@@ -200,7 +202,7 @@ func TestLessonOnAPhone(t *testing.T) {
 	s.Gone("#drawer", "")
 	s.command("timeout n2")
 	s.untilGoal() // which brings it
-	s.Tap(".lesson button", "Close the lessons")
+	s.Tap(".lesson button", "Close the lesson")
 	s.Gone("#drawer", "")
 	s.Gone("#to-lesson", "")
 }

@@ -36,7 +36,7 @@ func TestDarkByPreferenceAndByHand(t *testing.T) {
 		return r + g + b < 200; })()`
 	s := open(t, three, drive.Setting{Dark: true})
 	s.Wait("a dark page", dark)
-	s.choose("settings", "theme")
+	s.Click("#switch-theme")
 	s.Wait("a light page", "!"+dark)
 	s.Reload()
 	s.awaitCluster()

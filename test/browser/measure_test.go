@@ -82,7 +82,7 @@ func measureFrames(t *testing.T, run, load string) {
 	}
 }
 
-// TestMeasureLessons times each lesson from the press to its first picture, in a page that has just come.
+// TestMeasureLessons times each lesson from a press such as "Next lesson" to its first picture, in a new page.
 func TestMeasureLessons(t *testing.T) {
 	const target = 300 // ms
 	files, _ := filepath.Glob("../../lessons/*.txt")
@@ -91,13 +91,12 @@ func TestMeasureLessons(t *testing.T) {
 		id := strings.TrimSuffix(filepath.Base(file), ".txt")
 		t.Run(id, func(t *testing.T) {
 			s := open(t, "", drive.Setting{RealTime: true})
-			s.wants("drawer")
-			s.Type("#lesson-query", id)
-			s.See(".map [data-a='take "+id+"']", "")
 			took := drive.Eval[float64](s.Page, fmt.Sprintf(`new Promise((done) => {
 				const start = performance.now(), look = () => requestAnimationFrame(() =>
 					document.querySelector('.lesson') ? done(performance.now() - start) : look());
-				document.querySelector('.map [data-a="take %s"]').click();
+				const button = document.getElementById('app').appendChild(document.createElement('button'));
+				button.dataset.a = 'take %s';
+				button.click();
 				look();
 			})`, id))
 			if figures = append(figures, took); took > target {

@@ -28,7 +28,7 @@ func TestADroppedManifestStartsThatCluster(t *testing.T) {
 	s.See("#fresh-problem", "should be at least as 5 times as --heartbeat-interval[500ms]")
 	s.Type("[name='set election-timeout']", "2500")
 	s.ClickText("#dlg-fresh button", "Start this cluster")
-	s.See("header", "2 members")
+	s.See(".run-controls", "2 members")
 	s.See("#scene", "cp-2")
 
 	s.command("crash cp-2")
@@ -45,8 +45,7 @@ func TestTheImportSaysWhatItAssumedAndWhyEtcdWouldNotStart(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := open(t, "", drive.Setting{})
-	s.ClickText("header button", "Your cluster")
-	s.ClickText("[role=menuitem]", "Import your settings")
+	s.navigate("#import")
 	s.Wait("the cursor to be in the field", "document.activeElement.id === 'fresh-import'")
 	s.ClickText("#dlg-fresh button", "Cancel")
 	s.Drop(s.At("#canvas", ""), file)

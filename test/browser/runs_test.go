@@ -30,7 +30,7 @@ func TestChooseMembersPresetAndSeed(t *testing.T) {
 // share returns the link of this moment.
 func (s scope) share() string {
 	s.t.Helper()
-	s.Click("header [data-a=share]")
+	s.Click(".run-controls [data-a=share]")
 	s.Wait("the link", `document.getElementById('share-link')?.value.includes('#v=1')`)
 	link := drive.Eval[string](s.Page, `document.getElementById('share-link').value`)
 	s.ClickText("#dlg-share button", "Done")

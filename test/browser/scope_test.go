@@ -416,6 +416,18 @@ func (s scope) wants(intent string) {
 	s.Advance(time.Millisecond) // one frame, as after a click
 }
 
+const (
+	currentSection = ".site-links [aria-current=true]"
+	doneCard       = ".course-card[data-state=done]"
+)
+
+// followLink clicks on a link of the list of lessons or drills, and waits for the simulator that it leads to.
+func (s scope) followLink(text string) {
+	s.t.Helper()
+	s.ClickText(".course a", text)
+	s.awaitCluster()
+}
+
 // navigate clicks on a link of the site's header, such as "lessons/" or "#class", and opens its menu first.
 func (s scope) navigate(path string) {
 	s.t.Helper()

@@ -190,7 +190,7 @@ func TestServeLosesNothing(t *testing.T) {
 		}
 	}
 
-	teacher.choose("settings", "class")
+	teacher.navigate("#class")
 	teacher.ClickText("dialog[open] button", "Forget")
 	teacher.ClickText("dialog[open] button.primary", "Forget")
 	teacher.Reload()
@@ -206,7 +206,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	t.Parallel()
 	server := newSchool(t)
 	first := server.open(server.home+five, drive.Setting{})
-	first.choose("settings", "class")
+	first.navigate("#class")
 	first.ClickText("dialog[open] button", "Open a class")
 	first.See("dialog[open] svg.qr", "")
 	const link = `document.querySelector('dialog[open] .linkbox input').value`
@@ -249,7 +249,7 @@ func TestServeTeacherReturns(t *testing.T) {
 	server.args = append(server.args, "--data", t.TempDir())
 	server.start()
 	other.See(".class p", "There is no class")
-	other.choose("settings", "class")
+	other.navigate("#class")
 	other.See("dialog[open] li", "Return to the class")
 }
 
@@ -259,7 +259,7 @@ func TestServeLinksUseThePublicURL(t *testing.T) {
 	server := newSchool(t)
 	for _, home := range []string{server.backend.Load().String() + "/", server.home} {
 		p := server.open(home+three, drive.Setting{})
-		p.Click("header [data-a=share]")
+		p.Click(".run-controls [data-a=share]")
 		p.ClickText("#dlg-share summary", "Short link")
 		p.Click("[data-a=shorten]")
 		p.Wait("a short link", `/\/r\/[\w-]{16}$/.test(document.getElementById('share-short')?.value)`)
@@ -281,7 +281,9 @@ func TestServeLinksUseThePublicURL(t *testing.T) {
 // TestClassResultsHoldNoFormula checks the CSV module on its own.
 func TestClassResultsHoldNoFormula(t *testing.T) {
 	t.Parallel()
-	p := chromium.Open(t, site.URL+"class-results.js", drive.Setting{})
+	sources := httptest.NewServer(http.FileServer(http.Dir("../../static"))) // The site has it only in a bundle.
+	t.Cleanup(sources.Close)
+	p := chromium.Open(t, sources.URL+"/class/results.js", drive.Setting{})
 	p.Expect("favicon")
 	text := drive.Eval[string](p, `import(location.href).then(({ resultsCSV }) => resultsCSV(
 		[{ question: { text: '=A1', options: ['+1', 'a "b", c'], right: 1 }, counts: [2, 0] }],

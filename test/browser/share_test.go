@@ -24,7 +24,7 @@ func (s scope) value(id string) string {
 // shareFrom opens the dialog and chooses the moment that is so many further down in its list.
 func (s scope) shareFrom(down int) {
 	s.t.Helper()
-	s.Click("header [data-a=share]")
+	s.Click(".run-controls [data-a=share]")
 	s.See("#share-link", "")
 	drive.Eval[bool](s.Page, `document.getElementById('share-from').focus() === undefined`)
 	for range down {
@@ -82,7 +82,7 @@ func TestALongRunIsSharedAsAFile(t *testing.T) {
 			blob.text().then((text) => { window.saved = text; });
 			return make.call(URL, blob);
 		};`})
-	s.Click("header [data-a=share]")
+	s.Click(".run-controls [data-a=share]")
 	s.See("#dlg-share .warn", "too long for a link")
 	if s.Sees("#dlg-share button", "Copy") {
 		t.Error("a link that is too long can be copied")
@@ -140,7 +140,7 @@ func TestFilesForOthers(t *testing.T) {
 	for _, c := range []struct{ name, begins string }{{"This view (SVG)", "<svg xmlns="},
 		{"This view (PNG)", "PNG of 2 pixels a unit"}, {"Sequence diagram from 0.250 s", "sequenceDiagram"},
 		{"Full trace", `{"format":"etcdscope journal"`}} {
-		s.Click("header [data-a=share]")
+		s.Click(".run-controls [data-a=share]")
 		s.Wait("the dialog", `document.querySelector('#dlg-share[open] details')`)
 		if !drive.Eval[bool](s.Page, `document.querySelector('#dlg-share details:last-of-type').open`) {
 			s.ClickText("#dlg-share summary", "Pictures")

@@ -47,15 +47,20 @@ func compare(p *drive.Page) {
 	p.See(".three", "")
 }
 
+func openClassDialog(p *drive.Page) {
+	p.ClickText(".site-links summary", "Teach and embed")
+	p.ClickText(".site-links a", "Teach or join a class")
+}
+
 func present(p *drive.Page) {
-	choose(p, "settings", "class")
+	openClassDialog(p)
 	p.ClickText("dialog[open] button", "Present on a projector")
 }
 
 // ask puts a question to a class, on the projector.
 func ask(p *drive.Page) {
 	p.Expect("/api/classes") // this server knows none
-	choose(p, "settings", "class")
+	openClassDialog(p)
 	p.ClickText("dialog[open] button", "Open a class")
 	p.ClickText("dialog[open] button", "Done")
 	p.ClickText(".class button", "Ask a question")
@@ -93,7 +98,8 @@ func states() map[string]state {
 			p.See("#lines", "")
 		}},
 		"plan":      {link: planned, do: showPlan},
-		"lesson":    {link: "#lesson/S1", do: toFirstStop},
+		"lesson":    {link: "lessons/S1/", do: takeFirstStep},
+		"lessons":   {link: "lessons/"},
 		"embed":     {link: "embed.html?controls=basic" + three + "&t=277000", setting: embedded},
 		"message":   {link: three + "&t=277000&panel=log", do: func(p *drive.Page) { p.Click("#scene .msg") }},
 		"present":   {link: three + "&t=277000", do: present},
@@ -146,17 +152,12 @@ func states() map[string]state {
 	return all
 }
 
-// toFirstStop takes a lesson by its hints until the run pauses itself.
-func toFirstStop(p *drive.Page) {
-	p.ClickText(".options button", "two of the three")
+// takeFirstStep answers a lesson's question, and waits for the result of its first step.
+func takeFirstStep(p *drive.Page) {
+	p.ClickText(".options button", "two members")
 	p.ClickText(".lesson button:not([aria-disabled])", "Find out")
-	for _, hint := range []string{"Hint 1", "Hint 2"} {
-		p.ClickText(".lesson-foot button", "Hint")
-		p.See(".hints", hint)
-	}
-	p.ClickText(".command", "split")
-	p.ClickText(".command", "put")
-	p.See(".stops li", "")
+	p.ClickText(".lesson-foot button", "Show me")
+	p.See(".lesson .result", "")
 }
 
 // takeAll takes a picture of each state.
