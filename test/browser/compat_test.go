@@ -51,7 +51,7 @@ func compatOpen(t *testing.T, dump, fragment string, setting drive.Setting) scop
 func TestCompatStorageOpens(t *testing.T) {
 	t.Parallel()
 	s := compatOpen(t, compatFile(t, "storage.json"), "", drive.Setting{})
-	s.Wait("the dark theme", `document.body.dataset.theme === 'dark'`)
+	s.Wait("the dark theme", `document.documentElement.dataset.theme === 'dark'`)
 	s.choose("run", "runs")
 	const rows = `[...document.querySelectorAll('#dlg-runs li')]`
 	s.Wait("all four runs", rows+`.length === 4`)

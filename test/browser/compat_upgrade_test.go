@@ -89,7 +89,7 @@ func TestCompatReloadGetsTheNewBuild(t *testing.T) {
 	oldTab.See("dialog[open] button", "Open a class")
 
 	s.awaitCluster()
-	host.Close()
+	s.goOffline(host)
 	s.Reload()
 	s.awaitCluster()
 	if drive.Eval[string](s.Page, bootScript) == oldBuild {

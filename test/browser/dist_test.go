@@ -28,9 +28,12 @@ func TestDist(t *testing.T) {
 	// Pages, the script that other sites name, and the service worker keep their names.
 	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|^(.*/)?(index\.html|embed\.html|etcd-scope\.js|offline\.js))` +
 		`(\.br|\.gz)?$`)
+	// So do the pages' folders and saved pictures.
+	ofAPage := regexp.MustCompile(`^(lessons|drills|diagnose|snapshot|planner)(/|$)|^\w+\.previews\.json`)
 	for _, name := range files {
-		notices := strings.HasPrefix(filepath.Base(name), "notices.txt")
-		if !hashed.MatchString(name) && !notices && filepath.Base(name) != "lessons" && filepath.Base(name) != "_headers" {
+		base := filepath.Base(name)
+		notices := strings.HasPrefix(base, "notices.txt")
+		if !hashed.MatchString(name) && !notices && !ofAPage.MatchString(base) && base != "_headers" {
 			t.Errorf("%s has no hash in its name", filepath.Base(name))
 		}
 	}
@@ -48,7 +51,7 @@ func TestDist(t *testing.T) {
 	s.awaitCluster()
 	s.untilLed()
 	s.Wait("the page to be kept", "navigator.serviceWorker.ready.then(r => r.active.state === 'activated')")
-	server.Close() // the network is gone
+	s.goOffline(server)
 	s.Reload()
 	s.awaitCluster()
 	s.untilLed()
@@ -62,10 +65,16 @@ func TestDist(t *testing.T) {
 
 	for _, path := range asked {
 		name, ok := strings.CutPrefix(path, "/docs/sim/")
-		if !ok || name != "" && !hashed.MatchString(name) && !strings.HasPrefix(name, "lessons/") {
+		if !ok || name != "" && !hashed.MatchString(name) && !ofAPage.MatchString(name) {
 			t.Errorf("the page asks for %s", path)
 		}
 	}
+}
+
+// goOffline stops the site's host. The service worker keeps no saved pictures, so requests for them then fail.
+func (s scope) goOffline(host *httptest.Server) {
+	s.Expect(".previews.json")
+	host.Close()
 }
 
 // startLeaderCrash opens a lesson from the list, and takes its first step, which needs the engine.

@@ -113,8 +113,8 @@ func TestFirstMinuteByKeyboard(t *testing.T) {
 	n.asked("Drag the timeline back")
 }
 
-// TestFirstPicture: the cluster is seen before the simulator has come, nothing can be pressed by then, and when it has
-// come everything stands where it stood.
+// TestFirstPicture: the cluster is seen before the simulator has come, only what saved pictures answer can be pressed
+// by then, and when it has come everything stands where it stood.
 func TestFirstPicture(t *testing.T) {
 	t.Parallel()
 	const places = `JSON.stringify(['n1', 'n2', 'n3', 'c1', 'c2'].map((id) => {
@@ -126,13 +126,13 @@ func TestFirstPicture(t *testing.T) {
 	for name, setting := range map[string]drive.Setting{"desktop": {}, "phone": {Phone: true}} {
 		t.Run(name, func(t *testing.T) {
 			setting.Before = `addEventListener('DOMContentLoaded', () => requestAnimationFrame(() => {
-				window.early = { places: ` + places + `, inert: ['header', '#tools', '#transport', '#prompt']
+				window.early = { places: ` + places + `, inert: ['#bar', '#tabs', '#transport', '#prompt']
 					.every((s) => document.querySelector(s).closest('[inert]')) };
 			}))`
 			s := open(t, "", setting)
 			s.Wait("the page to work", `!document.querySelector('[inert]')`)
 			if !drive.Eval[bool](s.Page, `window.early.inert`) {
-				t.Error("something can be pressed before the simulator has come")
+				t.Error("a control that needs the simulator can be pressed before it has come")
 			}
 			const moved = `Math.max(...JSON.parse(window.early.places).map((v, i) => Math.abs(v - JSON.parse(%s)[i])))`
 			if by := drive.Eval[float64](s.Page, fmt.Sprintf(moved, places)); by > 3 {

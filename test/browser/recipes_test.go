@@ -58,7 +58,7 @@ func figureSays(text string) string {
 func TestPlainRecipes(t *testing.T) {
 	t.Parallel()
 	p := openRecipe(t, filepath.Join(recipes, "html"))
-	p.Wait("the figure", figureSays("color at revision 3: blue"))
+	p.Wait("the figure", figureSays("image at revision 3: v2"))
 
 	p = openRecipe(t, filepath.Join(recipes, "notebook"))
 	p.ClickText("button", "Read the color")

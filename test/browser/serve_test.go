@@ -325,7 +325,7 @@ func TestHostThatRedirectsPages(t *testing.T) {
 	defer host.Close()
 	s := scope{chromium.Open(t, host.URL+"/", drive.Setting{}), t}
 	s.Wait("the service worker", "navigator.serviceWorker.ready.then(r => r.active.state === 'activated')")
-	host.Close()
+	s.goOffline(host)
 	for _, page := range []string{"/embed.html?controls=basic", "/embed", "/index.html"} {
 		s.Go(host.URL + page)
 		s.awaitCluster()
@@ -356,7 +356,9 @@ func TestPageOpenedAsAFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{}).See("#fatal-text", "etcdscope serve")
+	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{})
+	p.Expect("file://") // The browser logs each module that it refuses to load.
+	p.See("#fatal-text", "etcdscope serve")
 }
 
 // TestHeadersFileFitsCloudflare checks the real site against Cloudflare's limits, including the engine's size.
