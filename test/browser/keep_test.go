@@ -141,7 +141,7 @@ func TestClosingKeepsTheRun(t *testing.T) {
 	if drive.Eval[bool](s.Page, `location.hash.includes('/mine')`) {
 		t.Fatal("the page has saved the run before it is left")
 	}
-	s.Go(site.URL)
+	s.Go(site.URL + "index.html" + five) // Without a link, the page would return to the run.
 	s.awaitCluster()
 	s.choose("run", "runs")
 	s.See("#dlg-runs li", "3 members, 1 command")

@@ -238,4 +238,4 @@ func TestTabStopsAreFew(t *testing.T) {
 }
 
 // mostStops is how often the Tab key may stop on its way round the page.
-const mostStops = 33 + 5 // Drills, Present and the three sliders
+const mostStops = 33 + 5 + siteControls // Drills, Present and the three sliders

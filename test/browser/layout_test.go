@@ -12,15 +12,18 @@ import (
 // settledRun has a leader and one key, and is paused.
 const settledRun = three + "&a=500000+put+color+blue&t=1000000"
 
+// siteControls counts the brand, Simulator, Teach and embed, search, the language and the theme in the site's header.
+const siteControls = 6
+
 func TestTheStageDominatesTheFirstScreen(t *testing.T) {
 	t.Parallel()
 	s := open(t, "", drive.Setting{})
 	if stage := s.rect("#canvas"); stage.W*stage.H < 0.6*1440*900 {
 		t.Errorf("the stage is %.0f×%.0f, want at least 60%% of the window", stage.W, stage.H)
 	}
-	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, a, input, select, textarea')]
+	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, a, summary, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
-	const most = 28 + 4 + 3 // the simulator's own; the banner's; Drills, Present and Skip
+	const most = 28 + 4 + 3 + siteControls // the simulator's own; the banner's; Drills, Present and Skip
 	if len(controls) > most {
 		t.Errorf("%d controls outside the stage, want at most %d: %q", len(controls), most, controls)
 	}
