@@ -28,9 +28,12 @@ func TestDist(t *testing.T) {
 	// Pages, the script that other sites name, and the service worker keep their names.
 	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|^(.*/)?(index\.html|embed\.html|etcd-scope\.js|offline\.js))` +
 		`(\.br|\.gz)?$`)
+	// So do the pages' folders and saved pictures.
+	ofAPage := regexp.MustCompile(`^(lessons|drills|diagnose|snapshot|planner)(/|$)|^\w+\.previews\.json`)
 	for _, name := range files {
-		notices := strings.HasPrefix(filepath.Base(name), "notices.txt")
-		if !hashed.MatchString(name) && !notices && filepath.Base(name) != "lessons" && filepath.Base(name) != "_headers" {
+		base := filepath.Base(name)
+		notices := strings.HasPrefix(base, "notices.txt")
+		if !hashed.MatchString(name) && !notices && !ofAPage.MatchString(base) && base != "_headers" {
 			t.Errorf("%s has no hash in its name", filepath.Base(name))
 		}
 	}
@@ -48,16 +51,40 @@ func TestDist(t *testing.T) {
 	s.awaitCluster()
 	s.untilLed()
 	s.Wait("the page to be kept", "navigator.serviceWorker.ready.then(r => r.active.state === 'activated')")
-	server.Close() // the network is gone
+	s.goOffline(server)
 	s.Reload()
 	s.awaitCluster()
 	s.untilLed()
+	s.navigate("lessons/")
+	s.startLeaderCrash()
+	s.navigate("diagnose/")
+	s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")
+	diagnose := toolUses[0]
+	diagnose.use(s)
+	s.See(diagnose.answer, diagnose.english)
+
 	for _, path := range asked {
 		name, ok := strings.CutPrefix(path, "/docs/sim/")
-		if !ok || name != "" && !hashed.MatchString(name) && !strings.HasPrefix(name, "lessons/") {
+		if !ok || name != "" && !hashed.MatchString(name) && !ofAPage.MatchString(name) {
 			t.Errorf("the page asks for %s", path)
 		}
 	}
+}
+
+// goOffline stops the site's host. The service worker keeps no saved pictures, so requests for them then fail.
+func (s scope) goOffline(host *httptest.Server) {
+	s.Expect(".previews.json")
+	host.Close()
+}
+
+// startLeaderCrash opens a lesson from the list, and takes its first step, which needs the engine.
+func (s scope) startLeaderCrash() {
+	s.t.Helper()
+	s.followLink(leaderCrash)
+	s.ClickText(".options button", "A second or two")
+	s.ClickText(primaryButton+":not([aria-disabled])", "Find out")
+	s.ClickText(primaryButton, "Show me")
+	s.See(".lesson .result", "Nothing has happened")
 }
 
 // TestSingle opens the one file that `make single` makes, as a document of this machine.
@@ -73,6 +100,15 @@ func TestSingle(t *testing.T) {
 	s := scope{chromium.Open(t, "file://"+filepath.ToSlash(filepath.Join(dir, "single.html")), drive.Setting{}), t}
 	s.awaitCluster()
 	s.untilLed()
+
+	s.navigate("?page=lessons/")
+	s.startLeaderCrash()
+	s.Reload()
+	s.awaitCluster()
+	s.See(".lesson .result", "Nothing has happened")
+	drive.Eval[bool](s.Page, "(history.back(), true)")
+	s.See(".course-card[data-state=started]", leaderCrash)
+
 	for _, tool := range toolUses {
 		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
 		s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")

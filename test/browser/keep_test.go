@@ -34,9 +34,9 @@ func TestARunSurvivesReloadAndBack(t *testing.T) {
 	s.choose("run", "fresh")
 	s.Click("#dlg-fresh input[name=members][value='5']")
 	s.ClickText("#dlg-fresh button", "Start")
-	s.See("header", "5 members")
+	s.See(".run-controls", "5 members")
 	drive.Eval[bool](s.Page, "history.back() === undefined")
-	s.See("header", "3 members")
+	s.See(".run-controls", "3 members")
 	s.Wait("the run before", kept)
 	there("going back")
 }
@@ -141,7 +141,7 @@ func TestClosingKeepsTheRun(t *testing.T) {
 	if drive.Eval[bool](s.Page, `location.hash.includes('/mine')`) {
 		t.Fatal("the page has saved the run before it is left")
 	}
-	s.Go(site.URL)
+	s.Go(site.URL + "index.html" + five) // Without a link, the page would return to the run.
 	s.awaitCluster()
 	s.choose("run", "runs")
 	s.See("#dlg-runs li", "3 members, 1 command")
