@@ -55,6 +55,7 @@ func TestDist(t *testing.T) {
 	s.Reload()
 	s.awaitCluster()
 	s.untilLed()
+	s.Expect("/embed.html") // A lesson asks the host whether there is a newer build.
 	s.navigate("lessons/")
 	s.startLeaderCrash()
 	s.navigate("diagnose/")
@@ -101,7 +102,7 @@ func TestSingle(t *testing.T) {
 	s.awaitCluster()
 	s.untilLed()
 
-	s.navigate("?page=lessons/")
+	s.ClickText(".site-links a", "Lessons")
 	s.startLeaderCrash()
 	s.Reload()
 	s.awaitCluster()
