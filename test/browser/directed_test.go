@@ -330,12 +330,12 @@ func TestTheMainPathFits(t *testing.T) {
 	}
 }
 
-// The home page's run is there until the lesson's files arrive, but the reader did not ask for it.
+// An embed's default run is there until the lesson's files arrive, but the reader did not ask for it.
 func TestNothingIsAnnouncedWhileALessonLoads(t *testing.T) {
 	t.Parallel()
 	const lessonNeverArrives = `{ const real = fetch;
 		window.fetch = (url, ...rest) => String(url).includes('S4.txt') ? new Promise(() => {}) : real(url, ...rest); }`
-	s := open(t, "#lesson/S4", drive.Setting{Before: lessonNeverArrives})
+	s := open(t, "embed.html#lesson/S4", drive.Setting{Before: lessonNeverArrives})
 	s.Advance(3 * time.Second) // Announcements are two seconds apart, and need a new frame.
 	s.wants("panel keys")
 	s.See("#app[data-view=keys]", "")
