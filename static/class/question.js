@@ -11,6 +11,7 @@
  * @property {(template: string, ...args: unknown[]) => string} translate
  * @property {(names: string[]) => Promise<string[]>} read
  * @property {(intent: string) => void} perform
+ * @property {Promise<void>} whenReady
  */
 
 const questionBytesMax = 500; // as in web/class/limit.go
