@@ -21,7 +21,8 @@ func TestTheStageDominatesTheFirstScreen(t *testing.T) {
 	if stage := s.rect("#canvas"); stage.W*stage.H < 0.6*1440*900 {
 		t.Errorf("the stage is %.0f×%.0f, want at least 60%% of the window", stage.W, stage.H)
 	}
-	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll('button, a, summary, input, select, textarea')]
+	controls := drive.Eval[[]string](s.Page, `[...document.querySelectorAll(
+		'button, a, summary, input, select, textarea')]
 		.filter((e) => e.checkVisibility() && !e.closest('#stage, .skip')).map((e) => e.dataset.a ?? e.id)`)
 	const most = 28 + 4 + 3 + siteControls // the simulator's own; the banner's; Drills, Present and Skip
 	if len(controls) > most {
