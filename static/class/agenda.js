@@ -76,8 +76,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
   }
 
   /** @param {Step} step */
-  async function open({ id, kind }) {
-    await host.whenReady; // After a reload the plan appears before its lesson, and Go ignores actions until then.
+  function open({ id, kind }) {
     const { taking } = part('app').dataset;
     if (kind === 'drill' || kind === 'quiz') { // Students who follow the teacher into a drill would see its fault.
       if (taking) host.perform('lesson leave');

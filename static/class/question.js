@@ -11,7 +11,6 @@
  * @property {(template: string, ...args: unknown[]) => string} translate
  * @property {(names: string[]) => Promise<string[]>} read
  * @property {(intent: string) => void} perform
- * @property {Promise<void>} whenReady
  */
 
 const questionBytesMax = 500; // as in web/class/limit.go

@@ -54,7 +54,7 @@ function analyze() {
 }
 
 function showLoading() {
-  if (program && !program.running) showProgress(t('Loading the analyzer…'), binary.percent());
+  if (program && !program.running) showProgress(t('Loading the analyzer…'), binary.percentLoaded());
 }
 
 /** @param {Reply & import('../tools/program.js').Painting} reply */

@@ -46,7 +46,7 @@ function simulate() {
 
 function showLoading() {
   if (!program || program.running) return;
-  showProgress(t('Loading the simulator…'), engine.percent());
+  showProgress(t('Loading the simulator…'), engine.percentLoaded());
   find('plan-result').inert = plan !== defaultPlan;
 }
 

@@ -2,7 +2,7 @@
 
 export const wordPattern = /[\p{L}\p{M}\p{N}]+/gu;
 
-const stopWords = new Set(`a an and are can do does for how i in is it much my of on our s should the to use uses we
+const stopWords = new Set(`a an and are can do does for how i in is it much my of on our s should the to too use uses we
   what when which why`.split(/\s+/));
 
 /** Other words for what the site calls by one name, without their endings. */

@@ -17,16 +17,29 @@ const intents = new Map([
  */
 const isPlain = event => !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
 
-/**
- * @param {import('./host.js').Host} host
- * @param {import('./screen.js').Screen} screen
- */
-export function attachCommands(host, screen) {
+/** @param {import('./screen.js').Screen} screen */
+export function attachCommands(screen) {
+  /** @type {Promise<import('./host.js').Host>} */
+  const mounted = new Promise(resolve => {
+    screen.root.addEventListener('etcdscope:ready', event => resolve(/** @type {CustomEvent} */ (event).detail));
+  });
+  let latest = '';
+
+  /** @param {string} intent waits for the engine, unless another one is chosen in the meantime */
+  async function perform(intent) {
+    latest = intent;
+    screen.part('waiting').textContent = screen.translate('This will run once the simulator has loaded.');
+    const [host] = await Promise.all([mounted, screen.whenReady]);
+    if (intent !== latest) return;
+    latest = '';
+    host.perform(intent);
+  }
+
   function takeFromAddress() {
     const intent = intents.get(location.hash);
     if (!intent) return;
     history.replaceState(history.state, '', location.pathname + location.search);
-    screen.whenReady.then(() => host.perform(intent));
+    perform(intent);
   }
   takeFromAddress();
   addEventListener('popstate', takeFromAddress);
@@ -38,6 +51,6 @@ export function attachCommands(host, screen) {
     if (!intent || !isPlain(event)) return;
     event.preventDefault();
     screen.part('stage').focus({ preventScroll: true });
-    screen.whenReady.then(() => host.perform(intent));
+    perform(intent);
   });
 }

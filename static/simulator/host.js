@@ -16,7 +16,7 @@ import { showPlace } from './place.js';
  * @property {string} language
  * @property {(language: string) => void} speak
  * @property {Promise<void>} spoken resolves when the language is shown
- * @property {Promise<void>} whenReady resolves when the first frame is shown; before that, intents may be ignored
+ * @property {Promise<void>} whenReady resolves when the first frame is shown
  * @property {import('../site/texts.js').Translate} translate
  * @property {(intent: string) => void} perform
  * @property {(catalog: string) => void} useCatalog

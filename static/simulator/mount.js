@@ -45,6 +45,7 @@ export async function mount(root) {
 
   if (!root.querySelector('.app')) await fillMarkup(root, signal);
   const screen = new Screen(root, signal);
+  if (screen.isSitePage) attachCommands(screen);
   root.toggleAttribute('data-opens', opensAnotherRun(screen));
   const hasPreviews = screen.isSitePage && !isSingleFile && !root.hasAttribute('data-opens');
   const previews = hasPreviews ? new Previews(screen) : undefined;
@@ -59,13 +60,12 @@ export async function mount(root) {
   const host = createHost(screen, engine.worker);
   screen.handOver();
   previews?.handOver(host);
-  if (host.site) attachCommands(host, screen);
   const unmount = engine.mount(host);
   signal.addEventListener('abort', () => unmount());
 
   host.speak(host.language);
   onLanguage(code => {
-    if (code !== host.language) screen.whenReady.then(() => host.perform('language ' + code));
+    if (code !== host.language) host.perform('language ' + code);
   }, signal);
   if (host.storage) watchForClass(host, screen);
   root.dispatchEvent(new CustomEvent('etcdscope:ready', { detail: host }));

@@ -77,7 +77,7 @@ function read(file) {
 }
 
 function showLoading() {
-  if (pending && !pending.program.running) showProgress(t('Loading the snapshot reader…'), reader.percent());
+  if (pending && !pending.program.running) showProgress(t('Loading the snapshot reader…'), reader.percentLoaded());
 }
 
 /** @param {FileSystemDirectoryEntry} folder */

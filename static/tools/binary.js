@@ -53,7 +53,7 @@ export class Binary {
   }
 
   /** Returns how much has arrived, if the size is known. */
-  percent() {
+  percentLoaded() {
     const size = sizes[this.name];
     return size && Math.floor(100 * this.#received / size);
   }

@@ -73,6 +73,14 @@ func TestALessonIsAnsweredBeforeTheEngine(t *testing.T) {
 	s.Wait("the address", "location.href.endsWith('/lessons/S1/#page=2')")
 }
 
+func TestTheHeadersCommandsWaitForTheEngine(t *testing.T) {
+	t.Parallel()
+	s, load := openEarly(t, "lessons/S1/", "")
+	s.navigate("#class")
+	load()
+	s.See("#app[data-taking=S1] dialog[open] button", "Open a class")
+}
+
 func TestALessonIsTranslatedBeforeTheEngine(t *testing.T) {
 	t.Parallel()
 	s, _ := openEarly(t, "lessons/S1/", "localStorage['etcdscope.language'] = 'vi';")
@@ -88,9 +96,8 @@ func TestCompatFragmentsLeadToTheirPages(t *testing.T) {
 		"#lesson/O3/seed=7&seconds=95&commands=4": "drills/O3/",
 	} {
 		t.Run(fragment, func(t *testing.T) {
-			p := chromium.Open(t, site.URL+"drills/", drive.Setting{})
-			drive.Eval[bool](p, fmt.Sprintf("location.replace(%q), window.leaving = true", site.URL+fragment))
-			p.Wait(want, fmt.Sprintf("!window.leaving && location.href.startsWith(%q)", site.URL+want))
+			p := chromium.Open(t, site.URL+fragment, drive.Setting{})
+			p.Wait(want, fmt.Sprintf("location.href.startsWith(%q)", site.URL+want))
 		})
 	}
 }

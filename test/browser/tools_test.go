@@ -86,9 +86,13 @@ func (h *toolHost) checkPrivate(s scope, secrets string) {
 	}
 }
 
-// travel presses Back or Forward within a document.
+// travel presses Back or Forward, and waits for the other history entry. Only a wait survives the loss of its page.
 func (s scope) travel(entries int) {
-	drive.Eval[bool](s.Page, "history.go("+strconv.Itoa(entries)+") === undefined")
+	s.t.Helper()
+	drive.Eval[bool](s.Page, `window.leaving = 'soon',
+		['popstate', 'pageshow'].forEach(type => addEventListener(type, () => { leaving = ''; })), true`)
+	s.Wait("the other entry", `(window.leaving === 'soon' && (leaving = 'now', history.go(`+strconv.Itoa(entries)+`)),
+		!window.leaving)`)
 }
 
 func (s scope) asksBeforeLeaving() bool {

@@ -105,10 +105,7 @@ func (w *walker) arrive(path string) {
 }
 
 func (w *walker) traverse(by int) {
-	drive.Eval[bool](w.Page, fmt.Sprintf(`window.leaving = true,
-		['popstate', 'pageshow'].forEach(type => addEventListener(type, () => { leaving = false; })),
-		history.go(%d), true`, by))
-	w.Wait("the other entry", "!window.leaving")
+	w.travel(by)
 	w.at += by
 	if v := w.here(); v.page == 0 { // Its address names no page, so the lesson resumes.
 		v.page = w.progress[v.path]

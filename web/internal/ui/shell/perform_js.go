@@ -26,11 +26,20 @@ func (s *Shell) perform(a action.Action) {
 		if requests, ok := intent.Requests(a, s.env.Frame); ok {
 			s.ask(requests...)
 			s.sent(a)
-		} else if s.moment != nil && !s.openMenu(a) {
+		} else if s.moment == nil {
+			s.deferred = append(s.deferred, a)
+		} else if !s.openMenu(a) {
 			s.performLocally(a)
 			s.paintHeader(s.env.Frame)
 		}
 	}
+}
+
+// performDeferred carries out the actions that had to wait for the first frame, if that has come.
+func (s *Shell) performDeferred() {
+	waiting := s.deferred
+	s.deferred = nil
+	s.perform(waiting)
 }
 
 // sent does what the page has to do along with a request to the engine.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"syscall/js"
 
+	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
@@ -51,6 +52,7 @@ type Shell struct {
 	input     input
 
 	catalog      wire.Catalog
+	deferred     action.All  // asked for before the first frame
 	welcome      bool        // the first screen is shown
 	file         string      // the name of the file whose run is being opened
 	moment       *wire.Frame // the newest frame that came with the view's model
