@@ -29,5 +29,5 @@ func TestAClassContinuesAcrossPages(t *testing.T) {
 
 	student.navigate("lessons/")
 	student.Click("main a[href$='S4/']")
-	student.See("#app[data-exploring][data-taking=S4]", "")
+	student.See("#app[data-taking=S4] .class p", "Exploring on your own")
 }
