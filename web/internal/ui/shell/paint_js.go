@@ -22,6 +22,7 @@ func (s *Shell) ready() {
 		el.RemoveAttribute("inert")
 	}
 	s.course.Lock() // A lesson may have arrived in the meantime.
+	s.performDeferred()
 }
 
 // repaint paints the current frame again, because something other than the run has changed.

@@ -26,7 +26,7 @@ func (s *Shell) perform(a action.Action) {
 		if requests, ok := intent.Requests(a, s.env.Frame); ok {
 			s.ask(requests...)
 			s.sent(a)
-		} else if s.moment == nil {
+		} else if s.shown == nil {
 			s.deferred = append(s.deferred, a)
 		} else if !s.openMenu(a) {
 			s.performLocally(a)

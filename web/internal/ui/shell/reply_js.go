@@ -89,6 +89,7 @@ func (s *Shell) show(f *wire.Frame) {
 	s.input.stepped = s.input.stepped || s.loop.asked(wire.Step, wire.Jump)
 	s.sidebar.Follow(f)
 	switch {
+	case s.schedule.blank != 0 && s.env.IsSitePage(): // It shows a saved picture, so one long task would gain nothing.
 	case !first && !f.Playback.Playing:
 		s.schedule.paintAll()
 	case first || len(s.loop.sent) > 0:
