@@ -42,7 +42,7 @@ window.Editor = (host, part) => {
 
   function record() {
     close();
-    host.perform('drawer close');
+    if (part('app').dataset.taking) host.perform('lesson leave');
     say(t('Set up the cluster as it should be when the lesson starts.'), button(t('Start here'), async () => {
       solve(t('Now do what students should do.'), [await moment()]);
     }, main));
@@ -165,13 +165,14 @@ window.Editor = (host, part) => {
   }
 
   // Takes a lesson under a name that follows from its texts. Resolves to what the engine objects to; "": nothing.
-  function take(files) {
+  function take(files, link) {
     const text = JSON.stringify(files), id = 'own-' + [...text].reduce((h, c) => h * 31 + c.codePointAt() >>> 0, 0);
     if (text.length > bytesMost) return Promise.resolve(t('This lesson is too long') + '.');
     const all = [...new Set([id, ...remembered('own').split(' ')])];
     all.splice(keptMost).forEach(old => [old, 'lesson.' + old].forEach(name => remember(name, '')));
     remember('own', all.join(' '));
     remember(id, text);
+    if (link) host.ownLinks = { ...host.ownLinks, [id]: link }; // The address keeps it, so that it can be passed on.
     return new Promise(resolve => {
       host.begun = error => {
         host.begun = null;
@@ -210,7 +211,7 @@ window.Editor = (host, part) => {
   async function own(_, link) {
     const files = await unpack(link.slice('#own='.length)).catch(() => []);
     if (files.length !== 2) throw new Error(t('This lesson link is cut off or too long. Ask for a new one.'));
-    const error = await take(files);
+    const error = await take(files, link);
     if (error) throw new Error(error);
   }
 

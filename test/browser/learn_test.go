@@ -118,6 +118,9 @@ func TestWriteALesson(t *testing.T) {
 	other.ClickText(".lesson button", "Check answer")
 	other.See(".lesson .options button:nth-child(2)", "This happened")
 	other.Gone(".lesson .warn", "")
+	other.Reload()
+	other.See(".lesson .options button:nth-child(2)", "This happened")
+	other.Wait("an address that can be passed on", "location.hash.startsWith('#own=')")
 	drive.Eval[bool](other.Page, "(location.hash = 'own=eJzL', true)")
 	other.See("#banner", "cut off")
 }

@@ -18,7 +18,7 @@ import (
 
 // lessonPictures are like pictures, for the canvas beside a lesson's text.
 var lessonPictures = []canvas{
-	{"large desk laptop low", scene.Size{W: 940, H: 680}},
+	{"large desk laptop low tablet", scene.Size{W: 940, H: 680}},
 	{"phone", scene.Size{W: 390, H: 320}},
 }
 

@@ -34,6 +34,7 @@ var pictures = []canvas{
 	{"desk", scene.Size{W: 1440, H: 549}},   // 1440 × 900
 	{"laptop", scene.Size{W: 1280, H: 417}}, // 1280 × 720
 	{"low", scene.Size{W: 960, H: 239}},     // 960 × 600
+	{"tablet", scene.Size{W: 820, H: 711}},  // 820 × 1100
 	{"phone", scene.Size{W: 390, H: 503}},   // 390 × 844
 }
 

@@ -24,9 +24,9 @@ const serviceWorker = "offline.js"
 var (
 	// previewFile matches what crawlers read, and the saved pictures, which are of no use once the engine is at hand.
 	previewFile = regexp.MustCompile(`(\.png|previews\.json)$`)
-	// onlineOnly matches the other files that the service worker leaves out: the example runs, the license notices, the
+	// onlineOnly matches the other files that the service worker leaves out: the license notices, the scenarios, the
 	// sitemap, and the snapshot inspector's binaries and sample.
-	onlineOnly = regexp.MustCompile(`^(gallery|notices|scenarios|sitemap)[.-]|^snapshot.*\.(wasm|bin)$`)
+	onlineOnly = regexp.MustCompile(`^(notices|scenarios|sitemap)[.-]|^snapshot.*\.(wasm|bin)$`)
 )
 
 // Publish writes the site into dir, for any static host and any path. It adds the service worker, a _headers file, and

@@ -104,6 +104,11 @@ func (l *Lesson) Thumbnail() (template.HTML, error) {
 // placeholder matches a value that only a run can fill in.
 var placeholder = regexp.MustCompile(`\{[^}]*\}|\$\w+`)
 
+// complete returns the sentences of a text that have no placeholder.
+func complete(text string) string {
+	return strings.Join(slices.DeleteFunc(strings.SplitAfter(text, ". "), placeholder.MatchString), "")
+}
+
 // SearchEntry returns the lesson's entry in a language. Its explanation can be found, but is never shown. That of a
 // drill is left out, because even a match would give the cause away.
 func (l *Lesson) SearchEntry(code string) search.Entry {
@@ -115,7 +120,8 @@ func (l *Lesson) SearchEntry(code string) search.Entry {
 	if l.File.Drill != nil {
 		return search.Entry{URL: l.Address(), Kind: search.Drill, Page: p.Title, Text: plain(p.Observe)}
 	}
-	return search.Entry{URL: l.Address(), Kind: search.Lesson, Page: p.Title, Text: plain(p.Observe, p.Question, p.Act),
+	return search.Entry{URL: l.Address(), Kind: search.Lesson, Page: p.Title,
+		Text:   plain(complete(p.Observe), p.Question, p.Act),
 		Hidden: plain(slices.Concat(p.Results, []string{p.Explain, p.Real})...)}
 }
 

@@ -112,7 +112,11 @@ func (c *Course) Place(f *wire.Frame) saved.Place {
 const pagePrefix = "page="
 
 func (c *Course) placeOf(id, title string) saved.Place {
-	return saved.Place{Lesson: id, Page: c.Drawer.index.pageOf(id), Title: title + " · etcdscope"}
+	p := saved.Place{Lesson: id, Page: c.Drawer.index.pageOf(id), Title: title + " · etcdscope"}
+	if links := c.env.Host.Get("ownLinks"); links.Truthy() && links.Get(id).Type() == js.TypeString {
+		p.Link = links.Get(id).String()
+	}
+	return p
 }
 
 // fetch reads files, and passes either their texts or the browser's error message on.
@@ -148,7 +152,9 @@ func (c *Course) OpenLink(fragment string) bool {
 	if kind != "#own" && kind != "#results" {
 		return false
 	}
-	c.keeper.CancelNewRun()
+	if kind == "#results" {
+		c.keeper.CancelNewRun()
+	}
 	c.extra = action.Extra{Name: kind[1:], Subject: fragment}
 	c.env.Ask(wire.Action{Kind: wire.Refresh})
 	return true

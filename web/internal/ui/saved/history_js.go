@@ -76,7 +76,7 @@ func (k *Keeper) OpenAddress() bool {
 		k.next = k.recall(ownKey)
 	}
 	saved := k.next.Link != ""
-	if saved && !strings.HasPrefix(link, LessonPrefix) {
+	if saved && !opensLesson(link) {
 		link = k.next.Link
 	}
 	if link == "" {
@@ -165,7 +165,8 @@ func (k *Keeper) EnterLesson(p Place) {
 		return
 	}
 	k.write()
-	isNew := !k.arriving && p.Lesson != k.place.Lesson
+	isHere := k.arriving || p.Link != "" && p.Link == dom.Location("hash")
+	isNew := !isHere && p.Lesson != k.place.Lesson
 	k.moveTo(p)
 	if isNew {
 		dom.Try(func() { history().Call("pushState", nil, "", k.address(true)) })

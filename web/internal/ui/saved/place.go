@@ -11,6 +11,7 @@ const LessonPrefix = "#lesson/"
 type Place struct {
 	Lesson string // the ID of the open lesson or drill
 	Page   string // its path, such as "lessons/S1/"; "" for a lesson of the user's own
+	Link   string // the fragment that holds such a lesson, if it came from a link
 	Title  string
 	State  string // "page=3" in a directed lesson, or the number of the step in any other; "" at the start
 }
@@ -18,14 +19,18 @@ type Place struct {
 // Fragment returns what the address needs besides the page. Without onSite the path does not change, as in an embed.
 func (p Place) Fragment(onSite bool) string {
 	switch {
-	case p.Lesson == "":
-		return ""
+	case p.Lesson == "" || p.Link != "":
+		return p.Link
 	case !onSite || lessonOf(p.Page) != p.Lesson: // A merged lesson has its own progress on its replacement's page.
 		return strings.TrimSuffix(LessonPrefix+p.Lesson+"/"+p.State, "/")
 	case p.State == "":
 		return ""
 	}
 	return "#" + p.State
+}
+
+func opensLesson(link string) bool {
+	return strings.HasPrefix(link, LessonPrefix) || strings.HasPrefix(link, "#own=")
 }
 
 // lessonOf returns the ID of the lesson or the drill that a page is for, or "".
@@ -41,7 +46,7 @@ func lessonOf(page string) string {
 func LinkAt(page, fragment string) string {
 	id := lessonOf(page)
 	kind, _, _ := strings.Cut(fragment, "=")
-	if id == "" || kind == "#v" || kind == "#own" || kind == "#results" || strings.HasPrefix(fragment, LessonPrefix) {
+	if id == "" || kind == "#v" || kind == "#results" || opensLesson(fragment) {
 		return fragment
 	}
 	return strings.TrimSuffix(LessonPrefix+id+"/"+strings.TrimPrefix(fragment, "#"), "/")

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
@@ -22,6 +24,9 @@ func (s *Shell) perform(a action.Action) {
 		}
 	case action.Warn:
 		s.say(banner.Error, a.Text)
+		if strings.HasPrefix(dom.Location("hash"), "#own=") { // The lesson in the address did not open.
+			s.keeper.CancelNewRun()
+		}
 	default:
 		if requests, ok := intent.Requests(a, s.env.Frame); ok {
 			s.ask(requests...)
