@@ -7,11 +7,17 @@ import (
 	"github.com/etcdscope/etcdscope/test/browser/drive"
 )
 
+// staysPaused makes scripts see a preference for reduced motion, which WebKit's driver cannot emulate.
+const staysPaused = `{
+	const original = matchMedia;
+	window.matchMedia = query => original(query === '(prefers-reduced-motion: reduce)' ? 'all' : query);
+}`
+
 // openEarly opens a page of the simulator whose engine does not arrive until load is called.
 func openEarly(t *testing.T, path, before string) (s scope, load func()) {
 	t.Helper()
 	host := newToolHost(t)
-	s = scope{chromium.Open(t, host.url+path, drive.Setting{RealTime: true, ReducedMotion: true, Before: before}), t}
+	s = scope{chromium.Open(t, host.url+path, drive.Setting{RealTime: true, Before: staysPaused + before}), t}
 	s.See("#app[data-early]", "")
 	return s, func() {
 		host.release()
