@@ -2,6 +2,7 @@
 // compile a function when it is first called, so the page finds done what the engine has called. What is compiled is
 // the fetched answer itself and no copy: for one without an address Chromium makes up a name from all its bytes, 20 ms
 // on each side. From then on Go answers the messages.
+import { readBlobsThrough } from './single/blobs.js';
 import { fileURL } from './site/files.js';
 
 if (!self.Go) importScripts(fileURL('wasm_exec.js')); // The single file puts it before this script.
@@ -44,7 +45,8 @@ async function start({ module, from }) {
   throw new Error(said.join('').split('\n')[0] || 'the engine ended');
 }
 
-self.onmessage = ({ data }) => {
+self.onmessage = ({ data, ports }) => {
   self.onmessage = null;
+  if (ports[0]) readBlobsThrough(ports[0]);
   start(data).catch(e => self.postMessage({ fatal: e.message }));
 };

@@ -2,7 +2,6 @@
 // attributes of such an element.
 import { keepOffline } from '../site/update.js';
 import { isMounted, mount, unmountRemoved } from './mount.js';
-import { forwardToLesson } from './place.js';
 
 function mountAll() {
   for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.etcdscope'))) {
@@ -15,4 +14,4 @@ new MutationObserver(changes => {
   unmountRemoved();
   mountAll();
 }).observe(document, { childList: true, subtree: true });
-if (!forwardToLesson()) mountAll();
+if (!document.documentElement.hasAttribute('data-leaving')) mountAll();

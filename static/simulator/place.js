@@ -1,6 +1,6 @@
 // The simulator moves between the home page and the lessons without loading a page, so that a class and a presentation
 // carry on. web/internal/ui/saved changes the address, and this file does the rest.
-import { currentPage, pageURL } from '../site/files.js';
+import { pageURL } from '../site/files.js';
 
 /**
  * Updates the title, and marks the section in the header.
@@ -16,13 +16,4 @@ export function showPlace(page, title) {
   for (const link of document.querySelectorAll('.site-header nav a')) {
     link.setAttribute('aria-current', String(link.getAttribute('href') === section));
   }
-}
-
-/** Sends a link such as /#lesson/S1 to the lesson's page, which needs no engine to start. Reports whether it did. */
-export function forwardToLesson() {
-  const [, id, state] = location.hash.match(/^#lesson\/(\w+)(?:\/(.*))?$/) ?? [];
-  const page = document.body.dataset.lessons?.split(' ').find(path => path.endsWith(`/${id}/`));
-  if (!page || currentPage() !== '') return false;
-  location.replace(pageURL(state ? `${page}#${state}` : page));
-  return true;
 }

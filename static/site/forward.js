@@ -11,10 +11,24 @@ export function pageOf(fragment) {
   return '';
 }
 
-/** Leaves for the page that the fragment stands for, and reports whether there is one. */
-export function forwardOldLink() {
-  const page = pageOf(location.hash);
+/**
+ * Returns the path of a lesson's page, which needs no engine to start, or "". The home page lists them in its head.
+ * @param {string} fragment
+ */
+export function lessonPageOf(fragment) {
+  const [, id, state] = fragment.match(/^#lesson\/(\w+)(?:\/(.*))?$/) ?? [];
+  const pages = document.querySelector('meta[name=lessons]')?.getAttribute('content')?.split(' ');
+  const page = pages?.find(path => path.endsWith(`/${id}/`)) ?? '';
+  return page && state ? `${page}#${state}` : page;
+}
+
+/**
+ * Leaves the home page for another one, and reports whether it did.
+ * @param {string} page "" to stay
+ */
+export function forwardTo(page) {
   if (!page || currentPage() !== '') return false;
+  document.documentElement.toggleAttribute('data-leaving', true); // The simulator would change the address.
   location.replace(pageURL(page));
   return true;
 }

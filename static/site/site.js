@@ -1,6 +1,6 @@
 // What every page runs before it is painted, so that neither the theme nor the language flashes.
 import { isSingleFile } from './files.js';
-import { forwardOldLink } from './forward.js';
+import { forwardTo, lessonPageOf, pageOf } from './forward.js';
 import { attachHeader } from './header.js';
 import {
   language, onLanguage, pageTranslations, recall, remember, showLanguage, showTheme, supportedLanguage, t,
@@ -37,9 +37,9 @@ function start() {
   attachHeader();
 }
 
-forwardOldLink();
+forwardTo(pageOf(location.hash) || lessonPageOf(location.hash));
 addEventListener('popstate', event => {
-  if (forwardOldLink()) event.stopImmediatePropagation();
+  if (forwardTo(pageOf(location.hash))) event.stopImmediatePropagation();
 });
 
 // Someone who arrives at a translation of the guide stays in that language on the other pages.

@@ -1,6 +1,7 @@
 // Runs a tool's Go program in a worker, and applies what it paints. web/internal/ui/remote is the other end.
 import { Paint } from '../paint.js';
-import { fileURL } from '../site/files.js';
+import { serveBlobs } from '../single/blobs.js';
+import { fileURL, isSingleFile } from '../site/files.js';
 import { whyLoadingFailed } from './binary.js';
 import { find } from './elements.js';
 import { catalogSource, guideURL, languageReady } from './language.js';
@@ -86,7 +87,7 @@ export class Program {
         this.#listener.answered(data);
       }
     };
-    this.#worker.postMessage({ module });
+    this.#worker.postMessage({ module }, isSingleFile ? [serveBlobs()] : []);
   }
 
   /** @param {string} reason */

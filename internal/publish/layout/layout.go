@@ -58,6 +58,7 @@ type Page struct {
 	Messages     []string     // of the catalog, for the page's scripts; those in its template are added by themselves
 	Translations Translations // of texts that are not in the catalog
 
+	Meta    map[string]string // further <meta> tags, which site.js can read before the page is painted
 	Styles  []string
 	Scripts []string // modules
 

@@ -3,7 +3,6 @@ package pages
 import (
 	"bytes"
 	"errors"
-	"html"
 	"html/template"
 	"io/fs"
 	"strings"
@@ -34,7 +33,7 @@ func (s *Site) addSimulator() error {
 		Series: msg.Mark("an interactive etcd simulator"),
 		Description: msg.Mark("An interactive simulator of etcd, the database behind Kubernetes. " +
 			"Write keys, break the cluster, ask why."),
-		Attributes: template.HTMLAttr(`data-lessons="` + html.EscapeString(strings.Join(lessons, " ")) + `" `),
+		Meta: map[string]string{"lessons": strings.Join(lessons, " ")},
 	}, markup, "")
 	s.add("embed.html", func() ([]byte, error) { return s.embedPage(markup) })
 	return nil
@@ -46,7 +45,7 @@ const simulatorBody = `{{.Before}}{{header}}{{.After}}{{define "slot"}}{{.Contro
 // addSimulatorPage adds a page whose body is the simulator. The lesson is "" on the home page.
 func (s *Site) addSimulatorPage(p layout.Page, markup []byte, lesson string) {
 	p.Class = "etcdscope-alone"
-	p.Attributes += `class="etcdscope" data-address data-storage data-letters`
+	p.Attributes = `class="etcdscope" data-address data-storage data-letters`
 	p.HoldsHeader = true
 	p.Styles = []string{"etcdscope.css"}
 	p.Scripts = []string{"boot.js"}

@@ -309,6 +309,7 @@ type entry struct {
 // complaint is what there is to complain of in an event, and in which tab; empty: nothing.
 func (e *entry) complaint(method string) (tab, text string) {
 	switch {
+	case strings.Contains(e.Text, "status=2152398850"): // NS_BINDING_ABORTED: the page was left while a font loaded.
 	case method == "log.entryAdded" && (e.Level == "error" || panicked(e.Text)):
 		return e.Source.Context, "console: " + e.Text
 	case method == "network.fetchError" && e.ErrorText != "NS_BINDING_ABORTED": // the page gave it up itself
