@@ -107,7 +107,7 @@ func TestSingle(t *testing.T) {
 	s.Reload()
 	s.awaitCluster()
 	s.See(".lesson .result", "Nothing has happened")
-	drive.Eval[bool](s.Page, "(history.back(), true)")
+	s.travel(-1)
 	s.See(".course-card[data-state=started]", leaderCrash)
 
 	for _, tool := range toolUses {
