@@ -63,7 +63,7 @@ full-browsers: ## the main paths in WebKit and Firefox
 	$(SUBMAKE) test-webkit test-firefox ONLY='$(WEBKIT_TESTS)'
 
 full-explore: node ## accessibility, and random input to the page
-	$(SUBMAKE) axe monkey walks INPUTS=500
+	$(SUBMAKE) walks monkey axe INPUTS=500
 
 full-etcd: judges lockstep oracle robustness ## the comparisons with etcd 3.6 and 3.7
 

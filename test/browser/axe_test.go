@@ -165,6 +165,10 @@ func TestAxeOfTheSite(t *testing.T) {
 		for _, path := range []string{"", "lessons/", "lessons/F1/", "drills/O4/"} {
 			run(path, func(s scope) {
 				s.See("html[lang="+language+"] :is(#app[data-early], .course)", "")
+				if language == "vi" && path != "lessons/" { // Both arrive later, and would change the page under axe.
+					s.Wait("the saved pictures and the catalog", `document.getElementById('bar').textContent.includes('Chia sẻ') &&
+						!document.querySelector('.skip').textContent.includes('Skip')`)
+				}
 				s.judged("the page", "html")
 			})
 		}
