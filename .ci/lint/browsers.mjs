@@ -51,7 +51,7 @@ const checks = [
   ['*_js.go', /\.(?:Call|Get|Set)\("(\w+)"/g, members],
 ];
 for (const [pattern, names, forbidden] of checks) {
-  const files = execFileSync('git', ['ls-files', pattern, ':!*/vendor/*'], { encoding: 'utf8' });
+  const files = execFileSync('git', ['ls-files', pattern, ':!static/*/vendor/*'], { encoding: 'utf8' });
   for (const file of files.trim().split('\n')) {
     const used = [...readFileSync(file, 'utf8').matchAll(names)].flatMap(match => match.slice(1));
     for (const name of new Set(used.filter(name => forbidden.has(name)))) {

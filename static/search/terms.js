@@ -2,8 +2,8 @@
 
 export const wordPattern = /[\p{L}\p{M}\p{N}]+/gu;
 
-const stopWords = new Set(`a an and are can do does for how i in is it much my of on our own s should the to too use uses we
-  what when which why without`.split(/\s+/));
+const stopWords = new Set(`a an and are can do does for how i in is it much my of on our own s should the to too
+  use uses we what when which why without`.split(/\s+/));
 
 /** Other words for what the site calls by one name, without their endings. */
 const synonyms = new Map(Object.entries({
