@@ -36,6 +36,8 @@ func answerFigure(data js.Value) {
 		figures.AddCatalog(text(data, "language"), text(data, "catalog"))
 	case data.Get("close").Truthy():
 		figures.Close(id)
+	case data.Get("call").Truthy():
+		reply = figures.Call(id, text(data, "call"), func(field string) string { return text(data.Get("input"), field) })
 	default:
 		reply = figures.Tick(id, figureTick(data))
 	}

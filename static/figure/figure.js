@@ -241,8 +241,8 @@ export class Figure {
   }
 
   #announce() {
-    this.#status.textContent = [...this.#shown().querySelectorAll('.ef-loading, .ef-caption, .ef-output')]
-      .map(element => element.textContent).join(' ');
+    const parts = this.#shown().querySelectorAll('.ef-loading, .ef-caption, .ef-verdict, .ef-question p, .ef-output');
+    this.#status.textContent = [...parts].map(element => element.textContent).join(' ');
   }
 
   /** @param {Error & {line?: number}} error */

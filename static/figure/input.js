@@ -11,6 +11,10 @@ export function listen(root, act) {
     const button = /** @type {Element} */ (event.target).closest('button');
     if (!button || button.ariaDisabled === 'true') return;
     const { press, spot, id } = button.dataset, { name, value } = button;
+    if (button.closest('.ef-question')) { // The options are about to disappear, so their step takes the focus.
+      const step = /** @type {HTMLElement | null} */ (root.querySelector('[data-step]:not([aria-disabled])'));
+      step?.focus({ preventScroll: true });
+    }
     if (press) act({ kind: 'press', text: press }, button);
     else if (spot) act({ kind: 'spot', text: spot }, button);
     else if (id === 'reset' || id === 'back') act({ kind: id }, button);

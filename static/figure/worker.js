@@ -1,12 +1,12 @@
 // The one worker that all figures of a page share. web/figure/sessions.go answers in it.
 import { fetchText, fileURL } from '../site/files.js';
-import { supportedLanguage } from '../site/settings.js';
+import { language, supportedLanguage } from '../site/settings.js';
 
 /**
  * An action, and what the figure needs to know with it. Its fields are those of figure.Tick and wire.Action in Go.
  * @typedef {object} Tick
  * @property {'do' | 'play' | 'pause' | 'rate' | 'seek' | 'step' | 'open' | 'panel' | 'export' | 'back' | 'scrub' |
- *   'choose' | 'press' | 'request' | 'spot' | 'drag' | 'drop' | 'reset'} [kind] without one, only time passes
+ *   'choose' | 'press' | 'request' | 'spot' | 'drag' | 'drop' | 'reset' | 'goto'} [kind] without one, only time passes
  * @property {string} [text]
  * @property {number} [n]
  * @property {'svg' | 'state' | 'trace'} [format]
@@ -81,7 +81,7 @@ function start() {
 
 /**
  * @param {number} figure
- * @param {Tick | {close: true} | {catalog: string, language: string}} fields
+ * @param {Tick | {close: true} | {catalog: string, language: string} | {call: string, input: object}} fields
  * @returns {Promise<Reply>}
  */
 export async function send(figure, fields) {
@@ -104,4 +104,19 @@ export async function loadLanguage(tag) {
     languages.delete(lang);
     return 'en';
   });
+}
+
+/**
+ * Makes one of the calls in web/figure/calls.go, in the site's language.
+ * @param {string} name
+ * @param {Record<string, string | number | boolean | undefined>} [fields] Go receives each as a string
+ * @param {number} [figure]
+ * @returns {Promise<any>}
+ */
+export async function call(name, fields = {}, figure = -1) {
+  const entries = Object.entries({ language: await loadLanguage(language()), ...fields });
+  const input = Object.fromEntries(entries.map(([field, value]) => [field, String(value ?? '')]));
+  const reply = await send(figure, { call: name, input });
+  if (reply.error) throw Object.assign(new Error(reply.error), { line: reply.line });
+  return reply.value;
 }

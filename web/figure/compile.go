@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -21,7 +22,7 @@ type instruction struct {
 func (p *program) compile(lines []line, names script.Aliases) (list []instruction, err error) {
 	for i := 0; i < len(lines); i++ {
 		in := instruction{line: line{lines[i].number, strings.TrimSpace(p.variables.Expand(lines[i].text))}}
-		word, rest := firstWord(in.text)
+		word, rest := walkthrough.FirstWord(in.text)
 		switch {
 		case word == "" || word[0] == '#':
 			continue
@@ -31,7 +32,7 @@ func (p *program) compile(lines []line, names script.Aliases) (list []instructio
 		case word == "config" && (len(list) > 0 || len(p.setup.lines) == 0 || &lines[0] != &p.setup.lines[0]):
 			return nil, in.mistake(tr.T("The config line must be the first line of the script."))
 		}
-		for i+1 < len(lines) && continues(in.text) {
+		for i+1 < len(lines) && walkthrough.Continues(in.text) {
 			i++
 			in.text += "\n" + p.variables.Expand(lines[i].text)
 		}
@@ -66,7 +67,13 @@ func (p *program) compile(lines []line, names script.Aliases) (list []instructio
 
 // verify finds the mistakes in the rest of a script, so that they show before anyone presses a button.
 func (p *program) verify(setup []instruction, names script.Aliases) error {
+	if err := p.verifyDirections(&p.setup); err != nil {
+		return err
+	}
 	for _, b := range p.buttons {
+		if err := p.verifyDirections(&b); err != nil {
+			return err
+		}
 		list, err := p.compile(b.lines, names)
 		if err != nil {
 			return p.blame(err)
@@ -74,14 +81,4 @@ func (p *program) verify(setup []instruction, names script.Aliases) error {
 		setup = slices.Concat(setup, list)
 	}
 	return p.undefined(setup)
-}
-
-// continues reports whether a command goes on in the next line, as a here-document does.
-func continues(text string) bool {
-	if word, _ := firstWord(text); script.CategoryOf(word) != "" && word != "kubectl" {
-		return strings.HasSuffix(text, `\`)
-	}
-	_, err := shell.Read(text)
-	var unfinished *shell.Error
-	return errors.As(err, &unfinished) && unfinished.More
 }

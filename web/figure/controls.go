@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -18,7 +19,7 @@ import (
 
 // builtIn are the controls that need no script.
 var builtIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console",
-	"back", "scrub", "repeat"}
+	"back", "scrub", "repeat", "rerun"}
 
 func (f *Figure) has(control string) bool { return slices.Contains(f.controls, control) }
 
@@ -121,21 +122,32 @@ func (f *Figure) press(id string) error {
 			return f.typed(b.script)
 		}
 	}
-	return nil
+	return f.pressOption(id)
 }
 
 func (f *Figure) pressSection(n int) error {
-	s := f.program.buttons[n]
-	if err := f.performLines(s.lines); err != nil {
+	list, err := f.program.compile(f.program.buttons[n].lines, f.play.Run.World().Aliases())
+	if err != nil {
 		return err
 	}
-	if f.pressed++; f.pressed != n+1 {
+	return f.performSection(n, list)
+}
+
+func (f *Figure) performSection(n int, list []instruction) error {
+	s := &f.program.buttons[n]
+	f.perform(list)
+	f.task.section = s
+	f.task.scripted = true
+	f.asked = f.questionOf(n)
+
+	f.pressed++
+	if f.pressed != n+1 {
 		f.pressed = -1
 	}
-	if f.task.scripted = true; s.kind == "step" {
+	if s.kind == "step" {
 		f.steps++
 	}
-	return nil
+	return f.turnTo(s.source.Value(walkthrough.View))
 }
 
 // request begins a put, get or del with the text in the key and value fields.
@@ -187,6 +199,8 @@ func (f *Figure) act(a wire.Action) error {
 		return f.setPlaying(a.Kind == wire.Play)
 	case wire.Press:
 		return f.press(a.Text)
+	case wire.Goto:
+		return f.goTo(int(a.N))
 	case wire.Spot:
 		if i := slices.IndexFunc(f.drawn.Spots, func(s picture.Spot) bool { return s.ID == a.Text }); i >= 0 {
 			return f.obey(f.drawn.Spots[i].Action)

@@ -10,14 +10,16 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
-// Spec is what an author writes.
+// Spec is what an author writes. Where a field is empty, the script's title, view or controls line applies.
 type Spec struct {
 	View     string // a view's ID, or "console", followed by the view's options
 	Controls string // the names of built-in controls
@@ -42,7 +44,8 @@ func (m *Mistake) Error() string {
 
 // Figure is a Spec and its run. It is used by one goroutine.
 type Figure struct {
-	spec     Spec
+	spec     Spec   // with the script's defaults filled in
+	source   string // the view, the controls and the script as they were given
 	view     string // as it was last chosen, with any $names in its options
 	catalog  *tr.Catalog
 	controls []string
@@ -84,25 +87,54 @@ func New(spec Spec) (*Figure, error) {
 
 // prepare reads a Spec, and runs nothing.
 func prepare(spec Spec) (*Figure, error) {
-	f := &Figure{spec: spec, controls: strings.Fields(strings.ReplaceAll(spec.Controls, ",", " ")), play: player.New()}
-	var err error
-	if f.catalog, err = tr.Shared(spec.Catalog); err != nil {
+	catalog, err := tr.Shared(spec.Catalog)
+	if err != nil {
 		return nil, err
 	}
-	defer tr.Hold(f.catalog)()
+	defer tr.Hold(catalog)()
+	p, err := parse(spec.Script)
+	if err != nil {
+		return nil, err
+	}
+
+	f := &Figure{catalog: catalog, play: player.New()}
+	f.source = spec.View + " " + spec.Controls + " " + spec.Script
+	if err := f.load(spec, p); err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
+// load gives the figure its program. The script's own title, view and controls apply where the Spec has none.
+func (f *Figure) load(spec Spec, p *program) error {
+	f.spec = spec
+	f.program = p
+	f.play.Controls = p.variables
+	f.play.Rerun = f.rerun
+
+	fill := func(field *string, kind walkthrough.Kind) (origin line) {
+		if *field != "" {
+			return line{}
+		}
+		l := p.setup.source.Last(kind)
+		*field = l.Value()
+		return lineOf(l)
+	}
+	fill(&f.spec.Title, walkthrough.Title)
+	controlsLine := fill(&f.spec.Controls, walkthrough.Controls)
+	viewLine := fill(&f.spec.View, walkthrough.View)
+	f.spec.View = cmp.Or(f.spec.View, registry.All[0].ID)
+
+	f.controls = strings.Fields(strings.ReplaceAll(f.spec.Controls, ",", " "))
 	for _, name := range f.controls {
 		if !slices.Contains(builtIn, name) {
-			return nil, &Mistake{Text: tr.T("Unknown control %q. The controls are: %s.", name, strings.Join(builtIn, ", "))}
+			return controlsLine.mistake(tr.T("Unknown control %q. The controls are: %s.", name, strings.Join(builtIn, ", ")))
 		}
 	}
-	if f.program, err = parse(spec.Script); err != nil {
-		return nil, err
+	if err := f.show(f.spec.View); err != nil {
+		return viewLine.mistake(err.Error())
 	}
-	if err := f.show(spec.View); err != nil {
-		return nil, err
-	}
-	f.play.Controls, f.play.Rerun = f.program.variables, f.rerun
-	return f, nil
+	return nil
 }
 
 // Views returns the names that a Spec's View can begin with.
@@ -119,20 +151,35 @@ func Views() (ids []string) {
 
 const consoleView = "console"
 
-// show chooses the view and its options.
-func (f *Figure) show(text string) error {
+// findView reads a view's name and its options. The console has no view.
+func findView(text string) (v *viewdef.View, options []string, err error) {
 	id, rest, _ := strings.Cut(strings.Join(strings.Fields(text), " "), " ")
-	v, options := registry.Find(id), strings.Fields(f.program.variables.Expand(rest))
+	options = strings.Fields(rest)
+	v = registry.Find(id)
 	for i := range registry.Diagrams {
 		if registry.Diagrams[i].ID == id {
 			v = &registry.Diagrams[i]
 		}
 	}
-	if v == nil && id != consoleView {
-		return &Mistake{Text: tr.T("Unknown view %q. The views are: %s.", id, strings.Join(Views(), ", "))}
+
+	switch {
+	case v != nil:
+		if _, err := v.Configured(options); err != nil {
+			return nil, nil, &Mistake{Text: tr.Error(err)}
+		}
+	case id != consoleView:
+		return nil, nil, &Mistake{Text: tr.T("Unknown view %q. The views are: %s.", id, strings.Join(Views(), ", "))}
+	case len(options) > 0:
+		return nil, nil, &Mistake{Text: tr.T("The %s view has no option %q.", id, options[0])}
 	}
-	if v == nil && len(options) > 0 {
-		return &Mistake{Text: tr.T("The %s view has no option %q.", id, options[0])}
+	return v, options, nil
+}
+
+// show chooses the view and its options.
+func (f *Figure) show(text string) error {
+	v, options, err := findView(f.program.variables.Expand(text))
+	if err != nil {
+		return err
 	}
 	if err := f.play.Show(v, options); err != nil {
 		return &Mistake{Text: tr.Error(err)}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -68,7 +69,7 @@ func isWholeLine(words []string) bool {
 	if strings.Contains(text, "$") && words[0] != "slider" && words[0] != "choice" {
 		return len(words) > 1 // The value is on another line.
 	}
-	p, err := parseLines(linesOf(text))
+	p, err := newProgram(walkthrough.Parse(text))
 	if err != nil || len(p.setup.lines) == 0 {
 		return err == nil
 	}

@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 )
 
 // Relabel returns a script with other labels on its buttons, steps, sliders and choices, and other captions.
 func Relabel(script string, replace func(label string) string) string {
 	var lines []string
 	for _, l := range linesOf(script) {
-		switch word, rest := firstWord(l.text); word {
+		switch word, rest := walkthrough.FirstWord(l.text); word {
 		case "button", "step", "say":
 			l.text = word + " " + replace(rest)
 		case "slider", "choice":
@@ -44,13 +45,16 @@ func Labels(script string) (labels []string) {
 func Published(script string) string {
 	var lines []string
 	held, checking := "", false
-	for _, l := range linesOf(script) {
-		word, rest := firstWord(l.text)
-		checking = isCheck(word, rest) || checking && word != "button" && word != "step"
+	for _, source := range walkthrough.Parse(script).Lines() {
+		l := lineOf(source)
+		word, rest := walkthrough.FirstWord(l.text)
+		checking = source.Kind == walkthrough.Check || checking && word != "button" && word != "step"
 		switch {
 		case word == "slider" || word == "choice":
 			lines = append(lines, l.text)
 		case checking || word == "" || word[0] == '#':
+		case source.Kind.IsDirection():
+			lines = append(lines, l.text)
 		case word == "record" || word == "expect" && !strings.Contains(rest, " for "):
 			held = l.text
 		case word == "run" && held != "":

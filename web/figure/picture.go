@@ -3,6 +3,7 @@ package figure
 import (
 	"cmp"
 
+	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -34,6 +35,9 @@ func (f *Figure) draw(width float64) *picture.Canvas {
 	}
 	if f.caption != "" && !f.play.Playing && !f.play.Midway() {
 		c.Caption.Text, c.Caption.Bad = f.caption, false
+	}
+	if !f.play.Playing && !f.play.Midway() {
+		board.PointAt(c, f.points)
 	}
 	f.drawn, f.tallest[width] = &c.Picture, max(f.tallest[width], c.Size.H)
 	return c

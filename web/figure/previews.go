@@ -52,7 +52,7 @@ func (f *Figure) Previews() Previews {
 	defer tr.Hold(f.catalog)()
 	p := previewer{figure: f, states: map[place]int{}, Previews: Previews{Version: 1,
 		Loading: tr.T("This will run once the simulator has loaded."),
-		Source:  strings.Join(strings.Fields(f.spec.View+" "+f.spec.Controls+" "+f.spec.Script), " ")}}
+		Source:  strings.Join(strings.Fields(f.source), " ")}}
 	f.previewing = true
 	queue, seen := []controls.Set{slices.Clone(f.play.Controls)}, map[string]bool{positions(f.play.Controls): true}
 	for i := 0; i < len(queue) && p.hasRoom(); i++ {
@@ -144,7 +144,11 @@ func (p *previewer) connect(from controls.Set) {
 	eachMove(from, func(action string, to controls.Set) {
 		target, known := p.states[place{positions: positions(to)}]
 		for at, n := range p.states {
-			if known && at.positions == positions(from) && (at.presses == "" || setup(to) != setup(from)) {
+			if at.positions != positions(from) {
+				continue
+			}
+			restarts := setup(to) != setup(from) && !p.figure.has("rerun")
+			if known && (at.presses == "" || restarts) {
 				p.States[n].Next[action] = target
 			}
 		}

@@ -1,11 +1,13 @@
 package figure
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -22,7 +24,8 @@ type program struct {
 type section struct {
 	line
 	kind, label string
-	lines       []line
+	lines       []line // without its directions
+	source      *walkthrough.Section
 }
 
 type line struct {
@@ -49,62 +52,67 @@ func parse(text string) (*program, error) {
 	if err := joined(text); err != nil {
 		return nil, err
 	}
-	return parseLines(linesOf(text))
+	return newProgram(walkthrough.Parse(text))
 }
 
-func parseLines(lines []line) (*program, error) {
+func newProgram(d *walkthrough.Document) (*program, error) {
 	p := &program{}
-	current := &p.setup
-	for _, l := range lines {
-		switch word, rest := firstWord(l.text); word {
-		case "button", "step":
-			if rest == "" {
-				return nil, l.mistake(tr.T("A button needs a label, as in: %s", word+" Crash the leader"))
-			}
-			p.buttons = append(p.buttons, section{line: l, kind: word, label: rest})
-			current = &p.buttons[len(p.buttons)-1]
-		case "slider", "choice":
-			if err := p.variables.Add(l.text); err != nil {
-				return nil, l.mistake(tr.Error(err))
-			}
-		default:
-			if isCheck(word, rest) {
-				p.checks = append(p.checks, section{line: l, kind: word, label: rest})
-				current = &p.checks[len(p.checks)-1]
-			} else {
-				current.lines = append(current.lines, l)
-			}
-		}
-		if len(p.buttons)+len(p.variables) > controls.Most {
-			return nil, l.mistake(tr.T("A figure can have at most %d controls.", controls.Most))
+	for _, source := range d.Sections {
+		if err := p.add(source); err != nil {
+			return nil, err
 		}
 	}
 	return p, nil
 }
 
-// isCheck tells a check section from etcdctl's "check perf".
-func isCheck(word, rest string) bool { return word == "check" && (rest == "" || rest[0] == '$') }
+// add adds a section, even if it has a mistake, and returns the first.
+func (p *program) add(source *walkthrough.Section) (err error) {
+	heading := source.Heading
+	s := section{line: lineOf(heading), kind: string(heading.Kind), label: heading.Value(), source: source}
+	for _, l := range source.Lines {
+		if l.Kind != walkthrough.Slider && !l.Kind.IsDirection() {
+			s.lines = append(s.lines, lineOf(l))
+		}
+	}
 
-// linesOf numbers the lines from the first that is not blank, and removes the indentation that they share.
-func linesOf(text string) (lines []line) {
-	indent := -1
-	for _, s := range strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n") {
-		if n := len(s) - len(strings.TrimLeft(s, " \t")); n < len(s) && (indent < 0 || n < indent) {
-			indent = n
+	switch heading.Kind {
+	case walkthrough.Step, walkthrough.Button:
+		p.buttons = append(p.buttons, s)
+		err = p.verifyCount(s.line)
+		if s.label == "" {
+			err = s.mistake(tr.T("A button needs a label, as in: %s", s.kind+" Crash the leader"))
 		}
-		if indent >= 0 {
-			lines = append(lines, line{len(lines) + 1, s})
-		}
+	case walkthrough.Check:
+		p.checks = append(p.checks, s)
+	default:
+		p.setup = s
 	}
-	for i, l := range lines {
-		lines[i].text = l.text[min(indent, len(l.text)):]
+	for _, l := range source.Find(walkthrough.Slider) {
+		err = cmp.Or(err, p.addVariable(lineOf(l)))
 	}
-	return lines
+	return err
 }
 
-func firstWord(text string) (word, rest string) {
-	word, rest, _ = strings.Cut(strings.TrimSpace(strings.ReplaceAll(text, "\t", " ")), " ")
-	return word, strings.TrimSpace(rest)
+func (p *program) addVariable(l line) error {
+	if err := p.variables.Add(l.text); err != nil {
+		return l.mistake(tr.Error(err))
+	}
+	return p.verifyCount(l)
+}
+
+func (p *program) verifyCount(latest line) error {
+	if len(p.buttons)+len(p.variables) > controls.Most {
+		return latest.mistake(tr.T("A figure can have at most %d controls.", controls.Most))
+	}
+	return nil
+}
+
+// linesOf numbers the lines of some commands.
+func linesOf(text string) (lines []line) {
+	for i, s := range walkthrough.Split(text) {
+		lines = append(lines, line{i + 1, s})
+	}
+	return lines
 }
 
 // expandedSetup is the text that the run depends on.

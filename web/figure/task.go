@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
@@ -25,6 +26,7 @@ type task struct {
 	ended    bool
 	reported int // of the executor's checks
 
+	section  *section // nil for commands that are not the script's
 	setup    bool
 	scripted bool // it is one of the script's buttons
 	slices   int
@@ -57,8 +59,13 @@ func (f *Figure) start() error {
 	if err := f.program.verify(list, f.play.Run.World().Aliases()); err != nil {
 		return err
 	}
+	if f.program.changesView() {
+		if err := f.turnTo(f.spec.View); err != nil {
+			return err
+		}
+	}
 	f.program.started = f.program.expandedSetup()
-	f.task = &task{executor: executor.New(f.play.Run), rest: list, setup: true,
+	f.task = &task{executor: executor.New(f.play.Run), rest: list, setup: true, section: &f.program.setup,
 		expects: !f.program.variables.Moved() && len(f.settings) == 0}
 	f.play.Job = &player.Job{Kind: player.Preparing, Work: f.work}
 	cold := slices.ContainsFunc(list, func(in instruction) bool { return strings.HasPrefix(in.text, "start ") })
@@ -73,8 +80,15 @@ func (f *Figure) start() error {
 	return f.startSweep()
 }
 
-// rerun starts over if the setup depends on the control that has moved.
+// rerun starts over if the setup depends on the control that has moved. With the rerun control, it also takes the
+// steps so far again.
 func (f *Figure) rerun() error {
+	if taken := f.pressed; f.has("rerun") && taken > 0 {
+		if err := f.start(); err != nil {
+			return err
+		}
+		return f.pressUpTo(taken)
+	}
 	if f.program.started == f.program.expandedSetup() && !f.sweeps() {
 		return f.followControls()
 	}
@@ -124,7 +138,11 @@ func (f *Figure) performLines(lines []line) error {
 func (f *Figure) perform(list []instruction) {
 	step, before := player.Step{Work: f.work, Then: f.replay}, f.progress
 	if f.offersBack() || f.previewing {
-		step.Undo = func() { f.progress = before }
+		view := when(f.program.changesView(), f.view)
+		step.Undo = func() {
+			f.progress = before
+			_ = f.turnTo(view) // It has been shown before.
+		}
 	}
 	f.play.Perform(step)
 	if f.transcript = (transcript{}); f.play.View == nil && len(before.entries) <= entriesMost {
@@ -217,11 +235,14 @@ func (f *Figure) next() error {
 	}
 	if len(t.rest) == 0 {
 		t.ended, f.quiet = true, t.setup
+		if t.section != nil {
+			f.points = f.textsOf(t.section, walkthrough.Point)
+		}
 		return nil
 	}
 	in := t.rest[0]
 	t.current, t.rest = in, t.rest[1:]
-	switch word, rest := firstWord(in.text); {
+	switch word, rest := walkthrough.FirstWord(in.text); {
 	case in.statement != nil:
 		e := entry{at: w.Now(), command: in.text, id: w.Console().Commands() + 1, printed: w.Console().Printed().Len()}
 		t.executor.Begin(in.statement)
@@ -242,14 +263,15 @@ func (f *Figure) next() error {
 			f.play.Origin = w.Now()
 		}
 	case word == "record" && t.records != nil:
-		name, what := firstWord(rest)
+		name, what := walkthrough.FirstWord(rest)
 		var err error
 		if t.records[name], err = fact.Named(what, f.play.Run.Fact); err != nil {
 			return in.mistake(tr.Error(err))
 		}
 	case word == "say":
 		var err error
-		if f.caption, err = fact.FillInWith(rest, f.play.Run.Fact, tr.Number); err != nil {
+		f.caption, err = fillIn(rest, f.play.Run.Fact)
+		if err != nil {
 			return in.mistake(tr.Error(err))
 		}
 	}

@@ -6,15 +6,18 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 )
 
 // transcript is the commands that the figure shows with their output.
 type transcript struct {
 	entries []entry
-	quiet   bool   // they are the setup's, of which a picture shows only the last
-	caption string // from a say line
-	problem string // why the reader's last command was rejected
+	quiet   bool      // they are the setup's, of which a picture shows only the last
+	caption string    // from a say line
+	points  []string  // what the picture highlights
+	asked   *question // by the step that was pressed last
+	problem string    // why the reader's last command was rejected
 }
 
 type entry struct {
@@ -100,7 +103,7 @@ func (f *Figure) shownTranscript() (lines []piece) {
 // shown returns a command as one would type it on a real cluster, or else in words and without a prompt.
 func (e entry) shown() piece {
 	t := cmdtext.Describe(e.command)
-	word, _ := firstWord(t.Shown)
+	word, _ := walkthrough.FirstWord(t.Shown)
 	p := piece{"typed", clipped(t.Shown, linesMost*lineMost)}
 	if t.Event || word != "etcdctl" && word != "kubectl" && script.CategoryOf(word) != "" {
 		p.kind = "event"

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -59,8 +60,8 @@ func (p *program) blame(err error) error {
 }
 
 func (in instruction) variables() (used, set []string) {
-	if word, _ := firstWord(in.text); word == "say" {
-		for _, match := range nameInCaption.FindAllStringSubmatch(in.text, -1) {
+	if word, _ := walkthrough.FirstWord(in.text); word == "say" {
+		for _, match := range nameInCaption.FindAllStringSubmatch(withoutCode(in.text), -1) {
 			used = append(used, match[1])
 		}
 	}
@@ -71,8 +72,8 @@ func (in instruction) variables() (used, set []string) {
 			text = lines.Text
 		}
 	case script.At: // No shell reads it, so the name would be taken as text.
-		_, rest := firstWord(in.text)
-		_, text = firstWord(rest)
+		_, rest := walkthrough.FirstWord(in.text)
+		_, text = walkthrough.FirstWord(rest)
 	}
 	if program, err := shell.Read(text); text != "" && err == nil {
 		return program.Variables()

@@ -1,0 +1,76 @@
+package board
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// PointAt outlines machines and texts in a finished picture. It returns those that the picture does not show.
+func PointAt(c *picture.Canvas, targets []string) (missing []string) {
+	for _, target := range slices.Compact(slices.Sorted(slices.Values(targets))) {
+		places := placesOf(c, target)
+		if len(places) == 0 {
+			missing = append(missing, target)
+			continue
+		}
+
+		c.Begin("point " + target)
+		for _, p := range places {
+			gap := 3.0
+			if p.round() {
+				gap = p.radius / 4 // It has to clear a member's election timer.
+			}
+			c.Box(grown(p.box, gap), p.radius+gap, picture.Paint{Stroke: picture.Data, Width: 3})
+		}
+	}
+	return missing
+}
+
+// placesOf returns the boxes that a text labels or, if there are none, wherever it occurs.
+func placesOf(c *picture.Canvas, text string) (places []part) {
+	best := 0
+	for i := range c.Shapes {
+		parts := partsOf(&c.Shapes[i])
+		for k := 0; k < len(parts) && text != ""; k++ {
+			at, rank := locate(text, parts[:k+1])
+			if parts[k].text == text {
+				rank = 1
+			}
+			if rank > best {
+				best = rank
+				places = nil
+			}
+			if rank == best {
+				places = append(places, at)
+			}
+		}
+	}
+	return places
+}
+
+// Label is a text in a picture, and the box that it labels.
+type Label struct {
+	Text string
+	Box  scene.Rect
+}
+
+// Labels returns everything that PointAt can find in a picture.
+func Labels(c *picture.Canvas) (labels []Label) {
+	for i := range c.Shapes {
+		parts := partsOf(&c.Shapes[i])
+		for k, p := range parts {
+			text := strings.TrimSpace(p.text)
+			if text == "" {
+				continue
+			}
+			at, rank := locate(text, parts[:k+1])
+			if rank >= 0 {
+				labels = append(labels, Label{Text: text, Box: at.box})
+			}
+		}
+	}
+	return labels
+}
