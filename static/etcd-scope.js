@@ -14,7 +14,7 @@ import { fileURL } from './site/files.js';
 
 (() => {
   if (customElements.get('etcd-scope')) return; // the document has the script twice
-  const home = new URL('.', document.currentScript.src).href;
+  const home = fileURL('.');
   if (!('adoptedStyleSheets' in document)) { // Safari before 16.4, for example
     const explain = () => document.querySelectorAll('etcd-scope').forEach(el => el.attachShadow({ mode: 'open' })
       .append('This etcd figure needs a newer browser: Safari 16.4, Firefox 121 or Chrome 111.'));

@@ -6,7 +6,7 @@ import { Events, choice, destination, number, rate } from '../element/api.js';
 import { listen } from './input.js';
 import { addFonts, isOnDark, placeControls, toPNG } from './look.js';
 import { Previews, fetchPreviews, handOver, twins } from './previews.js';
-import { fetchText, fileURL } from '../site/files.js';
+import { fetchText, fileURL, pageURL } from '../site/files.js';
 import { loadLanguage, send } from './worker.js';
 import { Paint } from '../paint.js';
 
@@ -146,7 +146,7 @@ export class Figure {
     const request = tick => this.#complete({ quiet: true, ...tick });
     switch (type) {
       case 'do': return (await request({ kind: type, text: String(value), hurried: !wait })).output ?? '';
-      case 'link': return fileURL('.') + this.#link;
+      case 'link': return pageURL('') + this.#link;
       case 'theme': return this.host.setAttribute('theme', value);
       case 'open': return this.#open({ text: String(value ?? ''), quiet: true });
       case 'play': case 'pause': return void await request({ kind: type });
@@ -192,7 +192,7 @@ export class Figure {
 
   #shown() { return this.#previews?.root ?? this.#root; }
 
-  #home() { return this.#attribute('allow-links') === 'false' ? '' : fileURL('.'); }
+  #home() { return this.#attribute('allow-links') === 'false' ? '' : pageURL(''); }
 
   /** @param {string} name */
   #attribute(name) { return this.host.getAttribute(name) ?? ''; }

@@ -1,5 +1,5 @@
 // The one worker that all figures of a page share. web/figure/sessions.go answers in it.
-import { fetchText, fileURL } from '../site/files.js';
+import { fetchText, fileURL, isSingleFile } from '../site/files.js';
 import { language, supportedLanguage } from '../site/settings.js';
 
 /**
@@ -49,9 +49,11 @@ const languages = new Map();
 let requests = 0;
 
 /** @returns {Promise<Worker>} */
-function start() {
+async function start() {
+  // A worker cannot fetch what a single file has unpacked.
+  const module = isSingleFile ? await WebAssembly.compileStreaming(fetch(fileURL('app.wasm'))) : undefined;
   let script = fileURL('worker.js');
-  if (new URL(script).origin !== location.origin) { // A worker must be of the page's own origin.
+  if (!isSingleFile && new URL(script).origin !== location.origin) { // A worker must be of the page's own origin.
     const source = `self.home = ${JSON.stringify(script)}; importScripts(self.home);`;
     script = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
   }
@@ -75,7 +77,7 @@ function start() {
       } else if (data.module) resolve(worker);
       else if (data.fatal) stop(data.fatal);
     };
-    worker.postMessage({ from: fileURL('app.wasm') });
+    worker.postMessage({ module, from: fileURL('app.wasm') });
   });
 }
 

@@ -1,31 +1,13 @@
 // Starts the single file. It holds the site's pages and their files, and becomes the page that ?page= names.
+import { loaded, unpack } from './archive.js';
 
 /* global ARCHIVE, ARCHIVE_INDEX */
 /** @type {[string, {name: string, start: number, end: number}[]]} the files, gzipped and in Base64, and their places */
 // @ts-expect-error internal/publish/bundle/single.go defines them.
 const [archive, index] = [ARCHIVE, ARCHIVE_INDEX];
 
-/** @type {Record<string, string>} */
-const types = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm' };
-
-/** Resolves to a blob URL for each file. */
-async function unpack() {
-  const packed = await (await fetch('data:;base64,' + archive)).blob();
-  const contents = await new Response(packed.stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
-  return Object.fromEntries(index.map(({ name, start, end }) => {
-    const type = types[name.slice(name.lastIndexOf('.') + 1)];
-    return [name, URL.createObjectURL(new Blob([new Uint8Array(contents, start, end - start)], { type }))];
-  }));
-}
-
-/** @param {Element} element a script or a style sheet that is about to be added */
-const loaded = element => new Promise((resolve, reject) => {
-  element.addEventListener('load', resolve);
-  element.addEventListener('error', () => reject(new Error('a packed file did not load')));
-});
-
 async function start() {
-  const files = await unpack();
+  const files = await unpack(archive, index);
   Reflect.set(window, 'etcdscopeFiles', files);
   const { currentPage, fetchText, fileURL, pageURL } = await import('../site/files.js'); // It reads them as it starts.
 

@@ -8,8 +8,9 @@ const confirmation = 2000;
 /**
  * @param {HTMLElement} source
  * @param {HTMLElement} button
+ * @param {HTMLElement} status a live region; a modal dialog needs its own
  */
-async function copy(source, button) {
+export async function copy(source, button, status = find('tool-copied')) {
   let text = source.textContent ?? '';
   if (source instanceof HTMLInputElement || source instanceof HTMLTextAreaElement) {
     text = source.value;
@@ -22,11 +23,11 @@ async function copy(source, button) {
     await navigator.clipboard.writeText(text);
   } catch { // Plain HTTP has no clipboard API.
     if (!document.execCommand('copy')) {
-      find('tool-copied').textContent = t('The text is selected. Press Ctrl+C to copy it.');
+      status.textContent = t('The text is selected. Press Ctrl+C to copy it.');
       return;
     }
   }
-  find('tool-copied').textContent = t('Copied.');
+  status.textContent = t('Copied.');
   button.dataset.copied = t('Copied.');
   setTimeout(() => delete button.dataset.copied, confirmation);
 }
