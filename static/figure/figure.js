@@ -14,7 +14,7 @@ import { Paint } from '../paint.js';
 /** @typedef {import('./worker.js').Reply} Reply */
 /**
  * @typedef {HTMLElement & {tell: (type: string, detail: unknown) => void, failed: (error: Error) => void,
- *   earlyPresses: Set<Element>}} Host
+ *   earlyPresses: Set<Element>, placed?: (place: string) => void}} Host
  */
 
 const fontsLoaded = addFonts(fileURL), sheet = new CSSStyleSheet();
@@ -113,6 +113,18 @@ export class Figure {
   /** @param {Tick} tick */
   async #open(tick) {
     this.#events.end = (await this.#complete({ kind: 'open', ...tick })).at ?? 0;
+  }
+
+  /**
+   * Goes to the place in a walkthrough's link, and resolves to the place that it has reached.
+   * @param {number} step
+   * @param {{text: string, n: number}[]} choices
+   */
+  resume(step, choices) {
+    return this.#inTurn(async () => {
+      for (const moved of choices) await this.#complete({ kind: 'choose', ...moved });
+      return (await this.#complete({ kind: 'goto', n: step, still: true })).place;
+    }).catch(error => void this.#report(error));
   }
 
   close() {
@@ -286,6 +298,7 @@ export class Figure {
     if (!reply.busy || reply.patch !== undefined) this.#root.ariaBusy = null;
     if (reply.patch !== undefined) this.#show(reply);
     reply.notices?.forEach(notice => this.host.tell(notice.kind, notice));
+    if (reply.place !== undefined) this.host.placed?.(reply.place);
     this.#link = reply.link ?? this.#link;
     if (reply.at !== undefined) {
       const { at, playing = false, busy, link } = reply;

@@ -32,6 +32,7 @@ import { language, supportedLanguage } from '../site/settings.js';
  * @property {boolean} [playing]
  * @property {number} [at] simulated ms
  * @property {string} [link]
+ * @property {string} [place] the reader's step and choices, as the end of a walkthrough's link
  * @property {string} [output] of the command that has just ended
  * @property {any} [value]
  * @property {{kind: string}[]} [notices]

@@ -33,6 +33,15 @@ func list[T any](items []T) []any {
 }
 
 var calls = map[string]func(call) (any, error){
+	"openFilm":     openFilm,
+	"recordFilm":   onFilm(recordFilm),
+	"filmFrame":    onFilm(filmFrame),
+	"shrinkFilm":   onFilm(shrinkFilm),
+	"embedRecipes": onFilm(embedRecipes),
+	"closeFilm":    closeFilm,
+	"published":    published,
+	"linkChoices":  linkChoices,
+
 	"link":     makeLink,
 	"readLink": readLink,
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/etcdscope/etcdscope/web/internal/board"
+	"github.com/etcdscope/etcdscope/web/internal/film"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -22,9 +23,12 @@ func (f *Figure) width() float64 {
 	return f.drawn.Size.W
 }
 
+// drawnWidth returns the nearest width that views can be laid out for.
+func drawnWidth(width float64) float64 { return min(max(width, 280), 1400) }
+
 // draw lays out the view for a width.
 func (f *Figure) draw(width float64) *picture.Canvas {
-	width = min(max(width, 280), 1400)
+	width = drawnWidth(width)
 	if f.drawn != nil && f.drawn.Size.W != width {
 		f.drawn = nil
 	}
@@ -54,18 +58,9 @@ func (f *Figure) Picture(width float64) scene.Picture {
 	if c.Caption.Text != "" {
 		y = c.Paragraph(c.Area.X, y, c.Area.W, c.Caption.Text, picture.Body) + 6
 	}
-	for _, p := range f.shownTranscript() {
-		style := picture.Code.Sized(12)
-		switch p.kind {
-		case "typed":
-			style, p.text = style.Heavy(), "$ "+p.text
-		case "event":
-			style = style.In(picture.Muted)
-		case "err":
-			style = style.In(picture.Bad)
-		}
-		c.Text += " " + p.text
-		y = c.Preformatted(c.Area.X, y, c.Area.W, p.text, style)
+	for _, text := range f.outputTexts() {
+		c.Text += " " + text.Words
+		y = c.Preformatted(c.Area.X, y, c.Area.W, text.Words, text.Style)
 	}
 	c.Reach(y)
 	if f.spec.Title != "" {
@@ -73,6 +68,24 @@ func (f *Figure) Picture(width float64) scene.Picture {
 	}
 	shapes, size := scene.Warned(c.Shapes, c.Size, c.Frame.Run.Warning)
 	return scene.Picture{Shapes: shapes, Size: size, Caption: c.Caption.Text, Title: c.Text}
+}
+
+// outputTexts returns the commands and their output, as a picture shows them.
+func (f *Figure) outputTexts() (texts []film.Text) {
+	for _, p := range f.shownTranscript() {
+		style := picture.Code.Sized(12)
+		switch p.kind {
+		case "typed":
+			style = style.Heavy()
+			p.text = "$ " + p.text
+		case "event":
+			style = style.In(picture.Muted)
+		case "err":
+			style = style.In(picture.Bad)
+		}
+		texts = append(texts, film.Text{Words: p.text, Style: style})
+	}
+	return texts
 }
 
 // SVG returns Picture as a file that follows the reader's light or dark theme.

@@ -38,6 +38,7 @@ type Reply map[string]any
 type Sessions struct {
 	open     map[int]*session
 	catalogs map[string]string // PO files, by language
+	films    map[int]*Film
 }
 
 type session struct {
@@ -192,6 +193,7 @@ func (f *Figure) export(format wire.Format) (any, error) {
 // report adds where the run is, and what has happened in it.
 func (s *session) report(reply Reply) {
 	reply["at"] = float64(s.play.Run.World().Now()) / 1000
+	reply["place"] = s.readerPlace()
 	if !s.play.Replaying() {
 		reply["link"] = s.Link()
 	}

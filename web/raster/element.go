@@ -7,13 +7,16 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/image/font/sfnt"
+
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 // attributes are those of an element, with what SVG takes if one is left out.
 type attributes struct {
 	*scene.El
-	err error // of the first that could not be read
+	mono *sfnt.Font
+	err  error // of the first that could not be read
 }
 
 func (a *attributes) text(name, other string) string {
@@ -39,7 +42,7 @@ func (a *attributes) number(name string, other float64) float64 {
 
 // element paints one element of a shape that stands at a place.
 func (c *canvas) element(e *scene.El, place matrix) error {
-	a := attributes{El: e}
+	a := attributes{El: e, mono: c.mono}
 	if a.text("opacity", "1") == "0" {
 		return nil
 	}

@@ -4,11 +4,9 @@ import (
 	"fmt"
 	"sync"
 
-	"golang.org/x/image/font"
 	"golang.org/x/image/font/gofont/gobold"
 	"golang.org/x/image/font/gofont/goregular"
 	"golang.org/x/image/font/sfnt"
-	"golang.org/x/image/math/fixed"
 
 	"github.com/etcdscope/etcdscope/web/scene"
 )
@@ -38,19 +36,15 @@ func letters(a *attributes) ([]line, error) {
 	if a.number("font-weight", 400) >= boldFrom {
 		f = both[1]
 	}
+	if a.mono != nil && a.text("class", "") == "mono" {
+		f = a.mono
+	}
 	var b sfnt.Buffer
 	var p pen
 	for _, r := range a.Text {
-		glyph, err := f.GlyphIndex(&b, r)
+		segments, wide, err := glyph(f, &b, r)
 		if err != nil {
-			return nil, fmt.Errorf("raster: %q: %w", r, err)
-		}
-		if glyph == 0 {
-			continue
-		}
-		segments, err := f.LoadGlyph(&b, glyph, fixed.I(em), nil)
-		if err != nil {
-			return nil, fmt.Errorf("raster: %q: %w", r, err)
+			return nil, err
 		}
 		next := p.at
 		for _, s := range segments {
@@ -59,10 +53,6 @@ func letters(a *attributes) ([]line, error) {
 				at[i] = scene.Point{X: next.X + float64(q.X)/64, Y: float64(q.Y) / 64}
 			}
 			p.segment(s.Op, at)
-		}
-		wide, err := f.GlyphAdvance(&b, glyph, fixed.I(em), font.HintingNone)
-		if err != nil {
-			return nil, fmt.Errorf("raster: %q: %w", r, err)
 		}
 		p.at = scene.Point{X: next.X + float64(wide)/64}
 	}

@@ -15,6 +15,8 @@ import (
 	"io"
 	"math"
 
+	"golang.org/x/image/font/gofont/gomono"
+	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/vector"
 
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -22,11 +24,29 @@ import (
 
 // PNG writes a drawing of a size as a picture that is so many pixels wide, with the light colours.
 func PNG(w io.Writer, shapes []scene.Shape, size scene.Size, width int) error {
-	scale := float64(width) / size.W
-	c := canvas{image.NewRGBA(image.Rect(0, 0, width, int(math.Round(size.H*scale)))), new(vector.Rasterizer), scale}
-	paper, err := colour("var(--panel)")
+	painted, err := paint(shapes, size, width, nil)
 	if err != nil {
 		return err
+	}
+	return png.Encode(w, painted)
+}
+
+// Image returns the pixels of a drawing. Unlike PNG, it sets code in a monospaced font, so that tables line up.
+func Image(shapes []scene.Shape, size scene.Size, width int) (*image.RGBA, error) {
+	mono, err := sfnt.Parse(gomono.TTF)
+	if err != nil {
+		return nil, err
+	}
+	return paint(shapes, size, width, mono)
+}
+
+func paint(shapes []scene.Shape, size scene.Size, width int, mono *sfnt.Font) (*image.RGBA, error) {
+	scale := float64(width) / size.W
+	bounds := image.Rect(0, 0, width, int(math.Round(size.H*scale)))
+	c := canvas{image.NewRGBA(bounds), new(vector.Rasterizer), scale, mono}
+	paper, err := colour("var(--panel)")
+	if err != nil {
+		return nil, err
 	}
 	draw.Draw(c.image, c.image.Rect, image.NewUniform(paper), image.Point{}, draw.Src)
 	for layer := range scene.Layers {
@@ -38,18 +58,19 @@ func PNG(w io.Writer, shapes []scene.Shape, size scene.Size, width int) error {
 			place := matrix{scale, 0, 0, scale, 0, 0}.then(move(s.At.X+s.Shift.X, s.At.Y+s.Shift.Y))
 			for j := range s.Body {
 				if err := c.element(&s.Body[j], place); err != nil {
-					return err
+					return nil, err
 				}
 			}
 		}
 	}
-	return png.Encode(w, c.image)
+	return c.image, nil
 }
 
 type canvas struct {
 	image *image.RGBA
 	area  *vector.Rasterizer
-	scale float64 // pixels to a unit of the drawing
+	scale float64    // pixels to a unit of the drawing
+	mono  *sfnt.Font // may be nil
 }
 
 // line is a line of straight pieces.

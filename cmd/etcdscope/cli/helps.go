@@ -58,10 +58,13 @@ var helps = map[string]helptext.Command{
 	},
 	"render": {
 		Operands: "FILE",
-		About: "Draws the script of an <etcd-scope> figure as an SVG or PNG, for a README or a slide, or saves the " +
-			"previews that let the figure answer while its engine loads.",
+		About: "Draws a walkthrough or the script of an <etcd-scope> figure as an SVG, a PNG or an animated GIF, " +
+			"or saves the previews that let the figure answer while its engine loads. The script's title, view and " +
+			"controls lines apply unless a flag replaces them.",
 		Note: stdinNote,
 		Examples: []string{"etcdscope render --view keys -o keys.svg keys.etcd",
+			"etcdscope render -o failover.gif failover.etcd",
+			"etcdscope render --steps -o failover.png failover.etcd",
 			"etcdscope render --view keys -o keys.json keys.etcd"},
 	},
 	"import": {

@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
@@ -14,25 +17,31 @@ import (
 	"github.com/etcdscope/etcdscope/web/raster"
 )
 
-// render draws a figure's script as a static picture.
+// render draws a figure's script as static pictures or as an animation.
 func render(args []string, s Streams) int {
 	f := flags("render", s)
 	view := f.String("view", "cluster", "the view and its options, as in <etcd-scope>: "+
 		strings.Join(figure.Views(), ", "))
-	out := f.String("o", "", "the file to write: NAME.svg, NAME.png, or NAME.json for the previews that a\n"+
-		"figure shows while its engine loads (default: SVG on stdout)")
+	out := f.String("o", "", "the file to write: NAME.svg, NAME.png, NAME.gif for all steps in motion, or\n"+
+		"NAME.json for the previews that a figure shows while its engine loads (default: SVG on stdout)")
 	controls := f.String("controls", "", "the figure's built-in controls, as in <etcd-scope>")
 	title := f.String("title", "", "the figure's name for screen readers")
 	width := f.Int("width", figure.Wide, "the width in CSS pixels, from 280 to 1400; a PNG has twice as many")
 	press := f.Int("press", 0, "how many of the script's buttons and steps to press first")
+	steps := f.Bool("steps", false, "write a picture of each step: NAME-00.svg for the start, NAME-01.svg and so on")
 	rest, err := parse(f, args, 1)
 	if err != nil {
 		return usage
 	}
 	extension := strings.ToLower(filepath.Ext(*out))
+	allSteps := *steps || extension == ".gif"
 	switch {
-	case *out != "" && extension != ".svg" && extension != ".png" && extension != ".json":
-		err = fmt.Errorf("cannot tell the format of %s. Use a name that ends in .svg, .png or .json", *out)
+	case *out != "" && !slices.Contains([]string{".gif", ".svg", ".png", ".json"}, extension):
+		err = fmt.Errorf("cannot tell the format of %s. Use a name that ends in .gif, .svg, .png or .json", *out)
+	case *steps && extension != ".svg" && extension != ".png":
+		err = errors.New("-steps needs -o NAME.svg or -o NAME.png")
+	case allSteps && *press > 0:
+		err = errors.New("a GIF and -steps show every step, so leave out -press")
 	case *width < 280 || *width > 1400:
 		err = errors.New("the width must be from 280 to 1400")
 	case *press > 0 && extension == ".json":
@@ -46,8 +55,16 @@ func render(args []string, s Streams) int {
 		text, err = read(rest[0], s.In)
 	}
 	if err == nil {
-		spec := figure.Spec{View: *view, Controls: *controls, Title: *title, Script: text}
-		picture, err = drawFigure(spec, *press, *width, extension)
+		spec := figure.Spec{Controls: *controls, Title: *title, Script: text}
+		f.Visit(func(given *flag.Flag) { // The script's view line takes precedence over the flag's default.
+			if given.Name == "view" {
+				spec.View = *view
+			}
+		})
+		if allSteps {
+			return figureExit(rest[0], text, renderSteps(spec, *out, *width, s), s)
+		}
+		picture, err = drawFigure(spec, *press, *width, extension, s.Err)
 	}
 	switch {
 	case err != nil:
@@ -105,7 +122,7 @@ func pressed(spec figure.Spec, presses int) (*figure.Figure, error) {
 }
 
 // drawFigure returns the file that an extension asks for.
-func drawFigure(spec figure.Spec, presses, width int, extension string) ([]byte, error) {
+func drawFigure(spec figure.Spec, presses, width int, extension string, warnings io.Writer) ([]byte, error) {
 	f, err := pressed(spec, presses)
 	switch {
 	case err != nil:
@@ -116,7 +133,7 @@ func drawFigure(spec figure.Spec, presses, width int, extension string) ([]byte,
 		var out bytes.Buffer
 		p := f.Picture(float64(width))
 		err = raster.PNG(&out, p.Shapes, p.Size, 2*width)
-		return out.Bytes(), err
+		return out.Bytes(), errors.Join(err, warnOfMissingLetters(warnings, p.Shapes))
 	}
 	return []byte(f.SVG(float64(width))), nil
 }

@@ -25,6 +25,12 @@ func escape(text string) string { return markup.Replace(reference.ReplaceAllStri
 
 // Figure returns an <etcd-scope> element. More attributes are pairs of names and values; empty ones are left out.
 func Figure(view, controls, script string, more ...string) string {
+	return opening(view, controls, script, more...) + closing
+}
+
+const closing = "</etcd-scope></div>"
+
+func opening(view, controls, script string, more ...string) string {
 	var b strings.Builder
 	attributes := append([]string{"view", view, "data-controls", controls}, more...)
 	b.WriteString("<div><etcd-scope")
@@ -41,5 +47,5 @@ func Figure(view, controls, script string, more ...string) string {
 		}
 		b.WriteString("\n  " + blanks.Replace(line[:1]) + line[1:])
 	}
-	return b.String() + "\n\"></etcd-scope></div>"
+	return b.String() + "\n\">"
 }

@@ -22,7 +22,7 @@ const (
 // PictureWidth is the width of a picture that fills a card.
 const PictureWidth = width - margin
 
-// Card is a title above a picture. Its texts are English, because web/raster's fonts have no Vietnamese letters.
+// Card is a title above a picture. Its texts are English.
 type Card struct {
 	Kicker      string // the line above the title
 	Title       string

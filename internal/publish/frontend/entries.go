@@ -11,6 +11,7 @@ var modules = map[string]string{
 
 	"diagnose.js": "diagnose/diagnose.js",
 	"planner.js":  "planner/planner.js",
+	"play.js":     "play/play.js",
 	"snapshot.js": "snapshot/snapshot.js",
 }
 
@@ -26,6 +27,7 @@ var classicScripts = map[string]string{
 	"site.js":              "site/site.js",
 	"snapshot-checksum.js": "snapshot/checksum.js",
 	"worker.js":            "worker.js",
+	"standalone.js":        "walkthrough/unpack.js",
 }
 
 var styleSheets = map[string]string{
@@ -33,9 +35,11 @@ var styleSheets = map[string]string{
 	"etcdscope.css": "styles/etcdscope.css",
 	"figure.css":    "styles/figure.css",
 	"guide.css":     "styles/guide.css",
+	"handout.css":   "styles/handout.css",
 
 	"diagnose.css": "styles/diagnose.css",
 	"planner.css":  "styles/planner.css",
+	"play.css":     "styles/play.css",
 	"snapshot.css": "styles/snapshot.css",
 }
 

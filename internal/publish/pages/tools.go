@@ -33,6 +33,11 @@ func (s *Site) addTools() error {
 			Description: "See what fills an etcd snapshot, check a backup for damage, and read any key in it. " +
 				"The file never leaves your browser.",
 		}),
+		s.addTool("play", func() (any, error) { return nil, nil }, layout.Page{
+			Title: msg.Mark("An etcd walkthrough"),
+			Description: "Step through a walkthrough on a simulated etcd cluster, then present it, download it or " +
+				"edit a copy.",
+		}),
 		s.addTool("planner", plannerData, layout.Page{
 			Title: msg.Mark("Capacity planner"),
 			Description: "Size etcd for a Kubernetes cluster: CPUs, memory, disks, quota, compaction and " +

@@ -1,0 +1,124 @@
+// The page that plays the walkthrough in its fragment, and keeps the reader's place there.
+import { Figure } from '../figure/figure.js';
+import { call } from '../figure/worker.js';
+import { pageURL } from '../site/files.js';
+import { language } from '../site/settings.js';
+import { keepOffline } from '../site/update.js';
+import { whyLoadingFailed } from '../tools/binary.js';
+import { element, find } from '../tools/elements.js';
+import { languageReady, onTranslated, t } from '../tools/language.js';
+import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
+import { openEmbedDialog } from '../walkthrough/embed.js';
+import { downloadMenu } from '../walkthrough/menu.js';
+import { example } from './example.js';
+
+/** Browsers limit how often a page may change its address, and a slider can move in every frame. */
+const addressInterval = 350;
+
+/** @type {Figure | undefined} */
+let figure;
+let script = '';
+let visits = 0;
+let addressChanged = -Infinity;
+let addressTimer = 0;
+
+async function open() {
+  const visit = ++visits;
+  clear();
+  try {
+    await languageReady;
+    showProgress(t('Starting the simulator…'));
+    const fragment = location.hash || await call('link', { script: example() });
+    const link = await call('readLink', { fragment });
+    const choices = await call('linkChoices', { fragment }).catch(() => []); // The figure shows the mistake.
+    if (visit === visits) await show(fragment, link, choices);
+  } catch (error) {
+    if (visit === visits) await fail(/** @type {Error} */ (error));
+  }
+}
+
+function clear() {
+  clearTimeout(addressTimer);
+  figure?.close();
+  figure = undefined;
+  hideError();
+  setTitle('');
+  find('play-figure').replaceChildren();
+  find('play-actions').hidden = true;
+  find('play-example').hidden = Boolean(location.hash);
+}
+
+/** @param {string} title */
+function setTitle(title) {
+  const text = title || t('An etcd walkthrough');
+  find('play-title').textContent = text;
+  document.title = text + ' · etcdscope';
+}
+
+/** @param {Error} error has a line, if only an undefined one, when it is the engine's answer */
+async function fail(error) {
+  if ('line' in error) showError(error.message);
+  else showError(await whyLoadingFailed(error.message), () => location.reload());
+}
+
+/**
+ * @param {string} fragment
+ * @param {{script: string, title: string, step: number}} link
+ * @param {{text: string, n: number}[]} choices
+ */
+async function show(fragment, link, choices) {
+  const [base] = fragment.split('&');
+  script = link.script;
+  setTitle(link.title);
+  setLinks(base);
+  hideProgress();
+  find('play-actions').hidden = false;
+
+  // An <etcd-scope> would start a second engine, beside the one that this page calls.
+  /** @type {import('../figure/figure.js').Host} */
+  const host = Object.assign(element('div', {}), { tell() {}, failed: fail, earlyPresses: new Set() });
+  host.setAttribute('script', script);
+  const shadow = host.attachShadow({ mode: 'open' });
+  shadow.adoptedStyleSheets = [new CSSStyleSheet()];
+  shadow.append(element('slot', {}));
+  find('play-figure').append(host);
+  figure = new Figure(host);
+
+  const reached = await figure.resume(link.step, choices);
+  host.placed = place => {
+    if (!host.isConnected) return;
+    setLinks(base + place);
+    if (place || location.hash) setAddress(base + place);
+  };
+  if (reached !== undefined) host.placed(reached);
+  keepOffline();
+}
+
+/** @param {string} fragment */
+function setLinks(fragment) {
+  find('play-edit').setAttribute('href', pageURL('editor/' + fragment));
+  find('play-present').setAttribute('href', pageURL(fragment + '&present'));
+}
+
+/** @param {string} fragment */
+function setAddress(fragment) {
+  clearTimeout(addressTimer);
+  if (fragment === location.hash) return;
+  const wait = addressChanged + addressInterval - performance.now();
+  if (wait > 0) {
+    addressTimer = window.setTimeout(() => setAddress(fragment), wait);
+    return;
+  }
+  addressChanged = performance.now();
+  history.replaceState(null, '', fragment);
+}
+
+find('play-embed').before(downloadMenu(() => ({ script })));
+find('play-embed').onclick = () => openEmbedDialog(script);
+document.querySelector('.site-skip')?.addEventListener('click', event => {
+  event.preventDefault(); // Its fragment would replace the walkthrough.
+  find('play-title').focus();
+});
+onTranslated(() => figure?.ask('lang', language()).catch(() => {})); // A figure that has failed already says so.
+addEventListener('popstate', open); // It comes before hashchange, when a playing figure has not yet replied again.
+open();

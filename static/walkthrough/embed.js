@@ -1,0 +1,153 @@
+// The dialog that gives a walkthrough's snippet for each documentation tool. internal/base/snippet writes them.
+import { publicURL } from '../site/files.js';
+import { copy } from '../tools/controls.js';
+import { element } from '../tools/elements.js';
+import { t } from '../tools/language.js';
+import { errorNode, openDialog, progressBar } from './dialog.js';
+import { download } from './download.js';
+import { defaultWidth, fileName, svgURL, withFilm } from './film.js';
+
+/** @typedef {import('./film.js').Job} Job */
+/** @typedef {{id: string, name: string, file: string, setup: string, snippet: string}} Recipe */
+/** @typedef {Awaited<ReturnType<typeof prepare>>} Embedding */
+
+const placeholderHome = 'https://YOUR-HOST/';
+const loopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/;
+const rowsMost = 9;
+
+// The choices last until the page is left.
+let tool = 'html';
+let includesPicture = true;
+
+/**
+ * @param {string} script
+ * @param {{width?: number}} [options] of the fallback picture
+ */
+export async function openEmbedDialog(script, { width = defaultWidth } = {}) {
+  const { node: progress, report } = progressBar();
+  const { dialog, signal } = openDialog(t('Embed this walkthrough'), t('Close'), progress);
+  dialog.classList.add('export-embed');
+  const job = { script, width, signal, report };
+  try {
+    progress.replaceWith(...content(job, await prepare(job)));
+  } catch (error) {
+    progress.replaceWith(errorNode(error));
+  }
+}
+
+/** Returns the address that snippets load the simulator from, and a warning if readers cannot reach it. */
+function host() {
+  const url = new URL(publicURL(''));
+  if (!url.protocol.startsWith('http') || !url.pathname.endsWith('/')) {
+    const warning = t('You opened etcdscope from a file. Replace YOUR-HOST with a site that hosts etcdscope.');
+    return { home: placeholderHome, warning };
+  }
+  const home = url.origin + url.pathname;
+  if (!loopback.test(url.hostname)) return { home, warning: '' };
+  const warning = t('%s works only on this computer. Before you publish, replace it with a site that hosts etcdscope.',
+    url.host);
+  return { home, warning };
+}
+
+/** @param {Job} job */
+function prepare(job) {
+  return withFilm(job, {}, async film => {
+    const { svg, description } = await film.frame(film.steps.length - 1, { bare: true });
+    const picture = await svgURL(svg);
+    const input = { home: host().home, animation: fileName(film.title) + '.gif' };
+    /** @type {{recipes: Recipe[], intro: string, steps: string[]}[]} */
+    const [plain, full] = await Promise.all([input, { ...input, picture }].map(i => film.ask('embedRecipes', i)));
+    return { ...input, ...plain, picture, description, illustrated: full.recipes };
+  });
+}
+
+/**
+ * @param {Job} job
+ * @param {Embedding} embedding
+ */
+function content(job, embedding) {
+  const instructions = element('div', {});
+  const fallback = fallbackNode(embedding, update);
+  function update() {
+    const recipes = includesPicture ? embedding.illustrated : embedding.recipes;
+    const recipe = recipes.find(({ id }) => id === tool) ?? recipes[0];
+    fallback.hidden = !recipe.setup;
+    instructions.replaceChildren(
+      ...recipe.setup ? setupNodes(recipe) : animationNodes(job, embedding.animation),
+      element('h3', {}, t('2. Paste the walkthrough')),
+      note(t('Put this where the walkthrough belongs, with a blank line on each side. Speaker notes are left out.')),
+      codeBox('snippet', t('Snippet'), recipe.snippet));
+  }
+
+  const tools = element('div', { className: 'row', role: 'radiogroup', ariaLabel: t('Documentation tool') });
+  for (const { id, name } of embedding.recipes) {
+    const radio = element('input', { type: 'radio', name: 'embed-tool', value: id, checked: id === tool });
+    radio.onchange = () => {
+      tool = id;
+      update();
+    };
+    tools.append(element('label', { className: 'check' }, radio, name));
+  }
+  update();
+
+  const { warning } = host();
+  return [tools, element('p', { className: 'export-warning', hidden: !warning }, warning), instructions, fallback];
+}
+
+/** @param {string} text */
+const note = text => element('p', { className: 'note' }, text);
+
+/** @param {Recipe} recipe */
+function setupNodes({ file, setup }) {
+  let where = t('Add this to the head of your page.');
+  if (file) where = t('Add this to %s. Create the file if it does not exist.', file);
+  if (file.endsWith('js')) where = t('Add this to the configuration object in %s.', file);
+  return [element('h3', {}, t('1. Set up once')), note(where), codeBox('setup', t('One-time setup'), setup)];
+}
+
+/**
+ * @param {Job} job
+ * @param {string} name
+ */
+function animationNodes({ script, width }, name) {
+  const onclick = () => download('gif', script, { width });
+  return [
+    element('h3', {}, t('1. Save the animation')),
+    note(t('A README cannot run scripts, so it shows a GIF that links to the walkthrough. Save %s beside it.', name)),
+    element('div', { className: 'linkbox' }, element('button', { type: 'button', onclick }, t('Download the GIF'))),
+  ];
+}
+
+/**
+ * @param {string} name
+ * @param {string} label
+ * @param {string} value
+ */
+function codeBox(name, label, value) {
+  const rows = Math.min(value.split('\n').length + 1, rowsMost);
+  const code = element('textarea', { name, value, rows, readOnly: true, wrap: 'off', ariaLabel: label });
+  const status = element('span', { className: 'sr', role: 'status' });
+  const button = element('button', { type: 'button', className: 'primary' }, t('Copy'));
+  button.ariaLabel = `${t('Copy')}: ${label}`;
+  button.onclick = () => copy(code, button, status);
+  return element('div', { className: 'linkbox' }, code, button, status);
+}
+
+/**
+ * @param {Embedding} embedding
+ * @param {() => void} changed
+ */
+function fallbackNode({ picture, description, intro, steps }, changed) {
+  const image = element('img', { src: picture, alt: description, hidden: !includesPicture });
+  const checkbox = element('input', { type: 'checkbox', checked: includesPicture });
+  checkbox.onchange = () => {
+    includesPicture = checkbox.checked;
+    image.hidden = !includesPicture;
+    changed();
+  };
+  const size = Math.ceil(picture.length / 1000);
+  return element('div', { className: 'export-fallback' },
+    element('label', {}, checkbox, t('Include a fallback picture in the snippet (%d kB)', size)),
+    element('details', {}, element('summary', {}, t('What readers see where scripts do not run')),
+      image, element('p', {}, intro), element('ol', {}, ...steps.map(step => element('li', {}, step)))));
+}

@@ -1,0 +1,90 @@
+package figure
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/snippet"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+)
+
+// forReaders returns a walkthrough as an element's attributes and as a link, both without the speaker's notes.
+func forReaders(script, home string) snippet.Walkthrough {
+	d := walkthrough.Parse(script)
+	for _, s := range d.Sections {
+		s.Set(walkthrough.Note)
+	}
+	w := snippet.Walkthrough{Home: home, Link: home + "play/" + walkthrough.Link{Script: d.String()}.Fragment()}
+
+	take := func(kind walkthrough.Kind) string {
+		value := d.Start().Value(kind)
+		d.Start().Set(kind)
+		return value
+	}
+	w.Title = take(walkthrough.Title)
+	w.View = cmp.Or(take(walkthrough.View), registry.All[0].ID)
+	w.Controls = take(walkthrough.Controls)
+	w.Script = d.String()
+	return w
+}
+
+func published(c call) (any, error) {
+	w := forReaders(c.text("script"), "")
+	return object{"title": w.Title, "view": w.View, "controls": w.Controls, "script": w.Script}, nil
+}
+
+// embedRecipes answers static/walkthrough/embed.js.
+func embedRecipes(m *Film, c call) (any, error) {
+	w := forReaders(m.figure.spec.Script, c.text("home"))
+	w.Picture = c.text("picture")
+	w.Animation = c.text("animation")
+	w.Intro = m.recording.Steps[0].Caption
+	for _, s := range m.recording.Steps[1:] {
+		w.Steps = append(w.Steps, strings.TrimSuffix(s.Label+": "+s.Caption, ": "))
+	}
+
+	var recipes []any
+	for _, r := range w.Recipes() {
+		recipes = append(recipes, object{"id": r.ID, "name": r.Name, "file": r.File, "setup": r.Setup, "snippet": r.Snippet})
+	}
+	return object{"recipes": recipes, "intro": w.Intro, "steps": list(w.Steps)}, nil
+}
+
+// readerPlace returns the end of a link that comes back to the reader's step and choices.
+func (f *Figure) readerPlace() string {
+	l := walkthrough.Link{Step: max(f.pressed, 0)}
+	steps := 0
+	for i, s := range f.program.buttons { // After a button out of order, the last step that was taken counts.
+		if s.kind == "step" && steps < f.steps {
+			steps++
+			l.Step = max(l.Step, i+1)
+		}
+	}
+	if f.program.variables.Moved() {
+		for _, v := range f.program.variables {
+			l.Choices = append(l.Choices, v.Chosen)
+		}
+	}
+	return l.Place()
+}
+
+// linkChoices returns the choices in a link that its script offers, as the fields of Choose actions.
+func linkChoices(c call) (any, error) {
+	l, err := walkthrough.ParseLink(c.text("fragment"))
+	if err != nil {
+		return nil, err
+	}
+	p, err := parse(l.Script)
+	if err != nil {
+		return nil, err
+	}
+
+	var choices []any
+	for i, v := range p.variables {
+		if i < len(l.Choices) && l.Choices[i] < len(v.Values) && l.Choices[i] != v.Chosen {
+			choices = append(choices, object{"text": v.Name, "n": l.Choices[i]})
+		}
+	}
+	return choices, nil
+}
