@@ -44,6 +44,13 @@ var calls = map[string]func(call) (any, error){
 
 	"link":     makeLink,
 	"readLink": readLink,
+
+	"edit":     editScript,
+	"outline":  outlineDraft,
+	"preview":  previewDraft,
+	"menu":     draftMenu,
+	"capture":  captureAction,
+	"complete": completeLine,
 }
 
 // Call answers `call` in static/figure/worker.js. The calls are private to the site's pages, and change with them.

@@ -80,5 +80,5 @@ func (p *program) verify(setup []instruction, names script.Aliases) error {
 		}
 		setup = slices.Concat(setup, list)
 	}
-	return p.undefined(setup)
+	return p.undefined(setup, definedBy(setup))
 }

@@ -161,6 +161,9 @@ func (f *Figure) request(verb, key, value string) error {
 	if err != nil {
 		return &Mistake{Text: tr.Error(err)}
 	}
+	if f.drafted {
+		return f.typed(c.String())
+	}
 	f.perform([]instruction{{line: line{text: c.String()}, statement: script.Do{Command: c}}})
 	return nil
 }
@@ -168,6 +171,8 @@ func (f *Figure) request(verb, key, value string) error {
 // spots returns the parts of a picture that can be clicked: its members, if the crash control was asked for.
 func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	switch {
+	case f.drafted:
+		return f.draftSpots(c)
 	case !f.has("crash"):
 	case f.play.View.ID == "quorum":
 		return c.Spots

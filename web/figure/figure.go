@@ -58,6 +58,9 @@ type Figure struct {
 	failure    error // of that task, until it has been reported
 	animates   bool  // a task is replayed when it has been computed
 	previewing bool  // every task can be taken back
+	drafted    bool  // the editor shows it, so a reader's commands are captured instead of run
+	captured   string
+	pointing   bool // the author is choosing what to point at
 	sweep      sweep
 	repeat     repetition
 

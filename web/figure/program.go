@@ -44,10 +44,18 @@ func (l line) mistake(text string) *Mistake {
 	return &Mistake{Line: l.number, Source: source, Text: text}
 }
 
-func parse(text string) (*program, error) {
+func decode(text string) (string, error) {
 	text, err := script.Decode(text)
 	if err != nil || len(text) > script.ScriptBytesMax {
-		return nil, &Mistake{Text: tr.T("A figure's script must be text of at most %d bytes.", script.ScriptBytesMax)}
+		return "", &Mistake{Text: tr.T("A figure's script must be text of at most %d bytes.", script.ScriptBytesMax)}
+	}
+	return text, nil
+}
+
+func parse(text string) (*program, error) {
+	text, err := decode(text)
+	if err != nil {
+		return nil, err
 	}
 	if err := joined(text); err != nil {
 		return nil, err

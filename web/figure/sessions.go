@@ -37,6 +37,7 @@ type Reply map[string]any
 // Sessions are the figures of one page, which share a worker. The zero value has none.
 type Sessions struct {
 	open     map[int]*session
+	desks    map[int]*desk
 	catalogs map[string]string // PO files, by language
 	films    map[int]*Film
 }
@@ -44,10 +45,9 @@ type Sessions struct {
 type session struct {
 	*Figure
 	notices  view.Notices
-	reported *task       // the last one whose output has been sent
-	sought   uint64      // the turn from which the player is seeking
-	tree     *patch.Tree // what static/paint.js has been told
-	patch    string
+	reported *task  // the last one whose output has been sent
+	sought   uint64 // the turn from which the player is seeking
+	painter  painter
 	html     string // for Handle
 }
 
@@ -66,15 +66,26 @@ func (s *Sessions) Close(id int) { delete(s.open, id) }
 // the reply. A figure that is busy or playing wants another tick.
 func (s *Sessions) Tick(id int, t Tick) Reply {
 	reply, f, nodes := s.tick(id, t)
-	if nodes == nil {
-		return reply
+	if nodes != nil {
+		f.painter.paint(nodes, reply)
 	}
-	if f.tree == nil {
-		f.tree, reply["root"] = patch.NewDiff(&options.Options{}, func(text string) { f.patch = text }).NewTree(false)
-	}
-	f.tree.Paint(nodes)
-	reply["patch"], f.patch = f.patch, ""
 	return reply
+}
+
+// painter remembers what static/paint.js has been told.
+type painter struct {
+	tree  *patch.Tree
+	patch string
+}
+
+// paint adds to a reply what has changed since the last one.
+func (p *painter) paint(nodes []h.Node, reply Reply) {
+	if p.tree == nil {
+		p.tree, reply["root"] = patch.NewDiff(&options.Options{}, func(text string) { p.patch = text }).NewTree(false)
+	}
+	p.patch = ""
+	p.tree.Paint(nodes)
+	reply["patch"] = p.patch
 }
 
 // tick also returns how the figure looks, or nil while it is being computed.

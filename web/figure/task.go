@@ -56,7 +56,7 @@ func (f *Figure) start() error {
 	if err := f.begin(func() error { return f.play.Begin(cfg, nil) }); err != nil {
 		return err
 	}
-	if err := f.program.verify(list, f.play.Run.World().Aliases()); err != nil {
+	if err := f.program.verify(list, f.play.Run.World().Aliases()); err != nil && !f.drafted {
 		return err
 	}
 	if f.program.changesView() {
@@ -115,6 +115,10 @@ func (f *Figure) configuration(list []instruction) (config.Config, error) {
 
 // typed begins commands that do not come from the script.
 func (f *Figure) typed(text string) error {
+	if f.drafted {
+		f.captured = text
+		return nil
+	}
 	text, err := script.Decode(text)
 	if err != nil {
 		return &Mistake{Text: tr.Error(err)}

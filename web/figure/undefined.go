@@ -19,22 +19,26 @@ var quotedName = regexp.MustCompile(`"\$\{?([A-Za-z_]\w*)`)
 
 // undefined returns a mistake for the first $name that no slider, choice or command defines. The shell would replace it
 // with nothing.
-func (p *program) undefined(list []instruction) error {
-	defined := []string{"HOME", "PWD"}
-	used := make([][]string, len(list))
-	for i, in := range list {
-		var set []string
-		used[i], set = in.variables()
-		defined = append(defined, set...)
-	}
-	for i, names := range used {
-		for _, name := range names {
+func (p *program) undefined(list []instruction, defined []string) error {
+	for _, in := range list {
+		used, _ := in.variables()
+		for _, name := range used {
 			if !slices.Contains(defined, name) {
-				return list[i].mistake(p.notDefined(name))
+				return in.mistake(p.notDefined(name))
 			}
 		}
 	}
 	return nil
+}
+
+// definedBy returns the shell variables that exist, or that some instructions set.
+func definedBy(list []instruction) []string {
+	defined := []string{"HOME", "PWD"}
+	for _, in := range list {
+		_, set := in.variables()
+		defined = append(defined, set...)
+	}
+	return defined
 }
 
 func (p *program) notDefined(name string) string {

@@ -84,12 +84,13 @@ func (s *Section) replace(old []int, lines []Line) {
 
 // insert adds lines where the first of them belongs.
 func (s *Section) insert(lines ...Line) {
-	if len(lines) == 0 {
-		return
+	if len(lines) > 0 {
+		s.Lines = slices.Insert(s.Lines, s.placeFor(lines[0].Kind), lines...)
 	}
+}
 
-	rank := order[lines[0].Kind]
-	at := 0
+func (s *Section) placeFor(kind Kind) (at int) {
+	rank := order[kind]
 	for i, l := range s.Lines {
 		if order[l.Kind] >= order[Command] && rank < order[Command] {
 			break
@@ -98,7 +99,7 @@ func (s *Section) insert(lines ...Line) {
 			at = i + 1
 		}
 	}
-	s.Lines = slices.Insert(s.Lines, at, lines...)
+	return at
 }
 
 // aboveComments returns where the comments directly above a line begin.

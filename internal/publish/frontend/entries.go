@@ -10,6 +10,7 @@ var modules = map[string]string{
 	"search.js": "search/search.js",
 
 	"diagnose.js": "diagnose/diagnose.js",
+	"editor.js":   "editor/editor.js",
 	"planner.js":  "planner/planner.js",
 	"play.js":     "play/play.js",
 	"snapshot.js": "snapshot/snapshot.js",
@@ -38,6 +39,7 @@ var styleSheets = map[string]string{
 	"handout.css":   "styles/handout.css",
 
 	"diagnose.css": "styles/diagnose.css",
+	"editor.css":   "styles/editor.css",
 	"planner.css":  "styles/planner.css",
 	"play.css":     "styles/play.css",
 	"snapshot.css": "styles/snapshot.css",

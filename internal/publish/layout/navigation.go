@@ -39,11 +39,12 @@ var menus = []menu{
 			Detail: msg.Mark("Start a run with your manifest or flags")},
 	}},
 	{Title: msg.Mark("Teach and embed"), Links: []link{
+		{Path: "editor/", Text: msg.Mark("Make a walkthrough"),
+			Detail: msg.Mark("Your own steps, for docs, slides or a class")},
 		{Path: "#class", Text: msg.Mark("Teach or join a class"), Detail: msg.Mark("Students follow your run and vote")},
 		{Path: "#present", Text: msg.Mark("Present on a projector"), Detail: msg.Mark("Large text, for use with a clicker")},
 		{Path: "#lecture", Text: msg.Mark("Give the Raft lecture"), Detail: msg.Mark("From elections to Figure 8")},
 		{Path: "#raft", Text: msg.Mark("Set up a Raft exercise"), Detail: msg.Mark("Start from your own logs")},
-		{Path: "#write", Text: msg.Mark("Write a lesson"), Detail: msg.Mark("Turn your run into a question")},
 		{Path: "docs/embedding.html", Text: msg.Mark("Embed a figure"),
 			Detail: msg.Mark("Put a live cluster in your docs or slides")},
 		{Path: "gallery.html", Text: msg.Mark("Example runs"), Detail: msg.Mark("Scenarios to show or embed")},

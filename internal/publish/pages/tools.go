@@ -20,7 +20,7 @@ import (
 // and the command line keep.
 const defaultPlan = "size=medium&quota=2GiB"
 
-// addTools adds the pages for real clusters.
+// addTools adds the pages for real clusters and for walkthroughs.
 func (s *Site) addTools() error {
 	return errors.Join(
 		s.addTool("diagnose", diagnoseData, layout.Page{
@@ -28,12 +28,17 @@ func (s *Site) addTools() error {
 			Description: "Paste etcd's logs, etcdctl output, metrics or an error message, and get the likely cause, " +
 				"the evidence and the fix. Nothing leaves your browser.",
 		}),
-		s.addTool("snapshot", func() (any, error) { return nil, nil }, layout.Page{
+		s.addTool("snapshot", noData, layout.Page{
 			Title: msg.Mark("Inspect a snapshot"),
 			Description: "See what fills an etcd snapshot, check a backup for damage, and read any key in it. " +
 				"The file never leaves your browser.",
 		}),
-		s.addTool("play", func() (any, error) { return nil, nil }, layout.Page{
+		s.addTool("editor", noData, layout.Page{
+			Title: msg.Mark("Make a walkthrough"),
+			Description: "Explain etcd or Raft step by step on a simulated cluster. Share it as a link, embed it in your " +
+				"docs, present it or save it as a GIF.",
+		}),
+		s.addTool("play", noData, layout.Page{
 			Title: msg.Mark("An etcd walkthrough"),
 			Description: "Step through a walkthrough on a simulated etcd cluster, then present it, download it or " +
 				"edit a copy.",
@@ -67,6 +72,8 @@ func (s *Site) addTool(name string, data func() (any, error), p layout.Page) err
 	})
 	return nil
 }
+
+func noData() (any, error) { return nil, nil }
 
 func diagnoseData() (any, error) {
 	collect := runbook.Join("log", "own-status", "health", "own-members", "alarms", "metrics")

@@ -1,0 +1,81 @@
+// The bar above the editor: the title, Undo, and the ways to use a walkthrough.
+import { call } from '../figure/worker.js';
+import { pageURL, publicURL } from '../site/files.js';
+import { confirmLeaving, copy } from '../tools/controls.js';
+import { element, find, findField } from '../tools/elements.js';
+import { t } from '../tools/language.js';
+import { download, downloads } from '../walkthrough/download.js';
+import { openEmbedDialog } from '../walkthrough/embed.js';
+import { draft, edit } from './draft.js';
+import { chooseFrom } from './menu.js';
+import { notify, report } from './notice.js';
+import { showText } from './parts.js';
+import { preview } from './preview.js';
+
+const title = findField('title');
+
+draft.onChange(() => {
+  showText(title, draft.outline.title);
+  const saved = {
+    unchanged: '',
+    saved: t('Saved in this browser'),
+    failed: t('This browser cannot save it. Download the script.'),
+  }[draft.storage];
+  if (find('saved').textContent !== saved) find('saved').textContent = saved;
+  find('saved').classList.toggle('bad', draft.storage === 'failed');
+  find('undo').ariaDisabled = String(!draft.versions.earlier.length);
+  find('redo').ariaDisabled = String(!draft.versions.later.length);
+});
+
+title.addEventListener('input', () => edit({ verb: 'title', text: title.value }));
+confirmLeaving(() => draft.storage === 'failed');
+
+find('undo').addEventListener('click', () => draft.travel('earlier'));
+find('redo').addEventListener('click', () => draft.travel('later'));
+addEventListener('keydown', event => {
+  const key = event.key.toLowerCase();
+  const field = /** @type {HTMLInputElement} */ (event.target);
+  const hasOwnUndo = field.closest('dialog, .command-form') || field.id === 'prompt' && field.value;
+  if (!(event.ctrlKey || event.metaKey) || !['z', 'y'].includes(key)) return;
+  if (hasOwnUndo || event.defaultPrevented || find('workspace').hidden) return;
+  event.preventDefault();
+  draft.travel(key === 'y' || event.shiftKey ? 'later' : 'earlier');
+});
+
+/** Returns the script once all of it is known to work, and otherwise selects the step that does not. */
+async function workingScript() {
+  if (draft.choices) await draft.resetChoices();
+  await draft.settled();
+  const broken = draft.outline.steps.findIndex(step => step.mistake);
+  if (broken < 0) return draft.script;
+
+  await draft.select(broken);
+  throw new Error(broken ? t('Fix or delete step %d first.', broken) : t('Fix the mistake in Start first.'));
+}
+
+const workingFragment = async () => call('link', { script: await workingScript() });
+
+async function copyLink() {
+  const href = publicURL('play/' + await workingFragment());
+  const field = element('input', { type: 'text', readOnly: true, value: href, ariaLabel: t('Link') });
+  const text = draft.outline.steps.some(step => step.note)
+    ? t('The link holds the walkthrough as it is now, including your speaker notes.')
+    : t('The link holds the walkthrough as it is now.');
+  notify(element('p', {}, text), field, element('a', { href, target: '_blank' }, t('Open')));
+  await copy(field, find('copy-link'));
+}
+
+async function chooseDownload() {
+  const item = await chooseFrom(find('download'), downloads());
+  if (!item) return;
+  const script = item.kind === 'script' ? draft.script : await workingScript(); // Unfinished work can be saved.
+  await download(item.kind, script, { width: preview.width });
+}
+
+const uses = {
+  present: async () => location.assign(pageURL(await workingFragment() + '&present')),
+  download: chooseDownload,
+  'copy-link': copyLink,
+  embed: async () => openEmbedDialog(await workingScript(), { width: preview.width }),
+};
+for (const [id, use] of Object.entries(uses)) find(id).addEventListener('click', () => use().catch(report));

@@ -1,0 +1,60 @@
+// A step's caption. While it has the focus it shows the names of its facts, and otherwise their values.
+import { element } from '../tools/elements.js';
+import { t } from '../tools/language.js';
+import { itemsOf } from './acting.js';
+import { edit } from './draft.js';
+import { chooseFrom } from './menu.js';
+import { report } from './notice.js';
+import { button, onEnter, showText, textArea } from './parts.js';
+
+/** @typedef {import('./engine.js').Step} Step */
+
+/** @param {Step} step */
+export function captionNodes(step) {
+  const parts = step.outcome?.caption ?? [step.caption];
+  return parts.map((part, i) => i % 2 ? element('mark', {}, part) : part);
+}
+
+export class CaptionField {
+  #area = textArea(t('Caption'), text => edit({ verb: 'say', text }));
+  #values = element('p', { ariaHidden: 'true' });
+  #suggestion = '';
+  #suggest = button(t('Suggest a caption'), () => this.#restore(), { className: 'link', hidden: true });
+  #insert = button(t('Insert a value'), anchor => this.#insertValue(anchor).catch(report),
+    { className: 'link', ariaHasPopup: 'dialog' });
+
+  node = element('div', { className: 'caption-field' },
+    element('div', {}, this.#area, this.#values),
+    element('div', { className: 'step-links' }, this.#insert, this.#suggest));
+
+  constructor() {
+    onEnter(this.#area, () => this.node.closest('li')?.focus());
+  }
+
+  /** @param {Step} step */
+  show(step) {
+    showText(this.#area, step.caption);
+    this.#values.replaceChildren(...captionNodes(step));
+    this.#suggestion = step.outcome?.summary ?? this.#suggestion;
+    this.#suggest.hidden = ['', step.caption].includes(this.#suggestion);
+    this.#suggest.title = this.#suggestion;
+  }
+
+  /** Typing the line makes it a change of its own, so that Undo brings the author's caption back. */
+  #restore() {
+    this.#insert.focus();
+    return edit({ verb: 'type', text: 'say ' + this.#suggestion });
+  }
+
+  /** @param {Element} anchor */
+  async #insertValue(anchor) {
+    const item = await chooseFrom(anchor, await itemsOf('value'));
+    if (!item) return;
+
+    const { value, selectionStart, selectionEnd } = this.#area;
+    const space = /[\p{L}\d.,:}]$/u.test(value.slice(0, selectionStart)) ? ' ' : '';
+    this.#area.setRangeText(space + item.text, selectionStart, selectionEnd, 'end');
+    this.#area.focus();
+    await edit({ verb: 'say', text: this.#area.value });
+  }
+}

@@ -1,0 +1,142 @@
+// The form of the selected step. It lasts while the step is selected, so that its fields keep the caret.
+import { element, find } from '../tools/elements.js';
+import { t } from '../tools/language.js';
+import { openMenu } from './acting.js';
+import { CaptionField } from './caption.js';
+import { chipsOf } from './chips.js';
+import { draft, edit } from './draft.js';
+import { chooseFrom } from './menu.js';
+import { button, iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
+import { preview } from './preview.js';
+import { QuestionField } from './question.js';
+import { grip } from './reorder.js';
+import { showSliders } from './sliders.js';
+
+/** @typedef {import('./engine.js').Step} Step */
+
+let cards = 0;
+
+/** @param {Step} step */
+export function problemNodes({ mistake, outcome }) {
+  if (mistake) return [element('p', { className: 'step-mistake' }, mistake.text)];
+  return outcome?.warning ? [element('p', { className: 'step-warning' }, outcome.warning)] : [];
+}
+
+/**
+ * @param {string} text
+ * @param {(anchor: HTMLButtonElement) => unknown} press
+ */
+const adder = (text, press) => button(text, press, { className: 'link adds' });
+
+/**
+ * @param {string} text
+ * @param {string} menu
+ */
+const menuLink = (text, menu) =>
+  button(text, anchor => openMenu(menu, anchor), { className: 'link', ariaHasPopup: 'dialog' });
+
+/** @param {Element} anchor */
+async function openStepMenu(anchor) {
+  const { step } = draft;
+  const items = [
+    { label: t('Replay this step'), verb: '', applies: step > 0 },
+    { label: t('Add a step below'), verb: 'add', text: t('New step'), applies: true },
+    { label: t('Move up'), verb: 'move', index: step - 1, applies: step > 1 },
+    { label: t('Move down'), verb: 'move', index: step + 1, applies: step > 0 && step < draft.outline.steps.length - 1 },
+    { label: t('Delete this step'), verb: 'delete', applies: step > 0 },
+  ];
+  const item = await chooseFrom(anchor, items.filter(({ applies }) => applies));
+  if (item?.verb) edit(item);
+  else if (item) preview.play('replay');
+}
+
+async function startPointing() {
+  await preview.point(true);
+  find('target').scrollIntoView({ block: 'nearest' });
+  /** @type {HTMLElement | null} */ (find('preview').querySelector('[data-spot]'))?.focus();
+}
+
+export class Card {
+  id = ++cards;
+
+  #label = element('input', { className: 'step-name', ariaLabel: t('Name of the step'), maxLength: 120 });
+  #chips = element('div', { className: 'step-chips' });
+  #problems = element('div', { role: 'status' });
+  #caption = new CaptionField();
+  #question = new QuestionField();
+  #sliders = element('div', {});
+  #note = textArea(t('Speaker note'), text => edit({ verb: 'note', text }));
+  #notePart = element('div', { className: 'step-part', hidden: true },
+    element('div', { className: 'part-head' }, t('Speaker note')), this.#note);
+
+  #addQuestion = adder(t('Question'), pressed => {
+    pressed.hidden = true;
+    this.#question.open();
+  });
+
+  #addNote = adder(t('Speaker note'), pressed => {
+    pressed.hidden = true;
+    this.#notePart.hidden = false;
+    this.#note.focus();
+  });
+
+  /**
+   * @param {number} number
+   * @param {Step} step
+   */
+  constructor(number, step) {
+    const name = number ? [grip(number), this.#label] : [element('b', { className: 'step-name' }, t('Start'))];
+    const settings = [menuLink(t('Cluster settings'), 'cluster'), menuLink(t('Readers’ controls'), 'controls')];
+    this.nodes = [
+      element('div', { className: 'step-head' }, ...name, iconButton('···', t('Step actions'), openStepMenu)),
+      step.kind === 'button' && element('p', { className: 'note' }, t('Readers can press this one at any time.')),
+      this.#chips,
+      !number && element('div', { className: 'step-links' }, ...settings),
+      this.#problems,
+      this.#caption.node,
+      this.#question.node,
+      this.#sliders,
+      this.#notePart,
+      element('div', { className: 'step-links' }, this.#addQuestion,
+        adder(t('Slider'), anchor => openMenu('slider', anchor)), adder(t('Highlight'), startPointing), this.#addNote),
+    ];
+
+    const label = this.#label;
+    label.addEventListener('input', () => label.value.trim() && edit({ verb: 'rename', text: label.value }));
+    label.addEventListener('focus', () => label.select());
+    label.addEventListener('blur', () => { label.value ||= draft.outline.steps[number]?.label ?? ''; });
+    onEnter(label, () => label.closest('li')?.focus());
+  }
+
+  /** @param {Step} step */
+  show(step) {
+    const isBeingRetyped = document.activeElement === this.#label && !this.#label.value.trim();
+    if (!isBeingRetyped) showText(this.#label, step.label);
+
+    const commands = step.statements.map(({ text }) => text);
+    rebuild(this.#chips, [commands, step.view, step.points], () => chipsOf(step));
+    step.statements.forEach(({ line }, i) => {
+      this.#chips.children[i].classList.toggle('broken', line === step.mistake?.line);
+    });
+    if (step.outcome || step.mistake) this.#showProblems(step);
+
+    this.#caption.show(step);
+    this.#question.show(step);
+    showSliders(this.#sliders, step.sliders);
+    if (step.note) this.#notePart.hidden = false;
+    showText(this.#note, step.note);
+
+    this.#addQuestion.hidden = step.kind !== 'step' || !this.#question.node.hidden;
+    this.#addNote.hidden = !this.#notePart.hidden;
+  }
+
+  /** @param {Step} step */
+  #showProblems(step) {
+    const { warning, betterView, betterViewName } = step.outcome ?? {};
+    const turn = () => edit({ verb: 'view', text: betterView });
+    rebuild(this.#problems, [step.mistake?.text, warning, betterView, step.view], () => [
+      ...problemNodes(step),
+      betterView && !step.view && button(t('Show this in the %s view', betterViewName), turn, { className: 'link' }),
+    ]);
+  }
+}

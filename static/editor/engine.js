@@ -1,0 +1,68 @@
+// What the editor asks the figures' worker. web/figure/draft_calls.go answers.
+import { call } from '../figure/worker.js';
+
+/**
+ * A change to the script. internal/headless/walkthrough/edit.go lists the verbs.
+ * @typedef {{verb: string, step?: number, index?: number, text?: string}} Edit
+ */
+
+/**
+ * @typedef {object} Outline
+ * @property {string} title
+ * @property {Step[]} steps the first is the start
+ * @property {boolean} done all steps have run
+ */
+
+/**
+ * @typedef {object} Step
+ * @property {'' | 'step' | 'button'} kind
+ * @property {number} line of its heading, from 1
+ * @property {string} label
+ * @property {{text: string, line: number}[]} statements
+ * @property {string} caption
+ * @property {string} view its own, if it has one
+ * @property {string} viewName of the view that it is shown in
+ * @property {string[]} points
+ * @property {string} question
+ * @property {{text: string, correct: boolean}[]} options
+ * @property {string} note
+ * @property {Slider[]} sliders
+ * @property {{line: number, text: string}} [mistake]
+ * @property {Outcome} [outcome] once it has run without a mistake
+ */
+
+/** @typedef {{index: number, word: string, name: string, label: string, values: string}} Slider */
+
+/**
+ * @typedef {object} Outcome
+ * @property {string[]} caption text and values in turn
+ * @property {string} warning
+ * @property {string} label a suggestion
+ * @property {string} summary the suggested caption
+ * @property {string} betterView
+ * @property {string} betterViewName
+ */
+
+/** @typedef {{patch?: string, root?: number, busy?: boolean, link?: string}} Frame */
+
+// The worker runs the draft twice, so that the preview never waits for the steps after the one that it shows.
+const previewed = -2;
+const outlined = -3;
+
+/** @type {(script: string, edit: Edit) => Promise<{script: string, step: number}>} */
+export const applyEdit = (script, edit) => call('edit', { script, ...edit });
+
+/** @type {(script: string, choices: string, run: boolean) => Promise<Outline>} */
+export const outlineOf = (script, choices, run) => call('outline', { script, choices, run }, outlined);
+
+/** @type {(fields: Record<string, string | number | boolean>) => Promise<Frame>} */
+export const frameOf = fields => call('preview', fields, previewed);
+
+/** @type {(name: string) => Promise<import('./menu.js').Item[]>} */
+export const menuOf = name => call('menu', { name }, previewed);
+
+/** @type {(action: {kind?: string, text?: string, n?: number, key?: string, value?: string}) => Promise<string>} */
+export const commandsOf = action => call('capture', action, previewed);
+
+/** @type {(line: string) => Promise<{before: string, word: string, help: string}[]>} */
+export const completionsOf = line => call('complete', { line }, previewed);

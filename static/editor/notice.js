@@ -1,0 +1,22 @@
+// A message at the bottom of the window. It stays until the author does something else.
+import { find } from '../tools/elements.js';
+
+const notice = find('notice');
+
+/** @param {...(Node | string)} content */
+export function notify(...content) {
+  notice.replaceChildren(...content);
+}
+
+/** @param {Error} error */
+export function report(error) {
+  notify(error.message);
+}
+
+addEventListener('pointerdown', event => {
+  if (!notice.contains(/** @type {Node} */ (event.target))) notify();
+});
+addEventListener('keydown', event => {
+  const isInside = notice.contains(/** @type {Node} */ (event.target));
+  if (event.key === 'Escape' || event.key === 'Enter' && !isInside) notify();
+});

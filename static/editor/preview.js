@@ -1,0 +1,145 @@
+// Shows the figure as readers will see it at the end of the selected step.
+import { placeControls } from '../figure/look.js';
+import { Paint } from '../paint.js';
+import { find } from '../tools/elements.js';
+import { onTranslated, t } from '../tools/language.js';
+import { draft } from './draft.js';
+import { frameOf } from './engine.js';
+import { chooseFrom } from './menu.js';
+import { report } from './notice.js';
+
+/** @typedef {'end' | 'brief' | 'replay' | 'continue'} Motion how to get to the end of the step */
+
+const root = find('preview');
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+const border = 2;
+
+const sizes = () => [
+  { label: t('article'), width: 760 },
+  { label: t('slide'), width: 1000 },
+  { label: t('phone'), width: 360 },
+];
+
+class Preview {
+  width = sizes()[0].width;
+  pointing = false;
+
+  #painter = Paint();
+  /** @type {Motion | undefined} */
+  #wanted;
+  /** @type {Motion} */
+  #playing = 'end';
+  #option = 0;
+  #shown = { script: '', choices: '', step: -1 };
+  /** @type {Promise<void> | undefined} */
+  #drawing;
+
+  /**
+   * @param {Motion} motion
+   * @param {number} [option] the answer that was chosen, from 1
+   */
+  play(motion, option = 0) {
+    this.#wanted = reducedMotion.matches && motion !== 'continue' ? 'end' : motion;
+    this.#playing = this.#wanted;
+    this.#option = option;
+    this.#drawing ??= this.#draw().catch(report).finally(() => { this.#drawing = undefined; });
+    return this.#drawing;
+  }
+
+  /** Skips to the end of the step, and resolves when that is shown. */
+  async finish() {
+    if (this.#drawing) await this.play('end');
+  }
+
+  /** @param {boolean} on */
+  point(on) {
+    this.pointing = on;
+    this.showLabels();
+    return this.play('end');
+  }
+
+  follow() {
+    const { script, choices, step } = draft;
+    const before = this.#shown;
+    this.#shown = { script, choices, step };
+    if (step !== before.step) this.pointing = false;
+    this.showLabels();
+
+    // A suggested caption arrives while its command is still playing. One that is being typed has to be seen.
+    const isTyping = document.activeElement?.closest('.editor-side');
+    if (step !== before.step || choices !== before.choices) this.play('end');
+    else if (script !== before.script) this.play(isTyping ? 'end' : this.#playing);
+  }
+
+  showLabels() {
+    let target = t('What you do here becomes part of step %d.', draft.step);
+    if (draft.step === 0) target = t('What you do here happens before the reader arrives.');
+    if (this.pointing) target = t('Choose what to point at in the picture.');
+    if (find('target').textContent !== target) find('target').textContent = target;
+
+    root.classList.toggle('pointing', this.pointing);
+    find('stop-pointing').hidden = !this.pointing;
+    find('view').textContent = t('View: %s', draft.outline.steps[draft.step].viewName);
+    find('size').textContent = t('Size: %s', sizes().find(size => size.width === this.width)?.label);
+    find('workspace').style.setProperty('--figure-width', this.width + border + 'px');
+  }
+
+  async #draw() {
+    for (let before = performance.now(); this.#wanted;) {
+      const motion = this.#wanted;
+      const elapsed = Math.round(performance.now() - before);
+      this.#wanted = undefined;
+      before += elapsed;
+
+      const width = root.clientWidth ? root.clientWidth - border : this.width;
+      const frame = await frameOf({ ...this.#shown, motion, elapsed, width, pointing: this.pointing,
+        option: this.#option });
+      const isComputing = frame.patch === undefined;
+      root.ariaBusy = isComputing ? 'true' : null;
+      if (isComputing) {
+        this.#wanted ??= motion;
+        continue;
+      }
+
+      this.#paint(frame);
+      if (!frame.busy) continue;
+      await new Promise(requestAnimationFrame);
+      this.#wanted ??= 'continue';
+    }
+    this.#playing = 'end';
+  }
+
+  /** @param {import('./engine.js').Frame} frame */
+  #paint(frame) {
+    if (frame.root) {
+      root.replaceChildren();
+      this.#painter = Paint();
+      this.#painter.root(frame.root, root);
+    }
+    this.#painter.all(frame.patch);
+    placeControls(root);
+    root.dataset.run = frame.link ?? ''; // Tests compare it with the embed's.
+  }
+}
+
+export const preview = new Preview();
+
+draft.onChange(() => preview.follow());
+onTranslated(() => draft.id && preview.play('end'));
+
+let drawnWidth = 0;
+new ResizeObserver(() => {
+  if (root.clientWidth && root.clientWidth !== drawnWidth && root.firstChild) preview.play('continue');
+  drawnWidth = root.clientWidth;
+}).observe(root);
+
+find('stop-pointing').addEventListener('click', () => preview.point(false));
+addEventListener('keydown', event => {
+  if (event.key === 'Escape' && preview.pointing) preview.point(false);
+});
+find('size').addEventListener('click', async () => {
+  const items = sizes().map(size => ({ ...size, detail: size.width + ' px', checked: size.width === preview.width }));
+  const chosen = await chooseFrom(find('size'), items);
+  preview.width = chosen?.width ?? preview.width;
+  preview.showLabels();
+});

@@ -1,0 +1,78 @@
+// A step's question. Empty answers exist only here, because the script has no lines for them.
+import { element } from '../tools/elements.js';
+import { t } from '../tools/language.js';
+import { edit } from './draft.js';
+import { button, fit, iconButton, onEnter, oneLine, textArea } from './parts.js';
+
+/** @typedef {import('./engine.js').Step['options']} Options */
+
+const optionsMost = 6;
+
+/**
+ * @param {string} question
+ * @param {Options} options
+ */
+function linesOf(question, options) {
+  const lines = [['ask', question], ...options.map(({ text, correct }) => [correct ? 'answer' : 'option', text])];
+  return lines.filter(([, text]) => text.trim()).map(line => oneLine(line.join(' '))).join('\n');
+}
+
+export class QuestionField {
+  #text = textArea(t('Question'), () => this.#save());
+  #rows = element('div', { className: 'options' });
+  #add = button(t('Answer'), () => this.#addRow().focus(), { className: 'link adds' });
+
+  node = element('div', { className: 'step-part', hidden: true },
+    element('div', { className: 'part-head' }, t('Ask before this step plays'),
+      iconButton('×', t('Remove the question'), () => this.#remove())),
+    this.#text, this.#rows, this.#add);
+
+  constructor() {
+    onEnter(this.#text, () => this.#rows.querySelector('input')?.focus());
+  }
+
+  open() {
+    this.node.hidden = false;
+    this.#rows.replaceChildren();
+    this.#addRow();
+    this.#addRow();
+    this.#text.focus();
+  }
+
+  /** @param {import('./engine.js').Step} step */
+  show({ question, options }) {
+    const lines = linesOf(question, options);
+    if (lines !== this.#lines()) {
+      this.node.hidden = !lines;
+      this.#text.value = question;
+      this.#rows.replaceChildren();
+      for (const option of options) this.#addRow(option);
+    }
+    fit(this.#text);
+  }
+
+  #addRow({ text, correct } = { text: '', correct: false }) {
+    const name = t('Answer %d', this.#rows.children.length + 1);
+    const input = element('input', { type: 'text', value: text, ariaLabel: name, placeholder: name });
+    const box = element('input', { type: 'checkbox', checked: correct, ariaLabel: `${name}: ${t('Correct')}` });
+    this.#rows.append(element('div', { oninput: () => this.#save() }, input, element('label', {}, box, t('Correct'))));
+    this.#add.hidden = this.#rows.children.length >= optionsMost;
+    return input;
+  }
+
+  #lines() {
+    const options = [...this.#rows.children].map(row => {
+      const [input, box] = row.querySelectorAll('input');
+      return { text: input.value, correct: box.checked };
+    });
+    return linesOf(this.#text.value, options);
+  }
+
+  #save() { return edit({ verb: 'question', text: this.#lines() }); }
+
+  #remove() {
+    this.node.closest('li')?.focus();
+    this.node.hidden = true;
+    return edit({ verb: 'question', text: '' });
+  }
+}

@@ -1,0 +1,114 @@
+// Keeps drafts in this browser, each under a key of its own.
+//
+// A draft that has not been changed yet is only in the tab's sessionStorage, so looking at templates leaves nothing
+// behind. A tab never writes over text that it has not seen: it saves its own as a copy instead.
+
+/** @typedef {{version: 1, script: string, title: string, saved: number}} Stored */
+
+const prefix = 'etcdscope.walkthrough.';
+
+/** @type {Map<string, Stored>} for a browser that stores nothing */
+const inMemory = new Map();
+
+const newID = () => crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
+
+/**
+ * @param {'localStorage' | 'sessionStorage'} area
+ * @param {string} id
+ * @returns {Stored | undefined}
+ */
+function read(area, id) {
+  try {
+    const stored = JSON.parse(window[area].getItem(prefix + id) ?? 'null');
+    return typeof stored?.script === 'string' ? stored : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Reports whether the browser has allowed it.
+ * @param {'localStorage' | 'sessionStorage'} area
+ * @param {string} id
+ * @param {Stored} [stored] without it, the draft is removed
+ */
+function write(area, id, stored) {
+  try {
+    if (stored) window[area].setItem(prefix + id, JSON.stringify(stored));
+    else window[area].removeItem(prefix + id);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * @param {string} id
+ * @param {Stored} stored
+ */
+function keepInTab(id, stored) {
+  if (!write('sessionStorage', id, stored)) inMemory.set(id, stored);
+}
+
+/**
+ * Returns the ID of a new draft.
+ * @param {string} script
+ */
+export function createDraft(script) {
+  const id = newID();
+  keepInTab(id, { version: 1, script, title: '', saved: 0 });
+  return id;
+}
+
+/** @param {string} id */
+export const readDraft = id => inMemory.get(id) ?? read('sessionStorage', id) ?? read('localStorage', id);
+
+/**
+ * Returns the text that will outlast this tab.
+ * @param {string} id
+ */
+export const savedScript = id => read('localStorage', id)?.script;
+
+/**
+ * Returns the ID that the draft now has, which is a new one if another tab has changed it.
+ * @param {string} id
+ * @param {string | undefined} seen the saved text that this one was made from
+ * @param {{script: string, title: string}} draft
+ */
+export function saveDraft(id, seen, { script, title }) {
+  const current = savedScript(id);
+  const target = [undefined, seen, script].includes(current) ? id : newID();
+  /** @type {Stored} */
+  const stored = { version: 1, script, title, saved: Date.now() };
+
+  inMemory.delete(id);
+  write('sessionStorage', id);
+  if (!write('localStorage', target, stored)) keepInTab(target, stored);
+  return target;
+}
+
+/** @param {string} id */
+export const deleteDraft = id => write('localStorage', id);
+
+/** Returns the saved drafts, the latest first. */
+export function listDrafts() {
+  let keys;
+  try {
+    keys = Object.keys(localStorage);
+  } catch {
+    return [];
+  }
+  const ids = keys.filter(key => key.startsWith(prefix)).map(key => key.slice(prefix.length));
+  const drafts = ids.flatMap(id => {
+    const stored = read('localStorage', id);
+    return stored ? [{ id, ...stored }] : [];
+  });
+  return drafts.sort((a, b) => b.saved - a.saved);
+}
+
+/** @param {(id: string) => void} listener is called when another tab has saved or deleted a draft */
+export function onOtherTab(listener) {
+  addEventListener('storage', ({ key }) => {
+    if (key?.startsWith(prefix)) listener(key.slice(prefix.length));
+  });
+}

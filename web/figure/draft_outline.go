@@ -1,0 +1,160 @@
+package figure
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/board"
+	"github.com/etcdscope/etcdscope/web/internal/editor"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// outcome is what running a draft's step has shown.
+type outcome struct {
+	key      string
+	heading  int // its line at the time
+	commands int // how many the run had before it
+	failure  *Mistake
+	warning  string   // about something that the author may well intend
+	caption  []string // text and values in turn
+
+	label, summary, betterView string // suggestions
+}
+
+func (o *outcome) begin(f *Figure, s *section) {
+	o.commands = len(f.World().Commanded())
+	statements := s.source.Statements()
+	for i, l := range statements {
+		statements[i].Text = f.program.variables.Expand(l.Text)
+	}
+	o.label = f.withSliders(editor.Label(statements, f.withValues("{leader}")), s)
+}
+
+func (o *outcome) end(f *Figure, s *section) {
+	o.caption = f.captionParts(s.source.Value(walkthrough.Say))
+	o.warning = cmp.Or(f.missingPoint(), f.commandError())
+	if s.kind == "" {
+		if members := len(f.World().Members()); members > 1 && f.World().Leader() != nil {
+			o.summary = f.withSliders(tr.T("%s leads a cluster of %d members.", "{leader}", members), s)
+		}
+		return
+	}
+
+	told, _ := f.play.StepStory()
+	if len(s.source.Statements()) > 0 {
+		o.summary = strings.Join(strings.Fields(f.withSliders(beats.Summary(told, f.play.Run.Fact), s)), " ")
+	}
+	o.betterView = editor.BetterView(f.play.View, f.World().Commanded()[o.commands:])
+}
+
+// withSliders puts the name of a section's slider in place of its value, so that a suggestion follows the slider.
+func (f *Figure) withSliders(text string, s *section) string {
+	for _, v := range f.program.variables {
+		if s.source.Uses(v.Name) {
+			text = editor.Parameterize(text, v.Values[v.Chosen], v.Name)
+		}
+	}
+	return text
+}
+
+func (f *Figure) captionParts(text string) (parts []string) {
+	text = f.program.variables.Expand(text)
+	done := 0
+	for _, at := range factOrCode.FindAllStringIndex(text, -1) {
+		if text[at[0]] == '{' {
+			parts = append(parts, text[done:at[0]], f.withValues(text[at[0]:at[1]]))
+			done = at[1]
+		}
+	}
+	parts = append(parts, text[done:])
+	if strings.Join(parts, "") != f.caption { // Its values are from the middle of the step.
+		return []string{f.caption}
+	}
+	return parts
+}
+
+func (f *Figure) missingPoint() string {
+	if len(f.points) == 0 {
+		return ""
+	}
+	missing := board.PointAt(f.draw(f.width()), f.points)
+	return when(len(missing) > 0, tr.T("The picture has no “%s” to point at.", strings.Join(missing, ", ")))
+}
+
+// commandError returns the last error that the task's commands have printed.
+func (f *Figure) commandError() (text string) {
+	for _, e := range f.entries[min(f.task.first, len(f.entries)):] {
+		for _, p := range shortened(f.printedBy(e)) {
+			if p.kind == "err" && strings.HasPrefix(strings.ToLower(p.text), "error") {
+				text = p.text
+			}
+		}
+	}
+	return text
+}
+
+// outline describes the draft as the Outline of static/editor/engine.js.
+func (d *draft) outline() object {
+	var steps []object
+	for step := range d.mistakes {
+		steps = append(steps, d.describe(step))
+	}
+	return object{"title": d.document.Start().Value(walkthrough.Title), "steps": list(steps)}
+}
+
+// skipped returns how many blank lines come before the one that mistakes call line 1.
+func (d *draft) skipped() int {
+	return strings.Count(strings.TrimSuffix(d.text, strings.TrimLeft(d.text, " \t\r\n")), "\n")
+}
+
+func (d *draft) describe(step int) object {
+	s := d.section(step).source
+	var statements, options []object
+	for _, l := range s.Statements() {
+		statements = append(statements, object{"text": l.Text, "line": l.Number + d.skipped()})
+	}
+	for _, l := range s.Find(walkthrough.Option, walkthrough.Answer) {
+		options = append(options, object{"text": l.Value(), "correct": l.Kind == walkthrough.Answer})
+	}
+
+	described := object{
+		"kind":       string(s.Heading.Kind),
+		"line":       s.Heading.Number + d.skipped(),
+		"label":      s.Heading.Value(),
+		"statements": list(statements),
+		"caption":    s.Value(walkthrough.Say),
+		"view":       s.Value(walkthrough.View),
+		"viewName":   editor.ViewName(d.viewAt(step)),
+		"points":     list(s.Values(walkthrough.Point)),
+		"question":   s.Value(walkthrough.Ask),
+		"options":    list(options),
+		"note":       strings.Join(s.Values(walkthrough.Note), "\n"),
+		"sliders":    list(d.slidersOf(s)),
+	}
+	if m := d.mistakeIn(step); m != nil {
+		described["mistake"] = object{"line": cmp.Or(m.Line, s.Heading.Number, 1) + d.skipped(), "text": m.Text}
+	} else if step < len(d.taken)-1 || step < len(d.taken) && !d.running {
+		o := &d.taken[step]
+		described["outcome"] = object{"caption": list(o.caption), "warning": o.warning, "label": o.label,
+			"summary": o.summary, "betterView": o.betterView, "betterViewName": editor.ViewName(o.betterView)}
+	}
+	return described
+}
+
+// slidersOf describes the sliders that a step is the first to use. The start also has those that nothing uses.
+func (d *draft) slidersOf(s *walkthrough.Section) (sliders []object) {
+	steps := d.document.Steps()
+	for i, l := range d.document.Sliders() {
+		user := slices.IndexFunc(steps, func(other *walkthrough.Section) bool { return other.Uses(l.Name()) })
+		word, _ := walkthrough.FirstWord(l.Text)
+		_, rest := walkthrough.FirstWord(l.Value())
+		if colon := strings.LastIndex(rest, ": "); steps[max(user, 0)] == s && colon >= 0 {
+			sliders = append(sliders, object{"index": i, "word": word, "name": l.Name(), "label": rest[:colon],
+				"values": rest[colon+len(": "):]})
+		}
+	}
+	return sliders
+}

@@ -1,0 +1,148 @@
+package beats
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+const sentencesMost = 3
+
+// weights say which beats matter most in a summary. Beats of other kinds are left out of it.
+var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, kubeAnswered: 7, elected: 7, atMember: 6,
+	truncated: 6, snapshotRestored: 6, withheld: 6, messageFault: 5, commanded: 5, notified: 5, steppedDown: 4,
+	caughtUp: 3, reconfigured: 3, kubeWritten: 2}
+
+// Summary suggests a caption for the beats of a step. Its {FACT}s are for the end of the step, whose facts are given.
+func Summary(told []Beat, end fact.Lookup) string {
+	leader, _ := fact.Named("leader", end) // The fact exists.
+	var sentences []string
+	for _, b := range highlights(told) {
+		sentence := b.sentence()
+		if b.topic.kind == elected && b.last().Where.String() == leader {
+			sentence = tr.T("%s wins the election for term %s.", "{leader}", "{term}")
+			if followsOneCrash(told) {
+				sentence = tr.T("%s takes over after %s ms.", "{leader}", "{leaderless|n}")
+			}
+		}
+		if sentence != "" && !slices.Contains(sentences, sentence) {
+			sentences = append(sentences, sentence)
+		}
+	}
+
+	if leader == "none" && len(sentences) < sentencesMost {
+		sentences = append(sentences, tr.T("The cluster has no leader."))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// highlights returns the weightiest beats in their order. Among equals, later ones are closer to the outcome.
+func highlights(told []Beat) (chosen []*Beat) {
+	hasOutcome := false
+	for i := range slices.Backward(told) {
+		b := &told[i]
+		if weights[b.topic.kind] > 0 && (b.topic.kind != commanded || b.describesCommand()) {
+			chosen = append(chosen, b)
+			hasOutcome = hasOutcome || b.topic.kind != commanded && b.topic.kind != atMember
+		}
+	}
+	slices.SortStableFunc(chosen, func(a, b *Beat) int { return weights[b.topic.kind] - weights[a.topic.kind] })
+	chosen = chosen[:min(len(chosen), sentencesMost)]
+
+	// A step that stops in the middle of something is about how far that has come.
+	if last := len(told) - 1; !hasOutcome && last >= 0 && weights[told[last].topic.kind] == 0 {
+		chosen = append(chosen[:min(len(chosen), sentencesMost-1)], &told[last])
+	}
+	slices.SortFunc(chosen, func(a, b *Beat) int { return cmp.Compare(a.Seq(), b.Seq()) })
+	return chosen
+}
+
+// followsOneCrash reports whether the cluster was without a leader just once, because the leader crashed.
+func followsOneCrash(told []Beat) bool {
+	crashed, elections := false, 0
+	for i := range told {
+		b := &told[i]
+		if b.topic.kind == elected {
+			elections++
+		}
+		isCrash := b.topic.kind == atMember && b.last().Member.Kind == etcd.Crashed
+		if isCrash && elections == 0 && slices.Contains(b.subjects(), b.last().known.leader) {
+			crashed = true
+		}
+	}
+	return crashed && elections == 1
+}
+
+// sentence leaves out text that a caption would read as a fact or a slider, such as a JSON value.
+func (b *Beat) sentence() string {
+	w := b.Words()
+	text := w.Text
+	switch b.topic.kind {
+	case answered:
+		text = cmp.Or(b.outcome(), text+": "+w.Detail)
+	case caughtUp:
+		text = tr.N(len(b.subjects()), "%s catches up", "%s catch up", b.names())
+	case commanded:
+		text = b.commandSentence()
+	}
+
+	for _, candidate := range []string{text, w.Text} {
+		if !strings.ContainsAny(candidate, "{$`") {
+			return strings.TrimRight(candidate, ".: ") + "."
+		}
+	}
+	return ""
+}
+
+// outcome words the most common responses.
+func (b *Beat) outcome() string {
+	p := b.last()
+	op := &p.Client.Operation
+	if p.Client.Kind != client.Returned {
+		return ""
+	}
+	if op.Outcome != client.Acknowledged {
+		_, reason, isWrapped := strings.Cut(op.Err, "desc = ")
+		if !isWrapped {
+			reason = op.Err
+		}
+		return b.Words().Text + " (" + reason + ")"
+	}
+
+	switch reply := op.Response.Body.(type) {
+	case api.PutReply:
+		return tr.T("The write is committed, and becomes revision %d", op.Response.Header.Revision)
+	case api.DeleteReply:
+		return tr.N(int(reply.Deleted), "%d key is deleted", "%d keys are deleted", reply.Deleted)
+	case api.LeaseGrantReply:
+		return tr.T("%v gets a lease for %d seconds", p.Where, reply.TTL)
+	case api.RangeReply:
+		if reply.Count == 1 && len(reply.KVs) == 1 && reply.KVs[0].Value != "" {
+			return tr.T("The read returns %s", api.Shorten(reply.KVs[0].Value))
+		}
+		return tr.N(int(reply.Count), "The read finds %d key", "The read finds %d keys", reply.Count)
+	}
+	return ""
+}
+
+func (b *Beat) describesCommand() bool { return b.commandSentence() != "" }
+
+// commandSentence says what a command does, where no later beat says it better.
+func (b *Beat) commandSentence() string {
+	switch c := b.last().Command.(type) {
+	case script.Split, script.Heal, script.ControllerAdd:
+		return b.Words().Text
+	case script.Watch:
+		return tr.T("A client watches %s", c.Key)
+	case script.Call, script.Shell, script.Kubectl, script.Restart:
+		return ""
+	}
+	return b.Words().Detail
+}

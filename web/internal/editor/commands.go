@@ -1,0 +1,176 @@
+package editor
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
+)
+
+// example returns the key that was written last, and a new value for it.
+func (m *Moment) example() (key, value Field) {
+	key = Field{tr.T("Key"), "image"}
+	writes := map[string]int{}
+	for _, timed := range m.Run.World().Commanded() {
+		call, _ := timed.Command.(script.Call)
+		if put, is := call.Call.(api.Put); is {
+			key.Value = put.Key
+			writes[put.Key]++
+		}
+	}
+	return key, Field{tr.T("Value"), "v" + strconv.Itoa(writes[key.Value]+1)}
+}
+
+// request returns a client's request with some flags, or the zero Item if that has to be typed.
+func (m *Moment) request(form action.Form, flags string) Item {
+	key, value := m.example()
+	switch form {
+	case action.Put:
+		return command(tr.T("Write a key…"), "put %s %s"+flags, key, value)
+	case action.Get:
+		return command(tr.T("Read a key…"), "get %s"+flags, key)
+	case action.Delete:
+		return command(tr.T("Delete a key…"), "del %s"+flags, key)
+	case action.Watch:
+		return command(tr.T("Watch keys…"), "watch %s --prefix"+flags, key)
+	}
+	return Item{}
+}
+
+func (m *Moment) localRead(flags string) Item {
+	item := m.request(action.Get, " --consistency s"+flags)
+	item.Label = tr.T("Read its local copy…")
+	return item
+}
+
+func (m *Moment) crashMenu() (items []Item) {
+	for i := range m.Frame.Members {
+		member := &m.Frame.Members[i]
+		item := command(tr.T("Crash %s", member.Name), machine.FaultCommand(m.Frame, action.Crash, member.Name))
+		if !member.Up {
+			item.Label = tr.T("Restart %s", member.Name)
+		}
+		item.Detail = machine.Role(member)
+		if !member.Standing.Outside() {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+func (m *Moment) partitionMenu() (items []Item) {
+	if len(m.Frame.Groups)+len(m.Frame.Links) > 0 {
+		items = append(items, command(tr.T("Heal the network"), "heal"))
+	}
+
+	var names []string
+	for i := range m.Frame.Members {
+		member := &m.Frame.Members[i]
+		split := machine.SplitCommand([][]string{{member.Name}, machine.Others(m.Frame, member.Name)})
+		if split != "" && !member.Standing.Outside() {
+			names = append(names, member.Name)
+			items = append(items, Item{Label: tr.T("Isolate %s", member.Name), Detail: machine.Role(member), Text: split})
+		}
+	}
+	if half := len(names) / 2; half > 1 {
+		items = append(items, command(tr.T("Choose the sides…"), "split %s | %s",
+			Field{tr.T("One side"), strings.Join(names[:half], ",")},
+			Field{tr.T("The other side"), strings.Join(names[half:], ",")}))
+	}
+	return items
+}
+
+func (m *Moment) waitMenu() []Item {
+	var spans []Item
+	for _, span := range []string{"100ms", "1s", "5s", "15s", "1m"} {
+		spans = append(spans, command(span, "run "+span))
+	}
+	if m.Run.World().Leader() == nil {
+		spans = append(spans, command(tr.T("Until there is a leader"), "run until leader"))
+	}
+	return append(group(tr.T("Let time pass"), spans...), group(tr.T("Or end the step early, when"), m.earlyEnds()...)...)
+}
+
+// earlyEnds offers to stop at each beat of the step's last command.
+func (m *Moment) earlyEnds() (items []Item) {
+	given := m.Run.World().Commanded()
+	isWait := func(l walkthrough.Line) bool { return strings.HasPrefix(l.Text, "run ") }
+	statements := slices.DeleteFunc(m.Step.Statements(), isWait)
+	if len(statements) == 0 || len(given) == 0 {
+		return nil
+	}
+	word, _ := walkthrough.FirstWord(statements[len(statements)-1].Text)
+	if script.CategoryOf(word) == "" || word == "kubectl" || word == "shell" { // A shell's line runs to its end.
+		return nil
+	}
+
+	began := given[len(given)-1].At
+	for _, stop := range m.Stops {
+		if stop.At > began {
+			span := roundest(stop.Beat.Ended().At-began, stop.At-began).String()
+			items = append(items, Item{Label: stop.Beat.Words().Text, Detail: span, Verb: walkthrough.EndWith,
+				Text: "run " + span})
+		}
+	}
+	return items
+}
+
+// roundest returns the time with the fewest digits in the later half of a range, where messages are well on their way.
+func roundest(from, to sim.Time) sim.Time {
+	unit := sim.Second
+	for unit > 1 && to/unit*unit < max((from+to)/2, 1) {
+		unit /= 10
+	}
+	return to / unit * unit
+}
+
+func (m *Moment) moreMenu() []Item {
+	key, value := m.example()
+	leased := "lease=$(etcdctl lease grant %s | cut -d' ' -f2)\netcdctl put %s %s --lease=$lease"
+	keys := group(tr.T("Keys"), m.request(action.Get, ""), m.request(action.Delete, ""), m.request(action.Watch, ""),
+		command(tr.T("Write a key with a lease…"), leased, Field{tr.T("TTL in seconds"), "10"}, key, value))
+
+	storage := group(tr.T("Storage"),
+		command(tr.T("Write for 10 seconds"), "load 100/s\nrun 10s\nload off"),
+		command(tr.T("Compact the history…"), "compaction %s", Field{tr.T("Revision"), m.fact("revision")}),
+		command(tr.T("Defragment"), "defrag --cluster"))
+
+	kubernetes := []Item{command(tr.T("Start a control plane"), "controlplane start")}
+	if len(m.Frame.Servers) > 0 {
+		name := Field{tr.T("Name"), "web"}
+		kubernetes = []Item{
+			command(tr.T("Create a deployment…"), "kubectl create deployment %s --image=nginx", name),
+			command(tr.T("Scale a deployment…"), "kubectl scale deployment %s --replicas=%s", name,
+				Field{tr.T("Replicas"), "3"}),
+			command(tr.T("List the pods"), "kubectl get pods")}
+	}
+	return slices.Concat(m.messageItems(), keys, storage, group("Kubernetes", kubernetes...))
+}
+
+const messagesMost = 8
+
+// messageItems names messages by kind and direction, because an edit to an earlier step changes their numbers.
+func (m *Moment) messageItems() (items []Item) {
+	var seen []string
+	for _, f := range m.Run.World().InFlight() {
+		message := f.Kind() + " " + f.From.String() + " > " + f.To.String()
+		if strings.HasPrefix(message, "heartbeat") || slices.Contains(seen, message) || len(seen) == messagesMost {
+			continue
+		}
+		seen = append(seen, message)
+
+		hold := command(tr.T("Hold"), "hold "+message)
+		if f.Due < 0 {
+			hold = command(tr.T("Deliver"), "deliver "+message)
+		}
+		items = append(items, group(message, command(tr.T("Drop"), "drop "+message), hold)...)
+	}
+	return items
+}
