@@ -23,11 +23,12 @@
 
   window.Classroom = (host, part, presenter, modules) => {
     const { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, Agenda, Entry, Work } = modules;
+    const { walkthrough } = modules;
     const { status, delivery, withCode } = modules.wording;
     const { toServer, toWindow, asRoom, isHere, newCode, newKey } = connections;
     const name = 'etcdscope.class', wants = host.class, t = host.translate;
     // What a reload must not lose: { code, key, since, teacher, leads, term, ended, local, explores, room, outbox,
-    // settled, delivered, dismissed, name, assignments, unmatched }.
+    // settled, delivered, dismissed, name, assignments, unmatched, polled }.
     // A teacher who returns on a new page does not lead at first: it follows the class's run until she changes it.
     // Each change raises the page's term, and the room shows the run of the page with the highest (Delivery.Term).
     let me = null;
@@ -175,7 +176,7 @@
 
     function enter(what) {
       if (me) end('', false);
-      me = { outbox: [], settled: [], assignments: [], unmatched: [], term: 1, ...what };
+      me = { outbox: [], settled: [], assignments: [], unmatched: [], polled: [], term: 1, ...what };
       seen = { runs: [], progress: [] };
       outbox = new Outbox(me, transmit);
       keep();
@@ -225,7 +226,8 @@
 
     // --- what is seen: a line, and the question below it
 
-    const state = el('p', { role: 'status' }), doing = el('div', { class: 'row doing' }), asked = el('div');
+    const state = el('p', { role: 'status' }), doing = el('div', { class: 'row doing' });
+    const asked = el('div', { class: 'poll' });
     const spoken = el('p', { class: 'sr', role: 'status' }); // the question, for who does not see it come
     const delivered = el('p', { class: 'delivery', role: 'status' });
     // A lesson on a phone has no room to spare, so the style sheet shows this line instead of all the rest.
@@ -258,7 +260,8 @@
       part('app').toggleAttribute('data-asked', polling);
       const unanswered = polling && !me.teacher && !seen.shown && chosen === undefined;
       part('app').toggleAttribute('data-exploring', polling && !unanswered && Boolean(me.explores));
-      bar.toggleAttribute('data-unfolded', unfolded);
+      bar.toggleAttribute('data-unfolded', unfolded || unanswered && Boolean(host.slide?.following));
+      bar.toggleAttribute('data-revealed', polling && Boolean(seen.shown));
       bar.toggleAttribute('data-unanswered', unanswered);
       fill(state, status(t, me, seen));
       fill(asked, task ? assigned(task) : polling && polls.contents({ ...seen, chosen }, me.teacher,
@@ -268,6 +271,22 @@
       fill(doing, actions());
       fill(brief, summary(task, polling, chosen !== undefined));
       agenda.show();
+      pollWalkthrough();
+    }
+
+    // Keeps the poll in step with a walkthrough. It waits until the room has answered every earlier request.
+    function pollWalkthrough() {
+      const { slide } = host;
+      const isCurrent = teaching() && me.leads && seen.entering === false && !seen.closed && me.outbox.length === 0;
+      if (!isCurrent || slide === undefined) return;
+
+      const request = walkthrough.nextRequest(slide, seen, me.polled);
+      if (request === 'ask') {
+        me.polled.push({ step: slide.step, question: slide.question });
+        say('ask', { question: slide.question });
+      } else if (request) {
+        act(request === 'close' ? 'ask' : request);
+      }
     }
 
     // The one thing that matters most now, and the button that unfolds the rest.
@@ -339,7 +358,7 @@
       show();
     }
     new MutationObserver(noticeLesson).observe(part('app'),
-      { attributeFilter: ['data-finished', 'data-taking', 'data-lesson'] });
+      { attributeFilter: ['data-finished', 'data-taking', 'data-lesson', 'data-slide'] });
 
     // Buttons outlive the state that they were made from, so this reads the question's number when one is pressed.
     const act = (kind, what) => say(kind, { ...what, asked: seen.asked, askID: seen.askID });
@@ -403,7 +422,9 @@
     const polls = Polls(host, questions, { ask: poll, act, choose, dialog, close });
     const projector = (leave = close) => [
       button(t('Present on a projector'), () => { leave(); presenter.present(true); }),
-      button(t('Notes'), () => { leave(); presenter.notes(() => [...agenda.notes(), ...counts()].join('\n')); })];
+      button(t('Notes'), () => { leave(); notes(); })];
+    const notes = () => presenter.notes(() =>
+      [...walkthrough.notes(host.slide, t), ...agenda.notes(), ...counts()].join('\n'));
     // Only the teacher's notes have them before everybody sees them.
     const counts = () => seen.question && seen.counts ? ['', ...seen.question.options.map((option, i) =>
       `${option}: ${seen.counts[i]}${seen.question.right === i ? ' ✓ ' + t('correct') : ''}`)] : [];
@@ -426,11 +447,16 @@
       if (teaching()) say('ask', { question });
     }
 
-    const isPredicting = () => part('app').dataset.lesson === 'predict';
+    const isPredicting = () => part('app').dataset.lesson === 'predict' && !host.slide;
     const isLessonsPoll = () => isPredicting() && questions.shownIn(part('drawer'))?.text === seen.question.text;
 
     // Passes on the open lesson's question if its answer is known. Otherwise the teacher fills in the form.
     async function askFromLesson(known) {
+      if (host.slide) {
+        const again = !seen.question && walkthrough.pollOf(host.slide);
+        if (again) known(again); else polls.write(null);
+        return;
+      }
       const { taking, lesson } = part('app').dataset;
       const question = taking && lesson !== 'explain' && questions.shownIn(part('drawer'));
       const right = question ? await new Promise(host.solve) : -1;
@@ -493,7 +519,7 @@
     try { reloaded = JSON.parse(sessionStorage.getItem(name)); } catch { /* storage is forbidden */ }
     // A tab that led goes on leading only if it has its run back, or has opened a link to another one.
     const hasRun = performance.getEntriesByType('navigation')[0]?.type !== 'navigate' ||
-      /^#(v=|own=|lesson\/)/.test(location.hash) ||
+      /^#(v=|own=|walkthrough=|lesson\/)/.test(location.hash) ||
       Boolean(host.site && !location.hash && 'opens' in host.root.dataset);
     if (reloaded) enter({ ...reloaded, leads: Boolean(reloaded.leads) && hasRun });
     else seen.resumable = taught().find(m => !m.ended && !m.dismissed && Date.now() - m.since < longestClass);
@@ -501,6 +527,6 @@
     arrive();
     noticeLesson();
     return { open: () => me && !seen.ended ? entry.invitation(me) : entry.opening(), present: presenter.present,
-      showPlan: agenda.pick };
+      notes, showPlan: agenda.pick };
   };
 })();

@@ -39,10 +39,15 @@ window.Presenter = (host, part) => {
   host.root.addEventListener('keydown', blank, true);
   host.root.addEventListener('click', blank, true);
 
+  // Browsers leave full screen when a window opens, which must not end the presentation.
+  const leavingFullScreen = 2000; // ms
+  let notesOpenedAt = -Infinity;
+
   // Esc closes a menu, a form or an explanation first. In full screen, the browser takes that key for itself.
   const hasOverlay = () => ['menu', 'sheet', 'why'].some(name => !part(name).hidden);
   document.addEventListener('fullscreenchange', () => {
     if (document.fullscreenElement || !presenting()) return;
+    if (performance.now() - notesOpenedAt < leavingFullScreen) return;
     if (hasOverlay()) host.perform('close');
     else present(false);
   }, { signal: host.signal });
@@ -54,6 +59,7 @@ window.Presenter = (host, part) => {
 
   // more gives what else the teacher wants to see, as text.
   function notes(more) {
+    notesOpenedAt = performance.now();
     const w = window.open('', 'etcdscope-notes', 'popup,width=480,height=640');
     if (!w) return; // the browser says that it has kept a window from opening
     const now = make('p'), also = make('p');

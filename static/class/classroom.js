@@ -13,9 +13,16 @@ import { Polls } from './poll.js';
 import * as questions from './question.js';
 import { resultsCSV } from './results.js';
 import * as wording from './status.js';
+import * as walkthrough from './walkthrough.js';
 import { Work } from './work.js';
 
-/** @typedef {{open: () => void, present: (on: boolean) => void, showPlan: (id: string) => void}} Classroom */
+/**
+ * @typedef {object} Classroom
+ * @property {() => void} open
+ * @property {(on: boolean) => void} present
+ * @property {() => void} notes opens the speaker's window
+ * @property {(id: string) => void} showPlan
+ */
 
 /**
  * @param {import('../simulator/host.js').Host} host
@@ -25,5 +32,6 @@ import { Work } from './work.js';
 export function createClassroom(host, part) {
   const presenter = Reflect.get(window, 'Presenter')(host, part);
   return Reflect.get(window, 'Classroom')(host, part, presenter,
-    { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
+    { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording,
+      walkthrough });
 }

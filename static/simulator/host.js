@@ -156,6 +156,7 @@ export function createHost(screen, worker) {
     figures: loadFigures,
     extra: openExtra.bind(null, host, screen),
     classroom: async () => (await loadClass(host, screen))?.open(),
+    notes: async () => (await loadClass(host, screen))?.notes(),
     lecture: async () => (await loadClass(host, screen))?.showPlan('raft'),
     present: async (on = true) => (await loadClass(host, screen))?.present(on),
   });

@@ -18,6 +18,7 @@ const fieldsOf = form => /** @type {HTMLInputElement[]} */ ([...form.querySelect
  */
 export function opensAnotherRun({ root, part, isSitePage }) {
   const lesson = part('app').dataset.prerendered;
+  if (lesson && location.hash.startsWith('#walkthrough=')) return true;
   if (lesson) return /^[1-9]/.test(recall('lesson.' + lesson)) || /^#(v=|own=|lesson\/)/.test(location.hash);
   if (root.dataset.run || 'address' in root.dataset && /^#(\w+=|lesson\/)/.test(location.hash)) return true;
   if (!isSitePage) return false;

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/lecture"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -60,6 +61,15 @@ func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
 	return &m
 }
 
+// forClass returns the run and the view settings that students get.
+func (e *Engine) forClass() link.Run {
+	here := e.here()
+	if e.walkthrough != nil {
+		here.UI.Select = lecture.Encode(e.walkthrough.Page(false).Slide)
+	}
+	return here
+}
+
 // following is the run that this one follows.
 type following struct {
 	on   bool
@@ -67,6 +77,8 @@ type following struct {
 	tape []world.Timed
 	new  bool  // the run has not got this tape yet
 	rate int64 // µs of the run a second of wall time
+
+	slides *lecture.Follower // nil unless the teacher has a walkthrough open
 }
 
 // take takes the tape of the next moment.

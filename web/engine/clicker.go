@@ -19,7 +19,7 @@ func (e *Engine) clickerTakes(a wire.Action, r *wire.Reply) bool {
 		return false
 	}
 
-	if a.Kind == wire.Play && e.presenting && e.directed != nil && !e.inWhatIf() { // Space, as in any slide show
+	if a.Kind == wire.Play && e.presenting && e.isScripted() && !e.inWhatIf() { // Space, as in any slide show
 		a = wire.Action{Kind: wire.Click, N: 1}
 	}
 
@@ -27,7 +27,7 @@ func (e *Engine) clickerTakes(a wire.Action, r *wire.Reply) bool {
 	case wire.Click:
 		e.click(a, r)
 	case wire.ReplayBeat:
-		if e.directed == nil {
+		if !e.isScripted() {
 			e.stopPlayout()
 			p.ReplayBeat(uint64(a.N))
 		}
@@ -42,6 +42,9 @@ func (e *Engine) clickerTakes(a wire.Action, r *wire.Reply) bool {
 	if a.Still {
 		p.FinishStep()
 		p.FinishBeat()
+		if e.walkthrough != nil && p.Replaying() {
+			p.Skip()
+		}
 	}
 	return true
 }
@@ -53,7 +56,7 @@ func (e *Engine) present(on bool) {
 	}
 	e.presenting = on
 	e.playout.traveling = false
-	if e.directed != nil {
+	if e.isScripted() {
 		e.returnFromWhatIf()
 	}
 	e.play.FinishBeat()
@@ -64,7 +67,7 @@ func (e *Engine) present(on bool) {
 }
 
 // inWhatIf reports whether a lecturer has left the steps of a lesson to try something.
-func (e *Engine) inWhatIf() bool { return e.directed != nil && e.play.WhatIf() != "" }
+func (e *Engine) inWhatIf() bool { return e.isScripted() && e.play.WhatIf() != "" }
 
 // returnFromWhatIf undoes the last command that was tried, or all of them in a lesson.
 func (e *Engine) returnFromWhatIf() {
@@ -74,6 +77,18 @@ func (e *Engine) returnFromWhatIf() {
 	}
 	e.lens.Select = wire.Selection{}
 	e.resetPrinted()
+	e.fitViewToWhatIf()
+}
+
+// fitViewToWhatIf shows the cluster while a lecturer tries something on a diagram, and the script's view afterward.
+func (e *Engine) fitViewToWhatIf() {
+	switch {
+	case e.walkthrough == nil:
+	case !e.inWhatIf():
+		e.walkthrough.ResumeView()
+	case e.pageView() != e.play.View:
+		e.show(e.pageView().ID)
+	}
 }
 
 func (e *Engine) stopPlayout() {
@@ -89,10 +104,12 @@ func (e *Engine) click(a wire.Action, r *wire.Reply) {
 	e.stopPlayout()
 	e.lens.Select = wire.Selection{} // The picture follows the story again.
 
-	e.playout.stepping = e.learns.Taken == nil && !e.presenting
+	e.playout.stepping = e.learns.Taken == nil && e.walkthrough == nil && !e.presenting
 
 	stays := true
 	switch t := e.learns.Taken; {
+	case e.walkthrough != nil && !e.inWhatIf():
+		e.walkthrough.Click(forward)
 	case e.directed != nil && !e.inWhatIf():
 		page := t.Page
 		if forward {
@@ -108,6 +125,7 @@ func (e *Engine) click(a wire.Action, r *wire.Reply) {
 	default:
 		e.play.PreviousBeat(e.shownFrom())
 		e.resetPrinted()
+		e.fitViewToWhatIf()
 	}
 	if !stays {
 		r.Leaves = cmp.Compare(a.N, 0)
@@ -138,7 +156,7 @@ func (e *Engine) try(a wire.Action, r *wire.Reply) (done bool) {
 	t := e.learns.Taken
 	judged := t != nil && (e.directed == nil || t.Challenged()) // The lesson has to see the command.
 	if !e.presenting || judged || a.Then == wire.UntilSettled {
-		if e.directed == nil {
+		if !e.isScripted() {
 			e.play.ForgetMoves()
 		}
 		return false
@@ -151,6 +169,7 @@ func (e *Engine) try(a wire.Action, r *wire.Reply) (done bool) {
 	}
 	a.Then = wire.Stay
 	e.play.Try(tr.Clip(strings.Join(strings.Fields(a.Text), " "), 40), func() { e.act(a, r) })
+	e.fitViewToWhatIf()
 	return true
 }
 
@@ -163,7 +182,7 @@ func (e *Engine) moveFreely(a wire.Action) (done bool) {
 			e.move(a)
 			return true
 		}
-	case wire.Undo, wire.Goto, wire.InLesson, wire.Choose, wire.Back, wire.Scrub:
+	case wire.Undo, wire.Goto, wire.InLesson, wire.Choose, wire.Back, wire.Scrub, wire.Press:
 		if e.inWhatIf() {
 			e.returnFromWhatIf()
 			return a.Kind == wire.Undo

@@ -65,8 +65,8 @@ func currentBeat(f *wire.Frame) string {
 	return strings.Join(texts, " + ")
 }
 
-// slide is everything that Back has to restore.
-func slide(f *wire.Frame) string {
+// slideOf is everything that Back has to restore.
+func slideOf(f *wire.Frame) string {
 	playing := f.Card != nil && f.Card.Directed.Playing
 	return fmt.Sprintf("page %d %v, %d µs, turn %d, %s, %d branches: %s", f.Lesson.Page, playing, f.Playback.Now,
 		f.Playback.Turn, f.Playback.Hash, len(f.Branches), currentBeat(f))
@@ -210,10 +210,10 @@ func TestClickerInLessons(t *testing.T) {
 			l := newLecturer(t, wire.Action{Kind: wire.Learn, Lesson: asked})
 			var slides []string
 			for f := l.does(); l.reply.Leaves == 0; f = l.does(pageDown) {
-				if slices.Contains(slides, slide(f)) {
-					t.Fatalf("Next shows this again: %s", slide(f))
+				if slices.Contains(slides, slideOf(f)) {
+					t.Fatalf("Next shows this again: %s", slideOf(f))
 				}
-				slides = append(slides, slide(f))
+				slides = append(slides, slideOf(f))
 				if len(slides)%5 == 3 && f.Playback.Stopped == "" {
 					l.triesAndReturns(f)
 				}
@@ -223,7 +223,7 @@ func TestClickerInLessons(t *testing.T) {
 			}
 
 			for _, want := range slices.Backward(slides[:len(slides)-1]) {
-				if got := slide(l.does(pageUp)); got != want {
+				if got := slideOf(l.does(pageUp)); got != want {
 					t.Fatalf("Back leads to\n%s, want\n%s", got, want)
 				}
 			}
@@ -239,10 +239,10 @@ func (l *lecturer) triesAndReturns(from *wire.Frame) {
 	l.t.Helper()
 	tried := l.does(gives("latency all 3ms"), pageDown, gives("latency all 7ms"), pageDown)
 	if tried.Story.WhatIf != "latency all 7ms" || tried.Playback.Now <= from.Playback.Now {
-		l.t.Errorf("the what-if %q has led to %s", tried.Story.WhatIf, slide(tried))
+		l.t.Errorf("the what-if %q has led to %s", tried.Story.WhatIf, slideOf(tried))
 	}
-	if got := slide(l.does(wire.Action{Kind: wire.Return})); got != slide(from) {
-		l.t.Fatalf("Return leads to\n%s, want\n%s", got, slide(from))
+	if got := slideOf(l.does(wire.Action{Kind: wire.Return})); got != slideOf(from) {
+		l.t.Fatalf("Return leads to\n%s, want\n%s", got, slideOf(from))
 	}
 }
 
@@ -257,18 +257,18 @@ func TestBackUndoesEachMove(t *testing.T) {
 		}
 		first := l.does()
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
-		slides := []string{slide(first)}
+		slides := []string{slideOf(first)}
 		for i := 0; i < 30 || len(slides) > 1; i++ {
 			switch choice := random.IntN(10); {
 			case (choice < 3 || i >= 30) && len(slides) > 1:
 				slides = slides[:len(slides)-1]
-				if got, want := slide(l.does(pageUp)), slides[len(slides)-1]; got != want {
+				if got, want := slideOf(l.does(pageUp)), slides[len(slides)-1]; got != want {
 					t.Fatalf("%s: Back leads to\n%s, want\n%s", v.ID, got, want)
 				}
 			case choice < 5:
-				slides = append(slides, slide(l.does(gives(commands[random.IntN(len(commands))]))))
+				slides = append(slides, slideOf(l.does(gives(commands[random.IntN(len(commands))]))))
 			default:
-				slides = append(slides, slide(l.does(pageDown)))
+				slides = append(slides, slideOf(l.does(pageDown)))
 			}
 		}
 		if end := l.does().Playback.End; end != first.Playback.End {

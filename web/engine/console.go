@@ -32,6 +32,11 @@ func (e *Engine) input(text string, typed bool) {
 	if text == "" {
 		return
 	}
+	if word := strings.Fields(text)[0]; scriptWord(word) != nil {
+		e.printf(wire.LineTyped, "%s", text)
+		e.explainScriptWord(word, wire.LineErr)
+		return
+	}
 	if isScript(text) {
 		e.printf(wire.LineTyped, "%s", text)
 		e.startScript(text)

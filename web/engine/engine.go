@@ -22,6 +22,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/budget"
 	"github.com/etcdscope/etcdscope/web/internal/directed"
+	"github.com/etcdscope/etcdscope/web/internal/lecture"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -67,7 +68,8 @@ type Engine struct {
 	solver   *solver // nil unless it is at work
 	inClass
 
-	presenting bool
+	walkthrough *lecture.Walkthrough // nil unless one is open
+	presenting  bool
 }
 
 // typing is input of the console that is not complete.
@@ -126,18 +128,23 @@ func (e *Engine) begun(err error) error {
 	if err != nil {
 		return err
 	}
+	e.endLesson()
+	e.adoptRun()
+	return nil
+}
+
+// adoptRun makes the player's new run the engine's.
+func (e *Engine) adoptRun() {
 	e.run, e.stage.signals = e.play.Run, nil
 	e.events.Choose(e.events.Filter, "")
 	e.lens.Select, e.lens.Revision, e.lens.From = wire.Selection{}, 0, ""
 	e.lens.Trace, e.lens.Around = 0, 0
 	e.lens.Lesson.Restart()
-	e.endLesson()
 	e.playout, e.lin, e.kept = playout{}, linear{}, keeping{begun: true}
 	e.awaited, e.noted, e.printed, e.typing = nil, nil, 0, typing{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()
 	e.dirty = true
-	return nil
 }
 
 // beforeElection is how long before the first leader is elected a fresh run is first shown: long enough to see the
@@ -201,7 +208,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	}
 	w := e.run.World()
 	// A frame of a step that is being computed would show its result too early.
-	computing := e.directed != nil && e.play.Doing() == player.Performing && !e.play.Opening() && len(t.Actions) == 0
+	computing := e.isScripted() && e.play.Doing() == player.Performing && !e.play.Opening() && len(t.Actions) == 0
 	due := !e.play.Moving() || len(t.Actions) > 0 || e.now().Sub(e.made.frame) >= e.frameGap()
 	due = due || e.kept.begun && e.play.Job == nil // The page needs the frame to know which lesson a new run is.
 	if t.Full || e.dirty && due && !computing {
@@ -221,7 +228,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	// show them its hidden fault.
 	if l := &e.leads; l.on && e.play.Job == nil && !e.learns.Taken.OnCall() &&
 		(len(t.Actions) > 0 || !e.play.Moving() || e.now().Sub(l.at) >= momentInterval) {
-		l.at, r.Moment = e.now(), l.moment(e.here(), e.play.Pace().Rate)
+		l.at, r.Moment = e.now(), l.moment(e.forClass(), e.play.Pace().Rate)
 	}
 	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.Playing && e.unanswered()
 	r.Running = slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
@@ -232,7 +239,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 // frameGap returns how long the last frame stays while the run plays. The first screen may be left running for long,
 // so it saves the frames in which nothing has happened. Its messages and timers move without them.
 func (e *Engine) frameGap() time.Duration {
-	if e.play.View.Network && e.made.turn == e.run.World().Turn() && e.isExample() {
+	if e.pageView().Network && e.made.turn == e.run.World().Turn() && e.isExample() {
 		return chartInterval
 	}
 	return frameInterval
@@ -242,6 +249,7 @@ func (e *Engine) frame() *wire.Frame {
 	e.judge()
 	e.lens.Linear = e.lin.verdict
 	f := e.play.Frame(&e.lens)
+	e.describeWalkthrough(f)
 	e.tellStory(f)
 	e.project(f)
 	e.describe(&f.Playback)
@@ -258,6 +266,9 @@ func (e *Engine) frame() *wire.Frame {
 	}
 	if t := e.learns.Taken; t != nil {
 		f.Run.Title = tr.T("Lesson: %s", t.Prose.Title)
+	}
+	if e.walkthrough != nil {
+		f.Run.Title = f.Card.Title
 	}
 	f.Changed, e.made.timeline = wire.TimelineDeltaOf(&e.made.timeline, &f.Timeline), f.Timeline
 	return f

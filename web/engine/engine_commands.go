@@ -63,6 +63,7 @@ func (e *Engine) help(verb string) {
 		e.printf(wire.LinePage, "kubectl: %s", strings.Join(script.AllKubectlCommands(), " · "))
 		e.printf(wire.LinePage, "shell: %s", strings.Join(shellWords[:], " · "))
 		e.say(wire.LinePage, "console: %s", strings.Join(metaWords[:], " · "))
+		e.listScriptWords()
 		e.say(wire.LineNote, "For details, type help and a command, as in: help put. Tab completes, ↑ recalls earlier "+
 			"commands, Ctrl+R searches them, and Esc leaves the console.")
 		return
@@ -101,7 +102,7 @@ func (e *Engine) help(verb string) {
 			e.printf(wire.LinePage, "  %s", x)
 		}
 	}
-	if !found {
+	if !found && !e.explainScriptWord(verb, wire.LinePage) {
 		e.say(wire.LineErr, "Unknown command %q. Type help to list the commands.", verb)
 	}
 }

@@ -47,7 +47,7 @@ func (e *Engine) keep(acted bool) *wire.Kept {
 	}
 	_, branch := e.run.Forks()
 	r := &wire.Kept{Link: text, New: k.begun, Commands: len(here.Tape), Branch: branch}
-	r.HasStart = e.run.Config().HasStart() && e.learns.Taken == nil
+	r.HasStart = e.run.Config().HasStart() && e.learns.Taken == nil && e.walkthrough == nil
 	if e.isExample() {
 		r.Commands = 0 // None is the user's, so it does not belong among the saved runs.
 	}

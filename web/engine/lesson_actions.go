@@ -86,6 +86,7 @@ func (e *Engine) rerunLesson() error {
 
 // endLesson leaves the run to the user.
 func (e *Engine) endLesson() {
+	e.endWalkthrough()
 	if p := e.play; e.directed != nil {
 		p.Skip()
 		p.Forget()

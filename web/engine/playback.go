@@ -78,6 +78,9 @@ func (e *Engine) undo() {
 // happened here: whoever is asked what comes next cannot look it up.
 func (e *Engine) goAlong(elapsed time.Duration) {
 	f, p := &e.follows, e.play
+	if f.slides != nil && f.slides.Work() {
+		return
+	}
 	to := sim.Time(f.last.Now)
 	if f.new || e.run.Head().Now() > to {
 		if !e.run.Retape(f.tape, to, 0) {
@@ -101,7 +104,8 @@ func (e *Engine) goAlong(elapsed time.Duration) {
 // describe adds what only the page needs to the state of playback.
 func (e *Engine) describe(v *wire.Playback) {
 	v.Hash, v.Full = link.Digest(e.run.World().Hash()), e.memory.full
-	v.Staging = e.play.Opening() && (e.directed != nil || e.learns.next != nil && e.learns.next.File().Directed())
+	v.Staging = e.play.Opening() && (e.directed != nil || e.showsSlides() ||
+		e.learns.next != nil && e.learns.next.File().Directed())
 	if e.memory.thinning {
 		v.Working, v.Opening = tr.T("low on memory, dropping old history"), false
 	}

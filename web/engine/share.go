@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -10,6 +13,10 @@ import (
 // still leaves the playing to the person. A bad link changes nothing.
 func (e *Engine) open(fragment string, still, saved bool) {
 	if fragment == "" || fragment == "#" {
+		return
+	}
+	if strings.HasPrefix(fragment, walkthrough.Prefix) {
+		e.openWalkthrough(fragment)
 		return
 	}
 	l, err := e.beginLink(fragment)
@@ -70,6 +77,9 @@ func (e *Engine) here() link.Run {
 func (e *Engine) attend(m *wire.Moment) {
 	f, p := &e.follows, e.play
 	if m == nil {
+		if f.on {
+			e.endWalkthrough()
+		}
 		e.kept.begun = e.kept.begun || f.on
 		p.Playing, p.Led, p.Job, *f = false, 0, nil, following{}
 		return
@@ -93,7 +103,8 @@ func (e *Engine) attend(m *wire.Moment) {
 	if m.Select != f.last.Select {
 		e.lens.Select = wire.ParseSelection(clip(m.Select))
 	}
-	if m.Panel != f.last.Panel {
+	hasSlide := e.followSlide(m)
+	if !hasSlide && m.Panel != f.last.Panel {
 		e.show(clip(m.Panel))
 	}
 	f.last = *m

@@ -33,6 +33,9 @@ func (e *Engine) signal(c script.Command) {
 func (e *Engine) show(id string) {
 	e.lens.Panel = id
 	if v := registry.Find(id); v != nil {
+		if e.walkthrough != nil {
+			e.walkthrough.SetViewAside()
+		}
 		e.play.View, e.play.Options = v, nil
 		e.stage.signals = slices.DeleteFunc(slices.Clone(e.stage.signals), func(id string) bool { return id == v.ID })
 	}
@@ -46,14 +49,14 @@ func (e *Engine) shows(id string) bool {
 // shown is the ID that makes a link show the same again.
 func (e *Engine) shown() string {
 	if e.stage.noTables {
-		return e.play.View.ID
+		return e.pageView().ID
 	}
 	return e.lens.Panel
 }
 
 // panel is the detail table that was asked for, or else the one that belongs to the view.
 func (e *Engine) panel() *view.Panel {
-	for _, id := range append([]string{e.lens.Panel}, e.play.View.Tables...) {
+	for _, id := range append([]string{e.lens.Panel}, e.pageView().Tables...) {
 		if i := slices.IndexFunc(e.panels, func(p view.Panel) bool { return p.ID == id }); i >= 0 {
 			return &e.panels[i]
 		}
@@ -64,7 +67,7 @@ func (e *Engine) panel() *view.Panel {
 // project adds the view, the detail table and the events to a frame. While the run plays, whatever is costly or changes
 // too fast to read is left out of most frames.
 func (e *Engine) project(f *wire.Frame) {
-	s, v := &e.stage, e.play.View
+	s, v := &e.stage, e.pageView()
 	if shown := registry.Find(e.lens.Panel); shown != nil && shown != v { // A lesson has changed the view.
 		e.lens.Panel = v.ID
 	}
@@ -74,21 +77,23 @@ func (e *Engine) project(f *wire.Frame) {
 		e.made.panel = e.now()
 	}
 	lens := e.lens
-	if e.directed != nil {
+	lens.Sliders = lens.Sliders && !e.showsSlides()
+	if e.directed != nil || e.showsSlides() {
 		lens.Around = cmp.Or(e.play.Since, e.run.World().Now())
 	}
 	if e.play.Job != nil {
 		lens.Pace.Rate = math.MaxInt64
 	}
 	steady := slices.EqualFunc(f.Health, e.made.health, func(a, b wire.Health) bool { return a.Tone == b.Tone })
-	if !lens.Still || e.made.view != v || !steady || e.followable(f) {
-		m := e.play.Model()
-		m.Project(e.run, lens)
-		data, err := wire.Encode(m)
+	if !lens.Still || e.made.view != e.play.View || !steady || e.followable(f) {
+		data, err := wire.Encode(e.viewModel(lens))
 		if err != nil {
 			panic(err) // a test encodes every view's model
 		}
-		f.Model, e.made.view, e.made.entry, e.made.health = &wire.Content{Data: data}, v, newestEntry(f), f.Health
+		f.Model = &wire.Content{Data: data}
+		e.made.view = e.play.View
+		e.made.entry = newestEntry(f)
+		e.made.health = f.Health
 	}
 	if !s.noTables && (!fast || !e.lens.Still) {
 		f.Content, f.Events = p.Project(e.run, e.lens), e.events.Read(e.run, e.lens.Course, fast)
@@ -96,10 +101,20 @@ func (e *Engine) project(f *wire.Frame) {
 	}
 }
 
+// viewModel returns what the page needs to draw the view.
+func (e *Engine) viewModel(lens view.Lens) any {
+	if e.pageView() != e.play.View {
+		return e.drawing()
+	}
+	m := e.play.Model()
+	m.Project(e.run, lens)
+	return m
+}
+
 // followable reports whether the view is worth renewing in every frame. The page shows a new moment only with a new
 // model, so when the view is held, the caption, the clock and the cluster's health are held with it.
 func (e *Engine) followable(f *wire.Frame) bool {
-	switch v := e.play.View; {
+	switch v := e.pageView(); {
 	case v.Costly || e.play.Job != nil:
 		return false
 	case e.lens.Pace.Rate < view.Readable:

@@ -31,7 +31,7 @@ func (e *Engine) tellStory(f *wire.Frame) {
 	if t != nil && len(t.Given) > 0 {
 		setupEnd = t.Given[len(t.Given)-1].At
 	}
-	if e.directed != nil && !e.inWhatIf() {
+	if e.isScripted() && !e.inWhatIf() {
 		setupEnd = player.Horizon
 		from = e.play.Since
 	}
@@ -43,10 +43,10 @@ func (e *Engine) tellStory(f *wire.Frame) {
 		s.Beats[last].Detail = s.Outcome
 	}
 
-	if t != nil || e.presenting { // What comes next is for the audience to predict.
+	if f.Card != nil || e.presenting { // What comes next is for the audience to predict.
 		s.Beats = slices.DeleteFunc(s.Beats, func(b wire.Beat) bool { return b.State == wire.ToCome })
 	}
-	if e.directed != nil && e.play.Midway() && !e.play.Replaying() && len(s.Beats) > 0 {
+	if e.isScripted() && e.play.Midway() && !e.play.Replaying() && len(s.Beats) > 0 {
 		f.Card.Directed.Beat = s.Beats[len(s.Beats)-1].Text
 	}
 }

@@ -136,6 +136,7 @@ func (f *Figure) pressSection(n int) error {
 func (f *Figure) performSection(n int, list []instruction) error {
 	s := &f.program.buttons[n]
 	f.perform(list)
+	f.extendTrail(n)
 	f.task.section = s
 	f.task.scripted = true
 	f.asked = f.questionOf(n)

@@ -72,6 +72,7 @@ type Figure struct {
 type progress struct {
 	steps   int // how many have been pressed
 	pressed int // how many buttons and steps have been pressed in order; -1 after any other
+	trail   trail
 	transcript
 }
 

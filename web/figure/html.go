@@ -101,7 +101,7 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 	bar.Add(h.El("span", h.Class("ef-end"),
 		h.If(f.offersBack(), control("back", disabled, h.If(!f.play.CanGoBack(), unavailable), tr.T("Back"))),
 		control("reset", h.Attr("data-reset", "true"), disabled, tr.T("Reset")),
-		h.If(home != "" && (f.play.View == nil || !f.play.View.Recorded), h.El("a", h.Attr("href", home+f.Link()),
+		h.If(home != "" && (f.play.View == nil || !f.play.View.Recorded), h.El("a", h.Attr("href", home+f.simulatorLink()),
 			h.Attr("target", "_blank"), h.Attr("rel", "noopener"), tr.T("Open in simulator")))))
 	return bar
 }

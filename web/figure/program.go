@@ -18,6 +18,7 @@ type program struct {
 	checks    []section
 	variables controls.Set
 	started   string // the setup that the current run began with
+	packed    string // the script as a link, once that has been needed
 }
 
 // section is a heading such as "button Crash the leader", and the lines below it.

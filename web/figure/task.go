@@ -241,6 +241,7 @@ func (f *Figure) next() error {
 		t.ended, f.quiet = true, t.setup
 		if t.section != nil {
 			f.points = f.textsOf(t.section, walkthrough.Point)
+			f.trail.end = f.mark()
 		}
 		return nil
 	}

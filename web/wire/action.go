@@ -75,7 +75,7 @@ const (
 	Scrub  // N: shows a moment of that step, from 0 to ScrubEnd
 	Choose // Text: the name of a slider or a choice; N: its position
 
-	Press   // Text: the ID of a figure's button
+	Press   // Text: the ID of a figure's button. In the simulator, N: the number of a walkthrough's button
 	Request // Text: put, get or del, with what is in a figure's fields
 	Spot    // Text: the ID of something to click in a figure's picture
 	Drag    // N: the stop at which its handle is held

@@ -1,6 +1,9 @@
 package wire
 
-import "github.com/etcdscope/etcdscope/core/mark"
+import (
+	"github.com/etcdscope/etcdscope/core/mark"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
+)
 
 // Frame is everything that is shown at one instant, ready to be laid out. Names are "n1" for members, "c1" for clients.
 // Times are µs of simulated time unless a field says otherwise. Texts are plain text, never HTML.
@@ -36,6 +39,8 @@ type Frame struct {
 	Signals []string // other views that show the effect of a recent command
 
 	Story Story
+
+	Walkthrough *slide.Page // nil unless one is open. Only etcdscope's own page can use it
 }
 
 // BranchList is every line of history, whatever the panel.

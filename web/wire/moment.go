@@ -9,7 +9,7 @@ type Moment struct {
 	New    []Command // what follows them
 	Now    int64     // µs: the instant that is shown; all commands up to it are known
 	Rate   int64     // simulated µs a second of wall time until the next Moment; 0: time stands
-	Select string    // what is pointed at, as Action Select has it; "": nothing
+	Select string    // what is pointed at, as Action Select has it; "": nothing. In a walkthrough, its slide
 	Panel  string    // that is open
 }
 

@@ -66,6 +66,7 @@ const (
 	Tour           Simple = "start"
 	Classroom      Simple = "class"
 	Present        Simple = "present"
+	Notes          Simple = "notes"
 	Lecture        Simple = "lecture"
 	StopPresenting Simple = "stop presenting"
 	FoldStory      Simple = "fold"

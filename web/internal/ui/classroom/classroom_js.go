@@ -17,6 +17,7 @@ type Classroom struct {
 	env     *ui.Env
 	follows bool   // the run follows the teacher's
 	term    uint64 // under which the page leads the class, or zero
+	slide   any    // host.slide, as it was last set
 }
 
 // New gives static/class.js what it needs, as host.class. Link returns the current run's link.
@@ -102,7 +103,7 @@ func (c *Classroom) Notice(acts []wire.Action) {
 		own := a.Kind <= wire.Live
 		switch a.Kind {
 		case wire.Fresh, wire.Open, wire.Goto, wire.Paste, wire.Learn, wire.InLesson, wire.Choose, wire.Click,
-			wire.ReplayBeat:
+			wire.ReplayBeat, wire.Press:
 			own = true
 		}
 		if own && (c.follows || c.term != 0) {

@@ -78,7 +78,7 @@ func (c *Course) SetLanguage(code string) {
 	c.language = code
 	c.env.Remember(languageKey, code)
 	c.env.Host.Call("speak", code)
-	if f := c.env.Frame; f.Card != nil && !c.Busy() {
+	if f := c.env.Frame; f.Card != nil && f.Walkthrough == nil && !c.Busy() {
 		c.Start(f.Card.ID)
 	}
 }
@@ -95,7 +95,10 @@ func (c *Course) Resumed() bool { return c.left != "" }
 // Place returns where a frame is on the site.
 func (c *Course) Place(f *wire.Frame) saved.Place {
 	l := &f.Lesson
-	if l.ID == "" {
+	if w := f.Walkthrough; w != nil && !w.Following {
+		return saved.Place{Lesson: l.ID, Link: w.Fragment, Title: f.Card.Title + " · etcdscope"}
+	}
+	if l.ID == "" || f.Walkthrough != nil {
 		return saved.Place{Title: tr.T("etcdscope · an interactive etcd simulator")}
 	}
 	p := c.placeOf(l.ID, f.Card.Title)
@@ -334,7 +337,7 @@ func (c *Course) Lock() {
 // RememberProgress stores how far the user is in the open lesson.
 func (c *Course) RememberProgress(f *wire.Frame) {
 	l := &f.Lesson
-	if l.ID == "" || l.Shown || f.Playback.Working != "" || c.keeper.Arriving() {
+	if l.ID == "" || f.Walkthrough != nil || l.Shown || f.Playback.Working != "" || c.keeper.Arriving() {
 		return
 	}
 	if f.Card != nil && f.Card.Rewritten {

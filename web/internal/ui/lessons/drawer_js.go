@@ -109,7 +109,13 @@ func (d *Drawer) Color(mentions []picture.Mention) {
 }
 
 func (d *Drawer) fill() {
-	if f := d.env.Frame; d.IsOpen() && f != nil && f.Card != nil {
+	switch f := d.env.Frame; {
+	case !d.IsOpen() || f == nil || f.Card == nil:
+	case f.Walkthrough != nil:
+		if !f.Playback.Opening { // A slider must stay in place while the steps run again.
+			d.env.Paint("drawer", d.index.WalkthroughCard(f.Card, f.Walkthrough, d.env.PageURL("editor/")))
+		}
+	default:
 		d.index.Guide = d.env.Guide()
 		d.env.Paint("drawer", d.index.Card(f.Card, f.Playback.Playing))
 	}
@@ -123,7 +129,7 @@ func (d *Drawer) paint(f *wire.Frame) {
 		d.fill()
 		return
 	}
-	if l.ID == "" && f.Playback.Opening { // What is being opened may be a lesson.
+	if (l.ID == "" || f.Walkthrough != nil) && f.Playback.Opening { // What is being opened may be a lesson.
 		return
 	}
 
@@ -143,6 +149,10 @@ func (d *Drawer) paint(f *wire.Frame) {
 	}
 	switch {
 	case !d.IsOpen():
+	case f.Walkthrough != nil && (l.ID == was.ID || f.Walkthrough.Following): // The focus stays on Next, or in the poll.
+		if l != was {
+			d.body().ScrollTo(scene.Point{})
+		}
 	case l.ID != was.ID || l.Step != was.Step:
 		d.body().ScrollTo(scene.Point{})
 		d.body().FocusInPlace()

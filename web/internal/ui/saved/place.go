@@ -2,6 +2,8 @@ package saved
 
 import (
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 )
 
 // LessonPrefix starts the fragment of a link to a lesson.
@@ -30,7 +32,8 @@ func (p Place) Fragment(onSite bool) string {
 }
 
 func opensLesson(link string) bool {
-	return strings.HasPrefix(link, LessonPrefix) || strings.HasPrefix(link, "#own=")
+	return strings.HasPrefix(link, LessonPrefix) || strings.HasPrefix(link, "#own=") ||
+		strings.HasPrefix(link, walkthrough.Prefix)
 }
 
 // lessonOf returns the ID of the lesson or the drill that a page is for, or "".

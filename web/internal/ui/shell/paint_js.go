@@ -103,6 +103,7 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.menu.Paint()
 	s.sidebar.PaintCard(f)
 	s.course.Paint(f)
+	s.class.ShowSlide(f)
 	s.console.Dock(f.Lesson.OnCall)
 	if alert := s.announcer.Alert(f); alert != "" {
 		s.env.SetText("alert", alert)

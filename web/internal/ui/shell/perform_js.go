@@ -166,6 +166,7 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.Tour:           s.openTour,
 		action.Classroom:      func() { env.Host.Call("classroom") },
 		action.Present:        func() { env.Host.Call("present") },
+		action.Notes:          func() { env.Host.Call("notes") },
 		action.Lecture:        func() { env.Host.Call("lecture") },
 		action.StopPresenting: func() { env.Host.Call("present", false) },
 		action.FoldStory:      s.foldStory,

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"syscall/js"
 
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
@@ -121,6 +122,10 @@ func (s *Shell) open(fragment string, saved bool) {
 		return
 	}
 	s.ask(wire.Action{Kind: wire.Open, Text: fragment, Saved: saved, Still: s.env.ReducedMotion})
+	link, err := walkthrough.ParseLink(fragment)
+	if err == nil && link.Present && s.env.IsSitePage() {
+		s.perform(action.Present)
+	}
 }
 
 // ask sends requests to the engine.
@@ -131,7 +136,7 @@ func (s *Shell) ask(requests ...wire.Action) {
 	}
 	for i, r := range requests {
 		switch r.Kind {
-		case wire.Click, wire.ReplayBeat:
+		case wire.Click, wire.ReplayBeat, wire.InLesson, wire.Press:
 			requests[i].Still = s.env.ReducedMotion
 		case wire.Open, wire.Learn, wire.Follow:
 			s.sidebar.Unmute()

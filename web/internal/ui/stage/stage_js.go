@@ -97,7 +97,8 @@ func (s *Stage) Draw(f *wire.Frame) error {
 		s.Measure()
 	}
 	previous := s.picture
-	if f.View != s.view || f.Lesson.ID != s.frame.Lesson.ID {
+	if f.View != s.view || f.Lesson.ID != s.frame.Lesson.ID ||
+		f.Walkthrough != nil && f.Lesson.View != s.frame.Lesson.View {
 		s.switchTo(f.View)
 		previous = nil
 	}

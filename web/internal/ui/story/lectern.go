@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
@@ -18,10 +19,15 @@ func Lectern(f *wire.Frame, view string) []h.Node {
 		return h.Button(action.Menu{Items: items}, h.Key(label), h.Attr("aria-haspopup", "menu"), label, widget.Caret())
 	}
 	stopped := f.Playback.Stopped != "" && (f.Card == nil || f.Story.WhatIf != "")
+	w := f.Walkthrough
+	ended := w != nil && w.Next == "" && w.Slide.Phase == slide.Played
+	if w != nil && w.Drawn {
+		view = tr.T("Views")
+	}
 	return h.List(
 		h.Button(action.Click(-1), h.Key("back"), h.Attr("aria-keyshortcuts", "PageUp"), "← "+tr.T("Back")),
 		h.Button(action.Click(1), h.Key("next"), h.Class("primary"), h.Attr("aria-keyshortcuts", "PageDown"),
-			h.If(stopped, h.State("aria-disabled", true)), tr.T("Next")+" →"),
+			h.If(stopped || ended, h.State("aria-disabled", true)), tr.T("Next")+" →"),
 		playOrPause(f),
 		h.El("div", h.Key("place"), h.Class("place"), place(f)),
 		h.Button(write(f), h.Key("write"), tr.T("Write")),
@@ -29,6 +35,8 @@ func Lectern(f *wire.Frame, view string) []h.Node {
 		dropdown(tr.T("Partition"), partitions(f)),
 		more(h.Class("quiet")),
 		widget.Dropdown(action.ViewsMenu, h.Class("quiet"), view, widget.Caret()),
+		h.If(w != nil, h.List(h.Button(action.Notes, h.Key("notes"), h.Class("quiet"), tr.T("Notes")),
+			h.Button(action.Classroom, h.Key("class"), h.Class("quiet"), tr.T("Class")))),
 		widget.Close(action.StopPresenting, tr.T("Stop presenting")))
 }
 
@@ -45,6 +53,8 @@ func playOrPause(f *wire.Frame) any {
 func place(f *wire.Frame) h.Node {
 	back := action.Send{Kind: wire.Return}
 	switch card := f.Card; {
+	case f.Story.WhatIf != "" && f.Walkthrough != nil:
+		return h.Button(back, h.Class("return"), tr.T("Return to the steps"))
 	case f.Story.WhatIf != "" && card != nil:
 		return h.Button(back, h.Class("return"), tr.T("Return to the lesson"))
 	case f.Story.WhatIf != "":
@@ -52,7 +62,7 @@ func place(f *wire.Frame) h.Node {
 	case card == nil:
 		return h.El("span", tr.Clock(f.Playback.Now), " ",
 			h.Button(action.Send{Kind: wire.Seek}, h.Class("quiet"), tr.T("Rewind")))
-	case card.Directed != nil && card.Step == wire.Act:
+	case card.Directed != nil && card.Step == wire.Act && card.Directed.Step > 0:
 		return h.El("span", tr.T("Step %d of %d", card.Directed.Step, card.Directed.Steps)+" · "+card.Title)
 	default:
 		return h.El("span", card.Title)

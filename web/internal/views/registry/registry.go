@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/views/catchup"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
 	"github.com/etcdscope/etcdscope/web/internal/views/curve"
@@ -27,6 +29,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/internal/views/watches"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -59,15 +62,37 @@ func Find(id string) *viewdef.View {
 	return nil
 }
 
+// drawn is the model of a view that the engine has laid out already.
+type drawn struct{ *board.Drawing }
+
+func (drawn) Project(*run.Run, view.Lens) {}
+
 // Decode returns the model that a frame carries.
 func Decode(f *wire.Frame) (viewdef.Model, error) {
-	m := Find(f.View).New()
+	if f.Walkthrough != nil && f.Walkthrough.Drawn {
+		d := drawn{&board.Drawing{}}
+		return d, wire.Decode(f.Model.Data, d.Drawing)
+	}
+	var options []string // A model may keep them in fields that are not sent.
+	if f.Walkthrough != nil {
+		options = strings.Fields(f.Lesson.View)[1:]
+	}
+	m, err := Find(f.View).Configured(options)
+	if err != nil {
+		return nil, err
+	}
 	return m, wire.Decode(f.Model.Data, m)
 }
 
 // Draw lays out the model of a frame on the page's stage. A directed lesson has a layout of its own.
 func Draw(m viewdef.Model, f *wire.Frame, size scene.Size, previous *picture.Picture) *picture.Picture {
 	whole := IsOpenToWhatIf(f) && (f.View == "raft" || f.Story.WhatIf != "")
+	if w := f.Walkthrough; w != nil {
+		if w.Drawn || w.Slide.Phase != slide.WhatIf {
+			return board.DrawSlide(m.Draw, f, size, previous)
+		}
+		whole = true
+	}
 	if words := strings.Fields(f.Lesson.View); len(words) > 0 && Find(words[0]) == Find(f.View) && !whole {
 		return board.Draw(m.Draw, words[1:], f, size, previous)
 	}

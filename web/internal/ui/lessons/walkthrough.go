@@ -1,0 +1,125 @@
+package lessons
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// WalkthroughCard returns the drawer's contents for a walkthrough. Editor is the address of the editor.
+func (x *Index) WalkthroughCard(l *wire.LessonCard, p *slide.Page, editor string) []h.Node {
+	s := &p.Slide
+	where := tr.T("Walkthrough")
+	if s.Step > 0 {
+		where = tr.T("Step %d of %d", s.Step, s.Steps)
+	}
+	top := h.El("div", h.Key("head"), h.Class("drawer-head"), h.El("h2", h.ID("drawer-title"), l.Title),
+		h.If(!p.Following, widget.Close(action.CloseLessons, tr.T("Close the walkthrough"))),
+		h.El("small", h.Class("where"), where))
+
+	content := body(l.ID)
+	content.With(slideText(p), h.If(s.Phase == slide.Asking, slideOptions(p)),
+		h.If(p.Problem != "", h.El("p", h.Key("problem"), h.Class("warn"), h.Role("alert"), p.Problem)),
+		controls(l), slideButtons(p), slideOutput(s))
+	if p.Following {
+		return h.List(top, content)
+	}
+
+	more := h.El("div", h.Key("more"), h.Class("row lesson-more"),
+		quiet(explore, tr.T("Explore")),
+		h.If(!x.Lists.NewTab, quiet(action.Present, tr.T("Present"))),
+		x.Lists.link(editor+p.Fragment, tr.T("Edit a copy")),
+		h.If(s.Step > 0 && s.Phase == slide.Played, quiet(action.InLesson(wire.LessonReplay), tr.T("Watch again"))))
+	return h.List(top, content, slideFoot(p), more)
+}
+
+// longText is the number of bytes from which a projector needs a smaller font.
+const longText = 280
+
+func slideText(p *slide.Page) h.Node {
+	s := &p.Slide
+	class := "slide-text"
+	if len(s.Caption) > longText {
+		class += " long"
+	}
+
+	text := h.El("div", h.Key("says"), h.Class(class), h.Attr("aria-live", "polite"))
+	switch {
+	case s.Phase == slide.WhatIf:
+		text.Add(paragraph("task", tr.T("The teacher is trying something that is not in the steps.")))
+	case s.Phase == slide.Asking && s.Question != nil:
+		text.With(h.If(s.Caption != "", paragraph("observe", s.Caption)), paragraph("task", s.Label),
+			paragraph("question", s.Question.Text))
+	default:
+		text.With(h.If(s.Label != "", paragraph("task", s.Label)), h.If(s.Caption != "", paragraph("result", s.Caption)),
+			slideAnswer(p))
+	}
+	return text
+}
+
+func slideOptions(p *slide.Page) any {
+	card := wire.LessonCard{}
+	for _, text := range cmp.Or(p.Slide.Question, &slide.Question{}).Options {
+		card.Options = append(card.Options, wire.LessonOption{Text: text, Chosen: text == p.Chosen})
+	}
+	return h.If(len(card.Options) > 0 && !p.Following, answers(&card)) // A student answers in the class's poll.
+}
+
+func slideAnswer(p *slide.Page) []h.Node {
+	q := p.Slide.Question
+	if q == nil || len(q.Correct) == 0 {
+		return nil
+	}
+	lead := h.El("b", tr.T("The answer is:"))
+	if slices.Contains(q.Correct, p.Chosen) {
+		lead = h.El("b", h.Class("right"), "✓ "+tr.T("You predicted correctly:"))
+	} else if p.Chosen != "" {
+		lead = h.El("b", tr.T("Not quite. The answer is:"))
+	}
+	return h.List(h.El("p", h.Key("outcome"), h.Class("outcome"), h.El("small", widget.Inline(q.Text)), " ", lead, " ",
+		widget.Inline(strings.Join(q.Correct, " / "))))
+}
+
+func slideButtons(p *slide.Page) any {
+	row := h.El("div", h.Key("buttons"), h.Class("row slide-buttons"))
+	for _, b := range p.Buttons {
+		row.Add(h.Button(action.Send{Kind: wire.Press, N: int64(b.Number)}, b.Label))
+	}
+	return h.If(len(p.Buttons) > 0, row)
+}
+
+// slideOutput has all of the output as text, because the picture shows only its end.
+func slideOutput(s *slide.Slide) any {
+	var d wire.Directed
+	for _, line := range s.Output {
+		last := len(d.Commands) - 1
+		if line.Kind == "typed" || line.Kind == "event" {
+			d.Commands = append(d.Commands, wire.Transcript{Shown: line.Text, Event: line.Kind == "event"})
+		} else if last >= 0 {
+			d.Commands[last].Output = append(d.Commands[last].Output, line.Text)
+		}
+	}
+	return transcript(&d, false)
+}
+
+func slideFoot(p *slide.Page) any {
+	label, ready := tr.T("Next"), p.Next != ""
+	switch p.Slide.Phase {
+	case slide.Asking:
+		label = tr.T("Find out")
+	case slide.Playing:
+		label = tr.T("Skip the animation")
+		ready = true
+	}
+	back := h.Button(action.InLesson(wire.LessonBack), h.Key("back"), h.If(!p.CanGoBack, h.State("aria-disabled", true)),
+		tr.T("Back"), widget.Kbd("B"))
+	return h.If(p.Slide.Steps > 0,
+		h.El("div", h.Key("foot"), h.Class("row lesson-foot"), back, primary(onward, label, ready)))
+}
