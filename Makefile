@@ -315,6 +315,10 @@ lessons: ## check every lesson, and regenerate the lesson index and docs/coverag
 	@TIER=full $(GO) test -count=1 ./internal/headless/lessons -run TestLessons -args -rewrite
 	@$(GO) run ./cmd/etcdscope lesson check lessons/*.txt
 
+.PHONY: codemirror
+codemirror: node ## bundle the Script tab's editor again, after a change to its versions or imports
+	.ci/codemirror.sh
+
 .PHONY: size-record
 size-record: ## record the browser binary's size; say in the commit message why the size changed
 	TIER=full $(GO) test -tags node -timeout $(TIMEOUT) -count=1 -v -run TestSize ./test/compat/shipped -args -rewrite

@@ -5,6 +5,9 @@
 
 /** @typedef {{version: 1, script: string, title: string, saved: number}} Stored */
 
+/** script.ScriptBytesMax in Go. */
+export const scriptBytesMost = 1 << 20;
+
 const prefix = 'etcdscope.walkthrough.';
 
 /** @type {Map<string, Stored>} for a browser that stores nothing */

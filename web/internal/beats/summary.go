@@ -33,7 +33,7 @@ func Summary(told []Beat, end fact.Lookup) string {
 			}
 		}
 		if sentence != "" && !slices.Contains(sentences, sentence) {
-			sentences = append(sentences, sentence)
+			sentences = appendSentence(sentences, sentence, b.names())
 		}
 	}
 
@@ -41,6 +41,21 @@ func Summary(told []Beat, end fact.Lookup) string {
 		sentences = append(sentences, tr.T("The cluster has no leader."))
 	}
 	return strings.Join(sentences, " ")
+}
+
+// appendSentence joins two short sentences about one subject, as in "n1 starts and catches up."
+func appendSentence(sentences []string, next, subject string) []string {
+	predicate, isAbout := strings.CutPrefix(next, subject+" ")
+	last := len(sentences) - 1
+	if last < 0 || !isAbout {
+		return append(sentences, next)
+	}
+	earlier, wasAbout := strings.CutPrefix(sentences[last], subject+" ")
+	if !wasAbout || strings.Count(earlier, " ") > 1 {
+		return append(sentences, next)
+	}
+	sentences[last] = tr.T("%s and %s", strings.TrimSuffix(sentences[last], "."), predicate)
+	return sentences
 }
 
 // highlights returns the weightiest beats in their order. Among equals, later ones are closer to the outcome.

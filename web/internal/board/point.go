@@ -29,8 +29,13 @@ func PointAt(c *picture.Canvas, targets []string) (missing []string) {
 	return missing
 }
 
-// placesOf returns the boxes that a text labels or, if there are none, wherever it occurs.
+// placesOf returns a machine, or else the boxes that a text labels, or else wherever it occurs.
 func placesOf(c *picture.Canvas, text string) (places []part) {
+	own := slices.IndexFunc(c.Shapes, func(s scene.Shape) bool { return s.ID == text })
+	if own >= 0 && IsMachine(text) {
+		return []part{bodyOf(&c.Shapes[own])}
+	}
+
 	best := 0
 	for i := range c.Shapes {
 		parts := partsOf(&c.Shapes[i])
@@ -60,6 +65,14 @@ type Label struct {
 // Labels returns everything that PointAt can find in a picture.
 func Labels(c *picture.Canvas) (labels []Label) {
 	for i := range c.Shapes {
+		if s := &c.Shapes[i]; IsMachine(s.ID) {
+			labels = append(labels, Label{Text: s.ID, Box: bodyOf(s).box})
+		}
+	}
+	for i := range c.Shapes {
+		if IsMachine(c.Shapes[i].ID) {
+			continue
+		}
 		parts := partsOf(&c.Shapes[i])
 		for k, p := range parts {
 			text := strings.TrimSpace(p.text)
@@ -67,7 +80,8 @@ func Labels(c *picture.Canvas) (labels []Label) {
 				continue
 			}
 			at, rank := locate(text, parts[:k+1])
-			if rank >= 0 {
+			isTaken := slices.ContainsFunc(labels, func(l Label) bool { return l.Box == at.box })
+			if rank >= 0 && !isTaken {
 				labels = append(labels, Label{Text: text, Box: at.box})
 			}
 		}

@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
@@ -26,7 +27,8 @@ func (v *Vocabulary) Complete(line string) (found []Completion) {
 	from := strings.LastIndexAny(line, " \t") + 1
 	offer := func(help string, words ...string) {
 		for _, word := range words {
-			if strings.HasPrefix(word, line[from:]) && word != line[from:] {
+			isNew := !slices.ContainsFunc(found, func(c Completion) bool { return c.Word == word })
+			if isNew && strings.HasPrefix(word, line[from:]) && word != line[from:] {
 				found = append(found, Completion{Before: line[:from], Word: word, Help: help})
 			}
 		}
@@ -59,12 +61,24 @@ func (v *Vocabulary) Complete(line string) (found []Completion) {
 	case isProse:
 	case first == "expect":
 		offerFacts()
-	default:
-		for _, word := range walkthrough.Words {
-			if first == "" {
-				offer(tr.Lookup(word.Help), word.Name)
-			}
+	case kind == walkthrough.Config:
+		for _, setting := range script.Settings() {
+			offer(tr.Lookup(setting.Text), setting.Key+"=")
 		}
+	case first == "run" && rest == "":
+		offer("", "100ms", "1s", "10s", "until")
+	case first == "run" && rest == "until":
+		offer("", "done", "quiet")
+		offerFacts()
+	case first == "":
+		for _, word := range walkthrough.Words {
+			offer(tr.Lookup(word.Help), word.Name)
+		}
+		for _, verb := range script.Verbs() {
+			offer(tr.Lookup(verb.Help), verb.Name)
+		}
+		offer("", "etcdctl", "kubectl")
+	default:
 		for _, whole := range script.Complete(line, v.Names) {
 			offer("", whole[min(from, len(whole)):])
 		}

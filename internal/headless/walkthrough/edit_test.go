@@ -1,0 +1,67 @@
+package walkthrough
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestEdits(t *testing.T) {
+	for _, c := range []struct {
+		before string
+		edit   Edit
+		after  string
+	}{
+		{"put a 1", Edit{Verb: AddStep, Text: "Crash"}, "put a 1;;step Crash;"},
+		{"step A;crash n1;say Down.;;step B", Edit{Verb: Type, Step: 1, Text: "run 1s"},
+			"step A;crash n1;run 1s;say Down.;;step B"},
+		{"step A;crash n1;say {leader};expect term == 3", Edit{Verb: Type, Step: 1, Text: "heal"},
+			"step A;crash n1;expect term == 3;heal;say {leader}"},
+		{"step A", Edit{Verb: Type, Step: 1, Text: "say Hi;heal;config members=5;step B;crash n1"},
+			"config members=5;step A;heal;say Hi;;step B;crash n1;"},
+		{"config members=3 seed=2 # lucky", Edit{Verb: Type, Text: "config members=5 clients=1"},
+			"config members=5 seed=2 clients=1 # lucky"},
+		{"heal;;step A;# inside;crash n1;;# above;step B;restart n1", Edit{Verb: MoveStep, Step: 2, Index: 1},
+			"heal;;# above;step B;restart n1;;step A;# inside;crash n1;"},
+		{"step A;slider $n N: 1 2;step B;run ${n}s", Edit{Verb: DeleteStep, Step: 1}, "slider $n N: 1 2;step B;run ${n}s"},
+		{"controls rerun;slider $n N: 1 2;heal;step A;run ${n}s", Edit{Verb: DeleteStep, Step: 1}, "heal"},
+		{"step A;cat <<EOF;say no;EOF;heal", Edit{Verb: MoveStatement, Step: 1, Index: 1}, "step A;heal;cat <<EOF;say no;EOF"},
+		{"step A;cat <<EOF;say no;EOF;heal", Edit{Verb: Retype, Step: 1}, "step A;heal"},
+		{"button A;heal", Edit{Verb: RenameStep, Step: 1, Text: "B;crash n1"}, "button B crash n1;heal"},
+		{"step A;heal;note Old", Edit{Verb: "say", Step: 1, Text: "One;step Two"}, "step A;heal;say One step Two;note Old"},
+		{"step A;heal", Edit{Verb: SetQuestion, Step: 1, Text: "ask Why?;option;answer So;crash n1"},
+			"step A;ask Why?;answer So;heal"},
+		{"step A;heal;check;expect term == 2", Edit{Verb: "title", Step: 1, Text: "Hi"},
+			"title Hi;step A;heal;check;expect term == 2"},
+		{"step A;latency n1 - n2 50ms", Edit{Verb: MakeSlider, Step: 1},
+			"controls rerun;slider $latency Latency (ms): 10 25 [50] 100 250;step A;latency n1 - n2 ${latency}ms"},
+		{"config members=3", Edit{Verb: MakeSlider}, "controls rerun;config members=$members;slider $members Members: [3] 5 7"},
+		{"slider $n N: 1 [2];step Wait $n;run ${n}s", Edit{Verb: ChangeSlider}, "step Wait 2;run 2s"},
+	} {
+		c.edit.Text = strings.ReplaceAll(c.edit.Text, ";", "\n")
+		got, _, err := Apply(strings.ReplaceAll(c.before, ";", "\n"), c.edit)
+		if got := strings.ReplaceAll(got, "\n", ";"); got != c.after || err != nil {
+			t.Errorf("%s with %+v:\n got %s (%v)\nwant %s", c.before, c.edit, got, err, c.after)
+		}
+	}
+}
+
+func TestARefusedEditChangesNothing(t *testing.T) {
+	full := "slider $n N: 1 2\n" + strings.Repeat("step A\nrun 5s\n", 19)
+	for _, e := range []Edit{{Verb: AddStep, Text: "B"}, {Verb: MakeSlider, Step: 1}, {Verb: Retype, Step: 1, Index: 1},
+		{Verb: "say", Step: 20}, {Verb: ChangeSlider, Text: "slider $n N: 1"}, {Verb: Type, Text: "cat <<EOF"},
+		{Verb: "say", Text: strings.Repeat("x", 1<<20)}} {
+		if got, _, err := Apply(full, e); err == nil || got != full {
+			t.Errorf("%s was made: %v", e.Verb, err)
+		}
+	}
+}
+
+func FuzzParseKeepsEveryLine(f *testing.F) {
+	f.Add("# top\n\n# above\nstep  A \n\tcrash n1 # why\ncat <<EOF\n  # inside\nEOF\n# end\ncheck $n=1\n\n")
+	f.Add("  step\r\n    say it's\r\n  echo '\r\n")
+	f.Fuzz(func(t *testing.T, text string) {
+		if got, want := Parse(text).String(), strings.Join(Split(text), "\n"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
+}

@@ -1,0 +1,63 @@
+package figure_test
+
+import (
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/figure"
+)
+
+const directed = `title When the leader dies
+view quorum
+controls put
+put image v1
+step Crash
+view keys
+ask Does {leader} stay the leader?
+option Yes
+answer <No>
+crash n1
+note Pause here.
+run 2s
+point image
+say Done.`
+
+func TestDirectionsChangeWhatIsShownButNotTheRun(t *testing.T) {
+	p := open(t, "", "", directed)
+	wantIn(t, p.html, "When the leader dies", ">Write<", "Does n1 stay the leader?", "&lt;No&gt;", "!Pause here")
+
+	link := p.send("type", "press", "text", "0.0")["link"]
+	wantIn(t, p.html, "Does n1 stay", "You chose “Yes”. The answer is: &lt;No&gt;", `stroke-width="3"`, "!Pause here")
+	wantIn(t, p.frames[0], "!You chose")
+	plain := open(t, "keys", "", "put image v1\nstep Crash\ncrash n1\nrun 2s")
+	if want := plain.send("type", "press", "text", "0")["link"]; link != want {
+		t.Errorf("got %v, want %v", link, want)
+	}
+	wantIn(t, plain.html, `!stroke-width="3"`)
+
+	wantIn(t, p.send("type", "back")["link"].(string), "panel=quorum")
+	p.send("type", "press", "text", "0.1")
+	wantIn(t, p.html, "Correct: &lt;No&gt;")
+	wantIn(t, p.send("type", "reset")["link"].(string), "panel=quorum")
+}
+
+func TestAttributesWinOverTheScriptsDefaults(t *testing.T) {
+	f := start(t, figure.Spec{View: "disk", Controls: "defrag", Title: "Mine", Script: directed})
+	wantIn(t, f.HTML("")+f.Link(), "Mine", "Defragment", "panel=disk", "!>Write<", "!leader dies")
+}
+
+func TestTheShellKeepsItsOwnLines(t *testing.T) {
+	f := start(t, figure.Spec{View: "console",
+		Script: "cat <<EOF | tr a-z A-Z\nnote inside\nEOF\nalias view='echo seen'\nview twice"})
+	wantIn(t, f.HTML(""), "NOTE INSIDE", "seen twice")
+}
+
+func TestRerunTakesTheStepsAgainWhenASliderMoves(t *testing.T) {
+	const script = "slider $n Replicas: [1] 2\nstep Write\nput replicas $n\nstep Read\nsay It is {value replicas}."
+	for controls, want := range map[string]string{"": "It is 1.", "rerun": "It is 2."} {
+		p := open(t, "keys", controls, script)
+		p.send("type", "press", "text", "0")
+		p.send("type", "press", "text", "1")
+		p.send("type", "choose", "name", "n", "text", "n", "n", "1", "value", "1")
+		wantIn(t, p.html, want)
+	}
+}
