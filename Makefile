@@ -197,7 +197,7 @@ test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects
 MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
 	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
 	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt ALessonIsAnsweredBeforeTheEngine \
-	StoryStaysOnScreen WhatIfInALecture
+	StoryStaysOnScreen WhatIfInALecture EditorWritesWhatTheAuthorDoes
 MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
 .PHONY: test-browser-main
@@ -221,7 +221,7 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExamQuestion \
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
-	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack
+	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

@@ -40,6 +40,10 @@ bench-kube: ## compare our watch cache's throughput and memory with Kubernetes'
 bench-browser: chromium ## measure loading, frame times, seeking and events per second in Chromium
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 6h -v -run TestMeasure .
 
+.PHONY: bench-editor
+bench-editor: chromium ## measure how soon an edit to a walkthrough shows
+	cd test/browser && $(GO) test -tags measure -count=1 -v -run TestMeasureEditor .
+
 build/snapshots/%.db:
 	mkdir -p $(@D) && cd test/oracle && $(GO) run ./snapshot/make $(SNAPSHOT_$*) '$(CURDIR)/$@'
 SNAPSHOT_million = -keys 1000000 -max-value 1000

@@ -40,6 +40,8 @@ const { css, api, javascript: { builtins } } = data;
 const members = tooNew([api, builtins, ...Object.values(api), ...Object.values(builtins)]);
 // Names of our own that an unrelated API has too.
 ['address', 'build', 'device', 'forget', 'lost', 'run', 'session'].forEach(name => members.delete(name));
+// CodeMirror's, likewise.
+['annotation', 'dispatch', 'range'].forEach(name => members.delete(name));
 /** @type {[string, RegExp, Set<string>][]} the files, where names occur in them, and the names that are too new */
 const checks = [
   ['static/*.css', /^\s*([a-z-]+): /gm, tooNew([css.properties])],

@@ -112,7 +112,7 @@ class Draft {
   /** @param {'earlier' | 'later'} direction */
   travel(direction) {
     return this.#inTurn(() => {
-      const version = this.versions.take(direction, { script: this.script, step: this.step });
+      const version = this.versions.travel(direction, { script: this.script, step: this.step });
       if (!version) return;
       Object.assign(this, version);
       this.#suggestions.withdraw();

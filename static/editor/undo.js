@@ -26,7 +26,7 @@ export class Versions {
    * @param {'earlier' | 'later'} direction
    * @param {Version} current
    */
-  take(direction, current) {
+  travel(direction, current) {
     const version = this[direction].pop();
     if (version) this[direction === 'earlier' ? 'later' : 'earlier'].push(current);
     this.#field = '';

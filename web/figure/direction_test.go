@@ -45,10 +45,10 @@ func TestAttributesWinOverTheScriptsDefaults(t *testing.T) {
 	wantIn(t, f.HTML("")+f.Link(), "Mine", "Defragment", "panel=disk", "!>Write<", "!leader dies")
 }
 
-func TestTheShellKeepsItsOwnLines(t *testing.T) {
+func TestAHereDocumentKeepsItsOwnLines(t *testing.T) {
 	f := start(t, figure.Spec{View: "console",
-		Script: "cat <<EOF | tr a-z A-Z\nnote inside\nEOF\nalias view='echo seen'\nview twice"})
-	wantIn(t, f.HTML(""), "NOTE INSIDE", "seen twice")
+		Script: "cat <<EOF | tr a-z A-Z\nnote inside\nEOF"})
+	wantIn(t, f.HTML(""), "NOTE INSIDE")
 }
 
 func TestRerunTakesTheStepsAgainWhenASliderMoves(t *testing.T) {
@@ -57,7 +57,7 @@ func TestRerunTakesTheStepsAgainWhenASliderMoves(t *testing.T) {
 		p := open(t, "keys", controls, script)
 		p.send("type", "press", "text", "0")
 		p.send("type", "press", "text", "1")
-		p.send("type", "choose", "name", "n", "text", "n", "n", "1", "value", "1")
+		p.send("type", "choose", "text", "n", "n", "1")
 		wantIn(t, p.html, want)
 	}
 }

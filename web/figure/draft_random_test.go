@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"html"
 	"math/rand/v2"
-	"os"
 	"reflect"
 	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
@@ -59,6 +59,14 @@ func (a *author) repair(versions []string) {
 	}
 }
 
+func (a *author) snippet() string {
+	a.call(0, "openFilm")
+	for recorded := false; !recorded; {
+		recorded = a.call(0, "recordFilm").(object)["frames"] != nil
+	}
+	return objects(a.call(0, "embedRecipes").(object)["recipes"])[0]["snippet"].(string)
+}
+
 func attribute(snippet, name string) string {
 	if match := regexp.MustCompile(` ` + name + `="([^"]*)"`).FindStringSubmatch(snippet); match != nil {
 		return html.UnescapeString(match[1])
@@ -67,11 +75,7 @@ func attribute(snippet, name string) string {
 }
 
 func TestRandomEditsEndInTheSameStateEverywhere(t *testing.T) {
-	rounds := uint64(6)
-	if os.Getenv("TIER") == "full" {
-		rounds = 100
-	}
-	for seed := range rounds {
+	for seed := range tier.Choose[uint64](6, 100) {
 		r := rand.New(rand.NewPCG(seed, 70))
 		a := &author{t: t, script: "# Keep me.\nconfig preset=etcd\nstep First\n"}
 		var versions []string

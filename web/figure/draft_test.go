@@ -171,7 +171,7 @@ func TestSuggestions(t *testing.T) {
 		{"slider $n Wait: 1 [2]", "run ${n}s", ""},
 		{"slider $n Slowdown: 2 [20]", "disk n1 slow $n", ""},
 		{"", "load 100/s\nrun 10s\nload off", ""},
-		{"", "put image v1\nrun 2ms", ""},
+		{"", "put image v1\nrun 800us", ""},
 		{"", "member add n4 --learner", ""},
 		{"", "controlplane start", ""},
 		{"controlplane start", "kubectl create deployment web --image=nginx", ""},
@@ -234,7 +234,7 @@ func TestActingOnThePreviewGivesCommandsAndLeavesTheRun(t *testing.T) {
 	wantIn(t, before["patch"].(string), "Act on n3", "Act on c1")
 	for want, action := range map[string][]any{
 		"crash n1":        {"kind", "press", "text", "crash"},
-		"put image 'v 2'": {"kind", "request", "text", "put", "key", "image", "value", "v 2"},
+		`put image "v 2"`: {"kind", "request", "text", "put", "key", "image", "value", "v 2"},
 		"split ":          {"kind", "stroke", "text", "480,0 480,200 480,600"},
 	} {
 		wantIn(t, a.call(previewed, "capture", action...).(string), want)
@@ -248,7 +248,7 @@ func TestCompletion(t *testing.T) {
 	a := &author{t: t, script: "slider $size Size: 1 2\nput image v1"}
 	a.preview()
 	for line, want := range map[string]string{"ste": "step", "crash ": "crash n1,crash n2,crash n3", "get im": "get image",
-		"view ke": "view keys", "say Now {n2.ro": "say Now {n2.role", "run ${si": "run ${size",
+		"view ke": "view keys", "say Now {n2.rol": "say Now {n2.role", "run ${si": "run ${size",
 		"config membe": "config members=", "say we cra": "", "# cra": ""} {
 		var got []string
 		for _, c := range objects(a.call(previewed, "complete", "line", line)) {

@@ -2,7 +2,6 @@ package walkthrough
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -96,21 +95,10 @@ func Split(text string) (lines []string) {
 	return lines
 }
 
-// alias matches the definition of an alias. A script that defines one named "note" means that by the word.
-var alias = regexp.MustCompile(`(?:^|[;&])\s*alias\s+(\w+)=`)
-
 func classify(text string) (lines []Line) {
 	unfinished := "" // the command that goes on in the next line
-	defined := map[Kind]bool{}
 	for i, s := range Split(text) {
 		kind := kindOf(s)
-		if match := alias.FindStringSubmatch(s); match != nil && kind == Command {
-			defined[Kind(match[1])] = true
-		}
-		if kind.IsDirection() && defined[kind] {
-			kind = Command
-		}
-
 		switch word, _ := FirstWord(s); {
 		case kind.isHeading():
 			unfinished = ""

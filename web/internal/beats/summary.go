@@ -16,9 +16,9 @@ import (
 const sentencesMost = 3
 
 // weights say which beats matter most in a summary. Beats of other kinds are left out of it.
-var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, kubeAnswered: 7, elected: 7, atMember: 6,
+var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, elected: 7, atMember: 6,
 	truncated: 6, snapshotRestored: 6, withheld: 6, messageFault: 5, commanded: 5, notified: 5, steppedDown: 4,
-	caughtUp: 3, reconfigured: 3, kubeWritten: 2}
+	caughtUp: 3, reconfigured: 3, kubeWritten: 2, kubeAnswered: 1}
 
 // Summary suggests a caption for the beats of a step. Its {FACT}s are for the end of the step, whose facts are given.
 func Summary(told []Beat, end fact.Lookup) string {
@@ -37,10 +37,32 @@ func Summary(told []Beat, end fact.Lookup) string {
 		}
 	}
 
-	if leader == "none" && len(sentences) < sentencesMost {
+	gave := func(is func(script.Command) bool) bool {
+		return slices.ContainsFunc(told, func(b Beat) bool { return is(b.chapter.Command) })
+	}
+	switch {
+	case len(sentences) >= sentencesMost:
+	case leader == "none":
 		sentences = append(sentences, tr.T("The cluster has no leader."))
+	case gave(isLoad):
+		sentences = append(sentences, tr.T("The store is now at revision %s.", "{revision|n}"))
+	case gave(isFault) && !slices.ContainsFunc(told, func(b Beat) bool { return b.topic.kind == elected }):
+		sentences = append(sentences, tr.T("%s is still the leader.", "{leader}"))
 	}
 	return strings.Join(sentences, " ")
+}
+
+func isLoad(c script.Command) bool {
+	_, is := c.(script.Load)
+	return is
+}
+
+func isFault(c script.Command) bool {
+	switch c.(type) {
+	case script.Crash, script.Split:
+		return true
+	}
+	return false
 }
 
 // appendSentence joins two short sentences about one subject, as in "n1 starts and catches up."
@@ -63,7 +85,7 @@ func highlights(told []Beat) (chosen []*Beat) {
 	hasOutcome := false
 	for i := range slices.Backward(told) {
 		b := &told[i]
-		if weights[b.topic.kind] > 0 && (b.topic.kind != commanded || b.describesCommand()) {
+		if weights[b.topic.kind] > 0 && b.sentence() != "" {
 			chosen = append(chosen, b)
 			hasOutcome = hasOutcome || b.topic.kind != commanded && b.topic.kind != atMember
 		}
@@ -101,27 +123,31 @@ func (b *Beat) sentence() string {
 	text := w.Text
 	switch b.topic.kind {
 	case answered:
-		text = cmp.Or(b.outcome(), text+": "+w.Detail)
+		text = b.outcome()
+	case atMember:
+		if kind := b.last().Member.Kind; kind == etcd.Compacted || kind == etcd.LeaseExpired {
+			text += ". " + w.Detail
+		} else if kind == etcd.AlarmRaised {
+			text += ": " + w.Detail
+		}
 	case caughtUp:
 		text = tr.N(len(b.subjects()), "%s catches up", "%s catch up", b.names())
 	case commanded:
 		text = b.commandSentence()
 	}
 
-	for _, candidate := range []string{text, w.Text} {
-		if !strings.ContainsAny(candidate, "{$`") {
-			return strings.TrimRight(candidate, ".: ") + "."
-		}
+	if text == "" || strings.ContainsAny(text, "{$`") {
+		return ""
 	}
-	return ""
+	return strings.TrimRight(text, ".: ") + "."
 }
 
-// outcome words the most common responses.
+// outcome words a response, or returns "" if it is only a routine success.
 func (b *Beat) outcome() string {
 	p := b.last()
 	op := &p.Client.Operation
 	if p.Client.Kind != client.Returned {
-		return ""
+		return b.Words().Text
 	}
 	if op.Outcome != client.Acknowledged {
 		_, reason, isWrapped := strings.Cut(op.Err, "desc = ")
@@ -134,6 +160,11 @@ func (b *Beat) outcome() string {
 	switch reply := op.Response.Body.(type) {
 	case api.PutReply:
 		return tr.T("The write is committed, and becomes revision %d", op.Response.Header.Revision)
+	case api.TxnReply:
+		if reply.Succeeded {
+			return tr.T("%v's transaction succeeds", p.Where)
+		}
+		return tr.T("The comparison in %v's transaction fails", p.Where)
 	case api.DeleteReply:
 		return tr.N(int(reply.Deleted), "%d key is deleted", "%d keys are deleted", reply.Deleted)
 	case api.LeaseGrantReply:
@@ -147,13 +178,13 @@ func (b *Beat) outcome() string {
 	return ""
 }
 
-func (b *Beat) describesCommand() bool { return b.commandSentence() != "" }
-
 // commandSentence says what a command does, where no later beat says it better.
 func (b *Beat) commandSentence() string {
 	switch c := b.last().Command.(type) {
 	case script.Split, script.Heal, script.ControllerAdd:
 		return b.Words().Text
+	case script.ControlPlaneStart:
+		return tr.T("An API server and the controllers start")
 	case script.Watch:
 		return tr.T("A client watches %s", c.Key)
 	case script.Call, script.Shell, script.Kubectl, script.Restart:

@@ -105,7 +105,9 @@ func (m *Moment) itemsOf(nodes []h.Node, title string) (items []Item) {
 		case action.Run:
 			item.Text = a.Script
 		case action.Fault:
-			item.Text = machine.FaultCommand(m.Frame, a.Kind, a.Machine)
+			if a.Kind != action.TimeOut || a.Machine != machine.Leader(m.Frame) {
+				item.Text = machine.FaultCommand(m.Frame, a.Kind, a.Machine)
+			}
 		case action.Request:
 			item = m.request(a.Form, flag("--endpoint", a.Member)+flag("--client", a.Client))
 		case action.Popup:

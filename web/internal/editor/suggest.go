@@ -66,6 +66,11 @@ func commandLabel(line, leader string) string {
 
 // BetterView returns a view that shows the effect of some commands, if the current one shows none of them.
 func BetterView(current *viewdef.View, given []world.Timed) string {
+	given = slices.DeleteFunc(slices.Clone(given), func(t world.Timed) bool { // Most views show a write.
+		call, _ := t.Command.(script.Call)
+		_, isPut := call.Call.(api.Put)
+		return isPut
+	})
 	shows := func(v *viewdef.View) bool {
 		return v.Concerns != nil && slices.ContainsFunc(given, func(t world.Timed) bool { return v.Concerns(t.Command) })
 	}
