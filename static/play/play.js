@@ -15,6 +15,10 @@ import { example } from './example.js';
 /** Browsers limit how often a page may change its address, and a slider can move in every frame. */
 const addressInterval = 350;
 
+// Here the captions are the page's only prose.
+const captionStyle = new CSSStyleSheet();
+captionStyle.replaceSync('.etcd-figure p.ef-caption { font-size: 17px; line-height: 24px; min-height: 60px }');
+
 /** @type {Figure | undefined} */
 let figure;
 let script = '';
@@ -79,7 +83,7 @@ async function show(fragment, link, choices) {
   const host = Object.assign(element('div', {}), { tell() {}, failed: fail, earlyPresses: new Set() });
   host.setAttribute('script', script);
   const shadow = host.attachShadow({ mode: 'open' });
-  shadow.adoptedStyleSheets = [new CSSStyleSheet()];
+  shadow.adoptedStyleSheets = [captionStyle];
   shadow.append(element('slot', {}));
   find('play-figure').append(host);
   figure = new Figure(host);

@@ -5,7 +5,7 @@ import { whyLoadingFailed } from '../tools/binary.js';
 import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { errorNode, openDialog, progressBar } from './dialog.js';
-import { defaultWidth, fileName } from './film.js';
+import { defaultWidth, fileStem } from './film.js';
 
 /**
  * @typedef {object} Format
@@ -93,7 +93,7 @@ export async function download(kind, script, { width = defaultWidth } = {}) {
     // The script can be saved even if it has a mistake, or the engine has stopped.
     const { title } = await call('published', { script }).catch(() => ({ title: '' }));
     signal.throwIfAborted();
-    const name = fileName(title) + suffix;
+    const name = fileStem(title) + suffix;
     save(file, name);
     result.append(element('p', { className: 'export-done' }, t('Downloaded %s (%s).', name, sizeOf(file))));
   } catch (error) {

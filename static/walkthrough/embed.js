@@ -5,7 +5,7 @@ import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { errorNode, openDialog, progressBar } from './dialog.js';
 import { download } from './download.js';
-import { defaultWidth, fileName, svgURL, withFilm } from './film.js';
+import { defaultWidth, fileStem, svgURL, withFilm } from './film.js';
 
 /** @typedef {import('./film.js').Job} Job */
 /** @typedef {{id: string, name: string, file: string, setup: string, snippet: string}} Recipe */
@@ -54,7 +54,7 @@ function prepare(job) {
   return withFilm(job, {}, async film => {
     const { svg, description } = await film.frame(film.steps.length - 1, { bare: true });
     const picture = await svgURL(svg);
-    const input = { home: host().home, animation: fileName(film.title) + '.gif' };
+    const input = { home: host().home, animation: fileStem(film.title) + '.gif' };
     /** @type {{recipes: Recipe[], intro: string, steps: string[]}[]} */
     const [plain, full] = await Promise.all([input, { ...input, picture }].map(i => film.ask('embedRecipes', i)));
     return { ...input, ...plain, picture, description, illustrated: full.recipes };

@@ -71,7 +71,7 @@ export async function withFilm({ script, width, signal, report }, { motion }, us
  * Returns the name of a walkthrough's files, without an extension.
  * @param {string} title
  */
-export function fileName(title) {
+export function fileStem(title) {
   const words = [...title.toLowerCase()].slice(0, nameLengthMost).join('').match(/[\p{L}\p{M}\p{N}]+/gu);
   return words?.join('-') ?? 'walkthrough';
 }

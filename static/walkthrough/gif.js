@@ -41,7 +41,7 @@ async function encode(job, film, frames) {
     });
   }
   encoder.finish();
-  return new Blob([encoder.bytes()], { type: 'image/gif' });
+  return new Blob([encoder.bytesView()], { type: 'image/gif' });
 }
 
 /**

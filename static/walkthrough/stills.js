@@ -1,7 +1,7 @@
 // Makes a zip file with a picture of each step.
 import { toPNG } from '../figure/look.js';
 import { t } from '../tools/language.js';
-import { fileName, withFilm } from './film.js';
+import { fileStem, withFilm } from './film.js';
 import { downloadZip } from './vendor/client-zip.js';
 
 /**
@@ -16,7 +16,7 @@ export function makeStills(job, format) {
       const { svg } = await film.frame(n, { light: format === 'png' });
       const input = format === 'png' ? await toPNG(svg) : svg;
       if (!input) throw new Error(t('The browser could not draw a picture. Try a smaller size.'));
-      files.push(new File([input], `${fileName(film.title)}-${String(n).padStart(2, '0')}.${format}`));
+      files.push(new File([input], `${fileStem(film.title)}-${String(n).padStart(2, '0')}.${format}`));
     }
     return downloadZip(files).blob();
   });

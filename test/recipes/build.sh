@@ -16,6 +16,12 @@ conda() {
 	"$out/tools/bin/$1" "${@:2}"
 }
 
+# walkthrough TOOL prints a page with the snippet that the Embed dialog gives for that tool.
+walkthrough() {
+	printf '# A walkthrough\n\n'
+	(cd "$sources" && go run . "$1")
+}
+
 [ $# -gt 0 ] || set -- hugo mdbook mkdocs readme vitepress docusaurus
 for tool in "$@"; do
 	echo "recipe: $tool"
@@ -33,11 +39,18 @@ for tool in "$@"; do
 		;;
 	esac
 	case $tool in
+	mdbook) walkthrough "$tool" >src/walkthrough.md ;;
+	mkdocs | docusaurus) walkthrough "$tool" >docs/walkthrough.md ;;
+	vitepress | readme) walkthrough "$tool" >walkthrough.md ;;
+	hugo) walkthrough "$tool" >content/walkthrough.md ;;
+	esac
+	case $tool in
 	hugo) conda hugo --quiet --minify --destination site ;;
 	mdbook) conda mdbook build --dest-dir site ;;
 	mkdocs) NO_MKDOCS_2_WARNING=1 conda mkdocs build --quiet --site-dir site ;;
 	readme)
 		mkdir -p site && cp still.svg site
+		conda python3 -m markdown -f site/walkthrough.html walkthrough.md
 		conda python3 -m markdown -f site/index.html README.md ;;
 	*)
 		npm ci --prefer-offline --no-fund --no-audit --loglevel=error

@@ -45,7 +45,7 @@ var accents = []accent{
 }
 
 // lookalikes stand in for symbols that the views use and the fonts lack.
-var lookalikes = map[rune]rune{'✕': '×', '✗': '×', '✓': '√'}
+var lookalikes = map[rune]rune{'✕': '×', '✓': '√', '‖': '║', '▸': '►', '★': '*'}
 
 // glyph returns a character's outline and its width. Both are zero if it cannot be drawn.
 func glyph(f *sfnt.Font, b *sfnt.Buffer, r rune) (sfnt.Segments, fixed.Int26_6, error) {

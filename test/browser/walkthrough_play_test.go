@@ -1,0 +1,168 @@
+package browser
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"image/gif"
+	"image/png"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+// awkwardCaptions are the first two of test/recipes/walkthrough.etcd.
+var awkwardCaptions = []string{
+	"It's \"quoted\", <b>not bold</b> & *not* _stressed_: {{ .Values }} {% raw %} &amp; `code` </script>",
+	"``` [not](a-link.md) ![or](picture.png) \\* ~~kept~~ {{< shortcode >}} <!-- a:b | c",
+}
+
+const playedFigure = "document.querySelector('#play-figure > div, etcd-scope')?.shadowRoot"
+
+func openPlayPage(t *testing.T, place string) *drive.Page {
+	t.Helper()
+	script, err := os.ReadFile(filepath.Join(recipes, "walkthrough.etcd"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	address := site.URL + "play/" + walkthrough.Link{Script: string(script)}.Fragment() + place
+	return chromium.Open(t, address, drive.Setting{Before: catchDownloads, RealTime: true, ReducedMotion: true})
+}
+
+func awaitPlayed(p *drive.Page, text string) {
+	p.Wait(text, fmt.Sprintf("%s?.querySelector('.etcd-figure')?.textContent.includes(%q)", playedFigure, text))
+}
+
+func pressPlayed(p *drive.Page, selector string) {
+	drive.Eval[bool](p, fmt.Sprintf("(%s.querySelector(%q).click(), true)", playedFigure, selector))
+}
+
+func downloadPlayed(p *drive.Page, kind string) []byte {
+	p.Click(".export-menu > button")
+	p.Click(".export-formats [name=" + kind + "]")
+	p.WaitFor(3*time.Minute, "the download", "!!document.querySelector('dialog :is(.export-done, .tool-error)')")
+	p.See(".export-done", "Downloaded")
+	p.ClickText(".export-dialog button", "Close")
+	return drive.Eval[[]byte](p, `new Promise(resolve => {
+		const reader = new FileReader();
+		reader.onload = () => resolve(reader.result.split(',')[1]);
+		reader.readAsDataURL(saved);
+	})`)
+}
+
+func savedPage(t *testing.T, content []byte) (dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "index.html"), content, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// checkEmbeddedWalkthrough checks an <etcd-scope> that has test/recipes/walkthrough.etcd, and its fallback.
+func checkEmbeddedWalkthrough(t *testing.T, p *drive.Page) {
+	t.Helper()
+	awaitPlayed(p, awkwardCaptions[0])
+	pressPlayed(p, "[data-step='1']")
+	awaitPlayed(p, awkwardCaptions[1])
+	pressPlayed(p, ".ef-question button:last-child")
+	awaitPlayed(p, "Correct: No")
+
+	p.Wait("the fallback's picture", "document.querySelector('etcd-scope img').naturalWidth > 0")
+	fallback := drive.Eval[string](p, "document.querySelector('etcd-scope').textContent")
+	for _, caption := range awkwardCaptions {
+		if !strings.Contains(fallback, caption) {
+			t.Errorf("the fallback lacks %q in\n%s", caption, fallback)
+		}
+	}
+	if drive.Eval[bool](p, "document.body.innerHTML.includes('Only the speaker')") {
+		t.Error("the page has the speaker's note")
+	}
+}
+
+func TestPlayPageKeepsTheReadersPlace(t *testing.T) {
+	t.Parallel()
+	p := openPlayPage(t, "&step=1&choices=1")
+	p.See("#play-title", "<b>dies</b>")
+	awaitPlayed(p, "Is the write lost?")
+	pressPlayed(p, "[data-step='2']")
+	p.Wait("the address", "location.hash.endsWith('&step=2&choices=1')")
+	p.Reload()
+	awaitPlayed(p, "takes over after")
+	awaitPlayed(p, "n5")
+	p.Wait("the links", `document.getElementById('play-edit').href.endsWith('/editor/' + location.hash) &&
+		document.getElementById('play-present').hash === location.hash + '&present'`)
+
+	drive.Eval[string](p, "location.hash = location.hash.slice(0, 80)")
+	p.See("#tool-error", "incomplete or damaged")
+	p.Gone("#play-actions", "")
+	p.Go(site.URL + "play/")
+	awaitPlayed(p, "Three members hold the same value.")
+}
+
+func TestPlayPageGivesASnippetThatRuns(t *testing.T) {
+	t.Parallel()
+	p := openPlayPage(t, "")
+	p.Click("#play-embed")
+	p.See(".export-warning", "works only on this computer")
+	code := drive.Eval[string](p, "[...document.querySelectorAll('.export-embed textarea')].map(e => e.value).join('')")
+	p.Press(kb.Escape)
+	p.Gone(".export-dialog", "")
+	checkEmbeddedWalkthrough(t, openRecipe(t, savedPage(t, []byte("<!doctype html>"+code))))
+}
+
+func TestPlayPageGivesAFileThatRunsAlone(t *testing.T) {
+	t.Parallel()
+	dir := savedPage(t, downloadPlayed(openPlayPage(t, ""), "html"))
+	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{ReducedMotion: true})
+	checkEmbeddedWalkthrough(t, p)
+	if drive.Eval[bool](p, "performance.getEntriesByType('resource').some(e => e.name.startsWith('http'))") {
+		t.Error("the file uses the network")
+	}
+}
+
+func TestPlayPageGivesPictures(t *testing.T) {
+	t.Parallel()
+	p := openPlayPage(t, "")
+	p.Click(".export-menu > button")
+	canceled := `(document.querySelector('[name=gif]').click(), document.querySelector('.export-header button').click(),
+		window.files = [], HTMLAnchorElement.prototype.click = function () { files.push(this.download); }, true)`
+	drive.Eval[bool](p, canceled)
+
+	data := downloadPlayed(p, "gif")
+	animation, err := gif.DecodeAll(bytes.NewReader(data))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(data) >= 2e6 || len(animation.Image) < 50 {
+		t.Errorf("the GIF has %d bytes and %d frames", len(data), len(animation.Image))
+	}
+
+	data = downloadPlayed(p, "png")
+	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	last, err := archive.Open("the-leader-b-dies-b-more-05.png")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if size, err := png.DecodeConfig(last); err != nil || size.Width != 1520 {
+		t.Errorf("the last picture is %d pixels wide: %v", size.Width, err)
+	}
+
+	steps, answers, _ := strings.Cut(string(downloadPlayed(p, "handout")), "<h2>Answers</h2>")
+	if !strings.Contains(steps, "crash n1") || !strings.Contains(answers, "<b>No</b>") {
+		t.Errorf("the handout lacks its commands or its answers: %s", answers)
+	}
+	if files := drive.Eval[[]string](p, "files"); len(files) != 3 {
+		t.Errorf("the page saved %q, although the first GIF was canceled", files)
+	}
+}

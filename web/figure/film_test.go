@@ -1,0 +1,110 @@
+package figure
+
+import (
+	"encoding/xml"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/film"
+)
+
+const filmedScript = `title Failover
+view cluster network
+controls rerun
+put image v1
+step Crash the leader
+ask Is the write lost?
+option Yes
+answer No
+crash n1
+say {leader} takes over, because it has every committed entry.
+note For the speaker
+step Read
+view keys
+get image
+`
+
+func mustRecord(t *testing.T, script string, motion bool) *Film {
+	t.Helper()
+	m, err := Record(Spec{Script: script}, Wide, motion, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
+// framedText returns the contents of a frame's text elements.
+func framedText(t *testing.T, m *Film, n int) string {
+	t.Helper()
+	var svg struct {
+		Texts []string `xml:"g>text"`
+	}
+	if err := xml.Unmarshal([]byte(m.SVG(n)), &svg); err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(svg.Texts, "")
+}
+
+func TestAFilmAsksThenMovesThenAnswers(t *testing.T) {
+	m := mustRecord(t, filmedScript, true)
+	if text := framedText(t, m, 1); !strings.Contains(text, "lost?• Yes• No") || strings.Contains(text, "down") {
+		t.Errorf("the frame after the setup says %q", text)
+	}
+	outcome := 2
+	for m.frames[outcome].Hold == film.Interval {
+		outcome++
+	}
+	if outcome < 10 || m.frames[outcome].Hold < 5*time.Second {
+		t.Errorf("the outcome is frame %d, and is held for %v", outcome, m.frames[outcome].Hold)
+	}
+	if text := framedText(t, m, outcome); !strings.Contains(text, "takes over") || !strings.Contains(text, "Answer: No") {
+		t.Errorf("the outcome says %q", text)
+	}
+	for n, frame := range m.frames {
+		if frame.Picture.Size != m.frames[0].Picture.Size {
+			t.Fatalf("frame %d has another size: %v", n, frame.Picture.Size)
+		}
+	}
+	if stills := mustRecord(t, filmedScript, false); stills.figure.World().Turn() != m.figure.World().Turn() {
+		t.Error("the animation and the stills end in different states")
+	}
+}
+
+func TestALargeFilmLosesOnlyMotion(t *testing.T) {
+	m := mustRecord(t, filmedScript, true)
+	if m.Shrink(1_900_000) {
+		t.Error("a film within its budget was shrunk")
+	}
+	for frames := m.Len(); m.Shrink(2_000_000); frames = m.Len() {
+		if m.Len() > frames {
+			t.Fatalf("it grew from %d frames to %d", frames, m.Len())
+		}
+	}
+	if m.Len() != 4 {
+		t.Errorf("%d frames are left, want the setup, the question and two outcomes", m.Len())
+	}
+}
+
+func TestAFilmKeepsEveryLetterOfACaption(t *testing.T) {
+	caption := "<b>&amp;" + strings.Repeat("领导者崩溃了。", 30)
+	m := mustRecord(t, "view console\nput a 1\nsay "+caption+"\x1b\n", false)
+	if text := framedText(t, m, 0); !strings.Contains(text, caption) {
+		t.Errorf("the picture says %q", text)
+	}
+}
+
+func TestReadersGetAttributesAndNoNotes(t *testing.T) {
+	w := forReaders(filmedScript, "")
+	if w.Title != "Failover" || w.View != "cluster network" || w.Controls != "rerun" {
+		t.Errorf("the attributes are %q, %q and %q", w.Title, w.View, w.Controls)
+	}
+	want := strings.Replace(filmedScript, "note For the speaker\n", "", 1)
+	if _, rest, _ := strings.Cut(want, "rerun\n"); w.Script != rest {
+		t.Errorf("the script is\n%s", w.Script)
+	}
+	if l, err := walkthrough.ParseLink(strings.TrimPrefix(w.Link, "play/")); err != nil || l.Script != want {
+		t.Errorf("the link (%v) has\n%s", err, l.Script)
+	}
+}
