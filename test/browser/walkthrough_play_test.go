@@ -33,7 +33,7 @@ func openPlayPage(t *testing.T, place string) *drive.Page {
 		t.Fatal(err)
 	}
 	address := site.URL + "play/" + walkthrough.Link{Script: string(script)}.Fragment() + place
-	return chromium.Open(t, address, drive.Setting{Before: catchDownloads, RealTime: true, ReducedMotion: true})
+	return chromium.Open(t, address, drive.Setting{Before: catchDownloads, RealTime: true})
 }
 
 func awaitPlayed(p *drive.Page, text string) {
@@ -121,7 +121,7 @@ func TestPlayPageGivesASnippetThatRuns(t *testing.T) {
 func TestPlayPageGivesAFileThatRunsAlone(t *testing.T) {
 	t.Parallel()
 	dir := savedPage(t, downloadPlayed(openPlayPage(t, ""), "html"))
-	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{ReducedMotion: true})
+	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{})
 	checkEmbeddedWalkthrough(t, p)
 	if drive.Eval[bool](p, "performance.getEntriesByType('resource').some(e => e.name.startsWith('http'))") {
 		t.Error("the file uses the network")

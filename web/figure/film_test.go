@@ -108,3 +108,15 @@ func TestReadersGetAttributesAndNoNotes(t *testing.T) {
 		t.Errorf("the link (%v) has\n%s", err, l.Script)
 	}
 }
+
+func TestEveryViewCanBeFilmed(t *testing.T) {
+	const script = "\nconfig members=$n\nslider $n Members: 3 5\nput a 1\nstep Write\nput a 2\nstep Only talk\nsay Done.\n"
+	for _, view := range Views() {
+		t.Run(view, func(t *testing.T) {
+			m := mustRecord(t, "view "+view+script, true)
+			if text := framedText(t, m, m.Len()-1); !strings.Contains(text, "Done.") {
+				t.Errorf("the last frame says %q", text)
+			}
+		})
+	}
+}
