@@ -3,7 +3,9 @@ import { element } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { download, downloads } from './download.js';
 
-/** @param {() => {script: string, width?: number}} current returns what to download */
+/** @typedef {{script: string, width?: number} | undefined} Source what to download; undefined cancels */
+
+/** @param {(kind: string) => Source | Promise<Source>} current */
 export function downloadMenu(current) {
   const toggle = element('button', { type: 'button' });
   const list = element('div', { className: 'export-formats' });
@@ -21,10 +23,10 @@ export function downloadMenu(current) {
   }
 
   /** @param {string} kind */
-  function choose(kind) {
+  async function choose(kind) {
     dismiss();
-    const { script, width } = current();
-    download(kind, script, { width });
+    const source = await current(kind);
+    if (source) await download(kind, source.script, { width: source.width });
   }
 
   function translate() {
