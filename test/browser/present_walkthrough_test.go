@@ -49,7 +49,8 @@ func TestTheSimulatorKeepsAWalkthroughsStep(t *testing.T) {
 func TestAClassFollowsAWalkthrough(t *testing.T) {
 	t.Parallel()
 	link := walkthrough.Link{Script: presentedScript, Present: true}
-	teacher := open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, ReducedMotion: true})
+	teacher := open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, ReducedMotion: true,
+		Before: catchDownloads})
 	teacher.Expect("/api/classes")
 	teacher.ClickText("#lectern button", "Class")
 	teacher.ClickText("dialog[open] button", "Open a class")

@@ -299,9 +299,10 @@ func TestOpenInSimulatorKeepsWhatTheReaderDid(t *testing.T) {
 
 func TestTheGuidesFiguresOpenInTheSimulator(t *testing.T) {
 	fence := regexp.MustCompile("(?s)```figure id=(\\S+) [^\n]*?view=\"([^\"]+)\"[^\n]*\n(.*?)\n```")
-	files, _ := filepath.Glob("../../guide/en/*.md") // The pattern is valid.
+	chapters, _ := filepath.Glob("../../guide/en/*.md") // The patterns are valid.
+	errorPages, _ := filepath.Glob("../../guide/en/errors/*.md")
 	var figures [][]string
-	for _, file := range files {
+	for _, file := range slices.Concat(chapters, errorPages) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -35,7 +35,8 @@ func Lectern(f *wire.Frame, view string) []h.Node {
 		dropdown(tr.T("Partition"), partitions(f)),
 		more(h.Class("quiet")),
 		widget.Dropdown(action.ViewsMenu, h.Class("quiet"), view, widget.Caret()),
-		h.If(w != nil, h.List(h.Button(action.Notes, h.Key("notes"), h.Class("quiet"), tr.T("Notes")),
+		h.If(w != nil && f.Story.WhatIf == "", h.List( // The way back from a what-if needs their room.
+			h.Button(action.Notes, h.Key("notes"), h.Class("quiet"), tr.T("Notes")),
 			h.Button(action.Classroom, h.Key("class"), h.Class("quiet"), tr.T("Class")))),
 		widget.Close(action.StopPresenting, tr.T("Stop presenting")))
 }
