@@ -49,8 +49,7 @@ func TestTheSimulatorKeepsAWalkthroughsStep(t *testing.T) {
 func TestAClassFollowsAWalkthrough(t *testing.T) {
 	t.Parallel()
 	link := walkthrough.Link{Script: presentedScript, Present: true}
-	teacher := open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, ReducedMotion: true,
-		Before: catchDownloads})
+	teacher := open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, Before: catchDownloads})
 	teacher.Expect("/api/classes")
 	teacher.ClickText("#lectern button", "Class")
 	teacher.ClickText("dialog[open] button", "Open a class")
