@@ -5,6 +5,7 @@ import { openMenu } from './acting.js';
 import { CaptionField } from './caption.js';
 import { chipsOf } from './chips.js';
 import { draft, edit } from './draft.js';
+import { doubts } from './extremes.js';
 import { chooseFrom } from './menu.js';
 import { button, iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
 import { preview } from './preview.js';
@@ -16,10 +17,14 @@ import { showSliders } from './sliders.js';
 
 let cards = 0;
 
-/** @param {Step} step */
-export function problemNodes({ mistake, outcome }) {
+/**
+ * @param {Step} step
+ * @param {number} number
+ */
+export function problemNodes({ mistake, outcome }, number) {
   if (mistake) return [element('p', { className: 'step-mistake' }, mistake.text)];
-  return outcome?.warning ? [element('p', { className: 'step-warning' }, outcome.warning)] : [];
+  const warnings = [outcome?.warning, doubts.get(number)];
+  return warnings.flatMap(text => text ? [element('p', { className: 'step-warning' }, text)] : []);
 }
 
 /**
@@ -134,8 +139,8 @@ export class Card {
   #showProblems(step) {
     const { warning, betterView, betterViewName } = step.outcome ?? {};
     const turn = () => edit({ verb: 'view', text: betterView });
-    rebuild(this.#problems, [step.mistake?.text, warning, betterView, step.view], () => [
-      ...problemNodes(step),
+    rebuild(this.#problems, [step.mistake?.text, warning, doubts.get(draft.step), betterView, step.view], () => [
+      ...problemNodes(step, draft.step),
       betterView && !step.view && button(t('Show this in the %s view', betterViewName), turn, { className: 'link' }),
     ]);
   }

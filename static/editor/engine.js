@@ -10,6 +10,7 @@ import { call } from '../figure/worker.js';
  * @typedef {object} Outline
  * @property {string} title
  * @property {Step[]} steps the first is the start
+ * @property {{choice: string, setting: string}[]} extremes the ends of each slider
  * @property {boolean} done all steps have run
  */
 
@@ -39,21 +40,26 @@ import { call } from '../figure/worker.js';
  * @property {string} warning
  * @property {string} label a suggestion
  * @property {string} summary the suggested caption
+ * @property {string} told that caption with its values
  * @property {string} betterView
  * @property {string} betterViewName
  */
 
 /** @typedef {{patch?: string, root?: number, busy?: boolean, link?: string}} Frame */
 
-// The worker runs the draft twice, so that the preview never waits for the steps after the one that it shows.
+// The worker keeps three runs, so that the preview waits neither for later steps nor for other positions of sliders.
 const previewed = -2;
 const outlined = -3;
+const tried = -4;
 
 /** @type {(script: string, edit: Edit) => Promise<{script: string, step: number}>} */
 export const applyEdit = (script, edit) => call('edit', { script, ...edit });
 
 /** @type {(script: string, choices: string, run: boolean) => Promise<Outline>} */
 export const outlineOf = (script, choices, run) => call('outline', { script, choices, run }, outlined);
+
+/** @type {(script: string, choices: string) => Promise<Outline>} */
+export const trialOf = (script, choices) => call('outline', { script, choices, run: true }, tried);
 
 /** @type {(fields: Record<string, string | number | boolean>) => Promise<Frame>} */
 export const frameOf = fields => call('preview', fields, previewed);

@@ -4,6 +4,7 @@ import { onTranslated, t } from '../tools/language.js';
 import { captionNodes } from './caption.js';
 import { Card, problemNodes } from './card.js';
 import { draft, edit } from './draft.js';
+import { doubts } from './extremes.js';
 import { button, rebuild } from './parts.js';
 import { grip } from './reorder.js';
 
@@ -31,7 +32,7 @@ function summary(step, number) {
     element('div', { className: 'step-head' }, ...number ? [grip(number)] : [], opener),
     element('div', { className: 'step-chips' }, ...chips, ...tags),
     element('p', { className: 'step-caption' }, ...captionNodes(step)),
-    ...problemNodes(step),
+    ...problemNodes(step, number),
   ];
 }
 
@@ -76,7 +77,7 @@ function showSummary(item, step, number, isRunning) {
   const source = JSON.stringify(step, (name, value) => ['line', 'outcome', 'mistake'].includes(name) ? undefined : value);
   if (isRunning && sources.get(item) === source && item.querySelector('button.step-name')) return;
   sources.set(item, source);
-  rebuild(item, [source, step.outcome, step.mistake?.text, t('Start')], () => summary(step, number));
+  rebuild(item, [source, step.outcome, step.mistake?.text, doubts.get(number), t('Start')], () => summary(step, number));
 }
 
 const isBesideFigure = () => getComputedStyle(find('steps-panel')).overflowY !== 'visible';

@@ -163,6 +163,14 @@ func TestEditorSaysWhenItCannotSave(t *testing.T) {
 	}
 }
 
+func TestEditorDoubtsACaptionThatASliderCanFalsify(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "slider $n Wait: 1 [2000]\nstep Crash\ncrash n1\nrun ${n}ms\nsay It has recovered.", 0,
+		drive.Setting{})
+	s.See(".step-warning", "Wait = 1")
+	s.See(".step-warning", "no leader")
+}
+
 // This is version 1 of a stored draft, which every release has to open.
 func TestCompatWalkthroughDraft(t *testing.T) {
 	t.Parallel()

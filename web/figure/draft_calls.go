@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
-// desk is a draft that the editor has open. It has two: one shows the selected step, and one runs all of them.
+// desk is a draft that the editor has open. static/editor/engine.js says why it has several.
 type desk struct {
 	*draft
 	painter

@@ -3,6 +3,7 @@ package figure
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
@@ -22,6 +23,7 @@ type outcome struct {
 	caption  []string // text and values in turn
 
 	label, summary, betterView string // suggestions
+	told                       string // the summary with its values
 }
 
 func (o *outcome) begin(f *Figure, s *section) {
@@ -47,6 +49,7 @@ func (o *outcome) end(f *Figure, s *section) {
 	if len(s.source.Statements()) > 0 {
 		o.summary = strings.Join(strings.Fields(f.withSliders(beats.Summary(told, f.play.Run.Fact), s)), " ")
 	}
+	o.told = f.withValues(o.summary)
 	o.betterView = editor.BetterView(f.play.View, f.World().Commanded()[o.commands:])
 }
 
@@ -102,7 +105,21 @@ func (d *draft) outline() object {
 	for step := range d.mistakes {
 		steps = append(steps, d.describe(step))
 	}
-	return object{"title": d.document.Start().Value(walkthrough.Title), "steps": list(steps)}
+	return object{"title": d.document.Start().Value(walkthrough.Title), "steps": list(steps),
+		"extremes": list(d.extremes())}
+}
+
+// extremes lists the first and the last position of each slider and choice.
+func (d *draft) extremes() (all []object) {
+	for _, v := range d.figure.program.variables {
+		for _, position := range []int{0, len(v.Values) - 1} {
+			if position != v.Initial {
+				all = append(all, object{"choice": v.Name + "=" + strconv.Itoa(position),
+					"setting": v.Label + " = " + v.Names[position]})
+			}
+		}
+	}
+	return all
 }
 
 // skipped returns how many blank lines come before the one that mistakes call line 1.
@@ -139,7 +156,8 @@ func (d *draft) describe(step int) object {
 	} else if step < len(d.taken)-1 || step < len(d.taken) && !d.running {
 		o := &d.taken[step]
 		described["outcome"] = object{"caption": list(o.caption), "warning": o.warning, "label": o.label,
-			"summary": o.summary, "betterView": o.betterView, "betterViewName": editor.ViewName(o.betterView)}
+			"summary": o.summary, "told": o.told,
+			"betterView": o.betterView, "betterViewName": editor.ViewName(o.betterView)}
 	}
 	return described
 }

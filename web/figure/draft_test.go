@@ -153,29 +153,42 @@ func TestAMistypedCommandIsRefused(t *testing.T) {
 
 func TestSuggestions(t *testing.T) {
 	for _, c := range []struct{ start, step, want string }{
-		{"", "crash n1", ""},
-		{"", "crash n2", ""},
-		{"crash n2", "crash n3", ""},
-		{"crash n2\nput image v1", "restart n2", ""},
-		{"", "split n1 | n2,n3", ""},
-		{"split n1 | n2,n3", "put image v2 --endpoint n1", ""},
-		{"split n1 | n2,n3", "heal", ""},
-		{"watch image --client c2", "put image v2", ""},
-		{"", "watch image", ""},
-		{"put image v1", "get image", ""},
-		{"put image '{leader}'", "get image", ""},
-		{"put image v1\nput image v2", "compaction 3", ""},
-		{"", "defrag --cluster", ""},
-		{"", "lease grant 5", ""},
-		{"lease grant 5", "run 10s", ""},
-		{"slider $n Wait: 1 [2]", "run ${n}s", ""},
-		{"slider $n Slowdown: 2 [20]", "disk n1 slow $n", ""},
-		{"", "load 100/s\nrun 10s\nload off", ""},
-		{"", "put image v1\nrun 800us", ""},
-		{"", "member add n4 --learner", ""},
-		{"", "controlplane start", ""},
-		{"controlplane start", "kubectl create deployment web --image=nginx", ""},
-		{"", "etcdctl endpoint status -w table", ""},
+		{"", "crash n1", "Crash the leader | n1 crashes. {leader} takes over after {leaderless|n} ms. | "},
+		{"", "crash n2", "Crash n2 | n2 crashes. {leader} is still the leader. | "},
+		{"crash n2", "crash n3", "Crash n3 | n3 crashes. n1 steps down. The cluster has no leader. | "},
+		{"crash n2\nput image v1", "restart n2", "Restart n2 | n2 starts and catches up. | "},
+		{"", "split n1 | n2,n3",
+			"Isolate n1 | The network splits. {leader} wins the election for term {term}. n1 steps down. | "},
+		{"split n1 | n2,n3", "put image v2 --endpoint n1",
+			"Write image=v2 | " +
+				"The request waits at n1. c1's write has an unknown outcome (context deadline exceeded). | "},
+		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 catches up. | "},
+		{"watch image --client c2", "put image v2",
+			"Write image=v2 | The write is committed, and becomes revision 2. c2's watch reports the change. | "},
+		{"", "watch image", "Watch image | A client watches image. | watches"},
+		{"put image v1", "get image", "Read image | The read returns v1. | "},
+		{"put image '{leader}'", "get image", "Read image |  | "},
+		{"put image v1\nput image v2", "compaction 3",
+			"Compact the history | The history is compacted. Revisions before 3 can no longer be read. | keys"},
+		{"", "defrag --cluster",
+			"Run etcdctl defrag | Defragmentation rewrites the database file without its unused space. | disk"},
+		{"", "lease grant 5", "Run etcdctl lease grant | c1 gets a lease for 5 seconds. | keys"},
+		{"lease grant 5", "run 10s",
+			"Wait 10s | A lease expires. Its keys are deleted once the revocation is committed. | "},
+		{"slider $n Wait: 1 [2]", "run ${n}s", "Wait ${n}s |  | "},
+		{"slider $n Slowdown: 2 [20]", "disk n1 slow $n",
+			"Make n1's disk ${n}× slower | Every write to its disk takes ${n} times as long. | latency"},
+		{"", "load 100/s\nrun 10s\nload off",
+			"Send 100 writes per second | The store is now at revision {revision|n}. | latency"},
+		{"", "put image v1\nrun 800us", "Write image=v1 | n2 and n3 accept entry 9 from n1. | "},
+		{"", "member add n4 --learner",
+			"Run etcdctl member add | c1's request fails (etcdserver: unhealthy cluster). | "},
+		{"", "controlplane start",
+			"Start a control plane | An API server and the controllers start. | kubernetes brief"},
+		{"controlplane start", "kubectl create deployment web --image=nginx",
+			"Run kubectl create deployment | " +
+				"a1 stores a new replicaset. a1 stores a new pod. The scheduler assigns a pod to a node. | kubernetes brief"},
+		{"", "etcdctl endpoint status -w table", "Run etcdctl endpoint status |  | "},
 	} {
 		a := &author{t: t, step: 1, script: "config preset=etcd\n" + c.start + "\nstep New\n" + c.step}
 		o := a.outcome()
@@ -225,7 +238,7 @@ func TestAStepCanEndAtABeat(t *testing.T) {
 		}
 	}
 	wantIn(t, fmt.Sprint(a.outcome()["caption"]), "none", " candidate")
-	wantIn(t, a.script, "!run 5s")
+	wantIn(t, a.script, "!run 5s", "run until n")
 }
 
 func TestActingOnThePreviewGivesCommandsAndLeavesTheRun(t *testing.T) {

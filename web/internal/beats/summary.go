@@ -119,17 +119,12 @@ func followsOneCrash(told []Beat) bool {
 
 // sentence leaves out text that a caption would read as a fact or a slider, such as a JSON value.
 func (b *Beat) sentence() string {
-	w := b.Words()
-	text := w.Text
+	text := b.Words().Text
 	switch b.topic.kind {
 	case answered:
 		text = b.outcome()
 	case atMember:
-		if kind := b.last().Member.Kind; kind == etcd.Compacted || kind == etcd.LeaseExpired {
-			text += ". " + w.Detail
-		} else if kind == etcd.AlarmRaised {
-			text += ": " + w.Detail
-		}
+		text = b.memberSentence()
 	case caughtUp:
 		text = tr.N(len(b.subjects()), "%s catches up", "%s catch up", b.names())
 	case commanded:
@@ -140,6 +135,19 @@ func (b *Beat) sentence() string {
 		return ""
 	}
 	return strings.TrimRight(text, ".: ") + "."
+}
+
+func (b *Beat) memberSentence() string {
+	w := b.Words()
+	switch b.last().Member.Kind {
+	case etcd.Compacted, etcd.LeaseExpired:
+		return w.Text + ". " + w.Detail
+	case etcd.AlarmRaised:
+		return w.Text + ": " + w.Detail
+	case etcd.DefragStarted, etcd.DefragDone: // The members take turns, and one sentence covers them all.
+		return tr.T("Defragmentation rewrites the database file without its unused space")
+	}
+	return w.Text
 }
 
 // outcome words a response, or returns "" if it is only a routine success.

@@ -25,14 +25,22 @@ func PointAt(c *picture.Canvas, targets []string) (missing []string) {
 			}
 			c.Box(grown(p.box, gap), p.radius+gap, picture.Paint{Stroke: picture.Data, Width: 3})
 		}
+		if own := shapeOf(c, target); own >= 0 { // A machine's badges stay on top.
+			last := len(c.Shapes) - 1
+			c.Shapes = slices.Insert(c.Shapes[:last], own, c.Shapes[last])
+		}
 	}
 	return missing
 }
 
+// shapeOf returns the index of a machine's shape, or -1.
+func shapeOf(c *picture.Canvas, name string) int {
+	return slices.IndexFunc(c.Shapes, func(s scene.Shape) bool { return s.ID == name && IsMachine(name) })
+}
+
 // placesOf returns a machine, or else the boxes that a text labels, or else wherever it occurs.
 func placesOf(c *picture.Canvas, text string) (places []part) {
-	own := slices.IndexFunc(c.Shapes, func(s scene.Shape) bool { return s.ID == text })
-	if own >= 0 && IsMachine(text) {
+	if own := shapeOf(c, text); own >= 0 {
 		return []part{bodyOf(&c.Shapes[own])}
 	}
 

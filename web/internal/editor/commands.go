@@ -7,8 +7,6 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
@@ -85,50 +83,6 @@ func (m *Moment) partitionMenu() (items []Item) {
 			Field{tr.T("The other side"), strings.Join(names[half:], ",")}))
 	}
 	return items
-}
-
-func (m *Moment) waitMenu() []Item {
-	var spans []Item
-	for _, span := range []string{"100ms", "1s", "5s", "15s", "1m"} {
-		spans = append(spans, command(span, "run "+span))
-	}
-	if m.Run.World().Leader() == nil {
-		spans = append(spans, command(tr.T("Until there is a leader"), "run until leader"))
-	}
-	return append(group(tr.T("Let time pass"), spans...), group(tr.T("Or end the step early, when"), m.earlyEnds()...)...)
-}
-
-// earlyEnds offers to stop at each beat of the step's last command.
-func (m *Moment) earlyEnds() (items []Item) {
-	given := m.Run.World().Commanded()
-	isWait := func(l walkthrough.Line) bool { return strings.HasPrefix(l.Text, "run ") }
-	statements := slices.DeleteFunc(m.Step.Statements(), isWait)
-	if len(statements) == 0 || len(given) == 0 {
-		return nil
-	}
-	word, _ := walkthrough.FirstWord(statements[len(statements)-1].Text)
-	if script.CategoryOf(word) == "" || word == "kubectl" || word == "shell" { // A shell's line runs to its end.
-		return nil
-	}
-
-	began := given[len(given)-1].At
-	for _, stop := range m.Stops {
-		if stop.At > began {
-			span := roundest(stop.Beat.Ended().At-began, stop.At-began).String()
-			items = append(items, Item{Label: stop.Beat.Words().Text, Detail: span, Verb: walkthrough.EndWith,
-				Text: "run " + span})
-		}
-	}
-	return items
-}
-
-// roundest returns the time with the fewest digits in the later half of a range, where messages are well on their way.
-func roundest(from, to sim.Time) sim.Time {
-	unit := sim.Second
-	for unit > 1 && to/unit*unit < max((from+to)/2, 1) {
-		unit /= 10
-	}
-	return to / unit * unit
 }
 
 func (m *Moment) moreMenu() []Item {

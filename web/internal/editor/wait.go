@@ -1,0 +1,88 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/executor"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+func (m *Moment) waitMenu() []Item {
+	var spans []Item
+	for _, span := range []string{"100ms", "1s", "5s", "15s", "1m"} {
+		spans = append(spans, command(span, "run "+span))
+	}
+	if m.Run.World().Leader() == nil {
+		spans = append(spans, command(tr.T("Until there is a leader"), "run until leader"))
+	}
+	return append(group(tr.T("Let time pass"), spans...), group(tr.T("Or end the step early, when"), m.earlyEnds()...)...)
+}
+
+// earlyEnds offers to stop at each beat of the step's last command.
+func (m *Moment) earlyEnds() (items []Item) {
+	given := m.Run.World().Commanded()
+	isWait := func(l walkthrough.Line) bool { return strings.HasPrefix(l.Text, "run ") }
+	statements := slices.DeleteFunc(m.Step.Statements(), isWait)
+	if len(statements) == 0 || len(given) == 0 {
+		return nil
+	}
+	word, _ := walkthrough.FirstWord(statements[len(statements)-1].Text)
+	if script.CategoryOf(word) == "" || word == "kubectl" || word == "shell" { // A shell's line runs to its end.
+		return nil
+	}
+
+	began := given[len(given)-1].At
+	for _, stop := range m.Stops {
+		if stop.At > began {
+			items = append(items, Item{Label: stop.Beat.Words().Text, Detail: tr.Span(stop.At - began),
+				Verb: walkthrough.EndWith, Text: m.waitFor(stop, began)})
+		}
+	}
+	return items
+}
+
+// waitFor returns the lines that run from a command to a stop. A condition reads better than a time, and survives edits.
+func (m *Moment) waitFor(stop beats.Stop, began sim.Time) string {
+	ended := stop.Beat.Ended().At
+	line := "run until " + stop.Beat.Condition()
+	if !m.leadsTo(line, began, ended) {
+		return "run " + roundest(ended-began, stop.At-began).String()
+	}
+	if stop.At > ended {
+		line += "\nrun " + roundest(0, stop.At-ended).String()
+	}
+	return line
+}
+
+// leadsTo reports whether a run line that begins at one instant ends at another. Its condition may hold too early.
+func (m *Moment) leadsTo(line string, from, to sim.Time) bool {
+	statements, err := script.ParseScript(line)
+	if err != nil {
+		return false
+	}
+	trial := m.Run.Clone()
+	for there := trial.Seek(from, player.Portion); !there; {
+		there = trial.Continue(player.Portion)
+	}
+
+	x := executor.New(trial)
+	x.Begin(statements[0])
+	for !x.Continue(player.Portion) && trial.World().Now() <= to {
+	}
+	return trial.World().Now() == to
+}
+
+// roundest returns the time with the fewest digits in the later half of a range, where messages are well on their way.
+func roundest(from, to sim.Time) sim.Time {
+	unit := sim.Second
+	for unit > 1 && to/unit*unit < max((from+to)/2, 1) {
+		unit /= 10
+	}
+	return to / unit * unit
+}
