@@ -4,10 +4,9 @@ import { pageURL, publicURL } from '../site/files.js';
 import { confirmLeaving, copy } from '../tools/controls.js';
 import { element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
-import { download, downloads } from '../walkthrough/download.js';
 import { openEmbedDialog } from '../walkthrough/embed.js';
+import { downloadMenu } from '../walkthrough/menu.js';
 import { draft, edit } from './draft.js';
-import { chooseFrom } from './menu.js';
 import { notify, report } from './notice.js';
 import { showText } from './parts.js';
 import { preview } from './preview.js';
@@ -65,16 +64,14 @@ async function copyLink() {
   await copy(field, find('copy-link'));
 }
 
-async function chooseDownload() {
-  const item = await chooseFrom(find('download'), downloads());
-  if (!item) return;
-  const script = item.kind === 'script' ? draft.script : await workingScript(); // Unfinished work can be saved.
-  await download(item.kind, script, { width: preview.width });
-}
+find('present').after(downloadMenu(async kind => {
+  // The script can be saved with its mistakes.
+  const script = kind === 'script' ? draft.script : await workingScript().catch(report);
+  return typeof script === 'string' ? { script, width: preview.width } : undefined;
+}));
 
 const uses = {
   present: async () => location.assign(pageURL(await workingFragment() + '&present')),
-  download: chooseDownload,
   'copy-link': copyLink,
   embed: async () => openEmbedDialog(await workingScript(), { width: preview.width }),
 };

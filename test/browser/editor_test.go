@@ -87,11 +87,11 @@ say <b>Back</b> under {leader}`)
 
 func TestEditorMarksABrokenStepAndUndoes(t *testing.T) {
 	t.Parallel()
-	const script = "heal\n\nstep Down\ncrash n2\n\n# It has to be down.\nstep Up\nrestart n2"
+	const script = "put a 1\n\nstep Down\ncrash n2\n\n# It has to be down.\nstep Up\nrestart n2"
 	s := openEditor(t, script, 0, drive.Setting{})
 	first := s.At("#steps .grip", "1")
 	s.Drag(s.At("#steps .grip", "2"), first, drive.Point{X: first.X, Y: first.Y - 20})
-	s.savesDraft("heal\n\n# It has to be down.\nstep Up\nrestart n2\n\nstep Down\ncrash n2")
+	s.savesDraft("put a 1\n\n# It has to be down.\nstep Up\nrestart n2\n\nstep Down\ncrash n2")
 	s.See("#steps .broken .step-mistake", "n2")
 	s.Click("#embed")
 	s.See("#notice", "Fix or delete step 1 first.")
@@ -104,7 +104,7 @@ func TestEditorMarksABrokenStepAndUndoes(t *testing.T) {
 
 func TestEditorScriptTabEditsTheSameText(t *testing.T) {
 	t.Parallel()
-	s := openEditor(t, "#  Keep   me.\nheal\nstep Down", 1, drive.Setting{})
+	s := openEditor(t, "#  Keep   me.\nput a 1\nstep Down", 1, drive.Setting{})
 	if drive.Eval[bool](s.Page, `performance.getEntriesByType('resource').some(r => r.name.includes('/script-'))`) {
 		t.Error("the Script tab has loaded before it was opened")
 	}
@@ -120,7 +120,7 @@ func TestEditorScriptTabEditsTheSameText(t *testing.T) {
 	s.Click("#steps-tab")
 	s.See(".step-chip", "crash n2")
 	s.Type("input.step-name", "Gone")
-	s.savesDraft("#  Keep   me.\nheal\nstep Gone\ncrash n2 # why")
+	s.savesDraft("#  Keep   me.\nput a 1\nstep Gone\ncrash n2 # why")
 	s.Click("#script-tab")
 	s.ClickText(".cm-line", "step Gone")
 	s.Press("z", kb.ModifierCtrl)
