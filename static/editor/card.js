@@ -43,11 +43,12 @@ const menuLink = (text, menu) =>
 /** @param {Element} anchor */
 async function openStepMenu(anchor) {
   const { step } = draft;
+  const last = draft.outline.steps.length - 1;
   const items = [
     { label: t('Replay this step'), verb: '', applies: step > 0 },
     { label: t('Add a step below'), verb: 'add', text: t('New step'), applies: true },
     { label: t('Move up'), verb: 'move', index: step - 1, applies: step > 1 },
-    { label: t('Move down'), verb: 'move', index: step + 1, applies: step > 0 && step < draft.outline.steps.length - 1 },
+    { label: t('Move down'), verb: 'move', index: step + 1, applies: step > 0 && step < last },
     { label: t('Delete this step'), verb: 'delete', applies: step > 0 },
   ];
   const item = await chooseFrom(anchor, items.filter(({ applies }) => applies));

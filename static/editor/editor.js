@@ -1,5 +1,6 @@
 // The walkthrough editor's page. Its fragment names a draft, as in #draft=ID&step=2&script, or something to start one
 // from. Without either, the page offers the drafts and the templates.
+import { keepOffline } from '../site/update.js';
 import { find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
@@ -46,6 +47,7 @@ async function openFragment(fragment) {
   showTab(place.has('script') ? 'script' : 'steps');
   shownFragment = fragment;
   await draft.refresh();
+  keepOffline();
 }
 
 async function followAddress() {

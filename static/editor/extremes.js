@@ -26,7 +26,8 @@ function doubtAbout(usual, other, setting) {
   const [expected, seen] = [usual.outcome.summary, other.outcome.summary];
   const differs = usual.caption === expected ? seen !== expected : withoutNumbers(seen) !== withoutNumbers(expected);
   if (!differs) return '';
-  return t('Check that your text also holds with %s, where this step goes differently. %s', setting, other.outcome.told);
+  return t('Check that your text also holds with %s, where this step goes differently. %s', setting,
+    other.outcome.told);
 }
 
 async function tryEnds() {

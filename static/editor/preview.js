@@ -118,7 +118,7 @@ class Preview {
     }
     this.#painter.all(frame.patch);
     placeControls(root);
-    root.dataset.run = frame.link ?? ''; // Tests compare it with the embed's.
+    root.dataset.run = frame.link ?? ''; // The benchmark waits for it.
   }
 }
 

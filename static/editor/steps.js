@@ -27,7 +27,8 @@ function summary(step, number) {
     step.sliders.length && t('Slider'), step.note && t('Speaker note')];
   const tags = extras.flatMap(text => text ? [element('small', {}, text)] : []);
 
-  const opener = button(number ? step.label || '…' : t('Start'), () => draft.select(number), { className: 'step-name' });
+  const name = number ? step.label || '…' : t('Start');
+  const opener = button(name, () => draft.select(number), { className: 'step-name' });
   return [
     element('div', { className: 'step-head' }, ...number ? [grip(number)] : [], opener),
     element('div', { className: 'step-chips' }, ...chips, ...tags),
@@ -74,10 +75,12 @@ const sources = new WeakMap();
  * @param {boolean} isRunning
  */
 function showSummary(item, step, number, isRunning) {
-  const source = JSON.stringify(step, (name, value) => ['line', 'outcome', 'mistake'].includes(name) ? undefined : value);
+  const ignored = ['line', 'outcome', 'mistake'];
+  const source = JSON.stringify(step, (name, value) => ignored.includes(name) ? undefined : value);
   if (isRunning && sources.get(item) === source && item.querySelector('button.step-name')) return;
   sources.set(item, source);
-  rebuild(item, [source, step.outcome, step.mistake?.text, doubts.get(number), t('Start')], () => summary(step, number));
+  const data = [source, step.outcome, step.mistake?.text, doubts.get(number), t('Start')];
+  rebuild(item, data, () => summary(step, number));
 }
 
 const isBesideFigure = () => getComputedStyle(find('steps-panel')).overflowY !== 'visible';

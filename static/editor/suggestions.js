@@ -45,7 +45,8 @@ export class Suggestions {
       if (!outcome || !this.#outdated) continue;
       const wantsCaption = caption ? this.#offered.has(caption) : this.#commanded.has(step);
       if (wantsCaption && caption !== outcome.summary) edits.push({ verb: 'say', step, text: outcome.summary });
-      if (this.#offered.has(label) && label !== outcome.label) edits.push({ verb: 'rename', step, text: outcome.label });
+      const wantsLabel = this.#offered.has(label);
+      if (wantsLabel && label !== outcome.label) edits.push({ verb: 'rename', step, text: outcome.label });
     }
 
     for (const { outcome } of outline.steps) {

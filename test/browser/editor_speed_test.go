@@ -24,7 +24,8 @@ const editTime = `new Promise(resolve => {
 func TestMeasureEditor(t *testing.T) {
 	const rounds, target = 15, 200
 	script := "config preset=etcd members=5"
-	for _, command := range []string{"put image v1", "watch image --client c2", "crash n5", "load 100/s\nrun 2s\nload off",
+	for _, command := range []string{"put image v1", "watch image --client c2", "crash n5",
+		"load 100/s\nrun 2s\nload off",
 		"restart n5", "split n1,n2 | n3,n4,n5", "heal", "put image v2", "compaction 3", "get image"} {
 		script += "\nstep Next\n" + command + "\nsay At revision {revision}."
 	}
@@ -51,7 +52,8 @@ func TestMeasureEditor(t *testing.T) {
 		}
 		slices.Sort(times)
 		median := times[rounds/2]
-		t.Logf("%s: median %.0f ms, slowest %.0f ms, %.2f× opening the page", c.name, median, times[rounds-1], median/opening)
+		t.Logf("%s: median %.0f ms, slowest %.0f ms, %.2f× opening the page",
+			c.name, median, times[rounds-1], median/opening)
 		if median > target {
 			t.Errorf("the target is %d ms", target)
 		}

@@ -79,10 +79,11 @@ say <b>Back</b> under {leader}`)
 	s.See("#preview .ef-verdict", "Answer: Another")
 	s.Click("#copy-link")
 	s.See("#notice a", "Open")
-	run := drive.Eval[string](s.Page, `document.getElementById('preview').dataset.run`)
+	caption := s.Text("#preview .ef-caption")
 	s.Go(drive.Eval[string](s.Page, `document.querySelector('#notice a').href`) + "&step=2")
-	s.Wait("the preview's run", fmt.Sprintf(`(document.querySelector('etcd-scope')?.getLink?.()
-		.then(link => { window.played = link; }), window.played?.endsWith(%q))`, run))
+	s.Wait("the preview's caption", fmt.Sprintf(
+		`document.querySelector('#play-figure > div')?.shadowRoot.querySelector('.ef-caption')?.textContent === %q`,
+		caption))
 }
 
 func TestEditorMarksABrokenStepAndUndoes(t *testing.T) {
@@ -175,6 +176,7 @@ func TestEditorDoubtsACaptionThatASliderCanFalsify(t *testing.T) {
 func TestCompatWalkthroughDraft(t *testing.T) {
 	t.Parallel()
 	s := openTool(t, "editor/#draft=abc&step=1", drive.Setting{Before: `localStorage['etcdscope.walkthrough.abc'] =
-		'{"version":1,"script":"title Old\\nstep Write\\nput a 1\\nsay At {revision}.","title":"Old","saved":1798876800000}'`})
+		'{"version":1,"script":"title Old\\nstep Write\\nput a 1\\nsay At {revision}.",' +
+		'"title":"Old","saved":1798876800000}'`})
 	s.See("#preview .ef-caption", "At 2.")
 }

@@ -14,7 +14,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/figure"
 )
 
-var awkwardTexts = []string{"{leader} leads term {term}.", `<b>"bold"</b> &amp; {{ 1 }} {% x %}`, "it's # not a comment",
+var awkwardTexts = []string{"{leader} leads term {term}.", `<b>"bold"</b> &amp; {{ 1 }} {% x %}`,
+	"it's # not a comment",
 	"two\nstep lines", `ends with \`, "Tiếng Việt 日本語", ""}
 
 // editAtRandom does something that the page lets an author do.
@@ -85,7 +86,8 @@ func TestRandomEditsEndInTheSameStateEverywhere(t *testing.T) {
 			a.preview()
 		}
 		if fresh := (&author{t: t, script: a.script}).steps(); !reflect.DeepEqual(fresh, a.steps()) {
-			t.Fatalf("seed %d: the outline depends on the edits that led to it:\n%v\n%v\n%s", seed, fresh, a.steps(), a.script)
+			t.Fatalf("seed %d: the outline depends on the edits that led to it:\n%v\n%v\n%s",
+				seed, fresh, a.steps(), a.script)
 		}
 		a.repair(versions)
 		wantIn(t, a.script, "# Keep me.")

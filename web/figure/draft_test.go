@@ -127,8 +127,9 @@ func TestAnEditThatBreaksALaterStepMarksItAndKeepsIt(t *testing.T) {
 }
 
 func TestEachStepHasItsOwnMistake(t *testing.T) {
-	a := &author{t: t, script: "put image v1\nstep A\ncrash\nstep B\nview kyes\nstep C\nsay {leadr}\nstep D\noption Yes\n" +
-		"step E\nsay $size\nstep\nstep Fine\nsay {\"json\": 1} costs $5, and `$path` too"}
+	a := &author{t: t,
+		script: "put image v1\nstep A\ncrash\nstep B\nview kyes\nstep C\nsay {leadr}\nstep D\noption Yes\n" +
+			"step E\nsay $size\nstep\nstep Fine\nsay {\"json\": 1} costs $5, and `$path` too"}
 	if got := a.mistakes(); got != "1@3 2@5 3@7 4@9 5@11 6@12" {
 		t.Error(got)
 	}
@@ -206,7 +207,8 @@ func TestEveryMenuItemMakesAWorkingStep(t *testing.T) {
 		script := start + "\nstep New\nput image 7\nrun 2ms"
 		a := &author{t: t}
 		tried := 0
-		for _, name := range []string{"write", "crash", "partition", "wait", "more", "view", "cluster", "controls", "slider",
+		for _, name := range []string{"write", "crash", "partition", "wait", "more", "view", "cluster", "controls",
+			"slider",
 			"value", "n1", "n2", "n1 advanced", "c1"} {
 			a.script, a.step = script, 1
 			for _, item := range a.menu(name) {
@@ -231,7 +233,8 @@ func TestEveryMenuItemMakesAWorkingStep(t *testing.T) {
 }
 
 func TestAStepCanEndAtABeat(t *testing.T) {
-	a := &author{t: t, step: 1, script: "config preset=etcd\nstep Crash\ncrash n1\nrun 5s\nsay {leader} {n2.role} {n3.role}"}
+	a := &author{t: t, step: 1,
+		script: "config preset=etcd\nstep Crash\ncrash n1\nrun 5s\nsay {leader} {n2.role} {n3.role}"}
 	for _, item := range a.menu("wait") {
 		if strings.Contains(item["label"].(string), "asks for votes") {
 			a.choose(item)
@@ -260,7 +263,8 @@ func TestActingOnThePreviewGivesCommandsAndLeavesTheRun(t *testing.T) {
 func TestCompletion(t *testing.T) {
 	a := &author{t: t, script: "slider $size Size: 1 2\nput image v1"}
 	a.preview()
-	for line, want := range map[string]string{"ste": "step", "crash ": "crash n1,crash n2,crash n3", "get im": "get image",
+	for line, want := range map[string]string{"ste": "step", "crash ": "crash n1,crash n2,crash n3",
+		"get im":  "get image",
 		"view ke": "view keys", "say Now {n2.rol": "say Now {n2.role", "run ${si": "run ${size",
 		"config membe": "config members=", "say we cra": "", "# cra": ""} {
 		var got []string

@@ -24,7 +24,8 @@ func TestEdits(t *testing.T) {
 			"heal;;# above;step B;restart n1;;step A;# inside;crash n1;"},
 		{"step A;slider $n N: 1 2;step B;run ${n}s", Edit{Verb: DeleteStep, Step: 1}, "slider $n N: 1 2;step B;run ${n}s"},
 		{"controls rerun;slider $n N: 1 2;heal;step A;run ${n}s", Edit{Verb: DeleteStep, Step: 1}, "heal"},
-		{"step A;cat <<EOF;say no;EOF;heal", Edit{Verb: MoveStatement, Step: 1, Index: 1}, "step A;heal;cat <<EOF;say no;EOF"},
+		{"step A;cat <<EOF;say no;EOF;heal", Edit{Verb: MoveStatement, Step: 1, Index: 1},
+			"step A;heal;cat <<EOF;say no;EOF"},
 		{"step A;cat <<EOF;say no;EOF;heal", Edit{Verb: Retype, Step: 1}, "step A;heal"},
 		{"button A;heal", Edit{Verb: RenameStep, Step: 1, Text: "B;crash n1"}, "button B crash n1;heal"},
 		{"step A;heal;note Old", Edit{Verb: "say", Step: 1, Text: "One;step Two"}, "step A;heal;say One step Two;note Old"},
@@ -34,7 +35,8 @@ func TestEdits(t *testing.T) {
 			"title Hi;step A;heal;check;expect term == 2"},
 		{"step A;latency n1 - n2 50ms", Edit{Verb: MakeSlider, Step: 1},
 			"controls rerun;slider $latency Latency (ms): 10 25 [50] 100 250;step A;latency n1 - n2 ${latency}ms"},
-		{"config members=3", Edit{Verb: MakeSlider}, "controls rerun;config members=$members;slider $members Members: [3] 5 7"},
+		{"config members=3", Edit{Verb: MakeSlider},
+			"controls rerun;config members=$members;slider $members Members: [3] 5 7"},
 		{"slider $n N: 1 [2];step Wait $n;run ${n}s", Edit{Verb: ChangeSlider}, "step Wait 2;run 2s"},
 	} {
 		c.edit.Text = strings.ReplaceAll(c.edit.Text, ";", "\n")

@@ -47,10 +47,10 @@ func (m *Moment) earlyEnds() (items []Item) {
 	return items
 }
 
-// waitFor returns the lines that run from a command to a stop. A condition reads better than a time, and survives edits.
+// waitFor returns the lines that run from a command to a stop. Unlike a time, a condition survives edits.
 func (m *Moment) waitFor(stop beats.Stop, began sim.Time) string {
 	ended := stop.Beat.Ended().At
-	line := "run until " + stop.Beat.Condition()
+	line := "run until " + stop.Beat.Condition() + " within " + script.WithinDefault.String()
 	if !m.leadsTo(line, began, ended) {
 		return "run " + roundest(ended-began, stop.At-began).String()
 	}
