@@ -102,6 +102,10 @@ async function act({ kind, text = '', n = 0, key, value }, control) {
 }
 
 listen(find('preview'), (tick, control) => act(tick, control).catch(report));
+find('preview').addEventListener('click', event => { // Unlike a reader, the author can go to any step.
+  const step = /** @type {Element} */ (event.target).closest('[data-step][aria-disabled]');
+  if (step) draft.select(Number(step.getAttribute('data-press')) + 1);
+});
 onStroke(find('preview'), text => capture({ kind: 'stroke', text }).catch(report));
 for (const opener of /** @type {NodeListOf<HTMLElement>} */ (find('workspace').querySelectorAll('[data-menu]'))) {
   opener.addEventListener('click', () => openMenu(opener.dataset.menu ?? '', opener));

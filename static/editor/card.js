@@ -5,8 +5,9 @@ import { openMenu } from './acting.js';
 import { CaptionField } from './caption.js';
 import { chipsOf } from './chips.js';
 import { draft, edit } from './draft.js';
-import { doubts } from './extremes.js';
+import { accept, doubtAbout, hasDrifted } from './doubts.js';
 import { chooseFrom } from './menu.js';
+import { notify } from './notice.js';
 import { button, iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
 import { preview } from './preview.js';
 import { QuestionField } from './question.js';
@@ -23,7 +24,7 @@ let cards = 0;
  */
 export function problemNodes({ mistake, outcome }, number) {
   if (mistake) return [element('p', { className: 'step-mistake' }, mistake.text)];
-  const warnings = [outcome?.warning, doubts.get(number)];
+  const warnings = [outcome?.warning, doubtAbout(number)];
   return warnings.flatMap(text => text ? [element('p', { className: 'step-warning' }, text)] : []);
 }
 
@@ -52,8 +53,15 @@ async function openStepMenu(anchor) {
     { label: t('Delete this step'), verb: 'delete', applies: step > 0 },
   ];
   const item = await chooseFrom(anchor, items.filter(({ applies }) => applies));
-  if (item?.verb) edit(item);
-  else if (item) preview.play('replay');
+  if (!item) return;
+  if (!item.verb) return preview.play('replay');
+
+  await edit(item);
+  if (item.verb !== 'delete') return;
+  notify(t('Step %d was deleted.', step), button(t('Undo'), () => {
+    notify();
+    draft.travel('earlier');
+  }));
 }
 
 async function startPointing() {
@@ -104,7 +112,7 @@ export class Card {
       this.#sliders,
       this.#notePart,
       element('div', { className: 'step-links' }, this.#addQuestion,
-        adder(t('Slider'), anchor => openMenu('slider', anchor)), adder(t('Highlight'), startPointing), this.#addNote),
+        adder(t('Slider'), anchor => this.#addSlider(anchor)), adder(t('Highlight'), startPointing), this.#addNote),
     ];
 
     const label = this.#label;
@@ -136,13 +144,21 @@ export class Card {
     this.#addNote.hidden = !this.#notePart.hidden;
   }
 
+  /** @param {Element} anchor */
+  async #addSlider(anchor) {
+    await openMenu('slider', anchor);
+    this.#sliders.scrollIntoView({ block: 'nearest' });
+  }
+
   /** @param {Step} step */
   #showProblems(step) {
     const { warning, betterView, betterViewName } = step.outcome ?? {};
+    const offer = t('Use the %s view from here on', betterViewName);
     const turn = () => edit({ verb: 'view', text: betterView });
-    rebuild(this.#problems, [step.mistake?.text, warning, doubts.get(draft.step), betterView, step.view], () => [
+    rebuild(this.#problems, [step.mistake?.text, warning, doubtAbout(draft.step), betterView, step.view], () => [
       ...problemNodes(step, draft.step),
-      betterView && !step.view && button(t('Show this in the %s view', betterViewName), turn, { className: 'link' }),
+      hasDrifted(step) && button(t('It still holds'), () => accept(step), { className: 'link' }),
+      betterView && !step.view && button(offer, turn, { className: 'link' }),
     ]);
   }
 }

@@ -19,6 +19,7 @@ import { call } from '../figure/worker.js';
  * @property {'' | 'step' | 'button'} kind
  * @property {number} line of its heading, from 1
  * @property {string} label
+ * @property {string} shownLabel with the values of sliders
  * @property {{text: string, line: number}[]} statements
  * @property {string} caption
  * @property {string} view its own, if it has one

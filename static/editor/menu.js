@@ -42,6 +42,8 @@ function popUp(anchor, build) {
     let pressedOutside = false; // Selecting a field's text may end outside, too.
     dialog.addEventListener('pointerdown', event => { pressedOutside = event.target === dialog; });
     dialog.addEventListener('click', () => pressedOutside && finish());
+    // The second half of a double click would choose whatever has appeared under the pointer.
+    dialog.addEventListener('click', event => event.detail > 1 && event.stopImmediatePropagation(), { capture: true });
     dialog.addEventListener('keydown', event => moveFocus(dialog, event));
 
     find('content').append(dialog);

@@ -18,5 +18,6 @@ addEventListener('pointerdown', event => {
 });
 addEventListener('keydown', event => {
   const isInside = notice.contains(/** @type {Node} */ (event.target));
-  if (event.key === 'Escape' || event.key === 'Enter' && !isInside) notify();
+  const outdatesButton = notice.querySelector('button') && !['Tab', 'Shift'].includes(event.key);
+  if (event.key === 'Escape' || !isInside && (event.key === 'Enter' || outdatesButton)) notify();
 });

@@ -20,6 +20,22 @@ const sizes = () => [
   { label: t('phone'), width: 360 },
 ];
 
+const scaleLeast = 0.6;
+
+/** Shrinks the picture in a low window, so that the figure's controls stay in sight. */
+function fitPicture() {
+  const column = /** @type {HTMLElement} */ (root.parentElement);
+  const picture = root.querySelector('svg');
+  if (!picture || !root.clientWidth) return;
+
+  const { width, height } = picture.viewBox.baseVal;
+  const used = [...column.children].reduce((sum, part) => sum + part.clientHeight, 0);
+  const room = column.clientHeight - used + picture.getBoundingClientRect().height - border;
+  const scrollsWithPage = getComputedStyle(column).overflowY === 'visible';
+  const scale = scrollsWithPage ? 1 : Math.min(Math.max(room / height, scaleLeast), 1);
+  root.style.setProperty('--picture-width', Math.floor(scale * width) + 'px');
+}
+
 class Preview {
   width = sizes()[0].width;
   pointing = false;
@@ -118,6 +134,7 @@ class Preview {
     }
     this.#painter.all(frame.patch);
     placeControls(root);
+    if (!frame.busy) fitPicture();
     root.dataset.run = frame.link ?? ''; // The benchmark waits for it.
   }
 }
@@ -132,6 +149,7 @@ new ResizeObserver(() => {
   if (root.clientWidth && root.clientWidth !== drawnWidth && root.firstChild) preview.play('continue');
   drawnWidth = root.clientWidth;
 }).observe(root);
+addEventListener('resize', fitPicture);
 
 find('stop-pointing').addEventListener('click', () => preview.point(false));
 addEventListener('keydown', event => {

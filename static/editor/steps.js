@@ -4,7 +4,7 @@ import { onTranslated, t } from '../tools/language.js';
 import { captionNodes } from './caption.js';
 import { Card, problemNodes } from './card.js';
 import { draft, edit } from './draft.js';
-import { doubts } from './extremes.js';
+import { doubtAbout } from './doubts.js';
 import { button, rebuild } from './parts.js';
 import { grip } from './reorder.js';
 
@@ -27,7 +27,7 @@ function summary(step, number) {
     step.sliders.length && t('Slider'), step.note && t('Speaker note')];
   const tags = extras.flatMap(text => text ? [element('small', {}, text)] : []);
 
-  const name = number ? step.label || '…' : t('Start');
+  const name = number ? step.shownLabel || '…' : t('Start');
   const opener = button(name, () => draft.select(number), { className: 'step-name' });
   return [
     element('div', { className: 'step-head' }, ...number ? [grip(number)] : [], opener),
@@ -79,7 +79,7 @@ function showSummary(item, step, number, isRunning) {
   const source = JSON.stringify(step, (name, value) => ignored.includes(name) ? undefined : value);
   if (isRunning && sources.get(item) === source && item.querySelector('button.step-name')) return;
   sources.set(item, source);
-  const data = [source, step.outcome, step.mistake?.text, doubts.get(number), t('Start')];
+  const data = [source, step.outcome, step.mistake?.text, doubtAbout(number), t('Start')];
   rebuild(item, data, () => summary(step, number));
 }
 

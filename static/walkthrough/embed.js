@@ -46,7 +46,7 @@ function host() {
   if (!loopback.test(url.hostname)) return { home, warning: '' };
   const warning = t('%s works only on this computer. Before you publish, replace it with a site that hosts etcdscope.',
     url.host);
-  return { home, warning };
+  return { home, warning: warning + ' ' + t('If you have none, use Download › One HTML file.') };
 }
 
 /** @param {Job} job */

@@ -142,6 +142,40 @@ func TestAxeTools(t *testing.T) {
 	}
 }
 
+func TestAxeOfTheEditor(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatalf("axe-core: %v; run it with make axe", err)
+	}
+	const script = "slider $n Wait: 1 [2]\nstep Crash\nask Who leads?\noption n1\nanswer Another\ncrash n1\nrun ${n}s\n" +
+		"point n2\nsay {leader} leads.\nnote Pause.\nstep Again\nask Now?\ncrash n2"
+	for name, setting := range map[string]drive.Setting{"light": {}, "dark phone": {Dark: true, Phone: true}} {
+		t.Run(name, func(t *testing.T) {
+			s := openEditor(t, script, 1, setting)
+			s.include(axe)
+			s.See("#steps mark", "n")
+			s.judged("the steps", "html")
+			for opener, dialog := range map[string]string{"#view": "dialog[open] button", "#embed": "dialog[open] textarea"} {
+				s.Click(opener)
+				s.See(dialog, "")
+				s.judged(opener, "dialog[open]")
+				s.Press(kb.Escape)
+			}
+			s.Click("#script-tab")
+			s.See(".cm-line", "step Crash")
+			s.judged("the script", ".editor-side")
+			s.Click(".editor-home")
+			s.See("#start h1", "")
+			s.judged("the start screen", "html")
+
+			s = openTool(t, "play/", setting)
+			s.include(axe)
+			s.Wait("the figure", `!!document.querySelector('#play-figure > div')?.shadowRoot.querySelector('.ef-bar')`)
+			s.judged("a link's page", "html")
+		})
+	}
+}
+
 // TestAxeOfTheSite looks at the pages that need no engine, in both languages, and at what the header opens.
 func TestAxeOfTheSite(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))

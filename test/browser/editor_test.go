@@ -172,6 +172,19 @@ func TestEditorDoubtsACaptionThatASliderCanFalsify(t *testing.T) {
 	s.See(".step-warning", "no leader")
 }
 
+func TestEditorDoubtsACaptionAfterAnEarlierEdit(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "step Crash\ncrash n2\nstep Write\nput image v1\nsay It becomes {revision}.", 1,
+		drive.Setting{Size: drive.Size{W: 1366, H: 660}})
+	s.See("#steps mark", "2")
+	s.Wait("the figure's buttons above the prompt", `document.querySelector('#preview .ef-bar')
+		.getBoundingClientRect().bottom <= document.querySelector('.editor-below').getBoundingClientRect().top`)
+	s.Type("#prompt", "crash n3\r")
+	s.See(".step-warning", "an earlier step has changed")
+	s.Click("#undo")
+	s.Gone(".step-warning", "")
+}
+
 // This is version 1 of a stored draft, which every release has to open.
 func TestCompatWalkthroughDraft(t *testing.T) {
 	t.Parallel()

@@ -141,6 +141,7 @@ func (d *draft) describe(step int) object {
 		"kind":       string(s.Heading.Kind),
 		"line":       s.Heading.Number + d.skipped(),
 		"label":      s.Heading.Value(),
+		"shownLabel": d.figure.program.variables.Expand(s.Heading.Value()),
 		"statements": list(statements),
 		"caption":    s.Value(walkthrough.Say),
 		"view":       s.Value(walkthrough.View),

@@ -101,7 +101,8 @@ func TestReadersGetAttributesAndNoNotes(t *testing.T) {
 		t.Errorf("the attributes are %q, %q and %q", w.Title, w.View, w.Controls)
 	}
 	want := strings.Replace(filmedScript, "note For the speaker\n", "", 1)
-	if _, rest, _ := strings.Cut(want, "rerun\n"); w.Script != rest {
+	_, rest, _ := strings.Cut(want, "rerun\n")
+	if w.Script != strings.TrimSpace(strings.ReplaceAll(rest, "\n\n", "\n")) {
 		t.Errorf("the script is\n%s", w.Script)
 	}
 	if l, err := walkthrough.ParseLink(strings.TrimPrefix(w.Link, "play/")); err != nil || l.Script != want {

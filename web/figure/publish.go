@@ -25,6 +25,9 @@ func forReaders(script, home string) snippet.Walkthrough {
 	w.Title = take(walkthrough.Title)
 	w.View = cmp.Or(take(walkthrough.View), registry.All[0].ID)
 	w.Controls = take(walkthrough.Controls)
+	for _, s := range d.Sections { // A snippet would have to write each of them as &#10;.
+		s.Set(walkthrough.Blank)
+	}
 	w.Script = d.String()
 	return w
 }

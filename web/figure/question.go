@@ -113,8 +113,9 @@ func (f *Figure) questionNodes(disabled any) (nodes []h.Node) {
 	if q == nil || midway {
 		return nodes
 	}
+	next := tr.T("Next: %s", f.program.variables.Expand(f.program.buttons[q.button].label))
 	box := h.El("div", h.Key("question"), h.Class("ef-bar ef-question"), h.Role("group"), h.Label(q.text),
-		h.El("p", q.text))
+		h.El("p", h.El("small", next+" "), q.text))
 	for i, option := range q.options {
 		box.Add(control(q.optionID(i), h.Attr("data-press", q.optionID(i)), disabled, option))
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 )
 
-// Condition returns an expression of the script language that becomes true as the beat ends, or "" if it has none.
+// Condition returns a goal for "run until" that is reached as the beat ends, or "" if it has none.
 func (b *Beat) Condition() string {
 	p := b.last()
 	switch e := &p.Member.Raft; {
@@ -22,6 +22,8 @@ func (b *Beat) Condition() string {
 		return fmt.Sprintf("%v.last == %d", p.Where, e.Last)
 	case b.topic.kind == committed, b.topic.kind == learnedCommit:
 		return fmt.Sprintf("%v.commit >= %d", p.Where, e.Last)
+	case b.topic.kind == answered:
+		return "done"
 	}
 	return ""
 }

@@ -24,9 +24,9 @@ var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, elected: 7, 
 func Summary(told []Beat, end fact.Lookup) string {
 	leader, _ := fact.Named("leader", end) // The fact exists.
 	var sentences []string
-	for _, b := range highlights(told) {
+	for _, b := range highlights(told, leader) {
 		sentence := b.sentence()
-		if b.topic.kind == elected && b.last().Where.String() == leader {
+		if b.topic.kind == elected {
 			sentence = tr.T("%s wins the election for term %s.", "{leader}", "{term}")
 			if followsOneCrash(told) {
 				sentence = tr.T("%s takes over after %s ms.", "{leader}", "{leaderless|n}")
@@ -41,9 +41,9 @@ func Summary(told []Beat, end fact.Lookup) string {
 		return slices.ContainsFunc(told, func(b Beat) bool { return is(b.chapter.Command) })
 	}
 	switch {
-	case len(sentences) >= sentencesMost:
 	case leader == "none":
 		sentences = append(sentences, tr.T("The cluster has no leader."))
+	case len(sentences) >= sentencesMost:
 	case gave(isLoad):
 		sentences = append(sentences, tr.T("The store is now at revision %s.", "{revision|n}"))
 	case gave(isFault) && !slices.ContainsFunc(told, func(b Beat) bool { return b.topic.kind == elected }):
@@ -81,11 +81,12 @@ func appendSentence(sentences []string, next, subject string) []string {
 }
 
 // highlights returns the weightiest beats in their order. Among equals, later ones are closer to the outcome.
-func highlights(told []Beat) (chosen []*Beat) {
+func highlights(told []Beat, leader string) (chosen []*Beat) {
 	hasOutcome := false
 	for i := range slices.Backward(told) {
 		b := &told[i]
-		if weights[b.topic.kind] > 0 && b.sentence() != "" {
+		isDeposed := b.topic.kind == elected && b.last().Where.String() != leader
+		if weights[b.topic.kind] > 0 && !isDeposed && b.sentence() != "" {
 			chosen = append(chosen, b)
 			hasOutcome = hasOutcome || b.topic.kind != commanded && b.topic.kind != atMember
 		}
@@ -193,10 +194,19 @@ func (b *Beat) commandSentence() string {
 		return b.Words().Text
 	case script.ControlPlaneStart:
 		return tr.T("An API server and the controllers start")
+	case script.Disk:
+		if c.Member != "all" && c.Member != "" {
+			return map[script.DiskState]string{
+				script.DiskOK:    tr.T("%s's disk is back to normal", c.Member),
+				script.DiskSlow:  tr.T("%s's disk becomes %d× slower", c.Member, c.Factor),
+				script.DiskStall: tr.T("%s's disk stalls", c.Member),
+				script.DiskFull:  tr.T("%s's disk is full", c.Member),
+			}[c.State]
+		}
 	case script.Watch:
 		return tr.T("A client watches %s", c.Key)
-	case script.Call, script.Shell, script.Kubectl, script.Restart:
-		return ""
+	case script.Cut:
+		return b.Words().Detail
 	}
-	return b.Words().Detail
+	return ""
 }

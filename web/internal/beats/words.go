@@ -103,6 +103,9 @@ func (b *Beat) memberWords() Words {
 		if etcd.WasStopped(e.Text) {
 			return Words{Text: tr.N(n, "%s shuts down", "%s shut down", names)}
 		}
+		if strings.Contains(e.Text, "permanently removed") {
+			return Words{Text: tr.N(n, "%s shuts down", "%s shut down", names)}.because(e.Text)
+		}
 		w := Words{Text: tr.N(n, "%s crashes", "%s crash", names)}.bad()
 		if _, asked := b.chapter.Command.(script.Crash); !asked && e.Text != "" {
 			return w.because(e.Text)

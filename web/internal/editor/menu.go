@@ -3,6 +3,7 @@
 package editor
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/run"
@@ -93,7 +94,12 @@ func (m *Moment) machineMenu(name string) []Item {
 		own = append(own, read, m.localRead(" --endpoint "+subject))
 	}
 	shared := menu.For(m.Frame, action.Popup{Kind: action.SubjectMenu, Subject: subject})
-	return append(group(subject, own...), m.itemsOf(shared, subject)...)
+	items := append(group(subject, own...), m.itemsOf(shared, subject)...)
+	crash := slices.IndexFunc(items, func(item Item) bool { return item.Text == "crash "+subject })
+	if crash < 0 || machine.Member(m.Frame, subject) == nil {
+		return items
+	}
+	return slices.Insert(items, crash+1, Item{Group: subject, Label: tr.T("Stop gracefully"), Text: "stop " + subject})
 }
 
 func (m *Moment) itemsOf(nodes []h.Node, title string) (items []Item) {

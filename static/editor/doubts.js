@@ -1,4 +1,5 @@
-// Tries each slider at both ends. A caption is written for one value, and readers will see it at all of them.
+// Finds steps that still run, but whose text may have become false: after an edit to an earlier step, or at either end
+// of a slider.
 import { t } from '../tools/language.js';
 import { draft } from './draft.js';
 import { trialOf } from './engine.js';
@@ -7,18 +8,49 @@ import { report } from './notice.js';
 /** @typedef {import('./engine.js').Step} Step */
 
 /** @type {Map<number, string>} by step */
-export const doubts = new Map();
+const doubts = new Map();
 let tried = '';
 
 /** @param {string} text */
-const withoutNumbers = text => text.replace(/\b\d+/g, '');
+const withoutNumbers = text => text.replace(/\b\d+(?:[.,]\d+)*/g, '');
+
+/** @type {Map<string, string>} what happened in a step when its text and its commands were last changed */
+const described = new Map();
+
+/** @param {Step} step */
+const keyOf = ({ label, caption, question, options, statements }) =>
+  JSON.stringify([draft.id, label, caption, question, options, statements.map(({ text }) => text)]);
+
+/** @param {Step} step */
+export function hasDrifted(step) {
+  const { caption, question, outcome } = step;
+  if (!outcome || draft.choices || !question && ['', outcome.summary].includes(caption)) return false;
+  const twins = draft.outline.steps.filter(other => keyOf(other) === keyOf(step));
+  if (twins.length > 1) return false;
+
+  if (!described.has(keyOf(step))) described.set(keyOf(step), withoutNumbers(outcome.told));
+  return described.get(keyOf(step)) !== withoutNumbers(outcome.told);
+}
+
+/** @param {Step} step whose text the author has checked */
+export function accept(step) {
+  described.delete(keyOf(step));
+  draft.refresh();
+}
+
+/** @param {number} number */
+export function doubtAbout(number) {
+  const step = draft.outline.steps[number];
+  if (!hasDrifted(step)) return doubts.get(number);
+  return t('Check your text, because an earlier step has changed what happens here. %s', step.outcome?.told);
+}
 
 /**
  * @param {Step} usual
  * @param {Step} other
  * @param {string} setting
  */
-function doubtAbout(usual, other, setting) {
+function compare(usual, other, setting) {
   if (!usual.outcome) return '';
   if (other.mistake) return t('With %s, this step breaks. %s', setting, other.mistake.text);
   if (!other.outcome || !usual.caption && !usual.question) return '';
@@ -42,8 +74,9 @@ async function tryEnds() {
     } while (!trial.done);
 
     for (const [number, step] of trial.steps.entries()) {
-      const doubt = doubtAbout(outline.steps[number], step, setting);
+      const doubt = compare(outline.steps[number], step, setting);
       if (doubt && (step.mistake || !found.has(number))) found.set(number, doubt);
+      if (step.mistake) break;
     }
   }
 
