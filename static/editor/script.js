@@ -45,7 +45,7 @@ const sendChanges = EditorView.updateListener.of(async update => {
 const refuseUnreadable = EditorState.changeFilter.of(change => {
   const text = change.docChanged ? change.newDoc.toString() : '';
   if (new TextEncoder().encode(text).length <= scriptBytesMost && !text.includes('\0')) return true;
-  notify(t("A figure's script must be text of at most %d bytes.", scriptBytesMost));
+  notify(t('A walkthrough must be text of at most %d bytes.', scriptBytesMost));
   return false;
 });
 
