@@ -1,4 +1,4 @@
-// What the scripts share that come later and have dialogs of their own: class.js, learn.js, editor.js.
+// What the scripts share that come later and have dialogs of their own: class.js, learn.js, own-lessons.js.
 'use strict';
 (() => {
   function el(tag, set, ...kids) {

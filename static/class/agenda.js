@@ -167,7 +167,9 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
     dialog(t('Class plans'),
       el('div', { class: 'agenda-plans' }, all.map(other => button(other.title, () => outline(other),
         { 'aria-pressed': String(other === plan), autofocus: other === plan }))),
-      note(plan.needs), el('ol', { class: 'agenda-steps' }, steps),
+      note([plan.needs, ' ', plan.id === 'raft' &&
+        el('a', { href: Reflect.get(host, 'pageURL')('editor/#lecture') }, t('Edit a copy'))]),
+      el('ol', { class: 'agenda-steps' }, steps),
       el('label', { class: 'check' }, el('input', { type: 'checkbox' }),
         t('Show the points to make (they give away answers)')),
       following ? foot(button(t('Done'), close, main), button(t('Leave the plan'), stop), classroom.projector(close))

@@ -1,6 +1,4 @@
-// What a script adds to the guide: copying commands and snippets, and a faster first layout. Pages are complete
-// without it.
-import { publicURL } from '../site/files.js';
+// What a script adds to the guide: copying commands, and a faster first layout. Pages are complete without it.
 
 const root = document.documentElement;
 
@@ -18,7 +16,6 @@ async function copySnippet(button) {
   button.textContent = button.dataset.done ?? '';
   const restore = () => { button.textContent = label; };
   button.addEventListener('blur', restore, { once: true });
-  button.parentElement?.addEventListener('toggle', restore, { once: true });
 }
 
 /**
@@ -70,5 +67,4 @@ addEventListener('hashchange', forward);
 document.addEventListener('DOMContentLoaded', () => {
   forward();
   layOutTheRest();
-  for (const host of document.querySelectorAll('.g-host')) host.textContent = publicURL('');
 });

@@ -95,6 +95,7 @@ async function show(fragment, link, choices) {
     if (place || location.hash) setAddress(base + place);
   };
   if (reached !== undefined) host.placed(reached);
+  if (fragment.split('&').includes('embed') && host.isConnected) openEmbedDialog(script);
   keepOffline();
 }
 

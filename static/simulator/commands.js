@@ -5,12 +5,12 @@ const intents = new Map([
   ['#class', 'class'],
   ['#import', 'import'],
   ['#lecture', 'lecture'],
+  ['#open-lesson', 'extra files'],
   ['#present', 'present'],
   ['#quiz', 'extra quiz'],
   ['#raft', 'starting-logs'],
   ['#results', 'extra results'],
   ['#tour', 'start'],
-  ['#write', 'extra edit'],
 ]);
 
 /**

@@ -8,10 +8,10 @@ import '../nodes.js';
  * @param {Host} host
  * @param {Screen} screen
  */
-export async function loadEditor(host, screen) {
-  await import('../editor.js');
-  host.editor ??= Reflect.get(window, 'Editor')(host, screen.part);
-  return host.editor;
+export async function loadOwnLessons(host, screen) {
+  const { createOwnLessons } = await import('./own-lessons.js');
+  host.ownLessons ??= createOwnLessons(host, screen.part);
+  return host.ownLessons;
 }
 
 /**
@@ -34,12 +34,12 @@ async function loadHandover(host, screen) {
 }
 
 /** @type {Record<string, (host: Host, screen: Screen) => Promise<any>>} */
-const loaders = { edit: loadEditor, own: loadEditor, snapshot: loadHandover };
+const loaders = { files: loadOwnLessons, own: loadOwnLessons, snapshot: loadHandover };
 
 /**
  * @param {Host} host
  * @param {Screen} screen
- * @param {'edit' | 'own' | 'quiz' | 'results' | 'snapshot' | 'transcript'} name
+ * @param {'files' | 'own' | 'quiz' | 'results' | 'snapshot' | 'transcript'} name
  * @param {...(string | File)} args
  */
 export async function openExtra(host, screen, name, ...args) {

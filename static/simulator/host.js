@@ -1,8 +1,8 @@
 // The host is the object through which Go and the scripts of one simulator call each other.
 import { fetchCatalog } from '../site/catalog.js';
-import { currentPage, fileURL, isSingleFile, loadScript, pageURL, publicURL, save } from '../site/files.js';
+import { currentPage, fileURL, isSingleFile, pageURL, publicURL, save } from '../site/files.js';
 import { supportedLanguage } from '../site/settings.js';
-import { loadClass, loadEditor, openExtra } from './features.js';
+import { loadClass, loadOwnLessons, openExtra } from './features.js';
 import { showPlace } from './place.js';
 
 /** @typedef {import('./screen.js').Screen} Screen */
@@ -58,7 +58,7 @@ async function speak(host, screen, language) {
 async function readLessonFiles(host, screen, names) {
   try {
     return await Promise.all(names.map(async name => {
-      if (name.includes('/own-')) return (await loadEditor(host, screen)).read(name);
+      if (name.includes('/own-')) return (await loadOwnLessons(host, screen)).read(name);
       const response = await fetch(fileURL(name), { cache: 'no-cache' });
       if (!response.ok) throw new Error(String(response.status));
       return response.text();
@@ -96,11 +96,6 @@ function captureFile(host, intent) {
     };
     host.perform(intent);
   });
-}
-
-// Share uses the element for its preview, and does without if it is missing.
-function loadFigures() {
-  if (!isSingleFile && !customElements.get('etcd-scope')) loadScript('etcd-scope.js').catch(() => {});
 }
 
 /**
@@ -153,7 +148,6 @@ export function createHost(screen, worker) {
     file: captureFile.bind(null, host),
     save,
 
-    figures: loadFigures,
     extra: openExtra.bind(null, host, screen),
     classroom: async () => (await loadClass(host, screen))?.open(),
     notes: async () => (await loadClass(host, screen))?.notes(),

@@ -8,6 +8,7 @@ import { currentPage, pageURL } from './files.js';
 export function pageOf(fragment) {
   if (['#lessons', '#drills', '#diagnose', '#snapshot'].includes(fragment)) return fragment.slice(1) + '/';
   if (fragment.startsWith('#plan=')) return 'planner/' + fragment;
+  if (fragment === '#write') return 'editor/';
   return '';
 }
 

@@ -270,9 +270,6 @@ func TestAxeOfTheGuide(t *testing.T) {
 				if page != "quorum.html" {
 					return
 				}
-				s.Click(".g-embed")
-				s.judged("the snippet", ":popover-open")
-				s.Press(kb.Escape)
 				if setting.Phone {
 					s.Click(".g-menu")
 					s.judged("the contents", "#contents")

@@ -121,19 +121,8 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 func TestAPollKnowsTheAnswerOfATeachersOwnLesson(t *testing.T) {
 	t.Parallel()
 	teacher, _ := openClass(t)
-	teacher.navigate("#write")
-	teacher.See("dialog[open] textarea", "")
-	var files []any
-	for _, name := range []string{"S4.txt", "en/S4.txt"} {
-		text, err := os.ReadFile("../../core/lesson/testdata/" + name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		files = append(files, text)
-	}
-	drive.Eval[bool](teacher.Page, fmt.Sprintf(
-		`[%q, %q].every((text, i) => document.querySelectorAll('dialog[open] textarea')[i].value = text)`, files...))
-	teacher.ClickText("dialog[open] button", "Try it")
+	teacher.wants("extra files")
+	teacher.chooseLesson("../../core/lesson/testdata/S4.txt", "../../core/lesson/testdata/en/S4.txt")
 	teacher.See(".lesson .options", "")
 	teacher.ClickText(".class button", "Ask a question")
 	teacher.See("dialog[open]", "The lesson knows the correct answer")

@@ -34,8 +34,7 @@ func TestARunSavedAsUTF16Opens(t *testing.T) {
 
 func TestALessonSavedAsUTF16Opens(t *testing.T) {
 	t.Parallel()
-	s := open(t, "", drive.Setting{})
-	s.navigate("#write")
-	s.Choose("dialog[open] button", "Open files", savedOnWindows(t, "lesson.txt", "-- start --\nput màu đỏ\n"))
-	s.Wait("the lesson's text", `document.querySelector('dialog[open] textarea').value === '-- start --\nput màu đỏ\n'`)
+	s := open(t, "#open-lesson", drive.Setting{})
+	s.chooseLesson(savedOnWindows(t, "lesson.txt", recordedRun), savedOnWindows(t, "texts.txt", "Màu đỏ "+recordedText))
+	s.See(".lesson h2", "Màu đỏ")
 }

@@ -168,25 +168,6 @@ func TestFiguresShareAWorkerAndRestOutOfSight(t *testing.T) {
 	}
 }
 
-func TestShareEmbedsTheView(t *testing.T) {
-	t.Parallel()
-	s := open(t, "#v=1&members=3&preset=etcd&seed=4", drive.Setting{})
-	for _, command := range []string{"put color red", "put color blue", "compaction 3"} {
-		before := drive.Eval[string](s.Page, shown)
-		s.enter(command)
-		s.playedOut(before)
-	}
-	s.view("keys")
-	s.See("#scene", "compacted at 3")
-	s.shareFrom(1)
-	s.ClickText("#dlg-share summary", "Embed this view")
-	s.Wait("the preview", `(e => (e.scrollIntoView(), e.shadowRoot.innerHTML.includes('compacted at 3')))(
-		document.querySelector('#dlg-share etcd-scope'))`)
-	_, snippet, _ := strings.Cut(s.value("share-figure"), "\n")
-	p, _ := openFigures(t, strings.Replace(snippet, "view=", `id="one" view=`, 1), drive.Setting{})
-	p.Wait("the same run", "says(one, 'color at revision 3: blue') && says(one, 'compacted at 3')")
-}
-
 // Figures that start together all import figure.js while it is still loading, which Safari has got wrong.
 func TestFiguresStartTogether(t *testing.T) {
 	t.Parallel()

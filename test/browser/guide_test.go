@@ -91,9 +91,6 @@ func TestGuideSearchAndLinks(t *testing.T) {
 
 	s.Click(".site-language summary")
 	s.ClickText(".site-language a", "English")
-	s.ClickText("figcaption button", "Embed")
-	s.See(":popover-open code", `<script src="`+site.URL+`etcd-scope.js"`)
-	s.Press(kb.Escape)
 	s.ClickText(".site-links a", "Lessons")
 	s.See(".course", "Which side of a network partition")
 	s.ClickText(".site-links a", "Guide")

@@ -1,7 +1,11 @@
 package browser
 
 import (
+	"bytes"
+	"compress/zlib"
+	"encoding/base64"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -82,32 +86,46 @@ func TestQuizAndGolf(t *testing.T) {
 	other.See("#banner", "damaged")
 }
 
-// TestWriteALesson records one, mends a mistake in it, and has somebody else take it from its link.
-func TestWriteALesson(t *testing.T) {
-	t.Parallel()
-	s := open(t, three+"&t=1000000", drive.Setting{})
-	s.See("#transport .time", "1.000")
-	s.navigate("lessons/")
-	s.followLink("Write a lesson")
-	s.See("#transport .time", "1.000")
-	s.ClickText("dialog[open] button", "Record what I do")
-	s.ClickText(".class button", "Start here")
-	s.See(".class p", "what students should do")
-	s.command("crash n2")
-	s.ClickText(".class button", "Pause students here")
-	s.See(".class p", "Stop 1")
-	s.wants("seek 2000000")
-	s.See("#transport .time", "2.000")
-	s.ClickText(".class button", "Make this the goal")
-	s.Type("[name=title]", "<b>Mine\tCalm\tWho?\tn1\tleader == n1\tn3\tleader == n\t\t\tCrash\t\tGone\t\tVotes\r")
-	s.ClickText("dialog[open] button", "Try it")
-	s.See("dialog[open] [role=alert]", "in its script, line 8, column 13")
-	s.Press(kb.Escape)
-	s.ClickText(".class button", "Write the text")
-	s.Type("[placeholder='value a == 1']", "leader == n3\r")
-	s.ClickText("dialog[open] button", "Create a link")
+// The two files of a lesson, in the form that the lesson recorder of earlier versions wrote.
+const (
+	recordedRun = "track start\nminutes 3\n-- start --\nconfig members=3 clients=2 preset=article seed=7\n" +
+		"run 1000000us\n" +
+		"-- options --\nA leader == n1\nB leader == n3\n-- stops --\nnot n2.up and leader == none\n-- goal --\n" +
+		"not n2.up and leader != none and leader != n2 within 60s\n-- solution --\nat 1s crash n2\nrun 1000000us\n"
+	recordedText = "<b>Mine\n-- observe --\nCalm\n-- question --\nWho?\n-- A --\nn1\n-- B --\nn3\n-- act --\nCrash\n" +
+		"-- stop 1 --\nGone\n-- hint 1 --\n1s: `crash n2`\n-- explain --\nVotes\n"
+)
 
-	other := scope{chromium.Open(t, s.shownLink(), drive.Setting{}), t}
+func (s scope) chooseLesson(run, text string) {
+	s.t.Helper()
+	run, _ = filepath.Abs(run)
+	text, _ = filepath.Abs(text)
+	s.Choose("dialog[open] button", "Open files", run)
+	s.See("dialog[open] [role=status]", "its text")
+	s.Choose("dialog[open] button", "Open files", text)
+}
+
+func TestALessonOpensFromItsFiles(t *testing.T) {
+	t.Parallel()
+	s := open(t, three, drive.Setting{})
+	s.navigate("lessons/")
+	s.followLink("Open a lesson file")
+	mistaken := strings.Replace(recordedRun, "== n3", "== n", 1)
+	s.chooseLesson(savedOnWindows(t, "lesson.txt", mistaken), savedOnWindows(t, "texts.txt", recordedText))
+	s.See("dialog[open] [role=alert]", "in its script, line 8, column 13")
+	s.Choose("dialog[open] button", "Open files", savedOnWindows(t, "lesson.txt", recordedRun))
+	s.See(".lesson h2", "<b>Mine")
+	s.Reload()
+	s.See(".lesson h2", "<b>Mine")
+}
+
+func TestARecordedLessonOpensFromItsLink(t *testing.T) {
+	t.Parallel()
+	var packed bytes.Buffer
+	w := zlib.NewWriter(&packed)
+	_, _ = w.Write([]byte(recordedRun + "\x00" + recordedText))
+	_ = w.Close()
+	other := open(t, "#own="+base64.RawURLEncoding.EncodeToString(packed.Bytes()), drive.Setting{})
 	other.See(".lesson h2", "<b>Mine")
 	other.ClickText(".lesson .options button", "n1")
 	other.ClickText(".lesson button", "Find out")

@@ -8,26 +8,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/example"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
-
-// exampleScript sets up the run that the page opens with. It leaves c1 to the visitor, and ends just before a write.
-const exampleScript = `run until leader
-run 300ms
-put replicas 3 --client c2
-run 20ms
-put canary on --client c2
-run 20ms
-del canary --client c2
-run 20ms
-watch image --client c3
-load 1/s --update image --client c2
-run 3600ms
-`
-
-var exampleStatements, _ = script.ParseScript(exampleScript) // A test runs it.
 
 // beginExample starts the example with etcd's default timings.
 func (e *Engine) beginExample(members int) error {
@@ -37,7 +22,7 @@ func (e *Engine) beginExample(members int) error {
 		return err
 	}
 	x := executor.New(e.run)
-	for _, s := range exampleStatements {
+	for _, s := range example.Statements {
 		for x.Begin(s); !x.Continue(player.Portion); {
 		}
 	}
@@ -46,16 +31,8 @@ func (e *Engine) beginExample(members int) error {
 
 // afterExample returns the commands that follow the example's, and reports whether the run begins with those.
 func (e *Engine) afterExample() (rest []world.Timed, ok bool) {
-	rest, _ = e.run.Tape()
-	for _, s := range exampleStatements {
-		if do, is := s.(script.Do); is {
-			if len(rest) == 0 || rest[0].Command.String() != do.Command.String() {
-				return nil, false
-			}
-			rest = rest[1:]
-		}
-	}
-	return rest, true
+	tape, _ := e.run.Tape()
+	return example.After(tape)
 }
 
 // isExample reports whether the run has the example's commands and no others. That also holds after a reload.

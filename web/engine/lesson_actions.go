@@ -32,7 +32,7 @@ func (e *Engine) takeLesson(asked *wire.Lesson, shown bool, chosen controls.Set)
 		cfg.Memory = e.run.Config().Memory // It depends on the machine.
 		err = e.begin(cfg)
 	}
-	if err != nil && strings.HasPrefix(asked.ID, "own-") { // It was written on the page.
+	if err != nil && strings.HasPrefix(asked.ID, "own-") { // It came from a link or from files.
 		e.say(wire.LineErr, "This lesson cannot be started: %s. Your run is unchanged.", sentence(err))
 	} else if err != nil {
 		e.say(wire.LineErr,

@@ -45,6 +45,10 @@ var calls = map[string]func(call) (any, error){
 	"link":     makeLink,
 	"readLink": readLink,
 
+	"fromRun":    fromRun,
+	"fromFigure": fromFigure,
+	"decodeFile": decodeFile,
+
 	"edit":     editScript,
 	"outline":  outlineDraft,
 	"preview":  previewDraft,

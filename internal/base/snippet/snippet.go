@@ -23,13 +23,9 @@ var (
 
 func escape(text string) string { return markup.Replace(reference.ReplaceAllString(text, "&amp;$1")) }
 
-// Figure returns an <etcd-scope> element. More attributes are pairs of names and values; empty ones are left out.
-func Figure(view, controls, script string, more ...string) string {
-	return opening(view, controls, script, more...) + closing
-}
-
 const closing = "</etcd-scope></div>"
 
+// opening begins an <etcd-scope> element. More attributes are pairs of names and values; empty ones are left out.
 func opening(view, controls, script string, more ...string) string {
 	var b strings.Builder
 	attributes := append([]string{"view", view, "data-controls", controls}, more...)

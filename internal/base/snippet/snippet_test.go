@@ -12,7 +12,7 @@ func TestAnOrdinaryScriptStaysReadable(t *testing.T) {
   put color red &
   cut n1 > n2
 "></etcd-scope></div>`
-	if got := Figure("keys", "", "put color red &\ncut n1 > n2\n"); got != want {
+	if got := opening("keys", "", "put color red &\ncut n1 > n2\n") + closing; got != want {
 		t.Errorf("got\n%s", got)
 	}
 }
@@ -23,7 +23,7 @@ func TestTheRecipesHaveTheSnippetOfTheAwkwardScript(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	element := Figure("console", "", string(script), "speed", "2")
+	element := opening("console", "", string(script), "speed", "2") + closing
 	page, err := os.ReadFile("../../../test/recipes/awkward.md")
 	if err != nil || !strings.Contains(string(page), element) {
 		t.Errorf("awkward.md (%v) lacks\n%s", err, element)

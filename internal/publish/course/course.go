@@ -84,6 +84,9 @@ func read(module fs.FS, id string) (*Lesson, error) {
 // Title returns the English title.
 func (l *Lesson) Title() string { return l.prose["en"].Title }
 
+// Prose returns the text in a language.
+func (l *Lesson) Prose(code string) *lesson.Prose { return l.prose[code] }
+
 // Address returns the URL of the lesson's page, relative to the site's root.
 func (l *Lesson) Address() string {
 	if l.File.Drill != nil {

@@ -16,8 +16,6 @@ import (
 	table "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
-
-	"github.com/etcdscope/etcdscope/internal/base/snippet"
 )
 
 // maxUnbrokenCode is the length of inline code that fits a phone's line. Browsers would break a flag at its hyphens.
@@ -141,22 +139,14 @@ func (r *blocks) figure(f fence) (string, error) {
 		if s.line != f.line {
 			continue
 		}
+		root := strings.Repeat("../", strings.Count(r.page.Path, "/"))
+		fragment := s.fragment()
 		var out strings.Builder
 		err := templates.ExecuteTemplate(&out, "figure", map[string]any{"Anchor": s.anchor(), "Spec": s.published(),
 			"Drawing": template.HTML(r.drawings[s]), "Previews": path.Base(s.previewsPath()),
-			"Snippet": s.snippet(), "Autoplay": s.autoplay(), "Speed": s.speed, "Words": r.page.edition.language})
+			"Edit": root + "editor/" + fragment, "Embed": root + "play/" + fragment + "&embed",
+			"Autoplay": s.autoplay(), "Speed": s.speed, "Words": r.page.edition.language})
 		return out.String(), err
 	}
 	return "", r.page.problem(f.line, "a recorded value above this figure has several lines")
-}
-
-// snippet returns the element that puts the figure into another page.
-func (s *sketch) snippet() string {
-	spec, lang := s.published(), ""
-	if s.page != s.page.original {
-		lang = s.page.edition.Code
-	}
-	lines := strings.FieldsFunc(spec.Script, func(r rune) bool { return r == '\n' })
-	return snippet.Figure(spec.View, spec.Controls, strings.Join(lines, "\n"), "title", spec.Title, "lang", lang,
-		"autoplay", s.autoplay(), "speed", s.speed)
 }

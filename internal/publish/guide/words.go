@@ -11,7 +11,7 @@ type language struct {
 
 	GuideTitle, ChapterKicker, Minutes, RealCluster                     string
 	Contents, Chapters, Reference, TryLessons, Pager, Previous, Next    string
-	Embed, EmbedHint, Copy, Copied, Close                               string
+	Embed, EditCopy, Copy, Copied                                       string
 	Unreviewed, Original                                                string
 	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose            string
 	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe      string
@@ -29,8 +29,7 @@ var english = &language{
 	Contents: "Contents", Chapters: "Chapters", Reference: "Reference", TryLessons: "Practice in the simulator",
 	Pager: "Previous and next chapter", Previous: "Previous", Next: "Next",
 
-	Embed: "Embed", EmbedHint: "Paste this into your page to show the live figure.", Copy: "Copy", Copied: "Copied",
-	Close: "Close",
+	Embed: "Embed", EditCopy: "Edit a copy", Copy: "Copy", Copied: "Copied",
 
 	Confirm: "How to confirm it", Fix: "How to fix it", Risks: "Be careful.", LearnMore: "Learn more",
 	ReadChapter: "Chapter %d, %s, explains the background.",
@@ -60,8 +59,8 @@ var vietnamese = &language{
 	Contents: "Mục lục", Chapters: "Các chương", Reference: "Tra cứu", TryLessons: "Thực hành trong trình mô phỏng",
 	Pager: "Chương trước và chương sau", Previous: "Trước", Next: "Tiếp theo",
 
-	Embed: "Nhúng", EmbedHint: "Dán đoạn này vào trang của bạn để hiển thị hình tương tác.", Copy: "Sao chép",
-	Copied: "Đã sao chép", Close: "Đóng",
+	Embed: "Nhúng", EditCopy: "Sửa bản sao", Copy: "Sao chép",
+	Copied: "Đã sao chép",
 
 	Unreviewed: "Bản dịch này do mô hình ngôn ngữ viết và chưa được người bản ngữ nào xem lại.",
 	Original:   "Đọc bản gốc tiếng Anh.",

@@ -33,7 +33,7 @@ func (s *Site) addTools() error {
 			Description: "See what fills an etcd snapshot, check a backup for damage, and read any key in it. " +
 				"The file never leaves your browser.",
 		}),
-		s.addTool("editor", noData, layout.Page{
+		s.addEditor(layout.Page{
 			Title: msg.Mark("Make a walkthrough"),
 			Description: "Explain etcd or Raft step by step on a simulated cluster. Share it as a link, embed it in your " +
 				"docs, present it or save it as a GIF.",

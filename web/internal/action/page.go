@@ -196,7 +196,7 @@ type Copy struct{ Field string }
 // Lesson starts or resumes a lesson. The address is its ID, optionally followed by a slash and a step.
 type Lesson struct{ Address string }
 
-// Extra opens the quiz, the results, a transcript or the lesson editor, which load on demand.
+// Extra opens the quiz, the results, a transcript or a user's own lesson, which load on demand.
 type Extra struct{ Name, Subject string }
 
 // Compare opens the comparison of the run with a changed copy. An empty change asks for a suggestion.

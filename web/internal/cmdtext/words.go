@@ -147,7 +147,7 @@ func Action(t wire.Transcript) string {
 	tool := slices.IndexFunc(words, func(w string) bool { return w == "etcdctl" || w == "etcdutl" || w == "kubectl" })
 	words = words[max(tool, 0):]
 	end := min(1, len(words))
-	for end < min(len(words), wordsMost) && !strings.ContainsAny(words[end][:1], `-|"'$`) {
+	for end < min(len(words), wordsMost) && strings.IndexAny(words[end], `-|"'$‹`) != 0 {
 		end++
 	}
 	return tr.T("Run %s", strings.Join(words[:end], " "))

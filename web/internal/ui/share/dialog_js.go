@@ -27,13 +27,14 @@ func NewDialog(env *ui.Env) *Dialog {
 
 // Open offers the link of a moment.
 func (d *Dialog) Open(fragment string) {
-	d.env.Host.Call("figures")
 	d.show(Offer{Moment: fragment})
 	d.env.El("dlg-share").ShowModal()
 }
 
 func (d *Dialog) show(o Offer) {
 	d.offer = o
+	o.Editor = d.env.Host.Call("pageURL", "editor/").String()
+	o.NewTab = !d.env.IsSitePage()
 	d.env.Paint("share-body", Form(&d.env.Options, o, d.env.Frame))
 	d.env.Find("share-from").Field().SetValue(o.Start)
 }

@@ -32,6 +32,9 @@ type Offer struct {
 	Moment string // the link's fragment for the moment that was shared
 	Start  string // the instant that the link plays from, in µs; "": it opens paused
 
+	Editor string // the address of the walkthrough editor
+	NewTab bool   // the simulator is part of another page, which should stay open
+
 	ShortAddress, ShortNote string // the short link, or why there is none
 }
 
@@ -56,7 +59,7 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		save.With(h.Class("primary"), h.Flag("autofocus", true))
 		return h.List(h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
 			"which anyone can drop on this page or open from Saved runs.", len(address)), branch),
-			start, short(o), files(f, o.Start), widget.Foot(save, done))
+			start, toEditor(o), short(o), files(f, o.Start), widget.Foot(save, done))
 	}
 	element := `<script src="` + scene.Escape(page.Home) + `etcd-scope.js" defer></script><etcd-scope run="` +
 		scene.Escape(fragment) + `"><a href="` + scene.Escape(address) + `">A simulated etcd cluster</a></etcd-scope>`
@@ -68,12 +71,21 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		widget.Note(tr.T("%d characters.", len(address)), " ",
 			h.If(len(address) > shortLink, tr.T("Some chat and mail programs truncate links this long.")+" "),
 			h.El("span", h.ID("copied"), h.Role("status"))),
-		short(o), h.El("details", h.El("summary", tr.T("QR code")), QRCode(address)),
-		embedView(page, o.Moment, f.View),
+		toEditor(o), short(o), h.El("details", h.El("summary", tr.T("QR code")), QRCode(address)),
 		h.El("details", h.El("summary", tr.T("Embed the whole simulator")), widget.Copyable("share-element", "HTML", element),
 			widget.Note(tr.T("If your site doesn't allow scripts, use an iframe:")),
 			widget.Copyable("share-embed", "iframe", frame)),
 		files(f, o.Start), widget.Foot(done, save))
+}
+
+func toEditor(o Offer) h.Node {
+	target := "_self"
+	if o.NewTab {
+		target = "_blank"
+	}
+	return h.El("a", h.Class("invitation"), h.Attr("href", o.Editor+o.Moment), h.Attr("target", target),
+		h.El("b", tr.T("Make a walkthrough from this run")), " ",
+		tr.T("Your commands become steps with captions, to edit, embed or present."))
 }
 
 func short(o Offer) h.Node {

@@ -142,7 +142,7 @@ func (s *Shell) reportFailure(r *wire.Reply) {
 	if !starting && !s.loop.asked(wire.Share, wire.Export, wire.SaveOutput, wire.Follow) {
 		return
 	}
-	if s.loop.asked(wire.Learn) && s.env.Host.Get("begun").Truthy() { // The lesson editor is waiting.
+	if s.loop.asked(wire.Learn) && s.env.Host.Get("begun").Truthy() { // own-lessons.js is waiting.
 		s.env.Host.Call("begun", message)
 	}
 	if starting && message != "" {

@@ -1,0 +1,130 @@
+// Opens lessons that are not the site's: from a link, from their two files, or again after a reload.
+
+const bytesMost = 1 << 15; // of both files: twice what core/lesson reads of one
+const keptMost = 10;
+
+/**
+ * Returns the files in a link, which are joined by a NUL, deflated and written in base64url.
+ * @param {string} code
+ */
+async function unpack(code) {
+  const bytes = Uint8Array.from(atob(code.replaceAll('-', '+').replaceAll('_', '/')), c => c.charCodeAt(0));
+  const reader = new Blob([bytes.slice(0, bytesMost)]).stream().pipeThrough(new DecompressionStream('deflate'))
+    .pipeThrough(new TextDecoderStream()).getReader();
+  let text = '';
+  while (text.length <= bytesMost) {
+    const { done, value } = await reader.read();
+    if (done) return text.split('\0');
+    text += value;
+  }
+  return [];
+}
+
+/**
+ * Stored progress is filed under this ID, so the hash cannot change.
+ * @param {string} text
+ */
+const idOf = text => 'own-' + [...text].reduce((hash, c) => hash * 31 + (c.codePointAt(0) ?? 0) >>> 0, 0);
+
+/**
+ * @param {import('./host.js').Host} host
+ * @param {(id: string) => HTMLElement} part
+ */
+export function createOwnLessons(host, part) {
+  const { el, button, main, foot, note, Dialog, Storage } = Reflect.get(window, 'Nodes');
+  const { dialog, close } = Dialog(part, 'own-lesson');
+  const { remembered, remember } = Storage(host);
+  const t = host.translate;
+
+  /**
+   * Starts a lesson, or rejects with what the engine objects to.
+   * @param {string[]} files the run and the text
+   * @param {string} [link] stays in the address, so that it can be passed on
+   */
+  async function take(files, link) {
+    const text = JSON.stringify(files);
+    if (text.length > bytesMost) throw new Error(t('This lesson is too long') + '.');
+
+    const id = idOf(text);
+    const all = [...new Set([id, ...remembered('own').split(' ')])];
+    for (const old of all.splice(keptMost)) {
+      remember(old, '');
+      remember('lesson.' + old, '');
+    }
+    remember('own', all.join(' '));
+    remember(id, text);
+    if (link) host.ownLinks = { ...host.ownLinks, [id]: link };
+
+    const problem = await new Promise(resolve => {
+      host.begun = resolve;
+      host.perform('take ' + id);
+    });
+    host.begun = null;
+    if (problem) throw new Error(problem);
+  }
+
+  /** @param {string} name the path that the file would have on a server */
+  function read(name) {
+    const text = remembered(/own-\d+/.exec(name)?.[0]);
+    if (!text) throw new Error('404');
+    return JSON.parse(text)[name.split('/').length - 2];
+  }
+
+  /**
+   * @param {string} _language
+   * @param {string} link
+   */
+  async function openLink(_language, link) {
+    const files = await unpack(link.slice('#own='.length)).catch(() => []);
+    if (files.length !== 2) throw new Error(t('This lesson link is cut off or too long. Ask for a new one.'));
+    await take(files, link);
+  }
+
+  /** @param {File} file */
+  async function textOf(file) {
+    if (file.size > 2 * bytesMost) throw new Error(`${file.name}: ${t('This lesson is too long')}.`);
+    const { text, error } = host.decode(await file.arrayBuffer());
+    if (error) throw new Error(`${file.name}: ${error}.`);
+    if (text.includes('\uFFFD')) throw new Error(t('%s is not UTF-8. Save the file as UTF-8.', file.name));
+    if (!/^--\s+\w+\s+--/m.test(text)) throw new Error(t('%s is not a lesson file.', file.name));
+    return text;
+  }
+
+  /** Offers the files of a draft that an earlier version's lesson recorder has left in this browser. */
+  function recordedDraft() {
+    /** @type {string[]} */
+    const files = JSON.parse(remembered('draft') || '[]');
+    const buttons = ['lesson.txt', 'lesson-texts.txt'].map((name, i) =>
+      button(name, () => host.save(new Blob([files[i]]), name)));
+    return files.some(Boolean) && el('p', { class: 'row' }, t('Download the lesson that you recorded:'), buttons);
+  }
+
+  function chooseFiles() {
+    const files = ['', ''];
+    const status = el('p', { role: 'status' });
+    const wrong = el('p', { class: 'wrong', role: 'alert' });
+    const chooser = el('input', { type: 'file', multiple: true, accept: '.txt', hidden: true });
+
+    /** @param {File[]} chosen */
+    async function add(chosen) {
+      for (const text of await Promise.all(chosen.map(textOf))) files[/^--\s+start\s+--/m.test(text) ? 0 : 1] = text;
+      if (files.includes('')) {
+        status.textContent = files[0] ? t('Now choose the file with its text.') : t('Now choose the file with its run.');
+        return;
+      }
+      status.textContent = '';
+      await take(files);
+      close();
+    }
+    chooser.onchange = () => {
+      wrong.textContent = '';
+      add([...chooser.files]).catch(error => { wrong.textContent = error.message; });
+      chooser.value = ''; // so that a corrected file can be chosen again
+    };
+    dialog(t('Open a lesson file'), note(t('A lesson is two files, one with its run and one with its text.')),
+      recordedDraft(), status, wrong, chooser,
+      foot(button(t('Open files'), () => chooser.click(), main), button(t('Close'), close)));
+  }
+
+  return { files: chooseFiles, own: openLink, read };
+}

@@ -1,0 +1,43 @@
+package figure
+
+import (
+	"encoding/base64"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/retell"
+)
+
+// These calls give the editor a script to start from.
+
+func fromRun(c call) (any, error) {
+	l, err := player.Decode(c.text("fragment"))
+	if err != nil {
+		return nil, err
+	}
+	return retell.Walkthrough(l, &rehearsal{})
+}
+
+func fromFigure(c call) (any, error) {
+	return walkthrough.FromFigure(c.text("title"), c.text("view"), c.text("controls"), c.text("script")), nil
+}
+
+// decodeFile returns the text in a file's bytes, which arrive in Base64.
+func decodeFile(c call) (any, error) {
+	contents, err := base64.StdEncoding.DecodeString(c.text("bytes"))
+	if err != nil {
+		return nil, err
+	}
+	text, err := textfile.Decode(string(contents))
+	if err != nil {
+		return nil, err
+	}
+	if strings.ContainsRune(text, 0) || !utf8.ValidString(text) {
+		return nil, msg.Errorf("it is not UTF-8 text. If it is a script, save it as UTF-8")
+	}
+	return text, nil
+}

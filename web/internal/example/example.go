@@ -1,0 +1,38 @@
+// Package example holds the run that the home page opens with.
+package example
+
+import (
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/world"
+)
+
+// text leaves c1 to the visitor, and ends just before a write.
+const text = `run until leader
+run 300ms
+put replicas 3 --client c2
+run 20ms
+put canary on --client c2
+run 20ms
+del canary --client c2
+run 20ms
+watch image --client c3
+load 1/s --update image --client c2
+run 3600ms
+`
+
+// Statements set up the run.
+var Statements, _ = script.ParseScript(text) // A test runs it.
+
+// After returns the commands that follow the example's, and reports whether a run begins with those.
+func After(tape []world.Timed) (rest []world.Timed, ok bool) {
+	rest = tape
+	for _, s := range Statements {
+		if do, is := s.(script.Do); is {
+			if len(rest) == 0 || rest[0].Command.String() != do.Command.String() {
+				return nil, false
+			}
+			rest = rest[1:]
+		}
+	}
+	return rest, true
+}
