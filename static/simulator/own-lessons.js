@@ -109,7 +109,8 @@ export function createOwnLessons(host, part) {
     async function add(chosen) {
       for (const text of await Promise.all(chosen.map(textOf))) files[/^--\s+start\s+--/m.test(text) ? 0 : 1] = text;
       if (files.includes('')) {
-        status.textContent = files[0] ? t('Now choose the file with its text.') : t('Now choose the file with its run.');
+        status.textContent = files[0] ? t('Now choose the file with its text.')
+          : t('Now choose the file with its run.');
         return;
       }
       status.textContent = '';

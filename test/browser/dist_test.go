@@ -110,6 +110,10 @@ func TestSingle(t *testing.T) {
 	s.travel(-1)
 	s.See(".course-card[data-state=started]", leaderCrash)
 
+	s.ClickText(".course-links a", "Make a walkthrough")
+	s.ClickText("#start .course-card", "leader dies")
+	s.See("#steps", "takes over")
+
 	for _, tool := range toolUses {
 		s.Go("file://" + filepath.ToSlash(filepath.Join(dir, "single.html")) + "?page=" + tool.page + "/")
 		s.Wait("the tool's script", "document.querySelector('#content[data-listening]')")

@@ -39,5 +39,16 @@ func decodeFile(c call) (any, error) {
 	if strings.ContainsRune(text, 0) || !utf8.ValidString(text) {
 		return nil, msg.Errorf("it is not UTF-8 text. If it is a script, save it as UTF-8")
 	}
-	return text, nil
+	return withPlainSpaces(text), nil
+}
+
+// withPlainSpaces repairs the lines in which a web page or a word processor has made every space non-breaking.
+func withPlainSpaces(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, l := range lines {
+		if !strings.Contains(l, " ") {
+			lines[i] = strings.ReplaceAll(l, "\u00a0", " ")
+		}
+	}
+	return strings.Join(lines, "\n")
 }
