@@ -8,7 +8,7 @@ import { openEmbedDialog } from '../walkthrough/embed.js';
 import { downloadMenu } from '../walkthrough/menu.js';
 import { draft, edit } from './draft.js';
 import { notify, report } from './notice.js';
-import { showText } from './parts.js';
+import { button, showText } from './parts.js';
 import { preview } from './preview.js';
 
 const title = findField('title');
@@ -54,13 +54,16 @@ async function workingScript() {
 
 const workingFragment = async () => call('link', { script: await workingScript() });
 
-async function copyLink() {
-  const href = publicURL('play/' + await workingFragment());
+async function copyLink(withNotes = false) {
+  const { path } = await call('published', { script: await workingScript() });
+  const href = publicURL(withNotes ? 'play/' + await workingFragment() : path);
   const field = element('input', { type: 'text', readOnly: true, value: href, ariaLabel: t('Link') });
-  const text = draft.outline.steps.some(step => step.note)
+  const text = withNotes
     ? t('The link holds the walkthrough as it is now, including your speaker notes.')
     : t('The link holds the walkthrough as it is now.');
-  notify(element('p', {}, text), field, element('a', { href, target: '_blank' }, t('Open')));
+  const omitsNotes = !withNotes && draft.outline.steps.some(step => step.note);
+  const offer = omitsNotes ? button(t('Include speaker notes'), () => copyLink(true).catch(report)) : '';
+  notify(element('p', {}, text), field, offer, element('a', { href, target: '_blank' }, t('Open')));
   await copy(field, find('copy-link'));
 }
 

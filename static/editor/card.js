@@ -3,7 +3,7 @@ import { element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { openMenu } from './acting.js';
 import { CaptionField } from './caption.js';
-import { chipsOf } from './chips.js';
+import { chipsOf, markChips } from './chips.js';
 import { draft, edit } from './draft.js';
 import { accept, doubtAbout, hasDrifted } from './doubts.js';
 import { chooseFrom } from './menu.js';
@@ -129,9 +129,7 @@ export class Card {
 
     const commands = step.statements.map(({ text }) => text);
     rebuild(this.#chips, [commands, step.view, step.points], () => chipsOf(step));
-    step.statements.forEach(({ line }, i) => {
-      this.#chips.children[i].classList.toggle('broken', line === step.mistake?.line);
-    });
+    markChips(this.#chips, step);
     if (step.outcome || step.mistake) this.#showProblems(step);
 
     this.#caption.show(step);

@@ -2,6 +2,7 @@
 import { element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { draft, edit } from './draft.js';
+import { chooseFrom } from './menu.js';
 import { button, fit, iconButton, onEnter, textArea } from './parts.js';
 
 /**
@@ -52,11 +53,39 @@ function retype(opener, index) {
   area.focus();
 }
 
+/**
+ * @param {Element} anchor
+ * @param {number} index
+ * @param {string} command
+ */
+async function chooseWait(anchor, index, command) {
+  const items = ['1ms', '100ms', '1s', '15s'].map(label => ({ label, group: t('Instead, go on after') }));
+  const item = await chooseFrom(anchor, items);
+  if (item) edit({ verb: 'retype', index, text: `${command}\nrun ${item.label}` });
+}
+
+/**
+ * Adds to the chips what running the step has shown.
+ * @param {Element} chips
+ * @param {import('./engine.js').Step} step
+ */
+export function markChips(chips, { statements, mistake, outcome }) {
+  for (const [i, { line }] of statements.entries()) {
+    chips.children[i].classList.toggle('broken', line === mistake?.line);
+    const wait = chips.children[i].querySelector('.chip-wait');
+    if (!wait || !outcome) continue;
+    wait.toggleAttribute('hidden', !outcome.waits[i]);
+    wait.textContent = t('plays for %s', outcome.waits[i]);
+  }
+}
+
 /** @param {import('./engine.js').Step} step */
 export function chipsOf(step) {
   const chips = step.statements.map(({ text }, index) => {
     const opener = button(text, pressed => retype(pressed, index), { title: t('Change this command') });
-    return chip(opener, { verb: 'retype', index, text: '' });
+    const made = chip(opener, { verb: 'retype', index, text: '' });
+    opener.after(button('', anchor => chooseWait(anchor, index, text), { className: 'chip-wait', hidden: true }));
+    return made;
   });
   if (step.kind && step.view) chips.push(chip(element('small', {}, t('View: %s', step.viewName)), { verb: 'view' }));
   for (const target of step.points) {

@@ -47,6 +47,7 @@ async function openFragment(fragment) {
   showTab(place.has('script') ? 'script' : 'steps');
   shownFragment = fragment;
   await draft.refresh();
+  /** @type {HTMLElement} */ (find('steps').children[draft.step]).focus({ preventScroll: true });
   keepOffline();
 }
 

@@ -38,6 +38,7 @@ import { call } from '../figure/worker.js';
 /**
  * @typedef {object} Outcome
  * @property {string[]} caption text and values in turn
+ * @property {string[]} waits how long each statement plays out, if that is long
  * @property {string} warning
  * @property {string} label a suggestion
  * @property {string} summary the suggested caption

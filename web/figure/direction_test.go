@@ -26,8 +26,8 @@ func TestDirectionsChangeWhatIsShownButNotTheRun(t *testing.T) {
 	wantIn(t, p.html, "When the leader dies", ">Write<", "Does n1 stay the leader?", "&lt;No&gt;", "!Pause here")
 
 	link := p.send("type", "press", "text", "0.0")["link"]
-	wantIn(t, p.html, "Does n1 stay", "You chose “Yes”. The answer is: &lt;No&gt;", `stroke-width="3"`, "!Pause here")
-	wantIn(t, p.frames[0], "!You chose")
+	wantIn(t, p.html, "Does n1 stay", "“Yes” is not right. The answer is: &lt;No&gt;", `stroke-width="3"`, "!Pause here")
+	wantIn(t, p.frames[0], "!is not right")
 	plain := open(t, "keys", "", "put image v1\nstep Crash\ncrash n1\nrun 2s")
 	if want := plain.send("type", "press", "text", "0")["link"]; link != want {
 		t.Errorf("got %v, want %v", link, want)

@@ -73,7 +73,7 @@ func newMistake(before, after string, step int) error {
 	old := d.mistakes[step]
 	d.read(after, nil)
 	if m := d.mistakes[step]; m != nil && old == nil {
-		return &Mistake{Text: m.Text}
+		return &Mistake{Text: strings.TrimSpace(m.Text + " " + editor.Example(m.Source))}
 	}
 	return nil
 }
@@ -97,7 +97,7 @@ func draftMenu(c call) (any, error) {
 	}
 	play := d.figure.play
 	moment := editor.Moment{Run: play.Run, Frame: play.Frame(&view.Lens{}), Document: d.document,
-		Step: d.section(len(d.taken) - 1).source, View: d.figure.view}
+		Step: d.section(len(d.taken) - 1).source, View: d.figure.view, Upcoming: play.UpcomingStops}
 	_, moment.Stops = play.StepStory()
 	moment.Frame.View, _ = walkthrough.FirstWord(moment.View)
 

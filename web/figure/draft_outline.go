@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/editor"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/pace"
 )
 
 // outcome is what running a draft's step has shown.
@@ -20,6 +21,7 @@ type outcome struct {
 	commands int // how many the run had before it
 	failure  *Mistake
 	warning  string   // about something that the author may well intend
+	waits    []string // how long each statement plays out, where the author might not expect it
 	caption  []string // text and values in turn
 
 	label, summary, betterView string // suggestions
@@ -37,6 +39,7 @@ func (o *outcome) begin(f *Figure, s *section) {
 
 func (o *outcome) end(f *Figure, s *section) {
 	o.caption = f.captionParts(s.source.Value(walkthrough.Say))
+	o.waits = f.hiddenWaits(s, s.number-o.heading)
 	o.warning = cmp.Or(f.missingPoint(), f.commandError())
 	if s.kind == "" {
 		if members := len(f.World().Members()); members > 1 && f.World().Leader() != nil {
@@ -77,6 +80,22 @@ func (f *Figure) captionParts(text string) (parts []string) {
 		return []string{f.caption}
 	}
 	return parts
+}
+
+// hiddenWaits returns how long each statement has played out, if that is long enough for an election. The section has
+// moved down by some lines since it began.
+func (f *Figure) hiddenWaits(s *section, moved int) []string {
+	statements := s.source.Statements()
+	waits := make([]string, len(statements))
+	end := f.World().Now()
+	for _, e := range slices.Backward(f.entries[min(f.task.first, len(f.entries)):]) {
+		i := slices.IndexFunc(statements, func(l walkthrough.Line) bool { return l.Number == e.line+moved })
+		if i >= 0 && e.playsOut && editor.CanBeCutShort(e.command) && end-e.at >= pace.ElectionTimeout(f.World()) {
+			waits[i] = tr.Span(end - e.at)
+		}
+		end = e.at
+	}
+	return waits
 }
 
 func (f *Figure) missingPoint() string {
@@ -157,7 +176,7 @@ func (d *draft) describe(step int) object {
 	} else if step < len(d.taken)-1 || step < len(d.taken) && !d.running {
 		o := &d.taken[step]
 		described["outcome"] = object{"caption": list(o.caption), "warning": o.warning, "label": o.label,
-			"summary": o.summary, "told": o.told,
+			"summary": o.summary, "told": o.told, "waits": list(o.waits),
 			"betterView": o.betterView, "betterViewName": editor.ViewName(o.betterView)}
 	}
 	return described

@@ -280,3 +280,18 @@ func TestCompletion(t *testing.T) {
 		}
 	}
 }
+
+func TestTheAuthorSeesHiddenWaitsAndWhatComesNext(t *testing.T) {
+	a := &author{t: t, step: 1, script: "config preset=etcd members=5\nstep Down\ncrash n5\nput a 1\ncrash n1\nrun 1ms\n" +
+		"step Next\nsay {leader}"}
+	wantIn(t, fmt.Sprintf("%q", a.outcome()["waits"]), `["6.0 s" "" "" ""]`)
+	wantIn(t, fmt.Sprint(a.try(0, "edit", "verb", "type", "text", "isolate n1")), "split n1 | n2,n3")
+
+	a.step = 2
+	for _, item := range a.menu("wait") {
+		if strings.Contains(item["label"].(string), "wins") {
+			a.choose(item)
+		}
+	}
+	wantIn(t, fmt.Sprint(a.outcome()["caption"]), "!none")
+}

@@ -34,7 +34,7 @@ func forReaders(script, home string) snippet.Walkthrough {
 
 func published(c call) (any, error) {
 	w := forReaders(c.text("script"), "")
-	return object{"title": w.Title, "view": w.View, "controls": w.Controls, "script": w.Script}, nil
+	return object{"title": w.Title, "view": w.View, "controls": w.Controls, "script": w.Script, "path": w.Link}, nil
 }
 
 // embedRecipes answers static/walkthrough/embed.js.

@@ -97,7 +97,7 @@ func (q *question) verdict() (text, class string) {
 	case slices.Contains(q.correct, q.chosen):
 		return tr.T("Correct: %s", q.chosen), "ef-right"
 	}
-	return tr.T("You chose “%s”. The answer is: %s", q.chosen, answer), "ef-bad"
+	return tr.T("“%s” is not right. The answer is: %s", q.chosen, answer), ""
 }
 
 // questionNodes shows the answer to the last step's question, and then the next step's question.

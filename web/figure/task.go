@@ -255,8 +255,10 @@ func (f *Figure) next() error {
 			if f.play.Run.World().Console().Commands() < e.id {
 				e.id = 0
 			}
+			e.line = in.number
+			e.playsOut = !in.background && !t.hurried
 			f.entries = append(f.entries, e)
-			if !in.background && !t.hurried {
+			if e.playsOut {
 				t.waits = f.playOut(do.Command)
 			}
 		} else if e.command = typedNow(in, w.Now()); e.command != "" {

@@ -21,10 +21,12 @@ type transcript struct {
 }
 
 type entry struct {
-	at      sim.Time
-	command string
-	id      uint64 // of the command in the console; 0 if it prints nothing
-	printed int    // the position in the console's output when it began
+	at       sim.Time
+	line     int  // of the script
+	playsOut bool // no run line says how long it takes
+	command  string
+	id       uint64 // of the command in the console; 0 if it prints nothing
+	printed  int    // the position in the console's output when it began
 }
 
 // The limits on what is shown.

@@ -85,3 +85,16 @@ func (v *Vocabulary) Complete(line string) (found []Completion) {
 	}
 	return found
 }
+
+// Example returns a sentence that shows how to write the command that a line begins with, or "".
+func Example(line string) string {
+	if word, _ := walkthrough.FirstWord(line); word == "isolate" || word == "partition" { // as the menus call it
+		line = "split"
+	}
+	for _, verb := range script.Verbs() {
+		if strings.HasPrefix(line+" ", verb.Name+" ") && len(verb.Examples) > 0 {
+			return tr.T("For example: %s", verb.Examples[0])
+		}
+	}
+	return ""
+}

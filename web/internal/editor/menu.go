@@ -25,6 +25,7 @@ type Moment struct {
 	Step     *walkthrough.Section
 	View     string
 	Stops    []beats.Stop // of the step
+	Upcoming func(most int) []beats.Stop
 }
 
 // Item is an entry of a menu. Choosing it makes an edit, or opens another menu.

@@ -21,19 +21,45 @@ func (m *Moment) waitMenu() []Item {
 	if m.Run.World().Leader() == nil {
 		spans = append(spans, command(tr.T("Until there is a leader"), "run until leader"))
 	}
-	return append(group(tr.T("Let time pass"), spans...), group(tr.T("Or end the step early, when"), m.earlyEnds()...)...)
+
+	title := tr.T("Let time pass")
+	var later []Item
+	statements := m.Step.Statements()
+	if last := len(statements) - 1; last < 0 || isWait(statements[last]) {
+		later = group(tr.T("Or go on until"), m.laterEnds()...)
+	} else if statements[last].Kind == walkthrough.Command {
+		title = tr.T("After the last command, wait exactly")
+	}
+	return slices.Concat(group(title, spans...), later, group(tr.T("Or end the step early, when"), m.earlyEnds()...))
+}
+
+func isWait(l walkthrough.Line) bool { return strings.HasPrefix(l.Text, "run ") }
+
+// CanBeCutShort reports whether a run line after a command counts from its start. A shell's line first runs to its end.
+func CanBeCutShort(line string) bool {
+	word, _ := walkthrough.FirstWord(line)
+	return script.CategoryOf(word) != "" && word != "kubectl" && word != "shell"
+}
+
+// laterEnds offers to go on to each of the next beats.
+func (m *Moment) laterEnds() (items []Item) {
+	const beatsMost = 6
+	now := m.Run.World().Now()
+	for _, stop := range m.Upcoming(beatsMost) {
+		items = append(items, Item{Label: stop.Beat.Words().Text, Detail: tr.Span(stop.At - now),
+			Text: m.waitFor(stop, now)})
+	}
+	return items
 }
 
 // earlyEnds offers to stop at each beat of the step's last command.
 func (m *Moment) earlyEnds() (items []Item) {
 	given := m.Run.World().Commanded()
-	isWait := func(l walkthrough.Line) bool { return strings.HasPrefix(l.Text, "run ") }
 	statements := slices.DeleteFunc(m.Step.Statements(), isWait)
 	if len(statements) == 0 || len(given) == 0 {
 		return nil
 	}
-	word, _ := walkthrough.FirstWord(statements[len(statements)-1].Text)
-	if script.CategoryOf(word) == "" || word == "kubectl" || word == "shell" { // A shell's line runs to its end.
+	if !CanBeCutShort(statements[len(statements)-1].Text) {
 		return nil
 	}
 
