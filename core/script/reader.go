@@ -219,14 +219,16 @@ func (r *reader) rate() int {
 }
 
 // number reads a whole number from 0 to most.
-func (r *reader) number(want string, most uint64) int64 {
+func (r *reader) number(want string, most uint64) int64 { return r.numberFrom(want, 0, most) }
+
+func (r *reader) numberFrom(want string, least, most uint64) int64 {
 	w, ok := r.next(want)
 	if !ok {
 		return 0
 	}
 	n, err := strconv.ParseUint(w.text, 10, 64)
-	if err != nil || n > most {
-		r.fail(w.col, "%q is not %v. Use a whole number from 0 to %d.", w.text, msg.Marked(want), most)
+	if err != nil || n < least || n > most {
+		r.fail(w.col, "%q is not %v. Use a whole number from %d to %d.", w.text, msg.Marked(want), least, most)
 	}
 	return int64(n)
 }
@@ -242,10 +244,7 @@ func (r *reader) disk() Disk {
 	switch c.State {
 	case DiskOK, DiskStall, DiskFull:
 	case DiskSlow:
-		c.Factor = int(r.number(msg.Mark("a slowdown factor"), SlowMax))
-		if r.err == nil && c.Factor < 2 {
-			r.fail(w.col, "The slowdown factor is too small. Use a number from 2 to %d.", SlowMax)
-		}
+		c.Factor = int(r.numberFrom(msg.Mark("a slowdown factor"), 2, SlowMax))
 	default:
 		if ok {
 			r.fail(w.col, "Unknown disk state %q. Use ok, slow, stall or full.", w.text)
