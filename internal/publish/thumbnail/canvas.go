@@ -3,11 +3,15 @@ package thumbnail
 import (
 	"fmt"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 // canvas collects SVG elements. Its colors are the names of the theme's variables.
-type canvas struct{ elements []scene.El }
+type canvas struct {
+	elements []scene.El
+	members  []*etcd.Member
+}
 
 type point struct{ x, y int }
 

@@ -73,7 +73,7 @@ func controlPlane(c *canvas, w *world.World) {
 		at := point{centerX, spread(centerY, 60, i, len(servers))}
 		c.curve(point{80, centerY}, at, stroke{color: "history"})
 		for j, m := range members {
-			c.curve(at, place(j), link(w, host, hostOf(m), "history"))
+			c.curve(at, place(j), link(w, host, c.hostOf(m), "history"))
 		}
 		c.server(at, host)
 	}

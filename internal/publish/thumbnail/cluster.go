@@ -10,7 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
-func hostOf(m *etcd.Member) sim.Host { return m.HostOf(m.ID()) }
+// hostOf also knows a member that has never started, and so has no ID yet.
+func (c *canvas) hostOf(m *etcd.Member) sim.Host { return sim.Member(slices.Index(c.members, m) + 1) }
 
 // member draws a circle in the colors of the member's state.
 func (c *canvas) member(at point, radius int, m *etcd.Member) {
@@ -26,7 +27,7 @@ func (c *canvas) member(at point, radius int, m *etcd.Member) {
 		fill, outline = "warn-soft", stroke{color: "warn"}
 	}
 	c.circle(at, radius, fill, outline)
-	c.label(at, min(radius, 15), ink, hostOf(m).String())
+	c.label(at, min(radius, 15), ink, c.hostOf(m).String())
 }
 
 // link returns how to draw a connection, which has the given color unless it is cut.
@@ -58,7 +59,7 @@ func network(c *canvas, w *world.World) {
 
 	for i, a := range members {
 		for j, b := range members[:i] {
-			s := link(w, hostOf(a), hostOf(b), "history")
+			s := link(w, c.hostOf(a), c.hostOf(b), "history")
 			if !a.Up() || !b.Up() {
 				s = stroke{color: "line", dashed: true}
 			}
@@ -83,7 +84,7 @@ func ring(n int) (places []point) {
 func sides(c *canvas, w *world.World) {
 	var groups [][]*etcd.Member
 	for _, m := range w.Members() {
-		i := slices.IndexFunc(groups, func(g []*etcd.Member) bool { return !w.Network().Cut(hostOf(g[0]), hostOf(m)) })
+		i := slices.IndexFunc(groups, func(g []*etcd.Member) bool { return !w.Network().Cut(c.hostOf(g[0]), c.hostOf(m)) })
 		if i < 0 {
 			groups = append(groups, []*etcd.Member{m})
 		} else {

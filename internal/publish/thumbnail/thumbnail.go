@@ -25,7 +25,7 @@ func Draw(f *lesson.File) (scene.Picture, error) {
 		return scene.Picture{}, fmt.Errorf("the thumbnail of %s: %w", f.ID, err)
 	}
 
-	var c canvas
+	c := canvas{members: w.Members()}
 	s.subject(&c, w)
 	return scene.Picture{Shapes: []scene.Shape{{Body: c.elements}}, Size: scene.Size{W: width, H: height}}, nil
 }

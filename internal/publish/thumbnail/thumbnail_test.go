@@ -23,6 +23,9 @@ func TestEveryShotFindsItsSubject(t *testing.T) {
 		if len(picture.Shapes[0].Body) < 3 {
 			t.Errorf("the picture of %s is nearly blank; choose another shot: %s", l.ID, SVG(picture))
 		}
+		if strings.Contains(string(SVG(picture)), ">net<") {
+			t.Errorf("the picture of %s has a member without its name", l.ID)
+		}
 		if l.Drill != nil && strings.Contains(string(SVG(picture)), `stroke="var(--danger)"`) {
 			t.Errorf("the picture of %s shows a cut link, which gives its cause away", l.ID)
 		}
