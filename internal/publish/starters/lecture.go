@@ -62,9 +62,7 @@ func fromLesson(f *lesson.File, prose *lesson.Prose, point string) (string, erro
 		w.WriteString("\n")
 		w.line(walkthrough.Step, strings.TrimSuffix(prose.Steps[i], "."))
 		w.line(walkthrough.View, step.View)
-		if i == played.provingStep {
-			w.question(prose, played.answer)
-		}
+		w.question(prose, played.answer, i == 0, i == played.provingStep)
 		w.statements(step.Script)
 		w.line(walkthrough.Say, prose.Results[i])
 	}
@@ -125,14 +123,18 @@ func (w *writer) line(kind walkthrough.Kind, text string) {
 	}
 }
 
-func (w *writer) question(prose *lesson.Prose, answer int) {
-	w.line(walkthrough.Ask, prose.Question)
+// question offers the options before the first step, which has given nothing away. It comes up again, with its answer,
+// in the step that proves it.
+func (w *writer) question(prose *lesson.Prose, answer int, offers, proves bool) {
+	if offers || proves {
+		w.line(walkthrough.Ask, prose.Question)
+	}
 	for i, option := range prose.Options {
-		kind := walkthrough.Option
-		if i == answer {
-			kind = walkthrough.Answer
+		if proves && i == answer {
+			w.line(walkthrough.Answer, option)
+		} else if offers {
+			w.line(walkthrough.Option, option)
 		}
-		w.line(kind, option)
 	}
 }
 

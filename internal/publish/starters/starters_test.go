@@ -111,9 +111,10 @@ func TestTheLectureEndsEachStepAsItsLessonsDo(t *testing.T) {
 	}
 }
 
-func TestTheQuestionIsAtTheStepThatAnswersIt(t *testing.T) {
+func TestTheQuestionComesFirstAndIsAnsweredWhereItIsProved(t *testing.T) {
 	got := must(Lecture(module, must(course.Load(module)), "en"))[2].Script
 	for _, want := range []string{"step Drop the message to n3\nask When does n1 commit", "answer When one follower",
+		"step Send a write to n1\nask When does n1 commit", "option When one follower",
 		"note Follow nextIndex", "note A leader commits"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("want %q in:\n%s", want, got)
