@@ -16,7 +16,7 @@ const title = findField('title');
 draft.onChange(() => {
   showText(title, draft.outline.title);
   const saved = {
-    unchanged: '',
+    unchanged: t('Saved once you change it'),
     saved: t('Saved in this browser'),
     failed: t('This browser cannot save it. Download the script.'),
   }[draft.storage];

@@ -36,15 +36,15 @@ async function openFragment(fragment) {
     step = source.step;
   }
   if (!readDraft(id)) {
-    throw new Error(t('This draft is not in this browser. To share a walkthrough, use Copy link in the editor.'));
+    throw new Error(t('This draft is not saved in this browser. To share a walkthrough, use Copy link in the editor.'));
   }
   if (fragment !== location.hash) return;
 
-  forgetCard();
   await draft.open(id, Math.trunc(step));
   if (fragment !== location.hash) return;
   showOnly('workspace');
   showTab(place.has('script') ? 'script' : 'steps');
+  forgetCard();
   shownFragment = fragment;
   await draft.refresh();
   /** @type {HTMLElement} */ (find('steps').children[draft.step]).focus({ preventScroll: true });

@@ -20,7 +20,7 @@ const sizes = () => [
   { label: t('phone'), width: 360 },
 ];
 
-const scaleLeast = 0.6;
+const scaleLeast = 0.7;
 
 /** Shrinks the picture in a low window, so that the figure's controls stay in sight. */
 function fitPicture() {

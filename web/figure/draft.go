@@ -99,6 +99,20 @@ func (d *draft) verify() {
 	for step, list := range lists {
 		d.note(step, asMistake(p.undefined(list, defined)))
 	}
+	if !slices.ContainsFunc(p.buttons, func(s section) bool { return s.kind == "button" }) { // Their order is fixed.
+		d.verifyOrder(lists)
+	}
+}
+
+func (d *draft) verifyOrder(lists [][]instruction) {
+	var defined []string
+	for step, list := range lists {
+		defined = append(defined, definedBy(list)...)
+		if m := asMistake(d.figure.program.undefined(list, defined)); m != nil {
+			m.Text = tr.T("This uses a variable that only a later step sets.")
+			d.note(step, m)
+		}
+	}
 }
 
 // key identifies everything about a step that its outcome depends on, apart from the steps before it.

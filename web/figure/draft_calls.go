@@ -59,8 +59,12 @@ func (c call) shownDesk() (*desk, error) {
 
 func editScript(c call) (any, error) {
 	e := walkthrough.Edit{Verb: c.text("verb"), Step: c.number("step"), Index: c.number("index"), Text: c.text("text")}
+	isTyped := e.Verb == walkthrough.Type || e.Verb == walkthrough.Retype
+	if isTyped {
+		e.Text = editor.Unblocked(e.Text)
+	}
 	text, step, err := walkthrough.Apply(c.text("script"), e)
-	if err == nil && (e.Verb == walkthrough.Type || e.Verb == walkthrough.Retype) {
+	if err == nil && isTyped {
 		err = newMistake(c.text("script"), text, e.Step)
 	}
 	return object{"script": text, "step": step}, err

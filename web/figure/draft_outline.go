@@ -40,7 +40,7 @@ func (o *outcome) begin(f *Figure, s *section) {
 func (o *outcome) end(f *Figure, s *section) {
 	o.caption = f.captionParts(s.source.Value(walkthrough.Say))
 	o.waits = f.hiddenWaits(s, s.number-o.heading)
-	o.warning = cmp.Or(f.missingPoint(), f.commandError())
+	o.warning = cmp.Or(f.missingPoint(), f.commandError(), unseenCommand(s))
 	if s.kind == "" {
 		if members := len(f.World().Members()); members > 1 && f.World().Leader() != nil {
 			o.summary = f.withSliders(tr.T("%s leads a cluster of %d members.", "{leader}", members), s)
@@ -104,6 +104,13 @@ func (f *Figure) missingPoint() string {
 	}
 	missing := board.PointAt(f.draw(f.width()), f.points)
 	return when(len(missing) > 0, tr.T("The picture has no “%s” to point at.", strings.Join(missing, ", ")))
+}
+
+// unseenCommand warns of a step that ends as soon as it has started a program in the background.
+func unseenCommand(s *section) string {
+	last := strings.TrimSpace(s.source.Last(walkthrough.Command).Text)
+	return when(strings.HasSuffix(last, "&") && !editor.CanBeCutShort(last),
+		tr.T("No time passes after the last command, so the picture cannot show it yet. Add “run 1s”."))
 }
 
 // commandError returns the last error that the task's commands have printed.

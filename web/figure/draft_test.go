@@ -165,12 +165,13 @@ func TestSuggestions(t *testing.T) {
 				"The request waits at n1. c1's write has an unknown outcome (context deadline exceeded). | "},
 		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 catches up. | "},
 		{"watch image --client c2", "put image v2",
-			"Write image=v2 | The write is committed, and becomes revision 2. c2's watch reports the change. | "},
+			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
+				"c2's watch reports the change. | "},
 		{"", "stop n1\nstop n2", "Stop n1 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
 			"The cluster has no leader. | "},
 		{"run 6s", "member remove n3\nrun 5s",
 			"Run etcdctl member remove | n1 applies the new membership. n3 shuts down. | "},
-		{"", "watch image", "Watch image | A client watches image. | watches"},
+		{"", "watch image", "Watch image | A client watches image. | watches events"},
 		{"put image v1", "get image", "Read image | The read returns v1. | "},
 		{"put image '{leader}'", "get image", "Read image |  | "},
 		{"put image v1\nput image v2", "compaction 3",
@@ -294,4 +295,16 @@ func TestTheAuthorSeesHiddenWaitsAndWhatComesNext(t *testing.T) {
 		}
 	}
 	wantIn(t, fmt.Sprint(a.outcome()["caption"]), "!none")
+}
+
+func TestCommandsAsPeopleTypeThemOnARealCluster(t *testing.T) {
+	a := &author{t: t, step: 1, script: "controls commands\nstep Begin\nsay {c1.watching} {n1.leases}"}
+	a.edit("type", 0, "etcdctl watch --prefix /services/ &\netcdctl lock deploy --client c2\nname=web")
+	wantIn(t, fmt.Sprint(a.outcome()["caption"].([]any)...), "1 1")
+	wantIn(t, a.preview()["patch"].(string), "name=web")
+
+	a.script = "step Watch\netcdctl watch image &"
+	wantIn(t, a.outcome()["warning"].(string), "No time passes")
+	a.script = "step Use\necho $name\nstep Set\nname=web"
+	wantIn(t, fmt.Sprint(a.steps()[1]["mistake"]), "later step")
 }

@@ -85,13 +85,14 @@ func (f *Figure) shownTranscript() (lines []piece) {
 	if f.play.View != nil && f.quiet {
 		entries = entries[max(len(entries)-1, 0):]
 	}
-	if f.play.View != nil && f.play.View.Diagram && !f.has("console") && !f.has("get") { // It draws the outcome.
-		entries = nil
+	if f.play.View != nil && f.play.View.Diagram && !f.has("console") && !f.has("get") && !f.has("commands") {
+		entries = nil // It draws the outcome.
 	}
 	for _, e := range entries {
 		printed := shortened(f.printedBy(e))
 		obvious := len(printed) == 0 || len(lines) == 0 && len(printed) == 1 && printed[0].text == "OK"
 		wanted := f.play.View == nil || !f.quiet && f.caption == "" && len(entries) <= 3 || !obvious
+		wanted = wanted || f.has("commands") && !f.quiet
 		if wanted && e.at <= f.play.Run.World().Now() {
 			lines = append(append(lines, e.shown()), printed...)
 		}

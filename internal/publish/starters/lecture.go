@@ -119,7 +119,7 @@ type writer struct{ strings.Builder }
 
 func (w *writer) line(kind walkthrough.Kind, text string) {
 	if text != "" {
-		fmt.Fprintln(w, kind, strings.Join(strings.Fields(text), " "))
+		fmt.Fprintln(w, kind, strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " "))
 	}
 }
 

@@ -3,6 +3,7 @@ package beats
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -22,7 +23,8 @@ var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, elected: 7, 
 
 // Summary suggests a caption for the beats of a step. Its {FACT}s are for the end of the step, whose facts are given.
 func Summary(told []Beat, end fact.Lookup) string {
-	leader, _ := fact.Named("leader", end) // The fact exists.
+	leader, _ := fact.Named("leader", end) // These facts exist.
+	revision, _ := fact.Named("revision", end)
 	var sentences []string
 	for _, b := range highlights(told, leader) {
 		sentence := b.sentence()
@@ -31,6 +33,9 @@ func Summary(told []Beat, end fact.Lookup) string {
 			if followsOneCrash(told) {
 				sentence = tr.T("%s takes over after %s ms.", "{leader}", "{leaderless|n}")
 			}
+		}
+		if b.isPutAt(revision) {
+			sentence = tr.T("The write is committed, and becomes revision %s.", "{revision}")
 		}
 		if sentence != "" && !slices.Contains(sentences, sentence) {
 			sentences = appendSentence(sentences, sentence, b.names())
@@ -50,6 +55,15 @@ func Summary(told []Beat, end fact.Lookup) string {
 		sentences = append(sentences, tr.T("%s is still the leader.", "{leader}"))
 	}
 	return strings.Join(sentences, " ")
+}
+
+func (b *Beat) isPutAt(revision string) bool {
+	op := &b.last().Client.Operation
+	if b.topic.kind != answered || op.Outcome != client.Acknowledged {
+		return false
+	}
+	_, isPut := op.Response.Body.(api.PutReply)
+	return isPut && strconv.FormatInt(op.Response.Header.Revision, 10) == revision
 }
 
 func isLoad(c script.Command) bool {
@@ -168,12 +182,14 @@ func (b *Beat) outcome() string {
 
 	switch reply := op.Response.Body.(type) {
 	case api.PutReply:
-		return tr.T("The write is committed, and becomes revision %d", op.Response.Header.Revision)
+		return tr.T("%v's write succeeds", p.Where)
 	case api.TxnReply:
 		if reply.Succeeded {
 			return tr.T("%v's transaction succeeds", p.Where)
 		}
 		return tr.T("The comparison in %v's transaction fails", p.Where)
+	case api.LeaseTimeToLiveReply:
+		return tr.T("%v asks how long the lease has left", p.Where)
 	case api.DeleteReply:
 		return tr.N(int(reply.Deleted), "%d key is deleted", "%d keys are deleted", reply.Deleted)
 	case api.LeaseGrantReply:

@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -128,3 +129,12 @@ func (m *Moment) messageItems() (items []Item) {
 	}
 	return items
 }
+
+// Unblocked rewrites lines such as "etcdctl watch image", for which a script's shell would wait forever. Without
+// "etcdctl", they keep running beside the script, as they do in the simulator's console.
+func Unblocked(text string) string {
+	return endless.ReplaceAllString(text, "$1")
+}
+
+var endless = regexp.MustCompile(
+	`(?m)^etcdctl ((?:watch|elect|lease keep-alive) [^\n$|;&<>]*?|lock [\w/.-]+(?: --[\w-]+[= ]\w+)*) *&?$`)

@@ -20,8 +20,8 @@ var views = []named{
 	{"cluster log", msg.Mark("Log"), msg.Mark("each member's entries")},
 	{"raft", "Raft", msg.Mark("terms, votes and checks")},
 	{"quorum", msg.Mark("Quorum"), msg.Mark("which members are up")},
-	{"keys", msg.Mark("Keys"), msg.Mark("values by revision")},
-	{"watches", msg.Mark("Watches"), msg.Mark("what watchers receive")},
+	{"keys", msg.Mark("Keys"), msg.Mark("values by revision, and leases")},
+	{"watches events", msg.Mark("Watches"), msg.Mark("what watchers receive")},
 	{"disk", msg.Mark("Disk"), msg.Mark("the database file")},
 	{"latency", msg.Mark("Latency"), msg.Mark("where a write spends its time")},
 	{"kubernetes brief", "Kubernetes", msg.Mark("from kubectl to the pods")},
@@ -34,7 +34,7 @@ var views = []named{
 // ViewName returns what the menu calls a view, or else the first word of its line.
 func ViewName(view string) string {
 	id, _ := walkthrough.FirstWord(view)
-	for _, wanted := range []string{view, id, id + " brief"} {
+	for _, wanted := range []string{view, id, id + " brief", id + " events"} {
 		if i := slices.IndexFunc(views, func(v named) bool { return v.value == wanted }); i >= 0 {
 			return tr.Lookup(views[i].label)
 		}
@@ -94,6 +94,7 @@ func (m *Moment) clusterMenu() (items []Item) {
 }
 
 var readerControls = []named{
+	{value: "commands", label: msg.Mark("See every command")},
 	{value: "put", label: msg.Mark("Write keys")},
 	{value: "get", label: msg.Mark("Read keys")},
 	{value: "crash", label: msg.Mark("Crash members")},

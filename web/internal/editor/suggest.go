@@ -15,7 +15,11 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 )
 
-const labelMost = 40 // characters
+// Lengths, in characters.
+const (
+	labelMost  = 40
+	shortValue = 12
+)
 
 // Label suggests a label for a step, from its first command. Leader is the member that led before the step.
 func Label(statements []walkthrough.Line, leader string) string {
@@ -52,7 +56,10 @@ func commandLabel(line, leader string) string {
 	case script.Call:
 		switch call := c.Call.(type) {
 		case api.Put:
-			return tr.T("Write %s", strings.TrimSuffix(call.Key+"="+call.Value, "="))
+			if call.Value == "" || len(call.Value) > shortValue {
+				return tr.T("Write %s", call.Key)
+			}
+			return tr.T("Write %s", call.Key+"="+call.Value)
 		case api.Range:
 			return tr.T("Read %s", call.Key)
 		case api.DeleteRange:

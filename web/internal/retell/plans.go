@@ -75,7 +75,8 @@ func (o *original) firstElection() string {
 	case o.firstLeader == "n1":
 		return ""
 	}
-	return "\nstart cold\ntimeout " + o.firstLeader + "\nclear"
+	why := tr.T("These three lines elect %s, as in your run.", o.firstLeader)
+	return "\n# " + why + "\nstart cold\ntimeout " + o.firstLeader + "\nclear"
 }
 
 func (o *original) coldStart(until sim.Time) (lines string) {
