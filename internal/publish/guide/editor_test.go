@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -74,6 +75,10 @@ func compareWithEditor(t *testing.T, spec figure.Spec, edited string) {
 		frame := map[string]any{"busy": true}
 		for frame["busy"] == true {
 			frame = editor.Call(1, "preview", func(name string) string { return fields[name] })["value"].(map[string]any)
+		}
+		outline := fmt.Sprint(editor.Call(1, "outline", func(name string) string { return fields[name] }))
+		if strings.Contains(outline, "mistake:map") {
+			t.Errorf("the editor marks a step: %s", outline)
 		}
 		if frame["link"] != original.Link() {
 			t.Errorf("step %d of the preview is %v, want %s", step, frame["link"], original.Link())

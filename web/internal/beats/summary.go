@@ -58,10 +58,10 @@ func Summary(told []Beat, end fact.Lookup) string {
 }
 
 func (b *Beat) isPutAt(revision string) bool {
-	op := &b.last().Client.Operation
-	if b.topic.kind != answered || op.Outcome != client.Acknowledged {
+	if b.topic.kind != answered || b.last().Client.Operation.Outcome != client.Acknowledged {
 		return false
 	}
+	op := &b.last().Client.Operation
 	_, isPut := op.Response.Body.(api.PutReply)
 	return isPut && strconv.FormatInt(op.Response.Header.Revision, 10) == revision
 }
