@@ -251,6 +251,8 @@
     part('bars').append(bar);
     host.root.addEventListener('etcdscope:language', show);
 
+    const marked = poll => walkthrough.withAnswers(poll, [host.slide]);
+
     function show() {
       bar.setAttribute('aria-label', t('Class'));
       bar.hidden = !me && !seen.why && !seen.resumable;
@@ -262,12 +264,13 @@
       part('app').toggleAttribute('data-exploring', polling && !unanswered && Boolean(me.explores));
       bar.toggleAttribute('data-unfolded', unfolded || unanswered && Boolean(host.slide?.following));
       bar.toggleAttribute('data-revealed', polling && Boolean(seen.shown));
+      bar.toggleAttribute('data-of-slide', !seen.lost && walkthrough.isFrom(seen.question, host.slide));
       bar.toggleAttribute('data-unanswered', unanswered);
       fill(state, status(t, me, seen));
-      fill(asked, task ? assigned(task) : polling && polls.contents({ ...seen, chosen }, me.teacher,
+      fill(asked, task ? assigned(task) : polling && polls.contents({ ...marked(seen), chosen }, me.teacher,
         isLessonsPoll() && runLesson));
       fill(delivered, task && !seen.lost && !seen.outcome && !me.delivered ? [] : delivery(t, me, seen, polling));
-      fill(spoken, task ? task.title : seen.question && polls.inWords(seen));
+      fill(spoken, task ? task.title : seen.question && polls.inWords(marked(seen)));
       fill(doing, actions());
       fill(brief, summary(task, polling, chosen !== undefined));
       agenda.show();
@@ -282,7 +285,7 @@
 
       const request = walkthrough.nextRequest(slide, seen, me.polled);
       if (request === 'ask') {
-        me.polled.push({ step: slide.step, question: slide.question });
+        me.polled.push({ step: slide.step, question: slide.question, correct: slide.correct });
         say('ask', { question: slide.question });
       } else if (request) {
         act(request === 'close' ? 'ask' : request);
@@ -400,8 +403,9 @@
     async function download() {
       const { code } = me, results = tasks.withLessons([...seen.polls, ...seen.question ? [seen] : []],
         seen.runs, me.assignments, seen.progress);
+      const votes = results.polls.map(vote => walkthrough.withAnswers(vote, me.polled));
       const [quizKey] = await host.read(['lessons/quiz/key.txt']).catch(() => ['']);
-      host.save(new Blob([resultsCSV(results.polls, results.runs, host.home, quizKey)], { type: 'text/csv' }),
+      host.save(new Blob([resultsCSV(votes, results.runs, host.home, quizKey)], { type: 'text/csv' }),
         `class-${code}.csv`);
     }
 
@@ -426,8 +430,16 @@
     const notes = () => presenter.notes(() =>
       [...walkthrough.notes(host.slide, t), ...agenda.notes(), ...counts()].join('\n'));
     // Only the teacher's notes have them before everybody sees them.
-    const counts = () => seen.question && seen.counts ? ['', ...seen.question.options.map((option, i) =>
-      `${option}: ${seen.counts[i]}${seen.question.right === i ? ' ✓ ' + t('correct') : ''}`)] : [];
+    function counts() {
+      const vote = seen.question ? seen : walkthrough.earlierPoll(host.slide, seen.polls);
+      if (!vote?.counts) return [];
+      const { question } = marked(vote);
+      const lines = question.options.map((option, i) =>
+        `${option}: ${vote.counts[i]}${questions.isCorrect(question, i) ? ' ✓ ' + t('correct') : ''}`);
+      const canRepeat = !seen.question && teaching() && walkthrough.pollOf(host.slide);
+      if (canRepeat) lines.push(t('Voting is closed. To vote again, press “Ask a question”.'));
+      return ['', ...lines];
+    }
     const planButton = () => button(t('Class plans'), () => { close(); agenda.pick(); }, { 'data-plans': true });
 
     const work = Work(host, tasks, { ask: poll, start, standing, download, dialog, close, runs: () => seen.runs,
@@ -526,6 +538,10 @@
     if (me && !me.ended && host.site && host.currentPage()) host.explores(); // The user has gone to a lesson's page.
     arrive();
     noticeLesson();
+    if (presenter.hadNotes()) notes();
+    presenter.onStop(() => {
+      if (host.site && host.slide && !me) modules.returnToDraft(); // A class, or its results, would be left behind.
+    });
     return { open: () => me && !seen.ended ? entry.invitation(me) : entry.opening(), present: presenter.present,
       notes, showPlan: agenda.pick };
   };

@@ -10,6 +10,9 @@ window.Presenter = (host, part) => {
   };
   const presenting = () => host.root.hasAttribute('data-present');
 
+  let stopped = () => {};
+  const onStop = listener => { stopped = listener; };
+
   let theme; // that the page had before
   function present(on) {
     if (on === presenting()) return;
@@ -25,6 +28,7 @@ window.Presenter = (host, part) => {
     // Where there is no full screen, it is as large as the window.
     if (on) document.documentElement.requestFullscreen?.().catch(() => {});
     else if (document.fullscreenElement) document.exitFullscreen();
+    if (!on) stopped();
   }
 
   // A clicker's "blank" button sends B or a period. The next key or click only brings the slide back.
@@ -57,6 +61,23 @@ window.Presenter = (host, part) => {
     present(false);
   }, true);
 
+  // The notes are run by this page, so they say when it has gone. After a reload, it takes their window over again.
+  const notesKey = 'etcdscope.notes-open';
+  let timer = 0;
+  let disconnectNotes = () => {};
+  addEventListener('pagehide', () => disconnectNotes(), { signal: host.signal });
+  host.signal.addEventListener('abort', () => disconnectNotes());
+
+  function hadNotes() {
+    try {
+      const wasOpen = sessionStorage.getItem(notesKey);
+      sessionStorage.removeItem(notesKey);
+      return Boolean(wasOpen) && performance.getEntriesByType('navigation')[0]?.type === 'reload';
+    } catch {
+      return false;
+    }
+  }
+
   // more gives what else the teacher wants to see, as text.
   function notes(more) {
     notesOpenedAt = performance.now();
@@ -82,12 +103,23 @@ window.Presenter = (host, part) => {
       e.preventDefault();
       host.perform(step);
     };
-    const timer = setInterval(() => {
+    const disconnected = host.translate('These notes are disconnected. Press Notes in the main window to reconnect.');
+    disconnectNotes = () => {
+      clearInterval(timer);
+      if (w.closed) return;
+      now.textContent = disconnected;
+      also.textContent = '';
+      text.readOnly = true; // Nothing would save it.
+      try { sessionStorage.setItem(notesKey, 'yes'); } catch { /* The window says what to do. */ }
+    };
+    clearInterval(timer);
+    timer = setInterval(() => {
       if (w.closed || host.signal.aborted) return clearInterval(timer);
-      now.textContent = part('transport').querySelector('.time').textContent + ': ' +
-        part('story').querySelector('.chapter:not(.at-outcome) .current b, .story-outcome p').textContent;
+      const time = part('transport').querySelector('.time');
+      const beat = part('story').querySelector('.chapter:not(.at-outcome) .current b, .story-outcome p');
+      now.textContent = time && beat ? `${time.textContent}: ${beat.textContent}` : '';
       also.textContent = more();
     }, 300);
   }
-  return { present, notes, remembered };
+  return { present, onStop, notes, hadNotes, remembered };
 };

@@ -2,6 +2,7 @@
 import '../nodes.js';
 import '../class.js';
 import '../present.js';
+import { returnToDraft } from '../walkthrough/round-trip.js';
 import { Agenda } from './agenda.js';
 import * as tasks from './assignment.js';
 import * as connections from './connection.js';
@@ -33,5 +34,5 @@ export function createClassroom(host, part) {
   const presenter = Reflect.get(window, 'Presenter')(host, part);
   return Reflect.get(window, 'Classroom')(host, part, presenter,
     { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording,
-      walkthrough });
+      walkthrough, returnToDraft });
 }

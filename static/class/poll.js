@@ -23,7 +23,7 @@
  * @param {typeof import('./question.js')} questions
  * @param {Classroom} classroom
  */
-export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
+export function Polls(host, { isCorrect, split }, { ask, act, choose, dialog, close }) {
   const { el, button, main, field, foot, note, form } = Reflect.get(window, 'Nodes');
   const t = host.translate;
 
@@ -37,7 +37,7 @@ export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
     const { situation, heading } = split(question);
     const options = question.options.map((text, i) => button([
       el('kbd', { 'aria-hidden': 'true' }, i + 1), el('span', null, text),
-      shown && question.right === i && el('b', { class: 'right' }, '✓ ', t('correct')),
+      shown && isCorrect(question, i) && el('b', { class: 'right' }, '✓ ', t('correct')),
       shown && el('span', { class: 'share' }, t('%d of %d', counts[i], all),
         el('progress', { max: all || 1, value: counts[i], 'aria-hidden': 'true' })),
     ], open ? () => choose(i) : null, { 'aria-pressed': String(chosen === i), 'aria-disabled': !open && 'true' }));
@@ -52,7 +52,7 @@ export function Polls(host, { split }, { ask, act, choose, dialog, close }) {
 
   /** @param {Poll} poll */
   const inWords = ({ question, counts, shown }) => `${question.text} ` + question.options.map((option, i) => [
-    `${i + 1}: ${option}`, shown && t('answers: %d', counts[i]), shown && question.right === i && t('correct'),
+    `${i + 1}: ${option}`, shown && t('answers: %d', counts[i]), shown && isCorrect(question, i) && t('correct'),
   ].filter(Boolean).join(', ')).join('. ');
 
   /**

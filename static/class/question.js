@@ -1,7 +1,11 @@
 // Turns the open lesson's question into a poll.
 
 /**
- * @typedef {{text: string, options: string[], right: number}} Question as in web/class; right is -1 if unknown
+ * @typedef {object} Question as in web/class
+ * @property {string} text
+ * @property {string[]} options
+ * @property {number} right -1 if unknown, or if there are several
+ * @property {string[]} [correct] all correct options of a walkthrough's question, which the room does not know
  *
  * @typedef {object} Host the page, as simulator/host.js describes it
  * @property {HTMLElement} root
@@ -35,3 +39,10 @@ export function split({ text }) {
   const start = text.lastIndexOf('\n') + 1;
   return { situation: text.slice(0, start), heading: text.slice(start) };
 }
+
+/**
+ * @param {Question} question
+ * @param {number} option
+ */
+export const isCorrect = ({ options, right, correct = [] }, option) =>
+  right === option || correct.includes(options[option]);

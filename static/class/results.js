@@ -1,7 +1,8 @@
 // A class's results as a CSV file.
+import { isCorrect } from './question.js';
 
 /**
- * @typedef {{question: {text: string, options: string[], right: number}, counts: number[]}} Poll
+ * @typedef {{question: import('./question.js').Question, counts: number[]}} Poll
  * @typedef {{name: string, link: string}} SentRun
  * @typedef {Partial<Record<typeof columns[number], string | number>>} Row
  */
@@ -40,7 +41,7 @@ export function resultsCSV(polls, runs, home, quizKey) {
   /** @type {Row[]} */
   const rows = polls.flatMap(({ question, counts }) => question.options.map((answer, i) => ({
     type: 'question', question: question.text, answer, count: counts[i],
-    correct: question.right < 0 ? '' : question.right === i ? 'yes' : 'no',
+    correct: question.right < 0 && !question.correct?.length ? '' : isCorrect(question, i) ? 'yes' : 'no',
   })));
   for (const { name, link } of runs) {
     const row = { name, link: home + '#' + link.replace(/^#/, '') };

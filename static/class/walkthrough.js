@@ -12,8 +12,10 @@
  * @property {string} notes
  * @property {boolean} following
  * @property {Question} [question]
+ * @property {string[]} correct its answers; students get them once the step has played
  *
- * @typedef {{step: number, question: Question}} Polled a question that a walkthrough has put to this class
+ * @typedef {{step: number, question: Question, correct?: string[]}} Polled a question that this class was asked
+ * @typedef {import('./results.js').Poll} Poll
  */
 
 /**
@@ -56,14 +58,41 @@ export function nextRequest(slide, { question: open, shown }, polled) {
 }
 
 /**
+ * @param {Question | null | undefined} question
+ * @param {Slide | Polled | null} [source]
+ */
+export const isFrom = (question, source) => Boolean(question && source?.question && isSame(question, source.question));
+
+/**
+ * Adds the correct options that the room could not be told, because there are several.
+ * @param {Poll} poll
+ * @param {(Slide | Polled | null)[]} sources
+ * @returns {Poll}
+ */
+export function withAnswers(poll, sources) {
+  const keys = sources.filter(source => isFrom(poll.question, source)).map(source => source?.correct ?? []);
+  // Two steps may ask the same question and have different answers.
+  const isCertain = new Set(keys.map(key => key.join('\n'))).size === 1;
+  return poll.question.right < 0 && isCertain ? { ...poll, question: { ...poll.question, correct: keys[0] } } : poll;
+}
+
+/**
+ * Returns the latest vote on the slide's question among those that have closed.
+ * @param {Slide | null} slide
+ * @param {Poll[]} [closed]
+ */
+export const earlierPoll = (slide, closed = []) =>
+  closed.filter(({ question }) => isFrom(question, slide) && question.right === slide?.question?.right).at(-1);
+
+/**
  * Returns the lines for the speaker's private notes.
  * @param {Slide | null} slide
  * @param {import('./question.js').Host['translate']} t
  */
 export function notes(slide, t) {
   if (!slide || slide.following) return [];
-  const { label, question, next, phase } = slide;
-  const answer = question?.options[question.right];
+  const { label, correct, next, phase } = slide;
+  const answer = correct.join(' / ');
   return [label, slide.notes, answer && t('Answer: %s', answer), phase !== 'asking' && next && t('Up next: %s', next)]
     .filter(Boolean);
 }

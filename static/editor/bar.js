@@ -1,11 +1,12 @@
 // The bar above the editor: the title, Undo, and the ways to use a walkthrough.
 import { call } from '../figure/worker.js';
-import { pageURL, publicURL } from '../site/files.js';
+import { publicURL } from '../site/files.js';
 import { confirmLeaving, copy } from '../tools/controls.js';
 import { element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { openEmbedDialog } from '../walkthrough/embed.js';
 import { downloadMenu } from '../walkthrough/menu.js';
+import { presentDraft } from '../walkthrough/round-trip.js';
 import { draft, edit } from './draft.js';
 import { notify, report } from './notice.js';
 import { button, showText } from './parts.js';
@@ -74,7 +75,7 @@ find('present').after(downloadMenu(async kind => {
 }));
 
 const uses = {
-  present: async () => location.assign(pageURL(await workingFragment() + '&present')),
+  present: async () => presentDraft(await workingFragment()),
   'copy-link': copyLink,
   embed: async () => openEmbedDialog(await workingScript(), { width: preview.width }),
 };

@@ -8,6 +8,7 @@ import { whyLoadingFailed } from '../tools/binary.js';
 import { element, find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
+import { followClicker } from '../walkthrough/clicker.js';
 import { openEmbedDialog } from '../walkthrough/embed.js';
 import { downloadMenu } from '../walkthrough/menu.js';
 import { example } from './example.js';
@@ -124,6 +125,7 @@ document.querySelector('.site-skip')?.addEventListener('click', event => {
   event.preventDefault(); // Its fragment would replace the walkthrough.
   find('play-title').focus();
 });
+followClicker('#play-figure > div');
 onTranslated(() => figure?.ask('lang', language()).catch(() => {})); // A figure that has failed already says so.
 addEventListener('popstate', open); // It comes before hashchange, when a playing figure has not yet replied again.
 open();

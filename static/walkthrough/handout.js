@@ -38,26 +38,38 @@ export function toFile(page) {
 }
 
 /**
- * Returns all steps, followed by the answers to their questions.
+ * Returns all steps. The style sheet keeps whatever follows a question out of sight: folded, or on the next page.
  * @param {Film} film
  */
 export async function stepsNode(film) {
   const all = element('div', {});
-  const answers = element('ol', {});
   for (const [n, step] of film.steps.entries()) {
+    if (step.question) {
+      all.append(element('section', { className: 'step asks' }, headingNode(n, step), questionNode(step)),
+        element('details', {}, element('summary', {}, t('Find out'))));
+    }
+
+    const text = headingNode(n, step);
+    if (step.answers.length) {
+      const answer = element('b', {}, t('Answer: %s', step.answers.join('; ')));
+      text.append(element('p', { className: 'answer' }, step.question, ' ', answer));
+    }
     const { svg, description } = await film.frame(n, { light: true, bare: true });
-    const text = element('div', {}, element('h2', {}, n ? `${n}. ${step.label}` : t('Starting point')));
-    if (step.commands.length) text.append(element('pre', {}, step.commands.join('\n')));
-    if (step.question) text.append(questionNode(step));
     const picture = element('img', { src: await svgURL(svg), alt: description });
     all.append(element('section', { className: 'step' }, text,
       element('figure', {}, picture, element('figcaption', {}, step.caption))));
-
-    if (!step.answers.length) continue;
-    answers.append(element('li', { value: n }, step.question, ' ', element('b', {}, step.answers.join('; '))));
   }
-  if (answers.firstChild) all.append(element('section', {}, element('h2', {}, t('Answers')), answers));
   return all;
+}
+
+/**
+ * @param {number} n
+ * @param {Step} step
+ */
+function headingNode(n, { label, commands }) {
+  const text = element('div', {}, element('h2', {}, n ? `${n}. ${label}` : t('Starting point')));
+  if (commands.length) text.append(element('pre', {}, commands.join('\n')));
+  return text;
 }
 
 /** @param {Step} step */

@@ -20,6 +20,7 @@ view timeline members
 ask Is the write lost?
 option Yes
 answer No
+answer It survives
 crash n1
 say Another member takes over.
 note Private hint.
@@ -85,6 +86,11 @@ func TestAClassFollowsAWalkthrough(t *testing.T) {
 	teacher.See("#drawer", "The value survived.")
 	student.See("#drawer", "The value survived.")
 	student.Gone(".class .options", "")
+
+	teacher.Press(kb.PageUp)
+	teacher.Press(kb.PageUp)
+	student.See(".closed-vote", "It survives")
+	teacher.Wait("the earlier votes", `frames[0].document.body.textContent.includes('No: 1 ✓')`)
 	teacher.ClickText(".class button", "Code")
 	teacher.ClickText("dialog[open] button", "End the class")
 	teacher.ClickText("dialog[open] button", "End the class")
@@ -93,7 +99,38 @@ func TestAClassFollowsAWalkthrough(t *testing.T) {
 	for _, row := range teacher.savedRows() {
 		got = append(got, strings.Join(row[2:6], " "))
 	}
-	if want := []string{"Is the write lost? Yes 0 no", "Is the write lost? No 1 yes"}; !slices.Equal(got, want) {
+	want := []string{"Is the write lost? Yes 0 no", "Is the write lost? No 1 yes", "Is the write lost? It survives 0 yes"}
+	if !slices.Equal(got, want) {
 		t.Errorf("the results are %q, want %q", got, want)
+	}
+}
+
+func TestTheNotesOutliveAReload(t *testing.T) {
+	t.Parallel()
+	const inFrame = `window.open = () => document.head.appendChild(document.createElement('iframe')).contentWindow;`
+	link := walkthrough.Link{Script: presentedScript, Step: 1, Present: true}
+	s := open(t, link.Fragment(), drive.Setting{Before: inFrame})
+	s.ClickText("#lectern button", "Notes")
+	s.Wait("the note", `frames[0]?.document.body.textContent.includes('Private hint.') === true`)
+	drive.Eval[bool](s.Page, `dispatchEvent(new Event('pagehide'))`)
+	s.Wait("the warning", `frames[0].document.body.textContent.includes('disconnected')`)
+	s.Reload()
+	s.Wait("the note again", `frames[0]?.document.body.textContent.includes('Private hint.') === true`)
+}
+
+func TestPresentKeepsItsPaceAndReturnsToTheDraft(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "view cluster\nstep Crash\ncrash n1\nsay Done.", 1, drive.Setting{})
+	draft := drive.Eval[string](s.Page, "location.href")
+	s.Click("#present")
+	s.ClickText("#lectern button", "More")
+	s.ClickText("#menu button", "Stop at every event")
+	s.Reload()
+	s.ClickText("#lectern button", "Next")
+	s.See("#app[data-story=beat]", "")
+	s.Press(kb.Escape)
+	s.See("#preview .ef-bar", "Reset")
+	if got := drive.Eval[string](s.Page, "location.href"); got != draft {
+		t.Errorf("leaving Present leads to %s, want %s", got, draft)
 	}
 }

@@ -122,6 +122,7 @@ func TestPlayPageGivesAFileThatRunsAlone(t *testing.T) {
 	t.Parallel()
 	dir := savedPage(t, downloadPlayed(openPlayPage(t, ""), "html"))
 	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{})
+	checkClicker(p)
 	checkEmbeddedWalkthrough(t, p)
 	if drive.Eval[bool](p, "performance.getEntriesByType('resource').some(e => e.name.startsWith('http'))") {
 		t.Error("the file uses the network")
@@ -158,11 +159,37 @@ func TestPlayPageGivesPictures(t *testing.T) {
 		t.Errorf("the last picture is %d pixels wide: %v", size.Width, err)
 	}
 
-	steps, answers, _ := strings.Cut(string(downloadPlayed(p, "handout")), "<h2>Answers</h2>")
-	if !strings.Contains(steps, "crash n1") || !strings.Contains(answers, "<b>No</b>") {
-		t.Errorf("the handout lacks its commands or its answers: %s", answers)
-	}
-	if files := drive.Eval[[]string](p, "files"); len(files) != 3 {
+	if files := drive.Eval[[]string](p, "files"); len(files) != 2 {
 		t.Errorf("the page saved %q, although the first GIF was canceled", files)
 	}
+}
+
+// checkClicker takes the first step, and takes it back, with each pair of keys.
+func checkClicker(p *drive.Page) {
+	awaitPlayed(p, awkwardCaptions[0])
+	for next, back := range map[string]string{kb.PageDown: kb.PageUp, kb.ArrowRight: kb.ArrowLeft} {
+		p.Press(next)
+		awaitPlayed(p, awkwardCaptions[1])
+		p.Press(back)
+		awaitPlayed(p, awkwardCaptions[0])
+	}
+}
+
+func TestPlayPageFollowsAClicker(t *testing.T) {
+	t.Parallel()
+	checkClicker(openPlayPage(t, ""))
+}
+
+func TestAHandoutAsksBeforeItShowsTheOutcome(t *testing.T) {
+	t.Parallel()
+	dir := savedPage(t, downloadPlayed(openPlayPage(t, ""), "handout"))
+	p := chromium.Open(t, "file://"+filepath.ToSlash(dir)+"/index.html", drive.Setting{})
+	p.See(".question", "Is the write lost?")
+	shown := drive.Eval[string](p, "document.body.innerText")
+	if !strings.Contains(shown, "crash n1") || strings.Contains(shown, "takes over") || strings.Contains(shown, "Answer") {
+		t.Fatalf("the handout lacks its commands, or gives the answer away:\n%s", shown)
+	}
+	p.ClickText("summary", "Find out")
+	p.See(".answer", "Answer: No")
+	p.See("figcaption", "takes over")
 }

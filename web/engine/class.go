@@ -65,7 +65,9 @@ func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
 func (e *Engine) forClass() link.Run {
 	here := e.here()
 	if e.walkthrough != nil {
-		here.UI.Select = lecture.Encode(e.walkthrough.Page(false).Slide)
+		s := e.walkthrough.Page(false).Slide
+		s.Beat = e.shownBeat()
+		here.UI.Select = lecture.Encode(s)
 	}
 	return here
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -12,6 +13,7 @@ import (
 func (e *Engine) clickerTakes(a wire.Action, r *wire.Reply) bool {
 	p := e.play
 	if a.Kind == wire.Present {
+		e.byBeat = a.On && a.N == slide.ByBeat
 		e.present(a.On)
 		return true
 	}
@@ -109,7 +111,7 @@ func (e *Engine) click(a wire.Action, r *wire.Reply) {
 	stays := true
 	switch t := e.learns.Taken; {
 	case e.walkthrough != nil && !e.inWhatIf():
-		e.walkthrough.Click(forward)
+		e.walkthrough.Click(forward, e.byBeat)
 	case e.directed != nil && !e.inWhatIf():
 		page := t.Page
 		if forward {

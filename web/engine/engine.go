@@ -70,6 +70,7 @@ type Engine struct {
 
 	walkthrough *lecture.Walkthrough // nil unless one is open
 	presenting  bool
+	byBeat      bool // the clicker stops at each beat of a walkthrough
 }
 
 // typing is input of the console that is not complete.

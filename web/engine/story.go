@@ -50,3 +50,11 @@ func (e *Engine) tellStory(f *wire.Frame) {
 		f.Card.Directed.Beat = s.Beats[len(s.Beats)-1].Text
 	}
 }
+
+// shownBeat returns the beat at which a clicker has stopped within a step, if any.
+func (e *Engine) shownBeat() string {
+	var f wire.Frame
+	f.Card = &wire.LessonCard{Directed: &wire.Directed{}}
+	e.tellStory(&f)
+	return f.Card.Directed.Beat
+}

@@ -61,6 +61,8 @@ note Private aside.`
 
 var nextSlide = wire.Action{Kind: wire.InLesson, Verb: wire.LessonNext}
 
+var presentsByBeat = wire.Action{Kind: wire.Present, On: true, N: slide.ByBeat}
+
 func opensTalk(script string, step int) wire.Action {
 	return wire.Action{Kind: wire.Open, Text: walkthrough.Link{Script: script, Step: step}.Fragment()}
 }
@@ -87,7 +89,7 @@ func TestAClickerShowsAQuestionThenBeatsThenTheCaption(t *testing.T) {
 	describe := func(f *wire.Frame) string {
 		return fmt.Sprint(f.Walkthrough.Slide.Phase, f.Playback.Hash, f.Lesson.View, f.Walkthrough.Slide.Caption)
 	}
-	f := l.does()
+	f := l.does(presentsByBeat)
 	seen := []string{describe(f)}
 	var order []string
 	for f.Walkthrough.Next != "" && len(seen) < 50 {
@@ -109,6 +111,34 @@ func TestAClickerShowsAQuestionThenBeatsThenTheCaption(t *testing.T) {
 	for _, want := range slices.Backward(seen[:len(seen)-1]) {
 		if got := describe(l.does(pageUp)); got != want {
 			t.Fatalf("Back shows %s, want %s", got, want)
+		}
+	}
+}
+
+func TestAClickerPlaysAWholeStepByDefault(t *testing.T) {
+	l := newLecturer(t, opensTalk(talk, 0))
+	var got []string
+	for _, press := range []wire.Action{pageDown, pageDown, pageDown, pageUp, pageUp, pageUp} {
+		s := l.does(press).Walkthrough.Slide
+		got = append(got, fmt.Sprint(s.Step, " ", s.Phase))
+	}
+	want := []string{"1 asking", "1 played", "2 played", "1 played", "1 asking", "0 played"}
+	if !slices.Equal(got, want) {
+		t.Errorf("the slides are %q, want %q", got, want)
+	}
+}
+
+func TestStudentsSeeTheProjectorsBeat(t *testing.T) {
+	c := newClass(t)
+	for _, a := range []wire.Action{opensTalk(talk, 0), presentsByBeat, pageDown} {
+		c.passes(5, a)
+	}
+	for range 2 {
+		c.passes(200, pageDown)
+		want := c.teacher.engine.frame().Card.Directed.Beat
+		got := c.student.engine.frame().Walkthrough.Slide.Beat
+		if got == "" || got != want {
+			t.Errorf("the student reads %q, want %q", got, want)
 		}
 	}
 }
@@ -146,7 +176,7 @@ func TestAWalkthroughsAddressAlwaysLeadsToItsRun(t *testing.T) {
 	actions := []wire.Action{pageDown, pageDown, pageUp, nextSlide, nextSlide, nextSlide, gives("crash n3"),
 		{Kind: wire.Back}, {Kind: wire.Press, N: 3}, {Kind: wire.Press, N: 9}, {Kind: wire.Panel, Text: "keys"},
 		{Kind: wire.Choose, Text: "size", N: 1}, {Kind: wire.Choose, Text: "size"}, {Kind: wire.Seek, N: 9e6},
-		{Kind: wire.Present}, {Kind: wire.Present, On: true}, {Kind: wire.Play}, {Kind: wire.Pause},
+		{Kind: wire.Present}, {Kind: wire.Present, On: true}, {Kind: wire.Play}, {Kind: wire.Pause}, presentsByBeat,
 		{Kind: wire.InLesson, Verb: wire.LessonReplay}, {Kind: wire.InLesson, Verb: wire.LessonAnswer, N: 1}}
 	for seed := range uint64(tier.Choose(10, 100)) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -69,6 +69,7 @@ const (
 	Notes          Simple = "notes"
 	Lecture        Simple = "lecture"
 	StopPresenting Simple = "stop presenting"
+	ToggleBeats    Simple = "toggle-beats"
 	FoldStory      Simple = "fold"
 	CloseWelcome   Simple = "welcomed"
 

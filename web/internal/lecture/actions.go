@@ -2,25 +2,28 @@ package lecture
 
 import "github.com/etcdscope/etcdscope/web/wire"
 
-// Click does what a clicker does: it moves through a step's question, each of its beats, and its caption.
-func (w *Walkthrough) Click(forward bool) {
+// Click does what a clicker does: it moves through a step's question and its caption and, with byBeat, each of the
+// beats between them.
+func (w *Walkthrough) Click(forward, byBeat bool) {
 	p := w.player
 	p.FinishStep()
 	p.FinishBeat()
 
 	switch {
-	case forward && p.Midway() && w.hasBeats():
+	case forward && p.Midway() && byBeat && w.hasBeats():
 		p.NextInStep()
 	case forward && p.Midway():
 		p.Skip()
-	case forward:
+	case forward && byBeat:
 		w.advance(w.playFirstBeat)
-	case w.asking || w.last() < 0 || !w.hasBeats() || !p.PreviousInStep():
+	case forward:
+		w.advance(p.Replay)
+	case w.asking || w.last() < 0 || !byBeat || !w.hasBeats() || !p.PreviousInStep():
 		w.retreat()
 	}
 }
 
-// hasBeats reports whether to stop at each beat. A diagram and the console show too little of them.
+// hasBeats reports whether the clicker can stop at beats. A diagram and the console show too little of them.
 func (w *Walkthrough) hasBeats() bool { return !IsDrawn(w.player) }
 
 func (w *Walkthrough) playFirstBeat() {

@@ -136,5 +136,8 @@ func (f *Follower) beginSweep() {
 func (f *Follower) Page() *slide.Page {
 	page := &slide.Page{Slide: f.slide, Following: true, Right: -1}
 	page.Slide.View = viewOf(f.Player)
+	if f.slide.Question != nil {
+		page.Correct = f.slide.Question.Correct
+	}
 	return page
 }

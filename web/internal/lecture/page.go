@@ -44,6 +44,9 @@ func (w *Walkthrough) Page(presenting bool) *slide.Page {
 	}
 
 	q := page.Slide.Question
+	if q != nil {
+		page.Correct = q.Correct
+	}
 	if q != nil && len(q.Correct) == 1 {
 		page.Right = slices.Index(q.Options, q.Correct[0])
 	}

@@ -7,6 +7,9 @@ const LessonID = "walkthrough"
 // Console is the view that shows only commands and their output.
 const Console = "console"
 
+// ByBeat, as the N of wire.Present, makes the clicker stop at each beat. Otherwise one press plays a whole step.
+const ByBeat = 1
+
 // Slide is what an audience may see. Students receive its fields by name, so they can be added to but not renamed.
 type Slide struct {
 	Title    string
@@ -15,6 +18,7 @@ type Slide struct {
 	Label    string // of the step
 	Phase    Phase
 	Caption  string
+	Beat     string    // for students, the event at which the teacher's clicker has stopped
 	Question *Question // of the step, if it has one
 	Output   []Line
 	Points   []string // what the picture highlights
@@ -62,8 +66,9 @@ type Page struct {
 	Chosen    string // the option that the user has picked
 	Problem   string // why the script has stopped
 
-	Right int // the index of the question's only correct option, or -1
-	Notes string
+	Right   int      // the index of the question's only correct option, or -1
+	Correct []string // the correct answers, as far as this device knows them
+	Notes   string
 }
 
 // Button is a part of the script that can run at any time.

@@ -15,7 +15,7 @@ func (c *Classroom) ShowSlide(f *wire.Frame) {
 	if p := f.Walkthrough; p != nil {
 		phase = string(p.Slide.Phase)
 		fields := map[string]any{"phase": phase, "step": p.Slide.Step, "label": p.Slide.Label, "next": p.Next,
-			"notes": p.Notes, "following": p.Following}
+			"notes": p.Notes, "following": p.Following, "correct": listOf(p.Correct, itself)}
 		if q := p.Slide.Question; q != nil {
 			fields["question"] = questionOf(&class.Question{Text: q.Text, Options: q.Options, Right: p.Right})
 		}

@@ -59,7 +59,7 @@ func slideText(p *slide.Page) h.Node {
 			paragraph("question", s.Question.Text))
 	default:
 		text.With(h.If(s.Label != "", paragraph("task", s.Label)), h.If(s.Caption != "", paragraph("result", s.Caption)),
-			slideAnswer(p))
+			h.If(s.Beat != "", paragraph("observe", s.Beat)), slideAnswer(p))
 	}
 	return text
 }
@@ -69,7 +69,20 @@ func slideOptions(p *slide.Page) any {
 	for _, text := range cmp.Or(p.Slide.Question, &slide.Question{}).Options {
 		card.Options = append(card.Options, wire.LessonOption{Text: text, Chosen: text == p.Chosen})
 	}
-	return h.If(len(card.Options) > 0 && !p.Following, answers(&card)) // A student answers in the class's poll.
+	if p.Following {
+		return h.If(len(card.Options) > 0, closedVote(card.Options))
+	}
+	return h.If(len(card.Options) > 0, answers(&card))
+}
+
+// closedVote is what a student sees unless the class has a poll, which takes its place.
+func closedVote(options []wire.LessonOption) h.Node {
+	list := h.El("ol")
+	for _, option := range options {
+		list.Add(h.El("li", widget.Inline(option.Text)))
+	}
+	return h.El("div", h.Key("closed"), h.Class("closed-vote"), list,
+		h.El("p", tr.T("Voting is closed. Your teacher can open it.")))
 }
 
 func slideAnswer(p *slide.Page) []h.Node {

@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/ui/banner"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -23,6 +25,22 @@ func (s *Shell) takesClick(a action.Action) bool {
 		return s.movesInPlan(int(click.N))
 	}
 	return click.N > 0 && s.course.Drawer.ScrollOn()
+}
+
+// withPace adds the lecturer's choice of pace to the action that starts a presentation.
+func (s *Shell) withPace(a action.Action) action.Action {
+	start, is := a.(action.Send)
+	if !is || start.Kind != wire.Present || !s.input.byBeat {
+		return a
+	}
+	start.N = slide.ByBeat
+	return start
+}
+
+func (s *Shell) toggleBeats() {
+	s.input.byBeat = !s.input.byBeat
+	s.env.Remember("beats", strconv.FormatBool(s.input.byBeat))
+	s.perform(action.Send{Kind: wire.Present, On: s.env.Frame.Story.Presenting})
 }
 
 // movesInPlan goes to the next or previous step of a class plan, and reports whether the page is following one.

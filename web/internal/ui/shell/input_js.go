@@ -17,6 +17,7 @@ import (
 // input is the state of the mouse and the keyboard.
 type input struct {
 	letters    bool // single-key shortcuts are on
+	byBeat     bool // the clicker stops at each beat of a walkthrough
 	byPointer  bool // the focus is where a click has left it
 	spaceTaken bool // Space has played or paused, and is still down
 	stepped    bool // the user has asked for the moment that is about to be painted
@@ -27,6 +28,7 @@ const arrowGroups = "[role=tablist], .tools, .tool-groups, .chips, .log, .events
 
 func (s *Shell) listen() {
 	env := s.env
+	s.input.byBeat = env.Remembered("beats") == "true"
 	s.input.letters = env.Options.Letters
 	if choice := env.Remembered("letters"); choice != "" {
 		s.input.letters = choice != "off"

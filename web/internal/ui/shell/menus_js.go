@@ -70,7 +70,8 @@ func (s *Shell) menuItems(p action.Popup, narrow bool) []h.Node {
 	}
 	switch p.Kind {
 	case action.ActionsMenu:
-		return story.Menu(s.controls(), s.stage.Picture().More, narrow, f.Story.Presenting)
+		return h.List(story.PaceMenu(f, s.input.byBeat),
+			story.Menu(s.controls(), s.stage.Picture().More, narrow, f.Story.Presenting))
 	case action.RunMenu:
 		return header.RunMenu(f, site())
 	case action.SettingsMenu:

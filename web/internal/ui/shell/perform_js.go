@@ -31,7 +31,7 @@ func (s *Shell) perform(a action.Action) {
 		if s.takesClick(a) {
 			return
 		}
-		if requests, ok := intent.Requests(a, s.env.Frame); ok {
+		if requests, ok := intent.Requests(s.withPace(a), s.env.Frame); ok {
 			s.ask(requests...)
 			s.sent(a)
 		} else if s.shown == nil {
@@ -169,6 +169,7 @@ func (s *Shell) simpleActions() map[action.Simple]func() {
 		action.Notes:          func() { env.Host.Call("notes") },
 		action.Lecture:        func() { env.Host.Call("lecture") },
 		action.StopPresenting: func() { env.Host.Call("present", false) },
+		action.ToggleBeats:    s.toggleBeats,
 		action.FoldStory:      s.foldStory,
 		action.CloseWelcome:   func() { s.welcome = false; env.FocusStage() },
 

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
+	"github.com/etcdscope/etcdscope/web/internal/ui/menu"
 	"github.com/etcdscope/etcdscope/web/internal/ui/widget"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -39,6 +40,16 @@ func Lectern(f *wire.Frame, view string) []h.Node {
 			h.Button(action.Notes, h.Key("notes"), h.Class("quiet"), tr.T("Notes")),
 			h.Button(action.Classroom, h.Key("class"), h.Class("quiet"), tr.T("Class")))),
 		widget.Close(action.StopPresenting, tr.T("Stop presenting")))
+}
+
+// PaceMenu returns the menu item that changes how far one press goes, if a walkthrough is being presented.
+func PaceMenu(f *wire.Frame, byBeat bool) any {
+	label := tr.T("Stop at every event")
+	if byBeat {
+		label = tr.T("Play a whole step per press")
+	}
+	return h.If(f.Walkthrough != nil && f.Story.Presenting,
+		menu.Group(tr.T("Walkthrough"), menu.Item(label, action.ToggleBeats)))
 }
 
 func playOrPause(f *wire.Frame) any {
