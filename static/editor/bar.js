@@ -4,7 +4,7 @@ import { publicURL } from '../site/files.js';
 import { confirmLeaving, copy } from '../tools/controls.js';
 import { element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
-import { openEmbedDialog } from '../walkthrough/embed.js';
+import { loopback, openEmbedDialog } from '../walkthrough/embed.js';
 import { downloadMenu } from '../walkthrough/menu.js';
 import { presentDraft } from '../walkthrough/round-trip.js';
 import { draft, edit } from './draft.js';
@@ -64,7 +64,9 @@ async function copyLink(withNotes = false) {
     : t('The link holds the walkthrough as it is now.');
   const omitsNotes = !withNotes && draft.outline.steps.some(step => step.note);
   const offer = omitsNotes ? button(t('Include speaker notes'), () => copyLink(true).catch(report)) : '';
-  notify(element('p', {}, text), field, offer, element('a', { href, target: '_blank' }, t('Open')));
+  const { hostname } = new URL(href);
+  const reach = !hostname || loopback.test(hostname) ? t('It works only on this computer.') : '';
+  notify(element('p', {}, text, ' ', reach), field, offer, element('a', { href, target: '_blank' }, t('Open')));
   await copy(field, find('copy-link'));
 }
 

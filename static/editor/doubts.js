@@ -14,6 +14,9 @@ let tried = '';
 /** @param {string} text */
 const withoutNumbers = text => text.replace(/\b\d+(?:[.,]\d+)*/g, '');
 
+/** @type {(text: string) => string[]} */
+const sentencesOf = text => text.match(/\S.*?\.(?= |$)/g) ?? [];
+
 /** @type {Map<string, string>} what happened in a step when its text and its commands were last changed */
 const described = new Map();
 
@@ -56,8 +59,10 @@ function compare(usual, other, setting) {
   if (!other.outcome || !usual.caption && !usual.question) return '';
 
   const [expected, seen] = [usual.outcome.summary, other.outcome.summary];
-  const differs = usual.caption === expected ? seen !== expected : withoutNumbers(seen) !== withoutNumbers(expected);
-  if (!differs) return '';
+  const unproven = sentencesOf(expected)
+    .filter(sentence => usual.caption.includes(sentence) && !seen.includes(sentence));
+  if (unproven.length) return t('With %s, this part of the caption may be false: %s', setting, unproven.join(' '));
+  if (withoutNumbers(seen) === withoutNumbers(expected)) return '';
   return t('Check that your text also holds with %s, where this step goes differently. %s', setting,
     other.outcome.told);
 }

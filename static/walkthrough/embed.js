@@ -12,7 +12,7 @@ import { defaultWidth, fileStem, svgURL, withFilm } from './film.js';
 /** @typedef {Awaited<ReturnType<typeof prepare>>} Embedding */
 
 const placeholderHome = 'https://YOUR-HOST/';
-const loopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/;
+export const loopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/;
 const rowsMost = 9;
 
 // The choices last until the page is left.

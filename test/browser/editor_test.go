@@ -168,8 +168,11 @@ func TestEditorDoubtsACaptionThatASliderCanFalsify(t *testing.T) {
 	t.Parallel()
 	s := openEditor(t, "slider $n Wait: 1 [2000]\nstep Crash\ncrash n1\nrun ${n}ms\nsay It has recovered.", 0,
 		drive.Setting{})
-	s.See(".step-warning", "Wait = 1")
+	s.See(".step-warning", "“Wait” at 1")
 	s.See(".step-warning", "no leader")
+	s.ClickText("button.step-name", "Crash")
+	s.ClickText(".caption-field button", "Suggest")
+	s.See(".step-warning", "may be false: {leader} takes over")
 }
 
 func TestEditorDoubtsACaptionAfterAnEarlierEdit(t *testing.T) {

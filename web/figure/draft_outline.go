@@ -113,13 +113,15 @@ func unseenCommand(s *section) string {
 		tr.T("No time passes after the last command, so the picture cannot show it yet. Add “run 1s”."))
 }
 
-// commandError returns the last error that the task's commands have printed.
+// commandError returns what the last of the task's failed commands has said.
 func (f *Figure) commandError() (text string) {
 	for _, e := range f.entries[min(f.task.first, len(f.entries)):] {
-		for _, p := range shortened(f.printedBy(e)) {
-			if p.kind == "err" && strings.HasPrefix(strings.ToLower(p.text), "error") {
-				text = p.text
-			}
+		if _, exit := f.ending(e); exit == 0 {
+			continue
+		}
+		lines := shortened(f.printedBy(e))
+		if i := slices.IndexFunc(lines, func(p piece) bool { return p.kind == "err" }); i >= 0 {
+			text = lines[i].text
 		}
 	}
 	return text
@@ -141,7 +143,7 @@ func (d *draft) extremes() (all []object) {
 		for _, position := range []int{0, len(v.Values) - 1} {
 			if position != v.Initial {
 				all = append(all, object{"choice": v.Name + "=" + strconv.Itoa(position),
-					"setting": v.Label + " = " + v.Names[position]})
+					"setting": tr.T("“%s” at %s", v.Label, v.Names[position])})
 			}
 		}
 	}

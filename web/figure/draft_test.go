@@ -305,6 +305,8 @@ func TestCommandsAsPeopleTypeThemOnARealCluster(t *testing.T) {
 
 	a.script = "step Watch\netcdctl watch image &"
 	wantIn(t, a.outcome()["warning"].(string), "No time passes")
+	a.script = "step List\nkubectl get pods"
+	wantIn(t, a.outcome()["warning"].(string), "refused")
 	a.script = "step Use\necho $name\nstep Set\nname=web"
 	wantIn(t, fmt.Sprint(a.steps()[1]["mistake"]), "later step")
 }

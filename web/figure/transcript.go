@@ -56,16 +56,20 @@ func (f *Figure) printedBy(e entry) (pieces []piece) {
 
 // misuse returns what the last command printed if its exit code says that it is not a valid command at all.
 func (f *Figure) misuse() string {
-	e, all := f.entries[len(f.entries)-1], f.play.Run.World().Console().Printed()
-	for i := max(e.printed, all.First()); e.id != 0 && i < all.Len(); i++ {
-		const notSimulated, notFound, badArguments = 125, 127, 128
+	const notSimulated, notFound, badArguments = 125, 127, 128
+	stderr, exit := f.ending(f.entries[len(f.entries)-1])
+	return when(exit == notSimulated || exit == notFound || exit == badArguments, strings.TrimSpace(stderr))
+}
+
+// ending returns a command's exit code and what it printed with that, if it has failed.
+func (f *Figure) ending(e entry) (stderr string, exit int) {
+	all := f.play.Run.World().Console().Printed()
+	for i := max(e.printed, all.First()); e.id != 0 && i < all.Len() && exit == 0; i++ {
 		if p := all.Ref(i); p.ID == e.id && p.Done {
-			if _, stderr, exit := p.Text(); exit == notSimulated || exit == notFound || exit == badArguments {
-				return strings.TrimSpace(stderr)
-			}
+			_, stderr, exit = p.Text()
 		}
 	}
-	return ""
+	return stderr, exit
 }
 
 // output returns all that the entries have printed, from one of them on.

@@ -19,7 +19,7 @@ const sentencesMost = 3
 // weights say which beats matter most in a summary. Beats of other kinds are left out of it.
 var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, elected: 7, atMember: 6,
 	truncated: 6, snapshotRestored: 6, withheld: 6, messageFault: 5, commanded: 5, notified: 5, steppedDown: 4,
-	caughtUp: 3, reconfigured: 3, kubeWritten: 2, kubeAnswered: 1}
+	caughtUp: 3, reconfigured: 3, kubeWritten: 2}
 
 // Summary suggests a caption for the beats of a step. Its {FACT}s are for the end of the step, whose facts are given.
 func Summary(told []Beat, end fact.Lookup) string {

@@ -86,6 +86,9 @@ func (m *Moment) partitionMenu() (items []Item) {
 	return items
 }
 
+// compactAll asks for the revision, which an edit or a slider can change.
+const compactAll = "etcdctl compaction $(etcdctl get / -w json | jq .header.revision)"
+
 func (m *Moment) moreMenu() []Item {
 	key, value := m.example()
 	leased := "lease=$(etcdctl lease grant %s | cut -d' ' -f2)\netcdctl put %s %s --lease=$lease"
@@ -94,8 +97,11 @@ func (m *Moment) moreMenu() []Item {
 
 	storage := group(tr.T("Storage"),
 		command(tr.T("Write for 10 seconds"), "load 100/s\nrun 10s\nload off"),
+		command(tr.T("Compact all"), compactAll),
 		command(tr.T("Compact the history…"), "compaction %s", Field{tr.T("Revision"), m.fact("revision")}),
-		command(tr.T("Defragment"), "defrag --cluster"))
+		command(tr.T("Defragment"), "defrag --cluster"),
+		command(tr.T("Disarm the alarms"), "alarm disarm"),
+		command(tr.T("Save a snapshot"), "snapshot save backup.db"))
 
 	kubernetes := []Item{command(tr.T("Start a control plane"), "controlplane start")}
 	if len(m.Frame.Servers) > 0 {

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	keysMost  = 6
+	keysMost  = 4
 	valueMost = 32 // characters
 )
 
