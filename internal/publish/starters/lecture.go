@@ -119,7 +119,8 @@ type writer struct{ strings.Builder }
 
 func (w *writer) line(kind walkthrough.Kind, text string) {
 	if text != "" {
-		fmt.Fprintln(w, kind, strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " "))
+		words := strings.Fields(strings.ReplaceAll(text, "`", ""))
+		w.WriteString(string(kind) + " " + strings.Join(words, " ") + "\n")
 	}
 }
 
@@ -154,7 +155,7 @@ func (w *writer) statements(list []script.Statement) {
 				text += " &"
 			}
 		}
-		fmt.Fprintln(w, text)
+		w.WriteString(text + "\n")
 	}
 }
 
