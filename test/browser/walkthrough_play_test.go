@@ -133,8 +133,18 @@ func TestPlayPageGivesPictures(t *testing.T) {
 	t.Parallel()
 	p := openPlayPage(t, "")
 	p.Click(".export-menu > button")
-	canceled := `(document.querySelector('[name=gif]').click(), document.querySelector('.export-header button').click(),
-		window.files = [], HTMLAnchorElement.prototype.click = function () { files.push(this.download); }, true)`
+	canceled := `new Promise(resolve => {
+		window.files = [];
+		HTMLAnchorElement.prototype.click = function () { files.push(this.download); };
+		new MutationObserver((_, observer) => {
+			const cancel = document.querySelector('.export-header button');
+			if (!cancel) return;
+			observer.disconnect();
+			cancel.click();
+			resolve(true);
+		}).observe(document.body, { childList: true, subtree: true });
+		document.querySelector('[name=gif]').click();
+	})`
 	drive.Eval[bool](p, canceled)
 
 	data := downloadPlayed(p, "gif")
