@@ -8,7 +8,7 @@ import { Element, FormData, storage } from './dom.mjs';
 const source = name => readFileSync(`${globalThis.process.argv[2]}/${name}.js`, 'utf8');
 const scripts = ['nodes', 'class'].map(name => new vm.Script(source(name), { filename: name + '.js' }));
 const modules = ['outbox', 'memory', 'results', 'assignment', 'connection', 'question', 'poll', 'plans', 'agenda',
-  'entry', 'work', 'status'].map(name => ['class/' + name, source('class/' + name)]);
+  'entry', 'work', 'status', 'walkthrough'].map(name => ['class/' + name, source('class/' + name)]);
 const catalog = Array.from({ length: 99 }, (_, i) => `L${i}\tmain\t\t\t\t\tLesson ${i}`).join('\n');
 const showKind = 1; // class.Show
 
@@ -81,17 +81,18 @@ class Page {
     vm.runInContext('globalThis.window = globalThis; Date.now = now; Math.random = random', context);
     const namespaces = await Promise.all(modules.map(async ([identifier, text]) => {
       const module = new vm.SourceTextModule(text, { context, identifier });
-      await module.link(() => {});
+      await module.link(path => new vm.SourceTextModule(source('class/' + path.replace(/\.js$/, '')), { context }));
       await module.evaluate();
       return module.namespace;
     }));
     const [{ Outbox }, memory, { resultsCSV }, tasks, connections, questions, { Polls }, plans, { Agenda },
-      { Entry }, { Work }, wording] = namespaces;
+      { Entry }, { Work }, wording, walkthrough] = namespaces;
     for (const script of scripts) script.runInContext(context);
     this.host = this.#host();
     this.host.signal = new AbortController().signal;
-    context.Classroom(this.host, id => this.parts[id], {},
-      { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording });
+    context.Classroom(this.host, id => this.parts[id], { hadNotes: () => false, onStop() {} },
+      { Outbox, memory, resultsCSV, tasks, connections, questions, Polls, plans, Agenda, Entry, Work, wording,
+        walkthrough });
   }
 
   unload(crashed) {
