@@ -5,7 +5,7 @@ const intents = new Map([
   ['#class', 'class'],
   ['#import', 'import'],
   ['#lecture', 'lecture'],
-  ['#open-lesson', 'extra files'],
+  ['#open-lesson', 'extra edit'],
   ['#present', 'present'],
   ['#quiz', 'extra quiz'],
   ['#raft', 'starting-logs'],

@@ -34,7 +34,7 @@ async function loadHandover(host, screen) {
 }
 
 /** @type {Record<string, (host: Host, screen: Screen) => Promise<any>>} */
-const loaders = { files: loadOwnLessons, own: loadOwnLessons, snapshot: loadHandover };
+const loaders = { edit: loadOwnLessons, own: loadOwnLessons, snapshot: loadHandover };
 
 /**
  * @param {Host} host

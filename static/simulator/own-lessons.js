@@ -90,13 +90,17 @@ export function createOwnLessons(host, part) {
     return text;
   }
 
-  /** Offers the files of a draft that an earlier version's lesson recorder has left in this browser. */
-  function recordedDraft() {
+  /**
+   * Shows the files of a draft that an earlier version's lesson recorder has left in this browser.
+   * @param {string} key
+   */
+  function recordedDraft(key) {
     /** @type {string[]} */
-    const files = JSON.parse(remembered('draft') || '[]');
-    const buttons = ['lesson.txt', 'lesson-texts.txt'].map((name, i) =>
-      button(name, () => host.save(new Blob([files[i]]), name)));
-    return files.some(Boolean) && el('p', { class: 'row' }, t('Download the lesson that you recorded:'), buttons);
+    const files = JSON.parse(remembered(key) || '[]');
+    const boxes = ['lesson.txt', 'lesson-texts.txt'].map((name, i) => el('div', { class: 'linkbox' },
+      el('textarea', { readonly: true, rows: 4, 'aria-label': name }, files[i]),
+      button(name, () => host.save(new Blob([files[i]]), name))));
+    return files.some(Boolean) && [el('p', {}, t('Download the lesson that you recorded:')), boxes];
   }
 
   function chooseFiles() {
@@ -123,9 +127,9 @@ export function createOwnLessons(host, part) {
       chooser.value = ''; // so that a corrected file can be chosen again
     };
     dialog(t('Open a lesson file'), note(t('A lesson is two files, one with its run and one with its text.')),
-      recordedDraft(), status, wrong, chooser,
+      recordedDraft('draft'), recordedDraft('draft.before'), status, wrong, chooser,
       foot(button(t('Open files'), () => chooser.click(), main), button(t('Close'), close)));
   }
 
-  return { files: chooseFiles, own: openLink, read };
+  return { edit: chooseFiles, own: openLink, read };
 }

@@ -121,7 +121,7 @@ func TestClassPlanPollsAndSendsLessons(t *testing.T) {
 func TestAPollKnowsTheAnswerOfATeachersOwnLesson(t *testing.T) {
 	t.Parallel()
 	teacher, _ := openClass(t)
-	teacher.wants("extra files")
+	teacher.wants("extra edit")
 	teacher.chooseLesson("../../core/lesson/testdata/S4.txt", "../../core/lesson/testdata/en/S4.txt")
 	teacher.See(".lesson .options", "")
 	teacher.ClickText(".class button", "Ask a question")
