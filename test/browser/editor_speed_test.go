@@ -31,6 +31,7 @@ func TestMeasureEditor(t *testing.T) {
 	}
 
 	const lastCaption = `document.querySelector('#steps > :last-child mark')?.textContent`
+	const allRan = "![undefined, window.revision].includes(" + lastCaption + ")"
 	for _, c := range []struct {
 		name string
 		step int
@@ -38,7 +39,7 @@ func TestMeasureEditor(t *testing.T) {
 	}{
 		{"step 1, until the picture shows it", 1, "preview.dataset.run !== before"},
 		{"step 10, until the picture shows it", 10, "preview.dataset.run !== before"},
-		{"step 1, until all ten steps have run again", 1, lastCaption + " !== window.revision"},
+		{"step 1, until all ten steps have run again", 1, allRan},
 	} {
 		s := openEditor(t, script, c.step, drive.Setting{RealTime: true, ReducedMotion: true})
 		s.See("#steps > :last-child mark", "")
@@ -47,7 +48,7 @@ func TestMeasureEditor(t *testing.T) {
 		var times []float64
 		for range rounds {
 			drive.Eval[float64](s.Page, "window.revision = "+lastCaption+", "+fmt.Sprintf(editTime, c.done))
-			s.Wait("the edit", "window.took > 0 && ![undefined, window.revision].includes("+lastCaption+")")
+			s.Wait("the edit", "window.took > 0 && "+allRan)
 			times = append(times, drive.Eval[float64](s.Page, "window.took"))
 		}
 		slices.Sort(times)

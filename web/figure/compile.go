@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
-	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -42,7 +41,7 @@ func (p *program) compile(lines []line, names script.Aliases) (list []instructio
 				in.text = strings.TrimSpace(text)
 			}
 		}
-		statements, err := shell.ScriptFor(in.text, names)
+		statements, err := p.cache.parse(in.text, names)
 		if mistake := (*script.Error)(nil); errors.As(err, &mistake) {
 			in.number += max(mistake.Line-1, 0)
 			return nil, in.mistake(tr.Of(mistake.Problem()))

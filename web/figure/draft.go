@@ -18,6 +18,7 @@ import (
 // A B C D taken, an edit to C takes back D and C, and the run goes on from the copy that Back has kept.
 type draft struct {
 	figure   *Figure
+	cache    statementCache
 	text     string
 	document *walkthrough.Document
 	mistakes []*Mistake // of each step, as far as they show without running it; step 0 is the start
@@ -49,7 +50,7 @@ func (d *draft) lastStep() int { return len(d.figure.program.buttons) }
 
 // read replaces the script. Choices are the positions of the sliders that the author has moved, by name.
 func (d *draft) read(text string, choices map[string]int) {
-	f, p := d.figure, &program{}
+	f, p := d.figure, &program{cache: d.cache}
 	d.text = text
 	d.document = walkthrough.Parse(text)
 	d.mistakes = nil

@@ -19,6 +19,15 @@ type desk struct {
 	language, choices string
 }
 
+func (c call) newDraft() *draft {
+	if c.sessions.cache == nil {
+		c.sessions.cache = statementCache{}
+	}
+	d := newDraft()
+	d.cache = c.sessions.cache
+	return d
+}
+
 // desk brings a draft up to date with the call's script, and with its choices, such as "size=2 wait=0".
 func (c call) desk() (*desk, error) {
 	text, err := decode(c.text("script"))
@@ -30,7 +39,7 @@ func (c call) desk() (*desk, error) {
 	}
 	d := c.sessions.desks[c.id]
 	if d == nil || d.language != c.text("language") {
-		d = &desk{draft: newDraft(), language: c.text("language")}
+		d = &desk{draft: c.newDraft(), language: c.text("language")}
 		c.sessions.desks[c.id] = d
 	}
 	if d.document != nil && d.text == text && d.choices == c.text("choices") {
@@ -65,14 +74,14 @@ func editScript(c call) (any, error) {
 	}
 	text, step, err := walkthrough.Apply(c.text("script"), e)
 	if err == nil && isTyped {
-		err = newMistake(c.text("script"), text, e.Step)
+		err = c.newMistake(c.text("script"), text, e.Step)
 	}
 	return object{"script": text, "step": step}, err
 }
 
 // newMistake returns a mistake that a typed command has added to a step, so that the author can correct it at once.
-func newMistake(before, after string, step int) error {
-	d := newDraft()
+func (c call) newMistake(before, after string, step int) error {
+	d := c.newDraft()
 	d.read(before, nil)
 	old := d.mistakes[step]
 	d.read(after, nil)

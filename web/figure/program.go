@@ -17,6 +17,7 @@ type program struct {
 	buttons   []section // and steps
 	checks    []section
 	variables controls.Set
+	cache     statementCache
 	started   string // the setup that the current run began with
 	packed    string // the script as a link, once that has been needed
 }

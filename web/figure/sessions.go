@@ -38,6 +38,7 @@ type Reply map[string]any
 type Sessions struct {
 	open     map[int]*session
 	desks    map[int]*desk
+	cache    statementCache    // of the desks
 	catalogs map[string]string // PO files, by language
 	films    map[int]*Film
 }

@@ -1,0 +1,34 @@
+package figure
+
+import (
+	"fmt"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+)
+
+// statementCache remembers parsed lines. The editor reads its whole script several times for each edit, and parsing an
+// etcdctl command takes about as long as simulating it. A nil cache remembers nothing.
+type statementCache map[string][]script.Statement
+
+const cachedLinesMost = 2000
+
+func (c statementCache) parse(text string, names script.Aliases) ([]script.Statement, error) {
+	if c == nil {
+		return shell.ScriptFor(text, names)
+	}
+	key := fmt.Sprintln(names) + text
+	if statements, found := c[key]; found {
+		return statements, nil
+	}
+
+	statements, err := shell.ScriptFor(text, names)
+	if err != nil {
+		return nil, err
+	}
+	if len(c) >= cachedLinesMost {
+		clear(c)
+	}
+	c[key] = statements
+	return statements, nil
+}
