@@ -2,8 +2,8 @@ package main
 
 import (
 	"fmt"
+	"runtime"
 	"runtime/debug"
-	"sync"
 	"syscall/js"
 	"time"
 
@@ -11,18 +11,32 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-var (
-	figures figure.Sessions
-	frugal  sync.Once
+var figures figure.Sessions
+
+// The garbage allowed between collections, in percent of live memory. WebAssembly never returns memory, so figures,
+// which compute little, get little. The editor and the exports would spend much of their time collecting.
+const (
+	figureGarbage = 30
+	callGarbage   = 300
+	smallHeap     = 128 << 20 // bytes, above which calls are as frugal as figures
 )
 
-// figureGarbage is the garbage allowed between collections, in percent of live memory. It is low because WebAssembly
-// never returns memory, and figures compute little.
-const figureGarbage = 30
+// garbageFor returns the garbage that answering a message may leave.
+func garbageFor(data js.Value) int {
+	if !data.Get("call").Truthy() {
+		return figureGarbage
+	}
+	var memory runtime.MemStats
+	runtime.ReadMemStats(&memory)
+	if memory.HeapAlloc > smallHeap {
+		return figureGarbage
+	}
+	return callGarbage
+}
 
 // answerFigure answers a message of static/figure/figure.js. A panic ends only the figure that caused it.
 func answerFigure(data js.Value) {
-	frugal.Do(func() { debug.SetGCPercent(figureGarbage) })
+	debug.SetGCPercent(garbageFor(data))
 	reply := figure.Reply{}
 	defer func() {
 		if why := recover(); why != nil {

@@ -8,8 +8,7 @@ import (
 // CategoryOf returns the category of the command that a line begins with, or "" if the language has no such command.
 func CategoryOf(line string) Category {
 	words := strings.Fields(line)
-	verbs := Verbs()
-	i := slices.IndexFunc(verbs, func(v Verb) bool {
+	i := slices.IndexFunc(verbs[:], func(v Verb) bool {
 		first, _, _ := strings.Cut(v.Name, " ")
 		return len(words) > 0 && first == words[0]
 	})

@@ -2,9 +2,9 @@
 import { listen } from '../figure/input.js';
 import { find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
+import { askFor, chooseFrom } from '../walkthrough/menu.js';
 import { draft } from './draft.js';
 import { commandsOf, menuOf } from './engine.js';
-import { askFor, chooseFrom } from './menu.js';
 import { notify, report } from './notice.js';
 import { preview } from './preview.js';
 import { onStroke } from './stroke.js';

@@ -2,14 +2,14 @@
 import { call } from '../figure/worker.js';
 import { publicURL } from '../site/files.js';
 import { confirmLeaving, copy } from '../tools/controls.js';
-import { element, find, findField } from '../tools/elements.js';
+import { button, element, find, findField } from '../tools/elements.js';
 import { t } from '../tools/language.js';
+import { downloadMenu } from '../walkthrough/download-menu.js';
 import { loopback, openEmbedDialog } from '../walkthrough/embed.js';
-import { downloadMenu } from '../walkthrough/menu.js';
 import { presentDraft } from '../walkthrough/round-trip.js';
 import { draft, edit } from './draft.js';
 import { notify, report } from './notice.js';
-import { button, showText } from './parts.js';
+import { showText } from './parts.js';
 import { preview } from './preview.js';
 
 const title = findField('title');

@@ -1,11 +1,11 @@
 // A step's caption. While it has the focus it shows the names of its facts, and otherwise their values.
-import { element } from '../tools/elements.js';
+import { button, element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
+import { chooseFrom } from '../walkthrough/menu.js';
 import { itemsOf } from './acting.js';
 import { edit } from './draft.js';
-import { chooseFrom } from './menu.js';
 import { report } from './notice.js';
-import { button, onEnter, showText, textArea } from './parts.js';
+import { onEnter, showText, textArea } from './parts.js';
 
 /** @typedef {import('./engine.js').Step} Step */
 

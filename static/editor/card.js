@@ -1,14 +1,14 @@
 // The form of the selected step. It lasts while the step is selected, so that its fields keep the caret.
-import { element, find } from '../tools/elements.js';
+import { button, element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
+import { chooseFrom } from '../walkthrough/menu.js';
 import { openMenu } from './acting.js';
 import { CaptionField } from './caption.js';
 import { chipsOf, markChips } from './chips.js';
-import { draft, edit } from './draft.js';
 import { accept, doubtAbout, hasDrifted } from './doubts.js';
-import { chooseFrom } from './menu.js';
+import { draft, edit } from './draft.js';
 import { notify } from './notice.js';
-import { button, iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
+import { iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
 import { preview } from './preview.js';
 import { QuestionField } from './question.js';
 import { grip } from './reorder.js';

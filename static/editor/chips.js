@@ -1,9 +1,9 @@
 // The commands, the view and the highlights of the selected step.
-import { element } from '../tools/elements.js';
+import { button, element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
+import { chooseFrom } from '../walkthrough/menu.js';
 import { draft, edit } from './draft.js';
-import { chooseFrom } from './menu.js';
-import { button, fit, iconButton, onEnter, textArea } from './parts.js';
+import { fit, iconButton, onEnter, textArea } from './parts.js';
 
 /**
  * @param {Node} content

@@ -1,5 +1,5 @@
-// Finds steps that still run, but whose text may have become false: after an edit to an earlier step, or at either end
-// of a slider.
+// Finds steps that still run, but whose text may have become false: after an edit to an earlier step, or at another
+// position of a slider.
 import { t } from '../tools/language.js';
 import { draft } from './draft.js';
 import { trialOf } from './engine.js';
@@ -67,11 +67,11 @@ function compare(usual, other, setting) {
     other.outcome.told);
 }
 
-async function tryEnds() {
+async function trySliders() {
   const { script, outline } = draft;
   /** @type {Map<number, string>} */
   const found = new Map();
-  for (const { choice, setting } of outline.extremes) {
+  for (const { choice, setting } of outline.trials) {
     let trial;
     do {
       trial = await trialOf(script, choice);
@@ -95,5 +95,5 @@ draft.onChange(() => {
   if (draft.script === tried) return;
   const isReady = draft.outline.done && !draft.choices;
   tried = isReady ? draft.script : '';
-  if (isReady) tryEnds().catch(report);
+  if (isReady) trySliders().catch(report);
 });

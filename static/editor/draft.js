@@ -19,7 +19,7 @@ class Draft {
   script = '';
   step = 0;
   /** @type {import('./engine.js').Outline} */
-  outline = { title: '', steps: [], extremes: [], done: false };
+  outline = { title: '', steps: [], trials: [], done: false };
   versions = new Versions();
   /** @type {'unchanged' | 'saved' | 'failed'} */
   storage = 'unchanged';

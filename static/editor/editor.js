@@ -1,6 +1,7 @@
 // The walkthrough editor's page. Its fragment names a draft, as in #draft=ID&step=2&script, or something to start one
 // from. Without either, the page offers the drafts and the templates.
 import { keepOffline } from '../site/update.js';
+import { skipTo } from '../tools/controls.js';
 import { find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
@@ -75,11 +76,7 @@ draft.onChange(() => {
   shownFragment = fragment;
 });
 
-document.querySelector('.site-skip')?.addEventListener('click', event => {
-  if (find('workspace').hidden) return;
-  event.preventDefault(); // Its fragment would close the draft.
-  find('title').focus();
-});
+skipTo(find('title'));
 onTranslated(() => draft.id && draft.refresh());
 addEventListener('hashchange', followAddress);
 followAddress();

@@ -10,7 +10,7 @@ import { call } from '../figure/worker.js';
  * @typedef {object} Outline
  * @property {string} title
  * @property {Step[]} steps the first is the start
- * @property {{choice: string, setting: string}[]} extremes the ends of each slider
+ * @property {{choice: string, setting: string}[]} trials other positions of each slider
  * @property {boolean} done all steps have run
  */
 
@@ -66,7 +66,7 @@ export const trialOf = (script, choices) => call('outline', { script, choices, r
 /** @type {(fields: Record<string, string | number | boolean>) => Promise<Frame>} */
 export const frameOf = fields => call('preview', fields, previewed);
 
-/** @type {(name: string) => Promise<import('./menu.js').Item[]>} */
+/** @type {(name: string) => Promise<import('../walkthrough/menu.js').Item[]>} */
 export const menuOf = name => call('menu', { name }, previewed);
 
 /** @type {(action: {kind?: string, text?: string, n?: number, key?: string, value?: string}) => Promise<string>} */

@@ -1,16 +1,5 @@
 // Small elements that the editor's cards share.
-import { element } from '../tools/elements.js';
-
-/**
- * @param {string} text
- * @param {(button: HTMLButtonElement) => unknown} press
- * @param {Partial<HTMLButtonElement>} [properties]
- */
-export function button(text, press, properties = {}) {
-  const made = element('button', { type: 'button', ...properties }, text);
-  made.addEventListener('click', () => press(made));
-  return made;
-}
+import { button, element } from '../tools/elements.js';
 
 /**
  * @param {string} symbol

@@ -3,9 +3,9 @@ import { placeControls } from '../figure/look.js';
 import { Paint } from '../paint.js';
 import { find } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
+import { chooseFrom } from '../walkthrough/menu.js';
 import { draft } from './draft.js';
 import { frameOf } from './engine.js';
-import { chooseFrom } from './menu.js';
 import { report } from './notice.js';
 
 /** @typedef {'end' | 'brief' | 'replay' | 'continue'} Motion how to get to the end of the step */

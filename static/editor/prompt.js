@@ -1,11 +1,11 @@
 // The field for typing commands. A command with a mistake stays in it.
 import { pageURL } from '../site/files.js';
-import { element, find } from '../tools/elements.js';
+import { button, element, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { type } from './acting.js';
 import { completionsOf } from './engine.js';
 import { report } from './notice.js';
-import { button, fit, onEnter } from './parts.js';
+import { fit, onEnter } from './parts.js';
 
 const completionsMost = 10;
 const prompt = /** @type {HTMLTextAreaElement} */ (find('prompt'));

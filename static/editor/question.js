@@ -1,8 +1,8 @@
 // A step's question. Empty answers exist only here, because the script has no lines for them.
-import { element } from '../tools/elements.js';
+import { button, element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { edit } from './draft.js';
-import { button, fit, iconButton, onEnter, oneLine, textArea } from './parts.js';
+import { fit, iconButton, onEnter, oneLine, textArea } from './parts.js';
 
 /** @typedef {import('./engine.js').Step['options']} Options */
 

@@ -1,8 +1,7 @@
 // Moves a step by dragging its grip, or with the arrow keys on it.
-import { find } from '../tools/elements.js';
+import { button, find } from '../tools/elements.js';
 import { t } from '../tools/language.js';
 import { draft, edit } from './draft.js';
-import { button } from './parts.js';
 
 const list = find('steps');
 const scrollMargin = 24;

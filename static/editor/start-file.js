@@ -68,6 +68,8 @@ async function fragmentOfPage(html, file) {
     title: attribute('title'),
     view: attribute('view'),
     controls: attribute('data-controls') || attribute('controls'),
+    autoplay: figure?.hasAttribute('autoplay') ?? false,
+    speed: attribute('speed'),
     script: attribute('script') || figure?.textContent || '',
   });
   return fragmentOfScript(script, file);

@@ -1,11 +1,11 @@
 // The list of steps. The selected one is a form, and the others are summaries.
-import { element, find } from '../tools/elements.js';
+import { button, element, find } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { captionNodes } from './caption.js';
 import { Card, problemNodes } from './card.js';
-import { draft, edit } from './draft.js';
 import { doubtAbout } from './doubts.js';
-import { button, rebuild } from './parts.js';
+import { draft, edit } from './draft.js';
+import { rebuild } from './parts.js';
 import { grip } from './reorder.js';
 
 const list = find('steps');

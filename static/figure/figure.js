@@ -84,11 +84,12 @@ export class Figure {
         controls: this.#attribute('data-controls') || this.#attribute('controls'), script: this.#script() };
       await this.#showPreviews([start.view, start.controls, start.script].join(' '));
       this.#lang = await loadLanguage(this.host.closest('[lang]')?.getAttribute('lang') ?? 'en') ?? 'en';
-      await this.#complete({ start });
+      const scripted = await this.#complete({ start });
       if (this.host.hasAttribute('run')) await this.#open({ text: this.#attribute('run') });
-      const speed = Number(this.#attribute('speed'));
+      const speed = Number(this.#attribute('speed') || scripted.speed);
       if (speed > 0) await this.#complete({ kind: 'rate', n: 1e6 * speed });
-      if (this.host.hasAttribute('autoplay') && !reducedMotion.matches) await this.#complete({ kind: 'play' });
+      const autoplay = this.host.hasAttribute('autoplay') || scripted.autoplay;
+      if (autoplay && !reducedMotion.matches) await this.#complete({ kind: 'play' });
       this.host.tell('ready', { version: 1 });
     }).catch(error => this.#report(error));
   }
@@ -123,7 +124,8 @@ export class Figure {
   resume(step, choices) {
     return this.#inTurn(async () => {
       for (const moved of choices) await this.#complete({ kind: 'choose', ...moved });
-      return (await this.#complete({ kind: 'goto', n: step, still: true })).place;
+      // Going to a step would stop a figure that plays by itself.
+      return (await this.#complete(step ? { kind: 'goto', n: step, still: true } : {})).place;
     }).catch(error => void this.#report(error));
   }
 

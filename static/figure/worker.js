@@ -30,6 +30,8 @@ import { language, supportedLanguage } from '../site/settings.js';
  * @property {number} [root] the number of the figure's element in them, when they start from an empty one
  * @property {boolean} [busy] a command is still running or being replayed
  * @property {boolean} [playing]
+ * @property {boolean} [autoplay] the script asks for it
+ * @property {number} [speed] the script's, in simulated seconds per second
  * @property {number} [at] simulated ms
  * @property {string} [link]
  * @property {string} [place] the reader's step and choices, as the end of a walkthrough's link

@@ -5,12 +5,13 @@ import { pageURL } from '../site/files.js';
 import { language } from '../site/settings.js';
 import { keepOffline } from '../site/update.js';
 import { whyLoadingFailed } from '../tools/binary.js';
+import { skipTo } from '../tools/controls.js';
 import { element, find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
 import { followClicker } from '../walkthrough/clicker.js';
+import { downloadMenu } from '../walkthrough/download-menu.js';
 import { openEmbedDialog } from '../walkthrough/embed.js';
-import { downloadMenu } from '../walkthrough/menu.js';
 import { example } from './example.js';
 
 /** Browsers limit how often a page may change its address, and a slider can move in every frame. */
@@ -121,10 +122,7 @@ function setAddress(fragment) {
 
 find('play-embed').before(downloadMenu(() => ({ script })));
 find('play-embed').onclick = () => openEmbedDialog(script);
-document.querySelector('.site-skip')?.addEventListener('click', event => {
-  event.preventDefault(); // Its fragment would replace the walkthrough.
-  find('play-title').focus();
-});
+skipTo(find('play-title'));
 followClicker('#play-figure > div');
 onTranslated(() => figure?.ask('lang', language()).catch(() => {})); // A figure that has failed already says so.
 addEventListener('popstate', open); // It comes before hashchange, when a playing figure has not yet replied again.

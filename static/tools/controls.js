@@ -88,3 +88,15 @@ export function confirmLeaving(hasInput) {
     event.returnValue = true; // Chrome needs it before version 119.
   });
 }
+
+/**
+ * Makes the skip link move the focus without changing the fragment, for a page that keeps its document there.
+ * @param {HTMLElement} target while it is hidden, the link works as usual
+ */
+export function skipTo(target) {
+  document.querySelector('.site-skip')?.addEventListener('click', event => {
+    if (target.closest('[hidden]')) return;
+    event.preventDefault();
+    target.focus();
+  });
+}

@@ -18,3 +18,14 @@ export function element(tag, properties, ...children) {
   made.append(...children);
   return made;
 }
+
+/**
+ * @param {string} text
+ * @param {(button: HTMLButtonElement) => unknown} press
+ * @param {Partial<HTMLButtonElement>} [properties]
+ */
+export function button(text, press, properties = {}) {
+  const made = element('button', { type: 'button', ...properties }, text);
+  made.addEventListener('click', () => press(made));
+  return made;
+}

@@ -72,7 +72,7 @@ function formats() {
 
 /** Lists what download can make, in the current language. */
 export function downloads() {
-  return Object.entries(formats()).map(([kind, { label, detail }]) => ({ kind, label, detail }));
+  return Object.entries(formats()).map(([name, { label, detail }]) => ({ name, label, detail }));
 }
 
 /**

@@ -43,7 +43,7 @@ func TestEditorWritesWhatTheAuthorDoes(t *testing.T) {
 	t.Parallel()
 	s := openEditor(t, "put image v1\n\nstep New step", 1, drive.Setting{})
 	s.Click(`#preview [data-spot="1 n1"]`)
-	s.ClickText(".editor-menu button", "Crash")
+	s.ClickText(".popup-menu button", "Crash")
 	s.See("#preview .ef-caption", "takes over after")
 
 	s.Click("#add-step")
@@ -54,7 +54,7 @@ func TestEditorWritesWhatTheAuthorDoes(t *testing.T) {
 	s.See(selectedStep+" .caption-field p", "catches up")
 	s.Type(".caption-field textarea", "<b>Back</b> under")
 	s.ClickText(".caption-field button", "Insert a value")
-	s.ClickText(".editor-menu button", "Leader")
+	s.ClickText(".popup-menu button", "Leader")
 	s.See("#preview .ef-caption", "<b>Back</b> under n")
 
 	s.ClickText(selectedStep+" .link", "Question")
@@ -156,7 +156,7 @@ func TestEditorSaysWhenItCannotSave(t *testing.T) {
 		Before: `Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); };
 			addEventListener('beforeunload', event => event.stopImmediatePropagation())`})
 	s.Tap(selectedStep+" .link", "Slider")
-	s.Tap(".editor-menu button", "10")
+	s.Tap(".popup-menu button", "10")
 	s.See("#preview .ef-slider", "Wait (s)")
 	s.See("#saved", "cannot save")
 	if drive.Eval[bool](s.Page, "document.documentElement.scrollWidth > 390") {
@@ -173,6 +173,13 @@ func TestEditorDoubtsACaptionThatASliderCanFalsify(t *testing.T) {
 	s.ClickText("button.step-name", "Crash")
 	s.ClickText(".caption-field button", "Suggest")
 	s.See(".step-warning", "may be false: {leader} takes over")
+}
+
+func TestEditorDoubtsACaptionBetweenASlidersEnds(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "slider $n Wait: 3000 1 [2000]\nstep Crash\ncrash n1\nrun ${n}ms\nsay It has recovered.", 0,
+		drive.Setting{})
+	s.See(".step-warning", "“Wait” at 1")
 }
 
 func TestEditorDoubtsACaptionAfterAnEarlierEdit(t *testing.T) {

@@ -45,8 +45,8 @@ func pressPlayed(p *drive.Page, selector string) {
 }
 
 func downloadPlayed(p *drive.Page, kind string) []byte {
-	p.Click(".export-menu > button")
-	p.Click(".export-formats [name=" + kind + "]")
+	p.Click(".export-menu")
+	p.Click(".popup-menu [name=" + kind + "]")
 	p.WaitFor(3*time.Minute, "the download", "!!document.querySelector('dialog :is(.export-done, .tool-error)')")
 	p.See(".export-done", "Downloaded")
 	p.ClickText(".export-dialog button", "Close")
@@ -132,7 +132,7 @@ func TestPlayPageGivesAFileThatRunsAlone(t *testing.T) {
 func TestPlayPageGivesPictures(t *testing.T) {
 	t.Parallel()
 	p := openPlayPage(t, "")
-	p.Click(".export-menu > button")
+	p.Click(".export-menu")
 	canceled := `new Promise(resolve => {
 		window.files = [];
 		HTMLAnchorElement.prototype.click = function () { files.push(this.download); };
@@ -202,4 +202,23 @@ func TestAHandoutAsksBeforeItShowsTheOutcome(t *testing.T) {
 	p.ClickText("summary", "Find out")
 	p.See(".answer", "Answer: No")
 	p.See("figcaption", "takes over")
+}
+
+func TestASnippetFromTheGuideKeepsItsPlaybackAndLanguage(t *testing.T) {
+	t.Parallel()
+	const noteRate = `{
+		const post = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (message, ...rest) {
+			if (message.kind === 'rate') window.rate = message.n;
+			post.call(this, message, ...rest);
+		};
+	}`
+	p := chromium.Open(t, site.URL+"guide/vi/leader-election.html", drive.Setting{Before: noteRate, RealTime: true})
+	p.Click("#figure-failover a[href$='&embed']")
+	p.See(".export-warning", "")
+	p.Wait("slow motion", "window.rate === 80000")
+	code := drive.Eval[string](p, "[...document.querySelectorAll('.export-embed textarea')].map(e => e.value).join('')")
+
+	page := openRecipe(t, savedPage(t, []byte("<!doctype html><meta charset=utf-8>"+code)))
+	awaitPlayed(page, "Tạm dừng")
 }

@@ -19,7 +19,7 @@ import (
 
 // builtIn are the controls that need no script.
 var builtIn = []string{"put", "get", "del", "compact", "defrag", "crash", "partition", "load", "play", "console",
-	"back", "scrub", "repeat", "rerun", "commands"}
+	"back", "scrub", "repeat", "rerun", "commands", "autoplay"}
 
 func (f *Figure) has(control string) bool { return slices.Contains(f.controls, control) }
 

@@ -32,6 +32,11 @@ func (p *program) verifyDirections(s *section) error {
 func (p *program) problemWith(l walkthrough.Line, isSetup bool) string {
 	value := p.variables.Expand(l.Value())
 	switch l.Kind {
+	case walkthrough.Speed:
+		if _, valid := parseSpeed(l.Value()); !valid {
+			return tr.T("A speed is a number from 0.0001 to 100000, such as 0.1 for slow motion.")
+		}
+		fallthrough
 	case walkthrough.Title, walkthrough.Controls:
 		return when(!isSetup, tr.T("Move this line above the first step."))
 	case walkthrough.View:

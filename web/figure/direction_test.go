@@ -1,6 +1,7 @@
 package figure_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/web/figure"
@@ -59,5 +60,17 @@ func TestRerunTakesTheStepsAgainWhenASliderMoves(t *testing.T) {
 		p.send("type", "press", "text", "1")
 		p.send("type", "choose", "text", "n", "n", "1")
 		wantIn(t, p.html, want)
+	}
+}
+
+func TestASpeedLineIsANumberAboveTheSteps(t *testing.T) {
+	for script, want := range map[string]string{
+		"speed fast":          "Line 1: A speed is a number",
+		"speed NaN":           "Line 1: A speed is a number",
+		"speed 0":             "Line 1: A speed is a number",
+		"step Crash\nspeed 2": "Line 2: Move this line",
+	} {
+		_, err := figure.New(figure.Spec{Script: script})
+		wantIn(t, fmt.Sprint(err), want)
 	}
 }

@@ -134,13 +134,13 @@ func (d *draft) outline() object {
 		steps = append(steps, d.describe(step))
 	}
 	return object{"title": d.document.Start().Value(walkthrough.Title), "steps": list(steps),
-		"extremes": list(d.extremes())}
+		"trials": list(d.trials())}
 }
 
-// extremes lists the first and the last position of each slider and choice.
-func (d *draft) extremes() (all []object) {
+// trials lists the other positions of each slider and choice, at which the editor checks the captions.
+func (d *draft) trials() (all []object) {
 	for _, v := range d.figure.program.variables {
-		for _, position := range []int{0, len(v.Values) - 1} {
+		for _, position := range spread(len(v.Values)) {
 			if position != v.Initial {
 				all = append(all, object{"choice": v.Name + "=" + strconv.Itoa(position),
 					"setting": tr.T("“%s” at %s", v.Label, v.Names[position])})
@@ -148,6 +148,18 @@ func (d *draft) extremes() (all []object) {
 		}
 	}
 	return all
+}
+
+// trialsMost limits the trials of one slider, because each can run the whole walkthrough.
+const trialsMost = 12
+
+// spread returns evenly spaced positions out of n, including both ends.
+func spread(n int) (positions []int) {
+	count := min(n, trialsMost)
+	for i := range count {
+		positions = append(positions, i*(n-1)/max(count-1, 1))
+	}
+	return positions
 }
 
 // skipped returns how many blank lines come before the one that mistakes call line 1.

@@ -40,6 +40,7 @@ func published(c call) (any, error) {
 // embedRecipes answers static/walkthrough/embed.js.
 func embedRecipes(m *Film, c call) (any, error) {
 	w := forReaders(m.figure.spec.Script, c.text("home"))
+	w.Language = when(c.text("language") != "en", c.text("language"))
 	w.Picture = c.text("picture")
 	w.Animation = c.text("animation")
 	w.Intro = m.recording.Steps[0].Caption

@@ -206,6 +206,7 @@ func (f *Figure) export(format wire.Format) (any, error) {
 func (s *session) report(reply Reply) {
 	reply["at"] = float64(s.play.Run.World().Now()) / 1000
 	reply["place"] = s.readerPlace()
+	s.reportPlayback(reply)
 	if !s.play.Replaying() {
 		reply["link"] = s.Link()
 	}

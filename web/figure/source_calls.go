@@ -23,7 +23,9 @@ func fromRun(c call) (any, error) {
 }
 
 func fromFigure(c call) (any, error) {
-	return walkthrough.FromFigure(c.text("title"), c.text("view"), c.text("controls"), c.text("script")), nil
+	script := walkthrough.FromFigure(c.text("title"), c.text("view"), c.text("controls"), c.text("script"))
+	_, hasSpeed := parseSpeed(c.text("speed")) // The attribute can also be "adaptive".
+	return walkthrough.WithPlayback(script, c.text("autoplay") == "true", when(hasSpeed, c.text("speed"))), nil
 }
 
 // decodeFile returns the text in a file's bytes, which arrive in Base64.

@@ -12,6 +12,7 @@ import (
 type Walkthrough struct {
 	Title, View, Controls, Script string
 
+	Language  string   // of the figure's own texts; "" follows the page
 	Home      string   // the URL of the site's root
 	Link      string   // the URL of the page that plays it
 	Picture   string   // a data URL, because bundlers fail on a file that is missing; may be ""
@@ -58,7 +59,7 @@ func (w *Walkthrough) Recipes() []Recipe {
 // element gives each part of the fallback a line of its own. With text beside the opening tag, MDX would read the
 // script as Markdown.
 func (w *Walkthrough) element() string {
-	lines := []string{opening(w.View, w.Controls, w.Script, "title", w.Title)}
+	lines := []string{opening(w.View, w.Controls, w.Script, "title", w.Title, "lang", w.Language)}
 	if w.Picture != "" {
 		lines = append(lines, `<img alt="`+escape(w.Title)+`" width="100%" src="`+escape(w.Picture)+`" />`)
 	}

@@ -14,7 +14,10 @@
 // Reading order: line.go, document.go, section.go, edit.go, typing.go, slider.go, link.go.
 package walkthrough
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Document is a script, divided into sections.
 type Document struct {
@@ -69,6 +72,19 @@ func FromFigure(title, view, controls, script string) string {
 		if l.Value() != "" {
 			d.Start().Set(l.Kind, l.Value())
 		}
+	}
+	return d.String()
+}
+
+// WithPlayback adds the equivalent of a figure's autoplay and speed attributes to a walkthrough.
+func WithPlayback(script string, autoplay bool, speed string) string {
+	d := Parse(script)
+	start := d.Start()
+	if given := start.Value(Controls); autoplay && !strings.Contains(given, "autoplay") {
+		start.Set(Controls, given+" autoplay")
+	}
+	if speed != "" {
+		start.Set(Speed, speed)
 	}
 	return d.String()
 }

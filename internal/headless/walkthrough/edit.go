@@ -106,7 +106,7 @@ func (l Line) isEmpty() bool { return l.Value() == "" }
 
 func (d *Document) set(s *Section, kind Kind, text string) error {
 	switch kind {
-	case Title, Controls:
+	case Title, Controls, Speed:
 		d.Start().Set(kind, text)
 	case View, Ask, Say:
 		s.Set(kind, text)

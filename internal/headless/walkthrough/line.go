@@ -21,6 +21,7 @@ const (
 	Title    Kind = "title"
 	View     Kind = "view"
 	Controls Kind = "controls"
+	Speed    Kind = "speed"
 	Ask      Kind = "ask"
 	Option   Kind = "option"
 	Answer   Kind = "answer"
@@ -38,7 +39,7 @@ const (
 	Blank     Kind = "blank"
 )
 
-var directions = []Kind{Title, View, Controls, Ask, Option, Answer, Point, Note}
+var directions = []Kind{Title, View, Controls, Speed, Ask, Option, Answer, Point, Note}
 
 // IsDirection reports whether a line says how to show its section. Such a line never affects the run.
 func (k Kind) IsDirection() bool { return slices.Contains(directions, k) }

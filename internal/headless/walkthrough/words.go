@@ -23,4 +23,5 @@ var Words = []Word{
 	{"choice", "choice $disk Disk: [ok] stall", msg.Mark("Adds a row of buttons that works like a slider.")},
 	{"button", "button Write again", msg.Mark("Begins a step that readers can press at any time.")},
 	{"controls", "controls put crash", msg.Mark("Gives readers controls of their own.")},
+	{"speed", "speed 0.1", msg.Mark("Sets how many simulated seconds pass per second after Play.")},
 }

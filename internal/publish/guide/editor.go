@@ -35,5 +35,6 @@ func (g *Guide) Figures(language string) (list []Figure) {
 func (s *sketch) fragment() string {
 	spec := s.published()
 	spaced := strings.NewReplacer("\nstep ", "\n\nstep ", "\nbutton ", "\n\nbutton ").Replace(spec.Script)
-	return walkthrough.Link{Script: walkthrough.FromFigure(spec.Title, spec.View, spec.Controls, spaced+"\n")}.Fragment()
+	script := walkthrough.FromFigure(spec.Title, spec.View, spec.Controls, spaced+"\n")
+	return walkthrough.Link{Script: walkthrough.WithPlayback(script, s.autoplay() != "", s.speed)}.Fragment()
 }
