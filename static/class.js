@@ -251,7 +251,7 @@
     part('bars').append(bar);
     host.root.addEventListener('etcdscope:language', show);
 
-    const marked = poll => walkthrough.withAnswers(poll, [host.slide]);
+    const marked = poll => walkthrough.withAnswers(poll, host.slide?.withheld ? [] : [host.slide]);
 
     function show() {
       bar.setAttribute('aria-label', t('Class'));

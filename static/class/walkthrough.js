@@ -13,6 +13,7 @@
  * @property {boolean} following
  * @property {Question} [question]
  * @property {string[]} correct its answers; students get them once the step has played
+ * @property {boolean} withheld a later step reveals them, so the projector must not show them yet
  *
  * @typedef {{step: number, question: Question, correct?: string[]}} Polled a question that this class was asked
  * @typedef {import('./results.js').Poll} Poll

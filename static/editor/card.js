@@ -41,6 +41,13 @@ const adder = (text, press) => button(text, press, { className: 'link adds' });
 const menuLink = (text, menu) =>
   button(text, anchor => openMenu(menu, anchor), { className: 'link', ariaHasPopup: 'dialog' });
 
+/** @param {number} number of a step */
+function canReveal(number) {
+  const { steps } = draft.outline;
+  const latest = steps.slice(0, number + 1).filter(step => step.question || step.reveals).at(-1);
+  return steps[number].kind === 'step' && latest !== steps[number] && Boolean(latest?.question);
+}
+
 /** @param {Element} anchor */
 async function openStepMenu(anchor) {
   const { step } = draft;
@@ -48,6 +55,7 @@ async function openStepMenu(anchor) {
   const items = [
     { label: t('Replay this step'), verb: '', applies: step > 0 },
     { label: t('Add a step below'), verb: 'add', text: t('New step'), applies: true },
+    { label: t('Reveal the answer after this step'), verb: 'reveal', text: 'answer', applies: canReveal(step) },
     { label: t('Move up'), verb: 'move', index: step - 1, applies: step > 1 },
     { label: t('Move down'), verb: 'move', index: step + 1, applies: step > 0 && step < last },
     { label: t('Delete this step'), verb: 'delete', applies: step > 0 },
@@ -113,6 +121,7 @@ export class Card {
       this.#notePart,
       element('div', { className: 'step-links' }, this.#addQuestion,
         adder(t('Slider'), anchor => this.#addSlider(anchor)), adder(t('Highlight'), startPointing), this.#addNote),
+      button(t('Go to the command field'), () => find('prompt').focus(), { className: 'link editor-skip' }),
     ];
 
     const label = this.#label;
@@ -128,7 +137,7 @@ export class Card {
     if (!isBeingRetyped) showText(this.#label, step.label);
 
     const commands = step.statements.map(({ text }) => text);
-    rebuild(this.#chips, [commands, step.view, step.points], () => chipsOf(step));
+    rebuild(this.#chips, [commands, step.view, step.points, step.reveals], () => chipsOf(step));
     markChips(this.#chips, step);
     if (step.outcome || step.mistake) this.#showProblems(step);
 
@@ -138,7 +147,7 @@ export class Card {
     if (step.note) this.#notePart.hidden = false;
     showText(this.#note, step.note);
 
-    this.#addQuestion.hidden = step.kind !== 'step' || !this.#question.node.hidden;
+    this.#addQuestion.hidden = step.kind !== 'step' || step.reveals || !this.#question.node.hidden;
     this.#addNote.hidden = !this.#notePart.hidden;
   }
 

@@ -88,6 +88,7 @@ export function chipsOf(step) {
     return made;
   });
   if (step.kind && step.view) chips.push(chip(element('small', {}, t('View: %s', step.viewName)), { verb: 'view' }));
+  if (step.reveals) chips.push(chip(element('small', {}, t('Reveals the answer')), { verb: 'reveal' }));
   for (const target of step.points) {
     const text = step.points.filter(other => other !== target).join('\n');
     chips.push(chip(element('small', {}, t('Point at %s', target)), { verb: 'point', text }));

@@ -27,6 +27,7 @@ import { call } from '../figure/worker.js';
  * @property {string[]} points
  * @property {string} question
  * @property {{text: string, correct: boolean}[]} options
+ * @property {boolean} reveals the answer to an earlier step's question
  * @property {string} note
  * @property {Slider[]} sliders
  * @property {{line: number, text: string}} [mistake]

@@ -60,3 +60,8 @@ prompt.addEventListener('keydown', event => {
   event.preventDefault();
   offered[0].click();
 });
+
+find('to-caption').addEventListener('click', () => {
+  find('steps-tab').click();
+  /** @type {HTMLElement | null} */ (document.querySelector('.caption-field textarea'))?.focus();
+});

@@ -20,7 +20,7 @@ function linesOf(question, options) {
 export class QuestionField {
   #text = textArea(t('Question'), () => this.#save());
   #rows = element('div', { className: 'options' });
-  #add = button(t('Answer'), () => this.#addRow().focus(), { className: 'link adds' });
+  #add = button(t('Another answer'), () => this.#addRow().focus(), { className: 'link adds' });
 
   node = element('div', { className: 'step-part', hidden: true },
     element('div', { className: 'part-head' }, t('Ask before this step plays'),

@@ -4,7 +4,7 @@ import { Decoration, EditorView, WidgetType } from './vendor/codemirror.js';
 
 const heading = /^\s*(?:step|button)\b/;
 const keyword =
-  /^\s*(?:title|view|controls|speed|config|slider|choice|ask|option|answer|point|say|note|expect|record)(?= |$)/;
+  /^\s*(?:title|view|controls|speed|config|slider|choice|ask|option|answer|reveal|point|say|note|expect|record)(?= |$)/;
 const value = /\$\{?\w+\}?|\{[a-z][^{}]*\}/g;
 
 /** @param {string} name */

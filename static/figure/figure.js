@@ -3,6 +3,7 @@
 
 // Never await at the top level of a module: Safari then runs all importers but the first too early (WebKit bug 242740).
 import { Events, choice, destination, number, rate } from '../element/api.js';
+import { followClicker } from './clicker.js';
 import { listen } from './input.js';
 import { addFonts, isOnDark, placeControls, toPNG } from './look.js';
 import { Previews, fetchPreviews, handOver, twins } from './previews.js';
@@ -27,6 +28,8 @@ const visibility = new IntersectionObserver(list => list.forEach(e => figures.ge
 const sizes = new ResizeObserver(list => list.forEach(e => figures.get(e.target)?.resized()));
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 let count = 0;
+
+followClicker(() => figures.keys());
 
 const followTheme = () => figures.forEach(figure => figure.followTheme());
 const themes = new MutationObserver(followTheme);

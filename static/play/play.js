@@ -9,7 +9,6 @@ import { skipTo } from '../tools/controls.js';
 import { element, find } from '../tools/elements.js';
 import { languageReady, onTranslated, t } from '../tools/language.js';
 import { hideError, hideProgress, showError, showProgress } from '../tools/status.js';
-import { followClicker } from '../walkthrough/clicker.js';
 import { downloadMenu } from '../walkthrough/download-menu.js';
 import { openEmbedDialog } from '../walkthrough/embed.js';
 import { example } from './example.js';
@@ -84,6 +83,7 @@ async function show(fragment, link, choices) {
   /** @type {import('../figure/figure.js').Host} */
   const host = Object.assign(element('div', {}), { tell() {}, failed: fail, earlyPresses: new Set() });
   host.setAttribute('script', script);
+  host.toggleAttribute('clicker');
   const shadow = host.attachShadow({ mode: 'open' });
   shadow.adoptedStyleSheets = [captionStyle];
   shadow.append(element('slot', {}));
@@ -123,7 +123,6 @@ function setAddress(fragment) {
 find('play-embed').before(downloadMenu(() => ({ script })));
 find('play-embed').onclick = () => openEmbedDialog(script);
 skipTo(find('play-title'));
-followClicker('#play-figure > div');
 onTranslated(() => figure?.ask('lang', language()).catch(() => {})); // A figure that has failed already says so.
 addEventListener('popstate', open); // It comes before hashchange, when a playing figure has not yet replied again.
 open();

@@ -55,7 +55,7 @@ function formats() {
     },
     handout: {
       label: t('Printable handout'),
-      detail: t('Pictures, commands and questions, with each answer on the next page'),
+      detail: t('Pictures, commands and questions, with each answer on a later page'),
       limits: t('Open the file in your browser to print it or save it as a PDF.') + ' ' + fixed,
       suffix: '-handout.html',
       make: job => import('./handout.js').then(({ makeHandout }) => makeHandout(job), notLoaded),

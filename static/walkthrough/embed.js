@@ -75,7 +75,7 @@ function content(job, embedding) {
     instructions.replaceChildren(
       ...recipe.setup ? setupNodes(recipe) : animationNodes(job, embedding.animation),
       element('h3', {}, t('2. Paste the walkthrough')),
-      note(t('Put this where the walkthrough belongs, with a blank line on each side. Speaker notes are left out.')),
+      note(placement(recipe)),
       codeBox('snippet', t('Snippet'), recipe.snippet));
   }
 
@@ -96,6 +96,12 @@ function content(job, embedding) {
 
 /** @param {string} text */
 const note = text => element('p', { className: 'note' }, text);
+
+/** @param {Recipe} recipe */
+function placement({ id }) {
+  if (id === 'revealjs') return t('This fills a slide, and your clicker takes its steps. Speaker notes are left out.');
+  return t('Put this where the walkthrough belongs, with a blank line on each side. Speaker notes are left out.');
+}
 
 /** @param {Recipe} recipe */
 function setupNodes({ file, setup }) {

@@ -12,7 +12,7 @@ import { t } from '../tools/language.js';
 
 /**
  * @typedef {{label: string, caption: string, commands: string[], question: string, options: string[],
- *   answers: string[]}} Step
+ *   settled: string, answers: string[]}} Step
  */
 
 /**

@@ -52,7 +52,7 @@ export async function stepsNode(film) {
     const text = headingNode(n, step);
     if (step.answers.length) {
       const answer = element('b', {}, t('Answer: %s', step.answers.join('; ')));
-      text.append(element('p', { className: 'answer' }, step.question, ' ', answer));
+      text.append(element('p', { className: 'answer' }, step.settled, ' ', answer));
     }
     const { svg, description } = await film.frame(n, { light: true, bare: true });
     const picture = element('img', { src: await svgURL(svg), alt: description });

@@ -20,6 +20,7 @@ export async function makeStandalone(job) {
   const figure = page.createElement('etcd-scope');
   const attributes = { title, view, script, 'data-controls': controls, 'allow-links': 'false', load: 'eager' };
   for (const [name, value] of Object.entries(attributes)) figure.setAttribute(name, value);
+  figure.toggleAttribute('clicker');
   figure.append(fallback);
   page.body.append(figure);
 

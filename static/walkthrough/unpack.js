@@ -1,6 +1,5 @@
 // Starts the figure in a file that standalone.js has written. Until then, the file shows all steps as pictures.
 import { loaded, unpack } from '../single/archive.js';
-import { followClicker } from './clicker.js';
 
 async function start() {
   const { archive, index } = JSON.parse(document.getElementById('files')?.textContent ?? '');
@@ -11,7 +10,6 @@ async function start() {
   script.src = files['etcd-scope.js'];
   document.head.append(script);
   await loaded(script);
-  followClicker('etcd-scope');
 }
 
 start().catch(error => {

@@ -203,3 +203,19 @@ func TestCompatWalkthroughDraft(t *testing.T) {
 		'"title":"Old","saved":1798876800000}'`})
 	s.See("#preview .ef-caption", "At 2.")
 }
+
+func TestEditorLetsALaterStepRevealTheAnswer(t *testing.T) {
+	t.Parallel()
+	const script = "step Crash\nask Lost?\nanswer No\nstep See"
+	s := openEditor(t, script, 2, drive.Setting{})
+	s.Click("[aria-label='Step actions']")
+	s.ClickText(".popup-menu button", "Reveal the answer")
+	s.See("#preview .ef-verdict", "Answer: No")
+	s.Click("[aria-label='Remove Reveals the answer']")
+	s.savesDraft(script)
+
+	s.Click("#prompt")
+	s.Press(kb.Tab)
+	s.Press(kb.Enter)
+	s.Wait("the caption to have the focus", "document.activeElement.ariaLabel === 'Caption'")
+}

@@ -7,6 +7,7 @@ import (
 	"image/gif"
 	"image/png"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -221,4 +222,32 @@ func TestASnippetFromTheGuideKeepsItsPlaybackAndLanguage(t *testing.T) {
 
 	page := openRecipe(t, savedPage(t, []byte("<!doctype html><meta charset=utf-8>"+code)))
 	awaitPlayed(page, "Tạm dừng")
+}
+
+// TestRecipeOfAWalkthroughInSlides pastes the snippet into a real reveal.js deck.
+func TestRecipeOfAWalkthroughInSlides(t *testing.T) {
+	if out, err := exec.Command(filepath.Join(recipes, "build.sh"), "revealjs").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	link := walkthrough.Link{Script: "say Before.\nstep Write\nput image v1\nsay After."}
+	p := chromium.Open(t, site.URL+"play/"+link.Fragment()+"&embed", drive.Setting{RealTime: true})
+	p.ClickText(".export-embed label", "reveal.js")
+	code := drive.Eval[string](p, "document.querySelector('[name=snippet]').value")
+
+	deck := openRecipe(t, filepath.Join("..", "..", "build", "recipes", "revealjs"))
+	deck.Wait("the deck", "Reveal.isReady()")
+	drive.Eval[bool](deck, fmt.Sprintf("(Reveal.getSlide(1).outerHTML = %q, Reveal.sync(), true)", code))
+	for _, press := range []struct {
+		key     string
+		slide   int
+		caption string
+	}{
+		{kb.PageDown, 1, "Before."}, {" ", 1, "After."}, {kb.ArrowRight, 2, "After."},
+		{kb.PageUp, 1, "After."}, {kb.ArrowLeft, 1, "Before."}, {kb.PageUp, 0, "Before."},
+	} {
+		deck.Press(press.key)
+		deck.Wait(fmt.Sprint("slide ", press.slide),
+			fmt.Sprint("!Reveal.getCurrentSlide().getAnimations().length && Reveal.getIndices().h === ", press.slide))
+		awaitPlayed(deck, press.caption)
+	}
 }

@@ -374,3 +374,17 @@ func TestTheConsoleExplainsAWalkthroughsWords(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAudienceGetsADeferredAnswerOnlyWhenItIsRevealed(t *testing.T) {
+	l := newLecturer(t, opensTalk("step Crash\nask Lost?\noption Yes\nanswer No\nstep Wait\nstep See\nreveal answer", 0))
+	var got []string
+	for range 4 {
+		page := l.does(pageDown).Walkthrough
+		if q := page.Slide.Question; q != nil {
+			got = append(got, fmt.Sprint(page.Slide.Step, q.Correct, page.Right))
+		}
+	}
+	if want := []string{"1 [] -1", "1 [] -1", "3 [No] -1"}; !slices.Equal(got, want) {
+		t.Errorf("the slides have %q, want %q", got, want)
+	}
+}

@@ -37,6 +37,7 @@ type button struct {
 	script    string // of a built-in one; "" disables it
 	step      int    // from 1; 0 if it is not a step
 	disabled  bool
+	concealed bool // its label is not shown yet
 }
 
 // buttons returns the built-in buttons, and then the script's.
@@ -48,11 +49,14 @@ func (f *Figure) buttons(frame *wire.Frame) (list []button) {
 		}
 	}
 	steps := 0
+	afterQuestion := false // that is still to come, and that a label could give away
 	for i, s := range f.program.buttons {
 		b := button{id: strconv.Itoa(i), label: f.program.variables.Expand(s.label)}
 		if s.kind == "step" {
 			steps++
 			b.step, b.disabled = steps, steps != f.steps+1
+			b.concealed = afterQuestion && !f.drafted
+			afterQuestion = afterQuestion || steps > f.steps && s.asks()
 		}
 		list = append(list, b)
 	}
@@ -139,7 +143,7 @@ func (f *Figure) performSection(n int, list []instruction) error {
 	f.extendTrail(n)
 	f.task.section = s
 	f.task.scripted = true
-	f.asked = f.questionOf(n)
+	f.ask(n)
 
 	f.pressed++
 	if f.pressed != n+1 {

@@ -74,3 +74,17 @@ func TestASpeedLineIsANumberAboveTheSteps(t *testing.T) {
 		wantIn(t, fmt.Sprint(err), want)
 	}
 }
+
+func TestALaterStepRevealsTheAnswer(t *testing.T) {
+	p := open(t, "keys", "", "step Crash\nask Lost?\noption Yes\nanswer No\nstep Wait\nstep It survives\nreveal answer")
+	wantIn(t, p.html, "Lost?", "!It survives")
+	p.send("type", "press", "text", "0.0")
+	wantIn(t, p.html, "Your answer: Yes", "!not right", "It survives")
+	p.send("type", "press", "text", "1")
+	wantIn(t, p.html, "!Lost?")
+	for range 2 {
+		p.send("type", "press", "text", "2")
+		wantIn(t, p.html, "Lost?", "“Yes” is not right. The answer is: No")
+		p.send("type", "back")
+	}
+}

@@ -50,7 +50,8 @@ func (o *outcome) end(f *Figure, s *section) {
 
 	told, _ := f.play.StepStory()
 	if len(s.source.Statements()) > 0 {
-		o.summary = strings.Join(strings.Fields(f.withSliders(beats.Summary(told, f.play.Run.Fact), s)), " ")
+		summary := beats.Summary(told, f.play.Run.Fact, f.World().Preset().Textbook)
+		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
 	o.told = f.withValues(o.summary)
 	o.betterView = editor.BetterView(f.play.View, f.World().Commanded()[o.commands:])
@@ -189,6 +190,7 @@ func (d *draft) describe(step int) object {
 		"points":     list(s.Values(walkthrough.Point)),
 		"question":   s.Value(walkthrough.Ask),
 		"options":    list(options),
+		"reveals":    d.section(step).reveals(),
 		"note":       strings.Join(s.Values(walkthrough.Note), "\n"),
 		"sliders":    list(d.slidersOf(s)),
 	}

@@ -74,6 +74,8 @@ type progress struct {
 	pressed int // how many buttons and steps have been pressed in order; -1 after any other
 	trail   trail
 	transcript
+
+	latestQuestion *question
 }
 
 // New returns a figure whose setup has run. Its error is a *Mistake.

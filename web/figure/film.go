@@ -95,9 +95,15 @@ func (m *Film) press(button int) error {
 	if q := f.questionOf(button); q != nil {
 		m.current.Question = q.text
 		m.current.Options = q.options
-		m.current.Answers = q.correct
 	}
-	return f.pressSection(button)
+	if err := f.pressSection(button); err != nil {
+		return err
+	}
+	if f.asked != nil && !f.withholdsAnswer() {
+		m.current.Settled = f.asked.text
+		m.current.Answers = f.asked.correct
+	}
+	return nil
 }
 
 func (f *Figure) commandsOf(s *section) (commands []string) {

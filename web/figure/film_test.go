@@ -121,3 +121,11 @@ func TestEveryViewCanBeFilmed(t *testing.T) {
 		})
 	}
 }
+
+func TestAFilmAnswersInTheStepThatReveals(t *testing.T) {
+	m := mustRecord(t, filmedScript+"reveal answer", false)
+	asking, revealing := framedText(t, m, 1), framedText(t, m, 2)
+	if strings.Contains(asking, "Answer") || !strings.Contains(revealing, "Is the write lost? Answer: No") {
+		t.Errorf("the steps say %q and %q", asking, revealing)
+	}
+}

@@ -55,13 +55,14 @@ func (h hosted) Notes(button int) string {
 	return strings.Join(h.figure.textsOf(s, walkthrough.Note), "\n")
 }
 
-func (h hosted) Question(button int) *slide.Question { return h.figure.questionOf(button).onSlide() }
+func (h hosted) Question(button int) *slide.Question { return h.onSlide(h.figure.questionOf(button)) }
 
-func (q *question) onSlide() *slide.Question {
+func (h hosted) onSlide(q *question) *slide.Question {
 	if q == nil {
 		return nil
 	}
-	return &slide.Question{Text: q.text, Options: q.options, Correct: q.correct}
+	return &slide.Question{Text: q.text, Options: q.options, Correct: q.correct,
+		Step: q.button + 1, Deferred: h.figure.program.defers(q)}
 }
 
 func (h hosted) Setup() string {
@@ -82,7 +83,7 @@ func (h hosted) Setup() string {
 
 func (h hosted) Slide(atRest bool) slide.Slide {
 	f := h.figure
-	s := slide.Slide{Title: f.spec.Title, Question: f.asked.onSlide()}
+	s := slide.Slide{Title: f.spec.Title, Question: h.onSlide(f.asked)}
 	for _, p := range f.shownTranscript() {
 		s.Output = append(s.Output, slide.Line{Kind: p.kind, Text: p.text})
 	}

@@ -88,7 +88,11 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 	}
 	bar.With(f.fields(disabled))
 	for _, b := range f.buttons(frame) {
+		if b.concealed {
+			b.label = "…"
+		}
 		bar.Add(control(b.id, h.Attr("data-press", b.id), disabled,
+			h.If(b.concealed, h.Title(tr.T("This step appears after the question."))),
 			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable),
 			h.If(b.step > 0 && b.step <= f.steps, h.Class("ef-done")), b.label))
 	}

@@ -12,7 +12,7 @@ import (
 
 const optionsMost = 6
 
-// question is asked before its step plays, and answered afterward.
+// question is asked before its step plays, and answered afterward, or after a later step that reveals the answer.
 type question struct {
 	button  int // the index of its step
 	text    string
@@ -24,7 +24,10 @@ type question struct {
 func verifyQuestion(s *walkthrough.Section) error {
 	asked := s.Find(walkthrough.Ask)
 	options := s.Find(walkthrough.Option, walkthrough.Answer)
+	reveals := s.Find(walkthrough.Reveal)
 	switch {
+	case len(reveals) > 0 && (len(asked) > 0 || s.Heading.Kind != walkthrough.Step):
+		return lineOf(reveals[0]).mistake(tr.T("Only a step without a question of its own can reveal an earlier answer."))
 	case len(asked) > 0 && s.Heading.Kind != walkthrough.Step:
 		return lineOf(asked[0]).mistake(tr.T("Only a step can ask a question. Readers see it before the step plays."))
 	case len(asked) > 1:
@@ -53,6 +56,34 @@ func (f *Figure) questionOf(button int) *question {
 	}
 	return q
 }
+
+func (s *section) asks() bool    { return s.source.Value(walkthrough.Ask) != "" }
+func (s *section) reveals() bool { return len(s.source.Find(walkthrough.Reveal)) > 0 }
+
+// defers reports whether a later step reveals the answer to a question.
+func (p *program) defers(q *question) bool {
+	for _, s := range p.buttons[q.button+1:] {
+		if s.asks() || s.reveals() {
+			return !s.asks()
+		}
+	}
+	return false
+}
+
+// ask brings up the question that a section asks or settles.
+func (f *Figure) ask(button int) {
+	f.asked = f.questionOf(button)
+	f.revealing = f.program.buttons[button].reveals()
+	switch {
+	case f.asked != nil:
+		f.latestQuestion = f.asked
+	case f.revealing:
+		f.asked = f.latestQuestion
+	}
+}
+
+// withholdsAnswer reports whether the last step has asked a question that only a later one settles.
+func (f *Figure) withholdsAnswer() bool { return !f.revealing && f.program.defers(f.asked) }
 
 // nextQuestion returns the question of the next step, or nil.
 func (f *Figure) nextQuestion() *question {
@@ -105,6 +136,10 @@ func (f *Figure) questionNodes(disabled any) (nodes []h.Node) {
 	midway := f.play.Midway()
 	if q := f.asked; q != nil {
 		text, class := q.verdict()
+		if f.withholdsAnswer() {
+			text = when(q.chosen != "", tr.T("Your answer: %s", q.chosen)+" · ") + tr.T("Keep going to find out.")
+			class = ""
+		}
 		nodes = h.List(h.El("p", h.Key("verdict"), h.Class("ef-verdict"), q.text+" ",
 			h.If(!midway, h.El("b", h.Class(class), text))))
 	}

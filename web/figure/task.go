@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -218,7 +219,8 @@ func (t *task) failure() error {
 			c.Holds = c.Holds || !t.expects
 		}
 		if !c.Holds && !t.waiting && !strings.HasPrefix(c.Seen, "exit code ") {
-			return t.current.mistake(tr.T("This failed: %s.", strings.TrimSuffix(c.Seen, ".")))
+			why := strings.TrimPrefix(c.Seen, world.ErrCommand.Error()+": ")
+			return t.current.mistake(tr.T("This failed: %s.", strings.TrimSuffix(why, ".")))
 		}
 	}
 	return nil

@@ -51,15 +51,16 @@ func (w *Walkthrough) Recipes() []Recipe {
 		{"vitepress", "VitePress", ".vitepress/config.mjs", vitepress, element},
 		{"docusaurus", "Docusaurus", "docusaurus.config.js", docusaurus, element},
 		{"hugo", "Hugo", hugoHook, tag + "\n{{ .Inner | safeHTML }}", fenced},
-		{"revealjs", "reveal.js", "", tag, "<section>\n" + element + "\n</section>"},
+		{"revealjs", "reveal.js", "", tag, "<section>\n" + w.element("clicker", "clicker") + "\n</section>"},
 		{"readme", "README", "", "", w.markdown()},
 	}
 }
 
 // element gives each part of the fallback a line of its own. With text beside the opening tag, MDX would read the
-// script as Markdown.
-func (w *Walkthrough) element() string {
-	lines := []string{opening(w.View, w.Controls, w.Script, "title", w.Title, "lang", w.Language)}
+// script as Markdown. More attributes are pairs of names and values.
+func (w *Walkthrough) element(more ...string) string {
+	more = append(more, "title", w.Title, "lang", w.Language)
+	lines := []string{opening(w.View, w.Controls, w.Script, more...)}
 	if w.Picture != "" {
 		lines = append(lines, `<img alt="`+escape(w.Title)+`" width="100%" src="`+escape(w.Picture)+`" />`)
 	}

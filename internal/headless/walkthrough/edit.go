@@ -108,7 +108,7 @@ func (d *Document) set(s *Section, kind Kind, text string) error {
 	switch kind {
 	case Title, Controls, Speed:
 		d.Start().Set(kind, text)
-	case View, Ask, Say:
+	case View, Ask, Reveal, Say:
 		s.Set(kind, text)
 	case Point, Note:
 		s.Set(kind, strings.Split(text, "\n")...)

@@ -25,6 +25,7 @@ const (
 	Ask      Kind = "ask"
 	Option   Kind = "option"
 	Answer   Kind = "answer"
+	Reveal   Kind = "reveal"
 	Point    Kind = "point"
 	Note     Kind = "note"
 
@@ -39,7 +40,7 @@ const (
 	Blank     Kind = "blank"
 )
 
-var directions = []Kind{Title, View, Controls, Speed, Ask, Option, Answer, Point, Note}
+var directions = []Kind{Title, View, Controls, Speed, Ask, Option, Answer, Reveal, Point, Note}
 
 // IsDirection reports whether a line says how to show its section. Such a line never affects the run.
 func (k Kind) IsDirection() bool { return slices.Contains(directions, k) }

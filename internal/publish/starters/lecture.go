@@ -62,8 +62,13 @@ func fromLesson(f *lesson.File, prose *lesson.Prose, point string) (string, erro
 		w.WriteString("\n")
 		w.line(walkthrough.Step, strings.TrimSuffix(prose.Steps[i], "."))
 		w.line(walkthrough.View, step.View)
-		w.question(prose, played.answer, i == 0, i == played.provingStep)
+		if i == 0 {
+			w.question(prose, played.answer)
+		}
 		w.statements(step.Script)
+		if i > 0 && i == played.provingStep {
+			w.line(walkthrough.Reveal, "answer")
+		}
 		w.line(walkthrough.Say, prose.Results[i])
 	}
 	w.line(walkthrough.Note, prose.Explain)
@@ -80,7 +85,7 @@ type performance struct {
 
 func play(f *lesson.File) (performance, error) {
 	const turns = 1024
-	p := performance{provingStep: -1}
+	p := performance{answer: -1, provingStep: -1}
 	cfg, errs := executor.Config(f.Start)
 	if errs != nil {
 		return p, errs
@@ -124,16 +129,12 @@ func (w *writer) line(kind walkthrough.Kind, text string) {
 	}
 }
 
-// question offers the options before the first step, which has given nothing away. It comes up again, with its answer,
-// in the step that proves it.
-func (w *writer) question(prose *lesson.Prose, answer int, offers, proves bool) {
-	if offers || proves {
-		w.line(walkthrough.Ask, prose.Question)
-	}
+func (w *writer) question(prose *lesson.Prose, answer int) {
+	w.line(walkthrough.Ask, prose.Question)
 	for i, option := range prose.Options {
-		if proves && i == answer {
+		if i == answer {
 			w.line(walkthrough.Answer, option)
-		} else if offers {
+		} else {
 			w.line(walkthrough.Option, option)
 		}
 	}

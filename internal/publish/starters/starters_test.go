@@ -113,8 +113,12 @@ func TestTheLectureEndsEachStepAsItsLessonsDo(t *testing.T) {
 
 func TestTheQuestionComesFirstAndIsAnsweredWhereItIsProved(t *testing.T) {
 	got := must(Lecture(module, must(course.Load(module)), "en"))[2].Script
-	for _, want := range []string{"step Drop the message to n3\nask When does n1 commit", "answer When one follower",
-		"step Send a write to n1\nask When does n1 commit", "option When one follower",
+	_, proof, _ := strings.Cut(got, "step Drop the message to n3")
+	proof, _, _ = strings.Cut(proof, "\nstep ")
+	if !strings.Contains(proof, "\nreveal answer\n") || strings.Count(got, "\nask ") != 1 {
+		t.Errorf("want one question, settled once the message is dropped:\n%s", got)
+	}
+	for _, want := range []string{"step Send a write to n1\nask When does n1 commit", "answer When one follower",
 		"note Follow nextIndex", "note A leader commits"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("want %q in:\n%s", want, got)

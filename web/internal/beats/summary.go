@@ -22,7 +22,8 @@ var weights = map[kind]int{violated: 9, votedTwice: 8, answered: 7, elected: 7, 
 	caughtUp: 3, reconfigured: 3, kubeWritten: 2}
 
 // Summary suggests a caption for the beats of a step. Its {FACT}s are for the end of the step, whose facts are given.
-func Summary(told []Beat, end fact.Lookup) string {
+// Textbook Raft has no revisions.
+func Summary(told []Beat, end fact.Lookup, textbook bool) string {
 	leader, _ := fact.Named("leader", end) // These facts exist.
 	revision, _ := fact.Named("revision", end)
 	var sentences []string
@@ -36,6 +37,9 @@ func Summary(told []Beat, end fact.Lookup) string {
 		}
 		if b.isPutAt(revision) {
 			sentence = tr.T("The write is committed, and becomes revision %s.", "{revision}")
+			if textbook {
+				sentence = tr.T("The write is committed.")
+			}
 		}
 		if sentence != "" && !slices.Contains(sentences, sentence) {
 			sentences = appendSentence(sentences, sentence, b.names())
@@ -49,7 +53,7 @@ func Summary(told []Beat, end fact.Lookup) string {
 	case leader == "none":
 		sentences = append(sentences, tr.T("The cluster has no leader."))
 	case len(sentences) >= sentencesMost:
-	case gave(isLoad):
+	case gave(isLoad) && !textbook:
 		sentences = append(sentences, tr.T("The store is now at revision %s.", "{revision|n}"))
 	case gave(isFault) && !slices.ContainsFunc(told, func(b Beat) bool { return b.topic.kind == elected }):
 		sentences = append(sentences, tr.T("%s is still the leader.", "{leader}"))

@@ -45,6 +45,7 @@ type Step struct {
 	Caption  string
 	Question string
 	Options  []string
+	Settled  string // the question that Answers belong to, which may be an earlier step's
 	Answers  []string
 	Motion   []Shot
 	End      Shot

@@ -55,7 +55,7 @@ func (r *Recording) outcome(n int) slide {
 	step := r.Steps[n]
 	texts := append(r.heading(n), Text{step.Caption, captionStyle})
 	if len(step.Answers) > 0 {
-		answer := step.Question + " " + tr.T("Answer: %s", strings.Join(step.Answers, "; "))
+		answer := step.Settled + " " + tr.T("Answer: %s", strings.Join(step.Answers, "; "))
 		texts = append(texts, Text{answer, picture.Strong.In(picture.Good)})
 	}
 

@@ -28,7 +28,7 @@ func (w *Walkthrough) Page(presenting bool) *slide.Page {
 	if w.asking {
 		current = next
 	}
-	page := &slide.Page{Slide: w.slide(current), CanGoBack: current >= 0, Chosen: w.chosen[current],
+	page := &slide.Page{Slide: w.slide(current), CanGoBack: current >= 0,
 		Problem: w.problem, Right: -1, Notes: w.script.Notes(current)}
 
 	place := Place(slices.Concat(w.script.Pressed(), w.pending), w.player.Controls)
@@ -44,13 +44,15 @@ func (w *Walkthrough) Page(presenting bool) *slide.Page {
 	}
 
 	q := page.Slide.Question
-	if q != nil {
-		page.Correct = q.Correct
+	if q == nil {
+		return page
 	}
-	if q != nil && len(q.Correct) == 1 {
+	page.Chosen = w.chosen[q.Step-1]
+	page.Correct = q.Correct
+	if len(q.Correct) == 1 && !q.Deferred { // A class sees it as soon as voting ends.
 		page.Right = slices.Index(q.Options, q.Correct[0])
 	}
-	if q != nil && page.Slide.Phase != slide.Played {
+	if page.Slide.Phase != slide.Played || page.Slide.WithholdsAnswer() {
 		q.Correct = nil
 	}
 	return page

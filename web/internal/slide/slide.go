@@ -19,7 +19,7 @@ type Slide struct {
 	Phase    Phase
 	Caption  string
 	Beat     string    // for students, the event at which the teacher's clicker has stopped
-	Question *Question // of the step, if it has one
+	Question *Question // that the step asks or settles, if any
 	Output   []Line
 	Points   []string // what the picture highlights
 
@@ -44,7 +44,15 @@ const (
 type Question struct {
 	Text    string
 	Options []string
-	Correct []string // empty on a Slide until the step has played
+	Correct []string // empty on a Slide until the step that settles it has played
+
+	Step     int  // the one that asks it
+	Deferred bool // a later step settles it
+}
+
+// WithholdsAnswer reports whether the slide's question is settled only by a later step.
+func (s *Slide) WithholdsAnswer() bool {
+	return s.Question != nil && s.Question.Deferred && s.Question.Step == s.Step
 }
 
 // Line is a command or a line of its output.

@@ -15,7 +15,8 @@ func (c *Classroom) ShowSlide(f *wire.Frame) {
 	if p := f.Walkthrough; p != nil {
 		phase = string(p.Slide.Phase)
 		fields := map[string]any{"phase": phase, "step": p.Slide.Step, "label": p.Slide.Label, "next": p.Next,
-			"notes": p.Notes, "following": p.Following, "correct": listOf(p.Correct, itself)}
+			"notes": p.Notes, "following": p.Following, "correct": listOf(p.Correct, itself),
+			"withheld": p.Slide.WithholdsAnswer()}
 		if q := p.Slide.Question; q != nil {
 			fields["question"] = questionOf(&class.Question{Text: q.Text, Options: q.Options, Right: p.Right})
 		}
