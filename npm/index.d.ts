@@ -59,6 +59,7 @@ export interface EtcdScopeElement extends HTMLElement {
   run: string | null;
   previews: string | null;
   autoplay: boolean;
+  clicker: boolean;
 
   play(): Promise<null>;
   pause(): Promise<null>;

@@ -284,11 +284,12 @@ import { fileURL } from './site/files.js';
   }
 
   // Frameworks set a property instead of an attribute, if the element has one of that name or if they are told to.
-  const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label', 'previews']
+  const properties = Object.fromEntries([...EtcdScope.observedAttributes, 'load', 'label', 'previews', 'clicker']
     .filter(name => !['lang', 'data-controls'].includes(name))
     .map(name => [name.replace(/-(.)/g, (_, c) => c.toUpperCase()), name]));
   for (const [property, name] of Object.entries(properties)) {
-    const method = EtcdScope.prototype[property], isFlag = ['autoplay', 'loop', 'pause-on-markers'].includes(name);
+    const method = EtcdScope.prototype[property];
+    const isFlag = ['autoplay', 'clicker', 'loop', 'pause-on-markers'].includes(name);
     Object.defineProperty(EtcdScope.prototype, property, {
       configurable: true,
       get() { return method ?? (isFlag ? this.hasAttribute(name) : this.getAttribute(name)); }, // speed stays a method

@@ -32,6 +32,8 @@ class Draft {
   /** @type {Promise<unknown>} */
   #queue = Promise.resolve();
   #waiting = 0;
+  /** @type {Promise<unknown> | undefined} */
+  #urgent;
   /** @type {Promise<void> | undefined} */
   #running;
   /** @type {(() => void)[]} */
@@ -120,6 +122,16 @@ class Draft {
     }).catch(report);
   }
 
+  /**
+   * Keeps the worker free of the other steps until some work is done.
+   * @template T
+   * @param {Promise<T>} work
+   */
+  prioritize(work) {
+    this.#urgent = work.catch(() => {}); // The caller has the error.
+    return work;
+  }
+
   /** Resolves when every change has been made. */
   async caughtUp() {
     while (this.#waiting) await this.#queue;
@@ -195,6 +207,7 @@ class Draft {
   /** Runs all steps a slice at a time, to find their mistakes, values and suggestions. */
   async #runSteps() {
     while (!this.outline.done || this.#waiting) {
+      await this.#urgent;
       await this.caughtUp();
       await this.#inTurn(() => {}, true);
       if (!this.outline.done || this.#waiting || this.choices) continue;

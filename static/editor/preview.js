@@ -1,6 +1,7 @@
 // Shows the figure as readers will see it at the end of the selected step.
 import { placeControls } from '../figure/look.js';
 import { Paint } from '../paint.js';
+import { recall, remember } from '../site/settings.js';
 import { find } from '../tools/elements.js';
 import { onTranslated, t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
@@ -37,7 +38,7 @@ function fitPicture() {
 }
 
 class Preview {
-  width = sizes()[0].width;
+  width = (sizes().find(size => size.width === Number(recall('editor-width'))) ?? sizes()[0]).width;
   pointing = false;
 
   #painter = Paint();
@@ -46,6 +47,7 @@ class Preview {
   /** @type {Motion} */
   #playing = 'end';
   #option = 0;
+  #askedAt = 0;
   #shown = { script: '', choices: '', step: -1 };
   /** @type {Promise<void> | undefined} */
   #drawing;
@@ -100,23 +102,27 @@ class Preview {
     find('workspace').style.setProperty('--figure-width', this.width + border + 'px');
   }
 
-  async #draw() {
-    for (let before = performance.now(); this.#wanted;) {
-      const motion = this.#wanted;
-      const elapsed = Math.round(performance.now() - before);
+  /** Asks until the worker has a picture of what is wanted by then. */
+  async #nextFrame() {
+    let motion = 'end';
+    let frame;
+    do {
+      const elapsed = Math.round(performance.now() - this.#askedAt);
+      this.#askedAt += elapsed;
+      motion = this.#wanted ?? motion;
       this.#wanted = undefined;
-      before += elapsed;
 
       const width = root.clientWidth ? root.clientWidth - border : this.width;
-      const frame = await frameOf({ ...this.#shown, motion, elapsed, width, pointing: this.pointing,
-        option: this.#option });
-      const isComputing = frame.patch === undefined;
-      root.ariaBusy = isComputing ? 'true' : null;
-      if (isComputing) {
-        this.#wanted ??= motion;
-        continue;
-      }
+      frame = await frameOf({ ...this.#shown, motion, elapsed, width, pointing: this.pointing, option: this.#option });
+      root.ariaBusy = frame.patch === undefined ? 'true' : null;
+    } while (frame.patch === undefined);
+    return frame;
+  }
 
+  async #draw() {
+    this.#askedAt = performance.now();
+    while (this.#wanted) {
+      const frame = await draft.prioritize(this.#nextFrame());
       this.#paint(frame);
       if (!frame.busy) continue;
       await new Promise(requestAnimationFrame);
@@ -159,5 +165,6 @@ find('size').addEventListener('click', async () => {
   const items = sizes().map(size => ({ ...size, detail: size.width + ' px', checked: size.width === preview.width }));
   const chosen = await chooseFrom(find('size'), items);
   preview.width = chosen?.width ?? preview.width;
+  remember('editor-width', String(preview.width));
   preview.showLabels();
 });

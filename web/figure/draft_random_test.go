@@ -39,6 +39,8 @@ func (a *author) editAtRandom(r *rand.Rand, versions []string) {
 		a.edit([]string{"say", "say", "note", "title"}[r.IntN(4)], 0, text)
 	case n == 9 && a.step > 0:
 		a.edit("question", 0, "ask Does {leader} lead?\noption No\nanswer Yes")
+	case n == 10 && a.step > 1:
+		a.edit("reveal", 0, "answer")
 	default:
 		names := []string{"write", "write", "crash", "partition", "wait", "view", "slider", "more", "n1", "n2", "cluster"}
 		if items := a.menu(names[r.IntN(len(names))]); len(items) > 0 {
