@@ -152,7 +152,7 @@ onTranslated(() => draft.id && preview.play('end'));
 
 let drawnWidth = 0;
 new ResizeObserver(() => {
-  if (root.clientWidth && root.clientWidth !== drawnWidth && root.firstChild) preview.play('continue');
+  if (root.clientWidth && root.clientWidth !== drawnWidth && draft.outline.steps.length) preview.play('continue');
   drawnWidth = root.clientWidth;
 }).observe(root);
 addEventListener('resize', fitPicture);

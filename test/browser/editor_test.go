@@ -219,3 +219,9 @@ func TestEditorLetsALaterStepRevealTheAnswer(t *testing.T) {
 	s.Press(kb.Enter)
 	s.Wait("the caption to have the focus", "document.activeElement.ariaLabel === 'Caption'")
 }
+
+func TestEditorDrawsItsFirstPictureForAPhone(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "view raft\nconfig preset=raft leader=n1 n1.log=1 n2.log=1 n3.log=1", 0, drive.Setting{Phone: true})
+	s.Wait("a narrow picture", "document.querySelector('#preview svg').viewBox.baseVal.width < innerWidth")
+}
