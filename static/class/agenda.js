@@ -38,6 +38,9 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
     return plan?.steps[index] && classroom.role() !== 'student' ? { plan, index, step: plan.steps[index] } : null;
   }
 
+  /** A plan keeps its place, but stays out of the way of a walkthrough. */
+  const shown = () => Reflect.get(host, 'slide') ? null : current();
+
   /** Fetches the plans in the page's language, and reports whether that worked. */
   async function load() {
     const { language } = host;
@@ -137,7 +140,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
   }
 
   function show() {
-    const now = current();
+    const now = shown();
     bar.hidden = !now;
     if (!now) return;
     const { plan, index, step } = now, last = index + 1 === plan.steps.length;
@@ -186,7 +189,7 @@ export function Agenda(host, part, { plans, tasks }, classroom) {
 
   /** Returns the lines for the teacher's private notes. */
   function notes() {
-    const now = current(), next = now?.plan.steps[now.index + 1];
+    const now = shown(), next = now?.plan.steps[now.index + 1];
     if (!now) return [];
     return [`${minutes(now.step)} · ${now.step.title}`, t('Point to make: %s', now.step.point),
       ...next ? [t('Up next: %s', next.title)] : []];

@@ -12,6 +12,7 @@ import { iconButton, onEnter, rebuild, showText, textArea } from './parts.js';
 import { preview } from './preview.js';
 import { QuestionField } from './question.js';
 import { grip } from './reorder.js';
+import { answeredAfter, askedBefore, revealTag } from './reveal.js';
 import { showSliders } from './sliders.js';
 
 /** @typedef {import('./engine.js').Step} Step */
@@ -41,13 +42,6 @@ const adder = (text, press) => button(text, press, { className: 'link adds' });
 const menuLink = (text, menu) =>
   button(text, anchor => openMenu(menu, anchor), { className: 'link', ariaHasPopup: 'dialog' });
 
-/** @param {number} number of a step */
-function canReveal(number) {
-  const { steps } = draft.outline;
-  const latest = steps.slice(0, number + 1).filter(step => step.question || step.reveals).at(-1);
-  return steps[number].kind === 'step' && latest !== steps[number] && Boolean(latest?.question);
-}
-
 /** @param {Element} anchor */
 async function openStepMenu(anchor) {
   const { step } = draft;
@@ -55,7 +49,6 @@ async function openStepMenu(anchor) {
   const items = [
     { label: t('Replay this step'), verb: '', applies: step > 0 },
     { label: t('Add a step below'), verb: 'add', text: t('New step'), applies: true },
-    { label: t('Reveal the answer after this step'), verb: 'reveal', text: 'answer', applies: canReveal(step) },
     { label: t('Move up'), verb: 'move', index: step - 1, applies: step > 1 },
     { label: t('Move down'), verb: 'move', index: step + 1, applies: step > 0 && step < last },
     { label: t('Delete this step'), verb: 'delete', applies: step > 0 },
@@ -92,6 +85,11 @@ export class Card {
     element('div', { className: 'part-head' }, t('Speaker note')), this.#note);
 
   #addQuestion = adder(t('Question'), pressed => {
+    const asking = askedBefore(draft.step);
+    if (asking && answeredAfter(asking) >= draft.step) {
+      notify(t('The question of step %d is still open here. Show its answer earlier, or ask in a later step.', asking));
+      return;
+    }
     pressed.hidden = true;
     this.#question.open();
   });
@@ -137,7 +135,7 @@ export class Card {
     if (!isBeingRetyped) showText(this.#label, step.label);
 
     const commands = step.statements.map(({ text }) => text);
-    rebuild(this.#chips, [commands, step.view, step.points, step.reveals], () => chipsOf(step));
+    rebuild(this.#chips, [commands, step.view, step.points, revealTag(draft.step)], () => chipsOf(step));
     markChips(this.#chips, step);
     if (step.outcome || step.mistake) this.#showProblems(step);
 
@@ -147,7 +145,7 @@ export class Card {
     if (step.note) this.#notePart.hidden = false;
     showText(this.#note, step.note);
 
-    this.#addQuestion.hidden = step.kind !== 'step' || step.reveals || !this.#question.node.hidden;
+    this.#addQuestion.hidden = step.kind !== 'step' || !this.#question.node.hidden;
     this.#addNote.hidden = !this.#notePart.hidden;
   }
 

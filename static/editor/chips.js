@@ -4,6 +4,7 @@ import { t } from '../tools/language.js';
 import { chooseFrom } from '../walkthrough/menu.js';
 import { draft, edit } from './draft.js';
 import { fit, iconButton, onEnter, textArea } from './parts.js';
+import { revealTag } from './reveal.js';
 
 /**
  * @param {Node} content
@@ -88,7 +89,7 @@ export function chipsOf(step) {
     return made;
   });
   if (step.kind && step.view) chips.push(chip(element('small', {}, t('View: %s', step.viewName)), { verb: 'view' }));
-  if (step.reveals) chips.push(chip(element('small', {}, t('Reveals the answer')), { verb: 'reveal' }));
+  if (step.reveals) chips.push(chip(element('small', {}, revealTag(draft.step)), { verb: 'reveal' }));
   for (const target of step.points) {
     const text = step.points.filter(other => other !== target).join('\n');
     chips.push(chip(element('small', {}, t('Point at %s', target)), { verb: 'point', text }));

@@ -1,8 +1,9 @@
 // A step's question. Empty answers exist only here, because the script has no lines for them.
 import { button, element } from '../tools/elements.js';
 import { t } from '../tools/language.js';
-import { edit } from './draft.js';
+import { draft, edit } from './draft.js';
 import { fit, iconButton, onEnter, oneLine, textArea } from './parts.js';
+import { answeredAfter, chooseReveal } from './reveal.js';
 
 /** @typedef {import('./engine.js').Step['options']} Options */
 
@@ -21,11 +22,12 @@ export class QuestionField {
   #text = textArea(t('Question'), () => this.#save());
   #rows = element('div', { className: 'options' });
   #add = button(t('Another answer'), () => this.#addRow().focus(), { className: 'link adds' });
+  #reveal = button('', chooseReveal, { className: 'link', ariaHasPopup: 'dialog' });
 
   node = element('div', { className: 'step-part', hidden: true },
     element('div', { className: 'part-head' }, t('Ask before this step plays'),
       iconButton('×', t('Remove the question'), () => this.#remove())),
-    this.#text, this.#rows, this.#add);
+    this.#text, this.#rows, element('div', { className: 'step-links' }, this.#add, this.#reveal));
 
   constructor() {
     onEnter(this.#text, () => this.#rows.querySelector('input')?.focus());
@@ -48,6 +50,7 @@ export class QuestionField {
       this.#rows.replaceChildren();
       for (const option of options) this.#addRow(option);
     }
+    this.#reveal.textContent = t('Answer shown after step %d', answeredAfter(draft.step));
     fit(this.#text);
   }
 

@@ -7,6 +7,7 @@ import { doubtAbout } from './doubts.js';
 import { draft, edit } from './draft.js';
 import { rebuild } from './parts.js';
 import { grip } from './reorder.js';
+import { revealTag } from './reveal.js';
 
 const list = find('steps');
 const chipsMost = 6;
@@ -24,7 +25,7 @@ function summary(step, number) {
   const chips = step.statements.slice(0, chipsMost).map(({ text }) => element('code', {}, text));
   if (step.statements.length > chipsMost) chips.push(element('code', {}, '…'));
   const extras = [number && step.view && t('View: %s', step.viewName), step.question && t('Question'),
-    step.reveals && t('Reveals the answer'),
+    revealTag(number),
     step.sliders.length && t('Slider'), step.points.length && t('Highlight'), step.note && t('Speaker note')];
   const tags = extras.flatMap(text => text ? [element('small', {}, text)] : []);
 
@@ -80,7 +81,7 @@ function showSummary(item, step, number, isRunning) {
   const source = JSON.stringify(step, (name, value) => ignored.includes(name) ? undefined : value);
   if (isRunning && sources.get(item) === source && item.querySelector('button.step-name')) return;
   sources.set(item, source);
-  const data = [source, step.outcome, step.mistake?.text, doubtAbout(number), t('Start')];
+  const data = [source, step.outcome, step.mistake?.text, doubtAbout(number), revealTag(number), t('Start')];
   rebuild(item, data, () => summary(step, number));
 }
 

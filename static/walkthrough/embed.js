@@ -52,7 +52,10 @@ function host() {
 /** @param {Job} job */
 function prepare(job) {
   return withFilm(job, {}, async film => {
-    const { svg, description } = await film.frame(film.steps.length - 1, { bare: true });
+    // The picture also shows while the figure loads, so it stops before the first question.
+    const asking = film.steps.findIndex(step => step.question);
+    const shown = asking > 0 ? asking - 1 : film.steps.length - 1;
+    const { svg, description } = await film.frame(shown, { bare: true });
     const picture = await svgURL(svg);
     const input = { home: host().home, animation: fileStem(film.title) + '.gif' };
     /** @type {{recipes: Recipe[], intro: string, steps: string[]}[]} */

@@ -47,17 +47,52 @@ func TestTheSimulatorKeepsAWalkthroughsStep(t *testing.T) {
 	s.See("#drawer", "Another member takes over.")
 }
 
-func TestAClassFollowsAWalkthrough(t *testing.T) {
-	t.Parallel()
-	link := walkthrough.Link{Script: presentedScript, Present: true}
-	teacher := open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, Before: catchDownloads})
+func presentToAClass(t *testing.T, script string) (teacher, student scope) {
+	t.Helper()
+	link := walkthrough.Link{Script: script, Present: true}
+	teacher = open(t, link.Fragment(), drive.Setting{Size: drive.Size{W: 1920, H: 1080}, Before: catchDownloads})
 	teacher.Expect("/api/classes")
 	teacher.ClickText("#lectern button", "Class")
 	teacher.ClickText("dialog[open] button", "Open a class")
 	teacher.See("dialog[open] .code", "")
 	address := drive.Eval[string](teacher.Page, `document.querySelector('dialog[open] .linkbox input').value`)
 	teacher.ClickText("dialog[open] button", "Done")
-	student := teacher.joins(address, drive.Setting{})
+	return teacher, teacher.joins(address, drive.Setting{})
+}
+
+func TestAClassWaitsForADeferredAnswer(t *testing.T) {
+	t.Parallel()
+	teacher, student := presentToAClass(t,
+		"step Crash\nask Lost?\noption Yes\nanswer No\nsay Crashed.\nstep See\nreveal answer")
+	teacher.Press(kb.PageDown)
+	student.ClickText(".class .options button", "No")
+	teacher.See(".class", "1 of 1 have answered")
+	teacher.Press(kb.PageDown)
+	for _, page := range []scope{teacher, student} {
+		page.See("#drawer", "Crashed.")
+		page.See(".class[data-revealed] .options", "No")
+		page.Gone(".class .options", "correct")
+	}
+	teacher.Press(kb.PageDown)
+	student.See("#drawer", "The answer is: No")
+}
+
+func TestAClassPlanMakesWayForAWalkthrough(t *testing.T) {
+	t.Parallel()
+	s := open(t, walkthrough.Link{Script: presentedScript, Present: true}.Fragment(), drive.Setting{})
+	s.Expect("/api/classes")
+	s.ClickText("#lectern button", "Class")
+	s.ClickText("dialog[open] button", "Class plans")
+	s.ClickText("dialog[open] button", "Start this plan")
+	s.Wait("the plan", "!document.querySelector('.agenda').hidden")
+	drive.Eval[string](s.Page, "location.hash = '"+walkthrough.Link{Script: presentedScript}.Fragment()+"'")
+	s.See("#drawer", "All members")
+	s.Wait("the plan to go", "document.querySelector('.agenda').hidden")
+}
+
+func TestAClassFollowsAWalkthrough(t *testing.T) {
+	t.Parallel()
+	teacher, student := presentToAClass(t, presentedScript)
 
 	teacher.Press(kb.PageDown)
 	student.ClickText(".class .options button", "No")

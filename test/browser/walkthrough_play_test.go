@@ -251,3 +251,20 @@ func TestRecipeOfAWalkthroughInSlides(t *testing.T) {
 		awaitPlayed(deck, press.caption)
 	}
 }
+
+func TestASnippetsFallbackGivesNoAnswerAway(t *testing.T) {
+	t.Parallel()
+	link := walkthrough.Link{Script: "view console\nstep One\nput a early\nstep Two\nask Which?\nput a final\nsay Late."}
+	p := chromium.Open(t, site.URL+"play/"+link.Fragment()+"&embed", drive.Setting{RealTime: true})
+	p.See(".export-warning", "")
+	code := drive.Eval[string](p, "document.querySelector('[name=snippet]').value")
+
+	page := openRecipe(t, savedPage(t, []byte("<!doctype html>"+code)))
+	shown := drive.Eval[string](page,
+		"fetch(document.images[0].src).then(picture => picture.text()).then(svg => svg + document.body.innerText)")
+	for text, want := range map[string]bool{"early": true, "Which?": true, "final": false, "Late.": false} {
+		if strings.Contains(shown, text) != want {
+			t.Errorf("the fallback shows %q: %v", text, !want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -276,29 +277,7 @@ func (e *Engine) resetPrinted() {
 
 // complete offers ends for a line.
 func (e *Engine) complete(line string) []string {
-	w := e.run.World()
-	var names script.Names
-	for i := range w.Members() {
-		names.Members = append(names.Members, script.MemberName(i+1))
-	}
-	for i := range w.Clients() {
-		names.Clients = append(names.Clients, script.ClientName(i+1))
-	}
-	for i := range len(w.Callers()) - len(w.Clients()) {
-		names.Servers = append(names.Servers, script.Name(sim.Server(i+1).String()))
-	}
-	for _, fl := range w.InFlight() {
-		names.Messages = append(names.Messages, fl.ID)
-	}
-	if m := w.Leader(); m != nil {
-		for kv := range m.Store().All("\x00", "\x00", 0) {
-			names.Keys = append(names.Keys, kv.Key)
-			if len(names.Keys) == completeKeys {
-				break
-			}
-		}
-	}
-	options := script.Complete(clip(line), names)
+	options := script.Complete(clip(line), cmdtext.Names(e.run.World()))
 	for _, word := range metaWords {
 		if line != "" && strings.HasPrefix(word, line) && word != line {
 			options = append(options, word)
@@ -306,6 +285,3 @@ func (e *Engine) complete(line string) []string {
 	}
 	return options
 }
-
-// completeKeys is how many keys completion looks at.
-const completeKeys = 500

@@ -49,14 +49,14 @@ func (f *Figure) buttons(frame *wire.Frame) (list []button) {
 		}
 	}
 	steps := 0
-	afterQuestion := false // that is still to come, and that a label could give away
+	afterQuestion := false // whose answer a label could give away
 	for i, s := range f.program.buttons {
 		b := button{id: strconv.Itoa(i), label: f.program.variables.Expand(s.label)}
 		if s.kind == "step" {
 			steps++
 			b.step, b.disabled = steps, steps != f.steps+1
 			b.concealed = afterQuestion && !f.drafted
-			afterQuestion = afterQuestion || steps > f.steps && s.asks()
+			afterQuestion = afterQuestion || steps > f.steps && (s.asks() || f.openQuestion() != nil)
 		}
 		list = append(list, b)
 	}

@@ -79,9 +79,9 @@ func TestALaterStepRevealsTheAnswer(t *testing.T) {
 	p := open(t, "keys", "", "step Crash\nask Lost?\noption Yes\nanswer No\nstep Wait\nstep It survives\nreveal answer")
 	wantIn(t, p.html, "Lost?", "!It survives")
 	p.send("type", "press", "text", "0.0")
-	wantIn(t, p.html, "Your answer: Yes", "!not right", "It survives")
+	wantIn(t, p.html, "Your answer: Yes", "!not right", ">Wait<", "!It survives")
 	p.send("type", "press", "text", "1")
-	wantIn(t, p.html, "!Lost?")
+	wantIn(t, p.html, "Lost?", "!not right", "It survives")
 	for range 2 {
 		p.send("type", "press", "text", "2")
 		wantIn(t, p.html, "Lost?", "“Yes” is not right. The answer is: No")

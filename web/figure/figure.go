@@ -75,7 +75,7 @@ type progress struct {
 	trail   trail
 	transcript
 
-	latestQuestion *question
+	latestQuestion *question // until a step reveals its answer
 }
 
 // New returns a figure whose setup has run. Its error is a *Mistake.

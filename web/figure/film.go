@@ -99,7 +99,7 @@ func (m *Film) press(button int) error {
 	if err := f.pressSection(button); err != nil {
 		return err
 	}
-	if f.asked != nil && !f.withholdsAnswer() {
+	if f.asked != nil && f.asked != f.openQuestion() {
 		m.current.Settled = f.asked.text
 		m.current.Answers = f.asked.correct
 	}

@@ -92,7 +92,7 @@ func (f *Figure) bar(frame *wire.Frame, home string, disabled any) h.Node {
 			b.label = "…"
 		}
 		bar.Add(control(b.id, h.Attr("data-press", b.id), disabled,
-			h.If(b.concealed, h.Title(tr.T("This step appears after the question."))),
+			h.If(b.concealed, h.Title(tr.T("Its name is hidden so that it does not give away an answer."))),
 			h.If(b.step > 0, h.Attr("data-step", strconv.Itoa(b.step))), h.If(b.disabled, unavailable),
 			h.If(b.step > 0 && b.step <= f.steps, h.Class("ef-done")), b.label))
 	}

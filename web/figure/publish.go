@@ -45,6 +45,10 @@ func embedRecipes(m *Film, c call) (any, error) {
 	w.Animation = c.text("animation")
 	w.Intro = m.recording.Steps[0].Caption
 	for _, s := range m.recording.Steps[1:] {
+		if w.Question == "" {
+			w.Question = s.Question
+			w.Unasked = len(w.Steps)
+		}
 		w.Steps = append(w.Steps, strings.TrimSuffix(s.Label+": "+s.Caption, ": "))
 	}
 

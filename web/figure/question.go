@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -73,17 +74,22 @@ func (p *program) defers(q *question) bool {
 // ask brings up the question that a section asks or settles.
 func (f *Figure) ask(button int) {
 	f.asked = f.questionOf(button)
-	f.revealing = f.program.buttons[button].reveals()
 	switch {
 	case f.asked != nil:
 		f.latestQuestion = f.asked
-	case f.revealing:
+	case f.program.buttons[button].reveals():
 		f.asked = f.latestQuestion
+		f.latestQuestion = nil
 	}
 }
 
-// withholdsAnswer reports whether the last step has asked a question that only a later one settles.
-func (f *Figure) withholdsAnswer() bool { return !f.revealing && f.program.defers(f.asked) }
+// openQuestion returns the question that has been asked and that a step to come settles, or nil.
+func (f *Figure) openQuestion() *question {
+	if f.latestQuestion == nil || !f.program.defers(f.latestQuestion) {
+		return nil
+	}
+	return f.latestQuestion
+}
 
 // nextQuestion returns the question of the next step, or nil.
 func (f *Figure) nextQuestion() *question {
@@ -134,9 +140,9 @@ func (q *question) verdict() (text, class string) {
 // questionNodes shows the answer to the last step's question, and then the next step's question.
 func (f *Figure) questionNodes(disabled any) (nodes []h.Node) {
 	midway := f.play.Midway()
-	if q := f.asked; q != nil {
+	if q := cmp.Or(f.asked, f.openQuestion()); q != nil {
 		text, class := q.verdict()
-		if f.withholdsAnswer() {
+		if q == f.openQuestion() {
 			text = when(q.chosen != "", tr.T("Your answer: %s", q.chosen)+" · ") + tr.T("Keep going to find out.")
 			class = ""
 		}

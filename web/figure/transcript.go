@@ -12,13 +12,12 @@ import (
 
 // transcript is the commands that the figure shows with their output.
 type transcript struct {
-	entries   []entry
-	quiet     bool      // they are the setup's, of which a picture shows only the last
-	caption   string    // from a say line
-	points    []string  // what the picture highlights
-	asked     *question // by the step that was pressed last
-	revealing bool      // that step settles an earlier one's question instead
-	problem   string    // why the reader's last command was rejected
+	entries []entry
+	quiet   bool      // they are the setup's, of which a picture shows only the last
+	caption string    // from a say line
+	points  []string  // what the picture highlights
+	asked   *question // or settled by the step that was pressed last
+	problem string    // why the reader's last command was rejected
 }
 
 type entry struct {

@@ -19,6 +19,8 @@ type Walkthrough struct {
 	Animation string   // the name of a README's GIF
 	Intro     string   // the caption before the first step
 	Steps     []string // each step's label and caption
+	Question  string   // the first one, if any
+	Unasked   int      // how many steps come before it
 }
 
 // Recipe says how to embed a walkthrough with one tool. A snippet builds even if the setup has been forgotten.
@@ -67,14 +69,29 @@ func (w *Walkthrough) element(more ...string) string {
 	if w.Intro != "" {
 		lines = append(lines, "<p>"+plain(w.Intro)+"</p>")
 	}
-	if len(w.Steps) > 0 {
-		lines = append(lines, "<ol>")
-		for _, step := range w.Steps {
-			lines = append(lines, "<li>"+plain(step)+"</li>")
-		}
-		lines = append(lines, "</ol>")
+	if w.Question == "" {
+		lines = append(lines, numbered(w.Steps, 1)...)
+	} else { // Readers also see the fallback while the figure loads, so it must not give the answer away.
+		lines = append(lines, numbered(w.Steps[:w.Unasked], 1)...)
+		lines = append(lines, "<details>", "<summary>"+plain(w.Question)+"</summary>")
+		lines = append(lines, numbered(w.Steps[w.Unasked:], w.Unasked+1)...)
+		lines = append(lines, "</details>")
 	}
 	return strings.Join(append(lines, closing), "\n")
+}
+
+func numbered(steps []string, first int) []string {
+	if len(steps) == 0 {
+		return nil
+	}
+	lines := []string{"<ol>"}
+	if first > 1 {
+		lines[0] = `<ol start="` + strconv.Itoa(first) + `">`
+	}
+	for _, step := range steps {
+		lines = append(lines, "<li>"+plain(step)+"</li>")
+	}
+	return append(lines, "</ol>")
 }
 
 func (w *Walkthrough) markdown() string {

@@ -29,6 +29,7 @@ const (
 	MoveStatement = "earlier"  // swaps statement Index with the one before
 	EndWith       = "end"      // replaces the run lines after the last command with Text
 	SetQuestion   = "question" // Text has the ask, option and answer lines
+	RevealAfter   = "settle"   // the step's question is answered after step Index
 
 	MakeSlider   = "slide"  // from the step's number Index; see Numbers
 	ChangeSlider = "slider" // replaces slider Index of the document with the line Text, or with "" removes it
@@ -92,6 +93,8 @@ func (d *Document) apply(s *Section, e Edit) (current *Section, err error) {
 	case SetQuestion:
 		lines := slices.DeleteFunc(Parse(e.Text).Start().Find(Ask, Option, Answer), Line.isEmpty)
 		s.replace(s.indexes(Ask, Option, Answer), lines)
+	case RevealAfter:
+		d.revealAfter(e.Step, e.Index)
 	case MakeSlider:
 		return s, d.makeSlider(s, e.Index)
 	case ChangeSlider:
@@ -100,6 +103,17 @@ func (d *Document) apply(s *Section, e Edit) (current *Section, err error) {
 		return s, d.set(s, Kind(e.Verb), e.Text)
 	}
 	return s, nil
+}
+
+// revealAfter chooses the step that settles a question. It has to come before the next question.
+func (d *Document) revealAfter(asking, revealing int) {
+	steps := d.Steps()
+	for n := asking + 1; n < len(steps) && steps[n].Value(Ask) == ""; n++ {
+		steps[n].Set(Reveal)
+		if n == revealing {
+			steps[n].Set(Reveal, "answer")
+		}
+	}
 }
 
 func (l Line) isEmpty() bool { return l.Value() == "" }

@@ -55,7 +55,7 @@ func slideText(p *slide.Page) h.Node {
 	case s.Phase == slide.WhatIf:
 		text.Add(paragraph("task", tr.T("The teacher is trying something that is not in the steps.")))
 	case s.Phase == slide.Asking && s.Question != nil:
-		text.With(h.If(s.Caption != "", paragraph("observe", s.Caption)), paragraph("task", s.Label),
+		text.With(h.If(s.Caption != "", paragraph("observe", tr.T("So far: %s", s.Caption))), paragraph("task", s.Label),
 			paragraph("question", s.Question.Text))
 	default:
 		text.With(h.If(s.Label != "", paragraph("task", s.Label)), h.If(s.Caption != "", paragraph("result", s.Caption)),
