@@ -42,7 +42,7 @@ var opened = []struct{ intent, seen string }{
 	{"runs", "#dlg-runs[open]"}, {"fresh", "#dlg-fresh[open]"}, {"share", "#dlg-share[open]"}, {"help", "#dlg-help[open]"},
 	{"class", "dialog[open] form"}, {"extra quiz", "dialog[open] .asks"},
 	{"open #results=000000000000/111111111111/S1,G1:2", "dialog[open] .answers"},
-	{"extra transcript G1", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .both"},
+	{"extra transcript G1", "dialog[open] .transcript"}, {"extra edit", "dialog[open] .primary"},
 }
 
 var tables = []string{"keys", "watches", "leases", "stores", "metrics", "clients", "tape", "checks", "kubernetes",
