@@ -89,7 +89,7 @@ func (w *cluster) cautions() []msg.Text {
 		}
 	}
 	if w.kubeletsCached.stale {
-		return []msg.Text{msg.New("The kubelets still cache data from before etcd's was replaced, so they may miss pods. " +
+		return []msg.Text{msg.New("The kubelets' caches still hold etcd's old data, so the kubelets may miss pods. " +
 			"Here, one command restarts them all: systemctl restart kubelet")}
 	}
 	return nil

@@ -51,3 +51,19 @@ func TestTheBootstrapDrillNeedsEveryPeerPort(t *testing.T) {
 		t.Errorf("the checks are %v", got)
 	}
 }
+
+func TestTheDebriefListsCommandsAsTheyWereTyped(t *testing.T) {
+	const restore = "etcdutl snapshot restore /opt/backup/nightly.db --data-dir /var/lib/new"
+	l := onCallIn(t, "O11", 1)
+	l.types(restore)
+	editor := editorPage{t, l.engine}
+	if problem := editor.save(editor.open("vi notes"), "restored"); problem != "" {
+		t.Fatal(problem)
+	}
+
+	l.says("show", 0)
+
+	if _, yours := l.moves(); !slices.Equal(yours, []string{restore, "vi notes"}) {
+		t.Errorf("the debrief lists %q", yours)
+	}
+}
