@@ -126,7 +126,7 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 		case f.Version == 0 || at.tone != wire.Bad:
 		case at.stale:
 			v.Word = tr.T("Stale cache")
-			v.Value = at.watch
+			v.Value = tr.T("out of date")
 			v.Brief = at.watch
 			v.Tone = wire.Bad
 			v.Detail = tr.T("Kubernetes still caches data that etcd no longer has.")

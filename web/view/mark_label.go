@@ -37,7 +37,7 @@ var markLabels = [...][2]string{
 	{"defrag", tr.Mark("defragmentation")}, {"drop", tr.Mark("message dropped")}, {"hold", tr.Mark("message held")},
 	{"delay", tr.Mark("message delayed")}, {"deliver", tr.Mark("message delivered")},
 	{"duplicate", tr.Mark("message duplicated")}, {"controlplane", tr.Mark("Kubernetes started")},
-	{"apiserver add", tr.Mark("API server added")},
+	{"apiserver add", tr.Mark("API server added")}, {"snapshot restore", tr.Mark("snapshot restore")},
 }
 
 // markLabel names an event on the timeline. A command without a pattern goes by its first words, as in "kubectl scale".

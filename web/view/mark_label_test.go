@@ -9,7 +9,7 @@ import (
 
 // A command is on the timeline even if it fails, as a restore often does.
 func TestTheTimelineDoesNotSayThatARestoreSucceeded(t *testing.T) {
-	got := markLabel(&observer.Mark{Kind: mark.Command, Text: "snapshot restore missing.db"})
+	got := markLabel(&observer.Mark{Kind: mark.Fault, Text: "snapshot restore missing.db"})
 	if got != "snapshot restore" {
 		t.Errorf("the label is %q", got)
 	}
