@@ -102,7 +102,9 @@ func (t turn) noteKubectl(process uint64, argv []string) {
 }
 
 func isPathOfStaticPods(arg string) bool {
-	return strings.Contains(arg, "/api/v1/pods") || strings.Contains(arg, "/api/v1/namespaces/kube-system/pods")
+	arg, _, _ = strings.Cut(arg, "?")
+	arg = strings.TrimSuffix(arg, "/")
+	return strings.HasSuffix(arg, "/api/v1/pods") || strings.HasSuffix(arg, "/api/v1/namespaces/kube-system/pods")
 }
 
 func isCredentialFlag(arg string) bool {

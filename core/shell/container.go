@@ -88,6 +88,10 @@ func (m *meant) enter(c container, title string, args []string, valued, remote s
 	named := false
 	for len(args) > 0 && args[0] != "--" {
 		arg := args[0]
+		if arg == open && !named && c.fresh && len(args) > 1 && strings.HasPrefix(args[1], "-") {
+			m.argv = []string{open} // It may be a flag such as --volume=$DIR, so the command is not known yet.
+			return true
+		}
 		if isFlag := len(arg) > 1 && arg[0] == '-'; named && (!isFlag || c.runtime != "kubectl") {
 			break
 		} else if args = args[1:]; !isFlag {

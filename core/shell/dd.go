@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // dd, and the endless devices that it and head -c can read.
@@ -17,6 +18,7 @@ const (
 
 	deviceBytesMost = 32 << 20 // for one item: twice the quota that etcd's documentation fills
 	sizeMost        = 1 << 30  // larger sizes are all beyond the limits, and must not overflow
+	largeRead       = 64 << 10
 	ddBlockBytes    = 512
 	ddNanosPerByte  = 4 // the speed that dd reports; it takes no simulated time
 )
@@ -33,6 +35,10 @@ func (c *carrier) readDevice(name string, size int) (data string, ended bool) {
 		return "", true
 	}
 	c.deviceBytes += size
+	if c.loops > 0 && size >= largeRead {
+		c.addNote(msg.New("Programs start instantly here, so this loop writes faster than a real one and can go further " +
+			"past a quota. To slow it down, add: sleep 0.1"))
+	}
 	if name == zeroDevice {
 		return strings.Repeat("\x00", size), true
 	}

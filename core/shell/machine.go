@@ -23,7 +23,7 @@ func (c *carrier) hostname(args []string, s streams) bool {
 		switch {
 		case a.is("-i -I") && machine.IP == "":
 			c.refuse(&unsupported.Error{What: "hostname " + a.flag + " on a machine without an IP address",
-				Instead: "Write an address of your choice, such as 10.0.1.1."})
+				Instead: "Replace the command with an address of your choice, such as 10.0.1.1."})
 		case a.is("-i -I"):
 			answer = machine.IP
 		case !a.is("-s --short -f --fqdn"):

@@ -46,7 +46,7 @@ func (c *carrier) controlUnit(words []string, now bool, s streams) (ended bool) 
 	}
 	if !isUnit(name) || !slices.Contains(strings.Fields("start stop restart status is-active enable disable"), verb) {
 		c.refuse(&unsupported.Error{What: strings.TrimSpace("systemctl " + strings.Join(words, " ")),
-			Instead: "Use start, stop, restart, status or is-active with the unit etcd or kubelet."})
+			Instead: "Use start, stop, restart, status, is-active, enable or disable with the unit etcd or kubelet."})
 		return true
 	}
 

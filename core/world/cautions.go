@@ -90,7 +90,7 @@ func (w *cluster) cautions() []msg.Text {
 	}
 	if w.kubeletsCached.stale {
 		return []msg.Text{msg.New("The kubelets' caches still hold etcd's old data, so the kubelets may miss pods. " +
-			"Here, one command restarts them all: systemctl restart kubelet")}
+			"Restart them after the API server. Here, one command restarts them all: systemctl restart kubelet")}
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -62,7 +63,8 @@ func (w *cluster) initializeProcess(h sim.Host, d *etcd.Data, histories *files.F
 		}
 	}
 	history := uint32(0) // that of the run's first cluster
-	if slices.ContainsFunc(w.members, func(m *etcd.Member) bool { return m.Incarnation() > 0 }) {
+	hasRun := func(m *etcd.Member) bool { return m.Incarnation() > 0 }
+	if w.cfg.Hosts == config.HostsKubeadm || slices.ContainsFunc(w.members, hasRun) {
 		history = histories.NewHistory()
 	}
 	return d.Found(h, p.founding, peer, history)

@@ -129,7 +129,7 @@ func (w *World) commandAddAt(c script.Call, add api.MemberAdd) error {
 	h := hosts.Console // Any place will do for URLs that etcd is going to reject.
 	if urls, wrong := etcd.ParseURLs(add.PeerURL); wrong == "" {
 		t := *w.table
-		h = t.ReserveAt(w.placeOf(from, w.remote).host, urls, w.placesOfOthers(urls))
+		h = t.ReserveAt(w.placeOf(from, w.remote).host, c.Name, urls, w.placesOfOthers(urls))
 		if h == 0 {
 			return refuse("%s", strings.TrimSuffix(tooManyMembers().Reason(), "."))
 		}

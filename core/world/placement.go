@@ -35,9 +35,12 @@ func (w *cluster) plan(p process, at place, fixed sim.Host) (*placement, *launch
 
 	pl := &placement{w: w, table: *w.table, process: p, place: fixed}
 	listening, advertised := pl.ownHosts()
-	pl.chooseMachine(at, listening, advertised)
+	pl.chooseMachine(at, p.options.Get("name"), listening, advertised)
 	if pl.machine == 0 {
 		return nil, tooManyMembers()
+	}
+	if exit := pl.checkOwnHosts(slices.Concat(listening, advertised)); exit != nil {
+		return nil, exit
 	}
 	if exit := cmp.Or(pl.bind(), p.options.CheckRetention(), pl.openDirectory()); exit != nil {
 		return nil, exit
@@ -117,15 +120,17 @@ func (pl *placement) listedURLs() string {
 
 // chooseMachine finds the machine that has the addresses, and gives it those that are new. A command that was sent to a
 // machine stays there.
-func (pl *placement) chooseMachine(at place, listening, advertised []string) {
+func (pl *placement) chooseMachine(at place, member string, listening, advertised []string) {
 	t, all := &pl.table, slices.Concat(listening, advertised)
 	switch {
 	case at.remote || len(all) == 0:
 		pl.machine = at.host
 	case t.Owner(all[0]) != 0:
 		pl.machine = t.Owner(all[0])
-	case len(advertised) > 0 && t.Owner(advertised[0]) != 0 && t.IP(t.Owner(advertised[0])) == "":
-		pl.machine = t.Owner(advertised[0]) // So far, it was known only by name.
+	case len(advertised) > 0 && t.KnownOnlyAs(advertised[0]) != 0:
+		pl.machine = t.KnownOnlyAs(advertised[0])
+	case t.KnownOnlyAs(member) != 0:
+		pl.machine = t.KnownOnlyAs(member)
 	case pl.w.isUnclaimed(at.host):
 		pl.machine = at.host
 	default:
@@ -141,6 +146,23 @@ func (pl *placement) chooseMachine(at place, listening, advertised []string) {
 			t.Assign(pl.machine, host)
 		}
 	}
+}
+
+// checkOwnHosts refuses a process whose machine may exist twice here: once under the name or address that ssh was
+// given, and once under the one that a cluster lists. Nothing has said whether the two are the same.
+func (pl *placement) checkOwnHosts(own []string) *launch.Exit {
+	t := pl.w.table
+	for _, host := range own {
+		other := t.Owner(host)
+		if other == 0 || other == pl.machine || pl.w.machine(other).process != nil {
+			continue
+		}
+		if t.IP(other) == "" || pl.table.IP(pl.machine) == "" {
+			return launch.Refused("moving the address "+host+" here from the machine that was set aside for it",
+				"To set this member up there, run: ssh "+host)
+		}
+	}
+	return nil
 }
 
 // bind returns how etcd exits if it cannot have one of its ports.
@@ -282,7 +304,7 @@ func (pl *placement) reserveFounders(flags etcd.Bootstrap, token string) (etcd.F
 		if places[site.Name] != 0 {
 			continue
 		}
-		h := pl.table.ReserveAt(pl.place, site.PeerURLs, taken)
+		h := pl.table.ReserveAt(pl.place, site.Name, site.PeerURLs, taken)
 		if h == 0 {
 			return etcd.Founding{}, tooManyMembers()
 		}

@@ -61,7 +61,7 @@ func (w *cluster) planRestore(c script.SnapshotRestore, at place) (*placement, e
 	}
 
 	pl := &placement{w: w, table: *w.table}
-	pl.chooseMachine(at, nil, externalHosts(c.PeerURLs))
+	pl.chooseMachine(at, c.Name, nil, externalHosts(c.PeerURLs))
 	first, _, _ := strings.Cut(c.PeerURLs, ",")
 	pl.place = pl.table.Reserve(pl.machine, cmp.Or(hosts.Parse(first).Port, peerPort), 0)
 	if pl.place == 0 {

@@ -105,6 +105,14 @@ func (t *Table) IP(machine sim.Host) string {
 	return ""
 }
 
+// KnownOnlyAs returns the machine that has a name but no IP address yet, or 0.
+func (t *Table) KnownOnlyAs(name string) sim.Host {
+	if machine := t.Owner(name); t.IP(machine) == "" {
+		return machine
+	}
+	return 0
+}
+
 // Route returns the machine that an address leads to from a place, or 0.
 func (t *Table) Route(from sim.Host, to Address) sim.Host {
 	if to.IsLocal() {
@@ -169,8 +177,9 @@ func (t *Table) Reserve(machine sim.Host, port string, taken sim.Set) sim.Host {
 	return h
 }
 
-// ReserveAt is Reserve for the machine that a member's peer URLs lead to. A new address gets a new machine.
-func (t *Table) ReserveAt(from sim.Host, urls string, taken sim.Set) sim.Host {
+// ReserveAt is Reserve for the machine that a member's peer URLs lead to. A new address goes to the machine that is
+// known only by the member's name, or else gets a new one.
+func (t *Table) ReserveAt(from sim.Host, member, urls string, taken sim.Set) sim.Host {
 	list := ParseList(urls)
 	if len(list) == 0 {
 		return 0
@@ -179,6 +188,10 @@ func (t *Table) ReserveAt(from sim.Host, urls string, taken sim.Set) sim.Host {
 		if machine := t.Route(from, a); machine != 0 {
 			return t.Reserve(machine, a.Port, taken)
 		}
+	}
+	if machine := t.KnownOnlyAs(member); machine != 0 {
+		t.Assign(machine, list[0].Host)
+		return t.Reserve(machine, list[0].Port, taken)
 	}
 	return t.Reserve(t.AddMachine(list[0].Host), list[0].Port, taken)
 }

@@ -95,7 +95,7 @@ func (t *transcript) print(seq uint64) {
 		}
 		out, err, exit := s.Text()
 		for _, n := range s.Notes() {
-			t.lines(s, "notes", n+".\n")
+			t.lines(s, "notes", strings.TrimSuffix(n, ".")+".\n")
 		}
 		t.lines(s, "prints", out)
 		t.lines(s, "complains", err)
