@@ -136,6 +136,9 @@ func (e *Engine) shell(text string, typed bool) {
 		e.askForMore(es.Mistake.Problem(), continued)
 	case err != nil:
 		e.printf(wire.LineErr, "%s", parseError(err, typed))
+		if typed && strings.Contains(text, "\n") {
+			e.say(wire.LineNote, "None of these lines ran.")
+		}
 	default:
 		e.read(r.For(e.run.World().Config().Version), typed)
 	}
@@ -171,6 +174,7 @@ func parseError(err error, typed bool) string {
 // do carries out a command at the instant shown.
 func (e *Engine) do(c script.Command) {
 	e.finishTyped(c)
+	e.noteOverlap(c)
 	if err := e.give(c); err != nil {
 		e.printf(wire.LineErr, "%v: %s", c, sentence(err))
 		return

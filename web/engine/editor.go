@@ -63,12 +63,26 @@ func (x *editing) newest() *wire.Edit {
 	return &wire.Edit{ID: x.count, Machine: file.Machine, Path: file.Path, Text: file.Text, Vi: file.Program != "nano"}
 }
 
+// hasOpened reports whether the current run has the command that opened a file. Back and Forward can change that.
+func (e *Engine) hasOpened(file *shell.Edit) bool {
+	tape, _ := e.run.Tape()
+	for _, given := range tape {
+		if line, isShell := given.Command.(script.Shell); isShell && line.Text == file.Open().Text {
+			return true
+		}
+	}
+	return false
+}
+
 // saveFile writes an edited file at the instant shown. If it cannot, it says why and leaves the run as it is.
 func (e *Engine) saveFile(id int64, text string) (problem string) {
 	if id < 1 || id > e.editing.count || id <= e.editing.count-editsKept {
 		return tr.T("Copy your text, and open the file again.")
 	}
 	file := e.editing.files[id%editsKept]
+	if !e.hasOpened(file) {
+		return tr.T("This file belongs to the run that you have left. Return to that run, or copy your text.")
+	}
 	save, err := file.Save(text, e.run.World().Console().Vars(sim.Client(1)))
 	if err != nil {
 		return sentence(err)

@@ -101,3 +101,19 @@ func TestPastedFileKeepsItsBlankLines(t *testing.T) {
 		t.Errorf("the file has %q", got)
 	}
 }
+
+func TestAFileIsSavedOnlyInItsOwnRun(t *testing.T) {
+	p := editorPage{t, New(panels.Views())}
+	file := p.open("vi f")
+	own := p.send(wire.Action{Kind: wire.Share}).Link
+
+	p.send(wire.Action{Kind: wire.Open, Text: "#v=1&members=5"})
+	if problem := p.save(file, "a"); !strings.Contains(problem, "Return to that run") {
+		t.Errorf("in another run, the problem is %q", problem)
+	}
+
+	p.send(wire.Action{Kind: wire.Open, Text: own})
+	if problem := p.save(file, "a"); problem != "" || p.open("vi f").Text != "a\n" {
+		t.Errorf("the file was not saved after returning: %s", problem)
+	}
+}

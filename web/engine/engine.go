@@ -10,7 +10,6 @@ package engine
 import (
 	"cmp"
 	"runtime"
-	"slices"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/config"
@@ -48,6 +47,7 @@ type Engine struct {
 
 	lines    []wire.Line // console lines for the next reply
 	excerpts excerpts
+	editing  editing
 	awaited  []uint64 // commands from the console that are not over: what they print is shown there
 	noted    []noted
 	notes    notes
@@ -75,9 +75,8 @@ type Engine struct {
 
 // typing is input of the console that is not complete.
 type typing struct {
-	more    string // the beginning of a text for a shell that goes on in the next line; "": there is none
-	editing editing
-	prompt  *prompt // a transaction that is being typed; nil: none
+	more   string  // the beginning of a text for a shell that goes on in the next line; "": there is none
+	prompt *prompt // a transaction that is being typed; nil: none
 }
 
 // making is what was made last.
@@ -234,7 +233,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		l.at, r.Moment = e.now(), l.moment(e.forClass(), e.play.Pace().Rate)
 	}
 	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.Playing && e.unanswered()
-	r.Running = slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
+	r.Running = e.commandRuns()
 	p := e.play.Pace()
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
 }

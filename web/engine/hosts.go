@@ -2,6 +2,7 @@ package engine
 
 import (
 	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -46,5 +47,16 @@ func (e *Engine) suggestCommands(untouched bool) {
 	case config.HostsKubeadm:
 		e.say(wire.LineNote, "You are root on a control plane node. Paste a tutorial's commands, or try:")
 		e.printf(wire.LineNote, "  kubectl get pods -n kube-system\n  cat /etc/kubernetes/manifests/etcd.yaml\n  crictl ps")
+	}
+}
+
+// noteOverlap says that a typed command does not wait for an earlier one, as it would in one terminal.
+func (e *Engine) noteOverlap(c script.Command) {
+	if !e.hasHosts() || !e.playout.atOnce || !endsByItself(c) {
+		return
+	}
+	e.printOutcomes()
+	if e.commandRuns() {
+		e.say(wire.LineNote, "An earlier command is still running. This one starts now, as if in a second terminal.")
 	}
 }

@@ -1,9 +1,12 @@
 package engine
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/panels"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -52,5 +55,26 @@ func TestTheConsoleKnowsThatACommandIsRunning(t *testing.T) {
 	s.perform()
 	if r, _ = s.Tick(wire.Tick{Version: wire.Version}); r.Running {
 		t.Error("sleep has not ended")
+	}
+}
+
+func TestTheConsoleSaysWhereItDiffersFromATerminal(t *testing.T) {
+	p := editorPage{t, New(panels.Views())}
+	p.send(wire.Action{Kind: wire.Open, Text: "#v=1&hosts=empty"})
+	for _, c := range []struct {
+		line, note string
+		wanted     bool
+	}{
+		{"useradd etcd", "None of these lines ran", false},
+		{"mkdir data\nuseradd etcd", "None of these lines ran", true},
+		{"etcd &", "second terminal", false},
+		{"sleep 20", "second terminal", false},
+		{"echo done", "second terminal", true},
+	} {
+		lines := p.send(wire.Action{Kind: wire.Do, Text: c.line, Typed: true, AtOnce: true}).Lines
+		p.engine.run.Advance(p.engine.run.World().Now()+sim.Second, 1<<20)
+		if strings.Contains(fmt.Sprint(lines), c.note) != c.wanted {
+			t.Errorf("%q prints %v", c.line, lines)
+		}
 	}
 }

@@ -58,6 +58,11 @@ func (e *Engine) serverStarts() bool {
 	return false
 }
 
+// commandRuns reports whether a real terminal would still be waiting for a command.
+func (e *Engine) commandRuns() bool {
+	return slices.ContainsFunc(e.playout.expected, func(id uint64) bool { return slices.Contains(e.awaited, id) })
+}
+
 // unanswered reports whether a console command that will end is still running.
 func (e *Engine) unanswered() bool {
 	e.playout.expected = slices.DeleteFunc(e.playout.expected,
