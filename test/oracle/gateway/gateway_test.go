@@ -122,7 +122,7 @@ func send(t *testing.T, server *embed.Etcd, e curltest.Exchange, lines int) stri
 	if err != nil {
 		return " 000"
 	}
-	defer response.Body.Close()
+	defer func() { _ = response.Body.Close() }()
 
 	var body strings.Builder
 	for scanner := bufio.NewScanner(io.TeeReader(response.Body, &body)); scanner.Scan(); {
