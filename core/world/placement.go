@@ -158,8 +158,8 @@ func (pl *placement) checkOwnHosts(own []string) *launch.Exit {
 			continue
 		}
 		if t.IP(other) == "" || pl.table.IP(pl.machine) == "" {
-			return launch.Refused("moving the address "+host+" here from the machine that was set aside for it",
-				"To set this member up there, run: ssh "+host)
+			return launch.Refused("taking the address "+host+" from another machine",
+				"To set this member up on that machine, run: ssh "+host)
 		}
 	}
 	return nil
