@@ -94,11 +94,21 @@ func (t turn) noteKubectl(process uint64, argv []string) {
 	}
 	cautions := t.Cluster.Probe(t.host(), &probe.Question{Topic: probe.StaticPods}).Notes
 	if slices.ContainsFunc(argv, isPathOfStaticPods) {
-		cautions = append(cautions, msg.New("Static pods are not stored in etcd here, so this leaves them out"))
+		cautions = append(cautions, unsupported.MirrorPods())
+	}
+	if slices.ContainsFunc(argv, namesServices) && !t.resourcesInUse().Has(kubeapi.Services) {
+		cautions = append(cautions, unsupported.LateService())
 	}
 	if cautions != nil {
 		t.printShell(t.jobOf(process), shellText{notes: cautions, caution: true}, false)
 	}
+}
+
+func namesServices(arg string) bool {
+	types, _, _ := strings.Cut(arg, "/")
+	return slices.ContainsFunc(strings.Split(types, ","), func(name string) bool {
+		return slices.Contains([]string{"all", "svc", "service", "services"}, name)
+	})
 }
 
 func isPathOfStaticPods(arg string) bool {

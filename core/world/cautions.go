@@ -31,9 +31,33 @@ func (c *cachedData) update(m *etcd.Member) {
 	}
 }
 
-// trackCaches updates what is known of the caches of a node's API server, and of the kubelets if they talk to it.
+// updateBehind is update for a client of an API server. It lists from that server's cache, even if that is stale.
+func (c *cachedData) updateBehind(server cachedData, m *etcd.Member) {
+	if c.revision == 0 {
+		*c = server
+	}
+	c.update(m)
+}
+
+// controllerPods are the static pods that watch their node's API server.
+var controllerPods = [...]kubeadm.Component{kubeadm.ControllerManager, kubeadm.Scheduler}
+
+// hasInformers reports whether a controller has a cache. It has none while it restarts or waits for its Lease.
+func (w *cluster) hasInformers(node sim.Host, c kubeadm.Component) bool {
+	controller := w.controllerOf(node, c)
+	return w.machine(node).pods[c].spec != nil && controller != nil && controller.Works()
+}
+
+// trackCaches updates what is known of the caches of a node's API server, and of the programs that talk to it.
 func (w *cluster) trackCaches(node sim.Host) {
-	pod, server := &w.machine(node).pods[kubeadm.APIServer], hostOfPod(node, kubeadm.APIServer)
+	pods := &w.machine(node).pods
+	for _, c := range controllerPods {
+		if !w.hasInformers(node, c) {
+			pods[c].cached = cachedData{}
+		}
+	}
+
+	pod, server := &pods[kubeadm.APIServer], hostOfPod(node, kubeadm.APIServer)
 	if pod.spec == nil || !w.runs(node, kubeadm.APIServer) {
 		return
 	}
@@ -43,10 +67,12 @@ func (w *cluster) trackCaches(node sim.Host) {
 	}
 	pod.cached.update(m)
 	if kubelets := w.kubelets(); kubelets != nil && kubelets.Server == server {
-		if w.kubeletsCached.revision == 0 { // They list from the API server's cache, even if it is stale.
-			w.kubeletsCached = pod.cached
+		w.kubeletsCached.updateBehind(pod.cached, m)
+	}
+	for _, c := range controllerPods {
+		if w.hasInformers(node, c) {
+			pods[c].cached.updateBehind(pod.cached, m)
 		}
-		w.kubeletsCached.update(m)
 	}
 }
 
@@ -86,6 +112,14 @@ func (w *cluster) cautions() []msg.Text {
 		if w.machine(h).pods[kubeadm.APIServer].cached.stale {
 			return []msg.Text{msg.New("etcd's data was replaced while the API server on %s kept running, so its cache "+
 				"may be stale. To restart that node's control plane, run: %s", w.hostname(h), restartControlPlane)}
+		}
+	}
+	for _, h := range w.hosts() {
+		for _, c := range controllerPods {
+			if w.machine(h).pods[c].cached.stale {
+				return []msg.Text{msg.New("%s on %s may still cache etcd's old data, and miss changes. "+
+					"To restart that node's control plane, run: %s", c.String(), w.hostname(h), restartControlPlane)}
+			}
 		}
 	}
 	if w.kubeletsCached.stale {

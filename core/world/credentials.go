@@ -17,6 +17,10 @@ import (
 
 // A kubeadm node's certificates are placeholders. etcd's pod needs them to exist, but nothing reads them.
 
+func placeholderNote() msg.Text {
+	return msg.New("etcd's own certificate files must exist. Otherwise, certificates and authentication are not checked")
+}
+
 // missingCertificate returns how etcd exits if its container lacks a file that a TLS listener needs, or nil.
 func missingCertificate(pod *kubeadm.Pod, options *launch.Options, t *files.Tree) *launch.Exit {
 	for _, listener := range []struct{ urls, prefix, message string }{
@@ -41,7 +45,7 @@ func missingCertificate(pod *kubeadm.Pod, options *launch.Options, t *files.Tree
 // terminal, so this is the only chance to say it.
 func (w *cluster) notesOnChange(node sim.Host, before *kubelet, q *probe.Question) (notes []msg.Text) {
 	if isCredential(q.Path) || q.Topic == probe.Move && isCredential(q.From) {
-		notes = append(notes, unsupported.Credentials())
+		notes = append(notes, placeholderNote())
 	}
 	for c, pod := range w.machine(node).kubelet.wanted {
 		if old := before.wanted[c]; pod != nil && (old == nil || old.Hash != pod.Hash) {
@@ -68,7 +72,7 @@ func (w *cluster) notesOnPod(node sim.Host, pod *kubeadm.Pod) (notes []msg.Text)
 	for _, arg := range w.machine(node).kubelet.node.ChangedArgs(pod) {
 		flag, value, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
 		if etcdflag.IsTLS(flag) || flag != "listen-metrics-urls" && strings.Contains(value, "http://") {
-			return append(notes, unsupported.Credentials())
+			return append(notes, placeholderNote())
 		}
 	}
 	return notes

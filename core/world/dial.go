@@ -71,7 +71,7 @@ func (w *cluster) dialed(from sim.Host, c script.Command, f script.Flags) (list 
 			notes = w.explainAddress(origin, address)
 		}
 	}
-	return list, append(notes, w.explainStaticPods(c)...)
+	return list, append(notes, w.explainMissingKeys(c)...)
 }
 
 func isEtcdctl(c script.Command) bool {
@@ -96,6 +96,23 @@ func (w *cluster) redial(from sim.Host, a *client.Ask) {
 	}
 }
 
+// explainScheme says what a real client would have to change to reach a listener.
+func explainScheme(l hosts.Listener, address string) []msg.Text {
+	isHTTPS := strings.HasPrefix(address, "https://")
+	switch {
+	case l.TLS == isHTTPS:
+		return nil
+	case isHTTPS:
+		return []msg.Text{msg.New("That port has no TLS, so a real client needs http:// in the URL. " +
+			"This is not checked here")}
+	case strings.HasPrefix(address, "http://"):
+		return []msg.Text{msg.New("That port uses TLS, so a real client needs https:// and its certificate flags. " +
+			"They are not checked here")}
+	}
+	return []msg.Text{msg.New("%s uses TLS, so a real etcdctl needs its certificate flags. They are not checked here",
+		address)}
+}
+
 // explainAddress says why a connection is going to fail, or why it succeeds here although a real one would not.
 func (w *cluster) explainAddress(from sim.Host, address string) []msg.Text {
 	if host := hosts.Parse(address).Host; strings.HasPrefix(host, "[") && !hosts.IsIP(host) {
@@ -107,11 +124,7 @@ func (w *cluster) explainAddress(from sim.Host, address string) []msg.Text {
 		if l.Serves != hosts.Clients {
 			return []msg.Text{msg.New("%s is not a client port. Use one of the member's --listen-client-urls", address)}
 		}
-		if l.TLS && !strings.HasPrefix(address, "https://") {
-			return []msg.Text{msg.New("%s uses TLS, so a real etcdctl needs its certificate flags. They are not checked here",
-				address)}
-		}
-		return nil
+		return explainScheme(l, address)
 	}
 
 	if strings.HasSuffix(hosts.Parse(address).Port, peerPort) {

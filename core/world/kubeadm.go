@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -89,16 +90,22 @@ func (w *cluster) workers() []string {
 	return strings.Split(script.Nodes, ",")
 }
 
-// explainStaticPods has a note for a read that would find the control plane's mirror pods in a real etcd.
-func (w *cluster) explainStaticPods(c script.Command) []msg.Text {
+// explainMissingKeys has a note for a read that would find more on a real kubeadm node.
+func (w *cluster) explainMissingKeys(c script.Command) []msg.Text {
 	const prefix = "/registry/pods/kube-system/"
 	call, _ := c.(script.Call)
 	read, isRead := call.Call.(api.Range)
 	if !isRead || w.machine(hosts.Console).kubelet == nil {
 		return nil
 	}
-	if strings.HasPrefix(prefix, read.Key) || strings.HasPrefix(read.Key, prefix) {
-		return []msg.Text{msg.New("Static pods are not stored in etcd here, so this leaves them out")}
+	switch {
+	case strings.HasPrefix(read.Key, "/registry/services"):
+		return []msg.Text{unsupported.LateService()}
+	case strings.HasPrefix(read.Key, "/registry/pods") && strings.HasPrefix(prefix, read.Key),
+		strings.HasPrefix(read.Key, prefix):
+		return []msg.Text{unsupported.MirrorPods()}
+	case read.End != "" && (strings.HasPrefix("/registry/", read.Key) || strings.HasPrefix(read.Key, "/registry/")):
+		return []msg.Text{msg.New("A real kubeadm cluster also stores static pods, add-ons, RBAC and other built-in objects")}
 	}
 	return nil
 }

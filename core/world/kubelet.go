@@ -42,7 +42,7 @@ type staticPod struct {
 	healthyAt  sim.Time
 	stoppedAt  sim.Time   // when it was sent SIGTERM, or 0
 	exitedAt   sim.Time   // when the kubelet saw that it had exited, or 0
-	cached     cachedData // of an API server
+	cached     cachedData // unused for etcd
 }
 
 func (p *staticPod) fold(h uint64) uint64 {
