@@ -81,7 +81,7 @@ func (e *Engine) saveFile(id int64, text string) (problem string) {
 	}
 	file := e.editing.files[id%editsKept]
 	if !e.hasOpened(file) {
-		return tr.T("This file belongs to the run that you have left. Return to that run, or copy your text.")
+		return tr.T("This file belongs to another run. Return to that run with Back or Forward, or copy your text.")
 	}
 	save, err := file.Save(text, e.run.World().Console().Vars(sim.Client(1)))
 	if err != nil {

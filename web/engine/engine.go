@@ -136,6 +136,7 @@ func (e *Engine) begun(err error) error {
 // adoptRun makes the player's new run the engine's.
 func (e *Engine) adoptRun() {
 	e.chooseSpeed()
+	e.closeTerminal()
 	e.run, e.stage.signals = e.play.Run, nil
 	e.events.Choose(e.events.Filter, "")
 	e.lens.Select, e.lens.Revision, e.lens.From = wire.Selection{}, 0, ""

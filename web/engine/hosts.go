@@ -34,6 +34,13 @@ func (e *Engine) openTerminal() {
 	e.suggestCommands(true)
 }
 
+// closeTerminal marks where the output of a run ends, because the console keeps it when another run begins.
+func (e *Engine) closeTerminal() {
+	if e.hasHosts() && !e.follows.on {
+		e.say(wire.LineNote, "Any output above this line is from the previous run.")
+	}
+}
+
 // suggestCommands says where the user is. Unless the run is untouched, it may have started etcd already.
 func (e *Engine) suggestCommands(untouched bool) {
 	switch e.run.Config().Hosts {

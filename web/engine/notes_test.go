@@ -78,3 +78,16 @@ func TestTheConsoleSaysWhereItDiffersFromATerminal(t *testing.T) {
 		}
 	}
 }
+
+func TestTheConsoleMarksTheEndOfARunWithMachines(t *testing.T) {
+	p := editorPage{t, New(panels.Views())}
+	lines := p.send(wire.Action{Kind: wire.Open, Text: "#v=1&hosts=empty"}).Lines
+	if strings.Contains(fmt.Sprint(lines), "previous run") {
+		t.Errorf("entering the run prints %v", lines)
+	}
+
+	lines = p.send(wire.Action{Kind: wire.Open, Text: "#v=1&members=5"}).Lines
+	if !strings.Contains(fmt.Sprint(lines), "previous run") {
+		t.Errorf("leaving the run prints %v", lines)
+	}
+}

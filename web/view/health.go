@@ -135,6 +135,9 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 		default:
 			v.Value, v.Brief, v.Tone = tr.T("waiting for %v", f.server), tr.T("waiting"), wire.Bad
 			v.Detail = tr.T("An API server is not responding. Its clients keep retrying.")
+			if server, _ := w.Console().Server(f.server); !server.Running() {
+				v.Word = tr.T("API server down")
+			}
 		}
 	}
 	if late > 0 {

@@ -88,6 +88,8 @@ func TestThePageFollowsMembersAsTheyStart(t *testing.T) {
 		{"only stopped", "kubeadm members=1", []string{rollBack[2], moveAway}, "etcd: Unavailable", "not running", "stale"},
 		{"refreshed", "kubeadm members=1", append(rollBack, "pkill kube-apiserver", "run 3m"), "etcd: Healthy",
 			"up to date", "stale cache"},
+		{"no API server", "kubeadm members=1", []string{"mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp"},
+			"API server down", "a1 is down", "Watch behind"},
 		{"only restarted", "kubeadm members=1", []string{rollBack[2], "pkill etcd", "run 30s"}, "etcd: Healthy",
 			"up to date", "stale cache"},
 		{"caught up", "kubeadm members=1", append(rollBack, "run 3m"), "Stale cache", "stale cache", "\nup to date"},
