@@ -94,6 +94,7 @@ func (a argument) is(flags string) bool { return slices.Contains(strings.Fields(
 
 // refuseFlag refuses a flag that a program has, but the simulator does not.
 func (c *carrier) refuseFlag(program string, a argument) bool {
-	c.refuse(&unsupported.Error{What: strings.TrimSpace(program + " " + a.flag + " " + a.value), Instead: "Leave it out."})
+	given := strings.TrimSpace(a.flag + " " + a.value)
+	c.refuse(&unsupported.Error{What: program + " " + given, Instead: "Leave it out."})
 	return true
 }

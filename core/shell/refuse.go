@@ -36,6 +36,8 @@ var programs = [...]struct{ names, instead string }{
 	{"su useradd groupadd adduser usermod", msg.Mark("Leave it out: every command already runs as root.")},
 	{"firewall-cmd ufw setenforce", msg.Mark("Leave the line out.")},
 	{"goreman foreman", msg.Mark("In a run with hosts=empty, run each etcd line of the Procfile with & at its end.")},
+	{"hostnamectl", msg.Mark("Write the name in place of $(hostname). In a new run with hosts=empty, " +
+		"ssh NAME gives you a machine with that name.")},
 	{"rkt", msg.Mark("In a run with hosts=empty, run the etcd command by itself.")},
 	{"kube-apiserver kube-controller-manager kube-scheduler",
 		msg.Mark("In a run with hosts=kubeadm, the kubelet starts it from /etc/kubernetes/manifests.")},

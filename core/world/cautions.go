@@ -91,7 +91,7 @@ func (w *cluster) awaitsNewPod(node sim.Host) bool {
 }
 
 const restartControlPlane = "mv " + kubeadm.ManifestDir + "/kube-*.yaml /tmp; sleep 20; " +
-	"mv /tmp/kube-*.yaml " + kubeadm.ManifestDir
+	"mv /tmp/kube-*.yaml " + kubeadm.ManifestDir + "; sleep 10; systemctl restart kubelet"
 
 // cautions returns the first thing that is left to do after a restore, if there is one.
 func (w *cluster) cautions() []msg.Text {
