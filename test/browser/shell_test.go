@@ -104,6 +104,19 @@ func TestCtrlCEndsACommand(t *testing.T) {
 	s.Wait("an empty prompt", `document.activeElement.value === ''`)
 }
 
+func TestTheTerminalStaysOpenAfterAReload(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	s.Click("#input")
+	s.Press("config hosts=empty\r")
+	s.said("are installed")
+	s.Press("echo tea | tr a-z A-Z\r")
+	s.said("TEA")
+	s.Reload()
+	s.said("TEA")
+	s.Wait("the output to be open", `!document.getElementById('lines').hidden`)
+}
+
 func TestOnlyTheLatestOutputOffersMoreCharacters(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)

@@ -37,20 +37,21 @@ func (e *Engine) openTerminal() {
 // closeTerminal marks where the output of a run ends, because the console keeps it when another run begins.
 func (e *Engine) closeTerminal() {
 	if e.hasHosts() && !e.follows.on {
-		e.say(wire.LineNote, "Any output above this line is from the previous run.")
+		e.say(wire.LineNote, "You have switched runs.")
 	}
 }
 
-// suggestCommands says where the user is. Unless the run is untouched, it may have started etcd already.
+// suggestCommands says where the user is. Unless the run is untouched, anything may be running or stopped.
 func (e *Engine) suggestCommands(untouched bool) {
+	if e.hasHosts() && !untouched {
+		e.say(wire.LineNote, "This run continues from its earlier commands. To see what is running, type: ps aux")
+		return
+	}
 	switch e.run.Config().Hosts {
 	case config.HostsEmpty:
-		first := "ps aux"
-		if untouched {
-			first = "etcd &"
-		}
 		e.say(wire.LineNote, "etcd, etcdctl and etcdutl are installed. Paste a tutorial's commands, or try:")
-		e.printf(wire.LineNote, "  %s\n  etcdctl put greeting hello\n  etcdctl member list -w table", first)
+		e.printf(wire.LineNote, "  etcd &\n  etcdctl put greeting hello\n  etcdctl member list -w table")
+		e.say(wire.LineNote, "If your tutorial has several machines, log in to each by its name, as in: ssh etcd1")
 	case config.HostsKubeadm:
 		e.say(wire.LineNote, "You are root on a control plane node. Paste a tutorial's commands, or try:")
 		e.printf(wire.LineNote, "  kubectl get pods -n kube-system\n  cat /etc/kubernetes/manifests/etcd.yaml\n  crictl ps")

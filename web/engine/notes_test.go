@@ -82,12 +82,19 @@ func TestTheConsoleSaysWhereItDiffersFromATerminal(t *testing.T) {
 func TestTheConsoleMarksTheEndOfARunWithMachines(t *testing.T) {
 	p := editorPage{t, New(panels.Views())}
 	lines := p.send(wire.Action{Kind: wire.Open, Text: "#v=1&hosts=empty"}).Lines
-	if strings.Contains(fmt.Sprint(lines), "previous run") {
+	if strings.Contains(fmt.Sprint(lines), "switched runs") {
 		t.Errorf("entering the run prints %v", lines)
 	}
 
+	p.send(wire.Action{Kind: wire.Do, Text: "mkdir data", Typed: true})
+	own := p.send(wire.Action{Kind: wire.Share}).Link
 	lines = p.send(wire.Action{Kind: wire.Open, Text: "#v=1&members=5"}).Lines
-	if !strings.Contains(fmt.Sprint(lines), "previous run") {
+	if !strings.Contains(fmt.Sprint(lines), "switched runs") {
 		t.Errorf("leaving the run prints %v", lines)
+	}
+
+	lines = p.send(wire.Action{Kind: wire.Open, Text: own}).Lines
+	if !strings.Contains(fmt.Sprint(lines), "This run continues") {
+		t.Errorf("returning to the run prints %v", lines)
 	}
 }

@@ -25,7 +25,11 @@ func (c *Console) SetTerminal(on bool) {
 	}
 	c.terminal = on
 	c.showHint()
-	if on && c.env.IsSitePage() {
+	c.revealTerminal()
+}
+
+func (c *Console) revealTerminal() {
+	if c.terminal && c.env.IsSitePage() {
 		c.env.SetState("prompt", "open")
 		c.showOutput(true)
 	}

@@ -40,6 +40,7 @@ func (c *Console) Attach(s Session, resumed bool) {
 		c.env.El("output-toggle").Show(true)
 		c.showOutput(false)
 	}
+	c.revealTerminal()
 }
 
 // Detach stores the output for the last time, because another run is about to replace this one.

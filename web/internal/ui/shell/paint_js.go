@@ -97,6 +97,8 @@ func (s *Shell) controls() []action.Control {
 	return slices.DeleteFunc(controls, func(c action.Control) bool { return !s.allows(c.Action) })
 }
 
+func isTerminal(f *wire.Frame) bool { return f.Run.Hosts != "" && f.Lesson.ID == "" }
+
 // paintOverlays paints what opens on demand.
 func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.forms.Paint()
@@ -105,7 +107,7 @@ func (s *Shell) paintOverlays(f *wire.Frame) {
 	s.course.Paint(f)
 	s.class.ShowSlide(f)
 	s.console.Dock(f.Lesson.OnCall)
-	s.console.SetTerminal(f.Run.Hosts != "" && f.Lesson.ID == "")
+	s.console.SetTerminal(isTerminal(f))
 	if alert := s.announcer.Alert(f); alert != "" {
 		s.env.SetText("alert", s.env.Names().Show(alert))
 	}
