@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -109,8 +110,17 @@ func (f *Files) bytesElsewhere(h sim.Host) (total int) {
 func (f *Files) foldTexts(h uint64) uint64 {
 	for machine, texts := range f.texts {
 		for _, text := range texts {
-			h = rng.Fold(h, uint64(machine), rng.Name(text.Path), rng.Name(text.Content), uint64(text.At))
+			h = rng.Fold(h, uint64(machine), rng.Name(text.Path), text.contentHash(), uint64(text.At))
 		}
 	}
 	return h
+}
+
+// contentHash is the same for all the credentials that a kubeadm node starts with, because they follow from the run's
+// configuration. Recorded hashes depend on this text.
+func (t Text) contentHash() uint64 {
+	if t.At == 0 && kubeadm.IsCredential(t.Path) {
+		return rng.Name("# A placeholder: the simulator does not check certificates or credentials.\n")
+	}
+	return rng.Name(t.Content)
 }

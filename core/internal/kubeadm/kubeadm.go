@@ -4,7 +4,6 @@ package kubeadm
 
 import (
 	"strconv"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/core/yaml"
@@ -34,7 +33,8 @@ func (c Component) Manifest() string { return ManifestDir + "/" + c.String() + "
 const (
 	ManifestDir = "/etc/kubernetes/manifests"
 	DataDir     = "/var/lib/etcd"
-	pki         = "/etc/kubernetes/pki"
+	ConfigDir   = "/etc/kubernetes"
+	PKIDir      = "/etc/kubernetes/pki"
 )
 
 // Node is a control plane node. The first one ran kubeadm init, and the others joined it in order.
@@ -63,18 +63,5 @@ func (n Node) Files() (list []File) {
 	for c := range Components {
 		list = append(list, File{c.Manifest(), yaml.Format(n.manifest(c).Sorted())})
 	}
-
-	const placeholder = "# A placeholder: the simulator does not check certificates or credentials.\n"
-	for name := range strings.FieldsSeq(`apiserver apiserver-etcd-client apiserver-kubelet-client ca etcd/ca
-		etcd/healthcheck-client etcd/peer etcd/server front-proxy-ca front-proxy-client`) {
-		list = append(list, File{pki + "/" + name + ".crt", placeholder}, File{pki + "/" + name + ".key", placeholder})
-	}
-	others := "pki/sa.key pki/sa.pub admin.conf controller-manager.conf kubelet.conf scheduler.conf"
-	if len(n.Names) == 1 {
-		others += " super-admin.conf"
-	}
-	for name := range strings.FieldsSeq(others) {
-		list = append(list, File{"/etc/kubernetes/" + name, placeholder})
-	}
-	return list
+	return append(list, n.credentialFiles()...)
 }

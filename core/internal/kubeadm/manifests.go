@@ -54,10 +54,10 @@ var containers = [Components]struct {
 	requests, volumes            string
 }{
 	Etcd: {2381, "/livez", "/readyz", "/readyz", `{"cpu":"100m","memory":"100Mi"}`,
-		"etcd-data=" + DataDir + " etcd-certs=" + pki + "/etcd"},
-	APIServer: {6443, "/livez", "/readyz", "/livez", `{"cpu":"250m"}`, "ca-certs=/etc/ssl/certs k8s-certs=" + pki},
+		"etcd-data=" + DataDir + " etcd-certs=" + PKIDir + "/etcd"},
+	APIServer: {6443, "/livez", "/readyz", "/livez", `{"cpu":"250m"}`, "ca-certs=/etc/ssl/certs k8s-certs=" + PKIDir},
 	ControllerManager: {10257, "/healthz", "", "/healthz", `{"cpu":"200m"}`,
-		"ca-certs=/etc/ssl/certs k8s-certs=" + pki + " kubeconfig=/etc/kubernetes/controller-manager.conf"},
+		"ca-certs=/etc/ssl/certs k8s-certs=" + PKIDir + " kubeconfig=/etc/kubernetes/controller-manager.conf"},
 	Scheduler: {10259, "/livez", "/readyz", "/livez", `{"cpu":"100m"}`, "kubeconfig=/etc/kubernetes/scheduler.conf"},
 }
 
@@ -67,7 +67,8 @@ func (n Node) args(c Component) (args []string) {
 	for i, name := range n.Names {
 		cluster = append(cluster, name+"="+Node{Names: n.Names[:i+1]}.PeerURL())
 	}
-	fill := strings.NewReplacer("{ip}", n.IP(), "{name}", n.Name(), "{pki}", pki, "{cluster}", strings.Join(cluster, ","))
+	fill := strings.NewReplacer("{ip}", n.IP(), "{name}", n.Name(), "{pki}", PKIDir,
+		"{cluster}", strings.Join(cluster, ","))
 
 	for flag := range strings.FieldsSeq(flags[c]) {
 		args = append(args, "--"+fill.Replace(flag))
