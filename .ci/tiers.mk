@@ -69,6 +69,8 @@ full-etcd: judges lockstep oracle robustness ## the comparisons with etcd 3.6 an
 
 full-runbook: ## every command that we give to operators, and generated startups, on real servers
 	$(SUBMAKE) runbook ALL=1
+	GOBIN=$(CURDIR)/build/runbook/cfssl CGO_ENABLED=0 $(GO) install \
+		github.com/cloudflare/cfssl/cmd/cfssl@v1.6.5 github.com/cloudflare/cfssl/cmd/cfssljson@v1.6.5
 	$(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 8 -run TestReal ./test/hosts
 
 full-faults: faults ## what clients of real servers see during faults

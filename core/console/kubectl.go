@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/ctl"
+	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -25,6 +26,8 @@ type kubectlLine struct {
 	watches bool     // call is a watch
 	wake    sim.Time // likewise
 	nowhere string   // why there is nobody to ask, in client-go's words; "": there is
+
+	unauthorized bool // its certificate has expired
 }
 
 // EtcdView shows the console the state of the etcd cluster, from which kubectl makes etcd's mirror pods.
@@ -66,6 +69,8 @@ func (t turn) controlPlane(k *kubectlLine) kubectl.ControlPlane {
 // defaultServer is the address that kubectl uses without a configuration.
 const defaultServer = "localhost:8080"
 
+const skipVerify = "--insecure-skip-tls-verify"
+
 // kubectl lets the client carry out a line of kubectl.
 func (t turn) kubectl(c script.Kubectl) {
 	p := &kubectlLine{Process: kubectl.New(c.Argv[1:], c.Stdin), process: t.begin(c, ctl.Options{})}
@@ -80,13 +85,19 @@ func (t turn) kubectl(c script.Kubectl) {
 		p.nowhere = "dial tcp: lookup " + name + ": no such host"
 	case err != nil: // that is where it asks by default
 		p.nowhere = "dial tcp " + defaultServer + ": connect: connection refused"
+	case t.Home != "":
+		admin := t.Cluster.Probe(t.host(), &probe.Question{Topic: probe.AdminLogin, Sender: to.Number()}).Admin
+		p.unauthorized = admin.Unauthorized && !t.hasOwnCredentials(c.Argv)
+		if !slices.Contains(c.Argv, skipVerify) && !slices.Contains(c.Argv, skipVerify+"=true") {
+			p.nowhere = admin.TLSError
+		}
 	}
 	running{t}.begin(to, rest.Config{}, p)
 }
 
 // noteKubectl prints what the reader of a command's output should know.
 func (t turn) noteKubectl(process uint64, argv []string) {
-	if slices.ContainsFunc(argv, isCredentialFlag) {
+	if t.hasOwnCredentials(argv) {
 		t.printShell(t.jobOf(process), shellText{notes: []msg.Text{unsupported.Credentials()}}, false)
 	}
 	if t.Home == "" || !slices.Contains(argv, "get") {
@@ -115,6 +126,20 @@ func isPathOfStaticPods(arg string) bool {
 	arg, _, _ = strings.Cut(arg, "?")
 	arg = strings.TrimSuffix(arg, "/")
 	return strings.HasSuffix(arg, "/api/v1/pods") || strings.HasSuffix(arg, "/api/v1/namespaces/kube-system/pods")
+}
+
+// hasOwnCredentials reports whether a command line asks for other credentials than those in a node's admin.conf.
+func (t turn) hasOwnCredentials(argv []string) bool {
+	for i, arg := range argv {
+		_, value, glued := strings.Cut(arg, "=")
+		if !glued && i+1 < len(argv) {
+			value = argv[i+1]
+		}
+		if isCredentialFlag(arg) && (t.Home == "" || value != kubeadm.AdminConfig) {
+			return true
+		}
+	}
+	return false
 }
 
 func isCredentialFlag(arg string) bool {
@@ -185,6 +210,9 @@ func (k *kubectlLine) take(p *program, t turn, o kubectl.Output, out *rest.Outpu
 	case o.Request == nil:
 	case k.nowhere != "":
 		k.take(p, t, k.Fail(t.Now, k.nowhere), out)
+	case k.unauthorized:
+		status := &kubeapi.Status{Code: 401, Reason: "Unauthorized", Message: "Unauthorized"}
+		k.take(p, t, k.Answer(t.Now, &kubeapi.Response{Code: status.Code, Status: status}), out)
 	default:
 		k.call, k.watches = p.way.Do(t.Now, *o.Request, out), o.Request.Verb == kubeapi.Watch
 	}

@@ -129,6 +129,8 @@ func standardText(err error) (text string, known bool) {
 	var r *statusError
 	var u unreachable
 	switch {
+	case errors.As(err, &r) && r.status.Reason == "Unauthorized":
+		return "error: You must be logged in to the server (" + r.message + ")", true
 	case errors.As(err, &r) && r.status.Reason != "":
 		return "Error from server (" + string(r.status.Reason) + "): " + r.message, true
 	case errors.As(err, &r):

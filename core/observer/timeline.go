@@ -119,7 +119,8 @@ func (o *Observer) Commanded(now sim.Time, c script.Command, seq uint64) {
 	kind := mark.Command
 	switch c.(type) {
 	case script.Disk, script.Drift, script.Latency, script.Drop, script.Delay, script.Duplicate, script.Deliver,
-		script.Hold, script.Described, script.Wipe, script.Corrupt, script.SnapshotRestore, script.SwitchRule:
+		script.Hold, script.Described, script.Wipe, script.Corrupt, script.SnapshotRestore, script.SwitchRule,
+		script.ExpireCert:
 		kind = mark.Fault
 	case script.Crash:
 		kind = mark.Crash

@@ -157,6 +157,8 @@ func offer(k kind, names Names) []string {
 		return []string{"if", "then", "else"}
 	case aRule:
 		return switchableRules()
+	case aCertificate:
+		return []string{"peer", "server", "apiserver-etcd-client", "etcd-healthcheck-client", "apiserver", "admin.conf"}
 	case aDisk:
 		return []string{"ok", "slow", "stall", "full"}
 	}

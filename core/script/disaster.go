@@ -125,6 +125,15 @@ type Corrupt struct {
 	File       string // Invariant: empty exactly if Member is set
 }
 
+// ExpireCert backdates a certificate on a member's machine, so that it has just expired.
+type ExpireCert struct {
+	Member Name
+	Which  string // peer, server, kubeadm's name for it, or a file
+}
+
+func (c ExpireCert) String() string { return "expire-cert " + string(c.Member) + " " + quote(c.Which) }
+
+func (ExpireCert) command()      {}
 func (Restart) command()         {}
 func (Wipe) command()            {}
 func (SnapshotRestore) command() {}
@@ -178,6 +187,8 @@ func (r *reader) disaster(verb string, o options) (Command, bool) {
 			State: ClusterState(o.text("--initial-cluster-state")), Force: o.has("--force-new-cluster")}, true
 	case "wipe":
 		return Wipe{r.member(), o.text("--data-dir")}, true
+	case "expire-cert":
+		return ExpireCert{r.member(), r.text(msg.Mark("peer, server or a file"))}, true
 	case "corrupt":
 		return r.corrupt(), true
 	}

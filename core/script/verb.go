@@ -90,6 +90,7 @@ const (
 	aController
 	aVerb
 	aRule
+	aCertificate
 )
 
 // common are the flags of each of etcdctl's commands, commonUsage how its line shows them.
@@ -331,6 +332,12 @@ var verbs = [...]Verb{
 			"snapshot " +
 			"file."),
 		Examples: []string{"corrupt n2 /pods/pod1 damaged", "corrupt backup.db"}, args: []kind{aMember, aKey, aText},
+	}, {
+		Name: "expire-cert", Category: Processes, Usage: "expire-cert MEMBER peer|server|NAME|FILE",
+		Help: msg.Mark("Backdates a certificate on a member's machine so that it has just expired, in a run with the " +
+			"hosts setting. Open connections keep working. NAME is kubeadm's name for a certificate."),
+		Examples: []string{"expire-cert n2 peer", "expire-cert n1 apiserver-etcd-client", "expire-cert n1 /root/client.crt"},
+		args:     []kind{aMember, aCertificate},
 	}, {
 		Name: "pause", Category: Processes, Usage: "pause MEMBER|CLIENT",
 		Help:     msg.Mark("Pauses a member or client. Incoming messages queue up until it resumes."),

@@ -132,7 +132,7 @@ func (k checker) unknown(c *command, name string) {
 
 // commands returns the names of all that can be carried out.
 func commands() []string {
-	list := []string{"etcdctl", "etcdutl", "curl", "journalctl", "systemctl"}
+	list := []string{"etcdctl", "etcdutl", "curl", "journalctl", "systemctl", "issue-cert", "kubeadm", "openssl"}
 	for _, f := range filters {
 		list = append(list, f.name)
 	}

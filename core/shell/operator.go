@@ -12,11 +12,15 @@ import (
 // The programs with which an operator looks at a member's machine, and how they read their arguments.
 
 func isOperatorProgram(name string) bool {
-	return slices.Contains(strings.Fields("curl du etcd journalctl killall pkill ps service ss systemctl"), name)
+	return slices.Contains(strings.Fields("curl du etcd journalctl killall pkill ps service ss systemctl"), name) ||
+		isCertificateTool(name)
 }
 
 // operate runs one of them, or the logs command of a container runtime.
 func (c *carrier) operate(m meant, env Vars, s streams) bool {
+	if isCertificateTool(base(m.argv[0])) {
+		return c.certificateTool(base(m.argv[0]), m.argv[1:], s)
+	}
 	switch args := m.argv[1:]; base(m.argv[0]) {
 	case "curl":
 		return c.curl(m, s)

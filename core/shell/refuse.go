@@ -31,8 +31,6 @@ var programs = [...]struct{ names, instead string }{
 	{"fallocate", msg.Mark("To write large values, run: load 10/s --val-size 1048576")},
 	{"wget", msg.Mark("etcd is already installed, so skip the steps that install it. To query a member, use curl.")},
 	{"rsync ln", msg.Mark("Use scp or cp.")},
-	{"kubeadm", msg.Mark("A run with hosts=kubeadm has its nodes set up already, and does not check certificates.")},
-	{"openssl cfssl cfssljson", msg.Mark("Certificates are not checked. For random bytes, read /dev/urandom.")},
 	{"su useradd groupadd adduser usermod", msg.Mark("Leave it out: every command already runs as root.")},
 	{"firewall-cmd ufw setenforce", msg.Mark("Leave the line out.")},
 	{"goreman foreman", msg.Mark("In a run with hosts=empty, run each etcd line of the Procfile with & at its end.")},

@@ -69,6 +69,8 @@ func (w *World) dispatch(c script.Command) error {
 		return w.commandRestore(c)
 	case script.Corrupt:
 		return w.commandCorrupt(c)
+	case script.ExpireCert:
+		return w.commandExpire(c)
 	case script.OfflineDefrag:
 		return w.commandOfflineDefrag(c)
 	case script.Migrate:

@@ -67,6 +67,8 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 	case probe.StaticPods:
 		a.StaticPods = w.staticPods()
 		a.Notes = w.cautions()
+	case probe.AdminLogin:
+		a.Admin = w.adminAccess(at.host, q.Sender)
 	case probe.Kill:
 		a.Refused = !w.signal(at.host, q.PID, q.Name)
 	case probe.Systemctl:

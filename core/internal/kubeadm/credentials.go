@@ -76,7 +76,7 @@ func (n Node) Credentials() []Credential {
 	return []Credential{
 		{"ca", "", authority("kubernetes")},
 		{"apiserver", "ca", server},
-		{"apiserver-kubelet-client", "ca", client("kube-apiserver-kubelet-client", "kubeadm:cluster-admins")},
+		{"apiserver-kubelet-client", "ca", client("kube-apiserver-kubelet-client")},
 		{"front-proxy-ca", "", authority("front-proxy-ca")},
 		{"front-proxy-client", "front-proxy-ca", client("front-proxy-client")},
 		{"etcd-ca", "", authority("etcd-ca")},
@@ -112,10 +112,20 @@ func (n Node) credentialFiles() []File {
 		switch {
 		case c.Name == "super-admin.conf" && len(n.Names) > 1: // Only kubeadm init writes it.
 		case c.IsKubeconfig():
-			list = append(list, File{c.Path(), n.kubeconfig(certificate, issued[c.CA])})
+			list = append(list, File{c.Path(), n.Kubeconfig(certificate, issued[c.CA])})
 		default:
 			list = append(list, File{c.Path(), certificate.PEM()}, File{c.KeyPath(), certificate.Key.PEM()})
 		}
 	}
 	return list
+}
+
+// Credential returns the credential with a name, or with a certificate at an absolute path.
+func (n Node) Credential(name string) (Credential, bool) {
+	for _, c := range n.Credentials() {
+		if c.Name == name || c.Path() == name {
+			return c, true
+		}
+	}
+	return Credential{}, false
 }

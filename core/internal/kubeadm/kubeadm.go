@@ -34,6 +34,7 @@ const (
 	ManifestDir = "/etc/kubernetes/manifests"
 	DataDir     = "/var/lib/etcd"
 	ConfigDir   = "/etc/kubernetes"
+	AdminConfig = "/etc/kubernetes/admin.conf"
 	PKIDir      = "/etc/kubernetes/pki"
 )
 

@@ -101,7 +101,8 @@ func Issue(template Certificate, ca *Certificate) *Certificate {
 	}
 
 	present := [ExtensionKinds]bool{KeyUsages: true, ExtendedUsages: c.Usages != 0, BasicConstraints: true,
-		SubjectKeyID: c.IsCA, AuthorityKeyID: ca != nil, AltNames: len(c.DNSNames)+len(c.IPs) > 0}
+		SubjectKeyID: c.IsCA, AuthorityKeyID: ca != nil && !ca.Subject.Equal(c.Subject),
+		AltNames: len(c.DNSNames)+len(c.IPs) > 0}
 	c.Extensions = nil
 	for kind := range ExtensionKinds {
 		if present[kind] {

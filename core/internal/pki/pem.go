@@ -125,3 +125,29 @@ func (k KeyID) PEM() string {
 func (k KeyID) Block(blockType string) string {
 	return armor(blockType, binary.AppendUvarint(nil, uint64(k)))
 }
+
+// RequestPEM returns the file of a signing request.
+func (c *Certificate) RequestPEM() string { return armor(RequestBlock, c.encode()) }
+
+// ParseRequest returns the first signing request in a file.
+func ParseRequest(text string) (*Certificate, error) {
+	list, err := parseAll(text, RequestBlock)
+	if err != nil {
+		return nil, err
+	}
+	return list[0], nil
+}
+
+// ReplaceFirst returns a file with another certificate in place of its first. It keeps the other blocks.
+func ReplaceFirst(text string, c *Certificate) string {
+	var b strings.Builder
+	for _, block := range blocks(text) {
+		if block.Type == CertificateBlock && c != nil {
+			b.WriteString(c.PEM())
+			c = nil
+		} else {
+			b.Write(pem.EncodeToMemory(block))
+		}
+	}
+	return b.String()
+}

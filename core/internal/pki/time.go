@@ -20,3 +20,9 @@ func Unix(now sim.Time) int64 { return sim.Epoch + int64(now/sim.Second) }
 
 // Timestamp writes a date as in RFC 3339: 2026-01-01T00:00:00Z.
 func Timestamp(unix int64) string { return kubeapi.Timestamp(sim.Time(unix-sim.Epoch) * sim.Second) }
+
+// ExpiryError returns what Go says about a certificate that has expired.
+func (c *Certificate) ExpiryError(now int64) string {
+	return "x509: certificate has expired or is not yet valid: current time " + Timestamp(now) + " is after " +
+		Timestamp(c.NotAfter)
+}

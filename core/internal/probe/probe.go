@@ -45,6 +45,7 @@ const (
 	Systemctl  // Name (the unit), Text (the verb)
 	Login      // Name: the machine that ssh reaches
 	Identify   // Member, ID: the Answer's Member is the api.Member with that ID
+	AdminLogin // Sender (an API server, or 0 for any): whether it accepts the machine's admin.conf
 )
 
 // Question is asked from the machine of Member, unless it is about that member.
@@ -104,6 +105,15 @@ type Answer struct {
 	IsNode       bool   // of Processes: the machine has a kubelet
 
 	Response Response
+	Admin    AdminAccess
+}
+
+// AdminAccess is how a program fares with a node's admin.conf.
+type AdminAccess struct {
+	Node         *kubeadm.Node // nil on any other machine
+	TLSError     string        // why it rejects the API server's certificate
+	Unauthorized bool          // the API server rejects its certificate
+	Works        bool          // the API server is ready, and neither end objects
 }
 
 // File is a file with an absolute path.
