@@ -208,6 +208,8 @@ func Inquires(c Call) bool {
 		return true
 	case Alarm:
 		return c.Action == AlarmGet
+	case Auth:
+		return c.Op.looksUp() || c.Op == AuthStatus || c.Op == Authenticate
 	}
 	return false
 }

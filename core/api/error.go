@@ -79,6 +79,8 @@ const (
 	DeadlineExceeded   Code = "DeadlineExceeded"
 	Unimplemented      Code = "Unimplemented"
 	Unknown            Code = "Unknown"
+	PermissionDenied   Code = "PermissionDenied"
+	Unauthenticated    Code = "Unauthenticated"
 )
 
 // codes has the texts by code; what is not here is Unknown.
@@ -101,6 +103,12 @@ var codes = [...]struct {
 	{Unimplemented, []string{ErrStreamSort, ErrStreamFilter, ErrStreamUnknown}},
 	{DataLoss, []string{ErrCorrupt}},
 	{DeadlineExceeded, []string{ErrDeadline}},
+
+	{InvalidArgument, []string{ErrUserEmpty, ErrRoleEmpty, ErrAuthFailed, ErrInvalidAuthMgmt, ErrAuthOldRevision}},
+	{FailedPrecondition, []string{ErrRootUserNotExist, ErrRootRoleNotExist, ErrUserExists, ErrUserNotFound,
+		ErrRoleExists, ErrRoleNotFound, ErrRoleNotGranted, ErrPermissionNotGranted, ErrAuthNotEnabled}},
+	{PermissionDenied, []string{ErrPermissionDenied}},
+	{Unauthenticated, []string{ErrInvalidAuthToken}},
 }
 
 // CodeOf returns the gRPC code that goes with an error text.

@@ -30,7 +30,7 @@ const (
 	methodLeaseCheckpoint
 	methodPublish
 	methodClusterVersion
-	Methods // how many there are
+	Methods // how many there are, without those of the Auth service
 )
 
 // Row is what the simulator knows of a method without carrying it out. What is the same for many methods stands here;
@@ -166,10 +166,15 @@ func (ClusterVersion) method() Method  { return methodClusterVersion }
 func MethodOf(c Call) Method { return c.method() }
 
 // RowOf returns the row of the method that a call makes.
-func RowOf(c Call) *Row { return &table[c.method()] }
+func RowOf(c Call) *Row { return c.method().Row() }
 
 // Row returns the method's row, which nobody writes to.
-func (m Method) Row() *Row { return &table[m] }
+func (m Method) Row() *Row {
+	if m >= Methods {
+		return &authTable[m-Methods]
+	}
+	return &table[m]
+}
 
 // Counted reports whether gRPC's metrics count the method here. Methods that are passed on to the leader are not
 // counted: here the leader answers the client itself, so that neither of the two members could count as etcd's do.

@@ -61,6 +61,18 @@ func TestMethods(t *testing.T) {
 		delete(types, name)
 		checkEntry(t, row)
 	}
+	for op := range RoleRevokePermission + 1 {
+		row := RowOf(Auth{Op: op})
+		if row.Call != (Auth{Op: op}) {
+			t.Errorf("%s is out of place in its table", row.Name)
+		}
+		by := Caller{User: "mina", Revision: 7}
+		entry := by.Encode(1, row.Call)
+		if _, back, err := Decode(entry); back != row.Call || CallerOf(entry) != by {
+			t.Errorf("%s is read back as %v by %v (%v)", row.Name, back, CallerOf(entry), err)
+		}
+	}
+	delete(types, "Auth")
 	for name := range types {
 		t.Errorf("%s is a call without a row", name)
 	}

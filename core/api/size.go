@@ -93,9 +93,12 @@ func RequestSize(c Call) int {
 }
 
 // EntrySize returns len(Encode(id, c)) without copying the keys and values.
-func EntrySize(id uint64, c Call) int {
+func EntrySize(id uint64, c Call) int { return Caller{}.EntrySize(id, c) }
+
+// EntrySize returns len(by.Encode(id, c)) without copying the keys and values.
+func (by Caller) EntrySize(id uint64, c Call) int {
 	w := coder{measuring: true}
-	w.proposal(id, c)
+	w.proposal(header{id, by}, c)
 	return len(w.out) + w.skipped
 }
 
@@ -111,7 +114,7 @@ func ReplySize(c Call, r Reply) int {
 	}
 	h := r.Header
 	header := pb.NumberSize(h.ClusterID) + pb.NumberSize(h.MemberID) + numbersSize(h.Revision) + pb.NumberSize(h.RaftTerm)
-	n := pb.NestedSize(header) + keysSize(r.Body) + leasesSize(r.Body) + clusterSize(r.Body)
+	n := pb.NestedSize(header) + keysSize(r.Body) + leasesSize(r.Body) + clusterSize(r.Body) + authSize(r.Body)
 	if _, added := c.(MemberAdd); added {
 		n += memberSize(r.Body.(MembersReply).Changed)
 	}

@@ -24,19 +24,21 @@ import (
 var ErrWire = errors.New("api: the entry does not hold a proposal")
 
 // Encode lays a proposal out. The id is the one that its proposer waits for.
-func Encode(id uint64, c Call) []byte {
+func Encode(id uint64, c Call) []byte { return Caller{}.Encode(id, c) }
+
+// Encode lays out a proposal that is made on the caller's behalf.
+func (by Caller) Encode(id uint64, c Call) []byte {
 	w := coder{out: make([]byte, 0, 64)}
-	w.proposal(id, c)
+	w.proposal(header{id, by}, c)
 	return append(make([]byte, 0, len(w.out)), w.out...) // logs keep it for long
 }
 
-func (c *coder) proposal(id uint64, call Call) {
+func (c *coder) proposal(h header, call Call) {
 	row := RowOf(call)
 	if row.entry == 0 {
 		panic("api: this call is never proposed")
 	}
 	field, m := row.entry, row.form.message(call)
-	h := header{id}
 	if field > headerField { // fields stand in the order of their numbers
 		c.message(headerField, &h)
 		c.message(field, m)
@@ -98,6 +100,11 @@ func rowOfEntry(field int) *Row {
 			return &table[m]
 		}
 	}
+	for op := range authTable {
+		if authTable[op].entry == field {
+			return &authTable[op]
+		}
+	}
 	return nil
 }
 
@@ -113,9 +120,16 @@ func rowOfOp(field int) *Row {
 // headerField is where every proposal has its header.
 const headerField = 100
 
-type header struct{ id uint64 }
+type header struct {
+	id     uint64
+	caller Caller
+}
 
-func (h *header) fields(c *coder) { c.uint(1, &h.id) }
+func (h *header) fields(c *coder) {
+	c.uint(1, &h.id)
+	c.text(2, &h.caller.User)
+	c.uint(3, &h.caller.Revision)
+}
 
 func (r *Range) fields(c *coder) {
 	c.text(1, &r.Key)

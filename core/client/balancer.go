@@ -63,6 +63,7 @@ type conn struct {
 	until       sim.Time // while Connecting: when the attempt is given up; in TransientFailure: when the next begins
 	lost        bool     // it could not be made, or it broke, since it was last ready
 	leaving     bool     // its endpoint is not on the list any more
+	commonName  string   // of the client's certificate, if the member takes that for a user name
 
 	read    sim.Time // when something last came over it
 	seen    sim.Time // read, when the keepalive last looked
@@ -85,6 +86,7 @@ type channel struct {
 	every   sim.Time // how often it asks for the list of members; 0: never
 	syncs   sim.Time // when it asks next; 0: never, or it waits for the answer
 	over    bool     // its program has ended: nothing begins on it any more
+	logins  logins
 }
 
 // balancer is a client's endpoints and its connections to them.
@@ -130,6 +132,9 @@ func (b *balancer) hash() uint64 {
 		x := &b.channels[i]
 		h = rng.Mix(h, x.id<<32^x.task<<8^uint64(x.program)<<4^uint64(x.turn))
 		h = x.options.fold(h)
+		if x.logins != (logins{}) {
+			h = rng.Fold(h, rng.Name(x.logins.token), uint64(x.logins.done), rng.Bit(x.logins.pending))
+		}
 		if x.every != 0 {
 			h = rng.Mix(h, uint64(x.every)^uint64(x.syncs)<<16)
 		}

@@ -19,6 +19,9 @@ const (
 
 // channel returns the channel that a call or a watch goes over; if there is none yet, its endpoints are dialled.
 func (b *balancer) channel(now sim.Time, a *Ask, out *Output) *channel {
+	if a.channel != 0 {
+		return b.byID(a.channel)
+	}
 	list, own := a.Endpoints, a.Endpoints == nil
 	if own {
 		list = b.endpoints
@@ -31,7 +34,7 @@ func (b *balancer) channel(now sim.Time, a *Ask, out *Output) *channel {
 	}
 	b.dialled++
 	h := channel{id: b.dialled, task: a.Task, program: a.Program, group: a.Group, own: own, given: list,
-		every: a.AutoSync, options: a.Options}
+		every: a.AutoSync, options: a.Options, logins: logins{token: a.Token}}
 	if h.every != 0 {
 		h.syncs = now + h.every
 	}
@@ -102,6 +105,11 @@ func (c *Client) onConnected(now sim.Time, h *channel, k *conn, out *Output) {
 		k.looks = now + idle
 	}
 	c.reshuffle(h)
+	c.sendWaiting(now, h, out)
+}
+
+// sendWaiting sends the calls and opens the watches that wait on a channel.
+func (c *Client) sendWaiting(now sim.Time, h *channel, out *Output) {
 	id := h.id
 	for i := range c.open {
 		if op := &c.open[i]; op.channel == id && op.isWaiting() {

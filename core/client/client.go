@@ -23,7 +23,7 @@
 //
 // Reading order: operation.go, output.go, client.go, balancer.go, channel.go, options.go, keepalive.go, auto_sync.go,
 // cleanup.go, watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go, mutex.go, election.go,
-// perf.go, words.go.
+// perf.go, login.go, accounts.go, words.go.
 package client
 
 import (
@@ -104,6 +104,9 @@ func (c *calls) Open() []Operation { return c.open }
 // Call begins an operation: the call that was asked for, which the request holds. It fills in the request's metadata.
 func (c *Client) Call(now sim.Time, req *etcd.Request, a Ask, out *Output) {
 	h := c.channel(now, &a, out)
+	if h == nil {
+		return // a login of a process that has exited
+	}
 	op := Operation{Request: req, Call: now, Return: a.deadline(now), After: a.After, Purpose: a.Purpose}
 	if op.Return != never {
 		req.Deadline = op.Return
@@ -112,6 +115,9 @@ func (c *Client) Call(now sim.Time, req *etcd.Request, a Ask, out *Output) {
 	req.RequireLeader = a.Options.RequireLeader || a.Part == keep
 	req.OpenStream = a.stream != 0
 	op.once, op.channel, op.stream = a.Once, h.id, a.stream
+	if h.options.hasPassword() && a.Part != login {
+		op.logins = h.loginsFor(c.opensStream(&op))
+	}
 	if len(h.conns) == 1 {
 		op.only = h.conns[0].to.Host
 	}
@@ -133,6 +139,10 @@ func (c *Client) send(now sim.Time, op *Operation, out *Output) {
 	if h == nil {
 		return // its process ends in this very input
 	}
+	if op.logins > h.logins.done {
+		h.logIn(now, op.Request.Deadline, op.Request.RequireLeader, out)
+		return
+	}
 	var k *conn
 	if _, own := c.conn(op.stream); op.once && own != nil && own.state == Ready {
 		k = own
@@ -142,6 +152,7 @@ func (c *Client) send(now sim.Time, op *Operation, out *Output) {
 	if h.tooLargeToSend(now, op, out) {
 		return
 	}
+	h.sign(op, k)
 	op.conn, op.stream, op.Endpoint = k.id, k.id, k.to.Host
 	out.Send(orderRequests, sim.Send{To: k.to.Host, Conn: k.id, Incarnation: k.incarnation, Payload: op.Request})
 	c.used(now, h, k, out)
@@ -216,14 +227,18 @@ func (c *Client) repeats(op *Operation, resp *etcd.Response) bool {
 		return !resp.Executed || api.RowOf(op.Request.Call).Repeatable
 	}
 	h := c.byID(op.channel)
-	return resp.Err == api.ErrForLearner && h != nil && h.size() > 1
+	return h != nil && (resp.Err == api.ErrForLearner && h.size() > 1 || h.rejectsToken(resp.Err))
 }
 
 // repeat tries an operation again, now or in a while.
 func (c *Client) repeat(now sim.Time, op *Operation, why string, out *Output) {
 	op.Attempts++
 	out.Events = append(out.Events, Event{Kind: WillRetry, Rule: rule.ReadsAreRepeated, Operation: *op, Text: why})
-	if h := c.byID(op.channel); h == nil || op.Attempts%(h.size()/2+1) != 0 {
+	h := c.byID(op.channel)
+	if h != nil && op.logins > 0 && h.rejectsToken(why) {
+		op.logins = h.logins.done + 1
+	}
+	if h == nil || op.Attempts%(h.size()/2+1) != 0 {
 		c.retry(now, op, out)
 		return
 	}

@@ -25,6 +25,8 @@ func (c *Client) Begin(now sim.Time, id uint64, command Command, out *Output) {
 		surveyor{d}.begin()
 	case KeepAlive:
 		recipe{d}.keepAlive(command.Keep)
+	case EnableAuth, DescribeUser:
+		accounts{d}.begin()
 	case Perf:
 		perfCheck{d}.begin()
 	default:
@@ -106,7 +108,7 @@ func (d *step) interrupt() {
 func (d *step) cancel() {
 	for i := 0; i < len(d.c.open); {
 		op := &d.c.open[i]
-		if p := op.Purpose; p.Task != d.ID || p.Part == keep || p.Part == release {
+		if p := op.Purpose; p.Task != d.ID || p.Part == keep || p.Part == login || p.Part == release {
 			i++
 			continue
 		}
@@ -126,6 +128,10 @@ func (d *step) cancel() {
 
 // onTaskCall takes the outcome of one of a task's calls.
 func (c *Client) onTaskCall(now sim.Time, op *Operation, out *Output) {
+	if op.Purpose.Part == login {
+		c.onLogin(now, op, out)
+		return
+	}
 	if op.Purpose.Part == learn {
 		c.onMembers(now, op, out)
 		return
@@ -135,7 +141,13 @@ func (c *Client) onTaskCall(now sim.Time, op *Operation, out *Output) {
 		return
 	}
 	d := &step{t, c, now, out}
+	if op.LoginFailed && (d.Kind != Health || op.Purpose.Part == getMembers) {
+		d.failLogin(op)
+		return
+	}
 	switch op.Purpose.Part {
+	case account:
+		accounts{d}.onOutcome(op)
 	case getMembers, askOne, getAlarms, clearAlarm, findLeader, move:
 		surveyor{d}.onOutcome(op)
 	case grant:

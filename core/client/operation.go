@@ -29,23 +29,25 @@ func (o Outcome) String() string {
 
 // Operation is one request with what became of it.
 type Operation struct {
-	Request    *etcd.Request
-	Endpoint   sim.Host // the member that it was last sent to; 0: it has not been sent
-	Call       sim.Time
-	Return     sim.Time // while Waiting: the deadline
-	Outcome    Outcome
-	Response   *etcd.Response // the answer; nil: none came
-	Err        string         // what the user sees if there is no good answer
-	Attempts   int            // how often it was sent again after an answer
-	After      int            // how many operations of all clients had an outcome when it began
-	Purpose    Purpose
-	once       bool     // it is not repeated, whatever it is
-	mayHaveRun bool     // an earlier attempt may have been carried out
-	again      sim.Time // when it is tried again; 0: it is not waiting for that
-	only       sim.Host // the member that it can go to, if there is just one
-	channel    uint64   // that it goes over
-	conn       uint64   // that it is on its way over; 0: none
-	stream     uint64   // the connection that it went over last, or is to go over if that is still ready; 0: any
+	Request     *etcd.Request
+	Endpoint    sim.Host // the member that it was last sent to; 0: it has not been sent
+	Call        sim.Time
+	Return      sim.Time // while Waiting: the deadline
+	Outcome     Outcome
+	Response    *etcd.Response // the answer; nil: none came
+	Err         string         // what the user sees if there is no good answer
+	Attempts    int            // how often it was sent again after an answer
+	After       int            // how many operations of all clients had an outcome when it began
+	Purpose     Purpose
+	once        bool     // it is not repeated, whatever it is
+	mayHaveRun  bool     // an earlier attempt may have been carried out
+	LoginFailed bool     // Err is that of its process's first login, so it was never sent
+	logins      uint32   // how many its channel must have completed before it is sent
+	again       sim.Time // when it is tried again; 0: it is not waiting for that
+	only        sim.Host // the member that it can go to, if there is just one
+	channel     uint64   // that it goes over
+	conn        uint64   // that it is on its way over; 0: none
+	stream      uint64   // the connection that it went over last, or is to go over if that is still ready; 0: any
 }
 
 // Target returns the member that the operation was last sent to or, if it was never sent, the only one that it could go

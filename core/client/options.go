@@ -17,12 +17,16 @@ type Options struct {
 	DialTimeout      sim.Time // negative: none
 	KeepaliveTime    sim.Time // negative: no keepalive pings
 	KeepaliveTimeout sim.Time
-	RequireLeader    bool // a member without a leader rejects every request
+	RequireLeader    bool   // a member without a leader rejects every request
+	User, Password   string // it logs in if it has both
 }
 
 func (o Options) fold(h uint64) uint64 {
 	if o == (Options{}) {
 		return h
+	}
+	if o.hasPassword() {
+		h = rng.Fold(h, rng.Name(o.User), rng.Name(o.Password))
 	}
 	h = rng.Optional(h, 0, rng.Bit(o.RequireLeader))
 	return rng.Fold(h, uint64(o.MaxSend), uint64(o.MaxRecv), uint64(o.DialTimeout), uint64(o.KeepaliveTime),

@@ -153,7 +153,13 @@ func (d surveyor) onAnswer(op *Operation) {
 	}
 	e := d.survey.list[op.Purpose.At]
 	a := d.answer(e, op)
-	if op.Err != "" {
+	if op.LoginFailed {
+		a.Took = -1
+	}
+	if op.Err == api.ErrPermissionDenied { // The read has reached a quorum all the same.
+		a.Err = ""
+	}
+	if a.Err != "" {
 		d.settle(a)
 		return
 	}

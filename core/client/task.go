@@ -14,15 +14,17 @@ type TaskKind uint8
 
 // The kinds.
 const (
-	Survey    TaskKind = iota // endpoint status, endpoint hashkv, defrag: Call, at one member after another
-	Health                    // endpoint health
-	Disarm                    // alarm disarm
-	Transfer                  // move-leader: Call
-	KeepAlive                 // lease keep-alive: Keep
-	Lock                      // lock: Name, TTL
-	Campaign                  // elect NAME PROPOSAL
-	Observe                   // elect NAME --listen
-	Perf                      // check perf: Name, Compact, Defrag
+	Survey       TaskKind = iota // endpoint status, endpoint hashkv, defrag: Call, at one member after another
+	Health                       // endpoint health
+	Disarm                       // alarm disarm
+	Transfer                     // move-leader: Call
+	KeepAlive                    // lease keep-alive: Keep
+	Lock                         // lock: Name, TTL
+	Campaign                     // elect NAME PROPOSAL
+	Observe                      // elect NAME --listen
+	Perf                         // check perf: Name, Compact, Defrag
+	EnableAuth                   // auth enable: Call
+	DescribeUser                 // user get --detail: Call
 )
 
 // Command is one of etcdctl's commands of several calls, as it was given.
@@ -49,6 +51,7 @@ type Task struct {
 	session
 	survey      survey
 	perf        perf
+	roles       []string // DescribeUser: those that it has yet to ask for
 	deadline    sim.Time // of all its calls together; 0: each has Timeout for itself
 	exit        int      // with what code it ends; 0: the usual
 	interrupted bool
@@ -86,6 +89,9 @@ const (
 	shrink // Perf: an endpoint is defragmented
 
 	Served // of an API server, which knows it by its Ref
+
+	login   // an Authenticate, which belongs to a channel
+	account // a call of EnableAuth or DescribeUser
 )
 
 // Purpose ties a call or a watch to the command that it belongs to.
@@ -113,6 +119,8 @@ type Ask struct {
 	Group      uint8          // which of its program's channels it goes over: an API server has one for each resource
 	After      int            // how many operations of all clients have an outcome
 	stream     uint64         // the connection that it is to go over; 0: any
+	channel    uint64         // that a login is for
+	Token      string         // of a process that does not log in by itself, such as curl
 }
 
 func (a *Ask) deadline(now sim.Time) sim.Time {
@@ -130,8 +138,8 @@ type Answer struct {
 	Endpoint string
 	Reply    api.Reply
 	Err      string
-	Silent   bool // Health: it did not answer for its alarms; if it did, they are in Reply
-	Took     sim.Time
+	Silent   bool     // Health: it did not answer for its alarms; if it did, they are in Reply
+	Took     sim.Time // negative if it was not asked, because the login failed
 }
 
 // Report is what a task reports: something to print, or to do.
@@ -198,5 +206,5 @@ func (d *step) emit(k EventKind, why rule.ID, text string) {
 	d.out.Events = append(d.out.Events, Event{Kind: k, Rule: why, Task: d.ID, Text: text})
 }
 
-// Routine reports whether a call only keeps a lease of a session alive, or is an API server's: nobody has typed it.
-func (p Purpose) Routine() bool { return p.Part == keep || p.Part == Served }
+// Routine reports whether a call only logs in or keeps a lease alive, or is an API server's: nobody has typed it.
+func (p Purpose) Routine() bool { return p.Part == keep || p.Part == Served || p.Part == login }

@@ -31,6 +31,8 @@ type Watch struct {
 	Resumes  int    // streams after the first
 	Since    sim.Time
 
+	LoginFailed bool // Err is that of its process's first login
+
 	once  bool    // it ends with its stream
 	asks  int     // how often it is to be asked how far it is, once the member has confirmed it
 	nexts []int64 // of many watchers, by their id on the stream: what Next is for one
@@ -43,6 +45,7 @@ type route struct {
 	channel uint64   // that it goes over
 	conn    uint64   // that its stream goes over
 	waiting bool     // for a ready connection
+	logins  uint32   // how many its channel must have completed before the next stream opens; 0: not known yet
 	openAt  sim.Time // when it opens the next stream; 0: it has one, or waits
 	backoff sim.Time // before the last one was opened; 0: none was
 }
@@ -168,6 +171,13 @@ func (c *Client) openStream(now sim.Time, w *Watch, out *Output) {
 	if h == nil {
 		return // its process ends in this very input
 	}
+	if w.logins == 0 {
+		w.logins = h.loginsFor(true)
+	}
+	if w.logins > h.logins.done {
+		h.logIn(now, 0, w.requiresLeader(), out)
+		return
+	}
 	k := h.pick()
 	if k == nil {
 		return
@@ -176,6 +186,7 @@ func (c *Client) openStream(now sim.Time, w *Watch, out *Output) {
 		c.end(w, rule.None, err, out)
 		return
 	}
+	w.logins = 0
 	c.streamSeq++
 	stream := watch.StreamID(uint64(c.Host)<<32 | c.streamSeq)
 	req := w.Request
@@ -183,7 +194,7 @@ func (c *Client) openStream(now sim.Time, w *Watch, out *Output) {
 		req.Start = w.Next
 	}
 	w.Stream, w.Endpoint, w.conn, w.waiting, w.Created, w.seq, w.early = stream, k.to.Host, k.id, false, false, 0, nil
-	m := &etcd.ClientMessage{Stream: stream, Client: c.Host, Open: true, Request: &req,
+	m := &etcd.ClientMessage{Stream: stream, Client: c.Host, Open: true, Request: &req, Credentials: h.credentials(k),
 		Options: watch.StreamOptions{RequireLeader: w.requiresLeader()}}
 	if w.once {
 		m.Options.RequireLeader = h.options.RequireLeader

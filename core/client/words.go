@@ -86,7 +86,7 @@ func (op *Operation) Asked() string { return etcd.CallText(op.Request.Call) }
 
 // argument is Asked as the argument of a message.
 func (op *Operation) argument() any {
-	if api.RowOf(op.Request.Call).InTxn() { // It has keys and values, and no members.
+	if row := api.RowOf(op.Request.Call); row.InTxn() || row.Service == "Auth" { // It has users' text, and no members.
 		return msg.Verbatim(op.Asked())
 	}
 	return op.Asked()

@@ -194,6 +194,8 @@ func setNumber(m *etcd.Config, key string, n int64) {
 		m.MaxRequestBytes = int(n)
 	case "max-txn-ops":
 		m.MaxTxnOps = int(n)
+	case "auth-token-ttl":
+		m.AuthTokenTTL = sim.Time(n) * sim.Second
 	case "max-learners":
 		m.MaxLearners = int(n)
 	case "strict-reconfig-check":

@@ -6,7 +6,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/ctl"
-	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
@@ -38,6 +37,8 @@ func (c *Console) Takes(command script.Command) (f script.Flags, ok bool) {
 		return script.Flags{Client: x.Client()}, true
 	case script.Shell:
 		return script.Flags{Client: x.Client}, true
+	case script.Password:
+		return script.Flags{Client: x.Client}, true
 	case script.Kubectl:
 		return script.Flags{Client: x.Client}, true
 	case script.InformerAdd:
@@ -65,9 +66,6 @@ func (c *Console) Command(in In, g Given) (out Output, err error) {
 	t.remark(g.Notes)
 	switch x := g.Command.(type) {
 	case script.Call:
-		if t.wantsAuth {
-			t.remark([]msg.Text{unsupported.Credentials()})
-		}
 		t.call(x, &g)
 	case script.Watch:
 		err = t.watch(x, &g)
@@ -82,10 +80,11 @@ func (c *Console) Command(in In, g Given) (out Output, err error) {
 	case script.Interrupt:
 		err = t.interrupt()
 	case script.Refused:
-		t.wantsAuth = t.wantsAuth || slices.Contains(x.Argv, "auth") && slices.Contains(x.Argv, "enable")
 		t.print(t.begin(x, ctl.Options{}), Printed{text: &x.Refusal, Done: true})
 	case script.Shell:
 		err = t.lines(x)
+	case script.Password:
+		err = t.typePassword(x)
 	case script.Kubectl:
 		t.kubectl(x)
 	case script.InformerAdd:
@@ -177,6 +176,11 @@ func taskOf(c script.Command) (client.Command, bool) {
 		switch call := c.Call.(type) {
 		case api.Status, api.HashKV, api.Defragment:
 			return client.Command{Kind: client.Survey, Call: c.Call, Cluster: c.Cluster, Timeout: c.Timeout}, true
+		case api.Auth:
+			if c.Detail {
+				return client.Command{Kind: client.DescribeUser, Call: call}, true
+			}
+			return client.Command{Kind: client.EnableAuth, Call: call, Timeout: c.Timeout}, call.Op == api.AuthEnable
 		case api.MoveLeader:
 			return client.Command{Kind: client.Transfer, Call: c.Call, Timeout: c.Timeout}, true
 		case api.Alarm:

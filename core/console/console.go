@@ -33,8 +33,6 @@ type Console struct {
 	servers   []*apiServer       // those of Kubernetes
 	explained []explained        // see explainValues; replaced, never written in place
 	programs  programs           // what talks to them
-
-	wantsAuth bool // auth enable has been refused, so later requests say that they are not checked
 }
 
 // New returns the console of a run in which nothing has been typed.

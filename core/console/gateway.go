@@ -38,6 +38,7 @@ func (t turn) beginRPC(j job, want *shell.Wanted) {
 		Watch:      rpc.Watch,
 		Endpoints:  []client.Endpoint{{Host: sim.Member(rpc.Member)}},
 		Options:    client.Options{MaxSend: math.MaxInt32, KeepaliveTime: -1, RequireLeader: rpc.RequireLeader},
+		Token:      rpc.Token,
 		NoDeadline: true,
 		Once:       true,
 	})

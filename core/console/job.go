@@ -1,6 +1,8 @@
 package console
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -45,6 +47,7 @@ type job struct {
 	awaits   int             // with joins: the PID of the only job that it waits for
 	signal   probe.Signal    // the last that was sent to it
 	signaled bool            // that has not been delivered yet
+	prompt   *prompt         // at which it waits for a password
 }
 
 func (s *shells) find(number uint64) (job, bool) {
@@ -119,6 +122,9 @@ func (s *shells) fold(h uint64) uint64 {
 			rng.Bit(j.joins), rng.Bit(j.begins)|rng.Bit(j.exec)<<1|rng.Bit(j.kills)<<2, uint64(j.line),
 			uint64(j.session.Left()), uint64(j.session.Status), uint64(j.session.Mode))
 		h = foldVars(h, j.session.Vars)
+		if j.prompt != nil {
+			h = rng.Fold(h, rng.Name(strings.Join(j.prompt.want.Typed, "\n")))
+		}
 		h = rng.Optional(h, rng.Name("awaits"), uint64(j.awaits))
 		h = rng.Optional(h, rng.Name("signal"), uint64(j.signal.Number)<<1|rng.Bit(j.signaled))
 	}

@@ -138,12 +138,16 @@ func (p *Printed) Text() (stdout, stderr string, exit int) {
 		return ctl.PrintStatus(*p.status, p.options)
 	case p.hash != nil:
 		return ctl.PrintFileHash(*p.hash, p.options)
+	case p.event != nil && p.event.Watch.LoginFailed:
+		return failedLogin(nil, p.event.Text)
 	case p.event != nil:
 		return watchText(p.event, p.options)
 	case p.report != nil:
 		return p.reportText()
 	case p.Operation == nil: // etcdutl had nothing to say
 		return "", "", ctl.ExitSuccess
+	case p.Operation.LoginFailed:
+		return failedLogin(call.Call, p.Operation.Err)
 	case p.Operation.Err != "":
 		return ctl.PrintError(call.Call, p.Operation.Err, p.options)
 	default:

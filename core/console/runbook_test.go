@@ -158,7 +158,7 @@ func TestBackupsAreFiles(t *testing.T) {
 
 func TestARefusalIsNeverHidden(t *testing.T) {
 	elected := ready(t)
-	for _, refused := range []string{"etcdctl user list", "echo a | grep $flag a", "$program -sh /var/lib/etcd"} {
+	for _, refused := range []string{"etcdctl downgrade cancel", "echo a | grep $flag a", "$program -sh /var/lib/etcd"} {
 		for _, context := range []string{
 			"%s", "%s 2>/dev/null", "%s 2>&1 | wc -l", "! %s", "%s && etcdctl put /done 1", "x=$(%s)",
 			`etcdctl put /done "$(%s)"`, "export x=$(%s; echo a)", "for x in $(%s); do true; done",
@@ -177,7 +177,7 @@ func TestARefusalIsNeverHidden(t *testing.T) {
 			}
 		}
 	}
-	wantOutputs(t, map[string]string{"etcdctl user list || echo $?": "125\n"})
+	wantOutputs(t, map[string]string{"etcdctl downgrade cancel || echo $?": "125\n"})
 }
 
 func TestAReadinessCheckFailsWithoutQuorum(t *testing.T) {

@@ -214,7 +214,13 @@ func (t turn) fulfil(number uint64, want *shell.Wanted, child *shell.Session) bo
 		t.shells.put(j)
 		return false
 	}
-	if r = r.For(t.Version); len(r.Notes) > 0 {
+	r = r.For(t.Version)
+	t.printPrompts(&j, want, &r)
+	if j.prompt != nil {
+		t.shells.put(j)
+		return false
+	}
+	if len(r.Notes) > 0 {
 		t.printShell(&j, shellText{notes: r.Remarks}, false)
 	}
 	j.begins, j.waits = true, t.commands+1
@@ -238,6 +244,7 @@ func (t turn) stopWaiting(j *job) {
 	j.until = 0
 	j.joins = false
 	j.follows = nil
+	j.prompt = nil
 }
 
 // failed is the answer of a command that could not be given.
@@ -319,6 +326,10 @@ func (t turn) jobDue(number uint64) {
 	}
 	if j.until != 0 && t.Now >= j.until {
 		a := shell.Answer{Ended: true}
+		if j.prompt != nil {
+			a.Exit = shell.ExitLate
+			j.prompt = nil
+		}
 		if j.waits != 0 {
 			a.Exit = shell.ExitLate
 			if j.kills {

@@ -229,7 +229,7 @@ func PrintHealth(list []Answer, o Options) (stdout, stderr string, exit int) {
 		for _, a := range list {
 			p.field("Endpoint", `"`+a.Endpoint+`"`)
 			p.field("Health", boolean(a.Err == ""))
-			p.field("Took", span(a.Took))
+			p.field("Took", healthTook(a))
 			p.field("Error", healthError(a))
 			p.line()
 		}
@@ -238,7 +238,7 @@ func PrintHealth(list []Answer, o Options) (stdout, stderr string, exit int) {
 	case script.Table:
 		var rows [][]string
 		for _, a := range list {
-			rows = append(rows, []string{a.Endpoint, boolean(a.Err == ""), span(a.Took), healthError(a)})
+			rows = append(rows, []string{a.Endpoint, boolean(a.Err == ""), healthTook(a), healthError(a)})
 		}
 		p.grid([]string{"endpoint", "health", "took", "error"}, rows)
 	}
@@ -272,7 +272,7 @@ func (p *printer) jsonHealth(list []Answer) {
 		j.open('{')
 		j.field("endpoint", quoted(a.Endpoint))
 		j.field("health", boolean(a.Err == ""))
-		j.field("took", quoted(span(a.Took)))
+		j.field("took", quoted(healthTook(a)))
 		j.string("error", healthError(a))
 		j.close('}')
 	}
@@ -301,4 +301,12 @@ func healthError(a Answer) string {
 		return a.Err
 	}
 	return errorText(a.Err)
+}
+
+// healthTook is empty for an endpoint at which etcdctl could not log in.
+func healthTook(a Answer) string {
+	if a.Took < 0 {
+		return ""
+	}
+	return span(a.Took)
 }

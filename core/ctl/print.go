@@ -2,6 +2,7 @@ package ctl
 
 import (
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -26,7 +27,10 @@ func OptionsOf(c script.Call) Options {
 func Print(call api.Call, reply api.Reply, o Options) (stdout, stderr string, exit int) {
 	p := &printer{Options: o}
 	p.warn(call)
-	switch call.(type) {
+	switch c := call.(type) {
+	case api.Auth:
+		p.auth(c, reply)
+		return p.done()
 	case api.Compaction, api.Snapshot:
 		p.simple(call, reply) // whatever the format
 		return p.done()
@@ -58,6 +62,9 @@ func Print(call api.Call, reply api.Reply, o Options) (stdout, stderr string, ex
 
 // PrintError prints that a call failed. The text is what the member, or the client, said.
 func PrintError(call api.Call, text string, o Options) (stdout, stderr string, exit int) {
+	if unsupported.Is(text, unsupported.Exit) {
+		return "", text + "\n", unsupported.Exit
+	}
 	p := &printer{Options: o}
 	p.warn(call)
 	text = errorText(text)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/auth"
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -18,6 +19,8 @@ type applier struct {
 	lessor  lease.Lessor
 	alarms  alarms
 	cluster cluster
+	auth    *auth.Store
+	tokens  auth.Tokens // not in the database, so a restart loses them
 	applied raft.Index
 	// of the entry applied last
 	appliedTerm raft.Term
@@ -34,10 +37,14 @@ type applier struct {
 func (a *applier) clone() applier {
 	c := *a
 	c.store, c.queue, c.defrag = a.store.Clone(), slices.Clone(a.queue), a.defrag.clone()
+	c.tokens = slices.Clone(a.tokens)
 	return c
 }
 
 func (a *applier) fold(h uint64) uint64 {
+	if a.auth != nil {
+		h = rng.Fold(a.tokens.Fold(h), a.auth.Hash())
+	}
 	return rng.Fold(a.job.fold(h),
 		a.store.Hash(), uint64(a.store.CompactRevision()), a.lessor.Hash(), a.alarms.hash(),
 		uint64(len(a.cluster.removed)), uint64(a.applied), uint64(a.appliedTerm), uint64(len(a.queue)),
@@ -83,13 +90,14 @@ func (a *applier) blocked(t *turn) {
 // database commits what there is and returns what the member's file holds then (storage/backend/backend.go, Snapshot).
 func (a *applier) database() Database {
 	a.store.Commit()
-	return Database{a.store.Clone(), a.lessor.Saved(), a.alarms, a.cluster}
+	return Database{a.store.Clone(), a.lessor.Saved(), a.alarms, a.cluster, a.auth}
 }
 
 // load makes a database the member's own, as a process does that opens it: leases get their keys back, and expire
 // nowhere until a leader says when.
 func (a *applier) load(t *turn, db *Database) {
 	a.store, a.alarms, a.cluster = db.Store.Clone(), db.alarms, db.cluster
+	a.auth = db.auth
 	a.store.Restart()
 	a.store.Share(t.self.twins.ofStores())
 	a.lessor = lease.Recover(t.self.leaseConfig(), db.leases)

@@ -32,6 +32,7 @@ func (p *process) applyBatch(t *turn) {
 	p.applier.blockedSince = 0
 	p.server.serveReads(t)
 	p.server.appliedMore(t)
+	p.serveEarly(t)
 	p.applier.startApply(t)
 	if p.loop.awaitsApply && !p.loop.changesGroup(t) {
 		p.loop.awaitsApply = false
@@ -73,14 +74,20 @@ func (p *process) applyProposal(t *turn, e *raft.Entry) {
 	}
 	before := p.applier.store.Revision()
 	affords := p.applier.affords(t, call)
-	body, text := p.apply(t, id, call)
+	var by api.Caller
+	if p.applier.auth != nil {
+		by = api.CallerOf(e.Data)
+	}
+	body, text := p.apply(t, id, by, call)
 	p.streams.notify(t, before)
 	refusal := text
 	if text == "" && !affords {
 		text = api.ErrNoSpace // although it was carried out
 	}
-	p.applier.counters.countApplied(call, text)
-	t.logApplied(id, call, text)
+	if !t.goesUnrecorded(by, call, text) {
+		p.applier.counters.countApplied(call, text)
+		t.logApplied(id, by, call, text)
+	}
 	why := rule.ApplyInOrder
 	if p.applier.store.Revision() > before {
 		why = rule.RevisionPerWrite
@@ -91,6 +98,9 @@ func (p *process) applyProposal(t *turn, e *raft.Entry) {
 	})
 	if c, ok := call.(api.Compaction); ok && c.Physical && text == "" {
 		p.server.physicals = append(p.server.physicals, physical{id, c.Revision})
+		return
+	}
+	if text == "" && p.server.repeatsLogin(t, id, call) {
 		return
 	}
 	resp := Response{ID: id, Reply: p.applier.reply(t, body), Err: text, Executed: refusal == ""}
@@ -104,11 +114,16 @@ func (p *process) applyProposal(t *turn, e *raft.Entry) {
 }
 
 // apply changes what the member holds as one call says. It returns etcd's error text, or nothing.
-func (p *process) apply(t *turn, id uint64, call api.Call) (body api.Body, err string) {
+func (p *process) apply(t *turn, id uint64, by api.Caller, call api.Call) (body api.Body, err string) {
 	if err := p.applier.refusedByAlarm(call); err != "" {
 		return nil, err
 	}
+	if err := t.permitCall(by, call); err != "" {
+		return nil, err
+	}
 	switch c := call.(type) {
+	case api.Auth:
+		return p.applier.applyAuth(t, c)
 	case api.Publish:
 		p.applyPublish(t, id, c)
 	case api.ClusterVersion:

@@ -14,6 +14,7 @@ import (
 // cancel stops the work on a request, if there is any left.
 func (s *server) cancel(t *turn, id uint64) {
 	s.cancelWrite(t, id)
+	s.cancelEarly(t, id)
 	s.cancelRead(t, &s.reads.asked, id)
 	s.cancelRead(t, &s.reads.waiting, id)
 	for _, h := range s.handlers.take(func(h *handler) bool { return h.req != nil && h.req.ID == id }) {

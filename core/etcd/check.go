@@ -193,10 +193,10 @@ func (t *touched) nest(nested api.Txn) bool {
 // overLimit reports whether a proposal is above the limit. Most are so small that it need not encode them.
 func overLimit(req *Request, limit int) bool {
 	const rest = 64 // what a put has beside its key and value
-	if p, ok := req.Call.(api.Put); ok && len(p.Key)+len(p.Value)+rest < limit {
+	if p, ok := req.Call.(api.Put); ok && len(p.Key)+len(p.Value)+len(req.caller().User)+rest < limit {
 		return false
 	}
-	return api.EntrySize(req.ID, req.Call)+api.Extra(req.Call) > limit
+	return req.caller().EntrySize(req.ID, req.Call)+api.Extra(req.Call) > limit
 }
 
 // tooLarge reports whether a key or a value is larger than this cluster's limits. etcd has none but that on the

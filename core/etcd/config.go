@@ -54,6 +54,7 @@ type Config struct {
 	CompactionPause  sim.Time // --compaction-sleep-interval
 	WarnApply        sim.Time // --warning-apply-duration
 	WarnUnaryRequest sim.Time // --warning-unary-request-duration
+	AuthTokenTTL     sim.Time // --auth-token-ttl
 
 	NoFastKeepAlive bool // the feature gate FastLeaseKeepAlive is turned off
 	PriorityRequest bool // the feature gate PriorityRequest

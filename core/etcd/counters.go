@@ -20,7 +20,7 @@ import (
 
 // storeCounters count what was done to the store, the leases and the alarms.
 type storeCounters struct {
-	applied [api.Methods][2]uint32 // etcd_server_apply_duration_seconds: failed and done. Each takes Config.ApplyCost
+	applied [methods][2]uint32 // etcd_server_apply_duration_seconds: failed and done. Each takes Config.ApplyCost
 
 	ranges, puts, deletes, txns uint32 // etcd_mvcc_range_total and its like
 	putBytes                    int64  // etcd_debugging_mvcc_total_put_size_in_bytes

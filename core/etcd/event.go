@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/internal/auth"
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -100,6 +101,7 @@ type Database struct {
 	leases  lease.Saved
 	alarms  alarms
 	cluster cluster
+	auth    *auth.Store
 }
 
 // StorageVersion returns the version that the file was written for; "" before the cluster has agreed on one.

@@ -18,7 +18,7 @@ import (
 // range_duration, hash durations, the parts of a commit, index_compaction_pause, snapshot files, watch_send_loop),
 // sizes of clients' messages (client_grpc_*_bytes_total), connections (active_peers, disconnected_peers_total,
 // peer_received_failures_total, server_stream_failures_total), the receiver's view of a snapshot but for its arrival,
-// health checks, features, authentication, and what belongs to Go and to the operating system.
+// health checks, features, and what belongs to Go and to the operating system.
 
 // Exposition returns the metrics whose names begin with a prefix; nothing if the process does not answer.
 func (m *Member) Exposition(prefix string) string {
@@ -211,6 +211,7 @@ func (p *page) serverFamilies(m *process) {
 		p.begin("etcd_cluster_version", gauge, "The version that the members have agreed on.")
 		p.value("", `cluster_version="`+strings.TrimSuffix(v, ".0")+`"`, 1, 0)
 	}
+	p.single("etcd_debugging_auth_revision", gauge, "The revision of the auth store.", int64(m.applier.auth.Revision()))
 	p.begin("etcd_debugging_server_alarms", gauge, "Alarms that were raised and not cleared since this member started.")
 	p.alarmValues(m)
 	p.begin("process_start_time_seconds", gauge, "When the process started, in seconds since 1970.")

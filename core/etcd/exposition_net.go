@@ -91,4 +91,4 @@ func labels(m api.Method) string {
 }
 
 // codeByName has the places of the codes in the order of the alphabet.
-var codeByName = [...]int{1, 2, 3, 4, 5, 6, 0, 7, 8, 9, 10, 11}
+var codeByName = [...]int{1, 2, 3, 4, 5, 6, 0, 7, 11, 8, 12, 9, 10, 13}

@@ -109,6 +109,9 @@ func (s *server) ensured(t *turn, h handler, leads bool) {
 
 // proceed does what a request asks for at a member that has applied what there was.
 func (s *server) proceed(t *turn, h handler) {
+	if s.deniesRenewal(t, h.req) {
+		return
+	}
 	switch c := h.req.Call.(type) {
 	case api.LeaseKeepAlive:
 		s.renewed(t, h, t.applier.lessor.Renew(t.now, lease.ID(c.ID)))
@@ -151,9 +154,13 @@ func (s *server) passOn(t *turn, h handler) {
 	case to == 0: // nobody listens there
 		s.handlers.wait(h, forPause, t.now+forwardPause)
 	default:
+		if s.deniesRenewal(t, h.req) {
+			return
+		}
 		s.handlers.wait(h, forAnswer, h.until)
 		onward := *h.req
 		onward.Client = t.self.host
+		onward.Credentials = h.req.Credentials.forwarded()
 		t.forward(to, &onward)
 	}
 }

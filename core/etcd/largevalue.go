@@ -25,11 +25,11 @@ func encodeEntry(req *Request) (extra int, data []byte) {
 	if put, ok := req.Call.(api.Put); ok {
 		if r, ok := filler.RecipeOf(put.Value); ok {
 			put.Value = r.Encode()
-			data = api.Encode(req.ID, put)
-			return api.EntrySize(req.ID, req.Call) - len(data), data
+			data = req.caller().Encode(req.ID, put)
+			return req.caller().EntrySize(req.ID, req.Call) - len(data), data
 		}
 	}
-	return api.Extra(req.Call), api.Encode(req.ID, req.Call)
+	return api.Extra(req.Call), req.caller().Encode(req.ID, req.Call)
 }
 
 // decodeEntry is the inverse of encodeEntry. A shared value comes from the pool.

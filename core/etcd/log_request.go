@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -101,7 +102,7 @@ func (t *turn) logRead(a reader, resp *Response) {
 			l.From(a.since).Span("took", took).Span("expected-duration", t.self.cfg.slowApply()).Text("prefix", prefix).
 				Text("request", t.requestText(a.req.Call)).Text("response", responseText(a.req.Call, resp))
 			if resp.Err != "" {
-				l.Text("error", resp.Err)
+				l.Text("error", loggedError(resp.Err))
 			}
 		}
 	}
@@ -159,7 +160,7 @@ func (t *turn) logRequest(req *Request, resp *Response, since, took sim.Time) {
 }
 
 // logApplied logs an entry that was rejected, or that had to wait long for the database.
-func (t *turn) logApplied(id uint64, call api.Call, failure string) {
+func (t *turn) logApplied(id uint64, by api.Caller, call api.Call, failure string) {
 	var took sim.Time
 	if since := t.applier.blockedSince; since != 0 {
 		took, t.applier.blockedSince = t.now-since, 0
@@ -169,19 +170,17 @@ func (t *turn) logApplied(id uint64, call api.Call, failure string) {
 	}
 	if took > t.self.cfg.slowApply() {
 		t.log(etcdlog.SlowApply).From(t.now-took).Span("took", took).Span("expected-duration", t.self.cfg.slowApply()).
-			Text("prefix", "").Text("request", entryText(id, call)).Text("response", "size:4")
+			Text("prefix", "").Text("request", entryText(id, by, call)).Text("response", "size:4")
 	}
 	if failure != "" && failure != api.ErrCompacted {
-		t.logRejected(id, call, failure)
+		t.logRejected(id, by, call, failure)
 	}
 }
 
-func (t *turn) logRejected(id uint64, call api.Call, failure string) {
-	if failure == api.ErrNoSpace {
-		failure = noSpaceLogged
-	}
+func (t *turn) logRejected(id uint64, by api.Caller, call api.Call, failure string) {
 	if l := t.log(etcdlog.ApplyFailed); l != nil {
-		l.Span("took", t.self.cfg.ApplyCost).Text("request", entryText(id, call)).Text("response", "").Text("error", failure)
+		l.Span("took", t.self.cfg.ApplyCost).Text("request", entryText(id, by, call)).Text("response", "").
+			Text("error", loggedError(failure))
 	}
 }
 
@@ -208,14 +207,32 @@ func responseText(call api.Call, resp *Response) string {
 func clipped(key string) string { return key[:min(len(key), 256)] }
 
 // entryText returns a call as etcd logs the entry that carries it.
-func entryText(id uint64, call api.Call) string {
-	return fmt.Sprintf("header:<ID:%d > %s:<%s>", id, fieldName(call), callText(call))
+func entryText(id uint64, by api.Caller, call api.Call) string {
+	caller := ""
+	if by.Revision != 0 {
+		caller = fmt.Sprintf("username:%q auth_revision:%d ", clipped(by.User), by.Revision)
+	}
+	return fmt.Sprintf("header:<ID:%d %s> %s:<%s>", id, caller, fieldName(call), callText(call))
 }
 
 // fieldName returns what etcd's protobuf messages call a request.
 func fieldName(call api.Call) string {
+	if row := api.RowOf(call); row.Service == "Auth" {
+		return snakeCase(row.Applied)
+	}
 	return strings.NewReplacer("lease", "lease_", "deleterange", "delete_range", "compact", "compaction").
 		Replace(strings.ToLower(api.RowOf(call).RPC))
+}
+
+func snakeCase(name string) string {
+	var b strings.Builder
+	for i, r := range name {
+		if i > 0 && unicode.IsUpper(r) {
+			b.WriteByte('_')
+		}
+		b.WriteRune(unicode.ToLower(r))
+	}
+	return b.String()
 }
 
 // requestText returns a call as a log line has it by itself, outside an entry.
@@ -266,6 +283,8 @@ func callText(call api.Call) string {
 		return fmt.Sprintf("ttl:%d-second id:%016x", c.TTL, c.ID)
 	case api.LeaseRevoke:
 		return fmt.Sprintf("id:%016x", c.ID)
+	case api.Auth:
+		return authText(c)
 	}
 	return ""
 }

@@ -181,7 +181,7 @@ func (p *process) take(t *turn, in *input) {
 		case !p.server.publish.serving():
 			p.server.publish.backlog = append(p.server.publish.backlog, in.kept())
 		case in.kind == inStream:
-			p.streams.onClient(t, in.client)
+			p.serveStream(t, in)
 		default:
 			p.onSignal(t, in.signal)
 		}

@@ -81,7 +81,7 @@ func (s *server) proposeOwn(t *turn, c api.Call, e proposal) {
 	e.id, e.deadline = t.self.ownID(s.requests.own), t.now+t.self.cfg.RequestTimeout()
 	e.method = api.MethodOf(c)
 	s.requests.proposals = append(s.requests.proposals, e)
-	s.propose(t, &Request{ID: e.id, Call: c})
+	s.propose(t, &Request{ID: e.id, Call: c, Credentials: t.ownCredentials(&e)})
 }
 
 // returned ends a proposal that has been applied, or given up.

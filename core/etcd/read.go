@@ -197,6 +197,14 @@ func (s *server) read(t *turn, a reader) {
 		t.applier.defrag.waiting = append(t.applier.defrag.waiting, input{kind: inRead, req: a.req, since: a.since})
 		return
 	}
+	if logsIn(a.req.Call) {
+		s.checkPassword(t, a.req)
+		return
+	}
+	if err := t.authorize(a.req); err != "" {
+		s.answerRead(t, a, &Response{ID: a.req.ID, Reply: t.applier.reply(t, nil), Err: err})
+		return
+	}
 	var body api.Body
 	err, count := "", int64(0)
 	switch c := a.req.Call.(type) {

@@ -15,6 +15,8 @@ type Request struct {
 	Deadline      sim.Time // the client's, which gRPC sends along; 0: there is none
 	RequireLeader bool     // a member without a leader rejects it
 	OpenStream    bool     // it is a keep-alive on a stream that has carried one before
+
+	Credentials *Credentials
 }
 
 func (r *Request) overdue(now sim.Time) bool { return r.Deadline != 0 && now >= r.Deadline }

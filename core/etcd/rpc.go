@@ -9,17 +9,18 @@ import "github.com/etcdscope/etcdscope/core/api"
 var codeNames = [...]api.Code{
 	"OK", api.Canceled, api.DataLoss, api.DeadlineExceeded, api.FailedPrecondition, api.InvalidArgument, api.NotFound,
 	api.OutOfRange,
-	api.ResourceExhausted, api.Unavailable, api.Unimplemented, api.Unknown,
+	api.ResourceExhausted, api.Unavailable, api.Unimplemented, api.PermissionDenied, api.Unauthenticated, api.Unknown,
 }
 
 const codes = len(codeNames)
 
 // badCodes says which of them etcd's alerts take for a failure (contrib/mixin, etcdHighNumberOfFailedGRPCRequests).
-var badCodes = [codes]bool{2: true, 3: true, 4: true, 8: true, 9: true, 11: true}
+var badCodes = [codes]bool{2: true, 3: true, 4: true, 8: true, 9: true, 13: true}
 
 // The API treats RangeStream as a kind of Range, but gRPC counts it as a method of its own.
 const (
-	rangeStream = api.Methods
+	methods     = api.Methods + api.Method(api.RoleRevokePermission) + 1 // with those of the Auth service
+	rangeStream = methods
 	rpcs        = rangeStream + 1
 )
 

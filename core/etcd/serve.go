@@ -39,7 +39,7 @@ func (p *process) serve(t *turn, req *Request, links *Links) {
 // start and knows no learners (etcdhttp/peer.go).
 func (p *process) servePeer(t *turn, req *Request, links *Links) {
 	if isPromote(req.Call) {
-		p.server.serveMember(t, req, links)
+		p.dispatch(t, req, links)
 	} else {
 		p.server.serveLease(t, req)
 	}
@@ -48,12 +48,30 @@ func (p *process) servePeer(t *turn, req *Request, links *Links) {
 
 // handle carries a request out, or lets it wait until the database is no longer locked.
 func (p *process) handle(t *turn, req *Request, links *Links) {
+	if p.dispatch(t, req, links) {
+		p.round(t)
+	}
+}
+
+// dispatch is handle without the round of Raft. It reports whether work on the request has begun.
+func (p *process) dispatch(t *turn, req *Request, links *Links) bool {
+	if p.applier.isEarly(req.Credentials) && !logsIn(req.Call) {
+		in := input{kind: inRequest, req: req, links: links}
+		p.server.early = append(p.server.early, in.kept())
+		return false
+	}
+	if err := t.authorizeArrival(req); err != "" {
+		p.server.requests.reject(t, req, err)
+		return false
+	}
 	if p.applier.blocks(req) {
 		in := input{kind: inRequest, req: req, links: links}
 		p.applier.defrag.waiting = append(p.applier.defrag.waiting, in.kept())
-		return
+		return false
 	}
 	switch c := req.Call.(type) {
+	case api.Auth:
+		p.server.serveAuth(t, req, c)
 	case api.Range, api.MemberList:
 		p.server.serveRead(t, req)
 	case api.Txn:
@@ -77,7 +95,7 @@ func (p *process) handle(t *turn, req *Request, links *Links) {
 	default:
 		p.server.serveWrite(t, req)
 	}
-	p.round(t)
+	return true
 }
 
 // serveWrite hands a request to Raft if nothing speaks against it. The checks come in etcd's order: quota, form,
@@ -86,7 +104,8 @@ func (s *server) serveWrite(t *turn, req *Request) {
 	if !t.applier.affords(t, req.Call) {
 		// etcd logs these two lines when it applies a write that another member's smaller file had let in. Here all
 		// files have the same size, so the write never gets that far.
-		if t.logRejected(req.ID, req.Call, api.ErrNoSpace); !t.applier.alarms.any(api.AlarmNoSpace) {
+		t.logRejected(req.ID, api.Caller{}, req.Call, api.ErrNoSpace)
+		if !t.applier.alarms.any(api.AlarmNoSpace) {
 			t.logQuotaExceeded()
 		}
 		s.raise(t, api.AlarmNoSpace, proposal{asker: req, resp: Response{ID: req.ID, Err: api.ErrNoSpace}})
@@ -97,6 +116,8 @@ func (s *server) serveWrite(t *turn, req *Request) {
 	case err != "":
 	case t.loop.taken > t.applier.applied+t.self.cfg.applyGap(req.Call):
 		err = api.ErrTooManyRequests
+	case req.Credentials != nil:
+		req, err = t.attribute(req)
 	}
 	if grant, ok := req.Call.(api.LeaseGrant); ok && grant.ID == 0 {
 		named := *req

@@ -18,6 +18,7 @@ type server struct {
 	compactor compact.Compactor
 	publish   publication
 	checker   checker
+	early     []input // requests and streams whose token is newer than the last applied entry
 }
 
 func (s *server) clone() server {
@@ -26,10 +27,12 @@ func (s *server) clone() server {
 	c.handlers.list, c.leases.revoking.queue = slices.Clone(s.handlers.list), slices.Clone(s.leases.revoking.queue)
 	c.physicals, c.compactor = slices.Clone(s.physicals), s.compactor.Clone()
 	c.publish, c.checker = s.publish.clone(), s.checker.clone()
+	c.early = slices.Clone(s.early)
 	return c
 }
 
 func (s *server) fold(h uint64) uint64 {
+	h = rng.Optional(h, 0, uint64(len(s.early)))
 	return rng.Fold(s.requests.fold(h),
 		uint64(s.reads.stage), s.reads.rounds, uint64(len(s.reads.waiting)), uint64(len(s.reads.asked)),
 		uint64(len(s.handlers.list)), uint64(s.handlers.at), uint64(s.leases.scanAt), uint64(len(s.physicals)),
@@ -63,7 +66,7 @@ func (s *server) unanswered(t *turn) (list []*Request) {
 	if t.applier.job.req != nil {
 		list = append(list, t.applier.job.req)
 	}
-	for _, in := range slices.Concat(s.publish.backlog, t.applier.defrag.waiting) {
+	for _, in := range slices.Concat(s.publish.backlog, t.applier.defrag.waiting, s.early) {
 		if in.req != nil {
 			list = append(list, in.req)
 		}

@@ -120,4 +120,5 @@ func (p *process) install(t *turn) {
 		Revision: p.applier.store.Revision()})
 	p.server.serveReads(t)
 	p.server.appliedMore(t)
+	p.serveEarly(t)
 }

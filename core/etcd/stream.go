@@ -23,6 +23,8 @@ type ClientMessage struct {
 	Request *watch.Request // nil: none
 	Starts  []int64        // not nil: the request comes once for each, with that first revision
 	End     bool           // the client closes the stream
+
+	Credentials *Credentials // of the first message, for the whole stream
 }
 
 // ServerMessage is what a member sends on one. It is immutable.
@@ -79,6 +81,8 @@ type flow struct {
 	seq    uint64
 	shared bool // by many watchers: their messages of one instant go out together
 	under  int  // messages that the client has not taken yet
+
+	credentials *Credentials
 }
 
 func (w *streams) onClient(t *turn, msg *ClientMessage) {
@@ -90,10 +94,10 @@ func (w *streams) onClient(t *turn, msg *ClientMessage) {
 		return // it has ended
 	}
 	if msg.Request != nil && msg.Starts == nil {
-		w.hub.Handle(t.now, t.applier.store, msg.Stream, *msg.Request, &w.output)
+		w.hub.Handle(t.now, t.applier.store, msg.Stream, t.authorizeWatch(f.credentials, *msg.Request), &w.output)
 	}
 	for _, start := range msg.Starts {
-		r := *msg.Request
+		r := t.authorizeWatch(f.credentials, *msg.Request)
 		r.Start = start
 		w.hub.Handle(t.now, t.applier.store, msg.Stream, r, &w.output)
 	}
@@ -121,7 +125,8 @@ func (w *streams) open(t *turn, msg *ClientMessage) bool {
 		w.send(t)
 		return false
 	}
-	w.flows = append(w.flows, flow{stream: msg.Stream, client: msg.Client, shared: len(msg.Starts) > 1})
+	w.flows = append(w.flows, flow{stream: msg.Stream, client: msg.Client, shared: len(msg.Starts) > 1,
+		credentials: msg.Credentials})
 	return true
 }
 

@@ -3,6 +3,7 @@ package etcd
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -222,6 +223,8 @@ func (m *ServerMessage) Label() string {
 func CallText(call api.Call) string {
 	name := api.RowOf(call).Name
 	switch c := call.(type) {
+	case api.Auth:
+		return name + authArguments(c)
 	case api.MemberAdd:
 		return "member add " + member(c.Member)
 	case api.MemberRemove:
@@ -254,6 +257,22 @@ func CallText(call api.Call) string {
 		return name + " " + api.KeyRange(c.Key, c.End)
 	}
 	return name
+}
+
+// authArguments never includes a password.
+func authArguments(c api.Auth) (text string) {
+	for _, name := range [...]string{c.User, c.Role} {
+		if name != "" {
+			text += " " + api.Shorten(name)
+		}
+	}
+	if c.Op == api.RoleGrantPermission {
+		text += " " + strings.ToLower(c.Permission.Type.String())
+	}
+	if c.Permission.Key != "" {
+		text += " " + api.KeyRange(c.Permission.Key, c.Permission.End)
+	}
+	return text
 }
 
 func member(m api.Member) string { return raft.ID(m).String() }

@@ -48,6 +48,7 @@ type Executor struct {
 	end       sim.Time         // when it has lasted as long as it may
 	late      bool             // that instant has been reached
 	lines     uint64           // the command whose lines a shell carries out; 0: none
+	prompted  uint64           // likewise, if it has stopped at a password prompt
 	meant     bool             // the script expects the rule to be broken that was broken
 	held      Held             // of what the statement awaits
 	marks     int              // that the timeline had when the statement began
@@ -157,7 +158,12 @@ func (x *Executor) expect(s script.Expect) {
 // typed carries out a command now. Time passes until lines for a shell have been carried out.
 func (x *Executor) typed(s script.Do) {
 	id := x.run.World().Console().Commands() + 1
-	if _, ok := s.Command.(script.Shell); x.command(s, s.Command) && ok {
+	_, waits := s.Command.(script.Shell)
+	if _, answers := s.Command.(script.Password); answers {
+		id = x.prompted
+		waits = id != 0
+	}
+	if x.command(s, s.Command) && waits {
 		x.lines, x.end, x.late = id, x.end+shellMost, false
 	}
 }
@@ -185,6 +191,11 @@ const shellMost = 10 * sim.Minute
 func (x *Executor) shellEnded(over bool) bool {
 	w := x.run.World()
 	runs, _ := w.Console().ShellRuns(x.lines)
+	n, _ := x.client.Client()
+	if _, prompts := w.Console().PasswordPrompt(sim.Client(max(n, 1))); runs && prompts {
+		x.prompted = x.lines
+		return true // The script goes on to its password line.
+	}
 	if runs && !over {
 		return false
 	}

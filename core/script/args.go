@@ -23,6 +23,8 @@ type Line struct {
 	Stdin string
 	Piped bool // there is something to read from standard input, if only Stdin's ""; else a person could be asked for it
 
+	Typed []string // the answers to its password prompts so far
+
 	Dir   string // the working directory, against which file names are resolved; "" is the root
 	Home  string // the initial working directory, if it is not the root; then a Dir of "" means this one
 	Local Name   // the member that localhost means, inside its container; "" is the client's own
@@ -35,10 +37,11 @@ type Input uint8
 
 // The inputs.
 const (
-	NoInput    Input = iota
-	ValueInput       // put KEY: the value, all there is
-	TxnInput         // txn: the transaction (ParseTxn)
-	WatchInput       // watch -i: lines such as "watch a", without end (Line.WatchLine)
+	NoInput       Input = iota
+	ValueInput          // put KEY: the value, all there is
+	TxnInput            // txn: the transaction (ParseTxn)
+	WatchInput          // watch -i: lines such as "watch a", without end (Line.WatchLine)
+	PasswordInput       // one more line of Line.Typed
 )
 
 // Reading is what came of a line.
@@ -51,6 +54,8 @@ type Reading struct {
 	Notes []string
 
 	Remarks []msg.Text // Notes for translation
+
+	Asked []string // what the program has printed before each password that it has read or wants
 }
 
 // Args reads a line that has nothing on standard input and nothing of its own in the environment: argv[0] is etcdctl or
@@ -71,7 +76,7 @@ func (l Line) Read() Reading {
 	}
 	v := &invocation{Parsed: parsed, line: l}
 	c := v.command()
-	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants}.WithRemarks(v.notes)
+	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants, Asked: v.asked}.WithRemarks(v.notes)
 	if v.wants == TxnInput || v.wants == WatchInput {
 		r.Prompts = v.Bool("interactive")
 	}
@@ -152,6 +157,7 @@ type invocation struct {
 	line    Line
 	notes   []msg.Text
 	wants   Input
+	asked   []string
 	refusal *Refusal
 	timeout int64 // --command-timeout in nanoseconds, as the command has read it
 	timed   bool  // it is given
@@ -219,7 +225,7 @@ func (v *invocation) command() Command {
 		"check perf":
 		return v.maintenance()
 	}
-	return v.absent()
+	return v.auth()
 }
 
 func (v *invocation) traits() *version.Traits { return v.line.Version.Traits() }
@@ -234,8 +240,6 @@ func (v *invocation) version() Command {
 func (v *invocation) absent() Command {
 	instead := "To see the commands, run: " + v.line.tool() + " --help"
 	switch group, _, _ := strings.Cut(v.Name, " "); group {
-	case "auth", "user", "role":
-		instead = "Authentication is always off, so put, get and del work without a user."
 	case "check":
 		instead = "To load the cluster, run: etcdctl check perf"
 	case "downgrade":

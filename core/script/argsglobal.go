@@ -44,6 +44,7 @@ func (v *invocation) config() Flags {
 			v.refuse(exitBadArgs, "empty string is passed to --"+name+" option")
 		}
 	}
+	user, password := v.login()
 	f.Format = v.format()
 	if key, cert := v.Text("key"), v.Text("cert"); (key == "") != (cert == "") {
 		v.refuse(v.unless(exitBadArgs), "KeyFile and CertFile must both be present[key: "+key+", cert: "+cert+"]")
@@ -52,7 +53,7 @@ func (v *invocation) config() Flags {
 		v.notSimulated("--discovery-srv", "Name the members with --endpoints=n1:2379,n2:2379,n3:2379.")
 	}
 	v.endpoints(&f)
-	f.Connection = v.connection()
+	f.Connection = v.connection(user, password)
 	v.ignored()
 	return f
 }
@@ -116,8 +117,7 @@ func (v *invocation) ignored() {
 	secure := strings.Contains(strings.Join(v.List("endpoints"), ","), "https://")
 	for _, name := range v.Given() {
 		switch name {
-		case "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify", "user", "password",
-			"auth-jwt-token":
+		case "cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify":
 			secure = true
 		case "debug":
 			v.addNote("--debug prints no client logs here")

@@ -61,6 +61,7 @@ func (v *invocation) put() (api.Call, *UsageError) {
 	if len(v.Args) == 1 && !v.Bool("ignore-value") {
 		if v.line.Stdin != "" {
 			v.Args = append(v.Args[:1:1], v.line.Stdin)
+			v.line.Stdin = "" // Nothing is left for a password prompt.
 		} else if !v.line.Piped {
 			v.wants = ValueInput
 		}

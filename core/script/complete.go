@@ -71,6 +71,9 @@ func candidates(done []word, partial string, names Names) []string {
 		return nil
 	}
 	at, open := 0, slices.Clone(v.allFlags())
+	if v.etcdctl && strings.HasPrefix(partial, "--u") { // Most runs have no users, so it is offered only on request.
+		open = append(open, "--user")
+	}
 	var pending *flag // one that waits for its value
 	for _, w := range done[1:] {
 		f := findFlag(w.text)
@@ -155,6 +158,8 @@ func offer(k kind, names Names) []string {
 		return []string{"1m", "5m"}
 	case aBlock:
 		return []string{"if", "then", "else"}
+	case aPermission:
+		return []string{"read", "write", "readwrite"}
 	case aRule:
 		return switchableRules()
 	case aCertificate:

@@ -14,7 +14,8 @@ type Connection struct {
 	DialTimeout      sim.Time // negative: none
 	KeepaliveTime    sim.Time // negative: no keepalive pings
 	KeepaliveTimeout sim.Time
-	RequireLeader    bool // --require-leader, which stands for the Go client's WithRequireLeader
+	RequireLeader    bool   // --require-leader, which stands for the Go client's WithRequireLeader
+	User, Password   string // both or neither
 }
 
 // The defaults of etcdctl, and what gRPC makes of keepalive settings.
@@ -29,7 +30,9 @@ const (
 const minMemberSendLimit = 1024
 
 // connection reads the flags of a Connection.
-func (v *invocation) connection() (c Connection) {
+func (v *invocation) connection(user, password string) (c Connection) {
+	c.User = user
+	c.Password = password
 	c.RequireLeader = v.Bool("require-leader")
 	send, recv := v.Number("max-request-bytes"), v.Number("max-recv-bytes")
 	c.MaxSend, c.MaxRecv = int(max(send, 0)), int(max(recv, 0))
@@ -43,7 +46,9 @@ func (v *invocation) connection() (c Connection) {
 			v.notSimulated(v.Name+" with --max-request-bytes below "+strconv.Itoa(minMemberSendLimit),
 				"Leave the flag out, or try it with put or txn.")
 		}
-	case "lock", "elect", "lease keep-alive": // etcdctl does not wait for its connection; only sessions use the timeout.
+	}
+	// etcdctl does not wait for its connection, so only logins and sessions use the timeout.
+	if user != "" || v.Name == "lock" || v.Name == "elect" || v.Name == "lease keep-alive" {
 		if d := v.duration("dial-timeout"); d == 0 {
 			c.DialTimeout = -1
 		} else if d != defaultDialTimeout {
@@ -96,5 +101,5 @@ func (c Connection) flags() string {
 	duration("dial-timeout", c.DialTimeout)
 	duration("keepalive-time", c.KeepaliveTime)
 	duration("keepalive-timeout", c.KeepaliveTimeout)
-	return b.String() + flagIf("require-leader", c.RequireLeader)
+	return b.String() + flagIf("require-leader", c.RequireLeader) + loginFlags(c.User, c.Password)
 }

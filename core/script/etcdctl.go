@@ -49,6 +49,7 @@ type Call struct {
 	ID        uint64 // member …, move-leader: of the member that is meant, if the line does not name it
 	Name      string // member add: of the new member, if it is not one such as n4
 	Size      int    // put: the value is so many bytes long, and only Whole makes it; 0: it stands in Call
+	Detail    bool   // user get: the permissions of each role are printed too
 	Flags
 }
 
@@ -227,7 +228,7 @@ func (c Call) String() string {
 	}
 	return line(verb, args, flags+flagIf("interactive", c.Prompted)+flagIf("print-value-only", c.ValueOnly)+
 		flagIf("range", c.Range)+
-		flagIf("cluster", c.Cluster)+c.Flags.String())
+		flagIf("detail", c.Detail)+flagIf("cluster", c.Cluster)+c.Flags.String()) + authInput(c.Call)
 }
 
 func (c Health) String() string {
@@ -316,6 +317,8 @@ func (c FileHash) String() string {
 // before each.
 func callText(call api.Call) (verb string, args []string, flags string) {
 	switch c := call.(type) {
+	case api.Auth:
+		return authText(c)
 	case api.Put:
 		return putText(c)
 	case api.Range:

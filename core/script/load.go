@@ -23,6 +23,7 @@ type Load struct {
 	Client    Name     // empty: the world chooses
 	Endpoint  Name     // empty: the client's own
 	Update    string   // the only key, whose values are v1, v2 and so on; empty: numbered keys
+	User      string   // NAME:PASSWORD; empty: anonymous
 }
 
 // LoadKeySpace is how many keys a load has that does not say.
@@ -55,6 +56,9 @@ func (c Load) String() string {
 	if c.AutoSync != 0 {
 		s += " --auto-sync " + c.AutoSync.String()
 	}
+	if c.User != "" {
+		s += " --user " + quote(c.User)
+	}
 	return s + flagName("client", c.Client) + flagName("endpoint", c.Endpoint)
 }
 
@@ -72,7 +76,7 @@ func (r *reader) load(o options) Load {
 		ValSize: r.atMost(o, "--val-size", LoadValSizeMax), KeySpace: r.atMost(o, "--key-space-size", LoadKeySpaceMax),
 		Hot: int(o.number("--hot")), Reads: int(o.number("--reads")),
 		Serial: o.text("--consistency") == "s", AutoSync: sim.Time(o.number("--auto-sync")), Client: Name(o.text("--client")),
-		Endpoint: Name(o.text("--endpoint")), Update: o.text("--update"),
+		Endpoint: Name(o.text("--endpoint")), Update: o.text("--update"), User: o.text("--user"),
 	}
 	col := r.column()
 	if !o.has("--clients") || len(r.words) > 0 {
@@ -86,6 +90,8 @@ func (r *reader) load(o options) Load {
 		r.fail(o.find("--consistency").col, "--consistency only applies to reads. Add --reads with a percentage.")
 	case o.has("--update") && (c.Update == "" || c.KeySize+c.ValSize+c.KeySpace+c.Hot > 0):
 		r.fail(o.find("--update").col, "--update needs a key, and cannot be combined with --hot or the size flags.")
+	case o.has("--user") && !strings.Contains(strings.Trim(c.User, ":"), ":"):
+		r.fail(o.find("--user").col, "--user needs a name and a password, as in mina:fern.")
 	case bytes > LoadBytesMax:
 		r.fail(col, "This load would write %d bytes per second, or at once. The limit is %d.", bytes, LoadBytesMax)
 	}

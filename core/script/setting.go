@@ -103,6 +103,8 @@ var settings = [...]Setting{
 	{Key: "max-txn-ops", Flag: true, Default: "128", Least: 1, Most: entriesMost,
 		Text: "the most operations in a transaction"},
 	{Key: "max-learners", Flag: true, Default: "1", Least: 1, Most: MembersMax, Text: "the most learners"},
+	{Key: "auth-token-ttl", Flag: true, Default: "300", Most: 1<<31 - 1,
+		Text: "seconds after its last use at which a token expires"},
 	{Key: "strict-reconfig-check", Flag: true, Kind: Switch, Default: "true",
 		Text: "reject membership changes that would lose quorum"},
 	{Key: "snapshot-catchup-entries", Flag: true, Default: "5000", Most: entriesMost, Text: "the same as catch-up"},

@@ -21,9 +21,11 @@ const (
 	Workload   Category = "workload"
 	Kubernetes Category = "Kubernetes"
 	Scripting  Category = "script lines"
+
+	access Category = "users and roles"
 )
 
-var categories = [...]Category{Data, Following, Membership, Processes, Network, Messages, Workload,
+var categories = [...]Category{Data, Following, Membership, access, Processes, Network, Messages, Workload,
 	Kubernetes, Scripting}
 
 // Message returns the category's heading.
@@ -37,6 +39,8 @@ func (c Category) Message() msg.Text {
 		return msg.New("members")
 	case Membership:
 		return msg.New("membership and maintenance")
+	case access:
+		return msg.New("users and roles")
 	case Network:
 		return msg.New("network")
 	case Messages:
@@ -91,6 +95,7 @@ const (
 	aVerb
 	aRule
 	aCertificate
+	aPermission
 )
 
 // common are the flags of each of etcdctl's commands, commonUsage how its line shows them.
@@ -302,6 +307,85 @@ var verbs = [...]Verb{
 			"check perf --prefix /perf/ --auto-compact --auto-defrag"},
 		flags: []string{"--load", "--prefix", "--auto-compact", "--auto-defrag"}, etcdctl: true,
 	}, {
+		Name: "auth enable", Category: access, etcdctl: true, Usage: "auth enable" + commonUsage,
+		Help: msg.Mark("Turns authentication on, which needs a user named root. From then on, give each command " +
+			"--user NAME:PASSWORD, or export ETCDCTL_USER."),
+		Examples: []string{"auth enable"},
+	}, {
+		Name: "auth disable", Category: access, etcdctl: true, Usage: "auth disable" + commonUsage,
+		Help:     msg.Mark("Turns authentication off. Users and roles are kept."),
+		Examples: []string{"auth disable --user root:tulip"},
+	}, {
+		Name: "auth status", Category: access, etcdctl: true, Usage: "auth status" + commonUsage,
+		Help:     msg.Mark("Shows whether authentication is on, and the auth revision."),
+		Examples: []string{"auth status"},
+	}, {
+		Name: "user add", Category: access, etcdctl: true,
+		Usage:    "user add NAME[:PASSWORD] [--new-user-password TEXT] [--no-password]" + commonUsage,
+		Help:     msg.Mark("Creates a user. With --no-password, only a client certificate identifies the user."),
+		Examples: []string{"user add mina:fern", "user add kube-apiserver-etcd-client --no-password"},
+		args:     []kind{aText}, flags: []string{"--new-user-password", "--no-password"},
+	}, {
+		Name: "user delete", Category: access, etcdctl: true, Usage: "user delete NAME" + commonUsage,
+		Help:     msg.Mark("Deletes a user."),
+		Examples: []string{"user delete mina"}, args: []kind{aText},
+	}, {
+		Name: "user get", Category: access, etcdctl: true,
+		Usage:    "user get NAME [--detail]" + commonUsage,
+		Help:     msg.Mark("Shows a user's roles, and with --detail their permissions."),
+		Examples: []string{"user get mina --detail"},
+		args:     []kind{aText}, flags: []string{"--detail"},
+	}, {
+		Name: "user list", Category: access, etcdctl: true, Usage: "user list" + commonUsage,
+		Help:     msg.Mark("Lists the users."),
+		Examples: []string{"user list"},
+	}, {
+		Name: "user passwd", Category: access, etcdctl: true, Usage: "user passwd NAME" + commonUsage,
+		Help:     msg.Mark("Changes a user's password, which invalidates their tokens."),
+		Examples: []string{"user passwd mina --interactive=false <<< moss"}, args: []kind{aText},
+	}, {
+		Name: "user grant-role", Category: access, etcdctl: true,
+		Usage:    "user grant-role NAME ROLE" + commonUsage,
+		Help:     msg.Mark("Gives a role to a user."),
+		Examples: []string{"user grant-role mina shop"}, args: []kind{aText, aText},
+	}, {
+		Name: "user revoke-role", Category: access, etcdctl: true,
+		Usage:    "user revoke-role NAME ROLE" + commonUsage,
+		Help:     msg.Mark("Takes a role away from a user."),
+		Examples: []string{"user revoke-role mina shop"}, args: []kind{aText, aText},
+	}, {
+		Name: "role add", Category: access, etcdctl: true, Usage: "role add ROLE" + commonUsage,
+		Help:     msg.Mark("Creates a role without permissions."),
+		Examples: []string{"role add shop"}, args: []kind{aText},
+	}, {
+		Name: "role delete", Category: access, etcdctl: true, Usage: "role delete ROLE" + commonUsage,
+		Help:     msg.Mark("Deletes a role, and takes it away from its users."),
+		Examples: []string{"role delete shop"}, args: []kind{aText},
+	}, {
+		Name: "role get", Category: access, etcdctl: true, Usage: "role get ROLE" + commonUsage,
+		Help:     msg.Mark("Shows which keys a role may read and write."),
+		Examples: []string{"role get shop"}, args: []kind{aText},
+	}, {
+		Name: "role list", Category: access, etcdctl: true, Usage: "role list" + commonUsage,
+		Help:     msg.Mark("Lists the roles."),
+		Examples: []string{"role list"},
+	}, {
+		Name: "role grant-permission", Category: access, etcdctl: true,
+		Usage:    "role grant-permission ROLE read|write|readwrite KEY [RANGE_END] [--prefix] [--from-key]" + commonUsage,
+		Help:     msg.Mark("Gives a role access to a key or a range of keys."),
+		Examples: []string{"role grant-permission shop readwrite /shop/ --prefix"},
+		args:     []kind{aText, aPermission, aKey, aKey}, flags: []string{"--prefix", "--from-key"},
+	}, {
+		Name: "role revoke-permission", Category: access, etcdctl: true,
+		Usage:    "role revoke-permission ROLE KEY [RANGE_END] [--prefix] [--from-key]" + commonUsage,
+		Help:     msg.Mark("Removes a permission. The range must be exactly the one that was granted."),
+		Examples: []string{"role revoke-permission shop /shop/ --prefix"},
+		args:     []kind{aText, aKey, aKey}, flags: []string{"--prefix", "--from-key"},
+	}, {
+		Name: "password", Category: access, Usage: "password TEXT [--client c1]",
+		Help:     msg.Mark("Answers the password prompt of an etcdctl in a shell. In the console, type only the password."),
+		Examples: []string{"password fern"}, args: []kind{aText}, flags: []string{"--client"},
+	}, {
 		Name: "crash", Category: Processes, Usage: "crash MEMBER [--torn]",
 		Help: msg.Mark("Crashes a member, which loses its in-memory state and any writes not yet synced to disk. With " +
 			"--torn, " +
@@ -424,7 +508,7 @@ var verbs = [...]Verb{
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
 			"[--update KEY] [--consistency l|s] " +
-			"[--auto-sync TIME] [--client c1] [--endpoint n2], or load off [--client c1]",
+			"[--auto-sync TIME] [--user NAME:PASSWORD] [--client c1] [--endpoint n2], or load off [--client c1]",
 		Help: msg.Mark("Generates continuous load from a client: at a fixed rate, with a fixed number of concurrent " +
 			"requests " +
 			"(--clients), or both. With --update, it writes v1, v2 and so on to one key. Use load off to stop it."),
@@ -434,7 +518,7 @@ var verbs = [...]Verb{
 		args: []kind{aRate},
 		flags: []string{"--clients", "--key-size", "--val-size", "--key-space-size", "--hot", "--reads", "--consistency",
 			"--auto-sync", "--client",
-			"--endpoint", "--update"},
+			"--endpoint", "--update", "--user"},
 	}, {
 		Name: "compactor start", Category: Workload, Usage: "compactor start [--interval TIME] [--client c1]",
 		Help: msg.Mark("Starts periodic compaction from a client, as the Kubernetes API server does. If several clients " +

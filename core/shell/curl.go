@@ -106,7 +106,7 @@ func (t *transfer) parseURL() *unsupported.Error {
 	t.path = "/" + t.path
 	if _, address, hasUser := strings.Cut(t.address, "@"); hasUser {
 		t.address = address
-		t.options.credentials = true
+		t.options.basicAuth = "Basic"
 	}
 
 	switch {
@@ -214,7 +214,7 @@ func (t *transfer) target() string { return strings.TrimSuffix(t.path+"?"+t.quer
 
 var httpStatuses = [...]string{"200 OK", "307 Temporary Redirect", "400 Bad Request", "404 Not Found",
 	"405 Method Not Allowed", "429 Too Many Requests", "500 Internal Server Error", "501 Not Implemented",
-	"503 Service Unavailable", "504 Gateway Timeout"}
+	"503 Service Unavailable", "504 Gateway Timeout", "401 Unauthorized", "403 Forbidden"}
 
 // head returns the status line and the headers that describe the body.
 func (t *transfer) head() string {

@@ -41,6 +41,8 @@ type curlOptions struct {
 
 	quiet, showErrors, verbose bool
 	fail, failWithBody         bool
+	token, authorization       string // the headers in which etcd looks for a token, in this order
+	basicAuth                  string // not empty if curl sends a user and a password, which etcd takes for a bad token
 	headers, head              bool
 	follow, literal            bool
 	credentials, requireLeader bool
@@ -58,6 +60,8 @@ func (o *curlOptions) set(a argument) (ok bool) {
 		return isName(a.value) && a.value != "HEAD" && a.value != "CONNECT"
 	case a.is(curlDataFlags):
 		o.data = append(o.data, a)
+	case a.is("-u --user"):
+		o.basicAuth = "Basic"
 	case a.is(curlCredentialFlags):
 		o.credentials = true
 	case a.is("-H --header"):
@@ -108,8 +112,10 @@ func (o *curlOptions) setHeader(header string) bool {
 	name, value, _ := strings.Cut(header, ":")
 	name = strings.ToLower(name)
 	switch name {
-	case "authorization", "grpc-metadata-token":
-		o.credentials = true
+	case "authorization", "grpc-metadata-authorization":
+		o.authorization = strings.TrimSpace(value)
+	case "grpc-metadata-token":
+		o.token = strings.TrimSpace(value)
 	case "grpc-metadata-hasleader":
 		o.requireLeader = strings.TrimSpace(value) == "true"
 	case "accept":

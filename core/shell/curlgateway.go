@@ -15,6 +15,10 @@ import (
 
 // callGateway sends curl's request to a member's JSON gateway.
 func (c *carrier) callGateway(t *transfer, to *probe.Answer) bool {
+	if to.CommonName != "" && to.AuthEnabled {
+		t.respond(400, "text/plain; charset=utf-8", gateway.CommonNameRefusal)
+		return true
+	}
 	r, err := gateway.Parse(t.options.httpMethod(), t.path, t.body)
 	if refusal, is := errors.AsType[*unsupported.Error](err); is {
 		c.refuse(refusal)
@@ -70,6 +74,7 @@ func (c *carrier) watchGateway(t *transfer, rpc probe.RPC, left sim.Time) bool {
 
 // rpc makes one call or watch, and adds what has come of it to the response.
 func (c *carrier) rpc(t *transfer, rpc probe.RPC, within sim.Time) bool {
+	rpc.Token = cmp.Or(t.options.token, t.options.authorization, t.options.basicAuth)
 	rpc.RequireLeader = t.options.requireLeader
 	want := &Wanted{RPC: &rpc, Within: within}
 	if c.member != 0 {
@@ -91,6 +96,9 @@ func (c *carrier) rpc(t *transfer, rpc probe.RPC, within sim.Time) bool {
 	case failure == api.ErrConnection || failure == api.ErrTimedOut:
 		t.disconnect()
 	case failure != "":
+		if failure == api.ErrInvalidAuthToken && !t.chunked {
+			t.header = "Www-Authenticate: " + failure + "\n"
+		}
 		t.receive(gateway.StatusOf(failure).Response(t.chunked))
 	default:
 		t.exit = c.status

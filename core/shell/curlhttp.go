@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/internal/gateway"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
@@ -220,7 +221,9 @@ func (c *carrier) get(t *transfer, to *probe.Answer) bool {
 
 // timesOut tries the read of a health check, as a client's request so that it takes the time that a read takes.
 func (c *carrier) timesOut(member int, consistency string, limit sim.Time) (fails, ended bool) {
+	s := captured()
 	ended = c.call(&Wanted{Argv: []string{"etcdctl", "get", "health", "--keys-only", "--consistency", consistency,
-		"--endpoint", string(script.MemberName(member)), "--command-timeout", max(limit, 1).String()}}, captured())
-	return c.status != 0, ended
+		"--endpoint", string(script.MemberName(member)), "--command-timeout", max(limit, 1).String()}}, s)
+	// The real check reads as root. This one is turned away only once its read could have been served.
+	return c.status != 0 && !strings.Contains(s.err.String(), api.ErrUserEmpty), ended
 }

@@ -124,5 +124,8 @@ func (c *command) reading() (r script.Reading, ok bool, err error) {
 		w.Stdin = &text
 	}
 	r, err = w.Command("")
+	if len(r.Asked) > 0 { // Only a shell can prompt for a password.
+		return r, false, nil
+	}
 	return r, len(env) == 0 || len(script.ExecOf(r.Command)) == 0, err
 }

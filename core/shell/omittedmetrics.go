@@ -10,7 +10,7 @@ import (
 
 // omittedMetrics are the metrics that a real member has and a simulated one does not. test/oracle/metrics checks them.
 const omittedMetrics = `
-etcd_debugging_auth_revision etcd_debugging_disk_backend_commit_rebalance_duration_seconds
+etcd_debugging_disk_backend_commit_rebalance_duration_seconds
 etcd_debugging_disk_backend_commit_spill_duration_seconds etcd_debugging_disk_backend_commit_write_duration_seconds
 etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds
 etcd_debugging_server_watch_send_loop_control_stream_duration_seconds

@@ -88,6 +88,7 @@ type Wanted struct {
 	Within sim.Time // Argv is ended after so long, with ExitLate; 0: it is not
 	Killed bool     // by SIGKILL, with ExitKilled
 	Stdin  *string  // of Argv and Line: what it reads; nil: nobody gives it anything
+	Typed  []string // the answers to the password prompts of Argv so far
 
 	home string
 }

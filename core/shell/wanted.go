@@ -13,7 +13,7 @@ func (w *Wanted) Command(client script.Name) (script.Reading, error) {
 		r, err := script.ParseLine(w.Line)
 		return r, err
 	}
-	l := script.Line{Argv: w.Argv, Env: flagsOf(w.Env), Dir: w.Dir, Home: w.home, Local: w.Member}
+	l := script.Line{Argv: w.Argv, Env: flagsOf(w.Env), Dir: w.Dir, Home: w.home, Local: w.Member, Typed: w.Typed}
 	if client != "" && w.Argv[0] != "etcdutl" {
 		l.Argv = append([]string{w.Argv[0], "--client=" + string(client)}, w.Argv[1:]...)
 	}

@@ -41,6 +41,7 @@ type Traits struct {
 	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
 	PeerReadTimeout     bool // a stream from another member is closed after five seconds of silence
 	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
+	OpenAuthStatus      bool // anyone may ask whether authentication is enabled, not only root
 
 	// etcdctl and etcdutl.
 
@@ -59,7 +60,7 @@ var etcds = [...]Traits{
 		NumberedReads: true, SparseEntries: true,
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
-		TrimmedProtoText: true, TxnChecksLeaseFirst: true, PeerReadTimeout: true,
+		TrimmedProtoText: true, TxnChecksLeaseFirst: true, PeerReadTimeout: true, OpenAuthStatus: true,
 		GroupedHelp: true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }

@@ -78,6 +78,8 @@ type Request struct {
 	NoDelete       bool   // filter NODELETE
 	ProgressNotify bool   // now and then, when nothing happens, a progress response
 	Fragment       bool   // large responses may come in pieces
+
+	Denied string // set by the member, to the reason why the client may not create this watcher
 }
 
 // Message is what a client is sent on a stream (etcdserverpb WatchResponse).

@@ -256,6 +256,9 @@ func (s *stream) refusal(r *Request) string {
 	if r.Start < 0 {
 		return TextCompacted
 	}
+	if r.Denied != "" {
+		return r.Denied
+	}
 	if r.End != "" && r.End != mvcc.FromKey && r.Key >= r.End {
 		return TextEmptyRange
 	}

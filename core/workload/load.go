@@ -59,7 +59,8 @@ func (g *generator) Command(in In, c script.Command, to []client.Endpoint) (out 
 	if same.Client = g.load.Client; same == g.load.Load {
 		return out, msg.Errorf("%v is already running this load: %v", in.Client, same)
 	}
-	g.set(in, load{Load: l, prefix: loadPrefix, to: to}, &out)
+	user, password, _ := strings.Cut(l.User, ":")
+	g.set(in, load{Load: l, prefix: loadPrefix, to: to, options: client.Options{User: user, Password: password}}, &out)
 	return out, nil
 }
 
@@ -196,6 +197,9 @@ func (l *load) hash() uint64 {
 	c, to := &l.Load, uint64(len(l.to))
 	for _, e := range l.to {
 		to = rng.Fold(to, uint64(e.Host), rng.Name(e.Name))
+	}
+	if c.User != "" {
+		to = rng.Fold(to, rng.Name(c.User))
 	}
 	if c.Update != "" || l.updates > 0 {
 		to = rng.Fold(to, rng.Name(c.Update), uint64(l.updates))

@@ -71,6 +71,7 @@ var notHashed = map[string]string{
 	"machines[].service.unit": "by its text", "machines[].pods[].spec": "by its own digest",
 	"machines[].kubelet": "follows from the files", "machines[].ending": "follows from what happened",
 	"console.shells.jobs[].follows": "follows from what happened",
+	"console.shells.jobs[].prompt":  "what has been typed at it is folded, and the rest follows from the job's line",
 	"changed":                       "scratch", "remote": "scratch", "console.explained": "looked at only",
 	"console.wantsAuth": "only notes depend on it",
 	"kubeletsCached":    "only notes depend on it", "machines[].pods[].cached": "only notes depend on it",

@@ -117,6 +117,7 @@ func (w *cluster) connect(from sim.Host, at place, address string, a *probe.Answ
 	m := w.member(h)
 	cut := parseAddress(address).host != loopback && from != h && (w.net.Cut(from, h) || w.net.Cut(h, from))
 	a.Unreachable = cut
+	a.AuthEnabled = m.Up() && m.Auth().Enabled()
 	unready := !m.Serving() && a.Serves == hosts.Clients // The other ports do not wait for a quorum.
 	a.Refused, a.Hangs, a.Timeout = !cut && !m.Up(), cut || m.Paused() || unready, m.Config().RequestTimeout()
 }

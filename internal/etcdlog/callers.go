@@ -16,6 +16,8 @@ var movedCallers = [...][kinds]string{
 		ReadIndexRetry:     "read/read.go:206",
 		ReadIndexTimeout:   "read/read.go:220",
 		ReadIndexOutOfDate: "read/read.go:182",
+		LoginFailed:        "etcdserver/v3_server.go:856",
+		LoginRepeated:      "etcdserver/v3_server.go:885",
 		RevokeFailed:       "etcdserver/server.go:889",
 		StreamLost:         "rafthttp/stream.go:425",
 		ClusterMismatch:    "rafthttp/http.go:512",

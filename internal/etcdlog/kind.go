@@ -73,6 +73,29 @@ const (
 	HealthFailed
 	HealthCheckFailed
 
+	AuthEnabled
+	AuthAlreadyEnabled
+	AuthDisabled
+	UserAdded
+	UserDeleted
+	PasswordChanged
+	RoleGranted
+	RoleRevoked
+	RoleAdded
+	RoleDeleted
+	PermissionGranted
+	PermissionRevoked
+	RoleAlreadyGranted
+	RootUserKept
+	RootGrantKept
+	RootRoleKept
+	InvalidPassword
+	LoginFailed
+	LoginRepeated
+	OldAuthRevision
+	UnknownUser
+	InvalidToken
+
 	Starting
 	StartingMember
 	RestartingMember
@@ -104,6 +127,12 @@ func (k Kind) Explanation() msg.Text { return msg.Marked(rows[k].explanation) }
 
 // Explanations that several kinds share.
 const (
+	aboutAuthSwitch = "While authentication is on, every request needs a token or a client certificate."
+	aboutAuthChange = "This member has applied a change to users or roles, which raises the auth revision."
+	aboutAuthRace   = "Users or roles changed while a request was in progress, so it has to be checked again."
+	aboutRoot       = "While authentication is on, the user root must exist and have the role root."
+	aboutLogin      = "A client tried to log in with an unknown user name or a wrong password."
+
 	aboutVersion = "The leader regularly asks every member for its version, and one did not respond. " +
 		"It is down, not started yet, or unreachable."
 	aboutMismatch = "Two members belong to different clusters, so they reject each other's messages. One was " +
@@ -159,6 +188,38 @@ var rows = [kinds]struct {
 			"slowly.")},
 	RevokeFailed: {Warn, "etcdserver/server.go:900", "failed to revoke lease",
 		msg.Mark("A lease expired, but the leader could not commit its revocation. Its keys remain until a retry succeeds.")},
+
+	AuthEnabled: {Info, "auth/store.go:297", "enabled authentication", msg.Mark(aboutAuthSwitch)},
+	AuthAlreadyEnabled: {Info, "auth/store.go:270", "authentication is already enabled; ignored auth enable request",
+		msg.Mark(aboutAuthSwitch)},
+	AuthDisabled:    {Info, "auth/store.go:320", "disabled authentication", msg.Mark(aboutAuthSwitch)},
+	UserAdded:       {Info, "auth/store.go:464", "added a user", msg.Mark(aboutAuthChange)},
+	UserDeleted:     {Info, "auth/store.go:489", "deleted a user", msg.Mark(aboutAuthChange)},
+	PasswordChanged: {Info, "auth/store.go:531", "changed a password of a user", msg.Mark(aboutAuthChange)},
+	RoleGranted:     {Info, "auth/store.go:575", "granted a role to a user", msg.Mark(aboutAuthChange)},
+	RoleRevoked:     {Info, "auth/store.go:646", "revoked a role from a user", msg.Mark(aboutAuthChange)},
+	RoleAdded:       {Info, "auth/store.go:786", "created a role", msg.Mark(aboutAuthChange)},
+	RoleDeleted:     {Info, "auth/store.go:760", "deleted a role", msg.Mark(aboutAuthChange)},
+	PermissionGranted: {Info, "auth/store.go:849", "granted/updated a permission to a user",
+		msg.Mark(aboutAuthChange)},
+	PermissionRevoked: {Info, "auth/store.go:710", "revoked a permission on range", msg.Mark(aboutAuthChange)},
+	RoleAlreadyGranted: {Warn, "auth/store.go:558", "ignored grant role request to a user",
+		msg.Mark("The user already has this role, so nothing changed.")},
+	RootUserKept:    {Error, "auth/store.go:470", "cannot delete 'root' user", msg.Mark(aboutRoot)},
+	RootGrantKept:   {Error, "auth/store.go:608", "'root' user cannot revoke 'root' role", msg.Mark(aboutRoot)},
+	RootRoleKept:    {Error, "auth/store.go:721", "cannot delete 'root' role", msg.Mark(aboutRoot)},
+	InvalidPassword: {Info, "auth/store.go:390", "invalid password", msg.Mark(aboutLogin)},
+	LoginFailed: {Warn, "etcdserver/v3_server.go:630", "invalid authentication was requested",
+		msg.Mark(aboutLogin)},
+	LoginRepeated: {Info, "etcdserver/v3_server.go:659", "revision when password checked became stale; retrying",
+		msg.Mark(aboutAuthRace)},
+	OldAuthRevision: {Warn, "auth/store.go:871", "request auth revision is less than current node auth revision",
+		msg.Mark(aboutAuthRace)},
+	UnknownUser: {Error, "auth/store.go:885", "cannot find a user for permission check",
+		msg.Mark("No user has the common name of the client's certificate, so its request was denied.")},
+	InvalidToken: {Warn, "auth/store.go:1079", "invalid auth token",
+		msg.Mark("This member does not know the client's token. The token has expired, the member has restarted, or " +
+			"the password has changed. The client must log in again.")},
 
 	ProberUnhealthy: {Warn, "rafthttp/probing_status.go:68", "prober detected unhealthy status",
 		msg.Mark("This member cannot connect to a peer. \"Connection refused\" means that the peer's machine is up, but " +

@@ -186,6 +186,9 @@ func (d *decoder) value(token string, f field, depth int) value {
 	case f.kind == "bool":
 		v.number = int64(slices.Index([]string{"false", "true"}, token))
 		valid = v.number >= 0
+	case f.kind == "string":
+		v.bytes = unquote(token)
+		valid = token[0] == '"'
 	case f.kind == "bytes":
 		v.bytes, valid = parseBytes(token)
 	default:

@@ -2,7 +2,7 @@
 // their outcomes to JSON. It sends nothing itself. etcd uses grpc-gateway and protojson, which are too large for the
 // browser binary, so test/oracle/gateway compares this package with them.
 //
-// Reading order: gateway.go, schema.go, decode.go, scalar.go, request.go, reply.go, status.go.
+// Reading order: gateway.go, schema.go, decode.go, scalar.go, request.go, reply.go, auth.go, status.go.
 package gateway
 
 import (
@@ -53,6 +53,23 @@ var routes = [...]route{
 	{"maintenance/status", "Empty", always(api.Status{})},
 	{"maintenance/defragment", "Empty", always(api.Defragment{})},
 	{"maintenance/hashkv", "HashKVRequest", (*decoder).hashKV},
+	{"auth/enable", "Empty", authCall(api.AuthEnable)},
+	{"auth/disable", "Empty", authCall(api.AuthDisable)},
+	{"auth/status", "Empty", authCall(api.AuthStatus)},
+	{"auth/authenticate", "AuthenticateRequest", authCall(api.Authenticate)},
+	{"auth/user/add", "AuthUserAddRequest", authCall(api.UserAdd)},
+	{"auth/user/get", "NameRequest", authCall(api.UserGet)},
+	{"auth/user/list", "Empty", authCall(api.UserList)},
+	{"auth/user/delete", "NameRequest", authCall(api.UserDelete)},
+	{"auth/user/changepw", "AuthUserChangePasswordRequest", authCall(api.UserChangePassword)},
+	{"auth/user/grant", "AuthUserGrantRoleRequest", authCall(api.UserGrantRole)},
+	{"auth/user/revoke", "AuthUserRevokeRoleRequest", authCall(api.UserRevokeRole)},
+	{"auth/role/add", "NameRequest", authCall(api.RoleAdd)},
+	{"auth/role/get", "RoleRequest", authCall(api.RoleGet)},
+	{"auth/role/list", "Empty", authCall(api.RoleList)},
+	{"auth/role/delete", "RoleRequest", authCall(api.RoleDelete)},
+	{"auth/role/grant", "AuthRoleGrantPermissionRequest", authCall(api.RoleGrantPermission)},
+	{"auth/role/revoke", "AuthRoleRevokePermissionRequest", authCall(api.RoleRevokePermission)},
 }
 
 // The routes whose body is a sequence of messages.
@@ -63,9 +80,6 @@ const (
 
 // omitted are etcd's other routes.
 var omitted = [...]struct{ prefix, names, instead string }{
-	{"auth/", "enable disable status authenticate user/add user/get user/list user/delete user/changepw user/grant " +
-		"user/revoke role/add role/get role/list role/delete role/grant role/revoke",
-		"Authentication is not checked, so every request is allowed."},
 	{"cluster/member/", "add remove update promote", "Use: etcdctl member"},
 	{"lock/", "lock unlock", "Use: etcdctl lock"},
 	{"election/", "campaign proclaim leader observe resign", "Use: etcdctl elect"},

@@ -37,7 +37,7 @@ func TestCurl(t *testing.T) {
 		watch   = "curl n1:2379/v3/watch "
 		create  = `-d '{"create_request":{"key":"YQ=="}}' `
 		metrics = "curl -s n1:2379/metrics | "
-		note    = "note: Certificates and authentication are not checked\n"
+		note    = "note: Certificates are not checked\n"
 	)
 	deep := strings.Repeat(`{"success":[{"request_txn":`, 200) + "{}" + strings.Repeat("}]}", 200)
 	for _, test := range []struct{ line, want string }{
@@ -67,12 +67,8 @@ func TestCurl(t *testing.T) {
 		{watch + "-d {}", "no valid create_request"},
 
 		{"curl https://n1:2379/health", note},
-		{"curl -H 'Authorization: token' n1:2379/health", note},
-		{"curl -u root:secret n1:2379/health", note},
 		{"etcdctl --endpoints https://n1:2379 get a", note},
-		{"etcdctl --user root:secret get a", note},
 
-		{"curl n1:2379/v3/auth/enable -d {}", "/v3/auth/enable is not simulated"},
 		{"curl n1:2379/v3/kv/txn -d '" + deep + "'", "levels deep is not simulated"},
 		{get + "-w '%{time_total}'", "is not simulated"},
 		{get + "-H 'Grpc-Timeout: 1S'", "is not simulated"},

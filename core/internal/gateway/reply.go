@@ -84,6 +84,8 @@ func reply(r api.Reply) json.Value {
 		o.list("members", each(b.Members, member))
 	case api.AlarmReply:
 		o.list("alarms", each(b.Alarms, alarm))
+	case api.AuthReply:
+		addAuth(&o, &b)
 	case api.StatusReply:
 		addStatus(&o, &b)
 	case api.HashKVReply:

@@ -29,6 +29,17 @@ var schemas = [...]struct{ name, fields string }{
 	{"MemberListRequest", "linearizable:bool"},
 	{"AlarmRequest", "action:AlarmAction memberID:uint64 alarm:AlarmType"},
 	{"HashKVRequest", "revision:int64"},
+	{"NameRequest", "name:string"},
+	{"RoleRequest", "role:string"},
+	{"AuthenticateRequest", "name:string password:string"},
+	{"AuthUserAddRequest", "name:string password:string options:UserAddOptions hashedPassword:string"},
+	{"UserAddOptions", "no_password:bool"},
+	{"AuthUserChangePasswordRequest", "name:string password:string hashedPassword:string"},
+	{"AuthUserGrantRoleRequest", "user:string role:string"},
+	{"AuthUserRevokeRoleRequest", "name:string role:string"},
+	{"AuthRoleGrantPermissionRequest", "name:string perm:Permission"},
+	{"Permission", "permType:PermissionType key:bytes range_end:bytes"},
+	{"AuthRoleRevokePermissionRequest", "role:string key:bytes range_end:bytes"},
 }
 
 // enums lists the values of each enum, from 0 up.
@@ -40,6 +51,7 @@ var enums = [...]struct{ name, values string }{
 	{"FilterType", "NOPUT NODELETE"},
 	{"AlarmAction", "GET ACTIVATE DEACTIVATE"},
 	{"AlarmType", "NONE NOSPACE CORRUPT"},
+	{"PermissionType", "READ WRITE READWRITE"},
 }
 
 type field struct {

@@ -33,6 +33,8 @@ var codes = [...]struct {
 	{api.Unimplemented, 12, 501},
 	{api.Unavailable, 14, 503},
 	{api.DataLoss, 15, 500},
+	{api.PermissionDenied, 7, 403},
+	{api.Unauthenticated, 16, 401},
 }
 
 // Response returns the HTTP status and the body. On a stream, the body is the last line, and the status applies only

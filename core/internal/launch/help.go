@@ -20,7 +20,7 @@ the simulator does with them.
 var headings = [...]string{
 	placing:   "Member and cluster",
 	tuning:    "Tuning",
-	unchecked: "Certificates and authentication (accepted, but not checked)",
+	unchecked: "Certificates (accepted, but not checked)",
 	inert:     "Accepted, but without effect",
 	refused:   "Not simulated (only the default is accepted)",
 }

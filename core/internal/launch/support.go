@@ -16,7 +16,7 @@ type support uint8
 const (
 	placing   support = iota // it decides who the member is, and where it runs
 	tuning                   // it is one of the simulator's settings
-	unchecked                // it is about certificates or authentication
+	unchecked                // it is about certificates
 	inert                    // it changes nothing about what the cluster does here, which a note says
 	refused
 )
@@ -25,7 +25,7 @@ const (
 	placingFlags = `advertise-client-urls config-file data-dir enable-grpc-gateway force-new-cluster
 		initial-advertise-peer-urls initial-cluster initial-cluster-state listen-client-urls listen-metrics-urls
 		listen-peer-urls name version`
-	inertFlags = `backend-bbolt-freelist-type cors downgrade-check-time enable-log-rotation enable-pprof
+	inertFlags = `backend-bbolt-freelist-type bcrypt-cost cors downgrade-check-time enable-log-rotation enable-pprof
 		grpc-keepalive-interval grpc-keepalive-timeout log-format log-level log-outputs log-rotation-config-json logger
 		max-snapshots max-wals memory-mlock metrics socket-reuse-address v2-deprecation`
 )
@@ -41,7 +41,7 @@ func supportOf(flag string) support {
 		return tuning
 	case strings.HasPrefix(flag, "discovery"):
 		return refused
-	case etcdflag.IsTLS(flag) || in("auth-token auth-token-ttl bcrypt-cost", flag):
+	case etcdflag.IsTLS(flag):
 		return unchecked
 	case in(inertFlags, current) || strings.Contains(flag, "distributed-tracing"):
 		return inert
@@ -62,6 +62,9 @@ func (o *Options) changed(kind support) (names []string) {
 // Unsupported refuses the first flag that would change the outcome and is not simulated. It returns nil if none does.
 func (o *Options) Unsupported() *Exit {
 	if names := o.changed(refused); names != nil {
+		if names[0] == "auth-token" {
+			return Refused("JWT, or any --auth-token but simple,", "Leave the flag out to use simple tokens.")
+		}
 		if strings.HasPrefix(names[0], "discovery") {
 			return Refused("etcd --"+names[0], "List the members with --initial-cluster.")
 		}

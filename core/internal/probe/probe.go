@@ -94,6 +94,8 @@ type Answer struct {
 	Serves      hosts.Service // of Connect: what the listener at the address is for
 	NoGateway   bool          // of Connect: the member runs with --enable-grpc-gateway=false
 	Unreachable bool          // of Connect: it Hangs because the network is cut, so not even TCP connects
+	AuthEnabled bool          // of Connect: the member has authentication on
+	CommonName  string        // of Connect: that of the client's certificate, if the member has --client-cert-auth
 
 	Exit         *launch.Exit // of Launch and Machine, if etcd does not start
 	Processes    []Process

@@ -13,4 +13,5 @@ type RPC struct {
 	Watch         *watch.Request // nil if the stream creates no watch
 	Progress      int            // how many progress requests follow the watch
 	RequireLeader bool
+	Token         string // the Authorization header
 }

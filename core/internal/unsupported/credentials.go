@@ -2,5 +2,5 @@ package unsupported
 
 import "github.com/etcdscope/etcdscope/internal/msg"
 
-// Credentials is the note for a command that uses TLS, a certificate or a password.
-func Credentials() msg.Text { return msg.New("Certificates and authentication are not checked") }
+// Credentials is the note for a command that uses TLS or a certificate.
+func Credentials() msg.Text { return msg.New("Certificates are not checked") }

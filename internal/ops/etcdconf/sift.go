@@ -92,8 +92,8 @@ func whyIgnored(flag string) msg.Text {
 	switch {
 	case etcdflag.IsTLS(flag):
 		return msg.New("TLS is not simulated")
-	case has("auth", "bcrypt", "password"):
-		return msg.New("authentication is not simulated")
+	case has("auth", "bcrypt"):
+		return msg.New("tokens are always simple, and checking a password takes no time")
 	case has("listen-"):
 		return msg.New("members listen at the URLs that they advertise")
 	case flag == "initial-cluster-state":

@@ -1,0 +1,91 @@
+package script
+
+import "strings"
+
+// Password is a line typed at the password prompt of an etcdctl that runs in a client's shell.
+type Password struct {
+	Text   string
+	Client Name
+}
+
+func (Password) command() {}
+
+func (c Password) String() string { return "password " + quote(c.Text) + flagName("client", c.Client) }
+
+// login reads --user and --password (global.go, authCfgFromCmd). The Go client ignores either one without the other.
+func (v *invocation) login() (user, password string) {
+	if v.Text("auth-jwt-token") != "" {
+		v.notSimulated("JWT (--auth-jwt-token)", "Log in with --user NAME:PASSWORD.")
+	}
+	user = v.Text("user")
+	password = v.Text("password")
+	switch {
+	case user == "" || password != "":
+	case strings.Contains(user, ":"):
+		user, password, _ = strings.Cut(user, ":")
+	case !v.line.Piped && v.readsTerminal():
+		v.wants = NoInput
+		v.refusal = nil
+		v.notSimulated("a password prompt together with other typed input", "Use --user NAME:PASSWORD.")
+	default:
+		password = v.readLine("Password: \n")
+	}
+
+	if user == "" || password == "" {
+		return "", ""
+	}
+	v.requireUTF8(user, password)
+	return user, password
+}
+
+func (v *invocation) readsTerminal() bool {
+	return v.wants == ValueInput || v.Name == "txn" && len(v.Args) == 0 || v.Name == "watch" && v.Bool("interactive")
+}
+
+// newPassword reads the password of user add or user passwd (user_command.go).
+func (v *invocation) newPassword(user string) string {
+	if !v.Bool("interactive") {
+		for word := range strings.FieldsSeq(v.readLine("")) {
+			return word
+		}
+		return ""
+	}
+
+	password := v.readLine("Password of " + user + ": \n")
+	if password == "" {
+		v.refuse(exitBadArgs, "empty password")
+	}
+	if v.readLine("Type password of "+user+" again for confirmation: \n") != password {
+		v.refuse(exitBadArgs, "given passwords are different")
+	}
+	return password
+}
+
+// readLine takes the next line of standard input or of the terminal. If it is yet to be typed, the reading ends here.
+func (v *invocation) readLine(prompt string) (line string) {
+	if v.refusal != nil {
+		return ""
+	}
+	v.asked = append(v.asked, prompt)
+	switch {
+	case v.line.Piped:
+		line, v.line.Stdin, _ = strings.Cut(v.line.Stdin, "\n")
+	case len(v.asked) <= len(v.line.Typed):
+		line = v.line.Typed[len(v.asked)-1]
+	default:
+		v.wants = PasswordInput
+		v.notSimulated("a password prompt outside a shell", "Write the user as NAME:PASSWORD.")
+	}
+	return strings.TrimSpace(line)
+}
+
+// loginFlags is the inverse of login.
+func loginFlags(user, password string) string {
+	switch {
+	case user == "":
+		return ""
+	case strings.Contains(user, ":"):
+		return " --user " + quote(user) + " --password " + quote(password)
+	}
+	return " --user " + quote(user+":"+password)
+}
