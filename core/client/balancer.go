@@ -87,6 +87,8 @@ type channel struct {
 	syncs   sim.Time // when it asks next; 0: never, or it waits for the answer
 	over    bool     // its program has ended: nothing begins on it any more
 	logins  logins
+
+	rejection *rejection
 }
 
 // balancer is a client's endpoints and its connections to them.

@@ -129,6 +129,7 @@ func (c *Client) sendWaiting(now sim.Time, h *channel, out *Output) {
 func (b *balancer) onUnreachable(now sim.Time, h *channel, k *conn, why string, out *Output) {
 	k.state, k.until, k.lost = TransientFailure, now+k.wait, true
 	k.failures++
+	h.noteFailure(why)
 	out.Events = append(out.Events, Event{Kind: Unreachable, Endpoint: k.to.Host, Task: h.task, Until: k.until, Text: why})
 	b.reshuffle(h)
 }

@@ -290,6 +290,9 @@ func (c *Client) giveUp(i int, now sim.Time, out *Output) {
 	if op.Err == "" {
 		op.Err, why = api.ErrDeadline, rule.ClientTimeout
 	}
+	if h := c.byID(op.channel); h != nil && op.isWaiting() {
+		op.rejection = h.rejection
+	}
 	op.abandon()
 	c.finish(i, now, why, out)
 }

@@ -157,3 +157,10 @@ func (d *step) failLogin(op *Operation) {
 	}
 	d.fail("", op.Err)
 }
+
+// Identify tells the client the common name under which a member has accepted one of its connections.
+func (c *Client) Identify(conn uint64, commonName string) {
+	if _, k := c.conn(conn); k != nil {
+		k.commonName = commonName
+	}
+}

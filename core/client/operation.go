@@ -48,6 +48,7 @@ type Operation struct {
 	channel     uint64   // that it goes over
 	conn        uint64   // that it is on its way over; 0: none
 	stream      uint64   // the connection that it went over last, or is to go over if that is still ready; 0: any
+	rejection   *rejection
 }
 
 // Target returns the member that the operation was last sent to or, if it was never sent, the only one that it could go

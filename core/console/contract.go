@@ -3,6 +3,7 @@ package console
 import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -122,7 +123,8 @@ func (w waiting) fold(h uint64) uint64 {
 // Carry is a command of a shell. It is the last step of its output: what became of it goes to Console.Carried.
 type Carry struct {
 	Command script.Command
-	Machine sim.Host // the member's machine that it was sent to, with ssh or into a container; 0: none
+	Machine sim.Host      // the member's machine that it was sent to, with ssh or into a container; 0: none
+	Caller  *probe.Caller // nil if the command skips certificate checks
 	job     uint64
 	environ []string // what it sees
 }

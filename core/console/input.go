@@ -40,6 +40,7 @@ func (c *Console) Event(in In, e *client.Event) (out Output) {
 	switch e.Kind {
 	case client.Returned:
 		t.returned(&e.Operation)
+		t.warnOfRejection(&e.Operation)
 		if p := e.Operation.Purpose; p.Task != 0 && p.Part == 0 {
 			t.print(p.Task, Printed{Operation: &e.Operation, Done: true})
 		}

@@ -77,7 +77,5 @@ func (c *Console) remove(id uint64) {
 	}
 }
 
-// runs reports to workloads which of their tasks are not over.
-type runs struct{ *Console }
-
-func (r runs) Runs(task uint64) bool { return r.process(task) != nil }
+// Runs reports whether a command, by its number, has yet to exit.
+func (c *Console) Runs(task uint64) bool { return c.process(task) != nil }

@@ -230,7 +230,8 @@ func (t turn) fulfil(number uint64, want *shell.Wanted, child *shell.Session) bo
 	}
 	t.shells.put(j)
 	machine, _ := want.Member.Member()
-	t.step(&Carry{Command: r.Command, Machine: sim.Member(machine), job: number, environ: t.inherited(want.Env, want.Dir)})
+	t.step(&Carry{Command: r.Command, Machine: sim.Member(machine), Caller: want.Caller(r), job: number,
+		environ: t.inherited(want.Env, want.Dir)})
 	return true
 }
 

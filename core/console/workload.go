@@ -37,7 +37,7 @@ func (t turn) startWorkload(g *Given) error {
 
 func (t turn) workloadIn() workload.In {
 	return workload.In{Now: t.Now, Seed: t.Seed, Client: t.host(), Request: t.Request, Task: t.commands + 1,
-		Tasks: runs{t.Console}}
+		Tasks: t.Console}
 }
 
 // workloadDue is an instant that a workload waited for.

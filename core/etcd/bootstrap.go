@@ -323,6 +323,9 @@ func (m *Member) Newest(machine int) (id raft.ID, ok bool) {
 	return id, id != raft.None && m.Knows(id)
 }
 
+// PeerURLsOf returns the peer URLs that the process has for a member, separated by commas.
+func (m *Member) PeerURLsOf(id raft.ID) string { return m.remembered().of(id).peerURL }
+
 // HostOf returns the machine at a member's address, as the process knows it; 0 if nobody listens there.
 func (m *Member) HostOf(id raft.ID) sim.Host {
 	if id == m.ID() && m.remembered().of(id).peerURL == defaultPeerURL {

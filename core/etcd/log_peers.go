@@ -1,8 +1,10 @@
 package etcd
 
 import (
+	"cmp"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
@@ -20,6 +22,7 @@ const (
 	ConnRefused        // nothing listens there
 	Hangs              // packets are lost, or the other process is paused
 	OtherCluster       // a member of another cluster responds
+	TLSFails           // the handshake fails
 )
 
 // PeerView is what a member would find at another machine.
@@ -29,6 +32,7 @@ type PeerView struct {
 	Caller   uint64   // the ID of that member, if it connects to this one
 	Skew     sim.Time // between the two clocks
 	TimedOut bool     // the stream from there has been silent for too long
+	TLSError string   // of a new connection
 }
 
 // connection is what a member has logged about one peer.
@@ -60,7 +64,7 @@ func (m *Member) LogPeers(now sim.Time, views *[sim.MaxMembers + 1]PeerView, out
 		}
 		t.logStreams(&x.connection, who, view.Reach, view.TimedOut)
 		t.logProbe(x, who, view)
-		t.logVersion(&x.connection, who, view.Reach)
+		t.logVersion(&x.connection, who, view)
 	}
 }
 
@@ -131,9 +135,9 @@ func (t *turn) logProbe(x *peer, who *identity, view *PeerView) {
 	}
 	for _, name := range []string{"ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT"} {
 		switch {
-		case !x.healthy && !x.open && (view.Reach == ConnRefused || view.Reach == Hangs):
+		case !x.healthy && !x.open && view.Reach != Connects && view.Reach != OtherCluster:
 			t.log(etcdlog.ProberUnhealthy).From(x.troubled).Text("round-tripper-name", name).ID("remote-peer-id", who.id).
-				Span("rtt", x.smooth).Text("error", dialError(who, view.Reach))
+				Span("rtt", x.smooth).Text("error", cmp.Or(view.TLSError, dialError(who, view.Reach)))
 		case x.healthy && view.Skew > sim.Second:
 			t.log(etcdlog.ClockDrift).Text("round-tripper-name", name).ID("remote-peer-id", who.id).
 				Span("clock-drift", view.Skew).Span("rtt", x.smooth)
@@ -142,12 +146,14 @@ func (t *turn) logProbe(x *peer, who *identity, view *PeerView) {
 }
 
 // logVersion logs the leader's failures to get a member's version (etcdserver/version/monitor.go).
-func (t *turn) logVersion(c *connection, who *identity, reach Reach) {
-	wait, reason := probeInterval, ""
+func (t *turn) logVersion(c *connection, who *identity, view *PeerView) {
+	wait, reach, reason := probeInterval, view.Reach, view.TLSError
 	switch {
 	case !t.loop.leads(t.self.id) || reach == Connects || reach == OtherCluster:
 		c.versionAt = 0
 		return
+	case reason == handshake.NotTLS:
+		reason = "http: server gave HTTP response to HTTPS client"
 	case reach == Hangs:
 		wait = t.self.cfg.RequestTimeout()
 		reason = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -55,7 +56,8 @@ type Reading struct {
 
 	Remarks []msg.Text // Notes for translation
 
-	Asked []string // what the program has printed before each password that it has read or wants
+	Asked []string        // what the program has printed before each password that it has read or wants
+	TLS   handshake.Flags // of etcdctl. They are not part of Command, so only a shell can apply them.
 }
 
 // Args reads a line that has nothing on standard input and nothing of its own in the environment: argv[0] is etcdctl or
@@ -76,7 +78,7 @@ func (l Line) Read() Reading {
 	}
 	v := &invocation{Parsed: parsed, line: l}
 	c := v.command()
-	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants, Asked: v.asked}.WithRemarks(v.notes)
+	r := Reading{Command: c, Refusal: v.refusal, Wants: v.wants, Asked: v.asked, TLS: v.tls}.WithRemarks(v.notes)
 	if v.wants == TxnInput || v.wants == WatchInput {
 		r.Prompts = v.Bool("interactive")
 	}
@@ -99,6 +101,24 @@ func (r Reading) For(v version.Etcd) Reading {
 	before := refused.Read()
 	refused.Version = v
 	return refused.Read().WithRemarks(r.Remarks[:max(len(r.Remarks)-len(before.Remarks), 0)])
+}
+
+// IsEtcdctl reports whether the text that was read runs etcdctl by name, or with its TLS flags.
+func (r Reading) IsEtcdctl(text string) bool {
+	if _, isShell := r.Command.(Shell); isShell || r.Command == nil {
+		return false
+	}
+	names := func(word string) bool { return path.Base(word) == "etcdctl" }
+	return r.TLS != handshake.Flags{} || slices.ContainsFunc(strings.Fields(text), names)
+}
+
+// InShell returns the line as a command that a shell carries out.
+func (l Line) InShell() Shell {
+	if !l.Piped {
+		return Shell{Text: l.text()}
+	}
+	l.Piped = false
+	return Shell{Text: "printf %s " + quote(l.Stdin) + " | " + l.text()}
 }
 
 // WithRemarks returns the reading with more notes before those that it has.
@@ -158,6 +178,7 @@ type invocation struct {
 	notes   []msg.Text
 	wants   Input
 	asked   []string
+	tls     handshake.Flags
 	refusal *Refusal
 	timeout int64 // --command-timeout in nanoseconds, as the command has read it
 	timed   bool  // it is given

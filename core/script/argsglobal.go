@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -54,6 +55,8 @@ func (v *invocation) config() Flags {
 	}
 	v.endpoints(&f)
 	f.Connection = v.connection(user, password)
+	v.tls = handshake.Flags{Cert: v.Text("cert"), Key: v.Text("key"), CA: v.Text("cacert"),
+		SkipVerify: v.Bool("insecure-skip-tls-verify"), Forced: !v.Bool("insecure-transport")}
 	v.ignored()
 	return f
 }
@@ -123,7 +126,7 @@ func (v *invocation) ignored() {
 			v.addNote("--debug prints no client logs here")
 		}
 	}
-	if secure {
+	if secure && v.line.Home == "" {
 		v.notes = append(v.notes, unsupported.Credentials())
 	}
 }

@@ -154,6 +154,8 @@ func (c *carrier) tool(m meant, env Vars, s streams) bool {
 	}
 	w := &Wanted{Argv: m.argv, Env: all.Environment(), Within: m.within, Killed: m.killed, Stdin: s.in.whole()}
 	w.home = c.context.Home
+	w.pod = c.pod
+	w.shorthand = m.shorthand != ""
 	if w.Dir, _ = c.vars.Get(workingDirectory); c.member != 0 {
 		w.Member = script.MemberName(c.member)
 	}

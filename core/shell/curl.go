@@ -54,7 +54,7 @@ func (t *transfer) abort(exit int, failure string) {
 func (c *carrier) curl(m meant, s streams) bool {
 	var o curlOptions
 	for _, a := range arguments(m.argv[1:], curlValueFlags) {
-		if !o.set(a) {
+		if !o.set(a) || o.caPath && c.hasMachines() {
 			return c.refuseFlag("curl", a)
 		}
 	}
@@ -77,7 +77,7 @@ func (c *carrier) curl(m meant, s streams) bool {
 			c.refuse(refusal)
 			return true
 		}
-		if o.credentials || strings.HasPrefix(url, "https://") {
+		if !c.hasMachines() && (o.caPath || o.tls.Cert+o.tls.CA != "" || strings.HasPrefix(url, "https://")) {
 			c.addNote(unsupported.Credentials())
 		}
 		output := "-"

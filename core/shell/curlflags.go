@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -18,7 +19,7 @@ const (
 		"--connect-timeout -X --request -H --header -A --user-agent --noproxy --url --retry"
 
 	// curlIdleFlags change nothing here: there is no proxy, buffer or progress meter.
-	curlIdleFlags = "-k --insecure -N --no-buffer -A --user-agent --noproxy --http1.1 --compressed " +
+	curlIdleFlags = "-N --no-buffer -A --user-agent --noproxy --http1.1 --compressed " +
 		"--no-progress-meter -4 --ipv4"
 
 	// curlActiveHeaders would change a real member's response.
@@ -35,6 +36,7 @@ type curlOptions struct {
 	method  string
 	data    []argument
 	format  string
+	tls     handshake.Flags
 
 	limit, connectLimit sim.Time // 0: none
 	retries             int
@@ -44,8 +46,9 @@ type curlOptions struct {
 	token, authorization       string // the headers in which etcd looks for a token, in this order
 	basicAuth                  string // not empty if curl sends a user and a password, which etcd takes for a bad token
 	headers, head              bool
+	caPath                     bool
 	follow, literal            bool
-	credentials, requireLeader bool
+	requireLeader              bool
 }
 
 // set applies an argument, and reports whether it is simulated.
@@ -62,8 +65,14 @@ func (o *curlOptions) set(a argument) (ok bool) {
 		o.data = append(o.data, a)
 	case a.is("-u --user"):
 		o.basicAuth = "Basic"
-	case a.is(curlCredentialFlags):
-		o.credentials = true
+	case a.is("--cacert"):
+		o.tls.CA = a.value
+	case a.is("--cert -E"):
+		o.tls.Cert = a.value
+	case a.is("--key"):
+		o.tls.Key = a.value
+	case a.is("--capath"):
+		o.caPath = true
 	case a.is("-H --header"):
 		return o.setHeader(a.value)
 	case a.is("-w --write-out"):
@@ -90,6 +99,7 @@ func (o *curlOptions) setSwitch(a argument) bool {
 		flags string
 		value *bool
 	}{
+		{"-k --insecure", &o.tls.SkipVerify},
 		{"-s --silent", &o.quiet},
 		{"-S --show-error", &o.showErrors},
 		{"-v --verbose", &o.verbose},

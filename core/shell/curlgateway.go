@@ -29,6 +29,12 @@ func (c *carrier) callGateway(t *transfer, to *probe.Answer) bool {
 		return true
 	}
 
+	if to.GatewayError != "" {
+		status := gateway.Status{Code: api.Unavailable, Message: to.GatewayError}
+		t.receive(status.Response(false))
+		return true
+	}
+
 	t.chunked = r.Stream
 	left := max(t.deadline()-to.Now, 1)
 	if r.Watches {

@@ -121,7 +121,9 @@ func (t *transfer) redirect(hasGateway bool) bool {
 
 // connect returns the listener once it responds, and nil until then or if it never does.
 func (c *carrier) connect(t *transfer) (to *probe.Answer, ended bool) {
-	question := probe.Question{Topic: probe.Connect, Address: t.address}
+	caller := probe.Caller{TLS: t.options.tls, Dir: c.absolute(".")}
+	caller.TLS.Forced = strings.HasPrefix(t.url, "https://")
+	question := probe.Question{Topic: probe.Connect, Address: t.address, Caller: &caller, Gateway: gateway.Serves(t.path)}
 	to = c.ask(question)
 	if to == nil {
 		return nil, false
@@ -159,11 +161,17 @@ func (c *carrier) connect(t *transfer) (to *probe.Answer, ended bool) {
 			return nil, false
 		}
 	}
-	if to.Refused {
+	switch {
+	case to.Refused:
 		t.abort(curlCannotConnect, cannotConnect+": Connection refused")
-		return nil, true
+	case to.Refusal != nil:
+		c.refuse(to.Refusal)
+	case to.CurlExit != 0:
+		t.abort(to.CurlExit, to.Failure)
+	default:
+		return to, true
 	}
-	return to, true
+	return nil, true
 }
 
 // componentPorts are those of the kubelet, the controller manager and the scheduler.
@@ -222,8 +230,9 @@ func (c *carrier) get(t *transfer, to *probe.Answer) bool {
 // timesOut tries the read of a health check, as a client's request so that it takes the time that a read takes.
 func (c *carrier) timesOut(member int, consistency string, limit sim.Time) (fails, ended bool) {
 	s := captured()
-	ended = c.call(&Wanted{Argv: []string{"etcdctl", "get", "health", "--keys-only", "--consistency", consistency,
-		"--endpoint", string(script.MemberName(member)), "--command-timeout", max(limit, 1).String()}}, s)
+	ended = c.call(&Wanted{healthCheck: true,
+		Argv: []string{"etcdctl", "get", "health", "--keys-only", "--consistency", consistency,
+			"--endpoint", string(script.MemberName(member)), "--command-timeout", max(limit, 1).String()}}, s)
 	// The real check reads as root. This one is turned away only once its read could have been served.
 	return c.status != 0 && !strings.Contains(s.err.String(), api.ErrUserEmpty), ended
 }

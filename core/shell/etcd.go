@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/launch"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
@@ -48,7 +49,7 @@ func (c *carrier) exitEtcd(exit *launch.Exit, s streams) (ended bool) {
 		s.out.WriteString(exit.Stdout)
 		c.status = 0
 	default:
-		c.complain(&s, exit.Code, exit.Reason())
+		c.complain(&s, exit.Code, strings.Join(exit.Lines(), "\n"))
 	}
 	return true
 }
@@ -57,14 +58,14 @@ func (c *carrier) exitEtcd(exit *launch.Exit, s streams) (ended bool) {
 // comes back, because a tutorial's next step is always to open another terminal.
 func (c *carrier) launchEtcd(options *launch.Options, s streams) (ended bool) {
 	a := c.ask(probe.Question{Topic: probe.Launch, Options: options, Path: c.absolute(options.DataDir()),
-		PID: c.context.Job})
+		From: c.absolute("."), PID: c.context.Job})
 	if a == nil {
 		return false
 	}
 	if a.Exit != nil {
 		return c.exitEtcd(a.Exit, s)
 	}
-	for _, note := range slices.Concat(a.Notes, options.Notes()) {
+	for _, note := range slices.Concat(a.Notes, options.Notes(true)) {
 		c.addNote(note)
 	}
 

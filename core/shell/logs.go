@@ -170,7 +170,7 @@ func (c *carrier) containerLogs(runtime string, args []string, s streams) bool {
 	}
 	members := c.logSources(&q, &h, s)
 	for _, member := range members {
-		if !c.printLog(&q, member, &h, s) {
+		if !c.printLog(&q, probe.Process{Member: member, Program: "etcd", Running: h.Running[member-1]}, &h, s) {
 			return false
 		}
 	}
@@ -208,16 +208,16 @@ func (c *carrier) logSources(q *logsQuery, h *Host, s streams) (members []int) {
 	return []int{member}
 }
 
-// printLog prints the log of a member's newest container, or of the one before it.
-func (c *carrier) printLog(q *logsQuery, member int, h *Host, s streams) bool {
-	a := c.ask(probe.Question{Topic: probe.Logs, Member: member})
+// printLog prints the log of a pod's newest container, or of the one before it.
+func (c *carrier) printLog(q *logsQuery, p probe.Process, h *Host, s streams) bool {
+	a := c.ask(probe.Question{Topic: probe.Logs, Member: p.Member, Name: p.Program})
 	if a == nil {
 		return false
 	}
-	pod, start := "etcd-"+h.name(member), a.Start
-	if q.previous && h.Running[member-1] {
+	pod, start := p.Program+"-"+h.name(p.Member), a.Start
+	if q.previous && p.Running {
 		if start--; start == 0 {
-			c.complain(&s, 1, `Error from server (BadRequest): previous terminated container "etcd" in pod "`+pod+
+			c.complain(&s, 1, `Error from server (BadRequest): previous terminated container "`+p.Program+`" in pod "`+pod+
 				`" not found`)
 			return true
 		}
@@ -227,7 +227,7 @@ func (c *carrier) printLog(q *logsQuery, member int, h *Host, s streams) bool {
 	})
 	for _, l := range q.apply(lines, a.Now) {
 		if q.prefix {
-			s.out.WriteString("[pod/" + pod + "/etcd] ")
+			s.out.WriteString("[pod/" + pod + "/" + p.Program + "] ")
 		}
 		if q.stamps {
 			s.out.WriteString(strings.TrimSuffix(etcdlog.Timestamp(l.At), "Z") + "000Z ")

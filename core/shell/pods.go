@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Containers under hosts=. They are those of a kubeadm node's static pods, and only their exact names reach them.
@@ -70,16 +71,22 @@ func (c *carrier) findPod(box *container, s streams) (found *probe.Process, ende
 	if names, ended := c.getPods(box.namespace, name, s); !ended || len(names) == 0 {
 		return nil, ended
 	}
-	if !strings.HasPrefix(name, "etcd-") || box.namespace != "kube-system" {
+	component := kubeadm.Etcd
+	if strings.HasPrefix(name, kubeadm.APIServer.String()) {
+		component = kubeadm.APIServer
+	}
+	program := component.String()
+	nodeName, isStatic := strings.CutPrefix(name, program+"-")
+	if !isStatic || box.namespace != "kube-system" {
 		c.refuse(insideOf(name))
 		return nil, true
 	}
-	if cmp.Or(box.inner, "etcd") != "etcd" {
+	if cmp.Or(box.inner, program) != program {
 		c.complain(&s, 1, "Error from server (BadRequest): container "+box.inner+" is not valid for pod "+name)
 		return nil, true
 	}
 
-	node := c.ask(probe.Question{Topic: probe.Login, Name: strings.TrimPrefix(name, "etcd-")})
+	node := c.ask(probe.Question{Topic: probe.Login, Name: nodeName})
 	if node == nil {
 		return nil, false
 	}
@@ -87,19 +94,21 @@ func (c *carrier) findPod(box *container, s streams) (found *probe.Process, ende
 	if !ended {
 		return nil, false
 	}
-	if node.Member == 0 || len(list) == 0 || list[0].Pod.Component != kubeadm.Etcd {
-		c.complain(&s, 1, `error: unable to upgrade connection: container not found ("etcd")`)
+	i := slices.IndexFunc(list, func(p probe.Process) bool { return p.Pod.Component == component })
+	if node.Member == 0 || i < 0 {
+		c.complain(&s, 1, `error: unable to upgrade connection: container not found ("`+program+`")`)
 		return nil, true
 	}
-	return &list[0], true
+	return &list[i], true
 }
 
 func insideOf(name string) *unsupported.Error {
 	return &unsupported.Error{What: "looking into " + name,
-		Instead: "Only etcd's containers have logs and run commands. For the others, run: journalctl -u kubelet"}
+		Instead: "Only etcd's containers run commands, and only those of etcd and kube-apiserver have logs. " +
+			"For the others, run: journalctl -u kubelet"}
 }
 
-// findEtcdContainer is findContainer for exec and logs.
+// findEtcdContainer is findContainer for exec.
 func (c *carrier) findEtcdContainer(box *container, s streams) (found *probe.Process, ended bool) {
 	found, ended = c.findContainer(box, s)
 	if found != nil && found.Pod.Component != kubeadm.Etcd {
@@ -121,11 +130,17 @@ func (c *carrier) printPodLogs(q *logsQuery, h *Host, s streams) (ended bool) {
 	}
 	for _, name := range names {
 		q.name = name
-		p, ended := c.findEtcdContainer(&q.container, s)
-		if p == nil {
+		p, ended := c.findContainer(&q.container, s)
+		switch {
+		case p == nil:
 			return ended
+		case p.Pod.Component == kubeadm.APIServer:
+			c.addNote(msg.New("The simulated API server logs only its failures to connect to etcd"))
+		case p.Pod.Component != kubeadm.Etcd:
+			c.refuse(insideOf(p.Program))
+			return true
 		}
-		if !c.printLog(q, p.Member, h, s) {
+		if !c.printLog(q, *p, h, s) {
 			return false
 		}
 	}

@@ -20,7 +20,7 @@ func (c *carrier) restartMember(options *launch.Options, s streams) (ended bool)
 	if !options.On("enable-grpc-gateway") {
 		return c.exitEtcd(launch.Refused("etcd --enable-grpc-gateway=false in this run", launch.UseMachines), s)
 	}
-	for _, note := range options.Notes() {
+	for _, note := range options.Notes(false) {
 		c.addNote(note)
 	}
 	a := c.ask(probe.Question{Topic: probe.Machine, Options: options})

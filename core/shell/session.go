@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -90,7 +91,10 @@ type Wanted struct {
 	Stdin  *string  // of Argv and Line: what it reads; nil: nobody gives it anything
 	Typed  []string // the answers to the password prompts of Argv so far
 
-	home string
+	home        string
+	pod         *kubeadm.Pod
+	shorthand   bool // the line left out the word etcdctl
+	healthCheck bool // it stands in for a member's own read
 }
 
 // Step is how far the item that is being carried out is.

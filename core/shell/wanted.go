@@ -1,8 +1,11 @@
 package shell
 
 import (
+	"cmp"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/script"
 )
 
@@ -21,6 +24,14 @@ func (w *Wanted) Command(client script.Name) (script.Reading, error) {
 		l.Stdin, l.Piped = *w.Stdin, true
 	}
 	return l.Read(), nil
+}
+
+// Caller returns the program whose certificates are to be checked under hosts=, or nil for the simulator's shorthand.
+func (w *Wanted) Caller(r script.Reading) *probe.Caller {
+	if (w.shorthand || w.Argv == nil) && r.TLS == (handshake.Flags{}) {
+		return nil
+	}
+	return &probe.Caller{TLS: r.TLS, Dir: cmp.Or(w.Dir, w.home), Pod: w.pod, HealthCheck: w.healthCheck}
 }
 
 // Resolved returns what is wanted with n1 to n9 in place of the members' own names.

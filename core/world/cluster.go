@@ -3,7 +3,7 @@ package world
 import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/files"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -30,10 +30,10 @@ type cluster struct {
 	deferred []script.Command  // likewise: the processes that it has started or signaled
 	pids     int               // how many have been given out
 	remote   sim.Host          // while a shell's command is carried out: the machine that it was sent to, or 0
+	starting *probe.Caller     // likewise: its TLS flags, or nil
 
 	state
 	net      network
-	files    files.Files      // beside the directories that members use
 	requests uint64           // the last id given out
 	causes   []journal.Causes // by member
 

@@ -7,9 +7,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/launch"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -65,13 +67,17 @@ func (w *cluster) passes(node sim.Host, c kubeadm.Component, p kubeadm.Probe) bo
 	case c == kubeadm.Etcd:
 		reached, _ := w.table.Dial(node, hosts.Parse(p.Address))
 		local := p.Path == "/livez" || strings.Contains(p.Path, "serializable=true")
-		return reached == node && w.servesReads(node, local)
+		// The kubelet accepts any certificate, and has none of its own.
+		kubelet := w.dialerOf(&probe.Caller{TLS: handshake.Flags{SkipVerify: true}}, node)
+		kubelet.tls = p.TLS
+		return reached == node && w.servesReads(node, local) && passed(w.shakeHands(kubelet, p.Address))
 	case c == kubeadm.APIServer: // Its checks include a read from etcd.
 		server := hostOfPod(node, c)
 		_, paused := w.console.Server(server)
 		return !paused && slices.ContainsFunc(w.console.Endpoints(server), func(e client.Endpoint) bool {
 			reached, _ := w.table.Dial(node, hosts.Parse(e.Name))
-			return reached != 0 && w.servesReads(reached, false) && !w.net.Cut(server, reached)
+			return reached != 0 && w.servesReads(reached, false) && !w.net.Cut(server, reached) &&
+				!w.lastRejected(server, reached)
 		})
 	}
 	return !w.controllerOf(node, c).Paused
@@ -87,6 +93,9 @@ func (w *World) startComponent(node sim.Host, pod *staticPod) {
 	name := script.Name(server.String())
 	etcdServers := script.Endpoints(pod.spec.Flag("etcd-servers"))
 
+	if pod.spec.Component == kubeadm.APIServer && !w.loadAPIServer(node, pod.spec) {
+		return
+	}
 	switch c := pod.spec.Component; {
 	case c == kubeadm.Etcd:
 		if exit := w.startEtcdPod(node, pod); exit != nil {
@@ -104,12 +113,21 @@ func (w *World) startComponent(node sim.Host, pod *staticPod) {
 	}
 }
 
+// loadAPIServer reads the files with which a node's API server connects to etcd, and reports whether it can start.
+func (w *cluster) loadAPIServer(node sim.Host, pod *kubeadm.Pod) bool {
+	flags := handshake.Flags{Cert: pod.Flag("etcd-certfile"), Key: pod.Flag("etcd-keyfile"), CA: pod.Flag("etcd-cafile")}
+	d := w.dialerOf(&probe.Caller{TLS: flags, Pod: pod}, node)
+	if err := d.config.Load(w.reader(d.files)); err != nil {
+		w.logAPIServerExit(node, err.Error())
+		return false
+	}
+	w.addCaller(caller{host: hostOfPod(node, kubeadm.APIServer), dialer: d})
+	return true
+}
+
 func (w *World) startEtcdPod(node sim.Host, pod *staticPod) *launch.Exit {
 	options, exit := w.optionsOfPod(pod.spec, w.tree(node))
 	if exit != nil {
-		return exit
-	}
-	if exit := missingCertificate(pod.spec, options, w.tree(node)); exit != nil {
 		return exit
 	}
 	dataDir, mount := pod.spec.Locate(options.DataDir())
@@ -117,7 +135,7 @@ func (w *World) startEtcdPod(node sim.Host, pod *staticPod) *launch.Exit {
 		return launch.Failed("cannot access data directory: open " + options.DataDir() + "/.touch: read-only file system")
 	}
 
-	p := process{options: options, dataDir: dataDir, pid: pod.pid, by: script.ByKubelet}
+	p := process{options: options, dataDir: dataDir, pid: pod.pid, by: script.ByKubelet, files: fileView{pod: pod.spec}}
 	pl, exit := w.plan(p, place{host: node, remote: true}, node)
 	if exit != nil {
 		return exit
@@ -143,11 +161,14 @@ func (w *cluster) staticPods() (list []kubeadm.Status) {
 	return list
 }
 
-// containerLog returns the lines of etcd's latest two containers on a node, each with the number of its container.
-func (w *cluster) containerLog(node sim.Host) (lines []etcdlog.Line, latest uint32) {
-	pod := w.machine(node).pods[kubeadm.Etcd]
+// containerLog returns the lines of a pod's latest two containers on a node, each with the number of its container.
+func (w *cluster) containerLog(node sim.Host, program string) (lines []etcdlog.Line, latest uint32) {
+	pod, all := w.machine(node).pods[kubeadm.Etcd], w.Logs(node)
+	if program == kubeadm.APIServer.String() {
+		pod, all = w.machine(node).pods[kubeadm.APIServer], w.logs.servers[node.Number()]
+	}
 	latest = uint32(pod.starts)
-	for _, line := range w.Logs(node) {
+	for _, line := range all {
 		line.Incarnation = latest
 		if line.At < pod.startedAt {
 			line.Incarnation--

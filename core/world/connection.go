@@ -51,15 +51,21 @@ type signal struct {
 	from, to sim.Host
 	sim.Signal
 	waited sim.Time // before TCP sent it again; 0: it is the first time
+
+	rejection string // the client's error, if this ends a failed TLS handshake instead
 }
 
 // signalFrom sends a machine's signal.
-func (n *network) signalFrom(s *state, h sim.Host, x *sim.Send) {
+func (w *cluster) signalFrom(h sim.Host, x *sim.Send) {
 	if x.To == 0 { // nobody has that address
-		n.pushSignal(s, s.now, signal{to: h, Signal: sim.Signal{Kind: sim.Rst, Client: h, Conn: x.Conn}})
+		w.net.pushSignal(&w.state, w.now, signal{to: h, Signal: sim.Signal{Kind: sim.Rst, Client: h, Conn: x.Conn}})
 		return
 	}
-	n.signal(s, signal{from: h, to: x.To, Signal: *x.Signal})
+	g := signal{from: h, to: x.To, Signal: *x.Signal}
+	if w.table != nil && h.IsMember() && g.Kind == sim.Settings {
+		g.rejection = w.accept(h, x.Signal)
+	}
+	w.net.signal(&w.state, g)
 }
 
 func (n *network) signal(s *state, g signal) {

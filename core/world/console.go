@@ -24,10 +24,17 @@ func (w *World) commandClient(c script.Command) error {
 	if err != nil {
 		return err
 	}
+	etcdctl, err := w.loadEtcdctl(h, c)
+	if err != nil {
+		w.given(c)
+		w.printUtility(h, c, f, failedLoad(err))
+		return nil
+	}
 	to, _ := w.endpoints(h, f) // asks has checked them
 	g := console.Given{Command: c, Endpoints: to.endpoints, Notes: to.notes}
 	if w.table != nil {
 		g.Endpoints, g.Notes = w.dialed(h, c, f)
+		g.Notes = append(g.Notes, w.explainTLS(h, etcdctl, &g)...)
 	}
 	if call, ok := c.(script.Call); ok {
 		if save, saves := call.Call.(api.Snapshot); saves && !w.files.HasRoomFor(w.absolute(save.File)) {
@@ -44,6 +51,9 @@ func (w *World) commandClient(c script.Command) error {
 	out, err := w.console.Command(in, g)
 	if err != nil {
 		return msg.Wrap(ErrCommand, msg.Of(err))
+	}
+	if etcdctl != nil {
+		w.addCaller(caller{host: h, task: w.console.Commands(), dialer: *etcdctl})
 	}
 	w.adopted = to.adopted
 	w.given(c)
@@ -122,8 +132,10 @@ func (w *World) carryOutConsole(h sim.Host, out *console.Output) {
 			w.record(journal.Record{Kind: journal.AtClient, Where: h, Rule: s.Rule, Client: &printed})
 		case *console.Carry:
 			w.remote = s.Machine
+			w.starting = s.Caller
 			err := w.command(s.Command)
 			w.remote = 0
+			w.starting = nil
 			next := w.console.Carried(w.consoleIn(h), s, err)
 			w.runDeferred()
 			out, i = &next, -1 // it was the last step

@@ -56,6 +56,8 @@ func (w *World) deliver(p *journal.Packet) {
 	} else if !w.member(p.To).Up() {
 		w.deliverToNobody(p)
 		return
+	} else if w.table != nil && w.stoppedByTLS(p) {
+		return
 	}
 	if why := w.member(p.To).Mistakes(p.Peer()); why != "" {
 		w.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p, Text: why})
@@ -83,8 +85,11 @@ func (w *cluster) relay(p *journal.Packet) {
 }
 
 // deliverToNobody is what a machine does whose process is down with what other members send.
-func (w *cluster) deliverToNobody(p *journal.Packet) {
-	w.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p}.Because(msg.New("%v is down", p.To)))
+func (w *cluster) deliverToNobody(p *journal.Packet) { w.bounce(p, msg.New("%v is down", p.To)) }
+
+// bounce loses a packet whose sender finds that it cannot connect.
+func (w *cluster) bounce(p *journal.Packet, why msg.Text) {
+	w.record(journal.Record{Kind: journal.Lost, Where: p.To, Packet: p}.Because(why))
 	w.net.report(&w.state, p, false)
 	if p.Request() != nil && !p.Refused() {
 		w.net.send(&w.state, journal.Packet{From: p.To, To: p.From, Payload: &etcd.Refusal{Request: p.Request()}})
@@ -167,6 +172,8 @@ func (w *World) signalDue(e *event) {
 	case beside(s.from, s.to) && s.from != 0:
 		w.toConsole(s.to, console.Arrival{From: s.from, Send: sim.Send{To: s.to, Conn: s.Conn, Incarnation: s.Incarnation,
 			Signal: &s.Signal}})
+	case s.rejection != "":
+		w.atClient(s.to, func(c *client.Client, out *client.Output) { c.OnBroken(w.now, s.Conn, s.rejection, out) })
 	case !s.to.IsMember():
 		w.atClient(s.to, func(c *client.Client, out *client.Output) { c.OnSignal(w.now, s.from, &s.Signal, out) })
 	case !w.net.answers(&w.state, &s):

@@ -9,7 +9,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
-	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -96,24 +95,7 @@ func (w *cluster) redial(from sim.Host, a *client.Ask) {
 	}
 }
 
-// explainScheme says what a real client would have to change to reach a listener.
-func explainScheme(l hosts.Listener, address string) []msg.Text {
-	isHTTPS := strings.HasPrefix(address, "https://")
-	switch {
-	case l.TLS == isHTTPS:
-		return nil
-	case isHTTPS:
-		return []msg.Text{msg.New("That port has no TLS, so a real client needs http:// in the URL. " +
-			"This is not checked here")}
-	case strings.HasPrefix(address, "http://"):
-		return []msg.Text{msg.New("That port uses TLS, so a real client needs https:// and its certificate flags. " +
-			"They are not checked here")}
-	}
-	return []msg.Text{msg.New("%s uses TLS, so a real etcdctl needs its certificate flags. They are not checked here",
-		address)}
-}
-
-// explainAddress says why a connection is going to fail, or why it succeeds here although a real one would not.
+// explainAddress says why a connection is not going to find a client port.
 func (w *cluster) explainAddress(from sim.Host, address string) []msg.Text {
 	if host := hosts.Parse(address).Host; strings.HasPrefix(host, "[") && !hosts.IsIP(host) {
 		return []msg.Text{msg.New("etcdctl cannot connect to %s, because current releases accept brackets only for IPv6. "+
@@ -124,7 +106,7 @@ func (w *cluster) explainAddress(from sim.Host, address string) []msg.Text {
 		if l.Serves != hosts.Clients {
 			return []msg.Text{msg.New("%s is not a client port. Use one of the member's --listen-client-urls", address)}
 		}
-		return explainScheme(l, address)
+		return nil
 	}
 
 	if strings.HasSuffix(hosts.Parse(address).Port, peerPort) {
@@ -153,9 +135,6 @@ func (w *cluster) dialHTTP(from sim.Host, address string, a *probe.Answer) sim.H
 		return 0
 	}
 	a.Serves = l.Serves
-	if l.TLS {
-		a.Notes = []msg.Text{unsupported.Credentials()}
-	}
 	a.NoGateway = !w.machine(h).process.options.On("enable-grpc-gateway")
 	return h
 }
@@ -172,6 +151,19 @@ func (w *cluster) firstToAnswer(t *hosts.Table, from sim.Host, peers []etcd.Site
 		}
 	}
 	return nil
+}
+
+// trustingPeers returns the peers that do not reject the handshake of a process that is starting.
+func (w *cluster) trustingPeers(t *hosts.Table, p *process, peers []etcd.Site) (list []etcd.Site, rejected string) {
+	for _, site := range peers {
+		h := w.tryPeer(t, p, site.PeerURLs)
+		if h.Result == nil || passed(h.Result) {
+			list = append(list, site)
+			continue
+		}
+		rejected = `Get "` + h.Address + `/members": ` + h.Result.Client.Error
+	}
+	return list, rejected
 }
 
 // asked returns the first running member among some endpoints, or nil. A member ID means a member of its cluster.

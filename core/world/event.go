@@ -36,6 +36,7 @@ const (
 	evDial                     // packet: a member tries to connect, to forward this request
 	evKubelet                  // host: its kubelet looks at the static pods
 	evService                  // host: its systemd starts etcd
+	evRedial                   // members repeat the TLS handshakes that have failed
 )
 
 type event struct {
@@ -110,6 +111,8 @@ func (w *World) happen(e *event) {
 		w.startDue(e)
 	case evStream:
 		w.net.relink(&w.state)
+	case evRedial:
+		w.redialPeers()
 	case evDial:
 		w.dialDue(e.packet)
 	case evKubelet:

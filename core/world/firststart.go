@@ -52,6 +52,7 @@ func (w *cluster) initialize(h sim.Host, c script.Restart, d *etcd.Data, histori
 func (w *cluster) initializeProcess(h sim.Host, d *etcd.Data, histories *files.Files) string {
 	p := w.machine(h).process
 	listed, _ := p.bootstrap().Peers()
+	listed, _ = w.trustingPeers(w.table, p, listed)
 	peer := w.firstToAnswer(w.table, h, listed)
 	if p.options.Joins() {
 		return d.Adopt(h, peer)

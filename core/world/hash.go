@@ -22,6 +22,10 @@ func (w *World) Hash() uint64 {
 	for i := range w.net.stalls {
 		h = w.net.stalls[i].fold(h)
 	}
+	for member, others := range w.net.rejectedBy {
+		h = rng.Optional(h, uint64(member), uint64(others))
+	}
+	h = rng.Optional(h, rng.Name("redial"), uint64(w.net.redialAt))
 	for i := range w.machines {
 		h = w.machines[i].fold(h)
 	}
@@ -75,6 +79,7 @@ func (e event) hash() uint64 {
 		h = rng.Fold(h, uint64(s.from), uint64(s.to), uint64(s.Kind), uint64(s.Client), s.Conn, uint64(s.Incarnation),
 			uint64(s.waited))
 		h = rng.Optional(h, 0, s.Request)
+		h = rng.Optional(h, 1, rng.Bit(s.rejection != ""))
 	}
 	return h
 }

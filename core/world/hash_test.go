@@ -73,8 +73,11 @@ var notHashed = map[string]string{
 	"console.shells.jobs[].follows": "follows from what happened",
 	"console.shells.jobs[].prompt":  "what has been typed at it is folded, and the rest follows from the job's line",
 	"changed":                       "scratch", "remote": "scratch", "console.explained": "looked at only",
-	"console.wantsAuth": "only notes depend on it",
-	"kubeletsCached":    "only notes depend on it", "machines[].pods[].cached": "only notes depend on it",
+	"starting":   "nil between turns",
+	"handshakes": "follow from the files at the time of each connection",
+	"callers":    "follow from the commands and the files",
+
+	"kubeletsCached": "only notes depend on it", "machines[].pods[].cached": "only notes depend on it",
 	"sites": "follow from cfg and the commands", "adopted": "follow from the commands",
 	"machines[].flags": "follow from the commands", "logs": "looked at only",
 	"machines[].offset": "only the log reads it", "machines[].driftSince": "only the log reads it",

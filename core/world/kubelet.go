@@ -102,6 +102,7 @@ func (w *cluster) givesUpOn(h sim.Host, pod *staticPod) bool {
 
 	failing := w.now - pod.healthyAt
 	if pod.spec.Component == kubeadm.APIServer && !pod.started && failing >= etcdTimeout {
+		w.logAPIServerExit(h, "etcd grpc connection not ready: context deadline exceeded")
 		return true
 	}
 	if failing < probe.Patience {

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
+	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/launch"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -25,6 +27,8 @@ type process struct {
 	by       script.Starter
 	since    sim.Time
 	founding etcd.Founding // if it founds a cluster
+	files    fileView
+	tls      [hosts.Metrics + 1]*handshake.Config // by the kind of port
 }
 
 func (p *process) bootstrap() etcd.Bootstrap {
@@ -38,6 +42,10 @@ func (w *cluster) install(pl *placement) script.Restart {
 	w.setTable(pl.table)
 	w.announceFounders(p.founding)
 	w.releaseDirectory(p.dataDir, h)
+	for _, text := range p.files.pending {
+		w.files.WriteText(pl.machine, text)
+	}
+	p.files.pending = nil
 
 	p.since = w.now
 	if p.pid == 0 {
@@ -61,7 +69,7 @@ func (w *cluster) install(pl *placement) script.Restart {
 
 // launch answers a shell that runs etcd.
 func (w *cluster) launch(q *probe.Question, at place, a *probe.Answer) {
-	p := process{options: q.Options, dataDir: q.Path, pid: q.PID, by: script.ByShell}
+	p := process{options: q.Options, dataDir: q.Path, pid: q.PID, by: script.ByShell, files: fileView{dir: q.From}}
 	pl, exit := w.plan(p, at, 0)
 	if exit != nil {
 		a.Exit = exit
@@ -74,6 +82,9 @@ func (w *cluster) launch(q *probe.Question, at place, a *probe.Answer) {
 	a.Line = w.LogOf(pl.place).Len()
 	if pl.machine != at.host {
 		a.Notes = append(a.Notes, w.ranElsewhere(pl.machine))
+	}
+	if pl.copied {
+		a.Notes = append(a.Notes, msg.New("The certificate files in its flags were copied to that machine"))
 	}
 }
 
@@ -137,6 +148,9 @@ func (w *World) act(c script.Command) {
 func (w *cluster) logExit(h sim.Host, exit *launch.Exit) {
 	w.atMember(h, func(m *etcd.Member, out *etcd.Output) {
 		out.NotStarted(cmp.Or(exit.Error, exit.Reason(), "etcd printed its help or version"))
+		if exit.PeerError != "" {
+			out.Logs = append(out.Logs, etcdlog.Line{Kind: etcdlog.PeerURLUnreachable, Message: exit.Lines()[0], Plain: true})
+		}
 		if exit.Message == launch.StartFailed {
 			m.LogFailedStart(w.now, exit.Error, out)
 		} else {

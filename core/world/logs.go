@@ -17,10 +17,12 @@ const LogLinesKept = 1000
 type logs struct {
 	lines [sim.MaxMembers + 1]chunk.List[etcdlog.Line]
 	all   bool // none is dropped
+
+	servers [sim.MaxServers + 1][]etcdlog.Line // of kubeadm nodes' API servers; replaced, never written in place
 }
 
 func (l *logs) clone() logs {
-	c := logs{all: l.all}
+	c := logs{all: l.all, servers: l.servers}
 	for i := range l.lines {
 		if l.lines[i].Len() > 0 {
 			c.lines[i] = l.lines[i].Clone()
@@ -93,6 +95,9 @@ func (w *cluster) peerView(now sim.Time, from, to sim.Host) (v etcd.PeerView) {
 		v.Reach = etcd.Hangs
 		v.TimedOut = other.Up() && w.machine(from).links[to.Number()] < 0
 	case w.machine(from).links[to.Number()] >= 0:
+	case w.rejection(from, to) != nil:
+		v.Reach = etcd.TLSFails
+		v.TLSError = w.rejection(from, to).Client.Error
 	case other.Up() && other.ClusterID() != m.ClusterID():
 		v.Reach, v.Cluster = etcd.OtherCluster, other.ClusterID()
 		if _, calls := other.Newest(from.Number()); calls {

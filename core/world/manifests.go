@@ -10,9 +10,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/launch"
+	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // kubelet is what a node's kubelet has found in the manifest directory. It is replaced, never written in place.
@@ -97,4 +99,23 @@ func (w *cluster) showKubelet(t *files.Tree) *unsupported.Error {
 		machine.kubelet = k
 	}
 	return refusal
+}
+
+// notesOnChange says what a change to a node's files would do on a real node, but does not do here. The kubelet has no
+// terminal, so this is the only chance to say it.
+func (w *cluster) notesOnChange(node sim.Host, before *kubelet, q *probe.Question) (notes []msg.Text) {
+	unchecked := func(name string) bool { return kubeadm.IsCredential(name) && !strings.Contains(name, "etcd") }
+	if unchecked(q.Path) || q.Topic == probe.Move && unchecked(q.From) {
+		notes = append(notes, msg.New("Apart from connections to etcd, only the dates of apiserver.crt and admin.conf "+
+			"are checked"))
+	}
+
+	pod, old := w.machine(node).kubelet.wanted[kubeadm.Etcd], before.wanted[kubeadm.Etcd]
+	if pod == nil || old != nil && old.Hash == pod.Hash {
+		return notes
+	}
+	if options, exit := w.optionsOfPod(pod, w.tree(node)); exit == nil {
+		notes = append(notes, options.Notes(true)...)
+	}
+	return notes
 }

@@ -24,6 +24,9 @@ type network struct {
 	stalls  []stall
 	idle    [sim.MaxMembers + 1]sim.Set // by member: the members to which it has an idle HTTP connection
 
+	rejectedBy [sim.MaxMembers + 1]sim.Set // by member: the members with which its TLS handshakes fail
+	redialAt   sim.Time                    // of the latest evRedial
+
 	readTimeout bool // the trait PeerReadTimeout
 	backoff     bool // the setting tcp-backoff
 }
@@ -185,8 +188,13 @@ func (n *network) silence(s *state) {
 	s.queue.Reschedule(func(_ sim.Time, e *event) (sim.Time, bool) { return -1, e.kind == evReport })
 }
 
-// reaches reports whether a machine can ask a member: it answers, and neither way is cut.
+// reaches reports whether a machine can ask a member.
 func (n *network) reaches(s *state, from, to sim.Host) bool {
+	return n.connects(s, from, to) && !n.separatedByTLS(s, from, to)
+}
+
+// connects reports whether a machine gets as far as a TLS handshake with a member: it answers, and neither way is cut.
+func (n *network) connects(s *state, from, to sim.Host) bool {
 	m := s.member(to)
 	return from != to && m.Up() && !m.Paused() && !n.Cut(from, to) && !n.Cut(to, from)
 }

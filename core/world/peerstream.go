@@ -87,6 +87,7 @@ func (n *network) updateStream(s *state, from, to sim.Host) {
 		*openSince = -1
 		n.idle[from.Number()] &^= to.Bit()
 		n.endStall(from, to)
+		n.dialStream(s, to, from)
 		return
 	}
 
@@ -104,7 +105,11 @@ func (n *network) updateStream(s *state, from, to sim.Host) {
 		n.endStall(from, to)
 		n.retransmit(s, proposals)
 	}
-	if *openSince < 0 && !paused && !n.Cut(to, from) {
+	if *openSince >= 0 {
+		return
+	}
+	accepted := n.dialStream(s, to, from)
+	if accepted && !paused && !n.Cut(to, from) {
 		*openSince = s.now
 	}
 }

@@ -25,6 +25,7 @@ type placement struct {
 	machine sim.Host
 	place   sim.Host
 	data    *files.Member // what the data directory holds, or nil
+	copied  bool          // it gets certificate files from the machine where its line was typed
 }
 
 // plan places a process that is started at a place. If fixed is not 0, it has to run as that member.
@@ -42,7 +43,9 @@ func (w *cluster) plan(p process, at place, fixed sim.Host) (*placement, *launch
 	if exit := pl.checkOwnHosts(slices.Concat(listening, advertised)); exit != nil {
 		return nil, exit
 	}
-	if exit := cmp.Or(pl.bind(), p.options.CheckRetention(), pl.openDirectory()); exit != nil {
+	pl.process.files.machine = pl.machine
+	pl.bringFiles(at.host)
+	if exit := cmp.Or(pl.bind(), pl.loadTLS(hosts.Peers), p.options.CheckRetention(), pl.openDirectory()); exit != nil {
 		return nil, exit
 	}
 
@@ -55,7 +58,7 @@ func (w *cluster) plan(p process, at place, fixed sim.Host) (*placement, *launch
 	default:
 		exit = pl.found()
 	}
-	if exit != nil {
+	if exit := cmp.Or(exit, pl.loadTLS(hosts.Clients), pl.loadTLS(hosts.Metrics)); exit != nil {
 		return nil, exit
 	}
 	pl.table.Bind(pl.place, p.options.Listeners())
@@ -64,7 +67,7 @@ func (w *cluster) plan(p process, at place, fixed sim.Host) (*placement, *launch
 
 // unsupportedFlag refuses a flag, or a value of one, that etcd accepts and the simulator does not.
 func (w *cluster) unsupportedFlag(o *launch.Options) *launch.Exit {
-	if exit := o.Unsupported(); exit != nil {
+	if exit := cmp.Or(o.Unsupported(), o.UnsupportedTLS()); exit != nil {
 		return exit
 	}
 	if name := o.Get("name"); !script.IsMemberName(name) || len(name) > script.FlagBytesMax {
@@ -261,9 +264,12 @@ func (pl *placement) join() *launch.Exit {
 	if why != "" {
 		return launch.Failed(why)
 	}
+	listed, rejected := pl.w.trustingPeers(&pl.table, &pl.process, listed)
 	peer := pl.w.firstToAnswer(&pl.table, cmp.Or(pl.place, pl.machine), listed)
 	if peer == nil {
-		return launch.Failed(launch.NoPeerAnswers)
+		exit := launch.Failed(launch.NoPeerAnswers)
+		exit.PeerError = rejected
+		return exit
 	}
 	if why := flags.Mismatch(peer); why != "" {
 		return launch.Failed(why)

@@ -21,8 +21,8 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 	switch q.Topic {
 	case probe.Logs:
 		a.Lines, a.Start = w.Logs(h), w.member(h).Incarnation()
-		if w.machine(h).pods[kubeadm.Etcd].spec != nil {
-			a.Lines, a.Start = w.containerLog(h)
+		if w.machine(h).pods[kubeadm.Etcd].spec != nil || q.Name == kubeadm.APIServer.String() {
+			a.Lines, a.Start = w.containerLog(h, q.Name)
 		}
 	case probe.Files, probe.Read:
 		w.list(q, at, a)
@@ -34,6 +34,9 @@ func (v clusterView) Probe(client sim.Host, q *probe.Question) *probe.Answer {
 		}
 	case probe.Connect:
 		w.connect(client, at, q.Address, a)
+		if w.table != nil && !a.Refused && !a.Hangs {
+			w.acceptCurl(client, at.host, q, a)
+		}
 	case probe.Identify:
 		a.Member = int(w.identify(h, q.ID))
 	case probe.Get:

@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/files"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -26,6 +27,11 @@ type state struct {
 	cause    uint64 // of what is recorded next
 
 	table *hosts.Table // the machines' addresses and ports under hosts=; otherwise nil
+	files files.Files  // beside the directories that members use
+
+	// Both are replaced, never written in place.
+	handshakes []Handshake
+	callers    []caller
 
 	members  []*etcd.Member
 	clients  []*client.Client            // behind those of the run's clients those of its API servers

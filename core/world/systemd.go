@@ -71,7 +71,7 @@ func (w *cluster) systemctl(machine sim.Host, verb, name string) (probe.Unit, *u
 	case verb == "start" && !w.serviceRuns(s):
 		pl, exit := w.planService(machine)
 		if exit == nil {
-			notes = append(pl.process.options.Notes(), s.unit.Notes()...)
+			notes = append(pl.process.options.Notes(true), s.unit.Notes()...)
 		} else if exit.Refusal != nil {
 			return probe.Unit{}, exit.Refusal
 		}
@@ -135,7 +135,8 @@ func (w *cluster) planService(machine sim.Host) (*placement, *launch.Exit) {
 	if exit != nil {
 		return nil, exit
 	}
-	p := process{options: options, dataDir: script.AbsolutePath(unit.Dir, options.DataDir()), by: script.BySystemd}
+	p := process{options: options, dataDir: script.AbsolutePath(unit.Dir, options.DataDir()), by: script.BySystemd,
+		files: fileView{dir: unit.Dir}}
 	return w.plan(p, place{host: machine, remote: true}, 0)
 }
 

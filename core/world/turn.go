@@ -60,6 +60,9 @@ func (w *World) carryOutClient(h sim.Host) {
 		e := out.Events[i]
 		w.record(journal.Record{Kind: journal.AtClient, Where: h, Rule: e.Rule, Client: &e})
 		w.judged(w.observer.ClientEvent(w.moment(), h, &e))
+		if e.Kind == client.Unreachable {
+			w.logAPIServerDial(h, &e)
+		}
 		if e.Kind == client.Returned {
 			w.saved(h, &e.Operation)
 		}
@@ -88,7 +91,7 @@ func (w *cluster) carryOut(h sim.Host, out *sim.Output) {
 			s := &list[i]
 			w.cause = last
 			if s.Signal != nil {
-				w.net.signalFrom(&w.state, h, s)
+				w.signalFrom(h, s)
 				continue
 			}
 			p := journal.Packet{From: h, To: s.To, Payload: s.Payload, Conn: s.Conn, Incarnation: s.Incarnation}

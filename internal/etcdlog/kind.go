@@ -112,6 +112,8 @@ const (
 	TransferFinished
 	TransferFailed
 	ServerClosed
+	RejectedClient
+	RejectedPeer
 
 	kinds
 )
@@ -148,6 +150,8 @@ const (
 		"the whole database instead."
 	aboutHealth = "A health probe failed. The line gives the reason: no leader, an active alarm, or a " +
 		"read that did not finish in time."
+	aboutTLS = "A TLS handshake failed. If the error begins with \"remote error\", the other side has rejected " +
+		"this member's certificate."
 	aboutStart    = "The process has started. The fields show its identity and its flags."
 	aboutMembers  = "This member has applied a membership change, which may change the size of the quorum."
 	aboutShutdown = "The member was asked to stop. A leader transfers its leadership before it exits."
@@ -283,6 +287,9 @@ var rows = [kinds]struct {
 	HashMismatch: {Error, "etcdserver/corrupt.go:378", "Detected compaction hash mismatch",
 		msg.Mark("Members have different data at the same revision. The leader raises the CORRUPT alarm, and the damaged " +
 			"member must be replaced.")},
+
+	RejectedClient: {Warn, "embed/config_logging.go:194", "rejected connection on client endpoint", msg.Mark(aboutTLS)},
+	RejectedPeer:   {Warn, "embed/config_logging.go:194", "rejected connection on peer endpoint", msg.Mark(aboutTLS)},
 
 	HealthNoLeader:    {Warn, "etcdhttp/health.go:214", "serving /health false; no leader", msg.Mark(aboutHealth)},
 	HealthAlarm:       {Warn, "etcdhttp/health.go:202", "serving /health false due to an alarm", msg.Mark(aboutHealth)},

@@ -140,8 +140,20 @@ func (e *Engine) shell(text string, typed bool) {
 			e.say(wire.LineNote, "None of these lines ran.")
 		}
 	default:
-		e.read(r.For(e.run.World().Config().Version), typed)
+		e.read(e.withCertificates(r.For(e.run.World().Config().Version), text), typed)
 	}
+}
+
+// withCertificates hands a line of etcdctl to the shell under hosts=, because only there does it get its files.
+func (e *Engine) withCertificates(r script.Reading, text string) script.Reading {
+	switch {
+	case e.run.World().Config().Hosts == "" || !r.IsEtcdctl(text):
+		return r
+	case r.Wants != script.NoInput: // The prompt hands it over once it is complete.
+		r.Remarks = nil
+		return r
+	}
+	return script.Reading{Command: script.Shell{Text: text}}
 }
 
 // read carries out what a line means, and prints remarks on how it was read. What it wants from standard input is asked

@@ -28,7 +28,8 @@ func TestTheUsualMistakesFailTheKubeadmDrill(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := onCallIn(t, "O11", 1)
 			l.waits(120)
-			l.types("etcdctl snapshot save /opt/backup/before-restore.db",
+			l.types("P=/etc/kubernetes/pki/etcd",
+				"etcdctl --cacert $P/ca.crt --cert $P/peer.crt --key $P/peer.key snapshot save /opt/backup/before-restore.db",
 				"etcdutl snapshot restore /opt/backup/nightly.db --data-dir /var/lib/new")
 			l.types(c.commands...)
 			if got := l.handsBack(l.drill().Cause); slices.Index(append(got, false), false) != c.passed {

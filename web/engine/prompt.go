@@ -68,8 +68,17 @@ func (e *Engine) answer(text string) {
 			return
 		}
 		e.prompt = nil
-		e.do(p.line.Read().Command)
+		e.doLine(p.line)
 	}
+}
+
+// doLine carries out a line whose input is complete.
+func (e *Engine) doLine(l script.Line) {
+	if e.run.World().Config().Hosts != "" {
+		e.do(l.InShell())
+		return
+	}
+	e.do(l.Read().Command)
 }
 
 // answerTxn takes a line of a transaction. Like etcdctl it gives up at the first line that it cannot read.
@@ -82,11 +91,11 @@ func (e *Engine) answerTxn(text string) {
 	switch {
 	case r.Refusal != nil:
 		e.prompt = nil
-		e.do(p.line.Read().Command)
+		e.doLine(p.line)
 	case text != "":
 	case p.asked == script.TxnPrompts:
 		e.prompt = nil
-		e.do(r.Command)
+		e.doLine(whole)
 	default:
 		e.question()
 	}

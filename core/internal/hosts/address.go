@@ -38,6 +38,15 @@ func Parse(text string) Address {
 	return a
 }
 
+// Written returns the host of a URL or an endpoint as a certificate has to list it, so localhost stays a name.
+func Written(text string) string {
+	host := Parse(text).Host
+	if host == "" || host == Loopback && !strings.Contains(text, Loopback) {
+		return "localhost"
+	}
+	return host
+}
+
 // ParseList reads URLs that are separated by commas.
 func ParseList(urls string) (list []Address) {
 	for url := range strings.SplitSeq(urls, ",") {

@@ -34,7 +34,8 @@ const (
 // Listener is a port that a process has bound.
 type Listener struct {
 	Address
-	Serves Service
+	Serves  Service
+	AlsoTLS bool // the port accepts both http and https
 }
 
 // Conflicts reports whether two listeners cannot both be on one machine.
@@ -132,6 +133,19 @@ func (t *Table) Dial(from sim.Host, to Address) (sim.Host, Listener) {
 		}
 	}
 	return 0, Listener{}
+}
+
+// Source returns the IP address that a machine's connection comes from, or "" if it has none, and its names.
+func (t *Table) Source(machine sim.Host, to Address) (ip string, names []string) {
+	if to.IsLocal() {
+		return Loopback, []string{"localhost"}
+	}
+	return t.IP(machine), slices.DeleteFunc(slices.Clone(t[machine].Addresses), IsIP)
+}
+
+// ServesClientsOverTLS reports whether a member has a client port that requires TLS.
+func (t *Table) ServesClientsOverTLS(h sim.Host) bool {
+	return slices.ContainsFunc(t[h].Listeners, func(l Listener) bool { return l.Serves == Clients && l.TLS })
 }
 
 // Peer returns the place that a member reaches at another one's peer URLs, or 0.

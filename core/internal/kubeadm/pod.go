@@ -41,6 +41,7 @@ type Mount struct {
 // Probe is an HTTP check of the container. The zero value is no check, which always succeeds.
 type Probe struct {
 	Address, Path string
+	TLS           bool
 	Patience      sim.Time // how long it may keep failing
 }
 
@@ -152,6 +153,7 @@ func (n Node) probeOf(container json.Value, field string) Probe {
 	return Probe{
 		Address:  cmp.Or(get.Get("host").Text, n.IP()) + ":" + port,
 		Path:     get.Get("path").Text,
+		TLS:      get.Get("scheme").Text == "HTTPS",
 		Patience: number("periodSeconds", defaultPeriod) * number("failureThreshold", defaultFailures) * sim.Second,
 	}
 }

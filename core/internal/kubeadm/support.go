@@ -9,7 +9,7 @@ import (
 )
 
 const whatCanChange = "You can change etcd's flags, variables, volumes and HTTP probes, " +
-	"and the API server's --etcd-servers."
+	"and the API server's --etcd-servers, --etcd-cafile, --etcd-certfile and --etcd-keyfile."
 
 // checkSupport refuses a pod that differs from kubeadm's in a way whose effect is not simulated. It leaves etcd's flags
 // to core/internal/launch.
@@ -66,19 +66,20 @@ func changedField(usual, given json.Value, free string) string {
 	return ""
 }
 
-// changedFlag returns a flag that a pod has added, removed or changed, other than --etcd-servers.
+// changedFlag returns a flag that a pod has added, removed or changed, other than those for reaching etcd.
 func (n Node) changedFlag(p *Pod) string {
-	for _, arg := range n.ChangedArgs(p) {
+	for _, arg := range n.changedArgs(p) {
 		flag, _, _ := strings.Cut(arg, "=")
-		if flag != "--etcd-servers" || p.Component != APIServer || p.Flag("etcd-servers") == "" {
+		free := slices.Contains([]string{"--etcd-servers", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"}, flag)
+		if !free || p.Component != APIServer || p.Flag("etcd-servers") == "" {
 			return flag
 		}
 	}
 	return ""
 }
 
-// ChangedArgs returns the arguments that a pod has added to kubeadm's, and then those that it has removed.
-func (n Node) ChangedArgs(p *Pod) []string {
+// changedArgs returns the arguments that a pod has added to kubeadm's, and then those that it has removed.
+func (n Node) changedArgs(p *Pod) []string {
 	usual := n.args(p.Component)
 	return slices.DeleteFunc(slices.Concat(p.Args, usual), func(arg string) bool {
 		return slices.Contains(usual, arg) && slices.Contains(p.Args, arg)

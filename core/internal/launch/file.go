@@ -1,6 +1,7 @@
 package launch
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/json"
@@ -93,7 +94,12 @@ func (o *Options) flagOfKey(key string) string {
 func (o *Options) readSecurity(prefix string, section json.Value) *Exit {
 	for i, key := range section.Keys {
 		flag := prefix + key
-		text, got := convert(section.List[i], etcdflag.TypeOf(flag))
+		want := etcdflag.TypeOf(flag)
+		if strings.HasPrefix(key, "allowed-") {
+			flag = cmp.Or(prefix, "client-") + "cert-" + key
+			want = stringList
+		}
+		text, got := convert(section.List[i], want)
 		if got != "" || !etcdflag.IsTLS(flag) {
 			continue
 		}

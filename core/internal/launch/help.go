@@ -18,11 +18,12 @@ the simulator does with them.
 `
 
 var headings = [...]string{
-	placing:   "Member and cluster",
-	tuning:    "Tuning",
-	unchecked: "Certificates (accepted, but not checked)",
-	inert:     "Accepted, but without effect",
-	refused:   "Not simulated (only the default is accepted)",
+	placing:      "Member and cluster",
+	tuning:       "Tuning",
+	certificates: "Certificates (checked only in runs with the hosts setting)",
+	revocation:   "Certificate revocation (not simulated)",
+	inert:        "Accepted, but without effect",
+	refused:      "Not simulated (only the default is accepted)",
 }
 
 // descriptions are for the flags that have no setting, or whose setting differs from the flag.

@@ -33,6 +33,8 @@ type Exit struct {
 	Message string // of the log line that has Error; "" if Error is printed by itself
 	Error   string
 	Refusal *unsupported.Error // if set, the simulator cannot tell what etcd would do
+
+	PeerError string // why a peer did not answer, if its handshake failed
 }
 
 // The messages under which etcd logs why it exits.
@@ -69,6 +71,14 @@ func (e *Exit) Reason() string {
 		return e.Error
 	}
 	return e.Message + ": " + e.Error
+}
+
+// Lines returns the Reason, after any warning that explains it.
+func (e *Exit) Lines() []string {
+	if e.PeerError == "" {
+		return []string{e.Reason()}
+	}
+	return []string{"failed to get cluster response: " + e.PeerError, e.Reason()}
 }
 
 // Files returns the contents of a file that the process can see.
@@ -152,11 +162,12 @@ func (o *Options) Listeners() (list []hosts.Listener) {
 		var bound []string
 		for url := range strings.SplitSeq(o.URLs(listenFlags[service]), ",") {
 			_, address, _ := strings.Cut(url, "://")
-			sharesPort := service == hosts.Clients && slices.Contains(bound, address) // for both http and https
-			if url != "" && !sharesPort {
+			if i := slices.Index(bound, address); service == hosts.Clients && i >= 0 {
+				list[len(list)-len(bound)+i].AlsoTLS = true // http sorts before https.
+			} else if url != "" {
 				list = append(list, hosts.Listener{Address: hosts.Parse(url), Serves: service})
+				bound = append(bound, address)
 			}
-			bound = append(bound, address)
 		}
 	}
 	return list

@@ -14,10 +14,11 @@ import (
 type support uint8
 
 const (
-	placing   support = iota // it decides who the member is, and where it runs
-	tuning                   // it is one of the simulator's settings
-	unchecked                // it is about certificates
-	inert                    // it changes nothing about what the cluster does here, which a note says
+	placing      support = iota // it decides who the member is, and where it runs
+	tuning                      // it is one of the simulator's settings
+	certificates                // it takes effect only under hosts=
+	revocation                  // it is refused under hosts=
+	inert                       // it changes nothing about what the cluster does here, which a note says
 	refused
 )
 
@@ -27,7 +28,8 @@ const (
 		listen-peer-urls name version`
 	inertFlags = `backend-bbolt-freelist-type bcrypt-cost cors downgrade-check-time enable-log-rotation enable-pprof
 		grpc-keepalive-interval grpc-keepalive-timeout log-format log-level log-outputs log-rotation-config-json logger
-		max-snapshots max-wals memory-mlock metrics socket-reuse-address v2-deprecation`
+		max-snapshots max-wals memory-mlock metrics socket-reuse-address v2-deprecation
+		cipher-suites tls-max-version tls-min-version`
 )
 
 func in(list, name string) bool { return slices.Contains(strings.Fields(list), name) }
@@ -41,8 +43,10 @@ func supportOf(flag string) support {
 		return tuning
 	case strings.HasPrefix(flag, "discovery"):
 		return refused
-	case etcdflag.IsTLS(flag):
-		return unchecked
+	case strings.HasSuffix(flag, "crl-file"):
+		return revocation
+	case etcdflag.IsTLS(flag) && !in(inertFlags, flag):
+		return certificates
 	case in(inertFlags, current) || strings.Contains(flag, "distributed-tracing"):
 		return inert
 	}
@@ -97,9 +101,11 @@ func (o *Options) Tuning() (flags script.EtcdFlags) {
 	return flags
 }
 
-// Notes say which of the flags have no effect.
-func (o *Options) Notes() (notes []msg.Text) {
-	if o.changed(unchecked) != nil {
+// Notes say which of the flags have no effect, in a run with hosts= or without.
+func (o *Options) Notes(onMachines bool) (notes []msg.Text) {
+	if onMachines {
+		notes = o.tlsNotes()
+	} else if o.changed(certificates) != nil || o.changed(revocation) != nil {
 		notes = append(notes, unsupported.Credentials())
 	}
 	if names := o.changed(inert); names != nil {

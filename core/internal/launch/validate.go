@@ -136,26 +136,3 @@ func (o *Options) CheckRetention() *Exit {
 func (o *Options) retention() (string, error) {
 	return etcdflag.Retention(o.Get("auto-compaction-mode"), cmp.Or(o.Get("auto-compaction-retention"), "0"))
 }
-
-// CheckTLS returns how etcd exits if an https listener has no certificate configured. The files are not looked at.
-func (o *Options) CheckTLS(l hosts.Listener) *Exit {
-	configured := func(prefix string) bool {
-		return o.On(prefix+"auto-tls") || o.Get(prefix+"cert-file")+o.Get(prefix+"key-file") != ""
-	}
-	address := l.String()
-	if l.Host == hosts.Loopback && !strings.Contains(o.Get(listenFlags[l.Serves]), address) {
-		address = "localhost:" + l.Port
-	}
-
-	switch {
-	case !l.TLS:
-	case l.Serves == hosts.Peers && !configured("peer-"):
-		return Failed("cannot listen on TLS for " + address + ": KeyFile and CertFile are not presented")
-	case l.Serves == hosts.Clients && !configured(""):
-		return Failed("TLS key/cert (--cert-file, --key-file) must be provided for client url https://" + address +
-			" with HTTPS scheme")
-	case l.Serves == hosts.Metrics && !configured(""):
-		return Failed("client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url")
-	}
-	return nil
-}

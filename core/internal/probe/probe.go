@@ -3,6 +3,7 @@
 package probe
 
 import (
+	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/launch"
@@ -17,9 +18,9 @@ type Topic uint8
 
 // The topics, with the fields of the Question that each uses.
 const (
-	Logs       Topic = iota + 1 // Member
+	Logs       Topic = iota + 1 // Member; Name, if the log is that of its node's kube-apiserver
 	Files                       // Path, From: everything on the machine that From, or else Path, is on
-	Connect                     // Address
+	Connect                     // Address, Caller, Gateway
 	Get                         // Member, Path with its query, Reads, Tried
 	Machine                     // Options: which member such a command line restarts
 	Start                       // Member: how its start goes
@@ -37,7 +38,7 @@ const (
 	ReportJobs                  // as Jobs, after which those that have ended are no longer listed
 	SignalJob                   // PID, Name
 
-	Launch     // Options, Path (the data directory), PID (0 for a new one): start etcd
+	Launch     // Options, Path (the data directory), From (the working directory), PID (0 for a new one): start etcd
 	Follow     // Member, PID, Line, WithLog: what that process has printed, and whether it still runs
 	Processes  // on the machine
 	StaticPods // on all nodes
@@ -65,6 +66,18 @@ type Question struct {
 	Options *launch.Options
 	Line    int // the first line of the member's log that is new
 	WithLog bool
+
+	Caller  *Caller
+	Gateway bool // the request is for the JSON gateway
+}
+
+// Caller is a program that connects to members, with its TLS flags and where it looks for their files.
+type Caller struct {
+	TLS handshake.Flags
+	Dir string
+	Pod *kubeadm.Pod // in whose container it runs, or nil
+
+	HealthCheck bool // it stands in for a member's own read, which needs no connection
 }
 
 // Reads says which reads of a health check have timed out.
@@ -96,6 +109,9 @@ type Answer struct {
 	Unreachable bool          // of Connect: it Hangs because the network is cut, so not even TCP connects
 	AuthEnabled bool          // of Connect: the member has authentication on
 	CommonName  string        // of Connect: that of the client's certificate, if the member has --client-cert-auth
+
+	CurlExit     int    // of Connect: not 0 if the TLS handshake fails, with the error in Failure
+	GatewayError string // of Connect: why the gateway cannot connect to its own member
 
 	Exit         *launch.Exit // of Launch and Machine, if etcd does not start
 	Processes    []Process
