@@ -100,8 +100,10 @@ func (p *parser) drillPart(s part) {
 		p.file.Solution = d.Repair.Script
 	case "verify":
 		d.Verify = p.scene(s)
+	case "panel":
+		p.file.Panel = strings.TrimSpace(s.text)
 	default:
-		p.fail(s.line-1, "Unknown section %q. A drill has start, fault, solution and verify.", s.name)
+		p.fail(s.line-1, "Unknown section %q. A drill has start, fault, solution, verify and panel.", s.name)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/files"
+	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/pki"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
@@ -40,7 +41,7 @@ func (w *cluster) commandExpire(c script.ExpireCert) error {
 // certificatePath returns the file that an argument of expire-cert stands for.
 func (w *cluster) certificatePath(h sim.Host, which string) (string, error) {
 	if which == "peer" || which == "server" {
-		name := w.ownCertificate(h, which)
+		name := w.ownCertificate(h, which == "peer")
 		if name == "" {
 			return "", refuse("%v has not been started with a %s certificate", h, which)
 		}
@@ -60,15 +61,26 @@ func (w *cluster) certificatePath(h sim.Host, which string) (string, error) {
 }
 
 // ownCertificate returns the file of a member's peer or server certificate, or "".
-func (w *cluster) ownCertificate(h sim.Host, which string) string {
-	flag := "cert-file"
-	if which == "peer" {
-		flag = "peer-cert-file"
+func (w *cluster) ownCertificate(h sim.Host, peer bool) string {
+	port := hosts.Clients
+	if peer {
+		port = hosts.Peers
 	}
-	if p := w.machine(h).process; p != nil && p.options.Get(flag) != "" {
-		return w.absolute(p.options.Get(flag))
+	p := w.machine(h).process
+	if p == nil || p.tls[port] == nil || p.tls[port].Cert == "" {
+		return ""
 	}
-	return ""
+	return p.files.locate(p.tls[port].Cert)
+}
+
+// MemberCertificate returns the file of a member's peer or server certificate, or "" if it has none, and what is in
+// that file now, or nil if it cannot be read.
+func (w *World) MemberCertificate(h sim.Host, peer bool) (string, *Certificate) {
+	name := w.ownCertificate(h, peer)
+	if name == "" {
+		return "", nil
+	}
+	return name, w.certificateAt(w.machineOf(h), name)
 }
 
 // backdate returns a file whose certificate expired a second ago. It keeps its lifetime, key and serial number.

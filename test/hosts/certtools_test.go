@@ -29,6 +29,7 @@ var (
 )
 
 func withoutNoise(output string) string {
+	output = strings.TrimSuffix(output, "\n") + "\n"
 	output = dates.ReplaceAllString(omitted.ReplaceAllString(output, ""), "…")
 	return randomBytes.ReplaceAllStringFunc(output, func(bytes string) string { return strings.Repeat("x", len(bytes)) })
 }

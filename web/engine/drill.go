@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/link"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -129,4 +130,7 @@ func (e *Engine) debrief() {
 	}
 	e.play.Playing, e.play.Speed = false, wire.Adaptive
 	e.show(logPanel)
+	if panel := t.File().Panel; registry.Find(panel) != nil {
+		e.show(panel)
+	}
 }

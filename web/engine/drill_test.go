@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-var drillIDs = strings.Fields("O1 O2 O3 O4 O5 O6 O7 O8 O9 O10 O11")
+var drillIDs = strings.Fields("O1 O2 O3 O4 O5 O6 O7 O8 O9 O10 O11 O12")
 
 func onCallIn(t *testing.T, id string, seed uint64) *learner {
 	t.Helper()
@@ -154,7 +154,7 @@ func TestDebriefListsEachFault(t *testing.T) {
 // TestDrillsVaryInMoreThanTheirLeader demands that knowing the leader never tells you the repair.
 func TestDrillsVaryInMoreThanTheirLeader(t *testing.T) {
 	for _, id := range tier.Every(4, drillIDs) {
-		if id == "O10" || id == "O11" { // They have no leader to choose, and their task names the repair.
+		if id == "O10" || id == "O11" || id == "O12" { // They have no leader to choose.
 			continue
 		}
 		for _, leader := range []string{"n1", "n2", "n3"} {

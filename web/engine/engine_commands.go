@@ -18,6 +18,7 @@ var metaWords = [...]string{"help", "undo", "branch", "clear", "version", "measu
 // shellWords are the shell's commands that help lists, and shellExamples are what it shows for any of them.
 var (
 	shellWords = [...]string{"ssh", "exit", "systemctl", "journalctl", "etcd", "curl", "ls", "du", "mv", "cp", "rm",
+		"issue-cert", "openssl", "kubeadm",
 		"grep", "jq"}
 	shellExamples = [...]string{"ssh n2", "journalctl -u etcd | grep elected", "curl http://127.0.0.1:2379/health",
 		"systemctl stop etcd", "ls /var/lib/etcd/member", "exit"}

@@ -187,6 +187,8 @@ func (f *Figure) spots(c *picture.Canvas) (spots []picture.Spot) {
 	switch {
 	case f.drafted:
 		return f.draftSpots(c)
+	case f.play.View.ID == "certificates": // Its spots only choose what is shown.
+		return c.Spots
 	case !f.has("crash"):
 	case f.play.View.ID == "quorum":
 		return c.Spots

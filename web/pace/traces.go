@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
 // patience is how long a trace may wait, in the run's time, before the pace stops waiting with it: a lock that another
@@ -180,7 +181,7 @@ func (s *Traces) missing(w *world.World, upTo raft.Index) (set sim.Set) {
 		_, starts := w.Starting(h)
 		p, ok := leader.Node().ProgressOf(m.ID())
 		if ok && p.Match < upTo && (m.Up() && !m.Paused() || starts) &&
-			!w.Network().Cut(h, s.led) && !w.Network().Cut(s.led, h) {
+			!readings.Blocked(w, h, s.led) && !readings.Blocked(w, s.led, h) {
 			set |= h.Bit()
 		}
 	}
@@ -342,7 +343,7 @@ func reach(w *world.World, h sim.Host) (n int) {
 	}
 	for i := range w.Members() {
 		o := sim.Member(i + 1)
-		if runs(i) && (o == h || !w.Network().Cut(h, o) && !w.Network().Cut(o, h)) {
+		if runs(i) && (o == h || !readings.Blocked(w, h, o) && !readings.Blocked(w, o, h)) {
 			n++
 		}
 	}

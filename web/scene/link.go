@@ -74,7 +74,7 @@ func (d *drawing) link(a, b Place) {
 	few := len(d.layout.Members) <= 5 || slices.ContainsFunc(d.frame.Groups, func(side []string) bool {
 		return len(side) <= 4 && slices.Contains(side, a.Name)
 	})
-	if !few && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone {
+	if !few && !k.beats && !k.busy && k.cut != wire.CutAlone && k.back != wire.CutAlone && k.cut != wire.CutByTLS {
 		return // among many members, idle links would only be a tangle
 	}
 	d.add(d.layout.once(k, func() Shape { return lineOf(k, a.At, b.At) }))
@@ -124,6 +124,8 @@ func (d *drawing) arrow(from, to Place) {
 	d.add(d.layout.once(k, func() Shape { return d.layout.headOf(k.cut, from, to) }))
 }
 
+const padlock = "M-7 -2H-5V-6L-3 -9H3L5 -6V-2H7V8H-7Z M-3 -2H3V-5.5L2 -7H-2L-3 -5.5Z"
+
 func (l *Layout) headOf(cut wire.Cut, from, to Place) Shape {
 	far := min(l.R+clear+14, 0.4*distance(from.At, to.At))
 	s := Shape{ID: LinkID(from.Name, to.Name), Layer: LayerLinks, Class: "arrow", At: towards(to.At, from.At, far),
@@ -138,6 +140,10 @@ func (l *Layout) headOf(cut wire.Cut, from, to Place) Shape {
 	case wire.CutBySplit:
 		s.Class, s.Title = "arrow split", tr.T("The partition blocks the link from %s to %s", from.Name, to.Name)
 		head = el("path", "d", "M0 0", "class", "head")
+	case wire.CutByTLS:
+		s.Class = "arrow cut"
+		s.Title = tr.T("The TLS handshake between %s and %s fails", from.Name, to.Name)
+		head = el("path", "d", padlock, "fill", "var(--danger)", "class", "head")
 	default:
 		s.Class, s.Title = "arrow cut", tr.T("The link from %s to %s is cut", from.Name, to.Name)
 		head = el("path", "d", "M-5 -5L5 5M-5 5L5 -5", "fill", "none", "stroke", "var(--danger)", "stroke-width", "3",
@@ -153,6 +159,9 @@ func (d *drawing) cutBy(from, to string) wire.Cut {
 		if l.From == from && l.To == to {
 			return l.By
 		}
+	}
+	if slices.Contains(d.frame.Rejected, wire.Link{From: from, To: to, By: wire.CutByTLS}) {
+		return wire.CutByTLS
 	}
 	return wire.NotCut
 }

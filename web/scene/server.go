@@ -228,9 +228,10 @@ func (d *drawing) serverLines(v *wire.Server, p *Dial) []El {
 		d.taken = append(d.taken, Rect{p.At.X - w/2, p.At.Y - r - 24, w, 18})
 		out = append(out, middle(rim(label(0, -r-10, v.Name, "font-size", "15", "font-weight", "700", "fill", "var(--ink)"))))
 	case r >= 34:
-		out = append(out, middle(label(0, -r*0.25, v.Name, "font-size", "15", "font-weight", "700", "fill", "var(--ink)")),
+		above, below := max(r*0.25, 11), max(r*0.42, 17) // In a small ring, the lines would touch.
+		out = append(out, middle(label(0, -above, v.Name, "font-size", "15", "font-weight", "700", "fill", "var(--ink)")),
 			middle(label(0, r*0.08, fit(v.Resource, 12, false, 1.6*r), "font-size", "12", "fill", "var(--ink-2)")),
-			middle(label(0, r*0.42, rv, "font-size", "12.5", "font-weight", "700", "fill", "var(--ink)")))
+			middle(label(0, below, rv, "font-size", "12.5", "font-weight", "700", "fill", "var(--ink)")))
 	default:
 		out = append(out, middle(label(0, 5, v.Name, "font-size", "13", "font-weight", "700", "fill", "var(--ink)")))
 	}

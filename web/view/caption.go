@@ -131,7 +131,15 @@ func outcome(w *world.World) (text, next string) {
 }
 
 // quiet says how things stand when nothing happens.
-func quiet(w *world.World) (string, string) {
+func quiet(w *world.World) (text, next string) {
+	text, next = clusterOutcome(w)
+	if links := rejected(w); links != nil {
+		next = tr.T("The TLS handshake between %s and %s fails. The Certificates view shows why.", links[0].From, links[0].To)
+	}
+	return text, next
+}
+
+func clusterOutcome(w *world.World) (string, string) {
 	if text, next := hostsOutcome(w); text != "" {
 		return text, next
 	}

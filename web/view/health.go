@@ -77,7 +77,7 @@ func lagging(w *world.World) string {
 	for i, m := range w.Members() {
 		if leader != nil && m.Up() && !m.Paused() && m.Store().Revision() < leader.Store().Revision() &&
 			slices.Contains(leader.Conf().Voters, m.ID()) &&
-			!w.Network().Cut(sim.Member(leader.ID().Machine()), sim.Member(i+1)) &&
+			!readings.Blocked(w, sim.Member(leader.ID().Machine()), sim.Member(i+1)) &&
 			m.Store().Revision() < readings.RevisionAt(w, leader, since) {
 			return nameOf(w, m)
 		}
@@ -258,7 +258,7 @@ func reached(w *world.World, leader *etcd.Member) int {
 	n, from := 0, sim.Member(leader.ID().Machine())
 	for _, id := range conf(w).Voters {
 		to := sim.Member(id.Machine())
-		if runs(w, id) && !w.Network().Cut(from, to) && !w.Network().Cut(to, from) &&
+		if runs(w, id) && !readings.Blocked(w, from, to) && !readings.Blocked(w, to, from) &&
 			!readings.InOtherCluster(leader, w.Members()[id.Machine()-1]) {
 			n++
 		}

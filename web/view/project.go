@@ -62,7 +62,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		Members:  members(w),
 		Clients:  clients(w),
 		Servers:  servers(w),
-		Network:  wire.Network{Links: links(w), Slow: slow(w), Groups: groups(w)},
+		Network:  wire.Network{Links: links(w), Slow: slow(w), Groups: groups(w), Rejected: rejected(w)},
 		Messages: messages(w, &lens.Pace),
 		Loads:    loads(w, &lens.Pace),
 		Grants:   grants(w),

@@ -54,6 +54,7 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	}
 	last, _ := m.Directory().WAL().Synced()
 	v.Last = uint64(last)
+	v.UsesTLS = usesTLS(w, h)
 	if !m.Up() {
 		v.Standing = standing(w, h, m)
 		v.Note.Brief = tr.N(last, "%d entry kept", "%d entries kept", last)
@@ -94,6 +95,10 @@ func member(w *world.World, h sim.Host, m *etcd.Member) wire.Member {
 	if leader := w.Leader(); leader != nil && !m.Paused() && readings.InOtherCluster(leader, m) {
 		other := tr.T("other cluster ID")
 		v.Note = wire.Note{Text: v.Role.Text() + " · " + other, Brief: other, Tone: wire.Bad}
+	}
+	if v.Leader == "" && slices.ContainsFunc(rejected(w), func(l wire.Link) bool { return l.From == v.Name }) {
+		fails := tr.T("TLS fails")
+		v.Note = wire.Note{Text: v.Role.Text() + " · " + fails, Brief: fails, Tone: wire.Bad}
 	}
 	v.Stranger = readings.IsStranger(w, m)
 	if v.Stranger {
@@ -158,7 +163,7 @@ func shownRole(m *etcd.Member) wire.Role {
 func unannounced(w *world.World, h sim.Host, m *etcd.Member) string {
 	l := w.Leader()
 	if l == nil || l.Paused() || m.Node().Lead() != raft.None || m.Node().Term() > l.Node().Term() ||
-		!slices.Contains(l.Node().Conf().Voters, m.ID()) || w.Network().Cut(sim.Member(l.ID().Machine()), h) {
+		!slices.Contains(l.Node().Conf().Voters, m.ID()) || readings.Blocked(w, sim.Member(l.ID().Machine()), h) {
 		return ""
 	}
 	return hostOf(l.ID())
@@ -420,6 +425,24 @@ func links(w *world.World) []wire.Link {
 		}
 	}
 	return list
+}
+
+// rejected lists the directions between members that failed handshakes keep apart.
+func rejected(w *world.World) (list []wire.Link) {
+	for i := range w.Members() {
+		for j := range w.Members() {
+			if a, b := sim.Member(i+1), sim.Member(j+1); w.SeparatedByTLS(a, b) {
+				list = append(list, wire.Link{From: a.String(), To: b.String(), By: wire.CutByTLS})
+			}
+		}
+	}
+	return list
+}
+
+func usesTLS(w *world.World, h sim.Host) bool {
+	server, _ := w.MemberCertificate(h, false)
+	peer, _ := w.MemberCertificate(h, true)
+	return server+peer != ""
 }
 
 // slow lists the directions whose latency a person has set.

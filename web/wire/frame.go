@@ -202,6 +202,7 @@ type Member struct {
 	Stranger bool   // it runs in another cluster than the one that the views follow
 
 	Unstarted bool // the user has yet to start it with an etcd command line
+	UsesTLS   bool // it has a peer or server certificate
 }
 
 // Timer is how far a member's election timer has run; a leader's is its quorum check.
@@ -257,6 +258,8 @@ type Network struct {
 	Links  []Link
 	Slow   []Way
 	Groups [][]string // the sides of the current split; empty: none
+
+	Rejected []Link // between members that failed handshakes keep apart; healing the network does not help
 }
 
 // Link is a direction between two machines that does not carry; all others do.

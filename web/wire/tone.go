@@ -77,6 +77,7 @@ type Cut uint8
 const (
 	NotCut Cut = iota
 	CutAlone
+	CutByTLS // only in Network.Rejected
 	CutBySplit
 )
 

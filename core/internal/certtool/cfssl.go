@@ -153,6 +153,9 @@ func (p *program) cfsslRequest(request json.Value, flags settings) pki.Certifica
 	}
 
 	key := field(request, "key")
+	if field(key, "size").Kind == json.IsString {
+		p.failf("json: cannot unmarshal string into Go struct field KeyRequest.key.size of type int")
+	}
 	algorithm := p.algorithm(cmp.Or(field(key, "algo").Text, "ecdsa") + "-" + cmp.Or(field(key, "size").Text, "256"))
 	for _, step := range []string{"generate received request", "received CSR",
 		"generating key: " + algorithmName(algorithm), "encoded CSR"} {

@@ -53,6 +53,8 @@ func (p *program) kubeadm(args []string) {
 	case "certs check-expiration":
 		parse("")
 		p.checkExpiration()
+	case "certs", "certs renew", "init phase certs", "init phase kubeconfig":
+		p.refuse("the help of kubeadm "+line, useKubeadm)
 	case "certs renew " + name:
 		parse("")
 		p.renew(name)

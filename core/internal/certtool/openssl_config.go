@@ -1,6 +1,7 @@
 package certtool
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,7 +11,10 @@ import (
 // config is a configuration file of openssl, by section.
 type config map[string]settings
 
-const defaultSection = "default"
+const (
+	defaultSection  = "default"
+	configLinesMost = 1000
+)
 
 // systemConfig has the parts of a machine's own configuration that tutorials rely on.
 const (
@@ -33,12 +37,16 @@ func (p *program) loadConfig(command, name string) config {
 	} else if problem != "" {
 		p.failf("%s", cannotOpen(name, "reading", problem))
 	}
+	if strings.Count(text, "\n") > configLinesMost {
+		p.refuse(fmt.Sprintf("a configuration of more than %d lines", configLinesMost), "Shorten "+name+".")
+		return nil
+	}
 
 	current := defaultSection
 	conf := config{current: {}}
 	for i, line := range strings.Split(text, "\n") {
 		line, _, _ = strings.Cut(line, "#")
-		line = strings.TrimSpace(line)
+		line = trim(line)
 		switch {
 		case line == "":
 		case line[0] == '[' && strings.HasSuffix(line, "]"):
@@ -48,7 +56,7 @@ func (p *program) loadConfig(command, name string) config {
 			}
 		case line[0] == '.' || strings.ContainsAny(line, `$\`):
 			p.refuse("a variable, backslash or directive in "+name, "Write out the value in: "+line)
-		case !strings.Contains(line, "="):
+		case !strings.Contains(line, "="), strings.Contains(splitSetting(line, "=").name, "\u00a0"):
 			p.failf("%s: Error on line %d of config file %q", command, i+1, name)
 		default: // A repeated name, such as a second IP.1, replaces the first.
 			s := splitSetting(line, "=")
@@ -60,7 +68,7 @@ func (p *program) loadConfig(command, name string) config {
 
 func splitSetting(text, separator string) setting {
 	name, value, _ := strings.Cut(text, separator)
-	return setting{strings.TrimSpace(name), strings.Trim(strings.TrimSpace(value), `"'`)}
+	return setting{trim(name), strings.Trim(trim(value), `"'`)}
 }
 
 // addSection adds the extensions of a section, if it has a name.
@@ -102,7 +110,7 @@ func (p *program) addExtension(c *pki.Certificate, conf config, s setting) bool 
 			p.refuse("basicConstraints = "+s.value, "Use CA:TRUE or CA:FALSE alone.")
 		}
 	case pki.AltNames:
-		return p.setAltNames(c, conf, strings.TrimSpace(value))
+		return p.setAltNames(c, conf, trim(value))
 	}
 	return value != ""
 }

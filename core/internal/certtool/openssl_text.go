@@ -75,9 +75,22 @@ func nameText(n pki.Name) string {
 		if strings.ContainsAny(a.Value, ",+<>;") {
 			a.Value = `"` + a.Value + `"`
 		}
-		parts = append(parts, a.Type+" = "+a.Value)
+		parts = append(parts, a.Type+" = "+escaped(a.Value))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// escaped writes the bytes that are not printable ASCII in hexadecimal.
+func escaped(text string) string {
+	var b strings.Builder
+	for _, c := range []byte(text) {
+		if c < ' ' || c > '~' {
+			fmt.Fprintf(&b, `\%02X`, c)
+		} else {
+			b.WriteByte(c)
+		}
+	}
+	return b.String()
 }
 
 func serialText(serial uint64) string {

@@ -41,7 +41,7 @@ type syntax struct {
 	dashes           string // how the program's help spells a flag, if not with one dash
 }
 
-const anyNumber = 1000 // of operands
+const anyNumber = 100 // of operands
 
 func among(name, list string) bool { return slices.Contains(strings.Fields(list), name) }
 
@@ -87,10 +87,13 @@ func first(args []string) (string, []string) {
 	return args[0], args[1:]
 }
 
+// trim keeps a no-break space from a web page, on which the real programs fail too.
+func trim(text string) string { return strings.Trim(text, " \t\r") }
+
 // commaList returns the items of a list without the spaces around them, and skips empty ones.
 func commaList(text string) (items []string) {
 	for item := range strings.SplitSeq(text, ",") {
-		if item := strings.TrimSpace(item); item != "" {
+		if item := trim(item); item != "" {
 			items = append(items, item)
 		}
 	}

@@ -65,6 +65,7 @@ var shots = map[string]shot{
 	"O9":  {subject: applied},
 	"O10": {subject: logs},
 	"O11": {subject: controlPlane},
+	"O12": {subject: network},
 	"R1":  {subject: timeouts},
 	"R2":  {subject: logs, steps: 1},
 	"R3":  {subject: logs},

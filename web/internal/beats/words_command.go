@@ -45,6 +45,8 @@ func (b *Beat) Title() string {
 		return tr.T("You resumed %s", x.Member)
 	case script.Disk:
 		return tr.T("You changed a disk")
+	case script.ExpireCert:
+		return tr.T("You let a certificate expire on %s", x.Member)
 	case script.Timers:
 		return tr.T("You changed the election timers")
 	case script.Load:

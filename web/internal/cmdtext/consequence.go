@@ -41,6 +41,8 @@ func consequenceInEtcd(c script.Command) string {
 			return tr.T("%s and %s can no longer reach each other.", x.From, x.To)
 		}
 		return tr.T("%s no longer receives messages from %s. This does not affect the other direction.", x.To, x.From)
+	case script.ExpireCert:
+		return tr.T("Connections that are already open keep working. New ones that check this certificate fail.")
 	case script.Split:
 		return tr.T("Members can only reach others on their side of the partition.")
 	case script.Heal:

@@ -44,6 +44,8 @@ func fault(command script.Command, line string) string {
 		return tr.T("Resume %s", c.Member)
 	case script.Campaign:
 		return tr.T("Let %s time out", c.Member)
+	case script.ExpireCert:
+		return tr.T("Let a certificate expire on %s: %s", c.Member, c.Which)
 	case script.Timers:
 		return timers(c)
 	case script.SwitchRule:

@@ -28,6 +28,7 @@ var views = []named{
 	{"sequence", msg.Mark("Sequence"), msg.Mark("messages in order")},
 	{"metrics", msg.Mark("Metrics"), msg.Mark("charts")},
 	{"logs", msg.Mark("Logs"), msg.Mark("etcd's log lines")},
+	{"certificates", msg.Mark("Certificates"), msg.Mark("what each connection checks")},
 	{"console", msg.Mark("Console"), msg.Mark("commands and their output")},
 }
 

@@ -16,6 +16,7 @@ var emptyToolbox = []toolGroup{
 		{tr.Mark("Log out"), "exit", ""},
 		{tr.Mark("Stop etcd"), "pkill etcd", ""},
 		{tr.Mark("Erase the data directory"), "rm -r DIR", "DIR"},
+		{tr.Mark("Issue a certificate (simulator only)"), "issue-cert server.crt HOST", "HOST"},
 		{tr.Mark("Start etcd"), "etcd FLAGS", "FLAGS"},
 		{tr.Mark("Write a script or a config file"), "vi FILE", "FILE"},
 	}},
@@ -29,6 +30,12 @@ var kubeadmToolbox = []toolGroup{
 		{tr.Mark("etcd's flags and volumes"), "grep -iE '=|path: /(var|etc)' /etc/kubernetes/manifests/etcd.yaml", ""},
 		{tr.Mark("End of the member's log"), "crictl logs --tail 5 $(crictl ps -a -q --name etcd)", ""},
 		{tr.Mark("End of the kubelet's log"), "journalctl -u kubelet -n 10", ""},
+		{tr.Mark("When the certificates expire"), "kubeadm certs check-expiration", ""},
+	}},
+	{tr.Mark("Certificates"), false, []tool{
+		{tr.Mark("Read a certificate"), "openssl x509 -noout -text -in /etc/kubernetes/pki/etcd/FILE", "FILE"},
+		{tr.Mark("Renew one, keeping its names"), "kubeadm certs renew NAME", "NAME"},
+		{tr.Mark("Make one whose files are missing"), "kubeadm init phase certs NAME", "NAME"},
 	}},
 	{tr.Mark("Back up and restore"), false, []tool{
 		{tr.Mark("Save the member's data"), "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt " +

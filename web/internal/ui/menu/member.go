@@ -23,6 +23,8 @@ func memberMenu(f *wire.Frame, m *wire.Member) []h.Node {
 		processFaults(name, m.Up, m.Paused),
 		h.If(m.Up, Shortcut(tr.T("Start an election"), action.Fault{Kind: action.TimeOut, Machine: name}, name)),
 		h.If(peers, fault(action.Isolate, name, machine.Isolated(f, name), tr.T("Isolate"), tr.T("Heal the network"))),
+		h.If(m.UsesTLS, Row(tr.T("Expire a certificate"), Command("peer", "expire-cert "+name+" peer"),
+			Command("server", "expire-cert "+name+" server"))),
 		Item(tr.T("Logs"), action.Show{ID: "logs"}),
 		Item(tr.T("Disk, clock and membership…"), action.Popup{Kind: action.AdvancedMenu, Subject: name}),
 		h.If(peers, directions(f, name)))

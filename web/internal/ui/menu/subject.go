@@ -93,6 +93,10 @@ func linkMenu(f *wire.Frame, from, to string) []h.Node {
 		return h.List(Head(title, tr.T("Messages from %s to %s are blocked.", from, to)),
 			Command(tr.T("Unblock this direction"), toggle))
 	}
+	if slices.Contains(f.Rejected, wire.Link{From: from, To: to, By: wire.CutByTLS}) {
+		return h.List(Head(title, tr.T("The TLS handshake between %s and %s fails", from, to)),
+			Item(tr.T("Certificates"), action.Show{ID: "certificates"}))
+	}
 	return h.List(Head(title, tr.T("Messages from %s reach %s.", from, to)),
 		Command(tr.T("Block this direction"), toggle, Danger(true)),
 		Command(tr.T("Block both directions"), "cut "+from+" - "+to, Danger(true)), latencyItem(f, from, to))

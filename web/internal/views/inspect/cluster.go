@@ -49,7 +49,7 @@ func Linked(w *world.World, a, b sim.Host) bool {
 	if a.IsMember() && b.IsMember() && readings.InOtherCluster(w.Members()[a.Number()-1], w.Members()[b.Number()-1]) {
 		return false
 	}
-	return !w.Network().Cut(a, b) && !w.Network().Cut(b, a)
+	return !readings.Blocked(w, a, b) && !readings.Blocked(w, b, a)
 }
 
 // Connected returns the largest set of running voters that one of them can exchange messages with, itself included.

@@ -13,7 +13,7 @@ import (
 
 // figureOptions are those that change a view's layout.
 var figureOptions = map[string][]string{"cluster": {"network", "log acks applied"}, "keys": {"file"},
-	"watches": {"events"}, "raft": {"network", "log", "brief"},
+	"watches": {"events"}, "raft": {"network", "log", "brief"}, "certificates": {"map", "checks"},
 	"disk": {"trend members prefixes"}, "latency": {"summary"}, "kubernetes": {"steps"}}
 
 // checkFigures draws a state as a figure, from a phone's width to a wide column's.

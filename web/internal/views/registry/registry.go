@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/slide"
 	"github.com/etcdscope/etcdscope/web/internal/views/catchup"
+	"github.com/etcdscope/etcdscope/web/internal/views/certificates"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
 	"github.com/etcdscope/etcdscope/web/internal/views/curve"
 	"github.com/etcdscope/etcdscope/web/internal/views/disk"
@@ -46,6 +47,7 @@ var All = []viewdef.View{
 	metrics.View,
 	logs.View,
 	raftview.View,
+	certificates.View,
 }
 
 // Diagrams lists the views that only figures have.

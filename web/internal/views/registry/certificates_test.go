@@ -1,0 +1,71 @@
+package registry_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/web/internal/views/certificates"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+)
+
+func TestACertificateExpiresAndIsRenewedByButtons(t *testing.T) {
+	u := open(t, "certificates")
+	u.click("Start a new run with kubeadm")
+	u.click("Expire…", "n2's peer certificate")
+	u.run("run 5s")
+	u.sees("n1 is still connected to n2")
+
+	u.click("Restart…", "Restart n2")
+	u.run("run 5s")
+	u.sees("n1 cannot connect to n2")
+	u.click("Show the checks from n2 to n1: rejected")
+	u.sees("n2 cannot connect to n1: n2's certificate has expired")
+
+	u.click("Renew all")
+	u.run("run 5s")
+	u.sees("No connection is failing", "n2 is connected to n1")
+	u.click("Connect…", "With the right files")
+	u.run("run 1s")
+	u.sees("etcdctl · c1")
+}
+
+func TestTheCertificatesViewMarksTheCheckThatFails(t *testing.T) {
+	const etcdctl = "etcdctl --cacert ca.crt --cert client.crt --key client.key member list"
+	for _, c := range []struct{ command, marks, reason string }{
+		{etcdctl, "++++ +++", "etcdctl connected"},
+		{"expire-cert n1 server; " + etcdctl, "x--- ---", "certificate has expired"},
+		{"issue-cert server.crt 10.0.0.9; " + etcdctl, "+x-- ---", "does not list 127.0.0.1"},
+		{"issue-cert server.crt --ca other/ca.crt; " + etcdctl, "++x- ---", "etcdctl does not trust"},
+		{"issue-cert server.crt --usage client; " + etcdctl, "+++x ---", "is not for servers"},
+		{"cp client.key server.key; " + etcdctl, "x ---", "cannot load its certificate and key"},
+		{"rm server.crt; " + etcdctl, "x ---", "missing or damaged"},
+		{"expire-cert n1 client.crt; " + etcdctl, "++++ x--", "etcdctl's certificate has expired"},
+		{"issue-cert client.crt --ca other.crt; " + etcdctl, "++++ +x-", "signed by other, not by ca"},
+		{"issue-cert client.crt --usage server; " + etcdctl, "++++ ++x", "is not for clients"},
+		{"etcdctl --cacert ca.crt member list", "++++ x", "has no client certificate"},
+		{"curl https://127.0.0.1:2379/health", "x--- -", "curl does not trust"},
+		{"curl -k https://127.0.0.1:2379/health", " x", "curl accepts any certificate"},
+	} {
+		u := open(t, "certificates")
+		u.run("config hosts=empty\nshell 'issue-cert server.crt; issue-cert client.crt; etcd --cert-file server.crt " +
+			"--key-file server.key --trusted-ca-file ca.crt --listen-client-urls https://127.0.0.1:2379 " +
+			"--advertise-client-urls https://127.0.0.1:2379'\nrun 3s\nshell '" + c.command + " 2>/dev/null; true'\nrun 6s")
+		u.sees(c.reason)
+
+		model, err := registry.Decode(u.frame)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var marks []byte
+		for _, card := range model.(*certificates.Model).Detail.Cards {
+			for _, row := range card.Rows {
+				states := []certificates.State{certificates.Open, certificates.Failed, certificates.Closed}
+				marks = append(marks, "+x-"[slices.Index(states, row.State)])
+			}
+			marks = append(marks, ' ')
+		}
+		if string(marks) != c.marks+" " {
+			t.Errorf("after %s, the checks are %q, want %q", c.command, marks, c.marks)
+		}
+	}
+}
