@@ -134,9 +134,12 @@ func (t *turn) logProbe(x *peer, who *identity, view *PeerView) {
 		return
 	}
 	for _, name := range []string{"ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT"} {
+		down := !x.open && view.Reach != Connects && view.Reach != OtherCluster
+		rejected := view.TLSError != "" && name == "ROUND_TRIPPER_RAFT_MESSAGE" // The other prober reuses its connection.
 		switch {
-		case !x.healthy && !x.open && view.Reach != Connects && view.Reach != OtherCluster:
-			t.log(etcdlog.ProberUnhealthy).From(x.troubled).Text("round-tripper-name", name).ID("remote-peer-id", who.id).
+		case !x.healthy && (down || rejected):
+			t.log(etcdlog.ProberUnhealthy).From(cmp.Or(x.troubled, t.now)).
+				Text("round-tripper-name", name).ID("remote-peer-id", who.id).
 				Span("rtt", x.smooth).Text("error", cmp.Or(view.TLSError, dialError(who, view.Reach)))
 		case x.healthy && view.Skew > sim.Second:
 			t.log(etcdlog.ClockDrift).Text("round-tripper-name", name).ID("remote-peer-id", who.id).

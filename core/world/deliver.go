@@ -78,7 +78,7 @@ func (w *cluster) relay(p *journal.Packet) {
 		return
 	}
 	w.record(journal.Record{Kind: journal.Received, Where: p.To, Packet: p})
-	if w.member(p.From).Up() {
+	if w.member(p.From).Up() && (!p.Refused() || w.newConnectionFails(p.To, p.From) == nil) {
 		w.net.idle[p.To.Number()] |= p.From.Bit()
 	}
 	w.atMember(p.To, func(m *etcd.Member, out *etcd.Output) { m.Receive(w.now, p.Payload, nil, out) })

@@ -153,7 +153,7 @@ func (w *cluster) firstToAnswer(t *hosts.Table, from sim.Host, peers []etcd.Site
 	return nil
 }
 
-// trustingPeers returns the peers that do not reject the handshake of a process that is starting.
+// trustingPeers returns the peers that do not reject the handshake of a process that is starting. The others log it.
 func (w *cluster) trustingPeers(t *hosts.Table, p *process, peers []etcd.Site) (list []etcd.Site, rejected string) {
 	for _, site := range peers {
 		h := w.tryPeer(t, p, site.PeerURLs)
@@ -161,6 +161,7 @@ func (w *cluster) trustingPeers(t *hosts.Table, p *process, peers []etcd.Site) (
 			list = append(list, site)
 			continue
 		}
+		w.logRejection(w.now, t.Peer(p.files.machine, h.Address), hosts.Peers, h.Result)
 		rejected = `Get "` + h.Address + `/members": ` + h.Result.Client.Error
 	}
 	return list, rejected

@@ -19,10 +19,12 @@ type logs struct {
 	all   bool // none is dropped
 
 	servers [sim.MaxServers + 1][]etcdlog.Line // of kubeadm nodes' API servers; replaced, never written in place
+
+	failedProbes [sim.MaxMembers + 1]sim.Set // by member: the peers whose latest probe has failed its handshake
 }
 
 func (l *logs) clone() logs {
-	c := logs{all: l.all, servers: l.servers}
+	c := logs{all: l.all, servers: l.servers, failedProbes: l.failedProbes}
 	for i := range l.lines {
 		if l.lines[i].Len() > 0 {
 			c.lines[i] = l.lines[i].Clone()
@@ -95,6 +97,7 @@ func (w *cluster) peerView(now sim.Time, from, to sim.Host) (v etcd.PeerView) {
 		v.Reach = etcd.Hangs
 		v.TimedOut = other.Up() && w.machine(from).links[to.Number()] < 0
 	case w.machine(from).links[to.Number()] >= 0:
+		v.TLSError = w.probeError(from, to)
 	case w.rejection(from, to) != nil:
 		v.Reach = etcd.TLSFails
 		v.TLSError = w.rejection(from, to).Client.Error

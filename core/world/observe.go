@@ -32,7 +32,10 @@ func (w *cluster) measureRTT(now sim.Time) {
 		for k, other := range w.members {
 			to := sim.Member(k + 1)
 			trips[k+1] = -1
-			if w.machines[i+1].links[k+1] >= 0 && !other.Paused() && !w.net.Cut(from, to) && !w.net.Cut(to, from) {
+			if w.machines[i+1].links[k+1] < 0 || other.Paused() || w.net.Cut(from, to) || w.net.Cut(to, from) {
+				continue
+			}
+			if w.probePeer(now, from, to) {
 				there := w.net.Latency(now, from, to)
 				trips[k+1] = there + w.net.Latency(now+there, to, from)
 			}

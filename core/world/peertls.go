@@ -3,6 +3,7 @@ package world
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -13,6 +14,9 @@ import (
 // Each member dials every other one, and receives Raft messages over that stream. Without a stream, the sender posts
 // them over a connection of its own (rafthttp/peer.go, pick). So Raft works as long as either of two members can dial
 // the other, whereas a snapshot or a forwarded request needs its sender to.
+//
+// Probes of a peer's health, and the first request forwarded to it, use new connections. They fail as soon as a
+// certificate has expired, while Raft carries on.
 
 const redialInterval = 100 * sim.Millisecond // rafthttp's DialRetryFrequency
 
@@ -77,13 +81,50 @@ func (w *World) SeparatedByTLS(a, b sim.Host) bool { return w.net.separatedByTLS
 // stoppedByTLS loses a packet between members that has no connection to travel on, and reports whether it did.
 func (w *cluster) stoppedByTLS(p *journal.Packet) bool {
 	stopped := w.net.isRejected(p.From, p.To)
-	if p.Raft() != nil && p.Database() == nil {
+	switch {
+	case p.Raft() != nil && p.Database() == nil:
 		stopped = w.net.separatedByTLS(&w.state, p.From, p.To)
+	case p.Request() != nil && api.RowOf(p.Request().Call).PassedOn && w.net.idle[p.From.Number()]&p.To.Bit() == 0:
+		stopped = w.newConnectionFails(p.From, p.To) != nil
 	}
 	if stopped {
 		w.bounce(p, msg.New("the TLS handshake failed"))
 	}
 	return stopped
+}
+
+// newConnectionFails returns the handshake if a member could not connect to another one now, or else nil.
+func (w *cluster) newConnectionFails(from, to sim.Host) *handshake.Result {
+	if w.table == nil || from == to || !w.member(from).Up() {
+		return nil
+	}
+	h := w.tryPeer(w.table, w.machine(from).process, w.member(from).PeerURLsOf(w.member(to).ID()))
+	if passed(h.Result) {
+		return nil
+	}
+	return h.Result
+}
+
+// probePeer makes the handshake of a member's probe of a peer whose stream is open, and reports whether it succeeds.
+func (w *cluster) probePeer(now sim.Time, from, to sim.Host) bool {
+	w.logs.failedProbes[from.Number()] &^= to.Bit()
+	r := w.newConnectionFails(from, to)
+	if r != nil {
+		w.logs.failedProbes[from.Number()] |= to.Bit()
+		w.logRejection(now, to, hosts.Peers, r)
+	}
+	return r == nil
+}
+
+// probeError returns the error of those probes while they fail, or "".
+func (w *cluster) probeError(from, to sim.Host) string {
+	if w.logs.failedProbes[from.Number()]&to.Bit() == 0 {
+		return ""
+	}
+	if r := w.newConnectionFails(from, to); r != nil {
+		return r.Client.Error
+	}
+	return ""
 }
 
 // rejection returns the failed handshake that a member keeps repeating with another, or nil.

@@ -117,7 +117,7 @@ func clientCases() (list []certCase) {
 }
 
 func replace(name string) string {
-	return fmt.Sprintf("cp %s.crt live.crt; cp %[1]s.key live.key\n", name)
+	return fmt.Sprintf("cp %s.crt new.crt; cp %[1]s.key new.key; mv new.crt live.crt; mv new.key live.key\n", name)
 }
 
 // peer starts one of three members, whose clients need no TLS. Later flags override earlier ones.
@@ -155,12 +155,18 @@ func peerCases() (list []certCase) {
 	add("allowed CN", trio("https", good+" --peer-cert-allowed-cn good", peerFiles("root")))
 	add("skips the source check", trio("https", good+" --peer-skip-client-san-verification", peerFiles("wrong-ip")))
 	add("with two certificates", trio("https", good, peerFiles("server-only")+pair("--peer-client-%s-file", "client-only")))
-	add("joins with the wrong CA", trio("https", good, peerFiles("wrong-ca")+" --initial-cluster-state existing"))
+	// The others may or may not dial it in the moment before it exits.
+	add("joins with the wrong CA", trio("https", good, peerFiles("wrong-ca")+" --initial-cluster-state existing")+
+		"wait $!; sed -i '/rejected connection/d' log3\n")
+	forwarded := unraced("timeout", "5 etcdctl --endpoints 127.0.0.1:3379 lease timetolive 1") + "\n"
+	for _, name := range []string{"server-only", "client-only"} {
+		add(name+" forwards", trio("https", good, peerFiles(name))+await("grep -q 'published local' log3")+forwarded)
+	}
 
 	expires := trio("https", good, peerFiles("live")) + await("grep -q 'published local' log3") + "sleep 12\n" +
 		replace("expired")
 	restarts := expires + "kill -9 $!; wait $! 2> /dev/null\n" + peer(3, "https", peerFiles("live"))
-	add("expires while running", expires+"sleep 30\n")
+	add("expires while running", expires+"sleep 30\n"+forwarded)
 	add("expires and restarts", restarts+"sleep 30\n")
 	add("is renewed", restarts+"sleep 45\n"+replace("good"))
 	return list

@@ -20,8 +20,8 @@ var (
 const certRecording = "testdata/certificates.json"
 
 var (
-	// incidental matches dates, ports, the resolver's remark and OpenSSL's version.
-	incidental = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]+Z|:\d380| \(lookup .*\)|OpenSSL/[\d.]+: `)
+	// incidental matches dates, ports, the resolver's remark, OpenSSL's version and where net/http met the error.
+	incidental = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]+Z|:\d380| \(lookup .*\)|OpenSSL/[\d.]+: |readLoopPeek\w+: `)
 	aboutTLS   = regexp.MustCompile(`tls: |x509: |certificate|handshake|preface|HTTPS|EOF|no such file`)
 	curlAdvice = regexp.MustCompile(`(?s)More details here: .*?mentioned above\.\n`)
 

@@ -362,8 +362,8 @@ var Causes = [causeCount]Cause{
 			"members and peer URLs in the member list."),
 		Risks: msg.Mark("Change one member at a time, and wait until it is healthy.")},
 	TLS: {ID: "tls", Title: msg.Mark("A TLS problem"),
-		NotSimulated: msg.Mark("The simulator does not cover TLS."),
-		Sentence:     msg.Mark("Connections to etcd fail because of a certificate or a TLS setting."),
+		Scenario: anyTLSScenario,
+		Sentence: msg.Mark("Connections to etcd fail because of a certificate or a TLS setting."),
 		Explanation: msg.Mark("A certificate has expired, lacks the host's name or comes from another CA, or one side " +
 			"speaks plain HTTP."),
 		TellApart: msg.Mark("The connection opens and then fails at once. The error names the problem."),

@@ -23,7 +23,7 @@ type form struct {
 }
 
 // forms is all special cases. The first one that applies is used.
-var forms = slices.Concat(generalForms, limitForms, joinForms, divergenceForms)
+var forms = slices.Concat(generalForms, limitForms, joinForms, divergenceForms, tlsForms)
 
 var generalForms = []form{
 	{cause: FileLimit, applies: citing("open-files-elsewhere"),
@@ -62,22 +62,6 @@ var generalForms = []form{
 		risks: msg.Mark("Take a snapshot before you delete anything. " +
 			"List the objects in small pages, or that fails too."),
 		notSimulated: msg.Mark("The simulator does not model this limit.")},
-	{cause: TLS, applies: quoting(" is before 2"),
-		sentence: msg.Mark("Connections to etcd fail because a certificate is not valid yet."),
-		explanation: msg.Mark("Either the clock of the host that checks the certificate is behind, or the clock of the " +
-			"host that issued it was ahead."),
-		fix: msg.Mark("Synchronize the hosts' clocks. If the certificate's start date is still in the future, reissue it.")},
-	{cause: TLS, applies: quoting(" is after 2"),
-		sentence: msg.Mark("Connections to etcd fail because a certificate has expired."),
-		explanation: msg.Mark("The side that logs this error is rejecting the other side's certificate. Certificates that " +
-			"were issued together expire together, so check all of them.")},
-	{cause: TLS, applies: quoting("expired or is not yet valid", "tls: expired certificate"),
-		sentence:    msg.Mark("Connections to etcd fail because of a certificate's dates."),
-		explanation: msg.Mark("Either the certificate has expired, or a host's clock is wrong.")},
-	{cause: TLS, applies: quoting("does not match any of DNSNames", "certificate is valid for", "contain any IP SANs"),
-		sentence: msg.Mark("Connections to etcd fail because a certificate lacks a name or an address."),
-		explanation: msg.Mark("A member's certificates must list the names and addresses at which others reach it, and " +
-			"the address from which it connects to its peers.")},
 	{cause: Upgrade, applies: quoting("v2store", "disallowed v2 WAL"),
 		risks:       msg.Mark("A backup made with `etcdctl snapshot save` has no v2 keys, so it cannot replace the copy."),
 		sentence:    msg.Mark("etcd refuses to start because its data directory has data from the old v2 API."),

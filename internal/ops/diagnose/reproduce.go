@@ -37,6 +37,9 @@ func (c Cluster) reproduce(f *Finding, s *Scenario, named bool) *Reproduction {
 	if s.Peers {
 		size = max(size, 3)
 	}
+	if s.Kubeadm {
+		return s.onKubeadm(f, size)
+	}
 	if strings.Contains(s.Fault, "$NEW") {
 		size = min(size, clusterMax-1)
 	}
@@ -76,6 +79,19 @@ func (c Cluster) reproduce(f *Finding, s *Scenario, named bool) *Reproduction {
 		start += "run 500ms\nput /config/image v1\nrun until done\n"
 	}
 	start += "run 1s\n# The fault.\n"
+	return s.scripts(f, x, settings, start, settle)
+}
+
+// onKubeadm returns a scenario on kubeadm nodes, the first of which is affected.
+func (s *Scenario) onKubeadm(f *Finding, size int) *Reproduction {
+	const mostNodes = 3
+	size = min(size, mostNodes)
+	x := expansion{members: Cluster{}.members(size, false), leads: true, wait: "20s"}
+	settings := "config preset=etcd hosts=kubeadm members=" + text.Decimal(int64(size)) + "\n"
+	return s.scripts(f, x, settings, "run 5s\ncd "+etcdPKI+"\n# The fault.\n", "")
+}
+
+func (s *Scenario) scripts(f *Finding, x expansion, settings, start, settle string) *Reproduction {
 	return &Reproduction{View: cmp.Or(s.View, "cluster"), Shows: s.Shows, Fixed: s.Fixed,
 		Fix: x.expand(s.Fix + s.Recovery + settle),
 		Script: "# An illustration of " + f.Cause.ID + ", not a replay of your cluster.\n" + settings +

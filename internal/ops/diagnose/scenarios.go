@@ -13,6 +13,7 @@ type Scenario struct {
 	Settings string // replace the operator's
 	Peers    bool   // it needs at least three members
 	Leads    bool   // $M is the leader rather than a follower
+	Kubeadm  bool   // it runs on kubeadm nodes with their own names and flags, in the certificate directory of $M
 	View     string // the view that shows it best; without one, the Cluster view shows /config/image=v1
 
 	Shows, Fixed string // what there is to see before and after the fix, marked for translation

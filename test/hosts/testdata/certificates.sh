@@ -26,9 +26,15 @@ localhost   good      ca     9  DNS:localhost       serverAuth,clientAuth
 no-names    localhost ca     9  -                   serverAuth,clientAuth
 server-only good      ca     9  IP:127.0.0.1        serverAuth
 client-only good      ca     9  IP:127.0.0.1        clientAuth
-expired     good      ca     -1 IP:127.0.0.1        serverAuth,clientAuth
 all-wrong   good      other  -1 IP:127.9.9.9        clientAuth
 EOF
+
+# good and expired share a key, so that replacing one with the other never leaves a mismatched pair.
+cp good.key expired.key
+printf 'subjectAltName=IP:127.0.0.1\n' > ext
+openssl req -new -key good.key -subj /CN=good -out csr
+openssl x509 -req -in csr -CA ca.crt -CAkey ca.key -CAcreateserial -days -1 -extfile ext -out expired.crt
+
 cat no-chain.crt middle.crt > chain.crt; cp no-chain.key chain.key
 cat ca.crt other.crt old.crt > bundle.crt
 cp good.crt mismatched.crt; cp root.key mismatched.key

@@ -1,0 +1,40 @@
+package diagnose
+
+import (
+	"strings"
+	"testing"
+)
+
+// What the members log and what etcdctl prints must lead back to the fault that caused them.
+func TestCertificateFaultsInTheSimulator(t *testing.T) {
+	t.Parallel()
+	for _, x := range tlsForms {
+		if x.scenario == nil || strings.HasSuffix(x.sentence, "dates.") { // Only older versions of Go omit the date.
+			continue
+		}
+		t.Run(x.scenario.Fault, func(t *testing.T) {
+			t.Parallel()
+			script := Cluster{}.reproduce(&Finding{Cause: &Causes[TLS]}, x.scenario, false).Script
+			w := begin(t, script).Run().World
+			var logs, printed string
+			for _, line := range w.Logs() {
+				logs += "[pod/etcd-" + line.Host.String() + "/etcd] " + line.String() + "\n"
+			}
+			for i := range w.Console().Printed().Len() {
+				_, stderr, _ := w.Console().Printed().Ref(i).Text()
+				printed += stderr
+			}
+
+			if r := diagnose(t, logs); first(r) != "tls" || r.Counts.Unknown > 0 {
+				t.Errorf("the logs give %v; not understood: %v", ids(r), r.Unknown)
+			}
+			r := diagnose(t, logs+printed)
+			if first(r) != "tls" {
+				t.Fatalf("got %v", ids(r))
+			}
+			if got := r.Findings[0].Cause; got.Sentence != x.sentence || got.Scenario != x.scenario {
+				t.Errorf("got %q with the fault %q", got.Sentence, got.Scenario.Fault)
+			}
+		})
+	}
+}
