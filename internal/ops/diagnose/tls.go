@@ -116,8 +116,14 @@ func blamesClient(l input.Line) bool {
 	return strings.Contains(l.Text, "rejected connection") != strings.Contains(l.Text, "remote error")
 }
 
-func writeWith(flags, expected string) string {
-	return "etcdctl --endpoints " + flags + " put /config/image v2\nrun until c1.exit == " + expected + " within $WAIT\n"
+const (
+	writeFails = "expect c1.output contains deadline\n"
+	goodWrite  = "etcdctl --endpoints " + rightFlags + " put /config/image v2\n"
+	writeWorks = "expect c1.output == OK\n"
+)
+
+func tryWrite(flags string) string {
+	return "etcdctl --endpoints " + flags + " put /config/image v2 || true\n"
 }
 
 // faultyFile breaks one of a node's certificates, and has kubeadm issue it again.
@@ -130,9 +136,9 @@ func faultyFile(fault, file, wrongUsage string) *Scenario {
 	return &Scenario{Kubeadm: true, View: "certificates",
 		Fixed:    msg.Mark("The new certificate passes every check. etcd needed no restart."),
 		Fault:    fill.Replace(fault) + "\n",
-		Symptom:  writeWith(rightFlags, "1"),
+		Symptom:  tryWrite(rightFlags) + writeFails,
 		Fix:      fill.Replace(fix),
-		Recovery: writeWith(rightFlags, "0")}
+		Recovery: goodWrite + writeWorks}
 }
 
 func faultyServer(fault string) *Scenario {
@@ -164,10 +170,10 @@ func wrongFlags(flags string) *Scenario {
 	return &Scenario{Kubeadm: true, View: "certificates",
 		Shows:    msg.Mark("Here the member's certificates are fine, but etcdctl has the wrong flags."),
 		Fixed:    msg.Mark("With https, the CA and a client certificate, etcdctl connects."),
-		Fault:    writeWith(flags, "1"),
-		Symptom:  "expect c1.output contains deadline\n",
-		Fix:      writeWith(rightFlags, "0"),
-		Recovery: "expect c1.output == OK\n"}
+		Fault:    tryWrite(flags),
+		Symptom:  writeFails,
+		Fix:      goodWrite,
+		Recovery: writeWorks}
 }
 
 // anyTLSScenario is for errors that do not say which check has failed.

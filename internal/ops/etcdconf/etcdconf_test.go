@@ -52,7 +52,7 @@ spec:
 		}
 		tls := false
 		for _, i := range imp.Ignored {
-			tls = tls || i.Reason.String() == "TLS is not simulated"
+			tls = tls || i.Reason.String() == "TLS is not simulated in an imported cluster"
 		}
 		if !tls || len(imp.Used) != 5 {
 			t.Errorf("%s: used %v, ignored %v", name, imp.Used, imp.Ignored)

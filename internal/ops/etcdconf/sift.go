@@ -91,7 +91,7 @@ func whyIgnored(flag string) msg.Text {
 	}
 	switch {
 	case etcdflag.IsTLS(flag):
-		return msg.New("TLS is not simulated")
+		return msg.New("TLS is not simulated in an imported cluster")
 	case has("auth", "bcrypt"):
 		return msg.New("tokens are always simple, and checking a password takes no time")
 	case has("listen-"):

@@ -27,7 +27,7 @@ func Page(letters bool) []h.Node {
 	return h.List(
 		h.El("p", tr.T("etcdscope simulates etcd 3.6 and 3.7 in your browser. Its elections, logs, revisions, watches, "+
 			"leases and limits are tested against the real programs. Machines, networks and disks are models. "+
-			"Authentication and TLS are left out.")),
+			"Certificates are checked only on empty machines and kubeadm nodes.")),
 		h.El("p", tr.T("Every button runs a command that you can also type in the console at the bottom. "+
 			"Type help there, or press Tab to complete.")),
 		h.El("p", h.Class("row"), h.Button(action.Tour, tr.T("Take the guided tour")), widget.LanguageButtons()),
