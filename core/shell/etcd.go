@@ -49,6 +49,9 @@ func (c *carrier) exitEtcd(exit *launch.Exit, s streams) (ended bool) {
 		s.out.WriteString(exit.Stdout)
 		c.status = 0
 	default:
+		if !exit.Advice.IsZero() {
+			c.addNote(exit.Advice)
+		}
 		c.complain(&s, exit.Code, strings.Join(exit.Lines(), "\n"))
 	}
 	return true

@@ -165,7 +165,7 @@ func (w *cluster) explainTLS(h sim.Host, d *dialer, g *console.Given) []msg.Text
 			continue
 		}
 		r := w.shakeHands(d.to(cmp.Or(g.Endpoints[0].Name, e.Name)), e.Name)
-		if r != nil && !passed(r) {
+		if r != nil && !passed(r) && w.member(e.Host).Serving() { // Until then, it does not even answer.
 			return w.explainHandshake(r, machine, e.Name)
 		}
 	}

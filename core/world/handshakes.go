@@ -125,8 +125,9 @@ func (w *cluster) logRejection(now sim.Time, h sim.Host, port hosts.Service, r *
 	}
 	const firstEphemeralPort, ephemeralPorts = 32768, 28232
 	remotePort := firstEphemeralPort + rng.Mix(uint64(now), rng.Name(r.Source))%ephemeralPorts
+	remote := cmp.Or(r.Source, hosts.Loopback) + ":" + strconv.FormatUint(remotePort, 10)
 
 	var out etcd.Output
-	w.member(h).LogHandshake(now, port == hosts.Peers, r.Source+":"+strconv.FormatUint(remotePort, 10), r, &out)
+	w.member(h).LogHandshake(now, port == hosts.Peers, remote, r, &out)
 	w.keepLogs(h, &out, 0)
 }

@@ -125,7 +125,7 @@ func (a *Attempt) Run() *Result {
 	client, server := a.Client.Config, a.Server.Config
 	r := &Result{
 		Host:   a.Host,
-		Source: a.Source,
+		Source: cmp.Or(a.Source, cmp.Or(a.SourceNames...)),
 		Client: a.Client.end(cmp.Or(client.ClientCert, client.Cert), cmp.Or(client.ClientKey, client.Key),
 			!client.SkipVerify),
 		// A trusted CA is enough to make etcd require certificates, even without --client-cert-auth.

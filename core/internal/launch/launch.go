@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/version"
 	"github.com/etcdscope/etcdscope/internal/base/etcdflag"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 // Options is what etcd has made of its command line. It does not change once Read has returned it.
@@ -34,7 +35,8 @@ type Exit struct {
 	Error   string
 	Refusal *unsupported.Error // if set, the simulator cannot tell what etcd would do
 
-	PeerError string // why a peer did not answer, if its handshake failed
+	PeerError string   // why a peer did not answer, if its handshake failed
+	Advice    msg.Text // for a person at a terminal
 }
 
 // The messages under which etcd logs why it exits.

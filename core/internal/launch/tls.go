@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -77,13 +78,34 @@ func (o *Options) LoadTLS(service hosts.Service, config *handshake.Config, read 
 	if refusal, is := errors.AsType[*unsupported.Error](err); is {
 		return Refused(refusal.What, refusal.Instead)
 	}
-	switch {
-	case err == nil:
+	if err == nil {
 		return nil
-	case service == hosts.Clients:
-		return &Exit{Code: 1, Message: "listener failed", Error: err.Error()}
 	}
-	return Failed(err.Error())
+
+	exit := Failed(err.Error())
+	if service == hosts.Clients {
+		exit.Message = "listener failed"
+	}
+	if _, missing := read(config.Cert); config.Cert != "" && missing != nil {
+		exit.Advice = msg.New("If your tutorial assumes that this certificate exists, run: %s", o.issueCommand(config))
+	}
+	return exit
+}
+
+// issueCommand returns the command that writes a port's files, for every host in the member's URLs.
+func (o *Options) issueCommand(config *handshake.Config) string {
+	names := []string{hosts.Loopback, "localhost"}
+	for url := range strings.SplitSeq(o.URLs("advertise-client-urls")+","+o.URLs("initial-advertise-peer-urls"), ",") {
+		names = append(names, hosts.Written(url))
+	}
+	slices.Sort(names)
+
+	command := "issue-cert " + script.Word(config.Cert) + " " + strings.Join(slices.Compact(names), " ") +
+		" --key " + script.Word(config.Key)
+	if config.CA != "" {
+		command += " --ca " + script.Word(config.CA)
+	}
+	return command
 }
 
 // UnsupportedTLS refuses a flag that would change the outcome of a handshake, and is not simulated.
