@@ -155,14 +155,17 @@ func faultyClient(fault string) *Scenario {
 }
 
 func faultyPeer(fault string) *Scenario {
-	const rejections = "ssh $PEER 'crictl logs --since 3s $(crictl ps -q --name etcd)' 2>&1 | " +
-		"awk '/rejected connection/ {n++} END {print n+0, \"rejected\"}'\n"
 	s := faultyFile(fault, "peer", "server")
 	s.Peers = true
 	s.Shows = msg.Mark("Here a member has restarted, and its peer certificate fails a check on the new connections.")
-	s.Fault += "crash $M\nrestart $M\nrun 10s\n"
-	s.Symptom = rejections + "expect c1.output != \"0 rejected\"\n"
-	s.Recovery = "run 10s\n" + rejections + "expect c1.output == \"0 rejected\"\n" + s.Recovery
+	s.Fault += "crash $M\nrun 5s\nrestart $M\nrun 10s\n"
+	s.Symptom = "expect $M.leader == none\n"
+	s.Recovery = "run until $M.leader != none within $WAIT\nrun 10s\n"
+	if fault == misuse { // The others can still dial it, which is enough for Raft, but not for forwarding.
+		const forwarded = "lease timetolive 1 --endpoint $M\nrun 2s\n"
+		s.Symptom = forwarded + "expect c1.last != acknowledged\n"
+		s.Recovery = "run 10s\n" + forwarded + "expect c1.last == acknowledged\n"
+	}
 	return s
 }
 

@@ -163,7 +163,9 @@ func (b *Beat) clientWords() Words {
 		return journalWords(&p.Record)
 	}
 
-	switch {
+	switch _, rejection := op.Rejection(); {
+	case rejection != "":
+		return say("%v's request fails", p.Where).and("Every TLS handshake failed, so it was never sent.").bad()
 	case b.topic.kind == backgroundRequest:
 		return say("%v makes its next background request", p.Where).
 			because(readings.Asked(op) + ": " + tr.Of(op.ResultText()))
