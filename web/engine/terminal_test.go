@@ -54,3 +54,22 @@ func TestALinkSuggestsCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestTypedEtcdctlNeedsItsCertificates(t *testing.T) {
+	const dir = " /etc/kubernetes/pki/etcd/"
+	const flags = " --cacert" + dir + "ca.crt --cert" + dir + "peer.crt --key" + dir + "peer.key"
+	for line, want := range map[string]string{
+		"etcdctl put door open":                 "deadline exceeded",
+		"etcdctl put door\nopen\n":              "deadline exceeded",
+		"etcdctl put door open" + flags:         "out OK",
+		"etcdctl put door" + flags + "\nopen\n": "out OK",
+		"put door open --cacert none":           "open none: no such file",
+		"put door open":                         "skipped the certificate checks",
+	} {
+		lines := append([]string{"config hosts=kubeadm members=1", "run 3s"}, strings.Split(line, "\n")...)
+		got := typeLines(t, append(lines, "run 6s")...)
+		if !strings.Contains(got, want) || strings.Contains(got, "are not checked") {
+			t.Errorf("want %q in:\n%s", want, got)
+		}
+	}
+}

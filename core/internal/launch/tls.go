@@ -86,10 +86,23 @@ func (o *Options) LoadTLS(service hosts.Service, config *handshake.Config, read 
 	if service == hosts.Clients {
 		exit.Message = "listener failed"
 	}
-	if _, missing := read(config.Cert); config.Cert != "" && missing != nil {
-		exit.Advice = msg.New("If your tutorial assumes that this certificate exists, run: %s", o.issueCommand(config))
-	}
+	exit.Advice = o.adviseOnMissing(read)
 	return exit
+}
+
+// adviseOnMissing says how to get the certificates that the flags name and the machine lacks, if there are any.
+func (o *Options) adviseOnMissing(read handshake.Files) msg.Text {
+	var commands []string
+	for _, config := range []*handshake.Config{o.TLS(hosts.Peers), o.TLS(hosts.Clients)} {
+		if _, err := read(config.Cert); err != nil && config.Cert != "" && config.Key != "" && !config.Automatic {
+			commands = append(commands, o.issueCommand(config))
+		}
+	}
+	if commands == nil {
+		return msg.Text{}
+	}
+	return msg.New("If your tutorial assumes that you have certificates, run: %s",
+		strings.Join(slices.Compact(commands), "; "))
 }
 
 // issueCommand returns the command that writes a port's files, for every host in the member's URLs.

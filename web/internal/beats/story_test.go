@@ -63,3 +63,17 @@ func TestStoryDependsOnlyOnTheRun(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStoryNamesAFailedHandshake(t *testing.T) {
+	cfg, err := config.Parse([]config.Pair{{Key: "hosts", Value: "kubeadm"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w, _ := world.New(cfg, []world.Timed{{At: 5 * sim.Second, Command: script.Shell{Text: "etcdctl get door"}}})
+	w.Advance(11*sim.Second, math.MaxInt32)
+	var s Story
+	s.Read(w)
+	if got := strings.Join(transcript(&s), "\n"); !strings.Contains(got, "TLS handshake failed") {
+		t.Error(got)
+	}
+}
