@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
@@ -44,5 +45,32 @@ func TestRestoreRecipeOnKubeadmNodes(t *testing.T) {
 	got := on("1", "sleep 5; kubectl scale deployment web --replicas 2; sleep 60; kubectl get deployment web")
 	if !strings.Contains(got, "2/2") {
 		t.Errorf("the restored Deployment does not scale:\n%s", got)
+	}
+}
+
+// etcdctl asks for the recipe's passwords, and the API servers have to keep working.
+func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
+	answers := map[string]string{"create-root": "tulip tulip", "create-user": "fern fern",
+		"enable-authentication": "tulip", "check-logins": "tulip fern"}
+	for _, skipped := range []string{"", "kubernetes-users"} {
+		text := "config hosts=kubeadm version=3.7\nrun 8s\n" + script.Shell{Text: runbook.Join("connect").Text}.String()
+		for _, step := range runbook.EnableAuthentication.Steps {
+			if step.Block == "" || step.Block == skipped || step.Block == "disable-authentication" {
+				continue
+			}
+			text += "\n" + script.Shell{Text: runbook.Join(step.Block).Text}.String()
+			for password := range strings.FieldsSeq(answers[step.Block]) {
+				text += "\npassword " + password
+			}
+		}
+		w := runScript(t, text)
+
+		if got := typed(t, w, "etcdctl get /config/image"); !strings.Contains(got, "permission denied") {
+			t.Errorf("a certificate without a user gets:\n%s", got)
+		}
+		got := typed(t, w, "kubectl create configmap settings")
+		if strings.Contains(got, "created") != (skipped == "") {
+			t.Errorf("without the step %q, kubectl prints:\n%s", skipped, got)
+		}
 	}
 }

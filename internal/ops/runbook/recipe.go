@@ -42,7 +42,7 @@ var Untested = msg.Mark("Not run by our tests, but written from the documentatio
 
 // Recipes is all recipes, in the guide's order.
 var Recipes = []*Recipe{&Backup, &Defragment, &Compact, &NoSpace, &Replace, &Corrupt, &Survivor, &Restore,
-	&RecoverObject, &AddMember, &ChangeAddress, &Upgrade, &RenewCertificates, &EncryptSecrets}
+	&RecoverObject, &AddMember, &ChangeAddress, &Upgrade, &RenewCertificates, &EncryptSecrets, &EnableAuthentication}
 
 // The values of Step.Host.
 var (

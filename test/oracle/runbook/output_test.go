@@ -17,6 +17,9 @@ var recordOutput = flag.Bool("record-output", false, "save what blocks print on 
 // chatter matches the programs' log lines, and those of openssl, which differ between its versions.
 var chatter = regexp.MustCompile(`(?m)^(\{"level":|\S+\t(info|warn)\t|Certificate request self-signature|subject=).*\n`)
 
+// noTerminal matches what a password prompt adds when its input is not a terminal.
+var noTerminal = regexp.MustCompile(`stty: .*\n`)
+
 // retries matches everything up to a block's last failed attempt.
 var retries = regexp.MustCompile(`(?s)^.*(Error: |Connection refused)[^\n]*\n`)
 
@@ -35,6 +38,7 @@ func shapes(text string) (lines []string) {
 // expectSample checks that a block has printed the same kinds of line as the guide shows.
 func (o *operator) expectSample(block, out string) {
 	o.Helper()
+	out = noTerminal.ReplaceAllString(out, "")
 	out = retries.ReplaceAllString(chatter.ReplaceAllString(out, ""), "")
 	sample := output.Of(block)
 	if *recordOutput && sample == "" {

@@ -36,6 +36,8 @@ var scenarios = map[*runbook.Recipe]func(*operator){
 	&runbook.Upgrade:           upgradeScenario,
 	&runbook.RenewCertificates: certificatesScenario,
 	&runbook.EncryptSecrets:    encryptScenario,
+
+	&runbook.EnableAuthentication: authenticationScenario,
 }
 
 func TestEveryRecipeHasAScenario(t *testing.T) {
@@ -54,7 +56,8 @@ func TestRepeat(t *testing.T) {
 				optional(t)
 			}
 			rounds := []round{firstTime, secondTime, interrupted}
-			if r.WithoutKubernetes() != nil { // Kubernetes does not use etcd's authentication.
+			// Kubernetes does not use etcd's authentication, and the recipe that turns it on has it the second time.
+			if r.WithoutKubernetes() != nil && r != &runbook.EnableAuthentication {
 				rounds = append(rounds, authenticated)
 			}
 			onReal(t, func(t *testing.T, c *realCluster) {
