@@ -55,7 +55,7 @@ func (t turn) printPrompts(j *job, want *shell.Wanted, r *script.Reading) {
 
 func (t turn) typePassword(c script.Password) error {
 	if t.shells.any(func(j *job) bool { return j.begins }) {
-		return msg.Errorf("a shell cannot answer a password prompt. Type the password by itself")
+		return msg.Errorf("password cannot be part of a shell line. Put it on a line of its own")
 	}
 	j, waiting := t.shells.prompting(t.host())
 	if !waiting {

@@ -11,6 +11,7 @@
  * @property {() => void} leave
  * @property {() => void} finish ends the class for everyone
  * @property {(link: string) => string} qrSVG
+ * @property {() => string} warning about a password in the run, if it has one
  * @property {() => unknown} planButton
  * @property {() => unknown[]} projector the buttons for presenting and for the notes
  * @property {(...contents: unknown[]) => void} dialog
@@ -38,6 +39,7 @@ export function Entry(host, classroom) {
     dialog(t('Class'), wrong && el('p', { class: 'warn', role: 'alert' }, wrong),
       note(t('Open a class, and everyone who joins sees your run as you play it. They can explore on their own, ' +
         'answer your questions and send you their runs. Nobody needs an account.')),
+      classroom.warning() && el('p', { class: 'warn', role: 'alert' }, classroom.warning()),
       el('div', { class: 'row', 'data-teacher-tools': true },
         button(t('Open a class'), open, { ...main, autofocus: true }), planButton(), projector()),
       form(join, el('div', { class: 'row' }, field(t('Class code'), { name: 'code', pattern: '\\s*\\w{5}\\s*',

@@ -9,6 +9,7 @@
  * @property {(task: Tally, name: string) => void} start
  * @property {(task: Tally) => unknown} standing how far a lesson has come, or the button that starts it
  * @property {(name: string) => void} sendRun
+ * @property {() => string} warning about a password in the run, if it has one
  * @property {() => SentRun[]} runs
  * @property {() => void} download
  * @property {(...contents: unknown[]) => void} dialog
@@ -20,7 +21,7 @@
  * @param {typeof import('./assignment.js')} tasks
  * @param {Classroom} classroom
  */
-export function Work(host, tasks, { ask, start, standing, sendRun, runs, download, dialog, close }) {
+export function Work(host, tasks, { ask, start, standing, sendRun, warning, runs, download, dialog, close }) {
   const { el, button, main, field, foot, note, form } = Reflect.get(window, 'Nodes');
   const t = host.translate;
   const done = () => button(t('Done'), close, { ...main, autofocus: true });
@@ -67,6 +68,7 @@ export function Work(host, tasks, { ask, start, standing, sendRun, runs, downloa
     field(t('Your name (optional)'), { name: 'name', maxlength: 30, autocomplete: 'off', autofocus: true,
       value: name }),
     note(t('The teacher gets your run as it is now, including all of your commands.')),
+    warning() && el('p', { class: 'warn', role: 'alert' }, warning()),
     submitOrCancel(t('Send my run'))));
 
   function sentRuns() {

@@ -56,7 +56,7 @@ async function workingScript() {
 const workingFragment = async () => call('link', { script: await workingScript() });
 
 async function copyLink(withNotes = false) {
-  const { path } = await call('published', { script: await workingScript() });
+  const { path, warning } = await call('published', { script: await workingScript() });
   const href = publicURL(withNotes ? 'play/' + await workingFragment() : path);
   const field = element('input', { type: 'text', readOnly: true, value: href, ariaLabel: t('Link') });
   const text = withNotes
@@ -66,14 +66,19 @@ async function copyLink(withNotes = false) {
   const offer = omitsNotes ? button(t('Include speaker notes'), () => copyLink(true).catch(report)) : '';
   const { hostname } = new URL(href);
   const reach = !hostname || loopback.test(hostname) ? t('It works only on this computer.') : '';
-  notify(element('p', {}, text, ' ', reach), field, offer, element('a', { href, target: '_blank' }, t('Open')));
+  const caution = warning ? element('b', {}, warning + ' ') : '';
+  notify(element('p', {}, caution, text, ' ', reach), field, offer, element('a', { href, target: '_blank' }, t('Open')));
   await copy(field, find('copy-link'));
 }
 
 find('present').after(downloadMenu(async kind => {
   // The script can be saved with its mistakes.
   const script = kind === 'script' ? draft.script : await workingScript().catch(report);
-  return typeof script === 'string' ? { script, width: preview.width } : undefined;
+  if (typeof script !== 'string') return undefined;
+
+  const { warning } = await call('published', { script });
+  if (warning) notify(element('p', {}, warning));
+  return { script, width: preview.width };
 }));
 
 const uses = {

@@ -58,7 +58,7 @@ function prepare(job) {
     const { svg, description } = await film.frame(shown, { bare: true });
     const picture = await svgURL(svg);
     const input = { home: host().home, animation: fileStem(film.title) + '.gif' };
-    /** @type {{recipes: Recipe[], intro: string, steps: string[]}[]} */
+    /** @type {{recipes: Recipe[], intro: string, steps: string[], warning: string}[]} */
     const [plain, full] = await Promise.all([input, { ...input, picture }].map(i => film.ask('embedRecipes', i)));
     return { ...input, ...plain, picture, description, illustrated: full.recipes };
   });
@@ -93,8 +93,9 @@ function content(job, embedding) {
   }
   update();
 
-  const { warning } = host();
-  return [tools, element('p', { className: 'export-warning', hidden: !warning }, warning), instructions, fallback];
+  const warnings = [embedding.warning, host().warning].filter(Boolean)
+    .map(text => element('p', { className: 'export-warning' }, text));
+  return [tools, ...warnings, instructions, fallback];
 }
 
 /** @param {string} text */

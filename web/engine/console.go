@@ -23,6 +23,10 @@ func (e *Engine) input(text string, typed bool) {
 		return
 	}
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
+	if typed && e.wantsPassword() {
+		e.typePassword(text)
+		return
+	}
 	if typed && e.more != "" && strings.TrimSpace(text) != "" {
 		e.printf(wire.LineTyped, "%s", text)
 		e.shell(e.more+"\n"+text, true)
@@ -162,6 +166,9 @@ func (e *Engine) read(r script.Reading, typed bool) {
 	for _, note := range r.Remarks {
 		e.printNote(wire.LineNote, note)
 	}
+	if refused, is := r.Command.(script.Refused); is && typed && r.Wants == script.PasswordInput {
+		r = script.Reading{Command: refused.InShell()} // Only a shell can wait at a prompt.
+	}
 	if typed && r.Wants != script.NoInput {
 		e.ask(r)
 		return
@@ -169,8 +176,12 @@ func (e *Engine) read(r script.Reading, typed bool) {
 	if typed {
 		r.Command = e.withEditor(r.Command)
 	}
-	if r.Command != nil {
-		e.do(r.Command)
+	if r.Command == nil {
+		return
+	}
+	e.do(r.Command)
+	if typed {
+		e.notePassword(r.Command)
 	}
 }
 

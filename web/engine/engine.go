@@ -235,6 +235,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	}
 	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.Playing && e.unanswered()
 	r.Running = e.commandRuns()
+	r.WantsPassword = e.wantsPassword()
 	p := e.play.Pace()
 	return r, wire.Motion{Now: float32(w.Now()) / 1000, Timers: view.Timers(w), Messages: view.Moving(w, &p)}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/internal/base/snippet"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 )
 
@@ -34,7 +35,20 @@ func forReaders(script, home string) snippet.Walkthrough {
 
 func published(c call) (any, error) {
 	w := forReaders(c.text("script"), "")
-	return object{"title": w.Title, "view": w.View, "controls": w.Controls, "script": w.Script, "path": w.Link}, nil
+	return object{"title": w.Title, "view": w.View, "controls": w.Controls, "script": w.Script, "path": w.Link,
+		"warning": passwordWarning(c.text("script"))}, nil
+}
+
+// passwordWarning returns "" unless a command of a walkthrough seems to have a password.
+func passwordWarning(script string) string {
+	for _, s := range walkthrough.Parse(script).Sections {
+		for _, line := range s.Statements() {
+			if cmdtext.HasPassword(line.Text) {
+				return cmdtext.PasswordWarning()
+			}
+		}
+	}
+	return ""
 }
 
 // embedRecipes answers static/walkthrough/embed.js.
@@ -56,7 +70,8 @@ func embedRecipes(m *Film, c call) (any, error) {
 	for _, r := range w.Recipes() {
 		recipes = append(recipes, object{"id": r.ID, "name": r.Name, "file": r.File, "setup": r.Setup, "snippet": r.Snippet})
 	}
-	return object{"recipes": recipes, "intro": w.Intro, "steps": list(w.Steps)}, nil
+	return object{"recipes": recipes, "intro": w.Intro, "steps": list(w.Steps),
+		"warning": passwordWarning(m.figure.spec.Script)}, nil
 }
 
 // readerPlace returns the end of a link that comes back to the reader's step and choices.

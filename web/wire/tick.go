@@ -39,6 +39,8 @@ type Reply struct {
 	Fatal       string    // the engine cannot go on: why, and what to do
 	Leaves      int       // a Click has gone past the end (1) or the beginning (-1) of the open lesson
 
+	WantsPassword bool // the next line of the console answers a password prompt
+
 	Edit  *Edit  // to open in the editor
 	Saved *Saved // answer to Paste
 }

@@ -47,6 +47,8 @@ func (b *Beat) Title() string {
 		return tr.T("You changed a disk")
 	case script.ExpireCert:
 		return tr.T("You let a certificate expire on %s", x.Member)
+	case script.Password:
+		return tr.T("You typed a password")
 	case script.Timers:
 		return tr.T("You changed the election timers")
 	case script.Load:

@@ -93,6 +93,8 @@ func workload(command script.Command, line, client string) string {
 		if c.NoDelete { // Only the Go client has this filter.
 			return tr.T("%s watches %s, without deletes", client, c.Key)
 		}
+	case script.Password:
+		return tr.T("Type a password")
 	case script.Unwatch:
 		return tr.T("Stop %s's watch", client)
 	case script.ServerAdd:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/web/class"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -32,6 +33,12 @@ func New(env *ui.Env, link func() string) *Classroom {
 		"leave": func([]js.Value) any { c.leave(); return nil },
 		"link":  func([]js.Value) any { return link() },
 		"drawn": func(args []js.Value) any { return h.HTML(h.List(share.QRCode(args[0].String()))) },
+		"warning": func([]js.Value) any {
+			if cmdtext.LinkHasPassword(link()) {
+				return cmdtext.PasswordWarning()
+			}
+			return ""
+		},
 	}))
 	return c
 }

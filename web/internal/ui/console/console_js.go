@@ -25,6 +25,7 @@ type Console struct {
 	expands       bool // a long answer to the last command opens the output
 	reading       bool // the user has scrolled up
 	running       bool // a command has not ended yet
+	wantsPassword bool // and waits for one
 	docked        bool // it is a pane of a drill
 	terminal      bool // the run has hosts=
 
@@ -73,7 +74,7 @@ func New(env *ui.Env) *Console {
 func (c *Console) submit() {
 	line := strings.TrimRight(c.input.Field().Value(), " \t\n") // A line of a here-document keeps its indentation.
 	c.set("")
-	if strings.TrimSpace(line) == "clear" {
+	if strings.TrimSpace(line) == "clear" && !c.wantsPassword {
 		c.Clear()
 		return
 	}
@@ -82,7 +83,7 @@ func (c *Console) submit() {
 
 // Enter runs a line as if it had been typed. An empty one ends a list in a transaction that is being typed.
 func (c *Console) Enter(line string) {
-	if line != "" {
+	if line != "" && !c.wantsPassword {
 		c.history.Add(line)
 	}
 	c.reveal()
@@ -93,16 +94,19 @@ func (c *Console) Enter(line string) {
 }
 
 // SetRunning makes the prompt say whether a command is still running, because it accepts the next one either way.
-func (c *Console) SetRunning(running bool) {
-	if running != c.running {
+func (c *Console) SetRunning(running, wantsPassword bool) {
+	if running != c.running || wantsPassword != c.wantsPassword {
 		c.running = running
+		c.wantsPassword = wantsPassword
 		c.showHint()
 	}
 }
 
 func (c *Console) showHint() {
 	hint := tr.T("Try put replicas 5, or help")
-	if c.running {
+	if c.wantsPassword {
+		hint = tr.T("Type the password, or press Ctrl-C")
+	} else if c.running {
 		hint = tr.T("A command is still running…")
 	} else if c.docked {
 		hint = tr.T("Type a command, or help")

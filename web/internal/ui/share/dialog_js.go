@@ -3,6 +3,7 @@ package share
 import (
 	"syscall/js"
 
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
@@ -33,6 +34,7 @@ func (d *Dialog) Open(fragment string) {
 
 func (d *Dialog) show(o Offer) {
 	d.offer = o
+	o.HasPassword = cmdtext.LinkHasPassword(o.Moment)
 	o.Editor = d.env.Host.Call("pageURL", "editor/").String()
 	o.NewTab = !d.env.IsSitePage()
 	d.env.Paint("share-body", Form(&d.env.Options, o, d.env.Frame))

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/options"
@@ -31,6 +32,8 @@ const (
 type Offer struct {
 	Moment string // the link's fragment for the moment that was shared
 	Start  string // the instant that the link plays from, in µs; "": it opens paused
+
+	HasPassword bool // one of the run's commands seems to have one
 
 	Editor string // the address of the walkthrough editor
 	NewTab bool   // the simulator is part of another page, which should stay open
@@ -55,9 +58,11 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 	start := h.El("label", h.Class("opens"), tr.T("The link opens"),
 		h.El("select", h.ID("share-from"), starts(f, o.Start)))
 	done, save := widget.Submit("ok", tr.T("Done")), h.Button(action.SaveLink, tr.T("Save as a file"))
+	secret := h.If(o.HasPassword, h.El("p", h.ID("share-password"), h.Class("warn"), h.Role("alert"),
+		cmdtext.PasswordWarning()))
 	if len(address) > maxLink {
 		save.With(h.Class("primary"), h.Flag("autofocus", true))
-		return h.List(h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
+		return h.List(secret, h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
 			"which anyone can drop on this page or open from Saved runs.", len(address)), branch),
 			start, toEditor(o), short(o), files(f, o.Start), widget.Foot(save, done))
 	}
@@ -65,7 +70,7 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		scene.Escape(fragment) + `"><a href="` + scene.Escape(address) + `">A simulated etcd cluster</a></etcd-scope>`
 	frame := `<iframe src="` + scene.Escape(page.Embed+fragment) + `" title="etcdscope: a simulated etcd cluster" ` +
 		`width="100%" height="640" style="border:0" loading="lazy" allow="fullscreen; clipboard-write"></iframe>`
-	return h.List(widget.Note(tr.T("The link contains the run's settings and all your commands, so anyone who opens it "+
+	return h.List(secret, widget.Note(tr.T("The link contains the run's settings and all your commands, so anyone who opens it "+
 		"sees exactly the same run. Nothing is stored on a server."), branch), start,
 		widget.Copyable("share-link", tr.T("Link"), address, h.Class("primary"), h.Flag("autofocus", true)),
 		widget.Note(tr.T("%d characters.", len(address)), " ",

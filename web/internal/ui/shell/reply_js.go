@@ -21,7 +21,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 		s.paintBanner()
 	}
 	s.console.Print(r.Lines)
-	s.console.SetRunning(r.Running)
+	s.console.SetRunning(r.Running, r.WantsPassword)
 	if r.Catalog != nil {
 		s.catalog = *r.Catalog
 	}

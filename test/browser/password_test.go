@@ -1,0 +1,39 @@
+package browser
+
+import (
+	"testing"
+
+	"github.com/etcdscope/etcdscope/test/browser/drive"
+)
+
+const passwordWarning = "seem to contain a password"
+
+func TestSharingWarnsAboutAPassword(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	s.Click(".run-controls [data-a=share]")
+	s.See("#share-link", "")
+	s.Gone("#share-password", "")
+	s.ClickText("#dlg-share button", "Done")
+
+	s.Type("#input", "etcdctl user add mina\r")
+	s.Wait("the prompt", `document.getElementById('input').placeholder.includes('Type the password')`)
+	s.Type("#input", "fern\r")
+	s.Type("#input", "fern\r")
+	s.Wait("the user", `document.getElementById('lines').textContent.includes('User mina created')`)
+
+	s.Click(".run-controls [data-a=share]")
+	s.See("#share-password", passwordWarning)
+	s.ClickText("#dlg-share button", "Done")
+	s.navigate("#class")
+	s.See("dialog[open] .warn", passwordWarning)
+}
+
+func TestTheEditorWarnsAboutAPassword(t *testing.T) {
+	t.Parallel()
+	s := openEditor(t, "view access\nstep Add a user\nuser add mina:fern", 1, drive.Setting{RealTime: true})
+	s.Click("#copy-link")
+	s.See("#notice b", passwordWarning)
+	s.Click("#embed")
+	s.See(".export-warning", passwordWarning)
+}

@@ -1,0 +1,34 @@
+package engine
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// wantsPassword reports whether an etcdctl in the console is waiting at a password prompt.
+func (e *Engine) wantsPassword() bool {
+	_, waiting := e.run.World().Console().PasswordPrompt(sim.Client(1))
+	return waiting
+}
+
+// typePassword answers the prompt without an echo. As in a terminal, further lines go to whatever reads next.
+func (e *Engine) typePassword(text string) {
+	password, rest, more := strings.Cut(text, "\n")
+	e.do(script.Password{Text: password})
+	if more {
+		e.input(rest, true)
+	}
+}
+
+// notePassword is called after a command has been typed. The address bar has the run's link even if nobody shares it.
+func (e *Engine) notePassword(c script.Command) {
+	if e.wantsPassword() || cmdtext.HasPassword(c.String()) {
+		e.printNote(wire.LineNote, msg.New("Passwords are not secret here: they become part of this run and of its link. "+
+			"Use made-up ones"))
+	}
+}
