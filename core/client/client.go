@@ -23,7 +23,7 @@
 //
 // Reading order: operation.go, output.go, client.go, balancer.go, channel.go, options.go, keepalive.go, auto_sync.go,
 // cleanup.go, watch.go, fragment.go, served.go, task.go, commands.go, survey.go, session.go, mutex.go, election.go,
-// perf.go, login.go, accounts.go, words.go.
+// perf.go, login.go, accounts.go, access.go, words.go.
 package client
 
 import (
@@ -57,6 +57,7 @@ type Client struct {
 	calls
 	subscriptions
 	commands
+	access Access
 }
 
 // calls are a client's operations that have no outcome yet.
@@ -75,7 +76,7 @@ func New(host sim.Host, members int, seed uint64) *Client {
 
 // Clone returns an independent copy.
 func (c *Client) Clone() *Client {
-	return &Client{c.balancer.clone(), c.calls.clone(), c.subscriptions.clone(), c.commands.clone()}
+	return &Client{c.balancer.clone(), c.calls.clone(), c.subscriptions.clone(), c.commands.clone(), c.access}
 }
 
 // Fold goes on with a digest of the endpoints, the connections, and what is under way.

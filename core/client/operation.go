@@ -100,6 +100,7 @@ func (c *Client) cancelAtMember(op *Operation, out *Output) {
 func (c *Client) finish(i int, now sim.Time, why rule.ID, out *Output) {
 	op := c.open[i]
 	op.Return = now
+	c.recordCall(&op)
 	c.cancelAtMember(&op, out)
 	if op.again != 0 {
 		c.retries--

@@ -332,7 +332,9 @@ func (c *Client) take(now sim.Time, w *Watch, d *etcd.ServerMessage, out *Output
 		c.end(w, rule.WatchCompaction, api.ErrCompacted, out)
 	case m.Canceled:
 		c.end(w, rule.None, m.Reason, out)
+		c.recordWatch(now, w)
 	case m.Created:
+		c.recordWatch(now, w)
 		w.Created = true
 		if w.Next == 0 && w.Request.Start == 0 {
 			w.Next = m.Revision // as the Go client: a resumed watch may see the change at that revision

@@ -25,6 +25,17 @@ type Credentials struct {
 // Auth returns the users and roles of a running member.
 func (m *Member) Auth() *auth.Store { return m.process.applier.auth }
 
+// UserOf returns whom some credentials name at a running member, or "".
+func (m *Member) UserOf(c *Credentials) string {
+	switch {
+	case c == nil:
+		return ""
+	case c.Token != "":
+		return m.process.applier.tokens.Owner(c.Token)
+	}
+	return c.CommonName
+}
+
 func (c *Config) tokenTTL() sim.Time { return cmp.Or(c.AuthTokenTTL, auth.DefaultTTL) }
 
 // identify returns whose credentials these are (etcdserver/v3_server.go, AuthInfoFromCtx).

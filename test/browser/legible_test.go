@@ -8,7 +8,7 @@ import (
 )
 
 var views = []string{"quorum", "keys", "watches", "disk", "latency", "kubernetes", "sequence", "metrics", "raft",
-	"certificates", "cluster"}
+	"certificates", "access", "cluster"}
 
 // busyRun gives every view something to show.
 const busyRun = "#v=1&members=3&clients=3&preset=article&seed=8&a=1000000+apiserver+add;" +

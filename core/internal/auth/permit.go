@@ -40,22 +40,25 @@ func (s *Store) Permit(by api.Caller, want api.Permission) string {
 		return api.ErrUserEmpty
 	case by.Revision < s.Revision():
 		return api.ErrAuthOldRevision
-	case s.hasRole(by.User, Root) || s.covers(by.User, want):
+	case s.hasRole(by.User, Root) || s.Covers(by.User, want):
 		return ""
 	}
 	return api.ErrPermissionDenied
 }
 
-// covers reports whether a user's permissions together leave no gap in a range.
-func (s *Store) covers(user string, want api.Permission) bool {
-	var granted []api.Permission
+// Granted returns the permissions of all of a user's roles, sorted by key.
+func (s *Store) Granted(user string) (granted []api.Permission) {
 	for _, role := range s.RolesOf(user) {
 		granted = append(granted, s.PermissionsOf(role)...)
 	}
 	slices.SortStableFunc(granted, byKey)
+	return granted
+}
 
+// Covers reports whether a user's permissions together leave no gap in a range, even while authentication is off.
+func (s *Store) Covers(user string, want api.Permission) bool {
 	next := want.Key // the first key that is not known to be covered
-	for _, p := range granted {
+	for _, p := range s.Granted(user) {
 		switch {
 		case !p.Type.Includes(want.Type):
 		case p.Key > next:

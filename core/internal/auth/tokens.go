@@ -69,6 +69,16 @@ func (t *Tokens) Use(now, ttl sim.Time, text string) (user string, valid bool) {
 	return "", false
 }
 
+// Owner returns the user of a token that has not been forgotten yet, without extending its life.
+func (t *Tokens) Owner(text string) string {
+	for _, known := range *t {
+		if known.text == strings.TrimPrefix(text, "Bearer ") {
+			return known.user
+		}
+	}
+	return ""
+}
+
 // Revoke invalidates a user's tokens.
 func (t *Tokens) Revoke(user string) {
 	*t = slices.DeleteFunc(*t, func(known token) bool { return known.user == user })

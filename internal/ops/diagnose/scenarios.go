@@ -285,3 +285,15 @@ var leaseScenario = Scenario{View: "keys",
 	Symptom:  "run until value /service/web == up within $WAIT\nrun until value /service/web == none within $WAIT\n",
 	Fix:      register + "; etcdctl lease keep-alive $id &\n",
 	Recovery: "run until value /service/web == up within $WAIT\nexpect value /service/web == up for 20s\n"}
+
+var authScenario = Scenario{View: "access",
+	Shows: msg.Mark("As an example, this user may write only under /orders/, so etcd denies a write elsewhere."),
+	Fixed: msg.Mark("The user's role now covers the key, and the same write succeeds."),
+	Fault: "shell 'etcdctl user add root:tulip; etcdctl user add shop:fern; etcdctl role add app'\n" +
+		"shell 'etcdctl role grant-permission app readwrite /orders/ --prefix; etcdctl user grant-role shop app'\n" +
+		"shell 'etcdctl auth enable'\n",
+	Symptom:  writeAsShop + "run until c1.error contains \"permission denied\" within $WAIT\n",
+	Fix:      "shell 'etcdctl --user root:tulip role grant-permission app readwrite /config/ --prefix'\n",
+	Recovery: writeAsShop + "run until c1.last == acknowledged within $WAIT\n"}
+
+const writeAsShop = "put /config/image v2 --user shop:fern\n"

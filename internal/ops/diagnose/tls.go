@@ -38,7 +38,7 @@ var tlsForms = slices.Concat(
 			"CA file. On a kubeadm node, etcd's CA is `pki/etcd/ca.crt`, not `pki/ca.crt`."),
 		look: msg.Mark("Each certificate's issuer must be the CA that the other side trusts. Two CAs can have the same " +
 			"name, so check with `openssl verify -CAfile CA_FILE CERT_FILE`."),
-		fix: msg.Mark("Give the side that checks the right CA file, and restart it. If that file is already right, issue " +
+		fix: msg.Mark("Fix the CA file on the side that checks, and restart it. If that file is already right, issue " +
 			"the certificate again from that CA.")}),
 	byHolder(misuse, form{applies: quoting("incompatible key usage", "certificate purpose"),
 		sentence: msg.Mark("Connections to etcd fail because a certificate has the wrong key usage."),

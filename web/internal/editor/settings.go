@@ -29,6 +29,7 @@ var views = []named{
 	{"metrics", msg.Mark("Metrics"), msg.Mark("charts")},
 	{"logs", msg.Mark("Logs"), msg.Mark("etcd's log lines")},
 	{"certificates", msg.Mark("Certificates"), msg.Mark("what each connection checks")},
+	{"access", msg.Mark("Access"), msg.Mark("which keys each user may use")},
 	{"console", msg.Mark("Console"), msg.Mark("commands and their output")},
 }
 

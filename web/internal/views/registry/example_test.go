@@ -33,7 +33,7 @@ func TestEveryViewShowsTheExampleInCoolColors(t *testing.T) {
 			if !v.Occasional && slices.Contains(lectureSizes, size) && p.Size.H > size.H+0.5 {
 				t.Errorf("%s has to scroll at %v", v.ID, size)
 			}
-			isEmpty := shapeOf(p, "invitation").ID != "" && v.ID != "certificates" // That one needs the hosts setting.
+			isEmpty := shapeOf(p, "invitation").ID != "" && v.ID != "certificates" && v.ID != "access" // It has no TLS or users.
 			if isEmpty || regexp.MustCompile("--warn|--danger").MatchString(fmt.Sprint(p.Shapes)) {
 				t.Errorf("%s is empty or has a warm color at %v", v.ID, size)
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/slide"
+	"github.com/etcdscope/etcdscope/web/internal/views/access"
 	"github.com/etcdscope/etcdscope/web/internal/views/catchup"
 	"github.com/etcdscope/etcdscope/web/internal/views/certificates"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
@@ -48,6 +49,7 @@ var All = []viewdef.View{
 	logs.View,
 	raftview.View,
 	certificates.View,
+	access.View,
 }
 
 // Diagrams lists the views that only figures have.

@@ -1,0 +1,133 @@
+// Package access is the Access view: which keys each of etcd's users may read and write, and how the latest request
+// compares with that.
+//
+//	              mina         root         no user
+//	other keys    ✕ no read    read, write
+//	/shop/*       ✓ read       read, write
+//	other keys    ✕ no read    read, write
+package access
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
+	"github.com/etcdscope/etcdscope/web/view"
+)
+
+// View is the Access view.
+var View = viewdef.View{ID: "access", Title: tr.Mark("Access"), Occasional: true, Costly: true, Pace: viewdef.Brisk,
+	Concerns: inspect.Calls[api.Auth], New: func() viewdef.Model { return &Model{} }}
+
+const (
+	root      = "root"
+	usersMost = 6
+)
+
+// Model is the state of the view.
+type Model struct {
+	Down      bool // no member is running
+	Enabled   bool
+	Revision  uint64
+	Users     int      // how many exist
+	Columns   []Column // some of the users, and then a client that is none of them
+	Rows      []Row
+	Request   *Request // nil if there has been none
+	IsExample bool     // the example's user can log in
+}
+
+// Column is what one user may do.
+type Column struct {
+	Name, Roles string
+	IsUser      bool
+	Cells       []Cell // one for each row
+}
+
+// Cell is what a user may do in a range.
+type Cell struct {
+	Read, Write bool // everywhere in it
+	Partly      bool // a permission that has no row of its own covers some of it
+}
+
+// Project implements viewdef.Model.
+func (m *Model) Project(r *run.Run, _ view.Lens) {
+	w := r.World()
+	member := readings.Authority(w)
+	*m = Model{}
+	if !member.Up() {
+		m.Down = true
+		return
+	}
+	store := member.Auth()
+	m.Enabled = store.Enabled()
+	m.Revision = store.Revision()
+	m.Users = len(store.Users())
+	m.IsExample = store.CheckPassword(exampleUser, examplePassword) == ""
+	if m.Users == 0 {
+		return
+	}
+
+	latest := latestRequest(w, member)
+	users := shownUsers(member, latest.user)
+	spans := divide(member, users, latest)
+	for _, s := range spans {
+		m.Rows = append(m.Rows, s.row(member))
+	}
+	for _, user := range users {
+		m.Columns = append(m.Columns, column(member, user, spans))
+	}
+
+	stranger := Column{Name: tr.T("no user"), Cells: make([]Cell, len(spans))}
+	if latest.user != "" && !store.HasUser(latest.user) {
+		stranger.Name = readings.Key(latest.user)
+		stranger.Roles = tr.T("not a user")
+	}
+	m.Columns = append(m.Columns, stranger)
+
+	if latest.Call != nil {
+		m.Request = latest.describe(member, spans)
+		m.Request.Column = slices.Index(append(users, latest.user), latest.user)
+	}
+}
+
+// shownUsers returns the users that get a column, among them the one who made the request. Root is of least interest.
+func shownUsers(member *etcd.Member, asking string) (names []string) {
+	for _, user := range member.Auth().Users() {
+		if user.Name != root {
+			names = append(names, user.Name)
+		}
+	}
+	if member.Auth().HasUser(root) {
+		names = append(names, root)
+	}
+	if slices.Index(names, asking) >= usersMost {
+		names[usersMost-1] = asking
+	}
+	return slices.Clip(names[:min(len(names), usersMost)])
+}
+
+func column(member *etcd.Member, user string, spans []span) Column {
+	store := member.Auth()
+	roles := readings.Key(strings.Join(store.RolesOf(user), ", "))
+	c := Column{Name: readings.Key(user), Roles: cmp.Or(roles, tr.T("no role")), IsUser: true}
+	granted := store.Granted(user)
+	for _, s := range spans {
+		cell := Cell{
+			Read:  store.Covers(user, s.permission(api.PermitRead)),
+			Write: store.Covers(user, s.permission(api.PermitWrite)),
+		}
+		cell.Partly = slices.ContainsFunc(granted, func(p api.Permission) bool {
+			adds := !cell.Read && p.Type.Includes(api.PermitRead) || !cell.Write && p.Type.Includes(api.PermitWrite)
+			return adds && s.overlaps(spanOf(p))
+		})
+		c.Cells = append(c.Cells, cell)
+	}
+	return c
+}

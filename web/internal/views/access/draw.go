@@ -1,0 +1,251 @@
+package access
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+const (
+	tableShare  = 0.68 // of the width, beside the request
+	partGap     = 24
+	headHeight  = 42
+	rowLeast    = 40
+	rowTight    = 22 // without the keys that exist
+	rowMost     = 76
+	labelLeast  = 104
+	labelMost   = 260
+	columnLeast = 58
+	cellGap     = 3
+	cardPadding = 14
+)
+
+// Draw implements viewdef.Model.
+func (m *Model) Draw(c *picture.Canvas) {
+	c.Controls = m.controls()
+	switch {
+	case m.Down:
+		c.Invitation(c.Area, tr.T("No member is running"), tr.T("Restart one to see its users."), startExample())
+		return
+	case m.Users == 0:
+		c.Invitation(c.Area, tr.T("No users"),
+			tr.T("Any client that connects can read and write every key. etcd's users and roles can limit that."),
+			startExample())
+		return
+	}
+	c.Caption = m.caption()
+	c.Text = c.Caption.Text + " " + m.text()
+
+	area := c.Introduce(c.Area, tr.T("Access"), m.status())
+	switch {
+	case c.Figure != nil:
+		area.H = 0
+		c.Reach(m.drawVerdict(c, picture.Below(area, m.drawTable(c, area)+10)))
+	case c.IsNarrow():
+		area.H = 0
+		c.Reach(m.drawRequest(c, picture.Below(area, m.drawTable(c, area)+partGap/2)))
+	default:
+		left, right := picture.Columns(area, tableShare, partGap)
+		c.Reach(m.drawTable(c, left))
+		c.Reach(m.drawRequest(c, right))
+	}
+}
+
+func (m *Model) status() string {
+	if m.Enabled {
+		return tr.T("Authentication is on, at auth revision %d.", m.Revision)
+	}
+	return tr.T("Authentication is off, so these permissions do not apply yet.")
+}
+
+func (m *Model) caption() picture.Caption {
+	if m.Request == nil {
+		return picture.Caption{Text: m.status(), Next: tr.T("Read or write a key to see how it is checked.")}
+	}
+	return picture.Caption{Text: m.Request.Verdict, Bad: m.Request.Err != ""}
+}
+
+// text is the table for a screen reader.
+func (m *Model) text() string {
+	var parts []string
+	for _, column := range m.Columns {
+		for i, cell := range column.Cells {
+			if cell != (Cell{}) {
+				parts = append(parts, column.Name+", "+m.Rows[i].Label+": "+cell.wordings()[0]+".")
+			}
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
+// wordings returns a cell's text, from long to short.
+func (c Cell) wordings() []string {
+	switch {
+	case c.Partly:
+		return []string{tr.T("some keys"), "…"}
+	case c.Read && c.Write:
+		return []string{"read, write", "RW"}
+	case c.Read:
+		return []string{"read", "R"}
+	case c.Write:
+		return []string{"write", "W"}
+	}
+	return nil
+}
+
+// fitting returns the positions of as many columns as there is room for, including the request's.
+func (m *Model) fitting(width float64) (shown []int) {
+	room := max(1, min(len(m.Columns), int(width/columnLeast)))
+	for i := range room {
+		shown = append(shown, i)
+	}
+	if m.Request != nil && !slices.Contains(shown, m.Request.Column) {
+		shown[room-1] = m.Request.Column
+	}
+	return shown
+}
+
+// drawTable returns where the table ends.
+func (m *Model) drawTable(c *picture.Canvas, box scene.Rect) float64 {
+	const noteHeight = 22
+	labelWidth := min(max(box.W*0.3, labelLeast), labelMost)
+	shown := m.fitting(box.W - labelWidth)
+	pitch := (box.W - labelWidth) / float64(len(shown))
+	least := float64(rowLeast)
+	if c.Tight {
+		least = rowTight
+	}
+	height := min(max((box.H-headHeight-noteHeight)/float64(len(m.Rows)), least), rowMost)
+	top := box.Y + headHeight
+	bottom := top + height*float64(len(m.Rows))
+
+	for i, row := range m.Rows {
+		c.Begin("row " + strconv.Itoa(i))
+		y := top + height*float64(i)
+		c.Line(box.X, y, box.X+box.W, y, picture.Paint{Stroke: picture.Rule, Width: 1})
+		row.draw(c, scene.Rect{X: box.X, Y: y, W: labelWidth - 8, H: height})
+	}
+
+	hidden := m.Users
+	for place, i := range shown {
+		m.drawColumn(c, i, scene.Rect{X: box.X + labelWidth + pitch*float64(place), Y: top, W: pitch, H: height})
+		if m.Columns[i].IsUser {
+			hidden--
+		}
+	}
+	if hidden == 0 {
+		return bottom
+	}
+	c.Begin("hidden")
+	c.WriteIn(box.X+box.W, bottom+noteHeight/2, box.W, tr.N(hidden, "and %d more user", "and %d more users", hidden),
+		picture.Small.Right())
+	return bottom + noteHeight
+}
+
+func (r Row) draw(c *picture.Canvas, box scene.Rect) {
+	style := picture.Note
+	if r.Granted {
+		style = picture.Code.Heavy()
+	}
+	middle := box.Y + box.H/2
+	if r.Keys == "" || box.H < rowLeast {
+		c.WriteIn(box.X, middle, box.W, r.Label, style)
+		return
+	}
+	c.WriteIn(box.X, middle-8, box.W, r.Label, style)
+	c.WriteIn(box.X, middle+9, box.W, r.Keys, picture.Tick)
+}
+
+// drawColumn draws a user's name and cells. The box is that of the first cell.
+func (m *Model) drawColumn(c *picture.Canvas, position int, box scene.Rect) {
+	column := m.Columns[position]
+	asks := m.Request != nil && m.Request.Column == position
+	name := picture.Body.Centered()
+	if asks {
+		name = picture.Strong.Centered()
+	}
+	c.Begin("column " + strconv.Itoa(position))
+	c.WriteIn(box.X+box.W/2, box.Y-headHeight+10, box.W-4, column.Name, name)
+	roles := []string{column.Roles}
+	if column.IsUser && column.Roles != tr.T("no role") {
+		roles = []string{tr.T("role: %s", column.Roles), column.Roles}
+	}
+	c.WriteFirst(box.X+box.W/2, box.Y-headHeight+28, box.W-4, picture.Small.Centered(), roles...)
+
+	for i, cell := range column.Cells {
+		mark := Untouched
+		if asks && m.Request.Marks != nil {
+			mark = m.Request.Marks[i]
+		}
+		m.drawCell(c, cell, mark,
+			scene.Rect{X: box.X + cellGap, Y: box.Y + box.H*float64(i) + cellGap, W: box.W - 2*cellGap, H: box.H - 2*cellGap})
+	}
+}
+
+func (m *Model) drawCell(c *picture.Canvas, cell Cell, mark Mark, box scene.Rect) {
+	const radius = 6
+	paint := picture.Paint{Fill: picture.DataSoft}
+	style := picture.Note.In(picture.DataInk)
+	wordings := cell.wordings()
+	switch {
+	case mark == Allowed:
+		paint = picture.Paint{Fill: picture.GoodSoft, Stroke: picture.Good, Width: 2}
+		style = picture.Strong.In(picture.Good)
+		wordings = []string{"✓ " + wordings[0], "✓ " + wordings[1]}
+	case mark > Allowed:
+		paint = picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad, Width: 2}
+		style = picture.Strong.In(picture.Bad)
+		wordings = []string{"✕ " + tr.T("cannot read"), "✕ read", "✕"}
+		if mark == NoWrite {
+			wordings = []string{"✕ " + tr.T("cannot write"), "✕ write", "✕"}
+		}
+	case wordings == nil:
+		return
+	case !m.Enabled:
+		paint = picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true}
+		style = picture.Note
+	}
+	c.Box(box, radius, paint)
+	c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-4, style.Centered(), wordings...)
+}
+
+// drawVerdict is for a figure, which shows the command and its output by itself. It keeps room for two lines.
+func (m *Model) drawVerdict(c *picture.Canvas, box scene.Rect) float64 {
+	style := picture.Strong
+	if c.Caption.Bad {
+		style = style.In(picture.Bad)
+	}
+	c.Begin("verdict")
+	return max(c.Paragraph(box.X, box.Y, box.W, c.Caption.Text, style), box.Y+2*style.LineHeight())
+}
+
+// drawRequest returns where the request's card ends.
+func (m *Model) drawRequest(c *picture.Canvas, box scene.Rect) float64 {
+	x := box.X + cardPadding
+	width := box.W - 2*cardPadding
+	c.Begin("request")
+	y := c.Paragraph(x, box.Y+cardPadding, width, tr.T("Latest request"), picture.Title)
+	field := func(label, value string, style picture.Style) {
+		y = c.Paragraph(x, y+10, width, label, picture.Small)
+		y = c.Paragraph(x, y+2, width, value, style)
+	}
+
+	if r := m.Request; r == nil {
+		y = c.Paragraph(x, y+10, width, tr.T("Read or write a key to see how it is checked."), picture.Note)
+	} else {
+		field(tr.T("Request"), r.Text, picture.Code)
+		field(tr.T("Sent as"), r.Identity, picture.Body)
+		if r.Err == "" {
+			field(tr.T("Result"), "OK", picture.Code.In(picture.Good))
+		} else {
+			field(tr.T("Result"), r.Err, picture.Code.In(picture.Bad))
+		}
+	}
+	box.H = y + cardPadding - box.Y
+	c.Box(box, 10, picture.Paint{Stroke: picture.Edge, Width: 1})
+	return box.Y + box.H
+}
