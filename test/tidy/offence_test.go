@@ -79,7 +79,7 @@ func TestImportOffences(t *testing.T) {
 
 func TestBrowserOffences(t *testing.T) {
 	for _, dep := range []string{"net/http", "text/template", "html/template", "encoding/json",
-		"google.golang.org/protobuf/proto"} {
+		"google.golang.org/protobuf/proto", "crypto/x509", "golang.org/x/crypto/bcrypt"} {
 		if len(checkBrowser([]string{"fmt", "some/package fmt " + dep})) != 1 {
 			t.Errorf("the browser binary may contain %s", dep)
 		}

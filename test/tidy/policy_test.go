@@ -56,6 +56,8 @@ var browser = []string{"wasm", "web/page", "web/engine", "web/view", "web/scene"
 // porcupine writes JSON in a function that only the terminal calls, and the linker drops it (measured: 2 KB remain).
 var heavy = []struct{ pattern, except, why string }{
 	{"net/http", "", "it adds a megabyte; the page asks the browser to fetch"},
+	{"crypto/...", "", "certificates and passwords are only simulated; see core/internal/pki"},
+	{"golang.org/x/crypto/...", "", "certificates and passwords are only simulated; see core/internal/pki"},
 	{"text/template", "", "it makes the linker keep every method of every type; concatenate strings"},
 	{"html/template", "", "it makes the linker keep every method of every type; set text content"},
 	{"encoding/json", "github.com/anishathalye/porcupine github.com/itchyny/gojq " + module + "core/internal/jq",
