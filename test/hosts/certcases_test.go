@@ -79,10 +79,10 @@ func clientCases() (list []certCase) {
 	}
 
 	gateway := curl(goodClient + " -o /dev/null -w '%{http_code}' -d '{\"key\":\"YQ==\"}' " + secureURL + "/v3/kv/range")
-	asRoot := "--cacert ca.crt" + clientFiles("root")
-	identities := []string{etcdctl(secureURL, asRoot+" user add root --no-password"),
-		etcdctl(secureURL, asRoot+" user grant-role root root"), etcdctl(secureURL, asRoot+" auth enable"),
-		connect(secureURL, asRoot), usual, gateway}
+	root := "--cacert ca.crt" + clientFiles("root")
+	identities := []string{etcdctl(secureURL, root+" user add root --no-password"),
+		etcdctl(secureURL, root+" user grant-role root root"), etcdctl(secureURL, root+" auth enable"),
+		connect(secureURL, root), usual, gateway}
 	return append(list, []certCase{
 		{"client without a certificate", served(secureURL, good+mutualTLS, anonymous)},
 		{"client without a CA", served(secureURL, good, connect(secureURL, ""))},

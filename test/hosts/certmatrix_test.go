@@ -13,7 +13,7 @@ import (
 
 var (
 	certVersions = []string{"3.6", "3.7"}
-	certCases    = append(clientCases(), peerCases()...)
+	certCases    = slices.Concat(clientCases(), peerCases(), authCases())
 )
 
 // certRecording has what each case came to on real etcd, by version and name.
