@@ -171,7 +171,7 @@ func (t *turn) permitLease(by api.Caller, id int64, kind api.PermissionType) str
 
 func (t *turn) permit(by api.Caller, kind api.PermissionType, key, end string) string {
 	store := t.applier.auth
-	err := store.Permit(by, api.Permission{Type: kind, Key: key, End: end})
+	err := store.Permit(by, api.Permission{Type: kind, Key: key, End: end}, t.self.cfg.traits())
 	switch {
 	case err == api.ErrAuthOldRevision:
 		t.log(etcdlog.OldAuthRevision).Number("current node auth revision", int64(store.Revision())).

@@ -42,6 +42,7 @@ type Traits struct {
 	PeerReadTimeout     bool // a stream from another member is closed after five seconds of silence
 	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
 	OpenAuthStatus      bool // anyone may ask whether authentication is enabled, not only root
+	IntervalsByEnd      bool // the tree of a user's permissions orders those with the same key by their ends
 
 	// etcdctl and etcdutl.
 
@@ -61,7 +62,8 @@ var etcds = [...]Traits{
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
 		TrimmedProtoText: true, TxnChecksLeaseFirst: true, PeerReadTimeout: true, OpenAuthStatus: true,
-		GroupedHelp: true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
+		IntervalsByEnd: true,
+		GroupedHelp:    true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }
 

@@ -187,7 +187,7 @@ func (s *Store) grant(name string, p api.Permission) string {
 		return ""
 	}
 	role.Permissions = append(role.Permissions, p)
-	slices.SortStableFunc(role.Permissions, byKey)
+	slices.SortFunc(role.Permissions, byKey) // This reorders equal keys in a long list just as etcd's sort.Sort does.
 	return ""
 }
 

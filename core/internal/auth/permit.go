@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/version"
 )
 
 // PermitAdmin checks that the caller has the root role.
@@ -32,7 +33,7 @@ func (s *Store) PermitAuth(by api.Caller, c api.Auth) string {
 }
 
 // Permit checks that the caller may read, or may write, all of a range.
-func (s *Store) Permit(by api.Caller, want api.Permission) string {
+func (s *Store) Permit(by api.Caller, want api.Permission, traits *version.Traits) string {
 	switch {
 	case !s.Enabled():
 		return ""
@@ -40,25 +41,31 @@ func (s *Store) Permit(by api.Caller, want api.Permission) string {
 		return api.ErrUserEmpty
 	case by.Revision < s.Revision():
 		return api.ErrAuthOldRevision
-	case s.hasRole(by.User, Root) || s.Covers(by.User, want):
+	case s.hasRole(by.User, Root):
+		return ""
+	case isReversed(want) && coversReversed(s.Granted(by.User), want, traits.IntervalsByEnd):
+		return ""
+	case !isReversed(want) && s.Covers(by.User, want):
 		return ""
 	}
 	return api.ErrPermissionDenied
 }
 
-// Granted returns the permissions of all of a user's roles, sorted by key.
+// Granted returns the permissions of all of a user's roles, role by role.
 func (s *Store) Granted(user string) (granted []api.Permission) {
 	for _, role := range s.RolesOf(user) {
 		granted = append(granted, s.PermissionsOf(role)...)
 	}
-	slices.SortStableFunc(granted, byKey)
 	return granted
 }
 
 // Covers reports whether a user's permissions together leave no gap in a range, even while authentication is off.
 func (s *Store) Covers(user string, want api.Permission) bool {
+	granted := s.Granted(user)
+	slices.SortStableFunc(granted, byKey)
+
 	next := want.Key // the first key that is not known to be covered
-	for _, p := range s.Granted(user) {
+	for _, p := range granted {
 		switch {
 		case !p.Type.Includes(want.Type):
 		case p.Key > next:

@@ -12,7 +12,7 @@
 // The Store is part of the database, and changes only by log entries. Tokens live in a process's memory. Errors are
 // the texts that clients receive, as elsewhere in core/etcd, and "" means success.
 //
-// Reading order: store.go, change.go, permit.go, password.go, tokens.go.
+// Reading order: store.go, change.go, permit.go, reversed.go, password.go, tokens.go.
 package auth
 
 import (
