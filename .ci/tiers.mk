@@ -65,7 +65,7 @@ full-browsers: ## the main paths in WebKit and Firefox
 full-explore: node ## accessibility, and random input to the page
 	$(SUBMAKE) walks monkey axe INPUTS=500
 
-full-etcd: judges lockstep oracle robustness ## the comparisons with etcd 3.6 and 3.7
+full-etcd: judges lockstep oracle oracle-auth robustness ## the comparisons with etcd 3.6 and 3.7
 
 full-runbook: ## every command that we give to operators, and generated startups, on real servers
 	$(SUBMAKE) runbook ALL=1
@@ -98,8 +98,8 @@ nightly-swarm:
 
 nightly-etcd:
 	$(SUBMAKE) lockstep STEPS=5000000
-	$(SUBMAKE) oracle OPS=100000
-	$(SUBMAKE) oracle OPS=20000 MEMBERS=3
+	$(SUBMAKE) oracle oracle-auth OPS=100000
+	$(SUBMAKE) oracle oracle-auth OPS=20000 MEMBERS=3
 	$(SUBMAKE) ctl-lines OPS=50000
 	$(SUBMAKE) judges ETCD=3.7 JUDGES_3.7=./...
 

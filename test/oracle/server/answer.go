@@ -14,6 +14,8 @@ type answer struct {
 	Reply  api.Reply
 	Err    string
 	Code   api.Code
+
+	AuthRevision uint64 // of the member afterward
 }
 
 // names is what a side calls its own way. The ids of leases that a server chose itself are called by the order of their
@@ -21,6 +23,7 @@ type answer struct {
 type names struct {
 	ids         []int64
 	term, index uint64
+	tokens      tokenNames
 }
 
 const firstName = 1 << 40
@@ -32,8 +35,11 @@ func (n *names) count(a answer) {
 	}
 }
 
-// learn notes the id that a grant without one has led to.
+// learn notes the id that a grant without one has led to, and the token of a login.
 func (n *names) learn(call api.Call, a answer) {
+	if b, ok := a.Reply.Body.(api.AuthReply); ok && b.Token != "" {
+		n.tokens.newest = b.Token
+	}
 	if g, ok := call.(api.LeaseGrant); ok && g.ID == 0 && a.Err == "" {
 		if b, ok := a.Reply.Body.(api.LeaseGrantReply); ok {
 			n.ids = append(n.ids, b.ID)
@@ -100,6 +106,10 @@ func (n *names) plain(call api.Call, a answer) answer {
 		a.Reply = api.Reply{}
 		return a
 	}
+	switch call.(type) {
+	case api.Defragment, api.Snapshot: // etcd's responses have no header, and no simulated client shows ours.
+		a.Reply.Header = api.Header{}
+	}
 	if h := &a.Reply.Header; h.RaftTerm != 0 {
 		h.RaftTerm -= n.term
 	}
@@ -139,6 +149,10 @@ func (n *names) plainReply(call api.Call, r api.Reply) api.Reply {
 		}
 		slices.Sort(ids)
 		r.Body = api.LeaseLeasesReply{IDs: ids}
+	case api.AuthReply:
+		r.Body = n.plainAuth(b)
+	case api.SnapshotReply: // Its size and storage version depend on time, as those in a status do.
+		r.Body = api.SnapshotReply{}
 	case api.StatusReply:
 		b.RaftTerm, b.RaftIndex, b.RaftAppliedIndex = b.RaftTerm-n.term, b.RaftIndex-n.index, b.RaftAppliedIndex-n.index
 		r.Body = plainMember(b)

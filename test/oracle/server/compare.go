@@ -37,6 +37,9 @@ func differ(call api.Call, ours, theirs answer, lived time.Duration) error {
 	if ours.Err != theirs.Err || ours.Code != theirs.Code {
 		return d
 	}
+	if ours.AuthRevision != theirs.AuthRevision {
+		return &difference{call, answer{Stream: ours}, answer{Stream: theirs}}
+	}
 	if sameTTL(ours.Reply.Body, theirs.Reply.Body, int64(lived/time.Second)) {
 		ours.Reply.Body = theirs.Reply.Body
 	}

@@ -107,6 +107,10 @@ func (ids memberIDs) memberRequest(call api.Call) any {
 		return &pb.StatusRequest{}
 	case api.HashKV:
 		return &pb.HashKVRequest{Revision: c.Revision}
+	case api.Defragment:
+		return &pb.DefragmentRequest{}
+	case api.Snapshot:
+		return &pb.SnapshotRequest{}
 	case api.MoveLeader:
 		return &pb.MoveLeaderRequest{TargetID: ids.id(c.Target)}
 	}
@@ -242,10 +246,14 @@ func (ids memberIDs) memberReply(resp any) (api.Reply, error) {
 	case *pb.HashKVResponse:
 		return api.Reply{Header: header(r.Header),
 			Body: api.HashKVReply{Hash: r.Hash, CompactRevision: r.CompactRevision, HashRevision: r.HashRevision}}, nil
+	case *pb.DefragmentResponse:
+		return api.Reply{Header: header(r.Header)}, nil
+	case *pb.SnapshotResponse:
+		return api.Reply{Header: header(r.Header), Body: api.SnapshotReply{}}, nil
 	case *pb.MoveLeaderResponse:
 		return api.Reply{Header: header(r.Header)}, nil
 	}
-	return api.Reply{}, fmt.Errorf("a response of type %T", resp)
+	return authReply(resp)
 }
 
 func header(h *pb.ResponseHeader) api.Header {

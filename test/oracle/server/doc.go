@@ -12,6 +12,10 @@
 // A run of a group asks any of its members, and waits after each call until all have applied what it led to. Watches
 // are compared when all of their streams have sent everything (Gather).
 //
+// With Options.Auth, a run also manages users and roles, turns authentication on and off, and sends each call as a
+// random user (As). The auth revision is compared after every call. The random letters of a token cannot be compared,
+// and no token expires.
+//
 // Reading order: theirs.go, ours.go (the two sides), group.go, convert.go, generate.go, answer.go, compare.go,
-// watch.go, run.go, shrink.go.
+// watch.go, run.go, shrink.go, auth.go, auth_generate.go.
 package server

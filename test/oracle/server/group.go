@@ -106,8 +106,10 @@ func (g *group) close() {
 }
 
 // do asks a member, and waits until all others have applied what that led to.
-func (g *group) do(at int, call api.Call) (answer, error) {
-	a, err := g.members[at-1].do(at, call)
+func (g *group) do(at int, call api.Call) (answer, error) { return g.doAs(at, "", call) }
+
+func (g *group) doAs(at int, token string, call api.Call) (answer, error) {
+	a, err := g.members[at-1].doAs(at, token, call)
 	if c, ok := call.(api.Compaction); ok && a.Err == "" {
 		for _, t := range g.members {
 			err = errors.Join(err, t.compacted(c.Revision))

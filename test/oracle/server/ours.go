@@ -77,6 +77,7 @@ func startOurs(n int) (*ours, error) {
 		Version: release.Version,
 		Members: n, Tick: tick, ElectionTicks: electionTicks, ApplyCost: 10 * sim.Microsecond,
 		SnapshotCount: etcd.DefaultSnapshotCount, CatchUp: etcd.DefaultCatchUp, Seed: 1,
+		AuthTokenTTL: tokenTTL * sim.Second,
 	}
 	o := &ours{answers: map[uint64]*etcd.Response{}, request: firstRequest, received: map[int][]message{}}
 	for i := range n {
@@ -222,12 +223,23 @@ func (o *ours) names() *names { return &o.leases }
 func (o *ours) close() {}
 
 // do carries out a call at a member, and waits until all others have applied what that led to.
-func (o *ours) do(at int, call api.Call) (answer, error) {
-	a, err := o.ask(at-1, call)
+func (o *ours) do(at int, call api.Call) (answer, error) { return o.doAs(at, "", call) }
+
+func (o *ours) doAs(at int, token string, call api.Call) (answer, error) {
+	a, err := o.ask(at-1, token, call)
 	for !o.settled() {
 		o.step()
 	}
 	return a, err
+}
+
+func (o *ours) authRevision(at int) uint64 { return o.members[at-1].Auth().Revision() }
+
+func credentials(token string) *etcd.Credentials {
+	if token == "" {
+		return nil
+	}
+	return &etcd.Credentials{Token: token}
 }
 
 func (o *ours) settled() bool {
@@ -242,10 +254,10 @@ func (o *ours) settled() bool {
 }
 
 // ask carries out a call at a member, which is counted from 0.
-func (o *ours) ask(i int, call api.Call) (answer, error) {
+func (o *ours) ask(i int, token string, call api.Call) (answer, error) {
 	o.request++
 	id := o.request
-	o.receive(i, &etcd.Request{ID: id, Client: sim.Client(1), Call: call})
+	o.receive(i, &etcd.Request{ID: id, Client: sim.Client(1), Call: call, Credentials: credentials(token)})
 	for end := o.now + waiting; o.answers[id] == nil; o.step() {
 		if o.now > end {
 			return answer{}, errNoAnswer

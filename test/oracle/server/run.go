@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -18,6 +19,7 @@ type Options struct {
 	Only   map[string]bool // kinds of calls; nil: all
 	Most   int             // different mismatches after which to stop
 	Group  int             // how many members; 0: one
+	Auth   bool            // mix in the Auth service, and send calls as random users
 	Self   bool            // two real servers, to see in what servers may differ
 	Shrink time.Duration   // how long to make a mismatch shorter; 0: a minute a member
 	Fault  Fault           // nil, but to see that the comparison works
@@ -31,6 +33,7 @@ type Fault func(api.Call, *api.Reply, *string)
 type Report struct {
 	Calls, Runs int
 	Kinds       map[string]int // how often each call was answered, and each error
+	Auth        AuthTally      // empty without Options.Auth
 	Differ      int            // runs that ended with a difference
 	Found       []Mismatch     // the first of each class
 	Once        []error        // differences that did not come again when the run was repeated
@@ -45,6 +48,7 @@ type Mismatch struct {
 	class string
 
 	group, length int // of the run
+	auth          bool
 }
 
 // Print writes the operations and the difference. Of a list that could not be made short, it writes the end.
@@ -54,7 +58,11 @@ func (m *Mismatch) Print(w io.Writer) {
 		fmt.Fprintf(w, "%4d  %s\n", max(0, len(m.Ops)-shown)+i+1, literal(op))
 	}
 	fmt.Fprintf(w, "%v\n", m.Err)
-	fmt.Fprintf(w, "again: make oracle MEMBERS=%d OPS=%d SEED=%d\n", max(1, m.group), m.length, m.Seed)
+	target := "oracle"
+	if m.auth {
+		target = "oracle-auth"
+	}
+	fmt.Fprintf(w, "again: make %s MEMBERS=%d OPS=%d SEED=%d\n", target, max(1, m.group), m.length, m.Seed)
 }
 
 // shown is how many operations of a long list are.
@@ -74,7 +82,7 @@ func (o *Options) length() int {
 
 // Run makes runs until so many calls have been compared, or a few mismatches have been found.
 func Run(o Options) (*Report, error) {
-	rep := &Report{Kinds: map[string]int{}}
+	rep := &Report{Kinds: map[string]int{}, Auth: AuthTally{}}
 	for seed := o.Seed; rep.Calls < o.Calls && len(rep.Found) < max(1, o.Most); seed++ {
 		if err := rep.one(&o, seed, min(o.length(), o.Calls-rep.Calls)); err != nil {
 			return rep, err
@@ -82,6 +90,12 @@ func Run(o Options) (*Report, error) {
 		rep.Runs++
 	}
 	return rep, nil
+}
+
+// source draws the operations of a run.
+type source interface {
+	next() any
+	onAnswer(op any, a answer)
 }
 
 // one makes one run.
@@ -96,15 +110,19 @@ func (r *Report) one(o *Options, seed uint64, n int) error {
 	if o.Group > 1 {
 		gen.watched = false
 	}
+	var ops source = gen
+	if o.Auth {
+		ops = newAuthGenerator(gen, r.Auth)
+	}
 	var done []any
 	var diff error
 	for len(done) < n && diff == nil {
-		op := gen.next()
+		op := ops.next()
 		done = append(done, op)
 		var a answer
 		a, diff = p.do(op)
 		r.Kinds[kindOf(op, a)]++
-		gen.onAnswer(op, a)
+		ops.onAnswer(op, a)
 	}
 	if diff == nil {
 		done = append(done, Gather{})
@@ -127,14 +145,15 @@ func (r *Report) one(o *Options, seed uint64, n int) error {
 			fmt.Errorf("seed %d, after %d calls, %s: %w", seed, len(done), literal(done[len(done)-1]), diff))
 		return nil
 	}
-	r.Found = append(r.Found, Mismatch{seed, wire, shortest, err, class(diff), o.Group, n})
+	r.Found = append(r.Found, Mismatch{seed, wire, shortest, err, class(diff), o.Group, n, o.Auth})
 	return nil
 }
 
 // kindOf names a call and how it ended.
 func kindOf(op any, a answer) string {
-	if at, ok := op.(At); ok {
-		op = at.Call
+	op = callOf(op)
+	if c, ok := op.(api.Auth); ok {
+		return strings.TrimSuffix(api.RowOf(c).RPC+": "+a.Err, ": ")
 	}
 	if a.Err != "" {
 		return fmt.Sprintf("%T: %s", op, a.Err)
@@ -144,7 +163,8 @@ func kindOf(op any, a answer) string {
 
 // side is one of the two that are compared.
 type side interface {
-	do(member int, call api.Call) (answer, error)
+	doAs(member int, token string, call api.Call) (answer, error)
+	authRevision(member int) uint64
 	names() *names
 	close()
 }
@@ -156,6 +176,8 @@ type pair struct {
 	fault                   Fault
 	blur                    func(*message)
 	start                   time.Time
+	opened                  []int // streams
+	rootPassword            string
 }
 
 func (o *Options) start(wire bool) (p *pair, err error) {
@@ -187,6 +209,12 @@ func (p *pair) close() {
 
 // do carries an operation out on both sides and compares. It returns our answer.
 func (p *pair) do(op any) (answer, error) {
+	switch op := op.(type) {
+	case As:
+		return p.doAs(op.Token, op.Op)
+	case Login:
+		return p.login("", op)
+	}
 	call, ok := op.(api.Call)
 	if at, is := op.(At); is {
 		return p.ask(at.Member, at.Call)
@@ -202,28 +230,34 @@ func (p *pair) do(op any) (answer, error) {
 	return p.ask(1, call)
 }
 
-func (p *pair) ask(at int, call api.Call) (answer, error) {
-	a, err := ask(p.ours, at, call)
+func (p *pair) ask(at int, call api.Call) (answer, error) { return p.askAs(at, "", call) }
+
+func (p *pair) askAs(at int, token string, call api.Call) (answer, error) {
+	a, err := ask(p.ours, at, token, call)
 	if err != nil {
 		return a, err
 	}
 	if p.fault != nil {
 		p.fault(call, &a.Reply, &a.Err)
 	}
-	b, err := ask(p.theirs, at, call)
+	b, err := ask(p.theirs, at, token, call)
 	if err != nil {
 		return a, err
+	}
+	if a.Err == "" {
+		p.noteRootPassword(call)
 	}
 	return a, differ(call, a, b, time.Since(p.start))
 }
 
 // ask carries a call out on one side.
-func ask(s side, at int, call api.Call) (answer, error) {
+func ask(s side, at int, token string, call api.Call) (answer, error) {
 	n := s.names()
-	a, err := s.do(at, n.real(call))
+	a, err := s.doAs(at, n.token(token), n.real(call))
 	if err != nil {
 		return a, err
 	}
+	a.AuthRevision = s.authRevision(at)
 	n.learn(call, a)
 	return n.plain(call, a), nil
 }

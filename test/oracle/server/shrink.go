@@ -80,7 +80,7 @@ func (s *shrinking) simpler() {
 
 // meant are fields that are left as they are: without them, a call is about something else, or a group of one loses its
 // quorum.
-var meant = map[string]bool{"Key": true, "Member": true, "Learner": true}
+var meant = map[string]bool{"Key": true, "Member": true, "Learner": true, "Token": true}
 
 // variants returns values that are simpler by one thing: a field that is zero, a list without one of its elements.
 func variants(v reflect.Value) (out []reflect.Value) {

@@ -14,7 +14,6 @@ import (
 	"github.com/etcdscope/etcdscope/test/oracle/await"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.etcd.io/etcd/server/v3/etcdserver/api/v3rpc"
 	"go.etcd.io/etcd/server/v3/proxy/grpcproxy/adapter"
@@ -23,23 +22,23 @@ import (
 	"go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
 )
 
 // theirs is a real etcd server in this process: alone, or a member of a group.
 type theirs struct {
 	server  *embed.Etcd
-	client  *clientv3.Client // nil: calls do not go over the wire
+	client  *grpc.ClientConn
 	dir     string
 	number  int    // 1 for n1
 	initial string // the members that found the cluster
 	stubs
-	keepAlive pb.Lease_LeaseKeepAliveClient
-	life      context.Context // ends when the server is closed, or panics
-	end       context.CancelCauseFunc
-	leases    names
-	members   memberIDs
-	streams   map[int]*theirStream
+	life    context.Context // ends when the server is closed, or panics
+	end     context.CancelCauseFunc
+	leases  names
+	members memberIDs
+	streams map[int]*theirStream
 }
 
 // stubs are etcd's services as a gRPC client sees them.
@@ -49,6 +48,7 @@ type stubs struct {
 	watch       pb.WatchClient
 	cluster     pb.ClusterClient
 	maintenance pb.MaintenanceClient
+	auth        pb.AuthClient
 }
 
 // sizes are the client's limits on messages (client/v3 options.go).
@@ -128,6 +128,8 @@ func (t *theirs) config() *embed.Config {
 	c.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.New(zapcore.NewNopCore(), zap.WithPanicHook(t),
 		zap.WithFatalHook(t)))
 	c.UnsafeNoFsync = true
+	c.BcryptCost = lowestBcryptCost
+	c.AuthTokenTTL = tokenTTL
 	c.ListenClientUrls = []url.URL{{Scheme: "unix", Host: "", Path: t.dir + "/client"}}
 	c.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: c.Name + ":2380"}}
 	c.AdvertiseClientUrls = []url.URL{{Scheme: "http", Host: c.Name + ":2379"}}
@@ -135,16 +137,16 @@ func (t *theirs) config() *embed.Config {
 	return c
 }
 
-// dial connects as etcd's Go client does.
+// dial connects without etcd's Go client, which would repeat a call with an invalid token a hundred times.
 func (t *theirs) dial() (err error) {
-	t.client, err = clientv3.New(clientv3.Config{Endpoints: []string{"unix://" + t.dir + "/client"}, Logger: zap.NewNop(),
-		DialTimeout: await.Patience})
+	t.client, err = grpc.NewClient("unix://"+t.dir+"/client", grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithDefaultCallOptions(grpc.WaitForReady(true)))
 	if err != nil {
 		return err
 	}
-	conn := t.client.ActiveConnection()
+	conn := t.client
 	t.stubs = stubs{pb.NewKVClient(conn), pb.NewLeaseClient(conn), pb.NewWatchClient(conn), pb.NewClusterClient(conn),
-		pb.NewMaintenanceClient(conn)}
+		pb.NewMaintenanceClient(conn), pb.NewAuthClient(conn)}
 	return nil
 }
 
@@ -157,6 +159,7 @@ func (t *theirs) call() {
 		adapter.WatchServerToWatchClient(v3rpc.NewWatchServer(s)),
 		adapter.ClusterServerToClusterClient(v3rpc.NewClusterServer(s)),
 		adapter.MaintenanceServerToMaintenanceClient(v3rpc.NewMaintenanceServer(s, nil)),
+		adapter.AuthServerToAuthClient(v3rpc.NewAuthServer(s)),
 	}
 }
 
@@ -167,10 +170,11 @@ var errLate = errors.New("the server does not find a cluster version")
 // ready connects to the server, and waits for the last of the entries that it proposes by itself when it starts: the
 // version of the cluster. It should come that soon.
 func (t *theirs) ready(wire bool, soon time.Duration) error {
+	if err := t.dial(); err != nil {
+		return err
+	}
 	if !wire {
 		t.call()
-	} else if err := t.dial(); err != nil {
-		return err
 	}
 	s := t.server.Server
 	select {
@@ -187,9 +191,7 @@ func (t *theirs) ready(wire bool, soon time.Duration) error {
 		}
 		time.Sleep(time.Millisecond)
 	}
-	var err error
-	t.keepAlive, err = t.lease.LeaseKeepAlive(t.life, sizes...)
-	return err
+	return nil
 }
 
 func (t *theirs) names() *names { return &t.leases }
@@ -210,7 +212,9 @@ func (t *theirs) close() {
 }
 
 // do carries out a call. The text and the code of an error are those that etcd's Go client shows.
-func (t *theirs) do(_ int, call api.Call) (answer, error) {
+func (t *theirs) do(at int, call api.Call) (answer, error) { return t.doAs(at, "", call) }
+
+func (t *theirs) doAs(_ int, token string, call api.Call) (answer, error) {
 	if _, ok := call.(api.Status); ok {
 		if err := t.idle(); err != nil {
 			return answer{}, err
@@ -223,7 +227,7 @@ func (t *theirs) do(_ int, call api.Call) (answer, error) {
 	done := make(chan struct{})
 	go func() { // a server that dies takes the goroutine along that has called it
 		defer cancel()
-		resp, err = t.ask(ctx, call)
+		resp, err = t.ask(withToken(ctx, token), call)
 		close(done)
 	}()
 	select {
@@ -292,6 +296,9 @@ var errNoCall = errors.New("etcd has no such call")
 
 // ask sends a call and returns etcd's response.
 func (t *theirs) ask(ctx context.Context, call api.Call) (any, error) {
+	if c, ok := call.(api.Auth); ok {
+		return t.askAuth(ctx, c)
+	}
 	switch r := t.members.request(call).(type) {
 	case *pb.RangeRequest:
 		return t.kv.Range(ctx, r, sizes...)
@@ -312,10 +319,7 @@ func (t *theirs) ask(ctx context.Context, call api.Call) (any, error) {
 	case *pb.LeaseLeasesRequest:
 		return t.lease.LeaseLeases(ctx, r, sizes...)
 	case *pb.LeaseKeepAliveRequest:
-		if err := t.keepAlive.Send(r); err != nil {
-			return nil, err
-		}
-		return t.keepAlive.Recv()
+		return t.renew(ctx, r)
 	default:
 		return t.askMember(ctx, r)
 	}
@@ -340,6 +344,10 @@ func (t *theirs) askMember(ctx context.Context, r any) (any, error) {
 		return t.maintenance.Status(ctx, r, sizes...)
 	case *pb.HashKVRequest:
 		return t.maintenance.HashKV(ctx, r, sizes...)
+	case *pb.DefragmentRequest: // A direct call would need a health notifier, which etcd does not export.
+		return pb.NewMaintenanceClient(t.client).Defragment(ctx, r, sizes...)
+	case *pb.SnapshotRequest:
+		return t.beginSnapshot(ctx, r)
 	case *pb.MoveLeaderRequest:
 		return t.maintenance.MoveLeader(ctx, r, sizes...)
 	}

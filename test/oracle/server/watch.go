@@ -49,7 +49,7 @@ type event struct {
 // watching is a side whose streams can be watched.
 type watching interface {
 	side
-	open(stream int) error
+	open(stream int, token string) error
 	send(stream int, request any) error
 	messages(stream int) []message   // all so far
 	wait(stream int, known int) bool // until there are more messages than are known; false: there will not be
@@ -83,10 +83,8 @@ func (p *pair) watch(op any) error {
 	case Gather:
 		return p.gather()
 	case Watch:
-		if err := p.open(op.Stream); err != nil {
-			return err
-		}
-		return p.created(op.Stream, op)
+		_, err := p.watchAs("", op)
+		return err
 	case Cancel:
 		if err := p.gather(); err != nil { // else its last events may come before its end or after
 			return err
@@ -108,41 +106,61 @@ func (p *pair) settle() error {
 	return errors.Join(both[0].settle(), both[1].settle())
 }
 
-func (p *pair) open(stream int) error {
+// watchAs creates a watcher. The answer has the reason if that is not permitted.
+func (p *pair) watchAs(token string, w Watch) (answer, error) {
+	if err := p.open(w.Stream, token); err != nil {
+		return answer{}, err
+	}
+	m, err := p.created(w.Stream, w)
+	if outcomeOf(m.Reason) == denied {
+		return answer{Err: m.Reason}, err
+	}
+	return answer{}, err
+}
+
+// open opens a stream, and watches the marker on it. Until that is permitted, the stream is not gathered, and only
+// the responses to its Watch operations are compared.
+func (p *pair) open(stream int, token string) error {
 	if _, ok := p.received[stream]; ok {
 		return nil
 	}
-	for _, s := range p.both() {
-		if err := s.open(stream); err != nil {
-			return err
+	if !slices.Contains(p.opened, stream) {
+		for _, s := range p.both() {
+			if err := s.open(stream, s.names().token(token)); err != nil {
+				return err
+			}
 		}
+		p.opened = append(p.opened, stream)
 	}
-	p.received[stream] = 0
-	return p.created(stream, Watch{Key: markerKey, ID: markerID})
+	m, err := p.created(stream, Watch{Key: markerKey, ID: markerID})
+	if !m.Canceled {
+		p.received[stream] = 0
+	}
+	return err
 }
 
 // created asks for a watcher and compares what is said to that, at once: responses about watchers and their events have
 // no common order.
-func (p *pair) created(stream int, w Watch) error {
+func (p *pair) created(stream int, w Watch) (message, error) {
 	var answers [2]message
 	for i, s := range p.both() {
 		known := len(s.messages(stream))
 		if err := s.send(stream, w); err != nil {
-			return err
+			return message{}, err
 		}
 		m, err := firstMessage(s, stream, known, func(m *message) bool { return m.Created })
 		if err != nil {
-			return err
+			return message{}, err
 		}
 		answers[i] = m
 	}
 	if err := p.settle(); err != nil {
-		return err
+		return message{}, err
 	}
 	if !reflect.DeepEqual(answers[0], answers[1]) {
-		return &difference{w, answer{Stream: answers[0]}, answer{Stream: answers[1]}}
+		return message{}, &difference{w, answer{Stream: answers[0]}, answer{Stream: answers[1]}}
 	}
-	return nil
+	return answers[0], nil
 }
 
 // request sends what may have no answer. A watcher that cannot be follows it: the answer to that shows that the request
@@ -186,7 +204,7 @@ func (p *pair) gather() error {
 	if err := p.settle(); err != nil {
 		return err
 	}
-	a, err := p.ask(1, api.Put{Key: markerKey})
+	a, err := p.putMarker()
 	if err != nil || a.Err != "" {
 		return err
 	}

@@ -13,8 +13,9 @@ import (
 // streamID is the member's number of a stream.
 func streamID(stream int) watch.StreamID { return watch.StreamID(stream + 1) }
 
-func (o *ours) open(stream int) error {
-	o.receive(0, &etcd.ClientMessage{Stream: streamID(stream), Client: sim.Client(1), Open: true})
+func (o *ours) open(stream int, token string) error {
+	o.receive(0, &etcd.ClientMessage{Stream: streamID(stream), Client: sim.Client(1), Open: true,
+		Credentials: credentials(token)})
 	return nil
 }
 

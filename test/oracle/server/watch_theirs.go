@@ -19,8 +19,8 @@ type theirStream struct {
 	err  error
 }
 
-func (t *theirs) open(stream int) error {
-	w, err := t.watch.Watch(t.life, sizes...)
+func (t *theirs) open(stream int, token string) error {
+	w, err := t.watch.Watch(withToken(t.life, token), sizes...)
 	if err != nil {
 		return err
 	}

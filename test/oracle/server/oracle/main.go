@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"maps"
@@ -22,10 +23,13 @@ func main() {
 	most := flag.Int("most", 5, "different mismatches after which to stop")
 	self := flag.Bool("self", false, "compare two real servers: whatever differs is no fault of ours")
 	members := flag.Int("members", 1, "of the group")
+	auth := flag.Bool("auth", false, "manage users and roles too, and send calls as random users")
+	shrink := flag.Duration("shrink", 0, "how long to spend on shortening a mismatch; 0 is a minute for each member")
 	verbose := flag.Bool("v", false, "print what was asked and what was refused")
 	flag.Parse()
 
-	o := server.Options{Seed: *seed, Calls: *calls, Wire: *wire, Most: *most, Self: *self, Group: *members}
+	o := server.Options{Seed: *seed, Calls: *calls, Wire: *wire, Most: *most, Self: *self, Group: *members,
+		Auth: *auth, Shrink: *shrink}
 	if *only != "" {
 		o.Only = map[string]bool{}
 		for _, kind := range strings.Split(*only, ",") {
@@ -33,6 +37,12 @@ func main() {
 		}
 	}
 	rep, err := server.Run(o)
+	if *auth {
+		err = errors.Join(err, rep.Auth.Print(os.Stdout))
+	}
+	if *auth && *only == "" && rep.Calls >= server.EnoughForCheck {
+		err = errors.Join(err, rep.Auth.Check())
+	}
 	if *verbose {
 		for _, kind := range slices.Sorted(maps.Keys(rep.Kinds)) {
 			fmt.Printf("%8d %s\n", rep.Kinds[kind], kind)
