@@ -13,8 +13,9 @@ import (
 
 // To record again, run test/oracle/gateway with -record for each version.
 func TestRecordedResponses(t *testing.T) {
-	for _, version := range []string{"3.6", "3.7"} {
-		recording, err := os.ReadFile("testdata/etcd-" + version + ".jsonl")
+	for _, name := range []string{"3.6", "3.7", "auth-3.6", "auth-3.7"} {
+		version := strings.TrimPrefix(name, "auth-")
+		recording, err := os.ReadFile("testdata/etcd-" + name + ".jsonl")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,6 +4,7 @@ package curltest
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,12 +15,17 @@ import (
 )
 
 // Exchange is a request with its normalized response: the body, a space and the status.
-type Exchange struct{ Method, Path, Body, Response string }
+type Exchange struct {
+	Method, Path, Body, Response string
+
+	Authorization string `json:",omitempty"` // the header, which may contain a TokenName
+}
 
 // Cluster is a run with one member, n1.
 type Cluster struct {
-	t     *testing.T
-	world *world.World
+	t      *testing.T
+	world  *world.World
+	tokens Tokens
 }
 
 const maxTurns = 1 << 30
@@ -29,6 +35,7 @@ func New(t *testing.T, version string) *Cluster {
 	t.Helper()
 	cfg, err := config.Parse([]config.Pair{
 		{Key: "members", Value: "1"}, {Key: "preset", Value: "etcd"}, {Key: "version", Value: version},
+		{Key: "auth-token-ttl", Value: strconv.Itoa(TokenTTL)},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +45,7 @@ func New(t *testing.T, version string) *Cluster {
 		t.Fatal(err)
 	}
 	w.Advance(10*sim.Second, maxTurns)
-	return &Cluster{t, w}
+	return &Cluster{t: t, world: w}
 }
 
 // Shell returns what a command prints within a second, with its errors and notes.
@@ -73,13 +80,17 @@ func (c *Cluster) Send(e Exchange) string {
 	c.t.Helper()
 	first := c.world.Journal().Next()
 	body := "'" + strings.ReplaceAll(e.Body, "'", `'\''`) + "'"
-	out := c.Shell("curl -s -m 0.9 -w ' %{http_code}' -X " + e.Method + " 'n1:2379" + e.Path + "' --data-raw " + body)
+	line := "curl -s -m 0.9 -w ' %{http_code}' -X " + e.Method + " 'n1:2379" + e.Path + "' --data-raw " + body
+	if e.Authorization != "" {
+		line += " -H 'Authorization: " + c.tokens.Expand(e.Authorization) + "'"
+	}
+	out := c.Shell(line)
 	for i := first; i < c.world.Journal().Next(); i++ {
 		if event := c.world.Journal().At(i).Client; event != nil && event.Phrase().String() == "" {
 			c.t.Errorf("%v has an event without a description", e)
 		}
 	}
-	return Normalize(note.ReplaceAllString(out, ""))
+	return c.tokens.Learn(Normalize(note.ReplaceAllString(out, "")))
 }
 
 var (

@@ -3,18 +3,13 @@ package gateway
 
 import (
 	"bufio"
-	"bytes"
-	"cmp"
 	"context"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"net/url"
 	"os"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -39,41 +34,18 @@ const (
 )
 
 func TestGateway(t *testing.T) {
-	seed, err := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
-	minor := version.Cluster(version.Version)
-	theirs := start(t)
-	ours := curltest.New(t, minor)
-	g := generator{Rand: rand.New(rand.NewPCG(seed, 0)), member: uint64(theirs.Server.MemberID())}
+	c := newComparison(t, "etcd-")
+	g := c.generator
 	rare := g.rare()
-
-	var recording bytes.Buffer
 	for i := range *requests {
-		g.revision = theirs.Server.KV().Rev()
+		g.revision = c.theirs.Server.KV().Rev()
 		e := g.request()
 		if i < len(rare) {
 			e = rare[i]
 		}
-		got := ours.Send(e)
-		e.Response = send(t, theirs, e, strings.Count(got, "\n"))
-		if got != e.Response {
-			t.Fatalf("request %d: %s %s %s\nours:   %s\ntheirs: %s\nRepeat with: make judges ETCD=%s SEED=%d",
-				i, e.Method, e.Path, e.Body, got, e.Response, minor, seed)
-		}
-		if i < recorded {
-			if err := json.NewEncoder(&recording).Encode(e); err != nil {
-				t.Fatal(err)
-			}
-		}
+		c.compare(e)
 	}
-	if *record {
-		name := "../../../core/internal/gateway/testdata/etcd-" + minor + ".jsonl"
-		if err := os.WriteFile(name, recording.Bytes(), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
+	c.save()
 }
 
 // start runs a lone member that advertises n1's URLs, and so has n1's IDs.
@@ -83,6 +55,8 @@ func start(t *testing.T) *embed.Etcd {
 	c.Name = "n1"
 	c.LogOutputs = []string{os.DevNull}
 	c.UnsafeNoFsync = true
+	c.BcryptCost = 4 // the lowest
+	c.AuthTokenTTL = curltest.TokenTTL
 	c.EnableGRPCGateway = true
 	c.ListenPeerUrls = ports.URLs()
 	c.ListenClientUrls = ports.URLs()
@@ -113,6 +87,9 @@ func send(t *testing.T, server *embed.Etcd, e curltest.Exchange, lines int) stri
 	request, err := http.NewRequestWithContext(ctx, e.Method, address+e.Path, strings.NewReader(e.Body))
 	if err != nil {
 		t.Fatal(err)
+	}
+	if e.Authorization != "" {
+		request.Header.Set("Authorization", e.Authorization)
 	}
 	watches := e.Method == "POST" && (request.URL.Path == "/v3/watch" || request.URL.Path == "/v3beta/watch")
 	if watches && lines == 0 {
