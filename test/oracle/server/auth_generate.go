@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/test/oracle/release"
 )
 
 // authGenerator sends a generator's operations as random users, and mixes in calls of the Auth service. It follows the
@@ -39,9 +40,10 @@ var (
 
 // Percentages of the operations in a run.
 const (
-	authCalls    = 18
-	enableAgain  = 3 // while authentication is off
-	loginsAsSome = 3
+	authCalls   = 18
+	enableAgain = 3 // while authentication is off
+	anyLogins   = 3
+	leaseCalls  = 10 // in addition to the phases that have them
 )
 
 func newAuthGenerator(base *generator, tally AuthTally) *authGenerator {
@@ -74,7 +76,7 @@ func (g *authGenerator) next() any {
 		return g.login(root, g.passwords[root])
 	case !g.enabled && g.yes(enableAgain):
 		return api.Auth{Op: api.AuthEnable}
-	case g.yes(loginsAsSome):
+	case g.yes(anyLogins):
 		return As{g.anyToken(), g.anyLogin()}
 	case g.yes(authCalls):
 		return g.administer()
@@ -95,11 +97,25 @@ func (g *authGenerator) ordinary() any {
 	}
 	for {
 		op := g.generator.next()
+		if _, isCall := callOf(op).(api.Call); isCall && g.allowed("lease") && g.yes(leaseCalls) {
+			op = g.anywhere(g.leaseCall())
+		}
 		// A short lease would expire in real time if its revocation were denied.
 		if grant, isGrant := callOf(op).(api.LeaseGrant); !isGrant || grant.TTL >= 50 {
 			return op
 		}
 	}
+}
+
+// leaseCall keeps keys attached to leases, because those decide who may use a lease.
+func (g *authGenerator) leaseCall() api.Call {
+	if len(g.leases) == 0 {
+		return g.grant(1)
+	}
+	id := pick(&g.draw, g.leases[max(0, len(g.leases)-3):]...)
+	put := api.Put{Key: g.key(), Lease: id}
+	return pick[api.Call](&g.draw, put, put, put, put, g.grant(id), api.LeaseRevoke{ID: id}, api.LeaseKeepAlive{ID: id},
+		api.LeaseTimeToLive{ID: id, Keys: true}, api.LeaseLeases{})
 }
 
 // sign chooses who sends an operation.
@@ -120,7 +136,33 @@ func (g *authGenerator) sign(op any) any {
 		}
 		return As{g.streams[op.Stream], op}
 	}
+	if alarm, is := callOf(op).(api.Alarm); is && alarm.Action == api.AlarmDeactivate && g.yes(80) {
+		return As{g.current[root], op} // Otherwise alarms would fail most calls.
+	}
+	if g.group > 1 && release.TxnReadSplitsMembers {
+		op = withoutReads(op)
+	}
 	return As{g.anyToken(), op}
+}
+
+// withoutReads removes the ranges from a transaction that writes. See TestDeniedReadSplitsMembers.
+func withoutReads(op any) any {
+	if at, ok := op.(At); ok {
+		at.Call = withoutReads(at.Call).(api.Call)
+		return at
+	}
+	txn, isTxn := op.(api.Txn)
+	if !isTxn || txn.ReadOnly() {
+		return op
+	}
+
+	isRange := func(call api.Call) bool {
+		_, is := call.(api.Range)
+		return is
+	}
+	txn.Success = slices.DeleteFunc(slices.Clone(txn.Success), isRange)
+	txn.Failure = slices.DeleteFunc(slices.Clone(txn.Failure), isRange)
+	return txn
 }
 
 func (g *authGenerator) streamOf(token string) int {
@@ -285,6 +327,10 @@ func (g *authGenerator) onAnswer(op any, a answer) {
 		}
 	case api.Auth:
 		g.onAuth(c, a.Err)
+	case api.LeaseRevoke:
+		if a.Err == "" {
+			g.leases = slices.DeleteFunc(g.leases, func(id int64) bool { return id == c.ID })
+		}
 	default:
 		g.generator.onAnswer(call, a)
 	}
