@@ -25,6 +25,8 @@ RUNS ?= 100
 STEPS ?= 200000
 OPS ?= 5000
 MEMBERS ?= 1
+# One in so many batches of etcdctl lines has authentication on.
+AUTH_EVERY ?= 2
 ETCD ?= 3.6 3.7
 FUZZTIME ?= 20s
 # The time limit for one package's tests. It is only there to catch hangs: Go's default is too short on a busy machine.
@@ -136,8 +138,9 @@ oracle-kubectl: ## record the real kubectl's requests and output as test data (O
 	git --no-pager diff --stat -- core/kubectl/testdata
 
 .PHONY: ctl-lines
-ctl-lines: ## compare our etcdctl with the real one on random command lines (OPS=5000 SEED=1)
-	$(call each-etcd,test,-count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED))
+ctl-lines: ## compare our etcdctl with the real one on random command lines (OPS=5000 SEED=1 AUTH_EVERY=2)
+	$(call each-etcd,test,-count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED) \
+		-lines-auth $(AUTH_EVERY))
 
 .PHONY: lockstep
 lockstep: ## give our Raft and etcd's the same inputs and compare after each (STEPS=200000 SEED=1)
@@ -168,6 +171,10 @@ oracle-storage: ## run Kubernetes' watch cache tests against our API server
 .PHONY: oracle
 oracle: ## compare our members with real etcd servers on random requests (OPS=5000 SEED=1 MEMBERS=1)
 	$(call each-etcd,run,./server/oracle -ops $(OPS) -seed $(SEED) -members $(MEMBERS))
+
+.PHONY: oracle-auth
+oracle-auth: ## the same with users, roles and tokens (OPS=5000 SEED=1 MEMBERS=1)
+	$(call each-etcd,run,./server/oracle -auth -ops $(OPS) -seed $(SEED) -members $(MEMBERS))
 
 .PHONY: robustness
 robustness: ## check runs with faults using etcd's robustness validators (RUNS=100 SEED=1)

@@ -117,7 +117,7 @@ func (c *Client) Call(now sim.Time, req *etcd.Request, a Ask, out *Output) {
 	req.OpenStream = a.stream != 0
 	op.once, op.channel, op.stream = a.Once, h.id, a.stream
 	if h.options.hasPassword() && a.Part != login {
-		op.logins = h.loginsFor(c.opensStream(&op))
+		op.logins = h.loginsFor(c.opensStream(&op) || a.secondClient)
 	}
 	if len(h.conns) == 1 {
 		op.only = h.conns[0].to.Host
@@ -142,6 +142,11 @@ func (c *Client) send(now sim.Time, op *Operation, out *Output) {
 	}
 	if op.logins > h.logins.done {
 		h.logIn(now, op.Request.Deadline, op.Request.RequireLeader, out)
+		return
+	}
+	if op.Attempts == attemptMost { // It ends at the next wake, as in failCalls.
+		op.Return = now
+		c.arm(out)
 		return
 	}
 	var k *conn
@@ -215,7 +220,7 @@ func (c *Client) onAttempt(now sim.Time, i int, resp *etcd.Response, out *Output
 // the member's own deadline ended is, whatever it is, if it is certain that nothing came of it: the member was still
 // waiting for a leader to propose it to.
 func (c *Client) repeats(op *Operation, resp *etcd.Response) bool {
-	if resp.Err == "" || op.once || op.Attempts >= attemptMost-1 {
+	if resp.Err == "" || op.once || op.Attempts >= attemptMost-1 && !c.logsInAgain(op, resp.Err) {
 		return false
 	}
 	if _, renews := op.Request.Call.(api.LeaseKeepAlive); renews && resp.ID != 0 && resp.Err != api.ErrForLearner {
@@ -236,8 +241,11 @@ func (c *Client) repeat(now sim.Time, op *Operation, why string, out *Output) {
 	op.Attempts++
 	out.Events = append(out.Events, Event{Kind: WillRetry, Rule: rule.ReadsAreRepeated, Operation: *op, Text: why})
 	h := c.byID(op.channel)
-	if h != nil && op.logins > 0 && h.rejectsToken(why) {
+	if c.logsInAgain(op, why) {
 		op.logins = h.logins.done + 1
+	}
+	if op.Attempts == attemptMost { // Only the login is left.
+		op.Err = why
 	}
 	if h == nil || op.Attempts%(h.size()/2+1) != 0 {
 		c.retry(now, op, out)

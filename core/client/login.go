@@ -93,6 +93,12 @@ func (h *channel) rejectsToken(err string) bool {
 		err == api.ErrUserEmpty && h.options.hasPassword()
 }
 
+// logsInAgain reports whether a call's error leads to a login. The Go client logs in even after the last attempt.
+func (c *Client) logsInAgain(op *Operation, err string) bool {
+	h := c.byID(op.channel)
+	return h != nil && op.logins > 0 && h.rejectsToken(err)
+}
+
 // onLogin takes the outcome of a login.
 func (c *Client) onLogin(now sim.Time, op *Operation, out *Output) {
 	h := c.byID(op.channel)

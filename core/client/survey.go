@@ -72,7 +72,8 @@ func (d surveyor) askNext() {
 	case len(d.survey.left) == 0:
 		d.end()
 	case d.Kind == Transfer:
-		d.ask(Ask{Purpose: Purpose{Part: findLeader}, Call: api.Status{}, Endpoints: d.survey.left[:1:1]})
+		d.ask(Ask{Purpose: Purpose{Part: findLeader}, Call: api.Status{}, Endpoints: d.survey.left[:1:1],
+			secondClient: len(d.survey.left) == len(d.survey.list)}) // etcdctl creates one just to list the endpoints.
 	default:
 		d.ask(Ask{Purpose: Purpose{Part: askOne}, Call: d.Call, Endpoints: d.survey.left[:1:1]})
 	}

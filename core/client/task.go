@@ -121,6 +121,8 @@ type Ask struct {
 	stream     uint64         // the connection that it is to go over; 0: any
 	channel    uint64         // that a login is for
 	Token      string         // of a process that does not log in by itself, such as curl
+
+	secondClient bool // its process has created another client before, which has logged in too
 }
 
 func (a *Ask) deadline(now sim.Time) sim.Time {

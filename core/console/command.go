@@ -34,7 +34,9 @@ func (c *Console) Takes(command script.Command) (f script.Flags, ok bool) {
 	case script.Interrupt:
 		return script.Flags{Client: x.Client}, true
 	case script.Refused:
-		return script.Flags{Client: x.Client()}, true
+		f = x.Login
+		f.Client = x.Client()
+		return f, true
 	case script.Shell:
 		return script.Flags{Client: x.Client}, true
 	case script.Password:
@@ -80,7 +82,7 @@ func (c *Console) Command(in In, g Given) (out Output, err error) {
 	case script.Interrupt:
 		err = t.interrupt()
 	case script.Refused:
-		t.print(t.begin(x, ctl.Options{}), Printed{text: &x.Refusal, Done: true})
+		t.refuse(x, &g)
 	case script.Shell:
 		err = t.lines(x)
 	case script.Password:

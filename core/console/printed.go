@@ -129,6 +129,7 @@ func (p *Printed) Cautions() bool { return p.shell != nil && p.shell.caution }
 
 // Text returns what was printed, and if it is Done the exit code.
 func (p *Printed) Text() (stdout, stderr string, exit int) {
+	refused, isRefused := p.Command.(script.Refused)
 	switch call, _ := p.Command.(script.Call); {
 	case p.text != nil:
 		return p.text.Stdout, p.text.Stderr, p.text.Exit
@@ -146,6 +147,8 @@ func (p *Printed) Text() (stdout, stderr string, exit int) {
 		return p.reportText()
 	case p.Operation == nil: // etcdutl had nothing to say
 		return "", "", ctl.ExitSuccess
+	case isRefused:
+		return refusalAfterLogin(refused, p.Operation.Err)
 	case p.Operation.LoginFailed:
 		return failedLogin(call.Call, p.Operation.Err)
 	case p.Operation.Err != "":

@@ -68,6 +68,14 @@ func (p *printer) simpleAuth(c api.Auth, body *api.AuthReply) {
 	}
 }
 
+// streamErrorText returns a denial as it comes from a stream whose errors the Go client does not translate.
+func streamErrorText(text string) string {
+	if text == api.ErrPermissionDenied || text == api.ErrUserEmpty || text == api.ErrInvalidAuthToken {
+		return "rpc error: code = " + string(api.CodeOf(text)) + " desc = " + text
+	}
+	return text
+}
+
 func revoked(perm api.Permission) string {
 	if perm.Key == mvcc.FromKey { // etcdctl prints its argument, which was empty.
 		perm.Key = ""

@@ -76,7 +76,7 @@ func PrintError(call api.Call, text string, o Options) (stdout, stderr string, e
 	case api.LeaseTimeToLive, api.LeaseLeases, api.LeaseKeepAlive:
 		p.fail(ExitBadConnection, text)
 	case api.Snapshot:
-		p.fail(ExitInterrupted, text)
+		p.fail(ExitInterrupted, streamErrorText(text))
 	default:
 		p.fail(ExitError, text)
 	}

@@ -83,7 +83,7 @@ func (l Line) Read() Reading {
 		r.Prompts = v.Bool("interactive")
 	}
 	if v.refusal != nil {
-		r.Command = Refused{Line: l, Refusal: *v.refusal}
+		r.Command = Refused{Line: l, Refusal: *v.refusal, Login: v.loginBeforeRefusal()}
 	}
 	return r
 }
@@ -144,6 +144,8 @@ func (l Line) tool() string { return path.Base(l.Argv[0]) }
 type Refused struct {
 	Line
 	Refusal
+
+	Login Flags // if it names a user, etcdctl logs in before it finds the mistake
 }
 
 func (Refused) command() {}
@@ -182,6 +184,8 @@ type invocation struct {
 	refusal *Refusal
 	timeout int64 // --command-timeout in nanoseconds, as the command has read it
 	timed   bool  // it is given
+
+	connected Flags // with which etcdctl has created its client, if nothing was wrong until then
 }
 
 func (v *invocation) refuse(exit int, text string) {

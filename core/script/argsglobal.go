@@ -58,6 +58,9 @@ func (v *invocation) config() Flags {
 	v.tls = handshake.Flags{Cert: v.Text("cert"), Key: v.Text("key"), CA: v.Text("cacert"),
 		SkipVerify: v.Bool("insecure-skip-tls-verify"), Forced: !v.Bool("insecure-transport")}
 	v.ignored()
+	if v.refusal == nil {
+		v.connected = f
+	}
 	return f
 }
 

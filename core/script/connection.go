@@ -26,6 +26,9 @@ const (
 	grpcMinKeepaliveTime    = 10 * sim.Second
 )
 
+// DefaultDialTimeout is the default of --dial-timeout, which limits a login.
+const DefaultDialTimeout = defaultDialTimeout
+
 // minMemberSendLimit is far above the size of any request that contains a member ID.
 const minMemberSendLimit = 1024
 

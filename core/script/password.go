@@ -1,6 +1,10 @@
 package script
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+)
 
 // Password is a line typed at the password prompt of an etcdctl that runs in a client's shell.
 type Password struct {
@@ -36,6 +40,16 @@ func (v *invocation) login() (user, password string) {
 	}
 	v.requireUTF8(user, password)
 	return user, password
+}
+
+// loginBeforeRefusal returns the flags of a refused line that logs in first. These commands create their client before
+// they have checked all of their input.
+func (v *invocation) loginBeforeRefusal() Flags {
+	checksLate := v.Name == "txn" || v.Name == "watch" || v.Name == "elect" || v.Name == "lease timetolive"
+	if !checksLate || v.connected.Connection.User == "" || v.wants != NoInput || v.refusal.Exit == unsupported.Exit {
+		return Flags{}
+	}
+	return v.connected
 }
 
 func (v *invocation) readsTerminal() bool {

@@ -46,6 +46,7 @@ func TestLines(t *testing.T) {
 	}
 	t.Logf("%d lines, %d of them refused, %d skipped because they never end or ask for what is not modelled; %d differ",
 		j.done, j.refused, j.skipped, j.wrong)
+	j.auth.check(t, j.done)
 }
 
 // lineJudge compares lines, and counts them.
@@ -53,25 +54,41 @@ type lineJudge struct {
 	lines
 	tool                          string
 	done, refused, skipped, wrong int
+	batches                       int
+	auth                          authCounts
 }
 
 // some compares lines at two new sides, up to one that differs.
 func (j *lineJudge) some(t *testing.T) {
 	e, o, theirs := real(t, &recorder{}), newOurs(t), side{}
-	for end := min(j.done+renewed, *lineOps); j.done < end; {
-		l := j.line(len(o.leases))
+	withAuth := *authEvery > 0 && j.batches%*authEvery == 0
+	j.batches++
+	for first, end := j.done, min(j.done+renewed, *lineOps); j.done < end; {
+		var l typedLine
+		switch {
+		case !withAuth:
+			l = j.line(len(o.leases))
+		case j.done-first < len(authSetup):
+			l = setupLine(authSetup[j.done-first])
+		default:
+			l = j.authLine(len(o.leases))
+		}
 		j.done++
 		r := l.at(&o.side, "n1:2379").Read()
 		if r.Refusal != nil {
 			j.refused++
 		}
-		if endlessLine(r) || release.LeaseComparePanics && strings.Contains(l.Stdin, "lease(") ||
-			warns(r) && j.done%warned != 0 {
+		if withAuth && mayWaitLong(r) || endlessLine(r) ||
+			release.LeaseComparePanics && strings.Contains(l.Stdin, "lease(") || warns(r) && j.done%warned != 0 {
 			j.skipped++
 			continue
 		}
 		address := e.Config().ListenClientUrls[0].Host
+		checked := r.Refusal == nil && e.Server.AuthStore().IsAuthEnabled()
 		got := renamed(e, carry(t, j.tool, l.at(&theirs, address)))
+		if checked {
+			j.auth.add(got)
+		}
 		got.stdout, got.stderr = strings.ReplaceAll(got.stdout, address, "n1:2379"),
 			strings.ReplaceAll(got.stderr, address, "n1:2379")
 		want, before := printed{}, o.w.Console().Commands()
@@ -80,6 +97,7 @@ func (j *lineJudge) some(t *testing.T) {
 		} else {
 			want = o.outcome(before + 1)
 		}
+		want.stdout = strings.Join(r.Asked, "") + want.stdout // A shell prints the prompts.
 		if c, ok := r.Command.(script.Call); ok {
 			if _, compacts := c.Call.(api.Compaction); compacts {
 				settled(e, o)
@@ -88,6 +106,10 @@ func (j *lineJudge) some(t *testing.T) {
 		text := l.String()
 		theirs.grant(r, got)
 		o.grant(r, want)
+		if withAuth { // Each login is a log entry, so this shows one too many or too few.
+			got.stderr += fmt.Sprintln("commit index", e.Server.CommittedIndex())
+			want.stderr += fmt.Sprintln("commit index", o.w.Members()[0].Node().Commit())
+		}
 		if got, want = theirs.alike(text, got), o.alike(text, want); got != want {
 			j.wrong++
 			t.Errorf("line %d: %s\netcdctl: exit %d\n%s%s\nwe: exit %d\n%s%s", j.done-1, text, got.exit, got.stdout, got.stderr,
@@ -154,6 +176,9 @@ const exitNotSimulated = 125
 // endlessLine reports whether a line would not end by itself, would break the one member, or asks for what we do not
 // have.
 func endlessLine(r script.Reading) bool {
+	if c, ok := r.Command.(script.Refused); ok && c.Login.Connection.User != "" && strings.Contains(c.Stdin, "progress") {
+		return true // A progress request opens a stream, and so logs in once more than the simulator does.
+	}
 	if r.Refusal != nil {
 		return r.Refusal.Exit == exitNotSimulated // the real make-mirror would dial its argument
 	}
@@ -229,7 +254,11 @@ func carry(t *testing.T, tool string, l script.Line) printed {
 		}
 	}
 	// what a line leaves to etcdctl is as long as the test waits
-	for _, flag := range []string{"command-timeout", "keepalive-timeout"} {
+	patient := []string{"command-timeout", "keepalive-timeout"}
+	if _, keeps := l.Read().Command.(script.KeepAlive); !keeps { // A denied keep-alive waits out the dial timeout.
+		patient = append(patient, "dial-timeout")
+	}
+	for _, flag := range patient {
 		if !strings.Contains(strings.Join(args, " "), "--"+flag) {
 			c.Env = append(c.Env, "ETCDCTL_"+strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))+"="+await.Patience.String())
 		}
@@ -278,6 +307,7 @@ var fatal = regexp.MustCompile(`"ts":"[^"]*",|,"stacktrace":"[^"]*"`)
 
 // alike takes out what has to differ.
 func (s *side) alike(line string, p printed) printed {
+	p.stderr = sttyErrors.ReplaceAllString(p.stderr, "")
 	if strings.Contains(p.stderr, `{"level":"fatal"`) {
 		at := strings.Index(p.stderr, `{"level":"fatal"`)
 		p.stderr = p.stderr[:at] + fatal.ReplaceAllString(strings.Replace(p.stderr[at:], `{"level"`, `{"Level"`, 1), "")

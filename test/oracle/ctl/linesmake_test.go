@@ -100,6 +100,9 @@ func (g *lines) chance(percent int) bool { return g.random.IntN(100) < percent }
 func (g *lines) pick(list []string) string { return list[g.random.IntN(len(list))] }
 
 func (g *lines) value(kind string) string {
+	if list := authValues[kind]; len(list) > 0 {
+		return g.pick(list)
+	}
 	if list := bad[kind]; len(list) > 0 && g.chance(12) {
 		return g.pick(list)
 	}
@@ -115,8 +118,11 @@ func (g *lines) value(kind string) string {
 
 // line makes one line; leases is how many there are.
 func (g *lines) line(leases int) typedLine {
+	return g.lineOf(g.form(), leases)
+}
+
+func (g *lines) lineOf(f form, leases int) typedLine {
 	g.leases = leases
-	f := g.form()
 	words := g.words(f.words)
 	rest := g.args(f.args)
 	for _, flag := range g.flags(f) {
@@ -140,7 +146,9 @@ func (g *lines) line(leases int) typedLine {
 	return typedLine{l}
 }
 
-func (g *lines) form() form {
+func (g *lines) form() form { return g.formOf(forms[:]) }
+
+func (g *lines) formOf(forms []form) form {
 	sum := 0
 	for _, f := range forms {
 		sum += f.often

@@ -63,6 +63,7 @@ func real(t *testing.T, seen *recorder) *embed.Etcd {
 	cfg.Name, cfg.Dir = "n1", t.TempDir()
 	cfg.TickMs, cfg.ElectionMs = 10, 100
 	cfg.UnsafeNoFsync = true
+	cfg.BcryptCost = 4 // the lowest
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
 	cfg.ListenClientUrls, cfg.ListenPeerUrls = ports.URLs(), ports.URLs()
 	cfg.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: "n1:2380"}}
