@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
@@ -45,7 +46,8 @@ func (v *invocation) login() (user, password string) {
 // loginBeforeRefusal returns the flags of a refused line that logs in first. These commands create their client before
 // they have checked all of their input.
 func (v *invocation) loginBeforeRefusal() Flags {
-	checksLate := v.Name == "txn" || v.Name == "watch" || v.Name == "elect" || v.Name == "lease timetolive"
+	checksLate := slices.Contains(
+		[]string{"txn", "watch", "elect", "lease timetolive", "member add", "member update"}, v.Name)
 	if !checksLate || v.connected.Connection.User == "" || v.wants != NoInput || v.refusal.Exit == unsupported.Exit {
 		return Flags{}
 	}

@@ -69,13 +69,15 @@ func real(t *testing.T, seen *recorder) *embed.Etcd {
 	cfg.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: "n1:2380"}}
 	cfg.AdvertiseClientUrls = []url.URL{{Scheme: "http", Host: "n1:2379"}}
 	cfg.InitialCluster = "n1=http://n1:2380"
-	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainUnaryInterceptor(seen.unary),
+	var idle idleStatus
+	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainUnaryInterceptor(seen.unary, idle.unary),
 		grpc.ChainStreamInterceptor(seen.stream)}
 	e, err := embed.StartEtcd(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(e.Close)
+	idle.member.Store(e)
 	if err := await.Until("etcd has published itself and agreed on a version", func() bool {
 		select {
 		case <-e.Server.ReadyNotify():
