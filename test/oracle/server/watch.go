@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -257,7 +258,7 @@ func plainMessages(n *names, list []message) []message {
 		}
 		out = append(out, m)
 	}
-	slices.SortStableFunc(out, func(a, b message) int { return int(a.ID - b.ID) })
+	slices.SortStableFunc(out, func(a, b message) int { return cmp.Compare(a.ID, b.ID) })
 	return out
 }
 
