@@ -119,6 +119,9 @@ func (c *Client) Call(now sim.Time, req *etcd.Request, a Ask, out *Output) {
 	if h.options.hasPassword() && a.Part != login {
 		op.logins = h.loginsFor(c.opensStream(&op) || a.secondClient)
 	}
+	if op.logins > 0 && h.logins.done == 0 && op.Return > now {
+		op.Return = never // until the first login has ended; see restoreDeadlines
+	}
 	if len(h.conns) == 1 {
 		op.only = h.conns[0].to.Host
 	}

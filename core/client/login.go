@@ -119,7 +119,21 @@ func (c *Client) onLogin(now sim.Time, op *Operation, out *Output) {
 		return
 	}
 	h.logins.done++
+	if h.logins.done == 1 {
+		c.restoreDeadlines(now, h, out)
+	}
 	c.sendWaiting(now, h, out)
+}
+
+// restoreDeadlines follows the first login. That is part of creating the client, so only the dial timeout limits it,
+// although the timeout of the call is already running.
+func (c *Client) restoreDeadlines(now sim.Time, h *channel, out *Output) {
+	for i := range c.open {
+		if op := &c.open[i]; op.channel == h.id && op.logins > 0 && op.Request.Deadline != 0 {
+			op.Return = max(now, op.Request.Deadline)
+		}
+	}
+	c.arm(out)
 }
 
 // failCalls makes the calls that wait for a failed login end at the next wake. Ending them here would change the list

@@ -112,15 +112,13 @@ func (t *turn) permitCall(by api.Caller, call api.Call) (err string) {
 		return ""
 	}
 	switch c := call.(type) {
-	case api.Range:
-		return t.permit(by, api.PermitRead, c.Key, c.End)
+	case api.Range, api.DeleteRange:
+		return t.permitKeys(by, c)
 	case api.Put:
-		err = t.permitWrite(by, c.Key, "", c.PrevKV)
+		err = t.permitKeys(by, c)
 		if err == "" {
 			err = t.permitLease(by, c.Lease, api.PermitWrite)
 		}
-	case api.DeleteRange:
-		return t.permitWrite(by, c.Key, c.End, c.PrevKV)
 	case api.Txn:
 		return t.permitTxn(by, c)
 	case api.LeaseRevoke:
@@ -135,10 +133,8 @@ func (t *turn) permitCall(by api.Caller, call api.Call) (err string) {
 
 // permitTxn checks the comparisons and both branches, whichever of them would run.
 func (t *turn) permitTxn(by api.Caller, txn api.Txn) string {
-	for _, c := range txn.Compare {
-		if err := t.permit(by, api.PermitRead, c.Key, c.End); err != "" {
-			return err
-		}
+	if err := t.permitKeys(by, api.Txn{Compare: txn.Compare}); err != "" {
+		return err
 	}
 	for _, op := range slices.Concat(txn.Success, txn.Failure) {
 		if err := t.permitCall(by, op); err != "" {
@@ -148,12 +144,13 @@ func (t *turn) permitTxn(by api.Caller, txn api.Txn) string {
 	return ""
 }
 
-func (t *turn) permitWrite(by api.Caller, key, end string, alsoReads bool) string {
-	err := t.permit(by, api.PermitWrite, key, end)
-	if err == "" && alsoReads {
-		return t.permit(by, api.PermitRead, key, end)
+func (t *turn) permitKeys(by api.Caller, call api.Call) string {
+	for _, need := range api.Needs(call) {
+		if err := t.permit(by, need.Type, need.Key, need.End); err != "" {
+			return err
+		}
 	}
-	return err
+	return ""
 }
 
 // permitLease checks every key that is attached to a lease. A lease itself has no owner.

@@ -154,7 +154,8 @@ func peerCases() (list []certCase) {
 	add("auto-tls among others", trio("https", good, "--peer-auto-tls"))
 	add("allowed CN", trio("https", good+" --peer-cert-allowed-cn good", peerFiles("root")))
 	add("skips the source check", trio("https", good+" --peer-skip-client-san-verification", peerFiles("wrong-ip")))
-	add("with two certificates", trio("https", good, peerFiles("server-only")+pair("--peer-client-%s-file", "client-only")))
+	add("with two certificates",
+		trio("https", good, peerFiles("server-only")+pair("--peer-client-%s-file", "client-only")))
 	// The others may or may not dial it in the moment before it exits.
 	add("joins with the wrong CA", trio("https", good, peerFiles("wrong-ca")+" --initial-cluster-state existing")+
 		"wait $!; sed -i '/rejected connection/d' log3\n")

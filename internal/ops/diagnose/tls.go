@@ -16,7 +16,8 @@ var tlsForms = slices.Concat(
 		sentence: msg.Mark("Connections to etcd fail because a certificate is not valid yet."),
 		explanation: msg.Mark("Either the clock of the host that checks the certificate is behind, or the clock of the " +
 			"host that issued it was ahead."),
-		fix:          msg.Mark("Synchronize the hosts' clocks. If the certificate's start date is still in the future, reissue it."),
+		fix: msg.Mark("Synchronize the hosts' clocks. If the certificate's start date is still in the future, " +
+			"reissue it."),
 		notSimulated: msg.Mark("In the simulator, all machines check certificates against the same clock.")}},
 	byHolder(expire, form{applies: quoting(" is after 2", "problem: certificate has expired"),
 		sentence: msg.Mark("Connections to etcd fail because a certificate has expired."),

@@ -31,6 +31,6 @@ func LinkHasPassword(fragment string) bool {
 
 // PasswordWarning is shown wherever such commands are about to be shared.
 func PasswordWarning() string {
-	return tr.T("These commands seem to contain a password or a private key, which anyone who gets them can read. " +
-		"Share them only if it is made up.")
+	return tr.T("The commands in this run seem to contain a password or a private key. Anyone you share them with " +
+		"can read it, so make sure that it is made up.")
 }

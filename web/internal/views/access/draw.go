@@ -16,7 +16,7 @@ const (
 	headHeight  = 42
 	rowLeast    = 40
 	rowTight    = 22 // without the keys that exist
-	rowMost     = 76
+	rowMost     = 108
 	labelLeast  = 104
 	labelMost   = 260
 	columnLeast = 58
@@ -44,7 +44,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	switch {
 	case c.Figure != nil:
 		area.H = 0
-		c.Reach(m.drawVerdict(c, picture.Below(area, m.drawTable(c, area)+10)))
+		c.Reach(m.drawTable(c, area))
 	case c.IsNarrow():
 		area.H = 0
 		c.Reach(m.drawRequest(c, picture.Below(area, m.drawTable(c, area)+partGap/2)))
@@ -199,11 +199,14 @@ func (m *Model) drawCell(c *picture.Canvas, cell Cell, mark Mark, box scene.Rect
 	case mark > Allowed:
 		paint = picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad, Width: 2}
 		style = picture.Strong.In(picture.Bad)
-		wordings = []string{"✕ " + tr.T("cannot read"), "✕ read", "✕"}
+		wordings = []string{"✕ " + tr.T("cannot read"), "✕ read", "✕ R"}
 		if mark == NoWrite {
-			wordings = []string{"✕ " + tr.T("cannot write"), "✕ write", "✕"}
+			wordings = []string{"✕ " + tr.T("cannot write"), "✕ write", "✕ W"}
 		}
+	case wordings == nil && !m.Enabled:
+		return
 	case wordings == nil:
+		c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-4, picture.Small.Centered(), tr.T("no access"), "–")
 		return
 	case !m.Enabled:
 		paint = picture.Paint{Stroke: picture.Edge, Width: 1, Dashed: true}
@@ -211,16 +214,6 @@ func (m *Model) drawCell(c *picture.Canvas, cell Cell, mark Mark, box scene.Rect
 	}
 	c.Box(box, radius, paint)
 	c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-4, style.Centered(), wordings...)
-}
-
-// drawVerdict is for a figure, which shows the command and its output by itself. It keeps room for two lines.
-func (m *Model) drawVerdict(c *picture.Canvas, box scene.Rect) float64 {
-	style := picture.Strong
-	if c.Caption.Bad {
-		style = style.In(picture.Bad)
-	}
-	c.Begin("verdict")
-	return max(c.Paragraph(box.X, box.Y, box.W, c.Caption.Text, style), box.Y+2*style.LineHeight())
 }
 
 // drawRequest returns where the request's card ends.

@@ -70,6 +70,8 @@ func (r request) describe(member *etcd.Member, rows []span) *Request {
 		d.Verdict = tr.T("The request failed, but not for lack of a permission.")
 	case !member.Auth().Enabled():
 		d.Verdict = tr.T("Authentication is off, so any client can read and write every key.")
+	case !r.meets(span{from: firstKey}):
+		d.Verdict = tr.T("The request covers no keys.")
 	default:
 		for _, row := range rows {
 			d.Marks = append(d.Marks, r.mark(member, row))

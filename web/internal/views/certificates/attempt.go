@@ -60,7 +60,8 @@ func (a attempt) connection() Connection {
 	return Connection{From: a.From.String(), To: a.To.String(), IsPeer: a.From.IsMember(), State: a.state}
 }
 
-// byAttention orders attempts by state, and then favors what was typed last. Others retry, so their times would flicker.
+// byAttention orders attempts by state, and then favors what was typed last. Other programs retry, so their times
+// would flicker.
 func byAttention(a, b attempt) int {
 	typedAt := func(a attempt) sim.Time {
 		if a.From.IsClient() {
