@@ -41,6 +41,7 @@ type Traits struct {
 	LogsCompactedKeys   bool // "finished scheduled compaction" has the field number-of-keys-compacted
 	PeerReadTimeout     bool // a stream from another member is closed after five seconds of silence
 	TrimmedProtoText    bool // an alarm, a range or a deletion prints without a trailing space
+	LazyGateway         bool // the JSON gateway connects to its member at the first request, not at startup
 	OpenAuthStatus      bool // anyone may ask whether authentication is enabled, not only root
 	IntervalsByEnd      bool // the tree of a user's permissions orders those with the same key by their ends
 
@@ -62,8 +63,8 @@ var etcds = [...]Traits{
 		NoExperimentalFlags: true, FastLeaseKeepAlive: true, PriorityRequest: true, DeposedLeaderYields: true,
 		KeysOnlyFromIndex: true, RangeStream: true, RequestDurations: true, LogsCompactedKeys: true,
 		TrimmedProtoText: true, TxnChecksLeaseFirst: true, PeerReadTimeout: true, OpenAuthStatus: true,
-		IntervalsByEnd: true,
-		GroupedHelp:    true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
+		IntervalsByEnd: true, LazyGateway: true,
+		GroupedHelp: true, TokenFlag: true, LockTimeout: true, BoxTables: true, HexMemberJSON: true, WatchReason: true,
 	},
 }
 

@@ -134,21 +134,6 @@ func (w *cluster) acceptCurl(client, machine sim.Host, q *probe.Question, a *pro
 	}
 }
 
-// acceptGateway connects a member's JSON gateway to the member itself, with the server certificate as a client's.
-func (w *cluster) acceptGateway(member sim.Host, address string, a *probe.Answer) {
-	p := w.machine(member).process
-	config := *p.tls[hosts.Clients]
-	config.SkipVerify = true
-	r := w.shakeHands(dialer{config: &config, files: p.files, tls: true}, address)
-	if r == nil || passed(r) {
-		return
-	}
-	w.logRejection(w.now, member, hosts.Clients, r)
-	a.GatewayError = r.Client.Error
-	a.Notes = append(a.Notes, msg.New("The JSON gateway connects to its own member, so %s has to be valid for clients too",
-		r.Client.CertFile))
-}
-
 // explainTLS says why a command's handshake is going to fail, or that it makes none. Real clients only say so when they
 // time out, and watch or snapshot save never do.
 func (w *cluster) explainTLS(h sim.Host, d *dialer, g *console.Given) []msg.Text {

@@ -21,10 +21,11 @@ type logs struct {
 	servers [sim.MaxServers + 1][]etcdlog.Line // of kubeadm nodes' API servers; replaced, never written in place
 
 	failedProbes [sim.MaxMembers + 1]sim.Set // by member: the peers whose latest probe has failed its handshake
+	gateways     [sim.MaxMembers + 1]gatewayDial
 }
 
 func (l *logs) clone() logs {
-	c := logs{all: l.all, servers: l.servers, failedProbes: l.failedProbes}
+	c := logs{all: l.all, servers: l.servers, failedProbes: l.failedProbes, gateways: l.gateways}
 	for i := range l.lines {
 		if l.lines[i].Len() > 0 {
 			c.lines[i] = l.lines[i].Clone()

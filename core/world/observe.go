@@ -14,6 +14,7 @@ func (w *cluster) sample(now sim.Time) {
 	for at := w.observer.SampleDue(); now >= at; at = w.observer.SampleDue() {
 		w.measureRTT(at)
 		w.logPeers(at, 0)
+		w.dialIdleGateways(at)
 		w.observer.Sample(w.members)
 		if m := w.observer.Monitor(); w.servers > 0 && m.Looked() == at {
 			w.console.SampleServers(m, at)
