@@ -20,6 +20,9 @@ var arguments = map[string]string{
 	"member update": "n2 --peer-urls=http://n2:2380", "snapshot save": "b.db", "snapshot status": "b.db",
 	"snapshot restore": "b.db", "hashkv": "b.db", "completion": "bash",
 	"etcdutl defrag": "--data-dir=n1.etcd", "migrate": "--data-dir=n1.etcd --target-version=3.6",
+	"user add": "mina:fern", "user delete": "mina", "user get": "mina", "user passwd": "mina",
+	"user grant-role": "mina shop", "user revoke-role": "mina shop", "role add": "shop", "role delete": "shop",
+	"role get": "shop", "role grant-permission": "shop read /shop/", "role revoke-permission": "shop /shop/",
 }
 
 // flagValues are valid values, other than the default, where the kind of a flag does not give one.
@@ -36,12 +39,14 @@ var companions = map[string]string{
 	"snapshot restore --mark-compacted": "b.db --bump-revision=1", "migrate --force": "--data-dir=d --target-version=3.7",
 }
 
+const apart = "it is read apart from the command, and test/hosts checks its effect"
+
 // withoutEffect lists the flags that change nothing here, with the reason. A key is a flag, a command, or both.
 var withoutEffect = map[string]string{
-	"--cacert": "no TLS", "--cert": "no TLS", "--key": "no TLS", "--insecure-transport": "no TLS",
-	"--insecure-skip-tls-verify": "no TLS",
-	"--user":                     "etcd accepts any user while authentication is off",
-	"--password":                 "etcd accepts any password while authentication is off",
+	"--cacert": apart, "--cert": apart, "--key": apart, "--insecure-transport": apart,
+	"--insecure-skip-tls-verify": apart,
+	"--user":                     "the Go client ignores it without a password",
+	"--password":                 "the Go client ignores it without a user",
 	"--debug":                    "it only turns on gRPC's own logging",
 	"--insecure-discovery":       "it only qualifies --discovery-srv", "--discovery-srv-name": "likewise",
 	"--dial-timeout":            "the dial does not block; only the commands that keep a lease alive wait for it",
@@ -56,6 +61,7 @@ var withoutEffect = map[string]string{
 	"lease keep-alive --command-timeout": "no deadline", "txn --command-timeout": "no deadline",
 	"watch --command-timeout": "no deadline", "lock --command-timeout": "no deadline",
 	"elect --command-timeout": "no deadline", "check perf --command-timeout": "no deadline",
+	"user and role --command-timeout": "no deadline",
 }
 
 // TestNoFlagOfEtcdctlOrEtcdutlIsIgnored gives each flag to each command that has it. The flag must change the command
@@ -73,6 +79,9 @@ func TestNoFlagOfEtcdctlOrEtcdutlIsIgnored(t *testing.T) {
 				without, with := read(line), read(line+" "+name+"="+otherValue(flag))
 				excuses := slices.DeleteFunc([]string{name, command, command + " " + name, tool + " " + command + " " + name},
 					func(key string) bool { return withoutEffect[key] == "" })
+				if name == "--command-timeout" && slices.Contains([]string{"user", "role"}, strings.Fields(command)[0]) {
+					excuses = append(excuses, "user and role --command-timeout")
+				}
 				if name == "--dial-timeout" && slices.Contains([]string{"lock", "elect", "lease keep-alive"}, command) {
 					excuses = nil
 				}

@@ -14,7 +14,7 @@ import (
 func TestABlockGetsEachNoteOnce(t *testing.T) {
 	const block = "(etcdctl put color red; etcdctl get color; etcdctl del color)"
 	out := typeLines(t, "export ETCDCTL_CACERT=/etc/ca.crt", block, block)
-	if n := strings.Count(out, "authentication are not checked"); n != 2 {
+	if n := strings.Count(out, "Certificates are not checked"); n != 2 {
 		t.Errorf("two blocks got the note %d times:\n%s", n, out)
 	}
 }

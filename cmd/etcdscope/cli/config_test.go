@@ -12,7 +12,7 @@ func TestConfigPrintsAScriptThatRunsAndLogs(t *testing.T) {
 		return out.String(), code
 	}
 	script, code := call("--name cp-1 --election-timeout 500 --key-file /secret --\x1b[2J", "config", "-")
-	if code != ok || !strings.Contains(script, "# ignored: --key-file (TLS is not simulated)") ||
+	if code != ok || !strings.Contains(script, "# ignored: --key-file (TLS is not simulated in an imported cluster)") ||
 		strings.Contains(script, "/secret") || strings.Contains(script, "\x1b") {
 		t.Fatalf("exit code %d: %q", code, script)
 	}

@@ -41,7 +41,8 @@ func TestResults(t *testing.T) {
 		"etcdserver: no leader": {"cannot decide", "Quorum is lost", "Network partition", "how common"},
 		`{"level":"warn","ts":1,"msg":"simple token is not cryptographically signed"}`: {"Not enough to tell", "Harmless"},
 		"etcdserver: duplicate key given in txn request":                               {"same key twice"},
-		"x509: certificate has expired":                                                {"The simulator does not cover TLS."},
+		"x509: certificate has expired":                                                {`data-do="reproduce"`},
+		"invalid downgrade; server version is lower":                                   {"The simulator does not cover upgrades"},
 		"<img src=x> alarm:NOSPACE\n<script>": {"&lt;b&gt;.log:1", "&lt;img src=x&gt; alarm:<mark>", "&lt;script&gt;",
 			"1 line (50%) was not understood"},
 	} {
@@ -52,8 +53,8 @@ func TestResults(t *testing.T) {
 			}
 		}
 	}
-	if got := render(t, "x509: certificate has expired"); strings.Contains(got, `data-do="reproduce"`) {
-		t.Errorf("a TLS problem is offered for reproduction: %s", got)
+	if got := render(t, "invalid downgrade; server version is lower"); strings.Contains(got, `data-do="reproduce"`) {
+		t.Errorf("a failed downgrade is offered for reproduction: %s", got)
 	}
 }
 
