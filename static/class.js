@@ -444,8 +444,9 @@
 
     const work = Work(host, tasks, { ask: poll, start, standing, download, dialog, close, runs: () => seen.runs,
       sendRun: name => host.send(name, wants.link()), warning: wants.warning });
-    const entry = Entry(host, { taught, open, resume, forget, planButton, projector, dialog, close, warning: wants.warning,
-      qrSVG: link => wants.drawn(link), leave: () => end(''), finish: () => { agenda.stop(); say('close'); } });
+    const entry = Entry(host, { taught, open, resume, forget, planButton, projector, dialog, close,
+      warning: wants.warning, qrSVG: link => wants.drawn(link), leave: () => end(''),
+      finish: () => { agenda.stop(); say('close'); } });
 
     function forget(membership) {
       if (me?.code === membership.code) end('');

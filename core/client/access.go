@@ -6,12 +6,12 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// Access is a request for keys, with who made it and how it ended. It is kept only to be shown, and is not hashed.
+// Access is a request, with who made it and how it ended. It is kept only to be shown, and is not hashed.
 type Access struct {
 	At          sim.Time
-	Call        api.Call          // a Range, a Put, a DeleteRange or a Txn; a watch is the Range that it covers
+	Call        api.Call          // for a watch, the Range that it covers
 	IsWatch     bool              // so Err is the reason why it was canceled
-	Background  bool              // it came from a load or an API server, whose requests count only if they are denied
+	Background  bool              // nobody typed it; such requests count only if they are denied
 	User        string            // as whom the client logs in, if it has a password
 	Credentials *etcd.Credentials // what the member was sent
 	Err         string
@@ -31,13 +31,13 @@ func (a Access) Supersedes(b Access) bool {
 	return a.At+commandLead >= b.At
 }
 
-// LastAccess returns the client's latest request for keys that has ended. Its Call is nil if there is none.
+// LastAccess returns the client's latest request that has ended. Its Call is nil if there is none.
 func (c *Client) LastAccess() Access { return c.access }
 
 func (c *Client) recordCall(op *Operation) {
-	background := op.Request.Load != 0 || op.Purpose.Part == Served
+	background := op.Purpose.Task == 0 || op.Purpose.Routine() || op.Request.Load != 0
 	denied := op.Err == api.ErrPermissionDenied || op.Err == api.ErrUserEmpty
-	if background && !denied || !api.RowOf(op.Request.Call).InTxn() {
+	if background && !denied || op.Purpose.Part == login {
 		return
 	}
 	c.recordAccess(op.channel, Access{At: op.Return, Call: op.Request.Call, Background: background,

@@ -67,7 +67,8 @@ async function copyLink(withNotes = false) {
   const { hostname } = new URL(href);
   const reach = !hostname || loopback.test(hostname) ? t('It works only on this computer.') : '';
   const caution = warning ? element('b', {}, warning + ' ') : '';
-  notify(element('p', {}, caution, text, ' ', reach), field, offer, element('a', { href, target: '_blank' }, t('Open')));
+  const opener = element('a', { href, target: '_blank' }, t('Open'));
+  notify(element('p', {}, caution, text, ' ', reach), field, offer, opener);
   await copy(field, find('copy-link'));
 }
 

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -285,6 +286,7 @@ func (e *Engine) printOne(p *console.Printed) {
 			e.confirmOnCall()
 		}
 	}
+	defer e.explainDenial(stderr)
 	if hint := whyNoPods(e.run.World(), stdout); hint != "" {
 		defer e.printf(wire.LineNote, "%s", hint)
 	}
@@ -358,10 +360,13 @@ func (e *Engine) complete(line string) []string {
 	return options
 }
 
+// informational matches what etcd's tools, cfssl and openssl print on standard error when all is well.
+var informational = regexp.MustCompile(`\tinfo\t|\[INFO\]|^(-----$|subject=|writing RSA key|.* self-signature ok)`)
+
 // kindOfStderr keeps a program's informational log lines from looking like an error.
 func kindOfStderr(text string) wire.LineKind {
 	for line := range strings.Lines(text) {
-		if !strings.Contains(line, "\tinfo\t") {
+		if !informational.MatchString(strings.TrimSuffix(line, "\n")) {
 			return wire.LineErr
 		}
 	}

@@ -3,10 +3,12 @@ package engine
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -30,5 +32,16 @@ func (e *Engine) notePassword(c script.Command) {
 	if e.wantsPassword() || cmdtext.HasPassword(c.String()) {
 		e.printNote(wire.LineNote, msg.New("Passwords are not secret here: they become part of this run and of its link. "+
 			"Use made-up ones"))
+	}
+}
+
+// explainDenial follows a command's output. A lesson or a drill may hide the view.
+func (e *Engine) explainDenial(stderr string) {
+	switch {
+	case e.learns.Taken != nil:
+	case strings.Contains(stderr, api.ErrPermissionNotGranted):
+		e.say(wire.LineNote, "To revoke a permission, give the same range as when it was granted, including --prefix.")
+	case readings.IsDenial(stderr) && e.shown() != "access":
+		e.printNote(wire.LineNote, msg.New("The Access view, under More views, shows why"))
 	}
 }

@@ -22,3 +22,20 @@ func TestPasswordPrompts(t *testing.T) {
 		}
 	}
 }
+
+func TestADenialPointsToTheAccessViewOnce(t *testing.T) {
+	got := typeLines(t, "user add root:tulip", "auth enable", "get image", "get image")
+	if strings.Count(got, "user name is empty") < 2 || strings.Count(got, "The Access view") != 1 {
+		t.Error(got)
+	}
+}
+
+func TestCertificateToolsReportProgressWithoutAnError(t *testing.T) {
+	got := typeLines(t, "config hosts=empty", "openssl req -new -newkey rsa:2048 -nodes -keyout k -subj /CN=a -out csr",
+		"openssl x509 -req -in csr -signkey k -out crt", "openssl x509 -in missing")
+	before, after, _ := strings.Cut(got, "in openssl x509 -in missing")
+	if !strings.Contains(before, "out Certificate request self-signature ok") || strings.Contains(before, "\nerr ") ||
+		!strings.Contains(after, "\nerr ") {
+		t.Error(got)
+	}
+}

@@ -62,16 +62,18 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		cmdtext.PasswordWarning()))
 	if len(address) > maxLink {
 		save.With(h.Class("primary"), h.Flag("autofocus", true))
-		return h.List(secret, h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
-			"which anyone can drop on this page or open from Saved runs.", len(address)), branch),
+		return h.List(secret,
+			h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
+				"which anyone can drop on this page or open from Saved runs.", len(address)), branch),
 			start, toEditor(o), short(o), files(f, o.Start), widget.Foot(save, done))
 	}
 	element := `<script src="` + scene.Escape(page.Home) + `etcd-scope.js" defer></script><etcd-scope run="` +
 		scene.Escape(fragment) + `"><a href="` + scene.Escape(address) + `">A simulated etcd cluster</a></etcd-scope>`
 	frame := `<iframe src="` + scene.Escape(page.Embed+fragment) + `" title="etcdscope: a simulated etcd cluster" ` +
 		`width="100%" height="640" style="border:0" loading="lazy" allow="fullscreen; clipboard-write"></iframe>`
-	return h.List(secret, widget.Note(tr.T("The link contains the run's settings and all your commands, so anyone who opens it "+
-		"sees exactly the same run. Nothing is stored on a server."), branch), start,
+	return h.List(secret,
+		widget.Note(tr.T("The link contains the run's settings and all your commands, so anyone who opens it "+
+			"sees exactly the same run. Nothing is stored on a server."), branch), start,
 		widget.Copyable("share-link", tr.T("Link"), address, h.Class("primary"), h.Flag("autofocus", true)),
 		widget.Note(tr.T("%d characters.", len(address)), " ",
 			h.If(len(address) > shortLink, tr.T("Some chat and mail programs truncate links this long.")+" "),

@@ -1,10 +1,10 @@
 // Package access is the Access view: which keys each of etcd's users may read and write, and how the latest request
 // compares with that.
 //
-//	              mina         root         no user
-//	other keys    ✕ no read    read, write
-//	/shop/*       ✓ read       read, write
-//	other keys    ✕ no read    read, write
+//	                 mina             root           no user
+//	other keys       ✕ cannot read    read, write    no access
+//	prefix /shop/    ✓ read           read, write    no access
+//	other keys       ✕ cannot read    read, write    no access
 package access
 
 import (

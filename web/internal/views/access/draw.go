@@ -15,9 +15,9 @@ const (
 	partGap     = 24
 	headHeight  = 42
 	rowLeast    = 40
-	rowTight    = 22 // without the keys that exist
+	rowTight    = 24 // without the keys that exist
 	rowMost     = 108
-	labelLeast  = 104
+	labelLeast  = 132
 	labelMost   = 260
 	columnLeast = 58
 	cellGap     = 3
@@ -63,10 +63,10 @@ func (m *Model) status() string {
 }
 
 func (m *Model) caption() picture.Caption {
-	if m.Request == nil {
+	if m.Request == nil || m.Request.Verdict == "" {
 		return picture.Caption{Text: m.status(), Next: tr.T("Read or write a key to see how it is checked.")}
 	}
-	return picture.Caption{Text: m.Request.Verdict, Bad: m.Request.Err != ""}
+	return picture.Caption{Text: m.Request.Verdict, Next: m.Request.Hint, Bad: m.Request.Err != ""}
 }
 
 // text is the table for a screen reader.
@@ -116,7 +116,7 @@ func (m *Model) drawTable(c *picture.Canvas, box scene.Rect) float64 {
 	shown := m.fitting(box.W - labelWidth)
 	pitch := (box.W - labelWidth) / float64(len(shown))
 	least := float64(rowLeast)
-	if c.Tight {
+	if c.Tight || box.H > 0 {
 		least = rowTight
 	}
 	height := min(max((box.H-headHeight-noteHeight)/float64(len(m.Rows)), least), rowMost)

@@ -8,19 +8,21 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// Request is the latest request for keys, compared with the permissions as they are now.
+// Request is the latest request, compared with the permissions as they are now.
 type Request struct {
 	Text     string // as a command
 	Identity string // how the member knows who sent it
 	Column   int
 	Marks    []Mark // one for each row; nil if permissions had no part in the outcome
-	Verdict  string
+	Verdict  string // "" if there is nothing to explain
+	Hint     string
 	Err      string
 }
 
@@ -62,23 +64,68 @@ func (r request) describe(member *etcd.Member, rows []span) *Request {
 		d.Text = naming.Verbatim("watch " + api.KeyRange(watched.Key, watched.End))
 	}
 
-	denied := strings.HasSuffix(r.Err, api.ErrPermissionDenied) || strings.HasSuffix(r.Err, api.ErrUserEmpty)
+	name := naming.Verbatim(readings.Key(r.user))
+	store := member.Auth()
+	isUnknown := r.user != "" && !store.HasUser(r.user)
+	denied := readings.IsDenial(r.Err) || r.Err == api.ErrUserNotFound && isUnknown && store.Enabled()
+	namesKeys := r.meets(span{from: firstKey})
+	if store.Enabled() && namesKeys && (r.Err == "" || denied) {
+		for _, row := range rows {
+			d.Marks = append(d.Marks, r.mark(member, row))
+		}
+	}
+	lacks := slices.Contains(d.Marks, NoRead) || slices.Contains(d.Marks, NoWrite)
+
 	switch {
 	case r.Err == api.ErrAuthFailed:
 		d.Verdict = tr.T("The login failed: there is no such user, or the password is wrong.")
 	case r.Err != "" && !denied:
 		d.Verdict = tr.T("The request failed, but not for lack of a permission.")
-	case !member.Auth().Enabled():
+	case !store.Enabled():
 		d.Verdict = tr.T("Authentication is off, so any client can read and write every key.")
-	case !r.meets(span{from: firstKey}):
-		d.Verdict = tr.T("The request covers no keys.")
+	case !denied && lacks:
+		d.Verdict = tr.T("The request succeeded earlier, but would be denied now.")
+	case !denied && namesKeys:
+		d.Verdict = tr.T("Allowed: %s has permission for every key in the request.", name)
+	case !denied:
+	case r.user == "":
+		d.Verdict = tr.T("Denied: the request names no user.")
+	case isUnknown:
+		d.Verdict = tr.T("Denied: there is no user named %s.", name)
+	case lacks:
+		d.Verdict = tr.T("Denied: the request reaches keys for which %s lacks permission.", name)
+		d.Hint = r.missingPrefix(member)
 	default:
-		for _, row := range rows {
-			d.Marks = append(d.Marks, r.mark(member, row))
-		}
-		d.Verdict = r.verdict(member, denied, slices.Max(d.Marks) > Allowed)
+		d.Verdict = r.otherDenial(name)
 	}
 	return d
+}
+
+// otherDenial explains a denial that the permissions on the request's own keys do not account for.
+func (r request) otherDenial(name string) string {
+	switch row := api.RowOf(r.Call); {
+	case row.Service == "Lease":
+		return tr.T("Denied: %s needs permission for every key that is attached to the lease.", name)
+	case !row.InTxn():
+		return tr.T("Denied: this request needs the root role.")
+	case !r.meets(span{from: firstKey}):
+		return tr.T("The request covers no keys.")
+	}
+	return tr.T("Denied, although %s now has permission for these keys. Either that came later, or the "+
+		"request's lease has other keys.", name)
+}
+
+// missingPrefix points out a permission on a single key that looks as if it was meant for a prefix of the request.
+func (r request) missingPrefix(member *etcd.Member) string {
+	for _, p := range member.Auth().Granted(r.user) {
+		prefix := strings.TrimSuffix(p.Key, "*")
+		looksLikePrefix := prefix != p.Key || strings.HasSuffix(prefix, "/")
+		if p.End == "" && looksLikePrefix && r.meets(spanOf(api.Permission{Key: prefix, End: mvcc.PrefixEnd(prefix)})) {
+			return tr.T("The permission on %s covers only that one key. There are no wildcards, so grant it with --prefix.",
+				naming.Verbatim(readings.Key(p.Key)))
+		}
+	}
+	return ""
 }
 
 func (r request) identity() string {
@@ -111,23 +158,4 @@ func (r request) mark(member *etcd.Member, row span) (worst Mark) {
 		}
 	}
 	return worst
-}
-
-// verdict explains what happened to the request. The marks disagree with that if something has changed since.
-func (r request) verdict(member *etcd.Member, denied, lacks bool) string {
-	name := naming.Verbatim(readings.Key(r.user))
-	switch {
-	case !denied && lacks:
-		return tr.T("The request succeeded earlier, but would be denied now.")
-	case !denied:
-		return tr.T("Allowed: %s has permission for every key in the request.", name)
-	case r.user == "":
-		return tr.T("Denied: the request names no user.")
-	case !member.Auth().HasUser(r.user):
-		return tr.T("Denied: there is no user named %s.", name)
-	case lacks:
-		return tr.T("Denied: the request reaches keys for which %s lacks permission.", name)
-	}
-	return tr.T("Denied, although %s now has permission for these keys. Either that came later, or the "+
-		"request's lease has other keys.", name)
 }

@@ -15,14 +15,16 @@ import (
 // The rows divide all possible keys, in order, wherever a permission begins or ends. Permissions on the prefixes /a/
 // and /a/b/ give five:
 //
-//	other keys      before /a/
-//	rest of /a/*    from /a/ to /a/b/
-//	/a/b/*
-//	rest of /a/*    from /a/b0 to /a0
-//	other keys      from /a0 on
+//	other keys            before /a/
+//	rest of prefix /a/    from /a/ to /a/b/
+//	prefix /a/b/
+//	rest of prefix /a/    from /a/b0 to /a0
+//	other keys            from /a0 on
 
-// rangesMost is how many permissions divide the keys, which makes at most twice as many rows and one more.
-const rangesMost = 5
+const (
+	rangesMost = 12 // permissions that divide the keys
+	rowsMost   = 7  // beyond these, a gap is left out unless the request meets it
+)
 
 // firstKey is the lowest key, because the empty one is not allowed.
 const firstKey = "\x00"
@@ -116,7 +118,10 @@ func divide(member *etcd.Member, users []string, latest request) (rows []span) {
 		}
 		rows = append(rows, row)
 	}
-	return rows
+	if len(rows) <= rowsMost || len(chosen) == rangesMost { // With the most, a gap may hide further permissions.
+		return rows
+	}
+	return slices.DeleteFunc(rows, func(row span) bool { return row.within == nil && !latest.meets(row) })
 }
 
 func (s span) row(member *etcd.Member) Row {
@@ -143,9 +148,9 @@ func (s span) label() string {
 	case s.to == "":
 		return tr.T("from %s on", from)
 	case s.to == s.from+"\x00":
-		return from
+		return tr.T("key %s", from)
 	case s.to == mvcc.PrefixEnd(s.from):
-		return from + "*"
+		return tr.T("prefix %s", from)
 	}
 	return "[" + from + ", " + to + ")"
 }

@@ -121,14 +121,14 @@ func (a attempt) reason() string {
 		}
 		return tr.T("the CA of %s's certificate has expired", owner)
 	case checkName:
-		return tr.T("%s's certificate does not list %s", owner, cmp.Or(quoted(host), tr.T("its own address")))
+		return tr.T("%s's certificate does not list %s in its subjectAltName", owner, cmp.Or(quoted(host), tr.T("its own address")))
 	case checkIssuer:
 		return tr.T("%s does not trust the CA of %s's certificate", checker, owner)
 	case checkUsage:
 		if r.ClientsFault {
-			return tr.T("%s's certificate is not for clients", owner)
+			return tr.T("%s's certificate is not for clients (clientAuth)", owner)
 		}
-		return tr.T("%s's certificate is not for servers", owner)
+		return tr.T("%s's certificate is not for servers (serverAuth)", owner)
 	default:
 		return tr.T("%s does not allow the name in %s's certificate", checker, owner)
 	}

@@ -42,7 +42,10 @@ func (d *Detail) draw(c *picture.Canvas, box scene.Rect) float64 {
 		}
 	}
 
-	if c.Tight || c.Fits() || c.Has("brief") {
+	if c.Has("brief") && !c.Fits() {
+		return max(y-cardGap, box.Y+steadyHeight(box.W))
+	}
+	if c.Tight || c.Fits() {
 		return y - cardGap
 	}
 	c.Begin("errors")
@@ -51,6 +54,16 @@ func (d *Detail) draw(c *picture.Canvas, box scene.Rect) float64 {
 		y = c.Preformatted(box.X, y, box.W, report.Text, picture.Tick.In(picture.Ink)) + cardGap/2
 	}
 	return y - cardGap/2
+}
+
+// steadyHeight has room for a failed check's longer texts, so that the controls below a figure stay where they are.
+func steadyHeight(width float64) float64 {
+	const serverLines, clientLines, spareLines = 6, 5, 4
+	card := titleHeight + cardPadding + cardGap
+	if width >= 2*cardWidthLeast+cardGap {
+		return titleHeight + card + (serverLines+spareLines-1)*rowHeight
+	}
+	return titleHeight + 2*card + (serverLines+clientLines+spareLines)*rowHeight
 }
 
 func (d *Detail) drawHeading(c *picture.Canvas, box scene.Rect) float64 {

@@ -111,6 +111,7 @@ func callerTag(w *world.World, a attempt) Tag {
 	}
 	t.blame(a)
 	if a.shown.Failed == checkIssuer && !a.shown.ClientsFault {
+		t.File = "" // Its own certificate is not at fault.
 		t.Note = tr.T("lacks the CA")
 	}
 	return t

@@ -30,17 +30,15 @@ shell 'etcdctl role grant-permission r read /a/ --prefix; etcdctl role grant-per
 shell 'etcdctl role grant-permission r readwrite /z; etcdctl auth enable'
 shell 'printf "\nget /z\n\nput /a/x v\n\n" > branches'
 `
-	const rows = "other keys|rest of /a/*|/a/b/*|rest of /a/*|other keys|/z|other keys"
-	const revoke = "; ETCDCTL_USER=root:tulip etcdctl user revoke-role mina r"
-	for _, c := range []struct{ command, rows, marks, verdict string }{
-		{"get /a/ --prefix", rows, ".+++...", "Allowed"},
-		{"get /a --prefix", rows, "r+++r..", "Denied"},
-		{"get /z --from-key", rows, ".....+r", "Denied"},
-		{"del /a/ --prefix", rows, ".w+w...", "Denied"},
-		{"put /a/b/c v --prev-kv", rows, "..+....", "Allowed"},
-		{"watch /b", rows, "....r..", "Denied"},
-		{"txn < branches", rows, "...w.+.", "Denied"},
-		{"get /z" + revoke, "all keys", "r", "would be denied now"},
+	const rows = "other keys|rest of prefix /a/|prefix /a/b/|rest of prefix /a/|other keys|key /z|other keys"
+	for _, c := range []struct{ command, marks, verdict string }{
+		{"get /a/ --prefix", ".+++...", "Allowed"},
+		{"get /a --prefix", "r+++r..", "Denied"},
+		{"get /z --from-key", ".....+r", "Denied"},
+		{"del /a/ --prefix", ".w+w...", "Denied"},
+		{"put /a/b/c v --prev-kv", "..+....", "Allowed"},
+		{"watch /b", "....r..", "Denied"},
+		{"txn < branches", "...w.+.", "Denied"},
 	} {
 		u := open(t, "access")
 		u.run(users + "shell '{ ETCDCTL_USER=mina:fern etcdctl " + c.command + "; true; } 2>/dev/null'")
@@ -60,8 +58,42 @@ shell 'printf "\nget /z\n\nput /a/x v\n\n" > branches'
 			labels = append(labels, naming.Plain(row.Label))
 			marks = append(marks, ".+rw"[model.Request.Marks[i]])
 		}
-		if got := strings.Join(labels, "|"); got != c.rows || string(marks) != c.marks {
+		if got := strings.Join(labels, "|"); got != rows || string(marks) != c.marks {
 			t.Errorf("%s has the rows %s and the marks %s", c.command, got, marks)
 		}
+	}
+}
+
+func TestTheAccessViewExplainsTheLatestRequestOfAnyKind(t *testing.T) {
+	u := open(t, "access")
+	u.click("Start a new run with users")
+	for _, c := range []struct{ command, says string }{
+		{"--user root:wrong get /orders/1", "The login failed"},
+		{"--user root:tulip role revoke-permission app /orders/", "not for lack of a permission"},
+		{"--user shop:fern user list", "this request needs the root role"},
+		{"--user shop:fern defrag", "this request needs the root role"},
+		{"--user root:tulip role grant-permission app readwrite /stock/*", "key /stock/*"},
+		{"--user shop:fern put /stock/tea 4", "The permission on /stock/* covers only that one key"},
+		{"--user root:tulip role grant-permission app read a c", "[a, c)"},
+	} {
+		u.run("shell 'etcdctl " + c.command + " 2>/dev/null; true'")
+		u.sees(c.says)
+	}
+}
+
+func TestALockedOutAPIServerIsMentionedUntilItHasItsRole(t *testing.T) {
+	const warning = "etcd denies requests from a1"
+	u := open(t, "cluster")
+	u.run(`config hosts=kubeadm members=1
+run 8s
+shell 'user add root:tulip; user add kube-apiserver-etcd-client --no-password; role add k8s'
+shell 'role grant-permission k8s readwrite /registry/ --prefix; user grant-role kube-apiserver-etcd-client k8s'
+shell 'auth enable'
+run 6m`)
+	u.sees(warning) // It may use its objects, but not compact.
+
+	u.run("user grant-role kube-apiserver-etcd-client root --user root:tulip\nrun 20s")
+	if strings.Contains(u.shown(), warning) {
+		t.Error(u.shown())
 	}
 }
