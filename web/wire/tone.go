@@ -77,11 +77,11 @@ type Cut uint8
 const (
 	NotCut Cut = iota
 	CutAlone
-	CutByTLS // only in Network.Rejected
 	CutBySplit
+	CutByTLS // only in Network.Rejected
 )
 
-func (c Cut) String() string { return word(c, "", "cut", "split") }
+func (c Cut) String() string { return word(c, "", "cut", "split", "tls") }
 
 // Class groups messages for colour and shape.
 type Class uint8
