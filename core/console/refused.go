@@ -24,8 +24,10 @@ func (t turn) refuse(c script.Refused, g *Given) {
 		Options:    client.Options(c.Login.Connection),
 		NoDeadline: true,
 	}
-	a.Options.User = "" // The call itself is the login.
-	a.Options.Password = ""
+	if !c.OpensStream { // The call itself is the only login.
+		a.Options.User = ""
+		a.Options.Password = ""
+	}
 	if c.Login.Connection.DialTimeout >= 0 {
 		a.Deadline = t.Now + cmp.Or(c.Login.Connection.DialTimeout, script.DefaultDialTimeout)
 	}

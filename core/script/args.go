@@ -83,7 +83,7 @@ func (l Line) Read() Reading {
 		r.Prompts = v.Bool("interactive")
 	}
 	if v.refusal != nil {
-		r.Command = Refused{Line: l, Refusal: *v.refusal, Login: v.loginBeforeRefusal()}
+		r.Command = Refused{Line: l, Refusal: *v.refusal, Login: v.loginBeforeRefusal(), OpensStream: v.opensStream}
 	}
 	return r
 }
@@ -145,7 +145,8 @@ type Refused struct {
 	Line
 	Refusal
 
-	Login Flags // if it names a user, etcdctl logs in before it finds the mistake
+	Login       Flags // if it names a user, etcdctl logs in before it finds the mistake
+	OpensStream bool  // watch -i has begun a watch by then, for which it logs in again
 }
 
 func (Refused) command() {}
@@ -185,7 +186,8 @@ type invocation struct {
 	timeout int64 // --command-timeout in nanoseconds, as the command has read it
 	timed   bool  // it is given
 
-	connected Flags // with which etcdctl has created its client, if nothing was wrong until then
+	connected   Flags // with which etcdctl has created its client, if nothing was wrong until then
+	opensStream bool
 }
 
 func (v *invocation) refuse(exit int, text string) {

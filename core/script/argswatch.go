@@ -67,7 +67,8 @@ func (v *invocation) watchLines() {
 		if !whole || v.refusal != nil {
 			break
 		}
-		_, said, end := v.line.WatchLine(text)
+		begun, said, end := v.line.WatchLine(text)
+		v.opensStream = v.opensStream || begun != nil
 		if words += said; end != nil {
 			v.refusal = end
 		}

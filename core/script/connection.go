@@ -40,7 +40,11 @@ func (v *invocation) connection(user, password string) (c Connection) {
 	send, recv := v.Number("max-request-bytes"), v.Number("max-recv-bytes")
 	c.MaxSend, c.MaxRecv = int(max(send, 0)), int(max(recv, 0))
 	if recv > 0 && send > recv {
-		v.refuse(v.unless(exitBadConnection), "gRPC message recv limit ("+strconv.FormatInt(recv, 10)+
+		exit := v.unless(exitBadConnection)
+		if v.Name == "snapshot save" { // It creates its client as part of the download.
+			exit = exitInterrupted
+		}
+		v.refuse(exit, "gRPC message recv limit ("+strconv.FormatInt(recv, 10)+
 			" bytes) must be greater than send limit ("+strconv.FormatInt(send, 10)+" bytes)")
 	}
 	switch v.Name {

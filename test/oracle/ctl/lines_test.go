@@ -176,9 +176,6 @@ const exitNotSimulated = 125
 // endlessLine reports whether a line would not end by itself, would break the one member, or asks for what we do not
 // have.
 func endlessLine(r script.Reading) bool {
-	if c, ok := r.Command.(script.Refused); ok && c.Login.Connection.User != "" && strings.Contains(c.Stdin, "progress") {
-		return true // A progress request opens a stream, and so logs in once more than the simulator does.
-	}
 	if r.Refusal != nil {
 		return r.Refusal.Exit == exitNotSimulated // the real make-mirror would dial its argument
 	}
