@@ -178,6 +178,14 @@ func (d *step) failLogin(op *Operation) {
 	d.fail("", op.Err)
 }
 
+// ProgramOf returns the program that has opened a connection, or the zero Program if there is no such connection.
+func (c *Client) ProgramOf(conn uint64) (program Program) {
+	if h, _ := c.conn(conn); h != nil {
+		program = h.program
+	}
+	return program
+}
+
 // Identify tells the client the common name under which a member has accepted one of its connections.
 func (c *Client) Identify(conn uint64, commonName string) {
 	if _, k := c.conn(conn); k != nil {

@@ -34,7 +34,7 @@ var flagValues = map[string]string{
 // companions are what a flag needs on the line before it can have an effect. They replace the command's arguments.
 var companions = map[string]string{
 	"put --ignore-value": "color", "put --size": "color", "del --range": "a b", "elect --listen": "job",
-	"get --count-only": "color -w fields", "watch --watch-range-end": "--watch-key=a",
+	"user add --interactive": "mina", "get --count-only": "color -w fields", "watch --watch-range-end": "--watch-key=a",
 	"snapshot restore --bump-revision":  "b.db --mark-compacted --bump-revision=1",
 	"snapshot restore --mark-compacted": "b.db --bump-revision=1", "migrate --force": "--data-dir=d --target-version=3.7",
 }

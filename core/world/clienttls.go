@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/internal/handshake"
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
@@ -72,6 +73,9 @@ func (w *cluster) accept(member sim.Host, s *sim.Signal) string {
 	i := slices.IndexFunc(w.callers, func(x caller) bool {
 		return x.host == s.Client && (x.host.IsServer() || x.task == c.TaskOf(s.Conn))
 	})
+	if w.compacting && s.Client.IsClient() && c.ProgramOf(s.Conn) == client.APIServer {
+		c.Identify(s.Conn, w.userOfAPIServers())
+	}
 	if i < 0 || address == "" {
 		return ""
 	}
@@ -95,6 +99,16 @@ func (w *cluster) accept(member sim.Host, s *sim.Signal) string {
 func (w *cluster) userOf(member sim.Host, r *handshake.Result) string {
 	if c := r.Verified(); c != nil && w.machine(member).process.tls[hosts.Clients].ClientAuth {
 		return c.Subject.CommonName
+	}
+	return ""
+}
+
+// userOfAPIServers returns the user of the API server that has connected last. Their compactor runs on a client.
+func (w *cluster) userOfAPIServers() string {
+	for _, h := range slices.Backward(w.handshakes) {
+		if h.From.IsServer() && passed(h.Result) && w.machine(h.To).process != nil {
+			return w.userOf(h.To, h.Result)
+		}
 	}
 	return ""
 }

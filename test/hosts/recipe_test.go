@@ -72,5 +72,10 @@ func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 		if strings.Contains(got, "created") != (skipped == "") {
 			t.Errorf("without the step %q, kubectl prints:\n%s", skipped, got)
 		}
+		typed(t, w, "sleep 330")
+		typed(t, w, "sleep 330")
+		if compacted := w.Leader().Store().CompactRevision() > 0; compacted != (skipped == "") {
+			t.Errorf("without the step %q, the API servers compact: %v", skipped, compacted)
+		}
 	}
 }

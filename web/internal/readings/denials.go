@@ -15,17 +15,19 @@ func IsDenial(text string) bool {
 	return strings.Contains(text, api.ErrPermissionDenied) || strings.Contains(text, api.ErrUserEmpty)
 }
 
-// LockedOutServer returns an API server whose latest denied request would still be denied, or 0.
-func LockedOutServer(w *world.World) sim.Host {
+// LockedOut returns the host of a load, a compactor or an API server whose recent request was denied and would still
+// be, or 0. API servers come first.
+func LockedOut(w *world.World) sim.Host {
+	const recent = 5 * sim.Minute // the time between an API server's compactions
 	member := Authority(w)
 	if !member.Up() || !member.Auth().Enabled() {
 		return 0
 	}
 	store := member.Auth()
-	for _, c := range w.Callers()[len(w.Clients()):] {
+	for _, c := range slices.Backward(w.Callers()) {
 		denied := c.LastAccess()
 		user := cmp.Or(denied.User, member.UserOf(denied.Credentials))
-		if denied.Call == nil || slices.Contains(store.RolesOf(user), "root") {
+		if !denied.Background || w.Now()-denied.At > recent || slices.Contains(store.RolesOf(user), "root") {
 			continue
 		}
 		needs := api.Needs(denied.Call)

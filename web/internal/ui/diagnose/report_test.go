@@ -42,7 +42,7 @@ func TestResults(t *testing.T) {
 		`{"level":"warn","ts":1,"msg":"simple token is not cryptographically signed"}`: {"Not enough to tell", "Harmless"},
 		"etcdserver: duplicate key given in txn request":                               {"same key twice"},
 		"x509: certificate has expired":                                                {`data-do="reproduce"`},
-		"invalid downgrade; server version is lower":                                   {"The simulator does not cover upgrades"},
+		"invalid downgrade; server version is lower":                                   {"does not cover upgrades"},
 		"<img src=x> alarm:NOSPACE\n<script>": {"&lt;b&gt;.log:1", "&lt;img src=x&gt; alarm:<mark>", "&lt;script&gt;",
 			"1 line (50%) was not understood"},
 	} {

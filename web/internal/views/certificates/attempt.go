@@ -121,7 +121,8 @@ func (a attempt) reason() string {
 		}
 		return tr.T("the CA of %s's certificate has expired", owner)
 	case checkName:
-		return tr.T("%s's certificate does not list %s in its subjectAltName", owner, cmp.Or(quoted(host), tr.T("its own address")))
+		return tr.T("%s's certificate does not list %s in its subjectAltName",
+			owner, cmp.Or(quoted(host), tr.T("its own address")))
 	case checkIssuer:
 		return tr.T("%s does not trust the CA of %s's certificate", checker, owner)
 	case checkUsage:

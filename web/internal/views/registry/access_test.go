@@ -76,13 +76,13 @@ func TestTheAccessViewExplainsTheLatestRequestOfAnyKind(t *testing.T) {
 		{"--user shop:fern put /stock/tea 4", "The permission on /stock/* covers only that one key"},
 		{"--user root:tulip role grant-permission app read a c", "[a, c)"},
 	} {
-		u.run("shell 'etcdctl " + c.command + " 2>/dev/null; true'")
+		u.run("shell 'etcdctl " + c.command + " 2>/dev/null; true'\nrun 1s")
 		u.sees(c.says)
 	}
 }
 
 func TestALockedOutAPIServerIsMentionedUntilItHasItsRole(t *testing.T) {
-	const warning = "etcd denies requests from a1"
+	const warning = "etcd has denied a request"
 	u := open(t, "cluster")
 	u.run(`config hosts=kubeadm members=1
 run 8s
