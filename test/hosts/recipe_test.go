@@ -2,6 +2,7 @@ package hosts
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,7 +56,7 @@ func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 	for _, skipped := range []string{"", "kubernetes-users"} {
 		text := "config hosts=kubeadm version=3.7\nrun 8s\n" + script.Shell{Text: runbook.Join("connect").Text}.String()
 		for _, step := range runbook.EnableAuthentication.Steps {
-			if step.Block == "" || step.Block == skipped || step.Block == "disable-authentication" {
+			if slices.Contains([]string{"", skipped, "check-api-server", "disable-authentication"}, step.Block) {
 				continue
 			}
 			text += "\n" + script.Shell{Text: runbook.Join(step.Block).Text}.String()
@@ -68,8 +69,8 @@ func TestAuthenticationRecipeOnKubeadmNodes(t *testing.T) {
 		if got := typed(t, w, "etcdctl get /config/image"); !strings.Contains(got, "permission denied") {
 			t.Errorf("a certificate without a user gets:\n%s", got)
 		}
-		got := typed(t, w, "kubectl create configmap settings")
-		if strings.Contains(got, "created") != (skipped == "") {
+		got := typed(t, w, runbook.Join("check-api-server").Text)
+		if strings.Contains(got, "namespace/default") != (skipped == "") {
 			t.Errorf("without the step %q, kubectl prints:\n%s", skipped, got)
 		}
 		typed(t, w, "sleep 330")

@@ -15,12 +15,14 @@ var EnableAuthentication = Recipe{ID: "enable-authentication", Title: msg.Mark("
 			Say: msg.Mark("Choose a password for `root`, and store it somewhere that doesn't depend on this " +
 				"cluster. If that user already exists, this replaces its password, so that you know it.")},
 		{Host: sameHost, Block: "user-values",
-			Say: msg.Mark("Choose a user name for an application, and the prefix of its keys. If it has a client " +
+			Say: msg.Mark("Choose a user name for an application, and the prefix of its keys. End the prefix with " +
+				"a slash, because `/orders` also covers `/orders-archive`. If the application has a client " +
 				"certificate and etcd has `--client-cert-auth`, use the certificate's common name, and it will " +
 				"need no password.")},
 		{Host: sameHost, Block: "create-user",
 			Say: msg.Mark("Create that user, with a role of the same name. Repeat steps 3 and 4 for every " +
-				"application and every prefix. Jobs that take backups, compact or defragment need the `root` role " +
+				"application and every prefix, and change `readwrite` to `read` where that is enough. Grants add " +
+				"up, so undo a wrong one with `etcdctl role revoke-permission`. Jobs that take backups, compact or defragment need the `root` role " +
 				"instead.")},
 		{Host: sameHost, Block: "kubernetes-users", kubernetesOnly: true,
 			Say: msg.Mark("If Kubernetes uses this etcd, create users for the certificates of the API server and " +
@@ -33,9 +35,11 @@ var EnableAuthentication = Recipe{ID: "enable-authentication", Title: msg.Mark("
 			Say: msg.Mark("Turn it on, and type root's password. The warning that authentication is not enabled " +
 				"comes from etcdctl's login, and is expected.")},
 		{Host: sameHost, Block: "check-logins",
-			Say: msg.Mark("Check that root and the application's user can log in, and then check the applications " +
-				"themselves. Watches that were already open keep working until they reconnect, so restart one " +
-				"instance to be sure.")},
+			Say: msg.Mark("Check that root and the application's user can log in, and that the user has only the " +
+				"permissions you meant to grant. Then check the applications themselves. Watches that were already " +
+				"open keep working until they reconnect, so restart one instance to be sure.")},
+		{Host: kubectlHost, Block: "check-api-server", kubernetesOnly: true,
+			Say: msg.Mark("If Kubernetes uses this etcd, check that the API server can still read from it.")},
 		{Host: sameHost, Block: "disable-authentication",
 			Say: msg.Mark("If an application is locked out, turn authentication off while you fix its user. If " +
 				"root's password is lost and etcd has `--client-cert-auth`, a certificate with the common name " +
