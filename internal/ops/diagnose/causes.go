@@ -381,8 +381,9 @@ var Causes = [causeCount]Cause{
 		TellApart:   msg.Mark("The cluster is healthy, and other users' requests succeed."),
 		Checks:      []string{"auth"},
 		Look:        msg.Mark("The output shows whether authentication is on, and which roles the user has."),
-		Fix:         msg.Mark("Give the client valid credentials, and grant its role the keys that it needs."),
-		Risks:       msg.Mark("Turning authentication off lets every client read and change every key.")},
+		Fix: msg.Mark("Give the client valid credentials, and grant its role the keys that it needs. A Kubernetes " +
+			"API server needs a user with the `root` role, named after its client certificate's common name."),
+		Risks: msg.Mark("Turning authentication off lets every client read and change every key.")},
 	Upgrade: {ID: "upgrade", Title: msg.Mark("Incompatible versions"),
 		NotSimulated: msg.Mark("The simulator does not cover upgrades or downgrades."),
 		Sentence:     msg.Mark("A member's version of etcd does not fit its data or its cluster."),

@@ -19,7 +19,8 @@ var tlsForms = slices.Concat(
 		fix: msg.Mark("Synchronize the hosts' clocks. If the certificate's start date is still in the future, " +
 			"reissue it."),
 		notSimulated: msg.Mark("In the simulator, all machines check certificates against the same clock.")}},
-	byHolder(expire, form{applies: quoting(" is after 2", "problem: certificate has expired"),
+	byHolder(expire, form{applies: quoting(" is after 2", "problem: certificate has expired",
+		"the certificate has expired"),
 		sentence: msg.Mark("Connections to etcd fail because a certificate has expired."),
 		explanation: msg.Mark("The side that logs this error is rejecting the other side's certificate. Certificates that " +
 			"were issued together expire together, so check all of them.")}),
@@ -31,7 +32,8 @@ var tlsForms = slices.Concat(
 			"not valid for any names", "legacy Common Name"),
 		sentence: msg.Mark("Connections to etcd fail because a certificate lacks a name or an address."),
 		explanation: msg.Mark("A member's certificates must list the names and addresses at which others reach it, and " +
-			"the address from which it connects to its peers.")}),
+			"the address from which it connects to its peers. If the error lists another machine's names, the " +
+			"certificate was probably copied from there.")}),
 	byHolder(useOtherCA, form{
 		applies:  quoting("unknown authority", "unknown certificate authority", "unable to get local issuer"),
 		sentence: msg.Mark("Connections to etcd fail because one side does not trust the other's CA."),
@@ -95,7 +97,9 @@ const (
 func byHolder(fault string, f form) []form {
 	f.cause = TLS
 	peer, client, server := f, f, f
-	peer.applies = func(x *Finding) bool { return f.applies(x) && quoting("peer endpoint", "peer-id", "peer URL")(x) }
+	// Older versions do not name the port, but only a peer's address is ever compared with DNSNames.
+	aboutPeer := quoting("peer endpoint", "peer-id", "peer URL", "does not match any of DNSNames")
+	peer.applies = func(x *Finding) bool { return f.applies(x) && aboutPeer(x) }
 	peer.scenario = faultyPeer(fault)
 	client.applies = func(x *Finding) bool {
 		return f.applies(x) && slices.ContainsFunc(x.Evidence[0].Lines, blamesClient)

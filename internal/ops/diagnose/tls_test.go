@@ -38,3 +38,16 @@ func TestCertificateFaultsInTheSimulator(t *testing.T) {
 		})
 	}
 }
+
+func TestCertificateErrorsOfOtherProgramsAndVersions(t *testing.T) {
+	for line, fault := range map[string]string{
+		`embed: rejected connection from "10.0.0.3:41464" (error "tls: \"10.0.0.3\" does not match any of DNSNames ` +
+			`[\"host1\" \"localhost\"]", ServerName "")`: "issue-cert peer.crt",
+		"failure loading apiserver-etcd-client certificate: the certificate has expired": "expire-cert",
+	} {
+		r := diagnose(t, line)
+		if first(r) != "tls" || !strings.HasPrefix(r.Findings[0].Cause.Scenario.Fault, fault) {
+			t.Errorf("%s gives %v, without %q", line, ids(r), fault)
+		}
+	}
+}
