@@ -28,12 +28,18 @@ type attempt struct {
 	when  int64            // the time of shown, in Unix seconds
 
 	oneWay bool // it has failed, but the two members are connected in the other direction
+	offMap bool // a client has dialed a peer port, so a line to the server certificate would be wrong
 }
 
 func unix(t sim.Time) int64 { return sim.Epoch + int64(t/sim.Second) }
 
 func newAttempt(w *world.World, h world.Handshake) attempt {
 	a := attempt{Handshake: h, shown: h.Result, when: unix(h.At)}
+	serverFile, _ := w.MemberCertificate(h.To, false)
+	peerFile, _ := w.MemberCertificate(h.To, true)
+	presentedPeers := h.Result.Server.TLS && h.Result.Server.CertFile == peerFile && peerFile != serverFile
+	a.offMap = h.From.IsClient() && presentedPeers
+
 	failed := h.Result.Failed != ""
 	wouldFail := h.Again != nil && h.Again.Failed != ""
 	switch {

@@ -96,7 +96,8 @@ func (m *Model) Configure(option string) bool {
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	*m = Model{chosen: m.chosen, preferred: m.preferred, onlyPeers: m.onlyPeers}
-	list := m.attempts(w)
+	all := m.attempts(w)
+	list := slices.DeleteFunc(slices.Clone(all), func(a attempt) bool { return a.offMap })
 	for i := range w.Members() {
 		h := sim.Member(i + 1)
 		m.Members = append(m.Members, Member{h.String(), memberTag(w, h, false, list), memberTag(w, h, true, list)})
@@ -105,10 +106,11 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		m.Connections = append(m.Connections, a.connection())
 	}
 	m.Callers = callers(w, list)
+
+	list = slices.DeleteFunc(all, func(a attempt) bool { return a.offMap && a.state != Failed })
 	if len(list) == 0 {
 		return
 	}
-
 	worst := slices.MaxFunc(list, byAttention)
 	m.Worst = worst.state
 	m.Summary = worst.sentence()

@@ -207,7 +207,7 @@ func (m *Model) drawCaller(c *picture.Canvas, p *plan, caller Caller) {
 	middle := box.X + box.W/2
 	wordings := []string{caller.Program + " · " + caller.Name, caller.Program, caller.Name}
 	if caller.Program == "kube-apiserver" {
-		wordings = []string{tr.T("API server %s", caller.Name), tr.T("API server"), caller.Name}
+		wordings = []string{tr.T("API server %s", caller.Name), caller.Name}
 	}
 	c.BeginAt("caller "+caller.Name, middle, box.Y)
 	c.WriteFirst(middle, box.Y-callerHeading/2-1, box.W, picture.Strong.Centered(), wordings...)

@@ -1,7 +1,9 @@
 package registry_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/web/internal/views/certificates"
@@ -67,5 +69,20 @@ func TestTheCertificatesViewMarksTheCheckThatFails(t *testing.T) {
 		if string(marks) != c.marks+" " {
 			t.Errorf("after %s, the checks are %q, want %q", c.command, marks, c.marks)
 		}
+	}
+}
+
+func TestCurlToAPeerPortIsNotDrawnAsAClientConnection(t *testing.T) {
+	const curl = "shell 'cd /etc/kubernetes/pki/etcd; curl -s --cacert ca.crt https://10.0.0.11:2380/version %s; true'"
+	u := open(t, "certificates")
+	u.run("config hosts=kubeadm members=1\nrun 8s\n" + fmt.Sprintf(curl, "--cert peer.crt --key peer.key"))
+	if strings.Contains(u.shown(), "curl") {
+		t.Error(u.shown())
+	}
+
+	u.run(fmt.Sprintf(curl, "") + "\nrun 1s")
+	u.sees("curl has no client certificate")
+	if strings.Contains(u.shown(), "curl · c1") {
+		t.Error(u.shown())
 	}
 }
