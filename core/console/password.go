@@ -28,6 +28,12 @@ func (c *Console) PasswordPrompt(h sim.Host) (text string, waiting bool) {
 	return j.prompt.text, true
 }
 
+// PromptingCommand returns the number of the command that is waiting at that prompt, or 0.
+func (c *Console) PromptingCommand(h sim.Host) uint64 {
+	j, _ := c.shells.prompting(h)
+	return j.id
+}
+
 func (s *shells) prompting(h sim.Host) (job, bool) {
 	for _, j := range s.jobs {
 		if j.host == h && j.prompt != nil {

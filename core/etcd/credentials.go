@@ -12,7 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
-// Credentials tell a member who has sent a request or opened a stream. They are immutable, and nil means anonymous.
+// Credentials identify the sender of a request or a stream to a member. They are immutable, and nil means anonymous.
 type Credentials struct {
 	Token      string // from Authenticate; it takes precedence
 	CommonName string // of the client's verified certificate, if the member has --client-cert-auth

@@ -24,6 +24,9 @@ func (e *Engine) dispatch(a wire.Action, r *wire.Reply) {
 func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	switch a.Kind {
 	case wire.Do:
+		if e.holdsUntilOpened(a) {
+			return
+		}
 		edits := e.editing.count
 		e.playout.then = a.Then
 		e.playout.atOnce = a.AtOnce

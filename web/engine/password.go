@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -21,6 +22,9 @@ func (e *Engine) wantsPassword() bool {
 // typePassword answers the prompt without an echo. As in a terminal, further lines go to whatever reads next.
 func (e *Engine) typePassword(text string) {
 	password, rest, more := strings.Cut(text, "\n")
+	if id := e.run.World().Console().PromptingCommand(sim.Client(1)); !slices.Contains(e.awaited, id) {
+		e.awaited = append(e.awaited, id) // The prompt is from before a reload or a link.
+	}
 	e.do(script.Password{Text: password})
 	if more {
 		e.input(rest, true)
@@ -41,7 +45,17 @@ func (e *Engine) explainDenial(stderr string) {
 	case e.learns.Taken != nil:
 	case strings.Contains(stderr, api.ErrPermissionNotGranted):
 		e.say(wire.LineNote, "To revoke a permission, give the same range as when it was granted, including --prefix.")
-	case readings.IsDenial(stderr) && e.shown() != "access":
+	case e.shown() == "access":
+	case readings.IsDenial(stderr), strings.Contains(stderr, api.ErrUserNotFound) && e.sentByUnknownUser():
 		e.printNote(wire.LineNote, msg.New("The Access view, under More views, shows why"))
 	}
+}
+
+// sentByUnknownUser reports whether etcd has checked the console's latest request by a certificate that names no user.
+func (e *Engine) sentByUnknownUser() bool {
+	member := readings.Authority(e.run.World())
+	if !member.Up() || !member.Auth().Enabled() {
+		return false
+	}
+	return !member.Auth().HasUser(member.UserOf(e.run.World().Clients()[0].LastAccess().Credentials))
 }

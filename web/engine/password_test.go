@@ -3,6 +3,9 @@ package engine
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/web/panels"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 func TestPasswordPrompts(t *testing.T) {
@@ -36,6 +39,29 @@ func TestCertificateToolsReportProgressWithoutAnError(t *testing.T) {
 	before, after, _ := strings.Cut(got, "in openssl x509 -in missing")
 	if !strings.Contains(before, "out Certificate request self-signature ok") || strings.Contains(before, "\nerr ") ||
 		!strings.Contains(after, "\nerr ") {
+		t.Error(got)
+	}
+}
+
+// The line is typed before the replay of the link has begun.
+func TestAPromptCanBeAnsweredAfterALinkIsOpened(t *testing.T) {
+	p := editorPage{t, New(panels.Views())}
+	p.enter("config preset=etcd\nrun 5s\nput image v7\nrun 1s")
+	p.enter("etcdctl --user mina get image")
+	link := p.send(wire.Action{Kind: wire.Share}).Link
+
+	e := New(panels.Views())
+	actions := []wire.Action{{Kind: wire.Open, Text: link},
+		{Kind: wire.Do, Text: "fern", Typed: true, AtOnce: true, Then: wire.UntilAnswered}}
+	var got string
+	for range 50 {
+		r, _ := e.Tick(wire.Tick{Version: wire.Version, Elapsed: 100_000, Actions: actions})
+		actions = nil
+		for _, line := range r.Lines {
+			got += line.Text + "\n"
+		}
+	}
+	if !strings.Contains(got, "image\nv7") {
 		t.Error(got)
 	}
 }

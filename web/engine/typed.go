@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/pace"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // A real cluster answers before anyone can type another line, so slow motion must not let a later command overtake a
@@ -50,4 +51,21 @@ func (e *Engine) skipToAnswer() {
 		}
 		e.run.Advance(next, 1)
 	}
+}
+
+// holdsUntilOpened postpones a line that is typed while a saved run is still being replayed, and reports whether it
+// did. The line would otherwise land in the middle of that run, and replace the rest of it.
+func (e *Engine) holdsUntilOpened(a wire.Action) bool {
+	if !a.AtOnce || !e.play.Opening() || e.learns.Taken != nil {
+		return false
+	}
+	job := e.play.Job
+	opened := job.Then
+	job.Then = func() {
+		if opened != nil {
+			opened()
+		}
+		e.act(a, &wire.Reply{})
+	}
+	return true
 }

@@ -18,7 +18,7 @@ type authGenerator struct {
 	planned   []any // operations that come next
 	enabled   bool
 	passwords map[string]string           // by user
-	admins    map[string]bool             // who has the root role
+	admins    map[string]bool             // the users with the root role
 	granted   map[string][]api.Permission // by role; some may have been revoked
 	current   map[string]string           // the name of each user's valid token
 	stale     []string                    // the names of tokens that have been invalidated

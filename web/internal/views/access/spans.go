@@ -78,6 +78,8 @@ func (s span) overlaps(other span) bool {
 	return both.to == "" || both.from < both.to
 }
 
+func (s span) isOneKey() bool { return s.to == s.from+"\x00" }
+
 func (s span) equals(other span) bool { return s.from == other.from && s.to == other.to }
 
 func (s span) contains(other span) bool { return s.intersect(other).equals(other) }
@@ -147,7 +149,7 @@ func (s span) label() string {
 		return tr.T("all keys")
 	case s.to == "":
 		return tr.T("from %s on", from)
-	case s.to == s.from+"\x00":
+	case s.isOneKey():
 		return tr.T("key %s", from)
 	case s.to == mvcc.PrefixEnd(s.from):
 		return tr.T("prefix %s", from)
@@ -157,6 +159,9 @@ func (s span) label() string {
 
 func (s span) keys(member *etcd.Member) string {
 	const keysMost = 3
+	if s.isOneKey() {
+		return ""
+	}
 	var keys []string
 	for kv := range member.Store().All(s.from, s.end(), member.Store().Revision()) {
 		if len(keys) == keysMost {
