@@ -23,7 +23,9 @@ func (e *Engine) wantsPassword() bool {
 func (e *Engine) typePassword(text string) {
 	password, rest, more := strings.Cut(text, "\n")
 	if id := e.run.World().Console().PromptingCommand(sim.Client(1)); !slices.Contains(e.awaited, id) {
-		e.awaited = append(e.awaited, id) // The prompt is from before a reload or a link.
+		// The prompt is from before a reload or a link.
+		e.awaited = append(e.awaited, id)
+		e.playout.expected = append(e.playout.expected, id)
 	}
 	e.do(script.Password{Text: password})
 	if more {
