@@ -32,6 +32,9 @@ func (d accounts) onOutcome(op *Operation) {
 		d.call(d.Call)
 	case c.Op == api.UserGet:
 		d.roles = op.Response.Body.(api.AuthReply).Roles
+		if d.FirstRoleOnly {
+			d.roles = d.roles[:min(len(d.roles), 1)]
+		}
 		d.printAndContinue(Report{Text: "User: " + c.User + "\n"})
 	default:
 		d.printAndContinue(Report{Call: c, Reply: op.Response.Reply})

@@ -42,6 +42,8 @@ type Command struct {
 	Compact   bool  // Perf: drop the history behind the load
 	Defrag    bool  // Perf: defragment the endpoints behind it
 	Options   Options
+
+	FirstRoleOnly bool // DescribeUser: etcdctl exits at the first role, because it cannot print one in this format
 }
 
 // Task is such a command with how far it is.

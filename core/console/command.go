@@ -180,7 +180,7 @@ func taskOf(c script.Command) (client.Command, bool) {
 			return client.Command{Kind: client.Survey, Call: c.Call, Cluster: c.Cluster, Timeout: c.Timeout}, true
 		case api.Auth:
 			if c.Detail {
-				return client.Command{Kind: client.DescribeUser, Call: call}, true
+				return client.Command{Kind: client.DescribeUser, Call: call, FirstRoleOnly: c.Format == script.Table}, true
 			}
 			return client.Command{Kind: client.EnableAuth, Call: call, Timeout: c.Timeout}, call.Op == api.AuthEnable
 		case api.MoveLeader:

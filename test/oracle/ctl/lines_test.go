@@ -63,6 +63,7 @@ func (j *lineJudge) some(t *testing.T) {
 	e, o, theirs := real(t, &recorder{}), newOurs(t), side{}
 	withAuth := *authEvery > 0 && j.batches%*authEvery == 0
 	j.batches++
+	var carried []string
 	for first, end := j.done, min(j.done+renewed, *lineOps); j.done < end; {
 		var l typedLine
 		switch {
@@ -112,11 +113,13 @@ func (j *lineJudge) some(t *testing.T) {
 		}
 		if got, want = theirs.alike(text, got), o.alike(text, want); got != want {
 			j.wrong++
+			t.Logf("after:\n%s", strings.Join(carried, "\n"))
 			t.Errorf("line %d: %s\netcdctl: exit %d\n%s%s\nwe: exit %d\n%s%s", j.done-1, text, got.exit, got.stdout, got.stderr,
 				want.exit, want.stdout,
 				want.stderr)
 			return
 		}
+		carried = append(carried, fmt.Sprintf("%s (exit %d)", text, got.exit))
 	}
 }
 
