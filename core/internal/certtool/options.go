@@ -51,7 +51,7 @@ func (p *program) parse(s syntax, args []string) (flags settings, operands []str
 		arg := args[0]
 		args = args[1:]
 		name, value, glued := strings.Cut(strings.TrimLeft(arg, "-"), "=")
-		isFlag := len(arg) > 1 && arg[0] == '-' && !(s.flagsFirst && operands != nil)
+		isFlag := len(arg) > 1 && arg[0] == '-' && (!s.flagsFirst || operands == nil)
 		switch {
 		case !isFlag && len(operands) < s.operands:
 			operands = append(operands, arg)

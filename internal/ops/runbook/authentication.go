@@ -22,8 +22,8 @@ var EnableAuthentication = Recipe{ID: "enable-authentication", Title: msg.Mark("
 		{Host: sameHost, Block: "create-user",
 			Say: msg.Mark("Create that user, with a role of the same name. Repeat steps 3 and 4 for every " +
 				"application and every prefix, and change `readwrite` to `read` where that is enough. Grants add " +
-				"up, so undo a wrong one with `etcdctl role revoke-permission`. Jobs that take backups, compact or defragment need the `root` role " +
-				"instead.")},
+				"up, so undo a wrong one with `etcdctl role revoke-permission`. Jobs that take backups, " +
+				"compact or defragment need the `root` role instead.")},
 		{Host: sameHost, Block: "kubernetes-users", kubernetesOnly: true,
 			Say: msg.Mark("If Kubernetes uses this etcd, create users for the certificates of the API server and " +
 				"kubeadm, or the API will go down. They get the `root` role, because the API server compacts and " +
