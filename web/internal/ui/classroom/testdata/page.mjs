@@ -150,6 +150,7 @@ class Page {
         term: term => { this.term = term; },
         leave: () => this.#leave(),
         link: () => this.link,
+        warning: () => '',
         drawn: () => '',
       },
     };
