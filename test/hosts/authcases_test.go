@@ -7,6 +7,8 @@ import "strings"
 const (
 	asRoot = "--user root:tulip "
 	asShop = "--user shop:fern "
+
+	cheapPasswords = "--bcrypt-cost 4 " // On a busy machine, a login at the default cost outlasts the dial timeout.
 )
 
 // addUsers turns authentication on, with a user who may read and write under /orders/.
@@ -14,7 +16,7 @@ func addUsers(url string) string {
 	var lines []string
 	for _, args := range []string{"user add root:tulip", "user add shop:fern", "role add app",
 		"role grant-permission app readwrite /orders/ --prefix", "user grant-role shop app", "auth enable"} {
-		lines = append(lines, "etcdctl --endpoints "+url+" "+args+" > /dev/null 2>&1")
+		lines = append(lines, "etcdctl --command-timeout 1m --endpoints "+url+" "+args+" > /dev/null 2>&1")
 	}
 	return strings.Join(lines, "\n") + "\n"
 }
@@ -38,13 +40,13 @@ const (
 )
 
 func startAlone(flags string) string {
-	return "etcd " + flags + " 2> log &\n" + await("grep -q 'published local' log") + "sleep 1\n"
+	return "etcd " + cheapPasswords + flags + " 2> log &\n" + await("grep -q 'published local' log") + "sleep 1\n"
 }
 
 func authCases() []certCase {
 	const first, third = "127.0.0.1:1379", "127.0.0.1:3379"
 	withUsers := startAlone("") + addUsers(plainURL)
-	fewEntries := "--snapshot-count 4 --snapshot-catchup-entries 1"
+	fewEntries := cheapPasswords + "--snapshot-count 4 --snapshot-catchup-entries 1"
 
 	return []certCase{
 		{"users survive a crash",
@@ -62,7 +64,8 @@ func authCases() []certCase {
 				peer(3, "http", "") + await("grep -q 'published local' log3") + tryUsers(third) +
 				"echo == log; grep -o '\"applied snapshot' log3 || true\n"},
 		{"logging in needs a quorum",
-			peer(2, "http", "") + "second=$!\n" + peer(1, "http", "") + await("grep -q 'published local' log1") +
+			peer(2, "http", cheapPasswords) + "second=$!\n" + peer(1, "http", cheapPasswords) +
+				await("grep -q 'published local' log1") +
 				addUsers(first) + "kill -9 $second; wait $second 2> /dev/null; sleep 5\n" +
 				etcdctl(first, asShop+"get /orders/1 --consistency s") + "\n"},
 		{"an idle token expires",

@@ -156,9 +156,9 @@ func peerCases() (list []certCase) {
 	add("skips the source check", trio("https", good+" --peer-skip-client-san-verification", peerFiles("wrong-ip")))
 	add("with two certificates",
 		trio("https", good, peerFiles("server-only")+pair("--peer-client-%s-file", "client-only")))
-	// The others may or may not dial it in the moment before it exits.
+	// The others may or may not dial or probe it in the moment before it exits.
 	add("joins with the wrong CA", trio("https", good, peerFiles("wrong-ca")+" --initial-cluster-state existing")+
-		"wait $!; sed -i '/rejected connection/d' log3\n")
+		"wait $!; sed -i '/rejected connection/d' log3; sed -i '/prober detected/d' log1 log2\n")
 	forwarded := unraced("timeout", "5 etcdctl --endpoints 127.0.0.1:3379 lease timetolive 1") + "\n"
 	for _, name := range []string{"server-only", "client-only"} {
 		add(name+" forwards", trio("https", good, peerFiles(name))+await("grep -q 'published local' log3")+forwarded)
