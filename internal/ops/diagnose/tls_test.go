@@ -3,6 +3,8 @@ package diagnose
 import (
 	"strings"
 	"testing"
+
+	"github.com/etcdscope/etcdscope/internal/ops/runbook"
 )
 
 // What the members log and what etcdctl prints must lead back to the fault that caused them.
@@ -36,6 +38,17 @@ func TestCertificateFaultsInTheSimulator(t *testing.T) {
 				t.Errorf("got %q with the fault %q", got.Sentence, got.Scenario.Fault)
 			}
 		})
+	}
+}
+
+func TestCertificateChecksRunInTheReproduction(t *testing.T) {
+	t.Parallel()
+	cause := &Causes[TLS]
+	script := Cluster{}.reproduce(&Finding{Cause: cause}, cause.Scenario, false).Script +
+		runbook.Join(cause.Checks[0]).Text + "\nexpect c1.output contains \"IP Address:127.0.0.1\"\n" +
+		runbook.Join(cause.Checks[1:]...).Text + "\nexpect c1.output contains etcd-peer\n"
+	if failed := execute(t, script); failed != "" {
+		t.Errorf("%s\nin:\n%s", failed, script)
 	}
 }
 
