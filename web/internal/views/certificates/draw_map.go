@@ -37,6 +37,7 @@ type plan struct {
 	memberY, radius  float64
 	peerY, arcStep   float64
 	bottom           float64
+	badges           []scene.Point // of the callers' connections
 }
 
 // plan fits the map to a height as far as it can. With 0, it takes what it needs.
@@ -92,16 +93,15 @@ func (r rank) tagBox(name string, y, height float64) scene.Rect {
 	return scene.Rect{X: r.x(name) - r.tagWidth()/2, Y: y, W: r.tagWidth(), H: height}
 }
 
-// route returns a connection's line, and where its badge is. A member's has only the half of the arc at the member that
-// it dials, as in the Cluster view.
-func (p *plan) route(conn Connection) (line []scene.Point, badge scene.Point) {
+// route returns a connection's line. A member's has only the half of the arc at the member that it dials, as in the
+// Cluster view.
+func (p *plan) route(conn Connection) (line []scene.Point) {
 	to := p.members.x(conn.To)
 	if !conn.IsPeer {
-		const along = 0.45 // Lines that cross do so in the middle.
 		start := scene.Point{X: p.callers.x(conn.From), Y: p.callerY + callerHeight}
 		lean := p.members.tagWidth() / 4
 		end := scene.Point{X: min(max(start.X, to-lean), to+lean), Y: p.serverY}
-		return []scene.Point{start, end}, scene.Point{X: start.X + along*(end.X-start.X), Y: start.Y + along*(end.Y-start.Y)}
+		return []scene.Point{start, end}
 	}
 
 	const segments = 14
@@ -112,7 +112,32 @@ func (p *plan) route(conn Connection) (line []scene.Point, badge scene.Point) {
 		sin, cos := math.Sincos(math.Pi / 2 * float64(i) / segments)
 		line = append(line, scene.Point{X: middle + (to-middle)*sin, Y: p.peerY + tagHeight + math.Abs(span)*p.arcStep*cos})
 	}
-	return line, line[0]
+	return line
+}
+
+// placeBadge finds a place on a connection's line that is clear of the badges placed so far, or else the least crowded.
+func (p *plan) placeBadge(conn Connection) scene.Point {
+	line := p.route(conn)
+	if conn.IsPeer {
+		return line[0]
+	}
+
+	const enough = 2*badgeRadius + 4
+	start, end := line[0], line[1]
+	var best scene.Point
+	most := -1.0
+	for _, along := range []float64{0.45, 0.6, 0.3, 0.75} { // Lines that cross do so in the middle.
+		at := scene.Point{X: start.X + along*(end.X-start.X), Y: start.Y + along*(end.Y-start.Y)}
+		room := enough
+		for _, other := range p.badges {
+			room = min(room, math.Hypot(at.X-other.X, at.Y-other.Y))
+		}
+		if room > most {
+			best, most = at, room
+		}
+	}
+	p.badges = append(p.badges, best)
+	return best
 }
 
 // drawMap returns where the map ends.
@@ -162,11 +187,10 @@ func (m *Model) drawLine(c *picture.Canvas, p *plan, conn Connection) {
 	case conn.IsPeer && len(m.Members) > crowd && conn.State < AtRisk:
 		paint.Stroke = picture.Rule
 	}
-	line, _ := p.route(conn)
-	c.Lines(paint, line)
+	c.Lines(paint, p.route(conn))
 
 	if conn.IsPeer && back == conn {
-		rest, _ := p.route(Connection{From: conn.To, To: conn.From, IsPeer: true})
+		rest := p.route(Connection{From: conn.To, To: conn.From, IsPeer: true})
 		c.Lines(picture.Paint{Stroke: looks[Closed].color, Dashed: true}, rest)
 	}
 }
@@ -177,7 +201,7 @@ func (m *Model) drawButton(c *picture.Canvas, p *plan, conn Connection) {
 	if back.From < conn.From {
 		return
 	}
-	_, at := p.route(conn)
+	at := p.placeBadge(conn)
 	radius := badgeRadius
 	if len(m.Members) > crowd {
 		radius = 7

@@ -2,12 +2,15 @@ package registry_test
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/views/certificates"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/scene"
 )
 
 func TestACertificateExpiresAndIsRenewedByButtons(t *testing.T) {
@@ -68,6 +71,29 @@ func TestTheCertificatesViewMarksTheCheckThatFails(t *testing.T) {
 		}
 		if string(marks) != c.marks+" " {
 			t.Errorf("after %s, the checks are %q, want %q", c.command, marks, c.marks)
+		}
+	}
+}
+
+func TestTheBadgesOfCrossingConnectionsStayApart(t *testing.T) {
+	u := open(t, "certificates")
+	u.run("config hosts=kubeadm members=3\nrun 8s\nshell 'cd /etc/kubernetes/pki/etcd; " +
+		"etcdctl --cacert ca.crt --cert server.crt --key server.key endpoint health --cluster'\nrun 1s")
+	for _, size := range []scene.Size{{W: 1080, H: 500}, {W: 390, H: 500}} {
+		var badges []picture.Spot
+		for _, s := range u.draw(size).Spots {
+			if !strings.HasPrefix(s.ID, "connection ") {
+				continue
+			}
+			for _, other := range badges {
+				if apart := math.Hypot(s.Box.X-other.Box.X, s.Box.Y-other.Box.Y); apart < 24 {
+					t.Errorf("at %v, %s is only %.0f from %s", size, s.ID, apart, other.ID)
+				}
+			}
+			badges = append(badges, s)
+		}
+		if len(badges) != 9 {
+			t.Errorf("at %v, there are %d badges", size, len(badges))
 		}
 	}
 }
