@@ -228,7 +228,8 @@ test-firefox: ## run the browser tests in Firefox (ONLY=Lesson selects some)
 CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExamQuestion \
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
-	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts
+	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
+	SharingWarns TheEditorWarns
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

@@ -13,8 +13,13 @@ import (
 	"testing"
 )
 
-// Real members also race with each other, so a case that differs is repeated.
+// On a busy machine, a real handshake or write can time out before it has its usual result. A case that differs is
+// therefore repeated.
 var certTries = flag.Int("tries", 4, "how often a certificate fault is tried on real etcd")
+
+func without(lines, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return slices.Contains(others, line) })
+}
 
 // TestRealCertificateFaults runs the matrix on real etcd. With -update, it records the results for make test.
 func TestRealCertificateFaults(t *testing.T) {
@@ -34,6 +39,9 @@ func TestRealCertificateFaults(t *testing.T) {
 					for try := 0; try < *certTries && !slices.Equal(simulated, actual); try++ {
 						t.Run(fmt.Sprint(try), func(t *testing.T) {
 							actual = summarize(realShell(t, version)("cp " + files + "/* .\n" + c.script))
+							if !slices.Equal(simulated, actual) {
+								t.Logf("only simulated: %q\nonly real: %q", without(simulated, actual), without(actual, simulated))
+							}
 						})
 					}
 					compareCertCase(t, simulated, actual)
