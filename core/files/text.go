@@ -117,10 +117,11 @@ func (f *Files) foldTexts(h uint64) uint64 {
 }
 
 // contentHash is the same for all the credentials that a kubeadm node starts with, because they follow from the run's
-// configuration. Recorded hashes depend on this text.
+// configuration.
 func (t Text) contentHash() uint64 {
+	const initialCredential = 0x912cf50e7926b22a // Recorded hashes depend on this value.
 	if t.At == 0 && kubeadm.IsCredential(t.Path) {
-		return rng.Name("# A placeholder: the simulator does not check certificates or credentials.\n")
+		return initialCredential
 	}
 	return rng.Name(t.Content)
 }

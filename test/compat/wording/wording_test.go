@@ -28,13 +28,14 @@ import (
 
 // verbatim lists the files whose phrases are not ours to reword, by the start of their path below core.
 var verbatim = []string{
-	"script/", "cobra/", "kubectl/", // the syntax of commands
-	"export/trace.go",                                              // the syntax of a trace
-	"internal/jq/prelude.go",                                       // a jq program
-	"internal/kubeadm/kubeadm.go", "internal/kubeadm/manifests.go", // the names and contents of files on a node
+	"script/", "cobra/", "kubectl/", "internal/certtool/kubeadm.go", // the syntax of commands
+	"export/trace.go",        // the syntax of a trace
+	"internal/jq/prelude.go", // a jq program
+	// The names and contents of files on a node.
+	"internal/kubeadm/kubeadm.go", "internal/kubeadm/manifests.go", "internal/kubeadm/kubeconfig.go",
 	// The errors and status conditions that etcd and Kubernetes send, to the letter. They are payload: their size
 	// decides how long they travel, and clients act on them. Changing one corrects the model.
-	"api/error.go", "mvcc/range.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
+	"api/error.go", "api/auth.go", "mvcc/range.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
 	"yaml/", "internal/gojson/", // the errors of the parsers that kubectl and the API server use
 }
 
