@@ -20,7 +20,7 @@ const (
 var builtins = [...]string{":", "true", "false", "echo", "printf", "export", "readonly", "unset", "set", "sleep",
 	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs", "cd", "pwd", "mkdir",
 	"alias", "unalias", "source", ".", "jobs", "kill", "tee", "touch", "dd", "scp", "vi", "vim", "nano",
-	"rm", "rmdir", "mv", "cp", "ls", "sha256sum", "hostname", "pgrep", "pidof"}
+	"rm", "rmdir", "mv", "cp", "ls", "sha256sum", "hostname", "pgrep", "pidof", "env"}
 
 func isBuiltin(name string) bool {
 	for _, b := range builtins {
@@ -303,6 +303,8 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 		c.printf(args, s)
 	case "export", "readonly":
 		c.export(args)
+	case "env":
+		c.printEnvironment(env, s)
 	case "unset":
 		for _, name := range args {
 			c.vars = c.vars.Without(name)
@@ -368,6 +370,20 @@ func unescaped(text string) string {
 		i += n
 	}
 	return b.String()
+}
+
+// printEnvironment is env without arguments. given are the variables in front of it.
+func (c *carrier) printEnvironment(given Vars, s streams) {
+	c.addNote(msg.New("env lists only the variables that were exported in this run"))
+	all := c.vars
+	for _, v := range given {
+		all = all.With(Var{v.Name, v.Value, true})
+	}
+	for _, v := range all {
+		if v.Exported {
+			s.out.WriteString(v.Name + "=" + v.Value + "\n")
+		}
+	}
 }
 
 func (c *carrier) export(args []string) {

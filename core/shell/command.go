@@ -169,8 +169,11 @@ func (m *meant) unwrap(piped bool) bool {
 		m.kind, m.argv = located, m.argv[2:]
 		return false
 	}
-	if name == "env" && len(m.argv) > 1 && strings.HasPrefix(m.argv[1], "-") || len(m.argv) == 1 && name == "env" {
-		m.refuse("this form of env", "Use: env NAME=VALUE COMMAND")
+	if name == "env" && len(m.argv) == 1 {
+		return false
+	}
+	if name == "env" && strings.HasPrefix(m.argv[1], "-") {
+		m.refuse("this form of env", "Use: env [NAME=VALUE COMMAND]")
 		return false
 	}
 	for _, w := range wrappers {
