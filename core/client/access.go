@@ -34,6 +34,9 @@ func (a Access) Supersedes(b Access) bool {
 // LastAccess returns the client's latest request that has ended. Its Call is nil if there is none.
 func (c *Client) LastAccess() Access { return c.access }
 
+// LastDenial returns the latest background request that was denied, whatever has been typed since.
+func (c *Client) LastDenial() Access { return c.denial }
+
 func (c *Client) recordCall(op *Operation) {
 	background := op.Purpose.Task == 0 || op.Purpose.Routine() || op.Request.Load != 0
 	denied := op.Err == api.ErrPermissionDenied || op.Err == api.ErrUserEmpty
@@ -59,6 +62,9 @@ func (c *Client) recordWatch(now sim.Time, w *Watch) {
 func (c *Client) recordAccess(channel uint64, a Access) {
 	if h := c.byID(channel); h != nil {
 		a.User = h.options.User
+	}
+	if a.Background {
+		c.denial = a
 	}
 	if a.Supersedes(c.access) {
 		c.access = a

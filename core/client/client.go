@@ -57,7 +57,7 @@ type Client struct {
 	calls
 	subscriptions
 	commands
-	access Access
+	access, denial Access
 }
 
 // calls are a client's operations that have no outcome yet.
@@ -76,7 +76,7 @@ func New(host sim.Host, members int, seed uint64) *Client {
 
 // Clone returns an independent copy.
 func (c *Client) Clone() *Client {
-	return &Client{c.balancer.clone(), c.calls.clone(), c.subscriptions.clone(), c.commands.clone(), c.access}
+	return &Client{c.balancer.clone(), c.calls.clone(), c.subscriptions.clone(), c.commands.clone(), c.access, c.denial}
 }
 
 // Fold goes on with a digest of the endpoints, the connections, and what is under way.

@@ -65,6 +65,7 @@ func (e *Engine) noteOverlap(c script.Command) {
 	}
 	e.printOutcomes()
 	if e.commandRuns() {
-		e.say(wire.LineNote, "An earlier command is still running. This one starts now, as if in a second terminal.")
+		e.say(wire.LineNote, "An earlier command is still running. This one starts now, as if in a second terminal. "+
+			"To stop them, press Ctrl-C or type: interrupt")
 	}
 }

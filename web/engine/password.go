@@ -47,8 +47,9 @@ func (e *Engine) explainDenial(stderr string) {
 	case e.learns.Taken != nil:
 	case strings.Contains(stderr, api.ErrPermissionNotGranted):
 		e.say(wire.LineNote, "To revoke a permission, give the same range as when it was granted, including --prefix.")
-	case e.shown() == "access":
-	case readings.IsDenial(stderr), strings.Contains(stderr, api.ErrUserNotFound) && e.sentByUnknownUser():
+	case strings.Contains(stderr, api.ErrUserNotFound) && e.sentByUnknownUser():
+		e.say(wire.LineNote, "etcd has no user with the common name of your certificate. Log in with --user.")
+	case readings.IsDenial(stderr) && e.shown() != "access":
 		e.printNote(wire.LineNote, msg.New("The Access view, under More views, shows why"))
 	}
 }

@@ -65,3 +65,13 @@ func TestAPromptCanBeAnsweredAfterALinkIsOpened(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestTheConsoleSaysWhichUserWasNotFound(t *testing.T) {
+	const etcdctl = "etcdctl --cacert ca.crt --cert server.crt --key server.key "
+	got := typeLines(t, "config hosts=kubeadm members=1", "run 8s", "cd /etc/kubernetes/pki/etcd",
+		etcdctl+"user add root:tulip", etcdctl+"auth enable", etcdctl+"user add mina:fern",
+		etcdctl+"--user root:tulip user get mina")
+	if strings.Count(got, "Error: etcdserver: user name not found") != 2 || strings.Count(got, "common name") != 1 {
+		t.Error(got)
+	}
+}

@@ -135,7 +135,7 @@ func quiet(w *world.World) (text, next string) {
 	text, next = clusterOutcome(w)
 	if links := rejected(w); links != nil {
 		next = tr.T("The TLS handshake between %s and %s fails. The Certificates view shows why.", links[0].From, links[0].To)
-	} else if host := readings.LockedOut(w); host != 0 {
+	} else if host, _ := readings.LockedOut(w); host != 0 {
 		next = tr.T("etcd has denied a request from %s. The Access view shows why.", host)
 	}
 	return text, next

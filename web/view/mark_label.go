@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/mark"
@@ -41,6 +42,9 @@ var markLabels = [...][2]string{
 	{"apiserver add", tr.Mark("API server added")}, {"snapshot restore", tr.Mark("snapshot restore")},
 }
 
+// assignments are the variables in front of a command.
+var assignments = regexp.MustCompile(`^(\w+=\S* )+`)
+
 // markLabel names an event on the timeline. A command without a pattern goes by its first words, as in "kubectl scale".
 // A line that only sets variables has no label.
 func markLabel(m *observer.Mark) string {
@@ -50,7 +54,8 @@ func markLabel(m *observer.Mark) string {
 			return cmdtext.ShellLabel(shell)
 		}
 	}
-	words := strings.Fields(cmdtext.GuardData(m.Text[:min(len(m.Text), 200)]))
+	text := assignments.ReplaceAllString(m.Text, "")
+	words := strings.Fields(cmdtext.GuardData(text[:min(len(text), 200)]))
 	switch m.Kind {
 	case mark.Violation:
 		return tr.T("Safety violation")

@@ -14,3 +14,10 @@ func TestTheTimelineDoesNotSayThatARestoreSucceeded(t *testing.T) {
 		t.Errorf("the label is %q", got)
 	}
 }
+
+func TestALabelSkipsTheVariablesBeforeACommand(t *testing.T) {
+	got := markLabel(&observer.Mark{Kind: mark.Command, Text: "ETCDCTL_API=3 ETCDCTL_KEY=app.key kubectl get pods"})
+	if got != "kubectl get" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -40,6 +40,7 @@ type Model struct {
 	Columns   []Column // some of the users, and then a client that is none of them
 	Rows      []Row
 	Request   *Request // nil if there has been none
+	LockedOut *Request // a denied request that nobody typed, if Request is another one
 	IsExample bool     // the example's user can log in
 }
 
@@ -74,7 +75,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		return
 	}
 
-	latest := latestRequest(w, member)
+	latest, lockedOut := requests(w, member)
 	users := shownUsers(member, latest.user)
 	spans := divide(member, users, latest)
 	for _, s := range spans {
@@ -94,6 +95,9 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if latest.Call != nil {
 		m.Request = latest.describe(member, spans)
 		m.Request.Column = slices.Index(append(users, latest.user), latest.user)
+	}
+	if lockedOut.Call != nil {
+		m.LockedOut = lockedOut.describe(member, divide(member, []string{lockedOut.user}, lockedOut))
 	}
 }
 

@@ -24,8 +24,12 @@ func startExample() action.Control {
 }
 
 func (m *Model) controls() []action.Control {
-	if !m.IsExample {
+	if m.Users == 0 {
 		return []action.Control{startExample()}
+	}
+	anonymous := action.Control{Label: tr.T("Read without a user"), Action: inspect.Play("get /config/image")}
+	if !m.IsExample {
+		return []action.Control{anonymous}
 	}
 
 	const login = " --user " + exampleUser + ":" + examplePassword
@@ -35,7 +39,7 @@ func (m *Model) controls() []action.Control {
 	}
 	return []action.Control{
 		{Label: tr.T("As shop…"), Action: action.Menu{Title: tr.T("Run etcdctl"), Items: requests}},
-		{Label: tr.T("Read without a user"), Action: inspect.Play("get /config/image")},
+		anonymous,
 		{Label: tr.T("Use a wrong password"), Action: inspect.Play("get /config/image --user " + exampleUser + ":moss")},
 	}
 }

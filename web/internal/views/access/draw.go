@@ -47,11 +47,11 @@ func (m *Model) Draw(c *picture.Canvas) {
 		c.Reach(m.drawTable(c, area))
 	case c.IsNarrow():
 		area.H = 0
-		c.Reach(m.drawRequest(c, picture.Below(area, m.drawTable(c, area)+partGap/2)))
+		c.Reach(m.drawRequests(c, picture.Below(area, m.drawTable(c, area)+partGap/2)))
 	default:
 		left, right := picture.Columns(area, tableShare, partGap)
 		c.Reach(m.drawTable(c, left))
-		c.Reach(m.drawRequest(c, right))
+		c.Reach(m.drawRequests(c, right))
 	}
 }
 
@@ -72,6 +72,9 @@ func (m *Model) caption() picture.Caption {
 // text is the table for a screen reader.
 func (m *Model) text() string {
 	var parts []string
+	if r := m.LockedOut; r != nil {
+		parts = append(parts, r.Title+".", r.Verdict)
+	}
 	for _, column := range m.Columns {
 		for i, cell := range column.Cells {
 			if cell != (Cell{}) {
@@ -216,18 +219,40 @@ func (m *Model) drawCell(c *picture.Canvas, cell Cell, mark Mark, box scene.Rect
 	c.WriteFirst(box.X+box.W/2, box.Y+box.H/2, box.W-4, style.Centered(), wordings...)
 }
 
-// drawRequest returns where the request's card ends.
-func (m *Model) drawRequest(c *picture.Canvas, box scene.Rect) float64 {
+// drawRequests returns where their cards end.
+func (m *Model) drawRequests(c *picture.Canvas, box scene.Rect) float64 {
+	if r := m.LockedOut; r != nil {
+		c.Begin("locked out")
+		box = picture.Below(box, drawLockedOut(c, box, r)+partGap/2)
+	}
+	c.Begin("request")
+	return drawRequest(c, box, m.Request)
+}
+
+func drawLockedOut(c *picture.Canvas, box scene.Rect, r *Request) float64 {
 	x := box.X + cardPadding
 	width := box.W - 2*cardPadding
-	c.Begin("request")
-	y := c.Paragraph(x, box.Y+cardPadding, width, tr.T("Latest request"), picture.Title)
+	y := c.Paragraph(x, box.Y+cardPadding, width, r.Title, picture.Strong.In(picture.Bad))
+	y = c.Paragraph(x, y+2, width, strings.TrimSpace(r.Verdict+" "+r.Hint), picture.Note)
+	box.H = y + cardPadding - box.Y
+	c.Box(box, 10, picture.Paint{Stroke: picture.Bad, Width: 1})
+	return box.Y + box.H
+}
+
+func drawRequest(c *picture.Canvas, box scene.Rect, r *Request) float64 {
+	x := box.X + cardPadding
+	width := box.W - 2*cardPadding
+	title := tr.T("Latest request")
+	if r != nil {
+		title = r.Title
+	}
+	y := c.Paragraph(x, box.Y+cardPadding, width, title, picture.Title)
 	field := func(label, value string, style picture.Style) {
 		y = c.Paragraph(x, y+10, width, label, picture.Small)
 		y = c.Paragraph(x, y+2, width, value, style)
 	}
 
-	if r := m.Request; r == nil {
+	if r == nil {
 		y = c.Paragraph(x, y+10, width, tr.T("Read or write a key to see how it is checked."), picture.Note)
 	} else {
 		field(tr.T("Request"), r.Text, picture.Code)

@@ -7,8 +7,10 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/compact"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -17,6 +19,7 @@ import (
 
 // Request is the latest request, compared with the permissions as they are now.
 type Request struct {
+	Title    string
 	Text     string // as a command
 	Identity string // how the member knows who sent it
 	Column   int
@@ -41,16 +44,41 @@ const (
 type request struct {
 	client.Access
 	user string
+	from sim.Host
 }
 
-func latestRequest(w *world.World, member *etcd.Member) (r request) {
+// requests returns the one that the table shows, and also that of a program that is locked out, if it is another.
+func requests(w *world.World, member *etcd.Member) (latest, lockedOut request) {
+	newRequest := func(from sim.Host, a client.Access) request {
+		return request{Access: a, user: cmp.Or(a.User, member.UserOf(a.Credentials)), from: from}
+	}
 	for _, c := range w.Callers() {
-		if a := c.LastAccess(); a.Supersedes(r.Access) {
-			r.Access = a
+		if a := c.LastAccess(); a.Supersedes(latest.Access) {
+			latest = newRequest(c.Host, a)
 		}
 	}
-	r.user = cmp.Or(r.User, member.UserOf(r.Credentials))
-	return r
+	lockedOut = newRequest(readings.LockedOut(w))
+	isUneventful := latest.Err == "" && !latest.meets(span{from: firstKey})
+	if lockedOut.Call != nil && (latest.Background || isUneventful) {
+		return lockedOut, request{}
+	}
+	return latest, lockedOut
+}
+
+// compacts reports whether the request is a step of an API server's compaction.
+func (r request) compacts() bool {
+	_, isCompaction := r.Call.(api.Compaction)
+	return r.Background && (isCompaction || r.meets(spanOf(api.Permission{Key: compact.RevisionKey})))
+}
+
+func (r request) title() string {
+	switch {
+	case r.compacts():
+		return tr.T("The API server cannot compact")
+	case r.Background:
+		return tr.T("A request from %s is denied", r.from)
+	}
+	return tr.T("Latest request")
 }
 
 func (r request) meets(s span) bool {
@@ -58,7 +86,7 @@ func (r request) meets(s span) bool {
 }
 
 func (r request) describe(member *etcd.Member, rows []span) *Request {
-	d := &Request{Text: naming.Verbatim(etcd.CallText(r.Call)), Identity: r.identity(), Err: r.Err}
+	d := &Request{Title: r.title(), Text: naming.Verbatim(etcd.CallText(r.Call)), Identity: r.identity(), Err: r.Err}
 	if r.IsWatch {
 		watched := r.Call.(api.Range)
 		d.Text = naming.Verbatim("watch " + api.KeyRange(watched.Key, watched.End))
@@ -97,6 +125,9 @@ func (r request) describe(member *etcd.Member, rows []span) *Request {
 		d.Hint = r.missingPrefix(member)
 	default:
 		d.Verdict = r.otherDenial(name)
+	}
+	if r.compacts() {
+		d.Hint = tr.T("Compaction needs the root role. Without it, the database grows until it reaches its quota.")
 	}
 	return d
 }

@@ -97,3 +97,17 @@ run 6m`)
 		t.Error(u.shown())
 	}
 }
+
+func TestTheAccessViewShowsALockedOutAPIServerWhateverWasTypedSince(t *testing.T) {
+	const asRoot = " --user root:tulip\nrun 3s\n"
+	u := open(t, "access")
+	u.run("config hosts=kubeadm members=1\nrun 8s\nshell 'user add root:tulip; auth enable'\nrun 3s\nrole add k8s" + asRoot)
+	u.sees("A request from a1 is denied", "there is no user named kube-apiserver-etcd-client")
+	u.run("put image v1" + asRoot)
+	u.sees("A request from a1 is denied", "Allowed: root has permission")
+
+	u.run("user add kube-apiserver-etcd-client --no-password" + asRoot +
+		"role grant-permission k8s readwrite /registry --prefix" + asRoot +
+		"user grant-role kube-apiserver-etcd-client k8s" + asRoot + "run 6m\nget image" + asRoot)
+	u.sees("The API server cannot compact", "until it reaches its quota", "Allowed: root has permission")
+}
