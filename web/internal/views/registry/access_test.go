@@ -101,7 +101,8 @@ run 6m`)
 func TestTheAccessViewShowsALockedOutAPIServerWhateverWasTypedSince(t *testing.T) {
 	const asRoot = " --user root:tulip\nrun 3s\n"
 	u := open(t, "access")
-	u.run("config hosts=kubeadm members=1\nrun 8s\nshell 'user add root:tulip; auth enable'\nrun 3s\nrole add k8s" + asRoot)
+	u.run("config hosts=kubeadm members=1\nrun 8s\nshell 'user add root:tulip; auth enable'\nrun 3s")
+	u.run("role add k8s" + asRoot)
 	u.sees("A request from a1 is denied", "there is no user named kube-apiserver-etcd-client")
 	u.run("put image v1" + asRoot)
 	u.sees("A request from a1 is denied", "Allowed: root has permission")
