@@ -135,6 +135,11 @@ func (p *program) signRequest(flags settings) *pki.Certificate {
 	if flags.has("CA") == (ownKey != "") || flags.has("sha1") {
 		p.refuse("this form of openssl x509 -req", "Sign with either -CA or -signkey, and with SHA-256.")
 	}
+	for _, flag := range []string{"CAkey", "CAcreateserial"} {
+		if flags.has(flag) && !flags.has("CA") {
+			p.warnf("Warning: ignoring -%s option since -CA option is not given", flag)
+		}
+	}
 	var conf config
 	name := ""
 	if flags.has("extfile") {
