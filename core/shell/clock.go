@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -27,14 +28,22 @@ func interval(text string) (sim.Time, bool) {
 	return t, err == nil && t <= script.TimeMax
 }
 
+// realIntervals matches the arguments that a real sleep accepts.
+var realIntervals = regexp.MustCompile(`^((\d+\.?\d*|\.\d+|inf|infinity)[smhd]? )+$`)
+
 // sleep waits in simulated time.
 func (c *carrier) sleep(args []string, s streams) bool {
-	t, ok := interval(strings.Join(args, ""))
-	if len(args) != 1 || !ok {
-		c.complain(&s, 1, "sleep: invalid time interval "+script.Word(strings.Join(args, " ")))
-		return true
+	given := strings.Join(args, " ")
+	t, ok := interval(given)
+	switch {
+	case len(args) == 1 && ok:
+		return c.call(&Wanted{Sleep: t}, s)
+	case realIntervals.MatchString(given + " "):
+		c.refuse(&unsupported.Error{What: "sleep " + given, Instead: "Give one interval of at most 24h."})
+	default:
+		c.complain(&s, 1, "sleep: invalid time interval "+script.Word(given))
 	}
-	return c.call(&Wanted{Sleep: t}, s)
+	return true
 }
 
 // dateUsual is the format of date without an argument.
