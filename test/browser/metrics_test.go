@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -37,7 +38,7 @@ func TestMetricsByKeyboard(t *testing.T) {
 	other := s.follower()
 	s.tabTo("[data-a='menu views']")
 	s.Press(kb.Enter)
-	s.Press(kb.End + kb.ArrowUp + kb.Enter) // Logs is the last item.
+	s.Press(kb.End + strings.Repeat(kb.ArrowUp, 3) + kb.Enter) // Logs, Certificates and Access come after Metrics.
 	s.See("#panel figure", "has leader")
 	s.tabTo("#panel [data-a='select " + other + "']")
 	s.Press(kb.Enter)
