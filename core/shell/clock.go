@@ -28,8 +28,10 @@ func interval(text string) (sim.Time, bool) {
 	return t, err == nil && t <= script.TimeMax
 }
 
-// realIntervals matches the arguments that a real sleep accepts.
-var realIntervals = regexp.MustCompile(`^((\d+\.?\d*|\.\d+|inf|infinity)[smhd]? )+$`)
+// realSleepAccepts reports whether a real sleep would wait with these arguments.
+func realSleepAccepts(given string) bool {
+	return regexp.MustCompile(`^((\d+\.?\d*|\.\d+|inf|infinity)[smhd]? )+$`).MatchString(given + " ")
+}
 
 // sleep waits in simulated time.
 func (c *carrier) sleep(args []string, s streams) bool {
@@ -38,7 +40,7 @@ func (c *carrier) sleep(args []string, s streams) bool {
 	switch {
 	case len(args) == 1 && ok:
 		return c.call(&Wanted{Sleep: t}, s)
-	case realIntervals.MatchString(given + " "):
+	case realSleepAccepts(given):
 		c.refuse(&unsupported.Error{What: "sleep " + given, Instead: "Give one interval of at most 24h."})
 	default:
 		c.complain(&s, 1, "sleep: invalid time interval "+script.Word(given))

@@ -33,6 +33,7 @@ var verbatim = []string{
 	"internal/jq/prelude.go", // a jq program
 	// The names and contents of files on a node.
 	"internal/kubeadm/kubeadm.go", "internal/kubeadm/manifests.go", "internal/kubeadm/kubeconfig.go",
+	"internal/kubeadm/credentials.go",
 	// The errors and status conditions that etcd and Kubernetes send, to the letter. They are payload: their size
 	// decides how long they travel, and clients act on them. Changing one corrects the model.
 	"api/error.go", "api/auth.go", "mvcc/range.go", "kubeapi/status.go", "kube/", "rest/", "actors/",
