@@ -120,8 +120,10 @@ func files(f *wire.Frame, start string) h.Node {
 func starts(f *wire.Frame, chosen string) []h.Node {
 	const newest, lead = 50, int64(50 * sim.Millisecond)
 	events := h.El("optgroup", h.Attr("label", tr.T("playing from an event")))
-	for _, m := range slices.Backward(f.Timeline.Marks) {
-		if m.At <= f.Playback.Now && len(events.Kids) < newest {
+	marks := f.Timeline.Marks
+	for i, m := range slices.Backward(marks) {
+		isRepeat := i > 0 && marks[i-1].At == m.At // such as the request that a shell's line makes
+		if m.At <= f.Playback.Now && !isRepeat && len(events.Kids) < newest {
 			events.Add(widget.Option(text.Decimal(max(0, m.At-lead)), tr.Clock(m.At)+" · "+m.Text, chosen))
 		}
 	}

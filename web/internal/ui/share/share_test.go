@@ -72,6 +72,16 @@ func TestWhatIsOfferedOfALink(t *testing.T) {
 	}
 }
 
+func TestEachInstantIsOfferedOnce(t *testing.T) {
+	f := fixture.Three()
+	f.Playback.Now = 3_000_000
+	f.Timeline.Marks = []wire.Mark{{At: 1_000_000, Text: "etcdctl put $key v1"}, {At: 1_000_000, Text: "put image v1"}}
+	page := h.HTML(starts(f, ""))
+	if !strings.Contains(page, "put $key") || strings.Contains(page, "put image") {
+		t.Error(page)
+	}
+}
+
 func TestAFileHoldsALink(t *testing.T) {
 	for text, want := range map[string]string{"https://x.example/#v=1&members=3\n": "#v=1&members=3", "#v=1": "#v=1",
 		"Look: https://x.example/#v=1&t=5 (mine)": "#v=1&t=5", " nonsense #1": "", "": ""} {
