@@ -109,3 +109,38 @@ func (f Font) Wrap(text string, width float64) []string {
 	}
 	return lines
 }
+
+// WrapName breaks a text such as a user's name or a key into at most a number of lines, after a space, a hyphen or a
+// slash. The last line keeps its end, where similar names differ.
+func (f Font) WrapName(text string, width float64, most int) []string {
+	var lines []string
+	for len(lines) < most-1 && f.Width(text) > width {
+		end := 0
+		for i, r := range text {
+			startsWord := i == 0 || text[i-1] == ' '
+			if startsWord || !strings.ContainsRune(" -/", r) {
+				continue
+			}
+			if end > 0 && f.Width(strings.TrimSpace(text[:i+1])) > width {
+				break
+			}
+			end = i + 1
+		}
+		if end == 0 || end == len(text) {
+			break
+		}
+		lines = append(lines, f.Fit(strings.TrimSpace(text[:end]), width))
+		text = text[end:]
+	}
+	return append(lines, f.fitLastWord(text, width))
+}
+
+// fitLastWord shortens the last word at its start, unless the others leave it too little room.
+func (f Font) fitLastWord(text string, width float64) string {
+	start := strings.LastIndexByte(text, ' ') + 1
+	room := width - f.Width(text[:start])
+	if room < width/3 {
+		return f.Fit(text, width)
+	}
+	return text[:start] + f.FitEnd(text[start:], room)
+}

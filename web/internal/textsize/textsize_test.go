@@ -19,3 +19,19 @@ func TestFitNeverCutsANumberInTwo(t *testing.T) {
 		t.Errorf("the labels are %v", seen)
 	}
 }
+
+func TestWrapName(t *testing.T) {
+	font := Font{Size: 10, Mono: true}
+	width := font.Width("0123456789")
+	for text, want := range map[string]string{
+		"root":                       "root",
+		"kube-apiserver-etcd-client": "kube-|apiserver-|…cd-client",
+		"prefix /registry/":          "prefix|/registry/",
+		"/registry/pods/":            "/registry/|pods/",
+		"administrators":             "…istrators",
+	} {
+		if got := strings.Join(font.WrapName(text, width, 3), "|"); got != want {
+			t.Errorf("%s is wrapped as %s, want %s", text, got, want)
+		}
+	}
+}

@@ -2,7 +2,6 @@
 // compares with that.
 //
 //	                 mina             root           no user
-//	other keys       ✕ cannot read    read, write    no access
 //	prefix /shop/    ✓ read           read, write    no access
 //	other keys       ✕ cannot read    read, write    no access
 package access
@@ -36,7 +35,7 @@ type Model struct {
 	Down      bool // no member is running
 	Enabled   bool
 	Revision  uint64
-	Users     int      // how many exist
+	Users     []string // all that exist
 	Columns   []Column // some of the users, and then a client that is none of them
 	Rows      []Row
 	Request   *Request // nil if there has been none
@@ -51,10 +50,10 @@ type Column struct {
 	Cells       []Cell // one for each row
 }
 
-// Cell is what a user may do in a range.
+// Cell is what a user may do with the keys of a row.
 type Cell struct {
-	Read, Write bool // everywhere in it
-	Partly      bool // a permission that has no row of its own covers some of it
+	Read, Write bool // with all of them
+	Partly      bool // a permission that has no row of its own covers some of them
 }
 
 // Project implements viewdef.Model.
@@ -69,23 +68,25 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	store := member.Auth()
 	m.Enabled = store.Enabled()
 	m.Revision = store.Revision()
-	m.Users = len(store.Users())
+	for _, user := range store.Users() {
+		m.Users = append(m.Users, readings.Key(user.Name))
+	}
 	m.IsExample = store.CheckPassword(exampleUser, examplePassword) == ""
-	if m.Users == 0 {
+	if len(m.Users) == 0 {
 		return
 	}
 
 	latest, lockedOut := requests(w, member)
 	users := shownUsers(member, latest.user)
-	spans := divide(member, users, latest)
-	for _, s := range spans {
-		m.Rows = append(m.Rows, s.row(member))
+	regions := divide(member, users, latest)
+	for _, g := range regions {
+		m.Rows = append(m.Rows, g.row(member))
 	}
 	for _, user := range users {
-		m.Columns = append(m.Columns, column(member, user, spans))
+		m.Columns = append(m.Columns, column(member, user, regions))
 	}
 
-	stranger := Column{Name: tr.T("no user"), Cells: make([]Cell, len(spans))}
+	stranger := Column{Name: tr.T("no user"), Cells: make([]Cell, len(regions))}
 	if latest.user != "" && !store.HasUser(latest.user) {
 		stranger.Name = readings.Key(latest.user)
 		stranger.Roles = tr.T("not a user")
@@ -93,7 +94,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	m.Columns = append(m.Columns, stranger)
 
 	if latest.Call != nil {
-		m.Request = latest.describe(member, spans)
+		m.Request = latest.describe(member, regions)
 		m.Request.Column = slices.Index(append(users, latest.user), latest.user)
 	}
 	if lockedOut.Call != nil {
@@ -117,21 +118,26 @@ func shownUsers(member *etcd.Member, asking string) (names []string) {
 	return slices.Clip(names[:min(len(names), usersMost)])
 }
 
-func column(member *etcd.Member, user string, spans []span) Column {
+func column(member *etcd.Member, user string, regions []region) Column {
 	store := member.Auth()
 	roles := readings.Key(strings.Join(store.RolesOf(user), ", "))
 	c := Column{Name: readings.Key(user), Roles: cmp.Or(roles, tr.T("no role")), IsUser: true}
-	granted := store.Granted(user)
-	for _, s := range spans {
-		cell := Cell{
-			Read:  store.Covers(user, s.permission(api.PermitRead)),
-			Write: store.Covers(user, s.permission(api.PermitWrite)),
-		}
-		cell.Partly = slices.ContainsFunc(granted, func(p api.Permission) bool {
-			adds := !cell.Read && p.Type.Includes(api.PermitRead) || !cell.Write && p.Type.Includes(api.PermitWrite)
-			return adds && s.overlaps(spanOf(p))
-		})
-		c.Cells = append(c.Cells, cell)
+	for _, g := range regions {
+		c.Cells = append(c.Cells, g.cell(member, user))
 	}
 	return c
+}
+
+func (g region) cell(member *etcd.Member, user string) Cell {
+	store := member.Auth()
+	cell := Cell{Read: true, Write: true}
+	for _, s := range g.parts {
+		cell.Read = cell.Read && store.Covers(user, s.permission(api.PermitRead))
+		cell.Write = cell.Write && store.Covers(user, s.permission(api.PermitWrite))
+	}
+	cell.Partly = slices.ContainsFunc(store.Granted(user), func(p api.Permission) bool {
+		adds := !cell.Read && p.Type.Includes(api.PermitRead) || !cell.Write && p.Type.Includes(api.PermitWrite)
+		return adds && slices.ContainsFunc(g.parts, spanOf(p).overlaps)
+	})
+	return cell
 }

@@ -24,7 +24,7 @@ func startExample() action.Control {
 }
 
 func (m *Model) controls() []action.Control {
-	if m.Users == 0 {
+	if len(m.Users) == 0 {
 		return []action.Control{startExample()}
 	}
 	anonymous := action.Control{Label: tr.T("Read without a user"), Action: inspect.Play("get /config/image")}

@@ -13,7 +13,8 @@ import (
 const (
 	tableShare  = 0.68 // of the width, beside the request
 	partGap     = 24
-	headHeight  = 42
+	headHeight  = 42 // with names of one line
+	nameLines   = 4
 	rowLeast    = 40
 	rowTight    = 24 // without the keys that exist
 	rowMost     = 108
@@ -31,7 +32,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	case m.Down:
 		c.Invitation(c.Area, tr.T("No member is running"), tr.T("Restart one to see its users."), startExample())
 		return
-	case m.Users == 0:
+	case len(m.Users) == 0:
 		c.Invitation(c.Area, tr.T("No users"),
 			tr.T("Any client that connects can read and write every key. etcd's users and roles can limit that."),
 			startExample())
@@ -114,7 +115,7 @@ func (m *Model) fitting(width float64) (shown []int) {
 
 // drawTable returns where the table ends.
 func (m *Model) drawTable(c *picture.Canvas, box scene.Rect) float64 {
-	const noteHeight = 22
+	const noteHeight = 44
 	labelWidth := min(max(box.W*0.3, labelLeast), labelMost)
 	shown := m.fitting(box.W - labelWidth)
 	pitch := (box.W - labelWidth) / float64(len(shown))
@@ -122,8 +123,13 @@ func (m *Model) drawTable(c *picture.Canvas, box scene.Rect) float64 {
 	if c.Tight || box.H > 0 {
 		least = rowTight
 	}
-	height := min(max((box.H-headHeight-noteHeight)/float64(len(m.Rows)), least), rowMost)
-	top := box.Y + headHeight
+	lines := 1
+	for _, i := range shown {
+		lines = max(lines, len(m.nameOf(i, pitch)))
+	}
+	head := headHeight + float64(lines-1)*picture.Strong.LineHeight()
+	height := min(max((box.H-head-noteHeight)/float64(len(m.Rows)), least), rowMost)
+	top := box.Y + head
 	bottom := top + height*float64(len(m.Rows))
 
 	for i, row := range m.Rows {
@@ -133,34 +139,48 @@ func (m *Model) drawTable(c *picture.Canvas, box scene.Rect) float64 {
 		row.draw(c, scene.Rect{X: box.X, Y: y, W: labelWidth - 8, H: height})
 	}
 
-	hidden := m.Users
+	hidden := slices.Clone(m.Users)
 	for place, i := range shown {
 		m.drawColumn(c, i, scene.Rect{X: box.X + labelWidth + pitch*float64(place), Y: top, W: pitch, H: height})
-		if m.Columns[i].IsUser {
-			hidden--
+		if at := slices.Index(hidden, m.Columns[i].Name); at >= 0 && m.Columns[i].IsUser {
+			hidden = slices.Delete(hidden, at, at+1)
 		}
 	}
-	if hidden == 0 {
+	if len(hidden) == 0 {
 		return bottom
 	}
 	c.Begin("hidden")
-	c.WriteIn(box.X+box.W, bottom+noteHeight/2, box.W, tr.N(hidden, "and %d more user", "and %d more users", hidden),
-		picture.Small.Right())
+	note := tr.N(len(hidden), "%d more user: %s", "%d more users: %s", len(hidden), strings.Join(hidden, ", "))
+	c.WriteIn(box.X, bottom+12, box.W, note, picture.Small)
+	c.WriteIn(box.X, bottom+30, box.W, tr.T("For details, run: %s", "user get NAME --detail"), picture.Small)
 	return bottom + noteHeight
 }
 
+// draw writes the label and the keys. A long label takes their line.
 func (r Row) draw(c *picture.Canvas, box scene.Rect) {
 	style := picture.Note
 	if r.Granted {
 		style = picture.Code.Heavy()
 	}
 	middle := box.Y + box.H/2
-	if r.Keys == "" || box.H < rowLeast {
-		c.WriteIn(box.X, middle, box.W, r.Label, style)
-		return
+	lines := style.WrapName(r.Label, box.W, int(box.H/style.LineHeight()))
+	hasKeys := r.Keys != "" && float64(len(lines)+1)*style.LineHeight() <= box.H
+	y := middle - float64(len(lines)-1)*style.LineHeight()/2
+	if hasKeys {
+		y -= style.LineHeight() / 2
 	}
-	c.WriteIn(box.X, middle-8, box.W, r.Label, style)
-	c.WriteIn(box.X, middle+9, box.W, r.Keys, picture.Tick)
+	for _, line := range lines {
+		c.WriteIn(box.X, y, box.W, line, style)
+		y += style.LineHeight()
+	}
+	if hasKeys {
+		c.WriteIn(box.X, y, box.W, r.Keys, picture.Tick)
+	}
+}
+
+// nameOf returns the lines of a column's name.
+func (m *Model) nameOf(position int, width float64) []string {
+	return picture.Strong.WrapName(m.Columns[position].Name, width-4, nameLines)
 }
 
 // drawColumn draws a user's name and cells. The box is that of the first cell.
@@ -172,7 +192,11 @@ func (m *Model) drawColumn(c *picture.Canvas, position int, box scene.Rect) {
 		name = picture.Strong.Centered()
 	}
 	c.Begin("column " + strconv.Itoa(position))
-	c.WriteIn(box.X+box.W/2, box.Y-headHeight+10, box.W-4, column.Name, name)
+	lines := m.nameOf(position, box.W)
+	for i, line := range lines {
+		above := float64(len(lines)-1-i) * name.LineHeight()
+		c.WriteIn(box.X+box.W/2, box.Y-headHeight+10-above, box.W-4, line, name)
+	}
 	roles := []string{column.Roles}
 	if column.IsUser && column.Roles != tr.T("no role") {
 		roles = []string{tr.T("role: %s", column.Roles), column.Roles}

@@ -58,7 +58,7 @@ func requests(w *world.World, member *etcd.Member) (latest, lockedOut request) {
 		}
 	}
 	lockedOut = newRequest(readings.LockedOut(w))
-	isUneventful := latest.Err == "" && !latest.meets(span{from: firstKey})
+	isUneventful := latest.Err == "" && !latest.meets(allKeys)
 	if lockedOut.Call != nil && (latest.Background || isUneventful) {
 		return lockedOut, request{}
 	}
@@ -85,7 +85,7 @@ func (r request) meets(s span) bool {
 	return slices.ContainsFunc(api.Needs(r.Call), func(p api.Permission) bool { return s.overlaps(spanOf(p)) })
 }
 
-func (r request) describe(member *etcd.Member, rows []span) *Request {
+func (r request) describe(member *etcd.Member, rows []region) *Request {
 	d := &Request{Title: r.title(), Text: naming.Verbatim(etcd.CallText(r.Call)), Identity: r.identity(), Err: r.Err}
 	if r.IsWatch {
 		watched := r.Call.(api.Range)
@@ -96,7 +96,7 @@ func (r request) describe(member *etcd.Member, rows []span) *Request {
 	store := member.Auth()
 	isUnknown := r.user != "" && !store.HasUser(r.user)
 	denied := readings.IsDenial(r.Err) || r.Err == api.ErrUserNotFound && isUnknown && store.Enabled()
-	namesKeys := r.meets(span{from: firstKey})
+	namesKeys := r.meets(allKeys)
 	if store.Enabled() && namesKeys && (r.Err == "" || denied) {
 		for _, row := range rows {
 			d.Marks = append(d.Marks, r.mark(member, row))
@@ -139,7 +139,7 @@ func (r request) otherDenial(name string) string {
 		return tr.T("Denied: %s needs permission for every key that is attached to the lease.", name)
 	case !row.InTxn():
 		return tr.T("Denied: this request needs the root role.")
-	case !r.meets(span{from: firstKey}):
+	case !r.meets(allKeys):
 		return tr.T("The request covers no keys.")
 	}
 	return tr.T("Denied, although %s now has permission for these keys. Either that came later, or the "+
@@ -174,13 +174,20 @@ func (r request) identity() string {
 	return tr.T("%s, by token", name)
 }
 
-func (r request) mark(member *etcd.Member, row span) (worst Mark) {
+func (r request) mark(member *etcd.Member, row region) (worst Mark) {
+	for _, part := range row.parts {
+		worst = max(worst, r.markPart(member, part))
+	}
+	return worst
+}
+
+func (r request) markPart(member *etcd.Member, part span) (worst Mark) {
 	for _, need := range api.Needs(r.Call) {
-		if !row.overlaps(spanOf(need)) {
+		if !part.overlaps(spanOf(need)) {
 			continue
 		}
 		switch {
-		case member.Auth().Covers(r.user, row.intersect(spanOf(need)).permission(need.Type)):
+		case member.Auth().Covers(r.user, part.intersect(spanOf(need)).permission(need.Type)):
 			worst = max(worst, Allowed)
 		case need.Type == api.PermitRead:
 			worst = max(worst, NoRead)

@@ -12,24 +12,20 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// The rows divide all possible keys, in order, wherever a permission begins or ends. Permissions on the prefixes /a/
-// and /a/b/ give five:
+// The rows group all possible keys by the permissions that cover them. Permissions on the prefixes /a/ and /a/b/ give
+// three:
 //
-//	other keys            before /a/
-//	rest of prefix /a/    from /a/ to /a/b/
+//	rest of prefix /a/    from /a/ to /a/b/, and from /a/b0 to /a0
 //	prefix /a/b/
-//	rest of prefix /a/    from /a/b0 to /a0
-//	other keys            from /a0 on
+//	other keys            before /a/, and from /a0 on
 
-const (
-	rangesMost = 12 // permissions that divide the keys
-	rowsMost   = 7  // beyond these, a gap is left out unless the request meets it
-)
+// rangesMost is how many permissions divide the keys.
+const rangesMost = 12
 
 // firstKey is the lowest key, because the empty one is not allowed.
 const firstKey = "\x00"
 
-// Row is a range of keys.
+// Row is a set of keys.
 type Row struct {
 	Label   string
 	Keys    string // the first few that exist
@@ -37,9 +33,15 @@ type Row struct {
 }
 
 // span is the keys from one key up to another, or without an end if that is "".
-type span struct {
-	from, to string
-	within   *span // for a row, the smallest permission that contains it
+type span struct{ from, to string }
+
+// allKeys is the span of every key.
+var allKeys = span{from: firstKey}
+
+// region is the keys of a row.
+type region struct {
+	within span   // what the permissions that cover them have in common, or allKeys
+	parts  []span // in order; the same permissions apply to all of them
 }
 
 func spanOf(p api.Permission) span {
@@ -80,17 +82,15 @@ func (s span) overlaps(other span) bool {
 
 func (s span) isOneKey() bool { return s.to == s.from+"\x00" }
 
-func (s span) equals(other span) bool { return s.from == other.from && s.to == other.to }
+func (s span) contains(other span) bool { return s.intersect(other) == other }
 
-func (s span) contains(other span) bool { return s.intersect(other).equals(other) }
-
-// divide returns the rows for some users' permissions. If there are too many, those that the request meets come first.
-func divide(member *etcd.Member, users []string, latest request) (rows []span) {
+// dividers returns some users' permissions. If there are too many, those that the request meets come first.
+func dividers(member *etcd.Member, users []string, latest request) (chosen []span) {
 	var met, others []span
 	for _, user := range users {
 		for _, p := range member.Auth().Granted(user) {
 			switch s := spanOf(p); {
-			case s.equals(span{from: firstKey}):
+			case s == allKeys:
 			case user == latest.user && latest.meets(s):
 				met = append(met, s)
 			default:
@@ -98,45 +98,63 @@ func divide(member *etcd.Member, users []string, latest request) (rows []span) {
 			}
 		}
 	}
-
-	var chosen []span
-	edges := []string{firstKey}
 	for _, s := range slices.Concat(met, others) {
-		if len(chosen) == rangesMost || slices.ContainsFunc(chosen, s.equals) {
-			continue
+		if len(chosen) < rangesMost && !slices.Contains(chosen, s) {
+			chosen = append(chosen, s)
 		}
-		chosen = append(chosen, s)
+	}
+	return chosen
+}
+
+// divide returns the rows for some users' permissions.
+func divide(member *etcd.Member, users []string, latest request) (rows []region) {
+	permissions := dividers(member, users, latest)
+	edges := []string{firstKey}
+	for _, s := range permissions {
 		edges = append(edges, s.from, max(s.to, firstKey))
 	}
 	slices.Sort(edges)
 	edges = append(slices.Compact(edges), "")
 
+	others := region{within: allKeys}
+	var covers [][]span // the permissions that cover each row
 	for i, from := range edges[:len(edges)-1] {
-		row := span{from: from, to: edges[i+1]}
-		for k, s := range chosen {
-			if s.contains(row) && (row.within == nil || row.within.contains(s)) {
-				row.within = &chosen[k]
-			}
+		part := span{from: from, to: edges[i+1]}
+		cover := slices.DeleteFunc(slices.Clone(permissions), func(s span) bool { return !s.contains(part) })
+		same := slices.IndexFunc(covers, func(other []span) bool { return slices.Equal(other, cover) })
+		switch {
+		case len(cover) == 0:
+			others.parts = append(others.parts, part)
+		case same >= 0:
+			rows[same].parts = append(rows[same].parts, part)
+		default:
+			rows = append(rows, region{within: intersection(cover), parts: []span{part}})
+			covers = append(covers, cover)
 		}
-		rows = append(rows, row)
 	}
-	if len(rows) <= rowsMost || len(chosen) == rangesMost { // With the most, a gap may hide further permissions.
-		return rows
+	if others.parts != nil {
+		rows = append(rows, others)
 	}
-	return slices.DeleteFunc(rows, func(row span) bool { return row.within == nil && !latest.meets(row) })
+	return rows
 }
 
-func (s span) row(member *etcd.Member) Row {
-	r := Row{Keys: s.keys(member), Granted: s.within != nil}
+func intersection(spans []span) span {
+	common := allKeys
+	for _, s := range spans {
+		common = common.intersect(s)
+	}
+	return common
+}
+
+func (g region) row(member *etcd.Member) Row {
+	r := Row{Keys: g.keys(member), Granted: g.within != allKeys}
 	switch {
-	case s.equals(span{from: firstKey}):
-		r.Label = s.label()
-	case s.within == nil:
-		r.Label = tr.T("other keys")
-	case s.within.equals(s):
-		r.Label = s.label()
+	case g.parts[0] == g.within:
+		r.Label = g.within.label()
+	case r.Granted:
+		r.Label = tr.T("rest of %s", g.within.label())
 	default:
-		r.Label = tr.T("rest of %s", s.within.label())
+		r.Label = tr.T("other keys")
 	}
 	return r
 }
@@ -145,7 +163,7 @@ func (s span) label() string {
 	from := naming.Verbatim(readings.Key(s.from))
 	to := naming.Verbatim(readings.Key(s.to))
 	switch {
-	case s.from == firstKey && s.to == "":
+	case s == allKeys:
 		return tr.T("all keys")
 	case s.to == "":
 		return tr.T("from %s on", from)
@@ -157,18 +175,19 @@ func (s span) label() string {
 	return "[" + from + ", " + to + ")"
 }
 
-func (s span) keys(member *etcd.Member) string {
+func (g region) keys(member *etcd.Member) string {
 	const keysMost = 3
-	if s.isOneKey() {
+	if g.within.isOneKey() {
 		return ""
 	}
 	var keys []string
-	for kv := range member.Store().All(s.from, s.end(), member.Store().Revision()) {
-		if len(keys) == keysMost {
-			keys = append(keys, "…")
-			break
+	for _, s := range g.parts {
+		for kv := range member.Store().All(s.from, s.end(), member.Store().Revision()) {
+			if len(keys) == keysMost {
+				return naming.Verbatim(strings.Join(keys, " ") + " …")
+			}
+			keys = append(keys, readings.Key(kv.Key))
 		}
-		keys = append(keys, readings.Key(kv.Key))
 	}
 	return naming.Verbatim(strings.Join(keys, " "))
 }

@@ -30,15 +30,15 @@ shell 'etcdctl role grant-permission r read /a/ --prefix; etcdctl role grant-per
 shell 'etcdctl role grant-permission r readwrite /z; etcdctl auth enable'
 shell 'printf "\nget /z\n\nput /a/x v\n\n" > branches'
 `
-	const rows = "other keys|rest of prefix /a/|prefix /a/b/|rest of prefix /a/|other keys|key /z|other keys"
+	const rows = "rest of prefix /a/|prefix /a/b/|key /z|other keys"
 	for _, c := range []struct{ command, marks, verdict string }{
-		{"get /a/ --prefix", ".+++...", "Allowed"},
-		{"get /a --prefix", "r+++r..", "Denied"},
-		{"get /z --from-key", ".....+r", "Denied"},
-		{"del /a/ --prefix", ".w+w...", "Denied"},
-		{"put /a/b/c v --prev-kv", "..+....", "Allowed"},
-		{"watch /b", "....r..", "Denied"},
-		{"txn < branches", "...w.+.", "Denied"},
+		{"get /a/ --prefix", "++..", "Allowed"},
+		{"get /a --prefix", "++.r", "Denied"},
+		{"get /z --from-key", "..+r", "Denied"},
+		{"del /a/ --prefix", "w+..", "Denied"},
+		{"put /a/b/c v --prev-kv", ".+..", "Allowed"},
+		{"watch /b", "...r", "Denied"},
+		{"txn < branches", "w.+.", "Denied"},
 	} {
 		u := open(t, "access")
 		u.run(users + "shell '{ ETCDCTL_USER=mina:fern etcdctl " + c.command + "; true; } 2>/dev/null'")
@@ -111,4 +111,12 @@ func TestTheAccessViewShowsALockedOutAPIServerWhateverWasTypedSince(t *testing.T
 		"role grant-permission k8s readwrite /registry --prefix" + asRoot +
 		"user grant-role kube-apiserver-etcd-client k8s" + asRoot + "run 6m\nget image" + asRoot)
 	u.sees("The API server cannot compact", "until it reaches its quota", "Allowed: root has permission")
+}
+
+func TestOverlappingPermissionsGetARowForWhatTheyShare(t *testing.T) {
+	u := open(t, "access")
+	u.run(`run until leader
+shell 'user add mina:fern; role add r; user grant-role mina r'
+shell 'role grant-permission r read a m; role grant-permission r write f t'`)
+	u.sees("rest of [a, m)", "[f, m)", "rest of [f, t)", "read, write")
 }
