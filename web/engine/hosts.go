@@ -45,6 +45,7 @@ func (e *Engine) closeTerminal() {
 func (e *Engine) suggestCommands(untouched bool) {
 	if e.hasHosts() && !untouched {
 		e.say(wire.LineNote, "This run continues from its earlier commands. To see what is running, type: ps aux")
+		e.say(wire.LineNote, "Variables that they exported still apply. To list them, type: env")
 		return
 	}
 	switch e.run.Config().Hosts {
