@@ -379,10 +379,8 @@ func (c *carrier) printEnvironment(given Vars, s streams) {
 	for _, v := range given {
 		all = all.With(Var{v.Name, v.Value, true})
 	}
-	for _, v := range all {
-		if v.Exported {
-			s.out.WriteString(v.Name + "=" + v.Value + "\n")
-		}
+	for _, line := range all.Environment() {
+		s.out.WriteString(line + "\n")
 	}
 }
 
