@@ -30,7 +30,7 @@ type placement struct {
 
 // plan places a process that is started at a place. If fixed is not 0, it has to run as that member.
 func (w *cluster) plan(p process, at place, fixed sim.Host) (*placement, *launch.Exit) {
-	if exit := cmp.Or(p.options.Validate(), w.unsupportedFlag(p.options)); exit != nil {
+	if exit := cmp.Or(p.options.Validate(), w.unsupportedFlag(p.options), p.options.CheckCiphers()); exit != nil {
 		return nil, exit
 	}
 

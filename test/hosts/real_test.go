@@ -116,3 +116,34 @@ func TestRealStartups(t *testing.T) {
 		must(t, os.WriteFile(recordings, append(data, '\n'), 0o644))
 	}
 }
+
+// TestRealTLSSettings runs the command lines of a transcript, each of which stops etcd or lets it start.
+func TestRealTLSSettings(t *testing.T) {
+	const certificate = "openssl req -x509 -newkey rsa:2048 -nodes -keyout k -out crt -subj /CN=a 2>/dev/null\n"
+	// A client port fails only after an election.
+	const awaitLeader = `until curl -sf -m 1 -o /dev/null 127.0.0.1:2379/health; do
+  kill -0 $! || { wait $!; echo $?; break; }
+  sleep 0.1
+done`
+	eachFile(t, "testdata/tls-settings.txt", func(t *testing.T, _, text string) {
+		for line := range strings.Lines(text) {
+			command, _, _ := strings.Cut(strings.TrimSpace(line), " &")
+			if !strings.HasPrefix(command, "$ etcd ") {
+				continue
+			}
+			for _, version := range []string{"3.6", "3.7"} {
+				start := certificate + "LOG=0.log\n" + command[len("$ "):] + " > $LOG 2>&1 &"
+				simulated, _ := simulate(t, startup{Version: version, Starts: []string{start}})
+
+				run := realShell(t, version)
+				want := running
+				if code := run(start + "\n" + awaitLeader); code != "" {
+					want = exitOf(strings.TrimSpace(code), run("cat $LOG"))
+				}
+				if !slices.Equal(simulated.Exits, []string{want}) {
+					t.Errorf("%s on %s: %q, want %s", command, version, simulated.Exits, want)
+				}
+			}
+		}
+	})
+}

@@ -78,6 +78,9 @@ func (o *Options) LoadTLS(service hosts.Service, config *handshake.Config, read 
 	if refusal, is := errors.AsType[*unsupported.Error](err); is {
 		return Refused(refusal.What, refusal.Instead)
 	}
+	if err == nil && service == hosts.Clients {
+		err = o.checkHTTP2Ciphers()
+	}
 	if err == nil {
 		return nil
 	}

@@ -14,7 +14,7 @@ import (
 // Validate returns how etcd exits if its flags do not fit together, or nil.
 func (o *Options) Validate() *Exit {
 	return cmp.Or(o.checkExperimental(), o.checkLogging(), o.checkURLs(), o.checkBootstrap(), o.checkTimers(),
-		o.CheckAdvertised(), o.checkCompaction())
+		o.CheckAdvertised(), o.checkCompaction(), o.checkTLSVersions())
 }
 
 // checkExperimental rejects an experimental flag of etcd 3.6 that is given together with its replacement.
