@@ -96,6 +96,9 @@ func (p *program) addExtension(c *pki.Certificate, conf config, s setting) bool 
 	value, critical := strings.CutPrefix(s.value, "critical,")
 	kind := pki.ExtensionKind(i)
 	c.Extensions = slices.DeleteFunc(c.Extensions, func(e pki.Extension) bool { return e.Kind == kind })
+	if kind == pki.AuthorityKeyID && value == "none" {
+		return true
+	}
 	c.Extensions = append(c.Extensions, pki.Extension{Kind: kind, Critical: critical})
 
 	switch kind {

@@ -55,11 +55,13 @@ func (p *program) newRequest(flags settings, signs bool) *pki.Certificate {
 	}
 	conf := p.loadConfig("req", flags.getOr("config", systemConfigFile))
 	c := &pki.Certificate{}
+	section := flags.getOr("reqexts", conf["req"].get("req_extensions"))
 	if signs {
 		p.addSection(c, conf, flags.getOr("extensions", conf["req"].get("x509_extensions")), "x509 extension section")
 	} else {
-		p.addSection(c, conf, flags.getOr("reqexts", conf["req"].get("req_extensions")), "request extension section")
+		p.addSection(c, conf, section, "request extension section")
 	}
+	sectionNamesIssuer := c.Has(pki.AuthorityKeyID)
 	for _, extension := range flags.all("addext") {
 		s := splitSetting(extension, "=")
 		if !signs && c.Has(pki.ExtensionKind(findTerm(extensionTerms[:], s.name))) {
@@ -81,6 +83,15 @@ func (p *program) newRequest(flags settings, signs bool) *pki.Certificate {
 		}
 	default:
 		p.refuse("answering the questions of openssl req", "Add: -subj /CN=NAME")
+	}
+
+	const noIssuer = "\nerror in extension: name=authorityKeyIdentifier: no issuer certificate"
+	switch {
+	case signs:
+	case sectionNamesIssuer:
+		p.failf("Error adding request extensions from section %s"+noIssuer, section)
+	case c.Has(pki.AuthorityKeyID):
+		p.failf("Error adding extensions defined via -addext" + noIssuer)
 	}
 	return c
 }
