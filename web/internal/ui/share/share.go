@@ -124,11 +124,19 @@ func starts(f *wire.Frame, chosen string) []h.Node {
 	for i, m := range slices.Backward(marks) {
 		isRepeat := i > 0 && marks[i-1].At == m.At // such as the request that a shell's line makes
 		if m.At <= f.Playback.Now && !isRepeat && len(events.Kids) < newest {
-			events.Add(widget.Option(text.Decimal(max(0, m.At-lead)), tr.Clock(m.At)+" · "+m.Text, chosen))
+			events.Add(widget.Option(text.Decimal(max(0, m.At-lead)), tr.Clock(m.At)+" · "+eventName(m), chosen))
 		}
 	}
 	return h.List(widget.Option("", tr.T("paused at %s", tr.Clock(f.Playback.Now)), chosen),
 		widget.Option("0", tr.T("playing from the start"), chosen), h.If(len(events.Kids) > 0, events))
+}
+
+// eventName returns an event's text, or its label if that is a whole quoted script.
+func eventName(m wire.Mark) string {
+	if strings.HasPrefix(m.Text, "shell ") {
+		return m.Label
+	}
+	return m.Text
 }
 
 // QRCode draws a link as a QR code, with the margin that cameras need.

@@ -75,9 +75,10 @@ func TestWhatIsOfferedOfALink(t *testing.T) {
 func TestEachInstantIsOfferedOnce(t *testing.T) {
 	f := fixture.Three()
 	f.Playback.Now = 3_000_000
-	f.Timeline.Marks = []wire.Mark{{At: 1_000_000, Text: "etcdctl put $key v1"}, {At: 1_000_000, Text: "put image v1"}}
+	f.Timeline.Marks = []wire.Mark{{At: 1_000_000, Text: "shell 'etcdctl put $key v1'", Label: "etcdctl put"},
+		{At: 1_000_000, Text: "put image v1"}}
 	page := h.HTML(starts(f, ""))
-	if !strings.Contains(page, "put $key") || strings.Contains(page, "put image") {
+	if !strings.Contains(page, "· etcdctl put<") || strings.Contains(page, "put image") {
 		t.Error(page)
 	}
 }
