@@ -52,11 +52,19 @@ func (c *Client) recordWatch(now sim.Time, w *Watch) {
 	if w.Hidden() || w.Resumes > 0 && w.Err == "" {
 		return
 	}
-	a := Access{At: now, Call: api.Range{Key: w.Request.Key, End: w.Request.End}, IsWatch: true, Err: w.Err}
+	a := c.WatchAccess(w)
+	a.At = now
+	c.recordAccess(w.channel, a)
+}
+
+// WatchAccess returns one of the client's watches as a request, without a time.
+func (c *Client) WatchAccess(w *Watch) Access {
+	a := Access{Call: api.Range{Key: w.Request.Key, End: w.Request.End}, IsWatch: true, Err: w.Err}
 	if h, k := c.conn(w.conn); k != nil {
+		a.User = h.options.User
 		a.Credentials = h.credentials(k)
 	}
-	c.recordAccess(w.channel, a)
+	return a
 }
 
 func (c *Client) recordAccess(channel uint64, a Access) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
 const blockBytes = 4096
@@ -115,6 +116,9 @@ func (f *fileCommand) size(bytes, unit int64) string {
 }
 
 func (f *fileCommand) printEntries(list []entry) {
+	if f.has("l") {
+		f.addNote(msg.New("Files have no real owners or permissions here"))
+	}
 	width := 0
 	for _, e := range list {
 		width = max(width, len(f.size(e.size, 1)))

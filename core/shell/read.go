@@ -339,7 +339,7 @@ func (r *reader) redirected(c *command, d redirect, mark int, both bool) {
 		r.refuse(mark, msg.Raw(d.op), msg.Mark("Use a pipe or <<EOF."))
 		return
 	case "<(", ">(":
-		r.refuse(mark, msg.Raw(d.op+"…)"), msg.Mark("Use a pipe, or keep the output with: result=$(COMMAND)"))
+		r.refuse(mark, msg.Raw(d.op+"…)"), msg.Mark("Use a pipe, or write the output to a file first."))
 		return
 	}
 	dash := d.op == "<<-"

@@ -49,6 +49,11 @@ func (e *Engine) explainDenial(stderr string) {
 		e.say(wire.LineNote, "To revoke a permission, give the same range as when it was granted, including --prefix.")
 	case strings.Contains(stderr, api.ErrUserNotFound) && e.sentByUnknownUser():
 		e.say(wire.LineNote, "etcd has no user with the common name of your certificate. Log in with --user.")
+	case strings.Contains(stderr, "watch was canceled") && strings.Contains(stderr, api.ErrInvalidAuthToken):
+		e.say(wire.LineNote, "A watch can reach a member that has not applied the login yet, as on a real cluster. "+
+			"Run it again, or use a single endpoint.")
+	case strings.Contains(stderr, api.ErrUserEmpty) && e.whyAnonymous() != "":
+		e.printf(wire.LineNote, "%s", e.whyAnonymous())
 	case readings.IsDenial(stderr) && e.shown() != "access":
 		e.printNote(wire.LineNote, msg.New("The Access view, under More views, shows why"))
 	}
@@ -61,4 +66,11 @@ func (e *Engine) sentByUnknownUser() bool {
 		return false
 	}
 	return !member.Auth().HasUser(member.UserOf(e.run.World().Clients()[0].LastAccess().Credentials))
+}
+
+// whyAnonymous is readings.WhyAnonymous for the console's latest request.
+func (e *Engine) whyAnonymous() string {
+	w := e.run.World()
+	c := w.Clients()[0]
+	return readings.WhyAnonymous(readings.HandshakeOf(w, c.Host, c.LastAccess()))
 }

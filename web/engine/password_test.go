@@ -75,3 +75,26 @@ func TestTheConsoleSaysWhichUserWasNotFound(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAWatchThatOvertakesItsLoginIsExplained(t *testing.T) {
+	lines := []string{"config preset=etcd", "run until leader", "user add root:tulip", "auth enable"}
+	for range 40 {
+		lines = append(lines, "timeout 1 etcdctl --user root:tulip watch image")
+	}
+	got := typeLines(t, lines...)
+	failures := strings.Count(got, "invalid auth token")
+	if failures == 0 || strings.Count(got, "has not applied the login yet") != failures {
+		t.Error(got)
+	}
+}
+
+func TestAnIgnoredCommonNameIsExplained(t *testing.T) {
+	got := typeLines(t, "config hosts=empty", "issue-cert s.crt 127.0.0.1 --key s.key --ca ca.crt",
+		"export ETCD_LISTEN_CLIENT_URLS=https://127.0.0.1:2379 ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.1:2379",
+		"etcd --cert-file s.crt --key-file s.key --trusted-ca-file ca.crt &", "run 3s",
+		"export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=s.crt ETCDCTL_KEY=s.key",
+		"etcdctl user add root:tulip", "etcdctl auth enable", "etcdctl get image")
+	if !strings.Contains(got, "only if it runs with --client-cert-auth") {
+		t.Error(got)
+	}
+}

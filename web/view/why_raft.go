@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -65,6 +66,9 @@ func clientMeaning(e *client.Event) string {
 		switch {
 		case op.Reported() == client.Indeterminate:
 			return tr.T("The client cannot tell whether the request or the response was lost.")
+		case readings.IsDenial(op.Err):
+			return tr.T("Authentication is on, and the client lacked a permission or named no user. The Access view " +
+				"shows what each user may do.")
 		case op.Reported() == client.Failed:
 			return tr.T("The request had no effect.")
 		case op.Outcome == client.Acknowledged && op.Request.Changes():

@@ -65,6 +65,8 @@ type End struct {
 	CertFile, CAFile string
 	Chain            []*pki.Certificate // its certificate, and then any intermediates; nil if it has none
 	Trusts           []*pki.Certificate
+	AllowedCNs       []string
+	AllowedHosts     []string
 	Verifies         bool   // it checks the other side's certificate
 	Error            string // what it prints or logs; "" if nothing
 
@@ -113,7 +115,8 @@ func (p Party) end(certFile, keyFile string, verifies bool) End {
 	if !p.TLS {
 		return End{}
 	}
-	e := End{TLS: true, CertFile: certFile, CAFile: p.Config.CA, Trusts: p.Config.roots, Verifies: verifies}
+	e := End{TLS: true, CertFile: certFile, CAFile: p.Config.CA, Trusts: p.Config.roots, Verifies: verifies,
+		AllowedCNs: p.Config.AllowedCNs, AllowedHosts: p.Config.AllowedHosts}
 	if certFile != "" {
 		e.Chain, e.loadError = loadPair(p.Files, certFile, keyFile)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // IsDenial reports whether an error, or a program's output, says that authentication has turned a request away.
@@ -37,4 +38,28 @@ func LockedOut(w *world.World) (sim.Host, client.Access) {
 		}
 	}
 	return 0, client.Access{}
+}
+
+// HandshakeOf returns the TLS handshake that a host has made for a request, or nil.
+func HandshakeOf(w *world.World, from sim.Host, a client.Access) *world.TLSResult {
+	const longestWait = 10 * sim.Second
+	var latest world.Handshake
+	for _, h := range w.Handshakes() {
+		isRecent := h.At <= a.At && (h.Open || a.At-h.At <= longestWait)
+		if h.From == from && h.Program != "curl" && isRecent && h.At >= latest.At {
+			latest = h
+		}
+	}
+	return latest.Result
+}
+
+// WhyAnonymous explains why a request that came with a certificate has named no user. Otherwise it returns "".
+func WhyAnonymous(handshake *world.TLSResult) string {
+	switch {
+	case handshake == nil || handshake.Client.Chain == nil:
+		return ""
+	case handshake.Client.Chain[0].Subject.CommonName == "":
+		return tr.T("The client's certificate has no common name (CN), which is where etcd looks for the user.")
+	}
+	return tr.T("etcd takes the user from a certificate only if it runs with --client-cert-auth and without --auto-tls.")
 }

@@ -39,8 +39,8 @@ type Model struct {
 	Columns   []Column // some of the users, and then a client that is none of them
 	Rows      []Row
 	Request   *Request // nil if there has been none
-	LockedOut *Request // a denied request that nobody typed, if Request is another one
-	IsExample bool     // the example's user can log in
+	Warnings  []Warning
+	IsExample bool // the example's user can log in
 }
 
 // Column is what one user may do.
@@ -98,7 +98,11 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		m.Request.Column = slices.Index(append(users, latest.user), latest.user)
 	}
 	if lockedOut.Call != nil {
-		m.LockedOut = lockedOut.describe(member, divide(member, []string{lockedOut.user}, lockedOut))
+		d := lockedOut.describe(member, divide(member, []string{lockedOut.user}, lockedOut))
+		m.Warnings = append(m.Warnings, Warning{Title: d.Title, Text: strings.TrimSpace(d.Verdict + " " + d.Hint)})
+	}
+	if warning, found := outlivingWatch(w, member); found {
+		m.Warnings = append(m.Warnings, warning)
 	}
 }
 

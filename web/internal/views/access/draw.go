@@ -73,8 +73,8 @@ func (m *Model) caption() picture.Caption {
 // text is the table for a screen reader.
 func (m *Model) text() string {
 	var parts []string
-	if r := m.LockedOut; r != nil {
-		parts = append(parts, r.Title+".", r.Verdict)
+	for _, warning := range m.Warnings {
+		parts = append(parts, warning.Title+".", warning.Text)
 	}
 	for _, column := range m.Columns {
 		for i, cell := range column.Cells {
@@ -245,19 +245,19 @@ func (m *Model) drawCell(c *picture.Canvas, cell Cell, mark Mark, box scene.Rect
 
 // drawRequests returns where their cards end.
 func (m *Model) drawRequests(c *picture.Canvas, box scene.Rect) float64 {
-	if r := m.LockedOut; r != nil {
-		c.Begin("locked out")
-		box = picture.Below(box, drawLockedOut(c, box, r)+partGap/2)
+	for i, warning := range m.Warnings {
+		c.Begin("warning " + strconv.Itoa(i))
+		box = picture.Below(box, warning.draw(c, box)+partGap/2)
 	}
 	c.Begin("request")
 	return drawRequest(c, box, m.Request)
 }
 
-func drawLockedOut(c *picture.Canvas, box scene.Rect, r *Request) float64 {
+func (w Warning) draw(c *picture.Canvas, box scene.Rect) float64 {
 	x := box.X + cardPadding
 	width := box.W - 2*cardPadding
-	y := c.Paragraph(x, box.Y+cardPadding, width, r.Title, picture.Strong.In(picture.Bad))
-	y = c.Paragraph(x, y+2, width, strings.TrimSpace(r.Verdict+" "+r.Hint), picture.Note)
+	y := c.Paragraph(x, box.Y+cardPadding, width, w.Title, picture.Strong.In(picture.Bad))
+	y = c.Paragraph(x, y+2, width, w.Text, picture.Note)
 	box.H = y + cardPadding - box.Y
 	c.Box(box, 10, picture.Paint{Stroke: picture.Bad, Width: 1})
 	return box.Y + box.H

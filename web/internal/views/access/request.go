@@ -43,21 +43,27 @@ const (
 // request is an access with the name of its user, which is "" for an anonymous one.
 type request struct {
 	client.Access
-	user string
-	from sim.Host
+	user      string
+	from      sim.Host
+	handshake *world.TLSResult // nil without TLS
+}
+
+func newRequest(member *etcd.Member, from sim.Host, a client.Access) request {
+	return request{Access: a, user: cmp.Or(a.User, member.UserOf(a.Credentials)), from: from}
 }
 
 // requests returns the one that the table shows, and also that of a program that is locked out, if it is another.
 func requests(w *world.World, member *etcd.Member) (latest, lockedOut request) {
-	newRequest := func(from sim.Host, a client.Access) request {
-		return request{Access: a, user: cmp.Or(a.User, member.UserOf(a.Credentials)), from: from}
-	}
 	for _, c := range w.Callers() {
 		if a := c.LastAccess(); a.Supersedes(latest.Access) {
-			latest = newRequest(c.Host, a)
+			latest = newRequest(member, c.Host, a)
 		}
 	}
-	lockedOut = newRequest(readings.LockedOut(w))
+	latest.handshake = readings.HandshakeOf(w, latest.from, latest.Access)
+
+	host, denied := readings.LockedOut(w)
+	lockedOut = newRequest(member, host, denied)
+	lockedOut.handshake = readings.HandshakeOf(w, host, denied)
 	isUneventful := latest.Err == "" && !latest.meets(allKeys)
 	if lockedOut.Call != nil && (latest.Background || isUneventful) {
 		return lockedOut, request{}
@@ -85,12 +91,23 @@ func (r request) meets(s span) bool {
 	return slices.ContainsFunc(api.Needs(r.Call), func(p api.Permission) bool { return s.overlaps(spanOf(p)) })
 }
 
-func (r request) describe(member *etcd.Member, rows []region) *Request {
-	d := &Request{Title: r.title(), Text: naming.Verbatim(etcd.CallText(r.Call)), Identity: r.identity(), Err: r.Err}
+// text returns the request as a command.
+func (r request) text() string {
 	if r.IsWatch {
 		watched := r.Call.(api.Range)
-		d.Text = naming.Verbatim("watch " + api.KeyRange(watched.Key, watched.End))
+		return naming.Verbatim("watch " + api.KeyRange(watched.Key, watched.End))
 	}
+	return naming.Verbatim(etcd.CallText(r.Call))
+}
+
+// wasRejected reports whether the request was never sent, because its TLS handshake failed.
+func (r request) wasRejected() bool {
+	return r.Err != "" && !readings.IsDenial(r.Err) && r.Credentials == nil &&
+		r.handshake != nil && r.handshake.Failed != ""
+}
+
+func (r request) describe(member *etcd.Member, rows []region) *Request {
+	d := &Request{Title: r.title(), Text: r.text(), Identity: r.identity(), Err: r.Err}
 
 	name := naming.Verbatim(readings.Key(r.user))
 	store := member.Auth()
@@ -107,6 +124,9 @@ func (r request) describe(member *etcd.Member, rows []region) *Request {
 	switch {
 	case r.Err == api.ErrAuthFailed:
 		d.Verdict = tr.T("The login failed: there is no such user, or the password is wrong.")
+	case r.wasRejected():
+		d.Verdict = tr.T("The TLS handshake failed, so etcd never saw the request.")
+		d.Hint = tr.T("The Certificates view shows which check failed.")
 	case r.Err != "" && !denied:
 		d.Verdict = tr.T("The request failed, but not for lack of a permission.")
 	case !store.Enabled():
@@ -118,11 +138,12 @@ func (r request) describe(member *etcd.Member, rows []region) *Request {
 	case !denied:
 	case r.user == "":
 		d.Verdict = tr.T("Denied: the request names no user.")
+		d.Hint = readings.WhyAnonymous(r.handshake)
 	case isUnknown:
 		d.Verdict = tr.T("Denied: there is no user named %s.", name)
 	case lacks:
 		d.Verdict = tr.T("Denied: the request reaches keys for which %s lacks permission.", name)
-		d.Hint = r.missingPrefix(member)
+		d.Hint = cmp.Or(r.missingSlash(member), r.missingPrefix(member))
 	default:
 		d.Verdict = r.otherDenial(name)
 	}
@@ -146,12 +167,27 @@ func (r request) otherDenial(name string) string {
 		"request's lease has other keys.", name)
 }
 
+// missingSlash points out a request for a prefix that would be allowed if it ended with a slash.
+func (r request) missingSlash(member *etcd.Member) string {
+	needs := api.Needs(r.Call)
+	for _, need := range needs {
+		prefix := need.Key + "/"
+		meant := api.Permission{Type: need.Type, Key: prefix, End: mvcc.PrefixEnd(prefix)}
+		if need.End != mvcc.PrefixEnd(need.Key) || !member.Auth().Covers(r.user, meant) {
+			return ""
+		}
+	}
+	return tr.T("The prefix %[1]s also matches keys such as %[1]s2. Ask for %[1]s/ instead.",
+		naming.Verbatim(readings.Key(needs[0].Key)))
+}
+
 // missingPrefix points out a permission on a single key that looks as if it was meant for a prefix of the request.
 func (r request) missingPrefix(member *etcd.Member) string {
 	for _, p := range member.Auth().Granted(r.user) {
 		prefix := strings.TrimSuffix(p.Key, "*")
 		looksLikePrefix := prefix != p.Key || strings.HasSuffix(prefix, "/")
-		if p.End == "" && looksLikePrefix && r.meets(spanOf(api.Permission{Key: prefix, End: mvcc.PrefixEnd(prefix)})) {
+		meant := api.Permission{Type: p.Type, Key: prefix, End: mvcc.PrefixEnd(prefix)}
+		if p.End == "" && looksLikePrefix && r.meets(spanOf(meant)) && !member.Auth().Covers(r.user, meant) {
 			return tr.T("The permission on %s covers only that one key. There are no wildcards, so grant it with --prefix.",
 				naming.Verbatim(readings.Key(p.Key)))
 		}
@@ -162,6 +198,8 @@ func (r request) missingPrefix(member *etcd.Member) string {
 func (r request) identity() string {
 	name := naming.Verbatim(readings.Key(r.user))
 	switch {
+	case r.wasRejected():
+		return tr.T("not sent")
 	case r.User != "":
 		return tr.T("%s, by password", name)
 	case r.Credentials == nil:

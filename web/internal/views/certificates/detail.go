@@ -39,7 +39,7 @@ type Row struct {
 type Report struct{ Label, Text string }
 
 var checkLabels = map[string]string{checkDates: tr.Mark("Dates"), checkName: tr.Mark("Name"),
-	checkIssuer: tr.Mark("Issuer"), checkUsage: tr.Mark("Usage"), checkAllowed: tr.Mark("Name")}
+	checkIssuer: tr.Mark("Issuer"), checkUsage: tr.Mark("Usage"), checkAllowed: tr.Mark("Allowed")}
 
 func (a attempt) detail() Detail {
 	from, to := a.caller(), a.To.String()
@@ -168,7 +168,11 @@ func (s side) finding(check string, state State) string {
 		usages := [...]string{tr.Mark("any"), tr.Mark("server only"), tr.Mark("client only"), tr.Mark("server and client")}
 		return tr.Lookup(usages[int(c.Usages)%len(usages)])
 	}
-	return tr.T("%s is not on the allowed list", quoted(c.Subject.CommonName))
+	if hosts := s.checker.AllowedHosts; hosts != nil {
+		return tr.T("only certificates that list %s", quoted(strings.Join(hosts, ", ")))
+	}
+	return tr.T("only the common name %s, not %s", quoted(strings.Join(s.checker.AllowedCNs, ", ")),
+		cmp.Or(quoted(c.Subject.CommonName), tr.T("an empty one")))
 }
 
 func (s side) dates(c *world.Certificate, state State) string {

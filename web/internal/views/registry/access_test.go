@@ -74,6 +74,8 @@ func TestTheAccessViewExplainsTheLatestRequestOfAnyKind(t *testing.T) {
 		{"--user shop:fern defrag", "this request needs the root role"},
 		{"--user root:tulip role grant-permission app readwrite /stock/*", "key /stock/*"},
 		{"--user shop:fern put /stock/tea 4", "The permission on /stock/* covers only that one key"},
+		{"--user root:tulip role grant-permission app readwrite /stock/ --prefix", "prefix /stock/"},
+		{"--user shop:fern get /stock --prefix", "also matches keys such as /stock2. Ask for /stock/ instead"},
 		{"--user root:tulip role grant-permission app read a c", "[a, c)"},
 	} {
 		u.run("shell 'etcdctl " + c.command + " 2>/dev/null; true'\nrun 1s")
@@ -119,4 +121,30 @@ func TestOverlappingPermissionsGetARowForWhatTheyShare(t *testing.T) {
 shell 'user add mina:fern; role add r; user grant-role mina r'
 shell 'role grant-permission r read a m; role grant-permission r write f t'`)
 	u.sees("rest of [a, m)", "[f, m)", "rest of [f, t)", "read, write")
+}
+
+func TestTheAccessViewShowsAWatchThatOutlivesItsPermission(t *testing.T) {
+	const warning = "A watch has outlived its permission"
+	u := open(t, "access")
+	u.click("Start a new run with users")
+	u.run("shell 'etcdctl --user shop:fern --endpoints n1 watch /orders/ --prefix &'\nrun 1s")
+	if strings.Contains(u.shown(), warning) {
+		t.Error(u.shown())
+	}
+	u.run("user revoke-role shop app --user root:tulip\nrun 1s")
+	u.sees(warning, "shop still receives events")
+}
+
+func TestTheAccessViewSaysWhyACertificateNamesNoUser(t *testing.T) {
+	u := open(t, "access")
+	u.run(`config hosts=empty
+issue-cert server.crt 127.0.0.1 --key server.key --ca ca.crt
+export ETCD_LISTEN_CLIENT_URLS=https://127.0.0.1:2379 ETCD_ADVERTISE_CLIENT_URLS=https://127.0.0.1:2379
+etcd --cert-file server.crt --key-file server.key --trusted-ca-file ca.crt &
+run 3s
+export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
+etcdctl user add root:tulip; etcdctl auth enable; etcdctl get image 2>/dev/null || true`)
+	u.sees("the request names no user", "only if it runs with --client-cert-auth")
+	u.run("unset ETCDCTL_CERT ETCDCTL_KEY; etcdctl get image 2>/dev/null || true\nrun 6s")
+	u.sees("The TLS handshake failed", "not sent")
 }
