@@ -1,6 +1,7 @@
 package ctl
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -56,9 +57,9 @@ func boolean(b bool) string { return strconv.FormatBool(b) }
 
 func memberID(id uint64) string { return strconv.FormatUint(id, 16) }
 
-// padded returns a number in hexadecimal, filled up to 16 characters: %016x and %16x.
-func padded(text, fill string) string {
-	return strings.Repeat(fill, max(0, 16-len(text))) + text
+// padded returns a number in hexadecimal, filled up to 16 characters: %16x.
+func padded(text string) string {
+	return strings.Repeat(" ", max(0, 16-len(text))) + text
 }
 
-func leaseID(id int64) string { return padded(strconv.FormatInt(id, 16), "0") }
+func leaseID(id int64) string { return fmt.Sprintf("%016x", id) }

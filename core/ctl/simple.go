@@ -140,7 +140,7 @@ func (p *printer) simpleAdd(c api.MemberAdd, reply api.Reply) {
 
 // changed prints what happened to a member.
 func (p *printer) changed(id uint64, how string, reply api.Reply) {
-	p.line("Member ", padded(memberID(id), " "), " ", how, " cluster ", padded(memberID(reply.Header.ClusterID), " "))
+	p.line("Member ", padded(memberID(id)), " ", how, " cluster ", padded(memberID(reply.Header.ClusterID)))
 }
 
 // simpleList prints the answers that need nothing from the call.

@@ -22,6 +22,7 @@ var methodLines = []struct{ line, want string }{
 	{"compaction 2", "compacted revision 2"},
 	{"lease grant 60", "granted with TTL(60s)"},
 	{"lease timetolive 7", "already expired"},
+	{"lease timetolive -- -1", "lease -000000000000001 already expired"},
 	{"lease keep-alive 7 --once", "requested lease not found"},
 	{"lease revoke 7", "requested lease not found"},
 	{"lease list", "found 1 leases"},
