@@ -3,6 +3,7 @@ package script
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 )
@@ -61,10 +62,7 @@ func (v *invocation) readsTerminal() bool {
 // newPassword reads the password of user add or user passwd (user_command.go).
 func (v *invocation) newPassword(user string) string {
 	if !v.Bool("interactive") {
-		for word := range strings.FieldsSeq(v.readLine("")) {
-			return word
-		}
-		return ""
+		return v.scanWord()
 	}
 
 	password := v.readLine("Password of " + user + ": \n")
@@ -75,6 +73,21 @@ func (v *invocation) newPassword(user string) string {
 		v.refuse(exitBadArgs, "given passwords are different")
 	}
 	return password
+}
+
+// scanWord reads like fmt.Scanf("%s"), which takes a word and the character after it, and leaves the rest of a pipe.
+func (v *invocation) scanWord() string {
+	input := v.line.Stdin
+	words := strings.Fields(v.readLine(""))
+	if len(words) == 0 {
+		return ""
+	}
+	if v.line.Piped {
+		_, rest, _ := strings.Cut(input, words[0])
+		_, size := utf8.DecodeRuneInString(rest)
+		v.line.Stdin = rest[size:]
+	}
+	return words[0]
 }
 
 // readLine takes the next line of standard input or of the terminal. If it is yet to be typed, the reading ends here.
