@@ -22,7 +22,25 @@ const (
 // jobEntry is a row of the table. It outlives its job, so that jobs and wait can say how that ended.
 type jobEntry struct {
 	probe.Job
-	owner terminal
+	owner   terminal
+	command uint64 // the number of the lines that started it
+}
+
+// BackgroundJob is something that was started with &.
+type BackgroundJob struct {
+	PID  int
+	Done bool
+	Exit int // if it is done
+}
+
+// BackgroundJobs returns the jobs that the lines of a command, by its number, have started.
+func (c *Console) BackgroundJobs(id uint64) (list []BackgroundJob) {
+	for _, e := range c.shells.table {
+		if e.command == id {
+			list = append(list, BackgroundJob{PID: e.PID, Done: e.Done, Exit: e.Exit})
+		}
+	}
+	return list
 }
 
 // terminal identifies an interactive shell.
@@ -35,7 +53,7 @@ func (j *job) terminal() terminal { return terminal{j.host, j.session.Vars.Login
 
 // startJob begins what runs in the background. Its number is one of its own, but what it prints belongs to the line.
 func (t turn) startJob(parent *job, s *shell.Session, listed bool) probe.Job {
-	entry := jobEntry{Job: probe.Job{PID: firstJobPID}, owner: parent.terminal()}
+	entry := jobEntry{Job: probe.Job{PID: firstJobPID}, owner: parent.terminal(), command: parent.id}
 	_, entry.Text = s.Line()
 	table := slices.Clone(t.shells.table)
 	if len(table) > 0 {

@@ -88,6 +88,7 @@ func (k checker) meaning(c *command, m meant, piped bool) {
 		p, err := Vars(nil).read(text, piped)
 		if e := mistake(err); e != nil {
 			k.r.fail(c.at, "In the script for %s: %v", m.argv[0], e.Mistake.Problem())
+			k.r.err.NotSimulated = e.NotSimulated
 			return
 		}
 		k.r.notes = append(k.r.notes, p.Remarks...)
@@ -127,7 +128,7 @@ func (k checker) unknown(c *command, name string) {
 	if name == "k" {
 		next = msg.New("First run: alias k=kubectl")
 	}
-	k.r.fail(c.at, "Unknown command %q. %v", name, next)
+	k.r.lack(c.at, msg.New("Unknown command %q. %v", name, next))
 }
 
 // commands returns the names of all that can be carried out.

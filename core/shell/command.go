@@ -138,6 +138,12 @@ func (m *meant) which(piped bool) kind {
 	return unknown
 }
 
+// Knows reports whether the shell runs a program, or refuses it by name. The simulator's own commands don't count.
+func Knows(program string) bool {
+	m := find([]string{program, "-"}, true)
+	return m.kind != unknown && m.shorthand == "" || absent(program) != nil
+}
+
 // deletesOldFiles reports whether find only deletes files that are days old, as backup scripts do. A run has none.
 func deletesOldFiles(argv []string) bool {
 	i := slices.Index(argv, "-mtime")

@@ -20,6 +20,8 @@ type Error struct {
 	Mistake script.Error
 	More    bool   // the text may go on: an open quote, a | or a \ at its end, a here-document
 	Paste   *Paste // always nil, since commands read files themselves
+
+	NotSimulated bool // a real shell might run the text, but it has a program or a construct that this one lacks
 }
 
 // Paste is what a text wants that reads a file: the file's text instead. Text puts it in.

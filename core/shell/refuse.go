@@ -83,7 +83,14 @@ func absent(name string) *unsupported.Error {
 
 // refuse rejects the text before any of it runs. instead is a marked message that names the nearest thing that works.
 func (r *reader) refuse(at int, what msg.Text, instead string) {
-	r.fail(at, "%v is not simulated. %v", what, msg.Marked(instead))
+	r.lack(at, msg.New("%v is not simulated. %v", what, msg.Marked(instead)))
+}
+
+// lack records that the text needs something that the simulator does not have.
+func (r *reader) lack(at int, problem msg.Text) {
+	first := r.err == nil
+	r.failWith(at, problem)
+	r.err.NotSimulated = r.err.NotSimulated || first
 }
 
 // refuse prints a refusal where no redirection can hide it, and abandons the command. The pipeline, substitution, loop

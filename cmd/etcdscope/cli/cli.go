@@ -36,6 +36,7 @@ var subcommands = []struct {
 	{"backup", "FILE", "Copy the server's shared runs and classes to a file", backup},
 	{"restore", "FILE", "Replace the server's data with a backup", restore},
 	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
+	{"check", "FILE.md...", "Run a tutorial's code blocks and compare their output", checkTutorials},
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
 	{"export", "--as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
 	{"render", "FILE", "Draw a figure's script as an SVG or PNG", render},

@@ -23,16 +23,24 @@ func flags(name string, s Streams) *flag.FlagSet {
 	return f
 }
 
-// parse reads flags wherever they stand among the arguments, and wants the given number of other arguments.
-func parse(f *flag.FlagSet, args []string, want int) (rest []string, err error) {
+// operands reads flags wherever they are among the arguments, and returns the other arguments.
+func operands(f *flag.FlagSet, args []string) (rest []string, err error) {
 	for {
 		if err := f.Parse(args); err != nil {
 			return nil, err
 		}
 		if f.NArg() == 0 {
-			break
+			return rest, nil
 		}
 		rest, args = append(rest, f.Arg(0)), f.Args()[1:]
+	}
+}
+
+// parse is operands for a command that takes a fixed number of them.
+func parse(f *flag.FlagSet, args []string, want int) (rest []string, err error) {
+	rest, err = operands(f, args)
+	if err != nil {
+		return nil, err
 	}
 	if len(rest) != want {
 		fmt.Fprintf(f.Output(), "%s: wrong number of arguments: expected %d, got %d\n", f.Name(), want, len(rest))

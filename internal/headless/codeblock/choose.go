@@ -1,0 +1,63 @@
+package codeblock
+
+import "github.com/etcdscope/etcdscope/internal/base/lazy"
+
+// Which blocks of a page can be run. A page decides that before the engine has loaded, so the rule is a few regular
+// expressions that mean the same in Go and in JavaScript. A block's language is ignored, because it is often wrong.
+
+const (
+	anyPrompt = `^[ \t]*(?:[^\n]{0,80}?[$#%>❯➜✗] *)?`
+	launcher  = `(?:(?:sudo|-E|env|exec|nohup|time|[A-Z_0-9]+=\S*) +)*(?:[^\s=]*[/\\])?`
+
+	// comment leaves out the lines that may be a command at a root prompt.
+	comment = `#(?: *[^ ekE\n][^\n]*| *(?:etcd[^cu\n]|k[^u\n]|e[^t\n]|E[^T\n])[^\n]*)?\n`
+
+	toolCall = `(?:^|[\s/\\|(;&$#>"'\x60])(?:etcdctl|etcdutl|kubectl)(?:\.exe)?[ \t]+[-a-z$\\<]`
+	etcdCall = anyPrompt + launcher + `etcd(?:\.exe)?(?:[ \t]*$|[ \t]+(?:[-\\&>#]|gateway|grpc-proxy))`
+	curlCall = `curl [^\n]*(?:\\\n[^\n]*){0,6}(?::[0-9]?23(?:79|81)|/v3(?:beta|alpha)?/)`
+	etcdRun  = `(?:docker|podman) +run [^\n]*(?:\\\n[^\n]*){0,30}etcd|systemctl [^\n]*etcd`
+
+	relatedPrograms = `alias|cat|cd|cfssl|cp|crictl|curl|docker|docker-compose|du|echo|exit|export|goreman|grep|` +
+		`hostname|issue-cert|journalctl|k|kill|kubeadm|ls|mkdir|mv|nano|openssl|pkill|podman|ps|rm|scp|sed|sleep|` +
+		`source|ss|ssh|systemctl|tee|touch|unset|vi|vim`
+)
+
+// Patterns are the expressions that Choose uses. All but Foreign match line by line.
+var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted string }{
+	Etcd:    toolCall + "|" + etcdCall + "|" + curlCall + "|" + etcdRun,
+	Related: anyPrompt + launcher + `(?:(?:` + relatedPrograms + `)(?:[ \t]+[-\w$"'./~<>%]|[ \t]*$)|[A-Z][A-Z_0-9]*=)`,
+	Printed: `^[ \t]*(?:etcd(?:ctl|utl)? [vV]ersion:|.*etcdctl[ \t]+etcdutl).*`,
+	// The start of YAML, JSON, a unit file, a program, a Dockerfile, a help text or a list of flags.
+	Foreign: `^\s*(?:` + comment + `\s*){0,20}` +
+		`(?:[A-Za-z][\w-]*:(?: [^$#\n]*)?(?:\n|$)|--|- |\{\s*"|\[\w+\]\s*\n|(?:package|import|func|FROM) )`,
+	// A block with such a line is a terminal's, however it starts.
+	Prompted: `^[ \t]*\$ +` + launcher + `etcd`,
+}
+
+var (
+	usesEtcd   = lazy.Regexp("(?m)" + Patterns.Etcd)
+	isRelated  = lazy.Regexp("(?m)" + Patterns.Related)
+	isPrinted  = lazy.Regexp("(?m)" + Patterns.Printed)
+	isForeign  = lazy.Regexp(Patterns.Foreign)
+	isPrompted = lazy.Regexp("(?m)" + Patterns.Prompted)
+)
+
+// Choose reports which of a page's blocks can be run. Those that only prepare something, such as variables or
+// certificates, count if another block uses etcd. static/runnable/choose.js does the same.
+func Choose(blocks []string) []bool {
+	chosen := make([]bool, len(blocks))
+	found := false
+	for i, text := range blocks {
+		if isForeign().MatchString(text) && !isPrompted().MatchString(text) {
+			continue
+		}
+		text = isPrinted().ReplaceAllString(text, "")
+		direct := usesEtcd().MatchString(text)
+		chosen[i] = direct || isRelated().MatchString(text)
+		found = found || direct
+	}
+	if !found {
+		clear(chosen)
+	}
+	return chosen
+}

@@ -1,0 +1,136 @@
+package codeblock
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+)
+
+// What a single line is: a prompt with its command, a command without one, or something else.
+
+var (
+	// Whatever follows one of these is a command: $, user@host:~$, [root@host ~]#, bash-5.1# and the like.
+	surePrompt = lazy.Regexp(`^\s*(?:\([\w.-]+\) )?(?:(?:\$|❯|PS [^>]*>|PS>|/ #)(?: +|$)|(?:\[[^\]]*@[^\]]*\] ?|` +
+		`(?:[\w.-]+|I have no name!)@[\w.-]+(?:[: ][^\s$#%]* ?)?|(?:ba)?sh-[\d.]+)[$#%] *)`)
+	// These also begin comments and output, so they count only before a familiar command.
+	possiblePrompts = lazy.Regexp(`^\s*(?:➜ +\S+ +(?:git:\S+ +)?(?:✗ +)?|(?:[\w.:~/\\-]+ ?){0,3}[$#%>➜λ] *)`)
+
+	familiar   = lazy.Regexp(`^(?:` + Patterns.Etcd + `|` + Patterns.Related + `)`)
+	lineNumber = lazy.Regexp(`^\s*(\d+)(?:[ \t]|$)`)
+	hasFlag    = lazy.Regexp(`^[a-z][\w.-]* (?:[a-z][\w-]* ){0,3}--?[a-z]`)
+)
+
+// cutPrompt returns a line without its prompt. A root prompt, #, counts only if rootPrompts is set.
+func cutPrompt(line string, rootPrompts bool) (command string, found bool) {
+	if prompt := surePrompt().FindString(line); prompt != "" {
+		return line[len(prompt):], true
+	}
+	trimmed := strings.TrimSpace(line)
+	if strings.HasPrefix(trimmed, "#") && !rootPrompts {
+		return line, false
+	}
+	if rest, isArrow := strings.CutPrefix(trimmed, "➜"); isArrow && isFamiliar(strings.TrimSpace(rest)) {
+		return strings.TrimSpace(rest), true
+	}
+	prompt := possiblePrompts().FindString(line)
+	if prompt != "" && isFamiliar(line[len(prompt):]) && !isCommand(trimmed) {
+		return line[len(prompt):], true
+	}
+	return line, false
+}
+
+// isFamiliar reports whether a line starts with a command that tutorials on etcd commonly have.
+func isFamiliar(line string) bool {
+	if line == "" || strings.ContainsAny(line[:1], "#$%>") || !isCommand(line) {
+		return false
+	}
+	return usesEtcd().MatchString(line) || familiar().MatchString(line)
+}
+
+// callsEtcd reports whether a line is so clearly a command that it needs no prompt, even where the others have one.
+func callsEtcd(line string) bool {
+	commands := Split(line)
+	if len(commands) == 0 || !usesEtcd().MatchString(line) || !isCommand(line) {
+		return false
+	}
+	return slices.Contains([]string{"etcdctl", "etcdutl", "kubectl"}, commands[0].Program())
+}
+
+// loneCommands are the programs that people run without arguments. Any other single word is more likely a key or value.
+var loneCommands = []string{"etcd", "etcdctl", "etcdutl", "ls", "pwd", "cd", "exit", "wait", "jobs", "hostname", "env",
+	"heal", "interrupt"}
+
+// isCommand reports whether a line without a prompt starts a command.
+func isCommand(line string) bool {
+	if isPrinted().MatchString(line) {
+		return false
+	}
+	s := scan(line)
+	if len(s.commands) == 0 {
+		return len(s.delimiters) > 0
+	}
+	words := s.commands[0]
+	bare := words.Bare()
+	if len(bare) < len(words) || words.At(0) == "for" && words.At(2) == "in" {
+		return true
+	}
+
+	program := words.Program()
+	switch {
+	case strings.HasPrefix(words.At(0), "./"), strings.HasSuffix(program, ".sh"):
+		return true
+	case len(words) == 1 && len(s.commands) == 1 && len(s.delimiters) == 0:
+		isKey := strings.HasPrefix(line, "/") && !strings.Contains(line, "bin/")
+		return slices.Contains(loneCommands, program) && !isKey
+	case program == "etcd":
+		return usesEtcd().MatchString(line)
+	case shell.Knows(program), program == "k", strings.HasPrefix(words.At(0), "$"):
+		return true
+	case script.Near(program, []string{"etcdctl", "etcdutl", "kubectl"}) != "" && len(program) >= len("etcdct"):
+		return true
+	}
+	return isSimulatorCommand(line) || hasFlag().MatchString(line)
+}
+
+// isSimulatorCommand reports whether a line is valid in the simulator's own language, such as crash n1 or put a 1.
+func isSimulatorCommand(line string) bool {
+	first, _, _ := strings.Cut(line, " ")
+	if !script.IsCommand(first) {
+		return false
+	}
+	r, err := script.ParseLine(line)
+	return err == nil && r.Refusal == nil
+}
+
+// withoutNumbers removes the line numbers that were copied along with a block.
+func withoutNumbers(lines []string) []string {
+	var bare []string
+	for i, line := range lines {
+		m := lineNumber().FindStringSubmatch(line)
+		if m == nil || m[1] != strconv.Itoa(i+1) {
+			return lines
+		}
+		bare = append(bare, line[len(m[0]):])
+	}
+	return bare
+}
+
+// dedent removes the indentation that all lines share.
+func dedent(lines []string) []string {
+	shared := -1
+	for _, line := range lines {
+		indent := len(line) - len(strings.TrimLeft(line, " \t"))
+		if indent < len(line) && (shared < 0 || indent < shared) {
+			shared = indent
+		}
+	}
+	bare := make([]string, len(lines))
+	for i, line := range lines {
+		bare[i] = line[min(max(shared, 0), len(line)):]
+	}
+	return bare
+}

@@ -1,0 +1,274 @@
+// Package codeblock reads a block of shell commands as people write it in a tutorial, and separates the commands from
+// everything else. In this block, for example, there are two commands, and each has one line of output:
+//
+//	# Write a key, and then delete it.
+//	$ etcdctl put tea \
+//	>   green
+//	OK
+//	$ etcdctl del tea   # prints how many
+//	1
+//
+// If a block has prompts, they say which lines are commands. Otherwise a line's first word does. The console, runnable
+// pages and `etcdscope check` all use this reader.
+package codeblock
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+)
+
+// MaxBytes is the size of the longest block that callers should pass to Read.
+const MaxBytes = 64 << 10
+
+// Command is one command of a block, with all of its lines.
+type Command struct {
+	Line int    // where it starts in the block, from 0
+	Text string // without prompts; a transaction's typed input has become a here-document
+
+	Output   []string // what the block shows it printing
+	Comments []string // those next to it, without their #
+
+	Aside bool // a comment says to run it in another terminal
+	Typed bool // it is a line that is typed at etcdctl watch -i
+}
+
+// Block is the result of Read.
+type Block struct {
+	Commands []Command
+	Ignored  int  // how many lines are output, or text before the first command
+	Plain    bool // a shell can run the text as it is
+}
+
+type reader struct {
+	lines []string
+	at    int // the line that is being read
+
+	prompted    bool // the block has prompts
+	rootPrompts bool // they look like comments
+
+	block    Block
+	printing int      // the command that output belongs to, or -1
+	watching bool     // that command is etcdctl watch -i
+	inHelp   bool     // it has printed its help, whose examples are not commands
+	comments []string // that wait for the next command
+	adjacent bool     // no blank line has come since the last command
+	echoing  bool     // the comments since then show its output
+}
+
+// Read reads a block. Any text is valid, but it may have no commands.
+func Read(text string) Block {
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(text, "\ufeff"))
+	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
+	r := &reader{lines: dedent(withoutNumbers(lines)), printing: -1}
+	r.findPrompts()
+	r.block.Plain = !r.prompted && slices.Equal(r.lines, dedent(lines))
+	for r.at < len(r.lines) {
+		r.readLine()
+	}
+
+	for i := range r.block.Commands {
+		c := &r.block.Commands[i]
+		c.Output = trimBlank(c.Output)
+	}
+	r.block.Plain = r.block.Plain && r.block.Ignored == 0
+	return r.block
+}
+
+func trimBlank(lines []string) []string {
+	text := strings.Trim(strings.Join(lines, "\n"), "\n")
+	if strings.TrimSpace(text) == "" {
+		return nil
+	}
+	return strings.Split(text, "\n")
+}
+
+// findPrompts decides whether the block has prompts. Lines in a here-document or a quoted text don't count.
+func (r *reader) findPrompts() {
+	hasRoot, hasBare := false, false
+	for at := 0; at < len(r.lines); at++ {
+		line := r.lines[at]
+		if _, found := cutPrompt(line, false); found {
+			r.prompted = true
+			return
+		}
+		if command, found := cutPrompt(line, true); found {
+			hasRoot = true
+			_, at = r.gather(at, command)
+		} else if trimmed := strings.TrimSpace(line); isCommand(trimmed) {
+			hasBare = hasBare || !hasRoot || callsEtcd(trimmed)
+			_, at = r.gather(at, trimmed)
+		}
+	}
+	r.rootPrompts = hasRoot && !hasBare
+	r.prompted = r.rootPrompts
+}
+
+func (r *reader) readLine() {
+	line := r.lines[r.at]
+	trimmed := strings.TrimSpace(line)
+	command, hasPrompt := cutPrompt(line, r.rootPrompts)
+	command = strings.TrimSpace(command)
+	switch {
+	case r.watching && (command == "progress" || strings.HasPrefix(command, "watch ")):
+		r.block.Commands = append(r.block.Commands, Command{Line: r.at, Text: command, Typed: true})
+		r.block.Plain = false
+	case hasPrompt && command == "":
+	case strings.HasPrefix(command, "#"), strings.HasPrefix(command, "// "):
+		r.readComment(command)
+	case hasPrompt || r.startsCommand(trimmed):
+		r.readCommand(command)
+	case trimmed == "":
+		r.adjacent = false
+		r.echoing = false
+		r.addOutput("")
+	default:
+		r.block.Ignored++
+		r.inHelp = r.inHelp || trimmed == "NAME:" || strings.EqualFold(trimmed, "usage:")
+		r.addOutput(line)
+	}
+	r.at++
+}
+
+// startsCommand reports whether a line without a prompt is a command.
+func (r *reader) startsCommand(line string) bool {
+	first := len(r.block.Commands) == 0
+	switch {
+	case line == "", r.inHelp:
+		return false
+	case r.prompted && !first:
+		return callsEtcd(line)
+	case line == "(" || line == "{":
+		inside, _ := r.gather(r.at, line)
+		commands := Split(inside)
+		return len(commands) > 0 && isCommand(inside[commands[0][0].Start:commands[0][len(commands[0])-1].End])
+	case !first && strings.HasPrefix(line, "ETCD_") && r.followsMemberAdd():
+		return false
+	}
+	return isCommand(line) || r.startsWithAlias(line)
+}
+
+// followsMemberAdd reports whether the last command prints variables, and has shown other output already.
+func (r *reader) followsMemberAdd() bool {
+	last := r.block.Commands[len(r.block.Commands)-1]
+	return strings.Contains(last.Text, "member add") && trimBlank(last.Output) != nil
+}
+
+func (r *reader) startsWithAlias(line string) bool {
+	name, _, _ := strings.Cut(line, " ")
+	defines := func(c Command) bool { return strings.HasPrefix(c.Text, "alias "+name+"=") }
+	return slices.ContainsFunc(r.block.Commands, defines)
+}
+
+func (r *reader) addOutput(line string) {
+	if r.printing >= 0 {
+		c := &r.block.Commands[r.printing]
+		c.Output = append(c.Output, line)
+	}
+}
+
+var (
+	aside = lazy.Regexp(`(?i)(?:terminal|shell|window|终端|窗口)[^:：]*[:：]\s*(?:\$ )?(\S*etcdctl .*)`)
+	// Some authors print output as comments. These are its beginnings that no remark has.
+	commentedOutput = lazy.Regexp(`^(?:OK$|PUT$|\{"|lease [0-9a-f]{8}|Error: |\+--)`)
+)
+
+func (r *reader) readComment(line string) {
+	r.block.Plain = r.block.Plain && line[0] == '#'
+	text := strings.TrimSpace(strings.TrimLeft(line, "#/"))
+	if m := aside().FindStringSubmatch(text); m != nil {
+		r.block.Commands = append(r.block.Commands, Command{Line: r.at, Text: m[1], Aside: true})
+		return
+	}
+	if r.adjacent && (r.echoing || commentedOutput().MatchString(text)) {
+		r.echoing = true
+		r.addOutput(text)
+		return
+	}
+	if r.adjacent {
+		c := &r.block.Commands[r.printing]
+		c.Comments = append(c.Comments, text)
+	}
+	r.comments = append(r.comments, text)
+}
+
+func (r *reader) readCommand(first string) {
+	r.dropCaption()
+	c := Command{Line: r.at, Comments: r.comments}
+	c.Text, r.at = r.gather(r.at, first)
+	s := scan(c.Text)
+	if comment := strings.Trim(c.Text[s.end:], "# \t\n"); comment != "" && !s.unfinished() {
+		c.Comments = append(c.Comments, comment)
+		c.Text = c.Text[:s.end]
+	}
+	if ReadsTransaction(c.Text) {
+		c.Text += r.readTransaction()
+	}
+
+	r.printing = len(r.block.Commands)
+	r.block.Commands = append(r.block.Commands, c)
+	r.watching = IsInteractiveWatch(c.Text)
+	r.comments = nil
+	r.adjacent = true
+	r.inHelp = false
+	r.echoing = false
+}
+
+var caption = lazy.Regexp(`[:：]\s*$|^\p{Han}`)
+
+// dropCaption takes a line such as "In another terminal:" out of the last command's output.
+func (r *reader) dropCaption() {
+	if r.printing < 0 {
+		return
+	}
+	c := &r.block.Commands[r.printing]
+	if n := len(c.Output); n >= 2 && c.Output[n-2] == "" && caption().MatchString(c.Output[n-1]) {
+		c.Output = c.Output[:n-1]
+	}
+}
+
+var (
+	flagLine           = lazy.Regexp(`^\s*--[a-z]`)
+	brokenContinuation = lazy.Regexp(`\\[ \t\x{a0}]+(?:#.*)?$`)
+)
+
+// gather returns the whole command that starts on a line, and its last line. One that never ends is just that line.
+func (r *reader) gather(start int, first string) (text string, last int) {
+	text = first
+	for last = start; last+1 < len(r.lines); last++ {
+		s, next := scan(text), r.lines[last+1]
+		// These two are the author's mistakes, but what follows them is certainly not output.
+		spaceAfterBackslash := brokenContinuation().MatchString(text)
+		noBackslash := flagLine().MatchString(next) && strings.Contains(text, "etcd") && !strings.Contains(text, "help")
+		if !s.unfinished() && !spaceAfterBackslash && !noBackslash {
+			return text, last
+		}
+		if len(s.delimiters) == 0 && r.prompted && surePrompt().MatchString(next) {
+			break
+		}
+		if r.prompted && (next == ">" || strings.HasPrefix(next, "> ")) {
+			next = strings.TrimPrefix(next[1:], " ")
+		}
+		text += "\n" + next
+	}
+	if s := scan(text); s.unfinished() && len(s.delimiters) == 0 && !strings.HasSuffix(first, `\`) {
+		return first, start
+	}
+	return text, last
+}
+
+// Etcdctl returns the words of a command that is a single call of etcdctl, from that name on, or nil.
+func Etcdctl(command string) Words {
+	commands := Split(command)
+	if len(commands) != 1 {
+		return nil
+	}
+	return commands[0].From("etcdctl")
+}
+
+// IsInteractiveWatch reports whether a command is etcdctl watch -i, and would read from the terminal.
+func IsInteractiveWatch(command string) bool {
+	words := Etcdctl(command)
+	return words.Has("watch") && words.Has("-i", "--interactive") && !strings.Contains(command, "<")
+}

@@ -1,0 +1,95 @@
+package tutorial
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+)
+
+// Steps that a page leaves to the reader, such as "Suppose that these keys exist" or "Save this as etcd.yaml". Each
+// becomes the Before of the block that needs it, so the reader sees it happen.
+
+var (
+	keyAndValue = lazy.Regexp(`^([\w/.-]+) = ([\w/.-]+)\s*(?:#.*)?$`)
+	fileName    = lazy.Regexp(`[\w/.-]*\w\.(?:ya?ml|json|conf|cnf|service)\b`)
+)
+
+func (t *Tutorial) addAssumedSteps() {
+	for i := range t.Blocks {
+		shown := &t.Blocks[i]
+		if shown.Runnable || shown.Skip || shown.isOutput {
+			continue
+		}
+		later := t.Blocks[i+1:]
+		if puts := assumedKeys(shown.Text); puts != "" && len(later) > 0 && strings.Contains(later[0].Text, "etcdctl") {
+			later[0].Before += puts
+		} else if i == 0 || !slices.ContainsFunc(t.Blocks[i-1].texts(), opensEditor) {
+			t.addFile(shown, later)
+		}
+	}
+}
+
+func (b *Block) texts() (list []string) {
+	for _, c := range b.Commands {
+		list = append(list, c.Text)
+	}
+	return list
+}
+
+// assumedKeys returns the commands that write a block of lines such as "foo = bar", or "" for any other block.
+func assumedKeys(text string) string {
+	var puts strings.Builder
+	for line := range strings.Lines(strings.TrimSpace(text)) {
+		m := keyAndValue().FindStringSubmatch(strings.TrimSpace(line))
+		if m == nil {
+			return ""
+		}
+		puts.WriteString("\netcdctl put " + m[1] + " " + m[2])
+	}
+	return puts.String()
+}
+
+// addFile writes a block to the file that its introduction or first comment names, if a later command reads that.
+func (t *Tutorial) addFile(shown *Block, later []Block) {
+	const nearby = 200
+	heading, _, _ := strings.Cut(shown.Text, "\n")
+	if !strings.HasPrefix(heading, "#") {
+		heading = ""
+	}
+	names := fileName().FindAllString(shown.Intro[max(len(shown.Intro)-nearby, 0):]+" "+heading, -1)
+	if len(names) == 0 || strings.Contains(names[len(names)-1], "/manifests/") {
+		return
+	}
+
+	name := path.Base(names[len(names)-1])
+	for i := range later {
+		for _, command := range later[i].texts() {
+			file := fileReadBy(command, name)
+			if file == "" {
+				continue
+			}
+			text := strings.TrimSuffix(shown.Text, "\n")
+			if directory := path.Dir(file); directory != "." {
+				later[i].Before += "\nmkdir -p " + directory
+			}
+			later[i].Before += "\ncat > " + file + " <<'END_OF_FILE'\n" + text + "\nEND_OF_FILE"
+			return
+		}
+	}
+}
+
+// fileReadBy returns the path under which etcd, kubectl or a certificate tool is given a file of that name, or "".
+func fileReadBy(command, name string) string {
+	if !slices.Contains([]string{"etcd", "kubectl", "cfssl", "openssl"}, firstWords(command).Program()) ||
+		strings.Contains(command, " > ") {
+		return ""
+	}
+	for _, file := range fileName().FindAllString(command, -1) {
+		if path.Base(file) == name && !strings.HasPrefix(file, "//") {
+			return file
+		}
+	}
+	return ""
+}

@@ -1,0 +1,245 @@
+package tutorial
+
+import (
+	"errors"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Running one command.
+
+// longestCommand is how long a command may take in the foreground.
+const longestCommand = 11 * sim.Minute
+
+// reader is the client whose shell runs every command.
+func reader() sim.Host { return sim.Client(1) }
+
+func (s *Session) hasHosts() bool { return s.world().Config().Hosts != "" }
+
+func (s *Session) execute(r *Result) {
+	if r.block.Block != Terminal {
+		var outdated []msg.Text
+		r.Text, r.Mistakes = repair(r.Text)
+		r.Text, outdated = modernize(r.Text)
+		r.Mistakes = append(r.Mistakes, outdated...)
+	}
+	starts := s.starts()
+	if !s.skipInstallation(r) && s.fillBlanks(r) && !s.standIn(r) {
+		s.dispatch(r)
+	}
+	if r.state == Working {
+		r.state = Stopped
+	}
+	s.values.learn(r, s.members())
+	s.doubtful = s.doubtful || r.Status() == NotSimulated && !onlyLooks(r.Text)
+
+	editsPod := s.world().Config().Hosts == config.HostsKubeadm && strings.Contains(r.Text, "manifests")
+	if s.starts() != starts || editsPod && !onlyLooks(r.Text) {
+		s.wait(settling, nil)
+	} else {
+		s.wait(betweenCommands, nil)
+	}
+}
+
+// starts counts how often members have been started.
+func (s *Session) starts() (count uint32) {
+	for _, m := range s.world().Members() {
+		count += m.Incarnation()
+	}
+	return count
+}
+
+var changesSomething = lazy.Regexp(`>[^&]|\b(?:put|del|txn|add|remove|apply|create|tee|xargs|restore|enable)\b`)
+
+// onlyLooks reports whether a command certainly leaves the cluster and its machines as they are.
+func onlyLooks(command string) bool {
+	lookers := strings.Fields("cat df diff dig etcdctl file grep head ip journalctl less ls lsof man nc netstat " +
+		"nslookup ping ps ss stat tail top tree uname which")
+	words := firstWords(command)
+	looks := slices.Contains(lookers, words.Program()) || words.Has("get", "describe", "status", "logs", "ps", "version")
+	return looks && !changesSomething().MatchString(command)
+}
+
+// dispatch gives a command to the shell, in the way that suits it.
+func (s *Session) dispatch(r *Result) {
+	if codeblock.IsInteractiveWatch(r.Text) {
+		s.openWatchPrompt(r)
+		return
+	}
+	if codeblock.ReadsTransaction(r.Text) && !s.askForTransaction(r) {
+		return
+	}
+	if _, err := s.world().Console().Vars(reader()).Read(r.Text); err != nil {
+		r.reject(err)
+		return
+	}
+
+	commands := codeblock.Split(r.Text)
+	if len(commands) > 0 && startsServer(commands[len(commands)-1]) && firstWords(r.Text).At(0) != "for" {
+		s.startServer(r, r.Text)
+		return
+	}
+	s.makeDirectory(r)
+	switch outlook := s.foresee(r.Text); {
+	case s.aborted:
+	case strings.Contains(outlook.stderr, "waiting for the database lock"):
+		s.runWithoutServer(r)
+	case outlook.edit != nil:
+		s.editFile(r, outlook.edit)
+	case outlook.endless:
+		s.runInShell(r, inBackground(r.Text))
+	default:
+		s.runInShell(r, r.Text)
+	}
+}
+
+// makeDirectory creates the directory of a backup or an edited file. Pages often assume that it exists.
+func (s *Session) makeDirectory(r *Result) {
+	words := firstWords(r.Text).Bare()
+	file := ""
+	if at := words.Index("save"); at > 0 && words.Program() == "etcdctl" {
+		file = words.At(at + 1)
+	} else if opensEditor(r.Text) {
+		file = words.At(1)
+	}
+	directory := path.Dir(file)
+	if !s.hasHosts() || r.block.Block < 0 || !path.IsAbs(file) || strings.Contains(directory, "$") {
+		return
+	}
+	if s.quietly("[ ! -d "+quote(directory)+" ] && mkdir -p "+quote(directory)) == 0 {
+		r.note(msg.New("The page assumes that this directory exists, so it was created: %s", directory))
+	}
+}
+
+// reject ends a command that the shell cannot read.
+func (r *Result) reject(err error) {
+	mistake, fromShell := errors.AsType[*shell.Error](err)
+	switch {
+	case !fromShell:
+		r.end(Failed, msg.Of(err))
+	case mistake.NotSimulated:
+		r.end(NotSimulated, mistake.Mistake.Problem())
+	default:
+		r.end(Failed, mistake.Mistake.Problem())
+	}
+}
+
+func inBackground(command string) string {
+	switch {
+	case strings.HasSuffix(command, "&"):
+		return command
+	case strings.Contains(command, "<<"):
+		return "{ " + command + "\n} &"
+	}
+	return command + " &"
+}
+
+// outlook is what a command has done in a copy of the world.
+type outlook struct {
+	endless bool
+	edit    *shell.Edit
+	stderr  string
+}
+
+var (
+	loopsForever = lazy.Regexp(`^while +(?:true|:|\[ 1 \])`)
+	takesItsTime = lazy.Regexp(`\b(?:sleep|timeout|wait|rollout|check +perf|check +datascale)\b`)
+	holdsLock    = lazy.Regexp(`etcdctl .*\block\b`)
+)
+
+// foresee finds out whether a command would end by itself. Trying it is more reliable than reading it, because it may
+// hide behind an alias, a variable or a container.
+func (s *Session) foresee(command string) outlook {
+	patience := 20 * sim.Second
+	switch {
+	case loopsForever().MatchString(command):
+		return outlook{endless: !strings.Contains(command, "break")}
+	case holdsLock().MatchString(command) && !strings.Contains(command, "\n"):
+		patience = 3 * sim.Second
+	case takesItsTime().MatchString(command):
+		return outlook{}
+	}
+	return s.try(s.world().Clone(), command, patience)
+}
+
+func (s *Session) try(w *world.World, command string, patience sim.Time) (o outlook) {
+	id, first := w.Console().Commands()+1, w.Console().Printed().Len()
+	if w.Do(script.Shell{Text: command}) != nil {
+		return o // The run itself will report the error.
+	}
+	o.endless = !s.advance(w, w.Advance, patience, func() bool { return hasReturned(w, id) })
+
+	all := w.Console().Printed()
+	for i := max(first, all.First()); i < all.Len(); i++ {
+		if p := all.Ref(i); p.ID == id {
+			_, stderr, _ := p.Text()
+			o.stderr += stderr
+			if p.Edit() != nil {
+				o.edit = p.Edit()
+			}
+		}
+	}
+	return o
+}
+
+// hasReturned reports whether a shell's command has ended or is asking for a password.
+func hasReturned(w *world.World, id uint64) bool {
+	runs, _ := w.Console().ShellRuns(id)
+	return !runs || w.Console().PromptingCommand(reader()) == id
+}
+
+// give passes a command to the run, and sends what it prints to a result.
+func (s *Session) give(r *Result, c script.Command) (id uint64, err error) {
+	id = s.world().Console().Commands() + 1
+	if err := s.run.Do(c); err != nil {
+		return 0, err
+	}
+	s.listeners[id] = r
+	r.commands = append(r.commands, id)
+	return id, nil
+}
+
+// runInShell runs a text to its end. What it leaves in the background keeps the result running.
+func (s *Session) runInShell(r *Result, text string) {
+	id, err := s.give(r, script.Shell{Text: text})
+	if err != nil {
+		r.reject(err)
+		return
+	}
+	for s.wait(longestCommand, func() bool { return hasReturned(s.world(), id) }) {
+		if s.world().Console().PromptingCommand(reader()) != id {
+			s.detach(r)
+			return
+		}
+		if !s.typePassword(r) {
+			break
+		}
+	}
+
+	_ = s.run.Do(script.Interrupt{}) // It fails only if the command has just ended.
+	if !s.aborted {
+		r.end(Failed, msg.New("This had not finished after ten simulated minutes, so it was interrupted"))
+	}
+}
+
+// quietly runs a command that the reader does not see, and returns its exit code.
+func (s *Session) quietly(text string) int {
+	r := &Result{state: Working}
+	if _, err := s.give(r, script.Shell{Text: text}); err != nil {
+		return 1
+	}
+	s.Collect()
+	s.wait(sim.Minute, func() bool { return hasReturned(s.world(), r.commands[0]) })
+	delete(s.listeners, r.commands[0])
+	return r.Exit
+}

@@ -1,0 +1,115 @@
+// Package markdown finds a tutorial's code blocks and settings in its source, as static/runnable/page.js does in the
+// rendered page. It is apart from package tutorial so that the browser's engine needs no Markdown parser.
+package markdown
+
+import (
+	"bytes"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/text"
+
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+)
+
+var (
+	frontMatter = regexp.MustCompile(`\A(?s:---\n.*?\n---|\+\+\+\n.*?\n\+\+\+)\n`)
+	tag         = regexp.MustCompile(`<(/?)(div|script|section|span)\b((?:[^>"']|"[^"]*"|'[^']*')*)>`)
+	attribute   = regexp.MustCompile(`data-etcd-(\w+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s>]+)))?`)
+	comment     = regexp.MustCompile(`(?s)<!--.*?-->`)
+	fence       = regexp.MustCompile("(?m)^\\s*(?:```|~~~)")
+)
+
+type reader struct {
+	page  tutorial.Page
+	open  []map[string]string // the data-etcd attributes of each element that is open, outermost first
+	intro strings.Builder
+}
+
+// Read returns the page in a Markdown file. Any text is valid.
+func Read(source string) tutorial.Page {
+	source = strings.ReplaceAll(source, "\r\n", "\n")
+	header := frontMatter.FindString(source)
+	r := &reader{}
+	r.read([]byte(source[len(header):]), strings.Count(header, "\n"))
+	return r.page
+}
+
+// read reads a text that comes after so many lines of the file.
+func (r *reader) read(source []byte, skipped int) {
+	root := goldmark.DefaultParser().Parse(text.NewReader(source))
+	line, counted := skipped+1, 0
+	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // It never returns an error.
+		if !entering || n.Type() != ast.TypeBlock || n.Lines().Len() == 0 {
+			return ast.WalkContinue, nil
+		}
+		start := max(n.Lines().At(0).Start, counted)
+		line += bytes.Count(source[counted:start], []byte("\n"))
+		counted = start
+
+		body := n.Lines().Value(source)
+		switch n := n.(type) {
+		case *ast.FencedCodeBlock:
+			r.addBlock(string(body), line)
+		case *ast.CodeBlock:
+			if fence.Match(body) { // MkDocs indents the content of tabs and notes.
+				r.read(body, line-1)
+			} else {
+				r.addBlock(string(body), line)
+			}
+		case *ast.HTMLBlock:
+			if n.HasClosure() {
+				body = slices.Concat(body, n.ClosureLine.Value(source))
+			}
+			r.readTags(comment.ReplaceAllString(string(body), ""))
+		default:
+			r.intro.Write(body)
+			r.intro.WriteString("\n")
+		}
+		return ast.WalkContinue, nil
+	})
+}
+
+func (r *reader) addBlock(code string, line int) {
+	s := tutorial.Source{Text: code, Line: line, Intro: r.intro.String()}
+	r.intro.Reset()
+	for _, attributes := range r.open {
+		for name, value := range attributes {
+			switch name {
+			case "skip":
+				s.Skip = true
+			case "before":
+				s.Before = value
+			case "on":
+				s.On = value
+			}
+		}
+	}
+	r.page.Sources = append(r.page.Sources, s)
+}
+
+func (r *reader) readTags(markup string) {
+	for _, t := range tag.FindAllStringSubmatch(markup, -1) {
+		if t[1] == "/" {
+			r.open = r.open[:max(len(r.open)-1, 0)]
+			continue
+		}
+		attributes := map[string]string{}
+		for _, a := range attribute.FindAllStringSubmatch(t[3], -1) {
+			attributes[a[1]] = html.UnescapeString(a[2] + a[3] + a[4])
+		}
+		if config, found := attributes["config"]; found {
+			r.page.Config = config
+		}
+		if setup, found := attributes["setup"]; found {
+			r.page.Setup = setup
+		}
+		if !strings.HasSuffix(t[3], "/") {
+			r.open = append(r.open, attributes)
+		}
+	}
+}

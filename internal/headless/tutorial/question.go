@@ -1,0 +1,123 @@
+package tutorial
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// QuestionKind says what a command needs from the reader.
+type QuestionKind int
+
+// The kinds. All but Values have one Blank.
+const (
+	Values      QuestionKind = iota // for the placeholders in its text
+	Password                        // the Blank's Written is the prompt
+	Transaction                     // the input of etcdctl txn
+	File                            // the Blank's Written is the path of a file that is open in an editor
+)
+
+// Question is what a command is waiting for.
+type Question struct {
+	Kind   QuestionKind
+	Result *Result
+	Block  int
+	Blanks []Blank
+}
+
+// Answer fills in the question's blanks, in order, and lets its command continue.
+func (s *Session) Answer(values []string) {
+	if s.Question == nil || len(values) != len(s.Question.Blanks) {
+		return
+	}
+	for i, value := range values {
+		s.Question.Blanks[i].Value = value
+	}
+	s.Question = nil
+	s.Changes++
+}
+
+// ask waits for the reader to confirm or change the blanks, and reports whether they have.
+func (s *Session) ask(r *Result, kind QuestionKind, blanks []Blank) bool {
+	if s.aborted {
+		return false
+	}
+	s.Question = &Question{Kind: kind, Result: r, Block: r.block.Block, Blanks: blanks}
+	s.Changes++
+	return s.pause(struct{}{})
+}
+
+var promptedUser = lazy.Regexp(`(?:assword of |--user[= ]+["']?)([\w.-]+)`)
+
+// typePassword answers etcdctl's prompt, and reports whether it could.
+func (s *Session) typePassword(r *Result) bool {
+	prompt, _ := s.world().Console().PasswordPrompt(reader())
+	user := "root"
+	if m := promptedUser().FindStringSubmatch(prompt + " " + r.Text); m != nil {
+		user = m[1]
+	}
+
+	revealed := s.Tutorial.passwords[user]
+	blanks := []Blank{{Written: prompt, Value: cmp.Or(s.values.passwords[user], revealed, "tulip")}}
+	switch {
+	case strings.Contains(prompt, "again"):
+	case revealed != "" && r.block.Block != Terminal || r.block.unattended:
+		r.note(msg.New("The password that was typed for %s is: %s", user, blanks[0].Value))
+	case !s.ask(r, Password, blanks):
+		return false
+	}
+	s.values.passwords[user] = blanks[0].Value
+	return s.run.Do(script.Password{Text: blanks[0].Value}) == nil
+}
+
+// askForTransaction gets the input of a txn command that the page does not show.
+func (s *Session) askForTransaction(r *Result) bool {
+	if r.block.unattended {
+		r.end(Skipped, msg.New("This waits for a transaction to be typed"))
+		return false
+	}
+	blanks := []Blank{{Value: "value(\"greeting\") = \"hello\"\n\nput greeting goodbye\n\nget greeting"}}
+	if !s.ask(r, Transaction, blanks) {
+		return false
+	}
+	r.Text += " <<'END_OF_INPUT'\n" + blanks[0].Value + "\n\n\n\nEND_OF_INPUT"
+	return true
+}
+
+// editFile stands in for vi or nano. A page usually shows a new file's text right after the command that opens it.
+func (s *Session) editFile(r *Result, file *shell.Edit) {
+	blanks := []Blank{{Written: file.Path, Value: file.Text}}
+	if shown := s.textAfter(r); file.Text == "" {
+		blanks[0].Value = shown
+	}
+	r.Command.Output = nil
+	if r.block.unattended && blanks[0].Value == file.Text {
+		r.end(Skipped, msg.New("This file has to be edited by hand"))
+		s.doubtful = true
+		return
+	}
+	if !r.block.unattended && !s.ask(r, File, blanks) {
+		return
+	}
+
+	save, err := file.Save(blanks[0].Value, s.world().Console().Vars(reader()))
+	if err != nil {
+		r.reject(err)
+		return
+	}
+	s.runInShell(r, save.Text)
+	if r.Exit == 0 {
+		r.note(msg.New("Saved %s", file.Path))
+	}
+}
+
+func (s *Session) textAfter(r *Result) string {
+	if r.Command.Output != nil || r.block.Block < 0 {
+		return strings.Join(r.Command.Output, "\n")
+	}
+	return s.Tutorial.Blocks[r.block.Block].next
+}

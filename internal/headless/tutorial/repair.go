@@ -1,0 +1,66 @@
+package tutorial
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// repairs undo what editors and blog engines do to commands. Each would make the command fail in a real terminal.
+var repairs = []struct {
+	find        func() *regexp.Regexp
+	replacement string
+	mistake     string
+}{
+	{lazy.Regexp("\u00a0"), " ", msg.Mark("non-breaking spaces")},
+	{lazy.Regexp(`\\[ \t]+(?:#.*)?\n`), "\\\n", msg.Mark("a space or a comment after a backslash")},
+	{lazy.Regexp(`([^\\\s])[ \t]*\n([ \t]*--[a-z])`), "$1 \\\n$2", msg.Mark("a missing backslash")},
+	{lazy.Regexp(`(\s)[–—]-?([a-z]{2})`), "$1--$2", msg.Mark("a typographic dash")},
+	{lazy.Regexp(`([\s=(])[“”]([^"“”\n]*)[“”]`), `$1"$2"`, msg.Mark("typographic quotes")},
+}
+
+// repair returns a command as its author meant it, and why it would not have worked as it was.
+func repair(command string) (string, []msg.Text) {
+	var mistakes []msg.Text
+	for _, r := range repairs {
+		before := command
+		for _, at := range slices.Backward(r.find().FindAllStringIndex(before, -1)) {
+			if !codeblock.IsText(before, at[1]-1) {
+				fixed := r.find().ReplaceAllString(before[at[0]:at[1]], r.replacement)
+				command = command[:at[0]] + fixed + command[at[1]:]
+			}
+		}
+		if command != before {
+			mistakes = append(mistakes,
+				msg.New("A real shell would not run this as it is written, because of %v", msg.Marked(r.mistake)))
+		}
+	}
+	return command, mistakes
+}
+
+// clientFlags are those of etcdctl that etcdutl does not have.
+var clientFlags = []string{"--endpoints", "--cacert", "--cert", "--key", "--user"}
+
+// modernize gives etcdutl the two commands that etcdctl had until 3.5, and that most pages on backups still use.
+func modernize(command string) (string, []msg.Text) {
+	call := codeblock.Etcdctl(command)
+	verb := call.At(call.Index("snapshot") + 1)
+	if !call.Has("snapshot") || verb != "restore" && verb != "status" {
+		return command, nil
+	}
+
+	words := []string{command[:call[0].Start] + "etcdutl"}
+	for i := 1; i < len(call); i++ {
+		name, _, glued := strings.Cut(call[i].Text, "=")
+		if !slices.Contains(clientFlags, name) {
+			words = append(words, command[call[i].Start:call[i].End])
+		} else if !glued {
+			i++
+		}
+	}
+	return strings.Join(words, " "), []msg.Text{msg.New("Since etcd 3.6, snapshot %s needs etcdutl and not etcdctl", verb)}
+}

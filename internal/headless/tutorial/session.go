@@ -1,0 +1,299 @@
+package tutorial
+
+import (
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Terminal is the block number of commands that a reader types, and Setup that of the Start's commands.
+const (
+	Terminal = -1
+	Setup    = -2
+)
+
+// Attempt is one press of Run.
+type Attempt struct {
+	Block   int
+	Text    string // what the reader has made of the block, or "" if it is unchanged
+	Results []*Result
+	Done    bool
+	// Doubtful is set if an earlier command was not simulated, and might have changed the cluster.
+	Doubtful bool
+
+	unattended bool // suggestions are accepted without asking
+	installing bool // it has downloaded something
+}
+
+// Session is a tutorial that is being followed in a run. It is used by one goroutine.
+//
+// Its commands are carried out by a coroutine, so that their code reads in order although a browser needs control back
+// every few milliseconds. Work resumes it. Between two calls, the host may let time pass in the run.
+type Session struct {
+	Tutorial *Tutorial
+	Attempts map[int]*Attempt // the latest of each block, including Setup
+	History  []*Result        // the latest commands, without the setup's
+	Question *Question        // that the current command is waiting on, or nil
+	Changes  int              // grows whenever any of the above changes
+
+	run   *run.Run
+	queue []*Attempt // the first is under way
+
+	resume  func() (struct{}, bool)
+	release func()
+	pause   func(struct{}) bool
+	aborted bool // the first attempt in the queue is to end at once
+
+	results    int
+	listeners  map[uint64]*Result // by the number of their command in the console
+	printed    int                // how much of the console's output has been read
+	background []*Result
+	doubtful   bool
+
+	values      values
+	servers     map[string]*server // by the name that Docker or goreman has for them
+	watchPrompt *Result            // an etcdctl watch -i, or nil
+}
+
+// maxHistory is how many commands the terminal remembers.
+const maxHistory = 200
+
+// NewSession begins a tutorial in a new run of its Start's Config. The caller has to Close it.
+func NewSession(t *Tutorial, r *run.Run) *Session {
+	s := &Session{Tutorial: t, Attempts: map[int]*Attempt{}, run: r, listeners: map[uint64]*Result{},
+		values: newValues(), servers: map[string]*server{}}
+	s.resume, s.release = iter.Pull(s.follow)
+	s.enqueue(&Attempt{Block: Setup, unattended: true})
+	return s
+}
+
+// Close ends the session.
+func (s *Session) Close() { s.release() }
+
+func (s *Session) world() *world.World { return s.run.Head() }
+
+// Run adds a block to the queue. Text replaces the block's own, unless it is "". For Terminal, it is what was typed.
+func (s *Session) Run(block int, text string) { s.enqueue(&Attempt{Block: block, Text: text}) }
+
+// RunUnattended is Run for a block whose questions are answered with their suggestions.
+func (s *Session) RunUnattended(block int) { s.enqueue(&Attempt{Block: block, unattended: true}) }
+
+func (s *Session) enqueue(a *Attempt) {
+	if s.Question != nil {
+		s.abort()
+	}
+	s.queue = append(s.queue, a)
+	s.Changes++
+}
+
+// Queued reports whether a block is under way or waiting for its turn.
+func (s *Session) Queued(block int) bool {
+	return slices.ContainsFunc(s.queue, func(a *Attempt) bool { return a.Block == block })
+}
+
+// Busy reports whether Work has something to do.
+func (s *Session) Busy() bool { return len(s.queue) > 0 && s.Question == nil }
+
+// Work computes for a moment. The run has to be at its end.
+func (s *Session) Work() {
+	if s.Busy() {
+		s.resume()
+	}
+}
+
+// Cancel ends the command that is under way, and empties the queue.
+func (s *Session) Cancel() {
+	if len(s.queue) > 0 && s.queue[0].Block != Setup {
+		s.queue = s.queue[:1]
+		s.abort()
+	}
+}
+
+func (s *Session) abort() {
+	s.aborted = true
+	s.Question = nil
+	s.Changes++
+}
+
+// Stop ends a command that is running in the background, as Ctrl-C would. The run has to be at its end.
+func (s *Session) Stop(id int) {
+	for _, r := range s.background {
+		if r.ID == id {
+			s.signal(r)
+			return
+		}
+	}
+}
+
+// Background returns the commands that are running there, oldest first.
+func (s *Session) Background() []*Result { return s.background }
+
+// follow is the coroutine.
+func (s *Session) follow(pause func(struct{}) bool) {
+	closed := false
+	s.pause = func(struct{}) bool {
+		closed = closed || !pause(struct{}{})
+		s.aborted = s.aborted || closed
+		return !s.aborted
+	}
+	for !closed {
+		s.attempt(s.queue[0])
+		s.queue = s.queue[1:]
+		s.aborted = false
+		s.Changes++
+		s.pause(struct{}{})
+	}
+}
+
+func (s *Session) attempt(a *Attempt) {
+	defer func() { a.Done = true }()
+	if last := s.Attempts[a.Block]; last != nil && a.Block != Terminal {
+		for _, r := range last.Results {
+			s.stopAndWait(r)
+		}
+	}
+	s.Attempts[a.Block] = a
+	a.Doubtful = s.doubtful && a.Block != Terminal
+
+	switch a.Block {
+	case Setup:
+		s.setUp(a)
+	case Terminal:
+		s.executeAll(a, typedCommands(a.Text), "")
+	default:
+		s.runBlock(a)
+	}
+	s.wait(betweenBlocks, nil)
+}
+
+// How long a reader is taken to need, in simulated time.
+const (
+	betweenCommands = 100 * sim.Millisecond
+	betweenBlocks   = 500 * sim.Millisecond
+	// settling lets a cluster elect a leader, and then stay connected for the 5 s that member add requires.
+	settling = 8 * sim.Second
+)
+
+func (s *Session) setUp(a *Attempt) {
+	s.wait(settling, nil)
+	var commands []codeblock.Command
+	for _, text := range s.Tutorial.Start.Setup {
+		commands = append(commands, codeblock.Command{Text: text})
+	}
+	s.executeAll(a, commands, "")
+}
+
+// typedCommands reads text that a person has written as commands, so a line that is not one is a mistake to report.
+func typedCommands(text string) []codeblock.Command {
+	if commands := codeblock.Read(text).Commands; commands != nil {
+		return commands
+	}
+	return []codeblock.Command{{Text: strings.TrimSpace(text)}}
+}
+
+func (s *Session) runBlock(a *Attempt) {
+	b := &s.Tutorial.Blocks[a.Block]
+	commands := b.Commands
+	if a.Text != "" {
+		commands = typedCommands(a.Text)
+	}
+	s.executeAll(a, codeblock.Read(b.Before).Commands, "")
+	for _, r := range a.Results {
+		r.Extra = true
+		r.Command.Line = 0
+	}
+
+	if strings.TrimSpace(b.On) == "" {
+		s.executeAll(a, commands, "")
+	}
+	for host := range strings.FieldsSeq(b.On) {
+		if s.quietly("ssh "+quote(host)) != 0 {
+			s.begin(a, codeblock.Command{Text: "ssh " + host}).end(Failed, msg.New("This run has no host %s", host))
+			continue
+		}
+		s.executeAll(a, commands, host)
+		s.quietly("exit")
+	}
+}
+
+func (s *Session) executeAll(a *Attempt, commands []codeblock.Command, host string) {
+	for _, c := range commands {
+		if s.aborted {
+			return
+		}
+		if s.typeAtWatch(c.Text) {
+			continue
+		}
+		r := s.begin(a, c)
+		r.Host = host
+		s.execute(r)
+		s.Changes++
+	}
+}
+
+func (s *Session) begin(a *Attempt, c codeblock.Command) *Result {
+	s.results++
+	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a}
+	a.Results = append(a.Results, r)
+	if a.Block != Setup {
+		s.History = append(s.History[max(len(s.History)-maxHistory+1, 0):], r)
+	}
+	s.Changes++
+	return r
+}
+
+// portion is how many turns are computed between two pauses, at most.
+const portion = 256
+
+// wait lets time pass in the run until a condition holds, and reports whether it does. The condition may be nil.
+func (s *Session) wait(limit sim.Time, until func() bool) bool {
+	return s.advance(s.world(), s.run.Advance, limit, func() bool {
+		s.Collect()
+		return until != nil && until()
+	})
+}
+
+// advance is wait for any world. It looks at the condition every few simulated milliseconds.
+func (s *Session) advance(w *world.World, step func(sim.Time, int) bool, limit sim.Time, until func() bool) bool {
+	const shortest = 5 * sim.Millisecond
+	began := w.Now()
+	for to := began; !until(); {
+		if w.Now() >= began+limit || w.Broken() != nil || !s.pause(struct{}{}) {
+			return false
+		}
+		if w.Now() >= to {
+			to = min(w.Now()+max(shortest, (w.Now()-began)/8), began+limit)
+		}
+		step(to, portion)
+	}
+	return true
+}
+
+// Collect passes on what the run has printed since the last call.
+func (s *Session) Collect() {
+	all := s.world().Console().Printed()
+	for s.printed = max(s.printed, all.First()); s.printed < all.Len(); s.printed++ {
+		p := all.Ref(s.printed)
+		r := s.listeners[p.ID]
+		if r == nil {
+			continue
+		}
+		stdout, stderr, exit := p.Text()
+		r.print(stdout, false)
+		r.print(stderr, true)
+		for _, remark := range p.Remarks() {
+			r.note(remark)
+		}
+		if p.Done && r.state == Working {
+			r.Exit = exit
+		}
+		s.Changes++
+	}
+	s.reap()
+}

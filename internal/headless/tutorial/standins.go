@@ -1,0 +1,201 @@
+package tutorial
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// The shell refuses Docker, goreman and installers. Tutorials use them only to get etcd running, so a session does that
+// another way, and says what it has done.
+
+// server is an etcd that Docker or goreman has a name for.
+type server struct {
+	command string
+	result  *Result
+}
+
+var (
+	downloads = lazy.Regexp(`\bwget |\bgit clone|\bcurl [^\n]*(?:\\\n.*)?(?:\.tar\.gz|\.zip|github\.com|_URL\}?/)|` +
+		`\b(?:apt|apt-get|yum|dnf|brew|snap|go|zypper|apk) +(?:-\S+ +)*(?:install|update|get|add)\b|\b(?:tar|unzip) `)
+	handlesPrograms = lazy.Regexp(`^(?:sudo +)?(?:cd|cp|mv|ln|install|rm|chmod|ls)\b.*` +
+		`(?:etcd-v?[\d$]|linux.amd64|etcd-download|/bin\b)`)
+	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +create|rmi)|` +
+		`useradd|groupadd|adduser|firewall-cmd|ufw|setenforce)\b`)
+)
+
+// skipInstallation skips a command that installs etcd or prepares a machine for it, and reports whether it did.
+func (s *Session) skipInstallation(r *Result) bool {
+	a, words := r.block, firstWords(r.Text)
+	usesEtcd := slices.Contains([]string{"etcd", "etcdctl", "etcdutl", "kubectl", "systemctl"}, words.Program())
+	movesDownload := a.installing && slices.Contains([]string{"cd", "cp", "mv", "ln", "rm", "install"}, words.Program())
+	switch {
+	case a.Block < 0 || usesEtcd || isDocker(words) && !needsNoSetup().MatchString(r.Text):
+		return false
+	case needsNoSetup().MatchString(r.Text):
+		r.end(Skipped, msg.New("This step is not needed in the simulator"))
+	case strings.Contains(r.Text, "<<"):
+		return false
+	case downloads().MatchString(r.Text) && !strings.Contains(r.Text, ":23"), movesDownload,
+		handlesPrograms().MatchString(r.Text):
+		a.installing = true
+		r.end(Skipped, msg.New("Nothing is downloaded or installed here. etcd and its tools are already there"))
+	default:
+		return false
+	}
+	return true
+}
+
+// standIn carries out a command for Docker or goreman, and reports whether it did. It may also just rewrite the command.
+func (s *Session) standIn(r *Result) bool {
+	words := firstWords(r.Text).Bare()
+	c, runsContainer := readContainer(r.Text, words)
+	isCompose := words.Program() == "docker-compose" || isDocker(words) && words.At(1) == "compose"
+	verb := words.Index("stop", "kill", "rm", "start", "restart")
+	switch {
+	case !s.hasHosts() && (runsContainer || isCompose && words.Has("up")):
+		r.end(Skipped, alreadyRunning())
+	case !s.hasHosts() && startsService(words) && s.allMembersUp():
+		r.note(msg.New("This cluster was started in advance, so it does not read unit files or configuration files"))
+		return false
+	case runsContainer:
+		s.runContainer(r, c)
+	case words.Program() == "goreman" && s.hasHosts():
+		return s.goreman(r, words)
+	case (isDocker(words) || isCompose) && verb > 0 && verb <= 2 && s.hasHosts():
+		return s.control(r, words.At(verb), words[verb+1:])
+	case (isDocker(words) || isCompose) && verb > 0 && verb <= 2:
+		s.controlMembers(r, words.At(verb), words[verb+1:])
+		return false
+	case (isDocker(words) || words.Program() == "kubectl") && words.Has("exec", "run"):
+		return s.enterContainer(r, words)
+	default:
+		return false
+	}
+	return true
+}
+
+func (s *Session) runContainer(r *Result, c container) {
+	r.Text = c.command()
+	r.Command.Output = nil // Docker prints the container's ID.
+	r.note(msg.New("Docker is not simulated, so etcd runs directly, with the container's flags and variables"))
+	s.servers[c.name] = &server{r.Text, r}
+	s.startServer(r, r.Text)
+	if password := c.variable("ETCD_ROOT_PASSWORD"); c.bitnami && password != "" && r.state == Running {
+		s.quietly("etcdctl user add root:" + password + " && etcdctl user grant-role root root && etcdctl auth enable")
+	}
+}
+
+// enterContainer handles docker exec and kubectl exec where the shell would refuse them.
+func (s *Session) enterContainer(r *Result, words codeblock.Words) bool {
+	last := words[len(words)-1:]
+	if program := last.Program(); program == "sh" || program == "bash" {
+		if words.Program() == "kubectl" && !strings.Contains(r.Text, "etcd") {
+			return false
+		}
+		r.end(Skipped, msg.New("There is no separate shell in the container. The next commands run on its host"))
+		return true
+	}
+	if !isDocker(words) || s.world().Config().Hosts != config.HostsEmpty {
+		return false
+	}
+
+	var variables []string
+	for i, w := range words {
+		if name := words[i : i+1].Program(); slices.Contains([]string{"etcd", "etcdctl", "etcdutl", "sh", "bash"}, name) &&
+			!isContainerName(words, i) {
+			r.Text = r.Text[:words[0].Start] + strings.Join(append(variables, r.Text[w.Start:]), " ")
+			r.note(msg.New("Docker is not simulated, so this runs on the host"))
+			break
+		}
+		if previous := words.At(i - 1); previous == "-e" || previous == "--env" {
+			variables = append(variables, asAssignment(r.Text[w.Start:w.End]))
+		}
+	}
+	return false
+}
+
+// isContainerName reports whether a word of docker exec is followed by the program to run, and so is not that itself.
+func isContainerName(words codeblock.Words, at int) bool {
+	return slices.ContainsFunc([]string{"etcd", "etcdctl", "etcdutl", "sh", "bash"}, func(program string) bool {
+		return words[at+1:].Program() == program || words.At(at-1) == "--name"
+	})
+}
+
+// control stops or starts servers by name, and reports whether it knows them.
+func (s *Session) control(r *Result, verb string, arguments codeblock.Words) (known bool) {
+	for _, w := range arguments {
+		named := s.servers[w.Text]
+		if named == nil {
+			continue
+		}
+		known = true
+		r.Command.Output = nil
+		if r.state == Working {
+			r.state = Ran
+		}
+		if verb != "start" {
+			s.stopAndWait(named.result)
+			r.note(msg.New("%s was stopped", w.Text))
+		}
+		if (verb == "start" || verb == "restart") && named.result.state != Running {
+			named.result = r
+			s.startServer(r, named.command)
+		}
+	}
+	return known
+}
+
+// controlMembers rewrites docker stop and docker start for a ready cluster, if each container has a member's name.
+func (s *Session) controlMembers(r *Result, verb string, containers codeblock.Words) {
+	format := map[string]string{"stop": "stop %[1]v", "kill": "crash %[1]v", "start": "restart %[1]v",
+		"restart": "stop %[1]v; sleep 1; restart %[1]v"}[verb]
+	var commands []string
+	for _, w := range containers {
+		i := slices.IndexFunc(s.members(), func(m liveMember) bool { return m.name == w.Text })
+		if i < 0 || format == "" {
+			return
+		}
+		commands = append(commands, fmt.Sprintf(format, s.members()[i].host))
+	}
+	if commands != nil {
+		r.Text = strings.Join(commands, "; ")
+		r.Command.Output = nil
+		r.note(msg.New("Docker is not simulated, so this acts on the members directly"))
+	}
+}
+
+func startsProcfile(words codeblock.Words) bool {
+	file := words.Flag("-f")
+	return words.Program() == "goreman" && words.Has("start") && !words.Has("run") && (file == "" || file == "Procfile")
+}
+
+// goreman runs the three members of the Procfile in etcd's repository.
+func (s *Session) goreman(r *Result, words codeblock.Words) bool {
+	if at := words.Index("run"); at >= 0 && at+2 < len(words) {
+		return s.control(r, words.At(at+1), words[at+2:])
+	}
+	if !startsProcfile(words) || s.quietly("[ -e Procfile ]") == 0 {
+		return false
+	}
+
+	const peers = "infra1=http://127.0.0.1:12380,infra2=http://127.0.0.1:22380,infra3=http://127.0.0.1:32380"
+	r.state = Ran
+	r.note(msg.New("goreman is not simulated, so these are the members of the Procfile in etcd's repository"))
+	r.Command.Output = nil
+	for i, port := range []int{2379, 22379, 32379} {
+		command := fmt.Sprintf("etcd --name infra%[1]d --listen-client-urls http://127.0.0.1:%[2]d "+
+			"--advertise-client-urls http://127.0.0.1:%[2]d --listen-peer-urls http://127.0.0.1:%[1]d2380 "+
+			"--initial-advertise-peer-urls http://127.0.0.1:%[1]d2380 --initial-cluster-token etcd-cluster-1 "+
+			"--initial-cluster %[3]s", i+1, port, peers)
+		process := s.begin(r.block, codeblock.Command{Line: r.Command.Line, Text: command})
+		s.servers[fmt.Sprintf("etcd%d", i+1)] = &server{command, process}
+		s.startServer(process, command)
+	}
+	return true
+}

@@ -1,0 +1,173 @@
+package tutorial
+
+import (
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+)
+
+// survey is what a page's text says about the cluster that it expects.
+type survey struct {
+	commands []codeblock.Command
+	typed    string // all commands, with the page's simple variables expanded
+	shown    string // those, and every other block
+}
+
+// member is a member as a page lists it.
+type member struct{ name, peerURL, clientURL string }
+
+var assignment = lazy.Regexp(`^(?:export +)?(\w+)=["']?([^\s"'\x60()]*)["']?$`)
+
+func (t *Tutorial) survey() *survey {
+	const longestValue = 1000
+	s := &survey{}
+	var typed, other strings.Builder
+	variables := map[string]string{}
+	lookUp := func(name string) string {
+		if value, known := variables[name]; known && typed.Len() < MaxBytes {
+			return value
+		}
+		return "$" + name
+	}
+	for _, b := range t.Blocks {
+		if !b.Runnable && !b.Skip {
+			other.WriteString(b.Text + "\n")
+		}
+		for _, c := range b.Commands {
+			text := os.Expand(c.Text, lookUp)
+			if m := assignment().FindStringSubmatch(text); m != nil && len(m[2]) <= longestValue {
+				variables[m[1]] = m[2]
+			}
+			s.commands = append(s.commands, c)
+			typed.WriteString(text + "\n")
+			other.WriteString(strings.Join(c.Output, "\n") + "\n")
+		}
+	}
+	s.typed = typed.String()
+	s.shown = s.typed + other.String()
+	return s
+}
+
+// calls returns every call of a program, from the program's name on.
+func (s *survey) calls(program string) (list []codeblock.Words) {
+	for _, c := range s.commands {
+		for _, words := range codeblock.Split(c.Text) {
+			if call := words.From(program); call != nil {
+				list = append(list, call)
+			}
+		}
+	}
+	return list
+}
+
+var (
+	clusterList = lazy.Regexp(`(?:[\w.-]+=https?://[\w.-]+:\d+,?)+`)
+	peerEntry   = lazy.Regexp(`([\w.-]+)=(https?://[\w.-]+:\d+)`)
+	listedAfter = lazy.Regexp(`(?i)(?:cluster|peers)["']?[=: ]+["']?(\S+)`)
+	// A row of etcdctl member list, in its simple format or as a table.
+	memberRow = lazy.Regexp(`started *[,|] *([\w.-]+) *[,|] *(https?://[\w.-]+:\d+) *[,|] *(https?://[\w.-]+:\d+)`)
+)
+
+// founders returns the members in the first --initial-cluster of the page, wherever it is written.
+func (s *survey) founders() (list []member) {
+	for _, m := range listedAfter().FindAllStringSubmatch(s.shown, -1) {
+		for _, entry := range peerEntry().FindAllStringSubmatch(clusterList().FindString(m[1]), -1) {
+			if !slices.ContainsFunc(s.calls("etcdctl"), func(call codeblock.Words) bool { return adds(call, entry[1]) }) {
+				list = append(list, member{name: entry[1], peerURL: entry[2]})
+			}
+		}
+		if list != nil {
+			return list
+		}
+	}
+	return nil
+}
+
+func adds(call codeblock.Words, name string) bool {
+	return call.Has("member") && call.Has("add") && call.Has(name)
+}
+
+// members returns those of the first member list that the page shows, or else its founders.
+func (s *survey) members() (list []member) {
+	for _, row := range memberRow().FindAllStringSubmatch(s.shown, -1) {
+		if slices.ContainsFunc(list, func(m member) bool { return m.name == row[1] }) {
+			break
+		}
+		list = append(list, member{row[1], row[2], row[3]})
+	}
+	if list == nil {
+		return s.founders()
+	}
+	return list
+}
+
+// servers counts the etcd processes that the page starts itself, and reports whether it needs a cluster before that.
+func (s *survey) servers() (count int, usedEarlier bool) {
+	const many = 9
+	for _, c := range s.commands {
+		for _, words := range codeblock.Split(c.Text) {
+			_, inContainer := readContainer(c.Text, words)
+			switch {
+			case startsServer(words) && firstWords(c.Text).At(0) == "for", startsProcfile(words):
+				count += many
+			case startsServer(words), inContainer, s.startsOwnUnit(words):
+				count++
+			case count == 0 && needsCluster(words):
+				usedEarlier = true
+			}
+		}
+	}
+	return count, usedEarlier
+}
+
+func startsServer(words codeblock.Words) bool {
+	return words.Program() == "etcd" && !words.Has("--version", "-version", "--help", "-h", "gateway", "grpc-proxy")
+}
+
+var writesUnit = lazy.Regexp(`(?:>|tee|vim?|nano) +(?:-a +)?\S*/etcd\.service`)
+
+func (s *survey) startsOwnUnit(words codeblock.Words) bool {
+	return startsService(words) && writesUnit().MatchString(s.typed)
+}
+
+func startsService(words codeblock.Words) bool {
+	return words.Program() == "systemctl" && words.Has("start", "restart", "--now") && words.Has("etcd", "etcd.service")
+}
+
+func needsCluster(words codeblock.Words) bool {
+	call := words.From("etcdctl")
+	isRun := words.Program() == "etcdctl" || words.Has("exec")
+	return isRun && len(call) > 1 && !call.Has("version", "--version", "help", "--help", "-h")
+}
+
+var login = lazy.Regexp(`(?:--user[= ]+|ETCDCTL_USER=)["']?([\w.-]+)(?::|["']? +--password[= ]+["']?)([^\s"'$<]+)`)
+
+// passwords returns the first password that each user logs in with.
+func (s *survey) passwords() map[string]string {
+	known := map[string]string{}
+	for _, m := range slices.Backward(login().FindAllStringSubmatch(s.typed, -1)) {
+		known[m[1]] = m[2]
+	}
+	return known
+}
+
+// presumedKeys returns the keys and values that a page shows, if it only reads and so continues another page.
+func (s *survey) presumedKeys() (pairs [][2]string) {
+	if strings.Contains(s.typed, "put") || strings.Contains(s.typed, "kubectl") {
+		return nil
+	}
+	for _, c := range s.commands {
+		call := codeblock.Etcdctl(c.Text)
+		key := call.At(call.Index("get") + 1)
+		isPlain := call.Has("get") && !call.Has("--keys-only") && len(c.Output)%2 == 0
+		for i := 0; isPlain && i < len(c.Output) && strings.HasPrefix(c.Output[i], key); i += 2 {
+			if pair := [2]string{c.Output[i], c.Output[i+1]}; !slices.Contains(pairs, pair) {
+				pairs = append(pairs, pair)
+			}
+		}
+	}
+	return pairs
+}
