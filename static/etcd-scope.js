@@ -10,6 +10,7 @@
 // the attributes are, and what a script can do with the element.
 //
 // With a view attribute the element is a figure instead, which figure.js shows without a frame.
+import { diagnose, framesAreBlocked, outdated, watchPolicy } from './element/diagnose.js';
 import { fileURL } from './site/files.js';
 
 (() => {
@@ -43,63 +44,10 @@ import { fileURL } from './site/files.js';
     'panels', 'actions', 'theme', 'lang', 'allow-links'];
   let requests = 0;
 
-  // --- why something did not load
-
-  const { origin } = new URL(home), source = origin === location.origin ? "'self'" : origin;
-  const blocked = new Set(); // the directives of the page's content security policy that have stopped one of our files
-  document.addEventListener('securitypolicyviolation', e => {
-    const directive = e.effectiveDirective.replace('-elem', '');
-    const ours = e.blockedURI.startsWith(origin) || directive === 'worker-src' && e.blockedURI.startsWith('blob') ||
-      directive === 'require-trusted-types-for';
-    if (!ours || e.disposition !== 'enforce') return;
-    blocked.add(directive);
-    if (directive !== 'frame-src') return;
-    for (const el of document.querySelectorAll('etcd-scope')) if (el.frame) el.failed(new Error(directive));
+  const { origin } = new URL(home);
+  watchPolicy(() => {
+    for (const el of document.querySelectorAll('etcd-scope')) if (el.frame) el.failed(new Error('frame-src'));
   });
-
-  const outdated = 'It has been updated since this page was opened.';
-
-  /**
-   * Reports whether the site now has another build, whose files have other names. Asking also renews the browser's copy
-   * of this script, which a reload alone might not.
-   * @returns {Promise<boolean>}
-   */
-  async function isOutdated() {
-    const latest = await fetch(new URL('etcd-scope.js', home), { cache: 'reload' })
-      .then(response => response.text()).catch(() => '');
-    const name = latest.match(/figure\.[0-9a-f]{10}\.js/)?.[0];
-    return Boolean(name) && !fileURL('figure.js').endsWith(name);
-  }
-
-  // Browsers hide the reason for a failed load from scripts, so this tries each thing that a figure needs.
-  async function diagnose(error, isFigure) {
-    const policy = needs => "This page's Content Security Policy blocks it. Add these sources to it. If a " +
-      `directive is new, also give it the sources of default-src.\n${needs.join(';\n')}`;
-    if (!isFigure) return policy(['frame-src ' + source]);
-    if (!window.WebAssembly) return 'WebAssembly is turned off in this browser, as it is in Lockdown Mode.';
-    const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0); // the smallest module
-    const compiles = await WebAssembly.instantiate(empty).then(() => true, () => false);
-    const url = fileURL('figure.js');
-    const get = mode => fetch(url, { mode, cache: 'no-store' }).catch(() => null);
-    const response = await get('cors'), reachable = response || await get('no-cors');
-    await new FontFace('probe', `url("${fileURL('inter-latin.woff2')}")`).load().catch(() => null);
-    await new Promise(done => setTimeout(done, 100)); // violations are reported in tasks of their own
-    if (blocked.has('require-trusted-types-for')) {
-      return 'Figures do not work on a page that requires Trusted Types. In etcdscope, copy the code under ' +
-        'Share > Embed the whole simulator instead.';
-    }
-    const needs = [
-      (!compiles || blocked.has('script-src')) && `script-src ${source} 'wasm-unsafe-eval'`,
-      blocked.has('connect-src') && 'connect-src ' + source,
-      blocked.has('worker-src') && 'worker-src ' + (origin === location.origin ? source : 'blob:'),
-    ].filter(Boolean);
-    if (needs.length) return policy(blocked.has('font-src') ? [...needs, 'font-src ' + source] : needs);
-    if (!reachable) return `${origin} cannot be reached. Check your connection, then reload the page.`;
-    if (await isOutdated()) return outdated;
-    if (!response) return `${origin} must send this CORS header with its files:\nAccess-Control-Allow-Origin: *`;
-    if (!response.ok) return `${url} responded with ${response.status}. Publish all of etcdscope's files together.`;
-    return `${error.message.trim().replace(/\.$/, '')}. Reload the page to try again.`;
-  }
 
   class EtcdScope extends HTMLElement {
     static observedAttributes = ['run', 'lesson', 'height', 'view', 'script', 'data-controls', ...passed];
@@ -217,7 +165,7 @@ import { fileURL } from './site/files.js';
     // failed says in the element's own box why it did not load. A fallback picture stays.
     async failed(error) {
       this.acceptEarlyPresses(false);
-      const text = await diagnose(error, this.isFigure);
+      const text = this.isFigure ? await diagnose(error, 'etcd-scope.js') : framesAreBlocked();
       const note = Object.assign(document.createElement('p'), { className: 'failure', lang: 'en' });
       note.setAttribute('role', 'alert');
       note.append(document.createElement('b'), text);

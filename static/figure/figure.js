@@ -5,7 +5,7 @@
 import { Events, choice, destination, number, rate } from '../element/api.js';
 import { followClicker } from './clicker.js';
 import { listen } from './input.js';
-import { addFonts, isOnDark, placeControls, toPNG } from './look.js';
+import { addFonts, isOnDark, onThemeChange, placeControls, toPNG } from './look.js';
 import { Previews, fetchPreviews, handOver, twins } from './previews.js';
 import { fetchText, fileURL, pageURL } from '../site/files.js';
 import { loadLanguage, send } from './worker.js';
@@ -22,6 +22,9 @@ const fontsLoaded = addFonts(fileURL), sheet = new CSSStyleSheet();
 const styled = fetchText('figure.css').then(css => sheet.replace(css));
 styled.catch(() => {}); // Each figure reports it.
 
+// A runnable page takes these from here, so that it shares the worker and the fonts with the page's figures.
+export { fontsLoaded, loadLanguage, nextFrame, send };
+
 /** @type {Map<Element, Figure>} */
 const figures = new Map();
 const visibility = new IntersectionObserver(list => list.forEach(e => figures.get(e.target)?.see(e.isIntersecting)));
@@ -31,13 +34,7 @@ let count = 0;
 
 followClicker(() => figures.keys());
 
-const followTheme = () => figures.forEach(figure => figure.followTheme());
-const themes = new MutationObserver(followTheme);
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', followTheme);
-for (const element of [document.documentElement, document.body]) {
-  themes.observe(element, { attributes: true });
-  element.addEventListener('transitionend', e => e.propertyName === 'color' && e.target === element && followTheme());
-}
+onThemeChange(() => figures.forEach(figure => figure.followTheme()));
 
 /** Resolves at the next animation frame, or soon if the tab is hidden and has none. */
 const nextFrame = () => new Promise(resolve => {

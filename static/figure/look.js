@@ -25,6 +25,19 @@ export function isOnDark(element) {
 }
 
 /**
+ * Calls a function whenever the page may have switched between light and dark.
+ * @param {() => void} follow
+ */
+export function onThemeChange(follow) {
+  const themes = new MutationObserver(follow);
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', follow);
+  for (const element of [document.documentElement, document.body]) {
+    themes.observe(element, { attributes: true });
+    element.addEventListener('transitionend', e => e.propertyName === 'color' && e.target === element && follow());
+  }
+}
+
+/**
  * @param {string} svg
  * @returns {Promise<Blob | null>}
  */

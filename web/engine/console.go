@@ -2,7 +2,6 @@ package engine
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -50,6 +49,9 @@ func (e *Engine) input(text string, typed bool) {
 	if isScript(text) {
 		e.printf(wire.LineTyped, "%s", text)
 		e.startScript(text)
+		return
+	}
+	if typed && e.paste(text) {
 		return
 	}
 	if forSimulator(text) && (typed || e.playout.then == wire.KeepPlaying) {
@@ -339,7 +341,11 @@ func (e *Engine) print(p console.Printed, stdout, stderr string) {
 		})
 	}
 	if stderr != "" {
-		add(kindOfStderr(stderr), stderr, func() string { return stderr })
+		kind := wire.LineErr
+		if cmdtext.IsInformational(stderr) {
+			kind = wire.LineOut
+		}
+		add(kind, stderr, func() string { return stderr })
 	}
 }
 
@@ -358,17 +364,4 @@ func (e *Engine) complete(line string) []string {
 		}
 	}
 	return options
-}
-
-// informational matches what etcd's tools, cfssl and openssl print on standard error when all is well.
-var informational = regexp.MustCompile(`\tinfo\t|\[INFO\]|^(-----$|subject=|writing RSA key|.* self-signature ok)`)
-
-// kindOfStderr keeps a program's informational log lines from looking like an error.
-func kindOfStderr(text string) wire.LineKind {
-	for line := range strings.Lines(text) {
-		if !informational.MatchString(strings.TrimSuffix(line, "\n")) {
-			return wire.LineErr
-		}
-	}
-	return wire.LineOut
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/msg"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -48,23 +48,15 @@ func (e *Engine) printNote(kind wire.LineKind, note msg.Text) {
 		return
 	}
 	if e.notes.admit(note) {
-		e.printf(kind, "%s", punctuated(note))
+		e.printf(kind, "%s", cmdtext.Punctuated(note))
 	}
 }
 
 func (e *Engine) printHeldNote() {
 	if !e.notes.held.IsZero() {
-		e.printf(wire.LineNote, "%s", punctuated(e.notes.held))
+		e.printf(wire.LineNote, "%s", cmdtext.Punctuated(e.notes.held))
 		e.notes.held = msg.Text{}
 	}
-}
-
-// punctuated ends a note with a period, unless a colon in its last sentence introduces something to copy.
-func punctuated(note msg.Text) string {
-	if english := note.String(); strings.LastIndex(english, ": ") > strings.LastIndex(english, ". ") {
-		return tr.Of(note)
-	}
-	return tr.Of(note) + "."
 }
 
 // askForMore says why a command needs another line, but not again for each line of a loop or a here-document.

@@ -55,6 +55,10 @@ var calls = map[string]func(call) (any, error){
 	"menu":     draftMenu,
 	"capture":  captureAction,
 	"complete": completeLine,
+
+	"openPage":  openPage,
+	"tickPage":  tickPage,
+	"closePage": closePage,
 }
 
 // Call answers `call` in static/figure/worker.js. The calls are private to the site's pages, and change with them.

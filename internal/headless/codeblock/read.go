@@ -38,6 +38,7 @@ type Command struct {
 type Block struct {
 	Commands []Command
 	Ignored  int  // how many lines are output, or text before the first command
+	Prompted bool // its commands have prompts
 	Plain    bool // a shell can run the text as it is
 }
 
@@ -63,6 +64,7 @@ func Read(text string) Block {
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	r := &reader{lines: dedent(withoutNumbers(lines)), printing: -1}
 	r.findPrompts()
+	r.block.Prompted = r.prompted
 	r.block.Plain = !r.prompted && slices.Equal(r.lines, dedent(lines))
 	for r.at < len(r.lines) {
 		r.readLine()
@@ -271,4 +273,13 @@ func Etcdctl(command string) Words {
 func IsInteractiveWatch(command string) bool {
 	words := Etcdctl(command)
 	return words.Has("watch") && words.Has("-i", "--interactive") && !strings.Contains(command, "<")
+}
+
+// Join returns commands as one text, in the form that Read leaves as it is.
+func Join(commands []Command) string {
+	var texts []string
+	for _, c := range commands {
+		texts = append(texts, c.Text)
+	}
+	return strings.Join(texts, "\n")
 }

@@ -150,6 +150,9 @@ func (s *Session) runWithoutServer(r *Result) {
 	r.note(msg.New("This needs etcd to be stopped, so it was stopped and then started again"))
 }
 
+// HasWatchPrompt reports whether an etcdctl watch -i is running, and takes the lines that are meant for it.
+func (s *Session) HasWatchPrompt() bool { return s.watchPrompt != nil }
+
 func (s *Session) openWatchPrompt(r *Result) {
 	s.watchPrompt = r
 	s.detach(r)

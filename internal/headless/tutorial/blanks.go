@@ -16,9 +16,10 @@ type Blank struct {
 	Written string // as on the page
 	Value   string
 	Choices []Choice // if there is only a fixed set of values
+	// Required is set if there is no suggestion, and the command makes no sense without a value.
+	Required bool
 
 	certain  bool   // the reader need not be asked
-	required bool   // there is no suggestion, and the command makes no sense without a value
 	variable string // its name, if it is one
 }
 
@@ -51,7 +52,7 @@ func (s *Session) fillBlanks(r *Result) bool {
 }
 
 func (s *Session) fill(r *Result, blanks []Blank) bool {
-	if i := slices.IndexFunc(blanks, func(b Blank) bool { return b.required }); i >= 0 && r.block.unattended {
+	if i := slices.IndexFunc(blanks, func(b Blank) bool { return b.Required }); i >= 0 && r.block.unattended {
 		r.end(Skipped, msg.New("This needs a value for %s", blanks[i].Written))
 		return false
 	}
@@ -105,10 +106,10 @@ func (s *Session) placeholders(command string) (blanks []Blank) {
 			continue
 		}
 		b := s.suggest(slot{written, before, command[at[1]:]})
-		if b.required && written[0] == '[' || isOptional(written) {
+		if b.Required && written[0] == '[' || isOptional(written) {
 			b = Blank{Written: written, certain: true}
 		}
-		if !b.required || !isText && (written[0] != '{' || written[1] == '{') {
+		if !b.Required || !isText && (written[0] != '{' || written[1] == '{') {
 			blanks = append(blanks, b)
 		}
 	}
@@ -140,7 +141,7 @@ func (s *Session) unsetVariables(command string) (blanks []Blank) {
 		before, after, _ := strings.Cut(command, written)
 		b := s.suggest(slot{written, before, after})
 		b.variable = name
-		b.required = false // A real shell would expand it to nothing.
+		b.Required = false // A real shell would expand it to nothing.
 		blanks = append(blanks, b)
 	}
 	return blanks
@@ -167,7 +168,7 @@ func (s *Session) foreignIDs(r *Result) (blanks []Blank) {
 			continue
 		}
 		b := s.suggest(slot{written, r.Text[:at[2]], r.Text[at[3]:]})
-		if b.required {
+		if b.Required {
 			r.note(msg.New("%s is an ID from the author's run, and this run has none to put in its place", written))
 			continue
 		}

@@ -15,7 +15,7 @@ func Follow(t *Tutorial) (*Session, error) {
 	defer s.Close()
 	for i, b := range t.Blocks {
 		if b.Runnable {
-			s.RunUnattended(i)
+			s.RunUnattended(i, "")
 		}
 	}
 	for s.Busy() {

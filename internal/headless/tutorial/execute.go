@@ -41,6 +41,7 @@ func (s *Session) execute(r *Result) {
 		r.state = Stopped
 	}
 	s.values.learn(r, s.members())
+	s.explainExpiry(r)
 	s.doubtful = s.doubtful || r.Status() == NotSimulated && !onlyLooks(r.Text)
 
 	editsPod := s.world().Config().Hosts == config.HostsKubeadm && strings.Contains(r.Text, "manifests")
@@ -48,6 +49,16 @@ func (s *Session) execute(r *Result) {
 		s.wait(settling, nil)
 	} else {
 		s.wait(betweenCommands, nil)
+	}
+}
+
+// explainExpiry helps a reader who has taken longer over a page than its lease lasts.
+func (s *Session) explainExpiry(r *Result) {
+	isUsed := func(lease string) bool { return strings.Contains(r.Text, lease) }
+	if r.Status() == Failed && strings.Contains(r.Printed(), "requested lease not found") &&
+		slices.ContainsFunc(s.values.leases, isUsed) {
+		r.note(msg.New("That lease has expired or been revoked. Time passes here as it does on a real cluster, so grant " +
+			"another and try again"))
 	}
 }
 

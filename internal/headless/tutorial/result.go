@@ -51,6 +51,7 @@ type Result struct {
 
 	state    Status // Ran stands for any command that has ended by itself
 	block    *Attempt
+	pieces   int // how many it has printed
 	bytes    int
 	commands []uint64 // the numbers in the console under which it prints
 	isServer bool
@@ -69,6 +70,7 @@ func (r *Result) print(text string, stderr bool) {
 		r.Clipped = true
 	}
 	r.Output = append(r.Output, Piece{text, stderr})
+	r.pieces++
 	for r.bytes += len(text); r.bytes > maxOutputBytes; r.Output = r.Output[1:] {
 		r.bytes -= len(r.Output[0].Text)
 		r.Clipped = true
@@ -86,6 +88,27 @@ func (r *Result) end(status Status, why msg.Text) {
 	r.state = status
 	r.Why = why
 }
+
+// Version is equal for two moments only if a result has not changed between them.
+type Version struct {
+	state         Status
+	text          string
+	pieces, notes int
+}
+
+// Version returns the current version.
+func (r *Result) Version() Version {
+	return Version{r.state, r.Text, r.pieces, len(r.Notes) + len(r.Replacements)}
+}
+
+// Block returns the number of the block that the command belongs to.
+func (r *Result) Block() int { return r.block.Block }
+
+// IsServer reports whether the command is etcd itself, whose output is a log.
+func (r *Result) IsServer() bool { return r.isServer }
+
+// Streams returns the output, with neighboring pieces of one stream joined.
+func (r *Result) Streams() []Piece { return joined(r.Output) }
 
 // Reason returns why a command did not succeed: the simulator's reason, or else the program's error.
 func (r *Result) Reason() msg.Text {

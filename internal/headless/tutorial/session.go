@@ -23,6 +23,7 @@ type Attempt struct {
 	Block   int
 	Text    string // what the reader has made of the block, or "" if it is unchanged
 	Results []*Result
+	Ignored int // how many lines of Text are not commands
 	Done    bool
 	// Doubtful is set if an earlier command was not simulated, and might have changed the cluster.
 	Doubtful bool
@@ -82,7 +83,9 @@ func (s *Session) world() *world.World { return s.run.Head() }
 func (s *Session) Run(block int, text string) { s.enqueue(&Attempt{Block: block, Text: text}) }
 
 // RunUnattended is Run for a block whose questions are answered with their suggestions.
-func (s *Session) RunUnattended(block int) { s.enqueue(&Attempt{Block: block, unattended: true}) }
+func (s *Session) RunUnattended(block int, text string) {
+	s.enqueue(&Attempt{Block: block, Text: text, unattended: true})
+}
 
 func (s *Session) enqueue(a *Attempt) {
 	if s.Question != nil {
@@ -165,7 +168,7 @@ func (s *Session) attempt(a *Attempt) {
 	case Setup:
 		s.setUp(a)
 	case Terminal:
-		s.executeAll(a, typedCommands(a.Text), "")
+		s.executeAll(a, a.typedCommands(), "")
 	default:
 		s.runBlock(a)
 	}
@@ -190,18 +193,20 @@ func (s *Session) setUp(a *Attempt) {
 }
 
 // typedCommands reads text that a person has written as commands, so a line that is not one is a mistake to report.
-func typedCommands(text string) []codeblock.Command {
-	if commands := codeblock.Read(text).Commands; commands != nil {
-		return commands
+func (a *Attempt) typedCommands() []codeblock.Command {
+	block := codeblock.Read(a.Text)
+	if block.Commands == nil {
+		return []codeblock.Command{{Text: strings.TrimSpace(a.Text)}}
 	}
-	return []codeblock.Command{{Text: strings.TrimSpace(text)}}
+	a.Ignored = block.Ignored
+	return block.Commands
 }
 
 func (s *Session) runBlock(a *Attempt) {
 	b := &s.Tutorial.Blocks[a.Block]
 	commands := b.Commands
 	if a.Text != "" {
-		commands = typedCommands(a.Text)
+		commands = a.typedCommands()
 	}
 	s.executeAll(a, codeblock.Read(b.Before).Commands, "")
 	for _, r := range a.Results {

@@ -37,6 +37,7 @@ type Source struct {
 	Intro string // the prose between it and the block before
 
 	Skip   bool   // the author does not want it run
+	Force  bool   // the author wants it run, although it does not look as if it used etcd
 	Before string // commands that stand in for a step that the reader would do by hand
 	On     string // the hosts to run it on, with spaces between them
 }
@@ -74,8 +75,9 @@ func Read(p Page) (*Tutorial, error) {
 
 	t := &Tutorial{}
 	for i, runnable := range codeblock.Choose(texts) {
-		b := Block{Source: p.Sources[i], Runnable: runnable}
-		if runnable {
+		b := Block{Source: p.Sources[i]}
+		b.Runnable = runnable || b.Force && texts[i] != ""
+		if b.Runnable {
 			b.Commands = codeblock.Read(b.Text).Commands
 		} else if i > 0 {
 			b.isOutput = t.Blocks[i-1].precedes(b.Source)

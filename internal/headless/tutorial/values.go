@@ -3,6 +3,7 @@ package tutorial
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -107,26 +108,36 @@ func (s *Session) isOwnID(id string) bool {
 // slot is a blank, and the text of its command on either side.
 type slot struct{ written, before, after string }
 
-// kinds tell what a blank is, by the words before it or else by its name. The first match counts.
-var kinds = []struct{ kind, before, name string }{
-	{"lease", `--lease|lease (?:revoke|timetolive|keep-alive)(?: --\w+)?|lease_?id`, `lease`},
-	{"member", `member (?:remove|update|promote)|move-leader|member_?id`, `member.?id`},
-	{"ca", `--cacert`, `ca.?(?:file|cert|crt)`},
-	{"cert", `--cert`, `cert`},
-	{"key file", `--key`, `key.?file`},
-	{"directory", `--data-dir`, `data.?dir`},
-	{"snapshot", `snapshot (?:save|status|restore)`, `snapshot|backup`},
-	{"host", `://`, `\b(?:ip|host)\b|_ip|ip_|_host`},
-	{"endpoint", `--endpoints`, `endpoint|client.?url`},
-	{"node", `etcd-`, `node.?name`},
-	{"pod", `$^`, `pod`},
-	{"revision", `--rev|compact(?:ion)?`, `^\W*rev`},
-	{"password", `--password`, `passw`},
-	{"user", `user (?:add|get|delete|passwd|grant-role)`, `user`},
-	{"role", `role (?:add|get|delete|grant-permission)`, `role`},
-	{"ttl", `lease grant`, `ttl`},
-	{"key", `\b(?:put|get|del|watch)`, `key|prefix`},
-	{"value", `$^`, `value`},
+// slotKind tells what a blank is, by the words before it or else by its name.
+type slotKind struct {
+	kind         string
+	before, name func() *regexp.Regexp
+}
+
+func newKind(kind, before, name string) slotKind {
+	return slotKind{kind, lazy.Regexp(`(?:` + before + `)$`), lazy.Regexp(name)}
+}
+
+// kinds are in order of precedence.
+var kinds = []slotKind{
+	newKind("lease", `--lease|lease (?:revoke|timetolive|keep-alive)(?: --\w+)?|lease_?id`, `lease`),
+	newKind("member", `member (?:remove|update|promote)|move-leader|member_?id`, `member.?id`),
+	newKind("ca", `--cacert`, `ca.?(?:file|cert|crt)`),
+	newKind("cert", `--cert`, `cert`),
+	newKind("key file", `--key`, `key.?file`),
+	newKind("directory", `--data-dir`, `data.?dir`),
+	newKind("snapshot", `snapshot (?:save|status|restore)`, `snapshot|backup`),
+	newKind("host", `://`, `\b(?:ip|host)\b|_ip|ip_|_host`),
+	newKind("endpoint", `--endpoints`, `endpoint|client.?url`),
+	newKind("node", `etcd-`, `node.?name`),
+	newKind("pod", `$^`, `pod`),
+	newKind("revision", `--rev|compact(?:ion)?`, `^\W*rev`),
+	newKind("password", `--password`, `passw`),
+	newKind("user", `user (?:add|get|delete|passwd|grant-role)`, `user`),
+	newKind("role", `role (?:add|get|delete|grant-permission)`, `role`),
+	newKind("ttl", `lease grant`, `ttl`),
+	newKind("key", `\b(?:put|get|del|watch)`, `key|prefix`),
+	newKind("value", `$^`, `value`),
 }
 
 var examples = map[string]string{"password": "tulip", "user": "mina", "role": "shop", "ttl": "60", "key": "greeting",
@@ -140,12 +151,12 @@ func (at slot) kind() string {
 		return "host"
 	}
 	for _, k := range kinds {
-		if lazy.Regexp(`(?:`+k.before+`)$`)().MatchString(before) && before != "" {
+		if k.before().MatchString(before) && before != "" {
 			return k.kind
 		}
 	}
 	for _, k := range kinds {
-		if lazy.Regexp(k.name)().MatchString(strings.ToLower(at.written)) {
+		if k.name().MatchString(strings.ToLower(at.written)) {
 			return k.kind
 		}
 	}
@@ -177,7 +188,7 @@ func (s *Session) suggest(at slot) Blank {
 	default:
 		b.Value = cmp.Or(examples[kind], s.currentValue(kind, at))
 	}
-	b.required = b.Value == ""
+	b.Required = b.Value == ""
 	return b
 }
 

@@ -69,7 +69,7 @@ func (d *Draft) headers() []byte {
 		text += page + "\n  X-Frame-Options: SAMEORIGIN\n"
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.bundle.Files)) {
-		if name != frontend.Element {
+		if name != frontend.Element && name != frontend.Runner {
 			text += "/" + name + "\n  Cache-Control: " + assets.CacheForever + "\n"
 		}
 	}

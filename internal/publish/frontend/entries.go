@@ -18,12 +18,14 @@ var modules = map[string]string{
 
 // wholeModules are not split, because other sites load them and cannot preload their imports.
 var wholeModules = map[string]string{
-	"figure.js": "figure/figure.js",
+	"figure.js":   "figure/figure.js",
+	"runnable.js": "runnable/session.js",
 }
 
 // classicScripts are the workers, and the scripts that have to run before a page is painted.
 var classicScripts = map[string]string{
 	Element:                "etcd-scope.js",
+	Runner:                 "runnable/loader.js",
 	"guide.js":             "guide/guide.js",
 	"site.js":              "site/site.js",
 	"snapshot-checksum.js": "snapshot/checksum.js",
@@ -37,6 +39,7 @@ var styleSheets = map[string]string{
 	"figure.css":    "styles/figure.css",
 	"guide.css":     "styles/guide.css",
 	"handout.css":   "styles/handout.css",
+	"runnable.css":  "styles/runnable.css",
 
 	"diagnose.css": "styles/diagnose.css",
 	"editor.css":   "styles/editor.css",

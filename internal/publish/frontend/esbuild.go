@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
+
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
 // oldestBrowsers are the browsers that the site is built for. The README and .ci/lint/browsers.mjs name the same ones.
@@ -29,7 +31,8 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 			"regexp-unicode-property-escapes": true,  // esbuild asks for the latest version of Unicode.
 		},
 		LogOverride: map[string]api.LogLevel{"unsupported-regexp": api.LogLevelError}, // It cannot rewrite those.
-		Define:      map[string]string{"PUBLISHED_NAMES": literal(b.names), "BINARY_SIZES": literal(b.sizes)},
+		Define: map[string]string{"PUBLISHED_NAMES": literal(b.names), "BINARY_SIZES": literal(b.sizes),
+			"BLOCK_PATTERNS": literal(codeblock.Patterns)},
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
 		output := strings.TrimSuffix(b.Name(name), path.Ext(name))
@@ -38,7 +41,7 @@ func (b *Bundle) options(entries map[string]string) api.BuildOptions {
 	return o
 }
 
-// literal writes strings and numbers, or lists and maps of them, as JavaScript.
+// literal writes strings and numbers, or lists, maps and structs of them, as JavaScript.
 func literal(value any) string {
 	text, _ := json.Marshal(value) // It cannot fail for those.
 	return string(text)
@@ -125,6 +128,7 @@ func (b *Bundle) addScripts() error {
 		}
 	}
 	delete(b.names, Element)
+	delete(b.names, Runner)
 	scripts, err = b.scripts("[name]-[hash]." + hash)
 	maps.Copy(b.Files, scripts)
 	return err

@@ -17,8 +17,11 @@ import (
 	"strings"
 )
 
-// Element is the script that other sites load, so its name never has a hash.
-const Element = "etcd-scope.js"
+// Other sites load these scripts, so their names never have a hash.
+const (
+	Element = "etcd-scope.js" // defines <etcd-scope>
+	Runner  = "etcd-run.js"   // adds Run to a page's code blocks
+)
 
 // Mode is what a bundle is for.
 type Mode int

@@ -82,6 +82,8 @@ func (r *reader) addBlock(code string, line int) {
 			switch name {
 			case "skip":
 				s.Skip = true
+			case "run":
+				s.Force = true
 			case "before":
 				s.Before = value
 			case "on":

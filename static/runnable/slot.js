@@ -1,0 +1,173 @@
+// The element after a block, which holds its Run button and later its output. Until then it takes up no room.
+
+const css = `
+:host { all: initial !important; display: block !important; margin-top: var(--shift, 0) !important;
+  grid-column: 1 / -1 !important; min-width: 0 !important; direction: ltr }
+:host([hidden]) { display: none !important }
+.bar { position: relative; top: calc(-1 * var(--gap)); left: var(--left); width: var(--width); z-index: 3 }
+.buttons { position: absolute; top: -16px; right: 10px; display: flex; gap: 6px }
+.buttons button { position: relative; display: flex; gap: 6px; align-items: center; height: 27px; margin: 0;
+  padding: 0 10px; border: 1px solid #8a94a3; border-radius: 7px; background: #fff; color: #14181f;
+  font: 500 13px system-ui, sans-serif; white-space: nowrap; cursor: pointer }
+.dark .buttons button { border-color: #66717f; background: #1d242d; color: #e8edf4 }
+.buttons .edit { padding: 0 6px }
+.bar .buttons .run[data-state=ready] { border-color: transparent; background: var(--etcd-accent, #0b66b8);
+  color: var(--etcd-on-accent, #fff) }
+.buttons button:hover { filter: brightness(.93) }
+.buttons button:focus-visible { outline: 2px solid #0b66b8; outline-offset: 1px; box-shadow: 0 0 0 5px #fff }
+.buttons svg { width: 13px; height: 13px; fill: currentColor }
+.run:not([data-state=ready]) svg { display: none }
+.run[data-state=loading] { cursor: progress }
+.output { margin-left: var(--left); width: var(--width) }
+.output:not(:empty) { margin-top: calc(4px - var(--gap)); margin-bottom: max(var(--gap), 12px) }
+.failure { margin: 0; padding: 16px 14px 12px; border: 1px solid #c0341d; border-radius: 8px; background: #fdebe7;
+  color: #14181f; font: 14px/1.5 system-ui, sans-serif; white-space: pre-line; overflow-wrap: anywhere }
+@media (pointer: coarse) { .buttons button::before { content: ""; position: absolute; inset: -9px -3px } }
+@media print { :host { display: none !important } }`;
+
+/** @type {CSSStyleSheet | undefined} */
+let sheet;
+
+const icons = {
+  run: 'M2 1l11 6-11 6z',
+  edit: 'M0 14l1-4 7-7 3 3-7 7zM9 2l2-2 3 3-2 2z',
+};
+
+/**
+ * @param {string} tag
+ * @param {string} className
+ * @param {Node[]} children
+ */
+function element(tag, className, ...children) {
+  const made = document.createElement(tag);
+  made.className = className;
+  made.append(...children);
+  return made;
+}
+
+/** @param {keyof icons} name */
+function button(name) {
+  const namespace = 'http://www.w3.org/2000/svg';
+  const svg = document.createElementNS(namespace, 'svg');
+  svg.setAttribute('viewBox', '0 0 14 14');
+  svg.setAttribute('aria-hidden', 'true');
+  svg.appendChild(document.createElementNS(namespace, 'path')).setAttribute('d', icons[name]);
+  return element('button', name, svg);
+}
+
+/**
+ * Returns the distance from an element's bottom to whatever follows it.
+ * @param {Element} frame
+ * @param {Element | null} next
+ */
+function distanceBelow(frame, next) {
+  const following = next?.getClientRects()[0]?.top ?? frame.parentElement?.getBoundingClientRect().bottom ?? 0;
+  return following - frame.getBoundingClientRect().bottom;
+}
+
+/** @type {WeakMap<Element, Slot>} by their frames */
+const slots = new WeakMap();
+const sizes = new ResizeObserver(list => Slot.align(list.flatMap(entry => slots.get(entry.target) ?? [])));
+
+export class Slot {
+  host = document.createElement('etcd-run');
+  root = this.host.attachShadow({ mode: 'open' });
+  run = button('run');
+  edit = button('edit');
+  output = element('div', 'output');
+  #bar = element('div', 'bar', element('div', 'buttons', this.edit, this.run));
+  #label = this.run.appendChild(document.createTextNode(''));
+  /** @type {Element} */
+  frame = this.host;
+
+  /**
+   * @param {string} text the block's, which tells a screen reader's user one button from another
+   * @param {string[]} labels of Run and of Edit
+   */
+  constructor(text, [run, edit]) {
+    if (!sheet) {
+      sheet = new CSSStyleSheet();
+      sheet.replaceSync(css);
+    }
+    this.root.adoptedStyleSheets = [sheet];
+    this.root.append(this.#bar, this.output);
+    this.readyLabel = run;
+    this.subject = text.trim().replace(/^\$ /, '').split('\n')[0].slice(0, 60);
+    this.edit.title = edit;
+    this.edit.setAttribute('aria-label', `${edit}: ${this.subject}`);
+    this.show('ready');
+  }
+
+  /**
+   * @param {string} state "ready", "loading", "busy" or "done"
+   * @param {string} [label]
+   */
+  show(state, label) {
+    this.run.dataset.state = state;
+    this.#label.data = label || this.readyLabel;
+    this.run.setAttribute('aria-label', `${this.#label.data}: ${this.subject}`);
+  }
+
+  /** @param {boolean} dark */
+  setTheme(dark) {
+    this.#bar.classList.toggle('dark', dark);
+    this.output.dataset.figureScheme = dark ? 'dark' : 'light';
+  }
+
+  /** @param {string} text */
+  fail(text) {
+    const note = element('p', 'failure', new Text(text));
+    note.setAttribute('role', 'alert');
+    this.clearFailure();
+    this.output.prepend(note);
+    this.show('ready');
+  }
+
+  clearFailure() { this.root.querySelector('.failure')?.remove(); }
+
+  remove() {
+    sizes.unobserve(this.frame);
+    this.host.remove();
+  }
+
+  /**
+   * Puts slots after their frames. A page's rules for :last-child, siblings or gaps may then move what follows, so
+   * that is measured and made up for.
+   * @param {{slot: Slot, frame: Element}[]} list
+   */
+  static place(list) {
+    list.forEach(({ slot }) => slot.remove());
+    const before = list.map(({ frame }) => distanceBelow(frame, frame.nextElementSibling));
+    for (const { slot, frame } of list) {
+      slot.frame = frame;
+      slot.host.style.removeProperty('--shift');
+      frame.after(slot.host);
+      slots.set(frame, slot);
+    }
+    const after = list.map(({ slot, frame }) => distanceBelow(frame, slot.host.nextElementSibling));
+    list.forEach(({ slot, frame }, i) => {
+      if (!slot.output.firstChild) slot.host.style.setProperty('--shift', before[i] - after[i] + 'px');
+      sizes.observe(frame);
+    });
+    Slot.align(list.map(({ slot }) => slot));
+  }
+
+  /**
+   * Lines slots up with their frames, and hides those whose frame is hidden, as in a tab.
+   * @param {Slot[]} list
+   */
+  static align(list) {
+    const shown = list.map(slot => slot.frame.getClientRects().length > 0);
+    list.forEach((slot, i) => {
+      slot.host.hidden = !shown[i];
+      slot.output.style.marginTop = '0'; // It would count as a part of the gap.
+    });
+    const boxes = list.map(slot => [slot.frame.getBoundingClientRect(), slot.host.getBoundingClientRect()]);
+    list.forEach((slot, i) => {
+      const [frame, own] = boxes[i];
+      const lengths = { gap: own.top - frame.bottom, left: frame.left - own.left, width: frame.width };
+      for (const [name, length] of Object.entries(lengths)) slot.host.style.setProperty('--' + name, length + 'px');
+      slot.output.style.marginTop = '';
+    });
+  }
+}

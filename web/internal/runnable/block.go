@@ -1,0 +1,159 @@
+package runnable
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+)
+
+// What appears under a block.
+
+func (host *Host) blockNodes(number int) []h.Node {
+	b := host.block(number)
+	var parts []h.Node
+	switch {
+	case b.editing:
+		parts = h.List(host.editor(number))
+	case len(b.offered) > 0:
+		parts = h.List(offer(len(b.offered)))
+	default:
+		parts = host.outcome(number)
+	}
+	if len(parts) == 0 {
+		return nil
+	}
+	return h.List(h.El("div", h.Class("etcd-figure er-block"), h.Role("group"), h.Label(tr.T("Output")), parts))
+}
+
+// button returns a button that static/runnable/input.js turns into an Action.
+func button(action, label string, parts ...any) h.Node {
+	b := h.El("button", h.Key(action), h.Attr("type", "button"), h.Attr("data-action", action), label)
+	b.With(parts...)
+	b.Unique = true
+	return b
+}
+
+// form returns a form that becomes an Action. Its first control gets the focus when it appears.
+func form(action, key string, parts ...any) h.Node {
+	f := h.El("form", h.Key(action+key), h.Class("er-form"), h.Attr("data-action", action))
+	f.With(parts...)
+	f.Unique = true
+	return f
+}
+
+func submitBar(label string, others ...any) h.Node {
+	return h.El("div", h.Class("er-buttons"), h.El("button", h.Class("er-primary"), label), h.List(others...))
+}
+
+// field returns a control for text that is not prose.
+func field(tag, label string, parts ...any) h.Node {
+	f := h.El(tag, h.Label(label), h.Attr("autocomplete", "off"), h.Attr("autocapitalize", "off"),
+		h.Attr("spellcheck", "false"))
+	f.With(parts...)
+	return f
+}
+
+func textArea(label, text string) h.Node {
+	const fewestRows, mostRows = 2, 18
+	rows := min(max(strings.Count(text, "\n")+1, fewestRows), mostRows)
+	return field("textarea", label, h.Attr("rows", strconv.Itoa(rows)), strings.TrimLeft(text, "\n"))
+}
+
+func (host *Host) editor(number int) h.Node {
+	text := host.block(number).edited
+	if text == "" {
+		text = host.commandsOf(number)
+	}
+	return form("save", "", textArea(tr.T("Commands"), text),
+		submitBar(tr.T("Run"), button("close-editor", tr.T("Cancel"), h.Attr("data-escape", ""))))
+}
+
+func offer(count int) h.Node {
+	text := tr.N(count, "This may depend on %d earlier block that you have not run.",
+		"This may depend on %d earlier blocks that you have not run.", count)
+	return form("run-earlier", "", h.Label(text), h.El("p", text),
+		submitBar(tr.T("Run from the top"), button("run-alone", tr.T("Run only this block"))))
+}
+
+func note(class, text string, parts ...any) h.Node {
+	return h.El("p", h.Class("er-note"+class), text, h.List(parts...))
+}
+
+func silence() string { return tr.T("Done. It printed nothing.") }
+
+// outcome returns the results of a block's latest attempt.
+func (host *Host) outcome(number int) (nodes []h.Node) {
+	a := host.session.Attempts[number]
+	if a != nil {
+		for _, r := range a.Results {
+			if !isSilentAssignment(r) {
+				nodes = h.List(nodes, host.resultNode(r, false))
+			}
+		}
+		nodes = h.List(nodes, host.questionNodes(number), host.footnotes(a, len(nodes) == 0))
+	}
+	if host.block(number).edited != "" {
+		nodes = h.List(nodes, note("", tr.T("You have edited this block.")+" ",
+			button("restore", tr.T("Restore the original"), h.Class("er-link"))))
+	}
+	if a != nil && a.Done {
+		nodes = h.List(nodes, button("terminal", tr.T("Go to the terminal"), h.Class("er-link er-skip")))
+	}
+	return nodes
+}
+
+// isSilentAssignment reports whether a command has only set a variable, and there is nothing to say about it.
+func isSilentAssignment(r *tutorial.Result) bool {
+	commands := codeblock.Split(r.Text)
+	assigns := len(commands) == 1 && (commands[0].Program() == "" || commands[0].Program() == "export")
+	return assigns && r.Output == nil && r.Status() == tutorial.Ran && r.Remarks() == nil && r.Mistakes == nil
+}
+
+// footnotes returns what there is to say about an attempt as a whole.
+func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) {
+	hasEnded := func(r *tutorial.Result) bool { return r.Output == nil && r.Status() == tutorial.Ran }
+	switch {
+	case !a.Done:
+	case len(a.Results) == 0 && host.session.HasWatchPrompt():
+		nodes = h.List(note("", tr.T("This was typed at the watch above, which prints the result.")))
+	case len(a.Results) == 0:
+		nodes = h.List(note(" er-warn", tr.T("No command was found in this block.")))
+	case isEmpty || !slices.ContainsFunc(a.Results, func(r *tutorial.Result) bool { return !hasEnded(r) }):
+		nodes = h.List(note("", silence()))
+	}
+	if a.Ignored > 0 {
+		nodes = h.List(nodes, note(" er-warn", ignored(a.Ignored)))
+	}
+	if a.Doubtful && a.Done && slices.ContainsFunc(a.Results, isAnswer) {
+		nodes = h.List(nodes, note(" er-warn", cmdtext.Punctuated(tutorial.Doubt())))
+	}
+	if a.Block == host.first {
+		nodes = h.List(nodes, host.startNotes())
+	}
+	return nodes
+}
+
+// isAnswer reports whether the reader might take a result for what a real cluster would do.
+func isAnswer(r *tutorial.Result) bool { return r.Output != nil && r.Status() != tutorial.NotSimulated }
+
+func ignored(lines int) string {
+	return tr.N(lines, "%d line looked like output, and was ignored.", "%d lines looked like output, and were ignored.",
+		lines)
+}
+
+// startNotes says what has been assumed about the cluster, and whether the page's setup has failed.
+func (host *Host) startNotes() (nodes []h.Node) {
+	for _, assumed := range host.session.Tutorial.Start.Notes {
+		nodes = append(nodes, note("", cmdtext.Punctuated(assumed)))
+	}
+	if err := host.session.SetupError(); err != nil {
+		nodes = append(nodes, note(" er-bad", tr.Error(err)))
+	}
+	return nodes
+}

@@ -1,0 +1,188 @@
+// Package runnable hosts the player on somebody else's page, whose code blocks have been given Run buttons.
+//
+// A tutorial.Session runs the commands. They are computed at once, and their output appears under their block. The
+// panel's picture then replays them, and after that time passes as it does on a real cluster, so leases expire and
+// watches print while the reader goes on. static/runnable is the other half: it finds the blocks, and passes on what the
+// reader does.
+//
+// Reading order: host.go, actions.go, screen.go, block.go, result.go, question.go, panel.go.
+package runnable
+
+import (
+	"errors"
+	"time"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/player"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/link"
+)
+
+// longestIdle is how long time goes on after the reader's last action, so that a forgotten tab costs nothing.
+const longestIdle = 10 * sim.Minute
+
+// Host is one page and its cluster. It is used by one goroutine, and has to be closed.
+type Host struct {
+	// OutOfMemory is asked now and then. It may be nil.
+	OutOfMemory func() bool
+
+	play    *player.Player
+	session *tutorial.Session
+	blocks  map[int]*block
+
+	ready     bool     // the setup has run
+	exhausted bool     // the run has stopped for lack of memory
+	actedAt   sim.Time // when the reader's last command ended
+	first     int      // the block that was run first, which tells the reader what has been assumed; or noBlock
+	awaited   int      // the block whose outcome has not been announced yet, or noBlock
+	edits     int      // grows whenever anything changes that is not in the session
+
+	drawn   *picture.Picture
+	tallest float64 // of the pictures so far, so that the terminal stays in place
+	screen  screen
+}
+
+const noBlock = -3
+
+// block is what the reader has done to a block, beside running it.
+type block struct {
+	edited   string // its commands, or "" if they are the page's
+	editing  bool
+	offered  []int // earlier blocks that have not been run, while the reader decides about them
+	declined bool  // the reader has chosen to go on without it
+}
+
+// Open reads a page and starts its cluster. View is the ID of the view to begin with, or "".
+func Open(page tutorial.Page, view string) (*Host, error) {
+	t, err := tutorial.Read(page)
+	if err != nil {
+		return nil, err
+	}
+	host := &Host{play: player.New(), blocks: map[int]*block{}}
+	if err := host.show(view); err != nil {
+		return nil, err
+	}
+	return host, host.start(t)
+}
+
+// Update replaces the page with one that has more blocks at its end. The cluster stays as it is.
+func (host *Host) Update(page tutorial.Page) error {
+	t, err := tutorial.Read(page)
+	if err != nil {
+		return err
+	}
+	host.session.Tutorial = t
+	host.edits++
+	return nil
+}
+
+// Close ends the session.
+func (host *Host) Close() { host.session.Close() }
+
+func (host *Host) start(t *tutorial.Tutorial) error {
+	if err := host.play.Begin(t.Start.Config, nil); err != nil {
+		return err
+	}
+	if host.session != nil {
+		host.session.Close()
+	}
+	host.session = tutorial.NewSession(t, host.play.Run)
+	host.play.Speed = player.RealTime
+
+	for _, b := range host.blocks {
+		*b = block{edited: b.edited}
+	}
+	host.ready = false
+	host.exhausted = false
+	host.first = noBlock
+	host.awaited = noBlock
+	host.drawn = nil
+	host.tallest = 0
+	host.screen.forgetResults()
+	return nil
+}
+
+func (host *Host) block(number int) *block {
+	if host.blocks[number] == nil {
+		host.blocks[number] = &block{}
+	}
+	return host.blocks[number]
+}
+
+func (host *Host) show(id string) error {
+	v := &registry.All[0]
+	if id != "" {
+		v = registry.Find(id)
+	}
+	if v == nil {
+		return errors.New(tr.T("Unknown view %q. The views are: %s.", id, viewIDs()))
+	}
+	host.drawn = nil
+	host.tallest = 0
+	return host.play.Show(v, nil)
+}
+
+// Pass lets wall time pass. If the picture is still, commands are not replayed in it.
+func (host *Host) Pass(elapsed time.Duration, still bool) {
+	if !host.exhausted && host.OutOfMemory != nil && host.OutOfMemory() {
+		host.exhausted = true
+		host.session.Cancel()
+		host.edits++
+	}
+	if host.play.Job == nil && host.session.Busy() {
+		host.perform()
+	}
+
+	switch {
+	case host.play.Job != nil || host.play.Replaying():
+		host.play.Pass(elapsed)
+	case host.ticking():
+		for elapsed = min(elapsed, time.Second); elapsed > 0; elapsed -= player.Longest {
+			host.play.PlayAt(player.RealTime, elapsed, host.actedAt+longestIdle)
+		}
+		host.session.Collect()
+	}
+	if still {
+		host.play.Skip()
+	}
+}
+
+// perform begins to compute what is in the session's queue. The setup is a step of its own, which is not replayed.
+func (host *Host) perform() {
+	isSetup := !host.ready
+	work := func() (done bool) {
+		host.session.Work()
+		host.ready = host.session.Attempts[tutorial.Setup].Done
+		return !host.session.Busy() || isSetup && host.ready
+	}
+	then := func() {
+		host.actedAt = host.play.Run.Head().Now()
+		if !isSetup && host.session.Question == nil {
+			host.play.ReplayBriefly()
+		}
+	}
+	host.play.Perform(player.Step{Work: work, Then: then})
+}
+
+// ticking reports whether time passes by itself. It waits for an answer, so that a lease does not expire meanwhile.
+func (host *Host) ticking() bool {
+	w := host.play.Run.Head()
+	return host.ready && !host.exhausted && host.session.Question == nil && w.Broken() == nil && !host.idle()
+}
+
+func (host *Host) idle() bool {
+	return host.play.Job == nil && host.play.Run.Head().Now() >= host.actedAt+longestIdle
+}
+
+// link returns the URL fragment that opens the run in the simulator, or "" if the run is too long for one.
+func (host *Host) link() string {
+	w := host.play.Run.Head()
+	l := player.LinkOf(w.Config(), w.Commanded())
+	l.At = w.Now()
+	l.UI.Panel = host.play.View.ID
+	fragment, _ := link.Encode(l) // The error means that it is too long.
+	return fragment
+}

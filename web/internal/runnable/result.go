@@ -1,0 +1,222 @@
+package runnable
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+)
+
+// One command and its output, under its block or in the terminal.
+
+type resultKey struct {
+	id         int
+	inTerminal bool
+}
+
+// renderedResult saves comparing a command's output with the page's again, whenever another command prints a line.
+type renderedResult struct {
+	version tutorial.Version
+	echoed  bool
+	node    h.Node
+	used    bool // since the last dropUnusedResults
+}
+
+func (s *screen) dropUnusedResults() {
+	maps.DeleteFunc(s.results, func(_ resultKey, r renderedResult) bool { return !r.used })
+	for key, r := range s.results {
+		r.used = false
+		s.results[key] = r
+	}
+}
+
+func resultID(r *tutorial.Result) string { return strconv.Itoa(r.ID) }
+
+func (host *Host) resultNode(r *tutorial.Result, inTerminal bool) h.Node {
+	key := resultKey{r.ID, inTerminal}
+	echoed := inTerminal || host.needsEcho(r)
+	rendered, found := host.screen.results[key]
+	if !found || rendered.version != r.Version() || rendered.echoed != echoed {
+		rendered = renderedResult{version: r.Version(), echoed: echoed, node: render(r, echoed, inTerminal)}
+	}
+	rendered.used = true
+	host.screen.results[key] = rendered
+	return rendered.node
+}
+
+// needsEcho reports whether the block above leaves it unclear which command has printed something.
+func (host *Host) needsEcho(r *tutorial.Result) bool {
+	a := host.session.Attempts[r.Block()]
+	isAsking := host.session.Question != nil && host.session.Question.Result == r
+	return !isAsking && (len(a.Results) > 1 || a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil)
+}
+
+func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
+	v := verdictOf(r)
+	node := h.El("div", h.Key(resultID(r)), h.Class("er-result"), h.If(echoed, echo(r)), outputNode(r, inTerminal))
+	node.Unique = true
+	if v.text != "" {
+		stop := button("stop", tr.T("Stop"), h.Attr("value", resultID(r)), h.Label(tr.T("Stop %s", headline(r.Text))))
+		node.Add(h.El("p", h.Key("verdict"), h.Class("er-note"+v.class), h.El("span", v.text),
+			h.If(r.Status() == tutorial.Running, stop)))
+	}
+	if inTerminal && r.Block() != tutorial.Terminal { // Its notes are under its block.
+		return node
+	}
+
+	for _, mistake := range r.Mistakes {
+		node.Add(note(" er-warn", cmdtext.Punctuated(mistake)+" "+tr.T("It was corrected here.")))
+	}
+	for _, remark := range r.Remarks() {
+		node.Add(note("", cmdtext.Punctuated(remark)))
+	}
+	return node
+}
+
+// headline returns the beginning of a command, on one line.
+func headline(command string) string {
+	const most = 110
+	first, _, more := strings.Cut(strings.ReplaceAll(command, "\\\n", " "), "\n")
+	line := strings.Join(strings.Fields(first), " ")
+	if more {
+		line += " …"
+	}
+	return tr.Clip(line, most)
+}
+
+// echo shows a command, and marks the values that have been put into it.
+func echo(r *tutorial.Result) h.Node {
+	line := h.El("code", h.Class("er-command"), h.Title(tr.Clip(r.Text, 1000)))
+	if r.Host != "" {
+		line.Add(h.El("span", h.Class("er-prompt"), r.Host+" "))
+	}
+	line.Add(h.El("span", h.Class("er-prompt"), h.Decorative(), "$ "))
+
+	rest := headline(r.Text)
+	for _, replaced := range r.Replacements {
+		before, after, found := strings.Cut(rest, replaced.Value)
+		if found && replaced.Value != "" {
+			line.With(before, h.El("mark", replaced.Value))
+			rest = after
+		}
+	}
+	line.With(rest, h.If(r.Extra, h.El("span", h.Class("er-prompt"), "  # "+tr.T("done for you"))))
+	return line
+}
+
+type verdict struct{ class, text string }
+
+func verdictOf(r *tutorial.Result) verdict {
+	why := ""
+	if !r.Why.IsZero() {
+		why = cmdtext.Punctuated(r.Why)
+	}
+	switch status := r.Status(); {
+	case status == tutorial.Running && r.IsServer():
+		return verdict{" er-running", tr.T("etcd is running.")}
+	case status == tutorial.Running:
+		return verdict{" er-running", tr.T("Still running. You can go on to the next command.")}
+	case status == tutorial.Stopped:
+		return verdict{"", tr.T("Stopped.")}
+	case status == tutorial.Skipped:
+		return verdict{"", tr.T("Skipped.") + " " + why}
+	case status == tutorial.NotSimulated && why != "":
+		return verdict{" er-warn", tr.T("This cannot run here.") + " " + why}
+	case status == tutorial.Failed && why != "":
+		return verdict{" er-bad", why}
+	case status == tutorial.Failed:
+		return verdict{" er-bad", tr.T("It failed with exit code %d.", r.Exit)}
+	case status == tutorial.Differs:
+		return verdict{" er-warn", tr.T("This is not the output that the page shows.")}
+	}
+	return verdict{}
+}
+
+// outputNode returns what a command has printed. A server's log is folded away while all is well.
+func outputNode(r *tutorial.Result, inTerminal bool) any {
+	const terminalLines = 200
+	pieces := r.Streams()
+	if pieces == nil {
+		return nil
+	}
+	pre := h.El("pre")
+	clipped := r.Clipped
+	if inTerminal {
+		pieces, clipped = lastLines(pieces, terminalLines)
+	}
+	if clipped {
+		pre.Add(h.El("span", h.Class("ef-event"), tr.T("Earlier output was dropped.")))
+	}
+	for _, p := range pieces {
+		pre.With(spans(p, r.IsServer()))
+	}
+
+	class := "er-output"
+	if r.Status() == tutorial.Running || r.Status() == tutorial.Stopped || r.IsServer() {
+		class += " er-follow"
+	}
+	output := h.El("div", h.Key("output"), h.Class(class), h.If(!inTerminal, h.TabStop(true)), pre)
+	if !r.IsServer() {
+		return output
+	}
+	return h.El("details", h.Key("log"), h.Flag("open", r.Exit != 0 && r.Status() != tutorial.Stopped),
+		h.El("summary", tr.T("etcd's log")), output)
+}
+
+// lastLines keeps the end of some output, and reports whether it has dropped anything.
+func lastLines(pieces []tutorial.Piece, count int) (kept []tutorial.Piece, dropped bool) {
+	for i, p := range slices.Backward(pieces) {
+		lines := strings.SplitAfter(strings.TrimSuffix(p.Text, "\n"), "\n")
+		if len(lines) > count {
+			p.Text = strings.Join(lines[len(lines)-count:], "")
+			return slices.Concat([]tutorial.Piece{p}, pieces[i+1:]), true
+		}
+		count -= len(lines)
+	}
+	return pieces, false
+}
+
+// spans splits output into runs of lines that look alike.
+func spans(p tutorial.Piece, isLog bool) (nodes []h.Node) {
+	var run strings.Builder
+	class := ""
+	flush := func() {
+		if run.Len() > 0 {
+			nodes = append(nodes, h.El("span", h.Class(class), run.String()))
+		}
+		run.Reset()
+	}
+	for line := range strings.Lines(p.Text) {
+		if next := classOf(line, p.Stderr, isLog); next != class {
+			flush()
+			class = next
+		}
+		run.WriteString(line)
+	}
+	flush()
+	return nodes
+}
+
+func classOf(line string, stderr, isLog bool) string {
+	isRecord := strings.HasPrefix(line, `{"level":`)
+	isFatal := strings.HasPrefix(line, `{"level":"fatal"`) || strings.HasPrefix(line, `{"level":"panic"`)
+	switch {
+	case stderr && strings.HasPrefix(line, "etcdscope: "):
+		return "er-refusal"
+	case isRecord && !isFatal && isLog:
+		return "er-log ef-table"
+	case isRecord && !isFatal, stderr && cmdtext.IsInformational(line):
+		return "er-log"
+	case stderr:
+		return "ef-err"
+	case strings.HasPrefix(line, "+-"), strings.HasPrefix(line, "|"), strings.Contains(line, "   "),
+		strings.ContainsAny(line, "│─"):
+		return "ef-table"
+	}
+	return "ef-out"
+}

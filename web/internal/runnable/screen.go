@@ -1,0 +1,145 @@
+package runnable
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/ui/options"
+	"github.com/etcdscope/etcdscope/web/internal/ui/patch"
+)
+
+// Room is what the page says about the panel.
+type Room struct {
+	Width float64 // in CSS pixels
+	Open  bool    // the picture is visible
+	Home  string  // the simulator's address
+}
+
+// Frame is what has changed on the page since the last one. The panel is the block tutorial.Terminal.
+type Frame struct {
+	Roots        map[int]int    // for each block that is painted for the first time, its element's number in the Patch
+	Patch        string         // for static/paint.js
+	Buttons      map[int]Button // nil if none has changed
+	Announcement string         // for screen readers
+	Busy         bool           // commands are being computed or replayed, so the next Pass is due at once
+	Ticking      bool           // time passes by itself
+}
+
+// Button is the state of a block's Run button.
+type Button struct {
+	State string // "ready", "busy" or "done"
+	Label string
+}
+
+// screen remembers what has been painted.
+type screen struct {
+	diff  *patch.Diff
+	patch strings.Builder
+	trees map[int]*patch.Tree
+
+	changes  [2]int // of the session and of the host, when the blocks were painted
+	results  map[resultKey]renderedResult
+	terminal h.Node
+	link     string
+}
+
+func (s *screen) forgetResults() {
+	s.results = map[resultKey]renderedResult{}
+	s.changes = [2]int{-1, -1}
+}
+
+// addTrees makes sure that each block has a tree. That must precede painting, which frees numbers for reuse.
+func (s *screen) addTrees(blocks []int) (roots map[int]int) {
+	if s.diff == nil {
+		s.diff = patch.NewDiff(&options.Options{}, func(text string) { s.patch.WriteString(text) })
+		s.trees = map[int]*patch.Tree{}
+	}
+	roots = map[int]int{}
+	for _, number := range blocks {
+		if s.trees[number] == nil {
+			s.trees[number], roots[number] = s.diff.NewTree(false)
+		}
+	}
+	return roots
+}
+
+// Frame paints the blocks and the panel. While a command is being computed, it only says so.
+func (host *Host) Frame(room Room) Frame {
+	s := &host.screen
+	blocks := host.touchedBlocks()
+	f := Frame{Roots: s.addTrees(append(blocks, tutorial.Terminal)), Ticking: host.ticking()}
+	computing := host.play.Job != nil || host.session.Busy()
+	f.Busy = computing || host.play.Replaying()
+	s.patch.Reset()
+
+	changes := [2]int{host.session.Changes, host.edits}
+	if changes != s.changes {
+		s.changes = changes
+		f.Buttons = host.paintBlocks(blocks)
+		s.terminal = host.terminal()
+		s.link = host.link()
+		s.dropUnusedResults()
+	}
+	if !computing || host.drawn == nil && host.ready {
+		s.trees[tutorial.Terminal].Paint(host.panel(room))
+	}
+	if !computing {
+		f.Announcement = host.announce()
+	}
+	f.Patch = s.patch.String()
+	return f
+}
+
+// touchedBlocks returns the blocks that have, or have had, something under them.
+func (host *Host) touchedBlocks() []int {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(host.blocks)), func(number int) bool { return number < 0 })
+}
+
+func (host *Host) paintBlocks(blocks []int) map[int]Button {
+	buttons := map[int]Button{}
+	for _, number := range blocks {
+		host.screen.trees[number].Paint(host.blockNodes(number))
+		switch {
+		case host.isWorking(number):
+			buttons[number] = Button{"busy", tr.T("Stop")}
+		case host.session.Attempts[number] != nil && !host.asks(number):
+			buttons[number] = Button{"done", tr.T("Run again")}
+		default:
+			buttons[number] = Button{State: "ready"}
+		}
+	}
+	return buttons
+}
+
+func (host *Host) isWorking(number int) bool {
+	return host.session.Queued(number) && !host.asks(number)
+}
+
+func (host *Host) asks(number int) bool {
+	return host.session.Question != nil && host.session.Question.Block == number
+}
+
+// announce returns the outcome of the reader's last command, once. A question is read when it gets the focus.
+func (host *Host) announce() string {
+	const most = 600
+	a := host.session.Attempts[host.awaited]
+	host.awaited = noBlock
+	if a == nil || !a.Done {
+		return ""
+	}
+	var parts []string
+	for _, r := range a.Results {
+		if !r.IsServer() {
+			parts = append(parts, tr.Clip(r.Printed(), most))
+		}
+		parts = append(parts, verdictOf(r).text)
+	}
+	if text := strings.TrimSpace(strings.Join(parts, " ")); text != "" {
+		return tr.Clip(text, 2*most)
+	}
+	return silence()
+}
