@@ -15,7 +15,8 @@ try {
     throw new Error(`${dir} already holds other files. Choose a new directory, such as ${join(dir, 'etcdscope')}.`);
   }
   cpSync(fileURLToPath(new URL('site', import.meta.url)), dir, { recursive: true });
-  console.log(`Copied the simulator to ${dir}. Load etcd-scope.js from there to use <etcd-scope>.`);
+  console.log(`Copied the simulator to ${dir}. Load etcd-scope.js from there to use <etcd-scope>, ` +
+    'or etcd-run.js to add Run to code blocks.');
 } catch (error) {
   console.error(`etcdscope-copy: ${error instanceof Error ? error.message : error}`);
   process.exit(1);

@@ -4,6 +4,28 @@
  */
 export function define(site: string | URL): Promise<void>;
 
+/** The attributes of etcd-run.js, without "data-etcd-". */
+export interface RunSettings {
+  /** A CSS selector. Other blocks get no Run. */
+  blocks?: string;
+  /** The cluster's settings, such as "members=5 version=3.7". */
+  config?: string;
+  /** Hidden commands that run first, one to a line. */
+  setup?: string;
+  /** The panel's first view, such as "keys". */
+  view?: string;
+  theme?: 'light' | 'dark';
+  /** The words for Run, Edit and Loading…, with commas between them. */
+  labels?: string;
+}
+
+/**
+ * Adds Run to the etcd commands in the code blocks of this page, and of those that follow it without a reload. It does
+ * nothing on a server.
+ * @param site where the files written by etcdscope-copy are published, such as "/etcdscope/"
+ */
+export function addRunButtons(site: string | URL, settings?: RunSettings): Promise<void>;
+
 /** All times are simulated milliseconds. */
 export interface State {
   at: number;

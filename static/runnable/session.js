@@ -129,6 +129,7 @@ export class Session {
   #act(number, action) {
     if (action?.name === 'toggle') return this.panel.toggle();
     if (action?.name === 'terminal') return this.panel.focusTerminal();
+    if (action?.name === 'view' && !this.panel.isOpen) this.panel.toggle();
 
     const block = this.blocks[number];
     this.#current = block ?? this.#current;

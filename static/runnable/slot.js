@@ -18,8 +18,8 @@ const css = `
 .buttons svg { width: 13px; height: 13px; fill: currentColor }
 .run:not([data-state=ready]) svg { display: none }
 .run[data-state=loading] { cursor: progress }
-.output { margin-left: var(--left); width: var(--width) }
-.output:not(:empty) { margin-top: calc(4px - var(--gap)); margin-bottom: max(var(--gap), 12px) }
+.output { position: relative; top: calc(4px - var(--gap)); left: var(--left); width: var(--width) }
+.output:not(:empty) { padding-bottom: max(16px - var(--gap), 0px) }
 .failure { margin: 0; padding: 16px 14px 12px; border: 1px solid #c0341d; border-radius: 8px; background: #fdebe7;
   color: #14181f; font: 14px/1.5 system-ui, sans-serif; white-space: pre-line; overflow-wrap: anywhere }
 @media (pointer: coarse) { .buttons button::before { content: ""; position: absolute; inset: -9px -3px } }
@@ -158,16 +158,12 @@ export class Slot {
    */
   static align(list) {
     const shown = list.map(slot => slot.frame.getClientRects().length > 0);
-    list.forEach((slot, i) => {
-      slot.host.hidden = !shown[i];
-      slot.output.style.marginTop = '0'; // It would count as a part of the gap.
-    });
+    list.forEach((slot, i) => slot.host.toggleAttribute('hidden', !shown[i]));
     const boxes = list.map(slot => [slot.frame.getBoundingClientRect(), slot.host.getBoundingClientRect()]);
     list.forEach((slot, i) => {
       const [frame, own] = boxes[i];
       const lengths = { gap: own.top - frame.bottom, left: frame.left - own.left, width: frame.width };
       for (const [name, length] of Object.entries(lengths)) slot.host.style.setProperty('--' + name, length + 'px');
-      slot.output.style.marginTop = '';
     });
   }
 }

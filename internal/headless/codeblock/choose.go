@@ -25,7 +25,7 @@ const (
 // Patterns are the expressions that Choose uses. All but Foreign match line by line.
 var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted string }{
 	Etcd:    toolCall + "|" + etcdCall + "|" + curlCall + "|" + etcdRun,
-	Related: anyPrompt + launcher + `(?:(?:` + relatedPrograms + `)(?:[ \t]+[-\w$"'./~<>%]|[ \t]*$)|[A-Z][A-Z_0-9]*=)`,
+	Related: anyPrompt + launcher + `(?:(?:` + relatedPrograms + `)(?:[ \t]+[-\w$"'./~<>%\\]|[ \t]*$)|[A-Z][A-Z_0-9]*=)`,
 	Printed: `^[ \t]*(?:etcd(?:ctl|utl)? [vV]ersion:|.*etcdctl[ \t]+etcdutl).*`,
 	// The start of YAML, JSON, a unit file, a program, a Dockerfile, a help text or a list of flags.
 	Foreign: `^\s*(?:` + comment + `\s*){0,20}` +

@@ -102,6 +102,9 @@ func isSimulatorCommand(line string) bool {
 	if !script.IsCommand(first) {
 		return false
 	}
+	if category := script.CategoryOf(first); category == script.Processes || category == script.Network {
+		return true // Only the run knows the names of its members.
+	}
 	r, err := script.ParseLine(line)
 	return err == nil && r.Refusal == nil
 }

@@ -78,6 +78,19 @@ func Read(text string) Block {
 	return r.block
 }
 
+// Commands splits a text that has nothing but commands and comments, so that a line that is neither fails when it runs.
+func Commands(text string) (list []Command) {
+	r := &reader{lines: dedent(strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n"))}
+	for ; r.at < len(r.lines); r.at++ {
+		if first := strings.TrimSpace(r.lines[r.at]); first != "" && first[0] != '#' {
+			c := Command{Line: r.at}
+			c.Text, r.at = r.gather(r.at, first)
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
 func trimBlank(lines []string) []string {
 	text := strings.Trim(strings.Join(lines, "\n"), "\n")
 	if strings.TrimSpace(text) == "" {

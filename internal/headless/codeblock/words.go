@@ -158,9 +158,10 @@ func (s *scanner) operator(c byte) {
 	s.dangling = c == '|' || c == '&' && strings.HasSuffix(s.text[:s.pos], "&")
 	s.pos++
 	s.end = s.pos
-	if c == '(' {
+	switch c {
+	case '(':
 		s.closers = append(s.closers, ")")
-	} else if c == ')' {
+	case ')':
 		s.close(")")
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 var (
 	keyAndValue = lazy.Regexp(`^([\w/.-]+) = ([\w/.-]+)\s*(?:#.*)?$`)
+	isExcerpt   = lazy.Regexp(`(?m)^\s*\.{3,}\s*$`)
 	fileName    = lazy.Regexp(`[\w/.-]*\w\.(?:ya?ml|json|conf|cnf|service)\b`)
 )
 
@@ -26,7 +27,7 @@ func (t *Tutorial) addAssumedSteps() {
 		if puts := assumedKeys(shown.Text); puts != "" && len(later) > 0 && strings.Contains(later[0].Text, "etcdctl") {
 			later[0].Before += puts
 		} else if i == 0 || !slices.ContainsFunc(t.Blocks[i-1].texts(), opensEditor) {
-			t.addFile(shown, later)
+			t.addFile(i)
 		}
 	}
 }
@@ -51,33 +52,42 @@ func assumedKeys(text string) string {
 	return puts.String()
 }
 
-// addFile writes a block to the file that its introduction or first comment names, if a later command reads that.
-func (t *Tutorial) addFile(shown *Block, later []Block) {
+// addFile writes a block to the file that its introduction or first comment names, if a command reads that. The command
+// usually comes later, but a long file may be kept for the end of the page.
+func (t *Tutorial) addFile(at int) {
 	const nearby = 200
-	heading, _, _ := strings.Cut(shown.Text, "\n")
+	shown := &t.Blocks[at]
+	heading, _, _ := strings.Cut(strings.TrimPrefix(shown.Text, "---\n"), "\n")
 	if !strings.HasPrefix(heading, "#") {
 		heading = ""
 	}
 	names := fileName().FindAllString(shown.Intro[max(len(shown.Intro)-nearby, 0):]+" "+heading, -1)
-	if len(names) == 0 || strings.Contains(names[len(names)-1], "/manifests/") {
+	if len(names) == 0 || strings.Contains(names[len(names)-1], "/manifests/") || isExcerpt().MatchString(shown.Text) {
 		return
 	}
 
 	name := path.Base(names[len(names)-1])
-	for i := range later {
-		for _, command := range later[i].texts() {
+	if !writeBefore(t.Blocks[at+1:], name, shown.Text) && strings.Contains(heading, name) {
+		writeBefore(t.Blocks[:at], name, shown.Text)
+	}
+}
+
+// writeBefore has a file written before the first block that reads it, and reports whether there is one.
+func writeBefore(blocks []Block, name, text string) bool {
+	for i := range blocks {
+		for _, command := range blocks[i].texts() {
 			file := fileReadBy(command, name)
 			if file == "" {
 				continue
 			}
-			text := strings.TrimSuffix(shown.Text, "\n")
 			if directory := path.Dir(file); directory != "." {
-				later[i].Before += "\nmkdir -p " + directory
+				blocks[i].Before += "\nmkdir -p " + directory
 			}
-			later[i].Before += "\ncat > " + file + " <<'END_OF_FILE'\n" + text + "\nEND_OF_FILE"
-			return
+			blocks[i].Before += "\ncat > " + file + " <<'END_OF_FILE'\n" + strings.TrimSuffix(text, "\n") + "\nEND_OF_FILE"
+			return true
 		}
 	}
+	return false
 }
 
 // fileReadBy returns the path under which etcd, kubectl or a certificate tool is given a file of that name, or "".

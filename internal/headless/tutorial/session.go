@@ -29,6 +29,7 @@ type Attempt struct {
 	Doubtful bool
 
 	unattended bool // suggestions are accepted without asking
+	preparing  bool // it is running its block's Before
 	installing bool // it has downloaded something
 }
 
@@ -208,11 +209,9 @@ func (s *Session) runBlock(a *Attempt) {
 	if a.Text != "" {
 		commands = a.typedCommands()
 	}
-	s.executeAll(a, codeblock.Read(b.Before).Commands, "")
-	for _, r := range a.Results {
-		r.Extra = true
-		r.Command.Line = 0
-	}
+	a.preparing = true
+	s.executeAll(a, codeblock.Commands(b.Before), "")
+	a.preparing = false
 
 	if strings.TrimSpace(b.On) == "" {
 		s.executeAll(a, commands, "")
@@ -244,7 +243,10 @@ func (s *Session) executeAll(a *Attempt, commands []codeblock.Command, host stri
 
 func (s *Session) begin(a *Attempt, c codeblock.Command) *Result {
 	s.results++
-	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a}
+	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a, Extra: a.preparing}
+	if r.Extra {
+		r.Command.Line = 0
+	}
 	a.Results = append(a.Results, r)
 	if a.Block != Setup {
 		s.History = append(s.History[max(len(s.History)-maxHistory+1, 0):], r)

@@ -139,7 +139,7 @@ func (s *Session) control(r *Result, verb string, arguments codeblock.Words) (kn
 		if r.state == Working {
 			r.state = Ran
 		}
-		if verb != "start" {
+		if verb != "start" && named.result.state == Running {
 			s.stopAndWait(named.result)
 			r.note(msg.New("%s was stopped", w.Text))
 		}

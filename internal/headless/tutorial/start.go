@@ -48,9 +48,10 @@ func chooseStart(p Page, page *survey) (Start, error) {
 		d.chooseMachines(page)
 	}
 	if p.Setup == "" && p.Config == "" {
+		d.set("clients=1") // An idle client would only crowd the picture.
 		d.addKeys(page.presumedKeys())
 	}
-	for _, c := range codeblock.Read(p.Setup).Commands {
+	for _, c := range codeblock.Commands(p.Setup) {
 		d.Setup = append(d.Setup, c.Text)
 	}
 

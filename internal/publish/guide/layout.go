@@ -45,7 +45,8 @@ type frame struct {
 	IsMessage  bool
 	IsManual   bool
 	HasFigures bool
-	English    string // the original's URL, if this is a translation
+	Runner     *runner // nil if no block is runnable
+	English    string  // the original's URL, if this is a translation
 
 	Home, Previous, Next *link
 	Parts                []part
@@ -63,7 +64,7 @@ func (g *Guide) layOut(p *Page, body template.HTML) ([]byte, error) {
 	page := layout.Page{Path: p.Path, Title: p.Title, Description: p.Description, Card: p.cardPath(),
 		Styles: []string{"guide.css"}}
 	f := &frame{Page: p, Words: p.edition.language, Body: body, Class: mainClasses[p.kind], IsHome: p.kind == home,
-		IsMessage: p.kind == reference, IsManual: p.kind == manual, HasFigures: len(p.figures) > 0}
+		IsMessage: p.kind == reference, IsManual: p.kind == manual, HasFigures: len(p.figures) > 0, Runner: p.runner()}
 	if f.IsManual {
 		g.placeInManual(&page, f)
 	} else {

@@ -38,7 +38,8 @@ type Page struct {
 	edition  *edition
 	original *Page // the English page, which may be this one
 	*document
-	figures []*sketch
+	figures   []*sketch
+	rehearsal *rehearsal // of a recipe, or nil
 }
 
 type frontMatter struct {

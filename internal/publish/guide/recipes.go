@@ -31,7 +31,7 @@ func (g *Guide) recipePage(e *edition, r *runbook.Recipe) *Page {
 
 	name := recipesFile + "#" + r.ID
 	p := &Page{Source: path.Join(Dir, e.Code, name), Path: path.Join(e.dir(), r.URL()), name: name, kind: recipe,
-		edition: e, document: parse(w.text.String())}
+		edition: e, document: parse(w.text.String()), rehearsal: newRehearsal(r)}
 	p.Title = e.translate(r.Title)
 	p.Short = p.Title
 	firstSentence, _, _ := strings.Cut(e.translate(r.When), ". ")
@@ -48,6 +48,9 @@ func (w *referenceWriter) recipe(r *runbook.Recipe) {
 	w.paragraph("[%s](%s#%s) %s", w.translate(runbook.SetupFirst), recipesFile, runbook.Setup, w.HowToPaste)
 	if slices.ContainsFunc(r.Steps, func(s runbook.Step) bool { return s.Block == "stop-kubernetes" }) {
 		w.paragraph("%s", w.NoKubernetes)
+	}
+	if rehearsal := r.Rehearsal(); rehearsal != nil {
+		w.paragraph("%s %s", w.Rehearse, w.translate(rehearsal.Situation))
 	}
 
 	for i, step := range r.Steps {
@@ -92,7 +95,7 @@ func (p *Page) recipeAnchors(d *document) map[string]*ast.Link {
 
 // aroundOutput labels the HTML of a block's output.
 func (e *edition) aroundOutput(code string) string {
-	return `<figure class="g-output"><figcaption>` + e.Output + "</figcaption>" + code + "</figure>\n"
+	return `<figure class="g-output" data-etcd-skip><figcaption>` + e.Output + "</figcaption>" + code + "</figure>\n"
 }
 
 // aroundCommands adds a button to the HTML of a block, and says which of its commands are untested.

@@ -120,7 +120,8 @@ func (r *blocks) codeBlock(n ast.Node, entering bool) (string, error) {
 		}
 		code = lines
 	}
-	code = `<pre class="g-code" tabindex="0" translate="no"><code>` + code + "</code></pre>\n"
+	code = `<pre class="g-code" tabindex="0" translate="no"` + r.page.runnable(f).attributes() + "><code>" + code +
+		"</code></pre>\n"
 	if f.block != nil {
 		code = r.page.edition.aroundCommands(code, f.block)
 	}

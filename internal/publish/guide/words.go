@@ -16,6 +16,7 @@ type language struct {
 	Confirm, Fix, Risks, LearnMore, ReadChapter, UseDiagnose            string
 	Messages, Causes, CauseHeading, SeeAlso, NeedsSetup, SeeRecipe      string
 	Step, Output, HowToPaste, Destructive, NoKubernetes, PossibleCauses string
+	Rehearse, RehearseLabels                                            string
 }
 
 var languages = []*language{english, vietnamese}
@@ -47,6 +48,8 @@ var english = &language{
 		"with the data in `/var/lib/etcd`. On k3s, RKE2, OpenShift or Talos, use the distribution's own procedure.",
 	NoKubernetes: "Without Kubernetes, stop and start your applications in place of the control plane, and skip " +
 		"anything about kubeadm, kubelets or Secrets.",
+	Rehearse:       "To practice first, press **Rehearse**, which runs a step on simulated kubeadm nodes in your browser.",
+	RehearseLabels: "Rehearse, Edit, Loading…",
 }
 
 var vietnamese = &language{
@@ -84,6 +87,9 @@ var vietnamese = &language{
 		"riêng của bản phân phối.",
 	NoKubernetes: "Nếu không dùng Kubernetes, hãy dừng và khởi động ứng dụng của bạn thay cho control plane, và " +
 		"bỏ qua những gì nói về kubeadm, kubelet hay Secret.",
+	Rehearse: "Để tập trước, hãy bấm **Diễn tập**. Nút này chạy một bước trên các node kubeadm mô phỏng trong trình " +
+		"duyệt của bạn.",
+	RehearseLabels: "Diễn tập, Sửa, Đang tải…",
 }
 
 // dir is where the language's pages are on the site.

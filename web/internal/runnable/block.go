@@ -92,20 +92,39 @@ func (host *Host) outcome(number int) (nodes []h.Node) {
 	a := host.session.Attempts[number]
 	if a != nil {
 		for _, r := range a.Results {
-			if !isSilentAssignment(r) {
+			if !r.Extra && !isSilentAssignment(r) {
 				nodes = h.List(nodes, host.resultNode(r, false))
 			}
 		}
-		nodes = h.List(nodes, host.questionNodes(number), host.footnotes(a, len(nodes) == 0))
+		nodes = h.List(host.preparation(a), nodes, host.questionNodes(number), host.footnotes(a, len(nodes) == 0))
 	}
 	if host.block(number).edited != "" {
-		nodes = h.List(nodes, note("", tr.T("You have edited this block.")+" ",
+		nodes = h.List(nodes, note("", tr.T("You have edited this block."),
 			button("restore", tr.T("Restore the original"), h.Class("er-link"))))
 	}
 	if a != nil && a.Done {
 		nodes = h.List(nodes, button("terminal", tr.T("Go to the terminal"), h.Class("er-link er-skip")))
 	}
 	return nodes
+}
+
+// preparation returns the commands that were run before a block's own. They are folded away if all went well.
+func (host *Host) preparation(a *tutorial.Attempt) []h.Node {
+	var nodes []h.Node
+	troubled := false
+	for _, r := range a.Results {
+		if r.Extra {
+			nodes = append(nodes, host.resultNode(r, false))
+			troubled = troubled || r.Status() == tutorial.Failed || r.Status() == tutorial.NotSimulated
+		}
+	}
+	if nodes == nil {
+		return nil
+	}
+	summary := tr.N(len(nodes), "First, %d command did what the text asks of you",
+		"First, %d commands did what the text asks of you", len(nodes))
+	return h.List(h.El("details", h.Key("preparation"), h.Class("er-result"), h.Flag("open", troubled),
+		h.El("summary", summary), nodes))
 }
 
 // isSilentAssignment reports whether a command has only set a variable, and there is nothing to say about it.
@@ -117,7 +136,9 @@ func isSilentAssignment(r *tutorial.Result) bool {
 
 // footnotes returns what there is to say about an attempt as a whole.
 func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) {
-	hasEnded := func(r *tutorial.Result) bool { return r.Output == nil && r.Status() == tutorial.Ran }
+	hasEnded := func(r *tutorial.Result) bool {
+		return (r.Output == nil || r.Extra) && r.Status() == tutorial.Ran && !r.IsServer()
+	}
 	switch {
 	case !a.Done:
 	case len(a.Results) == 0 && host.session.HasWatchPrompt():

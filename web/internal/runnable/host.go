@@ -5,19 +5,15 @@
 // watches print while the reader goes on. static/runnable is the other half: it finds the blocks, and passes on what the
 // reader does.
 //
-// Reading order: host.go, actions.go, screen.go, block.go, result.go, question.go, panel.go.
+// Reading order: host.go, actions.go, screen.go, block.go, result.go, question.go, panel.go, stage.go.
 package runnable
 
 import (
-	"errors"
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/player"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/link"
 )
 
@@ -40,9 +36,8 @@ type Host struct {
 	awaited   int      // the block whose outcome has not been announced yet, or noBlock
 	edits     int      // grows whenever anything changes that is not in the session
 
-	drawn   *picture.Picture
-	tallest float64 // of the pictures so far, so that the terminal stays in place
-	screen  screen
+	stage  stage
+	screen screen
 }
 
 const noBlock = -3
@@ -55,13 +50,14 @@ type block struct {
 	declined bool  // the reader has chosen to go on without it
 }
 
-// Open reads a page and starts its cluster. View is the ID of the view to begin with, or "".
+// Open reads a page and starts its cluster. View is the one to begin with, as a figure names it, or "".
 func Open(page tutorial.Page, view string) (*Host, error) {
 	t, err := tutorial.Read(page)
 	if err != nil {
 		return nil, err
 	}
 	host := &Host{play: player.New(), blocks: map[int]*block{}}
+	host.play.TellStory()
 	if err := host.show(view); err != nil {
 		return nil, err
 	}
@@ -99,8 +95,7 @@ func (host *Host) start(t *tutorial.Tutorial) error {
 	host.exhausted = false
 	host.first = noBlock
 	host.awaited = noBlock
-	host.drawn = nil
-	host.tallest = 0
+	host.stage = stage{view: host.stage.view}
 	host.screen.forgetResults()
 	return nil
 }
@@ -110,19 +105,6 @@ func (host *Host) block(number int) *block {
 		host.blocks[number] = &block{}
 	}
 	return host.blocks[number]
-}
-
-func (host *Host) show(id string) error {
-	v := &registry.All[0]
-	if id != "" {
-		v = registry.Find(id)
-	}
-	if v == nil {
-		return errors.New(tr.T("Unknown view %q. The views are: %s.", id, viewIDs()))
-	}
-	host.drawn = nil
-	host.tallest = 0
-	return host.play.Show(v, nil)
 }
 
 // Pass lets wall time pass. If the picture is still, commands are not replayed in it.
@@ -164,6 +146,7 @@ func (host *Host) perform() {
 			host.play.ReplayBriefly()
 		}
 	}
+	host.stage.summary = summary{}
 	host.play.Perform(player.Step{Work: work, Then: then})
 }
 

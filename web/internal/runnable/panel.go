@@ -1,17 +1,12 @@
 package runnable
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
-	"github.com/etcdscope/etcdscope/web/internal/views/registry"
-	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/view"
 )
 
@@ -19,19 +14,8 @@ import (
 
 func (host *Host) panel(room Room) []h.Node {
 	c := host.draw(room.Width)
-	caption := naming.Names(c.Frame.Names).Show(cmp.Or(c.Caption.Text, c.Frame.Caption.Text))
-	class := "ef-caption"
-	if c.Caption.Bad {
-		class += " ef-bad"
-	}
-
-	panel := h.El("section", h.Class("etcd-figure er-panel"), h.Label(tr.T("Simulated cluster")), host.header(room))
-	if room.Open {
-		svg := h.El("svg", h.Attr("viewBox", "0 0 "+h.Px(c.Size.W)+" "+h.Px(host.tallest)), h.Role("img"),
-			h.Label(c.Text), h.Still(c.Shapes))
-		panel.Add(h.El("div", h.Key("stage"), h.Class("ef-stage"), svg))
-	}
-	panel.Add(h.El("p", h.Key("caption"), h.Class(class), caption))
+	panel := h.El("section", h.Class("etcd-figure er-panel"), h.Label(tr.T("Simulated cluster")), host.header(room),
+		h.If(room.Open, host.pictureNode(c)), host.captionNode(c))
 	if warning := host.warning(); warning != "" {
 		panel.Add(h.El("p", h.Key("warning"), h.Class("er-paused"), warning))
 	}
@@ -39,32 +23,14 @@ func (host *Host) panel(room Room) []h.Node {
 	return h.List(panel)
 }
 
-func (host *Host) draw(width float64) *picture.Canvas {
-	const narrowest, widest = 280, 560
-	width = min(max(width, narrowest), widest)
-	if host.drawn != nil && host.drawn.Size.W != width {
-		host.drawn = nil
-		host.tallest = 0
-	}
-	c := host.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{}}, host.drawn)
-	host.drawn = &c.Picture
-	host.tallest = max(host.tallest, c.Size.H)
-	return c
-}
-
 func (host *Host) header(room Room) h.Node {
-	views := h.El("select", h.Key("view"), h.Attr("data-action", "view"), h.Label(tr.T("View")))
-	for i := range registry.All {
-		v := &registry.All[i]
-		views.Add(h.El("option", h.Attr("value", v.ID), h.Flag("selected", v == host.play.View), tr.Lookup(v.Title)))
-	}
 	label := tr.T("Show")
 	if room.Open {
 		label = tr.T("Hide")
 	}
 	toggle := button("toggle", label, h.Class("er-toggle"), h.State("aria-expanded", room.Open))
-	return h.El("header", h.Key("header"), h.El("b", tr.T("Simulated cluster")), views, button("reset", tr.T("Reset")),
-		toggle)
+	return h.El("header", h.Key("header"), h.El("b", tr.T("Simulated cluster")), host.viewMenu(),
+		button("reset", tr.T("Reset")), toggle)
 }
 
 func (host *Host) openLink(home string) h.Node {
@@ -116,12 +82,4 @@ func (host *Host) terminal() h.Node {
 func (host *Host) prompt() string {
 	w := host.play.Run.Head()
 	return strings.TrimSpace(readings.Names(w).Show(view.Login(w)) + " $")
-}
-
-func viewIDs() string {
-	var ids []string
-	for i := range registry.All {
-		ids = append(ids, registry.All[i].ID)
-	}
-	return strings.Join(ids, ", ")
 }

@@ -53,7 +53,7 @@ func (host *Host) resultNode(r *tutorial.Result, inTerminal bool) h.Node {
 func (host *Host) needsEcho(r *tutorial.Result) bool {
 	a := host.session.Attempts[r.Block()]
 	isAsking := host.session.Question != nil && host.session.Question.Result == r
-	return !isAsking && (len(a.Results) > 1 || a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil)
+	return !isAsking && (len(a.Results) > 1 || r.Host != "" || a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil)
 }
 
 func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
@@ -63,7 +63,7 @@ func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
 	if v.text != "" {
 		stop := button("stop", tr.T("Stop"), h.Attr("value", resultID(r)), h.Label(tr.T("Stop %s", headline(r.Text))))
 		node.Add(h.El("p", h.Key("verdict"), h.Class("er-note"+v.class), h.El("span", v.text),
-			h.If(r.Status() == tutorial.Running, stop)))
+			h.If(r.Status() == tutorial.Running, stop), h.If(r.IsServer() && !inTerminal, logButton())))
 	}
 	if inTerminal && r.Block() != tutorial.Terminal { // Its notes are under its block.
 		return node
@@ -76,6 +76,10 @@ func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
 		node.Add(note("", cmdtext.Punctuated(remark)))
 	}
 	return node
+}
+
+func logButton() h.Node {
+	return button("view", tr.T("Show its log"), h.Attr("value", "logs"), h.Class("er-link"))
 }
 
 // headline returns the beginning of a command, on one line.
@@ -105,7 +109,7 @@ func echo(r *tutorial.Result) h.Node {
 			rest = after
 		}
 	}
-	line.With(rest, h.If(r.Extra, h.El("span", h.Class("er-prompt"), "  # "+tr.T("done for you"))))
+	line.With(rest)
 	return line
 }
 
@@ -120,7 +124,9 @@ func verdictOf(r *tutorial.Result) verdict {
 	case status == tutorial.Running && r.IsServer():
 		return verdict{" er-running", tr.T("etcd is running.")}
 	case status == tutorial.Running:
-		return verdict{" er-running", tr.T("Still running. You can go on to the next command.")}
+		return verdict{" er-running", tr.T("Still running. You can go on.")}
+	case status == tutorial.Ran && r.IsServer() && r.Exit == 0:
+		return verdict{"", tr.T("etcd has exited.")}
 	case status == tutorial.Stopped:
 		return verdict{"", tr.T("Stopped.")}
 	case status == tutorial.Skipped:
@@ -165,7 +171,7 @@ func outputNode(r *tutorial.Result, inTerminal bool) any {
 		return output
 	}
 	return h.El("details", h.Key("log"), h.Flag("open", r.Exit != 0 && r.Status() != tutorial.Stopped),
-		h.El("summary", tr.T("etcd's log")), output)
+		h.El("summary", tr.T("What etcd printed")), output)
 }
 
 // lastLines keeps the end of some output, and reports whether it has dropped anything.

@@ -55,6 +55,7 @@ func run(out string, sources []string) error {
 		return err
 	}
 	delete(bundle.Files, frontend.Element) // It would report the missing engine in each figure.
+	delete(bundle.Files, frontend.Runner)
 	return errors.Join(loadErr, checkErr, buildErr, guide.Write(out, files), guide.Write(out, bundle.Files))
 }
 

@@ -1,0 +1,118 @@
+package runnable
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/scene"
+)
+
+// stage is the panel's picture and its caption.
+type stage struct {
+	view    string // with its options
+	drawn   *picture.Picture
+	tallest float64 // of the pictures so far, so that the terminal stays in place
+	summary summary
+}
+
+// summary says what has happened since the reader's last command began.
+type summary struct {
+	beats int // that it is made from
+	text  string
+}
+
+// The Cluster view is too tall for the panel, so each half is offered by itself.
+const (
+	membersView = "cluster network"
+	logView     = "cluster log"
+)
+
+// show chooses a view and its options.
+func (host *Host) show(view string) error {
+	words := strings.Fields(view)
+	if len(words) == 0 || slices.Equal(words, []string{"cluster"}) {
+		words = strings.Fields(membersView)
+	}
+	v := registry.Find(words[0])
+	if v == nil {
+		var ids []string
+		for i := range registry.All {
+			ids = append(ids, registry.All[i].ID)
+		}
+		return errors.New(tr.T("Unknown view %q. The views are: %s.", words[0], strings.Join(ids, ", ")))
+	}
+	if err := host.play.Show(v, words[1:]); err != nil {
+		return err
+	}
+	host.stage = stage{view: strings.Join(words, " "), summary: host.stage.summary}
+	return nil
+}
+
+func (host *Host) viewMenu() h.Node {
+	menu := h.El("select", h.Key("view"), h.Attr("data-action", "view"), h.Label(tr.T("View")))
+	add := func(view, title string, selected bool) {
+		menu.Add(h.El("option", h.Attr("value", view), h.Flag("selected", selected), title))
+	}
+	showsLog := strings.HasPrefix(host.stage.view, logView)
+	for i := range registry.All {
+		v := &registry.All[i]
+		add(v.ID, tr.Lookup(v.Title), v == host.play.View && !showsLog)
+		if v.ID == "cluster" {
+			add(logView, tr.T("Raft log"), showsLog)
+		}
+	}
+	return menu
+}
+
+func (host *Host) draw(width float64) *picture.Canvas {
+	const narrowest, widest = 280, 560
+	s := &host.stage
+	width = min(max(width, narrowest), widest)
+	if s.drawn != nil && s.drawn.Size.W != width {
+		s.drawn = nil
+		s.tallest = 0
+	}
+	c := host.play.Draw(picture.Room{Size: scene.Size{W: width}, Figure: &picture.Figure{}}, s.drawn)
+	s.drawn = &c.Picture
+	s.tallest = max(s.tallest, c.Size.H)
+	return c
+}
+
+func (host *Host) pictureNode(c *picture.Canvas) h.Node {
+	box := "0 0 " + h.Px(c.Size.W) + " " + h.Px(host.stage.tallest)
+	svg := h.El("svg", h.Attr("viewBox", box), h.Role("img"), h.Label(c.Text), h.Still(c.Shapes))
+	return h.El("div", h.Key("stage"), h.Class("ef-stage"), svg)
+}
+
+// captionNode prefers what the view has to say. Otherwise it follows a replay, and then sums it up.
+func (host *Host) captionNode(c *picture.Canvas) h.Node {
+	text := cmp.Or(c.Caption.Text, host.summarize(), c.Frame.Caption.Text)
+	class := "ef-caption"
+	if c.Caption.Bad {
+		class += " ef-bad"
+	}
+	return h.El("p", h.Key("caption"), h.Class(class), h.TabStop(false), naming.Names(c.Frame.Names).Show(text))
+}
+
+func (host *Host) summarize() string {
+	if host.play.Replaying() || host.first == noBlock || host.play.Run.Head().Leader() == nil {
+		return ""
+	}
+	s := &host.stage.summary
+	told, _ := host.play.StepStory()
+	if len(told) != s.beats {
+		template := beats.Summary(told, host.play.Run.Fact, false)
+		s.beats = len(told)
+		s.text, _ = fact.FillInWith(template, host.play.Run.Fact, tr.Number) // A summary names only facts that exist.
+	}
+	return s.text
+}
