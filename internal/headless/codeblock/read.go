@@ -46,8 +46,9 @@ type reader struct {
 	lines []string
 	at    int // the line that is being read
 
-	prompted    bool // the block has prompts
-	rootPrompts bool // they look like comments
+	prompted      bool // the block has prompts
+	rootPrompts   bool // they look like comments
+	promptsOutput bool // its output has them too
 
 	block    Block
 	printing int      // the command that output belongs to, or -1
@@ -132,6 +133,9 @@ func (r *reader) readLine() {
 	case hasPrompt && command == "":
 	case strings.HasPrefix(command, "#"), strings.HasPrefix(command, "// "):
 		r.readComment(command)
+	case hasPrompt && r.isPromptedOutput(command):
+		r.block.Ignored++
+		r.addOutput(command)
 	case hasPrompt || r.startsCommand(trimmed):
 		r.readCommand(command)
 	case trimmed == "":
@@ -146,6 +150,13 @@ func (r *reader) readLine() {
 	r.at++
 }
 
+// isPromptedOutput allows for authors who put a prompt before every line. The first such line gives them away.
+func (r *reader) isPromptedOutput(line string) bool {
+	isOutput := r.printing >= 0 && (commentedOutput().MatchString(line) || r.promptsOutput && !isCommand(line))
+	r.promptsOutput = r.promptsOutput || isOutput
+	return isOutput
+}
+
 // startsCommand reports whether a line without a prompt is a command.
 func (r *reader) startsCommand(line string) bool {
 	first := len(r.block.Commands) == 0
@@ -154,6 +165,8 @@ func (r *reader) startsCommand(line string) bool {
 		return false
 	case r.prompted && !first:
 		return callsEtcd(line)
+	case !first && OpensEditor(r.block.Commands[len(r.block.Commands)-1].Text): // The file's text may follow.
+		return callsEtcd(line) || resumesShell().MatchString(line)
 	case line == "(" || line == "{":
 		inside, _ := r.gather(r.at, line)
 		commands := Split(inside)
@@ -162,6 +175,14 @@ func (r *reader) startsCommand(line string) bool {
 		return false
 	}
 	return isCommand(line) || r.startsWithAlias(line)
+}
+
+var resumesShell = lazy.Regexp(`^(?:sudo|systemctl|vim?|nano|source|mkdir|chmod|chown|mv|cp|scp|ssh|docker|cat) `)
+
+// OpensEditor reports whether a command is vi or nano.
+func OpensEditor(command string) bool {
+	commands := Split(command)
+	return len(commands) > 0 && slices.Contains([]string{"vi", "vim", "nano"}, commands[0].Program())
 }
 
 // followsMemberAdd reports whether the last command prints variables, and has shown other output already.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
 // Steps that a page leaves to the reader, such as "Suppose that these keys exist" or "Save this as etcd.yaml". Each
@@ -26,7 +27,7 @@ func (t *Tutorial) addAssumedSteps() {
 		later := t.Blocks[i+1:]
 		if puts := assumedKeys(shown.Text); puts != "" && len(later) > 0 && strings.Contains(later[0].Text, "etcdctl") {
 			later[0].Before += puts
-		} else if i == 0 || !slices.ContainsFunc(t.Blocks[i-1].texts(), opensEditor) {
+		} else if i == 0 || !slices.ContainsFunc(t.Blocks[i-1].texts(), codeblock.OpensEditor) {
 			t.addFile(i)
 		}
 	}

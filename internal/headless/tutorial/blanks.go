@@ -34,7 +34,9 @@ var (
 	placeholder = lazy.Regexp(`\{\{[<%].*?[>%]\}\}|<\pL[\pL\d_ .:/|'-]*>|\[[\pL$<-][^\]\n]*\](?:\.\.\.)?|\$?\{[A-Za-z][\w -]*\}|` +
 		`%[a-z_]+%|\$?\b(?:LEASE|MEMBER)[_-]?ID\b=?`)
 	// (this|that), from a manual.
-	alternatives = lazy.Regexp(` (\([^\s()|]+(?:\|[^\s()|]+)+\))`)
+	alternatives   = lazy.Regexp(` (\([^\s()|]+(?:\|[^\s()|]+)+\))`)
+	endsInWord     = lazy.Regexp(`\w$`)
+	startsWithWord = lazy.Regexp(`^\w`)
 	// Variables that the simulator's shell has a value for.
 	provided = lazy.Regexp(`^(?:HOME|PWD|PATH|E?UID|RANDOM|SECONDS|HOSTNAME|(?:NODE|HOST|NAME)_?[1-9])$`)
 )
@@ -48,7 +50,13 @@ func (s *Session) fillBlanks(r *Result) bool {
 	if !s.fill(r, slices.Concat(s.placeholders(r.Text), s.foreignIDs(r))) {
 		return false
 	}
-	return r.block.Block == Terminal || s.fill(r, s.unsetVariables(r.Text))
+	if r.block.Block == Terminal {
+		return true
+	}
+	if r.block.Text == "" && !r.Extra { // What the reader has edited is meant as it is.
+		s.fill(r, slices.Concat(s.foreignHosts(r.Text), s.foreignCertificates(r.Text)))
+	}
+	return s.fill(r, s.unsetVariables(r.Text))
 }
 
 func (s *Session) fill(r *Result, blanks []Blank) bool {
@@ -68,7 +76,7 @@ func (s *Session) fill(r *Result, blanks []Blank) bool {
 		case b.variable != "":
 			s.quietly(b.variable + "=" + quote(b.Value))
 		default:
-			r.Text = strings.ReplaceAll(r.Text, b.Written, b.Value)
+			r.Text = replaceWord(r.Text, b.Written, b.Value)
 		}
 		if !b.certain && b.Choices == nil {
 			s.values.chosen[b.Written] = b.Value
@@ -78,8 +86,26 @@ func (s *Session) fill(r *Result, blanks []Blank) bool {
 	return true
 }
 
+// replaceWord replaces a text wherever it is not part of a longer name or number.
+func replaceWord(command, old, value string) string {
+	continues := func(a, b string) bool { return endsInWord().MatchString(a) && startsWithWord().MatchString(b) }
+	parts := strings.Split(command, old)
+	var out strings.Builder
+	for i, part := range parts {
+		switch {
+		case i == 0:
+		case continues(parts[i-1], old) || continues(old, part):
+			out.WriteString(old)
+		default:
+			out.WriteString(value)
+		}
+		out.WriteString(part)
+	}
+	return out.String()
+}
+
 func hasBlank(blanks []Blank, written string) bool {
-	return slices.ContainsFunc(blanks, func(b Blank) bool { return strings.Contains(b.Written, written) })
+	return slices.ContainsFunc(blanks, func(b Blank) bool { return replaceWord(b.Written, written, "") != b.Written })
 }
 
 func (s *Session) placeholders(command string) (blanks []Blank) {

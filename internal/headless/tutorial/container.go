@@ -27,7 +27,7 @@ func isDocker(words codeblock.Words) bool {
 // readContainer reads one simple command of a text, and reports whether it runs etcd in a container.
 func readContainer(text string, words codeblock.Words) (c container, found bool) {
 	words = words.Bare()
-	if !isDocker(words) || words.At(1) != "run" {
+	if !isDocker(words) && words.Program() != "rkt" || words.At(1) != "run" {
 		return c, false
 	}
 	written := func(w codeblock.Word) string { return text[w.Start:w.End] }
@@ -56,7 +56,10 @@ func readContainer(text string, words codeblock.Words) (c container, found bool)
 		return c, false
 	}
 	c.bitnami = strings.Contains(image, "bitnami")
-	if rest = rest[1:]; rest.Program() == "etcd" {
+	rest = rest[1:]
+	if separator := rest.Index("--"); words.Program() == "rkt" {
+		rest = rest[separator+1:]
+	} else if rest.Program() == "etcd" {
 		rest = rest[1:]
 	}
 	for _, w := range rest {

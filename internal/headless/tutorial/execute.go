@@ -2,11 +2,9 @@ package tutorial
 
 import (
 	"errors"
-	"path"
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -40,11 +38,15 @@ func (s *Session) execute(r *Result) {
 	if r.state == Working {
 		r.state = Stopped
 	}
+	if s.world().Broken() != nil {
+		r.end(NotSimulated, msg.New("The run has stopped, because the cluster broke one of etcd's guarantees"))
+	}
+	s.skipProvisioning(r)
 	s.values.learn(r, s.members())
 	s.explainExpiry(r)
 	s.doubtful = s.doubtful || r.Status() == NotSimulated && !onlyLooks(r.Text)
 
-	editsPod := s.world().Config().Hosts == config.HostsKubeadm && strings.Contains(r.Text, "manifests")
+	editsPod := s.isKubeadm() && strings.Contains(r.Text, "manifests")
 	if s.starts() != starts || editsPod && !onlyLooks(r.Text) {
 		s.wait(settling, nil)
 	} else {
@@ -100,7 +102,7 @@ func (s *Session) dispatch(r *Result) {
 		s.startServer(r, r.Text)
 		return
 	}
-	s.makeDirectory(r)
+	s.provideFiles(r)
 	switch outlook := s.foresee(r.Text); {
 	case s.aborted:
 	case strings.Contains(outlook.stderr, "waiting for the database lock"):
@@ -111,24 +113,6 @@ func (s *Session) dispatch(r *Result) {
 		s.runInShell(r, inBackground(r.Text))
 	default:
 		s.runInShell(r, r.Text)
-	}
-}
-
-// makeDirectory creates the directory of a backup or an edited file. Pages often assume that it exists.
-func (s *Session) makeDirectory(r *Result) {
-	words := firstWords(r.Text).Bare()
-	file := ""
-	if at := words.Index("save"); at > 0 && words.Program() == "etcdctl" {
-		file = words.At(at + 1)
-	} else if opensEditor(r.Text) {
-		file = words.At(1)
-	}
-	directory := path.Dir(file)
-	if !s.hasHosts() || r.block.Block < 0 || !path.IsAbs(file) || strings.Contains(directory, "$") {
-		return
-	}
-	if s.quietly("[ ! -d "+quote(directory)+" ] && mkdir -p "+quote(directory)) == 0 {
-		r.note(msg.New("The page assumes that this directory exists, so it was created: %s", directory))
 	}
 }
 

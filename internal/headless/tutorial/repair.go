@@ -18,6 +18,7 @@ var repairs = []struct {
 }{
 	{lazy.Regexp("\u00a0"), " ", msg.Mark("non-breaking spaces")},
 	{lazy.Regexp(`\\[ \t]+(?:#.*)?\n`), "\\\n", msg.Mark("a space or a comment after a backslash")},
+	{lazy.Regexp(`\s+\\$`), "", msg.Mark("a backslash at its end")},
 	{lazy.Regexp(`([^\\\s])[ \t]*\n([ \t]*--[a-z])`), "$1 \\\n$2", msg.Mark("a missing backslash")},
 	{lazy.Regexp(`(\s)[–—]-?([a-z]{2})`), "$1--$2", msg.Mark("a typographic dash")},
 	{lazy.Regexp(`([\s=(])[“”]([^"“”\n]*)[“”]`), `$1"$2"`, msg.Mark("typographic quotes")},

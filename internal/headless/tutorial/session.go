@@ -191,6 +191,7 @@ func (s *Session) setUp(a *Attempt) {
 		commands = append(commands, codeblock.Command{Text: text})
 	}
 	s.executeAll(a, commands, "")
+	s.values.founders = s.members()
 }
 
 // typedCommands reads text that a person has written as commands, so a line that is not one is a mistake to report.

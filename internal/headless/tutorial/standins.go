@@ -25,8 +25,10 @@ var (
 		`\b(?:apt|apt-get|yum|dnf|brew|snap|go|zypper|apk) +(?:-\S+ +)*(?:install|update|get|add)\b|\b(?:tar|unzip) `)
 	handlesPrograms = lazy.Regexp(`^(?:sudo +)?(?:cd|cp|mv|ln|install|rm|chmod|ls)\b.*` +
 		`(?:etcd-v?[\d$]|linux.amd64|etcd-download|/bin\b)`)
-	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +create|rmi)|` +
-		`useradd|groupadd|adduser|firewall-cmd|ufw|setenforce)\b`)
+	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +create|rmi|images|version|-v|` +
+		`--version)|useradd|groupadd|adduser|firewall-cmd|ufw|setenforce|go +(?:version|env|build)|make(?: +build)?$|` +
+		`\./(?:scripts/)?build|(?:source|\.) +\S*(?:profile|rc)$|su(?: -| - root)?$|-[is]$|` +
+		`(?:kubectl|k) +config +(?:use|set)-context|systemctl +\w+ +(?:firewalld|containerd|docker)$)(?:\b|$)`)
 )
 
 // skipInstallation skips a command that installs etcd or prepares a machine for it, and reports whether it did.
@@ -35,11 +37,12 @@ func (s *Session) skipInstallation(r *Result) bool {
 	usesEtcd := slices.Contains([]string{"etcd", "etcdctl", "etcdutl", "kubectl", "systemctl"}, words.Program())
 	movesDownload := a.installing && slices.Contains([]string{"cd", "cp", "mv", "ln", "rm", "install"}, words.Program())
 	switch {
-	case a.Block < 0 || usesEtcd || isDocker(words) && !needsNoSetup().MatchString(r.Text):
+	case a.Block < 0:
 		return false
-	case needsNoSetup().MatchString(r.Text):
+	case needsNoSetup().MatchString(r.Text), !s.hasHosts() && words.Program() == "systemctl" &&
+		words.Has("enable", "daemon-reload") && !words.Has("--now"):
 		r.end(Skipped, msg.New("This step is not needed in the simulator"))
-	case strings.Contains(r.Text, "<<"):
+	case usesEtcd, isDocker(words), strings.Contains(r.Text, "<<"):
 		return false
 	case downloads().MatchString(r.Text) && !strings.Contains(r.Text, ":23"), movesDownload,
 		handlesPrograms().MatchString(r.Text):
@@ -49,6 +52,20 @@ func (s *Session) skipInstallation(r *Result) bool {
 		return false
 	}
 	return true
+}
+
+var provisions = lazy.Regexp(`\b(?:cfssl|cfssljson|openssl)\b|/etc/etcd|/systemd/system/|\.pem\b`)
+
+// skipProvisioning explains a failed step in building a cluster, if a ready one has taken the place of that.
+func (s *Session) skipProvisioning(r *Result) {
+	status := r.Status()
+	if !s.Tutorial.Start.replacesOwn || r.block.Block < 0 || status != Failed && status != NotSimulated ||
+		strings.Contains(r.Text, "etcdctl") || strings.Contains(r.Text, "curl") || !provisions().MatchString(r.Text) {
+		return
+	}
+	r.Output = nil
+	r.Exit = 0
+	r.end(Skipped, alreadyRunning())
 }
 
 // standIn carries out a command for Docker or goreman, and reports whether it did. It may also just rewrite the command.
@@ -62,6 +79,14 @@ func (s *Session) standIn(r *Result) bool {
 		r.end(Skipped, alreadyRunning())
 	case !s.hasHosts() && startsService(words) && s.allMembersUp():
 		r.note(msg.New("This cluster was started in advance, so it does not read unit files or configuration files"))
+		return false
+	case !s.hasHosts() && words.Program() == "systemctl" && words.Has("status") && words.Has("etcd", "etcd.service"):
+		r.Text = "systemctl is-active etcd"
+		r.Command.Output = nil
+		r.note(msg.New("This cluster has no unit files, so this only says whether etcd is running"))
+		return false
+	case words.Program() == "ssh" && len(words) == 2:
+		r.Command.Output = nil // It is the greeting of the author's machine.
 		return false
 	case runsContainer:
 		s.runContainer(r, c)
@@ -83,7 +108,7 @@ func (s *Session) standIn(r *Result) bool {
 func (s *Session) runContainer(r *Result, c container) {
 	r.Text = c.command()
 	r.Command.Output = nil // Docker prints the container's ID.
-	r.note(msg.New("Docker is not simulated, so etcd runs directly, with the container's flags and variables"))
+	r.note(msg.New("Containers are not simulated, so etcd runs directly, with the container's flags and variables"))
 	s.servers[c.name] = &server{r.Text, r}
 	s.startServer(r, r.Text)
 	if password := c.variable("ETCD_ROOT_PASSWORD"); c.bitnami && password != "" && r.state == Running {

@@ -20,6 +20,8 @@ type Start struct {
 	Settings string     // the Config, as in a script's config line
 	Setup    []string   // commands
 	Notes    []msg.Text // tell the reader what was assumed
+
+	replacesOwn bool // the page builds a cluster, but cannot be followed in that, so a ready one takes its place
 }
 
 // draft is a Start whose settings have not been parsed yet.
@@ -35,7 +37,7 @@ func (d *draft) note(text msg.Text) { d.Notes = append(d.Notes, text) }
 var (
 	choosesMachines = lazy.Regexp(`(?:^|\s)(?:hosts|members|initial-cluster)=`)
 	needsVersion37  = lazy.Regexp(`(?i)/v?3\.7\b|etcd(?:_ver\w*=|[-:])v?3\.7\b|etcdctl .*--stream`)
-	needsKubeadm    = lazy.Regexp(`/etc/kubernetes/|kubeadm |crictl |kube-system`)
+	needsKubeadm    = lazy.Regexp(`/etc/kubernetes/|kubeadm |crictl |kube-system|systemctl \w+ kubelet`)
 )
 
 func chooseStart(p Page, page *survey) (Start, error) {
@@ -50,7 +52,9 @@ func chooseStart(p Page, page *survey) (Start, error) {
 	if p.Setup == "" && p.Config == "" {
 		d.set("clients=1") // An idle client would only crowd the picture.
 		d.addKeys(page.presumedKeys())
+		d.addPods(page)
 	}
+	d.addAliases(page)
 	for _, c := range codeblock.Commands(p.Setup) {
 		d.Setup = append(d.Setup, c.Text)
 	}
@@ -95,39 +99,44 @@ func (d *draft) chooseMachines(page *survey) {
 	switch {
 	case fitsKubeadm(page) && (servers == 0 || usedEarlier):
 		d.startWithKubeadm(page)
-	case startsAll:
+	case startsAll && (!usedEarlier || page.calls("kubectl") == nil):
 		d.set("hosts=empty")
 		d.addCertificates(page)
 		if usedEarlier {
 			d.startServers(page)
 		}
 	default:
+		d.replacesOwn = servers > 0
 		d.startReady(page)
 	}
 }
 
-var ownEndpoint = lazy.Regexp(`(?i)endpoints[= ]["']?(?:http://|(?:https://)?(?:1[09]|17|[2-9]|[a-km-z])[\w.-]*:)`)
+var (
+	plainEndpoint = lazy.Regexp(`(?i)endpoints[= ]["']?http://`)
+	managesUnit   = lazy.Regexp(`systemctl +(?:stop|start|restart) +etcd`)
+	etcdPod       = lazy.Regexp(`\b(?:kubectl|k) [^\n|]*?\b(?:etcd|kube-apiserver)-([a-z][a-z0-9.-]*)`)
+)
 
-// fitsKubeadm reports whether a page is about a kubeadm node. Such a node answers only at its own address and with its
-// own certificates, so a page that has others gets a ready cluster, unless it needs the node's manifests.
+// fitsKubeadm reports whether a page is about kubeadm's nodes, where etcd is a static pod that requires TLS.
 func fitsKubeadm(page *survey) bool {
-	isElsewhere := func(file string) bool { return !strings.HasPrefix(file, "/etc/kubernetes/pki/") }
-	isForeign := ownEndpoint().MatchString(page.typed) ||
-		slices.ContainsFunc(captures(certificateFile().FindAllStringSubmatch(page.typed, -1)), isElsewhere)
-	return needsKubeadm().MatchString(page.typed) && (!isForeign || strings.Contains(page.typed, "/manifests"))
+	isOther := plainEndpoint().MatchString(page.typed) || managesUnit().MatchString(page.typed)
+	return needsKubeadm().MatchString(page.typed) && (!isOther || strings.Contains(page.shown, "/manifests"))
 }
-
-var etcdPod = lazy.Regexp(`kubectl [^\n|]*?\betcd-([a-z][a-z0-9.-]*)`)
 
 func (d *draft) startWithKubeadm(page *survey) {
 	d.set("hosts=kubeadm")
-	if !strings.Contains(page.typed, "member remove") && !strings.Contains(page.typed, "move-leader") {
+	hosts := slices.DeleteFunc(captures(etcdAddress().FindAllStringSubmatch(page.typed, -1)), isLocal)
+	needsSeveral := len(hosts) > 1 || strings.Contains(page.typed, "member remove") ||
+		strings.Contains(page.typed, "move-leader") || strings.Contains(page.typed, "for ")
+	if !needsSeveral {
 		d.set("members=1")
 	}
 	if m := etcdPod().FindStringSubmatch(page.typed); m != nil {
 		d.trySet("n1.name=" + m[1])
 	}
 }
+
+const startControlPlane = "controlplane start --register-nodes"
 
 // startReady begins with a running cluster, which answers at any address and ignores certificates.
 func (d *draft) startReady(page *survey) {
@@ -140,10 +149,15 @@ func (d *draft) startReady(page *survey) {
 	}
 	if peers != nil {
 		d.trySet(append(settings, "initial-cluster="+strings.Join(peers, ","))...)
+	} else if containers := page.containers(); len(containers) > 1 {
+		for i, name := range containers {
+			d.trySet(fmt.Sprintf("n%d.name=%s", i+1, name))
+		}
 	}
 	needsAPIServer := func(call codeblock.Words) bool { return !call.Has("exec", "logs") }
-	if slices.ContainsFunc(page.calls("kubectl"), needsAPIServer) {
-		d.Setup = append(d.Setup, "controlplane start", "sleep 3")
+	readsObjects := strings.Contains(page.shown, "/registry/") && !strings.Contains(page.typed, "put /registry/")
+	if readsObjects || slices.ContainsFunc(page.calls("kubectl"), needsAPIServer) {
+		d.Setup = append(d.Setup, startControlPlane, "sleep 3")
 	}
 }
 
@@ -165,6 +179,28 @@ func (d *draft) startServers(page *survey) {
 		d.Setup = append(d.Setup, fmt.Sprintf("etcd --name %[1]s --initial-cluster %[2]s --listen-peer-urls %[3]s "+
 			"--initial-advertise-peer-urls %[3]s --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls %[4]s",
 			m.name, list, m.peerURL, strings.TrimSuffix(m.peerURL, "2380")+"2379"))
+	}
+}
+
+// addAliases defines those that many shells have, if the page uses them.
+func (d *draft) addAliases(page *survey) {
+	for _, alias := range [][2]string{{"k", "kubectl"}, {"ll", "ls -l"}} {
+		uses := func(c codeblock.Command) bool { return firstWords(c.Text).At(0) == alias[0] }
+		if slices.ContainsFunc(page.commands, uses) {
+			d.Setup = append(d.Setup, "alias "+alias[0]+"="+quote(alias[1]))
+		}
+	}
+}
+
+var readsPods = lazy.Regexp(`etcdctl .*(?:/registry/(?:pods|deployments)|grep +["']?/?(?:pod|deploy))`)
+
+// addPods gives a page that looks for pods in etcd some to find.
+func (d *draft) addPods(page *survey) {
+	hasKubernetes := slices.Contains(d.settings, "hosts=kubeadm") || slices.Contains(d.Setup, startControlPlane)
+	creates := func(call codeblock.Words) bool { return call.Has("create", "run", "apply") }
+	if hasKubernetes && readsPods().MatchString(page.typed) && !slices.ContainsFunc(page.calls("kubectl"), creates) {
+		d.Setup = append(d.Setup, "kubectl create deployment nginx --image nginx --replicas 2", "sleep 3")
+		d.note(msg.New("The page looks at pods, so a Deployment was created for it."))
 	}
 }
 

@@ -127,7 +127,7 @@ func startsServer(words codeblock.Words) bool {
 	return words.Program() == "etcd" && !words.Has("--version", "-version", "--help", "-h", "gateway", "grpc-proxy")
 }
 
-var writesUnit = lazy.Regexp(`(?:>|tee|vim?|nano) +(?:-a +)?\S*/etcd\.service`)
+var writesUnit = lazy.Regexp(`(?:> *|(?:tee|vim?|nano) +)(?:-a +)?\S*/etcd\.service`)
 
 func (s *survey) startsOwnUnit(words codeblock.Words) bool {
 	return startsService(words) && writesUnit().MatchString(s.typed)
@@ -141,6 +141,13 @@ func needsCluster(words codeblock.Words) bool {
 	call := words.From("etcdctl")
 	isRun := words.Program() == "etcdctl" || words.Has("exec")
 	return isRun && len(call) > 1 && !call.Has("version", "--version", "help", "--help", "-h")
+}
+
+var containerName = lazy.Regexp(`docker(?:.compose)? +(?:exec|stop|start|kill|restart) +(?:-\w+ +)*([\w-]*etcd[\w-]*\d)\b`)
+
+// containers returns the names of the numbered containers that the page works with, in order.
+func (s *survey) containers() []string {
+	return slices.Sorted(slices.Values(captures(containerName().FindAllStringSubmatch(s.typed, -1))))
 }
 
 var login = lazy.Regexp(`(?:--user[= ]+|ETCDCTL_USER=)["']?([\w.-]+)(?::|["']? +--password[= ]+["']?)([^\s"'$<]+)`)

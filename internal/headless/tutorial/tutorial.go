@@ -5,7 +5,8 @@
 // reader would type them. Where a reader would have to do something else, such as open another terminal or put in an ID
 // from their own run, the session does that too, and says so in the command's Result.
 //
-// Reading order: tutorial.go, start.go, session.go, execute.go, result.go, blanks.go, standins.go, compare.go.
+// Reading order: tutorial.go, start.go, session.go, execute.go, result.go, blanks.go, foreign.go,
+// missing.go, standins.go, compare.go.
 package tutorial
 
 import (
@@ -107,7 +108,7 @@ func (b *Block) precedes(next Source) (isOutput bool) {
 		return false
 	}
 	for _, c := range b.Commands {
-		if c.Output != nil || opensEditor(c.Text) {
+		if c.Output != nil || codeblock.OpensEditor(c.Text) {
 			return false
 		}
 	}
@@ -118,11 +119,6 @@ func (b *Block) precedes(next Source) (isOutput bool) {
 	}
 	last.Output = strings.Split(strings.TrimRight(next.Text, "\n"), "\n")
 	return true
-}
-
-func opensEditor(command string) bool {
-	program := firstWords(command).Program()
-	return program == "vi" || program == "vim" || program == "nano"
 }
 
 // firstWords returns the first simple command in a text, or nil.

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/lazy"
@@ -23,6 +22,10 @@ type values struct {
 	leases    []string          // that have been granted, oldest first
 	chosen    map[string]string // what the reader has entered for each placeholder
 	passwords map[string]string // by user
+	snapshot  string            // the file that was saved last
+
+	founders         []liveMember // the members after the setup
+	addresses, names []string     // of the author's hosts, in order of appearance
 }
 
 func newValues() values {
@@ -39,6 +42,10 @@ func (v *values) learn(r *Result, members []liveMember) {
 	printed := r.Printed()
 	for _, m := range grantedLease().FindAllStringSubmatch(printed, -1) {
 		v.leases = append(v.leases, m[1])
+	}
+
+	if words := firstWords(r.Text); words.Program() == "etcdctl" && words.Has("save") && r.Status() != Failed {
+		v.snapshot = snapshotFile(words)
 	}
 
 	shown := slices.Concat(r.Command.Output, r.Command.Comments)
@@ -179,11 +186,11 @@ func (s *Session) suggest(at slot) Blank {
 		b.Value, b.Choices = s.suggestMember(at.before + at.after)
 	case "host", "endpoint":
 		b.Value = s.address(at, kind == "host")
-		b.certain = b.Value != ""
+		b.certain = s.members() != nil
 	case "ca", "cert", "key file":
 		b.Value = map[string]string{"ca": "ca.crt", "cert": "server.crt", "key file": "server.key"}[kind]
-		if s.world().Config().Hosts == config.HostsKubeadm {
-			b.Value, b.certain = "/etc/kubernetes/pki/etcd/"+b.Value, true
+		if s.isKubeadm() {
+			b.Value, b.certain = kubeadmCertificates+b.Value, true
 		}
 	default:
 		b.Value = cmp.Or(examples[kind], s.currentValue(kind, at))
@@ -226,17 +233,16 @@ func (s *Session) address(at slot, hostOnly bool) string {
 		}
 	}
 	if urls == nil {
-		return ""
+		urls = []string{"http://127.0.0.1:2379"}
 	}
 	_, hostPort, _ := strings.Cut(urls[0], "://")
-	host, _, _ := strings.Cut(hostPort, ":")
 	needsOne := strings.Contains(at.after, "snapshot") || strings.Contains(at.before, "$(")
 	isPlural := strings.Contains(strings.ToLower(at.written), "endpoints") && !needsOne
 	switch {
 	case hostOnly && strings.HasSuffix(at.before, "://") && !strings.HasPrefix(at.after, ":"):
 		return hostPort
 	case hostOnly:
-		return host
+		return strings.Replace(hostOf(urls[0]), "localhost", "127.0.0.1", 1) // It may have to be an IP address.
 	case isPlural:
 		return strings.Join(urls, ",")
 	}

@@ -1,0 +1,124 @@
+package tutorial
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+)
+
+// The addresses, host names and certificates of the author's own machines. A ready cluster answers at any address and
+// ignores certificates, but kubeadm nodes have their own, which take the place of the page's.
+
+var (
+	etcdAddress = lazy.Regexp(`(?:^|[\s/=,"'])([A-Za-z0-9][\w.-]*):23(?:79|80)\b`)
+	ipAddress   = lazy.Regexp(`\b(\d{1,3}(?:\.\d{1,3}){3})\b`)
+	remoteHost  = lazy.Regexp(`^(?:[\w.-]+@)?([A-Za-z0-9][\w.-]*)(:|$)`)
+	machineName = lazy.Regexp(`^n[1-9]$`)
+)
+
+const kubeadmCertificates = "/etc/kubernetes/pki/etcd/"
+
+func (s *Session) isKubeadm() bool { return s.world().Config().Hosts == config.HostsKubeadm }
+
+func isLocal(host string) bool {
+	return host == "localhost" || host == "0.0.0.0" || host == "127.0.0.1"
+}
+
+// foreignHosts returns this run's address or name for each host in a command that is the author's.
+func (s *Session) foreignHosts(command string) (blanks []Blank) {
+	add := func(host string, value func(liveMember) string) {
+		if m, found := s.counterpart(host); found && !hasBlank(blanks, host) {
+			blanks = append(blanks, Blank{Written: host, Value: value(m), certain: true})
+		}
+	}
+	words := firstWords(command).Bare()
+	if s.world().Config().Hosts != config.HostsEmpty { // There, ssh makes a machine for any name.
+		for _, host := range remoteHosts(words) {
+			add(host, func(m liveMember) string { return m.name })
+		}
+	}
+	if !s.isKubeadm() || strings.Contains(command, "<<") {
+		return blanks
+	}
+
+	addresses := etcdAddress()
+	if program := words.Program(); program == "" || program == "export" {
+		addresses = ipAddress()
+	}
+	for _, host := range captures(append(addresses.FindAllStringSubmatch(command, -1),
+		etcdAddress().FindAllStringSubmatch(command, -1)...)) {
+		add(host, func(m liveMember) string { return hostOf(m.peerURL) })
+	}
+	return blanks
+}
+
+// remoteHosts returns the hosts that ssh or scp is to connect to.
+func remoteHosts(words codeblock.Words) (hosts []string) {
+	isSSH := words.Program() == "ssh"
+	if !isSSH && words.Program() != "scp" {
+		return nil
+	}
+	for i := 1; i < len(words); i++ {
+		m := remoteHost().FindStringSubmatch(words.At(i))
+		isValue := slices.Contains([]string{"-i", "-p", "-P", "-o", "-l"}, words.At(i-1))
+		if m == nil || isValue || !isSSH && m[2] == "" {
+			continue
+		}
+		hosts = append(hosts, m[1])
+		if isSSH {
+			break
+		}
+	}
+	return hosts
+}
+
+func hostOf(url string) string {
+	_, rest, _ := strings.Cut(url, "://")
+	host, _, _ := strings.Cut(rest, ":")
+	return host
+}
+
+// counterpart returns the member that stands for one of the author's hosts. They are paired in order of appearance,
+// addresses and names separately, because a page rarely says which name has which address.
+func (s *Session) counterpart(host string) (m liveMember, found bool) {
+	members := s.values.founders
+	isOwn := func(m liveMember) bool { return m.name == host || hostOf(m.peerURL) == host }
+	if isLocal(host) || machineName().MatchString(host) || slices.ContainsFunc(slices.Concat(members, s.members()), isOwn) {
+		return m, false
+	}
+	if i := slices.IndexFunc(members, func(m liveMember) bool { return strings.HasPrefix(host, m.name+".") }); i >= 0 {
+		return members[i], true
+	}
+
+	seen := &s.values.names
+	if ipAddress().MatchString(host) {
+		seen = &s.values.addresses
+	}
+	if !slices.Contains(*seen, host) {
+		*seen = append(*seen, host)
+	}
+	if i := slices.Index(*seen, host); i < len(members) {
+		return members[i], true
+	}
+	return m, false
+}
+
+// foreignCertificates returns kubeadm's files for those in etcdctl's flags and variables that do not exist.
+func (s *Session) foreignCertificates(command string) (blanks []Blank) {
+	words := firstWords(command)
+	if !s.isKubeadm() || words.Has("exec") || words.Program() != "etcdctl" && !strings.Contains(command, "ETCDCTL_") {
+		return nil
+	}
+	for _, file := range [][2]string{{"cacert", "ca.crt"}, {"cert", "server.crt"}, {"key", "server.key"}} {
+		for _, name := range []string{"--" + file[0], "ETCDCTL_" + strings.ToUpper(file[0])} {
+			written := words.Flag(name)
+			if written != "" && !strings.HasPrefix(written, "<") && !s.exists(written) && !hasBlank(blanks, written) {
+				blanks = append(blanks, Blank{Written: written, Value: kubeadmCertificates + file[1], certain: true})
+			}
+		}
+	}
+	return blanks
+}

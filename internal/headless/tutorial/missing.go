@@ -1,0 +1,87 @@
+package tutorial
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// Files that a page takes for granted, because an earlier page or the author's machine had them.
+
+// exists reports whether there is a file. Its path may have variables.
+func (s *Session) exists(file string) bool {
+	if strings.ContainsAny(file, "\"`\\~") || strings.Contains(file, "$(") {
+		return true // Looking might do more than that.
+	}
+	return s.quietly(`[ -e "`+file+`" ]`) == 0
+}
+
+// provideFiles creates what a command needs and does not find, and says so.
+func (s *Session) provideFiles(r *Result) {
+	if r.block.Block < 0 {
+		return
+	}
+	words := firstWords(r.Text).Bare()
+	switch program := words.Program(); {
+	case program == "cd" && len(words) == 2 && words.At(1) != "-":
+		s.provideDirectory(r, words.At(1))
+	case program == "etcdctl" && words.Has("save") && path.IsAbs(snapshotFile(words)):
+		s.provideDirectory(r, path.Dir(snapshotFile(words)))
+	case codeblock.OpensEditor(r.Text) && path.IsAbs(words.At(1)):
+		s.provideDirectory(r, path.Dir(words.At(1)))
+	case program == "etcdutl" && words.Has("snapshot"):
+		s.provideSnapshot(r, snapshotFile(words))
+	case program == "openssl" && words.Flag("-CA") != "" && s.hasHosts() && !s.exists(words.Flag("-CA")):
+		if s.quietly("issue-cert /tmp/unused.crt localhost --ca "+quote(words.Flag("-CA"))) == 0 {
+			r.note(msg.New("The page assumes that this CA exists, so it was created: %s", words.Flag("-CA")))
+		}
+	}
+}
+
+func (s *Session) provideDirectory(r *Result, directory string) {
+	if s.hasHosts() && !s.exists(directory) && s.quietly(`mkdir -p "`+directory+`"`) == 0 {
+		r.note(msg.New("The page assumes that this directory exists, so it was created: %s", directory))
+	}
+}
+
+// snapshotFile returns the operand of a snapshot command, or "".
+func snapshotFile(words codeblock.Words) string {
+	switches := []string{"--skip-hash-check", "--mark-compacted", "--debug", "--insecure-skip-tls-verify"}
+	verb := words.Index("save", "restore", "status")
+	for i := verb + 1; verb > 0 && i < len(words); i++ {
+		previous := words.At(i - 1)
+		isValue := strings.HasPrefix(previous, "-") && !strings.Contains(previous, "=") && !slices.Contains(switches, previous)
+		if !isValue && !strings.HasPrefix(words.At(i), "-") {
+			return words.At(i)
+		}
+	}
+	return ""
+}
+
+// provideSnapshot takes a backup for a page that restores one without having saved any. If it has saved one under
+// another name, a reader would have to change the command too, so that is a mistake.
+func (s *Session) provideSnapshot(r *Result, file string) {
+	if file == "" || strings.Trim(file, ".") == "" || s.exists(file) {
+		return
+	}
+	if saved := s.values.snapshot; saved != "" && s.exists(saved) {
+		r.Text = replaceWord(r.Text, file, saved)
+		r.Mistakes = append(r.Mistakes, msg.New("The page has saved %s, and not %s", saved, file))
+		return
+	}
+
+	save := "etcdctl snapshot save"
+	if s.isKubeadm() {
+		save = "ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key " + save
+		save = strings.ReplaceAll(save, "$P/", kubeadmCertificates)
+	}
+	if s.hasHosts() {
+		s.quietly(`mkdir -p "` + path.Dir(file) + `"`)
+	}
+	if s.quietly(save+` "`+file+`"`) == 0 {
+		r.note(msg.New("The page assumes that this backup exists, so one was taken: %s", file))
+	}
+}
