@@ -204,7 +204,7 @@ test-browser: chromium ## run all browser tests in Chromium (ONLY=Lesson selects
 MAIN_BROWSER_TESTS = Compat.* Serve.* AClass ARunSurvivesReloadAndBack CrashAndRestart EmbedsAnswerTheDocument \
 	FirstMinute KeyboardAlone KubectlByKeyboard Lesson LinkReplaysExactly Phone SplitByLine StepForwardAndBack \
 	DirectedLessonByMouse NoLeakInALesson VisitorDoesTheTasks WriteByFormAndFollowIt ALessonIsAnsweredBeforeTheEngine \
-	StoryStaysOnScreen WhatIfInALecture EditorWritesWhatTheAuthorDoes
+	StoryStaysOnScreen WhatIfInALecture EditorWritesWhatTheAuthorDoes RunnablePageByMouse RunnablePageIsAGoodGuest
 MAIN_BROWSER_PATTERN = ^Test($(shell echo '$(MAIN_BROWSER_TESTS)' | tr ' ' '|'))$$
 
 .PHONY: test-browser-main
@@ -229,7 +229,7 @@ CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExam
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
 	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
-	SharingWarns TheEditorWarns
+	SharingWarns TheEditorWarns RunnablePage
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

@@ -127,9 +127,9 @@ export class Session {
    * @param {Action} [action] without one, the panel is only drawn again
    */
   #act(number, action) {
-    if (action?.name === 'toggle') return this.panel.toggle();
+    if (action?.name === 'toggle') return this.#toggle();
     if (action?.name === 'terminal') return this.panel.focusTerminal();
-    if (action?.name === 'view' && !this.panel.isOpen) this.panel.toggle();
+    if (action?.name === 'view' && !this.panel.isOpen) this.#toggle();
 
     const block = this.blocks[number];
     this.#current = block ?? this.#current;
@@ -137,6 +137,11 @@ export class Session {
     block?.slot?.clearFailure();
     const earlier = block ? this.#blocksAbove(block).join(' ') : '';
     this.#inTurn(() => this.#tick({ ...action && fieldsOf(action), block: number, earlier }));
+  }
+
+  #toggle() {
+    this.panel.toggle();
+    if (this.#current?.slot) this.panel.reveal(this.#current.slot.output);
   }
 
   /**

@@ -255,6 +255,32 @@ func TestAxeGuests(t *testing.T) {
 	}
 }
 
+// TestAxeOfARunnablePage looks at output, each kind of form, and the panel.
+func TestAxeOfARunnablePage(t *testing.T) {
+	axe, err := os.ReadFile(os.Getenv("AXE"))
+	if err != nil {
+		t.Fatalf("axe-core: %v; run it with make axe", err)
+	}
+	for name, setting := range map[string]drive.Setting{"light": {}, "dark": {Dark: true}, "phone": {Phone: true}} {
+		t.Run(name, func(t *testing.T) {
+			setting.Before = tutorialHelpers
+			s := scope{chromium.Open(t, site.URL+"docs/runnable.html", setting), t}
+			p := tutorial{Page: s.Page, t: t}
+			s.include(axe)
+			p.press(1, ".run")
+			p.prints(1, "earlier block")
+			s.judged("the offer", "etcd-run, etcd-run-panel")
+			p.press(1, ".er-primary")
+			p.prints(1, "Still running")
+			p.press(2, ".run")
+			p.prints(2, "a follower")
+			p.press(0, ".edit")
+			p.prints(0, "Cancel")
+			s.judged("the forms", "etcd-run, etcd-run-panel")
+		})
+	}
+}
+
 // TestAxeOfTheGuide looks at each kind of page with its first figure alive, and at what a page can open.
 func TestAxeOfTheGuide(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))

@@ -135,8 +135,8 @@ func installWithNPM(t *testing.T, root, built string) {
 		"index.html": `<!doctype html><link rel="icon" href="data:,">
 			<script type="importmap">{"imports": {"etcdscope": "./node_modules/etcdscope/index.js"}}</script>
 			<script type="module" src="main.js"></script><etcd-scope scenario="leader-crash" load="eager"></etcd-scope>
-			<etcd-scope id="figure" view="keys">put color red</etcd-scope>`,
-		"main.ts": `import { define } from 'etcdscope';
+			<etcd-scope id="figure" view="keys">put color red</etcd-scope><pre>etcdctl get tea</pre>`,
+		"main.ts": `import { addRunButtons, define } from 'etcdscope';
 			const demo = document.querySelector('etcd-scope')!;
 			demo.addEventListener('etcdscope:ready', async () => {
 				await demo.seek('1s');
@@ -145,6 +145,7 @@ func installWithNPM(t *testing.T, root, built string) {
 			demo.addEventListener('etcdscope:elected', e => e.detail.where.trim());
 			// @ts-expect-error: there is no such theme
 			export const wrong = () => demo.setTheme('pink');
+			await addRunButtons('/public/etcdscope', { setup: 'etcdctl put tea green' });
 			await define('/public/etcdscope');`,
 	} {
 		must(t, os.WriteFile(filepath.Join(project, name), []byte(text), 0o644))
@@ -159,10 +160,14 @@ func installWithNPM(t *testing.T, root, built string) {
 
 	host := httptest.NewServer(http.FileServer(http.Dir(project)))
 	defer host.Close()
-	p := chromium.Open(t, host.URL, drive.Setting{})
+	p := chromium.Open(t, host.URL, drive.Setting{Before: tutorialHelpers})
 	p.Wait("the element to answer", `/^members: [1-9]$/.test(document.title)`)
 
 	p.Wait("the figure to answer", `figure.do('get color').then(output => output === 'color\nred')`)
+
+	runnable := tutorial{Page: p, t: t}
+	runnable.press(0, ".run")
+	runnable.prints(0, "green")
 
 	// The declarations must name every method that the embedding guide does.
 	guide, err := os.ReadFile(root + "/docs/embedding.md")

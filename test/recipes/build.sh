@@ -45,6 +45,18 @@ for tool in "$@"; do
 	hugo) walkthrough "$tool" >content/walkthrough.md ;;
 	esac
 	case $tool in
+	mkdocs) cp "$sources"/tutorial*.md docs ;;
+	vitepress) cp "$sources"/tutorial*.md . ;;
+	docusaurus)
+		cp "$sources"/tutorial-next.md docs
+		sed 's/^```bash$/& showLineNumbers/' "$sources/tutorial.md" >docs/tutorial.md
+		;;
+	hugo)
+		cp "$sources"/tutorial-next.md content
+		sed 's|tutorial-next.md|/tutorial-next/|' "$sources/tutorial.md" >content/tutorial.md
+		;;
+	esac
+	case $tool in
 	hugo) conda hugo --quiet --minify --destination site ;;
 	mdbook) conda mdbook build --dest-dir site ;;
 	mkdocs) NO_MKDOCS_2_WARNING=1 conda mkdocs build --quiet --site-dir site ;;

@@ -83,6 +83,7 @@ func enterDirectoryWithExampleFiles(t *testing.T) {
 	files := map[string]string{
 		"failover.etcd": "config members=3\nrun until leader within 5s\ncrash leader\nrun 2s\n",
 		"keys.etcd":     "put color red\n",
+		"tutorial.md":   "```sh\n$ etcdctl put color red\nOK\n```\n",
 		"etcd.yaml":     "heartbeat-interval: 200\n",
 		"etcd.log":      "etcdserver: mvcc: database space exceeded\n",
 	}

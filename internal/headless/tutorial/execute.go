@@ -24,7 +24,16 @@ func reader() sim.Host { return sim.Client(1) }
 
 func (s *Session) hasHosts() bool { return s.world().Config().Hosts != "" }
 
+// logIn puts the shell of a ready cluster on its first member. Anywhere else, etcdctl would use all members by default,
+// whereas a real one uses only 127.0.0.1:2379.
+func (s *Session) logIn() {
+	if !s.hasHosts() && s.world().Console().Vars(reader()).Login() == 0 {
+		s.quietly("ssh n1")
+	}
+}
+
 func (s *Session) execute(r *Result) {
+	s.logIn()
 	if r.block.Block != Terminal {
 		var outdated []msg.Text
 		r.Text, r.Mistakes = repair(r.Text)

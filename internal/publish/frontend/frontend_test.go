@@ -2,6 +2,7 @@ package frontend
 
 import (
 	"bytes"
+	"compress/gzip"
 	"path"
 	"regexp"
 	"testing"
@@ -20,7 +21,7 @@ func TestTheBundleHoldsEverythingThatItRefersTo(t *testing.T) {
 	b := published(t, "wasm")
 	reference := regexp.MustCompile(`[\w-]+\.[0-9a-f]{10}\.\w+`)
 	for name, content := range b.Files {
-		if name != Element && !reference.MatchString(name) {
+		if name != Element && name != Runner && !reference.MatchString(name) {
 			t.Errorf("%s has no hash", name)
 		}
 		if extension := path.Ext(name); extension != ".js" && extension != ".css" {
@@ -46,7 +47,7 @@ func TestNamesChangeWithWhatAFileRefersTo(t *testing.T) {
 		t.Error("a new binary must rename the scripts, and not the style sheets")
 	}
 	for name, content := range one.Files {
-		if other := two.Files[name]; other != nil && name != Element && !bytes.Equal(content, other) {
+		if other := two.Files[name]; other != nil && name != Element && name != Runner && !bytes.Equal(content, other) {
 			t.Errorf("%s changes under the same name", name)
 		}
 	}
@@ -63,5 +64,17 @@ func TestTheSheetsNeedNoNewerBrowser(t *testing.T) {
 		if lowered, err := lowerLightDark(css); err == nil {
 			t.Errorf("%s is accepted, as %s", css, lowered)
 		}
+	}
+}
+
+func TestTheRunnerIsSmall(t *testing.T) {
+	var compressed bytes.Buffer
+	w := gzip.NewWriter(&compressed)
+	if _, err := w.Write(published(t, "wasm").Files[Runner]); err != nil || w.Close() != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s is %d bytes with gzip", Runner, compressed.Len())
+	if compressed.Len() > 10_000 {
+		t.Error("that is over 10 kB, which every reader of every page that has the tag pays for")
 	}
 }

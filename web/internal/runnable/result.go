@@ -85,12 +85,11 @@ func logButton() h.Node {
 // headline returns the beginning of a command, on one line.
 func headline(command string) string {
 	const most = 110
-	first, _, more := strings.Cut(strings.ReplaceAll(command, "\\\n", " "), "\n")
-	line := strings.Join(strings.Fields(first), " ")
-	if more {
-		line += " …"
+	command = strings.ReplaceAll(command, "\\\n", " ")
+	if first, _, more := strings.Cut(command, "\n"); more && strings.Contains(first, "<<") {
+		command = first + " …"
 	}
-	return tr.Clip(line, most)
+	return tr.Clip(strings.Join(strings.Fields(command), " "), most)
 }
 
 // echo shows a command, and marks the values that have been put into it.

@@ -12,8 +12,10 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // stage is the panel's picture and its caption.
@@ -96,11 +98,31 @@ func (host *Host) pictureNode(c *picture.Canvas) h.Node {
 // captionNode prefers what the view has to say. Otherwise it follows a replay, and then sums it up.
 func (host *Host) captionNode(c *picture.Canvas) h.Node {
 	text := cmp.Or(c.Caption.Text, host.summarize(), c.Frame.Caption.Text)
+	if c.Caption.Text == "" && len(c.Frame.Servers) > 0 { // The latest events are Kubernetes', and not the reader's.
+		text = health(c.Frame)
+	}
 	class := "ef-caption"
 	if c.Caption.Bad {
 		class += " ef-bad"
 	}
 	return h.El("p", h.Key("caption"), h.Class(class), h.TabStop(false), naming.Names(c.Frame.Names).Show(text))
+}
+
+func health(f *wire.Frame) string {
+	up, all := 0, 0
+	for _, m := range f.Members {
+		if m.Standing == wire.IsMember {
+			all++
+			if m.Up {
+				up++
+			}
+		}
+	}
+	running := tr.T("Members running: %d of %d.", up, all)
+	if leader := inspect.Leader(f); leader != nil {
+		return tr.T("%s is the leader.", leader.Name) + " " + running
+	}
+	return tr.T("The cluster has no leader.") + " " + running
 }
 
 func (host *Host) summarize() string {

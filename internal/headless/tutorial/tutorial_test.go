@@ -1,0 +1,87 @@
+package tutorial_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
+	"github.com/etcdscope/etcdscope/internal/headless/tutorial/markdown"
+	"github.com/etcdscope/etcdscope/internal/msg"
+)
+
+// transcript follows a page, and writes down its start and each command's verdict, notes and first lines of output.
+func transcript(source string) string {
+	page, err := tutorial.Read(markdown.Read(source))
+	if err != nil {
+		return "error: " + err.Error() + "\n"
+	}
+	session, err := tutorial.Follow(page)
+	if err != nil {
+		return "error: " + err.Error() + "\n"
+	}
+
+	var out strings.Builder
+	say := func(indent string, lines ...string) {
+		for _, line := range lines {
+			if strings.TrimSpace(line) != "" {
+				fmt.Fprintf(&out, "%s%.110s\n", indent, line)
+			}
+		}
+	}
+	say("start: ", page.Start.Settings)
+	say("  note: ", msg.Strings(page.Start.Notes)...)
+	for i := range page.Blocks {
+		a := session.Attempts[i]
+		if a == nil {
+			continue
+		}
+		for _, r := range a.Results {
+			say(string(r.Verdict())+": ", strings.Join(strings.Fields(r.Text), " "))
+			printed := strings.Split(r.Printed(), "\n")
+			say("  | ", printed[:min(len(printed), 4)]...)
+			if !r.Why.IsZero() {
+				say("  why: ", r.Why.String())
+			}
+			say("  mistake: ", msg.Strings(r.Mistakes)...)
+			say("  note: ", msg.Strings(r.Remarks())...)
+		}
+		if a.Doubtful {
+			say("  ", "doubtful")
+		}
+	}
+	return out.String()
+}
+
+// In the files, a page's blank lines are written as a dot, because a blank line would end it.
+func TestPages(t *testing.T) {
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(_ *testing.T, d *datadriven.TestData) string {
+			return transcript(strings.ReplaceAll(d.Input, "\n.\n", "\n\n"))
+		})
+	})
+}
+
+func TestAPageHasLimits(t *testing.T) {
+	got := transcript(strings.Repeat("```\netcdctl get a\n```\n", tutorial.MaxBlocks+1))
+	if !strings.Contains(got, "a page can have 1000 code blocks") {
+		t.Error(got)
+	}
+}
+
+func FuzzPage(f *testing.F) {
+	f.Add("```\n$ etcdctl lease revoke <lease-id> [a] (b|c) ${D}\nOK\n```")
+	f.Add("```\ndocker run -p 1:2 -e \"A=b\" quay.io/coreos/etcd etcd\ndocker exec -it e sh\nssh a\nvi /a/b\n```")
+	f.Add("```\netcdctl --cacert=/etc/kubernetes/a snapshot restore –name x \\\n```")
+	f.Fuzz(func(t *testing.T, source string) {
+		if len(source) > 400 || strings.Contains(source, "while") || strings.Contains(source, "sleep") {
+			t.Skip("It might take long.")
+		}
+		if first, second := transcript(source), transcript(source); first != second {
+			t.Errorf("one run gave\n%s\nand the next\n%s", first, second)
+		}
+	})
+}
