@@ -1,4 +1,4 @@
-// Where the panel is. It goes beside the text if there is room, if need be by narrowing the page. Otherwise it is a
+// Where the panel is. It goes beside the text if there is room, if need be by narrowing that. Otherwise it is a
 // sheet at the bottom, and the page gets that much longer.
 
 /** @typedef {import('./page.js').Block} Block */
@@ -46,8 +46,8 @@ export class Panel {
   #status = document.createElement('div');
   #sizes = new ResizeObserver(() => this.#padBottom());
   #listeners = new AbortController();
-  /** @type {Map<string, string>} the page's own inline values of the properties that have been changed */
-  #original = new Map();
+  /** @type {(() => void)[]} each takes back a change to the page's inline styles */
+  #undo = [];
 
   /**
    * @param {CSSStyleSheet} sheet
@@ -162,16 +162,30 @@ export class Panel {
     if (this.#isSheet !== wasSheet) this.isOpen = !this.#isSheet;
   }
 
-  /** Narrows the page until the text is clear of the panel, and reports whether that has worked. */
+  /** Returns the element that holds the page's text, without its header and sidebars. */
+  #article() {
+    const frames = this.#frames();
+    let article = frames[0]?.parentElement?.closest('article, main, [role=main]') ?? frames[0]?.parentElement;
+    while (article && !frames.every(frame => article?.contains(frame))) article = article.parentElement;
+    return /** @type {HTMLElement} */ (article ?? document.body);
+  }
+
+  /** Narrows the text until it is clear of the panel, and reports whether that has left it wide enough. */
   #makeRoom() {
     const limit = page.clientWidth - this.width - 2 * margin;
     const { left, right } = this.#column();
-    let padding = parseFloat(getComputedStyle(page).paddingRight);
-    // A column that is centered moves by only a part of the padding, so it takes a few rounds.
+    if (right <= limit + 1) return true;
+
+    // The article keeps its outer size, so that nothing around it moves.
+    const article = this.#article();
+    const width = article.getBoundingClientRect().width + 'px';
+    let padding = parseFloat(getComputedStyle(article).paddingRight);
+    this.#setStyle(article, 'box-sizing', 'border-box');
+    for (const name of ['width', 'min-width', 'max-width']) this.#setStyle(article, name, width);
+    // A column that is centered in it moves by only a part of the padding, so it takes a few rounds.
     for (let round = 0; round < 12 && this.#column().right > limit + 1; round++) {
       padding += Math.max(this.#column().right - limit, margin);
-      this.#setOnPage('box-sizing', 'border-box');
-      this.#setOnPage('padding-right', Math.round(padding) + 'px');
+      this.#setStyle(article, 'padding-right', Math.round(padding) + 'px');
     }
     const column = this.#column();
     return column.right <= limit + 1 && column.right - column.left >= Math.min(narrowestText, right - left);
@@ -190,20 +204,22 @@ export class Panel {
   /** Lets the end of the page, and anything that gets the focus, scroll clear of the sheet. */
   #padBottom() {
     if (!this.#isSheet) return;
-    for (const name of ['padding-bottom', 'scroll-padding-bottom']) this.#setOnPage(name, this.content.offsetHeight + 'px');
+    const height = this.content.offsetHeight + 'px';
+    for (const name of ['padding-bottom', 'scroll-padding-bottom']) this.#setStyle(page, name, height);
   }
 
   /**
+   * @param {HTMLElement} element of the page
    * @param {string} name
    * @param {string} value
    */
-  #setOnPage(name, value) {
-    if (!this.#original.has(name)) this.#original.set(name, page.style.getPropertyValue(name));
-    page.style.setProperty(name, value);
+  #setStyle({ style }, name, value) {
+    const original = style.getPropertyValue(name), priority = style.getPropertyPriority(name);
+    this.#undo.push(() => style.setProperty(name, original, priority));
+    style.setProperty(name, value, 'important');
   }
 
   #restorePage() {
-    this.#original.forEach((value, name) => page.style.setProperty(name, value));
-    this.#original.clear();
+    while (this.#undo.length > 0) this.#undo.pop()?.();
   }
 }

@@ -5,8 +5,8 @@ const css = `
   grid-column: 1 / -1 !important; min-width: 0 !important; direction: ltr }
 :host([hidden]) { display: none !important }
 .bar { position: relative; top: calc(-1 * var(--gap)); left: var(--left); width: var(--width); z-index: 3 }
-.buttons { position: absolute; top: -16px; right: 10px; display: flex; gap: 6px }
-.buttons button { position: relative; display: flex; gap: 6px; align-items: center; height: 27px; margin: 0;
+.buttons { position: absolute; top: -10px; right: 10px; display: flex; gap: 6px }
+.buttons button { position: relative; display: flex; gap: 6px; align-items: center; height: 26px; margin: 0;
   padding: 0 10px; border: 1px solid #8a94a3; border-radius: 7px; background: #fff; color: #14181f;
   font: 500 13px system-ui, sans-serif; white-space: nowrap; cursor: pointer }
 .dark .buttons button { border-color: #66717f; background: #1d242d; color: #e8edf4 }
@@ -17,6 +17,7 @@ const css = `
 .buttons button:focus-visible { outline: 2px solid #0b66b8; outline-offset: 1px; box-shadow: 0 0 0 5px #fff }
 .buttons svg { width: 13px; height: 13px; fill: currentColor }
 .run:not([data-state=ready]) svg { display: none }
+.bar:has(+ .output form) .buttons { visibility: hidden }
 .run[data-state=loading] { cursor: progress }
 .output { position: relative; top: calc(4px - var(--gap)); left: var(--left); width: var(--width) }
 .output:not(:empty) { padding-bottom: max(16px - var(--gap), 0px) }
@@ -77,8 +78,9 @@ export class Slot {
   output = element('div', 'output');
   #bar = element('div', 'bar', element('div', 'buttons', this.edit, this.run));
   #label = this.run.appendChild(document.createTextNode(''));
-  /** @type {Element} */
   frame = this.host;
+  /** @type {(() => void) | undefined} */
+  #restoreFrame;
 
   /**
    * @param {string} text the block's, which tells a screen reader's user one button from another
@@ -128,12 +130,28 @@ export class Slot {
   remove() {
     sizes.unobserve(this.frame);
     this.host.remove();
+    this.#restoreFrame?.();
+    this.#restoreFrame = undefined;
+  }
+
+  /** @param {number} length by which to move up whatever follows */
+  #giveBack(length) {
+    const { style, parentElement } = this.frame;
+    if (!length || !parentElement || this.output.firstChild) return;
+    if (!getComputedStyle(parentElement).display.includes('grid')) {
+      this.host.style.setProperty('--shift', -length + 'px');
+      return;
+    }
+    // A grid's row cannot be less than empty, so the frame's own row has to shrink.
+    const original = style.marginBottom;
+    style.marginBottom = parseFloat(getComputedStyle(this.frame).marginBottom) - length + 'px';
+    this.#restoreFrame = () => { style.marginBottom = original; };
   }
 
   /**
    * Puts slots after their frames. A page's rules for :last-child, siblings or gaps may then move what follows, so
    * that is measured and made up for.
-   * @param {{slot: Slot, frame: Element}[]} list
+   * @param {{slot: Slot, frame: HTMLElement}[]} list
    */
   static place(list) {
     list.forEach(({ slot }) => slot.remove());
@@ -146,7 +164,7 @@ export class Slot {
     }
     const after = list.map(({ slot, frame }) => distanceBelow(frame, slot.host.nextElementSibling));
     list.forEach(({ slot, frame }, i) => {
-      if (!slot.output.firstChild) slot.host.style.setProperty('--shift', before[i] - after[i] + 'px');
+      slot.#giveBack(after[i] - before[i]);
       sizes.observe(frame);
     });
     Slot.align(list.map(({ slot }) => slot));

@@ -6,10 +6,14 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
+
+// printedID matches the ID of a lease or a member.
+var printedID = lazy.Regexp(`\b[0-9a-f]{15,16}\b`)
 
 // paste runs the commands in a block that was copied from a tutorial, and reports whether the text is such a block.
 func (e *Engine) paste(text string) bool {
@@ -27,6 +31,11 @@ func (e *Engine) paste(text string) bool {
 	}
 	commands := slices.DeleteFunc(block.Commands, func(c codeblock.Command) bool { return c.Aside })
 	cleaned := codeblock.Join(commands)
+	for _, c := range commands {
+		if id := printedID().FindString(strings.Join(c.Output, "\n")); id != "" && strings.Contains(cleaned, id) {
+			e.say(wire.LineNote, "%s is an ID from the author's run. Use the one that this run prints instead.", id)
+		}
+	}
 	isTyped := func(c codeblock.Command) bool { return c.Typed }
 	if forSimulator(cleaned) || slices.ContainsFunc(commands, isTyped) {
 		e.inputLines(cleaned, true)

@@ -131,7 +131,7 @@ func (file *checkedFile) check(config, setup string, s Streams) error {
 func blockReport(line int, a *tutorial.Attempt) checkedBlock {
 	b := checkedBlock{Line: line, Status: tutorial.Skipped, Commands: []checkedCommand{}}
 	for _, r := range a.Results {
-		b.Commands = append(b.Commands, commandReport(line, r, a.Doubtful))
+		b.Commands = append(b.Commands, commandReport(line, r))
 	}
 	for _, status := range bySeverity {
 		for _, c := range b.Commands {
@@ -143,7 +143,7 @@ func blockReport(line int, a *tutorial.Attempt) checkedBlock {
 	return b
 }
 
-func commandReport(blockLine int, r *tutorial.Result, doubtful bool) checkedCommand {
+func commandReport(blockLine int, r *tutorial.Result) checkedCommand {
 	c := checkedCommand{Line: blockLine + r.Command.Line, Command: r.Command.Text, Host: r.Host, Status: r.Verdict(),
 		Exit: r.Exit, Output: r.Printed(), Notes: msg.Strings(r.Remarks())}
 	if r.Text != r.Command.Text {
@@ -158,7 +158,7 @@ func commandReport(blockLine int, r *tutorial.Result, doubtful bool) checkedComm
 	if r.Mistakes != nil {
 		c.Status, c.Reason = tutorial.Failed, strings.Join(msg.Strings(r.Mistakes), ". ")
 	}
-	if doubtful && (c.Status == tutorial.Failed || c.Status == tutorial.Differs) {
+	if r.Doubtful && (c.Status == tutorial.Failed || c.Status == tutorial.Differs) {
 		c.Notes = append(c.Notes, tutorial.Doubt().String())
 	}
 	return c

@@ -27,6 +27,9 @@ func (file *checkedFile) print(w io.Writer, verbose bool) {
 			fmt.Fprintf(&out, "%s:%d: ran\n", file.File, b.Line)
 			continue
 		}
+		if len(b.Commands) == 0 {
+			fmt.Fprintf(&out, "%s:%d: skipped: it has no command of its own\n", file.File, b.Line)
+		}
 		for _, c := range b.Commands {
 			if c.Status != tutorial.Ran || verbose {
 				c.print(&out, file.File)

@@ -33,8 +33,8 @@ var subcommands = []struct {
 	run                  func(args []string, s Streams) int
 }{
 	{"serve", "", "Open the simulator in your browser, or host a class", serveSite},
-	{"backup", "FILE", "Copy the server's shared runs and classes to a file", backup},
-	{"restore", "FILE", "Replace the server's data with a backup", restore},
+	{"backup", "| restore FILE", "Copy the server's runs and classes to a file, or back", backup},
+	{"restore", "", "", restore}, // It shares a line, so that the list fits a terminal of 24.
 	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
 	{"check", "FILE.md...", "Run a tutorial's code blocks and compare their output", checkTutorials},
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
@@ -87,7 +87,9 @@ func overview() string {
 		"Simulates etcd clusters. Each of these commands has its own --help.\n\n")
 	line := func(command, text string) { fmt.Fprintf(&b, "  %-25s%s\n", command, text) }
 	for _, c := range subcommands {
-		line(c.name+" "+c.operands, c.text)
+		if c.text != "" {
+			line(c.name+" "+c.operands, c.text)
+		}
 	}
 	line("help [COMMAND]", "Describe the script language, or one of its commands")
 	b.WriteString("Examples:\n  etcdscope serve --open\n")

@@ -12,7 +12,8 @@ const (
 	// comment leaves out the lines that may be a command at a root prompt.
 	comment = `#(?: *[^ ekE\n][^\n]*| *(?:etcd[^cu\n]|k[^u\n]|e[^t\n]|E[^T\n])[^\n]*)?\n`
 
-	toolCall = `(?:^|[\s/\\|(;&$#>"'\x60])(?:etcdctl|etcdutl|kubectl)(?:\.exe)?[ \t]+[-a-z$\\<]`
+	// toolCall includes the common misspellings, so that they are reported.
+	toolCall = `(?:^|[\s/\\|(;&$#>"'\x60])(?:e[tcd]{2,3}(?:ctl|clt|utl)|kubectl)(?:\.exe)?[ \t]+[-a-z$\\<]`
 	etcdCall = anyPrompt + launcher + `etcd(?:\.exe)?(?:[ \t]*$|[ \t]+(?:[-\\&>#]|gateway|grpc-proxy))`
 	curlCall = `curl [^\n]*(?:\\\n[^\n]*){0,6}(?::[0-9]?23(?:79|81)|/v3(?:beta|alpha)?/)`
 	etcdRun  = `(?:docker|podman) +run [^\n]*(?:\\\n[^\n]*){0,30}etcd|systemctl [^\n]*etcd`
@@ -27,9 +28,10 @@ var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted string }{
 	Etcd:    toolCall + "|" + etcdCall + "|" + curlCall + "|" + etcdRun,
 	Related: anyPrompt + launcher + `(?:(?:` + relatedPrograms + `)(?:[ \t]+[-\w$"'./~<>%\\]|[ \t]*$)|[A-Z][A-Z_0-9]*=)`,
 	Printed: `^[ \t]*(?:etcd(?:ctl|utl)? [vV]ersion:|.*etcdctl[ \t]+etcdutl).*`,
-	// The start of YAML, JSON, a unit file, a program, a Dockerfile, a help text or a list of flags.
+	// The start of YAML, JSON, a unit file, a program, a Dockerfile, a help text, a list of flags or a crontab.
 	Foreign: `^\s*(?:` + comment + `\s*){0,20}` +
-		`(?:[A-Za-z][\w-]*:(?: [^$#\n]*)?(?:\n|$)|--|- |\{\s*"|\[\w+\]\s*\n|(?:package|import|func|FROM) )`,
+		`(?:[A-Za-z][\w-]*:(?: [^$#\n]*)?(?:\n|$)|--|- |\{\s*"|\[\w+\]\s*\n|(?:package|import|func|FROM) |` +
+		`(?:[\d*][\d*/,-]* +){4}\*)`,
 	// A block with such a line is a terminal's, however it starts.
 	Prompted: `^[ \t]*\$ +` + launcher + `etcd`,
 }

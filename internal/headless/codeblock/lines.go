@@ -90,10 +90,18 @@ func isCommand(line string) bool {
 		return usesEtcd().MatchString(line)
 	case shell.Knows(program), program == "k", strings.HasPrefix(words.At(0), "$"):
 		return true
-	case script.Near(program, []string{"etcdctl", "etcdutl", "kubectl"}) != "" && len(program) >= len("etcdct"):
+	case IsMisspelled(program):
 		return true
 	}
 	return isSimulatorCommand(line) || hasFlag().MatchString(line)
+}
+
+// IsMisspelled reports whether a program's name is a slip of the finger for one of the tools.
+func IsMisspelled(program string) bool {
+	tools := []string{"etcdctl", "etcdutl", "kubectl"}
+	others := []string{"kubectx", "kubelet", "etcdadm"}
+	isNear := script.Near(program, tools) != "" && len(program) >= len("etcdct")
+	return isNear && !slices.Contains(tools, program) && !slices.Contains(others, program)
 }
 
 // isSimulatorCommand reports whether a line is valid in the simulator's own language, such as crash n1 or put a 1.

@@ -69,14 +69,15 @@ func TestAScriptHasNoOutput(t *testing.T) {
 
 func TestChoose(t *testing.T) {
 	page := map[string]bool{
-		"$ etcdctl put a b\n":                        true,
-		"sudo ./bin/etcd --name a\n":                 true,
-		"curl -L \\\n  http://localhost:2379/health": true,
-		"export ENDPOINTS=localhost:2379\n":          true,
-		"etcdctl version: 3.6.0\n":                   false,
-		"command:\n- etcd --name a\n":                false,
-		"package main\n// etcdctl get a\n":           false,
-		"etcd is a key-value store\n":                false,
+		"$ etcdctl put a b\n":                         true,
+		"sudo ./bin/etcd --name a\n":                  true,
+		"curl -L \\\n  http://localhost:2379/health":  true,
+		"export ENDPOINTS=localhost:2379\n":           true,
+		"etcdctl version: 3.6.0\n":                    false,
+		"command:\n- etcd --name a\n":                 false,
+		"package main\n// etcdctl get a\n":            false,
+		"0 2 * * * root etcdctl snapshot save a.db\n": false,
+		"etcd is a key-value store\n":                 false,
 	}
 	var texts []string
 	for text := range page {

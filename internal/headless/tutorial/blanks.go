@@ -21,6 +21,7 @@ type Blank struct {
 
 	certain  bool   // the reader need not be asked
 	variable string // its name, if it is one
+	user     string // whose password it is
 }
 
 // Choice is a possible value, and what it stands for.
@@ -35,6 +36,7 @@ var (
 		`%[a-z_]+%|\$?\b(?:LEASE|MEMBER)[_-]?ID\b=?`)
 	// (this|that), from a manual.
 	alternatives   = lazy.Regexp(` (\([^\s()|]+(?:\|[^\s()|]+)+\))`)
+	optionalPart   = lazy.Regexp(`(?i)end\]|option|flag|arg`)
 	endsInWord     = lazy.Regexp(`\w$`)
 	startsWithWord = lazy.Regexp(`^\w`)
 	// Variables that the simulator's shell has a value for.
@@ -78,7 +80,9 @@ func (s *Session) fill(r *Result, blanks []Blank) bool {
 		default:
 			r.Text = replaceWord(r.Text, b.Written, b.Value)
 		}
-		if !b.certain && b.Choices == nil {
+		if b.user != "" {
+			s.values.passwords[b.user] = b.Value
+		} else if !b.certain && b.Choices == nil {
 			s.values.chosen[b.Written] = b.Value
 		}
 		r.Replacements = append(r.Replacements, Replacement{b.Written, b.Value})
@@ -145,7 +149,7 @@ func (s *Session) placeholders(command string) (blanks []Blank) {
 // isOptional reports whether something in brackets is a part of a synopsis that can be left out.
 func isOptional(written string) bool {
 	return written[0] == '[' && (strings.ContainsAny(written, "$=") || written[1] == '-' ||
-		strings.Contains(strings.ToLower(written), "end]"))
+		optionalPart().MatchString(written))
 }
 
 func (s *Session) unsetVariables(command string) (blanks []Blank) {

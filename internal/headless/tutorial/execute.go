@@ -3,8 +3,10 @@ package tutorial
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/shell"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -53,7 +55,8 @@ func (s *Session) execute(r *Result) {
 	s.skipProvisioning(r)
 	s.values.learn(r, s.members())
 	s.explainExpiry(r)
-	s.doubtful = s.doubtful || r.Status() == NotSimulated && !onlyLooks(r.Text)
+	s.dropRepeatedNotes(r)
+	s.followGap(r)
 
 	editsPod := s.isKubeadm() && strings.Contains(r.Text, "manifests")
 	if s.starts() != starts || editsPod && !onlyLooks(r.Text) {
@@ -63,13 +66,44 @@ func (s *Session) execute(r *Result) {
 	}
 }
 
+// followGap remembers that a command was not simulated. If another of its block then fails, that is the likely reason.
+func (s *Session) followGap(r *Result) {
+	switch status := r.Status(); {
+	case status == NotSimulated && !onlyLooks(r.Text):
+		s.doubtful = true
+		r.block.lacking = true
+	case status == Failed && r.block.lacking:
+		r.end(NotSimulated, msg.New("It has failed, probably because an earlier command was not simulated"))
+	}
+}
+
+// dropRepeatedNotes leaves a note only with the first command of the page that it applies to, unless one fails.
+func (s *Session) dropRepeatedNotes(r *Result) {
+	place := [2]int{r.block.Block, r.Command.Line}
+	r.Notes = slices.DeleteFunc(r.Notes, func(note msg.Text) bool {
+		first, seen := s.noted[note.String()]
+		if !seen {
+			s.noted[note.String()] = place
+		}
+		return seen && first != place && r.Exit == 0 && !r.isServer
+	})
+}
+
 // explainExpiry helps a reader who has taken longer over a page than its lease lasts.
 func (s *Session) explainExpiry(r *Result) {
-	isUsed := func(lease string) bool { return strings.Contains(r.Text, lease) }
-	if r.Status() == Failed && strings.Contains(r.Printed(), "requested lease not found") &&
-		slices.ContainsFunc(s.values.leases, isUsed) {
-		r.note(msg.New("That lease has expired or been revoked. Time passes here as it does on a real cluster, so grant " +
-			"another and try again"))
+	status, authority := r.Status(), s.authority()
+	if status != Failed && status != Differs || authority == nil || !strings.Contains(r.Text, "etcdctl") {
+		return
+	}
+	for _, id := range s.values.leases {
+		number, _ := strconv.ParseUint(id, 16, 64) // etcdctl has printed it.
+		_, isAlive := authority.Lessor().Lookup(lease.ID(number))
+		isConcerned := strings.Contains(r.Text, id) || r.Output == nil
+		if !isAlive && isConcerned && !slices.Contains(s.values.revoked, id) {
+			r.note(msg.New("Lease %s has expired, along with its keys, because time passes here as on a real cluster. "+
+				"Run its block again", id))
+			return
+		}
 	}
 }
 
@@ -131,7 +165,7 @@ func (r *Result) reject(err error) {
 	switch {
 	case !fromShell:
 		r.end(Failed, msg.Of(err))
-	case mistake.NotSimulated:
+	case mistake.NotSimulated && !codeblock.IsMisspelled(firstWords(r.Text).Program()):
 		r.end(NotSimulated, mistake.Mistake.Problem())
 	default:
 		r.end(Failed, mistake.Mistake.Problem())

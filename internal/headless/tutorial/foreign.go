@@ -40,7 +40,8 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 			add(host, func(m liveMember) string { return m.name })
 		}
 	}
-	if !s.isKubeadm() || strings.Contains(command, "<<") {
+	namesNewMember := strings.Contains(command, ":2380") && !strings.Contains(command, "restore")
+	if !s.isKubeadm() || strings.Contains(command, "<<") || namesNewMember {
 		return blanks
 	}
 

@@ -63,13 +63,15 @@ func (s *Session) typePassword(r *Result) bool {
 
 	revealed := s.Tutorial.passwords[user]
 	blanks := []Blank{{Written: prompt, Value: cmp.Or(s.values.passwords[user], revealed, "tulip")}}
+	suggested := blanks[0].Value
 	switch {
-	case strings.Contains(prompt, "again"):
+	case strings.Contains(prompt, "again") && !r.typedPassword: // Whoever has typed one expects to type it twice.
 	case revealed != "" && r.block.Block != Terminal || r.block.unattended:
 		r.note(msg.New("The password that was typed for %s is: %s", user, blanks[0].Value))
 	case !s.ask(r, Password, blanks):
 		return false
 	}
+	r.typedPassword = blanks[0].Value != suggested
 	s.values.passwords[user] = blanks[0].Value
 	return s.run.Do(script.Password{Text: blanks[0].Value}) == nil
 }

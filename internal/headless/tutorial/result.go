@@ -40,6 +40,8 @@ type Result struct {
 	Text    string // what was really run
 	Host    string // if the author has chosen one
 	Extra   bool   // it is from the block's Before, and not on the page
+	// Doubtful is set if an earlier command was not simulated, and might have changed the cluster.
+	Doubtful bool
 
 	Output       []Piece
 	Clipped      bool // the beginning of the output has been dropped
@@ -49,13 +51,14 @@ type Result struct {
 	Replacements []Replacement
 	Mistakes     []msg.Text // in the page's text, which were corrected here but would trip a reader
 
-	state    Status // Ran stands for any command that has ended by itself
-	block    *Attempt
-	pieces   int // how many it has printed
-	bytes    int
-	commands []uint64 // the numbers in the console under which it prints
-	isServer bool
-	watches  []int64 // that were typed at watch -i
+	state         Status // Ran stands for any command that has ended by itself
+	block         *Attempt
+	pieces        int // how many it has printed
+	bytes         int
+	commands      []uint64 // the numbers in the console under which it prints
+	isServer      bool
+	typedPassword bool    // the reader has replaced the suggestion
+	watches       []int64 // that were typed at watch -i
 }
 
 // maxOutputBytes is how much of one command's output is kept.
@@ -201,7 +204,7 @@ func (r *Result) Remarks() (list []msg.Text) {
 	return list
 }
 
-// Doubt is the warning for an Attempt that is Doubtful.
+// Doubt is the warning for a Result that is Doubtful.
 func Doubt() msg.Text {
 	return msg.New("An earlier command was not simulated, so a real cluster may answer differently")
 }

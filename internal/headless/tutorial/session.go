@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -25,11 +26,12 @@ type Attempt struct {
 	Results []*Result
 	Ignored int // how many lines of Text are not commands
 	Done    bool
-	// Doubtful is set if an earlier command was not simulated, and might have changed the cluster.
-	Doubtful bool
 
 	unattended bool // suggestions are accepted without asking
 	preparing  bool // it is running its block's Before
+	errexit    bool // set -e is in effect
+	halted     bool // because of that
+	lacking    bool // one of its commands was not simulated
 	installing bool // it has downloaded something
 }
 
@@ -57,6 +59,7 @@ type Session struct {
 	printed    int                // how much of the console's output has been read
 	background []*Result
 	doubtful   bool
+	noted      map[string][2]int // the block and the line that each note came with first
 
 	values      values
 	servers     map[string]*server // by the name that Docker or goreman has for them
@@ -69,7 +72,7 @@ const maxHistory = 200
 // NewSession begins a tutorial in a new run of its Start's Config. The caller has to Close it.
 func NewSession(t *Tutorial, r *run.Run) *Session {
 	s := &Session{Tutorial: t, Attempts: map[int]*Attempt{}, run: r, listeners: map[uint64]*Result{},
-		values: newValues(), servers: map[string]*server{}}
+		noted: map[string][2]int{}, values: newValues(), servers: map[string]*server{}}
 	s.resume, s.release = iter.Pull(s.follow)
 	s.enqueue(&Attempt{Block: Setup, unattended: true})
 	return s
@@ -163,7 +166,6 @@ func (s *Session) attempt(a *Attempt) {
 		}
 	}
 	s.Attempts[a.Block] = a
-	a.Doubtful = s.doubtful && a.Block != Terminal
 
 	switch a.Block {
 	case Setup:
@@ -237,14 +239,32 @@ func (s *Session) executeAll(a *Attempt, commands []codeblock.Command, host stri
 		}
 		r := s.begin(a, c)
 		r.Host = host
-		s.execute(r)
+		if a.halted {
+			r.end(Skipped, msg.New("An earlier command has failed, and the block has set -e"))
+		} else {
+			s.execute(r)
+			a.followErrexit(r)
+		}
 		s.Changes++
 	}
 }
 
+var setsErrexit = lazy.Regexp(`^set +(?:[-+]\w+ +)*([-+])(?:[a-z]*e[a-z]*\b|o +errexit)`)
+
+// followErrexit does for a block what set -e does for a script, because each command reaches the shell by itself.
+func (a *Attempt) followErrexit(r *Result) {
+	if m := setsErrexit().FindStringSubmatch(r.Text); m != nil {
+		a.errexit = m[1] == "-"
+	}
+	isTested := strings.Contains(r.Text, "&&") || strings.HasPrefix(r.Text, "!")
+	hasFailed := r.Exit != 0 && !isTested || r.state == Failed || r.state == NotSimulated
+	a.halted = a.errexit && hasFailed
+}
+
 func (s *Session) begin(a *Attempt, c codeblock.Command) *Result {
 	s.results++
-	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a, Extra: a.preparing}
+	r := &Result{ID: s.results, Command: c, Text: c.Text, state: Working, block: a, Extra: a.preparing,
+		Doubtful: s.doubtful && a.Block != Terminal}
 	if r.Extra {
 		r.Command.Line = 0
 	}

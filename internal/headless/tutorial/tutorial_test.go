@@ -47,9 +47,9 @@ func transcript(source string) string {
 			}
 			say("  mistake: ", msg.Strings(r.Mistakes)...)
 			say("  note: ", msg.Strings(r.Remarks())...)
-		}
-		if a.Doubtful {
-			say("  ", "doubtful")
+			if r.Doubtful {
+				say("  ", "doubtful")
+			}
 		}
 	}
 	return out.String()

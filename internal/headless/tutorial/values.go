@@ -20,6 +20,7 @@ import (
 type values struct {
 	ids       map[string]string // this run's, by the author's
 	leases    []string          // that have been granted, oldest first
+	revoked   []string
 	chosen    map[string]string // what the reader has entered for each placeholder
 	passwords map[string]string // by user
 	snapshot  string            // the file that was saved last
@@ -34,6 +35,7 @@ func newValues() values {
 
 var (
 	grantedLease = lazy.Regexp(`lease ([0-9a-f]+) granted with TTL\(\d+s\)\n`)
+	revokedLease = lazy.Regexp(`lease ([0-9a-f]+) revoked`)
 	createsID    = lazy.Regexp(`lease[ /]+grant|member[ /]+add|authenticate`)
 )
 
@@ -44,6 +46,7 @@ func (v *values) learn(r *Result, members []liveMember) {
 		v.leases = append(v.leases, m[1])
 	}
 
+	v.revoked = append(v.revoked, captures(revokedLease().FindAllStringSubmatch(printed, -1))...)
 	if words := firstWords(r.Text); words.Program() == "etcdctl" && words.Has("save") && r.Status() != Failed {
 		v.snapshot = snapshotFile(words)
 	}
@@ -139,7 +142,7 @@ var kinds = []slotKind{
 	newKind("node", `etcd-`, `node.?name`),
 	newKind("pod", `$^`, `pod`),
 	newKind("revision", `--rev|compact(?:ion)?`, `^\W*rev`),
-	newKind("password", `--password`, `passw`),
+	newKind("password", `--password|--user[= ]\S+:|user add \S+:`, `passw`),
 	newKind("user", `user (?:add|get|delete|passwd|grant-role)`, `user`),
 	newKind("role", `role (?:add|get|delete|grant-permission)`, `role`),
 	newKind("ttl", `lease grant`, `ttl`),
@@ -153,7 +156,7 @@ var examples = map[string]string{"password": "tulip", "user": "mina", "role": "s
 func (at slot) kind() string {
 	const nearby = 60
 	before := strings.ToLower(strings.Join(strings.Fields(at.before[max(len(at.before)-nearby, 0):]), " "))
-	before = strings.TrimRight(before, `="' `)
+	before = strings.TrimRight(strings.NewReplacer("[options]", "", "[flags]", "").Replace(before), `="' `)
 	if strings.HasPrefix(at.after, ":23") {
 		return "host"
 	}
@@ -170,6 +173,8 @@ func (at slot) kind() string {
 	return ""
 }
 
+var passwordOwner = lazy.Regexp(`(?:--user[= ]+|ETCDCTL_USER=|user add )["']?([\w.-]+)`)
+
 // suggest returns a blank with the value that fits it best.
 func (s *Session) suggest(at slot) Blank {
 	b := Blank{Written: at.written}
@@ -181,6 +186,12 @@ func (s *Session) suggest(at slot) Blank {
 	case "lease":
 		if n := len(s.values.leases); n > 0 {
 			b.Value, b.certain = s.values.leases[n-1], true
+		}
+	case "password":
+		b.Value = examples[kind]
+		if m := passwordOwner().FindStringSubmatch(at.before); m != nil {
+			b.Value = cmp.Or(s.values.passwords[m[1]], b.Value)
+			b.user = m[1]
 		}
 	case "member":
 		b.Value, b.Choices = s.suggestMember(at.before + at.after)

@@ -41,6 +41,8 @@ var menus = []menu{
 	{Title: msg.Mark("Teach and embed"), Links: []link{
 		{Path: "editor/", Text: msg.Mark("Make a walkthrough"),
 			Detail: msg.Mark("Your own figure, for docs, slides or a class")},
+		{Path: "docs/runnable.html", Text: msg.Mark("Make a tutorial runnable"),
+			Detail: msg.Mark("One script tag adds Run to your code blocks")},
 		{Path: "#class", Text: msg.Mark("Teach or join a class"), Detail: msg.Mark("Students follow your run and vote")},
 		{Path: "#present", Text: msg.Mark("Present on a projector"), Detail: msg.Mark("Large text, for use with a clicker")},
 		{Path: "#lecture", Text: msg.Mark("Give the Raft lecture"), Detail: msg.Mark("From elections to Figure 8")},

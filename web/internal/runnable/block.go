@@ -121,8 +121,7 @@ func (host *Host) preparation(a *tutorial.Attempt) []h.Node {
 	if nodes == nil {
 		return nil
 	}
-	summary := tr.N(len(nodes), "First, %d command did what the text asks of you",
-		"First, %d commands did what the text asks of you", len(nodes))
+	summary := tr.N(len(nodes), "Prepared for you, with %d command", "Prepared for you, with %d commands", len(nodes))
 	return h.List(h.El("details", h.Key("preparation"), h.Class("er-result"), h.Flag("open", troubled),
 		h.El("summary", summary), nodes))
 }
@@ -151,7 +150,7 @@ func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) 
 	if a.Ignored > 0 {
 		nodes = h.List(nodes, note(" er-warn", ignored(a.Ignored)))
 	}
-	if a.Doubtful && a.Done && slices.ContainsFunc(a.Results, isAnswer) {
+	if a.Done && slices.ContainsFunc(a.Results, isDoubtfulAnswer) {
 		nodes = h.List(nodes, note(" er-warn", cmdtext.Punctuated(tutorial.Doubt())))
 	}
 	if a.Block == host.first {
@@ -160,8 +159,11 @@ func (host *Host) footnotes(a *tutorial.Attempt, isEmpty bool) (nodes []h.Node) 
 	return nodes
 }
 
-// isAnswer reports whether the reader might take a result for what a real cluster would do.
-func isAnswer(r *tutorial.Result) bool { return r.Output != nil && r.Status() != tutorial.NotSimulated }
+// isDoubtfulAnswer reports whether the reader might wrongly take a result for what a real cluster would do.
+func isDoubtfulAnswer(r *tutorial.Result) bool {
+	status := r.Status()
+	return r.Doubtful && status != tutorial.NotSimulated && status != tutorial.Skipped && !isSilentAssignment(r)
+}
 
 func ignored(lines int) string {
 	return tr.N(lines, "%d line looked like output, and was ignored.", "%d lines looked like output, and were ignored.",

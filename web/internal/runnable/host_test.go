@@ -118,7 +118,7 @@ func TestTimePassesUntilTheReaderHasLeft(t *testing.T) {
 	r.sees(1, "OK", "<mark>", "In place of 694d77aa9e38260f")
 	r.wait(7)
 	r.act("run", 1)
-	r.sees(1, "requested lease not found", "That lease has expired")
+	r.sees(1, "requested lease not found", "has expired, along with its keys")
 
 	r.host.actedAt -= longestIdle
 	r.wait(1)
@@ -207,4 +207,14 @@ func TestBadActionsChangeNothing(t *testing.T) {
 	}
 	r.act("run", 0)
 	r.sees(0, "It printed nothing")
+}
+
+func TestAPasswordOfTheReadersOwnIsConfirmedAndRemembered(t *testing.T) {
+	r := open(t, "etcdctl user add root", "etcdctl --user root:<root-password> user list")
+	r.act("run", 0)
+	r.act("answer", 0, "fern")
+	r.sees(0, "again for confirmation", "<input")
+	r.act("answer", 0, "fern")
+	r.act("run", 1)
+	r.sees(1, `value="fern"`)
 }

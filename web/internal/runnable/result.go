@@ -136,6 +136,8 @@ func verdictOf(r *tutorial.Result) verdict {
 		return verdict{" er-bad", why}
 	case status == tutorial.Failed:
 		return verdict{" er-bad", tr.T("It failed with exit code %d.", r.Exit)}
+	case status == tutorial.Differs && r.Output == nil:
+		return verdict{" er-warn", tr.T("It printed nothing, which is not what the page shows.")}
 	case status == tutorial.Differs:
 		return verdict{" er-warn", tr.T("This is not the output that the page shows.")}
 	}
