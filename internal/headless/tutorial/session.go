@@ -44,6 +44,7 @@ type Session struct {
 	Attempts map[int]*Attempt // the latest of each block, including Setup
 	History  []*Result        // the latest commands, without the setup's
 	Question *Question        // that the current command is waiting on, or nil
+	Finished int              // how many attempts have ended, including the setup
 	Changes  int              // grows whenever any of the above changes
 
 	run   *run.Run
@@ -153,6 +154,7 @@ func (s *Session) follow(pause func(struct{}) bool) {
 		s.attempt(s.queue[0])
 		s.queue = s.queue[1:]
 		s.aborted = false
+		s.Finished++
 		s.Changes++
 		s.pause(struct{}{})
 	}

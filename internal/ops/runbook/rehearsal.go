@@ -6,6 +6,7 @@ import "github.com/etcdscope/etcdscope/internal/msg"
 type Rehearsal struct {
 	Situation string // marked for translation
 	Config    string
+	View      string          // the one that shows it best, or ""
 	Setup     string          // commands that bring the cluster into that situation
 	Steps     []RehearsedStep // one for each of the recipe's
 }
@@ -62,11 +63,14 @@ func (r *Recipe) Rehearsal() *Rehearsal {
 		h.Steps[2].Before = onHost("cp-1", "BACKUP=$(ls *.db | tail -1)")
 	case &EnableAuthentication:
 		h.Situation = msg.Mark("They are healthy.")
+		h.View = "access"
 	case &Compact:
 		h.Situation = msg.Mark("Most of their database is history.")
+		h.View = "disk"
 		h.Setup += writeHistory
 	case &Defragment:
 		h.Situation = msg.Mark("Most of their database file is free.")
+		h.View = "disk"
 		h.Setup += writeHistory + "etcdctl compact $(etcdctl endpoint status -w json | jq .[0].Status.header.revision)\n"
 	case &NoSpace:
 		h.rehearseNoSpace()
@@ -93,6 +97,7 @@ func (r *Recipe) Rehearsal() *Rehearsal {
 
 func (h *Rehearsal) rehearseNoSpace() {
 	h.Situation = msg.Mark("Their quota is only 1 MiB, and it is full.")
+	h.View = "disk"
 	h.Setup += onEveryHost(addFlag("--quota-backend-bytes=1048576", runningManifest))
 	h.Setup += "while " + putBlob + "; do sleep 0.2; done\n"
 }

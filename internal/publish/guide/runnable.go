@@ -55,8 +55,8 @@ func (b *runnableBlock) attributes() string {
 
 // rehearsal is a runbook.Rehearsal, without the steps that have no block.
 type rehearsal struct {
-	config, setup string
-	steps         []runbook.RehearsedStep
+	config, setup, view string
+	steps               []runbook.RehearsedStep
 }
 
 func newRehearsal(r *runbook.Recipe) *rehearsal {
@@ -64,7 +64,7 @@ func newRehearsal(r *runbook.Recipe) *rehearsal {
 	if whole == nil {
 		return nil
 	}
-	h := &rehearsal{config: whole.Config, setup: whole.Setup}
+	h := &rehearsal{config: whole.Config, setup: whole.Setup, view: whole.View}
 	for i, step := range r.Steps {
 		if step.Block != "" {
 			h.steps = append(h.steps, whole.Steps[i])
@@ -74,14 +74,15 @@ func newRehearsal(r *runbook.Recipe) *rehearsal {
 }
 
 // runner is what the script tag of a page says.
-type runner struct{ Config, Setup, Labels string }
+type runner struct{ Config, Setup, View, Labels string }
 
 func (p *Page) runner() *runner {
 	switch {
 	case !p.isRunnable():
 		return nil
 	case p.rehearsal != nil:
-		return &runner{Config: p.rehearsal.config, Setup: p.rehearsal.setup, Labels: p.edition.RehearseLabels}
+		return &runner{Config: p.rehearsal.config, Setup: p.rehearsal.setup, View: p.rehearsal.view,
+			Labels: p.edition.RehearseLabels}
 	}
 	return &runner{}
 }

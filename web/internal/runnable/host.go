@@ -11,6 +11,7 @@ package runnable
 import (
 	"time"
 
+	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/web/internal/player"
@@ -29,7 +30,6 @@ type Host struct {
 	session *tutorial.Session
 	blocks  map[int]*block
 
-	ready     bool     // the setup has run
 	exhausted bool     // the run has stopped for lack of memory
 	actedAt   sim.Time // when the reader's last command ended
 	first     int      // the block that was run first, which tells the reader what has been assumed; or noBlock
@@ -58,6 +58,9 @@ func Open(page tutorial.Page, view string) (*Host, error) {
 	}
 	host := &Host{play: player.New(), blocks: map[int]*block{}}
 	host.play.TellStory()
+	if cfg := t.Start.Config; view == "" && cfg.Hosts == config.HostsKubeadm && cfg.Members > 1 {
+		view = "quorum" // The panel is too narrow for the network with three API servers.
+	}
 	if err := host.show(view); err != nil {
 		return nil, err
 	}
@@ -91,7 +94,6 @@ func (host *Host) start(t *tutorial.Tutorial) error {
 	for _, b := range host.blocks {
 		*b = block{edited: b.edited}
 	}
-	host.ready = false
 	host.exhausted = false
 	host.first = noBlock
 	host.awaited = noBlock
@@ -132,17 +134,17 @@ func (host *Host) Pass(elapsed time.Duration, still bool) {
 	}
 }
 
-// perform begins to compute what is in the session's queue. The setup is a step of its own, which is not replayed.
+// perform begins to compute the next block in the session's queue. Only the last of several is replayed.
 func (host *Host) perform() {
-	isSetup := !host.ready
+	s := host.session
+	finished := s.Finished
 	work := func() (done bool) {
-		host.session.Work()
-		host.ready = host.session.Attempts[tutorial.Setup].Done
-		return !host.session.Busy() || isSetup && host.ready
+		s.Work()
+		return !s.Busy() || s.Finished > finished
 	}
 	then := func() {
 		host.actedAt = host.play.Run.Head().Now()
-		if !isSetup && host.session.Question == nil {
+		if finished > 0 && !s.Busy() && s.Question == nil {
 			host.play.ReplayBriefly()
 		}
 	}
@@ -150,10 +152,13 @@ func (host *Host) perform() {
 	host.play.Perform(player.Step{Work: work, Then: then})
 }
 
+// ready reports whether the setup has run.
+func (host *Host) ready() bool { return host.session.Finished > 0 }
+
 // ticking reports whether time passes by itself. It waits for an answer, so that a lease does not expire meanwhile.
 func (host *Host) ticking() bool {
 	w := host.play.Run.Head()
-	return host.ready && !host.exhausted && host.session.Question == nil && w.Broken() == nil && !host.idle()
+	return host.ready() && !host.exhausted && host.session.Question == nil && w.Broken() == nil && !host.idle()
 }
 
 func (host *Host) idle() bool {

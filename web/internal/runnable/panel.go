@@ -49,7 +49,7 @@ func (host *Host) warning() string {
 		return tr.T("The run stopped because it broke a guarantee: %s.", readings.Guarantee(broken.Rule))
 	case host.exhausted:
 		return tr.T("This run has used all of its memory. Press Reset to start again.")
-	case host.ready && host.idle():
+	case host.ready() && host.idle():
 		return tr.T("Time is paused until you run another command.")
 	}
 	return ""

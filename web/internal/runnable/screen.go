@@ -84,7 +84,7 @@ func (host *Host) Frame(room Room) Frame {
 		s.link = host.link()
 		s.dropUnusedResults()
 	}
-	if !computing || host.stage.drawn == nil && host.ready {
+	if !computing || host.stage.drawn == nil && host.ready() {
 		s.trees[tutorial.Terminal].Paint(host.panel(room))
 	}
 	if !computing {
