@@ -68,24 +68,21 @@ func checkTutorials(args []string, s Streams) int {
 
 	report, code := checkReport{}, ok
 	for _, name := range files {
-		file := checkedFile{File: name, Setup: []string{}, Blocks: []checkedBlock{}}
-		var err error
-		if exhausted := withinMaxBudget(func() error { err = file.check(*config, *setup, s); return nil }); exhausted != nil {
-			_, _ = fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", name, exhausted)
-			return bad
-		}
-		if err != nil {
-			file.Error = err.Error()
+		file, exhausted := checkWithinBudget(name, *config, *setup, s)
+		if file.Error != "" {
 			_, _ = fmt.Fprintf(s.Err, "etcdscope: %s\n", withoutControls(file.Error))
 			code = usage
 		}
 		if file.count(tutorial.Failed)+file.count(tutorial.Differs) > 0 {
 			code = max(code, bad)
 		}
-		if !*asJSON && err == nil {
+		if !*asJSON && file.Error == "" {
 			file.print(s.Out, *verbose)
 		}
 		report.Files = append(report.Files, file)
+		if exhausted { // Its run still has the memory.
+			break
+		}
 	}
 
 	if *asJSON {
@@ -97,6 +94,22 @@ func checkTutorials(args []string, s Streams) int {
 		}
 	}
 	return code
+}
+
+func checkWithinBudget(name, config, setup string, s Streams) (file checkedFile, exhausted bool) {
+	empty := checkedFile{File: name, Setup: []string{}, Blocks: []checkedBlock{}}
+	checked := empty
+	err := withinMaxBudget(func() error {
+		if err := checked.check(config, setup, s); err != nil {
+			checked.Error = err.Error()
+		}
+		return nil
+	})
+	if err != nil {
+		empty.Error = name + ": " + err.Error()
+		return empty, true
+	}
+	return checked, false
 }
 
 func (file *checkedFile) check(config, setup string, s Streams) error {

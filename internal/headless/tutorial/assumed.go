@@ -84,7 +84,7 @@ func writeBefore(blocks []Block, name, text string) bool {
 			if directory := path.Dir(file); directory != "." {
 				blocks[i].Before += "\nmkdir -p " + directory
 			}
-			blocks[i].Before += "\ncat > " + file + " <<'END_OF_FILE'\n" + strings.TrimSuffix(text, "\n") + "\nEND_OF_FILE"
+			blocks[i].Before += "\n" + writeFile(file, text)
 			return true
 		}
 	}

@@ -41,9 +41,10 @@ func (s *Session) execute(r *Result) {
 		r.Text, r.Mistakes = repair(r.Text)
 		r.Text, outdated = modernize(r.Text)
 		r.Mistakes = append(r.Mistakes, outdated...)
+		r.Text = simplify(r.Text)
 	}
 	starts := s.starts()
-	if !s.skipInstallation(r) && s.fillBlanks(r) && !s.standIn(r) {
+	if !s.skipInstallation(r) && s.fillBlanks(r) && !s.followProse(r) && !s.standIn(r) {
 		s.dispatch(r)
 	}
 	if r.state == Working {

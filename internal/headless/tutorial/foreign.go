@@ -40,6 +40,16 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 			add(host, func(m liveMember) string { return m.name })
 		}
 	}
+	if m := containerName().FindStringSubmatch(command); m != nil && !s.hasHosts() {
+		if member, found := s.memberInContainer(m[1]); found && member.name != m[1] {
+			blanks = append(blanks, Blank{Written: m[1], Value: member.name, certain: true})
+		}
+	}
+	for _, entry := range s.Tutorial.loopbacks {
+		if written := "//" + entry.name + ":"; s.hasHosts() && strings.Contains(command, written) {
+			blanks = append(blanks, Blank{Written: written, Value: "//" + entry.address + ":", certain: true})
+		}
+	}
 	namesNewMember := strings.Contains(command, ":2380") && !strings.Contains(command, "restore")
 	if !s.isKubeadm() || strings.Contains(command, "<<") || namesNewMember {
 		return blanks
@@ -54,6 +64,21 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 		add(host, func(m liveMember) string { return hostOf(m.peerURL) })
 	}
 	return blanks
+}
+
+// memberInContainer returns the member that has a container's name, or its host name, or else its last digit.
+func (s *Session) memberInContainer(name string) (m liveMember, found bool) {
+	members := slices.DeleteFunc(slices.Concat(s.members(), s.values.founders), func(m liveMember) bool { return m.name == "" })
+	for _, matches := range []func(liveMember) bool{
+		func(m liveMember) bool { return m.name == name },
+		func(m liveMember) bool { return hostOf(m.peerURL) == name },
+		func(m liveMember) bool { return strings.HasSuffix(m.name, name[len(name)-1:]) },
+	} {
+		if i := slices.IndexFunc(members, matches); i >= 0 {
+			return members[i], true
+		}
+	}
+	return m, false
 }
 
 // remoteHosts returns the hosts that ssh or scp is to connect to.

@@ -32,6 +32,8 @@ func (s *Session) provideFiles(r *Result) {
 		s.provideDirectory(r, path.Dir(snapshotFile(words)))
 	case codeblock.OpensEditor(r.Text) && path.IsAbs(words.At(1)):
 		s.provideDirectory(r, path.Dir(words.At(1)))
+	case program == "cat" && len(words) == 2 && !strings.ContainsAny(r.Text, "<>|"):
+		s.provideShownFile(r, words.At(1))
 	case program == "etcdutl" && words.Has("snapshot"):
 		s.provideSnapshot(r, snapshotFile(words))
 	case program == "openssl" && words.Flag("-CA") != "" && s.hasHosts() && !s.exists(words.Flag("-CA")):
@@ -45,6 +47,25 @@ func (s *Session) provideDirectory(r *Result, directory string) {
 	if s.hasHosts() && !s.exists(directory) && s.quietly(`mkdir -p "`+directory+`"`) == 0 {
 		r.note(msg.New("The page assumes that this directory exists, so it was created: %s", directory))
 	}
+}
+
+// provideShownFile writes a file that a page introduces by printing it.
+func (s *Session) provideShownFile(r *Result, file string) {
+	text := strings.Join(r.Command.Output, "\n")
+	if text == "" || isExcerpt().MatchString(text) || showsError().MatchString(r.Command.Output[0]) || s.exists(file) {
+		return
+	}
+	if s.hasHosts() {
+		s.quietly(`mkdir -p "` + path.Dir(file) + `"`)
+	}
+	if s.quietly(writeFile(`"`+file+`"`, text)) == 0 {
+		r.note(msg.New("This file did not exist, so it was written as the page shows it"))
+	}
+}
+
+// writeFile returns a command that writes a text as it is.
+func writeFile(file, text string) string {
+	return "cat > " + file + " <<'END_OF_FILE'\n" + strings.TrimSuffix(text, "\n") + "\nEND_OF_FILE"
 }
 
 // snapshotFile returns the operand of a snapshot command, or "".
@@ -69,7 +90,11 @@ func (s *Session) provideSnapshot(r *Result, file string) {
 	}
 	if saved := s.values.snapshot; saved != "" && s.exists(saved) {
 		r.Text = replaceWord(r.Text, file, saved)
-		r.Mistakes = append(r.Mistakes, msg.New("The page has saved %s, and not %s", saved, file))
+		if s.doubtful || strings.Contains(file, "*") { // It might have been there.
+			r.Replacements = append(r.Replacements, Replacement{file, saved})
+		} else {
+			r.Mistakes = append(r.Mistakes, msg.New("The page has saved %s, and not %s", saved, file))
+		}
 		return
 	}
 

@@ -161,6 +161,7 @@ func (r *Result) Status() Status {
 	case r.Exit != 0 && !showsError().MatchString(strings.Join(shown, "\n")):
 		return Failed
 	case len(r.Output) == 0 && strings.Contains(r.Text, ">"): // What the page shows is from something else.
+	case shown != nil && (shown[0] == "PUT" || shown[0] == "DELETE") && !strings.Contains(r.Text, " watch"):
 	case shown != nil && !r.Clipped && !matches(shown, r.Output, false):
 		return Differs
 	}

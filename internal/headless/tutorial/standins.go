@@ -25,10 +25,10 @@ var (
 		`\b(?:apt|apt-get|yum|dnf|brew|snap|go|zypper|apk) +(?:-\S+ +)*(?:install|update|get|add)\b|\b(?:tar|unzip) `)
 	handlesPrograms = lazy.Regexp(`^(?:sudo +)?(?:cd|cp|mv|ln|install|rm|chmod|ls)\b.*` +
 		`(?:etcd-v?[\d$]|linux.amd64|etcd-download|/bin\b)`)
-	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +create|rmi|images|version|-v|` +
+	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +(?:create|ls)|rmi|images|version|-v|` +
 		`--version)|useradd|groupadd|adduser|firewall-cmd|ufw|setenforce|go +(?:version|env|build)|make(?: +build)?$|` +
 		`\./(?:scripts/)?build|(?:source|\.) +\S*(?:profile|rc)$|su(?: -| - root)?$|-[is]$|` +
-		`(?:kubectl|k) +config +(?:use|set)-context|systemctl +\w+ +(?:firewalld|containerd|docker)$)(?:\b|$)`)
+		`(?:kubectl|k) +config +(?:use|set)-context|systemctl +\w+ +(?:firewalld|containerd|docker)$|shutdown|reboot)(?:\b|$)`)
 )
 
 // skipInstallation skips a command that installs etcd or prepares a machine for it, and reports whether it did.
@@ -40,7 +40,7 @@ func (s *Session) skipInstallation(r *Result) bool {
 	case a.Block < 0:
 		return false
 	case needsNoSetup().MatchString(r.Text), !s.hasHosts() && words.Program() == "systemctl" &&
-		words.Has("enable", "daemon-reload") && !words.Has("--now"):
+		words.Has("enable", "daemon-reload", "kubelet") && !words.Has("--now"):
 		r.end(Skipped, msg.New("This step is not needed in the simulator"))
 	case usesEtcd, isDocker(words), strings.Contains(r.Text, "<<"):
 		return false
@@ -72,7 +72,7 @@ func (s *Session) skipProvisioning(r *Result) {
 func (s *Session) standIn(r *Result) bool {
 	words := firstWords(r.Text).Bare()
 	c, runsContainer := readContainer(r.Text, words)
-	isCompose := words.Program() == "docker-compose" || isDocker(words) && words.At(1) == "compose"
+	isCompose := isCompose(words)
 	verb := words.Index("stop", "kill", "rm", "start", "restart")
 	switch {
 	case !s.hasHosts() && (runsContainer || isCompose && words.Has("up")):

@@ -95,7 +95,7 @@ func (d *draft) trySet(settings ...string) {
 
 func (d *draft) chooseMachines(page *survey) {
 	servers, usedEarlier := page.servers()
-	startsAll := servers > 0 && (usedEarlier || servers >= len(page.founders())) && !page.remapsPorts()
+	startsAll := servers > 0 && (usedEarlier || servers >= page.largestCluster()) && !page.remapsPorts()
 	switch {
 	case fitsKubeadm(page) && (servers == 0 || usedEarlier):
 		d.startWithKubeadm(page)
@@ -112,6 +112,8 @@ func (d *draft) chooseMachines(page *survey) {
 }
 
 var (
+	loops         = lazy.Regexp(`(?m)^\s*for \w+ in`)
+	clientAddress = lazy.Regexp(`([\w.-]+):2379\b`)
 	plainEndpoint = lazy.Regexp(`(?i)endpoints[= ]["']?http://`)
 	managesUnit   = lazy.Regexp(`systemctl +(?:stop|start|restart) +etcd`)
 	etcdPod       = lazy.Regexp(`\b(?:kubectl|k) [^\n|]*?\b(?:etcd|kube-apiserver)-([a-z][a-z0-9.-]*)`)
@@ -125,9 +127,9 @@ func fitsKubeadm(page *survey) bool {
 
 func (d *draft) startWithKubeadm(page *survey) {
 	d.set("hosts=kubeadm")
-	hosts := slices.DeleteFunc(captures(etcdAddress().FindAllStringSubmatch(page.typed, -1)), isLocal)
+	hosts := slices.DeleteFunc(captures(clientAddress().FindAllStringSubmatch(page.typed, -1)), isLocal)
 	needsSeveral := len(hosts) > 1 || strings.Contains(page.typed, "member remove") ||
-		strings.Contains(page.typed, "move-leader") || strings.Contains(page.typed, "for ")
+		strings.Contains(page.typed, "move-leader") || loops().MatchString(page.typed)
 	if !needsSeveral {
 		d.set("members=1")
 	}
@@ -143,7 +145,7 @@ func (d *draft) startReady(page *survey) {
 	var peers, settings []string
 	for i, m := range page.members() {
 		peers = append(peers, m.name+"="+m.peerURL)
-		if m.clientURL != "" {
+		if m.clientURL != "" && (!isLocal(hostOf(m.clientURL)) || isLocal(hostOf(m.peerURL))) {
 			settings = append(settings, fmt.Sprintf("n%d.advertise-client-urls=%s", i+1, m.clientURL))
 		}
 	}
@@ -155,7 +157,8 @@ func (d *draft) startReady(page *survey) {
 		}
 	}
 	needsAPIServer := func(call codeblock.Words) bool { return !call.Has("exec", "logs") }
-	readsObjects := strings.Contains(page.shown, "/registry/") && !strings.Contains(page.typed, "put /registry/")
+	readsObjects := strings.Contains(page.typed, "get /registry") && !strings.Contains(page.typed, "put /registry") ||
+		strings.Contains(page.shown, "/registry/") && !strings.Contains(page.typed, " put ")
 	if readsObjects || slices.ContainsFunc(page.calls("kubectl"), needsAPIServer) {
 		d.Setup = append(d.Setup, startControlPlane, "sleep 3")
 	}

@@ -71,19 +71,37 @@ var (
 	memberRow = lazy.Regexp(`started *[,|] *([\w.-]+) *[,|] *(https?://[\w.-]+:\d+) *[,|] *(https?://[\w.-]+:\d+)`)
 )
 
-// founders returns the members in the first --initial-cluster of the page, wherever it is written.
-func (s *survey) founders() (list []member) {
+// clusters returns the members in each --initial-cluster of the page, wherever it is written, without those that the
+// page adds later.
+func (s *survey) clusters() (all [][]member) {
+	calls := s.calls("etcdctl")
 	for _, m := range listedAfter().FindAllStringSubmatch(s.shown, -1) {
+		var list []member
 		for _, entry := range peerEntry().FindAllStringSubmatch(clusterList().FindString(m[1]), -1) {
-			if !slices.ContainsFunc(s.calls("etcdctl"), func(call codeblock.Words) bool { return adds(call, entry[1]) }) {
+			if !slices.ContainsFunc(calls, func(call codeblock.Words) bool { return adds(call, entry[1]) }) {
 				list = append(list, member{name: entry[1], peerURL: entry[2]})
 			}
 		}
 		if list != nil {
-			return list
+			all = append(all, list)
 		}
 	}
+	return all
+}
+
+// founders returns the members of the page's first cluster.
+func (s *survey) founders() []member {
+	if all := s.clusters(); all != nil {
+		return all[0]
+	}
 	return nil
+}
+
+func (s *survey) largestCluster() (size int) {
+	for _, list := range s.clusters() {
+		size = max(size, len(list))
+	}
+	return size
 }
 
 func adds(call codeblock.Words, name string) bool {
@@ -113,8 +131,10 @@ func (s *survey) servers() (count int, usedEarlier bool) {
 			switch {
 			case startsServer(words) && firstWords(c.Text).At(0) == "for", startsProcfile(words):
 				count += many
-			case startsServer(words), inContainer, s.startsOwnUnit(words):
+			case startsServer(words), inContainer:
 				count++
+			case s.startsOwnUnit(words): // Starting it again does not make another member.
+				count = max(count, 1)
 			case count == 0 && needsCluster(words):
 				usedEarlier = true
 			}
@@ -127,7 +147,7 @@ func startsServer(words codeblock.Words) bool {
 	return words.Program() == "etcd" && !words.Has("--version", "-version", "--help", "-h", "gateway", "grpc-proxy")
 }
 
-var writesUnit = lazy.Regexp(`(?:> *|(?:tee|vim?|nano) +)(?:-a +)?\S*/etcd\.service`)
+var writesUnit = lazy.Regexp(`(?:> *|(?:tee|vim?|nano|cat) +)(?:-a +)?\S*/etcd\.service`)
 
 func (s *survey) startsOwnUnit(words codeblock.Words) bool {
 	return startsService(words) && writesUnit().MatchString(s.typed)
@@ -148,6 +168,21 @@ var containerName = lazy.Regexp(`docker(?:.compose)? +(?:exec|stop|start|kill|re
 // containers returns the names of the numbered containers that the page works with, in order.
 func (s *survey) containers() []string {
 	return slices.Sorted(slices.Values(captures(containerName().FindAllStringSubmatch(s.typed, -1))))
+}
+
+// hostsEntry is a line of /etc/hosts.
+type hostsEntry struct{ address, name string }
+
+var loopbackEntry = lazy.Regexp(`(?m)^\s*(127\.\d+\.\d+\.\d+)[ \t]+([a-z][\w.-]*)\s*$`)
+
+// loopbacks returns the names that the page gives to addresses of the reader's own machine.
+func (s *survey) loopbacks() (list []hostsEntry) {
+	for _, m := range loopbackEntry().FindAllStringSubmatch(s.shown, -1) {
+		if m[2] != "localhost" && !slices.ContainsFunc(list, func(e hostsEntry) bool { return e.name == m[2] }) {
+			list = append(list, hostsEntry{m[1], m[2]})
+		}
+	}
+	return list
 }
 
 var login = lazy.Regexp(`(?:--user[= ]+|ETCDCTL_USER=)["']?([\w.-]+)(?::|["']? +--password[= ]+["']?)([^\s"'$<]+)`)

@@ -6,7 +6,7 @@
 // from their own run, the session does that too, and says so in the command's Result.
 //
 // Reading order: tutorial.go, start.go, session.go, execute.go, result.go, blanks.go, foreign.go,
-// missing.go, standins.go, compare.go.
+// missing.go, membership.go, standins.go, compare.go.
 package tutorial
 
 import (
@@ -59,6 +59,7 @@ type Tutorial struct {
 	Start  Start
 
 	passwords map[string]string // that the page reveals, by user
+	loopbacks []hostsEntry
 }
 
 // Read reads a page.
@@ -89,6 +90,7 @@ func Read(p Page) (*Tutorial, error) {
 	t.addAssumedSteps()
 	found := t.survey()
 	t.passwords = found.passwords()
+	t.loopbacks = found.loopbacks()
 	var err error
 	t.Start, err = chooseStart(p, found)
 	return t, err
