@@ -110,8 +110,12 @@ func adds(call codeblock.Words, name string) bool {
 
 // members returns those of the first member list that the page shows, or else its founders.
 func (s *survey) members() (list []member) {
-	for _, row := range memberRow().FindAllStringSubmatch(s.shown, -1) {
-		if slices.ContainsFunc(list, func(m member) bool { return m.name == row[1] }) {
+	for line := range strings.Lines(s.shown) {
+		row := memberRow().FindStringSubmatch(line)
+		if row == nil && list == nil {
+			continue
+		}
+		if row == nil || slices.ContainsFunc(list, func(m member) bool { return m.name == row[1] }) {
 			break
 		}
 		list = append(list, member{row[1], row[2], row[3]})
