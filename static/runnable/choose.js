@@ -16,7 +16,8 @@ const isPrompted = new RegExp(patterns.Prompted, 'm');
  * @returns {boolean[]}
  */
 export function choose(blocks) {
-  const commands = blocks.map(text => isForeign.test(text) && !isPrompted.test(text) ? '' : text.replace(isPrinted, ''));
+  const isShell = (/** @type {string} */ text) => !isForeign.test(text) || isPrompted.test(text);
+  const commands = blocks.map(text => isShell(text) ? text.replace(isPrinted, '') : '');
   const direct = commands.map(text => usesEtcd.test(text));
   const found = direct.includes(true);
   return commands.map((text, i) => direct[i] || found && isRelated.test(text));

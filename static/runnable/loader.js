@@ -110,7 +110,8 @@ function scan() {
 
   const runnable = found.filter(block => block.runnable);
   runnable.filter(block => !block.slot).forEach(addSlot);
-  Slot.place(runnable.flatMap(({ slot, frame }) => slot && slot.host.previousElementSibling !== frame ? { slot, frame } : []));
+  const all = runnable.flatMap(({ slot, frame }) => slot ? { slot, frame } : []);
+  Slot.place(all.filter(({ slot, frame }) => slot.host.previousElementSibling !== frame));
   followTheme();
 }
 

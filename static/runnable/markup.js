@@ -43,7 +43,8 @@ export function isGutter(pre) {
  */
 export function frameOf(pre) {
   let frame = pre;
-  for (let outer = pre.parentElement; outer?.matches('div, figure, table, tbody, tr, td'); outer = outer.parentElement) {
+  const wrappers = 'div, figure, table, tbody, tr, td';
+  for (let outer = pre.parentElement; outer?.matches(wrappers); outer = outer.parentElement) {
     const blocks = [...outer.querySelectorAll('pre')].filter(other => !isGutter(other));
     if (blocks.length > 1 || outer.querySelector('p, h1, h2, h3, h4, ul')) break;
     const isFrame = /highlight|code|language-|chroma|hljs|commands/i.test(outer.className);

@@ -18,7 +18,8 @@ const page = document.documentElement;
  */
 function scrollerOf(element) {
   for (let outer = element.parentElement; outer && outer !== document.body; outer = outer.parentElement) {
-    if (outer.scrollHeight > outer.clientHeight + 1 && /auto|scroll/.test(getComputedStyle(outer).overflowY)) return outer;
+    const overflows = outer.scrollHeight > outer.clientHeight + 1;
+    if (overflows && /auto|scroll/.test(getComputedStyle(outer).overflowY)) return outer;
   }
   return window;
 }
@@ -96,7 +97,8 @@ export class Panel {
 
   focusTerminal() {
     if (!this.isOpen) this.toggle();
-    /** @type {HTMLElement | null} */ (this.content.querySelector('.er-input textarea'))?.focus({ preventScroll: true });
+    const field = /** @type {HTMLElement | null} */ (this.content.querySelector('.er-input textarea'));
+    field?.focus({ preventScroll: true });
   }
 
   /** @param {string} text */
@@ -127,7 +129,8 @@ export class Panel {
     const box = element.getBoundingClientRect();
     const limit = this.#isSheet && this.isAttached ? this.content.getBoundingClientRect().top : innerHeight;
     const hidden = box.top + Math.min(box.height, wanted) + margin - limit;
-    if (hidden > 0 && box.top < innerHeight + margin) scrollerOf(element).scrollBy({ top: hidden, behavior: 'instant' });
+    const isNear = box.top < innerHeight + margin;
+    if (hidden > 0 && isNear) scrollerOf(element).scrollBy({ top: hidden, behavior: 'instant' });
   }
 
   #frames() {

@@ -170,7 +170,8 @@ export class Session {
     this.#latest = { busy: false, ticking: false };
     if (this.#closed) return;
     const isFatal = !(error instanceof PageError);
-    this.#current?.slot?.fail(isFatal ? `The simulator has stopped: ${error.message}\nRun starts it again.` : error.message);
+    const text = isFatal ? `The simulator has stopped: ${error.message}\nRun starts it again.` : error.message;
+    this.#current?.slot?.fail(text);
     if (isFatal) this.end();
   }
 

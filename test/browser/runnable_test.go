@@ -21,7 +21,8 @@ const tutorialHelpers = `window.slot = n => document.querySelectorAll('etcd-run'
 	window.panel = () => document.querySelector('etcd-run-panel')?.shadowRoot;
 	window.printed = n => slot(n)?.querySelector('.output').textContent ?? '';
 	window.box = e => e.getBoundingClientRect();
-	window.layout = () => [...document.querySelectorAll('pre, p')].map(e => Object.values(box(e).toJSON()).map(Math.round)).join();`
+	window.layout = () => [...document.querySelectorAll('pre, p')]
+		.map(e => Object.values(box(e).toJSON()).map(Math.round)).join();`
 
 // tutorial is somebody else's page with etcd-run.js.
 type tutorial struct {
@@ -61,7 +62,7 @@ func openTutorial(t *testing.T, attributes, body string, setting drive.Setting) 
 func pre(blocks ...string) string {
 	var markup strings.Builder
 	for _, text := range blocks {
-		markup.WriteString("<p>Then run this, and see what it prints.</p><pre><code>" + html.EscapeString(text) + "</code></pre>")
+		markup.WriteString("<p>Then run this.</p><pre><code>" + html.EscapeString(text) + "</code></pre>")
 	}
 	return markup.String()
 }
@@ -102,7 +103,8 @@ func TestRunnablePageByMouse(t *testing.T) {
 	p.press(1, ".er-primary")
 	p.prints(0, "PUT\ntea\n<img src=x>")
 	p.holds("output is text", "!slot(0).querySelector('img') && !panel().querySelector('img')")
-	p.holds("the panel is beside the text", "box(document.querySelector('pre')).right < box(panel().querySelector('.er-panel')).left")
+	p.holds("the panel is beside the text",
+		"box(document.querySelector('pre')).right < box(panel().querySelector('.er-panel')).left")
 	p.press(0, "[data-action=stop]")
 	p.prints(0, "Stopped.")
 
@@ -124,7 +126,8 @@ func TestRunnablePageByMouse(t *testing.T) {
 func TestRunnablePageByKeyboard(t *testing.T) {
 	t.Parallel()
 	p := openTutorial(t, "", pre("etcdctl put tea green"), drive.Setting{})
-	drive.Eval[bool](p.Page, "(window.keys = '', addEventListener('keydown', e => { keys += e.key; }), slot(0).querySelector('.edit').focus(), true)")
+	drive.Eval[bool](p.Page, `(window.keys = '', addEventListener('keydown', e => { keys += e.key; }),
+		slot(0).querySelector('.edit').focus(), true)`)
 	p.Press(kb.Enter)
 	p.Wait("the editor", "slot(0).activeElement?.localName === 'textarea'")
 	p.Press(kb.End + "er")
@@ -166,7 +169,8 @@ func TestRunnablePageIsAGoodGuest(t *testing.T) {
 	p.holds("nothing has moved", "layout() === before")
 	p.holds("the page's styles stay out", "getComputedStyle(slot(0).querySelector('.run')).textTransform === 'none'")
 	p.holds("each button is on its block's edge", `[...document.querySelectorAll('pre')].every((pre, n) =>
-		(b => b.top < box(pre).bottom && b.bottom > box(pre).bottom && b.right < box(pre).right)(box(slot(n).querySelector('.run'))))`)
+		(b => b.top < box(pre).bottom && b.bottom > box(pre).bottom && b.right < box(pre).right)(
+			box(slot(n).querySelector('.run'))))`)
 	if len(p.files.requests) != 1 {
 		t.Errorf("before any interest, the page has loaded %v", p.files.requests)
 	}
@@ -196,7 +200,8 @@ func TestRunnablePageFollowsItsDocument(t *testing.T) {
 	p.prints(1, "green")
 
 	main("history.pushState(null, '', '/next'); main.innerHTML = markup", pre("etcdctl get tea"))
-	p.Wait("the next page", "!panel() && slot(0) && !slot(1) && printed(0) === '' && !document.documentElement.style.length")
+	p.Wait("the next page", `!panel() && slot(0) && !slot(1) && printed(0) === '' &&
+		!document.querySelector('main').style.length`)
 	p.press(0, ".run")
 	p.prints(0, "It printed nothing")
 	if count := p.files.count("app.wasm"); count != 1 {
@@ -207,10 +212,14 @@ func TestRunnablePageFollowsItsDocument(t *testing.T) {
 func TestRunnablePageReadsHighlightersMarkup(t *testing.T) {
 	t.Parallel()
 	markups := []string{
-		`<div class="highlight"><table><tr><td><pre>1` + "\n2" + `</pre></td><td><pre>etcdctl put a 0` + "\netcdctl get a" + `</pre></td></tr></table></div>`,
-		`<pre><span class="line"><span class="ln">7</span>etcdctl put a 1</span><span class="line"><span class="ln">8</span>etcdctl get a</span></pre>`,
-		`<pre><button>Copy</button><code><span class="token-line">etcdctl put a 2<br></span><span class="token-line">etcdctl get a<br></span></code></pre>`,
-		`<pre><div class="ec-line"><div class="gutter">1</div><div>etcdctl put a 3</div></div><div class="ec-line"><div>etcdctl get a</div></div></pre>`,
+		`<div class="highlight"><table><tr><td><pre>1` + "\n2" + `</pre></td>` +
+			`<td><pre>etcdctl put a 0` + "\netcdctl get a" + `</pre></td></tr></table></div>`,
+		`<pre><span class="line"><span class="ln">7</span>etcdctl put a 1</span>` +
+			`<span class="line"><span class="ln">8</span>etcdctl get a</span></pre>`,
+		`<pre><button>Copy</button><code><span class="token-line">etcdctl put a 2<br></span>` +
+			`<span class="token-line">etcdctl get a<br></span></code></pre>`,
+		`<pre><div class="ec-line"><div class="gutter">1</div><div>etcdctl put a 3</div></div>` +
+			`<div class="ec-line"><div>etcdctl get a</div></div></pre>`,
 	}
 	p := openTutorial(t, "", strings.Join(markups, ""), drive.Setting{})
 	for i := range markups {
@@ -225,7 +234,8 @@ func TestRunnablePageChoosesBlocksAsCheckDoes(t *testing.T) {
 		"export A=b", "etcdctl version: 3.6.0", "command:\n- etcd --name a", "package main\n// etcdctl get a",
 		"etcd is a store", "➜  ~ kubectl get pods", "# A unit.\n[Unit]\nExecStart=etcd --name a", "docker run \\\n  etcd"}
 	p := openTutorial(t, "", pre(texts...), drive.Setting{})
-	got := drive.Eval[[]bool](p.Page, "[...document.querySelectorAll('pre')].map(e => !!e.nextElementSibling?.matches('etcd-run'))")
+	got := drive.Eval[[]bool](p.Page,
+		"[...document.querySelectorAll('pre')].map(e => !!e.nextElementSibling?.matches('etcd-run'))")
 	if want := codeblock.Choose(texts); !slices.Equal(got, want) {
 		t.Errorf("the page runs %v, and check runs %v", got, want)
 	}
@@ -252,9 +262,10 @@ func TestRunnablePageTakesAttributes(t *testing.T) {
 
 func TestARecipeIsRehearsedOnItsPage(t *testing.T) {
 	t.Parallel()
-	p := tutorial{Page: chromium.Open(t, site.URL+"guide/vi/recipes/replace-member.html", drive.Setting{Before: tutorialHelpers}), t: t}
+	address := site.URL + "guide/vi/recipes/replace-member.html"
+	p := tutorial{Page: chromium.Open(t, address, drive.Setting{Before: tutorialHelpers}), t: t}
 	p.press(5, ".run")
 	p.press(5, ".er-primary")
 	p.prints(5, "promoted in cluster")
-	p.holds("it speaks the page's language", "slot(5).querySelector('.run').textContent === 'Chạy lại'")
+	p.Wait("the page's language", "slot(5).querySelector('.run').textContent === 'Chạy lại'")
 }

@@ -23,7 +23,7 @@ func TestRecipesRunTheirCodeBlocks(t *testing.T) {
 			p.press(1, ".er-primary")
 			p.prints(0, "OK")
 			p.prints(1, "/config/image\nv2")
-			p.holds("the output is as the page shows it", "!slot(0).querySelector('.er-warn') && !slot(1).querySelector('.er-warn')")
+			p.holds("the output is as the page shows it", "[0, 1].every(n => !slot(n).querySelector('.er-warn'))")
 			p.holds("the panel is beside the text", `[...document.querySelectorAll('etcd-run')].every(e =>
 				box(e.previousElementSibling).right < box(panel().querySelector('.er-panel')).left)`)
 

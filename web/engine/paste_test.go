@@ -11,7 +11,7 @@ func TestTheConsoleRunsPastedBlocks(t *testing.T) {
 		"etcdctl put tea green\nOK":                                  "1 line looked like output",
 		"# etcdctl put tea green":                                    "out OK",
 		"1 $ etcdctl put tea green\n2 OK":                            "out OK",
-		"$ etcdctl put tea green\nOK\n$ heal":                        "in heal",
+		"$ etcdctl put tea green\nOK\n$ split n1,n2,n3,c1 | c2":      "in split",
 		"alias e=etcdctl\ne put tea green":                           "out OK",
 		"$ etcdctl txn -i\ncompares:\nversion(\"tea\") = \"0\"\n\nsuccess requests (get, put, del):\nput tea green\n\n" +
 			"failure requests (get, put, del):\n\nSUCCESS\n\nOK": "out SUCCESS",

@@ -29,7 +29,8 @@ func TestCheckPrintsJSON(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := report.Files[0].Blocks[1].Commands[0]
-	if code != bad || report.OK || got.Status != "differs" || got.Expected != "v1\n" || got.Output != "/config/image\nv2\n" {
+	if code != bad || report.OK || got.Status != "differs" || got.Expected != "v1\n" ||
+		got.Output != "/config/image\nv2\n" {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 }

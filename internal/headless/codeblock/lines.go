@@ -14,10 +14,11 @@ import (
 
 var (
 	// Whatever follows one of these is a command: $, user@host:~$, [root@host ~]#, bash-5.1# and the like.
-	surePrompt = lazy.Regexp(`^\s*(?:\([\w.-]+\) )?(?:(?:\$|❯|PS [^>]*>|PS>|/ #)(?: +|$)|(?:\[[^\]]*@[^\]]*\] ?|` +
+	surePrompt = lazy.Regexp(`^\s*(?:\([\w.-]+\) )?(?:(?:\$|❯|PS [^>]*>|PS>|/ #|➜.{0,60}? git:\S+(?: ✗)?)(?: +|$)|` +
+		`(?:\[[^\]]*@[^\]]*\] ?|` +
 		`(?:[\w.-]+|I have no name!)@[\w.-]+(?:[: ][^\s$#%]* ?)?|(?:ba)?sh-[\d.]+)[$#%] *)`)
 	// These also begin comments and output, so they count only before a familiar command.
-	possiblePrompts = lazy.Regexp(`^\s*(?:➜ +\S+ +(?:git:\S+ +)?(?:✗ +)?|(?:[\w.:~/\\-]+ ?){0,3}[$#%>➜λ] *)`)
+	possiblePrompts = lazy.Regexp(`^\s*(?:➜ +\S+ +|(?:[\w.:~/\\-]+ ?){0,3}[$#%>➜λ] *)`)
 
 	familiar   = lazy.Regexp(`^(?:` + Patterns.Etcd + `|` + Patterns.Related + `)`)
 	lineNumber = lazy.Regexp(`^\s*(\d+)(?:[ \t]|$)`)

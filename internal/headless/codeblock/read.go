@@ -53,6 +53,7 @@ type reader struct {
 	block    Block
 	printing int      // the command that output belongs to, or -1
 	watching bool     // that command is etcdctl watch -i
+	groups   int      // how many braces of plain groups are open
 	inHelp   bool     // it has printed its help, whose examples are not commands
 	comments []string // that wait for the next command
 	adjacent bool     // no blank line has come since the last command
@@ -131,6 +132,10 @@ func (r *reader) readLine() {
 		r.block.Commands = append(r.block.Commands, Command{Line: r.at, Text: command, Typed: true})
 		r.block.Plain = false
 	case hasPrompt && command == "":
+	case command == "{" && r.opensPlainGroup():
+		r.groups++
+	case command == "}" && r.groups > 0:
+		r.groups--
 	case strings.HasPrefix(command, "#"), strings.HasPrefix(command, "// "):
 		r.readComment(command)
 	case hasPrompt && r.isPromptedOutput(command):
@@ -148,6 +153,12 @@ func (r *reader) readLine() {
 		r.addOutput(line)
 	}
 	r.at++
+}
+
+// opensPlainGroup reports whether braces only hold commands together for pasting, so that each can be run by itself.
+func (r *reader) opensPlainGroup() bool {
+	group, _ := r.gather(r.at, "{")
+	return strings.HasSuffix(group, "}") && r.startsCommand("{")
 }
 
 // isPromptedOutput allows for authors who put a prompt before every line. The first such line gives them away.

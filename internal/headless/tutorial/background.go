@@ -137,7 +137,7 @@ func (s *Session) makeRoom(r *Result, command string) {
 	}
 }
 
-// runWithoutServer runs etcdutl on a data directory that is in use. If the page has one etcd, that is stopped meanwhile.
+// runWithoutServer runs etcdutl on a data directory that is in use. A page's only etcd is stopped meanwhile.
 func (s *Session) runWithoutServer(r *Result) {
 	servers := slices.DeleteFunc(slices.Clone(s.background), func(other *Result) bool { return !other.isServer })
 	if len(servers) != 1 {

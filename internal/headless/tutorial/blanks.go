@@ -32,8 +32,8 @@ type Choice struct {
 
 var (
 	// <member-id>, [CLIENT-URL], {lease_id}, %data_dir%, LEASE_ID, and Hugo's shortcodes in a Markdown file.
-	placeholder = lazy.Regexp(`\{\{[<%].*?[>%]\}\}|<\pL[\pL\d_ .:/|'-]*>|\[[\pL$<-][^\]\n]*\](?:\.\.\.)?|\$?\{[A-Za-z][\w -]*\}|` +
-		`%[a-z_]+%|\$?\b(?:LEASE|MEMBER)[_-]?ID\b=?`)
+	placeholder = lazy.Regexp(`\{\{[<%].*?[>%]\}\}|<\pL[\pL\d_ .:/|'-]*>|\[[\pL$<-][^\]\n]*\](?:\.\.\.)?|` +
+		`\$?\{[A-Za-z][\w -]*\}|%[a-z_]+%|\$?\b(?:LEASE|MEMBER)[_-]?ID\b=?`)
 	// (this|that), from a manual.
 	alternatives   = lazy.Regexp(` (\([^\s()|]+(?:\|[^\s()|]+)+\))`)
 	optionalPart   = lazy.Regexp(`(?i)end\]|option|flag|arg`)
@@ -45,7 +45,7 @@ var (
 
 // fillBlanks puts values into a command, and reports whether it can be run.
 func (s *Session) fillBlanks(r *Result) bool {
-	if r.block.Block == Setup {
+	if r.block.Block == Setup || s.Tutorial.Start.replacesOwn && startsServer(firstWords(r.Text)) && s.allMembersUp() {
 		return true
 	}
 	// A variable may be part of an alternative that is not chosen, and a text with placeholders cannot be parsed.

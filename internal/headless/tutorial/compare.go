@@ -34,7 +34,7 @@ var (
 	noise = lazy.Regexp(`^(?:[+┌├└][-+|─┬┼┴┐┤┘]*|\{"level":.*|\S+\t(?:info|warn)\t.*|` +
 		`(?:Type )?[Pp]assword\b.*:.*|exit \d+|\^C)$`)
 	// The author's remark at the end of a line, or on a line of its own.
-	remark   = lazy.Regexp(`(?:^|\s+)(?:(?:#|<--?|←|//) |#\p{Han}).*$`)
+	remark   = lazy.Regexp(`(?:^|\s+)(?:(?:#|<--?|←|//) |(?:#|//)\p{Han}|//[A-Z]).*$`)
 	ellipsis = lazy.Regexp(`^[\[(<]?(?:\.{3,}|…+|⋮)[\])>]?$`)
 
 	// A row about a member or a file, whose numbers and leader are a matter of chance.

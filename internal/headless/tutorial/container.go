@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
@@ -27,20 +26,6 @@ func isDocker(words codeblock.Words) bool {
 
 func isCompose(words codeblock.Words) bool {
 	return words.Program() == "docker-compose" || isDocker(words) && words.At(1) == "compose"
-}
-
-var oldService = lazy.Regexp(`^(sudo +)?service +(etcd) +(\w+)`)
-
-// simplify rewrites two common commands into forms that the rest of this package knows. One is the chain in etcd's
-// release notes, which tidies up before it runs a container.
-func simplify(command string) string {
-	commands := codeblock.Split(command)
-	if last := len(commands) - 1; last > 0 && strings.Contains(command, "&&") && !strings.HasPrefix(command, "for ") {
-		if _, found := readContainer(command, commands[last]); found {
-			return command[commands[last][0].Start:]
-		}
-	}
-	return oldService().ReplaceAllString(command, "systemctl $3 $2")
 }
 
 // readContainer reads one simple command of a text, and reports whether it runs etcd in a container.

@@ -9,8 +9,8 @@ import (
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 )
 
-// The addresses, host names and certificates of the author's own machines. A ready cluster answers at any address and
-// ignores certificates, but kubeadm nodes have their own, which take the place of the page's.
+// The addresses, host names and certificates of the author's own machines. A ready cluster ignores certificates, and
+// answers at any address unless the page has given it some. Elsewhere, this run's take the place of the page's.
 
 var (
 	etcdAddress = lazy.Regexp(`(?:^|[\s/=,"'])([A-Za-z0-9][\w.-]*):23(?:79|80)\b`)
@@ -24,7 +24,7 @@ const kubeadmCertificates = "/etc/kubernetes/pki/etcd/"
 func (s *Session) isKubeadm() bool { return s.world().Config().Hosts == config.HostsKubeadm }
 
 func isLocal(host string) bool {
-	return host == "localhost" || host == "0.0.0.0" || host == "127.0.0.1"
+	return host == "localhost" || host == "0.0.0.0" || strings.HasPrefix(host, "127.")
 }
 
 // foreignHosts returns this run's address or name for each host in a command that is the author's.
@@ -51,7 +51,8 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 		}
 	}
 	namesNewMember := strings.Contains(command, ":2380") && !strings.Contains(command, "restore")
-	if !s.isKubeadm() || strings.Contains(command, "<<") || namesNewMember {
+	hasOwnAddresses := s.isKubeadm() || strings.Contains(s.Tutorial.Start.Settings, "initial-cluster=")
+	if !hasOwnAddresses || strings.Contains(command, "<<") || namesNewMember {
 		return blanks
 	}
 
@@ -68,7 +69,8 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 
 // memberInContainer returns the member that has a container's name, or its host name, or else its last digit.
 func (s *Session) memberInContainer(name string) (m liveMember, found bool) {
-	members := slices.DeleteFunc(slices.Concat(s.members(), s.values.founders), func(m liveMember) bool { return m.name == "" })
+	isNameless := func(m liveMember) bool { return m.name == "" }
+	members := slices.DeleteFunc(slices.Concat(s.members(), s.values.founders), isNameless)
 	for _, matches := range []func(liveMember) bool{
 		func(m liveMember) bool { return m.name == name },
 		func(m liveMember) bool { return hostOf(m.peerURL) == name },
@@ -111,8 +113,11 @@ func hostOf(url string) string {
 // addresses and names separately, because a page rarely says which name has which address.
 func (s *Session) counterpart(host string) (m liveMember, found bool) {
 	members := s.values.founders
-	isOwn := func(m liveMember) bool { return m.name == host || hostOf(m.peerURL) == host }
-	if isLocal(host) || machineName().MatchString(host) || slices.ContainsFunc(slices.Concat(members, s.members()), isOwn) {
+	isOwn := func(m liveMember) bool {
+		return slices.Contains([]string{m.name, hostOf(m.peerURL), hostOf(m.clientURL)}, host)
+	}
+	isKnown := slices.ContainsFunc(slices.Concat(members, s.members()), isOwn)
+	if isKnown || isLocal(host) || machineName().MatchString(host) {
 		return m, false
 	}
 	if i := slices.IndexFunc(members, func(m liveMember) bool { return strings.HasPrefix(host, m.name+".") }); i >= 0 {
@@ -126,10 +131,10 @@ func (s *Session) counterpart(host string) (m liveMember, found bool) {
 	if !slices.Contains(*seen, host) {
 		*seen = append(*seen, host)
 	}
-	if i := slices.Index(*seen, host); i < len(members) {
-		return members[i], true
+	if len(members) == 0 {
+		return m, false
 	}
-	return m, false
+	return members[slices.Index(*seen, host)%len(members)], true
 }
 
 // foreignCertificates returns kubeadm's files for those in etcdctl's flags and variables that do not exist.

@@ -30,7 +30,7 @@ func (s *Session) followProse(r *Result) (done bool) {
 		case clearsMachine().MatchString(r.Text):
 			r.end(Skipped, msg.New("This is meant for the new member's machine, which has nothing on it yet"))
 			return true
-		case words.Program() == "etcdctl" && s.expectsStarted(r):
+		case needsCluster(words) && s.expectsStarted(r):
 			s.startJoining(r, *joining)
 		}
 	}

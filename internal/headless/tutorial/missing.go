@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
@@ -19,16 +20,22 @@ func (s *Session) exists(file string) bool {
 	return s.quietly(`[ -e "`+file+`" ]`) == 0
 }
 
+var writtenFile = lazy.Regexp(`^(?:sudo +)?(?:cat|echo|tee)\b[^\n]*?(?:> *|tee +(?:-a +)?)` +
+	`(/(?:etc|opt|usr|var)/[\w./-]+)`)
+
 // provideFiles creates what a command needs and does not find, and says so.
 func (s *Session) provideFiles(r *Result) {
 	if r.block.Block < 0 {
 		return
 	}
 	words := firstWords(r.Text).Bare()
+	if m := writtenFile().FindStringSubmatch(r.Text); m != nil {
+		s.provideDirectory(r, path.Dir(m[1]))
+	}
 	switch program := words.Program(); {
 	case program == "cd" && len(words) == 2 && words.At(1) != "-":
 		s.provideDirectory(r, words.At(1))
-	case program == "etcdctl" && words.Has("save") && path.IsAbs(snapshotFile(words)):
+	case program == "etcdctl" && words.Has("save") && path.IsAbs(snapshotFile(words)) && s.hasHosts():
 		s.provideDirectory(r, path.Dir(snapshotFile(words)))
 	case codeblock.OpensEditor(r.Text) && path.IsAbs(words.At(1)):
 		s.provideDirectory(r, path.Dir(words.At(1)))
@@ -44,7 +51,7 @@ func (s *Session) provideFiles(r *Result) {
 }
 
 func (s *Session) provideDirectory(r *Result, directory string) {
-	if s.hasHosts() && !s.exists(directory) && s.quietly(`mkdir -p "`+directory+`"`) == 0 {
+	if !s.exists(directory) && s.quietly(`mkdir -p "`+directory+`"`) == 0 {
 		r.note(msg.New("The page assumes that this directory exists, so it was created: %s", directory))
 	}
 }
@@ -74,7 +81,8 @@ func snapshotFile(words codeblock.Words) string {
 	verb := words.Index("save", "restore", "status")
 	for i := verb + 1; verb > 0 && i < len(words); i++ {
 		previous := words.At(i - 1)
-		isValue := strings.HasPrefix(previous, "-") && !strings.Contains(previous, "=") && !slices.Contains(switches, previous)
+		isValue := strings.HasPrefix(previous, "-") && !strings.Contains(previous, "=") &&
+			!slices.Contains(switches, previous)
 		if !isValue && !strings.HasPrefix(words.At(i), "-") {
 			return words.At(i)
 		}

@@ -46,11 +46,14 @@ func repair(command string) (string, []msg.Text) {
 // clientFlags are those of etcdctl that etcdutl does not have.
 var clientFlags = []string{"--endpoints", "--cacert", "--cert", "--key", "--user"}
 
-// modernize gives etcdutl the two commands that etcdctl had until 3.5, and that most pages on backups still use.
+// modernize gives etcdutl the commands that etcdctl had until 3.5, and that most pages on backups still use.
 func modernize(command string) (string, []msg.Text) {
 	call := codeblock.Etcdctl(command)
 	verb := call.At(call.Index("snapshot") + 1)
-	if !call.Has("snapshot") || verb != "restore" && verb != "status" {
+	moved := "snapshot " + verb
+	if call.Has("defrag") && call.Flag("--data-dir") != "" {
+		moved = "defrag --data-dir"
+	} else if !call.Has("snapshot") || verb != "restore" && verb != "status" {
 		return command, nil
 	}
 
@@ -63,5 +66,31 @@ func modernize(command string) (string, []msg.Text) {
 			i++
 		}
 	}
-	return strings.Join(words, " "), []msg.Text{msg.New("Since etcd 3.6, snapshot %s needs etcdutl and not etcdctl", verb)}
+	return strings.Join(words, " "), []msg.Text{msg.New("Since etcd 3.6, %s needs etcdutl and not etcdctl", moved)}
+}
+
+// synonyms are other ways to say something that the shell has.
+var synonyms = []struct {
+	find        func() *regexp.Regexp
+	replacement string
+}{
+	{lazy.Regexp(`^(?:sudo +)?service +etcd +(\w+)`), "systemctl $1 etcd"},
+	{lazy.Regexp(`\bhostname +--ip-address\b`), "hostname -i"},
+	{lazy.Regexp(`^(?:less|more) `), "cat "},
+	{lazy.Regexp(`\| *(?:less|more)$`), ""},
+}
+
+// simplify rewrites a command into a form that is simulated. That includes the chain in etcd's release notes, which
+// tidies up before it runs a container.
+func simplify(command string) string {
+	commands := codeblock.Split(command)
+	if last := len(commands) - 1; last > 0 && strings.Contains(command, "&&") && !strings.HasPrefix(command, "for ") {
+		if _, found := readContainer(command, commands[last]); found {
+			return command[commands[last][0].Start:]
+		}
+	}
+	for _, s := range synonyms {
+		command = s.find().ReplaceAllString(command, s.replacement)
+	}
+	return command
 }

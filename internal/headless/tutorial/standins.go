@@ -6,13 +6,12 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
-// The shell refuses Docker, goreman and installers. Tutorials use them only to get etcd running, so a session does that
-// another way, and says what it has done.
+// The shell refuses Docker and goreman. Tutorials use them only to get etcd running, so a session does that another
+// way, and says what it has done.
 
 // server is an etcd that Docker or goreman has a name for.
 type server struct {
@@ -20,55 +19,7 @@ type server struct {
 	result  *Result
 }
 
-var (
-	downloads = lazy.Regexp(`\bwget |\bgit clone|\bcurl [^\n]*(?:\\\n.*)?(?:\.tar\.gz|\.zip|github\.com|_URL\}?/)|` +
-		`\b(?:apt|apt-get|yum|dnf|brew|snap|go|zypper|apk) +(?:-\S+ +)*(?:install|update|get|add)\b|\b(?:tar|unzip) `)
-	handlesPrograms = lazy.Regexp(`^(?:sudo +)?(?:cd|cp|mv|ln|install|rm|chmod|ls)\b.*` +
-		`(?:etcd-v?[\d$]|linux.amd64|etcd-download|/bin\b)`)
-	needsNoSetup = lazy.Regexp(`^(?:sudo +)?(?:(?:docker|podman) +(?:pull|volume +create|network +(?:create|ls)|rmi|images|version|-v|` +
-		`--version)|useradd|groupadd|adduser|firewall-cmd|ufw|setenforce|go +(?:version|env|build)|make(?: +build)?$|` +
-		`\./(?:scripts/)?build|(?:source|\.) +\S*(?:profile|rc)$|su(?: -| - root)?$|-[is]$|` +
-		`(?:kubectl|k) +config +(?:use|set)-context|systemctl +\w+ +(?:firewalld|containerd|docker)$|shutdown|reboot)(?:\b|$)`)
-)
-
-// skipInstallation skips a command that installs etcd or prepares a machine for it, and reports whether it did.
-func (s *Session) skipInstallation(r *Result) bool {
-	a, words := r.block, firstWords(r.Text)
-	usesEtcd := slices.Contains([]string{"etcd", "etcdctl", "etcdutl", "kubectl", "systemctl"}, words.Program())
-	movesDownload := a.installing && slices.Contains([]string{"cd", "cp", "mv", "ln", "rm", "install"}, words.Program())
-	switch {
-	case a.Block < 0:
-		return false
-	case needsNoSetup().MatchString(r.Text), !s.hasHosts() && words.Program() == "systemctl" &&
-		words.Has("enable", "daemon-reload", "kubelet") && !words.Has("--now"):
-		r.end(Skipped, msg.New("This step is not needed in the simulator"))
-	case usesEtcd, isDocker(words), strings.Contains(r.Text, "<<"):
-		return false
-	case downloads().MatchString(r.Text) && !strings.Contains(r.Text, ":23"), movesDownload,
-		handlesPrograms().MatchString(r.Text):
-		a.installing = true
-		r.end(Skipped, msg.New("Nothing is downloaded or installed here. etcd and its tools are already there"))
-	default:
-		return false
-	}
-	return true
-}
-
-var provisions = lazy.Regexp(`\b(?:cfssl|cfssljson|openssl)\b|/etc/etcd|/systemd/system/|\.pem\b`)
-
-// skipProvisioning explains a failed step in building a cluster, if a ready one has taken the place of that.
-func (s *Session) skipProvisioning(r *Result) {
-	status := r.Status()
-	if !s.Tutorial.Start.replacesOwn || r.block.Block < 0 || status != Failed && status != NotSimulated ||
-		strings.Contains(r.Text, "etcdctl") || strings.Contains(r.Text, "curl") || !provisions().MatchString(r.Text) {
-		return
-	}
-	r.Output = nil
-	r.Exit = 0
-	r.end(Skipped, alreadyRunning())
-}
-
-// standIn carries out a command for Docker or goreman, and reports whether it did. It may also just rewrite the command.
+// standIn carries out a command that the shell lacks, and reports whether it did. It may also just rewrite the command.
 func (s *Session) standIn(r *Result) bool {
 	words := firstWords(r.Text).Bare()
 	c, runsContainer := readContainer(r.Text, words)
@@ -76,6 +27,8 @@ func (s *Session) standIn(r *Result) bool {
 	verb := words.Index("stop", "kill", "rm", "start", "restart")
 	switch {
 	case !s.hasHosts() && (runsContainer || isCompose && words.Has("up")):
+		r.end(Skipped, alreadyRunning())
+	case !s.hasHosts() && startsService(words) && words.Has("--now") && s.allMembersUp():
 		r.end(Skipped, alreadyRunning())
 	case !s.hasHosts() && startsService(words) && s.allMembersUp():
 		r.note(msg.New("This cluster was started in advance, so it does not read unit files or configuration files"))
@@ -85,6 +38,8 @@ func (s *Session) standIn(r *Result) bool {
 		r.Command.Output = nil
 		r.note(msg.New("This cluster has no unit files, so this only says whether etcd is running"))
 		return false
+	case words.Program() == "source" && r.block.Block >= 0 && !s.exists(words.At(1)):
+		r.end(NotSimulated, msg.New("The page does not show this file: %s", words.At(1)))
 	case words.Program() == "ssh" && len(words) == 2:
 		r.Command.Output = nil // It is the greeting of the author's machine.
 		return false
@@ -126,7 +81,7 @@ func (s *Session) enterContainer(r *Result, words codeblock.Words) bool {
 		r.end(Skipped, msg.New("There is no separate shell in the container. The next commands run on its host"))
 		return true
 	}
-	if !isDocker(words) || s.world().Config().Hosts != config.HostsEmpty {
+	if !isDocker(words) || s.world().Config().Hosts != config.HostsEmpty && words.At(1) != "run" {
 		return false
 	}
 

@@ -95,7 +95,8 @@ func (d *draft) trySet(settings ...string) {
 
 func (d *draft) chooseMachines(page *survey) {
 	servers, usedEarlier := page.servers()
-	startsAll := servers > 0 && (usedEarlier || servers >= page.largestCluster()) && !page.remapsPorts()
+	startsAll := servers > 0 && (usedEarlier || servers >= page.largestCluster()) && !page.remapsPorts() &&
+		!page.hasTemplate
 	switch {
 	case fitsKubeadm(page) && (servers == 0 || usedEarlier):
 		d.startWithKubeadm(page)

@@ -14,6 +14,8 @@ type survey struct {
 	commands []codeblock.Command
 	typed    string // all commands, with the page's simple variables expanded
 	shown    string // those, and every other block
+
+	hasTemplate bool // an etcd line has several variables that nothing sets
 }
 
 // member is a member as a page lists it.
@@ -42,6 +44,7 @@ func (t *Tutorial) survey() *survey {
 				variables[m[1]] = m[2]
 			}
 			s.commands = append(s.commands, c)
+			s.hasTemplate = s.hasTemplate || isTemplate(c.Text, typed.String())
 			typed.WriteString(text + "\n")
 			other.WriteString(strings.Join(c.Output, "\n") + "\n")
 		}
@@ -49,6 +52,21 @@ func (t *Tutorial) survey() *survey {
 	s.typed = typed.String()
 	s.shown = s.typed + other.String()
 	return s
+}
+
+// isTemplate reports whether a command starts etcd with variables that the earlier commands have not set.
+func isTemplate(command, earlier string) bool {
+	if !startsServer(firstWords(command)) {
+		return false
+	}
+	unset := map[string]bool{}
+	os.Expand(command, func(name string) string {
+		if !strings.Contains(earlier, name+"=") && !provided().MatchString(name) {
+			unset[name] = true
+		}
+		return ""
+	})
+	return len(unset) > 2
 }
 
 // calls returns every call of a program, from the program's name on.
@@ -167,7 +185,8 @@ func needsCluster(words codeblock.Words) bool {
 	return isRun && len(call) > 1 && !call.Has("version", "--version", "help", "--help", "-h")
 }
 
-var containerName = lazy.Regexp(`docker(?:.compose)? +(?:exec|stop|start|kill|restart) +(?:-\w+ +)*([\w-]*etcd[\w-]*\d)\b`)
+var containerName = lazy.Regexp(`(?:docker|podman)(?:.compose)? +(?:exec|stop|start|kill|restart) +` +
+	`(?:-\w+ +)*([\w-]*etcd[\w-]*\d)\b`)
 
 // containers returns the names of the numbered containers that the page works with, in order.
 func (s *survey) containers() []string {

@@ -5,8 +5,8 @@
 // reader would type them. Where a reader would have to do something else, such as open another terminal or put in an ID
 // from their own run, the session does that too, and says so in the command's Result.
 //
-// Reading order: tutorial.go, start.go, session.go, execute.go, result.go, blanks.go, foreign.go,
-// missing.go, membership.go, standins.go, compare.go.
+// Reading order: tutorial.go, start.go, session.go, attempt.go, execute.go, result.go and compare.go. The other files
+// each do one kind of thing for the reader.
 package tutorial
 
 import (

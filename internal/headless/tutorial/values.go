@@ -140,7 +140,7 @@ var kinds = []slotKind{
 	newKind("host", `://`, `\b(?:ip|host)\b|_ip|ip_|_host`),
 	newKind("endpoint", `--endpoints`, `endpoint|client.?url`),
 	newKind("node", `etcd-`, `node.?name`),
-	newKind("pod", `$^`, `pod`),
+	newKind("pod", `exec(?: -\w+)*`, `pod`),
 	newKind("revision", `--rev|compact(?:ion)?`, `^\W*rev`),
 	newKind("password", `--password|--user[= ]\S+:|user add \S+:`, `passw`),
 	newKind("user", `user (?:add|get|delete|passwd|grant-role)`, `user`),

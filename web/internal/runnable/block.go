@@ -39,6 +39,11 @@ func button(action, label string, parts ...any) h.Node {
 	return b
 }
 
+// cancelButton returns a button that Escape presses too.
+func cancelButton(action string) h.Node {
+	return button(action, tr.T("Cancel"), h.Attr("data-escape", ""))
+}
+
 // form returns a form that becomes an Action. Its first control gets the focus when it appears.
 func form(action, key string, parts ...any) h.Node {
 	f := h.El("form", h.Key(action+key), h.Class("er-form"), h.Attr("data-action", action))
@@ -71,7 +76,7 @@ func (host *Host) editor(number int) h.Node {
 		text = host.commandsOf(number)
 	}
 	return form("save", "", textArea(tr.T("Commands"), text),
-		submitBar(tr.T("Run"), button("close-editor", tr.T("Cancel"), h.Attr("data-escape", ""))))
+		submitBar(tr.T("Run"), cancelButton("close-editor")))
 }
 
 func offer(count int) h.Node {

@@ -2,8 +2,8 @@
 //
 // A tutorial.Session runs the commands. They are computed at once, and their output appears under their block. The
 // panel's picture then replays them, and after that time passes as it does on a real cluster, so leases expire and
-// watches print while the reader goes on. static/runnable is the other half: it finds the blocks, and passes on what the
-// reader does.
+// watches print while the reader goes on. static/runnable is the other half: it finds the blocks, and passes on what
+// the reader does.
 //
 // Reading order: host.go, actions.go, screen.go, block.go, result.go, question.go, panel.go, stage.go.
 package runnable

@@ -35,7 +35,7 @@ func (host *Host) questionNodes(number int) []h.Node {
 		parts = h.List(h.El("p", h.El("code", first.Written)), textArea(first.Written, first.Value))
 	}
 	key := resultID(q.Result) + first.Written
-	return h.List(form("answer", key, parts, submitBar(label, button("cancel", tr.T("Cancel"), h.Attr("data-escape", "")))))
+	return h.List(form("answer", key, parts, submitBar(label, cancelButton("cancel"))))
 }
 
 // commandWithBlanks returns a command with a field where each blank first occurs.

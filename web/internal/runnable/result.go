@@ -53,7 +53,8 @@ func (host *Host) resultNode(r *tutorial.Result, inTerminal bool) h.Node {
 func (host *Host) needsEcho(r *tutorial.Result) bool {
 	a := host.session.Attempts[r.Block()]
 	isAsking := host.session.Question != nil && host.session.Question.Result == r
-	return !isAsking && (len(a.Results) > 1 || r.Host != "" || a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil)
+	isChanged := a.Text != "" || r.Text != r.Command.Text && r.Replacements != nil
+	return !isAsking && (len(a.Results) > 1 || r.Host != "" || isChanged)
 }
 
 func render(r *tutorial.Result, echoed, inTerminal bool) h.Node {
