@@ -45,6 +45,7 @@ function selection() {
 export function findBlocks() {
   const elements = [...document.querySelectorAll('pre')].filter(pre =>
     !isGutter(pre) && !pre.parentElement?.closest('pre, etcd-scope, [contenteditable=true], [role=dialog], dialog'));
+  /** @type {Block[]} */
   const blocks = elements.map(pre => {
     const text = codeOf(pre);
     const skip = Boolean(pre.closest('[data-etcd-skip]')) || text.length > longest;

@@ -46,7 +46,7 @@ function element(tag, className, ...children) {
   return made;
 }
 
-/** @param {keyof icons} name */
+/** @param {keyof typeof icons} name */
 function button(name) {
   const namespace = 'http://www.w3.org/2000/svg';
   const svg = document.createElementNS(namespace, 'svg');
@@ -143,9 +143,9 @@ export class Slot {
       return;
     }
     // A grid's row cannot be less than empty, so the frame's own row has to shrink.
-    const original = style.marginBottom;
-    style.marginBottom = parseFloat(getComputedStyle(this.frame).marginBottom) - length + 'px';
-    this.#restoreFrame = () => { style.marginBottom = original; };
+    const name = 'margin-bottom', original = style.getPropertyValue(name);
+    style.setProperty(name, parseFloat(getComputedStyle(this.frame).getPropertyValue(name)) - length + 'px');
+    this.#restoreFrame = () => style.setProperty(name, original);
   }
 
   /**

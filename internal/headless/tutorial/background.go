@@ -40,7 +40,7 @@ func (s *Session) detach(r *Result) {
 // reap ends the results whose jobs have all exited.
 func (s *Session) reap() {
 	s.background = slices.DeleteFunc(s.background, func(r *Result) bool {
-		if r == s.watchPrompt || s.isAlive(r) {
+		if r.jobless || s.isAlive(r) {
 			return false
 		}
 		r.state = Ran
@@ -155,6 +155,7 @@ func (s *Session) HasWatchPrompt() bool { return s.watchPrompt != nil }
 
 func (s *Session) openWatchPrompt(r *Result) {
 	s.watchPrompt = r
+	r.jobless = true
 	s.detach(r)
 }
 

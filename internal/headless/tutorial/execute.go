@@ -44,7 +44,7 @@ func (s *Session) execute(r *Result) {
 		r.Text = simplify(r.Text)
 	}
 	starts := s.starts()
-	if !s.skipInstallation(r) && s.fillBlanks(r) && !s.followProse(r) && !s.standIn(r) {
+	if !s.skipInstallation(r) && s.fillBlanks(r) && s.passThroughGateway(r) && !s.followProse(r) && !s.standIn(r) {
 		s.dispatch(r)
 	}
 	if r.state == Working {

@@ -57,6 +57,7 @@ type Result struct {
 	bytes         int
 	commands      []uint64 // the numbers in the console under which it prints
 	isServer      bool
+	jobless       bool    // it keeps running until it is stopped, even without a job in the shell
 	typedPassword bool    // the reader has replaced the suggestion
 	watches       []int64 // that were typed at watch -i
 }

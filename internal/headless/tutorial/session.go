@@ -44,7 +44,8 @@ type Session struct {
 
 	values      values
 	servers     map[string]*server // by the name that Docker or goreman has for them
-	watchPrompt *Result            // an etcdctl watch -i, or nil
+	gateways    []*gateway
+	watchPrompt *Result // an etcdctl watch -i, or nil
 }
 
 // maxHistory is how many commands the terminal remembers.

@@ -38,6 +38,8 @@ func (s *Session) standIn(r *Result) bool {
 		r.Command.Output = nil
 		r.note(msg.New("This cluster has no unit files, so this only says whether etcd is running"))
 		return false
+	case words.Program() == "etcd" && words.At(1) == "gateway" && words.At(2) == "start":
+		return s.startGateway(r, words)
 	case words.Program() == "source" && r.block.Block >= 0 && !s.exists(words.At(1)):
 		r.end(NotSimulated, msg.New("The page does not show this file: %s", words.At(1)))
 	case words.Program() == "ssh" && len(words) == 2:

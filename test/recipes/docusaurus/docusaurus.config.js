@@ -3,6 +3,7 @@ module.exports = {
   url: 'https://YOUR-SITE',
   baseUrl: '/',
   scripts: [{ src: 'https://YOUR-HOST/etcd-scope.js', defer: true }],
-  headTags: [{ tagName: 'script', attributes: { src: 'https://YOUR-HOST/etcd-run.js', defer: 'defer' } }],
   presets: [['classic', { docs: { routeBasePath: '/' }, blog: false }]],
 };
+
+module.exports.scripts.push({ src: 'https://YOUR-HOST/etcd-run.js', defer: true });

@@ -218,3 +218,13 @@ func TestAPasswordOfTheReadersOwnIsConfirmedAndRemembered(t *testing.T) {
 	r.act("run", 1)
 	r.sees(1, `value="fern"`)
 }
+
+func TestAStoppedGatewayForwardsNothing(t *testing.T) {
+	r := open(t, "etcd gateway start", "etcdctl --endpoints localhost:23790 put a 1")
+	r.act("run", 0)
+	r.act("run", 1)
+	r.sees(1, "OK")
+	r.act("stop", 0, resultID(r.host.session.Background()[0]))
+	r.act("run", 1)
+	r.sees(1, "the gateway has been stopped")
+}
