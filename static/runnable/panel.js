@@ -223,6 +223,9 @@ export class Panel {
   }
 
   #restorePage() {
-    while (this.#undo.length > 0) this.#undo.pop()?.();
+    while (this.#undo.length > 0) {
+      this.#undo.pop()?.();
+      page.getBoundingClientRect(); // Safari does not reflow the text if its padding and box-sizing change at once.
+    }
   }
 }

@@ -100,6 +100,7 @@ export class Session {
     this.panel.remove();
     for (const { slot } of this.blocks) {
       slot?.output.querySelector('.er-block')?.remove();
+      slot?.followForm();
       slot?.show('ready');
     }
     this.#queue.then(() => this.#call('closePage', {})).catch(() => {}); // The engine may be gone.
@@ -115,11 +116,9 @@ export class Session {
    */
   press(block, name) {
     const number = this.blocks.indexOf(block);
-    const form = block.slot?.output.querySelector('form');
     this.panel.content.dataset.figureScheme = block.slot?.output.dataset.figureScheme;
-    if (name === 'edit') this.#act(number, { name: form?.dataset.action === 'save' ? 'close-editor' : 'edit' });
-    else if (form) form.requestSubmit();
-    else this.#act(number, { name: block.slot?.run.dataset.state === 'busy' ? 'cancel' : 'run' });
+    const stops = name === 'run' && block.slot?.run.dataset.state === 'busy';
+    this.#act(number, { name: stops ? 'cancel' : name });
   }
 
   /**
@@ -226,7 +225,12 @@ export class Session {
     for (const [number, id] of Object.entries(frame.roots)) this.#painter.root(id, this.#adopt(Number(number)));
     const buttons = Object.entries(frame.buttons);
     if (buttons.length === 0) this.#painter.all(frame.patch);
-    else this.#keepingPlace(() => this.#painter.all(frame.patch));
+    else {
+      this.#keepingPlace(() => {
+        this.#painter.all(frame.patch);
+        this.blocks.forEach(block => block.slot?.followForm());
+      });
+    }
 
     for (const [number, { state, label }] of buttons) this.#showButton(this.blocks[Number(number)], state, label);
     if (!this.panel.isAttached && this.panel.content.firstChild) this.#keepingPlace(() => this.panel.attach());

@@ -17,7 +17,7 @@ const css = `
 .buttons button:focus-visible { outline: 2px solid #0b66b8; outline-offset: 1px; box-shadow: 0 0 0 5px #fff }
 .buttons svg { width: 13px; height: 13px; fill: currentColor }
 .run:not([data-state=ready]) svg { display: none }
-.bar:has(+ .output form) .buttons { visibility: hidden }
+.asking .buttons { visibility: hidden }
 .run[data-state=loading] { cursor: progress }
 .output { position: relative; top: calc(4px - var(--gap)); left: var(--left); width: var(--width) }
 .output:not(:empty) { padding-bottom: max(16px - var(--gap), 0px) }
@@ -28,6 +28,14 @@ const css = `
 
 /** @type {CSSStyleSheet | undefined} */
 let sheet;
+
+function ownSheet() {
+  if (!sheet) {
+    sheet = new CSSStyleSheet();
+    sheet.replaceSync(css);
+  }
+  return sheet;
+}
 
 const icons = {
   run: 'M2 1l11 6-11 6z',
@@ -87,11 +95,6 @@ export class Slot {
    * @param {string[]} labels of Run and of Edit
    */
   constructor(text, [run, edit]) {
-    if (!sheet) {
-      sheet = new CSSStyleSheet();
-      sheet.replaceSync(css);
-    }
-    this.root.adoptedStyleSheets = [sheet];
     this.root.append(this.#bar, this.output);
     this.readyLabel = run;
     this.subject = text.trim().replace(/^\$ /, '').split('\n')[0].slice(0, 60);
@@ -109,6 +112,9 @@ export class Slot {
     this.#label.data = label || this.readyLabel;
     this.run.setAttribute('aria-label', `${this.#label.data}: ${this.subject}`);
   }
+
+  /** A form has buttons of its own. Safari does not notice when :has() stops matching here, so this sets a class. */
+  followForm() { this.#bar.classList.toggle('asking', Boolean(this.output.querySelector('form'))); }
 
   /** @param {boolean} dark */
   setTheme(dark) {
@@ -160,6 +166,8 @@ export class Slot {
       slot.frame = frame;
       slot.host.style.removeProperty('--shift');
       frame.after(slot.host);
+      // Safari applies a sheet late if it was adopted outside the document, and the measurements would be wrong.
+      slot.root.adoptedStyleSheets = [ownSheet(), ...slot.root.adoptedStyleSheets.slice(1)];
       slots.set(frame, slot);
     }
     const after = list.map(({ slot, frame }) => distanceBelow(frame, slot.host.nextElementSibling));

@@ -146,7 +146,7 @@ func TestRunnablePageByKeyboard(t *testing.T) {
 	p.holds("Escape goes back to the block", "slot(0).activeElement?.matches('.run')")
 }
 
-func TestRunnablePageOnAPhone(t *testing.T) {
+func TestPhoneHasASheetForTheCluster(t *testing.T) {
 	t.Parallel()
 	p := openTutorial(t, "", strings.Repeat("<p>Some text.</p>", 30)+pre("etcdctl endpoint status -w table"),
 		drive.Setting{Phone: true})
