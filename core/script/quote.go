@@ -26,7 +26,7 @@ func quote(text string) string {
 // ansi prints text as $'…', which has an escape for everything.
 func ansi(text string) string {
 	var b strings.Builder
-	b.Grow(2 * len(text))
+	b.Grow(3*len(text) + len("$''"))
 	b.WriteString("$'")
 	writeByte := func(c byte) { // Half the bytes of a random value come here, so this allocates nothing.
 		const digits = "0123456789abcdef"
@@ -54,7 +54,8 @@ func ansi(text string) string {
 			b.WriteString(`\U` + strconv.FormatUint(uint64(r)+0x100000000, 16)[1:])
 		}
 	}
-	return b.String() + "'"
+	b.WriteByte('\'')
+	return b.String()
 }
 
 // escapes are what a backslash and a letter stand for in $'…'.

@@ -47,7 +47,7 @@ export function findBlocks() {
     !isGutter(pre) && !pre.parentElement?.closest('pre, etcd-scope, [contenteditable=true], [role=dialog], dialog'));
   /** @type {Block[]} */
   const blocks = elements.map(pre => {
-    const text = codeOf(pre);
+    const text = codeOf(pre).replace(/^\n+/, '');
     const skip = Boolean(pre.closest('[data-etcd-skip]')) || text.length > longest;
     const force = !skip && Boolean(pre.closest('[data-etcd-run]'));
     return { pre, frame: pre, text, skip, force, runnable: false };

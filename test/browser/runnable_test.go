@@ -232,7 +232,8 @@ func TestRunnablePageChoosesBlocksAsCheckDoes(t *testing.T) {
 	t.Parallel()
 	texts := []string{"$ etcdctl put a b", "sudo ./bin/etcd --name a", "curl -L \\\n  http://localhost:2379/health",
 		"export A=b", "etcdctl version: 3.6.0", "command:\n- etcd --name a", "package main\n// etcdctl get a",
-		"etcd is a store", "➜  ~ kubectl get pods", "# A unit.\n[Unit]\nExecStart=etcd --name a", "docker run \\\n  etcd"}
+		"etcd is a store", "➜  ~ kubectl get pods", "# A unit.\n[Unit]\nExecStart=etcd --name a", "docker run \\\n  etcd",
+		"alias e=etcdctl", "$ e get a", "f get a"}
 	p := openTutorial(t, "", pre(texts...), drive.Setting{})
 	got := drive.Eval[[]bool](p.Page,
 		"[...document.querySelectorAll('pre')].map(e => !!e.nextElementSibling?.matches('etcd-run'))")

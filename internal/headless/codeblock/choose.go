@@ -1,6 +1,11 @@
 package codeblock
 
-import "github.com/etcdscope/etcdscope/internal/base/lazy"
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/lazy"
+)
 
 // Which blocks of a page can be run. A page decides that before the engine has loaded, so the rule is a few regular
 // expressions that mean the same in Go and in JavaScript. A block's language is ignored, because it is often wrong.
@@ -24,7 +29,7 @@ const (
 )
 
 // Patterns are the expressions that Choose uses. All but Foreign match line by line.
-var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted string }{
+var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted, Defines string }{
 	Etcd:    toolCall + "|" + etcdCall + "|" + curlCall + "|" + etcdRun,
 	Related: anyPrompt + launcher + `(?:(?:` + relatedPrograms + `)(?:[ \t]+[-\w$"'./~<>%\\]|[ \t]*$)|[A-Z][A-Z_0-9]*=)`,
 	Printed: `^[ \t]*(?:etcd(?:ctl|utl)? [vV]ersion:|.*etcdctl[ \t]+etcdutl).*`,
@@ -34,6 +39,8 @@ var Patterns = struct{ Etcd, Related, Printed, Foreign, Prompted string }{
 		`(?:[\d*][\d*/,-]* +){4}\*)`,
 	// A block with such a line is a terminal's, however it starts.
 	Prompted: `^[ \t]*\$ +` + launcher + `etcd`,
+	// An alias or a function for one of the tools. The first or the second group is its name.
+	Defines: `^[ \t]*(?:\$ +)?(?:alias +([\w-]+)=|(?:function +)?([\w-]+) *\(\) *\{\s*)[^\n]*(?:etcd[cu]tl|kubectl)`,
 }
 
 var (
@@ -41,20 +48,42 @@ var (
 	isRelated  = lazy.Regexp("(?m)" + Patterns.Related)
 	isPrinted  = lazy.Regexp("(?m)" + Patterns.Printed)
 	isForeign  = lazy.Regexp(Patterns.Foreign)
+	defines    = lazy.Regexp("(?m)" + Patterns.Defines)
 	isPrompted = lazy.Regexp("(?m)" + Patterns.Prompted)
 )
+
+// Aliases returns the names that a page gives to the tools.
+func Aliases(blocks ...string) (names []string) {
+	for _, text := range blocks {
+		for _, m := range defines().FindAllStringSubmatch(text, -1) {
+			names = append(names, m[1]+m[2])
+		}
+	}
+	return names
+}
+
+func usesAlias(text string, aliases []string) bool {
+	for line := range strings.Lines(text) {
+		name, _, found := strings.Cut(strings.TrimPrefix(strings.TrimLeft(line, " \t"), "$ "), " ")
+		if found && slices.Contains(aliases, name) {
+			return true
+		}
+	}
+	return false
+}
 
 // Choose reports which of a page's blocks can be run. Those that only prepare something, such as variables or
 // certificates, count if another block uses etcd. static/runnable/choose.js does the same.
 func Choose(blocks []string) []bool {
 	chosen := make([]bool, len(blocks))
+	aliases := Aliases(blocks...)
 	found := false
 	for i, text := range blocks {
 		if isForeign().MatchString(text) && !isPrompted().MatchString(text) {
 			continue
 		}
 		text = isPrinted().ReplaceAllString(text, "")
-		direct := usesEtcd().MatchString(text)
+		direct := usesEtcd().MatchString(text) || defines().MatchString(text) || usesAlias(text, aliases)
 		chosen[i] = direct || isRelated().MatchString(text)
 		found = found || direct
 	}

@@ -43,8 +43,9 @@ type Block struct {
 }
 
 type reader struct {
-	lines []string
-	at    int // the line that is being read
+	lines   []string
+	at      int // the line that is being read
+	aliases []string
 
 	prompted      bool // the block has prompts
 	rootPrompts   bool // they look like comments
@@ -60,11 +61,11 @@ type reader struct {
 	echoing  bool     // the comments since then show its output
 }
 
-// Read reads a block. Any text is valid, but it may have no commands.
-func Read(text string) Block {
+// Read reads a block. Any text is valid, but it may have no commands. Aliases are those that its page defines.
+func Read(text string, aliases ...string) Block {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(text, "\ufeff"))
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
-	r := &reader{lines: dedent(withoutNumbers(lines)), printing: -1}
+	r := &reader{lines: dedent(withoutNumbers(lines)), printing: -1, aliases: slices.Concat(aliases, Aliases(text))}
 	r.findPrompts()
 	r.block.Prompted = r.prompted
 	r.block.Plain = !r.prompted && slices.Equal(r.lines, dedent(lines))
@@ -185,7 +186,8 @@ func (r *reader) startsCommand(line string) bool {
 	case !first && strings.HasPrefix(line, "ETCD_") && r.followsMemberAdd():
 		return false
 	}
-	return isCommand(line) || r.startsWithAlias(line)
+	return isCommand(line) || function().MatchString(line) || usesAlias(line, r.aliases) ||
+		mayBeCommand().MatchString(line) && r.followsSilentCommand()
 }
 
 var resumesShell = lazy.Regexp(`^(?:sudo|systemctl|vim?|nano|source|mkdir|chmod|chown|mv|cp|scp|ssh|docker|cat) `)
@@ -202,10 +204,20 @@ func (r *reader) followsMemberAdd() bool {
 	return strings.Contains(last.Text, "member add") && trimBlank(last.Output) != nil
 }
 
-func (r *reader) startsWithAlias(line string) bool {
-	name, _, _ := strings.Cut(line, " ")
-	defines := func(c Command) bool { return strings.HasPrefix(c.Text, "alias "+name+"=") }
-	return slices.ContainsFunc(r.block.Commands, defines)
+var (
+	function       = lazy.Regexp(`^(?:function +[\w-]+|[\w-]+ *\(\)) *(?:\(\) *)?(?:\{|$)`)
+	mayBeCommand   = lazy.Regexp(`^[a-z][\w-]* +[^\s=:]`)
+	silentPrograms = []string{"", "export", "alias", "unset", "cd", "mkdir"}
+)
+
+// followsSilentCommand reports whether the last command prints nothing, so that what follows cannot be its output.
+func (r *reader) followsSilentCommand() bool {
+	if r.printing < 0 || trimBlank(r.block.Commands[r.printing].Output) != nil {
+		return false
+	}
+	last := r.block.Commands[r.printing].Text
+	commands := Split(last)
+	return function().MatchString(last) || len(commands) == 1 && slices.Contains(silentPrograms, commands[0].Program())
 }
 
 func (r *reader) addOutput(line string) {

@@ -39,6 +39,8 @@ var blocks = map[string]struct{ text, want string }{
 		"for i in 1 2; do\n  etcdctl put $i x\ndone\n=> OK"},
 	"a group":                {"{\n  A=b\n  etcdctl get $A\n}", "A=b\netcdctl get $A"},
 	"a directory named etcd": {"➜  etcd git:(main) ✗ etcdctl get a", "etcdctl get a"},
+	"a function":             {"e() {\n  etcdctl \"$@\"\n}\ne get a\na", "e() {\n  etcdctl \"$@\"\n}\ne get a\n=> a"},
+	"after an assignment":    {"A=b\nfrobnicate it\ndone", "A=b\nfrobnicate it\n=> done"},
 	"an open quote":          {"$ etcdctl put a \"b\n$ etcdctl get a", "etcdctl put a \"b\netcdctl get a"},
 	"a file after vi": {"vi etcd.conf\nETCD_NAME=a\nsystemctl start etcd",
 		"vi etcd.conf\n=> ETCD_NAME=a\nsystemctl start etcd"},

@@ -187,6 +187,7 @@ func (s *scanner) add(w Word) {
 		s.close(keyword)
 	case "while", "until", "if", "{":
 		s.closers = append(s.closers, closerOf[keyword])
+	case "function":
 	case "for", "case":
 		s.closers = append(s.closers, closerOf[keyword])
 		s.current = Words{w}

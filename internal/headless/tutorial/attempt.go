@@ -38,7 +38,7 @@ func (s *Session) attempt(a *Attempt) {
 	case Setup:
 		s.setUp(a)
 	case Terminal:
-		s.executeAll(a, a.typedCommands(), "")
+		s.executeAll(a, a.typedCommands(s.Tutorial.aliases), "")
 	default:
 		s.runBlock(a)
 	}
@@ -64,8 +64,8 @@ func (s *Session) setUp(a *Attempt) {
 }
 
 // typedCommands reads text that a person has written as commands, so a line that is not one is a mistake to report.
-func (a *Attempt) typedCommands() []codeblock.Command {
-	block := codeblock.Read(a.Text)
+func (a *Attempt) typedCommands(aliases []string) []codeblock.Command {
+	block := codeblock.Read(a.Text, aliases...)
 	if block.Commands == nil {
 		return []codeblock.Command{{Text: strings.TrimSpace(a.Text)}}
 	}
@@ -77,7 +77,7 @@ func (s *Session) runBlock(a *Attempt) {
 	b := &s.Tutorial.Blocks[a.Block]
 	commands := b.Commands
 	if a.Text != "" {
-		commands = a.typedCommands()
+		commands = a.typedCommands(s.Tutorial.aliases)
 	}
 	a.preparing = true
 	s.executeAll(a, codeblock.Commands(b.Before), "")

@@ -47,7 +47,9 @@ func (s *Session) execute(r *Result) {
 	if !s.skipInstallation(r) && s.fillBlanks(r) && s.passThroughGateway(r) && !s.followProse(r) && !s.standIn(r) {
 		s.dispatch(r)
 	}
-	if r.state == Working {
+	if r.state == Working && r.commands == nil {
+		r.end(Skipped, msg.New("This was not run"))
+	} else if r.state == Working {
 		r.state = Stopped
 	}
 	if s.world().Broken() != nil {
@@ -67,13 +69,16 @@ func (s *Session) execute(r *Result) {
 	}
 }
 
+// misuse matches the errors that nothing but a command's own text can cause.
+var misuse = lazy.Regexp(`flag provided but not defined|unknown (?:flag|command|shorthand)`)
+
 // followGap remembers that a command was not simulated. If another of its block then fails, that is the likely reason.
 func (s *Session) followGap(r *Result) {
 	switch status := r.Status(); {
 	case status == NotSimulated && !onlyLooks(r.Text):
 		s.doubtful = true
 		r.block.lacking = true
-	case status == Failed && r.block.lacking:
+	case status == Failed && r.block.lacking && !misuse().MatchString(r.Printed()):
 		r.end(NotSimulated, msg.New("It has failed, probably because an earlier command was not simulated"))
 	}
 }

@@ -77,8 +77,12 @@ var synonyms = []struct {
 	{lazy.Regexp(`^(?:sudo +)?service +etcd +(\w+)`), "systemctl $1 etcd"},
 	{lazy.Regexp(`\bhostname +--ip-address\b`), "hostname -i"},
 	{lazy.Regexp(`^(?:less|more) `), "cat "},
-	{lazy.Regexp(`\| *(?:less|more)$`), ""},
+	// What head reads counts toward the shell's limit on text, which is too low for filling a quota.
+	{lazy.Regexp(`\bhead +-c *(\d+[kKM]?) +(?:< *)?(/dev/(?:u?random|zero))\b`), "dd if=$2 bs=$1 count=1 status=none"},
 }
+
+// wrapper matches a function that only passes its arguments on, and so can be an alias.
+var wrapper = lazy.Regexp(`^(?:function +)?([\w-]+) *\(\) *\{\s*((?:[^;\n'$]|\$[^@*\d])+?)\s*"?\$[@*]"?[;\s]*\}$`)
 
 // simplify rewrites a command into a form that is simulated. That includes the chain in etcd's release notes, which
 // tidies up before it runs a container.
@@ -88,6 +92,9 @@ func simplify(command string) string {
 		if _, found := readContainer(command, commands[last]); found {
 			return command[commands[last][0].Start:]
 		}
+	}
+	if m := wrapper().FindStringSubmatch(strings.ReplaceAll(command, "\\\n", " ")); m != nil {
+		return "alias " + m[1] + "='" + m[2] + "'"
 	}
 	for _, s := range synonyms {
 		command = s.find().ReplaceAllString(command, s.replacement)

@@ -60,6 +60,7 @@ type Tutorial struct {
 
 	passwords map[string]string // that the page reveals, by user
 	loopbacks []hostsEntry
+	aliases   []string
 }
 
 // Read reads a page.
@@ -75,12 +76,12 @@ func Read(p Page) (*Tutorial, error) {
 		return nil, msg.Errorf("a page can have %d code blocks and %d MiB of code. Split it", MaxBlocks, MaxBytes>>20)
 	}
 
-	t := &Tutorial{}
+	t := &Tutorial{aliases: codeblock.Aliases(texts...)}
 	for i, runnable := range codeblock.Choose(texts) {
 		b := Block{Source: p.Sources[i]}
 		b.Runnable = runnable || b.Force && texts[i] != ""
 		if b.Runnable {
-			b.Commands = codeblock.Read(b.Text).Commands
+			b.Commands = codeblock.Read(b.Text, t.aliases...).Commands
 		} else if i > 0 {
 			b.isOutput = t.Blocks[i-1].precedes(b.Source)
 		}

@@ -126,7 +126,10 @@ func membershipLabel(e *raft.Entry) Label {
 	if err != nil || len(change.Changes) == 0 {
 		return Label{Head: tr.T("members")}
 	}
-	name := sim.Member(change.Changes[0].ID.Machine()).String()
+	name := tr.T("unknown")
+	if machine := change.Changes[0].ID.Machine(); machine >= 1 && machine <= sim.MaxMembers {
+		name = sim.Member(machine).String()
+	}
 	switch change.Changes[0].Type {
 	case raft.RemoveNode:
 		return Label{Head: "remove ", Tail: name}

@@ -138,7 +138,7 @@ func TestTheReaderChoosesAMember(t *testing.T) {
 
 	r.act("run", 0)
 	r.act("cancel", 0)
-	r.sees(0, "Stopped.", "!<select")
+	r.sees(0, "was not run", "!<select")
 }
 
 func TestAnEditLastsUntilItIsRestored(t *testing.T) {
@@ -227,4 +227,11 @@ func TestAStoppedGatewayForwardsNothing(t *testing.T) {
 	r.act("stop", 0, resultID(r.host.session.Background()[0]))
 	r.act("run", 1)
 	r.sees(1, "the gateway has been stopped")
+}
+
+func TestTheLogNamesNoMemberForAnUnknownID(t *testing.T) {
+	r := open(t, "etcdctl get a")
+	r.act("view", tutorial.Terminal, logView)
+	r.act("type", tutorial.Terminal, "etcdctl member remove deadbeef")
+	r.sees(tutorial.Terminal, "member not found", "unknown", "!remove net")
 }

@@ -90,6 +90,7 @@ func headline(command string) string {
 	if first, _, more := strings.Cut(command, "\n"); more && strings.Contains(first, "<<") {
 		command = first + " …"
 	}
+	command = strings.ReplaceAll(strings.TrimSpace(command), "\n", " ↵ ")
 	return tr.Clip(strings.Join(strings.Fields(command), " "), most)
 }
 
@@ -132,7 +133,7 @@ func verdictOf(r *tutorial.Result) verdict {
 	case status == tutorial.Skipped:
 		return verdict{"", tr.T("Skipped.") + " " + why}
 	case status == tutorial.NotSimulated && why != "":
-		return verdict{" er-warn", tr.T("This cannot run here.") + " " + why}
+		return verdict{" er-warn", tr.T("This cannot run here: %s", why)}
 	case status == tutorial.Failed && why != "":
 		return verdict{" er-bad", why}
 	case status == tutorial.Failed:

@@ -45,7 +45,12 @@ type screen struct {
 	results  map[resultKey]renderedResult
 	terminal h.Node
 	link     string
+
+	framesComputing int // in a row
 }
+
+// patientFrames take about half a second, because each has a player.JobBudget.
+const patientFrames = 10
 
 func (s *screen) forgetResults() {
 	s.results = map[resultKey]renderedResult{}
@@ -67,7 +72,7 @@ func (s *screen) addTrees(blocks []int) (roots map[int]int) {
 	return roots
 }
 
-// Frame paints the blocks and the panel. While a command is being computed, it only says so.
+// Frame paints the blocks and the panel.
 func (host *Host) Frame(room Room) Frame {
 	s := &host.screen
 	blocks := host.touchedBlocks()
@@ -77,14 +82,21 @@ func (host *Host) Frame(room Room) Frame {
 	s.patch.Reset()
 
 	changes := [2]int{host.session.Changes, host.edits}
-	if changes != s.changes {
+	hasChanged := changes != s.changes
+	if hasChanged {
 		s.changes = changes
 		f.Buttons = host.paintBlocks(blocks)
 		s.terminal = host.terminal()
 		s.link = host.link()
 		s.dropUnusedResults()
 	}
-	if !computing || host.stage.drawn == nil && host.ready() {
+	// The picture usually waits for its replay. If that is far off, it follows the output instead.
+	s.framesComputing++
+	if !computing {
+		s.framesComputing = 0
+	}
+	isSlow := hasChanged && s.framesComputing > patientFrames
+	if !computing || host.ready() && (host.stage.drawn == nil || isSlow) {
 		s.trees[tutorial.Terminal].Paint(host.panel(room))
 	}
 	if !computing {

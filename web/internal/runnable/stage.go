@@ -98,14 +98,17 @@ func (host *Host) pictureNode(c *picture.Canvas) h.Node {
 // captionNode prefers what the view has to say. Otherwise it follows a replay, and then sums it up.
 func (host *Host) captionNode(c *picture.Canvas) h.Node {
 	text := cmp.Or(c.Caption.Text, host.summarize(), c.Frame.Caption.Text)
-	if c.Caption.Text == "" && len(c.Frame.Servers) > 0 { // The latest events are Kubernetes', and not the reader's.
+	// Kubernetes' requests, and the reads behind a health check, are not the reader's.
+	history := host.session.History
+	isCheck := len(history) > 0 && strings.Contains(history[len(history)-1].Text, "endpoint ")
+	if c.Caption.Text == "" && (len(c.Frame.Servers) > 0 || isCheck) {
 		text = health(c.Frame)
 	}
 	class := "ef-caption"
 	if c.Caption.Bad {
 		class += " ef-bad"
 	}
-	return h.El("p", h.Key("caption"), h.Class(class), h.TabStop(false), naming.Names(c.Frame.Names).Show(text))
+	return h.El("p", h.Key("caption"), h.Class(class), naming.Names(c.Frame.Names).Show(text))
 }
 
 func health(f *wire.Frame) string {
