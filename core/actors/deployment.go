@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 const (
@@ -180,7 +181,7 @@ func (r *rollout) scalePaused() []kubeapi.Request {
 // trimHistory deletes the oldest empty ReplicaSets beyond spec.revisionHistoryLimit.
 func (r *rollout) trimHistory() (calls []kubeapi.Request) {
 	old := slices.Delete(slices.Clone(r.sets), r.newest, r.newest+1)
-	slices.SortStableFunc(old, func(a, b set) int { return a.revision - b.revision })
+	order.Stable(old, func(a, b set) int { return a.revision - b.revision })
 	keep := min(max(whole(r.is.Get("spec", "revisionHistoryLimit")), 0), len(old))
 	for _, s := range old[:len(old)-keep] {
 		if s.has == 0 && !s.Deleting {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // etcd_server_request_duration_seconds (etcdserver/v3_server.go). A write counts as a success once Raft has taken it,
@@ -52,7 +53,7 @@ func (p *page) durationFamilies(m *process) {
 		return `success="` + strconv.FormatBool(d.success) + `",type="` + d.kind + `"`
 	}
 	series := slices.Clone(m.server.requests.calls.durations)
-	slices.SortFunc(series, func(a, b duration) int { return cmp.Compare(labels(a), labels(b)) })
+	order.Sort(series, func(a, b duration) int { return cmp.Compare(labels(a), labels(b)) })
 	p.begin("etcd_server_request_duration_seconds", "histogram", "How long a request takes, by type.")
 	for _, d := range series {
 		p.histogram(labels(d), timeRequest, d.counts[:], d.sum)

@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // The metrics of a member as the text that Prometheus reads, names, types, labels and bounds as etcd's. Of gRPC's
@@ -259,7 +259,7 @@ func byText(text func(*api.Row) string) (list []api.Method) {
 			list = append(list, m)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b api.Method) int { return strings.Compare(text(rpcRow(a)), text(rpcRow(b))) })
+	order.Stable(list, func(a, b api.Method) int { return strings.Compare(text(rpcRow(a)), text(rpcRow(b))) })
 	return list
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Founding is what the members of a new cluster know of each other, from --initial-cluster and --initial-cluster-token.
@@ -123,7 +124,7 @@ func parseCluster(text string) (members []named, wrong string) {
 			return nil, wrong
 		}
 	}
-	slices.SortStableFunc(members, func(a, b named) int { return strings.Compare(a.name, b.name) })
+	order.Stable(members, func(a, b named) int { return strings.Compare(a.name, b.name) })
 	return members, ""
 }
 

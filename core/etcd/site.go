@@ -2,12 +2,12 @@ package etcd
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/hosts"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Site is the name and the URLs that an operator has given a machine's member. An empty field has its default, such as
@@ -131,7 +131,7 @@ func ParseInitialCluster(text string) (sites []Site, wrong string) {
 		sites = append(sites, Site{Name: m.name, PeerURLs: strings.Join(m.urls, ",")})
 	}
 	position := func(s Site) int { return strings.Index(","+text, ","+s.Name+"=") }
-	slices.SortStableFunc(sites, func(a, b Site) int { return position(a) - position(b) })
+	order.Stable(sites, func(a, b Site) int { return position(a) - position(b) })
 	return sites, ""
 }
 

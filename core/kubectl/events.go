@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Events, as kubectl get, kubectl describe and kubectl events print them.
@@ -40,7 +41,7 @@ func (e *eventSummary) interval(now sim.Time) string {
 }
 
 func sortByLastSeen(list []json.Value) {
-	slices.SortStableFunc(list, func(a, b json.Value) int { return strings.Compare(summarize(a).last, summarize(b).last) })
+	order.Stable(list, func(a, b json.Value) int { return strings.Compare(summarize(a).last, summarize(b).last) })
 }
 
 // eventColumns is the table of kubectl get events, whose wide form has its extra columns in the middle.

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // On a real cluster etcd runs as static pods, and each kubelet publishes a read-only mirror pod for its member. Here
@@ -148,7 +149,7 @@ func (p *Process) withMirrors(r *kubeapi.Request, a *kubeapi.Response) *kubeapi.
 	case a.List != nil && a.List.Continue == "":
 		list := *a.List
 		list.Items = slices.Concat(list.Items, pods)
-		slices.SortStableFunc(list.Items, func(a, b *kubeapi.Object) int { return strings.Compare(a.Key(), b.Key()) })
+		order.Stable(list.Items, func(a, b *kubeapi.Object) int { return strings.Compare(a.Key(), b.Key()) })
 		return &kubeapi.Response{Code: a.Code, List: &list}
 	}
 	return a

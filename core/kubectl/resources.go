@@ -7,17 +7,18 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // resources is kubectl api-resources. It lists the types that this API server has.
 func (p *Process) resources() {
-	group, order := p.line.Text("api-group"), p.line.Text("sort-by")
+	group, sortBy := p.line.Text("api-group"), p.line.Text("sort-by")
 	_, realGroup := findAbsent(func(t *absentType) bool { return t.group == group })
 	switch {
 	case len(p.line.Args) > 0:
 		p.usage("unexpected arguments: [" + strings.Join(p.line.Args, " ") + "]")
 		return
-	case order != "" && order != "name" && order != "kind":
+	case sortBy != "" && sortBy != "name" && sortBy != "kind":
 		p.fail("--sort-by accepts only name or kind")
 		return
 	case realGroup && !slices.ContainsFunc(p.types(), func(r kubeapi.Type) bool {
@@ -27,10 +28,10 @@ func (p *Process) resources() {
 		return
 	}
 	list := slices.DeleteFunc(p.types(), func(r kubeapi.Type) bool { return !p.selectsResource(r) })
-	slices.SortStableFunc(list, func(a, b kubeapi.Type) int {
+	order.Stable(list, func(a, b kubeapi.Type) int {
 		x, y := a.Names(), b.Names()
 		byName := strings.Compare(x.Plural, y.Plural)
-		switch order {
+		switch sortBy {
 		case "name":
 			return byName
 		case "kind":

@@ -2,13 +2,13 @@ package kubectl
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/gojson"
 	"github.com/etcdscope/etcdscope/core/internal/quantity"
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // missingSortFieldError is the error when no object has the field of --sort-by. Its value is the field's path.
@@ -45,7 +45,7 @@ func (p *Process) sorted(objects []json.Value) ([]json.Value, error) {
 	if !found {
 		return nil, missingSortFieldError(source)
 	}
-	slices.SortStableFunc(list, func(a, b keyed) int { return compareKeys(a.key, b.key) })
+	order.Stable(list, func(a, b keyed) int { return compareKeys(a.key, b.key) })
 	ordered := make([]json.Value, len(list))
 	for i := range list {
 		ordered[i] = list[i].object

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // What kubectl describe prints of Deployments and ReplicaSets, which includes the objects that they own.
@@ -66,7 +67,7 @@ func selectorOf(o json.Value) string {
 			terms = append(terms, key+" "+strings.ToLower(operator)+" ("+strings.Join(values, ",")+")")
 		}
 	}
-	slices.SortStableFunc(terms, func(a, b string) int {
+	order.Stable(terms, func(a, b string) int {
 		return strings.Compare(strings.TrimLeft(a, "!"), strings.TrimLeft(b, "!"))
 	})
 	return strings.Join(terms, ",")

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -182,7 +183,7 @@ func (s *Simulation) stall() []Row {
 	if times == nil {
 		return nil
 	}
-	slices.Sort(times)
+	order.Ascending(times)
 	median, known := times[crashes/2], msg.New("simulated: the median of %d crashes", crashes)
 	if median == spanMost {
 		known = msg.New(unanswered)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // The size of the database is calculated: the rows that it holds at some time, multiplied by the space that a row takes
@@ -161,7 +162,7 @@ func (p *Plan) samples() (list []Sample) {
 		}
 	}
 	times = append(times, p.peakAt())
-	slices.Sort(times)
+	order.Ascending(times)
 	top, most := p.peak()
 	file := int64(0)
 	for _, at := range slices.Compact(times) {

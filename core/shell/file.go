@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -44,7 +45,7 @@ func (vs Vars) Script(text string, names script.Aliases) ([]script.Statement, er
 	}
 	list = f.merge(list)
 	if f.errs != nil {
-		slices.SortStableFunc(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
+		order.Stable(f.errs, func(a, b *script.Error) int { return a.Line - b.Line })
 		return list, f.errs
 	}
 	return list, nil

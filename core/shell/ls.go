@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -96,7 +97,7 @@ func (f *fileCommand) ls(names []string) bool {
 }
 
 func (f *fileCommand) sorted(list []entry) []entry {
-	slices.SortStableFunc(list, func(a, b entry) int {
+	order.Stable(list, func(a, b entry) int {
 		if f.has("t") && a.at != b.at {
 			return cmp.Compare(b.at, a.at)
 		}

@@ -171,7 +171,7 @@ func (c *carrier) sedInPlace(argv []string, suffix string, files []operand) (r r
 		}
 		writes := []operand{{name: o.name, text: edited.out}}
 		if suffix != "" {
-			writes = slices.Insert(writes, 0, operand{name: o.name + suffix, text: o.text})
+			writes = append([]operand{{name: o.name + suffix, text: o.text}}, writes...)
 		}
 		for _, w := range writes {
 			problem, ended := c.writeFile(w.name, w.text)

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/kubeadm"
 	"github.com/etcdscope/etcdscope/core/internal/probe"
 	"github.com/etcdscope/etcdscope/core/internal/unsupported"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -120,7 +121,7 @@ func (q *processQuery) filter(list []probe.Process) []probe.Process {
 		return !expression.MatchString(p.Program[:min(len(p.Program), processNameBytes)])
 	})
 
-	slices.SortStableFunc(list, func(a, b probe.Process) int { return cmp.Compare(a.Since, b.Since) })
+	order.Stable(list, func(a, b probe.Process) int { return cmp.Compare(a.Since, b.Since) })
 	switch {
 	case len(list) > 0 && q.has("o"):
 		return list[:1]

@@ -2,11 +2,11 @@ package shell
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 const sortFlags = "--numeric-sort=n --human-numeric-sort=h --reverse=r --unique=u --ignore-case=f --stable=s " +
@@ -39,7 +39,7 @@ func sortLines(args []string, in string) result {
 		return order
 	}
 	list := split(in)
-	slices.SortStableFunc(list, func(a, b string) int {
+	order.Stable(list, func(a, b string) int {
 		if order := byKeys(a, b); order != 0 || f.has('u') || f.has('s') {
 			return order
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/internal/pki"
 	"github.com/etcdscope/etcdscope/core/rng"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Under hosts=, a connection that has found a listener has to pass its certificate checks. They are made once, so an
@@ -61,7 +62,7 @@ func (w *World) Handshakes() (list []Handshake) {
 		list = append(list, h)
 	}
 
-	slices.SortStableFunc(list, func(a, b Handshake) int {
+	order.Stable(list, func(a, b Handshake) int {
 		clientsLast := cmp.Compare(rng.Bit(a.From.IsClient()), rng.Bit(b.From.IsClient()))
 		return cmp.Or(clientsLast, cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
 	})

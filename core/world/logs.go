@@ -2,11 +2,11 @@ package world
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/etcdscope/etcdscope/core/chunk"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/etcdlog"
 )
 
@@ -51,7 +51,7 @@ func (w *cluster) Logs(members ...sim.Host) (lines []etcdlog.Line) {
 			lines = append(lines, list.At(i))
 		}
 	}
-	slices.SortStableFunc(lines, func(a, b etcdlog.Line) int { return cmp.Compare(a.At, b.At) })
+	order.Stable(lines, func(a, b etcdlog.Line) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 

@@ -5,13 +5,13 @@ import (
 	"encoding"
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	library "go.yaml.in/yaml/v2"
 
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Error says why a text cannot be read as YAML.
@@ -97,7 +97,7 @@ func (c *converter) object(m map[any]any, depth int) (json.Value, error) {
 	for key, value := range m { //tidy:unordered the fields are sorted below
 		fields = append(fields, field{keyText(key), key, value})
 	}
-	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.name, b.name) })
+	order.Stable(fields, func(a, b field) int { return cmp.Compare(a.name, b.name) })
 	object := json.Object(nil)
 	for i, f := range fields {
 		if i > 0 && f.name == fields[i-1].name { // as 1 and "1" are; kubectl would keep either

@@ -1,12 +1,12 @@
 package yaml
 
 import (
-	"slices"
 	"strconv"
 
 	library "go.yaml.in/yaml/v2"
 
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Format writes a value as kubectl -o yaml does.
@@ -35,13 +35,13 @@ func plain(v json.Value) any {
 		}
 		return list
 	case json.IsObject:
-		order := make([]int, len(v.Keys))
-		for i := range order {
-			order[i] = i
+		sorted := make([]int, len(v.Keys))
+		for i := range sorted {
+			sorted[i] = i
 		}
-		slices.SortStableFunc(order, func(a, b int) int { return natural(v.Keys[a], v.Keys[b]) })
-		fields := make(library.MapSlice, len(order))
-		for i, at := range order {
+		order.Stable(sorted, func(a, b int) int { return natural(v.Keys[a], v.Keys[b]) })
+		fields := make(library.MapSlice, len(sorted))
+		for i, at := range sorted {
 			fields[i] = library.MapItem{Key: v.Keys[at], Value: plain(v.List[at])}
 		}
 		return fields

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -82,7 +83,7 @@ func (f *Figure) draftSpots(c *picture.Canvas) (spots []picture.Spot) {
 			spots = append(spots, picture.Spot{ID: strconv.Itoa(seen[l.Text]) + " " + l.Text, Label: label, Box: l.Box})
 		}
 	}
-	slices.SortStableFunc(spots, func(a, b picture.Spot) int { return int(b.Box.W*b.Box.H - a.Box.W*a.Box.H) })
+	order.Stable(spots, func(a, b picture.Spot) int { return int(b.Box.W*b.Box.H - a.Box.W*a.Box.H) })
 	return spots
 }
 

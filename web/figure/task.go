@@ -73,7 +73,7 @@ func (f *Figure) start() error {
 	if !cold && !cfg.HasStart() {
 		f.task.waits = []script.Statement{script.Do{Command: script.Campaign{Member: "n1"}},
 			script.RunUntil{Goal: script.UntilLeader}, script.Run{For: 2 * pace.ElectionTimeout(f.play.Run.World())}}
-		f.task.rest = slices.Insert(list, 0, instruction{line: line{text: "clear"}})
+		f.task.rest = append([]instruction{{line: line{text: "clear"}}}, list...)
 	}
 	if err := f.followControls(); err != nil || !f.sweeps() {
 		return err

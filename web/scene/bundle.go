@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -57,7 +58,7 @@ func (d *drawing) bundles() bundles {
 			all[k].of = append(all[k].of, m)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b bundle) int { return cmp.Compare(len(b.of), len(a.of)) })
+	order.Stable(all, func(a, b bundle) int { return cmp.Compare(len(b.of), len(a.of)) })
 	most := fewPills
 	if len(d.frame.Loads) > 0 {
 		most = 2

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -270,7 +271,7 @@ func makeOffsets() []offset {
 			list = append(list, offset{along, beside, 0.8*math.Abs(along) + math.Abs(beside) + max(0, math.Abs(beside)-40)})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b offset) int { return cmp.Compare(a.cost, b.cost) })
+	order.Stable(list, func(a, b offset) int { return cmp.Compare(a.cost, b.cost) })
 	return list
 }
 

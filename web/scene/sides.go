@@ -3,6 +3,8 @@ package scene
 import (
 	"math"
 	"slices"
+
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // panel is the area of one side of a partition.
@@ -31,7 +33,7 @@ func (l *Layout) follow(groups [][]string) {
 	for _, s := range l.Servers {
 		servers = append(servers, s.Name)
 	}
-	slices.Sort(clients)
+	order.Ascending(clients)
 	*l = Layout{Size: l.Size, Scale: l.Scale, Regions: l.Regions, Holdings: l.Holdings, top: l.top, groups: groups}
 	l.arrange(members, clients, servers)
 }
@@ -44,7 +46,7 @@ func Sides(members []string, groups [][]string) [][]string {
 		i := sideOf(groups, name)
 		sides[i] = append(sides[i], name)
 	}
-	slices.SortStableFunc(sides[:len(groups)], func(a, b []string) int { return len(b) - len(a) })
+	order.Stable(sides[:len(groups)], func(a, b []string) int { return len(b) - len(a) })
 	return slices.DeleteFunc(sides, func(side []string) bool { return side == nil })
 }
 
@@ -88,7 +90,7 @@ func (l *Layout) arrangeSides(sides [][]string, members, clients, servers []stri
 	if l.Narrow && !l.tiers {
 		l.slideToSides()
 	}
-	slices.SortFunc(l.Members, func(a, b Place) int {
+	order.Sort(l.Members, func(a, b Place) int {
 		return slices.Index(members, a.Name) - slices.Index(members, b.Name)
 	})
 	for _, p := range l.panels {
@@ -115,7 +117,7 @@ func (l *Layout) lineUp(clients []string) {
 		return
 	}
 	l.Narrow = true
-	slices.SortStableFunc(clients, func(a, b string) int { return max(l.panelOf(a), 0) - max(l.panelOf(b), 0) })
+	order.Stable(clients, func(a, b string) int { return max(l.panelOf(a), 0) - max(l.panelOf(b), 0) })
 }
 
 // slideToSides moves each client in the row to the right until it is above its side, as far as the next one allows.

@@ -21,7 +21,7 @@ func (d *diagram) takeRunningSyncs(from uint64) {
 		if kind := r.Member.Kind; r.Kind == journal.AtMember && !found[r.Where] &&
 			(kind == etcd.SyncStarted || kind == etcd.SyncDone || kind == etcd.Crashed) {
 			if found[r.Where], missing = true, missing-1; kind == etcd.SyncStarted && r.Member.Until > 0 {
-				d.Signs = slices.Insert(d.Signs, 0, signOf(r))
+				d.Signs = append([]wire.Sign{signOf(r)}, d.Signs...)
 			}
 		}
 	}

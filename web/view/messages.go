@@ -1,8 +1,6 @@
 package view
 
 import (
-	"slices"
-
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -11,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/beats"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -49,7 +48,7 @@ func underway(w *world.World, p *Pace) []world.Flight {
 	if len(all) <= messagesMost {
 		return all
 	}
-	slices.SortStableFunc(all, func(a, b world.Flight) int {
+	order.Stable(all, func(a, b world.Flight) int {
 		rank := map[bool]int{true: 0, false: 1}
 		return rank[p.hop(a.ID) != nil] - rank[p.hop(b.ID) != nil]
 	})

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // The simulator's limits on a Store. An item is a user, a role, a permission or a grant of a role.
@@ -187,7 +188,7 @@ func (s *Store) grant(name string, p api.Permission) string {
 		return ""
 	}
 	role.Permissions = append(role.Permissions, p)
-	slices.SortFunc(role.Permissions, byKey) // This reorders equal keys in a long list just as etcd's sort.Sort does.
+	order.Sort(role.Permissions, byKey) // This reorders equal keys in a long list just as etcd's sort.Sort does.
 	return ""
 }
 

@@ -1,11 +1,10 @@
 package auth
 
 import (
-	"slices"
-
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // PermitAdmin checks that the caller has the root role.
@@ -62,7 +61,7 @@ func (s *Store) Granted(user string) (granted []api.Permission) {
 // Covers reports whether a user's permissions together leave no gap in a range, even while authentication is off.
 func (s *Store) Covers(user string, want api.Permission) bool {
 	granted := s.Granted(user)
-	slices.SortStableFunc(granted, byKey)
+	order.Stable(granted, byKey)
 
 	next := want.Key // the first key that is not known to be covered
 	for _, p := range granted {

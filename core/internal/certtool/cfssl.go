@@ -3,11 +3,11 @@ package certtool
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/internal/pki"
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // What cfssl print-defaults prints, and the profile that applies without a configuration.
@@ -234,7 +234,7 @@ func (p *program) signWithProfile(template pki.Certificate, ca *pki.Certificate,
 	}
 	if !c.IsCA {
 		c.Extensions = append(c.Extensions, pki.Extension{Kind: pki.SubjectKeyID})
-		slices.SortStableFunc(c.Extensions, func(a, b pki.Extension) int { return cmp.Compare(a.Kind, b.Kind) })
+		order.Stable(c.Extensions, func(a, b pki.Extension) int { return cmp.Compare(a.Kind, b.Kind) })
 	}
 	return c
 }

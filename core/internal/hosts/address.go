@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Loopback is the address that localhost resolves to.
@@ -99,7 +101,7 @@ func CheckURLs(list []string) (sorted []string, wrong string) {
 		}
 		sorted = append(sorted, url)
 	}
-	slices.Sort(sorted)
+	order.Ascending(sorted)
 	return sorted, ""
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -39,7 +40,7 @@ func (s *State) termsWithLeader() (terms []int) {
 	if s.Leader != 0 {
 		terms = append(terms, s.member(s.Leader).Term)
 	}
-	slices.Sort(terms)
+	order.Ascending(terms)
 	return slices.Compact(terms)
 }
 

@@ -1,12 +1,12 @@
 package kubeadm
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/cobra"
 	"github.com/etcdscope/etcdscope/core/json"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // flags has each component's flags, without their dashes.
@@ -155,7 +155,7 @@ func volumesOf(c Component) (mounts, volumes json.Value) {
 		}
 		volumes.List = append(volumes.List, json.Filled(`{"name":$,"hostPath":{"path":$,"type":$}}`, name, path, kind))
 	}
-	slices.SortStableFunc(volumes.List, func(a, b json.Value) int {
+	order.Stable(volumes.List, func(a, b json.Value) int {
 		return strings.Compare(a.Get("name").Text, b.Get("name").Text)
 	})
 	return mounts, volumes

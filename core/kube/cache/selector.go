@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/rng"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Selector is which objects a list or a watch is about. The zero Selector is all of them. It is immutable.
@@ -266,7 +267,7 @@ func parseLabels(text string) ([]requirement, error) {
 			return nil, fmt.Errorf("found '%s', expected: identifier after ','", r.peek())
 		}
 	}
-	slices.SortStableFunc(list, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
+	order.Stable(list, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
 	return list, nil
 }
 

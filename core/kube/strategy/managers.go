@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Who has set which fields of an object stands in its managedFields: an entry for each manager, with a set of fields.
@@ -133,7 +134,7 @@ func Apply(old, config json.Value, by *kubeapi.Patching) (json.Value, *kubeapi.S
 	var clashes []string
 	count := 0
 	entries := slices.Clone(old.Get("metadata", "managedFields").List)
-	slices.SortStableFunc(entries, func(a, b json.Value) int { return strings.Compare(who(a), who(b)) })
+	order.Stable(entries, func(a, b json.Value) int { return strings.Compare(who(a), who(b)) })
 	for _, e := range entries {
 		set, manager := e.Get("fieldsV1"), e.Get("manager").Text
 		if manager == by.Manager && e.Get("operation").Text == "Apply" {

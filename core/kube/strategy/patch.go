@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // sets are lists of texts to which a patch adds.
@@ -69,7 +70,7 @@ func union(list, more json.Value) json.Value {
 }
 
 // mergeList merges the elements of two lists by a field of theirs. New ones come last, unless an order is given.
-func mergeList(list, patch json.Value, by string, order json.Value) json.Value {
+func mergeList(list, patch json.Value, by string, sequence json.Value) json.Value {
 	all := slices.Clone(list.List)
 	for _, x := range patch.List {
 		if x.Get("$patch").Text == "replace" && len(x.Keys) == 1 {
@@ -88,15 +89,15 @@ func mergeList(list, patch json.Value, by string, order json.Value) json.Value {
 			all = append(all, Strategic(json.Value{}, x))
 		}
 	}
-	if order.Kind == json.IsArray {
+	if sequence.Kind == json.IsArray {
 		place := func(e json.Value) int {
-			i := slices.IndexFunc(order.List, func(o json.Value) bool { return o.Get(by).Equal(e.Get(by)) })
+			i := slices.IndexFunc(sequence.List, func(o json.Value) bool { return o.Get(by).Equal(e.Get(by)) })
 			if i < 0 {
-				return len(order.List)
+				return len(sequence.List)
 			}
 			return i
 		}
-		slices.SortStableFunc(all, func(a, b json.Value) int { return place(a) - place(b) })
+		order.Stable(all, func(a, b json.Value) int { return place(a) - place(b) })
 	}
 	return json.Array(all...)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/lazy"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -106,7 +107,7 @@ func (s *Session) members() (list []liveMember) {
 		}
 		list = append(list, m)
 	}
-	slices.SortFunc(list, func(a, b liveMember) int { return cmp.Compare(a.host, b.host) })
+	order.Sort(list, func(a, b liveMember) int { return cmp.Compare(a.host, b.host) })
 	return list
 }
 

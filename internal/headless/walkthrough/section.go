@@ -12,8 +12,8 @@ type Section struct {
 	Lines    []Line
 }
 
-// order is where a person would put each kind of line in a section.
-var order = map[Kind]int{Title: 1, View: 2, Controls: 3, Speed: 3, Config: 4, Slider: 5, Ask: 6, Option: 7,
+// ranks says where a person would put each kind of line in a section.
+var ranks = map[Kind]int{Title: 1, View: 2, Controls: 3, Speed: 3, Config: 4, Slider: 5, Ask: 6, Option: 7,
 	Answer: 7, Command: 8, Continued: 8, Test: 8, Reveal: 9, Point: 9, Say: 10, Note: 11}
 
 // Find returns the lines of some kinds.
@@ -90,12 +90,12 @@ func (s *Section) insert(lines ...Line) {
 }
 
 func (s *Section) placeFor(kind Kind) (at int) {
-	rank := order[kind]
+	rank := ranks[kind]
 	for i, l := range s.Lines {
-		if order[l.Kind] >= order[Command] && rank < order[Command] {
+		if ranks[l.Kind] >= ranks[Command] && rank < ranks[Command] {
 			break
 		}
-		if order[l.Kind] > 0 && order[l.Kind] <= rank {
+		if ranks[l.Kind] > 0 && ranks[l.Kind] <= rank {
 			at = i + 1
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // Number is a number in a command, which can become a slider.
@@ -62,7 +63,7 @@ func (n Number) values() string {
 	case own == 0:
 		around = []float64{0, 1, 2, 5, 10}
 	}
-	slices.Sort(around)
+	order.Ascending(around)
 
 	var words []string
 	for _, value := range around {

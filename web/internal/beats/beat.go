@@ -25,6 +25,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // kind says what a beat is about.
@@ -234,7 +235,7 @@ func (b *Beat) subjects() (hosts []sim.Host) {
 	for i := range b.parts {
 		hosts = append(hosts, b.parts[i].subject)
 	}
-	slices.Sort(hosts)
+	order.Ascending(hosts)
 	return slices.Compact(hosts)
 }
 

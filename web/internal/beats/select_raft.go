@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 func peerOf(e *raft.Event) sim.Host { return sim.Member(e.Peer.Machine()) }
@@ -196,7 +197,7 @@ func (s *Story) readAcknowledgment(r *journal.Record) {
 
 	k.match[e.Peer.Machine()] = e.Index
 	sorted := k.match
-	slices.Sort(sorted[:])
+	order.Ascending(sorted[:])
 	if onQuorum := sorted[len(sorted)-k.quorum]; k.commit < onQuorum && onQuorum < k.noop {
 		s.tell(r, topic{kind: withheld, number: uint64(onQuorum)}, r.Where, 0)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -110,14 +111,14 @@ func highlights(told []Beat, leader string) (chosen []*Beat) {
 			hasOutcome = hasOutcome || b.topic.kind != commanded && b.topic.kind != atMember
 		}
 	}
-	slices.SortStableFunc(chosen, func(a, b *Beat) int { return weights[b.topic.kind] - weights[a.topic.kind] })
+	order.Stable(chosen, func(a, b *Beat) int { return weights[b.topic.kind] - weights[a.topic.kind] })
 	chosen = chosen[:min(len(chosen), sentencesMost)]
 
 	// A step that stops in the middle of something is about how far that has come.
 	if last := len(told) - 1; !hasOutcome && last >= 0 && weights[told[last].topic.kind] == 0 {
 		chosen = append(chosen[:min(len(chosen), sentencesMost-1)], &told[last])
 	}
-	slices.SortFunc(chosen, func(a, b *Beat) int { return cmp.Compare(a.Seq(), b.Seq()) })
+	order.Sort(chosen, func(a, b *Beat) int { return cmp.Compare(a.Seq(), b.Seq()) })
 	return chosen
 }
 

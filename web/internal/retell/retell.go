@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
@@ -161,6 +162,6 @@ func (o *original) write(p plan, chosen []string) string {
 // stepEnds returns the actions after which a new step begins. If there are too many, the longest pauses decide.
 func (o *original) stepEnds() []*action {
 	ends := slices.Clone(o.actions[:max(len(o.actions)-1, 0)])
-	slices.SortStableFunc(ends, func(a, b *action) int { return cmp.Compare(b.span(), a.span()) })
+	order.Stable(ends, func(a, b *action) int { return cmp.Compare(b.span(), a.span()) })
 	return ends[:min(len(ends), controls.Most-1)]
 }

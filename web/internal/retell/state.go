@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // state is what a retelling must get right after each action.
@@ -53,7 +54,7 @@ func (o *original) stateOf(w *world.World, printed int) state {
 			ended = append(ended, p)
 		}
 	}
-	slices.SortStableFunc(ended, func(a, b *console.Printed) int { return int(a.ID) - int(b.ID) })
+	order.Stable(ended, func(a, b *console.Printed) int { return int(a.ID) - int(b.ID) })
 	for _, p := range ended {
 		s.outcomes += o.outcomeOf(p) + "\n"
 	}

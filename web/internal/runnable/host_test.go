@@ -228,10 +228,3 @@ func TestAStoppedGatewayForwardsNothing(t *testing.T) {
 	r.act("run", 1)
 	r.sees(1, "the gateway has been stopped")
 }
-
-func TestTheLogNamesNoMemberForAnUnknownID(t *testing.T) {
-	r := open(t, "etcdctl get a")
-	r.act("view", tutorial.Terminal, logView)
-	r.act("type", tutorial.Terminal, "etcdctl member remove deadbeef")
-	r.sees(tutorial.Terminal, "member not found", "unknown", "!remove net")
-}

@@ -90,6 +90,9 @@ func headline(command string) string {
 	if first, _, more := strings.Cut(command, "\n"); more && strings.Contains(first, "<<") {
 		command = first + " …"
 	}
+	if strings.HasPrefix(command, "(\n") {
+		return "( … )"
+	}
 	command = strings.ReplaceAll(strings.TrimSpace(command), "\n", " ↵ ")
 	return tr.Clip(strings.Join(strings.Fields(command), " "), most)
 }

@@ -26,8 +26,8 @@ func startingPoints(r *wire.Run) []h.Node {
 			point("", tr.T("A running cluster"), tr.T("Ready to explore and break.")),
 			point(config.HostsEmpty, tr.T("Empty machines"), tr.T("Start etcd yourself, as in etcd's tutorials.")),
 			point(config.HostsKubeadm, tr.T("A kubeadm cluster"), tr.T("etcd is a static pod, as in CKA exercises.")))),
-		h.El("p", h.El("small",
-			tr.T("To add Run to the code blocks of your own page, choose Teach and embed > Make a tutorial runnable."))),
+		widget.Note(
+			tr.T("To add Run to the code blocks of your own page, choose Teach and embed > Make a tutorial runnable.")),
 		h.El("div", h.Class("for-kubeadm"), fieldset(tr.T("Control plane nodes"), nodes)))
 }
 

@@ -4,10 +4,10 @@ package saved
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -87,7 +87,7 @@ type list struct {
 }
 
 func (l *list) nodes(date func(ms int64) string) []h.Node {
-	slices.SortStableFunc(l.runs, func(a, b run) int { return cmp.Compare(b.At, a.At) })
+	order.Stable(l.runs, func(a, b run) int { return cmp.Compare(b.At, a.At) })
 	rows := h.El("ul", h.Class("runs"))
 	for _, r := range l.runs {
 		rows.Add(h.El("li", h.Key(r.ID), widget.Input("text", h.Attr("data-run", r.ID), h.Attr("value", r.Name),

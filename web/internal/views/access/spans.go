@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -113,7 +114,7 @@ func divide(member *etcd.Member, users []string, latest request) (rows []region)
 	for _, s := range permissions {
 		edges = append(edges, s.from, max(s.to, firstKey))
 	}
-	slices.Sort(edges)
+	order.Ascending(edges)
 	edges = append(slices.Compact(edges), "")
 
 	others := region{within: allKeys}

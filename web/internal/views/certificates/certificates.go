@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -135,7 +136,7 @@ func (m *Model) attempts(w *world.World) (list []attempt) {
 	const clientsMost = 3
 	all := w.Handshakes()
 	var recent []sim.Host
-	for _, h := range slices.SortedStableFunc(slices.Values(all), newestFirst) {
+	for _, h := range order.Sorted(all, newestFirst) {
 		if h.From.IsClient() && !slices.Contains(recent, h.From) && len(recent) < clientsMost {
 			recent = append(recent, h.From)
 		}
@@ -153,7 +154,7 @@ func newestFirst(a, b world.Handshake) int { return cmp.Compare(b.At, a.At) }
 // callers returns them in the order of the first member that each connects to, so that few lines cross.
 func callers(w *world.World, list []attempt) (found []Caller) {
 	byMember := func(a, b attempt) int { return cmp.Compare(a.To, b.To) }
-	for _, first := range slices.SortedStableFunc(slices.Values(list), byMember) {
+	for _, first := range order.Sorted(list, byMember) {
 		name := first.From.String()
 		if first.From.IsMember() || slices.ContainsFunc(found, func(c Caller) bool { return c.Name == name }) {
 			continue

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -145,7 +146,7 @@ func (m *Model) drawMap(c *picture.Canvas, box scene.Rect, height float64) float
 	p := m.plan(c, box, height)
 	worstLast := func(a, b Connection) int { return cmp.Compare(a.State, b.State) }
 	c.Begin("connections")
-	for _, conn := range slices.SortedStableFunc(slices.Values(m.Connections), worstLast) {
+	for _, conn := range order.Sorted(m.Connections, worstLast) {
 		m.drawLine(c, &p, conn)
 	}
 	for _, conn := range m.Connections {

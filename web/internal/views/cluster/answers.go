@@ -2,13 +2,13 @@ package cluster
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -41,7 +41,7 @@ func latestAnswers(w *world.World) (list []answer) {
 			add(&op)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b answer) int { return cmp.Compare(a.sent, b.sent) })
+	order.Stable(list, func(a, b answer) int { return cmp.Compare(a.sent, b.sent) })
 	return list[max(len(list)-answersShown, 0):]
 }
 

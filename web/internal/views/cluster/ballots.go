@@ -36,7 +36,7 @@ func latestBallots(w *world.World, since sim.Time) (list []ballot) {
 		e := r.Member.Raft
 		b := ballot{r.Where, sim.Member(e.Peer.Machine()), e.Kind == raft.VoteGranted && !e.Pre}
 		if (b.granted || e.Kind == raft.VoteRefused && e.Why == raft.WhyLogBehind) && !slices.Contains(list, b) {
-			list = slices.Insert(list, 0, b)
+			list = append([]ballot{b}, list...)
 		}
 	}
 	return list

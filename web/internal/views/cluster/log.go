@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -77,7 +78,7 @@ func (m *Model) drawLog(c *picture.Canvas, box scene.Rect) (float64, []uint64) {
 	}
 	sides := scene.Sides(names, c.Frame.Groups)
 	if c.Has("log") && !c.Fits() && len(sides) == len(c.Frame.Groups) { // Without a network to match, rows stay put.
-		slices.SortFunc(sides, slices.Compare)
+		order.Sort(sides, slices.Compare)
 	}
 	free := box.H - logMargins - float64(len(sides)-1)*sideGap
 	g := grid{left: box.X + 42 + c.NameRoom(), height: min(max(free/rows, leastRow), 98),
@@ -218,7 +219,7 @@ func (m *Model) termsAt(index uint64) (terms []uint64) {
 			terms = append(terms, term)
 		}
 	}
-	slices.Sort(terms)
+	order.Ascending(terms)
 	return slices.Compact(terms)
 }
 

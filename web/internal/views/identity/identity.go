@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -65,7 +66,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 			m.others = append(m.others, host)
 		}
 	}
-	slices.Sort(m.others)
+	order.Ascending(m.others)
 	m.listed = p.record != nil
 	m.joined = m.listed && p.member.Up() && p.member.Node().Lead() == p.leader.ID()
 	asked := m.asked

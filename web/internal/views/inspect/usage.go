@@ -2,9 +2,9 @@ package inspect
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
@@ -70,6 +70,6 @@ func scan(s *mvcc.Store) []Prefix {
 		p, size := of(kv.Key), int64(len(kv.Key)+len(kv.Value))
 		p.Keys, p.Current, p.History = p.Keys+1, p.Current+size, p.History-size
 	}
-	slices.SortStableFunc(list, func(a, b Prefix) int { return cmp.Compare(b.Current+b.History, a.Current+a.History) })
+	order.Stable(list, func(a, b Prefix) int { return cmp.Compare(b.Current+b.History, a.Current+a.History) })
 	return list
 }

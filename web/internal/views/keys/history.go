@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 // change is a version of a key.
@@ -39,7 +40,7 @@ func withRemoved(w *world.World, changes []change, prefix string, first, last in
 				func(key, value string, deleted bool) { add(key, value, deleted, revision) })
 		}
 	}
-	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Revision, b.Revision) })
+	order.Stable(changes, func(a, b change) int { return cmp.Compare(a.Revision, b.Revision) })
 	return changes
 }
 

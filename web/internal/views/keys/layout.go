@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/text"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -98,7 +99,7 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	}
 	g.dropEmptyColumns(m)
 	g.width = min(room/float64(g.cells()), 170)
-	slices.SortStableFunc(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
+	order.Stable(g.rows, func(a, b *Row) int { return strings.Compare(a.Key, b.Key) })
 	g.rowHeight = min(max(height/float64(max(len(g.rows), 1)), leastRow), 112, 1.1*g.width)
 	g.top = box.Y + handleRoom + headRoom
 	if g.cell = 46; c.Fits() {

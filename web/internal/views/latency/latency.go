@@ -16,6 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -124,7 +125,7 @@ func (m *Model) breakDown(done *chunk.List[monitor.Breakdown], from, to sim.Time
 
 // typicalStages averages the writes from p40 to p50. A mean of all would be ruled by a few slow ones.
 func typicalStages(writes []*monitor.Breakdown) (spent [resources]int64, total int64) {
-	slices.SortFunc(writes, func(a, b *monitor.Breakdown) int { return cmp.Compare(a.Latency(), b.Latency()) })
+	order.Sort(writes, func(a, b *monitor.Breakdown) int { return cmp.Compare(a.Latency(), b.Latency()) })
 	writes = writes[len(writes)*2/5 : (len(writes)+1)/2]
 	for _, b := range writes {
 		for stage, resource := range resourceOf {
@@ -190,7 +191,7 @@ func (m *Model) findSlowest(w *world.World, since sim.Time) {
 	}
 	m.Slowest, m.SlowestP50, m.Medians = "", 0, nil
 	for i, list := range took {
-		if slices.Sort(list); len(list) >= enough {
+		if order.Ascending(list); len(list) >= enough {
 			m.Medians = append(m.Medians, Median{sim.Member(i + 1).String(), int64(list[len(list)/2])})
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -139,7 +140,7 @@ func (m *Model) filtered(w *world.World) (lines []place) {
 			}
 		}
 	}
-	slices.SortStableFunc(lines, func(a, b place) int { return cmp.Compare(a.At, b.At) })
+	order.Stable(lines, func(a, b place) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 
@@ -197,7 +198,7 @@ func frequent(lines []place) (rows []Row) {
 		}
 		rows[i].Count += 1 + p.repeats
 	}
-	slices.SortStableFunc(rows, func(a, b Row) int { return b.Count - a.Count })
+	order.Stable(rows, func(a, b Row) int { return b.Count - a.Count })
 	return rows
 }
 

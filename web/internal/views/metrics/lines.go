@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -101,7 +102,7 @@ func endings(chart *readings.Chart, y picture.Axis) (list []ending) {
 			live = append(live, i)
 		}
 	}
-	slices.SortStableFunc(live, func(a, b int) int { return cmp.Compare(end(b), end(a)) })
+	order.Stable(live, func(a, b int) int { return cmp.Compare(end(b), end(a)) })
 	for _, host := range live {
 		at, last := y.At(end(host)), len(list)-1
 		if last < 0 || at >= list[last].at+labelHeight ||

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -93,7 +94,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		wanted = m.wanted
 	}
 	m.Charts = readings.Charts(w, hosts, m.Shown, wanted)
-	slices.SortStableFunc(m.Alerts, func(a, b readings.Alert) int { return cmp.Compare(due(a), due(b)) })
+	order.Stable(m.Alerts, func(a, b readings.Alert) int { return cmp.Compare(due(a), due(b)) })
 	for i := range m.Charts {
 		m.From = min(m.From, m.Charts[i].From)
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -204,7 +205,7 @@ func (m *Model) fastestFirst() []string {
 		}
 		return len(m.Slow[name])
 	}
-	return slices.SortedStableFunc(slices.Values(m.Connected), func(a, b string) int { return rank(a) - rank(b) })
+	return order.Sorted(m.Connected, func(a, b string) int { return rank(a) - rank(b) })
 }
 
 // drawSizes draws the table of cluster sizes. A column starts a cluster of its size.

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -84,7 +85,7 @@ func seating(f *wire.Frame) (names []string) {
 		sides[sideOf(f, names[i])] = true
 	}
 	if len(borders(f, names)) > len(sides) {
-		slices.SortStableFunc(names, func(a, b string) int { return sideOf(f, a) - sideOf(f, b) })
+		order.Stable(names, func(a, b string) int { return sideOf(f, a) - sideOf(f, b) })
 	}
 	return names
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -112,7 +113,7 @@ func (s *sheet) labelArrows() {
 		}
 		return l.width()
 	}
-	slices.SortStableFunc(s.lines, func(a, b line) int { return cmp.Compare(rank(a), rank(b)) })
+	order.Stable(s.lines, func(a, b line) int { return cmp.Compare(rank(a), rank(b)) })
 	for i := range s.lines {
 		l, more := &s.lines[i], ""
 		if l.Arrow == nil {

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"sort"
+
+	"github.com/etcdscope/etcdscope/internal/base/order"
 )
 
 const (
@@ -30,7 +32,7 @@ type instant struct {
 }
 
 func rowsOf(instants []instant, hop int64, zoom float64) rows {
-	slices.SortFunc(instants, func(a, b instant) int { return cmp.Compare(a.at, b.at) })
+	order.Sort(instants, func(a, b instant) int { return cmp.Compare(a.at, b.at) })
 	r := rows{height: 20, hop: max(hop, 1)}
 	stretch, label, labelAt := math.Pow(1.5, zoom), 0.0, int64(-1)
 	for i, next := range instants {

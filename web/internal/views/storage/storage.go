@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -64,7 +65,7 @@ func latestWrites(w *world.World, member *etcd.Member) (writes []write) {
 	for i := max(history.First(), history.Len()-searched); i < history.Len(); i++ {
 		ops = append(ops, history.At(i))
 	}
-	slices.SortStableFunc(ops, func(a, b client.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	order.Stable(ops, func(a, b client.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	indexes, last := map[uint64]raft.Index{}, readings.LastIndex(member)
 	for i := last; i > 0 && last-i < 2*searched; i-- {
 		entry, _ := readings.EntryAt(member, i)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -75,7 +76,7 @@ func (s *sheet) drawOutages(spans []span, y float64) {
 			outages = append(outages, i)
 		}
 	}
-	slices.SortStableFunc(outages, func(a, b int) int { return cmp.Compare(length(b), length(a)) })
+	order.Stable(outages, func(a, b int) int { return cmp.Compare(length(b), length(a)) })
 	var taken [][2]float64
 	for _, i := range outages {
 		took, color := tr.Span(length(i)), picture.Bad
@@ -101,7 +102,7 @@ func (p phase) needsLegend() bool { return p == overslept || p == deposed }
 func (s *sheet) drawLegend(y float64) float64 {
 	s.Begin("legend")
 	legend := s.Legend(y)
-	for _, p := range slices.Sorted(maps.Keys(s.labeled)) {
+	for _, p := range order.Sorted(slices.Collect(maps.Keys(s.labeled)), cmp.Compare) {
 		paint, _, words := look(&lane{}, state{phase: p})
 		if p == leaderless || p.needsLegend() { // Their short names need a lane to make sense.
 			words = words[:1]
