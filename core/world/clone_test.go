@@ -90,7 +90,7 @@ func act(w *World, line string) {
 	case line == "hold", line == "duplicate":
 		line = fmt.Sprintf("%s m%d", line, flights[0].ID)
 	}
-	_ = order(w, line)
+	_ = runLine(w, line)
 }
 
 // shows is what a world says of itself beside its hash: what judges, charts and panels go by.

@@ -101,7 +101,7 @@ func full(t *testing.T) *World {
 		if line == "" {
 			continue
 		}
-		if err := order(w, line); err != nil {
+		if err := runLine(w, line); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 		w.Advance(w.Now()+3*sim.Millisecond, 1<<40)
@@ -109,10 +109,10 @@ func full(t *testing.T) *World {
 	for len(w.InFlight()) == 0 {
 		w.Step()
 	}
-	if err := order(w, fmt.Sprintf("hold m%d", w.InFlight()[0].ID)); err != nil {
+	if err := runLine(w, fmt.Sprintf("hold m%d", w.InFlight()[0].ID)); err != nil {
 		t.Fatal(err)
 	}
-	if err := order(w, "cut n1 > n2"); err != nil {
+	if err := runLine(w, "cut n1 > n2"); err != nil {
 		t.Fatal(err)
 	}
 	w.net.ports = port.New(true)
@@ -127,8 +127,8 @@ func full(t *testing.T) *World {
 	return w
 }
 
-// order gives a command by its text.
-func order(w *World, line string) error {
+// runLine gives a command by its text.
+func runLine(w *World, line string) error {
 	c, err := script.Parse(line)
 	if err != nil {
 		return err

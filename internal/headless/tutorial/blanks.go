@@ -118,7 +118,8 @@ func (s *Session) placeholders(command string) (blanks []Blank) {
 		for option := range strings.SplitSeq(strings.Trim(b.Written, "()"), "|") {
 			b.Choices = append(b.Choices, Choice{Value: option})
 		}
-		if b.Value = b.Choices[0].Value; !codeblock.IsText(command, at[2]) {
+		b.Value = b.Choices[0].Value
+		if !codeblock.IsText(command, at[2]) {
 			blanks = append(blanks, b)
 		}
 	}
