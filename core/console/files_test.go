@@ -139,6 +139,12 @@ func TestHomeDirectory(t *testing.T) {
 	term.prints("cd /tmp; export A=1\nsudo -i\necho $PWD $A\nexit\necho $PWD $A", "/root\n/tmp 1\n")
 }
 
+func TestPartsOfAPath(t *testing.T) {
+	term := terminalOn(t, config.HostsEmpty)
+	term.prints(`f=/backup/etcd/b.db; mkdir -p "$(dirname $f)"; ls /backup; basename $f .db`, "etcd\nb\n")
+	term.prints("dirname b.db; dirname /backup/; basename /backup/", ".\n/\nbackup\n")
+}
+
 func TestBackupsStayOnTheirMachine(t *testing.T) {
 	term := terminalOn(t, config.HostsKubeadm)
 	term.prints("cd /etc/kubernetes; export ETCDCTL_CACERT=$PWD/pki/etcd/ca.crt ETCDCTL_CERT=$PWD/pki/etcd/server.crt "+

@@ -20,7 +20,7 @@ const (
 var builtins = [...]string{":", "true", "false", "echo", "printf", "export", "readonly", "unset", "set", "sleep",
 	"date", "wait", "exit", "test", "[", "[[", "read", "break", "continue", "seq", "xargs", "cd", "pwd", "mkdir",
 	"alias", "unalias", "source", ".", "jobs", "kill", "tee", "touch", "dd", "scp", "vi", "vim", "nano",
-	"rm", "rmdir", "mv", "cp", "ls", "sha256sum", "hostname", "pgrep", "pidof", "env"}
+	"rm", "rmdir", "mv", "cp", "ls", "sha256sum", "hostname", "pgrep", "pidof", "env", "dirname", "basename"}
 
 func isBuiltin(name string) bool {
 	for _, b := range builtins {
@@ -333,6 +333,8 @@ func (c *carrier) builtin(argv []string, env Vars, s streams) bool {
 		c.leave(argv, s)
 	case "seq":
 		c.seq(args, s)
+	case "dirname", "basename":
+		c.pathPart(argv[0], args, s)
 	}
 	return true
 }

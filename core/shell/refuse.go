@@ -59,7 +59,7 @@ var programs = [...]struct{ names, instead string }{
 	{"man", msg.Mark("Use: etcdctl --help")},
 	{"iptables tc", msg.Mark("Use split n1 | n2,n3 to partition the network, or latency n1 > n2 80ms to slow a link.")},
 	{"xxd od strings", msg.Mark("Use: hexdump -C")},
-	{"uuidgen whoami id uname nproc yes mktemp basename dirname", msg.Mark("Write the value itself.")},
+	{"uuidgen whoami id uname nproc yes mktemp", msg.Mark("Write the value itself.")},
 	{"emacs", msg.Mark("Use vi or nano.")},
 	{"fg bg disown", msg.Mark("Use jobs, wait or kill.")},
 	{"diff cmp", msg.Mark("Print the files with cat or grep.")},

@@ -139,6 +139,7 @@ func TestFixed(t *testing.T) {
 		`printf '"a b" c\\ d\n'"'e'"'\nf\n' | xargs etcdctl; printf 'a b\nc\nd\n' | xargs -L 2 etcdctl`,
 		`[ a -lt 1 ]; echo $?; [ $nope = a ]; echo $?; [ -d /tmp ] && [ ! -f /tmp ] && [ ! -e /no/such ] && echo yes`,
 		`cd /tmp/../usr; pwd; (cd /var); echo $PWD; command -v etcdctl >/dev/null && ! command -v nosuch`,
+		`for p in /a/b.db a a/ /a / "" a//b// ../a/../b .db; do dirname "$p"; basename "$p"; basename "$p" .db; done`,
 		`etcdctl put a "C:\temp\new" "\$HOME" 'x\y' \$z a\ b`,
 		`x='a  b'; etcdctl $x "$x" "" $nope "$nope" a$x$x`,
 		`etcdctl ${y:-d e} "${y:-d e}" ${x:+yes} ${y+no} ${y-} "${y-'q'}" ${y:-"p  q"}`,
