@@ -155,12 +155,13 @@ func clusterOutcome(w *world.World) (string, string) {
 		return tr.T("There is no leader yet. The first member to time out will start an election."),
 			tr.T("Election timeouts are randomized, so two members rarely start at the same time.")
 	case m == nil && mostConnected(w) < need:
-		return tr.T("Quorum is lost. With only %d of %d members, no write can be committed.", mostConnected(w), of),
+		lost := tr.T("Quorum is lost. With only %d of %d members, no write can be committed.", mostConnected(w), of)
+		return countingVoters(w, lost),
 			cmp.Or(lastTimeout(w),
 				tr.T("Reads fail too (unless serializable), until %d members are up and can reach each other.", need))
 	case m == nil:
 		return tr.T("There is no leader, so the cluster cannot accept writes."),
-			tr.T("A candidate needs votes from %d of the %d members to win.", need, of)
+			countingVoters(w, tr.T("A candidate needs votes from %d of the %d members to win.", need, of))
 	case reached(w, m) < need:
 		return tr.T("%s is the leader but cannot reach a quorum of %d, so it cannot commit anything.", nameOf(w, m), need),
 			whenLeaderStepsDown(w)
@@ -177,6 +178,7 @@ func clusterOutcome(w *world.World) (string, string) {
 	}
 	if n := reached(w, m); n < of {
 		follow = tr.T("%s is the leader. With %d of %d members, the cluster still has a quorum.", nameOf(w, m), n, of)
+		follow = countingVoters(w, follow)
 	}
 	if len(w.Network().Sides()) > 1 && reached(w, m) < of {
 		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)),

@@ -159,7 +159,7 @@ func healthOfMembers(w *world.World) wire.Health {
 		connected = reached(w, m) // Followers do not relay, so reaching one of them is no help.
 	}
 	v := wire.Health{ID: "members", Label: tr.T("Members"), Value: tr.T("%d of %d", connected, of), Rest: tr.T("up"),
-		Panel: "stores", Detail: tr.T("Writes need a quorum: %d of the %d members.", need, of)}
+		Panel: "stores", Detail: countingVoters(w, tr.T("Writes need a quorum: %d of the %d members.", need, of))}
 	v.Brief = v.Value
 	switch {
 	case connected < need:

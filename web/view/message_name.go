@@ -68,7 +68,7 @@ func answerName(r *etcd.Response) (whole, short string) {
 		case b.Count == 0:
 			what = tr.T("not found")
 		case b.Count == 1 && len(b.KVs) == 1:
-			what = cmp.Or(naming.Verbatim(api.Shorten(b.KVs[0].Value)), `""`)
+			what = cmp.Or(readings.Returned(b.KVs[0].Value), `""`)
 		default:
 			what = tr.N(b.Count, "%d key", "%d keys", b.Count)
 		}

@@ -3,6 +3,7 @@ package view
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -345,8 +346,8 @@ func memberText(w *world.World, m *etcd.Member, v *wire.Member) []string {
 		return []string{tr.T("The leader orders all writes.")}
 	case v.Role == wire.RoleLeader:
 		need, of := quorum(w)
-		return []string{tr.T("It orders all writes, and commits an entry once %d of the %d members have it on disk.", need,
-			of)}
+		text := tr.T("It orders all writes, and commits an entry once %d of the %d members have it on disk.", need, of)
+		return []string{countingVoters(w, text)}
 	case v.Timer.Timeout > 0 && v.Role == wire.RoleFollower:
 		return []string{tr.T("If no heartbeat arrives within %s, it will try to become the leader.",
 			tr.Span(sim.Time(v.Timer.Timeout-v.Timer.Elapsed)))}
@@ -468,22 +469,25 @@ func whyEntry(w *world.World, h sim.Host, i raft.Index) *wire.Why {
 	}
 	whole := entryWords(&e)
 	c := &wire.Why{Title: tr.T("Entry %d of term %d: %s", i, e.Term, whole), At: -1}
-	holders := holding(w, e)
+	holders, voters := holding(w, e)
 	need, of := quorum(w)
 	switch state := entryState(w, m, &e); {
 	case state >= wire.Committed:
 		c.Text = append(c.Text,
 			tr.T("It is committed: %d of %d members have it on disk, and a quorum is %d. Every future leader will have it.",
-				len(holders), of, need))
+				len(voters), of, need))
 		cite(c, rule.QuorumCommits, rule.LeaderCompleteness)
-	case len(holders) >= need:
+	case len(voters) >= need:
 		c.Text = append(c.Text, tr.T("A quorum (%s) has it on disk, but %v does not know it to be committed yet.",
-			strings.Join(holders, ", "), h))
+			strings.Join(voters, ", "), h))
 		cite(c, rule.QuorumCommits)
 	default:
 		c.Text = append(c.Text, tr.T("It is not committed: it is on %d of %d disks, and a quorum is %d. Until it is "+
-			"committed, a new leader can overwrite it.", len(holders), of, need))
+			"committed, a new leader can overwrite it.", len(voters), of, need))
 		cite(c, rule.QuorumCommits, rule.FollowerTruncates)
+	}
+	if len(holders) > len(voters) {
+		c.Text[0] = countingVoters(w, c.Text[0])
 	}
 	addFact(c, tr.T("on disk at"), cmp.Or(strings.Join(holders, ", "), tr.T("none")))
 	if id, _, err := api.Decode(e.Data); err == nil && e.Type == raft.EntryNormal && !etcd.OwnID(id) {
@@ -495,15 +499,19 @@ func whyEntry(w *world.World, h sim.Host, i raft.Index) *wire.Why {
 	return c
 }
 
-// holding names the members that hold this very entry on disk.
-func holding(w *world.World, e raft.Entry) []string {
-	var names []string
+// holding names the members that hold this very entry on disk, and those of them that count toward the quorum.
+func holding(w *world.World, e raft.Entry) (names, voters []string) {
 	for i, m := range w.Members() {
-		if x, ok := m.Directory().WAL().EntryAt(e.Index); ok && x.Term == e.Term {
-			names = append(names, sim.Member(i+1).String())
+		if x, ok := m.Directory().WAL().EntryAt(e.Index); !ok || x.Term != e.Term {
+			continue
+		}
+		name := sim.Member(i + 1).String()
+		names = append(names, name)
+		if slices.Contains(conf(w).Voters, m.ID()) {
+			voters = append(voters, name)
 		}
 	}
-	return names
+	return names, voters
 }
 
 func whyKey(w *world.World, key string) *wire.Why {

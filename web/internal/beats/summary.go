@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -202,7 +203,7 @@ func (b *Beat) outcome() string {
 		return tr.T("%v gets a lease for %d seconds", p.Where, reply.TTL)
 	case api.RangeReply:
 		if reply.Count == 1 && len(reply.KVs) == 1 && reply.KVs[0].Value != "" {
-			return tr.T("The read returns %s", naming.Verbatim(api.Shorten(reply.KVs[0].Value)))
+			return tr.T("The read returns %s", readings.Returned(reply.KVs[0].Value))
 		}
 		return tr.N(int(reply.Count), "The read finds %d key", "The read finds %d keys", reply.Count)
 	}

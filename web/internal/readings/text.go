@@ -3,7 +3,9 @@ package readings
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -20,6 +22,15 @@ func Value(value string) string {
 		return `""`
 	}
 	return printable(value)
+}
+
+// Returned returns a value as a sentence about a read quotes it. One that is not text is described by its size.
+func Returned(value string) string {
+	isControl := func(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }
+	if !utf8.ValidString(value) || strings.ContainsFunc(value, isControl) {
+		return tr.T("%s of binary data", tr.Size(int64(len(value))))
+	}
+	return naming.Verbatim(api.Shorten(value))
 }
 
 // Key returns a key as one line of limited length.
