@@ -25,9 +25,9 @@ func TestDist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Pages, the script that other sites name, and the service worker keep their names.
-	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|^(.*/)?(index\.html|embed\.html|etcd-scope\.js|offline\.js))` +
-		`(\.br|\.gz)?$`)
+	// Pages, the scripts that other sites name, and the service worker keep their names.
+	hashed := regexp.MustCompile(`(\.[0-9a-f]{10}\.\w+|` +
+		`^(.*/)?(index\.html|embed\.html|etcd-scope\.js|etcd-run\.js|offline\.js))(\.br|\.gz)?$`)
 	// So do the pages' folders and saved pictures.
 	ofAPage := regexp.MustCompile(`^(lessons|drills|diagnose|snapshot|planner|editor|play)(/|$)|^\w+\.previews\.json`)
 	for _, name := range files {
