@@ -25,8 +25,9 @@ import (
 // ErrCompiler is returned for a module of a compiler whose tables are not known.
 var ErrCompiler = errors.New("unknown tables")
 
-// gap is how many zeros end a data segment. Measured: from 64 on, more makes a difference of a tenth of a percent.
-const gap = 4096
+// gap is how many zeros end a data segment. A smaller one shortens the file, which hosts limit, but it costs compressed
+// size: below 32, the segments are ten times as many.
+const gap = 32
 
 // Join returns the module with few and long data segments. Nothing else changes, so any compiler will do.
 func Join(file []byte) ([]byte, error) {
