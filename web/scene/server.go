@@ -205,6 +205,18 @@ func arc(r, from, to float64) string {
 		num(b.Y)
 }
 
+// serverTitle is the line beside a small ring. If there is room, it says what the ring is.
+func serverTitle(name, rv string, width float64) string {
+	title := tr.T("API server %s", name)
+	if rv != "" {
+		title += ", " + rv
+	}
+	if textWidth(title, 13, true) <= width {
+		return title
+	}
+	return fit(strings.TrimSpace(name+" "+rv), 13, true, width)
+}
+
 // serverLines are the name of an API server and what its cache has: within the ring if there is room.
 func (d *drawing) serverLines(v *wire.Server, p *Dial) []El {
 	r, ink := d.layout.Dial, "var(--ink-2)"
@@ -218,7 +230,7 @@ func (d *drawing) serverLines(v *wire.Server, p *Dial) []El {
 	if d.layout.beside {
 		x, y, w := p.Note.X-p.At.X, p.Note.Y-p.At.Y, p.Note.W
 		d.taken = append(d.taken, p.Note)
-		return []El{rim(label(x, y+12, fit(strings.TrimSpace(v.Name+" "+rv), 13, true, w), "font-size", "13", "font-weight",
+		return []El{rim(label(x, y+12, serverTitle(v.Name, rv, w), "font-size", "13", "font-weight",
 			"700", "fill", "var(--ink)")), rim(label(x, y+27, fit(v.Note.Brief, 12, false, w), "font-size", "12", "fill", ink))}
 	}
 	var out []El
