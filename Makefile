@@ -333,7 +333,7 @@ size-record: ## record the browser binary's size; say in the commit message why 
 
 .PHONY: transcripts
 transcripts: ## regenerate the expected output of transcript tests, and show the diff to review
-	@for dir in $$(git grep -lE 'cockroachdb/datadriven|runner/document' -- 'core/*_test.go' 'web/*_test.go' | \
+	@for dir in $$(git grep -lE 'cockroachdb/datadriven|runner/document' -- {core,internal,web}/'*_test.go' | \
 			xargs -r -n1 dirname | sort -u); do \
 		$(GO) test -count=1 ./$$dir -args -rewrite; \
 	done

@@ -190,6 +190,10 @@ func (c *carrier) logSources(q *logsQuery, h *Host, s streams) (members []int) {
 		}
 		return members
 	}
+	if q.runtime == "docker" && q.name == "" {
+		c.refuse(&unsupported.Error{What: "the log of all containers", Instead: "Name one, as in: docker logs n1"})
+		return nil
+	}
 	member, exact := q.memberFor(h)
 	if q.selector != "" || q.foreign(exact, h) || q.inner != "etcd" && strings.HasPrefix(q.inner, "etcd") {
 		c.refuse(&unsupported.Error{What: "the log of " + strings.TrimSpace(cmp.Or(q.selector, q.name)+" "+q.inner),

@@ -32,7 +32,9 @@ var programs = [...]struct{ names, instead string }{
 	{"wget", msg.Mark("etcd is already installed, so skip the steps that install it. To query a member, use curl.")},
 	{"rsync ln", msg.Mark("Use scp or cp.")},
 	{"su useradd groupadd adduser usermod", msg.Mark("Leave it out: every command already runs as root.")},
-	{"firewall-cmd ufw setenforce", msg.Mark("Leave the line out.")},
+	{"setenforce", msg.Mark("Leave the line out.")},
+	{"firewall-cmd ufw", msg.Mark("All ports are open. To partition the network, run: split n1 | n2,n3")},
+	{"reboot shutdown poweroff", msg.Mark("To take a member down and bring it back, run: crash n1, restart n1")},
 	{"goreman foreman", msg.Mark("In a run with hosts=empty, run each etcd line of the Procfile with & at its end.")},
 	{"hostnamectl", msg.Mark("Write the name in place of $(hostname). In a new run with hosts=empty, " +
 		"ssh NAME gives you a machine with that name.")},
@@ -64,7 +66,7 @@ var programs = [...]struct{ names, instead string }{
 	{"fg bg disown", msg.Mark("Use jobs, wait or kill.")},
 	{"diff cmp", msg.Mark("Print the files with cat or grep.")},
 	{"apt apt-get yum dnf brew go", msg.Mark("etcdctl, etcdutl and kubectl are already installed.")},
-	{"helm terraform ansible kustomize", msg.Mark("Pass the manifest to: kubectl apply -f -")},
+	{"helm terraform ansible kustomize", msg.Mark("If you have a manifest, pass it to: kubectl apply -f -")},
 	{"strace tcpdump top htop iostat fio", msg.Mark("To see disk latency, type: etcd_disk_wal_fsync_duration_seconds")},
 }
 

@@ -50,7 +50,7 @@ type checkedCommand struct {
 var bySeverity = []tutorial.Status{tutorial.Skipped, tutorial.Ran, tutorial.NotSimulated, tutorial.Differs,
 	tutorial.Failed}
 
-// checkTutorials runs the code blocks of Markdown files.
+// checkTutorials runs the code blocks of Markdown and HTML files.
 func checkTutorials(args []string, s Streams) int {
 	f := flags("check", s)
 	asJSON := f.Bool("json", false, "print the results as JSON")
@@ -117,7 +117,15 @@ func (file *checkedFile) check(config, setup string, s Streams) error {
 	if err != nil {
 		return err
 	}
-	page := markdown.Read(source)
+	var page tutorial.Page
+	switch strings.ToLower(filepath.Ext(file.File)) {
+	case ".html", ".htm":
+		page = markdown.ReadHTML(source)
+	case ".rst", ".adoc", ".asciidoc", ".org", ".tex", ".ipynb":
+		return fmt.Errorf("%s: check reads only Markdown and HTML. Convert the file first", file.File)
+	default:
+		page = markdown.Read(source)
+	}
 	page.Address = filepath.ToSlash(file.File)
 	page.Config = cmp.Or(page.Config, config)
 	page.Setup = cmp.Or(page.Setup, setup)

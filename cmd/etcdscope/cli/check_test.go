@@ -2,6 +2,8 @@ package cli
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -52,6 +54,19 @@ func TestCheckExitCodes(t *testing.T) {
 	} {
 		if code, out, errs := terminal(c.text, append([]string{"check", "-"}, c.args...)...); code != c.want {
 			t.Errorf("%q with %v: exit code %d, want %d\n%s%s", c.text, c.args, code, c.want, out, errs)
+		}
+	}
+}
+
+func TestCheckDoesNotPassAFileThatItCannotRead(t *testing.T) {
+	const page = "<main>\n\n    <p>Read it.</p>\n    <pre>$ etcdctl get a\n\nb</pre></main>"
+	for name, want := range map[string]string{"a.html": "a.html:4: output differs", "a.rst": "only Markdown and HTML"} {
+		file := filepath.Join(t.TempDir(), name)
+		if err := os.WriteFile(file, []byte(page), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		if code, out, errs := terminal("", "check", file); code == ok || !strings.Contains(out+errs, want) {
+			t.Errorf("exit code %d, want %q in:\n%s%s", code, want, out, errs)
 		}
 	}
 }

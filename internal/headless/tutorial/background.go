@@ -44,6 +44,7 @@ func (s *Session) reap() {
 			return false
 		}
 		r.state = Ran
+		r.outlivedBlock = r.block.Done
 		for _, job := range s.world().Console().BackgroundJobs(r.commands[len(r.commands)-1]) {
 			const signaled = 128
 			if job.Exit > signaled {
@@ -85,7 +86,7 @@ func (s *Session) stopAndWait(r *Result) {
 func (s *Session) startServer(r *Result, command string) {
 	if !s.hasHosts() {
 		if s.allMembersUp() {
-			r.end(Skipped, alreadyRunning())
+			s.skipServer(r)
 		} else {
 			s.runInShell(r, command)
 		}
@@ -96,6 +97,13 @@ func (s *Session) startServer(r *Result, command string) {
 	s.makeRoom(r, strings.TrimSuffix(command, "&"))
 	s.runInShell(r, inBackground(command))
 	s.wait(sim.Second, func() bool { return r.state != Running })
+}
+
+// skipServer leaves out an etcd that a ready cluster takes the place of. Once that is in use, the page may mean to
+// change it with new flags.
+func (s *Session) skipServer(r *Result) {
+	r.end(Skipped, alreadyRunning())
+	s.doubtful = s.doubtful || s.hasUsedCluster
 }
 
 func alreadyRunning() msg.Text {

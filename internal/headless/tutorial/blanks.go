@@ -49,7 +49,7 @@ func (s *Session) fillBlanks(r *Result) bool {
 		return true
 	}
 	// A variable may be part of an alternative that is not chosen, and a text with placeholders cannot be parsed.
-	if !s.fill(r, slices.Concat(s.placeholders(r.Text), s.foreignIDs(r))) {
+	if !s.fill(r, slices.Concat(s.placeholders(r.Text), s.foreignIDs(r), s.elidedFlags(r.Text))) {
 		return false
 	}
 	if r.block.Block == Terminal {
@@ -145,6 +145,18 @@ func (s *Session) placeholders(command string) (blanks []Blank) {
 		}
 	}
 	return blanks
+}
+
+var elision = lazy.Regexp(`etcdctl +(?:\.\.\.|…)\s`)
+
+// elidedFlags fills in "etcdctl ... get", with which a page avoids repeating its endpoints and certificates.
+func (s *Session) elidedFlags(command string) []Blank {
+	written := strings.TrimSpace(elision().FindString(command))
+	if written == "" {
+		return nil
+	}
+	value := strings.Join(append([]string{"etcdctl"}, s.values.connection...), " ")
+	return []Blank{{Written: written, Value: value, certain: true}}
 }
 
 // isOptional reports whether something in brackets is a part of a synopsis that can be left out.

@@ -46,7 +46,7 @@ var (
 )
 
 func normalize(line string) string {
-	line = strings.TrimSpace(remark().ReplaceAllString(line, ""))
+	line = strings.TrimSpace(remark().ReplaceAllString(strings.TrimSpace(line), ""))
 	if noise().MatchString(line) || codeblock.TransactionHeading(line) >= 0 {
 		return ""
 	}

@@ -56,6 +56,7 @@ func (s *Session) execute(r *Result) {
 		r.end(NotSimulated, msg.New("The run has stopped, because the cluster broke one of etcd's guarantees"))
 	}
 	s.skipProvisioning(r)
+	s.excuseMissingUnit(r)
 	s.values.learn(r, s.members())
 	s.explainExpiry(r)
 	s.dropRepeatedNotes(r)
@@ -79,7 +80,7 @@ func (s *Session) followGap(r *Result) {
 		s.doubtful = true
 		r.block.lacking = true
 	case status == Failed && r.block.lacking && !misuse().MatchString(r.Printed()):
-		r.end(NotSimulated, msg.New("It has failed, probably because an earlier command was not simulated"))
+		r.end(NotSimulated, msg.New("It probably depends on an earlier command that was not simulated"))
 	}
 }
 
@@ -156,6 +157,8 @@ func (s *Session) dispatch(r *Result) {
 	case s.aborted:
 	case strings.Contains(outlook.stderr, "waiting for the database lock"):
 		s.runWithoutServer(r)
+	case strings.Contains(outlook.stderr, "no leader endpoint given"):
+		s.runInShell(r, s.addressToLeader(r))
 	case outlook.edit != nil:
 		s.editFile(r, outlook.edit)
 	case outlook.endless:
@@ -191,6 +194,7 @@ func inBackground(command string) string {
 // outlook is what a command has done in a copy of the world.
 type outlook struct {
 	endless bool
+	exit    int
 	edit    *shell.Edit
 	stderr  string
 }
@@ -198,13 +202,14 @@ type outlook struct {
 var (
 	loopsForever = lazy.Regexp(`^while +(?:true|:|\[ 1 \])`)
 	takesItsTime = lazy.Regexp(`\b(?:sleep|timeout|wait|rollout|check +perf|check +datascale)\b`)
+	mayGoOn      = lazy.Regexp(`\b(?:watch|keep-alive|elect|proxy|for|while|xargs)\b|kubectl .* -w\b`)
 	holdsLock    = lazy.Regexp(`etcdctl .*\block\b`)
 )
 
 // foresee finds out whether a command would end by itself. Trying it is more reliable than reading it, because it may
 // hide behind an alias, a variable or a container.
 func (s *Session) foresee(command string) outlook {
-	patience := 20 * sim.Second
+	patience := 150 * sim.Second // A request to an API server that has lost etcd takes a minute to fail.
 	switch {
 	case loopsForever().MatchString(command):
 		return outlook{endless: !strings.Contains(command, "break")}
@@ -212,6 +217,8 @@ func (s *Session) foresee(command string) outlook {
 		patience = 3 * sim.Second
 	case takesItsTime().MatchString(command):
 		return outlook{}
+	case mayGoOn().MatchString(command):
+		patience = 20 * sim.Second
 	}
 	return s.try(s.world().Clone(), command, patience)
 }
@@ -219,15 +226,18 @@ func (s *Session) foresee(command string) outlook {
 func (s *Session) try(w *world.World, command string, patience sim.Time) (o outlook) {
 	id, first := w.Console().Commands()+1, w.Console().Printed().Len()
 	if w.Do(script.Shell{Text: command}) != nil {
-		return o // The run itself will report the error.
+		return outlook{exit: 1} // The run itself will report the error.
 	}
 	o.endless = !s.advance(w, w.Advance, patience, func() bool { return hasReturned(w, id) })
 
 	all := w.Console().Printed()
 	for i := max(first, all.First()); i < all.Len(); i++ {
 		if p := all.Ref(i); p.ID == id {
-			_, stderr, _ := p.Text()
+			_, stderr, exit := p.Text()
 			o.stderr += stderr
+			if p.Done {
+				o.exit = exit
+			}
 			if p.Edit() != nil {
 				o.edit = p.Edit()
 			}
@@ -276,6 +286,12 @@ func (s *Session) runInShell(r *Result, text string) {
 	}
 }
 
+// succeeds tries a command in a copy of the world, so that it leaves no trace in the run.
+func (s *Session) succeeds(command string) bool {
+	o := s.try(s.world().Clone(), command, sim.Minute)
+	return !o.endless && o.exit == 0
+}
+
 // quietly runs a command that the reader does not see, and returns its exit code.
 func (s *Session) quietly(text string) int {
 	r := &Result{state: Working}
@@ -285,5 +301,9 @@ func (s *Session) quietly(text string) int {
 	s.Collect()
 	s.wait(sim.Minute, func() bool { return hasReturned(s.world(), r.commands[0]) })
 	delete(s.listeners, r.commands[0])
+	if s.world().Console().PromptingCommand(reader()) == r.commands[0] {
+		_ = s.run.Do(script.Interrupt{}) // It is waiting for a password, so there is a command to interrupt.
+		return 1
+	}
 	return r.Exit
 }

@@ -1,6 +1,7 @@
 package tutorial
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 // answers at any address unless the page has given it some. Elsewhere, this run's take the place of the page's.
 
 var (
-	etcdAddress = lazy.Regexp(`(?:^|[\s/=,"'])([A-Za-z0-9][\w.-]*):23(?:79|80)\b`)
+	etcdAddress = lazy.Regexp(`(?:^|[\s/=,"'])((?:[A-Za-z]|\d+[A-Za-z_.-])[\w.-]*):23(?:79|80)\b`)
 	ipAddress   = lazy.Regexp(`\b(\d{1,3}(?:\.\d{1,3}){3})\b`)
 	remoteHost  = lazy.Regexp(`^(?:[\w.-]+@)?([A-Za-z0-9][\w.-]*)(:|$)`)
 	machineName = lazy.Regexp(`^n[1-9]$`)
@@ -62,7 +63,12 @@ func (s *Session) foreignHosts(command string) (blanks []Blank) {
 	}
 	for _, host := range captures(append(addresses.FindAllStringSubmatch(command, -1),
 		etcdAddress().FindAllStringSubmatch(command, -1)...)) {
-		add(host, func(m liveMember) string { return hostOf(m.peerURL) })
+		add(host, func(m liveMember) string {
+			if client := hostOf(m.clientURL); client != "" && !isLocal(client) && !strings.Contains(command, ":2380") {
+				return client
+			}
+			return hostOf(m.peerURL)
+		})
 	}
 	return blanks
 }
@@ -137,18 +143,23 @@ func (s *Session) counterpart(host string) (m liveMember, found bool) {
 	return members[slices.Index(*seen, host)%len(members)], true
 }
 
+var (
+	certificateOption = lazy.Regexp(`(?i)(?:--|ETCDCTL_)(cacert|cert|key)[= ]+["']?([^\s"'<\\;]+)`)
+	kubeadmFiles      = map[string]string{"cacert": "ca.crt", "cert": "server.crt", "key": "server.key"}
+)
+
 // foreignCertificates returns kubeadm's files for those in etcdctl's flags and variables that do not exist.
 func (s *Session) foreignCertificates(command string) (blanks []Blank) {
-	words := firstWords(command)
-	if !s.isKubeadm() || words.Has("exec") || words.Program() != "etcdctl" && !strings.Contains(command, "ETCDCTL_") {
+	if !s.isKubeadm() || !strings.Contains(strings.ToLower(command), "etcdctl") {
 		return nil
 	}
-	for _, file := range [][2]string{{"cacert", "ca.crt"}, {"cert", "server.crt"}, {"key", "server.key"}} {
-		for _, name := range []string{"--" + file[0], "ETCDCTL_" + strings.ToUpper(file[0])} {
-			written := words.Flag(name)
-			if written != "" && !strings.HasPrefix(written, "<") && !s.exists(written) && !hasBlank(blanks, written) {
-				blanks = append(blanks, Blank{Written: written, Value: kubeadmCertificates + file[1], certain: true})
-			}
+	for _, at := range certificateOption().FindAllStringSubmatchIndex(command, -1) {
+		option, written := strings.ToLower(command[at[2]:at[3]]), command[at[4]:at[5]]
+		// A script, an inner shell or the rest of the line may set a variable or change the directory first.
+		isNested := codeblock.IsText(command, at[0]) || len(codeblock.Split(command[:at[1]])) > 1
+		isUnknown := isNested && (!path.IsAbs(written) || strings.Contains(written, "$"))
+		if !isUnknown && !s.exists(written) && !hasBlank(blanks, written) {
+			blanks = append(blanks, Blank{Written: written, Value: kubeadmCertificates + kubeadmFiles[option], certain: true})
 		}
 	}
 	return blanks

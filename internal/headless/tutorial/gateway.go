@@ -88,7 +88,7 @@ func (s *Session) passThroughGateway(r *Result) bool {
 func (s *Session) reachableEndpoint(g *gateway) string {
 	bare := func(endpoint string) string { return strings.TrimPrefix(endpoint, "http://") }
 	for _, endpoint := range g.endpoints {
-		if s.quietly("etcdctl --endpoints "+quote(endpoint)+" endpoint status") == 0 {
+		if s.succeeds("etcdctl --endpoints " + quote(endpoint) + " endpoint status") {
 			return bare(endpoint)
 		}
 	}

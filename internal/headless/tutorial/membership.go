@@ -23,15 +23,19 @@ func (s *Session) followProse(r *Result) (done bool) {
 	if joining := s.unstarted(); joining != nil && !s.Tutorial.startsServerAfter(r.block.Block, r.Command.Line) {
 		switch {
 		case startsService(words), isCompose(words) && words.Has("up"):
-			s.startJoining(r, *joining)
 			r.Command.Output = nil
 			r.state = Ran
+			if !s.startJoining(r, *joining) {
+				r.end(NotSimulated, cannotJoin(*joining))
+			}
 			return true
 		case clearsMachine().MatchString(r.Text):
 			r.end(Skipped, msg.New("This is meant for the new member's machine, which has nothing on it yet"))
 			return true
 		case needsCluster(words) && s.expectsStarted(r):
-			s.startJoining(r, *joining)
+			if !s.startJoining(r, *joining) {
+				r.note(cannotJoin(*joining))
+			}
 		}
 	}
 	if words.Program() == "etcdctl" {
@@ -73,10 +77,20 @@ func (s *Session) expectsStarted(r *Result) bool {
 	return !addedHere && !showsWaiting && !strings.Contains(r.Text, "member remove")
 }
 
-func (s *Session) startJoining(r *Result, m liveMember) {
+// startJoining starts a member that has been added, and reports whether it has joined.
+func (s *Session) startJoining(r *Result, m liveMember) bool {
 	s.quietly(fmt.Sprintf("wipe %[1]v; restart %[1]v --initial-cluster-state existing", m.host))
 	s.wait(settling, nil)
+	if slices.ContainsFunc(s.members(), func(now liveMember) bool { return now.id == m.id && !now.up }) {
+		s.doubtful = true
+		return false
+	}
 	r.note(msg.New("The member at %s was started, as the page expects", m.peerURL))
+	return true
+}
+
+func cannotJoin(m liveMember) msg.Text {
+	return msg.New("The member at %s could not be started. The Logs view shows why", m.peerURL)
 }
 
 var localEndpoint = lazy.Regexp(`^(?:https?://)?(?:127\.0\.0\.1|localhost):2379$`)
@@ -94,9 +108,7 @@ func (s *Session) avoidDownMember(r *Result, words codeblock.Words) {
 	members := s.members()
 	own := slices.IndexFunc(members, func(m liveMember) bool { return m.host == sim.Member(vars.Login()) })
 	other := slices.IndexFunc(members, func(m liveMember) bool { return m.up && !m.learner })
-	expectsError := showsError().MatchString(strings.Join(r.Command.Output, "\n")) ||
-		slices.ContainsFunc(r.Command.Comments, predictsError().MatchString)
-	if other < 0 || own >= 0 && (members[own].up || expectsError) {
+	if other < 0 || own >= 0 && (members[own].up || r.expectsError()) {
 		return
 	}
 	endpoint := fmt.Sprintf("%v:2379", members[other].host)
@@ -106,4 +118,33 @@ func (s *Session) avoidDownMember(r *Result, words codeblock.Words) {
 		r.Text = strings.Replace(r.Text, written, endpoint, 1)
 	}
 	r.note(msg.New("The member on this machine is down, so this was sent to %s", members[other].name))
+}
+
+func (r *Result) expectsError() bool {
+	return showsError().MatchString(strings.Join(r.Command.Output, "\n")) ||
+		slices.ContainsFunc(r.Command.Comments, predictsError().MatchString)
+}
+
+// addressToLeader rewrites a move-leader that is not sent to the leader, since the author's run had a different one.
+// It returns the command's text. Unlike the rules above, it applies to any machines.
+func (s *Session) addressToLeader(r *Result) string {
+	members := s.members()
+	leader := slices.IndexFunc(members, func(m liveMember) bool { return m.leader })
+	words := firstWords(r.Text).Bare()
+	isAsPublished := r.block.Block >= 0 && r.block.Text == "" && !r.Extra
+	if leader < 0 || words.Program() != "etcdctl" || !isAsPublished || r.expectsError() {
+		return r.Text
+	}
+
+	endpoint := members[leader].clientURL
+	text := r.Text[:words[0].Start] + "ETCDCTL_ENDPOINTS=" + endpoint + " " + r.Text[words[0].Start:]
+	if written := words.Flag("--endpoints"); written != "" {
+		text = strings.Replace(r.Text, written, endpoint, 1)
+	}
+	if strings.Contains(s.foresee(text).stderr, "Error") {
+		return r.Text
+	}
+	r.Text = text
+	r.note(msg.New("move-leader has to go to the leader, so this was sent to %s", members[leader].name))
+	return text
 }

@@ -14,14 +14,19 @@ import (
 
 // exists reports whether there is a file. Its path may have variables.
 func (s *Session) exists(file string) bool {
+	if rest, isInHome := strings.CutPrefix(file, "~/"); isInHome {
+		file = "$HOME/" + rest
+	}
 	if strings.ContainsAny(file, "\"`\\~") || strings.Contains(file, "$(") {
 		return true // Looking might do more than that.
 	}
-	return s.quietly(`[ -e "`+file+`" ]`) == 0
+	return s.succeeds(`[ -e "` + file + `" ]`)
 }
 
 var writtenFile = lazy.Regexp(`^(?:sudo +)?(?:cat|echo|tee)\b[^\n]*?(?:> *|tee +(?:-a +)?)` +
 	`(/(?:etc|opt|usr|var)/[\w./-]+)`)
+
+var programDirectory = lazy.Regexp(`^/usr/(?:local/)?s?bin\b`)
 
 // provideFiles creates what a command needs and does not find, and says so.
 func (s *Session) provideFiles(r *Result) {
@@ -37,6 +42,10 @@ func (s *Session) provideFiles(r *Result) {
 		s.provideDirectory(r, words.At(1))
 	case program == "etcdctl" && words.Has("save") && path.IsAbs(snapshotFile(words)) && s.hasHosts():
 		s.provideDirectory(r, path.Dir(snapshotFile(words)))
+	case program == "cp" || program == "mv":
+		if directory := programDirectory().FindString(words.At(len(words) - 1)); directory != "" {
+			s.provideDirectory(r, directory)
+		}
 	case codeblock.OpensEditor(r.Text) && path.IsAbs(words.At(1)):
 		s.provideDirectory(r, path.Dir(words.At(1)))
 	case program == "cat" && len(words) == 2 && !strings.ContainsAny(r.Text, "<>|"):

@@ -57,16 +57,23 @@ func modernize(command string) (string, []msg.Text) {
 		return command, nil
 	}
 
-	words := []string{command[:call[0].Start] + "etcdutl"}
+	_, others := splitClientFlags(command, call)
+	command = command[:call[0].Start] + "etcdutl " + strings.Join(others, " ")
+	return command, []msg.Text{msg.New("Since etcd 3.6, %s needs etcdutl and not etcdctl", moved)}
+}
+
+// splitClientFlags separates the clientFlags and their values from etcdctl's other arguments, all as they are written.
+func splitClientFlags(command string, call codeblock.Words) (client, others []string) {
 	for i := 1; i < len(call); i++ {
-		name, _, glued := strings.Cut(call[i].Text, "=")
-		if !slices.Contains(clientFlags, name) {
-			words = append(words, command[call[i].Start:call[i].End])
-		} else if !glued {
-			i++
+		name, _, _ := strings.Cut(call[i].Text, "=")
+		written := command[call[i].Start:call[i].End]
+		if slices.Contains(clientFlags, name) || slices.Contains(clientFlags, call[i-1].Text) {
+			client = append(client, written)
+		} else {
+			others = append(others, written)
 		}
 	}
-	return strings.Join(words, " "), []msg.Text{msg.New("Since etcd 3.6, %s needs etcdutl and not etcdctl", moved)}
+	return client, others
 }
 
 // synonyms are other ways to say something that the shell has.

@@ -58,6 +58,7 @@ type Result struct {
 	commands      []uint64 // the numbers in the console under which it prints
 	isServer      bool
 	jobless       bool    // it keeps running until it is stopped, even without a job in the shell
+	outlivedBlock bool    // it ended by itself after the reader had moved on
 	typedPassword bool    // the reader has replaced the suggestion
 	watches       []int64 // that were typed at watch -i
 }
@@ -157,6 +158,10 @@ func (r *Result) Status() Status {
 	switch {
 	case slices.ContainsFunc(r.Output, Piece.IsRefusal):
 		return NotSimulated
+	case r.foundNothing() && matches(shown, nil, false):
+		return Ran
+	case r.foundNothing():
+		return Differs
 	case r.Exit != 0 && shown == nil && slices.ContainsFunc(r.Command.Comments, predictsError().MatchString):
 		return Ran
 	case r.Exit != 0 && !showsError().MatchString(strings.Join(shown, "\n")):
@@ -169,9 +174,22 @@ func (r *Result) Status() Status {
 	return Ran
 }
 
+// foundNothing reports whether a command has ended with 1 only because its grep had no match.
+func (r *Result) foundNothing() bool {
+	if r.Exit != 1 || len(r.Output) > 0 || strings.Contains(r.Text, "2>") || strings.Contains(r.Text, "&&") {
+		return false
+	}
+	commands := codeblock.Split(r.Text)
+	return commands != nil && slices.Contains([]string{"grep", "egrep"}, commands[len(commands)-1].Program())
+}
+
 // Verdict is Status for a page that has been run to its end, when a watch has printed all that it is going to.
 func (r *Result) Verdict() Status {
 	status := r.Status()
+	// A watch that the reader would have stopped by now is canceled when a later block takes the quorum away.
+	if status == Failed && r.outlivedBlock && strings.Contains(r.Printed(), "canceled (etcdserver: no leader)") {
+		status = Stopped
+	}
 	if status != Running && status != Stopped {
 		return status
 	}
@@ -197,6 +215,9 @@ func (r *Result) Remarks() (list []msg.Text) {
 		} else {
 			list = append(list, msg.New("In place of %s, this run uses: %s", replaced.Written, replaced.Value))
 		}
+	}
+	if r.foundNothing() {
+		list = append(list, msg.New("grep found no match"))
 	}
 	for _, note := range r.Notes {
 		if !slices.ContainsFunc(routine, func(part string) bool { return strings.Contains(note.Template, part) }) {

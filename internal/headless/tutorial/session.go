@@ -42,6 +42,9 @@ type Session struct {
 	doubtful   bool
 	noted      map[string][2]int // the block and the line that each note came with first
 
+	hasUsedCluster bool // the reader has sent it a request
+	hasPackage     bool // the page has tried to install etcd with a package manager
+
 	values      values
 	servers     map[string]*server // by the name that Docker or goreman has for them
 	gateways    []*gateway

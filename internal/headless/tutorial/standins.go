@@ -26,7 +26,11 @@ func (s *Session) standIn(r *Result) bool {
 	isCompose := isCompose(words)
 	verb := words.Index("stop", "kill", "rm", "start", "restart")
 	switch {
-	case !s.hasHosts() && (runsContainer || isCompose && words.Has("up")):
+	case !s.hasHosts() && isCompose && words.Has("up") && s.resumeServices(r, words):
+		return false
+	case !s.hasHosts() && runsContainer:
+		s.skipServer(r)
+	case !s.hasHosts() && isCompose && words.Has("up"):
 		r.end(Skipped, alreadyRunning())
 	case !s.hasHosts() && startsService(words) && words.Has("--now") && s.allMembersUp():
 		r.end(Skipped, alreadyRunning())
@@ -54,12 +58,16 @@ func (s *Session) standIn(r *Result) bool {
 	case (isDocker(words) || isCompose) && verb > 0 && verb <= 2:
 		s.controlMembers(r, words.At(verb), words[verb+1:])
 		return false
-	case (isDocker(words) || words.Program() == "kubectl") && words.Has("exec", "run"):
+	case (isDocker(words) || isKubectl(words)) && words.Has("exec", "run"):
 		return s.enterContainer(r, words)
 	default:
 		return false
 	}
 	return true
+}
+
+func isKubectl(words codeblock.Words) bool {
+	return words.Program() == "kubectl" || words.Program() == "k"
 }
 
 func (s *Session) runContainer(r *Result, c container) {
@@ -77,7 +85,7 @@ func (s *Session) runContainer(r *Result, c container) {
 func (s *Session) enterContainer(r *Result, words codeblock.Words) bool {
 	last := words[len(words)-1:]
 	if program := last.Program(); program == "sh" || program == "bash" {
-		if words.Program() == "kubectl" && !strings.Contains(r.Text, "etcd") {
+		if isKubectl(words) && !strings.Contains(r.Text, "etcd") {
 			return false
 		}
 		r.end(Skipped, msg.New("There is no separate shell in the container. The next commands run on its host"))
@@ -152,6 +160,21 @@ func (s *Session) controlMembers(r *Result, verb string, containers codeblock.Wo
 	}
 }
 
+// resumeServices rewrites docker compose up to start the members that are down, and reports whether there are any. If
+// it names some, the others stay down.
+func (s *Session) resumeServices(r *Result, words codeblock.Words) bool {
+	members := s.members()
+	namesSome := slices.ContainsFunc(members, func(m liveMember) bool { return words.Has(m.name) })
+	var stopped codeblock.Words
+	for _, m := range members {
+		if !m.up && m.name != "" && (!namesSome || words.Has(m.name)) {
+			stopped = append(stopped, codeblock.Word{Text: m.name})
+		}
+	}
+	s.controlMembers(r, "start", stopped)
+	return stopped != nil
+}
+
 func startsProcfile(words codeblock.Words) bool {
 	file := words.Flag("-f")
 	return words.Program() == "goreman" && words.Has("start") && !words.Has("run") && (file == "" || file == "Procfile")
@@ -162,7 +185,7 @@ func (s *Session) goreman(r *Result, words codeblock.Words) bool {
 	if at := words.Index("run"); at >= 0 && at+2 < len(words) {
 		return s.control(r, words.At(at+1), words[at+2:])
 	}
-	if !startsProcfile(words) || s.quietly("[ -e Procfile ]") == 0 {
+	if !startsProcfile(words) || s.exists("Procfile") {
 		return false
 	}
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial"
 	"github.com/etcdscope/etcdscope/internal/headless/tutorial/markdown"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -69,6 +70,27 @@ func TestAPageHasLimits(t *testing.T) {
 	got := transcript(strings.Repeat("```\netcdctl get a\n```\n", tutorial.MaxBlocks+1))
 	if !strings.Contains(got, "a page can have 1000 code blocks") {
 		t.Error(got)
+	}
+}
+
+// "Open in simulator" shows every command of the run on its timeline.
+func TestLookingForAFileLeavesNoCommandInTheRun(t *testing.T) {
+	page, err := tutorial.Read(markdown.Read("```\netcdctl put a 1\ncd /tmp\n```"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := run.New(page.Start.Config, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := tutorial.NewSession(page, r)
+	defer s.Close()
+	for s.Run(0, ""); s.Busy(); {
+		s.Work()
+	}
+	commands := fmt.Sprint(r.Head().Tape())
+	if !strings.Contains(commands, "cd /tmp") || strings.Contains(commands, "-e") {
+		t.Error(commands)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/lazy"
 	"github.com/etcdscope/etcdscope/internal/base/order"
+	"github.com/etcdscope/etcdscope/internal/headless/codeblock"
 	"github.com/etcdscope/etcdscope/internal/msg"
 )
 
@@ -19,12 +20,13 @@ import (
 
 // values is what a session has learned from the commands so far.
 type values struct {
-	ids       map[string]string // this run's, by the author's
-	leases    []string          // that have been granted, oldest first
-	revoked   []string
-	chosen    map[string]string // what the reader has entered for each placeholder
-	passwords map[string]string // by user
-	snapshot  string            // the file that was saved last
+	ids        map[string]string // this run's, by the author's
+	leases     []string          // that have been granted, oldest first
+	revoked    []string
+	chosen     map[string]string // what the reader has entered for each placeholder
+	passwords  map[string]string // by user
+	snapshot   string            // the file that was saved last
+	connection []string          // the flags that etcdctl last connected with
 
 	founders         []liveMember // the members after the setup
 	addresses, names []string     // of the author's hosts, in order of appearance
@@ -50,6 +52,10 @@ func (v *values) learn(r *Result, members []liveMember) {
 	v.revoked = append(v.revoked, captures(revokedLease().FindAllStringSubmatch(printed, -1))...)
 	if words := firstWords(r.Text); words.Program() == "etcdctl" && words.Has("save") && r.Status() != Failed {
 		v.snapshot = snapshotFile(words)
+	}
+
+	if connection, _ := splitClientFlags(r.Text, codeblock.Etcdctl(r.Text)); connection != nil {
+		v.connection = connection
 	}
 
 	shown := slices.Concat(r.Command.Output, r.Command.Comments)
@@ -228,7 +234,7 @@ func (s *Session) currentValue(kind string, at slot) string {
 		return s.world().Directory(members[0].host)
 	case kind == "node":
 		return members[0].name
-	case kind == "pod":
+	case kind == "pod" && strings.Contains(strings.ToLower(at.before+at.written+at.after), "etcd"):
 		return "etcd-" + members[0].name
 	case kind == "revision":
 		return strconv.FormatInt(s.authority().Store().Revision(), 10)

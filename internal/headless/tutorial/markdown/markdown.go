@@ -4,7 +4,6 @@ package markdown
 
 import (
 	"bytes"
-	"html"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,9 +17,6 @@ import (
 
 var (
 	frontMatter = regexp.MustCompile(`\A(?s:---\n.*?\n---|\+\+\+\n.*?\n\+\+\+)\n`)
-	tag         = regexp.MustCompile(`<(/?)(div|script|section|span)\b((?:[^>"']|"[^"]*"|'[^']*')*)>`)
-	attribute   = regexp.MustCompile(`data-etcd-(\w+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s>]+)))?`)
-	comment     = regexp.MustCompile(`(?s)<!--.*?-->`)
 	fence       = regexp.MustCompile("(?m)^\\s*(?:```|~~~)")
 )
 
@@ -65,7 +61,7 @@ func (r *reader) read(source []byte, skipped int) {
 			if n.HasClosure() {
 				body = slices.Concat(body, n.ClosureLine.Value(source))
 			}
-			r.readTags(comment.ReplaceAllString(string(body), ""))
+			r.readHTML(string(body), line)
 		default:
 			r.intro.Write(body)
 			r.intro.WriteString("\n")
@@ -92,26 +88,4 @@ func (r *reader) addBlock(code string, line int) {
 		}
 	}
 	r.page.Sources = append(r.page.Sources, s)
-}
-
-func (r *reader) readTags(markup string) {
-	for _, t := range tag.FindAllStringSubmatch(markup, -1) {
-		if t[1] == "/" {
-			r.open = r.open[:max(len(r.open)-1, 0)]
-			continue
-		}
-		attributes := map[string]string{}
-		for _, a := range attribute.FindAllStringSubmatch(t[3], -1) {
-			attributes[a[1]] = html.UnescapeString(a[2] + a[3] + a[4])
-		}
-		if config, found := attributes["config"]; found {
-			r.page.Config = config
-		}
-		if setup, found := attributes["setup"]; found {
-			r.page.Setup = setup
-		}
-		if !strings.HasSuffix(t[3], "/") {
-			r.open = append(r.open, attributes)
-		}
-	}
 }
