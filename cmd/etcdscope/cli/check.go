@@ -179,7 +179,7 @@ func commandReport(blockLine int, r *tutorial.Result) checkedCommand {
 	if r.Mistakes != nil {
 		c.Status, c.Reason = tutorial.Failed, strings.Join(msg.Strings(r.Mistakes), ". ")
 	}
-	if r.Doubtful && (c.Status == tutorial.Failed || c.Status == tutorial.Differs) {
+	if r.Doubtful && c.Status != tutorial.Skipped && c.Status != tutorial.NotSimulated {
 		c.Notes = append(c.Notes, tutorial.Doubt().String())
 	}
 	return c

@@ -25,7 +25,10 @@ const (
 
 	relatedPrograms = `alias|cat|cd|cfssl|cp|crictl|curl|docker|docker-compose|du|echo|exit|export|goreman|grep|` +
 		`hostname|issue-cert|journalctl|k|kill|kubeadm|ls|mkdir|mv|nano|openssl|pkill|podman|ps|rm|scp|sed|sleep|` +
-		`source|ss|ssh|systemctl|tee|touch|unset|vi|vim`
+		`source|ss|ssh|systemctl|tee|touch|unset|vi|vim|` + faultPrograms
+	// Most of these are not simulated, but the blocks after them have to carry a warning.
+	faultPrograms = `dd|fallocate|firewall-cmd|gunzip|gzip|ifdown|ip link|iptables|killall|nft|poweroff|reboot|rsync|` +
+		`service etcd|shutdown|stress-ng|tar|tc qdisc|truncate|ufw|umount`
 )
 
 // Patterns are the expressions that Choose uses. All but Foreign match line by line.

@@ -84,6 +84,8 @@ func (s *Session) fill(r *Result, blanks []Blank) bool {
 			s.values.passwords[b.user] = b.Value
 		} else if !b.certain && b.Choices == nil {
 			s.values.chosen[b.Written] = b.Value
+		} else if b.Choices != nil && identifier().MatchString(b.Written) && !strings.Contains(r.Text, "update") {
+			s.values.ids[b.Written] = b.Value // The URL in an update says more about the member than a reused ID does.
 		}
 		r.Replacements = append(r.Replacements, Replacement{b.Written, b.Value})
 	}

@@ -45,6 +45,7 @@ func (s *Session) execute(r *Result) {
 	}
 	starts := s.starts()
 	if !s.skipInstallation(r) && s.fillBlanks(r) && s.passThroughGateway(r) && !s.followProse(r) && !s.standIn(r) {
+		s.noteDroppedVariables(r)
 		s.dispatch(r)
 	}
 	if r.state == Working && r.commands == nil {
@@ -55,6 +56,8 @@ func (s *Session) execute(r *Result) {
 	if s.world().Broken() != nil {
 		r.end(NotSimulated, msg.New("The run has stopped, because the cluster broke one of etcd's guarantees"))
 	}
+	s.doubtMergedHosts(r)
+	r.requireFailure()
 	s.skipProvisioning(r)
 	s.excuseMissingUnit(r)
 	s.values.learn(r, s.members())
@@ -92,7 +95,7 @@ func (s *Session) dropRepeatedNotes(r *Result) {
 		if !seen {
 			s.noted[note.String()] = place
 		}
-		return seen && first != place && r.Exit == 0 && !r.isServer
+		return seen && first != place && r.Exit == 0 && !r.isServer && !r.redirected
 	})
 }
 

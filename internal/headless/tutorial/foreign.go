@@ -122,7 +122,7 @@ func (s *Session) counterpart(host string) (m liveMember, found bool) {
 	isOwn := func(m liveMember) bool {
 		return slices.Contains([]string{m.name, hostOf(m.peerURL), hostOf(m.clientURL)}, host)
 	}
-	isKnown := slices.ContainsFunc(slices.Concat(members, s.members()), isOwn)
+	isKnown := s.values.hosts[host] || slices.ContainsFunc(slices.Concat(members, s.members()), isOwn)
 	if isKnown || isLocal(host) || machineName().MatchString(host) {
 		return m, false
 	}

@@ -38,11 +38,13 @@ func (s *Session) followProse(r *Result) (done bool) {
 			}
 		}
 	}
-	if words.Program() == "etcdctl" {
+	if words.Program() == "etcdctl" && !isCondition().MatchString(r.Text) {
 		s.avoidDownMember(r, words)
 	}
 	return false
 }
+
+var isCondition = lazy.Regexp(`^(?:if|while|until|!) `)
 
 var clearsMachine = lazy.Regexp(`^(?:sudo +)?(?:systemctl +stop +etcd|(?:rm|mv) .*etcd|sed .*etcd)`)
 
@@ -101,7 +103,8 @@ func (s *Session) avoidDownMember(r *Result, words codeblock.Words) {
 	vars := s.world().Console().Vars(reader())
 	_, hasVariable := vars.Get("ETCDCTL_ENDPOINTS")
 	written := words.Flag("--endpoints")
-	if hasVariable || written != "" && !localEndpoint().MatchString(written) || !needsCluster(words) {
+	testsMember := words.Has("endpoint") && !words.Has("--cluster") || strings.Contains(r.Text, "||")
+	if hasVariable || written != "" && !localEndpoint().MatchString(written) || !needsCluster(words) || testsMember {
 		return
 	}
 
@@ -117,6 +120,7 @@ func (s *Session) avoidDownMember(r *Result, words codeblock.Words) {
 	} else {
 		r.Text = strings.Replace(r.Text, written, endpoint, 1)
 	}
+	r.redirected = true
 	r.note(msg.New("The member on this machine is down, so this was sent to %s", members[other].name))
 }
 
@@ -145,6 +149,7 @@ func (s *Session) addressToLeader(r *Result) string {
 		return r.Text
 	}
 	r.Text = text
+	r.redirected = true
 	r.note(msg.New("move-leader has to go to the leader, so this was sent to %s", members[leader].name))
 	return text
 }

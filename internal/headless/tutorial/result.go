@@ -58,6 +58,7 @@ type Result struct {
 	commands      []uint64 // the numbers in the console under which it prints
 	isServer      bool
 	jobless       bool    // it keeps running until it is stopped, even without a job in the shell
+	redirected    bool    // it was sent to another member than the page says
 	outlivedBlock bool    // it ended by itself after the reader had moved on
 	typedPassword bool    // the reader has replaced the suggestion
 	watches       []int64 // that were typed at watch -i

@@ -37,6 +37,10 @@ func (s *Session) standIn(r *Result) bool {
 	case !s.hasHosts() && startsService(words) && s.allMembersUp():
 		r.note(msg.New("This cluster was started in advance, so it does not read unit files or configuration files"))
 		return false
+	case !s.hasHosts() && words.Program() == "systemctl" && words.Has("disable") && words.Has("--now") &&
+		words.Has("etcd", "etcd.service"):
+		r.Text = "systemctl stop etcd"
+		return false
 	case !s.hasHosts() && words.Program() == "systemctl" && words.Has("status") && words.Has("etcd", "etcd.service"):
 		r.Text = "systemctl is-active etcd"
 		r.Command.Output = nil

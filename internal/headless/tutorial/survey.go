@@ -139,7 +139,10 @@ func (s *survey) members() (list []member) {
 		list = append(list, member{row[1], row[2], row[3]})
 	}
 	if list == nil {
-		return s.founders()
+		list = s.founders()
+	}
+	if list == nil {
+		list = s.machines()
 	}
 	return list
 }
@@ -176,7 +179,8 @@ func (s *survey) startsOwnUnit(words codeblock.Words) bool {
 }
 
 func startsService(words codeblock.Words) bool {
-	return words.Program() == "systemctl" && words.Has("start", "restart", "--now") && words.Has("etcd", "etcd.service")
+	return words.Program() == "systemctl" && words.Has("etcd", "etcd.service") &&
+		(words.Has("start", "restart") || words.Has("enable") && words.Has("--now"))
 }
 
 func needsCluster(words codeblock.Words) bool {

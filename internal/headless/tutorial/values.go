@@ -28,12 +28,14 @@ type values struct {
 	snapshot   string            // the file that was saved last
 	connection []string          // the flags that etcdctl last connected with
 
-	founders         []liveMember // the members after the setup
-	addresses, names []string     // of the author's hosts, in order of appearance
+	founders         []liveMember    // the members after the setup
+	hosts            map[string]bool // the names and addresses that members have had
+	addresses, names []string        // of the author's hosts, in order of appearance
 }
 
 func newValues() values {
-	return values{ids: map[string]string{}, chosen: map[string]string{}, passwords: map[string]string{}}
+	return values{ids: map[string]string{}, chosen: map[string]string{}, passwords: map[string]string{},
+		hosts: map[string]bool{}}
 }
 
 var (
@@ -44,6 +46,10 @@ var (
 
 // learn pairs the IDs in a command's output with those in the output that the page shows for it.
 func (v *values) learn(r *Result, members []liveMember) {
+	for _, m := range members {
+		v.hosts[m.name], v.hosts[hostOf(m.peerURL)], v.hosts[hostOf(m.clientURL)] = true, true, true
+	}
+
 	printed := r.Printed()
 	for _, m := range grantedLease().FindAllStringSubmatch(printed, -1) {
 		v.leases = append(v.leases, m[1])
