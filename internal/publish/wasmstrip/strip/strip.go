@@ -25,9 +25,12 @@ import (
 // ErrCompiler is returned for a module of a compiler whose tables are not known.
 var ErrCompiler = errors.New("unknown tables")
 
-// gap is how many zeros end a data segment. A smaller one shortens the file, which hosts limit, but it costs compressed
-// size: below 32, the segments are ten times as many.
-const gap = 32
+// gap is how many zeros end a data segment. Measured: from 64 on, more makes a difference of a tenth of a percent.
+const gap = 4096
+
+// shippedGap is the gap for Strip, whose output has to fit a host's limit for one file. A shorter gap leaves more zeros
+// out but compresses slightly worse. Below this one, the segments are ten times as many.
+const shippedGap = 32
 
 // Join returns the module with few and long data segments. Nothing else changes, so any compiler will do.
 func Join(file []byte) ([]byte, error) {
@@ -135,7 +138,7 @@ func (m *module) strip(t *tables) error {
 	if err != nil {
 		return err
 	}
-	(*m)[i].body = t.mem.encode(gap)
+	(*m)[i].body = t.mem.encode(shippedGap)
 	return nil
 }
 

@@ -110,6 +110,31 @@ func TestJoin(t *testing.T) {
 	}
 }
 
+func TestStripLeavesOutZerosWithFarFewerSegmentsThanTheLinker(t *testing.T) {
+	data := func(file []byte) []byte {
+		m, err := parseModule(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		i, err := m.find(sectionData)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return m[i].body
+	}
+	before := compile(t)
+	after, err := Strip(before)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if bytes.Contains(data(after), make([]byte, 32)) {
+		t.Error("a segment has 32 zeros in a row")
+	}
+	if was, is := (&reader{b: data(before)}).count(), (&reader{b: data(after)}).count(); is > was/10 {
+		t.Errorf("%d data segments, and the linker wrote %d", is, was)
+	}
+}
+
 // withCompiler changes which compiler a module names.
 func withCompiler(t *testing.T, file []byte, name string) []byte {
 	t.Helper()
