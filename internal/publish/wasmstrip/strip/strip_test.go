@@ -93,15 +93,7 @@ func TestJoin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := parseModule(after)
-	if err != nil {
-		t.Fatal(err)
-	}
-	i, err := m.find(sectionData)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := (&reader{b: m[i].body}).count(); n > 20 {
+	if n := dataSection(t, after).count(); n > 20 {
 		t.Errorf("%d data segments: want at most 20", n)
 	}
 	want, wantCode := execute(t, before)
@@ -111,28 +103,30 @@ func TestJoin(t *testing.T) {
 }
 
 func TestStripLeavesOutZerosWithFarFewerSegmentsThanTheLinker(t *testing.T) {
-	data := func(file []byte) []byte {
-		m, err := parseModule(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		i, err := m.find(sectionData)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return m[i].body
-	}
 	before := compile(t)
 	after, err := Strip(before)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if bytes.Contains(data(after), make([]byte, 32)) {
+	if bytes.Contains(dataSection(t, after).b, make([]byte, 32)) {
 		t.Error("a segment has 32 zeros in a row")
 	}
-	if was, is := (&reader{b: data(before)}).count(), (&reader{b: data(after)}).count(); is > was/10 {
+	if was, is := dataSection(t, before).count(), dataSection(t, after).count(); is > was/10 {
 		t.Errorf("%d data segments, and the linker wrote %d", is, was)
 	}
+}
+
+func dataSection(t *testing.T, file []byte) *reader {
+	t.Helper()
+	m, err := parseModule(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	i, err := m.find(sectionData)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &reader{b: m[i].body}
 }
 
 // withCompiler changes which compiler a module names.
