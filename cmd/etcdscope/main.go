@@ -2,6 +2,7 @@
 // rules with random runs, and measures the simulator.
 //
 //	etcdscope serve [--classroom]       serve the page, lessons, shared runs and classes
+//	etcdscope cluster [-- COMMAND]      run a cluster in real time, for real programs
 //	etcdscope backup FILE               copy the server's database
 //	etcdscope restore FILE              replace it with a backup
 //	etcdscope run FILE [-json] [-v]     carry out a script ("-": from standard input)

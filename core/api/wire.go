@@ -283,6 +283,8 @@ type coder struct {
 	skipped   int  // how many those are
 
 	reading bool
+	lenient bool   // it reads a client's request, whose mistakes are for the member to report
+	depth   int    // of the message within others
 	rest    []byte // what is not read yet of the message
 	field   int    // the field just read
 	kind    int    // of the field: varint or delimited
@@ -311,6 +313,9 @@ func (c *coder) int(field int, v *int64) {
 func (c *coder) small(field int, v *uint8) {
 	n := uint64(*v)
 	c.uint(field, &n)
+	if c.lenient {
+		n = min(n, math.MaxUint8)
+	}
 	c.bad = c.bad || n > math.MaxUint8
 	*v = uint8(n)
 }
@@ -351,12 +356,18 @@ func (c *coder) once(field int) {
 	}
 }
 
+// maxDepth limits how deeply a client's request may be nested. The default of 128 operations in a transaction allows a
+// quarter of that.
+const maxDepth = 1024
+
 // message writes or reads a message within another.
 func (c *coder) message(field int, m message) {
 	if c.reading {
 		if c.field == field {
 			outer := *c
 			c.rest, c.seen, c.bad = outer.bytes, false, c.bad || c.kind != pb.Bytes
+			c.depth++
+			c.bad = c.bad || c.lenient && c.depth > maxDepth
 			for c.next() {
 				m.fields(c)
 			}
@@ -387,7 +398,7 @@ func (c *coder) ops(field int, list *[]Call) {
 		if c.field == field {
 			var o operation
 			c.message(field, &o)
-			c.bad = c.bad || o.op == nil
+			c.bad = c.bad || o.op == nil && !c.lenient
 			*list = append(*list, o.op)
 		}
 		return

@@ -38,7 +38,7 @@ func (c *Client) LastAccess() Access { return c.access }
 func (c *Client) LastDenial() Access { return c.denial }
 
 func (c *Client) recordCall(op *Operation) {
-	background := op.Purpose.Task == 0 || op.Purpose.Routine() || op.Request.Load != 0
+	background := op.Purpose.Task == 0 && !op.Purpose.External || op.Purpose.Routine() || op.Request.Load != 0
 	denied := op.Err == api.ErrPermissionDenied || op.Err == api.ErrUserEmpty
 	if background && !denied || op.Purpose.Part == login {
 		return

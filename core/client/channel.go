@@ -147,6 +147,7 @@ func (c *Client) onClosed(now sim.Time, from sim.Host, incarnation uint32, out *
 	for _, id := range list {
 		c.breakConn(now, id, api.ErrConnection, out)
 	}
+	c.closeLink(now, Link{from, incarnation}, out)
 }
 
 // OnBroken takes the news that a connection is of no use any more.

@@ -149,7 +149,7 @@ func (b *balancer) TaskOf(id uint64) uint64 {
 // Holds reports whether an attempt to connect, or the connection that came of it, is still of use.
 func (b *balancer) Holds(id uint64) bool {
 	_, k := b.conn(id)
-	return k != nil && k.state != TransientFailure
+	return k != nil && k.state != TransientFailure || IsExternal(id)
 }
 
 // keepalives are gRPC's keepalives as the programs set them: after so long without any data from the other end a ping

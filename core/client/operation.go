@@ -101,7 +101,11 @@ func (c *Client) finish(i int, now sim.Time, why rule.ID, out *Output) {
 	op := c.open[i]
 	op.Return = now
 	c.recordCall(&op)
-	c.cancelAtMember(&op, out)
+	if op.Purpose.External {
+		c.deliver(&op, out)
+	} else {
+		c.cancelAtMember(&op, out)
+	}
 	if op.again != 0 {
 		c.retries--
 	}

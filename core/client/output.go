@@ -56,6 +56,8 @@ type Output struct {
 	Events  []Event
 	Asks    []Ask
 	Reports []Report
+
+	Deliveries []Delivery
 }
 
 // The order in which a client's sends leave.
@@ -81,5 +83,7 @@ func (o *Output) Reset() {
 	o.Output.Reset()
 	clear(o.Events)
 	o.Events = o.Events[:0]
+	clear(o.Deliveries)
+	o.Deliveries = o.Deliveries[:0]
 	o.Asks, o.Reports = nil, nil // they are kept
 }

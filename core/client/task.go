@@ -102,6 +102,8 @@ type Purpose struct {
 	Part Part
 	At   uint8 // Health: where the endpoint stands among those that it asks
 	Ref  uint64
+
+	External bool // a real program has made it, and knows it by its Ref
 }
 
 // Ask is a call or a watch that a client wants to make.

@@ -31,7 +31,8 @@ type Watch struct {
 	Resumes  int    // streams after the first
 	Since    sim.Time
 
-	LoginFailed bool // Err is that of its process's first login
+	LoginFailed bool  // Err is that of its process's first login
+	WatcherID   int64 // its number on the stream, once it is Created; 0 unless it is a real program's
 
 	once  bool    // it ends with its stream
 	asks  int     // how often it is to be asked how far it is, once the member has confirmed it
@@ -66,11 +67,16 @@ type subscriptions struct {
 	streamSeq uint64  // counts streams
 	received  chunk.List[Received]
 	events    int64
+	external  []*stream // of real programs
 }
 
 func (s *subscriptions) clone() subscriptions {
 	d := *s
 	d.watches, d.hidden, d.received = cloneWatches(s.watches), cloneWatches(s.hidden), s.received.Clone()
+	d.external = nil
+	for _, x := range s.external {
+		d.external = append(d.external, x.clone())
+	}
 	return d
 }
 
@@ -94,6 +100,9 @@ func (s *subscriptions) hash(h uint64) uint64 {
 			h = rng.Fold(h, uint64(w.ID), w.Purpose.Ref, uint64(w.Stream), uint64(w.Next), uint64(w.openAt), uint64(w.asks),
 				rng.Bit(w.Ended))
 		}
+	}
+	for _, x := range s.external {
+		h = x.fold(h)
 	}
 	return h
 }
@@ -211,7 +220,7 @@ func (c *Client) Unwatch(now sim.Time, id int64, out *Output) bool {
 	any := false
 	for i := range c.watches {
 		w := &c.watches[i]
-		if w.Ended || (id != 0 && w.ID != id) {
+		if w.Ended || w.Purpose.External || (id != 0 && w.ID != id) {
 			continue
 		}
 		any = true
@@ -225,7 +234,7 @@ func (c *Client) Unwatch(now sim.Time, id int64, out *Output) bool {
 // has asked for on the stream; here it waits until that is confirmed.
 func (c *Client) Progress(now sim.Time, id int64, out *Output) {
 	for i := range c.watches {
-		if w := &c.watches[i]; !w.Ended && (id == 0 || w.ID == id) {
+		if w := &c.watches[i]; !w.Ended && !w.Purpose.External && (id == 0 || w.ID == id) {
 			w.asks++
 			c.askProgress(now, w, out)
 		}
@@ -270,6 +279,10 @@ func (c *Client) end(w *Watch, why rule.ID, err string, out *Output) {
 
 // onMessage takes a message that came on a stream. Messages that overtook an earlier one wait for it.
 func (c *Client) onMessage(now sim.Time, d *etcd.ServerMessage, out *Output) {
+	if s := c.streamByID(d.Stream); s != nil {
+		c.receiveExternal(now, s, d, out)
+		return
+	}
 	w := c.onStream(d.Stream)
 	if w == nil {
 		return

@@ -214,7 +214,7 @@ func (t turn) watch(c script.Watch, g *Given) error {
 // atWatches lets the client do something to a watch, 0: to all, if it has any that has not ended.
 func (t turn) atWatches(id int64, do Act) error {
 	for _, x := range t.Client.Watches() {
-		if !x.Ended && (id == 0 || id == x.ID) {
+		if !x.Ended && !x.Purpose.External && (id == 0 || id == x.ID) {
 			t.step(do)
 			return nil
 		}

@@ -14,6 +14,12 @@ import (
 
 // A member's HTTP endpoints (etcdserver/api/etcdhttp).
 
+// HTTPResponse and HealthReads name the types of ServeHTTP for callers outside core/.
+type (
+	HTTPResponse = probe.Response
+	HealthReads  = probe.Reads
+)
+
 const plainText = "text/plain; charset=utf-8"
 
 // ServeHTTP responds to a GET of a path with its query. The process must be running. A health check depends on reads,

@@ -134,3 +134,6 @@ func (s *server) serveWrite(t *turn, req *Request) {
 	s.requests.await(t, req)
 	s.propose(t, req)
 }
+
+// ReceiveLimit returns the size of the largest gRPC message that the member accepts.
+func (m *Member) ReceiveLimit() int { return m.self.cfg.maxRequestBytes() + grpcOverhead }

@@ -23,6 +23,7 @@ type ClientMessage struct {
 	Request *watch.Request // nil: none
 	Starts  []int64        // not nil: the request comes once for each, with that first revision
 	End     bool           // the client closes the stream
+	Seq     uint64         // counts the messages of a real program's stream from 1; otherwise 0
 
 	Credentials *Credentials // of the first message, for the whole stream
 }

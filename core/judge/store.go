@@ -96,6 +96,10 @@ func (j *Judge) Asked(h sim.Host, e *client.Event) {
 		key := cmp.Or(r.Key, mvcc.FromKey) // as members take it (v3rpc/watch.go, recvLoop)
 		j.Store.Watched(check.Watch{Client: id, ID: e.Watch.ID, Key: key, End: r.End, Start: r.Start, PrevKV: r.PrevKV,
 			NoPut: r.NoPut, NoDelete: r.NoDelete})
+	case client.WatchCreated:
+		if e.Watch.Purpose.External {
+			j.Store.Created(id, e.Watch.ID, e.Message.Revision)
+		}
 	case client.WatchBroken:
 		j.Store.Resumed(id, e.Watch.ID)
 	case client.WatchEnded:
@@ -130,8 +134,8 @@ func (j *Judge) Created(c *client.Client, d *etcd.ServerMessage) {
 		return
 	}
 	for _, x := range c.Watches() {
-		first := x.Watchers <= 1 || d.Message.WatchID == 0 // of many watchers the first is judged
-		if x.Stream == d.Stream && !x.Ended && first {
+		first := x.Watchers <= 1 || d.Message.WatchID == 0                    // of many watchers the first is judged
+		if x.Stream == d.Stream && !x.Ended && first && !x.Purpose.External { // Those share their stream.
 			j.Store.Created(idOf(c.Host), x.ID, d.Message.Revision)
 		}
 	}

@@ -1,5 +1,7 @@
 package mvcc
 
+import "github.com/etcdscope/etcdscope/core/internal/filler"
+
 // KeyValue is one version of a key as clients see it (etcd api/mvccpb KeyValue). Strings, not bytes: a version never
 // changes once it is written, and it is shared by the store, its clones, the answers and the watchers.
 type KeyValue struct {
@@ -10,6 +12,9 @@ type KeyValue struct {
 	Version        int64 // puts since the key was created; 1 is the creating one
 	Lease          int64 // 0: none
 }
+
+// Contents returns the value as a client receives it. Value itself may be a stand-in for a large generated one.
+func (kv *KeyValue) Contents() string { return filler.Expand(kv.Value) }
 
 // Change is one step of the store's history: a put or a deletion.
 type Change struct {

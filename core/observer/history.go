@@ -34,7 +34,7 @@ func (h *history) add(op *client.Operation, keep int) {
 	if p := &h.newest[op.Request.Client]; op.Request.ID > p.id && !op.Purpose.Routine() {
 		*p = place{op.Request.ID, h.Len()}
 	}
-	if op.Purpose.Task != 0 && op.Outcome == client.Acknowledged && op.Request.Changes() {
+	if (op.Purpose.Task != 0 || op.Purpose.External) && op.Outcome == client.Acknowledged && op.Request.Changes() {
 		h.written = op.Response.Header.Revision
 	}
 	h.Append(*op)

@@ -203,6 +203,8 @@ func (r *reader) build(verb string, o options) Command {
 		return Heal{}
 	case "drop", "delay", "duplicate", "deliver", "hold":
 		return r.toMessage(verb)
+	case "grpc":
+		return r.rpc(o)
 	case "load":
 		return r.load(o)
 	case "compactor start":

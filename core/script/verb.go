@@ -505,6 +505,12 @@ var verbs = [...]Verb{
 		Help:     msg.Mark("Holds an in-flight message until you deliver or drop it."),
 		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
+		Name: "grpc", Category: Messages,
+		Usage:    "grpc CLIENT MEMBER ID METHOD [BASE64] [--timeout TIME] [--token TEXT] [--require-leader] [--continued]",
+		Help:     msg.Mark("Sends a real program's protobuf request. Recordings of etcdscope cluster consist of these lines."),
+		Examples: []string{"grpc c1 n1 1 Put CgVpbWFnZRICdjI= --timeout 5s"}, args: []kind{aClient, aMember},
+		flags: []string{"--timeout", "--token", "--require-leader", "--continued"},
+	}, {
 		Name: "load", Category: Workload,
 		Usage: "load [N/s] [--clients N] [--key-size N] [--val-size N] [--key-space-size N] [--hot N%] [--reads N%] " +
 			"[--update KEY] [--consistency l|s] " +

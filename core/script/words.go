@@ -91,6 +91,9 @@ func lineMost(text string) int {
 	if text = strings.TrimSpace(text); strings.HasPrefix(text, "shell ") || strings.HasPrefix(text, "shell\t") {
 		return 2 * ShellBytesMax
 	}
+	if strings.HasPrefix(text, "grpc ") {
+		return RPCBytesMax
+	}
 	return LineBytesMax
 }
 

@@ -9,6 +9,9 @@ import (
 
 // command carries out a command. It checks first and changes nothing if it returns an error.
 func (w *World) command(c script.Command) error {
+	if rpc, is := c.(script.RPC); is {
+		return w.commandRPC(rpc)
+	}
 	defer w.noteObstacle()
 	c = script.For(c, w.cfg.Version)
 	if w.table != nil {
@@ -120,11 +123,18 @@ func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
 		add.PeerURL, c.Name = own.PeerURLs, own.Name
 	}
 	c.Call = add
-	n := int(add.Member)
+	if err := w.prepareMachine(int(add.Member), site, c.Flags); err != nil {
+		return err
+	}
+	return w.commandClient(c)
+}
+
+// prepareMachine gives machine n the site of a member that a client with some flags is about to add.
+func (w *World) prepareMachine(n int, site etcd.Site, by script.Flags) error {
 	if next := len(w.members) + 1; n > next || n > sim.MaxMembers {
 		return refuse("members are added in order, and the next one is %v", sim.Member(min(next, sim.MaxMembers)))
 	}
-	if _, _, err := w.asks(c.Flags); err != nil {
+	if _, _, err := w.asks(by); err != nil {
 		return err
 	}
 	if n > len(w.members) {
@@ -140,7 +150,7 @@ func (w *World) commandAdd(c script.Call, add api.MemberAdd) error {
 		}
 		w.relocate(sites.With(h, site))
 	}
-	return w.commandClient(c)
+	return nil
 }
 
 // Paused reports whether a client is paused.

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -178,6 +179,9 @@ func (n *network) gaveUp(s *state, e *event) bool {
 // else is as if a cut had swallowed it.
 func (n *network) dropped(s *state, p *journal.Packet) {
 	switch {
+	case client.IsExternal(p.Conn), p.Response() != nil && !p.To.IsMember() &&
+		client.IsExternal(s.client(p.To).Over(p.Response().ID)): // Its real connection does not break.
+		n.reportCut(s, p)
 	case p.Response() != nil && !p.To.IsMember():
 		n.giveUp(s, p.To, s.client(p.To).Over(p.Response().ID), true)
 	case p.Request() == nil || p.From.IsMember():

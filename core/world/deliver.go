@@ -66,6 +66,14 @@ func (w *World) deliver(p *journal.Packet) {
 	}
 	w.observer.Received(w.moment(), p.From, p.To, p.Sent, p.Payload)
 	w.record(journal.Record{Kind: journal.Received, Where: p.To, Packet: p})
+	if m := p.ClientMessage(); m != nil && m.Seq != 0 {
+		for _, next := range w.client(p.From).Reassemble(m) {
+			inOrder := *p
+			inOrder.Payload = next
+			w.handle(&inOrder)
+		}
+		return
+	}
 	if !w.deferSnapshot(p) && !w.enqueue(p) {
 		w.handle(p)
 	}

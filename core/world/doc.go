@@ -26,4 +26,5 @@
 //	members: process.go, startup.go
 //	their data: directory.go, backup.go, restore.go, offline.go, corrupt.go
 //	how core/console is carried out: console.go
+//	real programs: external.go
 package world

@@ -10,7 +10,7 @@ import (
 // know: it follows from what happened, which Journal.Hash is a digest of. The machines are in it by their own digests.
 func (w *World) Hash() uint64 {
 	h := rng.Fold(w.journal.Hash(), uint64(w.now), w.turn, w.cfg.Hash(), w.net.Hash(), w.queue.Hash(event.hash),
-		uint64(w.pos), uint64(w.servers), w.net.packets, w.requests, rng.Bit(w.broken != nil))
+		uint64(w.pos+w.untaped), uint64(w.servers), w.net.packets, w.requests, rng.Bit(w.broken != nil))
 	h = rng.Optional(h, rng.Name("rules"), uint64(w.off^w.cfg.Off))
 	for i := range w.tape[w.pos:] {
 		t := &w.tape[w.pos+i]

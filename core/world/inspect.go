@@ -46,8 +46,8 @@ func (w *World) Drift(h sim.Host) int { return w.machine(h).drift }
 func (w *World) Broken() *check.Violation { return w.broken }
 
 // Tape returns the commands with their times; those that Commanded returns have been carried out, the others not yet.
-func (w *World) Tape() []Timed      { return w.tape }
-func (w *World) Commanded() []Timed { return w.tape[:w.pos] }
+func (w *World) Tape() []Timed      { return w.tape[:len(w.tape):len(w.tape)] }
+func (w *World) Commanded() []Timed { return w.tape[:w.pos:w.pos] }
 
 // InFlight returns the messages on their way, ordered by id.
 func (w *World) InFlight() []Flight { return w.net.inFlight(&w.state) }

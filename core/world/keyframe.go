@@ -42,7 +42,7 @@ func (f *Keyframe) Replay(head, old *World) *World {
 	w.causes = journal.UnpackCauses(f.causes, len(w.members))
 	w.observer.Unpack()
 	w.observer.KeepAs(&head.observer)
-	w.tape, w.keep = head.tape, head.keep
+	w.tape, w.keep = head.Tape(), head.keep
 	w.journal.Keep(keepReplay)
 	if old != nil {
 		w.journal.Reuse(&old.journal)

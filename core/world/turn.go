@@ -69,6 +69,9 @@ func (w *World) carryOutClient(h sim.Host) {
 		printed := w.console.Event(w.consoleIn(h), &e)
 		w.carryOutConsole(h, &printed)
 	}
+	for i := 0; w.deliveries != nil && i < len(out.Deliveries); i++ {
+		w.deliveries(out.Deliveries[i])
+	}
 	for i := range out.Reports {
 		printed := w.console.Reported(w.consoleIn(h), &out.Reports[i])
 		w.carryOutConsole(h, &printed)

@@ -26,7 +26,7 @@ type Timed struct {
 
 // World is the state of a run at one instant.
 //
-// Invariant: tape[:pos] has been carried out; every At in it is <= now.
+// Invariant: tape[:pos] has been carried out; every At in it is <= now. Any spare capacity of tape is this world's own.
 type World struct {
 	cluster
 	clientOut client.Output // scratch, empty between turns
@@ -36,6 +36,9 @@ type World struct {
 	keep int // how many records are kept to be looked at
 
 	missed script.Command // see Missed
+
+	deliveries func(client.Delivery) // see Serve
+	untaped    int                   // the commands that it has left off the tape
 }
 
 // New returns the world of a run at its first instant: all members have just started, nothing has been sent. The tape's
@@ -194,6 +197,7 @@ func (w *World) Clone() *World {
 func (w *World) cloneState() *World {
 	c := *w
 	c.twins = nil
+	c.deliveries = nil
 	c.net.stalls = slices.Clone(w.net.stalls)
 	c.queue = w.queue.Clone()
 	c.tape = w.tape[:len(w.tape):len(w.tape)]
@@ -315,7 +319,14 @@ func (w *World) Do(c script.Command) error {
 		w.turn--
 		return err
 	}
-	w.tape = append(w.tape[:w.pos:w.pos], Timed{w.now, c})
+	if w.pos < len(w.tape) {
+		w.tape = w.tape[:w.pos:w.pos]
+	}
+	if _, is := c.(script.RPC); is && w.deliveries != nil {
+		w.untaped++
+		return nil
+	}
+	w.tape = append(w.tape, Timed{w.now, c})
 	w.pos++
 	return nil
 }

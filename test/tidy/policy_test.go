@@ -11,8 +11,8 @@ import (
 // "x/..." covers x and everything below it. Tests may import anything.
 
 // layers are the top directories, from the bottom up.
-var layers = []string{"internal/base", "core", "internal/ops", "internal/headless", "web", "wasm", "internal/publish",
-	"internal/testkit", "cmd", "test"}
+var layers = []string{"internal/base", "core", "internal/ops", "internal/headless", "internal/live", "web", "wasm",
+	"internal/publish", "internal/testkit", "cmd", "test"}
 
 // belongsTo places two packages whose types appear in public signatures, so that their import paths cannot change.
 var belongsTo = map[string]string{"internal/msg": "internal/base", "internal/etcdlog": "core"}

@@ -33,6 +33,7 @@ var subcommands = []struct {
 	run                  func(args []string, s Streams) int
 }{
 	{"serve", "", "Open the simulator in your browser, or host a class", serveSite},
+	{"cluster", "[-- COMMAND]", "Run a cluster in real time, for real programs", runCluster},
 	{"backup", "| restore FILE", "Copy the server's runs and classes to a file, or back", backup},
 	{"restore", "", "", restore}, // It shares a line, so that the list fits a terminal of 24.
 	{"run", "FILE", "Run a script and print a transcript (- reads stdin)", runScript},
@@ -40,7 +41,7 @@ var subcommands = []struct {
 	{"hash", "FILE", "Print the hashes of a script's run", hash},
 	{"export", "--as FORMAT FILE", "Export a script's run as a trace, diagram or picture", exportRun},
 	{"render", "FILE", "Draw a figure's script as an SVG or PNG", render},
-	{"import", "FILE", "Replay an exported trace and compare the result", importTrace},
+	{"import", "FILE", "Replay a trace or a recording and compare the result", importTrace},
 	{"config", "FILE", "Turn etcd's manifest or flags into script settings", importConfig},
 	{"plan", "", "Size etcd for a Kubernetes cluster", planCluster},
 	{"diagnose", "[FILE...]", "Find likely causes in a real cluster's logs", diagnoseCluster},
@@ -106,7 +107,7 @@ func help(args []string, s Streams) int {
 		flags("help", s).Usage()
 		return usage
 	}
-	if len(args) == 1 && slices.Contains([]string{"serve", "backup", "restore", "diagnose", "inspect"}, args[0]) {
+	if len(args) == 1 && slices.Contains([]string{"serve", "cluster", "backup", "restore", "diagnose", "inspect"}, args[0]) {
 		return Main([]string{args[0], "--help"}, s)
 	}
 	found := false

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -151,9 +154,19 @@ func importTrace(args []string, s Streams) int {
 		defer file.Close()
 		in = file
 	}
+	in, err = textfile.NewReader(in)
+	if err != nil {
+		fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", rest[0], err)
+		return usage
+	}
+	text := bufio.NewReader(in)
+	if start, _ := text.Peek(64); recording.Is(string(start)) {
+		return replayRecording(rest[0], text, s)
+	}
+
 	var w *world.World
 	err = withinMaxBudget(func() (err error) {
-		w, err = export.Import(in)
+		w, err = export.Import(text)
 		return err
 	})
 	if wrong := (*export.LineError)(nil); errors.As(err, &wrong) {

@@ -21,6 +21,12 @@ var helps = map[string]helptext.Command{
 		Note:     environmentNote,
 		Examples: []string{"etcdscope serve --open", "etcdscope serve --classroom"},
 	},
+	"cluster": {
+		Operands: "[SETTING=VALUE...] [-- COMMAND]",
+		About: "Runs a simulated cluster in real time, with a port for each member. With a COMMAND, it runs that " +
+			"against the cluster and returns its exit code.",
+		Examples: []string{"etcdscope cluster --open members=5", "etcdscope cluster --script faults.etcd -- go test"},
+	},
 	"backup": {
 		Operands: "FILE",
 		About:    "Copies the server's shared runs and classes to a new FILE. It is safe to run while the server is up.",
@@ -77,7 +83,8 @@ var helps = map[string]helptext.Command{
 	},
 	"import": {
 		Operands: "FILE",
-		About:    "Replays a trace that \"etcdscope export --as trace\" wrote, and reports the first line that differs.",
+		About: "Replays a trace that \"etcdscope export --as trace\" wrote, and reports the first line that differs. " +
+			"For a recording of \"etcdscope cluster\", it compares the hashes.",
 		Note:     stdinNote,
 		Examples: []string{"etcdscope import failover.jsonl"},
 	},

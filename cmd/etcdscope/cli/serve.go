@@ -51,7 +51,7 @@ func runServer(ctx context.Context, o *serveOptions, s Streams) (err error) {
 	if err != nil {
 		return err
 	}
-	files, err := siteFiles(ctx, o, s)
+	files, err := siteFiles(ctx, o.site, s)
 	if ctx.Err() != nil {
 		return errors.New("interrupted before the simulator was built")
 	} else if err != nil {
@@ -81,13 +81,13 @@ func runServer(ctx context.Context, o *serveOptions, s Streams) (err error) {
 	return srv.Serve(ctx, listener, certificate)
 }
 
-func siteFiles(ctx context.Context, o *serveOptions, s Streams) (fs.FS, error) {
-	if o.site == "" {
+func siteFiles(ctx context.Context, dir string, s Streams) (fs.FS, error) {
+	if dir == "" {
 		return bundle.Site(ctx, s.Err)
 	}
-	files := os.DirFS(o.site)
+	files := os.DirFS(dir)
 	if _, err := fs.Stat(files, "index.html"); err != nil {
-		return nil, fmt.Errorf("--site: %s has no index.html", o.site)
+		return nil, fmt.Errorf("--site: %s has no index.html", dir)
 	}
 	return files, nil
 }

@@ -75,6 +75,9 @@ func standsFor(v string) (uint64, bool) {
 	return binary.BigEndian.Uint64([]byte(v[len(v)-recordSize+len(marker):])), true
 }
 
+// HasMarker reports whether a text contains what ends a stand-in, so that a value in it could be taken for one.
+func HasMarker(text string) bool { return strings.Contains(text, marker) }
+
 // Split returns a value as a number of leading zeros and the rest. For anything but a stand-in that is 0 and v.
 func Split(v string) (zeros int, rest string) {
 	n, ok := standsFor(v)

@@ -96,6 +96,13 @@ func (Process) Used() int64 {
 	return int64(sample[0].Value.Uint64())
 }
 
+// Live returns the bytes of the goroutines' stacks, and of the heap objects that the last collection found in use.
+func (Process) Live() int64 {
+	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/stacks:bytes"}}
+	metrics.Read(sample)
+	return int64(sample[0].Value.Uint64() + sample[1].Value.Uint64())
+}
+
 // Collect runs the garbage collector.
 func (Process) Collect() { runtime.GC() }
 

@@ -1,0 +1,207 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"runtime/debug"
+	"strings"
+	"sync/atomic"
+	"syscall"
+
+	"github.com/pkg/browser"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/headless/budget"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
+	"github.com/etcdscope/etcdscope/internal/live"
+	"github.com/etcdscope/etcdscope/internal/live/realtime"
+	"github.com/etcdscope/etcdscope/internal/publish/server"
+)
+
+// liveCluster is one run of `etcdscope cluster`.
+type liveCluster struct {
+	options  *clusterOptions
+	streams  Streams
+	notices  *notices
+	instance *live.Instance
+	log      *realtime.Log
+	file     *lazyFile // of --record
+
+	scriptFailed atomic.Bool
+}
+
+// clusterGarbage is the GC percentage. The heap is small and turns over fast, so the default would collect constantly.
+const clusterGarbage = 400
+
+// runCluster serves a simulated cluster to real programs, until it is interrupted or its own program has exited.
+func runCluster(args []string, s Streams) int {
+	o, err := parseClusterOptions(args, s)
+	if err != nil {
+		return usageError("cluster", err, s)
+	}
+	defer budget.New(budget.Process{}, o.config.MemoryBudget()).Limit()()
+	defer debug.SetGCPercent(debug.SetGCPercent(clusterGarbage))
+
+	interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	c := &liveCluster{options: o, streams: s, notices: newNotices(s.Err)}
+	defer c.notices.close()
+	if err := c.open(interrupted); err != nil {
+		return failure("cluster", err, s)
+	}
+	c.greet()
+
+	code, err := c.run(interrupted)
+	err = errors.Join(err, c.saveRecording())
+	if err != nil {
+		c.notices.add("etcdscope cluster: " + err.Error())
+	}
+	if code == ok && (err != nil || c.scriptFailed.Load()) {
+		return bad
+	}
+	return code
+}
+
+func (c *liveCluster) open(ctx context.Context) (err error) {
+	o := c.options
+	options := live.Options{Config: o.config, Host: o.host, Port: o.port, Token: o.token, Notify: c.notices.add}
+	if o.open {
+		files, err := siteFiles(ctx, o.site, c.streams)
+		if err != nil {
+			return err
+		}
+		options.Pages = server.Pages(files, nil)
+	}
+
+	var record io.Writer
+	if o.record != "" {
+		c.file = &lazyFile{name: o.record}
+		record = c.file
+	}
+	if o.record != "" || o.open {
+		c.log = realtime.NewLog(record, o.open, recording.BytesMax)
+		options.Log = c.log
+	}
+
+	c.instance, err = live.Open(options)
+	if errors.Is(err, syscall.EADDRINUSE) {
+		return fmt.Errorf("%w\nIs etcd running? Choose other ports with --port, or pass --port 0 to pick free ones", err)
+	}
+	if err != nil || c.file == nil {
+		return err
+	}
+	if err := c.file.create(); err != nil {
+		c.instance.Close()
+		return err
+	}
+	return nil
+}
+
+// greet prints what a shell can evaluate on standard output, and everything else on standard error.
+func (c *liveCluster) greet() {
+	o, errOut := c.options, c.streams.Err
+	_, _ = fmt.Fprintf(errOut, "Simulating etcd %s with %s. It is for learning and testing: the data is only in memory.\n",
+		o.config.Version.Traits().Release, api.Count(o.config.Members, "member"))
+	if !o.host.IsLoopback() {
+		_, _ = fmt.Fprintf(errOut, "Anyone who can reach %v can read and write its keys. Nothing is encrypted.\n", o.host)
+	}
+	if o.record != "" {
+		_, _ = fmt.Fprintf(errOut, "Recording up to %s to %s. It will contain the programs' keys, values and passwords.\n",
+			config.Size(recording.BytesMax), o.record)
+	}
+
+	if len(o.program) == 0 {
+		_, _ = fmt.Fprintln(errOut)
+		var exports strings.Builder
+		for _, variable := range c.instance.Environment() {
+			name, value, _ := strings.Cut(variable, "=")
+			exports.WriteString("export " + name + "=" + script.Word(value) + "\n")
+		}
+		_, _ = io.WriteString(c.streams.Out, exports.String())
+		_, _ = fmt.Fprint(errOut, "\nType a fault here, such as \"crash leader\", or \"help\" for more. Ctrl+C stops the "+
+			"cluster.\n")
+	}
+	if o.open {
+		page := c.instance.PageURL()
+		_, _ = fmt.Fprintf(errOut, "The cluster is shown at %s\n", page)
+		browser.Stdout, browser.Stderr = io.Discard, io.Discard
+		go func() {
+			if browser.OpenURL(page) != nil {
+				c.notices.add("Could not start a browser. Open that address yourself.")
+			}
+		}()
+	}
+}
+
+// run returns the exit code of the program, if there is one.
+func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
+	running, stop := context.WithCancel(context.Background())
+	defer stop()
+	stopped := make(chan error, 1)
+	go func() { stopped <- c.instance.Run(running) }()
+	scriptEnded := c.startScript()
+
+	if len(c.options.program) > 0 {
+		code, err = c.runProgram(stopped)
+	} else {
+		go c.readTerminal(running, stop)
+		select {
+		case <-interrupted.Done():
+		case failure := <-stopped:
+			stopped <- failure
+		}
+	}
+
+	stop()
+	err = errors.Join(err, <-stopped)
+	<-scriptEnded
+	return code, err
+}
+
+// startScript returns a channel that is closed when the script has ended, or the cluster has.
+func (c *liveCluster) startScript() <-chan struct{} {
+	ended := make(chan struct{})
+	job, _ := c.instance.Cluster.Start(c.options.script) // It has been checked.
+	go func() {
+		defer close(ended)
+		name := c.options.scriptFile
+		err := job.Wait(context.Background(), c.notices)
+		if failure, is := errors.AsType[*realtime.Failure](err); is {
+			c.scriptFailed.Store(true)
+			c.notices.add(fmt.Sprintf("%s:%d:%d: %v", name, failure.Pos.Line, failure.Pos.Col, failure))
+		} else if err != nil && name != "" {
+			c.notices.add(name + ": the cluster stopped before the script had finished, so some of its lines never ran")
+		}
+	}()
+	return ended
+}
+
+func (c *liveCluster) saveRecording() error {
+	if c.file == nil {
+		return nil
+	}
+	end, err := c.log.Close()
+	if err := errors.Join(err, c.file.Close()); err != nil {
+		return fmt.Errorf("the recording is incomplete: %w", err)
+	}
+	c.notices.add(fmt.Sprintf("Saved the first %v to %s: journal %s  state %s", end.At, c.file.name, end.Journal, end.State))
+	return nil
+}
+
+// lazyFile is created only when the cluster is sure to start, so that a mistake does not cost an earlier recording.
+// What is written before that stays in the log's buffer.
+type lazyFile struct {
+	*os.File
+	name string
+}
+
+func (f *lazyFile) create() (err error) {
+	f.File, err = os.OpenFile(f.name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	return err
+}

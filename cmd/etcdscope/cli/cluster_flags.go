@@ -1,0 +1,136 @@
+package cli
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"net/netip"
+	"os/exec"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/live"
+	"github.com/etcdscope/etcdscope/internal/live/realtime"
+)
+
+type clusterOptions struct {
+	host                netip.Addr
+	port                int
+	open                bool
+	token, site, record string
+	scriptFile          string
+
+	config  config.Config
+	script  []script.Statement
+	program []string
+}
+
+// tokenMin keeps a token from being guessed.
+const tokenMin = 8
+
+func parseClusterOptions(args []string, s Streams) (*clusterOptions, error) {
+	o := clusterOptions{host: netip.AddrFrom4([4]byte{127, 0, 0, 1})}
+	f := flags("cluster", s)
+	f.SetOutput(io.Discard) // The caller reports errors.
+	f.IntVar(&o.port, "port", 2379, "the first member's `PORT`; 0 picks free ports")
+	f.StringVar(&o.scriptFile, "script", "", "run the script in `FILE` in real time")
+	f.BoolVar(&o.open, "open", false, "show the cluster in your browser")
+	f.StringVar(&o.record, "record", "", "save the run to `FILE`, with the programs' data")
+	f.StringVar(&o.token, "token", "", "the `TEXT` that control requests need (default random)")
+	f.StringVar(&o.site, "site", "", "with --open, serve the site in `DIR`")
+	f.Func("host", "listen on this `IP` address instead of loopback", func(text string) (err error) {
+		o.host, err = netip.ParseAddr(text)
+		if err != nil {
+			return errors.New("use an IP address, such as 0.0.0.0")
+		}
+		return nil
+	})
+
+	dashes := slices.Index(args, "--")
+	if dashes >= 0 {
+		args, o.program = args[:dashes], args[dashes+1:]
+	}
+	settings, err := operands(f, args)
+	switch {
+	case errors.Is(err, flag.ErrHelp):
+		printHelp(s.Out, "cluster", f)
+		return nil, err
+	case err != nil:
+		return nil, err
+	case o.port != 0 && (o.port < 2 || o.port > live.PortMax):
+		return nil, fmt.Errorf("--port must be 0, or from 2 to %d", live.PortMax)
+	case o.token != "" && len(o.token) < tokenMin:
+		return nil, fmt.Errorf("--token must have at least %d characters", tokenMin)
+	case dashes >= 0 && len(o.program) == 0:
+		return nil, errors.New("a command must follow --")
+	}
+	if err := o.configure(settings, s); err != nil {
+		return nil, err
+	}
+	if len(o.program) > 0 {
+		_, err = exec.LookPath(o.program[0])
+	}
+	return &o, err
+}
+
+// configure reads the script and the settings. Those on the command line override the script's.
+func (o *clusterOptions) configure(settings []string, s Streams) error {
+	pairs := []config.Pair{{Key: "preset", Value: "etcd"}} // Real clients have timeouts that suit etcd's.
+	set := func(key, value string) {
+		pairs = slices.DeleteFunc(pairs, func(p config.Pair) bool { return p.Key == key })
+		pairs = append(pairs, config.Pair{Key: key, Value: value})
+	}
+
+	if o.scriptFile != "" {
+		line, err := o.readScript(s)
+		if err != nil {
+			return err
+		}
+		for _, p := range line.Pairs {
+			set(p.Key, p.Value)
+		}
+	}
+	for _, setting := range settings {
+		key, value, isPair := strings.Cut(setting, "=")
+		if !isPair {
+			return fmt.Errorf("%q is not a setting such as members=5. To run a program, put -- before it", setting)
+		}
+		set(key, value)
+	}
+
+	var err error
+	o.config, err = config.Parse(pairs)
+	return err
+}
+
+// readScript returns the script's config line, and keeps the rest.
+func (o *clusterOptions) readScript(s Streams) (line script.Config, err error) {
+	text, err := read(o.scriptFile, s.In)
+	if err != nil {
+		return line, err
+	}
+	o.script, err = shell.Script(text)
+	if err == nil && len(o.script) == 0 {
+		return line, fmt.Errorf("%s: the script has no commands", o.scriptFile)
+	}
+	if err == nil {
+		if first, is := o.script[0].(script.Config); is {
+			line, o.script = first, o.script[1:]
+		}
+		err = realtime.Check(o.script)
+	}
+
+	mistakes, hasPlaces := errors.AsType[script.Errors](err)
+	if !hasPlaces {
+		return line, err
+	}
+	var all []error
+	for _, e := range mistakes {
+		all = append(all, fmt.Errorf("%s:%d:%d: %s", o.scriptFile, e.Line, e.Col, e.Sentence()))
+	}
+	return line, errors.Join(all...)
+}

@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/shell"
+	"github.com/etcdscope/etcdscope/internal/live/realtime"
+)
+
+const terminalHelp = `  crash leader          kill the leader's process       restart n1    start it again
+  pause n2              freeze a process                resume n2     let it go on
+  split n1 | n2,n3      partition the network           heal          undo all partitions
+  split c1 | n1,n2,n3   cut off the programs on c1
+  disk n1 stall         make fsync hang                 disk n1 ok    restore the disk
+  latency all 50ms      slow every message down         quit          stop the cluster
+Any other command of a script works too. To list them, run: etcdscope help`
+
+// readTerminal runs each line of standard input as a script. Lines from a pipe wait for each other.
+func (c *liveCluster) readTerminal(ctx context.Context, quit func()) {
+	if c.streams.In == nil {
+		return
+	}
+	interactive := isTerminal(c.streams.In)
+	keepRunningInBackground()
+
+	lines := bufio.NewScanner(c.streams.In)
+	lines.Buffer(nil, script.ScriptBytesMax)
+	for lines.Scan() {
+		line := strings.TrimSpace(lines.Text())
+		switch line {
+		case "quit", "exit":
+			quit()
+			return
+		case "help":
+			c.notices.add(terminalHelp)
+			continue
+		}
+
+		job, err := c.startLine(line)
+		switch {
+		case err != nil:
+			c.notices.add(err.Error())
+		case interactive:
+			go c.await(ctx, job)
+		default:
+			c.await(ctx, job)
+		}
+	}
+}
+
+func (c *liveCluster) startLine(line string) (job *realtime.Job, err error) {
+	list, err := shell.Script(line)
+	if err == nil {
+		job, err = c.instance.Cluster.Start(list)
+	}
+	if mistakes, is := errors.AsType[script.Errors](err); is {
+		return nil, errors.New(mistakes[0].Sentence())
+	}
+	return job, err
+}
+
+func (c *liveCluster) await(ctx context.Context, job *realtime.Job) {
+	if failure, is := errors.AsType[*realtime.Failure](job.Wait(ctx, c.notices)); is {
+		c.notices.add(failure.Error())
+	}
+}
+
+// notices prints for the cluster, which must not wait for a terminal that is stopped or a pipe that is full.
+type notices struct {
+	out     *lockedWriter
+	pending chan string // "" ends them
+	dropped atomic.Bool
+	done    chan struct{}
+}
+
+func newNotices(out io.Writer) *notices {
+	const backlog = 1024
+	n := &notices{out: &lockedWriter{to: out}, pending: make(chan string, backlog), done: make(chan struct{})}
+	go func() {
+		defer close(n.done)
+		for text := <-n.pending; text != ""; text = <-n.pending {
+			if n.dropped.Swap(false) {
+				text += "(Some messages were dropped.)\n"
+			}
+			_, _ = io.WriteString(n.out, text)
+		}
+	}()
+	return n
+}
+
+func (n *notices) add(line string) { _, _ = io.WriteString(n, line+"\n") }
+
+func (n *notices) Write(text []byte) (int, error) {
+	if len(text) == 0 {
+		return 0, nil
+	}
+	select {
+	case n.pending <- string(text):
+	default:
+		n.dropped.Store(true)
+	}
+	return len(text), nil
+}
+
+// shared returns the stream for a program that prints beside the notices. A file is passed on as it is, so that the
+// program can tell whether it is a terminal.
+func (n *notices) shared() io.Writer {
+	if file, is := n.out.to.(*os.File); is {
+		return file
+	}
+	return n.out
+}
+
+// close prints what is pending.
+func (n *notices) close() {
+	n.pending <- ""
+	<-n.done
+}
+
+type lockedWriter struct {
+	mu sync.Mutex
+	to io.Writer
+}
+
+func (w *lockedWriter) Write(p []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.to.Write(p)
+}

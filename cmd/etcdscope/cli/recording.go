@@ -1,0 +1,65 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
+)
+
+// replayRecording replays what `etcdscope cluster --record` has saved, and compares the hashes.
+func replayRecording(name string, in io.Reader, s Streams) int {
+	var r recording.Reader
+	var w *world.World
+	err := withinMaxBudget(func() (err error) {
+		if err := readRecording(in, &r); err != nil {
+			return err
+		}
+		w, err = world.New(*r.Config, r.Tape)
+		if err == nil {
+			w.Advance(r.Known, ever)
+		}
+		return err
+	})
+	if err != nil {
+		_, _ = fmt.Fprintf(s.Err, "etcdscope: %s: %v\n", name, err)
+		return usage
+	}
+
+	replayed := recording.EndOf(w)
+	switch {
+	case r.End == nil:
+		_, _ = fmt.Fprintf(s.Err, "%s: the recording stops at %v without its last line, so there is no hash to compare\n",
+			name, r.Known)
+		return bad
+	case r.End.Matches(w):
+		_, _ = fmt.Fprintf(s.Out, "%s: replays exactly: %d events in %v: journal %s  state %s\n", name,
+			w.Journal().Next()-1, w.Now(), replayed.Journal, replayed.State)
+		return ok
+	}
+	_, _ = fmt.Fprintf(s.Err, "%s: the replay differs: its journal's hash is %s, and the recording has %s\n", name,
+		replayed.Journal, r.End.Journal)
+	if r.Model != version.Model {
+		_, _ = fmt.Fprintf(s.Err, "The model has changed since it was made: from %q to %s.\n", r.Model, version.Model)
+	}
+	return bad
+}
+
+func readRecording(in io.Reader, into *recording.Reader) error {
+	const pieceSize = 1 << 20
+	for piece := make([]byte, pieceSize); ; {
+		n, err := in.Read(piece)
+		if wrong := into.Read(string(piece[:n])); wrong != nil {
+			return wrong
+		}
+		if errors.Is(err, io.EOF) {
+			return into.Close()
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
