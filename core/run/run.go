@@ -24,6 +24,9 @@ type Run struct {
 	found    finding
 	most     int          // keyframes of a branch
 	old      *world.World // shown before, in the past: the next one to be replayed uses its memory; nil: none was
+
+	bounded bool     // see Extend
+	known   sim.Time // likewise
 }
 
 // branch is one line of history.
@@ -66,6 +69,9 @@ func (r *Run) Live() bool { return r.world == r.Head() }
 // run grows; before it, the past is shown again.
 func (r *Run) Advance(to sim.Time, budget int) bool {
 	r.travel = travel{}
+	if r.bounded {
+		to = min(to, r.known)
+	}
 	b := &r.branches[r.current]
 	for budget > 0 {
 		if !r.Live() {
@@ -104,6 +110,9 @@ func (r *Run) join() {
 // Step goes on by one recorded thing. It reports false if nothing can happen any more.
 func (r *Run) Step() bool {
 	r.travel = travel{}
+	if r.bounded && r.Live() {
+		return false
+	}
 	if r.Live() {
 		ok := r.world.Step()
 		r.frame()

@@ -24,17 +24,12 @@ func (w *World) Serve(deliver func(client.Delivery)) {
 }
 
 func (w *World) commandRPC(c script.RPC) error {
-	from, _, err := w.asks(script.Flags{Client: c.Client})
-	if err != nil {
-		return err
+	clientNumber, isClient := c.Client.Client()
+	memberNumber, isMember := c.Member.Member()
+	if !isClient || clientNumber > w.cfg.Clients || !isMember || memberNumber > len(w.members) || w.table != nil {
+		return refuse("this run has no connection from %s to %s for real programs", c.Client, c.Member)
 	}
-	member, err := w.Host(c.Member)
-	switch {
-	case err != nil:
-		return err
-	case !member.IsMember() || w.table != nil:
-		return refuse("%q is not supported here", c)
-	}
+	from, member := sim.Client(clientNumber), sim.Member(memberNumber)
 	to := client.Link{Member: member, Incarnation: w.member(member).Incarnation()}
 
 	switch c.Method {

@@ -33,13 +33,21 @@ async function loadHandover(host, screen) {
   return { snapshot: (/** @type {File} */ file) => offerInspector(file, screen.part('page'), host.translate) };
 }
 
+/** @param {Host} host */
+async function loadRecordings(host) {
+  const { createRecordings } = await import('./recording.js');
+  host.recordings ??= createRecordings(host);
+  return host.recordings;
+}
+
 /** @type {Record<string, (host: Host, screen: Screen) => Promise<any>>} */
-const loaders = { edit: loadOwnLessons, own: loadOwnLessons, snapshot: loadHandover };
+const loaders = { edit: loadOwnLessons, own: loadOwnLessons, snapshot: loadHandover,
+  cluster: loadRecordings, send: loadRecordings, recording: loadRecordings };
 
 /**
  * @param {Host} host
  * @param {Screen} screen
- * @param {'files' | 'own' | 'quiz' | 'results' | 'snapshot' | 'transcript'} name
+ * @param {'cluster' | 'files' | 'own' | 'quiz' | 'recording' | 'results' | 'send' | 'snapshot' | 'transcript'} name
  * @param {...(string | File)} args
  */
 export async function openExtra(host, screen, name, ...args) {
@@ -49,6 +57,7 @@ export async function openExtra(host, screen, name, ...args) {
     const feature = await load(host, screen);
     await feature[name](...args);
   } catch (error) {
+    if (name === 'cluster') host.noCluster(); // The page has waited for it, and now shows the example.
     const { message } = /** @type {Error} */ (error);
     const isOurSentence = message.endsWith('.') && !(error instanceof TypeError);
     const problem = isOurSentence ? message

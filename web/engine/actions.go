@@ -13,7 +13,7 @@ import (
 
 // dispatch offers an action to the clicker and to the open lesson, and otherwise carries it out.
 func (e *Engine) dispatch(a wire.Action, r *wire.Reply) {
-	if e.clickerTakes(a, r) || e.walkthroughTakes(a) || e.lessonTakes(a) {
+	if e.liveTakes(a, r) || e.clickerTakes(a, r) || e.walkthroughTakes(a) || e.lessonTakes(a) {
 		return
 	}
 	e.act(a, r)

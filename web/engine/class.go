@@ -61,6 +61,11 @@ func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
 	return &m
 }
 
+// fitsClass reports whether students could take the run. A running cluster soon has far more commands than that.
+func (e *Engine) fitsClass() bool {
+	return len(e.run.Head().Tape()) <= link.CommandsMax || e.source == wire.OwnRun
+}
+
 // forClass returns the run and the view settings that students get.
 func (e *Engine) forClass() link.Run {
 	here := e.here()

@@ -63,7 +63,7 @@ func (e *Engine) present(on bool) {
 	}
 	e.play.FinishBeat()
 	e.play.ForgetMoves()
-	if on && !e.learns.Taken.OnCall() && !e.follows.on {
+	if on && !e.learns.Taken.OnCall() && !e.follows.on && !e.isLive() {
 		e.play.Playing = false
 	}
 }

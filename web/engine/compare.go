@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/msg"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/link"
@@ -50,6 +51,9 @@ func (c *comparer) begin(e *Engine, change string) (err error) {
 	}
 	base := compare.Variant{Name: tr.T("your run"), Config: e.run.Config()}
 	base.Tape, _ = e.run.Tape()
+	if slices.ContainsFunc(base.Tape, isRequest) {
+		return msg.Errorf("real programs would have reacted to the change, so their requests cannot be replayed with it")
+	}
 	other, err := base.With(change)
 	if err == nil {
 		base.Name += changedFrom(base.Config, other.Config)

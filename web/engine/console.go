@@ -212,6 +212,10 @@ func (e *Engine) do(c script.Command) {
 
 // give carries out a command, and arranges for its output to be printed.
 func (e *Engine) give(c script.Command) error {
+	if e.isLive() {
+		e.sendCommand(c)
+		return nil
+	}
 	branches, _ := e.run.Forks()
 	done := e.yieldTo(c)
 	last := e.run.World().Console().Commands()

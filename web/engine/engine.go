@@ -4,7 +4,8 @@
 // and its playback. The engine adds what only the page has: the console, detail tables, saving, lessons, classes and a
 // memory budget.
 //
-// Reading order: engine.go, actions.go, playback.go, stage.go, console.go, script.go, playout.go, share.go, lesson.go.
+// Reading order: engine.go, actions.go, playback.go, stage.go, console.go, script.go, playout.go, share.go, lesson.go,
+// recording.go, live.go.
 package engine
 
 import (
@@ -67,6 +68,10 @@ type Engine struct {
 	beside   comparer
 	solver   *solver // nil unless it is at work
 	inClass
+
+	source   wire.Source
+	incoming incoming
+	live     live
 
 	walkthrough *lecture.Walkthrough // nil unless one is open
 	presenting  bool
@@ -145,6 +150,7 @@ func (e *Engine) adoptRun() {
 	e.playout, e.lin, e.kept = playout{}, linear{}, keeping{begun: true}
 	e.awaited, e.noted, e.printed, e.typing = nil, nil, 0, typing{}
 	e.notes = notes{}
+	e.source, e.incoming, e.live = wire.OwnRun, incoming{}, live{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()
 	e.dirty = true
@@ -191,6 +197,11 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 		e.limit()
 	}
 	e.stage.noTables = t.NoTables
+	if t.Feed != nil {
+		before := e.run
+		r.Fed = e.feed(t.Feed)
+		r.Fed.Began = e.run != before
+	}
 	e.trimExample()
 	e.pass(time.Duration(t.Elapsed) * time.Microsecond)
 	if e.play.Playing { // the diagram follows time again
@@ -229,11 +240,12 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	r.Kept = e.keep(len(t.Actions) > 0)
 	// While a moment is looked for, those who follow stay where they are. So they do during a drill, whose run would
 	// show them its hidden fault.
-	if l := &e.leads; l.on && e.play.Job == nil && !e.learns.Taken.OnCall() &&
+	if l := &e.leads; l.on && e.play.Job == nil && !e.learns.Taken.OnCall() && e.fitsClass() &&
 		(len(t.Actions) > 0 || !e.play.Moving() || e.now().Sub(l.at) >= momentInterval) {
 		l.at, r.Moment = e.now(), l.moment(e.forClass(), e.play.Pace().Rate)
 	}
 	r.Lines, e.lines, r.Awaiting = e.lines, nil, e.play.Playing && e.unanswered()
+	r.Send, e.live.outbox = e.live.outbox, ""
 	r.Running = e.commandRuns()
 	r.WantsPassword = e.wantsPassword()
 	p := e.play.Pace()
@@ -267,6 +279,13 @@ func (e *Engine) frame() *wire.Frame {
 	}
 	if f.Run.Title = tr.T("This run"); e.follows.on {
 		f.Run.Title = tr.T("The teacher's cluster")
+	}
+	f.Run.Source = e.source
+	switch e.source {
+	case wire.LiveCluster:
+		f.Run.Title = tr.T("Live cluster")
+	case wire.Recording:
+		f.Run.Title = tr.T("Recording")
 	}
 	if t := e.learns.Taken; t != nil {
 		f.Run.Title = tr.T("Lesson: %s", t.Prose.Title)

@@ -25,6 +25,9 @@ type keeping struct {
 // the run is not where the person wants it, and what was kept holds; so it does while the run follows another person's.
 func (e *Engine) keep(acted bool) *wire.Kept {
 	k := &e.kept
+	if e.source != wire.OwnRun {
+		return nil
+	}
 	if e.follows.on || e.play.Job != nil || e.play.Moving() && !acted && e.now().Sub(k.at) < keepInterval {
 		return nil
 	}

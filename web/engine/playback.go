@@ -16,6 +16,10 @@ func (e *Engine) busy() bool { return e.play.Moving() || e.play.Job != nil }
 // pass lets wall time pass, as far as memory allows.
 func (e *Engine) pass(elapsed time.Duration) {
 	p := e.play
+	if e.isLive() {
+		e.passLive(elapsed)
+		return
+	}
 	if !e.busy() || (p.Moving() || p.Doing() != player.Rewinding) && !e.hasMemory() {
 		return
 	}
@@ -64,6 +68,10 @@ func (e *Engine) goTo(branch int) {
 }
 
 func (e *Engine) undo() {
+	if tape, done := e.run.Tape(); e.isLive() || done > 0 && isRequest(tape[done-1]) {
+		e.say(wire.LineErr, "What real programs have seen cannot be undone.")
+		return
+	}
 	c, there := e.run.Undo(0)
 	if c == nil {
 		e.say(wire.LineErr, "There is no command to undo in this branch.")
@@ -109,7 +117,10 @@ func (e *Engine) describe(v *wire.Playback) {
 	if e.memory.thinning {
 		v.Working, v.Opening = tr.T("low on memory, dropping old history"), false
 	}
-	if tape, done := e.run.Tape(); done > 0 && !e.isExample() {
+	if tape, done := e.run.Tape(); done > 0 && !e.isExample() && !isRequest(tape[done-1]) {
 		v.CanUndo = tape[done-1].Command.String()
+	}
+	if e.isLive() {
+		e.describeLive(v)
 	}
 }

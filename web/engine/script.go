@@ -67,6 +67,10 @@ func (e *Engine) startScript(text string) {
 		e.printf(wire.LineErr, "%s", sentence(err))
 		return
 	}
+	if e.isLive() {
+		e.send(text)
+		return
+	}
 	for _, statement := range list {
 		if at, is := statement.(script.At); is {
 			s.lastAt = max(s.lastAt, at.At)

@@ -14,6 +14,9 @@ func (e *Engine) shownFrom() sim.Time {
 	if e.learns.Taken != nil {
 		return e.learns.began
 	}
+	if e.source != wire.OwnRun {
+		return 1 // Its first election is forced.
+	}
 	return e.exampleSetupEnd() + 1
 }
 

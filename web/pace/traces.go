@@ -358,6 +358,9 @@ func (s *Traces) atClient(w *world.World, r *journal.Record, t *trace) *trace {
 		if e.Operation.Request.Load != 0 {
 			t = s.sample(w, r)
 		}
+		if readings.IsProgramsOwn(&e.Operation) && !s.Open() {
+			t = new(trace)
+		}
 		if t == nil {
 			return nil
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/compare"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -186,6 +187,9 @@ const omissionsMost = 30
 func Omissions(r *run.Run) (list []wire.Choice) {
 	tape, _ := r.Tape()
 	for i := max(len(tape)-omissionsMost, 0); i < len(tape); i++ {
+		if _, isRequest := tape[i].Command.(script.RPC); isRequest {
+			continue
+		}
 		list = append(list, wire.Choice{Value: "without " + text.Decimal(int64(i+1)),
 			Text: tr.Clock(tape[i].At) + " · " + tr.T("without %v", tr.Clip(cmdtext.OneLine(tape[i].Command), 60))})
 	}

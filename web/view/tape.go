@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -18,6 +19,9 @@ func Tape(run *run.Run, _ Lens) *wire.Tape {
 	now := run.World().Now()
 	v := &wire.Tape{}
 	for i, c := range commands {
+		if _, isRequest := c.Command.(script.RPC); isRequest { // The events list those, in words.
+			continue
+		}
 		v.Rows = append(v.Rows, wire.TapeRow{At: int64(c.At), Text: tr.Clip(cmdtext.Line(c.Command), commandMost),
 			Future: c.At > now || i >= done})
 	}

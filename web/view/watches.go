@@ -196,6 +196,8 @@ func whyWatch(w *world.World, sel wire.Selection) *wire.Why {
 	if v.State != wire.WatchEnded {
 		addFact(card, tr.T("revisions behind"), fmt.Sprint(v.Behind))
 		addFact(card, tr.T("responses queued"), fmt.Sprint(queued(w)[x.Stream]))
+	}
+	if v.State != wire.WatchEnded && !x.Purpose.External {
 		card.Actions = []wire.Button{{Label: tr.T("Cancel the watch"),
 			Command: fmt.Sprintf("unwatch %d --client %v", x.ID, c.Host)}}
 	}

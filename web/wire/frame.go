@@ -84,6 +84,8 @@ type Run struct {
 
 	Hosts     string // the setting: "", "empty" or "kubeadm"
 	Unstarted bool   // no member has been started, so the frame has none
+
+	Source Source
 }
 
 // Catalog is what never changes.
@@ -118,6 +120,10 @@ type Playback struct {
 	CanUndo string // the command that Undo would take back, else ""
 	Rate    int64  // simulated µs per wall second at this moment; 0 while paused
 	CanSkip bool   // the effects of a command are being followed
+
+	// Of a LiveCluster:
+	Present bool  // the page follows it
+	Lag     int64 // by how many µs the page is behind it; 0 if that is little
 }
 
 // Pill is a short fact in the status line. Label is quiet, Value is strong: {"quorum", "2 of 3"}.

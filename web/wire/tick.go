@@ -13,6 +13,8 @@ type Tick struct {
 	NoTables bool // the page shows neither a detail table nor the events, so frames leave them out
 	Latest   bool // in the first tick: the first run uses the latest etcd. An embed leaves it unset, and keeps 3.6
 	Page     bool // in the first tick: the host is the full page, which opens on the example and has sliders
+
+	Feed *Feed
 }
 
 // Reply answers a Tick.
@@ -43,6 +45,9 @@ type Reply struct {
 
 	Edit  *Edit  // to open in the editor
 	Saved *Saved // answer to Paste
+
+	Fed  *Fed   // answer to the Tick's Feed
+	Send string // a script for the running cluster
 }
 
 // File is to be saved by the person.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime"
 	"runtime/debug"
 	"strings"
 	"sync/atomic"
@@ -46,7 +47,6 @@ func runCluster(args []string, s Streams) int {
 		return usageError("cluster", err, s)
 	}
 	defer budget.New(budget.Process{}, o.config.MemoryBudget()).Limit()()
-	defer debug.SetGCPercent(debug.SetGCPercent(clusterGarbage))
 
 	interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -57,6 +57,9 @@ func runCluster(args []string, s Streams) int {
 	}
 	c.greet()
 
+	// The simulation has one thread. A second one for the network would mostly add wakeups: 15% more CPU time.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	defer debug.SetGCPercent(debug.SetGCPercent(clusterGarbage))
 	code, err := c.run(interrupted)
 	err = errors.Join(err, c.saveRecording())
 	if err != nil {
@@ -167,7 +170,7 @@ func (c *liveCluster) run(interrupted context.Context) (code int, err error) {
 // startScript returns a channel that is closed when the script has ended, or the cluster has.
 func (c *liveCluster) startScript() <-chan struct{} {
 	ended := make(chan struct{})
-	job, _ := c.instance.Cluster.Start(c.options.script) // It has been checked.
+	job, _ := c.instance.Cluster.Start(c.options.script, realtime.WithOutput) // It has been checked.
 	go func() {
 		defer close(ended)
 		name := c.options.scriptFile

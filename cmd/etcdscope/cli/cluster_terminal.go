@@ -59,7 +59,7 @@ func (c *liveCluster) readTerminal(ctx context.Context, quit func()) {
 func (c *liveCluster) startLine(line string) (job *realtime.Job, err error) {
 	list, err := shell.Script(line)
 	if err == nil {
-		job, err = c.instance.Cluster.Start(list)
+		job, err = c.instance.Cluster.Start(list, realtime.WithOutput)
 	}
 	if mistakes, is := errors.AsType[script.Errors](err); is {
 		return nil, errors.New(mistakes[0].Sentence())

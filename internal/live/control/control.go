@@ -91,7 +91,7 @@ func (h *Handler) run(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "A script can have at most 1 MiB.", http.StatusRequestEntityTooLarge)
 		return
 	}
-	job, err := h.start(string(body))
+	job, err := h.start(string(body), r.URL.Query().Get("output") != "false")
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
@@ -109,7 +109,7 @@ func (h *Handler) run(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (h *Handler) start(body string) (*realtime.Job, error) {
+func (h *Handler) start(body string, output realtime.Output) (*realtime.Job, error) {
 	text, err := script.Decode(body)
 	if err != nil {
 		return nil, err
@@ -121,7 +121,7 @@ func (h *Handler) start(body string) (*realtime.Job, error) {
 	if len(list) == 0 {
 		return nil, errors.New(`the request has no command. Send one as its body, such as "crash leader"`)
 	}
-	return h.cluster.Start(list)
+	return h.cluster.Start(list, output)
 }
 
 // limitedBuffer keeps the beginning of an output that may never end.

@@ -30,12 +30,25 @@ import (
 // pingInterval is etcd's --grpc-keepalive-min-time. A client that pings more often is disconnected.
 const pingInterval = 5 * time.Second
 
+// Fixed flow control windows save the ping with which gRPC would measure the connection after each request, and limit
+// what a stream can buffer.
+const (
+	streamWindow = 64 << 10
+	connWindow   = 1 << 20
+)
+
+// workers is how many goroutines wait for requests. A new goroutine for each would have to grow its stack.
+const workers = 64
+
 func (p *process) newGRPCServer() *grpc.Server {
 	s := grpc.NewServer(
 		grpc.ForceServerCodecV2(rawCodec{encoding.GetCodecV2("proto")}),
 		grpc.MaxRecvMsgSize(p.receiveLimit),
 		grpc.MaxSendMsgSize(math.MaxInt32),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: pingInterval}),
+		grpc.StaticStreamWindowSize(streamWindow),
+		grpc.StaticConnWindowSize(connWindow),
+		grpc.NumStreamWorkers(workers),
 		grpc.UnknownServiceHandler(unimplemented),
 		grpc.InTapHandle(func(ctx context.Context, info *tap.Info) (context.Context, error) {
 			return ctx, p.server.limits.admit(info.FullMethodName)

@@ -214,6 +214,11 @@ func (c *Cluster) reportMarks() {
 func (c *Cluster) post(task func()) {
 	select {
 	case c.inbox <- task:
+		return
+	default: // Waiting on two channels is slower.
+	}
+	select {
+	case c.inbox <- task:
 	case <-c.stopped:
 	}
 }

@@ -29,6 +29,7 @@ type Job struct {
 	// The rest belongs to the goroutine of Run.
 	executor *executor.Executor
 	rest     []script.Statement
+	collects Output
 	lastAt   sim.Time // the latest time that an "at" line names
 	until    sim.Time // what the executor waits for
 	waits    bool     // it cannot go on before time has passed
@@ -70,13 +71,22 @@ func mistake(s script.Statement, text string) error {
 	return script.Errors{script.NewError(s.Where().Line, s.Where().Col, msg.Raw(text))}
 }
 
+// Output says whether a job waits for what its simulated commands print, such as put or watch.
+type Output bool
+
+// The page asks for none, because it has all output in its own replay.
+const (
+	WithOutput    Output = true
+	WithoutOutput Output = false
+)
+
 // Start begins a script, unless Check refuses it. Scripts begin in the order in which they are started.
-func (c *Cluster) Start(list []script.Statement) (*Job, error) {
+func (c *Cluster) Start(list []script.Statement, output Output) (*Job, error) {
 	if err := Check(list); err != nil {
 		return nil, err
 	}
 
-	j := &Job{cluster: c, changed: make(chan struct{}, 1), rest: list}
+	j := &Job{cluster: c, changed: make(chan struct{}, 1), rest: list, collects: output}
 	j.executor = executor.New(paced{j})
 	for _, s := range list {
 		if at, is := s.(script.At); is {
@@ -139,7 +149,7 @@ func (p paced) Advance(to sim.Time, _ int) bool {
 func (p paced) Do(c script.Command) error {
 	next := p.World().Console().Commands() + 1
 	err := p.job.cluster.do(c)
-	if p.World().Console().Commands() >= next {
+	if p.job.collects && p.World().Console().Commands() >= next {
 		p.job.awaited = append(p.job.awaited, next)
 	}
 	return err

@@ -19,6 +19,7 @@ package beats
 
 import (
 	"cmp"
+	"github.com/etcdscope/etcdscope/core/client"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/journal"
@@ -149,8 +150,10 @@ type flight struct{ sent, midway sim.Time }
 // Chapter is the beats from one command to the next.
 type Chapter struct {
 	At       sim.Time
-	Command  script.Command // nil at the start of the run
+	Command  script.Command // nil at the start of the run, and for a real program's request
 	onLeader bool           // the command was aimed at the leader
+
+	request *client.Operation
 }
 
 func (b *Beat) first() *part { return &b.parts[0] }

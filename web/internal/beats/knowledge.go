@@ -40,6 +40,8 @@ type knowledge struct {
 	unlogged   bool         // the last write that is followed is in no log yet
 	revision   int64        // of the last write that was followed
 	loadUntil  sim.Time
+	askedAt    sim.Time           // when a real program last sent a request
+	wroteAt    sim.Time           // and a write of its own
 	kubectl    *kubeapi.Request   // the user's latest request to an API server
 	kubeWrites []*kubeapi.Request // the latest
 }

@@ -153,6 +153,9 @@ func (s *Story) readClient(r *journal.Record) {
 	k, op := &s.known, &r.Client.Operation
 	switch r.Client.Kind {
 	case client.Called:
+		if op.Purpose.External && !s.followsExternal(r) {
+			return
+		}
 		if isBackground(r) {
 			k.loadUntil = r.At + loadPause
 		} else if k.asked < followedRequests {
@@ -180,7 +183,8 @@ func (s *Story) readClient(r *journal.Record) {
 // isBackground reports whether a request comes from a load, a session or an API server.
 func isBackground(r *journal.Record) bool {
 	op := &r.Client.Operation
-	return op.Request.Load != 0 || op.Purpose.Routine() || r.Where.IsServer()
+	isUpkeep := op.Purpose.External && !readings.IsProgramsOwn(op)
+	return op.Request.Load != 0 || op.Purpose.Routine() || r.Where.IsServer() || isUpkeep
 }
 
 func (s *Story) readWatchEvents(r *journal.Record) {

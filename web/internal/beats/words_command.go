@@ -16,6 +16,9 @@ func (b *Beat) Title() string {
 	}
 
 	c := b.chapter
+	if c.request != nil {
+		return requestTitle(c.request)
+	}
 	switch x := c.Command.(type) {
 	case nil:
 		return tr.T("The cluster starts")

@@ -13,6 +13,7 @@ import (
 var passwordSigns = regexp.MustCompile(`(?i)passw(or)?d|PRIVATE KEY|` + // flags, variables, JSON, prompts and values
 	`(user add|--user|ETCDCTL_USER|curl\b.* -u)[ =]+(\S*|[^-;|\n]*)[:$]|` + // NAME:PASSWORD, or a variable
 	`user add .*--interactive|` + // a password on standard input
+	`^grpc .* (Authenticate|UserAdd|--token) |` + // a real program's request
 	`://[^\s/:]+:[^\s/]+@`)
 
 // noise removes a harmless flag, and line continuations as typed and as stored.

@@ -92,8 +92,8 @@ func (p *Player) goTo(target beats.Position) {
 		return
 	}
 
-	for !target.ReachedBy(p.Run.World()) && p.Run.World().Broken() == nil {
-		p.Run.Advance(target.At, 1)
+	for there := false; !there && !target.ReachedBy(p.Run.World()) && p.Run.World().Broken() == nil; {
+		there = p.Run.Advance(target.At, 1) // A run that follows a cluster may stop short of the target.
 		p.Watch()
 		p.readStory()
 	}

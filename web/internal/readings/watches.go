@@ -48,7 +48,9 @@ func watcherOf(w *world.World, x *client.Watch) (info watch.WatcherInfo, found b
 		return info, x.Created
 	}
 	for _, i := range m.Hub().Watchers(x.Stream, m.Store()) {
-		info, found = i, true
+		if !x.Purpose.External || x.Created && i.ID == x.WatcherID {
+			info, found = i, true
+		}
 	}
 	return info, found
 }

@@ -76,7 +76,7 @@ func (k *Keeper) OpenAddress() bool {
 		k.next = k.recall(ownKey)
 	}
 	saved := k.next.Link != ""
-	if saved && !opensLesson(link) {
+	if saved && !opensLesson(link) && !strings.HasPrefix(link, ClusterPrefix) {
 		link = k.next.Link
 	}
 	if link == "" {

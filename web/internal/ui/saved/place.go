@@ -9,6 +9,9 @@ import (
 // LessonPrefix starts the fragment of a link to a lesson.
 const LessonPrefix = "#lesson/"
 
+// ClusterPrefix starts the fragment of the page of a running cluster.
+const ClusterPrefix = "#cluster="
+
 // Place is where the simulator is on the site. The zero value is free play, on the home page.
 type Place struct {
 	Lesson string // the ID of the open lesson or drill

@@ -4,6 +4,7 @@ import (
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/ops/snapshot/filetype"
 	"github.com/etcdscope/etcdscope/web/internal/dom"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -45,9 +46,12 @@ func read(env *ui.Env, file js.Value, open func(name, fragment string)) {
 		if !result.Get("byteLength").IsUndefined() {
 			head = dom.Bytes(result)
 		}
-		if filetype.IsForInspector(file.Get("name").String(), head) {
+		switch {
+		case recording.Is(string(head)):
+			env.Host.Call("extra", "recording", file)
+		case filetype.IsForInspector(file.Get("name").String(), head):
 			env.Host.Call("extra", "snapshot", file)
-		} else {
+		default:
 			readRun(env, file, open)
 		}
 	})

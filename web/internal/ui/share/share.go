@@ -60,6 +60,11 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 	done, save := widget.Submit("ok", tr.T("Done")), h.Button(action.SaveLink, tr.T("Save as a file"))
 	secret := h.If(o.HasPassword, h.El("p", h.ID("share-password"), h.Class("warn"), h.Role("alert"),
 		cmdtext.PasswordWarning()))
+	if f.Run.Source != wire.OwnRun {
+		secret = h.El("p", h.ID("share-password"), h.Class("warn"), h.Role("alert"),
+			tr.T("This run contains every key, value and password that the programs sent. Anyone you share it with can "+
+				"read them."))
+	}
 	if len(address) > maxLink {
 		save.With(h.Class("primary"), h.Flag("autofocus", true))
 		return h.List(secret,

@@ -27,6 +27,11 @@ func (s *Shell) expose(tables []sidebar.Table) {
 		s.solved = then // It replaces an earlier one, so that a second click doesn't ask the class twice.
 		s.ask(wire.Action{Kind: wire.Solve})
 	}))
+	env.Host.Set("feed", env.Func(s.feed))
+	env.Host.Set("noCluster", env.Callback(func(js.Value) {
+		s.awaitsCluster = false
+		s.loop.wake()
+	}))
 	env.Host.Set("restrict", env.Callback(func(js.Value) {
 		env.Allows = s.allows
 		s.repaint()

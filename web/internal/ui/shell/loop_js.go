@@ -22,6 +22,7 @@ type loop struct {
 
 	queue    []wire.Action
 	sent     []wire.Action // in the tick that is waiting for its answer
+	feed     *wire.Feed    // for the next tick
 	seq      uint64
 	sentAt   float64
 	wantsAll bool // the next frame has to be complete
@@ -102,13 +103,15 @@ func (l *loop) wanted() bool {
 	if f == nil && l.held != nil && l.held() {
 		return false
 	}
-	return l.wantsAll || len(l.queue) > 0 || f != nil && (f.Playback.Playing || f.Playback.Working != "")
+	return l.wantsAll || len(l.queue) > 0 || l.feed != nil ||
+		f != nil && (f.Playback.Playing || f.Playback.Working != "")
 }
 
 func (l *loop) send(now float64) {
 	l.seq++
 	t := wire.Tick{Version: wire.Version, Seq: l.seq, Full: l.wantsAll, Actions: l.queue, Notices: l.env.Options.Notices,
-		NoTables: !l.needsTables()}
+		NoTables: !l.needsTables(), Feed: l.feed}
+	l.feed = nil
 	if l.seq == 1 {
 		t.Memory, t.Page = thisDevice().memoryBudget(), l.env.Options.Storage // An embed has no storage.
 	} else if !l.idle {

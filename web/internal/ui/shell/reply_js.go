@@ -20,6 +20,7 @@ func (s *Shell) received(r *wire.Reply, motion js.Value) {
 		s.banner.Withdraw(lessons.RewrittenNotice())
 		s.paintBanner()
 	}
+	s.answerFeed(r)
 	s.console.Print(r.Lines)
 	s.console.SetRunning(r.Running, r.WantsPassword)
 	if r.Catalog != nil {

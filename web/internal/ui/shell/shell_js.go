@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strings"
 	"syscall/js"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
@@ -62,6 +63,9 @@ type Shell struct {
 	solved       js.Value    // the script's function that waits for the lesson's right option
 	summarizedAt float64     // when the text alternative was last written
 
+	fed           js.Value // the script's function that waits for the engine to take a piece of a recording
+	awaitsCluster bool     // the address names a running cluster, of which nothing has arrived yet
+
 	clickedFrom map[string]string // for a lesson, the one from which a clicker has opened it
 }
 
@@ -84,7 +88,7 @@ func Mount(host js.Value, tables []sidebar.Table, o options.Options) *Shell {
 	s.keeper = saved.NewKeeper(env, s.open, func(notice string) { s.say(banner.Notice, notice) })
 	s.course = lessons.NewCourse(env, s.keeper)
 	if env.IsSitePage() { // Otherwise the example would flash up before a lesson.
-		s.loop.held = s.course.Busy
+		s.loop.held = func() bool { return s.course.Busy() || s.awaitsCluster }
 	}
 	s.share, s.newRun = share.NewDialog(env), newrun.New(env, s.keeper.ExpectNewRun)
 	s.compare = compare.New(env)
@@ -116,12 +120,16 @@ func (s *Shell) Unmount() {
 }
 
 // open opens the run or the lesson of a link. It doesn't start playing for a user who prefers reduced motion.
-func (s *Shell) open(fragment string, saved bool) {
-	s.welcome = s.welcome && saved
+func (s *Shell) open(fragment string, isSaved bool) {
+	s.welcome = s.welcome && isSaved
+	if strings.HasPrefix(fragment, saved.ClusterPrefix) {
+		s.openCluster(fragment)
+		return
+	}
 	if s.course.OpenLink(fragment) {
 		return
 	}
-	s.ask(wire.Action{Kind: wire.Open, Text: fragment, Saved: saved, Still: s.env.ReducedMotion})
+	s.ask(wire.Action{Kind: wire.Open, Text: fragment, Saved: isSaved, Still: s.env.ReducedMotion})
 	link, err := walkthrough.ParseLink(fragment)
 	if err == nil && link.Present && s.env.IsSitePage() {
 		s.perform(action.Present)

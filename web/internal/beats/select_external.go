@@ -1,0 +1,63 @@
+package beats
+
+import (
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// Real programs send requests that nobody has typed here. One that comes after a pause is probably somebody's doing, so
+// it starts a chapter, as a command does. A steady stream of them is a load.
+const (
+	writePause = sim.Second     // since the last write
+	readPause  = 5 * sim.Second // since any request
+	faultLasts = 5 * sim.Second // for which a command keeps its chapter, so that its effects can be read
+)
+
+// followsExternal reports whether a real program's request is to be told step by step.
+func (s *Story) followsExternal(r *journal.Record) bool {
+	k, op := &s.known, &r.Client.Operation
+	if op.Purpose.Routine() {
+		return false
+	}
+	isOwn := readings.IsProgramsOwn(op)
+	writes := isOwn && op.Request.Changes()
+	afterPause := k.askedAt == 0 || r.At-k.askedAt >= readPause || writes && r.At-k.wroteAt >= writePause
+	k.askedAt = r.At
+	if writes {
+		k.wroteAt = r.At
+	}
+
+	c := k.chapter
+	showsFault := c != nil && c.Command != nil && c.At > 0 && r.At-c.At < faultLasts
+	switch {
+	case isOwn && afterPause && !showsFault:
+		k.chapter = &Chapter{At: r.At, request: op}
+		k.asked = 0
+		k.commands = 1
+		k.loadUntil = 0
+		return true
+	case isOwn && k.asked < followedRequests && (writes || afterPause):
+		return true
+	case writes:
+		k.loadUntil = r.At + loadPause
+	}
+	return false
+}
+
+// requestTitle is the title of a chapter that a real program has started.
+func requestTitle(op *client.Operation) string {
+	key := naming.Verbatim(api.Shorten(readings.FirstKey(op.Request.Call)))
+	switch by := op.Request.Client; {
+	case readings.FirstKey(op.Request.Call) == "":
+		return tr.T("A program on %v sent a request", by)
+	case op.Request.Changes():
+		return tr.T("A program on %v writes %s", by, key)
+	default:
+		return tr.T("A program on %v reads %s", by, key)
+	}
+}
