@@ -119,6 +119,17 @@ func (c *liveCluster) greet() {
 			config.Size(recording.BytesMax), o.record)
 	}
 
+	if o.open {
+		page := c.instance.PageURL()
+		_, _ = fmt.Fprintf(errOut, "The cluster is shown at %s\n", page)
+		browser.Stdout, browser.Stderr = io.Discard, io.Discard
+		go func() {
+			if browser.OpenURL(page) != nil {
+				c.notices.add("Could not start a browser. Open that address yourself.")
+			}
+		}()
+	}
+
 	if len(o.program) == 0 {
 		_, _ = fmt.Fprintln(errOut)
 		var exports strings.Builder
@@ -129,16 +140,6 @@ func (c *liveCluster) greet() {
 		_, _ = io.WriteString(c.streams.Out, exports.String())
 		_, _ = fmt.Fprint(errOut, "\nType a fault here, such as \"crash leader\", or \"help\" for more. Ctrl+C stops the "+
 			"cluster.\n")
-	}
-	if o.open {
-		page := c.instance.PageURL()
-		_, _ = fmt.Fprintf(errOut, "The cluster is shown at %s\n", page)
-		browser.Stdout, browser.Stderr = io.Discard, io.Discard
-		go func() {
-			if browser.OpenURL(page) != nil {
-				c.notices.add("Could not start a browser. Open that address yourself.")
-			}
-		}()
 	}
 }
 
@@ -193,7 +194,8 @@ func (c *liveCluster) saveRecording() error {
 	if err := errors.Join(err, c.file.Close()); err != nil {
 		return fmt.Errorf("the recording is incomplete: %w", err)
 	}
-	c.notices.add(fmt.Sprintf("Saved the first %v to %s: journal %s  state %s", end.At, c.file.name, end.Journal, end.State))
+	c.notices.add(fmt.Sprintf("Saved %.1f s to %s: journal %s  state %s", float64(end.At)/1e6, c.file.name, end.Journal,
+		end.State))
 	return nil
 }
 

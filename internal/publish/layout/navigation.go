@@ -37,6 +37,8 @@ var menus = []menu{
 		{Path: "planner/", Text: msg.Mark("Capacity planner"), Detail: msg.Mark("Size etcd for a Kubernetes cluster")},
 		{Path: "#import", Text: msg.Mark("Import your settings"),
 			Detail: msg.Mark("Start a run with your manifest or flags")},
+		{Path: "docs/cluster.html", Text: msg.Mark("Connect your program"),
+			Detail: msg.Mark("See whether real code survives a fault")},
 	}},
 	{Title: msg.Mark("Teach and embed"), Links: []link{
 		{Path: "editor/", Text: msg.Mark("Make a walkthrough"),

@@ -1,11 +1,22 @@
 package readings
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/world"
 )
+
+// HasPrograms reports whether a real program has sent anything in a run.
+func HasPrograms(w *world.World) bool {
+	return slices.ContainsFunc(w.Commanded(), func(t world.Timed) bool {
+		_, is := t.Command.(script.RPC)
+		return is
+	})
+}
 
 // upkeepKeys start the keys that an idle Kubernetes control plane keeps reading and writing.
 var upkeepKeys = [...]string{"/registry/leases/", "/registry/masterleases/", "/registry/health", "compact_rev_key"}

@@ -18,7 +18,14 @@ func Names(w *world.World) naming.Names {
 }
 
 // Asked is the Call of an operation.
-func Asked(op *client.Operation) string { return Call(op.Request.Call) }
+func Asked(op *client.Operation) string {
+	// Real programs do most things in transactions, which nobody has seen typed.
+	txn, isTxn := op.Request.Call.(api.Txn)
+	if isTxn && op.Purpose.External && len(txn.Success) > 0 && FirstKey(txn) != "" {
+		return naming.Verbatim("txn " + api.RowOf(txn.Success[0]).Name + " " + api.Shorten(FirstKey(txn)))
+	}
+	return Call(op.Request.Call)
+}
 
 // Call says what a call asks for, as a command would.
 func Call(c api.Call) string {

@@ -23,6 +23,9 @@ import (
 func keyInQuestion(w *world.World) (key string) {
 	at := sim.Time(-1)
 	consider := func(op *client.Operation) {
+		if op.Purpose.External && !readings.IsProgramsOwn(op) {
+			return
+		}
 		if k := keyOf(op.Request.Call); k != "" && op.Call >= at && op.Request.Load == 0 && !op.Purpose.Routine() &&
 			!op.Request.Client.IsServer() {
 			key, at = k, op.Call

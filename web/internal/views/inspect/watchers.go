@@ -100,7 +100,9 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	if key := x.Request.Key; key > mvcc.FromKey && len(key) < 200 {
 		v.Key = key
 	}
-	v.Menu.Stop = "unwatch " + id + " --client " + name
+	if !x.Purpose.External {
+		v.Menu.Stop = "unwatch " + id + " --client " + name
+	}
 	switch {
 	case state.State == wire.WatchEnded:
 		v.Link, v.Menu, v.Err = Canceled, Commands{}, x.Err

@@ -139,6 +139,9 @@ func merged(all []inspect.Watcher) (list []inspect.Watcher) {
 		o := &list[i]
 		o.Count, o.Seen, o.Missing = o.Count+v.Count, min(o.Seen, v.Seen), max(o.Missing, v.Missing)
 		o.Name = tr.T("%s watchers on %s", tr.Grouped(int64(o.Count)), o.Client)
+		if o.Subject != v.Subject {
+			o.Subject = tr.T("various keys")
+		}
 	}
 	return list
 }
