@@ -87,7 +87,7 @@ export function createRecordings(host) {
     const response = await fetch(clusterURL('commands') + '&output=false', { method: 'POST', body: script })
       .catch(() => undefined);
     if (!response) throw new Error(t('The command did not reach the cluster.'));
-    if (!response.ok) host.perform('warn ' + (await response.text()).trim());
+    if (!response.ok) host.printError((await response.text()).trim());
   }
 
   return { cluster, send, recording: (/** @type {File} */ file) => read(piecesOfFile(file), file.name) };

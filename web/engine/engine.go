@@ -150,6 +150,9 @@ func (e *Engine) adoptRun() {
 	e.playout, e.lin, e.kept = playout{}, linear{}, keeping{begun: true}
 	e.awaited, e.noted, e.printed, e.typing = nil, nil, 0, typing{}
 	e.notes = notes{}
+	if e.isLive() {
+		e.say(wire.LineCaution, "This run is only in your browser. The real programs' cluster goes on without this page.")
+	}
 	e.source, e.incoming, e.live = wire.OwnRun, incoming{}, live{}
 	e.memory.full, e.memory.collected = "", 0
 	e.limit()

@@ -30,7 +30,7 @@ func (e *Engine) feed(f *wire.Feed) *wire.Fed {
 	}
 	in := e.incoming
 	if in.reader == nil {
-		return &wire.Fed{} // The user has started another run.
+		return &wire.Fed{} // The user has started another run, or the recording had a mistake.
 	}
 
 	err := in.reader.Read(f.Text)
@@ -85,7 +85,7 @@ func (e *Engine) openRecording(in incoming) (*wire.Fed, error) {
 	if r.End != nil {
 		state, _ := strconv.ParseUint(r.End.State, 16, 64) // If it is damaged, the replay differs.
 		l.Hash = link.Digest(state)
-		notice = tr.T("This is the end of %s. Drag the timeline back to see what its programs did.", in.name)
+		notice = tr.T("Opened %s. Drag the timeline to see what its programs did. It is not saved in your browser.", in.name)
 	}
 	e.play.Resume(l, true)
 	e.run.Head().Follow(r.Tape)

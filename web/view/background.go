@@ -69,6 +69,9 @@ func faultUnderLoad(w *world.World) bool {
 // isIdle reports whether there is nothing but heartbeats. Kubernetes and loads write again soon, even if nothing is in
 // flight at this moment.
 func isIdle(w *world.World) bool {
+	if requests, _ := readings.RecentRequests(w, 5*sim.Second); requests > 0 {
+		return false
+	}
 	for i := range len(w.Callers()) - len(w.Clients()) {
 		if s, paused := w.Console().Server(sim.Server(i + 1)); s.Running() && !paused {
 			return false

@@ -184,6 +184,12 @@ func clusterOutcome(w *world.World) (string, string) {
 		return tr.T("The network is split. Only %s's side has a quorum, so only it can write.", nameOf(w, m)),
 			cmp.Or(lastAnswer(w), backgroundInSplit(w))
 	}
+	for _, c := range w.Clients() {
+		if readings.IsCutOff(w, c.Host) {
+			return tr.T("%v is cut off, so its programs get no responses and cannot renew their leases.", c.Host),
+				tr.T("The cluster cannot see what they try in the meantime. Look at their own logs.")
+		}
+	}
 	if h := nextToStart(w); h != 0 {
 		return cmp.Or(lastAnswer(w), follow), tr.T("Start %s next, with its own etcd command.", h)
 	}

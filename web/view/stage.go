@@ -284,6 +284,10 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		v.Activity, v.Note, v.Tone = tr.T("paused"), tr.T("messages are queued"), wire.Bad
 		return v
 	}
+	if readings.IsCutOff(w, c.Host) {
+		v.Activity, v.Note, v.Tone = tr.T("cut off"), tr.T("reaches no member"), wire.Bad
+		return v
+	}
 	l := workload.LoadOf(w.Console().Workloads(c.Host))
 	v.Rotates = !l.Off() && l.Endpoint == "" && len(w.Members()) > 1
 	open := c.Open()

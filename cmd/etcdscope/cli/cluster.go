@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -84,6 +85,9 @@ func (c *liveCluster) open(ctx context.Context) (err error) {
 
 	var record io.Writer
 	if o.record != "" {
+		if !isReplaceable(o.record) {
+			return fmt.Errorf("%s exists and is not a recording. Remove it, or record to another file", o.record)
+		}
 		c.file = &lazyFile{name: o.record}
 		record = c.file
 	}
@@ -197,6 +201,19 @@ func (c *liveCluster) saveRecording() error {
 	c.notices.add(fmt.Sprintf("Saved %.1f s to %s: journal %s  state %s", float64(end.At)/1e6, c.file.name, end.Journal,
 		end.State))
 	return nil
+}
+
+// isReplaceable reports whether a file is missing, empty, a device or an earlier recording.
+func isReplaceable(name string) bool {
+	if info, err := os.Stat(name); err != nil || info.Size() == 0 || !info.Mode().IsRegular() {
+		return true
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = file.Close() }() // It was only read.
+	return startsRecording(bufio.NewReader(file))
 }
 
 // lazyFile is created only when the cluster is sure to start, so that a mistake does not cost an earlier recording.

@@ -13,7 +13,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/textfile"
-	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/headless/runner"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/still"
@@ -160,7 +159,7 @@ func importTrace(args []string, s Streams) int {
 		return usage
 	}
 	text := bufio.NewReader(in)
-	if start, _ := text.Peek(64); recording.Is(string(start)) {
+	if startsRecording(text) {
 		return replayRecording(rest[0], text, s)
 	}
 

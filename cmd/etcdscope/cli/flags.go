@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bufio"
 	"errors"
 	"flag"
 	"fmt"
@@ -92,7 +93,11 @@ func read(file string, in io.Reader) (string, error) {
 		defer opened.Close()
 		in = opened
 	}
-	text, err := textfile.Read(in, script.ScriptBytesMax)
+	buffered := bufio.NewReader(in)
+	if startsRecording(buffered) {
+		return "", fmt.Errorf("%s is a recording. Drop it on the simulator's page, or check it with etcdscope import", file)
+	}
+	text, err := textfile.Read(buffered, script.ScriptBytesMax)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", file, err)
 	}

@@ -27,7 +27,8 @@ var helpStyle = regexp.MustCompile(`(?s)^Usage: etcdscope[^\n]*\n\n[A-Z][a-z]+s 
 func TestEveryHelpHasOneStyle(t *testing.T) {
 	for _, command := range allCommands() {
 		want := usage // Scripts may depend on these exit codes.
-		if slices.Contains([]string{"", "serve", "backup", "restore", "diagnose", "inspect", "version"}, command) {
+		if slices.Contains([]string{"", "serve", "cluster", "backup", "restore", "diagnose", "inspect", "version"},
+			command) {
 			want = ok
 		}
 		for _, flag := range []string{"-h", "--help"} {
@@ -56,6 +57,12 @@ func TestHelpExamplesWork(t *testing.T) {
 			switch args[0] {
 			case "serve": // It would not end.
 				if _, err := parseServeOptions(args[1:], Streams{}); err != nil {
+					t.Errorf("%s%v", example, err)
+				}
+				continue
+			case "cluster": // Likewise.
+				writeFile(t, "faults.etcd", "at 1s crash leader\n")
+				if _, err := parseClusterOptions(args[1:], Streams{}); err != nil {
 					t.Errorf("%s%v", example, err)
 				}
 				continue

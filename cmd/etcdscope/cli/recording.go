@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,13 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/recording"
 )
+
+// startsRecording looks at the start of a file without consuming it.
+func startsRecording(in *bufio.Reader) bool {
+	const enough = 64
+	start, _ := in.Peek(enough) // A shorter file is looked at whole.
+	return recording.Is(string(start))
+}
 
 // replayRecording replays what `etcdscope cluster --record` has saved, and compares the hashes.
 func replayRecording(name string, in io.Reader, s Streams) int {

@@ -92,6 +92,9 @@ func (h *Handler) run(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	job, err := h.start(string(body), r.URL.Query().Get("output") != "false")
+	if mistakes, is := errors.AsType[script.Errors](err); is && !strings.Contains(strings.TrimSpace(string(body)), "\n") {
+		err = errors.New(mistakes[0].Sentence())
+	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return

@@ -130,14 +130,20 @@ func (c *Cluster) Run(ctx context.Context, update func(Link, LinkState)) error {
 		case task := <-c.inbox:
 			c.catchUp()
 			task()
-			for range len(c.inbox) {
-				(<-c.inbox)()
-			}
+			c.drainInbox()
 		}
 	}
 }
 
+func (c *Cluster) drainInbox() {
+	for range len(c.inbox) {
+		(<-c.inbox)()
+	}
+}
+
 func (c *Cluster) stop() {
+	c.drainInbox()
+	c.catchUp() // A script may be waiting for what a program did last.
 	c.endLog(false)
 	close(c.stopped)
 }

@@ -28,6 +28,7 @@ type Job struct {
 
 	// The rest belongs to the goroutine of Run.
 	executor *executor.Executor
+	current  script.Statement
 	rest     []script.Statement
 	collects Output
 	lastAt   sim.Time // the latest time that an "at" line names
@@ -101,13 +102,13 @@ func (c *Cluster) Start(list []script.Statement, output Output) (*Job, error) {
 }
 
 // Wait writes what the script's commands print until it has ended, and returns its failure. If ctx ends first, the
-// rest of the script is abandoned.
+// rest of the script is abandoned. If the cluster stops first, a condition that was awaited has failed.
 func (j *Job) Wait(ctx context.Context, out io.Writer) error {
 	for {
 		select {
 		case <-j.changed:
 		case <-j.cluster.stopped:
-			return ErrStopped
+			return j.interrupted(out)
 		case <-ctx.Done():
 			j.cluster.post(j.abandon)
 			return ctx.Err()
@@ -127,6 +128,20 @@ func (j *Job) Wait(ctx context.Context, out io.Writer) error {
 			return failure
 		}
 	}
+}
+
+// interrupted is the end of Wait once the cluster has stopped, so that nothing changes any more.
+func (j *Job) interrupted(out io.Writer) error {
+	_, _ = io.WriteString(out, j.output.String())
+	if j.done {
+		return j.failure
+	}
+
+	switch s := j.current.(type) {
+	case script.RunUntil, script.Expect:
+		return &Failure{executor.Check{Pos: s.Where(), Text: s.String(), Seen: "it was still waiting at the end"}}
+	}
+	return ErrStopped
 }
 
 func (j *Job) abandon() {
@@ -165,11 +180,12 @@ func (j *Job) proceed() {
 		case !ended || j.done:
 		case len(j.rest) > 0:
 			j.waits = false
-			j.executor.Begin(j.rest[0])
-			j.rest = j.rest[1:]
+			j.current, j.rest = j.rest[0], j.rest[1:]
+			j.executor.Begin(j.current)
 		case j.lastAt >= now:
 			j.waits = false
-			j.executor.Begin(script.Run{For: j.lastAt - now})
+			j.current = script.Run{For: j.lastAt - now}
+			j.executor.Begin(j.current)
 			j.lastAt = -1
 		default:
 			j.done = true

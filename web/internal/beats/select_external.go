@@ -41,7 +41,7 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 		k.commands = 1
 		k.loadUntil = 0
 		return true
-	case isOwn && k.asked < followedRequests && (writes || afterPause):
+	case isOwn && k.asked < followedRequests && (afterPause || writes && c != nil && c.request != nil):
 		return true
 	case writes:
 		k.loadUntil = r.At + loadPause

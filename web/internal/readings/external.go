@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
@@ -15,6 +16,38 @@ func HasPrograms(w *world.World) bool {
 	return slices.ContainsFunc(w.Commanded(), func(t world.Timed) bool {
 		_, is := t.Command.(script.RPC)
 		return is
+	})
+}
+
+// RecentRequests counts the requests of real programs that have ended within a span, up to a few dozen. Writes are
+// those of them that went through the log.
+func RecentRequests(w *world.World, span sim.Time) (all, writes int) {
+	const reach = 64
+	history := w.Observer().History()
+	for i := max(history.First(), history.Len()-reach); i < history.Len(); i++ {
+		op := history.Ref(i)
+		if !op.Purpose.External || w.Now()-op.Return > span {
+			continue
+		}
+		all++
+		if api.RowOf(op.Request.Call).Applied != "" && !op.Request.Reads() {
+			writes++
+		}
+	}
+	return all, writes
+}
+
+// IsCutOff reports whether a client machine has real programs, and can reach no member. Their requests then wait in
+// their own sockets, so the run knows nothing of them.
+func IsCutOff(w *world.World, machine sim.Host) bool {
+	for i := range w.Members() {
+		if member := sim.Member(i + 1); !Blocked(w, machine, member) && !Blocked(w, member, machine) {
+			return false
+		}
+	}
+	return slices.ContainsFunc(w.Commanded(), func(t world.Timed) bool {
+		rpc, is := t.Command.(script.RPC)
+		return is && rpc.Client == script.ClientName(machine.Number())
 	})
 }
 

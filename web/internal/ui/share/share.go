@@ -60,7 +60,9 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 	done, save := widget.Submit("ok", tr.T("Done")), h.Button(action.SaveLink, tr.T("Save as a file"))
 	secret := h.If(o.HasPassword, h.El("p", h.ID("share-password"), h.Class("warn"), h.Role("alert"),
 		cmdtext.PasswordWarning()))
+	offers := h.List(toEditor(o), short(o))
 	if f.Run.Source != wire.OwnRun {
+		offers = nil // Requests are no steps of a walkthrough, and their data should not be uploaded by mistake.
 		secret = h.El("p", h.ID("share-password"), h.Class("warn"), h.Role("alert"),
 			tr.T("This run contains every key, value and password that the programs sent. Anyone you share it with can "+
 				"read them."))
@@ -70,7 +72,7 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		return h.List(secret,
 			h.El("p", h.Class("warn"), tr.T("This run is too long for a link (%d characters). Save it as a file, "+
 				"which anyone can drop on this page or open from Saved runs.", len(address)), branch),
-			start, toEditor(o), short(o), files(f, o.Start), widget.Foot(save, done))
+			start, offers, files(f, o.Start), widget.Foot(save, done))
 	}
 	element := `<script src="` + scene.Escape(page.Home) + `etcd-scope.js" defer></script><etcd-scope run="` +
 		scene.Escape(fragment) + `"><a href="` + scene.Escape(address) + `">A simulated etcd cluster</a></etcd-scope>`
@@ -83,7 +85,7 @@ func Form(page *options.Options, o Offer, f *wire.Frame) []h.Node {
 		widget.Note(tr.T("%d characters.", len(address)), " ",
 			h.If(len(address) > shortLink, tr.T("Some chat and mail programs truncate links this long.")+" "),
 			h.El("span", h.ID("copied"), h.Role("status"))),
-		toEditor(o), short(o), h.El("details", h.El("summary", tr.T("QR code")), QRCode(address)),
+		offers, h.El("details", h.El("summary", tr.T("QR code")), QRCode(address)),
 		h.El("details", h.El("summary", tr.T("Embed the whole simulator")), widget.Copyable("share-element", "HTML", element),
 			widget.Note(tr.T("If your site doesn't allow scripts, use an iframe:")),
 			widget.Copyable("share-embed", "iframe", frame)),

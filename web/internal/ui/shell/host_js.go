@@ -28,6 +28,9 @@ func (s *Shell) expose(tables []sidebar.Table) {
 		s.ask(wire.Action{Kind: wire.Solve})
 	}))
 	env.Host.Set("feed", env.Func(s.feed))
+	env.Host.Set("printError", env.Callback(func(text js.Value) {
+		s.console.Print([]wire.Line{{Kind: wire.LineErr, Text: text.String()}})
+	}))
 	env.Host.Set("noCluster", env.Callback(func(js.Value) {
 		s.awaitsCluster = false
 		s.loop.wake()

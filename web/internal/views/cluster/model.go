@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -113,8 +114,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	for _, h := range inspect.Running(w) {
 		m.Running = append(m.Running, h.String())
 	}
-	const inSight = 5 // entries
-	m.Racing = fast && len(m.Rows) > 0 && log.First > m.First+inSight
+	const inSight = 5                                     // entries
+	_, bursts := readings.RecentRequests(w, 2*sim.Second) // Real programs write several entries at a time.
+	m.Racing = fast && len(m.Rows) > 0 && (log.First > m.First+inSight || bursts > inSight)
 	m.First, m.Rows, m.Labels, m.drawn = log.First, nil, nil, drawnLog{}
 	m.Rejected = rejected(w, m.First)
 	m.projectFigure(w, lens)
