@@ -75,8 +75,8 @@ func (s *Stream) Send(ctx context.Context, message string) error {
 
 	c := s.cluster
 	c.post(func() {
-		isFull := len(c.world.Clients()[s.from.Client-1].Watches()) >= WatchesMax
-		if isFull && request != nil && request.Kind == watch.Create {
+		creates := request != nil && request.Kind == watch.Create
+		if creates && isFull(c.world.Clients()[s.from.Client-1].Watches()) {
 			s.tell(script.RPCCancel)
 			s.push(client.Delivery{Err: api.ErrTooManyRequests})
 			return
@@ -86,6 +86,20 @@ func (s *Stream) Send(ctx context.Context, message string) error {
 		_ = c.do(rpc) // If the stream has ended, Receive says why.
 	})
 	return nil
+}
+
+// isFull reports whether a client machine has WatchesMax open watches. The list also has some that have ended.
+func isFull(watches []client.Watch) bool {
+	if len(watches) < WatchesMax {
+		return false
+	}
+	open := 0
+	for i := range watches {
+		if !watches[i].Ended {
+			open++
+		}
+	}
+	return open >= WatchesMax
 }
 
 // Receive waits for the next message. A Delivery without one is the end of the stream.
