@@ -47,14 +47,19 @@ edge: ## build the Cloudflare worker into build/edge/ (docs/hosting.md)
 	@set -o pipefail; cat build/edge/* | wc -c | \
 		awk '{ print "edge: " $$1 " bytes; Cloudflare allows 63.9 MiB"; exit $$1 > 63.9 * 1024 * 1024 }'
 
+# Only the worker can serve the files that .assetsignore leaves out, so the site for other hosts does not include it.
+.PHONY: edge-dist
+edge-dist: dist
+	cp wasm/edge/.assetsignore dist/
+
 .PHONY: deploy
 deploy: SITE_URL ?= $(shell sed -n 's/.*"HOME_URL": "\([^"]*\)".*/\1/p' wasm/edge/wrangler.jsonc)
-deploy: node-for-wrangler edge dist ## publish the site and the worker to Cloudflare (needs Node 22; docs/hosting.md)
+deploy: node-for-wrangler edge edge-dist ## publish the site and worker to Cloudflare (needs Node 22; docs/hosting.md)
 	$(WRANGLER) d1 migrations apply etcdscope --remote
 	$(WRANGLER) deploy
 
 .PHONY: edge-dev
-edge-dev: node-for-wrangler edge dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
+edge-dev: node-for-wrangler edge edge-dist ## run the worker locally at http://127.0.0.1:8790 (needs Node 22)
 	$(WRANGLER) d1 migrations apply etcdscope --local
 	$(WRANGLER) dev --local --ip 127.0.0.1 --port 8790
 

@@ -4,7 +4,10 @@ go 1.26.0
 
 toolchain go1.26.8
 
-require github.com/etcdscope/etcdscope v0.0.0
+require (
+	github.com/andybalholm/brotli v1.3.0
+	github.com/etcdscope/etcdscope v0.0.0
+)
 
 require (
 	github.com/anishathalye/porcupine v1.3.1 // indirect

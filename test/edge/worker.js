@@ -1,13 +1,25 @@
-// worker.js DIR PORT [migrate|strict]: runs the worker that lies in DIR at http://127.0.0.1:PORT/, with an empty
-// database that has its tables if migrate is given. strict also lowers the rate limit. It says "ready", answers each
-// line of input by restoring a backup of the database, and ends when its input does.
+// worker.js DIR PORT [migrate|strict [SITE]]: runs the worker that lies in DIR at http://127.0.0.1:PORT/, with an empty
+// database that has its tables if migrate is given. strict also lowers the rate limit. SITE is a directory of static
+// assets. It says "ready", answers each line of input by restoring a backup of the database, and ends when its input
+// does.
 import { Miniflare } from 'miniflare';
 import { execFileSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { readFile, readdir } from 'node:fs/promises';
 
-const [dir, port, migrate] = process.argv.slice(2);
+const [dir, port, migrate, site] = process.argv.slice(2);
 const migrations = new URL('../../web/site/migrations/', import.meta.url);
+
+/**
+ * Returns Miniflare's options for static assets, with the binding and the routes of wrangler.jsonc.
+ * @param {string} directory
+ */
+async function assetOptions(directory) {
+  const text = await readFile(new URL('../../wasm/edge/wrangler.jsonc', import.meta.url), 'utf8');
+  const { binding, run_worker_first: routes } = JSON.parse(text.replace(/^\s*\/\/.*$/gm, '')).assets;
+  return { directory, binding, routerConfig: { has_user_worker: true, static_routing: { user_worker: routes } } };
+}
+
 const mf = new Miniflare({
   host: '127.0.0.1', port: Number(port), cf: false, telemetry: { enabled: false },
   workers: [{
@@ -16,6 +28,7 @@ const mf = new Miniflare({
       { type: 'ESModule', include: ['**/*.mjs', '**/*.js'] }, { type: 'CompiledWasm', include: ['**/*.wasm'] },
     ],
     compatibilityDate: '2026-04-01', bindings: { HOME_URL: `http://127.0.0.1:${port}/` },
+    assets: site ? await assetOptions(site) : undefined,
     d1Databases: ['DB', 'RESTORED'],
     ratelimits: { LIMIT: { namespace_id: '1', simple: { limit: migrate === 'strict' ? 3 : 100000, period: 60 } } },
     durableObjects: { CLASSES: { className: 'Room', useSQLite: true } },

@@ -1,4 +1,5 @@
-// The worker: pages of classes go to their room, all else to web/site.
+// The worker: pages of classes go to their room, the browser binary to binary.mjs, and all else to web/site.
+import { isBinary, serveBinary } from './binary.mjs';
 import site from './worker.mjs';
 
 export { Room } from './room.mjs';
@@ -28,6 +29,7 @@ export default {
   async fetch(request, env, ctx) {
     const url = new URL(request.url);
     const code = url.pathname.match(/^\/api\/classes\/(\w+)\/live$/)?.[1];
+    if (isBinary(url)) return serveBinary(request, url, env.ASSETS);
     if (isPicture(request, url)) return picture(request, url, env, ctx);
     if (!code) return request.method === 'POST' ? limited(request, env, ctx) : site.fetch(request, env, ctx);
     // A POST to a room opens it: that is for web/site only.

@@ -47,10 +47,18 @@ func main() {
 	}
 
 	if *cloudflare {
-		if err := bundle.CheckCloudflare(os.DirFS(flag.Arg(0)), os.Stderr); err != nil {
+		if err := checkCloudflare(root, flag.Arg(0)); err != nil {
 			log.Fatalf("mksite: %v\nTo build for another host, run: make dist CLOUDFLARE=false", err)
 		}
 	}
+}
+
+func checkCloudflare(root, dir string) error {
+	workerServed, err := bundle.WorkerServed(root)
+	if err != nil {
+		return err
+	}
+	return bundle.CheckCloudflare(os.DirFS(dir), workerServed, os.Stderr)
 }
 
 func writeSingle(root, binaries, file string) error {
