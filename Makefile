@@ -104,7 +104,7 @@ each-etcd = cd test/oracle $(foreach v,$(ETCD),&& echo 'etcd $(v):' && $(GO) $(1
 
 # The tests that depend on the version. The others run once, and `make nightly` runs all of them on both.
 JUDGES_3.6 = ./...
-JUDGES_3.7 = ./ctl ./gateway ./lockstep ./messages ./metrics ./server ./snapshot ./transcripts
+JUDGES_3.7 = ./ctl ./gateway ./live ./lockstep ./messages ./metrics ./server ./snapshot ./transcripts
 
 .PHONY: judges
 judges: ## compare our Raft, store, watches, leases, metrics, etcdctl and server with etcd's (ETCD="3.6 3.7")
@@ -118,10 +118,16 @@ runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs ev
 		./runbook $(if $(ALL),-args -all)
 
 .PHONY: faults
-faults: ## check real etcd under faults against its recordings (ONLY=3.7/leader; RECORD=12 records that many runs)
+faults: ## check etcd and `etcdscope cluster` against the recorded faults (ONLY=3.7/leader; RECORD=12 records anew)
 	@test/oracle/runbook/tools.sh all
 	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 10 -run 'TestFaults/$(ONLY)' \
 		./runbook $(if $(RECORD),-args -record $(RECORD))
+
+.PHONY: programs
+programs: ## run kube-apiserver, Patroni and the manual's example on `etcdscope cluster` (ONLY=Patroni selects some)
+	@test/oracle/runbook/tools.sh programs
+	cd test/oracle && $(GO) test -tags programs -count=1 -timeout $(TIMEOUT) \
+		-run '$(or $(ONLY),Example|Kubernetes|Patroni)' ./live
 
 .PHONY: judges-stress
 judges-stress: ## repeat the tests that start real etcd servers, under CPU load (ROUNDS=20 LOOPS=4)
@@ -139,8 +145,8 @@ oracle-kubectl: ## record the real kubectl's requests and output as test data (O
 
 .PHONY: ctl-lines
 ctl-lines: ## compare our etcdctl with the real one on random command lines (OPS=5000 SEED=1 AUTH_EVERY=2)
-	$(call each-etcd,test,-count=1 -timeout 0 -v -run 'TestLines$$' ./ctl -lines $(OPS) -lines-seed $(SEED) \
-		-lines-auth $(AUTH_EVERY))
+	$(call each-etcd,test,-count=1 -timeout 0 -v -run 'TestLines(OverSockets)?$$' ./ctl -lines $(OPS) \
+		-lines-seed $(SEED) -lines-auth $(AUTH_EVERY))
 
 .PHONY: lockstep
 lockstep: ## give our Raft and etcd's the same inputs and compare after each (STEPS=200000 SEED=1)

@@ -36,6 +36,10 @@ bench-watch: ## compare our watch throughput and memory with etcd's, for 1 to 10
 bench-kube: ## compare our watch cache's throughput and memory with Kubernetes'
 	cd test/kube && $(GO) run ./bench
 
+.PHONY: bench-cluster
+bench-cluster: ## compare `etcdscope cluster` with three real members: startup, CPU time per put, and memory
+	cd test/oracle && $(GO) run ./live/bench
+
 .PHONY: bench-browser
 bench-browser: chromium ## measure loading, frame times, seeking and events per second in Chromium
 	cd test/browser && $(GO) test -tags measure -count=1 -timeout 6h -v -run TestMeasure .

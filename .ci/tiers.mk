@@ -73,7 +73,7 @@ full-runbook: ## every command that we give to operators, and generated startups
 		github.com/cloudflare/cfssl/cmd/cfssl@v1.6.5 github.com/cloudflare/cfssl/cmd/cfssljson@v1.6.5
 	$(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 8 -run TestReal ./test/hosts
 
-full-faults: faults ## what clients of real servers see during faults
+full-faults: faults programs ## what real clients and programs see during faults
 
 full-kube: oracle-kube ## the comparisons with Kubernetes
 	cd test/kube && $(GO) test -timeout $(TIMEOUT) -count=1 ./...

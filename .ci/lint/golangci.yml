@@ -3,7 +3,7 @@ version: "2"
 run:
   relative-path-mode: gitroot
   allow-parallel-runners: true
-  build-tags: [install, axe, full, node, measure, monkey, recipes, runbook]
+  build-tags: [install, axe, full, node, measure, monkey, programs, recipes, runbook]
 issues:
   max-issues-per-linter: 0
   max-same-issues: 0

@@ -55,6 +55,8 @@ jobs:
           sudo test/browser/browser.sh firefox
       - if: matrix.stage == 'full-runbook' || matrix.stage == 'full-faults'
         run: sudo test/oracle/runbook/tools.sh all
+      - if: matrix.stage == 'full-faults'
+        run: sudo test/oracle/runbook/tools.sh programs
       - if: matrix.stage == 'full-recipes'
         uses: mamba-org/setup-micromamba@v3
         with:

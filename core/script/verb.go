@@ -506,8 +506,9 @@ var verbs = [...]Verb{
 		Examples: []string{"hold m17", "hold append n1 > n2"}, args: []kind{aMessage},
 	}, {
 		Name: "grpc", Category: Messages,
-		Usage:    "grpc CLIENT MEMBER ID METHOD [BASE64] [--timeout TIME] [--token TEXT] [--require-leader] [--continued]",
-		Help:     msg.Mark("Sends a real program's protobuf request. Recordings of etcdscope cluster consist of these lines."),
+		Usage: "grpc CLIENT MEMBER ID METHOD [BASE64] [--timeout TIME] [--token TEXT] [--require-leader] [--continued]",
+		Help: msg.Mark("Sends a real program's protobuf request. " +
+			"Recordings of etcdscope cluster consist of these lines."),
 		Examples: []string{"grpc c1 n1 1 Put CgVpbWFnZRICdjI= --timeout 5s"}, args: []kind{aClient, aMember},
 		flags: []string{"--timeout", "--token", "--require-leader", "--continued"},
 	}, {

@@ -83,7 +83,8 @@ func TestTokensReachCallsAndStreams(t *testing.T) {
 	conn := c.dial(1, 1)
 	wantError(t, c.put(conn, "a", "1"), codes.InvalidArgument, "user name is empty")
 
-	login := must(pb.NewAuthClient(conn).Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "root", Password: "fern"}))
+	credentials := &pb.AuthenticateRequest{Name: "root", Password: "fern"}
+	login := must(pb.NewAuthClient(conn).Authenticate(t.Context(), credentials))
 	ctx := metadata.AppendToOutgoingContext(t.Context(), "token", login.Token)
 	must(pb.NewKVClient(conn).Put(ctx, &pb.PutRequest{Key: []byte("a")}))
 	if _, created := watch(ctx, conn, "a"); created.Canceled {

@@ -1,5 +1,5 @@
-// Reads a recording of `etcdscope cluster` for the engine: from a file, or from the running cluster that has served this
-// page. It also sends that cluster the user's commands.
+// Reads a recording of `etcdscope cluster` for the engine: from a file, or from the running cluster that has served
+// this page. It also sends that cluster the user's commands.
 import { pageURL } from '../site/files.js';
 
 /** @typedef {{text: string, closed: boolean}} Piece */
@@ -72,7 +72,9 @@ export function createRecordings(host) {
 
   /** @param {number | undefined} status */
   function whyNoCluster(status) {
-    if (status === 401) return t('This address belongs to an earlier cluster. Open the one that etcdscope cluster printed.');
+    if (status === 401) {
+      return t('This address belongs to an earlier cluster. Open the one that etcdscope cluster printed.');
+    }
     return t('No cluster is running at this address. Start one with etcdscope cluster --open.');
   }
 

@@ -107,7 +107,8 @@ func help(args []string, s Streams) int {
 		flags("help", s).Usage()
 		return usage
 	}
-	if len(args) == 1 && slices.Contains([]string{"serve", "cluster", "backup", "restore", "diagnose", "inspect"}, args[0]) {
+	ownHelp := []string{"serve", "cluster", "backup", "restore", "diagnose", "inspect"}
+	if len(args) == 1 && slices.Contains(ownHelp, args[0]) {
 		return Main([]string{args[0], "--help"}, s)
 	}
 	found := false

@@ -1,7 +1,7 @@
 // Package order sorts as slices.SortFunc and slices.SortStableFunc do, for code that runs in the browser.
 //
 // The compiler copies those functions for each element type, at about 8 kB for a stable sort and 16 kB for the other.
-// These share one copy, which keeps the browser binary under the 25 MiB that Cloudflare allows for a file.
+// These share one copy, which keeps the browser binary smaller.
 package order
 
 import (

@@ -106,8 +106,8 @@ func isReady(w *world.World) bool {
 	return true
 }
 
-// Run lets time pass until ctx ends, which is no error, or the run breaks a guarantee. It calls update with the state of
-// each link when that changes, before the command that has changed it is reported as done.
+// Run lets time pass until ctx ends, which is no error, or the run breaks a guarantee. It calls update with the state
+// of each link when that changes, before the command that has changed it is reported as done.
 func (c *Cluster) Run(ctx context.Context, update func(Link, LinkState)) error {
 	defer c.stop()
 	c.links.update = update

@@ -90,8 +90,8 @@ func (c *Cluster) endLog(full bool) {
 // feedMax is about how much one call of Feed returns.
 const feedMax = 1 << 20
 
-// Feed returns the whole lines of the log that follow an offset, and the offset after them. If there is nothing more, it
-// adds a line with the cluster's time. The log must be one that is kept.
+// Feed returns the whole lines of the log that follow an offset, and the offset after them. If there is nothing more,
+// it adds a line with the cluster's time. The log must be one that is kept.
 func (c *Cluster) Feed(offset int) (text []byte, next int, err error) {
 	l := c.log
 	var all []byte

@@ -12,8 +12,8 @@
 //	10.5 s   the repair
 //	24 s     all other clients give up
 //
-// test/oracle/runbook follows this schedule on real members, and records the results in testdata (`make faults`). This
-// package's test follows it on the simulator.
+// test/oracle/runbook follows this schedule on real members, and records the results in testdata (`make faults`). It
+// does the same on `etcdscope cluster`, with the same real client. This package's test follows it on the simulator.
 package faults
 
 import (

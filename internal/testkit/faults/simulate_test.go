@@ -194,47 +194,18 @@ func (s *simulation) arguments(r Request) string {
 	return fmt.Sprintf("member add n%d --learner --peer-urls %s", 3+s.added, r.PeerURL())
 }
 
-// cuts has the command for each link of a network fault, from the victim and one of its peers.
-var cuts = map[Action]string{
-	Isolate:     "cut %v - %v",
-	Mute:        "cut %v > %v",
-	Deafen:      "cut %[2]v > %[1]v",
-	DropPackets: "cut %v - %v",
-}
-
 func (s *simulation) inject() {
-	for _, role := range s.fault.Victims {
-		victim := s.roles[role]
-		switch s.fault.Action {
-		case Kill:
-			s.do("crash %v", victim)
-		case Stop:
-			s.do("stop %v", victim)
-			for s.world.Members()[victim.Number()-1].Up() {
-				s.advance(s.world.Now() + sim.Millisecond)
-			}
-		case Pause:
-			s.do("pause %v", victim)
-		default:
-			for _, peer := range s.roles {
-				if peer != victim {
-					s.do(cuts[s.fault.Action], victim, peer)
-				}
-			}
-		}
+	for _, command := range s.fault.Injection(s.roles) {
+		s.do("%s", command)
+	}
+	for s.fault.Action == Stop && s.world.Members()[s.roles[s.fault.Victims[0]].Number()-1].Up() {
+		s.advance(s.world.Now() + sim.Millisecond)
 	}
 }
 
 func (s *simulation) repair() {
-	for _, role := range s.fault.Victims {
-		switch s.fault.Action {
-		case Kill, Stop:
-			s.do("restart %v", s.roles[role])
-		case Pause:
-			s.do("resume %v", s.roles[role])
-		default:
-			s.do("heal")
-		}
+	for _, command := range s.fault.Repair(s.roles) {
+		s.do("%s", command)
 	}
 }
 

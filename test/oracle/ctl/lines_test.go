@@ -40,7 +40,20 @@ const renewed = 300
 // TestLines makes command lines, right and wrong, gives each to real etcdctl at a real member and to ours, and compares
 // both streams and the exit code.
 func TestLines(t *testing.T) {
-	j := &lineJudge{tool: build(t, "etcdctl"), lines: lines{random: rand.New(rand.NewPCG(*lineSeed, 2)), dir: t.TempDir()}}
+	judgeLines(t, build(t, "etcdctl"), func(t *testing.T) lineTaker { return newOurs(t) })
+}
+
+// lineTaker is the simulator's side of the comparison.
+type lineTaker interface {
+	names() *side
+	lacks(r script.Reading) bool
+	take(t *testing.T, l typedLine) printed
+	settle(t *testing.T) // lets a compaction finish
+	commitIndex(t *testing.T) uint64
+}
+
+func judgeLines(t *testing.T, tool string, start func(*testing.T) lineTaker) {
+	j := &lineJudge{tool: tool, start: start, lines: lines{random: rand.New(rand.NewPCG(*lineSeed, 2)), dir: t.TempDir()}}
 	for j.done < *lineOps && j.wrong < mismatches {
 		t.Run(strconv.Itoa(j.done), j.some)
 	}
@@ -53,6 +66,7 @@ func TestLines(t *testing.T) {
 type lineJudge struct {
 	lines
 	tool                          string
+	start                         func(*testing.T) lineTaker
 	done, refused, skipped, wrong int
 	batches                       int
 	auth                          authCounts
@@ -60,7 +74,8 @@ type lineJudge struct {
 
 // some compares lines at two new sides, up to one that differs.
 func (j *lineJudge) some(t *testing.T) {
-	e, o, theirs := real(t, &recorder{}), newOurs(t), side{}
+	e, taker, theirs := real(t, &recorder{}), j.start(t), side{}
+	o := taker.names()
 	withAuth := *authEvery > 0 && j.batches%*authEvery == 0
 	j.batches++
 	var carried []string
@@ -75,11 +90,11 @@ func (j *lineJudge) some(t *testing.T) {
 			l = j.authLine(len(o.leases))
 		}
 		j.done++
-		r := l.at(&o.side, "n1:2379").Read()
+		r := l.at(o, "n1:2379").Read()
 		if r.Refusal != nil {
 			j.refused++
 		}
-		if withAuth && mayWaitLong(r) || endlessLine(r) ||
+		if withAuth && mayWaitLong(r) || endlessLine(r) || taker.lacks(r) ||
 			release.LeaseComparePanics && strings.Contains(l.Stdin, "lease(") || warns(r) && j.done%warned != 0 {
 			j.skipped++
 			continue
@@ -92,16 +107,11 @@ func (j *lineJudge) some(t *testing.T) {
 		}
 		got.stdout, got.stderr = strings.ReplaceAll(got.stdout, address, "n1:2379"),
 			strings.ReplaceAll(got.stderr, address, "n1:2379")
-		want, before := printed{}, o.w.Console().Commands()
-		if err := o.w.Do(r.Command); err != nil {
-			want.stderr = err.Error()
-		} else {
-			want = o.outcome(before + 1)
-		}
-		want.stdout = strings.Join(r.Asked, "") + want.stdout // A shell prints the prompts.
+		want := taker.take(t, l)
 		if c, ok := r.Command.(script.Call); ok {
 			if _, compacts := c.Call.(api.Compaction); compacts {
-				settled(e, o)
+				settled(e)
+				taker.settle(t)
 			}
 		}
 		text := l.String()
@@ -109,7 +119,7 @@ func (j *lineJudge) some(t *testing.T) {
 		o.grant(r, want)
 		if withAuth { // Each login is a log entry, so this shows one too many or too few.
 			got.stderr += fmt.Sprintln("commit index", e.Server.CommittedIndex())
-			want.stderr += fmt.Sprintln("commit index", o.w.Members()[0].Node().Commit())
+			want.stderr += fmt.Sprintln("commit index", taker.commitIndex(t))
 		}
 		if got, want = theirs.alike(text, got), o.alike(text, want); got != want {
 			j.wrong++
@@ -126,10 +136,25 @@ func (j *lineJudge) some(t *testing.T) {
 // settled waits until what is compacted is compacted in the database, too. It decides what HashKV returns from then on:
 // of the revision that was compacted the hash that is stored then, and after compaction 0 that one to each later call
 // that names no revision (mvcc/hash.go, HashByRev). Nothing can be compacted to -1: the store only waits for its turn.
-func settled(e *embed.Etcd, o *ours) {
+func settled(e *embed.Etcd) {
 	done, _ := e.Server.KV().Compact(traceutil.TODO(), -1)
 	<-done
-	o.w.Advance(o.w.Now()+sim.Second, 1<<30)
+}
+
+func (o *ours) names() *side                  { return &o.side }
+func (o *ours) lacks(script.Reading) bool     { return false }
+func (o *ours) settle(*testing.T)             { o.w.Advance(o.w.Now()+sim.Second, 1<<30) }
+func (o *ours) commitIndex(*testing.T) uint64 { return uint64(o.w.Members()[0].Node().Commit()) }
+
+func (o *ours) take(_ *testing.T, l typedLine) (p printed) {
+	r, before := l.at(&o.side, "n1:2379").Read(), o.w.Console().Commands()
+	if err := o.w.Do(r.Command); err != nil {
+		p.stderr = err.Error()
+	} else {
+		p = o.outcome(before + 1)
+	}
+	p.stdout = strings.Join(r.Asked, "") + p.stdout // A shell prints the prompts.
+	return p
 }
 
 // outcome returns what a command has printed when it is over, or why nothing comes of it.

@@ -5,20 +5,13 @@ package runbook
 import (
 	"context"
 	"errors"
-	"fmt"
-	"net"
-	"os"
-	"runtime"
 	"sync"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/client/pkg/v3/transport"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 	"go.uber.org/zap"
-	"golang.org/x/sys/unix"
-	"google.golang.org/grpc"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/faults"
 	"github.com/etcdscope/etcdscope/test/oracle/await"
@@ -27,41 +20,14 @@ import (
 // The fault test calls etcd's Go client as etcdctl does. Starting fifty etcdctl processes would take longer than an
 // election.
 
-// dial connects from inside a host's network.
-func (n *namespaces) dial(ctx context.Context, address string) (conn net.Conn, err error) {
-	network, err := os.Open(fmt.Sprintf("/proc/%d/ns/net", n.pid))
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = network.Close() }()
-
-	var dialing sync.WaitGroup
-	dialing.Go(func() {
-		runtime.LockOSThread() // It stays locked, so that the thread ends with the goroutine.
-		err = unix.Setns(int(network.Fd()), unix.CLONE_NEWNET)
-		if err == nil {
-			conn, err = new(net.Dialer).DialContext(ctx, "tcp", address)
-		}
-	})
-	dialing.Wait()
-	return conn, err
-}
-
 // connect returns a client of one member, with etcdctl's settings.
 func (r *faultRun) connect(h host) *clientv3.Client {
-	pki := r.cluster.hub.file("/etc/kubernetes/pki/etcd/")
-	files := transport.TLSInfo{CertFile: pki + "server.crt", KeyFile: pki + "server.key", TrustedCAFile: pki + "ca.crt"}
-	tls, err := files.ClientConfig()
-	must(r.t, err)
-	c, err := clientv3.New(clientv3.Config{
-		Endpoints:            []string{"https://" + h.address() + ":2379"},
-		TLS:                  tls,
-		DialTimeout:          2 * time.Second,
-		DialKeepAliveTime:    2 * time.Second,
-		DialKeepAliveTimeout: 6 * time.Second,
-		DialOptions:          []grpc.DialOption{grpc.WithContextDialer(r.cluster.hub.dial)},
-		Logger:               zap.NewNop(),
-	})
+	config := r.target.address(h)
+	config.DialTimeout = 2 * time.Second
+	config.DialKeepAliveTime = 2 * time.Second
+	config.DialKeepAliveTimeout = 6 * time.Second
+	config.Logger = zap.NewNop()
+	c, err := clientv3.New(config)
 	must(r.t, err)
 	r.t.Cleanup(func() { _ = c.Close() })
 	return c
@@ -75,20 +41,20 @@ func (r *faultRun) context() context.Context {
 
 func (r *faultRun) leader() (leader host) {
 	c, ctx := r.connect(cp1), r.context()
-	r.cluster.await("there is a leader", func() bool {
+	must(r.t, await.Until("there is a leader", func() bool {
 		list, err := c.MemberList(ctx)
 		must(r.t, err)
 		status, err := clientv3.RetryMaintenanceClient(c, c.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 		must(r.t, err)
 		for _, member := range list.Members {
 			for _, h := range hosts {
-				if member.ID == status.Leader && member.Name == h.name() {
+				if member.ID == status.Leader && member.Name == r.target.name(h) {
 					leader = h
 				}
 			}
 		}
 		return leader != 0
-	})
+	}))
 	return leader
 }
 

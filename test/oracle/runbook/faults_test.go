@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcdscope/etcdscope/internal/testkit/faults"
 )
@@ -28,51 +30,89 @@ const (
 
 // TestFaults checks that real etcd still gives the results that the simulator is tested against.
 func TestFaults(t *testing.T) {
+	eachFault(t, func(t *testing.T, c faultCase) {
+		c.start = startRealTarget
+		if *record > 0 {
+			c.record(t)
+		} else {
+			c.check(t)
+		}
+	})
+}
+
+// TestFaultsOverSockets checks that etcd's Go client gets those results from `etcdscope cluster` too.
+func TestFaultsOverSockets(t *testing.T) {
+	if *record > 0 {
+		t.Skip("only real etcd is recorded")
+	}
+	must(t, exec.Command("ip", "link", "set", "lo", "up").Run())
+	eachFault(t, func(t *testing.T, c faultCase) {
+		c.start = startSimulatedTarget
+		c.check(t)
+	})
+}
+
+// faultCase is a fault on one version of etcd.
+type faultCase struct {
+	version string
+	fault   faults.Fault
+	round   faults.Round // the one that is checked
+	start   func(t *testing.T, version string, round faults.Round) faultTarget
+}
+
+// faultTarget is three members, real or simulated. Its methods get them listed by faults.Role.
+type faultTarget interface {
+	name(h host) string
+	address(h host) clientv3.Config
+	inject(fault faults.Fault, roles []host)
+	repair(fault faults.Fault, roles []host)
+}
+
+func eachFault(t *testing.T, test func(*testing.T, faultCase)) {
 	for _, version := range slices.Sorted(maps.Keys(modules)) {
 		for i, fault := range faults.All {
 			t.Run(version+"/"+fault.Name, func(t *testing.T) {
 				t.Parallel()
-				file := inRepository("internal/testkit/faults", fault.Recording(version))
-				if *record > 0 {
-					recordFault(t, file, version, fault)
-				} else {
-					checkFault(t, file, version, fault, faults.Round(i))
-				}
+				test(t, faultCase{version: version, fault: fault, round: faults.Round(i)})
 			})
 		}
 	}
 }
 
-func recordFault(t *testing.T, file, version string, fault faults.Fault) {
+func (c faultCase) file() string {
+	return inRepository("internal/testkit/faults", c.fault.Recording(c.version))
+}
+
+func (c faultCase) record(t *testing.T) {
 	results := faults.Results{}
 	for round := range faults.Round(*record) {
-		results.Merge(punctualRun(t, version, fault, round))
-		must(t, os.WriteFile(file, []byte(results.String()), 0o644))
+		results.Merge(c.punctualRun(t, round))
+		must(t, os.WriteFile(c.file(), []byte(results.String()), 0o644))
 	}
 }
 
-func checkFault(t *testing.T, file, version string, fault faults.Fault, round faults.Round) {
-	text, err := os.ReadFile(file)
+func (c faultCase) check(t *testing.T) {
+	text, err := os.ReadFile(c.file())
 	must(t, err)
 	want, err := faults.Parse(string(text))
 	must(t, err)
 
 	got := faults.Results{}
 	for range maxFaultRuns {
-		got.Merge(punctualRun(t, version, fault, round))
+		got.Merge(c.punctualRun(t, c.round))
 		if len(got.Disjoint(want)) == 0 {
 			return
 		}
 	}
-	t.Errorf("etcd differs from its recording:\n%s", strings.Join(got.Disjoint(want), "\n"))
+	t.Errorf("the results differ from etcd's recording:\n%s", strings.Join(got.Disjoint(want), "\n"))
 }
 
 // punctualRun repeats a run that a busy machine has disturbed. It waits longer each time, to lower the load.
-func punctualRun(t *testing.T, version string, fault faults.Fault, round faults.Round) (results faults.Results) {
+func (c faultCase) punctualRun(t *testing.T, round faults.Round) (results faults.Results) {
 	for attempt := range maxFaultRuns {
 		time.Sleep(time.Duration(attempt) * faults.End)
 		passed := t.Run(fmt.Sprint("round-", round), func(t *testing.T) {
-			results = newFaultRun(t, version, fault, round).follow()
+			results = c.newRun(t, round).follow()
 		})
 		if !passed {
 			t.FailNow()
@@ -85,13 +125,12 @@ func punctualRun(t *testing.T, version string, fault faults.Fault, round faults.
 	return nil
 }
 
-// faultRun is one round of a fault on a real cluster.
+// faultRun is one round of a fault.
 type faultRun struct {
 	t        *testing.T
-	cluster  *realCluster
+	target   faultTarget
 	fault    faults.Fault
 	requests []faults.Request
-	flags    []string
 	roles    []host // by faults.Role
 }
 
@@ -100,21 +139,11 @@ var starting sync.Mutex
 
 const stagger = 2 * time.Second
 
-func newFaultRun(t *testing.T, version string, fault faults.Fault, round faults.Round) *faultRun {
+func (c faultCase) newRun(t *testing.T, round faults.Round) *faultRun {
 	starting.Lock()
 	time.AfterFunc(stagger, starting.Unlock)
 
-	r := &faultRun{t: t, cluster: newRealCluster(t, version), fault: fault, requests: round.Requests()}
-	r.flags = []string{"--max-learners=4", fmt.Sprint("--strict-reconfig-check=", round.Strict())}
-	r.cluster.hub.do(t, "ip address add 10.0.0.1/24 dev bridge0")
-	for _, h := range hosts {
-		r.cluster.start(h, r.flags...)
-	}
-	t.Cleanup(func() {
-		for _, h := range hosts {
-			r.cluster.signal(h, "KILL")
-		}
-	})
+	r := &faultRun{t: t, target: c.start(t, c.version, round), fault: c.fault, requests: round.Requests()}
 	leader := r.leader()
 	r.roles = []host{leader, leader%3 + 1, (leader+1)%3 + 1}
 	return r
@@ -143,7 +172,7 @@ func (r *faultRun) follow() faults.Results {
 			if lag > maxLag || r.leader() != r.roles[faults.Leader] {
 				return nil
 			}
-			r.inject()
+			r.target.inject(r.fault, r.roles)
 			injected = true
 			if r.fault.Action != faults.Stop {
 				sleepUntil(0)
@@ -154,7 +183,7 @@ func (r *faultRun) follow() faults.Results {
 		clients.send(request)
 	}
 	sleepUntil(faults.Repair)
-	r.repair()
+	r.target.repair(r.fault, r.roles)
 	sleepUntil(faults.Repair) // This only measures how long the repair took.
 	sleepUntil(faults.End)
 
@@ -169,48 +198,4 @@ func (r *faultRun) follow() faults.Results {
 		results.Add(request.Name, state.Outcome(request, answers[i].text), answers[i].at.Sub(zero)-request.At)
 	}
 	return results
-}
-
-// dropRules has the nftables matches of each network fault. A bare acknowledgment has no PSH and at most 80 bytes.
-var dropRules = map[faults.Action][]string{
-	faults.Isolate:     {"ip saddr %s", "ip daddr %s"},
-	faults.Mute:        {"ip saddr %s ip length > 80", "ip saddr %s tcp flags psh"},
-	faults.Deafen:      {"ip daddr %s ip length > 80", "ip daddr %s tcp flags psh"},
-	faults.DropPackets: {"ip saddr %s"},
-}
-
-func (r *faultRun) inject() {
-	for _, victim := range r.fault.Victims {
-		h := r.roles[victim]
-		switch r.fault.Action {
-		case faults.Kill:
-			r.cluster.signal(h, "KILL")
-		case faults.Stop:
-			r.cluster.signal(h, "TERM")
-		case faults.Pause:
-			r.cluster.machines[h].do(r.t, "pkill -STOP -x etcd")
-		default:
-			// The clients are on the switch itself, so their packets are not forwarded.
-			rules := "add table bridge fault; add chain bridge fault cut { type filter hook forward priority 0; }"
-			for _, match := range dropRules[r.fault.Action] {
-				rules += "; add rule bridge fault cut " + fmt.Sprintf(match, h.address()) + " drop"
-			}
-			r.cluster.hub.do(r.t, "nft '%s'", rules)
-		}
-	}
-}
-
-func (r *faultRun) repair() {
-	for _, victim := range r.fault.Victims {
-		h := r.roles[victim]
-		switch r.fault.Action {
-		case faults.Kill, faults.Stop:
-			r.cluster.start(h, r.flags...)
-		case faults.Pause:
-			// nsenter has stopped together with its child, and resumes it.
-			must(r.t, r.cluster.running[h].Process.Signal(syscall.SIGCONT))
-		default:
-			r.cluster.hub.do(r.t, "nft delete table bridge fault")
-		}
-	}
 }

@@ -48,7 +48,7 @@ func inRepository(name ...string) string {
 	return filepath.Join(root, filepath.Join(name...))
 }
 
-// programs returns the directory with the programs of a version of etcd, or of "kubernetes".
+// programs returns the directory with the programs of a version of etcd, of "kubernetes" or of "etcdscope".
 func programs(version string) string { return inRepository("build/runbook", version) }
 
 func buildPrograms() error {
@@ -64,6 +64,9 @@ func buildPrograms() error {
 				return err
 			}
 		}
+	}
+	if err := build(".", "-o", programs("etcdscope")+"/", "./cmd/etcdscope"); err != nil {
+		return err
 	}
 	if !*all {
 		return nil

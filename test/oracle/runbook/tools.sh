@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# tools.sh [all] checks for the programs that the emergency recipes need, or that all blocks need. As root on Debian or
-# Ubuntu, it installs those that are missing.
+# tools.sh [all|programs] checks for the programs that the emergency recipes need, that all blocks need, or that
+# `make programs` runs. As root on Debian or Ubuntu, it installs those that are missing.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 
 needed=(unshare:util-linux nsenter:util-linux ip:iproute2 pgrep:procps jq:jq curl:curl openssl:openssl)
 if [ "${1:-}" = all ]; then needed+=(fio:fio iostat:sysstat ping:iputils-ping script:bsdutils nft:nftables); fi
+if [ "${1:-}" = programs ]; then needed=(patroni:patroni pg_ctlcluster:postgresql); fi
 
 missing=()
 for pair in "${needed[@]}"; do

@@ -1,0 +1,132 @@
+package engine
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdscope/etcdscope/core/export"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// recorded returns a recording of the real etcdctl, in which n1 crashes after 373 ms.
+func recorded(t *testing.T) (text string, end recording.End) {
+	t.Helper()
+	data, err := os.ReadFile("../../internal/headless/recording/testdata/v1.rec")
+	var r recording.Reader
+	if err == nil {
+		err = r.Read(string(data))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data), *r.End
+}
+
+func (p *tester) feed(f wire.Feed) wire.Fed {
+	p.t.Helper()
+	r, _ := p.engine.Tick(wire.Tick{Version: wire.Version, Feed: &f})
+	if r.Fed == nil {
+		p.t.Fatalf("no answer to the feed: %q", r.Fatal)
+	}
+	return *r.Fed
+}
+
+// second lets a second of wall time pass.
+func (p *tester) second(acts ...wire.Action) (r wire.Reply) {
+	p.t.Helper()
+	p.tick(0, acts...)
+	for range 20 {
+		r = p.tick(50 * time.Millisecond)
+	}
+	return r
+}
+
+// joined returns a page that has followed the recording for 350 ms, and the rest of the recording.
+func joined(t *testing.T) (p *tester, rest string) {
+	text, _ := recorded(t)
+	crash := strings.Index(text, "373344 crash")
+	p = newPlayer(t)
+	p.tick(0)
+	if fed := p.feed(wire.Feed{First: true, Text: text[:crash] + "now 350000\n"}); !fed.More {
+		t.Fatalf("%+v", fed)
+	}
+	if r := p.second(); p.now() != 350*sim.Millisecond || !r.Frame.Playback.Present {
+		t.Fatalf("the page is at %v: %+v", p.now(), r.Frame.Playback)
+	}
+	return p, text[crash:]
+}
+
+func TestARecordingOpensAtItsEndAndIsNotSaved(t *testing.T) {
+	text, end := recorded(t)
+	p := newPlayer(t)
+	p.tick(0)
+	p.feed(wire.Feed{First: true, Name: "run.rec", Text: text[:200]})
+	fed := p.feed(wire.Feed{Name: "run.rec", Text: text[200:], Closed: true})
+	p.arrives()
+	if fed.IsError || !end.Matches(p.engine.run.World()) {
+		t.Errorf("%+v at %v", fed, p.now())
+	}
+	if r := p.second(wire.Action{Kind: wire.Do, Text: "heal"}); r.Kept != nil && strings.Contains(r.Kept.Link, "grpc") {
+		t.Errorf("the programs' data is saved: %+v", r.Kept)
+	}
+}
+
+func TestADamagedRecordingLeavesTheRunAlone(t *testing.T) {
+	text, _ := recorded(t)
+	p := newPlayer(t)
+	before := p.tick(0).Frame.Playback.Hash
+	fed := p.feed(wire.Feed{First: true, Closed: true, Name: "run.rec", Text: strings.Replace(text, "crash", "crsh", 1)})
+	after := p.tick(0).Frame.Playback.Hash
+	if !fed.IsError || !strings.Contains(fed.Notice, "run.rec") || after != before {
+		t.Errorf("%+v, and the hash went from %s to %s", fed, before, after)
+	}
+}
+
+func TestALivePageEndsWithTheClustersHash(t *testing.T) {
+	_, end := recorded(t)
+	p, rest := joined(t)
+	fed := p.feed(wire.Feed{Text: rest})
+	p.arrives()
+	if got := export.Hash(p.engine.run.World().Hash()); got != end.State || !strings.Contains(fed.Notice, "has stopped") {
+		t.Errorf("the hash is %s, want %s: %+v", got, end.State, fed)
+	}
+}
+
+func TestTheClusterGoesOnDuringAReplay(t *testing.T) {
+	p, _ := joined(t)
+	p.second(wire.Action{Kind: wire.Pause}, wire.Action{Kind: wire.Seek, N: int64(100 * sim.Millisecond)})
+	p.feed(wire.Feed{Text: "373344 crash n1\nnow 5000000\n"})
+	shown := p.second().Frame.Playback
+	if p.now() != 100*sim.Millisecond || shown.Present || shown.End != int64(5*sim.Second) || shown.Lag == 0 {
+		t.Errorf("the page is at %v: %+v", p.now(), shown)
+	}
+
+	shown = p.second(wire.Action{Kind: wire.Live}).Frame.Playback
+	if p.now() != 5*sim.Second || !shown.Present || p.engine.run.World().Members()[0].Up() {
+		t.Errorf("after Go live, the page is at %v: %+v", p.now(), shown)
+	}
+}
+
+func TestCommandsGoToTheClusterUntilItIsLost(t *testing.T) {
+	p, _ := joined(t)
+	crash := wire.Action{Kind: wire.Do, Text: "crash n2"}
+	isUp := func() bool { return p.engine.run.World().Members()[1].Up() }
+	p.second(wire.Action{Kind: wire.Pause}, wire.Action{Kind: wire.Seek, N: int64(100 * sim.Millisecond)})
+	sent := p.tick(0, crash).Send
+	if r := p.second(); sent != "crash n2\n" || !isUp() || !r.Frame.Playback.Present {
+		t.Errorf("it sent %q, and shows %+v", sent, r.Frame.Playback)
+	}
+
+	if fed := p.feed(wire.Feed{Closed: true}); !fed.IsError || !strings.Contains(fed.Notice, "was lost") {
+		t.Errorf("%+v", fed)
+	}
+	p.arrives()
+	sent = p.tick(0, crash).Send
+	if p.second(); sent != "" || isUp() {
+		t.Errorf("a replay sent %q, and n2 is up: %v", sent, isUp())
+	}
+}
