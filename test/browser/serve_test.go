@@ -368,7 +368,11 @@ func TestHeadersFileFitsCloudflare(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := bundle.CheckCloudflare(os.DirFS(dir), t.Output()); err != nil {
+	workerServed, err := bundle.WorkerServed("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := bundle.CheckCloudflare(os.DirFS(dir), workerServed, t.Output()); err != nil {
 		t.Error(err)
 	}
 }

@@ -84,7 +84,7 @@ func Main(args []string, s Streams) int {
 
 func overview() string {
 	var b strings.Builder
-	b.WriteString("Usage: etcdscope [--version] COMMAND [flags]\n\n" +
+	b.WriteString("Usage: etcdscope [--version] COMMAND [flags]\n" +
 		"Simulates etcd clusters. Each of these commands has its own --help.\n\n")
 	line := func(command, text string) { fmt.Fprintf(&b, "  %-25s%s\n", command, text) }
 	for _, c := range subcommands {
