@@ -1,6 +1,8 @@
 package client
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/internal/msg"
@@ -115,6 +117,8 @@ func (op *Operation) ResultText() msg.Text {
 		switch {
 		case b.Count == 0:
 			return msg.New("not found, revision %d", resp.Header.Revision)
+		case b.Count == 1 && len(b.KVs) == 1 && strings.HasPrefix(b.KVs[0].Value, kubernetesProtobuf):
+			return msg.New("an object of %d bytes, revision %d", len(b.KVs[0].Value), resp.Header.Revision)
 		case b.Count == 1 && len(b.KVs) == 1 && b.KVs[0].Value != "":
 			return msg.New("%s, revision %d", msg.Verbatim(api.Shorten(b.KVs[0].Value)), resp.Header.Revision)
 		}
@@ -144,3 +148,6 @@ func (op *Operation) ResultText() msg.Text {
 	}
 	return msg.New("done")
 }
+
+// kubernetesProtobuf starts the binary values that a real API server writes.
+const kubernetesProtobuf = "k8s\x00"

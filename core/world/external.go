@@ -113,8 +113,18 @@ func (w *World) resolveAdd(c script.RPC, add api.MemberAdd) (api.Call, error) {
 		return nil, errors.New(api.ErrMemberURLs)
 	}
 	site := etcd.Site{PeerURLs: urls}
-	add.Member = api.Member(w.machineFor(site))
+	machine := w.machineFor(site)
+	if w.awaitsAnother(machine, site) && len(w.members) < sim.MaxMembers {
+		machine = sim.Member(len(w.members) + 1)
+	}
+	add.Member = api.Member(machine)
 	return add, w.prepareMachine(int(add.Member), site, script.Flags{Client: c.Client})
+}
+
+// awaitsAnother reports whether a machine was set up for a member with other URLs, whose addition may still commit.
+func (w *World) awaitsAnother(machine sim.Host, site etcd.Site) bool {
+	return machine.Number() > w.cfg.Members && machine.Number() <= len(w.members) &&
+		w.member(machine).Incarnation() == 0 && w.sites.Given(machine).PeerURLs != site.PeerURLs
 }
 
 func (w *World) cancelRPC(from sim.Host, c script.RPC) error {

@@ -308,3 +308,15 @@ func TestCommandsDoNotReachTheTapeOfAClone(t *testing.T) {
 		t.Errorf("the tapes end with %s", got)
 	}
 }
+
+func TestMembersThatAreAddedTogetherGetTheirOwnMachines(t *testing.T) {
+	p := newProgram(t, 1)
+	p.line("split n2 | n1,n3")
+	for _, url := range []string{"http://a:2380", "http://b:2380", "http://a:2380"} {
+		p.begin("n2", "MemberAdd", pb.AppendBytes(nil, 1, url))
+	}
+	if got := len(p.w.Members()); got != 5 {
+		t.Errorf("two new URLs make %d machines, want 5", got)
+	}
+	p.checkReplay()
+}

@@ -54,7 +54,7 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 	case wire.Open:
 		e.open(a.Text, a.Still, a.Saved)
 	case wire.Share:
-		r.Link = e.share()
+		r.Link, r.File = e.share()
 	case wire.SaveOutput:
 		r.File = e.wholeOutput(int(a.N))
 	case wire.Export:

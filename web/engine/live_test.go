@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -8,6 +10,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/export"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -128,5 +131,27 @@ func TestCommandsGoToTheClusterUntilItIsLost(t *testing.T) {
 	sent = p.tick(0, crash).Send
 	if p.second(); sent != "" || isUp() {
 		t.Errorf("a replay sent %q, and n2 is up: %v", sent, isUp())
+	}
+}
+
+func TestSharingALongLiveRunSavesARecording(t *testing.T) {
+	p, _ := joined(t)
+	var reads strings.Builder
+	for i := range 10_001 {
+		fmt.Fprintf(&reads, "%d grpc c1 n1 %d Status\n", 400_000+100*i, 100+i)
+	}
+	p.feed(wire.Feed{Text: reads.String() + "now 2000000\n"})
+	for p.now() < 2*sim.Second {
+		p.second()
+	}
+
+	shared := p.tick(0, wire.Action{Kind: wire.Share})
+	var r recording.Reader
+	if err := errors.Join(r.Read(shared.File.Text), r.Close()); err != nil || r.End == nil {
+		t.Fatalf("%v: %+v", err, shared.Lines)
+	}
+	w, _ := world.New(*r.Config, r.Tape)
+	if w.Advance(r.Known, 1<<30); len(r.Tape) < 10_001 || !r.End.Matches(w) {
+		t.Errorf("%d commands replay to %+v, want %+v", len(r.Tape), recording.EndOf(w), r.End)
 	}
 }

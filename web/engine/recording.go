@@ -44,6 +44,8 @@ func (e *Engine) feed(f *wire.Feed) *wire.Fed {
 		fed, err = e.followCluster(in.reader, f.Closed)
 	case f.Closed:
 		fed, err = e.openRecording(in)
+	case f.First:
+		fed.Notice = tr.T("Reading %s…", in.name)
 	}
 
 	if err != nil {

@@ -3,6 +3,7 @@ package engine
 import (
 	"strings"
 
+	"github.com/etcdscope/etcdscope/internal/headless/recording"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/link"
@@ -55,15 +56,20 @@ func (e *Engine) beginLink(fragment string) (link.Run, error) {
 	return l, err
 }
 
-// share returns the link of this moment.
-func (e *Engine) share() string {
+// share returns the link of this moment, or else the recording of real programs that have sent too much for one.
+func (e *Engine) share() (string, wire.File) {
 	l := e.here()
 	l.Hash = e.play.Digest()
 	text, err := link.Encode(l)
+	if err != nil && e.source != wire.OwnRun {
+		e.say(wire.LineCaution, "This run is too long for a link, so it was saved as a recording, which anyone can drop "+
+			"on this page. It contains every key, value and password that the programs sent.")
+		return "", wire.File{Ending: ".rec", Text: recording.Of(e.run.Head())}
+	}
 	if err != nil {
 		e.say(wire.LineErr, "Cannot create a link: %s.", sentence(err))
 	}
-	return text
+	return text, wire.File{}
 }
 
 // here is the branch that is shown, and its moment, as a link holds them.

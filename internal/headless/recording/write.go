@@ -2,11 +2,13 @@ package recording
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/version"
+	"github.com/etcdscope/etcdscope/core/world"
 )
 
 // Header returns the first lines of a recording.
@@ -37,3 +39,17 @@ func (e End) Line() string {
 }
 
 func micros(t sim.Time) string { return strconv.FormatInt(int64(t), 10) }
+
+// Of returns the recording of a replay so far.
+func Of(w *world.World) string {
+	w = w.Clone()
+	w.Advance(w.Now(), 1<<30) // A replay takes the whole of its last instant.
+
+	var text strings.Builder
+	text.WriteString(Header(w.Config()))
+	for _, done := range w.Commanded() {
+		text.WriteString(CommandLine(done.At, done.Command))
+	}
+	text.WriteString(EndOf(w).Line())
+	return text.String()
+}

@@ -43,7 +43,7 @@ func (s *simulatedTarget) address(h host) clientv3.Config {
 func (s *simulatedTarget) inject(fault faults.Fault, roles []host) {
 	commands := fault.Injection(simulatedHosts(roles))
 	if fault.Action == faults.Stop {
-		commands = append(commands, fmt.Sprintf("run until %s.up == false", s.name(roles[fault.Victims[0]])))
+		commands = append(commands, fmt.Sprintf("run until %s.up == false within 1m", s.name(roles[fault.Victims[0]])))
 	}
 	s.do(commands)
 }

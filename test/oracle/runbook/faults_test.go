@@ -103,8 +103,9 @@ func (c faultCase) check(t *testing.T) {
 		if len(got.Disjoint(want)) == 0 {
 			return
 		}
+		t.Logf("still without a recorded outcome:\n%s", strings.Join(got.Disjoint(want), "\n"))
 	}
-	t.Errorf("the results differ from etcd's recording:\n%s", strings.Join(got.Disjoint(want), "\n"))
+	t.Error("the results differ from etcd's recording")
 }
 
 // punctualRun repeats a run that a busy machine has disturbed. It waits longer each time, to lower the load.

@@ -40,8 +40,10 @@ type knowledge struct {
 	unlogged   bool         // the last write that is followed is in no log yet
 	revision   int64        // of the last write that was followed
 	loadUntil  sim.Time
-	askedAt    sim.Time           // when a real program last sent a request
-	wroteAt    sim.Time           // and a write of its own
+	reading    bool               // the last request that is followed is a read, and has no response yet
+	askedAt    sim.Time           // when a real program last sent a request of its own
+	wroteAt    sim.Time           // and a write
+	apiServers sim.Set            // the client machines that have a real one
 	kubectl    *kubeapi.Request   // the user's latest request to an API server
 	kubeWrites []*kubeapi.Request // the latest
 }

@@ -156,19 +156,21 @@ func (s *Story) readClient(r *journal.Record) {
 		if op.Purpose.External && !s.followsExternal(r) {
 			return
 		}
-		if isBackground(r) {
+		if k.isBackground(r) {
 			k.loadUntil = r.At + loadPause
 		} else if k.asked < followedRequests {
 			k.asked++
 			k.unlogged = s.detailed && op.Request.Changes()
+			k.reading = !op.Request.Changes()
 			k.requests = remember(k.requests, op.Request.ID)
 			s.tell(r, topic{kind: requested}, r.Where, op.Request.ID)
 		}
 	case client.Returned:
 		if k.follows(op.Request.ID) {
 			k.unlogged = false
+			k.reading = false
 			s.tell(r, topic{kind: answered}, r.Where, op.Request.ID)
-		} else if !isBackground(r) && op.Outcome != client.Acknowledged {
+		} else if !k.isBackground(r) && op.Outcome != client.Acknowledged {
 			s.tell(r, topic{kind: answered}, r.Where, 0)
 		}
 	case client.WatchReceived:
@@ -181,10 +183,9 @@ func (s *Story) readClient(r *journal.Record) {
 }
 
 // isBackground reports whether a request comes from a load, a session or an API server.
-func isBackground(r *journal.Record) bool {
+func (k *knowledge) isBackground(r *journal.Record) bool {
 	op := &r.Client.Operation
-	isUpkeep := op.Purpose.External && !readings.IsProgramsOwn(op)
-	return op.Request.Load != 0 || op.Purpose.Routine() || r.Where.IsServer() || isUpkeep
+	return op.Request.Load != 0 || op.Purpose.Routine() || r.Where.IsServer() || k.isUpkeep(op)
 }
 
 func (s *Story) readWatchEvents(r *journal.Record) {
@@ -196,7 +197,7 @@ func (s *Story) readWatchEvents(r *journal.Record) {
 	t := topic{kind: notified, variant: uint8(r.Client.Kind)}
 	if revision := m.Events[len(m.Events)-1].KV.ModRevision; revision == s.known.revision {
 		t.number = uint64(revision)
-	} else if r.At < s.known.loadUntil {
+	} else if r.At < s.known.loadUntil || s.known.apiServers&r.Where.Bit() != 0 {
 		return
 	}
 	s.tell(r, t, r.Where, 0)
@@ -221,7 +222,7 @@ func (s *Story) readMember(r *journal.Record) {
 			s.tell(r, t, r.Where, e.Request)
 		}
 	case etcd.ReadConfirmed:
-		if k.asked > 0 && r.At >= k.loadUntil {
+		if k.asked > 0 && r.At >= k.loadUntil && k.confirmsOwnRead() {
 			s.tell(r, topic{kind: readConfirmed}, r.Where, 0)
 		}
 	case etcd.Crashed:
@@ -243,7 +244,9 @@ func (s *Story) readMember(r *journal.Record) {
 	case etcd.AlarmRaised, etcd.AlarmCleared:
 		s.tell(r, t, 0, 0)
 	case etcd.LeaseExpired:
-		s.tell(r, t, r.Where, k.unlessLoaded(r, e.Request))
+		if k.apiServers == 0 { // Their leases expire every few seconds.
+			s.tell(r, t, r.Where, k.unlessLoaded(r, e.Request))
+		}
 	case etcd.Paused, etcd.Resumed, etcd.DefragStarted, etcd.DefragDone:
 		s.tell(r, t, r.Where, 0)
 	case etcd.NotStarted, etcd.DefragFailed, etcd.HashesDiffer:

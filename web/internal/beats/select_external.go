@@ -1,11 +1,9 @@
 package beats
 
 import (
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -21,11 +19,13 @@ const (
 // followsExternal reports whether a real program's request is to be told step by step.
 func (s *Story) followsExternal(r *journal.Record) bool {
 	k, op := &s.known, &r.Client.Operation
-	if op.Purpose.Routine() {
+	if readings.IsUpkeep(op.Request.Call) {
+		k.apiServers |= r.Where.Bit()
+	}
+	if k.isBackground(r) {
 		return false
 	}
-	isOwn := readings.IsProgramsOwn(op)
-	writes := isOwn && op.Request.Changes()
+	writes := op.Request.Changes()
 	afterPause := k.askedAt == 0 || r.At-k.askedAt >= readPause || writes && r.At-k.wroteAt >= writePause
 	k.askedAt = r.At
 	if writes {
@@ -35,13 +35,13 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 	c := k.chapter
 	showsFault := c != nil && c.Command != nil && c.At > 0 && r.At-c.At < faultLasts
 	switch {
-	case isOwn && afterPause && !showsFault:
+	case afterPause && !showsFault:
 		k.chapter = &Chapter{At: r.At, request: op}
 		k.asked = 0
 		k.commands = 1
 		k.loadUntil = 0
 		return true
-	case isOwn && k.asked < followedRequests && (afterPause || writes && c != nil && c.request != nil):
+	case k.asked < followedRequests && (afterPause || writes && c != nil && c.request != nil):
 		return true
 	case writes:
 		k.loadUntil = r.At + loadPause
@@ -49,9 +49,20 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 	return false
 }
 
+// isUpkeep reports whether a real API server has sent a request without being asked. One without a key, such as a lease
+// grant, counts if it comes from an API server's machine.
+func (k *knowledge) isUpkeep(op *client.Operation) bool {
+	call := op.Request.Call
+	fromServer := k.apiServers&op.Request.Client.Bit() != 0
+	return op.Purpose.External && (readings.IsUpkeep(call) || fromServer && readings.FirstKey(call) == "")
+}
+
+// confirmsOwnRead reports whether a read index may be for a request that is followed. Real programs read all the time.
+func (k *knowledge) confirmsOwnRead() bool { return k.askedAt == 0 && k.apiServers == 0 || k.reading }
+
 // requestTitle is the title of a chapter that a real program has started.
 func requestTitle(op *client.Operation) string {
-	key := naming.Verbatim(api.Shorten(readings.FirstKey(op.Request.Call)))
+	key := readings.Key(readings.FirstKey(op.Request.Call))
 	switch by := op.Request.Client; {
 	case readings.FirstKey(op.Request.Call) == "":
 		return tr.T("A program on %v sent a request", by)

@@ -2,7 +2,6 @@ package readings
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -51,22 +50,10 @@ func IsCutOff(w *world.World, machine sim.Host) bool {
 	})
 }
 
-// upkeepKeys start the keys that an idle Kubernetes control plane keeps reading and writing.
-var upkeepKeys = [...]string{"/registry/leases/", "/registry/masterleases/", "/registry/health", "compact_rev_key"}
-
 // IsProgramsOwn reports whether an operation is a real program's, and more than the renewal of a lease or the upkeep of
 // Kubernetes.
 func IsProgramsOwn(op *client.Operation) bool {
-	if !op.Purpose.External || op.Purpose.Routine() {
-		return false
-	}
-	key := FirstKey(op.Request.Call)
-	for _, prefix := range upkeepKeys {
-		if strings.HasPrefix(key, prefix) {
-			return false
-		}
-	}
-	return true
+	return op.Purpose.External && !op.Purpose.Routine() && !IsUpkeep(op.Request.Call)
 }
 
 // FirstKey returns the first key that a call names, or "".

@@ -22,7 +22,7 @@ func Asked(op *client.Operation) string {
 	// Real programs do most things in transactions, which nobody has seen typed.
 	txn, isTxn := op.Request.Call.(api.Txn)
 	if isTxn && op.Purpose.External && len(txn.Success) > 0 && FirstKey(txn) != "" {
-		return naming.Verbatim("txn " + api.RowOf(txn.Success[0]).Name + " " + api.Shorten(FirstKey(txn)))
+		return "txn " + api.RowOf(txn.Success[0]).Name + " " + Key(FirstKey(txn))
 	}
 	return Call(op.Request.Call)
 }

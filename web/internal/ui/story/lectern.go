@@ -31,6 +31,7 @@ func Lectern(f *wire.Frame, view string) []h.Node {
 			h.If(stopped || ended, h.State("aria-disabled", true)), tr.T("Next")+" →"),
 		playOrPause(f),
 		h.El("div", h.Key("place"), h.Class("place"), place(f)),
+		h.If(f.Run.Source == wire.LiveCluster, widget.Live(&f.Playback)),
 		h.Button(write(f), h.Key("write"), tr.T("Write")),
 		dropdown(tr.T("Crash"), crashes(f)),
 		dropdown(tr.T("Partition"), partitions(f)),

@@ -48,7 +48,7 @@ func Pace(f *wire.Frame) []h.Node {
 		h.Title(tr.T("Skip to the result")), tr.T("Skip"))
 	end := h.If(!p.Live, iconButton(action.Send{Kind: wire.Live}, "next", tr.T("Go to the end")))
 	if f.Run.Source == wire.LiveCluster {
-		end = liveButton(p)
+		end = widget.Live(p)
 	}
 	if p.Present {
 		speed = tr.T("Speed: %s", multiple(second))
@@ -61,19 +61,6 @@ func Pace(f *wire.Frame) []h.Node {
 		widget.Dropdown(action.SpeedMenu, h.Class("quiet only-wide speed"), h.Title(p.Text), speed, widget.Caret()),
 		h.Button(action.TogglePrompt, h.Key("prompt"), h.Class("quiet square to-console only-narrow"),
 			h.Label(tr.T("Console")), h.Icon("console")))
-}
-
-// liveButton says whether the page shows a running cluster's present, and leads there.
-func liveButton(p *wire.Playback) h.Node {
-	label, title := tr.T("Live"), tr.T("This is what the cluster is doing now")
-	switch {
-	case !p.Present:
-		label, title = tr.T("Go live"), tr.T("This is a replay, while the cluster goes on")
-	case p.Lag > 0:
-		label, title = tr.T("%d s behind", p.Lag/second), tr.T("The page is catching up with the cluster")
-	}
-	return h.Button(action.Send{Kind: wire.Live}, h.Key("live"), h.Class("live"), h.Title(title),
-		h.Flag("data-present", p.Present && p.Lag == 0), label)
 }
 
 // multiple writes a speed as a multiple of real time.

@@ -26,7 +26,11 @@ func keyInQuestion(w *world.World) (key string) {
 		if op.Purpose.External && !readings.IsProgramsOwn(op) {
 			return
 		}
-		if k := keyOf(op.Request.Call); k != "" && op.Call >= at && op.Request.Load == 0 && !op.Purpose.Routine() &&
+		k := keyOf(op.Request.Call)
+		if txn, is := op.Request.Call.(api.Txn); is && op.Purpose.External && len(txn.Success) > 0 {
+			k = keyOf(txn.Success[0])
+		}
+		if k != "" && op.Call >= at && op.Request.Load == 0 && !op.Purpose.Routine() &&
 			!op.Request.Client.IsServer() {
 			key, at = k, op.Call
 		}

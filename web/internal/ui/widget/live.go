@@ -1,0 +1,22 @@
+package widget
+
+import (
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Live says whether the page shows a running cluster's present, and leads there.
+func Live(p *wire.Playback) h.Node {
+	const second = 1_000_000
+	label, title := tr.T("Live"), tr.T("This is what the cluster is doing now")
+	switch {
+	case !p.Present:
+		label, title = tr.T("Go live"), tr.T("This is a replay, while the cluster goes on")
+	case p.Lag > 0:
+		label, title = tr.T("%d s behind", p.Lag/second), tr.T("The page is catching up with the cluster")
+	}
+	return h.Button(action.Send{Kind: wire.Live}, h.Key("live"), h.Class("live"), h.Title(title),
+		h.Flag("data-present", p.Present && p.Lag == 0), label)
+}
