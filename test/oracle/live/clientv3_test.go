@@ -87,6 +87,10 @@ func TestContendedLocksAndTransactionsLoseNoUpdate(t *testing.T) {
 					must(0, lock.Lock(r.ctx))
 					must(c.Put(r.ctx, "locked", increment(string(must(c.Get(r.ctx, "locked")).Kvs[0].Value))))
 					must(0, lock.Unlock(r.ctx))
+				}
+			})
+			all.Go(func() {
+				for range 10 {
 					must(concurrency.NewSTM(c, func(m concurrency.STM) error {
 						m.Put("optimistic", increment(m.Get("optimistic")))
 						return nil
