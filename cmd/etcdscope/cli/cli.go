@@ -48,8 +48,8 @@ var subcommands = []struct {
 	{"inspect", "FILE", "Check a real snapshot, and show what fills it", inspectSnapshot},
 	{"lesson", "check FILE...", "Check lesson files", lessonCheck},
 	{"swarm", "", "Search for safety violations with random faults", swarmRuns},
-	{"article", "", "Check an article's claims about etcd in the simulator", articleClaims},
-	{"bench", "", "Measure the simulator's speed on this machine", bench},
+	{"article", "| bench", "Check an article's claims, or the simulator's speed", articleClaims},
+	{"bench", "", "", bench},
 }
 
 // Main carries out a command line and returns the exit code.
@@ -84,7 +84,7 @@ func Main(args []string, s Streams) int {
 
 func overview() string {
 	var b strings.Builder
-	b.WriteString("Usage: etcdscope [--version] COMMAND [flags]\n" +
+	b.WriteString("Usage: etcdscope [--version] COMMAND [flags]\n\n" +
 		"Simulates etcd clusters. Each of these commands has its own --help.\n\n")
 	line := func(command, text string) { fmt.Fprintf(&b, "  %-25s%s\n", command, text) }
 	for _, c := range subcommands {

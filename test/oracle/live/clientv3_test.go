@@ -47,11 +47,13 @@ func TestLocks(t *testing.T) {
 		r.note("fourth:", <-results[3], r.owns(c, locks[3]), "third:", r.owns(c, locks[2]))
 
 		impatient, cancel := context.WithCancel(r.ctx)
-		waiter := concurrency.NewMutex(r.session(c), "/lock")
+		session := r.session(c)
+		waiter := concurrency.NewMutex(session, "/lock")
 		result := later(func() error { return waiter.Lock(impatient) })
 		r.awaitKeys(c, "/lock", 2)
 		cancel()
 		r.note("gives up:", <-result != nil)
+		check(t, session.Close()) // Its key remains if it gave up before its transaction was answered.
 		r.awaitKeys(c, "/lock", 1)
 		r.note("revision:", must(c.Get(r.ctx, "/lock")).Header.Revision)
 	}, "Locked by another session", "session is expired", "fourth: <nil> true third: false")
