@@ -32,6 +32,8 @@ type WatchEvent struct {
 	Change
 	HasPrev bool
 	Prev    Change
+
+	AfterCancel bool // its watch had been canceled when it was sent, so etcd leaves out Prev
 }
 
 // watching is a watch with what it has received so far.
@@ -281,7 +283,7 @@ func (s *Store) judgePrevKV(w *watching, e *WatchEvent) *Violation {
 	if e.HasPrev && !w.PrevKV {
 		return w.broken(rule.WatchPrevKV, e, "it includes the previous value, which was not requested")
 	}
-	if !w.PrevKV || (!e.HasPrev && e.ModRevision-1 < s.compact) {
+	if !w.PrevKV || (!e.HasPrev && (e.AfterCancel || e.ModRevision-1 < s.compact)) {
 		return nil
 	}
 	before, known := s.value(e.Key, e.ModRevision-1)

@@ -121,6 +121,7 @@ func delivered(m *watch.Message) check.Response {
 	r := check.Response{Revision: m.Revision, Fragment: m.Fragment, Events: make([]check.WatchEvent, len(m.Events))}
 	for i, c := range m.Events {
 		r.Events[i].Change = check.Change(c.KV)
+		r.Events[i].AfterCancel = m.Stripped
 		if m.Prev != nil && m.Prev[i].Version != 0 {
 			r.Events[i].HasPrev, r.Events[i].Prev = true, check.Change(m.Prev[i])
 		}

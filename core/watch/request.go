@@ -94,6 +94,8 @@ type Message struct {
 
 	Events []*mvcc.Change  // shared with the store's other watchers: not to be written to
 	Prev   []mvcc.KeyValue // nil, or for each event the key-value before it; its Version is 0 if there is none
+
+	Stripped bool // its watcher was canceled while it was queued, so it has no Prev even if that was asked for
 }
 
 // IsProgress reports whether the message only says up to where the stream has been sent everything.

@@ -37,6 +37,7 @@ func (h *Hub) Take(now sim.Time, store *mvcc.Store, id StreamID, out *Output) (M
 	}
 	h.received(len(q.events))
 	if len(q.events) == 0 || q.slot == noSlot {
+		m.Stripped = len(q.events) > 0
 		return m, true
 	}
 	return h.complete(s, q.slot, m, store), true

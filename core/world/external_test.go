@@ -1,6 +1,7 @@
 package world
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -319,4 +320,26 @@ func TestMembersThatAreAddedTogetherGetTheirOwnMachines(t *testing.T) {
 		t.Errorf("two new URLs make %d machines, want 5", got)
 	}
 	p.checkReplay()
+}
+
+// etcd sends the events that were queued when a watch was canceled, but without their previous values.
+func TestCancelingAStalledWatchBreaksNoRule(t *testing.T) {
+	const prevKV = 6
+	p := newProgram(t, 1)
+	stream := p.begin("n1", "Watch", nil)
+	create := pb.AppendBytes(nil, 1, pb.AppendNumber(pb.AppendBytes(nil, 1, "a"), prevKV, 1))
+	err := errors.Join(p.on(stream, script.RPCSend, create), p.on(stream, script.RPCStall, nil))
+	for range 40 {
+		p.begin("n1", "Put", putRequest("a", "v"))
+		p.wait(10 * sim.Millisecond)
+	}
+	err = errors.Join(err, p.on(stream, script.RPCSend, pb.AppendBytes(nil, 2, "\x08\x00"))) // It cancels watch 0.
+	p.wait(10 * sim.Millisecond)
+	err = errors.Join(err, p.on(stream, script.RPCRead, nil))
+	p.wait(sim.Second)
+
+	isStripped := func(d client.Delivery) bool { return d.Message.Message.Stripped }
+	if err != nil || !slices.ContainsFunc(p.got[stream.ID], isStripped) {
+		t.Errorf("no event was queued at the cancellation (%v)", err)
+	}
 }

@@ -39,12 +39,12 @@ export function createRecordings(host) {
    */
   async function read(pieces, name) {
     current = pieces;
-    let first = true;
+    let isFirst = true;
     for await (const piece of pieces) {
       if (current !== pieces || host.signal.aborted) return;
-      const wantsMore = await new Promise(resolve => host.feed({ ...piece, first, name }, resolve));
+      const wantsMore = await new Promise(resolve => host.feed({ ...piece, isFirst, name }, resolve));
       if (!wantsMore) return;
-      first = false;
+      isFirst = false;
     }
   }
 

@@ -17,7 +17,7 @@ func (s *Shell) feed(args []js.Value) any {
 	s.fed = args[1]
 	s.loop.feed = &wire.Feed{
 		Text:   piece.Get("text").String(),
-		First:  piece.Get("first").Truthy(),
+		First:  piece.Get("isFirst").Truthy(),
 		Name:   piece.Get("name").String(),
 		Closed: piece.Get("closed").Truthy(),
 	}
