@@ -121,7 +121,7 @@ runbook: ## follow the emergency recipes on real etcd 3.6 and 3.7 (ALL=1 runs ev
 faults: ## check etcd and `etcdscope cluster` against the recorded faults (ONLY=3.7/leader; RECORD=12 records anew)
 	@test/oracle/runbook/tools.sh all
 	cd test/oracle && $(GO) test -tags runbook -count=1 -timeout $(TIMEOUT) -parallel 10 -run 'TestFaults/$(ONLY)' \
-		./runbook $(if $(RECORD),-args -record $(RECORD))
+		./runbook $(if $(RECORD),-skip OverSockets -args -record $(RECORD))
 
 .PHONY: programs
 programs: ## run kube-apiserver, Patroni and the manual's example on `etcdscope cluster` (ONLY=Patroni selects some)
@@ -235,7 +235,7 @@ CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExam
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
 	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
-	SharingWarns TheEditorWarns RunnablePage
+	SharingWarns TheEditorWarns RunnablePage ThePageFollows ThePageRefuses ARecordingOpens
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

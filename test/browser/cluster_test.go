@@ -79,7 +79,16 @@ func TestThePageFollowsARunningCluster(t *testing.T) {
 
 	s.Reload()
 	s.See("#transport .live", "Live")
-	s.Expect("net::ERR_")
+
+	s.choose("run", "fresh")
+	s.ClickText("#dlg-fresh button", "Start")
+	s.Gone("#transport .live", "Live")
+	c.post(c.control, "crash n2")
+	drive.Eval[bool](s.Page, "history.back(), true")
+	s.See("#transport .live", "Live")
+	s.becomes("n2", "down")
+
+	s.Expect("/api/cluster/feed") // Browsers log the refused connection.
 	c.kill()
 	s.See("body", "The connection to the cluster was lost")
 }

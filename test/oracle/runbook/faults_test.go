@@ -42,9 +42,6 @@ func TestFaults(t *testing.T) {
 
 // TestFaultsOverSockets checks that etcd's Go client gets those results from `etcdscope cluster` too.
 func TestFaultsOverSockets(t *testing.T) {
-	if *record > 0 {
-		t.Skip("only real etcd is recorded")
-	}
 	must(t, exec.Command("ip", "link", "set", "lo", "up").Run())
 	eachFault(t, func(t *testing.T, c faultCase) {
 		c.start = startSimulatedTarget
