@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -85,8 +84,8 @@ func (c *liveCluster) open(ctx context.Context) (err error) {
 
 	var record io.Writer
 	if o.record != "" {
-		if !isReplaceable(o.record) {
-			return fmt.Errorf("%s exists and is not a recording. Remove it, or record to another file", o.record)
+		if hasContents(o.record) {
+			return fmt.Errorf("%s already exists. Remove it, or record to another file", o.record)
 		}
 		c.file = &lazyFile{name: o.record}
 		record = c.file
@@ -203,20 +202,13 @@ func (c *liveCluster) saveRecording() error {
 	return nil
 }
 
-// isReplaceable reports whether a file is missing, empty, a device or an earlier recording.
-func isReplaceable(name string) bool {
-	if info, err := os.Stat(name); err != nil || info.Size() == 0 || !info.Mode().IsRegular() {
-		return true
-	}
-	file, err := os.Open(name)
-	if err != nil {
-		return false
-	}
-	defer func() { _ = file.Close() }() // It was only read.
-	return startsRecording(bufio.NewReader(file))
+// hasContents reports whether writing a file would destroy something. A run with real programs cannot be repeated.
+func hasContents(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode().IsRegular() && info.Size() > 0
 }
 
-// lazyFile is created only when the cluster is sure to start, so that a mistake does not cost an earlier recording.
+// lazyFile is created only when the cluster is sure to start, so that a mistake leaves no file behind.
 // What is written before that stays in the log's buffer.
 type lazyFile struct {
 	*os.File

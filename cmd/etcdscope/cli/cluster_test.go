@@ -102,11 +102,9 @@ func TestClusterRejectsBadArguments(t *testing.T) {
 
 func TestClusterRecordsWhatImportReplays(t *testing.T) {
 	file := fileWith(t, "")
-	for range 2 { // An earlier recording may be replaced.
-		code, _, stderr := runClusterWith(t, "put a one\nrun until value a == one\ncrash leader\nquit\n", "--record", file)
-		if code != ok || !strings.Contains(stderr, "keys, values and passwords") {
-			t.Fatalf("exit code %d:\n%s", code, stderr)
-		}
+	code, _, stderr := runClusterWith(t, "put a one\nrun until value a == one\ncrash leader\nquit\n", "--record", file)
+	if code != ok || !strings.Contains(stderr, "keys, values and passwords") {
+		t.Fatalf("exit code %d:\n%s", code, stderr)
 	}
 
 	text := contentsOf(t, file)
@@ -127,9 +125,11 @@ func TestClusterRecordsWhatImportReplays(t *testing.T) {
 }
 
 func TestClusterDoesNotRecordOverAnotherFile(t *testing.T) {
-	file := fileWith(t, "crash n1\n")
-	code, _, stderr := runClusterWith(t, "quit\n", "--record", file)
-	if code == ok || !strings.Contains(stderr, "is not a recording") || contentsOf(t, file) != "crash n1\n" {
-		t.Errorf("exit code %d with %q", code, stderr)
+	for _, text := range []string{"crash n1\n", contentsOf(t, "../../../internal/headless/recording/testdata/v1.rec")} {
+		file := fileWith(t, text)
+		code, _, stderr := runClusterWith(t, "quit\n", "--record", file)
+		if code == ok || !strings.Contains(stderr, "already exists") || contentsOf(t, file) != text {
+			t.Errorf("exit code %d with %q", code, stderr)
+		}
 	}
 }
