@@ -117,7 +117,7 @@ func (op *Operation) ResultText() msg.Text {
 		switch {
 		case b.Count == 0:
 			return msg.New("not found, revision %d", resp.Header.Revision)
-		case b.Count == 1 && len(b.KVs) == 1 && strings.HasPrefix(b.KVs[0].Value, kubernetesProtobuf):
+		case b.Count == 1 && len(b.KVs) == 1 && strings.HasPrefix(b.KVs[0].Value, KubernetesProtobuf):
 			return msg.New("an object of %d bytes, revision %d", len(b.KVs[0].Value), resp.Header.Revision)
 		case b.Count == 1 && len(b.KVs) == 1 && b.KVs[0].Value != "":
 			return msg.New("%s, revision %d", msg.Verbatim(api.Shorten(b.KVs[0].Value)), resp.Header.Revision)
@@ -149,5 +149,5 @@ func (op *Operation) ResultText() msg.Text {
 	return msg.New("done")
 }
 
-// kubernetesProtobuf starts the binary values that a real API server writes.
-const kubernetesProtobuf = "k8s\x00"
+// KubernetesProtobuf starts the binary values that a real API server writes.
+const KubernetesProtobuf = "k8s\x00"

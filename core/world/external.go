@@ -2,6 +2,7 @@ package world
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -21,6 +22,18 @@ func (w *World) Serve(deliver func(client.Delivery)) {
 	w.deliveries = deliver
 	for w.Thin() {
 	}
+}
+
+// HasRealAPIServer reports whether a real Kubernetes API server has used the cluster.
+func (w *World) HasRealAPIServer() bool { return w.hasRealServer }
+
+func writesKubernetesObject(call api.Call) bool {
+	txn, isTxn := call.(api.Txn)
+	if !isTxn || len(txn.Success) == 0 {
+		return false
+	}
+	put, isPut := txn.Success[0].(api.Put)
+	return isPut && strings.HasPrefix(put.Value, client.KubernetesProtobuf)
 }
 
 func (w *World) commandRPC(c script.RPC) error {
@@ -63,6 +76,7 @@ func (w *World) forward(from sim.Host, to client.Link, c script.RPC) error {
 		return err
 	}
 
+	w.hasRealServer = w.hasRealServer || writesKubernetesObject(call)
 	w.requests++
 	req := &etcd.Request{
 		ID:            w.requests,

@@ -38,6 +38,8 @@ type state struct {
 	servers  int                         // how many API servers there are
 	console  console.Console             // what was typed at the clients, and the programs of all that are no members
 	machines [sim.MaxMembers + 1]machine // those that members run on
+
+	hasRealServer bool // a real API server has sent an object
 }
 
 // record appends to the journal. Unless r names a cause, it is what was recorded last in this turn.

@@ -176,3 +176,17 @@ func TestScriptsOverHTTP(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSimulatedKubernetesStaysOutOfARealOnesStore(t *testing.T) {
+	c := start(t)
+	put := &pb.PutRequest{Key: []byte("/registry/namespaces/default"), Value: []byte("k8s\x00")}
+	create := &pb.TxnRequest{Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: put}}}}
+	c.do("apiserver add")
+	must(pb.NewKVClient(c.dial(1, 1)).Txn(t.Context(), create))
+
+	for _, line := range []string{"apiserver add", "controlplane start"} {
+		if code, body := request(t, "POST", c.ControlURL(), line); code != 409 || !strings.Contains(body, "real API server") {
+			t.Errorf("%s: %d %s", line, code, body)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package realtime
 
 import (
 	"context"
+	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -161,7 +162,18 @@ func (p paced) Advance(to sim.Time, _ int) bool {
 	return !p.job.waits
 }
 
+// errTwoAPIServers keeps simulated objects out of a real API server's store.
+var errTwoAPIServers = errors.New("a real API server uses this cluster, and the simulated one cannot read its " +
+	"objects. Run the real kubectl in a terminal instead")
+
 func (p paced) Do(c script.Command) error {
+	switch c.(type) {
+	case script.ServerAdd, script.ControlPlaneStart:
+		if p.World().HasRealAPIServer() {
+			return errTwoAPIServers
+		}
+	}
+
 	next := p.World().Console().Commands() + 1
 	err := p.job.cluster.do(c)
 	if p.job.collects && p.World().Console().Commands() >= next {

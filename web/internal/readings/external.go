@@ -10,14 +10,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
-// HasPrograms reports whether a real program has sent anything in a run.
-func HasPrograms(w *world.World) bool {
-	return slices.ContainsFunc(w.Commanded(), func(t world.Timed) bool {
-		_, is := t.Command.(script.RPC)
-		return is
-	})
-}
-
 // RecentRequests counts the requests of real programs that have ended within a span, up to a few dozen. Writes are
 // those of them that went through the log.
 func RecentRequests(w *world.World, span sim.Time) (all, writes int) {

@@ -1,7 +1,6 @@
 package readings
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -96,29 +95,6 @@ func transactionLabel(key string) Label {
 		}
 	}
 	return Label{Head: "txn ", Tail: LastSegment(key)}
-}
-
-// Field returns the first number or plain string with a name in a stored object, or "". The spec precedes the status.
-func Field(object, name string) string {
-	_, rest, _ := strings.Cut(object, `"`+name+`":`)
-	return strings.Trim(rest[:max(strings.IndexAny(rest, ",}"), 0)], `"`)
-}
-
-// objectStatus tells the successive writes to a pod, a Deployment or a ReplicaSet apart.
-func objectStatus(key, object string) string {
-	is := func(r kubeapi.Resource) bool { return strings.HasPrefix(key, r.Prefix()) }
-	field := func(name string) string { return Key(Field(object, name)) }
-	switch {
-	case (is(kubeapi.Deployments) || is(kubeapi.ReplicaSets)) && Field(object, "replicas") != "":
-		return tr.T("%s/%s ready", Key(cmp.Or(Field(object, "readyReplicas"), "0")), field("replicas"))
-	case !is(kubeapi.Pods) || Field(object, "phase") == "":
-		return ""
-	case Field(object, "deletionTimestamp") != "":
-		return "Terminating"
-	case field("phase") == "Pending" && Field(object, "nodeName") != "":
-		return "→" + field("nodeName")
-	}
-	return field("phase")
 }
 
 func membershipLabel(e *raft.Entry) Label {

@@ -62,6 +62,9 @@ func (m *Model) offer(c *picture.Canvas) {
 		}
 	}
 	c.Controls = []action.Control{first, remove, inspect.CrashLeader(f), inspect.RepairAll(f, repairs)}
+	if m.HasRealServer {
+		c.Controls = c.Controls[2:] // The simulated Kubernetes cannot share its store.
+	}
 	if len(f.Servers) > 0 {
 		m.offerMore(c)
 	}

@@ -104,7 +104,7 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	state := tr.N(wanted, "%d of %d pod is running.", "%d of %d pods are running.", running, wanted)
 	outage := m.outage(c.Frame)
 	switch {
-	case len(m.Servers) == 0 && m.HasPrograms:
+	case m.HasRealServer:
 		c.Caption = picture.Caption{Text: tr.T("This view shows only the simulated Kubernetes."),
 			Next: tr.T("A real API server is one of the clients in the Cluster, Keys and Watches views.")}
 	case len(m.Servers) == 0:

@@ -155,7 +155,10 @@ func (m *Model) drawKubectl(c *picture.Canvas, box scene.Rect) {
 }
 
 func (m *Model) drawServers(c *picture.Canvas, l *layout) {
-	if len(m.Servers) == 0 {
+	if m.HasRealServer {
+		in := card(c, "servers", l.servers[0], tr.T("API server"), missing)
+		wrapped(c, in, tr.T("A real one is connected. It appears as a client in the Cluster view."), picture.Note, 5)
+	} else if len(m.Servers) == 0 {
 		in := card(c, "servers", l.servers[0], tr.T("API server"), missing)
 		if in.Y, in.H = center(in).Y-22, 42; c.Figure == nil {
 			c.Box(in, 9, picture.Paint{Fill: picture.Data})

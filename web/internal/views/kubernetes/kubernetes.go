@@ -74,7 +74,7 @@ type Model struct {
 	Quorum            bool
 	Connected, Voters int
 	Stranded          map[string]string // API servers that can use no member of the quorum, with their endpoints
-	HasPrograms       bool              // real programs use the cluster
+	HasRealServer     bool              // a real API server uses the cluster, instead of a simulated one
 	Revision          int64
 	Trace             Trace
 
@@ -131,7 +131,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
 	m.Voters, m.Connected = view.VoterCount(w), len(inspect.Connected(w))
 	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
-	m.HasPrograms = readings.HasPrograms(w)
+	m.HasRealServer = w.HasRealAPIServer() && len(inspect.Servers(w)) == 0
 	m.Stranded = nil
 	if m.Quorum {
 		m.Stranded = stranded(w)
