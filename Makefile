@@ -235,7 +235,7 @@ CROSS_BROWSER_TESTS = StoryStaysOnScreen Presenting RaftMessagesCanBeHeld AnExam
 	FirstMinute ThemesResolve FiguresStartTogether FiguresAreUsed FiguresSayWhy \
 	GuideFiguresComeAlive DirectedLessonByMouse AClass\b TheInvitation Diagnose\b Snapshot\b \
 	TheEngineContinues ALessonIsAnswered ARunSurvivesReloadAndBack EditorWrites EditorScript ViOpens ATutorialStarts \
-	SharingWarns TheEditorWarns RunnablePage ThePageFollows ThePageRefuses ARecordingOpens
+	SharingWarns TheEditorWarns RunnablePage ThePageFollows ThePageRefuses ARecordingOpens TheSimulatorLinkReturns
 WEBKIT_TESTS ?= ^Test($(shell echo '$(CROSS_BROWSER_TESTS)' | tr ' ' '|'))
 
 .PHONY: test-webkit

@@ -179,6 +179,8 @@
       me = { outbox: [], settled: [], assignments: [], unmatched: [], polled: [], term: 1, ...what };
       seen = { runs: [], progress: [] };
       outbox = new Outbox(me, transmit);
+      // Following the class would replace a running cluster with a copy that looks the same.
+      if (me.teacher && !me.ended && location.hash.startsWith('#cluster=')) lead();
       keep();
       show();
       connect();

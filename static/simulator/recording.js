@@ -2,7 +2,7 @@
 // this page. It also sends that cluster the user's commands.
 import { pageURL } from '../site/files.js';
 
-/** @typedef {{text: string, closed: boolean}} Piece */
+/** @typedef {{text: string, closed: boolean, behind?: boolean}} Piece */
 
 const pollMs = 100;
 const filePieceBytes = 1 << 20;
@@ -62,10 +62,10 @@ export function createRecordings(host) {
       const asked = performance.now();
       const { text, next, status } = await fetchPiece(from);
       if (text === undefined && from === 0) throw new Error(whyNoCluster(status));
-      yield { text: text ?? '', closed: text === undefined };
+      const behind = next - from >= filePieceBytes;
+      yield { text: text ?? '', closed: text === undefined, behind };
 
-      const isAtEnd = next - from < filePieceBytes;
-      if (isAtEnd) await sleep(pollMs - (performance.now() - asked));
+      if (!behind) await sleep(pollMs - (performance.now() - asked));
       from = next;
     }
   }

@@ -93,6 +93,34 @@ func TestThePageFollowsARunningCluster(t *testing.T) {
 	s.See("body", "The connection to the cluster was lost")
 }
 
+func TestTheSimulatorLinkReturnsToTheCluster(t *testing.T) {
+	c := startCluster(t)
+	s := scope{chromium.Open(t, c.page, drive.Setting{RealTime: true}), t}
+	s.See("#transport .live", "Live")
+	home, _, _ := strings.Cut(c.page, "#")
+	for _, page := range []string{"lessons/", "lessons/S1/"} {
+		s.Go(home + page)
+		s.Gone("#transport .live", "Live")
+		s.ClickText(".site-header nav a", "Simulator")
+		s.See("#transport .live", "Live")
+		s.Wait("the cluster's address", `location.hash.startsWith('#cluster=')`)
+	}
+}
+
+func TestAClassDoesNotReplaceTheClusterWithACopy(t *testing.T) {
+	c := startCluster(t)
+	s := scope{chromium.Open(t, c.page, drive.Setting{RealTime: true}), t}
+	s.See("#transport .live", "Live")
+	openClassWith(t, s)
+	home, _, _ := strings.Cut(c.page, "#")
+	s.Go(home + "lessons/")
+	s.Go(c.page)
+	s.See(".class p", "")
+	s.enter("crash n3")
+	c.post(c.control, "run until n3.up == false within 2m")
+	s.See("#transport .live", "Live")
+}
+
 func TestThePageRefusesAnEarlierClustersAddress(t *testing.T) {
 	c := startCluster(t)
 	s := scope{chromium.Open(t, c.page+"x", drive.Setting{RealTime: true}), t}

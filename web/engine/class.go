@@ -35,6 +35,8 @@ type leading struct {
 	at   time.Time // when
 	last wire.Moment
 	tape []wire.Command // the whole of it
+
+	outgrown bool // the teacher has been told that the run no longer fits
 }
 
 // moment returns what those who follow have to hear of where the run is; nil: nothing.
@@ -61,9 +63,16 @@ func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
 	return &m
 }
 
-// fitsClass reports whether students could take the run. A running cluster soon has far more commands than that.
+// fitsClass reports whether students could take the run. A running cluster soon has far more commands than that,
+// and then it tells the teacher.
 func (e *Engine) fitsClass() bool {
-	return len(e.run.Head().Tape()) <= link.CommandsMax || e.source == wire.OwnRun
+	fits := len(e.run.Head().Tape()) <= link.CommandsMax || e.source == wire.OwnRun
+	if !fits && !e.leads.outgrown {
+		e.say(wire.LineCaution, "The programs have sent more requests than a class can follow, so the students' pages "+
+			"have stopped. Show this page on the projector instead.")
+	}
+	e.leads.outgrown = !fits
+	return fits
 }
 
 // forClass returns the run and the view settings that students get.

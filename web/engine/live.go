@@ -17,7 +17,8 @@ import (
 
 // live is the state of following a cluster.
 type live struct {
-	known     sim.Time // how far the cluster has got
+	known     sim.Time // how far the cluster has got, at least
+	hasUnread bool     // it has got further
 	rate      int64    // at which the head gets there smoothly, in µs per second
 	isPresent bool     // the head is shown
 	hasJoined bool     // the head has caught up once, so what it prints from now on is new
@@ -35,7 +36,7 @@ const (
 func (e *Engine) isLive() bool { return e.source == wire.LiveCluster }
 
 // followCluster takes what has been read of a running cluster's recording.
-func (e *Engine) followCluster(r *recording.Reader, closed bool) (*wire.Fed, error) {
+func (e *Engine) followCluster(r *recording.Reader, piece *wire.Feed) (*wire.Fed, error) {
 	if r.Config == nil {
 		return &wire.Fed{More: true}, nil
 	}
@@ -50,8 +51,9 @@ func (e *Engine) followCluster(r *recording.Reader, closed bool) (*wire.Fed, err
 
 	e.run.Extend(r.Tape, r.Known)
 	e.live.known = r.Known
+	e.live.hasUnread = piece.Behind
 	e.live.rate = int64(r.Known-e.run.Head().Now()) * 1000 / catchUpTime.Milliseconds()
-	if r.End == nil && !closed {
+	if r.End == nil && !piece.Closed {
 		return &wire.Fed{More: true}, nil
 	}
 
@@ -148,7 +150,7 @@ func (e *Engine) printLive() {
 			e.printOne(all.Ref(l.printed))
 		}
 	}
-	l.hasJoined = l.hasJoined || l.known-head.Now() <= farBehind
+	l.hasJoined = l.hasJoined || !l.hasUnread && l.known-head.Now() <= farBehind
 }
 
 // liveTakes carries out the actions that mean something else on a running cluster, and reports whether this is one.
@@ -190,13 +192,11 @@ func (e *Engine) sendCommand(c script.Command) {
 	e.signal(c)
 }
 
-// describeLive says how far the page is behind the cluster.
+// describeLive says whether the page is behind the cluster.
 func (e *Engine) describeLive(v *wire.Playback) {
 	v.CanUndo = ""
 	v.Present = e.live.isPresent
-	if lag := e.live.known - e.run.World().Now(); lag > farBehind {
-		v.Lag = int64(lag)
-	}
+	v.Lags = e.live.hasUnread || e.live.known-e.run.World().Now() > farBehind
 	if v.Present {
 		v.Text = tr.T("real time")
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/export"
+	"github.com/etcdscope/etcdscope/core/pb"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/recording"
@@ -104,7 +106,7 @@ func TestTheClusterGoesOnDuringAReplay(t *testing.T) {
 	p.second(wire.Action{Kind: wire.Pause}, wire.Action{Kind: wire.Seek, N: int64(100 * sim.Millisecond)})
 	p.feed(wire.Feed{Text: "373344 crash n1\nnow 5000000\n"})
 	shown := p.second().Frame.Playback
-	if p.now() != 100*sim.Millisecond || shown.Present || shown.End != int64(5*sim.Second) || shown.Lag == 0 {
+	if p.now() != 100*sim.Millisecond || shown.Present || shown.End != int64(5*sim.Second) || !shown.Lags {
 		t.Errorf("the page is at %v: %+v", p.now(), shown)
 	}
 
@@ -134,7 +136,8 @@ func TestCommandsGoToTheClusterUntilItIsLost(t *testing.T) {
 	}
 }
 
-func TestSharingALongLiveRunSavesARecording(t *testing.T) {
+// outgrown returns a page that follows a cluster with more requests than a link can hold.
+func outgrown(t *testing.T) *tester {
 	p, _ := joined(t)
 	var reads strings.Builder
 	for i := range 10_001 {
@@ -144,7 +147,11 @@ func TestSharingALongLiveRunSavesARecording(t *testing.T) {
 	for p.now() < 2*sim.Second {
 		p.second()
 	}
+	return p
+}
 
+func TestSharingALongLiveRunSavesARecording(t *testing.T) {
+	p := outgrown(t)
 	shared := p.tick(0, wire.Action{Kind: wire.Share})
 	var r recording.Reader
 	if err := errors.Join(r.Read(shared.File.Text), r.Close()); err != nil || r.End == nil {
@@ -153,5 +160,61 @@ func TestSharingALongLiveRunSavesARecording(t *testing.T) {
 	w, _ := world.New(*r.Config, r.Tape)
 	if w.Advance(r.Known, 1<<30); len(r.Tape) < 10_001 || !r.End.Matches(w) {
 		t.Errorf("%d commands replay to %+v, want %+v", len(r.Tape), recording.EndOf(w), r.End)
+	}
+}
+
+func TestATeacherIsToldOnceThatTheClassCannotFollow(t *testing.T) {
+	p := outgrown(t)
+	first, second := p.tick(0, wire.Action{Kind: wire.Lead, On: true}), p.tick(time.Second)
+	if !strings.Contains(fmt.Sprint(first.Lines), "students' pages") || len(second.Lines) > 0 || first.Moment != nil {
+		t.Errorf("it said %v, and then %v", first.Lines, second.Lines)
+	}
+}
+
+func TestThePageIsNotLiveWhileThereIsMoreToRead(t *testing.T) {
+	p, _ := joined(t)
+	for _, behind := range []bool{true, false} {
+		p.feed(wire.Feed{Text: "now 360000\n", Behind: behind})
+		if shown := p.second().Frame.Playback; shown.Lags != behind {
+			t.Errorf("with more to read: %v, the page shows %+v", behind, shown)
+		}
+	}
+}
+
+// after returns a page some seconds after a program's request, which it has sent at 6 s.
+func after(t *testing.T, seconds int, faults, method string, message []byte) *tester {
+	p, _ := joined(t)
+	request := script.RPC{Client: "c1", Member: "n3", ID: 100, Method: method, Message: string(message)}
+	p.feed(wire.Feed{Text: fmt.Sprintf("%s6000000 %v\nnow %d000000\n", faults, request, 6+seconds)})
+	for p.now() < sim.Time(6+seconds)*sim.Second {
+		p.second()
+	}
+	return p
+}
+
+func TestAProgramsRequestStaysTheNewsForAWhile(t *testing.T) {
+	for seconds, stale := range map[int]bool{5: false, 20: true} {
+		story := after(t, seconds, "", "DeleteRange", pb.AppendBytes(nil, 1, "/menu")).second().Frame.Story
+		if story.Stale != stale || story.Title != "A program on c1 deletes /menu" {
+			t.Errorf("after %d s, the story is %+v", seconds, story)
+		}
+	}
+}
+
+func TestPresentingLiveNamesTheKeyOfARequest(t *testing.T) {
+	p := after(t, 2, "", "Put", pb.AppendBytes(nil, 1, "/menu"))
+	beats := p.second(wire.Action{Kind: wire.Present, On: true}, wire.Action{Kind: wire.Live}).Frame.Story.Beats
+	if last := beats[len(beats)-1]; !strings.Contains(last.Detail, "writes /menu") {
+		t.Errorf("the slide shows %+v", last)
+	}
+}
+
+func TestAnAPIServersOwnRequestIsNotCalledTheUsers(t *testing.T) {
+	const noQuorum = "400000 crash n1\n400000 crash n2\n"
+	for key, isUsers := range map[string]bool{"/registry/configmaps/default/menu": true, "/registry/leases/a": false} {
+		story := after(t, 2, noQuorum, "Put", pb.AppendBytes(nil, 1, key)).second().Frame.Story
+		if strings.Contains(fmt.Sprint(story), "Your request") != isUsers {
+			t.Errorf("while %s waits, the story is %+v", key, story)
+		}
 	}
 }

@@ -41,7 +41,7 @@ func (e *Engine) feed(f *wire.Feed) *wire.Fed {
 	switch {
 	case err != nil:
 	case in.name == "":
-		fed, err = e.followCluster(in.reader, f.Closed)
+		fed, err = e.followCluster(in.reader, f)
 	case f.Closed:
 		fed, err = e.openRecording(in)
 	case f.First:

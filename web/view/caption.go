@@ -260,7 +260,7 @@ func lastAnswer(w *world.World) string {
 	hist := w.Observer().History()
 	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-64); i-- {
 		op := hist.Ref(i)
-		if op.Request.Load != 0 || op.Purpose.Routine() || op.Purpose.External && readings.IsUpkeep(op.Request.Call) {
+		if !ofPerson(op) {
 			continue
 		}
 		if done := w.Commanded(); len(done) > 0 && done[len(done)-1].At > op.Return {

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -49,8 +50,11 @@ func steps(w *world.World) []wire.CaptionStep {
 	return nil
 }
 
-// ofPerson reports whether a person asked for an operation, and not a load or a session.
+// ofPerson reports whether a person asked for an operation, and not a load, a session or a real API server.
 func ofPerson(op *client.Operation) bool {
+	if op.Purpose.External { // An API server's lease grants and health checks have no key.
+		return readings.IsProgramsOwn(op) && readings.FirstKey(op.Request.Call) != ""
+	}
 	return op.Request.Load == 0 && !op.Purpose.Routine()
 }
 

@@ -6,6 +6,7 @@ type Feed struct {
 	First  bool   // it begins another recording
 	Name   string // of the file; "" for a running cluster
 	Closed bool   // nothing more will come
+	Behind bool   // a running cluster has more already
 }
 
 // Source is where a run comes from.

@@ -122,8 +122,8 @@ type Playback struct {
 	CanSkip bool   // the effects of a command are being followed
 
 	// Of a LiveCluster:
-	Present bool  // the page follows it
-	Lag     int64 // by how many µs the page is behind it; 0 if that is little
+	Present bool // the page follows it
+	Lags    bool // what is shown is more than a moment old
 }
 
 // Pill is a short fact in the status line. Label is quiet, Value is strong: {"quorum", "2 of 3"}.

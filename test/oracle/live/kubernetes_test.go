@@ -52,6 +52,7 @@ func TestKubernetesSurvivesTheLeader(t *testing.T) {
 		}
 		prints("get --raw /readyz?verbose", "readyz check passed")
 		prints("create configmap before --from-literal=a=1", "configmap/before created")
+		prints("run nginx --image=nginx", "pod/nginx created")
 		prints("create deployment web --image=nginx", "deployment.apps/web created")
 		prints("scale deployment web --replicas=3", "deployment.apps/web scaled")
 

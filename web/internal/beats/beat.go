@@ -19,9 +19,9 @@ package beats
 
 import (
 	"cmp"
-	"github.com/etcdscope/etcdscope/core/client"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -155,6 +155,9 @@ type Chapter struct {
 
 	request *client.Operation
 }
+
+// IsRequest reports whether a real program has started the chapter.
+func (c *Chapter) IsRequest() bool { return c.request != nil }
 
 func (b *Beat) first() *part { return &b.parts[0] }
 func (b *Beat) last() *part  { return &b.parts[len(b.parts)-1] }

@@ -1,6 +1,7 @@
 package beats
 
 import (
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -11,9 +12,9 @@ import (
 // Real programs send requests that nobody has typed here. One that comes after a pause is probably somebody's doing, so
 // it starts a chapter, as a command does. A steady stream of them is a load.
 const (
-	writePause = sim.Second     // since the last write
-	readPause  = 5 * sim.Second // since any request
-	faultLasts = 5 * sim.Second // for which a command keeps its chapter, so that its effects can be read
+	requestPause = sim.Second     // since any request; for a write, since the last write
+	serverPause  = 5 * sim.Second // before a read of an API server, which goes on reading after each command
+	faultLasts   = 5 * sim.Second // for which a command keeps its chapter, so that its effects can be read
 )
 
 // followsExternal reports whether a real program's request is to be told step by step.
@@ -25,8 +26,11 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 	if k.isBackground(r) {
 		return false
 	}
-	writes := op.Request.Changes()
-	afterPause := k.askedAt == 0 || r.At-k.askedAt >= readPause || writes && r.At-k.wroteAt >= writePause
+	writes, readPause := op.Request.Changes(), requestPause
+	if k.apiServers&r.Where.Bit() != 0 {
+		readPause = serverPause
+	}
+	afterPause := k.askedAt == 0 || r.At-k.askedAt >= readPause || writes && r.At-k.wroteAt >= requestPause
 	k.askedAt = r.At
 	if writes {
 		k.wroteAt = r.At
@@ -66,9 +70,19 @@ func requestTitle(op *client.Operation) string {
 	switch by := op.Request.Client; {
 	case readings.FirstKey(op.Request.Call) == "":
 		return tr.T("A program on %v sent a request", by)
+	case isDelete(op.Request.Call):
+		return tr.T("A program on %v deletes %s", by, key)
 	case op.Request.Changes():
 		return tr.T("A program on %v writes %s", by, key)
 	default:
 		return tr.T("A program on %v reads %s", by, key)
 	}
+}
+
+func isDelete(call api.Call) bool {
+	if txn, isTxn := call.(api.Txn); isTxn && len(txn.Success) > 0 {
+		call = txn.Success[0]
+	}
+	_, is := call.(api.DeleteRange)
+	return is
 }

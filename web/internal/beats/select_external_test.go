@@ -22,11 +22,13 @@ func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
 	}
 	var id uint64
 	var story Story
+	machine, pause := script.Name("c1"), 6*sim.Second
 	send := func(method string, message []byte) []string {
 		t.Helper()
-		w.Advance(w.Now()+6*sim.Second, math.MaxInt32)
+		w.Advance(w.Now()+pause, math.MaxInt32)
 		id++
-		if err := w.Do(script.RPC{Client: "c1", Member: "n1", ID: id, Method: method, Message: string(message)}); err != nil {
+		request := script.RPC{Client: machine, Member: "n1", ID: id, Method: method, Message: string(message)}
+		if err := w.Do(request); err != nil {
 			t.Fatal(err)
 		}
 		w.Advance(w.Now()+sim.Second, math.MaxInt32)
@@ -51,5 +53,11 @@ func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
 	got = send("Range", pb.AppendNumber(key("/registry/configmaps/default/menu"), limit, 1))
 	if last := got[len(got)-1]; !strings.Contains(last, "reads /registry/configmaps/") || strings.Contains(last, "k8s") {
 		t.Errorf("reading an object ends with %q", last)
+	}
+
+	// Someone types etcdctl on another machine, two seconds later.
+	machine, pause = "c2", sim.Second
+	if got = send("Range", key("/menu")); !strings.Contains(got[len(got)-1], "c2 reads /menu") {
+		t.Errorf("a read soon after another one ends with %q", got[len(got)-1])
 	}
 }

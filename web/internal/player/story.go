@@ -31,6 +31,9 @@ func (p *Player) copyStory() *beats.Story {
 	return p.story.Clone()
 }
 
+// requestShown is how long a real program's request stays the news. Whoever typed it has been looking at a terminal.
+const requestShown = 15 * sim.Second
+
 // Story fills in the chapter of the moment that is shown. Commands up to the instant setupEnd are not the user's, so
 // their chapters are untitled and list only what has happened from the instant shownFrom on. Story returns the ID of
 // the message that the current beat is about, or 0.
@@ -64,6 +67,12 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 			s.Stale = w.Now()-b.Ended().At > pace.ElectionTimeout(w) && !p.scrubbed && p.glide == nil
 			if m := b.Message(); m != nil && !s.Stale {
 				message = m.ID
+			}
+			if b.Chapter().IsRequest() && w.Now()-b.Ended().At < requestShown {
+				s.Stale = false
+			}
+			if b.Chapter().IsRequest() && s.Presenting && p.Led == RealTime {
+				line.Detail = s.Title // The audience has had no time to see the beats that name the key.
 			}
 		} else if i < current {
 			line.State = wire.Done

@@ -20,6 +20,7 @@ func (s *Shell) feed(args []js.Value) any {
 		First:  piece.Get("isFirst").Truthy(),
 		Name:   piece.Get("name").String(),
 		Closed: piece.Get("closed").Truthy(),
+		Behind: piece.Get("behind").Truthy(),
 	}
 	s.awaitsCluster = false
 	s.loop.wake()
@@ -29,7 +30,7 @@ func (s *Shell) feed(args []js.Value) any {
 // openCluster follows the cluster that has served this page.
 func (s *Shell) openCluster(fragment string) {
 	s.awaitsCluster = true
-	s.keeper.CancelNewRun()
+	s.keeper.EnterCluster(fragment)
 	s.env.Host.Call("extra", "cluster", fragment)
 }
 
@@ -46,6 +47,13 @@ func (s *Shell) answerFeed(r *wire.Reply) {
 		s.welcome = false
 		s.banner.Remove(banner.Error)
 		s.console.Attach(console.Session{}, false)
+	}
+	if r.Fed.Began && r.Fed.More {
+		s.keeper.RememberCluster()
+	}
+	if r.Fed.Notice != "" { // It is newer than what was said about the same recording.
+		s.banner.Withdraw(s.fedNotice)
+		s.fedNotice = r.Fed.Notice
 	}
 	if r.Fed.IsError {
 		s.say(banner.Error, r.Fed.Notice)

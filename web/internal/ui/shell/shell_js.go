@@ -64,6 +64,7 @@ type Shell struct {
 	summarizedAt float64     // when the text alternative was last written
 
 	fed           js.Value // the script's function that waits for the engine to take a piece of a recording
+	fedNotice     string   // what was last said about a recording
 	awaitsCluster bool     // the address names a running cluster, of which nothing has arrived yet
 
 	clickedFrom map[string]string // for a lesson, the one from which a clicker has opened it
