@@ -193,7 +193,7 @@ func after(t *testing.T, seconds int, faults, method string, message []byte) *te
 }
 
 func TestAProgramsRequestStaysTheNewsForAWhile(t *testing.T) {
-	for seconds, stale := range map[int]bool{5: false, 20: true} {
+	for seconds, stale := range map[int]bool{3: false, 25: true} {
 		story := after(t, seconds, "", "DeleteRange", pb.AppendBytes(nil, 1, "/menu")).second().Frame.Story
 		if story.Stale != stale || story.Title != "A program on c1 deletes /menu" {
 			t.Errorf("after %d s, the story is %+v", seconds, story)

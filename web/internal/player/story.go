@@ -31,9 +31,6 @@ func (p *Player) copyStory() *beats.Story {
 	return p.story.Clone()
 }
 
-// requestShown is how long a real program's request stays the news. Whoever typed it has been looking at a terminal.
-const requestShown = 15 * sim.Second
-
 // Story fills in the chapter of the moment that is shown. Commands up to the instant setupEnd are not the user's, so
 // their chapters are untitled and list only what has happened from the instant shownFrom on. Story returns the ID of
 // the message that the current beat is about, or 0.
@@ -68,11 +65,8 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 			if m := b.Message(); m != nil && !s.Stale {
 				message = m.ID
 			}
-			if b.Chapter().IsRequest() && w.Now()-b.Ended().At < requestShown {
-				s.Stale = false
-			}
-			if b.Chapter().IsRequest() && s.Presenting && p.Led == RealTime {
-				line.Detail = s.Title // The audience has had no time to see the beats that name the key.
+			if b.Chapter().IsRequest() {
+				p.announceRequest(s, &b, &line)
 			}
 		} else if i < current {
 			line.State = wire.Done
@@ -84,6 +78,19 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 		return addBackground(s, &stop.Beat)
 	}
 	return message
+}
+
+// announceRequest adapts the current beat of a real program's request to an audience that has been watching a terminal.
+func (p *Player) announceRequest(s *wire.Story, b *beats.Beat, line *wire.Beat) {
+	const shownFor = 15 * sim.Second
+	if p.Run.World().Now()-b.Ended().At < shownFor {
+		s.Stale = false
+	}
+
+	wasTooFastToSee := p.Led == RealTime && b.Ended().At-b.Chapter().At < sim.Second
+	if s.Presenting && wasTooFastToSee {
+		line.Detail = s.Title // It names the key.
+	}
 }
 
 // chapter returns the beats of the chapter that is shown, and which of them has begun last.
