@@ -24,6 +24,7 @@ var notHashed = map[string]string{
 	"keep": "how much is kept to be looked at", "cfg.Memory": "the machine's", "cfg.Own": "instead of a preset",
 	"journal.records": "its hash is in it", "journal.keep": "how much is kept to be looked at",
 	"cause":          "set anew by each turn",
+	"hasRealServer":  "follows from the commands",
 	"deliveries":     "where real programs get their responses",
 	"tape[].Command": "by its text", "observer.judges.Safety": "follows from what happened",
 	"observer.judges.Store": "follows from what happened", "observer.judges.cursors": "follows from the members",

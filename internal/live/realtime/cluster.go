@@ -238,8 +238,13 @@ func (c *Cluster) Inspect(look func(*world.World)) error {
 	})
 	select {
 	case <-done:
-		return nil
 	case <-c.stopped:
+	}
+
+	select { // Both may have happened by now.
+	case <-done:
+		return nil
+	default:
 		return ErrStopped
 	}
 }
