@@ -126,6 +126,10 @@ func TestThePageRefusesAnEarlierClustersAddress(t *testing.T) {
 	s := scope{chromium.Open(t, c.page+"x", drive.Setting{RealTime: true}), t}
 	s.Expect("401")
 	s.See("body", "belongs to an earlier cluster")
+
+	drive.Eval[bool](s.Page, fmt.Sprintf("location.assign(%q), true", c.page))
+	s.See("#transport .live", "Live")
+	s.Gone("body", "belongs to an earlier cluster")
 }
 
 func TestARecordingOpensOnThePage(t *testing.T) {

@@ -66,7 +66,8 @@ func (e *Engine) followCluster(r *recording.Reader, piece *wire.Feed) (*wire.Fed
 		return &wire.Fed{IsError: true, Notice: tr.T("The cluster is still running, but has outgrown what the page can " +
 			"follow. This is now a replay, and commands no longer reach the cluster.")}, nil
 	}
-	return &wire.Fed{Notice: tr.T("The cluster has stopped. You can still rewind and replay it.")}, nil
+	return &wire.Fed{Notice: tr.T("The cluster has stopped. You can still rewind it, but commands now act only on " +
+		"this replay.")}, nil
 }
 
 // leaveCluster turns the run into an ordinary recording.

@@ -48,6 +48,7 @@ const (
 	followed
 
 	requested
+	moreWrites // of real programs, which the story does not follow
 	forwarded
 	proposed
 	appended

@@ -26,6 +26,10 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 	if k.isBackground(r) {
 		return false
 	}
+	if put, isPut := firstOperation(op.Request.Call).(api.Put); isPut && put.Lease != 0 {
+		k.leases = remember(k.leases, uint64(put.Lease))
+	}
+
 	writes, readPause := op.Request.Changes(), requestPause
 	if k.apiServers&r.Where.Bit() != 0 {
 		readPause = serverPause
@@ -49,6 +53,9 @@ func (s *Story) followsExternal(r *journal.Record) bool {
 		return true
 	case writes:
 		k.loadUntil = r.At + loadPause
+		if c != nil && c.request != nil {
+			s.tell(r, topic{kind: moreWrites}, 0, 0)
+		}
 	}
 	return false
 }
@@ -67,10 +74,11 @@ func (k *knowledge) confirmsOwnRead() bool { return k.askedAt == 0 && k.apiServe
 // requestTitle is the title of a chapter that a real program has started.
 func requestTitle(op *client.Operation) string {
 	key := readings.Key(readings.FirstKey(op.Request.Call))
+	_, deletes := firstOperation(op.Request.Call).(api.DeleteRange)
 	switch by := op.Request.Client; {
 	case readings.FirstKey(op.Request.Call) == "":
 		return tr.T("A program on %v sent a request", by)
-	case isDelete(op.Request.Call):
+	case deletes:
 		return tr.T("A program on %v deletes %s", by, key)
 	case op.Request.Changes():
 		return tr.T("A program on %v writes %s", by, key)
@@ -79,10 +87,10 @@ func requestTitle(op *client.Operation) string {
 	}
 }
 
-func isDelete(call api.Call) bool {
+// firstOperation returns what a transaction does first if its comparisons hold, or any other call itself.
+func firstOperation(call api.Call) api.Call {
 	if txn, isTxn := call.(api.Txn); isTxn && len(txn.Success) > 0 {
-		call = txn.Success[0]
+		return txn.Success[0]
 	}
-	_, is := call.(api.DeleteRange)
-	return is
+	return call
 }

@@ -13,29 +13,45 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
-func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
+// programs sends the requests of real programs to a cluster.
+type programs struct {
+	t       *testing.T
+	w       *world.World
+	story   Story
+	id      uint64
+	machine script.Name
+	pause   sim.Time // before each request
+}
+
+func newPrograms(t *testing.T) *programs {
 	cfg := config.Default()
 	cfg.Preset = "etcd"
 	w, err := world.New(cfg, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var id uint64
-	var story Story
-	machine, pause := script.Name("c1"), 6*sim.Second
-	send := func(method string, message []byte) []string {
-		t.Helper()
-		w.Advance(w.Now()+pause, math.MaxInt32)
-		id++
-		request := script.RPC{Client: machine, Member: "n1", ID: id, Method: method, Message: string(message)}
-		if err := w.Do(request); err != nil {
-			t.Fatal(err)
-		}
-		w.Advance(w.Now()+sim.Second, math.MaxInt32)
-		story.Read(w)
-		return transcript(&story)
+	return &programs{t: t, w: w, machine: "c1", pause: 6 * sim.Second}
+}
+
+// send returns the story a moment after a request.
+func (p *programs) send(method string, message []byte) []string {
+	p.t.Helper()
+	p.w.Advance(p.w.Now()+p.pause, math.MaxInt32)
+	p.id++
+	request := script.RPC{Client: p.machine, Member: "n1", ID: p.id, Method: method, Message: string(message)}
+	if err := p.w.Do(request); err != nil {
+		p.t.Fatal(err)
 	}
-	key := func(key string) []byte { return pb.AppendBytes(nil, 1, key) }
+	p.w.Advance(p.w.Now()+100*sim.Millisecond, math.MaxInt32)
+	p.story.Read(p.w)
+	return transcript(&p.story)
+}
+
+func key(key string) []byte { return pb.AppendBytes(nil, 1, key) }
+
+func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
+	p := newPrograms(t)
+	send := p.send
 	const limit, countOnly = 3, 9
 
 	send("Put", key("/registry/masterleases/127.0.0.1"))
@@ -56,8 +72,33 @@ func TestAnAPIServersUpkeepLeavesTheStoryAlone(t *testing.T) {
 	}
 
 	// Someone types etcdctl on another machine, two seconds later.
-	machine, pause = "c2", sim.Second
+	p.machine, p.pause = "c2", 2*sim.Second
 	if got = send("Range", key("/menu")); !strings.Contains(got[len(got)-1], "c2 reads /menu") {
 		t.Errorf("a read soon after another one ends with %q", got[len(got)-1])
+	}
+}
+
+func TestTheStorySaysOnceThatABurstGoesOn(t *testing.T) {
+	p := newPrograms(t)
+	for writes := 1; writes <= 8; writes++ {
+		story := strings.Join(p.send("Put", key("/app")), "\n")
+		p.pause = 0
+		if got := strings.Count(story, "More writes follow"); got != min(max(writes-followedRequests, 0), 1) {
+			t.Fatalf("after %d writes, the story is\n%s", writes, story)
+		}
+	}
+}
+
+func TestAProgramsLeaseExpiresInTheStoryBesideAnAPIServer(t *testing.T) {
+	const lease, grantID, putLease = 77, 2, 3
+	p := newPrograms(t)
+	p.send("Put", key("/registry/masterleases/127.0.0.1"))
+	p.machine, p.pause = "c2", 0
+	p.send("LeaseGrant", pb.AppendNumber(pb.AppendNumber(nil, 1, 2), grantID, lease))
+	p.send("Put", pb.AppendNumber(key("/locks/migrate"), putLease, lease))
+
+	p.pause = 6 * sim.Second
+	if story := strings.Join(p.send("Status", nil), "\n"); !strings.Contains(story, "A lease expires") {
+		t.Errorf("the story is\n%s", story)
 	}
 }

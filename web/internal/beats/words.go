@@ -73,6 +73,8 @@ func (b *Beat) Words() Words {
 		return b.memberWords()
 	case requested, answered, notified, backgroundRequest:
 		return b.clientWords()
+	case moreWrites:
+		return say("More writes follow").and("They come too fast to list here. The log has them all.")
 	case readConfirmed:
 		return say("%v learns that the read needs entry %d", p.Where, p.Member.Index).
 			and("It responds once it has applied that entry.")

@@ -51,9 +51,10 @@ func (s *Shell) answerFeed(r *wire.Reply) {
 	if r.Fed.Began && r.Fed.More {
 		s.keeper.RememberCluster()
 	}
-	if r.Fed.Notice != "" { // It is newer than what was said about the same recording.
+	if r.Fed.Began || r.Fed.Notice != "" { // What was said before is out of date.
 		s.banner.Withdraw(s.fedNotice)
 		s.fedNotice = r.Fed.Notice
+		s.paintBanner()
 	}
 	if r.Fed.IsError {
 		s.say(banner.Error, r.Fed.Notice)
