@@ -249,35 +249,30 @@ func (p *Player) catchUp(version int64) error {
 	return nil
 }
 
-// during lets a request come to an end, and moves the clock by as much as ours took. One that waits in vain looks at
-// the clock when it begins to. That may be after the clock has moved: then it moves on, and comes back in the end.
+// during lets a request come to an end, and moves the clock by as much as ours took.
 func (p *Player) during(waits int64, done <-chan struct{}, ours *kubetest.Step) error {
 	clock := p.server.Clock
-	ended, began := false, clock.Now()
-	wait := func(d time.Duration) bool {
+	ended := func() bool {
 		select {
 		case <-done:
-			ended = true
-		case <-time.After(d):
+			return true
+		default:
+			return false
 		}
-		return ended
 	}
-	await(func() bool { return wait(50*time.Microsecond) || clock.waits.Load() > waits })
+	await(func() bool { return ended() || clock.waits.Load() > waits })
 	if err := p.catchUp(ours.Cached); err != nil {
 		return err
 	}
+
 	const vain = 3 * time.Second
-	for pause := patience / 25; !ended; pause *= 4 { // three steps: more would bring bookmarks
-		if pause > patience {
-			return errLate
-		}
-		if ours.Took >= sim.Time(vain/time.Microsecond) {
-			clock.Step(vain)
-		}
-		wait(pause)
+	if ours.Took >= sim.Time(vain/time.Microsecond) {
+		clock.expireReads(vain, ended)
 	}
-	clock.SetTime(began.Add(time.Duration(ours.Took) * time.Microsecond))
-	await(clock.settled)
+	if !await(ended) {
+		return errLate
+	}
+	p.pass(ours.Took)
 	return nil
 }
 

@@ -52,11 +52,30 @@ type clock struct {
 	waits atomic.Int64
 	mu    sync.Mutex
 	loops []*loop
+
+	// Reads time out by a clock of their own. It may have to move several times, which must not affect bookmarks.
+	reads   *testing.FakeClock
+	overdue atomic.Int64 // a time.Duration that Since adds
+}
+
+// Since tells a read how long it has waited.
+func (c *clock) Since(t time.Time) time.Duration {
+	return c.FakeClock.Since(t) + time.Duration(c.overdue.Load())
+}
+
+// expireReads makes reads time out until done returns true.
+func (c *clock) expireReads(timeout time.Duration, done func() bool) {
+	c.overdue.Store(int64(timeout))
+	defer c.overdue.Store(0)
+	await(func() bool {
+		c.reads.Step(timeout)
+		return done()
+	})
 }
 
 // After begins a wait.
 func (c *clock) After(d time.Duration) <-chan time.Time {
-	done := c.FakeClock.After(d)
+	done := c.reads.After(d)
 	c.waits.Add(1)
 	return done
 }
@@ -207,7 +226,8 @@ func New(client *kubernetes.Client) (*Server, error) {
 	info, _ := runtime.SerializerInfoForMediaType(codecs.SupportedMediaTypes(), runtime.ContentTypeJSON)
 	version := schema.GroupVersions{corev1.SchemeGroupVersion}
 	codec := codecs.CodecForVersions(info.Serializer, info.Serializer, version, version)
-	s := &Server{Clock: &clock{FakeClock: testing.NewFakeClock(time.Unix(1_767_225_600, 0))}}
+	start := time.Unix(1_767_225_600, 0)
+	s := &Server{Clock: &clock{FakeClock: testing.NewFakeClock(start), reads: testing.NewFakeClock(start)}}
 	rules := pods{scheme, names.SimpleNameGenerator}
 	resource := schema.GroupResource{Resource: "pods"}
 	s.Registry = &registry.Store{
