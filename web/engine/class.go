@@ -63,8 +63,8 @@ func (l *leading) moment(here link.Run, rate int64) *wire.Moment {
 	return &m
 }
 
-// fitsClass reports whether students could take the run. A running cluster soon has far more commands than that,
-// and then it tells the teacher.
+// fitsClass reports whether students can follow the run, and warns the teacher once if they cannot. A running cluster
+// soon has too many commands.
 func (e *Engine) fitsClass() bool {
 	fits := len(e.run.Head().Tape()) <= link.CommandsMax || e.source == wire.OwnRun
 	if !fits && !e.leads.outgrown {

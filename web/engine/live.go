@@ -17,8 +17,8 @@ import (
 
 // live is the state of following a cluster.
 type live struct {
-	known     sim.Time // how far the cluster has got, at least
-	hasUnread bool     // it has got further
+	known     sim.Time // the cluster's time, according to what has been read
+	hasUnread bool     // the cluster has more of its recording waiting to be read
 	rate      int64    // at which the head gets there smoothly, in µs per second
 	isPresent bool     // the head is shown
 	hasJoined bool     // the head has caught up once, so what it prints from now on is new

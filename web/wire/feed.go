@@ -6,7 +6,7 @@ type Feed struct {
 	First  bool   // it begins another recording
 	Name   string // of the file; "" for a running cluster
 	Closed bool   // nothing more will come
-	Behind bool   // a running cluster has more already
+	Behind bool   // a running cluster has more text waiting
 }
 
 // Source is where a run comes from.

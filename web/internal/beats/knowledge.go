@@ -44,7 +44,7 @@ type knowledge struct {
 	askedAt    sim.Time           // when a real program last sent a request of its own
 	wroteAt    sim.Time           // and a write
 	apiServers sim.Set            // the client machines that have a real one
-	leases     []uint64           // the latest that real programs have put keys under, other than for upkeep
+	leases     []uint64           // the latest that real programs have attached their own keys to
 	kubectl    *kubeapi.Request   // the user's latest request to an API server
 	kubeWrites []*kubeapi.Request // the latest
 }

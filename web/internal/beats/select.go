@@ -244,7 +244,7 @@ func (s *Story) readMember(r *journal.Record) {
 	case etcd.AlarmRaised, etcd.AlarmCleared:
 		s.tell(r, t, 0, 0)
 	case etcd.LeaseExpired:
-		if k.apiServers == 0 || slices.Contains(k.leases, e.Request) { // An API server's expire every few seconds.
+		if k.apiServers == 0 || slices.Contains(k.leases, e.Request) { // API servers' leases expire all the time.
 			s.tell(r, t, r.Where, k.unlessLoaded(r, e.Request))
 		}
 	case etcd.Paused, etcd.Resumed, etcd.DefragStarted, etcd.DefragDone:
