@@ -46,7 +46,7 @@ func KindOf(name string) (Kind, bool) {
 
 // Rest returns what the actor's way to its API server is set to.
 func (k Kind) Rest() rest.Config {
-	return rest.Config{PerSecond: kinds[k].perSecond, Burst: kinds[k].burst}
+	return rest.Config{PerSecond: kinds[k].perSecond, Burst: kinds[k].burst, Agent: kinds[k].name}
 }
 
 // Config is how actors of a kind differ.

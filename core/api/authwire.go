@@ -42,14 +42,7 @@ func (p *Permission) fields(c *coder) {
 }
 
 // CallerOf returns the caller in the header of a proposal that Decode accepts.
-func CallerOf(data []byte) Caller {
-	r := coder{reading: true, rest: data}
-	var h header
-	for r.next() {
-		r.message(headerField, &h)
-	}
-	return h.caller
-}
+func CallerOf(data []byte) Caller { return headerOf(data).caller }
 
 func authSize(body Body) int {
 	b, is := body.(AuthReply)

@@ -72,6 +72,17 @@ func Decode(data []byte) (id uint64, c Call, err error) {
 	return h.id, row.form.call(m), nil
 }
 
+// RequestOf returns the ID of the request in a log entry's data, without decoding its call.
+func RequestOf(data []byte) uint64 { return headerOf(data).id }
+
+func headerOf(data []byte) (h header) {
+	r := coder{reading: true, rest: data}
+	for r.next() {
+		r.message(headerField, &h)
+	}
+	return h
+}
+
 // message is a protobuf message.
 type message interface{ fields(*coder) }
 

@@ -92,7 +92,7 @@ func (t turn) kubectl(c script.Kubectl) {
 			p.nowhere = admin.TLSError
 		}
 	}
-	running{t}.begin(to, rest.Config{}, p)
+	running{t}.begin(to, rest.Config{Agent: "kubectl"}, p)
 }
 
 // noteKubectl prints what the reader of a command's output should know.

@@ -35,6 +35,7 @@ type Record struct {
 	Where      sim.Host // 0: the network, or the person
 	Kind       Kind
 	Rule       rule.ID
+	Leader     sim.Host // the newest leader just before this happened, or 0 if it had stopped leading
 	Until      sim.Time
 	Packet     *Packet
 	Command    script.Command

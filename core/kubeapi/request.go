@@ -53,6 +53,7 @@ type Options struct {
 type Request struct {
 	ID        uint64 // counts the requests of all clients of the run
 	From      sim.Host
+	Agent     string // the program that sent it, as in a User-Agent header; empty for informers and loads
 	Verb      Verb
 	Resource  Resource
 	Namespace string // "": all of them

@@ -165,6 +165,7 @@ func (o *Observer) ClusterFounded(now sim.Time, history uint32) {
 	o.judges.Anew()
 	o.restored, o.founded, o.soleSince = true, now, -1
 	o.timeline.begin(now, 0, 0)
+	o.ledger.experiment.Rewound = true
 }
 
 // DirectoriesReplaced is shown when all machines have new directories at once.

@@ -29,6 +29,7 @@ func (o *Observer) lose(h sim.Host) {
 		l.who, l.at = h, o.history.Len()
 	}
 	l.term = o.judges.Safety.Term()
+	o.ledger.experiment.Rewound = true
 }
 
 // Lost reports whether guarantees may be broken because data was lost by hand: somebody was started without what it had

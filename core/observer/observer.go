@@ -4,7 +4,8 @@
 // one thing, that it ends when a rule is broken.
 //
 // Reading order: observer.go, cluster.go (which members are judged), resolve.go (whom a call means), loss.go (what data
-// lost by hand explains), answers.go (checks that somebody asks for), history.go, timeline.go, metrics.go.
+// lost by hand explains), answers.go (checks that somebody asks for), history.go, timeline.go, ledger.go,
+// metrics.go.
 package observer
 
 import (
@@ -34,6 +35,7 @@ type Observer struct {
 	restored  bool     // what clients received before does not bind the cluster: it was founded from a backup
 	timeline  Timeline
 	history   history
+	ledger    ledger
 	monitor   monitor.Monitor
 	keep      retention
 }
@@ -62,6 +64,7 @@ func (o *Observer) Clone() Observer {
 	c := *o
 	c.judges = o.judges.Clone()
 	c.history = o.history.clone()
+	c.ledger = o.ledger.clone()
 	c.timeline = o.timeline.clone()
 	c.monitor = o.monitor.Clone()
 	return c
@@ -152,6 +155,7 @@ func (o *Observer) MemberEvent(at Moment, h sim.Host, e *etcd.Event, seq uint64)
 			o.judgeFound(&at)
 		}
 		o.timeline.event(at.Now, h, e, seq)
+		o.ledger.memberEvent(&at, h, e, seq)
 	}
 	if changesLeader(e) {
 		o.findSoleLeader(&at)
@@ -236,6 +240,7 @@ func (o *Observer) Learned(at Moment, v *kubeapi.View) *check.Violation {
 
 // ClientEvent is shown each event of a client.
 func (o *Observer) ClientEvent(at Moment, h sim.Host, e *client.Event) *check.Violation {
+	o.ledger.clientEvent(&at, h, e)
 	switch e.Kind {
 	case client.Returned:
 		op := &e.Operation

@@ -68,6 +68,9 @@ func (t *Timeline) Spans(now sim.Time) []Span {
 	return append(spans, last)
 }
 
+// Leader returns the member that won the latest election, or 0 if it has since crashed or stepped down.
+func (t *Timeline) Leader() sim.Host { return t.open.Leader }
+
 // Leaderless returns for how long nobody has led; if somebody leads, for how long nobody had before.
 func (t *Timeline) Leaderless(now sim.Time) sim.Time {
 	if t.open.Leader == 0 {

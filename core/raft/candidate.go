@@ -70,8 +70,9 @@ func (n *Node) campaign(pre, transfer bool) {
 // ever without getting ahead of the others (thesis §9.6). The election timeout is not drawn anew either.
 func (n *Node) becomePreCandidate() {
 	n.trk.ResetVotes()
+	from := n.role
 	n.lead, n.role = None, PreCandidate
-	n.emit(Event{Kind: BecamePreCandidate, Rule: rule.PreVote, Index: n.log.Last(), LogTerm: n.log.LastTerm()})
+	n.emit(Event{Kind: BecamePreCandidate, Rule: rule.PreVote, From: from, Index: n.log.Last(), LogTerm: n.log.LastTerm()})
 }
 
 // becomeCandidate begins a term and votes for itself (Raft §5.2).

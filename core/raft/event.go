@@ -11,7 +11,7 @@ const (
 	ElectionTimedOut   EventKind = iota // Index: the ticks without a leader
 	CampaignRefused                     // Why
 	BecameFollower                      // Peer: the leader, if known. From: the role before
-	BecamePreCandidate                  // Index, LogTerm: where the log ends
+	BecamePreCandidate                  // Index, LogTerm: where the log ends. From: the role before
 	BecameCandidate                     // Index, LogTerm: where the log ends
 	BecameLeader                        // Have of Need votes
 	SteppedDown                         // a leader gives up. Why. Peer: who made it, if anybody
@@ -28,14 +28,16 @@ const (
 	VoteReceived // Peer, Granted. Have granted, Need to win, Against. WhyItself: the own vote
 
 	// Log and commit.
-	Appended        // Index … Last. Peer: the leader who sent them
-	Truncated       // Index … Last: removed because they contradict Peer's
-	AppendRefused   // Peer. Index: what must precede; Hint: where the logs may agree
-	BackedUp        // Peer refused the append after Index; Last: the next one starts there. Hint: what Peer said
-	Acknowledged    // Peer's log matches up to Index. WhyItself: the leader's own disk has it
+	Appended      // Index … Last. Peer: the leader who sent them
+	Truncated     // Index … Last: removed because they contradict Peer's
+	AppendRefused // Peer. Index: what must precede; Hint: where the logs may agree
+	BackedUp      // Peer refused the append after Index; Last: the next one starts there. Hint: what Peer said
+	// Peer's log matches up to Index. WhyItself: the leader's own disk has it. Last: the commit index so far. Hint: an
+	// entry that a quorum now holds, but that stays uncommitted because it is from an earlier term
+	Acknowledged
 	ProgressChanged // Peer, FromState, ToState. Index: the next entry to send
-	// Index … Last. Leader: Have of Need members hold it, Set: which (bit i: member n_i). Follower: Peer's message carried
-	// the commit index
+	// Index … Last. Leader: Have of Need members hold it, Set: which (bit i: member n_i), LogTerm: the term of Index,
+	// FirstOfTerm. Follower: Peer's message carried the commit index
 	EntriesCommitted
 	LogLost // Peer's commit index Index lies beyond the own Last: an invariant is broken
 
@@ -122,6 +124,7 @@ type Event struct {
 	From               Role
 	FromState, ToState FlowState
 	Pre, Granted       bool
+	FirstOfTerm        bool // the leader had not committed an entry of its own term before
 	Have, Need         uint8
 	Against            uint8
 

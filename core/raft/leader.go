@@ -240,7 +240,8 @@ func (n *leadership) acknowledge(p *Progress, i Index) {
 		return
 	}
 	if news {
-		n.emit(Event{Kind: Acknowledged, Why: n.byItself(p.ID), Rule: rule.SyncBeforeAck, Peer: p.ID, Index: i})
+		n.emit(Event{Kind: Acknowledged, Why: n.byItself(p.ID), Rule: rule.SyncBeforeAck, Peer: p.ID, Index: i,
+			Last: n.log.Committed(), Hint: n.withheld()})
 	}
 	switch {
 	case p.State == tracker.Probe:
@@ -293,8 +294,29 @@ func (n *leadership) maybeCommit() bool {
 		e.Why, e.Rule = WhyBothQuorums, rule.JointConsensus
 	}
 	e.Have, e.Set = n.holders(to)
+	e.LogTerm, _ = n.log.Term(from + 1)
+	e.FirstOfTerm = !n.isOwn(from)
 	n.emit(e)
 	return true
+}
+
+// isOwn reports whether the leader appended an entry in its current term.
+func (n *leadership) isOwn(i Index) bool {
+	term, _ := n.log.Term(i)
+	return term == n.term
+}
+
+// withheld returns the entry that a quorum holds but that maybeCommit will not commit, or 0 if there is none.
+func (n *leadership) withheld() Index {
+	committed := n.log.Committed()
+	if n.isOwn(committed) || n.set.off.Has(rule.CurrentTermCommit) {
+		return 0
+	}
+	onQuorum := n.trk.Committed()
+	if onQuorum <= committed || n.isOwn(onQuorum) {
+		return 0
+	}
+	return onQuorum
 }
 
 // holders returns how many voters hold the entry, and which of n1 … n63.

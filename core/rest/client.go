@@ -12,6 +12,8 @@ import (
 // Config is what one program sets differently from another. The zero Config is client-go's.
 type Config struct {
 	PerSecond, Burst int // requests; 0: 5 a second after the first 10; below 0: no limit
+
+	Agent string // the program's name, which every request carries
 }
 
 // repeats is how often a call is tried again (client-go rest/request.go, maxRetries).
@@ -21,6 +23,7 @@ const repeats = 10
 type Client struct {
 	host, server sim.Host
 	number       uint64 // of the program
+	agent        string
 	asked        uint64 // requests so far
 	dialled      uint64 // connections so far
 	conn         connection
@@ -59,7 +62,7 @@ func New(host sim.Host, number uint32, server sim.Host, cfg Config) *Client {
 	if cfg.PerSecond == 0 {
 		l = NewLimiter(5, 10)
 	}
-	return &Client{host: host, server: server, number: uint64(number), limiter: l}
+	return &Client{host: host, server: server, number: uint64(number), agent: cfg.Agent, limiter: l}
 }
 
 // Server returns the API server that the client is for.
@@ -93,6 +96,7 @@ func (c *Client) Fold(h uint64) uint64 {
 func (c *Client) Do(now sim.Time, r kubeapi.Request, out *Output) uint64 {
 	c.asked++
 	r.ID, r.From = c.number<<32+c.asked, c.host
+	r.Agent = c.agent
 	c.calls = append(c.calls, call{id: r.ID, request: &r, admitted: r.Verb == kubeapi.Watch}) // watches are not limited
 	c.begin(now, &c.calls[len(c.calls)-1], out)
 	c.arm(now, out)

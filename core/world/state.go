@@ -45,6 +45,7 @@ type state struct {
 // record appends to the journal. Unless r names a cause, it is what was recorded last in this turn.
 func (s *state) record(r journal.Record) uint64 {
 	r.At, r.Turn = s.now, s.turn
+	r.Leader = s.observer.Timeline().Leader()
 	if r.Cause == 0 {
 		r.Cause = s.cause
 	}

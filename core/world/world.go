@@ -292,7 +292,7 @@ func (w *World) takeCommand(by sim.Time) bool {
 	w.turn++
 	w.pos++
 	w.cause = 0
-	if err := w.command(t.Command); err != nil {
+	if err := w.give(t.Command); err != nil {
 		w.record(journal.Record{Kind: journal.Ineffective, Command: t.Command}.Because(msg.Of(err)))
 		if w.missed == nil && IsMissingMessage(err) {
 			w.missed = t.Command
@@ -315,7 +315,7 @@ func (w *World) Do(c script.Command) error {
 	if i := slices.Index(w.members, w.Leader()); i >= 0 {
 		c = script.Led(c, script.MemberName(i+1))
 	}
-	if err := w.command(c); err != nil {
+	if err := w.give(c); err != nil {
 		w.turn--
 		return err
 	}

@@ -25,6 +25,7 @@ var markers = map[string]signature{
 	"tr.T": {format: true}, "tr.N": {at: 1, plural: true, format: true}, "tr.Mark": {},
 	"msg.New": {format: true}, "msg.Errorf": {format: true}, "msg.Plural": {at: 1, plural: true, format: true},
 	"msg.Mark": {},
+	"say.That": {at: 1, format: true}, "say.Plural": {at: 2, plural: true, format: true},
 }
 
 // goSource is one package, with the files of all platforms.
@@ -36,7 +37,7 @@ type goSource struct {
 }
 
 func (x *extractor) goPackage(tree fs.FS, dir string) error {
-	if dir == "internal/msg" || dir == "web/internal/tr" {
+	if dir == "internal/msg" || dir == "web/internal/tr" || dir == "web/internal/narrate/say" {
 		return nil
 	}
 	names, err := fs.Glob(tree, dir+"/*.go")
