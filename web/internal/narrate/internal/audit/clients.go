@@ -1,0 +1,92 @@
+package audit
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/lease"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+)
+
+// atClient reports whether some event at a client, from a record on, meets a condition.
+func atClient(w *world.World, h sim.Host, from uint64, is func(*client.Event) bool) (found bool) {
+	records(w, func(r *journal.Record) {
+		found = found || r.Seq >= from && r.Kind == journal.AtClient && r.Where == h && is(r.Client)
+	})
+	return found
+}
+
+func slowLink(m *moment, c claim.SlowLink) error {
+	for i, member := range m.Members() {
+		peer := sim.Member(i + 1)
+		if m.Network().Takes(c.Of, peer)+m.Network().Takes(peer, c.Of) > member.Config().Heartbeat() {
+			return nil
+		}
+	}
+	return errors.New("no link is slow")
+}
+
+func denied(m *moment, c claim.Denied) error {
+	isDenial := func(e *client.Event) bool {
+		text := e.Operation.Err + e.Watch.Err + e.Text
+		return slices.ContainsFunc([]string{"permission denied", "user name is empty", "authentication failed", "auth token"},
+			func(denial string) bool { return strings.Contains(text, denial) })
+	}
+	return unless(atClient(m.World, c.Client, 0, isDenial), "nothing has been denied to %v", c.Client)
+}
+
+func updates(m *moment, c claim.Updates) error {
+	const slowestLoad = 2 * sim.Second
+	w := m.fork()
+	pass(w, slowestLoad)
+	writes := func(e *client.Event) bool {
+		if e.Kind != client.Called {
+			return false
+		}
+		put, _ := e.Operation.Request.Call.(api.Put)
+		return put.Key == c.Key
+	}
+	return unless(w.Broken() != nil || atClient(w, c.Client, m.Journal().Next(), writes), "%v writes nothing", c.Client)
+}
+
+func canceled(m *moment, c claim.Canceled) error {
+	ends := func(e *client.Event) bool {
+		return e.Kind == client.WatchEnded && e.Watch.Request.Key == c.Key && e.Watch.Err == c.Err
+	}
+	return unless(atClient(m.World, c.Client, 0, ends), "no such watch has ended")
+}
+
+func expired(m *moment, c claim.Expired) error {
+	var expiries []*journal.Record
+	records(m.World, func(r *journal.Record) {
+		if r.Kind == journal.AtMember && r.Member.Kind == etcd.LeaseExpired && int64(r.Member.Request) == c.Lease {
+			expiries = append(expiries, r)
+		}
+	})
+	for _, r := range expiries {
+		lessor := m.auditor.after(r.Turn - 1).Members()[r.Where.Number()-1].Lessor()
+		granted, _ := lessor.Lookup(lease.ID(c.Lease))
+		keys := lessor.Keys(lease.ID(c.Lease))
+		if granted.TTL == c.TTL && int64(len(keys)) == c.Keys && (c.Keys == 0 || slices.Contains(keys, c.Key)) {
+			return nil
+		}
+	}
+	return errors.New("no such lease has expired")
+}
+
+func init() {
+	register(slowLink)
+	register(denied)
+	register(canceled)
+	register(expired)
+	register(func(m *moment, c claim.Updates) error {
+		return m.once("updates "+c.Client.String()+c.Key, func() error { return updates(m, c) })
+	})
+}

@@ -1,0 +1,296 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/lease"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+)
+
+// subject is what a quantity is measured on.
+type subject struct {
+	*etcd.Member // nil unless the host is a member's machine
+	w            *world.World
+	host         sim.Host
+	at           int64
+}
+
+// A quantity is in one of these tables, according to what it needs.
+var (
+	ofRun     = map[claim.Quantity]func(subject) int64{} // nothing, or any host
+	ofMachine = map[claim.Quantity]func(subject) int64{} // a member's machine
+	ofProcess = map[claim.Quantity]func(subject) int64{} // a member that is up
+)
+
+func measure(m *moment, c claim.Measure) error {
+	s := subject{w: m.World, host: c.Of, at: c.At}
+	if c.Of.IsMember() && c.Of.Number() <= len(m.Members()) {
+		s.Member = m.Members()[c.Of.Number()-1]
+	}
+
+	var value int64
+	switch {
+	case ofRun[c.What] != nil:
+		value = ofRun[c.What](s)
+	case ofMachine[c.What] == nil && ofProcess[c.What] == nil:
+		panic(fmt.Sprintf("audit: %q cannot be measured", c.What))
+	case s.Member == nil:
+		return fmt.Errorf("%v is not a member, so it has no %s", c.Of, c.What)
+	case ofMachine[c.What] != nil:
+		value = ofMachine[c.What](s)
+	case !s.Up():
+		return fmt.Errorf("%v is down, so it has no %s", c.Of, c.What)
+	default:
+		value = ofProcess[c.What](s)
+	}
+	return unless(c.Min <= value && value <= c.Max, "%v: %s (%d) is %d, not %d to %d", c.Of, c.What, c.At, value, c.Min,
+		c.Max)
+}
+
+func bit(b bool) int64 {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+func hostOf(id raft.ID) sim.Host {
+	if id == raft.None {
+		return 0
+	}
+	return sim.Member(id.Machine())
+}
+
+func isActive(m *etcd.Member) bool { return m.Up() && !m.Paused() }
+
+func canSend(w *world.World, from, to sim.Host) bool {
+	return !w.Network().Cut(from, to) && (!from.IsMember() || !to.IsMember() || !w.SeparatedByTLS(from, to))
+}
+
+// isPeer reports whether a machine holds the member that another one knows by an ID.
+func isPeer(m, peer *etcd.Member, id raft.ID) bool {
+	return peer.ID() == id && (peer.ClusterID() == m.ClusterID() || peer.ClusterID() == 0 || m.ClusterID() == 0)
+}
+
+func connected(s subject) (n int64) {
+	for _, id := range s.Conf().Voters {
+		peer, h := s.w.Members()[id.Machine()-1], hostOf(id)
+		isLinked := h == s.host || canSend(s.w, s.host, h) && canSend(s.w, h, s.host)
+		n += bit(isActive(s.Member) && isActive(peer) && isPeer(s.Member, peer, id) && isLinked)
+	}
+	return n
+}
+
+func actingLeader(w *world.World) (leader sim.Host) {
+	var latest raft.Term
+	for i, m := range w.Members() {
+		if m.Leads() && !w.Observer().Outside(m) && m.Node().Term() > latest {
+			latest = m.Node().Term()
+			leader = sim.Member(i + 1)
+		}
+	}
+	if leader == 0 || w.Members()[leader.Number()-1].Paused() {
+		return 0
+	}
+	return leader
+}
+
+func entryAt(m *etcd.Member, i raft.Index) (raft.Entry, bool) {
+	if m.Up() {
+		return m.Node().EntryAt(i)
+	}
+	return m.Directory().WAL().EntryAt(i)
+}
+
+func synced(m *etcd.Member) raft.Index {
+	last, _ := m.Directory().WAL().Synced()
+	return last
+}
+
+func lastIndex(m *etcd.Member) raft.Index {
+	if m.Up() {
+		return m.Node().LastIndex()
+	}
+	return synced(m)
+}
+
+// records calls a function with each record of a world's journal, oldest first.
+func records(w *world.World, visit func(*journal.Record)) {
+	for seq := max(w.Journal().First(), 1); seq < w.Journal().Next(); seq++ {
+		visit(w.Journal().At(seq))
+	}
+}
+
+func isRaft(r *journal.Record, kind raft.EventKind) bool {
+	return r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == kind
+}
+
+func init() {
+	register(measure)
+	register(func(m *moment, c claim.Off) error {
+		return unless(m.Off().Has(c.Rule) || !m.Uses(c.Rule), "%v is on", c.Rule)
+	})
+	register(func(m *moment, rules claim.Always) error {
+		for _, id := range rules {
+			wasSwitched := slices.ContainsFunc(m.Commanded(), func(t world.Timed) bool {
+				c, switches := t.Command.(script.SwitchRule)
+				return switches && c.Rule == id
+			})
+			if m.Off().Has(id) || wasSwitched {
+				return fmt.Errorf("%v has been switched off", id)
+			}
+		}
+		return nil
+	})
+
+	measureMachines()
+	measureRaft()
+	measureStores()
+	measureRun()
+}
+
+func measureMachines() {
+	ofMachine[claim.Up] = func(s subject) int64 { return bit(s.Up()) }
+	ofMachine[claim.DiskStalled] = func(s subject) int64 { return bit(s.Disk().Stalled) }
+	ofMachine[claim.DiskFull] = func(s subject) int64 { return bit(s.Disk().Full) }
+	ofMachine[claim.DiskFactor] = func(s subject) int64 { return int64(max(s.Disk().Slow, 1)) }
+	ofMachine[claim.Outside] = func(s subject) int64 { return bit(s.w.Observer().Outside(s.Member)) }
+	ofMachine[claim.Starting] = func(s subject) int64 {
+		_, starting := s.w.Starting(s.host)
+		return bit(starting)
+	}
+	ofRun[claim.Reaches] = func(s subject) int64 { return bit(canSend(s.w, s.host, sim.Host(s.at))) }
+	ofRun[claim.MembersReached] = func(s subject) (n int64) {
+		for i := range s.w.Members() {
+			n += bit(canSend(s.w, s.host, sim.Member(i+1)) && canSend(s.w, sim.Member(i+1), s.host))
+		}
+		return n
+	}
+	ofRun[claim.Paused] = func(s subject) int64 {
+		if s.host.IsServer() {
+			_, paused := s.w.Console().Server(s.host)
+			return bit(paused)
+		}
+		return bit(s.Member != nil && s.Up() && s.Paused() || s.w.Paused(s.host))
+	}
+}
+
+func measureRaft() {
+	ofMachine[claim.Leads] = func(s subject) int64 { return bit(s.Leads()) }
+	ofProcess[claim.Role] = func(s subject) int64 { return int64(s.Node().Role()) }
+	ofProcess[claim.Term] = func(s subject) int64 { return int64(s.Node().Term()) }
+	ofProcess[claim.Vote] = func(s subject) int64 { return int64(hostOf(s.Node().Vote())) }
+	ofProcess[claim.Follows] = func(s subject) int64 { return int64(hostOf(s.Node().Lead())) }
+	ofProcess[claim.Commit] = func(s subject) int64 { return int64(s.Node().Commit()) }
+	ofProcess[claim.FirstIndex] = func(s subject) int64 { return int64(s.Node().FirstIndex()) }
+	ofMachine[claim.LastIndex] = func(s subject) int64 { return int64(lastIndex(s.Member)) }
+	ofMachine[claim.Synced] = func(s subject) int64 { return int64(synced(s.Member)) }
+	ofMachine[claim.Applied] = func(s subject) int64 { return int64(s.Applied()) }
+	ofMachine[claim.Voters] = func(s subject) int64 { return int64(len(s.Conf().Voters)) }
+	ofMachine[claim.Learners] = func(s subject) int64 { return int64(len(s.Conf().Learners)) }
+	ofMachine[claim.Quorum] = func(s subject) int64 { return int64(len(s.Conf().Voters)/2 + 1) }
+	ofMachine[claim.Connected] = connected
+	ofMachine[claim.RunningVoters] = func(s subject) (n int64) {
+		for _, id := range s.Conf().Voters {
+			peer := s.w.Members()[id.Machine()-1]
+			n += bit(isActive(peer) && isPeer(s.Member, peer, id))
+		}
+		return n
+	}
+	ofProcess[claim.Outdated] = func(s subject) int64 {
+		return bit(slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool {
+			return m.Up() && m.Node().Term() > s.Node().Term()
+		}))
+	}
+	ofMachine[claim.IsVoter] = func(s subject) int64 {
+		return bit(slices.ContainsFunc(s.Conf().Voters, func(id raft.ID) bool { return int64(hostOf(id)) == s.at }))
+	}
+	ofMachine[claim.EntryTerm] = func(s subject) int64 {
+		if s.Up() {
+			term, _ := s.Node().TermAt(raft.Index(s.at))
+			return int64(term)
+		}
+		entry, _ := entryAt(s.Member, raft.Index(s.at))
+		return int64(entry.Term)
+	}
+	ofProcess[claim.Votes] = func(s subject) (n int64) {
+		for _, id := range s.Conf().Voters {
+			granted, _ := s.Node().VoteFrom(id)
+			n += bit(granted || id == s.ID())
+		}
+		return n
+	}
+	ofProcess[claim.Match] = func(s subject) int64 {
+		progress, _ := s.Node().ProgressOf(s.w.Members()[sim.Host(s.at).Number()-1].ID())
+		return int64(progress.Match)
+	}
+	ofProcess[claim.Confirmed] = func(s subject) (n int64) {
+		for _, id := range s.Conf().Voters {
+			progress, _ := s.Node().ProgressOf(id)
+			n += bit(int64(progress.Match) >= s.at)
+		}
+		return n
+	}
+}
+
+func measureStores() {
+	ofProcess[claim.Revision] = func(s subject) int64 { return s.Store().Revision() }
+	ofProcess[claim.Compacted] = func(s subject) int64 { return s.Store().CompactRevision() }
+	ofProcess[claim.Keys] = func(s subject) int64 { return int64(s.Store().Len()) }
+	ofProcess[claim.FileSize] = func(s subject) int64 { return s.Store().Size() }
+	ofProcess[claim.InUse] = func(s subject) int64 { return s.Store().SizeInUse() }
+	ofMachine[claim.Quota] = func(s subject) int64 { return s.Quota() }
+	ofProcess[claim.Alarm] = func(s subject) int64 {
+		return bit(slices.ContainsFunc(s.Alarms(), func(a api.AlarmInfo) bool { return int64(a.Alarm) == s.at }))
+	}
+	ofProcess[claim.HasLease] = func(s subject) int64 {
+		_, found := s.Lessor().Lookup(lease.ID(s.at))
+		return bit(found)
+	}
+}
+
+func measureRun() {
+	ofRun[claim.Leader] = func(s subject) int64 { return int64(actingLeader(s.w)) }
+	ofRun[claim.Members] = func(s subject) int64 { return int64(len(s.w.Members())) }
+	ofRun[claim.Sides] = func(s subject) int64 { return int64(len(s.w.Network().Sides())) }
+	ofRun[claim.InFlight] = func(s subject) int64 { return int64(len(s.w.InFlight())) }
+	ofRun[claim.Now] = func(s subject) int64 { return int64(s.w.Now()) }
+	ofRun[claim.Running] = func(s subject) (n int64) {
+		for _, m := range s.w.Members() {
+			n += bit(m.Up())
+		}
+		return n
+	}
+	ofRun[claim.BestConnected] = func(s subject) (most int64) {
+		for i, m := range s.w.Members() {
+			if slices.Contains(m.Conf().Voters, m.ID()) && !s.w.Observer().Outside(m) {
+				most = max(most, connected(subject{Member: m, w: s.w, host: sim.Member(i + 1)}))
+			}
+		}
+		return most
+	}
+	ofRun[claim.Elections] = func(s subject) (n int64) {
+		records(s.w, func(r *journal.Record) { n += bit(isRaft(r, raft.BecameLeader)) })
+		return n
+	}
+	ofRun[claim.BlockedLinks] = func(s subject) (n int64) {
+		for _, r := range s.w.Network().Rules() {
+			n += bit(r.Fate == sim.Drop && r.From != 0 && r.To != 0)
+		}
+		return n
+	}
+	ofRun[claim.Violated] = func(s subject) int64 {
+		if s.w.Broken() == nil {
+			return 0
+		}
+		return int64(s.w.Broken().Rule)
+	}
+}

@@ -1,0 +1,145 @@
+package audit
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/pb"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+)
+
+const (
+	probeKey     = "audit/probe"
+	firstProbeID = 1 << 40 // above those of any recording
+	// etcdctlTimeout is how long a write may take before a person would say that it has failed.
+	etcdctlTimeout = 5 * sim.Second
+)
+
+// prober sends writes from c1, after taking that machine out of every fault.
+type prober struct {
+	w    *world.World
+	next uint64 // the first record that it has not read
+	sent uint64
+
+	succeeded bool
+	lockedOut bool // a member wants a certificate
+	elected   bool // a member has won an election since the first write was sent
+}
+
+func newProber(m *moment) *prober {
+	w, c1 := m.fork(), sim.Client(1)
+	rules := append([]sim.Rule(nil), w.Network().Rules()...)
+	w.Network().Remove(func(sim.Rule) bool { return true })
+	for _, r := range rules {
+		r.From &^= c1.Bit()
+		r.To &^= c1.Bit()
+		w.Network().Add(r)
+	}
+	p := &prober{w: w, next: w.Journal().Next()}
+	if w.Paused(c1) {
+		_ = do(w, "resume c1") // Only a run that has stopped refuses that, and then no write succeeds.
+	}
+	return p
+}
+
+func (p *prober) send(via sim.Set) {
+	put := pb.AppendBytes(pb.AppendBytes(nil, 1, probeKey), 2, "1")
+	for i, m := range p.w.Members() {
+		h := sim.Member(i + 1)
+		if !m.Up() || p.w.Observer().Outside(m) || via != 0 && via&h.Bit() == 0 {
+			continue
+		}
+		p.sent++
+		name := script.MemberName(i + 1)
+		var write script.Command = script.RPC{Client: "c1", Member: name, ID: firstProbeID + p.sent, Method: "Put",
+			Message: string(put)}
+		if p.w.Config().Hosts != "" { // These runs take no requests from real programs.
+			write = script.Call{Call: api.Put{Key: probeKey, Value: "1"}, Flags: script.Flags{Endpoint: name}}
+		}
+		_ = p.w.Do(write) // One that is refused does not succeed, which is all that matters here.
+	}
+}
+
+// wait lets time pass until a write succeeds.
+func (p *prober) wait(span sim.Time) {
+	limit := p.w.Now() + span
+	for there := false; !there && !p.succeeded && p.w.Broken() == nil; {
+		there = p.w.Advance(limit, 50)
+		for ; p.next < p.w.Journal().Next() && !p.succeeded; p.next++ {
+			p.read(p.w.Journal().At(p.next))
+		}
+	}
+}
+
+func (p *prober) read(r *journal.Record) {
+	p.elected = p.elected || isRaft(r, raft.BecameLeader)
+	if r.Kind != journal.AtClient || r.Client.Kind != client.Returned {
+		return
+	}
+	op := &r.Client.Operation
+	if put, _ := op.Request.Call.(api.Put); put.Key != probeKey {
+		return
+	}
+	// With authentication on, a write gets that far only by being committed.
+	p.succeeded = op.Outcome == client.Acknowledged || strings.Contains(op.Err, "user name is empty")
+	_, rejection := op.Rejection()
+	p.lockedOut = p.lockedOut || rejection != ""
+}
+
+// writable sends one write to each member.
+func writable(m *moment, c claim.Writable) error {
+	return m.once(fmt.Sprint("writable", c.Via), func() error {
+		p := newProber(m)
+		p.send(c.Via)
+		p.wait(etcdctlTimeout)
+		switch {
+		case p.lockedOut, p.w.Broken() != nil && m.Broken() == nil:
+			return errUndecidable
+		case !p.succeeded:
+			return errors.New("a write to each member failed")
+		}
+		return unless(!p.elected, "a write succeeded only after an election")
+	})
+}
+
+// stuck keeps sending writes for long enough to have several elections.
+func stuck(m *moment, c claim.Stuck) error {
+	const rounds, timeoutsPerRound = 4, 3
+	return m.once(fmt.Sprint("stuck", c.Via), func() error {
+		p := newProber(m)
+		for range rounds {
+			p.send(c.Via)
+			p.wait(timeoutsPerRound * electionTimeout(p.w))
+		}
+		return unless(!p.succeeded, "a write succeeded after %v", p.w.Now()-m.Now())
+	})
+}
+
+// outage tries a write at three moments of the outage. One that is sent late may outlast it, which proves nothing.
+func outage(m *moment, c claim.Outage) error {
+	return m.auditor.moments[0].once(fmt.Sprint(c), func() error {
+		for _, at := range []sim.Time{c.From, c.From + c.Lasted/2, c.From + c.Lasted*9/10} {
+			p := newProber(m.auditor.endOf(at))
+			p.send(0)
+			p.wait(c.From + c.Lasted - at)
+			if p.succeeded {
+				return fmt.Errorf("a write that was sent at %v succeeded at %v", at, p.w.Now())
+			}
+		}
+		return nil
+	})
+}
+
+func init() {
+	register(writable)
+	register(stuck)
+	register(outage)
+}

@@ -1,0 +1,69 @@
+package claim
+
+// The quantities of a member's machine.
+const (
+	Up          Quantity = "up"
+	Paused      Quantity = "paused" // also of a client or an API server
+	Starting    Quantity = "starting"
+	DiskStalled Quantity = "disk stalled"
+	DiskFull    Quantity = "disk full"
+	DiskFactor  Quantity = "disk slowdown" // 1 if it is normal
+	Outside     Quantity = "in another cluster"
+)
+
+// The quantities of its Raft state. Most need a running member.
+const (
+	Leads         Quantity = "considers itself the leader"
+	Role          Quantity = "role" // a raft.Role
+	Term          Quantity = "term"
+	Vote          Quantity = "vote"   // a sim.Host, or 0
+	Follows       Quantity = "leader" // likewise
+	Votes         Quantity = "votes received, with its own"
+	Commit        Quantity = "commit index"
+	FirstIndex    Quantity = "first index"
+	LastIndex     Quantity = "last index"
+	Synced        Quantity = "last index on disk"
+	Applied       Quantity = "applied index"
+	EntryTerm     Quantity = "term of the entry at"     // 0 if it has none there
+	Match         Quantity = "match index of the host"  // as a leader knows it
+	Confirmed     Quantity = "voters with the entry at" // likewise
+	Voters        Quantity = "voters"                   // in the membership that it knows, like the next three
+	Learners      Quantity = "learners"
+	Quorum        Quantity = "quorum"
+	IsVoter       Quantity = "counts as a voter the host"
+	Outdated      Quantity = "is in an earlier term than another member"
+	RunningVoters Quantity = "voters that are up and not paused"
+	Connected     Quantity = "voters that it can exchange messages with, itself included"
+)
+
+// The quantities of its store.
+const (
+	Revision  Quantity = "revision"
+	Compacted Quantity = "compacted revision"
+	Keys      Quantity = "keys"
+	FileSize  Quantity = "file size"
+	InUse     Quantity = "bytes in use"
+	Quota     Quantity = "quota"
+	Alarm     Quantity = "alarm of the type" // an api.AlarmType
+	HasLease  Quantity = "has the lease"
+)
+
+// The quantities of the whole run.
+const (
+	Leader        Quantity = "leader of the latest term, unless it is paused" // a sim.Host, or 0
+	Running       Quantity = "running members"
+	Members       Quantity = "members' machines"
+	BestConnected Quantity = "most voters that any one can exchange messages with"
+	Elections     Quantity = "elections won"
+	Violated      Quantity = "broken rule" // a rule.ID, or 0
+	Sides         Quantity = "sides of the partition"
+	BlockedLinks  Quantity = "blocked links"
+	InFlight      Quantity = "messages in flight"
+	Now           Quantity = "time"
+)
+
+// The quantities of any machine's links.
+const (
+	Reaches        Quantity = "can send to the host"
+	MembersReached Quantity = "members that it can exchange messages with"
+)

@@ -1,0 +1,82 @@
+package claim
+
+import (
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/sim"
+)
+
+// Writable holds if a write that is sent now succeeds, and does not have to wait for a new leader. Via limits the
+// members that it is sent to.
+type Writable struct{ Via sim.Set }
+
+// Stuck holds if no write succeeds, however many elections there are, until something is repaired.
+type Stuck struct{ Via sim.Set }
+
+// Outage holds if the cluster could not write for some time from an instant on.
+type Outage struct{ From, Lasted sim.Time }
+
+// NothingLost holds if the cluster still has every write that it has acknowledged.
+type NothingLost struct{}
+
+// Asked holds if a client has sent a request. Key and Value are checked if they are set.
+type Asked struct {
+	Request    uint64
+	Client     sim.Host
+	Key, Value string
+}
+
+// Answered holds if a request has an outcome at its client, which may be that it is still waiting. The other fields
+// are checked if they are set.
+type Answered struct {
+	Request uint64
+	Outcome client.Outcome
+	Err     string
+	Took    sim.Time
+	Numbers []int64 // each is in the response: its revision, a count or a TTL
+	Value   string  // the first that a read has returned
+}
+
+// Saved holds if a request has changed the store at a revision, and if that survives a crash of every member.
+type Saved struct {
+	Request  uint64
+	Revision int64
+}
+
+// NoEffect holds if a request has changed no store, and never will.
+type NoEffect struct{ Request uint64 }
+
+// Unapplied holds if no member has applied a request yet.
+type Unapplied struct{ Request uint64 }
+
+// Possible holds if there is something left that could still get a request applied.
+type Possible struct{ Request uint64 }
+
+// InLogs holds if exactly some members have a request in their logs. With Ever, it includes those that had it.
+type InLogs struct {
+	Request uint64
+	Members sim.Set
+	Ever    bool
+}
+
+// Gone holds if the cluster no longer has a change that a request once made.
+type Gone struct{ Request uint64 }
+
+// HasKey holds if a member's store has a key.
+type HasKey struct {
+	Member sim.Host
+	Key    string
+}
+
+func (Writable) isClaim()    {}
+func (Stuck) isClaim()       {}
+func (Outage) isClaim()      {}
+func (NothingLost) isClaim() {}
+func (Asked) isClaim()       {}
+func (Answered) isClaim()    {}
+func (Saved) isClaim()       {}
+func (NoEffect) isClaim()    {}
+func (Unapplied) isClaim()   {}
+func (Possible) isClaim()    {}
+func (InLogs) isClaim()      {}
+func (Gone) isClaim()        {}
+func (HasKey) isClaim()      {}

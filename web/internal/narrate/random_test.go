@@ -1,0 +1,192 @@
+package narrate_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/config"
+	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/pace"
+)
+
+// visitor does what a curious person would do on the page: a few actions, with pauses of any length between them.
+type visitor struct {
+	*rand.Rand
+	w      *world.World
+	values int
+}
+
+// An action is some lines. Between two of them, a line "wait" lets the cluster settle. These words are filled in:
+//
+//	LEADER, FOLLOWER, MEMBER, OTHER   a member; OTHER differs from MEMBER
+//	REST                              every member but the leader
+//	NEW                               the next member to add
+//	RECOVER                           the lines that restore every member from a backup
+//	KEY, VALUE, REVISION, RULE, MESSAGE
+var (
+	requests = []string{"put KEY VALUE", "put KEY VALUE --endpoint LEADER", "put KEY VALUE --endpoint MEMBER --client c2",
+		"get KEY", "get KEY --consistency s --endpoint MEMBER", "del KEY", "watch KEY --client c3",
+		"txn if 'version(\"KEY\") = \"0\"' then 'put KEY VALUE'", "load 5/s --update image --client c2", "load off",
+		"compaction REVISION", "get KEY --rev 2"}
+	faults = []string{"crash LEADER", "crash MEMBER", "crash FOLLOWER\ncrash LEADER", "stop LEADER", "pause LEADER",
+		"pause MEMBER", "split LEADER | REST", "split LEADER | REST\nput KEY VALUE --endpoint LEADER\nwait\n" +
+			"put KEY VALUE --endpoint FOLLOWER --client c2\nwait\nheal", "cut MEMBER > OTHER", "cut MEMBER - OTHER",
+		"cut LEADER > FOLLOWER", "cut FOLLOWER > LEADER", "disk LEADER stall", "disk MEMBER stall", "disk MEMBER slow 30",
+		"timeout MEMBER"}
+	repairs = []string{"heal", "restart MEMBER", "restart n1\nrestart n2\nrestart n3", "resume MEMBER",
+		"resume n1\nresume n2\nresume n3", "disk all ok"}
+
+	// Each run has one theme, whose actions are mixed in.
+	themes = []struct {
+		config  string
+		setup   string
+		actions []string
+	}{
+		{actions: requests},
+		{config: "preset=etcd", actions: []string{"disk MEMBER full", "disk all slow 1000", "latency all 400ms",
+			"latency all default", "drift MEMBER +30%", "move-leader MEMBER --endpoint LEADER", "defrag --endpoint MEMBER"}},
+		{config: "quota=128KiB", setup: "load 40/s --val-size 3000 --key-space-size 8 --client c2\nwait\nwait\nload off",
+			actions: []string{"del /load/ --prefix", "compaction REVISION --physical", "defrag --cluster", "alarm disarm",
+				"put KEY --size 40000", "defrag --endpoint MEMBER"}},
+		{config: "members=3 snapshot-count=8 catch-up=2", actions: []string{"member add NEW --learner", "member add NEW",
+			"restart n4", "member promote n4", "member remove MEMBER", "member add NEW --learner\nwait\nrestart n4",
+			"load 20/s --client c2\nwait\nload off"}},
+		{actions: []string{"lock jobs --ttl 2 --client c2", "lock jobs --ttl 2", "elect scheduler web-1 --client c3",
+			"lease grant 2", `shell 'etcdctl put /services/web-1 up --lease $(etcdctl lease grant 2 | cut -d" " -f2)'`,
+			"cut c2 - n1\ncut c2 - n2\ncut c2 - n3", "cut c1 > MEMBER", "pause c2", "resume c2", "interrupt --client c2",
+			"cut c3 - n1\ncut c3 - n2\ncut c3 - n3", "unwatch --client c3", "watch KEY --rev 1 --client c3"}},
+		{actions: []string{"rule off RULE", "rule off RULE", "rule on RULE"}},
+		{config: "preset=raft", actions: []string{"rule off RULE", "hold MESSAGE", "drop MESSAGE", "deliver MESSAGE",
+			"duplicate MESSAGE", "delay MESSAGE 200ms", "timeout MEMBER\ntimeout OTHER"}},
+		{config: "preset=raft LOGS", actions: []string{"timeout MEMBER", "put KEY VALUE"}},
+		{config: "preset=etcd", actions: []string{"snapshot save backup.db", "crash MEMBER\nwipe MEMBER",
+			"snapshot save backup.db\nwait\nput KEY VALUE\nwait\nRECOVER", "corrupt MEMBER KEY broken"}},
+		{config: "members=3", setup: "controlplane start\nwait\nwait", actions: []string{
+			"kubectl create deployment web --image=nginx --replicas=2", "kubectl scale deployment web --replicas=3",
+			"kubectl scale deployment web --replicas=1", "kubectl get pods", "kubectl delete deployment web", "crash a1",
+			"restart a1", "pause a1", "resume a1", "cut a1 - n1", "informer add pods --count 100 --client c2"}},
+	}
+)
+
+func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
+
+func randomTrial(seed uint64) trial {
+	v := &visitor{Rand: newRandom(seed)}
+	theme := themes[seed%uint64(len(themes))]
+	v.begin(seed, theme.config)
+	if !v.w.Config().HasStart() {
+		v.wait()
+	}
+	v.act(theme.setup)
+
+	for range 2 + v.IntN(6) {
+		v.act(pick(v.Rand, pick(v.Rand, requests, faults, repairs, theme.actions, theme.actions)...))
+		if v.IntN(3) > 0 {
+			v.wait()
+		} else {
+			v.pass(sim.Time(v.Int64N(int64(pace.ElectionTimeout(v.w)) / pick[int64](v.Rand, 1, 10))))
+		}
+	}
+	v.pass(pick[sim.Time](v.Rand, 1, 1, 6) * sim.Second) // Requests time out after five seconds.
+	return trial{fmt.Sprint("-runs 1 -first ", seed), v.w.Config(), v.w.Tape(), v.w.Now()}
+}
+
+func (v *visitor) begin(seed uint64, settings string) {
+	members := pick(v.Rand, 3, 3, 3, 3, 5, 5, 4, 2, 1)
+	if strings.Contains(settings, "members=") {
+		members = 3
+		settings = strings.Replace(settings, "members=3", "", 1)
+	}
+	settings = strings.Replace(settings, "LOGS", v.givenLogs(members), 1)
+
+	var pairs []config.Pair
+	for _, word := range strings.Fields(fmt.Sprint(settings, " clients=3 members=", members, " seed=", seed)) {
+		key, value, _ := strings.Cut(word, "=")
+		pairs = append(pairs, config.Pair{Key: key, Value: value})
+	}
+	cfg, err := config.Parse(pairs)
+	if err == nil {
+		v.w, err = world.New(cfg, nil)
+	}
+	if err != nil {
+		panic(fmt.Sprint(pairs, ": ", err))
+	}
+}
+
+// givenLogs returns logs that branch off from a common history, each with entries of a term of its own.
+func (v *visitor) givenLogs(members int) (settings string) {
+	history := []string{"1", "1", "2", "2"}
+	for n := 1; n <= members; n++ {
+		log := append([]string(nil), history[:1+v.IntN(len(history))]...)
+		for range v.IntN(3) * v.IntN(2) {
+			log = append(log, fmt.Sprint(2+n))
+		}
+		settings += fmt.Sprintf(" n%d.log=%s", n, strings.Join(log, ","))
+	}
+	return settings
+}
+
+func (v *visitor) pass(span sim.Time) { v.w.Advance(v.w.Now()+span, math.MaxInt32) }
+
+func (v *visitor) wait() {
+	timeout := pace.ElectionTimeout(v.w)
+	v.pass(3*timeout + sim.Time(v.Int64N(int64(3*timeout))))
+}
+
+func (v *visitor) act(action string) {
+	for line := range strings.Lines(v.filledIn(action)) {
+		line = strings.TrimSpace(line)
+		if line == "wait" {
+			v.wait()
+			continue
+		}
+		for strings.Contains(line, "VALUE") {
+			v.values++
+			line = strings.Replace(line, "VALUE", fmt.Sprint(v.values), 1)
+		}
+		c, err := script.Parse(line)
+		if err == nil {
+			_ = v.w.Do(c) // A person also tries what does not apply.
+		} else if len(v.w.Members()) > 2 {
+			panic(fmt.Sprint(line, ": ", err))
+		}
+	}
+}
+
+func (v *visitor) filledIn(action string) string {
+	members, leader := v.w.Members(), 0
+	var rest []string
+	var stop, start string
+	for i, m := range members {
+		if m == v.w.Leader() {
+			leader = i
+		}
+		stop += fmt.Sprintf("crash n%d\n", i+1)
+		start += fmt.Sprintf("\nrestart n%d", i+1)
+	}
+	name := func(i int) string { return fmt.Sprint("n", i%len(members)+1) }
+	for i := 1; i < len(members); i++ {
+		rest = append(rest, name(leader+i))
+	}
+
+	revision, message := int64(1), uint64(1)
+	if members[leader].Up() {
+		revision = members[leader].Store().Revision()
+	}
+	if flights := v.w.InFlight(); len(flights) > 0 {
+		message = pick(v.Rand, flights...).ID
+	}
+	member := v.IntN(len(members))
+	return strings.NewReplacer(
+		"LEADER", name(leader), "FOLLOWER", name(leader+1), "MEMBER", name(member), "OTHER", name(member+1),
+		"REST", strings.Join(rest, ","), "NEW", fmt.Sprint("n", len(members)+1),
+		"RECOVER", stop+"snapshot restore backup.db"+start,
+		"KEY", pick(v.Rand, "replicas", "replicas", "/config/limit"), "REVISION", fmt.Sprint(revision),
+		"RULE", pick(v.Rand, rule.Switchable()...).String(), "MESSAGE", fmt.Sprint("m", message),
+	).Replace(action)
+}

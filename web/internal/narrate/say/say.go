@@ -1,0 +1,127 @@
+// Package say has the narrator's sentences. A sentence is a template, its arguments, and the claim that makes it true.
+// It is translated and formatted only when it is shown.
+package say
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// Sentence is one or more statements about a run. The zero Sentence says nothing.
+type Sentence struct{ statements []Statement }
+
+// Statement is one template of a sentence.
+type Statement struct {
+	Claim    claim.Claim
+	Template string // identifies the kind of statement; empty for a quotation
+	Args     []any
+
+	plural string
+	count  int64
+}
+
+// That returns a sentence that is true if a claim holds. Every machine and number among the arguments has to be part
+// of the claim, so pass them as a sim.Host, an integer or one of this package's types, and not as text.
+func That(c claim.Claim, template string, args ...any) Sentence {
+	return of(Statement{Claim: c, Template: template, Args: args})
+}
+
+// Plural is That for a sentence whose form depends on a count.
+func Plural[I ~int | ~int64 | ~uint64](c claim.Claim, count I, one, other string, args ...any) Sentence {
+	return of(Statement{Claim: c, Template: one, Args: args, plural: other, count: int64(count)})
+}
+
+// Quote returns text that is not ours to word, such as an error from etcd or a command that the user typed.
+func Quote(c claim.Claim, text string) Sentence {
+	if text == "" {
+		return Sentence{}
+	}
+	return of(Statement{Claim: c, Args: []any{text}})
+}
+
+func of(s Statement) Sentence {
+	if s.Claim == nil {
+		panic("say: a sentence needs a claim: " + s.Template)
+	}
+	return Sentence{[]Statement{s}}
+}
+
+// And returns the sentence followed by another.
+func (s Sentence) And(next Sentence) Sentence {
+	return Sentence{slices.Concat(s.statements, next.statements)}
+}
+
+// Or returns the sentence, or another if it says nothing.
+func (s Sentence) Or(other Sentence) Sentence {
+	if s.IsZero() {
+		return other
+	}
+	return s
+}
+
+// IsZero reports whether the sentence says nothing.
+func (s Sentence) IsZero() bool { return len(s.statements) == 0 }
+
+// String returns the sentence in the current language.
+func (s Sentence) String() string {
+	texts := make([]string, len(s.statements))
+	for i, statement := range s.statements {
+		texts[i] = statement.text()
+		if listener != nil {
+			listener(statement, texts[i])
+		}
+	}
+	return strings.Join(texts, " ")
+}
+
+func (s *Statement) text() string {
+	switch {
+	case s.Template == "":
+		return s.Args[0].(string)
+	case s.plural != "":
+		return tr.N(s.count, s.Template, s.plural, s.Args...)
+	}
+	return tr.T(s.Template, s.Args...)
+}
+
+// listener is only ever set by a test, which does not run in parallel with others.
+var listener func(Statement, string)
+
+// Listen passes every statement that is put into words to a function, until stop is called. That is how the audit sees
+// all that the page says, whichever surface says it.
+func Listen(hear func(s Statement, text string)) (stop func()) {
+	listener = hear
+	return func() { listener = nil }
+}
+
+// Line is a sentence with a second one below it, which gives the reason or the consequence.
+type Line struct {
+	Text   Sentence
+	Detail Sentence // may be zero
+	Tone   wire.Tone
+}
+
+// Plain returns a line that is neither good nor bad news.
+func (s Sentence) Plain() Line { return Line{Text: s} }
+
+// Good returns a line that reports a success.
+func (s Sentence) Good() Line { return Line{Text: s, Tone: wire.Good} }
+
+// Warn returns a line about something that is slow, stale or undecided.
+func (s Sentence) Warn() Line { return Line{Text: s, Tone: wire.Warn} }
+
+// Bad returns a line that reports a failure.
+func (s Sentence) Bad() Line { return Line{Text: s, Tone: wire.Bad} }
+
+// With returns the line with another sentence in its detail.
+func (l Line) With(detail Sentence) Line {
+	l.Detail = l.Detail.And(detail)
+	return l
+}
+
+// IsZero reports whether the line says nothing.
+func (l Line) IsZero() bool { return l.Text.IsZero() }

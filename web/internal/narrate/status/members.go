@@ -1,0 +1,105 @@
+package status
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/fact"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+)
+
+func runs(m *etcd.Member) bool { return m.Up() && !m.Paused() }
+
+func (s *Status) host(m *etcd.Member) sim.Host { return sim.Member(slices.Index(s.w.Members(), m) + 1) }
+
+func (s *Status) member(h sim.Host) *etcd.Member { return s.w.Members()[h.Number()-1] }
+
+// Authority returns the member whose view of the membership counts.
+func (s *Status) Authority() sim.Host { return s.host(s.authority) }
+
+func (s *Status) hostsOf(members []*etcd.Member) (hosts say.Hosts) {
+	for _, m := range members {
+		hosts = hosts.With(s.host(m))
+	}
+	return hosts
+}
+
+func (s *Status) among(hosts say.Hosts, is func(*etcd.Member) bool) (some say.Hosts) {
+	for i, m := range s.w.Members() {
+		if h := sim.Member(i + 1); hosts.Has(h) && is(m) {
+			some = some.With(h)
+		}
+	}
+	return some
+}
+
+// voters returns the voters that exist. One that was added and never started, or was wiped, has no member yet.
+func (s *Status) voters() (list []*etcd.Member) {
+	for _, id := range s.authority.Conf().Voters {
+		m := s.member(say.HostOf(id))
+		if m.ID() == id && !readings.InOtherCluster(s.authority, m) {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// reachedBy returns the running voters that a running member can exchange messages with, itself included.
+func (s *Status) reachedBy(m *etcd.Member) (reached say.Hosts) {
+	from := s.host(m)
+	for _, peer := range s.voters() {
+		to := s.host(peer)
+		isLinked := peer == m || !readings.Blocked(s.w, from, to) && !readings.Blocked(s.w, to, from)
+		if runs(m) && runs(peer) && isLinked {
+			reached = reached.With(to)
+		}
+	}
+	return reached
+}
+
+// Reaches returns how many voters a member can exchange messages with, itself included.
+func (s *Status) Reaches(m *etcd.Member) int { return s.reachedBy(m).Len() }
+
+// IsDeposed reports whether a member takes itself for the leader although it is being replaced. A later term alone does
+// not show that: without pre-vote, an isolated member raises its term while the leader carries on with its quorum.
+func (s *Status) IsDeposed(m *etcd.Member) bool {
+	if !m.Leads() || readings.IsStranger(s.w, m) || m.Node().Term() >= fact.MaxTerm(s.w) {
+		return false
+	}
+	return m != s.w.Leader() || s.Reaches(m) < s.Quorum
+}
+
+// hasAppeared reports whether there is any member to show. Under hosts=, the user starts them one by one.
+func (s *Status) hasAppeared() bool {
+	return slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool { return s.w.Appeared(s.host(m)) })
+}
+
+// awaitsFounders reports whether a new cluster lacks a quorum only because some of its members have yet to be started.
+func (s *Status) awaitsFounders() bool {
+	if s.w.Config().Hosts == "" || s.w.Leader() != nil {
+		return false
+	}
+	started := 0
+	for _, id := range s.authority.Conf().Voters {
+		switch m := s.member(say.HostOf(id)); {
+		case m.ID() == id && runs(m) && m.Node().LastTerm() <= 1:
+			started++
+		case s.w.Appeared(say.HostOf(id)):
+			return false
+		}
+	}
+	return started > 0 && started < s.Quorum
+}
+
+// Strangers returns the running members that are not in the cluster that the views follow.
+func (s *Status) Strangers() say.Hosts {
+	return s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool { return m.Up() && readings.IsStranger(s.w, m) })
+}
+
+// membership returns the IDs of the voters and the learners.
+func (s *Status) membership() []raft.ID {
+	return slices.Concat(s.authority.Conf().Voters, s.authority.Conf().Learners)
+}

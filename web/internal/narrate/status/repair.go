@@ -1,0 +1,214 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/pace"
+)
+
+// repair is a list of steps, and the commands that carry them out.
+type repair struct {
+	steps    say.Sentence
+	commands []string
+	// isManual is set if some step takes more than these commands, so that they alone prove nothing.
+	isManual bool
+}
+
+func (r *repair) add(step say.Sentence, commands ...string) {
+	r.steps = r.steps.And(step)
+	r.commands = append(r.commands, commands...)
+}
+
+// Repair says what would repair everything that is wrong now. It says nothing if nothing is.
+func (s *Status) Repair() say.Line {
+	if s.w.Broken() != nil || s.Condition == Unstarted || s.Condition == Founding {
+		return say.Line{}
+	}
+	r := &repair{isManual: !IsSound(s.w) || s.w.Config().Hosts != "" || s.w.Observer().Restored()}
+	s.repairNetwork(r)
+	s.repairDisks(r)
+	s.repairProcesses(r)
+	s.repairDatabase(r)
+	if r.steps.IsZero() {
+		return say.Line{}
+	}
+
+	const timeouts = 24 // A member that has been away may force one more election.
+	var works claim.Claim = claim.After{Do: r.commands, Within: timeouts * pace.ElectionTimeout(s.w),
+		Claim: claim.Writable{}}
+	if r.isManual {
+		works = claim.Always{}
+	}
+	return say.That(works, "To repair it:").Plain().With(r.steps)
+}
+
+func commandFor(format string, hosts say.Hosts) (commands []string) {
+	for _, h := range hosts.All() {
+		commands = append(commands, fmt.Sprintf(format, h))
+	}
+	return commands
+}
+
+func all(hosts say.Hosts, what claim.Quantity, value int) claim.Claim {
+	return claim.Each(hosts.All(), func(h sim.Host) claim.Claim { return claim.Is(h, what, value) })
+}
+
+func (s *Status) repairNetwork(r *repair) {
+	rules := s.w.Network().Rules()
+	if slices.ContainsFunc(rules, func(x sim.Rule) bool { return x.Fate == sim.Drop }) {
+		r.add(say.That(claim.AtLeast(0, claim.BlockedLinks, 1), "Heal the network."), "heal")
+	}
+
+	for _, a := range s.w.Members() {
+		isFar := func(b *etcd.Member) bool { return s.isFar(a, b) }
+		if slices.ContainsFunc(s.w.Members(), isFar) {
+			r.add(say.That(claim.SlowLink{Of: s.host(a)}, "Bring the network's latency back to normal."),
+				"latency all default")
+			return
+		}
+	}
+}
+
+func (s *Status) repairDisks(r *repair) {
+	faulty := s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool {
+		return m.Disk().Stalled || m.Disk().Full || m.Disk().Slow > 1
+	})
+	if faulty == 0 {
+		return
+	}
+	isFaulty := claim.Each(faulty.All(), func(h sim.Host) claim.Claim {
+		return claim.Any{claim.Has(h, claim.DiskStalled), claim.Has(h, claim.DiskFull), claim.AtLeast(h, claim.DiskFactor, 2)}
+	})
+	r.add(say.Plural(isFaulty, faulty.Len(), "Fix the disk of %v.", "Fix the disks of %v.", faulty), "disk all ok")
+}
+
+func (s *Status) repairProcesses(r *repair) {
+	var paused, down, awaited, wiped say.Hosts
+	for _, id := range s.membership() {
+		h := say.HostOf(id)
+		_, isStarting := s.w.Starting(h)
+		switch m := s.member(h); {
+		case m.Up() && m.Paused():
+			paused = paused.With(h)
+		case m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
+			r.isManual = true
+		case m.Up(), isStarting:
+		case m.ID() == id:
+			down = down.With(h)
+		case m.Incarnation() > 0 && m.Directory().Empty():
+			wiped = wiped.With(h)
+		default:
+			awaited = awaited.With(h)
+		}
+	}
+
+	if paused != 0 {
+		r.add(say.That(all(paused, claim.Paused, 1), "Resume %v.", paused), commandFor("resume %v", paused)...)
+	}
+	if down != 0 {
+		r.add(say.That(all(down, claim.Up, 0), "Restart %v.", down), commandFor("restart %v", down)...)
+	}
+	if awaited != 0 {
+		r.add(say.Plural(all(awaited, claim.Up, 0), awaited.Len(), "Start %v, which has been added but is not running.",
+			"Start %v, which have been added but are not running.", awaited), commandFor("restart %v", awaited)...)
+	}
+	if wiped != 0 {
+		r.isManual = true
+		r.add(s.replace(wiped))
+	}
+}
+
+// replace says what to do about members that have lost their data.
+func (s *Status) replace(wiped say.Hosts) say.Sentence {
+	empty := all(wiped, claim.Synced, 0)
+	if len(s.voters()) < s.Quorum {
+		return say.That(empty, "Restore the cluster from a backup: without the data of %v, there can be no quorum.", wiped)
+	}
+	return say.Plural(empty, wiped.Len(), "Remove %v, which has lost its data, and add it again.",
+		"Remove %v, which have lost their data, and add them again one at a time.", wiped)
+}
+
+func (s *Status) repairDatabase(r *repair) {
+	source, largest := s.authority, s.largestFile()
+	if largest == nil {
+		r.isManual = true // The alarms are on the members' disks.
+		return
+	}
+	if !source.Up() {
+		source = largest
+	}
+	alarm := func(kind api.AlarmType) claim.Claim { return claim.Has(s.host(source), claim.Alarm).For(int64(kind)) }
+	if hasAlarm(source, api.AlarmCorrupt) {
+		r.isManual = true
+		r.add(say.That(alarm(api.AlarmCorrupt), "Stop the corrupt member, disarm the alarm, and replace the member."))
+	}
+
+	isAlarmed := hasAlarm(source, api.AlarmNoSpace)
+	if !isAlarmed && !isOverQuota(largest) {
+		return
+	}
+	// Maintenance needs a quorum and every member, and when those are back is not known here.
+	r.isManual = r.isManual || len(r.commands) > 0 || s.Leader == 0
+	s.freeSpace(r, largest)
+	if isAlarmed {
+		r.add(say.That(alarm(api.AlarmNoSpace), "Disarm the alarm."), "alarm disarm")
+	}
+}
+
+// freeSpace adds only the steps that are still needed to get a file below its quota.
+func (s *Status) freeSpace(r *repair, m *etcd.Member) {
+	h, store, quota := s.host(m), m.Store(), m.Quota()
+	if hasRoom(store.Size(), quota) {
+		return
+	}
+
+	revision := store.Revision()
+	if !hasRoom(store.SizeInUse(), quota) {
+		inUse := claim.AtLeast(h, claim.InUse, roomy(quota))
+		if !hasRoom(compactedSize(store), quota) {
+			r.add(say.That(inUse, "Delete keys that you do not need."), `del "" --prefix`)
+			revision++
+		}
+		r.add(say.That(inUse, "Compact the history."), fmt.Sprint("compaction ", revision, " --physical"))
+	}
+	r.add(say.That(claim.AtLeast(h, claim.FileSize, roomy(quota)), "Defragment every member."),
+		"defrag --cluster --command-timeout=2m")
+}
+
+// compactedSize estimates how much of a file its current keys need. It is called for every frame, so it takes a sample.
+func compactedSize(store *mvcc.Store) int64 {
+	const sampleSize, emptyFile = 256, 32 << 10
+	var keys, bytes int64
+	for kv := range store.All("\x00", "\x00", 0) {
+		keys++
+		bytes += mvcc.PutCost(kv.Key, len(kv.Value))
+		if keys == sampleSize {
+			break
+		}
+	}
+	return emptyFile + bytes*int64(store.Len())/max(keys, 1)
+}
+
+// roomy is the size below which a file is no longer about to reach its quota again.
+func roomy(quota int64) int64 { return quota / 10 * 9 }
+
+func hasRoom(size, quota int64) bool { return quota <= 0 || size < roomy(quota) }
+
+// largestFile returns the running member with the largest database, or nil if none is up.
+func (s *Status) largestFile() (largest *etcd.Member) {
+	for _, id := range s.membership() {
+		m := s.member(say.HostOf(id))
+		if m.Up() && (largest == nil || m.Store().Size() > largest.Store().Size()) {
+			largest = m
+		}
+	}
+	return largest
+}

@@ -1,0 +1,4 @@
+package narrate_test
+
+// readWhyCards opens some Why cards.
+func (s *sitting) readWhyCards() {}
