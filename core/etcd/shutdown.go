@@ -96,3 +96,6 @@ func (p *process) continueShutdown(t *turn) {
 		p.end(t, false, whyStopped)
 	}
 }
+
+// Stopping reports whether the member is shutting down, and has yet to exit.
+func (m *Member) Stopping() bool { return m.process != nil && m.process.shutdown.begun }

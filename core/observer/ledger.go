@@ -37,14 +37,15 @@ type Request struct {
 	Record    uint64 // of the latest step that it took
 
 	// The rest is known only for a write.
-	Logged   sim.Set // the members that have had it in their logs
-	Applied  bool
-	Index    raft.Index // of its latest entry
-	Term     raft.Term
-	Revision int64    // of the store once it was applied
-	Changed  bool     // applying it made a new revision
-	Refusal  string   // the error with which the store refused it
-	Leader   sim.Host // that appended it
+	Logged    sim.Set // the members that have had it in their logs
+	Applied   bool
+	Index     raft.Index // of its latest entry
+	Term      raft.Term
+	Revision  int64  // of the store once it was applied
+	Changed   bool   // applying it made a new revision
+	Refusal   string // the error with which the store refused it
+	Repeated  bool   // a leader has appended it more than once
+	Discarded uint64 // the record at which a member first removed it from its log, or 0
 }
 
 // Incident is something that happened to a lease, a lock or a watch.
@@ -172,6 +173,8 @@ func (l *ledger) memberEvent(at *Moment, h sim.Host, e *etcd.Event, record uint6
 		l.expired(at, at.member(h), lease.ID(e.Request), record)
 	case e.Kind == etcd.RaftEvent && (e.Raft.Kind == raft.ProposalAppended || e.Raft.Kind == raft.Appended):
 		l.logged(at.member(h), h, &e.Raft)
+	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.Truncated:
+		l.truncated(h, &e.Raft, record)
 	}
 }
 
@@ -208,9 +211,19 @@ func (l *ledger) logged(m *etcd.Member, h sim.Host, e *raft.Event) {
 		}
 		r.Logged |= h.Bit()
 		if e.Kind == raft.ProposalAppended {
-			r.Leader = h
+			r.Repeated = r.Index != 0
 			r.Index = i
 			r.Term = entry.Term
+		}
+	}
+}
+
+func (l *ledger) truncated(h sim.Host, e *raft.Event, record uint64) {
+	for i := range l.requests {
+		r := &l.requests[i]
+		isAmong := r.Logged&h.Bit() != 0 && e.Index <= r.Index && r.Index <= e.Last
+		if isAmong && !r.Applied && r.Discarded == 0 {
+			r.Discarded = record
 		}
 	}
 }

@@ -24,7 +24,7 @@ const (
 	VoteGranted // Peer: the candidate. Term: what it stands for
 	// Peer, Why. Index, LogTerm: where the candidate's log ends; Last, Hint: where the own one ends (Hint: its term)
 	VoteRefused
-	VoteIgnored  // Peer. Index: ticks that the lease still runs
+	VoteIgnored  // Peer. Index: ticks that the lease still runs. From: the own role
 	VoteReceived // Peer, Granted. Have granted, Need to win, Against. WhyItself: the own vote
 
 	// Log and commit.

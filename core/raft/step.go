@@ -62,7 +62,7 @@ func (n *Node) seeHigherTerm(m *Message) bool {
 		// group.
 		n.emit(Event{
 			Kind: VoteIgnored, Rule: rule.LeaderLease, Peer: m.From, Term: m.Term, Pre: m.Type == MsgPreVote,
-			Index: Index(n.set.electionTick - n.sinceLeader),
+			Index: Index(n.set.electionTick - n.sinceLeader), From: n.role,
 		})
 		return false
 	}

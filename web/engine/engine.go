@@ -267,6 +267,7 @@ func (e *Engine) frameGap() time.Duration {
 func (e *Engine) frame() *wire.Frame {
 	e.judge()
 	e.lens.Linear = e.lin.verdict
+	e.lens.Since = e.shownFrom()
 	f := e.play.Frame(&e.lens)
 	e.describeWalkthrough(f)
 	e.tellStory(f)

@@ -3,8 +3,8 @@ package engine
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -25,6 +25,9 @@ func (e *Engine) tellStory(f *wire.Frame) {
 	s, t := &f.Story, e.learns.Taken
 	s.Presenting = e.presenting
 	s.WhatIf = e.play.WhatIf()
+	if t != nil { // A lesson says what to notice and what to do next, and a drill leaves that to the learner.
+		s.Verdict = wire.Result{Headline: wire.Finding{Text: s.Outcome}}
+	}
 	if t.OnCall() || e.play.Opening() { // The beats of a drill would give its fault away.
 		return
 	}
@@ -40,17 +43,24 @@ func (e *Engine) tellStory(f *wire.Frame) {
 	}
 	e.lens.Subject = e.play.Story(s, setupEnd, from)
 
-	// A slide has no room for the outcome, and heartbeats alone would hide that the cluster is stuck.
-	stuck := e.run.World().Obstacle() != observer.NoObstacle
-	if last := len(s.Beats) - 1; e.presenting && stuck && last >= 0 && s.Beats[last].After < 0 {
-		s.Beats[last].Detail = s.Outcome
+	if e.presenting {
+		e.addVerdictToSlide(s)
 	}
-
 	if f.Card != nil || e.presenting { // What comes next is for the audience to predict.
 		s.Beats = slices.DeleteFunc(s.Beats, func(b wire.Beat) bool { return b.State == wire.ToCome })
 	}
 	if e.isScripted() && e.play.Midway() && !e.play.Replaying() && len(s.Beats) > 0 {
 		f.Card.Directed.Beat = s.Beats[len(s.Beats)-1].Text
+	}
+}
+
+// addVerdictToSlide makes up for a slide having room for only one beat. Votes and heartbeats alone would hide that they
+// lead nowhere.
+func (e *Engine) addVerdictToSlide(s *wire.Story) {
+	current := slices.IndexFunc(s.Beats, func(b wire.Beat) bool { return b.State == wire.Current })
+	now := status.Of(e.run.World())
+	if current >= 0 && now.CannotWrite() && (!now.IsChanging() || s.Beats[current].After < 0) {
+		s.Beats[current].Detail = now.WritesLine().Text.String()
 	}
 }
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/editor"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
@@ -51,7 +51,7 @@ func (o *outcome) end(f *Figure, s *section) {
 
 	told, _ := f.play.StepStory()
 	if len(s.source.Statements()) > 0 {
-		summary := naming.Plain(beats.Summary(told, f.play.Run.Fact, f.World().Preset().Textbook))
+		summary := naming.Plain(story.Summary(told, f.World()))
 		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
 	o.told = f.withValues(o.summary)

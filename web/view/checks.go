@@ -71,8 +71,8 @@ func check(id rule.ID, state wire.Verdict, detail string) wire.Check {
 	return wire.Check{Name: t.Name, Sentence: tr.Lookup(t.Sentence), Ref: t.Ref, State: state, Detail: detail}
 }
 
-// verdict is what all checks together say.
-func verdict(c *wire.Checks) wire.Pill {
+// checksPill is what all checks together say.
+func checksPill(c *wire.Checks) wire.Pill {
 	if c.Good {
 		return wire.Pill{Value: c.Summary, Tone: wire.Good}
 	}

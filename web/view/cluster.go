@@ -1,13 +1,12 @@
 package view
 
 import (
-	"slices"
-
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -30,15 +29,7 @@ func countingVoters(w *world.World, text string) string {
 }
 
 // VoterCount returns how many members count toward the quorum.
-func VoterCount(w *world.World) int {
-	if n := len(conf(w).Voters); n > 0 || slices.ContainsFunc(w.Members(), (*etcd.Member).Up) {
-		return n
-	}
-	if w.Config().Hosts != "" {
-		return len(w.Members())
-	}
-	return w.Config().Members // Every member was wiped, so none remembers the others.
-}
+func VoterCount(w *world.World) int { return status.VoterCount(w) }
 
 // nameOf returns a member's name.
 func nameOf(w *world.World, m *etcd.Member) string {
@@ -50,14 +41,9 @@ func nameOf(w *world.World, m *etcd.Member) string {
 	return ""
 }
 
-// believes reports whether a member takes itself for the leader although it is being replaced. A later term alone does
-// not show that: without pre-vote, an isolated member raises its term while the leader carries on with its quorum.
+// believes reports whether a member takes itself for the leader although it is being replaced.
 func believes(w *world.World, m *etcd.Member) bool {
-	if readings.IsStranger(w, m) {
-		return false
-	}
-	need, _ := quorum(w)
-	return m.Leads() && m.Node().Term() < fact.MaxTerm(w) && (m != w.Leader() || reached(w, m) < need)
+	return m.Leads() && m.Node().Term() < fact.MaxTerm(w) && status.Of(w).IsDeposed(m)
 }
 
 // hostOf returns the name of the member with an ID; "" for none.

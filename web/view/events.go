@@ -13,8 +13,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -51,7 +54,7 @@ func hasCaption(r *journal.Record) bool {
 	if r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == raft.Appended {
 		return false // that it is on disk has a line soon after
 	}
-	return describe(nil, r).what != ""
+	return story.IsDescribed(r)
 }
 
 func ofDisk(r *journal.Record) bool {
@@ -126,7 +129,7 @@ func (l *EventList) Read(run *run.Run, course *Course, fast bool) *wire.Events {
 	}
 	l.names = readings.Names(run.World())
 	for ; l.to < j.Next(); l.to++ {
-		if e, ok := l.row(j.At(l.to), course); ok {
+		if e, ok := l.row(run.World(), j.At(l.to), course); ok {
 			l.rows, changed = append(l.rows, e), true
 		}
 	}
@@ -171,7 +174,7 @@ func (l *EventList) readBack(run *run.Run, j *journal.Journal, course *Course) b
 			}
 		}
 		l.from--
-		if e, ok := l.row(r, course); ok {
+		if e, ok := l.row(run.World(), r, course); ok {
 			found = append(found, e)
 		}
 	}
@@ -184,7 +187,7 @@ func (l *EventList) readBack(run *run.Run, j *journal.Journal, course *Course) b
 func (l *EventList) Reading() bool { return l.older && len(l.rows) < l.most && l.from > 1 }
 
 // row is a record as a line, if the list shows it.
-func (l *EventList) row(r *journal.Record, course *Course) (wire.Event, bool) {
+func (l *EventList) row(w *world.World, r *journal.Record, course *Course) (wire.Event, bool) {
 	if !filters[l.Filter](r) {
 		return wire.Event{}, false
 	}
@@ -193,7 +196,7 @@ func (l *EventList) row(r *journal.Record, course *Course) (wire.Event, bool) {
 		e.Text += fmt.Sprintf(" (m%d)", r.Packet.ID) // what commands call it
 	}
 	if l.Filter == "main" || l.Filter == "yours" || l.Filter == "elections" {
-		e.Verb, e.Text = "", describe(nil, r).beside(r.Where)
+		e.Verb, e.Text = "", besideHost(story.Describe(r).Line(w).Text, r.Where)
 		if by := cmdtext.Starter(r.Command); by != "" {
 			e.Where = string(by)
 		} else if r.Kind == journal.Commanded {
@@ -278,4 +281,9 @@ func clientTone(e *client.Event) wire.Tone {
 		}
 	}
 	return wire.Plain
+}
+
+// besideHost is for a row that already names a host, so that the row does not name it twice.
+func besideHost(s say.Sentence, h sim.Host) string {
+	return strings.TrimPrefix(s.String(), h.String()+" ")
 }

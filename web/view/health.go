@@ -7,14 +7,12 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
-	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/mark"
-	"github.com/etcdscope/etcdscope/core/observer"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -22,38 +20,37 @@ import (
 
 // health says how the cluster does in five facts, always in the same order; with API servers a sixth is of their
 // clients. The last is about a full database, slow disks or links, or a lagging member, if there are any.
-func health(w *world.World) []wire.Health {
-	if unstarted(w) {
-		return healthOfHosts(w)
+func health(w *world.World, now *status.Status) []wire.Health {
+	if now.Condition == status.Unstarted {
+		return healthOfHosts(now)
 	}
-	list := []wire.Health{healthOfMembers(w), healthOfLeader(w), healthOfWrites(w), healthOfAlarms(w), healthOfRules(w)}
+	list := []wire.Health{healthOfMembers(now), healthOfLeader(now), healthOfWrites(now), healthOfAlarms(w),
+		healthOfRules(w)}
 	if all := followers(w); len(all) > 0 {
 		list = append(list, healthOfFollowers(w, all))
 	}
-	if i := slices.IndexFunc(w.Members(), overQuota); i >= 0 && w.Obstacle() == observer.NoObstacle {
-		full := tr.T("%v is over its quota", sim.Member(i+1))
+	if now.Condition == status.NearQuota {
+		full := tr.T("%v is over its quota", now.Culprits.All()[0])
 		list = append(list, wire.Health{ID: "quota", Value: full, Brief: full, Tone: wire.Warn, Panel: "stores",
-			Detail: tr.T("The next write will raise the NOSPACE alarm. Compact, then defragment every member.")})
+			Detail: now.WritesLine().Detail.String()})
 	} else if slow := healthOfHardware(w); slow.Tone == wire.Warn {
 		list = append(list, slow)
 	} else if name := lagging(w); name != "" {
 		behind := tr.T("%s is catching up", name)
 		list = append(list, wire.Health{ID: "lag", Value: behind, Brief: behind, Tone: wire.Warn, Panel: "stores",
 			Detail: tr.T("Until it has caught up, its watches and serializable reads are stale.")})
-	} else if name := challenger(w); name != "" {
+	} else if name := challenger(w, now); name != "" {
 		ahead := tr.T("%s is in a later term", name)
 		list = append(list, wire.Health{ID: "lag", Value: ahead, Brief: ahead, Tone: wire.Warn, Panel: "log",
 			Detail: tr.T("It accepts nothing from the leader of an earlier term.")})
 	}
-	return append(list, healthOfHosts(w)...)
+	return append(list, healthOfHosts(now)...)
 }
 
-func overQuota(m *etcd.Member) bool { return m.Up() && m.Quota() > 0 && m.Store().Size() >= m.Quota() }
-
 // challenger names a voter that has left the leader's term, although every voter is up and connected to the leader.
-func challenger(w *world.World) string {
+func challenger(w *world.World, now *status.Status) string {
 	leader := w.Leader()
-	if leader == nil || reached(w, leader) < VoterCount(w) {
+	if leader == nil || now.Reaches(leader) < now.Voters {
 		return ""
 	}
 	for _, id := range conf(w).Voters {
@@ -147,136 +144,68 @@ func healthOfFollowers(w *world.World, all []follower) wire.Health {
 	return v
 }
 
-func healthOfMembers(w *world.World) wire.Health {
-	need, of := quorum(w)
-	up, connected := 0, mostConnected(w)
-	for _, id := range conf(w).Voters {
-		if runs(w, id) {
-			up++
-		}
-	}
-	if m := w.Leader(); m != nil && !m.Paused() && reached(w, m) >= need {
-		connected = reached(w, m) // Followers do not relay, so reaching one of them is no help.
-	}
-	v := wire.Health{ID: "members", Label: tr.T("Members"), Value: tr.T("%d of %d", connected, of), Rest: tr.T("up"),
-		Panel: "stores", Detail: countingVoters(w, tr.T("Writes need a quorum: %d of the %d members.", need, of))}
+func healthOfMembers(now *status.Status) wire.Health {
+	v := wire.Health{ID: "members", Label: tr.T("Members"), Value: tr.T("%d of %d", now.Connected, now.Voters),
+		Rest: tr.T("up"), Panel: "stores", Detail: now.QuorumRule().String()}
 	v.Brief = v.Value
 	switch {
-	case connected < need:
+	case now.Connected < now.Quorum:
 		v.Rest = tr.T("(no quorum)")
-	case connected < up:
+	case now.Connected < now.Running:
 		v.Rest = tr.T("connected")
-	case len(conf(w).Learners) > 0:
+	case now.HasLearners:
 		v.Rest = tr.T("voters up")
 	}
-	if connected < of {
+	if now.Connected < now.Voters {
 		v.Tone = wire.Bad
 	}
 	return v
 }
 
-// mostConnected returns how many voters the best-connected one can reach, including itself.
-func mostConnected(w *world.World) (most int) {
-	for _, id := range conf(w).Voters {
-		if runs(w, id) {
-			most = max(most, reached(w, w.Members()[id.Machine()-1]))
-		}
-	}
-	return most
-}
-
-// runs reports whether a member is up and not paused.
-func runs(w *world.World, id raft.ID) bool {
-	m := w.Members()[id.Machine()-1]
-	return m.ID() == id && m.Up() && !m.Paused()
-}
-
-func healthOfLeader(w *world.World) wire.Health {
+func healthOfLeader(now *status.Status) wire.Health {
 	v := wire.Health{ID: "leader", Label: tr.T("Leader"), Panel: "log", Detail: tr.T("The leader orders all writes.")}
-	var before []string // those that do not know yet that their term is over
-	m := w.Leader()
-	for _, o := range w.Members() {
-		if o != m && believes(w, o) {
-			before = append(before, nameOf(w, o))
-		}
-	}
 	switch {
-	case m != nil && !m.Paused():
-		v.Value, v.Rest = nameOf(w, m), tr.T("term %d", m.Node().Term())
+	case now.Leader != 0:
+		v.Value, v.Rest = now.Leader.String(), tr.T("term %d", now.Term)
 		v.Brief = v.Value
-	case fact.MaxTerm(w) <= 1:
+	case now.Condition == status.FirstElection, now.Condition == status.Founding:
 		v.Value, v.Brief = tr.T("none yet"), tr.T("no leader")
 	default:
 		v.Value, v.Brief, v.Tone = tr.T("none"), tr.T("no leader"), wire.Bad
 	}
-	if len(before) > 0 {
-		v.Rest, v.Tone = tr.N(len(before), "%s still thinks it is leader", "%s still think they are leader",
-			strings.Join(before, ", ")), wire.Bad
+	if others := now.Deposed &^ say.Hosts(now.Leader.Bit()); others != 0 {
+		v.Rest = tr.N(others.Len(), "%s still thinks it is leader", "%s still think they are leader", others.String())
+		v.Tone = wire.Bad
 	}
 	return v
 }
 
-// healthOfWrites says what a client may expect that asks now: a majority must receive the leader's messages, and answer
-// them.
-func healthOfWrites(w *world.World) wire.Health {
-	v := wire.Health{ID: "writes", Label: tr.T("Writes"), Value: tr.T("available"), Brief: tr.T("writes"),
-		Tone: wire.Good, Panel: "clients",
-		Detail: assuming(w, tr.T("A write is safe once a quorum has it on disk."), commitRules...)}
-	need, _ := quorum(w)
-	m := w.Leader()
-	obstacle := w.Obstacle()
-	if obstacle == observer.NoObstacle && m != nil && overQuota(m) { // The next write raises the alarm.
-		obstacle = observer.NoSpaceAlarm
-	}
-	switch obstacle {
-	case observer.NoLeader:
-		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a leader"), wire.Plain
-		v.Detail = tr.T("Writes and linearizable reads need a leader.")
-	case observer.NoQuorum:
-		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a quorum"), wire.Bad
-		v.Detail = tr.T("%s cannot reach a quorum of %d, so it cannot commit writes.", nameOf(w, m), need)
-	case observer.StalledDisk:
-		v.Value, v.Rest, v.Tone = tr.T("waiting"), tr.T("for a stalled disk"), wire.Bad
-	case observer.NoSpaceAlarm:
-		v.Value, v.Tone = tr.T("rejected"), wire.Bad
-		v.Detail = tr.T("The database is over its quota. Compact, defragment, then disarm the alarm.")
-	case observer.CorruptAlarm:
-		v.Value, v.Rest, v.Tone = tr.T("rejected"), tr.T("a member is corrupt"), wire.Bad
-		v.Detail = tr.T("One member's data differs from the others'. Stop it, disarm the alarm, then replace it.")
-	}
-	if v.Tone != wire.Good {
-		v.Brief = tr.T("no writes")
-	}
-	if obstacle == observer.NoLeader || obstacle == observer.NoQuorum || obstacle == observer.CorruptAlarm {
-		v.Word = tr.T("Unavailable") // Reads fail too.
+// healthOfWrites says what a client may expect that asks now. Its tone is Warn if that is not certain.
+func healthOfWrites(now *status.Status) wire.Health {
+	v := wire.Health{ID: "writes", Label: tr.T("Writes"), Value: tr.T("waiting"), Brief: tr.T("no writes"),
+		Tone: wire.Bad, Panel: "clients", Detail: now.WritesLine().Text.String()}
+	unavailable := tr.T("Unavailable") // Reads fail too.
+	switch now.Condition {
+	case status.Writable:
+		v.Value, v.Brief, v.Tone = tr.T("available"), tr.T("writes"), wire.Good
+	case status.Unsettled, status.Slow, status.FullDisk, status.NearQuota:
+		v.Value, v.Brief, v.Tone = tr.T("may be slow or fail"), tr.T("writes"), wire.Warn
+	case status.NoSpace:
+		v.Value = tr.T("rejected")
+	case status.Corrupt:
+		v.Value, v.Rest, v.Word = tr.T("rejected"), tr.T("a member is corrupt"), unavailable
+	case status.StalledDisk:
+		v.Rest = tr.T("for a stalled disk")
+	case status.Electing, status.FirstElection, status.LeaderPaused, status.Founding:
+		v.Rest, v.Word, v.Tone = tr.T("for a leader"), unavailable, wire.Plain
+	default:
+		v.Rest, v.Word = tr.T("for a quorum"), unavailable
 	}
 	return v
-}
-
-// reached counts the voters that a leader can exchange messages with, itself included.
-func reached(w *world.World, leader *etcd.Member) int {
-	n, from := 0, sim.Member(leader.ID().Machine())
-	for _, id := range conf(w).Voters {
-		to := sim.Member(id.Machine())
-		if runs(w, id) && !readings.Blocked(w, from, to) && !readings.Blocked(w, to, from) &&
-			!readings.InOtherCluster(leader, w.Members()[id.Machine()-1]) {
-			n++
-		}
-	}
-	return n
 }
 
 // alarmNames are etcd's names of its alarms.
 var alarmNames = [...]string{api.AlarmNone: "", api.AlarmNoSpace: "NOSPACE", api.AlarmCorrupt: "CORRUPT"}
-
-func alarmed(m *etcd.Member, kind api.AlarmType) bool {
-	for _, a := range m.Alarms() {
-		if a.Alarm == kind {
-			return true
-		}
-	}
-	return false
-}
 
 // healthOfAlarms counts etcd's own alarms, and the alerts of its monitoring that fire.
 func healthOfAlarms(w *world.World) wire.Health {

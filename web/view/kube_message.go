@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/json"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
@@ -55,24 +54,24 @@ func kubeSentence(p *journal.Packet) sentence {
 	switch x := p.Payload.(type) {
 	case *kubeapi.Request:
 		if x.Clients > 1 {
-			return say("%s informers on %v send %v a request: %s.", tr.Grouped(int64(x.Clients)), p.From, p.To, requestText(x))
+			return worded("%s informers on %v send %v a request: %s.", tr.Grouped(int64(x.Clients)), p.From, p.To, requestText(x))
 		}
-		return say("%v sends %v a request: %s.", p.From, p.To, requestText(x))
+		return worded("%v sends %v a request: %s.", p.From, p.To, requestText(x))
 	case *kubeapi.Response:
 		if x.Status != nil && x.Status.Message != "" {
-			return say("%v responds to %v with %d: %s.", p.From, p.To, x.Code, x.Status.Message)
+			return worded("%v responds to %v with %d: %s.", p.From, p.To, x.Code, x.Status.Message)
 		}
 		whole, _ := answerOfServer(x)
-		return say("%v responds to %v: %s.", p.From, p.To, whole)
+		return worded("%v responds to %v: %s.", p.From, p.To, whole)
 	case *kubeapi.Frame:
 		if x.Clients > 1 {
-			return say("%v notifies %s informers on %v: %s.", p.From, tr.Grouped(int64(x.Clients)), p.To, eventsText(x))
+			return worded("%v notifies %s informers on %v: %s.", p.From, tr.Grouped(int64(x.Clients)), p.To, eventsText(x))
 		}
-		return say("%v notifies %v: %s.", p.From, p.To, eventsText(x))
+		return worded("%v notifies %v: %s.", p.From, p.To, eventsText(x))
 	case *kubeapi.Hangup:
-		return say("%v cancels its request.", p.From)
+		return worded("%v cancels its request.", p.From)
 	}
-	return say("%v to %v: %s.", p.From, p.To, p.Label())
+	return worded("%v to %v: %s.", p.From, p.To, p.Label())
 }
 
 // requestText says what a request wants.
@@ -120,64 +119,6 @@ func eventsText(f *kubeapi.Frame) string {
 
 // isKube reports whether a packet goes between a client and an API server.
 func isKube(p *journal.Packet) bool { return !p.From.IsMember() && !p.To.IsMember() }
-
-// describeKube puts what a client and an API server say to each other into a sentence, if it is not too small for one
-// and theirs.
-func describeKube(p *journal.Packet) sentence {
-	if !isKube(p) {
-		return sentence{}
-	}
-	next := ""
-	switch x := p.Payload.(type) {
-	case *kubeapi.Request:
-		if x.Resource == kubeapi.Leases {
-			return sentence{} // who elects a leader renews one every two seconds
-		}
-		switch {
-		case x.Verb == kubeapi.Watch && x.ResourceVersion != "":
-			next = tr.T("If the cache no longer goes back that far, the response is 410 Gone.")
-		case x.Verb >= kubeapi.Create:
-			next = tr.T("The API server validates the request, then changes the object's key in etcd.")
-		}
-	case *kubeapi.Response:
-		if r := x.Object; r != nil && r.Resource == kubeapi.Leases {
-			return sentence{}
-		}
-		if x.Code == 410 {
-			next = tr.T("The client has to list everything again.")
-		}
-	case *kubeapi.Frame:
-		if len(x.Events) == 0 || x.Events[0].Type == kubeapi.Bookmark {
-			return sentence{}
-		}
-		if s := x.Events[0].Status; s != nil && s.Code == 410 {
-			next = tr.T("The client has to list everything again.")
-		} else if x.Clients > 1 {
-			next = tr.T("etcd only had to send the event once, to the API server.")
-		}
-	default:
-		return sentence{}
-	}
-	s := kubeSentence(p).so(next)
-	s.what = tr.Clip(s.what, 90)
-	return s
-}
-
-// describeServer puts what an API server receives from etcd into a sentence.
-func describeServer(r *journal.Record) sentence {
-	switch r.Client.Kind {
-	case client.WatchReceived:
-		if m := r.Client.Message; m != nil && len(m.Events) > 0 {
-			n := len(m.Events)
-			return sentence{what: tr.N(n, "%v receives %d event from etcd.", "%v receives %d events from etcd.", r.Where, n)}.
-				and("It updates its cache and notifies its watchers.").
-				so(tr.T("The cache keeps recent events only. A watch from an older version gets 410 Gone."))
-		}
-	case client.WatchBroken:
-		return say("%v lost its watch on etcd.", r.Where).and("It reconnects and resumes where it left off.")
-	}
-	return sentence{}
-}
 
 // kubeRules are those that explain what a client and an API server say to each other.
 func kubeRules(p *journal.Packet) []rule.ID {

@@ -49,7 +49,7 @@ func TestALearnerIsNotCountedTowardAQuorum(t *testing.T) {
 	}
 
 	giveCommands(t, r, "crash n1")
-	if got, _ := clusterOutcome(r.World()); !strings.HasSuffix(got, "Learners don't count.") {
+	if got := Project(r, Lens{}).Health[0].Detail; !strings.HasSuffix(got, "Learners don't count.") {
 		t.Errorf("with only the learner: %s", got)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
@@ -240,7 +240,7 @@ func raftSentence(from, to sim.Host, m *raft.Message) string {
 			return tr.T("%v tells %v that the log is committed through entry %d.", from, to, m.Commit)
 		}
 		return tr.T("%v asks %v to append %s after entry %d of term %d. The commit index is %d.", from, to,
-			beats.Entries(m.Entries[0].Index, m.Entries[n-1].Index), m.Index, m.LogTerm, m.Commit)
+			say.Entries{First: m.Entries[0].Index, Last: m.Entries[n-1].Index}.String(), m.Index, m.LogTerm, m.Commit)
 	case raft.MsgAppResp:
 		if m.Reject {
 			return tr.T("%v tells %v that its log does not match at entry %d, but may match at entry %d.", from, to, m.Index,

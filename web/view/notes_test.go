@@ -1,12 +1,10 @@
 package view
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -54,16 +52,6 @@ func TestNoEntryIsShownInFlightToAMemberThatIsDown(t *testing.T) {
 	}
 	if inFlight["n5"] || !inFlight["n1"] && !inFlight["n2"] {
 		t.Errorf("entries were in flight to %v", inFlight)
-	}
-}
-
-func TestACaptionCallsOnlyTheLeaderLeader(t *testing.T) {
-	w := justElected(t, 1, "crash n5").World()
-	for _, m := range w.Members() {
-		said := fmt.Sprint(describeRaft(w, sim.Member(1), &raft.Event{Kind: raft.ProposalForwarded, Peer: m.ID()}))
-		if strings.Contains(said, "to leader") != (m == w.Leader()) {
-			t.Errorf("with %s as leader: %s", hostOf(w.Leader().ID()), said)
-		}
 	}
 }
 

@@ -10,6 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/verdict"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
@@ -31,6 +33,7 @@ type Lens struct {
 	Course   *Course          // the lessons; nil: there are none
 	Sliders  bool             // the host can show a view's sliders
 	Story    bool             // the host shows the story
+	Since    sim.Time         // before which the run was only set up, so that the verdict leaves it out
 	Subject  uint64           // the ID of the message that the current beat is about, or 0
 }
 
@@ -55,10 +58,12 @@ type Linear struct {
 // to it.
 func Project(run *run.Run, lens Lens) *wire.Frame {
 	w := run.World()
+	now := status.Of(w)
+	answer := verdict.Of(w, now, lens.Since)
 	f := &wire.Frame{
 		Run:      runInfo(w),
-		Health:   health(w),
-		Caption:  caption(w, lens.Course, len(lens.Pace.Hops) == 0 && lens.Pace.Rate >= Readable),
+		Health:   health(w, now),
+		Caption:  caption(w, now, answer.Lead(), len(lens.Pace.Hops) == 0 && lens.Pace.Rate >= Readable),
 		Members:  members(w),
 		Clients:  clients(w),
 		Servers:  servers(w),
@@ -80,10 +85,10 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		}
 	}
 	if lens.Story {
-		f.Story.Outcome, f.Story.Advice = outcome(w)
+		tellVerdict(&f.Story, answer)
 	}
-	f.Summary = summary(w, f)
-	f.Verdict = verdict(checks(w, lens.Linear))
+	f.Summary = summary(w, now, f)
+	f.Verdict = checksPill(checks(w, lens.Linear))
 	f.Branches, f.Branch = branches(run)
 	return f
 }
@@ -135,31 +140,11 @@ func Catalog() *wire.Catalog {
 }
 
 // summary says in a paragraph what the stage shows, for those who do not see it.
-func summary(w *world.World, f *wire.Frame) string {
+func summary(w *world.World, now *status.Status, f *wire.Frame) string {
 	n := len(f.Members)
 	list := []string{tr.N(n, "A simulated etcd cluster with %d member, at %s.",
 		"A simulated etcd cluster with %d members, at %s.", n, text.Clock(w.Now()))}
-	if m := w.Leader(); m != nil {
-		list = append(list, tr.T("%s is the leader for term %d and has committed the log through entry %d.", nameOf(w, m),
-			m.Node().Term(), m.Node().Commit()))
-	} else {
-		list = append(list, tr.T("There is no leader."))
-	}
-	for _, m := range f.Members {
-		switch m.Role {
-		case wire.RoleFollower, wire.RoleLeader:
-		case wire.RoleDown:
-			if m.Unstarted {
-				list = append(list, tr.T("%s has not been started yet.", m.Name))
-				continue
-			}
-			list = append(list, tr.T("%s is down.", m.Name))
-		case wire.RolePaused:
-			list = append(list, tr.T("%s is paused.", m.Name))
-		default:
-			list = append(list, tr.T("%s is a %s.", m.Name, m.Role.Text()))
-		}
-	}
+	list = append(list, now.Line().Text.And(now.Members()).String())
 	if len(f.Groups) > 0 {
 		sides := make([]string, len(f.Groups))
 		for i, g := range f.Groups {

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -44,9 +45,9 @@ func narration(t *testing.T, settings string) string {
 		give(t, r, line)
 		for until := r.World().Now() + sim.Second; r.World().Now() < until && r.Step(); {
 			w := r.World()
-			c := caption(w, nil, false)
-			text, next := outcome(w)
-			fmt.Fprintln(&said, c, text, next, health(w), whyHost(r, leader).Text,
+			f := Project(r, Lens{Story: true})
+			c := f.Caption
+			fmt.Fprintln(&said, c, f.Story, f.Health, whyHost(r, leader).Text,
 				member(w, leader, w.Members()[leader.Number()-1]).Note)
 			if card := why(r, Lens{Select: c.Why}); card != nil {
 				fmt.Fprintln(&said, card.Text)
@@ -84,7 +85,7 @@ func TestAStrandedMemberIsNotHealthy(t *testing.T) {
 		r := settled(t, "preset=raft first-timeout=n1")
 		give(t, r, fault)
 		r.Advance(r.World().Now()+sim.Millisecond, 1<<20)
-		facts := health(r.World())
+		facts := health(r.World(), status.Of(r.World()))
 		if !slices.ContainsFunc(facts, func(f wire.Health) bool { return f.Tone == wire.Bad || f.Tone == wire.Warn }) {
 			t.Errorf("after %s, the health is %+v", fault, facts)
 		}

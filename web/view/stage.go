@@ -14,7 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -216,11 +216,11 @@ func disk(w *world.World, m *etcd.Member) wire.Disk {
 	last, written := m.Directory().WAL().Synced()
 	switch {
 	case d.Syncing && written != 0:
-		d.Newest = beats.Entries(written, written+raft.Index(d.Entries)-1)
+		d.Newest = say.Entries{First: written, Last: written + raft.Index(d.Entries) - 1}.String()
 	case d.Syncing:
 		d.Newest = tr.T("its vote")
 	case last > m.Node().Commit():
-		d.Newest = beats.Entries(m.Node().Commit()+1, last)
+		d.Newest = say.Entries{First: m.Node().Commit() + 1, Last: last}.String()
 	}
 	return d
 }

@@ -149,8 +149,9 @@ func TestAFullDatabaseSaysWhatToDo(t *testing.T) {
 		}
 		r.Advance(r.World().Now()+sim.Second, 1<<20)
 	}
-	if c := caption(r.World(), nil, false); !strings.Contains(c.Text, "full") || !strings.Contains(c.Next, "compact") {
-		t.Errorf("the caption says %q, and %q", c.Text, c.Next)
+	f := Project(r, Lens{Story: true})
+	if !strings.Contains(f.Caption.Text, "full") || !strings.Contains(f.Story.Verdict.Repair, "Compact") {
+		t.Errorf("the caption says %q, and the verdict %q", f.Caption.Text, f.Story.Verdict.Repair)
 	}
 }
 

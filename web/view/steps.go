@@ -10,7 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -30,46 +31,35 @@ const stepsStay = 100 * sim.Millisecond
 
 // steps says how far the newest write of a person is, or the newest election that can come to anything; nil if neither
 // is under way, or its beginning lies too far back. A read has no steps.
-func steps(w *world.World) []wire.CaptionStep {
+func steps(w *world.World, now *status.Status) []wire.CaptionStep {
 	j := w.Journal()
 	oldest := max(j.First(), j.Next()-min(j.Next(), captionReach))
 	for seq := j.Next() - 1; seq >= oldest && seq > 0; seq-- {
 		switch r := j.At(seq); {
 		case r == nil:
 			return nil
-		case r.Kind == journal.AtClient && r.Client.Kind == client.Called && ofPerson(&r.Client.Operation):
+		case r.Kind == journal.AtClient && r.Client.Kind == client.Called && story.IsPersons(&r.Client.Operation):
 			if !r.Client.Operation.Request.Changes() {
 				return nil
 			}
 			return writeStepsFrom(w, seq)
 		case r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == raft.ElectionTimedOut &&
-			!futile(w, r.Where):
-			return electionStepsFrom(w, seq)
+			!futile(w, now, r.Where):
+			return electionStepsFrom(w, now, seq)
 		}
 	}
 	return nil
 }
 
-// ofPerson reports whether a person asked for an operation, and not a load, a session or a real API server.
-func ofPerson(op *client.Operation) bool {
-	if op.Purpose.External { // An API server's lease grants and health checks have no key.
-		return readings.IsProgramsOwn(op) && readings.FirstKey(op.Request.Call) != ""
-	}
-	return op.Request.Load == 0 && !op.Purpose.Routine()
-}
-
 // futile reports whether a member cannot win an election: the majority has a leader, or there is no majority.
-func futile(w *world.World, h sim.Host) bool {
-	m := w.Leader()
-	need, _ := quorum(w)
-	if m == nil {
-		return mostConnected(w) < need
+func futile(w *world.World, now *status.Status, h sim.Host) bool {
+	if now.Leader == 0 {
+		return now.Connected < now.Quorum
 	}
-	candidate := w.Members()[h.Number()-1]
-	if !inForce(w, rule.CheckQuorum) && reached(w, candidate) >= need {
+	if !inForce(w, rule.CheckQuorum) && now.Reaches(w.Members()[h.Number()-1]) >= now.Quorum {
 		return false // Only the leader's lease makes its followers ignore a candidate.
 	}
-	return m != candidate && reached(w, m) >= need
+	return now.Leader != h && now.Reaches(w.Leader()) >= now.Quorum
 }
 
 // writeStepsFrom follows a write from the record of its call on. Steps may be taken in another order than they stand
@@ -113,7 +103,7 @@ func writeStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 }
 
 // electionStepsFrom follows an election from the record of a member's timeout on.
-func electionStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
+func electionStepsFrom(w *world.World, now *status.Status, from uint64) []wire.CaptionStep {
 	j := w.Journal()
 	done, subject := [len(electionSteps)]bool{true}, j.At(from).Where
 	for seq := from + 1; seq < j.Next(); seq++ {
@@ -131,8 +121,8 @@ func electionStepsFrom(w *world.World, from uint64) []wire.CaptionStep {
 			done[1], done[2], done[3], subject = true, true, true, r.Where
 		}
 	}
-	need, _ := quorum(w)
-	if m := w.Members()[subject.Number()-1]; !m.Up() || m.Paused() || done[3] && (!m.Leads() || reached(w, m) < need) {
+	m := w.Members()[subject.Number()-1]
+	if !m.Up() || m.Paused() || done[3] && (!m.Leads() || now.Reaches(m) < now.Quorum) {
 		return nil // A fault has undone what the steps would show as achieved.
 	}
 	if !preVotes(w, subject) {

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -28,11 +29,11 @@ func finished(steps []wire.CaptionStep) bool {
 func TestAnElectionLosesItsCheckMarkWithItsWinner(t *testing.T) {
 	for _, fault := range []string{"crash LEADER", "pause LEADER", "split n1,n2 | n3,n4,n5"} {
 		r := justElected(t, 1, "crash n5")
-		if !finished(steps(r.World())) {
+		if !finished(steps(r.World(), status.Of(r.World()))) {
 			t.Fatal("the election is not shown as won")
 		}
 		give(t, r, strings.ReplaceAll(fault, "LEADER", hostOf(r.World().Leader().ID())))
-		if finished(steps(r.World())) {
+		if finished(steps(r.World(), status.Of(r.World()))) {
 			t.Errorf("after %s, the election is still shown as won", fault)
 		}
 	}
@@ -43,7 +44,7 @@ func TestAFailedWriteGetsNoFinalCheckMark(t *testing.T) {
 		r, checked := justElected(t, 1, "crash n5"), false
 		r.Advance(2*sim.Second, 1<<20)
 		for give(t, r, write); r.World().Now() < 3*sim.Second; r.Step() {
-			checked = checked || finished(steps(r.World()))
+			checked = checked || finished(steps(r.World(), status.Of(r.World())))
 		}
 		if checked != want {
 			t.Errorf("%s is shown as finished: %v", write, checked)

@@ -6,8 +6,9 @@ type Story struct {
 	Beats   []Beat
 	Omitted int // how many beats are left out after the first, to keep the list short
 
-	Outcome string // the state of the cluster, in a sentence
+	Outcome string // the most important sentence of the verdict
 	Advice  string // what that means, or what to try; may be empty
+	Verdict Result
 
 	Presenting bool
 	Stale      bool   // the run has moved on since the current beat, so the Outcome describes the picture better
@@ -23,4 +24,19 @@ type Beat struct {
 	Detail string // may be empty
 	Tone   Tone
 	State  StepState // beats that end in the same turn are Current together
+}
+
+// Result is the answer to the user's experiment.
+type Result struct {
+	Headline Finding   // whether the cluster can write; empty if all is well and the findings say more
+	Findings []Finding // what became of writes, leases, locks and watches, most important first
+	Repair   string    // what would repair everything that is wrong; may be empty
+}
+
+// Finding is one statement of a Result.
+type Finding struct {
+	Text   string
+	Detail string // may be empty
+	Tone   Tone
+	Record uint64 // that explains it, or 0
 }

@@ -29,6 +29,7 @@ var formats = []struct {
 	{"perfetto", "messages, fsyncs and requests on a time axis, for ui.perfetto.dev", export.Perfetto},
 	{"porcupine", "each key's client history, as Porcupine's HTML page", export.Porcupine},
 	{"elle", "the client history as EDN, for Jepsen and Elle (rw-register)", export.Elle},
+	{"story", "what the page says about each command: the verdict and the steps, as plain text", story},
 	{"svg", "a picture of the final state, or of the times in --at", nil},
 }
 
@@ -106,6 +107,11 @@ var (
 	pictureSize   = scene.Size{W: 960, H: 540}
 	pictureBudget = still.Budget{Turns: ever, Bytes: ever}
 )
+
+// story writes what the simulator's page would say about a run.
+func story(out io.Writer, r *export.Run) error {
+	return still.Story(out, still.Link(r.Config, r.Tape, ""), r.From, r.To, pictureBudget)
+}
 
 // picture draws a run at its end, or at several moments as a strip.
 func picture(out io.Writer, r *export.Run, moments, view string) error {

@@ -9,7 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
 	"github.com/etcdscope/etcdscope/web/internal/ui/machine"
@@ -24,8 +24,8 @@ type Moment struct {
 	Document *walkthrough.Document
 	Step     *walkthrough.Section
 	View     string
-	Stops    []beats.Stop // of the step
-	Upcoming func(most int) []beats.Stop
+	Stops    []story.Stop // of the step
+	Upcoming func(most int) []story.Stop
 }
 
 // Item is an entry of a menu. Choosing it makes an edit, or opens another menu.

@@ -8,7 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -46,7 +46,7 @@ func (m *Moment) laterEnds() (items []Item) {
 	const beatsMost = 6
 	now := m.Run.World().Now()
 	for _, stop := range m.Upcoming(beatsMost) {
-		items = append(items, Item{Label: stop.Beat.Words().Text, Detail: tr.Span(stop.At - now),
+		items = append(items, Item{Label: m.label(stop), Detail: tr.Span(stop.At - now),
 			Text: m.waitFor(stop, now)})
 	}
 	return items
@@ -66,7 +66,7 @@ func (m *Moment) earlyEnds() (items []Item) {
 	began := given[len(given)-1].At
 	for _, stop := range m.Stops {
 		if stop.At > began {
-			items = append(items, Item{Label: stop.Beat.Words().Text, Detail: tr.Span(stop.At - began),
+			items = append(items, Item{Label: m.label(stop), Detail: tr.Span(stop.At - began),
 				Verb: walkthrough.EndWith, Text: m.waitFor(stop, began)})
 		}
 	}
@@ -74,7 +74,7 @@ func (m *Moment) earlyEnds() (items []Item) {
 }
 
 // waitFor returns the lines that run from a command to a stop. Unlike a time, a condition survives edits.
-func (m *Moment) waitFor(stop beats.Stop, began sim.Time) string {
+func (m *Moment) waitFor(stop story.Stop, began sim.Time) string {
 	ended := stop.Beat.Ended().At
 	line := "run until " + stop.Beat.Condition() + " within " + script.WithinDefault.String()
 	if !m.leadsTo(line, began, ended) {
@@ -112,3 +112,5 @@ func roundest(from, to sim.Time) sim.Time {
 	}
 	return to / unit * unit
 }
+
+func (m *Moment) label(stop story.Stop) string { return stop.Beat.Line(m.Run.World()).Text.String() }

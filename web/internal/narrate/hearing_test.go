@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/audit"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/player"
 )
 
@@ -34,6 +35,7 @@ type sitting struct {
 	play    *player.Player
 	auditor *audit.Auditor
 	random  *rand.Rand
+	story   story.Story
 
 	onScreen map[string]int // the look at which each sentence was last seen
 	looks    int
@@ -77,6 +79,8 @@ func (s *sitting) playTo(until sim.Time) {
 	for there := false; !there && r.World().Broken() == nil; {
 		from, leader := r.World().Journal().Next(), r.World().Leader()
 		there = r.Advance(until, 1)
+		s.story.Read(r.World())
+		s.play.ReadStory()
 		if !isEventful(r.World().Journal(), from) {
 			continue
 		}

@@ -1,17 +1,76 @@
 package narrate_test
 
 import (
-	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"fmt"
+
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/view"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // readPage makes the frame of the simulator's page, which has the header, the story, the verdict and the caption.
 func (s *sitting) readPage() {
 	f := s.play.Frame(&view.Lens{Story: true})
 	s.play.Story(&f.Story, -1, 0)
-	now := status.Of(s.play.Run.World())
-	_ = now.Line().Text.String() + now.Line().Detail.String() + now.Repair().Text.String() + now.Repair().Detail.String()
+	s.readHeader(f)
 }
 
-// readSuggestions makes the caption that the editor would suggest for a step that ends here.
-func (s *sitting) readSuggestions() {}
+// readHeader audits the header, which has a few words instead of sentences.
+func (s *sitting) readHeader(f *wire.Frame) {
+	w := s.play.Run.World()
+	for _, fact := range f.Health {
+		var stated claim.Claim
+		switch {
+		case w.Broken() != nil:
+		case fact.ID == "writes" && fact.Tone == wire.Good:
+			stated = claim.Writable{}
+		case fact.ID == "writes" && fact.Tone != wire.Warn && !s.isStarting():
+			stated = claim.Not{Claim: claim.Writable{}}
+		case fact.ID == "leader":
+			leader, _ := sim.ParseHost(fact.Value)
+			stated = claim.Is(0, claim.Leader, leader)
+		}
+
+		key := fmt.Sprint("header: ", fact.ID, " ", fact.Value, " ", fact.Rest)
+		if stated == nil || s.onScreen[key] == s.looks-1 && s.looks > 1 {
+			s.onScreen[key] = s.looks
+			continue
+		}
+		s.onScreen[key] = s.looks
+		if err := s.auditor.Check(w.Turn(), w.Now(), stated); err != nil {
+			s.fail("header "+fact.ID, "%q is false: %v", key, err)
+		}
+	}
+}
+
+// isStarting reports whether a member is about to come up, so that a write which waits for a quorum may get one.
+func (s *sitting) isStarting() bool {
+	w := s.play.Run.World()
+	for i := range w.Members() {
+		if _, starting := w.Starting(sim.Member(i + 1)); starting {
+			return true
+		}
+	}
+	return false
+}
+
+// readSuggestions makes the caption that the editor would suggest for a step that ends here, and the beat that a
+// clicker would go on to.
+func (s *sitting) readSuggestions() {
+	w := s.play.Run.World()
+	s.story.Read(w)
+	beats := s.story.Beats()
+	first := len(beats)
+	for first > 0 && beats[first-1].Chapter() == beats[len(beats)-1].Chapter() {
+		first--
+	}
+	story.Summary(beats[first:], w)
+
+	if len(w.Commanded()) == len(w.Tape()) && w.Now() == s.trial.end && w.Broken() == nil {
+		stop, _ := s.story.Upcoming(s.play.Run)
+		line := stop.Beat.Line(w)
+		_ = line.Text.And(line.Detail).String()
+	}
+}

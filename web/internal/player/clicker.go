@@ -5,21 +5,21 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 )
 
 // clicker is what a lecturer has done with a presentation clicker.
 type clicker struct {
 	moves      []move      // oldest first
-	background *beats.Stop // that the last Next has played for want of a beat
+	background *story.Stop // that the last Next has played for want of a beat
 }
 
 // move is the state before a Next or a command. Restoring it undoes the move exactly.
 type move struct {
 	run        *run.Run
-	story      *beats.Story
+	story      *story.Story
 	command    string // empty for a Next
-	background *beats.Stop
+	background *story.Stop
 	scrubbed   bool
 }
 
@@ -32,7 +32,7 @@ func (p *Player) halt() {
 	p.Hold()
 	p.Playing = false
 	p.Job = nil
-	p.readStory()
+	p.ReadStory()
 }
 
 func (p *Player) saveMove(command string) move {
@@ -98,10 +98,10 @@ func (p *Player) PreviousBeat(earliest sim.Time) bool {
 	p.halt()
 	w, c := p.Run.World(), &p.clicker
 
-	target := beats.Position{At: earliest, Turn: beats.Settled}
+	target := story.Position{At: earliest, Turn: story.Settled}
 	var told uint64 // the turn in which the beat at the target ends
 	for _, stop := range p.story.Stops() {
-		if stop.At >= earliest && stop.Before(beats.PositionOf(w)) {
+		if stop.At >= earliest && stop.Before(story.PositionOf(w)) {
 			target = stop.Position
 			told = stop.Beat.Ended().Turn
 		}
@@ -110,12 +110,12 @@ func (p *Player) PreviousBeat(earliest sim.Time) bool {
 	if last := len(c.moves) - 1; last >= 0 {
 		before := c.moves[last].run.World()
 		justGiven := c.moves[last].command != "" && before.Now() >= target.At && before.Now() == w.Now()
-		if justGiven || before.Turn() >= told && beats.PositionOf(before).Before(beats.PositionOf(w)) {
+		if justGiven || before.Turn() >= told && story.PositionOf(before).Before(story.PositionOf(w)) {
 			p.undoMoves(last)
 			return true
 		}
 	}
-	if !target.Before(beats.PositionOf(w)) {
+	if !target.Before(story.PositionOf(w)) {
 		return false
 	}
 	p.goTo(target)
@@ -162,10 +162,10 @@ func (p *Player) Return() {
 }
 
 // stepStops returns the stops within the last step of a lesson.
-func (p *Player) stepStops() []beats.Stop {
+func (p *Player) stepStops() []story.Stop {
 	p.halt()
 	first, _ := p.lastStep()
-	return p.story.StopsBetween(first, beats.PositionOf(p.Run.Head()))
+	return p.story.StopsBetween(first, story.PositionOf(p.Run.Head()))
 }
 
 // NextInStep plays the next beat of the last step, or else the rest of the step.
@@ -177,7 +177,7 @@ func (p *Player) NextInStep() {
 		}
 	}
 
-	end := beats.PositionOf(p.Run.Head())
+	end := story.PositionOf(p.Run.Head())
 	p.glideTo(end, end.At)
 	if p.glide == nil {
 		p.Skip()
@@ -189,7 +189,7 @@ func (p *Player) NextInStep() {
 // PreviousInStep goes to the previous beat of the last step, and reports whether there is one.
 func (p *Player) PreviousInStep() bool {
 	for _, stop := range slices.Backward(p.stepStops()) {
-		if stop.Before(beats.PositionOf(p.Run.World())) {
+		if stop.Before(story.PositionOf(p.Run.World())) {
 			p.goTo(stop.Position)
 			p.scrubbed = true
 			return true

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 )
 
 // A beat is played in two phases, each at a constant speed: the wait for it, in which timers run, and then the flight
@@ -19,7 +19,7 @@ const (
 type glide struct {
 	phases   []phase // the first is under way
 	shown    time.Duration
-	target   beats.Position
+	target   story.Position
 	endsStep bool
 }
 
@@ -35,7 +35,7 @@ func (g *glide) rate() int64 {
 }
 
 // glideTo starts playing up to a position. The wait ends at the instant onset.
-func (p *Player) glideTo(target beats.Position, onset sim.Time) {
+func (p *Player) glideTo(target story.Position, onset sim.Time) {
 	from := p.Run.World().Now()
 	g := &glide{target: target}
 	if onset-from > target.At-onset {
@@ -84,7 +84,7 @@ func (p *Player) FinishBeat() {
 }
 
 // goTo shows a position before it returns. One beyond the head must be no further away than beats.Upcoming looks.
-func (p *Player) goTo(target beats.Position) {
+func (p *Player) goTo(target story.Position) {
 	p.moved = true
 	head := p.Run.Head()
 	if target.ReachedBy(head) && (!p.unseen() || target.ReachedBy(p.Run.World())) {
@@ -95,11 +95,11 @@ func (p *Player) goTo(target beats.Position) {
 	for there := false; !there && !target.ReachedBy(p.Run.World()) && p.Run.World().Broken() == nil; {
 		there = p.Run.Advance(target.At, 1) // A run that follows a cluster may stop short of the target.
 		p.Watch()
-		p.readStory()
+		p.ReadStory()
 	}
 }
 
-func (p *Player) rewindTo(target beats.Position) {
+func (p *Player) rewindTo(target story.Position) {
 	// A seek to the head's own turn would also go to its instant.
 	if target.Turn < p.Run.Head().Turn() {
 		p.Run.SeekTurn(target.Turn, math.MaxInt32)

@@ -4,7 +4,7 @@ package player
 func (p *Player) AdvanceHead() (done bool) {
 	for late := p.within(JobBudget); !done && !late(); {
 		done = p.Run.AdvanceHead(Portion)
-		p.readStory()
+		p.ReadStory()
 	}
 	return done
 }

@@ -58,7 +58,7 @@ func (p *Player) within(budget time.Duration) (late func() bool) {
 func (p *Player) work(budget time.Duration) {
 	j, late := p.Job, p.within(budget)
 	for p.moved = true; !j.Work(); {
-		p.readStory()
+		p.ReadStory()
 		if p.Job != j || late() {
 			return
 		}
@@ -80,7 +80,7 @@ func (p *Player) Turns() int {
 
 // advance computes a Portion of the way to an instant, and reports whether the run cannot go any further.
 func (p *Player) advance(to sim.Time) (stopped bool) {
-	defer p.readStory()
+	defer p.ReadStory()
 	for turns, taken := p.Turns(), 0; taken < Portion; taken += turns {
 		if there := p.Run.Advance(to, turns); p.Watch() || there || p.Run.World().Broken() != nil {
 			return true

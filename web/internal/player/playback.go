@@ -91,7 +91,7 @@ func (p *Player) Pass(elapsed time.Duration) {
 			p.asked, p.had = p.asked*keep+float64(asked), p.had*keep+float64(had)
 		}
 	}
-	p.readStory()
+	p.ReadStory()
 	if b := p.Run.World().Broken(); b != nil && p.Playing {
 		p.Playing = false
 		p.Note(tr.T("The run stopped because it broke a guarantee: %s.", readings.Guarantee(b.Rule)))

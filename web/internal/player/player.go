@@ -16,7 +16,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -29,7 +29,7 @@ type Player struct {
 	stage
 	opened recording
 
-	story   *beats.Story // nil unless the host has called TellStory
+	story   *story.Story // nil unless the host has called TellStory
 	clicker clicker
 
 	Controls controls.Set

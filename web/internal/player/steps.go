@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -33,7 +33,7 @@ type steps struct {
 // checkpoint is the state before a step.
 type checkpoint struct {
 	run   *run.Run
-	story *beats.Story
+	story *story.Story
 	turn  uint64
 	since sim.Time
 	undo  func()

@@ -5,7 +5,8 @@ import (
 	"sort"
 
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/pace"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -14,20 +15,21 @@ import (
 const listedBeats = 24
 
 // TellStory makes the player collect the run's beats from now on, for Story and the clicker.
-func (p *Player) TellStory() { p.story = &beats.Story{} }
+func (p *Player) TellStory() { p.story = &story.Story{} }
 
-func (p *Player) readStory() {
+// ReadStory takes in what has happened. A host that moves the run itself calls it before the journal drops records.
+func (p *Player) ReadStory() {
 	if p.story != nil {
 		p.story.Read(p.Run.Head())
 	}
 }
 
 // copyStory returns the story to keep with a copy of the run, whose journal may be too short to tell it again.
-func (p *Player) copyStory() *beats.Story {
+func (p *Player) copyStory() *story.Story {
 	if p.story == nil {
 		return nil
 	}
-	p.readStory()
+	p.ReadStory()
 	return p.story.Clone()
 }
 
@@ -38,7 +40,7 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 	w := p.Run.World()
 	list, current := p.chapter()
 	if len(list) > 0 && list[0].Chapter().At > setupEnd {
-		s.Title = list[len(list)-1].Title()
+		s.Title = list[len(list)-1].Title().String()
 		shownFrom = 0
 	}
 
@@ -58,7 +60,7 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 			break
 		}
 
-		line := lineOf(&b, b.Chapter().At)
+		line := lineOf(w, &b, b.Chapter().At)
 		if i == current || i < current && b.Ended() == list[current].Began() {
 			line.State = wire.Current
 			s.Stale = w.Now()-b.Ended().At > pace.ElectionTimeout(w) && !p.scrubbed && p.glide == nil
@@ -75,13 +77,13 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 	}
 
 	if stop := p.clicker.background; stop != nil && (p.glide != nil || stop.At == w.Now()) {
-		return addBackground(s, &stop.Beat)
+		return addBackground(w, s, &stop.Beat)
 	}
 	return message
 }
 
 // announceRequest adapts the current beat of a real program's request to an audience that has been watching a terminal.
-func (p *Player) announceRequest(s *wire.Story, b *beats.Beat, line *wire.Beat) {
+func (p *Player) announceRequest(s *wire.Story, b *story.Beat, line *wire.Beat) {
 	const shownFor = 15 * sim.Second
 	if p.Run.World().Now()-b.Ended().At < shownFor {
 		s.Stale = false
@@ -94,8 +96,8 @@ func (p *Player) announceRequest(s *wire.Story, b *beats.Beat, line *wire.Beat) 
 }
 
 // chapter returns the beats of the chapter that is shown, and which of them has begun last.
-func (p *Player) chapter() (list []beats.Beat, current int) {
-	p.readStory()
+func (p *Player) chapter() (list []story.Beat, current int) {
+	p.ReadStory()
 	all, turn := p.story.Beats(), p.Run.World().Turn()
 	current = sort.Search(len(all), func(i int) bool { return all[i].Began().Turn > turn }) - 1
 	if current < 0 {
@@ -113,11 +115,11 @@ func (p *Player) chapter() (list []beats.Beat, current int) {
 }
 
 // addBackground makes a heartbeat or a load's request the current beat. It belongs to no command, so it has no time.
-func addBackground(s *wire.Story, b *beats.Beat) (message uint64) {
+func addBackground(w *world.World, s *wire.Story, b *story.Beat) (message uint64) {
 	for i := range s.Beats {
 		s.Beats[i].State = wire.Done
 	}
-	line := lineOf(b, 0)
+	line := lineOf(w, b, 0)
 	line.After = -1
 	line.State = wire.Current
 	s.Beats = append(s.Beats, line)
@@ -129,17 +131,17 @@ func addBackground(s *wire.Story, b *beats.Beat) (message uint64) {
 	return 0
 }
 
-func lineOf(b *beats.Beat, since sim.Time) wire.Beat {
-	words := b.Words()
+func lineOf(w *world.World, b *story.Beat, since sim.Time) wire.Beat {
+	words := b.Line(w)
 	return wire.Beat{Seq: b.Seq(), Record: b.Record(), After: int64(b.Began().At - since),
-		Text: words.Text, Detail: words.Detail, Tone: words.Tone}
+		Text: words.Text.String(), Detail: words.Detail.String(), Tone: words.Tone}
 }
 
 // ReplayBeat plays a beat again, starting from the one before it, and pauses.
 func (p *Player) ReplayBeat(seq uint64) {
 	p.halt()
 	stops := p.story.Stops()
-	i := slices.IndexFunc(stops, func(s beats.Stop) bool { return s.Beat.Seq() >= seq })
+	i := slices.IndexFunc(stops, func(s story.Stop) bool { return s.Beat.Seq() >= seq })
 	if i < 0 {
 		return
 	}

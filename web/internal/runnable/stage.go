@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/fact"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/ui/h"
@@ -135,7 +135,7 @@ func (host *Host) summarize() string {
 	s := &host.stage.summary
 	told, _ := host.play.StepStory()
 	if len(told) != s.beats {
-		template := beats.Summary(told, host.play.Run.Fact, false)
+		template := story.Summary(told, host.play.Run.World())
 		s.beats = len(told)
 		s.text, _ = fact.FillInWith(template, host.play.Run.Fact, tr.Number) // A summary names only facts that exist.
 	}

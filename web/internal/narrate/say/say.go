@@ -12,7 +12,10 @@ import (
 )
 
 // Sentence is one or more statements about a run. The zero Sentence says nothing.
-type Sentence struct{ statements []Statement }
+type Sentence struct {
+	statements []Statement
+	areClauses bool // they are joined by semicolons
+}
 
 // Statement is one template of a sentence.
 type Statement struct {
@@ -47,12 +50,21 @@ func of(s Statement) Sentence {
 	if s.Claim == nil {
 		panic("say: a sentence needs a claim: " + s.Template)
 	}
-	return Sentence{[]Statement{s}}
+	return Sentence{statements: []Statement{s}}
 }
 
 // And returns the sentence followed by another.
 func (s Sentence) And(next Sentence) Sentence {
-	return Sentence{slices.Concat(s.statements, next.statements)}
+	return Sentence{statements: slices.Concat(s.statements, next.statements)}
+}
+
+// Clauses makes one headline of several, as in "n1 votes for n2; n3 votes for n4".
+func Clauses(clauses []Sentence) (s Sentence) {
+	for _, clause := range clauses {
+		s = s.And(clause)
+	}
+	s.areClauses = true
+	return s
 }
 
 // Or returns the sentence, or another if it says nothing.
@@ -68,6 +80,27 @@ func (s Sentence) IsZero() bool { return len(s.statements) == 0 }
 
 // String returns the sentence in the current language.
 func (s Sentence) String() string {
+	if s.areClauses {
+		return strings.Join(s.texts(), "; ")
+	}
+	return strings.Join(s.texts(), " ")
+}
+
+// Closed is String for running text, where a headline needs a period too.
+func (s Sentence) Closed() string {
+	texts := s.texts()
+	if s.areClauses {
+		texts = []string{strings.Join(texts, "; ")}
+	}
+	for i, text := range texts {
+		if !strings.HasSuffix(text, ".") && !strings.HasSuffix(text, ":") {
+			texts[i] += "."
+		}
+	}
+	return strings.Join(texts, " ")
+}
+
+func (s Sentence) texts() []string {
 	texts := make([]string, len(s.statements))
 	for i, statement := range s.statements {
 		texts[i] = statement.text()
@@ -75,7 +108,7 @@ func (s Sentence) String() string {
 			listener(statement, texts[i])
 		}
 	}
-	return strings.Join(texts, " ")
+	return texts
 }
 
 func (s *Statement) text() string {

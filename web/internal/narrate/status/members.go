@@ -103,3 +103,20 @@ func (s *Status) Strangers() say.Hosts {
 func (s *Status) membership() []raft.ID {
 	return slices.Concat(s.authority.Conf().Voters, s.authority.Conf().Learners)
 }
+
+func (s *Status) isStarting(m *etcd.Member) bool {
+	_, starting := s.w.Starting(s.host(m))
+	return starting
+}
+
+// HasWipedMember reports whether a member of the cluster has had its data deleted.
+func (s *Status) HasWipedMember() bool {
+	return slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool {
+		isExpected := len(s.membership()) == 0 || slices.ContainsFunc(s.membership(), func(id raft.ID) bool {
+			return say.HostOf(id) == s.host(m)
+		})
+		return isExpected && isWiped(m)
+	})
+}
+
+func isWiped(m *etcd.Member) bool { return m.Incarnation() > 0 && m.Directory().Empty() }

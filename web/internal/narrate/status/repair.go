@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -94,16 +95,15 @@ func (s *Status) repairProcesses(r *repair) {
 	var paused, down, awaited, wiped say.Hosts
 	for _, id := range s.membership() {
 		h := say.HostOf(id)
-		_, isStarting := s.w.Starting(h)
 		switch m := s.member(h); {
 		case m.Up() && m.Paused():
 			paused = paused.With(h)
 		case m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
 			r.isManual = true
-		case m.Up(), isStarting:
+		case m.Up(), s.isStarting(m):
 		case m.ID() == id:
 			down = down.With(h)
-		case m.Incarnation() > 0 && m.Directory().Empty():
+		case isWiped(m):
 			wiped = wiped.With(h)
 		default:
 			awaited = awaited.With(h)
@@ -157,11 +157,34 @@ func (s *Status) repairDatabase(r *repair) {
 	}
 	// Maintenance needs a quorum and every member, and when those are back is not known here.
 	r.isManual = r.isManual || len(r.commands) > 0 || s.Leader == 0
+	s.stopLoads(r)
 	s.freeSpace(r, largest)
 	if isAlarmed {
 		r.add(say.That(alarm(api.AlarmNoSpace), "Disarm the alarm."), "alarm disarm")
+	} else {
+		r.add(say.That(claim.Not{Claim: alarm(api.AlarmNoSpace)}, "If the alarm has been raised by then, disarm it."),
+			"alarm disarm")
 	}
 }
+
+// stopLoads keeps the database from filling up again. The home page's load is too light to matter.
+func (s *Status) stopLoads(r *repair) {
+	var loaded claim.All
+	var commands []string
+	for _, c := range s.w.Clients() {
+		load := workload.LoadOf(s.w.Console().Workloads(c.Host))
+		if !load.Off() && load.Update == "" {
+			loaded = append(loaded, claim.Has(c.Host, claim.Loaded))
+			commands = append(commands, fmt.Sprint("load off --client ", c.Host))
+		}
+	}
+	if commands != nil {
+		r.add(say.That(loaded, "Stop the load."), commands...)
+	}
+}
+
+// compactAll is the line from etcd's documentation, which asks for the current revision first.
+const compactAll = `shell 'etcdctl compaction --physical $(etcdctl endpoint status -w json | jq .[0].Status.header.revision)'`
 
 // freeSpace adds only the steps that are still needed to get a file below its quota.
 func (s *Status) freeSpace(r *repair, m *etcd.Member) {
@@ -170,14 +193,12 @@ func (s *Status) freeSpace(r *repair, m *etcd.Member) {
 		return
 	}
 
-	revision := store.Revision()
 	if !hasRoom(store.SizeInUse(), quota) {
 		inUse := claim.AtLeast(h, claim.InUse, roomy(quota))
 		if !hasRoom(compactedSize(store), quota) {
 			r.add(say.That(inUse, "Delete keys that you do not need."), `del "" --prefix`)
-			revision++
 		}
-		r.add(say.That(inUse, "Compact the history."), fmt.Sprint("compaction ", revision, " --physical"))
+		r.add(say.That(inUse, "Compact the history."), compactAll)
 	}
 	r.add(say.That(claim.AtLeast(h, claim.FileSize, roomy(quota)), "Defragment every member."),
 		"defrag --cluster --command-timeout=2m")

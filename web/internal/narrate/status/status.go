@@ -37,6 +37,7 @@ const (
 	LeaderPaused
 	Electing
 	FirstElection
+	Starting // members whose processes will bring the quorum back
 	NoQuorum
 	Founding // under hosts=, the user has yet to start enough members
 	Stopped
@@ -72,7 +73,7 @@ func (s *Status) CannotWrite() bool { return s.Condition >= NoSpace }
 // IsChanging reports whether the condition will end by itself in a moment.
 func (s *Status) IsChanging() bool {
 	switch s.Condition {
-	case Unsettled, LeaderCutOff, LeaderPaused, Electing, FirstElection:
+	case Unsettled, LeaderCutOff, LeaderPaused, Electing, FirstElection, Starting:
 		return true
 	}
 	return false
@@ -82,7 +83,7 @@ func (s *Status) IsChanging() bool {
 func Of(w *world.World) *Status {
 	s := &Status{w: w, authority: readings.Authority(w)}
 	conf := s.authority.Conf()
-	s.Voters = voterCount(w, conf)
+	s.Voters = VoterCount(w)
 	s.Quorum = s.Voters/2 + 1
 	s.HasLearners = len(conf.Learners) > 0
 
@@ -108,7 +109,9 @@ func Of(w *world.World) *Status {
 	return s
 }
 
-func voterCount(w *world.World, conf raft.ConfState) int {
+// VoterCount returns how many members count toward the quorum.
+func VoterCount(w *world.World) int {
+	conf := readings.Authority(w).Conf()
 	if len(conf.Voters) > 0 || slices.ContainsFunc(w.Members(), (*etcd.Member).Up) {
 		return len(conf.Voters)
 	}
@@ -120,7 +123,10 @@ func voterCount(w *world.World, conf raft.ConfState) int {
 
 func (s *Status) diagnose() (Condition, say.Hosts) {
 	w, leader := s.w, s.w.Leader()
+	starting := s.among(s.hostsOf(w.Members()), s.isStarting)
 	switch {
+	case s.Connected < s.Quorum && starting != 0:
+		return Starting, starting
 	case !s.hasAppeared():
 		return Unstarted, 0
 	case !slices.ContainsFunc(w.Members(), (*etcd.Member).Up):
@@ -186,14 +192,14 @@ func (s *Status) diagnoseLeader(leader *etcd.Member) (Condition, say.Hosts) {
 func (s *Status) isUnsettled(leader *etcd.Member, reached say.Hosts) bool {
 	node := leader.Node()
 	followers := s.among(reached, func(m *etcd.Member) bool {
-		return m.Node().Lead() == leader.ID() && m.Node().Term() == node.Term()
+		return m.Node().Lead() == leader.ID() && m.Node().Term() == node.Term() && !m.Stopping()
 	})
 	// A member in a later term deposes the leader with its first reply, even over a link that works only one way.
 	rivals := s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool {
 		isHeard := !readings.Blocked(s.w, s.host(m), s.Leader) && !readings.InOtherCluster(leader, m)
 		return runs(m) && isHeard && m.Node().Term() > node.Term() && leader.Knows(m.ID())
 	})
-	return followers.Len() < s.Quorum || rivals != 0 || node.Transferee() != raft.None
+	return followers.Len() < s.Quorum || rivals != 0 || leader.Stopping() || node.Transferee() != raft.None
 }
 
 // isFar reports whether a round trip between two members takes longer than the heartbeat interval.

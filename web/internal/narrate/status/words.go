@@ -54,6 +54,10 @@ func (s *Status) WritesLine() say.Line {
 			With(say.That(alarm, "etcd raises it when one member's data differs from the others'."))
 	case StalledDisk:
 		return s.stalledLine()
+	case Starting:
+		tooFew := claim.All{s.each(claim.Starting), claim.AtMost(s.Authority(), claim.Connected, s.Quorum-1)}
+		return say.Plural(tooFew, s.Culprits.Len(), "There is no quorum, and %v is still starting.",
+			"There is no quorum, and %v are still starting.", s.Culprits).Bad()
 	case NoQuorum:
 		return s.noQuorumLine()
 	case Founding, Stopped, Unstarted:
@@ -172,6 +176,9 @@ func (s *Status) stalledLine() say.Line {
 
 func (s *Status) noQuorumLine() say.Line {
 	stuck := claim.All{claim.Stuck{}, s.Sized()}
+	if s.w.Config().Hosts != "" { // systemd or the kubelet may start a member again.
+		stuck = claim.All{unwritable, s.Sized()}
+	}
 	if s.Running < s.Quorum {
 		running := claim.All{stuck, claim.Is(s.Authority(), claim.RunningVoters, s.Running)}
 		if s.Running == 0 {

@@ -52,7 +52,9 @@ func summarize(f *wire.Frame) health {
 		s.details[0] = warning.Value
 	}
 	hosts := facts["hosts"]
-	switch writable := facts["writes"].Tone == wire.Good; {
+	// A leader that has just won has yet to be followed, which is too brief to call the cluster degraded.
+	writable := facts["writes"].Tone == wire.Good || facts["writes"].Tone == wire.Warn
+	switch {
 	case facts["rules"].Tone == wire.Bad:
 		s.word = tr.T("Safety violation")
 	case f.Run.Unstarted:

@@ -34,6 +34,9 @@ func (a *Announcer) Sentence(now int64, f *wire.Frame, stepped bool) string {
 		a.last, a.beat = now, beat
 		return tr.Clock(f.Playback.Now) + ": " + f.Caption.Text
 	}
+	if f.Story.Stale { // The steps are over, so the answer comes next.
+		beat = verdictWords(f)
+	}
 	pausedAtBeat := !f.Playback.Playing && len(f.Story.Beats) > 0
 	if beat == a.beat || !pausedAtBeat && now-a.last < announceEvery {
 		return ""
@@ -57,6 +60,16 @@ func currentWords(f *wire.Frame) string {
 		sentences = append(sentences, strings.TrimSpace(b.Text+". "+b.Detail))
 	}
 	return strings.Join(sentences, " ")
+}
+
+// verdictWords leaves out the details, which have times and counts that keep changing.
+func verdictWords(f *wire.Frame) string {
+	v := &f.Story.Verdict
+	sentences := []string{v.Headline.Text}
+	for _, x := range v.Findings {
+		sentences = append(sentences, strings.TrimSuffix(x.Text, ".")+".")
+	}
+	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
 // guide returns the user's next task, once, after the result of the one before.

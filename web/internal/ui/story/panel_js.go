@@ -1,7 +1,7 @@
 package story
 
 import (
-	"cmp"
+	"fmt"
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/ui"
@@ -20,7 +20,7 @@ type Panel struct {
 	unfolded   bool      // the user has opened the list below the stage
 	layout     string    // as the style sheet knows it
 	current    wire.Beat // as it was last scrolled into view
-	outcome    int       // the length of the text below the list at that time
+	outcome    int       // the length of the text above the list at that time
 }
 
 // besideWidth is the least width of a page that has the story beside the stage. story-panel.css has it too.
@@ -68,9 +68,9 @@ func (p *Panel) Paint(f *wire.Frame, own picture.Caption) {
 	p.env.Paint("story", Of(f, own))
 	p.env.Paint("story-foot", Foot(f, listed, p.OffersEvents))
 
-	// A longer outcome leaves the list less room.
+	// A longer verdict leaves the list less room.
 	now := Current(f)
-	outcome := len(cmp.Or(own.Text+own.Next, f.Story.Outcome+f.Story.Advice))
+	outcome := len(own.Text + own.Next + fmt.Sprint(f.Story.Verdict))
 	if listed && len(now) > 0 && (now[len(now)-1] != p.current || outcome > p.outcome) {
 		p.current = now[len(now)-1]
 		p.outcome = outcome

@@ -1,8 +1,9 @@
-// Package story is the panel beside the stage: the view's actions, the beats since the last command, and the outcome.
+// Package story is the panel beside the stage: the view's actions, the verdict, and the beats since the last command.
 // On a projector, it is the current beat and the lecturer's buttons.
 package story
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -31,7 +32,7 @@ func Of(f *wire.Frame, own picture.Caption) []h.Node {
 	}
 	return h.List(h.El("div", h.Key("chapter"), h.Class(class),
 		h.If(s.Title != "", h.El("h2", h.Key("title"), widget.WholeFlags(s.Title))),
-		list(f), outcome(f, own), tour(f)))
+		verdict(f, own), list(f), outcome(f, own), tour(f)))
 }
 
 // Current returns the beats of the moment that is shown.
@@ -76,12 +77,15 @@ func elapsed(t sim.Time) string {
 	switch {
 	case t == 0:
 		return "0 s"
+	case t < sim.Millisecond:
+		return "<1 ms"
 	case t >= sim.Second && t < 10*sim.Second:
 		return tr.Clock(t)
 	}
 	return tr.Span(t)
 }
 
+// outcome is the verdict in one line, for where the beats are not listed.
 func outcome(f *wire.Frame, own picture.Caption) h.Node {
 	text, advice := f.Story.Outcome, f.Story.Advice
 	if own.Text != "" {
@@ -89,9 +93,7 @@ func outcome(f *wire.Frame, own picture.Caption) h.Node {
 	} else if f.Lesson.ID != "" { // The lesson says what to do next.
 		advice = ""
 	}
-	if p := &f.Playback; p.Working != "" && p.Playing && f.Lesson.ID == "" {
-		advice = tr.T("Fast-forwarding (%s). Press Pause to stop here.", p.Working)
-	}
+	advice = cmp.Or(fastForward(f), advice)
 	return h.El("div", h.Key("outcome"), h.Class("story-outcome"), h.El("p", h.If(own.Bad, h.Class("bad")), text),
 		h.If(advice != "", h.El("p", h.Class("advice"), advice)))
 }

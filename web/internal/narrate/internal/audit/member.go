@@ -135,6 +135,11 @@ func isRaft(r *journal.Record, kind raft.EventKind) bool {
 
 func init() {
 	register(measure)
+	register(func(m *moment, c claim.AheadOf) error {
+		node := m.Members()[c.Member.Number()-1].Node()
+		isAhead := node.LastTerm() > c.LastTerm || node.LastTerm() == c.LastTerm && node.LastIndex() > c.LastIndex
+		return unless(isAhead, "its log ends at %d, in term %d", node.LastIndex(), node.LastTerm())
+	})
 	register(func(m *moment, c claim.Off) error {
 		return unless(m.Off().Has(c.Rule) || !m.Uses(c.Rule), "%v is on", c.Rule)
 	})
@@ -174,6 +179,7 @@ func measureMachines() {
 		}
 		return n
 	}
+	ofRun[claim.Loaded] = func(s subject) int64 { return bit(len(s.w.Console().Workloads(s.host)) > 0) }
 	ofRun[claim.Paused] = func(s subject) int64 {
 		if s.host.IsServer() {
 			_, paused := s.w.Console().Server(s.host)
@@ -231,6 +237,10 @@ func measureRaft() {
 	ofProcess[claim.Match] = func(s subject) int64 {
 		progress, _ := s.Node().ProgressOf(s.w.Members()[sim.Host(s.at).Number()-1].ID())
 		return int64(progress.Match)
+	}
+	ofMachine[claim.Logs] = func(s subject) int64 { return bit(holders(s.w, uint64(s.at))&s.host.Bit() != 0) }
+	ofProcess[claim.QuorumHas] = func(s subject) int64 {
+		return bit(2*ofProcess[claim.Confirmed](s) > int64(len(s.Conf().Voters)))
 	}
 	ofProcess[claim.Confirmed] = func(s subject) (n int64) {
 		for _, id := range s.Conf().Voters {

@@ -106,8 +106,18 @@ func writable(m *moment, c claim.Writable) error {
 		case !p.succeeded:
 			return errors.New("a write to each member failed")
 		}
-		return unless(!p.elected, "a write succeeded only after an election")
+		return unless(!p.elected || hasWorkingLeader(m.World), "a write succeeded only after an election")
 	})
+}
+
+// hasWorkingLeader excuses an election that overtakes a write, as one can whenever some member's timer is about to expire.
+func hasWorkingLeader(w *world.World) bool {
+	h := actingLeader(w)
+	if h == 0 {
+		return false
+	}
+	leader := w.Members()[h.Number()-1]
+	return !leader.Disk().Stalled && 2*connected(subject{Member: leader, w: w, host: h}) > int64(len(leader.Conf().Voters))
 }
 
 // stuck keeps sending writes for long enough to have several elections.
@@ -127,10 +137,13 @@ func stuck(m *moment, c claim.Stuck) error {
 func outage(m *moment, c claim.Outage) error {
 	return m.auditor.moments[0].once(fmt.Sprint(c), func() error {
 		for _, at := range []sim.Time{c.From, c.From + c.Lasted/2, c.From + c.Lasted*9/10} {
-			p := newProber(m.auditor.endOf(at))
+			then := m.auditor.endOf(at)
+			p := newProber(then)
 			p.send(0)
 			p.wait(c.From + c.Lasted - at)
-			if p.succeeded {
+			// A leader whose disk has stalled keeps its office until a write blocks it, so the probe itself ends that.
+			isForced := p.elected && then.Leader() != nil && then.Leader().Disk().Stalled
+			if p.succeeded && !isForced {
 				return fmt.Errorf("a write that was sent at %v succeeded at %v", at, p.w.Now())
 			}
 		}
@@ -138,7 +151,35 @@ func outage(m *moment, c claim.Outage) error {
 	})
 }
 
+// outages also makes sure that none of them ended later than it says.
+func outages(m *moment, c claim.Outages) error {
+	var total sim.Time
+	for _, o := range c.Each {
+		total += o.Lasted
+		hadLeader := m.auditor.moments[0].once(fmt.Sprint("ends", o), func() error {
+			return unless(m.auditor.hadLeaderAt(o.From+o.Lasted), "there was no leader when the outage ended")
+		})
+		if err := errors.Join(outage(m, o), hadLeader); err != nil {
+			return err
+		}
+	}
+	return unless(total == c.Total, "the outages add up to %v", total)
+}
+
+// hadLeaderAt reports whether a leader could reach a quorum after some turn of an instant.
+func (a *Auditor) hadLeaderAt(at sim.Time) bool {
+	w := a.endOf(at - 1).World
+	for there := false; !there && w.Broken() == nil; {
+		there = w.Advance(at, 1)
+		if hasWorkingLeader(w) {
+			return true
+		}
+	}
+	return false
+}
+
 func init() {
+	register(outages)
 	register(writable)
 	register(stuck)
 	register(outage)

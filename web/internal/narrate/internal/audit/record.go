@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
@@ -51,7 +52,7 @@ func recorded(m *moment, c claim.Recorded) error {
 		hosts = append(hosts, r.Packet.From, r.Packet.To)
 	}
 	for _, h := range c.Hosts {
-		if !slices.Contains(hosts, h) {
+		if h != 0 && !slices.Contains(hosts, h) {
 			return fmt.Errorf("record %d is not about %v", c.Seq, h)
 		}
 	}
@@ -100,4 +101,10 @@ func gave(m *moment, c claim.Gave) error {
 func init() {
 	register(recorded)
 	register(gave)
+	register(func(m *moment, c claim.KubeCall) error {
+		p := m.record(c.Record).Packet
+		x, _ := p.Payload.(*kubeapi.Request)
+		isSuch := x != nil && x.Verb == c.Verb && x.Resource == c.Resource && x.Sub == c.Sub
+		return unless(isSuch && p.To == c.Server, "the message is: %s", p.Label())
+	})
 }

@@ -258,6 +258,14 @@ func inLogs(m *moment, c claim.InLogs) error {
 func init() {
 	register(asked)
 	register(answered)
+	register(func(m *moment, c claim.Compared) error {
+		op, err := operation(m.World, c.Request)
+		if err != nil {
+			return err
+		}
+		reply, isTxn := op.Response.Body.(api.TxnReply)
+		return unless(isTxn && reply.Succeeded == c.Held, "the response is %+v", op.Response.Body)
+	})
 	register(saved)
 	register(gone)
 	register(nothingLost)
@@ -272,7 +280,7 @@ func init() {
 		if !member.Up() {
 			return errUndecidable
 		}
-		_, found, _ := member.Store().Get(c.Key, 0)
-		return unless(found, "%v does not have %q", c.Member, c.Key)
+		kv, found, _ := member.Store().Get(c.Key, 0)
+		return unless(found && kv.ModRevision > c.After, "%v does not have %q", c.Member, c.Key)
 	})
 }

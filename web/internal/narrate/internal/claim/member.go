@@ -1,5 +1,19 @@
 package claim
 
+import (
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+)
+
+// AheadOf holds if a member's log is more up to date than one with some last entry.
+type AheadOf struct {
+	Member    sim.Host
+	LastIndex raft.Index
+	LastTerm  raft.Term
+}
+
+func (AheadOf) isClaim() {}
+
 // The quantities of a member's machine.
 const (
 	Up          Quantity = "up"
@@ -27,7 +41,9 @@ const (
 	EntryTerm     Quantity = "term of the entry at"     // 0 if it has none there
 	Match         Quantity = "match index of the host"  // as a leader knows it
 	Confirmed     Quantity = "voters with the entry at" // likewise
-	Voters        Quantity = "voters"                   // in the membership that it knows, like the next three
+	QuorumHas     Quantity = "a quorum has acknowledged the entry at"
+	Logs          Quantity = "has in its log the request"
+	Voters        Quantity = "voters" // in the membership that it knows, like the next three
 	Learners      Quantity = "learners"
 	Quorum        Quantity = "quorum"
 	IsVoter       Quantity = "counts as a voter the host"
@@ -62,8 +78,9 @@ const (
 	Now           Quantity = "time"
 )
 
-// The quantities of any machine's links.
+// The quantities of any machine.
 const (
 	Reaches        Quantity = "can send to the host"
+	Loaded         Quantity = "runs a load"
 	MembersReached Quantity = "members that it can exchange messages with"
 )

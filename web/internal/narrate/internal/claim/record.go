@@ -1,6 +1,7 @@
 package claim
 
 import (
+	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -23,5 +24,15 @@ type Gave struct {
 	Numbers []int64
 }
 
+// KubeCall holds if a record is the sending of such a request to an API server.
+type KubeCall struct {
+	Record   uint64
+	Server   sim.Host
+	Verb     kubeapi.Verb
+	Resource kubeapi.Resource
+	Sub      string
+}
+
+func (KubeCall) isClaim() {}
 func (Recorded) isClaim() {}
 func (Gave) isClaim()     {}

@@ -5,7 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// Writable holds if a write that is sent now succeeds, and does not have to wait for a new leader. Via limits the
+// Writable holds if a write that is sent now succeeds, and not just because a failed leader is replaced. Via limits the
 // members that it is sent to.
 type Writable struct{ Via sim.Set }
 
@@ -14,6 +14,12 @@ type Stuck struct{ Via sim.Set }
 
 // Outage holds if the cluster could not write for some time from an instant on.
 type Outage struct{ From, Lasted sim.Time }
+
+// Outages holds if each of some outages does, if they add up to a total, and if the cluster had a leader after each.
+type Outages struct {
+	Each  []Outage
+	Total sim.Time
+}
 
 // NothingLost holds if the cluster still has every write that it has acknowledged.
 type NothingLost struct{}
@@ -34,6 +40,12 @@ type Answered struct {
 	Took    sim.Time
 	Numbers []int64 // each is in the response: its revision, a count or a TTL
 	Value   string  // the first that a read has returned
+}
+
+// Compared holds if a transaction's response says whether its comparisons held.
+type Compared struct {
+	Request uint64
+	Held    bool
 }
 
 // Saved holds if a request has changed the store at a revision, and if that survives a crash of every member.
@@ -61,10 +73,11 @@ type InLogs struct {
 // Gone holds if the cluster no longer has a change that a request once made.
 type Gone struct{ Request uint64 }
 
-// HasKey holds if a member's store has a key.
+// HasKey holds if a member's store has a key that was last written after a revision.
 type HasKey struct {
 	Member sim.Host
 	Key    string
+	After  int64
 }
 
 func (Writable) isClaim()    {}
@@ -80,3 +93,5 @@ func (Possible) isClaim()    {}
 func (InLogs) isClaim()      {}
 func (Gone) isClaim()        {}
 func (HasKey) isClaim()      {}
+func (Compared) isClaim()    {}
+func (Outages) isClaim()     {}

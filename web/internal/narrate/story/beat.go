@@ -1,4 +1,4 @@
-// Package beats turns a run's journal into a story. A beat is what a teacher would say in one sentence, such as "n3
+// Package story turns a run's journal into a story. A beat is what a teacher would say in one sentence, such as "n3
 // votes for n2". The story list, the clicker and the screen reader all use them.
 //
 // The hundred or so records that follow a crash of the leader make five beats:
@@ -14,8 +14,8 @@
 //
 // Beats depend only on the records, and not on when they are read. They are put into words only when they are shown.
 //
-// Reading order: beat.go, story.go, knowledge.go, select.go, stops.go, words.go.
-package beats
+// Reading order: beat.go, story.go, focus.go, select.go, stops.go, words.go.
+package story
 
 import (
 	"cmp"
@@ -26,7 +26,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/internal/base/order"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 )
 
 // kind says what a beat is about.
@@ -42,10 +42,12 @@ const (
 	campaigned
 	voted // for or against any candidate of a term
 	votedTwice
-	ignored
+	ignored  // a request for votes, by a member that has a leader
+	outdated // a message of an earlier term
 	elected
 	steppedDown
-	followed
+	handedOver
+	followedLeader
 
 	requested
 	moreWrites // of real programs, which the story does not follow
@@ -54,8 +56,8 @@ const (
 	appended
 	withheld // a quorum has an entry of an earlier term, which does not commit it
 	committed
+	replicated // all of a folded request's way to its commit
 	learnedCommit
-	readConfirmed
 	answered
 	notified
 
@@ -82,7 +84,7 @@ const (
 // groups reports whether the records of several members can share a beat.
 func (k kind) groups() bool {
 	switch k {
-	case unreached, atMember, campaigned, voted, ignored, followed, appended, learnedCommit, notified,
+	case unreached, atMember, campaigned, voted, ignored, outdated, followedLeader, appended, learnedCommit, notified,
 		rejected, backedUp, caughtUp, logCompacted:
 		return true
 	}
@@ -95,10 +97,10 @@ func (k kind) replaces(earlier kind) bool {
 	switch earlier {
 	case commanded:
 		return k != unreached
-	case followed:
+	case followedLeader:
 		return k == appended || k == rejected || k == truncated
 	case caughtUp, withheld:
-		return k == committed || k == withheld
+		return k == committed || k == replicated || k == withheld
 	}
 	return false
 }
@@ -106,7 +108,7 @@ func (k kind) replaces(earlier kind) bool {
 // isDetail reports whether a long story still makes sense without beats of this kind.
 func (k kind) isDetail() bool {
 	switch k {
-	case unreached, ignored, followed, forwarded, learnedCommit, readConfirmed, backedUp, caughtUp:
+	case unreached, ignored, outdated, followedLeader, forwarded, learnedCommit, backedUp, caughtUp:
 		return true
 	}
 	return false
@@ -134,7 +136,7 @@ type part struct {
 	journal.Record
 	subject sim.Host // the machine that it is about
 	detail  uint64   // tells apart the parts about one subject, such as the index of an entry
-	known   knowledge
+	focus   focus
 }
 
 // Beat is one line of a story.
@@ -150,9 +152,8 @@ type flight struct{ sent, midway sim.Time }
 
 // Chapter is the beats from one command to the next.
 type Chapter struct {
-	At       sim.Time
-	Command  script.Command // nil at the start of the run, and for a real program's request
-	onLeader bool           // the command was aimed at the leader
+	At      sim.Time
+	Command script.Command // nil at the start of the run, and for a real program's request
 
 	request *client.Operation
 }
@@ -197,7 +198,7 @@ func (b *Beat) Record() uint64 { return b.decisive().Seq }
 // Message returns the message whose arrival or loss the beat tells, or nil.
 func (b *Beat) Message() *journal.Packet {
 	p := b.decisive()
-	return cmp.Or(p.Packet, p.known.turn.received)
+	return cmp.Or(p.Packet, p.focus.turn.received)
 }
 
 // Onset returns when the wait for the beat ends: when the message that causes it is sent, if there is one.
@@ -206,8 +207,8 @@ func (b *Beat) Onset() sim.Time {
 	switch {
 	case b.topic.kind == backgroundRequest:
 		return p.Client.Operation.Call
-	case p.known.turn.received != nil:
-		return p.known.turn.received.Sent
+	case p.focus.turn.received != nil:
+		return p.focus.turn.received.Sent
 	}
 	return p.At
 }
@@ -223,27 +224,36 @@ func (b Beat) Until(turn uint64) Beat {
 // Repeats reports whether the beat is the same member's next attempt at an election.
 func (b *Beat) Repeats(previous *Beat) bool {
 	return b.topic.kind == campaigned && previous.topic.kind == campaigned &&
-		slices.Equal(b.subjects(), previous.subjects())
+		b.subjects() == previous.subjects()
 }
 
 // only returns the beat with just the Raft events of one kind.
 func (b *Beat) only(wanted raft.EventKind) *Beat {
-	return b.where(func(e *raft.Event) bool { return e.Kind == wanted })
+	return b.where(func(p *part) bool { return p.Member.Raft.Kind == wanted })
 }
 
-func (b *Beat) where(wanted func(*raft.Event) bool) *Beat {
+func (b *Beat) where(wanted func(*part) bool) *Beat {
 	some := *b
-	some.parts = slices.DeleteFunc(slices.Clone(b.parts), func(p part) bool { return !wanted(&p.Member.Raft) })
+	some.parts = slices.DeleteFunc(slices.Clone(b.parts), func(p part) bool { return !wanted(&p) })
 	return &some
 }
 
-// subjects returns the machines that the beat is about, in order.
-func (b *Beat) subjects() (hosts []sim.Host) {
-	for i := range b.parts {
-		hosts = append(hosts, b.parts[i].subject)
+// byRaft divides the beat by something in its Raft events, in the order of first appearance.
+func (b *Beat) byRaft(key func(*raft.Event) uint64) (groups []*Beat) {
+	for rest := b; len(rest.parts) > 0; {
+		k := key(&rest.first().Member.Raft)
+		groups = append(groups, rest.where(func(p *part) bool { return key(&p.Member.Raft) == k }))
+		rest = rest.where(func(p *part) bool { return key(&p.Member.Raft) != k })
 	}
-	order.Ascending(hosts)
-	return slices.Compact(hosts)
+	return groups
+}
+
+// subjects returns the machines that the beat is about.
+func (b *Beat) subjects() (hosts say.Hosts) {
+	for i := range b.parts {
+		hosts = hosts.With(b.parts[i].subject)
+	}
+	return hosts
 }
 
 // about returns the first and the last part about a machine.

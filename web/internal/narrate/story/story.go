@@ -1,4 +1,4 @@
-package beats
+package story
 
 import (
 	"slices"
@@ -20,7 +20,7 @@ const (
 // Story is the beats of one branch of a run. Its zero value is empty.
 type Story struct {
 	beats []Beat
-	known knowledge
+	focus focus
 	next  uint64 // the first record that has not been read
 
 	head     *world.World  // that was read last; only its identity is used
@@ -88,7 +88,7 @@ func (s *Story) forgetFrom(at sim.Time) {
 	s.beats = slices.DeleteFunc(s.beats, func(b Beat) bool { return undone(b.parts[0]) })
 	last := s.last()
 	if last == nil {
-		s.known = knowledge{}
+		s.focus = focus{}
 		s.next = 0
 		return
 	}
@@ -97,7 +97,7 @@ func (s *Story) forgetFrom(at sim.Time) {
 	if last.caused.sent >= at {
 		last.caused = flight{}
 	}
-	s.known = last.last().known
+	s.focus = last.last().focus
 	s.next = last.last().Seq + 1
 }
 
@@ -113,16 +113,16 @@ func (s *Story) tell(r *journal.Record, t topic, subject sim.Host, detail uint64
 	if s.hasTold(t, subject, detail) {
 		return
 	}
-	if s.known.chapter == nil {
-		s.known.chapter = &Chapter{}
+	if s.focus.chapter == nil {
+		s.focus.chapter = &Chapter{}
 	}
-	p := part{Record: *r, subject: subject, detail: detail, known: s.known}
+	p := part{Record: *r, subject: subject, detail: detail, focus: s.focus}
 
 	if b := s.last(); b != nil && b.first().Turn == r.Turn && t.kind.replaces(b.topic.kind) &&
 		cmdtext.Starter(b.first().Command) == "" {
 		s.beats = s.beats[:len(s.beats)-1]
 	}
-	if b := s.last(); b != nil && b.topic == t && t.kind.groups() && b.chapter == s.known.chapter && s.isOpen(b, r.At) {
+	if b := s.last(); b != nil && b.topic == t && t.kind.groups() && b.chapter == s.focus.chapter && s.isOpen(b, r.At) {
 		b.extend(p)
 		return
 	}
@@ -130,7 +130,7 @@ func (s *Story) tell(r *journal.Record, t topic, subject sim.Host, detail uint64
 	if len(s.beats) == maxBeats {
 		s.beats = slices.Delete(s.beats, 0, maxBeats/2)
 	}
-	s.beats = append(s.beats, Beat{topic: t, parts: []part{p}, chapter: s.known.chapter})
+	s.beats = append(s.beats, Beat{topic: t, parts: []part{p}, chapter: s.focus.chapter})
 }
 
 // isOpen reports whether a record at some time could still join the last beat.
@@ -139,7 +139,7 @@ func (s *Story) isOpen(last *Beat, at sim.Time) bool { return at-last.last().At 
 func (s *Story) hasTold(t topic, subject sim.Host, detail uint64) bool {
 	for i := len(s.beats) - 1; i >= max(0, len(s.beats)-repeatReach); i-- {
 		b := &s.beats[i]
-		if b.chapter != s.known.chapter {
+		if b.chapter != s.focus.chapter {
 			break
 		}
 		for k := 0; b.topic == t && k < len(b.parts); k++ {

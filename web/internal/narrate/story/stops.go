@@ -1,4 +1,4 @@
-package beats
+package story
 
 import (
 	"math"
@@ -109,26 +109,27 @@ const (
 	lookAhead      = 65 * sim.Second
 	lookAheadTurns = 30_000
 	turnsPerRead   = 32
+	slowestLoad    = 3 * sim.Second // between two of its requests
 )
 
 // Upcoming returns the stop of the next beat after the moment that a run shows. It computes the future on a clone, if
 // it has to. When no beat is coming, the subject is whatever goes on in the background, and told is false.
 func (s *Story) Upcoming(r *run.Run) (stop Stop, told bool) {
-	scout, story := r.Head().Clone(), s.Clone()
+	scout, ahead := r.Head().Clone(), s.Clone()
 	turn := r.World().Turn()
 	limit := scout.Now() + lookAhead
 	if pending := scout.Tape()[len(scout.Commanded()):]; len(pending) > 0 {
 		limit = pending[0].At + lookAhead
 	}
 
-	for turns := 0; turns < lookAheadTurns && !story.isCompleteAfter(turn); turns += turnsPerRead {
+	for turns := 0; turns < lookAheadTurns && !ahead.isCompleteAfter(turn); turns += turnsPerRead {
 		ended := scout.Advance(limit, turnsPerRead) || scout.Broken() != nil
-		story.Read(scout)
+		ahead.Read(scout)
 		if ended {
 			break
 		}
 	}
-	for _, stop := range story.Stops() {
+	for _, stop := range ahead.Stops() {
 		if stop.Beat.Ended().Turn > turn {
 			return stop, true
 		}
@@ -153,7 +154,7 @@ func (s *Story) isCompleteAfter(turn uint64) bool {
 // background returns a stop at the next response to a load, or else at the next heartbeat. It advances the world.
 func background(w *world.World) Stop {
 	stop := waitUntil(w.Now() + pace.ElectionTimeout(w))
-	limit := w.Now() + loadPause
+	limit := w.Now() + slowestLoad
 	for seq := w.Journal().Next(); w.Now() < limit && w.Step(); {
 		for ; seq < w.Journal().Next(); seq++ {
 			switch r := w.Journal().At(seq); {

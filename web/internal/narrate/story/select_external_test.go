@@ -1,4 +1,4 @@
-package beats
+package story
 
 import (
 	"math"

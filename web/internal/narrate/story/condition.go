@@ -1,4 +1,4 @@
-package beats
+package story
 
 import (
 	"fmt"
@@ -20,7 +20,7 @@ func (b *Beat) Condition() string {
 		return fmt.Sprintf("%v.role == follower", p.Where)
 	case b.topic.kind == proposed, b.topic.kind == appended:
 		return fmt.Sprintf("%v.last == %d", p.Where, e.Last)
-	case b.topic.kind == committed, b.topic.kind == learnedCommit:
+	case b.topic.kind == committed, b.topic.kind == replicated, b.topic.kind == learnedCommit:
 		return fmt.Sprintf("%v.commit >= %d", p.Where, e.Last)
 	case b.topic.kind == answered:
 		return "done"

@@ -1,4 +1,4 @@
-package beats
+package story
 
 import (
 	"fmt"
@@ -17,7 +17,8 @@ import (
 
 func transcript(s *Story) (lines []string) {
 	for _, stop := range s.Stops() {
-		lines = append(lines, fmt.Sprint(stop.Position, stop.Beat.Title(), stop.Beat.Words()))
+		line := stop.Beat.Line(s.head)
+		lines = append(lines, fmt.Sprint(stop.Position, stop.Beat.Title(), line.Text, line.Detail))
 	}
 	return lines
 }
@@ -57,7 +58,8 @@ func TestStoryDependsOnlyOnTheRun(t *testing.T) {
 			t.Fatalf("seed %d tells\n%s\n\nwant\n%s", seed, strings.Join(got, "\n"), strings.Join(want, "\n"))
 		}
 		for _, b := range whole.Beats() {
-			if w := b.Words(); w.Text == "" || strings.Contains(w.Text+w.Detail, "%!") {
+			w := b.Line(again)
+			if w.Text.IsZero() || strings.Contains(w.Text.And(w.Detail).String(), "%!") {
 				t.Errorf("seed %d: a beat of kind %d reads %+v", seed, b.topic.kind, w)
 			}
 		}

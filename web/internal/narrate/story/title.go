@@ -1,0 +1,254 @@
+package story
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// maxActions is how many different actions a title names.
+const maxActions = 3
+
+// Title says what the user did to start the beat's chapter. One click can give several commands, so those of a kind are
+// named as one action: "You crashed n1 and n2", or "You disconnected c3".
+func (b *Beat) Title() say.Sentence {
+	c, commands := b.chapter, b.last().focus.commands
+	if c.request != nil {
+		return requestTitle(c.request)
+	}
+	if len(commands) == 0 {
+		return say.That(claim.Always{}, "The cluster starts")
+	}
+
+	var phrases []string
+	for _, a := range actionsOf(c.At, commands) {
+		if phrase := a.phrase().String(); !slices.Contains(phrases, phrase) {
+			phrases = append(phrases, phrase)
+		}
+	}
+	return say.That(claim.Always{}, "You %s", say.List(phrases[:min(len(phrases), maxActions)]))
+}
+
+// action is some commands of the same kind that were given at one instant.
+type action struct {
+	at       sim.Time
+	commands []command
+}
+
+func actionsOf(at sim.Time, commands []command) (actions []action) {
+	done := slices.DeleteFunc(slices.Clone(commands), func(c command) bool { return c.refused })
+	if len(done) == 0 {
+		return []action{{at, commands[:1]}}
+	}
+	for _, c := range done {
+		i := slices.IndexFunc(actions, func(a action) bool { return isAlike(a.commands[0].Command, c.Command) })
+		if i < 0 {
+			i = len(actions)
+			actions = append(actions, action{at: at})
+		}
+		actions[i].commands = append(actions[i].commands, c)
+	}
+	return actions
+}
+
+func isAlike(a, b script.Command) bool {
+	switch a := a.(type) {
+	case script.Crash:
+		b, is := b.(script.Crash)
+		return is && a.Clean == b.Clean
+	case script.Disk:
+		b, is := b.(script.Disk)
+		return is && a.State == b.State
+	case script.Call, script.Shell, script.Kubectl:
+		return false
+	}
+	return reflect.TypeOf(a) == reflect.TypeOf(b)
+}
+
+// targets returns the machines that a command is aimed at.
+func targets(c script.Command) say.Hosts {
+	switch c := c.(type) {
+	case script.Crash:
+		return hostsOf(c.Member)
+	case script.Restart:
+		return hostsOf(c.Member)
+	case script.Pause:
+		return hostsOf(c.Member)
+	case script.Resume:
+		return hostsOf(c.Member)
+	case script.Campaign:
+		return hostsOf(c.Member)
+	case script.Disk:
+		return hostsOf(c.Member)
+	case script.Wipe:
+		return hostsOf(c.Member)
+	case script.Cut:
+		return hostsOf(c.From, c.To)
+	case script.Mend:
+		return hostsOf(c.From, c.To)
+	}
+	return 0
+}
+
+// phrase completes "You …".
+func (a action) phrase() say.Sentence {
+	const maxLength = 48
+	first := a.commands[0]
+	if first.refused {
+		return say.That(claim.Always{}, "tried: %s", tr.Clip(cmdtext.OneLine(first.Command), maxLength))
+	}
+
+	var gave claim.All
+	var hosts say.Hosts
+	common := ^say.Hosts(0)
+	for _, c := range a.commands {
+		gave = append(gave, claim.Gave{At: a.at, Command: c.Command, Hosts: sim.Set(targets(c.Command))})
+		hosts |= targets(c.Command)
+		common &= targets(c.Command)
+	}
+
+	phrase := a.onProcess(gave, hosts).Or(a.onNetwork(gave, hosts, common)).Or(a.onSimulator(gave)).
+		Or(a.ofClient(gave))
+	if file := cmdtext.SavedFile(first.Command); file != "" {
+		return say.That(gave, "saved %s", file)
+	}
+	return phrase.Or(say.That(gave, "ran: %s", tr.Clip(cmdtext.OneLine(first.Command), maxLength)))
+}
+
+func (a action) onProcess(gave claim.Claim, hosts say.Hosts) say.Sentence {
+	first := a.commands[0]
+	isLeader := hosts == say.Hosts(0).With(first.leader)
+	led := claim.All{gave, claim.Past{Turn: first.turn - 1, Claim: claim.Has(first.leader, claim.Leads)}}
+	switch c := first.Command.(type) {
+	case script.Crash:
+		switch {
+		case c.Clean:
+			return say.That(gave, "stopped %v", hosts)
+		case isLeader:
+			return say.That(led, "crashed the leader")
+		}
+		return say.That(gave, "crashed %v", hosts)
+	case script.Restart: // It may never have run, so this is not "restarted".
+		return say.That(gave, "started %v", hosts)
+	case script.Pause:
+		return say.That(gave, "paused %v", hosts)
+	case script.Resume:
+		return say.That(gave, "resumed %v", hosts)
+	case script.Campaign:
+		return say.That(gave, "let %v time out", hosts)
+	case script.Wipe:
+		return say.That(gave, "wiped the data of %v", hosts)
+	case script.Disk:
+		return diskPhrase(gave, c.State, hosts)
+	}
+	return say.Sentence{}
+}
+
+func diskPhrase(gave claim.Claim, state script.DiskState, hosts say.Hosts) say.Sentence {
+	disks := say.Plural(gave, hosts.Len(), "the disk of %v", "the disks of %v", hosts)
+	if hosts == 0 {
+		disks = say.That(gave, "every disk")
+	}
+	switch state {
+	case script.DiskSlow:
+		return say.That(gave, "slowed down %s", disks.String())
+	case script.DiskStall:
+		return say.That(gave, "stalled %s", disks.String())
+	case script.DiskFull:
+		return say.That(gave, "filled %s", disks.String())
+	}
+	return say.That(gave, "restored %s", disks.String())
+}
+
+func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentence {
+	hasCenter := common.Len() == 1 // Each link has the same machine at one end.
+	switch a.commands[0].Command.(type) {
+	case script.Split:
+		return say.That(gave, "partitioned the network")
+	case script.Heal:
+		return say.That(gave, "healed the network")
+	case script.Latency:
+		return say.That(gave, "changed the network's latency")
+	case script.Cut:
+		if hasCenter {
+			return say.That(gave, "disconnected %v from %v", common, hosts&^common)
+		}
+		return say.That(gave, "blocked messages between %v", hosts)
+	case script.Mend:
+		if hasCenter {
+			return say.That(gave, "reconnected %v", common)
+		}
+		return say.That(gave, "unblocked messages between %v", hosts)
+	case script.Hold:
+		return say.That(gave, "held a message")
+	case script.Deliver:
+		return say.That(gave, "delivered a message")
+	case script.Drop:
+		return say.That(gave, "dropped a message")
+	}
+	return say.Sentence{}
+}
+
+func (a action) onSimulator(gave claim.Claim) say.Sentence {
+	switch c := a.commands[0].Command.(type) {
+	case script.SwitchRule:
+		if c.Off {
+			return say.That(gave, "switched off the rule %v", c.Rule)
+		}
+		return say.That(gave, "switched on the rule %v", c.Rule)
+	case script.Timers:
+		return say.That(gave, "changed the election timers")
+	case script.Password:
+		return say.That(gave, "typed a password")
+	case script.ExpireCert:
+		return say.That(gave, "let a certificate expire on %s", c.Member)
+	case script.Load:
+		return say.That(gave, "started a load")
+	case script.SnapshotRestore:
+		return say.That(gave, "restored a backup")
+	case script.ControlPlaneStart, script.ServerAdd, script.ControllerAdd:
+		return say.That(gave, "started Kubernetes components")
+	}
+	return say.Sentence{}
+}
+
+func (a action) ofClient(gave claim.Claim) say.Sentence {
+	if watch, is := a.commands[0].Command.(script.Watch); is {
+		return say.That(gave, "started a watch on %s", Key(watch.Key))
+	}
+	typed, _ := a.commands[0].Command.(script.Call)
+	switch call := typed.Whole().(type) {
+	case api.Put:
+		return say.That(gave, "sent the write %s", Pair(call))
+	case api.Compaction:
+		return say.That(gave, "asked for a compaction")
+	case api.Defragment:
+		return say.That(gave, "asked for a defragmentation")
+	}
+	return say.Sentence{}
+}
+
+// requestTitle is the title of a chapter that a real program has started.
+func requestTitle(op *client.Operation) say.Sentence {
+	key, by := readings.FirstKey(op.Request.Call), op.Request.Client
+	asked := claim.PastAt{At: op.Call, Claim: claim.Asked{Request: op.Request.ID, Client: by, Key: key}}
+	_, deletes := firstOperation(op.Request.Call).(api.DeleteRange)
+	switch {
+	case key == "":
+		return say.That(asked, "A program on %v sent a request", by)
+	case deletes:
+		return say.That(asked, "A program on %v deletes %s", by, readings.Key(key))
+	case op.Request.Changes():
+		return say.That(asked, "A program on %v writes %s", by, readings.Key(key))
+	}
+	return say.That(asked, "A program on %v reads %s", by, readings.Key(key))
+}

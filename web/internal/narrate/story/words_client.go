@@ -1,0 +1,111 @@
+package story
+
+import (
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// The most characters of a user's key or value, and of a quoted request or error.
+const (
+	maxName  = 32
+	maxQuote = 120
+)
+
+// Key returns a key as a sentence names it.
+func Key(key string) string {
+	if len(key) > maxName {
+		return "…/" + tr.Clip(readings.LastSegment(key), maxName)
+	}
+	return readings.Key(key)
+}
+
+// Pair returns a write as a sentence names it: replicas=3.
+func Pair(put api.Put) string {
+	value := tr.Clip(readings.Value(put.Value), maxName)
+	if len(put.Value) > maxQuote {
+		return Key(put.Key) + " (" + value + ")" // The value is described by its size.
+	}
+	return Key(put.Key) + "=" + value
+}
+
+// LockName returns the lock or the election that a key waits for. Such a key is that name, a slash and a lease's ID.
+func LockName(key string) string { return Key(key[:max(strings.LastIndexByte(key, '/'), 0)]) }
+
+// Answered claims the outcome that an operation has had, and some numbers in its response.
+func Answered(op *client.Operation, numbers ...int64) claim.All {
+	return claim.All{claim.Asked{Request: op.Request.ID, Client: op.Request.Client},
+		claim.Answered{Request: op.Request.ID, Outcome: op.Outcome, Err: op.Err, Numbers: numbers}}
+}
+
+func (b *Beat) clientLine(w *world.World) say.Line {
+	p := b.last()
+	op := &p.Client.Operation
+	switch p.Client.Kind {
+	case client.Called:
+		asked := p.after(claim.Asked{Request: op.Request.ID, Client: p.Where})
+		return say.That(asked, "%v sends a request", p.Where).Plain().
+			With(say.Quote(asked, tr.Clip(readings.Asked(op), maxQuote)))
+	case client.Returned:
+		return b.responseLine(w)
+	case client.WatchReceived, client.WatchBroken, client.WatchEnded:
+		return b.watchLine()
+	}
+
+	happened := p.recorded(p.Client.Kind)
+	happened.Text = p.Client.Text
+	switch name := LockName(p.Client.Text); p.Client.Kind {
+	case client.Queued:
+		return say.That(happened, "%v waits for its turn at “%s”", p.Where, name).Plain()
+	case client.Held:
+		return say.That(happened, "%v gets “%s”", p.Where, name).Good()
+	case client.Released:
+		return say.That(happened, "%v gives up “%s”", p.Where, name).Plain()
+	}
+	return say.That(happened, "%v finds that it could not keep its lease alive", p.Where).Bad()
+}
+
+func (b *Beat) responseLine(w *world.World) say.Line {
+	p := b.last()
+	op := &p.Client.Operation
+	answered := p.after(Answered(op))
+	result := tr.Of(op.ResultText())
+	if w.Preset().Textbook && op.Request.Changes() { // The Raft paper has neither revisions nor gRPC.
+		result = ""
+	}
+	detail := say.Quote(answered, tr.Clip(result, maxQuote))
+
+	switch _, rejection := op.Rejection(); {
+	case b.topic.kind == backgroundRequest:
+		return say.That(answered, "%v makes its next background request", p.Where).Plain().
+			With(say.Quote(answered, tr.Clip(readings.Asked(op), maxQuote)))
+	case op.Outcome == client.Acknowledged:
+		return say.That(answered, "%v gets its response", p.Where).Good().With(detail)
+	case rejection != "":
+		detail = say.That(answered, "Every TLS handshake failed, so it was never sent.")
+	case op.Reported() == client.Indeterminate && op.Request.Changes():
+		return say.That(answered, "%v's write ends without an answer", p.Where).Bad().
+			With(say.That(answered, "The client cannot tell whether it was stored."))
+	}
+	return say.That(answered, "%v's request fails", p.Where).Bad().With(detail)
+}
+
+func (b *Beat) watchLine() say.Line {
+	p, names := b.last(), b.subjects()
+	happened := b.each(func(p *part) claim.Claim { return p.recorded(p.Client.Kind) })
+	switch p.Client.Kind {
+	case client.WatchReceived:
+		return say.Plural(happened, names.Len(), "%v's watch reports the change", "The watches of %v report the change",
+			names).Plain()
+	case client.WatchBroken:
+		return say.That(happened, "%v's watch is disconnected", p.Where).Plain().
+			With(say.That(happened, "The client tries to resume where it left off."))
+	}
+	return say.That(happened, "%v's watch ends", p.Where).Plain().With(say.Quote(happened, p.Client.Text))
+}

@@ -1,0 +1,113 @@
+package story
+
+import (
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+func hostsOf(names ...script.Name) (hosts say.Hosts) {
+	for _, name := range names {
+		if h, isHost := sim.ParseHost(string(name)); isHost {
+			hosts = hosts.With(h)
+		}
+	}
+	return hosts
+}
+
+func hostOf(name script.Name) sim.Host {
+	h, _ := sim.ParseHost(string(name))
+	return h
+}
+
+// commandLine says what a command does, when no event of its turn says it better.
+func commandLine(p *part) say.Line {
+	const maxLength = 80
+	typed := tr.Clip(cmdtext.OneLine(p.Command), maxLength)
+	if p.Kind == journal.Ineffective {
+		refused := p.recorded(journal.Ineffective)
+		return say.That(refused, "%s has no effect", typed).Bad().With(say.Quote(refused, tr.Clip(tr.Of(p.Reason()), maxQuote)))
+	}
+
+	gave := claim.Gave{At: p.At, Command: p.Command}
+	if text := cmdtext.ByProgram(p.Command); text != "" {
+		return say.Quote(gave, text).Plain()
+	}
+	switch c := p.Command.(type) {
+	case script.Split, script.Heal, script.Cut:
+		return networkLine(p, gave)
+	case script.Restart:
+		gave.Hosts = sim.Set(hostsOf(c.Member))
+		return say.That(gave, "%v is about to start", hostOf(c.Member)).Plain()
+	case script.ControllerAdd:
+		return say.That(gave, "Kubernetes controllers start").Plain()
+	case script.Watch:
+		return say.That(gave, "A client starts to watch %s", Key(c.Key)).Plain()
+	case script.Lock:
+		return say.That(gave, "A client asks for the lock “%s”", Key(c.Name)).Plain()
+	case script.Elect:
+		return say.That(gave, "A client joins the election “%s”", Key(c.Name)).Plain()
+	case script.Deliver:
+		return say.That(gave, "The message is delivered").Plain()
+	case script.Load:
+		if c.Off() {
+			return say.That(gave, "The background load stops").Plain()
+		}
+	}
+
+	if described := cmdtext.Describe(typed); described.Event {
+		typed = described.Shown
+	}
+	return say.Quote(gave, typed).Plain().With(consequence(p, gave))
+}
+
+func networkLine(p *part, gave claim.Gave) say.Line {
+	blocked := func(from, to sim.Host) claim.Claim { return p.after(claim.Lacks(from, claim.Reaches).For(int64(to))) }
+	switch c := p.Command.(type) {
+	case script.Split:
+		first := hostsOf(c.Groups[0]...)
+		var rest say.Hosts
+		for _, group := range c.Groups[1:] {
+			rest |= hostsOf(group...)
+		}
+		apart := claim.Each(first.All(), func(a sim.Host) claim.Claim {
+			return claim.Each(rest.All(), func(b sim.Host) claim.Claim { return blocked(a, b) })
+		})
+		return say.That(gave, "The network splits").Bad().With(say.That(apart, "%v can no longer reach %v.", first, rest))
+	case script.Cut:
+		from, to := hostOf(c.From), hostOf(c.To)
+		if c.Both {
+			return say.That(claim.All{blocked(from, to), blocked(to, from)}, "The link between %v and %v is cut", from, to).Bad()
+		}
+		return say.That(blocked(from, to), "Messages from %v no longer reach %v", from, to).Bad()
+	}
+	return say.That(p.after(claim.Is(0, claim.BlockedLinks, 0)), "The network heals").Plain()
+}
+
+// consequence says what a command leads to, if that does not go without saying.
+func consequence(p *part, gave claim.Gave) say.Sentence {
+	isServers := script.ServerOf(p.Command) != ""
+	switch c := p.Command.(type) {
+	case script.ServerAdd:
+		return say.That(gave, "It lists every object from etcd, then watches for changes.")
+	case script.ExpireCert:
+		return say.That(gave, "Connections that are already open keep working. New ones that check this certificate fail.")
+	case script.Crash:
+		if isServers {
+			return say.That(gave, "It loses its caches. The objects themselves are in etcd.")
+		}
+	case script.Pause:
+		if isServers {
+			return say.That(p.after(claim.Has(hostOf(c.Member), claim.Paused)), "Its clients get no response and cannot tell why.")
+		}
+	case script.Disk:
+		if c.State == script.DiskStall {
+			return say.That(gave, "Writes to a stalled disk hang until you restore it.")
+		}
+	}
+	return say.Sentence{}
+}

@@ -1,0 +1,163 @@
+package story
+
+import (
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+)
+
+// inRaft claims that every part of the beat is a Raft event of its kind, with its peer and its term.
+func (b *Beat) inRaft() claim.Claim {
+	return b.each(func(p *part) claim.Claim { return p.recorded(p.Member.Raft.Kind, int64(p.Member.Raft.Term)) })
+}
+
+func (b *Beat) electionLine(w *world.World) say.Line {
+	p, names, happened := b.last(), b.subjects(), b.inRaft()
+	e := &p.Member.Raft
+	n, peer := names.Len(), peerOf(e)
+	switch b.topic.kind {
+	case campaigned:
+		return b.campaignLine()
+	case voted:
+		return b.voteLine()
+	case votedTwice:
+		earlier := claim.Recorded{Seq: b.topic.number, Kind: raft.VoteGranted, Hosts: say.Hosts(0).With(p.Where).
+			With(b.topic.other).All(), Numbers: []int64{int64(e.Term)}}
+		return say.That(happened, "%v votes again in term %d, for %v", p.Where, e.Term, peer).Bad().
+			With(say.That(earlier, "It has forgotten its vote for %v.", b.topic.other))
+	case ignored:
+		line := say.Plural(happened, n, "%v ignores %v's request for votes", "%v ignore %v's request for votes", names, peer).
+			Plain()
+		if e.From == raft.Leader {
+			return line.With(say.That(p.before(claim.Has(p.Where, claim.Leads)), "It is the leader itself."))
+		}
+		return line.With(say.That(p.before(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
+			"A member that has just heard from a leader does not vote."))
+	case outdated:
+		isOver := b.each(func(p *part) claim.Claim { return p.before(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
+		return say.Plural(happened, n, "%v ignores %v", "%v ignore %v", names, peer).Plain().
+			With(say.That(claim.All{happened, isOver}, "The message is from term %d, which is over.", e.Term))
+	case elected:
+		return electedLine(w, p)
+	case steppedDown:
+		return say.That(p.before(claim.Has(p.Where, claim.Leads)), "%v steps down", p.Where).Plain().With(p.whyStepsDown())
+	case handedOver:
+		return say.That(happened, "%v hands over leadership to %v", p.Where, peer).Plain()
+	}
+	follows := b.each(func(p *part) claim.Claim {
+		return p.after(claim.Is(p.Where, claim.Follows, peer), claim.Is(p.Where, claim.Term, e.Term))
+	})
+	return say.Plural(follows, n, "%v follows %v in term %d", "%v follow %v in term %d", names, peer, e.Term).Plain()
+}
+
+func electedLine(w *world.World, p *part) say.Line {
+	e := &p.Member.Raft
+	if p.At == 0 { // The run starts with this leader.
+		return say.That(p.recorded(e.Kind, int64(e.Term)), "%v leads term %d", p.Where, e.Term).Plain()
+	}
+	leads := p.after(claim.Has(p.Where, claim.Leads), claim.Is(p.Where, claim.Term, e.Term))
+	line := say.That(leads, "%v wins, and leads term %d", p.Where, e.Term).Plain()
+	if w.Preset().Textbook { // The paper's leader does not, so the entry needs an explanation.
+		return line.With(say.That(leads, "It appends an empty entry first."))
+	}
+	return line
+}
+
+func (p *part) whyStepsDown() say.Sentence {
+	e := &p.Member.Raft
+	switch e.Why {
+	case raft.WhyQuorumSilent:
+		return say.That(p.recorded(e.Kind, int64(e.Why)), "It has not heard from a quorum for an election timeout.")
+	case raft.WhyHigherTerm:
+		return say.That(p.recorded(e.Kind, int64(e.Why)), "It has learned that a later term has begun.")
+	}
+	return say.Sentence{}
+}
+
+func (b *Beat) campaignLine() say.Line {
+	candidates := b.only(raft.BecameCandidate)
+	if len(candidates.parts) == 0 {
+		names, happened := b.subjects(), b.inRaft()
+		return say.Plural(happened, names.Len(), "%v times out waiting for a leader", "%v time out waiting for a leader",
+			names).Plain().With(say.That(happened, "A member first asks whether it could win, which is called a pre-vote."))
+	}
+
+	names, term := candidates.subjects(), candidates.last().Member.Raft.Term
+	n := names.Len()
+	stand := candidates.each(func(p *part) claim.Claim {
+		return p.after(claim.Is(p.Where, claim.Term, term), claim.Is(p.Where, claim.Vote, p.Where))
+	})
+	line := say.Plural(stand, n, "%v asks for votes", "%v ask for votes", names).Plain()
+	// Without a timeout in this beat, it has won a pre-vote earlier, or the leader is handing over.
+	if b.where((*part).timedOut).subjects()&names == names {
+		line = say.Plural(stand, n, "%v times out and asks for votes", "%v time out and ask for votes", names).Plain()
+	}
+	return line.With(say.Plural(stand, n, "It votes for itself in term %d.", "Each votes for itself in term %d.", term))
+}
+
+// timedOut reports whether a timer, and not a message, has made a member campaign.
+func (p *part) timedOut() bool { return p.focus.turn.number == p.Turn && p.focus.turn.received == nil }
+
+// voteLine names the voters of each candidate, and those who refuse.
+func (b *Beat) voteLine() say.Line {
+	var clauses []say.Sentence
+	for _, voters := range b.only(raft.VoteGranted).byRaft(func(e *raft.Event) uint64 { return uint64(e.Peer) }) {
+		clauses = append(clauses, voters.grant())
+	}
+
+	refusals := b.only(raft.VoteRefused)
+	if len(refusals.parts) == 0 {
+		return say.Clauses(clauses).Plain()
+	}
+	e := &b.decisive().Member.Raft
+	contested := len(b.byRaft(func(e *raft.Event) uint64 { return uint64(e.Peer) })) > 1
+	if contested && e.Why == raft.WhyAlreadyVoted && len(clauses) > 0 {
+		return say.Clauses(clauses).Plain().With(say.That(b.decisive().recorded(e.Kind, int64(e.Why), int64(e.Term)),
+			"Each member has one vote in term %d, and refuses other candidates.", e.Term))
+	}
+
+	refusals = refusals.where(func(p *part) bool { return p.Member.Raft.Peer == e.Peer })
+	names := refusals.subjects()
+	clauses = append(clauses, say.Plural(refusals.inRaft(), names.Len(), "%v refuses to vote for %v",
+		"%v refuse to vote for %v", names, peerOf(e)))
+	line := say.Clauses(clauses).Plain()
+	for _, alike := range refusals.byRaft(func(e *raft.Event) uint64 { return uint64(e.Why) }) {
+		line = line.With(alike.whyRefuse())
+	}
+	return line
+}
+
+// grant words votes for one candidate.
+func (b *Beat) grant() say.Sentence {
+	names, e := b.subjects(), &b.last().Member.Raft
+	if e.Pre {
+		return say.That(b.inRaft(), "%v would vote for %v", names, peerOf(e))
+	}
+	votes := b.each(func(p *part) claim.Claim { return p.after(claim.Is(p.Where, claim.Vote, peerOf(e))) })
+	return say.Plural(votes, names.Len(), "%v votes for %v", "%v vote for %v", names, peerOf(e))
+}
+
+// whyRefuse words refusals that have the same reason.
+func (b *Beat) whyRefuse() say.Sentence {
+	names, e := b.subjects(), &b.last().Member.Raft
+	switch e.Why {
+	case raft.WhyLogBehind:
+		ahead := b.each(func(p *part) claim.Claim {
+			candidate := &p.Member.Raft
+			return claim.All{p.recorded(e.Kind, int64(candidate.Index), int64(candidate.LogTerm)),
+				p.before(claim.AheadOf{Member: p.Where, LastIndex: candidate.Index, LastTerm: candidate.LogTerm})}
+		})
+		return say.Plural(ahead, names.Len(), "%v has a more up-to-date log.", "%v have more up-to-date logs.", names)
+	case raft.WhyAlreadyVoted:
+		voted := b.each(func(p *part) claim.Claim {
+			return p.after(claim.AtLeast(p.Where, claim.Vote, 1), claim.Is(p.Where, claim.Term, e.Term))
+		})
+		return say.Plural(voted, names.Len(), "%v has already voted in term %d.", "%v have already voted in term %d.", names,
+			e.Term)
+	case raft.WhyKnowsLeader:
+		led := b.last().after(claim.AtLeast(b.last().Where, claim.Follows, 1), claim.Is(b.last().Where, claim.Term, e.Term))
+		return say.That(led, "Term %d already has a leader.", e.Term)
+	}
+	return say.Sentence{}
+}

@@ -1,0 +1,45 @@
+package story
+
+import (
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// Result says what a successful response has told its client. It says nothing for one that only reports success.
+func Result(op *client.Operation) say.Sentence {
+	by := op.Request.Client
+	switch reply := op.Response.Body.(type) {
+	case api.PutReply:
+		return say.That(Answered(op), "%v's write succeeds.", by)
+	case api.TxnReply:
+		if reply.Succeeded {
+			return say.That(claim.All{Answered(op), claim.Compared{Request: op.Request.ID, Held: true}},
+				"%v's transaction succeeds.", by)
+		}
+		return say.That(claim.All{Answered(op), claim.Compared{Request: op.Request.ID}},
+			"The comparison in %v's transaction fails.", by)
+	case api.DeleteReply:
+		return say.Plural(Answered(op, reply.Deleted), reply.Deleted, "%v key is deleted.", "%v keys are deleted.",
+			say.Count(reply.Deleted))
+	case api.LeaseGrantReply:
+		return say.That(Answered(op, reply.TTL), "%v gets a lease for %d seconds.", by, reply.TTL)
+	case api.RangeReply:
+		if reply.Count != 1 || len(reply.KVs) != 1 || reply.KVs[0].Value == "" {
+			return say.Plural(Answered(op, reply.Count), reply.Count, "The read finds %v key.", "The read finds %v keys.",
+				say.Count(reply.Count))
+		}
+		value := reply.KVs[0].Value
+		returned := claim.Answered{Request: op.Request.ID, Outcome: client.Acknowledged, Value: value}
+		return say.That(returned, "The read returns %s.", readings.Returned(value))
+	}
+	return say.Sentence{}
+}
+
+// Failure quotes the error of an operation.
+func Failure(op *client.Operation) say.Sentence {
+	return say.That(Answered(op), "The error is “%s”.", tr.Clip(op.Err, maxQuote))
+}

@@ -1,0 +1,113 @@
+package verdict
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+)
+
+// losses says which leases, locks and watches have ended against their owners' will, newest first.
+func (j *judge) losses() (findings []Finding) {
+	incidents := j.w.Observer().Incidents()
+	for i := range slices.Backward(incidents) {
+		x := &incidents[i]
+		var line say.Line
+		switch {
+		case !j.isInExperiment(x.At):
+		case x.Kind == observer.LeaseExpired:
+			line = j.leaseLine(x)
+		case x.Kind == observer.WatchCanceled:
+			line = watchLine(x)
+		case x.At >= j.experiment.Acted:
+			line = j.heldLine(x)
+		}
+		if !line.IsZero() {
+			findings = append(findings, Finding{line, x.Record})
+		}
+	}
+	return findings
+}
+
+// newest returns the member whose store is furthest ahead, or 0.
+func (j *judge) newest() sim.Host {
+	i := slices.Index(j.w.Members(), j.w.Observer().Newest(j.w.Members()))
+	if i < 0 {
+		return 0
+	}
+	return sim.Member(i + 1)
+}
+
+func (j *judge) heldLine(x *observer.Incident) say.Line {
+	h := j.newest()
+	if h == 0 {
+		return say.Line{}
+	}
+	if _, found, _ := j.w.Members()[h.Number()-1].Store().Get(x.Key, 0); !found {
+		return say.Line{}
+	}
+	holds := claim.All{held(x), claim.HasKey{Member: h, Key: x.Key}}
+	return say.That(holds, "%v holds “%s”", x.Client, story.LockName(x.Key)).Good().
+		With(say.That(holds, "It keeps it until it lets go, or its lease expires."))
+}
+
+func held(x *observer.Incident) claim.Claim {
+	return claim.Recorded{Seq: x.Record, Kind: client.Held, Hosts: []sim.Host{x.Client}, Text: x.Key}
+}
+
+// leaseLine says nothing until the revocation has been applied, because a new leader would give the lease more time.
+func (j *judge) leaseLine(x *observer.Incident) say.Line {
+	h := j.newest()
+	isKubernetes := strings.HasPrefix(x.Key, "/registry/") || x.Keys == 0 && j.w.HasRealAPIServer()
+	if h == 0 || isKubernetes {
+		return say.Line{}
+	}
+	if _, exists := j.w.Members()[h.Number()-1].Lessor().Lookup(x.Lease); exists {
+		return say.Line{}
+	}
+
+	expired := claim.All{claim.Expired{Lease: int64(x.Lease), TTL: x.TTL, Keys: int64(x.Keys), Key: x.Key},
+		claim.Lacks(h, claim.HasLease).For(int64(x.Lease))}
+	if x.Keys == 0 {
+		return say.That(expired, "A lease expired").Warn().
+			With(say.That(expired, "It was not renewed for %d s. No key depended on it.", x.TTL))
+	}
+
+	line := say.That(expired, "%s was deleted", story.Key(x.Key)).Bad()
+	if x.Keys > 1 {
+		line = say.That(expired, "%d keys were deleted, among them %s", x.Keys, story.Key(x.Key)).Bad()
+	}
+	if isLock := strings.HasSuffix(x.Key, fmt.Sprintf("/%x", int64(x.Lease))); isLock {
+		line = j.lockLine(x, expired)
+	}
+	return line.With(say.That(expired, "The lease was not renewed for %d s, so etcd revoked it.", x.TTL))
+}
+
+func (j *judge) lockLine(x *observer.Incident, expired claim.Claim) say.Line {
+	incidents := j.w.Observer().Incidents()
+	i := slices.IndexFunc(incidents, func(y observer.Incident) bool { return y.Kind == observer.LockHeld && y.Key == x.Key })
+	if i < 0 {
+		return say.That(expired, "A client lost its claim to “%s”", story.LockName(x.Key)).Bad()
+	}
+	return say.That(claim.All{expired, held(&incidents[i])}, "%v no longer holds “%s”", incidents[i].Client,
+		story.LockName(x.Key)).Bad()
+}
+
+func watchLine(x *observer.Incident) say.Line {
+	canceled := claim.Canceled{Client: x.Client, Key: x.Key, Err: x.Err}
+	line := say.That(canceled, "%v's watch on %s was canceled", x.Client, story.Key(x.Key)).Bad()
+	switch x.Err {
+	case api.ErrCompacted:
+		return line.With(say.That(canceled, "It needed history that had been compacted, so it has to read the keys again."))
+	case api.ErrNoLeader:
+		return line.With(say.That(canceled, "Its member had no leader. The client has to start a new watch."))
+	}
+	return line.With(say.Quote(canceled, x.Err))
+}

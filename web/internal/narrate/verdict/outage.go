@@ -1,0 +1,77 @@
+package verdict
+
+import (
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// outages returns the stretches in which the cluster could not write, and that had not ended by an instant. The wait
+// for the first leader is none.
+func (j *judge) outages(since sim.Time) (list []claim.Outage) {
+	changes := j.w.Observer().Timeline().Availability()
+	end := j.w.Now()
+	for i := changes.Len() - 1; i > 0 && end >= since; i-- {
+		change, previous := changes.At(i), changes.At(i-1)
+		switch {
+		case change.Obstacle == observer.NoObstacle:
+			end = change.From
+		case previous.Obstacle == observer.NoObstacle && end > change.From:
+			list = append(list, claim.Outage{From: change.From, Lasted: end - change.From})
+		}
+	}
+	return list
+}
+
+// headline says whether the cluster can write, and for how long it could not. Once everything has been repaired, that
+// is about the whole experiment. Until then, it is about the latest action.
+func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
+	line = j.now.Line()
+	if j.w.Broken() != nil {
+		return line, false
+	}
+	if j.now.CannotWrite() {
+		return line.With(j.soFar()), false
+	}
+
+	since := j.experiment.Acted
+	if isRepaired {
+		since = j.experiment.Began
+	}
+	outages := j.outages(max(since, j.since))
+	if !j.now.CanWrite() || len(outages) == 0 || line.Tone != wire.Plain {
+		return line, j.now.CanWrite() && isRepaired && line.Tone == wire.Plain
+	}
+
+	var stopped claim.Outages
+	for _, outage := range outages {
+		stopped.Each = append(stopped.Each, outage)
+		stopped.Total += outage.Lasted
+	}
+	text := say.That(stopped, "Writes stopped for %v.", say.Span(stopped.Total))
+	if len(outages) > 1 {
+		text = say.That(stopped, "Writes stopped %d times, for %v in all.", len(outages), say.Span(stopped.Total))
+	}
+	return text.Plain().With(line.Text).With(j.nothingLost()), false
+}
+
+// soFar says for how long writes have been failing, once that is long enough to count in seconds.
+func (j *judge) soFar() say.Sentence {
+	outages := j.outages(j.w.Now())
+	if len(outages) == 0 || j.w.Obstacle() == observer.NoObstacle || outages[0].Lasted < 2*sim.Second {
+		return say.Sentence{}
+	}
+	outage := outages[0]
+	outage.Lasted -= outage.Lasted % sim.Second
+	return say.That(outage, "Writes have been stopped for %v.", say.Span(outage.Lasted))
+}
+
+func (j *judge) nothingLost() say.Sentence {
+	if !status.IsSound(j.w) || j.w.Observer().Restored() || j.now.HasWipedMember() {
+		return say.Sentence{}
+	}
+	return say.That(claim.NothingLost{}, "Nothing that etcd had acknowledged was lost.")
+}

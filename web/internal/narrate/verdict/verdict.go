@@ -1,0 +1,88 @@
+// Package verdict answers the user's experiment: whether the cluster can write, what became of each of their writes,
+// what else was lost, and what would repair it.
+//
+// A verdict depends only on the world that is shown, so it is the same after a seek, in a figure and in an export. The
+// core decides where an experiment begins (see observer.Experiment).
+package verdict
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/base/order"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// maxFindings is as many as fit above the steps on a laptop.
+const maxFindings = 3
+
+// Verdict is the few findings that answer the user's experiment.
+type Verdict struct {
+	Headline say.Line  // whether the cluster can write, and for how long it could not
+	Findings []Finding // most important first
+	Repair   say.Line  // zero if nothing is wrong, or while the cluster is still reacting
+
+	// IsRoutine is set if the headline only says that all is well, so that the findings matter more.
+	IsRoutine bool
+}
+
+// Finding is what became of a request, a lease, a lock or a watch.
+type Finding struct {
+	say.Line
+	Record uint64 // that explains it
+}
+
+// judge makes one verdict.
+type judge struct {
+	w          *world.World
+	now        *status.Status
+	experiment observer.Experiment
+	since      sim.Time // before which nothing is the user's doing
+}
+
+// Of returns the verdict on the experiment that a world is in. What was asked before an instant is left out, because it
+// only set up the run.
+func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
+	j := &judge{w: w, now: now, experiment: w.Observer().Experiment(), since: since}
+	v := &Verdict{}
+	if !now.IsChanging() {
+		v.Repair = now.Repair()
+	}
+	v.Headline, v.IsRoutine = j.headline(v.Repair.IsZero())
+	if w.Broken() != nil { // Nothing can be relied on any more.
+		return v
+	}
+
+	v.Findings = slices.Concat(j.lastRequest(), j.writes(), j.losses())
+	order.Stable(v.Findings, func(a, b Finding) int { return urgency(b.Tone) - urgency(a.Tone) })
+	v.Findings = v.Findings[:min(len(v.Findings), maxFindings)]
+	return v
+}
+
+func urgency(tone wire.Tone) int {
+	switch tone {
+	case wire.Bad:
+		return 2
+	case wire.Warn:
+		return 1
+	}
+	return 0
+}
+
+// Lead returns the one line to show where there is no room for more.
+func (v *Verdict) Lead() say.Line {
+	if len(v.Findings) == 0 || v.Headline.Tone == wire.Bad {
+		return v.Headline
+	}
+	if first := v.Findings[0]; v.IsRoutine || first.Tone == wire.Bad {
+		return first.Line
+	}
+	return v.Headline
+}
+
+// isInExperiment reports whether something that happened at an instant is part of the verdict.
+func (j *judge) isInExperiment(at sim.Time) bool { return at >= max(j.experiment.Began, j.since) }

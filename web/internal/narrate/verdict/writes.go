@@ -1,0 +1,203 @@
+package verdict
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/pace"
+)
+
+// isKeyWrite reports whether a request changes keys that somebody has chosen. A lock's own writes do not.
+func isKeyWrite(op *client.Operation) bool {
+	return op.Request.Changes() && op.Purpose.Part == 0 && readings.FirstKey(op.Request.Call) != "" && story.IsPersons(op)
+}
+
+// writes says what became of the experiment's writes, newest first.
+func (j *judge) writes() (findings []Finding) {
+	requests := j.w.Observer().Requests()
+	for i := range slices.Backward(requests) {
+		r := &requests[i]
+		op := &r.Operation
+		isCurrent := j.isInExperiment(op.Call)
+		if !isKeyWrite(op) || !isCurrent && !(j.experiment.Rewound && r.Changed) {
+			continue
+		}
+
+		x := j.fateOf(r)
+		switch {
+		case !isCurrent && x.fate != lost:
+		case j.isOnItsWay(r):
+		case op.Purpose.External && op.Outcome == client.Acknowledged && x.fate != lost: // A program makes thousands.
+		default:
+			findings = append(findings, Finding{j.writeLine(x), r.Record})
+		}
+	}
+	return findings
+}
+
+// isOnItsWay reports whether there is no reason yet to doubt that a write will be answered. Its steps are the news.
+func (j *judge) isOnItsWay(r *observer.Request) bool {
+	op := &r.Operation
+	isOverdue := j.w.Now()-op.Call > pace.ElectionTimeout(j.w)
+	return op.Outcome == client.Waiting && !isOverdue && (!j.now.CannotWrite() || op.Purpose.External)
+}
+
+// subject names a write at the start of a sentence, and claims that it is such a write.
+func subject(op *client.Operation) (string, claim.Claim) {
+	key := readings.FirstKey(op.Request.Call)
+	asked := claim.Asked{Request: op.Request.ID, Client: op.Request.Client, Key: key}
+	switch call := op.Request.Call.(type) {
+	case api.Put:
+		asked.Value = call.Value
+		return story.Pair(call), asked
+	case api.DeleteRange:
+		return tr.T("The deletion of %s", story.Key(key)), asked
+	}
+	return tr.T("The transaction on %s", story.Key(key)), asked
+}
+
+func (j *judge) writeLine(x write) say.Line {
+	op := &x.Operation
+	id := op.Request.ID
+	name, asked := subject(op)
+	noEffect := claim.All{asked, claim.NoEffect{Request: id}}
+
+	switch x.fate {
+	case saved:
+		return j.savedLine(x)
+	case applied:
+		line := say.That(claim.All{asked, claim.Not{Claim: claim.Unapplied{Request: id}}}, "%s was applied", name).Plain()
+		return line.With(j.answer(op)).With(status.Assuming(j.w, say.Sentence{}, status.CommitRules...))
+	case lost:
+		gone := claim.All{asked, claim.Gone{Request: id}}
+		line := say.That(gone, "%s is lost", name).Bad()
+		if op.Outcome == client.Acknowledged {
+			line = say.That(claim.All{gone, story.Answered(op)}, "%s was acknowledged, but is lost", name).Bad()
+		}
+		return line.With(say.That(gone, "The cluster has gone back to data from before that write."))
+	case unchanged:
+		line := say.That(noEffect, "%s changed nothing", name).Plain()
+		if op.Outcome == client.Acknowledged {
+			return line.With(story.Result(op))
+		}
+		return line
+	case rejected:
+		return rejectedLine(x, name, noEffect)
+	case doomed:
+		held := claim.All{noEffect, claim.InLogs{Request: id, Members: sim.Set(x.holders)}}
+		return say.That(noEffect, "%s will be discarded", name).Bad().
+			With(say.Plural(held, x.holders.Len(), "Only %v has it, and a later leader has moved on without it.",
+				"Only %v have it, and a later leader has moved on without it.", x.holders))
+	case discarded:
+		return discardedLine(x, name, noEffect)
+	}
+	return j.undecidedLine(x, name, asked)
+}
+
+func (j *judge) savedLine(x write) say.Line {
+	op := &x.Operation
+	name, asked := subject(op)
+	isSaved := claim.All{asked, claim.Saved{Request: op.Request.ID, Revision: x.Revision}}
+	ended := claim.All{isSaved, story.Answered(op)}
+
+	var line say.Line
+	switch op.Outcome {
+	case client.Acknowledged:
+		line = say.That(isSaved, "%s is saved", name).Good().With(j.answer(op))
+		if _, deletes := op.Request.Call.(api.DeleteRange); deletes {
+			line = story.Result(op).Good().With(j.answer(op))
+		}
+	case client.Waiting:
+		line = say.That(ended, "%s is saved, but the client has no answer yet", name).Warn()
+	case client.Indeterminate:
+		line = say.That(ended, "%s is saved, although the client got no answer", name).Warn().
+			With(say.That(ended, "A timeout or a broken connection does not mean that a write has failed."))
+	default:
+		line = say.That(ended, "%s is saved, although etcd returned an error", name).Warn().With(story.Failure(op))
+	}
+	return line.With(j.replaced(x))
+}
+
+// answer says how the client's wait has ended.
+func (j *judge) answer(op *client.Operation) say.Sentence {
+	took := op.Return - op.Call
+	ended := claim.All{story.Answered(op), claim.Answered{Request: op.Request.ID, Outcome: op.Outcome, Took: took}}
+	switch op.Outcome {
+	case client.Waiting:
+		return say.That(story.Answered(op), "%v is still waiting for an answer.", op.Request.Client)
+	case client.Acknowledged:
+		return say.That(ended, "etcd said OK after %v.", say.Span(took))
+	}
+	return say.That(ended, "%v gave up after %v.", op.Request.Client, say.Span(took))
+}
+
+// replaced points out that a saved write is no longer the key's value.
+func (j *judge) replaced(x write) say.Sentence {
+	put, isPut := x.Operation.Request.Call.(api.Put)
+	newest := j.w.Observer().Newest(j.w.Members())
+	if !isPut || newest == nil || newest.Store().Revision() <= x.Revision {
+		return say.Sentence{}
+	}
+
+	h := sim.Member(slices.Index(j.w.Members(), newest) + 1)
+	switch kv, found, _ := newest.Store().Get(put.Key, 0); {
+	case !found:
+		return say.That(claim.Not{Claim: claim.HasKey{Member: h, Key: put.Key}}, "The key has since been deleted.")
+	case kv.ModRevision > x.Revision:
+		return say.That(claim.HasKey{Member: h, Key: put.Key, After: x.Revision}, "A later write has replaced it.")
+	}
+	return say.Sentence{}
+}
+
+func rejectedLine(x write, name string, noEffect claim.Claim) say.Line {
+	op := &x.Operation
+	if op.Endpoint == 0 {
+		return say.That(noEffect, "%s was never sent", name).Bad().
+			With(say.That(story.Answered(op), "%v could not connect to a member.", op.Request.Client))
+	}
+	line := say.That(noEffect, "%s was rejected", name).Bad()
+	if op.Outcome != client.Failed {
+		return line
+	}
+	return line.With(story.Failure(op))
+}
+
+func discardedLine(x write, name string, noEffect claim.Claim) say.Line {
+	op := &x.Operation
+	had := claim.All{noEffect, story.Answered(op), claim.InLogs{Request: op.Request.ID, Members: x.Logged, Ever: true}}
+	if x.Logged == 0 {
+		return say.That(noEffect, "%s was not stored", name).Bad().
+			With(say.That(had, "No leader ever took it, and etcd never said OK."))
+	}
+	return say.That(noEffect, "%s was discarded", name).Bad().
+		With(say.That(had, "Only %v had it, and etcd never said OK.", say.Hosts(x.Logged)))
+}
+
+func (j *judge) undecidedLine(x write, name string, asked claim.Claim) say.Line {
+	id := x.Operation.Request.ID
+	open := claim.All{asked, claim.Unapplied{Request: id}}
+	if status.IsSound(j.w) && !x.Repeated {
+		open = append(open, claim.Possible{Request: id})
+	}
+
+	line := say.That(open, "%s is still undecided", name).Warn()
+	held := claim.All{open, claim.InLogs{Request: id, Members: sim.Set(x.holders)}}
+	switch {
+	case x.Repeated:
+	case x.holders == 0:
+		line = line.With(say.That(held, "It is in no member's log."))
+	default:
+		line = line.With(say.Plural(held, x.holders.Len(), "%v has it in its log, but it is not committed.",
+			"%v have it in their logs, but it has not been applied.", x.holders))
+	}
+	return line.With(j.answer(&x.Operation))
+}

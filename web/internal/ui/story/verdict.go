@@ -1,0 +1,54 @@
+package story
+
+import (
+	"strconv"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/ui/h"
+	"github.com/etcdscope/etcdscope/web/wire"
+)
+
+// verdict returns the answer that leads the list of beats. A view's own caption takes the place of the headline,
+// because it is about what the user is looking at, unless the headline has bad news and the caption does not.
+func verdict(f *wire.Frame, own picture.Caption) h.Node {
+	v := &f.Story.Verdict
+	headline := v.Headline
+	if own.Text != "" && (own.Bad || headline.Tone != wire.Bad) {
+		headline = wire.Finding{Text: own.Text, Detail: own.Next}
+		if own.Bad {
+			headline.Tone = wire.Bad
+		}
+	}
+	if note := fastForward(f); note != "" {
+		headline.Detail = note
+	}
+
+	findings := h.El("ul", h.Key("findings"), h.Class("findings"))
+	for i, x := range v.Findings {
+		findings.Add(finding(i, x))
+	}
+	return h.El("div", h.Key("verdict"), h.Class("story-verdict"),
+		h.If(headline.Text != "", h.El("p", h.Key("headline"), h.Class("headline "+headline.Tone.String()), headline.Text)),
+		h.If(headline.Detail != "", h.El("p", h.Key("detail"), h.Class("detail"), headline.Detail)),
+		h.If(len(v.Findings) > 0, findings),
+		h.If(v.Repair != "", h.El("p", h.Key("repair"), h.Class("detail repair"), v.Repair)))
+}
+
+func finding(position int, x wire.Finding) h.Node {
+	record := wire.Selection{Of: wire.SelectRecord, Number: int64(x.Record)}
+	why := action.All{action.Send{Kind: wire.Pause}, action.Explain{Selection: record}}
+	return h.El("li", h.Key(strconv.Itoa(position)), h.Class(x.Tone.String()),
+		h.El("b", x.Text), " ", h.If(x.Detail != "", h.El("span", x.Detail)),
+		h.Button(why, h.Class("link ask-why"), h.Label(tr.T("Why?")+" "+x.Text), tr.T("Why?")))
+}
+
+// fastForward says that the run is being computed, if it is.
+func fastForward(f *wire.Frame) string {
+	p := &f.Playback
+	if p.Working == "" || !p.Playing || f.Lesson.ID != "" {
+		return ""
+	}
+	return tr.T("Fast-forwarding (%s). Press Pause to stop here.", p.Working)
+}
