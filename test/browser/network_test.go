@@ -20,6 +20,22 @@ func TestSplitByLine(t *testing.T) {
 	s.Wait("no cut link", `document.querySelectorAll('#scene .arrow.split').length === 0`)
 }
 
+func TestAPartitionLeavesAPausedRunPaused(t *testing.T) {
+	t.Parallel()
+	s := led(t, three)
+	s.See("button.play", "Play")
+	old := s.leader()
+	s.ClickText("#tools button", "Partition")
+	s.Drag(s.lineAround(old)...)
+	s.said("split")
+	s.splitStands(t)
+	s.See("button.play", "Play")
+
+	s.ClickText("button.offer", "Play")
+	s.See("button.play", "Pause")
+	s.isNot(old, "leader")
+}
+
 func TestSplitByForm(t *testing.T) {
 	t.Parallel()
 	s := led(t, three)

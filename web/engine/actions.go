@@ -28,8 +28,7 @@ func (e *Engine) act(a wire.Action, r *wire.Reply) {
 			return
 		}
 		edits := e.editing.count
-		e.playout.then = a.Then
-		e.playout.atOnce = a.AtOnce
+		e.beginInput(a)
 		if e.input(a.Text, a.Typed); a.Then != wire.Stay && e.play.Job == nil {
 			e.playOut()
 		}

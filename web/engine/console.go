@@ -216,6 +216,7 @@ func (e *Engine) give(c script.Command) error {
 		e.sendCommand(c)
 		return nil
 	}
+	e.playout.faulted = e.playout.faulted || e.isFaultOrRepair(c) // A fault that is refused must not play either.
 	branches, _ := e.run.Forks()
 	done := e.yieldTo(c)
 	last := e.run.World().Console().Commands()

@@ -57,6 +57,7 @@ type Engine struct {
 	typing
 	script *scriptRun // that the player's job runs, if its kind is Scripting
 	asked  bool       // a tick has come
+	onPage bool       // the host is the simulator's page, rather than an embed
 	dirty  bool       // something changed since the last frame
 	made   making     // the last frame
 	now    func() time.Time
@@ -181,6 +182,7 @@ func (e *Engine) Tick(t wire.Tick) (wire.Reply, wire.Motion) {
 	switch {
 	case e.asked:
 	case t.Page:
+		e.onPage = true
 		e.lens.Sliders = true
 		_ = e.beginExample(config.Default().Members) // That number is valid.
 	case t.Latest:

@@ -21,7 +21,8 @@ func (e *Engine) urgent() bool { return e.typedFreely() && e.play.Adapts() && e.
 
 // hurryTyped is called after a command has been given.
 func (e *Engine) hurryTyped(c script.Command) {
-	if !e.typedFreely() || !endsByItself(c) {
+	answers := endsByItself(c) || e.hasFirstAnswer(c)
+	if !e.typedFreely() || !answers {
 		return
 	}
 	if e.play.Adapts() {

@@ -113,7 +113,8 @@ func KindNamed(name string) ActionKind {
 // Then says how much time passes after a Do while the run is paused.
 type Then uint8
 
-// The choices. None passes while the user is stepping, or in a lesson.
+// The choices. None passes while the user is stepping, or in a lesson. On the full page (see Tick.Page), none passes
+// for a fault or a repair either, except with UntilSettled.
 const (
 	Stay          Then = iota // none
 	UntilAnswered             // until the command has its answer

@@ -126,7 +126,7 @@ func (u *user) perform(a action.Action) {
 	u.t.Helper()
 	switch a := a.(type) {
 	case action.Run:
-		u.send(wire.Action{Kind: wire.Do, Text: a.Script, N: wire.ThenPlay})
+		u.send(wire.Action{Kind: wire.Play}, wire.Action{Kind: wire.Do, Text: a.Script, N: wire.ThenPlay})
 		if !u.frame.Playback.Playing {
 			u.t.Errorf("the run does not play after %q", a.Script)
 		}
