@@ -19,6 +19,17 @@ func (s *subscriptions) served(ref uint64) *Watch {
 	return nil
 }
 
+// ServedWatches returns the watches that an API server has on etcd.
+func (c *Client) ServedWatches() (list []Watch) {
+	for i := range c.hidden {
+		w := &c.hidden[i]
+		if w.Purpose.Part == Served && !w.Ended {
+			list = append(list, *w)
+		}
+	}
+	return list
+}
+
 // CancelServed ends a watch or a call that its API server wants no more.
 func (c *Client) CancelServed(now sim.Time, ref uint64, out *Output) {
 	if w := c.served(ref); w != nil {

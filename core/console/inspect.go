@@ -20,6 +20,7 @@ type Program struct {
 	Follows []Followed
 	Load    *actors.LoadCounts // of a load of requests; nil: it is none
 	Paused  bool
+	Nodes   []string // that a kubelet runs; not to be changed
 }
 
 // Followed is how far a program has followed the objects of a resource.
@@ -46,6 +47,9 @@ func (c *Console) Programs(h sim.Host) (list []Program) {
 			v.follow(x.Informer)
 		case *Controller:
 			v.Name = x.Kind().String()
+			if v.Name == "kubelet" {
+				v.Nodes = x.Nodes()
+			}
 			for _, i := range x.Informers() {
 				v.follow(i)
 			}

@@ -166,55 +166,125 @@ func (d *drawing) cutBy(from, to string) wire.Cut {
 	return wire.NotCut
 }
 
-// clientLinks draws a line from each client to the member that it talks to. Among many members, only a client that is
-// waiting has one. API servers and their clients always have theirs.
+// clientLinks draws a line from each client and API server to the machine that it talks to, and to any other that it
+// has been cut off from. Only the network breaks a line: how a request has ended is on the client's card.
 func (d *drawing) clientLinks() {
 	for i := range d.frame.Servers {
-		d.tierLink(d.frame.Servers[i].Name, d.frame.Servers[i].Endpoint)
+		s := &d.frame.Servers[i]
+		d.tierLink(s.Name, s.Endpoint)
+		d.otherCuts(s.Name, s.Endpoint)
 	}
 	for i := range d.frame.Clients {
 		c := &d.frame.Clients[i]
-		if _, ok := d.layout.Server(c.Endpoint); ok {
+		_, usesServer := d.layout.Server(c.Endpoint)
+		if usesServer || d.isBlocked(c.Name, c.Endpoint) {
 			d.tierLink(c.Name, c.Endpoint)
-			continue
+		} else {
+			d.clientLink(c)
 		}
-		p := d.layout.clientPath(c.Name, c.Endpoint)
-		cut := d.cutBy(c.Name, c.Endpoint) != wire.NotCut
-		if p == nil || c.Others > 1 || c.Since < 0 && (cut || !c.Watches && c.Tone == wire.Plain ||
-			len(d.layout.Members) > 5) {
-			continue
-		}
-		if served := d.layout.clientPath(c.Name, c.Served); served != nil {
-			d.add(Shape{ID: c.Name + "-served", Layer: LayerLinks, Class: "link", Body: []El{
-				el("path", "d", curve(served), "fill", "none", "stroke", "var(--ok)", "stroke-width", "2")}})
-		}
-		edge, _ := d.clientColors(c)
-		if edge == "var(--line)" && len(d.frame.Groups) > 0 { // That would vanish on the tint of a partition's side.
-			edge = "var(--edge)"
-		}
-		line := el("path", "d", curve(p), "fill", "none", "stroke", edge, "stroke-width", "1.6")
-		if cut || c.Tone == wire.Warn || c.Tone == wire.Bad {
-			line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
-		}
-		d.add(Shape{ID: c.Name + "-link", Layer: LayerLinks, Class: "link", Body: []El{line}})
+		d.servedLink(c)
+		d.otherCuts(c.Name, c.Endpoint)
 	}
 }
 
-// tierLink draws the line between two tiers.
-func (d *drawing) tierLink(from, to string) {
-	p := d.layout.clientPath(from, to)
-	if p == nil {
+// isBlocked reports whether either direction of a link carries nothing.
+func (d *drawing) isBlocked(a, b string) bool {
+	return d.cutBy(a, b) != wire.NotCut || d.cutBy(b, a) != wire.NotCut
+}
+
+// clientLink draws a working link to a member. Among many members, only a client that is waiting has one.
+func (d *drawing) clientLink(c *wire.Client) {
+	p := d.layout.clientPath(c.Name, c.Endpoint)
+	waiting := c.Since >= 0
+	unused := !c.Watches && c.Tone == wire.Plain
+	if p == nil || c.Others > 1 || !waiting && (unused || len(d.layout.Members) > 5) {
 		return
 	}
-	line := el("path", "d", curve(p), "fill", "none", "stroke", "var(--edge)", "stroke-width", "1.6")
-	s := Shape{ID: from + "-link", Layer: LayerLinks, Class: "link", Body: []El{line}}
-	if d.cutBy(from, to) != wire.NotCut || d.cutBy(to, from) != wire.NotCut {
-		mid := p.Along(0.5)
-		s.Body = []El{el("path", "d", curve(p), "fill", "none", "stroke", "var(--danger)", "stroke-width", "1.6",
-			"stroke-dasharray", "2 6"), el("path", "d", "M-5 -5L5 5M-5 5L5 -5", "stroke", "var(--danger)", "stroke-width", "3",
-			"stroke-linecap", "round", "transform", "translate("+num(mid.X)+" "+num(mid.Y)+")")}
+
+	edge, _ := d.clientColors(c)
+	vanishes := edge == "var(--line)" && len(d.frame.Groups) > 0 // on the tint of a partition's side
+	blamesLink := c.Tone == wire.Bad
+	if vanishes || blamesLink {
+		edge = "var(--edge)"
 	}
-	d.add(s)
+	d.add(Shape{ID: c.Name + "-link", Layer: LayerLinks, Class: "link", Body: []El{stroked(p, edge)}})
+}
+
+// servedLink draws the line to the member that answers a client's requests while its oldest one waits at another.
+func (d *drawing) servedLink(c *wire.Client) {
+	p := d.layout.clientPath(c.Name, c.Served)
+	if p == nil || c.Others > 1 || d.isBlocked(c.Name, c.Served) {
+		return
+	}
+	d.add(Shape{ID: c.Name + "-served", Layer: LayerLinks, Class: "link", Body: []El{
+		el("path", "d", curve(p), "fill", "none", "stroke", "var(--ok)", "stroke-width", "2")}})
+}
+
+// tierLink draws the line from a client or an API server to the machine that it uses.
+func (d *drawing) tierLink(from, to string) {
+	p := d.layout.clientPath(from, to)
+	switch {
+	case p == nil:
+	case d.isBlocked(from, to):
+		d.brokenLink(from+"-link", from, to, p)
+	default:
+		d.add(Shape{ID: from + "-link", Layer: LayerLinks, Class: "link", Body: []El{stroked(p, "var(--edge)")}})
+	}
+}
+
+// otherCuts draws the links to machines that a host is not using, if they were cut one by one. A partition has its own
+// line, which stands for all the links that cross it.
+func (d *drawing) otherCuts(host, used string) {
+	if len(d.frame.Links) == 0 {
+		return
+	}
+	draw := func(peer string) {
+		byHand := d.cutBy(host, peer) == wire.CutAlone || d.cutBy(peer, host) == wire.CutAlone
+		if !byHand || peer == used {
+			return
+		}
+		p := d.layout.clientPath(host, peer)
+		if p != nil {
+			d.brokenLink(host+"-"+peer, host, peer, p)
+		}
+	}
+	for i := range d.layout.Members {
+		draw(d.layout.Members[i].Name)
+	}
+	for i := range d.layout.Servers {
+		draw(d.layout.Servers[i].Name)
+	}
+}
+
+// brokenLink draws a line with a cross. As between members, the half nearest a machine is dotted if nothing arrives
+// there.
+func (d *drawing) brokenLink(id, from, to string, p *Path) {
+	mid := p.Along(0.5)
+	half := func(control, end Point, sender, receiver string) El {
+		way := &Path{A: mid, C: control, B: end}
+		if d.cutBy(sender, receiver) == wire.NotCut {
+			return stroked(way, "var(--edge)")
+		}
+		line := stroked(way, "var(--danger)")
+		line.Attrs = append(line.Attrs, Attr{"stroke-dasharray", "2 6"})
+		return line
+	}
+
+	title := tr.T("The link between %s and %s is cut", from, to)
+	if d.cutBy(to, from) == wire.NotCut {
+		title = tr.T("The link from %s to %s is cut", from, to)
+	} else if d.cutBy(from, to) == wire.NotCut {
+		title = tr.T("The link from %s to %s is cut", to, from)
+	}
+	d.add(Shape{ID: id, Layer: LayerLinks, Class: "link", Title: title, Body: []El{
+		half(between(p.C, p.B, 0.5), p.B, from, to),
+		half(between(p.C, p.A, 0.5), p.A, to, from),
+		el("path", "d", "M-5 -5L5 5M-5 5L5 -5", "stroke", "var(--danger)", "stroke-width", "3",
+			"stroke-linecap", "round", "transform", "translate("+num(mid.X)+" "+num(mid.Y)+")")}})
+}
+
+func stroked(p *Path, color string) El {
+	return el("path", "d", curve(p), "fill", "none", "stroke", color, "stroke-width", "1.6")
 }
 
 // latencies says what a person has set, at the ways that it is about: "200 ms", or for one direction "→ n2 80 ms".

@@ -27,6 +27,7 @@ type Watcher struct {
 	Key     string // one that it watches, unless that is every key or a very long one
 	Count   int
 	Link    Link
+	Blocked bool    // the network blocks its connection, even if it could make another
 	Member  string  // that serves it, if it watches etcd itself
 	Err     string  // why it was canceled
 	Since   int64   // the first revision that it asked for
@@ -97,6 +98,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 		Select: state.Select, Seen: x.Next - 1, Member: state.Member}
 	v.Name = tr.N(v.Count, "watcher %[2]s", "%[1]s watchers on %[2]s", tr.Grouped(int64(v.Count)), name)
 	v.Link, v.Menu = Connection(w, c.Host, x.Endpoint, readings.Members(w))
+	v.Blocked = IsBlocked(w, c.Host, x.Endpoint, readings.Members(w))
 	if key := x.Request.Key; key > mvcc.FromKey && len(key) < 200 {
 		v.Key = key
 	}
@@ -246,6 +248,9 @@ func (v *Watcher) Actions() action.Menu {
 
 // LinkText names the state of the watcher's connection.
 func (v *Watcher) LinkText() string {
+	if v.Link <= Slow && v.Blocked {
+		return tr.T("link cut")
+	}
 	if v.Link == Online && v.Member != "" {
 		return tr.T("connected to %s", v.Member)
 	}

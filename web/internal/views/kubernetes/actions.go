@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -178,7 +179,7 @@ func (m *Model) sharing(client string) string {
 func (m *Model) componentMenu(f *wire.Frame, c *Component) action.Menu {
 	name := cardOf(c.Part, "")
 	if c.Part == Kubelet {
-		name = tr.T("kubelet on %s", strings.Join(c.Nodes, ", "))
+		name = readings.Kubelet(c.Nodes)
 	}
 	if c.Link == inspect.Canceled {
 		return action.Menu{Title: name, Items: []action.Control{item(tr.T("Restart"), c.Repair)}}

@@ -56,7 +56,7 @@ func (m *Model) drawMember(c *picture.Canvas, l *layout, i int) {
 	member, log, disk, store := l.columns(box)
 	c.Begin("member " + row.Name)
 	c.Line(right(member), y, store.X, y, picture.Paint{Stroke: picture.Rule})
-	if i > 0 && cut(c.Frame, m.Log.Rows[i-1].Name, row.Name) {
+	if i > 0 && parted(c.Frame, m.Log.Rows[i-1].Name, row.Name) {
 		c.Line(box.X, box.Y, right(box), box.Y, picture.Paint{Stroke: picture.Bad, Width: 2, Dashed: true})
 	}
 	extra := max(min(c.NameRoom(), log.W/3), 0)

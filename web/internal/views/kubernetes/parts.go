@@ -67,6 +67,7 @@ func latestCommand(w *world.World, t *tracer) Command {
 type Server struct {
 	Members  []string // that it uses
 	Watched  string   // the one that its watches are on
+	CutOff   bool     // the network blocks its watch on pods
 	Writing  string   // the key of its oldest write that has no outcome
 	Waiting  bool     // for any response from etcd
 	Cached   int      // events in its caches of Deployments, ReplicaSets and pods
@@ -75,7 +76,7 @@ type Server struct {
 
 func servers(w *world.World) (list []Server) {
 	for i, h := range inspect.Servers(w) {
-		var v Server
+		v := Server{CutOff: inspect.IsCacheCutOff(w, h, kubeapi.Pods)}
 		for _, e := range w.Console().Endpoints(h) {
 			v.Members = append(v.Members, e.Host.String())
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -30,30 +31,60 @@ func slowed(f *wire.Frame, a, b string) bool {
 	})
 }
 
-// drawWires draws the connections that exist. Broken ones go underneath, because wires share stretches.
-func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
-	f, all := c.Frame, wires{}
-	var whole []func()
-	c.Begin("wires")
-	connect := func(e ends, host string, r route, color picture.Color, up bool) {
-		paint := picture.Paint{Stroke: color, Width: 2}
-		switch all[e] = r; {
-		case cut(f, e.from, host) || !up:
-			c.Lines(picture.Paint{Stroke: picture.Bad, Width: 1.5, Dashed: true}, r)
-		case slowed(f, e.from, host) || color == picture.Slow:
-			c.Lines(picture.Paint{Stroke: picture.Slow, Width: 2}, r)
-		default:
-			whole = append(whole, func() { c.Lines(paint, r) })
-		}
+var blockedPaint = picture.Paint{Stroke: picture.Bad, Width: 1.5, Dashed: true}
+
+func (e ends) draw(c *picture.Canvas, paint picture.Paint, r route) {
+	id := "wire " + e.from + " " + e.to
+	if e.watch {
+		id += " watch"
 	}
+	c.Begin(id)
+	c.Lines(paint, r)
+}
+
+// drawMemberWires joins neighbors. The other links share their lane, so they are drawn only if they are broken, and
+// not if a partition's line between the rows stands for them.
+func (m *Model) drawMemberWires(c *picture.Canvas, l *layout, all wires) {
 	for a := range m.Log.Rows {
 		for b := range a {
-			r := l.betweenMembers(a, b)
-			if all[ends{from: m.Log.Rows[a].Name, to: m.Log.Rows[b].Name}] = r; b == a-1 {
-				c.Lines(picture.Paint{Stroke: picture.Rule}, r)
+			e := ends{from: m.Log.Rows[a].Name, to: m.Log.Rows[b].Name}
+			all[e] = l.betweenMembers(a, b)
+			there, back := inspect.Cut(c.Frame, e.from, e.to), inspect.Cut(c.Frame, e.to, e.from)
+			blocked := there != wire.NotCut || back != wire.NotCut
+			neighbors := b == a-1
+			switch {
+			case blocked && (neighbors || !parted(c.Frame, e.from, e.to)):
+				e.draw(c, blockedPaint, all[e])
+			case neighbors:
+				e.draw(c, picture.Paint{Stroke: picture.Rule}, all[e])
 			}
 		}
 	}
+}
+
+// parted reports whether two hosts are on different sides of a partition.
+func parted(f *wire.Frame, a, b string) bool {
+	return inspect.Cut(f, a, b) == wire.CutBySplit || inspect.Cut(f, b, a) == wire.CutBySplit
+}
+
+// drawWires draws the connections that exist. Those that work go on top, because wires share stretches.
+func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
+	f, all := c.Frame, wires{}
+	var whole []func()
+	connect := func(e ends, host string, r route, color picture.Color, up bool) {
+		all[e] = r
+		switch {
+		case cut(f, e.from, host) || color == picture.Bad:
+			e.draw(c, blockedPaint, r)
+		case !up: // The box of the process shows that it is down. Dashes would blame the network.
+			e.draw(c, picture.Paint{Stroke: picture.Rule}, r)
+		case slowed(f, e.from, host) || color == picture.Slow:
+			e.draw(c, picture.Paint{Stroke: picture.Slow, Width: 2}, r)
+		default:
+			whole = append(whole, func() { e.draw(c, picture.Paint{Stroke: color, Width: 2}, r) })
+		}
+	}
+	m.drawMemberWires(c, l, all)
 	for i, s := range m.Servers {
 		name, up := f.Servers[i].Name, f.Servers[i].Up
 		if m.Command.Server == name {
@@ -70,16 +101,22 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 			}
 		}
 		if _, cache := serverParts(l.servers[i]); s.Watched == "" && l.wide && up { // It may use any of its members.
-			c.Line(right(l.servers[i]), center(cache).Y, l.etcd.X, center(cache).Y,
-				picture.Paint{Stroke: picture.Watch, Width: 2})
+			paint := picture.Paint{Stroke: picture.Watch, Width: 2}
+			if s.CutOff {
+				paint = blockedPaint
+			}
+			y := center(cache).Y
+			ends{name, "etcd", true}.draw(c, paint, through(right(l.servers[i]), y, l.etcd.X, y))
 		}
 		watches := func(part Part, node string, card scene.Rect) {
 			if x := find(m.Components, part, node); x != nil && x.Server == name {
 				r, color := l.toCard(i, card), picture.Watch
 				if x.Own == console.LinkSlow {
 					color = picture.Slow
+				} else if x.Own == console.LinkCut {
+					color = picture.Bad
 				}
-				connect(ends{from: name, to: cardOf(part, node)}, x.Client, r, color, up && x.Own != console.LinkCut)
+				connect(ends{from: name, to: cardOf(part, node)}, x.Client, r, color, up)
 				if part == Kubelet { // The messages of a kubelet for several nodes stay on the bus.
 					all[ends{from: name, to: cardOf(part, "")}] = r[:len(r)-1]
 				}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -42,16 +43,15 @@ func (l lane) arrowhead(tip, size float64) []scene.Point {
 
 // drawLink draws the links of leaders and candidates, or all if there are none, and any link that is cut.
 func drawLink(c *picture.Canvas, a, b *wire.Member) {
-	cut := func(from, to *wire.Member, by wire.Cut) bool {
-		return slices.Contains(c.Frame.Links, wire.Link{From: from.Name, To: to.Name, By: by})
-	}
-	if cut(b, a, wire.CutAlone) {
+	cut := func(from, to *wire.Member) wire.Cut { return inspect.Cut(c.Frame, from.Name, to.Name) }
+	if cut(b, a) != wire.NotCut {
 		a, b = b, a
 	}
-	blocked := cut(a, b, wire.CutAlone)
+	blocked := cut(a, b) != wire.NotCut
+	parted := cut(a, b) == wire.CutBySplit || cut(b, a) == wire.CutBySplit // The partition's line stands for it.
 	sends := func(m wire.Member) bool { return m.Role == wire.RoleLeader || m.Votes != "" }
 	used := sends(*a) || sends(*b) || !slices.ContainsFunc(c.Frame.Members, sends)
-	if !used && !blocked || cut(a, b, wire.CutBySplit) || a.Standing.Outside() || b.Standing.Outside() {
+	if !used && !blocked || parted || a.Standing.Outside() || b.Standing.Outside() {
 		return
 	}
 
@@ -59,12 +59,16 @@ func drawLink(c *picture.Canvas, a, b *wire.Member) {
 	begin(c, scene.Shape{ID: a.Name + "-" + b.Name, Layer: scene.LayerLinks, Class: "link arrow",
 		From: a.Name, To: b.Name})
 	if !blocked {
-		c.Lines(picture.Paint{Stroke: picture.Rule, Width: 2, Dashed: !a.Up || !b.Up}, way.line())
+		paint := picture.Paint{Stroke: picture.Rule, Width: 2}
+		if !a.Up || !b.Up { // Dashes would blame the network.
+			paint.Width = 1
+		}
+		c.Lines(paint, way.line())
 		return
 	}
 	c.Tooltip(tr.T("Messages from %s to %s are blocked.", a.Name, b.Name))
 	c.Lines(picture.Paint{Stroke: picture.Bad, Dashed: true}, way.line())
-	if !cut(b, a, wire.CutAlone) {
+	if cut(b, a) == wire.NotCut {
 		c.Lines(picture.Paint{Fill: picture.Bad}, way.arrowhead(way.length/2-7, 9))
 	}
 	drawMark(c, way.at(way.length/2, 0), 6, Failed, picture.Bad)

@@ -87,7 +87,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	root := h.y
 	m.drawHistory(h)
 	for i := range m.Direct {
-		h.branch(m.Direct[i].ID, root, 1, m.Direct[i].Link)
+		h.branch(m.Direct[i].ID, root, 1, m.Direct[i].Blocked)
 		h.watcher(&m.Direct[i], 1, m.Compacted, m.Revision,
 			tr.T("revision %d was compacted", m.Direct[i].Seen+1), tr.T("too old"))
 	}
@@ -151,14 +151,14 @@ func (h *chart) row(depth int, name, detail string) (y, thickness float64) {
 }
 
 // branch draws the line from the row at parent to the next row, which is fed by it.
-func (h *chart) branch(id string, parent float64, depth int, link inspect.Link) {
+func (h *chart) branch(id string, parent float64, depth int, blocked bool) {
 	x, from, to, reach := h.box.X+float64(depth)*20-14, parent+h.height/2+20, h.y+h.height/2-9, 9.0
 	if h.stacked {
 		x, from, to, reach = h.box.X+float64(depth)*10-8, parent+22, h.y+10, 5
 	}
 	h.Begin("branch " + id)
 	paint := picture.Paint{Stroke: picture.Edge, Width: 1}
-	if link == inspect.Offline {
+	if blocked {
 		paint = picture.Paint{Stroke: picture.Bad, Dashed: true}
 	}
 	h.Lines(paint, []scene.Point{{X: x, Y: from}, {X: x, Y: to}, {X: x + reach, Y: to}})
@@ -206,7 +206,7 @@ func (h *chart) cache(c *Cache, root float64) {
 	for i := range c.Watchers {
 		clients += c.Watchers[i].Count
 	}
-	h.branch(id, root, 1, inspect.Online)
+	h.branch(id, root, 1, c.Blocked)
 	h.BeginAt("cache "+id, 0, top)
 	y, thickness := h.row(1, tr.T("API server %s", c.Server),
 		tr.N(clients, "caches %s for %s client", "caches %s for %s clients", c.Resource, tr.Grouped(int64(clients))))
@@ -234,7 +234,7 @@ func (h *chart) cache(c *Cache, root float64) {
 		}
 	}
 	for i := range c.Watchers {
-		h.branch(c.Watchers[i].ID, top, 2, c.Watchers[i].Link)
+		h.branch(c.Watchers[i].ID, top, 2, c.Watchers[i].Blocked)
 		h.watcher(&c.Watchers[i], 2, c.Oldest, c.Newest, tr.T("410 Gone: it must list again"), "410 Gone")
 	}
 }

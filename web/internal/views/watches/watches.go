@@ -62,6 +62,7 @@ type Cache struct {
 	Server, Resource string
 	State            CacheState
 	Stale            bool  // etcd no longer has the history that it comes from
+	Blocked          bool  // the network blocks its watch on etcd
 	Oldest, Newest   int64 // a watch can resume after any version between them
 	Watchers         []inspect.Watcher
 }
@@ -130,7 +131,8 @@ func merged(all []inspect.Watcher) (list []inspect.Watcher) {
 	}
 	for _, v := range all {
 		i := slices.IndexFunc(list, func(o inspect.Watcher) bool {
-			return o.Client == v.Client && o.Link == v.Link && o.Gone == v.Gone && (o.Missing > 0) == (v.Missing > 0)
+			sameLink := o.Link == v.Link && o.Blocked == v.Blocked
+			return o.Client == v.Client && sameLink && o.Gone == v.Gone && (o.Missing > 0) == (v.Missing > 0)
 		})
 		if i < 0 {
 			list = append(list, v)
@@ -164,6 +166,7 @@ func resourcesToShow(w *world.World, server sim.Host) []kubeapi.Resource {
 
 func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *mvcc.Store) Cache {
 	v := Cache{Server: server.String(), Resource: resource.Names().Plural, State: Down}
+	v.Blocked = inspect.IsCacheCutOff(w, server, resource)
 	var serving *cache.Cache
 	if s, paused := w.Console().Server(server); s.Running() {
 		c := s.Cache(resource)
@@ -187,12 +190,15 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 					Seen: f.Version, Since: f.Listed, Before: f.Before, Select: wire.Selection{Of: wire.SelectHost, Host: c.Host}}
 				if p.Count > 1 {
 					x.Name = tr.T("%s informers on %s", tr.Grouped(int64(p.Count)), c.Host)
+				} else if len(p.Nodes) > 0 {
+					x.Name = readings.Kubelet(p.Nodes)
 				}
 				place(&x, w, c.Host, server, serving)
 				x.Ahead = readings.AheadOfEtcd(w, x.Seen)
 				x.Stale = v.Stale
 				if own := w.Console().LinkOf(uint64(p.Number)<<32, nil); own != console.LinkOK {
 					x.Link, x.Menu.Reconnect = x.Link.With(own), "controller mend --client "+x.Client
+					x.Blocked = x.Blocked || own == console.LinkCut
 				}
 				if p.Paused {
 					x.Link = max(x.Link, inspect.Paused)
@@ -214,6 +220,7 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 // place judges a client's position by the cache that serves it, which is nil if it cannot.
 func place(x *inspect.Watcher, w *world.World, client, server sim.Host, c *cache.Cache) {
 	x.Link, x.Menu = inspect.Connection(w, client, server, []sim.Host{server})
+	x.Blocked = inspect.IsBlocked(w, client, server, nil)
 	if x.Link <= inspect.Slow && (c == nil || x.Seen == 0) {
 		x.Link = inspect.Reconnecting
 	}
