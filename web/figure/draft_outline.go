@@ -35,7 +35,8 @@ func (o *outcome) begin(f *Figure, s *section) {
 	for i, l := range statements {
 		statements[i].Text = f.program.variables.Expand(l.Text)
 	}
-	o.label = f.withSliders(editor.Label(statements, f.withValues("{leader}")), s)
+	before := editor.Before{Leader: f.withValues("{leader}"), World: f.World(), At: f.World().Now()}
+	o.label = f.withSliders(editor.Label(statements, before), s)
 }
 
 func (o *outcome) end(f *Figure, s *section) {

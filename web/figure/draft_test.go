@@ -167,7 +167,7 @@ func TestSuggestions(t *testing.T) {
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
 				"c2's watch reports the change. | "},
-		{"", "stop n1\nstop n2", "Stop n1 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
+		{"", "stop n1\nstop n2", "Stop n1, n2 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
 			"The cluster has no leader. | "},
 		{"run 6s", "member remove n3\nrun 5s",
 			"Run etcdctl member remove | n1 applies the new membership. n3 shuts down. | "},

@@ -11,6 +11,11 @@ func TestCommandsAreShownAsOnARealCluster(t *testing.T) {
 		"put report --size 1258291":              "c1 $ etcdctl put report ‹1.2 MiB of data›",
 		"drop append n1 > n3":                    "Drop a message: append n1 → n3",
 		"split n1,c1 | n2,n3":                    "Cut off n1, c1 from n2, n3",
+		"disk all slow 1000":                     "Make every disk 1000× slower",
+		"disk all ok":                            "Fix every disk",
+		"disk n2 full":                           "Fill n2's disk",
+		"latency all 20ms":                       "Set the delay between members to 20 ms",
+		"latency n1 > n2 default":                "Remove the delay from n1 to n2",
 		"load --clients 10 --client c2":          "Keep 10 clients writing",
 	} {
 		line := Describe(written)

@@ -72,11 +72,55 @@ func fault(command script.Command, line string) string {
 		return cmp.Or(map[string]string{"drop": tr.T("Drop a message: %s", message),
 			"hold": tr.T("Hold a message: %s", message), "deliver": tr.T("Deliver a message: %s", message)}[verb], line)
 	case script.Disk:
-		return cmp.Or(map[script.DiskState]string{script.DiskOK: tr.T("Fix %s's disk", c.Member),
-			script.DiskSlow:  tr.T("Make %s's disk %d× slower", c.Member, c.Factor),
-			script.DiskStall: tr.T("Stall %s's disk", c.Member)}[c.State], line)
+		return disk(c)
+	case script.Latency:
+		return latency(c)
 	}
 	return ""
+}
+
+func disk(c script.Disk) string {
+	if c.Member == script.All {
+		return everyDisk(c)
+	}
+	switch c.State {
+	case script.DiskOK:
+		return tr.T("Fix %s's disk", c.Member)
+	case script.DiskSlow:
+		return tr.T("Make %s's disk %d× slower", c.Member, c.Factor)
+	case script.DiskStall:
+		return tr.T("Stall %s's disk", c.Member)
+	}
+	return tr.T("Fill %s's disk", c.Member)
+}
+
+func everyDisk(c script.Disk) string {
+	switch c.State {
+	case script.DiskOK:
+		return tr.T("Fix every disk")
+	case script.DiskSlow:
+		return tr.T("Make every disk %d× slower", c.Factor)
+	case script.DiskStall:
+		return tr.T("Stall every disk")
+	}
+	return tr.T("Fill every disk")
+}
+
+func latency(c script.Latency) string {
+	takes := tr.Span(c.Takes)
+	switch {
+	case c.From == script.All && c.Takes == 0:
+		return tr.T("Remove the delay between members")
+	case c.From == script.All:
+		return tr.T("Set the delay between members to %s", takes)
+	case c.Both && c.Takes == 0:
+		return tr.T("Remove the delay between %s and %s", c.From, c.To)
+	case c.Both:
+		return tr.T("Set the delay between %s and %s to %s", c.From, c.To, takes)
+	case c.Takes == 0:
+		return tr.T("Remove the delay from %s to %s", c.From, c.To)
+	}
+	return tr.T("Delay messages from %s to %s by %s", c.From, c.To, takes)
 }
 
 func list(names []script.Name) string {

@@ -1,15 +1,18 @@
 package editor
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -21,28 +24,44 @@ const (
 	shortValue = 12
 )
 
-// Label suggests a label for a step, from its first command. Leader is the member that led before the step.
-func Label(statements []walkthrough.Line, leader string) string {
+// Before is what a label has to know about the run before its step.
+type Before struct {
+	Leader string
+	World  *world.World // which may have gone on since At
+	At     sim.Time     // of the step's first command
+}
+
+// Label suggests a label for a step, from its first command and any others that do the same.
+func Label(statements []walkthrough.Line, before Before) string {
 	label := tr.T("New step")
-	for _, l := range statements {
+	for i, l := range statements {
 		switch word, rest := walkthrough.FirstWord(l.Text); {
 		case word == "run" && strings.HasPrefix(rest, "until"):
 			label = tr.T("Let time pass")
 		case word == "run":
 			label = tr.T("Wait %s", rest)
 		case l.Kind == walkthrough.Command && word != "clear":
-			return tr.Clip(strings.Join(strings.Fields(commandLabel(l.Text, leader)), " "), labelMost)
+			text := cmp.Or(groupLabel(statements[i:], before), commandLabel(l.Text, before))
+			return tr.Clip(strings.Join(strings.Fields(text), " "), labelMost)
 		}
 	}
 	return label
 }
 
-func commandLabel(line, leader string) string {
+func (b Before) neverRan(member script.Name) bool {
+	return !readings.HasRunBefore(b.World, string(member), b.At)
+}
+
+func commandLabel(line string, before Before) string {
 	parsed, _ := script.Parse(line) // What it cannot read is for the shell.
 	switch c := parsed.(type) {
 	case script.Crash:
-		if !c.Clean && (string(c.Member) == leader || c.Member == "leader") {
+		if !c.Clean && (string(c.Member) == before.Leader || c.Member == "leader") {
 			return tr.T("Crash the leader")
+		}
+	case script.Restart:
+		if before.neverRan(c.Member) && c.String() == (script.Restart{Member: c.Member}).String() {
+			return tr.T("Start %s", c.Member)
 		}
 	case script.Split:
 		if len(c.Groups) == 2 && len(c.Groups[0]) == 1 {

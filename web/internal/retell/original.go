@@ -152,14 +152,14 @@ func beginsAsFigure(tape []world.Timed, end sim.Time) bool {
 
 // give gives the commands, and words each for the world that it meets.
 func (a *action) give(w *world.World) {
-	leader := leaderOf(w)
+	before := editor.Before{Leader: leaderOf(w), World: w, At: w.Now()}
 	for i := range a.commands {
 		c := &a.commands[i]
 		c.text = wordingOf(c.given, w)
 		c.id = w.Console().Commands() + 1
 		_ = w.Do(c.given) // If it fails, so does its step, which the editor marks.
 	}
-	a.label = editor.Label(walkthrough.Parse(strings.Join(a.texts(false), "\n")).Start().Statements(), leader)
+	a.label = editor.Label(walkthrough.Parse(strings.Join(a.texts(false), "\n")).Start().Statements(), before)
 }
 
 func (a *action) texts(withExample bool) (texts []string) {

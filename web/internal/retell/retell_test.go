@@ -51,6 +51,11 @@ func TestARunReadsAsIfWritten(t *testing.T) {
 			homePage() + "run 7348.182ms\ncrash leader\nrun 6123.4ms\nload off --client c2 &\nput color red\nrun 81.77ms",
 			`(?s)left out.*step Crash the leader\ncrash \w+\nsay .*takes over.*step Write color=red\nput color red\nsay `,
 			`load |run |clients=|members=|canary`},
+		"three crashes": {"config members=5\nat 2s crash n1\nat 2s crash n2\nat 2s crash n3\nrun 5s",
+			`step Crash n1, n2, n3\n`, `Crash the leader`},
+		"first start": {
+			"run 7s\nmember add n4 --learner\nrun 2s\nrestart n4\nrun 2s\ncrash n4\nrun 2s\nrestart n4\nrun 2s",
+			`(?s)step Start n4\n.*step Restart n4\n`, `(?s)step Restart.*step Restart`},
 		"revisions":   {homePage() + "run 20.1234s\ncompaction 20\nrun 1s", `load 1/s`, `left out`},
 		"nothing":     {"view keys\nrun 1.2345s", `^view keys\nsay .*\n\nstep New step`, `config`},
 		"interrupted": {"put a 1\nrun 1.234ms\ncrash n1\nrun 9.87654s", `put a 1\nrun 1(\.2)?ms\n`, `#`},
