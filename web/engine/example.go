@@ -84,10 +84,6 @@ func (e *Engine) creditExample(events *wire.Events) {
 
 // exampleSetupEnd returns the time of the example's last command, or -1 if the run does not begin with the example.
 func (e *Engine) exampleSetupEnd() sim.Time {
-	rest, ok := e.afterExample()
-	if !ok {
-		return -1
-	}
 	tape, _ := e.run.Tape()
-	return tape[len(tape)-len(rest)-1].At
+	return example.SetupEnd(tape)
 }

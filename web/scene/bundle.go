@@ -97,14 +97,13 @@ func (g *bundle) text(brief bool) string {
 	if n == 1 {
 		return g.name
 	}
-	if brief { // An arrow and a number would look like the name of a member.
+	if brief { // A small picture has no room for the words.
 		return g.name + " ×" + strconv.Itoa(n)
 	}
-	arrow := " ← "
 	if g.out {
-		arrow = " → "
+		return tr.T("“%s” to %d members", g.name, n)
 	}
-	return g.name + arrow + tr.N(n, "%d member", "%d members", n)
+	return tr.T("“%s” from %d members", g.name, n)
 }
 
 // bundle draws the pill of a bundle beside the member that its messages share, tied to it by dots. It stands still as

@@ -39,7 +39,7 @@ func (d *drawing) clients() {
 // readStale reports whether a client's last answer is the stale value that its member holds.
 func (d *drawing) readStale(c *wire.Client) bool {
 	held := d.layout.Holdings[c.Endpoint]
-	return held.Stale && strings.HasPrefix(c.Note, held.Value+",")
+	return held.Stale && (strings.HasPrefix(c.Note, held.Value+",") || c.Note == "→ "+held.Value)
 }
 
 func (d *drawing) clientColors(c *wire.Client) (edge, ink string) {

@@ -277,8 +277,8 @@ func TestBundlesCountMembers(t *testing.T) {
 		return g
 	}
 	for want, g := range map[string]bundle{
-		"commit 7 → 2 members": to("n2", "n3", "n2"),
-		"commit 7":             to("n2", "n2"),
+		"“commit 7” to 2 members": to("n2", "n3", "n2"),
+		"commit 7":                to("n2", "n2"),
 	} {
 		if got := g.text(false); got != want {
 			t.Errorf("%q: want %q", got, want)

@@ -32,7 +32,7 @@ func followers(w *world.World) (list []follower) {
 		h := sim.Client(i + 1)
 		for _, p := range w.Console().Programs(h) {
 			for _, f := range p.Follows {
-				list = append(list, follower{h, p.Server, p.Name, p.Count, f})
+				list = append(list, follower{h, p.Server, readings.ProgramName(&p), p.Count, f})
 			}
 		}
 	}
@@ -128,6 +128,7 @@ func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 		}
 	}
 	var names []string
+	var kubelets []console.Program
 	for _, p := range list {
 		v.Many = v.Many || p.Count > 1
 		if n := p.Load; n != nil {
@@ -141,7 +142,16 @@ func ofPrograms(w *world.World, h sim.Host, v *wire.Client) bool {
 			v.Activity, v.Note, v.Endpoint = p.Name, tr.T("waiting for %v", p.Server), p.Server.String()
 			return true
 		}
-		names = append(names, programs(p.Name, p.Count))
+		if len(p.Nodes) > 0 {
+			kubelets = append(kubelets, p)
+		} else {
+			names = append(names, programs(p.Name, p.Count))
+		}
+	}
+	if len(kubelets) == 1 {
+		names = append(names, readings.Kubelet(kubelets[0].Nodes))
+	} else if len(kubelets) > 1 { // The card has no room for all their nodes.
+		names = append(names, tr.T("%d kubelets", len(kubelets)))
 	}
 	worst := &all[0]
 	for i := range all {

@@ -62,18 +62,27 @@ func answerName(r *etcd.Response) (whole, short string) {
 	if r.Err != "" {
 		return tr.T("error: %s", r.Err), tr.T("error")
 	}
-	what := "OK"
-	if b, ok := r.Body.(api.RangeReply); ok {
-		switch {
-		case b.Count == 0:
-			what = tr.T("not found")
-		case b.Count == 1 && len(b.KVs) == 1:
-			what = cmp.Or(readings.Returned(b.KVs[0].Value), `""`)
-		default:
-			what = tr.N(b.Count, "%d key", "%d keys", b.Count)
-		}
+	return tr.T("%s, revision %d", answered(r), r.Header.Revision), "OK"
+}
+
+// answered says what a successful response holds.
+func answered(r *etcd.Response) string {
+	reply, isRead := r.Body.(api.RangeReply)
+	if isRead {
+		return found(reply)
 	}
-	return tr.T("%s, revision %d", what, r.Header.Revision), "OK"
+	return "OK"
+}
+
+// found says what a read has found.
+func found(b api.RangeReply) string {
+	switch {
+	case b.Count == 0:
+		return tr.T("not found")
+	case b.Count == 1 && len(b.KVs) == 1:
+		return cmp.Or(readings.Returned(b.KVs[0].Value), `""`)
+	}
+	return tr.N(b.Count, "%d key", "%d keys", b.Count)
 }
 
 // clientMessageName names a client's message on a watch stream, serverMessageName a member's.

@@ -31,7 +31,7 @@ const glimpse = 250_000
 func messages(w *world.World, p *Pace) []wire.Message {
 	var list []wire.Message
 	for _, fl := range underway(w, p) {
-		m := message(fl.Packet)
+		m := messageOnStage(w, fl.Packet)
 		m.Due = int64(fl.Due)
 		if fl.Due < 0 {
 			m.Fate = wire.Held
@@ -104,13 +104,21 @@ func lost(w *world.World, p *Pace) []wire.Message {
 			break
 		}
 		if r.Kind == journal.Lost {
-			m := message(r.Packet)
+			m := messageOnStage(w, r.Packet)
 			m.Fate, m.Due = wire.Lost, -1
 			m.Part = p.part(&m, stays)
 			list = append(list, m)
 		}
 	}
 	return list
+}
+
+func messageOnStage(w *world.World, p *journal.Packet) wire.Message {
+	m := message(p)
+	if p.Response() != nil && w.Preset().Textbook {
+		m.Label = clipMiddle(textbookAnswer(w, p.Response()), nameMost)
+	}
+	return m
 }
 
 func message(p *journal.Packet) wire.Message {

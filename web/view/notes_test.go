@@ -36,7 +36,8 @@ func TestNoElectionIsAnnouncedOnceOneIsWon(t *testing.T) {
 			if waits := m.Note.Brief == "waiting for "+leader; waits != (m.Name != leader && m.Name != "n5") {
 				t.Errorf("seed %d: %s has won, and %s says %q", seed, leader, m.Name, m.Note.Text)
 			}
-			if m.Name == "n5" && !strings.Contains(m.Note.Brief, "election in") && !strings.Contains(m.Note.Brief, "short") {
+			campaigns := strings.Contains(m.Note.Brief, "election in") || strings.Contains(m.Note.Brief, "needs")
+			if m.Name == "n5" && !campaigns {
 				t.Errorf("seed %d: the isolated member says %q", seed, m.Note.Text)
 			}
 		}

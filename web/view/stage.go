@@ -184,7 +184,7 @@ func note(v *wire.Member, votes, need int, winner string) wire.Note {
 		n.Brief = tr.T("waiting for %s", winner)
 	case v.Role == wire.RolePreCandidate:
 		missing := max(need-votes, 1)
-		n.Brief = tr.N(missing, "%d pre-vote short", "%d pre-votes short", missing)
+		n.Brief = tr.N(missing, "needs %d more vote", "needs %d more votes", missing)
 	case v.Role == wire.RoleCandidate:
 		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:
@@ -330,9 +330,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		if op.Target() != 0 {
 			v.Endpoint = op.Target().String()
 		}
-		v.Note, v.Tone = result(op), wire.Good
+		v.Note, v.Tone = cardResult(w, op), wire.Good
 		if op.Outcome != client.Acknowledged {
-			v.Note, v.Tone = outcomes[op.Reported()].Text()+": "+op.Err, wire.Bad
+			v.Note, v.Tone = outcomes[op.Reported()].Text()+": "+cardError(w, op.Err), wire.Bad
 		} else if op.Response != nil {
 			switch reply := op.Response.Body.(type) {
 			case api.LeaseKeepAliveReply:

@@ -7,6 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/example"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -30,6 +32,8 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 		t.Spans = append(t.Spans, wire.Span{From: int64(s.From), To: int64(s.To), Term: uint64(s.Term), Leader: leader})
 	}
 	marks := h.Observer().Timeline().Marks()
+	tape, _ := run.Tape()
+	setupEnd := example.SetupEnd(tape)
 	for i := max(marks.Len()-marksMost, 0); i < marks.Len(); i++ {
 		m := marks.Ref(i)
 		if isKubeadmSetup(h, m) {
@@ -43,6 +47,12 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 		if i+1 < marks.Len() && marks.Ref(i+1).At == m.At && strings.HasPrefix(m.Text, "load off") &&
 			strings.HasPrefix(marks.Ref(i+1).Text, "load ") {
 			shown.Label = markLabel(marks.Ref(i + 1)) // One load replaces another.
+		}
+		if m.Kind == mark.Command && m.At <= setupEnd { // The user gave none of these.
+			shown.Label = tr.T("example setup")
+		}
+		if m.Kind == mark.Restart && isFirstStart(h, m) {
+			shown.Label = tr.T("%s started", strings.Fields(m.Text)[1])
 		}
 		if m.Kind == mark.Restart && h.Config().Hosts != "" {
 			shown.Label = tr.T("%s started", strings.Fields(m.Text)[1])
@@ -64,6 +74,12 @@ func timeline(run *run.Run, course *Course) wire.Timeline {
 		t.Writes = append(t.Writes, int64(writes.At(i)))
 	}
 	return t
+}
+
+// isFirstStart reports whether a mark of a restart is that of a member that was added and has never run.
+func isFirstStart(w *world.World, m *observer.Mark) bool {
+	name := strings.Fields(m.Text)[1]
+	return !readings.HasRunBefore(w, name, m.At)
 }
 
 // markText labels a mark: with its command, or with what happened.

@@ -3,6 +3,7 @@ package example
 
 import (
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 )
 
@@ -35,4 +36,13 @@ func After(tape []world.Timed) (rest []world.Timed, ok bool) {
 		}
 	}
 	return rest, true
+}
+
+// SetupEnd returns the time of the example's last command, or -1 if a run does not begin with the example.
+func SetupEnd(tape []world.Timed) sim.Time {
+	rest, ok := After(tape)
+	if !ok {
+		return -1
+	}
+	return tape[len(tape)-len(rest)-1].At
 }

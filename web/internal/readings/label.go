@@ -78,8 +78,8 @@ func callLabel(call api.Call) Label {
 		return Label{Head: "txn"}
 	case api.Alarm:
 		return Label{Head: "alarm ", Tail: [...]string{"list", "raise", "disarm"}[min(c.Action, api.AlarmDeactivate)]}
-	case api.Publish:
-		return Label{Head: tr.T("member URL")}
+	case api.Publish: // A member announces its name and URL each time that it starts.
+		return Label{Head: tr.T("%s started", machineName(c.Member.Machine()))}
 	case api.ClusterVersion:
 		return Label{Head: "version ", Tail: c.Version}
 	}
@@ -97,15 +97,19 @@ func transactionLabel(key string) Label {
 	return Label{Head: "txn ", Tail: LastSegment(key)}
 }
 
+func machineName(machine int) string {
+	if machine < 1 || machine > sim.MaxMembers {
+		return tr.T("unknown")
+	}
+	return sim.Member(machine).String()
+}
+
 func membershipLabel(e *raft.Entry) Label {
 	change, err := raft.DecodeConfChange(e)
 	if err != nil || len(change.Changes) == 0 {
 		return Label{Head: tr.T("members")}
 	}
-	name := tr.T("unknown")
-	if machine := change.Changes[0].ID.Machine(); machine >= 1 && machine <= sim.MaxMembers {
-		name = sim.Member(machine).String()
-	}
+	name := machineName(change.Changes[0].ID.Machine())
 	switch change.Changes[0].Type {
 	case raft.RemoveNode:
 		return Label{Head: "remove ", Tail: name}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -183,17 +184,36 @@ func (m *Model) findLostCommits(w *world.World) {
 // labelAt labels an entry. A full member raises its alarm for every write, which must not look like the first time.
 func labelAt(m *etcd.Member, index raft.Index) readings.Label {
 	const searched = 20 // entries
-	read := func(i raft.Index) readings.Label {
-		entry, _ := readings.EntryAt(m, i)
-		return readings.EntryLabel(&entry)
+	entry, _ := readings.EntryAt(m, index)
+	label := readings.EntryLabel(&entry)
+	if label.Head != "alarm " || alarmAt(m, index) != noSpace {
+		return label
 	}
-	label, raise := read(index), readings.Label{Head: "alarm ", Tail: "raise"}
-	for i := index - 1; label == raise && i > 0 && i+searched > index && read(i).Tail != "disarm"; i-- {
-		if read(i) == raise {
-			label.Tail = tr.T("again")
+
+	for i := index - 1; i > 0 && i+searched > index; i-- {
+		earlier := alarmAt(m, i)
+		if earlier.Action == api.AlarmDeactivate {
+			break
+		}
+		if earlier == noSpace {
+			return readings.Label{Head: tr.T("still full")}
 		}
 	}
 	return label
+}
+
+var noSpace = api.Alarm{Action: api.AlarmActivate, Alarm: api.AlarmNoSpace}
+
+// alarmAt returns what an entry does to an alarm of whichever member, or the zero value.
+func alarmAt(m *etcd.Member, index raft.Index) api.Alarm {
+	entry, _ := readings.EntryAt(m, index)
+	if entry.Type != raft.EntryNormal || len(entry.Data) == 0 {
+		return api.Alarm{}
+	}
+	_, call, _ := readings.DecodeEntry(&entry) // One that is unreadable is no alarm.
+	alarm, _ := call.(api.Alarm)
+	alarm.Member = 0
+	return alarm
 }
 
 // rejected returns the entries from an index on that could not be applied, as far as the journal still has them.

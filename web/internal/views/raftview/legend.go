@@ -1,6 +1,7 @@
 package raftview
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -9,6 +10,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
+
+// roomyLegend is the width of a picture from which the legend has larger text and all of its keys.
+const roomyLegend = 1000
 
 // key is an entry of the legend.
 type key struct {
@@ -50,30 +54,38 @@ func messageKeys(c *picture.Canvas) []key {
 }
 
 func (m *Model) logKeys(c *picture.Canvas) []key {
-	cell := func(kind EntryKind, committed bool) func(scene.Point) {
-		return func(at scene.Point) { drawCell(c, square(at, 7), Cell{Term: 1, Kind: kind}, committed) }
+	cell := func(kind EntryKind, term uint64, committed bool) func(scene.Point) {
+		return func(at scene.Point) { drawCell(c, square(at, 7), Cell{Term: term, Kind: kind}, committed) }
 	}
 	owner := ""
 	if slices.ContainsFunc(c.Frame.Members, func(x wire.Member) bool { return x.Leader == x.Name && x.Name != m.Leader }) {
 		owner = " (" + m.Leader + ")"
 	}
-	keys := []key{{"matchIndex" + owner, func(at scene.Point) { drawMatch(c, at, 5) }},
+	keys := []key{
+		{"matchIndex" + owner, func(at scene.Point) { drawMatch(c, at, 5) }},
 		{"nextIndex" + owner, func(at scene.Point) { drawNext(c, at, 5) }},
-		{tr.T("committed"), cell(Command, true)}}
-	if m.drawn.kinds[Empty] {
-		keys = append(keys, key{"no-op", cell(Empty, true)})
 	}
-	if m.drawn.kinds[Configuration] {
-		keys = append(keys, key{tr.T("config"), cell(Configuration, true)})
+
+	// The fill is the term's. Only the outline says whether an entry is committed, which a pair of samples shows best.
+	seen := &m.drawn
+	keys = append(keys, key{tr.T("committed"), cell(Command, cmp.Or(seen.committed, seen.uncommitted, 1), true)})
+	if c.Size.W >= roomyLegend {
+		keys = append(keys, key{tr.T("uncommitted"), cell(Command, cmp.Or(seen.uncommitted, seen.committed, 1), false)})
+	}
+	if seen.kinds[Empty] > 0 {
+		keys = append(keys, key{"no-op", cell(Empty, seen.kinds[Empty], true)})
+	}
+	if seen.kinds[Configuration] > 0 {
+		keys = append(keys, key{tr.T("config"), cell(Configuration, seen.kinds[Configuration], true)})
 	}
 	return append(keys, key{text: tr.T("Cells show terms.")})
 }
 
 // drawKeys draws as many keys as fit a box, so the most important come first. It returns where they end.
 func drawKeys(c *picture.Canvas, box scene.Rect, keys []key) float64 {
-	const symbolWidth, gap, roomy = 18.0, 9, 1000
+	const symbolWidth, gap = 18.0, 9
 	style := picture.Small
-	if c.Size.W >= roomy {
+	if c.Size.W >= roomyLegend {
 		style = picture.Note
 	}
 	x, y := box.X, box.Y+legendRow/2

@@ -91,7 +91,19 @@ type drawnLogs struct {
 	box    scene.Rect
 	grid   grid
 	shapes []scene.Shape
-	kinds  [Configuration + 1]bool // which are in sight
+	kinds  [Configuration + 1]uint64 // the newest term of each kind in sight, or 0
+
+	committed, uncommitted uint64 // the newest term of such a cell in sight, or 0
+}
+
+// note remembers a cell for the legend, whose samples have the colors of cells that are in sight.
+func (d *drawnLogs) note(cell Cell, committed bool) {
+	d.kinds[cell.Kind] = max(d.kinds[cell.Kind], cell.Term)
+	if committed {
+		d.committed = max(d.committed, cell.Term)
+	} else {
+		d.uncommitted = max(d.uncommitted, cell.Term)
+	}
 }
 
 func (m *Model) drawLogsOnce(c *picture.Canvas, box scene.Rect) {
@@ -212,7 +224,7 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int) {
 		if cell.Term == 0 {
 			continue
 		}
-		m.drawn.kinds[cell.Kind] = true
+		m.drawn.note(cell, index <= row.Commit)
 		c.BeginAt("entry "+row.Name+" "+decimal(index), box.X, box.Y)
 		drawCell(c, box, cell, index <= row.Commit)
 

@@ -18,8 +18,8 @@ func note(m *raft.Message) string {
 	case m.Type == raft.MsgSnap:
 		return tr.T("The paper sends a saved snapshot in chunks. etcd streams its database as it is now.")
 	case m.Type == raft.MsgAppResp && m.Reject:
-		return tr.T("The paper lowers nextIndex by one. etcd skips all entries past index %d or term %d.",
-			m.RejectHint, m.LogTerm)
+		return tr.T("The paper backs up one entry at a time. etcd's reply adds that nothing after index %d can match.",
+			m.RejectHint)
 	case m.Type != raft.MsgApp || len(m.Entries) == 0:
 		return ""
 	case kindOf(&m.Entries[0]) == Configuration:

@@ -157,7 +157,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s\ncrash n2\ncrash n3", "Scheduler can't write through a1",
 			"nothing to place"},
 		{"cluster", "config quota=1MiB\nrun until leader\nload 50/s --val-size 50000\nrun 3s\nload off\nrun 1s",
-			"alarm again", "alarm raise"},
+			"still full", "alarm raise"},
 		{"quorum", "run 1s", "can lose 1 member", "1 more"},
 		{"sequence", outage, "timed out after 5.0 s", "older put"},
 		{"sequence", outage, "waits for a leader", "fsync"},
