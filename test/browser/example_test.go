@@ -47,6 +47,7 @@ func TestALineAcrossTheNetworkSplitsIt(t *testing.T) {
 	x := n2.X - 50
 	s.Drag(drive.Point{X: x, Y: n2.Y - 130}, drive.Point{X: x, Y: n2.Y}, drive.Point{X: x, Y: n2.Y + 200})
 	s.See("#scene", "1 of 3: no quorum")
+	s.ClickText("button.offer", "Play")
 	s.See("#scene [data-id=n2]", "stale")
 }
 

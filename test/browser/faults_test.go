@@ -17,7 +17,7 @@ func TestCrashAndRestart(t *testing.T) {
 	s.Click("[data-m=" + old + "]")
 	s.becomes(old, "down")
 	s.said("crash " + old)
-	s.Wait("another leader", leaders+`.length === 1`)
+	s.until("another leader", leaders+`.length === 1`)
 	if s.leader() == old {
 		t.Errorf("%s still leads", old)
 	}
@@ -26,7 +26,6 @@ func TestCrashAndRestart(t *testing.T) {
 	s.Click("[data-m=" + old + "]")
 	s.ClickText("#menu [role=menuitem]", "Restart")
 	s.said("restart " + old)
-	s.pause()
 	s.untilSeen(".hit-m", old+", follower")
 	const committed = `%s.split(', commit index ')[1]` // it may grow meanwhile: a member that is back says so in the log
 	s.until(old+" to catch up", fmt.Sprintf(committed+" === "+committed, memberLabel(old), memberLabel(s.leader())))

@@ -89,7 +89,11 @@ func (s scope) memberKeys(name string) {
 	s.Press("x")
 	s.becomes(name, "down")
 	s.Press("x")
+	s.becomes(name, "starts in")
+	s.wants("play") // A restart takes time.
 	s.isNot(name, "down")
+	s.wants("pause")
+	s.Wait("it to stand still", "!"+playing)
 	s.Press("p")
 	s.becomes(name, "paused")
 	s.Press("p")
@@ -98,8 +102,6 @@ func (s scope) memberKeys(name string) {
 	s.Wait("a split", split)
 	s.Press("c")
 	s.Wait("no split", "!("+split+")")
-	s.wants("pause") // A fault starts the run.
-	s.Wait("it to stand still", "!"+playing)
 	s.Press(kb.F10, kb.ModifierShift)
 	s.See("#menu [role=menuitem]", "Crash")
 	s.Press(kb.Escape)
@@ -121,7 +123,9 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Click("[data-m=n1]")
 	s.Press("x")
 	s.becomes("n1", "down")
-	s.Wait("the crash to play", playing)
+	s.Wait("the crash to leave the run paused", "!"+playing)
+	s.Press(" ")
+	s.Wait("it to play", playing)
 	s.Press(" ")
 	s.Wait("it to stand still", "!"+playing)
 	s.Press(kb.Escape) // n1 is selected no more: the tool waits for a click
@@ -129,7 +133,9 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Click("[data-m=n2]")
 	s.becomes("n2", "down")
 	s.Press(" ")
-	s.Wait("it to pause after a tool", "!"+playing)
+	s.Wait("it to play after a tool", playing)
+	s.Press(" ")
+	s.Wait("it to stand still", "!"+playing)
 	s.Click("[data-m=n1]")
 	s.Press(kb.ArrowUp)
 	s.Press(kb.ArrowDown)
@@ -257,7 +263,7 @@ func TestMemberKeysWorkInEveryView(t *testing.T) {
 			}
 			s.Press("x")
 			s.view("cluster")
-			s.becomes(name, state)
+			s.untilSeen(".hit-m", name+", "+state) // A restart takes time.
 		}
 	}
 }

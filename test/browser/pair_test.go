@@ -192,6 +192,7 @@ func (i instance) crashByMouse() {
 	i.Wait("n2 to be down", i.member("n2")+`.includes('down')`)
 	i.click(i.in("[data-m=n2]"), "")
 	i.click(i.id("menu")+" [role=menuitem]", "Restart")
+	i.play(true)
 	i.Wait("n2 to start", `!`+i.member("n2")+`.includes('down')`)
 	i.play(false)
 }
