@@ -12,6 +12,9 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/verdict"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -98,7 +101,7 @@ func captionsText(run *run.Run, until sim.Time) string {
 	var b strings.Builder
 	last := ""
 	for ok := true; ok && run.World().Now() < until; ok = run.Step() {
-		c := caption(run.World(), nil, false)
+		c := captionOf(run.World())
 		done := ""
 		for _, s := range c.Steps {
 			done += map[wire.StepState]string{wire.Done: "✓", wire.Current: "›", wire.ToCome: "·"}[s.State]
@@ -251,4 +254,9 @@ func metricsText(b *strings.Builder, m *wire.Metrics) {
 		fmt.Fprintf(b, "%s: %v %s\n  %s\n", w.Of, w.Facts, w.Scale, w.Bars)
 		stagesText(b, w.Stages)
 	}
+}
+
+func captionOf(w *world.World) wire.Caption {
+	now := status.Of(w)
+	return caption(w, now, verdict.Of(w, now, 0).Lead(), false)
 }

@@ -60,7 +60,7 @@ func TestWhyAddsToTheCaption(t *testing.T) {
 			t.Fatalf("%s: %v", line, err)
 		}
 		for until := run.World().Now() + sim.Second/2; run.World().Now() < until && run.Step(); {
-			c := caption(run.World(), nil, false)
+			c := captionOf(run.World())
 			if c.Why.Of != wire.SelectRecord || told[c.Text] {
 				continue
 			}
