@@ -83,12 +83,12 @@ func writeChapter(out io.Writer, f *wire.Frame) error {
 	}
 	fmt.Fprintf(&b, "%s\n\nAt %s:\n", title, text.Clock(f.Playback.Now))
 
-	marks := map[wire.Tone]string{wire.Good: "ok", wire.Bad: "FAILED", wire.Warn: "note"}
+	marks := map[wire.Tone]string{wire.Plain: "-", wire.Good: "✓", wire.Bad: "✕", wire.Warn: "!"}
 	if headline := s.Verdict.Headline; headline.Text != "" {
 		fmt.Fprintf(&b, "  %s\n", strings.TrimSpace(headline.Text+" "+headline.Detail))
 	}
 	for _, x := range s.Verdict.Findings {
-		fmt.Fprintf(&b, "  %-8s %s\n", marks[x.Tone], joined(x.Text, x.Detail))
+		fmt.Fprintf(&b, "  %s %s\n", marks[x.Tone], joined(x.Text, x.Detail))
 	}
 	if s.Verdict.Repair != "" {
 		fmt.Fprintf(&b, "  %s\n", s.Verdict.Repair)
@@ -96,9 +96,9 @@ func writeChapter(out io.Writer, f *wire.Frame) error {
 
 	b.WriteString("\nSteps:\n")
 	for i, beat := range s.Beats {
-		fmt.Fprintf(&b, "  %8s  %s\n", "+"+text.Span(beat.After), joined(beat.Text, beat.Detail))
+		fmt.Fprintf(&b, "  %10s  %s\n", "+"+text.Clock(beat.After), joined(beat.Text, beat.Detail))
 		if i == 0 && s.Omitted > 0 {
-			fmt.Fprintf(&b, "  %8s  (%d left out)\n", "", s.Omitted)
+			fmt.Fprintf(&b, "  %10s  (%d left out)\n", "", s.Omitted)
 		}
 	}
 	_, err := io.WriteString(out, naming.Names(f.Names).Show(b.String())+"\n")

@@ -24,7 +24,6 @@ func tellVerdict(s *wire.Story, v *verdict.Verdict) {
 
 	if v.IsRoutine && len(v.Findings) == 0 && s.Advice == "" {
 		s.Advice = tr.T("Write a key or crash a member to see how the cluster reacts.")
-		s.Verdict.Headline.Detail = s.Advice
 	}
 }
 

@@ -37,8 +37,9 @@ type sitting struct {
 	random  *rand.Rand
 	story   story.Story
 
-	onScreen map[string]int // the look at which each sentence was last seen
-	looks    int
+	onScreen  map[string]int // the look at which each sentence was last seen
+	looks     int
+	nextEvent uint64 // the first record that readEvents has not seen
 }
 
 const (
@@ -120,6 +121,7 @@ func (s *sitting) look(thorough bool) {
 		s.readViews()
 		s.readWhyCards()
 		s.readSuggestions()
+		s.readEvents()
 	}
 }
 

@@ -49,11 +49,23 @@ func (s *sitting) readHeader(f *wire.Frame) {
 func (s *sitting) isStarting() bool {
 	w := s.play.Run.World()
 	for i := range w.Members() {
-		if _, starting := w.Starting(sim.Member(i + 1)); starting {
+		if s.auditor.Check(w.Turn(), w.Now(), claim.Has(sim.Member(i+1), claim.NotServing)) == nil {
 			return true
 		}
 	}
 	return false
+}
+
+// readEvents words the latest records one by one, as the list of events does.
+func (s *sitting) readEvents() {
+	const reach = 200
+	w := s.play.Run.World()
+	for seq := max(s.nextEvent, w.Journal().Next()-min(w.Journal().Next(), reach)); seq < w.Journal().Next(); seq++ {
+		if r := w.Journal().At(seq); r != nil && story.IsDescribed(r) {
+			_ = story.Describe(r).Line(w).Text.String()
+		}
+	}
+	s.nextEvent = w.Journal().Next()
 }
 
 // readSuggestions makes the caption that the editor would suggest for a step that ends here, and the beat that a

@@ -38,8 +38,6 @@ var (
 			"put KEY VALUE --endpoint FOLLOWER --client c2\nwait\nheal", "cut MEMBER > OTHER", "cut MEMBER - OTHER",
 		"cut LEADER > FOLLOWER", "cut FOLLOWER > LEADER", "disk LEADER stall", "disk MEMBER stall", "disk MEMBER slow 30",
 		"timeout MEMBER"}
-	repairs = []string{"heal", "restart MEMBER", "restart n1\nrestart n2\nrestart n3", "resume MEMBER",
-		"resume n1\nresume n2\nresume n3", "disk all ok"}
 
 	// Each run has one theme, whose actions are mixed in.
 	themes = []struct {
@@ -53,14 +51,14 @@ var (
 		{config: "quota=128KiB", setup: "load 40/s --val-size 3000 --key-space-size 8 --client c2\nwait\nwait\nload off",
 			actions: []string{"del /load/ --prefix", "compaction REVISION --physical", "defrag --cluster", "alarm disarm",
 				"put KEY --size 40000", "defrag --endpoint MEMBER"}},
-		{config: "members=3 snapshot-count=8 catch-up=2", actions: []string{"member add NEW --learner", "member add NEW",
+		{config: "members=3 snapshot-count=8 catch-up=2", setup: "settle", actions: []string{"member add NEW --learner", "member add NEW",
 			"restart n4", "member promote n4", "member remove MEMBER", "member add NEW --learner\nwait\nrestart n4",
 			"load 20/s --client c2\nwait\nload off"}},
 		{actions: []string{"lock jobs --ttl 2 --client c2", "lock jobs --ttl 2", "elect scheduler web-1 --client c3",
 			"lease grant 2", `shell 'etcdctl put /services/web-1 up --lease $(etcdctl lease grant 2 | cut -d" " -f2)'`,
 			"cut c2 - n1\ncut c2 - n2\ncut c2 - n3", "cut c1 > MEMBER", "pause c2", "resume c2", "interrupt --client c2",
 			"cut c3 - n1\ncut c3 - n2\ncut c3 - n3", "unwatch --client c3", "watch KEY --rev 1 --client c3"}},
-		{actions: []string{"rule off RULE", "rule off RULE", "rule on RULE"}},
+		{actions: []string{"rule off RULE", "rule off RULE", "rule off RULE\nwait\nrule on RULE"}},
 		{config: "preset=raft", actions: []string{"rule off RULE", "hold MESSAGE", "drop MESSAGE", "deliver MESSAGE",
 			"duplicate MESSAGE", "delay MESSAGE 200ms", "timeout MEMBER\ntimeout OTHER"}},
 		{config: "preset=raft LOGS", actions: []string{"timeout MEMBER", "put KEY VALUE"}},
@@ -85,7 +83,7 @@ func randomTrial(seed uint64) trial {
 	v.act(theme.setup)
 
 	for range 2 + v.IntN(6) {
-		v.act(pick(v.Rand, pick(v.Rand, requests, faults, repairs, theme.actions, theme.actions)...))
+		v.act(pick(v.Rand, pick(v.Rand, requests, faults, v.repairs(), theme.actions, theme.actions)...))
 		if v.IntN(3) > 0 {
 			v.wait()
 		} else {
@@ -131,6 +129,27 @@ func (v *visitor) givenLogs(members int) (settings string) {
 	return settings
 }
 
+// repairs returns ways to undo a fault of the run, and one that undoes them all.
+func (v *visitor) repairs() (lines []string) {
+	if len(v.w.Network().Rules()) > 0 {
+		lines = append(lines, "heal")
+	}
+	for i, m := range v.w.Members() {
+		switch {
+		case m.Disk().Stalled || m.Disk().Full || m.Disk().Slow > 1:
+			lines = append(lines, fmt.Sprint("disk n", i+1, " ok"))
+		case !m.Up():
+			lines = append(lines, fmt.Sprint("restart n", i+1))
+		case m.Paused():
+			lines = append(lines, fmt.Sprint("resume n", i+1))
+		}
+	}
+	if lines == nil {
+		return faults
+	}
+	return append(lines, strings.Join(lines, "\n"))
+}
+
 func (v *visitor) pass(span sim.Time) { v.w.Advance(v.w.Now()+span, math.MaxInt32) }
 
 func (v *visitor) wait() {
@@ -139,10 +158,19 @@ func (v *visitor) wait() {
 }
 
 func (v *visitor) act(action string) {
+	for strings.Contains(action, "MESSAGE") && len(v.w.InFlight()) == 0 && v.w.Leader() != nil && len(v.w.Members()) > 1 {
+		if !v.w.Step() {
+			break
+		}
+	}
 	for line := range strings.Lines(v.filledIn(action)) {
 		line = strings.TrimSpace(line)
-		if line == "wait" {
+		switch line {
+		case "wait":
 			v.wait()
+			continue
+		case "settle": // etcd changes its membership only once every member has been connected for five seconds.
+			v.pass(6 * sim.Second)
 			continue
 		}
 		for strings.Contains(line, "VALUE") {

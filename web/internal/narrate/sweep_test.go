@@ -86,6 +86,11 @@ func glob(t *testing.T, pattern string) []string {
 	return paths
 }
 
+// regressionScripts are those of test/scripts that lead to a rare sentence.
+const regressionScripts = `authentication bootstrap-own-names canceled-writes defrag disaster-corrupt
+	disaster-corrupt-start disks elect endpoints expired-peer-certificate keep-alive keep-alive-stalled-leader kube-create
+	kube-early-progress kube-no-bookmarks latency lease-leader-change lock quota raft-preset single-messages snapshot`
+
 // The seeds are fixed, so that whether a sentence comes up does not depend on $SEED. A sentence that is too rare for
 // these runs needs a script in testdata.
 func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
@@ -97,6 +102,12 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 	for _, path := range append(glob(t, "testdata/*.etcd"), glob(t, "testdata/*.rec")...) {
 		h.audit(readTrial(t, path))
 	}
+	for _, name := range strings.Fields(regressionScripts) {
+		h.audit(readTrial(t, "../../../test/scripts/"+name+".etcd"))
+	}
+	// A command is refused only in a link that no longer replays as it was recorded.
+	h.audit(trial{"a refused command", config.Default(), []world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
+		2 * sim.Second})
 
 	for _, template := range templates(t) {
 		if h.heard[template.text] == 0 {

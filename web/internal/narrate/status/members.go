@@ -104,9 +104,20 @@ func (s *Status) membership() []raft.ID {
 	return slices.Concat(s.authority.Conf().Voters, s.authority.Conf().Learners)
 }
 
+// isStarting reports whether a member's process is not up yet, or has yet to read its membership from its log.
 func (s *Status) isStarting(m *etcd.Member) bool {
+	const maxEntries = 64 // so that a long backlog costs little
 	_, starting := s.w.Starting(s.host(m))
-	return starting
+	if starting || !runs(m) {
+		return starting
+	}
+	node := m.Node()
+	for i := node.Applied() + 1; i <= min(node.Commit(), node.Applied()+maxEntries); i++ {
+		if entry, _ := node.EntryAt(i); entry.Type != raft.EntryNormal {
+			return true
+		}
+	}
+	return false
 }
 
 // HasWipedMember reports whether a member of the cluster has had its data deleted.

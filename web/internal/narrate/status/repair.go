@@ -130,7 +130,8 @@ func (s *Status) repairProcesses(r *repair) {
 func (s *Status) replace(wiped say.Hosts) say.Sentence {
 	empty := all(wiped, claim.Synced, 0)
 	if len(s.voters()) < s.Quorum {
-		return say.That(empty, "Restore the cluster from a backup: without the data of %v, there can be no quorum.", wiped)
+		return say.That(empty, "Without the data of %v, there can be no quorum. Restore a backup, or start a member that has "+
+			"its data with --force-new-cluster.", wiped)
 	}
 	return say.Plural(empty, wiped.Len(), "Remove %v, which has lost its data, and add it again.",
 		"Remove %v, which have lost their data, and add them again one at a time.", wiped)

@@ -55,7 +55,7 @@ func (s *Status) WritesLine() say.Line {
 	case StalledDisk:
 		return s.stalledLine()
 	case Starting:
-		tooFew := claim.All{s.each(claim.Starting), claim.AtMost(s.Authority(), claim.Connected, s.Quorum-1)}
+		tooFew := claim.All{s.each(claim.NotServing), claim.AtMost(s.Authority(), claim.Connected, s.Quorum-1)}
 		return say.Plural(tooFew, s.Culprits.Len(), "There is no quorum, and %v is still starting.",
 			"There is no quorum, and %v are still starting.", s.Culprits).Bad()
 	case NoQuorum:

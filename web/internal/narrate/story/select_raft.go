@@ -113,6 +113,8 @@ func (s *Story) readReplication(r *journal.Record) {
 			s.tell(r, topic{kind: forwarded}, r.Where, r.Seq)
 		}
 	case raft.ProposalAppended:
+		// A later leader uses the same indexes for other entries.
+		f.entries = slices.DeleteFunc(slices.Clone(f.entries), func(x followed) bool { return x.id >= uint64(e.Index) })
 		request := f.turn.request
 		if e.Rule == rule.LeaderAppendsNoop || request == nil && !s.inDetail() {
 			return

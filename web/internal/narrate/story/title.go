@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
@@ -192,6 +193,10 @@ func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentenc
 		return say.That(gave, "held a message")
 	case script.Deliver:
 		return say.That(gave, "delivered a message")
+	case script.Delay:
+		return say.That(gave, "delayed a message")
+	case script.Duplicate:
+		return say.That(gave, "duplicated a message")
 	case script.Drop:
 		return say.That(gave, "dropped a message")
 	}
@@ -211,6 +216,10 @@ func (a action) onSimulator(gave claim.Claim) say.Sentence {
 		return say.That(gave, "typed a password")
 	case script.ExpireCert:
 		return say.That(gave, "let a certificate expire on %s", c.Member)
+	case script.Drift:
+		return say.That(gave, "changed the speed of a member's clock")
+	case script.Corrupt:
+		return say.That(gave, "corrupted a database")
 	case script.Load:
 		return say.That(gave, "started a load")
 	case script.SnapshotRestore:
@@ -222,19 +231,50 @@ func (a action) onSimulator(gave claim.Claim) say.Sentence {
 }
 
 func (a action) ofClient(gave claim.Claim) say.Sentence {
-	if watch, is := a.commands[0].Command.(script.Watch); is {
-		return say.That(gave, "started a watch on %s", Key(watch.Key))
+	switch c := a.commands[0].Command.(type) {
+	case script.Watch:
+		return say.That(gave, "started a watch on %s", Key(c.Key))
+	case script.Lock:
+		return say.That(gave, "asked for the lock “%s”", Key(c.Name))
+	case script.Elect:
+		return say.That(gave, "joined the election “%s”", Key(c.Name))
+	case script.InformerAdd:
+		return say.That(gave, "started to watch %s", c.Resource)
+	case script.Call:
+		return callPhrase(gave, c.Whole())
 	}
-	typed, _ := a.commands[0].Command.(script.Call)
-	switch call := typed.Whole().(type) {
+	return say.Sentence{}
+}
+
+func callPhrase(gave claim.Claim, call api.Call) say.Sentence {
+	switch c := call.(type) {
 	case api.Put:
-		return say.That(gave, "sent the write %s", Pair(call))
+		return say.That(gave, "sent the write %s", Pair(c))
+	case api.Range:
+		return say.That(gave, "asked for %s", keys(c.Key, c.End))
+	case api.DeleteRange:
+		return say.That(gave, "asked to delete %s", keys(c.Key, c.End))
+	case api.Txn:
+		return say.That(gave, "sent a transaction")
 	case api.Compaction:
 		return say.That(gave, "asked for a compaction")
 	case api.Defragment:
 		return say.That(gave, "asked for a defragmentation")
 	}
 	return say.Sentence{}
+}
+
+// keys names a key or a range of keys.
+func keys(key, end string) string {
+	switch {
+	case end == "":
+		return Key(key)
+	case key == "\x00" && end == "\x00":
+		return tr.T("every key")
+	case end == mvcc.PrefixEnd(key):
+		return tr.T("the keys under %s", Key(key))
+	}
+	return tr.T("a range of keys that starts at %s", Key(key))
 }
 
 // requestTitle is the title of a chapter that a real program has started.

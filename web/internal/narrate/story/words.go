@@ -63,6 +63,13 @@ func (p *part) before(claims ...claim.Claim) claim.Claim {
 	return claim.Past{Turn: max(p.Turn, 1) - 1, Claim: claim.All(claims)}
 }
 
+// leaves is after for the state in which a Raft event leaves its member. The record alone has to do if the member has
+// crashed by the end of the turn, as it does with a full disk, or if it need not adopt the term of a message.
+func (p *part) leaves(claims ...claim.Claim) claim.Claim {
+	excuse := claim.Any{p.after(claim.Lacks(p.Where, claim.Up)), claim.Not{Claim: claim.Always{rule.TermStepDown}}}
+	return claim.Any{p.after(claims...), claim.All{p.recorded(p.Member.Raft.Kind), excuse}}
+}
+
 // recorded claims that the journal has the part's event, with its machines and some numbers.
 func (p *part) recorded(kind any, numbers ...int64) claim.Recorded {
 	hosts := []sim.Host{p.Where, p.subject}

@@ -90,7 +90,7 @@ func (b *Beat) responseLine(w *world.World) say.Line {
 	case rejection != "":
 		detail = say.That(answered, "Every TLS handshake failed, so it was never sent.")
 	case op.Reported() == client.Indeterminate && op.Request.Changes():
-		return say.That(answered, "%v's write ends without an answer", p.Where).Bad().
+		return say.That(answered, "%v's write has an unknown outcome", p.Where).Bad().
 			With(say.That(answered, "The client cannot tell whether it was stored."))
 	}
 	return say.That(answered, "%v's request fails", p.Where).Bad().With(detail)

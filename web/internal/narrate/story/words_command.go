@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -53,16 +54,23 @@ func commandLine(p *part) say.Line {
 		return say.That(gave, "A client joins the election “%s”", Key(c.Name)).Plain()
 	case script.Deliver:
 		return say.That(gave, "The message is delivered").Plain()
+	case script.Wipe:
+		gave.Hosts = sim.Set(hostsOf(c.Member))
+		return say.That(gave, "The data of %v is deleted", hostOf(c.Member)).Bad()
+	case script.SnapshotRestore:
+		return say.That(gave, "etcdutl restores the backup %s", readings.Key(c.File)).Plain()
 	case script.Load:
 		if c.Off() {
 			return say.That(gave, "The background load stops").Plain()
 		}
 	}
 
-	if described := cmdtext.Describe(typed); described.Event {
-		typed = described.Shown
+	described := cmdtext.Describe(typed)
+	if described.Event && described.Shown != typed {
+		return say.Quote(gave, described.Shown).Plain().With(consequence(p, gave))
 	}
-	return say.Quote(gave, typed).Plain().With(consequence(p, gave))
+	// The headline is no place for flags.
+	return say.That(gave, "A command starts").Plain().With(say.Quote(gave, described.Shown))
 }
 
 func networkLine(p *part, gave claim.Gave) say.Line {

@@ -46,7 +46,7 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		return say.That(happened, "%v hands over leadership to %v", p.Where, peer).Plain()
 	}
 	follows := b.each(func(p *part) claim.Claim {
-		return p.after(claim.Is(p.Where, claim.Follows, peer), claim.Is(p.Where, claim.Term, e.Term))
+		return p.leaves(claim.Is(p.Where, claim.Follows, peer), claim.Is(p.Where, claim.Term, e.Term))
 	})
 	return say.Plural(follows, n, "%v follows %v in term %d", "%v follow %v in term %d", names, peer, e.Term).Plain()
 }
@@ -86,7 +86,7 @@ func (b *Beat) campaignLine() say.Line {
 	names, term := candidates.subjects(), candidates.last().Member.Raft.Term
 	n := names.Len()
 	stand := candidates.each(func(p *part) claim.Claim {
-		return p.after(claim.Is(p.Where, claim.Term, term), claim.Is(p.Where, claim.Vote, p.Where))
+		return p.leaves(claim.Is(p.Where, claim.Term, term), claim.Is(p.Where, claim.Vote, p.Where))
 	})
 	line := say.Plural(stand, n, "%v asks for votes", "%v ask for votes", names).Plain()
 	// Without a timeout in this beat, it has won a pre-vote earlier, or the leader is handing over.
@@ -134,7 +134,7 @@ func (b *Beat) grant() say.Sentence {
 	if e.Pre {
 		return say.That(b.inRaft(), "%v would vote for %v", names, peerOf(e))
 	}
-	votes := b.each(func(p *part) claim.Claim { return p.after(claim.Is(p.Where, claim.Vote, peerOf(e))) })
+	votes := b.each(func(p *part) claim.Claim { return p.leaves(claim.Is(p.Where, claim.Vote, peerOf(e))) })
 	return say.Plural(votes, names.Len(), "%v votes for %v", "%v vote for %v", names, peerOf(e))
 }
 
@@ -155,9 +155,6 @@ func (b *Beat) whyRefuse() say.Sentence {
 		})
 		return say.Plural(voted, names.Len(), "%v has already voted in term %d.", "%v have already voted in term %d.", names,
 			e.Term)
-	case raft.WhyKnowsLeader:
-		led := b.last().after(claim.AtLeast(b.last().Where, claim.Follows, 1), claim.Is(b.last().Where, claim.Term, e.Term))
-		return say.That(led, "Term %d already has a leader.", e.Term)
 	}
 	return say.Sentence{}
 }

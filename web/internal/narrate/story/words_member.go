@@ -72,6 +72,8 @@ func (b *Beat) crashLine(down claim.Claim) say.Line {
 		request := p.focus.requests[len(p.focus.requests)-1].id
 		return line.With(say.That(b.first().before(claim.Lacks(leader, claim.Logs).For(int64(request))),
 			"The write had not reached the log of %v, the leader.", leader))
+	case names == say.Hosts(0).With(leader):
+		return line.With(say.That(p.before(claim.Has(leader, claim.Leads)), "It was the leader."))
 	case names.Has(leader):
 		return line.With(say.That(b.first().before(claim.Has(leader, claim.Leads)), "%v was the leader.", leader))
 	}

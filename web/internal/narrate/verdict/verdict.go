@@ -17,8 +17,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// maxFindings is as many as fit above the steps on a laptop.
-const maxFindings = 3
+// maxFindings keeps the verdict short enough to read. Only an experiment with many failures reaches it.
+const maxFindings = 8
 
 // Verdict is the few findings that answer the user's experiment.
 type Verdict struct {

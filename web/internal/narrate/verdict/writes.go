@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -21,27 +22,52 @@ func isKeyWrite(op *client.Operation) bool {
 	return op.Request.Changes() && op.Purpose.Part == 0 && readings.FirstKey(op.Request.Call) != "" && story.IsPersons(op)
 }
 
+// maxSaved is how many writes that simply succeeded have a finding each. The others share one.
+const maxSaved = 2
+
 // writes says what became of the experiment's writes, newest first.
 func (j *judge) writes() (findings []Finding) {
+	var successes []write
 	requests := j.w.Observer().Requests()
 	for i := range slices.Backward(requests) {
 		r := &requests[i]
 		op := &r.Operation
 		isCurrent := j.isInExperiment(op.Call)
-		if !isKeyWrite(op) || !isCurrent && !(j.experiment.Rewound && r.Changed) {
+		if !isKeyWrite(op) || !isCurrent && !(j.experiment.Rewound && r.Changed) || j.isOnItsWay(r) {
 			continue
 		}
 
 		x := j.fateOf(r)
+		isSuccess := x.fate == saved && op.Outcome == client.Acknowledged
 		switch {
-		case !isCurrent && x.fate != lost:
-		case j.isOnItsWay(r):
-		case op.Purpose.External && op.Outcome == client.Acknowledged && x.fate != lost: // A program makes thousands.
-		default:
-			findings = append(findings, Finding{j.writeLine(x), r.Record})
+		case x.fate == lost:
+		case !isCurrent, op.Purpose.External && op.Outcome == client.Acknowledged: // A program makes thousands.
+			continue
+		case isSuccess:
+			successes = append(successes, x)
+			if len(successes) > maxSaved {
+				continue
+			}
 		}
+		findings = append(findings, Finding{j.writeLine(x), r.Record})
+	}
+
+	if len(successes) > maxSaved {
+		findings = append(findings, Finding{earlierLine(successes[maxSaved:]), successes[maxSaved].Record})
 	}
 	return findings
+}
+
+func earlierLine(successes []write) say.Line {
+	var areSaved claim.All
+	var names []string
+	for _, x := range slices.Backward(successes) {
+		name, asked := subject(&x.Operation)
+		names = append(names, name)
+		areSaved = append(areSaved, asked, claim.Saved{Request: x.Operation.Request.ID, Revision: x.Revision})
+	}
+	return say.Plural(areSaved, len(names), "An earlier write is saved too", "Earlier writes are saved too").Good().
+		With(say.Quote(areSaved, strings.Join(names, ", ")))
 }
 
 // isOnItsWay reports whether there is no reason yet to doubt that a write will be answered. Its steps are the news.
@@ -118,11 +144,12 @@ func (j *judge) savedLine(x write) say.Line {
 		}
 	case client.Waiting:
 		line = say.That(ended, "%s is saved, but the client has no answer yet", name).Warn()
-	case client.Indeterminate:
-		line = say.That(ended, "%s is saved, although the client got no answer", name).Warn().
-			With(say.That(ended, "A timeout or a broken connection does not mean that a write has failed."))
 	default:
-		line = say.That(ended, "%s is saved, although etcd returned an error", name).Warn().With(story.Failure(op))
+		line = say.That(ended, "%s is saved, although the client got an error", name).Warn().With(story.Failure(op))
+		if hasTimedOut(op) {
+			line = say.That(ended, "%s is saved, although the client timed out", name).Warn().
+				With(say.That(ended, "A timeout does not mean that a write has failed."))
+		}
 	}
 	return line.With(j.replaced(x))
 }
@@ -137,7 +164,15 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 	case client.Acknowledged:
 		return say.That(ended, "etcd said OK after %v.", say.Span(took))
 	}
-	return say.That(ended, "%v gave up after %v.", op.Request.Client, say.Span(took))
+	if hasTimedOut(op) {
+		return say.That(ended, "%v timed out after %v.", op.Request.Client, say.Span(took))
+	}
+	return say.That(ended, "%v got an error after %v.", op.Request.Client, say.Span(took))
+}
+
+func hasTimedOut(op *client.Operation) bool {
+	return slices.Contains([]string{api.ErrDeadline, api.ErrTimeout, api.ErrTimeoutLeaderFailure, api.ErrTimeoutConnection},
+		op.Err)
 }
 
 // replaced points out that a saved write is no longer the key's value.
@@ -196,8 +231,8 @@ func (j *judge) undecidedLine(x write, name string, asked claim.Claim) say.Line 
 	case x.holders == 0:
 		line = line.With(say.That(held, "It is in no member's log."))
 	default:
-		line = line.With(say.Plural(held, x.holders.Len(), "%v has it in its log, but it is not committed.",
-			"%v have it in their logs, but it has not been applied.", x.holders))
+		line = line.With(say.Plural(held, x.holders.Len(), "%v has it in its log, but no member has applied it.",
+			"%v have it in their logs, but no member has applied it.", x.holders))
 	}
 	return line.With(j.answer(&x.Operation))
 }

@@ -15,6 +15,9 @@ import (
 func verdict(f *wire.Frame, own picture.Caption) h.Node {
 	v := &f.Story.Verdict
 	headline := v.Headline
+	if headline.Text == f.Story.Outcome && f.Lesson.ID == "" { // The advice may suggest something to try.
+		headline.Detail = f.Story.Advice
+	}
 	if own.Text != "" && (own.Bad || headline.Tone != wire.Bad) {
 		headline = wire.Finding{Text: own.Text, Detail: own.Next}
 		if own.Bad {

@@ -172,6 +172,9 @@ func measureMachines() {
 		_, starting := s.w.Starting(s.host)
 		return bit(starting)
 	}
+	ofMachine[claim.NotServing] = func(s subject) int64 {
+		return ofMachine[claim.Starting](s) | bit(s.Up() && s.Node().Applied() < s.Node().Commit())
+	}
 	ofRun[claim.Reaches] = func(s subject) int64 { return bit(canSend(s.w, s.host, sim.Host(s.at))) }
 	ofRun[claim.MembersReached] = func(s subject) (n int64) {
 		for i := range s.w.Members() {

@@ -3,10 +3,12 @@ package audit
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/pb"
 	"github.com/etcdscope/etcdscope/core/raft"
@@ -30,6 +32,7 @@ type prober struct {
 	sent uint64
 
 	succeeded bool
+	overtaken bool // an alarm or the membership has changed, by a request that was already under way
 	lockedOut bool // a member wants a certificate
 	elected   bool // a member has won an election since the first write was sent
 }
@@ -81,6 +84,10 @@ func (p *prober) wait(span sim.Time) {
 
 func (p *prober) read(r *journal.Record) {
 	p.elected = p.elected || isRaft(r, raft.BecameLeader)
+	if r.Kind == journal.AtMember && r.Where == r.Leader {
+		kind := r.Member.Kind
+		p.overtaken = p.overtaken || kind == etcd.AlarmRaised || kind == etcd.AlarmCleared || kind == etcd.Configured
+	}
 	if r.Kind != journal.AtClient || r.Client.Kind != client.Returned {
 		return
 	}
@@ -101,13 +108,18 @@ func writable(m *moment, c claim.Writable) error {
 		p.send(c.Via)
 		p.wait(etcdctlTimeout)
 		switch {
-		case p.lockedOut, p.w.Broken() != nil && m.Broken() == nil:
+		case p.lockedOut, p.overtaken && !slices.ContainsFunc(m.Members(), isAtQuota), p.w.Broken() != nil:
 			return errUndecidable
 		case !p.succeeded:
 			return errors.New("a write to each member failed")
 		}
 		return unless(!p.elected || hasWorkingLeader(m.World), "a write succeeded only after an election")
 	})
+}
+
+// isAtQuota reports whether the probe itself would raise an alarm.
+func isAtQuota(m *etcd.Member) bool {
+	return m.Up() && len(m.Alarms()) == 0 && m.Quota() > 0 && m.Store().Size() >= m.Quota()
 }
 
 // hasWorkingLeader excuses an election that overtakes a write, as one can whenever some member's timer is about to expire.

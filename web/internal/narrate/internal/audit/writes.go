@@ -161,7 +161,7 @@ func nothingLost(m *moment, _ claim.NothingLost) error {
 	const newest = 8 // Older writes are lost only with these.
 	w := repaired(m, nil, nil)
 	for _, r := range writes[max(0, len(writes)-newest):] {
-		if etcd.OwnID(r.Member.Request) {
+		if r.Member.Request == 0 || etcd.OwnID(r.Member.Request) { // No client has asked for it.
 			continue
 		}
 		if err := keeps(w, r); err != nil && !errors.Is(err, errUndecidable) {

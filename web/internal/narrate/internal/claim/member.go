@@ -19,6 +19,7 @@ const (
 	Up          Quantity = "up"
 	Paused      Quantity = "paused" // also of a client or an API server
 	Starting    Quantity = "starting"
+	NotServing  Quantity = "starting, or has yet to apply its log"
 	DiskStalled Quantity = "disk stalled"
 	DiskFull    Quantity = "disk full"
 	DiskFactor  Quantity = "disk slowdown" // 1 if it is normal
