@@ -44,6 +44,7 @@ type Event struct {
 	Message   *watch.Message
 	Header    api.Header // of Message
 	Task      uint64     // of the last seven
+	TaskKind  TaskKind   // of Queued, Held, Released and SessionLost
 	Endpoint  sim.Host   // of the last two
 	Until     sim.Time
 	Text      string

@@ -209,7 +209,7 @@ func (d *step) fail(why, err string) {
 }
 
 func (d *step) emit(k EventKind, why rule.ID, text string) {
-	d.out.Events = append(d.out.Events, Event{Kind: k, Rule: why, Task: d.ID, Text: text})
+	d.out.Events = append(d.out.Events, Event{Kind: k, Rule: why, Task: d.ID, TaskKind: d.Kind, Text: text})
 }
 
 // Routine reports whether a call only logs in or keeps a lease alive, or is an API server's: nobody has typed it.

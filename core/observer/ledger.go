@@ -53,9 +53,10 @@ type Incident struct {
 	At     sim.Time
 	Record uint64
 	Kind   IncidentKind
-	Client sim.Host // 0 for a lease
-	Key    string   // of the lock, of the watch, or the first one attached to the lease
-	Err    string   // that ended the watch
+	Client sim.Host        // 0 for a lease
+	Key    string          // of the lock, of the watch, or the first one attached to the lease
+	Err    string          // that ended the watch
+	Task   client.TaskKind // tells a lock from an election
 
 	Lease lease.ID
 	TTL   int64
@@ -127,7 +128,7 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 			r.Record = record
 		}
 	case client.Held:
-		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Client: h, Key: e.Text})
+		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Client: h, Key: e.Text, Task: e.TaskKind})
 	case client.WatchEnded:
 		if h.IsClient() && e.Watch.Err != "" && e.Watch.ID > 0 {
 			l.note(Incident{At: at.Now, Record: record, Kind: WatchCanceled, Client: h, Key: e.Watch.Request.Key,

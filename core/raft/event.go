@@ -32,7 +32,7 @@ const (
 	Truncated     // Index … Last: removed because they contradict Peer's
 	AppendRefused // Peer. Index: what must precede; Hint: where the logs may agree
 	BackedUp      // Peer refused the append after Index; Last: the next one starts there. Hint: what Peer said
-	// Peer's log matches up to Index. WhyItself: the leader's own disk has it. Last: the commit index so far. Hint: an
+	// Peer's log matches up to Index. WhyItself: the leader's own disk has it. UpToDate. Hint: an
 	// entry that a quorum now holds, but that stays uncommitted because it is from an earlier term
 	Acknowledged
 	ProgressChanged // Peer, FromState, ToState. Index: the next entry to send
@@ -125,6 +125,7 @@ type Event struct {
 	FromState, ToState FlowState
 	Pre, Granted       bool
 	FirstOfTerm        bool // the leader had not committed an entry of its own term before
+	UpToDate           bool // Peer has every committed entry
 	Have, Need         uint8
 	Against            uint8
 

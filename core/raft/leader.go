@@ -241,7 +241,7 @@ func (n *leadership) acknowledge(p *Progress, i Index) {
 	}
 	if news {
 		n.emit(Event{Kind: Acknowledged, Why: n.byItself(p.ID), Rule: rule.SyncBeforeAck, Peer: p.ID, Index: i,
-			Last: n.log.Committed(), Hint: n.withheld()})
+			UpToDate: i >= n.log.Committed(), Hint: n.withheld()})
 	}
 	switch {
 	case p.State == tracker.Probe:

@@ -38,7 +38,7 @@ var notHashed = map[string]string{
 	"broken":            "is the last record, whose hash is in it",
 	"observer.timeline": "looked at only", "observer.history.List": "looked at only",
 	"observer.history.newest": "follows from what happened", "observer.history.written": "follows from what happened",
-	"observer.history.reported": "looked at only",
+	"observer.history.reported": "looked at only", "observer.ledger": "looked at only",
 	"observer.history.byClient": "follows from what happened", "paused.waiting": "as the events of the queue",
 	"paused.resumed":          "decides only whether a wake in the past is a fault",
 	"observer.history.recent": "of a keyframe: of the list", "observer.keep": "how much is kept to be looked at",

@@ -15,7 +15,7 @@ func TestStoryStaysOnScreen(t *testing.T) {
 	s := open(t, "", drive.Setting{Size: laptop})
 	s.ClickText("#tools button", "Crash leader")
 	s.See("#story .beats", "commits")
-	s.See("#story .story-outcome", "still has a quorum")
+	s.See("#story .story-verdict", "Writes stopped for")
 	s.Wait("the whole story to fit", `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector('.beats'))`)
 	if height := drive.Eval[int](s.Page, `document.querySelector('#stage').offsetHeight`); height < 500 {
 		t.Errorf("the bars leave the picture %d px", height)

@@ -98,7 +98,8 @@ func TestStoryOfACrashedLeader(t *testing.T) {
 
 	l.does(pageUp)
 	story := l.does(wire.Action{Kind: wire.Present}).Story
-	if story.Title != "You crashed the leader" || len(story.Beats) != 5 || !strings.Contains(story.Outcome, "2 of 3") {
+	if story.Title != "You crashed the leader" || len(story.Beats) != 5 ||
+		!strings.Contains(story.Outcome, "Writes stopped for") {
 		t.Fatalf("the story is %+v", story)
 	}
 	for _, i := range []int{2, 0, 4} {
@@ -130,7 +131,7 @@ func TestStoryOfADroppedAppend(t *testing.T) {
 	l.does(gives("put image v2"), pageDown)
 	l.wantsStory("drop append n1 > n3", "A message from n1 to n3 is dropped", "n2 accepts entry 2 from n1",
 		"n1 commits entry 2", "c1 gets its response", "n2 learns that entry 2 is committed", "n3 rejects n1's append",
-		"n1 goes back to entry 2 for n3", "n3 accepts entry 2 from n1", "n1 learns that n3 has caught up")
+		"n1 goes back to entry 2 for n3", "n3 accepts entry 2 from n1", "n3 has caught up")
 }
 
 func TestStoryOfASplitVote(t *testing.T) {
@@ -143,7 +144,7 @@ func TestStoryOfASplitVote(t *testing.T) {
 }
 
 func TestStoryOfAnEntryFromAnEarlierTerm(t *testing.T) {
-	const beat = "A quorum has entry 2, but n1 does not commit it"
+	const beat = "A quorum has entry 2, but n1 does not commit it yet"
 	for rules, want := range map[string]bool{"": true, " off=current-term-commit": false} {
 		l := newLecturer(t, wire.Action{Kind: wire.Fresh, Text: "preset=raft n1.log=1,1 n2.log=1 n3.log=1" + rules})
 		if told := l.tells("timeout n1"); slices.Contains(told, beat) != want {
@@ -170,7 +171,7 @@ func TestStoryTellsOnlyKubernetesWritesThatSucceed(t *testing.T) {
 		for i := 0; i < 20 && !strings.Contains(currentBeat(f), "scheduler"); i++ {
 			f = l.does(pageDown)
 		}
-		if told := l.tells(outage); slices.Contains(told, "A pod's status is updated") != want {
+		if told := l.tells(outage); slices.Contains(told, "A kubelet updates a pod's status") != want {
 			t.Errorf("after %q, the story is %q", outage, told)
 		}
 	}
@@ -180,7 +181,7 @@ func TestStoryTellsKubectlsReadFromItsWrite(t *testing.T) {
 	const setup = "controlplane start\nrun 3s\nkubectl create deployment web --image=nginx\nrun 5s"
 	l := newLecturer(t, wire.Action{Kind: wire.Do, Text: setup})
 	told := strings.Join(l.tells("kubectl scale deployment web --replicas=2"), "; ")
-	const want = "a1 answers the get with status 200; a1 is asked to patch the deployment; a1 answers the patch"
+	const want = "kubectl asks a1 to patch the deployment; a1 reports success (status 200); The controller manager"
 	if !strings.Contains(strings.ReplaceAll(told, " + ", "; "), want) {
 		t.Errorf("the story is %q, want it to have %q", told, want)
 	}
@@ -188,9 +189,11 @@ func TestStoryTellsKubectlsReadFromItsWrite(t *testing.T) {
 
 func TestStoryTitles(t *testing.T) {
 	for script, want := range map[string]string{
-		"load 50/s\nrun 1s\nload off\nrun 1s": "You changed the load",
-		"crash n1\ncrash n2":                  "You made 2 changes at once",
-		"put image v2":                        "You ran: put image v2",
+		"load 50/s\nrun 1s\nload off\nrun 1s":             "You started a load",
+		"crash n1\ncrash n2":                              "You crashed n1 and n2",
+		"put image v2":                                    "You sent the write image=v2",
+		"cut c3 - n1\ncut c3 - n2\ncut c3 - n3":           "You disconnected c3 from n1, n2 and n3",
+		"crash n1\ncut n2 - n3\nrun 1s\nheal\nrestart n1": "You healed the network and started n1",
 	} {
 		if got := newLecturer(t).does(gives(script)).Story.Title; got != want {
 			t.Errorf("%q has the title %q, want %q", script, got, want)

@@ -28,7 +28,7 @@ func TestAFaultTakesTheFocusFromTheBackground(t *testing.T) {
 	tick(0, wire.Action{Kind: wire.Do, Text: "crash n1"})
 	for i := range 50 {
 		f := tick(100 * time.Millisecond)
-		if i > 5 && (f.Playback.Rate < 1_000_000 || !strings.Contains(f.Caption.Text, "2 of 3 members")) {
+		if i > 5 && (f.Playback.Rate < 1_000_000 || !strings.Contains(f.Caption.Text, "2 of its 3 members")) {
 			t.Fatalf("at a rate of %d, the caption is %q", f.Playback.Rate, f.Caption.Text)
 		}
 	}

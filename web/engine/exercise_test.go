@@ -55,7 +55,7 @@ func TestStoryOfALostReply(t *testing.T) {
 	l := newExercise(t, "members=3")
 	l.tells("timeout n1")
 	l.does(gives("cut n2 > n1\nput image v2 --endpoint n1"))
-	l.pagesTo("n2's reply never reaches n1")
+	l.pagesTo("n2's reply does not reach n1")
 }
 
 func TestStoryBlamesTheLogInAContestedElection(t *testing.T) {
@@ -113,10 +113,10 @@ func TestAMemberHasCaughtUpOnlyWithTheLastEntry(t *testing.T) {
 
 func TestStoryExplainsWhatDidNotHappen(t *testing.T) {
 	for _, c := range []struct{ commands, text, detail string }{
-		{"put a b --endpoint n1\ncrash n1", "n1 crashes", "has not reached its log"},
-		{"crash n2\nrestart n2\ntimeout n3", "n2 misses n3's vote request", "still starting"},
-		{"crash n2\ncrash n3", "n1 sends heartbeats", "cannot reach a quorum"},
-		{"split n1 | n2,n3\nsplit n1,n2 | n3", "The partition changes", "n1,n2 | n3"},
+		{"put a b --endpoint n1\ncrash n1", "n1 crashes", "had not reached the log"},
+		{"crash n2\nrestart n2\ntimeout n3", "n2 misses n3's request for votes", ""},
+		{"crash n2\ncrash n3", "n1 sends heartbeats", "only 1 of its 3 members is running"},
+		{"crash n1\ncrash n2", "n3 times out and asks for votes", "only 1 of its 3 members is running"},
 	} {
 		t.Run(c.text, func(t *testing.T) {
 			l := newExercise(t, "members=3")

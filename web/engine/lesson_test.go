@@ -280,7 +280,7 @@ func TestALessonsCommandsAreNotThePersons(t *testing.T) {
 	}
 	split := l.engine.learns.Taken.Given[1]
 	c := l.tick(0, wire.Action{Kind: wire.Seek, N: int64(split.At)}).Frame.Caption
-	if !strings.HasPrefix(c.Text, "The lesson ran: ") {
+	if c.Text != "The network splits." {
 		t.Errorf("at %v the caption says %q", split.Command, c.Text)
 	}
 }

@@ -213,7 +213,7 @@ func TestAnAPIServersOwnRequestIsNotCalledTheUsers(t *testing.T) {
 	const noQuorum = "400000 crash n1\n400000 crash n2\n"
 	for key, isUsers := range map[string]bool{"/registry/configmaps/default/menu": true, "/registry/leases/a": false} {
 		story := after(t, 2, noQuorum, "Put", pb.AppendBytes(nil, 1, key)).second().Frame.Story
-		if strings.Contains(fmt.Sprint(story), "Your request") != isUsers {
+		if strings.Contains(fmt.Sprint(story.Verdict), "is still undecided") != isUsers {
 			t.Errorf("while %s waits, the story is %+v", key, story)
 		}
 	}

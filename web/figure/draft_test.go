@@ -156,22 +156,23 @@ func TestSuggestions(t *testing.T) {
 	for _, c := range []struct{ start, step, want string }{
 		{"", "crash n1", "Crash the leader | n1 crashes. {leader} takes over after {leaderless|n} ms. | "},
 		{"", "crash n2", "Crash n2 | n2 crashes. {leader} is still the leader. | "},
-		{"crash n2", "crash n3", "Crash n3 | n3 crashes. n1 steps down. The cluster has no leader. | "},
-		{"crash n2\nput image v1", "restart n2", "Restart n2 | n2 starts and catches up. | "},
+		{"crash n2", "crash n3", "Crash n3 | n3 crashes. n1 steps down. " +
+			"The cluster cannot write, because only 1 of its 3 members is running. | "},
+		{"crash n2\nput image v1", "restart n2", "Restart n2 | n2 starts. n2 has caught up. | "},
 		{"", "split n1 | n2,n3",
 			"Isolate n1 | The network splits. {leader} wins the election for term {term}. n1 steps down. | "},
 		{"split n1 | n2,n3", "put image v2 --endpoint n1",
 			"Write image=v2 | " +
-				"The request waits at n1. c1's write has an unknown outcome (context deadline exceeded). | "},
-		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 catches up. | "},
+				"The request waits at n1. c1's write has an unknown outcome. The error is “context deadline exceeded”. | "},
+		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 has caught up. | "},
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
 				"c2's watch reports the change. | "},
 		{"", "stop n1\nstop n2", "Stop n1, n2 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
-			"The cluster has no leader. | "},
+			"The cluster cannot write, because only 1 of its 3 members is running. | "},
 		{"run 6s", "member remove n3\nrun 5s",
 			"Run etcdctl member remove | n1 applies the new membership. n3 shuts down. | "},
-		{"", "watch image", "Watch image | A client watches image. | watches events"},
+		{"", "watch image", "Watch image | A client starts to watch image. | watches events"},
 		{"put image v1", "get image", "Read image | The read returns v1. | "},
 		{"put image '{leader}'", "get image", "Read image |  | "},
 		{"put image v1\nput image v2", "compaction 3",
@@ -180,7 +181,7 @@ func TestSuggestions(t *testing.T) {
 			"Run etcdctl defrag | Defragmentation rewrites the database file without its unused space. | disk"},
 		{"", "lease grant 5", "Run etcdctl lease grant | c1 gets a lease for 5 seconds. | keys"},
 		{"lease grant 5", "run 10s",
-			"Wait 10s | A lease expires. Its keys are deleted once the revocation is committed. | "},
+			"Wait 10s | A lease expires. The leader proposes to revoke it, which deletes its keys. | "},
 		{"slider $n Wait: 1 [2]", "run ${n}s", "Wait ${n}s |  | "},
 		{"slider $n Slowdown: 2 [20]", "disk n1 slow $n",
 			"Make n1's disk ${n}× slower | n1's disk becomes ${n}× slower. | latency"},
@@ -188,12 +189,13 @@ func TestSuggestions(t *testing.T) {
 			"Send 100 writes per second | The store is now at revision {revision|n}. | latency"},
 		{"", "put image v1\nrun 800us", "Write image=v1 | n2 and n3 accept entry 9 from n1. | "},
 		{"", "member add n4 --learner",
-			"Run etcdctl member add | c1's request fails (etcdserver: unhealthy cluster). | "},
+			"Run etcdctl member add | c1's request fails. The error is “etcdserver: unhealthy cluster”. | "},
 		{"", "controlplane start",
 			"Start a control plane | An API server and the controllers start. | kubernetes brief"},
 		{"controlplane start", "kubectl create deployment web --image=nginx",
 			"Run kubectl create deployment | " +
-				"a1 stores a new replicaset. a1 stores a new pod. The scheduler assigns a pod to a node. | kubernetes brief"},
+				"The controller manager creates a ReplicaSet. The controller manager creates a Pod. " +
+				"The scheduler assigns a pod to a node. | kubernetes brief"},
 		{"", "etcdctl endpoint status -w table", "Run etcdctl endpoint status |  | "},
 	} {
 		a := &author{t: t, step: 1, script: "config preset=etcd\n" + c.start + "\nstep New\n" + c.step}

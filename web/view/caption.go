@@ -4,9 +4,11 @@ import (
 	"math"
 
 	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -26,9 +28,9 @@ const quietAfter = 400 * sim.Millisecond
 
 // caption chooses the narrator's sentence for what happened last, or the verdict once nothing does. While the run plays
 // fast, it leaves out background writes.
-func caption(w *world.World, now *status.Status, verdict say.Line, fast bool) wire.Caption {
+func caption(w *world.World, now *status.Status, lead say.Line, fast bool) wire.Caption {
 	if w.Broken() != nil {
-		return wire.Caption{Text: verdict.Text.Closed(), Next: verdict.Detail.String()}
+		return wire.Caption{Text: lead.Text.Closed(), Next: lead.Detail.Closed()}
 	}
 
 	c := wire.Caption{Steps: steps(w, now)}
@@ -38,14 +40,14 @@ func caption(w *world.World, now *status.Status, verdict say.Line, fast bool) wi
 	_, background := readings.Background(w)
 	terse := fast && background != 0 || faultUnderLoad(w, now)
 	if r := latest(w, now, c.Steps != nil, terse); r != nil {
-		line := story.Describe(r).Line(w)
-		c.Text, c.Next, c.About = line.Text.Closed(), line.Detail.String(), about(r)
+		c.Text, c.Next = wordsOf(w, r)
+		c.About = about(r)
 		c.Why = wire.Selection{Of: wire.SelectRecord, Number: int64(r.Seq)}
 		c.From, c.To = entriesOf(r)
 		return c
 	}
 
-	c.Text, c.Next = verdict.Text.Closed(), verdict.Detail.String()
+	c.Text, c.Next = lead.Text.Closed(), lead.Detail.Closed()
 	c.Steps = nil
 	switch {
 	case now.Leader != 0:
@@ -54,6 +56,20 @@ func caption(w *world.World, now *status.Status, verdict say.Line, fast bool) wi
 		c.About, c.Play = firstToAsk(w), tr.T("elect a leader")
 	}
 	return c
+}
+
+// wordsOf returns the two lines of a record's caption. A request or a shell's line is all in the first.
+func wordsOf(w *world.World, r *journal.Record) (text, next string) {
+	beat := story.Describe(r)
+	_, isShell := r.Command.(script.Shell)
+	switch {
+	case isShell, r.Kind == journal.AtClient && r.Client.Kind == client.Called:
+		return beat.Brief(w).String(), "" // A period would look like part of the command.
+	case r.Kind == journal.AtClient:
+		return beat.Brief(w).Closed(), ""
+	}
+	line := beat.Line(w)
+	return line.Text.Closed(), line.Detail.String()
 }
 
 // latest returns the newest record that is worth a caption, or nil if that was too long ago. While an operation is

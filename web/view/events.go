@@ -54,6 +54,9 @@ func hasCaption(r *journal.Record) bool {
 	if r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == raft.Appended {
 		return false // that it is on disk has a line soon after
 	}
+	if r.Kind == journal.AtMember && (r.Member.Kind == etcd.Applied || r.At == 0) {
+		return false // every member applies each entry, and starts with the run
+	}
 	return story.IsDescribed(r)
 }
 
@@ -196,7 +199,7 @@ func (l *EventList) row(w *world.World, r *journal.Record, course *Course) (wire
 		e.Text += fmt.Sprintf(" (m%d)", r.Packet.ID) // what commands call it
 	}
 	if l.Filter == "main" || l.Filter == "yours" || l.Filter == "elections" {
-		e.Verb, e.Text = "", besideHost(story.Describe(r).Line(w).Text, r.Where)
+		e.Verb, e.Text = "", besideHost(story.Describe(r).Brief(w), r.Where)
 		if by := cmdtext.Starter(r.Command); by != "" {
 			e.Where = string(by)
 		} else if r.Kind == journal.Commanded {

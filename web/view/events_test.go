@@ -47,7 +47,7 @@ func has(e *wire.Events, text string) bool { return strings.Contains(lines(e), t
 func TestEventsByFilter(t *testing.T) {
 	for _, c := range []struct{ filter, find, want, not string }{
 		{"main", "", `you put /pods/a "1. 2"`, "received"},
-		{"main", "", "n3 has crashed", "is up"},
+		{"main", "", "n3 crashes", "is up"},
 		{"yours", "", "c1 receives the response: OK", "votes"},
 		{"faults", "", "n3 crashed", "put /pods"},
 		{"disk", "", "n1 synced entry 9", "put /pods"},

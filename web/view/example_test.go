@@ -27,6 +27,6 @@ func ExampleProject() {
 	// n1 follower follower
 	// n2 follower follower
 	// n3 leader leader
-	// n3 is the leader. The cluster is idle except for heartbeats.
+	// n3 is the leader, and the cluster can write.
 	// n1 follows n3 in term 2
 }

@@ -54,7 +54,8 @@ func kubeSentence(p *journal.Packet) sentence {
 	switch x := p.Payload.(type) {
 	case *kubeapi.Request:
 		if x.Clients > 1 {
-			return worded("%s informers on %v send %v a request: %s.", tr.Grouped(int64(x.Clients)), p.From, p.To, requestText(x))
+			return worded("%s informers on %v send %v a request: %s.", tr.Grouped(int64(x.Clients)), p.From, p.To,
+				requestText(x))
 		}
 		return worded("%v sends %v a request: %s.", p.From, p.To, requestText(x))
 	case *kubeapi.Response:

@@ -61,11 +61,11 @@ func TestNoSentenceReliesOnAMissingRule(t *testing.T) {
 	usual := narration(t, "")
 	for settings, claims := range map[string][]string{
 		"preset=raft":              {"steps down", "pre-vote"},
-		"off=check-quorum":         {"steps down", "no leader either", "not heard from a leader"},
+		"off=check-quorum":         {"steps down", "not heard from a leader"},
 		"off=pre-vote":             {"pre-vote"},
-		"off=election-restriction": {"as up to date", "survives crashes", "has been safe", "is safe once"},
-		"off=current-term-commit":  {"survives crashes", "has been safe"},
-		"off=persist-before-reply": {"saves that vote", "had it on disk", "have it on disk", "only after they are"},
+		"off=election-restriction": {"as up to date", "survives crashes", "is saved"},
+		"off=current-term-commit":  {"survives crashes", "is saved"},
+		"off=persist-before-reply": {"is saved", "have it on disk", "only after they are"},
 		"off=read-index-quorum":    {"sees every committed write", "A quorum confirmed"},
 	} {
 		said := narration(t, settings)

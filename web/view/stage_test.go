@@ -150,7 +150,7 @@ func TestAFullDatabaseSaysWhatToDo(t *testing.T) {
 		r.Advance(r.World().Now()+sim.Second, 1<<20)
 	}
 	f := Project(r, Lens{Story: true})
-	if !strings.Contains(f.Caption.Text, "full") || !strings.Contains(f.Story.Verdict.Repair, "Compact") {
+	if !strings.Contains(f.Caption.Text, "full") || !strings.Contains(f.Story.Verdict.Repair, "Disarm") {
 		t.Errorf("the caption says %q, and the verdict %q", f.Caption.Text, f.Story.Verdict.Repair)
 	}
 }

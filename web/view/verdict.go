@@ -12,7 +12,7 @@ import (
 // tellVerdict fills in the parts of a story that say how things stand.
 func tellVerdict(s *wire.Story, v *verdict.Verdict) {
 	lead := v.Lead()
-	s.Outcome, s.Advice = lead.Text.Closed(), lead.Detail.String()
+	s.Outcome, s.Advice = lead.Text.Closed(), lead.Detail.Closed()
 
 	if !v.IsRoutine || len(v.Findings) == 0 {
 		s.Verdict.Headline = finding(v.Headline, 0)

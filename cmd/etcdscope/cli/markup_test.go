@@ -12,7 +12,8 @@ import (
 
 // markup are keys and values that would be code, or end a line or a string, if an export did not escape them.
 var markup = []string{
-	`<img src onerror=f(1)>`, `</script><img>`, `]]><img/>&lt;`, `"}]\\`, `a\nn9 {"n9": 1} b`, `a\u2028b\r`, `#1; %%{init}`,
+	`<img src onerror=f(1)>`, `</script><img>`, `]]><img/>&lt;`, `"}]\\`, `a\nn9 {"n9": 1} b`, `a\u2028b\r`,
+	`#1; %%{init}`,
 	`$ # \x00\xff`,
 }
 
@@ -44,6 +45,7 @@ func TestEveryExportKeepsMarkupAsText(t *testing.T) {
 		"shiviz":   linesMatch(`^(n[123]|c1|net) \{("\w+": \d+(, )?)+\} [^\x{2028}]+$`, 2),
 		"mermaid":  linesMatch(`^  (participant .*|(Note over \w+|\w+(->>|-x)\w+): ([^<>;#%]|#\w+;)+)$`, 1),
 		"elle":     linesMatch(`^\{[^"]* :value \[\[:[rw] `+ednString+` (nil|`+ednString+`)\]\]\}$`, 0),
+		"story":    linesMatch(`^(You .*|The cluster starts|At .*:|Steps:|  [^\x{2028}\x1b]+|)$`, 0),
 		"svg":      wellFormedWithoutImages,
 		"porcupine": func(text string) error {
 			var data struct {

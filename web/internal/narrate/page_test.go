@@ -62,7 +62,7 @@ func (s *sitting) readEvents() {
 	w := s.play.Run.World()
 	for seq := max(s.nextEvent, w.Journal().Next()-min(w.Journal().Next(), reach)); seq < w.Journal().Next(); seq++ {
 		if r := w.Journal().At(seq); r != nil && story.IsDescribed(r) {
-			_ = story.Describe(r).Line(w).Text.String()
+			_ = story.Describe(r).Brief(w).String()
 		}
 	}
 	s.nextEvent = w.Journal().Next()

@@ -106,7 +106,8 @@ func TestEverySentenceComesUpAndIsTrue(t *testing.T) {
 		h.audit(readTrial(t, "../../../test/scripts/"+name+".etcd"))
 	}
 	// A command is refused only in a link that no longer replays as it was recorded.
-	h.audit(trial{"a refused command", config.Default(), []world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
+	h.audit(trial{"a refused command", config.Default(),
+		[]world.Timed{{At: sim.Second, Command: script.Restart{Member: "n1"}}},
 		2 * sim.Second})
 
 	for _, template := range templates(t) {

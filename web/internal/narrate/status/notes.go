@@ -2,6 +2,7 @@ package status
 
 import (
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -27,6 +28,34 @@ func (s *Status) note() say.Sentence {
 		if readings.IsCutOff(w, c.Host) {
 			return say.That(claim.Is(c.Host, claim.MembersReached, 0),
 				"%v is cut off, so its programs get no responses and cannot renew their leases.", c.Host)
+		}
+	}
+	if h := s.nextToStart(); h != 0 && s.CanWrite() {
+		return say.That(claim.Lacks(h, claim.Up), "Start %v next, with its own etcd command.", h)
+	}
+	return say.Sentence{}
+}
+
+// nextToStart returns a member that the cluster expects and the user has yet to start on its machine, or 0.
+func (s *Status) nextToStart() sim.Host {
+	for _, id := range s.membership() {
+		if h := say.HostOf(id); !s.w.Appeared(h) {
+			return h
+		}
+	}
+	return 0
+}
+
+// straddler explains why some background writes hang during a partition, and can be committed out of order.
+func (s *Status) straddler(minority say.Hosts) say.Sentence {
+	for _, c := range s.w.Clients() {
+		load := workload.LoadOf(s.w.Console().Workloads(c.Host))
+		cutOff := minority.All()[0]
+		reachesBoth := !readings.Blocked(s.w, c.Host, s.Leader) && !readings.Blocked(s.w, c.Host, cutOff)
+		if load.PerSecond > 0 && load.Endpoint == "" && reachesBoth {
+			both := claim.All{claim.Has(c.Host, claim.Loaded), claim.Has(c.Host, claim.Reaches).For(int64(s.Leader)),
+				claim.Has(c.Host, claim.Reaches).For(int64(cutOff))}
+			return say.That(both, "%v still reaches each side, so some of its writes hang.", c.Host)
 		}
 	}
 	return say.Sentence{}

@@ -105,6 +105,8 @@ func (s *Status) repairProcesses(r *repair) {
 			down = down.With(h)
 		case isWiped(m):
 			wiped = wiped.With(h)
+		case !s.w.Appeared(h): // It needs a command line of its own, which the note points out.
+			r.isManual = true
 		default:
 			awaited = awaited.With(h)
 		}
@@ -130,8 +132,8 @@ func (s *Status) repairProcesses(r *repair) {
 func (s *Status) replace(wiped say.Hosts) say.Sentence {
 	empty := all(wiped, claim.Synced, 0)
 	if len(s.voters()) < s.Quorum {
-		return say.That(empty, "Without the data of %v, there can be no quorum. Restore a backup, or start a member that has "+
-			"its data with --force-new-cluster.", wiped)
+		return say.That(empty, "Without the data of %v, there can be no quorum. Restore a backup, or start a member that "+
+			"has its data with --force-new-cluster.", wiped)
 	}
 	return say.Plural(empty, wiped.Len(), "Remove %v, which has lost its data, and add it again.",
 		"Remove %v, which have lost their data, and add them again one at a time.", wiped)
@@ -185,7 +187,8 @@ func (s *Status) stopLoads(r *repair) {
 }
 
 // compactAll is the line from etcd's documentation, which asks for the current revision first.
-const compactAll = `shell 'etcdctl compaction --physical $(etcdctl endpoint status -w json | jq .[0].Status.header.revision)'`
+const compactAll = `shell 'etcdctl compaction --physical ` +
+	`$(etcdctl endpoint status -w json | jq .[0].Status.header.revision)'`
 
 // freeSpace adds only the steps that are still needed to get a file below its quota.
 func (s *Status) freeSpace(r *repair, m *etcd.Member) {

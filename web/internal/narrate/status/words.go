@@ -108,7 +108,7 @@ func (s *Status) writableLine() say.Line {
 		oneSide := claim.All{works, claim.AtLeast(0, claim.Sides, 2), claim.Stuck{Via: sim.Set(minority)}}
 		line = say.That(oneSide, "Only the side with a majority can write.").Plain()
 		return line.With(say.That(claim.All{oneSide, counted}, "%v leads %d of the %d members. Writes sent to %v fail.",
-			s.Leader, s.Connected, s.Voters, minority))
+			s.Leader, s.Connected, s.Voters, minority)).With(s.straddler(minority))
 	}
 	if s.Connected == s.Quorum {
 		return line.With(s.CountingVoters(say.That(counted, "%v is the leader. One more failure would stop all writes.",
@@ -145,7 +145,8 @@ func (s *Status) slowLine() say.Line {
 func (s *Status) quotaLine() say.Line {
 	h := s.Culprits.All()[0]
 	size, quota := s.member(h).Store().Size(), s.member(h).Quota()
-	over := claim.All{claim.Is(h, claim.FileSize, size), claim.Is(h, claim.Quota, quota), claim.AtMost(h, claim.Quota, size)}
+	over := claim.All{claim.Is(h, claim.FileSize, size), claim.Is(h, claim.Quota, quota),
+		claim.AtMost(h, claim.Quota, size)}
 	return say.That(over, "The database of %v has reached its quota of %v.", h, say.Size(quota)).Warn().
 		With(say.That(over, "As soon as it handles a write, etcd raises the NOSPACE alarm."))
 }

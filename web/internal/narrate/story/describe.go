@@ -84,7 +84,7 @@ func clientKind(e *client.Event) (kind, bool) {
 	case client.WatchReceived:
 		return notified, e.Message != nil && len(e.Message.Events) > 0
 	}
-	return notified, e.Kind == client.WatchBroken || e.Kind == client.Held || e.Kind == client.SessionLost
+	return notified, e.Kind == client.WatchBroken
 }
 
 func memberKind(e *etcd.Event) (kind, bool) {

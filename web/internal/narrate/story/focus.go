@@ -28,7 +28,8 @@ type focus struct {
 	unlogged bool       // the last write that is followed is in no log yet
 	revision int64      // of the last write that was followed
 	reading  bool       // the last request that is followed is a read, and has no response yet
-	loaded   bool       // a load has sent a request in this chapter, so there is too much to tell in detail
+	hasLoad  bool       // a load has sent a request, and has not been stopped
+	loaded   bool       // this chapter has too many requests to tell in detail
 
 	askedAt    sim.Time // when a real program last sent a request of its own
 	wroteAt    sim.Time // and a write

@@ -52,7 +52,9 @@ func (s *Story) readCommand(r *journal.Record) {
 
 	given := command{Command: r.Command, turn: r.Turn, leader: r.Leader, refused: r.Kind == journal.Ineffective}
 	switch c := f.chapter; {
-	case stopsLoad(r.Command), !isUsers:
+	case stopsLoad(r.Command):
+		f.hasLoad = false
+	case !isUsers:
 	case c != nil && c.Command != nil && c.At == r.At && !bothShells(c.Command, r.Command):
 		f.commands = remember(f.commands, given)
 	default:
@@ -72,7 +74,7 @@ func (s *Story) startChapter(c *Chapter) {
 	f.chapter = c
 	f.commands = nil
 	f.asked = 0
-	f.loaded = false
+	f.loaded = f.hasLoad
 
 	// The home page stops its load to make room for the user's first request.
 	if b := s.last(); b != nil && b.Began().At == c.At && stopsLoad(b.first().Command) {
@@ -180,7 +182,8 @@ func (s *Story) readRequest(r *journal.Record) {
 		return
 	}
 	if f.isBackground(r) {
-		f.loaded = f.loaded || op.Request.Load != 0 || r.Where.IsServer()
+		f.hasLoad = f.hasLoad || op.Request.Load != 0
+		f.loaded = f.loaded || f.hasLoad || r.Where.IsServer()
 		return
 	}
 	// A command such as lock or defrag makes several requests. Its subject is what they achieve.

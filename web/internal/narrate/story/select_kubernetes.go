@@ -48,7 +48,8 @@ func isControllers(x *kubeapi.Request) bool { return x.Agent != "" && x.Agent !=
 
 // isNotableWrite leaves out leases, events and the nodes' status, which are written all the time.
 func isNotableWrite(x *kubeapi.Request) bool {
-	isRoutine := x.Resource == kubeapi.Leases || x.Resource == kubeapi.Events || x.Sub == "status" && x.Resource != kubeapi.Pods
+	isRoutine := x.Resource == kubeapi.Leases || x.Resource == kubeapi.Events || x.Sub == "status" &&
+		x.Resource != kubeapi.Pods
 	return isControllers(x) && x.Verb >= kubeapi.Create && !isRoutine
 }
 

@@ -196,7 +196,7 @@ func (s *Story) readRepair(r *journal.Record) {
 			s.tell(r, topic{kind: logCompacted, number: uint64(e.Index)}, r.Where, 0)
 		}
 	case raft.Acknowledged:
-		hasCaughtUp := f.lagging&peerOf(e).Bit() != 0 && e.Index >= e.Last
+		hasCaughtUp := f.lagging&peerOf(e).Bit() != 0 && e.UpToDate
 		if hasCaughtUp {
 			f.lagging &^= peerOf(e).Bit()
 		}

@@ -5,7 +5,10 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -38,6 +41,14 @@ func Pair(put api.Put) string {
 // LockName returns the lock or the election that a key waits for. Such a key is that name, a slash and a lease's ID.
 func LockName(key string) string { return Key(key[:max(strings.LastIndexByte(key, '/'), 0)]) }
 
+// Prize names what a client holds with such a key.
+func Prize(task client.TaskKind, key string) string {
+	if task == client.Lock {
+		return tr.T("the lock “%s”", LockName(key))
+	}
+	return tr.T("the leadership of “%s”", LockName(key))
+}
+
 // Answered claims the outcome that an operation has had, and some numbers in its response.
 func Answered(op *client.Operation, numbers ...int64) claim.All {
 	return claim.All{claim.Asked{Request: op.Request.ID, Client: op.Request.Client},
@@ -60,26 +71,55 @@ func (b *Beat) clientLine(w *world.World) say.Line {
 
 	happened := p.recorded(p.Client.Kind)
 	happened.Text = p.Client.Text
-	switch name := LockName(p.Client.Text); p.Client.Kind {
+	switch name := Prize(p.Client.TaskKind, p.Client.Text); p.Client.Kind {
 	case client.Queued:
-		return say.That(happened, "%v waits for its turn at “%s”", p.Where, name).Plain()
+		return say.That(happened, "%v waits for %s", p.Where, name).Plain()
 	case client.Held:
-		return say.That(happened, "%v gets “%s”", p.Where, name).Good()
+		return say.That(happened, "%v gets %s", p.Where, name).Good()
 	case client.Released:
-		return say.That(happened, "%v gives up “%s”", p.Where, name).Plain()
+		return say.That(happened, "%v gives up %s", p.Where, name).Plain()
 	}
 	return say.That(happened, "%v finds that it could not keep its lease alive", p.Where).Bad()
+}
+
+// Brief is the beat in one sentence, for where there is no room for a detail. That of a request says what it was.
+func (b *Beat) Brief(w *world.World) say.Sentence {
+	const maxLength = 60
+	p := b.last()
+	if _, isShell := p.Command.(script.Shell); isShell && p.Kind == journal.Commanded {
+		return say.That(claim.Gave{At: p.At, Command: p.Command}, "You ran: %s",
+			tr.Clip(cmdtext.OneLine(p.Command), maxLength))
+	}
+	if b.topic.kind != requested && b.topic.kind != answered {
+		return b.Line(w).Text
+	}
+
+	op := &p.Client.Operation
+	result := tr.Clip(resultText(w, op), maxLength)
+	switch {
+	case b.topic.kind == requested:
+		return say.That(p.after(claim.Asked{Request: op.Request.ID, Client: p.Where}), "%v sends a request: %s", p.Where,
+			tr.Clip(readings.Asked(op), maxLength))
+	case result == "", op.Reported() == client.Indeterminate:
+		return b.Line(w).Text
+	case op.Outcome == client.Acknowledged:
+		return say.That(p.after(Answered(op)), "%v receives the response: %s", p.Where, result)
+	}
+	return say.That(p.after(Answered(op)), "%v gets an error: %s", p.Where, result)
+}
+
+func resultText(w *world.World, op *client.Operation) string {
+	if w.Preset().Textbook && op.Request.Changes() { // The Raft paper has neither revisions nor gRPC.
+		return ""
+	}
+	return tr.Of(op.ResultText())
 }
 
 func (b *Beat) responseLine(w *world.World) say.Line {
 	p := b.last()
 	op := &p.Client.Operation
 	answered := p.after(Answered(op))
-	result := tr.Of(op.ResultText())
-	if w.Preset().Textbook && op.Request.Changes() { // The Raft paper has neither revisions nor gRPC.
-		result = ""
-	}
-	detail := say.Quote(answered, tr.Clip(result, maxQuote))
+	detail := say.Quote(answered, tr.Clip(resultText(w, op), maxQuote))
 
 	switch _, rejection := op.Rejection(); {
 	case b.topic.kind == backgroundRequest:

@@ -31,7 +31,8 @@ func commandLine(p *part) say.Line {
 	typed := tr.Clip(cmdtext.OneLine(p.Command), maxLength)
 	if p.Kind == journal.Ineffective {
 		refused := p.recorded(journal.Ineffective)
-		return say.That(refused, "%s has no effect", typed).Bad().With(say.Quote(refused, tr.Clip(tr.Of(p.Reason()), maxQuote)))
+		return say.That(refused, "%s has no effect", typed).Bad().
+			With(say.Quote(refused, tr.Clip(tr.Of(p.Reason()), maxQuote)))
 	}
 
 	gave := claim.Gave{At: p.At, Command: p.Command}
@@ -52,6 +53,8 @@ func commandLine(p *part) say.Line {
 		return say.That(gave, "A client asks for the lock “%s”", Key(c.Name)).Plain()
 	case script.Elect:
 		return say.That(gave, "A client joins the election “%s”", Key(c.Name)).Plain()
+	case script.Kubectl:
+		return say.That(gave, "kubectl starts").Plain().With(say.Quote(gave, typed))
 	case script.Deliver:
 		return say.That(gave, "The message is delivered").Plain()
 	case script.Wipe:
@@ -110,7 +113,8 @@ func consequence(p *part, gave claim.Gave) say.Sentence {
 		}
 	case script.Pause:
 		if isServers {
-			return say.That(p.after(claim.Has(hostOf(c.Member), claim.Paused)), "Its clients get no response and cannot tell why.")
+			return say.That(p.after(claim.Has(hostOf(c.Member), claim.Paused)),
+				"Its clients get no response and cannot tell why.")
 		}
 	case script.Disk:
 		if c.State == script.DiskStall {

@@ -112,7 +112,12 @@ func (b *Beat) voteLine() say.Line {
 	}
 	e := &b.decisive().Member.Raft
 	contested := len(b.byRaft(func(e *raft.Event) uint64 { return uint64(e.Peer) })) > 1
-	if contested && e.Why == raft.WhyAlreadyVoted && len(clauses) > 0 {
+	if contested && e.Why == raft.WhyAlreadyVoted {
+		if len(clauses) == 0 {
+			taken := refusals.where(func(p *part) bool { return p.Member.Raft.Why == e.Why })
+			clauses = append(clauses, say.Plural(taken.haveVoted(), taken.subjects().Len(), "%v has already voted",
+				"%v have already voted", taken.subjects()))
+		}
 		return say.Clauses(clauses).Plain().With(say.That(b.decisive().recorded(e.Kind, int64(e.Why), int64(e.Term)),
 			"Each member has one vote in term %d, and refuses other candidates.", e.Term))
 	}
@@ -138,6 +143,12 @@ func (b *Beat) grant() say.Sentence {
 	return say.Plural(votes, names.Len(), "%v votes for %v", "%v vote for %v", names, peerOf(e))
 }
 
+func (b *Beat) haveVoted() claim.Claim {
+	return b.each(func(p *part) claim.Claim {
+		return p.leaves(claim.AtLeast(p.Where, claim.Vote, 1), claim.Is(p.Where, claim.Term, p.Member.Raft.Term))
+	})
+}
+
 // whyRefuse words refusals that have the same reason.
 func (b *Beat) whyRefuse() say.Sentence {
 	names, e := b.subjects(), &b.last().Member.Raft
@@ -150,10 +161,8 @@ func (b *Beat) whyRefuse() say.Sentence {
 		})
 		return say.Plural(ahead, names.Len(), "%v has a more up-to-date log.", "%v have more up-to-date logs.", names)
 	case raft.WhyAlreadyVoted:
-		voted := b.each(func(p *part) claim.Claim {
-			return p.after(claim.AtLeast(p.Where, claim.Vote, 1), claim.Is(p.Where, claim.Term, e.Term))
-		})
-		return say.Plural(voted, names.Len(), "%v has already voted in term %d.", "%v have already voted in term %d.", names,
+		return say.Plural(b.haveVoted(), names.Len(), "%v has already voted in term %d.",
+			"%v have already voted in term %d.", names,
 			e.Term)
 	}
 	return say.Sentence{}

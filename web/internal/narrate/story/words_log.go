@@ -27,7 +27,7 @@ func (b *Beat) replicationLine(w *world.World) say.Line {
 		return say.That(b.inRaft(), "%v forwards the request to %v", p.Where, peerOf(e)).Plain().
 			With(say.That(p.after(claim.Lacks(p.Where, claim.Leads)), "Only a leader can add entries to the log."))
 	case proposed:
-		has := p.after(claim.AtLeast(p.Where, claim.LastIndex, e.Last))
+		has := p.leaves(claim.AtLeast(p.Where, claim.LastIndex, e.Last))
 		return say.That(claim.All{p.ofEntries(), has}, "%v appends %v", p.Where, p.entries()).Plain().
 			With(say.That(has, "An entry counts only once a quorum has it."))
 	case appended:
@@ -62,13 +62,15 @@ func (b *Beat) appendedLine() say.Line {
 		}
 		entries = own
 	}
-	return say.Plural(accepted, names.Len(), "%v accepts %v from %v", "%v accept %v from %v", names, entries, leader).Plain()
+	return say.Plural(accepted, names.Len(), "%v accepts %v from %v", "%v accept %v from %v", names, entries,
+		leader).Plain()
 }
 
 func withheldLine(p *part) say.Line {
 	e := &p.Member.Raft
 	index := e.Hint
-	onQuorum := p.after(claim.Has(p.Where, claim.QuorumHas).For(int64(index)), claim.AtMost(p.Where, claim.Commit, index-1))
+	onQuorum := p.after(claim.Has(p.Where, claim.QuorumHas).For(int64(index)),
+		claim.AtMost(p.Where, claim.Commit, index-1))
 	isOld := p.after(claim.AtMost(p.Where, claim.EntryTerm, e.Term-1).For(int64(index)))
 	return say.That(onQuorum, "A quorum has entry %d, but %v does not commit it yet", index, p.Where).Plain().
 		With(say.That(isOld, "A leader counts copies only for entries of its own term."))
@@ -117,9 +119,7 @@ func (b *Beat) repairLine(w *world.World) say.Line {
 		return truncatedLine(w, p)
 	case caughtUp:
 		have := b.each(func(p *part) claim.Claim {
-			commit := p.Member.Raft.Last
-			return claim.All{p.before(claim.Is(p.Where, claim.Commit, commit)),
-				p.after(claim.AtLeast(p.Where, claim.Match, commit).For(int64(p.subject)))}
+			return p.leaves(claim.Has(p.Where, claim.SeesUpToDate).For(int64(p.subject)))
 		})
 		return say.Plural(have, n, "%v has caught up", "%v have caught up", names).Good()
 	case snapshotSent:
@@ -132,9 +132,11 @@ func (b *Beat) repairLine(w *world.World) say.Line {
 			With(say.That(replaced, "It replaces the log through entry %d.", e.Index))
 	}
 	discarded := b.each(func(p *part) claim.Claim {
-		return claim.All{p.recorded(raft.LogCompacted, int64(e.Index)), p.after(claim.AtLeast(p.Where, claim.FirstIndex, e.Index))}
+		return claim.All{p.recorded(raft.LogCompacted, int64(e.Index)),
+			p.after(claim.AtLeast(p.Where, claim.FirstIndex, e.Index))}
 	})
-	return say.Plural(discarded, n, "%v discards its log through entry %d", "%v discard their logs through entry %d", names,
+	return say.Plural(discarded, n, "%v discards its log through entry %d", "%v discard their logs through entry %d",
+		names,
 		e.Index).Plain().With(say.That(discarded, "A snapshot covers those entries."))
 }
 

@@ -102,7 +102,8 @@ func (b *Beat) requestLine(w *world.World) say.Line {
 		return say.That(happened, "%v needs the leader's commit index to serve the read", p.Where).Plain()
 	}
 	index := p.Member.Index
-	return say.That(p.recorded(etcd.ReadConfirmed, int64(index)), "%v learns that the read needs entry %d", p.Where, index).
+	return say.That(p.recorded(etcd.ReadConfirmed, int64(index)), "%v learns that the read needs entry %d", p.Where,
+		index).
 		Plain().With(given(w, func(c claim.Claim) say.Sentence {
 		return say.That(c, "It responds once it has applied that entry, so the read sees every committed write.")
 	}, rule.ReadIndexQuorum))

@@ -30,7 +30,7 @@ func (j *judge) losses() (findings []Finding) {
 			line = j.heldLine(x)
 		}
 		if !line.IsZero() {
-			findings = append(findings, Finding{line, x.Record})
+			findings = append(findings, Finding{Line: line, Record: x.Record})
 		}
 	}
 	return findings
@@ -54,7 +54,7 @@ func (j *judge) heldLine(x *observer.Incident) say.Line {
 		return say.Line{}
 	}
 	holds := claim.All{held(x), claim.HasKey{Member: h, Key: x.Key}}
-	return say.That(holds, "%v holds “%s”", x.Client, story.LockName(x.Key)).Good().
+	return say.That(holds, "%v holds %s", x.Client, story.Prize(x.Task, x.Key)).Good().
 		With(say.That(holds, "It keeps it until it lets go, or its lease expires."))
 }
 
@@ -92,17 +92,19 @@ func (j *judge) leaseLine(x *observer.Incident) say.Line {
 
 func (j *judge) lockLine(x *observer.Incident, expired claim.Claim) say.Line {
 	incidents := j.w.Observer().Incidents()
-	i := slices.IndexFunc(incidents, func(y observer.Incident) bool { return y.Kind == observer.LockHeld && y.Key == x.Key })
+	i := slices.IndexFunc(incidents, func(y observer.Incident) bool {
+		return y.Kind == observer.LockHeld && y.Key == x.Key
+	})
 	if i < 0 {
-		return say.That(expired, "A client lost its claim to “%s”", story.LockName(x.Key)).Bad()
+		return say.That(expired, "A client lost its place in the queue for “%s”", story.LockName(x.Key)).Bad()
 	}
-	return say.That(claim.All{expired, held(&incidents[i])}, "%v no longer holds “%s”", incidents[i].Client,
-		story.LockName(x.Key)).Bad()
+	return say.That(claim.All{expired, held(&incidents[i])}, "%v has lost %s", incidents[i].Client,
+		story.Prize(incidents[i].Task, x.Key)).Bad()
 }
 
 func watchLine(x *observer.Incident) say.Line {
 	canceled := claim.Canceled{Client: x.Client, Key: x.Key, Err: x.Err}
-	line := say.That(canceled, "%v's watch on %s was canceled", x.Client, story.Key(x.Key)).Bad()
+	line := say.That(canceled, "%v's watch on %s was canceled", x.Client, story.Key(x.Key)).Warn()
 	switch x.Err {
 	case api.ErrCompacted:
 		return line.With(say.That(canceled, "It needed history that had been compacted, so it has to read the keys again."))

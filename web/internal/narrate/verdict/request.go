@@ -31,7 +31,7 @@ func (j *judge) lastRequest() []Finding {
 	if line.IsZero() {
 		return nil
 	}
-	return []Finding{{line, r.Record}}
+	return []Finding{{Line: line, Record: r.Record}}
 }
 
 func (j *judge) resultLine(op *client.Operation) say.Line {
@@ -111,7 +111,9 @@ func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
 		return say.Line{}
 	}
 	line := say.That(claim.All{story.Answered(op), f.measured()}, "The file of %v is now %v", f.host, f.size()).Good()
-	i := slices.IndexFunc(j.w.Members(), func(m *etcd.Member) bool { return m.Up() && m.Store().Size() > 2*int64(f.size()) })
+	i := slices.IndexFunc(j.w.Members(), func(m *etcd.Member) bool {
+		return m.Up() && m.Store().Size() > 2*int64(f.size())
+	})
 	if i < 0 {
 		return line
 	}

@@ -34,6 +34,8 @@ type Verdict struct {
 type Finding struct {
 	say.Line
 	Record uint64 // that explains it
+
+	isWrite bool
 }
 
 // judge makes one verdict.
@@ -75,11 +77,15 @@ func urgency(tone wire.Tone) int {
 
 // Lead returns the one line to show where there is no room for more.
 func (v *Verdict) Lead() say.Line {
-	if len(v.Findings) == 0 || v.Headline.Tone == wire.Bad {
+	if len(v.Findings) == 0 {
 		return v.Headline
 	}
-	if first := v.Findings[0]; v.IsRoutine || first.Tone == wire.Bad {
+	first := v.Findings[0]
+	switch {
+	case v.IsRoutine, first.Tone == wire.Bad && v.Headline.Tone != wire.Bad:
 		return first.Line
+	case first.isWrite:
+		return say.Line{Text: v.Headline.Text, Detail: first.Text, Tone: v.Headline.Tone}
 	}
 	return v.Headline
 }

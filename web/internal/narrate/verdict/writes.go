@@ -49,11 +49,11 @@ func (j *judge) writes() (findings []Finding) {
 				continue
 			}
 		}
-		findings = append(findings, Finding{j.writeLine(x), r.Record})
+		findings = append(findings, Finding{Line: j.writeLine(x), Record: r.Record, isWrite: true})
 	}
 
 	if len(successes) > maxSaved {
-		findings = append(findings, Finding{earlierLine(successes[maxSaved:]), successes[maxSaved].Record})
+		findings = append(findings, Finding{Line: earlierLine(successes[maxSaved:]), Record: successes[maxSaved].Record})
 	}
 	return findings
 }
@@ -171,7 +171,8 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 }
 
 func hasTimedOut(op *client.Operation) bool {
-	return slices.Contains([]string{api.ErrDeadline, api.ErrTimeout, api.ErrTimeoutLeaderFailure, api.ErrTimeoutConnection},
+	return slices.Contains([]string{api.ErrDeadline, api.ErrTimeout, api.ErrTimeoutLeaderFailure,
+		api.ErrTimeoutConnection},
 		op.Err)
 }
 

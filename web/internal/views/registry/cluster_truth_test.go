@@ -166,7 +166,7 @@ func TestOnlyTheCorruptValueIsMarked(t *testing.T) {
 func TestAClusterThatHasLostAllItsDataIsNotStarting(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("config members=1\nrun 2s\ncrash n1\nwipe n1\nrun 1s")
-	u.sees("With one member", "Quorum is lost")
+	u.sees("With one member", "No member is running")
 	if got := header.Verdict(u.frame); got != "Unavailable" || u.frame.Members[0].Note.Brief != "disk wiped" {
 		t.Errorf("the header says %s, and n1 %+v", got, u.frame.Members[0].Note)
 	}

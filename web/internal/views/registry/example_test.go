@@ -138,7 +138,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"latency", outage, "waits for a leader 5.0 s", "has not received"},
 		{"latency", outage, "100 writes failed and 0 succeeded", "4.9 s"},
 		{"latency", "crash n1\ncrash n2\nload 1/s\nrun 5500ms", "leader n3", "forward to the leader"},
-		{"cluster", outage, "Quorum is lost", "the request has to wait"},
+		{"cluster", outage, "The cluster cannot write", "the request has to wait"},
 		{"cluster", slow, "writing", "receives 1 watch event"},
 		{"cluster", "load 100/s\nrun 3s", "no new events", "watch image at revision"},
 		{"keys", split, "to n3", "Click a revision"},

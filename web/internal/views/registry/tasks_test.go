@@ -255,7 +255,7 @@ func TestTheCaptionExplainsAWriteWithoutQuorum(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("run until leader\nrun 1s\ncrash n1\ncrash n3\nrun 1s")
 	u.perform(action.Run{Script: "put color red --endpoint n2\nrun 10s"})
-	u.sees("Quorum is lost", "put color red timed out", "outcome unknown")
+	u.sees("The cluster cannot write", "color=red was not stored", "outcome unknown")
 	if strings.Contains(u.shown(), "…") {
 		t.Errorf("something is cut off: %s", u.shown())
 	}

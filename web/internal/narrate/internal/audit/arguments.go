@@ -92,7 +92,7 @@ func (c *contents) addMeasure(m claim.Measure) {
 	case claim.Leader, claim.Vote, claim.Follows:
 		c.hosts |= sim.Host(m.Min).Bit()
 		return
-	case claim.Reaches, claim.Match, claim.IsVoter:
+	case claim.Reaches, claim.Match, claim.IsVoter, claim.SeesUpToDate:
 		c.hosts |= sim.Host(m.At).Bit()
 	default:
 		c.addNumber(m.At)

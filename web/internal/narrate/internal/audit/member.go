@@ -242,6 +242,9 @@ func measureRaft() {
 		return int64(progress.Match)
 	}
 	ofMachine[claim.Logs] = func(s subject) int64 { return bit(holders(s.w, uint64(s.at))&s.host.Bit() != 0) }
+	ofProcess[claim.SeesUpToDate] = func(s subject) int64 {
+		return bit(ofProcess[claim.Match](s) >= int64(s.Node().Commit()))
+	}
 	ofProcess[claim.QuorumHas] = func(s subject) int64 {
 		return bit(2*ofProcess[claim.Confirmed](s) > int64(len(s.Conf().Voters)))
 	}

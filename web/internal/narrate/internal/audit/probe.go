@@ -122,7 +122,7 @@ func isAtQuota(m *etcd.Member) bool {
 	return m.Up() && len(m.Alarms()) == 0 && m.Quota() > 0 && m.Store().Size() >= m.Quota()
 }
 
-// hasWorkingLeader excuses an election that overtakes a write, as one can whenever some member's timer is about to expire.
+// hasWorkingLeader excuses an election that overtakes a write, as one can if some member's timer is about to expire.
 func hasWorkingLeader(w *world.World) bool {
 	h := actingLeader(w)
 	if h == 0 {

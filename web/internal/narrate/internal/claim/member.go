@@ -42,6 +42,7 @@ const (
 	EntryTerm     Quantity = "term of the entry at"     // 0 if it has none there
 	Match         Quantity = "match index of the host"  // as a leader knows it
 	Confirmed     Quantity = "voters with the entry at" // likewise
+	SeesUpToDate  Quantity = "knows that every committed entry is on the host"
 	QuorumHas     Quantity = "a quorum has acknowledged the entry at"
 	Logs          Quantity = "has in its log the request"
 	Voters        Quantity = "voters" // in the membership that it knows, like the next three
