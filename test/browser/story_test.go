@@ -35,7 +35,7 @@ func TestStoryStaysOnScreen(t *testing.T) {
 	s.Click(".story-fold")
 	s.Wait("the picture to take the width", `document.querySelector('#stage').offsetWidth === innerWidth`)
 	s.Click(".all-events")
-	s.See("#events", "has crashed")
+	s.See("#events", "crashes")
 }
 
 func TestStoryUnfoldsOnAPhone(t *testing.T) {

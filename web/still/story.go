@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode"
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
@@ -76,29 +77,29 @@ func firstBeat(f *wire.Frame) uint64 {
 
 func writeChapter(out io.Writer, f *wire.Frame) error {
 	s := &f.Story
-	var b strings.Builder
+	var b page
 	title := s.Title
 	if title == "" {
 		title = "The cluster starts"
 	}
-	fmt.Fprintf(&b, "%s\n\nAt %s:\n", title, text.Clock(f.Playback.Now))
+	b.printf("%s\n\nAt %s:\n", title, text.Clock(f.Playback.Now))
 
 	marks := map[wire.Tone]string{wire.Plain: "-", wire.Good: "✓", wire.Bad: "✕", wire.Warn: "!"}
 	if headline := s.Verdict.Headline; headline.Text != "" {
-		fmt.Fprintf(&b, "  %s\n", strings.TrimSpace(headline.Text+" "+headline.Detail))
+		b.printf("  %s\n", strings.TrimSpace(headline.Text+" "+headline.Detail))
 	}
 	for _, x := range s.Verdict.Findings {
-		fmt.Fprintf(&b, "  %s %s\n", marks[x.Tone], joined(x.Text, x.Detail))
+		b.printf("  %s %s\n", marks[x.Tone], joined(x.Text, x.Detail))
 	}
 	if s.Verdict.Repair != "" {
-		fmt.Fprintf(&b, "  %s\n", s.Verdict.Repair)
+		b.printf("  %s\n", s.Verdict.Repair)
 	}
 
-	b.WriteString("\nSteps:\n")
+	b.printf("\nSteps:\n")
 	for i, beat := range s.Beats {
-		fmt.Fprintf(&b, "  %10s  %s\n", "+"+text.Clock(beat.After), joined(beat.Text, beat.Detail))
+		b.printf("  %10s  %s\n", "+"+text.Clock(beat.After), joined(beat.Text, beat.Detail))
 		if i == 0 && s.Omitted > 0 {
-			fmt.Fprintf(&b, "  %10s  (%d left out)\n", "", s.Omitted)
+			b.printf("  %10s  (%d left out)\n", "", s.Omitted)
 		}
 	}
 	_, err := io.WriteString(out, naming.Names(f.Names).Show(b.String())+"\n")
@@ -107,4 +108,23 @@ func writeChapter(out io.Writer, f *wire.Frame) error {
 
 func joined(headline, detail string) string {
 	return strings.TrimSpace(strings.TrimSuffix(headline, ".") + ". " + detail)
+}
+
+// page is text in which only the format starts new lines, whatever a key or a value contains.
+type page struct{ strings.Builder }
+
+func (p *page) printf(format string, args ...any) {
+	for i, arg := range args {
+		if s, isText := arg.(string); isText {
+			args[i] = strings.Map(onOneLine, s)
+		}
+	}
+	_, _ = fmt.Fprintf(p, format, args...) // A Builder does not fail.
+}
+
+func onOneLine(r rune) rune {
+	if unicode.IsControl(r) || unicode.In(r, unicode.Zl, unicode.Zp) {
+		return ' '
+	}
+	return r
 }

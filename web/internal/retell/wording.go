@@ -96,7 +96,10 @@ func (a *action) looseWordings(withExample bool) (wordings []string) {
 		wordings = append(wordings, together+wait(min(max(rounded(a.span(), 1), sim.Second), loadShownMost)))
 	}
 
-	wordings = append(wordings, strings.Join(texts, "\n"), together)
+	if !a.hasEarlyFault() {
+		wordings = append(wordings, strings.Join(texts, "\n"))
+	}
+	wordings = append(wordings, together)
 	if m := a.awaited; m.Kind != "" {
 		wordings = append(wordings, together+"\nrun until "+string(m.From)+".sending "+m.Kind+" > 0 within 10s")
 	}
@@ -105,6 +108,18 @@ func (a *action) looseWordings(withExample bool) (wordings []string) {
 		wordings = append(wordings, together+" &"+wait(rounded(a.span(), 1)))
 	}
 	return slices.Compact(wordings)
+}
+
+// hasEarlyFault reports whether a fault comes before the action's last command. On a line of its own it would play out,
+// and its effects would then come before commands that they came after in the run.
+func (a *action) hasEarlyFault() bool {
+	for _, c := range a.commands[:len(a.commands)-1] {
+		category := script.CategoryOf(c.given.String())
+		if category == script.Processes || category == script.Network {
+			return true
+		}
+	}
+	return false
 }
 
 // timedWordings returns ways to write an action that begin and end at its own times, rounded to a unit.

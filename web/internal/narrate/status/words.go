@@ -117,6 +117,9 @@ func (s *Status) writableLine() say.Line {
 	return line.With(s.CountingVoters(say.That(counted, "%v is the leader, and a quorum is %d.", s.Leader, s.Quorum)))
 }
 
+// HasMinority reports whether the cluster can write on one side of a partition, and has running members on another.
+func (s *Status) HasMinority() bool { return s.CanWrite() && s.minority() != 0 }
+
 // minority returns the running members that a partition keeps from the leader and from all of its followers.
 func (s *Status) minority() say.Hosts {
 	if len(s.w.Network().Sides()) < 2 || !IsSound(s.w) {

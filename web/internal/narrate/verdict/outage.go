@@ -55,6 +55,9 @@ func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
 	if len(outages) > 1 {
 		text = say.That(stopped, "Writes stopped %d times, for %v in all.", len(outages), say.Span(stopped.Total))
 	}
+	if j.now.HasMinority() { // Which side can write is what a partition is about.
+		return line.Text.Plain().With(text).With(line.Detail), false
+	}
 	return text.Plain().With(line.Text).With(j.nothingLost()), false
 }
 

@@ -88,7 +88,8 @@ func (j *judge) afterDelete(op *client.Operation) say.Line {
 	}
 	kept := claim.All{story.Answered(op, revision), claim.AtMost(f.host, claim.Compacted, revision-1)}
 	return say.That(f.measured(), "The database file is still %v", f.size()).Warn().
-		With(say.That(kept, "etcd keeps deleted values as history. Compact to drop them, then defragment to shrink the file."))
+		With(say.That(kept, "etcd keeps deleted values as history. Compact to drop them, then defragment to shrink "+
+			"the file."))
 }
 
 func (j *judge) afterCompaction(op *client.Operation, revision int64) say.Line {
