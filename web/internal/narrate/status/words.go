@@ -103,7 +103,7 @@ func (s *Status) writableLine() say.Line {
 	}
 
 	counted := claim.All{works, s.Sized(), claim.Is(s.Leader, claim.Connected, s.Connected)}
-	line := say.That(counted, "The cluster can still write, with %d of its %d members.", s.Connected, s.Voters).Plain()
+	line := say.That(counted, "The cluster can write with %d of its %d members.", s.Connected, s.Voters).Plain()
 	if minority := s.minority(); minority != 0 {
 		oneSide := claim.All{works, claim.AtLeast(0, claim.Sides, 2), claim.Stuck{Via: sim.Set(minority)}}
 		line = say.That(oneSide, "Only the side with a majority can write.").Plain()
