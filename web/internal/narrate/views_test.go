@@ -1,16 +1,53 @@
 package narrate_test
 
 import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/views/registry"
+	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/view"
 )
 
-// readViews draws every view.
+var viewRoom = picture.Room{Size: scene.Size{W: 1000, H: 600}, Scrolls: true}
+
+// wordyDiagrams are those that say something about the run. The captions of the others are legends.
+var wordyDiagrams = []string{"storage", "catchup", "limits", "identity"}
+
+// readViews draws every view, the diagrams, and the settings that change a caption.
 func (s *sitting) readViews() {
 	for i := range registry.All {
 		s.play.View = &registry.All[i]
-		s.play.Draw(picture.Room{Size: scene.Size{W: 1000, H: 600}, Scrolls: true}, nil)
+		s.play.Draw(viewRoom, nil)
+	}
+	for i := range registry.Diagrams {
+		if slices.Contains(wordyDiagrams, registry.Diagrams[i].ID) {
+			s.play.View = &registry.Diagrams[i]
+			s.play.Draw(picture.Room{Size: scene.Size{W: 700}, Figure: &picture.Figure{}}, nil)
+		}
 	}
 	s.play.View = nil
+
+	// The settings come from the turn, so that they do not use up the random numbers that choose the looks.
+	const compactionPreview = 2
+	w := s.play.Run.World()
+	member := 1 + int64(w.Turn())%int64(len(w.Members()))
+	switch w.Turn() % 5 {
+	case 0:
+		s.readAdjusted("keys", action.Adjust{Setting: compactionPreview, Number: 2 + member})
+	case 1:
+		s.readAdjusted("disk", action.Adjust{Number: member})
+	case 2:
+		s.readAdjusted("logs", action.Adjust{Number: member})
+	}
+}
+
+// readAdjusted draws a view with a setting, which the player's own model of it does not keep.
+func (s *sitting) readAdjusted(id string, setting action.Adjust) {
+	model := registry.Find(id).New()
+	model.(viewdef.Adjustable).Adjust(setting)
+	model.Project(s.play.Run, view.Lens{})
+	picture.Draw(model.Draw, s.play.Frame(&view.Lens{}), viewRoom, nil)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -32,7 +33,8 @@ const (
 
 // Model is the state of the view.
 type Model struct {
-	Down      bool // no member is running
+	Down      bool     // no member is running
+	Member    sim.Host // whose users these are
 	Enabled   bool
 	Revision  uint64
 	Users     []string // all that exist
@@ -66,6 +68,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		return
 	}
 	store := member.Auth()
+	m.Member = inspect.Host(w, member)
 	m.Enabled = store.Enabled()
 	m.Revision = store.Revision()
 	for _, user := range store.Users() {
@@ -94,12 +97,13 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	m.Columns = append(m.Columns, stranger)
 
 	if latest.Call != nil {
-		m.Request = latest.describe(member, regions)
+		m.Request = latest.describe(m.Member, member, regions)
 		m.Request.Column = slices.Index(append(users, latest.user), latest.user)
 	}
 	if lockedOut.Call != nil {
-		d := lockedOut.describe(member, divide(member, []string{lockedOut.user}, lockedOut))
-		m.Warnings = append(m.Warnings, Warning{Title: d.Title, Text: strings.TrimSpace(d.Verdict + " " + d.Hint)})
+		d := lockedOut.describe(m.Member, member, divide(member, []string{lockedOut.user}, lockedOut))
+		line := d.Access.Line()
+		m.Warnings = append(m.Warnings, Warning{Title: d.Title, Text: line.Text.And(line.Detail).String()})
 	}
 	if warning, found := outlivingWatch(w, member); found {
 		m.Warnings = append(m.Warnings, warning)

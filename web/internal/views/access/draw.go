@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -38,10 +40,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 			startExample())
 		return
 	}
-	c.Caption = m.caption()
+	m.caption(c)
 	c.Text = c.Caption.Text + " " + m.text()
 
-	area := c.Introduce(c.Area, tr.T("Access"), m.status())
+	area := c.Introduce(c.Area, tr.T("Access"), m.status().String())
 	switch {
 	case c.Figure != nil:
 		area.H = 0
@@ -56,18 +58,15 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 }
 
-func (m *Model) status() string {
-	if m.Enabled {
-		return tr.T("Authentication is on, at auth revision %d.", m.Revision)
-	}
-	return tr.T("Authentication is off, so these permissions do not apply yet.")
-}
+func (m *Model) status() say.Sentence { return topic.Authentication(m.Member, m.Enabled, m.Revision) }
 
-func (m *Model) caption() picture.Caption {
-	if m.Request == nil || m.Request.Verdict == "" {
-		return picture.Caption{Text: m.status(), Next: tr.T("Read or write a key to see how it is checked.")}
+func (m *Model) caption(c *picture.Canvas) {
+	if m.Request != nil && m.Request.Access.Ruling != topic.Unremarkable {
+		c.Say(m.Request.Access.Line())
+		return
 	}
-	return picture.Caption{Text: m.Request.Verdict, Next: m.Request.Hint, Bad: m.Request.Err != ""}
+	c.Say(m.status().Plain())
+	c.Hint(tr.T("Read or write a key to see how it is checked."))
 }
 
 // text is the table for a screen reader.

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -24,8 +25,7 @@ type Request struct {
 	Identity string // how the member knows who sent it
 	Column   int
 	Marks    []Mark // one for each row; nil if permissions had no part in the outcome
-	Verdict  string // "" if there is nothing to explain
-	Hint     string
+	Access   topic.Access
 	Err      string
 }
 
@@ -106,10 +106,9 @@ func (r request) wasRejected() bool {
 		r.handshake != nil && r.handshake.Failed != ""
 }
 
-func (r request) describe(member *etcd.Member, rows []region) *Request {
+func (r request) describe(host sim.Host, member *etcd.Member, rows []region) *Request {
 	d := &Request{Title: r.title(), Text: r.text(), Identity: r.identity(), Err: r.Err}
 
-	name := naming.Verbatim(readings.Key(r.user))
 	store := member.Auth()
 	isUnknown := r.user != "" && !store.HasUser(r.user)
 	denied := readings.IsDenial(r.Err) || r.Err == api.ErrUserNotFound && isUnknown && store.Enabled()
@@ -121,53 +120,53 @@ func (r request) describe(member *etcd.Member, rows []region) *Request {
 	}
 	lacks := slices.Contains(d.Marks, NoRead) || slices.Contains(d.Marks, NoWrite)
 
+	a := &d.Access
+	*a = topic.Access{Client: r.from, Member: host, At: r.At, User: r.user, Failed: r.Err != "", Compacts: r.compacts()}
 	switch {
 	case r.Err == api.ErrAuthFailed:
-		d.Verdict = tr.T("The login failed: there is no such user, or the password is wrong.")
+		a.Ruling = topic.BadLogin
 	case r.wasRejected():
-		d.Verdict = tr.T("The TLS handshake failed, so etcd never saw the request.")
-		d.Hint = tr.T("The Certificates view shows which check failed.")
+		a.Ruling = topic.BadHandshake
 	case r.Err != "" && !denied:
-		d.Verdict = tr.T("The request failed, but not for lack of a permission.")
+		a.Ruling = topic.OtherFailure
 	case !store.Enabled():
-		d.Verdict = tr.T("Authentication is off, so any client can read and write every key.")
+		a.Ruling = topic.Unchecked
 	case !denied && lacks:
-		d.Verdict = tr.T("The request succeeded earlier, but would be denied now.")
+		a.Ruling = topic.SinceRevoked
 	case !denied && namesKeys:
-		d.Verdict = tr.T("Allowed: %s has permission for every key in the request.", name)
+		a.Ruling = topic.Allowed
 	case !denied:
 	case r.user == "":
-		d.Verdict = tr.T("Denied: the request names no user.")
-		d.Hint = readings.WhyAnonymous(r.handshake)
+		a.Ruling = topic.Anonymous
+		a.WhyAnonymous = readings.WhyAnonymous(r.handshake)
 	case isUnknown:
-		d.Verdict = tr.T("Denied: there is no user named %s.", name)
+		a.Ruling = topic.UnknownUser
 	case lacks:
-		d.Verdict = tr.T("Denied: the request reaches keys for which %s lacks permission.", name)
-		d.Hint = cmp.Or(r.missingSlash(member), r.missingPrefix(member))
+		a.Ruling = topic.LacksPermission
+		a.Prefix = r.missingSlash(member)
+		if a.Prefix == "" {
+			a.SingleKey = r.missingPrefix(member)
+		}
 	default:
-		d.Verdict = r.otherDenial(name)
-	}
-	if r.compacts() {
-		d.Hint = tr.T("Compaction needs the root role. Without it, the database grows until it reaches its quota.")
+		a.Ruling = r.otherDenial()
 	}
 	return d
 }
 
 // otherDenial explains a denial that the permissions on the request's own keys do not account for.
-func (r request) otherDenial(name string) string {
+func (r request) otherDenial() topic.Ruling {
 	switch row := api.RowOf(r.Call); {
 	case row.Service == "Lease":
-		return tr.T("Denied: %s needs permission for every key that is attached to the lease.", name)
+		return topic.LacksLeaseKeys
 	case !row.InTxn():
-		return tr.T("Denied: this request needs the root role.")
+		return topic.LacksRoot
 	case !r.meets(allKeys):
-		return tr.T("The request covers no keys.")
+		return topic.Unremarkable
 	}
-	return tr.T("Denied, although %s now has permission for these keys. Either that came later, or the "+
-		"request's lease has other keys.", name)
+	return topic.SinceGranted
 }
 
-// missingSlash points out a request for a prefix that would be allowed if it ended with a slash.
+// missingSlash returns the prefix of a request that would be allowed if it ended with a slash, or "".
 func (r request) missingSlash(member *etcd.Member) string {
 	needs := api.Needs(r.Call)
 	for _, need := range needs {
@@ -177,19 +176,17 @@ func (r request) missingSlash(member *etcd.Member) string {
 			return ""
 		}
 	}
-	return tr.T("The prefix %[1]s also matches keys such as %[1]s2. Ask for %[1]s/ instead.",
-		naming.Verbatim(readings.Key(needs[0].Key)))
+	return needs[0].Key
 }
 
-// missingPrefix points out a permission on a single key that looks as if it was meant for a prefix of the request.
+// missingPrefix returns the key of a permission that looks as if it was meant for a prefix of the request, or "".
 func (r request) missingPrefix(member *etcd.Member) string {
 	for _, p := range member.Auth().Granted(r.user) {
 		prefix := strings.TrimSuffix(p.Key, "*")
 		looksLikePrefix := prefix != p.Key || strings.HasSuffix(prefix, "/")
 		meant := api.Permission{Type: p.Type, Key: prefix, End: mvcc.PrefixEnd(prefix)}
 		if p.End == "" && looksLikePrefix && r.meets(spanOf(meant)) && !member.Auth().Covers(r.user, meant) {
-			return tr.T("The permission on %s covers only that one key. There are no wildcards, so grant it with --prefix.",
-				naming.Verbatim(readings.Key(p.Key)))
+			return p.Key
 		}
 	}
 	return ""

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -27,9 +28,10 @@ var View = viewdef.View{ID: "catchup", Diagram: true, Pace: viewdef.Brisk,
 type Model struct {
 	length           int64 // of the axis
 	leader, follower sim.Host
-	dropped, last    int64 // by the leader
-	had, has         int64 // the follower, when it started and now
-	snapshot         int64 // that it has received since
+	dropped, last    int64    // by the leader
+	had, has         int64    // the follower, when it started and now
+	snapshot         int64    // that it has received since
+	started          sim.Time // when the follower did, or else the figure
 }
 
 // Configure implements viewdef.Configurable. A number is the least length of the axis.
@@ -58,12 +60,13 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 			break
 		}
 	}
-	m.had = m.has
+	m.had, m.started = m.has, lens.Around
 	for j, seq := w.Journal(), max(w.Journal().First(), 1); seq < j.Next(); seq++ {
 		switch x := j.At(seq); {
 		case x.Kind != journal.AtMember || x.Where != m.follower || x.At < lens.Around:
 		case x.Member.Kind == etcd.Started:
 			m.had, m.snapshot = min(int64(x.Member.Index), m.has), 0
+			m.started = x.At
 		case x.Member.Kind == etcd.SnapshotInstalled:
 			m.snapshot = int64(x.Member.Index)
 		}
@@ -115,19 +118,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 		tr.T("too old"))
 	bar(lower, max(m.has, m.dropped), m.last, hollow(picture.Data), picture.DataInk,
 		tr.T("missed, but still in the log"), tr.T("missed"))
-	switch {
-	case m.has < m.dropped:
-		c.Text = tr.T("%s needs entries that the leader has dropped.", m.follower)
-	case m.has < m.last:
-		c.Text = tr.T("The leader still has every entry that %s needs.", m.follower)
-	case m.snapshot > 0:
-		c.Text = tr.T("%s has caught up with a snapshot.", m.follower)
-	case m.had >= m.has:
-		c.Text = tr.T("%s is up to date.", m.follower)
-	default:
-		c.Text = tr.T("%s has caught up from the leader's log.", m.follower)
-	}
-	c.Caption.Text = c.Text
+	logs := topic.CatchUp{Leader: m.leader, Follower: m.follower, Dropped: m.dropped, Last: m.last, Had: m.had, Has: m.has,
+		Snapshot: m.snapshot, Started: m.started}
+	c.Say(logs.Sentence().Plain())
+	c.Text = c.Caption.Text
 	if c.Reach(legend.Bottom()); c.IsNarrow() { // A longer legend must not move the controls.
 		c.Reach(lower + 52 + 2*picture.LegendRow)
 	}

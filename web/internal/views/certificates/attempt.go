@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -24,8 +25,10 @@ const (
 type attempt struct {
 	world.Handshake
 	state State
-	shown *world.TLSResult // the one that was made, or for a connection at risk, the one that would fail
+	shown *world.TLSResult // the one that was made, or the one that would fail now if that differs
 	when  int64            // the time of shown, in Unix seconds
+
+	rejection topic.Rejection // if a new handshake would fail
 
 	oneWay bool // it has failed, but the two members are connected in the other direction
 	offMap bool // a client has dialed a peer port, so a line to the server certificate would be wrong
@@ -42,6 +45,9 @@ func newAttempt(w *world.World, h world.Handshake) attempt {
 
 	failed := h.Result.Failed != ""
 	wouldFail := h.Again != nil && h.Again.Failed != ""
+	if wouldFail {
+		a.rejection = topic.RejectionOf(&h, w.Now())
+	}
 	switch {
 	case h.Open && wouldFail:
 		a.state = AtRisk
@@ -55,6 +61,11 @@ func newAttempt(w *world.World, h world.Handshake) attempt {
 		a.state = Closed
 	case wouldFail:
 		a.state = Failed
+		hasNewFlaw := h.Again.Failed != h.Result.Failed || h.Again.ClientsFault != h.Result.ClientsFault
+		if hasNewFlaw {
+			a.shown = h.Again
+			a.when = unix(w.Now())
+		}
 		a.oneWay = h.From.IsMember() && !w.SeparatedByTLS(h.From, h.To)
 	default:
 		a.state = Mended
@@ -93,50 +104,11 @@ func (a attempt) sentence() string {
 		return tr.T("%s is connected to %s.", from, to)
 	case Succeeded:
 		return tr.T("%s connected to %s, and has finished.", from, to)
-	case AtRisk:
-		return tr.T("%s is still connected to %s, but would fail to reconnect: %s.", from, to, a.reason())
-	case Failed:
-		return tr.T("%s cannot connect to %s: %s.", from, to, a.reason())
+	case AtRisk, Failed:
+		return a.rejection.Line().Text.String()
 	case Mended:
 		return tr.T("%s failed to connect to %s, but would succeed now.", from, to)
 	default:
 		return tr.T("%s is not connected to %s. This was its last handshake.", from, to)
-	}
-}
-
-// reason words the check that fails.
-func (a attempt) reason() string {
-	r := a.shown
-	owner, checker := a.To.String(), a.caller()
-	end, host := r.Server, r.Host
-	if r.ClientsFault || !r.Client.TLS {
-		owner, checker = checker, owner
-		end, host = r.Client, r.Source
-	}
-
-	switch r.Failed {
-	case checkScheme:
-		return tr.T("%s uses TLS, and %s does not", checker, owner)
-	case checkKey:
-		return tr.T("%s cannot load its certificate and key", owner)
-	case checkPresented:
-		return tr.T("%s has no client certificate", owner)
-	case checkDates:
-		if a.when > end.Chain[0].NotAfter {
-			return tr.T("%s's certificate has expired", owner)
-		}
-		return tr.T("the CA of %s's certificate has expired", owner)
-	case checkName:
-		return tr.T("%s's certificate does not list %s in its subjectAltName",
-			owner, cmp.Or(quoted(host), tr.T("its own address")))
-	case checkIssuer:
-		return tr.T("%s does not trust the CA of %s's certificate", checker, owner)
-	case checkUsage:
-		if r.ClientsFault {
-			return tr.T("%s's certificate is not for clients (clientAuth)", owner)
-		}
-		return tr.T("%s's certificate is not for servers (serverAuth)", owner)
-	default:
-		return tr.T("%s does not allow the name in %s's certificate", checker, owner)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -47,12 +48,13 @@ const (
 
 // Model is the state of the view.
 type Model struct {
-	Members     []Member
-	Callers     []Caller
-	Connections []Connection
-	Detail      Detail // of the chosen connection, or else of the one that deserves most attention
-	Worst       State
-	Summary     string // about that connection
+	Members       []Member
+	Callers       []Caller
+	Connections   []Connection
+	Detail        Detail // of the chosen connection, or else of the one that deserves most attention
+	HasHandshakes bool   // even if none of them is drawn
+	Worst         State
+	Rejection     topic.Rejection // of that connection, if it is AtRisk or has Failed
 
 	chosen    string   // a connection's ID
 	preferred sim.Host // a figure shows one of this host's connections
@@ -98,6 +100,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
 	*m = Model{chosen: m.chosen, preferred: m.preferred, onlyPeers: m.onlyPeers}
 	all := m.attempts(w)
+	m.HasHandshakes = len(w.Handshakes()) > 0
 	list := slices.DeleteFunc(slices.Clone(all), func(a attempt) bool { return a.offMap })
 	for i := range w.Members() {
 		h := sim.Member(i + 1)
@@ -114,7 +117,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	worst := slices.MaxFunc(list, byAttention)
 	m.Worst = worst.state
-	m.Summary = worst.sentence()
+	m.Rejection = worst.rejection
 	shown := slices.MaxFunc(list, func(a, b attempt) int {
 		return cmp.Or(cmp.Compare(m.interest(a), m.interest(b)), byAttention(a, b))
 	})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -39,7 +40,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 		invite(c)
 		return
 	}
-	c.Caption = m.caption()
+	m.caption(c)
 	c.Text = c.Caption.Text + " " + m.Detail.text()
 	c.Controls = m.controls(c.Frame)
 
@@ -79,17 +80,18 @@ func invite(c *picture.Canvas) {
 	c.Controls = []action.Control{startKubeadm()}
 }
 
-func (m *Model) caption() picture.Caption {
-	next := tr.T("Click a connection to see its checks.")
+func (m *Model) caption(c *picture.Canvas) {
 	switch {
-	case m.Worst == Failed:
-		return picture.Caption{Text: m.Summary, Next: next, Bad: true}
-	case m.Worst == AtRisk:
-		return picture.Caption{Text: m.Summary, Next: tr.T("It works until either end restarts or the connection drops.")}
-	case len(m.Connections) == 0:
-		return picture.Caption{Text: tr.T("Nothing has connected over TLS yet.")}
+	case m.Worst >= AtRisk:
+		c.Say(m.Rejection.Line())
+	case m.HasHandshakes:
+		c.Say(topic.NoRejections())
+	default:
+		c.Say(topic.NoHandshakes())
 	}
-	return picture.Caption{Text: tr.T("No connection is failing its checks."), Next: next}
+	if m.Worst != AtRisk && len(m.Connections) > 0 {
+		c.Hint(tr.T("Click a connection to see its checks."))
+	}
 }
 
 // text is the detail for a screen reader.

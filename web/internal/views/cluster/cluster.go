@@ -7,7 +7,9 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -22,7 +24,7 @@ var View = viewdef.View{ID: "cluster", Title: tr.Mark("Cluster"), Tables: []stri
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
-	c.Text = c.Frame.Summary + " " + m.countText()
+	c.Text = c.Frame.Summary + " " + m.countText(c.Frame)
 	if c.Figure != nil {
 		m.drawFigure(c)
 		return
@@ -59,9 +61,7 @@ func (m *Model) summarize(c *picture.Canvas) {
 	const backlog = 5 // entries
 	for i := range m.Rows {
 		if x := &c.Frame.Members[i]; m.Rows[i].Holding.Stale && m.Rows[i].SlowDisk && x.Commit > x.Applied+backlog {
-			c.Caption = picture.Caption{Text: tr.T("%s has applied only %d of %d committed entries to its store.", x.Name,
-				x.Applied, x.Commit),
-				Next: tr.T("Its slow disk also delays the writes sent to it, so they can be committed after newer ones.")}
+			c.Say(topic.SlowToApply(sim.Member(i+1), x.Applied, x.Commit))
 			return
 		}
 	}
@@ -70,17 +70,15 @@ func (m *Model) summarize(c *picture.Canvas) {
 		return about.From <= i && i <= about.To
 	})
 	busy := inspect.Loaded(c.Frame) || m.Count.Waiting >= len(m.drawn.shown)
-	if about.To == 0 || m.Count.Entry == 0 || inSight || !busy {
+	isCurrent := m.Count.Entry != 0 && m.Count.Commit == m.Commit
+	if about.To == 0 || !isCurrent || inSight || !busy {
 		return
 	}
-	c.Caption = picture.Caption{Text: tr.T("The log is committed through entry %d.", m.Commit),
-		Next: tr.T("Only a few entries fit in the picture.")}
+	c.Say(m.Count.Progress().Plain())
 	if m.Racing {
-		c.Caption.Next = tr.T("Entries go by too fast to read. Pause to see what they contain.")
-	}
-	if n := m.Count.Waiting; n > 0 {
-		c.Caption.Text = tr.N(n, "The log is committed through entry %d, and %d more is waiting for a quorum.",
-			"The log is committed through entry %d, and %d more are waiting for a quorum.", m.Commit, n)
+		c.Hint(tr.T("Entries go by too fast to read. Pause to see what they contain."))
+	} else {
+		c.Hint(tr.T("Only a few entries fit in the picture."))
 	}
 }
 

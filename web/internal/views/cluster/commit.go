@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // drawCommit draws the commit line and what has been counted toward moving it. It returns where that ends. The
@@ -44,51 +45,14 @@ func (m *Model) drawCommit(c *picture.Canvas, g *grid, box scene.Rect, bottom fl
 			c.WriteFirst(x+8, bottom+13, box.X+box.W-x-8, style, "← "+label, "← "+tr.T("committed"))
 		}
 	}
-	if m.Count.Counter == "" || m.terse || c.Figure != nil && !c.Has("acks") {
+	if m.Count.Counter == 0 || m.terse || c.Figure != nil && !c.Has("acks") {
 		return bottom + 24
 	}
 	c.Begin("count")
-	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, inspect.Quorum(m.Voters), m.Voters) + 6
-	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(), picture.Note)
+	x := box.X + c.Count(box.X, bottom+38, m.Count.Have, m.Count.Needed(), m.Count.Voters) + 6
+	return c.Paragraph(x, bottom+29, box.X+box.W-x, m.countText(c.Frame), picture.Note)
 }
 
-func (m *Model) countText() string {
-	t, need := &m.Count, inspect.Quorum(m.Voters)
-	switch {
-	case t.Counter == "":
-		return ""
-	case t.Pre:
-		return tr.T("%s needs %d pre-votes to start an election, and has %d.", t.Counter, need, t.Have)
-	case t.Votes:
-		return tr.T("%s has %d of the %d votes it needs to lead.", t.Counter, t.Have, need)
-	case t.Entry > m.Commit && t.Have >= need:
-		return tr.T("Entry %d has a quorum, but waits for an entry of the current term.", t.Entry)
-	case t.Entry > m.Commit && need == 1:
-		return tr.T("Entry %d is not on disk yet.", t.Entry)
-	case t.Entry > m.Commit && m.disksWith(t.Entry) >= need && t.Have < need:
-		return tr.T("Entry %d is on enough disks, but %s knows of only %d.", t.Entry, t.Counter, t.Have)
-	case t.Entry > m.Commit:
-		return tr.T("Entry %d must reach %d disks. So far, %d confirmed it.", t.Entry, need, t.Have)
-	case t.Lost != "":
-		return tr.T("Entry %d is committed, but %s's log no longer has it.", t.Entry, t.Lost)
-	case slices.Contains(m.Rejected, t.Entry):
-		return tr.T("Entry %d is committed, but the store rejected its request.", t.Entry)
-	}
-	return tr.T("Entry %d is committed: %d of %d confirmed it.", t.Entry, t.Have, m.Voters)
-}
-
-// disksWith counts the running voters whose rows show the leader's entry at an index as on disk.
-func (m *Model) disksWith(index uint64) (n int) {
-	leader := slices.IndexFunc(m.Rows, func(r Row) bool { return r.Name == m.Count.Counter })
-	at := int(index) - int(m.First)
-	if leader < 0 || at < 0 || at >= len(m.Rows[leader].Cells) {
-		return 0
-	}
-	for _, row := range m.Rows {
-		cell := row.Cells[at]
-		if cell.State == OnDisk && cell.Term == m.Rows[leader].Cells[at].Term && slices.Contains(m.Running, row.Name) {
-			n++
-		}
-	}
-	return n
+func (m *Model) countText(f *wire.Frame) string {
+	return m.Count.Sentence(slices.Contains(m.Rejected, m.Count.Entry), inspect.Durable(f)).String()
 }

@@ -11,6 +11,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -27,7 +29,7 @@ type Model struct {
 	Commit   uint64
 	Rows     []Row
 	Labels   []readings.Label
-	Count    Count
+	Count    topic.Tally
 	Unsafe   bool     // a rule is off, and the leader lacks committed entries
 	Racing   bool     // entries go by too fast to follow, so the cells stay in place and show only their state
 	Key      string   // whose values the members show; "" for how far they have applied the log
@@ -81,17 +83,6 @@ const (
 	InSnapshot
 )
 
-// Count counts members toward quorum: acknowledgments of an entry, or votes in an election.
-type Count struct {
-	Counter string // the leader or the candidate; "": nobody is counting
-	Votes   bool
-	Pre     bool   // the votes are pre-votes
-	Entry   uint64 // the oldest entry that is not committed, or else the newest one
-	Have    int
-	Lost    string // a voter that confirmed the committed entry, and no longer has it
-	Waiting int    // how many of the leader's entries are not committed
-}
-
 func concerns(c script.Command) bool {
 	switch c.(type) {
 	case script.Crash, script.Restart, script.Split, script.Heal, script.Campaign:
@@ -104,7 +95,7 @@ func concerns(c script.Command) bool {
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	fast := lens.Pace.Rate >= view.Readable
 	w, log := r.World(), view.Log(r, lens)
-	m.Commit, m.Count = w.Observer().Committed(), count(w)
+	m.Commit, m.Count = w.Observer().Committed(), topic.TallyOf(w, status.Of(w))
 	if next := m.Count.Entry; next > 0 && next < log.First && lens.Select.Of != wire.SelectEntry {
 		// Under load, the newest entries are only on the leader. Show those at the commit line instead.
 		lens.Select = wire.Selection{Of: wire.SelectEntry, Number: int64(next) + 3}
@@ -253,36 +244,4 @@ func stateOf(c *wire.Cell) State {
 		return OnDisk
 	}
 	return Committed
-}
-
-// count returns what the leader has counted for its log. Without a leader it returns the votes of the best candidate.
-func count(w *world.World) (t Count) {
-	leader := w.Leader()
-	if leader == nil {
-		for _, m := range w.Members() {
-			if !m.Up() || m.Node().Role() != raft.Candidate && m.Node().Role() != raft.PreCandidate {
-				continue
-			}
-			if votes := readings.Votes(m); t.Counter == "" || votes > t.Have {
-				t = Count{Counter: inspect.Host(w, m).String(), Votes: true, Have: votes,
-					Pre: m.Node().Role() == raft.PreCandidate}
-			}
-		}
-		return t
-	}
-	node := leader.Node()
-	next := max(uint64(node.Commit()), w.Observer().Committed()) + 1
-	t = Count{Counter: inspect.Host(w, leader).String(), Entry: min(next, uint64(node.LastIndex()))}
-	t.Waiting = max(int(node.LastIndex())+1-int(next), 0)
-	for _, id := range node.Conf().Voters {
-		voter := w.Members()[id.Machine()-1]
-		switch progress, ok := node.ProgressOf(id); {
-		case !ok || uint64(progress.Match) < t.Entry:
-		case t.Waiting == 0 && uint64(readings.LastIndex(voter)) < t.Entry:
-			t.Lost = inspect.Host(w, voter).String()
-		default:
-			t.Have++
-		}
-	}
-	return t
 }

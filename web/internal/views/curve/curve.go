@@ -73,7 +73,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 		y.Start -= 60 // The detail goes below.
 		title, value, name = tr.T("Writes per second"), func(p Point) int64 { return p.PerSecond }, tr.Grouped
 	}
-	c.Text, c.Caption.Text = title+". "+m.Slider.Label+":", tr.T("Each value of the slider is a separate run.")
+	c.Text = title + ". " + m.Slider.Label + ":"
+	c.Hint(tr.T("Each value of the slider is a separate run."))
 	for i, p := range m.Points {
 		y.High, c.Text = max(y.High, value(p)*9/8), c.Text+" "+m.Slider.Names[i]+": "+name(value(p))+";"
 	}

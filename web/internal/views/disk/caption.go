@@ -4,11 +4,15 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 func (m *Model) invite(c *picture.Canvas) {
@@ -21,8 +25,8 @@ func (m *Model) invite(c *picture.Canvas) {
 	c.Invitation(c.Area, tr.T("The database has a size limit"),
 		tr.T("Every write adds to the file, even if it only updates a key. At the quota of %s, etcd stops accepting writes.",
 			m.quota()), m.fill(c))
-	c.Caption = picture.Caption{Text: tr.T("The database is empty."),
-		Next: tr.T("Fill it to see what happens, then recover.")}
+	c.Say(topic.EmptyDatabase(sim.Member(m.Shown + 1)))
+	c.Hint(tr.T("Fill it to see what happens, then recover."))
 	c.Controls = []action.Control{m.load(c), {Label: tr.T("Write a key"), Action: action.Open{Form: action.Put}}}
 }
 
@@ -51,13 +55,9 @@ func defragment(member string) string {
 // describe sets the caption, the text alternative and the buttons. During an alarm they lead through the recovery.
 func (m *Model) describe(c *picture.Canvas) {
 	var lines, sizes []string
-	largest := m.Files[m.Shown]
 	for _, f := range m.Files {
 		if f.Size > 0 {
 			lines = append(lines, defragment(f.Name), "run until done within 3m")
-		}
-		if f.Size > largest.Size*9/8 { // the member that is shown stands for those like it
-			largest = f
 		}
 	}
 	for _, p := range m.parts() {
@@ -70,44 +70,79 @@ func (m *Model) describe(c *picture.Canvas) {
 	disarm := action.Control{Label: tr.T("Disarm alarm"), Action: inspect.Play("alarm disarm"), Disabled: !m.Alarm}
 	fill.Disabled = m.Alarm
 
-	size, free := largest.Size, largest.Size-largest.InUse
-	fragmented, historic := free > size/4 && free > 32<<10, 3*m.Usage.History > m.Usage.Current && m.Revision > m.Compacted
-	switch {
-	case m.Compacting:
-		c.Caption = picture.Caption{Text: tr.T("Compaction is turning history into free pages."),
-			Next: tr.T("The file stays the same size.")}
-	case m.Disarmed && size < m.Quota*9/10:
-		c.Caption = picture.Caption{Text: tr.T("The alarm is off, so writes work again."),
-			Next: tr.T("To check, choose More, then Write a key.")}
-	case m.Alarm && historic:
-		compact.Primary = true
-		c.Caption = picture.Caption{Bad: true,
-			Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes, except deletes."),
-			Next: tr.T("To recover: compact, defragment each member, then disarm the alarm.")}
-	case fragmented && historic && m.Usage.History > size/4:
-		compact.Primary = true
-		c.Caption = picture.Caption{Text: tr.T("The file has both history and free pages."),
-			Next: tr.T("Compact first, so that defragmenting gives back both.")}
-	case fragmented:
-		defrag.Primary = true
-		c.Caption = picture.Caption{Bad: m.Alarm, Text: tr.T("%s has %s of free pages, but its file is still %s.",
-			largest.Name, tr.Size(free), tr.Size(size)),
-			Next: tr.T("The quota applies to the file size. Defragment to give the space back.")}
-	case m.Alarm && size < m.Quota*9/10:
-		disarm.Primary = true
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The file is down to %s, but writes still fail.", tr.Size(size)),
-			Next: tr.T("The alarm stays on until you disarm it.")}
-	case m.Alarm:
-		c.Caption = picture.Caption{Bad: true,
-			Text: tr.T("The database is full, so etcd raised NOSPACE and rejects writes, except deletes."),
-			Next: tr.T("Most of it is current data. Delete keys, then compact, defragment and disarm the alarm.")}
-	case m.Wrote:
-		c.Caption = picture.Caption{Text: tr.T("The write succeeded. The file is %s.", tr.Size(size)),
-			Next: tr.T("Old values take up space until you compact.")}
-	default:
-		c.Caption = picture.Caption{Text: tr.T("The file is %s, and the quota is %s. There is no alarm.", tr.Size(size),
-			m.quota()), Next: tr.T("Old values take up space until you compact.")}
+	line, step := m.caption()
+	c.Say(line)
+	compact.Primary, defrag.Primary, disarm.Primary = step == compactNext, step == defragmentNext, step == disarmNext
+	if step == writeNext {
+		c.Hint(tr.T("To check, choose More, then Write a key."))
 	}
 	c.Controls, c.More = []action.Control{fill, compact, defrag, disarm}, []action.Control{m.load(c)}
 	c.Text = c.Caption.Text + " " + strings.Join(sizes, ", ") + "."
+}
+
+// nextStep is what the user should do about the file.
+type nextStep uint8
+
+const (
+	nothingNext nextStep = iota
+	compactNext
+	defragmentNext
+	disarmNext
+	writeNext
+)
+
+// worthReclaiming is the least space that the caption suggests getting back, in bytes.
+const worthReclaiming = 32 << 10
+
+func (m *Model) file(i int) topic.File {
+	f := &m.Files[i]
+	return topic.File{Member: sim.Member(i + 1), Size: f.Size, Free: f.Size - f.InUse, Quota: f.Max}
+}
+
+// largest returns the largest file. The one that is shown stands for those like it, unless only they are full.
+func (m *Model) largest() topic.File {
+	largest := m.file(m.Shown)
+	for i := range m.Files {
+		f := m.file(i)
+		isFuller := f.Size > largest.Size && largest.HasRoom() && !f.HasRoom()
+		if f.Size > largest.Size*9/8 || isFuller {
+			largest = f
+		}
+	}
+	return largest
+}
+
+func (m *Model) caption() (say.Line, nextStep) {
+	shown, largest := m.file(m.Shown), m.largest()
+	blocked := m.Alarm && m.Quorum.CannotWrite
+	fragmented := largest.Free > largest.Size/4 && largest.Free > worthReclaiming
+	historic := 3*m.Usage.History > m.Usage.Current && m.Revision > m.Compacted
+	asAlarming := func(line say.Line) say.Line {
+		if blocked {
+			line.Tone = wire.Bad
+		}
+		return line
+	}
+
+	switch {
+	case m.Compacting:
+		return topic.Compacting(shown.Member), nothingNext
+	case m.Disarmed && !m.AnyAlarm && m.Quorum.CanWrite && largest.HasRoom():
+		return topic.Disarmed(shown.Member), writeNext
+	case m.Deleted.ID != 0 && historic && m.Usage.History > worthReclaiming:
+		return asAlarming(shown.Undiminished(&m.Deleted)), compactNext
+	case blocked && historic && !largest.HasRoom():
+		return largest.Full(shown.Member).With(largest.Recovery()), compactNext
+	case fragmented && historic && m.Usage.History > largest.Size/4 && shown.Free > 0:
+		return asAlarming(shown.HistoryAndFreePages()), compactNext
+	case fragmented:
+		return asAlarming(largest.Fragmented()), defragmentNext
+	case blocked && largest.HasRoom():
+		return largest.StillAlarmed(shown.Member), disarmNext
+	case blocked:
+		return largest.Full(shown.Member).With(largest.MostlyCurrent()), nothingNext
+	case m.Wrote.ID != 0:
+		return largest.Written(&m.Wrote), nothingNext
+	}
+	return largest.Measured(m.AnyAlarm), nothingNext
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -41,9 +43,13 @@ type Model struct {
 	Quota               int64
 	Usage               inspect.Usage
 	Revision, Compacted int64
-	Compacting, Alarm   bool
-	Disarmed            bool // by the latest command
-	Wrote               bool // the latest command was a put, and it succeeded
+	Compacting          bool
+	Alarm               bool // NOSPACE
+	AnyAlarm            bool
+	Quorum              topic.Quorum
+	Disarmed            bool          // by the latest command
+	Wrote               topic.Request // the latest command, if it was a put and succeeded
+	Deleted             topic.Request // the user's latest change to the file, if it was a delete that has not been compacted
 	Size, InUse         []picture.Sample
 	Tiles               []Tile // the newest revisions of a small file
 	Stored              int    // how many revisions the file holds
@@ -81,14 +87,41 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Alarm = slices.ContainsFunc(member.Alarms(), func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace })
 	done := w.Commanded()
 	m.Disarmed = !m.Alarm && len(done) > 0 && strings.HasPrefix(done[len(done)-1].Command.String(), "alarm disarm")
-	m.Wrote = false
-	if history := w.Observer().History(); len(done) > 0 && history.Len() > history.First() {
-		op, last := history.Ref(history.Len()-1), done[len(done)-1]
-		m.Wrote = inspect.Calls[api.Put](last.Command) && op.Call >= last.At && op.Outcome == client.Acknowledged
-	}
+	m.AnyAlarm, m.Quorum = len(member.Alarms()) > 0, topic.QuorumOf(status.Of(w))
+	m.readLastChange(w)
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	m.Size, m.InUse = m.series(w, etcd.DBSize, s.Size()), m.series(w, etcd.DBInUse, s.SizeInUse())
 	m.Tiles, m.Stored = m.readTiles(s), s.Rows()
+}
+
+// readLastChange looks for the user's latest request that could change the file.
+func (m *Model) readLastChange(w *world.World) {
+	const searched = 2000 // operations
+	m.Wrote, m.Deleted = topic.Request{}, topic.Request{}
+	history, done := w.Observer().History(), w.Commanded()
+	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched); i-- {
+		op := history.Ref(i)
+		if op.Request.Load != 0 || op.Purpose.Routine() || op.Outcome != client.Acknowledged {
+			continue
+		}
+		request := topic.RequestOf(op)
+		switch op.Request.Call.(type) {
+		case api.Put:
+			last := done[len(done)-1]
+			if inspect.Calls[api.Put](last.Command) && op.Call >= last.At {
+				m.Wrote = request
+			}
+			return
+		case api.DeleteRange:
+			reply, _ := op.Response.Body.(api.DeleteReply)
+			if reply.Deleted > 0 && m.Compacted < request.Revision && request.Revision <= m.Revision {
+				m.Deleted = request
+				return
+			}
+		case api.Defragment:
+			return
+		}
+	}
 }
 
 func freeMaps(w *world.World) [][]uint8 {

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/config"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -75,7 +75,7 @@ func (m *Model) partOf(e extent) part {
 }
 
 // quota writes the quota in the unit of the other sizes, and as it was configured.
-func (m *Model) quota() string { return tr.Size(m.Quota) + " (" + config.Size(m.Quota) + ")" }
+func (m *Model) quota() string { return topic.Quota(m.Quota).String() }
 
 // scale returns the size that the pictures are scaled to. It does not shrink with the file, so that a defragmentation
 // is seen to shrink it.

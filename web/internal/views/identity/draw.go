@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -33,8 +34,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		r.drawSign(c, c.Area.X+c.Area.W/2, y+cardHeight/2)
 		y += rowPitch
 	}
-	status, style := m.status(), picture.Strong.In(picture.Muted)
-	if c.Caption.Text = status; m.complaint != nil {
+	c.Say(topic.Joining(m.host, m.leader, m.listed, m.joined).Plain())
+	status, style := c.Caption.Text, picture.Strong.In(picture.Muted)
+	if m.complaint != nil {
 		status, style = tr.T("%s logs: %s", m.complaint.Host, inspect.Gist(m.complaint)), picture.Tick.Heavy().In(picture.Bad)
 	} else if m.joined {
 		style = style.In(picture.Good)
@@ -42,16 +44,6 @@ func (m *Model) Draw(c *picture.Canvas) {
 	c.Begin("outcome")
 	c.Reach(max(c.Paragraph(c.Area.X+c.Area.W/2, y+6, c.Area.W, status, style.Centered()), y+28))
 	c.Text += status
-}
-
-func (m *Model) status() string {
-	switch {
-	case m.joined:
-		return tr.T("%s has joined the cluster.", m.host)
-	case m.listed:
-		return tr.T("%s is in the member list, but has not joined.", m.host)
-	}
-	return tr.T("%s is not in the member list.", m.host)
 }
 
 func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {

@@ -27,12 +27,12 @@ var View = viewdef.View{ID: "identity", Diagram: true, Pace: viewdef.Brisk,
 type Model struct {
 	asked []string // keys of comparisons
 
-	host      sim.Host
-	others    []sim.Host // the rest of the cluster
-	listed    bool       // the cluster has a member at the host
-	joined    bool       // and it follows the leader
-	rows      []row      // nil if no other member leads
-	complaint *etcd.LogLine
+	host, leader sim.Host
+	others       []sim.Host // the rest of the cluster
+	listed       bool       // the cluster has a member at the host
+	joined       bool       // and it follows the leader
+	rows         []row      // nil if no other member leads
+	complaint    *etcd.LogLine
 }
 
 // Configure implements viewdef.Configurable. An option names the next thing to compare.
@@ -67,6 +67,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		}
 	}
 	order.Ascending(m.others)
+	m.leader = inspect.Host(w, p.leader)
 	m.listed = p.record != nil
 	m.joined = m.listed && p.member.Up() && p.member.Node().Lead() == p.leader.ID()
 	asked := m.asked

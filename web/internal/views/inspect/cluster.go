@@ -17,6 +17,12 @@ func Host(w *world.World, m *etcd.Member) sim.Host {
 	return sim.Member(slices.Index(w.Members(), m) + 1)
 }
 
+// HostNamed returns the host with a name such as n1, or 0.
+func HostNamed(name string) sim.Host {
+	h, _ := sim.ParseHost(name)
+	return h
+}
+
 // Voters returns the IDs of the members that count toward quorum.
 func Voters(w *world.World) []raft.ID { return readings.Authority(w).Conf().Voters }
 
@@ -53,12 +59,16 @@ func Linked(w *world.World, a, b sim.Host) bool {
 }
 
 // Connected returns the largest set of running voters that one of them can exchange messages with, itself included.
-// Of two that are equally large, it prefers the leader's.
+// It prefers the leader's if that is as large or is a quorum, because followers do not relay its messages.
 func Connected(w *world.World) (best []sim.Host) {
 	running := Running(w)
 	for _, from := range running {
 		reached := slices.DeleteFunc(slices.Clone(running), func(to sim.Host) bool { return !Linked(w, from, to) })
-		if len(reached) > len(best) || len(reached) == len(best) && w.Members()[from.Number()-1] == w.Leader() {
+		leads := w.Members()[from.Number()-1] == w.Leader()
+		if leads && len(reached) >= Quorum(len(Voters(w))) {
+			return reached
+		}
+		if len(reached) > len(best) || len(reached) == len(best) && leads {
 			best = reached
 		}
 	}

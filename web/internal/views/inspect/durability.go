@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/rule"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -16,7 +16,7 @@ func Durable(f *wire.Frame) bool {
 // IfDurable returns a claim that replies wait for disks, or its correction in a run where they do not.
 func IfDurable(f *wire.Frame, claim string) string {
 	if !Durable(f) {
-		return tr.T("With persist-before-reply off, a reply does not mean that a quorum has the write on disk.")
+		return topic.NotDurable().String()
 	}
 	return claim
 }

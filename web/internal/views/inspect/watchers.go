@@ -12,7 +12,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -277,10 +276,4 @@ func (v *Watcher) Status() string {
 // AddWatcher returns the command that watches every key from the second client, so that c1 stays free for writes.
 func AddWatcher(f *wire.Frame) string {
 	return `watch "" --prefix --client ` + f.Clients[min(len(f.Clients)-1, 1)].Name
-}
-
-// StaleCache explains an API server that has kept running while etcd went back to older data.
-func StaleCache(server string) picture.Caption {
-	return picture.Caption{Bad: true, Text: tr.T("API server %s still caches data that etcd no longer has.", server),
-		Next: tr.T("Restart the API server, or restore with --bump-revision and --mark-compacted.")}
 }

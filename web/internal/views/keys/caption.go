@@ -1,10 +1,11 @@
 package keys
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -22,10 +23,13 @@ func (m *Model) offer(c *picture.Canvas) {
 
 // describe sets the caption and the text alternative.
 func (m *Model) describe(c *picture.Canvas, g *grid) {
-	state := tr.N(m.Keys, "The store has %s key at revision %d.", "The store has %s keys at revision %d.",
-		tr.Grouped(int64(m.Keys)), m.Revision)
-	c.Caption = m.caption(state)
-	parts := []string{state}
+	line := m.caption()
+	c.Say(line)
+	if line.Detail.IsZero() {
+		c.Hint(tr.T("Click a revision number to read the keys as they were. Drag the handle to compact."))
+	}
+
+	parts := []string{m.store().Contents().String()}
 	if m.Compacted > 0 {
 		parts = append(parts, tr.T("History before revision %d is compacted.", m.Compacted))
 	}
@@ -46,27 +50,27 @@ func (m *Model) describe(c *picture.Canvas, g *grid) {
 	c.Text = strings.Join(parts, " ")
 }
 
-func (m *Model) caption(state string) picture.Caption {
-	hint := tr.T("Click a revision number to read the keys as they were. Drag the handle to compact.")
-	switch last := m.Last; {
-	case m.Preview > 0:
-		return picture.Caption{Text: tr.T("Compacting at revision %d removes the crossed-out values.", m.Preview),
-			Next: tr.T("It keeps whatever a read at revision %d or later needs.", m.Preview)}
-	case last.Kind == OldRead && last.Err != "":
-		return picture.Caption{Bad: true, Text: tr.T("Revision %d can't be read.", last.Revision), Next: last.Err}
-	case last.Kind != Other && last.Err != "":
-		return picture.Caption{Bad: true, Text: tr.T("The request failed."), Next: last.Err}
-	case last.Kind == OldRead:
-		return picture.Caption{Text: tr.T("A read at revision %d returns the values shown in green.", last.Revision),
-			Next: tr.T("For each key, that is the newest value at or before the revision.")}
-	case last.Kind == Compaction:
-		return picture.Caption{Text: tr.T("Compaction at revision %d removed the values that had been replaced by then.",
-			last.Revision), Next: tr.T("Reads and watches can no longer start before revision %d.", last.Revision)}
-	case last.Kind == Deletion && last.Revision == m.Revision:
-		return picture.Caption{Text: tr.T("The delete created revision %d, a tombstone.", last.Revision),
-			Next: tr.T("The key's old values stay readable until you compact.")}
-	case last.Kind == Write && last.Revision == m.Revision:
-		return picture.Caption{Text: tr.T("The write created revision %d.", last.Revision), Next: hint}
+func (m *Model) store() topic.Store {
+	return topic.Store{Member: m.Member, Keys: m.Keys, Revision: m.Revision}
+}
+
+func (m *Model) caption() say.Line {
+	store, kind, last := m.store(), m.Last.Kind, &m.Last.Result
+	switch {
+	case m.Compacted < m.Preview && m.Preview <= m.Revision:
+		return store.WouldCompact(m.Preview)
+	case kind == OldRead && last.Revision < m.Compacted:
+		return store.Unreadable(last)
+	case kind != Other && last.Err != "":
+		return last.Failure()
+	case kind == OldRead && last.Revision <= m.Revision:
+		return store.Read(last)
+	case kind == Compaction && last.Revision <= m.Compacted:
+		return store.Compacted(last.Revision)
+	case kind == Deletion && last.Revision == m.Revision && m.Compacted < m.Revision:
+		return store.Deleted(last)
+	case kind == Write && last.Revision == m.Revision:
+		return store.Written(last)
 	}
-	return picture.Caption{Text: state, Next: cmp.Or(m.Unanswered, hint)}
+	return store.Contents().Plain().With(m.Backlog.Gaps())
 }

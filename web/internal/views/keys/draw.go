@@ -47,13 +47,13 @@ func (m *Model) invite(c *picture.Canvas) {
 	c.Invitation(c.Area, tr.T("etcd remembers every value"),
 		tr.T("A write doesn't overwrite a key. It adds a revision, and old values stay readable until you compact."),
 		action.Control{Label: tr.T("Write some example keys"), Action: inspect.Elected(c.Frame, lines...)})
-	c.Caption = picture.Caption{Text: tr.T("There are no keys yet."),
-		Next: tr.T("Try the example, or write your own key.")}
+	c.Say(m.store().NoKeys())
+	c.Hint(tr.T("Try the example, or write your own key."))
 }
 
 func (m *Model) readAt() int64 {
-	if m.Last.Kind == OldRead && m.Last.Err == "" {
-		return m.Last.Revision
+	if m.Last.Kind == OldRead && m.Last.Result.Err == "" {
+		return m.Last.Result.Revision
 	}
 	return 0
 }

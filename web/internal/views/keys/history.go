@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 )
 
 // change is a version of a key.
@@ -70,8 +71,7 @@ func eachWrite(call api.Call, reply api.Body, visit func(key, value string, dele
 // Request is the user's latest request, as far as this view is concerned with it.
 type Request struct {
 	Kind     RequestKind
-	Revision int64
-	Err      string
+	Result   topic.Request
 	Key, End string // of the values that an OldRead has returned
 }
 
@@ -94,19 +94,17 @@ func lastRequest(w *world.World) Request {
 		if op.Request.Load != 0 || op.Purpose.Routine() || !op.Request.Client.IsClient() {
 			continue
 		}
-		r := Request{Err: op.Err}
-		if op.Response != nil {
-			r.Revision = op.Response.Header.Revision
-		}
+		r := Request{Result: topic.RequestOf(op)}
 		switch c := op.Request.Call.(type) {
 		case api.Range:
 			if c.Revision > 0 {
-				if r.Kind, r.Revision = OldRead, c.Revision; !c.KeysOnly && !c.CountOnly {
+				r.Kind = OldRead
+				if !c.KeysOnly && !c.CountOnly {
 					r.Key, r.End = c.Key, c.End
 				}
 			}
 		case api.Compaction:
-			r.Kind, r.Revision = Compaction, c.Revision
+			r.Kind = Compaction
 		default:
 			if r.Kind = Other; op.Err != "" && op.Request.Changes() {
 				r.Kind = Write

@@ -20,8 +20,10 @@ import (
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -50,11 +52,11 @@ type Model struct {
 	Leases              []Lease // that have no keys
 	Usage               inspect.Usage
 	FileSize            int64
-	Member              string // whose store this is
-	Preview             int64  // where the compaction handle is being held; 0: nowhere
+	Member              sim.Host // whose store this is
+	Preview             int64    // where the compaction handle is being held; 0: nowhere
 	Last                Request
-	Unanswered          string // explains gaps in the values of a load
-	Scrolled            bool   // the user has moved the window since that request
+	Backlog             topic.Backlog // explains gaps in the values of a load
+	Scrolled            bool          // the user has moved the window since that request
 
 	end       int64 // the last revision of the window; 0: the newest
 	held      int64 // the last revision of the window, as it was last projected
@@ -120,9 +122,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		return
 	}
 	s := member.Store()
-	m.Member = inspect.Host(w, member).String()
+	m.Member = inspect.Host(w, member)
 	m.Revision, m.Compacted, m.Keys, m.FileSize = s.Revision(), max(s.CompactRevision(), 0), s.Len(), s.Size()
-	m.Unanswered = readings.Gaps(w)
+	m.Backlog = topic.BacklogOf(w)
 	m.Usage.Update(s, lens.Pace.Rate > 0)
 	if last := lastRequest(w); last != m.Last {
 		m.Last, m.Scrolled = last, false

@@ -66,7 +66,7 @@ func (m *Model) layOut(c *picture.Canvas, box scene.Rect) *grid {
 	g.columns = m.Columns
 	if g.earlier = len(g.columns) > fit || len(g.columns) == 0 || g.columns[0] > 2; g.earlier {
 		first := max(len(g.columns)-fit+1, 0)
-		if i := slices.Index(g.columns, m.Last.Revision); m.follows() && i >= 0 && (i < first || !c.Fits()) {
+		if i := slices.Index(g.columns, m.Last.Result.Revision); m.follows() && i >= 0 && (i < first || !c.Fits()) {
 			first = min(first, max(i+2-fit, 0)) // what the request was about stays in sight
 		}
 		g.columns = g.columns[first:min(first+fit-1, len(g.columns))]

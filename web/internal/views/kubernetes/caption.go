@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -53,105 +55,9 @@ func (t *Trace) confirmed(s *Step) string {
 	return tr.N(s.Count, "The controller manager creates %d pod.", "The controller manager creates %d pods.", s.Count)
 }
 
-// outage explains why the API server that kubectl uses cannot serve although etcd has a quorum. Its text is empty if
-// it can.
-func (m *Model) outage(f *wire.Frame) (caption picture.Caption) {
-	servers := f.Servers
-	for i := range servers {
-		switch s := &servers[i]; {
-		case s.Name != m.Command.Server:
-		case !s.Up || s.Paused:
-			caption.Text = tr.T("API server %s is not responding, so its clients can't change anything.", s.Name)
-			caption.Next = tr.T("Pods that are already running keep running.")
-		case m.Stranded[s.Name] != "":
-			caption.Text = tr.T("etcd has a quorum, but %s uses only %s, which are down or cut off.", s.Name,
-				m.Stranded[s.Name])
-			if fault := m.endpointFault(f, s); fault != "" {
-				caption.Text = tr.T("etcd has a quorum, but %s uses only %s, which is %s.", s.Name, m.Stranded[s.Name], fault)
-			}
-			caption.Next = tr.T("An API server uses only the members in --etcd-servers. With kubeadm, that is the one " +
-				"on its own machine.")
-		}
-	}
-	if caption.Bad = true; len(servers) > 1 {
-		caption.Next = tr.T("The simulator has no load balancer. Select a component to move it to another API server.")
-	}
-	return caption
-}
-
-// stageTexts say what happens in each stage, and why.
-var stageTexts = [stages][2]string{
-	{tr.Mark("kubectl's request is on its way through the API server."), tr.Mark("Only the API server talks to etcd.")},
-	{tr.Mark("The write is on its way to etcd's leader."),
-		tr.Mark("The leader puts every write in order, in the Raft log.")},
-	{tr.Mark("The write is in the leader's log, and has to reach a quorum of disks."),
-		tr.Mark("kubectl gets its answer once etcd has committed the write.")},
-	{tr.Mark("The write is committed. Each member now applies it to its store."),
-		tr.Mark("That gives it a revision, which Kubernetes calls the resourceVersion.")},
-	{tr.Mark("A watch brings the change back to the API server's cache."),
-		tr.Mark("From there it goes to every component that watches it.")},
-	{tr.Mark("The controller manager has to make the number of pods match."),
-		tr.Mark("It updates the ReplicaSet and then the pods. Each is another write to etcd.")},
-	{tr.Mark("The scheduler has to pick a node for each new pod."),
-		tr.Mark("The scheduler's choice is another write to etcd.")},
-	{tr.Mark("Each node's kubelet has to start or stop its pods."),
-		tr.Mark("A pod's status changes once its kubelet's report is stored in etcd.")},
-}
-
 func (m *Model) describe(c *picture.Canvas, p *progress) {
-	total, running := m.pods()
-	wanted := total + max(m.Wanted-m.Owned, 0)
-	state := tr.N(wanted, "%d of %d pod is running.", "%d of %d pods are running.", running, wanted)
-	outage := m.outage(c.Frame)
-	switch {
-	case m.HasRealServer:
-		c.Caption = picture.Caption{Text: tr.T("This view shows only the simulated Kubernetes."),
-			Next: tr.T("A real API server is one of the clients in the Cluster, Keys and Watches views.")}
-	case len(m.Servers) == 0:
-		c.Caption = picture.Caption{Text: tr.T("Kubernetes isn't running yet."),
-			Next: tr.T("Start it to follow a kubectl command through etcd, until a pod runs.")}
-	case !m.Quorum:
-		c.Caption = picture.Caption{Bad: true,
-			Text: tr.T("etcd has no quorum, so nothing can change, and kubectl get fails too."),
-			Next: tr.T("Pods that are already running keep running.") + " " +
-				tr.T("Real controllers soon lose their Leases and exit.")}
-	case outage.Text != "":
-		c.Caption = outage
-	case m.Stale != "":
-		c.Caption = inspect.StaleCache(m.Stale)
-	case m.Full:
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("etcd is full, so the API server can't write anything."),
-			Next: tr.T("To find out what filled it, choose More, then Count keys by resource.")}
-	case !m.complete():
-		c.Caption = picture.Caption{Text: tr.T("Objects are stored, but no pods will run yet."),
-			Next: tr.T("That takes the controller manager, the scheduler and a kubelet.")}
-	case p.failed && m.Command.Latest:
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The request failed."), Next: readings.Key(m.Command.Output)}
-	case m.Trace.Overdue && p.current <= InStore && !p.failed:
-		c.Caption = picture.Caption{Bad: true,
-			Text: tr.T("The API server did not answer the request within %s.", tr.Span(answerExpected)),
-			Next: tr.T("The console shows what kubectl reports.")}
-	case p.current < stages && !p.failed:
-		c.Caption = picture.Caption{Text: tr.Lookup(stageTexts[p.current][0]), Next: tr.Lookup(stageTexts[p.current][1])}
-		if p.current == OnDisks {
-			c.Caption.Text = inspect.IfDurable(c.Frame, c.Caption.Text)
-		}
-		if p.obstacle != "" {
-			c.Caption.Text, c.Caption.Next = tr.T("The change is held up (%s).", p.obstacle)+" "+state, c.Caption.Text
-			bareQuorum := m.Connected < m.Voters && m.Connected == inspect.Quorum(m.Voters)
-			if p.current == OnDisks && bareQuorum && inspect.Durable(c.Frame) {
-				c.Caption.Next = tr.T("With only %d of %d members, a quorum needs every remaining disk.", m.Connected, m.Voters)
-			}
-		}
-	case total > 0:
-		c.Caption = picture.Caption{Text: state,
-			Next: tr.T("Select any part to crash it, slow it down or cut it off. Then scale again.")}
-	case m.Deployment != "":
-		c.Caption = picture.Caption{Text: tr.T("The Deployment is stored in etcd. It has no pods at the moment."),
-			Next: tr.T("The controller manager creates the pods that a Deployment asks for.")}
-	default:
-		c.Caption = picture.Caption{Text: tr.T("The control plane is running, with no pods."),
-			Next: tr.T("Press Scale to deploy some, or type a kubectl command below.")}
+	if !m.explainOutage(c) {
+		m.explainCommand(c, p)
 	}
 	parts := []string{c.Caption.Text}
 	for i := range m.Trace.Steps {
@@ -163,16 +69,104 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 	c.Text = strings.Join(parts, " ")
 }
 
-// endpointFault says what is wrong with a stranded API server's member, if it has only one.
-func (m *Model) endpointFault(f *wire.Frame, s *wire.Server) string {
-	i := slices.IndexFunc(f.Members, func(x wire.Member) bool { return x.Name == m.Stranded[s.Name] })
+// explainOutage sets the caption, and returns true, if kubectl cannot be expected to work at all.
+func (m *Model) explainOutage(c *picture.Canvas) bool {
+	outage := m.serverOutage(c.Frame)
 	switch {
-	case i < 0:
-		return ""
-	case !f.Members[i].Up || f.Members[i].Paused:
-		return readings.Role(&f.Members[i])
-	case cut(f, s.Name, f.Members[i].Name):
-		return tr.T("unreachable")
+	case m.HasRealServer:
+		c.Hint(tr.T("This view shows only the simulated Kubernetes."))
+		c.Hint(tr.T("A real API server is one of the clients in the Cluster, Keys and Watches views."))
+	case len(m.Servers) == 0:
+		c.Say(topic.NoKubernetes())
+		c.Hint(tr.T("Start it to follow a kubectl command through etcd, until a pod runs."))
+	case !m.Quorum.Exists():
+		c.Say(m.Quorum.KubernetesFrozen())
+	case !outage.IsZero() && len(m.Servers) > 1:
+		c.Say(outage.Text.Bad())
+		c.Hint(tr.T("The simulator has no load balancer. Select a component to move it to another API server."))
+	case !outage.IsZero():
+		c.Say(outage)
+	case m.Stale != 0:
+		c.Say(topic.StaleCache(m.Stale))
+	case m.Quorum.Condition == status.NoSpace:
+		c.Say(m.Quorum.KubernetesFull())
+		c.Hint(tr.T("To find out what filled it, choose More, then Count keys by resource."))
+	default:
+		return false
 	}
-	return tr.T("cut off from the others")
+	return true
+}
+
+// serverOutage explains why the API server that kubectl uses cannot serve although etcd has a quorum, if it cannot.
+func (m *Model) serverOutage(f *wire.Frame) say.Line {
+	for i := range f.Servers {
+		switch s := &f.Servers[i]; {
+		case s.Name != m.Command.Server:
+		case !s.Up || s.Paused:
+			return topic.ServerDown(inspect.HostNamed(s.Name))
+		case m.strandedServer(s.Name) != nil:
+			return m.strandedServer(s.Name).Line(&m.Quorum)
+		}
+	}
+	return say.Line{}
+}
+
+// explainCommand sets a caption about the latest command, or about the pods once that is over.
+func (m *Model) explainCommand(c *picture.Canvas, p *progress) {
+	total, running := m.pods()
+	pods := topic.Pods{Member: m.Member, Running: running, Expected: total + max(m.Wanted-m.Owned, 0)}
+	isDurable := inspect.Durable(c.Frame)
+	stage := m.stageLine(p, pods, isDurable)
+	switch {
+	case !m.complete() && running == 0:
+		c.Say(pods.NoControllers())
+	case p.failed && m.Command.Latest:
+		c.Say(topic.KubectlError(m.Command.Output))
+	case m.Trace.Overdue && p.current <= InStore && !p.failed:
+		c.Say(topic.Overdue(m.Trace.Steps[0].Record, answerExpected))
+		c.Hint(tr.T("The console shows what kubectl reports."))
+	case !stage.IsZero() && p.obstacle.Label != "":
+		detail := stage.Text
+		isBare := m.Quorum.Connected < m.Quorum.Voters && m.Quorum.Connected == m.Quorum.Needed
+		if p.current == OnDisks && isBare && isDurable {
+			detail = m.Quorum.NeedsEveryDisk()
+		}
+		c.Say(p.obstacle.Sentence().And(pods.Count()).Plain().With(detail))
+	case !stage.IsZero():
+		c.Say(stage)
+	case total > 0:
+		c.Say(pods.Count().Plain())
+		c.Hint(tr.T("Select any part to crash it, slow it down or cut it off. Then scale again."))
+	case m.Deployment != "":
+		c.Say(pods.EmptyDeployment())
+	default:
+		hasEnded := func(x Component) bool { return x.Link == inspect.Canceled }
+		c.Say(pods.None(!slices.ContainsFunc(m.Components, hasEnded)))
+		c.Hint(tr.T("Press Scale to deploy some, or type a kubectl command below."))
+	}
+}
+
+// stageLine says what happens in the current stage. It says nothing if the command is over.
+func (m *Model) stageLine(p *progress, pods topic.Pods, isDurable bool) say.Line {
+	change := m.Trace.Change
+	switch {
+	case p.failed:
+	case p.current == Requested && m.Command.Running:
+		return topic.AtAPIServer()
+	case p.current == InLog:
+		return change.Unlogged()
+	case p.current == OnDisks:
+		return change.Logged(isDurable)
+	case p.current == InStore:
+		return change.Committed()
+	case p.current == Watched && change.Revision != 0:
+		return change.Applied()
+	case p.current == Watched, p.current == Controlled:
+		return pods.Unreconciled()
+	case p.current == Placed:
+		return pods.Unscheduled()
+	case p.current == Runs:
+		return pods.Unsettled()
+	}
+	return say.Line{}
 }

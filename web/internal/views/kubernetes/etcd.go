@@ -34,10 +34,11 @@ func (m *Model) drawEtcd(c *picture.Canvas, l *layout) {
 	box, edge, style := l.etcd, picture.Leader, picture.Tick
 	state := m.Trace.Key
 	if l.brief {
-		state, style = tr.T("%d of %d: has quorum", m.Connected, m.Voters), picture.Note
+		state, style = tr.T("%d of %d: has quorum", m.Quorum.Connected, m.Quorum.Voters), picture.Note
 	}
-	if !m.Quorum {
-		edge, state, style = picture.Bad, tr.T("%d of %d: no quorum", m.Connected, m.Voters), picture.Strong.In(picture.Bad)
+	if !m.Quorum.Exists() {
+		state = tr.T("%d of %d: no quorum", m.Quorum.Connected, m.Quorum.Voters)
+		edge, style = picture.Bad, picture.Strong.In(picture.Bad)
 	}
 	c.Begin("etcd")
 	c.Box(box, 14, picture.Paint{Fill: picture.Panel, Stroke: edge})

@@ -8,13 +8,15 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/actors"
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/mvcc"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/cluster"
@@ -54,29 +56,28 @@ func kubectlLine(c script.Command) string {
 
 // Model is what the view shows in addition to the frame's API servers.
 type Model struct {
-	Stale string // an API server whose pods or deployments come from before a restore
+	Stale sim.Host // an API server whose pods or deployments come from before a restore
 
 	axis sim.Time // of a figure's steps
 
-	Command           Command
-	Servers           []Server
-	Components        []Component
-	Log               cluster.Model
-	Stores            []Store // by member
-	Flights           []Flight
-	Unreported        bool   // some components write no Events or Nodes
-	Full              bool   // etcd has a NOSPACE alarm
-	Nodes             []Node // pods that have no node yet are on the one without a name
-	Stored            int    // how many keys there are
-	Deployment        string // one in the default namespace, for the buttons
-	Pod               string // likewise
-	Wanted, Owned     int    // the pods that Deployments ask for, and those that their ReplicaSets have
-	Quorum            bool
-	Connected, Voters int
-	Stranded          map[string]string // API servers that can use no member of the quorum, with their endpoints
-	HasRealServer     bool              // a real API server uses the cluster, instead of a simulated one
-	Revision          int64
-	Trace             Trace
+	Command       Command
+	Servers       []Server
+	Components    []Component
+	Log           cluster.Model
+	Stores        []Store // by member
+	Flights       []Flight
+	Unreported    bool     // some components write no Events or Nodes
+	Member        sim.Host // whose store is read; 0 if none is running
+	Nodes         []Node   // pods that have no node yet are on the one without a name
+	Stored        int      // how many keys there are
+	Deployment    string   // one in the default namespace, for the buttons
+	Pod           string   // likewise
+	Wanted, Owned int      // the pods that Deployments ask for, and those that their ReplicaSets have
+	Quorum        topic.Quorum
+	Stranded      []topic.Stranded
+	HasRealServer bool // a real API server uses the cluster, instead of a simulated one
+	Revision      int64
+	Trace         Trace
 
 	commands int   // that the run had when Nodes was read
 	podsAt   int64 // the revision that Nodes was read at
@@ -120,20 +121,16 @@ const (
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Stale = staleServer(r.World())
 	w, store := r.World(), mvcc.New()
-	m.Full = false
+	m.Member = 0
 	if member := readings.Foremost(w); member != nil {
-		store = member.Store()
-		for _, a := range member.Alarms() {
-			m.Full = m.Full || a.Alarm == api.AlarmNoSpace
-		}
+		store, m.Member = member.Store(), inspect.Host(w, member)
 	}
 	c := w.Console()
 	m.Unreported = c.LacksReports(script.Reports{Events: true, Nodes: true})
-	m.Voters, m.Connected = view.VoterCount(w), len(inspect.Connected(w))
-	m.Quorum, m.Revision = m.Connected >= inspect.Quorum(m.Voters), store.Revision()
+	m.Quorum, m.Revision = topic.QuorumOf(status.Of(w)), store.Revision()
 	m.HasRealServer = w.HasRealAPIServer() && len(inspect.Servers(w)) == 0
 	m.Stranded = nil
-	if m.Quorum {
+	if m.Quorum.Exists() {
 		m.Stranded = stranded(w)
 	}
 	pods, _ := m.pods()
@@ -145,6 +142,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	}
 	m.Log.Project(r, view.Lens{Pace: lens.Pace})
 	m.Stored, m.Trace, m.Components, m.Servers = store.Len(), m.tracer.follow(r), components(w), servers(w)
+	m.Trace.Change.Holder = holder(w, m.Quorum.Leader, &m.Trace)
 	m.Command, m.Stores, m.Flights = latestCommand(w, &m.tracer), stores(w, m.tracer.key), m.flights(w, lens.Pace)
 }
 
@@ -171,20 +169,53 @@ func replicas(object string) (n int, ok bool) {
 	return n, err == nil
 }
 
-func stranded(w *world.World) map[string]string {
-	servers, quorum := map[string]string{}, inspect.Connected(w)
+// holder returns the leader if it has a trace's write in its log, or else 0.
+func holder(w *world.World, leader sim.Host, t *Trace) sim.Host {
+	if leader == 0 || t.Entry == 0 {
+		return 0
+	}
+	entry, _ := readings.EntryAt(w.Members()[leader.Number()-1], raft.Index(t.Entry))
+	if id, _, err := readings.DecodeEntry(&entry); err != nil || id != t.Change.Request {
+		return 0
+	}
+	return leader
+}
+
+// stranded returns the API servers that can use no member of the quorum.
+func stranded(w *world.World) (list []topic.Stranded) {
+	quorum := inspect.Connected(w)
 	for _, server := range inspect.Servers(w) {
-		var names []string
-		served := false
+		s, served := topic.Stranded{Server: server}, false
 		for _, e := range w.Console().Endpoints(server) {
-			names = append(names, e.Host.String())
-			served = served || slices.Contains(quorum, e.Host) && inspect.Linked(w, server, e.Host)
+			switch h := e.Host; {
+			case !h.IsMember():
+			case !w.Members()[h.Number()-1].Up():
+				s.Down = s.Down.With(h)
+			case w.Members()[h.Number()-1].Paused():
+				s.Paused = s.Paused.With(h)
+			case !inspect.Linked(w, server, h):
+				s.Unreachable = s.Unreachable.With(h)
+			case !slices.Contains(quorum, h):
+				s.Isolated = s.Isolated.With(h)
+			default:
+				served = true
+			}
 		}
-		if !served {
-			servers[server.String()] = strings.Join(names, ", ")
+		if !served && s.Members() != 0 {
+			list = append(list, s)
 		}
 	}
-	return servers
+	return list
+}
+
+// strandedServer returns nil unless an API server is stranded.
+func (m *Model) strandedServer(name string) *topic.Stranded {
+	for i := range m.Stranded {
+		if m.Stranded[i].Server.String() == name {
+			return &m.Stranded[i]
+		}
+	}
+	return nil
 }
 
 func (m *Model) pods() (total, running int) {
@@ -294,14 +325,14 @@ func senderOf(r *kubeapi.Request) Part {
 	return Manager
 }
 
-func staleServer(w *world.World) string {
+func staleServer(w *world.World) sim.Host {
 	for _, h := range inspect.Servers(w) {
 		s, _ := w.Console().Server(h)
 		for _, r := range []kubeapi.Resource{kubeapi.Pods, kubeapi.Deployments} {
 			if s.Running() && readings.IsStale(w, s.Cache(r), r) {
-				return h.String()
+				return h
 			}
 		}
 	}
-	return ""
+	return 0
 }

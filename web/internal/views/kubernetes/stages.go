@@ -5,7 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -34,9 +37,9 @@ var stageNames = [stages]string{tr.Mark("Request"), tr.Mark("Raft log"), tr.Mark
 
 // progress is how far the latest command has come.
 type progress struct {
-	passed   [stages]int64 // as in Trace
-	current  Stage         // stages if nothing is left to wait for
-	obstacle string        // what holds up the current stage, if anything does
+	passed   [stages]int64  // as in Trace
+	current  Stage          // stages if nothing is left to wait for
+	obstacle topic.Obstacle // what holds up the current stage, if anything does
 	failed   bool
 }
 
@@ -77,14 +80,14 @@ func (m *Model) progress(f *wire.Frame) (p progress) {
 }
 
 // obstacle names the fault that holds up a stage. Every stage needs etcd, because each component writes its result.
-func (m *Model) obstacle(f *wire.Frame, s Stage) string {
+func (m *Model) obstacle(f *wire.Frame, s Stage) (own topic.Obstacle) {
 	if s == stages {
-		return ""
+		return own
 	}
-	server, own := m.Command.Server, ""
-	check := func(name string, c *Component) {
+	server := m.Command.Server
+	check := func(name string, kind actors.Kind, c *Component) {
 		if trouble := c.trouble(); trouble != "" {
-			own = name + ": " + trouble
+			own = topic.FaultyComponent(name+": "+trouble, kind)
 		} else {
 			server = c.Server
 		}
@@ -92,60 +95,64 @@ func (m *Model) obstacle(f *wire.Frame, s Stage) string {
 	switch s {
 	case Requested:
 		if cut(f, m.Command.Client, server) {
-			own = "kubectl: " + tr.T("cut off")
+			own = topic.CutLink("kubectl: "+tr.T("cut off"), inspect.HostNamed(m.Command.Client), inspect.HostNamed(server))
 		}
 	case Watched, Controlled:
-		check("controller manager", find(m.Components, Manager, ""))
+		check("controller manager", actors.Manager, find(m.Components, Manager, ""))
 	case Placed:
-		check("scheduler", find(m.Components, Scheduler, ""))
+		check("scheduler", actors.Scheduler, find(m.Components, Scheduler, ""))
 	case Runs:
 		stuck := map[string][]string{} // nodes, by their trouble
 		for _, n := range m.Nodes {
 			if c := find(m.Components, Kubelet, n.Name); n.Running < n.Total {
 				stuck[c.trouble()] = append(stuck[c.trouble()], n.Name)
-				check(strings.Join(stuck[c.trouble()], ", "), c)
+				check(strings.Join(stuck[c.trouble()], ", "), actors.Kubelet, c)
 			}
 		}
 	default:
 	}
-	if own == "" && !m.Quorum {
-		return tr.T("no quorum")
+	if own.Label != "" {
+		return own
+	}
+	if !m.Quorum.Exists() {
+		return m.Quorum.LostQuorum(tr.T("no quorum"))
 	}
 	for i := range f.Servers {
 		if trouble := m.serverTrouble(&f.Servers[i]); f.Servers[i].Name == server && trouble != "" && s != OnDisks {
-			own = cmp.Or(own, server+": "+trouble)
+			return topic.FaultyServer(server+": "+trouble, inspect.HostNamed(server))
 		}
 	}
 	if s < OnDisks && m.Command.Waited < longWait { // The write has not needed a disk yet.
 		return own
 	}
-	return cmp.Or(own, m.etcdObstacle(f, server))
+	return m.etcdObstacle(f, server)
 }
 
 // etcdObstacle returns what makes a server's writes wait. A slow disk does if it is the leader's, if the server uses
 // that member, or if there is no quorum without it.
-func (m *Model) etcdObstacle(f *wire.Frame, server string) string {
-	if inspect.Leader(f) == nil {
-		return tr.T("no leader")
+func (m *Model) etcdObstacle(f *wire.Frame, server string) topic.Obstacle {
+	if m.Quorum.Leader == 0 {
+		return topic.NoLeader(tr.T("no leader"))
 	}
 	var slow []string // the members' troubles
-	needed, last := false, ""
+	var members say.Hosts
+	needed := false
 	k := slices.IndexFunc(f.Servers, func(s wire.Server) bool { return s.Name == server })
 	for i := range m.Log.Rows {
 		if row := &m.Log.Rows[i]; m.Stores[i].Trouble != "" && slices.Contains(m.Log.Running, row.Name) {
-			slow, last = append(slow, m.Stores[i].Trouble), row.Name
+			slow, members = append(slow, m.Stores[i].Trouble), members.With(sim.Member(i+1))
 			needed = needed || row.Role == wire.RoleLeader || k >= 0 && slices.Equal(m.Servers[k].Members, []string{row.Name})
 		}
 	}
 	switch {
-	case slow == nil || !needed && m.Connected-len(slow) >= inspect.Quorum(m.Voters):
-		return ""
+	case slow == nil || !needed && m.Quorum.Connected-len(slow) >= m.Quorum.Needed:
+		return topic.Obstacle{}
 	case len(slow) == 1:
-		return tr.T("%s on %s", slow[0], last)
+		return topic.FaultyDisks(tr.T("%s on %s", slow[0], members), members)
 	case slices.Min(slow) == slices.Max(slow):
-		return tr.T("%s on %s", slow[0], tr.N(len(slow), "%d member", "%d members", len(slow)))
+		return topic.FaultyDisks(tr.T("%s on %s", slow[0], tr.N(len(slow), "%d member", "%d members", len(slow))), members)
 	}
-	return tr.T("%d faulty disks", len(slow))
+	return topic.FaultyDisks(tr.T("%d faulty disks", len(slow)), members)
 }
 
 func (m *Model) serverTrouble(s *wire.Server) string {
@@ -154,10 +161,10 @@ func (m *Model) serverTrouble(s *wire.Server) string {
 		return tr.T("down")
 	case s.Paused:
 		return tr.T("paused")
-	case !m.Quorum:
+	case !m.Quorum.Exists():
 		return tr.T("etcd unavailable")
-	case m.Stranded[s.Name] != "":
-		return tr.T("can't use %s", m.Stranded[s.Name])
+	case m.strandedServer(s.Name) != nil:
+		return tr.T("can't use %s", m.strandedServer(s.Name).Members())
 	case !s.Ready:
 		return tr.T("not ready")
 	}
@@ -167,7 +174,7 @@ func (m *Model) serverTrouble(s *wire.Server) string {
 // blocked says what keeps a component from its work, whether the fault is its own or its API server's.
 func (m *Model) blocked(f *wire.Frame, c *Component) string {
 	if c.trouble() == "" && slices.ContainsFunc(f.Servers, func(s wire.Server) bool {
-		return s.Name == c.Server && (!s.Up || s.Paused || !m.Quorum || m.Stranded[s.Name] != "")
+		return s.Name == c.Server && (!s.Up || s.Paused || !m.Quorum.Exists() || m.strandedServer(s.Name) != nil)
 	}) {
 		return tr.T("can't write through %s", c.Server)
 	}
@@ -183,14 +190,14 @@ const stagesHeight = 62.0
 func (m *Model) drawStages(c *picture.Canvas, box scene.Rect, p *progress) {
 	step, y := box.W/float64(stages), box.Y+12
 	x := func(s Stage) float64 { return box.X + (float64(s)+0.5)*step }
-	color, soft, note := picture.Data, picture.DataSoft, p.obstacle
+	color, soft, note := picture.Data, picture.DataSoft, p.obstacle.Label
 	switch count := m.Log.Count; {
 	case p.failed:
 		color, soft, note = picture.Bad, picture.BadSoft, tr.T("failed")
 	case note != "":
 		color, soft = picture.Slow, picture.SlowSoft
 	case p.current == OnDisks && count.Entry == m.Trace.Entry:
-		note = tr.T("%d of %d", count.Have, inspect.Quorum(m.Voters))
+		note = tr.T("%d of %d", count.Have, m.Quorum.Needed)
 	}
 	reached := p.current
 	for reached == stages || p.current == stages && reached > 0 && p.passed[reached] == 0 {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
@@ -24,8 +25,9 @@ type Trace struct {
 	Steps     []Step
 	Key       string // that it wrote
 	Revision  int64
-	Overdue   bool          // there was no answer within answerExpected
-	Uncertain bool          // the request failed after the API server had sent the write to etcd
+	Overdue   bool // there was no answer within answerExpected
+	Uncertain bool // the request failed after the API server had sent the write to etcd
+	Change    topic.Change
 	Entry     uint64        // of the write in the Raft log
 	Passed    [stages]int64 // µs since the command was given, up to InStore; 0: not yet
 }
@@ -124,7 +126,8 @@ func (t *tracer) follow(r *run.Run) Trace {
 	if t.request != nil {
 		t.readOn(w)
 		t.markUnconfirmed()
-		t.Overdue = t.step(Answered) == nil && w.Now() > t.began+answerExpected
+		t.Overdue = t.step(Answered) == nil && w.Now() > t.began+sim.Time(t.step(Asked).At)+answerExpected
+		t.Change = topic.Change{Request: t.call, Revision: t.applied}
 	}
 	t.read = now
 	return t.Trace

@@ -1,10 +1,11 @@
 package latency
 
 import (
-	"cmp"
-
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -17,56 +18,60 @@ func invite(c *picture.Canvas) {
 			tr.T("A write crosses the network and has to reach a majority of disks before the client gets its reply.")),
 		action.Control{Label: tr.T("Time some writes"), Action: inspect.Elected(c.Frame, "load 50/s", "run 3s", "load off",
 			"run until quiet", "put release v1")})
-	c.Caption = picture.Caption{Text: tr.T("Nothing has been written yet."),
-		Next: tr.T("Try the example, or write your own key.")}
+	c.Say(topic.NothingWritten())
+	c.Hint(tr.T("Try the example, or write your own key."))
 }
 
 func (m *Model) describe(c *picture.Canvas) {
-	w := &m.Write
-	hint := tr.T("Select a member's row to slow down its disk.")
-	if m.Count > 1 && m.Slowest != "" {
-		hint = m.slowestText() + ". " + tr.T("A member replies only once it has applied the write itself.")
-	} else if m.Unanswered != "" && len(m.SlowDisks) == 0 {
-		hint = m.Unanswered + " " + tr.T("The charts show only the writes that succeeded.")
-	}
-	summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))
+	w, timing := &m.Write, m.Write.timing()
 	ofAll := false
 	switch {
 	case w.Request != 0 && !w.Done:
-		c.Caption = picture.Caption{Text: tr.T("%s has been waiting for %s.", w.Client, duration(w.Took)),
-			Next: inspect.IfDurable(c.Frame,
-				tr.T("It gets its reply after a majority has the write on disk."))}
+		c.Say(timing.Waiting(inspect.Durable(c.Frame)))
 	case m.Failed > 1:
-		c.Caption = picture.Caption{Bad: true, Next: cmp.Or(w.Err, tr.T("The charts show only the writes that succeeded.")),
-			Text: tr.T("In the last second, %s writes failed and %s succeeded.", tr.Grouped(int64(m.Failed)),
-				tr.Grouped(int64(m.PerSecond)))}
-	case w.Err != "":
-		c.Caption = picture.Caption{Bad: true, Text: tr.T("The write failed after %s.", duration(w.Took)), Next: w.Err}
-	case inspect.Loaded(c.Frame) || w.Request == 0:
-		ofAll = true
-		c.Caption = picture.Caption{Next: hint,
-			Text: tr.T("For recent writes, p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99))}
-		if m.PerSecond > 1 {
-			c.Caption.Text += " " + tr.T("%s completed in the last second.", tr.Grouped(int64(m.PerSecond)))
+		c.Say(topic.Failures(m.Now, m.Failed, m.PerSecond).With(w.Result.QuotedError()))
+		if w.Err == "" {
+			c.Hint(tr.T("The charts show only the writes that succeeded."))
 		}
+	case w.Err != "":
+		c.Say(timing.Failure())
+	case m.Count > 0 && (inspect.Loaded(c.Frame) || w.Request == 0):
+		ofAll = true
+		text := m.Period.Percentiles(sim.Time(m.P50), sim.Time(m.P99))
+		if m.PerSecond > 1 {
+			text = text.And(topic.Throughput(m.Now, m.PerSecond))
+		}
+		m.sayWithAdvice(c, text.Plain())
 	case w.heldUp():
-		c.Caption = picture.Caption{Next: tr.T("The leader can't act on a commit until its own fsync ends."),
-			Text: tr.T("A quorum had this write after %s, but the reply took %s.", duration(w.Committed), duration(w.Took))}
+		c.Say(timing.HeldUp())
 	default:
-		c.Caption = picture.Caption{Next: hint,
-			Text: tr.T("This write was committed after %s, and the client had its reply after %s.",
-				duration(w.Committed), duration(w.Took))}
+		m.sayWithAdvice(c, timing.Success())
 	}
+
 	c.Text = c.Caption.Text
 	if m.Count > 1 {
 		cause := tr.T("Longest step: %s", resourceNames()[m.bottleneck()])
 		if m.Slowest != "" {
 			cause = m.slowestText()
 		}
-		summary += " " + cause + "."
+		summary := tr.T("p50 is %s and p99 is %s.", duration(m.P50), duration(m.P99)) + " " + cause + "."
 		if c.Text += " " + summary; ofAll {
 			c.Text = summary
 		}
+	}
+}
+
+// sayWithAdvice adds what the charts would hide: a member that is much slower than the others, or unanswered writes.
+func (m *Model) sayWithAdvice(c *picture.Canvas, line say.Line) {
+	switch {
+	case m.Count > 1 && m.Slowest != "":
+		c.Say(line.With(m.Compared.SlowMember(inspect.HostNamed(m.Slowest), sim.Time(m.SlowestP50))))
+	case !m.Backlog.IsEmpty() && len(m.SlowDisks) == 0:
+		c.Say(line.With(m.Backlog.Sentence()))
+		c.Hint(tr.T("The charts show only the writes that succeeded."))
+	default:
+		c.Say(line)
+		c.Hint(tr.T("Select a member's row to slow down its disk."))
 	}
 }
 

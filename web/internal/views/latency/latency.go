@@ -17,7 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -52,8 +52,11 @@ type Model struct {
 	Slowest    string // a member whose clients wait far longer than the others, if there is one
 	SlowestP50 int64
 	Medians    []Median
-	Unanswered string
-	Failed     int // writes that failed or timed out in the last second
+	Backlog    topic.Backlog
+	Now        sim.Time
+	Period     topic.Period // that is summarized
+	Compared   topic.Period // that Medians are about
+	Failed     int          // writes that failed or timed out in the last second
 
 	traced inspect.Moment // when Write was made
 }
@@ -98,7 +101,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
-	m.Failed, m.Unanswered = recentFailures(w), readings.Unanswered(w)
+	m.Now, m.Failed, m.Backlog = w.Now(), recentFailures(w), topic.BacklogOf(w)
 	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
 		m.Count = 0
 	}
@@ -141,7 +144,7 @@ func typicalStages(writes []*monitor.Breakdown) (spent [resources]int64, total i
 
 func (m *Model) summarize(w *world.World) {
 	all := w.Observer().Monitor().Latency()
-	m.Count, m.Buckets, m.Spent = 0, nil, [resources]int64{}
+	m.Count, m.PerSecond, m.Buckets, m.Spent = 0, 0, nil, [resources]int64{}
 	end, done := sim.Time(-1), all.Breakdowns()
 	for i := done.Len() - 1; i >= done.First() && end < 0; i-- {
 		if b := done.Ref(i); b.Changes {
@@ -154,6 +157,7 @@ func (m *Model) summarize(w *world.World) {
 	}
 	m.Count, m.P50, m.P99 = window.Count, int64(window.Percentile(50)), int64(window.Percentile(99))
 	m.PerSecond = all.Window(max(w.Now()-sim.Second, 0), w.Now(), false).Count
+	m.Period = topic.Period{From: window.From, To: window.To}
 	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
 	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
@@ -183,8 +187,11 @@ func lastTuned(w *world.World, before sim.Time) sim.Time {
 func (m *Model) findSlowest(w *world.World, since sim.Time) {
 	const enough = 3
 	history, took := w.Observer().History(), make([][]sim.Time, len(w.Members()))
-	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
-		history.Ref(i).Return >= since; i-- {
+	if oldest := max(history.First(), history.Len()-searchedMost); oldest > 0 {
+		since = max(since, history.Ref(oldest).Return)
+	}
+	m.Compared = topic.Period{From: since, To: w.Now()}
+	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > since; i-- {
 		if op := history.Ref(i); op.Request.Changes() && op.Err == "" && op.Endpoint.IsMember() {
 			took[op.Endpoint.Number()-1] = append(took[op.Endpoint.Number()-1], op.Return-op.Call)
 		}

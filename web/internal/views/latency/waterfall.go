@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
@@ -32,6 +33,7 @@ type Waterfall struct {
 	Took      int64 // so far, if it has no outcome yet
 	Done      bool
 	Err       string
+	Result    topic.Request
 	Elapsed   int64 // until now
 }
 
@@ -160,7 +162,7 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	j, end := w.Journal(), w.Now()
 	t := tracer{op: op, inFlight: map[uint64]int{}, Waterfall: Waterfall{Request: op.Request.ID, Err: op.Err,
 		Client: op.Request.Client.String(), Voters: len(inspect.Voters(w)), Done: op.Outcome != client.Waiting,
-		Sent: int64(op.Call), OfLoad: op.Request.Load != 0,
+		Result: topic.RequestOf(op), Sent: int64(op.Call), OfLoad: op.Request.Load != 0,
 		Took: int64(w.Now() - op.Call), Elapsed: int64(w.Now() - op.Call)}}
 	if t.Done {
 		t.Took, end = int64(op.Return-op.Call), op.Return+settlesWithin
@@ -205,6 +207,15 @@ func (w *Waterfall) omitConnection() {
 			*at -= w.Connected
 		}
 	}
+}
+
+// timing counts from the call again, as the story does.
+func (w *Waterfall) timing() *topic.Write {
+	t := &topic.Write{Request: w.Result, Connected: sim.Time(w.Connected), Took: sim.Time(w.Connected + w.Took)}
+	if w.Committed > 0 {
+		t.Committed = sim.Time(w.Connected + w.Committed)
+	}
+	return t
 }
 
 // heldUp reports whether the leader's own disk has kept it from acting on the followers' quorum.

@@ -10,6 +10,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -73,7 +75,6 @@ func (m *Model) Draw(c *picture.Canvas) {
 		return
 	}
 	axis, y := picture.Axis{High: m.gates[0].limit * 7 / 6, Start: c.Area.X, End: c.Area.X + c.Area.W}, c.Area.Y
-	c.Text = tr.T("The write has not succeeded.")
 	for i, g := range m.gates {
 		color, outcome, style, size := picture.Good, tr.T("fits"), picture.Small.In(picture.Good), m.size
 		switch {
@@ -81,11 +82,10 @@ func (m *Model) Draw(c *picture.Canvas) {
 			outcome, size = "", 0
 		case i == m.passed:
 			color, outcome, style = picture.Bad, g.complaint, picture.Tick.In(picture.Bad)
-			c.Text = tr.T("The write is rejected at step %d: %s.", i+1, g.complaint)
 		case i > m.passed:
 			outcome, style, size = tr.T("never gets here"), picture.Small, 0
 		case i+1 == len(m.gates):
-			outcome, c.Text = tr.T("fits, and is stored"), tr.T("The write is within every limit.")
+			outcome = tr.T("fits, and is stored")
 		}
 		end := axis.At(g.limit)
 		c.BeginAt("gate "+strconv.Itoa(i), axis.Start, y)
@@ -102,6 +102,17 @@ func (m *Model) Draw(c *picture.Canvas) {
 		c.WriteIn(axis.Start, y+65, c.Area.W, outcome, style)
 		y += 86
 	}
-	c.Caption.Text = c.Text
+	c.Say(m.outcome().Plain())
+	c.Text = c.Caption.Text
 	c.Reach(y - 14)
+}
+
+func (m *Model) outcome() say.Sentence {
+	switch m.passed {
+	case -1:
+		return topic.WriteUnfinished()
+	case len(m.gates):
+		return topic.WriteFits()
+	}
+	return topic.WriteTooLarge(uint8(m.passed+1), m.gates[m.passed].complaint)
 }

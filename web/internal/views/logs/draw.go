@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -45,21 +46,27 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 }
 
+func (m *Model) caption(c *picture.Canvas) {
+	var member sim.Host
+	if m.Member > 0 {
+		member = sim.Member(m.Member)
+	}
+	switch {
+	case c.Figure != nil && (len(m.words) > 0 || !m.Warnings):
+		c.Hint(tr.T("The latest lines of etcd's log."))
+	case len(m.Frequent) == 0:
+		c.Say(topic.NoWarnings(member))
+		c.Hint(tr.T("Slow down a disk or crash a member to see what etcd logs."))
+	default:
+		top := m.Frequent[0]
+		c.Say(topic.Warning{Member: member, Kind: top.Kind, Headline: headline(top.Message), IsRepeated: top.Count > 1,
+			Quiet: sim.Time(m.Quiet)}.Line())
+	}
+}
+
 // describe sets the caption, the text alternative and the buttons.
 func (m *Model) describe(c *picture.Canvas) {
-	c.Caption = picture.Caption{Text: tr.T("There are no warnings in the log."),
-		Next: tr.T("Slow down a disk or crash a member to see what etcd logs.")}
-	if len(m.Frequent) > 0 {
-		top := m.Frequent[0]
-		c.Caption = picture.Caption{Text: tr.T("The most frequent warning is “%s”.", headline(top.Message)),
-			Next: strings.SplitAfter(tr.Of(top.Kind.Explanation()), ". ")[0]}
-		if top.Count == 1 {
-			c.Caption.Text = tr.T("The latest warning is “%s”.", headline(top.Message))
-		}
-		if m.Quiet >= int64(10*sim.Second) {
-			c.Caption.Text, c.Caption.Next = tr.T("There has been no warning for %s.", tr.Span(m.Quiet)), c.Caption.Text
-		}
-	}
+	m.caption(c)
 	c.Text = c.Caption.Text
 	for _, row := range m.Rows[max(len(m.Rows)-3, 0):] {
 		c.Text += " " + m.label(row) + "."

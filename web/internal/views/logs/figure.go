@@ -66,7 +66,4 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		c.Shapes[len(c.Shapes)-1].Layer, y = scene.LayerLinks, bottom+6 // behind the text
 	}
 	c.Reach(y - 6)
-	if len(m.words) > 0 || !m.Warnings {
-		c.Caption.Text = tr.T("The latest lines of etcd's log.")
-	}
 }

@@ -2,10 +2,10 @@ package metrics
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -184,39 +184,31 @@ func (m *Model) outlier(chart *readings.Chart) (line int, peak picture.Sample) {
 	return line, peak
 }
 
+// legend says whose line is in front, or returns "".
+func (m *Model) legend() string {
+	switch {
+	case len(m.Hosts) == 0:
+		return ""
+	case m.Picked || len(m.Hosts) == 1:
+		return tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
+	case m.Dashboard == serverDashboard:
+		return ""
+	}
+	return tr.T("The thick line and the number are for the leader, unless another member is clearly worse.")
+}
+
 func (m *Model) describe(c *picture.Canvas) {
-	var firing, pending []string
-	for _, a := range m.Alerts {
-		if name := strings.TrimSpace(a.Name + " " + a.Member); a.Firing {
-			firing = append(firing, name)
-		} else {
-			pending = append(pending, name)
-		}
+	alerts := topic.Alerts(m.Alerts)
+	if c.Figure == nil {
+		c.Say(alerts)
+	} else { // It has no list of alerts to sum up.
+		c.Say(alerts.Detail.Plain())
 	}
-	switch c.Caption.Text = tr.T("None of etcd's recommended alerts is firing."); {
-	case len(firing) > 0:
-		c.Caption = picture.Caption{Bad: true, Text: tr.N(len(firing), "%d alert is firing: %s.",
-			"%d alerts are firing, including %s.", len(firing), firing[0])}
-	case slices.ContainsFunc(m.Alerts, func(a readings.Alert) bool { return !a.Past }):
-		c.Caption.Text = tr.N(len(pending), "No alert is firing, but %d is pending: %s.",
-			"No alert is firing, but %d are pending, including %s.", len(pending), pending[0])
-	case len(pending) > 0:
-		c.Caption.Text = tr.N(len(pending), "No alert is firing. %d is still pending because of earlier events: %s.",
-			"No alert is firing. %d are still pending because of earlier events, including %s.", len(pending), pending[0])
+	if len(m.Alerts) == 0 {
+		c.Hint(m.legend())
 	}
-	c.Text = c.Caption.Text
-	if len(m.Hosts) > 0 {
-		c.Caption.Next = tr.T("The thick line and the number are for the leader, unless another member is clearly worse.")
-		if m.Dashboard == serverDashboard {
-			c.Caption.Next = ""
-		}
-		if m.Picked || len(m.Hosts) == 1 {
-			c.Caption.Next = tr.T("The thick lines and the numbers are for %s.", m.Hosts[m.Shown])
-		}
-	}
-	if len(m.Alerts) > 0 { // Its metric may be on another dashboard.
-		c.Caption.Next = m.Alerts[0].Text
-	}
+
+	c.Text = alerts.Text.String()
 	for i := range m.Charts {
 		c.Text += " " + m.Charts[i].Name + ": " + m.value(&m.Charts[i]) + "."
 	}

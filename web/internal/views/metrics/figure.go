@@ -37,7 +37,7 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	position := func(chart readings.Chart) int {
 		return slices.IndexFunc(m.wanted, func(prefix string) bool { return strings.HasPrefix(chart.Metric, prefix) })
 	}
-	if c.Caption.Text = c.Caption.Next; m.wanted != nil {
+	if m.wanted != nil {
 		var charts []readings.Chart
 		for i := range m.wanted {
 			elsewhere := func(c readings.Chart) bool { return position(c) != i }
@@ -45,6 +45,5 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 		}
 		m.Charts = charts
 	}
-	c.Caption.Bad = false
 	m.drawCharts(c, c.Area, min(len(m.Charts), 2), c.Stretch(170, 340, len(m.Charts), 24))
 }

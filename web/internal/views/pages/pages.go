@@ -90,11 +90,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		c.WriteFirst(x+18, y, 154, picture.Small, count, kind.name+": "+tr.Grouped(int64(len(squares)-1)))
 		x, c.Text = x+172, c.Text+"; "+count
 	}
-	c.Caption.Text = tr.T("Each square is a 4 KiB page of a real etcd 3.7 database, in the order of the file.")
+	c.Hint(m.legend())
 	c.Reach(y + 8)
 	if before := len(moment("grown")); m.name == "compacted" {
-		c.Caption.Text = tr.T("The last pages are new: compaction had to copy the surviving values before it could " +
-			"free their old pages.")
 		c.Begin("added")
 		for i := before; i < len(m.pages); i += columns - i%columns {
 			c.Box(scene.Rect{X: c.Area.X + pitch*(float64(i%columns)-0.1), Y: top + pitch*(float64(i/columns)-0.1),
@@ -112,4 +110,13 @@ func (m *Model) Draw(c *picture.Canvas) {
 
 func square(x, y, side float64) []scene.Point {
 	return []scene.Point{{X: x, Y: y}, {X: x + side, Y: y}, {X: x + side, Y: y + side}, {X: x, Y: y + side}}
+}
+
+// legend describes the recording, which is the same in every run.
+func (m *Model) legend() string {
+	if m.name == "compacted" {
+		return tr.T("The last pages are new: compaction had to copy the surviving values before it could " +
+			"free their old pages.")
+	}
+	return tr.T("Each square is a 4 KiB page of a real etcd 3.7 database, in the order of the file.")
 }

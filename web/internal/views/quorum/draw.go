@@ -1,7 +1,6 @@
 package quorum
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -23,21 +22,7 @@ const (
 
 // Draw implements viewdef.Model.
 func (m *Model) Draw(c *picture.Canvas) {
-	verdict, _ := m.verdict()
-	c.Caption = picture.Caption{Bad: m.spare() < 0, Next: tr.T("Click a member to crash or restart it."),
-		Text: tr.N(len(m.Connected), "%d of %d is up and connected. Quorum is %d.",
-			"%d of %d members are up and connected. Quorum is %d.", len(m.Connected), len(m.Voters), m.need())}
-	if c.Figure == nil && m.spare() >= 0 {
-		c.Caption.Next = cmp.Or(m.Unanswered, c.Caption.Next)
-	}
-	if c.Figure == nil && m.spare() < 0 &&
-		slices.ContainsFunc(c.Frame.Members, func(x wire.Member) bool { return x.Role == wire.RolePreCandidate }) {
-		c.Caption.Next = tr.T("Reads fail too (unless serializable). A pre-candidate keeps asking for votes, but can't win.")
-	}
-	if name := nextToStart(c.Frame); name != "" {
-		c.Caption.Next = tr.T("Start %s next, with its own etcd command.", name)
-	}
-	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
+	m.describe(c)
 	m.offer(c)
 	if c.Figure != nil {
 		m.drawFigure(c)
@@ -62,6 +47,29 @@ func (m *Model) Draw(c *picture.Canvas) {
 	c.Reach(y + tableHeight)
 }
 
+// describe sets the caption and the text alternative.
+func (m *Model) describe(c *picture.Canvas) {
+	line, hint := m.Quorum.Count(), tr.T("Click a member to crash or restart it.")
+	next := nextToStart(c.Frame)
+	candidate := slices.IndexFunc(c.Frame.Members, func(x wire.Member) bool { return x.Role == wire.RolePreCandidate })
+	switch {
+	case next != "":
+		hint = tr.T("Start %s next, with its own etcd command.", next)
+	case c.Figure != nil:
+	case m.Quorum.Exists():
+		line = line.With(m.Backlog.Sentence())
+	case candidate >= 0:
+		line = line.With(m.Quorum.FutileCampaign(sim.Member(candidate + 1)))
+	}
+	c.Say(line)
+	if line.Detail.IsZero() {
+		c.Hint(hint)
+	}
+
+	verdict, _ := m.verdict()
+	c.Text = verdict + ". " + c.Caption.Text + " " + m.margin()
+}
+
 // drawMembers centers the members in rows, the first of which is given.
 func (m *Model) drawMembers(c *picture.Canvas, row scene.Rect, perRow int, step, radius float64) {
 	for i := range c.Frame.Members {
@@ -75,19 +83,13 @@ func (m *Model) need() int  { return inspect.Quorum(len(m.Voters)) }
 func (m *Model) spare() int { return len(m.Connected) - m.need() }
 
 func (m *Model) verdict() (string, picture.Color) {
-	switch {
-	case m.spare() < 0:
-		return tr.T("No quorum: writes time out"), picture.Bad
-	case m.Leader == "":
-		return tr.T("Electing a leader"), picture.Ink
-	case m.Alarmed:
-		return tr.T("An alarm blocks writes"), picture.Bad
-	case m.Stalled:
-		return tr.T("A stalled disk blocks writes"), picture.Bad
-	case m.Split:
-		return tr.T("Writes succeed on one side"), picture.Good
+	line, color := m.Quorum.Headline(m.Split), picture.Ink
+	if line.Tone == wire.Good {
+		color = picture.Good
+	} else if line.Tone == wire.Bad {
+		color = picture.Bad
 	}
-	return tr.T("Writes succeed"), picture.Good
+	return line.Text.String(), color
 }
 
 func (m *Model) margin() string {

@@ -11,10 +11,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -28,21 +29,20 @@ var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Occasional: true
 
 // Model is what the view shows in addition to the frame's members.
 type Model struct {
-	Repairs    []string
-	Voters     []string
-	Connected  []string          // the largest group of voters that can work together
-	Leader     string            // the leader, if it is in that group
-	Slow       map[string]string // what is wrong with each member's disk
-	Unanswered string
-	Stalled    bool // a disk blocks writes
-	Split      bool // some running voters are outside that group
-	Alarmed    bool // an alarm blocks writes
+	Repairs   []string
+	Voters    []string
+	Connected []string          // the largest group of voters that can work together
+	Leader    string            // the leader, if it is in that group
+	Slow      map[string]string // what is wrong with each member's disk
+	Quorum    topic.Quorum
+	Backlog   topic.Backlog
+	Split     bool // some running voters are outside that group
 }
 
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
-	*m = Model{Slow: map[string]string{}, Unanswered: readings.Unanswered(w)}
+	*m = Model{Slow: map[string]string{}, Quorum: topic.QuorumOf(status.Of(w)), Backlog: topic.BacklogOf(w)}
 	for _, id := range inspect.Voters(w) {
 		m.Voters = append(m.Voters, sim.Member(id.Machine()).String())
 	}
@@ -50,11 +50,11 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		m.Connected = append(m.Connected, h.String())
 		m.Slow[h.String()] = readings.DiskTrouble(w, w.Members()[h.Number()-1])
 	}
-	if leader := w.Leader(); leader != nil && slices.Contains(m.Connected, inspect.Host(w, leader).String()) {
-		m.Leader, m.Alarmed = inspect.Host(w, leader).String(), len(leader.Alarms()) > 0
+	if slices.Contains(m.Connected, m.Quorum.Leader.String()) {
+		m.Leader = m.Quorum.Leader.String()
 	}
 	m.Split = len(inspect.Running(w)) > len(m.Connected)
-	m.Repairs, m.Stalled = inspect.Repairs(w), w.Obstacle() == observer.StalledDisk
+	m.Repairs = inspect.Repairs(w)
 }
 
 // resize returns the action that starts a new run of another size.

@@ -39,9 +39,10 @@ func (m *Model) drawFigure(c *picture.Canvas) {
 	s.draw()
 	c.Reach(s.bottom)
 	c.Text = s.text()
-	c.Caption.Text = tr.T("Time runs down, and arrows are messages.")
 	if slices.ContainsFunc(d.Signs, func(s wire.Sign) bool { return s.Until > 0 }) {
-		c.Caption.Text = tr.T("Time runs down. Arrows are messages and boxes are disk writes. Appends carry log entries.")
+		c.Hint(tr.T("Time runs down. Arrows are messages and boxes are disk writes. Appends carry log entries."))
+	} else {
+		c.Hint(tr.T("Time runs down, and arrows are messages."))
 	}
 }
 

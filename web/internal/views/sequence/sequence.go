@@ -12,8 +12,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -81,7 +81,8 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	} else if m.One.update(r, lens); m.showsOne() {
 		m.Diagram = m.One.write.Diagram
 		m.Diagram.Now = int64(m.shownAt)
-		m.One.Inside, m.One.Unanswered = m.shownAt < m.One.op.Return, readings.Unanswered(r.World())
+		m.One.Inside = m.shownAt < m.One.op.Return
+		m.One.Request, m.One.Backlog = m.One.op.Request.ID, topic.BacklogOf(r.World())
 		return
 	}
 	if m.Anchor != 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -28,12 +29,13 @@ const (
 
 // followed is the one write that is shown under load.
 type followed struct {
-	Member     string // that it was sent to; "": there is no write
-	Entry      uint64
-	Failed     bool
-	TimedOut   bool
-	Inside     bool   // the present moment is one of its steps
-	Unanswered string // about other writes
+	Member   string // that it was sent to; "": there is no write
+	Entry    uint64
+	Failed   bool
+	TimedOut bool
+	Inside   bool // the present moment is one of its steps
+	Request  uint64
+	Backlog  topic.Backlog // of other writes
 
 	Took int64
 
@@ -166,9 +168,7 @@ func (m *Model) drawWrite(c *picture.Canvas) {
 		})
 	}
 	if !f.Failed && !f.Inside && len(c.Frame.Groups) == 0 { // The latest event would be about another write.
-		c.Caption = picture.Caption{Next: f.Unanswered,
-			Text: inspect.IfDurable(c.Frame,
-				tr.T("Once a quorum has this write on disk, %s can apply it and reply.", f.Member))}
+		c.Say(topic.ReplyRule(f.Request, inspect.HostNamed(f.Member), inspect.Durable(c.Frame)).With(f.Backlog.Sentence()))
 	}
 	box := m.heading(c, title, about)
 	s := &sheet{Canvas: c, Diagram: &m.Diagram, folded: m.Folded, cutOff: m.CutOff, live: true,

@@ -4,6 +4,8 @@ import (
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -32,9 +34,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	m.drawRow(c, disk.Y+32, tr.T("Log (%s)", "member/wal"), m.inWAL)
 	m.drawRow(c, disk.Y+102, tr.T("Database (%s)", "member/snap/db"), m.inDatabase)
-	c.Text = tr.T("The WAL is synced through entry %d, and the database file is saved through entry %d.",
-		m.synced, m.saved)
-	c.Caption.Text = c.Text
+	c.Say(topic.Persisted(sim.Member(1), m.synced, m.saved).Plain())
+	c.Text = c.Caption.Text
 	c.Reach(disk.Y + disk.H)
 }
 

@@ -78,7 +78,8 @@ func (m *Model) Draw(c *picture.Canvas) {
 	}
 	bottom = s.drawLegend(bottom + 10)
 	beyond := len(m.tape) > 0 && m.tape[len(m.tape)-1].At > m.origin+length
-	if c.Caption.Text = tr.T("Time runs from left to right."); m.full || beyond {
+	c.Hint(tr.T("Time runs from left to right."))
+	if m.full || beyond {
 		c.Begin("full")
 		bottom = c.Paragraph(c.Area.X, bottom, c.Area.W, tr.T("The rest of this run is too long for a timeline."),
 			picture.Note)

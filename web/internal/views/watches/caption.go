@@ -1,13 +1,13 @@
 package watches
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -20,7 +20,8 @@ func invite(c *picture.Canvas) {
 		action.Control{Label: tr.T("Start a watch and write some keys"), Action: inspect.Elected(c.Frame,
 			inspect.AddWatcher(c.Frame), "run 1s", "put release v1", "run until done", "put size S", "run until done",
 			"put release v2")})
-	c.Caption = picture.Caption{Text: tr.T("No client is watching yet."), Next: tr.T("Try the example, or add a watcher.")}
+	c.Say(topic.NoWatchers())
+	c.Hint(tr.T("Try the example, or add a watcher."))
 }
 
 // each visits all watchers. The cache is nil for those that watch etcd itself.
@@ -104,67 +105,139 @@ func (m *Model) offer(c *picture.Canvas) {
 func (m *Model) describe(c *picture.Canvas) {
 	parts := []string{tr.T("etcd has the history from revision %d to %d.", max(m.Compacted, 1), m.Revision)}
 	if m.Stopped {
-		parts[0] = tr.T("etcd is not running.")
+		parts[0] = topic.NotRunning().String()
 	}
-	c.Caption = picture.Caption{Text: tr.T("No client is watching yet."),
-		Next: tr.T("Add informers to see the cache serve them.")}
-	worst := 0
+	var worst *inspect.Watcher
+	var itsCache *Cache
 	m.each(func(w *inspect.Watcher, cache *Cache) {
 		parts = append(parts, w.Name+": "+w.Status()+".")
-		if caption, severity := m.about(w, cache); severity > worst {
-			c.Caption, worst = caption, severity
+		if worst == nil || m.plightOf(w, cache) > m.plightOf(worst, itsCache) {
+			worst, itsCache = w, cache
 		}
 	})
 	c.Text = strings.Join(parts, " ")
+
+	if worst == nil {
+		c.Say(topic.NoWatchers())
+		c.Hint(tr.T("Add informers to see the cache serve them."))
+		return
+	}
+	m.explain(c, worst, itsCache)
 }
 
-func (m *Model) about(w *inspect.Watcher, cache *Cache) (caption picture.Caption, severity int) {
+// plight is how badly off a watcher is. The later ones are worse.
+type plight uint8
+
+const (
+	upToDate plight = iota
+	relisted
+	starved // its cache is behind
+	unserved
+	behind
+	paused
+	disconnected
+	disconnectedAndBehind
+	canceled
+	gone
+	ahead
+	stale
+)
+
+func (m *Model) plightOf(w *inspect.Watcher, cache *Cache) plight {
 	switch {
 	case w.Stale:
-		return inspect.StaleCache(cache.Server), 6
-	case w.Ahead && w.Link != inspect.Canceled:
-		return picture.Caption{Bad: true, Next: tr.T("It misses every change until etcd passes that revision."),
-			Text: tr.T("%s is at revision %d, but etcd is only at %d.", w.Client, w.Seen, m.Revision)}, 5
-	case w.Gone && cache != nil:
-		next := tr.T("Resuming at %d fails with 410 Gone, so it has to list every object again.", w.Seen)
-		return picture.Caption{Bad: true, Next: next,
-			Text: tr.T("%s is at revision %d, but the cache only goes back to %d.", w.Client, w.Seen, cache.Oldest)}, 5
+		return stale
+	case w.Ahead && w.Link != inspect.Canceled && !m.Stopped:
+		return ahead
 	case w.Gone:
-		next := tr.T("Reconnect it, and etcd will cancel the watch.")
-		if w.Link == inspect.Canceled {
-			next = tr.T("etcd canceled the watch. The client has to read all keys again and start a new one.")
-		}
-		return picture.Caption{Bad: true, Next: next,
-			Text: tr.T("%s missed history: it needs revision %d, which was compacted.", w.Client, w.Seen+1)}, 5
+		return gone
 	case w.Link == inspect.Canceled:
-		next := tr.T("The error was: %s", w.Err)
-		if strings.HasSuffix(w.Err, "no leader") {
-			next = tr.T("The member that served it was left without a leader (%s).", w.Err)
-		}
-		return picture.Caption{Bad: true, Text: tr.T("etcd canceled the watch of %s, which has to start a new one.",
-			w.Client),
-			Next: next}, 4
+		return canceled
 	case w.Link == inspect.Offline && w.Missing > 0:
-		next := tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs.")
-		if cache != nil {
-			next = tr.T("The cache still has them. Click the client to reconnect it.")
-		}
-		return picture.Caption{Next: next, Text: tr.N(w.Missing, "%s is disconnected and %d event behind.",
-			"%s is disconnected and %d events behind.", w.Client, w.Missing)}, 4
+		return disconnectedAndBehind
 	case w.Link == inspect.Offline:
-		return picture.Caption{Text: tr.T("%s is disconnected.", w.Client),
-			Next: tr.T("Make some changes, and it falls behind.")}, 3
+		return disconnected
 	case w.Link == inspect.Paused:
-		return picture.Caption{Text: tr.T("%s is paused, so its events are waiting for it.", w.Client),
-			Next: tr.T("Click it to resume. They arrive in order, and none is skipped.")}, 3
-	case w.Missing > 0 || w.Link > inspect.Slow:
-		return picture.Caption{Text: tr.T("%s has not received the latest events yet.", w.Client),
-			Next: tr.T("They arrive in order, and none is skipped.")}, 2
+		return paused
+	case w.Missing > 0:
+		return behind
+	case w.Link == inspect.Reconnecting:
+		return unserved
+	case cache != nil && cache.Lags:
+		return starved
 	case w.Before > 0 && w.Before < w.Since:
-		return picture.Caption{Text: tr.T("%s is up to date again, but only by relisting.", w.Client),
-			Next: tr.N(w.Count, "That took %s list of every object.", "That took %s lists of every object.",
-				tr.Grouped(int64(w.Count)))}, 2
+		return relisted
 	}
-	return picture.Caption{Text: tr.T("Every watcher is up to date."),
-		Next: cmp.Or(m.Unanswered, tr.T("Click a watcher to disconnect it or slow it down."))}, 1
+	return upToDate
+}
+
+func (m *Model) feed(cache *Cache) topic.Feed {
+	if cache == nil {
+		return topic.Feed{Member: m.Store.Member}
+	}
+	return topic.Feed{Member: m.Store.Member, Server: inspect.HostNamed(cache.Server), Resource: cache.Kind}
+}
+
+func (m *Model) explain(c *picture.Canvas, w *inspect.Watcher, cache *Cache) {
+	watcher := topic.Watcher{Client: inspect.HostNamed(w.Client), Feed: m.feed(cache), Seen: w.Seen}
+	switch m.plightOf(w, cache) {
+	case stale:
+		c.Say(topic.StaleCache(watcher.Feed.Server))
+	case ahead:
+		c.Say(watcher.Ahead(m.Store.Revision))
+	case gone:
+		if cache != nil {
+			c.Say(watcher.Expired(cache.Oldest))
+		} else {
+			c.Say(watcher.Compacted(w.Err))
+		}
+	case canceled:
+		c.Say(watcher.Canceled(w.Err))
+	case disconnectedAndBehind:
+		m.explainGap(c, watcher, w.Missing, cache)
+	case disconnected:
+		c.Say(watcher.Disconnected(0))
+		c.Hint(tr.T("Make some changes, and it falls behind."))
+	case paused:
+		c.Say(watcher.Paused())
+		c.Hint(tr.T("Click it to resume."))
+	case behind:
+		c.Say(watcher.Behind())
+	case unserved:
+		c.Say(watcher.Unserved())
+	case starved:
+		c.Say(watcher.Feed.Lagging())
+	case relisted:
+		c.Say(watcher.Relisted(w.Count))
+	case upToDate:
+		m.explainCalm(c)
+	}
+}
+
+func (m *Model) explainGap(c *picture.Canvas, watcher topic.Watcher, missing int, cache *Cache) {
+	isCached := cache != nil && cache.State == Ready
+	if !isCached && max(int64(missing), m.Revision-watcher.Seen) >= inspect.CountedMost {
+		missing = 0 // The count has stopped short.
+	}
+	line := watcher.Disconnected(missing)
+	if isCached {
+		line = line.With(watcher.Resumable())
+	}
+	c.Say(line)
+	if cache != nil {
+		c.Hint(tr.T("Click the client to reconnect it."))
+	} else {
+		c.Hint(tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs."))
+	}
+}
+
+func (m *Model) explainCalm(c *picture.Canvas) {
+	feeds := []topic.Feed{m.feed(nil)}
+	for i := range m.Caches {
+		feeds = append(feeds, m.feed(&m.Caches[i]))
+	}
+	c.Say(topic.CaughtUp(feeds).With(m.Backlog.Gaps()))
+	if m.Backlog.IsEmpty() {
+		c.Hint(tr.T("Click a watcher to disconnect it or slow it down."))
+	}
 }

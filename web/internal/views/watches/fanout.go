@@ -82,7 +82,8 @@ func (f *fanout) Draw(c *picture.Canvas) {
 	c.Begin("counts")
 	c.Write(c.Area.X, crowd.Y+crowd.H+18, sends, purple)
 	c.Write(crowd.X+crowd.W/2, crowd.Y+crowd.H+18, clients, purple.Centered())
-	c.Text, c.Caption.Text = clients+": "+sends+".", tr.T("Each dot is a client. It is hollow until a change reaches it.")
+	c.Text = clients + ": " + sends + "."
+	c.Hint(tr.T("Each dot is a client. It is hollow until a change reaches it."))
 	c.Reach(crowd.Y + crowd.H + 26)
 }
 

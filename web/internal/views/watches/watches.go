@@ -22,6 +22,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -47,11 +48,12 @@ type Model struct {
 	Revision, Compacted int64
 	Furthest            int64             // the highest revision anywhere, which a restore leaves above etcd's
 	Stopped             bool              // no member is running
+	Store               topic.Store       // that is shown; its own revision may be behind Revision
 	Direct              []inspect.Watcher // that watch etcd itself
 	Caches              []Cache
 	Events              []inspect.Event // the newest that anybody watches, oldest first
 	Recipient           string          // of Events, unless it is an API server
-	Unanswered          string          // explains gaps in the values of a load
+	Backlog             topic.Backlog   // explains gaps in the values of a load
 	Whole               bool            // the axis starts at revision 1
 
 	axis int64 // the last revision on a figure's axis
@@ -60,7 +62,9 @@ type Model struct {
 // Cache is an API server's watch cache for one resource.
 type Cache struct {
 	Server, Resource string
+	Kind             kubeapi.Resource
 	State            CacheState
+	Lags             bool  // etcd has changes that it lacks
 	Stale            bool  // etcd no longer has the history that it comes from
 	Oldest, Newest   int64 // a watch can resume after any version between them
 	Watchers         []inspect.Watcher
@@ -88,12 +92,14 @@ const (
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w, store := r.World(), mvcc.New()
+	var shown sim.Host
 	if member := readings.Foremost(w); member != nil {
-		store = member.Store()
+		store, shown = member.Store(), inspect.Host(w, member)
 	}
 	*m = Model{Whole: m.Whole, axis: m.axis, Revision: store.Revision(), Compacted: max(store.CompactRevision(), 0),
-		Direct: merged(inspect.Watchers(w, store)), Unanswered: readings.Gaps(w)}
-	m.Stopped = readings.Foremost(w) == nil
+		Direct: merged(inspect.Watchers(w, store)), Backlog: topic.BacklogOf(w)}
+	m.Stopped = shown == 0
+	m.Store = topic.Store{Member: shown, Keys: store.Len(), Revision: store.Revision()}
 	m.Furthest = m.Revision
 	for _, server := range inspect.Servers(w) {
 		for _, resource := range resourcesToShow(w, server) {
@@ -163,7 +169,7 @@ func resourcesToShow(w *world.World, server sim.Host) []kubeapi.Resource {
 }
 
 func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *mvcc.Store) Cache {
-	v := Cache{Server: server.String(), Resource: resource.Names().Plural, State: Down}
+	v := Cache{Server: server.String(), Resource: resource.Names().Plural, Kind: resource, State: Down}
 	var serving *cache.Cache
 	if s, paused := w.Console().Server(server); s.Running() {
 		c := s.Cache(resource)
@@ -171,6 +177,9 @@ func cacheOf(w *world.World, server sim.Host, resource kubeapi.Resource, store *
 		if _, ready := c.Ready(); ready {
 			v.State, serving = Ready, c
 		}
+		pending := inspect.Watcher{Seen: v.Newest}
+		pending.CountMissing(store, prefixed(resource))
+		v.Lags = pending.Missing > 0
 		v.Stale = readings.IsStale(w, c, resource)
 		if paused {
 			v.State = Paused

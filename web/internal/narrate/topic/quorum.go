@@ -1,0 +1,100 @@
+package topic
+
+import (
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+)
+
+// Quorum is the part of the cluster's status that views need. They take it from here, so they agree with the header.
+type Quorum struct {
+	Condition         status.Condition
+	Leader, Authority sim.Host
+	Voters, Needed    int
+	Connected         int
+	CanWrite          bool
+	CannotWrite       bool // in some conditions, neither is certain
+}
+
+// QuorumOf copies a status.
+func QuorumOf(s *status.Status) Quorum {
+	return Quorum{Condition: s.Condition, Leader: s.Leader, Authority: s.Authority(), Voters: s.Voters, Needed: s.Quorum,
+		Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite()}
+}
+
+var unwritable = claim.Not{Claim: claim.Writable{}}
+
+// Exists reports whether a majority of the voters can work together.
+func (q *Quorum) Exists() bool { return q.Connected >= q.Needed }
+
+func (q *Quorum) exists() claim.Claim {
+	return claim.All{claim.Is(q.Authority, claim.Quorum, q.Needed), claim.AtLeast(0, claim.BestConnected, q.Needed)}
+}
+
+func (q *Quorum) isLost() claim.Claim {
+	return claim.All{claim.Stuck{}, claim.AtMost(0, claim.BestConnected, q.Needed-1)}
+}
+
+func (q *Quorum) counted() claim.Claim {
+	connected := claim.Any{claim.Is(0, claim.BestConnected, q.Connected)}
+	if q.Leader != 0 {
+		connected = append(connected, claim.Is(q.Leader, claim.Connected, q.Connected))
+	}
+	return claim.All{connected, claim.Is(q.Authority, claim.Voters, q.Voters),
+		claim.Is(q.Authority, claim.Quorum, q.Needed)}
+}
+
+// Count compares the members that can work together with the number that a write needs.
+func (q *Quorum) Count() say.Line {
+	if q.Condition == status.Stopped {
+		return NotRunning().Bad()
+	}
+	count := say.Plural(q.counted(), q.Connected, "%d of %d is up and connected. Quorum is %d.",
+		"%d of %d members are up and connected. Quorum is %d.", q.Connected, q.Voters, q.Needed)
+	if !q.Exists() {
+		return count.Bad()
+	}
+	return count.Plain()
+}
+
+// NotRunning is for a cluster whose members are all down.
+func NotRunning() say.Sentence {
+	return say.That(claim.Is(0, claim.Running, 0), "etcd is not running.")
+}
+
+// Headline says in a few words what becomes of writes. IsSplit means that some running voters are cut off.
+func (q *Quorum) Headline(isSplit bool) say.Line {
+	if !q.Exists() {
+		return say.That(q.isLost(), "No quorum: writes time out").Bad()
+	}
+	switch q.Condition {
+	case status.Writable:
+		if isSplit {
+			apart := claim.All{claim.Is(q.Leader, claim.Connected, q.Connected),
+				claim.AtLeast(q.Leader, claim.RunningVoters, q.Connected+1)}
+			return say.That(claim.All{claim.Writable{}, apart}, "Writes succeed on one side").Good()
+		}
+		return say.That(claim.Writable{}, "Writes succeed").Good()
+	case status.NoSpace, status.Corrupt:
+		return say.That(claim.All{unwritable, claim.AtLeast(q.Leader, claim.AlarmCount, 1)}, "An alarm blocks writes").Bad()
+	case status.StalledDisk:
+		var stalled claim.Any
+		for n := 1; n <= sim.MaxMembers; n++ {
+			stalled = append(stalled, claim.Has(sim.Member(n), claim.DiskStalled))
+		}
+		return say.That(claim.All{unwritable, stalled}, "A stalled disk blocks writes").Bad()
+	case status.Electing, status.FirstElection:
+		return say.That(claim.All{q.exists(), claim.Is(0, claim.Leader, 0)}, "Electing a leader").Plain()
+	case status.LeaderCutOff, status.LeaderPaused:
+		return say.That(claim.All{q.exists(), unwritable}, "Writes need a new leader").Plain()
+	}
+	return say.That(q.exists(), "The cluster has a quorum").Plain()
+}
+
+// FutileCampaign explains a pre-candidate in a cluster without a quorum.
+func (q *Quorum) FutileCampaign(candidate sim.Host) say.Sentence {
+	return say.That(claim.All{q.isLost(), claim.Is(candidate, claim.Role, raft.PreCandidate)},
+		"Reads fail too (unless serializable). A pre-candidate keeps asking for votes, but can't win.")
+}
