@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
 	"github.com/etcdscope/etcdscope/web/internal/board"
 	"github.com/etcdscope/etcdscope/web/internal/editor"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
@@ -35,7 +35,8 @@ func (o *outcome) begin(f *Figure, s *section) {
 	for i, l := range statements {
 		statements[i].Text = f.program.variables.Expand(l.Text)
 	}
-	o.label = f.withSliders(editor.Label(statements, f.withValues("{leader}")), s)
+	before := editor.Before{Leader: f.withValues("{leader}"), World: f.World(), At: f.World().Now()}
+	o.label = f.withSliders(editor.Label(statements, before), s)
 }
 
 func (o *outcome) end(f *Figure, s *section) {
@@ -51,7 +52,7 @@ func (o *outcome) end(f *Figure, s *section) {
 
 	told, _ := f.play.StepStory()
 	if len(s.source.Statements()) > 0 {
-		summary := naming.Plain(beats.Summary(told, f.play.Run.Fact, f.World().Preset().Textbook))
+		summary := naming.Plain(story.Summary(told, f.World()))
 		o.summary = strings.Join(strings.Fields(f.withSliders(summary, s)), " ")
 	}
 	o.told = f.withValues(o.summary)

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
@@ -31,7 +31,7 @@ const glimpse = 250_000
 func messages(w *world.World, p *Pace) []wire.Message {
 	var list []wire.Message
 	for _, fl := range underway(w, p) {
-		m := message(fl.Packet)
+		m := messageOnStage(w, fl.Packet)
 		m.Due = int64(fl.Due)
 		if fl.Due < 0 {
 			m.Fate = wire.Held
@@ -104,13 +104,21 @@ func lost(w *world.World, p *Pace) []wire.Message {
 			break
 		}
 		if r.Kind == journal.Lost {
-			m := message(r.Packet)
+			m := messageOnStage(w, r.Packet)
 			m.Fate, m.Due = wire.Lost, -1
 			m.Part = p.part(&m, stays)
 			list = append(list, m)
 		}
 	}
 	return list
+}
+
+func messageOnStage(w *world.World, p *journal.Packet) wire.Message {
+	m := message(p)
+	if p.Response() != nil && w.Preset().Textbook {
+		m.Label = clipMiddle(textbookAnswer(w, p.Response()), nameMost)
+	}
+	return m
 }
 
 func message(p *journal.Packet) wire.Message {
@@ -240,7 +248,7 @@ func raftSentence(from, to sim.Host, m *raft.Message) string {
 			return tr.T("%v tells %v that the log is committed through entry %d.", from, to, m.Commit)
 		}
 		return tr.T("%v asks %v to append %s after entry %d of term %d. The commit index is %d.", from, to,
-			beats.Entries(m.Entries[0].Index, m.Entries[n-1].Index), m.Index, m.LogTerm, m.Commit)
+			say.Entries{First: m.Entries[0].Index, Last: m.Entries[n-1].Index}.String(), m.Index, m.LogTerm, m.Commit)
 	case raft.MsgAppResp:
 		if m.Reject {
 			return tr.T("%v tells %v that its log does not match at entry %d, but may match at entry %d.", from, to, m.Index,

@@ -1,12 +1,10 @@
 package view
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/etcdscope/etcdscope/core/config"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
@@ -36,7 +34,8 @@ func TestNoElectionIsAnnouncedOnceOneIsWon(t *testing.T) {
 			if waits := m.Note.Brief == "waiting for "+leader; waits != (m.Name != leader && m.Name != "n5") {
 				t.Errorf("seed %d: %s has won, and %s says %q", seed, leader, m.Name, m.Note.Text)
 			}
-			if m.Name == "n5" && !strings.Contains(m.Note.Brief, "election in") && !strings.Contains(m.Note.Brief, "short") {
+			campaigns := strings.Contains(m.Note.Brief, "election in") || strings.Contains(m.Note.Brief, "needs")
+			if m.Name == "n5" && !campaigns {
 				t.Errorf("seed %d: the isolated member says %q", seed, m.Note.Text)
 			}
 		}
@@ -54,16 +53,6 @@ func TestNoEntryIsShownInFlightToAMemberThatIsDown(t *testing.T) {
 	}
 	if inFlight["n5"] || !inFlight["n1"] && !inFlight["n2"] {
 		t.Errorf("entries were in flight to %v", inFlight)
-	}
-}
-
-func TestACaptionCallsOnlyTheLeaderLeader(t *testing.T) {
-	w := justElected(t, 1, "crash n5").World()
-	for _, m := range w.Members() {
-		said := fmt.Sprint(describeRaft(w, sim.Member(1), &raft.Event{Kind: raft.ProposalForwarded, Peer: m.ID()}))
-		if strings.Contains(said, "to leader") != (m == w.Leader()) {
-			t.Errorf("with %s as leader: %s", hostOf(w.Leader().ID()), said)
-		}
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/beats"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -184,7 +184,7 @@ func note(v *wire.Member, votes, need int, winner string) wire.Note {
 		n.Brief = tr.T("waiting for %s", winner)
 	case v.Role == wire.RolePreCandidate:
 		missing := max(need-votes, 1)
-		n.Brief = tr.N(missing, "%d pre-vote short", "%d pre-votes short", missing)
+		n.Brief = tr.N(missing, "needs %d more vote", "needs %d more votes", missing)
 	case v.Role == wire.RoleCandidate:
 		n.Brief = tr.N(votes, "%d vote, needs %d", "%d votes, needs %d", votes, need)
 	case v.Queue > 0:
@@ -216,11 +216,11 @@ func disk(w *world.World, m *etcd.Member) wire.Disk {
 	last, written := m.Directory().WAL().Synced()
 	switch {
 	case d.Syncing && written != 0:
-		d.Newest = beats.Entries(written, written+raft.Index(d.Entries)-1)
+		d.Newest = say.Entries{First: written, Last: written + raft.Index(d.Entries) - 1}.String()
 	case d.Syncing:
 		d.Newest = tr.T("its vote")
 	case last > m.Node().Commit():
-		d.Newest = beats.Entries(m.Node().Commit()+1, last)
+		d.Newest = say.Entries{First: m.Node().Commit() + 1, Last: last}.String()
 	}
 	return d
 }
@@ -330,9 +330,9 @@ func clientOf(w *world.World, c *client.Client) wire.Client {
 		if op.Target() != 0 {
 			v.Endpoint = op.Target().String()
 		}
-		v.Note, v.Tone = result(op), wire.Good
+		v.Note, v.Tone = cardResult(w, op), wire.Good
 		if op.Outcome != client.Acknowledged {
-			v.Note, v.Tone = outcomes[op.Reported()].Text()+": "+op.Err, wire.Bad
+			v.Note, v.Tone = outcomes[op.Reported()].Text()+": "+cardError(w, op.Err), wire.Bad
 		} else if op.Response != nil {
 			switch reply := op.Response.Body.(type) {
 			case api.LeaseKeepAliveReply:
