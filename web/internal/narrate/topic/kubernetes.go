@@ -5,6 +5,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
@@ -24,6 +25,9 @@ func podsKeepRunning(outage claim.Claim) say.Sentence {
 
 // KubernetesFrozen is for a cluster without a quorum.
 func (q *Quorum) KubernetesFrozen() say.Line {
+	if q.Condition == status.Starting {
+		return say.That(q.isLost(), "etcd has no quorum yet, so Kubernetes has to wait.").Plain()
+	}
 	frozen := claim.All{q.isLost(), claim.KubectlFails{Arguments: "get pods"}}
 	return say.That(frozen, "etcd has no quorum, so nothing can change, and kubectl get fails too.").Bad().
 		With(podsKeepRunning(frozen)).With(say.That(frozen, "Real controllers soon lose their Leases and exit."))

@@ -17,9 +17,10 @@ func NotDurable() say.Sentence {
 		"With persist-before-reply off, a reply does not mean that a quorum has the write on disk.")
 }
 
-// NothingWritten is for a run in which no write has succeeded.
+// NothingWritten is for a run in which no write has succeeded, and that has no API server.
 func NothingWritten() say.Line {
-	return say.That(claim.WritesEnded{Failed: -1}, "Nothing has been written yet.").Plain()
+	return say.That(claim.All{claim.WritesEnded{Failed: -1}, claim.Is(0, claim.APIServers, 0)},
+		"Nothing has been written yet.").Plain()
 }
 
 // Write is the timing of one write. Like the story's, its times count from when the client was asked to send it.

@@ -34,7 +34,11 @@ func (q *Quorum) exists() claim.Claim {
 }
 
 func (q *Quorum) isLost() claim.Claim {
-	return claim.All{claim.Stuck{}, claim.AtMost(0, claim.BestConnected, q.Needed-1)}
+	outnumbered := claim.AtMost(0, claim.BestConnected, q.Needed-1)
+	if q.Condition == status.Starting { // It will be back in a moment.
+		return outnumbered
+	}
+	return claim.All{claim.Stuck{}, outnumbered}
 }
 
 func (q *Quorum) counted() claim.Claim {
@@ -66,6 +70,9 @@ func NotRunning() say.Sentence {
 
 // Headline says in a few words what becomes of writes. IsSplit means that some running voters are cut off.
 func (q *Quorum) Headline(isSplit bool) say.Line {
+	if q.Condition == status.Starting {
+		return say.That(q.isLost(), "No quorum yet").Plain()
+	}
 	if !q.Exists() {
 		return say.That(q.isLost(), "No quorum: writes time out").Bad()
 	}

@@ -86,7 +86,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 	c.TickLabels(axis, c.Area.Y+6, axis.Ticks(50), tr.Grouped)
 	c.GridLines(axis, c.Area.Y+18, lower+30, axis.Ticks(50))
 	c.Member(c.Area.X+20, upper, 20, m.leader.String(), wire.RoleLeader)
-	c.Member(c.Area.X+20, lower, 20, m.follower.String(), c.Frame.Members[m.follower.Number()-1].Role)
+	c.Member(c.Area.X+20, lower, 20, m.follower.String(), inspect.MemberIn(c.Frame, m.follower).Role)
 	legend := c.Legend(lower + 44)
 	bar := func(y float64, from, to int64, paint picture.Paint, ink picture.Color, words ...string) {
 		if box := (scene.Rect{X: axis.At(from) + 1, Y: y - 22, W: axis.At(to) - axis.At(from) - 2, H: 44}); box.W > 0 {

@@ -48,7 +48,7 @@ func (m *Model) Draw(c *picture.Canvas) {
 
 func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {
 	const radius = 21.0
-	y, own, heading := left.Y+radius, &c.Frame.Members[m.host.Number()-1], picture.Strong.Centered()
+	y, own, heading := left.Y+radius, inspect.MemberIn(c.Frame, m.host), picture.Strong.Centered()
 	pitch := min(2*radius+10, right.W/float64(max(len(m.others), 1)))
 	x, first := left.X+left.W/2, right.X+(right.W-pitch*float64(len(m.others)-1))/2
 	c.Begin("link")

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Host returns the host that a member runs on.
@@ -21,6 +22,14 @@ func Host(w *world.World, m *etcd.Member) sim.Host {
 func HostNamed(name string) sim.Host {
 	h, _ := sim.ParseHost(name)
 	return h
+}
+
+// MemberIn returns a frame's member at a host. A frame leaves out a spare machine, which is like a member that is down.
+func MemberIn(f *wire.Frame, h sim.Host) *wire.Member {
+	if h.Number() > len(f.Members) {
+		return &wire.Member{Name: h.String(), Role: wire.RoleDown}
+	}
+	return &f.Members[h.Number()-1]
 }
 
 // Voters returns the IDs of the members that count toward quorum.

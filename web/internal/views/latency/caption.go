@@ -18,7 +18,10 @@ func invite(c *picture.Canvas) {
 			tr.T("A write crosses the network and has to reach a majority of disks before the client gets its reply.")),
 		action.Control{Label: tr.T("Time some writes"), Action: inspect.Elected(c.Frame, "load 50/s", "run 3s", "load off",
 			"run until quiet", "put release v1")})
-	c.Say(topic.NothingWritten())
+	if len(c.Frame.Servers) == 0 {
+		c.Say(topic.NothingWritten())
+	}
+	noteServers(c)
 	c.Hint(tr.T("Try the example, or write your own key."))
 }
 
@@ -42,6 +45,7 @@ func (m *Model) describe(c *picture.Canvas) {
 			text = text.And(topic.Throughput(m.Now, m.PerSecond))
 		}
 		m.sayWithAdvice(c, text.Plain())
+		noteServers(c)
 	case w.heldUp():
 		c.Say(timing.HeldUp())
 	default:
@@ -58,6 +62,12 @@ func (m *Model) describe(c *picture.Canvas) {
 		if c.Text += " " + summary; ofAll {
 			c.Text = summary
 		}
+	}
+}
+
+func noteServers(c *picture.Canvas) {
+	if len(c.Frame.Servers) > 0 {
+		c.Hint(tr.T("This view leaves out the writes of API servers."))
 	}
 }
 

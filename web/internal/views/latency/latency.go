@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/chunk"
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -192,7 +193,7 @@ func (m *Model) findSlowest(w *world.World, since sim.Time) {
 	}
 	m.Compared = topic.Period{From: since, To: w.Now()}
 	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > since; i-- {
-		if op := history.Ref(i); op.Request.Changes() && op.Err == "" && op.Endpoint.IsMember() {
+		if op := history.Ref(i); isTimed(op) && op.Err == "" && op.Endpoint.IsMember() {
 			took[op.Endpoint.Number()-1] = append(took[op.Endpoint.Number()-1], op.Return-op.Call)
 		}
 	}
@@ -220,9 +221,12 @@ func (m *Model) fastest() int64 {
 func recentFailures(w *world.World) (n int) {
 	history := w.Observer().History()
 	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > w.Now()-sim.Second; i-- {
-		if op := history.Ref(i); op.Err != "" && op.Request.Changes() {
+		if op := history.Ref(i); op.Err != "" && isTimed(op) {
 			n++
 		}
 	}
 	return n
 }
+
+// isTimed reports whether an operation is one of the writes that the monitor times, which those of API servers are not.
+func isTimed(op *client.Operation) bool { return op.Request.Changes() && op.Request.Client.IsClient() }

@@ -50,7 +50,7 @@ func kubectlFails(m *moment, c claim.KubectlFails) error {
 	const patience = 2 * sim.Second
 	line := "kubectl " + c.Arguments
 	if c.Server != 0 {
-		line += fmt.Sprint(" --server ", c.Server)
+		line = fmt.Sprint("kubectl -s ", c.Server, " ", c.Arguments)
 	}
 	return m.once(line, func() error {
 		w := m.fork()

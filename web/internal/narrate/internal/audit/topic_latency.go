@@ -14,10 +14,11 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 )
 
-// eachEndedWrite calls a function with every write that has an outcome.
+// eachEndedWrite calls a function with every write of a client that has an outcome.
 func eachEndedWrite(w *world.World, visit func(*client.Operation)) {
 	records(w, func(r *journal.Record) {
-		if r.Kind == journal.AtClient && r.Client.Kind == client.Returned && r.Client.Operation.Request.Changes() {
+		hasEnded := r.Kind == journal.AtClient && r.Client.Kind == client.Returned
+		if hasEnded && r.Where.IsClient() && r.Client.Operation.Request.Changes() {
 			visit(&r.Client.Operation)
 		}
 	})

@@ -57,7 +57,7 @@ func accessProperties(w *world.World, member *etcd.Member, c claim.Accessed,
 		claim.AccessUncovered:   isUncovered,
 		claim.AccessOfLease:     isOfLease,
 		claim.AccessOfAdmin:     len(needs) == 0 && !isOfLease,
-		claim.AccessCompacts:    isCompaction || strings.Contains(etcd.CallText(a.Call), "compact_rev_key"),
+		claim.AccessCompacts:    isCompaction || slices.Contains(contentsOf(a.Call).texts, "compact_rev_key"),
 		claim.AccessNeverSent: a.Err != "" && slices.ContainsFunc(handshakes, func(h world.Handshake) bool {
 			return h.Result.Failed != ""
 		}),

@@ -2,6 +2,8 @@ package claim
 
 import "github.com/etcdscope/etcdscope/core/sim"
 
+// The claims in this file that count writes leave out those of API servers.
+
 // WritesEnded holds if so many writes have ended after an instant, with an error and without one. -1 is any number.
 type WritesEnded struct {
 	After             sim.Time
