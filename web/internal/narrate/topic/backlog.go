@@ -21,19 +21,24 @@ type Backlog struct {
 // BacklogOf returns the backlog of the moment that a world shows.
 func BacklogOf(w *world.World) (b Backlog) {
 	const long, recent, searched = 100 * sim.Millisecond, 10 * sim.Second, 2000
+	var served [sim.Hosts]sim.Time // when the newest write that a member has acknowledged was sent
 	history := w.Observer().History()
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched); i-- {
 		op := history.Ref(i)
 		if op.Return <= w.Now()-recent {
 			break
 		}
-		isLoadWrite := op.Request.Load != 0 && op.Request.Changes()
-		if isLoadWrite && op.Outcome == client.Indeterminate && op.Endpoint != 0 {
+		switch {
+		case !op.Request.Changes() || op.Endpoint == 0:
+		case op.Outcome == client.Acknowledged:
+			served[op.Endpoint] = max(served[op.Endpoint], op.Call)
+		case op.Outcome == client.Indeterminate && op.Request.Load != 0:
 			b.TimedOut = b.TimedOut.With(op.Endpoint)
 		}
 	}
 
 	var waiting [sim.Hosts]int
+	var stuck say.Hosts
 	overdue := w.Now() - max(long, 40*readings.Median(w.Preset().Fsync))
 	for _, c := range w.Clients() {
 		open := c.Open()
@@ -46,7 +51,13 @@ func BacklogOf(w *world.World) (b Backlog) {
 			if op.Call < overdue {
 				b.Members = b.Members.With(op.Endpoint)
 			}
+			if served[op.Endpoint] < op.Call && op.Call < overdue {
+				stuck = stuck.With(op.Endpoint)
+			}
 		}
+	}
+	if stuck != 0 { // The others have only lost writes in an election, and work again.
+		b.Members = stuck
 	}
 	for _, h := range b.Members.All() {
 		b.Waiting += waiting[h]

@@ -36,7 +36,7 @@ func (q *Quorum) KubernetesFrozen() say.Line {
 // KubernetesFull is for a cluster whose condition is status.NoSpace.
 func (q *Quorum) KubernetesFull() say.Line {
 	return say.That(claim.All{noSpace(q.Leader), unwritable},
-		"etcd has raised its NOSPACE alarm, so the API server can't create or update anything.").Bad()
+		"etcd ran out of space and raised NOSPACE, so the API server can't create or update anything.").Bad()
 }
 
 // ServerDown is for an API server that is down or paused.

@@ -56,6 +56,9 @@ func TallyOf(w *world.World, s *status.Status) Tally {
 			t.Have++
 		}
 	}
+	if t.Entry <= t.Commit && t.Have < t.Needed() && t.Lost == 0 { // It was committed when there were fewer voters.
+		return Tally{}
+	}
 	return t
 }
 
@@ -111,13 +114,11 @@ func (t *Tally) Sentence(isRejected, isDurable bool) say.Sentence {
 	switch {
 	case t.Lost != 0:
 		lost := claim.All{committed, claim.AtMost(t.Lost, claim.LastIndex, t.Entry-1),
-			claim.AtLeast(t.Counter, claim.Match, t.Entry).For(int64(t.Lost))}
+			claim.AtLeast(t.Counter, claim.Confirmed, t.Have+1).For(int64(t.Entry))}
 		return say.That(lost, "Entry %d is committed, but %s's log no longer has it.", t.Entry, t.Lost)
 	case isRejected:
 		return say.That(claim.All{committed, claim.Has(0, claim.EntryRefused).For(int64(t.Entry))},
 			"Entry %d is committed, but the store rejected its request.", t.Entry)
-	case t.Have < t.Needed(): // It was committed by fewer voters than there are now.
-		return say.That(committed, "Entry %d is committed.", t.Entry)
 	}
 	byQuorum := claim.All{committed, t.confirmed(), claim.Is(t.Counter, claim.Voters, t.Voters),
 		claim.AtMost(t.Counter, claim.Quorum, t.Have)}

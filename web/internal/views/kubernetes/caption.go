@@ -128,7 +128,7 @@ func (m *Model) explainCommand(c *picture.Canvas, p *progress) {
 	case !stage.IsZero() && p.obstacle.Label != "":
 		detail := stage.Text
 		isBare := m.Quorum.Connected < m.Quorum.Voters && m.Quorum.Connected == m.Quorum.Needed
-		if p.current == OnDisks && isBare && isDurable {
+		if p.current == OnDisks && m.Trace.Change.Holder != 0 && isBare && isDurable {
 			detail = m.Quorum.NeedsEveryDisk()
 		}
 		c.Say(p.obstacle.Sentence().And(pods.Count()).Plain().With(detail))

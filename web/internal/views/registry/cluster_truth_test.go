@@ -66,7 +66,7 @@ func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 func TestTheLogSaysWhyAnEntryOnEveryDiskIsNotCommitted(t *testing.T) {
 	u := open(t, "cluster")
 	u.run("config preset=etcd\ntimeout n1\nrun 1s\ncut n2 > n1\ncut n3 > n1\nput image v2\nrun 200ms")
-	u.sees("Entry 9 is on enough disks, but n1 knows of only 1.")
+	u.sees("Entry 9 is on a majority of disks, but n1 is still waiting for their confirmations.")
 }
 
 func TestACandidateThatVotesForItselfHasOneVote(t *testing.T) {

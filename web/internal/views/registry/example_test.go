@@ -136,7 +136,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"latency", slow, "Writes sent to n2 take", "longest step"},
 		{"latency", outage, "no response", "p50"},
 		{"latency", outage, "waits for a leader 5.0 s", "has not received"},
-		{"latency", outage, "100 writes failed and 0 succeeded", "4.9 s"},
+		{"latency", outage, "100 writes failed or timed out, and 0 succeeded", "4.9 s"},
 		{"latency", "crash n1\ncrash n2\nload 1/s\nrun 5500ms", "leader n3", "forward to the leader"},
 		{"cluster", outage, "Quorum is lost", "the request has to wait"},
 		{"cluster", slow, "writing", "receives 1 watch event"},
@@ -322,7 +322,7 @@ func TestAReadDoesNotReviveAFailedWrite(t *testing.T) {
 	u.run("controlplane start\nrun 1s\nkubectl create deployment web --image=nginx\nrun 5s")
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create deployment web --image=nginx -n missing"})
 	u.send(wire.Action{Kind: wire.Do, Text: "run 1s"})
-	u.sees("The request failed")
+	u.sees("kubectl reported an error")
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl get pods\nrun 1s"})
 	u.sees("1 of 1 pod is running")
 }

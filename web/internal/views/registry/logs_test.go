@@ -51,7 +51,7 @@ func TestFillEtcdWithEventsAndFindThem(t *testing.T) {
 	u := open(t, "kubernetes")
 	u.click("Start Kubernetes")
 	u.click("Fill etcd with Events")
-	u.sees("etcd is full")
+	u.sees("etcd ran out of space")
 	u.click("Count keys by resource")
 	if first, _, _ := strings.Cut(u.console[len(u.console)-1], "\n"); !strings.HasSuffix(first, " events") {
 		t.Errorf("the console shows %q", u.console[len(u.console)-1])

@@ -266,16 +266,16 @@ func TestAnUnansweredRequestIsNotOnItsWayForever(t *testing.T) {
 	u.run("run until leader\ncontrolplane start\napiserver add\nrun 3s\nlatency a1 > n1 5s")
 	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create namespace web"})
 	u.run("run 1s")
-	u.sees("on its way")
+	u.sees("has not reached etcd's leader yet")
 	u.send(wire.Action{Kind: wire.Do, Text: "pause a1\nrun 10s"})
 	u.sees("a1 is not responding")
 }
 
 func TestTheCaptionSaysWhyKubernetesIsDownDespiteAQuorum(t *testing.T) {
-	const stranded, down = "etcd has a quorum, but a1 uses only n1, which is ", "a1 is not responding"
+	const stranded, down = "etcd has a quorum, but a1 uses only n1. ", "a1 is not responding"
 	for fault, want := range map[string]string{
-		"crash n1": stranded + "down.", "pause n1": stranded + "paused",
-		"split n1 | n2,n3": stranded + "cut off", "cut a1 > n1": stranded + "unreachable",
+		"crash n1": stranded + "n1 is down.", "pause n1": stranded + "n1 is paused",
+		"split n1 | n2,n3": stranded + "n1 is cut off", "cut a1 > n1": stranded + "a1 cannot reach n1",
 		"crash a1": down, "pause a1": down,
 		"crash n2":                "The control plane is running",
 		"apiserver add\ncrash n1": "no load balancer",
