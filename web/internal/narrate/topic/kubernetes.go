@@ -5,7 +5,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
@@ -25,7 +24,7 @@ func podsKeepRunning(outage claim.Claim) say.Sentence {
 
 // KubernetesFrozen is for a cluster without a quorum.
 func (q *Quorum) KubernetesFrozen() say.Line {
-	if q.Condition == status.Starting {
+	if q.isForming() {
 		return say.That(q.isLost(), "etcd has no quorum yet, so Kubernetes has to wait.").Plain()
 	}
 	frozen := claim.All{q.isLost(), claim.KubectlFails{Arguments: "get pods"}}
@@ -107,7 +106,8 @@ var controlPlane = [...]actors.Kind{actors.Manager, actors.Scheduler, actors.Kub
 
 // Count is true of any pods.
 func (p Pods) Count() say.Sentence {
-	counted := claim.All{claim.Is(p.Member, claim.RunningPods, p.Running), claim.Is(p.Member, claim.ExpectedPods, p.Expected)}
+	counted := claim.All{claim.Is(p.Member, claim.RunningPods, p.Running),
+		claim.Is(p.Member, claim.ExpectedPods, p.Expected)}
 	return say.Plural(counted, p.Expected, "%d of %d pod is running.", "%d of %d pods are running.", p.Running, p.Expected)
 }
 

@@ -10,18 +10,18 @@ import (
 
 // Quorum is the part of the cluster's status that views need. They take it from here, so they agree with the header.
 type Quorum struct {
-	Condition         status.Condition
-	Leader, Authority sim.Host
-	Voters, Needed    int
-	Connected         int
-	CanWrite          bool
-	CannotWrite       bool // in some conditions, neither is certain
+	Condition          status.Condition
+	Leader, Authority  sim.Host
+	Voters, Needed     int
+	Running, Connected int
+	CanWrite           bool
+	CannotWrite        bool // in some conditions, neither is certain
 }
 
 // QuorumOf copies a status.
 func QuorumOf(s *status.Status) Quorum {
 	return Quorum{Condition: s.Condition, Leader: s.Leader, Authority: s.Authority(), Voters: s.Voters, Needed: s.Quorum,
-		Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite()}
+		Running: s.Running, Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite()}
 }
 
 var unwritable = claim.Not{Claim: claim.Writable{}}
@@ -29,13 +29,21 @@ var unwritable = claim.Not{Claim: claim.Writable{}}
 // Exists reports whether a majority of the voters can work together.
 func (q *Quorum) Exists() bool { return q.Connected >= q.Needed }
 
+// IsSplit reports whether some running voters are cut off.
+func (q *Quorum) IsSplit() bool { return q.Running > q.Connected }
+
 func (q *Quorum) exists() claim.Claim {
 	return claim.All{claim.Is(q.Authority, claim.Quorum, q.Needed), claim.AtLeast(0, claim.BestConnected, q.Needed)}
 }
 
+// isForming reports whether members are being started, so that there may be a quorum in a moment.
+func (q *Quorum) isForming() bool {
+	return q.Condition == status.Starting || q.Condition == status.Founding
+}
+
 func (q *Quorum) isLost() claim.Claim {
 	outnumbered := claim.AtMost(0, claim.BestConnected, q.Needed-1)
-	if q.Condition == status.Starting { // It will be back in a moment.
+	if q.isForming() {
 		return outnumbered
 	}
 	return claim.All{claim.Stuck{}, outnumbered}
@@ -68,9 +76,9 @@ func NotRunning() say.Sentence {
 	return say.That(claim.Is(0, claim.Running, 0), "etcd is not running.")
 }
 
-// Headline says in a few words what becomes of writes. IsSplit means that some running voters are cut off.
-func (q *Quorum) Headline(isSplit bool) say.Line {
-	if q.Condition == status.Starting {
+// Headline says in a few words what becomes of writes.
+func (q *Quorum) Headline() say.Line {
+	if q.isForming() {
 		return say.That(q.isLost(), "No quorum yet").Plain()
 	}
 	if !q.Exists() {
@@ -78,7 +86,7 @@ func (q *Quorum) Headline(isSplit bool) say.Line {
 	}
 	switch q.Condition {
 	case status.Writable:
-		if isSplit {
+		if q.IsSplit() {
 			apart := claim.All{claim.Is(q.Leader, claim.Connected, q.Connected),
 				claim.AtLeast(q.Leader, claim.RunningVoters, q.Connected+1)}
 			return say.That(claim.All{claim.Writable{}, apart}, "Writes succeed on one side").Good()

@@ -49,7 +49,7 @@ type Model struct {
 	Quorum              topic.Quorum
 	Disarmed            bool          // by the latest command
 	Wrote               topic.Request // the latest command, if it was a put and succeeded
-	Deleted             topic.Request // the user's latest change to the file, if it was a delete that has not been compacted
+	Deleted             topic.Request // the user's latest change, if it was a delete that is not compacted
 	Size, InUse         []picture.Sample
 	Tiles               []Tile // the newest revisions of a small file
 	Stored              int    // how many revisions the file holds

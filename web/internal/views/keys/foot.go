@@ -98,7 +98,8 @@ func (m *Model) drawFile(c *picture.Canvas, box scene.Rect) {
 	current, history, file := tr.Size(m.Usage.Current), tr.Size(m.Usage.History), tr.Size(m.FileSize)
 	brief := tr.T("%s current, %s history, %s file", current, history, file)
 	c.WriteFirst(box.X, box.Y+box.H/2, box.W, picture.Body.Sized(13),
-		m.Member.String()+": "+tr.T("%s of current keys and values and %s of history, in a file of %s", current, history, file),
+		m.Member.String()+": "+tr.T("%s of current keys and values and %s of history, in a file of %s",
+			current, history, file),
 		m.Member.String()+": "+brief,
 		tr.T("%s current, %s history", current, history), file)
 	c.Clickable("file", box, tr.T("Show the Disk view"), action.Show{ID: "disk"})

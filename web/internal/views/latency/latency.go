@@ -102,7 +102,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
-	m.Now, m.Failed, m.Backlog = w.Now(), recentFailures(w), topic.BacklogOf(w)
+	m.Now, m.Backlog = w.Now(), topic.BacklogOf(w)
+	m.Failed, m.PerSecond = lastSecond(w)
 	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
 		m.Count = 0
 	}
@@ -145,7 +146,7 @@ func typicalStages(writes []*monitor.Breakdown) (spent [resources]int64, total i
 
 func (m *Model) summarize(w *world.World) {
 	all := w.Observer().Monitor().Latency()
-	m.Count, m.PerSecond, m.Buckets, m.Spent = 0, 0, nil, [resources]int64{}
+	m.Count, m.Buckets, m.Spent = 0, nil, [resources]int64{}
 	end, done := sim.Time(-1), all.Breakdowns()
 	for i := done.Len() - 1; i >= done.First() && end < 0; i-- {
 		if b := done.Ref(i); b.Changes {
@@ -157,7 +158,6 @@ func (m *Model) summarize(w *world.World) {
 		return
 	}
 	m.Count, m.P50, m.P99 = window.Count, int64(window.Percentile(50)), int64(window.Percentile(99))
-	m.PerSecond = all.Window(max(w.Now()-sim.Second, 0), w.Now(), false).Count
 	m.Period = topic.Period{From: window.From, To: window.To}
 	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
@@ -217,15 +217,19 @@ func (m *Model) fastest() int64 {
 	return slices.MinFunc(m.Medians, func(a, b Median) int { return cmp.Compare(a.Took, b.Took) }).Took
 }
 
-// recentFailures counts the writes that have failed or timed out in the last second.
-func recentFailures(w *world.World) (n int) {
+// lastSecond counts the writes that have ended in the last second. The monitor would miss some of them under load.
+func lastSecond(w *world.World) (failed, succeeded int) {
 	history := w.Observer().History()
 	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > w.Now()-sim.Second; i-- {
-		if op := history.Ref(i); op.Err != "" && isTimed(op) {
-			n++
+		switch op := history.Ref(i); {
+		case !isTimed(op):
+		case op.Outcome == client.Acknowledged:
+			succeeded++
+		default:
+			failed++
 		}
 	}
-	return n
+	return failed, succeeded
 }
 
 // isTimed reports whether an operation is one of the writes that the monitor times, which those of API servers are not.

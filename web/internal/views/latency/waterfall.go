@@ -89,7 +89,19 @@ func (m *Model) follow(r *run.Run) {
 	}
 	if first := remembered(w); first <= op.Call {
 		m.Write, m.traced = trace(w, m.typical(w, op, max(first, changed, op.Call-sim.Second))), now
+	} else if !m.Write.Done {
+		m.Write.keepWaiting(w.Now(), op)
 	}
+}
+
+// keepWaiting updates an unfinished waterfall without the journal. Once its write has ended, it cannot be completed.
+func (w *Waterfall) keepWaiting(now sim.Time, op *client.Operation) {
+	if op.Request.ID != w.Request || op.Outcome != client.Waiting {
+		*w = Waterfall{}
+		return
+	}
+	w.Took = int64(now-op.Call) - w.Connected
+	w.Elapsed = w.Took
 }
 
 // remembered returns the time of the journal's oldest record.
@@ -155,6 +167,7 @@ type tracer struct {
 	Waterfall
 	op       *client.Operation
 	entry    raft.Index
+	decided  bool           // some leader has committed an entry at that index
 	inFlight map[uint64]int // the bars of messages, by packet
 }
 
@@ -274,8 +287,11 @@ func (t *tracer) atMember(r *journal.Record) {
 		t.Leader = r.Where.String()
 		t.begin(r.Where, DiskQueue, r.At)
 		t.end(t.op.Endpoint, Forward, r.At)
-	case e.Raft.Kind == raft.EntriesCommitted && t.Committed == 0 && r.Where.String() == t.Leader &&
-		t.entry <= e.Raft.Last:
+	case e.Raft.Kind == raft.EntriesCommitted && t.Leader != "" && !t.decided && t.entry <= e.Raft.Last:
+		t.decided = true
+		if r.Where.String() != t.Leader { // The bars are about the previous leader, which learns of this only later.
+			return
+		}
 		t.Committed, t.Acks = int64(r.At-t.op.Call), int(e.Raft.Have)
 		if t.op.Endpoint != r.Where && t.op.Endpoint != 0 {
 			t.begin(t.op.Endpoint, Notify, r.At)

@@ -83,7 +83,7 @@ func (m *Model) need() int  { return inspect.Quorum(len(m.Voters)) }
 func (m *Model) spare() int { return len(m.Connected) - m.need() }
 
 func (m *Model) verdict() (string, picture.Color) {
-	line, color := m.Quorum.Headline(m.Split), picture.Ink
+	line, color := m.Quorum.Headline(), picture.Ink
 	if line.Tone == wire.Good {
 		color = picture.Good
 	} else if line.Tone == wire.Bad {
@@ -96,7 +96,7 @@ func (m *Model) margin() string {
 	switch spare := m.spare(); {
 	case spare < 0:
 		return tr.N(-spare, "%d more member must be up.", "%d more members must be up.", -spare)
-	case spare == 0 && m.Split:
+	case spare == 0 && m.Quorum.IsSplit():
 		return tr.T("One failure on the larger side stops all writes.")
 	case spare == 0 && len(m.Connected) == len(m.Voters):
 		return tr.T("Losing any voter stops all writes.")

@@ -36,7 +36,6 @@ type Model struct {
 	Slow      map[string]string // what is wrong with each member's disk
 	Quorum    topic.Quorum
 	Backlog   topic.Backlog
-	Split     bool // some running voters are outside that group
 }
 
 // Project implements viewdef.Model.
@@ -53,7 +52,6 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if slices.Contains(m.Connected, m.Quorum.Leader.String()) {
 		m.Leader = m.Quorum.Leader.String()
 	}
-	m.Split = len(inspect.Running(w)) > len(m.Connected)
 	m.Repairs = inspect.Repairs(w)
 }
 

@@ -216,15 +216,17 @@ func (m *Model) explain(c *picture.Canvas, w *inspect.Watcher, cache *Cache) {
 
 func (m *Model) explainGap(c *picture.Canvas, watcher topic.Watcher, missing int, cache *Cache) {
 	isCached := cache != nil && cache.State == Ready
-	if !isCached && max(int64(missing), m.Revision-watcher.Seen) >= inspect.CountedMost {
-		missing = 0 // The count has stopped short.
+	isCompacted := watcher.Seen+1 < m.Compacted
+	isTooMany := max(int64(missing), m.Revision-watcher.Seen) >= inspect.CountedMost
+	if !isCached && (isCompacted || isTooMany) { // The count is too low.
+		missing = 0
 	}
 	line := watcher.Disconnected(missing)
 	if isCached {
 		line = line.With(watcher.Resumable())
 	}
 	c.Say(line)
-	if cache != nil {
+	if cache != nil || isCompacted {
 		c.Hint(tr.T("Click the client to reconnect it."))
 	} else {
 		c.Hint(tr.T("Click it to reconnect and catch up. Or press Compact first, to delete the history it needs."))

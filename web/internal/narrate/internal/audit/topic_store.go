@@ -44,8 +44,8 @@ func readsAt(m *moment, c claim.ReadsAt) error {
 func compactedCopy(store *mvcc.Store, revision int64) *mvcc.Store {
 	store = store.Clone()
 	_ = store.Compact(revision) // It fails if the store is already compacted that far.
-	for finished := false; !finished; {
-		_, finished = store.CompactBatch(math.MaxInt32)
+	for store.FinishedCompactRevision() < store.CompactRevision() {
+		store.CompactBatch(math.MaxInt32)
 	}
 	return store
 }

@@ -68,6 +68,10 @@ func directWatcher(w *world.World, store *mvcc.Store, host sim.Host, x *client.W
 	// A watch that has not been confirmed yet starts where it has asked to, or else at the present.
 	position := cmp.Or(x.Next, x.Request.Start, store.Revision()+1) - 1
 	missing := changesAfter(store, position, x.Request.Key, x.Request.End)
+	counted := missing
+	if position+1 < store.CompactRevision() { // Some of its events may be gone, so no number is right.
+		counted = -1
+	}
 	isLinked := false
 	for i := range w.Members() {
 		isLinked = isLinked || talks(w, host, sim.Member(i+1))
@@ -75,7 +79,7 @@ func directWatcher(w *world.World, store *mvcc.Store, host sim.Host, x *client.W
 	return watcherState{client: host, err: x.Err, lacks: missing * bit(!x.Ended), values: map[claim.WatcherQuantity]int64{
 		claim.WatcherPosition: position,
 		claim.WatcherNeeds:    position + 1,
-		claim.WatcherMissing:  missing,
+		claim.WatcherMissing:  counted,
 		claim.WatcherBehind:   bit(missing > 0),
 		claim.WatcherTooOld:   bit(x.Err == api.ErrCompacted || position+1 < store.CompactRevision()),
 		claim.WatcherCutOff:   bit(!isLinked),
