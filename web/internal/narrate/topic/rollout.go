@@ -48,16 +48,16 @@ func (c Change) Logged(isDurable bool) say.Line {
 
 // Committed is for a write that is committed.
 func (c Change) Committed() say.Line {
-	committed := c.is(claim.CommittedRequest)
-	return say.That(committed, "The write is committed. Each member now applies it to its store.").Plain().
-		With(say.That(committed, "That gives it a revision, which Kubernetes calls the resourceVersion."))
+	return say.That(c.is(claim.CommittedRequest), "The write is committed. Each member now applies it to its store.").
+		Plain()
 }
 
 // Applied is for a write that has a revision, of which no component has been told.
 func (c Change) Applied() say.Line {
 	unannounced := claim.All{c.is(claim.CommittedRequest), claim.NotBroadcast{Revision: c.Revision}}
 	return say.That(unannounced, "A watch brings the change back to the API server's cache.").Plain().
-		With(say.That(unannounced, "From there it goes to every component that watches it."))
+		With(say.That(unannounced, "From there it goes to every component that watches it.")).
+		With(say.That(unannounced, "Its revision, %d, is what Kubernetes calls the resourceVersion.", c.Revision))
 }
 
 // Unreconciled is for Deployments that have too many pods or too few.
