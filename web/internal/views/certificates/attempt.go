@@ -9,16 +9,15 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// The values of world.TLSResult.Failed.
+// Some values of world.TLSResult.Failed.
 const (
-	checkScheme    = "scheme"
-	checkKey       = "key"
-	checkPresented = "presented"
-	checkDates     = "dates"
-	checkName      = "name"
-	checkIssuer    = "issuer"
-	checkUsage     = "usage"
-	checkAllowed   = "allowed"
+	checkScheme  = "scheme"
+	checkKey     = "key"
+	checkDates   = "dates"
+	checkName    = "name"
+	checkIssuer  = "issuer"
+	checkUsage   = "usage"
+	checkAllowed = "allowed"
 )
 
 // attempt is a handshake with what the view makes of it.
