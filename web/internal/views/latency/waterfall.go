@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 )
@@ -32,6 +33,7 @@ type Waterfall struct {
 	Took      int64 // so far, if it has no outcome yet
 	Done      bool
 	Err       string
+	Result    topic.Request
 	Elapsed   int64 // until now
 }
 
@@ -87,7 +89,19 @@ func (m *Model) follow(r *run.Run) {
 	}
 	if first := remembered(w); first <= op.Call {
 		m.Write, m.traced = trace(w, m.typical(w, op, max(first, changed, op.Call-sim.Second))), now
+	} else if !m.Write.Done {
+		m.Write.keepWaiting(w.Now(), op)
 	}
+}
+
+// keepWaiting updates an unfinished waterfall without the journal. Once its write has ended, it cannot be completed.
+func (w *Waterfall) keepWaiting(now sim.Time, op *client.Operation) {
+	if op.Request.ID != w.Request || op.Outcome != client.Waiting {
+		*w = Waterfall{}
+		return
+	}
+	w.Took = int64(now-op.Call) - w.Connected
+	w.Elapsed = w.Took
 }
 
 // remembered returns the time of the journal's oldest record.
@@ -153,6 +167,7 @@ type tracer struct {
 	Waterfall
 	op       *client.Operation
 	entry    raft.Index
+	decided  bool           // some leader has committed an entry at that index
 	inFlight map[uint64]int // the bars of messages, by packet
 }
 
@@ -160,7 +175,7 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	j, end := w.Journal(), w.Now()
 	t := tracer{op: op, inFlight: map[uint64]int{}, Waterfall: Waterfall{Request: op.Request.ID, Err: op.Err,
 		Client: op.Request.Client.String(), Voters: len(inspect.Voters(w)), Done: op.Outcome != client.Waiting,
-		Sent: int64(op.Call), OfLoad: op.Request.Load != 0,
+		Result: topic.RequestOf(op), Sent: int64(op.Call), OfLoad: op.Request.Load != 0,
 		Took: int64(w.Now() - op.Call), Elapsed: int64(w.Now() - op.Call)}}
 	if t.Done {
 		t.Took, end = int64(op.Return-op.Call), op.Return+settlesWithin
@@ -205,6 +220,15 @@ func (w *Waterfall) omitConnection() {
 			*at -= w.Connected
 		}
 	}
+}
+
+// timing counts from the call again, as the story does.
+func (w *Waterfall) timing() *topic.Write {
+	t := &topic.Write{Request: w.Result, Connected: sim.Time(w.Connected), Took: sim.Time(w.Connected + w.Took)}
+	if w.Committed > 0 {
+		t.Committed = sim.Time(w.Connected + w.Committed)
+	}
+	return t
 }
 
 // heldUp reports whether the leader's own disk has kept it from acting on the followers' quorum.
@@ -263,8 +287,11 @@ func (t *tracer) atMember(r *journal.Record) {
 		t.Leader = r.Where.String()
 		t.begin(r.Where, DiskQueue, r.At)
 		t.end(t.op.Endpoint, Forward, r.At)
-	case e.Raft.Kind == raft.EntriesCommitted && t.Committed == 0 && r.Where.String() == t.Leader &&
-		t.entry <= e.Raft.Last:
+	case e.Raft.Kind == raft.EntriesCommitted && t.Leader != "" && !t.decided && t.entry <= e.Raft.Last:
+		t.decided = true
+		if r.Where.String() != t.Leader { // The bars are about the previous leader, which learns of this only later.
+			return
+		}
 		t.Committed, t.Acks = int64(r.At-t.op.Call), int(e.Raft.Have)
 		if t.op.Endpoint != r.Where && t.op.Endpoint != 0 {
 			t.begin(t.op.Endpoint, Notify, r.At)
