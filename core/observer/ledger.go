@@ -48,19 +48,25 @@ type Request struct {
 	Discarded uint64 // the record at which a member first removed it from its log, or 0
 }
 
-// Incident is something that happened to a lease, a lock or a watch.
+// Incident is something that happened to a lease, a lock, a watch or a process.
 type Incident struct {
 	At     sim.Time
 	Record uint64
 	Kind   IncidentKind
-	Client sim.Host        // 0 for a lease
+	Host   sim.Host        // the client or the member; 0 for a lease
 	Key    string          // of the lock, of the watch, or the first one attached to the lease
-	Err    string          // that ended the watch
+	Err    string          // that ended the watch or the process
 	Task   client.TaskKind // tells a lock from an election
 
 	Lease lease.ID
 	TTL   int64
 	Keys  int // how many were attached
+}
+
+// Repeats reports whether the same has happened at another time.
+func (i *Incident) Repeats(other Incident) bool {
+	other.At, other.Record = i.At, i.Record
+	return *i == other
 }
 
 // IncidentKind says what an Incident is about.
@@ -71,6 +77,7 @@ const (
 	LeaseExpired IncidentKind = iota // the leader has proposed to revoke it
 	LockHeld                         // or an election was won
 	WatchCanceled
+	ProcessEnded // by itself, or it failed to start
 )
 
 type ledger struct {
@@ -128,10 +135,10 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 			r.Record = record
 		}
 	case client.Held:
-		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Client: h, Key: e.Text, Task: e.TaskKind})
+		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Host: h, Key: e.Text, Task: e.TaskKind})
 	case client.WatchEnded:
 		if h.IsClient() && e.Watch.Err != "" && e.Watch.ID > 0 {
-			l.note(Incident{At: at.Now, Record: record, Kind: WatchCanceled, Client: h, Key: e.Watch.Request.Key,
+			l.note(Incident{At: at.Now, Record: record, Kind: WatchCanceled, Host: h, Key: e.Watch.Request.Key,
 				Err: e.Watch.Err})
 		}
 	}
@@ -170,6 +177,8 @@ func (l *ledger) memberEvent(at *Moment, h sim.Host, e *etcd.Event, record uint6
 	switch {
 	case e.Kind == etcd.Applied:
 		l.applied(e, record)
+	case e.Kind == etcd.NotStarted, e.Kind == etcd.Crashed && e.Text != "" && !etcd.WasStopped(e.Text):
+		l.note(Incident{At: at.Now, Record: record, Kind: ProcessEnded, Host: h, Err: e.Text})
 	case e.Kind == etcd.LeaseExpired:
 		l.expired(at, at.member(h), lease.ID(e.Request), record)
 	case e.Kind == etcd.RaftEvent && (e.Raft.Kind == raft.ProposalAppended || e.Raft.Kind == raft.Appended):

@@ -20,7 +20,7 @@
 //	say      sentences, and the names and numbers in them
 //	status   whether the cluster can write now, why not, and what would repair it
 //	story    what has happened, as beats
-//	verdict  the answer to the user's experiment
 //	topic    what each view says about its own subject
+//	verdict  the answer to the user's experiment
 //	why      the explanations on Why cards and Raft cards
 package narrate

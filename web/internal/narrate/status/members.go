@@ -108,7 +108,7 @@ func (s *Status) membership() []raft.ID {
 func (s *Status) isStarting(m *etcd.Member) bool {
 	const maxEntries = 64 // so that a long backlog costs little
 	_, starting := s.w.Starting(s.host(m))
-	if starting || !runs(m) {
+	if starting || !runs(m) || m.Disk().Delays() || m.Node().Lead() != raft.None {
 		return starting
 	}
 	node := m.Node()

@@ -91,3 +91,6 @@ func (s *Status) Members() (all say.Sentence) {
 	}
 	return all
 }
+
+// HasNote reports whether Line has something to point out besides whether the cluster can write.
+func (s *Status) HasNote() bool { return !s.note().Or(s.sideEffect()).IsZero() }

@@ -63,8 +63,7 @@ func all(hosts say.Hosts, what claim.Quantity, value int) claim.Claim {
 }
 
 func (s *Status) repairNetwork(r *repair) {
-	rules := s.w.Network().Rules()
-	if slices.ContainsFunc(rules, func(x sim.Rule) bool { return x.Fate == sim.Drop }) {
+	if s.hasCut() {
 		r.add(say.That(claim.AtLeast(0, claim.BlockedLinks, 1), "Heal the network."), "heal")
 	}
 
@@ -92,13 +91,23 @@ func (s *Status) repairDisks(r *repair) {
 }
 
 func (s *Status) repairProcesses(r *repair) {
-	var paused, down, awaited, wiped say.Hosts
+	var awaited, wiped say.Hosts
+	down, paused := s.servers()
+	if s.w.Config().Hosts != "" { // The kubelet starts API servers.
+		down = 0
+	}
+	for _, c := range s.w.Clients() {
+		if s.w.Paused(c.Host) {
+			paused = paused.With(c.Host)
+		}
+	}
+
 	for _, id := range s.membership() {
 		h := say.HostOf(id)
 		switch m := s.member(h); {
 		case m.Up() && m.Paused():
 			paused = paused.With(h)
-		case m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
+		case m.Stopping(), m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
 			r.isManual = true
 		case m.Up(), s.isStarting(m):
 		case m.ID() == id:
@@ -116,7 +125,13 @@ func (s *Status) repairProcesses(r *repair) {
 		r.add(say.That(all(paused, claim.Paused, 1), "Resume %v.", paused), commandFor("resume %v", paused)...)
 	}
 	if down != 0 {
-		r.add(say.That(all(down, claim.Up, 0), "Restart %v.", down), commandFor("restart %v", down)...)
+		areDown := claim.Each(down.All(), func(h sim.Host) claim.Claim {
+			if h.IsServer() {
+				return claim.Lacks(h, claim.Serves)
+			}
+			return claim.Lacks(h, claim.Up)
+		})
+		r.add(say.That(areDown, "Restart %v.", down), commandFor("restart %v", down)...)
 	}
 	if awaited != 0 {
 		r.add(say.Plural(all(awaited, claim.Up, 0), awaited.Len(), "Start %v, which has been added but is not running.",
@@ -197,9 +212,11 @@ func (s *Status) freeSpace(r *repair, m *etcd.Member) {
 		return
 	}
 
-	if !hasRoom(store.SizeInUse(), quota) {
-		inUse := claim.AtLeast(h, claim.InUse, roomy(quota))
-		if !hasRoom(compactedSize(store), quota) {
+	// A file is larger than what is in use, so that has to be well below the quota.
+	target := quota / 4 * 3
+	if store.SizeInUse() >= target {
+		inUse := claim.AtLeast(h, claim.InUse, target)
+		if compactedSize(store) >= target {
 			r.add(say.That(inUse, "Delete keys that you do not need."), `del "" --prefix`)
 		}
 		r.add(say.That(inUse, "Compact the history."), compactAll)

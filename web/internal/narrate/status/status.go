@@ -192,14 +192,16 @@ func (s *Status) diagnoseLeader(leader *etcd.Member) (Condition, say.Hosts) {
 func (s *Status) isUnsettled(leader *etcd.Member, reached say.Hosts) bool {
 	node := leader.Node()
 	followers := s.among(reached, func(m *etcd.Member) bool {
-		return m.Node().Lead() == leader.ID() && m.Node().Term() == node.Term() && !m.Stopping()
+		follows := m.Node().Lead() == leader.ID() && m.Node().Term() == node.Term()
+		return follows && !m.Stopping() && !m.Disk().Stalled
 	})
 	// A member in a later term deposes the leader with its first reply, even over a link that works only one way.
 	rivals := s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool {
 		isHeard := !readings.Blocked(s.w, s.host(m), s.Leader) && !readings.InOtherCluster(leader, m)
 		return runs(m) && isHeard && m.Node().Term() > node.Term() && leader.Knows(m.ID())
 	})
-	return followers.Len() < s.Quorum || rivals != 0 || leader.Stopping() || node.Transferee() != raft.None
+	isLeaving := leader.Stopping() || node.Transferee() != raft.None || !reached.Has(s.Leader) // or has been removed
+	return followers.Len() < s.Quorum || rivals != 0 || isLeaving
 }
 
 // isFar reports whether a round trip between two members takes longer than the heartbeat interval.

@@ -27,7 +27,7 @@ func (s *Status) Line() say.Line {
 	}
 
 	line := s.WritesLine()
-	line.Detail = s.note().Or(line.Detail)
+	line.Detail = s.note().Or(line.Detail.And(s.sideEffect()))
 	return line
 }
 
@@ -37,7 +37,7 @@ func (s *Status) WritesLine() say.Line {
 	case Writable:
 		return s.writableLine()
 	case Unsettled:
-		return say.That(s.leads(), "%v leads term %d, but the members do not all agree on that yet.", s.Leader, s.Term).
+		return say.That(s.leads(), "%v is the leader for now, but the cluster has not settled yet.", s.Leader).
 			Warn()
 	case Slow:
 		return s.slowLine()
@@ -159,6 +159,11 @@ func (s *Status) noSpaceLine() say.Line {
 	largest := s.largestFile()
 	h, size, quota := s.host(largest), largest.Store().Size(), largest.Quota()
 	measured := claim.All{alarm, claim.Is(h, claim.FileSize, size), claim.Is(h, claim.Quota, quota)}
+	if size < quota && !hasRoom(size, quota) {
+		return say.That(alarm, "The NOSPACE alarm is on, so the cluster rejects writes.").Bad().
+			With(say.That(measured, "The file of %v is %v, which is close to its quota of %v.", h, say.Size(size),
+				say.Size(quota)))
+	}
 	if hasRoom(size, quota) {
 		return say.That(alarm, "The NOSPACE alarm is still on, so the cluster rejects writes.").Bad().
 			With(say.That(measured, "The file is only %v, but the alarm stays on until you disarm it.", say.Size(size)))
@@ -214,17 +219,18 @@ func (s *Status) leaderlessLine() say.Line {
 		return say.That(none, "There is no leader yet. The first member to time out will start an election.").Plain().
 			With(say.That(none, "Election timeouts are randomized, so two members rarely start at the same time."))
 	}
-	return say.That(none, "There is no leader, so writes have to wait.").Bad().
+	line := say.That(none, "There is no leader, so writes have to wait.").Bad()
+	if s.Voters == 1 {
+		return line
+	}
+	return line.
 		With(s.CountingVoters(say.That(s.Sized(), "A candidate needs votes from %d of the %d members.", s.Quorum, s.Voters)))
 }
 
-// StepsDown says what will end the leadership of a member that cannot reach a quorum.
+// StepsDown says what will end the leadership of a running member that cannot reach a quorum.
 func (s *Status) StepsDown(h sim.Host) say.Sentence {
 	const timeouts = 3 // The quorum check under way may still pass.
-	switch m := s.member(h); {
-	case m.Paused():
-		return say.That(claim.Has(h, claim.Paused), "It cannot notice anything until it is resumed.")
-	case InForce(s.w, rule.CheckQuorum):
+	if InForce(s.w, rule.CheckQuorum) {
 		follows := claim.Not{Claim: claim.All{claim.Has(h, claim.Up), claim.Is(h, claim.Role, raft.Leader)}}
 		return say.That(claim.After{Within: timeouts * pace.ElectionTimeout(s.w), Claim: follows},
 			"It steps down after an election timeout without a quorum.")

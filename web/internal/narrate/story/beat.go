@@ -46,7 +46,8 @@ const (
 	outdated // a message of an earlier term
 	elected
 	steppedDown
-	handedOver
+	handingOver
+	handoverFailed
 	followedLeader
 
 	requested

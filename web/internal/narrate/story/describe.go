@@ -132,8 +132,8 @@ func raftKind(e *raft.Event) (kind, bool) {
 		return snapshotSent, true
 	case raft.SnapshotRestored:
 		return snapshotRestored, true
-	case raft.HandedOver:
-		return handedOver, true
+	case raft.TransferStarted:
+		return handingOver, true
 	}
 	return 0, false
 }

@@ -19,8 +19,10 @@ type focus struct {
 	commands []command // with which it began
 	turn     turnFocus
 
-	election election // the latest that has been told
-	lagging  sim.Set  // members that have been said to miss entries, and not yet to have caught up
+	election   election // the latest that has been told
+	alarms     uint8    // a bit for each kind of alarm that has been said to be raised, and not to be disarmed
+	restoredAt uint64   // the record of the latest restore, after which terms start again
+	lagging    sim.Set  // members that have been said to miss entries, and not yet to have caught up
 
 	asked    int        // requests in this chapter
 	requests []followed // the latest that are followed

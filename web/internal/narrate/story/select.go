@@ -50,6 +50,10 @@ func (s *Story) readCommand(r *journal.Record) {
 		return
 	}
 
+	if foundsCluster(r.Command) {
+		f.restoredAt = r.Seq
+		f.election = election{}
+	}
 	given := command{Command: r.Command, turn: r.Turn, leader: r.Leader, refused: r.Kind == journal.Ineffective}
 	switch c := f.chapter; {
 	case stopsLoad(r.Command):
@@ -80,6 +84,12 @@ func (s *Story) startChapter(c *Chapter) {
 	if b := s.last(); b != nil && b.Began().At == c.At && stopsLoad(b.first().Command) {
 		b.chapter = c
 	}
+}
+
+func foundsCluster(c script.Command) bool {
+	start, _ := c.(script.Restart)
+	_, restores := c.(script.SnapshotRestore)
+	return restores || start.Force
 }
 
 func stopsLoad(c script.Command) bool {
@@ -263,7 +273,7 @@ func (s *Story) readMember(r *journal.Record) {
 		t.number = uint64(e.Revision)
 		s.tell(r, t, 0, 0)
 	case etcd.AlarmRaised, etcd.AlarmCleared:
-		s.tell(r, t, 0, 0)
+		s.readAlarm(r, t)
 	case etcd.LeaseExpired:
 		if f.apiServers == 0 || slices.Contains(f.leases, e.Request) { // API servers' leases expire all the time.
 			s.tell(r, t, r.Where, f.unlessLoaded(e.Request))
@@ -273,5 +283,18 @@ func (s *Story) readMember(r *journal.Record) {
 	case etcd.NotStarted, etcd.DefragFailed, etcd.HashesDiffer:
 		t.other = r.Where
 		s.tell(r, t, r.Where, 0)
+	}
+}
+
+// readAlarm tells only when an alarm comes on or goes off. Every rejected write raises it again, on every member.
+func (s *Story) readAlarm(r *journal.Record, t topic) {
+	f := &s.focus
+	alarms := f.alarms | 1<<r.Member.Alarm
+	if r.Member.Kind == etcd.AlarmCleared {
+		alarms = 0
+	}
+	if r.Where == r.Leader && alarms != f.alarms {
+		f.alarms = alarms
+		s.tell(r, t, 0, r.Seq)
 	}
 }

@@ -37,7 +37,15 @@ func (s *Story) readElection(r *journal.Record) {
 	case raft.VoteGranted, raft.VoteRefused:
 		s.readVote(r)
 	case raft.VoteIgnored:
-		s.tell(r, topic{kind: ignored, other: peerOf(e), variant: uint8(e.From)}, r.Where, 0)
+		if s.hasCampaigned(peerOf(e)) {
+			s.tell(r, topic{kind: ignored, other: peerOf(e), variant: uint8(e.From)}, r.Where, 0)
+		}
+	case raft.TransferStarted:
+		tell(handingOver)
+	case raft.TransferAborted:
+		if e.Why == raft.WhyTimeout {
+			tell(handoverFailed)
+		}
 	case raft.StaleIgnored:
 		if e.Message == raft.MsgApp || e.Message == raft.MsgHeartbeat || e.Message == raft.MsgVote {
 			tell(outdated)
@@ -72,11 +80,22 @@ func (s *Story) readVote(r *journal.Record) {
 		return
 	}
 
+	// A pre-vote changes nothing, so its answer is worth telling only if it explains why a member cannot win.
+	if e.Pre && (e.Why != raft.WhyLogBehind || !s.hasCampaigned(peerOf(e))) {
+		return
+	}
 	decides := !e.Pre && e.Term > f.election.term
 	overtaken := f.turn.received == nil || f.turn.received.Sent < f.election.at
 	if decides || e.Kind == raft.VoteRefused && (e.Why != raft.WhyAlreadyVoted || !overtaken) {
 		s.tell(r, topic{kind: voted, number: uint64(e.Term)}, r.Where, uint64(e.Peer))
 	}
+}
+
+// hasCampaigned reports whether the chapter has said that a member campaigns. An answer to it makes no sense otherwise.
+func (s *Story) hasCampaigned(h sim.Host) bool {
+	return slices.ContainsFunc(s.beats[max(0, len(s.beats)-repeatReach):], func(b Beat) bool {
+		return b.chapter == s.focus.chapter && b.topic.kind == campaigned && b.subjects().Has(h)
+	})
 }
 
 // otherVote returns the part in which a voter has already voted for another candidate of the same term, or nil.
@@ -89,7 +108,8 @@ func (s *Story) otherVote(r *journal.Record) *part {
 	for _, b := range slices.Backward(s.beats[max(0, len(s.beats)-repeatReach):]) {
 		for i := range b.parts {
 			p, other := &b.parts[i], &b.parts[i].Member.Raft
-			if b.topic.kind == voted && p.Where == r.Where && isVote(other) && other.Term == e.Term && other.Peer != e.Peer {
+			isOwn := b.topic.kind == voted && p.Where == r.Where && p.Seq > s.focus.restoredAt
+			if isOwn && isVote(other) && other.Term == e.Term && other.Peer != e.Peer {
 				return p
 			}
 		}

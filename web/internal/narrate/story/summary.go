@@ -220,15 +220,12 @@ func (s *summary) sentence(b *Beat) say.Sentence {
 
 // commandSentence says what a command does, where no later beat says it better.
 func commandSentence(p *part, line say.Line) say.Sentence {
-	gave := claim.Gave{At: p.At, Command: p.Command}
 	if p.Kind == journal.Ineffective {
 		return say.Sentence{}
 	}
 	switch c := p.Command.(type) {
-	case script.Split, script.Heal, script.Cut, script.ControllerAdd, script.Watch:
+	case script.Split, script.Heal, script.Cut, script.ControllerAdd, script.ControlPlaneStart, script.Watch:
 		return line.Text
-	case script.ControlPlaneStart:
-		return say.That(gave, "An API server and the controllers start.")
 	case script.Disk:
 		h := hostOf(c.Member)
 		switch {

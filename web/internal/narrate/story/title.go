@@ -172,7 +172,7 @@ func diskPhrase(gave claim.Claim, state script.DiskState, hosts say.Hosts) say.S
 
 func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentence {
 	hasCenter := common.Len() == 1 // Each link has the same machine at one end.
-	switch a.commands[0].Command.(type) {
+	switch c := a.commands[0].Command.(type) {
 	case script.Split:
 		return say.That(gave, "partitioned the network")
 	case script.Heal:
@@ -182,6 +182,9 @@ func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentenc
 	case script.Cut:
 		if hasCenter {
 			return say.That(gave, "disconnected %v from %v", common, hosts&^common)
+		}
+		if !c.Both && len(a.commands) == 1 {
+			return say.That(gave, "blocked messages from %v to %v", hostOf(c.From), hostOf(c.To))
 		}
 		return say.That(gave, "blocked messages between %v", hosts)
 	case script.Mend:
@@ -223,7 +226,7 @@ func (a action) onSimulator(gave claim.Claim) say.Sentence {
 	case script.Load:
 		return say.That(gave, "started a load")
 	case script.SnapshotRestore:
-		return say.That(gave, "restored a backup")
+		return say.That(gave, "ran a restore")
 	case script.ControlPlaneStart, script.ServerAdd, script.ControllerAdd:
 		return say.That(gave, "started Kubernetes components")
 	}
@@ -251,7 +254,7 @@ func callPhrase(gave claim.Claim, call api.Call) say.Sentence {
 	case api.Put:
 		return say.That(gave, "sent the write %s", Pair(c))
 	case api.Range:
-		return say.That(gave, "asked for %s", keys(c.Key, c.End))
+		return say.That(gave, "asked for %s", read(c))
 	case api.DeleteRange:
 		return say.That(gave, "asked to delete %s", keys(c.Key, c.End))
 	case api.Txn:

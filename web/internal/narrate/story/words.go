@@ -46,7 +46,8 @@ func (b *Beat) Line(w *world.World) say.Line {
 			With(say.That(sends, "Each one that arrives resets a follower's election timer."))
 	case timePassed:
 		return say.That(claim.Always{}, "Time passes").Plain()
-	case campaigned, voted, votedTwice, ignored, outdated, elected, steppedDown, followedLeader, handedOver:
+	case campaigned, voted, votedTwice, ignored, outdated, elected, steppedDown, followedLeader, handingOver,
+		handoverFailed:
 		return b.electionLine(w)
 	case forwarded, proposed, appended, withheld, committed, replicated, learnedCommit, reconfigured:
 		return b.replicationLine(w)
@@ -64,9 +65,9 @@ func (p *part) before(claims ...claim.Claim) claim.Claim {
 }
 
 // leaves is after for the state in which a Raft event leaves its member. The record alone has to do if the member has
-// crashed by the end of the turn, as it does with a full disk, or if it need not adopt the term of a message.
+// moved on by the end of the turn, or if it need not adopt the term of a message.
 func (p *part) leaves(claims ...claim.Claim) claim.Claim {
-	excuse := claim.Any{p.after(claim.Lacks(p.Where, claim.Up)), claim.Not{Claim: claim.Always{rule.TermStepDown}}}
+	excuse := claim.Any{claim.Superseded{Seq: p.Seq}, claim.Not{Claim: claim.Always{rule.TermStepDown}}}
 	return claim.Any{p.after(claims...), claim.All{p.recorded(p.Member.Raft.Kind), excuse}}
 }
 

@@ -110,7 +110,7 @@ func (b *Beat) Brief(w *world.World) say.Sentence {
 
 func resultText(w *world.World, op *client.Operation) string {
 	if w.Preset().Textbook && op.Request.Changes() { // The Raft paper has neither revisions nor gRPC.
-		return ""
+		return map[client.Outcome]string{client.Acknowledged: "OK"}[op.Outcome]
 	}
 	return tr.Of(op.ResultText())
 }
@@ -121,19 +121,26 @@ func (b *Beat) responseLine(w *world.World) say.Line {
 	answered := p.after(Answered(op))
 	detail := say.Quote(answered, tr.Clip(resultText(w, op), maxQuote))
 
+	name, asked := Subject(op)
+	named := claim.All{answered, p.after(asked)}
 	switch _, rejection := op.Rejection(); {
 	case b.topic.kind == backgroundRequest:
 		return say.That(answered, "%v makes its next background request", p.Where).Plain().
 			With(say.Quote(answered, tr.Clip(readings.Asked(op), maxQuote)))
+	case op.Outcome == client.Acknowledged && op.Call < b.chapter.At: // It belongs to an earlier action.
+		return say.That(named, "%s succeeds", name).Good().With(detail)
 	case op.Outcome == client.Acknowledged:
 		return say.That(answered, "%v gets its response", p.Where).Good().With(detail)
 	case rejection != "":
 		detail = say.That(answered, "Every TLS handshake failed, so it was never sent.")
 	case op.Reported() == client.Indeterminate && op.Request.Changes():
-		return say.That(answered, "%v's write has an unknown outcome", p.Where).Bad().
-			With(say.That(answered, "The client cannot tell whether it was stored."))
+		detail = say.That(answered, "%v cannot tell whether it was stored.", p.Where)
+		if HasTimedOut(op) {
+			return say.That(named, "%s times out", name).Bad().With(detail)
+		}
+		return say.That(named, "%s ends with an error", name).Bad().With(detail)
 	}
-	return say.That(answered, "%v's request fails", p.Where).Bad().With(detail)
+	return say.That(named, "%s fails", name).Bad().With(detail)
 }
 
 func (b *Beat) watchLine() say.Line {

@@ -55,13 +55,19 @@ func commandLine(p *part) say.Line {
 		return say.That(gave, "A client joins the election “%s”", Key(c.Name)).Plain()
 	case script.Kubectl:
 		return say.That(gave, "kubectl starts").Plain().With(say.Quote(gave, typed))
+	case script.ControlPlaneStart:
+		return say.That(gave, "An API server and the controllers start").Plain()
+	case script.Duplicate:
+		return say.That(gave, "A message is duplicated").Plain()
+	case script.Delay:
+		return say.That(gave, "A message is delayed").Plain()
 	case script.Deliver:
 		return say.That(gave, "The message is delivered").Plain()
 	case script.Wipe:
 		gave.Hosts = sim.Set(hostsOf(c.Member))
 		return say.That(gave, "The data of %v is deleted", hostOf(c.Member)).Bad()
 	case script.SnapshotRestore:
-		return say.That(gave, "etcdutl restores the backup %s", readings.Key(c.File)).Plain()
+		return say.That(gave, "etcdutl starts to restore %s", readings.Key(c.File)).Plain()
 	case script.Load:
 		if c.Off() {
 			return say.That(gave, "The background load stops").Plain()
@@ -105,6 +111,8 @@ func consequence(p *part, gave claim.Gave) say.Sentence {
 	switch c := p.Command.(type) {
 	case script.ServerAdd:
 		return say.That(gave, "It lists every object from etcd, then watches for changes.")
+	case script.SwitchRule:
+		return say.That(gave, "The rule is: %s", tr.Lookup(c.Rule.Text().Sentence))
 	case script.ExpireCert:
 		return say.That(gave, "Connections that are already open keep working. New ones that check this certificate fail.")
 	case script.Crash:

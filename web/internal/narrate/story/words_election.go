@@ -30,9 +30,9 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		line := say.Plural(happened, n, "%v ignores %v's request for votes", "%v ignore %v's request for votes", names, peer).
 			Plain()
 		if e.From == raft.Leader {
-			return line.With(say.That(p.before(claim.Has(p.Where, claim.Leads)), "It is the leader itself."))
+			return line.With(say.That(p.leaves(claim.Has(p.Where, claim.Leads)), "It is the leader itself."))
 		}
-		return line.With(say.That(p.before(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
+		return line.With(say.That(p.leaves(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
 			"A member that has just heard from a leader does not vote."))
 	case outdated:
 		isOver := b.each(func(p *part) claim.Claim { return p.before(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
@@ -42,8 +42,10 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		return electedLine(w, p)
 	case steppedDown:
 		return say.That(p.before(claim.Has(p.Where, claim.Leads)), "%v steps down", p.Where).Plain().With(p.whyStepsDown())
-	case handedOver:
-		return say.That(happened, "%v hands over leadership to %v", p.Where, peer).Plain()
+	case handingOver:
+		return say.That(happened, "%v starts to hand over leadership to %v", p.Where, peer).Plain()
+	case handoverFailed:
+		return say.That(happened, "The handover to %v times out", peer).Bad()
 	}
 	follows := b.each(func(p *part) claim.Claim {
 		return p.leaves(claim.Is(p.Where, claim.Follows, peer), claim.Is(p.Where, claim.Term, e.Term))
@@ -124,8 +126,12 @@ func (b *Beat) voteLine() say.Line {
 
 	refusals = refusals.where(func(p *part) bool { return p.Member.Raft.Peer == e.Peer })
 	names := refusals.subjects()
-	clauses = append(clauses, say.Plural(refusals.inRaft(), names.Len(), "%v refuses to vote for %v",
-		"%v refuse to vote for %v", names, peerOf(e)))
+	refuse := say.Plural(refusals.inRaft(), names.Len(), "%v refuses to vote for %v", "%v refuse to vote for %v", names,
+		peerOf(e))
+	if e.Pre {
+		refuse = say.That(refusals.inRaft(), "%v would not vote for %v", names, peerOf(e))
+	}
+	clauses = append(clauses, refuse)
 	line := say.Clauses(clauses).Plain()
 	for _, alike := range refusals.byRaft(func(e *raft.Event) uint64 { return uint64(e.Why) }) {
 		line = line.With(alike.whyRefuse())

@@ -46,7 +46,8 @@ func (b *Beat) replicationLine(w *world.World) say.Line {
 	if e.Against > 0 { // Both the old and the new voters need a quorum for a moment.
 		return line
 	}
-	return line.With(say.That(p.recorded(e.Kind, int64(e.Need), int64(e.Have)), "The quorum is now %d of %d.", int(e.Need),
+	return line.With(say.That(p.recorded(e.Kind, int64(e.Need), int64(e.Have)),
+		"A quorum is %d of the %d voting members.", int(e.Need),
 		int(e.Have)))
 }
 

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"slices"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
@@ -34,7 +36,7 @@ func Result(op *client.Operation) say.Sentence {
 		}
 		value := reply.KVs[0].Value
 		returned := claim.Answered{Request: op.Request.ID, Outcome: client.Acknowledged, Value: value}
-		return say.That(returned, "The read returns %s.", readings.Returned(value))
+		return say.That(returned, "The read returns “%s”.", readings.Returned(value))
 	}
 	return say.Sentence{}
 }
@@ -42,4 +44,18 @@ func Result(op *client.Operation) say.Sentence {
 // Failure quotes the error of an operation.
 func Failure(op *client.Operation) say.Sentence {
 	return say.That(Answered(op), "The error is “%s”.", tr.Clip(op.Err, maxQuote))
+}
+
+// Meaning explains an error whose text does not say what to do about it.
+func Meaning(op *client.Operation) say.Sentence {
+	if op.Err != api.ErrUnhealthy {
+		return say.Sentence{}
+	}
+	return say.That(Answered(op), "etcd changes its membership only when enough members have been connected for 5 s.")
+}
+
+// HasTimedOut reports whether an operation has ended because the client, or its member, had waited long enough.
+func HasTimedOut(op *client.Operation) bool {
+	timeouts := []string{api.ErrDeadline, api.ErrTimeout, api.ErrTimeoutLeaderFailure, api.ErrTimeoutConnection}
+	return slices.Contains(timeouts, op.Err)
 }

@@ -7,30 +7,35 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// losses says which leases, locks and watches have ended against their owners' will, newest first.
+// losses says which leases, locks, watches and processes have ended against their owners' will, newest first.
 func (j *judge) losses() (findings []Finding) {
 	incidents := j.w.Observer().Incidents()
 	for i := range slices.Backward(incidents) {
 		x := &incidents[i]
 		var line say.Line
 		switch {
-		case !j.isInExperiment(x.At):
+		case !j.isInExperiment(x.At), slices.ContainsFunc(incidents[i+1:], x.Repeats):
 		case x.Kind == observer.LeaseExpired:
 			line = j.leaseLine(x)
+		case x.Kind == observer.ProcessEnded:
+			line = j.endedLine(x)
 		case x.Kind == observer.WatchCanceled:
 			line = watchLine(x)
 		case x.At >= j.experiment.Acted:
 			line = j.heldLine(x)
 		}
 		if !line.IsZero() {
-			findings = append(findings, Finding{Line: line, Record: x.Record})
+			findings = append(findings, Finding{Line: line, Record: x.Record, isLatest: x.At >= j.experiment.Acted})
 		}
 	}
 	return findings
@@ -54,12 +59,12 @@ func (j *judge) heldLine(x *observer.Incident) say.Line {
 		return say.Line{}
 	}
 	holds := claim.All{held(x), claim.HasKey{Member: h, Key: x.Key}}
-	return say.That(holds, "%v holds %s", x.Client, story.Prize(x.Task, x.Key)).Good().
+	return say.That(holds, "%v holds %s", x.Host, story.Prize(x.Task, x.Key)).Good().
 		With(say.That(holds, "It keeps it until it lets go, or its lease expires."))
 }
 
 func held(x *observer.Incident) claim.Claim {
-	return claim.Recorded{Seq: x.Record, Kind: client.Held, Hosts: []sim.Host{x.Client}, Text: x.Key}
+	return claim.Recorded{Seq: x.Record, Kind: client.Held, Hosts: []sim.Host{x.Host}, Text: x.Key}
 }
 
 // leaseLine says nothing until the revocation has been applied, because a new leader would give the lease more time.
@@ -98,13 +103,13 @@ func (j *judge) lockLine(x *observer.Incident, expired claim.Claim) say.Line {
 	if i < 0 {
 		return say.That(expired, "A client lost its place in the queue for “%s”", story.LockName(x.Key)).Bad()
 	}
-	return say.That(claim.All{expired, held(&incidents[i])}, "%v has lost %s", incidents[i].Client,
+	return say.That(claim.All{expired, held(&incidents[i])}, "%v has lost %s", incidents[i].Host,
 		story.Prize(incidents[i].Task, x.Key)).Bad()
 }
 
 func watchLine(x *observer.Incident) say.Line {
-	canceled := claim.Canceled{Client: x.Client, Key: x.Key, Err: x.Err}
-	line := say.That(canceled, "%v's watch on %s was canceled", x.Client, story.Key(x.Key)).Warn()
+	canceled := claim.Canceled{Client: x.Host, Key: x.Key, Err: x.Err}
+	line := say.That(canceled, "%v's watch on %s was canceled", x.Host, story.Key(x.Key)).Warn()
 	switch x.Err {
 	case api.ErrCompacted:
 		return line.With(say.That(canceled, "It needed history that had been compacted, so it has to read the keys again."))
@@ -112,4 +117,18 @@ func watchLine(x *observer.Incident) say.Line {
 		return line.With(say.That(canceled, "Its member had no leader. The client has to start a new watch."))
 	}
 	return line.With(say.Quote(canceled, x.Err))
+}
+
+// endedLine is for a member that has exited by itself, for as long as it stays down.
+func (j *judge) endedLine(x *observer.Incident) say.Line {
+	const maxLength = 160
+	if j.w.Members()[x.Host.Number()-1].Up() {
+		return say.Line{}
+	}
+	ended := claim.All{claim.Lacks(x.Host, claim.Up),
+		claim.Recorded{Seq: x.Record, Kind: journal.AtMember, Hosts: []sim.Host{x.Host}, Text: x.Err}}
+	if etcd.WasRemoved(x.Err) {
+		return say.That(ended, "%v has shut down, because it is no longer a member", x.Host).Plain()
+	}
+	return say.That(ended, "%v has exited by itself", x.Host).Bad().With(say.Quote(ended, tr.Clip(x.Err, maxLength)))
 }

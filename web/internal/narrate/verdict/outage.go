@@ -43,7 +43,7 @@ func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
 	}
 	outages := j.outages(max(since, j.since))
 	if !j.now.CanWrite() || len(outages) == 0 || line.Tone != wire.Plain {
-		return line, j.now.CanWrite() && isRepaired && line.Tone == wire.Plain
+		return line, j.now.CanWrite() && isRepaired && line.Tone == wire.Plain && !j.now.HasNote()
 	}
 
 	var stopped claim.Outages
@@ -54,6 +54,10 @@ func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
 	text := say.That(stopped, "Writes stopped for %v.", say.Span(stopped.Total))
 	if len(outages) > 1 {
 		text = say.That(stopped, "Writes stopped %d times, for %v in all.", len(outages), say.Span(stopped.Total))
+	}
+	if outages[0].From+outages[0].Lasted < j.experiment.Acted { // The repair must not seem to have caused it.
+		text = say.That(stopped, "Earlier, writes stopped for %v.", say.Span(stopped.Total))
+		return line.Text.Plain().With(text).With(j.nothingLost()), false
 	}
 	if j.now.HasMinority() { // Which side can write is what a partition is about.
 		return line.Text.Plain().With(text).With(line.Detail), false

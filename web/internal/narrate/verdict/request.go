@@ -5,43 +5,59 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
-	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
-// notableSize is the size from which somebody who deletes keys is probably trying to free space.
-const notableSize = 100 << 10
+// requests answers each command that is still waiting, or has ended since the latest action. What became of a write is
+// said elsewhere.
+func (j *judge) requests() (findings []Finding) {
+	var answered []uint64 // commands, of which some make several requests
+	for i := range slices.Backward(j.ledger) {
+		r := &j.ledger[i]
+		op := &r.Operation
+		isOld := op.Outcome != client.Waiting && op.Return < j.experiment.Acted
+		if op.Purpose.External || op.Call < j.since || isOld || j.isOnItsWay(r) {
+			continue
+		}
+		// A command that defragments every member goes on after a failure, which must not be lost behind the successes.
+		if slices.Contains(answered, op.Purpose.Task) && op.Outcome == client.Acknowledged {
+			continue
+		}
 
-// lastRequest answers the latest action, if that was a request. What became of a write is said elsewhere.
-func (j *judge) lastRequest() []Finding {
-	requests := j.w.Observer().Requests()
-	if len(requests) == 0 {
-		return nil
+		answered = append(answered, op.Purpose.Task)
+		if line := j.resultLine(op); !line.IsZero() {
+			findings = append(findings, j.finding(line, r))
+		}
 	}
-	r := &requests[len(requests)-1]
-	op := &r.Operation
-	if op.Purpose.External || op.Call < max(j.experiment.Acted, j.since) || op.Outcome == client.Waiting {
-		return nil
-	}
+	return findings
+}
 
-	line := j.resultLine(op)
-	if line.IsZero() {
-		return nil
-	}
-	return []Finding{{Line: line, Record: r.Record}}
+func (j *judge) finding(line say.Line, r *observer.Request) Finding {
+	return Finding{Line: line, Record: r.Record, isRequest: true, isLatest: r.Operation.Call >= j.experiment.Acted}
 }
 
 func (j *judge) resultLine(op *client.Operation) say.Line {
-	if op.Outcome != client.Acknowledged {
-		if isKeyWrite(op) {
-			return say.Line{}
-		}
-		return say.That(story.Answered(op), "%v's request failed", op.Request.Client).Bad().With(story.Failure(op))
+	name, asked := story.Subject(op)
+	ended := claim.All{asked, story.Answered(op)}
+	switch {
+	case op.Outcome == client.Acknowledged:
+		return j.successLine(op)
+	case isKeyWrite(op):
+		return say.Line{}
+	case op.Outcome == client.Waiting:
+		return say.That(ended, "%s is still waiting for an answer", name).Warn().With(j.holdUp(op))
+	case op.Reported() == client.Indeterminate && !op.Request.Reads():
+		return say.That(ended, "%s got no answer", name).Warn().With(say.That(ended, "It may still have taken effect."))
 	}
+	return say.That(ended, "%s failed", name).Bad().With(story.Failure(op)).With(story.Meaning(op))
+}
 
+func (j *judge) successLine(op *client.Operation) say.Line {
 	switch call := op.Request.Call.(type) {
 	case api.DeleteRange:
 		return j.afterDelete(op)
@@ -49,12 +65,20 @@ func (j *judge) resultLine(op *client.Operation) say.Line {
 		return j.afterCompaction(op, call.Revision)
 	case api.Defragment:
 		return j.afterDefragmentation(op)
-	case api.Range:
-		if op.Purpose.Part != 0 { // A lock and a health check read keys of their own.
+	case api.Alarm:
+		return j.afterDisarming(op, call)
+	case api.Snapshot:
+		revision := op.Response.Header.Revision
+		return say.That(story.Answered(op, revision), "The backup is saved, with the data of revision %d", revision).Good()
+	case api.MemberAdd, api.MemberRemove, api.MemberPromote, api.MoveLeader:
+		name, asked := story.Subject(op)
+		return say.That(claim.All{asked, story.Answered(op)}, "%s succeeded", name).Good().With(j.now.QuorumRule())
+	case api.Range, api.LeaseGrant:
+		if op.Purpose.Part != 0 { // A lock and a health check make these for themselves.
 			return say.Line{}
 		}
 		line := story.Result(op).Plain()
-		if call.Serializable {
+		if api.Serializable(call) {
 			return line.With(say.That(story.Answered(op), "It was serializable: the member answered from its own data, "+
 				"which may be out of date."))
 		}
@@ -63,62 +87,29 @@ func (j *judge) resultLine(op *client.Operation) say.Line {
 	return say.Line{}
 }
 
-// file is the database of a running member.
-type file struct {
-	*etcd.Member
-	host sim.Host
-}
-
-func (f file) size() say.Size { return say.Size(f.Store().Size()) }
-
-func (f file) measured() claim.Claim { return claim.Is(f.host, claim.FileSize, f.size()) }
-
-// fileOf returns the database of the member that has answered a request, if it is still running.
-func (j *judge) fileOf(op *client.Operation) (file, bool) {
-	m := j.w.Members()[op.Endpoint.Number()-1]
-	return file{m, op.Endpoint}, m.Up()
-}
-
-func (j *judge) afterDelete(op *client.Operation) say.Line {
-	f, isUp := j.fileOf(op)
-	reply, _ := op.Response.Body.(api.DeleteReply)
-	revision := op.Response.Header.Revision
-	if !isUp || reply.Deleted == 0 || f.size() < notableSize || f.Store().CompactRevision() >= revision {
-		return say.Line{}
+// holdUp says why a request gets no answer, if the member that it went to is the reason. The headline covers the rest.
+func (j *judge) holdUp(op *client.Operation) say.Sentence {
+	by, to := op.Request.Client, op.Endpoint
+	sent := claim.RoutedTo{Request: op.Request.ID, Member: to}
+	if to == 0 {
+		return say.That(claim.All{sent, story.Answered(op)}, "%v cannot connect to a member.", by)
 	}
-	kept := claim.All{story.Answered(op, revision), claim.AtMost(f.host, claim.Compacted, revision-1)}
-	return say.That(f.measured(), "The database file is still %v", f.size()).Warn().
-		With(say.That(kept, "etcd keeps deleted values as history. Compact to drop them, then defragment to shrink "+
-			"the file."))
-}
+	unlinked := func(a, b sim.Host) claim.Claim {
+		return claim.Any{claim.Lacks(a, claim.Reaches).For(int64(b)), claim.Lacks(b, claim.Reaches).For(int64(a))}
+	}
+	isUnlinked := func(a, b sim.Host) bool { return readings.Blocked(j.w, a, b) || readings.Blocked(j.w, b, a) }
 
-func (j *judge) afterCompaction(op *client.Operation, revision int64) say.Line {
-	f, isUp := j.fileOf(op)
-	if !isUp || f.Store().CompactRevision() < revision {
-		return say.Line{}
+	switch m, leader := j.w.Members()[to.Number()-1], j.now.Leader; {
+	case !m.Up():
+	case isUnlinked(by, to):
+		return say.That(claim.All{sent, unlinked(by, to)}, "The link between %v and %v is cut.", by, to)
+	case m.Paused():
+		return say.That(claim.All{sent, claim.Has(to, claim.Paused)}, "It was sent to %v, which is paused.", to)
+	case m.Disk().Stalled:
+		return say.That(claim.All{sent, claim.Has(to, claim.DiskStalled)}, "It was sent to %v, whose disk has stalled.", to)
+	case leader != 0 && leader != to && isUnlinked(to, leader):
+		return say.That(claim.All{sent, claim.Is(0, claim.Leader, leader), unlinked(to, leader)},
+			"It was sent to %v, which is cut off from the leader.", to)
 	}
-	line := say.That(claim.AtLeast(f.host, claim.Compacted, revision), "Revisions before %d can no longer be read",
-		revision).Good()
-	if f.size() < notableSize {
-		return line
-	}
-	return line.With(say.That(f.measured(), "The file is still %v. Compaction frees pages inside it, and only "+
-		"defragmenting gives them back.", f.size()))
-}
-
-func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
-	f, isUp := j.fileOf(op)
-	if !isUp {
-		return say.Line{}
-	}
-	line := say.That(claim.All{story.Answered(op), f.measured()}, "The file of %v is now %v", f.host, f.size()).Good()
-	i := slices.IndexFunc(j.w.Members(), func(m *etcd.Member) bool {
-		return m.Up() && m.Store().Size() > 2*int64(f.size())
-	})
-	if i < 0 {
-		return line
-	}
-	larger := file{j.w.Members()[i], sim.Member(i + 1)}
-	return line.With(say.That(larger.measured(), "Each member has its own, and that of %v is still %v.", larger.host,
-		larger.size()))
+	return say.Sentence{}
 }

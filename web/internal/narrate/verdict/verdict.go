@@ -8,6 +8,7 @@ package verdict
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -33,9 +34,10 @@ type Verdict struct {
 // Finding is what became of a request, a lease, a lock or a watch.
 type Finding struct {
 	say.Line
-	Record uint64 // that explains it
+	Record uint64 // that explains it, or 0
 
-	isWrite bool
+	isRequest bool
+	isLatest  bool // it is about the latest action, and so comes first
 }
 
 // judge makes one verdict.
@@ -43,13 +45,14 @@ type judge struct {
 	w          *world.World
 	now        *status.Status
 	experiment observer.Experiment
+	ledger     []observer.Request
 	since      sim.Time // before which nothing is the user's doing
 }
 
 // Of returns the verdict on the experiment that a world is in. What was asked before an instant is left out, because it
 // only set up the run.
 func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
-	j := &judge{w: w, now: now, experiment: w.Observer().Experiment(), since: since}
+	j := &judge{w: w, now: now, experiment: w.Observer().Experiment(), ledger: requestsOf(w), since: since}
 	v := &Verdict{}
 	if !now.IsChanging() {
 		v.Repair = now.Repair()
@@ -59,20 +62,19 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 		return v
 	}
 
-	v.Findings = slices.Concat(j.lastRequest(), j.writes(), j.losses())
-	order.Stable(v.Findings, func(a, b Finding) int { return urgency(b.Tone) - urgency(a.Tone) })
+	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.writes(), j.losses(), j.load(v.Repair.IsZero()))
+	order.Stable(v.Findings, func(a, b Finding) int { return b.urgency() - a.urgency() })
 	v.Findings = v.Findings[:min(len(v.Findings), maxFindings)]
 	return v
 }
 
-func urgency(tone wire.Tone) int {
-	switch tone {
-	case wire.Bad:
-		return 2
-	case wire.Warn:
-		return 1
+func (f *Finding) urgency() int {
+	const ofLatest = 3
+	urgency := map[wire.Tone]int{wire.Bad: 2, wire.Warn: 1}[f.Tone]
+	if f.isLatest {
+		return urgency + ofLatest
 	}
-	return 0
+	return urgency
 }
 
 // Lead returns the one line to show where there is no room for more.
@@ -84,7 +86,7 @@ func (v *Verdict) Lead() say.Line {
 	switch {
 	case v.IsRoutine, first.Tone == wire.Bad && v.Headline.Tone != wire.Bad:
 		return first.Line
-	case first.isWrite:
+	case first.isRequest:
 		return say.Line{Text: v.Headline.Text, Detail: first.Text, Tone: v.Headline.Tone}
 	}
 	return v.Headline
@@ -92,3 +94,19 @@ func (v *Verdict) Lead() say.Line {
 
 // isInExperiment reports whether something that happened at an instant is part of the verdict.
 func (j *judge) isInExperiment(at sim.Time) bool { return at >= max(j.experiment.Began, j.since) }
+
+// requestsOf returns the user's requests. Only its client knows where a waiting one has been sent in the meantime.
+func requestsOf(w *world.World) []observer.Request {
+	requests := slices.Clone(w.Observer().Requests())
+	for i := range requests {
+		op := &requests[i].Operation
+		if op.Outcome != client.Waiting {
+			continue
+		}
+		open := w.Clients()[op.Request.Client.Number()-1].Open()
+		if k := slices.IndexFunc(open, func(x client.Operation) bool { return x.Request == op.Request }); k >= 0 {
+			*op = open[k]
+		}
+	}
+	return requests
+}

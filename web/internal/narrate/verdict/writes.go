@@ -13,7 +13,6 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
 
@@ -28,9 +27,8 @@ const maxSaved = 2
 // writes says what became of the experiment's writes, newest first.
 func (j *judge) writes() (findings []Finding) {
 	var successes []write
-	requests := j.w.Observer().Requests()
-	for i := range slices.Backward(requests) {
-		r := &requests[i]
+	for i := range slices.Backward(j.ledger) {
+		r := &j.ledger[i]
 		op := &r.Operation
 		isCurrent := j.isInExperiment(op.Call)
 		if !isKeyWrite(op) || !isCurrent && !(j.experiment.Rewound && r.Changed) || j.isOnItsWay(r) {
@@ -49,7 +47,7 @@ func (j *judge) writes() (findings []Finding) {
 				continue
 			}
 		}
-		findings = append(findings, Finding{Line: j.writeLine(x), Record: r.Record, isWrite: true})
+		findings = append(findings, j.finding(j.writeLine(x), r))
 	}
 
 	if len(successes) > maxSaved {
@@ -62,7 +60,7 @@ func earlierLine(successes []write) say.Line {
 	var areSaved claim.All
 	var names []string
 	for _, x := range slices.Backward(successes) {
-		name, asked := subject(&x.Operation)
+		name, asked := story.Subject(&x.Operation)
 		names = append(names, name)
 		areSaved = append(areSaved, asked, claim.Saved{Request: x.Operation.Request.ID, Revision: x.Revision})
 	}
@@ -77,24 +75,10 @@ func (j *judge) isOnItsWay(r *observer.Request) bool {
 	return op.Outcome == client.Waiting && !isOverdue && (!j.now.CannotWrite() || op.Purpose.External)
 }
 
-// subject names a write at the start of a sentence, and claims that it is such a write.
-func subject(op *client.Operation) (string, claim.Claim) {
-	key := readings.FirstKey(op.Request.Call)
-	asked := claim.Asked{Request: op.Request.ID, Client: op.Request.Client, Key: key}
-	switch call := op.Request.Call.(type) {
-	case api.Put:
-		asked.Value = call.Value
-		return story.Pair(call), asked
-	case api.DeleteRange:
-		return tr.T("The deletion of %s", story.Key(key)), asked
-	}
-	return tr.T("The transaction on %s", story.Key(key)), asked
-}
-
 func (j *judge) writeLine(x write) say.Line {
 	op := &x.Operation
 	id := op.Request.ID
-	name, asked := subject(op)
+	name, asked := story.Subject(op)
 	noEffect := claim.All{asked, claim.NoEffect{Request: id}}
 
 	switch x.fate {
@@ -131,7 +115,7 @@ func (j *judge) writeLine(x write) say.Line {
 
 func (j *judge) savedLine(x write) say.Line {
 	op := &x.Operation
-	name, asked := subject(op)
+	name, asked := story.Subject(op)
 	isSaved := claim.All{asked, claim.Saved{Request: op.Request.ID, Revision: x.Revision}}
 	ended := claim.All{isSaved, story.Answered(op)}
 
@@ -142,11 +126,14 @@ func (j *judge) savedLine(x write) say.Line {
 		if _, deletes := op.Request.Call.(api.DeleteRange); deletes {
 			line = story.Result(op).Good().With(j.answer(op))
 		}
+		if _, compares := op.Request.Call.(api.Txn); compares {
+			line = line.With(story.Result(op))
+		}
 	case client.Waiting:
 		line = say.That(ended, "%s is saved, but the client has no answer yet", name).Warn()
 	default:
 		line = say.That(ended, "%s is saved, although the client got an error", name).Warn().With(story.Failure(op))
-		if hasTimedOut(op) {
+		if story.HasTimedOut(op) {
 			line = say.That(ended, "%s is saved, although the client timed out", name).Warn().
 				With(say.That(ended, "A timeout does not mean that a write has failed."))
 		}
@@ -164,16 +151,10 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 	case client.Acknowledged:
 		return say.That(ended, "etcd said OK after %v.", say.Span(took))
 	}
-	if hasTimedOut(op) {
+	if story.HasTimedOut(op) {
 		return say.That(ended, "%v timed out after %v.", op.Request.Client, say.Span(took))
 	}
 	return say.That(ended, "%v got an error after %v.", op.Request.Client, say.Span(took))
-}
-
-func hasTimedOut(op *client.Operation) bool {
-	return slices.Contains([]string{api.ErrDeadline, api.ErrTimeout, api.ErrTimeoutLeaderFailure,
-		api.ErrTimeoutConnection},
-		op.Err)
 }
 
 // replaced points out that a saved write is no longer the key's value.
@@ -234,6 +215,9 @@ func (j *judge) undecidedLine(x write, name string, asked claim.Claim) say.Line 
 	default:
 		line = line.With(say.Plural(held, x.holders.Len(), "%v has it in its log, but no member has applied it.",
 			"%v have it in their logs, but no member has applied it.", x.holders))
+	}
+	if op := &x.Operation; op.Outcome == client.Waiting {
+		return line.With(j.holdUp(op).Or(j.answer(op)))
 	}
 	return line.With(j.answer(&x.Operation))
 }

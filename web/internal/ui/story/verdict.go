@@ -44,7 +44,7 @@ func finding(position int, x wire.Finding) h.Node {
 	why := action.All{action.Send{Kind: wire.Pause}, action.Explain{Selection: record}}
 	return h.El("li", h.Key(strconv.Itoa(position)), h.Class(x.Tone.String()),
 		h.El("b", x.Text), " ", h.If(x.Detail != "", h.El("span", x.Detail)),
-		h.Button(why, h.Class("link ask-why"), h.Label(tr.T("Why?")+" "+x.Text), tr.T("Why?")))
+		h.If(x.Record != 0, h.Button(why, h.Class("link ask-why"), h.Label(tr.T("Why?")+" "+x.Text), tr.T("Why?"))))
 }
 
 // fastForward says that the run is being computed, if it is.

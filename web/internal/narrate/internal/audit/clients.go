@@ -81,7 +81,46 @@ func expired(m *moment, c claim.Expired) error {
 	return errors.New("no such lease has expired")
 }
 
+func routedTo(m *moment, c claim.RoutedTo) error {
+	var to sim.Host
+	records(m.World, func(r *journal.Record) {
+		if r.Kind == journal.Sent && r.Packet.Request() != nil && r.Packet.Request().ID == c.Request && r.Where.IsClient() {
+			to = r.Packet.To
+		}
+	})
+	return unless(to == c.Member, "request %d went to %v", c.Request, to)
+}
+
+func watching(m *moment, c claim.Watching) error {
+	open := map[int64]bool{}
+	records(m.World, func(r *journal.Record) {
+		if r.Kind == journal.AtClient && r.Where == c.Client && r.Client.Watch.Request.Key == c.Key {
+			open[r.Client.Watch.ID] = r.Client.Kind != client.WatchEnded
+		}
+	})
+	for _, isOpen := range open {
+		if isOpen {
+			return nil
+		}
+	}
+	return errors.New("no such watch is open")
+}
+
+func exited(m *moment, c claim.Exited) error {
+	printed := m.Console().Printed()
+	for i := printed.First(); i < printed.Len(); i++ {
+		if p := printed.Ref(i); p.ID == c.Command && p.Done {
+			stdout, stderr, code := p.Text()
+			return unless(code == c.Code && strings.Contains(stdout+stderr, c.Text), "it exited with %d: %s", code, stderr)
+		}
+	}
+	return errors.New("it has not exited")
+}
+
 func init() {
+	register(routedTo)
+	register(watching)
+	register(exited)
 	register(slowLink)
 	register(denied)
 	register(canceled)

@@ -173,7 +173,25 @@ func measureMachines() {
 		return bit(starting)
 	}
 	ofMachine[claim.NotServing] = func(s subject) int64 {
-		return ofMachine[claim.Starting](s) | bit(s.Up() && s.Node().Applied() < s.Node().Commit())
+		var started sim.Time
+		records(s.w, func(r *journal.Record) {
+			if r.Where == s.host && r.Kind == journal.AtMember && r.Member.Kind == etcd.Started {
+				started = r.At
+			}
+		})
+		const reading = 100 * sim.Millisecond // is plenty for any log of these runs
+		return ofMachine[claim.Starting](s) | bit(s.Up() && s.w.Now()-started < reading)
+	}
+	ofMachine[claim.Stopping] = func(s subject) int64 {
+		stopped := func(t world.Timed) bool {
+			c, is := t.Command.(script.Crash)
+			return is && c.Clean && string(c.Member) == s.host.String()
+		}
+		return bit(s.Up() && (s.w.Config().Hosts != "" || slices.ContainsFunc(s.w.Commanded(), stopped)))
+	}
+	ofRun[claim.Serves] = func(s subject) int64 {
+		server, _ := s.w.Console().Server(s.host)
+		return bit(server.Running())
 	}
 	ofRun[claim.Reaches] = func(s subject) int64 { return bit(canSend(s.w, s.host, sim.Host(s.at))) }
 	ofRun[claim.MembersReached] = func(s subject) (n int64) {

@@ -152,7 +152,11 @@ func outage(m *moment, c claim.Outage) error {
 			then := m.auditor.endOf(at)
 			p := newProber(then)
 			p.send(0)
-			p.wait(c.From + c.Lasted - at)
+			end := c.From + c.Lasted
+			if later := then.Tape()[len(then.Commanded()):]; len(later) > 0 { // It may have prolonged the outage.
+				end = min(end, later[0].At)
+			}
+			p.wait(end - at)
 			// A leader whose disk has stalled keeps its office until a write blocks it, so the probe itself ends that.
 			isForced := p.elected && then.Leader() != nil && then.Leader().Disk().Stalled
 			if p.succeeded && !isForced {

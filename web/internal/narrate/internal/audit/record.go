@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"reflect"
@@ -101,6 +102,17 @@ func gave(m *moment, c claim.Gave) error {
 func init() {
 	register(recorded)
 	register(gave)
+	register(func(m *moment, c claim.Superseded) error {
+		first := m.record(c.Seq)
+		j := m.auditor.after(first.Turn).Journal()
+		for seq := c.Seq + 1; seq < j.Next(); seq++ {
+			r := j.At(seq)
+			if isOfKind(r, etcd.Crashed) || isRaft(r, raft.HigherTermSeen) || isRaft(r, raft.Truncated) {
+				return nil
+			}
+		}
+		return errors.New("nothing else happened in its turn")
+	})
 	register(func(m *moment, c claim.KubeCall) error {
 		p := m.record(c.Record).Packet
 		x, _ := p.Payload.(*kubeapi.Request)

@@ -26,6 +26,28 @@ type Expired struct {
 	Key              string
 }
 
+// RoutedTo holds if a request was last sent to a member, or with 0, if it has not been sent.
+type RoutedTo struct {
+	Request uint64
+	Member  sim.Host
+}
+
+// Watching holds if a member has confirmed a client's watch of a key, and the watch has not ended.
+type Watching struct {
+	Client sim.Host
+	Key    string
+}
+
+// Exited holds if a command of the console has ended with a code, and has printed a text.
+type Exited struct {
+	Command uint64
+	Code    int
+	Text    string
+}
+
+func (RoutedTo) isClaim() {}
+func (Watching) isClaim() {}
+func (Exited) isClaim()   {}
 func (SlowLink) isClaim() {}
 func (Denied) isClaim()   {}
 func (Updates) isClaim()  {}

@@ -19,7 +19,9 @@ const (
 	Up          Quantity = "up"
 	Paused      Quantity = "paused" // also of a client or an API server
 	Starting    Quantity = "starting"
-	NotServing  Quantity = "starting, or has yet to apply its log"
+	NotServing  Quantity = "starting, or started a moment ago"
+	Stopping    Quantity = "shutting down"
+	Serves      Quantity = "is a running API server"
 	DiskStalled Quantity = "disk stalled"
 	DiskFull    Quantity = "disk full"
 	DiskFactor  Quantity = "disk slowdown" // 1 if it is normal

@@ -33,6 +33,11 @@ type KubeCall struct {
 	Sub      string
 }
 
-func (KubeCall) isClaim() {}
-func (Recorded) isClaim() {}
-func (Gave) isClaim()     {}
+// Superseded holds if a member has gone on to crash, or to take up another term or another leader's log, in the turn of
+// one of its records. A member that resumes handles all that has queued up in one turn.
+type Superseded struct{ Seq uint64 }
+
+func (Superseded) isClaim() {}
+func (KubeCall) isClaim()   {}
+func (Recorded) isClaim()   {}
+func (Gave) isClaim()       {}

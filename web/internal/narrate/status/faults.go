@@ -1,0 +1,107 @@
+package status
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/rule"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+)
+
+// sideEffect names a fault that does not keep the cluster from writing, and says whom it does affect. Without it, a
+// repair would follow a headline that says all is well.
+func (s *Status) sideEffect() say.Sentence {
+	return s.stopping().Or(s.ruleOff()).Or(s.server()).Or(s.disk()).Or(s.client()).Or(s.link())
+}
+
+func (s *Status) stopping() say.Sentence {
+	hosts := s.among(s.hostsOf(s.w.Members()), (*etcd.Member).Stopping)
+	if hosts == 0 {
+		return say.Sentence{}
+	}
+	return say.Plural(all(hosts, claim.Stopping, 1), hosts.Len(), "%v is still shutting down.",
+		"%v are still shutting down.", hosts)
+}
+
+func (s *Status) ruleOff() say.Sentence {
+	for _, id := range rule.Switchable() {
+		if s.w.Off().Has(id) {
+			return say.That(claim.Off{Rule: id}, "The rule %v is switched off, so this is not how etcd behaves.", id)
+		}
+	}
+	return say.Sentence{}
+}
+
+// servers returns the API servers that are down, and those that are paused.
+func (s *Status) servers() (down, paused say.Hosts) {
+	for i := range len(s.w.Callers()) - len(s.w.Clients()) {
+		h := sim.Server(i + 1)
+		switch server, isPaused := s.w.Console().Server(h); {
+		case !server.Running():
+			down = down.With(h)
+		case isPaused:
+			paused = paused.With(h)
+		}
+	}
+	return down, paused
+}
+
+func (s *Status) server() say.Sentence {
+	down, paused := s.servers()
+	if down|paused == 0 {
+		return say.Sentence{}
+	}
+	h := (down | paused).All()[0]
+	return say.That(claim.Any{claim.Lacks(h, claim.Serves), claim.Has(h, claim.Paused)},
+		"The API server %v is not responding, so kubectl cannot use it.", h)
+}
+
+func (s *Status) disk() say.Sentence {
+	if !s.CanWrite() { // The headline is about the disk, or about something worse.
+		return say.Sentence{}
+	}
+	for _, h := range s.among(s.hostsOf(s.w.Members()), runs).All() {
+		switch d := s.member(h).Disk(); {
+		case d.Stalled:
+			return say.That(claim.Has(h, claim.DiskStalled), "The disk of %v has stalled, so writes sent to that member hang.",
+				h)
+		case d.Full:
+			return say.That(claim.Has(h, claim.DiskFull), "The disk of %v is full, so the next write will crash it.", h)
+		case d.Slow > 1:
+			return say.That(claim.AtLeast(h, claim.DiskFactor, 2), "The disk of %v is slow, but a quorum does not need it.", h)
+		}
+	}
+	return say.Sentence{}
+}
+
+func (s *Status) isLinked(a, b sim.Host) bool {
+	return !readings.Blocked(s.w, a, b) && !readings.Blocked(s.w, b, a)
+}
+
+func (s *Status) client() say.Sentence {
+	members := s.hostsOf(s.w.Members()).All()
+	for _, c := range s.w.Clients() {
+		if s.w.Paused(c.Host) {
+			return say.That(claim.Has(c.Host, claim.Paused), "Client %v is paused.", c.Host)
+		}
+		if !slices.ContainsFunc(members, func(m sim.Host) bool { return s.isLinked(c.Host, m) }) {
+			return say.That(claim.Is(c.Host, claim.MembersReached, 0), "Client %v cannot reach any member.", c.Host)
+		}
+	}
+	return say.Sentence{}
+}
+
+func (s *Status) link() say.Sentence {
+	if !s.CanWrite() || s.Connected < s.Running || !s.hasCut() {
+		return say.Sentence{}
+	}
+	return say.That(claim.All{claim.AtLeast(0, claim.BlockedLinks, 1), claim.Is(s.Leader, claim.Connected, s.Connected),
+		claim.Is(s.Leader, claim.RunningVoters, s.Connected)}, "A link is cut, but not one between the leader and a voter.")
+}
+
+func (s *Status) hasCut() bool {
+	return slices.ContainsFunc(s.w.Network().Rules(), func(r sim.Rule) bool { return r.Fate == sim.Drop })
+}

@@ -1,0 +1,98 @@
+package verdict
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/console"
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/workload"
+	"github.com/etcdscope/etcdscope/web/internal/naming"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+)
+
+// programs says how kubectl or a restore has ended. Neither sends a request of its own to etcd.
+func (j *judge) programs() (findings []Finding) {
+	const reach = 16 // A watch can print without end.
+	printed := j.w.Console().Printed()
+	for i := printed.Len() - 1; i >= max(printed.First(), printed.Len()-reach); i-- {
+		p := printed.Ref(i)
+		if p.At < max(j.experiment.Acted, j.since) {
+			break
+		}
+		if line := exitLine(p); !line.IsZero() {
+			return []Finding{{Line: line, isRequest: true, isLatest: true}}
+		}
+	}
+	return nil
+}
+
+func exitLine(p *console.Printed) say.Line {
+	_, isKubectl := p.Command.(script.Kubectl)
+	_, isRestore := p.Command.(script.SnapshotRestore)
+	if !p.Done || !isKubectl && !isRestore {
+		return say.Line{}
+	}
+
+	stdout, stderr, exit := p.Text()
+	exited := claim.Exited{Command: p.ID, Code: exit}
+	// One line says what has happened. More are a table, which only the console has room for.
+	quote := func(text string) say.Sentence {
+		const maxLength = 160
+		text = strings.TrimSpace(text)
+		if strings.Contains(text, "\n") {
+			return say.Sentence{}
+		}
+		exited.Text = text
+		return say.Quote(exited, naming.Verbatim(tr.Clip(text, maxLength)))
+	}
+
+	switch {
+	case isKubectl && exit == 0:
+		return say.That(exited, "kubectl succeeded").Good().With(quote(stdout))
+	case isKubectl:
+		return say.That(exited, "kubectl failed").Bad().With(quote(stderr))
+	case exit != 0:
+		return say.That(exited, "The restore failed").Bad().With(quote(stderr))
+	}
+	return say.That(exited, "The backup is restored").Good().
+		With(say.That(exited, "Members that start from it form a new cluster."))
+}
+
+// watches says whether the watch that the user has just asked for is open. One that was canceled is among the losses.
+func (j *judge) watches() (findings []Finding) {
+	for _, c := range j.w.Clients() {
+		watches := c.Watches()
+		if len(watches) == 0 {
+			continue
+		}
+		x := &watches[len(watches)-1]
+		isNew := x.Since >= max(j.experiment.Acted, j.since) && x.Purpose.Task != 0 && x.ID > 0
+		if isNew && x.Created && !x.Ended {
+			open := claim.Watching{Client: c.Host, Key: x.Request.Key}
+			line := say.That(open, "%v is watching %s", c.Host, story.Key(x.Request.Key)).Good()
+			findings = append(findings, Finding{Line: line, isLatest: true})
+		}
+	}
+	return findings
+}
+
+// load accounts for a load's writes that hang although the cluster can write, as those to a paused member do.
+func (j *judge) load(isRepaired bool) []Finding {
+	isLoaded := slices.ContainsFunc(j.w.Clients(), func(c *client.Client) bool {
+		return !workload.LoadOf(j.w.Console().Workloads(c.Host)).Off()
+	})
+	if !isLoaded || isRepaired || j.now.CannotWrite() || j.now.HasMinority() {
+		return nil
+	}
+	backlog := topic.BacklogOf(j.w)
+	if backlog.IsEmpty() {
+		return nil
+	}
+	return []Finding{{Line: backlog.Sentence().Warn()}}
+}

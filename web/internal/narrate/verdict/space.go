@@ -1,0 +1,100 @@
+package verdict
+
+import (
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+)
+
+// notableSize is the size from which somebody who deletes keys is probably trying to free space.
+const notableSize = 100 << 10
+
+// file is the database of a running member.
+type file struct {
+	*etcd.Member
+	host sim.Host
+}
+
+func (f file) size() say.Size { return say.Size(f.Store().Size()) }
+
+func (f file) measured() claim.Claim { return claim.Is(f.host, claim.FileSize, f.size()) }
+
+// fileOf returns the database of the member that has answered a request, if it is still running.
+func (j *judge) fileOf(op *client.Operation) (file, bool) {
+	m := j.w.Members()[op.Endpoint.Number()-1]
+	return file{m, op.Endpoint}, m.Up()
+}
+
+func (j *judge) afterDelete(op *client.Operation) say.Line {
+	f, isUp := j.fileOf(op)
+	reply, _ := op.Response.Body.(api.DeleteReply)
+	revision := op.Response.Header.Revision
+	if !isUp || reply.Deleted == 0 || f.size() < notableSize || f.Store().CompactRevision() >= revision {
+		return say.Line{}
+	}
+	kept := claim.All{story.Answered(op, revision), claim.AtMost(f.host, claim.Compacted, revision-1)}
+	return say.That(f.measured(), "The database file is still %v", f.size()).Warn().
+		With(say.That(kept, "etcd keeps deleted values as history. Compact to drop them, then defragment to shrink "+
+			"the file."))
+}
+
+func (j *judge) afterCompaction(op *client.Operation, revision int64) say.Line {
+	f, isUp := j.fileOf(op)
+	if !isUp || revision <= 1 || f.Store().CompactRevision() < revision {
+		return say.Line{}
+	}
+	line := say.That(claim.AtLeast(f.host, claim.Compacted, revision), "Revisions before %d can no longer be read",
+		revision).Good()
+	if f.size() < notableSize {
+		return line
+	}
+	return line.With(say.That(f.measured(), "The file is still %v. Compaction frees pages inside it, and only "+
+		"defragmenting gives them back.", f.size()))
+}
+
+func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
+	f, isUp := j.fileOf(op)
+	if !isUp {
+		return say.Line{}
+	}
+	line := say.That(claim.All{story.Answered(op), f.measured()}, "The file of %v is now %v", f.host, f.size()).Good()
+	i := slices.IndexFunc(j.w.Members(), func(m *etcd.Member) bool {
+		return m.Up() && m.Store().Size() > 2*int64(f.size())
+	})
+	if i < 0 {
+		return line
+	}
+	larger := file{j.w.Members()[i], sim.Member(i + 1)}
+	return line.With(say.That(larger.measured(), "Each member has its own, and that of %v is still %v.", larger.host,
+		larger.size()))
+}
+
+func (j *judge) afterDisarming(op *client.Operation, call api.Alarm) say.Line {
+	f, isUp := j.fileOf(op)
+	if call.Action != api.AlarmDeactivate || !isUp {
+		return say.Line{}
+	}
+	has := func(kind api.AlarmType) claim.Measure { return claim.Has(f.host, claim.Alarm).For(int64(kind)) }
+	if len(f.Alarms()) == 0 {
+		off := claim.Not{Claim: claim.Any{has(api.AlarmNoSpace), has(api.AlarmCorrupt)}}
+		return say.That(off, "The alarm is off").Good()
+	}
+
+	// etcdctl disarms one member's alarm after another.
+	isAtWork := func(c *client.Client) bool {
+		return slices.ContainsFunc(c.Tasks(), func(t client.Task) bool { return t.ID == op.Purpose.Task })
+	}
+	if j.now.Condition != status.NoSpace || slices.ContainsFunc(j.w.Clients(), isAtWork) {
+		return say.Line{}
+	}
+	back := claim.All{story.Answered(op), claim.Has(j.now.Leader, claim.Alarm).For(int64(api.AlarmNoSpace))}
+	return say.That(back, "The alarm came back").Bad().
+		With(say.That(back, "Disarming it frees no space, so the next write that does not fit raises it again."))
+}
