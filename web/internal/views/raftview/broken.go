@@ -2,8 +2,7 @@ package raftview
 
 import (
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 )
 
 // Broken is a guarantee that the checker has seen violated.
@@ -17,10 +16,7 @@ func broken(w *world.World) *Broken {
 	if violation == nil {
 		return nil
 	}
-	return &Broken{
-		Title:     tr.T("Broken guarantee: %s", readings.Guarantee(violation.Rule)),
-		Guarantee: tr.Lookup(violation.Rule.Text().Sentence),
-		Evidence:  readings.Evidence(violation),
-		Index:     violation.Index,
-	}
+	title, guarantee, evidence := raftcard.Broken(w)
+	return &Broken{Title: title.String(), Guarantee: guarantee.String(), Evidence: evidence.String(),
+		Index: violation.Index}
 }

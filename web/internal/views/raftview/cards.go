@@ -3,13 +3,11 @@ package raftview
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
-	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -109,11 +107,8 @@ func (m *Model) drawState(c *picture.Canvas, box scene.Rect) {
 	if member.Up {
 		fields = append(fields, field("lastApplied", member.Applied))
 	}
-	var remark string
-	switch {
-	case !member.Up:
-		remark = tr.T("This is what its disk holds. Unlike the paper, etcd also saves commitIndex.")
-	case c.Figure == nil:
+	remark := m.Remark
+	if remark == "" && c.Figure == nil {
 		remark = tr.T("Select a message to see what its receiver checks.")
 	}
 
@@ -140,41 +135,21 @@ func (m *Model) timerText(f *wire.Frame) string {
 
 // drawPeers shows what the member knows about the others: a leader's progress, or a candidate's votes.
 func (m *Model) drawPeers(c *picture.Canvas, box scene.Rect) {
-	row, member := &m.Rows[m.Member], &c.Frame.Members[m.Member]
+	row := &m.Rows[m.Member]
 	body := card{id: "peers", title: tr.T("What %s knows about the others", row.Name),
 		buttons: m.cornerButton(box)}.draw(c, box)
-	switch {
-	case len(m.Rows) == 1:
-		drawLines(c, body, checkStyle, Line{Text: tr.T("It is the only member, so it is a quorum by itself.")})
-	case row.Name == m.Leader:
-		table := [][]string{{"", "nextIndex", "matchIndex", tr.T("etcd's mode")}}
-		for i := range m.Rows {
-			if peer := &m.Rows[i]; peer.Next > 0 {
-				table = append(table, []string{peer.Name, decimal(peer.Next), decimal(peer.Match), peer.Flow})
-			}
-		}
-		drawTable(c, body, table)
-	case row.Ballots != nil:
-		drawLines(c, body, checkStyle, ballotLines(row.Ballots)...)
-	case member.Leader != "":
-		drawLines(c, body, checkStyle, Line{Text: tr.T("It follows %s. Only a leader keeps nextIndex and matchIndex.",
-			member.Leader)})
-	default:
-		drawLines(c, body, checkStyle, Line{Text: tr.T("It knows of no leader.")})
+	if m.Peers != nil {
+		drawLines(c, body, checkStyle, m.Peers...)
+		return
 	}
-}
 
-func ballotLines(ballots []Ballot) []Line {
-	names := map[Mark][]string{}
-	for _, ballot := range ballots {
-		names[ballot.Answer] = append(names[ballot.Answer], ballot.Voter)
+	table := [][]string{{"", "nextIndex", "matchIndex", tr.T("etcd's mode")}}
+	for i := range m.Rows {
+		if peer := &m.Rows[i]; peer.Next > 0 {
+			table = append(table, []string{peer.Name, decimal(peer.Next), decimal(peer.Match), peer.Flow})
+		}
 	}
-	list := func(mark Mark) string { return cmp.Or(strings.Join(names[mark], ", "), "–") }
-	lines := []Line{{Passed, tr.T("Granted: %s (%d needed)", list(Passed), inspect.Quorum(len(ballots)))}}
-	if names[Failed] != nil {
-		lines = append(lines, Line{Failed, tr.T("Refused: %s", list(Failed))})
-	}
-	return append(lines, Line{Open, tr.T("No answer yet: %s", list(Open))})
+	drawTable(c, body, table)
 }
 
 // drawTable draws columns of text, of which the first names the rows. It leaves out a row that is too wide.

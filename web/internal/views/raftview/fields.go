@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -65,31 +66,5 @@ func indexesOf(entries []raft.Entry) string {
 	if len(entries) == 0 {
 		return "[]"
 	}
-	return "[#" + span(entries[0].Index, entries[len(entries)-1].Index) + "]"
-}
-
-func span(first, last raft.Index) string {
-	if first == last {
-		return fmt.Sprint(first)
-	}
-	return fmt.Sprintf("%d–%d", first, last)
-}
-
-// meaning puts the fields of the most common messages into the sender's words.
-func meaning(m *raft.Message) string {
-	switch {
-	case m.Type == raft.MsgVote:
-		return tr.T("“Vote for me in term %d.”", m.Term)
-	case m.Type == raft.MsgVoteResp && m.Reject:
-		return tr.T("“You do not have my vote in term %d.”", m.Term)
-	case m.Type == raft.MsgVoteResp:
-		return tr.T("“You have my vote in term %d.”", m.Term)
-	case m.Type == raft.MsgApp && len(m.Entries) == 0:
-		return tr.T("“My log is committed through entry %d.”", m.Commit)
-	case m.Type == raft.MsgApp && m.Index > 0:
-		return tr.T("“If your entry %d is from term %d, append this after it.”", m.Index, m.LogTerm)
-	case m.Type == raft.MsgAppResp && !m.Reject && m.Index > 0:
-		return tr.T("“My log matches yours through entry %d.”", m.Index)
-	}
-	return ""
+	return "[#" + raftcard.Span{First: entries[0].Index, Last: entries[len(entries)-1].Index}.String() + "]"
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -157,11 +158,12 @@ func (m *Model) drawLogs(c *picture.Canvas, g *grid) {
 }
 
 // compared returns the cells to highlight: those that a broken guarantee or the message's checks are about.
-func (m *Model) compared() (places []Compared) {
+func (m *Model) compared() (places []raftcard.Compared) {
 	switch {
 	case m.showsBroken():
 		for i := range m.Rows {
-			places = append(places, Compared{m.Rows[i].Name, m.Broken.Index, m.CellAt(i, m.Broken.Index).Term, Failed})
+			term := m.CellAt(i, m.Broken.Index).Term
+			places = append(places, raftcard.Compared{Member: m.Rows[i].Name, Index: m.Broken.Index, Term: term, Mark: Failed})
 		}
 	case m.Message != nil:
 		places = m.Message.Compared
@@ -169,7 +171,7 @@ func (m *Model) compared() (places []Compared) {
 	return places
 }
 
-func (m *Model) drawHeader(c *picture.Canvas, g *grid, compared []Compared) {
+func (m *Model) drawHeader(c *picture.Canvas, g *grid, compared []raftcard.Compared) {
 	y := g.box.Y + 9
 	c.Begin("log")
 	c.Write(g.box.X+20, y, "index", g.label)
@@ -179,7 +181,7 @@ func (m *Model) drawHeader(c *picture.Canvas, g *grid, compared []Compared) {
 	}
 	for index := g.first; index <= g.last(); index++ {
 		style, x := g.label, middle(g.cell(0, index)).X
-		if slices.ContainsFunc(compared, func(place Compared) bool { return place.Index == index }) {
+		if slices.ContainsFunc(compared, func(place raftcard.Compared) bool { return place.Index == index }) {
 			style = style.In(picture.DataInk).Heavy()
 		}
 		c.BeginAt("index "+decimal(index), x, y)

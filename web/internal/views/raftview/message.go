@@ -4,7 +4,8 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/run"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 )
 
 // Message is the message that the cards show.
@@ -19,7 +20,7 @@ type Message struct {
 	Outcome        string
 	Meaning        string // what the message says, in words
 	Note           string // how etcd differs from the paper here
-	Compared       []Compared
+	Compared       []raftcard.Compared
 }
 
 // Field is a named value of a message or of a member.
@@ -32,32 +33,18 @@ type Check struct {
 }
 
 // Mark is the result of a check.
-type Mark uint8
+type Mark = raftcard.Mark
 
-// The marks.
+// The marks, which the narrator gives and this view draws.
 const (
-	Plain   Mark = iota // not a check
-	Open                // not answered yet
-	Passed              // yes
-	Failed              // no
-	NotYet              // no, and nothing is wrong with that
-	Skipped             // no, but its rule is off
-	Result              // what follows from the checks
+	Plain   = raftcard.Plain
+	Open    = raftcard.Open
+	Passed  = raftcard.Passed
+	Failed  = raftcard.Failed
+	NotYet  = raftcard.NotYet
+	Skipped = raftcard.Skipped
+	Result  = raftcard.Result
 )
-
-func markOf(passed bool) Mark {
-	if passed {
-		return Passed
-	}
-	return Failed
-}
-
-// Compared is a place in a log that a check looks at. Term is what was there, or 0 for nothing.
-type Compared struct {
-	Member      string
-	Index, Term uint64
-	Mark        Mark
-}
 
 // Line is a line of a card.
 type Line struct {
@@ -81,42 +68,40 @@ func (x *Message) Lines() (lines []Line) {
 func (m *Model) describe(r *run.Run, t *trip, selected bool) *Message {
 	p, sent := t.packet, t.packet.Raft()
 	x := &Message{ID: p.ID, Name: paperName(sent.Type), EtcdName: "Msg" + sent.Type.String(), From: p.From.String(),
-		To: nameOf(sent.To), Stage: t.stage, Sent: int64(p.Sent), At: int64(t.at), Fields: fieldsOf(sent), Note: note(sent)}
-	x.Meaning = meaning(sent)
-	if t.stage == Lost {
-		x.Outcome = t.reason
-		return x
+		To: nameOf(sent.To), Stage: t.stage, Sent: int64(p.Sent), At: int64(t.at), Fields: fieldsOf(sent)}
+	x.Meaning = raftcard.Meaning(p).String()
+
+	var card raftcard.Card
+	switch t.stage {
+	case Lost:
+		card.Outcome = t.reason
+	case Delivered:
+		arrival := raftcard.Arrival{Packet: p, Record: t.seq, Turn: t.turn, Effect: t.effect}
+		card = raftcard.Recount(m.replay.before(r, t.turn), r.World(), arrival)
+	default:
+		card = raftcard.Predict(r.World(), p)
+	}
+	if t.stage != Delivered && !selected {
+		withholdAnswers(&card)
 	}
 
-	w := r.World()
-	if t.stage == Delivered {
-		w = m.replay.before(r, t.turn)
+	for _, check := range card.Checks {
+		x.Checks = append(x.Checks, Check{check.Mark, check.Question.String(), check.Answer.String()})
 	}
-	if why := obstacle(w, p); why != "" && t.effect == nil {
-		x.Outcome = why
-		return x
-	}
-	s := newStep(w.Members()[p.To.Number()-1].Node(), sent, x)
-	if t.stage == Delivered && !s.beganWith(t.effect) {
-		x.Outcome = tr.T("The message reached %s, but was not handled at once.", x.To)
-		return x
-	}
-	s.explain()
-	if t.stage != Delivered && !selected {
-		x.withholdAnswers()
-		x.Note = note(sent)
-	}
+	x.Outcome, x.Compared = card.Outcome.String(), card.Compared
+	x.Note = card.Note.Or(raftcard.Difference(p)).String()
 	return x
 }
 
-func (x *Message) withholdAnswers() {
-	for i := range x.Checks {
-		x.Checks[i].Mark, x.Checks[i].Answer = Open, ""
+func withholdAnswers(card *raftcard.Card) {
+	for i := range card.Checks {
+		card.Checks[i].Mark, card.Checks[i].Answer = Open, say.Sentence{}
 	}
-	for i := range x.Compared {
-		x.Compared[i].Mark = Open
+	for i := range card.Compared {
+		card.Compared[i].Mark = Open
 	}
-	if len(x.Checks) > 0 {
-		x.Outcome = ""
+	if len(card.Checks) > 0 {
+		card.Outcome = say.Sentence{}
 	}
+	card.Note = say.Sentence{}
 }

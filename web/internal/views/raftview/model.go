@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -25,6 +26,8 @@ type Model struct {
 	Tokens    []Token
 	Message   *Message // nil if the cards show a member
 	Member    int      // the row of that member
+	Remark    string   // about its variables
+	Peers     []Line   // what it knows about the others, unless it leads
 	Chosen    bool     // the user has selected what the cards show
 	Heartbeat sim.Time // when that member sends its next heartbeats, if it leads and the run is paused
 	Broken    *Broken
@@ -107,6 +110,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.chooseSubject(r, lens)
 	m.readProgress(w)
 	m.noteOptimism()
+	m.readMember(w)
 	m.Heartbeat = 0
 	if lens.Pace.Rate == 0 {
 		m.Heartbeat = nextHeartbeat(w, sim.Member(m.Member+1))
@@ -146,13 +150,7 @@ func ballots(node *raft.Node) (list []Ballot) {
 		return nil
 	}
 	for _, id := range node.Conf().Voters {
-		ballot := Ballot{Voter: nameOf(id), Answer: Open}
-		if granted, answered := node.VoteFrom(id); answered {
-			ballot.Answer = markOf(granted)
-		} else if id == node.ID() { // It has voted for itself, although Raft counts that only after the fsync.
-			ballot.Answer = Passed
-		}
-		list = append(list, ballot)
+		list = append(list, Ballot{Voter: nameOf(id), Answer: raftcard.Ballot(node, id)})
 	}
 	return list
 }
@@ -204,6 +202,20 @@ func (m *Model) readProgress(w *world.World) {
 			row := &m.Rows[id.Machine()-1]
 			row.Match, row.Next, row.Flow = uint64(progress.Match), uint64(progress.Next), progress.State.String()
 		}
+	}
+}
+
+func (m *Model) readMember(w *world.World) {
+	m.Peers, m.Remark = nil, ""
+	if m.Message != nil {
+		return
+	}
+	host, member := sim.Member(m.Member+1), w.Members()[m.Member]
+	if !member.Up() {
+		m.Remark = raftcard.Saved(host).String()
+	}
+	for _, line := range raftcard.Peers(host, member) {
+		m.Peers = append(m.Peers, Line{line.Mark, line.Text.String()})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -155,7 +156,7 @@ func (t token) draw(c *picture.Canvas, at scene.Point, size float64) {
 	default:
 	}
 	if answers {
-		color = markColors[markOf(!t.rejects)]
+		color = markColors[raftcard.MarkOf(!t.rejects)]
 	}
 	paint := picture.Paint{Fill: color}
 	if isReply {
@@ -167,7 +168,7 @@ func (t token) draw(c *picture.Canvas, at scene.Point, size float64) {
 	}
 	c.Box(square(at, size), corner, paint)
 	if answers {
-		drawMark(c, at, size*0.45, markOf(!t.rejects), color)
+		drawMark(c, at, size*0.45, raftcard.MarkOf(!t.rejects), color)
 	}
 	if t.held {
 		x, y := at.X+size, at.Y-size

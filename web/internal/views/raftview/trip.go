@@ -10,7 +10,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 )
 
 // Stage is how far a message has come.
@@ -28,11 +29,11 @@ const (
 type trip struct {
 	packet *journal.Packet
 	stage  Stage
-	at     sim.Time    // when it arrives, arrived or was lost
-	seq    uint64      // the record of its arrival or loss
-	turn   uint64      // in which its receiver handled it
-	effect *raft.Event // the first thing that it made Raft do, if any
-	reason string      // why it was lost
+	at     sim.Time     // when it arrives, arrived or was lost
+	seq    uint64       // the record of its arrival or loss
+	turn   uint64       // in which its receiver handled it
+	effect *raft.Event  // the first thing that it made Raft do, if any
+	reason say.Sentence // why it was lost
 }
 
 // The view looks back no further than the journal reaches after a seek, so that a moment looks the same however the
@@ -78,22 +79,10 @@ func find(w *world.World, id uint64) *trip {
 		case r.Kind == journal.Received:
 			return delivered(w.Journal(), r)
 		case r.Kind == journal.Lost:
-			return &trip{packet: r.Packet, stage: Lost, at: r.At, seq: r.Seq, reason: whyLost(r)}
+			return &trip{packet: r.Packet, stage: Lost, at: r.At, seq: r.Seq, reason: raftcard.Loss(r)}
 		}
 	}
 	return nil
-}
-
-// whyLost explains a loss. For a fault, the record holds only a command or the name of a network rule.
-func whyLost(r *journal.Record) string {
-	switch r.Rule {
-	case rule.MessageFault:
-		return tr.T("The message was dropped on its way.")
-	case r.Packet.CutRule():
-		return tr.T("The message could not get through from %s to %s.", r.Packet.From, r.Packet.To)
-	default:
-		return tr.T("The message was lost: %s.", tr.Of(r.Reason()))
-	}
 }
 
 func underway(flight world.Flight) *trip {
@@ -143,7 +132,7 @@ func lastDecisive(w *world.World) *trip {
 func nextToArrive(w *world.World) (next *trip) {
 	for _, flight := range w.InFlight() {
 		sent := flight.Raft()
-		if sent == nil || isHeartbeat(sent.Type) || flight.Due < 0 || obstacle(w, flight.Packet) != "" {
+		if sent == nil || isHeartbeat(sent.Type) || flight.Due < 0 || !raftcard.Obstacle(w, flight.Packet).IsZero() {
 			continue
 		}
 		if next == nil || flight.Due < next.at {
@@ -155,22 +144,6 @@ func nextToArrive(w *world.World) (next *trip) {
 
 func isHeartbeat(t raft.MessageType) bool {
 	return t == raft.MsgHeartbeat || t == raft.MsgHeartbeatResp
-}
-
-// obstacle says why a message would not reach its receiver's Raft now, or returns "".
-func obstacle(w *world.World, p *journal.Packet) string {
-	receiver := w.Members()[p.To.Number()-1]
-	switch {
-	case w.Network().Cut(p.From, p.To):
-		return tr.T("Messages from %s to %s are blocked.", p.From, p.To)
-	case !w.Appeared(p.To):
-		return tr.T("%s has not been started yet.", p.To)
-	case !receiver.Up():
-		return tr.T("%s is down.", p.To)
-	case receiver.Paused():
-		return tr.T("The message has to wait while %s is paused.", p.To)
-	}
-	return receiver.Mistakes(p.Peer())
 }
 
 // lastRepair returns when a recent command may have unblocked a link, or -1.
