@@ -3,6 +3,7 @@ package view
 import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -35,6 +36,13 @@ func cite(c *wire.Why, ids ...rule.ID) {
 		if !known {
 			c.Rules = append(c.Rules, wire.Rule{Name: t.Name, Sentence: tr.Lookup(t.Sentence), Ref: t.Ref})
 		}
+	}
+}
+
+// addText adds a paragraph to the card, unless it says nothing.
+func addText(c *wire.Why, s say.Sentence) {
+	if !s.IsZero() {
+		c.Text = append(c.Text, s.String())
 	}
 }
 

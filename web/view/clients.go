@@ -6,9 +6,9 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
-	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -67,9 +67,9 @@ func notificationRow(w *world.World, r *client.Received) wire.Op {
 	v := wire.Op{Client: r.Client.String(), Text: fmt.Sprint("watch ", r.Watch), Call: int64(r.At),
 		Return: int64(r.At), Outcome: wire.Notified, Select: selectWatch(r.Client, r.Watch)}
 	if x := watchByID(w.Clients()[r.Client.Number()-1], r.Watch); x != nil {
-		v.Endpoint, v.Text = endpoint(x.Endpoint), tr.T("watch %d on %s", r.Watch, rangeText(x.Request.Key, x.Request.End))
+		v.Endpoint, v.Text = endpoint(x.Endpoint), tr.T("watch %d on %s", r.Watch, readings.Range(x.Request.Key, x.Request.End))
 	}
-	v.Answer = serverMessageText(&etcd.ServerMessage{Message: r.Message})
+	v.Answer = why.Notification(r).String()
 	if r.Message.CompactRevision != 0 {
 		v.Outcome, v.Answer = wire.Canceled, api.ErrCompacted
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
-	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // conf returns the configuration that counts.
@@ -18,14 +17,6 @@ func conf(w *world.World) raft.ConfState { return readings.Authority(w).Conf() }
 func quorum(w *world.World) (need, of int) {
 	of = VoterCount(w)
 	return of/2 + 1, of
-}
-
-// countingVoters explains why a sentence counts fewer members than the picture shows, if it does.
-func countingVoters(w *world.World, text string) string {
-	if len(conf(w).Learners) == 0 {
-		return text
-	}
-	return text + " " + tr.T("Learners don't count.")
 }
 
 // VoterCount returns how many members count toward the quorum.

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -42,69 +43,29 @@ func whyVersion(run *run.Run, lens Lens) *wire.Why {
 	if m == nil {
 		return nil
 	}
-	s := m.Store()
-	c := &wire.Why{Title: tr.T("%s at revision %d", legible(key), rev), At: -1}
-	var found *mvcc.Change
-	for x := range s.Changes(rev) {
-		if x.Revision.Main != rev {
-			break
-		}
-		if x.KV.Key == key {
-			found = &x
-		}
-	}
-	if found == nil {
-		c.Text = []string{tr.T("This version has been compacted away on %v.", h)}
+	c := &wire.Why{Title: tr.T("%s at revision %d", readings.Legible(key), rev), At: -1}
+	version := why.VersionOf(w, h, key, rev)
+	addText(c, version.Nature())
+	if version.Change == nil {
 		cite(c, rule.CompactionKeepsNewest)
 		return c
 	}
-	versionText(c, found)
-	versionFate(c, s, found, lens.Revision)
+	versionFacts(c, version.Change)
+	addText(c, version.Fate(lens.Revision))
+	cite(c, rule.CompactionKeepsNewest)
 	applied(c, run, m, h, rev)
 	return c
 }
 
-func versionText(c *wire.Why, x *mvcc.Change) {
+func versionFacts(c *wire.Why, x *mvcc.Change) {
 	cite(c, rule.RevisionPerWrite)
 	if x.Deleted {
-		c.Text = append(c.Text, tr.T("This is a tombstone: it records that the key was deleted."))
 		cite(c, rule.TombstoneEndsGeneration)
 		return
 	}
-	c.Text = append(c.Text,
-		tr.T("This is version %d of the key, which was created at revision %d.", x.KV.Version, x.KV.CreateRevision))
-	addFact(c, tr.T("value"), clip(x.KV.Value))
+	addFact(c, tr.T("value"), readings.Excerpt(x.KV.Value))
 	if x.KV.Lease != 0 {
 		addFact(c, tr.T("lease"), fmt.Sprintf("%x", x.KV.Lease))
-	}
-}
-
-// versionFate says what compactions do to a version: the last one, and one to the revision that is shown.
-func versionFate(c *wire.Why, s *mvcc.Store, x *mvcc.Change, read int64) {
-	rev, done := s.Revision(), s.CompactRevision()
-	if read > 0 && read < rev && read >= done {
-		rev = read
-	}
-	cite(c, rule.CompactionKeepsNewest)
-	switch at := x.Revision.Main; {
-	case at <= done && s.Stays(x, done):
-		c.Text = append(c.Text,
-			tr.T("It survived the compaction to revision %d, because a read or a watch at revision %d still needs it.", done,
-				done))
-	case at <= done:
-		c.Text = append(c.Text,
-			tr.T("It can no longer be read. The compaction to revision %d is about to remove it.", done))
-	case at > rev:
-		c.Text = append(c.Text, tr.T("Compacting to revision %d would keep it, because it is newer.", rev))
-	case s.Stays(x, rev):
-		c.Text = append(c.Text,
-			tr.T("Compacting to revision %d would keep it, because it is the key's value at revision %d.", rev, rev))
-	case x.Deleted:
-		c.Text = append(c.Text,
-			tr.T("Compacting to revision %d would remove it. A tombstone survives only if it is at exactly that revision.", rev))
-	default:
-		c.Text = append(c.Text,
-			tr.T("Compacting to revision %d would remove it, because the key had changed again by then.", rev))
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -23,9 +22,9 @@ func entryWords(e *raft.Entry) string {
 	}
 	switch c := call.(type) {
 	case api.Put:
-		return "put " + legible(c.Key) + " = " + legible(c.Value)
+		return "put " + readings.Legible(c.Key) + " = " + readings.Legible(c.Value)
 	case api.DeleteRange:
-		return "del " + legible(c.Key)
+		return "del " + readings.Legible(c.Key)
 	case api.Txn:
 		return tr.T("transaction")
 	case api.Compaction:
@@ -58,12 +57,3 @@ func changeWords(e *raft.Entry) string {
 
 // cellMost is how many characters of an entry a cell has room for.
 const cellMost = 22
-
-// legible is a key or a value as a sentence has it: whole, unless nobody would read that.
-func legible(s string) string {
-	const most = 200 // bytes
-	if len(s) > most {
-		return naming.Verbatim(api.Shorten(s))
-	}
-	return naming.Verbatim(s)
-}

@@ -8,11 +8,11 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/mark"
-	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -96,7 +96,7 @@ func healthOfHardware(w *world.World) wire.Health {
 	}
 	if names != nil {
 		v.Value, v.Tone = tr.T("%s on %s", v.Brief, strings.Join(names, ", ")), wire.Warn
-		v.Detail = assuming(w, tr.T("Every write has to wait for a quorum of disks."), rule.PersistBeforeReply)
+		v.Detail = why.DisksMatter(w).String()
 		return v
 	}
 	for i, m := range w.Members() {

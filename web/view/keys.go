@@ -1,10 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"slices"
 	"sort"
-	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
@@ -13,7 +11,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -137,7 +134,7 @@ func (g *grid) row(key string) wire.KeyRow {
 	if g.Recent {
 		kv, found, _ = g.store.Get(key, g.Read) // the panel says already if a revision cannot be read
 	}
-	r := wire.KeyRow{Key: key, Value: clip(kv.Value), Found: found}
+	r := wire.KeyRow{Key: key, Value: readings.Excerpt(kv.Value), Found: found}
 	for _, p := range g.waiting {
 		if p.key == key {
 			r.Pending = p.text
@@ -190,9 +187,9 @@ func fateText(fate wire.VersionFate, revision int64) string {
 func (g *grid) version(c *readings.Version) wire.KeyVersion {
 	v := wire.KeyVersion{Revision: c.Revision.Main, Number: c.KV.Version, Fate: c.Fate}
 	if c.Deleted {
-		v.Title = tr.T("revision %d: %s deleted", v.Revision, legible(c.KV.Key))
+		v.Title = tr.T("revision %d: %s deleted", v.Revision, readings.Legible(c.KV.Key))
 	} else {
-		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, legible(c.KV.Key), clip(c.KV.Value), v.Number)
+		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, readings.Legible(c.KV.Key), readings.Excerpt(c.KV.Value), v.Number)
 	}
 	at := g.Compacted
 	if v.Revision > at && g.asked && v.Revision <= g.Read && !g.store.Stays(&c.Change, g.Read) {
@@ -202,15 +199,6 @@ func (g *grid) version(c *readings.Version) wire.KeyVersion {
 		v.Title += "; " + fateText(v.Fate, at)
 	}
 	return v
-}
-
-// clip keeps a text to what fits on a line.
-func clip(s string) string {
-	const most = 60
-	if len(s) <= most {
-		return naming.Verbatim(s)
-	}
-	return naming.Verbatim(strings.ToValidUTF8(s[:most], "")) + "…"
 }
 
 func storeOf(w *world.World, selected wire.Selection) (*etcd.Member, sim.Host) {
@@ -250,7 +238,7 @@ func pending(m *etcd.Member) []change {
 func changes(c api.Call) (list []change) {
 	switch c := c.(type) {
 	case api.Put:
-		return []change{{c.Key, tr.T("put %s, not applied yet", clip(c.Value)), true}}
+		return []change{{c.Key, tr.T("put %s, not applied yet", readings.Excerpt(c.Value)), true}}
 	case api.DeleteRange:
 		return []change{{c.Key, tr.T("del, not applied yet"), false}}
 	case api.Txn:
@@ -259,31 +247,4 @@ func changes(c api.Call) (list []change) {
 		}
 	}
 	return list
-}
-
-// generations writes a key's history as etcd's own comments do: {2 5 6†} {9}. † is a tombstone.
-func generations(s *mvcc.Store, key string) string {
-	var b strings.Builder
-	for i, g := range s.Generations(key) {
-		if i > 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteByte('{')
-		revs := g.Revs
-		if len(revs) > 6 {
-			fmt.Fprintf(&b, "%d … ", revs[0].Main)
-			revs = revs[len(revs)-4:]
-		}
-		for k, r := range revs {
-			if k > 0 {
-				b.WriteByte(' ')
-			}
-			fmt.Fprint(&b, r.Main)
-			if g.Ended && k == len(revs)-1 {
-				b.WriteString("†")
-			}
-		}
-		b.WriteByte('}')
-	}
-	return b.String()
 }

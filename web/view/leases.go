@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -72,8 +73,8 @@ func grants(w *world.World) (list []string) {
 
 func whyLease(w *world.World, id lease.ID) *wire.Why {
 	text := leaseID(id)
-	c := &wire.Why{Title: tr.T("Lease %s", text), At: -1,
-		Text: []string{tr.T("This lease has been revoked, or has not been granted yet.")}}
+	c := &wire.Why{Title: tr.T("Lease %s", text), At: -1}
+	addText(c, why.Lease(w, id))
 	found, ttl := false, int64(0)
 	for i, m := range w.Members() {
 		if !m.Up() {
@@ -98,7 +99,7 @@ func whyLease(w *world.World, id lease.ID) *wire.Why {
 	return c
 }
 
-// leaseFacts adds to a lease's card how one member sees it; what the leader says is also the text.
+// leaseFacts adds to a lease's card how one member sees it.
 func leaseFacts(c *wire.Why, w *world.World, name string, m *etcd.Member, one lease.Lease) {
 	left := one.Expiry - w.Now()
 	cite(c, rule.LeaseExpiresAtLeader)
@@ -108,14 +109,9 @@ func leaseFacts(c *wire.Why, w *world.World, name string, m *etcd.Member, one le
 		return
 	case left < 0:
 		addFact(c, name, tr.T("expired %s ago", tr.Span(-left)))
-		c.Text[0] = tr.T("The lease has expired. %s proposes revoking it, and its keys are deleted when that entry is "+
-			"applied.",
-			name)
 		cite(c, rule.LeaseRevokeRetried, rule.RenewalWaitsForRevoke)
 	default:
 		addFact(c, name, tr.T("%s left", tr.Span(left)))
-		c.Text[0] = tr.T("By %s's clock, it has %s left of its %d s TTL. Only the leader counts down; followers learn of "+
-			"the expiry through the log.", name, tr.Span(left), one.TTL)
 		cite(c, rule.LeaseExtendedByNewLeader)
 	}
 	if keys := m.Lessor().Keys(one.ID); len(keys) > 0 {

@@ -176,27 +176,10 @@ func entryState(w *world.World, m *etcd.Member, e *raft.Entry) wire.EntryState {
 	switch {
 	case m.Up() && e.Index <= m.Applied():
 		return wire.Applied
-	case m.Up() && e.Index <= m.Node().Commit(), !m.Up() && committed(w, e):
+	case m.Up() && e.Index <= m.Node().Commit(), !m.Up() && readings.IsCommitted(w, e):
 		return wire.Committed
 	case e.Index <= synced && (written == 0 || e.Index < written):
 		return wire.Synced
 	}
 	return wire.Written
-}
-
-// committed reports whether an entry has been committed, even if every member that knew it has crashed since.
-func committed(w *world.World, e *raft.Entry) bool {
-	if w.Observer().IsCommitted(uint64(e.Index), uint64(e.Term)) {
-		return true
-	}
-	for _, m := range w.Members() {
-		known := m.Directory().WAL().Committed()
-		if m.Up() {
-			known = m.Node().Commit()
-		}
-		if x, ok := readings.EntryAt(m, e.Index); ok && x.Term == e.Term && e.Index <= known {
-			return true
-		}
-	}
-	return false
 }

@@ -95,7 +95,7 @@ func clientMessageName(m *etcd.ClientMessage) (whole, short string) {
 	case m.Request.Kind == watch.Progress:
 		return tr.T("request progress"), tr.T("progress?")
 	}
-	return "watch " + rangeText(m.Request.Key, m.Request.End), "watch"
+	return "watch " + readings.Range(m.Request.Key, m.Request.End), "watch"
 }
 
 func serverMessageName(d *etcd.ServerMessage) (whole, short string) {

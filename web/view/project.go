@@ -73,7 +73,7 @@ func Project(run *run.Run, lens Lens) *wire.Frame {
 		Grants:   grants(w),
 		Names:    readings.Names(w),
 		Login:    Login(w),
-		Why:      why(run, lens),
+		Why:      Why(run, lens),
 		Timeline: timeline(run, lens.Course),
 	}
 	f.Caption.Guide = guide(run, lens.Lesson)

@@ -49,7 +49,7 @@ func narration(t *testing.T, settings string) string {
 			c := f.Caption
 			fmt.Fprintln(&said, c, f.Story, f.Health, whyHost(r, leader).Text,
 				member(w, leader, w.Members()[leader.Number()-1]).Note)
-			if card := why(r, Lens{Select: c.Why}); card != nil {
+			if card := Why(r, Lens{Select: c.Why}); card != nil {
 				fmt.Fprintln(&said, card.Text)
 			}
 		}

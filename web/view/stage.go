@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -231,7 +232,7 @@ func timer(w *world.World, h sim.Host, m *etcd.Member) (elapsed, timeout int64) 
 	n, tick := m.Node(), m.Config().Tick
 	ticks := n.RandomizedTimeout()
 	if n.Role() == raft.Leader {
-		if !believes(w, m) || !inForce(w, rule.CheckQuorum) {
+		if !believes(w, m) || !status.InForce(w, rule.CheckQuorum) {
 			return 0, 0
 		}
 		ticks = m.Config().ElectionTicks
@@ -388,10 +389,13 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 	return true
 }
 
+// returnedReach is how many finished operations are searched for one of a client.
+const returnedReach = 64
+
 // lastReturned finds a client's newest operation that has an outcome, among the newest of all.
 func lastReturned(w *world.World, h sim.Host) *client.Operation {
 	hist := w.Observer().History()
-	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-64); i-- {
+	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-returnedReach); i-- {
 		if op := hist.Ref(i); op.Request.Client == h {
 			return op
 		}
@@ -402,7 +406,7 @@ func lastReturned(w *world.World, h sim.Host) *client.Operation {
 // lastServed returns the member that has most recently answered a request that a client made after an instant, or 0.
 func lastServed(w *world.World, h sim.Host, after sim.Time) sim.Host {
 	hist := w.Observer().History()
-	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-64); i-- {
+	for i := hist.Len() - 1; i >= max(hist.First(), hist.Len()-returnedReach); i-- {
 		if op := hist.Ref(i); op.Request.Client == h && op.Call > after && op.Outcome == client.Acknowledged {
 			return op.Endpoint
 		}

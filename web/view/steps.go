@@ -56,7 +56,7 @@ func futile(w *world.World, now *status.Status, h sim.Host) bool {
 	if now.Leader == 0 {
 		return now.Connected < now.Quorum
 	}
-	if !inForce(w, rule.CheckQuorum) && now.Reaches(w.Members()[h.Number()-1]) >= now.Quorum {
+	if !status.InForce(w, rule.CheckQuorum) && now.Reaches(w.Members()[h.Number()-1]) >= now.Quorum {
 		return false // Only the leader's lease makes its followers ignore a candidate.
 	}
 	return now.Leader != h && now.Reaches(w.Leader()) >= now.Quorum

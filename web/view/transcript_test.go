@@ -55,7 +55,7 @@ func play(t *testing.T, run *run.Run, d *datadriven.TestData) string {
 	d.MaybeScanArgs(t, "from", &lens.From)
 	d.MaybeScanArgs(t, "of", &of)
 	if d.HasArg("only") {
-		lens.Trace = why(run, Lens{Select: wire.ParseSelection(of)}).Record
+		lens.Trace = Why(run, Lens{Select: wire.ParseSelection(of)}).Record
 	}
 	lens.Select = wire.ParseSelection(strings.ReplaceAll(of, "@", " ")) // "v7@/pods/a"
 	lens.Panel = d.Cmd
@@ -142,7 +142,7 @@ func panel(run *run.Run, lens Lens) any {
 // shown is the card if something is selected, else the panel; of the metrics the selection is a part.
 func shown(run *run.Run, lens Lens) string {
 	var b strings.Builder
-	if c := why(run, lens); c != nil && lens.Panel != "metrics" && lens.Panel != "diagram" {
+	if c := Why(run, lens); c != nil && lens.Panel != "metrics" && lens.Panel != "diagram" {
 		cardText(&b, c)
 		return b.String()
 	}

@@ -8,12 +8,12 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/ctl"
-	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -104,7 +104,7 @@ var watchStateTones = map[wire.WatchState]wire.Tone{wire.WatchSynced: wire.Good,
 
 func watchOf(w *world.World, c *client.Client, x *client.Watch) wire.Watch {
 	v := readings.Watch(w, c, x)
-	v.Name, v.Member, v.Range = watchName(c.Host, x.ID), endpoint(x.Endpoint), rangeText(x.Request.Key, x.Request.End)
+	v.Name, v.Member, v.Range = watchName(c.Host, x.ID), endpoint(x.Endpoint), readings.Range(x.Request.Key, x.Request.End)
 	if x.Watchers > 1 {
 		v.Range = fmt.Sprintf("%s × %d", v.Range, x.Watchers)
 	}
@@ -114,21 +114,6 @@ func watchOf(w *world.World, c *client.Client, x *client.Watch) wire.Watch {
 	return v
 }
 
-// rangeText writes a range as a command does.
-func rangeText(key, end string) string {
-	switch {
-	case end == "":
-		return legible(key)
-	case end == mvcc.FromKey && key == mvcc.FromKey:
-		return `"" --prefix`
-	case end == mvcc.FromKey:
-		return legible(key) + " --from-key"
-	case end == mvcc.PrefixEnd(key):
-		return legible(key) + " --prefix"
-	}
-	return legible(key) + " " + legible(end)
-}
-
 // notification is a message as etcdctl prints it.
 func notification(r *client.Received) wire.Notification {
 	m := r.Message
@@ -136,10 +121,10 @@ func notification(r *client.Received) wire.Notification {
 		Canceled: m.Canceled, Reason: m.Reason}
 	for i, c := range m.Events {
 		e := ctl.Event{Deleted: c.Deleted, KV: c.KV}
-		e.KV.Key, e.KV.Value = legible(e.KV.Key), clip(e.KV.Value)
+		e.KV.Key, e.KV.Value = readings.Legible(e.KV.Key), readings.Excerpt(e.KV.Value)
 		if m.Prev != nil && m.Prev[i].Version > 0 {
 			prev := m.Prev[i]
-			prev.Key, prev.Value = e.KV.Key, clip(prev.Value)
+			prev.Key, prev.Value = e.KV.Key, readings.Excerpt(prev.Value)
 			e.Prev = &prev
 		}
 		if a.Events = append(a.Events, e); i == notificationsMost {
@@ -162,32 +147,21 @@ func whyWatch(w *world.World, sel wire.Selection) *wire.Why {
 	}
 	v := watchOf(w, c, x)
 	card := &wire.Why{Title: tr.T("%s on %s: %s", v.Name, v.Range, v.State.Text()), At: -1}
+	addText(card, why.Watch(c.Host, x, &v))
 	switch v.State {
 	case wire.WatchSynced:
-		card.Text = []string{tr.T("The watch is caught up, so %s sends it each event as the write is applied.", v.Member)}
 		cite(card, rule.WatchOrdered, rule.WatchAtomic, rule.WatchReliable)
 	case wire.WatchUnsynced:
-		card.Text = []string{tr.T("The watch is %d revisions behind. Every 100 ms, %s reads missed events from its store, "+
-			"for up to 512 watchers and 1,000 revisions at a time.", v.Behind, v.Member)}
 		cite(card, rule.WatchResumable, rule.WatchReliable)
 	case wire.WatchVictim:
-		card.Text = []string{tr.T("The stream is full because the client reads events more slowly than keys change. etcd " +
-			"calls such a watcher a victim, and retries every 10 ms.")}
 		cite(card, rule.WatchSlowReceiver)
 	case wire.WatchCompacted:
-		card.Text = []string{tr.T("The next revision it needs has been compacted, so the member cancels the watch.")}
 		cite(card, rule.WatchCompaction)
 	case wire.WatchEnded:
-		card.Text = []string{tr.T("The watch has ended.")}
-		if x.Err != "" {
-			card.Text = []string{tr.T("The watch ended with: %s.", x.Err)}
-		}
 		if x.Err == api.ErrCompacted {
 			cite(card, rule.WatchCompaction)
 		}
 	default:
-		card.Text = []string{tr.T("The client opens a stream to %s and continues from revision %d. It misses nothing "+
-			"unless that revision has been compacted.", v.Member, v.Next)}
 		cite(card, rule.WatchResumable)
 	}
 	addFact(card, tr.T("member"), v.Member)

@@ -6,6 +6,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -18,25 +19,11 @@ func whyServer(w *world.World, h sim.Host) *wire.Why {
 	}
 	v := &list[h.Number()-1]
 	s, _ := w.Console().Server(h)
-	c := &wire.Why{At: -1, Actions: serverActions(w, h, v)}
-	switch {
-	case !v.Up:
-		c.Title = tr.T("%v is down", v.Name)
-		c.Text = []string{tr.T("Its caches were in memory and are lost, but every object is safe in etcd. When it " +
-			"restarts, it lists them again and its clients reconnect.")}
+	title, text := why.Server(w, h, mostFollowed(w, followers(w), h))
+	c := &wire.Why{Title: title.String(), At: -1, Actions: serverActions(w, h, v)}
+	addText(c, text)
+	if !v.Up {
 		return c
-	case v.Paused:
-		c.Title = tr.T("%v is paused", v.Name)
-		c.Text = []string{tr.T("The process is frozen. Its clients wait, and give up on the connection after 45 s without " +
-			"a response.")}
-	case !v.Ready:
-		c.Title = tr.T("%v is waiting for etcd", v.Name)
-		c.Text = []string{tr.T("Until its cache is filled, it responds to watches and most lists with 429 Too Many " +
-			"Requests.")}
-	default:
-		c.Title = tr.T("%s has cached %s up to resourceVersion %d", v.Name, v.Resource, v.Version)
-		c.Text = []string{tr.T("It has one etcd watch for them, on %s, and fans each event out to its clients. It also "+
-			"keeps recent events, so a client that reconnects soon enough misses nothing.", v.Endpoint)}
 	}
 	cite(c, rule.OneEtcdWatch, rule.WatchCacheWindow)
 	serverFacts(c, v)
@@ -46,7 +33,7 @@ func whyServer(w *world.World, h sim.Host) *wire.Why {
 		for _, x := range at.Watchers() {
 			watching += max(x.Clients, 1)
 			if x.Blocked {
-				c.Text = append(c.Text, tr.T("A client watching %s is not reading its events.", r.Names().Plural))
+				addText(c, why.Blocked(h, r))
 				cite(c, rule.WatchCacheBudget)
 			}
 		}
@@ -95,10 +82,8 @@ func serverActions(w *world.World, h sim.Host, v *wire.Server) []wire.Button {
 // programsText explains what runs at a client against API servers; false: nothing does.
 func programsText(w *world.World, h sim.Host, c *wire.Why) bool {
 	list := w.Console().Programs(h)
-	for _, p := range list {
-		if len(p.Follows) == 0 {
-			c.Text = append(c.Text, tr.T("%s is waiting for %v.", p.Name, p.Server))
-		}
+	for i := range list {
+		addText(c, why.Awaiting(h, &list[i]))
 	}
 	all := followers(w)
 	for i := range all {
@@ -107,15 +92,10 @@ func programsText(w *world.World, h sim.Host, c *wire.Why) bool {
 			continue
 		}
 		at := placeAt(w, f.server, f.Resource, f.Version)
-		switch {
-		case f.Version == 0:
-			c.Text = append(c.Text, tr.T("%s: listing every object from %v, then watching for changes.", f.is(), f.server))
+		addText(c, why.Follower{Name: f.is(), Client: h, Server: f.server, Resource: f.Resource, Version: f.Version,
+			Evicted: at.gone}.Progress())
+		if f.Version == 0 {
 			cite(c, rule.WatchList)
-		case at.gone:
-			c.Text = append(c.Text, tr.T("%s: at resourceVersion %d, which is no longer in %v's cache. If the watch breaks "+
-				"now, resuming fails with 410 Gone and everything has to be listed again.", f.is(), f.Version, f.server))
-		default:
-			c.Text = append(c.Text, tr.T("%s: has received every event up to resourceVersion %d.", f.is(), f.Version))
 		}
 		cite(c, rule.OneEtcdWatch, rule.WatchCacheWindow)
 		addFact(c, f.Resource.Names().Plural,

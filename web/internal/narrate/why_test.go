@@ -1,15 +1,24 @@
 package narrate_test
 
 import (
-	"cmp"
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/kube/cache"
+	"github.com/etcdscope/etcdscope/core/lease"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
-	"github.com/etcdscope/etcdscope/web/internal/views/raftview"
+	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -29,6 +38,8 @@ const (
 	timesPerKind = 2
 	// Beyond that, the cards of one in so many records are opened.
 	recordsPerCard = 400
+	// The machines are looked at after each eventful turn, and after one in so many others.
+	turnsPerLook = 50
 )
 
 // readWhyCards opens some Why cards and Raft cards, at the moments since it was last called.
@@ -71,72 +82,143 @@ func (c *cardReader) readTurn() bool {
 	}
 	j := c.trailing.World().Journal()
 	for seq := from; seq < j.Next(); seq++ {
+		c.readRaftCards(j.At(seq))
 		c.readRecord(j.At(seq))
+	}
+	if isEventful(j, from) || c.random.IntN(turnsPerLook) == 0 {
+		c.readMembers()
+		c.readClients()
+		c.readServers()
 	}
 	return true
 }
 
-func (c *cardReader) readRecord(r *journal.Record) {
-	if r.Packet != nil && r.Packet.Raft() != nil && c.isDue(c.kindOfRaftMessage(r)...) {
-		c.openRaftCard(r.Packet)
+// open opens a Why card if its kind is due. That is whatever tells apart the cards with different sentences.
+func (c *cardReader) open(subject wire.Selection, kind ...any) {
+	if c.isDue(append(kind, subject.Of)...) {
+		view.Why(c.trailing, view.Lens{Select: subject})
 	}
-	if r.Kind == journal.Commanded {
-		for _, flight := range c.trailing.World().InFlight() {
-			if flight.Raft() != nil && c.isDue(fmt.Sprintf("%T", r.Command), c.kindOfReceiver(flight.Packet)) {
-				c.openRaftCard(flight.Packet)
+}
+
+func (c *cardReader) readRecord(r *journal.Record) {
+	w := c.trailing.World()
+	if r.Packet != nil {
+		message := wire.Selection{Of: wire.SelectMessage, Number: int64(r.Packet.ID)}
+		c.open(message, r.Kind, r.Rule, why.Message(r.Packet).Kind())
+		return
+	}
+
+	record := wire.Selection{Of: wire.SelectRecord, Number: int64(r.Seq)}
+	c.open(record, r.Kind, why.Record(w, r).Kind(), r.Cause == 0)
+	switch {
+	case r.Kind == journal.AtClient && r.Client.Kind <= client.Returned:
+		op := &r.Client.Operation
+		c.open(wire.Selection{Of: wire.SelectOperation, Number: int64(op.Request.ID)}, why.Outcome(w, op).Kind())
+		c.readKey(readings.FirstKey(op.Request.Call))
+	case r.Kind == journal.AtMember && r.Member.Kind == etcd.Compacted:
+		c.readKey("replicas")
+	}
+}
+
+func (c *cardReader) readKey(key string) {
+	const maxVersions = 8
+	w := c.trailing.World()
+	m := readings.Foremost(w)
+	if m == nil || key == "" {
+		return
+	}
+	h, newest := sim.Member(slices.Index(w.Members(), m)+1), m.Store().Revision()
+	c.open(wire.Selection{Of: wire.SelectKey, Key: key}, len(m.Store().Generations(key)))
+
+	for revision := max(newest-maxVersions, 1); revision <= newest; revision++ {
+		read := c.random.Int64N(2) * (revision - 1)
+		version := why.VersionOf(w, h, key, revision)
+		kind := version.Nature().Kind()
+		if version.Change != nil {
+			kind += version.Fate(read).Kind()
+		}
+		if c.isDue(kind) {
+			subject := wire.Selection{Of: wire.SelectKeyVersion, Key: key, Number: revision}
+			view.Why(c.trailing, view.Lens{Select: subject, Revision: read})
+		}
+	}
+}
+
+func (c *cardReader) readMembers() {
+	w := c.trailing.World()
+	now := status.Of(w)
+	for i, m := range w.Members() {
+		h := sim.Member(i + 1)
+		c.open(wire.Selection{Of: wire.SelectHost, Host: h}, why.MemberTitle(w, now, h).Kind(), m.Directory().Empty(),
+			len(m.Conf().Learners), len(m.Conf().Voters) == 0, w.Off().Has(rule.PersistBeforeReply))
+
+		entry, has := readings.EntryAt(m, max(readings.LastIndex(m), 1))
+		if has {
+			subject := wire.Selection{Of: wire.SelectEntry, Host: h, Number: int64(entry.Index)}
+			c.open(subject, why.EntryOf(w, now, h, &entry).Fate().Kind())
+		}
+		if m.Up() {
+			c.readLease(m)
+		}
+	}
+}
+
+// readLease opens the card of a member's first lease, or of one that it does not have.
+func (c *cardReader) readLease(m *etcd.Member) {
+	var id lease.ID
+	for one := range m.Lessor().All(math.MinInt64) {
+		id = one.ID
+		break
+	}
+	c.open(wire.Selection{Of: wire.SelectLease, Number: int64(id)}, why.Lease(c.trailing.World(), id).Kind())
+}
+
+func (c *cardReader) readClients() {
+	w := c.trailing.World()
+	for _, caller := range w.Clients() {
+		h := caller.Host
+		kind := []any{"client", w.Paused(h), w.Observer().History().Len() == 0}
+		if open := caller.Open(); len(open) > 0 {
+			kind = append(kind, why.Waiting(&open[0]).Kind())
+		}
+		for _, p := range w.Console().Programs(h) {
+			kind = append(kind, len(p.Follows))
+			for _, f := range p.Follows {
+				kind = append(kind, f.Version == 0, isEvicted(w, p.Server, f))
 			}
 		}
-	}
-	if r.Kind == journal.AtMember && c.isDue("member", r.Member.Kind, r.Member.Raft.Kind, r.Member.Raft.Granted,
-		r.Member.Raft.Need) {
-		c.openRaftState(r.Where)
-	}
-}
+		c.open(wire.Selection{Of: wire.SelectHost, Host: h}, kind...)
 
-// kindOfRaftMessage tells apart the situations that get different cards.
-func (c *cardReader) kindOfRaftMessage(r *journal.Record) []any {
-	w, m := c.trailing.World(), r.Packet.Raft()
-	kind := []any{r.Kind, r.Rule, m.Type, m.Reject, m.Index == 0, min(len(m.Entries), 1), w.Off(),
-		c.kindOfReceiver(r.Packet)}
-	if len(m.Entries) > 0 {
-		kind = append(kind, m.Entries[0].Type)
-	}
-	for seq := r.Seq + 1; r.Kind == journal.Received && seq < w.Journal().Next(); seq++ {
-		e := &w.Journal().At(seq).Member
-		if w.Journal().At(seq).Kind == journal.AtMember && e.Kind == etcd.RaftEvent {
-			kind = append(kind, e.Raft.Kind, e.Raft.Why, e.Raft.Hint == 0)
+		for _, x := range caller.Watches() {
+			state := readings.Watch(w, caller, &x)
+			c.open(state.Select, why.Watch(h, &x, &state).Kind())
 		}
 	}
-	return kind
 }
 
-func (c *cardReader) kindOfReceiver(p *journal.Packet) [8]int {
-	w, m := c.trailing.World(), p.Raft()
-	receiver := w.Members()[p.To.Number()-1]
-	kind := [8]int{flag01(w.Network().Cut(p.From, p.To)), flag01(w.Appeared(p.To)), flag01(receiver.Up())}
-	if receiver.Up() {
-		node := receiver.Node()
-		_, isPeer := node.ProgressOf(m.From)
-		kind[3], kind[4], kind[5] = flag01(receiver.Paused()), flag01(isPeer), int(node.Role())
-		kind[6], kind[7] = cmp.Compare(m.Term, node.Term()), cmp.Compare(m.Index, node.Commit())
+func isEvicted(w *world.World, h sim.Host, f console.Followed) bool {
+	server, _ := w.Console().Server(h)
+	if !server.Running() {
+		return false
 	}
-	return kind
+	_, isReady := server.Cache(f.Resource).Ready()
+	_, isKnown := server.Cache(f.Resource).Behind(f.Version)
+	return isReady && !isKnown
 }
 
-func flag01(b bool) int {
-	if b {
-		return 1
+func (c *cardReader) readServers() {
+	w := c.trailing.World()
+	for _, caller := range w.Callers()[len(w.Clients()):] {
+		server, isPaused := w.Console().Server(caller.Host)
+		ready, blocked := 0, false
+		for _, r := range server.Cached() {
+			if !server.Running() {
+				break
+			}
+			_, isReady := server.Cache(r).Ready()
+			ready += flag01(isReady)
+			blocked = blocked || slices.ContainsFunc(server.Cache(r).Watchers(), func(x cache.Watcher) bool { return x.Blocked })
+		}
+		c.open(wire.Selection{Of: wire.SelectHost, Host: caller.Host}, "server", server.Running(), isPaused, ready, blocked)
 	}
-	return 0
-}
-
-func (c *cardReader) openRaftCard(p *journal.Packet) {
-	var model raftview.Model
-	model.Project(c.trailing, view.Lens{Select: wire.Selection{Of: wire.SelectMessage, Number: int64(p.ID)}})
-}
-
-func (c *cardReader) openRaftState(h sim.Host) {
-	var model raftview.Model
-	model.Adjust(raftview.ShowMember(h.String()))
-	model.Project(c.trailing, view.Lens{})
 }

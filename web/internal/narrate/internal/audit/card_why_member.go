@@ -1,0 +1,131 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+)
+
+func (m *moment) whyMember(h sim.Host) *etcd.Member { return m.Members()[h.Number()-1] }
+
+func whyKnownCommit(m *etcd.Member) raft.Index {
+	if m.Up() {
+		return m.Node().Commit()
+	}
+	return m.Directory().WAL().Committed()
+}
+
+func whyCommitted(m *moment, c claim.WhyCommitted) error {
+	entry, has := entryAt(m.whyMember(c.Member), c.Index)
+	if !has {
+		return errUndecidable
+	}
+	knows := func(member *etcd.Member) bool {
+		own, _ := entryAt(member, c.Index)
+		return own.Term == entry.Term && whyKnownCommit(member) >= c.Index
+	}
+
+	// Those that knew may have crashed or compacted their logs since, so also look just before and after each commit.
+	found := slices.ContainsFunc(m.Members(), knows)
+	records(m.World, func(r *journal.Record) {
+		e := &r.Member.Raft
+		if found || !isRaft(r, raft.EntriesCommitted) || c.Index < e.Index || c.Index > e.Last {
+			return
+		}
+		earlier, _ := entryAt(m.auditor.after(r.Turn-1).whyMember(r.Where), c.Index)
+		found = knows(m.auditor.after(r.Turn).whyMember(r.Where)) || e.Why == raft.WhyQuorum && earlier.Term == entry.Term
+	})
+	return unless(found, "nobody has committed entry %d of term %d", c.Index, entry.Term)
+}
+
+func whyOnDisk(m *moment, c claim.WhyOnDisk) error {
+	entry, _ := entryAt(m.whyMember(c.Member), c.Index)
+	var voters sim.Set
+	count := 0
+	for _, id := range m.whyMember(c.Authority).Conf().Voters {
+		crashed := m.whyMember(hostOf(id)).Clone()
+		if crashed.Up() {
+			crashed.Crash(false, &etcd.Output{})
+		}
+		kept, has := entryAt(crashed, c.Index)
+		if has && kept.Term == entry.Term && crashed.ID() == id {
+			voters |= hostOf(id).Bit()
+			count++
+		}
+	}
+	return unless(voters == c.Voters && count == c.Count, "it would survive a crash on %b, not %b", voters, c.Voters)
+}
+
+func whyDecided(m *moment, c claim.WhyDecided) error {
+	for _, member := range m.Members() {
+		for i := member.Applied() + 1; member.Up() && i <= member.Node().Commit(); i++ {
+			entry, _ := entryAt(member, i)
+			if proposes(&entry, c.Request) {
+				return nil
+			}
+		}
+	}
+	return unless(len(applications(m.World, c.Request)) > 0, "request %d is not committed", c.Request)
+}
+
+func whyTimesOut(m *moment, c claim.WhyTimesOut) error {
+	w := m.fork()
+	for i := range w.Members() {
+		_ = do(w, fmt.Sprintf("cut n%d > %v", i+1, c.Member)) // Its link to itself is no link.
+	}
+	from, tick := w.Journal().Next(), m.whyMember(c.Member).Config().Tick
+	pass(w, c.After+tick)
+	for seq := from; seq < w.Journal().Next(); seq++ {
+		r := w.Journal().At(seq)
+		if r.Where == c.Member && isRaft(r, raft.ElectionTimedOut) {
+			return unless(r.At-m.Now() >= c.After-tick, "it times out after %v", r.At-m.Now())
+		}
+	}
+	if w.Broken() != nil || !w.Members()[c.Member.Number()-1].Up() {
+		return errUndecidable
+	}
+	return fmt.Errorf("it has not timed out after %v", c.After+tick)
+}
+
+func init() {
+	register(whyCommitted)
+	register(whyOnDisk)
+	register(whyDecided)
+	register(whyTimesOut)
+	register(func(m *moment, c claim.WhyApplied) error {
+		made := func(r *journal.Record) bool { return madeRevision(r) && r.Member.Revision == c.Revision }
+		return unless(slices.ContainsFunc(applications(m.World, c.Request), made), "it did not make that revision")
+	})
+	register(func(m *moment, c claim.WhyEndless) error {
+		const year = 365 * 24 * 60 * sim.Minute
+		op, err := operation(m.World, c.Request)
+		if err != nil {
+			return err
+		}
+		return unless(op.Return > year, "its deadline is %v", op.Return)
+	})
+
+	ofMachine[claim.WhyHasData] = func(s subject) int64 { return bit(!s.Directory().Empty()) }
+	ofMachine[claim.WhyTicks] = func(s subject) int64 { return s.at * int64(s.Config().Tick) }
+	ofMachine[claim.WhyIsLearner] = func(s subject) int64 { return bit(slices.Contains(s.Conf().Learners, s.ID())) }
+	ofMachine[claim.WhyCounted] = func(s subject) int64 {
+		isIt := func(id raft.ID) bool { return hostOf(id) == s.host }
+		return bit(slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool {
+			isMember := slices.ContainsFunc(m.Conf().Voters, isIt) || slices.ContainsFunc(m.Conf().Learners, isIt)
+			return isMember && m.Up() && !s.w.Observer().Outside(m)
+		}))
+	}
+	ofProcess[claim.WhySuperseded] = func(s subject) int64 {
+		return bit(slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool {
+			return m.Leads() && m.ClusterID() == s.ClusterID() && m.Node().Term() > s.Node().Term()
+		}))
+	}
+	ofProcess[claim.WhyHasLeader] = func(s subject) int64 {
+		return bit(s.Node().Lead() != raft.None && s.Node().ElectionElapsed() < s.Config().ElectionTicks)
+	}
+}
