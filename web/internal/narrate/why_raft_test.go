@@ -46,15 +46,15 @@ func (c *cardReader) kindOfRaftMessage(r *journal.Record) []any {
 	return kind
 }
 
-func (c *cardReader) kindOfReceiver(p *journal.Packet) [8]int {
+func (c *cardReader) kindOfReceiver(p *journal.Packet) [7]int {
 	w, m := c.trailing.World(), p.Raft()
 	receiver := w.Members()[p.To.Number()-1]
-	kind := [8]int{flag01(w.Network().Cut(p.From, p.To)), flag01(w.Appeared(p.To)), flag01(receiver.Up())}
+	kind := [7]int{flag01(w.Network().Cut(p.From, p.To)), flag01(receiver.Up())}
 	if receiver.Up() {
 		node := receiver.Node()
 		_, isPeer := node.ProgressOf(m.From)
-		kind[3], kind[4], kind[5] = flag01(receiver.Paused()), flag01(isPeer), int(node.Role())
-		kind[6], kind[7] = cmp.Compare(m.Term, node.Term()), cmp.Compare(m.Index, node.Commit())
+		kind[2], kind[3], kind[4] = flag01(receiver.Paused()), flag01(isPeer), int(node.Role())
+		kind[5], kind[6] = cmp.Compare(m.Term, node.Term()), cmp.Compare(m.Index, node.Commit())
 	}
 	return kind
 }
@@ -67,8 +67,7 @@ func flag01(b bool) int {
 }
 
 func (c *cardReader) openRaftCard(p *journal.Packet) {
-	var model raftview.Model
-	model.Project(c.trailing, view.Lens{Select: wire.Selection{Of: wire.SelectMessage, Number: int64(p.ID)}})
+	c.raftView.Project(c.trailing, view.Lens{Select: wire.Selection{Of: wire.SelectMessage, Number: int64(p.ID)}})
 }
 
 func (c *cardReader) openRaftState(h sim.Host) {

@@ -3,6 +3,7 @@ package narrate_test
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -16,9 +17,11 @@ import (
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/internal/testkit/tier"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/why"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/views/raftview"
 	"github.com/etcdscope/etcdscope/web/view"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -28,6 +31,8 @@ import (
 type cardReader struct {
 	*sitting
 	trailing *run.Run
+	dice     *rand.Rand // not the sitting's, so that the cards do not change where that looks
+	raftView *raftview.Model
 	met      map[string]int // by kind, in the whole hearing
 }
 
@@ -36,8 +41,8 @@ var latestReader cardReader
 
 const (
 	timesPerKind = 2
-	// Beyond that, the cards of one in so many records are opened.
-	recordsPerCard = 400
+	// Beyond that, one in so many cards is opened. A long run of the audit can afford more.
+	usualOdds, longRunOdds = 3000, 150
 	// The machines are looked at after each eventful turn, and after one in so many others.
 	turnsPerLook = 50
 )
@@ -66,13 +71,18 @@ func (c *cardReader) begin(s *sitting) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	c.sitting, c.trailing = s, trailing
+	c.sitting, c.trailing, c.raftView = s, trailing, &raftview.Model{}
+	c.dice = newRandom(s.trial.cfg.Seed)
 }
 
 func (c *cardReader) isDue(kind ...any) bool {
 	key := fmt.Sprintln(kind...)
 	c.met[key]++
-	return c.met[key] <= timesPerKind || c.random.IntN(recordsPerCard) == 0
+	odds := usualOdds
+	if *runs > 0 || tier.Full() {
+		odds = longRunOdds
+	}
+	return c.met[key] <= timesPerKind || c.dice.IntN(odds) == 0
 }
 
 func (c *cardReader) readTurn() bool {
@@ -85,7 +95,7 @@ func (c *cardReader) readTurn() bool {
 		c.readRaftCards(j.At(seq))
 		c.readRecord(j.At(seq))
 	}
-	if isEventful(j, from) || c.random.IntN(turnsPerLook) == 0 {
+	if isEventful(j, from) || c.dice.IntN(turnsPerLook) == 0 {
 		c.readMembers()
 		c.readClients()
 		c.readServers()
@@ -131,7 +141,7 @@ func (c *cardReader) readKey(key string) {
 	c.open(wire.Selection{Of: wire.SelectKey, Key: key}, len(m.Store().Generations(key)))
 
 	for revision := max(newest-maxVersions, 1); revision <= newest; revision++ {
-		read := c.random.Int64N(2) * (revision - 1)
+		read := c.dice.Int64N(2) * (revision - 1)
 		version := why.VersionOf(w, h, key, revision)
 		kind := version.Nature().Kind()
 		if version.Change != nil {
@@ -150,7 +160,7 @@ func (c *cardReader) readMembers() {
 	for i, m := range w.Members() {
 		h := sim.Member(i + 1)
 		c.open(wire.Selection{Of: wire.SelectHost, Host: h}, why.MemberTitle(w, now, h).Kind(), m.Directory().Empty(),
-			len(m.Conf().Learners), len(m.Conf().Voters) == 0, w.Off().Has(rule.PersistBeforeReply))
+			len(m.Conf().Learners), now.Voters, w.Off().Has(rule.PersistBeforeReply))
 
 		entry, has := readings.EntryAt(m, max(readings.LastIndex(m), 1))
 		if has {

@@ -27,7 +27,7 @@ func Saved(h sim.Host) say.Sentence {
 // Peers says what a member knows about the others. It returns nothing for a leader, whose card has a table instead.
 func Peers(h sim.Host, m *etcd.Member) []Line {
 	if !m.Up() {
-		return []Line{{Text: say.That(claim.Lacks(h, claim.Up), "%s is down.", h)}}
+		return []Line{{Text: say.That(claim.Lacks(h, claim.Up), "%v is down.", h)}}
 	}
 	node, conf := m.Node(), m.Conf()
 	switch {

@@ -17,11 +17,8 @@ func Obstacle(w *world.World, p *journal.Packet) say.Sentence {
 	case w.Network().Cut(p.From, p.To):
 		return say.That(claim.Lacks(p.From, claim.Reaches).For(int64(p.To)), "Messages from %s to %s are blocked.", p.From,
 			p.To)
-	case !w.Appeared(p.To):
-		return say.That(claim.All{claim.Lacks(p.To, claim.Up), claim.Lacks(p.To, claim.CardAppeared)},
-			"%s has not been started yet.", p.To)
 	case !receiver.Up():
-		return say.That(claim.Lacks(p.To, claim.Up), "%s is down.", p.To)
+		return say.That(claim.Lacks(p.To, claim.Up), "%v is down.", p.To)
 	case receiver.Paused():
 		return waitsFor(p.To)
 	}

@@ -66,6 +66,8 @@ func (e *Entry) Fate() say.Sentence {
 
 	var fate say.Sentence
 	switch {
+	case !e.Committed && e.isForgotten():
+		return say.Sentence{}
 	case e.Committed && !e.HasQuorum(): // Others have compacted it or lost their disks, or the membership has changed.
 		return say.That(committed, "It is committed.").And(e.afterCommit())
 	case e.Committed:
@@ -82,6 +84,21 @@ func (e *Entry) Fate() say.Sentence {
 		fate = now.CountingVoters(fate)
 	}
 	return fate.And(e.afterCommit())
+}
+
+// isForgotten reports whether the cluster has committed some entry at this index, and no longer knows which.
+func (e *Entry) isForgotten() bool {
+	isPassed := uint64(e.Index) <= e.w.Observer().Committed()
+	for _, m := range e.w.Members() {
+		if !m.Up() || m.Node().Commit() < e.Index {
+			continue
+		}
+		if _, has := m.Node().EntryAt(e.Index); has {
+			return false
+		}
+		isPassed = true
+	}
+	return isPassed
 }
 
 // DisksMatter says why slow disks slow down writes.

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
@@ -103,12 +104,19 @@ func Member(w *world.World, now *status.Status, h sim.Host, v *wire.Member) say.
 			"It has not heard about the newer term.").And(stepsDown(now, h, m))
 	case m.Leads():
 		return leading(w, h, m).And(stepsDown(now, h, m))
-	case m.Node().Role() == raft.Follower && m.Node().Promotable() && v.Timer.Timeout > 0:
+	case hasSteadyTimer(w, h, m) && v.Timer.Timeout > 0:
 		left := sim.Time(v.Timer.Timeout - v.Timer.Elapsed)
 		return say.That(claim.WhyTimesOut{Member: h, After: left},
 			"If no heartbeat arrives within %s, it will try to become the leader.", say.Span(left))
 	}
 	return say.Sentence{}
+}
+
+// hasSteadyTimer reports whether a member is a follower whose election timer keeps time. Raft does not tick while it
+// waits for its disk, and a message that has queued up will reset the timer.
+func hasSteadyTimer(w *world.World, h sim.Host, m *etcd.Member) bool {
+	isFollower := m.Node().Role() == raft.Follower && m.Node().Promotable()
+	return isFollower && readings.DiskTrouble(w, m) == "" && w.Drift(h) == 0 && m.Pending() == 0
 }
 
 func stepsDown(now *status.Status, h sim.Host, m *etcd.Member) say.Sentence {

@@ -43,8 +43,7 @@ func Message(p *journal.Packet) say.Sentence {
 	case *etcd.ClientMessage:
 		return watchRequest(p, x)
 	case *etcd.ServerMessage:
-		has := carries(p, "etcd.ServerMessage")
-		return say.That(has(), "%v notifies %v: %s.", from, to, streamNews(has, x))
+		return streamMessage(p, x)
 	}
 	return kubeMessage(p)
 }
@@ -75,15 +74,19 @@ func watchRequest(p *journal.Packet, x *etcd.ClientMessage) say.Sentence {
 		readings.Range(r.Key, r.End), r.Start)
 }
 
-// streamNews is a clause about a member's message on a watch stream.
-func streamNews(has claimer, x *etcd.ServerMessage) say.Sentence {
+// streamMessage words a member's message on a watch stream.
+func streamMessage(p *journal.Packet, x *etcd.ServerMessage) say.Sentence {
+	has := carries(p, "etcd.ServerMessage")
+	var news say.Sentence
 	switch {
 	case x.Closed && x.Err != "":
-		return say.That(has(field("Closed", true), field("Err", x.Err)), "the stream is closed: %s", x.Err)
+		news = say.That(has(field("Closed", true), field("Err", x.Err)), "the stream is closed: %s", x.Err)
 	case x.Closed || x.Message == nil:
-		return say.That(claim.Any{has(field("Closed", true)), has(field("Message.set", false))}, "no events")
+		return unworded(p)
+	default:
+		news = watchNews(has, x.Message)
 	}
-	return watchNews(has, x.Message)
+	return say.That(has(), "%v notifies %v: %s.", p.From, p.To, news)
 }
 
 // Notification is a clause about what a client's watch has received.

@@ -57,8 +57,9 @@ func kubeRequest(has claimer, r *kubeapi.Request) say.Sentence {
 func kubeResponse(p *journal.Packet, r *kubeapi.Response) say.Sentence {
 	has, code := carries(p, "kubeapi.Response"), field("Code", r.Code)
 	switch {
-	case r.Code == 0:
-		return say.That(has(code), "%v loses its connection to %v.", p.To, p.From)
+	case r.Code == 0 && r.Status != nil: // The server has reset the stream.
+		return say.That(has(code, field("Status.Message", r.Status.Message)), "%v responds to %v with an error: %s.", p.From,
+			p.To, r.Status.Message)
 	case r.Status != nil && r.Status.Message != "":
 		return say.That(has(code, field("Status.Message", r.Status.Message)), "%v responds to %v with %d: %s.", p.From, p.To,
 			r.Code, r.Status.Message)

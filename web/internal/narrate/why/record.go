@@ -116,10 +116,14 @@ func (e *event) meaning() say.Sentence {
 		if text := cmdtext.ByProgram(e.Command); text != "" {
 			return say.Quote(e.happened, text+".")
 		}
+		if e.Cause != 0 { // Another command gave it.
+			return say.Sentence{}
+		}
 		return say.That(claim.All{e.happened, recordHas(e.Record, field("Cause", 0))},
 			"This is a command, so nothing in the cluster caused it.")
-	case journal.Ineffective: // The title says as much, and why.
-		return say.Quote(e.happened, tr.Of(e.Reason()))
+	case journal.Ineffective:
+		return say.That(claim.Recorded{Seq: e.Seq, Kind: journal.Ineffective, Text: e.Text}, "It had no effect: %s.",
+			tr.Of(e.Reason()))
 	case journal.AtClient:
 		return e.atClient()
 	case journal.AtMember:
@@ -164,9 +168,9 @@ func (e *event) returned(op *client.Operation) say.Sentence {
 func (e *event) ofProcess() say.Sentence {
 	x, h := &e.Member, e.Where
 	switch {
-	case x.Kind == etcd.Started && x.Index > 0 && e.At > 0:
-		return say.That(claim.All{e.happened, claim.Past{Turn: e.Turn - 1, Claim: claim.Has(h, claim.WhyHasData)}},
-			"Its term, vote and log were on disk, so it continues where it stopped. The leader sends whatever it missed.")
+	case x.Kind == etcd.Started: // This may be its first start.
+		return say.That(e.happened, "A member keeps its term, vote and log on disk, so after a restart it continues where "+
+			"it stopped. The leader sends whatever it missed.")
 	case x.Kind == etcd.NotStarted:
 		return say.That(e.leaving(claim.Lacks(h, claim.Up)),
 			"etcd checked its data directory, flags and peers, then exited with this error. Nothing was changed.")

@@ -25,10 +25,12 @@ func whyCommitted(m *moment, c claim.WhyCommitted) error {
 	if !has {
 		return errUndecidable
 	}
-	knows := func(member *etcd.Member) bool {
+	// A restored cluster uses the same indexes and terms again, for other entries.
+	holds := func(member *etcd.Member) bool {
 		own, _ := entryAt(member, c.Index)
-		return own.Term == entry.Term && whyKnownCommit(member) >= c.Index
+		return own.Term == entry.Term && member.History() == m.whyMember(c.Member).History()
 	}
+	knows := func(member *etcd.Member) bool { return holds(member) && whyKnownCommit(member) >= c.Index }
 
 	// Those that knew may have crashed or compacted their logs since, so also look just before and after each commit.
 	found := slices.ContainsFunc(m.Members(), knows)
@@ -37,8 +39,8 @@ func whyCommitted(m *moment, c claim.WhyCommitted) error {
 		if found || !isRaft(r, raft.EntriesCommitted) || c.Index < e.Index || c.Index > e.Last {
 			return
 		}
-		earlier, _ := entryAt(m.auditor.after(r.Turn-1).whyMember(r.Where), c.Index)
-		found = knows(m.auditor.after(r.Turn).whyMember(r.Where)) || e.Why == raft.WhyQuorum && earlier.Term == entry.Term
+		leaderHad := e.Why == raft.WhyQuorum && holds(m.auditor.after(r.Turn-1).whyMember(r.Where))
+		found = leaderHad || knows(m.auditor.after(r.Turn).whyMember(r.Where))
 	})
 	return unless(found, "nobody has committed entry %d of term %d", c.Index, entry.Term)
 }

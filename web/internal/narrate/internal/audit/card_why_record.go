@@ -47,8 +47,9 @@ func whyHasFields(root any, fields []claim.WhyField) error {
 		if !found.IsValid() {
 			return fmt.Errorf("a %T has no %s", root, f.Path)
 		}
-		if fmt.Sprint(found.Interface()) != fmt.Sprint(f.Value) {
-			return fmt.Errorf("its %s is %.80v, not %.80v", f.Path, found.Interface(), f.Value)
+		got, want := fmt.Sprint(found.Interface()), fmt.Sprint(f.Value)
+		if got != want {
+			return fmt.Errorf("its %s is %.80s, not %.80s", f.Path, got, want)
 		}
 	}
 	return nil
