@@ -160,7 +160,7 @@ func (c *cardReader) readMembers() {
 	for i, m := range w.Members() {
 		h := sim.Member(i + 1)
 		c.open(wire.Selection{Of: wire.SelectHost, Host: h}, why.MemberTitle(w, now, h).Kind(), m.Directory().Empty(),
-			len(m.Conf().Learners), now.Voters, w.Off().Has(rule.PersistBeforeReply))
+			len(m.Conf().Learners), len(readings.Authority(w).Conf().Voters), w.Off().Has(rule.PersistBeforeReply))
 
 		entry, has := readings.EntryAt(m, max(readings.LastIndex(m), 1))
 		if has {

@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -86,9 +87,12 @@ func (e *Entry) Fate() say.Sentence {
 	return fate.And(e.afterCommit())
 }
 
-// isForgotten reports whether the cluster has committed some entry at this index, and no longer knows which.
+// isForgotten reports whether the entry may have been committed without leaving a trace: the members that knew have
+// compacted their logs, or have crashed in a run whose commits the observer no longer follows.
 func (e *Entry) isForgotten() bool {
-	isPassed := uint64(e.Index) <= e.w.Observer().Committed()
+	o := e.w.Observer()
+	isUnfollowed := (o.Lost() || o.Restored()) && !knowsAllCommits(e.w.Leader())
+	isPassed := isUnfollowed || uint64(e.Index) <= o.Committed()
 	for _, m := range e.w.Members() {
 		if !m.Up() || m.Node().Commit() < e.Index {
 			continue
@@ -99,6 +103,15 @@ func (e *Entry) isForgotten() bool {
 		isPassed = true
 	}
 	return isPassed
+}
+
+// knowsAllCommits reports whether there is a leader that has committed an entry of its own term.
+func knowsAllCommits(leader *etcd.Member) bool {
+	if leader == nil {
+		return false
+	}
+	term, _ := leader.Node().TermAt(leader.Node().Commit())
+	return term == leader.Node().Term()
 }
 
 // DisksMatter says why slow disks slow down writes.

@@ -113,10 +113,11 @@ func Member(w *world.World, now *status.Status, h sim.Host, v *wire.Member) say.
 }
 
 // hasSteadyTimer reports whether a member is a follower whose election timer keeps time. Raft does not tick while it
-// waits for its disk, and a message that has queued up will reset the timer.
+// waits for its disk, and a message that queues up meanwhile resets the timer.
 func hasSteadyTimer(w *world.World, h sim.Host, m *etcd.Member) bool {
+	_, isSyncing := m.Syncing()
 	isFollower := m.Node().Role() == raft.Follower && m.Node().Promotable()
-	return isFollower && readings.DiskTrouble(w, m) == "" && w.Drift(h) == 0 && m.Pending() == 0
+	return isFollower && readings.DiskTrouble(w, m) == "" && w.Drift(h) == 0 && !isSyncing
 }
 
 func stepsDown(now *status.Status, h sim.Host, m *etcd.Member) say.Sentence {

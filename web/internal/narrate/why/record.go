@@ -141,6 +141,9 @@ func (e *event) atClient() say.Sentence {
 		return e.returned(&e.Client.Operation)
 	case client.WatchReceived:
 		return say.That(e.happened, "The member sends each change to the watchers of that key.")
+	case client.Held:
+		return say.That(e.happened, "Each contender writes a key, and the oldest key wins. The others wait until the keys "+
+			"ahead of theirs are deleted.")
 	case client.WatchBroken:
 		return say.That(e.happened, "The client remembers the last revision it received, and resumes the watch from there.")
 	}
@@ -153,6 +156,9 @@ func (e *event) returned(op *client.Operation) say.Sentence {
 	case readings.IsDenial(op.Err):
 		return say.That(claim.All{e.happened, claim.Denied{Client: e.Where}}, "Authentication is on, and the client "+
 			"lacked a permission or named no user. The Access view shows what each user may do.")
+	case op.Outcome == client.Failed && op.Request.Reads():
+		return say.That(claim.All{e.happened, claim.Unapplied{Request: op.Request.ID}},
+			"A read changes nothing, so it is safe to send it again.")
 	case op.Outcome != client.Acknowledged:
 		return effect(e.w, op)
 	case op.Request.Changes():

@@ -66,7 +66,8 @@ func effect(w *world.World, op *client.Operation) (s say.Sentence) {
 // safe says since when an acknowledged write has been durable, if that is known and still true.
 func safe(w *world.World, op *client.Operation) say.Sentence {
 	b, isKnown := w.Observer().Monitor().Latency().Breakdown(op.Request.ID, op.Return)
-	if !isKnown || !b.Changes || b.Committed == 0 || !status.IsSound(w) {
+	isLasting := status.IsSound(w) && !w.Observer().Restored()
+	if !isKnown || !b.Changes || b.Committed == 0 || !isLasting {
 		return say.Sentence{}
 	}
 
