@@ -22,5 +22,6 @@
 //	story    what has happened, as beats
 //	verdict  the answer to the user's experiment
 //	topic    what each view says about its own subject
-//	why      the explanations on Why cards and Raft cards
+//	raftcard what the receiver of a Raft message checks, and what follows
+//	why      the explanations on Why cards
 package narrate

@@ -51,6 +51,6 @@ func countdown(w *world.World, h sim.Host, id lease.ID) say.Sentence {
 	}
 	timed := claim.All{counts, claim.Is(h, claim.WhyLeaseLeft, left).For(int64(id)),
 		claim.Is(h, claim.WhyLeaseTTL, one.TTL).For(int64(id))}
-	return say.That(timed, "By %s's clock, it has %s left of its %d s TTL. Only the leader counts down; followers learn of "+
-		"the expiry through the log.", h, say.Span(left), one.TTL)
+	return say.That(timed, "By %s's clock, it has %s left of its %d s TTL. Only the leader counts down; followers "+
+		"learn of the expiry through the log.", h, say.Span(left), one.TTL)
 }

@@ -138,9 +138,9 @@ func raftMessage(p *journal.Packet, m *raft.Message) say.Sentence {
 		return carries(p, "raft.Message")(append(fields, field("Type", kind))...)
 	}
 	switch m.Type {
-	case raft.MsgHeartbeat: // Its commit index is not the leader's own, but as much as the follower is known to have.
-		return say.That(is(raft.MsgHeartbeat, field("Term", m.Term), field("Commit", m.Commit)),
-			"%v tells %v that it is the leader for term %d, and to commit through entry %d.", from, to, m.Term, m.Commit)
+	case raft.MsgHeartbeat: // Its commit index is left out: that is not the leader's, but as much as the follower has.
+		return say.That(is(raft.MsgHeartbeat, field("Term", m.Term)), "%v tells %v that it is the leader for term %d.",
+			from, to, m.Term)
 	case raft.MsgHeartbeatResp:
 		return say.That(is(raft.MsgHeartbeatResp), "%v acknowledges a heartbeat from %v.", from, to)
 	case raft.MsgApp, raft.MsgAppResp:

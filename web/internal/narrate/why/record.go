@@ -50,7 +50,7 @@ func (e *event) leaving(c claim.Claim) claim.Claim {
 	return claim.All{e.happened, claim.Past{Turn: e.Turn, Claim: c}}
 }
 
-// during claims that something held at one end of the event's turn. A member that is resumed handles many inputs in one.
+// during claims that something held at one end of the event's turn. A resumed member handles many inputs in one.
 func (e *event) during(c claim.Claim) claim.Claim {
 	return claim.All{e.happened, claim.Any{claim.Past{Turn: e.Turn - 1, Claim: c}, claim.Past{Turn: e.Turn, Claim: c}}}
 }

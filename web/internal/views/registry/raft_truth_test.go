@@ -135,6 +135,9 @@ func (r *raftRun) checkPrediction(predicted *raftview.Message, arrival *journal.
 			happened[record.Member.Raft.Kind] = true
 		}
 	}
+	if happened[raft.SnapshotSent] { // Then nextIndex skips ahead instead.
+		delete(happened, raft.BackedUp)
+	}
 	actual := explained(r.player.Run, flight.ID)
 	if actual.Checks == nil && len(happened) == 0 { // It waits at its receiver.
 		return

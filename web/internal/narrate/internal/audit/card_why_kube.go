@@ -37,7 +37,9 @@ func init() {
 		return unless(!known, "the cache still has version %d", c.Version)
 	})
 
-	ofRun[claim.WhyIsClient] = func(s subject) int64 { return bit(s.host.IsClient() && s.host.Number() <= len(s.w.Clients())) }
+	ofRun[claim.WhyIsClient] = func(s subject) int64 {
+		return bit(s.host.IsClient() && s.host.Number() <= len(s.w.Clients()))
+	}
 	ofRun[claim.WhyRequests] = func(s subject) (n int64) {
 		records(s.w, func(r *journal.Record) { n += bit(r.Kind == journal.Sent && r.Packet.From == s.host) })
 		return n
