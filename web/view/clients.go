@@ -67,7 +67,8 @@ func notificationRow(w *world.World, r *client.Received) wire.Op {
 	v := wire.Op{Client: r.Client.String(), Text: fmt.Sprint("watch ", r.Watch), Call: int64(r.At),
 		Return: int64(r.At), Outcome: wire.Notified, Select: selectWatch(r.Client, r.Watch)}
 	if x := watchByID(w.Clients()[r.Client.Number()-1], r.Watch); x != nil {
-		v.Endpoint, v.Text = endpoint(x.Endpoint), tr.T("watch %d on %s", r.Watch, readings.Range(x.Request.Key, x.Request.End))
+		v.Endpoint, v.Text = endpoint(x.Endpoint), tr.T("watch %d on %s", r.Watch,
+			readings.Range(x.Request.Key, x.Request.End))
 	}
 	v.Answer = why.Notification(r).String()
 	if r.Message.CompactRevision != 0 {

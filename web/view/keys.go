@@ -189,7 +189,8 @@ func (g *grid) version(c *readings.Version) wire.KeyVersion {
 	if c.Deleted {
 		v.Title = tr.T("revision %d: %s deleted", v.Revision, readings.Legible(c.KV.Key))
 	} else {
-		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, readings.Legible(c.KV.Key), readings.Excerpt(c.KV.Value), v.Number)
+		v.Title = tr.T("revision %d: %s = %s, version %d", v.Revision, readings.Legible(c.KV.Key),
+			readings.Excerpt(c.KV.Value), v.Number)
 	}
 	at := g.Compacted
 	if v.Revision > at && g.asked && v.Revision <= g.Read && !g.store.Stays(&c.Change, g.Read) {

@@ -299,7 +299,7 @@ func whyClient(w *world.World, h sim.Host) *wire.Why {
 		cite(c, rule.ClientTimeout)
 	case last != nil:
 		addText(c, why.Finished(w, last))
-	case v.Note == "" && w.Observer().History().Len() <= returnedReach:
+	case v.Note == "" && isHistoryComplete(w):
 		addText(c, why.Idle(h))
 	}
 	addFact(c, tr.T("endpoint"), v.Endpoint)
@@ -311,6 +311,12 @@ func whyClient(w *world.World, h sim.Host) *wire.Why {
 		c.Actions = append(c.Actions, wire.Button{Label: tr.T("Stop the load"), Command: "load off --client " + v.Name})
 	}
 	return c
+}
+
+// isHistoryComplete reports whether lastReturned finds every client that has sent a request. Those to an API server are
+// not in the history.
+func isHistoryComplete(w *world.World) bool {
+	return w.Observer().History().Len() <= returnedReach && len(w.Callers()) == len(w.Clients())
 }
 
 func whyEntry(w *world.World, h sim.Host, i raft.Index) *wire.Why {
@@ -363,7 +369,8 @@ func whyKey(w *world.World, key string) *wire.Why {
 			addFact(c, name, tr.T("not found at revision %d", m.Store().Revision()))
 			continue
 		}
-		addFact(c, name, tr.T("%s · version %d, created at revision %d, modified at %d", readings.Legible(kv.Value), kv.Version,
+		addFact(c, name, tr.T("%s · version %d, created at revision %d, modified at %d", readings.Legible(kv.Value),
+			kv.Version,
 			kv.CreateRevision, kv.ModRevision))
 	}
 	if m, h := storeOf(w, wire.Selection{}); m != nil {

@@ -88,7 +88,8 @@ func (s *step) explainUpToDate(refused bool) {
 	if isBehind && !refused {
 		mark = Skipped
 	}
-	m := answer(mark, claim.Any{s.compares(itsTerm, ">", myTerm), claim.All{sameTerm, s.compares(itsIndex, ">=", myIndex)}})
+	m := answer(mark, claim.Any{s.compares(itsTerm, ">", myTerm),
+		claim.All{sameTerm, s.compares(itsIndex, ">=", myIndex)}})
 	s.check(m, say.That(m.claim, "Is its log as up to date as mine?"), evidence)
 	s.excuse(rule.ElectionRestriction)
 	s.highlight(s.from, s.sent.Index, s.sent.LogTerm, Open)

@@ -80,7 +80,8 @@ func (s *step) explainCommit() {
 		index = commit.Last
 		s.concludeCommit()
 	case index <= s.before.Commit():
-		s.conclude(say.That(s.compares(sent(claim.CardIndex), "<=", before(claim.Commit)), "That entry is already committed."))
+		s.conclude(say.That(s.compares(sent(claim.CardIndex), "<=", before(claim.Commit)),
+			"That entry is already committed."))
 		return
 	default:
 		s.conclude(say.That(s.keeps(claim.Commit), "Do not commit yet."))

@@ -21,7 +21,8 @@ type Line struct {
 
 // Saved explains the variables that are shown for a member that is down.
 func Saved(h sim.Host) say.Sentence {
-	return say.That(claim.Lacks(h, claim.Up), "This is what its disk holds. Unlike the paper, etcd also saves commitIndex.")
+	return say.That(claim.Lacks(h, claim.Up),
+		"This is what its disk holds. Unlike the paper, etcd also saves commitIndex.")
 }
 
 // Peers says what a member knows about the others. It returns nothing for a leader, whose card has a table instead.

@@ -54,7 +54,8 @@ func MemberTitle(w *world.World, now *status.Status, h sim.Host) say.Sentence {
 		return say.That(claim.All{is(raft.Follower), claim.Is(h, claim.Follows, leader)}, "%s follows %s in term %d", h,
 			leader, term)
 	}
-	return say.That(claim.All{is(raft.Follower), claim.Is(h, claim.Follows, 0)}, "%s is waiting for a leader in term %d", h,
+	return say.That(claim.All{is(raft.Follower), claim.Is(h, claim.Follows, 0)}, "%s is waiting for a leader in term %d",
+		h,
 		term)
 }
 

@@ -189,7 +189,8 @@ func appendMessage(p *journal.Packet, m *raft.Message) say.Sentence {
 		return say.That(has(response, field("Index", 0), field("Term", m.Term)), "%v tells %v that it is in term %d.", from,
 			to, m.Term)
 	}
-	return say.That(has(response, field("Reject", false), index), "%v tells %v that it has the log through entry %d.", from,
+	return say.That(has(response, field("Reject", false), index), "%v tells %v that it has the log through entry %d.",
+		from,
 		to, m.Index)
 }
 

@@ -72,7 +72,8 @@ func safe(w *world.World, op *client.Operation) say.Sentence {
 	}
 
 	decided := claim.WhyDecided{Request: op.Request.ID}
-	isSafe := claim.All{claim.PastAt{At: b.Committed, Claim: decided}, claim.PastAt{At: b.Committed - 1, Claim: not(decided)},
+	isSafe := claim.All{claim.PastAt{At: b.Committed, Claim: decided},
+		claim.PastAt{At: b.Committed - 1, Claim: not(decided)},
 		claim.Always(status.CommitRules)}
 	if known := entryInLedger(w, op); known != nil && known.Changed {
 		isSafe = append(isSafe, claim.Saved{Request: op.Request.ID, Revision: known.Revision})
