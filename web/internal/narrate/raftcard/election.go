@@ -122,7 +122,8 @@ func (s *step) explainVoteReply() {
 		tooMany := int64(len(s.before.Conf().Voters)) - int64(count.Need) + 1
 		lost := claim.All{s.becomes(raft.Follower, term), s.compares(before(claim.CardRefused), ">=", number(tooMany))}
 		s.conclude(say.That(lost, "Become a follower, because too many have refused."))
-		s.card.Note = say.That(lost, "In the paper, a candidate waits for its timeout. etcd gives up as soon as it cannot win.")
+		s.card.Note = say.That(lost,
+			"In the paper, a candidate waits for its timeout. etcd gives up as soon as it cannot win.")
 	default:
 		s.conclude(say.That(s.keepsState(), "Wait for more votes."))
 	}

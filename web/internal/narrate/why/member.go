@@ -133,7 +133,7 @@ func stopped(h sim.Host, m *etcd.Member, v *wire.Member) say.Sentence {
 	down := claim.Lacks(h, claim.Up)
 	switch {
 	case v.Unstarted && v.Standing == wire.Awaited:
-		return say.That(claim.All{down, claim.Lacks(h, claim.CardAppeared)}, "Start %s next, with its own etcd command.", h)
+		return say.That(claim.All{down, claim.Lacks(h, claim.CardAppeared)}, "Start %v next, with its own etcd command.", h)
 	case v.Unstarted:
 		return say.That(claim.All{down, claim.Lacks(h, claim.WhyCounted)},
 			"It is left over from an earlier command. The cluster does not count it.")
