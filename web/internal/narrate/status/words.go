@@ -103,7 +103,7 @@ func (s *Status) writableLine() say.Line {
 	}
 
 	counted := claim.All{works, s.Sized(), claim.Is(s.Leader, claim.Connected, s.Connected)}
-	line := say.That(counted, "The cluster can still write, with %d of its %d members.", s.Connected, s.Voters).Plain()
+	line := say.That(counted, "The cluster can write with %d of its %d members.", s.Connected, s.Voters).Plain()
 	if minority := s.minority(); minority != 0 {
 		oneSide := claim.All{works, claim.AtLeast(0, claim.Sides, 2), claim.Stuck{Via: sim.Set(minority)}}
 		line = say.That(oneSide, "Only the side with a majority can write.").Plain()
@@ -116,6 +116,9 @@ func (s *Status) writableLine() say.Line {
 	}
 	return line.With(s.CountingVoters(say.That(counted, "%v is the leader, and a quorum is %d.", s.Leader, s.Quorum)))
 }
+
+// HasMinority reports whether the cluster can write on one side of a partition, and has running members on another.
+func (s *Status) HasMinority() bool { return s.CanWrite() && s.minority() != 0 }
 
 // minority returns the running members that a partition keeps from the leader and from all of its followers.
 func (s *Status) minority() say.Hosts {
