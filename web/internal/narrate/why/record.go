@@ -138,7 +138,8 @@ func (e *event) atClient() say.Sentence {
 		return say.That(e.happened,
 			"A client can send a request to any member. A follower involves the leader when it needs to.")
 	case client.Returned:
-		return e.returned(&e.Client.Operation)
+		return e.returned(&e.Client.Operation).Or(say.That(e.happened, "A request that changes what all members share, "+
+			"such as a lease, goes through the log. One about a single member, such as a defragmentation, does not."))
 	case client.WatchReceived:
 		return say.That(e.happened, "The member sends each change to the watchers of that key.")
 	case client.Held:
