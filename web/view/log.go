@@ -176,7 +176,7 @@ func entryState(w *world.World, m *etcd.Member, e *raft.Entry) wire.EntryState {
 	switch {
 	case m.Up() && e.Index <= m.Applied():
 		return wire.Applied
-	case m.Up() && e.Index <= m.Node().Commit(), !m.Up() && readings.IsCommitted(w, e):
+	case m.Up() && e.Index <= m.Node().Commit(), !m.Up() && readings.IsCommitted(w, m, e):
 		return wire.Committed
 	case e.Index <= synced && (written == 0 || e.Index < written):
 		return wire.Synced

@@ -28,10 +28,12 @@ type Entry struct {
 
 // EntryOf looks at an entry that a member has.
 func EntryOf(w *world.World, now *status.Status, h sim.Host, entry *raft.Entry) *Entry {
-	e := &Entry{Member: h, Index: entry.Index, Term: entry.Term, Committed: readings.IsCommitted(w, entry), w: w, now: now}
+	holder := memberOf(w, h)
+	e := &Entry{Member: h, Index: entry.Index, Term: entry.Term, w: w, now: now}
+	e.Committed = readings.IsCommitted(w, holder, entry)
 	for i, m := range w.Members() {
 		kept, has := m.Directory().WAL().EntryAt(e.Index)
-		if has && kept.Term == e.Term {
+		if has && kept.Term == e.Term && m.History() == holder.History() {
 			e.OnDisk = e.OnDisk.With(sim.Member(i + 1))
 		}
 	}
@@ -90,11 +92,11 @@ func (e *Entry) Fate() say.Sentence {
 // isForgotten reports whether the entry may have been committed without leaving a trace: the members that knew have
 // compacted their logs, or have crashed in a run whose commits the observer no longer follows.
 func (e *Entry) isForgotten() bool {
-	o := e.w.Observer()
-	isUnfollowed := (o.Lost() || o.Restored()) && !knowsAllCommits(e.w.Leader())
+	o, history := e.w.Observer(), memberOf(e.w, e.Member).History()
+	isUnfollowed := (o.Lost() || o.Restored()) && !knowsAllCommits(e.w.Leader(), history)
 	isPassed := isUnfollowed || uint64(e.Index) <= o.Committed()
 	for _, m := range e.w.Members() {
-		if !m.Up() || m.Node().Commit() < e.Index {
+		if !m.Up() || m.History() != history || m.Node().Commit() < e.Index {
 			continue
 		}
 		if _, has := m.Node().EntryAt(e.Index); has {
@@ -106,8 +108,8 @@ func (e *Entry) isForgotten() bool {
 }
 
 // knowsAllCommits reports whether there is a leader that has committed an entry of its own term.
-func knowsAllCommits(leader *etcd.Member) bool {
-	if leader == nil {
+func knowsAllCommits(leader *etcd.Member, history uint32) bool {
+	if leader == nil || leader.History() != history {
 		return false
 	}
 	term, _ := leader.Node().TermAt(leader.Node().Commit())

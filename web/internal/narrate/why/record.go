@@ -236,8 +236,10 @@ func (e *event) ofStore() say.Sentence {
 	byLeader := e.during(claim.Has(h, claim.Leads))
 	switch x.Kind {
 	case etcd.LeaseExpired:
-		return say.That(byLeader, "Only the leader tracks when a lease expires. It proposes revoking the lease, and each "+
-			"member deletes the lease and its keys when it applies that entry.")
+		// A leader whose disk has stalled goes on counting for a while after it has stepped down.
+		return say.That(e.during(claim.Has(h, claim.WhyLeaseTimed).For(int64(x.Request))), "A member starts counting down "+
+			"leases when it becomes the leader. When one expires, it proposes revoking it, and each member deletes the "+
+			"lease and its keys when it applies that entry.")
 	case etcd.LeasesPromoted:
 		return say.That(byLeader, "Only the old leader knew how much time was left, so every lease gets its full TTL "+
 			"again, plus one election timeout.")

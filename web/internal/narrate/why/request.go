@@ -100,10 +100,10 @@ func Waiting(op *client.Operation) say.Sentence {
 		"It is waiting for a response to: %s.", readings.Asked(op))
 
 	patience, hasDeadline := op.Patience()
-	deadline := claim.Answered{Request: id, Outcome: client.Waiting, Took: patience}
+	deadline := claim.WhyDeadline{Client: op.Request.Client, Request: id, After: patience}
 	switch {
 	case !hasDeadline:
-		return waits.And(say.That(claim.WhyEndless{Request: id},
+		return waits.And(say.That(claim.WhyDeadline{Client: op.Request.Client, Request: id},
 			"It has no deadline, so it waits as long as the connection stays open."))
 	case op.Request.Changes():
 		return waits.And(say.That(deadline,

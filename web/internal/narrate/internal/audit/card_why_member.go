@@ -55,7 +55,8 @@ func whyOnDisk(m *moment, c claim.WhyOnDisk) error {
 			crashed.Crash(false, &etcd.Output{})
 		}
 		kept, has := entryAt(crashed, c.Index)
-		if has && kept.Term == entry.Term && crashed.ID() == id {
+		isPeer := crashed.ID() == id && crashed.History() == m.whyMember(c.Member).History()
+		if has && kept.Term == entry.Term && isPeer {
 			voters |= hostOf(id).Bit()
 			count++
 		}
@@ -73,6 +74,17 @@ func whyDecided(m *moment, c claim.WhyDecided) error {
 		}
 	}
 	return unless(len(applications(m.World, c.Request)) > 0, "request %d is not committed", c.Request)
+}
+
+// whyDeadline looks at the client, because the deadline of a request that has to log in first is not in the journal.
+func whyDeadline(m *moment, c claim.WhyDeadline) error {
+	const year = 365 * 24 * 60 * sim.Minute
+	for _, op := range m.Clients()[c.Client.Number()-1].Open() {
+		if op.Request.ID == c.Request {
+			return unless(op.Return-op.Call == c.After || c.After == 0 && op.Return > year, "its deadline is %v", op.Return)
+		}
+	}
+	return fmt.Errorf("request %d is not open", c.Request)
 }
 
 func whyTimesOut(m *moment, c claim.WhyTimesOut) error {
@@ -103,14 +115,7 @@ func init() {
 		made := func(r *journal.Record) bool { return madeRevision(r) && r.Member.Revision == c.Revision }
 		return unless(slices.ContainsFunc(applications(m.World, c.Request), made), "it did not make that revision")
 	})
-	register(func(m *moment, c claim.WhyEndless) error {
-		const year = 365 * 24 * 60 * sim.Minute
-		op, err := operation(m.World, c.Request)
-		if err != nil {
-			return err
-		}
-		return unless(op.Return > year, "its deadline is %v", op.Return)
-	})
+	register(whyDeadline)
 
 	ofMachine[claim.WhyHasData] = func(s subject) int64 { return bit(!s.Directory().Empty()) }
 	ofMachine[claim.WhyTicks] = func(s subject) int64 { return s.at * int64(s.Config().Tick) }

@@ -61,8 +61,12 @@ type WhyApplied struct {
 	Revision int64
 }
 
-// WhyEndless holds if a request has no deadline.
-type WhyEndless struct{ Request uint64 }
+// WhyDeadline holds if a client gives up on an open request some time after it began. 0 stands for never.
+type WhyDeadline struct {
+	Client  sim.Host
+	Request uint64
+	After   sim.Time
+}
 
 // WhyTimesOut holds if a member that hears from nobody any more times out after some time, give or take a tick.
 type WhyTimesOut struct {
@@ -162,7 +166,7 @@ func (WhyCommitted) isClaim()  {}
 func (WhyOnDisk) isClaim()     {}
 func (WhyDecided) isClaim()    {}
 func (WhyApplied) isClaim()    {}
-func (WhyEndless) isClaim()    {}
+func (WhyDeadline) isClaim()   {}
 func (WhyTimesOut) isClaim()   {}
 func (WhyVersion) isClaim()    {}
 func (WhyVersionHas) isClaim() {}
