@@ -8,7 +8,7 @@ import (
 
 // IsCommitted reports whether a member's entry has been committed, even if every member that knew it has crashed since.
 func IsCommitted(w *world.World, holder *etcd.Member, e *raft.Entry) bool {
-	if w.Observer().IsCommitted(uint64(e.Index), uint64(e.Term)) {
+	if !w.Observer().Outside(holder) && w.Observer().IsCommitted(uint64(e.Index), uint64(e.Term)) {
 		return true
 	}
 	for _, m := range w.Members() {

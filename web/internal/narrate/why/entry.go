@@ -67,9 +67,12 @@ func (e *Entry) Fate() say.Sentence {
 		Voters: sim.Set(voters), Count: voters.Len()}}
 	quorate := claim.AtMost(now.Authority(), claim.Quorum, voters.Len())
 
+	isOutside := e.w.Observer().Outside(memberOf(e.w, e.Member))
 	var fate say.Sentence
 	switch {
-	case !e.Committed && e.isForgotten():
+	case isOutside && e.Committed: // The quorum that the status knows is another cluster's.
+		return say.That(committed, "It is committed.")
+	case isOutside, !e.Committed && e.isForgotten():
 		return say.Sentence{}
 	case e.Committed && !e.HasQuorum(): // Others have compacted it or lost their disks, or the membership has changed.
 		return say.That(committed, "It is committed.").And(e.afterCommit())

@@ -114,10 +114,11 @@ func Member(w *world.World, now *status.Status, h sim.Host, v *wire.Member) say.
 }
 
 // hasSteadyTimer reports whether a member is a follower whose election timer keeps time. Raft does not tick while it
-// waits for its disk, and a message that queues up meanwhile resets the timer.
+// waits for its disk, and a message that queues up meanwhile resets the timer. One that has restarted and
+// has no leader yet may skip ahead.
 func hasSteadyTimer(w *world.World, h sim.Host, m *etcd.Member) bool {
 	_, isSyncing := m.Syncing()
-	isFollower := m.Node().Role() == raft.Follower && m.Node().Promotable()
+	isFollower := m.Node().Role() == raft.Follower && m.Node().Promotable() && m.Node().Lead() != raft.None
 	return isFollower && readings.DiskTrouble(w, m) == "" && w.Drift(h) == 0 && !isSyncing
 }
 
