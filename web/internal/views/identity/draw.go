@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -33,8 +34,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 		r.drawSign(c, c.Area.X+c.Area.W/2, y+cardHeight/2)
 		y += rowPitch
 	}
-	status, style := m.status(), picture.Strong.In(picture.Muted)
-	if c.Caption.Text = status; m.complaint != nil {
+	c.Say(topic.Joining(m.host, m.leader, m.listed, m.joined).Plain())
+	status, style := c.Caption.Text, picture.Strong.In(picture.Muted)
+	if m.complaint != nil {
 		status, style = tr.T("%s logs: %s", m.complaint.Host, inspect.Gist(m.complaint)), picture.Tick.Heavy().In(picture.Bad)
 	} else if m.joined {
 		style = style.In(picture.Good)
@@ -44,19 +46,9 @@ func (m *Model) Draw(c *picture.Canvas) {
 	c.Text += status
 }
 
-func (m *Model) status() string {
-	switch {
-	case m.joined:
-		return tr.T("%s has joined the cluster.", m.host)
-	case m.listed:
-		return tr.T("%s is in the member list, but has not joined.", m.host)
-	}
-	return tr.T("%s is not in the member list.", m.host)
-}
-
 func (m *Model) drawParties(c *picture.Canvas, left, right scene.Rect) {
 	const radius = 21.0
-	y, own, heading := left.Y+radius, &c.Frame.Members[m.host.Number()-1], picture.Strong.Centered()
+	y, own, heading := left.Y+radius, inspect.MemberIn(c.Frame, m.host), picture.Strong.Centered()
 	pitch := min(2*radius+10, right.W/float64(max(len(m.others), 1)))
 	x, first := left.X+left.W/2, right.X+(right.W-pitch*float64(len(m.others)-1))/2
 	c.Begin("link")

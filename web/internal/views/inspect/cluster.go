@@ -10,11 +10,26 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // Host returns the host that a member runs on.
 func Host(w *world.World, m *etcd.Member) sim.Host {
 	return sim.Member(slices.Index(w.Members(), m) + 1)
+}
+
+// HostNamed returns the host with a name such as n1, or 0.
+func HostNamed(name string) sim.Host {
+	h, _ := sim.ParseHost(name)
+	return h
+}
+
+// MemberIn returns a frame's member at a host. A frame leaves out a spare machine, which is like a member that is down.
+func MemberIn(f *wire.Frame, h sim.Host) *wire.Member {
+	if h.Number() > len(f.Members) {
+		return &wire.Member{Name: h.String(), Role: wire.RoleDown}
+	}
+	return &f.Members[h.Number()-1]
 }
 
 // Voters returns the IDs of the members that count toward quorum.
@@ -53,12 +68,16 @@ func Linked(w *world.World, a, b sim.Host) bool {
 }
 
 // Connected returns the largest set of running voters that one of them can exchange messages with, itself included.
-// Of two that are equally large, it prefers the leader's.
+// It prefers the leader's if that is as large or is a quorum, because followers do not relay its messages.
 func Connected(w *world.World) (best []sim.Host) {
 	running := Running(w)
 	for _, from := range running {
 		reached := slices.DeleteFunc(slices.Clone(running), func(to sim.Host) bool { return !Linked(w, from, to) })
-		if len(reached) > len(best) || len(reached) == len(best) && w.Members()[from.Number()-1] == w.Leader() {
+		leads := w.Members()[from.Number()-1] == w.Leader()
+		if leads && len(reached) >= Quorum(len(Voters(w))) {
+			return reached
+		}
+		if len(reached) > len(best) || len(reached) == len(best) && leads {
 			best = reached
 		}
 	}

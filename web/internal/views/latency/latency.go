@@ -11,13 +11,14 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/chunk"
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/monitor"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/internal/views/viewdef"
@@ -52,8 +53,11 @@ type Model struct {
 	Slowest    string // a member whose clients wait far longer than the others, if there is one
 	SlowestP50 int64
 	Medians    []Median
-	Unanswered string
-	Failed     int // writes that failed or timed out in the last second
+	Backlog    topic.Backlog
+	Now        sim.Time
+	Period     topic.Period // that is summarized
+	Compared   topic.Period // that Medians are about
+	Failed     int          // writes that failed or timed out in the last second
 
 	traced inspect.Moment // when Write was made
 }
@@ -98,7 +102,8 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	}
 	m.summarize(w)
 	m.follow(r)
-	m.Failed, m.Unanswered = recentFailures(w), readings.Unanswered(w)
+	m.Now, m.Backlog = w.Now(), topic.BacklogOf(w)
+	m.Failed, m.PerSecond = lastSecond(w)
 	if m.Write.Err != "" && m.PerSecond == 0 { // The summary would describe the cluster before its outage.
 		m.Count = 0
 	}
@@ -153,7 +158,7 @@ func (m *Model) summarize(w *world.World) {
 		return
 	}
 	m.Count, m.P50, m.P99 = window.Count, int64(window.Percentile(50)), int64(window.Percentile(99))
-	m.PerSecond = all.Window(max(w.Now()-sim.Second, 0), w.Now(), false).Count
+	m.Period = topic.Period{From: window.From, To: window.To}
 	m.findSlowest(w, window.From)
 	m.breakDown(done, window.From, window.To)
 	// Eight buckets to each doubling, whose bounds are also bounds of the monitor's own buckets.
@@ -183,9 +188,12 @@ func lastTuned(w *world.World, before sim.Time) sim.Time {
 func (m *Model) findSlowest(w *world.World, since sim.Time) {
 	const enough = 3
 	history, took := w.Observer().History(), make([][]sim.Time, len(w.Members()))
-	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searchedMost) &&
-		history.Ref(i).Return >= since; i-- {
-		if op := history.Ref(i); op.Request.Changes() && op.Err == "" && op.Endpoint.IsMember() {
+	if oldest := max(history.First(), history.Len()-searchedMost); oldest > 0 {
+		since = max(since, history.Ref(oldest).Return)
+	}
+	m.Compared = topic.Period{From: since, To: w.Now()}
+	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > since; i-- {
+		if op := history.Ref(i); isTimed(op) && op.Err == "" && op.Endpoint.IsMember() {
 			took[op.Endpoint.Number()-1] = append(took[op.Endpoint.Number()-1], op.Return-op.Call)
 		}
 	}
@@ -209,13 +217,20 @@ func (m *Model) fastest() int64 {
 	return slices.MinFunc(m.Medians, func(a, b Median) int { return cmp.Compare(a.Took, b.Took) }).Took
 }
 
-// recentFailures counts the writes that have failed or timed out in the last second.
-func recentFailures(w *world.World) (n int) {
+// lastSecond counts the writes that have ended in the last second. The monitor would miss some of them under load.
+func lastSecond(w *world.World) (failed, succeeded int) {
 	history := w.Observer().History()
 	for i := history.Len() - 1; i >= history.First() && history.Ref(i).Return > w.Now()-sim.Second; i-- {
-		if op := history.Ref(i); op.Err != "" && op.Request.Changes() {
-			n++
+		switch op := history.Ref(i); {
+		case !isTimed(op):
+		case op.Outcome == client.Acknowledged:
+			succeeded++
+		default:
+			failed++
 		}
 	}
-	return n
+	return failed, succeeded
 }
+
+// isTimed reports whether an operation is one of the writes that the monitor times, which those of API servers are not.
+func isTimed(op *client.Operation) bool { return op.Request.Changes() && op.Request.Client.IsClient() }
