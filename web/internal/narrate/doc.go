@@ -17,10 +17,11 @@
 //
 // The packages, each of which imports only those above it:
 //
-//	say      sentences, and the names and numbers in them
-//	status   whether the cluster can write now, why not, and what would repair it
-//	story    what has happened, as beats
-//	topic    what each view says about its own subject
-//	verdict  the answer to the user's experiment
-//	why      the explanations on Why cards and Raft cards
+//	say       sentences, and the names and numbers in them
+//	status    whether the cluster can write now, why not, and what would repair it
+//	story     what has happened, as beats
+//	topic     what each view says about its own subject
+//	verdict   the answer to the user's experiment
+//	why       the explanations on Why cards
+//	raftcard  what a member checks when a Raft message arrives
 package narrate
