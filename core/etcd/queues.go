@@ -7,8 +7,8 @@ import (
 	"github.com/etcdscope/etcdscope/core/raft"
 )
 
-// Queues reports whether a request is waiting at the member to be handed to Raft: because there is no leader, the
-// process is paused, or it is not ready to serve.
+// Queues reports whether a request is waiting at the member to be handed to Raft or sent on: because there is no
+// leader, the process is paused or not ready to serve, or its disk is busy.
 func (m *Member) Queues(request uint64) bool {
 	if m.process == nil {
 		return false
@@ -18,7 +18,12 @@ func (m *Member) Queues(request uint64) bool {
 
 	s := &m.process.server
 	inputs := slices.Concat(m.process.inbox, s.publish.backlog, s.early, m.process.applier.defrag.waiting)
+	unsent := m.process.loop.node.Unsent()
+	if m.process.loop.busy() {
+		unsent = slices.Concat(unsent, m.process.loop.ready.Messages)
+	}
 	return slices.ContainsFunc(s.requests.pending, is) ||
+		slices.ContainsFunc(unsent, func(message raft.Message) bool { return carries(&message) }) ||
 		slices.ContainsFunc(s.requests.forwarded, carries) ||
 		slices.ContainsFunc(inputs, func(in input) bool { return is(in.req) || carries(in.msg) })
 }

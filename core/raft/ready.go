@@ -144,3 +144,6 @@ func (n *Node) handedApplied(t *duties) {
 		n.uncommitted -= min(n.uncommitted, t.bytes)
 	}
 }
+
+// Unsent returns the messages that the next Ready will hand out to be sent at once. They are for looking.
+func (n *Node) Unsent() []Message { return n.out.now }

@@ -163,7 +163,7 @@ func TestSuggestions(t *testing.T) {
 			"Isolate n1 | The network splits. {leader} wins the election for term {term}. n1 steps down. | "},
 		{"split n1 | n2,n3", "put image v2 --endpoint n1",
 			"Write image=v2 | " +
-				"The request waits at n1. c1's write has an unknown outcome. The error is “context deadline exceeded”. | "},
+				"The request waits at n1. image=v2 times out. The error is “context deadline exceeded”. | "},
 		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 has caught up. | "},
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
@@ -173,7 +173,7 @@ func TestSuggestions(t *testing.T) {
 		{"run 6s", "member remove n3\nrun 5s",
 			"Run etcdctl member remove | n1 applies the new membership. n3 shuts down. | "},
 		{"", "watch image", "Watch image | A client starts to watch image. | watches events"},
-		{"put image v1", "get image", "Read image | The read returns v1. | "},
+		{"put image v1", "get image", "Read image | The read returns “v1”. | "},
 		{"put image '{leader}'", "get image", "Read image |  | "},
 		{"put image v1\nput image v2", "compaction 3",
 			"Compact the history | The history is compacted. Revisions before 3 can no longer be read. | keys"},
@@ -189,7 +189,7 @@ func TestSuggestions(t *testing.T) {
 			"Send 100 writes per second | The store is now at revision {revision|n}. | latency"},
 		{"", "put image v1\nrun 800us", "Write image=v1 | n2 and n3 accept entry 9 from n1. | "},
 		{"", "member add n4 --learner",
-			"Run etcdctl member add | c1's request fails. The error is “etcdserver: unhealthy cluster”. | "},
+			"Run etcdctl member add | The request to add n4 fails. The error is “etcdserver: unhealthy cluster”. | "},
 		{"", "controlplane start",
 			"Start a control plane | An API server and the controllers start. | kubernetes brief"},
 		{"controlplane start", "kubectl create deployment web --image=nginx",

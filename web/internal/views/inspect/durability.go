@@ -8,9 +8,9 @@ import (
 	"github.com/etcdscope/etcdscope/web/wire"
 )
 
-// Durable reports whether replies wait for disks.
+// Durable reports whether replies wait for disks, and always have.
 func Durable(f *wire.Frame) bool {
-	return !slices.Contains(f.Run.Modified, rule.PersistBeforeReply.String())
+	return !slices.Contains(slices.Concat(f.Run.Modified, f.Run.WereOff), rule.PersistBeforeReply.String())
 }
 
 // IfDurable returns a claim that replies wait for disks, or its correction in a run where they do not.

@@ -46,7 +46,7 @@ func TestTheLogShowsTheEntryThatHoldsUpTheRest(t *testing.T) {
 
 func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 	u := open(t, "cluster")
-	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nrun 300ms")
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 slow 1000\ndisk n3 slow 1000\nload 49/s\nrun 300ms")
 	named := 0
 	for range 40 {
 		if u.run("run 500us"); u.frame.Caption.From > 20 {

@@ -32,7 +32,7 @@ type prober struct {
 	sent uint64
 
 	succeeded bool
-	overtaken bool // an alarm or the membership has changed, by a request that was already under way
+	overtaken bool // an alarm, the membership or the leader has changed, by a request that was already under way
 	lockedOut bool // a member wants a certificate
 	elected   bool // a member has won an election since the first write was sent
 }
@@ -86,7 +86,8 @@ func (p *prober) read(r *journal.Record) {
 	p.elected = p.elected || isRaft(r, raft.BecameLeader)
 	if r.Kind == journal.AtMember && r.Where == r.Leader {
 		kind := r.Member.Kind
-		p.overtaken = p.overtaken || kind == etcd.AlarmRaised || kind == etcd.AlarmCleared || kind == etcd.Configured
+		p.overtaken = p.overtaken || kind == etcd.AlarmRaised || kind == etcd.AlarmCleared || kind == etcd.Configured ||
+			isRaft(r, raft.TransferStarted)
 	}
 	if r.Kind != journal.AtClient || r.Client.Kind != client.Returned {
 		return

@@ -190,9 +190,16 @@ func noEffect(m *moment, c claim.NoEffect) error {
 	})
 }
 
-// possible holds if the request is in a log, or gets into one when the cluster is repaired.
+// possible holds if the request is in a log, or gets into one when the cluster is repaired. It also holds while a fault
+// or a slow message may be holding the request up, because then it depends on when that ends.
 func possible(m *moment, c claim.Possible) error {
-	if holders(m.World, c.Request) != 0 || m.UnderWay(c.Request) {
+	isHeldUp := slices.ContainsFunc(m.Members(), func(x *etcd.Member) bool {
+		return x.Up() && (x.Paused() || x.Disk().Delays())
+	})
+	isSlow := slices.ContainsFunc(m.InFlight(), func(f world.Flight) bool {
+		return f.Request() != nil || f.Raft() != nil && len(f.Raft().Entries) > 0
+	})
+	if holders(m.World, c.Request) != 0 || isHeldUp || isSlow || len(m.Network().Rules()) > 0 {
 		return nil
 	}
 	op, err := operation(m.World, c.Request)
