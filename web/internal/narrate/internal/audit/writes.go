@@ -194,7 +194,7 @@ func noEffect(m *moment, c claim.NoEffect) error {
 // or a slow message may be holding the request up, because then it depends on when that ends.
 func possible(m *moment, c claim.Possible) error {
 	isHeldUp := slices.ContainsFunc(m.Members(), func(x *etcd.Member) bool {
-		return x.Up() && (x.Paused() || x.Disk().Delays())
+		return x.Up() && (x.Paused() || x.Disk().Delays() || x.Pending() > 0)
 	})
 	isSlow := slices.ContainsFunc(m.InFlight(), func(f world.Flight) bool {
 		return f.Request() != nil || f.Raft() != nil && len(f.Raft().Entries) > 0
