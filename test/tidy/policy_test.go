@@ -39,6 +39,10 @@ var separations = []struct{ importers, imports, why string }{
 	{"web/page web/internal/ui/...", "core/world core/run web/engine web/internal/player", "the page never sees a run"},
 	{"web/scene web/view web/internal/views/... web/internal/picture web/internal/player",
 		"web/page web/engine web/figure web/internal/ui/... web/internal/dom", "views and the player know no host"},
+	{"web/internal/narrate/internal/audit",
+		"web/internal/narrate/say web/internal/narrate/status web/internal/readings web/view web/pace core/fact",
+		"the audit shares no logic with the narrator"},
+	{"web/internal/narrate/...", "web/view web/internal/views/... web/internal/player", "the narrator knows no surface"},
 	{"internal/ops/diagnose/...", "core/world core/run", "pasted text never reaches a run"},
 }
 

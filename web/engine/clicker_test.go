@@ -130,7 +130,7 @@ func TestStoryOfADroppedAppend(t *testing.T) {
 	l.tells("timeout n1")
 	l.does(gives("put image v2"), pageDown)
 	l.wantsStory("drop append n1 > n3", "A message from n1 to n3 is dropped", "n2 accepts entry 2 from n1",
-		"n1 commits entry 2", "c1 gets its response", "n2 learns that entry 2 is committed", "n3 rejects n1's append",
+		"n1 commits entry 2", "The write image=v2 succeeds", "n2 learns that entry 2 is committed", "n3 rejects n1's append",
 		"n1 goes back to entry 2 for n3", "n3 accepts entry 2 from n1", "n3 has caught up")
 }
 

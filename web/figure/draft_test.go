@@ -163,7 +163,7 @@ func TestSuggestions(t *testing.T) {
 			"Isolate n1 | The network splits. {leader} wins the election for term {term}. n1 steps down. | "},
 		{"split n1 | n2,n3", "put image v2 --endpoint n1",
 			"Write image=v2 | " +
-				"The request waits at n1. image=v2 times out. The error is “context deadline exceeded”. | "},
+				"The request waits at n1. The write image=v2 times out. The error is “context deadline exceeded”. | "},
 		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 has caught up. | "},
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +

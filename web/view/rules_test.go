@@ -62,7 +62,7 @@ func TestNoSentenceReliesOnAMissingRule(t *testing.T) {
 	for settings, claims := range map[string][]string{
 		"preset=raft":              {"steps down", "pre-vote"},
 		"off=check-quorum":         {"steps down", "not heard from a leader"},
-		"off=pre-vote":             {"pre-vote"},
+		"off=pre-vote":             {"called a pre-vote"},
 		"off=election-restriction": {"as up to date", "survives crashes", "is saved"},
 		"off=current-term-commit":  {"survives crashes", "is saved"},
 		"off=persist-before-reply": {"is saved", "have it on disk", "only after they are"},

@@ -167,7 +167,7 @@ func diskPhrase(gave claim.Claim, state script.DiskState, hosts say.Hosts) say.S
 	case script.DiskFull:
 		return say.That(gave, "filled %s", disks.String())
 	}
-	return say.That(gave, "restored %s", disks.String())
+	return say.That(gave, "fixed %s", disks.String())
 }
 
 func (a action) onNetwork(gave claim.Claim, hosts, common say.Hosts) say.Sentence {
@@ -254,7 +254,7 @@ func callPhrase(gave claim.Claim, call api.Call) say.Sentence {
 	case api.Put:
 		return say.That(gave, "sent the write %s", Pair(c))
 	case api.Range:
-		return say.That(gave, "asked for %s", read(c))
+		return say.That(gave, "asked to read %s", read(c))
 	case api.DeleteRange:
 		return say.That(gave, "asked to delete %s", keys(c.Key, c.End))
 	case api.Txn:

@@ -122,6 +122,9 @@ func (b *Beat) responseLine(w *world.World) say.Line {
 	detail := say.Quote(answered, tr.Clip(resultText(w, op), maxQuote))
 
 	name, asked := Subject(op)
+	if put, isPut := op.Request.Call.(api.Put); isPut { // Among the steps, the pair alone would read as a value.
+		name = tr.T("The write %s", Pair(put))
+	}
 	named := claim.All{answered, p.after(asked)}
 	switch _, rejection := op.Rejection(); {
 	case b.topic.kind == backgroundRequest:

@@ -24,8 +24,10 @@ func (j *judge) requests() (findings []Finding) {
 		if op.Purpose.External || op.Call < j.since || isOld || j.isOnItsWay(r) {
 			continue
 		}
-		// A command that defragments every member goes on after a failure, which must not be lost behind the successes.
-		if slices.Contains(answered, op.Purpose.Task) && op.Outcome == client.Acknowledged {
+		// A command's last request has its result, except that defragmenting every member goes on after a failure.
+		_, defragments := op.Request.Call.(api.Defragment)
+		isFailedStep := defragments && op.Outcome != client.Acknowledged
+		if slices.Contains(answered, op.Purpose.Task) && !isFailedStep {
 			continue
 		}
 
