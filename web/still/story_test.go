@@ -1,0 +1,123 @@
+package still_test
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/internal/headless/runner"
+	"github.com/etcdscope/etcdscope/web/still"
+)
+
+// chapters returns the story of a script, which begins with n1 as the leader of three members.
+func chapters(t *testing.T, settings, commands string) []string {
+	t.Helper()
+	statements, err := script.ParseScript("config preset=etcd clients=3 " + settings + "\ntimeout n1\nrun 6s\n" + commands)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Begin(statements, runner.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := r.Run().World
+
+	var out strings.Builder
+	budget := still.Budget{Turns: math.MaxInt32, Bytes: math.MaxInt64}
+	if err := still.Story(&out, still.Link(w.Config(), w.Tape(), ""), 0, w.Now(), budget); err != nil {
+		t.Fatal(err)
+	}
+	return strings.Split(out.String(), "\n\nYou ")
+}
+
+// The audit shows that a sentence is true. This shows that the right ones are chosen, in the right order.
+func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
+	const (
+		fill     = "load 40/s --val-size 30000 --key-space-size 8\nrun 3s\nload off\nrun 1s\n"
+		compact  = `shell 'etcdctl compaction --physical $(etcdctl endpoint status -w json | jq .[0].Status.header.revision)'`
+		restore  = "crash n1\ncrash n2\ncrash n3\nsnapshot restore backup.db\nrestart n1\nrestart n2\nrestart n3\n"
+		register = `shell 'etcdctl put /web/1 up --lease $(etcdctl lease grant 2 | cut -d" " -f2)'`
+	)
+	for name, c := range map[string]struct {
+		settings, commands string
+		inOrder            []string
+		not                string
+	}{
+		"a write on each side of a partition": {
+			commands: "split n1 | n2,n3\nput replicas 7 --endpoint n1\nrun 3s\nput replicas 9 --endpoint n2 --client c2\n" +
+				"run 5s\nheal\nrun 2s",
+			inOrder: []string{"healed the network", "writes stopped for 1.", "✕ replicas=7 was discarded. Only n1 had it",
+				"✓ replicas=9 is saved", "Steps:", "n1 discards replicas=7"},
+			not: "To repair it"},
+		"a write that times out and is saved": {
+			commands: "put image v3 --endpoint n1\nrun until n2.last == 9 within 1s\ncut n1 > c1\nrun 6s",
+			inOrder:  []string{"blocked messages from n1 to c1", "! image=v3 is saved, although the client timed out"}},
+		"a write without a quorum": {
+			commands: "crash n2\ncrash n3\nput image v3 --endpoint n1\nrun 8s",
+			inOrder: []string{"only 1 of its 3 members is running", "stopped for 8", "! image=v3 is still undecided",
+				"Restart n2 and n3."}},
+		"a restore": {
+			commands: "snapshot save backup.db\nrun 1s\nput replicas 5\nrun 1s\n" + restore + "run 5s",
+			inOrder:  []string{"✓ The backup is restored", "✕ replicas=5 was acknowledged, but is lost"},
+			not:      "Nothing that etcd had acknowledged"},
+		"a crash under an alarm": {settings: "quota=1MiB",
+			commands: fill + "crash n1\nrun 5s",
+			inOrder: []string{"crashed the leader", "rejects writes", "Restart n1. Compact the history. Defragment every " +
+				"member. Disarm the alarm."},
+			not: "can write"},
+		"only the alarm is left": {settings: "quota=1MiB",
+			commands: fill + "del /load/ --prefix\nrun 1s\n" + compact + "\nrun 1s\ndefrag --cluster\nrun 2s",
+			inOrder:  []string{"The NOSPACE alarm is still on", "To repair it: Disarm the alarm.\n"},
+			not:      "is full"},
+		"a large delete": {
+			commands: fill + "del /load/ --prefix\nrun 1s",
+			inOrder: []string{"asked to delete the keys under /load/", "The database file is still", "8 keys are deleted",
+				"A quorum of members stores the request"},
+			not: "entry"},
+		"a paused leader": {
+			commands: "pause n1\nrun 100ms",
+			inOrder:  []string{"The leader, n1, is paused"},
+			not:      "can write"},
+		"and its successor crashes": {
+			commands: "pause n1\nrun 3s\ncrash leader\nrun 66s",
+			inOrder:  []string{"only 1 of its 3 members is running", "Resume n1. Restart n"},
+			not:      "steps down"},
+		"the leader's disk stalls": {
+			commands: "disk n1 stall\nrun 100ms",
+			inOrder:  []string{"stalled the disk of n1", "the leader's disk has stalled", "Fix the disk of n1."}},
+		"a learner's first start": {
+			commands: "member add n4 --learner\nrun 1s\nrestart n4\nrun 1s",
+			inOrder:  []string{"started n4"},
+			not:      "restarted"},
+		"a lease expires": {
+			commands: register + "\nrun 5s",
+			inOrder:  []string{"✕ /web/1 was deleted. The lease was not renewed for 2 s"}},
+		"a lock's holder is cut off": {
+			commands: "lock jobs --ttl 2 --client c2\nrun 1s\ncut c2 - n1\ncut c2 - n2\ncut c2 - n3\nrun 5s",
+			inOrder: []string{"disconnected c2 from n1, n2 and n3", "Client c2 cannot reach any member",
+				"✕ c2 has lost the lock “jobs”"}},
+		"a backup hangs": {
+			commands: "pause n3\nrun 1s\nsnapshot save backup.db --endpoint n3\nrun 3s",
+			inOrder:  []string{"! The backup is still waiting for an answer"}},
+		"a controller writes": {
+			commands: "controlplane start\nrun 3s\nkubectl create deployment web --image=nginx\nrun 3s",
+			inOrder:  []string{"✓ kubectl succeeded", "The controller manager creates a ReplicaSet"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			all := chapters(t, c.settings, c.commands)
+			last := all[len(all)-1]
+			rest := last
+			for _, want := range c.inOrder {
+				_, after, found := strings.Cut(rest, want)
+				if !found {
+					t.Fatalf("want %q next, in:\nYou %s", want, last)
+				}
+				rest = after
+			}
+			if c.not != "" && strings.Contains(last, c.not) {
+				t.Errorf("want no %q in:\nYou %s", c.not, last)
+			}
+		})
+	}
+}
