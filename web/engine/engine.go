@@ -272,7 +272,7 @@ func (e *Engine) frame() *wire.Frame {
 	e.lens.Since = e.shownFrom()
 	f := e.play.Frame(&e.lens)
 	e.describeWalkthrough(f)
-	e.tellStory(f)
+	e.tellStory(f, e.lens.Since)
 	e.project(f)
 	e.describe(&f.Playback)
 	e.describeDrill(f)

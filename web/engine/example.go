@@ -37,8 +37,8 @@ func (e *Engine) afterExample() (rest []world.Timed, ok bool) {
 
 // isExample reports whether the run has the example's commands and no others. That also holds after a reload.
 func (e *Engine) isExample() bool {
-	rest, ok := e.afterExample()
-	return ok && len(rest) == 0
+	tape, _ := e.run.Tape()
+	return example.Is(tape)
 }
 
 // exampleRecords is about four minutes of the example as it plays. Older records are recomputed on demand.

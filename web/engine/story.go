@@ -20,8 +20,8 @@ func (e *Engine) shownFrom() sim.Time {
 	return e.exampleSetupEnd() + 1
 }
 
-// tellStory adds the beats to a frame.
-func (e *Engine) tellStory(f *wire.Frame) {
+// tellStory adds the beats to a frame. The run is shown from an instant on: see shownFrom.
+func (e *Engine) tellStory(f *wire.Frame, from sim.Time) {
 	s, t := &f.Story, e.learns.Taken
 	s.Presenting = e.presenting
 	s.WhatIf = e.play.WhatIf()
@@ -32,7 +32,6 @@ func (e *Engine) tellStory(f *wire.Frame) {
 		return
 	}
 
-	from := e.shownFrom()
 	setupEnd := from - 1
 	if t != nil && len(t.Given) > 0 {
 		setupEnd = t.Given[len(t.Given)-1].At
@@ -68,6 +67,6 @@ func (e *Engine) addVerdictToSlide(s *wire.Story) {
 func (e *Engine) shownBeat() string {
 	var f wire.Frame
 	f.Card = &wire.LessonCard{Directed: &wire.Directed{}}
-	e.tellStory(&f)
+	e.tellStory(&f, e.shownFrom())
 	return f.Card.Directed.Beat
 }

@@ -43,8 +43,9 @@ func checks(w *world.World, linear Linear) *wire.Checks {
 	rules := listedRules(w)
 	v := &wire.Checks{Good: true, Summary: tr.T("All %d rules hold", len(rules))}
 	broken := w.Broken()
+	checked := tr.T("checked after each of %s steps", tr.Grouped(int64(w.Turn())))
 	for _, id := range rules {
-		c := check(id, wire.Holds, tr.T("checked after each of %s steps", tr.Grouped(int64(w.Turn()))))
+		c := check(id, wire.Holds, checked)
 		if broken != nil && broken.Rule == id {
 			c.State, c.Detail = wire.Broken, tr.Of(broken.Explanation())
 			v.Good, v.Summary = false, tr.T("Violated: %v", id)

@@ -1,12 +1,29 @@
 package view
 
 import (
+	"bytes"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
+
+// columnWords keeps the words for a column of the log. Members mostly have the same entry there, and decoding it again
+// for each of them would be a large part of a frame's work.
+type columnWords struct {
+	entry        raft.Entry
+	whole, short string
+}
+
+func (c *columnWords) describe(e *raft.Entry) {
+	if c.whole != "" && c.entry.Type == e.Type && bytes.Equal(c.entry.Data, e.Data) {
+		return
+	}
+	label := readings.EntryLabel(e)
+	*c = columnWords{entry: *e, whole: entryWords(e), short: tr.Clip(label.Head+label.Tail, cellMost)}
+}
 
 // entryWords describes an entry of the log in full ("put /pods/pod1 = nginx").
 func entryWords(e *raft.Entry) string {

@@ -49,8 +49,9 @@ func Log(run *run.Run, lens Lens) *wire.Log {
 	if t.Last < newest {
 		t.After = fold(t.Last+1, newest, begun, same)
 	}
+	var words [logColumns]columnWords
 	for i, m := range machines(w) {
-		t.Rows = append(t.Rows, logRow(w, sim.Member(i+1), m, t))
+		t.Rows = append(t.Rows, logRow(w, sim.Member(i+1), m, t, words[:]))
 	}
 	return t
 }
@@ -102,14 +103,14 @@ func ofStart(e *raft.Entry) bool {
 	return err == nil && etcd.OwnID(id)
 }
 
-func logRow(w *world.World, h sim.Host, m *etcd.Member, t *wire.Log) wire.LogRow {
+func logRow(w *world.World, h sim.Host, m *etcd.Member, t *wire.Log, words []columnWords) wire.LogRow {
 	row := wire.LogRow{Name: h.String(), Role: shownRole(m), Stale: believes(w, m)}
 	if m.Up() {
 		row.Commit = uint64(m.Node().Commit())
 	}
 	from, to := onItsWay(w, h)
 	for i := t.First; i <= t.Last; i++ {
-		c := cell(w, h, raft.Index(i))
+		c := cell(w, h, raft.Index(i), &words[i-t.First])
 		if c.Kind == wire.NoEntry && m.Up() && from <= i && i <= to {
 			c.Text = tr.T("in flight")
 		}
@@ -134,7 +135,7 @@ func onItsWay(w *world.World, h sim.Host) (from, to uint64) {
 	return from, to
 }
 
-func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
+func cell(w *world.World, h sim.Host, i raft.Index, words *columnWords) wire.Cell {
 	m := w.Members()[h.Number()-1]
 	e, ok := readings.EntryAt(m, i)
 	c := wire.Cell{Index: uint64(i)}
@@ -146,8 +147,8 @@ func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 		return c
 	}
 	c.Term, c.Kind, c.State = uint64(e.Term), wire.NormalEntry, entryState(w, m, &e)
-	whole, label := entryWords(&e), readings.EntryLabel(&e)
-	c.Text = tr.Clip(label.Head+label.Tail, cellMost)
+	words.describe(&e)
+	c.Text = words.short
 	switch {
 	case e.Type != raft.EntryNormal:
 		c.Kind = wire.ConfEntry
@@ -158,7 +159,7 @@ func cell(w *world.World, h sim.Host, i raft.Index) wire.Cell {
 	if !m.Up() && c.State == wire.Committed {
 		state = tr.T("committed and on disk")
 	}
-	c.Title = tr.T("%v, entry %d, term %d: %s (%s)", h, i, e.Term, whole, state)
+	c.Title = tr.T("%v, entry %d, term %d: %s (%s)", h, i, e.Term, words.whole, state)
 	return c
 }
 

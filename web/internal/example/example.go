@@ -24,18 +24,36 @@ run 3600ms
 // Statements set up the run.
 var Statements, _ = script.ParseScript(text) // A test runs it.
 
-// After returns the commands that follow the example's, and reports whether a run begins with those.
-func After(tape []world.Timed) (rest []world.Timed, ok bool) {
-	rest = tape
+// commands are the texts of the example's commands. They are compared with a run's several times in every frame.
+var commands = func() (texts []string) {
 	for _, s := range Statements {
 		if do, is := s.(script.Do); is {
-			if len(rest) == 0 || rest[0].Command.String() != do.Command.String() {
-				return nil, false
-			}
-			rest = rest[1:]
+			texts = append(texts, do.Command.String())
 		}
 	}
-	return rest, true
+	return texts
+}()
+
+// After returns the commands that follow the example's, and reports whether a run begins with those.
+func After(tape []world.Timed) (rest []world.Timed, ok bool) {
+	if len(tape) < len(commands) {
+		return nil, false
+	}
+	for i, text := range commands {
+		if tape[i].Command.String() != text {
+			return nil, false
+		}
+	}
+	return tape[len(commands):], true
+}
+
+// Is reports whether a run has the example's commands and no others.
+func Is(tape []world.Timed) bool {
+	if len(tape) != len(commands) {
+		return false
+	}
+	_, ok := After(tape)
+	return ok
 }
 
 // SetupEnd returns the time of the example's last command, or -1 if a run does not begin with the example.

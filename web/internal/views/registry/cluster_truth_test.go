@@ -46,10 +46,11 @@ func TestTheLogShowsTheEntryThatHoldsUpTheRest(t *testing.T) {
 
 func TestUnderLoadTheCaptionNamesOnlyEntriesInSight(t *testing.T) {
 	u := open(t, "cluster")
-	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 slow 1000\ndisk n3 slow 1000\nload 49/s\nrun 350ms")
+	// Without a request of the user's, the caption would give the verdict instead of an event.
+	u.run("config preset=etcd\ntimeout n1\nrun 1s\ndisk n2 stall\ndisk n3 stall\nload 500/s\nput a 1\nrun 300ms")
 	named := 0
 	for range 40 {
-		if u.run("run 1ms"); u.frame.Caption.From > 20 {
+		if u.run("run 500us"); u.frame.Caption.From > 20 {
 			named++
 			u.sees("The log is committed through entry 8,", "more are waiting")
 		}
