@@ -49,6 +49,9 @@ func (o *Observer) DirectoryReplaced(h sim.Host, d Directory) {
 	o.judges.Removed(h)
 }
 
+// Altered reports whether a member's database has been made to differ from the others'.
+func (o *Observer) Altered(h sim.Host) bool { return o.cluster.directories[h.Number()].Altered }
+
 // DatabaseAltered is shown when a member's database is made to differ from the others'. Of the whole history no verdict
 // is given any more.
 func (o *Observer) DatabaseAltered(h sim.Host) {

@@ -84,6 +84,7 @@ type ledger struct {
 	experiment Experiment
 	requests   []Request
 	incidents  []Incident // never written in place
+	stalls     []sim.Time // likewise; see Observer.StallBegan
 }
 
 // Experiment returns the experiment that is under way.

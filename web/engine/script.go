@@ -79,6 +79,9 @@ func (e *Engine) startScript(text string) {
 	s.executor, s.rest = executor.New(consoleRun{e.run, e}), list
 	e.script, e.play.Job = s, &player.Job{Kind: player.Scripting, Work: func() bool { return e.continueScript(s) },
 		Then: e.playOut, Label: func() string {
+			if len(list) == 1 {
+				return tr.Clip(strings.TrimSpace(text), 40)
+			}
 			return tr.T("running the script: step %d of %d", max(len(list)-len(s.rest), 1), len(list))
 		}}
 }

@@ -33,6 +33,10 @@ func health(w *world.World, now *status.Status) []wire.Health {
 		full := tr.T("%v is over its quota", now.Culprits.All()[0])
 		list = append(list, wire.Health{ID: "quota", Value: full, Brief: full, Tone: wire.Warn, Panel: "stores",
 			Detail: now.WritesLine().Detail.String()})
+	} else if hosts := now.Diverged(); hosts != 0 {
+		diverged := tr.T("%v has diverged", hosts.All()[0])
+		list = append(list, wire.Health{ID: "lag", Value: diverged, Brief: diverged, Tone: wire.Warn, Panel: "log",
+			Detail: now.Divergence().String()})
 	} else if slow := healthOfHardware(w); slow.Tone == wire.Warn {
 		list = append(list, slow)
 	} else if name := lagging(w); name != "" {
@@ -188,7 +192,7 @@ func healthOfWrites(now *status.Status) wire.Health {
 	switch now.Condition {
 	case status.Writable:
 		v.Value, v.Brief, v.Tone = tr.T("available"), tr.T("writes"), wire.Good
-	case status.Unsettled, status.Slow, status.FullDisk, status.NearQuota:
+	case status.Unsettled, status.Slow, status.FullDisk, status.Diverged, status.NearQuota:
 		v.Value, v.Brief, v.Tone = tr.T("may be slow or fail"), tr.T("writes"), wire.Warn
 	case status.NoSpace:
 		v.Value = tr.T("rejected")

@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -14,7 +15,30 @@ import (
 // sideEffect names a fault that does not keep the cluster from writing, and says whom it does affect. Without it, a
 // repair would follow a headline that says all is well.
 func (s *Status) sideEffect() say.Sentence {
-	return s.stopping().Or(s.ruleOff()).Or(s.server()).Or(s.disk()).Or(s.client()).Or(s.link())
+	return s.stopping().Or(s.ruleOff()).Or(s.diverged()).Or(s.server()).Or(s.disk()).Or(s.client()).Or(s.link()).
+		Or(s.reconnecting())
+}
+
+func (s *Status) diverged() say.Sentence {
+	if s.Condition == Diverged { // It is the headline.
+		return say.Sentence{}
+	}
+	return s.Divergence()
+}
+
+// reconnecting explains why kubectl still hangs after etcd has been repaired.
+func (s *Status) reconnecting() say.Sentence {
+	const long = sim.Second
+	for _, c := range s.w.Callers() {
+		open := c.Open()
+		isUnsent := func(op client.Operation) bool { return op.Attempts == 0 && s.w.Now()-op.Call > long }
+		isSent := func(op client.Operation) bool { return op.Endpoint != 0 }
+		if s.CanWrite() && c.Host.IsServer() && slices.ContainsFunc(open, isUnsent) && !slices.ContainsFunc(open, isSent) {
+			return say.That(claim.Unconnected{Server: c.Host, For: long}, "The API server %v has not reconnected to etcd "+
+				"yet. It waits longer after each failed attempt.", c.Host)
+		}
+	}
+	return say.Sentence{}
 }
 
 func (s *Status) stopping() say.Sentence {
@@ -99,7 +123,8 @@ func (s *Status) link() say.Sentence {
 		return say.Sentence{}
 	}
 	return say.That(claim.All{claim.AtLeast(0, claim.BlockedLinks, 1), claim.Is(s.Leader, claim.Connected, s.Connected),
-		claim.Is(s.Leader, claim.RunningVoters, s.Connected)}, "A link is cut, but not one between the leader and a voter.")
+		claim.Is(s.Leader, claim.RunningVoters, s.Connected)},
+		"A link is cut, but the leader can reach every voter that is running.")
 }
 
 func (s *Status) hasCut() bool {

@@ -131,3 +131,21 @@ func (s *Status) HasWipedMember() bool {
 }
 
 func isWiped(m *etcd.Member) bool { return m.Incarnation() > 0 && m.Directory().Empty() }
+
+// Working returns how many voters can take part in a write: those that are connected, less those whose disks have
+// stalled.
+func (s *Status) Working() (most int) {
+	working := func(m *etcd.Member) int { return (s.reachedBy(m) &^ s.Stalled()).Len() }
+	if s.CanWrite() {
+		return working(s.member(s.Leader))
+	}
+	for _, m := range s.voters() {
+		most = max(most, working(m))
+	}
+	return most
+}
+
+// Stalled returns the running voters whose disks have stalled.
+func (s *Status) Stalled() say.Hosts {
+	return s.among(s.hostsOf(s.voters()), func(m *etcd.Member) bool { return runs(m) && m.Disk().Stalled })
+}

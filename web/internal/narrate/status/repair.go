@@ -37,6 +37,7 @@ func (s *Status) Repair() say.Line {
 	s.repairNetwork(r)
 	s.repairDisks(r)
 	s.repairProcesses(r)
+	s.repairDiverged(r)
 	s.repairDatabase(r)
 	if r.steps.IsZero() {
 		return say.Line{}

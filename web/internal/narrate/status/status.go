@@ -26,6 +26,7 @@ const (
 	Unsettled // the leader has yet to be followed by a quorum, or is being replaced
 	Slow      // a disk or a link that every write needs
 	FullDisk  // of a member that will crash when it next writes
+	Diverged  // the leader needs a member whose log it can no longer change
 	NearQuota // the next write raises the NOSPACE alarm
 
 	// In these, writes fail or wait.
@@ -139,7 +140,7 @@ func (s *Status) diagnose() (Condition, say.Hosts) {
 		return s.diagnoseLeader(leader)
 	}
 
-	stalled := s.among(s.hostsOf(s.voters()), func(m *etcd.Member) bool { return runs(m) && m.Disk().Stalled })
+	stalled := s.Stalled()
 	switch {
 	case s.Running-stalled.Len() < s.Quorum:
 		return StalledDisk, stalled
@@ -172,6 +173,8 @@ func (s *Status) diagnoseLeader(leader *etcd.Member) (Condition, say.Hosts) {
 	switch {
 	case needed(isStalled) != 0:
 		return StalledDisk, needed(isStalled)
+	case (reached &^ s.Diverged()).Len() < s.Quorum:
+		return Diverged, s.Diverged()
 	case hasAlarm(leader, api.AlarmCorrupt):
 		return Corrupt, 0
 	case hasAlarm(leader, api.AlarmNoSpace):

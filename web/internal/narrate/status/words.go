@@ -44,6 +44,8 @@ func (s *Status) WritesLine() say.Line {
 	case FullDisk:
 		return say.Plural(s.each(claim.DiskFull), s.Culprits.Len(), "%v has a full disk, so it will crash when it writes.",
 			"%v have full disks, so they will crash when they write.", s.Culprits).Warn()
+	case Diverged:
+		return s.divergedLine()
 	case NearQuota:
 		return s.quotaLine()
 	case NoSpace:
@@ -110,7 +112,7 @@ func (s *Status) writableLine() say.Line {
 		return line.With(say.That(claim.All{oneSide, counted}, "%v leads %d of the %d members. Writes sent to %v fail.",
 			s.Leader, s.Connected, s.Voters, minority)).With(s.straddler(minority))
 	}
-	if s.Connected == s.Quorum {
+	if s.Connected == s.Quorum && s.Running == s.Quorum { // Otherwise, another leader may reach other members.
 		return line.With(s.CountingVoters(say.That(counted, "%v is the leader. One more failure would stop all writes.",
 			s.Leader)))
 	}
@@ -177,10 +179,22 @@ func (s *Status) stalledLine() say.Line {
 	stalled := claim.All{unwritable, s.each(claim.DiskStalled)}
 	if s.Culprits.Has(s.Leader) {
 		return say.That(claim.All{stalled, s.leads()}, "The cluster cannot write, because the leader's disk has stalled.").
-			Bad().With(say.That(s.leads(), "%v cannot answer a write before it has saved it.", s.Leader))
+			Bad().With(say.That(s.leads(), "%v cannot answer a write before it has saved it.", s.Leader)).
+			With(s.takeover())
 	}
 	return say.Plural(stalled, s.Culprits.Len(), "The cluster cannot write, because the disk of %v has stalled.",
 		"The cluster cannot write, because the disks of %v have stalled.", s.Culprits).Bad().With(s.QuorumRule())
+}
+
+// takeover says what ends the stall of a leader's disk, if the other members are enough to elect one of their own.
+func (s *Status) takeover() say.Sentence {
+	isHealthy := func(m *etcd.Member) bool { return runs(m) && !m.Disk().Delays() && !m.Disk().Full }
+	healthy := s.among(s.hostsOf(s.voters()), isHealthy)
+	hasOtherFaults := len(s.w.Network().Rules()) > 0 || s.w.Config().Hosts != "" || !IsSound(s.w)
+	if healthy.Len() < s.Quorum || hasOtherFaults {
+		return say.Sentence{}
+	}
+	return say.That(claim.Replaceable{Leader: s.Leader}, "Once a write has blocked it, the others elect a new leader.")
 }
 
 func (s *Status) noQuorumLine() say.Line {

@@ -24,14 +24,16 @@ type focus struct {
 	restoredAt uint64   // the record of the latest restore, after which terms start again
 	lagging    sim.Set  // members that have been said to miss entries, and not yet to have caught up
 
-	asked    int        // requests in this chapter
-	requests []followed // the latest that are followed
-	entries  []followed // those of their entries that are not committed
-	unlogged bool       // the last write that is followed is in no log yet
-	revision int64      // of the last write that was followed
-	reading  bool       // the last request that is followed is a read, and has no response yet
-	hasLoad  bool       // a load has sent a request, and has not been stopped
-	loaded   bool       // this chapter has too many requests to tell in detail
+	asked        int        // requests in this chapter
+	requests     []followed // the latest that are followed
+	entries      []followed // those of their entries that are not committed
+	unlogged     bool       // the last write that is followed is in no log yet
+	revision     int64      // of the last write that was followed
+	reading      bool       // the last request that is followed is a read, and has no response yet
+	hasLoad      bool       // a load has sent a request, and has not been stopped
+	lastLoad     uint64     // the ID of a load's latest request
+	loadRevision int64      // that it has made
+	loaded       bool       // this chapter has too many requests to tell in detail
 
 	askedAt    sim.Time // when a real program last sent a request of its own
 	wroteAt    sim.Time // and a write

@@ -192,7 +192,10 @@ func (s *Story) readRequest(r *journal.Record) {
 		return
 	}
 	if f.isBackground(r) {
-		f.hasLoad = f.hasLoad || op.Request.Load != 0
+		if op.Request.Load != 0 {
+			f.hasLoad = true
+			f.lastLoad = op.Request.ID
+		}
 		f.loaded = f.loaded || f.hasLoad || r.Where.IsServer()
 		return
 	}
@@ -232,9 +235,12 @@ func (s *Story) readWatchEvents(r *journal.Record) {
 	}
 
 	t := topic{kind: notified, variant: uint8(r.Client.Kind)}
-	if revision := m.Events[len(m.Events)-1].KV.ModRevision; revision == f.revision {
+	switch revision := m.Events[len(m.Events)-1].KV.ModRevision; {
+	case revision == f.loadRevision && len(m.Events) == 1: // It was under way when the user acted.
+		return
+	case revision == f.revision:
 		t.number = uint64(revision)
-	} else if f.loaded || f.apiServers&r.Where.Bit() != 0 {
+	case f.loaded || f.apiServers&r.Where.Bit() != 0:
 		return
 	}
 	s.tell(r, t, r.Where, 0)
@@ -253,6 +259,8 @@ func (s *Story) readMember(r *journal.Record) {
 	case etcd.Applied:
 		if f.request(e.Request) != nil {
 			f.revision = e.Revision
+		} else if e.Request != 0 && e.Request == f.lastLoad {
+			f.loadRevision = e.Revision
 		}
 	case etcd.AwaitsLeader:
 		if f.request(e.Request) != nil {

@@ -147,15 +147,33 @@ func (b *Beat) responseLine(w *world.World) say.Line {
 }
 
 func (b *Beat) watchLine() say.Line {
-	p, names := b.last(), b.subjects()
+	p := b.last()
 	happened := b.each(func(p *part) claim.Claim { return p.recorded(p.Client.Kind) })
 	switch p.Client.Kind {
 	case client.WatchReceived:
-		return say.Plural(happened, names.Len(), "%v's watch reports the change", "The watches of %v report the change",
-			names).Plain()
+		return b.changeLine()
 	case client.WatchBroken:
 		return say.That(happened, "%v's watch is disconnected", p.Where).Plain().
 			With(say.That(happened, "The client tries to resume where it left off."))
 	}
 	return say.That(happened, "%v's watch ends", p.Where).Plain().With(say.Quote(happened, p.Client.Text))
+}
+
+// changeLine names the key, because a watch may report something other than what the user has just done.
+func (b *Beat) changeLine() say.Line {
+	keyOf := func(p *part) string {
+		events := p.Client.Message.Events
+		return events[len(events)-1].KV.Key
+	}
+	key := keyOf(b.last())
+	alike := b.where(func(p *part) bool { return keyOf(p) == key })
+	reported := alike.each(func(p *part) claim.Claim {
+		received := p.recorded(client.WatchReceived)
+		received.Text = key
+		return received
+	})
+	names := alike.subjects()
+	return say.Plural(reported, names.Len(), "%v's watch reports a change to %s",
+		"The watches of %v report a change to %s",
+		names, Key(key)).Plain()
 }

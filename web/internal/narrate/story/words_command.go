@@ -66,6 +66,11 @@ func commandLine(p *part) say.Line {
 	case script.Wipe:
 		gave.Hosts = sim.Set(hostsOf(c.Member))
 		return say.That(gave, "The data of %v is deleted", hostOf(c.Member)).Bad()
+	case script.Corrupt:
+		if c.Member != "" {
+			gave.Hosts = sim.Set(hostsOf(c.Member))
+			return say.That(gave, "The value of %s is damaged on the disk of %v", Key(c.Key), hostOf(c.Member)).Bad()
+		}
 	case script.SnapshotRestore:
 		return say.That(gave, "etcdutl starts to restore %s", readings.Key(c.File)).Plain()
 	case script.Load:

@@ -33,7 +33,7 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 			return line.With(say.That(p.leaves(claim.Has(p.Where, claim.Leads)), "It is the leader itself."))
 		}
 		return line.With(say.That(p.leaves(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
-			"A member that has just heard from a leader does not vote."))
+			"A member does not vote as long as it believes that its leader is alive."))
 	case outdated:
 		isOver := b.each(func(p *part) claim.Claim { return p.before(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
 		return say.Plural(happened, n, "%v ignores %v", "%v ignore %v", names, peer).Plain().

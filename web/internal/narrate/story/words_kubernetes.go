@@ -63,6 +63,9 @@ func (b *Beat) kubernetesLine() say.Line {
 func kubeResponseLine(p *part, x *kubeapi.Response) say.Line {
 	responds := p.recorded(journal.Sent, int64(x.Code))
 	line := say.That(responds, "%v responds with status %d", p.Where, x.Code).Plain()
+	if x.Code == 0 {
+		line = say.That(responds, "%v drops the request without a response", p.Where).Plain()
+	}
 	if x.Code/100 == 2 {
 		return say.That(responds, "%v reports success (status %d)", p.Where, x.Code).Plain()
 	}

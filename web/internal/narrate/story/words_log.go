@@ -167,6 +167,6 @@ func truncatedLine(w *world.World, p *part) say.Line {
 			p.before(claim.Has(p.Where, claim.Logs).For(int64(id))), p.after(claim.Lacks(p.Where, claim.Logs).For(int64(id)))}
 		line = say.That(removed, "%v discards %s", p.Where, Pair(put)).Bad()
 	}
-	return line.With(say.That(p.ofEntries(), "Its entry %d conflicts with %v's, and the leader's log wins.", e.Index,
-		peerOf(e)))
+	return line.With(say.That(p.ofEntries(), "From entry %d on, its log conflicts with %v's, and the leader's log wins.",
+		e.Index, peerOf(e)))
 }

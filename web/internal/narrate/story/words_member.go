@@ -105,7 +105,7 @@ func (b *Beat) requestLine(w *world.World) say.Line {
 	return say.That(p.recorded(etcd.ReadConfirmed, int64(index)), "%v learns that the read needs entry %d", p.Where,
 		index).
 		Plain().With(given(w, func(c claim.Claim) say.Sentence {
-		return say.That(c, "It responds once it has applied that entry, so the read sees every committed write.")
+		return say.That(c, "It responds once it has applied that entry, so the read cannot be stale.")
 	}, rule.ReadIndexQuorum))
 }
 

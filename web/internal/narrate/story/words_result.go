@@ -30,13 +30,14 @@ func Result(op *client.Operation) say.Sentence {
 	case api.LeaseGrantReply:
 		return say.That(Answered(op, reply.TTL), "%v gets a lease for %d seconds.", by, reply.TTL)
 	case api.RangeReply:
+		name, asked := Subject(op)
 		if reply.Count != 1 || len(reply.KVs) != 1 || reply.KVs[0].Value == "" {
-			return say.Plural(Answered(op, reply.Count), reply.Count, "The read finds %v key.", "The read finds %v keys.",
-				say.Count(reply.Count))
+			return say.Plural(claim.All{asked, Answered(op, reply.Count)}, reply.Count, "%s finds %v key.",
+				"%s finds %v keys.", name, say.Count(reply.Count))
 		}
 		value := reply.KVs[0].Value
 		returned := claim.Answered{Request: op.Request.ID, Outcome: client.Acknowledged, Value: value}
-		return say.That(returned, "The read returns “%s”.", readings.Returned(value))
+		return say.That(claim.All{asked, returned}, "%s returns “%s”.", name, readings.Returned(value))
 	}
 	return say.Sentence{}
 }

@@ -14,6 +14,9 @@ type Quorum struct {
 	Leader, Authority  sim.Host
 	Voters, Needed     int
 	Running, Connected int
+	Working            int // of those that are connected; see Status.Working
+	Stalled, Diverged  say.Hosts
+	HasMinority        bool
 	CanWrite           bool
 	CannotWrite        bool // in some conditions, neither is certain
 }
@@ -21,7 +24,8 @@ type Quorum struct {
 // QuorumOf copies a status.
 func QuorumOf(s *status.Status) Quorum {
 	return Quorum{Condition: s.Condition, Leader: s.Leader, Authority: s.Authority(), Voters: s.Voters, Needed: s.Quorum,
-		Running: s.Running, Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite()}
+		Running: s.Running, Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite(),
+		Working: s.Working(), Stalled: s.Stalled(), Diverged: s.Diverged(), HasMinority: s.HasMinority()}
 }
 
 var unwritable = claim.Not{Claim: claim.Writable{}}
@@ -86,7 +90,7 @@ func (q *Quorum) Headline() say.Line {
 	}
 	switch q.Condition {
 	case status.Writable:
-		if q.IsSplit() {
+		if q.HasMinority {
 			apart := claim.All{claim.Is(q.Leader, claim.Connected, q.Connected),
 				claim.AtLeast(q.Leader, claim.RunningVoters, q.Connected+1)}
 			return say.That(claim.All{claim.Writable{}, apart}, "Writes succeed on one side").Good()
@@ -106,6 +110,40 @@ func (q *Quorum) Headline() say.Line {
 		return say.That(claim.All{q.exists(), unwritable}, "Writes need a new leader").Plain()
 	}
 	return say.That(q.exists(), "The cluster has a quorum").Plain()
+}
+
+// Margin says how many failures the quorum is away from being lost, or what it lacks.
+func (q *Quorum) Margin() say.Sentence {
+	if missing := q.Needed - q.Running; missing > 0 {
+		return say.Plural(claim.Shortfall{Authority: q.Authority, Members: missing}, missing, "%d more member must be up.",
+			"%d more members must be up.", missing)
+	}
+	if !q.Exists() {
+		return say.That(claim.All{q.counted(), claim.AtLeast(q.Authority, claim.RunningVoters, q.Needed)},
+			"Enough members are up, but too few are connected.")
+	}
+
+	spare := q.Working - q.Needed
+	var counted claim.Claim = claim.Spare{Authority: q.Authority, Leader: q.Leader, Members: spare}
+	switch {
+	case q.Diverged != 0:
+		return say.That(claim.Diverged{Member: q.Diverged.All()[0], From: q.Leader},
+			"A member that has diverged cannot help.")
+	case spare < 0:
+		return say.That(counted, "A member with a stalled disk cannot help.")
+	case spare == 0 && q.IsSplit():
+		return say.That(counted, "One more failure could stop all writes.")
+	case spare == 0 && q.Working == q.Voters:
+		return say.That(counted, "Losing any voter stops all writes.")
+	case spare == 0 && q.Stalled != 0:
+		return say.That(counted, "Losing a member with a working disk stops all writes.")
+	case spare == 0:
+		return say.That(counted, "One more failure stops all writes.")
+	case q.Working == q.Voters:
+		return say.Plural(counted, spare, "The cluster can lose %d member.", "The cluster can lose %d members.", spare)
+	}
+	return say.Plural(counted, spare, "The cluster can lose %d more member.", "The cluster can lose %d more members.",
+		spare)
 }
 
 // FutileCampaign explains a pre-candidate in a cluster without a quorum.

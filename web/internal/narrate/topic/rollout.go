@@ -12,7 +12,7 @@ import (
 // AtAPIServer is for a kubectl command that is running, and whose write has not been sent to etcd.
 func AtAPIServer() say.Line {
 	running := claim.AtLeast(0, claim.KubectlsRunning, 1)
-	return say.That(running, "kubectl's request is on its way through the API server.").Plain().
+	return say.That(running, "kubectl is waiting for the API server.").Plain().
 		With(say.That(running, "Only the API server talks to etcd."))
 }
 

@@ -1,18 +1,21 @@
 package verdict
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/console"
 	"github.com/etcdscope/etcdscope/core/script"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -33,7 +36,7 @@ func (j *judge) programs() (findings []Finding) {
 }
 
 func exitLine(p *console.Printed) say.Line {
-	_, isKubectl := p.Command.(script.Kubectl)
+	kubectl, isKubectl := p.Command.(script.Kubectl)
 	_, isRestore := p.Command.(script.SnapshotRestore)
 	if !p.Done || !isKubectl && !isRestore {
 		return say.Line{}
@@ -54,14 +57,22 @@ func exitLine(p *console.Printed) say.Line {
 
 	switch {
 	case isKubectl && exit == 0:
-		return say.That(exited, "kubectl succeeded").Good().With(quote(stdout))
+		return say.That(exited, "%s succeeded", kubectlName(kubectl)).Good().With(quote(stdout))
 	case isKubectl:
-		return say.That(exited, "kubectl failed").Bad().With(quote(stderr))
+		return say.That(exited, "%s failed", kubectlName(kubectl)).Bad().With(quote(stderr))
 	case exit != 0:
 		return say.That(exited, "The restore failed").Bad().With(quote(stderr))
 	}
 	return say.That(exited, "The backup is restored").Good().
 		With(say.That(exited, "Members that start from it form a new cluster."))
+}
+
+// kubectlName includes the verb, because a command that hangs can end after the user has typed others.
+func kubectlName(c script.Kubectl) string {
+	if len(c.Argv) < 2 || strings.HasPrefix(c.Argv[1], "-") {
+		return "kubectl"
+	}
+	return "kubectl " + tr.Clip(c.Argv[1], 16)
 }
 
 // watches says whether the watch that the user has just asked for is open. One that was canceled is among the losses.
@@ -91,7 +102,13 @@ func (j *judge) load(isRepaired bool) []Finding {
 		return nil
 	}
 	backlog := topic.BacklogOf(j.w)
-	if backlog.IsEmpty() {
+	// After an election, a healthy member is left with writes that are lost and will time out. No repair helps those.
+	isAtFault := func(h sim.Host) bool {
+		m, leader := j.w.Members()[h.Number()-1], j.now.Leader
+		isCutOff := leader != 0 && leader != h && (readings.Blocked(j.w, h, leader) || readings.Blocked(j.w, leader, h))
+		return m.Up() && (m.Paused() || m.Disk().Delays() || isCutOff)
+	}
+	if !slices.ContainsFunc(cmp.Or(backlog.Members, backlog.TimedOut).All(), isAtFault) {
 		return nil
 	}
 	return []Finding{{Line: backlog.Sentence().Warn()}}

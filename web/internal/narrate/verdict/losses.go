@@ -58,9 +58,18 @@ func (j *judge) heldLine(x *observer.Incident) say.Line {
 	if _, found, _ := j.w.Members()[h.Number()-1].Store().Get(x.Key, 0); !found {
 		return say.Line{}
 	}
-	holds := claim.All{held(x), claim.HasKey{Member: h, Key: x.Key}}
-	return say.That(holds, "%v holds %s", x.Host, story.Prize(x.Task, x.Key)).Good().
-		With(say.That(holds, "It keeps it until it lets go, or its lease expires."))
+
+	exists, holds := claim.HasKey{Member: h, Key: x.Key}, claim.Holds{Client: x.Host, Key: x.Key}
+	prize := story.Prize(x.Task, x.Key)
+	tasks := j.w.Clients()[x.Host.Number()-1].Tasks()
+	if !slices.ContainsFunc(tasks, func(t client.Task) bool { return t.Key == x.Key }) {
+		left := claim.All{held(x), exists, claim.Not{Claim: holds}}
+		return say.That(left, "%v no longer holds %s", x.Host, prize).Warn().
+			With(say.That(left, "Its key is still there, so others have to wait until that is deleted."))
+	}
+	has := claim.All{held(x), exists}
+	return say.That(has, "%v holds %s", x.Host, prize).Good().
+		With(say.That(has, "It keeps it until it lets go, or its lease expires."))
 }
 
 func held(x *observer.Incident) claim.Claim {
@@ -92,7 +101,18 @@ func (j *judge) leaseLine(x *observer.Incident) say.Line {
 	if isLock := strings.HasSuffix(x.Key, fmt.Sprintf("/%x", int64(x.Lease))); isLock {
 		line = j.lockLine(x, expired)
 	}
-	return line.With(say.That(expired, "The lease was not renewed for %d s, so etcd revoked it.", x.TTL))
+	return line.With(say.That(expired, "The lease was not renewed for %d s, so etcd revoked it.", x.TTL)).
+		With(j.reprieve(x))
+}
+
+// reprieve explains why a lease can last much longer than its TTL.
+func (j *judge) reprieve(x *observer.Incident) say.Sentence {
+	for _, outage := range j.outages(j.experiment.Began) {
+		if outage.From < x.At && outage.Lasted > sim.Time(x.TTL)*sim.Second {
+			return say.That(outage, "It lasted longer, because no lease can expire during an outage.")
+		}
+	}
+	return say.Sentence{}
 }
 
 func (j *judge) lockLine(x *observer.Incident, expired claim.Claim) say.Line {

@@ -19,11 +19,29 @@ func (j *judge) outages(since sim.Time) (list []claim.Outage) {
 		switch {
 		case change.Obstacle == observer.NoObstacle:
 			end = change.From
-		case previous.Obstacle == observer.NoObstacle && end > change.From:
-			list = append(list, claim.Outage{From: change.From, Lasted: end - change.From})
+		case previous.Obstacle == observer.NoObstacle:
+			if from := j.onset(i); end > from {
+				list = append(list, claim.Outage{From: from, Lasted: end - from})
+			}
 		}
 	}
 	return list
+}
+
+// onset returns when a change of availability began to hold up writes. A stalled disk does so only once it gets one.
+func (j *judge) onset(index int) sim.Time {
+	changes := j.w.Observer().Timeline().Availability()
+	change, until := changes.At(index), j.w.Now()
+	if change.Obstacle != observer.StalledDisk {
+		return change.From
+	}
+	if index+1 < changes.Len() {
+		until = changes.At(index + 1).From
+	}
+	if at, isHit := j.w.Observer().StallBegan(change.From, until); isHit {
+		return at
+	}
+	return until
 }
 
 // headline says whether the cluster can write, and for how long it could not. Once everything has been repaired, that

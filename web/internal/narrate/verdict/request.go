@@ -20,7 +20,8 @@ func (j *judge) requests() (findings []Finding) {
 	for i := range slices.Backward(j.ledger) {
 		r := &j.ledger[i]
 		op := &r.Operation
-		isOld := op.Outcome != client.Waiting && op.Return < j.experiment.Acted
+		// While the run is paused, the next command is given at the instant of the last answer.
+		isOld := op.Outcome != client.Waiting && op.Return <= j.experiment.Acted && op.Call < j.experiment.Acted
 		if op.Purpose.External || op.Call < j.since || isOld || j.isOnItsWay(r) {
 			continue
 		}

@@ -65,6 +65,11 @@ func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
 		return say.Line{}
 	}
 	line := say.That(claim.All{story.Answered(op), f.measured()}, "The file of %v is now %v", f.host, f.size()).Good()
+	if inUse := f.Store().SizeInUse(); inUse >= notableSize {
+		line = line.Text.Plain().With(say.That(claim.Is(f.host, claim.InUse, inUse), "Defragmenting gives back only free "+
+			"pages. The keys and their history still need %v, until you delete or compact them.", say.Size(inUse)))
+	}
+
 	i := slices.IndexFunc(j.w.Members(), func(m *etcd.Member) bool {
 		return m.Up() && m.Store().Size() > 2*int64(f.size())
 	})
@@ -72,7 +77,7 @@ func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
 		return line
 	}
 	larger := file{j.w.Members()[i], sim.Member(i + 1)}
-	return line.With(say.That(larger.measured(), "Each member has its own, and that of %v is still %v.", larger.host,
+	return line.With(say.That(larger.measured(), "Each member has its own file, and that of %v is still %v.", larger.host,
 		larger.size()))
 }
 

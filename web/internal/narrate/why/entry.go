@@ -96,6 +96,12 @@ func (e *Entry) Fate() say.Sentence {
 // compacted their logs, or have crashed in a run whose commits the observer no longer follows.
 func (e *Entry) isForgotten() bool {
 	o, history := e.w.Observer(), memberOf(e.w, e.Member).History()
+	if o.Lost() && e.Term < e.now.Term { // The leader may have been elected by members that had lost it.
+		if term, _ := e.w.Leader().Node().TermAt(e.Index); term != e.Term {
+			return true
+		}
+	}
+
 	isUnfollowed := (o.Lost() || o.Restored()) && !knowsAllCommits(e.w.Leader(), history)
 	isPassed := isUnfollowed || uint64(e.Index) <= o.Committed()
 	for _, m := range e.w.Members() {

@@ -67,7 +67,7 @@ func effect(w *world.World, op *client.Operation) (s say.Sentence) {
 func safe(w *world.World, op *client.Operation) say.Sentence {
 	b, isKnown := w.Observer().Monitor().Latency().Breakdown(op.Request.ID, op.Return)
 	isLasting := status.IsSound(w) && !w.Observer().Restored()
-	if !isKnown || !b.Changes || b.Committed == 0 || !isLasting {
+	if !isKnown || !b.Changes || b.Committed == 0 || !isLasting || spansOutage(w, op) {
 		return say.Sentence{}
 	}
 
@@ -79,6 +79,18 @@ func safe(w *world.World, op *client.Operation) say.Sentence {
 		isSafe = append(isSafe, claim.Saved{Request: op.Request.ID, Revision: known.Revision})
 	}
 	return say.That(isSafe, "The write has been safe since %s, when its leader committed it.", say.Clock(b.Committed))
+}
+
+// spansOutage reports whether the cluster was unable to write at some point of an operation. Two leaders may then have
+// committed it, and its breakdown has only the second.
+func spansOutage(w *world.World, op *client.Operation) bool {
+	changes := w.Observer().Timeline().Availability()
+	for i := changes.Len() - 1; i >= 0; i-- {
+		if change := changes.At(i); change.From <= op.Return {
+			return change.From > op.Call || change.Obstacle != observer.NoObstacle
+		}
+	}
+	return false
 }
 
 // ClientTitle says what a client is.

@@ -30,7 +30,9 @@ func verdict(f *wire.Frame, own picture.Caption) h.Node {
 
 	findings := h.El("ul", h.Key("findings"), h.Class("findings"))
 	for i, x := range v.Findings {
-		findings.Add(finding(i, x))
+		if x.Text != headline.Detail { // A view's caption may have said it.
+			findings.Add(finding(i, x))
+		}
 	}
 	return h.El("div", h.Key("verdict"), h.Class("story-verdict"),
 		h.If(headline.Text != "", h.El("p", h.Key("headline"), h.Class("headline "+headline.Tone.String()), headline.Text)),

@@ -96,7 +96,8 @@ func concerns(c script.Command) bool {
 func (m *Model) Project(r *run.Run, lens view.Lens) {
 	fast := lens.Pace.Rate >= view.Readable
 	w, log := r.World(), view.Log(r, lens)
-	m.Commit, m.Count = w.Observer().Committed(), topic.TallyOf(w, status.Of(w))
+	now := status.Of(w)
+	m.Commit, m.Count = w.Observer().Committed(), topic.TallyOf(w, now)
 	if next := m.Count.Entry; next > 0 && next < log.First && lens.Select.Of != wire.SelectEntry {
 		// Under load, the newest entries are only on the leader. Show those at the commit line instead.
 		lens.Select = wire.Selection{Of: wire.SelectEntry, Number: int64(next) + 3}
@@ -133,6 +134,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		row.Starting = member.Up() && !member.Serving()
 		row.Unelected = inspect.Unelected(member)
 		row.Last, row.Doomed = logEnd(w, member)
+		if now.Diverged() != 0 && w.Broken() == nil { // Both logs are committed, and neither will be discarded.
+			row.Doomed = 0
+		}
 		if from.Stale && row.Role == wire.RoleLeader {
 			row.Role = wire.RoleFollower
 		}

@@ -184,7 +184,7 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	first += uint64(sort.Search(int(j.Next()-first), func(i int) bool { return j.At(first+uint64(i)).At >= op.Call }))
 	t.begin(op.Request.Client, Connect, op.Call)
 	t.entry = readings.EntryOf(w, op.Request.ID, first)
-	for seq := first; seq < j.Next() && j.At(seq).At <= end; seq++ {
+	for seq := first; seq < j.Next() && j.At(seq).At <= end && !t.isOverwritten(j.At(seq)); seq++ {
 		switch r := j.At(seq); r.Kind {
 		case journal.AtMember:
 			t.atMember(r)
@@ -203,6 +203,14 @@ func trace(w *world.World, op *client.Operation) Waterfall {
 	}
 	t.omitConnection()
 	return t.Waterfall
+}
+
+// isOverwritten reports whether a leader appends another entry at the index of the committed write. It can if the
+// members that elected it have lost their data.
+func (t *tracer) isOverwritten(r *journal.Record) bool {
+	e := &r.Member.Raft
+	appends := r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && e.Kind == raft.ProposalAppended
+	return appends && t.Committed > 0 && e.Index <= t.entry
 }
 
 // omitConnection starts the time at the request. Long-running clients open their connection only once.

@@ -92,22 +92,7 @@ func (m *Model) verdict() (string, picture.Color) {
 	return line.Text.String(), color
 }
 
-func (m *Model) margin() string {
-	switch spare := m.spare(); {
-	case spare < 0:
-		return tr.N(-spare, "%d more member must be up.", "%d more members must be up.", -spare)
-	case spare == 0 && m.Quorum.IsSplit():
-		return tr.T("One failure on the larger side stops all writes.")
-	case spare == 0 && len(m.Connected) == len(m.Voters):
-		return tr.T("Losing any voter stops all writes.")
-	case spare == 0:
-		return tr.T("One more failure stops all writes.")
-	case len(m.Connected) == len(m.Voters):
-		return tr.N(spare, "The cluster can lose %d member.", "The cluster can lose %d members.", spare)
-	default:
-		return tr.N(spare, "The cluster can lose %d more member.", "The cluster can lose %d more members.", spare)
-	}
-}
+func (m *Model) margin() string { return m.Quorum.Margin().String() }
 
 func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius, room float64) {
 	paint, ink := picture.Paint{Fill: picture.Panel, Stroke: picture.Leader, Width: 2.5}, picture.Ink
@@ -121,6 +106,9 @@ func (m *Model) drawMember(c *picture.Canvas, member *wire.Member, x, y, radius,
 		noteInk, label, command = picture.Bad, tr.T("Resume %s", member.Name), "resume "
 	case slices.Contains(m.Voters, member.Name) && !slices.Contains(m.Connected, member.Name):
 		paint.Stroke, paint.Fill, note, noteInk = picture.Bad, picture.BadSoft, tr.T("cut off"), picture.Bad
+		if slices.Contains(m.PartlyLinked, member.Name) {
+			note = tr.T("link cut")
+		}
 	case member.Role == wire.RolePreCandidate && c.Figure != nil && !c.Fits(): // No caption explains the term there.
 		note = tr.T("no leader")
 	case member.Role == wire.RoleLearner:
@@ -181,6 +169,9 @@ func (m *Model) drawGauge(c *picture.Canvas, box scene.Rect) {
 			paint, ink = picture.Paint{Fill: picture.Good}, picture.Panel
 			if m.spare() < 0 {
 				paint, ink = picture.Paint{Fill: picture.GoodSoft, Stroke: picture.Good}, picture.Ink
+			}
+			if h, _ := sim.ParseHost(name); (m.Quorum.Stalled | m.Quorum.Diverged).Has(h) {
+				paint, ink = picture.Paint{Fill: picture.BadSoft, Stroke: picture.Bad}, picture.Bad
 			}
 		}
 		block := scene.Rect{X: left + float64(i)*step + 4, Y: box.Y + 34, W: step - 8, H: 26}

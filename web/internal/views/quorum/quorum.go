@@ -29,13 +29,14 @@ var View = viewdef.View{ID: "quorum", Title: tr.Mark("Quorum"), Occasional: true
 
 // Model is what the view shows in addition to the frame's members.
 type Model struct {
-	Repairs   []string
-	Voters    []string
-	Connected []string          // the largest group of voters that can work together
-	Leader    string            // the leader, if it is in that group
-	Slow      map[string]string // what is wrong with each member's disk
-	Quorum    topic.Quorum
-	Backlog   topic.Backlog
+	Repairs      []string
+	Voters       []string
+	Connected    []string          // the largest group of voters that can work together
+	PartlyLinked []string          // the voters that can reach some member of that group
+	Leader       string            // the leader, if it is in that group
+	Slow         map[string]string // what is wrong with each member's disk
+	Quorum       topic.Quorum
+	Backlog      topic.Backlog
 }
 
 // Project implements viewdef.Model.
@@ -45,7 +46,13 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	for _, id := range inspect.Voters(w) {
 		m.Voters = append(m.Voters, sim.Member(id.Machine()).String())
 	}
-	for _, h := range inspect.Connected(w) {
+	connected := inspect.Connected(w)
+	for _, h := range inspect.Running(w) {
+		if slices.ContainsFunc(connected, func(other sim.Host) bool { return inspect.Linked(w, h, other) }) {
+			m.PartlyLinked = append(m.PartlyLinked, h.String())
+		}
+	}
+	for _, h := range connected {
 		m.Connected = append(m.Connected, h.String())
 		m.Slow[h.String()] = readings.DiskTrouble(w, w.Members()[h.Number()-1])
 	}

@@ -117,7 +117,33 @@ func exited(m *moment, c claim.Exited) error {
 	return errors.New("it has not exited")
 }
 
+func holds(m *moment, c claim.Holds) error {
+	var won uint64
+	records(m.World, func(r *journal.Record) {
+		if r.Kind == journal.AtClient && r.Where == c.Client && r.Client.Kind == client.Held && r.Client.Text == c.Key {
+			won = r.Seq
+		}
+	})
+	ends := func(e *client.Event) bool {
+		isOfLease := e.Kind == client.SessionLost && strings.HasSuffix(c.Key, strings.TrimLeft(e.Text, "0"))
+		return isOfLease || e.Kind == client.Released && e.Text == c.Key
+	}
+	return unless(won != 0 && !atClient(m.World, c.Client, won, ends), "%v does not hold %s", c.Client, c.Key)
+}
+
+func unconnected(m *moment, c claim.Unconnected) error {
+	var sent sim.Time
+	records(m.World, func(r *journal.Record) {
+		if r.Kind == journal.Sent && r.Where == c.Server && r.Packet.Request() != nil {
+			sent = r.At
+		}
+	})
+	return unless(m.Now()-sent >= c.For, "%v sent a request at %v", c.Server, sent)
+}
+
 func init() {
+	register(holds)
+	register(unconnected)
 	register(routedTo)
 	register(watching)
 	register(exited)

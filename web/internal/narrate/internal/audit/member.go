@@ -80,15 +80,6 @@ func isPeer(m, peer *etcd.Member, id raft.ID) bool {
 	return peer.ID() == id && (peer.ClusterID() == m.ClusterID() || peer.ClusterID() == 0 || m.ClusterID() == 0)
 }
 
-func connected(s subject) (n int64) {
-	for _, id := range s.Conf().Voters {
-		peer, h := s.w.Members()[id.Machine()-1], hostOf(id)
-		isLinked := h == s.host || canSend(s.w, s.host, h) && canSend(s.w, h, s.host)
-		n += bit(isActive(s.Member) && isActive(peer) && isPeer(s.Member, peer, id) && isLinked)
-	}
-	return n
-}
-
 func actingLeader(w *world.World) (leader sim.Host) {
 	var latest raft.Term
 	for i, m := range w.Members() {
@@ -303,14 +294,7 @@ func measureRun() {
 		}
 		return n
 	}
-	ofRun[claim.BestConnected] = func(s subject) (most int64) {
-		for i, m := range s.w.Members() {
-			if slices.Contains(m.Conf().Voters, m.ID()) && !s.w.Observer().Outside(m) {
-				most = max(most, connected(subject{Member: m, w: s.w, host: sim.Member(i + 1)}))
-			}
-		}
-		return most
-	}
+	ofRun[claim.BestConnected] = func(s subject) int64 { return best(s.w, connected) }
 	ofRun[claim.Elections] = func(s subject) (n int64) {
 		records(s.w, func(r *journal.Record) { n += bit(isRaft(r, raft.BecameLeader)) })
 		return n

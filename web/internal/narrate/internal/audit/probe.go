@@ -146,21 +146,37 @@ func stuck(m *moment, c claim.Stuck) error {
 	})
 }
 
+func replaceable(m *moment, c claim.Replaceable) error {
+	const rounds, timeoutsPerRound = 6, 4
+	return m.once(fmt.Sprint("replaceable", c.Leader), func() error {
+		p := newProber(m)
+		for range rounds {
+			p.send(0)
+			p.wait(timeoutsPerRound * electionTimeout(p.w))
+			if p.elected || p.w.Broken() != nil {
+				return nil
+			}
+		}
+		return errors.New("no other leader was elected")
+	})
+}
+
 // outage tries a write at three moments of the outage. One that is sent late may outlast it, which proves nothing.
 func outage(m *moment, c claim.Outage) error {
+	const retries = 3
 	return m.auditor.moments[0].once(fmt.Sprint(c), func() error {
 		for _, at := range []sim.Time{c.From, c.From + c.Lasted/2, c.From + c.Lasted*9/10} {
 			then := m.auditor.endOf(at)
 			p := newProber(then)
-			p.send(0)
 			end := c.From + c.Lasted
 			if later := then.Tape()[len(then.Commanded()):]; len(later) > 0 { // It may have prolonged the outage.
 				end = min(end, later[0].At)
 			}
-			p.wait(end - at)
-			// A leader whose disk has stalled keeps its office until a write blocks it, so the probe itself ends that.
-			isForced := p.elected && then.Leader() != nil && then.Leader().Disk().Stalled
-			if p.succeeded && !isForced {
+			for range retries { // The first write may be what ends the outage, and get lost in doing so.
+				p.send(0)
+				p.wait((end - at) / retries)
+			}
+			if p.succeeded {
 				return fmt.Errorf("a write that was sent at %v succeeded at %v", at, p.w.Now())
 			}
 		}
@@ -199,5 +215,6 @@ func init() {
 	register(outages)
 	register(writable)
 	register(stuck)
+	register(replaceable)
 	register(outage)
 }

@@ -88,3 +88,23 @@ const (
 	Loaded         Quantity = "runs a load"
 	MembersReached Quantity = "members that it can exchange messages with"
 )
+
+// Diverged holds if a member has committed an entry that another does not have.
+type Diverged struct{ Member, From sim.Host }
+
+// Spare holds if the voters that are connected and have working disks outnumber the quorum by some members, which may
+// be negative. They are counted from the leader, or else from whichever member reaches the most.
+type Spare struct {
+	Authority, Leader sim.Host
+	Members           int
+}
+
+// Shortfall holds if the running voters are some members short of the quorum.
+type Shortfall struct {
+	Authority sim.Host
+	Members   int
+}
+
+func (Diverged) isClaim()  {}
+func (Spare) isClaim()     {}
+func (Shortfall) isClaim() {}

@@ -12,6 +12,9 @@ type Writable struct{ Via sim.Set }
 // Stuck holds if no write succeeds, however many elections there are, until something is repaired.
 type Stuck struct{ Via sim.Set }
 
+// Replaceable holds if writes that are sent from now on lead to the election of another leader.
+type Replaceable struct{ Leader sim.Host }
+
 // Outage holds if the cluster could not write for some time from an instant on.
 type Outage struct{ From, Lasted sim.Time }
 
@@ -81,6 +84,7 @@ type HasKey struct {
 }
 
 func (Writable) isClaim()    {}
+func (Replaceable) isClaim() {}
 func (Stuck) isClaim()       {}
 func (Outage) isClaim()      {}
 func (NothingLost) isClaim() {}
