@@ -167,13 +167,13 @@ func TestSuggestions(t *testing.T) {
 		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 has caught up. | "},
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
-				"c2's watch reports the change. | "},
+				"c2's watch reports a change to image. | "},
 		{"", "stop n1\nstop n2", "Stop n1, n2 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
 			"The cluster cannot write, because only 1 of its 3 members is running. | "},
 		{"run 6s", "member remove n3\nrun 5s",
 			"Run etcdctl member remove | n1 applies the new membership. n3 shuts down. | "},
 		{"", "watch image", "Watch image | A client starts to watch image. | watches events"},
-		{"put image v1", "get image", "Read image | The read returns “v1”. | "},
+		{"put image v1", "get image", "Read image | The read of image returns “v1”. | "},
 		{"put image '{leader}'", "get image", "Read image |  | "},
 		{"put image v1\nput image v2", "compaction 3",
 			"Compact the history | The history is compacted. Revisions before 3 can no longer be read. | keys"},

@@ -102,7 +102,7 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			inOrder:  []string{"! The backup is still waiting for an answer"}},
 		"a controller writes": {
 			commands: "controlplane start\nrun 3s\nkubectl create deployment web --image=nginx\nrun 3s",
-			inOrder:  []string{"✓ kubectl succeeded", "The controller manager creates a ReplicaSet"}},
+			inOrder:  []string{"✓ kubectl create succeeded", "The controller manager creates a ReplicaSet"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := chapters(t, c.settings, c.commands)

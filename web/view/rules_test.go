@@ -66,7 +66,7 @@ func TestNoSentenceReliesOnAMissingRule(t *testing.T) {
 		"off=election-restriction": {"as up to date", "survives crashes", "is saved"},
 		"off=current-term-commit":  {"survives crashes", "is saved"},
 		"off=persist-before-reply": {"is saved", "have it on disk", "only after they are"},
-		"off=read-index-quorum":    {"sees every committed write", "A quorum confirmed"},
+		"off=read-index-quorum":    {"cannot be stale", "A quorum confirmed"},
 	} {
 		said := narration(t, settings)
 		for _, claim := range claims {

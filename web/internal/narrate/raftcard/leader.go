@@ -40,7 +40,9 @@ func (s *step) explainRetreat(e *raft.Event, next raft.Index) {
 	} else {
 		previous := reply(raft.MsgApp, claim.CardIndex)
 		previous.Plus = 1
-		s.conclude(say.That(claim.All{wasNext, s.is(previous, int64(e.Last))}, "Move nextIndex from %d to %d, and try again.",
+		// A leader that is waiting for its disk may still have an earlier append to send.
+		moves := claim.Any{s.is(previous, int64(e.Last)), s.is(after(claim.CardNext), int64(e.Last))}
+		s.conclude(say.That(claim.All{wasNext, moves}, "Move nextIndex from %d to %d, and try again.",
 			next, e.Last))
 	}
 	term, _ := s.before.TermAt(e.Last - 1)

@@ -97,8 +97,8 @@ func Of(w *world.World) *Status {
 	if leader := w.Leader(); leader != nil && !leader.Paused() {
 		s.Leader = s.host(leader)
 		s.Term = leader.Node().Term()
-		if reached := s.reachedBy(leader).Len(); reached >= s.Quorum {
-			s.Connected = reached // Followers do not relay, so it is no help if one of them reaches more.
+		if reached := s.reachedBy(leader); reached.Len() >= s.Quorum && reached.Has(s.Leader) {
+			s.Connected = reached.Len() // Followers do not relay, so it is no help if one of them reaches more.
 		}
 	}
 	for _, m := range w.Members() {
@@ -166,7 +166,7 @@ func (s *Status) diagnoseLeader(leader *etcd.Member) (Condition, say.Hosts) {
 		return 0
 	}
 	isStalled := func(m *etcd.Member) bool { return m.Disk().Stalled }
-	isFull := func(m *etcd.Member) bool { return isStalled(m) || m.Disk().Full }
+	isFull := func(m *etcd.Member) bool { return isStalled(m) || m.Disk().Full || m.Stopping() }
 	isSlow := func(m *etcd.Member) bool { return isFull(m) || m.Disk().Slow > 1 || s.isFar(leader, m) }
 
 	running := s.among(s.hostsOf(s.w.Members()), runs)

@@ -35,7 +35,7 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		return line.With(say.That(p.leaves(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
 			"A member does not vote as long as it believes that its leader is alive."))
 	case outdated:
-		isOver := b.each(func(p *part) claim.Claim { return p.before(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
+		isOver := b.each(func(p *part) claim.Claim { return p.leaves(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
 		return say.Plural(happened, n, "%v ignores %v", "%v ignore %v", names, peer).Plain().
 			With(say.That(claim.All{happened, isOver}, "The message is from term %d, which is over.", e.Term))
 	case elected:
@@ -162,8 +162,10 @@ func (b *Beat) whyRefuse() say.Sentence {
 	case raft.WhyLogBehind:
 		ahead := b.each(func(p *part) claim.Claim {
 			candidate := &p.Member.Raft
+			isAhead := claim.AheadOf{Member: p.Where, LastIndex: candidate.Index, LastTerm: candidate.LogTerm}
+			// A member that resumes may append and vote in one turn.
 			return claim.All{p.recorded(e.Kind, int64(candidate.Index), int64(candidate.LogTerm)),
-				p.before(claim.AheadOf{Member: p.Where, LastIndex: candidate.Index, LastTerm: candidate.LogTerm})}
+				claim.Any{p.before(isAhead), p.after(isAhead)}}
 		})
 		return say.Plural(ahead, names.Len(), "%v has a more up-to-date log.", "%v have more up-to-date logs.", names)
 	case raft.WhyAlreadyVoted:

@@ -96,11 +96,15 @@ func whyTimesOut(m *moment, c claim.WhyTimesOut) error {
 	pass(w, c.After+tick)
 	for seq := from; seq < w.Journal().Next(); seq++ {
 		r := w.Journal().At(seq)
+		if r.Where == c.Member && r.Kind == journal.Received && r.Packet.Raft() != nil { // It was delivered by hand.
+			return errUndecidable
+		}
 		if r.Where == c.Member && isRaft(r, raft.ElectionTimedOut) {
 			return unless(r.At-m.Now() >= c.After-tick, "it times out after %v", r.At-m.Now())
 		}
 	}
-	if w.Broken() != nil || !w.Members()[c.Member.Number()-1].Up() {
+	member := w.Members()[c.Member.Number()-1]
+	if w.Broken() != nil || !member.Up() || !slices.Contains(member.Conf().Voters, member.ID()) {
 		return errUndecidable
 	}
 	return fmt.Errorf("it has not timed out after %v", c.After+tick)

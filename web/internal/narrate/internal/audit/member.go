@@ -51,7 +51,12 @@ func measure(m *moment, c claim.Measure) error {
 	default:
 		value = ofProcess[c.What](s)
 	}
-	return unless(c.Min <= value && value <= c.Max, "%v: %s (%d) is %d, not %d to %d", c.Of, c.What, c.At, value, c.Min,
+
+	holds := c.Min <= value && value <= c.Max
+	if !holds && c.What == claim.BestConnected && isMembershipDisputed(m.World) {
+		return errUndecidable
+	}
+	return unless(holds, "%v: %s (%d) is %d, not %d to %d", c.Of, c.What, c.At, value, c.Min,
 		c.Max)
 }
 

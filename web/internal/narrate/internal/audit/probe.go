@@ -176,12 +176,23 @@ func outage(m *moment, c claim.Outage) error {
 				p.send(0)
 				p.wait((end - at) / retries)
 			}
-			if p.succeeded {
+			if p.succeeded && !(p.elected && m.auditor.wasElecting(c.From, p.w.Now())) {
 				return fmt.Errorf("a write that was sent at %v succeeded at %v", at, p.w.Now())
 			}
 		}
 		return nil
 	})
+}
+
+// wasElecting reports whether the run itself had begun an election by about the time that a probe saw one. The probe's
+// writes can change who wins, and when, which refutes nothing.
+func (a *Auditor) wasElecting(from, to sim.Time) (found bool) {
+	w := a.endOf(to).fork()
+	pass(w, 2*electionTimeout(w))
+	records(w, func(r *journal.Record) {
+		found = found || r.At >= from && (isRaft(r, raft.BecamePreCandidate) || isRaft(r, raft.BecameCandidate))
+	})
+	return found
 }
 
 // outages also makes sure that none of them ended later than it says.

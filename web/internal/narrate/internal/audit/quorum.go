@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
@@ -59,6 +60,22 @@ func quorum(m *moment, authority sim.Host) (int64, error) {
 	return ofMachine[claim.Quorum](s), nil
 }
 
+// isMembershipDisputed reports whether running members know of different voters, so that there is no one right count.
+func isMembershipDisputed(w *world.World) bool {
+	var known []raft.ID
+	for _, m := range w.Members() {
+		voters := m.Conf().Voters
+		if !m.Up() || w.Observer().Outside(m) || len(voters) == 0 {
+			continue
+		}
+		if known != nil && !slices.Equal(known, voters) {
+			return true
+		}
+		known = voters
+	}
+	return false
+}
+
 func spare(m *moment, c claim.Spare) error {
 	needed, err := quorum(m, c.Authority)
 	if err != nil {
@@ -66,7 +83,11 @@ func spare(m *moment, c claim.Spare) error {
 	}
 	wanted := needed + int64(c.Members)
 	isLeaders := c.Leader != 0 && working(m.subject(c.Leader)) == wanted
-	return unless(isLeaders || best(m.World, working) == wanted, "%d members can work together", best(m.World, working))
+	most := best(m.World, working)
+	if !isLeaders && most != wanted && isMembershipDisputed(m.World) {
+		return errUndecidable
+	}
+	return unless(isLeaders || most == wanted, "%d members can work together", most)
 }
 
 func shortfall(m *moment, c claim.Shortfall) error {
