@@ -83,8 +83,8 @@ const (
 type ledger struct {
 	experiment Experiment
 	requests   []Request
-	incidents  []Incident // never written in place
-	stalls     []sim.Time // likewise; see Observer.StallBegan
+	incidents  []Incident  // never written in place
+	stalls     []idleStall // likewise
 }
 
 // Experiment returns the experiment that is under way.

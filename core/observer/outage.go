@@ -1,11 +1,7 @@
 package observer
 
 import (
-	"slices"
-
 	"github.com/etcdscope/etcdscope/core/chunk"
-	"github.com/etcdscope/etcdscope/core/etcd"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
@@ -36,28 +32,4 @@ func (o *Observer) NoteObstacle(now sim.Time, obstacle Obstacle) {
 	if list := &o.timeline.availability; list.Len() == 0 || list.At(list.Len()-1).Obstacle != obstacle {
 		list.Append(Availability{now, obstacle})
 	}
-}
-
-// noteStalledWrite remembers the first write after a disk has stalled.
-func (o *Observer) noteStalledWrite(now sim.Time, e *etcd.Event) {
-	const maxStalls = 16
-	changes := &o.timeline.availability
-	if e.Kind != etcd.RaftEvent || e.Raft.Kind != raft.ProposalAppended || changes.Len() == 0 {
-		return
-	}
-
-	current, stalls := changes.At(changes.Len()-1), o.ledger.stalls
-	if current.Obstacle == StalledDisk && (len(stalls) == 0 || stalls[len(stalls)-1] < current.From) {
-		o.ledger.stalls = append(slices.Clip(stalls[max(0, len(stalls)-maxStalls):]), now)
-	}
-}
-
-// StallBegan returns when a write first ran into a stalled disk, between two instants. Until then the stall has held up
-// nothing, and the others have had no reason to replace a leader whose disk it is.
-func (o *Observer) StallBegan(from, to sim.Time) (sim.Time, bool) {
-	i := slices.IndexFunc(o.ledger.stalls, func(at sim.Time) bool { return from <= at && at <= to })
-	if i < 0 {
-		return 0, false
-	}
-	return o.ledger.stalls[i], true
 }

@@ -18,15 +18,8 @@ func (w *cluster) obstacle() observer.Obstacle {
 	if leader == nil || leader.Paused() {
 		return observer.NoLeader
 	}
-	voters, from := leader.Conf().Voters, sim.Member(leader.ID().Machine())
-	reached, writing := 0, 0
-	for i, m := range w.members {
-		if slices.Contains(voters, m.ID()) && (m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))) {
-			if reached++; !m.Disk().Stalled {
-				writing++
-			}
-		}
-	}
+	voters := leader.Conf().Voters
+	reached, writing := w.reachedBy(leader)
 	switch alarms := leader.Alarms(); {
 	case reached <= len(voters)/2:
 		return observer.NoQuorum
@@ -40,7 +33,28 @@ func (w *cluster) obstacle() observer.Obstacle {
 	return observer.NoObstacle
 }
 
-func (w *cluster) noteObstacle() { w.observer.NoteObstacle(w.now, w.obstacle()) }
+// reachedBy counts the voters that a leader can reach, and those of them whose disks work.
+func (w *cluster) reachedBy(leader *etcd.Member) (reached, writing int) {
+	voters, from := leader.Conf().Voters, sim.Member(leader.ID().Machine())
+	for i, m := range w.members {
+		if slices.Contains(voters, m.ID()) && (m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))) {
+			if reached++; !m.Disk().Stalled {
+				writing++
+			}
+		}
+	}
+	return reached, writing
+}
+
+func (w *cluster) noteObstacle() {
+	obstacle := w.obstacle()
+	w.observer.NoteObstacle(w.now, obstacle)
+	if obstacle == observer.StalledDisk {
+		leader := w.newestLeader()
+		_, writing := w.reachedBy(leader)
+		w.observer.NoteStall(w.now, writing > len(leader.Conf().Voters)/2)
+	}
+}
 
 // affectsObstacle reports whether an event can change the obstacle. Any command can too.
 func affectsObstacle(e *etcd.Event) bool {

@@ -141,7 +141,12 @@ func Catalog() *wire.Catalog {
 
 // summary says in a paragraph what the stage shows, for those who do not see it.
 func summary(w *world.World, now *status.Status, f *wire.Frame) string {
-	n := len(f.Members)
+	n := 0
+	for i := range f.Members {
+		if standing := f.Members[i].Standing; !standing.Outside() || standing == wire.Awaited {
+			n++
+		}
+	}
 	list := []string{tr.N(n, "A simulated etcd cluster with %d member, at %s.",
 		"A simulated etcd cluster with %d members, at %s.", n, text.Clock(w.Now()))}
 	list = append(list, now.Line().Text.And(now.Members()).String())

@@ -22,7 +22,11 @@ func Authority(w *world.World) *etcd.Member {
 	}
 	best := w.Members()[0]
 	for _, m := range w.Members() {
-		if !IsStranger(w, m) && (IsStranger(w, best) || m.Applied() > best.Applied()) {
+		isBetter := m.Applied() > best.Applied()
+		if InOtherCluster(m, best) && m.Up() != best.Up() { // One has been restored, and the other left behind.
+			isBetter = m.Up()
+		}
+		if !IsStranger(w, m) && (IsStranger(w, best) || isBetter) {
 			best = m
 		}
 	}

@@ -15,8 +15,29 @@ import (
 // sideEffect names a fault that does not keep the cluster from writing, and says whom it does affect. Without it, a
 // repair would follow a headline that says all is well.
 func (s *Status) sideEffect() say.Sentence {
-	return s.stopping().Or(s.ruleOff()).Or(s.diverged()).Or(s.server()).Or(s.disk()).Or(s.client()).Or(s.link()).
-		Or(s.reconnecting())
+	return s.stopping().Or(s.ruleOff()).Or(s.hindrance()).Or(s.diverged()).Or(s.server()).Or(s.disk()).
+		Or(s.client()).Or(s.link()).Or(s.reconnecting())
+}
+
+// hindrance says what can make an election take long, or fail again and again.
+func (s *Status) hindrance() say.Sentence {
+	if s.Condition != Electing && s.Condition != FirstElection {
+		return say.Sentence{}
+	}
+	voters := s.among(s.hostsOf(s.voters()), runs)
+	for _, h := range voters.All() {
+		if s.among(voters, func(m *etcd.Member) bool { return s.isFar(s.member(h), m) }) != 0 {
+			return say.That(claim.SlowLink{Of: h}, "The network is slow, and a candidate starts over if the votes take "+
+				"longer than its election timeout.")
+		}
+	}
+	for _, h := range voters.All() {
+		if s.member(h).Disk().Slow > 1 {
+			return say.That(claim.AtLeast(h, claim.DiskFactor, 2),
+				"The disk of %v is slow, and a member has to save its vote before it sends it.", h)
+		}
+	}
+	return say.Sentence{}
 }
 
 func (s *Status) diverged() say.Sentence {
@@ -31,11 +52,13 @@ func (s *Status) reconnecting() say.Sentence {
 	const long = sim.Second
 	for _, c := range s.w.Callers() {
 		open := c.Open()
-		isUnsent := func(op client.Operation) bool { return op.Attempts == 0 && s.w.Now()-op.Call > long }
 		isSent := func(op client.Operation) bool { return op.Endpoint != 0 }
-		if s.CanWrite() && c.Host.IsServer() && slices.ContainsFunc(open, isUnsent) && !slices.ContainsFunc(open, isSent) {
-			return say.That(claim.Unconnected{Server: c.Host, For: long}, "The API server %v has not reconnected to etcd "+
-				"yet. It waits longer after each failed attempt.", c.Host)
+		i := slices.IndexFunc(open, func(op client.Operation) bool { return op.Attempts == 0 && s.w.Now()-op.Call > long })
+		if s.CanWrite() && c.Host.IsServer() && i >= 0 && !slices.ContainsFunc(open, isSent) {
+			id := open[i].Request.ID
+			unsent := claim.All{claim.Asked{Request: id, Client: c.Host}, claim.RoutedTo{Request: id}}
+			return say.That(unsent, "The API server %v has yet to try etcd again. It waits longer after each failed "+
+				"attempt.", c.Host)
 		}
 	}
 	return say.Sentence{}

@@ -149,3 +149,9 @@ func (s *Status) Working() (most int) {
 func (s *Status) Stalled() say.Hosts {
 	return s.among(s.hostsOf(s.voters()), func(m *etcd.Member) bool { return runs(m) && m.Disk().Stalled })
 }
+
+// isOutside reports whether a machine has been removed from the cluster, or has never been added.
+func (s *Status) isOutside(h sim.Host) bool {
+	members := s.membership()
+	return len(members) > 0 && !slices.ContainsFunc(members, func(id raft.ID) bool { return say.HostOf(id) == h })
+}

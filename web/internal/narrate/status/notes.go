@@ -75,7 +75,7 @@ func (s *Status) background() say.Sentence {
 func (s *Status) Members() (all say.Sentence) {
 	for i, m := range s.w.Members() {
 		switch h := sim.Member(i + 1); {
-		case !s.w.Appeared(h):
+		case !s.w.Appeared(h), !m.Up() && s.isOutside(h):
 		case !m.Up():
 			all = all.And(say.That(claim.Lacks(h, claim.Up), "%v is down.", h))
 		case m.Paused():

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -74,7 +75,9 @@ func (s *Status) CannotWrite() bool { return s.Condition >= NoSpace }
 // IsChanging reports whether the condition will end by itself in a moment.
 func (s *Status) IsChanging() bool {
 	switch s.Condition {
-	case Unsettled, LeaderCutOff, LeaderPaused, Electing, FirstElection, Starting:
+	case Electing, FirstElection:
+		return s.hindrance().IsZero()
+	case Unsettled, LeaderCutOff, LeaderPaused, Starting:
 		return true
 	}
 	return false
@@ -171,6 +174,8 @@ func (s *Status) diagnoseLeader(leader *etcd.Member) (Condition, say.Hosts) {
 
 	running := s.among(s.hostsOf(s.w.Members()), runs)
 	switch {
+	case needed(isStalled) != 0 && Lapsed(s.w, rule.PersistBeforeReply) != rule.None:
+		return Unsettled, 0
 	case needed(isStalled) != 0:
 		return StalledDisk, needed(isStalled)
 	case (reached &^ s.Diverged()).Len() < s.Quorum:

@@ -183,7 +183,17 @@ func (s *Status) stalledLine() say.Line {
 			With(s.takeover())
 	}
 	return say.Plural(stalled, s.Culprits.Len(), "The cluster cannot write, because the disk of %v has stalled.",
-		"The cluster cannot write, because the disks of %v have stalled.", s.Culprits).Bad().With(s.QuorumRule())
+		"The cluster cannot write, because the disks of %v have stalled.", s.Culprits).Bad().With(s.otherLosses()).
+		With(s.QuorumRule())
+}
+
+// otherLosses names the second cause, if a stalled disk would not have stopped writes on its own.
+func (s *Status) otherLosses() say.Sentence {
+	if s.Running == s.Voters {
+		return say.Sentence{}
+	}
+	running := claim.All{s.Sized(), claim.Is(s.Authority(), claim.RunningVoters, s.Running)}
+	return say.That(running, "Besides, only %d of the %d members are running.", s.Running, s.Voters)
 }
 
 // takeover says what ends the stall of a leader's disk, if the other members are enough to elect one of their own.

@@ -80,8 +80,8 @@ func withheldLine(p *part) say.Line {
 func (b *Beat) commitLine(w *world.World) say.Line {
 	p := b.last()
 	e := &p.Member.Raft
-	commits := claim.All{p.ofEntries(), p.after(claim.AtLeast(p.Where, claim.Commit, e.Last))}
-	onQuorum := claim.All{commits, p.after(claim.Has(p.Where, claim.QuorumHas).For(int64(e.Last)))}
+	commits := claim.All{p.ofEntries(), p.leaves(claim.AtLeast(p.Where, claim.Commit, e.Last))}
+	onQuorum := claim.All{commits, p.leaves(claim.Has(p.Where, claim.QuorumHas).For(int64(e.Last)))}
 	if b.topic.kind == replicated {
 		return say.That(onQuorum, "A quorum of members stores the request").Good()
 	}
@@ -92,7 +92,7 @@ func (b *Beat) commitLine(w *world.World) say.Line {
 		isOlder := p.before(claim.AtMost(p.Where, claim.EntryTerm, e.Term-1).For(int64(e.Index)))
 		return line.With(say.That(claim.All{commits, isOlder}, "Older entries are committed along with %d.", e.Last))
 	case e.FirstOfTerm && e.LogTerm == e.Term:
-		isOwn := p.after(claim.Is(p.Where, claim.EntryTerm, e.Term).For(int64(e.Index)))
+		isOwn := p.leaves(claim.Is(p.Where, claim.EntryTerm, e.Term).For(int64(e.Index)))
 		return line.With(say.That(isOwn, "A new leader starts by committing an empty entry."))
 	}
 	return line.With(say.That(onQuorum, "A quorum has acknowledged entry %d.", e.Last)).

@@ -52,7 +52,12 @@ func Meaning(op *client.Operation) say.Sentence {
 	if op.Err != api.ErrUnhealthy {
 		return say.Sentence{}
 	}
-	return say.That(Answered(op), "etcd changes its membership only when enough members have been connected for 5 s.")
+	if _, adds := op.Request.Call.(api.MemberAdd); adds {
+		return say.That(Answered(op), "etcd adds a member only if those that have been connected for 5 s would still be "+
+			"a quorum. To replace a dead member, remove it first.")
+	}
+	return say.That(Answered(op), "etcd removes a member only if the others that have been connected for 5 s would "+
+		"still be a quorum.")
 }
 
 // HasTimedOut reports whether an operation has ended because the client, or its member, had waited long enough.

@@ -67,6 +67,10 @@ func (q *Quorum) Count() say.Line {
 	if q.Condition == status.Stopped {
 		return NotRunning().Bad()
 	}
+	if q.Voters == 0 {
+		return say.That(claim.Is(q.Authority, claim.Voters, 0), "%v does not know who the members are yet.",
+			q.Authority).Bad()
+	}
 	count := say.Plural(q.counted(), q.Connected, "%d of %d is up and connected. Quorum is %d.",
 		"%d of %d members are up and connected. Quorum is %d.", q.Connected, q.Voters, q.Needed)
 	if !q.Exists() {

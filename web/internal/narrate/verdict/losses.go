@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/pace"
 )
 
 // losses says which leases, locks, watches and processes have ended against their owners' will, newest first.
@@ -105,11 +106,15 @@ func (j *judge) leaseLine(x *observer.Incident) say.Line {
 		With(j.reprieve(x))
 }
 
-// reprieve explains why a lease can last much longer than its TTL.
+// reprieve explains why a lease has lasted longer than its TTL, if an election may be the reason.
 func (j *judge) reprieve(x *observer.Incident) say.Sentence {
-	for _, outage := range j.outages(j.experiment.Began) {
-		if outage.From < x.At && outage.Lasted > sim.Time(x.TTL)*sim.Second {
-			return say.That(outage, "It lasted longer, because no lease can expire during an outage.")
+	// A new leader adds an election timeout to the TTL, and looks for expired leases only now and then.
+	reach := sim.Time(x.TTL)*sim.Second + pace.ElectionTimeout(j.w) + sim.Second
+	changes := j.w.Observer().Timeline().Availability()
+	for i := changes.Len() - 1; i > 1 && changes.At(i).From >= x.At-reach; i-- {
+		if changes.At(i).From < x.At && changes.At(i-1).Obstacle == observer.NoLeader {
+			return say.That(claim.AtLeast(0, claim.Elections, 1),
+				"A new leader restarts the countdown of every lease, so it can outlive its TTL.")
 		}
 	}
 	return say.Sentence{}

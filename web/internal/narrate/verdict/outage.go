@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"github.com/etcdscope/etcdscope/core/observer"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -28,7 +29,7 @@ func (j *judge) outages(since sim.Time) (list []claim.Outage) {
 	return list
 }
 
-// onset returns when a change of availability began to hold up writes. A stalled disk does so only once it gets one.
+// onset returns when a change of availability began to hold up writes. A leader's stalled disk may not at once.
 func (j *judge) onset(index int) sim.Time {
 	changes := j.w.Observer().Timeline().Availability()
 	change, until := changes.At(index), j.w.Now()
@@ -38,10 +39,10 @@ func (j *judge) onset(index int) sim.Time {
 	if index+1 < changes.Len() {
 		until = changes.At(index + 1).From
 	}
-	if at, isHit := j.w.Observer().StallBegan(change.From, until); isHit {
-		return at
+	if status.Lapsed(j.w, rule.PersistBeforeReply) != rule.None { // Members need not have waited for their disks.
+		return until
 	}
-	return until
+	return j.w.Observer().StallBegan(change.From, until)
 }
 
 // headline says whether the cluster can write, and for how long it could not. Once everything has been repaired, that

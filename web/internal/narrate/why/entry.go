@@ -79,6 +79,8 @@ func (e *Entry) Fate() say.Sentence {
 	case e.Committed:
 		fate = say.That(claim.All{committed, counted, quorate},
 			"It is committed: %d of %d members have it on disk, and a quorum is %d.", voters.Len(), now.Voters, now.Quorum)
+	case e.HasQuorum() && !memberOf(e.w, e.Member).Up(): // It may have committed the entry just as it crashed.
+		fate = say.That(claim.All{counted, quorate}, "A quorum (%s) has it on disk.", voters)
 	case e.HasQuorum():
 		fate = say.That(claim.All{not(committed), counted, quorate},
 			"A quorum (%s) has it on disk, but no leader has committed it yet.", voters)

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/etcd"
+	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/run"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -98,6 +99,14 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 func (m *Model) readLastChange(w *world.World) {
 	const searched = 2000 // operations
 	m.Wrote, m.Deleted = topic.Request{}, topic.Request{}
+	isDefragmenting := func(r observer.Request) bool {
+		_, defragments := r.Operation.Request.Call.(api.Defragment)
+		return defragments && r.Operation.Outcome == client.Waiting
+	}
+	if slices.ContainsFunc(w.Observer().Requests(), isDefragmenting) { // It may have changed the file already.
+		return
+	}
+
 	history, done := w.Observer().History(), w.Commanded()
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched); i-- {
 		op := history.Ref(i)

@@ -84,7 +84,7 @@ func expired(m *moment, c claim.Expired) error {
 func routedTo(m *moment, c claim.RoutedTo) error {
 	var to sim.Host
 	records(m.World, func(r *journal.Record) {
-		if r.Kind == journal.Sent && r.Packet.Request() != nil && r.Packet.Request().ID == c.Request && r.Where.IsClient() {
+		if r.Kind == journal.Sent && r.Packet.Request() != nil && r.Packet.Request().ID == c.Request && !r.Where.IsMember() {
 			to = r.Packet.To
 		}
 	})
@@ -131,19 +131,8 @@ func holds(m *moment, c claim.Holds) error {
 	return unless(won != 0 && !atClient(m.World, c.Client, won, ends), "%v does not hold %s", c.Client, c.Key)
 }
 
-func unconnected(m *moment, c claim.Unconnected) error {
-	var sent sim.Time
-	records(m.World, func(r *journal.Record) {
-		if r.Kind == journal.Sent && r.Where == c.Server && r.Packet.Request() != nil {
-			sent = r.At
-		}
-	})
-	return unless(m.Now()-sent >= c.For, "%v sent a request at %v", c.Server, sent)
-}
-
 func init() {
 	register(holds)
-	register(unconnected)
 	register(routedTo)
 	register(watching)
 	register(exited)

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/pb"
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -165,6 +166,9 @@ func replaceable(m *moment, c claim.Replaceable) error {
 func outage(m *moment, c claim.Outage) error {
 	const retries = 3
 	return m.auditor.moments[0].once(fmt.Sprint(c), func() error {
+		if m.auditor.wasStalledBefore(c.From) {
+			return errors.New("stalled disks had already taken away the quorum")
+		}
 		for _, at := range []sim.Time{c.From, c.From + c.Lasted/2, c.From + c.Lasted*9/10} {
 			then := m.auditor.endOf(at)
 			p := newProber(then)
@@ -182,6 +186,19 @@ func outage(m *moment, c claim.Outage) error {
 		}
 		return nil
 	})
+}
+
+// wasStalledBefore reports whether too few disks worked just before an instant at which no command repaired them.
+func (a *Auditor) wasStalledBefore(at sim.Time) bool {
+	before := a.endOf(at - 1)
+	leader := actingLeader(before.World)
+	isCommanded := slices.ContainsFunc(before.Tape(), func(t world.Timed) bool { return t.At == at })
+	if leader == 0 || isCommanded || before.check(claim.Always{rule.PersistBeforeReply}) != nil {
+		return false
+	}
+	s := before.subject(leader)
+	needed := int64(len(s.Conf().Voters)/2 + 1)
+	return connected(s) >= needed && working(s) < needed
 }
 
 // wasElecting reports whether the run itself had begun an election by about the time that a probe saw one. The probe's

@@ -65,7 +65,10 @@ func isMembershipDisputed(w *world.World) bool {
 	var known []raft.ID
 	for _, m := range w.Members() {
 		voters := m.Conf().Voters
-		if !m.Up() || w.Observer().Outside(m) || len(voters) == 0 {
+		if m.Up() && len(voters) == 0 {
+			return true
+		}
+		if !m.Up() || w.Observer().Outside(m) {
 			continue
 		}
 		if known != nil && !slices.Equal(known, voters) {

@@ -44,12 +44,6 @@ type Holds struct {
 	Key    string
 }
 
-// Unconnected holds if an API server has sent nothing to etcd for some time, although it has a request to send.
-type Unconnected struct {
-	Server sim.Host
-	For    sim.Time
-}
-
 // Exited holds if a command of the console has ended with a code, and has printed a text.
 type Exited struct {
 	Command uint64
@@ -57,13 +51,12 @@ type Exited struct {
 	Text    string
 }
 
-func (Holds) isClaim()       {}
-func (Unconnected) isClaim() {}
-func (RoutedTo) isClaim()    {}
-func (Watching) isClaim()    {}
-func (Exited) isClaim()      {}
-func (SlowLink) isClaim()    {}
-func (Denied) isClaim()      {}
-func (Updates) isClaim()     {}
-func (Canceled) isClaim()    {}
-func (Expired) isClaim()     {}
+func (Holds) isClaim()    {}
+func (RoutedTo) isClaim() {}
+func (Watching) isClaim() {}
+func (Exited) isClaim()   {}
+func (SlowLink) isClaim() {}
+func (Denied) isClaim()   {}
+func (Updates) isClaim()  {}
+func (Canceled) isClaim() {}
+func (Expired) isClaim()  {}
