@@ -88,8 +88,9 @@ func glob(t *testing.T, pattern string) []string {
 
 // regressionScripts are those of test/scripts that lead to a rare sentence.
 const regressionScripts = `authentication bootstrap-own-names canceled-writes defrag disaster-corrupt
-	disaster-corrupt-start disaster-restore disks elect endpoints expired-peer-certificate keep-alive keep-alive-stalled-leader kube-create
-	kube-early-progress kube-no-bookmarks latency lease-leader-change lock quota raft-preset single-messages snapshot`
+	disaster-corrupt-start disaster-restore disks elect endpoints expired-peer-certificate keep-alive
+	keep-alive-stalled-leader kube-create kube-early-progress kube-no-bookmarks latency lease-leader-change lock quota
+	raft-preset single-messages snapshot`
 
 // The seeds are fixed, so that whether a sentence comes up does not depend on $SEED. A sentence that is too rare for
 // these runs needs a script in testdata.
