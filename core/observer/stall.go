@@ -8,15 +8,15 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 )
 
-// idleStall is a stall of the leader's disk in a cluster that could elect another leader. The others have no reason to
-// until a write has blocked this one, so however long the stall lasts before that, it delays no write by as much.
+// idleStall is a stall of a disk that the leader needs, in a cluster that could elect another leader. The others have
+// no reason to until a write has run into it, so the time before that is no part of any write's delay.
 type idleStall struct {
 	from  sim.Time
 	until sim.Time // when it began to matter; 0 if it has not
 }
 
-// NoteStall is shown after NoteObstacle whenever the obstacle is a stalled disk. It is told whether the members with
-// working disks are a quorum.
+// NoteStall is shown after NoteObstacle whenever the obstacle is a stalled disk. It is told whether some member
+// could lead without that disk.
 func (o *Observer) NoteStall(now sim.Time, isReplaceable bool) {
 	const maxStalls = 16
 	stalls := o.ledger.stalls

@@ -50,10 +50,17 @@ func (w *cluster) noteObstacle() {
 	obstacle := w.obstacle()
 	w.observer.NoteObstacle(w.now, obstacle)
 	if obstacle == observer.StalledDisk {
-		leader := w.newestLeader()
-		_, writing := w.reachedBy(leader)
-		w.observer.NoteStall(w.now, writing > len(leader.Conf().Voters)/2)
+		w.observer.NoteStall(w.now, slices.ContainsFunc(w.members, w.couldLead))
 	}
+}
+
+// couldLead reports whether a member can reach a quorum of working disks, its own included.
+func (w *cluster) couldLead(m *etcd.Member) bool {
+	if !m.Up() || m.Paused() || m.Disk().Stalled || !slices.Contains(m.Conf().Voters, m.ID()) {
+		return false
+	}
+	_, writing := w.reachedBy(m)
+	return writing > len(m.Conf().Voters)/2
 }
 
 // affectsObstacle reports whether an event can change the obstacle. Any command can too.

@@ -264,11 +264,11 @@ func (s *Status) StepsDown(h sim.Host) say.Sentence {
 
 func (s *Status) notRunningLine() say.Line {
 	nobody := claim.Is(0, claim.Running, 0)
-	switch {
-	case s.Condition == Unstarted:
+	switch s.Condition {
+	case Unstarted:
 		return say.That(nobody, "etcd is installed, and nothing is running.").Plain().
 			With(say.That(nobody, "Members appear here as you start them."))
-	case s.Condition == Stopped:
+	case Stopped:
 		return say.That(nobody, "No member is running, so the cluster can neither read nor write.").Bad()
 	}
 	waiting := claim.All{s.Sized(), claim.AtMost(s.Authority(), claim.RunningVoters, s.Quorum-1)}

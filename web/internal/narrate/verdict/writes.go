@@ -31,7 +31,8 @@ func (j *judge) writes() (findings []Finding) {
 		r := &j.ledger[i]
 		op := &r.Operation
 		isCurrent := j.isInExperiment(op.Call)
-		if !isKeyWrite(op) || !isCurrent && !(j.experiment.Rewound && r.Changed) || j.isOnItsWay(r) {
+		mayBeLost := j.experiment.Rewound && r.Changed
+		if !isKeyWrite(op) || !isCurrent && !mayBeLost || j.isOnItsWay(r) {
 			continue
 		}
 

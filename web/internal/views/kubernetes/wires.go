@@ -111,9 +111,10 @@ func (m *Model) drawWires(c *picture.Canvas, l *layout, nodes []Node) wires {
 		watches := func(part Part, node string, card scene.Rect) {
 			if x := find(m.Components, part, node); x != nil && x.Server == name {
 				r, color := l.toCard(i, card), picture.Watch
-				if x.Own == console.LinkSlow {
+				switch x.Own {
+				case console.LinkSlow:
 					color = picture.Slow
-				} else if x.Own == console.LinkCut {
+				case console.LinkCut:
 					color = picture.Bad
 				}
 				connect(ends{from: name, to: cardOf(part, node)}, x.Client, r, color, up)

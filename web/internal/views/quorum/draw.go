@@ -84,9 +84,10 @@ func (m *Model) spare() int { return len(m.Connected) - m.need() }
 
 func (m *Model) verdict() (string, picture.Color) {
 	line, color := m.Quorum.Headline(), picture.Ink
-	if line.Tone == wire.Good {
+	switch line.Tone {
+	case wire.Good:
 		color = picture.Good
-	} else if line.Tone == wire.Bad {
+	case wire.Bad:
 		color = picture.Bad
 	}
 	return line.Text.String(), color

@@ -96,7 +96,9 @@ func whyTimesOut(m *moment, c claim.WhyTimesOut) error {
 	pass(w, c.After+tick)
 	for seq := from; seq < w.Journal().Next(); seq++ {
 		r := w.Journal().At(seq)
-		if r.Where == c.Member && r.Kind == journal.Received && r.Packet.Raft() != nil { // It was delivered by hand.
+		// A message can still be delivered by hand, and Raft does not tick while it waits for the disk.
+		isDisturbed := r.Kind == journal.Received && r.Packet.Raft() != nil || isOfKind(r, etcd.SyncDone)
+		if r.Where == c.Member && isDisturbed {
 			return errUndecidable
 		}
 		if r.Where == c.Member && isRaft(r, raft.ElectionTimedOut) {

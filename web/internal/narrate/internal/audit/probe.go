@@ -131,7 +131,7 @@ func hasWorkingLeader(w *world.World) bool {
 		return false
 	}
 	leader := w.Members()[h.Number()-1]
-	return !leader.Disk().Stalled && 2*connected(subject{Member: leader, w: w, host: h}) > int64(len(leader.Conf().Voters))
+	return !leader.Disk().Stalled && 2*working(subject{Member: leader, w: w, host: h}) > int64(len(leader.Conf().Voters))
 }
 
 // stuck keeps sending writes for long enough to have several elections.
@@ -180,7 +180,7 @@ func outage(m *moment, c claim.Outage) error {
 				p.send(0)
 				p.wait((end - at) / retries)
 			}
-			if p.succeeded && !(p.elected && m.auditor.wasElecting(c.From, p.w.Now())) {
+			if p.succeeded && (!p.elected || !m.auditor.wasElecting(c.From, p.w.Now())) {
 				return fmt.Errorf("a write that was sent at %v succeeded at %v", at, p.w.Now())
 			}
 		}
@@ -198,7 +198,7 @@ func (a *Auditor) wasStalledBefore(at sim.Time) bool {
 	}
 	s := before.subject(leader)
 	needed := int64(len(s.Conf().Voters)/2 + 1)
-	return connected(s) >= needed && working(s) < needed
+	return connected(s) >= needed && best(before.World, working) < needed
 }
 
 // wasElecting reports whether the run itself had begun an election by about the time that a probe saw one. The probe's
