@@ -221,7 +221,8 @@ func (l *ledger) logged(m *etcd.Member, h sim.Host, e *raft.Event) {
 			continue
 		}
 		r.Logged |= h.Bit()
-		if e.Kind == raft.ProposalAppended {
+		// A leader whose disk is full crashes in the turn of its append, so a follower may be the first to show it.
+		if e.Kind == raft.ProposalAppended || r.Index == 0 {
 			r.Repeated = r.Index != 0
 			r.Index = i
 			r.Term = entry.Term

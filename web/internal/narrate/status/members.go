@@ -155,3 +155,6 @@ func (s *Status) isOutside(h sim.Host) bool {
 	members := s.membership()
 	return len(members) > 0 && !slices.ContainsFunc(members, func(id raft.ID) bool { return say.HostOf(id) == h })
 }
+
+// KnowsVoters reports whether the authority knows the membership. It does not if every member has been wiped.
+func (s *Status) KnowsVoters() bool { return len(s.authority.Conf().Voters) > 0 }

@@ -91,7 +91,7 @@ func (s *Status) CountingVoters(sentence say.Sentence) say.Sentence {
 
 // QuorumRule says how many members a write needs.
 func (s *Status) QuorumRule() say.Sentence {
-	if len(s.authority.Conf().Voters) == 0 {
+	if !s.KnowsVoters() {
 		return say.Sentence{}
 	}
 	return s.CountingVoters(say.That(s.Sized(), "Writes and elections need a quorum: a majority, here %d of %d.",
@@ -198,7 +198,7 @@ func (s *Status) otherLosses() say.Sentence {
 
 // takeover says what ends the stall of a leader's disk, if the other members are enough to elect one of their own.
 func (s *Status) takeover() say.Sentence {
-	isHealthy := func(m *etcd.Member) bool { return runs(m) && !m.Disk().Delays() && !m.Disk().Full }
+	isHealthy := func(m *etcd.Member) bool { return runs(m) && !m.Stopping() && !m.Disk().Delays() && !m.Disk().Full }
 	healthy := s.among(s.hostsOf(s.voters()), isHealthy)
 	hasOtherFaults := len(s.w.Network().Rules()) > 0 || s.w.Config().Hosts != "" || !IsSound(s.w)
 	if healthy.Len() < s.Quorum || hasOtherFaults {
@@ -253,7 +253,10 @@ func (s *Status) leaderlessLine() say.Line {
 
 // StepsDown says what will end the leadership of a running member that cannot reach a quorum.
 func (s *Status) StepsDown(h sim.Host) say.Sentence {
-	const timeouts = 3 // The quorum check under way may still pass.
+	const timeouts = 3                                                 // The quorum check under way may still pass.
+	if InForce(s.w, rule.CheckQuorum) && s.member(h).Disk().Delays() { // Raft does not tick while it waits for its disk.
+		return say.Sentence{}
+	}
 	if InForce(s.w, rule.CheckQuorum) {
 		follows := claim.Not{Claim: claim.All{claim.Has(h, claim.Up), claim.Is(h, claim.Role, raft.Leader)}}
 		return say.That(claim.After{Within: timeouts * pace.ElectionTimeout(s.w), Claim: follows},

@@ -16,6 +16,7 @@ type Quorum struct {
 	Running, Connected int
 	Working            int // of those that are connected; see Status.Working
 	Stalled, Diverged  say.Hosts
+	IsKnown            bool // the authority knows who the voters are
 	HasMinority        bool
 	CanWrite           bool
 	CannotWrite        bool // in some conditions, neither is certain
@@ -25,7 +26,8 @@ type Quorum struct {
 func QuorumOf(s *status.Status) Quorum {
 	return Quorum{Condition: s.Condition, Leader: s.Leader, Authority: s.Authority(), Voters: s.Voters, Needed: s.Quorum,
 		Running: s.Running, Connected: s.Connected, CanWrite: s.CanWrite(), CannotWrite: s.CannotWrite(),
-		Working: s.Working(), Stalled: s.Stalled(), Diverged: s.Diverged(), HasMinority: s.HasMinority()}
+		Working: s.Working(), Stalled: s.Stalled(), Diverged: s.Diverged(), HasMinority: s.HasMinority(),
+		IsKnown: s.KnowsVoters()}
 }
 
 var unwritable = claim.Not{Claim: claim.Writable{}}
@@ -67,7 +69,7 @@ func (q *Quorum) Count() say.Line {
 	if q.Condition == status.Stopped {
 		return NotRunning().Bad()
 	}
-	if q.Voters == 0 {
+	if !q.IsKnown {
 		return say.That(claim.Is(q.Authority, claim.Voters, 0), "%v does not know who the members are yet.",
 			q.Authority).Bad()
 	}

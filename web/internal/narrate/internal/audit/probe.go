@@ -193,7 +193,10 @@ func (a *Auditor) wasStalledBefore(at sim.Time) bool {
 	before := a.endOf(at - 1)
 	leader := actingLeader(before.World)
 	isCommanded := slices.ContainsFunc(before.Tape(), func(t world.Timed) bool { return t.At == at })
-	if leader == 0 || isCommanded || before.check(claim.Always{rule.PersistBeforeReply}) != nil {
+	if leader == 0 || isCommanded || isMembershipDisputed(before.World) {
+		return false
+	}
+	if before.check(claim.Always{rule.PersistBeforeReply}) != nil {
 		return false
 	}
 	s := before.subject(leader)
