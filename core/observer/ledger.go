@@ -83,8 +83,8 @@ const (
 type ledger struct {
 	experiment Experiment
 	requests   []Request
-	incidents  []Incident  // never written in place
-	stalls     []idleStall // likewise
+	incidents  []Incident // never written in place
+	stalls     []stall    // likewise
 }
 
 // Experiment returns the experiment that is under way.

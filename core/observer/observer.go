@@ -156,7 +156,7 @@ func (o *Observer) MemberEvent(at Moment, h sim.Host, e *etcd.Event, seq uint64)
 		}
 		o.timeline.event(at.Now, h, e, seq)
 		o.ledger.memberEvent(&at, h, e, seq)
-		o.noteStalledWrite(at.Now, e)
+		o.noteStalledWrite(at.Now, h, e)
 	}
 	if changesLeader(e) {
 		o.findSoleLeader(&at)

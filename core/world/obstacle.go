@@ -50,7 +50,8 @@ func (w *cluster) noteObstacle() {
 	obstacle := w.obstacle()
 	w.observer.NoteObstacle(w.now, obstacle)
 	if obstacle == observer.StalledDisk {
-		w.observer.NoteStall(w.now, slices.ContainsFunc(w.members, w.couldLead))
+		leader := sim.Member(w.newestLeader().ID().Machine())
+		w.observer.NoteStall(w.now, leader, slices.ContainsFunc(w.members, w.couldLead))
 	}
 }
 

@@ -160,8 +160,10 @@ func (v *visitor) wait() {
 }
 
 func (v *visitor) act(action string) {
-	for strings.Contains(action, "MESSAGE") && len(v.w.InFlight()) == 0 && v.w.Leader() != nil && len(v.w.Members()) > 1 {
-		if !v.w.Step() {
+	const patience = 1000 // steps; a leader that is cut off or stalled may never send another message
+	for range patience {
+		if !strings.Contains(action, "MESSAGE") || len(v.w.InFlight()) > 0 || v.w.Leader() == nil ||
+			len(v.w.Members()) == 1 || !v.w.Step() {
 			break
 		}
 	}

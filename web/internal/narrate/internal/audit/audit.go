@@ -81,7 +81,7 @@ func (a *Auditor) at(turn uint64, now sim.Time) *moment {
 
 	w := a.moments[max(next-1, 0)].Clone()
 	w.AdvanceTurns(turn)
-	if due, _ := w.NextTurn(); now > w.Now() && now < due {
+	if due, isDue := w.NextTurn(); now > w.Now() && (!isDue || now < due) {
 		w.Advance(now, math.MaxInt32)
 	}
 	m := a.momentOf(w)

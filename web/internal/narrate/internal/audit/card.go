@@ -279,7 +279,12 @@ func init() {
 	})
 	ofRun[claim.CardAppeared] = func(s subject) int64 { return bit(s.w.Appeared(s.host)) }
 	ofProcess[claim.CardUnacknowledged] = func(s subject) int64 {
-		progress, _ := s.Node().ProgressOf(s.w.Members()[sim.Host(s.at).Number()-1].ID())
-		return int64(progress.Next) - 1 - int64(progress.Match)
+		// The machine no longer has the member's ID if it has been wiped.
+		for _, id := range slices.Concat(s.Conf().Voters, s.Conf().Learners) {
+			if progress, _ := s.Node().ProgressOf(id); int64(hostOf(id)) == s.at {
+				return int64(progress.Next) - 1 - int64(progress.Match)
+			}
+		}
+		return 0
 	}
 }
