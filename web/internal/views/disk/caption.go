@@ -139,6 +139,8 @@ func (m *Model) caption() (say.Line, nextStep) {
 		return asAlarming(largest.Fragmented()), defragmentNext
 	case blocked && largest.HasRoom():
 		return largest.StillAlarmed(shown.Member), disarmNext
+	case blocked && largest.Size > shown.Size*9/8: // What fills that file is not known here.
+		return largest.Full(shown.Member), nothingNext
 	case blocked:
 		return largest.Full(shown.Member).With(largest.MostlyCurrent()), nothingNext
 	case m.Wrote.ID != 0:

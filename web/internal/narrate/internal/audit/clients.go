@@ -128,7 +128,7 @@ func holds(m *moment, c claim.Holds) error {
 		isOfLease := e.Kind == client.SessionLost && strings.HasSuffix(c.Key, strings.TrimLeft(e.Text, "0"))
 		return isOfLease || e.Kind == client.Released && e.Text == c.Key
 	}
-	return unless(won != 0 && !atClient(m.World, c.Client, won, ends), "%v does not hold %s", c.Client, c.Key)
+	return unless(won != 0 && !atClient(m.World, c.Client, 0, ends), "%v does not hold %s", c.Client, c.Key)
 }
 
 func init() {

@@ -5,7 +5,10 @@ import (
 	"math"
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
@@ -72,6 +75,20 @@ func init() {
 	})
 }
 
+// wasInterrupted reports whether an election has cost a compaction its answer, from a record on. A person would send it
+// again.
+func wasInterrupted(w *world.World, from uint64) bool {
+	isElected, isLost := false, false
+	records(w, func(r *journal.Record) {
+		isElected = isElected || r.Seq >= from && isRaft(r, raft.BecameLeader)
+		if isElected && isOfKind(r, client.Returned) {
+			_, compacts := r.Client.Operation.Request.Call.(api.Compaction)
+			isLost = isLost || compacts && r.Client.Operation.Outcome == client.Indeterminate
+		}
+	})
+	return isLost
+}
+
 func (m *moment) comesTrue(c claim.After) error {
 	w := m.fork()
 	for _, line := range c.Do {
@@ -79,6 +96,7 @@ func (m *moment) comesTrue(c claim.After) error {
 			return err
 		}
 	}
+	hasLostRequest := wasInterrupted(w, m.Journal().Next())
 
 	err := m.auditor.momentOf(w).check(c.Claim)
 	for i := 0; err != nil && c.Within > 0 && i < looks; i++ {
@@ -88,6 +106,9 @@ func (m *moment) comesTrue(c claim.After) error {
 	// A run whose rules were switched off can stop at any moment. That refutes no forecast.
 	if err == nil || w.Broken() != nil {
 		return nil
+	}
+	if hasLostRequest {
+		return errUndecidable
 	}
 	return fmt.Errorf("%v after %q: %w", c.Within, c.Do, err)
 }

@@ -201,7 +201,7 @@ func (a *Auditor) wasStalledBefore(at sim.Time) bool {
 	}
 	s := before.subject(leader)
 	needed := int64(len(s.Conf().Voters)/2 + 1)
-	return connected(s) >= needed && best(before.World, working) < needed
+	return connected(s) >= needed && working(s) < needed && best(before.World, working) < needed
 }
 
 // wasElecting reports whether the run itself had begun an election by about the time that a probe saw one. The probe's
