@@ -99,14 +99,6 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 func (m *Model) readLastChange(w *world.World) {
 	const searched = 2000 // operations
 	m.Wrote, m.Deleted = topic.Request{}, topic.Request{}
-	isDefragmenting := func(r observer.Request) bool {
-		_, defragments := r.Operation.Request.Call.(api.Defragment)
-		return defragments && r.Operation.Outcome == client.Waiting
-	}
-	if slices.ContainsFunc(w.Observer().Requests(), isDefragmenting) { // It may have changed the file already.
-		return
-	}
-
 	history, done := w.Observer().History(), w.Commanded()
 	for i := history.Len() - 1; i >= max(history.First(), history.Len()-searched); i-- {
 		op := history.Ref(i)
@@ -123,7 +115,8 @@ func (m *Model) readLastChange(w *world.World) {
 			return
 		case api.DeleteRange:
 			reply, _ := op.Response.Body.(api.DeleteReply)
-			if reply.Deleted > 0 && m.Compacted < request.Revision && request.Revision <= m.Revision {
+			if reply.Deleted > 0 && m.Compacted < request.Revision && request.Revision <= m.Revision &&
+				!isDefragmentedSince(w, op.Call) {
 				m.Deleted = request
 				return
 			}
@@ -131,6 +124,15 @@ func (m *Model) readLastChange(w *world.World) {
 			return
 		}
 	}
+}
+
+// isDefragmentedSince reports whether a defragmentation may have changed a file since an instant, even one that has not
+// been answered.
+func isDefragmentedSince(w *world.World, at sim.Time) bool {
+	return slices.ContainsFunc(w.Observer().Requests(), func(r observer.Request) bool {
+		_, defragments := r.Operation.Request.Call.(api.Defragment)
+		return defragments && (r.Operation.Outcome == client.Waiting || r.Operation.Return >= at)
+	})
 }
 
 func freeMaps(w *world.World) [][]uint8 {

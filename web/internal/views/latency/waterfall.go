@@ -168,6 +168,7 @@ type tracer struct {
 	op       *client.Operation
 	entry    raft.Index
 	decided  bool           // some leader has committed an entry at that index
+	syncing  sim.Set        // the members whose fsync was under way at that moment
 	inFlight map[uint64]int // the bars of messages, by packet
 }
 
@@ -268,6 +269,12 @@ func (t *tracer) end(h sim.Host, step Step, at sim.Time) {
 func (t *tracer) atMember(r *journal.Record) {
 	e := &r.Member
 	covers := func(first, last raft.Index) bool { return t.entry != 0 && first <= t.entry && t.entry <= last }
+	if !t.decided && e.Kind == etcd.SyncStarted {
+		t.syncing |= r.Where.Bit()
+	} else if !t.decided && e.Kind == etcd.SyncDone {
+		t.syncing &^= r.Where.Bit()
+	}
+
 	switch {
 	case e.Kind == etcd.AwaitsLeader && e.Request == t.Request:
 		t.begin(r.Where, Leaderless, r.At)
@@ -279,7 +286,8 @@ func (t *tracer) atMember(r *journal.Record) {
 		t.begin(r.Where, Fsync, r.At)
 	case e.Kind == etcd.SyncDone && e.Index != 0 && covers(e.Index, e.Last):
 		t.end(r.Where, Fsync, r.At)
-	case e.Kind == etcd.SyncDone && t.Committed > 0 && t.Applied == 0 && r.Where.String() == t.Leader:
+	case e.Kind == etcd.SyncDone && t.Committed > 0 && t.Applied == 0 && r.Where.String() == t.Leader &&
+		t.syncing&r.Where.Bit() != 0:
 		t.begin(r.Where, Busy, t.op.Call+sim.Time(t.Committed))
 		t.end(r.Where, Busy, r.At)
 	case e.Kind == etcd.Crashed:

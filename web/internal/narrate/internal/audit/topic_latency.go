@@ -145,9 +145,6 @@ func syncOutlastedCommit(m *moment, c claim.SyncOutlastedCommit) error {
 		}
 	}
 	waited := done == 0 || done > commit.Seq && (applied == 0 || applied > done)
-	eventsAt(m.World, commit.Where, etcd.SyncDone, func(r *journal.Record) { // One may start with the commit itself.
-		waited = waited || commit.Seq < r.Seq && r.Seq < applied
-	})
 	return unless(waited, "%v did not wait for an fsync after record %d", commit.Where, commit.Seq)
 }
 
