@@ -54,7 +54,10 @@ func markLabel(m *observer.Mark) string {
 			return cmdtext.ShellLabel(shell)
 		}
 	}
-	text := assignments.ReplaceAllString(m.Text, "")
+	text := m.Text
+	if strings.Contains(text, "=") { // Every mark is labeled in every frame, and the regular expression is slow.
+		text = assignments.ReplaceAllString(text, "")
+	}
 	words := strings.Fields(cmdtext.GuardData(text[:min(len(text), 200)]))
 	switch m.Kind {
 	case mark.Violation:

@@ -55,6 +55,9 @@ func of(s Statement) Sentence {
 
 // And returns the sentence followed by another.
 func (s Sentence) And(next Sentence) Sentence {
+	if s.IsZero() || next.IsZero() { // Statements are never changed, so they can be shared.
+		return Sentence{statements: s.Or(next).statements}
+	}
 	return Sentence{statements: slices.Concat(s.statements, next.statements)}
 }
 
@@ -80,6 +83,9 @@ func (s Sentence) IsZero() bool { return len(s.statements) == 0 }
 
 // String returns the sentence in the current language.
 func (s Sentence) String() string {
+	if len(s.statements) == 1 { // Most are, and need no joining.
+		return s.statements[0].spoken()
+	}
 	if s.areClauses {
 		return strings.Join(s.texts(), "; ")
 	}
@@ -102,13 +108,18 @@ func (s Sentence) Closed() string {
 
 func (s Sentence) texts() []string {
 	texts := make([]string, len(s.statements))
-	for i, statement := range s.statements {
-		texts[i] = statement.text()
-		if listener != nil {
-			listener(statement, texts[i])
-		}
+	for i := range s.statements {
+		texts[i] = s.statements[i].spoken()
 	}
 	return texts
+}
+
+func (s *Statement) spoken() string {
+	text := s.text()
+	if listener != nil {
+		listener(*s, text)
+	}
+	return text
 }
 
 func (s *Statement) text() string {

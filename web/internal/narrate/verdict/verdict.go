@@ -71,7 +71,7 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 
 func (f *Finding) urgency() int {
 	const ofLatest = 3
-	urgency := map[wire.Tone]int{wire.Bad: 2, wire.Warn: 1}[f.Tone]
+	urgency := slices.Index([]wire.Tone{wire.Warn, wire.Bad}, f.Tone) + 1
 	if f.isLatest {
 		return urgency + ofLatest
 	}
