@@ -88,6 +88,9 @@ func NotRunning() say.Sentence {
 
 // Headline says in a few words what becomes of writes.
 func (q *Quorum) Headline() say.Line {
+	if !q.IsKnown && q.Condition != status.Stopped {
+		return say.That(claim.Is(q.Authority, claim.Voters, 0), "No quorum yet").Plain()
+	}
 	if q.isForming() {
 		return say.That(q.isLost(), "No quorum yet").Plain()
 	}
