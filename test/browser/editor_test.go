@@ -51,7 +51,7 @@ func TestEditorWritesWhatTheAuthorDoes(t *testing.T) {
 	s.Type("#prompt", "restrat n1\r")
 	s.See("#prompt-problem", "restart")
 	s.Type("#prompt", "restart n1\r")
-	s.See(selectedStep+" .caption-field p", "catches up")
+	s.See(selectedStep+" .caption-field p", "has caught up")
 	s.Type(".caption-field textarea", "<b>Back</b> under")
 	s.ClickText(".caption-field button", "Insert a value")
 	s.ClickText(".popup-menu button", "Leader")

@@ -61,7 +61,7 @@ var tasks = []struct {
 		v.fill("Value", "green")
 		v.Press(kb.Enter)
 		v.See("li.done", "commit") // with a ✓ before it
-		v.reads("when its leader committed it")
+		v.reads("It now survives crashes")
 	}},
 	{"Read the key back.", func(v visitor) {
 		v.press("button", "More")
