@@ -53,7 +53,7 @@ func TestKeyboardAlone(t *testing.T) {
 	}
 	s.Wait("a leader", leaders+".length > 0")
 	s.Press(" ")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 
 	s.tabTo(".hit-m")
 	s.Press(kb.ArrowRight)
@@ -93,7 +93,7 @@ func (s scope) memberKeys(name string) {
 	s.wants("play") // A restart takes time.
 	s.isNot(name, "down")
 	s.wants("pause")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 	s.Press("p")
 	s.becomes(name, "paused")
 	s.Press("p")
@@ -119,7 +119,7 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Press(kb.Escape)
 	s.Gone("#menu", "")
 	s.Press(" ")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 	s.Click("[data-m=n1]")
 	s.Press("x")
 	s.becomes("n1", "down")
@@ -127,7 +127,7 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Press(" ")
 	s.Wait("it to play", playing)
 	s.Press(" ")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 	s.Press(kb.Escape) // n1 is selected no more: the tool waits for a click
 	s.more("Crash or restart a member")
 	s.Click("[data-m=n2]")
@@ -135,7 +135,7 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 	s.Press(" ")
 	s.Wait("it to play after a tool", playing)
 	s.Press(" ")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 	s.Click("[data-m=n1]")
 	s.Press(kb.ArrowUp)
 	s.Press(kb.ArrowDown)
@@ -152,7 +152,7 @@ func TestSpaceAfterAButton(t *testing.T) {
 	s.Press(" ")
 	s.Wait("it to play", playing)
 	s.Press(" ")
-	s.Wait("it to stand still", "!"+playing)
+	s.Wait("the run to pause", "!"+playing)
 	s.See("#panel td", "put a 1")
 	s.tabTo("#transport [data-a=undo]")
 	s.Press(" ")

@@ -59,7 +59,8 @@ func endsOfActions(r link.Run, end sim.Time) (ends []sim.Time) {
 // tell is advance for a player, whose story has to read the journal before that drops its older records.
 func (b *Budget) tell(p *player.Player, at sim.Time) error {
 	for p.Run.World().Now() < at && p.Run.World().Broken() == nil {
-		if b.Turns -= slice; b.Turns <= 0 || heap() > b.Bytes {
+		b.Turns -= slice
+		if b.Turns <= 0 || heap() > b.Bytes {
 			return fmt.Errorf("%w: it got to %s", ErrBudget, text.Clock(p.Run.World().Now()))
 		}
 		p.Run.Advance(at, slice)

@@ -31,7 +31,7 @@ const (
 	AccessOtherError  AccessProperty = "failed without being denied"
 	AccessNeverSent   AccessProperty = "followed a failed handshake"
 	AccessCertified   AccessProperty = "came with a certificate"
-	AccessUnknownUser AccessProperty = "is from a user who does not exist"
+	AccessUnknownUser AccessProperty = "is from an unknown user"
 	AccessCovered     AccessProperty = "needs only permissions that its user has"
 	AccessUncovered   AccessProperty = "needs a permission that its user lacks"
 	AccessOfLease     AccessProperty = "is about a lease"
