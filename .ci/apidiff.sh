@@ -5,9 +5,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-baselines=(f3611e960131a48a03320b35a44734c29f5880ab)
+baselines=(a45cf07ff2ea2be94c2036b4623e7342a130dfa6)
 targets=("$(go env GOHOSTOS)/$(go env GOHOSTARCH)")
 if [ "${TIER:-}" = full ]; then
+	baselines+=(f3611e960131a48a03320b35a44734c29f5880ab)
 	baselines+=(e9c03cfa9f7879d0652a1a628d3801c0e76048d2 9bb85aa413a5da42f9d1f793770ca4902b69fe12)
 	targets+=(js/wasm)
 fi

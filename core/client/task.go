@@ -104,6 +104,7 @@ type Purpose struct {
 	Ref  uint64
 
 	External bool // a real program has made it, and knows it by its Ref
+	Kubectl  bool // an API server has made it for kubectl, and so for the user
 }
 
 // Ask is a call or a watch that a client wants to make.

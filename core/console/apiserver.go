@@ -175,7 +175,8 @@ func (t serving) askEtcd(to []client.Endpoint, a *kube.Ask) {
 	case a.Progress != 0:
 		t.step(Act(func(c *client.Client, now sim.Time, out *client.Output) { c.ProgressServed(now, ref, out) }))
 	default:
-		t.ask(client.Ask{Purpose: client.Purpose{Part: client.Served, Ref: a.ID}, Program: client.APIServer,
+		purpose := client.Purpose{Part: client.Served, Ref: a.ID, Kubectl: a.Agent == "kubectl"}
+		t.ask(client.Ask{Purpose: purpose, Program: client.APIServer,
 			Group: uint8(a.Resource), Call: a.Call, Watch: a.Watch, Endpoints: to, Deadline: a.Deadline,
 			NoDeadline: a.Deadline == 0})
 	}

@@ -36,12 +36,15 @@ type Record struct {
 	Kind       Kind
 	Rule       rule.ID
 	Leader     sim.Host // the newest leader just before this happened, or 0 if it had stopped leading
-	Until      sim.Time
-	Packet     *Packet
-	Command    script.Command
-	Client     *client.Event
-	Member     etcd.Event
-	Text       string
+	// HeldUp are the members that were waiting for a slow or stalled disk, with a bit for each as in sim.Set. It is set
+	// only for the events of an election that this can explain.
+	HeldUp  uint16
+	Until   sim.Time
+	Packet  *Packet
+	Command script.Command
+	Client  *client.Event
+	Member  etcd.Event
+	Text    string
 
 	reason msg.Frozen // Text for translation, unless it is the same in every language
 }

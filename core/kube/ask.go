@@ -17,6 +17,8 @@ type Ask struct {
 	Watch    *watch.Request   // on a stream that requires a leader; Watched and WatchEnded bring what comes of it
 	Cancel   uint64           // the ask whose watch or call ends
 	Progress uint64           // the ask whose watch is to say how far it is
+
+	Agent string // of the request that the call is made for
 }
 
 // Output is what an input led to. It is reused from one input to the next.

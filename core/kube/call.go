@@ -100,7 +100,7 @@ func (s *Server) call(c *call, next step, what api.Call, out *Output) {
 	s.asks++
 	c.ask, c.step, c.asked = s.asks, next, out.now
 	out.Asks = append(out.Asks, Ask{ID: c.ask, Resource: c.req.Resource, Call: what,
-		Deadline: c.ends()})
+		Deadline: c.ends(), Agent: c.req.Agent})
 }
 
 // sendMost is how much an etcd client sends at once (clientv3, options.go).

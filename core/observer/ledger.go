@@ -31,7 +31,7 @@ type Experiment struct {
 	Rewound bool     // a cluster was restored, or a member started without data that it had written
 }
 
-// Request is a request of the user or of a real program, and what the cluster did with it.
+// Request is a request of the user or of a real program, or a write for kubectl, and what the cluster did with it.
 type Request struct {
 	Operation client.Operation
 	Record    uint64 // of the latest step that it took
@@ -127,7 +127,8 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 	switch e.Kind {
 	case client.Called:
 		isOwn := op.Purpose.Task != 0 || op.Purpose.External
-		if isOwn && op.Request.Load == 0 && !op.Purpose.Routine() {
+		isKubectlsWrite := op.Purpose.Kubectl && op.Request.Changes()
+		if isKubectlsWrite || isOwn && op.Request.Load == 0 && !op.Purpose.Routine() {
 			l.add(Request{Operation: *op, Record: record})
 		}
 	case client.Returned:

@@ -74,3 +74,18 @@ func affectsObstacle(e *etcd.Event) bool {
 	}
 	return false
 }
+
+// heldUp returns the members that are waiting for a faulty disk, if that can explain an event. Raft does not tick
+// meanwhile, so a leader sends no heartbeats, and a follower does not notice that its leader is gone.
+func (w *cluster) heldUp(e *etcd.Event) (members uint16) {
+	kind := e.Raft.Kind
+	if kind != raft.BecamePreCandidate && kind != raft.BecameCandidate && kind != raft.VoteIgnored {
+		return 0
+	}
+	for i, m := range w.members {
+		if _, isSyncing := m.Syncing(); isSyncing && m.Disk().Delays() {
+			members |= uint16(sim.Member(i + 1).Bit())
+		}
+	}
+	return members
+}

@@ -33,7 +33,7 @@ func (w *cluster) carryOutMember(h sim.Host) {
 	for i := range out.Events {
 		e := &out.Events[i]
 		seq := w.record(journal.Record{Kind: journal.AtMember, Where: h, Rule: e.Rule, Until: e.Until, Member: *e,
-			Cause: o.OfEvent(e)})
+			Cause: o.OfEvent(e), HeldUp: w.heldUp(e)})
 		o.Recorded(e, seq)
 		w.judged(w.observer.MemberEvent(w.moment(), h, e, seq))
 		w.reconnect(h, e)

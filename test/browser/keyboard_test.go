@@ -182,7 +182,7 @@ func TestFocusExplains(t *testing.T) {
 	s := open(t, three, drive.Setting{})
 	s.tabTo("#health button")
 	s.Press(kb.Enter)
-	s.See("#menu", "Writes need a quorum: 2 of the 3")
+	s.See("#menu", "need a quorum: a majority, here 2 of 3")
 	s.Press(kb.Escape)
 	s.tabTo(".hit-m")
 	s.See(".tip.about", "A member that replicates the leader")

@@ -33,7 +33,7 @@ func TestCompare(t *testing.T) {
 			?.getBoundingClientRect().top))`)
 	s.ClickText(".variant button", "Open: without crash n2")
 	s.Gone("#dlg-compare", "")
-	s.See("#story", "n2 is the leader")
+	s.See("#health", "leader n2")
 }
 
 // shownLink is the link in the dialog that is open.

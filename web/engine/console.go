@@ -220,9 +220,11 @@ func (e *Engine) give(c script.Command) error {
 	branches, _ := e.run.Forks()
 	done := e.yieldTo(c)
 	last := e.run.World().Console().Commands()
+	working := e.workingMembers()
 	if err := e.run.Do(c); err != nil && !done {
 		return err
 	}
+	e.playout.faulted = e.playout.faulted || e.workingMembers() < working // A shell line can stop etcd too.
 	e.play.Changed()
 	e.signal(c)
 	if t := e.learns.Taken; t != nil && !t.Done() && t.File().Awaits(c) {

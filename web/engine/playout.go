@@ -68,6 +68,15 @@ func (e *Engine) isFaultOrRepair(c script.Command) bool {
 	return category == script.Processes || category == script.Network || category == script.Messages
 }
 
+func (e *Engine) workingMembers() (n int) {
+	for _, m := range e.run.World().Members() {
+		if m.Up() && !m.Paused() && !m.Stopping() {
+			n++
+		}
+	}
+	return n
+}
+
 // endsByItself reports whether a command finishes without being interrupted, unlike a watch or a lock.
 func endsByItself(c script.Command) bool {
 	switch c.(type) {

@@ -96,6 +96,13 @@ func TestAFaultLeavesAPausedTerminalPaused(t *testing.T) {
 	if u.does(entered("split n1 | n2,n3")).Playback.Playing {
 		t.Error("the run plays")
 	}
+
+	u.does(gives("heal\nrun 10s"))
+	u.does(entered("pkill -9 etcd"))
+	u.waitsForPause()
+	if u.errors != "" || u.engine.workingMembers() != 2 {
+		t.Errorf("%d members are running: %s", u.engine.workingMembers(), u.errors)
+	}
 }
 
 func TestAnIsolatedLeaderCanBeWrittenToBeforeItStepsDown(t *testing.T) {

@@ -6,9 +6,8 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/headless/walkthrough"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
@@ -100,7 +99,7 @@ func (f *Figure) shownTranscript() (lines []piece) {
 		wanted := f.play.View == nil || !f.quiet && f.caption == "" && len(entries) <= 3 || !obvious
 		wanted = wanted || f.has("commands") && !f.quiet
 		if wanted && e.at <= f.play.Run.World().Now() {
-			lines = append(append(lines, e.shown(readings.Names(f.World()))), printed...)
+			lines = append(append(lines, e.shown(f.World())), printed...)
 		}
 	}
 	if f.problem != "" {
@@ -110,13 +109,13 @@ func (f *Figure) shownTranscript() (lines []piece) {
 }
 
 // shown returns a command as one would type it on a real cluster, or else in words and without a prompt.
-func (e entry) shown(names naming.Names) piece {
-	t := cmdtext.Describe(e.command)
+func (e entry) shown(w *world.World) piece {
+	t := readings.Transcript(w, e.at, e.command)
 	word, _ := walkthrough.FirstWord(t.Shown)
 	p := piece{"typed", clipped(t.Shown, linesMost*lineMost)}
 	if t.Event || word != "etcdctl" && word != "kubectl" && script.CategoryOf(word) != "" {
 		p.kind = "event"
-		p.text = names.Show(p.text)
+		p.text = readings.Names(w).Show(p.text)
 	}
 	return p
 }

@@ -13,7 +13,10 @@ import (
 // chapters returns the story of a script, which begins with n1 as the leader of three members.
 func chapters(t *testing.T, settings, commands string) []string {
 	t.Helper()
-	statements, err := script.ParseScript("config preset=etcd clients=3 " + settings + "\ntimeout n1\nrun 6s\n" + commands)
+	if !strings.Contains(settings, "preset=") {
+		settings += " preset=etcd"
+	}
+	statements, err := script.ParseScript("config clients=3 " + settings + "\ntimeout n1\nrun 6s\n" + commands)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,6 +78,20 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			inOrder: []string{"asked to delete the keys under /load/", "The database file is still", "8 keys are deleted",
 				"A quorum of members stores the request"},
 			not: "entry"},
+		"kubectl's write without a quorum": {
+			commands: "apiserver add\nrun 3s\npause n2\npause n3\nkubectl create configmap flags\nrun 9s\n" +
+				"resume n2\nresume n3\nrun 5s",
+			inOrder: []string{"! kubectl's write to configmaps/default/flags is saved, although the client timed out"}},
+		"a leader with a slow disk": {settings: "fsync=5ms",
+			commands: "disk n1 slow 1000\nput image v3 --endpoint n1\nrun 9s",
+			inOrder:  []string{"The leader, n1, sends no heartbeats while it waits for its disk", "wins, and leads term 3"}},
+		"followers with stalled disks": {
+			commands: "disk n2 stall\ndisk n3 stall\nput image v3 --endpoint n1\nrun 200ms\ncrash n1\nrestart n1\nrun 5s",
+			inOrder:  []string{"ignore n1's request for votes. n2 and n3 are waiting for their disks"}},
+		"elections that fail again and again": {settings: "preset=raft members=5",
+			commands: "crash n1\ncrash n2\ncrash n3\nrun 6s",
+			inOrder:  []string{"in term 2.", "Nobody has won terms 2 to "},
+			not:      "in term 5."},
 		"a paused leader": {
 			commands: "pause n1\nrun 100ms",
 			inOrder:  []string{"The leader, n1, is paused"},

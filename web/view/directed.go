@@ -10,7 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/internal/base/controls"
-	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -117,7 +117,7 @@ func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
 	}
 	v := &wire.LessonCard{ID: t.File().ID, Title: p.Title, Step: t.directedStep(), Committed: t.Page > 0,
 		Directed: &wire.Directed{Steps: len(p.Steps), Step: (t.Page + 1) / 2, Playing: t.Playing,
-			Varied: t.File().Controls.Moved(), Recent: t.recent(r.World().Now()), Meters: t.shownMeters(r)}}
+			Varied: t.File().Controls.Moved(), Recent: t.recent(r.World()), Meters: t.shownMeters(r)}}
 	if t.File().Challenge != nil {
 		v.Directed.Challenge = &wire.Challenge{}
 	}
@@ -143,7 +143,7 @@ func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
 	case t.Next() != nil || t.Playing:
 		v.Act, d.Ahead = p.Steps[d.Step-1], true
 		for _, command := range t.File().Steps[d.Step-1].Commands {
-			d.Commands = append(d.Commands, cmdtext.Describe(command))
+			d.Commands = append(d.Commands, readings.Transcript(r.World(), r.World().Now(), command))
 		}
 		if !t.Playing {
 			d.Offers = []wire.Offer{{Shape: cmp.Or(t.Next().Target, wire.Terminal)}}
@@ -154,7 +154,7 @@ func (t *Taken) directedCard(r *run.Run) *wire.LessonCard {
 	default:
 		v.Act = filled(p.Results[d.Step-1])
 		for _, g := range t.Performance.Given {
-			d.Commands = append(d.Commands, t.transcript(g))
+			d.Commands = append(d.Commands, t.transcript(r.Head(), g))
 		}
 	}
 	return v

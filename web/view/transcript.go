@@ -5,7 +5,9 @@ import (
 
 	"github.com/etcdscope/etcdscope/core/lesson"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -16,8 +18,8 @@ const (
 	outputWidthMost = 400
 )
 
-func (t *Taken) transcript(g lesson.Given) wire.Transcript {
-	line := cmdtext.Describe(g.Text)
+func (t *Taken) transcript(w *world.World, g lesson.Given) wire.Transcript {
+	line := readings.Transcript(w, g.At, g.Text)
 	if g.Refused != "" {
 		line.Output, line.Failed = []string{g.Refused}, true
 		return line
@@ -34,15 +36,16 @@ func (t *Taken) transcript(g lesson.Given) wire.Transcript {
 	return line
 }
 
-// recent returns what has been done in the last step up to a moment, or in the challenge so far.
-func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
+// recent returns what has been done in the last step up to the moment that is shown, or in the challenge so far.
+func (t *Taken) recent(w *world.World) (lines []wire.Transcript) {
+	now := w.Now()
 	if t.Performance == nil || t.Challenged() && t.Tried == 0 {
 		return nil
 	}
 	if t.Challenged() && t.File().Challenge.Slider == nil {
 		for _, g := range slices.Concat(t.Earlier[t.Lessons:], t.Performance.Given) {
 			if g.At <= now {
-				lines = append(lines, t.transcript(g))
+				lines = append(lines, t.transcript(w, g))
 			}
 		}
 		return lines
@@ -61,7 +64,7 @@ func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
 			break
 		}
 		wait(g.At)
-		line := t.transcript(g)
+		line := t.transcript(w, g)
 		if rest := t.Performance.Given[i+1:]; len(rest) > 0 && line.Output != nil &&
 			len(t.Performance.Output(lesson.Given{ID: g.ID, Printed: rest[0].Printed})) == len(line.Output) {
 			line.Output, line.Waiting, late = nil, !line.Event, append(late, g)
@@ -73,7 +76,7 @@ func (t *Taken) recent(now sim.Time) (lines []wire.Transcript) {
 	}
 	for _, g := range late {
 		g.Printed = t.Printed
-		if line := t.transcript(g); line.Output != nil && g.Refused == "" {
+		if line := t.transcript(w, g); line.Output != nil && g.Refused == "" {
 			line.Earlier = true
 			lines = append(lines, line)
 		}

@@ -59,10 +59,6 @@ func commandLabel(line string, before Before) string {
 		if !c.Clean && (string(c.Member) == before.Leader || c.Member == "leader") {
 			return tr.T("Crash the leader")
 		}
-	case script.Restart:
-		if before.neverRan(c.Member) && c.String() == (script.Restart{Member: c.Member}).String() {
-			return tr.T("Start %s", c.Member)
-		}
 	case script.Split:
 		if len(c.Groups) == 2 && len(c.Groups[0]) == 1 {
 			return tr.T("Isolate %s", c.Groups[0][0])
@@ -87,7 +83,7 @@ func commandLabel(line string, before Before) string {
 			return tr.T("Compact the history")
 		}
 	}
-	return cmdtext.Action(cmdtext.Describe(line))
+	return cmdtext.Action(readings.Transcript(before.World, before.At, line))
 }
 
 // BetterView returns a view that shows the effect of some commands, if the current one shows none of them.

@@ -69,7 +69,9 @@ var (
 		{config: "members=3", setup: "controlplane start\nwait\nwait", actions: []string{
 			"kubectl create deployment web --image=nginx --replicas=2", "kubectl scale deployment web --replicas=3",
 			"kubectl scale deployment web --replicas=1", "kubectl get pods", "kubectl delete deployment web", "crash a1",
-			"restart a1", "pause a1", "resume a1", "cut a1 - n1", "informer add pods --count 100 --client c2"}},
+			"restart a1", "pause a1", "resume a1", "cut a1 - n1", "informer add pods --count 100 --client c2",
+			"kubectl create configmap cVALUE", "split LEADER | REST\nkubectl create configmap cVALUE",
+			"disk FOLLOWER stall\nkubectl create configmap cVALUE"}},
 	}
 )
 

@@ -45,14 +45,15 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 	}
 
 	stepBegan, _ := p.lastStep()
+	superseded := story.Superseded(list, current)
+	first := firstListed(superseded, current)
 	for i := range list {
 		b := list[i].Until(w.Turn())
-		superseded := i != current && i+1 < len(list) && list[i+1].Repeats(&b)
 		ofEarlierStep := p.Midway() && b.Ended().Turn <= stepBegan
-		if superseded || ofEarlierStep || b.Began().At < shownFrom {
+		if superseded[i] || ofEarlierStep || b.Began().At < shownFrom {
 			continue
 		}
-		if i > 0 && i < current-listedBeats {
+		if i > 0 && i < first {
 			s.Omitted++
 			continue
 		}
@@ -80,6 +81,18 @@ func (p *Player) Story(s *wire.Story, setupEnd, shownFrom sim.Time) (message uin
 		return addBackground(w, s, &stop.Beat)
 	}
 	return message
+}
+
+// firstListed returns where the latest beats begin that fit in the list.
+func firstListed(superseded []bool, current int) int {
+	first := current
+	for room := listedBeats; room > 0 && first > 0; {
+		first--
+		if !superseded[first] {
+			room--
+		}
+	}
+	return first
 }
 
 // announceRequest adapts the current beat of a real program's request to an audience that has been watching a terminal.

@@ -2,10 +2,14 @@ package readings
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // HasRunBefore reports whether a machine's process was started before an instant. Only the members that were added to
@@ -19,4 +23,15 @@ func HasRunBefore(w *world.World, name string, at sim.Time) bool {
 		restart, is := t.Command.(script.Restart)
 		return is && t.At < at && string(restart.Member) == name
 	})
+}
+
+// Transcript returns a command as it is shown, when it is given at an instant of a run. A first start is not a restart.
+func Transcript(w *world.World, at sim.Time, written string) wire.Transcript {
+	t := cmdtext.Describe(written)
+	rest, isRestart := strings.CutPrefix(written, "restart ")
+	member, _, _ := strings.Cut(rest, " ")
+	if isRestart && t.Shown == tr.T("Restart %s", rest) && !HasRunBefore(w, member, at) {
+		t.Shown = tr.T("Start %s", rest)
+	}
+	return t
 }

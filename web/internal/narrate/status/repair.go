@@ -52,6 +52,14 @@ func (s *Status) Repair() say.Line {
 	return say.That(works, "To repair it:").Plain().With(r.steps)
 }
 
+// Revivals returns the commands of Repair that fix disks and bring processes back, for a button to give.
+func (s *Status) Revivals() []string {
+	r := &repair{}
+	s.repairDisks(r)
+	s.repairProcesses(r)
+	return r.commands
+}
+
 func commandFor(format string, hosts say.Hosts) (commands []string) {
 	for _, h := range hosts.All() {
 		commands = append(commands, fmt.Sprintf(format, h))

@@ -222,12 +222,6 @@ func (b Beat) Until(turn uint64) Beat {
 	return b
 }
 
-// Repeats reports whether the beat is the same member's next attempt at an election.
-func (b *Beat) Repeats(previous *Beat) bool {
-	return b.topic.kind == campaigned && previous.topic.kind == campaigned &&
-		b.subjects() == previous.subjects()
-}
-
 // only returns the beat with just the Raft events of one kind.
 func (b *Beat) only(wanted raft.EventKind) *Beat {
 	return b.where(func(p *part) bool { return p.Member.Raft.Kind == wanted })

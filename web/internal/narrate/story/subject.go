@@ -1,6 +1,9 @@
 package story
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
@@ -14,10 +17,25 @@ import (
 func Subject(op *client.Operation) (string, claim.Claim) {
 	key := readings.FirstKey(op.Request.Call)
 	asked := claim.Asked{Request: op.Request.ID, Client: op.Request.Client, Key: key}
-	if put, isPut := op.Request.Call.(api.Put); isPut {
+	if put, isPut := OnlyPut(op.Request.Call); isPut {
 		asked.Value = put.Value
 	}
 	return requestName(op), asked
+}
+
+// OnlyPut returns the put of a call that can write nothing else: a put, or a transaction that guards one.
+func OnlyPut(call api.Call) (api.Put, bool) {
+	txn, isTxn := call.(api.Txn)
+	if isTxn && len(txn.Success) == 1 && !slices.ContainsFunc(txn.Failure, mayWrite) {
+		call = txn.Success[0]
+	}
+	put, isPut := call.(api.Put)
+	return put, isPut
+}
+
+func mayWrite(call api.Call) bool {
+	_, reads := call.(api.Range)
+	return !reads
 }
 
 func requestName(op *client.Operation) string {
@@ -49,6 +67,9 @@ func requestName(op *client.Operation) string {
 
 func keyRequestName(op *client.Operation) string {
 	key := readings.FirstKey(op.Request.Call)
+	if op.Purpose.Kubectl {
+		return tr.T("kubectl's write to %s", readings.Key(strings.TrimPrefix(key, "/registry/")))
+	}
 	if key == "" || op.Purpose.Part != 0 { // The keys of a lock or a health check are not the user's.
 		return tr.T("%v's request", op.Request.Client)
 	}
@@ -59,6 +80,9 @@ func keyRequestName(op *client.Operation) string {
 		return tr.T("The deletion of %s", keys(call.Key, call.End))
 	case api.Range:
 		return tr.T("The read of %s", read(call))
+	}
+	if put, isPut := OnlyPut(op.Request.Call); isPut {
+		return tr.T("The transaction with %s", Pair(put))
 	}
 	return tr.T("The transaction on %s", Key(key))
 }

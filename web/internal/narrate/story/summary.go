@@ -223,23 +223,9 @@ func commandSentence(p *part, line say.Line) say.Sentence {
 	if p.Kind == journal.Ineffective {
 		return say.Sentence{}
 	}
-	switch c := p.Command.(type) {
-	case script.Split, script.Heal, script.Cut, script.ControllerAdd, script.ControlPlaneStart, script.Watch:
+	switch p.Command.(type) {
+	case script.Split, script.Heal, script.Cut, script.ControllerAdd, script.ControlPlaneStart, script.Watch, script.Disk:
 		return line.Text
-	case script.Disk:
-		h := hostOf(c.Member)
-		switch {
-		case h == 0:
-		case c.State == script.DiskOK:
-			return say.That(p.after(claim.Is(h, claim.DiskFactor, 1), claim.Lacks(h, claim.DiskStalled)),
-				"%v's disk is back to normal.", h)
-		case c.State == script.DiskSlow:
-			return say.That(p.after(claim.Is(h, claim.DiskFactor, c.Factor)), "%v's disk becomes %d× slower.", h, c.Factor)
-		case c.State == script.DiskStall:
-			return say.That(p.after(claim.Has(h, claim.DiskStalled)), "%v's disk stalls.", h)
-		default:
-			return say.That(p.after(claim.Has(h, claim.DiskFull)), "%v's disk is full.", h)
-		}
 	}
 	return say.Sentence{}
 }

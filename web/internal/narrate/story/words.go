@@ -21,7 +21,7 @@ func (b *Beat) Line(w *world.World) say.Line {
 	p := b.last()
 	switch b.topic.kind {
 	case commanded:
-		return commandLine(p)
+		return commandLine(w, p)
 	case violated:
 		broken := p.after(claim.Is(0, claim.Violated, p.Rule))
 		return say.That(broken, "Broken guarantee: %s", readings.Guarantee(p.Rule)).Bad().

@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/cmdtext"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -26,7 +27,7 @@ func hostOf(name script.Name) sim.Host {
 }
 
 // commandLine says what a command does, when no event of its turn says it better.
-func commandLine(p *part) say.Line {
+func commandLine(w *world.World, p *part) say.Line {
 	const maxLength = 80
 	typed := tr.Clip(cmdtext.OneLine(p.Command), maxLength)
 	if p.Kind == journal.Ineffective {
@@ -42,6 +43,8 @@ func commandLine(p *part) say.Line {
 	switch c := p.Command.(type) {
 	case script.Split, script.Heal, script.Cut:
 		return networkLine(p, gave)
+	case script.Disk:
+		return diskLine(w, p, c)
 	case script.Restart:
 		gave.Hosts = sim.Set(hostsOf(c.Member))
 		return say.That(gave, "%v is about to start", hostOf(c.Member)).Plain()
@@ -110,6 +113,33 @@ func networkLine(p *part, gave claim.Gave) say.Line {
 	return say.That(p.after(claim.Is(0, claim.BlockedLinks, 0)), "The network heals").Plain()
 }
 
+func diskLine(w *world.World, p *part, c script.Disk) say.Line {
+	hosts := hostsOf(c.Member)
+	gave := claim.Gave{At: p.At, Command: c, Hosts: sim.Set(hosts)}
+	disk := say.That(gave, "%v's disk", hosts)
+	if hosts == 0 {
+		disk = say.That(gave, "Every disk")
+		for n := range w.Config().Members {
+			hosts = hosts.With(sim.Member(n + 1))
+		}
+	}
+	is := func(what claim.Quantity, value int) claim.Claim {
+		return p.after(claim.Each(hosts.All(), func(h sim.Host) claim.Claim { return claim.Is(h, what, value) }))
+	}
+	name := disk.String()
+	switch c.State {
+	case script.DiskOK:
+		return say.That(claim.All{is(claim.DiskFactor, 1), is(claim.DiskStalled, 0)}, "%s is back to normal", name).Plain()
+	case script.DiskSlow:
+		return say.That(is(claim.DiskFactor, int(c.Factor)), "%s becomes %d× slower", name, c.Factor).Plain()
+	case script.DiskStall:
+		stalled := is(claim.DiskStalled, 1)
+		return say.That(stalled, "%s stalls", name).Bad().
+			With(say.That(stalled, "Writes to a stalled disk hang until you restore it."))
+	}
+	return say.That(is(claim.DiskFull, 1), "%s is full", name).Bad()
+}
+
 // consequence says what a command leads to, if that does not go without saying.
 func consequence(p *part, gave claim.Gave) say.Sentence {
 	isServers := script.ServerOf(p.Command) != ""
@@ -128,10 +158,6 @@ func consequence(p *part, gave claim.Gave) say.Sentence {
 		if isServers {
 			return say.That(p.after(claim.Has(hostOf(c.Member), claim.Paused)),
 				"Its clients get no response and cannot tell why.")
-		}
-	case script.Disk:
-		if c.State == script.DiskStall {
-			return say.That(gave, "Writes to a stalled disk hang until you restore it.")
 		}
 	}
 	return say.Sentence{}

@@ -2,6 +2,7 @@ package story
 
 import (
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -27,13 +28,8 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		return say.That(happened, "%v votes again in term %d, for %v", p.Where, e.Term, peer).Bad().
 			With(say.That(earlier, "It has forgotten its vote for %v.", b.topic.other))
 	case ignored:
-		line := say.Plural(happened, n, "%v ignores %v's request for votes", "%v ignore %v's request for votes", names, peer).
-			Plain()
-		if e.From == raft.Leader {
-			return line.With(say.That(p.leaves(claim.Has(p.Where, claim.Leads)), "It is the leader itself."))
-		}
-		return line.With(say.That(p.leaves(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
-			"A member does not vote as long as it believes that its leader is alive."))
+		return say.Plural(happened, n, "%v ignores %v's request for votes", "%v ignore %v's request for votes", names, peer).
+			Plain().With(b.whyIgnore())
 	case outdated:
 		isOver := b.each(func(p *part) claim.Claim { return p.leaves(claim.AtLeast(p.Where, claim.Term, e.Term+1)) })
 		return say.Plural(happened, n, "%v ignores %v", "%v ignore %v", names, peer).Plain().
@@ -51,6 +47,34 @@ func (b *Beat) electionLine(w *world.World) say.Line {
 		return p.leaves(claim.Is(p.Where, claim.Follows, peer), claim.Is(p.Where, claim.Term, e.Term))
 	})
 	return say.Plural(follows, n, "%v follows %v in term %d", "%v follow %v in term %d", names, peer, e.Term).Plain()
+}
+
+func (b *Beat) whyIgnore() say.Sentence {
+	p := b.last()
+	if p.Member.Raft.From == raft.Leader {
+		return say.That(p.leaves(claim.Has(p.Where, claim.Leads)), "It is the leader itself.")
+	}
+	if held := b.where(func(p *part) bool { return p.isHeldUp(p.Where) }); len(held.parts) > 0 {
+		awaits := held.each(func(p *part) claim.Claim { return p.after(claim.Has(p.Where, claim.AwaitsDisk)) })
+		return say.Plural(awaits, held.subjects().Len(),
+			"%v is waiting for its disk, which stops its election timer, so it has not given up on its last leader.",
+			"%v are waiting for their disks, which stops their election timers, so they have not given up on their last "+
+				"leader.", held.subjects())
+	}
+	return say.That(p.leaves(claim.AtLeast(p.Where, claim.Follows, 1), claim.Lacks(p.Where, claim.Leads)),
+		"A member does not vote until an election timeout has passed since it last heard from a leader.")
+}
+
+func (p *part) isHeldUp(h sim.Host) bool { return sim.Set(p.HeldUp)&h.Bit() != 0 }
+
+// whyTimesOut names a cause that no earlier beat shows: a leader that is running, but is held up by its disk.
+func (b *Beat) whyTimesOut() say.Sentence {
+	p := b.first()
+	if p.Leader == 0 || p.Leader == p.Where || !p.timedOut() || !p.isHeldUp(p.Leader) {
+		return say.Sentence{}
+	}
+	return say.That(p.after(claim.Has(p.Leader, claim.Leads), claim.Has(p.Leader, claim.AwaitsDisk)),
+		"The leader, %v, sends no heartbeats while it waits for its disk.", p.Leader)
 }
 
 func electedLine(w *world.World, p *part) say.Line {
@@ -82,7 +106,8 @@ func (b *Beat) campaignLine() say.Line {
 	if len(candidates.parts) == 0 {
 		names, happened := b.subjects(), b.inRaft()
 		return say.Plural(happened, names.Len(), "%v times out waiting for a leader", "%v time out waiting for a leader",
-			names).Plain().With(say.That(happened, "A member first asks whether it could win, which is called a pre-vote."))
+			names).Plain().With(b.whyTimesOut().
+			Or(say.That(happened, "A member first asks whether it could win, which is called a pre-vote.")))
 	}
 
 	names, term := candidates.subjects(), candidates.last().Member.Raft.Term
@@ -95,7 +120,19 @@ func (b *Beat) campaignLine() say.Line {
 	if b.where((*part).timedOut).subjects()&names == names {
 		line = say.Plural(stand, n, "%v times out and asks for votes", "%v time out and ask for votes", names).Plain()
 	}
-	return line.With(say.Plural(stand, n, "It votes for itself in term %d.", "Each votes for itself in term %d.", term))
+	votes := say.Plural(stand, n, "It votes for itself in term %d.", "Each votes for itself in term %d.", term)
+	return line.With(votes).With(b.whyTimesOut().Or(candidates.failedElections()))
+}
+
+// failedElections accounts for the rounds that a list leaves out: see Superseded.
+func (b *Beat) failedElections() say.Sentence {
+	p := b.last()
+	first, last := p.focus.election.term+1, p.Member.Raft.Term-1
+	if p.focus.election.term == 0 || last <= first {
+		return say.Sentence{}
+	}
+	return say.That(claim.Past{Turn: p.Turn, Claim: claim.NoWinner{First: first, Last: last}},
+		"Nobody has won terms %d to %d.", first, last)
 }
 
 // timedOut reports whether a timer, and not a message, has made a member campaign.

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
@@ -158,8 +157,8 @@ func truncatedLine(w *world.World, p *part) say.Line {
 	e := &p.Member.Raft
 	line := say.That(p.ofEntries(), "%v discards %v", p.Where, p.entries()).Plain()
 	for _, r := range w.Observer().Requests() {
-		put, isPut := r.Operation.Request.Call.(api.Put)
-		if !isPut || r.Discarded != p.Seq {
+		put, isPut := OnlyPut(r.Operation.Request.Call)
+		if !isPut || r.Operation.Purpose.Kubectl || r.Discarded != p.Seq {
 			continue
 		}
 		id := r.Operation.Request.ID

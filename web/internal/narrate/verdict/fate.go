@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
 
@@ -76,7 +77,7 @@ func (j *judge) isKept(r *observer.Request) (kept, isKnown bool) {
 	}
 
 	store := leader.Store()
-	put, isPut := r.Operation.Request.Call.(api.Put)
+	put, isPut := story.OnlyPut(r.Operation.Request.Call)
 	if store.Revision() < r.Revision {
 		// Another member may have applied it a moment before the leader.
 		entry, _ := leader.Node().EntryAt(r.Index)

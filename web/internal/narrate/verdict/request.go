@@ -22,7 +22,7 @@ func (j *judge) requests() (findings []Finding) {
 		op := &r.Operation
 		// While the run is paused, the next command is given at the instant of the last answer.
 		isOld := op.Outcome != client.Waiting && op.Return <= j.experiment.Acted && op.Call < j.experiment.Acted
-		if op.Purpose.External || op.Call < j.since || isOld || j.isOnItsWay(r) {
+		if op.Purpose.External || op.Purpose.Kubectl || op.Call < j.since || isOld || j.isOnItsWay(r) {
 			continue
 		}
 		// A command's last request has its result, except that defragmenting every member goes on after a failure.

@@ -104,7 +104,8 @@ func requestsOf(w *world.World) []observer.Request {
 		if op.Outcome != client.Waiting {
 			continue
 		}
-		open := w.Clients()[op.Request.Client.Number()-1].Open()
+		caller := slices.IndexFunc(w.Callers(), func(c *client.Client) bool { return c.Host == op.Request.Client })
+		open := w.Callers()[caller].Open()
 		if k := slices.IndexFunc(open, func(x client.Operation) bool { return x.Request == op.Request }); k >= 0 {
 			*op = open[k]
 		}

@@ -18,7 +18,8 @@ import (
 
 // isKeyWrite reports whether a request changes keys that somebody has chosen. A lock's own writes do not.
 func isKeyWrite(op *client.Operation) bool {
-	return op.Request.Changes() && op.Purpose.Part == 0 && readings.FirstKey(op.Request.Call) != "" && story.IsPersons(op)
+	isUsers := op.Purpose.Kubectl || op.Purpose.Part == 0 && story.IsPersons(op)
+	return isUsers && op.Request.Changes() && readings.FirstKey(op.Request.Call) != ""
 }
 
 // maxSaved is how many writes that simply succeeded have a finding each. The others share one.
@@ -41,6 +42,8 @@ func (j *judge) writes() (findings []Finding) {
 		switch {
 		case x.fate == lost:
 		case !isCurrent, op.Purpose.External && op.Outcome == client.Acknowledged: // A program makes thousands.
+			continue
+		case op.Purpose.Kubectl && op.Outcome == client.Acknowledged: // kubectl's own result says so.
 			continue
 		case isSuccess:
 			successes = append(successes, x)
@@ -158,11 +161,11 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 	return say.That(ended, "%v got an error after %v.", op.Request.Client, say.Span(took))
 }
 
-// replaced points out that a saved write is no longer the key's value.
+// replaced points out that a saved write is no longer the key's value. A controller's write does not undo kubectl's.
 func (j *judge) replaced(x write) say.Sentence {
-	put, isPut := x.Operation.Request.Call.(api.Put)
+	put, isPut := story.OnlyPut(x.Operation.Request.Call)
 	newest := j.w.Observer().Newest(j.w.Members())
-	if !isPut || newest == nil || newest.Store().Revision() <= x.Revision {
+	if !isPut || x.Operation.Purpose.Kubectl || newest == nil || newest.Store().Revision() <= x.Revision {
 		return say.Sentence{}
 	}
 

@@ -115,7 +115,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.projectFigure(w, lens)
 	key := keyInQuestion(w)
 	held := holdings(w, key)
-	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w), nil
+	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w, now), nil
 	inLesson := lens.Course != nil && lens.Course.Taken != nil
 	if lens.Sliders && !inLesson {
 		m.Tuning = tuning(w)

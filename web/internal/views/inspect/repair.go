@@ -6,12 +6,11 @@ import (
 	"strings"
 
 	"github.com/etcdscope/etcdscope/core/console"
-	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/action"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/wire"
 )
@@ -25,27 +24,13 @@ func CrashLeader(f *wire.Frame) action.Control {
 	return c
 }
 
-// Repairs returns the commands that end the faults of the members' disks, clocks and processes. It does not bring back
+// Repairs returns the commands that end the faults of disks, clocks, processes and watches. It does not bring back
 // a member that has lost its data.
-func Repairs(w *world.World) (lines []string) {
-	if slices.ContainsFunc(w.Members(), func(m *etcd.Member) bool {
-		d := m.Disk()
-		return d.Slow > 1 || d.Stalled || d.Full
-	}) {
-		lines = append(lines, "disk all ok")
-	}
-	conf := readings.Authority(w).Conf()
-	for i, m := range w.Members() {
-		h := sim.Member(i + 1)
-		if w.Drift(h) != 0 {
+func Repairs(w *world.World, now *status.Status) []string {
+	lines := now.Revivals()
+	for i := range w.Members() {
+		if h := sim.Member(i + 1); w.Drift(h) != 0 {
 			lines = append(lines, "drift "+h.String()+" 0%")
-		}
-		_, starting := w.Starting(h)
-		belongs := slices.Contains(conf.Voters, m.ID()) || slices.Contains(conf.Learners, m.ID())
-		if m.Paused() {
-			lines = append(lines, "resume "+h.String())
-		} else if !m.Up() && !starting && belongs && !m.Directory().Empty() {
-			lines = append(lines, "restart "+h.String())
 		}
 	}
 	for _, c := range w.Clients() {
@@ -79,7 +64,7 @@ func lostWatches(w *world.World) (lines []string) {
 	return lines
 }
 
-// RepairAll returns the button that repairs the network, the API servers and the clients, and then runs Repairs.
+// RepairAll returns the button that repairs the network, and then runs Repairs.
 func RepairAll(f *wire.Frame, repairs []string) action.Control {
 	var lines []string
 	add := func(needed bool, line string) {
@@ -92,13 +77,6 @@ func RepairAll(f *wire.Frame, repairs []string) action.Control {
 		peers := MemberNumber(way.From) > 0 && MemberNumber(way.To) > 0
 		add(peers, "latency all default")
 		add(!peers, "latency "+way.From+" > "+way.To+" default")
-	}
-	for i := range f.Servers {
-		add(!f.Servers[i].Up, "restart "+f.Servers[i].Name)
-		add(f.Servers[i].Paused, "resume "+f.Servers[i].Name)
-	}
-	for i := range f.Clients {
-		add(f.Clients[i].Paused, "resume "+f.Clients[i].Name)
 	}
 	lines = append(lines, repairs...)
 	return action.Control{Label: tr.T("Repair all"), Action: Play(lines...), Disabled: lines == nil, Pinned: true}

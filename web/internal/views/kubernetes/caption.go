@@ -15,44 +15,33 @@ import (
 
 func (t *Trace) sentence(s *Step) string {
 	if s.Unconfirmed {
-		return t.confirmed(s) + " " + tr.T("More writes are unconfirmed.")
+		return t.confirmed(s).String() + " " + tr.T("More writes are unconfirmed.")
 	}
-	return t.confirmed(s)
+	return t.confirmed(s).String()
 }
 
-func (t *Trace) confirmed(s *Step) string {
+func (t *Trace) confirmed(s *Step) say.Sentence {
+	reaction := topic.Reaction{Since: t.Change.Revision, Pods: s.Count, Deletes: s.Detail != ""}
 	switch s.Kind {
 	case Asked:
-		return tr.T("kubectl sends the API server a request: %s.", s.Detail)
+		return topic.KubectlAsks(s.Record, s.Detail)
 	case Stored:
-		return tr.T("The API server checks it and writes one key:")
+		return topic.ServerWrites(s.Record, t.fullKey)
 	case Committed:
-		return tr.T("etcd commits the write as revision %d.", t.Revision)
+		return topic.EtcdCommits(s.Record, t.Revision)
 	case Answered:
-		if t.Uncertain {
-			return tr.T("kubectl gets an error, though etcd may have committed the write:")
-		}
 		if s.Failed {
-			return tr.T("The API server returns an error:")
+			return topic.ServerRefuses(s.Record, t.Uncertain)
 		}
-		return tr.T("The API server tells kubectl that it worked (%s).", s.Detail)
+		return topic.ServerAccepts(s.Record, s.Detail)
 	case Notified:
-		return tr.T("A watch brings the change to the controllers.")
+		return topic.WatchDelivers(t.Change.Revision)
 	case Scheduled:
-		return tr.N(s.Count, "The scheduler assigns %d pod to a node.", "The scheduler assigns %d pods to nodes.", s.Count)
+		return reaction.OfScheduler()
 	case Started:
-		if s.Detail != "" {
-			return tr.N(s.Count, "A kubelet stops %d pod.", "The kubelets stop %d pods.", s.Count)
-		}
-		return tr.N(s.Count, "A kubelet starts %d pod.", "The kubelets start %d pods.", s.Count)
+		return reaction.OfKubelets()
 	}
-	switch {
-	case s.Count == 0:
-		return tr.T("The controller manager writes a ReplicaSet.")
-	case s.Detail != "":
-		return tr.N(s.Count, "The controller manager deletes %d pod.", "The controller manager deletes %d pods.", s.Count)
-	}
-	return tr.N(s.Count, "The controller manager creates %d pod.", "The controller manager creates %d pods.", s.Count)
+	return reaction.OfManager(s.Record)
 }
 
 func (m *Model) describe(c *picture.Canvas, p *progress) {
@@ -60,13 +49,24 @@ func (m *Model) describe(c *picture.Canvas, p *progress) {
 		m.explainCommand(c, p)
 	}
 	parts := []string{c.Caption.Text}
-	for i := range m.Trace.Steps {
-		s := &m.Trace.Steps[i]
-		if parts = append(parts, m.Trace.sentence(s)); s.Kind == Stored || s.Failed {
+	// The stages are about the latest command, and so is the caption. Only a list of steps shows an earlier one's.
+	if len(m.Trace.Steps) > 0 && (m.Command.Traced || c.Has("steps")) {
+		parts = append(parts, m.Trace.spoken()...)
+	}
+	c.Text = strings.Join(parts, " ")
+}
+
+// spoken returns the command and its steps, for a screen reader.
+func (t *Trace) spoken() []string {
+	parts := []string{t.Command + ":"}
+	for i := range t.Steps {
+		s := &t.Steps[i]
+		parts = append(parts, t.sentence(s))
+		if s.Kind == Stored || s.Failed {
 			parts = append(parts, s.Detail+".")
 		}
 	}
-	c.Text = strings.Join(parts, " ")
+	return parts
 }
 
 // explainOutage sets the caption, and returns true, if kubectl cannot be expected to work at all.

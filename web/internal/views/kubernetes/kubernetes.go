@@ -143,7 +143,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.Log.Project(r, view.Lens{Pace: lens.Pace})
 	m.Stored, m.Trace, m.Components, m.Servers = store.Len(), m.tracer.follow(r), components(w), servers(w)
 	m.Trace.Change.Holder = holder(w, m.Quorum.Leader, &m.Trace)
-	m.Command, m.Stores, m.Flights = latestCommand(w, &m.tracer), stores(w, m.tracer.key), m.flights(w, lens.Pace)
+	m.Command, m.Stores, m.Flights = latestCommand(w, &m.tracer), stores(w, m.tracer.fullKey), m.flights(w, lens.Pace)
 }
 
 // plainName reports whether a name can go into a command as it is.

@@ -30,6 +30,8 @@ type Trace struct {
 	Change    topic.Change
 	Entry     uint64        // of the write in the Raft log
 	Passed    [stages]int64 // µs since the command was given, up to InStore; 0: not yet
+
+	fullKey string
 }
 
 // answerExpected is far longer than a write takes in a working cluster.
@@ -77,7 +79,6 @@ type tracer struct {
 	request  *kubeapi.Request
 	asked    exchange
 	call     uint64 // the API server's request to etcd
-	key      string // Key, in full
 	applied  int64  // the write's revision, even if the API server has not learned it
 	canceled bool   // the API server has stopped, or kubectl has hung up
 	counted  []string
@@ -289,8 +290,8 @@ func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
 func (t *tracer) withEtcd(r *journal.Record) {
 	if request := r.Packet.Request(); request != nil && t.Revision == 0 && r.Packet.From.IsServer() {
 		if key := writtenKey(request.Call); strings.HasPrefix(key, t.request.Type().Prefix()) &&
-			strings.HasSuffix(key, t.request.Name) && cmp.Or(t.key, key) == key {
-			t.call, t.key, t.Key, t.applied = request.ID, key, readings.Key(key), 0
+			strings.HasSuffix(key, t.request.Name) && cmp.Or(t.fullKey, key) == key {
+			t.call, t.fullKey, t.Key, t.applied = request.ID, key, readings.Key(key), 0
 			t.Passed = [stages]int64{Requested: t.add(Stored, r, t.Key).At}
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
 	"github.com/etcdscope/etcdscope/web/internal/action"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
@@ -128,7 +129,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 		}
 		m.choose = ""
 	}
-	m.Repairs = inspect.Repairs(r.World())
+	m.Repairs = inspect.Repairs(r.World(), status.Of(r.World()))
 }
 
 func (m *Model) filtered(w *world.World) (lines []place) {

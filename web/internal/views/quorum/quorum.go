@@ -42,7 +42,8 @@ type Model struct {
 // Project implements viewdef.Model.
 func (m *Model) Project(r *run.Run, _ view.Lens) {
 	w := r.World()
-	*m = Model{Slow: map[string]string{}, Quorum: topic.QuorumOf(status.Of(w)), Backlog: topic.BacklogOf(w)}
+	now := status.Of(w)
+	*m = Model{Slow: map[string]string{}, Quorum: topic.QuorumOf(now), Backlog: topic.BacklogOf(w)}
 	for _, id := range inspect.Voters(w) {
 		m.Voters = append(m.Voters, sim.Member(id.Machine()).String())
 	}
@@ -59,7 +60,7 @@ func (m *Model) Project(r *run.Run, _ view.Lens) {
 	if slices.Contains(m.Connected, m.Quorum.Leader.String()) {
 		m.Leader = m.Quorum.Leader.String()
 	}
-	m.Repairs = inspect.Repairs(w)
+	m.Repairs = inspect.Repairs(w, now)
 }
 
 // resize returns the action that starts a new run of another size.

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/view"
@@ -102,7 +103,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		m.Rows = append(m.Rows, readRow(sim.Member(i+1), member))
 		m.End = max(m.End, m.Rows[i].Last+1)
 	}
-	m.Off, m.Repairs, m.Broken = w.Off(), inspect.Repairs(w), broken(w)
+	m.Off, m.Repairs, m.Broken = w.Off(), inspect.Repairs(w, status.Of(w)), broken(w)
 	m.WereOff = w.SwitchedBack()
 	m.Repaired = int64(lastRepair(w))
 	m.Tokens, m.Rules, m.Textbook = tokens(w), switchable(w), w.Preset().Textbook

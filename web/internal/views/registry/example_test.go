@@ -81,6 +81,19 @@ func TestButtonsStayAndRepairAllRepairsEverything(t *testing.T) {
 	}
 }
 
+func TestRepairAllStartsAMemberThatTheVerdictSaysToStart(t *testing.T) {
+	u := openPage(t, "cluster")
+	u.run("run 6s\nmember add n4\nrun 2s")
+	if repair := u.frame.Story.Verdict.Repair; !strings.Contains(repair, "Start n4") {
+		t.Fatalf("the repair is %q", repair)
+	}
+	u.click("Repair all")
+	u.run("run 2s")
+	if u.noErrors(); u.frame.Story.Verdict.Repair != "" {
+		t.Errorf("the repair is still %q", u.frame.Story.Verdict.Repair)
+	}
+}
+
 func TestSlowHardwareIsNotHealthy(t *testing.T) {
 	for fault, want := range map[string]string{"disk n2 slow 50": "Degraded", "disk n1 stall": "Degraded",
 		"latency all 250ms": "Degraded", "latency all 1ms": "Healthy", "disk all stall": "Can't write",
@@ -99,6 +112,20 @@ func TestBackgroundWritesOutlastFaultsButNotRequests(t *testing.T) {
 		if u.run(command + "\nrun 1s"); len(u.frame.Loads) != loads || u.frame.Run.Example {
 			t.Errorf("after %q, the loads are %v", command, u.frame.Loads)
 		}
+	}
+}
+
+func TestTheScreenReaderDoesNotDescribeAnEarlierCommand(t *testing.T) {
+	const worked = "tells kubectl that it worked"
+	u := openPage(t, "kubernetes")
+	u.click("Start Kubernetes")
+	u.click("Scale", "6 pods")
+	if text := u.draw(desktop).Text; !strings.Contains(text, worked) {
+		t.Fatalf("after a command, it says: %s", text)
+	}
+	u.run("pause a1\nkubectl scale deployment web --replicas=2\nrun 2s")
+	if text := u.draw(desktop).Text; strings.Contains(text, worked) {
+		t.Errorf("while kubectl hangs, it says: %s", text)
 	}
 }
 

@@ -125,12 +125,24 @@ func records(w *world.World, visit func(*journal.Record)) {
 	}
 }
 
+// noWinner looks only at the latest election that was won, because terms start again after a restore.
+func noWinner(m *moment, c claim.NoWinner) error {
+	var won raft.Term
+	records(m.World, func(r *journal.Record) {
+		if isRaft(r, raft.BecameLeader) {
+			won = r.Member.Raft.Term
+		}
+	})
+	return unless(won < c.First, "term %d was won", won)
+}
+
 func isRaft(r *journal.Record, kind raft.EventKind) bool {
 	return r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == kind
 }
 
 func init() {
 	register(measure)
+	register(noWinner)
 	register(func(m *moment, c claim.AheadOf) error {
 		node := m.Members()[c.Member.Number()-1].Node()
 		isAhead := node.LastTerm() > c.LastTerm || node.LastTerm() == c.LastTerm && node.LastIndex() > c.LastIndex
@@ -163,6 +175,10 @@ func measureMachines() {
 	ofMachine[claim.DiskStalled] = func(s subject) int64 { return bit(s.Disk().Stalled) }
 	ofMachine[claim.DiskFull] = func(s subject) int64 { return bit(s.Disk().Full) }
 	ofMachine[claim.DiskFactor] = func(s subject) int64 { return int64(max(s.Disk().Slow, 1)) }
+	ofMachine[claim.AwaitsDisk] = func(s subject) int64 {
+		_, isSyncing := s.Syncing()
+		return bit(isSyncing && (s.Disk().Stalled || s.Disk().Slow > 1))
+	}
 	ofMachine[claim.Outside] = func(s subject) int64 { return bit(s.w.Observer().Outside(s.Member)) }
 	ofMachine[claim.Starting] = func(s subject) int64 {
 		_, starting := s.w.Starting(s.host)

@@ -109,7 +109,11 @@ func keeps(w *world.World, applied *journal.Record) error {
 		return err
 	}
 	store, revision := leader.Store(), applied.Member.Revision
-	put, isPut := op.Request.Call.(api.Put)
+	call := op.Request.Call
+	if txn, isTxn := call.(api.Txn); isTxn && len(txn.Success) == 1 && madeRevision(applied) && !writesOnFailure(txn) {
+		call = txn.Success[0]
+	}
+	put, isPut := call.(api.Put)
 	if store.Revision() < revision || !isPut {
 		return unless(store.Revision() >= revision, "the leader is at revision %d, not %d", store.Revision(), revision)
 	}
@@ -120,6 +124,15 @@ func keeps(w *world.World, applied *journal.Record) error {
 	isSame := found && kv.ModRevision == revision && (kv.Value == put.Value || put.IgnoreValue)
 	return unless(isSame, "at revision %d, the leader has %s=%.40q from revision %d", revision, put.Key, kv.Value,
 		kv.ModRevision)
+}
+
+func writesOnFailure(txn api.Txn) bool {
+	for _, call := range txn.Failure {
+		if _, reads := call.(api.Range); !reads {
+			return true
+		}
+	}
+	return false
 }
 
 // saved crashes every member, because a write that only lives in memory is not saved.

@@ -12,7 +12,11 @@ type AheadOf struct {
 	LastTerm  raft.Term
 }
 
-func (AheadOf) isClaim() {}
+// NoWinner holds if no member has become the leader in some terms, since the cluster was last restored.
+type NoWinner struct{ First, Last raft.Term }
+
+func (AheadOf) isClaim()  {}
+func (NoWinner) isClaim() {}
 
 // The quantities of a member's machine.
 const (
@@ -25,6 +29,7 @@ const (
 	DiskStalled Quantity = "disk stalled"
 	DiskFull    Quantity = "disk full"
 	DiskFactor  Quantity = "disk slowdown" // 1 if it is normal
+	AwaitsDisk  Quantity = "has an fsync running on a slow or stalled disk"
 	Outside     Quantity = "in another cluster"
 )
 

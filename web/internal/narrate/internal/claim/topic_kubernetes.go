@@ -52,6 +52,33 @@ type ServerSilent struct {
 // NotBroadcast holds if no API server has sent a watcher the change at a revision.
 type NotBroadcast struct{ Revision int64 }
 
+// KubectlSent holds if a record is the sending of a request to an API server, from a client on which kubectl runs.
+type KubectlSent struct{ Seq uint64 }
+
+// KubeSuccess holds if a record is the sending of an API server's response with a 2xx status.
+type KubeSuccess struct{ Seq uint64 }
+
+// PodChange is something that can happen to a pod.
+type PodChange string
+
+// The changes.
+const (
+	PodCreated   PodChange = "created"
+	PodScheduled PodChange = "given a node"
+	PodStarted   PodChange = "started"
+	PodDeleted   PodChange = "deleted, or marked for deletion"
+)
+
+// PodsChanged holds if a member's history shows a change to some number of pods after a revision.
+type PodsChanged struct {
+	Since   int64
+	Change  PodChange
+	AtLeast int
+}
+
+func (KubectlSent) isClaim()       {}
+func (KubeSuccess) isClaim()       {}
+func (PodsChanged) isClaim()       {}
 func (KubectlFails) isClaim()      {}
 func (KubectlComplained) isClaim() {}
 func (ServerSilent) isClaim()      {}
