@@ -197,7 +197,7 @@ func (d *Data) Found(host sim.Host, f Founding, other *Member, history uint32) s
 	if other != nil {
 		for _, info := range other.Roster() {
 			if info.ID == who.id && info.ClientURL != "" {
-				return "member " + hex(who.id) + " has already been bootstrapped"
+				return "member " + hex(who.id) + alreadyBootstrapped
 			}
 		}
 	}
@@ -375,3 +375,9 @@ func (o *Output) DirectoryChanged(text string) { o.event(Event{Kind: DirectoryCh
 
 // Directory returns what is on the member's disk. While a process runs it is for looking.
 func (m *Member) Directory() *Data { return &m.storage.Data }
+
+const alreadyBootstrapped = " has already been bootstrapped"
+
+// WasBootstrapped reports whether a process has ended because it was started as a new member of a cluster that it had
+// already been in.
+func WasBootstrapped(why string) bool { return strings.HasSuffix(why, alreadyBootstrapped) }

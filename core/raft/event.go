@@ -125,7 +125,7 @@ type Event struct {
 	FromState, ToState FlowState
 	Pre, Granted       bool
 	FirstOfTerm        bool // the leader had not committed an entry of its own term before
-	UpToDate           bool // Peer has every committed entry
+	UpToDate           bool // Peer has every committed entry, and every one that the leader has inherited
 	Have, Need         uint8
 	Against            uint8
 

@@ -240,8 +240,9 @@ func (n *leadership) acknowledge(p *Progress, i Index) {
 		return
 	}
 	if news {
+		term, _ := n.TermAt(i)
 		n.emit(Event{Kind: Acknowledged, Why: n.byItself(p.ID), Rule: rule.SyncBeforeAck, Peer: p.ID, Index: i,
-			UpToDate: i >= n.log.Committed(), Hint: n.withheld()})
+			UpToDate: i >= n.log.Committed() && term == n.term, Hint: n.withheld()})
 	}
 	switch {
 	case p.State == tracker.Probe:

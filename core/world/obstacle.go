@@ -23,6 +23,8 @@ func (w *cluster) obstacle() observer.Obstacle {
 	switch alarms := leader.Alarms(); {
 	case reached <= len(voters)/2:
 		return observer.NoQuorum
+	case w.isOutvoted(leader):
+		return observer.NoLeader
 	case leader.Disk().Stalled || writing <= len(voters)/2:
 		return observer.StalledDisk
 	case slices.ContainsFunc(alarms, func(a api.AlarmInfo) bool { return a.Alarm == api.AlarmNoSpace }):
@@ -33,14 +35,29 @@ func (w *cluster) obstacle() observer.Obstacle {
 	return observer.NoObstacle
 }
 
+// isOutvoted reports whether so many voters have moved on to a later term that a leader can commit nothing more.
+func (w *cluster) isOutvoted(leader *etcd.Member) bool {
+	voters, from, listening := leader.Conf().Voters, sim.Member(leader.ID().Machine()), 0
+	for i, m := range w.members {
+		isReached := m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))
+		if isReached && m.Up() && slices.Contains(voters, m.ID()) && m.Node().Term() <= leader.Node().Term() {
+			listening++
+		}
+	}
+	return listening <= len(voters)/2
+}
+
 // reachedBy counts the voters that a leader can reach, and those of them whose disks work.
 func (w *cluster) reachedBy(leader *etcd.Member) (reached, writing int) {
 	voters, from := leader.Conf().Voters, sim.Member(leader.ID().Machine())
 	for i, m := range w.members {
-		if slices.Contains(voters, m.ID()) && (m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))) {
-			if reached++; !m.Disk().Stalled {
-				writing++
-			}
+		isReached := m == leader || w.net.reaches(&w.state, from, sim.Member(i+1))
+		if !isReached || !slices.Contains(voters, m.ID()) {
+			continue
+		}
+		reached++
+		if !m.Disk().Stalled {
+			writing++
 		}
 	}
 	return reached, writing
@@ -70,7 +87,9 @@ func affectsObstacle(e *etcd.Event) bool {
 	case etcd.Started, etcd.Crashed, etcd.Configured, etcd.AlarmRaised, etcd.AlarmCleared:
 		return true
 	case etcd.RaftEvent:
-		return e.Raft.Kind == raft.BecameLeader || e.Raft.Kind == raft.BecameFollower || e.Raft.Kind == raft.SteppedDown
+		kind := e.Raft.Kind
+		return kind == raft.BecameLeader || kind == raft.BecameFollower || kind == raft.SteppedDown ||
+			kind == raft.BecameCandidate
 	}
 	return false
 }

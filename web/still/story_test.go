@@ -58,7 +58,7 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			inOrder:  []string{"blocked messages from n1 to c1", "! image=v3 is saved, although the client timed out"}},
 		"a write without a quorum": {
 			commands: "crash n2\ncrash n3\nput image v3 --endpoint n1\nrun 8s",
-			inOrder: []string{"only 1 of its 3 members is running", "stopped for 8", "! image=v3 is still undecided",
+			inOrder: []string{"only 1 of its 3 members is running", "stopped for at least 8", "! image=v3 is still undecided",
 				"Restart n2 and n3."}},
 		"a restore": {
 			commands: "snapshot save backup.db\nrun 1s\nput replicas 5\nrun 1s\n" + restore + "run 5s",

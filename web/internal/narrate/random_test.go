@@ -47,7 +47,8 @@ var (
 	}{
 		{actions: requests},
 		{config: "preset=etcd", actions: []string{"disk MEMBER full", "disk all slow 1000", "latency all 400ms",
-			"latency all default", "drift MEMBER +30%", "move-leader MEMBER --endpoint LEADER", "defrag --endpoint MEMBER"}},
+			"latency all default", "drift MEMBER +30%\nwait\ndrift MEMBER 0%", "move-leader MEMBER --endpoint LEADER",
+			"defrag --endpoint MEMBER"}},
 		{config: "quota=128KiB", setup: "load 40/s --val-size 3000 --key-space-size 8 --client c2\nwait\nwait\nload off",
 			actions: []string{"del /load/ --prefix", "compaction REVISION --physical", "defrag --cluster", "alarm disarm",
 				"put KEY --size 40000", "defrag --endpoint MEMBER"}},

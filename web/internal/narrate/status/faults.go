@@ -16,7 +16,7 @@ import (
 // repair would follow a headline that says all is well.
 func (s *Status) sideEffect() say.Sentence {
 	return s.stopping().Or(s.ruleOff()).Or(s.hindrance()).Or(s.diverged()).Or(s.server()).Or(s.disk()).
-		Or(s.client()).Or(s.link()).Or(s.reconnecting())
+		Or(s.client()).Or(s.serverLink()).Or(s.link()).Or(s.reconnecting())
 }
 
 // hindrance says what can make an election take long, or fail again and again.
@@ -32,6 +32,10 @@ func (s *Status) hindrance() say.Sentence {
 		}
 	}
 	for _, h := range voters.All() {
+		if s.member(h).Disk().Stalled && Lapsed(s.w, rule.PersistBeforeReply) == rule.None {
+			return say.That(claim.Has(h, claim.DiskStalled),
+				"The disk of %v has stalled, and a member has to save its vote before it sends it.", h)
+		}
 		if s.member(h).Disk().Slow > 1 {
 			return say.That(claim.AtLeast(h, claim.DiskFactor, 2),
 				"The disk of %v is slow, and a member has to save its vote before it sends it.", h)
@@ -74,12 +78,19 @@ func (s *Status) stopping() say.Sentence {
 }
 
 func (s *Status) ruleOff() say.Sentence {
+	var off claim.All
+	var names []string
 	for _, id := range rule.Switchable() {
 		if s.w.Off().Has(id) {
-			return say.That(claim.Off{Rule: id}, "The rule %v is switched off, so this is not how etcd behaves.", id)
+			off = append(off, claim.Off{Rule: id})
+			names = append(names, id.String())
 		}
 	}
-	return say.Sentence{}
+	if off == nil {
+		return say.Sentence{}
+	}
+	return say.Plural(off, len(names), "The rule %v is switched off, so this is not how etcd behaves.",
+		"The rules %v are switched off, so this is not how etcd behaves.", say.List(names))
 }
 
 // servers returns the API servers that are down, and those that are paused.
@@ -136,6 +147,20 @@ func (s *Status) client() say.Sentence {
 		}
 		if !slices.ContainsFunc(members, func(m sim.Host) bool { return s.isLinked(c.Host, m) }) {
 			return say.That(claim.Is(c.Host, claim.MembersReached, 0), "Client %v cannot reach any member.", c.Host)
+		}
+	}
+	return say.Sentence{}
+}
+
+// serverLink is for an API server that is cut off from a member that it uses.
+func (s *Status) serverLink() say.Sentence {
+	for _, c := range s.w.Callers()[len(s.w.Clients()):] {
+		for _, endpoint := range s.w.Console().Endpoints(c.Host) {
+			h := endpoint.Host
+			if h.IsMember() && s.member(h).Up() && !s.isLinked(c.Host, h) {
+				return say.That(claim.Severed(c.Host, h), "The API server %v is cut off from %v, so its requests to that "+
+					"member hang.", c.Host, h)
+			}
 		}
 	}
 	return say.Sentence{}

@@ -40,10 +40,11 @@ func (s *Status) WritesLine() say.Line {
 		return say.That(s.leads(), "%v is the leader for now, but the cluster has not settled yet.", s.Leader).
 			Warn()
 	case Slow:
-		return s.slowLine()
+		return s.slowLine().With(s.cutOff())
 	case FullDisk:
 		return say.Plural(s.each(claim.DiskFull), s.Culprits.Len(), "%v has a full disk, so it will crash when it writes.",
-			"%v have full disks, so they will crash when they write.", s.Culprits).Warn()
+			"%v have full disks, so they will crash when they write.", s.Culprits).Warn().With(s.lastStraw()).
+			With(s.cutOff())
 	case Diverged:
 		return s.divergedLine()
 	case NearQuota:
@@ -133,6 +134,28 @@ func (s *Status) minority() say.Hosts {
 	})
 }
 
+// lastStraw points out that the culprits are all that keeps the quorum.
+func (s *Status) lastStraw() say.Sentence {
+	if s.Running == s.Voters || s.Running-s.Culprits.Len() >= s.Quorum {
+		return say.Sentence{}
+	}
+	running := claim.All{s.Sized(), claim.Is(s.Authority(), claim.RunningVoters, s.Running),
+		claim.AtMost(s.Authority(), claim.RunningVoters, s.Quorum+s.Culprits.Len()-1)}
+	return say.That(running, "Only %d of the %d members are running, so that will stop all writes.", s.Running, s.Voters)
+}
+
+// cutOff is for a condition whose own words would hide a partition.
+func (s *Status) cutOff() say.Sentence {
+	minority := s.minority()
+	if minority == 0 {
+		return say.Sentence{}
+	}
+	apart := claim.Each(minority.All(),
+		func(h sim.Host) claim.Claim { return claim.AtMost(h, claim.Connected, s.Quorum-1) })
+	return say.Plural(apart, minority.Len(), "%v is cut off from the majority, so writes sent to it hang.",
+		"%v are cut off from the majority, so writes sent to them hang.", minority)
+}
+
 func (s *Status) slowLine() say.Line {
 	if s.Culprits == 0 {
 		return say.That(claim.All{s.leads(), claim.SlowLink{Of: s.Leader}},
@@ -204,7 +227,8 @@ func (s *Status) takeover() say.Sentence {
 	if healthy.Len() < s.Quorum || hasOtherFaults {
 		return say.Sentence{}
 	}
-	return say.That(claim.Replaceable{Leader: s.Leader}, "Once a write has blocked it, the others elect a new leader.")
+	return say.That(claim.Replaceable{Leader: s.Leader},
+		"Once a write is stuck on that disk, the heartbeats stop, and the others elect a new leader.")
 }
 
 func (s *Status) noQuorumLine() say.Line {
@@ -240,6 +264,10 @@ func (s *Status) leaderlessLine() say.Line {
 		if s.Voters == 1 {
 			return say.That(claim.All{none, s.Sized()}, "There is no leader yet. The only member will elect itself.").Plain()
 		}
+		if candidates := s.among(s.hostsOf(s.voters()), isCampaigning); candidates != 0 {
+			stands := claim.All{none, claim.Not{Claim: claim.Is(candidates.All()[0], claim.Role, raft.Follower)}}
+			return say.That(stands, "There is no leader yet, but an election is under way.").Plain().With(s.votesNeeded())
+		}
 		return say.That(none, "There is no leader yet. The first member to time out will start an election.").Plain().
 			With(say.That(none, "Election timeouts are randomized, so two members rarely start at the same time."))
 	}
@@ -247,8 +275,13 @@ func (s *Status) leaderlessLine() say.Line {
 	if s.Voters == 1 {
 		return line
 	}
-	return line.
-		With(s.CountingVoters(say.That(s.Sized(), "A candidate needs votes from %d of the %d members.", s.Quorum, s.Voters)))
+	return line.With(s.votesNeeded())
+}
+
+func isCampaigning(m *etcd.Member) bool { return runs(m) && m.Node().Role() != raft.Follower }
+
+func (s *Status) votesNeeded() say.Sentence {
+	return s.CountingVoters(say.That(s.Sized(), "A candidate needs votes from %d of the %d members.", s.Quorum, s.Voters))
 }
 
 // StepsDown says what will end the leadership of a running member that cannot reach a quorum.

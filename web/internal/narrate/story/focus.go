@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 
+	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/script"
@@ -58,7 +59,8 @@ type election struct {
 
 // followed is a request or a log entry.
 type followed struct {
-	id uint64 // the request's ID, or the entry's index
+	id uint64            // the request's ID, or the entry's index
+	op *client.Operation // as it was sent; nil for an entry of no followed request
 	// folded is set if the subject is what the request does, as for a compaction. Its replication then takes one line.
 	folded bool
 }

@@ -4,17 +4,15 @@ import "slices"
 
 // Superseded marks the beats of a chapter that a list can leave out, because they belong to an election that has failed
 // and has been followed by another. A member without a quorum tries again for as long as the run lasts. The first
-// attempt stays, since it shows what goes wrong, unless nobody has answered it.
+// attempt stays, since it shows when the trouble began and what goes wrong.
 //
 // Only the beats up to the current one count, so that each is listed while it happens.
 func Superseded(chapter []Beat, current int) []bool {
 	superseded := make([]bool, len(chapter))
 	var rounds []int // where each attempt since the last result begins
 	closeRounds := func() {
-		for k := 0; k+1 < len(rounds); k++ {
-			from, to := rounds[k], rounds[k+1]
-			isUnanswered := to == from+1 && chapter[from].subjects() == chapter[to].subjects()
-			for i := from; i < to && (k > 0 || isUnanswered); i++ {
+		if len(rounds) > 2 {
+			for i := rounds[1]; i < rounds[len(rounds)-1]; i++ {
 				superseded[i] = i != current && chapter[i].isPartOfRound()
 			}
 		}

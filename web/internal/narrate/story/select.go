@@ -151,6 +151,8 @@ func (s *Story) readUndelivered(r *journal.Record) {
 			start, is := c.Command.(script.Restart)
 			return is && string(start.Member) == p.To.String()
 		})
+	case m.Type == raft.MsgTimeoutNow:
+		matters = true
 	case m.Type == raft.MsgAppResp && isCut:
 		f.lagging |= p.From.Bit()
 		matters = s.inDetail()
@@ -180,6 +182,9 @@ func (s *Story) readClient(r *journal.Record) {
 		s.readWatchEvents(r)
 	case client.WatchBroken, client.WatchEnded, client.Queued, client.Held, client.Released, client.SessionLost:
 		isInternal := r.Client.Watch.ID < 0 || r.Where.IsServer() // a lock's own watch, or a watch cache's
+		if r.Where.IsServer() && r.Client.Watch.Err == api.ErrNoLeader {
+			isInternal = false // The caches stop following etcd.
+		}
 		if !isInternal && (r.Client.Kind != client.WatchBroken || !f.loaded) {
 			s.tell(r, topic{kind: notified, other: r.Where, variant: uint8(r.Client.Kind)}, r.Where, 0)
 		}
@@ -207,7 +212,8 @@ func (s *Story) readRequest(r *journal.Record) {
 	f.asked++
 	f.unlogged = s.detailed && op.Request.Changes()
 	f.reading = !op.Request.Changes()
-	f.requests = remember(f.requests, followed{id: op.Request.ID, folded: !s.detailed && isFolded(op.Request.Call)})
+	f.requests = remember(f.requests,
+		followed{id: op.Request.ID, op: op, folded: !s.detailed && isFolded(op.Request.Call)})
 	s.tell(r, topic{kind: requested}, r.Where, op.Request.ID)
 }
 

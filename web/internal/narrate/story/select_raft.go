@@ -139,7 +139,11 @@ func (s *Story) readReplication(r *journal.Record) {
 		if e.Rule == rule.LeaderAppendsNoop || request == nil && !s.inDetail() {
 			return
 		}
-		entry := followed{id: uint64(e.Last), folded: request != nil && request.folded}
+		var entry followed
+		if request != nil {
+			entry = *request
+		}
+		entry.id = uint64(e.Last)
 		f.entries = remember(f.entries, entry)
 		f.unlogged = false
 		if !entry.folded {
@@ -183,6 +187,7 @@ func (s *Story) readCommit(r *journal.Record) {
 	t := topic{kind: committed}
 	if entry != nil && entry.folded && !e.FirstOfTerm {
 		t.kind = replicated
+		f.turn.request = entry
 	}
 	f.entries = slices.DeleteFunc(slices.Clone(f.entries), func(x followed) bool { return x.id <= uint64(e.Last) })
 	s.tell(r, t, r.Where, r.Seq)

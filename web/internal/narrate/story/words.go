@@ -123,6 +123,8 @@ func (b *Beat) unreachedLine() say.Line {
 		return say.That(lost, "The forwarded request does not reach %v", names).Bad()
 	case raft.MsgVote:
 		return say.That(lost, "%v misses %v's request for votes", names, p.Packet.From).Bad()
+	case raft.MsgTimeoutNow:
+		return say.That(lost, "%v's request to take over does not reach %v", p.Packet.From, names).Bad()
 	case raft.MsgAppResp:
 		return say.That(lost, "%v's reply does not reach %v", p.Packet.From, names).Bad()
 	}

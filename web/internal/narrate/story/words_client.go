@@ -156,6 +156,12 @@ func (b *Beat) watchLine() say.Line {
 		return say.That(happened, "%v's watch is disconnected", p.Where).Plain().
 			With(say.That(happened, "The client tries to resume where it left off."))
 	}
+	if p.Where.IsServer() {
+		canceled := p.recorded(client.WatchEnded)
+		canceled.Text = api.ErrNoLeader
+		return say.That(canceled, "etcd cancels a watch of the API server %v", p.Where).Bad().
+			With(say.That(canceled, "Its member has no leader, so the watch cache has to list the objects again."))
+	}
 	return say.That(happened, "%v's watch ends", p.Where).Plain().With(say.Quote(happened, p.Client.Text))
 }
 

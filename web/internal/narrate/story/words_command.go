@@ -43,6 +43,8 @@ func commandLine(w *world.World, p *part) say.Line {
 	switch c := p.Command.(type) {
 	case script.Split, script.Heal, script.Cut:
 		return networkLine(p, gave)
+	case script.Drift:
+		return driftLine(gave, c)
 	case script.Disk:
 		return diskLine(w, p, c)
 	case script.Restart:
@@ -138,6 +140,15 @@ func diskLine(w *world.World, p *part, c script.Disk) say.Line {
 			With(say.That(stalled, "Writes to a stalled disk hang until you restore it."))
 	}
 	return say.That(is(claim.DiskFull, 1), "%s is full", name).Bad()
+}
+
+func driftLine(gave claim.Gave, c script.Drift) say.Line {
+	h := hostOf(c.Member)
+	gave.Hosts, gave.Numbers = h.Bit(), []int64{int64(c.Percent)}
+	if c.Percent == 0 {
+		return say.That(gave, "%v's clock is back to its normal speed", h).Plain()
+	}
+	return say.That(gave, "%v's clock drifts by %+d%%", h, c.Percent).Plain()
 }
 
 // consequence says what a command leads to, if that does not go without saying.

@@ -170,6 +170,10 @@ func (b *Beat) voteLine() say.Line {
 	}
 	clauses = append(clauses, refuse)
 	line := say.Clauses(clauses).Plain()
+	if p := refusals.first(); !e.Pre && e.Term == p.focus.election.term { // The winner's first entry changes the logs.
+		won := claim.Not{Claim: claim.NoWinner{First: e.Term, Last: e.Term}}
+		return line.With(say.That(p.after(won), "The election for term %d is already decided.", e.Term))
+	}
 	for _, alike := range refusals.byRaft(func(e *raft.Event) uint64 { return uint64(e.Why) }) {
 		line = line.With(alike.whyRefuse())
 	}

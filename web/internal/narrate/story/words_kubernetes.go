@@ -85,10 +85,17 @@ func kubeWriteLine(p *part, response *kubeapi.Response) say.Line {
 	case x.Sub == "status":
 		return say.That(done, "%s updates a pod's status", who).Plain()
 	case x.Verb == kubeapi.Create:
-		return say.That(done, "%s creates a %s", who, kind).Plain()
+		return say.That(done, "%s creates a %s", who, kind).Plain().With(onlyFirst(done, x))
 	case x.Verb == kubeapi.Delete:
-		return say.That(done, "%s deletes a %s", who, kind).Plain()
+		return say.That(done, "%s deletes a %s", who, kind).Plain().With(onlyFirst(done, x))
 	default:
 		return say.That(done, "%s updates the %s", who, kind).Plain()
 	}
+}
+
+func onlyFirst(done claim.Claim, x *kubeapi.Request) say.Sentence {
+	if x.Resource != kubeapi.Pods {
+		return say.Sentence{}
+	}
+	return say.That(done, "If there are more, only the first is listed.")
 }

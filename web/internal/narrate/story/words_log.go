@@ -6,6 +6,8 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 func (p *part) entries() say.Entries {
@@ -73,7 +75,8 @@ func withheldLine(p *part) say.Line {
 		claim.AtMost(p.Where, claim.Commit, index-1))
 	isOld := p.after(claim.AtMost(p.Where, claim.EntryTerm, e.Term-1).For(int64(index)))
 	return say.That(onQuorum, "A quorum has entry %d, but %v does not commit it yet", index, p.Where).Plain().
-		With(say.That(isOld, "A leader counts copies only for entries of its own term."))
+		With(say.That(isOld, "An entry from an earlier term can still be overwritten. It is committed only along "+
+			"with one of the leader's own."))
 }
 
 func (b *Beat) commitLine(w *world.World) say.Line {
@@ -82,14 +85,18 @@ func (b *Beat) commitLine(w *world.World) say.Line {
 	commits := claim.All{p.ofEntries(), p.leaves(claim.AtLeast(p.Where, claim.Commit, e.Last))}
 	onQuorum := claim.All{commits, p.leaves(claim.Has(p.Where, claim.QuorumHas).For(int64(e.Last)))}
 	if b.topic.kind == replicated {
-		return say.That(onQuorum, "A quorum of members stores the request").Good()
+		op := p.focus.turn.request.op
+		asked := p.after(claim.Asked{Request: op.Request.ID, Client: op.Request.Client})
+		return say.That(onQuorum, "A quorum of members stores the request").Good().
+			With(say.Quote(asked, tr.Clip(readings.Asked(op), maxQuote)))
 	}
 
 	line := say.That(commits, "%v commits %v", p.Where, p.entries()).Good()
 	switch {
 	case e.LogTerm < e.Term && e.Index < e.Last:
 		isOlder := p.before(claim.AtMost(p.Where, claim.EntryTerm, e.Term-1).For(int64(e.Index)))
-		return line.With(say.That(claim.All{commits, isOlder}, "Older entries are committed along with %d.", e.Last))
+		return line.With(say.That(claim.All{commits, isOlder},
+			"Entry %d is the new leader's own. It covers all earlier ones, which may have been committed before.", e.Last))
 	case e.FirstOfTerm && e.LogTerm == e.Term:
 		isOwn := p.leaves(claim.Is(p.Where, claim.EntryTerm, e.Term).For(int64(e.Index)))
 		return line.With(say.That(isOwn, "A new leader starts by committing an empty entry."))

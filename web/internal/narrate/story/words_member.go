@@ -61,23 +61,35 @@ func (b *Beat) crashLine(down claim.Claim) say.Line {
 	}
 
 	line := say.Plural(down, names.Len(), "%v crashes", "%v crash", names).Bad()
-	switch leader := b.first().Leader; {
-	case e.Text != "" && !b.wasCommanded():
+	if e.Text != "" && !b.wasCommanded() {
 		return line.With(p.ownText())
-	case e.Count > 0:
-		return line.With(say.Plural(p.recorded(etcd.Crashed, int64(e.Count)), e.Count,
-			"%v loses %d entry that was not on its disk yet.", "%v loses %d entries that were not on its disk yet.",
-			p.Where, e.Count))
-	case names.Has(leader) && p.focus.unlogged:
-		request := p.focus.requests[len(p.focus.requests)-1].id
-		return line.With(say.That(b.first().before(claim.Lacks(leader, claim.Logs).For(int64(request))),
-			"The write had not reached the log of %v, the leader.", leader))
-	case names == say.Hosts(0).With(leader):
-		return line.With(say.That(p.before(claim.Has(leader, claim.Leads)), "It was the leader."))
-	case names.Has(leader):
-		return line.With(say.That(b.first().before(claim.Has(leader, claim.Leads)), "%v was the leader.", leader))
+	}
+	line = line.With(b.crashedLeader())
+	for i := range b.parts {
+		p, lost := &b.parts[i], b.parts[i].Member.Count
+		if lost > 0 {
+			line = line.With(say.Plural(p.recorded(etcd.Crashed, int64(lost)), lost,
+				"%v loses %d entry that was not on its disk yet.", "%v loses %d entries that were not on its disk yet.",
+				p.Where, lost))
+		}
 	}
 	return line
+}
+
+func (b *Beat) crashedLeader() say.Sentence {
+	first, names := b.first(), b.subjects()
+	leader, focus := first.Leader, &b.last().focus
+	switch {
+	case !names.Has(leader):
+		return say.Sentence{}
+	case focus.unlogged:
+		request := focus.requests[len(focus.requests)-1].id
+		return say.That(first.before(claim.Lacks(leader, claim.Logs).For(int64(request))),
+			"The write had not reached the log of %v, the leader.", leader)
+	case names.Len() == 1:
+		return say.That(first.before(claim.Has(leader, claim.Leads)), "It was the leader.")
+	}
+	return say.That(first.before(claim.Has(leader, claim.Leads)), "%v was the leader.", leader)
 }
 
 // wasCommanded reports whether the beat happened in the turn of one of the user's commands.

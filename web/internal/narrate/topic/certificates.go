@@ -99,3 +99,9 @@ func (r *Rejection) reason() say.Sentence {
 	}
 	return say.That(has(claim.FlawNotAllowed), "%s does not allow the name in %s's certificate", checker, owner)
 }
+
+// Mended is for a connection that has failed its checks, and would pass them now. The caller is from, or its program.
+func Mended(caller string, from, to sim.Host) say.Sentence {
+	passes := claim.Not{Claim: claim.WouldReject{From: from, To: to}}
+	return say.That(passes, "%s failed to connect to %s, but would succeed now.", caller, to)
+}

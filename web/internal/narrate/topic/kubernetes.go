@@ -74,14 +74,11 @@ func (s Stranded) fault(h sim.Host, q *Quorum) say.Sentence {
 	case s.Paused.Has(h):
 		return say.That(claim.Has(h, claim.Paused), "%v is paused.", h)
 	case s.Unreachable.Has(h):
-		return say.That(severed(s.Server, h), "%v cannot reach %v.", s.Server, h)
+		return say.That(claim.Severed(s.Server, h), "%v cannot reach %v.", s.Server, h)
 	}
-	apart := claim.Any{claim.AtMost(h, claim.Connected, q.Needed-1), claim.Has(h, claim.Outside), severed(h, q.Leader)}
+	apart := claim.Any{claim.AtMost(h, claim.Connected, q.Needed-1), claim.Has(h, claim.Outside),
+		claim.Severed(h, q.Leader)}
 	return say.That(apart, "%v is cut off from the quorum.", h)
-}
-
-func severed(a, b sim.Host) claim.Claim {
-	return claim.Any{claim.Lacks(a, claim.Reaches).For(int64(b)), claim.Lacks(b, claim.Reaches).For(int64(a))}
 }
 
 // KubectlError quotes the first line of what a failed kubectl command printed. It may still have changed something.

@@ -181,3 +181,9 @@ func slowDisk(member sim.Host) claim.Claim {
 	return claim.Any{claim.AtLeast(member, claim.DiskFactor, 2), claim.Has(member, claim.DiskStalled),
 		claim.AtLeast(member, claim.LongestFsync, recommendedFsync)}
 }
+
+// Doomed is for the last entries of a member's log, which conflict with committed ones.
+func Doomed(member sim.Host, entries int) say.Sentence {
+	return say.Plural(claim.Conflicting{Member: member, Entries: entries}, entries,
+		"%d unconfirmed entry will be discarded.", "%d unconfirmed entries will be discarded.", entries)
+}

@@ -94,7 +94,7 @@ func (q *Quorum) LostQuorum(label string) Obstacle { return Obstacle{label, q.is
 func NoLeader(label string) Obstacle { return Obstacle{label, claim.Is(0, claim.Leader, 0)} }
 
 // CutLink is the obstacle of two hosts that cannot exchange messages.
-func CutLink(label string, a, b sim.Host) Obstacle { return Obstacle{label, severed(a, b)} }
+func CutLink(label string, a, b sim.Host) Obstacle { return Obstacle{label, claim.Severed(a, b)} }
 
 // FaultyComponent is the obstacle of a controller that is missing, paused, slow or cut off.
 func FaultyComponent(label string, kind actors.Kind) Obstacle {

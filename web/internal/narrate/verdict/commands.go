@@ -21,18 +21,20 @@ import (
 
 // programs says how kubectl or a restore has ended. Neither sends a request of its own to etcd.
 func (j *judge) programs() (findings []Finding) {
-	const reach = 16 // A watch can print without end.
+	const reach = 16   // A watch can print without end.
+	const maxExits = 3 // Commands that hang can all end after one repair.
 	printed := j.w.Console().Printed()
 	for i := printed.Len() - 1; i >= max(printed.First(), printed.Len()-reach); i-- {
 		p := printed.Ref(i)
 		if p.At < max(j.experiment.Acted, j.since) {
 			break
 		}
-		if line := exitLine(p); !line.IsZero() {
-			return []Finding{{Line: line, isRequest: true, isLatest: true}}
+		line := exitLine(p)
+		if !line.IsZero() && len(findings) < maxExits {
+			findings = append(findings, Finding{Line: line, isRequest: true, isLatest: true})
 		}
 	}
-	return nil
+	return findings
 }
 
 func exitLine(p *console.Printed) say.Line {

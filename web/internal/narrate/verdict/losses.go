@@ -155,5 +155,9 @@ func (j *judge) endedLine(x *observer.Incident) say.Line {
 	if etcd.WasRemoved(x.Err) {
 		return say.That(ended, "%v has shut down, because it is no longer a member", x.Host).Plain()
 	}
+	if etcd.WasBootstrapped(x.Err) {
+		return say.That(ended, "%v cannot start, because its data is gone but the cluster remembers it", x.Host).Bad().
+			With(say.Quote(ended, x.Err))
+	}
 	return say.That(ended, "%v has exited by itself", x.Host).Bad().With(say.Quote(ended, tr.Clip(x.Err, maxLength)))
 }

@@ -92,7 +92,7 @@ func (j *judge) soFar() say.Sentence {
 	}
 	outage := outages[0]
 	outage.Lasted -= outage.Lasted % sim.Second
-	return say.That(outage, "Writes have been stopped for %v.", say.Span(outage.Lasted))
+	return say.That(outage, "Writes have been stopped for at least %v.", say.Span(outage.Lasted))
 }
 
 func (j *judge) nothingLost() say.Sentence {

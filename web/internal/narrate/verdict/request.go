@@ -33,7 +33,7 @@ func (j *judge) requests() (findings []Finding) {
 		}
 
 		answered = append(answered, op.Purpose.Task)
-		if line := j.resultLine(op); !line.IsZero() {
+		if line := j.resultLine(r); !line.IsZero() {
 			findings = append(findings, j.finding(line, r))
 		}
 	}
@@ -44,7 +44,8 @@ func (j *judge) finding(line say.Line, r *observer.Request) Finding {
 	return Finding{Line: line, Record: r.Record, isRequest: true, isLatest: r.Operation.Call >= j.experiment.Acted}
 }
 
-func (j *judge) resultLine(op *client.Operation) say.Line {
+func (j *judge) resultLine(r *observer.Request) say.Line {
+	op := &r.Operation
 	name, asked := story.Subject(op)
 	ended := claim.All{asked, story.Answered(op)}
 	switch {
@@ -55,9 +56,18 @@ func (j *judge) resultLine(op *client.Operation) say.Line {
 	case op.Outcome == client.Waiting:
 		return say.That(ended, "%s is still waiting for an answer", name).Warn().With(j.holdUp(op))
 	case op.Reported() == client.Indeterminate && !op.Request.Reads():
-		return say.That(ended, "%s got no answer", name).Warn().With(say.That(ended, "It may still have taken effect."))
+		return say.That(ended, "%s got no answer", name).Warn().With(unanswered(r))
 	}
 	return say.That(ended, "%s failed", name).Bad().With(story.Failure(op)).With(story.Meaning(op))
+}
+
+// unanswered says what is known about a request that changes no key. Only some of those go through the log.
+func unanswered(r *observer.Request) say.Sentence {
+	op := &r.Operation
+	if r.Applied && r.Refusal == "" {
+		return say.That(claim.Not{Claim: claim.Unapplied{Request: op.Request.ID}}, "etcd has applied it all the same.")
+	}
+	return say.That(story.Answered(op), "%v cannot tell whether it took effect.", op.Request.Client)
 }
 
 func (j *judge) successLine(op *client.Operation) say.Line {
@@ -95,23 +105,20 @@ func (j *judge) holdUp(op *client.Operation) say.Sentence {
 	by, to := op.Request.Client, op.Endpoint
 	sent := claim.RoutedTo{Request: op.Request.ID, Member: to}
 	if to == 0 {
-		return say.That(claim.All{sent, story.Answered(op)}, "%v cannot connect to a member.", by)
-	}
-	unlinked := func(a, b sim.Host) claim.Claim {
-		return claim.Any{claim.Lacks(a, claim.Reaches).For(int64(b)), claim.Lacks(b, claim.Reaches).For(int64(a))}
+		return say.That(claim.All{sent, story.Answered(op)}, "%v has no connection to a member yet.", by)
 	}
 	isUnlinked := func(a, b sim.Host) bool { return readings.Blocked(j.w, a, b) || readings.Blocked(j.w, b, a) }
 
 	switch m, leader := j.w.Members()[to.Number()-1], j.now.Leader; {
 	case !m.Up():
 	case isUnlinked(by, to):
-		return say.That(claim.All{sent, unlinked(by, to)}, "The link between %v and %v is cut.", by, to)
+		return say.That(claim.All{sent, claim.Severed(by, to)}, "The link between %v and %v is cut.", by, to)
 	case m.Paused():
 		return say.That(claim.All{sent, claim.Has(to, claim.Paused)}, "It was sent to %v, which is paused.", to)
 	case m.Disk().Stalled:
 		return say.That(claim.All{sent, claim.Has(to, claim.DiskStalled)}, "It was sent to %v, whose disk has stalled.", to)
 	case leader != 0 && leader != to && isUnlinked(to, leader):
-		return say.That(claim.All{sent, claim.Is(0, claim.Leader, leader), unlinked(to, leader)},
+		return say.That(claim.All{sent, claim.Is(0, claim.Leader, leader), claim.Severed(to, leader)},
 			"It was sent to %v, which is cut off from the leader.", to)
 	}
 	return say.Sentence{}

@@ -183,7 +183,7 @@ func rejectedLine(x write, name string, noEffect claim.Claim) say.Line {
 	op := &x.Operation
 	if op.Endpoint == 0 {
 		return say.That(noEffect, "%s was never sent", name).Bad().
-			With(say.That(story.Answered(op), "%v could not connect to a member.", op.Request.Client))
+			With(say.That(story.Answered(op), "%v gave up before it had a connection to a member.", op.Request.Client))
 	}
 	line := say.That(noEffect, "%s was rejected", name).Bad()
 	if op.Outcome != client.Failed {
@@ -214,6 +214,8 @@ func (j *judge) undecidedLine(x write, name string, asked claim.Claim) say.Line 
 	held := claim.All{open, claim.InLogs{Request: id, Members: sim.Set(x.holders)}}
 	switch {
 	case x.Repeated:
+	case x.holders == 0 && x.Operation.Outcome != client.Waiting && status.IsSound(j.w):
+		line = line.With(say.That(held, "It is in no member's log, but is held up on its way and can still arrive."))
 	case x.holders == 0:
 		line = line.With(say.That(held, "It is in no member's log."))
 	default:

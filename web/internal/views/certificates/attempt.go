@@ -106,7 +106,7 @@ func (a attempt) sentence() string {
 	case AtRisk, Failed:
 		return a.rejection.Line().Text.String()
 	case Mended:
-		return tr.T("%s failed to connect to %s, but would succeed now.", from, to)
+		return topic.Mended(from, a.From, a.To).String()
 	default:
 		return tr.T("%s is not connected to %s. This was its last handshake.", from, to)
 	}

@@ -285,12 +285,11 @@ func (m *Model) drawRow(c *picture.Canvas, g *grid, i int, box scene.Rect) {
 // DrawBehind says where a log ends that has no entry in sight.
 func (r *Row) DrawBehind(c *picture.Canvas, x, y, width float64) {
 	ends, style := "← "+tr.T("Its log ends at entry %d.", r.Last), picture.Note.Haloed()
-	if r.Doomed == 0 {
+	if r.Doomed == 0 || r.doom.IsZero() {
 		c.WriteFirst(x, y, width, style, ends, style.Fit("← "+tr.T("ends at entry %d", r.Last), width))
 		return
 	}
-	doomed := "← " + tr.N(r.Doomed, "%d unconfirmed entry will be discarded.",
-		"%d unconfirmed entries will be discarded.", r.Doomed)
+	doomed := "← " + r.doom.String()
 	c.WriteFirst(x, y, width, style.In(picture.Bad), doomed, style.Fit("← "+tr.T("%d unconfirmed", r.Doomed), width))
 }
 

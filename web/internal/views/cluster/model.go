@@ -12,6 +12,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
@@ -62,6 +63,8 @@ type Row struct {
 	Cells     []Cell
 	Applied   readings.Label // the last change to its keys
 	Revision  int64          // 0: the member is down
+
+	doom say.Sentence // about the Doomed entries, unless a broken guarantee has doomed committed ones
 }
 
 // Cell is one entry of one member.
@@ -136,6 +139,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 		row.Last, row.Doomed = logEnd(w, member)
 		if now.Diverged() != 0 && w.Broken() == nil { // Both logs are committed, and neither will be discarded.
 			row.Doomed = 0
+		}
+		if row.Doomed > 0 && status.IsSound(w) {
+			row.doom = topic.Doomed(sim.Member(i+1), row.Doomed)
 		}
 		if from.Stale && row.Role == wire.RoleLeader {
 			row.Role = wire.RoleFollower

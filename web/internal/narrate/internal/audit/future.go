@@ -63,16 +63,6 @@ func init() {
 	register(func(m *moment, c claim.After) error {
 		return m.once(fmt.Sprintf("%#v", c), func() error { return m.comesTrue(c) })
 	})
-	register(func(m *moment, c claim.Throughout) error {
-		w := m.fork()
-		for range looks {
-			if err := m.auditor.momentOf(w).check(c.Claim); err != nil {
-				return fmt.Errorf("after %v: %w", w.Now()-m.Now(), err)
-			}
-			pass(w, c.For/looks)
-		}
-		return nil
-	})
 }
 
 // wasInterrupted reports whether an election has cost a compaction its answer, from a record on. A person would send it

@@ -136,6 +136,22 @@ func noWinner(m *moment, c claim.NoWinner) error {
 	return unless(won < c.First, "term %d was won", won)
 }
 
+func conflicting(m *moment, c claim.Conflicting) error {
+	member := m.Members()[c.Member.Number()-1]
+	index := lastIndex(member) + 1 - raft.Index(c.Entries)
+	if member.Up() && member.Node().Commit() >= index {
+		return fmt.Errorf("%v has committed entry %d", c.Member, index)
+	}
+	own, _ := entryAt(member, index)
+	for _, other := range m.Members() {
+		theirs, has := entryAt(other, index)
+		if has && other.Up() && other.Node().Commit() >= index && theirs.Term != own.Term {
+			return nil
+		}
+	}
+	return fmt.Errorf("nobody has committed another entry %d", index)
+}
+
 func isRaft(r *journal.Record, kind raft.EventKind) bool {
 	return r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == kind
 }
@@ -143,6 +159,7 @@ func isRaft(r *journal.Record, kind raft.EventKind) bool {
 func init() {
 	register(measure)
 	register(noWinner)
+	register(conflicting)
 	register(func(m *moment, c claim.AheadOf) error {
 		node := m.Members()[c.Member.Number()-1].Node()
 		isAhead := node.LastTerm() > c.LastTerm || node.LastTerm() == c.LastTerm && node.LastIndex() > c.LastIndex
@@ -273,7 +290,9 @@ func measureRaft() {
 	}
 	ofMachine[claim.Logs] = func(s subject) int64 { return bit(holders(s.w, uint64(s.at))&s.host.Bit() != 0) }
 	ofProcess[claim.SeesUpToDate] = func(s subject) int64 {
-		return bit(ofProcess[claim.Match](s) >= int64(s.Node().Commit()))
+		match := raft.Index(ofProcess[claim.Match](s))
+		term, _ := s.Node().TermAt(match)
+		return bit(match >= s.Node().Commit() && term == s.Node().Term())
 	}
 	ofProcess[claim.QuorumHas] = func(s subject) int64 {
 		return bit(2*ofProcess[claim.Confirmed](s) > int64(len(s.Conf().Voters)))
@@ -305,10 +324,7 @@ func measureStores() {
 
 func measureRun() {
 	ofRun[claim.Leader] = func(s subject) int64 { return int64(actingLeader(s.w)) }
-	ofRun[claim.Members] = func(s subject) int64 { return int64(len(s.w.Members())) }
 	ofRun[claim.Sides] = func(s subject) int64 { return int64(len(s.w.Network().Sides())) }
-	ofRun[claim.InFlight] = func(s subject) int64 { return int64(len(s.w.InFlight())) }
-	ofRun[claim.Now] = func(s subject) int64 { return int64(s.w.Now()) }
 	ofRun[claim.Running] = func(s subject) (n int64) {
 		for _, m := range s.w.Members() {
 			n += bit(m.Up())

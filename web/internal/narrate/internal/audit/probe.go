@@ -131,7 +131,15 @@ func hasWorkingLeader(w *world.World) bool {
 		return false
 	}
 	leader := w.Members()[h.Number()-1]
-	return !leader.Disk().Stalled && 2*working(subject{Member: leader, w: w, host: h}) > int64(len(leader.Conf().Voters))
+	voters := leader.Conf().Voters
+	listening := 0 // A member in a later term rejects whatever this leader sends.
+	for _, m := range w.Members() {
+		if m.Up() && slices.Contains(voters, m.ID()) && m.Node().Term() <= leader.Node().Term() {
+			listening++
+		}
+	}
+	hasDisks := !leader.Disk().Stalled && 2*working(subject{Member: leader, w: w, host: h}) > int64(len(voters))
+	return hasDisks && 2*listening > len(voters)
 }
 
 // stuck keeps sending writes for long enough to have several elections.

@@ -1,7 +1,7 @@
 // Package claim has the statements that can be checked on a run. They are only data: the narrator builds them, and
 // package audit evaluates them without any of the narrator's code.
 //
-// A claim is about the moment that is shown, unless Past, After or Throughout moves it to another.
+// A claim is about the moment that is shown, unless Past or After moves it to another.
 package claim
 
 import (
@@ -41,12 +41,6 @@ type After struct {
 	Do     []string
 	Within sim.Time
 	Claim  Claim
-}
-
-// Throughout holds if its claim stays true for some time, when nothing is done.
-type Throughout struct {
-	For   sim.Time
-	Claim Claim
 }
 
 // Always is for a sentence about etcd in general. It holds if the rules that it depends on have never been switched off
@@ -106,13 +100,12 @@ func Each(hosts []sim.Host, about func(sim.Host) Claim) (all All) {
 	return all
 }
 
-func (All) isClaim()        {}
-func (Any) isClaim()        {}
-func (Not) isClaim()        {}
-func (Past) isClaim()       {}
-func (PastAt) isClaim()     {}
-func (After) isClaim()      {}
-func (Throughout) isClaim() {}
-func (Always) isClaim()     {}
-func (Off) isClaim()        {}
-func (Measure) isClaim()    {}
+func (All) isClaim()     {}
+func (Any) isClaim()     {}
+func (Not) isClaim()     {}
+func (Past) isClaim()    {}
+func (PastAt) isClaim()  {}
+func (After) isClaim()   {}
+func (Always) isClaim()  {}
+func (Off) isClaim()     {}
+func (Measure) isClaim() {}

@@ -49,7 +49,7 @@ const (
 	EntryTerm     Quantity = "term of the entry at"     // 0 if it has none there
 	Match         Quantity = "match index of the host"  // as a leader knows it
 	Confirmed     Quantity = "voters with the entry at" // likewise
-	SeesUpToDate  Quantity = "knows that every committed entry is on the host"
+	SeesUpToDate  Quantity = "knows that every committed or inherited entry is on the host"
 	QuorumHas     Quantity = "a quorum has acknowledged the entry at"
 	Logs          Quantity = "has in its log the request"
 	Voters        Quantity = "voters" // in the membership that it knows, like the next three
@@ -77,14 +77,11 @@ const (
 const (
 	Leader        Quantity = "leader of the latest term, unless it is paused" // a sim.Host, or 0
 	Running       Quantity = "running members"
-	Members       Quantity = "members' machines"
 	BestConnected Quantity = "most voters that any one can exchange messages with"
 	Elections     Quantity = "elections won"
 	Violated      Quantity = "broken rule" // a rule.ID, or 0
 	Sides         Quantity = "sides of the partition"
 	BlockedLinks  Quantity = "blocked links"
-	InFlight      Quantity = "messages in flight"
-	Now           Quantity = "time"
 )
 
 // The quantities of any machine.
@@ -94,8 +91,19 @@ const (
 	MembersReached Quantity = "members that it can exchange messages with"
 )
 
+// Severed claims that the link between two machines is blocked in at least one direction.
+func Severed(a, b sim.Host) Claim {
+	return Any{Lacks(a, Reaches).For(int64(b)), Lacks(b, Reaches).For(int64(a))}
+}
+
 // Diverged holds if a member has committed an entry that another does not have.
 type Diverged struct{ Member, From sim.Host }
+
+// Conflicting holds if the first of some last entries of a member's log differs from one that has been committed.
+type Conflicting struct {
+	Member  sim.Host
+	Entries int
+}
 
 // Spare holds if the voters that are connected and have working disks outnumber the quorum by some members, which may
 // be negative. They are counted from the leader, or else from whichever member reaches the most.
@@ -110,6 +118,7 @@ type Shortfall struct {
 	Members   int
 }
 
-func (Diverged) isClaim()  {}
-func (Spare) isClaim()     {}
-func (Shortfall) isClaim() {}
+func (Conflicting) isClaim() {}
+func (Diverged) isClaim()    {}
+func (Spare) isClaim()       {}
+func (Shortfall) isClaim()   {}
