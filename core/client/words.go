@@ -78,7 +78,7 @@ func (e *Event) watchText() msg.Text {
 	case e.Kind == WatchBroken:
 		return msg.New("disconnected|from %v (%s) and will resume from revision %d", watch, e.Text, e.Watch.Next)
 	case e.Text != "":
-		return msg.New("closed|%v: %s", watch, e.Text)
+		return msg.New("lost|%v: %s", watch, e.Text)
 	}
 	return msg.New("closed|%v", watch)
 }

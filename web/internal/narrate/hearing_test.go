@@ -127,11 +127,14 @@ func (s *sitting) look(thorough bool) {
 
 func (s *sitting) evaluate(statement say.Statement, text string) {
 	w := s.play.Run.World()
-	s.heard[statement.Template]++
 	s.evaluated++
+	undecided := s.auditor.Inconclusive
 	err := audit.Covers(statement.Claim, statement.Args)
 	if err == nil {
 		err = s.auditor.Check(w.Turn(), w.Now(), statement.Claim)
+	}
+	if s.auditor.Inconclusive == undecided { // Or else a claim that can never be decided would pass.
+		s.heard[statement.Template]++
 	}
 	if strings.Contains(text, "%!") {
 		err = fmt.Errorf("its arguments do not fit %q", statement.Template)

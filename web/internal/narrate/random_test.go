@@ -66,6 +66,7 @@ var (
 		{config: "preset=raft LOGS", actions: []string{"timeout MEMBER", "put KEY VALUE"}},
 		{config: "preset=etcd", actions: []string{"snapshot save backup.db", "crash MEMBER\nwipe MEMBER",
 			"crash MEMBER\nwipe MEMBER\nrestart MEMBER",
+			"settle\ncrash FOLLOWER\nwipe FOLLOWER\nmember remove FOLLOWER\nsettle\nmember add FOLLOWER",
 			"snapshot save backup.db\nwait\nput KEY VALUE\nwait\nRECOVER", "corrupt MEMBER KEY broken"}},
 		{config: "members=3", setup: "controlplane start\nwait\nwait", actions: []string{
 			"kubectl create deployment web --image=nginx --replicas=2", "kubectl scale deployment web --replicas=3",

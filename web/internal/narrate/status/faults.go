@@ -16,7 +16,7 @@ import (
 // repair would follow a headline that says all is well.
 func (s *Status) sideEffect() say.Sentence {
 	return s.stopping().Or(s.ruleOff()).Or(s.hindrance()).Or(s.diverged()).Or(s.server()).Or(s.disk()).
-		Or(s.client()).Or(s.serverLink()).Or(s.link()).Or(s.reconnecting())
+		Or(s.client()).Or(s.serverLink()).Or(s.link())
 }
 
 // hindrance says what can make an election take long, or fail again and again.
@@ -49,23 +49,6 @@ func (s *Status) diverged() say.Sentence {
 		return say.Sentence{}
 	}
 	return s.Divergence()
-}
-
-// reconnecting explains why kubectl still hangs after etcd has been repaired.
-func (s *Status) reconnecting() say.Sentence {
-	const long = sim.Second
-	for _, c := range s.w.Callers() {
-		open := c.Open()
-		isSent := func(op client.Operation) bool { return op.Endpoint != 0 }
-		i := slices.IndexFunc(open, func(op client.Operation) bool { return op.Attempts == 0 && s.w.Now()-op.Call > long })
-		if s.CanWrite() && c.Host.IsServer() && i >= 0 && !slices.ContainsFunc(open, isSent) {
-			id := open[i].Request.ID
-			unsent := claim.All{claim.Asked{Request: id, Client: c.Host}, claim.RoutedTo{Request: id}}
-			return say.That(unsent, "The API server %v has yet to try etcd again. It waits longer after each failed "+
-				"attempt.", c.Host)
-		}
-	}
-	return say.Sentence{}
 }
 
 func (s *Status) stopping() say.Sentence {
@@ -150,6 +133,13 @@ func (s *Status) client() say.Sentence {
 		}
 	}
 	return say.Sentence{}
+}
+
+// CouldConnect reports whether an API server uses a member that is running, and that it can reach.
+func (s *Status) CouldConnect(server sim.Host) bool {
+	return slices.ContainsFunc(s.w.Console().Endpoints(server), func(e client.Endpoint) bool {
+		return e.Host.IsMember() && runs(s.member(e.Host)) && s.isLinked(server, e.Host)
+	})
 }
 
 // serverLink is for an API server that is cut off from a member that it uses.

@@ -156,5 +156,10 @@ func (s *Status) isOutside(h sim.Host) bool {
 	return len(members) > 0 && !slices.ContainsFunc(members, func(id raft.ID) bool { return say.HostOf(id) == h })
 }
 
+// WasReplaced reports whether a machine is in the cluster under another ID than the one that its data directory has.
+func (s *Status) WasReplaced(h sim.Host) bool {
+	return !s.isOutside(h) && !slices.Contains(s.membership(), s.member(h).ID())
+}
+
 // KnowsVoters reports whether the authority knows the membership. It does not if every member has been wiped.
 func (s *Status) KnowsVoters() bool { return len(s.authority.Conf().Voters) > 0 }

@@ -92,5 +92,5 @@ func (s *Status) Members() (all say.Sentence) {
 	return all
 }
 
-// HasNote reports whether Line has something to point out besides whether the cluster can write.
-func (s *Status) HasNote() bool { return !s.note().Or(s.sideEffect()).IsZero() }
+// Note returns what Line points out besides whether the cluster can write.
+func (s *Status) Note() say.Sentence { return s.note().Or(s.sideEffect()) }

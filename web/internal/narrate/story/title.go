@@ -66,6 +66,9 @@ func isAlike(a, b script.Command) bool {
 	case script.Crash:
 		b, is := b.(script.Crash)
 		return is && a.Clean == b.Clean
+	case script.Restart:
+		b, is := b.(script.Restart)
+		return is && a.Force == b.Force
 	case script.Disk:
 		b, is := b.(script.Disk)
 		return is && a.State == b.State
@@ -138,8 +141,11 @@ func (a action) onProcess(gave claim.Claim, hosts say.Hosts) say.Sentence {
 			return say.That(led, "crashed the leader")
 		}
 		return say.That(gave, "crashed %v", hosts)
-	case script.Restart: // It may never have run, so this is not "restarted".
-		return say.That(gave, "started %v", hosts)
+	case script.Restart:
+		if c.Force {
+			return say.That(gave, "started %v with --force-new-cluster, which drops every other member", hosts)
+		}
+		return say.That(gave, "started %v", hosts) // It may never have run, so this is not "restarted".
 	case script.Pause:
 		return say.That(gave, "paused %v", hosts)
 	case script.Resume:

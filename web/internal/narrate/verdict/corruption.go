@@ -32,7 +32,7 @@ func (j *judge) corruption() (findings []Finding) {
 			claim.Is(h, claim.AlarmCount, 0)}
 		line := say.That(unnoticed, "The database of %v was corrupted, and no alarm is on", h).Warn().
 			With(say.That(unnoticed, "Reads that it serves can be wrong. By default, etcd does not compare its members' "+
-				"data, but etcdctl endpoint hashkv does."))
+				"data, but etcdctl endpoint hashkv does. Replace the member to repair it."))
 		findings = append(findings, Finding{Line: line})
 	}
 	return findings

@@ -152,6 +152,9 @@ func (j *judge) endedLine(x *observer.Incident) say.Line {
 	}
 	ended := claim.All{claim.Lacks(x.Host, claim.Up),
 		claim.Recorded{Seq: x.Record, Kind: journal.AtMember, Hosts: []sim.Host{x.Host}, Text: x.Err}}
+	if etcd.WasRemoved(x.Err) && j.now.WasReplaced(x.Host) {
+		return say.That(ended, "%v has shut down, because it started as the member that was removed", x.Host).Warn()
+	}
 	if etcd.WasRemoved(x.Err) {
 		return say.That(ended, "%v has shut down, because it is no longer a member", x.Host).Plain()
 	}

@@ -62,7 +62,7 @@ func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
 	}
 	outages := j.outages(max(since, j.since))
 	if !j.now.CanWrite() || len(outages) == 0 || line.Tone != wire.Plain {
-		return line, j.now.CanWrite() && isRepaired && line.Tone == wire.Plain && !j.now.HasNote()
+		return line, j.now.CanWrite() && isRepaired && line.Tone == wire.Plain && j.now.Note().IsZero()
 	}
 
 	var stopped claim.Outages
@@ -74,14 +74,33 @@ func (j *judge) headline(isRepaired bool) (line say.Line, isRoutine bool) {
 	if len(outages) > 1 {
 		text = say.That(stopped, "Writes stopped %d times, for %v in all.", len(outages), say.Span(stopped.Total))
 	}
+	detail := j.countedFrom(outages[0]).And(j.now.Note()).And(j.nothingLost())
 	if outages[0].From+outages[0].Lasted < j.experiment.Acted { // The repair must not seem to have caused it.
 		text = say.That(stopped, "Earlier, writes stopped for %v.", say.Span(stopped.Total))
-		return line.Text.Plain().With(text).With(j.nothingLost()), false
+		return line.Text.Plain().With(text).With(detail), false
 	}
 	if j.now.HasMinority() { // Which side can write is what a partition is about.
 		return line.Text.Plain().With(text).With(line.Detail), false
 	}
-	return text.Plain().With(line.Text).With(j.nothingLost()), false
+	return text.Plain().With(line.Text).With(detail), false
+}
+
+// countedFrom explains why an outage is shorter than the red stretch of the timeline, if it is.
+func (j *judge) countedFrom(outage claim.Outage) say.Sentence {
+	const noticeable = 100 * sim.Millisecond
+	changes := j.w.Observer().Timeline().Availability()
+	for i := changes.Len() - 1; i > 0; i-- {
+		change := changes.At(i)
+		if change.From >= outage.From {
+			continue
+		}
+		if change.Obstacle != observer.StalledDisk || outage.From-change.From < noticeable {
+			break
+		}
+		stalled := claim.PastAt{At: outage.From - 1, Claim: claim.AtLeast(0, claim.StalledDisks, 1)}
+		return say.That(stalled, "The disk had stalled earlier, but that did no harm until a write needed it.")
+	}
+	return say.Sentence{}
 }
 
 // soFar says for how long writes have been failing, once that is long enough to count in seconds.

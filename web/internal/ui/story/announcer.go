@@ -34,7 +34,8 @@ func (a *Announcer) Sentence(now int64, f *wire.Frame, stepped bool) string {
 		a.last, a.beat = now, beat
 		return tr.Clock(f.Playback.Now) + ": " + f.Caption.Text
 	}
-	if f.Story.Stale { // The steps are over, so the answer comes next.
+	// Once the steps are over, the answer comes next. It also replaces words about a moment that the user has left.
+	if f.Story.Stale || beat == "" && a.beat != "" {
 		beat = verdictWords(f)
 	}
 	pausedAtBeat := !f.Playback.Playing && len(f.Story.Beats) > 0

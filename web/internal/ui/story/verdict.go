@@ -15,7 +15,7 @@ import (
 func verdict(f *wire.Frame, own picture.Caption) h.Node {
 	v := &f.Story.Verdict
 	headline := v.Headline
-	if headline.Text == f.Story.Outcome && f.Lesson.ID == "" { // The advice may suggest something to try.
+	if len(v.Findings) == 0 && f.Lesson.ID == "" { // The advice is the headline's detail, or suggests something to try.
 		headline.Detail = f.Story.Advice
 	}
 	if own.Text != "" && (own.Bad || headline.Tone != wire.Bad) {

@@ -82,15 +82,21 @@ func TestButtonsStayAndRepairAllRepairsEverything(t *testing.T) {
 }
 
 func TestRepairAllStartsAMemberThatTheVerdictSaysToStart(t *testing.T) {
-	u := openPage(t, "cluster")
-	u.run("run 6s\nmember add n4\nrun 2s")
-	if repair := u.frame.Story.Verdict.Repair; !strings.Contains(repair, "Start n4") {
-		t.Fatalf("the repair is %q", repair)
-	}
-	u.click("Repair all")
-	u.run("run 2s")
-	if u.noErrors(); u.frame.Story.Verdict.Repair != "" {
-		t.Errorf("the repair is still %q", u.frame.Story.Verdict.Repair)
+	for want, script := range map[string]string{
+		"Start n4": "member add n4",
+		"Start n2 with --initial-cluster-state existing": "crash n2\nwipe n2\nmember remove n2\nrun 6s\nmember add n2",
+	} {
+		u := openPage(t, "cluster")
+		u.run("run 6s\n" + script + "\nrun 2s")
+		if repair := u.frame.Story.Verdict.Repair; !strings.Contains(repair, want) {
+			t.Fatalf("the repair is %q, want %q", repair, want)
+		}
+		u.click("Repair all")
+		u.run("run 2s")
+		u.noErrors()
+		if repair := u.frame.Story.Verdict.Repair; repair != "" {
+			t.Errorf("after %q, the repair is still %q", want, repair)
+		}
 	}
 }
 

@@ -152,6 +152,20 @@ func conflicting(m *moment, c claim.Conflicting) error {
 	return fmt.Errorf("nobody has committed another entry %d", index)
 }
 
+// joined looks for a message from the newest member that anybody knows on a machine.
+func joined(s subject) int64 {
+	var newest raft.ID
+	for _, m := range s.w.Members() {
+		id, _ := m.Newest(s.host.Number())
+		newest = max(newest, id)
+	}
+	hasSent := newest <= raft.ID(s.w.Config().Members) // A founder's ID is the number of its machine.
+	records(s.w, func(r *journal.Record) {
+		hasSent = hasSent || r.Kind == journal.Sent && r.Packet.Raft() != nil && r.Packet.Raft().From == newest
+	})
+	return bit(hasSent)
+}
+
 func isRaft(r *journal.Record, kind raft.EventKind) bool {
 	return r.Kind == journal.AtMember && r.Member.Kind == etcd.RaftEvent && r.Member.Raft.Kind == kind
 }
@@ -196,6 +210,7 @@ func measureMachines() {
 		_, isSyncing := s.Syncing()
 		return bit(isSyncing && (s.Disk().Stalled || s.Disk().Slow > 1))
 	}
+	ofMachine[claim.Joined] = joined
 	ofMachine[claim.Outside] = func(s subject) int64 { return bit(s.w.Observer().Outside(s.Member)) }
 	ofMachine[claim.Starting] = func(s subject) int64 {
 		_, starting := s.w.Starting(s.host)
@@ -332,6 +347,12 @@ func measureRun() {
 		return n
 	}
 	ofRun[claim.BestConnected] = func(s subject) int64 { return best(s.w, connected) }
+	ofRun[claim.StalledDisks] = func(s subject) (n int64) {
+		for _, m := range s.w.Members() {
+			n += bit(m.Disk().Stalled)
+		}
+		return n
+	}
 	ofRun[claim.Elections] = func(s subject) (n int64) {
 		records(s.w, func(r *journal.Record) { n += bit(isRaft(r, raft.BecameLeader)) })
 		return n

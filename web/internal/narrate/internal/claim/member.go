@@ -30,6 +30,7 @@ const (
 	DiskFull    Quantity = "disk full"
 	DiskFactor  Quantity = "disk slowdown" // 1 if it is normal
 	AwaitsDisk  Quantity = "has an fsync running on a slow or stalled disk"
+	Joined      Quantity = "has taken part since it was last added"
 	Outside     Quantity = "in another cluster"
 )
 
@@ -80,6 +81,7 @@ const (
 	BestConnected Quantity = "most voters that any one can exchange messages with"
 	Elections     Quantity = "elections won"
 	Violated      Quantity = "broken rule" // a rule.ID, or 0
+	StalledDisks  Quantity = "stalled disks"
 	Sides         Quantity = "sides of the partition"
 	BlockedLinks  Quantity = "blocked links"
 )
