@@ -274,6 +274,15 @@ func (t *tracer) markUnconfirmed() {
 // succeeded counts a component's write.
 func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
 	s := t.add(stepOf[senderOf(p)], r, "")
+
+	// A step tells either of pods that come or of pods that go. Another command can turn the one into the other.
+	switch deletes := p.Resource == kubeapi.Pods && p.Verb == kubeapi.Delete; {
+	case deletes && s.Detail == "":
+		s.Detail, s.Count = p.Verb.String(), 0
+		t.counted = slices.DeleteFunc(slices.Clone(t.counted), func(id string) bool { return id[0] == podID(p)[0] })
+	case !deletes && s.Detail != "":
+		return
+	}
 	if t.isNewPod(p) {
 		if s.Count == 0 {
 			s.At, s.Record = int64(r.At-t.began), r.Seq
@@ -281,9 +290,6 @@ func (t *tracer) succeeded(r *journal.Record, p *kubeapi.Request) {
 		if s.Count++; len(t.counted) < fewPods {
 			t.counted = append(t.counted, podID(p))
 		}
-	}
-	if p.Resource == kubeapi.Pods && p.Verb == kubeapi.Delete {
-		s.Detail = p.Verb.String()
 	}
 }
 

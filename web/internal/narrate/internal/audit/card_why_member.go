@@ -33,9 +33,15 @@ func whyCommitted(m *moment, c claim.WhyCommitted) error {
 	knows := func(member *etcd.Member) bool { return holds(member) && whyKnownCommit(member) >= c.Index }
 
 	// Those that knew may have crashed or compacted their logs since, so also look just before and after each commit.
-	found := slices.ContainsFunc(m.Members(), knows)
+	if slices.ContainsFunc(m.Members(), knows) {
+		return nil
+	}
+	found := false
 	records(m.World, func(r *journal.Record) {
 		e := &r.Member.Raft
+		if isRaft(r, raft.ProposalAppended) && e.Term == entry.Term && e.Index <= c.Index && c.Index <= e.Last {
+			found = false // A cluster whose members have all been wiped starts again from the same terms.
+		}
 		if found || !isRaft(r, raft.EntriesCommitted) || c.Index < e.Index || c.Index > e.Last {
 			return
 		}
