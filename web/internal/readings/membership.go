@@ -15,9 +15,9 @@ func IsStranger(w *world.World, m *etcd.Member) bool {
 }
 
 // Authority returns the member that knows best who belongs to the cluster: the leader, or without one the member that
-// has applied the most.
+// has applied the most. A leader that has missed its own replacement does not count.
 func Authority(w *world.World) *etcd.Member {
-	if leader := w.Leader(); leader != nil {
+	if leader := w.Leader(); leader != nil && !wasReplaced(w, leader) {
 		return leader
 	}
 	best := w.Members()[0]
@@ -31,6 +31,17 @@ func Authority(w *world.World) *etcd.Member {
 		}
 	}
 	return best
+}
+
+// wasReplaced reports whether another member has applied an entry of a later term.
+func wasReplaced(w *world.World, leader *etcd.Member) bool {
+	return slices.ContainsFunc(w.Members(), func(m *etcd.Member) bool {
+		if !m.Up() || m.Node().Term() <= leader.Node().Term() || InOtherCluster(leader, m) {
+			return false
+		}
+		term, _ := m.Node().TermAt(m.Applied())
+		return term > leader.Node().Term()
+	})
 }
 
 // Role names a member's role, or says why it has none.

@@ -98,7 +98,7 @@ func whyTimesOut(m *moment, c claim.WhyTimesOut) error {
 	for i := range w.Members() {
 		_ = do(w, fmt.Sprintf("cut n%d > %v", i+1, c.Member)) // Its link to itself is no link.
 	}
-	from, tick := w.Journal().Next(), m.whyMember(c.Member).Config().Tick
+	from, tick := m.Journal().Next(), m.whyMember(c.Member).Config().Tick
 	pass(w, c.After+tick)
 	for seq := from; seq < w.Journal().Next(); seq++ {
 		r := w.Journal().At(seq)

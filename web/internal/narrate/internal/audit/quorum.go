@@ -20,7 +20,9 @@ func working(s subject) int64 {
 // best returns the largest value that a quantity has for any voter.
 func best(w *world.World, quantity func(subject) int64) (most int64) {
 	for i, m := range w.Members() {
-		if slices.Contains(m.Conf().Voters, m.ID()) && !w.Observer().Outside(m) {
+		// One that is started with the flags of a removed member takes itself for a voter.
+		isRemoved := slices.ContainsFunc(w.Members(), func(other *etcd.Member) bool { return other.Refuses(m) })
+		if slices.Contains(m.Conf().Voters, m.ID()) && !w.Observer().Outside(m) && !isRemoved {
 			most = max(most, quantity(subject{Member: m, w: w, host: sim.Member(i + 1)}))
 		}
 	}
