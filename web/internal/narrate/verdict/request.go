@@ -85,7 +85,11 @@ func (j *judge) successLine(op *client.Operation) say.Line {
 		return say.That(story.Answered(op, revision), "The backup is saved, with the data of revision %d", revision).Good()
 	case api.MemberAdd, api.MemberRemove, api.MemberPromote, api.MoveLeader:
 		name, asked := story.Subject(op)
-		return say.That(claim.All{asked, story.Answered(op)}, "%s succeeded", name).Good().With(j.now.QuorumRule())
+		line := say.That(claim.All{asked, story.Answered(op)}, "%s succeeded", name).Good()
+		if _, keepsMembers := call.(api.MoveLeader); keepsMembers {
+			return line
+		}
+		return line.With(j.now.QuorumRule())
 	case api.Range, api.LeaseGrant:
 		if op.Purpose.Part != 0 { // A lock and a health check make these for themselves.
 			return say.Line{}
