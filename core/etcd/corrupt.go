@@ -79,7 +79,7 @@ func (m *Member) InitialCheck(others []*Member) string {
 		h, err := other.process.applier.store.HashKV(own.Revision)
 		if err == nil && other.ClusterID() == m.ClusterID() && h.Hash != own.Hash &&
 			h.CompactRevision == own.CompactRevision {
-			return hex(m.EtcdID()) + " found data inconsistency with peers"
+			return hex(m.EtcdID()) + inconsistent
 		}
 	}
 	return ""

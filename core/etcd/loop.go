@@ -109,6 +109,5 @@ func (l *loop) tooFar(msg *raft.Message) string {
 	if msg.Type != raft.MsgHeartbeat || msg.Term < l.node.Term() || msg.Commit <= max(last, l.node.Commit()) {
 		return ""
 	}
-	return fmt.Sprintf("panic: tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, "+
-		"or lost?", msg.Commit, last)
+	return fmt.Sprintf("panic: tocommit(%d) is out of range [lastIndex(%d)]. %s", msg.Commit, last, logLost)
 }

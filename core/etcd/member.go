@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"strings"
+
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/lease"
 	"github.com/etcdscope/etcdscope/core/mvcc"
@@ -210,6 +212,20 @@ const whyRemoved = "the member has been permanently removed from the cluster"
 
 // WasRemoved reports whether a process ended for that reason.
 func WasRemoved(why string) bool { return why == whyRemoved }
+
+// The endings of the errors with which a member exits when its data does not agree with the cluster's.
+const (
+	logLost      = "Was the raft log corrupted, truncated, or lost?"
+	inconsistent = " found data inconsistency with peers"
+)
+
+// WasDamaged reports whether a process ended with one of those.
+func WasDamaged(why string) bool {
+	return strings.HasSuffix(why, logLost) || strings.HasSuffix(why, inconsistent)
+}
+
+// WasOutOfSpace reports whether a process ended because its disk was full.
+func WasOutOfSpace(why string) bool { return strings.Contains(why, noSpace) }
 
 // Pause stops the process as SIGSTOP does: the clock goes on, sockets fill, nothing is handled.
 func (m *Member) Pause(out *Output) {

@@ -38,6 +38,7 @@ type Request struct {
 
 	// The rest is known only for a write.
 	Logged    sim.Set // the members that have had it in their logs
+	Obscured  bool    // Logged may lack a member, because one crashed in the turn in which it appended entries
 	Applied   bool
 	Index     raft.Index // of its latest entry
 	Term      raft.Term
@@ -85,6 +86,7 @@ type ledger struct {
 	requests   []Request
 	incidents  []Incident // never written in place
 	stalls     []stall    // likewise
+	exits      []Incident // likewise; the latest ProcessEnded of each member that has not run since
 }
 
 // Experiment returns the experiment that is under way.
@@ -95,6 +97,15 @@ func (o *Observer) Requests() []Request { return o.ledger.requests }
 
 // Incidents returns the latest incidents, oldest first.
 func (o *Observer) Incidents() []Incident { return o.ledger.incidents }
+
+// Exit returns how a member has exited by itself or failed to start, unless it has run since.
+func (o *Observer) Exit(h sim.Host) (exit Incident, found bool) {
+	i := slices.IndexFunc(o.ledger.exits, func(x Incident) bool { return x.Host == h })
+	if i < 0 {
+		return Incident{}, false
+	}
+	return o.ledger.exits[i], true
+}
 
 // Acted is shown when the user has given a command, with the state of the run just before it.
 func (o *Observer) Acted(now sim.Time, faulted, undecided bool) {
@@ -180,7 +191,11 @@ func (l *ledger) memberEvent(at *Moment, h sim.Host, e *etcd.Event, record uint6
 	case e.Kind == etcd.Applied:
 		l.applied(e, record)
 	case e.Kind == etcd.NotStarted, e.Kind == etcd.Crashed && e.Text != "" && !etcd.WasStopped(e.Text):
-		l.note(Incident{At: at.Now, Record: record, Kind: ProcessEnded, Host: h, Err: e.Text})
+		exit := Incident{At: at.Now, Record: record, Kind: ProcessEnded, Host: h, Err: e.Text}
+		l.note(exit)
+		l.exits = append(l.exitsWithout(h), exit)
+	case e.Kind == etcd.Started:
+		l.exits = l.exitsWithout(h)
 	case e.Kind == etcd.LeaseExpired:
 		l.expired(at, at.member(h), lease.ID(e.Request), record)
 	case e.Kind == etcd.RaftEvent && (e.Raft.Kind == raft.ProposalAppended || e.Raft.Kind == raft.Appended):
@@ -188,6 +203,10 @@ func (l *ledger) memberEvent(at *Moment, h sim.Host, e *etcd.Event, record uint6
 	case e.Kind == etcd.RaftEvent && e.Raft.Kind == raft.Truncated:
 		l.truncated(h, &e.Raft, record)
 	}
+}
+
+func (l *ledger) exitsWithout(h sim.Host) []Incident {
+	return slices.DeleteFunc(slices.Clone(l.exits), func(x Incident) bool { return x.Host == h })
 }
 
 func (l *ledger) applied(e *etcd.Event, record uint64) {
@@ -208,7 +227,14 @@ func (l *ledger) logged(m *etcd.Member, h sim.Host, e *raft.Event) {
 	isOpen := func(r Request) bool {
 		return !r.Applied && r.Operation.Call >= l.experiment.Began && r.Operation.Request.Changes()
 	}
-	if !m.Up() || !slices.ContainsFunc(l.requests, isOpen) {
+	if !slices.ContainsFunc(l.requests, isOpen) {
+		return
+	}
+	if !m.Up() {
+		for i := range l.requests {
+			r := &l.requests[i]
+			r.Obscured = r.Obscured || isOpen(*r)
+		}
 		return
 	}
 

@@ -400,7 +400,8 @@ var verbs = [...]Verb{
 		Usage: "restart MEMBER [--data-dir DIR] [--initial-cluster-state new|existing] [--force-new-cluster] " +
 			"[--ETCD-FLAG VALUE …]",
 		Help: msg.Mark("Starts a stopped member with the identity stored in its data directory. If the directory is " +
-			"empty, the member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. Use " +
+			"empty, the member joins as a new member, or bootstraps a cluster with --initial-cluster-state new. If " +
+			"the member has been removed and added again, its old data is set aside and it joins with a new directory. Use " +
 			"--force-new-cluster to start it as a single-member cluster. It also takes etcd's own flags, such as " +
 			"--election-timeout or --quota-backend-bytes, which stay in force. With those, a running member is crashed first."),
 		Examples: []string{"restart n1", "restart n3 --data-dir n3.etcd", "restart n3 --initial-cluster-state existing",

@@ -199,6 +199,15 @@ func (w *cluster) podAt(h sim.Host) (*staticPod, sim.Host) {
 	return &w.machine(node).pods[kubeadm.Etcd], node
 }
 
+// KeptDown reports why the kubelet cannot start a member's static pod: it is stopped, or it has no valid manifest.
+func (w *World) KeptDown(h sim.Host) (kubeletStopped, lacksManifest bool) {
+	pod, node := w.podAt(h)
+	if pod == nil || !h.IsMember() {
+		return false, false
+	}
+	return w.machine(node).kubeletStopped, w.machine(node).kubelet.wanted[kubeadm.Etcd] == nil
+}
+
 // commandReleasePod is the simulator's restart for a static pod: the kubelet starts it without further delay.
 func (w *World) commandReleasePod(c script.Restart, h sim.Host) error {
 	pod, node := w.podAt(h)

@@ -48,7 +48,7 @@ var (
 		{actions: requests},
 		{config: "preset=etcd", actions: []string{"disk MEMBER full", "disk all slow 1000", "latency all 400ms",
 			"latency all default", "drift MEMBER +30%\nwait\ndrift MEMBER 0%", "move-leader MEMBER --endpoint LEADER",
-			"defrag --endpoint MEMBER"}},
+			"defrag --endpoint MEMBER", "disk all full\nput KEY VALUE"}},
 		{config: "quota=128KiB", setup: "load 40/s --val-size 3000 --key-space-size 8 --client c2\nwait\nwait\nload off",
 			actions: []string{"del /load/ --prefix", "compaction REVISION --physical", "defrag --cluster", "alarm disarm",
 				"put KEY --size 40000", "defrag --endpoint MEMBER"}},
@@ -66,6 +66,7 @@ var (
 		{config: "preset=raft LOGS", actions: []string{"timeout MEMBER", "put KEY VALUE"}},
 		{config: "preset=etcd", actions: []string{"snapshot save backup.db", "crash MEMBER\nwipe MEMBER",
 			"crash MEMBER\nwipe MEMBER\nrestart MEMBER",
+			"crash MEMBER\nwipe MEMBER\nrestart MEMBER --initial-cluster-state existing",
 			"settle\ncrash FOLLOWER\nwipe FOLLOWER\nmember remove FOLLOWER\nsettle\nmember add FOLLOWER",
 			"snapshot save backup.db\nwait\nput KEY VALUE\nwait\nRECOVER", "corrupt MEMBER KEY broken"}},
 		{config: "members=3", setup: "controlplane start\nwait\nwait", actions: []string{

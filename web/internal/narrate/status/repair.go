@@ -7,12 +7,10 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/mvcc"
-	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/pace"
 )
 
@@ -98,90 +96,6 @@ func (s *Status) repairDisks(r *repair) {
 		return claim.Any{claim.Has(h, claim.DiskStalled), claim.Has(h, claim.DiskFull), claim.AtLeast(h, claim.DiskFactor, 2)}
 	})
 	r.add(say.Plural(isFaulty, faulty.Len(), "Fix the disk of %v.", "Fix the disks of %v.", faulty), "disk all ok")
-}
-
-func (s *Status) repairProcesses(r *repair) {
-	var awaited, wiped, readded say.Hosts
-	down, paused := s.servers()
-	if s.w.Config().Hosts != "" { // The kubelet starts API servers.
-		down = 0
-	}
-	for _, c := range s.w.Clients() {
-		if s.w.Paused(c.Host) {
-			paused = paused.With(c.Host)
-		}
-	}
-
-	for _, id := range s.membership() {
-		h := say.HostOf(id)
-		switch m := s.member(h); {
-		case m.Up() && m.Paused():
-			paused = paused.With(h)
-		case m.Stopping(), m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
-			r.isManual = true
-		case m.Up(), s.isStarting(m):
-		case m.ID() == id:
-			down = down.With(h)
-		case isWiped(m) && !s.hasJoined(id) && s.w.Config().Hosts == "":
-			readded = readded.With(h)
-		case isWiped(m) && s.hasJoined(id):
-			wiped = wiped.With(h)
-		case !s.w.Appeared(h), isWiped(m): // It needs a command line of its own.
-			r.isManual = true
-		default:
-			awaited = awaited.With(h)
-		}
-	}
-
-	if paused != 0 {
-		r.add(say.That(all(paused, claim.Paused, 1), "Resume %v.", paused), commandFor("resume %v", paused)...)
-	}
-	if down != 0 {
-		areDown := claim.Each(down.All(), func(h sim.Host) claim.Claim {
-			if h.IsServer() {
-				return claim.Lacks(h, claim.Serves)
-			}
-			return claim.Lacks(h, claim.Up)
-		})
-		r.add(say.That(areDown, "Restart %v.", down), commandFor("restart %v", down)...)
-	}
-	if awaited != 0 {
-		r.add(say.Plural(all(awaited, claim.Up, 0), awaited.Len(), "Start %v, which has been added but is not running.",
-			"Start %v, which have been added but are not running.", awaited), commandFor("restart %v", awaited)...)
-	}
-	if readded != 0 { // With its old flags, it would start as the member that was removed.
-		added := claim.All{all(readded, claim.Up, 0), s.joined(readded, 0)}
-		r.add(say.That(added, "Start %v with --initial-cluster-state existing.", readded),
-			commandFor("restart %v --initial-cluster-state existing", readded)...)
-	}
-	if wiped != 0 {
-		r.isManual = true
-		r.add(s.replace(wiped))
-	}
-}
-
-// hasJoined reports whether a member has ever run. One that has been removed and added again has not.
-func (s *Status) hasJoined(id raft.ID) bool {
-	isFounder := id <= raft.ID(s.w.Config().Members) // Its ID is the number of its machine.
-	return isFounder || slices.ContainsFunc(s.authority.Roster(), func(x api.MemberInfo) bool {
-		return x.Member == api.Member(id) && x.Name != ""
-	})
-}
-
-func (s *Status) joined(hosts say.Hosts, value int) claim.Claim {
-	return all(hosts, claim.Joined, value)
-}
-
-// replace says what to do about members that have lost their data.
-func (s *Status) replace(wiped say.Hosts) say.Sentence {
-	empty := all(wiped, claim.Synced, 0)
-	if len(s.voters()) < s.Quorum {
-		return say.That(empty, "Without the data of %v, there can be no quorum. Restore a backup, or start a member that "+
-			"has its data with --force-new-cluster.", wiped)
-	}
-	return say.Plural(claim.All{empty, s.joined(wiped, 1)}, wiped.Len(),
-		"Remove %v, which has lost its data, and add it again.",
-		"Remove %v, which have lost their data, and add them again one at a time.", wiped)
 }
 
 func (s *Status) repairDatabase(r *repair) {

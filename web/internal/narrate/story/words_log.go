@@ -2,6 +2,7 @@ package story
 
 import (
 	"github.com/etcdscope/etcdscope/core/raft"
+	"github.com/etcdscope/etcdscope/core/rule"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
@@ -30,7 +31,8 @@ func (b *Beat) replicationLine(w *world.World) say.Line {
 	case proposed:
 		has := p.leaves(claim.AtLeast(p.Where, claim.LastIndex, e.Last))
 		return say.That(claim.All{p.ofEntries(), has}, "%v appends %v", p.Where, p.entries()).Plain().
-			With(say.That(has, "An entry counts only once a quorum has it."))
+			With(status.Assuming(w, say.That(claim.Always{rule.PersistBeforeReply},
+				"An entry counts only once a quorum has it on disk."), rule.PersistBeforeReply))
 	case appended:
 		return b.appendedLine()
 	case withheld:

@@ -3,9 +3,10 @@ package topic
 import (
 	"github.com/etcdscope/etcdscope/core/actors"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/readings"
+	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
 // NoKubernetes is for a run without an API server.
@@ -84,7 +85,13 @@ func (s Stranded) fault(h sim.Host, q *Quorum) say.Sentence {
 // KubectlError quotes the first line of what a failed kubectl command printed. It may still have changed something.
 func KubectlError(output string) say.Line {
 	complained := claim.KubectlComplained{Text: output}
-	return say.That(complained, "kubectl reported an error.").Bad().With(say.Quote(complained, readings.Key(output)))
+	return say.That(complained, "kubectl reported an error.").Bad().With(say.Quote(complained, Printed(output)))
+}
+
+// Printed shortens a line that a program has printed, so that it can be quoted.
+func Printed(line string) string {
+	const maxLength = 160
+	return naming.Verbatim(tr.Clip(line, maxLength))
 }
 
 // Overdue is for the request in a record, which an API server has not answered for some time.

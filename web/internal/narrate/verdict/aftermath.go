@@ -35,8 +35,8 @@ func (j *judge) reconnecting() say.Line {
 		id := open[i].Request.ID
 		unsent := claim.All{claim.Asked{Request: id, Client: c.Host}, claim.RoutedTo{Request: id}}
 		return say.That(unsent, "The API server %v is still reconnecting to etcd", c.Host).Warn().
-			With(say.That(unsent, "It waits longer after each failed attempt, up to about two minutes. Until then, "+
-				"kubectl can hang."))
+			With(say.That(unsent, "It has a connection for each kind of resource, and each one retries after up to "+
+				"about two minutes. Until all are back, some kubectl commands hang."))
 	}
 	return say.Line{}
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/etcdscope/etcdscope/core/script"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/workload"
-	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
@@ -48,13 +47,12 @@ func exitLine(p *console.Printed) say.Line {
 	exited := claim.Exited{Command: p.ID, Code: exit}
 	// One line says what has happened. More are a table, which only the console has room for.
 	quote := func(text string) say.Sentence {
-		const maxLength = 160
 		text = strings.TrimSpace(text)
 		if strings.Contains(text, "\n") {
 			return say.Sentence{}
 		}
 		exited.Text = text
-		return say.Quote(exited, naming.Verbatim(tr.Clip(text, maxLength)))
+		return say.Quote(exited, topic.Printed(text))
 	}
 
 	switch {

@@ -32,7 +32,7 @@ func (j *judge) corruption() (findings []Finding) {
 			claim.Is(h, claim.AlarmCount, 0)}
 		line := say.That(unnoticed, "The database of %v was corrupted, and no alarm is on", h).Warn().
 			With(say.That(unnoticed, "Reads that it serves can be wrong. By default, etcd does not compare its members' "+
-				"data, but etcdctl endpoint hashkv does. Replace the member to repair it."))
+				"data, but etcdctl endpoint hashkv does. To repair it, remove the member, delete its data and add it again."))
 		findings = append(findings, Finding{Line: line})
 	}
 	return findings

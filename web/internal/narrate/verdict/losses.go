@@ -153,7 +153,8 @@ func (j *judge) endedLine(x *observer.Incident) say.Line {
 	ended := claim.All{claim.Lacks(x.Host, claim.Up),
 		claim.Recorded{Seq: x.Record, Kind: journal.AtMember, Hosts: []sim.Host{x.Host}, Text: x.Err}}
 	if etcd.WasRemoved(x.Err) && j.now.WasReplaced(x.Host) {
-		return say.That(ended, "%v has shut down, because it started as the member that was removed", x.Host).Warn()
+		return say.That(ended, "%v has shut down, because it started as the member that was removed", x.Host).Warn().
+			With(say.That(ended, "etcd takes its ID from its data directory, or without one from its flags."))
 	}
 	if etcd.WasRemoved(x.Err) {
 		return say.That(ended, "%v has shut down, because it is no longer a member", x.Host).Plain()
@@ -161,6 +162,10 @@ func (j *judge) endedLine(x *observer.Incident) say.Line {
 	if etcd.WasBootstrapped(x.Err) {
 		return say.That(ended, "%v cannot start, because its data is gone but the cluster remembers it", x.Host).Bad().
 			With(say.Quote(ended, x.Err))
+	}
+	if etcd.WasDamaged(x.Err) {
+		return say.That(ended, "%v has exited, because its data does not agree with the cluster's", x.Host).Bad().
+			With(say.Quote(ended, tr.Clip(x.Err, maxLength)))
 	}
 	return say.That(ended, "%v has exited by itself", x.Host).Bad().With(say.Quote(ended, tr.Clip(x.Err, maxLength)))
 }

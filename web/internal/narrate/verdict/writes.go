@@ -195,9 +195,13 @@ func rejectedLine(x write, name string, noEffect claim.Claim) say.Line {
 func discardedLine(x write, name string, noEffect claim.Claim) say.Line {
 	op := &x.Operation
 	had := claim.All{noEffect, story.Answered(op), claim.InLogs{Request: op.Request.ID, Members: x.Logged, Ever: true}}
-	if x.Logged == 0 {
-		return say.That(noEffect, "%s was not stored", name).Bad().
-			With(say.That(had, "No leader ever took it, and etcd never said OK."))
+	notStored := say.That(noEffect, "%s was not stored", name).Bad()
+	switch {
+	case x.Obscured:
+		isNowhere := claim.All{noEffect, story.Answered(op), claim.InLogs{Request: op.Request.ID}}
+		return notStored.With(say.That(isNowhere, "It is in no member's log, and etcd never said OK."))
+	case x.Logged == 0:
+		return notStored.With(say.That(had, "No leader ever took it, and etcd never said OK."))
 	}
 	return say.That(noEffect, "%s was discarded", name).Bad().
 		With(say.That(had, "Only %v had it, and etcd never said OK.", say.Hosts(x.Logged)))
@@ -220,10 +224,26 @@ func (j *judge) undecidedLine(x write, name string, asked claim.Claim) say.Line 
 		line = line.With(say.That(held, "It is in no member's log."))
 	default:
 		line = line.With(say.Plural(held, x.holders.Len(), "%v has it in its log, but no member has applied it.",
-			"%v have it in their logs, but no member has applied it.", x.holders))
+			"%v have it in their logs, but no member has applied it.", x.holders)).With(j.unsynced(x))
 	}
 	if op := &x.Operation; op.Outcome == client.Waiting {
 		return line.With(j.holdUp(op).Or(j.answer(op)))
 	}
 	return line.With(j.answer(&x.Operation))
+}
+
+// unsynced names the holders of a write that do not count toward its quorum, because it is only in their memory.
+func (j *judge) unsynced(x write) say.Sentence {
+	var hosts say.Hosts
+	for _, h := range x.holders.All() {
+		synced, _ := j.w.Members()[h.Number()-1].Directory().WAL().Synced()
+		if synced < x.Index {
+			hosts = hosts.With(h)
+		}
+	}
+	if hosts == 0 {
+		return say.Sentence{}
+	}
+	lag := claim.Each(hosts.All(), func(h sim.Host) claim.Claim { return claim.AtMost(h, claim.Synced, x.Index-1) })
+	return say.Plural(lag, hosts.Len(), "%v has yet to write it to disk.", "%v have yet to write it to disk.", hosts)
 }

@@ -54,6 +54,8 @@ func effect(w *world.World, op *client.Operation) (s say.Sentence) {
 	case known != nil && known.Changed:
 		return s.And(say.That(claim.WhyApplied{Request: id, Revision: known.Revision},
 			"In fact, the write was applied, at revision %d.", known.Revision))
+	case known != nil && !known.Applied && op.Outcome != client.Failed && op.Request.Changes():
+		return s.And(say.That(claim.Unapplied{Request: id}, "In fact, no member has applied it."))
 	case op.Outcome != client.Failed || !op.Request.Changes():
 		return s
 	case known == nil && op.Err == api.ErrNoSpace:

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/etcdscope/etcdscope/web/internal/action"
@@ -23,6 +24,9 @@ func verdict(f *wire.Frame, own picture.Caption) h.Node {
 		if own.Bad {
 			headline.Tone = wire.Bad
 		}
+	}
+	if slices.ContainsFunc(v.Findings, func(x wire.Finding) bool { return x.Detail == headline.Detail }) {
+		headline.Detail = ""
 	}
 	if note := fastForward(f); note != "" {
 		headline.Detail = note

@@ -193,6 +193,8 @@ func (m *Model) drawServer(c *picture.Canvas, i int, box scene.Rect) {
 		resource, _, _ := strings.Cut(s.Writing, "/")
 		fill, style, doing = picture.DataSoft, style.In(picture.DataInk).Heavy(), tr.T("writing %s", resource)
 		key = readings.LastSegment(s.Writing)
+	} else if s.Dialing {
+		fill, style, doing = picture.SlowSoft, style.In(picture.Ink).Heavy(), tr.T("connecting to etcd")
 	} else if s.Waiting {
 		fill, style, doing = picture.DataSoft, style.In(picture.DataInk).Heavy(), tr.T("reading from etcd")
 	} else if m.Command.Server != state.Name &&

@@ -70,6 +70,7 @@ type Server struct {
 	CutOff   bool     // the network blocks its watch on pods
 	Writing  string   // the key of its oldest write that has no outcome
 	Waiting  bool     // for any response from etcd
+	Dialing  bool     // a request waits for a connection
 	Cached   int      // events in its caches of Deployments, ReplicaSets and pods
 	Revision int64    // the newest in those caches
 }
@@ -82,6 +83,10 @@ func servers(w *world.World) (list []Server) {
 		}
 		caller := w.Callers()[len(w.Clients())+i]
 		for _, op := range caller.Open() {
+			if op.Endpoint == 0 {
+				v.Dialing = true
+				continue
+			}
 			v.Waiting = true
 			v.Writing = cmp.Or(v.Writing, readings.Key(strings.TrimPrefix(writtenKey(op.Request.Call), "/registry/")))
 		}

@@ -350,6 +350,14 @@ func TestAPodIsOnlyInEtcdUntilItsNodeCanKnowAboutIt(t *testing.T) {
 	u.sees("4 of 5 pods")
 }
 
+func TestAnAPIServerWithoutAConnectionIsNotReading(t *testing.T) {
+	u := openPage(t, "kubernetes")
+	u.run("controlplane start\nrun 5s\ncrash n1\ncrash n2\nrun 150s\nrestart n1\nrestart n2\nrun 5s")
+	u.send(wire.Action{Kind: wire.Do, Text: "kubectl create configmap settings\nrun 2s"})
+	u.sees("connecting to etcd")
+	u.doesNotSee("reading from etcd")
+}
+
 func TestAReadDoesNotReviveAFailedWrite(t *testing.T) {
 	u := openPage(t, "kubernetes")
 	u.run("controlplane start\nrun 1s\nkubectl create deployment web --image=nginx\nrun 5s")

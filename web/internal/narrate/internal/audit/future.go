@@ -32,7 +32,7 @@ func electionTimeout(w *world.World) (longest sim.Time) {
 
 func pass(w *world.World, span sim.Time) { w.Advance(w.Now()+span, math.MaxInt32) }
 
-// do gives a command, and waits for the requests that it sends.
+// do gives a command, and waits for the requests that it sends or the member that it starts.
 func do(w *world.World, line string) error {
 	const patience = 3 * sim.Minute
 	c, err := script.Parse(line)
@@ -49,8 +49,17 @@ func do(w *world.World, line string) error {
 			return op.Request.ID > before && op.Purpose.Task != 0 && !op.Purpose.Routine()
 		})
 	}
+	isStarting := func() bool {
+		restart, isRestart := c.(script.Restart)
+		h, err := w.Host(restart.Member)
+		if !isRestart || err != nil || !h.IsMember() {
+			return false
+		}
+		_, starting := w.Starting(h)
+		return starting
+	}
 	limit := w.Now() + patience
-	for w.Now() < limit && w.Broken() == nil && slices.ContainsFunc(w.Clients(), isOpen) {
+	for w.Now() < limit && w.Broken() == nil && (slices.ContainsFunc(w.Clients(), isOpen) || isStarting()) {
 		pass(w, sim.Millisecond)
 	}
 	return nil
@@ -89,7 +98,7 @@ func (m *moment) comesTrue(c claim.After) error {
 	hasLostRequest := wasInterrupted(w, m.Journal().Next())
 
 	err := m.auditor.momentOf(w).check(c.Claim)
-	for i := 0; err != nil && c.Within > 0 && i < looks; i++ {
+	for i := 0; (err != nil || c.AtEnd) && c.Within > 0 && i < looks; i++ {
 		pass(w, c.Within/looks)
 		err = m.auditor.momentOf(w).check(c.Claim)
 	}

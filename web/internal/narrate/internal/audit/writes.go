@@ -245,16 +245,22 @@ func holders(w *world.World, request uint64) (set sim.Set) {
 	return set
 }
 
-// everHolders replays the run from the request on, and looks at the logs whenever one grows.
+// everHolders replays the run from the request on, and looks at the logs whenever one grows. A member that crashes in
+// the same turn has no log left to look at, so what it was handed in that turn counts instead.
 func everHolders(m *moment, request uint64) (set sim.Set) {
 	op, _ := operation(m.World, request)
 	w := m.auditor.endOf(op.Call).World
 	for seq := w.Journal().Next(); w.Turn() < m.Turn() && w.Broken() == nil; {
 		w.AdvanceTurns(w.Turn() + 1)
+		wasHanded := false
 		for ; seq < w.Journal().Next(); seq++ {
 			r := w.Journal().At(seq)
+			wasHanded = wasHanded || handsOver(r, request)
 			if !isRaft(r, raft.Appended) && !isRaft(r, raft.ProposalAppended) {
 				continue
+			}
+			if wasHanded && !w.Members()[r.Where.Number()-1].Up() {
+				set |= r.Where.Bit()
 			}
 			for i := r.Member.Raft.Index; i <= r.Member.Raft.Last; i++ {
 				entry, _ := entryAt(w.Members()[r.Where.Number()-1], i)
@@ -265,6 +271,14 @@ func everHolders(m *moment, request uint64) (set sim.Set) {
 		}
 	}
 	return set
+}
+
+// handsOver reports whether a record gives a request to a member's Raft node.
+func handsOver(r *journal.Record, request uint64) bool {
+	if r.Kind == journal.Received && r.Packet.Raft() != nil {
+		return slices.ContainsFunc(r.Packet.Raft().Entries, func(e raft.Entry) bool { return proposes(&e, request) })
+	}
+	return r.Kind == journal.AtMember && r.Member.Kind == etcd.Proposed && r.Member.Request == request
 }
 
 func inLogs(m *moment, c claim.InLogs) error {

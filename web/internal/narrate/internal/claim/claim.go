@@ -41,6 +41,7 @@ type After struct {
 	Do     []string
 	Within sim.Time
 	Claim  Claim
+	AtEnd  bool // It has to hold when the time is up, whatever held earlier.
 }
 
 // Always is for a sentence about etcd in general. It holds if the rules that it depends on have never been switched off
