@@ -46,6 +46,9 @@ type session struct {
 	ran      bool   // Exec: the command has ended
 }
 
+// IsRenewing reports whether the task still keeps its lease alive.
+func (t *Task) IsRenewing() bool { return t.keep.on }
+
 // recipe is a step of a command that has a session: lease keep-alive, lock, elect.
 type recipe struct{ *step }
 

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdscope/etcdscope/core/api"
@@ -25,6 +26,7 @@ type Watch struct {
 	Endpoint sim.Host       // of its newest stream; 0: it has had none
 	Stream   watch.StreamID // of now; 0: none
 	Next     int64          // the revision to go on from; 0: none has been seen yet
+	Began    int64          // its member's revision when it was first confirmed; 0 if it asked for a revision
 	Created  bool           // the member has confirmed it on this stream
 	Ended    bool
 	Err      string // why it ended; empty: it was asked to
@@ -350,6 +352,7 @@ func (c *Client) take(now sim.Time, w *Watch, d *etcd.ServerMessage, out *Output
 		c.recordWatch(now, w)
 		w.Created = true
 		if w.Next == 0 && w.Request.Start == 0 {
+			w.Began = m.Revision
 			w.Next = m.Revision // as the Go client: a resumed watch may see the change at that revision
 		}
 		if w.once {
@@ -456,6 +459,7 @@ func (c *Client) takeMany(now sim.Time, w *Watch, d *etcd.ServerMessage, out *Ou
 			w.Created = true
 			if *next == 0 && w.Request.Start == 0 {
 				*next = m.Revision
+				w.Began = cmp.Or(w.Began, m.Revision)
 			}
 			w.Next = w.nexts[0]
 			c.askProgress(now, w, out)

@@ -79,6 +79,7 @@ const (
 	LockHeld                         // or an election was won
 	WatchCanceled
 	ProcessEnded // by itself, or it failed to start
+	LockQueued   // behind the contender with the incident's key
 )
 
 type ledger struct {
@@ -149,6 +150,8 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 		}
 	case client.Held:
 		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Host: h, Key: e.Text, Task: e.TaskKind})
+	case client.Queued:
+		l.note(Incident{At: at.Now, Record: record, Kind: LockQueued, Host: h, Key: e.Text, Task: e.TaskKind})
 	case client.WatchEnded:
 		if h.IsClient() && e.Watch.Err != "" && e.Watch.ID > 0 {
 			l.note(Incident{At: at.Now, Record: record, Kind: WatchCanceled, Host: h, Key: e.Watch.Request.Key,

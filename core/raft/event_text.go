@@ -40,7 +40,7 @@ func (k EventKind) String() string {
 
 var reasons = [whys]string{
 	WhyStarted: msg.Mark("it has just started"), WhyHigherTerm: msg.Mark("a higher term has started"),
-	WhyLeaderExists: msg.Mark("another member won"),
+	WhyLeaderExists: msg.Mark("it has heard from the leader"),
 	WhyVotesLost:    msg.Mark("a quorum voted no"),
 	WhyQuorumSilent: msg.Mark("it has not heard from a quorum for an election timeout"),
 	WhyRemoved:      msg.Mark("it is no longer a voter"), WhyTimeout: msg.Mark("it took longer than an election timeout"),

@@ -59,7 +59,8 @@ var (
 		{actions: []string{"lock jobs --ttl 2 --client c2", "lock jobs --ttl 2", "elect scheduler web-1 --client c3",
 			"lease grant 2", `shell 'etcdctl put /services/web-1 up --lease $(etcdctl lease grant 2 | cut -d" " -f2)'`,
 			"cut c2 - n1\ncut c2 - n2\ncut c2 - n3", "cut c1 > MEMBER", "pause c2", "resume c2", "interrupt --client c2",
-			"cut c3 - n1\ncut c3 - n2\ncut c3 - n3", "unwatch --client c3", "watch KEY --rev 1 --client c3"}},
+			"cut c3 - n1\ncut c3 - n2\ncut c3 - n3", "unwatch --client c3", "watch KEY --rev 1 --client c3",
+			"watch KEY --filter-put --client c3", "del jobs/ --prefix --client c3"}},
 		{actions: []string{"rule off RULE", "rule off RULE", "rule off RULE\nwait\nrule on RULE"}},
 		{config: "preset=raft", actions: []string{"rule off RULE", "hold MESSAGE", "drop MESSAGE", "deliver MESSAGE",
 			"duplicate MESSAGE", "delay MESSAGE 200ms", "timeout MEMBER\ntimeout OTHER"}},
@@ -68,6 +69,7 @@ var (
 			"crash MEMBER\nwipe MEMBER\nrestart MEMBER",
 			"crash MEMBER\nwipe MEMBER\nrestart MEMBER --initial-cluster-state existing",
 			"settle\ncrash FOLLOWER\nwipe FOLLOWER\nmember remove FOLLOWER\nsettle\nmember add FOLLOWER",
+			"settle\ncrash FOLLOWER\nmember remove FOLLOWER\nsettle\nmember add FOLLOWER",
 			"snapshot save backup.db\nwait\nput KEY VALUE\nwait\nRECOVER", "corrupt MEMBER KEY broken"}},
 		{config: "members=3", setup: "controlplane start\nwait\nwait", actions: []string{
 			"kubectl create deployment web --image=nginx --replicas=2", "kubectl scale deployment web --replicas=3",

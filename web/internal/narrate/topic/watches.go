@@ -95,9 +95,15 @@ func (w Watcher) Canceled(err string) say.Line {
 	ended.Err = err
 	line := say.That(ended, "etcd canceled the watch of %s, which has to start a new one.", w.Client).Bad()
 	if strings.HasSuffix(err, api.ErrNoLeader) {
-		return line.With(say.That(ended, "The member that served it was left without a leader (%s).", err))
+		return line.With(say.That(ended, "The member that served it was left without a leader (%s).", err)).
+			With(NewWatchNeedsRevision(ended))
 	}
 	return line.With(say.That(ended, "The error was: %s", err))
+}
+
+// NewWatchNeedsRevision is the advice for a watch that has been canceled, as the claim says.
+func NewWatchNeedsRevision(canceled claim.Claim) say.Sentence {
+	return say.That(canceled, "A new watch needs --rev, or it misses the changes made in between.")
 }
 
 // Disconnected is for a watcher that is cut off. Missing is how many events it lacks, or 0 if that is not known.
@@ -128,7 +134,7 @@ func (w Watcher) Behind() say.Line {
 }
 
 func inOrder(c claim.Claim) say.Sentence {
-	return say.That(c, "They arrive in order, and none is skipped.")
+	return say.That(c, "Unless the watch is canceled, they arrive in order and none is skipped.")
 }
 
 // Unserved is for a watcher that nothing is sending events to.

@@ -90,6 +90,10 @@ func (j *judge) successLine(op *client.Operation) say.Line {
 			return line
 		}
 		return line.With(j.now.QuorumRule())
+	case api.LeaseRevoke:
+		if op.Purpose.Part == 0 { // A session revokes its own lease when it ends.
+			return j.revokedLine(op, call.ID)
+		}
 	case api.Range, api.LeaseGrant:
 		if op.Purpose.Part != 0 { // A lock and a health check make these for themselves.
 			return say.Line{}

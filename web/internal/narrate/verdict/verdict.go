@@ -62,9 +62,8 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 		return v
 	}
 
-	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.writes(), j.losses(), j.corruption(),
-		j.aftermath(),
-		j.load(v.Repair.IsZero()))
+	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.writes(), j.losses(), j.unnoticedLosses(),
+		j.frozenLeases(), j.corruption(), j.aftermath(), j.load(v.Repair.IsZero()))
 	order.Stable(v.Findings, func(a, b Finding) int { return b.urgency() - a.urgency() })
 	v.Findings = v.Findings[:min(len(v.Findings), maxFindings)]
 	return v

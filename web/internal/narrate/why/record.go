@@ -15,6 +15,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/raftcard"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
@@ -72,7 +73,8 @@ func Uncaused(r *journal.Record) say.Sentence {
 		return say.Sentence{}
 	}
 	return say.That(recordHas(r, field("Cause", 0), field("Kind", journal.AtMember)),
-		"No earlier event caused this. It comes from startup or from the member's own timer.")
+		"The direct cause is the member's own timer, or its startup. A fault can still be behind it, by holding up the "+
+			"messages that would have reset the timer.")
 }
 
 // premises returns the switchable rules on which a record's explanation depends.
@@ -139,10 +141,13 @@ func (e *event) atClient() say.Sentence {
 			"A client can send a request to any member. A follower involves the leader when it needs to.")
 	case client.Returned:
 		return e.returned(&e.Client.Operation).Or(say.That(e.happened, "A request that changes what all members share, "+
-			"such as a lease, goes through the log. One about a single member, such as a defragmentation, does not."))
+			"such as granting a lease, goes through the log. One about a single member, such as a defragmentation, does not."))
 	case client.WatchReceived:
 		return say.That(e.happened, "The member sends each change to the watchers of that key.")
-	case client.Held:
+	case client.SessionLost:
+		return say.That(e.happened, "A client gives up when etcd answers that the lease is gone, or when its renewals "+
+			"have had no answer for a whole TTL. In the second case, the lease and its keys may still exist.")
+	case client.Held, client.Queued:
 		return say.That(e.happened, "Each contender writes a key, and the oldest key wins. The others wait until the keys "+
 			"ahead of theirs are deleted.")
 	case client.WatchBroken:
@@ -157,19 +162,33 @@ func (e *event) returned(op *client.Operation) say.Sentence {
 	case readings.IsDenial(op.Err):
 		return say.That(claim.All{e.happened, claim.Denied{Client: e.Where}}, "Authentication is on, and the client "+
 			"lacked a permission or named no user. The Access view shows what each user may do.")
+	case op.Err == api.ErrCompacted && op.Request.Reads():
+		return say.That(claim.All{e.happened, story.Answered(op)},
+			"A compaction has deleted the history of that revision for good, so a retry fails too.")
 	case op.Outcome == client.Failed && op.Request.Reads():
 		return say.That(claim.All{e.happened, claim.Unapplied{Request: op.Request.ID}},
-			"A read changes nothing, so it is safe to send it again.")
+			"A read changes nothing, so its failure has no side effects.")
 	case op.Outcome != client.Acknowledged:
 		return effect(e.w, op)
 	case op.Request.Changes():
 		return say.That(e.leaving(not(claim.Unapplied{Request: op.Request.ID})),
 			"The member responds after it has applied the entry, which happens once a quorum has it on disk.")
+	case isLeaseQuery(op.Request.Call):
+		return say.That(claim.All{e.happened, claim.Unapplied{Request: op.Request.ID}}, "Renewing a lease or looking it "+
+			"up adds nothing to the log, because the leader keeps the countdown in its memory.")
 	case isRead:
 		return say.That(e.happened, "For a linearizable read, the member first applies everything that was committed when "+
 			"the request arrived. A serializable read skips that wait.")
 	}
 	return say.Sentence{}
+}
+
+func isLeaseQuery(call api.Call) bool {
+	switch call.(type) {
+	case api.LeaseKeepAlive, api.LeaseTimeToLive, api.LeaseLeases:
+		return true
+	}
+	return false
 }
 
 func (e *event) ofProcess() say.Sentence {

@@ -129,7 +129,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	}
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
-	v.CountMissing(store, func(key string) bool { return Covers(x.Request.Key, x.Request.End, key) })
+	v.countChanges(store, func(c *mvcc.Change) bool { return isOwed(x, c) })
 	complete := v.Seen >= store.CompactRevision() && store.Revision()-v.Seen < CountedMost // the count is exact
 	if v.Missing == 0 && !v.Gone && (v.Link <= Slow || v.Link == Canceled && complete) {
 		v.Seen = max(v.Seen, store.Revision())
@@ -139,10 +139,14 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 
 // CountMissing finds the changes after Seen whose keys match, looking at no more than CountedMost changes.
 func (v *Watcher) CountMissing(store *mvcc.Store, matches func(key string) bool) {
+	v.countChanges(store, func(c *mvcc.Change) bool { return matches(c.KV.Key) })
+}
+
+func (v *Watcher) countChanges(store *mvcc.Store, matches func(*mvcc.Change) bool) {
 	looked := 0
 	v.Missing, v.Missed = 0, nil
 	for c := range store.Changes(v.Seen + 1) {
-		if matches(c.KV.Key) {
+		if matches(&c) {
 			if v.Missing++; v.Missing <= eventsMost {
 				v.Missed = append(v.Missed, c.Revision.Main)
 			}
@@ -151,6 +155,15 @@ func (v *Watcher) CountMissing(store *mvcc.Store, matches func(key string) bool)
 			break
 		}
 	}
+}
+
+// isOwed reports whether etcd sends a change to a watch.
+func isOwed(x *client.Watch, c *mvcc.Change) bool {
+	isFiltered := x.Request.NoPut
+	if c.Deleted {
+		isFiltered = x.Request.NoDelete
+	}
+	return !isFiltered && c.Revision.Main > x.Began && Covers(x.Request.Key, x.Request.End, c.KV.Key)
 }
 
 // Covers reports whether a key is in the range of a request.

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/kubeapi"
 	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 )
@@ -33,22 +34,46 @@ func feedStore(w *world.World, f claim.Feed) *mvcc.Store {
 }
 
 // changesAfter counts the changes to a range of keys.
-func changesAfter(store *mvcc.Store, revision int64, key, end string) (n int64) {
+func changesAfter(store *mvcc.Store, revision int64, key, end string) int64 {
+	return eventsAfter(store, revision, &watch.Request{Key: key, End: end})
+}
+
+// eventsAfter counts the changes that a watch asks for.
+func eventsAfter(store *mvcc.Store, revision int64, r *watch.Request) (n int64) {
 	for change := range store.Changes(revision + 1) {
 		k := change.KV.Key
-		n += bit(k == key || end != "" && k > key && (end == mvcc.FromKey || k < end))
+		isInRange := k == r.Key || r.End != "" && k > r.Key && (r.End == mvcc.FromKey || k < r.End)
+		isFiltered := r.NoPut && !change.Deleted || r.NoDelete && change.Deleted
+		n += bit(isInRange && !isFiltered)
 	}
 	return n
 }
 
+// confirmedAt replays a watch's start, and returns the revision that its member had when it confirmed it.
+func confirmedAt(m *moment, host sim.Host, x *client.Watch) int64 {
+	w := m.auditor.endOf(x.Since).World
+	for {
+		for _, earlier := range w.Clients()[host.Number()-1].Watches() {
+			if earlier.ID == x.ID && earlier.Next != 0 {
+				return earlier.Next
+			}
+		}
+		if w.Turn() >= m.Turn() || w.Broken() != nil {
+			return 0
+		}
+		w.AdvanceTurns(w.Turn() + 1)
+	}
+}
+
 func talks(w *world.World, a, b sim.Host) bool { return canSend(w, a, b) && canSend(w, b, a) }
 
-func watchersOf(w *world.World, f claim.Feed) (list []watcherState) {
+func watchersOf(m *moment, f claim.Feed) (list []watcherState) {
+	w := m.World
 	for _, c := range w.Clients() {
 		if f.Server == 0 {
 			for _, x := range c.Watches() {
 				if !x.Hidden() && (!x.Ended || x.Err != "") {
-					list = append(list, directWatcher(w, feedStore(w, f), c.Host, &x))
+					list = append(list, directWatcher(m, feedStore(w, f), c.Host, &x))
 				}
 			}
 			continue
@@ -64,10 +89,14 @@ func watchersOf(w *world.World, f claim.Feed) (list []watcherState) {
 	return list
 }
 
-func directWatcher(w *world.World, store *mvcc.Store, host sim.Host, x *client.Watch) watcherState {
+func directWatcher(m *moment, store *mvcc.Store, host sim.Host, x *client.Watch) watcherState {
+	w := m.World
 	// A watch that has not been confirmed yet starts where it has asked to, or else at the present.
 	position := cmp.Or(x.Next, x.Request.Start, store.Revision()+1) - 1
-	missing := changesAfter(store, position, x.Request.Key, x.Request.End)
+	missing := eventsAfter(store, position, &x.Request)
+	if missing > 0 && x.Request.Start == 0 && x.Next != 0 { // It gets only what has changed since it was confirmed.
+		missing = eventsAfter(store, max(position, confirmedAt(m, host, x)), &x.Request)
+	}
 	counted := missing
 	if position+1 < store.CompactRevision() { // Some of its events may be gone, so no number is right.
 		counted = -1
@@ -122,7 +151,7 @@ func informerWatcher(w *world.World, store *mvcc.Store, host sim.Host, p *consol
 }
 
 func someWatcher(m *moment, c claim.SomeWatcher) error {
-	all := watchersOf(m.World, c.Feed)
+	all := watchersOf(m, c.Feed)
 	fits := func(x watcherState) bool {
 		differs := func(t claim.Trait) bool {
 			value, applies := x.values[t.What]
@@ -134,7 +163,7 @@ func someWatcher(m *moment, c claim.SomeWatcher) error {
 }
 
 func allCaughtUp(m *moment, c claim.AllCaughtUp) error {
-	for _, x := range watchersOf(m.World, c.Feed) {
+	for _, x := range watchersOf(m, c.Feed) {
 		if x.lacks > 0 {
 			return fmt.Errorf("%v lacks %d changes", x.client, x.lacks)
 		}
