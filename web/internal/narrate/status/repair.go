@@ -95,6 +95,11 @@ func (s *Status) repairDisks(r *repair) {
 	isFaulty := claim.Each(faulty.All(), func(h sim.Host) claim.Claim {
 		return claim.Any{claim.Has(h, claim.DiskStalled), claim.Has(h, claim.DiskFull), claim.AtLeast(h, claim.DiskFactor, 2)}
 	})
+	// A write that has crashed one member may be about to crash the next, which would then need a restart too.
+	full := s.among(faulty, func(m *etcd.Member) bool { return m.Disk().Full })
+	running := s.among(full, runs)
+	r.isManual = r.isManual || running != 0 && running != full
+
 	r.add(say.Plural(isFaulty, faulty.Len(), "Fix the disk of %v.", "Fix the disks of %v.", faulty), "disk all ok")
 }
 

@@ -145,7 +145,11 @@ func (s *Status) revived(r *repair, hosts say.Hosts, step []string) claim.Claim 
 		return areDown
 	}
 	within := sim.Second + timeouts*pace.ElectionTimeout(s.w)
-	return append(areDown, claim.After{Do: slices.Concat(r.commands, step), Within: within, AtEnd: true, Claim: stayUp})
+	works := claim.After{Do: step, Within: within, AtEnd: true, Claim: stayUp}
+	if len(r.commands) > 0 { // A member that joins needs a peer that has caught up, so the earlier steps get their time.
+		works = claim.After{Do: slices.Clone(r.commands), Within: within, AtEnd: true, Claim: works}
+	}
+	return append(areDown, works)
 }
 
 // isRemovalUndecided reports whether a request to remove a member may still take effect.

@@ -97,8 +97,11 @@ func (m *moment) comesTrue(c claim.After) error {
 	}
 	hasLostRequest := wasInterrupted(w, m.Journal().Next())
 
+	if c.AtEnd {
+		pass(w, c.Within)
+	}
 	err := m.auditor.momentOf(w).check(c.Claim)
-	for i := 0; (err != nil || c.AtEnd) && c.Within > 0 && i < looks; i++ {
+	for i := 0; err != nil && !c.AtEnd && c.Within > 0 && i < looks; i++ {
 		pass(w, c.Within/looks)
 		err = m.auditor.momentOf(w).check(c.Claim)
 	}
