@@ -53,7 +53,9 @@ func (w *World) UnderWay(request uint64) bool {
 	}
 
 	w.queue.Each(func(_ sim.Time, e *event) bool {
-		look(e.packet)
+		if e.kind != evReport { // That only tells the sender what became of a message.
+			look(e.packet)
+		}
 		return !found
 	})
 	for _, p := range w.net.held {
