@@ -11,6 +11,9 @@ import (
 // The commands that ask several members, or ask twice (etcdctl ep_command.go, defrag_command.go,
 // move_leader_command.go; client/v3 maintenance.go, AlarmDisarm).
 
+// HealthKey is the key that `etcdctl endpoint health` reads.
+const HealthKey = "health"
+
 // survey is how far a command is that asks the endpoints.
 type survey struct {
 	list    []Endpoint // whom it asks
@@ -61,7 +64,7 @@ func (d surveyor) askAll(list []Endpoint) {
 	d.survey.open = len(list)
 	for i := range list {
 		p := Purpose{Part: askOne, At: uint8(i)}
-		d.ask(Ask{Purpose: p, Call: api.Range{Key: "health"}, Endpoints: list[i : i+1 : i+1]})
+		d.ask(Ask{Purpose: p, Call: api.Range{Key: HealthKey}, Endpoints: list[i : i+1 : i+1]})
 	}
 	d.end()
 }

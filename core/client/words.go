@@ -136,6 +136,9 @@ func (op *Operation) ResultText() msg.Text {
 		}
 		return msg.New("renewed for %ds", b.TTL)
 	case api.LeaseTimeToLiveReply:
+		if b.TTL < 0 {
+			return msg.New("the lease is gone")
+		}
 		return msg.New("%ds left of %ds", b.TTL, b.Granted)
 	case api.LeaseLeasesReply:
 		return msg.Plural(len(b.IDs), "%d lease", "%d leases", len(b.IDs))

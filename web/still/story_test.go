@@ -117,6 +117,23 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 		"a backup hangs": {
 			commands: "pause n3\nrun 1s\nsnapshot save backup.db --endpoint n3\nrun 3s",
 			inOrder:  []string{"! The backup is still waiting for an answer"}},
+		"several commands without a quorum": {
+			commands: "split n1 | n2 | n3\nrun 3s\nmember list\nuser add bob:secret\nendpoint health\nrun 6s",
+			inOrder: []string{"ran: member list; user add", "; endpoint health\n", "✕ The health check of n", "failed",
+				"✕ The request “member list” failed", "! The request “user add bob” "},
+			not: "c1's request"},
+		"a health check in which one member is paused": {
+			commands: "pause n2\nrun 1s\nendpoint health --endpoints n1,n2,n3\nrun 6s",
+			inOrder:  []string{"✕ The health check of n2 failed"}},
+		"the status of every member, one of which is paused": {
+			commands: "pause n2\nrun 1s\nendpoint status --endpoints n1,n2,n3\nrun 7s",
+			inOrder:  []string{"✕ The request for n2's status failed"}},
+		"a lease that does not exist": {
+			commands: "lease timetolive 12\nrun 1s",
+			inOrder:  []string{"the lease is gone"}},
+		"defragmenting every member": {
+			commands: "defrag --cluster\nrun 1s",
+			inOrder:  []string{"✓ n1, n2 and n3 are defragmented. The file of n"}},
 		"a controller writes": {
 			commands: "controlplane start\nrun 3s\nkubectl create deployment web --image=nginx\nrun 3s",
 			inOrder:  []string{"✓ kubectl create succeeded", "The controller manager creates a ReplicaSet"}},

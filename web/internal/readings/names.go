@@ -29,7 +29,7 @@ func Asked(op *client.Operation) string {
 
 // Call says what a call asks for, as a command would.
 func Call(c api.Call) string {
-	if api.RowOf(c).InTxn() { // It has keys and values, and no members.
+	if row := api.RowOf(c); row.InTxn() || row.Service == "Auth" { // It has users' text, and no members.
 		return naming.Verbatim(etcd.CallText(c))
 	}
 	return etcd.CallText(c)

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/naming"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
@@ -20,7 +21,18 @@ func Subject(op *client.Operation) (string, claim.Claim) {
 	if put, isPut := OnlyPut(op.Request.Call); isPut {
 		asked.Value = put.Value
 	}
+	if key == "" {
+		asked.Command = naming.Plain(commandOf(op.Request.Call))
+	}
 	return requestName(op), asked
+}
+
+// commandOf returns the command that makes a call. A lease's ID is left out, because it means nothing to a reader.
+func commandOf(call api.Call) string {
+	if row := api.RowOf(call); row.Service == "Lease" {
+		return row.Name
+	}
+	return readings.Call(call)
 }
 
 // OnlyPut returns the put of a call that can write nothing else: a put, or a transaction that guards one.
@@ -38,15 +50,39 @@ func mayWrite(call api.Call) bool {
 	return !reads
 }
 
+// NameAtMember names a request that is about the member that it goes to, and returns "" for any other. A command makes
+// one such request for each of its endpoints.
+func NameAtMember(op *client.Operation) string {
+	member := op.Target()
+	if member == 0 {
+		return ""
+	}
+	switch op.Request.Call.(type) {
+	case api.Defragment:
+		return tr.T("The defragmentation of %v", member)
+	case api.Status:
+		return tr.T("The request for %v's status", member)
+	case api.HashKV:
+		return tr.T("The request for %v's hash", member)
+	}
+	if isHealthCheck(op) {
+		return tr.T("The health check of %v", member)
+	}
+	return ""
+}
+
+func isHealthCheck(op *client.Operation) bool {
+	return op.Purpose.Part != 0 && readings.FirstKey(op.Request.Call) == client.HealthKey
+}
+
 func requestName(op *client.Operation) string {
+	if name := NameAtMember(op); name != "" {
+		return name
+	}
 	member, _ := api.Subject(op.Request.Call)
 	switch call := op.Request.Call.(type) {
 	case api.Compaction:
 		return tr.T("The compaction")
-	case api.Defragment:
-		if op.Target() != 0 {
-			return tr.T("The defragmentation of %v", op.Target())
-		}
 	case api.Snapshot:
 		return tr.T("The backup")
 	case api.MemberAdd:
@@ -70,8 +106,13 @@ func keyRequestName(op *client.Operation) string {
 	if op.Purpose.Kubectl {
 		return tr.T("kubectl's write to %s", readings.Key(strings.TrimPrefix(key, "/registry/")))
 	}
-	if key == "" || op.Purpose.Part != 0 { // The keys of a lock or a health check are not the user's.
-		return tr.T("%v's request", op.Request.Client)
+	switch {
+	case key == "":
+		return tr.T("The request “%s”", tr.Clip(commandOf(op.Request.Call), maxQuote))
+	case isHealthCheck(op):
+		return tr.T("The health check")
+	case op.Purpose.Part != 0: // The user has named a lock or an election, but has not chosen its keys.
+		return tr.T("%v's request about “%s”", op.Request.Client, LockName(key))
 	}
 	switch call := op.Request.Call.(type) {
 	case api.Put:

@@ -3,6 +3,7 @@ package story
 import (
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -31,10 +32,17 @@ func (b *Beat) Title() say.Sentence {
 	}
 
 	var phrases []string
+	unworded := action{at: c.At}
 	for _, a := range actionsOf(c.At, commands) {
-		if phrase := a.phrase().String(); !slices.Contains(phrases, phrase) {
+		switch phrase := a.phrase().String(); {
+		case phrase == "":
+			unworded.commands = append(unworded.commands, a.commands[0])
+		case !slices.Contains(phrases, phrase):
 			phrases = append(phrases, phrase)
 		}
+	}
+	if len(unworded.commands) > 0 {
+		phrases = append(phrases, unworded.quotation().String())
 	}
 	return say.That(claim.Always{}, "You %s", say.List(phrases[:min(len(phrases), maxActions)]))
 }
@@ -103,12 +111,29 @@ func targets(c script.Command) say.Hosts {
 	return 0
 }
 
-// phrase completes "You …".
-func (a action) phrase() say.Sentence {
+// quotation completes "You …" with the commands as they were typed.
+func (a action) quotation() say.Sentence {
+	var gave claim.All
+	var lines []string
+	for _, c := range a.commands {
+		if line := quoted(c); len(lines) < maxActions && !slices.Contains(lines, line) {
+			gave = append(gave, claim.Gave{At: a.at, Command: c.Command})
+			lines = append(lines, line)
+		}
+	}
+	return say.That(gave, "ran: %s", strings.Join(lines, "; "))
+}
+
+func quoted(c command) string {
 	const maxLength = 48
+	return tr.Clip(cmdtext.OneLine(c.Command), maxLength)
+}
+
+// phrase completes "You …", if we have words for the action.
+func (a action) phrase() say.Sentence {
 	first := a.commands[0]
 	if first.refused {
-		return say.That(claim.Always{}, "tried: %s", tr.Clip(cmdtext.OneLine(first.Command), maxLength))
+		return say.That(claim.Always{}, "tried: %s", quoted(first))
 	}
 
 	var gave claim.All
@@ -120,12 +145,10 @@ func (a action) phrase() say.Sentence {
 		common &= targets(c.Command)
 	}
 
-	phrase := a.onProcess(gave, hosts).Or(a.onNetwork(gave, hosts, common)).Or(a.onSimulator(gave)).
-		Or(a.ofClient(gave))
 	if file := cmdtext.SavedFile(first.Command); file != "" {
 		return say.That(gave, "saved %s", file)
 	}
-	return phrase.Or(say.That(gave, "ran: %s", tr.Clip(cmdtext.OneLine(first.Command), maxLength)))
+	return a.onProcess(gave, hosts).Or(a.onNetwork(gave, hosts, common)).Or(a.onSimulator(gave)).Or(a.ofClient(gave))
 }
 
 func (a action) onProcess(gave claim.Claim, hosts say.Hosts) say.Sentence {

@@ -25,9 +25,8 @@ func (j *judge) requests() (findings []Finding) {
 		if op.Purpose.External || op.Purpose.Kubectl || op.Call < j.since || isOld || j.isOnItsWay(r) {
 			continue
 		}
-		// A command's last request has its result, except that defragmenting every member goes on after a failure.
-		_, defragments := op.Request.Call.(api.Defragment)
-		isFailedStep := defragments && op.Outcome != client.Acknowledged
+		// A command's last request has its result, except that a command for several members goes on after a failure.
+		isFailedStep := op.Outcome != client.Acknowledged && story.NameAtMember(op) != ""
 		if slices.Contains(answered, op.Purpose.Task) && !isFailedStep {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // notableSize is the size from which somebody who deletes keys is probably trying to free space.
@@ -64,9 +65,15 @@ func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
 	if !isUp {
 		return say.Line{}
 	}
-	line := say.That(claim.All{story.Answered(op), f.measured()}, "The file of %v is now %v", f.host, f.size()).Good()
+	measured := claim.All{story.Answered(op), f.measured()}
+	line := say.That(measured, "The file of %v is now %v", f.host, f.size()).Good()
+	if members, succeeded := j.defragmentedWith(op); members.Len() > 1 {
+		line = say.That(succeeded, "%v are defragmented", members).Good().
+			With(say.That(measured, "The file of %v is now %v.", f.host, f.size()))
+	}
 	if inUse := f.Store().SizeInUse(); inUse >= notableSize {
-		line = line.Text.Plain().With(say.That(claim.Is(f.host, claim.InUse, inUse), "Defragmenting gives back only free "+
+		line.Tone = wire.Plain
+		line = line.With(say.That(claim.Is(f.host, claim.InUse, inUse), "Defragmenting gives back only free "+
 			"pages. The keys and their history still need %v, until you delete or compact them.", say.Size(inUse)))
 	}
 
@@ -79,6 +86,19 @@ func (j *judge) afterDefragmentation(op *client.Operation) say.Line {
 	larger := file{j.w.Members()[i], sim.Member(i + 1)}
 	return line.With(say.That(larger.measured(), "Each member has its own file, and that of %v is still %v.", larger.host,
 		larger.size()))
+}
+
+// defragmentedWith returns the members that a request's command has defragmented so far.
+func (j *judge) defragmentedWith(last *client.Operation) (members say.Hosts, succeeded claim.All) {
+	for i := range j.ledger {
+		op := &j.ledger[i].Operation
+		_, defragments := op.Request.Call.(api.Defragment)
+		if defragments && op.Purpose.Task == last.Purpose.Task && op.Outcome == client.Acknowledged {
+			members = members.With(op.Endpoint)
+			succeeded = append(succeeded, story.Answered(op), claim.RoutedTo{Request: op.Request.ID, Member: op.Endpoint})
+		}
+	}
+	return members, succeeded
 }
 
 func (j *judge) afterDisarming(op *client.Operation, call api.Alarm) say.Line {

@@ -66,7 +66,7 @@ func keyOf(call api.Call) string {
 	case api.Put:
 		return c.Key
 	case api.Range:
-		if c.End == "" && c.Key != "health" { // etcdctl endpoint health reads that one.
+		if c.End == "" && c.Key != client.HealthKey {
 			return c.Key
 		}
 	case api.DeleteRange:

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/client"
@@ -44,11 +45,11 @@ func asked(m *moment, c claim.Asked) error {
 	if err != nil {
 		return err
 	}
-	texts := contentsOf(op.Request.Call, "").texts
+	texts, command := contentsOf(op.Request.Call, "").texts, etcd.CallText(op.Request.Call)
+	hasTexts := slices.Contains(texts, c.Key) && slices.Contains(texts, c.Value)
 	return errors.Join(
 		unless(op.Request.Client == c.Client, "request %d is from %v", c.Request, op.Request.Client),
-		unless(slices.Contains(texts, c.Key) && slices.Contains(texts, c.Value), "request %d is %.100s", c.Request,
-			etcd.CallText(op.Request.Call)))
+		unless(hasTexts && strings.HasPrefix(command, c.Command), "request %d is %.100s", c.Request, command))
 }
 
 func answered(m *moment, c claim.Answered) error {

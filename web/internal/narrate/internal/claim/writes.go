@@ -27,11 +27,12 @@ type Outages struct {
 // NothingLost holds if the cluster still has every write that it has acknowledged.
 type NothingLost struct{}
 
-// Asked holds if a client has sent a request. Key and Value are checked if they are set.
+// Asked holds if a client has sent a request. The texts are checked if they are set.
 type Asked struct {
 	Request    uint64
 	Client     sim.Host
 	Key, Value string
+	Command    string // the first words of the command that makes such a request
 }
 
 // Answered holds if a request has an outcome at its client, which may be that it is still waiting. The other fields
