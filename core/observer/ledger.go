@@ -80,6 +80,7 @@ const (
 	WatchCanceled
 	ProcessEnded // by itself, or it failed to start
 	LockQueued   // behind the contender with the incident's key
+	LockReleased // by its holder, or by a contender that was still waiting
 )
 
 type ledger struct {
@@ -152,6 +153,8 @@ func (l *ledger) clientEvent(at *Moment, h sim.Host, e *client.Event) {
 		l.note(Incident{At: at.Now, Record: record, Kind: LockHeld, Host: h, Key: e.Text, Task: e.TaskKind})
 	case client.Queued:
 		l.note(Incident{At: at.Now, Record: record, Kind: LockQueued, Host: h, Key: e.Text, Task: e.TaskKind})
+	case client.Released:
+		l.note(Incident{At: at.Now, Record: record, Kind: LockReleased, Host: h, Key: e.Text, Task: e.TaskKind})
 	case client.WatchEnded:
 		if h.IsClient() && e.Watch.Err != "" && e.Watch.ID > 0 {
 			l.note(Incident{At: at.Now, Record: record, Kind: WatchCanceled, Host: h, Key: e.Watch.Request.Key,

@@ -167,7 +167,7 @@ func TestSuggestions(t *testing.T) {
 		{"split n1 | n2,n3", "heal", "Heal the network | The network heals. n1 has caught up. | "},
 		{"watch image --client c2", "put image v2",
 			"Write image=v2 | The write is committed, and becomes revision {revision}. " +
-				"c2's watch reports a change to image. | "},
+				"c2's watch reports a write to image. | "},
 		{"", "stop n1\nstop n2", "Stop n1, n2 gracefully | n1 shuts down. n2 shuts down. n3 steps down. " +
 			"The cluster cannot write, because only 1 of its 3 members is running. | "},
 		{"run 6s", "member remove n3\nrun 5s",

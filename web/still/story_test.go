@@ -114,6 +114,24 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			commands: "lock jobs --ttl 2 --client c2\nrun 1s\ncut c2 - n1\ncut c2 - n2\ncut c2 - n3\nrun 5s",
 			inOrder: []string{"disconnected c2 from n1, n2 and n3", "Client c2 cannot reach any member",
 				"✕ c2 has lost the lock “jobs”"}},
+		"a lock outlasts a crash": {
+			commands: "lock jobs\nrun 1s\ncrash n1\nrun 4s",
+			inOrder:  []string{"crashed the leader", "✓ c1 still holds the lock “jobs”"},
+			not:      "does not bring back"},
+		"a partition moves an election's leadership, and heals": {
+			commands: "elect sched a --endpoint n1\nrun 1s\nelect sched b --endpoint n2 --client c2\nrun 1s\n" +
+				"split n1 | n2,n3\nrun 70s\nheal\nrun 2s",
+			inOrder: []string{"✕ c1 has lost the leadership", "✓ c2 still holds the leadership of “sched”"}},
+		"a lock is lost in a partition": {
+			commands: "lock jobs --ttl 2 --endpoint n3\nrun 1s\nsplit n3 | n1,n2\nrun 5s",
+			inOrder:  []string{"✕ c1 has lost the lock", "Heal the network. That does not bring back a lost lease"}},
+		"a lock is released": {
+			commands: "lock jobs\nrun 1s\ninterrupt\nrun 1s",
+			inOrder:  []string{"c1 has released the lock “jobs”"}},
+		"a watch on a paused member": {
+			commands: "watch flag --endpoint n3 --client c2\nrun 1s\npause n3\nput flag on --endpoint n1\nrun 1s",
+			inOrder: []string{"! c2's watch on flag has not received the latest change",
+				"It is connected to n3. That member is paused."}},
 		"a backup hangs": {
 			commands: "pause n3\nrun 1s\nsnapshot save backup.db --endpoint n3\nrun 3s",
 			inOrder:  []string{"! The backup is still waiting for an answer"}},

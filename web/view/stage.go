@@ -372,7 +372,7 @@ func watching(w *world.World, c *client.Client, op *client.Operation, v *wire.Cl
 		if x.Ended && w.Leader() != nil && strings.HasSuffix(s.Err, "no leader") {
 			v.Note = tr.T("canceled by etcd")
 		}
-	case s.State == wire.WatchSynced && received.Len() == 0:
+	case s.State == wire.WatchSynced && (received.Len() == 0 || x.Next == x.Began):
 		v.Note = tr.T("no events yet")
 	case s.State == wire.WatchSynced && x.Next > 1 && x.Endpoint.IsMember() && w.Members()[x.Endpoint.Number()-1].Up() &&
 		w.Members()[x.Endpoint.Number()-1].Store().Revision() > x.Next+20 && w.Now()-at > sim.Second:

@@ -45,6 +45,7 @@ func TestExtraction(t *testing.T) {
 				tr.T(long); tr.N(n, "%d key", "%d keys", n); msg.Mark("5% full"); msg.New("%v: %v", a, b)
 				e.say(1, "wrapped %s", key); fmt.Sprintf("not a message")
 			}`, "two parts; %d key/%d keys; 5% full; wrapped %s"},
+		{"web/internal/narrate/say/values.go", `package say; var _ = tr.T("%s and %s", a, b)`, "%s and %s"},
 		{"web/a/a_test.go", `package a; var _ = tr.T("in a test")`, ""},
 		{"static/a.js", "t('It\\'s ' +\n 'long', 1); host.translate('Notes'); list.at('x'); split('y')", "It's long; Notes"},
 		{"static/index.html", `<!doctype html><body data-x><input placeholder="Find"><p title="Tip">Two

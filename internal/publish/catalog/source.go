@@ -28,6 +28,9 @@ var markers = map[string]signature{
 	"say.That": {at: 1, format: true}, "say.Plural": {at: 2, plural: true, format: true},
 }
 
+// sayMarkers is the file that defines say's markers, and so passes on templates that are not constants.
+const sayMarkers = "web/internal/narrate/say/say.go"
+
 // goSource is one package, with the files of all platforms.
 type goSource struct {
 	*extractor
@@ -37,7 +40,7 @@ type goSource struct {
 }
 
 func (x *extractor) goPackage(tree fs.FS, dir string) error {
-	if dir == "internal/msg" || dir == "web/internal/tr" || dir == "web/internal/narrate/say" {
+	if dir == "internal/msg" || dir == "web/internal/tr" {
 		return nil
 	}
 	names, err := fs.Glob(tree, dir+"/*.go")
@@ -47,7 +50,7 @@ func (x *extractor) goPackage(tree fs.FS, dir string) error {
 	s := &goSource{x, token.NewFileSet(), map[string]ast.Expr{}, map[string]signature{}}
 	var files []*ast.File
 	for _, name := range names {
-		if strings.HasSuffix(name, "_test.go") {
+		if strings.HasSuffix(name, "_test.go") || name == sayMarkers {
 			continue
 		}
 		source, err := fs.ReadFile(tree, name)

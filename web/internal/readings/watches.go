@@ -2,6 +2,7 @@ package readings
 
 import (
 	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/mvcc"
 	"github.com/etcdscope/etcdscope/core/watch"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -53,4 +54,38 @@ func watcherOf(w *world.World, x *client.Watch) (info watch.WatcherInfo, found b
 		}
 	}
 	return info, found
+}
+
+// IsOwed reports whether etcd sends a change to a watch.
+func IsOwed(x *client.Watch, c *mvcc.Change) bool {
+	isFiltered := x.Request.NoPut
+	if c.Deleted {
+		isFiltered = x.Request.NoDelete
+	}
+	return !isFiltered && c.Revision.Main > x.Began && Covers(x.Request.Key, x.Request.End, c.KV.Key)
+}
+
+// Covers reports whether a key is in the range of a request.
+func Covers(from, end, key string) bool {
+	if end == "" {
+		return key == from
+	}
+	return key >= from && (end == mvcc.FromKey || key < end)
+}
+
+// LacksChange reports whether a store has a change that a watch is owed and has not received. It looks at only so many
+// changes, because a watch of a quiet key can be far behind the store.
+func LacksChange(x *client.Watch, store *mvcc.Store) bool {
+	const reach = 1000
+	looked := 0
+	for c := range store.Changes(x.Next) {
+		if IsOwed(x, &c) {
+			return true
+		}
+		looked++
+		if looked == reach {
+			break
+		}
+	}
+	return false
 }

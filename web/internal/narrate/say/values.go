@@ -83,3 +83,16 @@ func (e Entries) String() string {
 	}
 	return tr.T("entries %d–%d", e.First, e.Last)
 }
+
+// Contender is a client that competes for a lock or an election. It can only begin a sentence.
+type Contender struct {
+	Client       sim.Host
+	IsAlsoHolder bool // it holds that in another session, so the sentence is not true of the client as a whole
+}
+
+func (c Contender) String() string {
+	if c.IsAlsoHolder {
+		return tr.T("One of %v's sessions", c.Client)
+	}
+	return c.Client.String()
+}

@@ -73,13 +73,13 @@ func (b *Beat) clientLine(w *world.World) say.Line {
 	happened.Text = p.Client.Text
 	switch name := Prize(p.Client.TaskKind, p.Client.Text); p.Client.Kind {
 	case client.Queued:
-		return say.That(happened, "%v waits for %s", p.Where, name).Plain()
+		return say.That(happened, "%v queues for %s", p.Where, name).Plain()
 	case client.Held:
 		return say.That(happened, "%v gets %s", p.Where, name).Good()
 	case client.Released:
-		return say.That(happened, "%v gives up %s", p.Where, name).Plain()
+		return say.That(happened, "%v gives up a claim to %s", p.Where, name).Plain()
 	}
-	return say.That(happened, "%v finds that it could not keep its lease alive", p.Where).Bad()
+	return say.That(happened, "%v finds that it could not keep a lease alive", p.Where).Bad()
 }
 
 // Brief is the beat in one sentence, for where there is no room for a detail. That of a request says what it was.
@@ -165,21 +165,46 @@ func (b *Beat) watchLine() say.Line {
 	return say.That(happened, "%v's watch ends", p.Where).Plain().With(say.Quote(happened, p.Client.Text))
 }
 
-// changeLine names the key, because a watch may report something other than what the user has just done.
+// notification is what a watch has reported.
+type notification struct {
+	key       string
+	isDeleted bool
+	predates  bool // the watch, which has not asked for history
+	isContest bool // a lock or an election has made the watch, and the user has not
+}
+
+func notificationOf(p *part) notification {
+	events, x := p.Client.Message.Events, &p.Client.Watch
+	last := events[len(events)-1]
+	return notification{key: last.KV.Key, isDeleted: last.Deleted, predates: last.Revision.Main <= x.Began,
+		isContest: x.Hidden() && p.Where.IsClient()}
+}
+
+// changeLine names the change, because a watch may report something other than what the user has just done.
 func (b *Beat) changeLine() say.Line {
-	keyOf := func(p *part) string {
-		events := p.Client.Message.Events
-		return events[len(events)-1].KV.Key
-	}
-	key := keyOf(b.last())
-	alike := b.where(func(p *part) bool { return keyOf(p) == key })
+	n := notificationOf(b.last())
+	alike := b.where(func(p *part) bool { return notificationOf(p) == n })
 	reported := alike.each(func(p *part) claim.Claim {
-		received := p.recorded(client.WatchReceived)
-		received.Text = key
-		return received
+		return claim.Notified{Seq: p.Seq, Client: p.Where, Key: n.key, Deleted: n.isDeleted, Predates: n.predates}
 	})
-	names := alike.subjects()
-	return say.Plural(reported, names.Len(), "%v's watch reports a change to %s",
-		"The watches of %v report a change to %s",
-		names, Key(key)).Plain()
+
+	switch names := alike.subjects(); {
+	case n.isContest && n.isDeleted:
+		return say.Plural(reported, names.Len(), "%v learns that a contender for “%s” is gone",
+			"%v learn that a contender for “%s” is gone", names, LockName(n.key)).Plain()
+	case n.isContest:
+		return say.Plural(reported, names.Len(), "%v learns of a proposal for “%s”", "%v learn of a proposal for “%s”",
+			names, LockName(n.key)).Plain()
+	case n.predates:
+		return say.Plural(reported, names.Len(), "%v's watch replays an earlier change to %s",
+			"The watches of %v replay an earlier change to %s", names, Key(n.key)).Plain().
+			With(say.That(reported, "A watch that has had no event resumes at the revision at which it began, "+
+				"so it gets that revision's change."))
+	case n.isDeleted:
+		return say.Plural(reported, names.Len(), "%v's watch reports that %s was deleted",
+			"The watches of %v report that %s was deleted", names, Key(n.key)).Plain()
+	default:
+		return say.Plural(reported, names.Len(), "%v's watch reports a write to %s",
+			"The watches of %v report a write to %s", names, Key(n.key)).Plain()
+	}
 }

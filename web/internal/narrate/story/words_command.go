@@ -58,6 +58,18 @@ func commandLine(w *world.World, p *part) say.Line {
 		return say.That(gave, "A client asks for the lock “%s”", Key(c.Name)).Plain()
 	case script.Elect:
 		return say.That(gave, "A client joins the election “%s”", Key(c.Name)).Plain()
+	case script.Interrupt:
+		return say.That(gave, "A client gets Ctrl-C").Plain()
+	case script.Pause:
+		h := hostOf(c.Member)
+		if h.IsClient() {
+			return say.Plural(p.after(claim.Has(h, claim.Paused)), 1, "%v freezes", "%v freeze", h).Bad()
+		}
+	case script.Resume:
+		h := hostOf(c.Member)
+		if h.IsClient() {
+			return say.Plural(p.after(claim.Lacks(h, claim.Paused)), 1, "%v resumes", "%v resume", h).Plain()
+		}
 	case script.Kubectl:
 		return say.That(gave, "kubectl starts").Plain().With(say.Quote(gave, typed))
 	case script.ControlPlaneStart:

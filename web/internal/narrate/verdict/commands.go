@@ -18,7 +18,7 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
-// programs says how kubectl or a restore has ended. Neither sends a request of its own to etcd.
+// programs says how the commands have ended whose result is not the answer to a request of their own.
 func (j *judge) programs() (findings []Finding) {
 	const reach = 16   // A watch can print without end.
 	const maxExits = 3 // Commands that hang can all end after one repair.
@@ -39,12 +39,13 @@ func (j *judge) programs() (findings []Finding) {
 func exitLine(p *console.Printed) say.Line {
 	kubectl, isKubectl := p.Command.(script.Kubectl)
 	_, isRestore := p.Command.(script.SnapshotRestore)
-	if !p.Done || !isKubectl && !isRestore {
+	contest := contestOf(p.Command)
+	if !p.Done || !isKubectl && !isRestore && contest == "" {
 		return say.Line{}
 	}
 
 	stdout, stderr, exit := p.Text()
-	exited := claim.Exited{Command: p.ID, Code: exit}
+	exited := claim.Exited{Command: p.ID, Client: p.Client, Code: exit}
 	// One line says what has happened. More are a table, which only the console has room for.
 	quote := func(text string) say.Sentence {
 		text = strings.TrimSpace(text)
@@ -56,6 +57,10 @@ func exitLine(p *console.Printed) say.Line {
 	}
 
 	switch {
+	case contest != "" && stderr == "":
+		return say.Line{}
+	case contest != "":
+		return say.That(exited, "%v's command “%s” has exited", p.Client, contest).Warn().With(quote(stderr))
 	case isKubectl && exit == 0:
 		return say.That(exited, "%s succeeded", kubectlName(kubectl)).Good().With(quote(stdout))
 	case isKubectl:
@@ -67,30 +72,26 @@ func exitLine(p *console.Printed) say.Line {
 		With(say.That(exited, "Members that start from it form a new cluster."))
 }
 
+// contestOf names a command that competes for a lock or an election, and is empty for any other. A lock that runs a
+// program is left out, because it exits with that program's errors.
+func contestOf(c script.Command) string {
+	switch c := c.(type) {
+	case script.Lock:
+		if c.Exec == nil {
+			return "lock " + story.Key(c.Name)
+		}
+	case script.Elect:
+		return "elect " + story.Key(c.Name)
+	}
+	return ""
+}
+
 // kubectlName includes the verb, because a command that hangs can end after the user has typed others.
 func kubectlName(c script.Kubectl) string {
 	if len(c.Argv) < 2 || strings.HasPrefix(c.Argv[1], "-") {
 		return "kubectl"
 	}
 	return "kubectl " + tr.Clip(c.Argv[1], 16)
-}
-
-// watches says whether the watch that the user has just asked for is open. One that was canceled is among the losses.
-func (j *judge) watches() (findings []Finding) {
-	for _, c := range j.w.Clients() {
-		watches := c.Watches()
-		if len(watches) == 0 {
-			continue
-		}
-		x := &watches[len(watches)-1]
-		isNew := x.Since >= max(j.experiment.Acted, j.since) && x.Purpose.Task != 0 && x.ID > 0
-		if isNew && x.Created && !x.Ended {
-			open := claim.Watching{Client: c.Host, Key: x.Request.Key}
-			line := say.That(open, "%v is watching %s", c.Host, story.Key(x.Request.Key)).Good()
-			findings = append(findings, Finding{Line: line, isLatest: true})
-		}
-	}
-	return findings
 }
 
 // load accounts for a load's writes that hang although the cluster can write, as those to a paused member do.

@@ -31,15 +31,14 @@ func (j *judge) leaseLine(x *observer.Incident) say.Line {
 			With(say.That(expired, "It was not renewed for %d s. No key depended on it.", x.TTL))
 	}
 
-	line := say.That(expired, "%s was deleted", story.Key(x.Key)).Bad()
-	if x.Keys > 1 {
-		line = say.That(expired, "%d keys were deleted, among them %s", x.Keys, story.Key(x.Key)).Bad()
+	reason := say.That(expired, "The lease was not renewed for %d s, so etcd revoked it.", x.TTL).And(j.reprieve(x))
+	switch {
+	case isLockKey(x.Key, int64(x.Lease)):
+		return j.lostLine(x, expired, reason)
+	case x.Keys > 1:
+		return say.That(expired, "%d keys were deleted, among them %s", x.Keys, story.Key(x.Key)).Bad().With(reason)
 	}
-	if isLockKey(x.Key, int64(x.Lease)) {
-		line = j.lockLine(x, expired)
-	}
-	return line.With(say.That(expired, "The lease was not renewed for %d s, so etcd revoked it.", x.TTL)).
-		With(j.reprieve(x))
+	return say.That(expired, "%s was deleted", story.Key(x.Key)).Bad().With(reason)
 }
 
 // reprieve explains why a lease has lasted longer than its TTL, if an election may be the reason.
@@ -69,7 +68,8 @@ func (j *judge) revokedLine(op *client.Operation, id int64) say.Line {
 		return line
 	}
 	x := &incidents[i]
-	return line.With(say.That(claim.All{revoked, held(x)}, "%v had used it for %s.", x.Host, story.Prize(x.Task, x.Key)))
+	used := claim.All{revoked, happened(x, client.Held)}
+	return line.With(say.That(used, "%v had used it for %s.", x.Host, story.Prize(x.Task, x.Key)))
 }
 
 // frozenLeases explains why keys outlive their TTL during an outage.

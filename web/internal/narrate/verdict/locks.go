@@ -14,85 +14,170 @@ import (
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 )
 
-func (j *judge) heldLine(x *observer.Incident) say.Line {
-	h := j.newest()
-	if h == 0 || !j.hasKey(h, x.Key) {
-		return say.Line{}
-	}
-
-	exists, holds := claim.HasKey{Member: h, Key: x.Key}, claim.Holds{Client: x.Host, Key: x.Key}
-	prize := story.Prize(x.Task, x.Key)
-	tasks := j.w.Clients()[x.Host.Number()-1].Tasks()
-	if !slices.ContainsFunc(tasks, func(t client.Task) bool { return t.Key == x.Key }) {
-		left := claim.All{held(x), exists, claim.Not{Claim: holds}}
-		return say.That(left, "%v no longer holds %s", x.Host, prize).Warn().
-			With(say.That(left, "Its key is still there, so others have to wait until that is deleted."))
-	}
-	has := claim.All{held(x), exists}
-	return say.That(has, "%v holds %s", x.Host, prize).Good().
-		With(say.That(has, "That lasts as long as its key, which is deleted when it lets go or its lease ends."))
+// session is one lock or elect command. A client can run several for the same name, so a sentence is about a session.
+type session struct {
+	say.Contender
+	prize string
+	named claim.Claim // that the contender has the right name
 }
 
-func held(x *observer.Incident) claim.Claim {
-	return claim.Recorded{Seq: x.Record, Kind: client.Held, Hosts: []sim.Host{x.Host}, Text: x.Key}
+func (j *judge) sessionOf(h sim.Host, task client.TaskKind, key string) session {
+	holdsOtherwise := func(t client.Task) bool {
+		return t.Held && t.IsRenewing() && t.Key != key && isSameContest(t.Key, key)
+	}
+	s := session{prize: story.Prize(task, key), named: claim.HoldsOtherwise{Client: h, Key: key}}
+	s.Client = h
+	s.IsAlsoHolder = slices.ContainsFunc(j.tasksOf(h), holdsOtherwise)
+	if !s.IsAlsoHolder {
+		s.named = claim.Not{Claim: s.named}
+	}
+	return s
 }
 
-func (j *judge) lockLine(x *observer.Incident, expired claim.Claim) say.Line {
-	incidents := j.w.Observer().Incidents()
-	i := slices.IndexFunc(incidents, func(y observer.Incident) bool {
-		return y.Kind == observer.LockHeld && y.Key == x.Key
-	})
-	if i < 0 {
-		return say.That(expired, "A client lost its place in the queue for “%s”", story.LockName(x.Key)).Bad()
+// explained adds what a session is, if the line has had to use that word.
+func (s *session) explained(line say.Line) say.Line {
+	if !s.IsAlsoHolder {
+		return line
 	}
-	return say.That(claim.All{expired, held(&incidents[i])}, "%v has lost %s", incidents[i].Host,
-		story.Prize(incidents[i].Task, x.Key)).Bad()
+	return line.With(say.That(s.named, "Each command is a session of its own, and %v holds it in another.", s.Client))
 }
 
-// queuedLine is for a client that still waits behind the key in the incident.
-func (j *judge) queuedLine(x *observer.Incident) say.Line {
-	h := j.newest()
-	waits := func(t client.Task) bool {
-		return !t.Held && t.Key != "" && story.LockName(t.Key) == story.LockName(x.Key)
-	}
-	if h == 0 || !j.hasKey(h, x.Key) || !slices.ContainsFunc(j.w.Clients()[x.Host.Number()-1].Tasks(), waits) {
-		return say.Line{}
-	}
-	queued := claim.All{claim.Recorded{Seq: x.Record, Kind: client.Queued, Hosts: []sim.Host{x.Host}, Text: x.Key},
-		claim.HasKey{Member: h, Key: x.Key}}
-	return say.That(queued, "%v is waiting for %s", x.Host, story.Prize(x.Task, x.Key)).Plain().
-		With(say.That(queued, "An earlier contender's key still exists, and the oldest key wins."))
-}
-
-// unnoticedLosses is for clients that carry on as holders although their keys are gone.
-func (j *judge) unnoticedLosses() (findings []Finding) {
-	hasJustDeleted := func(r observer.Request) bool {
-		switch r.Operation.Request.Call.(type) {
-		case api.DeleteRange, api.LeaseRevoke:
-			return r.Operation.Call >= j.experiment.Acted
-		}
-		return false
-	}
+// contenders says who holds each lock or election, and who has lost its key without noticing. After a fault, that a
+// holder has kept its lock is news too.
+func (j *judge) contenders(isAfterFault bool) (findings []Finding) {
 	for _, c := range j.w.Clients() {
 		for _, t := range c.Tasks() {
-			if !t.Held || !j.hasLostKey(c, &t) {
+			if t.Rev == 0 || !t.IsRenewing() || j.newest() == 0 {
 				continue
 			}
-			gone := claim.All{claim.Holds{Client: c.Host, Key: t.Key},
-				claim.Not{Claim: claim.HasKey{Member: j.newest(), Key: t.Key}}}
-			line := say.That(gone, "%v has lost %s, but has not noticed", c.Host, story.Prize(t.Kind, t.Key)).Bad().
-				With(say.That(gone, "Its key has been deleted, so another client can take over. A holder checks only its "+
-					"lease, not its key."))
-			findings = append(findings, Finding{Line: line, isLatest: slices.ContainsFunc(j.ledger, hasJustDeleted)})
+
+			won := j.incident(observer.LockHeld, t.Key)
+			isLatest := won != nil && won.At >= j.experiment.Acted
+			isNews := isAfterFault || won != nil && j.isInExperiment(won.At)
+			switch {
+			case j.hasLostKey(c, &t):
+				line := j.unnoticedLine(c.Host, &t)
+				findings = append(findings, Finding{Line: line, isLatest: j.hasJustDeleted(), isPermanent: true})
+			case t.Held && isNews && j.hasKey(t.Key):
+				finding := Finding{Line: j.holderLine(c.Host, &t, isLatest), isLatest: isLatest}
+				if won != nil {
+					finding.Record = won.Record
+				}
+				findings = append(findings, finding)
+			}
 		}
 	}
 	return findings
 }
 
-// hasLostKey reports whether a holder's key has been deleted against its will. An expiry has a finding of its own.
+func (j *judge) holderLine(h sim.Host, t *client.Task, isNew bool) say.Line {
+	holds := claim.All{claim.Holds{Client: h, Key: t.Key}, j.exists(t.Key)}
+	text := say.That(holds, "%v holds %s", h, story.Prize(t.Kind, t.Key))
+	if !isNew {
+		text = say.That(holds, "%v still holds %s", h, story.Prize(t.Kind, t.Key))
+	}
+	return text.Good().
+		With(say.That(holds, "That lasts as long as its key, which is deleted when it lets go or its lease ends."))
+}
+
+func (j *judge) unnoticedLine(h sim.Host, t *client.Task) say.Line {
+	s, holds := j.sessionOf(h, t.Kind, t.Key), claim.Holds{Client: h, Key: t.Key}
+	gone := claim.All{s.named, claim.Contends{Client: h, Key: t.Key}, claim.Not{Claim: j.exists(t.Key)}}
+	if !t.Held {
+		gone = append(gone, claim.Not{Claim: holds})
+		return s.explained(say.That(gone, "%v has lost its place in the queue for %s", s.Contender, s.prize).Bad().
+			With(say.That(gone, "Its key has been deleted. It has not noticed, because it watches only the key ahead of it.")))
+	}
+
+	gone = append(gone, holds)
+	return s.explained(say.That(gone, "%v has lost %s, but has not noticed", s.Contender, s.prize).Bad().
+		With(say.That(gone, "Its key has been deleted, so another client can take over. A holder checks only its "+
+			"lease, not its key.")))
+}
+
+// abandonedLine is for a holder whose command has ended, but whose key is still there.
+func (j *judge) abandonedLine(x *observer.Incident) say.Line {
+	isRunning := slices.ContainsFunc(j.tasksOf(x.Host), func(t client.Task) bool { return t.Key == x.Key })
+	if isRunning || !j.hasKey(x.Key) {
+		return say.Line{}
+	}
+	s := j.sessionOf(x.Host, x.Task, x.Key)
+	left := claim.All{s.named, happened(x, client.Held), j.exists(x.Key),
+		claim.Not{Claim: claim.Holds{Client: x.Host, Key: x.Key}}}
+	return s.explained(say.That(left, "%v no longer holds %s", s.Contender, s.prize).Warn().
+		With(say.That(left, "Its key is still there, so others have to wait until that is deleted.")))
+}
+
+// lostLine is for a contender whose key has been deleted with its lease.
+func (j *judge) lostLine(x *observer.Incident, expired claim.Claim, reason say.Sentence) say.Line {
+	won := j.incident(observer.LockHeld, x.Key)
+	if won == nil {
+		return say.That(expired, "A client lost its place in the queue for “%s”", story.LockName(x.Key)).Bad().With(reason)
+	}
+	s := j.sessionOf(won.Host, won.Task, x.Key)
+	lost := claim.All{s.named, expired, happened(won, client.Held)}
+	return s.explained(say.That(lost, "%v has lost %s", s.Contender, s.prize).Bad().With(reason))
+}
+
+// queuedLine is for a client that still waits behind the key in the incident.
+func (j *judge) queuedLine(x *observer.Incident) say.Line {
+	tasks := j.tasksOf(x.Host)
+	i := slices.IndexFunc(tasks, func(t client.Task) bool {
+		return !t.Held && t.Rev != 0 && t.Key != x.Key && isSameContest(t.Key, x.Key) && j.hasKey(t.Key)
+	})
+	if i < 0 || !j.hasKey(x.Key) {
+		return say.Line{}
+	}
+	s := j.sessionOf(x.Host, x.Task, tasks[i].Key)
+	queued := claim.All{s.named, happened(x, client.Queued), j.exists(x.Key),
+		claim.Contends{Client: x.Host, Key: tasks[i].Key}}
+	return s.explained(say.That(queued, "%v is waiting for %s", s.Contender, s.prize).Plain().
+		With(say.That(queued, "An earlier contender's key still exists, and the oldest key wins.")))
+}
+
+// releasedLine is for a contender that has deleted its own key. If that had expired, the loss is what matters.
+func (j *judge) releasedLine(x *observer.Incident) say.Line {
+	if j.incident(observer.LeaseExpired, x.Key) != nil {
+		return say.Line{}
+	}
+	s := j.sessionOf(x.Host, x.Task, x.Key)
+	released := claim.All{s.named, happened(x, client.Released)}
+	won := j.incident(observer.LockHeld, x.Key)
+	if won == nil {
+		return s.explained(say.That(released, "%v has given up its claim to %s", s.Contender, s.prize).Plain())
+	}
+	released = append(released, happened(won, client.Held))
+	return s.explained(say.That(released, "%v has released %s", s.Contender, s.prize).Plain())
+}
+
+func happened(x *observer.Incident, kind client.EventKind) claim.Claim {
+	return claim.Recorded{Seq: x.Record, Kind: kind, Hosts: []sim.Host{x.Host}, Text: x.Key}
+}
+
+// incident returns the first one of a kind about a key, or nil.
+func (j *judge) incident(kind observer.IncidentKind, key string) *observer.Incident {
+	incidents := j.w.Observer().Incidents()
+	i := slices.IndexFunc(incidents, func(x observer.Incident) bool { return x.Kind == kind && x.Key == key })
+	if i < 0 {
+		return nil
+	}
+	return &incidents[i]
+}
+
+// hasJustDeleted reports whether the latest action could have deleted a contender's key.
+func (j *judge) hasJustDeleted() bool {
+	return slices.ContainsFunc(j.ledger, func(r observer.Request) bool {
+		switch r.Operation.Request.Call.(type) {
+		case api.DeleteRange, api.LeaseRevoke:
+			return r.Operation.Call >= j.experiment.Acted
+		}
+		return false
+	})
+}
+
+// hasLostKey reports whether a contender's key has been deleted against its will. An expiry has a finding of its own.
 func (j *judge) hasLostKey(c *client.Client, t *client.Task) bool {
-	h := j.newest()
-	if h == 0 || !t.IsRenewing() || j.hasKey(h, t.Key) || j.w.Members()[h.Number()-1].Store().Revision() < t.Rev {
+	if j.hasKey(t.Key) || j.w.Members()[j.newest().Number()-1].Store().Revision() < t.Rev {
 		return false
 	}
 	releases := func(op client.Operation) bool { return op.Purpose.Task == t.ID && op.Request.Changes() }
@@ -100,9 +185,23 @@ func (j *judge) hasLostKey(c *client.Client, t *client.Task) bool {
 	return !slices.ContainsFunc(c.Open(), releases) && !slices.ContainsFunc(j.w.Observer().Incidents(), expired)
 }
 
-func (j *judge) hasKey(h sim.Host, key string) bool {
+func (j *judge) tasksOf(h sim.Host) []client.Task { return j.w.Clients()[h.Number()-1].Tasks() }
+
+// hasKey reports whether the newest store has a key.
+func (j *judge) hasKey(key string) bool {
+	h := j.newest()
+	if h == 0 {
+		return false
+	}
 	_, found, _ := j.w.Members()[h.Number()-1].Store().Get(key, 0)
 	return found
+}
+
+func (j *judge) exists(key string) claim.Claim { return claim.HasKey{Member: j.newest(), Key: key} }
+
+// isSameContest reports whether two contenders' keys differ only in their leases.
+func isSameContest(a, b string) bool {
+	return a[:strings.LastIndexByte(a, '/')+1] == b[:strings.LastIndexByte(b, '/')+1]
 }
 
 // isLockKey reports whether a key is the one that a lock or an election makes for a lease.

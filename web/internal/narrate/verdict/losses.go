@@ -3,15 +3,12 @@ package verdict
 import (
 	"slices"
 
-	"github.com/etcdscope/etcdscope/core/api"
 	"github.com/etcdscope/etcdscope/core/etcd"
 	"github.com/etcdscope/etcdscope/core/journal"
 	"github.com/etcdscope/etcdscope/core/observer"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
-	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 )
 
@@ -22,6 +19,8 @@ func (j *judge) losses() (findings []Finding) {
 		x := &incidents[i]
 		var line say.Line
 		switch {
+		case x.Kind == observer.LockHeld: // An abandoned key stays in the way, however old it is.
+			line = j.abandonedLine(x)
 		case !j.isInExperiment(x.At), slices.ContainsFunc(incidents[i+1:], x.Repeats):
 		case x.Kind == observer.LeaseExpired:
 			line = j.leaseLine(x)
@@ -32,12 +31,14 @@ func (j *judge) losses() (findings []Finding) {
 		case x.At < j.experiment.Acted:
 		case x.Kind == observer.LockQueued:
 			line = j.queuedLine(x)
-		default:
-			line = j.heldLine(x)
+		case x.Kind == observer.LockReleased:
+			line = j.releasedLine(x)
 		}
-		if !line.IsZero() {
-			findings = append(findings, Finding{Line: line, Record: x.Record, isLatest: x.At >= j.experiment.Acted})
+		if line.IsZero() {
+			continue
 		}
+		findings = append(findings, Finding{Line: line, Record: x.Record, isLatest: x.At >= j.experiment.Acted,
+			isPermanent: x.Kind == observer.LeaseExpired || x.Kind == observer.WatchCanceled})
 	}
 	return findings
 }
@@ -49,19 +50,6 @@ func (j *judge) newest() sim.Host {
 		return 0
 	}
 	return sim.Member(i + 1)
-}
-
-func watchLine(x *observer.Incident) say.Line {
-	canceled := claim.Canceled{Client: x.Host, Key: x.Key, Err: x.Err}
-	line := say.That(canceled, "%v's watch on %s was canceled", x.Host, story.Key(x.Key)).Warn()
-	switch x.Err {
-	case api.ErrCompacted:
-		return line.With(say.That(canceled, "It needed history that had been compacted, so it has to read the keys again."))
-	case api.ErrNoLeader:
-		return line.With(say.That(canceled, "Its member canceled it while it had no leader, which the client may learn "+
-			"only later.")).With(topic.NewWatchNeedsRevision(canceled))
-	}
-	return line.With(say.Quote(canceled, x.Err))
 }
 
 // endedLine is for a member that has exited by itself, for as long as it stays down.

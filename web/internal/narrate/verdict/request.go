@@ -114,19 +114,28 @@ func (j *judge) holdUp(op *client.Operation) say.Sentence {
 	if to == 0 {
 		return say.That(claim.All{sent, story.Answered(op)}, "%v has no connection to a member yet.", by)
 	}
+	obstacle := j.obstacle(by, to)
+	if obstacle.IsZero() {
+		return obstacle
+	}
+	return say.That(sent, "It was sent to %v.", to).And(obstacle)
+}
+
+// obstacle says what keeps a running member from serving a client, if anything does.
+func (j *judge) obstacle(by, to sim.Host) say.Sentence {
 	isUnlinked := func(a, b sim.Host) bool { return readings.Blocked(j.w, a, b) || readings.Blocked(j.w, b, a) }
 
 	switch m, leader := j.w.Members()[to.Number()-1], j.now.Leader; {
 	case !m.Up():
 	case isUnlinked(by, to):
-		return say.That(claim.All{sent, claim.Severed(by, to)}, "The link between %v and %v is cut.", by, to)
+		return say.That(claim.Severed(by, to), "The link between %v and %v is cut.", by, to)
 	case m.Paused():
-		return say.That(claim.All{sent, claim.Has(to, claim.Paused)}, "It was sent to %v, which is paused.", to)
+		return say.That(claim.Has(to, claim.Paused), "That member is paused.")
 	case m.Disk().Stalled:
-		return say.That(claim.All{sent, claim.Has(to, claim.DiskStalled)}, "It was sent to %v, whose disk has stalled.", to)
+		return say.That(claim.Has(to, claim.DiskStalled), "That member's disk has stalled.")
 	case leader != 0 && leader != to && isUnlinked(to, leader):
-		return say.That(claim.All{sent, claim.Is(0, claim.Leader, leader), claim.Severed(to, leader)},
-			"It was sent to %v, which is cut off from the leader.", to)
+		return say.That(claim.All{claim.Is(0, claim.Leader, leader), claim.Severed(to, leader)},
+			"That member is cut off from the leader.")
 	}
 	return say.Sentence{}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/world"
 	"github.com/etcdscope/etcdscope/internal/base/order"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/wire"
@@ -36,8 +37,9 @@ type Finding struct {
 	say.Line
 	Record uint64 // that explains it, or 0
 
-	isRequest bool
-	isLatest  bool // it is about the latest action, and so comes first
+	isRequest   bool
+	isPermanent bool // it is a loss that no repair undoes
+	isLatest    bool // it is about the latest action, and so comes first
 }
 
 // judge makes one verdict.
@@ -62,11 +64,21 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 		return v
 	}
 
-	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.writes(), j.losses(), j.unnoticedLosses(),
-		j.frozenLeases(), j.corruption(), j.aftermath(), j.load(v.Repair.IsZero()))
+	isAfterFault := j.experiment.Faulted || !v.IsRoutine
+	v.Findings = slices.Concat(j.requests(), j.programs(), j.watches(), j.heldUpWatches(), j.writes(), j.losses(),
+		j.contenders(isAfterFault), j.frozenLeases(), j.corruption(), j.aftermath(), j.load(v.Repair.IsZero()))
 	order.Stable(v.Findings, func(a, b Finding) int { return b.urgency() - a.urgency() })
 	v.Findings = v.Findings[:min(len(v.Findings), maxFindings)]
+	v.Repair = withLimits(v.Repair, v.Findings)
 	return v
+}
+
+// withLimits keeps a repair, which is shown below the findings, from reading as if it undid a loss among them.
+func withLimits(repair say.Line, findings []Finding) say.Line {
+	if repair.IsZero() || !slices.ContainsFunc(findings, func(f Finding) bool { return f.isPermanent }) {
+		return repair
+	}
+	return repair.With(say.That(claim.Always{}, "That does not bring back a lost lease, lock or watch."))
 }
 
 func (f *Finding) urgency() int {

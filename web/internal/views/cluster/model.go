@@ -116,9 +116,9 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 	m.First, m.Rows, m.Labels, m.drawn = log.First, nil, nil, drawnLog{}
 	m.Rejected = rejected(w, m.First)
 	m.projectFigure(w, lens)
-	key := keyInQuestion(w)
-	held := holdings(w, key)
-	m.Key, m.Repairs, m.Tuning = readings.Key(key), inspect.Repairs(w, now), nil
+	asked := keyInQuestion(w)
+	held := holdings(w, asked)
+	m.Key, m.Repairs, m.Tuning = readings.Key(asked.key), inspect.Repairs(w, now), nil
 	inLesson := lens.Course != nil && lens.Course.Taken != nil
 	if lens.Sliders && !inLesson {
 		m.Tuning = tuning(w)
@@ -133,7 +133,7 @@ func (m *Model) Project(r *run.Run, lens view.Lens) {
 			m.Rows = append(m.Rows, row)
 			continue
 		}
-		row.Holding.Wrong = !inLesson && isOutvoted(w, member, key) // In a drill, that is for the learner to find.
+		row.Holding.Wrong = !inLesson && isOutvoted(w, member, asked) // In a drill, that is for the learner to find.
 		row.Starting = member.Up() && !member.Serving()
 		row.Unelected = inspect.Unelected(member)
 		row.Last, row.Doomed = logEnd(w, member)

@@ -129,7 +129,7 @@ func watcherOf(w *world.World, c *client.Client, x *client.Watch, store *mvcc.St
 	}
 	// A watch whose stream is still open gets the events that are already on their way, whatever is compacted.
 	v.Gone = x.Err == api.ErrCompacted || !x.Ended && !x.Created && v.Seen+1 < store.CompactRevision()
-	v.countChanges(store, func(c *mvcc.Change) bool { return isOwed(x, c) })
+	v.countChanges(store, func(c *mvcc.Change) bool { return readings.IsOwed(x, c) })
 	complete := v.Seen >= store.CompactRevision() && store.Revision()-v.Seen < CountedMost // the count is exact
 	if v.Missing == 0 && !v.Gone && (v.Link <= Slow || v.Link == Canceled && complete) {
 		v.Seen = max(v.Seen, store.Revision())
@@ -155,23 +155,6 @@ func (v *Watcher) countChanges(store *mvcc.Store, matches func(*mvcc.Change) boo
 			break
 		}
 	}
-}
-
-// isOwed reports whether etcd sends a change to a watch.
-func isOwed(x *client.Watch, c *mvcc.Change) bool {
-	isFiltered := x.Request.NoPut
-	if c.Deleted {
-		isFiltered = x.Request.NoDelete
-	}
-	return !isFiltered && c.Revision.Main > x.Began && Covers(x.Request.Key, x.Request.End, c.KV.Key)
-}
-
-// Covers reports whether a key is in the range of a request.
-func Covers(from, end, key string) bool {
-	if end == "" {
-		return key == from
-	}
-	return key >= from && (end == mvcc.FromKey || key < end)
 }
 
 func subject(x *client.Watch) string {

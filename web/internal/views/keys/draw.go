@@ -4,6 +4,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/text"
 	"github.com/etcdscope/etcdscope/web/internal/action"
 	"github.com/etcdscope/etcdscope/web/internal/picture"
+	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
 	"github.com/etcdscope/etcdscope/web/internal/views/inspect"
 	"github.com/etcdscope/etcdscope/web/scene"
@@ -197,7 +198,7 @@ func (m *Model) drawVersion(c *picture.Canvas, g *grid, row *Row, v *Version, bo
 			style = style.Struck()
 		}
 	case !v.Deleted && v.Revision <= read && (v.Until == 0 || read < v.Until) &&
-		inspect.Covers(m.Last.Key, m.Last.End, row.Exact):
+		readings.Covers(m.Last.Key, m.Last.End, row.Exact):
 		paint, style = picture.Paint{Fill: picture.Good}, style.In(picture.Panel)
 	case !v.Deleted && v.Until == 0:
 		paint, style = picture.Paint{Fill: picture.Data}, style.In(picture.OnData)

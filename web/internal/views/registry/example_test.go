@@ -165,6 +165,9 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 	for _, c := range []struct{ view, script, says, not string }{
 		{"cluster", split, "still reaches each side", "etcdserver: no leader"},
 		{"cluster", "load 100/s\nrun 100ms", "follower applied", "canary not set"},
+		{"cluster", "lock job\nrun 1s\ninterrupt\nrun 1s", "job is free", "not set"},
+		{"cluster", "watch role --client c3\nrun 1s\nput role db\nrun 1s\nwatch quiet --client c3\nrun 100ms",
+			"watch quiet no events yet", "watch quiet at revision"},
 		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
 		{"latency", slow, "Writes sent to n2 take", "longest step"},
 		{"latency", outage, "no response", "p50"},

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -110,6 +111,9 @@ func exited(m *moment, c claim.Exited) error {
 	printed := m.Console().Printed()
 	for i := printed.First(); i < printed.Len(); i++ {
 		if p := printed.Ref(i); p.ID == c.Command && p.Done {
+			if c.Client != 0 && c.Client != p.Client {
+				return fmt.Errorf("%v ran it", p.Client)
+			}
 			stdout, stderr, code := p.Text()
 			return unless(code == c.Code && strings.Contains(stdout+stderr, c.Text), "it exited with %d: %s", code, stderr)
 		}
@@ -117,22 +121,7 @@ func exited(m *moment, c claim.Exited) error {
 	return errors.New("it has not exited")
 }
 
-func holds(m *moment, c claim.Holds) error {
-	var won uint64
-	records(m.World, func(r *journal.Record) {
-		if r.Kind == journal.AtClient && r.Where == c.Client && r.Client.Kind == client.Held && r.Client.Text == c.Key {
-			won = r.Seq
-		}
-	})
-	ends := func(e *client.Event) bool {
-		isOfLease := e.Kind == client.SessionLost && strings.HasSuffix(c.Key, strings.TrimLeft(e.Text, "0"))
-		return isOfLease || e.Kind == client.Released && e.Text == c.Key
-	}
-	return unless(won != 0 && !atClient(m.World, c.Client, 0, ends), "%v does not hold %s", c.Client, c.Key)
-}
-
 func init() {
-	register(holds)
 	register(routedTo)
 	register(watching)
 	register(exited)

@@ -162,6 +162,32 @@ func someWatcher(m *moment, c claim.SomeWatcher) error {
 	return unless(slices.ContainsFunc(all, fits), "no watcher of %v has %v: %v", c.Client, c.Traits, all)
 }
 
+func watchLacks(m *moment, c claim.WatchLacks) error {
+	store := feedStore(m.World, claim.Feed{Member: c.Store})
+	for _, x := range m.Clients()[c.Client.Number()-1].Watches() {
+		var server sim.Host
+		if x.Stream != 0 {
+			server = x.Endpoint
+		}
+		if x.Request.Key == c.Key && server == c.Server && directWatcher(m, store, c.Client, &x).lacks > 0 {
+			return nil
+		}
+	}
+	return errors.New("no such watch lacks a change")
+}
+
+func notified(m *moment, c claim.Notified) error {
+	r := m.record(c.Seq)
+	if r == nil || !isOfKind(r, client.WatchReceived) || r.Where != c.Client {
+		return fmt.Errorf("record %d is no notification of %v", c.Seq, c.Client)
+	}
+	events, x := r.Client.Message.Events, &r.Client.Watch
+	last := events[len(events)-1]
+	predates := x.Request.Start == 0 && last.Revision.Main <= confirmedAt(m.auditor.after(r.Turn), r.Where, x)
+	return unless(last.KV.Key == c.Key && last.Deleted == c.Deleted && predates == c.Predates,
+		"the event is %+v, and predates the watch: %v", last, predates)
+}
+
 func allCaughtUp(m *moment, c claim.AllCaughtUp) error {
 	for _, x := range watchersOf(m, c.Feed) {
 		if x.lacks > 0 {
@@ -222,6 +248,8 @@ func repairedMembers(m *moment) []*etcd.Member {
 
 func init() {
 	register(someWatcher)
+	register(watchLacks)
+	register(notified)
 	register(allCaughtUp)
 	register(cacheLags)
 	register(cacheDiverged)

@@ -38,25 +38,38 @@ type Watching struct {
 	Key    string
 }
 
-// Holds holds if a client has won a lock or an election with a key, and its command has not ended since.
-type Holds struct {
+// WatchLacks holds if a client's watch of a key is open, and has not received a change that is in a member's store.
+type WatchLacks struct {
 	Client sim.Host
 	Key    string
+	Store  sim.Host
+	Server sim.Host // that the watch is connected to, or 0 for none
+}
+
+// Notified holds if a record is the arrival of watch events, of which the last is such a change.
+type Notified struct {
+	Seq      uint64
+	Client   sim.Host
+	Key      string
+	Deleted  bool
+	Predates bool // the change was made before the watch began, and the watch did not ask for history
 }
 
 // Exited holds if a command of the console has ended with a code, and has printed a text.
 type Exited struct {
 	Command uint64
+	Client  sim.Host // that ran it, if set
 	Code    int
 	Text    string
 }
 
-func (Holds) isClaim()    {}
-func (RoutedTo) isClaim() {}
-func (Watching) isClaim() {}
-func (Exited) isClaim()   {}
-func (SlowLink) isClaim() {}
-func (Denied) isClaim()   {}
-func (Updates) isClaim()  {}
-func (Canceled) isClaim() {}
-func (Expired) isClaim()  {}
+func (WatchLacks) isClaim() {}
+func (Notified) isClaim()   {}
+func (RoutedTo) isClaim()   {}
+func (Watching) isClaim()   {}
+func (Exited) isClaim()     {}
+func (SlowLink) isClaim()   {}
+func (Denied) isClaim()     {}
+func (Updates) isClaim()    {}
+func (Canceled) isClaim()   {}
+func (Expired) isClaim()    {}

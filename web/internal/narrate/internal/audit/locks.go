@@ -1,0 +1,79 @@
+package audit
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/etcdscope/etcdscope/core/api"
+	"github.com/etcdscope/etcdscope/core/client"
+	"github.com/etcdscope/etcdscope/core/journal"
+	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
+)
+
+func hasExited(m *moment, command uint64) bool {
+	printed := m.Console().Printed()
+	for i := printed.First(); i < printed.Len(); i++ {
+		if printed.Ref(i).ID == command && printed.Ref(i).Done {
+			return true
+		}
+	}
+	return false
+}
+
+func contends(m *moment, c claim.Contends) error {
+	enters := func(e *client.Event) bool {
+		if e.Kind != client.Returned || e.Operation.Err != "" {
+			return false
+		}
+		txn, _ := e.Operation.Request.Call.(api.Txn)
+		if len(txn.Success) == 0 {
+			return false
+		}
+		put, _ := txn.Success[0].(api.Put)
+		return put.Key == c.Key && !hasExited(m, e.Operation.Purpose.Task)
+	}
+	return unless(atClient(m.World, c.Client, 0, enters), "%v does not contend with %s", c.Client, c.Key)
+}
+
+// heldKeys returns the keys with which a client has won a lock or an election that it has not given up.
+func heldKeys(m *moment, h sim.Host) map[string]bool {
+	keyOf := map[uint64]string{} // by command
+	records(m.World, func(r *journal.Record) {
+		if r.Kind != journal.AtClient || r.Where != h {
+			return
+		}
+		switch r.Client.Kind {
+		case client.Held:
+			keyOf[r.Client.Task] = r.Client.Text
+		case client.Released, client.SessionLost:
+			delete(keyOf, r.Client.Task)
+		}
+	})
+
+	held := map[string]bool{}
+	for command, key := range keyOf {
+		if !hasExited(m, command) {
+			held[key] = true
+		}
+	}
+	return held
+}
+
+func holdsOtherwise(m *moment, c claim.HoldsOtherwise) error {
+	nameOf := func(key string) string { return strings.TrimRight(key, "0123456789abcdef") }
+	for key := range heldKeys(m, c.Client) {
+		if key != c.Key && nameOf(key) == nameOf(c.Key) {
+			return nil
+		}
+	}
+	return errors.New("it holds that with no other key")
+}
+
+func init() {
+	register(contends)
+	register(holdsOtherwise)
+	register(func(m *moment, c claim.Holds) error {
+		return unless(heldKeys(m, c.Client)[c.Key], "%v does not hold %s", c.Client, c.Key)
+	})
+}
