@@ -185,6 +185,13 @@ func (c *cardReader) readLease(m *etcd.Member) {
 
 func (c *cardReader) readClients() {
 	w := c.trailing.World()
+	// A request's card can be opened long after its answer, when what became of it may have changed.
+	if requests := w.Observer().Requests(); len(requests) > 0 {
+		op := &requests[len(requests)-1].Operation
+		isWiped := status.Of(w).HasWipedMember()
+		c.open(wire.Selection{Of: wire.SelectOperation, Number: int64(op.Request.ID)}, why.Outcome(w, op).Kind(), isWiped)
+	}
+
 	for _, caller := range w.Clients() {
 		h := caller.Host
 		kind := []any{"client", w.Paused(h), w.Observer().History().Len() == 0}

@@ -130,6 +130,11 @@ func (s *Status) HasWipedMember() bool {
 	})
 }
 
+// KeepsEveryWrite reports whether all that has ever been committed is certain to last.
+func (s *Status) KeepsEveryWrite() bool {
+	return IsSound(s.w) && !s.HasWipedMember() && !s.w.Observer().Restored()
+}
+
 func isWiped(m *etcd.Member) bool { return m.Incarnation() > 0 && m.Directory().Empty() }
 
 // Working returns how many voters can take part in a write: those that are connected, less those whose disks have

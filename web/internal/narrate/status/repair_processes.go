@@ -20,6 +20,7 @@ import (
 // absentees sorts the processes that take no part in the cluster by what would bring them back.
 type absentees struct {
 	paused    say.Hosts
+	leaving   say.Hosts // they are among the paused, and will finish shutting down once they are resumed
 	down      say.Hosts // a restart is enough
 	unmanaged say.Hosts // their kubelets are stopped
 	unlisted  say.Hosts // their kubelets have no valid manifest for them
@@ -50,6 +51,9 @@ func (s *Status) absentees() (a absentees) {
 		exit, hasExited := s.w.Observer().Exit(h)
 		kubeletStopped, lacksManifest := s.w.KeptDown(h)
 		switch m := s.member(h); {
+		case m.Up() && m.Paused() && m.Stopping():
+			a.paused = a.paused.With(h)
+			a.leaving = a.leaving.With(h)
 		case m.Up() && m.Paused():
 			a.paused = a.paused.With(h)
 		case m.Stopping(), m.Up() && (m.ID() != id || readings.InOtherCluster(s.authority, m)):
@@ -83,10 +87,13 @@ func (s *Status) absentees() (a absentees) {
 func (s *Status) repairProcesses(r *repair) {
 	const join = "restart %v --initial-cluster-state existing"
 	a := s.absentees()
-	r.isManual = r.isManual || a.isManual || a.unmanaged|a.unlisted|a.failing|a.damaged|a.wiped != 0
+	r.isManual = r.isManual || a.isManual || a.leaving|a.unmanaged|a.unlisted|a.failing|a.damaged|a.wiped != 0
 
 	if a.paused != 0 {
 		r.add(say.That(all(a.paused, claim.Paused, 1), "Resume %v.", a.paused), commandFor("resume %v", a.paused)...)
+	}
+	if a.leaving != 0 {
+		r.add(say.That(all(a.leaving, claim.Stopping, 1), "After the shutdown has finished, restart %v.", a.leaving))
 	}
 	if a.down != 0 {
 		restart := commandFor("restart %v", a.down)

@@ -52,10 +52,10 @@ func (j *judge) fateOf(r *observer.Request) write {
 }
 
 func (j *judge) fateOfChange(r *observer.Request) fate {
-	isSound := status.IsSound(j.w) && !j.now.HasWipedMember()
-	if isSound && !j.w.Observer().Restored() {
+	if j.now.KeepsEveryWrite() {
 		return saved
 	}
+	isSound := status.IsSound(j.w) && !j.now.HasWipedMember()
 	switch kept, isKnown := j.isKept(r); {
 	case isKnown && !kept:
 		return lost

@@ -115,7 +115,7 @@ func (j *judge) soFar() say.Sentence {
 }
 
 func (j *judge) nothingLost() say.Sentence {
-	if !status.IsSound(j.w) || j.w.Observer().Restored() || j.now.HasWipedMember() {
+	if !j.now.KeepsEveryWrite() {
 		return say.Sentence{}
 	}
 	return say.That(claim.NothingLost{}, "Nothing that etcd had acknowledged was lost.")

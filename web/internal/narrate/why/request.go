@@ -68,7 +68,7 @@ func effect(w *world.World, op *client.Operation) (s say.Sentence) {
 // safe says since when an acknowledged write has been durable, if that is known and still true.
 func safe(w *world.World, op *client.Operation) say.Sentence {
 	b, isKnown := w.Observer().Monitor().Latency().Breakdown(op.Request.ID, op.Return)
-	isLasting := status.IsSound(w) && !w.Observer().Restored()
+	isLasting := status.Of(w).KeepsEveryWrite()
 	if !isKnown || !b.Changes || b.Committed == 0 || !isLasting || spansOutage(w, op) {
 		return say.Sentence{}
 	}

@@ -1,6 +1,8 @@
 package why
 
 import (
+	"cmp"
+
 	"github.com/etcdscope/etcdscope/core/client"
 	"github.com/etcdscope/etcdscope/core/sim"
 	"github.com/etcdscope/etcdscope/core/watch"
@@ -32,10 +34,15 @@ func Watch(h sim.Host, x *client.Watch, v *wire.Watch) say.Sentence {
 		return say.That(has(field("Ended", true), field("Err", x.Err)), "The watch ended with: %s.", x.Err)
 	case x.Ended:
 		return say.That(has(field("Ended", true)), "The watch has ended.")
-	case x.Next == 0:
+	case x.Next == 0 && !x.Created:
 		return say.That(has(field("Ended", false), field("Created", false)),
 			"The client is waiting for a member to create the watch.")
 	}
-	return say.That(has(field("Ended", false), field("Next", x.Next)), "Once it has a stream to a member, the watch "+
-		"continues from revision %d. It misses nothing unless that revision has been compacted.", x.Next)
+
+	resumes := claim.All{has(field("Ended", false), field("Next", x.Next))}
+	if x.Next == 0 { // It has asked for a revision, and has had no event yet.
+		resumes = append(resumes, has(field("Request.Start", x.Request.Start)))
+	}
+	return say.That(resumes, "Once it has a stream to a member, the watch continues from revision %d. It misses "+
+		"nothing unless that revision has been compacted.", cmp.Or(x.Next, x.Request.Start))
 }
