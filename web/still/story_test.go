@@ -102,7 +102,22 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 			not:      "steps down"},
 		"the leader's disk stalls": {
 			commands: "disk n1 stall\nrun 100ms",
-			inOrder:  []string{"stalled the disk of n1", "the leader's disk has stalled", "Fix the disk of n1."}},
+			inOrder:  []string{"stalled the disk of n1", "disk has stalled, so writes have to wait", "Fix the disk of n1."},
+			not:      "cannot write"},
+		"a write that waited at a paused member replaces a newer one": {
+			commands: "put image v1 --endpoint n3\nrun 1s\npause n3\nput image v2 --endpoint n3\nrun 100ms\n" +
+				"put image v3 --endpoint n1 --client c2\nrun 100ms\nresume n3\nrun 1s",
+			inOrder: []string{"image=v3 is saved", "A write that was sent before it, but arrived after it, has replaced it."}},
+		"both copies of a write are wiped": {
+			commands: "crash n3\nput image v2 --endpoint n1\nrun 1s\ncrash n1\ncrash n2\nwipe n1\nwipe n2\nrun 1s",
+			inOrder: []string{"image=v2 was applied", "survives only if another member has it", "--force-new-cluster",
+				"Any write that the backup or that member lacks is then lost."}},
+		"every database is over its quota": {settings: "quota=1MiB",
+			commands: fill + "alarm disarm\nrun 1s",
+			inOrder:  []string{"The databases of n1, n2 and n3 have reached their quotas"}},
+		"kubectl reads without a quorum": {
+			commands: "controlplane start\nrun 3s\ncrash n2\ncrash n3\nrun 3s\nkubectl get pods\nrun 70s",
+			inOrder:  []string{"✕ kubectl get failed", "Its reads need a quorum too"}},
 		"a learner's first start": {
 			commands: "member add n4 --learner\nrun 1s\nrestart n4\nrun 1s",
 			inOrder:  []string{"started n4"},
@@ -121,7 +136,7 @@ func TestTheLastChapterAnswersTheExperiment(t *testing.T) {
 		"a partition moves an election's leadership, and heals": {
 			commands: "elect sched a --endpoint n1\nrun 1s\nelect sched b --endpoint n2 --client c2\nrun 1s\n" +
 				"split n1 | n2,n3\nrun 70s\nheal\nrun 2s",
-			inOrder: []string{"✕ c1 has lost the leadership", "✓ c2 still holds the leadership of “sched”"}},
+			inOrder: []string{"✕ c1 has lost the leadership", "✓ c2 holds the leadership of “sched”"}},
 		"a lock is lost in a partition": {
 			commands: "lock jobs --ttl 2 --endpoint n3\nrun 1s\nsplit n3 | n1,n2\nrun 5s",
 			inOrder:  []string{"✕ c1 has lost the lock", "Heal the network. That does not bring back a lost lease"}},

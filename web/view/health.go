@@ -30,7 +30,10 @@ func health(w *world.World, now *status.Status) []wire.Health {
 		list = append(list, healthOfFollowers(w, all))
 	}
 	if now.Condition == status.NearQuota {
-		full := tr.T("%v is over its quota", now.Culprits.All()[0])
+		full := tr.T("%v is over its quota", now.Culprits)
+		if now.Culprits.Len() > 1 {
+			full = tr.T("%d members are over quota", now.Culprits.Len())
+		}
 		list = append(list, wire.Health{ID: "quota", Value: full, Brief: full, Tone: wire.Warn, Panel: "stores",
 			Detail: now.WritesLine().Detail.String()})
 	} else if hosts := now.Diverged(); hosts != 0 {
@@ -200,6 +203,7 @@ func healthOfWrites(now *status.Status) wire.Health {
 		v.Value, v.Rest, v.Word = tr.T("rejected"), tr.T("a member is corrupt"), unavailable
 	case status.StalledDisk:
 		v.Rest = tr.T("for a stalled disk")
+		v.Word = tr.T("Writes stalled")
 	case status.Electing, status.FirstElection, status.LeaderPaused, status.Founding:
 		v.Rest, v.Word, v.Tone = tr.T("for a leader"), unavailable, wire.Plain
 	default:

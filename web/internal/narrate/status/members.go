@@ -7,6 +7,7 @@ import (
 	"github.com/etcdscope/etcdscope/core/fact"
 	"github.com/etcdscope/etcdscope/core/raft"
 	"github.com/etcdscope/etcdscope/core/sim"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 )
@@ -121,8 +122,20 @@ func (s *Status) isStarting(m *etcd.Member) bool {
 }
 
 // HasWipedMember reports whether a member of the cluster has had its data deleted.
-func (s *Status) HasWipedMember() bool {
-	return slices.ContainsFunc(s.w.Members(), func(m *etcd.Member) bool {
+func (s *Status) HasWipedMember() bool { return s.wiped() != 0 }
+
+// WipedCaveat says why a write that was applied cannot be called saved, if a wiped member is the reason.
+func (s *Status) WipedCaveat() say.Sentence {
+	wiped := s.wiped()
+	if wiped == 0 {
+		return say.Sentence{}
+	}
+	return say.That(all(wiped, claim.Synced, 0), "The data of %v is gone, so it survives only if another member has it.",
+		wiped)
+}
+
+func (s *Status) wiped() say.Hosts {
+	return s.among(s.hostsOf(s.w.Members()), func(m *etcd.Member) bool {
 		isExpected := len(s.membership()) == 0 || slices.ContainsFunc(s.membership(), func(id raft.ID) bool {
 			return say.HostOf(id) == s.host(m)
 		})

@@ -202,7 +202,8 @@ func (s *Status) replace(wiped, damaged say.Hosts) (steps say.Sentence) {
 			lack = append(lack, empty)
 		}
 		return say.That(lack, "Without the data of %v, there can be no quorum. Restore a "+
-			"backup, or start a member that has its data with --force-new-cluster.", wiped|damaged)
+			"backup, or start a member that has its data with --force-new-cluster.", wiped|damaged).
+			And(say.That(lack, "Any write that the backup or that member lacks is then lost."))
 	}
 	if wiped != 0 {
 		steps = say.Plural(claim.All{empty, all(wiped, claim.Joined, 1)}, wiped.Len(),

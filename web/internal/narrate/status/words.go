@@ -171,11 +171,18 @@ func (s *Status) slowLine() say.Line {
 }
 
 func (s *Status) quotaLine() say.Line {
+	over := claim.Each(s.Culprits.All(), func(h sim.Host) claim.Claim {
+		size, quota := s.member(h).Store().Size(), s.member(h).Quota()
+		return claim.All{claim.Is(h, claim.FileSize, size), claim.Is(h, claim.Quota, quota),
+			claim.AtMost(h, claim.Quota, size)}
+	})
+	if s.Culprits.Len() > 1 {
+		return say.That(over, "The databases of %v have reached their quotas.", s.Culprits).Warn().
+			With(say.That(over, "As soon as one of them handles a write, etcd raises the NOSPACE alarm."))
+	}
+
 	h := s.Culprits.All()[0]
-	size, quota := s.member(h).Store().Size(), s.member(h).Quota()
-	over := claim.All{claim.Is(h, claim.FileSize, size), claim.Is(h, claim.Quota, quota),
-		claim.AtMost(h, claim.Quota, size)}
-	return say.That(over, "The database of %v has reached its quota of %v.", h, say.Size(quota)).Warn().
+	return say.That(over, "The database of %v has reached its quota of %v.", h, say.Size(s.member(h).Quota())).Warn().
 		With(say.That(over, "As soon as it handles a write, etcd raises the NOSPACE alarm."))
 }
 
@@ -201,9 +208,10 @@ func (s *Status) noSpaceLine() say.Line {
 func (s *Status) stalledLine() say.Line {
 	stalled := claim.All{unwritable, s.each(claim.DiskStalled)}
 	if s.Culprits.Has(s.Leader) {
-		return say.That(claim.All{stalled, s.leads()}, "The cluster cannot write, because the leader's disk has stalled.").
+		// The others may well elect a new leader before a write times out, so this does not say "cannot write".
+		return say.That(claim.All{stalled, s.leads()}, "The leader's disk has stalled, so writes have to wait.").
 			Bad().With(say.That(s.leads(), "%v cannot answer a write before it has saved it.", s.Leader)).
-			With(s.takeover())
+			With(s.takeover().Or(s.otherLosses()))
 	}
 	return say.Plural(stalled, s.Culprits.Len(), "The cluster cannot write, because the disk of %v has stalled.",
 		"The cluster cannot write, because the disks of %v have stalled.", s.Culprits).Bad().With(s.otherLosses()).
@@ -216,7 +224,8 @@ func (s *Status) otherLosses() say.Sentence {
 		return say.Sentence{}
 	}
 	running := claim.All{s.Sized(), claim.Is(s.Authority(), claim.RunningVoters, s.Running)}
-	return say.That(running, "Besides, only %d of the %d members are running.", s.Running, s.Voters)
+	return say.Plural(running, s.Running, "Only %d of the %d members is running, and a stalled one does not count.",
+		"Only %d of the %d members are running, and a stalled one does not count.", s.Running, s.Voters)
 }
 
 // takeover says what ends the stall of a leader's disk, if the other members are enough to elect one of their own.

@@ -68,7 +68,16 @@ func NameAtMember(op *client.Operation) string {
 	if isHealthCheck(op) {
 		return tr.T("The health check of %v", member)
 	}
+	if isAlarmCheck(op) {
+		return tr.T("The check for alarms on %v", member)
+	}
 	return ""
+}
+
+// isAlarmCheck reports whether a command such as endpoint health asks for the alarms as one of its steps.
+func isAlarmCheck(op *client.Operation) bool {
+	call, isAlarm := op.Request.Call.(api.Alarm)
+	return isAlarm && call.Action == api.AlarmGet && op.Purpose.Part != 0
 }
 
 func isHealthCheck(op *client.Operation) bool {

@@ -49,6 +49,9 @@ func Failure(op *client.Operation) say.Sentence {
 
 // Meaning explains an error whose text does not say what to do about it.
 func Meaning(op *client.Operation) say.Sentence {
+	if isAlarmCheck(op) {
+		return say.That(Answered(op), "etcdctl makes it as part of the command, and it goes through the log like a write.")
+	}
 	if op.Err != api.ErrUnhealthy {
 		return say.Sentence{}
 	}

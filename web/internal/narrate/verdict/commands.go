@@ -12,10 +12,12 @@ import (
 	"github.com/etcdscope/etcdscope/core/workload"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/internal/claim"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/say"
+	"github.com/etcdscope/etcdscope/web/internal/narrate/status"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/story"
 	"github.com/etcdscope/etcdscope/web/internal/narrate/topic"
 	"github.com/etcdscope/etcdscope/web/internal/readings"
 	"github.com/etcdscope/etcdscope/web/internal/tr"
+	"github.com/etcdscope/etcdscope/web/wire"
 )
 
 // programs says how the commands have ended whose result is not the answer to a request of their own.
@@ -29,6 +31,9 @@ func (j *judge) programs() (findings []Finding) {
 			break
 		}
 		line := exitLine(p)
+		if line.Tone == wire.Bad {
+			line.Detail = j.readNeedsQuorum(p.Command).And(line.Detail) // The error comes last, as it has no period.
+		}
 		if !line.IsZero() && len(findings) < maxExits {
 			findings = append(findings, Finding{Line: line, isRequest: true, isLatest: true})
 		}
@@ -70,6 +75,16 @@ func exitLine(p *console.Printed) say.Line {
 	}
 	return say.That(exited, "The backup is restored").Good().
 		With(say.That(exited, "Members that start from it form a new cluster."))
+}
+
+// readNeedsQuorum is for kubectl get during an outage, of which the headline only says that it stops writes.
+func (j *judge) readNeedsQuorum(c script.Command) say.Sentence {
+	kubectl, isKubectl := c.(script.Kubectl)
+	if !isKubectl || kubectlName(kubectl) != "kubectl get" || j.now.Condition != status.NoQuorum {
+		return say.Sentence{}
+	}
+	return say.That(claim.Not{Claim: claim.Writable{}},
+		"Its reads need a quorum too, because the API server asks etcd for the latest revision.")
 }
 
 // contestOf names a command that competes for a lock or an election, and is empty for any other. A lock that runs a

@@ -53,13 +53,13 @@ func (j *judge) contenders(isAfterFault bool) (findings []Finding) {
 
 			won := j.incident(observer.LockHeld, t.Key)
 			isLatest := won != nil && won.At >= j.experiment.Acted
-			isNews := isAfterFault || won != nil && j.isInExperiment(won.At)
+			isNew := won != nil && j.isInExperiment(won.At)
 			switch {
 			case j.hasLostKey(c, &t):
 				line := j.unnoticedLine(c.Host, &t)
 				findings = append(findings, Finding{Line: line, isLatest: j.hasJustDeleted(), isPermanent: true})
-			case t.Held && isNews && j.hasKey(t.Key):
-				finding := Finding{Line: j.holderLine(c.Host, &t, isLatest), isLatest: isLatest}
+			case t.Held && (isNew || isAfterFault) && j.hasKey(t.Key):
+				finding := Finding{Line: j.holderLine(c.Host, &t, isNew), isLatest: isLatest}
 				if won != nil {
 					finding.Record = won.Record
 				}

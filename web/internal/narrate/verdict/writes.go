@@ -90,7 +90,7 @@ func (j *judge) writeLine(x write) say.Line {
 		return j.savedLine(x)
 	case applied:
 		line := say.That(claim.All{asked, claim.Not{Claim: claim.Unapplied{Request: id}}}, "%s was applied", name).Plain()
-		return line.With(j.answer(op)).With(status.Assuming(j.w, say.Sentence{}, status.CommitRules...))
+		return line.With(j.answer(op)).With(status.Assuming(j.w, j.now.WipedCaveat(), status.CommitRules...))
 	case lost:
 		gone := claim.All{asked, claim.Gone{Request: id}}
 		line := say.That(gone, "%s is lost", name).Bad()
@@ -159,24 +159,6 @@ func (j *judge) answer(op *client.Operation) say.Sentence {
 		return say.That(ended, "%v timed out after %v.", op.Request.Client, say.Span(took))
 	}
 	return say.That(ended, "%v got an error after %v.", op.Request.Client, say.Span(took))
-}
-
-// replaced points out that a saved write is no longer the key's value. A controller's write does not undo kubectl's.
-func (j *judge) replaced(x write) say.Sentence {
-	put, isPut := story.OnlyPut(x.Operation.Request.Call)
-	newest := j.w.Observer().Newest(j.w.Members())
-	if !isPut || x.Operation.Purpose.Kubectl || newest == nil || newest.Store().Revision() <= x.Revision {
-		return say.Sentence{}
-	}
-
-	h := sim.Member(slices.Index(j.w.Members(), newest) + 1)
-	switch kv, found, _ := newest.Store().Get(put.Key, 0); {
-	case !found:
-		return say.That(claim.Not{Claim: claim.HasKey{Member: h, Key: put.Key}}, "The key has since been deleted.")
-	case kv.ModRevision > x.Revision:
-		return say.That(claim.HasKey{Member: h, Key: put.Key, After: x.Revision}, "A later write has replaced it.")
-	}
-	return say.Sentence{}
 }
 
 func rejectedLine(x write, name string, noEffect claim.Claim) say.Line {

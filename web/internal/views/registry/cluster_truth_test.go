@@ -102,7 +102,7 @@ func TestAnEntryStaysCommittedWhenAllWhoKnewItCrash(t *testing.T) {
 
 func TestTheHeaderSaysWhetherReadsFailToo(t *testing.T) {
 	for fault, want := range map[string]string{"crash n2\ncrash n3": "Unavailable", "crash n1": "Unavailable",
-		"disk all stall": "Can't write"} {
+		"disk all stall": "Writes stalled"} {
 		u := open(t, "cluster")
 		if u.run("timeout n1\nrun 1s\n" + fault); header.Verdict(u.frame) != want {
 			t.Errorf("after %q, the header says %s", fault, header.Verdict(u.frame))

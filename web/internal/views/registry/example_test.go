@@ -102,8 +102,8 @@ func TestRepairAllStartsAMemberThatTheVerdictSaysToStart(t *testing.T) {
 
 func TestSlowHardwareIsNotHealthy(t *testing.T) {
 	for fault, want := range map[string]string{"disk n2 slow 50": "Degraded", "disk n1 stall": "Degraded",
-		"latency all 250ms": "Degraded", "latency all 1ms": "Healthy", "disk all stall": "Can't write",
-		"disk n3 stall": "Can't write"} {
+		"latency all 250ms": "Degraded", "latency all 1ms": "Healthy", "disk all stall": "Writes stalled",
+		"disk n3 stall": "Writes stalled"} {
 		u := openPage(t, "cluster")
 		if u.run(fault); header.Verdict(u.frame) != want {
 			t.Errorf("after %s, the cluster is %s", fault, header.Verdict(u.frame))

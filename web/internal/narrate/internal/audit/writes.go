@@ -150,6 +150,25 @@ func saved(m *moment, c claim.Saved) error {
 	return m.once(fmt.Sprint(c), func() error { return keeps(repaired(m, crashes, nil), list[i]) })
 }
 
+func replacedByOlder(m *moment, c claim.ReplacedByOlder) error {
+	kv, _, _ := m.Members()[c.Member.Number()-1].Store().Get(c.Key, 0)
+	sentAt, madeAt := map[uint64]uint64{}, map[uint64]int64{} // a record and a revision, by request
+	var writer uint64
+	records(m.World, func(r *journal.Record) {
+		switch {
+		case isOfKind(r, client.Called):
+			sentAt[r.Client.Operation.Request.ID] = r.Seq
+		case isOfKind(r, etcd.Applied) && madeRevision(r):
+			madeAt[r.Member.Request] = r.Member.Revision
+			if r.Member.Revision == kv.ModRevision {
+				writer = r.Member.Request
+			}
+		}
+	})
+	isOlder := sentAt[writer] != 0 && sentAt[writer] < sentAt[c.Request]
+	return unless(isOlder && madeAt[c.Request] < kv.ModRevision, "the value is from request %d", writer)
+}
+
 func gone(m *moment, c claim.Gone) error {
 	list := applications(m.World, c.Request)
 	if len(list) == 0 {
@@ -302,6 +321,7 @@ func init() {
 		return unless(isTxn && reply.Succeeded == c.Held, "the response is %+v", op.Response.Body)
 	})
 	register(saved)
+	register(replacedByOlder)
 	register(gone)
 	register(nothingLost)
 	register(noEffect)

@@ -84,19 +84,27 @@ type HasKey struct {
 	After  int64
 }
 
-func (Writable) isClaim()    {}
-func (Replaceable) isClaim() {}
-func (Stuck) isClaim()       {}
-func (Outage) isClaim()      {}
-func (NothingLost) isClaim() {}
-func (Asked) isClaim()       {}
-func (Answered) isClaim()    {}
-func (Saved) isClaim()       {}
-func (NoEffect) isClaim()    {}
-func (Unapplied) isClaim()   {}
-func (Possible) isClaim()    {}
-func (InLogs) isClaim()      {}
-func (Gone) isClaim()        {}
-func (HasKey) isClaim()      {}
-func (Compared) isClaim()    {}
-func (Outages) isClaim()     {}
+// ReplacedByOlder holds if a key's value at a member is from a request that was sent before another, but applied after.
+type ReplacedByOlder struct {
+	Request uint64
+	Member  sim.Host
+	Key     string
+}
+
+func (ReplacedByOlder) isClaim() {}
+func (Writable) isClaim()        {}
+func (Replaceable) isClaim()     {}
+func (Stuck) isClaim()           {}
+func (Outage) isClaim()          {}
+func (NothingLost) isClaim()     {}
+func (Asked) isClaim()           {}
+func (Answered) isClaim()        {}
+func (Saved) isClaim()           {}
+func (NoEffect) isClaim()        {}
+func (Unapplied) isClaim()       {}
+func (Possible) isClaim()        {}
+func (InLogs) isClaim()          {}
+func (Gone) isClaim()            {}
+func (HasKey) isClaim()          {}
+func (Compared) isClaim()        {}
+func (Outages) isClaim()         {}
