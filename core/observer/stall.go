@@ -19,9 +19,9 @@ type stall struct {
 	isHit  bool     // by a write
 }
 
-// NoteStall is shown after NoteObstacle whenever the obstacle is a stalled disk. It is told whether some member could
-// lead without that disk.
-func (o *Observer) NoteStall(now sim.Time, leader sim.Host, isReplaceable bool) {
+// NoteStall is shown after NoteObstacle whenever the obstacle is a stalled disk. It is told whether the stall is
+// harmless so far: some member could lead without that disk, and no write is stuck on it or rejected by an alarm.
+func (o *Observer) NoteStall(now sim.Time, leader sim.Host, isHarmless bool) {
 	const maxStalls = 16
 	from := o.timeline.availability.At(o.timeline.availability.Len() - 1).From
 	stalls := slices.Clone(o.ledger.stalls[max(0, len(o.ledger.stalls)-maxStalls):])
@@ -31,7 +31,7 @@ func (o *Observer) NoteStall(now sim.Time, leader sim.Host, isReplaceable bool) 
 
 	s := &stalls[len(stalls)-1]
 	s.leader = leader
-	if !isReplaceable {
+	if !isHarmless {
 		s.began = cmp.Or(s.began, now)
 	} else if !s.isHit {
 		s.began = 0

@@ -67,8 +67,11 @@ func (w *cluster) noteObstacle() {
 	obstacle := w.obstacle()
 	w.observer.NoteObstacle(w.now, obstacle)
 	if obstacle == observer.StalledDisk {
-		leader := sim.Member(w.newestLeader().ID().Machine())
-		w.observer.NoteStall(w.now, leader, slices.ContainsFunc(w.members, w.couldLead))
+		leader := w.newestLeader()
+		synced, _ := leader.Directory().WAL().Synced()
+		isIdle := leader.Node().LastIndex() <= synced && len(leader.Alarms()) == 0
+		isHarmless := isIdle && slices.ContainsFunc(w.members, w.couldLead)
+		w.observer.NoteStall(w.now, sim.Member(leader.ID().Machine()), isHarmless)
 	}
 }
 

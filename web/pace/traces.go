@@ -81,6 +81,9 @@ func (s *Traces) Read(w *world.World) bool {
 	for ; s.next < j.Next(); s.next++ {
 		s.record(w, j.At(s.next))
 	}
+	if s.led != 0 && !w.Members()[s.led.Number()-1].Up() { // A leader that is removed exits without any command.
+		s.led = inCharge(w)
+	}
 	for _, t := range s.open {
 		if t.lacking != 0 {
 			t.lacking &= s.missing(w, t.upTo)

@@ -175,6 +175,9 @@ func healthOfLeader(now *status.Status) wire.Health {
 	case now.Leader != 0:
 		v.Value, v.Rest = now.Leader.String(), tr.T("term %d", now.Term)
 		v.Brief = v.Value
+		if now.Condition == status.LeaderCutOff { // The count of connected members beside it does not include it.
+			v.Word = tr.T("leader %s cut off", v.Value)
+		}
 	case now.Condition == status.FirstElection, now.Condition == status.Founding:
 		v.Value, v.Brief = tr.T("none yet"), tr.T("no leader")
 	default:

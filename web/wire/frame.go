@@ -142,7 +142,7 @@ type Health struct {
 	Detail string // one sentence
 	Tone   Tone
 	Panel  string // the ID of the panel that shows more
-	Word   string // what the header says instead of "Degraded" or "Can't write" if this is the trouble; may be ""
+	Word   string // what the header says instead of "Degraded", "Can't write" or "leader n1"; may be ""
 }
 
 // Caption says in plain words what happens at the moment that is shown.

@@ -33,6 +33,7 @@ func (s *Status) Repair() say.Line {
 		return say.Line{}
 	}
 	r := &repair{isManual: !IsSound(s.w) || s.w.Config().Hosts != "" || s.w.Observer().Restored()}
+	r.isManual = r.isManual || s.isRemovalUndecided() // The member to be restarted may be about to leave.
 	s.repairNetwork(r)
 	s.repairDisks(r)
 	s.repairProcesses(r)
@@ -124,6 +125,7 @@ func (s *Status) repairDatabase(r *repair) {
 	}
 	// Maintenance needs a quorum and every member, and when those are back is not known here.
 	r.isManual = r.isManual || len(r.commands) > 0 || s.Leader == 0
+	s.awaitStragglers(r)
 	s.stopLoads(r)
 	s.freeSpace(r, largest)
 	if isAlarmed {
@@ -132,6 +134,25 @@ func (s *Status) repairDatabase(r *repair) {
 		r.add(say.That(claim.Not{Claim: alarm(api.AlarmNoSpace)}, "If the alarm has been raised by then, disarm it."),
 			"alarm disarm")
 	}
+}
+
+// awaitStragglers is for members that a long fsync has left behind. One of them can raise the alarm again later.
+func (s *Status) awaitStragglers(r *repair) {
+	if r.isManual {
+		return
+	}
+	applied := s.member(s.Leader).Applied()
+	behind := s.among(s.hostsOf(s.voters()), func(m *etcd.Member) bool {
+		until, isSyncing := m.Syncing()
+		return runs(m) && m.Applied() < applied && isSyncing && until-s.w.Now() > m.Config().Heartbeat()
+	})
+	if behind == 0 {
+		return
+	}
+
+	r.isManual = true
+	lag := claim.Each(behind.All(), func(h sim.Host) claim.Claim { return claim.AtMost(h, claim.Applied, applied-1) })
+	r.add(say.That(lag, "Wait for %v to catch up.", behind))
 }
 
 // stopLoads keeps the database from filling up again. The home page's load is too light to matter.

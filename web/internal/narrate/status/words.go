@@ -263,6 +263,10 @@ func (s *Status) leaderlessLine() say.Line {
 	case LeaderCutOff:
 		reached := s.Reaches(s.member(s.Leader))
 		cutOff := claim.All{unwritable, s.leads(), s.Sized(), claim.Is(s.Leader, claim.Connected, reached)}
+		if s.Deposed.Has(s.Leader) { // The picture and the header no longer call it the leader.
+			return say.That(cutOff, "%v still thinks it is the leader, but it cannot commit writes with %d of the %d members.",
+				s.Leader, reached, s.Voters).Bad().With(s.StepsDown(s.Leader))
+		}
 		return say.That(cutOff, "%v is still the leader, but it cannot commit writes with %d of the %d members.", s.Leader,
 			reached, s.Voters).Bad().With(s.StepsDown(s.Leader))
 	case LeaderPaused:

@@ -73,7 +73,7 @@ func (b *Beat) appendedLine() say.Line {
 func withheldLine(p *part) say.Line {
 	e := &p.Member.Raft
 	index := e.Hint
-	onQuorum := p.after(claim.Has(p.Where, claim.QuorumHas).For(int64(index)),
+	onQuorum := p.leaves(claim.Has(p.Where, claim.QuorumHas).For(int64(index)),
 		claim.AtMost(p.Where, claim.Commit, index-1))
 	isOld := p.after(claim.AtMost(p.Where, claim.EntryTerm, e.Term-1).For(int64(index)))
 	return say.That(onQuorum, "A quorum has entry %d, but %v does not commit it yet", index, p.Where).Plain().

@@ -57,7 +57,7 @@ func (j *judge) contenders(isAfterFault bool) (findings []Finding) {
 			switch {
 			case j.hasLostKey(c, &t):
 				line := j.unnoticedLine(c.Host, &t)
-				findings = append(findings, Finding{Line: line, isLatest: j.hasJustDeleted(), isPermanent: true})
+				findings = append(findings, Finding{Line: line, isLatest: j.hasJustDeleted(), isDeletion: true})
 			case t.Held && (isNew || isAfterFault) && j.hasKey(t.Key):
 				finding := Finding{Line: j.holderLine(c.Host, &t, isNew), isLatest: isLatest}
 				if won != nil {

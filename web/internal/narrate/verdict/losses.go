@@ -38,7 +38,7 @@ func (j *judge) losses() (findings []Finding) {
 			continue
 		}
 		findings = append(findings, Finding{Line: line, Record: x.Record, isLatest: x.At >= j.experiment.Acted,
-			isPermanent: x.Kind == observer.LeaseExpired || x.Kind == observer.WatchCanceled})
+			isDeletion: x.Kind == observer.LeaseExpired, isCancellation: x.Kind == observer.WatchCanceled})
 	}
 	return findings
 }

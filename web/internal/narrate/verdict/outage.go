@@ -20,10 +20,12 @@ func (j *judge) outages(since sim.Time) (list []claim.Outage) {
 		switch {
 		case change.Obstacle == observer.NoObstacle:
 			end = change.From
-		case previous.Obstacle == observer.NoObstacle:
-			if from := j.onset(i); end > from {
+		case previous.Obstacle == observer.NoObstacle, j.onset(i) > change.From: // A harmless stall ends an outage too.
+			from := j.onset(i)
+			if end > from {
 				list = append(list, claim.Outage{From: from, Lasted: end - from})
 			}
+			end = change.From
 		}
 	}
 	return list

@@ -37,9 +37,12 @@ type Finding struct {
 	say.Line
 	Record uint64 // that explains it, or 0
 
-	isRequest   bool
-	isPermanent bool // it is a loss that no repair undoes
-	isLatest    bool // it is about the latest action, and so comes first
+	isRequest bool
+
+	// No repair undoes these.
+	isDeletion     bool // of a lease, or of a contender's key
+	isCancellation bool // of a watch
+	isLatest       bool // it is about the latest action, and so comes first
 }
 
 // judge makes one verdict.
@@ -75,10 +78,16 @@ func Of(w *world.World, now *status.Status, since sim.Time) *Verdict {
 
 // withLimits keeps a repair, which is shown below the findings, from reading as if it undid a loss among them.
 func withLimits(repair say.Line, findings []Finding) say.Line {
-	if repair.IsZero() || !slices.ContainsFunc(findings, func(f Finding) bool { return f.isPermanent }) {
+	if repair.IsZero() {
 		return repair
 	}
-	return repair.With(say.That(claim.Always{}, "That does not bring back a lost lease, lock or watch."))
+	if slices.ContainsFunc(findings, func(f Finding) bool { return f.isDeletion }) {
+		repair = repair.With(say.That(claim.Always{}, "That does not bring back a lost lease or lock."))
+	}
+	if slices.ContainsFunc(findings, func(f Finding) bool { return f.isCancellation }) {
+		repair = repair.With(say.That(claim.Always{}, "A canceled watch also has to be started again."))
+	}
+	return repair
 }
 
 func (f *Finding) urgency() int {

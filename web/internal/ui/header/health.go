@@ -35,7 +35,7 @@ func summarize(f *wire.Frame) health {
 	anyBad := len(bad) > 0
 	s := health{tone: wire.Bad, details: []string{tr.T("no leader")}}
 	if leader := machine.Leader(f); leader != "" {
-		s.details[0] = tr.T("leader %s", leader)
+		s.details[0] = cmp.Or(facts["leader"].Word, tr.T("leader %s", leader))
 	}
 	s.details = append(s.details, facts["members"].Value+" "+facts["members"].Rest)
 	if watches := facts["followers"]; watches.Tone == wire.Bad && facts["members"].Tone != wire.Bad {

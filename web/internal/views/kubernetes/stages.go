@@ -76,6 +76,9 @@ func (m *Model) progress(f *wire.Frame) (p progress) {
 		p.current = Runs
 	}
 	p.obstacle = m.obstacle(f, p.current)
+	if !m.Command.Traced { // The times are an earlier write's, and would be taken for those of a read.
+		p.passed = [stages]int64{}
+	}
 	return p
 }
 

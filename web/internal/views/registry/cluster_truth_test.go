@@ -189,3 +189,15 @@ func TestAnOldLeaderIsNamedAtEverySize(t *testing.T) {
 		}
 	}
 }
+
+func TestTheHeaderAndTheVerdictAgreeAboutALeaderThatIsCutOff(t *testing.T) {
+	u := open(t, "cluster")
+	u.run("config preset=raft\ntimeout n1\nrun 1s\nsplit n1 | n2,n3\nrun 10ms")
+	if leader := u.frame.Health[1]; leader.Word != "leader n1 cut off" {
+		t.Errorf("the header says %+v", leader)
+	}
+	u.run("timeout n2\nrun 1ms")
+	if verdict := u.frame.Health[2].Detail; !strings.HasPrefix(verdict, "n1 still thinks it is the leader") {
+		t.Errorf("once a later term has begun, the page says: %s", verdict)
+	}
+}

@@ -168,6 +168,7 @@ func TestAViewSaysWhatAFaultHasDone(t *testing.T) {
 		{"cluster", "lock job\nrun 1s\ninterrupt\nrun 1s", "job is free", "not set"},
 		{"cluster", "watch role --client c3\nrun 1s\nput role db\nrun 1s\nwatch quiet --client c3\nrun 100ms",
 			"watch quiet no events yet", "watch quiet at revision"},
+		{"kubernetes", action.KubernetesExample(3) + "\nrun 5s\nkubectl get pods\nrun 1s", "get pods", "Raft log after"},
 		{"watches", split, "etcd canceled the watch of c3", "No client is watching"},
 		{"latency", slow, "Writes sent to n2 take", "longest step"},
 		{"latency", outage, "no response", "p50"},

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -112,6 +113,10 @@ func writable(m *moment, c claim.Writable) error {
 		switch {
 		case p.lockedOut, p.overtaken && !slices.ContainsFunc(m.Members(), isAtQuota), p.w.Broken() != nil:
 			return errUndecidable
+		case !p.succeeded && p.elected && hasWorkingLeader(m.World): // An election can drop what was being forwarded.
+			p.send(c.Via)
+			p.wait(etcdctlTimeout)
+			return cmp.Or(unless(p.succeeded, "two writes to each member failed"), errUndecidable)
 		case !p.succeeded:
 			return errors.New("a write to each member failed")
 		}
