@@ -49,8 +49,9 @@ func (j *judge) heldUpWatches() (findings []Finding) {
 		watches := c.Watches()
 		for i := range watches {
 			line := j.heldUpLine(c.Host, &watches[i])
+			isUsers := watches[i].Since >= j.since // The home page's own watch must not push the user's writes down.
 			if !line.IsZero() {
-				findings = append(findings, Finding{Line: line, isLatest: true})
+				findings = append(findings, Finding{Line: line, isLatest: isUsers})
 			}
 		}
 	}
