@@ -119,7 +119,8 @@ func (c *cardReader) readRecord(r *journal.Record) {
 	}
 
 	record := wire.Selection{Of: wire.SelectRecord, Number: int64(r.Seq)}
-	c.open(record, r.Kind, why.Record(w, r).Kind(), r.Cause == 0)
+	hasCrashed := r.Where.IsMember() && !w.Members()[r.Where.Number()-1].Up()
+	c.open(record, r.Kind, why.Record(w, r).Kind(), r.Cause == 0, hasCrashed)
 	switch {
 	case r.Kind == journal.AtClient && r.Client.Kind <= client.Returned:
 		op := &r.Client.Operation

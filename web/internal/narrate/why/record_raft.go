@@ -66,7 +66,12 @@ func (e *event) ofVote(x *raft.Event) say.Sentence {
 		return say.Sentence{}
 	case !x.Pre:
 		mayVote := claim.Any{claim.Is(h, claim.Vote, say.HostOf(x.Peer)), claim.AtLeast(h, claim.Term, x.Term+1)}
-		return say.That(claim.All{e.during(not(isAhead)), e.leaving(mayVote)}, "It has not voted for anyone else in this "+
+		wasFree := claim.Any{claim.Is(h, claim.Vote, 0), claim.Is(h, claim.Vote, say.HostOf(x.Peer)),
+			claim.AtMost(h, claim.Term, x.Term-1)}
+		// A full disk crashes the member before its vote can be seen.
+		crashed := claim.All{e.leaving(claim.Lacks(h, claim.Up)), claim.Past{Turn: e.Turn - 1, Claim: wasFree}}
+		voted := claim.Any{e.leaving(mayVote), crashed}
+		return say.That(claim.All{e.during(not(isAhead)), voted}, "It has not voted for anyone else in this "+
 			"term, and the candidate's log is at least as up to date as its own. Logs are compared by last term first, "+
 			"then by last index.")
 	case !e.w.Uses(rule.CheckQuorum) || status.Lapsed(e.w, rule.CheckQuorum) != rule.None:
