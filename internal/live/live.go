@@ -93,7 +93,7 @@ const PortMax = 65535 - block
 // operating system gives to outgoing connections, which could take the port of a member while it is down.
 const (
 	block          = sim.MaxClients * endpoint.ClientStride
-	firstFreeBlock = 10_000
+	firstFreeBlock = 10_100 // Browsers refuse to load the page from port 10080.
 	freeBlocks     = 250
 )
 
